@@ -21,18 +21,29 @@ fi
 
 is_running() { "${as_owner[@]}" trac status &>/dev/null; }
 
+# The file is opened for each line, so it can be rotated without a signal.
+append_to_log() {
+	local line
+	while IFS= read -r line; do printf '%s\n' "$line" >>"$log" || true; done
+}
+
 start_in_background() {
+	local pipe writer
 	! is_running || return 0
-	setsid "$self" </dev/null &>>"$log" &
+	: >>"$log"
+	exec {pipe}> >(exec setsid "$self" --append-to-log &>/dev/null)
+	writer=$!
+	setsid "$self" </dev/null >&"$pipe" 2>&1 {pipe}>&- &
+	exec {pipe}>&-
 	until is_running; do
-		kill -0 $! 2>/dev/null || { tail -n 5 "$log" >&2; return 1; }
+		kill -0 $! 2>/dev/null || { wait "$writer" || true; tail -n 5 "$log" >&2; return 1; }
 		sleep 0.2
 	done
 }
 
 back_up() {
 	local for_drive=()
-	[ ! -e "$backups/$(date +%F)" ] || return 0
+	! grep -qsx end "$backups/$(date +%F)"*/manifest || return 0
 	if [ ${#as_owner[@]} -gt 0 ] && grep -Eq "^ *backup_copy *= *.?(/run)?/media/" "$home/tracd.conf"
 	then
 		for_drive=(--securebits +no_setuid_fixup --{inh,ambient}-caps=+dac_override)
@@ -74,6 +85,7 @@ run_jobs() {
 case ${1:-} in
 '') ;;
 --background) start_in_background; exit ;;
+--append-to-log) cd / && append_to_log; exit ;;
 --help) sed -n 's/^# usage:/usage:/p' "$self"; exit ;;
 *) sed -n 's/^# usage:/usage:/p' "$self" >&2; exit 64 ;;
 esac

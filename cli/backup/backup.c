@@ -13,8 +13,10 @@
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_beside.h"
 #include "cli/backup/backup_dated.h"
+#include "cli/backup/manifest.h"
 #include "cli/backup/send.h"
 #include "cli/home/home.h"
+#include "cli/node/drives.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
@@ -90,7 +92,7 @@ static void on_progress(void *ctx, uint64_t entries)
 	progress_update(ctx, 0, 0, entries);
 }
 
-/* Writes the store last: a folder with a store counts as a complete backup. */
+/* The store is written last, so a folder that has it can be restored. */
 static int fill_folder(struct saving *k, struct fault *f)
 {
 	char store[PATH_MAX];
@@ -100,7 +102,7 @@ static int fill_folder(struct saving *k, struct fault *f)
 		if (copy_text(k, text_file[i], f) < 0)
 			return -1;
 	}
-	if (beside_save(&k->beside, f) < 0)
+	if (manifest_begin(&k->made, k->folder, f) < 0 || beside_save(&k->beside, f) < 0)
 		return -1;
 	store_guard(lang_text);
 	progress_start(&k->progress, _("verifying"), !k->c->quiet && !k->c->json);
@@ -155,8 +157,11 @@ static int finish(struct saving *k, const char *named, struct fault *f)
 	if (made_keep(&k->made, f) < 0)
 		return -1;
 	private_remove_old_files(k->folder);
+	progress_start(&k->progress, _("copying attachments"), !k->c->quiet && !k->c->json);
 	beside_save_attachments(&k->beside);
-	if (folder_sync_path(k->folder, f) < 0)
+	progress_end(&k->progress);
+	if (folder_sync_path(k->folder, f) < 0 ||
+	    (!k->beside.lacks.code && manifest_finish(k->folder, f) < 0))
 		return -1;
 	return !k->is_dated ? 0
 		: dated_prune(named, k->folder, k->keep, k->c->home, &k->home, told, k, f);
@@ -177,6 +182,23 @@ static int save(struct saving *k, const char *named, struct fault *f)
 	if (lock >= 0)
 		close(lock);
 	return rc;
+}
+
+/* At the top of a desktop's drive, backups go to the node's folder. A drive that already has this
+ * node's backups at its top keeps them there, so that they are still replaced. */
+static int save_here(struct saving *k, const char *named, struct fault *f)
+{
+	char path[PATH_MAX], folder[NAME_MAX + 1];
+	const bool is_drive = realpath(named, path) && drive_is_mounted(path);
+	const bool has_own = k->is_dated ? dated_previous(named, &k->home, path)
+		: made_exists(named, "data.mdb") && saved_is_of(named, &k->home);
+	if (!is_drive || has_own)
+		return save(k, named, f);
+	if (!k->is_dated)
+		k->keep = (struct dated_keep){ DRIVE_KEEP, DRIVE_KEEP_DAYS };
+	k->is_dated = true;
+	drive_name_folder(&k->home, folder);
+	return made_path(named, folder, path, f) < 0 ? -1 : save(k, path, f);
 }
 
 /* --- to another machine --- */
@@ -410,6 +432,7 @@ static int back_up(struct context *c, const struct arguments *a, const char *fol
 	struct remote there;
 	k.beside.folder = k.folder;
 	k.beside.made = &k.made;
+	k.beside.progress = &k.progress;
 	char passphrase[PASSPHRASE_MAX + 1];
 	int rc = read_keep(a, &keep, f);
 	k.keep = keep;
@@ -426,7 +449,7 @@ static int back_up(struct context *c, const struct arguments *a, const char *fol
 	if (rc == 0 && given(a, "copy") && !is_remote)
 		rc = copy_as_owner(c->home, folder, f);
 	if (rc == 0)
-		rc = is_remote ? save_there(&k, &there, f) : save(&k, folder, f);
+		rc = is_remote ? save_there(&k, &there, f) : save_here(&k, folder, f);
 	explicit_bzero(passphrase, sizeof passphrase);
 	if (rc == 0)
 		remember(&k);
@@ -522,6 +545,8 @@ const struct verb verb_backup = {
 	.manual = N_("Backs up the events, the private database, the attachments and the other "
 		     "files\n"
 		     "of the data directory. tracd can keep running.\n\n"
+		     "If DIR is a drive that is mounted under /media, the backup goes to\n"
+		     "DIR/tracd-NAME/DATE, and the last three are kept.\n\n"
 		     "--keys adds the node's keys, encrypted with a passphrase. Do not store the\n"
 		     "passphrase with the backup. The keys of beneficiaries are never backed up.\n"
 		     "\n"
@@ -531,7 +556,7 @@ const struct verb verb_backup = {
 		     "To verify a backup, run trac restore --check DIR.\n"
 		     "To restore it, run trac restore --from DIR.\n\n"
 		     "Example:\n"
-		     "  sudo trac backup --keys /media/usb/tracd"),
+		     "  sudo trac backup --keys /media/usb"),
 	.json = "{\"file\": string, \"logs\", \"entries\", \"own_entries\", \"bytes\", \"attachments\",\n"
 		" \"review\", \"keys\", \"beneficiaries\": N, \"compact\": bool, \"left_out\": [string],\n"
 		" \"private\": {\"people\", \"recipients\", \"notes\", \"texts\",\n"

@@ -16,6 +16,7 @@
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/home/saved.h"
+#include "store/home/settings.h"
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
 
@@ -159,6 +160,24 @@ int archive_check(const char *folder, struct fault *f)
 	if (made_path(folder, ARCHIVE_FILE, path, f) < 0)
 		return -1;
 	return access(path, F_OK) < 0 ? 0 : check_file(path, f);
+}
+
+int archive_read_node(const char *folder, struct home *out, struct fault *f)
+{
+	char path[PATH_MAX];
+	struct buffer key;
+	if (home_read_keyless(folder, out, f) < 0 || made_path(folder, ARCHIVE_FILE, path, f) < 0)
+		return -1;
+	const char *const argv[] = { "tar",    "--extract",     "--to-stdout",
+				     "--gzip", "--force-local", "--file",
+				     path,     STANDALONE_VKEY, NULL };
+	buffer_init(&key, OUTPUT_BYTES_MAX);
+	if (!*out->standalone && made_exists(folder, ARCHIVE_FILE)
+	    && program_run(&(struct program){ .argv = (char *const *)argv }, &key) == 0)
+		snprintf(out->standalone, sizeof out->standalone, "%.*s",
+			 (int)strcspn((char *)key.data, "/"), (char *)key.data);
+	buffer_clear(&key);
+	return 0;
 }
 
 /* Root extracts as the owner of the home, who may have no access to the backup. tar therefore

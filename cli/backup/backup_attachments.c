@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -21,6 +22,7 @@
 struct folders {
 	struct carrying *k;
 	const char *from_path, *to_path;
+	uint64_t done_bytes, total_bytes;
 	int from, to, earlier;        /* earlier may be -1 */
 	struct fault *f;
 };
@@ -30,7 +32,7 @@ static bool is_hash(const char *name)
 	return strspn(name, "0123456789abcdef") == HASH_DIGITS;
 }
 
-static bool is_file(const char *name)
+bool attachment_is_name(const char *name)
 {
 	return is_hash(name) && name[HASH_DIGITS] == '\0';
 }
@@ -146,7 +148,7 @@ static int copy(const struct folders *d, const char *name, bool *good, uint64_t 
 
 static void count(struct carrying *k, const char *name, uint64_t size)
 {
-	if (!is_file(name))
+	if (!attachment_is_name(name))
 		return;
 	k->files++;
 	k->bytes += size;
@@ -163,7 +165,7 @@ static void tell_damaged(const struct folders *d, const char *name)
 
 static bool is_there(const struct folders *d, const char *name, uint64_t *size)
 {
-	if (is_file(name))
+	if (attachment_is_name(name))
 		return is_good(d->to, name, size);
 	return !d->k->made->replaces && faccessat(d->to, name, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
 }
@@ -173,7 +175,7 @@ static bool is_linked(const struct folders *d, const char *name, uint64_t *size)
 {
 	char path[PATH_MAX];
 	struct fault ignored;
-	return is_file(name) && d->earlier >= 0 && is_good(d->earlier, name, size) &&
+	return attachment_is_name(name) && d->earlier >= 0 && is_good(d->earlier, name, size) &&
 	       linkat(d->earlier, name, d->to, name, 0) == 0 &&
 	       made_path(d->to_path, name, path, &ignored) == 0 &&
 	       made_note(d->k->made, path, &ignored) == 0;
@@ -194,18 +196,57 @@ static bool is_deleted_since(const struct folders *d, const char *name)
 {
 	char mark[HASH_DIGITS + sizeof DELETED], path[PATH_MAX];
 	snprintf(mark, sizeof mark, "%.*s" DELETED, HASH_DIGITS, name);
-	return !d->k->made->replaces && is_file(name) &&
+	return !d->k->made->replaces && attachment_is_name(name) &&
 	       faccessat(d->to, mark, F_OK, AT_SYMLINK_NOFOLLOW) == 0 &&
 	       home_path(d->from_path, mark, path) && access(path, F_OK) < 0;
 }
 
+static bool has_name(int folder, const char *hash, const char *suffix)
+{
+	char name[HASH_DIGITS + sizeof DELETED];
+	snprintf(name, sizeof name, "%.*s%s", HASH_DIGITS, hash, suffix);
+	return faccessat(folder, name, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
+}
+
+/* A list of readers never fills a gap, because it may have been revoked since. */
+static bool is_gap(const struct folders *d, const char *name)
+{
+	return strcmp(name + HASH_DIGITS, READERS) != 0 && !has_name(d->to, name, "") &&
+	       !has_name(d->to, name, DELETED);
+}
+
+static uint64_t size_of(int folder, const char *name)
+{
+	struct stat st;
+	return attachment_is_name(name) && fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) == 0 ?
+		(uint64_t)st.st_size : 0;
+}
+
+static int add_to_total(void *ctx, const char *name)
+{
+	struct folders *d = ctx;
+	d->total_bytes += size_of(d->from, name);
+	return 0;
+}
+
+static void show_progress(struct folders *d, const char *name)
+{
+	if (!d->total_bytes)
+		return;
+	progress_update(d->k->progress, MIN(d->done_bytes, d->total_bytes), d->total_bytes,
+			d->k->files);
+	d->done_bytes += size_of(d->from, name);
+}
+
 static int carry(void *ctx, const char *name)
 {
-	const struct folders *d = ctx;
+	struct folders *d = ctx;
 	uint64_t size = 0;
 	bool good = true;
-	if ((!is_file(name) && !is_note(name)) || is_deleted_since(d, name))
+	if ((!attachment_is_name(name) && !is_note(name)) || is_deleted_since(d, name) ||
+	    (d->k->fills_gaps && !is_gap(d, name)))
 		return 0;
+	show_progress(d, name);
 	drop_deleted(d, name);
 	if (!is_there(d, name, &size) && !is_linked(d, name, &size) &&
 	    copy(d, name, &good, &size) < 0)
@@ -228,7 +269,9 @@ int attachments_carry(struct carrying *k, const char *from, const char *to, stru
 	if (d.to < 0)
 		return folder_fault(f, to, "cannot be opened");
 	d.earlier = k->earlier ? open_folder(k->earlier) : -1;
-	int rc = for_each(from, carry, &d);
+	int rc = k->progress && k->progress->shown ? for_each(from, add_to_total, &d) : 0;
+	if (rc == 0)
+		rc = for_each(from, carry, &d);
 	if (rc == 0)
 		rc = folder_sync(d.to, to, f);
 	if (d.earlier >= 0)
@@ -241,7 +284,7 @@ static int backup_attachments_look(void *ctx, const char *name)
 {
 	const struct folders *d = ctx;
 	uint64_t size = 0;
-	if (!is_file(name))
+	if (!attachment_is_name(name))
 		return 0;
 	if (is_good(d->from, name, &size))
 		count(d->k, name, size);
@@ -261,7 +304,7 @@ int attachments_look(struct carrying *k, const char *folder, struct fault *f)
 int attachments_cover_one(const char *name, const char *new, struct fault *f)
 {
 	char path[PATH_MAX], mark[HASH_DIGITS + sizeof DELETED];
-	if (!is_file(name) || (home_path(new, name, path) && access(path, F_OK) == 0))
+	if (!attachment_is_name(name) || made_exists(new, name))
 		return 0;
 	snprintf(mark, sizeof mark, "%s" DELETED, name);
 	if (home_path(new, mark, path) && access(path, F_OK) == 0)

@@ -10,16 +10,22 @@
 
 #include "cli/backup/backup_made.h"
 #include "cli/home/drive_files.h"
+#include "cli/output/progress.h"
 
 struct carrying {
 	struct made *made;
 	const char *earlier;       /* those of the last backup, to hard-link; or NULL */
 	void (*tell)(void *ctx, const struct fault *why);   /* called per damaged file */
 	void *ctx;
+	struct progress *progress; /* may be NULL */
+	bool fills_gaps;           /* copy only attachments of which the target knows nothing */
 
 	/* results */
 	uint64_t files, bytes;
 };
+
+/* Returns true for the name of an attachment, and false for its notes. */
+bool attachment_is_name(const char *name);
 
 /* Copies all files; the folder from may be missing. */
 int attachments_carry(struct carrying *k, const char *from, const char *to, struct fault *f);

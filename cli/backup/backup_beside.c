@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/backup/backup_archive.h"
@@ -39,6 +40,7 @@ static int save_attachments(struct beside *b, struct made *made, struct fault *f
 	}
 	b->attachments = (struct carrying){
 		.made = made, .earlier = *b->earlier ? earlier : NULL, .tell = leave_out, .ctx = b,
+		.progress = b->progress,
 	};
 	return attachments_carry(&b->attachments, from, to, f);
 }
@@ -114,6 +116,7 @@ static int seal_keys(struct beside *b, const char *path, struct fault *f)
 static int save_keys(struct beside *b, struct fault *f)
 {
 	char path[PATH_MAX], earlier[PATH_MAX];
+	struct stat st;
 	if (made_path(b->folder, SEALED_KEYS, path, f) < 0 ||
 	    made_path(b->earlier, SEALED_KEYS, earlier, f) < 0)
 		return -1;
@@ -121,7 +124,13 @@ static int save_keys(struct beside *b, struct fault *f)
 		return seal_keys(b, path, f);
 	if (!*b->earlier || access(path, F_OK) == 0 || access(earlier, F_OK) < 0)
 		return 0;
-	return made_copy(b->made, earlier, path, SEALED_KEYS_MAX, 0600, f);
+	if (made_copy(b->made, earlier, path, SEALED_KEYS_MAX, 0600, f) < 0)
+		return -1;
+	/* A restore chooses the keys that were sealed last by the time of their file. */
+	if (stat(earlier, &st) == 0)
+		utimensat(AT_FDCWD, path, (struct timespec[]){ st.st_atim, st.st_mtim },
+			  AT_SYMLINK_NOFOLLOW);
+	return 0;
 }
 
 /* --- the rest --- */

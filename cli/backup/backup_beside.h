@@ -18,6 +18,7 @@ struct beside {
 	char earlier[PATH_MAX];          /* the previous backup, in another folder; "": none */
 	const char *passphrase;          /* NULL: copy keys.sealed of the last backup */
 	struct made *made;
+	struct progress *progress;
 	bool json;                       /* left_out stays English */
 
 	/* results */

@@ -12,9 +12,9 @@
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_attachments.h"
 #include "cli/backup/backup_private.h"
+#include "cli/backup/manifest.h"
 #include "cli/home/sealed_keys.h"
 #include "cli/output/clock.h"
-#include "cli/output/json.h"
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "store/files/folder.h"
@@ -28,8 +28,13 @@
 
 static bool has_store(const char *folder)
 {
-	char path[PATH_MAX];
-	return home_path(folder, "data.mdb", path) && access(path, F_OK) == 0;
+	return made_exists(folder, "data.mdb");
+}
+
+static bool is_complete(const char *folder)
+{
+	int64_t made_ms;
+	return manifest_read(folder, &made_ms) >= BACKUP_UNLISTED;
 }
 
 bool saved_is_of(const char *folder, const struct home *h)
@@ -75,6 +80,9 @@ static int remove_saved(const char *folder, struct fault *f)
 	if (count > 0)
 		return fault_set(f, FAULT_REFUSED, "the directory contains files that are not part "
 						   "of a backup");
+	/* Without its store, a half-removed backup is never taken for a whole one. */
+	if (home_path(folder, "data.mdb", path))
+		unlink(path);
 	if (made_path(folder, ATTACHMENTS, path, f) || attachments_remove(path, f))
 		return -1;
 	for (size_t i = 0; backup_file[i]; i++) {
@@ -157,14 +165,19 @@ void dated_init(struct dated *d, const char *name)
 		d->days_old = (civil_to_ms(&today) - civil_to_ms(&then)) / DAY_MS;
 }
 
-static void read_content(struct dated *d, const char *folder, const struct home *of)
+void dated_read(struct dated *d, const char *folder, const struct home *of)
 {
-	char file[PATH_MAX];
+	char file[PATH_MAX], name[DATED_SIZE];
+	const char *slash = strrchr(folder, '/'), *own_name = slash ? slash + 1 : folder;
 	struct backup_weight w;
 	struct private_held held;
 	struct fault ignored;
-	if (!home_path(folder, "data.mdb", file) ||
-	    store_backup_weigh(&of->self.key, file, &w, &ignored) < 0)
+	struct stat st = { 0 };
+	if (home_path(folder, "data.mdb", file))
+		stat(file, &st);
+	name_at((int64_t)st.st_mtime * 1000, TIME_FORM, name);
+	dated_init(d, dated_is_name(own_name) ? own_name : name);
+	if (store_backup_weigh(&of->self.key, file, &w, &ignored) < 0)
 		return;
 	d->is_known = true;
 	d->own_entries = w.own_entries;
@@ -173,39 +186,6 @@ static void read_content(struct dated *d, const char *folder, const struct home 
 		d->private_origin = held.state.origin;
 		d->private_changes = held.state.changes;
 	}
-}
-
-/* Lists the complete backups of a node, or of any if `of` is NULL, except the one in the folder
- * `but`. The caller frees the list. */
-static unsigned list_complete(const char *parent, const struct home *of, const char *but,
-			      struct dated **out)
-{
-	struct dirent **names = NULL;
-	char folder[PATH_MAX];
-	const int count = scandir(parent, &names, is_dated, by_name);
-	unsigned found = 0;
-	*out = count > 0 ? calloc((size_t)count, sizeof **out) : NULL;
-	for (int i = count; *out && i-- > 0;) {
-		if (home_path(parent, names[i]->d_name, folder) && strcmp(folder, but) != 0 &&
-		    has_store(folder) && (!of || saved_is_of(folder, of)))
-			dated_init(&(*out)[found++], names[i]->d_name);
-	}
-	list_free(names, count);
-	return found;
-}
-
-/* The same, the newest first. */
-static unsigned list_sorted(const char *parent, const struct home *of, const char *but,
-			    struct dated **out)
-{
-	char folder[PATH_MAX];
-	const unsigned count = list_complete(parent, of, but, out);
-	for (unsigned i = 0; i < count; i++) {
-		if (home_path(parent, (*out)[i].name, folder))
-			read_content(&(*out)[i], folder, of);
-	}
-	dated_sort(*out, count);
-	return count;
 }
 
 int dated_next(const char *parent, char out[PATH_MAX], struct fault *f)
@@ -225,60 +205,18 @@ int dated_next(const char *parent, char out[PATH_MAX], struct fault *f)
 
 bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX])
 {
-	struct dated *list;
-	const unsigned count = list_complete(parent, of, "", &list);
-	unsigned last = 0;
-	for (unsigned i = 1; i < count; i++)
-		last = dated_is_named_later(&list[i], &list[last]) ? i : last;
-	const bool found = count > 0 && home_path(parent, list[last].name, out);
-	free(list);
-	return found;
-}
-
-/* Whether the backup in the parent folder itself is newer than a dated one in it. It has no name
- * to decide between equal contents, so the time of its file does. */
-static bool is_parent_newer(const char *parent, const struct home *of, const struct dated *other)
-{
-	char file[PATH_MAX], name[DATED_SIZE];
-	struct dated both[2] = { *other };
-	struct stat st;
-	if (!home_path(parent, "data.mdb", file) || stat(file, &st) < 0)
-		return false;
-	name_at((int64_t)st.st_mtime * 1000, TIME_FORM, name);
-	dated_init(&both[1], name);
-	read_content(&both[1], parent, of);
-	dated_sort(both, 2);
-	return strcmp(both[0].name, other->name) != 0;
-}
-
-bool dated_find(const char *folder, char out[PATH_MAX])
-{
-	struct dated *list = NULL;
-	struct fault ignored;
-	struct home of;
-	bool found = dated_previous(folder, NULL, out);
-	if (found && home_read_keyless(out, &of, &ignored) == 0 &&
-	    list_sorted(folder, &of, "", &list) > 0)
-		found = !is_parent_newer(folder, &of, list) && home_path(folder, list->name, out);
-	free(list);
-	if (!found)
-		snprintf(out, PATH_MAX, "%s", folder);
-	return found;
-}
-
-void dated_list_uncovered(const char *parent, const char *home, const struct home *of, json_t *out)
-{
-	char folder[PATH_MAX];
-	struct dated *list;
-	struct fault f;
-	const unsigned count = list_complete(parent, of, "", &list);
-	for (unsigned i = 0; i < count; i++) {
-		if (home_path(parent, list[i].name, folder) &&
-		    private_covers_folder(home, &of->self.key, folder, &f) < 0 &&
-		    f.code == FAULT_REFUSED)
-			json_array_append_new(out, json_path(folder));
+	struct dirent **names = NULL;
+	struct dated last = { 0 }, one;
+	const int count = scandir(parent, &names, is_dated, by_name);
+	for (int i = 0; i < count; i++) {
+		dated_init(&one, names[i]->d_name);
+		if (home_path(parent, one.name, out) && has_store(out) &&
+		    (!of || saved_is_of(out, of)) &&
+		    (!*last.name || dated_is_named_later(&one, &last)))
+			last = one;
 	}
-	free(list);
+	list_free(names, count);
+	return *last.name && home_path(parent, last.name, out);
 }
 
 struct pruning {
@@ -288,15 +226,9 @@ struct pruning {
 	void *ctx;
 };
 
-static bool has_keys(const char *folder)
-{
-	char path[PATH_MAX];
-	return home_path(folder, SEALED_KEYS, path) && access(path, F_OK) == 0;
-}
-
 int saved_covers_keys(const char *made, struct fault *f)
 {
-	return has_keys(made) ? 0
+	return made_exists(made, SEALED_KEYS) ? 0
 		: fault_set(f, FAULT_REFUSED, "the old backup contains the keys, and the new "
 					      "backup does not. Make a backup with --keys, or "
 					      "remove the old one yourself");
@@ -314,7 +246,7 @@ static int covers(const struct pruning *p, const char *folder, struct fault *f)
 	     private_covers_folder(p->home_path, &p->home->self.key, folder, f)) ||
 	    attachments_cover(old[1], new[1], f))
 		return -1;
-	return has_keys(folder) ? saved_covers_keys(p->made, f) : 0;
+	return made_exists(folder, SEALED_KEYS) ? saved_covers_keys(p->made, f) : 0;
 }
 
 /* Removes a backup that is too old or incomplete, unless it has data that the new one lacks. */
@@ -325,34 +257,35 @@ static void prune(const struct pruning *p, const char *folder)
 	p->told(p->ctx, folder, bad ? &f : NULL);
 }
 
-/* Removes what interrupted backups have left. */
-static int prune_incomplete(const struct pruning *p, const char *parent, struct fault *f)
-{
-	struct dirent **names = NULL;
-	char folder[PATH_MAX];
-	const int count = scandir(parent, &names, is_dated, by_name);
-	if (count < 0)
-		return fault_set(f, FAULT_IO, "%s cannot be read: %s", parent, strerror(errno));
-	for (int i = 0; i < count; i++) {
-		if (home_path(parent, names[i]->d_name, folder) && !has_store(folder) &&
-		    saved_is_of(folder, p->home))
-			prune(p, folder);
-	}
-	list_free(names, count);
-	return 0;
-}
-
 int dated_prune(const char *parent, const char *made, struct dated_keep keep, const char *home,
 		const struct home *h, dated_told *told, void *ctx, struct fault *f)
 {
 	const struct pruning p = {
 		.made = made, .home_path = home, .home = h, .told = told, .ctx = ctx,
 	};
-	struct dated *list;
+	struct dirent **names = NULL;
 	char folder[PATH_MAX];
-	if (prune_incomplete(&p, parent, f) < 0)
-		return -1;
-	const unsigned count = list_sorted(parent, h, made, &list);
+	unsigned count = 0;
+	const int all = scandir(parent, &names, is_dated, by_name);
+	if (all < 0)
+		return fault_set(f, FAULT_IO, "%s cannot be read: %s", parent, strerror(errno));
+	struct dated *list = calloc((size_t)all + 1, sizeof *list);
+	for (int i = all; list && i-- > 0;) {
+		if (!home_path(parent, names[i]->d_name, folder) || !strcmp(folder, made))
+			continue;
+		/* A crash during the first write leaves only that temporary file. */
+		if (made_exists(folder, ".new") && !made_exists(folder, "tracd.conf") &&
+		    !has_store(folder))
+			prune(&p, folder);
+		if (!saved_is_of(folder, h))
+			continue;
+		if (is_complete(folder))
+			dated_read(&list[count++], folder, h);
+		else
+			prune(&p, folder);
+	}
+	list_free(names, all);
+	dated_sort(list, count);
 	for (unsigned i = 0; i < count; i++) {
 		if (dated_is_due(list, count, i, keep) && home_path(parent, list[i].name, folder))
 			prune(&p, folder);

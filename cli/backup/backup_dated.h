@@ -4,7 +4,6 @@
 #ifndef TRAC_BACKUP_BACKUP_DATED_H
 #define TRAC_BACKUP_BACKUP_DATED_H
 
-#include <jansson.h>
 #include <limits.h>
 
 #include "cli/backup/backup_order.h"
@@ -24,15 +23,11 @@ bool dated_is_same_day(const char *a, const char *b);
 int dated_next(const char *parent, char out[PATH_MAX], struct fault *f);
 /* Sets the name of a backup, and its age. */
 void dated_init(struct dated *d, const char *name);
-/* Finds the complete backup that was made last, and so has the keys that were sealed last: of that
- * node, or of any if of is NULL. False: none. */
+/* Also reads its content. A directory without a dated name is dated by its data.mdb. */
+void dated_read(struct dated *d, const char *folder, const struct home *of);
+/* Finds the backup that was made last, and so has the keys that were sealed last: of that node, or
+ * of any if of is NULL. False: none. */
 bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX]);
-/* Resolves a folder given by the user, which may be a backup, contain dated ones, or both.
- * Returns true if out is the newest dated backup. */
-bool dated_find(const char *folder, char out[PATH_MAX]);
-
-/* Appends the path of each dated backup in parent with private data that the home lacks. */
-void dated_list_uncovered(const char *parent, const char *home, const struct home *of, json_t *out);
 
 /* Whether the folder is a complete or incomplete backup of this node. */
 bool saved_is_of(const char *folder, const struct home *h);

@@ -24,6 +24,13 @@ int made_path(const char *folder, const char *name, char out[PATH_MAX], struct f
 	return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", folder);
 }
 
+bool made_exists(const char *folder, const char *name)
+{
+	char path[PATH_MAX];
+	struct stat st;
+	return home_path(folder, name, path) && stat(path, &st) == 0 && S_ISREG(st.st_mode);
+}
+
 /* --- the list --- */
 
 static int remember(struct made *m, const char *path, bool waits, struct fault *f)
@@ -114,6 +121,24 @@ static int leave(struct made *m, const char *path, struct span bytes)
 	return 0;
 }
 
+int made_replace(const char *path, struct span bytes, struct fault *f)
+{
+	char parent[PATH_MAX];
+	const char *name = strrchr(path, '/') + 1;
+	struct owner was;
+	snprintf(parent, sizeof parent, "%.*s", (int)(name - path), path);
+	owner_enter(&was, path);
+	const int folder = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	const int rc = folder < 0 || folder_put(folder, name, bytes) < 0 ?
+		folder_fault(f, path, "cannot be written") : 0;
+	if (rc < 0 && folder >= 0)
+		unlinkat(folder, ".new", 0);
+	if (folder >= 0)
+		close(folder);
+	owner_leave(&was);
+	return rc;
+}
+
 int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, struct fault *f)
 {
 	char to[PATH_MAX];
@@ -122,6 +147,8 @@ int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, 
 		return leave(m, path, bytes);
 	if (made_place(m, path, to, f) < 0)
 		return -1;
+	if (m->replaces)
+		return made_replace(to, bytes, f);
 	owner_enter(&was, to);
 	int rc = file_write(to, bytes, mode, FILE_REPLACE, f);
 	owner_leave(&was);

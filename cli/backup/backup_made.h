@@ -26,9 +26,13 @@ struct made {
 
 /* FOLDER/NAME. */
 int made_path(const char *folder, const char *name, char out[PATH_MAX], struct fault *f);
+/* Returns true if FOLDER/NAME is a regular file. */
+bool made_exists(const char *folder, const char *name);
 /* Creates a folder with mode 0700; an existing one stays as it is. */
 int made_folder(struct made *m, const char *path, struct fault *f);
 int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, struct fault *f);
+/* Replaces a file of a backup at once. A crash can leave only the temporary file ".new". */
+int made_replace(const char *path, struct span bytes, struct fault *f);
 /* Like made_file(), with the content of a file of at most max bytes. */
 int made_copy(struct made *m, const char *from, const char *path, size_t max, mode_t mode,
 	      struct fault *f);

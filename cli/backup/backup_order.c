@@ -17,7 +17,7 @@ bool dated_is_named_later(const struct dated *a, const struct dated *b)
 	return is_in_future(a) != is_in_future(b) ? is_in_future(b) : strcmp(a->name, b->name) > 0;
 }
 
-static bool is_newer(const struct dated *a, const struct dated *b)
+bool dated_has_more(const struct dated *a, const struct dated *b)
 {
 	if (a->is_known != b->is_known)
 		return a->is_known;
@@ -25,9 +25,14 @@ static bool is_newer(const struct dated *a, const struct dated *b)
 		return a->own_entries > b->own_entries;
 	if (a->private_origin == b->private_origin && a->private_changes != b->private_changes)
 		return a->private_changes > b->private_changes;
-	if (a->entries && b->entries && a->entries != b->entries)
-		return a->entries > b->entries;
-	return dated_is_named_later(a, b);
+	return a->entries && b->entries && a->entries > b->entries;
+}
+
+bool dated_is_newer(const struct dated *a, const struct dated *b)
+{
+	if (dated_has_more(a, b) || dated_has_more(b, a))
+		return dated_has_more(a, b);
+	return a->is_incomplete != b->is_incomplete ? b->is_incomplete : dated_is_named_later(a, b);
 }
 
 /* Insertion sort: qsort() requires a total order, and not all backups have comparable content. */
@@ -36,7 +41,7 @@ void dated_sort(struct dated *list, unsigned count)
 	for (unsigned i = 1; i < count; i++) {
 		const struct dated one = list[i];
 		unsigned at = i;
-		for (; at > 0 && is_newer(&one, &list[at - 1]); at--)
+		for (; at > 0 && dated_is_newer(&one, &list[at - 1]); at--)
 			list[at] = list[at - 1];
 		list[at] = one;
 	}

@@ -15,7 +15,8 @@
 struct dated {
 	char name[DATED_SIZE];
 	int64_t days_old; /* according to the name; negative: in the future */
-	bool is_known;    /* the fields below could be read */
+	bool is_incomplete;
+	bool is_known; /* the fields below could be read */
 	uint64_t own_entries;
 	uint64_t entries;       /* of all logs; 0 if the node may drop those of others */
 	int64_t private_origin; /* equal for all copies of one private database */
@@ -30,6 +31,9 @@ struct dated_keep {
 /* Compares names alone. A name in the future is earlier than all others. */
 bool dated_is_named_later(const struct dated *a, const struct dated *b);
 
+/* Returns true if the content of a is known to be newer than that of b. */
+bool dated_has_more(const struct dated *a, const struct dated *b);
+bool dated_is_newer(const struct dated *a, const struct dated *b);
 /* Sorts the newest first. Names decide only between backups with the same content. */
 void dated_sort(struct dated *list, unsigned count);
 

@@ -1,9 +1,6 @@
 /* trac restore: recreates the home of a node from its keys or from a backup. */
-#include <dirent.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "cli/backup/backup_dated.h"
 #include "cli/backup/restore_backup.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/backup/restore_sealed.h"
@@ -11,64 +8,24 @@
 #include "cli/output/lang.h"
 #include "cli/verb.h"
 
-/* Finds the keys that were sealed last in a folder, or in its dated backups. */
-static bool find_sealed(const char *folder, char sealed[PATH_MAX])
+/* Searches the directory of --keys. A file, or a directory of unencrypted keys, needs no search. */
+static int search_keys(struct backup_search *s, const char *keys, const struct home *node,
+		       struct fault *f)
 {
-	char last[PATH_MAX];
-	return sealed_keys_find(folder, sealed) ||
-	       (dated_previous(folder, NULL, last) && sealed_keys_find(last, sealed));
-}
-
-/* Finds the sealed keys that --keys means, and the folder with them or with their dated backups.
- * trac init and trac backup --copy create a folder named after the member, so a subfolder counts if
- * it is the only one with keys. */
-static bool find_keys(const char *named, char folder[PATH_MAX], char sealed[PATH_MAX])
-{
-	char inside[PATH_MAX];
 	struct stat st;
-	unsigned count = 0;
-	snprintf(folder, PATH_MAX, "%s", named);
-	if (find_sealed(named, sealed))
-		return true;
-	if (home_path(named, "sign.key", inside) && access(inside, F_OK) == 0)
-		return false;
-	DIR *all = opendir(named);
-	for (const struct dirent *e; all && (e = readdir(all));) {
-		if (*e->d_name == '.' || !home_path(named, e->d_name, inside) ||
-		    stat(inside, &st) < 0 || !S_ISDIR(st.st_mode) || !find_sealed(inside, sealed))
-			continue;
-		snprintf(folder, PATH_MAX, "%s", inside);
-		count++;
-	}
-	if (all)
-		closedir(all);
-	return count == 1 && find_sealed(folder, sealed);
+	if (stat(keys, &st) == 0 && S_ISREG(st.st_mode))
+		snprintf(s->keys, sizeof s->keys, "%s", keys);
+	return *s->keys || made_exists(keys, "sign.key") ? 0 : search_backups(s, keys, node, f);
 }
 
-static bool has_backup(const char *folder)
+static int restore_from_keys(struct context *c, const struct arguments *a,
+			     const struct backup_search *found, struct fault *f)
 {
-	char path[PATH_MAX];
-	return dated_previous(folder, NULL, path) ||
-	       (home_path(folder, "data.mdb", path) && access(path, F_OK) == 0);
-}
-
-static int run(struct context *c, const struct arguments *a, struct fault *f)
-{
-	char folder[PATH_MAX], sealed[PATH_MAX];
-	const char *from = given(a, "from"), *keys = given(a, "keys");
-	if (given(a, "check"))
-		return restore_check(c, a, f);
-	if (given(a, "private"))
-		return restore_private(c, given(a, "private"), f);
-	const bool is_sealed = keys && find_keys(keys, folder, sealed);
-	if (from)
-		return restore_backup(c, from, is_sealed ? sealed : keys,
-				      given(a, "passphrase-file"), f);
 	/* a role on the command line comes with settings that a backup would override */
-	if (is_sealed && a->count == 0 && has_backup(folder))
-		return restore_backup(c, folder, sealed, given(a, "passphrase-file"), f);
-	if (is_sealed)
-		return restore_sealed(c, a, sealed, f);
+	if (*found->keys && a->count == 0 && found->chosen)
+		return restore_backup(c, found, found->keys, given(a, "passphrase-file"), f);
+	if (*found->keys)
+		return restore_sealed(c, a, found->keys, f);
 	if (a->count == 0)
 		return fault_set(f, FAULT_USAGE, "nothing to restore from. For a backup, use "
 						 "--from DIR. For encrypted keys, use --keys "
@@ -83,6 +40,28 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 						 "address) of a node from which to fetch this "
 						 "node's log");
 	return init_home(c, a, f);
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct backup_search backups = { 0 }, sealed = { 0 };
+	const char *keys = given(a, "keys");
+	const char *from = given(a, "check") ? given(a, "check") : given(a, "from");
+	if (given(a, "private") && !given(a, "check"))
+		return restore_private(c, given(a, "private"), f);
+	int rc = from ? search_backups(&backups, from, NULL, f) : 0;
+	if (rc == 0 && keys)
+		rc = search_keys(&sealed, keys, backups.chosen ? &backups.node : NULL, f);
+	if (*sealed.keys)
+		keys = sealed.keys;
+	if (rc == 0 && given(a, "check"))
+		rc = restore_check(c, &backups, keys, given(a, "passphrase-file"), f);
+	else if (rc == 0)
+		rc = from ? restore_backup(c, &backups, keys, given(a, "passphrase-file"), f)
+			  : restore_from_keys(c, a, &sealed, f);
+	search_clear(&backups);
+	search_clear(&sealed);
+	return rc;
 }
 
 static const struct option_row option[] = {
@@ -109,6 +88,9 @@ const struct verb verb_restore = {
 		     "node's keys are. If that directory also holds a backup, you can omit "
 		     "--from,\n"
 		     "unless you give a role as an argument.\n\n"
+		     "The command searches the subdirectories too, and the whole drive if it is\n"
+		     "mounted under /media. It restores the backup with the newest data. To restore\n"
+		     "an older one, give the directory of that backup.\n\n"
 		     "Without a backup, the keys are enough to fetch the events from the node's\n"
 		     "peers. Names, notes, recipients and attachments are then not restored. An\n"
 		     "event is lost if neither a backup nor a peer holds it.\n\n"
@@ -116,8 +98,8 @@ const struct verb verb_restore = {
 		     "publishes\n"
 		     "nothing until its peers have answered.\n\n"
 		     "Examples:\n"
-		     "  sudo trac restore --check /media/usb/tracd\n"
-		     "  sudo trac restore --from /media/usb/tracd"),
+		     "  sudo trac restore --check /media/usb\n"
+		     "  sudo trac restore --from /media/usb"),
 	.json = "{\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"join_address\": string};\n"
 		" from sealed keys alone {\"home\": string, \"keys\": N, \"backup\": string|null};\n"
@@ -128,6 +110,7 @@ const struct verb verb_restore = {
 		" \"removals_undone_since\", \"tokens\"};\n"
 		" with --check {\"from\", \"member\": string, \"entries\", \"own_entries\", \"attachments\",\n"
 		" \"review\", \"keys\", \"beneficiaries\": N, \"sealed\", \"opened\": bool, \"damaged\": [string],\n"
-		" \"private\"}",
+		" \"private\"};\n"
+		" each use of a backup adds {\"made\": time or day, \"complete\": bool|null}",
 	.option = option, .least = 0, .most = 1, .run = run,
 };

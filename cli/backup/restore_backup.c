@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -30,9 +31,9 @@
 #define TEXT_FILE_MAX 65536
 
 struct restoring {
-	const char *home, *named;  /* named: the folder that the user gave */
-	char from[PATH_MAX];
-	bool is_newest;            /* the newest of several backups in the given folder */
+	const char *home, *from;
+	const struct backup_search *found;
+	bool shows_progress;
 	struct made made;
 	struct restoring_keys keys;
 	struct carrying attachments;
@@ -61,14 +62,33 @@ static void on_damaged(void *ctx, const struct fault *why)
 	k->damaged++;
 }
 
-static int copy_attachments(struct restoring *k, struct fault *f)
+static int copy_attachments_of(struct restoring *k, const char *backup, struct fault *f)
 {
 	char from[PATH_MAX], to[PATH_MAX];
-	if (made_path(k->from, ATTACHMENTS, from, f) < 0 ||
+	if (made_path(backup, ATTACHMENTS, from, f) < 0 ||
 	    made_path(k->home, ATTACHMENTS, to, f) < 0)
 		return -1;
-	k->attachments = (struct carrying){ .made = &k->made, .tell = on_damaged, .ctx = k };
-	return attachments_carry(&k->attachments, from, to, f);
+	progress_start(&k->progress, _("copying attachments"), k->shows_progress);
+	const int rc = attachments_carry(&k->attachments, from, to, f);
+	progress_end(&k->progress);
+	return rc;
+}
+
+/* The node's other backups supply the attachments that the chosen one lacks. */
+static int copy_attachments(struct restoring *k, struct fault *f)
+{
+	k->attachments = (struct carrying){
+		.made = &k->made, .tell = on_damaged, .ctx = k, .progress = &k->progress,
+	};
+	int rc = copy_attachments_of(k, k->from, f);
+	k->attachments.fills_gaps = true;
+	for (unsigned i = 0; rc == 0 && i < k->found->count; i++) {
+		if (&k->found->backup[i] != k->found->chosen)
+			rc = copy_attachments_of(k, k->found->backup[i].path, f);
+	}
+	if (rc == 0)
+		manifest_report_missing(k->from, k->home, on_damaged, k);
+	return rc;
 }
 
 static int make_home(struct restoring *k, struct fault *f)
@@ -113,6 +133,28 @@ static void on_progress(void *ctx, uint64_t entries)
 	progress_update(&k->progress, 0, 0, entries);
 }
 
+static void list_uncovered(struct restoring *k, const struct home *h)
+{
+	struct fault f;
+	for (unsigned i = 0; i < k->found->count; i++) {
+		const char *path = k->found->backup[i].path;
+		if (private_covers_folder(k->home, &h->self.key, path, &f) < 0 &&
+		    f.code == FAULT_REFUSED)
+			json_array_append_new(k->others, json_path(path));
+	}
+}
+
+/* The copy of the keys that was just opened still exists, so tracd need not ask for one. */
+static void note_sealed_keys(const struct restoring *k)
+{
+	char path[PATH_MAX];
+	if (k->keys.unsealed && realpath(k->keys.sealed_path, path) &&
+	    !saved_together(k->home, path) && !strcmp(strrchr(path, '/') + 1, SEALED_KEYS)) {
+		*strrchr(path, '/') = '\0';
+		home_note_saved(k->home, "last-keys", path);
+	}
+}
+
 static int restore(struct context *c, struct restoring *k, struct backup *b, struct fault *f)
 {
 	char file[PATH_MAX], store[PATH_MAX], next[PATH_MAX];
@@ -134,7 +176,7 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 	progress_end(&k->progress);
 	if (rc < 0 || restore_rest(k, b, f) < 0)
 		return -1;
-	dated_list_uncovered(k->named, k->home, &h, k->others);
+	list_uncovered(k, &h);
 	return 0;
 }
 
@@ -179,7 +221,7 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 {
 	char n[2][NUMBER_TEXT], command[COMMAND_MAX];
 	if (c->json) {
-		return json_print(c->out, undone_json(&k->undone, json_pack(
+		return json_print(c->out, search_json(k->found, undone_json(&k->undone, json_pack(
 			"{s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O, s:o, s:I}", "home", c->home,
 			"from", json_path(k->from), "logs", (json_int_t)b->logs, "entries",
 			(json_int_t)b->entries, "own_entries", (json_int_t)b->own_entries,
@@ -188,12 +230,10 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 			"beneficiaries", k->keys.has_private ? (json_int_t)0 :
 			(json_int_t)k->keys.sealed.beneficiaries, "stayed", k->made.stayed,
 			"private", private_json(&k->counts), "keys",
-			(json_int_t)k->keys.sealed.keys)), f);
+			(json_int_t)k->keys.sealed.keys))), f);
 	}
 	if (c->quiet)
 		return 0;
-	if (k->is_newest)
-		fprintf(c->out, _("the newest backup in that directory is %s\n"), safe(k->from));
 	fprintf(c->out,
 		dngettext("trac", "%s: verified and restored %s log entry (entries that this node "
 				  "recorded itself: %s)\n",
@@ -224,24 +264,25 @@ int restore_finish(const struct context *c, bool is_complete, struct fault *f)
 	return started < 0 ? -1 : 0;
 }
 
-int restore_backup(struct context *c, const char *folder, const char *keys,
+int restore_backup(struct context *c, const struct backup_search *found, const char *keys,
 		   const char *passphrase_file, struct fault *f)
 {
 	struct restoring k = {
-		.home = c->home, .named = folder, .others = json_array(),
-		.made = { .stayed = json_array() },
+		.home = c->home, .from = found->from, .found = found, .others = json_array(),
+		.made = { .stayed = json_array() }, .shows_progress = !c->quiet && !c->json,
 	};
 	struct backup b;
-	k.is_newest = dated_find(folder, k.from);
 	k.keys = (struct restoring_keys){
-		.home = c->home, .from = keys, .backup = k.from,
+		.home = c->home, .from = keys, .backup_keys = found->keys,
 		.passphrase_file = passphrase_file, .made = &k.made,
 	};
+	search_print_choice(found, c);
 	undone_begin(&k.undone, c->home, false);
 	int rc = restore(c, &k, &b, f);
 	if (rc == 0) {
 		made_keep(&k.made, f);
 		saved_note_damage(c->home, false);
+		note_sealed_keys(&k);
 		rc = backup_print(c, &k, &b, f) < 0 ? -1
 			: restore_finish(c, json_array_size(k.others) == 0, f);
 	} else {
@@ -274,19 +315,19 @@ static int lock_store(const char *home, struct fault *f)
 	return fd;
 }
 
-static int replace_private(struct restoring *k, char aside[PATH_MAX], struct fault *f)
+static int replace_private(struct restoring *k, const struct home *h, char aside[PATH_MAX],
+			   struct fault *f)
 {
 	char file[PATH_MAX];
 	struct backup_weight weight;
-	struct home h;
-	if (home_read_keyless(k->home, &h, f) < 0 || made_path(k->from, "data.mdb", file, f) < 0)
+	if (made_path(k->from, "data.mdb", file, f) < 0)
 		return -1;
 	if (access(file, F_OK) < 0)
 		return fault_set(f, FAULT_ABSENT, "%s is missing, so this directory does not "
 						  "contain a backup", file);
-	if (!saved_is_of(k->from, &h))
+	if (!saved_is_of(k->from, h))
 		return fault_set(f, FAULT_REFUSED, "this backup belongs to another node");
-	if (store_backup_weigh(&h.self.key, file, &weight, f) < 0 ||
+	if (store_backup_weigh(&h->self.key, file, &weight, f) < 0 ||
 	    private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0 ||
 	    copy_attachments(k, f) < 0 ||
 	    private_replace(k->from, k->home, &k->made, aside, f) < 0)
@@ -302,10 +343,10 @@ static int print_replaced(struct context *c, const struct restoring *k, const ch
 			  struct fault *f)
 {
 	if (c->json)
-		return json_print(c->out, undone_json(&k->undone, json_pack(
+		return json_print(c->out, search_json(k->found, undone_json(&k->undone, json_pack(
 			"{s:s, s:o, s:o, s:o}", "home", c->home, "from", json_path(k->from),
 			"private", private_json(&k->counts),
-			"replaced", *aside ? json_path(aside) : json_null())), f);
+			"replaced", *aside ? json_path(aside) : json_null()))), f);
 	if (c->quiet)
 		return 0;
 	fprintf(c->out, _("restored the private data from the backup %s\n"), safe(k->from));
@@ -320,18 +361,28 @@ static int print_replaced(struct context *c, const struct restoring *k, const ch
 
 int restore_private(struct context *c, const char *folder, struct fault *f)
 {
-	struct restoring k = { .home = c->home, .made = { .stayed = json_array() } };
+	struct backup_search found = { 0 };
+	struct restoring k = {
+		.home = c->home, .from = found.from, .found = &found,
+		.made = { .stayed = json_array() }, .shows_progress = !c->quiet && !c->json,
+	};
 	char aside[PATH_MAX];
-	dated_find(folder, k.from);
+	struct home h;
 	const int lock = lock_store(c->home, f);
 	undone_begin(&k.undone, c->home, true);
-	int rc = lock < 0 ? -1 : replace_private(&k, aside, f);
+	int rc = lock < 0 || home_read_keyless(c->home, &h, f) < 0 ? -1
+		: search_backups(&found, folder, &h, f);
+	if (rc == 0) {
+		search_print_choice(&found, c);
+		rc = replace_private(&k, &h, aside, f);
+	}
 	if (rc == 0)
 		rc = made_keep(&k.made, f) < 0 ? -1 : print_replaced(c, &k, aside, f);
 	else
 		made_undo(&k.made);
 	if (lock >= 0)
 		close(lock);
+	search_clear(&found);
 	json_decref(k.made.stayed);
 	undone_clear(&k.undone);
 	return rc;

@@ -5,7 +5,6 @@
 
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_beside.h"
-#include "cli/backup/backup_dated.h"
 #include "cli/backup/restore_backup.h"
 #include "cli/home/home.h"
 #include "cli/output/json.h"
@@ -16,7 +15,8 @@
 
 struct rehearsal {
 	struct context *c;
-	char from[PATH_MAX];
+	const struct backup_search *found;
+	const char *from;
 	struct home home;
 	struct backup backup;
 	struct carrying attachments;
@@ -67,8 +67,7 @@ static int look_keys(struct rehearsal *k, const char *named, const char *passphr
 		     struct fault *f)
 {
 	char file[PATH_MAX], passphrase[PASSPHRASE_MAX + 1];
-	if (made_path(k->from, SEALED_KEYS, file, f) < 0)
-		return -1;
+	snprintf(file, sizeof file, "%s", k->found->keys);
 	if (named && !sealed_keys_find(named, file))
 		return fault_set(f, FAULT_ABSENT, "%s: there is no " SEALED_KEYS, named);
 	k->has_keys = access(file, F_OK) == 0;
@@ -83,7 +82,7 @@ static int look_keys(struct rehearsal *k, const char *named, const char *passphr
 	return rc;
 }
 
-static int check_look(struct rehearsal *k, const struct arguments *a, struct fault *f)
+static int check_look(struct rehearsal *k, struct fault *f)
 {
 	char folder[PATH_MAX];
 	if (look_store(k, f) < 0 || made_path(k->from, ATTACHMENTS, folder, f) < 0)
@@ -91,9 +90,8 @@ static int check_look(struct rehearsal *k, const struct arguments *a, struct fau
 	k->attachments = (struct carrying){ .tell = on_damaged, .ctx = k };
 	if (attachments_look(&k->attachments, folder, f) < 0)
 		return -1;
-	if (private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0)
-		return -1;
-	return look_keys(k, given(a, "keys"), given(a, "passphrase-file"), f);
+	manifest_report_missing(k->from, k->from, on_damaged, k);
+	return private_verify(k->from, &k->counts, f) < 0 ? -1 : archive_check(k->from, f);
 }
 
 static void print_text(const struct rehearsal *k)
@@ -123,7 +121,7 @@ static void print_text(const struct rehearsal *k)
 static int check_print(const struct rehearsal *k, struct fault *f)
 {
 	if (k->c->json)
-		return json_print(k->c->out, json_pack(
+		return json_print(k->c->out, search_json(k->found, json_pack(
 			"{s:o, s:s, s:I, s:I, s:I, s:I, s:b, s:b, s:I, s:I, s:O, s:o}",
 			"from", json_path(k->from), "member", k->home.self.name,
 			"entries", (json_int_t)k->backup.entries,
@@ -132,23 +130,29 @@ static int check_print(const struct rehearsal *k, struct fault *f)
 			"review", (json_int_t)k->counts.review, "sealed", (int)k->has_keys,
 			"opened", (int)k->opened, "keys", (json_int_t)k->sealed.keys,
 			"beneficiaries", (json_int_t)k->sealed.beneficiaries,
-			"damaged", k->damaged, "private", private_json(&k->counts)), f);
+			"damaged", k->damaged, "private", private_json(&k->counts))), f);
 	if (!k->c->quiet)
 		print_text(k);
 	return 0;
 }
 
-int restore_check(struct context *c, const struct arguments *a, struct fault *f)
+int restore_check(struct context *c, const struct backup_search *found, const char *keys,
+		  const char *passphrase_file, struct fault *f)
 {
-	struct rehearsal k = { .c = c, .damaged = json_array() };
-	dated_find(given(a, "check"), k.from);
-	int rc = check_look(&k, a, f);
+	struct rehearsal k = { .c = c, .found = found, .from = found->from, .damaged = json_array() };
+	search_print_choice(found, c);
+	int rc = check_look(&k, f);
+	if (rc == 0)
+		rc = look_keys(&k, keys, passphrase_file, f);
 	if (rc == 0)
 		rc = check_print(&k, f);
 	if (rc == 0 && json_array_size(k.damaged) > 0)
 		rc = fault_set(f, FAULT_UNPROVED, "%s: %zu attachments are damaged. Make a new "
 						  "backup while the node still has the originals",
 						  k.from, json_array_size(k.damaged));
+	if (rc == 0 && found->chosen && found->chosen->state < BACKUP_UNLISTED)
+		rc = fault_set(f, FAULT_UNPROVED, "%s is not a complete backup. If the node still "
+						  "runs, make a new backup", k.from);
 	json_decref(k.damaged);
 	return rc;
 }

@@ -59,7 +59,7 @@ static int put_back(void *ctx, const char *name, struct span secret, struct faul
 	struct restoring_keys *k = ctx;
 	const bool is_private = !strncmp(name, "private/", 8), is_home = !strncmp(name, "home/", 5);
 	char path[PATH_MAX], folder[PATH_MAX];
-	if ((is_private && k->has_private) || (is_home && k->backup))
+	if ((is_private && k->has_private) || (is_home && k->backup_keys))
 		return 0;
 	if (is_home)
 		return made_path(k->home, name + 5, path, f) < 0 ? -1
@@ -96,14 +96,13 @@ static bool find_sealed(const struct restoring_keys *k, char out[PATH_MAX])
 	if (k->from)
 		return sealed_keys_find(k->from, out);
 	const bool lacks_none = k->has_private && has(k->home, "keys/sign.key");
-	return !lacks_none && home_path(k->backup, SEALED_KEYS, out) && access(out, F_OK) == 0;
+	return !lacks_none && *k->backup_keys && sealed_keys_find(k->backup_keys, out);
 }
 
 int restore_keys(struct restoring_keys *k, struct fault *f)
 {
-	char sealed[PATH_MAX];
 	k->has_private = has(k->home, "private");
-	if (find_sealed(k, sealed) && unseal(k, sealed, f) < 0)
+	if (find_sealed(k, k->sealed_path) && unseal(k, k->sealed_path, f) < 0)
 		return -1;
 	for (size_t i = 0; i < sizeof key_file / sizeof *key_file; i++) {
 		if (copy_key(k, key_file[i].name, key_file[i].needed, f) < 0)

@@ -8,13 +8,14 @@
 struct restoring_keys {
 	const char *home;
 	const char *from;                /* --keys: a folder or a file; may be NULL */
-	const char *backup;              /* the backup; its keys.sealed may be used. NULL: none */
+	const char *backup_keys;         /* sealed keys found with the backup, or ""; NULL: no backup */
 	const char *passphrase_file;     /* NULL: ask in the terminal */
 	struct made *made;
 
 	/* results */
 	bool unsealed;                   /* from a keys.sealed file, which held: */
 	struct sealed_count sealed;
+	char sealed_path[PATH_MAX];
 	bool has_private;                /* the home already had private/, which stays as it is */
 };
 

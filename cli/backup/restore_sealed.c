@@ -5,7 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/backup/backup_dated.h"
 #include "cli/backup/restore_backup.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/home/home.h"
@@ -61,9 +60,11 @@ static int restore_older(struct context *c, const struct arguments *a, struct fa
 
 static bool find_backup_in(const char *folder, const struct home *h, char out[PATH_MAX])
 {
-	char store[PATH_MAX];
-	dated_find(folder, out);
-	return home_path(out, "data.mdb", store) && access(store, F_OK) == 0 && saved_is_of(out, h);
+	struct backup_search found;
+	const bool has = search_backups(&found, folder, h, &(struct fault){ 0 }) == 0 && found.chosen;
+	snprintf(out, PATH_MAX, "%s", found.from);
+	search_clear(&found);
+	return has;
 }
 
 /* Finds a backup of the restored node: next to its sealed keys, or else a nightly one. */

@@ -6,14 +6,19 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
 #include "store/home/saved.h"
 #include "store/private/db.h"
 
 #define HASH_DIGITS 64
 
+void drive_name_folder(const struct home *node, char out[NAME_MAX + 1])
+{
+	const char *name = *node->standalone ? node->standalone : node->self.name;
+	snprintf(out, NAME_MAX + 1, BACKUP_FOLDER "%.*s", (int)strcspn(name, "./"), name);
+}
+
 const char *const backup_file[] = { "data.mdb", PRIVATE_FILE, (PRIVATE_FILE "-journal"),
-				    ARCHIVE_FILE,
+				    ARCHIVE_FILE, MANIFEST_FILE, ".new",
 				    /* Versions before 1.0.0 wrote these six. */
 				    "review.jsonl", "people", "notes", "texts", "households",
 				    "recipients",

@@ -2,11 +2,22 @@
 #ifndef TRAC_HOME_DRIVE_FILES_H
 #define TRAC_HOME_DRIVE_FILES_H
 
+#include <limits.h>
 #include <stdbool.h>
+
+#include "cli/home/home.h"
 
 #define ARCHIVE_FILE "home.tar.gz"
 #define ATTACHMENTS "attachments"
+#define MANIFEST_FILE "manifest"
 #define SYNC_SUFFIX ".trac"
+
+/* A node's backups on a drive are DRIVE/tracd-NAME/DATE, with the first name that the node had. */
+#define BACKUP_FOLDER "tracd-"
+void drive_name_folder(const struct home *node, char out[NAME_MAX + 1]);
+/* A drive keeps few backups, because on FAT each has its own copy of the photos. */
+#define DRIVE_KEEP 3
+#define DRIVE_KEEP_DAYS 30
 
 /* These are the files of a backup other than its attachments, in the order of their deletion. A
  * crash may leave some as NAME.new. The list ends with NULL. */

@@ -2,6 +2,7 @@
 #include "cli/node/admin.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <sched.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,12 +12,13 @@
 #include <unistd.h>
 
 #include "cli/home/client.h"
+#include "cli/node/drives.h"
 #include "cli/node/init.h"
 #include "cli/node/standalone.h"
-#include "cli/node/sync.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
 #include "cli/output/program.h"
+#include "cli/output/progress.h"
 #include "proto/members/invitation.h"
 #include "store/files/beside.h"
 #include "store/files/folder.h"
@@ -26,6 +28,7 @@
 #define VALUES_MAX 4
 #define INPUT_BYTES_MAX 4096
 #define OUTPUT_BYTES_MAX ((size_t)1 << 20)
+#define PROGRESS_LINE "progress "
 #define PKEXEC "/usr/bin/pkexec"
 /* The exit codes of pkexec when the user has cancelled, and when polkit has refused. */
 #define PKEXEC_CANCELLED 126
@@ -49,9 +52,10 @@ static int run_verb(struct request *r, const struct verb *verb, const struct arg
 
 static int check_drive(const char *drive, struct fault *f)
 {
-	char offered[STICKS_SHOWN_MAX][PATH_MAX];
-	for (unsigned i = sticks_find(offered); i-- > 0;) {
-		if (strcmp(offered[i], drive) != 0)
+	static struct drives offered;
+	drives_find(&offered, true);
+	for (unsigned i = 0; i < offered.count; i++) {
+		if (strcmp(offered.drive[i].path, drive) != 0)
 			continue;
 		if (access(drive, W_OK) == 0)
 			return 0;
@@ -89,33 +93,24 @@ static int enter_drive(const struct request *r, const char *drive, struct fault 
 
 static int back_up_with(struct request *r, struct arguments *a, struct fault *f)
 {
-	char folder[PATH_MAX], *operand = folder;
-	struct home h;
+	char *operand = (char *)(r->is_elevated ? "." : r->value[0]);
 	const char *drive = r->value[0];
-	if (home_read_keyless(r->context.home, &h, f) < 0
-	    || (r->is_elevated ? enter_drive(r, drive, f) : check_drive(drive, f)) < 0)
+	if ((r->is_elevated ? enter_drive(r, drive, f) : check_drive(drive, f)) < 0)
 		return -1;
-	/* Joining a network renames the node, but its backups must stay in one folder. */
-	const char *name = *h.standalone ? h.standalone : h.self.name;
-	snprintf(folder, sizeof folder, "%s/" ADMIN_FOLDER "%.*s", r->is_elevated ? "." : drive,
-		 (int)strcspn(name, "./"), name);
 	a->count = 1;
 	a->operand = &operand;
 	return run_verb(r, &verb_backup, a, f);
 }
 
-/* Few backups are kept, because on FAT each has its own copy of the photos. */
-#define KEPT { "keep", "3" }, { "keep-days", "30" }
-
 static int back_up(struct request *r, struct fault *f)
 {
-	return back_up_with(r, &(struct arguments){ .given_count = 2, .given = { KEPT } }, f);
+	return back_up_with(r, &(struct arguments){ 0 }, f);
 }
 
 static int copy_keys(struct request *r, struct fault *f)
 {
-	struct arguments a = { .given_count = 4,
-			       .given = { KEPT, { "keys", "" }, { "passphrase-file", "-" } } };
+	struct arguments a = { .given_count = 2,
+			       .given = { { "keys", "" }, { "passphrase-file", "-" } } };
 	const struct span passphrase = { (const uint8_t *)r->value[1], strlen(r->value[1]) };
 	const int fd = memfd_create("passphrase", MFD_CLOEXEC);
 	const bool is_input = fd >= 0 && folder_write(fd, passphrase, 0) == 0
@@ -222,6 +217,12 @@ static int read_values(struct buffer *input, const char *value[VALUES_MAX + 1], 
 	return rest.size ? refuse_request(f) : 0;
 }
 
+static void print_progress(uint64_t done, uint64_t total, uint64_t count)
+{
+	printf(PROGRESS_LINE "%" PRIu64 " %" PRIu64 " %" PRIu64 "\n", done, total, count);
+	fflush(stdout);
+}
+
 int admin_serve(const char *operation)
 {
 	const char *value[VALUES_MAX + 1] = { 0 }, *caller = getenv("PKEXEC_UID");
@@ -236,6 +237,7 @@ int admin_serve(const char *operation)
 	struct fault f = { 0 };
 	struct buffer input;
 	buffer_init(&input, INPUT_BYTES_MAX);
+	progress_tell(print_progress);
 	/* A command may print its result and then fail; the caller gets only one of the two. */
 	r.context.out = open_memstream(&result, &size);
 	int rc = r.context.out && caller && getuid() == 0 ? read_values(&input, value, &f)
@@ -280,6 +282,19 @@ static int read_reply(int code, const char *output, FILE *out, struct fault *f)
 	return -1;
 }
 
+static bool relay_progress(const char *line)
+{
+	struct progress progress;
+	char *next;
+	if (strncmp(line, PROGRESS_LINE, strlen(PROGRESS_LINE)) != 0)
+		return false;
+	const uint64_t done = strtoull(line + strlen(PROGRESS_LINE), &next, 10);
+	const uint64_t total = strtoull(next, &next, 10);
+	progress_start(&progress, "", false);
+	progress_update(&progress, done, total, strtoull(next, NULL, 10));
+	return true;
+}
+
 static int run_elevated(const char *operation, const char *const *value, FILE *out, struct fault *f)
 {
 	char helper[PATH_MAX];
@@ -296,7 +311,8 @@ static int run_elevated(const char *operation, const char *const *value, FILE *o
 	for (; *value; value++)
 		write_format(&input, "%s\n", *value);
 	const struct program pkexec = { .argv = (char *const *)argv,
-					.bytes = { input.data, input.used } };
+					.bytes = { input.data, input.used },
+					.consume_line = relay_progress };
 	int rc = input.failed ? fault_set(f, FAULT_INPUT, "the text is too long. Shorten it") : 0;
 	if (rc == 0) {
 		const int code = program_run(&pkexec, &output);

@@ -6,7 +6,7 @@
  *	join       INVITATION: only for a standalone workshop
  *	directory  the settings directory_accepts, contact, directory_hours and directory_contact
  *
- * DRIVE is the mount point of a USB drive that sticks_find() offers to the user who asks.
+ * DRIVE is the mount point of a drive that drives_find() offers to the user who asks.
  *
  * The owner of a home runs them in the calling process. For the installed node, other users run the
  * program tracd-admin through pkexec, which asks for an administrator's password each time. That
@@ -20,16 +20,13 @@
 
 #include "proto/wire/fault.h"
 
-/* A backup goes to this folder of the drive, followed by the first name that the node had. */
-#define ADMIN_FOLDER "tracd-"
-
 /* Runs an operation, and prints the JSON of its command to out. value ends with NULL. Call it in a
  * process that ends afterwards: it may change the user and the standard input. */
 int admin_request(const char *home, const char *operation, const char *const *value, FILE *out,
 		  struct fault *f);
 
-/* The work of tracd-admin. Prints the JSON of the command, or {"code", "text", "parts"} of a fault,
- * and returns the exit code. */
+/* The work of tracd-admin. Prints lines "progress DONE TOTAL COUNT", then the JSON of the command or
+ * {"code", "text", "parts"} of a fault. Returns the exit code. */
 int admin_serve(const char *operation);
 
 #endif

@@ -14,6 +14,7 @@
 
 #include "cli/home/client.h"
 #include "cli/home/conf_file.h"
+#include "cli/home/drive_files.h"
 #include "cli/home/home.h"
 #include "cli/home/sealed_keys.h"
 #include "cli/home/statement.h"
@@ -805,14 +806,15 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 
 /* --- its keys, sealed on another disk from the first day --- */
 
-/* Makes FOLDER/MEMBER/keys.sealed: a stick may have the keys of many nodes. */
+/* Makes FOLDER/tracd-NAME/keys.sealed: a stick may have the keys of many nodes. */
 static int seal_to(const struct plan *p, const char *home, const char *folder, char place[PATH_MAX],
 		   struct fault *f)
 {
-	char passphrase[PASSPHRASE_MAX + 1], whole[PATH_MAX], path[PATH_MAX];
+	char passphrase[PASSPHRASE_MAX + 1], whole[PATH_MAX], path[PATH_MAX], name[NAME_MAX + 1];
 	struct sealed_keys sealed = { 0 };
 	struct owner was;
-	if (!realpath(folder, whole) || !home_path(whole, p->home.self.name, place) ||
+	drive_name_folder(&p->home, name);
+	if (!realpath(folder, whole) || !home_path(whole, name, place) ||
 	    !home_path(place, SEALED_KEYS, path))
 		return fault_set(f, FAULT_INPUT, "the directory %s does not exist. Check that the "
 						 "disk is mounted", safe(folder));

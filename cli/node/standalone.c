@@ -6,6 +6,7 @@
 
 #include "cli/home/client.h"
 #include "cli/home/conf_file.h"
+#include "cli/home/drive_files.h"
 #include "cli/home/log_held.h"
 #include "cli/node/init.h"
 #include "cli/output/clock.h"
@@ -301,13 +302,31 @@ static bool await_admission(const char *home)
 	return true;
 }
 
-void standalone_offer_backup(struct context *c)
+/* Uses the layout of a drive, wherever the disk is mounted. */
+static int back_up_with_keys(struct context *c, const char *disk, struct fault *f)
 {
 	extern const struct verb verb_backup;
-	char folder[ANSWER_MAX], text[FAULT_TEXT_MAX], *operand = folder;
+	char name[NAME_MAX + 1], folder[PATH_MAX], keep[8], days[8], *operand = folder;
 	const struct arguments a = {
-		.given_count = 1, .given = { { "keys", "" } }, .count = 1, .operand = &operand
+		.given_count = 3,
+		.given = { { "keys", "" }, { "keep", keep }, { "keep-days", days } },
+		.count = 1,
+		.operand = &operand
 	};
+	struct home h;
+	if (home_read_keyless(c->home, &h, f) < 0)
+		return -1;
+	drive_name_folder(&h, name);
+	snprintf(keep, sizeof keep, "%d", DRIVE_KEEP);
+	snprintf(days, sizeof days, "%d", DRIVE_KEEP_DAYS);
+	if (access(disk, F_OK) < 0 || strstr(disk, name) || !home_path(disk, name, folder))
+		snprintf(folder, sizeof folder, "%s", disk);
+	return verb_backup.run(c, &a, f);
+}
+
+void standalone_offer_backup(struct context *c)
+{
+	char folder[ANSWER_MAX], text[FAULT_TEXT_MAX];
 	struct fault f;
 	if (c->json || c->quiet || !person_is_there(c->out) || !await_admission(c->home))
 		return;
@@ -317,7 +336,8 @@ void standalone_offer_backup(struct context *c)
 	for (;;) {
 		fputs(_("Directory for the backup (Enter: later): "), c->out);
 		fflush(c->out);
-		if (person_answer(folder, &f) < 0 || !*folder || verb_backup.run(c, &a, &f) == 0)
+		if (person_answer(folder, &f) < 0 || !*folder
+		    || back_up_with_keys(c, folder, &f) == 0)
 			return;
 		fprintf(c->out, "  %s\n", lang_fault(&f, text));
 	}

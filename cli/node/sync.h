@@ -54,16 +54,6 @@ int sheets_keep(struct sheets *s, struct fault *f);
 /* Removes the new file, unless it was kept. */
 void sheets_close(struct sheets *s);
 
-/* More than any machine of a workshop has sockets for. */
-#define STICKS_SHOWN_MAX 8
-
-/* Where they are mounted; returns the number. Looks at each, which takes long if it is broken. */
-unsigned sticks_find(char folder[STICKS_SHOWN_MAX][PATH_MAX]);
-/* Whether a medium is mounted there now. Looks at none. */
-bool sticks_has(const char *folder);
-/* How many media are mounted there, whatever they are. Looks at none. */
-unsigned sticks_count(void);
-
 /* A workshop that asks on the stick to be admitted. */
 struct sync_asks {
 	char name[MEMBER_NAME_MAX + 1], title[TITLE_MAX + 1], vkey[VKEY_TEXT_MAX];

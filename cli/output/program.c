@@ -33,15 +33,33 @@ static _Noreturn void program_become(const struct program *p, int in, int out)
 	_exit(PROGRAM_ABSENT);
 }
 
+/* Offers the complete lines from *start on to the caller, and removes those that it consumes. */
+static void offer_lines(const struct program *p, struct buffer *said, size_t *start)
+{
+	uint8_t *end;
+	while (*start < said->used && (end = memchr(said->data + *start, '\n', said->used - *start))) {
+		const size_t next = (size_t)(end + 1 - said->data);
+		if (p->consume_line((const char *)said->data + *start)) {
+			memmove(said->data + *start, end + 1, said->used - next);
+			said->used -= next - *start;
+		} else {
+			*start = next;
+		}
+	}
+}
+
 /* Reads to the end, also what has no room, so that the program never waits for us. */
-static void program_hear(int from, struct buffer *said)
+static void program_hear(const struct program *p, int from, struct buffer *said)
 {
 	char part[4096];
+	size_t line_start = 0;
 	ssize_t got;
 	while ((got = read(from, part, sizeof part)) > 0 || (got < 0 && errno == EINTR)) {
 		const size_t room = said->max - said->used - 1;
 		if (got > 0)
 			write_bytes(said, part, (size_t)got < room ? (size_t)got : room);
+		if (p->consume_line)
+			offer_lines(p, said, &line_start);
 	}
 	write_u8(said, 0);
 }
@@ -60,7 +78,7 @@ int program_run(const struct program *p, struct buffer *said)
 		program_become(p, in, ends[1]);
 	close(in);
 	close(ends[1]);
-	program_hear(ends[0], said);
+	program_hear(p, ends[0], said);
 	close(ends[0]);
 	while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
 		;

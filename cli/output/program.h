@@ -13,6 +13,8 @@ struct program {
 	struct span bytes;         /* the same of any kind; size 0: nothing */
 	int file;                  /* a descriptor to read instead of both; 0: none */
 	uint64_t file_max;         /* no file that it writes grows larger; 0: no limit */
+	/* Sees each line at once, ended by its newline, and returns true to drop it. Optional. */
+	bool (*consume_line)(const char *line);
 };
 
 /* Waits for its end. said gets its output and its errors, and a NUL; what is more than fits is

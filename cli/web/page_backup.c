@@ -2,10 +2,11 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include "cli/home/drive_files.h"
 #include "cli/home/home.h"
 #include "cli/home/sealed_keys.h"
 #include "cli/node/admin.h"
-#include "cli/node/sync.h"
+#include "cli/node/drives.h"
 #include "cli/output/clock.h"
 #include "cli/web/page_settings.h"
 #include "cli/web/page_welcome.h"
@@ -15,11 +16,6 @@
 /* The note about the last backup is green for this long. */
 #define RECENT_DAYS 7
 
-struct drives {
-	char folder[STICKS_SHOWN_MAX][PATH_MAX];
-	unsigned count;
-};
-
 static const char *name_of(const char *drive)
 {
 	return foreign(strrchr(drive, '/') + 1);
@@ -28,7 +24,7 @@ static const char *name_of(const char *drive)
 /* The name of the drive for a backup of this page, else the whole place. */
 static const char *describe_place(const char *place)
 {
-	const char *own = strstr(place, "/" ADMIN_FOLDER);
+	const char *own = strstr(place, "/" BACKUP_FOLDER);
 	const char *slash = own ? memrchr(place, '/', (size_t)(own - place)) : NULL;
 	return foreign(slash ? ui_text("%.*s", (int)(own - slash - 1), slash + 1) : place);
 }
@@ -95,24 +91,38 @@ static void write_last(struct visit *v, const struct saved *copy)
 static void write_choice(struct visit *v, const struct drives *d)
 {
 	if (d->count == 1) {
-		form_hidden(v, "drive", d->folder[0]);
+		form_hidden(v, "drive", d->drive[0].path);
 		return;
 	}
 	html(v, "<fieldset><legend>%s</legend><div class=\"chips\">", _("USB drive"));
 	for (unsigned i = 0; i < d->count; i++)
 		html(v,
 		     "<label><input type=\"radio\" name=\"drive\" value=\"%s\" required>%s</label>",
-		     foreign(d->folder[i]), name_of(d->folder[i]));
+		     foreign(d->drive[i].path), name_of(d->drive[i].path));
 	html(v, "</div></fieldset>\n");
 }
 
-static void write_drive(struct visit *v, const char *drive)
+static void write_confirmations(struct visit *v, const struct drives *d)
+{
+	for (const struct drive *drive = d->drive; drive < d->drive + d->count; drive++) {
+		if (drive->needs_confirmation)
+			html(v,
+			     "<p><label><input type=\"checkbox\" name=\"ours%u\" value=\"%s\"%s> %s</label></p>\n",
+			     (unsigned)(drive - d->drive), foreign(drive->path),
+			     d->count == 1 ? " required" : "",
+			     ui_text(_("\"%s\" is the workshop's disk, not a donor's"),
+				     name_of(drive->path)));
+	}
+}
+
+static void write_drive(struct visit *v, const struct drive *drive)
 {
 	char size[NUMBER_TEXT];
 	struct statvfs s;
-	const bool is_known = statvfs(drive, &s) == 0;
-	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("usb-drive")), NULL,
-		     ui_text(_("USB drive \"%s\""), name_of(drive)),
+	const bool is_known = statvfs(drive->path, &s) == 0, is_other = drive->needs_confirmation;
+	ui_row_begin(v, ui_tile(UI_PLAIN, is_other ? ICON("hdd") : ICON("usb-drive")), NULL,
+		     ui_text(is_other ? _("Other disk \"%s\"") : _("USB drive \"%s\""),
+			     name_of(drive->path)),
 		     is_known ? ui_text(_("Free space: %s"),
 					size_text(s.f_bavail * s.f_frsize, v->page.french, size))
 			      : "");
@@ -123,7 +133,7 @@ static void write_drive(struct visit *v, const char *drive)
 static void write_backup_form(struct visit *v, const struct drives *d)
 {
 	form_begin(v, "/backup/start",
-		   ui_text(" class=\"card next\" data-sticks=\"%u\"", sticks_count()));
+		   ui_text(" class=\"card next\" data-sticks=\"%u\"", drives_count()));
 	html(v, "<header><h2>%s</h2></header>\n", _("Back up to a USB drive"));
 	if (!d->count) {
 		ui_empty(v, ICON("usb-drive"), _("Plug in a USB drive"),
@@ -134,8 +144,9 @@ static void write_backup_form(struct visit *v, const struct drives *d)
 	write_choice(v, d);
 	html(v, "<ul class=\"rows\">\n");
 	for (unsigned i = 0; i < d->count; i++)
-		write_drive(v, d->folder[i]);
+		write_drive(v, &d->drive[i]);
 	html(v, "</ul>\n");
+	write_confirmations(v, d);
 	settings_write_button(
 		v, _("Will be copied"),
 		_("<strong>The whole workshop, including names and photos.</strong> The copy is "
@@ -163,6 +174,7 @@ static void write_keys_fields(struct visit *v, const struct drives *d)
 		return;
 	}
 	write_choice(v, d);
+	write_confirmations(v, d);
 	write_passphrase(v, "passphrase",
 			 ui_text(_("Passphrase <small>At least %d characters</small>"),
 				 PASSPHRASE_MIN));
@@ -213,7 +225,8 @@ static void write_page(struct visit *v, const char *done)
 	else
 		write_state(v, &copy);
 	const bool may_change = settings_may_change(v);
-	d.count = may_change ? sticks_find(d.folder) : 0;
+	if (may_change)
+		drives_find(&d, true);
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
 	if (may_change)
 		write_backup_form(v, &d);
@@ -251,11 +264,29 @@ static void show_done(struct visit *v, const struct task *t, const json_t *done)
 		frame_admin(v, json_string_value(json_array_get(left_out, i)));
 }
 
+/* A backup holds names, which must not leave on a donor's disk. */
+static int check_confirmed(const struct visit *v, struct fault *f)
+{
+	static struct drives d;
+	const char *chosen = visit_arg(v, "drive");
+	bool is_refused = false;
+	drives_find(&d, true);
+	for (unsigned i = 0; i < d.count; i++)
+		is_refused |= d.drive[i].needs_confirmation && !strcmp(d.drive[i].path, chosen);
+	for (unsigned i = 0; is_refused && i < DRIVES_MAX; i++)
+		is_refused = strcmp(visit_arg(v, ui_text("ours%u", i)), chosen) != 0;
+	return !is_refused ? 0
+			   : fault_set(f, FAULT_INPUT,
+				       "this disk could be a donor's. Tick the box to confirm that "
+				       "it belongs to the workshop, or choose another drive");
+}
+
 static int back_up(void *visit, FILE *out, struct fault *f)
 {
 	const struct visit *v = visit;
 	const char *const value[] = { visit_arg(v, "drive"), NULL };
-	return admin_request(v->web->c->home, "backup", value, out, f);
+	return check_confirmed(v, f) < 0 ? -1
+					 : admin_request(v->web->c->home, "backup", value, out, f);
 }
 
 static int copy_keys(void *visit, FILE *out, struct fault *f)
@@ -264,7 +295,8 @@ static int copy_keys(void *visit, FILE *out, struct fault *f)
 	const char *const value[] = { visit_arg(v, "drive"), visit_arg(v, "passphrase"), NULL };
 	if (strcmp(value[1], visit_arg(v, "again")) != 0)
 		return fault_set(f, FAULT_INPUT, "the two passphrases differ. Try again");
-	return admin_request(v->web->c->home, "keys", value, out, f);
+	return check_confirmed(v, f) < 0 ? -1
+					 : admin_request(v->web->c->home, "keys", value, out, f);
 }
 
 static int start_backup(struct visit *v, struct fault *f)

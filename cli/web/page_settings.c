@@ -8,6 +8,7 @@
 #include "cli/home/client.h"
 #include "cli/home/public_address.h"
 #include "cli/node/doctor.h"
+#include "cli/node/drives.h"
 #include "cli/node/status.h"
 #include "cli/node/sync.h"
 #include "cli/output/clock.h"
@@ -74,17 +75,17 @@ int settings_start(struct visit *v, task_work *work, const char *tab, task_show 
 /* --- a stick that is plugged in --- */
 
 /* A button for each stick, to exchange by it, or to sign for it. */
-static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned count, bool signs)
+static void write_buttons(struct visit *v, const struct drives *d, bool signs)
 {
 	html(v, "<div class=\"actions\">");
-	for (unsigned i = 0; i < count; i++) {
+	for (unsigned i = 0; i < d->count; i++) {
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
-		     foreign(folder[i]));
+		     foreign(d->drive[i].path));
 		html(v,
 		     signs ? _("Allow signing after the USB drive \"%s\" brings back a hub's "
 			       "answer")
 			   : _("Exchange records through the USB drive \"%s\""),
-		     foreign(strrchr(folder[i], '/') + 1));
+		     foreign(strrchr(d->drive[i].path, '/') + 1));
 		html(v, "</button>\n");
 	}
 	html(v, "</div>\n");
@@ -92,20 +93,20 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 
 void stick_offer(struct visit *v, const char *none)
 {
-	char folder[STICKS_SHOWN_MAX][PATH_MAX];
-	const unsigned count = sticks_find(folder);
-	if (count || none) {
-		html(v, "<section class=\"card\" data-sticks=\"%u\">\n", sticks_count());
+	struct drives d;
+	drives_find(&d, false);
+	if (d.count || none) {
+		html(v, "<section class=\"card\" data-sticks=\"%u\">\n", drives_count());
 		html(v, "<h2>%s</h2>\n", _("USB drive"));
 	} else {
-		html(v, "<section hidden data-sticks=\"%u\">", sticks_count());
+		html(v, "<section hidden data-sticks=\"%u\">", drives_count());
 	}
-	if (count) {
+	if (d.count) {
 		form_begin(v, "/stick/exchange", " class=\"stack\"");
 		html(v, "<p>%s</p>\n",
 		     _("A USB drive is plugged in. It can carry records between workshops and hubs "
 		       "without a network."));
-		write_buttons(v, folder, count, false);
+		write_buttons(v, &d, false);
 		html(v, "</form>\n");
 	} else if (none) {
 		html(v, "<p>%s</p>\n", none);
@@ -116,9 +117,9 @@ void stick_offer(struct visit *v, const char *none)
 /* Nobody types the name of a node by habit. */
 static void ask_sign(struct visit *v)
 {
-	char folder[STICKS_SHOWN_MAX][PATH_MAX];
-	const unsigned count = sticks_find(folder);
-	if (!count || !v->who->is_here)
+	struct drives d;
+	drives_find(&d, false);
+	if (!d.count || !v->who->is_here)
 		return;
 	form_begin(v, "/stick/exchange", " class=\"card prose\"");
 	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Is this workshop offline?"),
@@ -128,7 +129,7 @@ static void ask_sign(struct visit *v)
 	html(v, _("To continue, type the identifier of this workshop, %s: "),
 	     foreign(v->web->member));
 	html(v, "<input name=\"node\" required autocomplete=\"off\"></label>\n");
-	write_buttons(v, folder, count, true);
+	write_buttons(v, &d, true);
 	html(v, "</form>\n");
 }
 
@@ -187,7 +188,7 @@ static int exchange(struct visit *v, struct fault *f)
 	const struct task *t = task_running(v->web, show_done);
 	if (t)
 		return visit_go(v, "/task/%u", t->id);
-	if (!sticks_has(folder))
+	if (!drive_is_mounted(folder))
 		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED,
@@ -204,7 +205,7 @@ static int show_stick(struct visit *v, struct fault *f)
 	(void)f;
 	if (!strcmp(v->rest, "count")) {
 		snprintf(v->type, sizeof v->type, "text/plain");
-		write_format(&v->out, "%u", sticks_count());
+		write_format(&v->out, "%u", drives_count());
 		return 0;
 	}
 	frame_titled(v, _("Exchange without a network"));

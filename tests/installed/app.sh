@@ -74,13 +74,23 @@ saves_attachments() {
 		echo $DRIVE | pkexec /usr/libexec/tracd/tracd-admin backup || exit" |
 		tee /dev/stderr | grep '"attachments": 1,'
 }
+# The limit on the size of files kills the last backup while it copies the large attachment.
+interrupts_backup() {
+	at desk sh -ec "trac note 5CG8123ABC 'new battery'
+		trac backup $DRIVE/tracd
+		head -c 12000000 /dev/urandom >/srv/large
+		trac attach /srv/large
+		if (ulimit -f 16000; trac backup $DRIVE); then exit 1; fi
+		test -n \"\$(find $FOLDER -name manifest -empty)\""
+}
 restores() {
 	at desk systemctl stop tracd
 	at desk tar -cP "$DRIVE" | at second tar -xP
 	echo 'quatre mots pour un été' | at second runuser -u marie -- \
-		sudo trac restore --from "$FOLDER" --passphrase-file -
+		sudo trac restore --keys "$DRIVE" --passphrase-file -
+	[ "$(at second find /var/lib/tracd/attachments -regex '.*/[0-9a-f]+' | wc -l)" = 1 ]
 	at second systemctl start tracd
-	at second runuser -u marie -- sh -ec 'trac show 5CG8123ABC
+	at second runuser -u marie -- sh -ec 'trac note 5CG8123ABC | grep "new battery"
 		trac record received serial=5CG8456DEF origin=external donor_type=company'
 	wait_for "the restored workshop publishes" at second trac --home /srv/authority show 5CG8456DEF
 }
@@ -93,4 +103,5 @@ step "a network invites a workshop" founds
 step "its manager records, backs up and joins in the browser, through polkit" uses_browser
 step "tracd-admin refuses other directories, options, and links on the drive" helper_is_strict
 step "its backup includes the attachments" saves_attachments
-step "the backup restores on the second computer, which then publishes" restores
+step "the drive gets a newer backup in another directory, and an interrupted one" interrupts_backup
+step "the newest data restore on the second computer, which then publishes" restores

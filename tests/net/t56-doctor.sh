@@ -107,12 +107,12 @@ answer 'new passphrase' "$(cat "$WORK/words")"
 answer 'repeat the passphrase:' "$(cat "$WORK/words")"
 wait "$asking" || fail "$(cat "$WORK/typed")"
 exec {hands}>&-
-grep -q "^The encrypted keys are in $ELSEWHERE/beta\. " "$WORK/typed" || fail "$(cat "$WORK/typed")"
+grep -q "^The encrypted keys are in $ELSEWHERE/tracd-beta\. " "$WORK/typed" || fail "$(cat "$WORK/typed")"
 start beta
-doctor beta 77 "ok  keys  *an encrypted copy of the keys is in $ELSEWHERE/beta"
+doctor beta 77 "ok  keys  *an encrypted copy of the keys is in $ELSEWHERE/tracd-beta"
 stop beta
 mv "$WORK/beta" "$WORK/lost"
-trac beta restore --keys "$ELSEWHERE/beta" --passphrase-file "$WORK/words" >/dev/null
+trac beta restore --keys "$ELSEWHERE/tracd-beta" --passphrase-file "$WORK/words" >/dev/null
 cmp "$WORK/lost/keys/sign.key" "$WORK/beta/keys/sign.key" || fail "another key came back"
 rm -r "$WORK/lost"
 

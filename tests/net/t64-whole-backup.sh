@@ -102,7 +102,7 @@ grep -q "waiting for review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
 told "encrypted keys: not verified" trac elsewhere restore --check "$SAVED" </dev/null
 [ ! -e "$WORK/elsewhere" ] || fail "a rehearsal made a home"
 refused "passphrase is wrong" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
-refused "does not contain a backup" trac alpha restore --check "$WORK"
+refused "does not contain a backup" trac alpha restore --check "$WORK/alpha/keys"
 sums "$SAVED" | cmp - "$WORK/was" || fail "a rehearsal changed the backup"
 
 say "a damaged attachment is found, and mended by the next backup"
@@ -118,7 +118,7 @@ size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db{,}} | wc -c) # and its
 if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
 	refused "everything was saved except the attachments: .* No space left" trac alpha backup "$WORK/tight/saved"
-	told "attachments: 0" trac alpha restore --check "$WORK/tight/saved"
+	refused "not a complete backup" trac alpha restore --check "$WORK/tight/saved"
 else
 	say "not possible: a small disk needs root to mount one"
 fi
@@ -186,7 +186,7 @@ for trac in "${released[@]/%//trac}"; do
 done
 
 say "a backup with the files of the released version is one, too"
-rm -r "$last/attachments" "$last/private.db" "$last/home.tar.gz" "$last/keys.sealed"
+rm -r "$last/manifest" "$last/attachments" "$last/private.db" "$last/home.tar.gz" "$last/keys.sealed"
 rm -r "$WORK/alpha"
 told "no keys are in this backup" trac alpha restore --check "$SAVED"
 told "beneficiaries were not restored. If you" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"

@@ -30,6 +30,22 @@ await p.sees("Branchez une clé USB")
 check(!await page.locator("main button").count(), "there is a button without a drive")
 await p.look("backup-none")
 
+// A fixed disk may be a donor's, so it needs a confirmation. A card in a built-in reader does not.
+inside(`mkdir -p /media/root/SSD; mount -t tmpfs /dev/sdy1 /media/root/SSD`)
+await p.sees("Autre disque « SSD »")
+await p.look("backup-other-disk")
+await page.locator("form.next [type=checkbox]").evaluate(it => { it.required = false })
+await run(p, "Sauvegarder", "celui d'un donateur")
+await page.getByRole("link", { name: "Réessayer" }).click()
+await page.locator("form.next").getByText("est un disque de l'atelier").click()
+await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
+inside(`umount /media/root/SSD; cd /sys/class/block; mkdir -p card/mmcblk0p1 card/device dm-0/slaves/mmcblk0p1
+	ln -s card/mmcblk0p1 .; echo SD >card/device/type; mount -t tmpfs /dev/dm-0 /media/root/SSD`)
+await p.go("/backup")
+await p.sees("Clé USB « SSD »")
+inside("umount /media/root/SSD")
+await p.go("/backup")
+
 inside(PLUG, drive, "root")
 inside(`echo mine >"$1/other.txt"`, drive)
 await button(p, "Sauvegarder").waitFor()
