@@ -1,14 +1,16 @@
-/* GET /events/{id}/names and POST /names/erase: the names of donors and recipients. */
+/* The routes that read and erase the names of donors and recipients. */
 #include "cli/actions/donations.h"
 #include "cli/api/command.h"
 #include "cli/api/route_event.h"
 #include "cli/device/ownership.h"
+#include "cli/home/people.h"
 #include "cli/output/json.h"
+#include "cli/privacy/erase.h"
 #include "proto/event/erases.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
-#define BODY_MAX 4096
+#define BODY_MAX 65536
 
 /* --- reading --- */
 
@@ -46,7 +48,36 @@ const struct api_route api_route_names = {
 	.handle = handle_names,
 };
 
-/* --- erasing --- */
+/* --- erasing one recipient --- */
+
+static int handle_forget(struct api_call *call, struct fault *f)
+{
+	Trac__RecipientsRequest request = TRAC__RECIPIENTS_REQUEST__INIT;
+	struct query q;
+	const struct life_line *line = api_find_event(call, &q, f);
+	ProtobufCBinaryData id = line ? line->input->event->id : (ProtobufCBinaryData){ 0 };
+	request.n_event = 1;
+	request.event = &id;
+	request.has_forget = request.forget = true;
+	Trac__Reply *r = line ? client_recipients(call->context->home, &request, f) : NULL;
+	int rc = -1;
+	if (r && r->recipients->n_event == 0)
+		api_reject(call, 404, NULL, "This node has no recipient for the event.");
+	else if (r)
+		rc = api_respond_json(call, 200, json_pack("{s:b}", "forgotten", true), f);
+	unpack_free(r);
+	query_clear(&q);
+	return rc;
+}
+
+const struct api_route api_route_forget = {
+	.method = "DELETE",
+	.path = "/events/{id}/recipient",
+	.scope = TOKEN_NAMES,
+	.handle = handle_forget,
+};
+
+/* --- erasing a name everywhere --- */
 
 /* Returns the output of a command, JSON's null if the command did not find the name, or NULL. */
 static json_t *remove_name(const struct api_call *call, const struct verb *v, const char *option,
@@ -64,10 +95,8 @@ static json_t *remove_name(const struct api_call *call, const struct verb *v, co
 }
 
 /* trac erase leaves the address book to trac people, where the names of private donors are. */
-static int handle_erase(struct api_call *call, struct fault *f)
+static int erase_everywhere(struct api_call *call, struct fault *f)
 {
-	if (!api_member(call, "name"))
-		return api_reject(call, 400, "name", "Give the name to erase.");
 	json_t *erased = remove_name(call, &verb_privacy_erase, "name", f);
 	if (!erased && (f->code == FAULT_REFUSED || f->code == FAULT_ABSENT))
 		return api_reject(call, 409, NULL, "%s", f->text);
@@ -87,8 +116,78 @@ static int handle_erase(struct api_call *call, struct fault *f)
 	return rc;
 }
 
+static bool is_confirmed(const struct api_call *call, const json_t *text)
+{
+	const json_t *confirmed = json_object_get(call->members, "confirm");
+	for (size_t i = 0; i < json_array_size(confirmed); i++) {
+		if (json_equal(json_array_get(confirmed, i), text))
+			return true;
+	}
+	return false;
+}
+
+/* Rejects the call if it would erase a longer name that the caller has not confirmed. */
+static int check_longer_names(struct api_call *call, const json_t *matches)
+{
+	json_t *unconfirmed = json_array();
+	for (size_t i = 0; i < json_array_size(matches); i++) {
+		json_t *match = json_array_get(matches, i), *text = json_object_get(match, "text");
+		if (json_is_true(json_object_get(match, "longer")) && !is_confirmed(call, text))
+			json_array_append(unconfirmed, text);
+	}
+	const bool is_refused = json_array_size(unconfirmed) > 0;
+	if (is_refused) {
+		api_reject(call, 409, "confirm",
+			   "Longer names contain this name, so nothing was erased. To erase them "
+			   "too, list them in confirm. To erase one buyer, use DELETE "
+			   "/events/{id}/recipient.");
+		json_object_set(call->problem, "longer_names", unconfirmed);
+	}
+	json_decref(unconfirmed);
+	return is_refused ? -1 : 0;
+}
+
+static int respond_preview(struct api_call *call, json_t *preview, struct fault *f)
+{
+	const struct people_row *entry = NULL;
+	struct people book;
+	people_open(&book, call->context->home);
+	const int rc = people_get(&book, api_member(call, "name"), &entry, f);
+	people_close(&book);
+	if (rc < 0)
+		return -1;
+	return api_respond_json(call, 200,
+				json_pack("{s:n, s:b, s:O}", "erased", "address_book",
+					  entry != NULL, "would_erase", preview),
+				f);
+}
+
+static int handle_erase(struct api_call *call, struct fault *f)
+{
+	if (!api_member(call, "name"))
+		return api_reject(call, 400, "name", "Give the name to erase.");
+	json_t *preview = erase_preview(call->context, api_member(call, "name"), f);
+	int rc = -1;
+	if (!preview && f->code == FAULT_REFUSED)
+		api_reject(call, 409, NULL, "%s", f->text);
+	else if (preview && (api_member(call, "dry_run") || api_boolean(call, "dry_run")))
+		rc = respond_preview(call, preview, f);
+	else if (preview && check_longer_names(call, json_object_get(preview, "matches")) == 0)
+		rc = erase_everywhere(call, f);
+	json_decref(preview);
+	return rc;
+}
+
+static const struct api_parameter erase_parameter[] = {
+	{ "dry_run", API_BOOLEAN, .description = "Change nothing, and answer with would_erase." },
+	{ 0 },
+};
+
 static const struct api_parameter erase_member[] = {
 	{ "name", API_TEXT, .description = "The person's whole name. It is required." },
+	{ "dry_run", API_BOOLEAN, .description = "The same as the parameter dry_run." },
+	{ "confirm", API_LIST,
+	  .description = "The longer names to erase too, exactly as longer_names lists them." },
 	{ 0 },
 };
 
@@ -97,6 +196,7 @@ const struct api_route api_route_erase = {
 	.path = "/names/erase",
 	.scope = TOKEN_NAMES,
 	.body_max = BODY_MAX,
+	.parameter = erase_parameter,
 	.member = erase_member,
 	.handle = handle_erase,
 };

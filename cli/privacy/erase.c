@@ -123,6 +123,21 @@ static int erase_name(struct context *c, const struct arguments *a, Trac__EraseR
 	return rc < 0 ? -1 : erase_all(c, q, events, e, also, f);
 }
 
+json_t *erase_preview(struct context *c, const char *name, struct fault *f)
+{
+	Trac__EraseRequest q = TRAC__ERASE_REQUEST__INIT;
+	struct erase_files e = { .home = c->home, .name = name };
+	json_t *preview = NULL;
+	q.name = (char *)name;
+	Trac__Reply *r = erase_ask(c, &q, f);
+	if ((r || f->code == FAULT_ABSENT) && erase_files_find(&e, f) == 0
+	    && !(preview = erase_preview_json(r ? r->erase : NULL, &e)))
+		fault_set(f, FAULT_IO, "out of memory");
+	unpack_free(r);
+	erase_files_clear(&e);
+	return preview;
+}
+
 int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f)
 {
 	if (isatty(STDIN_FILENO))

@@ -5,6 +5,7 @@
  *	erase_files.c   files that events cite, and the private database
  *	erase_copies.c  the backup of the migration, and damaged files that were kept
  *	erase_also.c    other members that had recorded the same name
+ *	erase_preview.c what would change, for the API
  *	erase_say.c     what is told
  */
 #ifndef TRAC_PRIVACY_ERASE_H
@@ -26,6 +27,8 @@ struct kept_file {
 };
 
 #define PLACE_INBOX_PDF N_("PDF in the inbox (deleted)")
+#define PLACE_HAND_OVER N_("hand-over (replaced by a code)")
+#define PLACE_DONOR N_("donor's name (deleted)")
 
 struct erase_files {
 	const char *home, *name;       /* borrowed */
@@ -38,6 +41,7 @@ struct erase_files {
 	unsigned places;               /* in notes, what waits for review, who got a device */
 	unsigned copies;               /* old copies of private data that have the name */
 	json_t *texts;                 /* owned; {place: {text: true}}; a place is a message id */
+	json_t *recipients;            /* owned; [{"event": id, "name"}] */
 	struct buffer readers;         /* members who may have fetched one of them: " alpha beta" */
 };
 
@@ -53,6 +57,10 @@ unsigned erase_copies_count(const char *home, const char *name);
 bool erase_copies_has_backup(const char *home);
 /* Removes the backup of the migration, and overwrites the name in damaged files where it can. */
 int erase_copies(const char *home, const char *name, struct fault *f);
+
+/* Returns {"matches": [{"place", "text", "longer"}], "recipients"}, and changes nothing. */
+json_t *erase_preview(struct context *c, const char *name, struct fault *f);
+json_t *erase_preview_json(const Trac__EraseReply *events, const struct erase_files *e);
 
 /* Asks for a name. Typed here, it is in no history of a shell, and in no list of processes. */
 int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f);

@@ -10,6 +10,7 @@
 #include "cli/privacy/erase.h"
 #include "proto/event/erases.h"
 #include "proto/event/name.h"
+#include "proto/event/recipient.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/private/inbox_reports.h"
@@ -190,7 +191,7 @@ static int add_mention(void *files, enum mention_source source, const struct men
 		[MENTION_ACTION] = N_("history"),
 		[MENTION_TRAY] = N_("tray"),
 		[MENTION_TRAY_ITEM] = N_("tray"),
-		[MENTION_DONOR] = N_("donor's name (deleted)"),
+		[MENTION_DONOR] = PLACE_DONOR,
 		[MENTION_SAVED_ANSWER] = N_("saved answer"),
 		[MENTION_REVIEW_ITEM] = N_("item to review"),
 		[MENTION_PLACEMENT] = N_("reservation or shelf"),
@@ -218,8 +219,18 @@ static int look_database(struct erase_files *e, bool cut, struct fault *f)
 
 static const char *add_recipient_text(void *files, const char *text)
 {
-	add_text(files, N_("hand-over (replaced by a code)"), text);
+	add_text(files, PLACE_HAND_OVER, text);
 	return NULL;
+}
+
+static void add_recipient(struct erase_files *e, const Trac__Event *event)
+{
+	char id[2 * EVENT_ID_SIZE + 1];
+	const char *name = recipient_name(event);
+	if (event->id.len != EVENT_ID_SIZE || !name || !name_occurs(name, e->name))
+		return;
+	hex_write(id, event->id.data, EVENT_ID_SIZE);
+	json_array_append_new(e->recipients, json_pack("{s:s, s:s}", "event", id, "name", name));
 }
 
 /* Who got a device: only tracd can decrypt that. */
@@ -233,6 +244,8 @@ static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 	for (size_t i = 0; r && i < r->recipients->n_event; i++, e->places++) {
 		const ProtobufCBinaryData *bytes = &r->recipients->event[i];
 		Trac__Event *event = event_open((struct span){ bytes->data, bytes->len }, &ignored);
+		if (event && !cut)
+			add_recipient(e, event);
 		if (event)
 			erases_name(event, 0, e->name, add_recipient_text, e);
 		unpack_free(event);
@@ -307,6 +320,7 @@ int erase_files_find(struct erase_files *e, struct fault *f)
 {
 	buffer_init(&e->readers, READERS_BYTES_MAX);
 	e->texts = json_object();
+	e->recipients = json_array();
 	if (look_everywhere(e, false, f) < 0)
 		return -1;
 	e->places = e->places ? e->places : e->copies;
@@ -322,6 +336,7 @@ void erase_files_clear(struct erase_files *e)
 {
 	buffer_clear(&e->readers);
 	json_decref(e->texts);
+	json_decref(e->recipients);
 	free(e->kept);
 	*e = (struct erase_files){ 0 };
 }

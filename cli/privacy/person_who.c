@@ -11,7 +11,7 @@
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
-static const char titles[] = " m mr mme mlle mrs ms dr monsieur madame mademoiselle ";
+static const char titles[] = NAME_TITLES;
 
 /* Writes the words that identify a person. A title counts only before a single word, where it is
  * all that separates "M. Martin" from "Mme Martin". */

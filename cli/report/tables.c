@@ -654,7 +654,7 @@ static bool has_courtesy_title(const char *name)
 {
 	char all[NAME_FOLDED_SIZE], rest[NAME_FOLDED_SIZE];
 	name_fold(name, all);
-	name_fold_without(name, " m mr mme mlle mrs ms dr monsieur madame ", rest);
+	name_fold_without(name, NAME_TITLES, rest);
 	return strcmp(all, rest) != 0;
 }
 

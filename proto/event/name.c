@@ -587,6 +587,62 @@ unsigned name_cut_text(const char *name, char *text, bool cut)
 	return text ? name_cut(name, (uint8_t *)text, strlen(text), cut) : 0;
 }
 
+static bool is_word_byte(uint8_t c)
+{
+	return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c >= 0x80;
+}
+
+/* Judges the word of `size` bytes at `word`, which the character `joint` joins to a name. */
+static bool continues_name(const char *word, size_t size, char joint, bool needs_capital)
+{
+	char text[NAME_EXCERPT_SIZE], folded[NAME_FOLDED_SIZE];
+	int32_t first = 0;
+	snprintf(text, sizeof text, "%.*s", (int)size, word);
+	name_fold_without(text, NAME_TITLES, folded);
+	utf8proc_iterate((const uint8_t *)text, -1, &first);
+	/* Letters such as those of "PC-" are no part of a name. */
+	if (!strpbrk(folded, "aeiouy") && size > 1 && first < 0x250)
+		return false;
+	return *folded && (joint == '-' || !needs_capital || utf8proc_isupper(first));
+}
+
+static bool is_continued_before(const char *text, size_t start, bool is_name)
+{
+	if (start < 2 || !strchr(" -", text[start - 1]))
+		return false;
+	size_t word = start - 1;
+	while (word > 0 && is_word_byte((uint8_t)text[word - 1]))
+		word--;
+	const bool begins_sentence = word == 0 || (word > 1 && text[word - 2] == '.');
+	if (begins_sentence && !is_name && text[start - 1] != '-')
+		return false;
+	return continues_name(text + word, start - 1 - word, text[start - 1], !is_name);
+}
+
+static bool is_continued_after(const char *text, size_t end, bool is_name)
+{
+	if (!text[end] || !strchr(" -", text[end]))
+		return false;
+	size_t size = 0;
+	const char *word = text + end + 1;
+	while (is_word_byte((uint8_t)word[size]))
+		size++;
+	return continues_name(word, size, text[end], !is_name);
+}
+
+bool name_is_part_of_longer(const char *text, const char *name, bool is_name)
+{
+	const struct source s = { (const uint8_t *)text, strlen(text), ENCODING_BYTES };
+	struct pattern p;
+	pattern_init(&p, name, false);
+	for (size_t start = 0, end; (end = find_next(&s, &p, &start)); start = end) {
+		if (is_continued_before(text, start, is_name)
+		    || is_continued_after(text, end, is_name))
+			return true;
+	}
+	return false;
+}
+
 bool name_may_cut(const uint8_t *bytes, size_t size)
 {
 	if (size >= 4 && !memcmp(bytes, "%PDF", 4))

@@ -23,6 +23,7 @@
 /* Writes the words of a text in lower case and without accents, separated by single spaces:
  * "Œdipe N’DIAYE" becomes "oedipe n diaye". Words that do not fit are omitted. */
 void name_fold(const char *text, char out[NAME_FOLDED_SIZE]);
+#define NAME_TITLES " m mr mme mlle mrs ms dr monsieur madame mademoiselle "
 /* The same without the words of a list, which has a space before and after each: " m mme ". */
 void name_fold_without(const char *text, const char *list, char out[NAME_FOLDED_SIZE]);
 /* The number of folded characters. An ideograph, which is a whole syllable, counts as three. */
@@ -50,7 +51,12 @@ bool name_has_words(const char *text, const char *name);
  * name next to each other, in any order. "Jean Martin" occurs in "MARTIN, Jean" and "JeanMartin2",
  * but not in "Jean Martinez". */
 bool name_occurs(const char *text, const char *name);
-/* The same for a part of a name, which may begin and end inside a word. Use it only to propose. */
+/* Returns true if the name occurs inside a longer one, as "Marie Martin" does in "Anne-Marie Martin"
+ * and "Marie Martin Dubois". In a text that is not itself a name, a neighbouring word counts only if
+ * it is joined by a hyphen, or is capitalised inside a sentence. Titles never count. */
+bool name_is_part_of_longer(const char *text, const char *name, bool is_name);
+/* Like name_occurs() for a part of a name, which may begin and end inside a word. Use it only to
+ * propose. */
 bool name_contains(const char *text, const char *name);
 /* Counts the occurrences of the name in UTF-8, UTF-16 or Windows-1252 text, which may have the
  * numeric escapes of JSON and XML. With `cut`, each occurrence is overwritten with x; the size and

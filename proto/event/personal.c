@@ -74,7 +74,18 @@ static bool begins_number(const char *at, bool plus)
 	return false;
 }
 
-bool personal_has_number(const char *text)
+/* A word has three letters or more, with a vowel. Serial numbers have fewer letters before their
+ * digits, or digits before their letters. */
+static bool follows_word(const char *start, const char *at)
+{
+	const char *word = at;
+	bool has_vowel = false;
+	while (word > start && is_letter(word[-1]))
+		has_vowel |= strchr("aeiouy~", *--word) != NULL;
+	return at - word >= 3 && has_vowel && (word == start || !is_digit(word[-1]));
+}
+
+static bool has_number(const char *text, bool after_words)
 {
 	struct words w;
 	if (strlen(text) > TEXT_MAX)
@@ -84,9 +95,20 @@ bool personal_has_number(const char *text)
 		const char before = at > w.low ? at[-1] : ' ';
 		/* digits behind a letter belong to a serial, but for those of "tel0612345678" */
 		const bool tel = at >= w.low + 3 && !strncmp(at - 3, "tel", 3);
-		if (is_digit(*at) && !is_digit(before) && (!is_letter(before) || tel)
+		const bool joined = after_words && *at == '0' && follows_word(w.low, at);
+		if (is_digit(*at) && !is_digit(before) && (!is_letter(before) || tel || joined)
 		    && begins_number(at, before == '+'))
 			return true;
 	}
 	return false;
+}
+
+bool personal_has_number(const char *text)
+{
+	return has_number(text, true);
+}
+
+bool personal_has_separate_number(const char *text)
+{
+	return has_number(text, false);
 }

@@ -138,10 +138,11 @@ static void serials_of_letters_leave(void **state)
 {
 	static const char *const serial[] = {
 		"DYKLPN2", "BYRLKX2", "PBKAMR2", "ALPHA00030", "BELOW00001",
-		"SQFUKCP", "VXNYQAF", "SVGHAGLUFL",
+		"SQFUKCP", "VXNYQAF", "SVGHAGLUFL", "CNK0612345678", "2AUS0612345678", "LXPAW06123456789",
 	};
 	static const char *const name[] = {
 		"guichaoua2026", "PC-THEPAUT-01", "YVINEC", "LAMBERT", "0612345678",
+		"Dupont0612345678", "LUC0561234567", "Client06.12.34.56.78", "BLANC0033612345678",
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof serial / sizeof *serial; i++)

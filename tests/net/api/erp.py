@@ -195,6 +195,30 @@ def names_are_read_and_erased(shop):
     post(office, "/names/erase", {}, 400)
 
 
+def namesakes_are_spared(shop):
+    buyers = ["Marie Martin", "Mme Marie MARTIN", "Anne-Marie Martin", "marie martin dubois"]
+    for n, buyer in enumerate(buyers):
+        api.post([received(f"5CG741000{n}"),
+                  dict(SALE, serial=f"5CG741000{n}", maker="HP", id=f"N-{n}", person=buyer)])
+    trac("note", "5CG7410000", "Rappeler Marie Martin demain")
+    trac("note", "5CG7410001", "vendu à Jeanne Marie Martin")
+
+    def recipients():
+        return [names(f"N-{n}")["recipient"] for n in range(len(buyers))]
+
+    longer = post(office, "/names/erase", {"name": "Marie Martin"}, 409)["longer_names"]
+    assert sorted(longer) == sorted(buyers[2:] + ["vendu à Jeanne Marie Martin"]), longer
+    post(office, "/names/erase", {"name": "Marie Martin", "confirm": longer[1:]}, 409)
+    preview = post(office, "/names/erase", {"name": "Marie Martin", "dry_run": True})["would_erase"]
+    assert [r["name"] for r in preview["recipients"]] == buyers == recipients(), preview
+    for reference, status in [(preview["recipients"][0]["event"], 200), ("N-0", 404)]:
+        office.send("DELETE", f"/events/{reference}/recipient", "")
+        office.receive(status)
+    assert recipients() == [None] + buyers[1:]
+    post_until_ready(office, "/names/erase", {"name": "Marie Martin", "confirm": longer})
+    assert recipients() == [None] * len(buyers)
+
+
 def a_redacted_event_keeps_its_id(shop):
     api.post({"kind": "stocked", "id": "L-1", "serial": "5CG7400003", "maker": "HP",
               "place": "shop", "label": "PC-Kerbrat"}, query="?no_names=true")
@@ -217,4 +241,5 @@ def a_name_is_found_before_the_hub_has_its_event(shop):
 run(a_report_is_attached_to_its_wipe, an_event_is_found_by_its_id,
     documents_are_those_of_the_commands, a_body_cannot_name_a_file,
     each_scope_opens_only_its_routes, names_are_read_and_erased, a_redacted_event_keeps_its_id,
-    a_name_is_found_before_the_hub_has_its_event, a_sale_is_corrected_in_strict_mode)
+    a_name_is_found_before_the_hub_has_its_event, a_sale_is_corrected_in_strict_mode,
+    namesakes_are_spared)
