@@ -147,6 +147,9 @@ int proof_deciding(const struct life *l, unsigned cycle);
 void proof_fate(const struct donor_year *p, const struct donor_device *d, bool french,
 		struct buffer *out);
 
+/* Draws the workshop's logo, or else a laptop with a barcode. Returns the width. */
+float proof_put_logo(struct pdf *pdf, const struct proof_frame *by);
+
 /* "March"; month is 1 to 12. */
 const char *proof_month(unsigned month);
 
@@ -189,6 +192,8 @@ void trouble_put_all(struct pdf *pdf, const struct donor_year *p, bool french);
 
 /* Appends what shaped the document as comment lines, which PDF readers ignore. */
 void proof_shape_add(struct buffer *pdf, const struct proof_frame *by);
+/* Returns where these lines begin, or the size of a document without them. */
+size_t proof_shape_offset(struct span document);
 /* What these lines say. Texts point into bytes. */
 struct proof_shape {
 	struct proof_frame frame;          /* name, logo, stock, made_ms, french, annex, choice */
@@ -209,10 +214,10 @@ bool proof_shape_is_ours(const struct proof_shape *s);
 
 /* --- proof_note.c --- */
 
-/* Appends the signed note as comment lines; PDF readers ignore text after %%EOF. */
+/* Adds the signed note as comment lines, and moves the trailer of the PDF to the end. */
 void proof_note_add(struct buffer *pdf, struct span note);
-/* Splits a file into the document and the note, which is appended to note. */
-int proof_note_find(struct span file, struct span *document, struct buffer *note,
+/* Splits a file of any version into the signed bytes and the note, and appends them. */
+int proof_note_find(struct span file, struct buffer *document, struct buffer *note,
 		    struct fault *f);
 bool proof_is_pdf(struct span file);
 /* Inserts the bundle into a finished PDF as comment lines, unless the file would become too large

@@ -42,8 +42,7 @@ static bool format_structure(const char *id, char out[LINE_SIZE])
 
 /* --- the top of the page --- */
 
-/* Draws the workshop's logo, or else a laptop with a barcode. Returns the width. */
-static float put_logo(struct pdf *pdf, const struct proof_frame *by)
+float proof_put_logo(struct pdf *pdf, const struct proof_frame *by)
 {
 	static const float bar[][2] = { { 7, 3 }, { 12, 1 }, { 15, 2 }, { 18, 1 }, { 21, 2 } };
 	if (by->logo.width)
@@ -68,7 +67,7 @@ static void put_maker(struct pdf *pdf, const struct proof_frame *by)
 	else
 		write_format(&line, _("member of the network %s"), by->network);
 	pdf_move(pdf, HEAD_TOP);
-	const float x = PDF_MARGIN + put_logo(pdf, by) + GAP, width = QR_X - 2 * GAP - x;
+	const float x = PDF_MARGIN + proof_put_logo(pdf, by) + GAP, width = QR_X - 2 * GAP - x;
 	pdf_write(pdf, &(struct pdf_style){ .size = 11, .is_bold = true }, x, width, by->title);
 	pdf_write(pdf, &secondary, x, width, proof_text(&line));
 	buffer_clear(&line);

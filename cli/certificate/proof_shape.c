@@ -110,6 +110,12 @@ static const uint8_t *find_mark(struct span document)
 	return last;
 }
 
+size_t proof_shape_offset(struct span document)
+{
+	const uint8_t *at = find_mark(document);
+	return at ? (size_t)(at - document.data) : document.size;
+}
+
 static int read_logo(struct proof_shape *s, const char *text, struct span document)
 {
 	unsigned width, height;

@@ -1069,6 +1069,38 @@ void pdf_row_strong(struct pdf *p, const char *const *cell)
 		row(p, true, cell);
 }
 
+void pdf_grid(struct pdf *p)
+{
+	if (!p->failed)
+		pdf_tag(p, "Table");
+}
+
+void pdf_grid_row(struct pdf *p, float x, const struct pdf_cell *cell, unsigned count, bool is_header)
+{
+	const float top = p->y;
+	float largest = 0;
+	struct wrapped w;
+	if (p->failed)
+		return;
+	for (unsigned c = 0; c < count; c++)
+		largest = cell[c].style.size > largest ? cell[c].style.size : largest;
+	pdf_tag(p, "TR");
+	for (const struct pdf_cell *c = cell; c < cell + count; x += c++->width) {
+		float y = top + largest - c->style.size;
+		pdf_wrap(p, &w, &c->style, c->text, c->width);
+		pdf_tag(p, is_header ? "TH" : "TD");
+		if (is_header)
+			pdf_tag_titles(p);
+		for (unsigned i = 0; i < w.count; i++) {
+			pdf_line(p, &w, i, &c->style, x, y, c->width);
+			y += line_height(&c->style);
+		}
+		pdf_tag_end(p);
+		p->y = y > p->y ? y : p->y;
+	}
+	pdf_tag_end(p);
+}
+
 void pdf_keep(struct pdf *p, unsigned height_mm)
 {
 	p->keep = (float)height_mm * MM;

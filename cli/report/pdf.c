@@ -21,8 +21,8 @@
 #define BAND_HEIGHT 76.0f
 #define PADDING 12.0f
 
-#define TABLE_WIDTH_MM 170
-#define NUMBER_WIDTH_MM 40
+#define HALF_WIDTH ((PDF_WIDTH - 2 * PADDING) / 2)
+#define ROW_HEIGHT 17.0f
 #define LINE_SIZE 1024
 
 static const struct pdf_style secondary = { .size = 9, .grey = PDF_GREY };
@@ -73,9 +73,10 @@ static void put_head(struct pdf *pdf, const struct author *s, const struct qr *c
 	snprintf(line, sizeof line, "%s%s%s", s->member->structure,
 		 *s->member->structure ? " · " : "", network);
 	pdf_move(pdf, HEAD_TOP);
-	pdf_write(pdf, &(struct pdf_style){ .size = 11, .is_bold = true }, PDF_MARGIN, width,
-		  title_of(s->member));
-	pdf_write(pdf, &secondary, PDF_MARGIN, width, line);
+	const float indent = proof_put_logo(pdf, &(struct proof_frame){ 0 }) + PADDING;
+	pdf_write(pdf, &(struct pdf_style){ .size = 11, .is_bold = true }, PDF_MARGIN + indent,
+		  width - indent, title_of(s->member));
+	pdf_write(pdf, &secondary, PDF_MARGIN + indent, width - indent, line);
 	pdf_move(pdf, HEAD_TOP + 50);
 	pdf_write(pdf, &(struct pdf_style){ .size = 25, .is_bold = true, .role = "H1" }, PDF_MARGIN,
 		  width, _("Activity and impact report"));
@@ -114,49 +115,137 @@ static void put_scope(struct pdf *pdf, const struct report *r)
 
 static void put_headlines(struct pdf *pdf, const struct report_table *t)
 {
-	const float top = pdf_y(pdf), width = (PDF_WIDTH - PADDING) / REPORT_HEADLINES;
+	const float top = pdf_y(pdf), last_width = 165;
+	const float width = (PDF_WIDTH - PADDING - last_width) / (REPORT_HEADLINES - 1);
 	char text[REPORT_CELL_SIZE], line[LINE_SIZE];
 	pdf_fill(pdf, PDF_MARGIN, top, PDF_WIDTH, BAND_HEIGHT, 0.93f);
 	for (unsigned i = 0; i < REPORT_HEADLINES; i++) {
 		const struct report_cell *cell = t->row[i].cell;
 		const float x = PDF_MARGIN + PADDING + (float)i * width;
+		const float own_width = i + 1 < REPORT_HEADLINES ? width : last_width;
 		const bool is_exact = cell->status == FIGURE_EXACT;
-		pdf_move(pdf, top + (is_exact ? 8 : 20));
-		pdf_write(pdf, &(struct pdf_style){ .size = is_exact ? 26 : 15, .is_bold = true },
-			  x, width, report_cell_text(cell, text));
+		pdf_move(pdf, top + (is_exact ? 8 : 16));
+		pdf_write(pdf, &(struct pdf_style){ .size = is_exact ? 26 : 18, .is_bold = true },
+			  x, own_width, report_cell_text(cell, text));
 		pdf_move(pdf, top + 42);
-		pdf_write(pdf, &(struct pdf_style){ .size = 9, .is_bold = true }, x, width,
+		pdf_write(pdf, &(struct pdf_style){ .size = 10, .is_bold = true }, x, own_width,
 			  t->row[i].label);
 		snprintf(line, sizeof line, "%s%s%s", t->column[1].title, _(": "),
 			 report_cell_text(&cell[1], text));
-		pdf_write(pdf, &secondary, x, width, t->columns > 1 ? line : "");
+		pdf_write(pdf, &secondary, x, own_width, t->columns > 1 ? line : "");
 	}
 	pdf_move(pdf, top + BAND_HEIGHT);
 }
 
-static void put_table(struct pdf *pdf, const struct report_table *t, unsigned first_row)
+/* --- tables --- */
+
+struct table_layout {
+	float x, width, number_width;
+	unsigned first_row;
+	bool has_rules;   /* A rule follows each row. */
+	bool is_compared; /* The first column is this period, and the second the earlier one. */
+};
+
+static void put_header(struct pdf *pdf, const struct report_table *t, const struct table_layout *l)
 {
-	const unsigned width = NUMBER_WIDTH_MM + (t->columns < REPORT_COLUMNS_MAX ? 10 : 0);
-	struct pdf_column column[REPORT_COLUMNS_MAX + 2] = {
-		{ t->heading, TABLE_WIDTH_MM - t->columns * width }
+	struct pdf_cell cell[REPORT_COLUMNS_MAX + 1] = {
+		{ t->title,
+		  l->width - (float)t->columns * l->number_width,
+		  { .size = 12, .is_bold = true } }
 	};
+	for (unsigned i = 0; i < t->columns; i++) {
+		const bool is_main = l->is_compared && i == 0;
+		cell[i + 1] = (struct pdf_cell){ t->column[i].title,
+						 l->number_width,
+						 { 9, is_main, is_main ? 0 : PDF_GREY, PDF_RIGHT,
+						   NULL } };
+	}
+	pdf_grid_row(pdf, l->x, cell, t->columns + 1, true);
+	pdf_fill(pdf, l->x, pdf_y(pdf) + 2, l->width, 1, 0);
+	pdf_move(pdf, pdf_y(pdf) + 7);
+}
+
+static void put_row(struct pdf *pdf, const struct report_table *t, const struct report_row *row,
+		    const struct table_layout *l)
+{
 	char text[REPORT_COLUMNS_MAX][REPORT_CELL_SIZE];
+	struct pdf_cell cell[REPORT_COLUMNS_MAX + 1] = {
+		{ row->label,
+		  l->width - (float)t->columns * l->number_width,
+		  { .size = 9.5f, .is_bold = row->is_total } }
+	};
+	for (unsigned i = 0; i < t->columns; i++)
+		cell[i + 1] = (struct pdf_cell){
+			report_cell_text(&row->cell[i], text[i]),
+			l->number_width,
+			{ 9.5f, row->is_total || (l->is_compared && i == 0),
+			  l->is_compared && i > 0 ? PDF_GREY : 0, PDF_RIGHT, NULL }
+		};
+	pdf_grid_row(pdf, l->x, cell, t->columns + 1, false);
+	if (l->has_rules)
+		pdf_fill(pdf, l->x, pdf_y(pdf) + 1, l->width, 0.4f, 0.5f);
+	pdf_move(pdf, pdf_y(pdf) + (l->has_rules ? 4 : 2));
+}
+
+/* A table that continues on another page repeats its header there. */
+static void put_table(struct pdf *pdf, const struct report_table *t, const struct table_layout *l)
+{
+	pdf_grid(pdf);
+	put_header(pdf, t, l);
+	for (const struct report_row *row = t->row + l->first_row; row < t->row + t->rows; row++) {
+		const unsigned page = pdf_page_number(pdf);
+		if (row->is_detail)
+			continue;
+		pdf_need(pdf, 2 * ROW_HEIGHT);
+		if (pdf_page_number(pdf) != page)
+			put_header(pdf, t, l);
+		put_row(pdf, t, row, l);
+	}
+	const float bottom = pdf_y(pdf);
+	pdf_table_end(pdf);
+	pdf_move(pdf, bottom);
+	pdf_write(pdf, &(struct pdf_style){ .size = 8.5f, .grey = PDF_GREY }, l->x, l->width,
+		  t->note ? t->note : "");
+}
+
+static void put_wide_table(struct pdf *pdf, const struct report_table *t, bool is_main)
+{
+	const struct table_layout l = {
+		.x = PDF_MARGIN,
+		.width = PDF_WIDTH,
+		.number_width = t->columns < REPORT_COLUMNS_MAX ? 150 : 110,
+		.first_row = is_main ? REPORT_HEADLINES : 0,
+		.has_rules = true,
+		.is_compared = is_main,
+	};
 	if (t->rows == 0)
 		return;
-	for (unsigned i = 0; i < t->columns; i++)
-		column[i + 1] = (struct pdf_column){ t->column[i].title, width };
-	pdf_heading(pdf, t->title);
-	pdf_table(pdf, column);
-	for (const struct report_row *row = t->row + first_row; row < t->row + t->rows; row++) {
-		const char *cell[REPORT_COLUMNS_MAX + 1] = { row->label };
-		for (unsigned i = 0; i < t->columns; i++)
-			cell[i + 1] = report_cell_text(&row->cell[i], text[i]);
-		if (!row->is_detail)
-			(row->is_total ? pdf_row_strong : pdf_row)(pdf, cell);
+	pdf_section(pdf, 4 * ROW_HEIGHT);
+	put_table(pdf, t, &l);
+}
+
+/* The costs and the balance are side by side, and on one page. */
+static void put_money(struct pdf *pdf, const struct report_table *costs,
+		      const struct report_table *balance)
+{
+	struct table_layout l = { .x = PDF_MARGIN, .width = HALF_WIDTH, .number_width = 62 };
+	if (!balance->rows) {
+		put_wide_table(pdf, costs, false);
+		return;
 	}
-	pdf_table_end(pdf);
-	if (t->note)
-		pdf_small(pdf, "%s", t->note);
+	pdf_section(pdf,
+		    (float)(costs->rows > balance->rows + 3 ? costs->rows + 2 : balance->rows + 5)
+			    * ROW_HEIGHT);
+	const float top = pdf_y(pdf);
+	if (costs->rows)
+		put_table(pdf, costs, &l);
+	const float bottom = pdf_y(pdf);
+	pdf_move(pdf, top);
+	l.x = PDF_MARGIN + PDF_WIDTH - HALF_WIDTH;
+	put_table(pdf, balance, &l);
+	pdf_write(pdf, &(struct pdf_style){ .size = 8.5f, .grey = PDF_GREY }, l.x, l.width,
+		  balance->heading);
+	pdf_move(pdf, pdf_y(pdf) > bottom ? pdf_y(pdf) : bottom);
 }
 
 static void put_sentences(struct pdf *pdf, const char *title, const struct buffer *sentences)
@@ -173,7 +262,8 @@ static void put_verify(struct pdf *pdf, const struct author *s)
 	pdf_text(pdf, "%s %s",
 		 _("The signature is in the PDF file. It proves who made this report, but not that "
 		   "the costs are justified."),
-		 _("Run trac verify FILE.pdf --authority KEY."));
+		 _("Drop the file on the page /verify of a hub, or run trac verify FILE.pdf "
+		   "--authority KEY."));
 	pdf_text(pdf, proof_key_advice(s->network),
 		 title_of(registry_member(s->members.registry, 0)));
 	pdf_write(pdf, &(struct pdf_style){ .size = 9, .is_bold = true }, PDF_MARGIN, PDF_WIDTH,
@@ -196,15 +286,14 @@ static int write_pages(const struct report *r, const struct author *s, const str
 	put_head(pdf, s, &code);
 	put_scope(pdf, r);
 	put_headlines(pdf, &r->table[REPORT_FIGURES]);
-	put_table(pdf, &r->table[REPORT_FIGURES], REPORT_HEADLINES);
-	put_table(pdf, &r->table[REPORT_COSTS], 0);
-	put_table(pdf, &r->table[REPORT_BALANCE], 0);
+	put_wide_table(pdf, &r->table[REPORT_FIGURES], true);
+	put_money(pdf, &r->table[REPORT_COSTS], &r->table[REPORT_BALANCE]);
 	put_sentences(pdf, _("Missing data"), &r->gaps);
-	put_table(pdf, &r->table[REPORT_MONTHS], 0);
-	put_table(pdf, &r->table[REPORT_PLACES], 0);
-	put_table(pdf, &r->table[REPORT_PRESCRIBERS], 0);
-	put_sentences(pdf, _("How the numbers are counted"), &r->method);
 	put_verify(pdf, s);
+	put_wide_table(pdf, &r->table[REPORT_MONTHS], false);
+	put_wide_table(pdf, &r->table[REPORT_PLACES], false);
+	put_wide_table(pdf, &r->table[REPORT_PRESCRIBERS], false);
+	put_sentences(pdf, _("How the numbers are counted"), &r->method);
 	snprintf(foot, sizeof foot, "%s · %s", r->subject, r->period);
 	const int rc = pdf_finish(pdf, foot, out, f);
 	pdf_destroy(pdf);

@@ -259,7 +259,7 @@ struct pair {
 	const char *pdf, *bundle;          /* paths */
 	bool is_given;                     /* the user named the bundle's file */
 	bool is_embedded;                  /* the PDF contains the bundle */
-	struct span document;              /* the PDF in front of its signature */
+	struct buffer document;            /* the signed bytes of the PDF */
 	struct buffer note, proof;         /* that signature; the bytes of the bundle */
 };
 
@@ -273,7 +273,7 @@ static int check_pages(struct checked *k, const struct pair *p, const struct ver
 		       bool french, struct fault *f)
 {
 	struct proof_frame *by = &k->shape.frame;
-	const struct span document = p->document;
+	const struct span document = span_of(&p->document);
 	const int shaped = select_devices(k, document, f);
 	if (p->is_embedded)
 		by->embedded = span_of(&p->proof);
@@ -318,7 +318,7 @@ static int check_network(const struct attest *a, const struct verifier *authorit
 static int read_bundle(struct pair *p, const struct attest *a, struct fault *f)
 {
 	struct fault ignored;
-	p->is_embedded = proof_extract_bundle(p->document, &p->proof)
+	p->is_embedded = proof_extract_bundle(span_of(&p->document), &p->proof)
 			 && check_bundle(p->pdf, p->pdf, span_of(&p->proof), a, &ignored) == 0;
 	if (p->is_embedded && !p->is_given) {
 		p->bundle = p->pdf;
@@ -336,7 +336,7 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 	if (proof_note_find(file, &p->document, &p->note, f) < 0
 	    || attest_claim(span_of(&p->note), &k->attest, f) < 0)
 		return fault_prefix(f, "%s", p->pdf);
-	hash_bytes(p->document.data, p->document.size, &h);
+	hash_bytes(p->document.data, p->document.used, &h);
 	if (!hash_equal(&h, &k->attest.document))
 		return fault_set(f, FAULT_UNPROVED, "%s: the document was changed after it was "
 						    "signed; its hash does not match the signature",
@@ -352,7 +352,7 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 		struct fault ignored;
 		if (query_read(&k->query, span_of(&p->proof), authority->key, NULL, &ignored) < 0
 		    || check_author(k, span_of(&p->note), &ignored) < 0
-		    || select_devices(k, p->document, &ignored) < 0
+		    || select_devices(k, span_of(&p->document), &ignored) < 0
 		    || !(k->proof.count + k->proof.announced + k->proof.loose_count))
 			return -1;
 		return fault_set(f, FAULT_UNPROVED, "%s is for the same donor and year as %s, but "
@@ -372,6 +372,7 @@ static void checked_clear(struct checked *k, struct pair *p)
 	donor_clear(&k->proof);
 	proof_shape_clear(&k->shape);
 	query_clear(&k->query);
+	buffer_clear(&p->document);
 	buffer_clear(&p->note);
 	buffer_clear(&p->proof);
 }
@@ -389,11 +390,12 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 		return NULL;
 	struct pair p = { .pdf = pdf, .bundle = bundle, .is_given = true };
 	buffer_init(&file, PDF_BYTES_MAX);
+	buffer_init(&p.document, BUNDLE_WIDE_BYTES_MAX + PDF_BYTES_MAX);
 	buffer_init(&p.note, NOTE_BYTES_MAX);
 	buffer_init(&p.proof, BUNDLE_WIDE_BYTES_MAX);
 	if (access(pdf, R_OK) == 0 && file_read(pdf, &file, &ignored) == 0
 	    && check_signed(&k, &p, span_of(&file), authority, &ignored) == 0
-	    && proof_shape_read(&k.shape, p.document, &ignored) > 0) {
+	    && proof_shape_read(&k.shape, span_of(&p.document), &ignored) > 0) {
 		typed = k.shape.frame.typed;
 		k.shape.frame.typed = NULL;
 	}
@@ -418,6 +420,7 @@ int verify_pages(struct context *c, const struct arguments *a, struct span file,
 			return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", path);
 		p.bundle = found;
 	}
+	buffer_init(&p.document, BUNDLE_WIDE_BYTES_MAX + PDF_BYTES_MAX);
 	buffer_init(&p.note, NOTE_BYTES_MAX);
 	buffer_init(&p.proof, BUNDLE_WIDE_BYTES_MAX);
 	int rc = check_signed(&k, &p, file, authority, f);

@@ -138,6 +138,23 @@ assert_json() {
 	json_matches "$1" cat "$WORK/out" || fail "${*:2}: not true: $1, in: $(cat "$WORK/out")"
 }
 
+# valid_pdf FILE...: qpdf must find no error and no warning in them
+valid_pdf() {
+	local file
+	installed qpdf || { say "missing: qpdf, so the structure of a PDF was not checked"; return; }
+	for file; do
+		exits 0 qpdf --check "$file"
+		[ "$(tail -n 1 "$file")" = %%EOF ] || fail "$file does not end with %%EOF"
+	done
+}
+
+# not_called_forged PROGRAMS PDF KEY: a released trac finds no signature in a certificate of today's
+# layout. It must say so, and not that the file is forged or damaged.
+not_called_forged() {
+	exits 65 "$1/trac" verify "$2" --authority "$3"
+	! grep -Ei 'forged|changed|damaged' "$WORK/err" || fail "$1 calls $2 forged"
+}
+
 # Conditions, for wait_for and if.
 
 # json_matches FILTER COMMAND...: true if the jq filter yields at least one value for the command's

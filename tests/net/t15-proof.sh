@@ -195,7 +195,7 @@ flip() {
 }
 say "one byte changed is refused"
 length=$(stat -c %s "$pdf")
-note=$(grep -abo '% tracd proof of reuse v1' "$pdf" | tail -n 1 | cut -d: -f1)
+note=$(grep -abo '%# tracd proof of reuse v1' "$pdf" | tail -n 1 | cut -d: -f1)
 for at in 9 $((length / 3)) $((note - 8)); do
 	flip "$pdf" "$at" "$WORK/bad.pdf"
 	refused 2 'changed after it was signed' "$WORK/bad.pdf" --bundle "$bundle"

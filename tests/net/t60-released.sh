@@ -56,8 +56,13 @@ exchange() {
 	record "$1" "5CG7Y${1^^}" donor="$donor"
 	by "$1" wait_for 20 "it is published" field_is "$1" published_size 2
 	by "$1" trac "$1" proof --donor "$donor" --year 2025 --out "$WORK/$1.proof" >/dev/null
-	"${version[authority]}/trac" verify "$WORK/$1.proof/proof-$donor-2025.pdf" \
-		--authority "$VKEY" --json >"$WORK/said" || fail "the proof does not verify"
+	local pdf=$WORK/$1.proof/proof-$donor-2025.pdf verifier=${version[authority]}
+	if [ "$verifier" != "$TODAY" ] && grep -qa '^%# tracd proof' "$pdf"; then
+		not_called_forged "$verifier" "$pdf" "$VKEY"
+		verifier=$TODAY
+	fi
+	"$verifier/trac" verify "$pdf" --authority "$VKEY" --json >"$WORK/said" ||
+		fail "the proof does not verify"
 	grep -q '"devices": 1,' "$WORK/said" || fail "$(cat "$WORK/said")"
 }
 

@@ -1,6 +1,7 @@
 /*
  * Files that name others by their hashes: a donor's certificate (PDF), whose bundle proves who
- * signed it (proto/note/attest.h), and published figures (proto/figure/publication.h).
+ * signed it (proto/note/attest.h),
+ * and published figures and activity reports (proto/figure/publication.h).
  *
  * A file is { name, bytes }.
  */
@@ -36,26 +37,38 @@ async function findByHash(files, hash) {
 const TIME = "([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z)";
 const HASH = "sha256:([0-9a-f]{64})";
 
-const MARK = "\n% tracd proof of reuse v1\n";
+const MARK = "tracd proof of reuse v1\n", BUNDLE_MARK = "% tracd bundle v1\n";
+const TRAILER = /\nstartxref\n[0-9]{0,46}\n%%EOF\n$/;
 
-/* The note stands behind the PDF, each of its lines after "% ". */
+function joinBytes(...parts) {
+	const all = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
+	parts.reduce((at, part) => (all.set(part, at), at + part.length), 0);
+	return all;
+}
+
+/* Returns the note, and the signed bytes in their original order (cli/certificate/proof_note.c). */
 function splitCertificate(bytes) {
+	const text = new TextDecoder("latin1").decode(bytes);
 	const from = Math.max(0, bytes.length - 2 * 96 * 1024), tail = latin(bytes.subarray(from));
-	const at = tail.lastIndexOf(MARK) + 1;
-	const lines = tail.slice(at).split("\n");
-	if (at === 0 || lines.pop() !== "" || !lines.every((line) => line.startsWith("% ")))
+	const prefix = tail.includes("\n%# " + MARK) ? "%# " : "% ";
+	const at = tail.lastIndexOf("\n" + prefix + MARK) + 1;
+	const trailer = prefix === "%# " && tail.match(TRAILER)?.[0].slice(1) || "";
+	const lines = tail.slice(at, tail.length - trailer.length).split("\n");
+	if (at === 0 || lines.pop() !== "" || !lines.every((line) => line.startsWith(prefix)))
 		throw new Refusal(words.noSignature);
-	const note = lines.map((line) => line.slice(2) + "\n").join("");
-	return { document: bytes.subarray(0, from + at), note: parseNote(fromLatin(note), "PDF") };
+	const note = lines.map((line) => line.slice(prefix.length) + "\n").join("");
+	const pages = text.lastIndexOf("\n% tracd shape v1\n", from + at) + 1 || from + at;
+	const document = joinBytes(bytes.subarray(0, pages), fromLatin(trailer), bytes.subarray(pages, from + at));
+	return { document, note: parseNote(fromLatin(note), "PDF") };
 }
 
 /* Returns the bundle in the PDF (cli/certificate/proof_embed.c) as a list of no or one file. */
 function embeddedFiles(document) {
-	const mark = "% tracd bundle v1\n", text = new TextDecoder("latin1").decode(document);
-	const start = text.indexOf(mark), end = text.indexOf("\nstartxref", start);
+	const text = new TextDecoder("latin1").decode(document);
+	const start = text.indexOf(BUNDLE_MARK + "% "), end = text.indexOf("\nstartxref", start);
 	const bytes = start >= 0 && end >= 0 &&
-		base64(text.slice(start + mark.length + 2, end).replaceAll("\n% ", ""));
-	return bytes ? [{ bytes }] : [];
+		base64(text.slice(start + BUNDLE_MARK.length + 2, end).replaceAll("\n% ", ""));
+	return bytes ? [{ bytes, start, end: end + 1 }] : [];
 }
 
 async function openCertificate(file, files, authority, progress) {
@@ -89,8 +102,8 @@ async function openAlone({ bytes }, files, authority, progress) {
 
 /* --- published figures --- */
 
-async function openPublication(file, files, authority, progress) {
-	const note = parseNote(file.bytes, "publication");
+function parsePublication(bytes) {
+	const note = parseNote(bytes, "publication");
 	const [, origin, made, from, to, list] = note.words.match(new RegExp(
 		`^tracd publication v1\n(.+)\nmade ${TIME}\n` +
 		"months ([0-9]{4}-[0-9]{2}) ([0-9]{4}-[0-9]{2})\n" +
@@ -98,6 +111,32 @@ async function openPublication(file, files, authority, progress) {
 		"((?:sha256:[0-9a-f]{64} [A-Za-z0-9_-][A-Za-z0-9._-]{0,62}\n){1,16})$")) ?? [];
 	if (!origin || from > to)
 		throw damaged("publication");
+	return { note, origin, made, from, to, list };
+}
+
+/* The signature of an activity report is a note, a NUL and a bundle (cli/report/signature.h). */
+async function openReport(file, { bytes, start, end }, authority, progress) {
+	const separator = bytes.indexOf(0);
+	if (separator < 0)
+		throw damaged("PDF");
+	const { note, origin, made, from, to, list } = parsePublication(bytes.subarray(0, separator));
+	const [, hash, numbers] = list.match(`^${HASH} report\\.pdf\n${HASH} report\\.json\n$`) ?? [];
+	const trailer = file.bytes.subarray(end);
+	if (trailer.length > 64 || hex(await sha256(joinBytes(file.bytes.subarray(0, start), trailer))) !== hash)
+		throw forged("PDF");
+	const opened = await openBundle(bytes.subarray(separator + 1), authority, progress);
+	const signer = await findSigner(opened.registry, note, origin);
+	return { ...opened, kind: "report", signer, from, to, made: Date.parse(made), numbers };
+}
+
+function openPdf(file, files, authority, progress) {
+	const [embedded] = embeddedFiles(file.bytes);
+	return embedded && isPublication(embedded) ? openReport(file, embedded, authority, progress) :
+		openCertificate(file, files, authority, progress);
+}
+
+async function openPublication(file, files, authority, progress) {
+	const { note, origin, made, from, to, list } = parsePublication(file.bytes);
 	const members = files.find((other) => other.name === "members.bundle");
 	const missing = members ? [] : ["members.bundle"];
 	for (const line of list.trimEnd().split("\n")) {
@@ -121,7 +160,7 @@ async function openFiles(files, authority, progress) {
 	const heads = files.filter((file) => isCertificate(file) || isPublication(file));
 	const answers = [];
 	for (const file of heads.length ? heads : files) {
-		const open = isCertificate(file) ? openCertificate :
+		const open = isCertificate(file) ? openPdf :
 			isPublication(file) ? openPublication : openAlone;
 		try {
 			answers.push({ file, ...await open(file, files, authority, progress) });

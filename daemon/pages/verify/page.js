@@ -29,7 +29,7 @@ const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending && !
 function word(a) {
 	if (a.refusal)
 		return "no";
-	const isWhole = a.kind === "publication" || (a.kind === "bundle" && a.all > 0);
+	const isWhole = a.kind === "publication" || a.kind === "report" || (a.kind === "bundle" && a.all > 0);
 	return isSure(a) && isWhole ? "yes" : "partly";
 }
 
@@ -54,6 +54,8 @@ function doubts(a) {
 }
 
 function proved(a) {
+	if (a.kind === "report")
+		return say(words.reported(day(a.made), a.from, a.to, a.numbers));
 	if (a.kind === "publication")
 		return say(words.published(day(a.made), a.from, a.to));
 	const events = say(words.written(a.count.proved + a.count.orphan, names(a.authors))) +
@@ -67,6 +69,8 @@ function unproved(a) {
 		return a.isPartial ? words.partial : words.open;
 	if (a.kind === "certificate")
 		return words.uncounted;
+	if (a.kind === "report")
+		return words.unaudited;
 	return a.signer.role === WORKSHOP ? words.noHub : words.unrepeated;
 }
 

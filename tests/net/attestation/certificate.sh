@@ -60,7 +60,7 @@ for end in pdf bundle; do attested ".state == \"complete\" and .donor == \"$DONO
 reveals_nothing whole
 says "complete as of" pdftotext -l 1 "$WORK/whole.pdf" -
 grep -aq '^% reports ' "$WORK/whole.pdf" || fail "the certificate has no summary"
-for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.pdf" --authority "$VKEY"; done
+for old in "${released[@]}"; do not_called_forged "$old" "$WORK/whole.pdf" "$VKEY"; done
 for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.bundle" --authority "$VKEY"; done
 
 say "entries are left out"

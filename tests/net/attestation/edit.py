@@ -59,7 +59,9 @@ def attest(path, out, other=None):
 
 def sign(home, pdf, bundle, days):
     """Writes the PDF next to the bundle. It claims another version, so pages are not compared."""
-    document, note = read(pdf).rsplit(b'% tracd proof of reuse v1\n', 1)
+    document, note = read(pdf).rsplit(b'%# tracd proof of reuse v1\n', 1)
+    note, trailer = note.replace(b'%# ', b'% ').rsplit(b'startxref\n', 1)
+    document = document.replace(b'% tracd shape v1', b'startxref\n' + trailer + b'% tracd shape v1')
     document = re.sub(rb'\n% trac .*', b'\n% trac 9.9 words 1', document)
     document = re.sub(rb'\n% made (\d+)',
                       lambda m: b'\n%% made %d' % (int(m[1]) + int(days) * 86400000), document)

@@ -81,7 +81,7 @@ says "This certificate is genuine" trac beta verify "$WORK"/proof/*.pdf
 grep -q '^Cosigned: *no third party has cosigned' "$WORK/out" || fail "$(<"$WORK/out")"
 says "has no hub that cosigns" pdftotext "$WORK"/proof/*.pdf -
 for old in "${released[@]:2}"; do
-	exits 0 "$old/trac" verify "$WORK"/proof/*.pdf --authority "$VKEY"
+	not_called_forged "$old" "$WORK"/proof/*.pdf "$VKEY"
 done
 trac alpha show 5CG8SERV01 --proof "$WORK/bundle" >/dev/null
 for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/bundle" --authority "$VKEY"; done

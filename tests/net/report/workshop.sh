@@ -135,6 +135,8 @@ if [ "$kept" ]; then
 	report --agreement "$sieg" >"$kept/report.txt"
 fi
 
+valid_pdf "$pdf"
+
 say "the funder verifies the PDF, and any change is found"
 verify() { trac funder verify --authority "$VKEY" "$@"; }
 says 'signed: Atelier Alpha' verify "$pdf"
@@ -143,6 +145,14 @@ LC_ALL=C sed '1s/%PDF-1\../%PDF-1.0/' "$pdf" >"$WORK/changed.pdf"
 refused 2 'changed after it was signed' verify "$WORK/changed.pdf"
 { cat "$pdf" && echo '% more'; } >"$WORK/longer.pdf"
 refused 2 'changed after it was signed' verify "$WORK/longer.pdf"
+if installed chromium; then
+	exits 0 /usr/bin/python3 tests/net/browse.py "$(realpath "$BUILD/verify.html")" "$VKEY" \
+		"$pdf" "$WORK"/{changed,longer}.pdf
+	grep -q "^$pdf yes .*Atelier Alpha" "$WORK/out" && [ "$(grep -c '[.]pdf no ' "$WORK/out")" = 2 ] ||
+		fail "the page /verify: $(cat "$WORK/out")"
+else
+	say "missing: chromium, so the page /verify is not tested"
+fi
 trac other init authority --network "$NETWORK" --name other --listen 127.0.0.1:1 \
 	--address 127.0.0.1:1 >/dev/null
 exits 2 trac funder verify "$pdf" --authority "$WORK/other/authority.vkey"

@@ -87,6 +87,5 @@ need_released
 for old in "${released[@]}"; do
 	exits 0 "$old/trac" --home "$WORK/donor" verify "$WORK/first.bundle" \
 		--authority "$WORK/lac/authority.vkey"
-	exits 0 "$old/trac" --home "$WORK/donor" verify "$WORK/first.pdf" \
-		--authority "$WORK/lac/authority.vkey"
+	not_called_forged "$old" "$WORK/first.pdf" "$WORK/lac/authority.vkey"
 done

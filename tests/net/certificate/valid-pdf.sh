@@ -1,0 +1,23 @@
+#!/usr/bin/env bash
+# qpdf finds no fault in any kind of PDF, in either language. The report's test checks the report.
+# rooms: cli/certificate cli/labels cli/output/pdf
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+for serial in 5CG10{10..59}AAA; do echo $serial; done >"$WORK/list"
+sed 's/.*/{"kind": "received", "serial": "&", "donor_type": "company", "donor": "21310555400017"}/' \
+	"$WORK/list" | trac shop record -q -
+for language in en fr; do
+	export LANGUAGE=$language
+	out=$WORK/$language
+	LC_ALL='' LANG=${language}_FR.UTF-8 exits 0 trac shop certificate --devices "$WORK/list" --annex --out "$out"
+	exits 0 trac shop verify "$out"/*.pdf
+	exits 0 trac shop delivery 5CG1010AAA --pdf "$out/delivery.pdf"
+	exits 0 trac shop label 5CG1010AAA --sheet 24 --pdf "$out/labels.pdf"
+	valid_pdf "$out"/*.pdf
+done
+valid_pdf doc/sample/*.pdf
