@@ -143,6 +143,11 @@ static void doctor_look(struct doctor_facts *d, const char *home)
 		return;
 	snprintf(d->copy_to, sizeof d->copy_to, "%s", set.backup_copy);
 	d->is_deaf = *set.address && !*set.listen;
+	d->is_public = *set.http && *set.http_public;
+	snprintf(d->unset_notice, sizeof d->unset_notice, "%s%s%s%s",
+		 *set.publisher ? "" : ", publisher",
+		 *set.publishing_director ? "" : ", publishing_director",
+		 *set.hosting ? "" : ", hosting", *set.contact ? "" : ", contact");
 }
 
 /* --- backups of before a name was erased, which may have it --- */
@@ -682,6 +687,21 @@ static void judge_households(const struct doctor_facts *d, struct doctor_line *l
 	l->is_notice = !exposure_is_none(&d->exposure);
 }
 
+/* The node works without the notice, so this does not change the exit code. */
+static void judge_legal(const struct doctor_facts *d, struct doctor_line *l)
+{
+	if (!d->is_public) {
+		judge_say(l, FAULT_NONE, _("this node serves no pages to the public"));
+	} else if (!*d->unset_notice) {
+		judge_say(l, FAULT_NONE, _("the legal notice of the public pages is complete"));
+	} else {
+		judge_say(l, FAULT_NONE, _("the legal notice of the public pages is incomplete. These "
+					   "settings are empty: %s"), d->unset_notice + 2);
+		judge_advise(l, _("for each of them, run %sconfig set NAME VALUE"), d->trac);
+		l->is_notice = true;
+	}
+}
+
 static const struct check {
 	const char *name;
 	enum topic topic;                  /* TOPIC_PAST: none */
@@ -709,6 +729,7 @@ static const struct check {
 	{ N_("backup"), TOPIC_BACKUP, FAULT_ABSENT, judge_backup, advise_backup },
 	{ N_("keys"), TOPIC_SEALED, FAULT_ABSENT, judge_keys, advise_keys },
 	{ N_("copy"), TOPIC_COPY, FAULT_ABSENT, judge_copy, advise_copy },
+	{ N_("legal"), TOPIC_PAST, FAULT_NONE, judge_legal, NULL },
 	{ N_("alerts"), TOPIC_PROGRAM, FAULT_IO, NULL, advise_program },
 };
 #define CHECKS (sizeof checks / sizeof *checks)

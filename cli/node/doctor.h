@@ -54,6 +54,8 @@ struct doctor_facts {
 		bool dated;              /* it has a folder for each */
 		unsigned before, since;
 	} old, old_copy;
+	bool is_public;                  /* The setting http_public is set. */
+	char unset_notice[64];           /* The settings of the legal notice that are empty. */
 	char copy_to[PROGRAM_MAX + 1];   /* the setting backup_copy; "": none known */
 };
 

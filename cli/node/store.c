@@ -20,6 +20,7 @@
 #include "store/private/salvage.h"
 #include "store/upkeep/check.h"
 #include "store/upkeep/check_keys.h"
+#include "store/upkeep/lost_recipients.h"
 #include "store/upkeep/repair.h"
 
 /* Maximum number of messages printed; all are counted. */
@@ -112,12 +113,19 @@ static int print_report(struct checking *k, const struct check_report *r, uint64
 }
 
 /* Counts damage of the private database as a difference. Returns 1 if it is damaged. */
-static int check_private(struct checking *k, struct check_report *r, struct fault *why)
+static int check_private(struct checking *k, struct store *s, struct check_report *r,
+			 struct fault *why)
 {
-	if (private_check_home(k->told.c->home, why) == 0)
-		return 0;
-	if (!private_is_damage(why))
+	const char *home = k->told.c->home;
+	if (private_check_home(home, why) == 0) {
+		struct private_db *db = private_open(home, PRIVATE_READ, why);
+		const bool is_whole = db && lost_recipients_check(s, db, home, why) == 0;
+		private_close(db);
+		if (is_whole || !db || why->code != FAULT_ABSENT)
+			return is_whole ? 0 : -1;
+	} else if (!private_is_damage(why)) {
 		return -1;
+	}
 	store_told_sentence(&k->told, why);
 	r->bad++;
 	return 1;
@@ -136,7 +144,7 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 	progress_end(&k.told.progress);
 	if (rc == 0 || f->code == FAULT_IO)
 		saved_note_damage(c->home, rc < 0 || r.bad > 0);
-	const int private_damage = rc == 0 ? check_private(&k, &r, f) : -1;
+	const int private_damage = rc == 0 ? check_private(&k, s, &r, f) : -1;
 	rc = private_damage < 0 ? -1 : print_report(&k, &r, store_lost(s), f);
 	if (rc == 0 && private_damage && r.bad == 1) {
 		f->code = FAULT_UNPROVED;

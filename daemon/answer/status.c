@@ -411,6 +411,20 @@ static void write_counters(struct node *n, struct buffer *b, bool openmetrics,
 	}
 }
 
+static void write_alerts_by_cause(const struct alerts *a, struct buffer *b)
+{
+	write_format(b, "# HELP tracd_alerts_by_cause The same alerts, by their cause.\n"
+		     "# TYPE tracd_alerts_by_cause gauge\n");
+	for (unsigned topic = 0; topic < TOPICS; topic++) {
+		unsigned count = 0;
+		for (unsigned i = 0; i < a->count; i++)
+			count += (a->item[i].topic & UINT8_MAX) == topic;
+		if (topic != TOPIC_ALARMS)
+			write_format(b, "tracd_alerts_by_cause{cause=\"%s\"} %u\n", topic_label(topic),
+				     count);
+	}
+}
+
 void metrics_write(struct node *n, struct buffer *b, bool openmetrics)
 {
 	struct core_counts c;
@@ -440,6 +454,7 @@ void metrics_write(struct node *n, struct buffer *b, bool openmetrics)
 	gauge(b, "tracd_links", "Open connections to peers.", c.links);
 	gauge(b, "tracd_alerts", "Alerts that need action from the administrator.",
 	      n->alerts.count);
+	write_alerts_by_cause(&n->alerts, b);
 	gauge(b, "tracd_quarantine", "1 while this node is in quarantine and signs nothing, "
 	      "otherwise 0.", n->doubt || c.quarantine);
 	gauge(b, "tracd_waiting_entries", "Recorded entries that wait for the end of the "

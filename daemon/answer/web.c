@@ -64,6 +64,18 @@ static void send_imprint(struct node *n)
 	child_send(&w->child, &w->out);
 }
 
+static void send_metrics_address(struct node *n)
+{
+	struct web *w = n->web;
+	char address[ADDRESS_MAX + 1];
+	const unsigned port = split_port(n->settings.http_metrics, address, sizeof address);
+	buffer_reset(&w->out);
+	write_u8(&w->out, IPC_HTTP_METRICS);
+	write_text(&w->out, address);
+	write_u16(&w->out, (uint16_t)port);
+	child_send(&w->child, &w->out);
+}
+
 void web_reload(struct node *n)
 {
 	if (*n->settings.http)
@@ -77,6 +89,8 @@ static void on_started(struct node *n)
 	unsigned port = split_port(n->settings.http, address, sizeof address);
 	send_pages(n);
 	send_imprint(n);
+	if (*n->settings.http_metrics)
+		send_metrics_address(n);
 	buffer_reset(&w->out);
 	write_u8(&w->out, IPC_HTTP_CONFIG);
 	write_text(&w->out, address);
@@ -242,7 +256,7 @@ int web_create(struct node *n, struct fault *f)
 
 int web_start(struct node *n, struct fault *f)
 {
-	return n->settings.http[0] ? child_start(&n->web->child, f) : 0;
+	return *n->settings.http || *n->settings.http_metrics ? child_start(&n->web->child, f) : 0;
 }
 
 void web_destroy(struct node *n)

@@ -121,7 +121,7 @@ int fence_check_store(struct node *n, struct fault *f)
 	n->doubt |= aside_doubt(t, aside_find(t, n->origin));
 	n->doubt |= aside_doubt(t, n->own) || n->restored;
 	if (n->restored)
-		node_alert_text(n, TOPIC_OWN_LOG, "this node was restored from its keys. Nothing "
+		node_alert_text(n, TOPIC_OWN_LOG, "this node was restored. Nothing "
 						  "is published until its peers have reported how "
 						  "much of this node's log they hold");
 	/* the log of that name belongs to another member */

@@ -81,12 +81,36 @@ void node_tell_text(struct node *n, const char *words)
 	node_alert_text(n, TOPIC_PAST, words);
 }
 
+/* An alert that was only reworded is raised again before this runs. */
+static void log_ended(evutil_socket_t fd, short what, void *alerts)
+{
+	struct alerts *a = alerts;
+	(void)fd;
+	(void)what;
+	for (unsigned i = 0; i < a->ended_count; i++) {
+		if (!alerts_find(a, a->ended[i].topic))
+			log_line(LOG_NOTE, "alert ended: %s", a->ended[i].fault.text);
+	}
+	a->ended_count = 0;
+}
+
+static void note_ended(struct node *n, const struct alert *ended)
+{
+	struct alerts *a = &n->alerts;
+	if (a->ended_count == 0 && event_base_once(n->base, -1, EV_TIMEOUT, log_ended, a, NULL) < 0)
+		return;
+	if (a->ended_count < ALERTS_MAX)
+		a->ended[a->ended_count++] = *ended;
+}
+
 void node_alert_clear(struct node *n, uint64_t topic)
 {
 	struct alerts *a = &n->alerts;
 	for (unsigned i = a->count; i-- > 0;) {
-		if (is_about(&a->item[i], topic))
-			take_out(a, i);
+		if (!is_about(&a->item[i], topic))
+			continue;
+		note_ended(n, &a->item[i]);
+		take_out(a, i);
 	}
 }
 

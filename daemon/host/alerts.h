@@ -1,6 +1,6 @@
 /*
- * Alerts: conditions on which the operator must act. Each is logged once and listed by `trac
- * status` with the time of its first report, until it is cleared. The code that raises an alert
+ * Alerts: conditions on which the operator must act. Each is listed by `trac status` with the time
+ * of its first report, and is logged when it begins and when it ends. The code that raises an alert
  * also clears it.
  */
 #ifndef TRAC_HOST_ALERTS_H
@@ -26,6 +26,8 @@ struct alert {
 struct alerts {
 	unsigned count;
 	struct alert item[ALERTS_MAX];    /* the oldest first */
+	unsigned ended_count;
+	struct alert ended[ALERTS_MAX];   /* cleared, but not logged yet */
 };
 
 /* Logs the message and adds it to the alerts, unless it is one already. GET /health answers 503

@@ -1,6 +1,6 @@
 /*
- * Writes lines for systemd: "<priority>program: level: text". Each line is one write(), so that
- * lines of several processes do not mix.
+ * Writes "<priority>program: level: text" to the journal, and "time program: level: text" anywhere
+ * else. Each line is one write(), so that lines of several processes do not mix.
  */
 #include "daemon/host/log.h"
 
@@ -10,7 +10,10 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "daemon/host/clock.h"
@@ -18,6 +21,7 @@
 #define LINE_MAX 1024            /* a longer line is cut */
 #define RECENT_MAX 32            /* number of different lines that are checked for repetition */
 #define REPEATS_SHOWN 5          /* equal lines shown in a window; further ones are counted */
+#define PREFIX_SIZE 40
 #define WINDOW_MS 10000
 
 struct recent {
@@ -28,6 +32,7 @@ struct recent {
 
 static const char *program_name = "tracd";
 static enum log_level level_most = LOG_NOTE;
+static bool is_journal;
 static struct recent recent[RECENT_MAX];
 static unsigned recent_next;
 
@@ -39,11 +44,36 @@ static const struct { char priority; const char *name; } levels[] = {
 	[LOG_TRACE] = { '7', "trace" },
 };
 
+void log_check_journal(void)
+{
+	char own[48] = "";
+	const char *stream = getenv("JOURNAL_STREAM");
+	struct stat st;
+	if (fstat(STDERR_FILENO, &st) == 0)
+		snprintf(own, sizeof own, "%llu:%llu", (unsigned long long)st.st_dev,
+			 (unsigned long long)st.st_ino);
+	if (stream && strcmp(stream, own) != 0)
+		unsetenv("JOURNAL_STREAM");
+}
+
 void log_init(const char *program, enum log_level most)
 {
 	assert(program);
 	program_name = program;
 	level_most = most;
+	is_journal = getenv("JOURNAL_STREAM") != NULL;
+	/* The first conversion reads the time zone's file, which a sandbox would forbid later. */
+	localtime_r(&(time_t){ 0 }, &(struct tm){ 0 });
+}
+
+static void write_prefix(enum log_level level, char out[PREFIX_SIZE])
+{
+	const time_t now = (time_t)(clock_wall_ms() / 1000);
+	struct tm local;
+	if (is_journal)
+		snprintf(out, PREFIX_SIZE, "<%c>", levels[level].priority);
+	else if (!localtime_r(&now, &local) || !strftime(out, PREFIX_SIZE, "%FT%T%z ", &local))
+		*out = '\0';
 }
 
 /* FNV-1a */
@@ -108,7 +138,7 @@ static size_t escape(char *to, size_t room, const char *text)
 
 void log_line(enum log_level level, const char *fmt, ...)
 {
-	char text[LINE_MAX], clean[2 * LINE_MAX], line[2 * LINE_MAX + 128];
+	char text[LINE_MAX], clean[2 * LINE_MAX], line[2 * LINE_MAX + 168], prefix[PREFIX_SIZE];
 	unsigned hidden = 0;
 	va_list args;
 	assert(level <= LOG_TRACE);
@@ -120,8 +150,9 @@ void log_line(enum log_level level, const char *fmt, ...)
 	if ((level == LOG_ALERT || level == LOG_NOTE) && !line_is_due(text, &hidden))
 		return;
 	escape(clean, sizeof clean, text);
-	int size = snprintf(line, sizeof line, "<%c>%s: %s: %s", levels[level].priority,
-			    program_name, levels[level].name, clean);
+	write_prefix(level, prefix);
+	int size = snprintf(line, sizeof line, "%s%s: %s: %s", prefix, program_name,
+			    levels[level].name, clean);
 	if (hidden > 0)
 		size += snprintf(line + size, sizeof line - (size_t)size,
 				 " (repeated %u more times)", hidden);

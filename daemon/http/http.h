@@ -10,8 +10,8 @@
  *	shows.c   the pages, made of what tracd told (daemon/pages/)
  *	guess.c   how often labels and serials may be asked for
  *
- * There are two doors. The one of the setting http is for this machine. That of http_public is for
- * a proxy that lets the world in: the pages are behind it, and nothing else.
+ * There are three listeners. That of the setting http is for this machine. That of http_public
+ * serves only the pages, for a proxy. That of http_metrics serves only the paths for monitoring.
  */
 #ifndef TRAC_HTTP_HTTP_H
 #define TRAC_HTTP_HTTP_H
@@ -84,7 +84,8 @@ struct http {
 	struct channel *channel;
 	int exit_code;
 	bool has_ended;
-	struct door local, public;
+	bool is_configured;
+	struct door local, public, metrics;
 	char site[ADDRESS_MAX + 1];    /* the name in public_url, under which a proxy asks */
 	char title[TITLE_MAX + 1];     /* of the site */
 	struct imprint imprint;
@@ -97,7 +98,7 @@ struct http {
 
 /* --- server.c --- */
 
-/* Binds host:port, and sets host and port of d. Only the public listener may leave loopback. */
+/* Binds host:port, and sets host and port of d. The local listener must use loopback. */
 int door_open(struct http *h, struct door *d, const char *host, uint16_t port, struct fault *f);
 void door_close(struct door *d);
 

@@ -47,7 +47,7 @@ static bool take_pages(struct http *h, struct reader *r)
 	read_text(r, h->authority, sizeof h->authority);
 	read_text(r, h->public.host, sizeof h->public.host);
 	h->public.port = read_u16(r);
-	return reader_done(r) && !h->local.server;
+	return reader_done(r) && !h->is_configured;
 }
 
 static bool take_imprint(struct http *h, struct reader *r)
@@ -59,11 +59,23 @@ static bool take_imprint(struct http *h, struct reader *r)
 	return reader_done(r);
 }
 
+static bool take_metrics(struct http *h, struct reader *r)
+{
+	read_text(r, h->metrics.host, sizeof h->metrics.host);
+	h->metrics.port = read_u16(r);
+	return reader_done(r) && !h->is_configured;
+}
+
 /* Opens what needs a socket. */
 static int open_doors(struct http *h, const char *host, uint16_t port, struct fault *f)
 {
-	char public[ADDRESS_MAX + 1];
+	char public[ADDRESS_MAX + 1], metrics[ADDRESS_MAX + 1];
 	memcpy(public, h->public.host, sizeof public);
+	memcpy(metrics, h->metrics.host, sizeof metrics);
+	if (*metrics && door_open(h, &h->metrics, metrics, h->metrics.port, f) < 0)
+		return -1;
+	if (!*host)
+		return 0;
 	if (door_open(h, &h->local, host, port, f) < 0)
 		return -1;
 	if (h->groups && visits_open(h) < 0)
@@ -78,8 +90,9 @@ static bool take_config(struct http *h, struct reader *r)
 	struct fault f;
 	read_text(r, host, sizeof host);
 	uint16_t port = read_u16(r);
-	if (!reader_done(r) || h->local.server)
+	if (!reader_done(r) || h->is_configured)
 		return false;
+	h->is_configured = true;
 	tzset();        /* reads /etc/localtime, which the first Date header needs */
 	/* no socket or file can be opened after this */
 	if (open_doors(h, host, port, &f) < 0 ||
@@ -88,7 +101,10 @@ static bool take_config(struct http *h, struct reader *r)
 		http_end(h, 1);
 		return true;
 	}
-	tell_port(h, IPC_HTTP_READY, h->local.port);
+	if (h->metrics.server)
+		log_line(LOG_NOTE, "metrics on port %u", h->metrics.port);
+	if (h->local.server)
+		tell_port(h, IPC_HTTP_READY, h->local.port);
 	if (h->public.server)
 		tell_port(h, IPC_HTTP_PAGES_READY, h->public.port);
 	return true;
@@ -121,6 +137,7 @@ static void on_message(void *ctx, struct span bytes)
 	uint8_t type = read_u8(&r);
 	bool good = type == IPC_HTTP_PAGES ? take_pages(h, &r) :
 		    type == IPC_HTTP_IMPRINT ? take_imprint(h, &r) :
+		    type == IPC_HTTP_METRICS ? take_metrics(h, &r) :
 		    type == IPC_HTTP_CONFIG ? take_config(h, &r) :
 		    type == IPC_HTTP_ANSWER ? take_answer(h, &r) : false;
 	if (good)
@@ -160,11 +177,13 @@ int main(void)
 		event_base_loop(h.base, EVLOOP_ONCE);
 		guests_sweep(&h.local.guests);
 		guests_sweep(&h.public.guests);
+		guests_sweep(&h.metrics.guests);
 	}
 	visits_close(&h);
 	routes_close(&h);
 	door_close(&h.local);
 	door_close(&h.public);
+	door_close(&h.metrics);
 	channel_destroy(h.channel);
 	event_base_free(h.base);
 	return h.exit_code;

@@ -178,9 +178,22 @@ static bool route_asset(struct evhttp_request *r, const char *path)
 	return true;
 }
 
+static void route_monitoring(struct http *h, struct evhttp_request *r, const char *path)
+{
+	if (path && (!strcmp(path, "/metrics") || !strcmp(path, "/health") || !strcmp(path, "/ready")))
+		route_service(h, r, path);
+	else
+		server_refuse(r, 404, "there is nothing here. The available paths are /health, /ready "
+			      "and /metrics");
+}
+
 void route(struct door *d, struct evhttp_request *r)
 {
 	const char *path = server_path(r);
+	if (d == &d->http->metrics) {
+		route_monitoring(d->http, r, path);
+		return;
+	}
 	if (path && (route_asset(r, path) || visit(d, r, path)))
 		return;
 	const bool data = path && d->http->visits && d->http->groups & GROUP_FIGURES &&

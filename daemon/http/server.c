@@ -96,7 +96,7 @@ int door_open(struct http *h, struct door *d, const char *host, uint16_t port, s
 	d->http = h;
 	host_plain(d->host, sizeof d->host, host);
 	d->is_exposed = !is_loopback(d->host);
-	if (d->is_exposed && !d->is_public)
+	if (d->is_exposed && d == &h->local)
 		return fault_set(f, FAULT_CONFIG, "the setting http accepts only a loopback "
 				 "address, not %s. Use 127.0.0.1 or [::1]", host);
 	d->server = evhttp_new(h->base);

@@ -185,6 +185,7 @@ bool membership_follow(struct node *n)
 	uint64_t before = registry_size(n->registry);
 	struct fault f = { 0 };
 	struct txn *t = txn_begin(n->store, false, &f);
+	const bool was_member = registry_by_name(n->registry, n->settings.member) != NULL;
 	bool revoked = false;
 	struct span bytes;
 	if (!t)
@@ -208,6 +209,9 @@ bool membership_follow(struct node *n)
 	txn_abort(t);
 	if (before == 0 && registry_size(n->registry) > 0)
 		node_alert_clear(n, TOPIC_MEMBERS);
+	if (n->core && !was_member && registry_by_name(n->registry, n->settings.member))
+		log_line(LOG_NOTE, "%s is admitted to the network %s", n->settings.member,
+			 n->settings.network);
 	if (revoked && before > 0 && n->derive)
 		derive_drop_figures(n);
 	/* the entries that count may have changed if a log was closed */

@@ -78,6 +78,8 @@ static void dial_failed(struct dialer *d, enum why why)
 		report_note(d->net, LOG_NOTE, "%s refuses this node's key. Retrying", d->address);
 	else if (!d->is_noted)
 		report_note(d->net, LOG_NOTE, "%s cannot be reached: %s", d->address, why_text(why));
+	if (!d->is_noted)
+		d->failed_ms = clock_mono_ms();
 	d->is_noted = true;
 	dial_wait(d, is_refused ? REFUSED_LEAST_MS : WAIT_LEAST_MS,
 		  is_refused ? REFUSED_MOST_MS : WAIT_MOST_MS);
@@ -126,6 +128,9 @@ static void dial_succeeded(struct dialer *d)
 	d->link = l;
 	d->state = DIAL_UP;
 	d->up_ms = clock_mono_ms();
+	if (d->is_noted)
+		report_note(d->net, LOG_NOTE, "%s is reachable again after %lld s", d->address,
+			    (long long)(d->up_ms - d->failed_ms) / 1000);
 	d->is_noted = false;
 	source_touch(&d->dealer);
 	link_up(l);

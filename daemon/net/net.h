@@ -104,6 +104,7 @@ struct dialer {
 	enum why guess;                /* why the try failed, if ask_why() finds a node there */
 	int64_t connected_ms;          /* time of the TCP connection */
 	int64_t up_ms;                 /* start of state UP */
+	int64_t failed_ms;             /* when the present failure began */
 	bool is_noted;                 /* the present failure was logged */
 	enum why barred;               /* reason for not trying, UNLISTED or TWIN; else 0 */
 };

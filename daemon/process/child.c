@@ -29,7 +29,8 @@ static void set_timer(struct child *c, int64_t ms)
 /* Returns the text of a line of log_line(), without "<3>tracd-net: alert: ", or another line. */
 static const char *text_of(const char *line)
 {
-	const char *name = line[0] == '<' ? strstr(line, ": ") : NULL;
+	const char *name = line[0] == '<' || (line[0] == '2' && strstr(line, " tracd")) ?
+		strstr(line, ": ") : NULL;
 	const char *level = name ? strstr(name + 2, ": ") : NULL;
 	return level ? level + 2 : line;
 }

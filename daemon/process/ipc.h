@@ -67,6 +67,8 @@ enum ipc_type {
 	                      * carry one message of invitation.proto, not gossip; replaces all */
 	/* tracd-net to tracd; IPC_NET_SEND answers it */
 	IPC_NET_JOIN,        /* u32 link, 32 bytes key, that message (rest), as received */
+	/* tracd to tracd-http, before IPC_HTTP_CONFIG, whose address may then be "" */
+	IPC_HTTP_METRICS,    /* text address for monitoring, u16 port */
 };
 
 /* What tracd-http asks for as the path /metrics when the client does not accept OpenMetrics. */

@@ -17,6 +17,7 @@
 #include "store/private/migrate.h"
 #include "store/private/texts.h"
 #include "store/private/wal.h"
+#include "store/upkeep/lost_recipients.h"
 
 /* 16 MiB at each look, until the whole file is verified. The next pass starts an hour later. */
 #define PAGES_PER_LOOK 4096
@@ -33,6 +34,7 @@ struct private_data {
 	bool is_writing, is_held, has_looked;
 	bool knows_keys;       /* of all texts, until the next write or look */
 	bool has_failed_purge; /* at the last look */
+	bool has_checked_recipients, has_lost_recipients;
 	uint32_t next_page;
 	int64_t next_pass_ms;
 };
@@ -148,6 +150,9 @@ void private_data_destroy(struct node *n)
 	if (!n->private_data)
 		return;
 	texts_clear(n->texts);
+	if (n->texts->db && n->private_data->has_checked_recipients
+	    && !n->private_data->has_lost_recipients)
+		lost_recipients_set_start(n->texts->db, 0, 0, &ignored);
 	/* The main file should be complete even if another process keeps the WAL open. */
 	if (n->texts->db)
 		wal_purge(n->texts->db, WAL_WAIT_BRIEF_MS, &ignored);
@@ -240,6 +245,37 @@ static void verify_pages(struct node *n)
 	}
 }
 
+/* The first check looks for recipients that the last crash has lost. Their position is kept until
+ * the administrator has read the alert, so that a restart repeats it. */
+static void check_recipients(struct node *n)
+{
+	struct private_data *p = n->private_data;
+	struct fault f;
+	if (lost_recipients_check(n->store, p->texts.db, n->settings.home, &f) == 0
+	    || n->restored) {
+		p->has_checked_recipients = true;
+	} else if (f.code == FAULT_ABSENT) {
+		p->has_checked_recipients = p->has_lost_recipients = true;
+		node_tell(n, &f);
+	}
+}
+
+void private_data_confirm_recipients(struct node *n)
+{
+	struct private_data *p = n->private_data;
+	if (p->texts.db && p->has_checked_recipients && !p->has_lost_recipients)
+		lost_recipients_set_start(p->texts.db, n->own, n->own_held, &(struct fault){ 0 });
+}
+
+void private_data_accept_loss(struct node *n)
+{
+	if (!n->private_data->has_lost_recipients)
+		return;
+	n->private_data->has_lost_recipients = false;
+	private_data_settle(n);
+	private_data_confirm_recipients(n);
+}
+
 /* A single failure is normal during a backup, or while another process purges. */
 static void maintain_wal(struct node *n)
 {
@@ -280,6 +316,14 @@ void private_data_look(struct node *n)
 		node_tried(n, TOPIC_PRIVATE, &p->unopened);
 		return;
 	}
+	const bool is_idle = !p->has_checked_recipients
+			     || wal_is_idle(p->texts.db, clock_wall_ms());
+	if (!p->has_checked_recipients)
+		check_recipients(n);
+	if (is_idle)
+		private_data_confirm_recipients(n);
 	verify_pages(n);
 	maintain_wal(n);
+	if (is_idle)
+		wal_empty(p->texts.db);
 }

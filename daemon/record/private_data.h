@@ -32,6 +32,10 @@ bool private_data_may_have_text(struct node *n, const char *key);
 /* Call it periodically. Retries opening, verifies the next pages, maintains the WAL, and updates
  * the alerts. */
 void private_data_look(struct node *n);
+/* Notes that no recipient of a committed event is lost. Call it before deleting one on purpose. */
+void private_data_confirm_recipients(struct node *n);
+/* The administrator has read the alert about lost recipients. */
+void private_data_accept_loss(struct node *n);
 /* Begins a verification at once if another program has met damage. */
 void private_data_look_if_suspect(struct node *n);
 

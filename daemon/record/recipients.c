@@ -384,6 +384,7 @@ int recipients_forget(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fa
 	struct private_db *db = private_data_write(n, f);
 	Trac__Event *typed = NULL;
 	struct fault ignored;          /* a row that cannot be decrypted is deleted too */
+	private_data_confirm_recipients(n);
 	if (db)
 		recipients_read(n, id, &typed, NULL, &ignored);
 	const int rc = !db ? -1 : typed ? requests_forget_household(db, typed, f) : 0;

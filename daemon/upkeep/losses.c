@@ -13,6 +13,7 @@
 #include "store/home/saved.h"
 #include "store/private/contents.h"
 #include "store/upkeep/backup_judge.h"
+#include "store/upkeep/lost_recipients.h"
 
 /* Numbers of events. */
 struct losses {
@@ -123,6 +124,8 @@ void losses_report(struct node *n)
 	int rc = db ? private_begin_read(db, &f) : -1;
 	if (rc == 0)
 		rc = private_end(db, count_losses(n, db, &lost, &f), &f);
+	if (rc == 0)
+		rc = lost_recipients_set_start(db, n->own, n->own_held, &f);
 	private_close(db);
 	if (rc < 0 || unlink(marker) < 0 || lost.recipients + lost.names + lost.texts == 0)
 		return;

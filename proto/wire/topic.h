@@ -45,7 +45,11 @@ enum topic {
 	TOPIC_ALARMS,         /* about own devices; only trac status --tell raises it */
 	TOPIC_STORE,          /* some program has found the store damaged */
 	TOPIC_PURGE,          /* deleted data is still in the files of the private database */
+	TOPICS,
 };
+
+/* Returns the label of the topic in metrics, which must never change. */
+const char *topic_label(enum topic topic);
 
 /* The topic of one of several, by its name. The bare topic stands for all of them. */
 static inline uint64_t topic_of(enum topic topic, const char *name)

@@ -66,6 +66,7 @@ struct settings {
 	char backup_copy[PROGRAM_MAX + 1];     /* a folder, or as in remote.h; "": none */
 	char http[ADDRESS_MAX + 1];        /* 127.0.0.1:port; port 0: any; "": no HTTP */
 	char http_public[ADDRESS_MAX + 1]; /* the same for the public pages alone, behind a proxy */
+	char http_metrics[ADDRESS_MAX + 1]; /* the same for monitoring alone */
 	char pages[PAGES_MAX + 1];         /* the words of settings_pages() */
 	char public_url[PUBLIC_URL_MAX + 1];   /* "": the address is learned from the hubs */
 	char publisher[NOTICE_MAX + 1];    /* of the public pages, and who answers for them */

@@ -239,6 +239,11 @@ const struct setting settings_table[] = {
 	  "publishes them at public_url. Requires the setting http",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
 	  NULL, 0, is_listener, FIELD(http_public) },
+	{ "http_metrics", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	  "The address that serves only /metrics, /health and /ready, for monitoring from another "
+	  "machine. It has no authentication",
+	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
+	  NULL, 0, is_listener, FIELD(http_metrics) },
 	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify workshops", NULL,
 	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
 	  "at /verify, workshops (a hub's directory) at /workshops",

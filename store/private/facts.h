@@ -23,6 +23,8 @@
 #define FACT_PURGE_DUE "purge-due"
 /* The time, in ms since 1970, from which tracd may turn the WAL on. */
 #define FACT_WAL_FROM "wal-from"
+/* A position in this node's log (store/upkeep/lost_recipients.h). */
+#define FACT_RECIPIENTS_UNTIL "recipients-until"
 
 /* All three return 1, 0 if the fact is absent, or -1. An absent number is 0. */
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);
@@ -32,6 +34,9 @@ int fact_get_string(struct private_db *db, const char *name, char *out, size_t s
 		    struct fault *f);
 
 int fact_set_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
+/* The same for bookkeeping. It adds nothing to the history, so a new database still counts as
+ * unused. */
+int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
 int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);
 
 #endif

@@ -2,6 +2,9 @@
 #include "store/private/wal.h"
 
 #include <linux/magic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
 #include <sys/vfs.h>
 #include <time.h>
 
@@ -15,6 +18,9 @@
 #define TOO_LONG_BYTES (32 << 20)
 /* In WAL mode even a reader needs space, for the index. */
 #define FREE_BYTES_MIN (1 << 20)
+/* A purge leaves a header and two pages, for its mark. */
+#define PURGED_BYTES (32 + 2 * (24 + 4096))
+#define IDLE_MS 3000
 #define UPGRADE_MS INT64_C(86400000)
 
 static bool is_idle(const struct private_db *db)
@@ -127,13 +133,9 @@ void wal_finish_commit(struct private_db *db, bool has_deleted)
 
 /* --- turning it on and off --- */
 
-/* This adds nothing to the history, so a new database still counts as unused. */
 int wal_allow_from(struct private_db *db, int64_t time_ms, struct fault *f)
 {
-	struct sql_rows r;
-	sql_select(&r, db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
-		   SQL_ARGS(sql_text(FACT_WAL_FROM), sql_int(time_ms)));
-	return sql_finish(&r, f);
+	return fact_note_number(db, FACT_WAL_FROM, time_ms, f);
 }
 
 /* A time more than a day ahead was set by a wrong clock. */
@@ -168,6 +170,19 @@ static void enter(struct private_db *db)
 	connection_wait_as_usual(db);
 	if (status == SQLITE_OK)
 		wal_purge(db, WAL_WAIT_BRIEF_MS, &ignored); /* It creates the files. */
+}
+
+bool wal_is_idle(const struct private_db *db, int64_t now_ms)
+{
+	char path[sizeof db->path + sizeof "-wal"];
+	struct stat st;
+	snprintf(path, sizeof path, "%s-wal", db->path);
+	return stat(path, &st) < 0 || llabs(now_ms - (int64_t)st.st_mtime * 1000) > IDLE_MS;
+}
+
+void wal_empty(struct private_db *db)
+{
+	purge_if_longer(db, PURGED_BYTES);
 }
 
 int wal_maintain(struct private_db *db, int64_t now_ms, struct fault *f)

@@ -25,6 +25,10 @@
 int wal_purge(struct private_db *db, int wait_ms, struct fault *f);
 /* The same, but only if a deletion has not been purged yet. */
 int wal_purge_deleted(struct private_db *db, int wait_ms, struct fault *f);
+/* Returns true if no process has written to the WAL in the last seconds. */
+bool wal_is_idle(const struct private_db *db, int64_t now_ms);
+/* Purges the WAL if it holds data, so that damage to it can lose nothing. Failures are ignored. */
+void wal_empty(struct private_db *db);
 /* For tracd, periodically. Turns the WAL on if possible, and keeps it short. Fails if deleted data
  * remains. */
 int wal_maintain(struct private_db *db, int64_t now_ms, struct fault *f);

@@ -16,10 +16,13 @@ podman() {
 OPTIONS=(--network host --ulimit nofile=8192:8192 --ulimit nproc=4096:4096)
 
 # The base image is made from Debian's packages, so that the test needs no container registry.
+# It has the exclusions of debian:13-slim.
 builds() {
-	local base=$KEPT/minimal-trixie.tar
+	local base=$KEPT/slim-trixie.tar
 	if [ ! -s "$base" ]; then
-		mmdebstrap --quiet --format=tar --variant=minbase trixie "$base.part"
+		mmdebstrap --quiet --format=tar --variant=minbase \
+			--dpkgopt='path-exclude /usr/share/'{doc,info,locale,man}'/*' \
+			--dpkgopt='path-include /usr/share/doc/*/copyright' trixie "$base.part"
 		mv "$base.part" "$base"
 	fi
 	podman import "$base" localhost/base
@@ -77,6 +80,17 @@ serves_dashboard() {
 	wait_for "the device is counted" counts_one
 	if get /metrics; then return 1; fi
 }
+speaks_french() {
+	podman exec shop test ! -e /usr/share/man/man1/trac.1.gz
+	podman exec -e LANG=fr_FR.UTF-8 shop sh -ec 'echo 5CG8123ABC >/tmp/list
+		trac certificate --devices /tmp/list --out /tmp/out
+		grep -a "^% language fr" /tmp/out/*.pdf'
+}
+# shellcheck disable=SC2016
+reaps_orphans() {
+	podman exec hub sh -c 'sleep 0.2 & echo $! >/tmp/orphan'
+	wait_for "the orphan is gone" podman exec hub sh -c '! test -e /proc/$(cat /tmp/orphan)'
+}
 backs_up() { wait_for "a backup" trac hub restore --check /data/node.backups; }
 is_recreated() {
 	replace_hub
@@ -123,6 +137,8 @@ step "without a node or an invitation, the container says what it needs" needs_i
 step "a hub joins with the invitation in its environment, and is healthy" joins
 step "it admits a workshop, and receives its events" admits
 step "it serves its dashboard to other machines" serves_dashboard
+step "it writes a French certificate" speaks_french
+step "it reaps orphans" reaps_orphans
 step "it makes its backups without systemd" backs_up
 step "a new container continues on the volume without a quarantine" is_recreated
 step "a restored volume starts in quarantine, and does not fork its log" is_restored

@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -17,6 +18,7 @@ static FILE *captured;
 static int capture(void **state)
 {
 	(void)state;
+	setenv("JOURNAL_STREAM", "0:0", 1);
 	captured = tmpfile();
 	real_stderr = dup(STDERR_FILENO);
 	return captured && dup2(fileno(captured), STDERR_FILENO) >= 0 ? 0 : -1;

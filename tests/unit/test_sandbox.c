@@ -335,7 +335,7 @@ static void the_call_that_ends_it_is_named(void **state)
 	char said[512];
 	(void)state;
 	run_and_read(do_exec, said, sizeof said);
-	assert_non_null(strstr(said, "<3>test_sandbox: alert: sandbox: execve is a forbidden"));
+	assert_non_null(strstr(said, "test_sandbox: alert: sandbox: execve is a forbidden"));
 	run_and_read(do_ptrace_in_thread, said, sizeof said);
 	assert_non_null(strstr(said, "alert: sandbox: ptrace is a forbidden"));
 }
