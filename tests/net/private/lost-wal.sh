@@ -33,7 +33,7 @@ says 'Client Un' trac shop household 5CG1111AAA
 ! reports '[0-9]*' || fail "a false alert"
 
 say "a damaged WAL is reported until the administrator has read the alert"
-lose 5CG2222AA zero_bytes "$db-wal" 8400 512
+lose 5CG2222AA zero_bytes "$db-wal" 8272 24
 exits 2 trac shop store check
 grep -q 'recipients of 2 hand-overs' "$WORK/out" || fail "$(cat "$WORK/out")"
 start shop
