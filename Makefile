@@ -207,7 +207,8 @@ $(BUILD)/bin/tracd-run: systemd/tracd-run.sh
 $(BUILD)/bin/tracd-net: $(call obj,$(net_SRC)) $(BUILD)/libdaemon.a $(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,libzmq libprotobuf-c libevent_core libseccomp)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
+		$(call libs,libczmq libzmq libprotobuf-c libevent_core libseccomp)
 $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/liblife.a \
 		$(BUILD)/libwire.a
 	@mkdir -p $(@D)

@@ -36,4 +36,4 @@ endif
 REPO_PACKAGES = systemd-container mmdebstrap apt-utils gnupg
 INSTALLED_PACKAGES = $(REPO_PACKAGES) iproute2 lintian python3 curl podman buildah runc \
 	chromium chromium-headless-shell $(NPM_PACKAGE)
-BENCH_PACKAGES = libczmq-dev postgresql iproute2 procps
+BENCH_PACKAGES = postgresql iproute2 procps

@@ -21,7 +21,6 @@
 #include <string.h>
 
 #include <event2/event.h>
-#include <zmq.h>
 
 #include "daemon/host/clock.h"
 #include "daemon/net/net.h"

@@ -2,8 +2,6 @@
 #include <errno.h>
 #include <stddef.h>
 
-#include <zmq.h>
-
 #include "daemon/net/net.h"
 
 #define LAST_WORD_MS 1000        /* time for sending a bye */
@@ -35,7 +33,7 @@ static void dealer_take(struct source *s)
 	if (!s->socket)
 		return;
 	zmq_msg_init(&body);
-	if (zmq_msg_recv(&body, s->socket, ZMQ_DONTWAIT) >= 0 && d->link) {
+	if (zmq_msg_recv(&body, zsock_resolve(s->socket), ZMQ_DONTWAIT) >= 0 && d->link) {
 		if (zmq_msg_more(&body))
 			link_junk(d->link, "a message of several frames");
 		else
@@ -59,17 +57,17 @@ int dial_open(struct dialer *d, struct fault *f)
 	const struct gossip_options o = {
 		.type = ZMQ_DEALER, .server_key = d->key, .ipv6 = address_is_ipv6(d->digits),
 	};
-	void *socket = gossip_socket(d->net, &o, f);
+	zsock_t *socket = gossip_socket(d->net, &o, f);
 	if (!socket)
 		return -1;
 	if (monitor_open(&d->monitor, d->net, socket, &monitor, f) < 0) {
-		zmq_close(socket);
+		zsock_destroy(&socket);
 		return -1;
 	}
-	if (zmq_connect(socket, d->digits) < 0) {
+	if (zsock_connect(socket, "%s", d->digits) < 0) {
 		fault_set(f, FAULT_INPUT, "%s", zmq_strerror(zmq_errno()));
 		monitor_close(&d->monitor, socket);
-		zmq_close(socket);
+		zsock_destroy(&socket);
 		return -1;
 	}
 	if (source_open(&d->dealer, d->net, socket, &dealer, f) == 0)
@@ -91,5 +89,6 @@ int dial_send(struct dialer *d, struct span bytes)
 		return -1;
 	}
 	source_touch(&d->dealer);
-	return zmq_send(d->dealer.socket, bytes.data, bytes.size, ZMQ_DONTWAIT) < 0 ? -1 : 0;
+	void *handle = zsock_resolve(d->dealer.socket);
+	return zmq_send(handle, bytes.data, bytes.size, ZMQ_DONTWAIT) < 0 ? -1 : 0;
 }

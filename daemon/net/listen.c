@@ -5,14 +5,17 @@
  *
  * The peer is identified by the User-Id property of the body frame, which is its authenticated key
  * (libzmq 4.3.4 does not set it on the first frame). Routing ids are only used for sending.
+ * Messages are received as zmq_msg_t, because zmsg does not expose their descriptor.
  */
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <event2/event.h>
-#include <zmq.h>
 
 #include "daemon/net/net.h"
 
@@ -82,10 +85,12 @@ static void connection_opened(struct net *n, int fd)
 	if (!c->is_open)
 		n->connection_count++;
 	*c = (struct connection){ .is_open = true, .turn = ++n->connection_turn };
-	if (n->connection_count <= CONNECTIONS_MAX)
+	/* Under a low limit on descriptors, a quarter of them is kept for this node's sockets. */
+	const int limit = MIN(CONNECTIONS_MAX, getdtablesize() / 4 * 3);
+	if (n->connection_count <= (unsigned)limit)
 		return;
 	report_note(n, LOG_ALERT, "more than %d connections are open. Closing the silent ones, "
-		    "oldest first", CONNECTIONS_MAX);
+		    "oldest first", limit);
 	make_room(n, fd);
 }
 
@@ -205,7 +210,7 @@ static void letter_take(struct net *n, struct letter *m)
 static void router_take(struct source *s)
 {
 	struct letter m;
-	if (letter_read(s->socket, &m))
+	if (letter_read(zsock_resolve(s->socket), &m))
 		letter_take(s->net, &m);
 	zmq_msg_close(&m.from);
 	zmq_msg_close(&m.body);
@@ -223,10 +228,10 @@ int listen_send(struct net *n, const struct link *l, struct span bytes)
 		return -1;
 	}
 	source_touch(&n->router);
-	if (zmq_send(n->router.socket, l->routing_id, l->routing_id_size,
-		     ZMQ_SNDMORE | ZMQ_DONTWAIT) < 0)
+	void *handle = zsock_resolve(n->router.socket);
+	if (zmq_send(handle, l->routing_id, l->routing_id_size, ZMQ_SNDMORE | ZMQ_DONTWAIT) < 0)
 		return -1;
-	return zmq_send(n->router.socket, bytes.data, bytes.size, ZMQ_DONTWAIT) < 0 ? -1 : 0;
+	return zmq_send(handle, bytes.data, bytes.size, ZMQ_DONTWAIT) < 0 ? -1 : 0;
 }
 
 /* --- binding --- */
@@ -243,14 +248,15 @@ static int bind_router(struct net *n, struct fault *f)
 	static const struct source_calls monitor = { .take = monitor_taken };
 	/* on an IPv6 socket, IPv4 addresses would appear as mapped ones */
 	const struct gossip_options o = { .type = ZMQ_ROUTER, .ipv6 = !address_is_ipv4(n->listen) };
-	void *socket = gossip_socket(n, &o, f);
+	zsock_t *socket = gossip_socket(n, &o, f);
 	if (!socket)
 		return -1;
 	if (monitor_open(&n->router_monitor, n, socket, &monitor, f) < 0) {
-		zmq_close(socket);
+		zsock_destroy(&socket);
 		return -1;
 	}
-	if (zmq_bind(socket, n->listen) < 0) {
+	/* zsock_bind() has its own syntax for ports, which the setting must not acquire. */
+	if (zmq_bind(zsock_resolve(socket), n->listen) < 0) {
 		const int why = zmq_errno();
 		if (why == EACCES)
 			fault_set(f, FAULT_BUSY, "cannot listen on %s: %s. Retrying every %d s. "
@@ -263,7 +269,7 @@ static int bind_router(struct net *n, struct fault *f)
 			fault_set(f, FAULT_BUSY, "cannot listen on %s: %s. Retrying every %d s",
 				  n->listen, zmq_strerror(why), BIND_AGAIN_S);
 		monitor_close(&n->router_monitor, socket);
-		zmq_close(socket);
+		zsock_destroy(&socket);
 		return -1;
 	}
 	return source_open(&n->router, n, socket, &router, f);
@@ -279,16 +285,15 @@ static void on_listen_again(evutil_socket_t fd, short what, void *arg)
 void listen_start(struct net *n)
 {
 	static const struct timeval later = { BIND_AGAIN_S, 0 };
-	char bound[ADDRESS_MAX + 1] = "";
-	size_t size = sizeof bound;
 	struct fault f;
 	if (n->listen[0] == '\0') {
 		report_ready(n, "");
 		return;
 	}
 	if (bind_router(n, &f) == 0) {
-		zmq_getsockopt(n->router.socket, ZMQ_LAST_ENDPOINT, bound, &size);
+		char *bound = zsock_last_endpoint(n->router.socket);
 		report_ready(n, bound);
+		free(bound);
 		return;
 	}
 	report_deaf(n, &f);

@@ -43,6 +43,12 @@
 /* Slots for links in both directions, and for dials. */
 #define LINK_SLOTS 1024
 #define DIAL_SLOTS 64
+/* libzmq accepts connections in its own thread, and blocks when this many events of the monitor
+ * are unread (two default high-water marks). A burst can exceed CONNECTIONS_MAX by that number. */
+#define UNREAD_EVENTS_MAX 2000
+/* A dial has up to 16 descriptors: those of its sockets, of closing sockets, and of ask.c. */
+_Static_assert(CONNECTIONS_MAX + UNREAD_EVENTS_MAX + 16 * DIAL_SLOTS < DESCRIPTORS_MAX,
+	       "peers must not be able to use up the descriptors");
 /* Inbound links with the key of an invitation, in addition to LINKS_MAX. Each key has at most one.
  * Above this number, the oldest is closed. */
 #define INVITED_LINKS_MAX 32
@@ -134,7 +140,6 @@ struct refusals {
 struct net {
 	struct event_base *base;
 	struct channel *channel;
-	void *context;                 /* of libzmq */
 	int exit_code;
 	bool is_configured;
 	bool is_held;                  /* tracd is busy: do not read messages */

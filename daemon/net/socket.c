@@ -2,11 +2,13 @@
 #include "daemon/net/socket.h"
 
 #include <arpa/inet.h>
+#include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <event2/event.h>
-#include <zmq.h>
 
 #include "daemon/net/net.h"
 
@@ -17,8 +19,32 @@
 #define BACKLOG 256
 /* A message has at most GOSSIP_BYTES_MAX bytes; CURVE and ZMTP add less than 64. */
 #define MESSAGE_BYTES_MAX (GOSSIP_BYTES_MAX + 1024)
-/* libzmq 4.3 supports this option, but only declares it with ZMQ_BUILD_DRAFT_API. */
+/* libzmq 4.3 supports this option, but only declares it with ZMQ_BUILD_DRAFT_API. In a czmq that
+ * was built without that, zsock_set_zap_enforce_domain() does nothing. */
 #define OPTION_ZAP_ENFORCE_DOMAIN 93
+/* A socket needs one descriptor. The others are for connections that libzmq accepts meanwhile. */
+#define DESCRIPTORS_SPARE 32
+
+static bool has_spare_descriptors(void)
+{
+	int unused = 0;
+	for (int fd = getdtablesize() - 1; fd >= 0 && unused < DESCRIPTORS_SPARE; fd--)
+		unused += fcntl(fd, F_GETFD) < 0;
+	return unused == DESCRIPTORS_SPARE;
+}
+
+zsock_t *socket_create(int type, struct fault *f)
+{
+	if (!has_spare_descriptors()) {
+		fault_set(f, FAULT_FULL, "cannot create a socket: %s", strerror(EMFILE));
+		return NULL;
+	}
+	zsock_t *socket = zsock_new(type);
+	zsock_set_linger(socket, 0);
+	zsock_set_sndtimeo(socket, 0);
+	zsock_set_rcvtimeo(socket, 0);
+	return socket;
+}
 
 /* --- draining --- */
 
@@ -29,18 +55,11 @@ static void on_ready(evutil_socket_t fd, short what, void *arg)
 	source_drain(arg);
 }
 
-int source_open(struct source *s, struct net *n, void *socket, const struct source_calls *calls,
+int source_open(struct source *s, struct net *n, zsock_t *socket, const struct source_calls *calls,
 		struct fault *f)
 {
-	int fd;
-	size_t size = sizeof fd;
 	*s = (struct source){ .net = n, .socket = socket, .calls = calls };
-	if (zmq_getsockopt(socket, ZMQ_FD, &fd, &size) < 0) {
-		source_close(s, 0);
-		return fault_set(f, FAULT_BUG, "cannot get the file descriptor of a ZeroMQ socket: "
-				 "%s", zmq_strerror(zmq_errno()));
-	}
-	s->ready = event_new(n->base, fd, EV_READ | EV_PERSIST, on_ready, s);
+	s->ready = event_new(n->base, zsock_fd(socket), EV_READ | EV_PERSIST, on_ready, s);
 	if (!s->ready || event_add(s->ready, NULL) < 0) {
 		source_close(s, 0);
 		return fault_set(f, FAULT_FULL, "not enough memory to watch a socket");
@@ -53,12 +72,10 @@ void source_close(struct source *s, int linger_ms)
 {
 	if (s->ready)
 		event_free(s->ready);
-	if (s->socket) {
-		zmq_setsockopt(s->socket, ZMQ_LINGER, &linger_ms, sizeof linger_ms);
-		zmq_close(s->socket);
-	}
+	if (s->socket)
+		zsock_set_linger(s->socket, linger_ms);
+	zsock_destroy(&s->socket);
 	s->ready = NULL;
-	s->socket = NULL;
 	s->is_pending = false;
 }
 
@@ -76,10 +93,7 @@ void source_drain(struct source *s)
 {
 	s->is_pending = false;
 	for (unsigned taken = 0; s->socket; taken++) {
-		int events;
-		size_t size = sizeof events;
-		if (zmq_getsockopt(s->socket, ZMQ_EVENTS, &events, &size) < 0)
-			return;
+		const int events = zsock_events(s->socket);
 		if (taken == 0 && s->calls->flush && (events & ZMQ_POLLOUT))
 			s->calls->flush(s);
 		if (!s->socket || !(events & ZMQ_POLLIN) ||
@@ -129,20 +143,6 @@ void sources_hold(struct net *n, bool hold)
 
 /* --- sockets for gossip --- */
 
-static void set_number(void *socket, int option, int value, struct fault *f)
-{
-	if (f->code == FAULT_NONE && zmq_setsockopt(socket, option, &value, sizeof value) < 0)
-		fault_set(f, FAULT_BUG, "cannot set ZeroMQ option %d: %s",
-			  option, zmq_strerror(zmq_errno()));
-}
-
-static void set_bytes(void *socket, int option, const void *value, size_t size, struct fault *f)
-{
-	if (f->code == FAULT_NONE && zmq_setsockopt(socket, option, value, size) < 0)
-		fault_set(f, FAULT_BUG, "cannot set ZeroMQ option %d: %s",
-			  option, zmq_strerror(zmq_errno()));
-}
-
 bool address_is_ipv6(const char *address)
 {
 	return strncmp(address, "tcp://[", 7) == 0;
@@ -160,114 +160,94 @@ bool address_is_ipv4(const char *address)
 	return inet_pton(AF_INET, host, &parsed) == 1;
 }
 
-static void set_limits(void *socket, bool ipv6, struct fault *f)
+static void set_limits(zsock_t *socket, bool ipv6)
 {
-	int64_t message_max = MESSAGE_BYTES_MAX;
-	set_bytes(socket, ZMQ_MAXMSGSIZE, &message_max, sizeof message_max, f);
-	set_number(socket, ZMQ_RCVHWM, FRAME_HWM, f);
-	set_number(socket, ZMQ_SNDHWM, SEND_HWM, f);
-	set_number(socket, ZMQ_LINGER, 0, f);
-	set_number(socket, ZMQ_SNDTIMEO, 0, f);
-	set_number(socket, ZMQ_RCVTIMEO, 0, f);
-	set_number(socket, ZMQ_IMMEDIATE, 1, f);
-	set_number(socket, ZMQ_HANDSHAKE_IVL, HANDSHAKE_MS, f);
-	set_number(socket, ZMQ_TCP_KEEPALIVE, 1, f);
-	set_number(socket, ZMQ_TCP_KEEPALIVE_IDLE, 30, f);
-	set_number(socket, ZMQ_TCP_KEEPALIVE_INTVL, 10, f);
-	set_number(socket, ZMQ_TCP_KEEPALIVE_CNT, 3, f);
-	set_number(socket, ZMQ_TCP_MAXRT, DEAD_MS, f);
-	set_number(socket, ZMQ_IPV6, ipv6, f);
+	zsock_set_maxmsgsize(socket, MESSAGE_BYTES_MAX);
+	zsock_set_rcvhwm(socket, FRAME_HWM);
+	zsock_set_sndhwm(socket, SEND_HWM);
+	zsock_set_immediate(socket, 1);
+	zsock_set_handshake_ivl(socket, HANDSHAKE_MS);
+	zsock_set_tcp_keepalive(socket, 1);
+	zsock_set_tcp_keepalive_idle(socket, 30);
+	zsock_set_tcp_keepalive_intvl(socket, 10);
+	zsock_set_tcp_keepalive_cnt(socket, 3);
+	zsock_set_tcp_maxrt(socket, DEAD_MS);
+	zsock_set_ipv6(socket, ipv6);
 }
 
-static void set_server(const struct net *n, void *socket, struct fault *f)
+zsock_t *gossip_socket(struct net *n, const struct gossip_options *o, struct fault *f)
 {
-	static const char domain[] = "tracd";
-	set_number(socket, ZMQ_CURVE_SERVER, 1, f);
-	set_bytes(socket, ZMQ_CURVE_SECRETKEY, n->secret, KEY_BYTES, f);
-	set_bytes(socket, ZMQ_ZAP_DOMAIN, domain, strlen(domain), f);
-	/* without this, CURVE admits every key if nobody answers ZAP requests */
-	set_number(socket, OPTION_ZAP_ENFORCE_DOMAIN, 1, f);
-	set_number(socket, ZMQ_ROUTER_MANDATORY, 1, f);
-	set_number(socket, ZMQ_BACKLOG, BACKLOG, f);
-}
-
-static void set_client(const struct net *n, void *socket, const struct gossip_options *o,
-		       struct fault *f)
-{
-	set_bytes(socket, ZMQ_CURVE_SECRETKEY, n->secret, KEY_BYTES, f);
-	set_bytes(socket, ZMQ_CURVE_PUBLICKEY, n->public, KEY_BYTES, f);
-	set_bytes(socket, ZMQ_CURVE_SERVERKEY, o->server_key, KEY_BYTES, f);
-	set_number(socket, ZMQ_CONNECT_TIMEOUT, CONNECT_MS, f);
-	set_number(socket, ZMQ_RECONNECT_IVL, -1, f);          /* dial.c connects again */
-}
-
-void *gossip_socket(struct net *n, const struct gossip_options *o, struct fault *f)
-{
-	void *socket = zmq_socket(n->context, o->type);
-	if (!socket) {
-		fault_set(f, FAULT_FULL, "cannot create a socket: %s", zmq_strerror(zmq_errno()));
+	const int on = 1;
+	zsock_t *socket = socket_create(o->type, f);
+	if (!socket)
 		return NULL;
-	}
-	f->code = FAULT_NONE;
-	set_limits(socket, o->ipv6, f);
-	if (o->server_key)
-		set_client(n, socket, o, f);
-	else
-		set_server(n, socket, f);
-	if (f->code == FAULT_NONE)
+	set_limits(socket, o->ipv6);
+	zsock_set_curve_secretkey_bin(socket, n->secret);
+	if (o->server_key) {
+		zsock_set_curve_publickey_bin(socket, n->public);
+		zsock_set_curve_serverkey_bin(socket, o->server_key);
+		zsock_set_connect_timeout(socket, CONNECT_MS);
+		zsock_set_reconnect_ivl(socket, -1);          /* dial.c connects again */
 		return socket;
-	zmq_close(socket);
+	}
+	zsock_set_curve_server(socket, 1);
+	zsock_set_zap_domain(socket, "tracd");
+	zsock_set_router_mandatory(socket, 1);
+	zsock_set_backlog(socket, BACKLOG);
+	/* without this, CURVE admits every key if nobody answers ZAP requests */
+	if (zmq_setsockopt(zsock_resolve(socket), OPTION_ZAP_ENFORCE_DOMAIN, &on, sizeof on) == 0)
+		return socket;
+	fault_set(f, FAULT_BUG, "cannot set ZeroMQ option %d: %s", OPTION_ZAP_ENFORCE_DOMAIN,
+		  zmq_strerror(zmq_errno()));
+	zsock_destroy(&socket);
 	return NULL;
 }
 
 /* --- monitors --- */
 
-int monitor_open(struct source *s, struct net *n, void *socket, const struct source_calls *calls,
+int monitor_open(struct source *s, struct net *n, zsock_t *socket, const struct source_calls *calls,
 		 struct fault *f)
 {
 	static unsigned count;
 	char name[64];
 	snprintf(name, sizeof name, "inproc://monitor-%u", count++);
-	void *pair = zmq_socket(n->context, ZMQ_PAIR);
-	if (!pair || zmq_socket_monitor(socket, name, ZMQ_EVENT_ALL) < 0 ||
-	    zmq_connect(pair, name) < 0) {
-		zmq_socket_monitor(socket, NULL, 0);
+	zsock_t *pair = socket_create(ZMQ_PAIR, f);
+	if (!pair)
+		return -1;
+	if (zmq_socket_monitor(zsock_resolve(socket), name, ZMQ_EVENT_ALL) < 0 ||
+	    zsock_connect(pair, "%s", name) < 0) {
+		zmq_socket_monitor(zsock_resolve(socket), NULL, 0);
 		fault_set(f, FAULT_FULL, "cannot monitor a socket: %s", zmq_strerror(zmq_errno()));
-		if (pair)
-			zmq_close(pair);
+		zsock_destroy(&pair);
 		return -1;
 	}
 	if (source_open(s, n, pair, calls, f) == 0)
 		return 0;
-	zmq_socket_monitor(socket, NULL, 0);
+	zmq_socket_monitor(zsock_resolve(socket), NULL, 0);
 	return -1;
 }
 
-void monitor_close(struct source *s, void *socket)
+void monitor_close(struct source *s, zsock_t *socket)
 {
 	if (!s->socket)
 		return;
 	if (socket)
-		zmq_socket_monitor(socket, NULL, 0);
+		zmq_socket_monitor(zsock_resolve(socket), NULL, 0);
 	source_close(s, 0);
 }
 
 bool monitor_take(struct source *s, struct monitor_event *e)
 {
 	/* first frame: a 16-bit event and a 32-bit value in host order; second: the address */
-	uint8_t head[6], address[256];
 	uint16_t event;
-	int size = zmq_recv(s->socket, head, sizeof head, ZMQ_DONTWAIT);
-	if (size < 0)
-		return false;
-	int more;
-	size_t more_size = sizeof more;
-	while (zmq_getsockopt(s->socket, ZMQ_RCVMORE, &more, &more_size) == 0 && more)
-		zmq_recv(s->socket, address, sizeof address, ZMQ_DONTWAIT);
-	if (size != sizeof head)
-		return false;
-	memcpy(&event, head, sizeof event);
-	memcpy(&e->value, head + 2, sizeof e->value);
-	e->event = event;
-	return true;
+	zmsg_t *message = zmsg_recv(s->socket);
+	zframe_t *head = message ? zmsg_first(message) : NULL;
+	const bool is_valid = head && zframe_size(head) == sizeof event + sizeof e->value;
+	if (is_valid) {
+		memcpy(&event, zframe_data(head), sizeof event);
+		memcpy(&e->value, zframe_data(head) + sizeof event, sizeof e->value);
+		e->event = event;
+	}
+	zmsg_destroy(&message);
+	return is_valid;
 }

@@ -10,6 +10,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <czmq.h>
+/* czmq.h includes syslog.h, whose macro would hide the constant of enum log_level. */
+#undef LOG_ALERT
+
 #include "proto/wire/fault.h"
 
 struct event;
@@ -26,15 +30,19 @@ struct source_calls {
 
 struct source {
 	struct net *net;               /* borrowed */
-	void *socket;                  /* owned; NULL: closed */
+	zsock_t *socket;               /* owned; NULL: closed */
 	const struct source_calls *calls;
 	void *ctx;
 	struct event *ready;
 	bool is_pending;               /* to be drained in the next turn of the loop */
 };
 
+/* Creates a socket that never blocks. Returns NULL if too few descriptors are free. Do not call
+ * zsock_new() directly, because it aborts the process when there is no descriptor. */
+zsock_t *socket_create(int type, struct fault *f);
+
 /* Takes ownership of the socket, and closes it on failure. */
-int source_open(struct source *s, struct net *n, void *socket, const struct source_calls *calls,
+int source_open(struct source *s, struct net *n, zsock_t *socket, const struct source_calls *calls,
 		struct fault *f);
 /* Closes the source, if open. linger_ms: how long queued messages may still be sent. */
 void source_close(struct source *s, int linger_ms);
@@ -55,17 +63,17 @@ struct gossip_options {
 };
 
 /* Creates a socket with all limits and CURVE keys. NULL: failed. */
-void *gossip_socket(struct net *n, const struct gossip_options *o, struct fault *f);
+zsock_t *gossip_socket(struct net *n, const struct gossip_options *o, struct fault *f);
 /* What the host of tcp://host:port is. Both are false for a name or *. */
 bool address_is_ipv4(const char *address);
 bool address_is_ipv6(const char *address);
 
 /* Opens a source for the monitor events of a socket, before that is bound or connected. */
-int monitor_open(struct source *s, struct net *n, void *socket, const struct source_calls *calls,
+int monitor_open(struct source *s, struct net *n, zsock_t *socket, const struct source_calls *calls,
 		 struct fault *f);
 /* Call it before the monitored socket is closed. If nobody reads its events, the thread of libzmq
  * blocks for ever. */
-void monitor_close(struct source *s, void *socket);
+void monitor_close(struct source *s, zsock_t *socket);
 
 struct monitor_event {
 	unsigned event;                /* ZMQ_EVENT_* */

@@ -7,21 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <zmq.h>
-
 #include "daemon/host/clock.h"
 #include "daemon/net/net.h"
 
 #define ZAP_FRAMES 7             /* version, id, domain, address, routing id, mechanism, key */
-#define ZAP_FRAME_MAX 256
 #define REFUSALS_MS 3600000
-
-struct request {
-	unsigned frames;
-	size_t size[ZAP_FRAMES];
-	uint8_t frame[ZAP_FRAMES][ZAP_FRAME_MAX];
-	bool is_odd;             /* too many frames, or a frame that is too long */
-};
 
 static int compare_keys(const void *a, const void *b)
 {
@@ -87,33 +77,6 @@ void zap_ban(struct net *n, const uint8_t key[KEY_BYTES])
 	b->until_ms = clock_mono_ms() + BAN_MS;
 }
 
-static bool request_read(void *socket, struct request *r)
-{
-	int more = 1;
-	size_t more_size = sizeof more;
-	*r = (struct request){ .frames = 0 };
-	while (more) {
-		uint8_t left_over[1];
-		bool fits = r->frames < ZAP_FRAMES;
-		int size = zmq_recv(socket, fits ? r->frame[r->frames] : left_over,
-				    fits ? ZAP_FRAME_MAX : 1, ZMQ_DONTWAIT);
-		if (size < 0)
-			return false;
-		if (!fits || size > ZAP_FRAME_MAX)
-			r->is_odd = true;
-		else
-			r->size[r->frames++] = (size_t)size;
-		if (zmq_getsockopt(socket, ZMQ_RCVMORE, &more, &more_size) < 0)
-			return false;
-	}
-	return true;
-}
-
-static bool frame_is(const struct request *r, unsigned i, const char *text)
-{
-	return r->size[i] == strlen(text) && memcmp(r->frame[i], text, r->size[i]) == 0;
-}
-
 static bool is_told(const struct refusals *r, const uint8_t key[KEY_BYTES], bool is_banned)
 {
 	for (unsigned i = 0; i < r->count; i++) {
@@ -147,46 +110,45 @@ static void note_refusal(struct net *n, const uint8_t key[KEY_BYTES])
 	r->untold = 0;
 }
 
-/* Returns 200 if the key may connect, else 400. With 300, the client would try again at once. */
-static const char *zap_judge(struct net *n, const struct request *r)
+static bool admit_key(struct net *n, const uint8_t key[KEY_BYTES])
 {
-	if (r->is_odd || r->frames != ZAP_FRAMES || !frame_is(r, 0, "1.0") ||
-	    !frame_is(r, 5, "CURVE") || r->size[6] != KEY_BYTES)
-		return "400";
-	const uint8_t *key = r->frame[6];
 	if (zap_may_come(n, key) && !is_banned(n, key))
-		return "200";
+		return true;
 	note_refusal(n, key);
-	return "400";
+	return false;
 }
 
 static void zap_take(struct source *s)
 {
-	static struct request r;
 	char user[2 * KEY_BYTES + 1] = "";
-	if (!request_read(s->socket, &r))
+	zframe_t *frame[ZAP_FRAMES];
+	zmsg_t *request = zmsg_recv(s->socket);
+	if (!request)
 		return;
-	const char *status = zap_judge(s->net, &r);
-	bool good = strcmp(status, "200") == 0;
+	for (unsigned i = 0; i < ZAP_FRAMES; i++)
+		frame[i] = i == 0 ? zmsg_first(request) : zmsg_next(request);
+	const bool good = zmsg_size(request) == ZAP_FRAMES && zframe_streq(frame[0], "1.0") &&
+			  zframe_streq(frame[5], "CURVE") && zframe_size(frame[6]) == KEY_BYTES &&
+			  admit_key(s->net, zframe_data(frame[6]));
 	if (good)
-		hex_write(user, r.frame[6], KEY_BYTES);
-	zmq_send(s->socket, "1.0", 3, ZMQ_SNDMORE);
-	zmq_send(s->socket, r.frame[1], r.frames > 1 ? r.size[1] : 0, ZMQ_SNDMORE);
-	zmq_send(s->socket, status, 3, ZMQ_SNDMORE);
-	zmq_send(s->socket, good ? "OK" : "refused", good ? 2 : 7, ZMQ_SNDMORE);
-	zmq_send(s->socket, user, strlen(user), ZMQ_SNDMORE);
-	zmq_send(s->socket, "", 0, ZMQ_DONTWAIT);
+		hex_write(user, zframe_data(frame[6]), KEY_BYTES);
+	/* The reply has the version, the request's id, a status with its text, the User-Id and no
+	 * metadata. With status 300 instead of 400, the client would try again at once. */
+	zsock_send(s->socket, "sfsssz", "1.0", frame[1], good ? "200" : "400",
+		   good ? "OK" : "refused", user);
+	zmsg_destroy(&request);
 }
 
 int zap_open(struct net *n, struct fault *f)
 {
 	static const struct source_calls calls = { .take = zap_take };
-	void *socket = zmq_socket(n->context, ZMQ_REP);
-	if (!socket || zmq_bind(socket, "inproc://zeromq.zap.01") < 0) {
+	zsock_t *socket = socket_create(ZMQ_REP, f);
+	if (!socket)
+		return -1;
+	if (zmq_bind(zsock_resolve(socket), "inproc://zeromq.zap.01") < 0) {
 		fault_set(f, FAULT_IO, "cannot create the socket that authenticates peers (ZAP): "
 			  "%s", zmq_strerror(zmq_errno()));
-		if (socket)
-			zmq_close(socket);
+		zsock_destroy(&socket);
 		return -1;
 	}
 	return source_open(&n->zap, n, socket, &calls, f);

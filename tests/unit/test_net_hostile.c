@@ -2,6 +2,7 @@
  * connections, from sockets of this test that have an admitted key. */
 #include <arpa/inet.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -196,25 +198,89 @@ static void a_refused_key_is_told_once(void **state)
 	assert_non_null(strstr(a->notes, "(2 earlier refusals not shown)"));
 }
 
+/* Opens a TCP connection to node a, on which nothing is sent. */
+static int connect_silently(void)
+{
+	struct sockaddr_in at = { .sin_family = AF_INET };
+	at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+	at.sin_port = htons((uint16_t)atoi(strrchr(a->address, ':') + 1));
+	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	assert_int_equal(connect(fd, (struct sockaddr *)&at, sizeof at), 0);
+	turn(0);
+	return fd;
+}
+
 /* Silent connections, more than the maximum number of links, must not keep members out. */
 static void the_silent_keep_nobody_out(void **state)
 {
-	struct sockaddr_in at = { .sin_family = AF_INET };
 	static int silent[LINKS_MAX + 256];
 	const unsigned count = sizeof silent / sizeof *silent;
 	(void)state;
-	at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-	at.sin_port = htons((uint16_t)atoi(strrchr(a->address, ':') + 1));
-	for (unsigned i = 0; i < count; i++) {
-		silent[i] = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-		assert_int_equal(connect(silent[i], (struct sockaddr *)&at, sizeof at), 0);
-		turn(0);
-	}
+	for (unsigned i = 0; i < count; i++)
+		silent[i] = connect_silently();
 	link_nodes();
 	assert_non_null(strstr(a->notes, "Closing the silent ones"));
 	assert_int_equal(b->tried[7], 0);         /* accepted at the first attempt */
 	for (unsigned i = 0; i < count; i++)
 		close(silent[i]);
+}
+
+/* Sets the soft limit on the descriptors of a running node. */
+static void limit_descriptors(const struct node *n, rlim_t count)
+{
+	struct rlimit files;
+	assert_int_equal(prlimit(n->pid, RLIMIT_NOFILE, NULL, &files), 0);
+	files.rlim_cur = count;
+	assert_int_equal(prlimit(n->pid, RLIMIT_NOFILE, &files, NULL), 0);
+}
+
+/* Counts the connections that the other side has closed. */
+static unsigned count_closed(const int *fd, unsigned count)
+{
+	unsigned closed = 0;
+	for (unsigned i = 0; i < count; i++) {
+		struct pollfd p = { .fd = fd[i], .events = POLLRDHUP };
+		closed += poll(&p, 1, 0) == 1;
+	}
+	return closed;
+}
+
+/* Peers open more connections than the node has descriptors. The node can still dial. */
+static void peers_leave_descriptors_for_dials(void **state)
+{
+	enum { DESCRIPTORS = 256, KEPT = DESCRIPTORS / 4 * 3, OPENED = 2 * DESCRIPTORS };
+	int silent[OPENED];
+	(void)state;
+	node_destroy(b);
+	b = node_create();
+	node_config(b, "tcp://127.0.0.1:0");
+	node_allow(b, 1, a->keys.public, NULL);
+	node_allow(a, 1, b->keys.public, NULL);
+	UNTIL(b->ready);
+	limit_descriptors(a, DESCRIPTORS);
+	for (unsigned i = 0; i < OPENED; i++)
+		silent[i] = connect_silently();
+	UNTIL(count_closed(silent, OPENED) >= OPENED - KEPT);
+	node_dial(a, b);
+	UNTIL(a->ups == 1);
+	/* The node has closed the excess, and has not waited for the handshakes to time out. */
+	assert_non_null(strstr(a->notes, "more than 192 connections are open"));
+	for (unsigned i = 0; i < OPENED; i++)
+		close(silent[i]);
+}
+
+/* zsock_new() would abort here. The dial must fail instead, and succeed later. */
+static void a_dial_without_descriptors_is_retried(void **state)
+{
+	(void)state;
+	node_allow(a, 1, b->keys.public, NULL);
+	node_allow(b, 1, a->keys.public, NULL);
+	limit_descriptors(b, 8);
+	node_dial(b, a);
+	UNTIL(node_heard(b, WHY_NO_ROOM));
+	assert_non_null(strstr(b->notes, "cannot create a socket"));
+	limit_descriptors(b, 256);
+	UNTIL(b->ups == 1);
 }
 
 /* Sends pings for ms milliseconds, as fast as possible. Returns their number. */
@@ -263,6 +329,8 @@ int main(void)
 		NET_TEST(a_key_that_connects_often_keeps_the_newest_links),
 		NET_TEST(a_refused_key_is_told_once),
 		NET_TEST(the_silent_keep_nobody_out),
+		NET_TEST(peers_leave_descriptors_for_dials),
+		NET_TEST(a_dial_without_descriptors_is_retried),
 		NET_TEST(a_flood_is_cut_and_memory_stays),
 	};
 	return cmocka_run_group_tests_name("net_hostile", tests, open_context, close_context);
