@@ -3,6 +3,7 @@
 #   make                build everything below build/; V=1 shows each command
 #   make demo           run a regional network; KEEP=1 leaves it running until make demo-stop
 #   make check          run the quick tests, which need no server, browser or git history
+#   make check AREA=privacy   run the network tests of one area of tests/areas.tsv
 #   make check-all      run those, then the linters, the sanitizers and all other tests
 #   make install-deb    build the Debian packages and install them
 #   make install        install below PREFIX=/usr or DESTDIR; make uninstall removes the files

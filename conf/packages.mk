@@ -10,7 +10,7 @@ CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc bi
 	iproute2 firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \
 	$(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
-# tests/net/inbox/tools.sh unpacks Debian's two inventory agents, which need these Perl modules
+# tests/net/import/inbox-tools.sh unpacks Debian's inventory agents, which need these Perl modules
 BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
 	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \
 	libproc-daemon-perl libhttp-daemon-perl libyaml-tiny-perl libparse-edid-perl

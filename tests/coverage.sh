@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.." || exit
 build=${1:?usage: coverage.sh BUILD [REGEX]} selection=${2:-.}
 
 # This build has no sandbox, because the sandbox would forbid writing the counters.
-excluded='test_(sandbox|spawner|net_why)|t07-settings|t41-child|tests/bench/'
+excluded='test_(sandbox|spawner|net_why)|net/runtime/(settings|child)[.]|tests/bench/'
 tests=$({ tests/pick.sh rest "$build" "$build" && tests/pick.sh quick "$build"; } |
 	awk '!seen[$0]++' | grep -vE "$excluded" | grep -E -- "$selection") ||
 	{ echo "coverage.sh: no test matches $selection" >&2; exit 64; }

@@ -1,67 +1,100 @@
 #!/usr/bin/env bash
 # Prints which tests to run: for each a line with the folder of its build, the program and its
-# arguments.
+# arguments. The selection follows from the lines "area:" and "cost:" of each test, which
+# doc/HACKING.md describes, and from tests/areas.tsv.
 # usage: pick.sh quick BUILD             the tests of make check
 #        pick.sh rest BUILD SANITIZED    all other tests, and those that need the sanitized build
+#        pick.sh area BUILD AREA         the network tests of one area
 #        pick.sh changed BUILD           those that a change can break: what is not committed, or
 #                                        else the last commit
 set -euo pipefail
 cd "$(dirname "$0")/.."
-selection=${1:-} plain=${2:-} sanitized=${3:-}
+selection=${1:-} plain=${2:-}
 case $selection:$# in
-quick:2 | rest:3 | changed:2) ;;
-*) echo "usage: pick.sh quick BUILD | rest BUILD SANITIZED | changed BUILD" >&2; exit 64 ;;
+quick:2 | rest:3 | area:3 | changed:2) ;;
+*)
+	echo "usage: pick.sh quick|changed BUILD | rest BUILD SANITIZED | area BUILD AREA" >&2
+	exit 64
+	;;
 esac
 
-# These need no server, browser, git history, ../shared or root.
-end_to_end=(
-	t01-join-gossip.sh  # gossip
-	t11-find.sh         # search
-	t81-show.sh         # lookup
-	cli/readme.sh       # the README's examples
-	t93-same-figures.sh # indicators
-	t12-import.sh       # import
-	t76-donor.sh        # certificate
-	certificate/verify-options.sh
-	t21-backup.sh       # backup
-	web/lists.sh        # app
-	api/routes.sh       # API
-	record/parity.sh    # all ways to record
-	walk/laws.sh        # random actions
-)
+# The areas and costs, by the path of a network test or the source file of a program.
+network=(tests/net/*/*.sh)
+declare -A area_of=() cost_of=()
+while IFS=: read -r file key words; do
+	case $key in
+	*area) area_of[$file]=${words# } ;;
+	*cost) cost_of[$file]="$words " ;;
+	esac
+done < <(grep -HE '^(#|/\*) (area|cost): ' "${network[@]}" tests/{unit,sim}/test_*.c)
 
-# What a node decides, sends and records is tested with tracd under the sanitizers, whose runtime
-# allows no sandbox. All other rooms are tested as they are installed.
-decides='daemon/(core|gossip|record)'
-# tests of the sandbox itself, and simulations of many nodes, which are long
-unsanitized='/unit/test_(sandbox|net_why)|/sim/test_(swarm|fork|cosign)'
+has_cost() { [[ ${cost_of[$1]:-} = *" $2 "* ]]; }
 
-shopt -s nullglob
-network=(tests/net/t[0-9]*.sh tests/net/*/*.sh)
+# emit FILE BUILD COMMAND...: prints a test after its rank in the start order. Long tests start
+# first, so that the short ones fill the processors until the end.
+emit() {
+	local rank=3
+	if has_cost "$1" waiting; then rank=1; elif has_cost "$1" heavy; then rank=2; fi
+	echo "$rank ${*:2}"
+}
+emit_heavy() { echo "2 $*"; }
 
-rooms_of() { sed -n 's/^# rooms: //p' "$1"; }
-programs() { find "$1"/unit "$1"/sim "$1"/fuzz -name '*_*' | sort; }
-with_corpus() { sed -E 's|(.*/fuzz/replay_(.*))|\1 tests/fuzz/corpus/\2|'; }
+# emit_network BUILD TEST
+emit_network() {
+	local part parts
+	has_cost "$2" split || { emit "$2" "$1" "$2"; return; }
+	parts=$("$2" --list)
+	for part in $parts; do emit "$2" "$1" "$2" "$part"; done
+}
+
+# emit_programs BUILD [COST]: the unit, simulation and fuzz tests, except those with that cost
+emit_programs() {
+	local program source
+	find "$1"/unit "$1"/sim "$1"/fuzz -name '*_*' | sort | while read -r program; do
+		source=tests/${program#"$1"/}.c
+		if [[ $program = */fuzz/replay_* ]]; then
+			emit "$source" "$1" "$program" "tests/fuzz/corpus/${program##*/replay_}"
+		elif [ $# -eq 1 ] || ! has_cost "$source" "$2"; then
+			emit "$source" "$1" "$program"
+		fi
+	done
+}
+
+emit_quick_network() {
+	for t in "${network[@]}"; do
+		if has_cost "$t" quick; then emit_network "$plain" "$t"; fi
+	done
+}
 
 quick() {
-	programs "$plain" | sed "s|^|$plain |" | with_corpus
-	for t in tests/loops/*.loop; do echo "$plain tests/loops/loop.sh $plain $t"; done
-	for t in "${end_to_end[@]}"; do echo "$plain tests/net/$t"; done
+	emit_programs "$plain"
+	for t in tests/loops/*.loop; do emit_heavy "$plain" tests/loops/loop.sh "$plain" "$t"; done
+	emit_quick_network
 }
 
 rest() {
+	local sanitized=$1
 	for t in "${network[@]}"; do
-		if [[ $t = */t95-web.sh ]]; then   # each of its scripts is a test
-			"$t" --list | sed "s|^|$plain $t |"
-		elif rooms_of "$t" | grep -qE "$decides"; then
-			echo "$sanitized $t"
-		elif [[ " ${end_to_end[*]} " != *" ${t#tests/net/} "* ]]; then
-			echo "$plain $t"
+		if has_cost "$t" sanitized; then
+			emit_network "$sanitized" "$t"
+		elif ! has_cost "$t" quick; then
+			emit_network "$plain" "$t"
 		fi
 	done
-	echo "$plain tests/bench/year.sh $plain 430000"
-	echo "$plain tests/country/country.py $plain/bin 12"
-	programs "$sanitized" | grep -vE "$unsanitized" | sed "s|^|$sanitized |" | with_corpus
+	emit_heavy "$plain" tests/bench/year.sh "$plain" 430000
+	emit_heavy "$plain" tests/country/country.py "$plain/bin" 12
+	emit_programs "$sanitized" unsanitized
+}
+
+area() {
+	if ! grep -v '^#' tests/areas.tsv | cut -f 1 | grep -xF -- "$1" >/dev/null; then
+		echo "There is no area \"$1\". The areas are:" >&2
+		awk -F '\t' '!/^#/ { printf "  %-12s %s\n", $1, $2 }' tests/areas.tsv >&2
+		exit 64
+	fi
+	for t in "${network[@]}"; do
+		if [ "${area_of[$t]:-}" = "$1" ]; then emit_network "$plain" "$t"; fi
+	done
 }
 
 changed_files() {
@@ -71,47 +104,29 @@ changed_files() {
 	git ls-files --others --exclude-standard
 }
 
-# Prints the network tests of a file: those that name its room, and those that name the beginning of
-# its path. When none names the file, all that name one beside it take their place.
-tests_of() {
-	local t words word by_name=() beside=()
-	while IFS=: read -r t _ words; do
-		for word in $words; do
-			if [ "$word" = "${1%/*}" ]; then
-				echo "$t"
-			elif [[ $1 = "$word"* && ! -d $word ]]; then
-				by_name+=("$t")
-			elif [ "${word%/*}" = "${1%/*}" ]; then
-				beside+=("$t")
-			fi
-		done
-	done <<<"$rooms"
-	[ ${#by_name[@]} -gt 0 ] || by_name=("${beside[@]}")
-	printf '%s\n' "${by_name[@]}"
+# Prints the network tests of a C file: those of its areas, or the quick ones if it has no area.
+emit_covering() {
+	local directory areas name
+	directory=$(cut -d / -f 1,2 <<<"${1%/*}")
+	areas=$(awk -F '\t' -v d="$directory" '/^#/ { next }
+		d == "daemon/" $1 || d == "cli/" $1 || index(" " $3 " ", " " d " ") { print $1 }
+	' tests/areas.tsv)
+	for name in $areas; do area "$name"; done
+	[ -z "$areas" ] || return 0
+	echo "tests/areas.tsv has no area for $directory, so the quick tests run for it" >&2
+	emit_quick_network
 }
 
 changed() {
-	local file rooms
-	programs "$plain" | sed "s|^|$plain |" | with_corpus
-	rooms=$(grep '^# rooms: ' "${network[@]}")
+	local file
+	emit_programs "$plain"
 	for file in $(changed_files); do
 		case $file in
-		*.[ch]) tests_of "$file" ;;
-		tests/net/t[0-9]*.sh | tests/net/*/*.sh) [ ! -f "$file" ] || echo "$file" ;;
+		tests/net/*/*.sh) [ ! -f "$file" ] || emit_network "$plain" "$file" ;;
+		tests/*) ;;
+		*.[ch]) emit_covering "$file" ;;
 		esac
-	done | sort -u | sed "/./!d; s|^|$plain |"
+	done | sort -u
 }
 
-# Long tests start first, so that the short ones fill the processors until the end. The first group
-# mostly waits; the second needs more than about ten seconds of CPU time.
-waiting='/t(24-|28-|33-|41-|46-replaced|49-(adm|stick)|50-month|54-hubs|60-released|67-'
-waiting+='|71-|79-answers|93-erase[.]|98-moved)|hubs-cut-off|test_(net_why|http)$'
-waiting+='|outage/writes|without-systemd'
-heavy='/t(20-|53-copy|64-|74-|9[0125]-|98-hand)|/(world|no-false-number|instructions|firefox)[.]'
-heavy+='|/report/(strasbourg|banque|plaine)|speed/growth'
-heavy+='|/accounted|/passphrase|tests/(demo|bench|country|loops)/|/sim/test_(swarm|fork)'
-"$selection" | awk -v waiting="$waiting" -v heavy="$heavy" '
-	$0 ~ waiting { print; next }
-	$0 ~ heavy { second = second $0 "\n"; next }
-	{ rest = rest $0 "\n" }
-	END { printf "%s%s", second, rest }'
+"$selection" "${@:3}" | sort -s -k 1,1 | cut -d ' ' -f 2-

@@ -110,8 +110,14 @@ check-rest check-clang: export WERROR = -Werror
 # for the elapsed time in the summary
 check check-rest: export BEGAN := $(shell date +%s)
 
-# FAST=1 checks what the last change can break.
-ifdef FAST
+# AREA=privacy runs the network tests of one area. FAST=1 checks what the last change can break.
+ifdef AREA
+check:
+	@tests/pick.sh area $(BUILD) '$(AREA)' >/dev/null
+	$(QUIET_MAKE) packages-check-all
+	$(QUIET_MAKE) all tests
+	@tests/pick.sh area $(BUILD) '$(AREA)' | V='$(V)' tests/run.sh
+else ifdef FAST
 check: packages-check-all
 	$(QUIET_MAKE) check-style all tests
 	@tests/pick.sh changed $(BUILD) | tests/run.sh
@@ -125,7 +131,7 @@ check-rest: packages-check-all
 		$(BUILD)/bench/year $(BUILD)/bench/many
 	@tests/pick.sh rest $(BUILD) $(SANITIZED) | V=1 tests/run.sh
 check-all:
-	@$(MAKE) check FAST=
+	@$(MAKE) check FAST= AREA=
 	@$(MAKE) check-rest
 
 # Searches with libFuzzer for TIME seconds in all. TARGETS='csv note' selects targets.
@@ -160,7 +166,7 @@ sim-long: all $(SIM) $(BUILD)/unit/test_bundle_lives
 	ulimit -t 60; $(BUILD)/sim/test_swarm --nodes 40 --seed 7 --minutes 60
 	tests/world/world.py $(BUILD)/bin --seeds 0:1000
 	tests/world/parity.py $(BUILD)/bin --seeds 0:1000
-	BUILD=$(BUILD) tests/net/keeper/world.sh 0:1000
+	BUILD=$(BUILD) tests/net/device/keeper-world.sh 0:1000
 	BUILD=$(BUILD) tests/net/walk/laws.sh 0:1000 --jobs 4
 
 .PHONY: sim-long
@@ -184,12 +190,12 @@ soak: all $(BUILD)/soak/faulty.so
 
 # the tests of the private database at full size
 soak-private: all
-	@BUILD=$(BUILD) tests/net/private/kills.sh 500
-	@BUILD=$(BUILD) tests/net/private/power-loss.sh 200
-	@BUILD=$(BUILD) tests/net/private/concurrent.sh 60
-	@BUILD=$(BUILD) tests/net/private/migration-killed.sh 1
-	@BUILD=$(BUILD) tests/net/private/large.sh 300000
-	@BUILD=$(BUILD) tests/net/private/erase-everywhere.sh 300000
+	@BUILD=$(BUILD) tests/net/privatedb/kills.sh 500
+	@BUILD=$(BUILD) tests/net/privatedb/power-loss.sh 200
+	@BUILD=$(BUILD) tests/net/privatedb/concurrent.sh 60
+	@BUILD=$(BUILD) tests/net/privatedb/migration-killed.sh 1
+	@BUILD=$(BUILD) tests/net/privatedb/large.sh 300000
+	@BUILD=$(BUILD) tests/net/privacy/erase-everywhere.sh 300000
 
 .PHONY: soak-private
 

@@ -22,7 +22,7 @@ run() {
 		tail -n 40 /tmp/log
 	fi
 }
-for test in "$BUILD"/unit/test_* tests/net/t[0-9]*.sh; do run "$test"; done
+for test in "$BUILD"/unit/test_* tests/net/*/*.sh; do run "$test"; done
 run tests/arm64/moved.sh use made-here.tar
 run tests/arm64/moved.sh make made-there.tar
 [ "$failed" = 0 ] && cat made-there.tar >/dev/vport0p1

@@ -13,7 +13,7 @@ ARM=build/arm64
 DEBIAN=$ARM/debian
 UNIT=("$ARM"/unit/test_{db,db_harm,log,sandbox,spawner}
 	"$ARM"/unit/test_store_{backup,check,damage,log,repair})
-NET=(tests/net/{lib,t01-join-gossip,t21-backup,t26-damage}.sh)
+NET=(tests/net/{lib.sh,replication{,/join-gossip.sh},ledger{,/repair-and-restore.sh,/damage.sh}})
 
 # unpacks Debian 13 for arm64 without configuring it: libraries, a shell, two kernels
 unpack_debian() {

@@ -3,6 +3,7 @@ check-style:
 	@tests/check/includes.sh
 	@tests/check/style.sh
 	@tests/check/docs.sh
+	@tests/check/areas.sh
 	@tests/check/french.sh
 check-shell:
 	@tests/check/shell.sh

@@ -4,6 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+mkdir "$work/server"
 
 # expect SUMMARY CI NAME SCRIPT: runs a test that passes, and one with that name and script
 expect() {
@@ -18,8 +19,8 @@ expect() {
 expect '1 passed, 0 failed, 1 skipped' '' a 'echo "missing: a browser"'
 expect '1 passed, 0 failed, 1 skipped' '' a 'echo "[  SKIPPED ] a_unit_test"'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "not possible: no namespaces"'
-expect '1 passed, 0 failed, 1 skipped' true t08-http.sh 'echo "missing: promtool"'
-expect '1 passed, 1 failed, 0 skipped' true t08-http.sh 'printf "missing: %s\n" promtool curl'
+expect '1 passed, 0 failed, 1 skipped' true server/http.sh 'echo "missing: promtool"'
+expect '1 passed, 1 failed, 0 skipped' true server/http.sh 'printf "missing: %s\n" promtool curl'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: promtool"'
 
 # In these two, git and make are the test's own: first without a history, then without a build.

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""For t58-reports.sh: draws workshops' days at random, imports them in three ways, and compares.
+"""For import/reports.sh: draws workshops' days at random, imports them in three ways, and compares.
 
 usage: reports.py TRAC HOME FOLDER SEED COUNT
 

@@ -7,6 +7,7 @@
  *
  *	test_cosign [--count N]      number of seeds for each fork test
  */
+/* cost: light unsanitized */
 #include <getopt.h>
 #include <inttypes.h>
 #include <setjmp.h>

@@ -9,6 +9,7 @@
  *
  *	test_fork_free [--seed S] [--count N]
  */
+/* cost: heavy unsanitized */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -10,6 +10,7 @@
  *
  *	test_forks [--seed S] [--count N]
  */
+/* cost: heavy unsanitized */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

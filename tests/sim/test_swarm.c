@@ -8,6 +8,7 @@
  * F is the number of faults per minute. Without --seed a few seeds are run, the
  * first one twice.
  */
+/* cost: heavy unsanitized */
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Tests of the attestations that no honest node produces: other signers, other entries under the
- * same references, and damage. tests/net/attestation covers the rest. */
+ * same references, and damage. tests/net/verify covers the rest. */
 #include "proto/bundle/completeness.h"
 
 #include <setjmp.h>

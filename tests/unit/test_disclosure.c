@@ -1,7 +1,8 @@
 /*
  * The disclosure check of pages and publications: from twelve editions together, with what was
  * returned and recorded late in between, nobody can compute who got a device because of a low
- * income. With DISCLOSURE=DIR it reads the tables that tests/net/t93-disclosure.sh fetched there.
+ * income. With DISCLOSURE=DIR it reads the tables that tests/net/indicators/disclosure.sh
+ * fetched there.
  */
 #include "tests/unit/disclosure.h"
 

@@ -1,5 +1,6 @@
 /* Tests of a real tracd-http process. The test plays tracd over the socket pair, and HTTP
  * clients over TCP. */
+/* cost: waiting */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>

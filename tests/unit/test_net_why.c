@@ -1,5 +1,6 @@
 /* Tests that tracd-net reports why an address cannot be linked and tries all addresses of a
  * peer. Sockets of this test play the wrong peers. */
+/* cost: waiting unsanitized */
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* Tests of the public pages: facts in, bytes out. With PAGES=DIR it also writes examples there, for
- * tests/net/t91-browser.sh and for people. */
+ * tests/net/pages/browser.sh and for people. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,5 @@
 /* Tests of the sandbox: child processes try calls that are allowed, refused or fatal. */
+/* cost: light unsanitized */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>

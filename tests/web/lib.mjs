@@ -1,5 +1,5 @@
 // A person at trac web: Chromium, driven by playwright-core, and axe-core, which looks for what
-// shuts people out. Tests import it: see tests/net/t95-web.sh for what is in the environment.
+// shuts people out. Tests import it: see tests/net/web/chromium.sh for what is in the environment.
 //
 //	const p = await person()              a browser that has opened the address
 //	await p.scan("5CG8123ABC")            keys as a scanner presses them, and Enter

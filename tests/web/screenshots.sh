@@ -26,7 +26,7 @@ take_demo() {
 	node tests/demo/screenshots.mjs "$demo/addresses" "$taken/guide"
 }
 
-[ "$part" = demo ] || KEEP=$taken tests/net/t95-web.sh day
+[ "$part" = demo ] || KEEP=$taken tests/net/web/chromium.sh day
 [ "$part" = guide ] || take_demo
 for picture in "$taken"/guide/*/*.png; do
 	name=${picture#"$taken"/guide/}

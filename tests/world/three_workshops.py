@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Plays seeded stories of three running workshops, and compares the results with the truth.
 
-usage: three_workshops.py BIN WORK FIRST:END    (tests/net/keeper/world.sh starts the nodes)
+usage: three_workshops.py BIN WORK FIRST:END    (tests/net/device/keeper-world.sh starts the nodes)
 
 Devices arrive, are wiped, move between workshops and are handed over. Senders forget shipments, and
 volunteers type the serial number of a device or disk that another workshop has. While the mistakes

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An ERP attaches a report, finds its events, gets documents, and reads and erases names.
-# rooms: cli/api cli/actions/donations cli/actions/given_id cli/certificate/proof cli/labels
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # trac export events --after prints the same feed as the API.
-# rooms: cli/export/feed cli/export/export cli/import/exported
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The feed delivers every event once it is stored, also a late one and after a restore.
-# rooms: cli/api cli/export/feed daemon/answer/feed proto/wire/cursor
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Limits on size, rate and connections, and malformed requests. A slow client delays nobody.
-# rooms: cli/api
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The commands and the Python program of doc/api.md work as they are printed.
-# rooms: cli/api doc/api.md
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

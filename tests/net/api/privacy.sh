@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # No response of the API contains a private name, a note, a buyer or a household.
-# rooms: cli/api cli/home/typed cli/export/feed daemon/answer/stock
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

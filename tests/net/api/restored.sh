@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # After a restore that loses events, an ERP is told, and its old references cancel nothing.
-# rooms: daemon/answer/feed daemon/record/corrections cli/export/feed
+# area: api
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

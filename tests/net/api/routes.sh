@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A Python program records events, looks devices up and pages through the lists.
-# rooms: cli/api cli/device proto/event
+# area: api
+# cost: light quick
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

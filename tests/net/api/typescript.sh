@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A client that openapi-typescript generates keeps its types, and accepts the manual's first event.
-# rooms: cli/api doc/api.md
+# area: api
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

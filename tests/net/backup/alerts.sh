@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A failed or old copy and removed sealed keys raise an alert.
-# rooms: cli/backup/backup cli/node/doctor daemon/upkeep/checks store/home/saved
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # runs where it may mount a disk

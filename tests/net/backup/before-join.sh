@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A backup from before trac join does not count, and a node restored from it can rejoin.
-# rooms: store/home/saved cli/node/standalone cli/node/join daemon/members/invitations
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The nightly copy reaches a drive that a desktop has mounted for its user alone.
-# rooms: cli/backup/backup systemd
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${OWN_MOUNTS:-}" ]; then

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A downgrade warns and names the backup to use, and the steps of the changelog work.
-# rooms: conf/debian store/private doc/CHANGELOG
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

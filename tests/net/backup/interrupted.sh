@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A backup that is killed at any step never passes for complete, and never costs a restore anything.
-# rooms: cli/backup
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

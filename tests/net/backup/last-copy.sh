@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A backup with private data that the node has lost is kept, but erased data expires.
-# rooms: cli/backup/backup cli/backup/restore store/private daemon/upkeep/losses
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A passphrase opens the sealed keys however its accents are composed.
-# rooms: cli/home/sealed_keys store/files/sealed
+# area: backup
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

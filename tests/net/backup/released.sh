@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Backups of every released version are restored, and are replaced only if nothing is lost.
-# rooms: cli/backup/backup cli/backup/restore store/private
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

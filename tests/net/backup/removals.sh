@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What was revoked, erased or forgotten after a backup does not come back with that backup.
-# rooms: daemon/answer/replay store/private/removals cli/backup/restore
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

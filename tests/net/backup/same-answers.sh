@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A workshop restored on a new machine has all its files, and answers as before.
-# rooms: cli/backup/backup cli/backup/restore store/private
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

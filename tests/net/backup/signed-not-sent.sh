@@ -2,7 +2,8 @@
 # A restored workshop leaves quarantine if its backup holds the events that it signed afterwards
 # and never sent, although a peer has their checkpoint. If the backup lacks one of them, the
 # workshop keeps waiting.
-# rooms: daemon/gossip daemon/core/quarantine daemon/record/fence
+# area: backup
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # All commands write one layout to a drive, and a restore finds the newest data anywhere on it.
-# rooms: cli/backup cli/node/drives
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${OWN_MOUNTS:-}" ]; then

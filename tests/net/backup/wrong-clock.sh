@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The newest backup is chosen by its content, and a wrong clock removes no good backup.
-# rooms: cli/backup/backup cli/backup/restore store/upkeep
+# area: backup
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

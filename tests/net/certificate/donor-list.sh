@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A certificate accounts for every row of the donor's list, names who took the waste, and prints the
 # reuse target only for donors that the décret names.
-# rooms: cli/certificate/proof proto/verdict
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

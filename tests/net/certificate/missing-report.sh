@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # A wipe has a report only if its workshop has the file that it cites.
-# rooms: cli/device/missing_reports cli/certificate cli/verify
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/standalone/alone.bash
-. tests/net/standalone/alone.bash
+# shellcheck source=tests/net/node/alone.bash
+. tests/net/node/alone.bash
 make_standalone alpha
 echo "The disk was overwritten." >"$WORK/report.txt"
 # wipe SERIAL [FIELD=VALUE]

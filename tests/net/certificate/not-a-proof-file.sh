@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # A file that is not a proof file is refused as such wherever trac verify reads one. Only a proof
-# file of a newer version leads to the advice to update. t24-fork.sh covers evidence with --bundle.
-# rooms: proto/bundle/bundle cli/verify/verify
+# file of a newer version leads to the advice to update.
+# replication/fork.sh covers evidence with --bundle.
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

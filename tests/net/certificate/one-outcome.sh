@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A certificate lists every selected device and counts it once. The PDF alone can be verified.
-# rooms: cli/certificate cli/verify/verify proto/verdict/donor daemon/pages/verify
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # These second steps change what /verify reads. tests/net/walk/laws.sh covers the others.
-# rooms: cli/certificate proto/device proto/verdict proto/figure
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/standalone/alone.bash
-. tests/net/standalone/alone.bash
+# shellcheck source=tests/net/node/alone.bash
+. tests/net/node/alone.bash
 make_standalone alpha
 
 # Each story has a device and a lot of its own.

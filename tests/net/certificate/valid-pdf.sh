@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # qpdf finds no fault in any kind of PDF, in either language. The report's test checks the report.
-# rooms: cli/certificate cli/labels cli/output/pdf
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

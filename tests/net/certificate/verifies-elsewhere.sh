@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A certificate prints names in other scripts, and verifies on a machine with other fonts or another
 # version of trac.
-# rooms: cli/certificate/proof cli/verify/verify cli/output/pdf
+# area: certificate
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # trac verify applies --known to a certificate, and --vkey to the largest checkpoint of a directory.
-# rooms: cli/verify/verify cli/certificate/proof_print
+# area: certificate
+# cost: light quick
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

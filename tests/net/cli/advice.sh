@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The advice that a new node gives is short and true, and following it helps.
-# rooms: cli/node cli/home/home
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

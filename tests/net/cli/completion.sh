@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Completion offers commands, options, kinds, fields and values from the program's tables.
-# rooms: cli cli/record/record_complete
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # trac config validates a setting, keeps the rest of tracd.conf, and makes tracd reload it.
-# rooms: cli/node/config cli/home/conf_file store/home
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

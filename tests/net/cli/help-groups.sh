@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # trac help all lists every command in exactly one group, in English and French, within 100 columns.
-# rooms: cli
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

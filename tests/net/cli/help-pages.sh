@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # The help of every command begins with one sentence, has an example and fits 100 columns, in
 # English and French. The options in its examples exist.
-# rooms: cli
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

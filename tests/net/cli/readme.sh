@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # The README's terminal example prints what the README shows, and its commands for a new workshop
 # end with an erased disk.
-# rooms: cli/record cli/device cli/indicators
+# area: cli
+# cost: light quick
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

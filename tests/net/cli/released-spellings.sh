@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Every command, option, letter and abbreviation in the help of a release keeps its meaning.
-# rooms: cli
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # After a large import, commands, the API and the application wait for the derived data.
-# rooms: cli/home/client cli/indicators
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # While the application runs, trac web reports the options that it cannot apply.
-# rooms: cli/web/web
+# area: cli
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # make demo KEEP=1: everything that it prints works, it starts only once, and neither Ctrl-C nor
 # make demo-stop leaves a process or a file. The sample certificates in doc/ still verify.
-# rooms: cli/web/ticket cli/certificate/proof_shape
+# area: demo
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 KEEP=

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A delivery note has the day and the price of the hand-over, whenever it is printed.
-# rooms: cli/labels
+# area: erasure
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # trac import --again adds the disks and failures that the imports of version 94e7e1c0 left out.
-# rooms: cli/import
+# area: erasure
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An import records unwiped disks and failed wipes before any question; only a success may wait.
-# rooms: cli/import
+# area: erasure
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An erasure counts from the day on which a loose disk came, as it does for a computer.
-# rooms: proto/device
+# area: erasure
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # After an upgrade, a workshop is told which devices have lost the state "erased".
-# rooms: proto/device proto/verdict cli/export/reassess daemon/upkeep/checks
+# area: erasure
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

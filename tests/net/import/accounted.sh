@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Each disk that a sample report names is recorded, or the import says why it is not.
-# rooms: cli/files cli/import
+# area: import
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 samples=(tests/vectors/bench tests/vectors/benches)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Files of wiping benches and donors that were once misread. No case may end in a false "erased".
-# rooms: cli/files cli/import proto/device
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An optional cell never blocks an arrival, and a text without identifiers is not a list.
-# rooms: cli/files cli/import/listing
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

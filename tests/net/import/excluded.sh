@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A disk that nwipe was told to exclude still holds data, unless it is the boot drive of ShredOS.
-# rooms: cli/files cli/import
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

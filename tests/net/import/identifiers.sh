@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Text that is no serial number is not recorded as one, and an NVMe disk's EUI finds its serial.
-# rooms: cli/files cli/import proto/ident
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

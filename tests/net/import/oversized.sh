@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Oversized input is refused at every entry point with the limit named, in bounded memory and
 # processor time.
-# rooms: cli/files cli/output/files cli/web/import_drop
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A serial number that a released version stored stays usable, even if a new one like it is refused.
-# rooms: cli/device cli/import cli/output cli/scan cli/actions
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # A workshop imports the USB drive that it uses for everything. The files that trac wrote there are
 # skipped, and two inventories of one machine do not contradict each other.
-# rooms: cli/import/import cli/import/machines cli/home/drive_files
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/inbox/inbox.bash
-. tests/net/inbox/inbox.bash
+# shellcheck source=tests/net/import/inbox.bash
+. tests/net/import/inbox.bash
 
 make_authority
 for name in shop other; do

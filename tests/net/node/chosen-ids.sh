@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Event ids numbered 1, 2, 3 are indexed like any others. There are more of them than a lookup reads
 # for one key, so an index that filed them together would record the last ones twice.
-# rooms: store/derived/key store/derived/index store/db/progress
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Damage that any command finds raises an alert, which lasts until the repair.
-# rooms: daemon/upkeep/checks cli/node/store store/private/db
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # However a server is created or restored, it listens on the port of its address.
-# rooms: cli/node/service cli/node/init cli/backup/restore
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A peer is found by its .local name, and an unknown .local name is explained.
-# rooms: daemon/net daemon/host/mdns
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # multicast stays in a network namespace of this test

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The log reports good news with a time, and an address serves monitoring and nothing else.
-# rooms: daemon/host daemon/http daemon/net/dial cli/node/doctor
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -40,7 +41,8 @@ grep -qx 'tracd_alerts 1' "$WORK/body" &&
 
 say "trac doctor names what the legal notice lacks"
 legal() { trac authority doctor --json | jq -r '.checks[] | select(.check == "legal") | .says'; }
-for setting in 'http 127.0.0.1:0' 'http_public 127.0.0.1:0' 'publisher Hub' 'contact hub@example.org'; do
+for setting in 'http 127.0.0.1:0' 'http_public 127.0.0.1:0' 'publisher Hub' \
+	'contact hub@example.org'; do
 	# shellcheck disable=SC2086  # The name and its value are two words.
 	exits 0 trac authority config set $setting
 done

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # In a network with one hub, trac doctor and trac status do not count the authority as a second
 # hub, and trac scope reports that the scope "own" is not in effect. A second hub changes both.
-# rooms: cli/node daemon/core/status daemon/answer/status
+# area: node
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

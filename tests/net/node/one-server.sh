@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A network whose only server is the founder's node has everything that a hub provides, also for
 # released versions. A hub can be added later.
-# rooms: cli/node/init cli/certificate daemon/answer
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The commands of doc/tour.md work, and the French page has the same ones.
-# rooms: cli/node/init cli/node/join
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Status messages are true before an admission and after the authority is restored from its keys,
 # and their advice helps, in a network without a hub.
-# rooms: cli/node/recover cli/node/doctor cli/node/status daemon/upkeep/checks
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

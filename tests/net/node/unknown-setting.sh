@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The error for an unknown setting says how to list the settings.
-# rooms: store/home/settings
+# area: node
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # tracd-run runs a hub and the jobs of its timers, and leaves nothing behind when tracd stops.
-# rooms: systemd cli/node/service
+# area: node
+# cost: waiting
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,8 @@
 # The coordinator's page sorts its workshops, names what is urgent, shows no zero for a workshop
 # that has recorded nothing, and invites a new one.
 # KEEP=DIR keeps the page and its stylesheet there.
-# rooms: cli/web/page_region cli/indicators/workshops
+# area: pages
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kept=${KEEP:-}

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A hub lists all workshops, with a contact only while its workshop consents. Members learn the
 # hub's public address. KEEP=DIR keeps pictures of the directory there.
-# rooms: daemon/upkeep/listings daemon/answer/page_directory daemon/pages/directory cli/labels/label
+# area: pages
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 pictures=${KEEP:-}

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # The hub's public address reaches certificates, the application and an offline workshop, in a
 # network that also has nodes of version 1.0.0.
-# rooms: daemon/upkeep/listings cli/home/public_address
+# area: pages
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # The page /verify says that a device left with data, although the certificate is validly signed.
 # KEEP=DIR keeps the certificate, its bundle and the page there.
-# rooms: daemon/pages/verify cli/certificate/proof_summary
+# area: pages
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kept=${KEEP:-}

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A locked device is not called refurbished until it is unlocked. Released hubs relay such events.
-# rooms: proto/device proto/verdict cli/device/lock store/derived/held
+# area: record
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A file that a released version imported is still a repeat, with and without ids of its own.
-# rooms: daemon/record/retry cli/actions/given_id
+# area: record
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

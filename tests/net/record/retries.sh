@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A retry with the same id records nothing. Another event with that id is refused, not lost.
-# rooms: daemon/record cli/actions/given_id cli/actions/batch
+# area: record
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Programs get the same warnings as people, may refuse them, and can rehearse a request.
-# rooms: cli/actions cli/record cli/api/route_record
+# area: record
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # The report shows what the forms ask for, and a hub marks a sum that few workshops have recorded.
-# rooms: cli/report
+# area: report
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/keeper/network.bash
-. tests/net/keeper/network.bash
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
 network alpha beta
 report() { trac "$1" report --from 2026-01 --to 2026-06 "${@:2}"; }
 # figure_is NODE ID VALUE STATUS

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A workshop's report has the median wait and the communes of the selected period and agreement.
 # KEEP=DIR keeps the PDF there.
-# rooms: cli/report store/derived/counted daemon/answer/figures
+# area: report
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kept=${KEEP:-}

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A hub reports the network, and its files hide what its publications hide.
 # KEEP=DIR keeps the page there.
-# rooms: cli/report cli/web/page_report
+# area: report
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kept=${KEEP:-}

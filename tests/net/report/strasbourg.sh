@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The loop of Strasbourg gives its figures when it is recorded in the browser.
-# rooms: cli/report cli/web/page_report cli/requests
+# area: report
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/report/loop.bash

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A workshop's report keeps agreements and tax bases apart, and its PDF is signed.
 # KEEP=DIR keeps the files there.
-# rooms: cli/report cli/indicators/budget cli/verify/verify_publication proto/figure/figure_count
+# area: report
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kept=${KEEP:-}

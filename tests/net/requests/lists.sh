@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A prescriber's list gives requests, and a partner's list brings its devices into the indicators.
-# rooms: cli/requests cli/actions/act_request store/derived/held
+# area: requests
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Without a ready device, a request lists the nearest workshops that have one.
-# rooms: cli/requests/nearby daemon/answer/suppliers proto/event/neighbours
+# area: requests
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

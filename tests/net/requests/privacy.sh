@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The texts of a request stay at the workshop, and can be found, erased and restored.
-# rooms: cli/api/route_requests cli/privacy store/private/requests daemon/record/request_steps
+# area: requests
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A request stays listed until it is met or closed, whichever command records its events.
-# rooms: cli/requests cli/actions/request store/private/requests daemon/record/request_steps
+# area: requests
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

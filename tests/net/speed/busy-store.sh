@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A workshop that records without a pause reuses the free pages of its database. It could not if
 # the thread that computes the indicators kept its snapshot after it has finished.
-# rooms: daemon/record/derive store/derived/figures_ahead
+# area: speed
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

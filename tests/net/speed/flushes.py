@@ -4,7 +4,7 @@
 usage: flushes.py PROGRAMS HOME PRELOAD
 
 HOME is a stopped workshop whose peers do not run, so that tracd signs nothing. It would do that
-after its reply, with flushes of its own. PRELOAD is built from tests/net/private/crash_points.c. A
+after its reply, with flushes of its own. PRELOAD is built from tests/net/privatedb/crash_points.c. A
 list is that of the median run, because tracd has other work in the background too.
 """
 import json
@@ -12,7 +12,7 @@ import os
 import re
 import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../private'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../privatedb'))
 from crash_monitor import Monitor  # noqa: E402
 from driver import TIMEOUT_S, Workshop  # noqa: E402
 from operations import RECEIVED  # noqa: E402

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # A sale in the application waits for at most 6 disk flushes, and an event with a recipient for 3.
-# rooms: store/private cli/actions daemon/record
+# area: speed
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/private/crashes.bash
-. tests/net/private/crashes.bash
+# shellcheck source=tests/net/privatedb/crashes.bash
+. tests/net/privatedb/crashes.bash
 
 prepare_crashes alpha
 assert_json '(.sale | length <= 6) and (.event | length <= 3)

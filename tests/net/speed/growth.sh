@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Alarms and reports do not read the events of devices that are not in their answer. Callgrind
 # counts their instructions before and after the workshop has grown, so load has no effect.
-# rooms: cli/device/alarms cli/api/route_lists cli/report store/derived/watch
+# area: speed
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

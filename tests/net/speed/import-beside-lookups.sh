@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An import that is recorded in parts, because somebody is looking devices up, has the same result.
-# rooms: daemon/record/paced daemon/answer/control
+# area: speed
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,8 @@
 # Recording, replicating and looking up a fixed set of events stay within their instruction budgets.
 # Callgrind counts only the functions that do this work, so the machine's load has little effect.
 # usage: instructions.sh [--record]    --record writes the counts to tests/bench/budgets.tsv
-# rooms: proto/event proto/wire store/log store/sorted store/private/recipients
+# area: speed
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
 # With 397 members, the answer to a lookup has at most 12 KB, because trac keeps a copy of the
 # member log. A lookup opens the private database once in trac, and does not query it in tracd.
-# rooms: cli/home daemon/answer/lookup daemon/ask/joined
+# area: speed
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 installed strace || { say "missing: strace"; exit 0; }
 MEMBERS=397 BYTES_MAX=12000
-workshop() { tests/net/private/workshop.py "$@"; }
+workshop() { tests/net/privatedb/workshop.py "$@"; }
 serial=5CG8123ABC
 copy=$WORK/alpha/bench/members.cache
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # tracd records while it looks up the devices of a certificate or an export, and while it joins them
 # with the answers of hubs. gate.c stops the worker thread before each job.
-# rooms: daemon/process/worker daemon/answer/large_lookup daemon/ask/joined
+# area: speed
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

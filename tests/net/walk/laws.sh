@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Random walks through the application break no law, and reach every action.
 # usage: laws.sh [FIRST:END [OPTION...]]    make sim-long runs 0:1000
-# rooms: proto/device proto/verdict proto/figure cli/actions cli/web tests/world
+# area: walk
+# cost: light quick
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What a page says agrees with the rest of that page, and with the pages that it links to.
-# rooms: cli/web cli/scan cli/actions
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

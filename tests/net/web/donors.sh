@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A donor is one record however it was entered, and its certificate has only its own devices.
-# rooms: cli/web cli/scan cli/actions cli/files cli/import cli/certificate
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # A hub of 1.0.0 understands what the form "Edit" records, a closed delivery, and waste that was not
 # weighed. It agrees with the workshop on each device.
-# rooms: cli/actions cli/web/form_edit proto/device/here
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/keeper/network.bash
-. tests/net/keeper/network.bash
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
 need_released
 BIN=${release[1.0.0]} make_authority
 BIN=${release[1.0.0]} start_hubs hub

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # A corrected serial number takes its events with it, and frees the old number.
-# rooms: cli/actions cli/web/form_edit cli/export/reassess
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/keeper/network.bash
-. tests/net/keeper/network.bash
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
 network alpha beta
 export PYTHONDONTWRITEBYTECODE=1
 tests/net/web/edit_serial.py "$BIN" "$WORK/alpha" || fail "see above"

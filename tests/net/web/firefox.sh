@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # The main path of a day in Debian's Firefox ESR. The test runs in a network namespace of its own,
 # so that Firefox can reach nothing but loopback. PICTURES=DIR keeps screenshots there.
-# rooms: cli/web daemon/pages
+# area: web
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${IS_APART:-}" ] && unshare -rn true 2>/dev/null; then

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Imports appear in the history, and Undo first names the events that depend on an action.
-# rooms: cli/web cli/scan cli/actions cli/import
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

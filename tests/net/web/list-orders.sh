@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The indexes of the stock give every list in the order of a plain sort.
-# rooms: cli/web daemon/answer store/derived store/private
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

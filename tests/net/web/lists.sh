@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Lists of devices are sorted, filtered and paged; search covers notes and reservations.
-# rooms: cli/web daemon/answer store/derived store/private
+# area: web
+# cost: light quick
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

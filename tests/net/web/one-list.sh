@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # trac stock, the API and the web app list the same devices and totals, for every filter and order.
-# rooms: cli/device/stock cli/api/route_lists cli/web daemon/answer/device_list store/derived/held
+# area: web
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

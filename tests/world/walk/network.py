@@ -10,7 +10,7 @@ import urllib.parse
 import urllib.request
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, '..', '..', 'net', 'private'))
+sys.path.insert(0, os.path.join(HERE, '..', '..', 'net', 'privatedb'))
 from driver import TIMEOUT_S, Workshop  # noqa: E402
 
 

@@ -4,8 +4,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/keeper/network.bash
-. tests/net/keeper/network.bash
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
 network alpha beta >&2
 token=$(trac alpha token add walker --scope read --quiet)
 next_port

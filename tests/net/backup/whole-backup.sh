@@ -1,0 +1,199 @@
+#!/usr/bin/env bash
+# A backup contains all that a node needs to go on: attachments, the review list and, encrypted with
+# a passphrase, its keys. It can be checked without a restore, and restored. Only who the
+# beneficiaries are is in none, as trac forget must be able to destroy that.
+# area: backup
+# cost: heavy
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+SAVED=$WORK/saved
+# a time zone in which it is noon, so that the date does not change during the test
+TZ=NOON$((10#$(date -u +%H) - 12))
+export TZ
+WORDS=$WORK/words
+printf 'four words for one test\n' >"$WORDS"
+printf 'four words of another one\n' >"$WORK/other-words"
+sealed=(--keys --passphrase-file "$WORDS")
+
+# refused WORDS COMMAND...: the command must fail and print the words
+refused() {
+	local words=$1
+	shift
+	if "$@" >"$WORK/out" 2>&1; then fail "not refused: $*"; fi
+	grep -q -- "$words" "$WORK/out" || fail "$*: $(cat "$WORK/out")"
+}
+# told WORDS COMMAND...: the command must succeed and print the words
+told() {
+	local words=$1
+	shift
+	"$@" >"$WORK/out" 2>&1 || fail "$*: $(cat "$WORK/out")"
+	grep -q -- "$words" "$WORK/out" || fail "$*: \"$words\" is not said: $(cat "$WORK/out")"
+}
+given() {
+	trac alpha record --kind made_available serial=5CG8301XYZ maker=HP mode=donation \
+		recipient_type=final_user public=low_income department=31 "$@"
+}
+sums() { (cd "$1" && find . -type f -exec sha256sum {} + | sort); }
+waits() { trac alpha review --json | grep -c '"number"'; }
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+{ printf '%%PDF-1.4\n'; head -c 700000 /dev/urandom; } >"$WORK/wipe.pdf"
+hash=$(sha256sum "$WORK/wipe.pdf" | cut -d' ' -f1)
+trac alpha record --quiet --kind audited serial=5CG8301XYZ maker=HP decision=reuse \
+	"attachment=$WORK/wipe.pdf"
+token=$(given beneficiary=new | sed -n 's/^beneficiary: \([0-9a-f]\{32\}\) .*/\1/p')
+[ "$token" ] || fail "no token"
+trac alpha import --quiet tests/vectors/bench/vm-elitebook >/dev/null 2>&1 || true
+waiting=$(waits)
+[ "$waiting" -gt 0 ] || fail "nothing waits in review"
+files=$(find "$WORK/alpha/attachments" -type f | wc -l)
+
+say "passphrases"
+printf 'short\n' >"$WORK/short"
+refused "fewer than 12" trac alpha backup "$SAVED" --keys --passphrase-file "$WORK/short"
+refused "needs --keys" trac alpha backup "$SAVED" --passphrase-file "$WORDS"
+refused "without a terminal" trac alpha backup "$SAVED" --keys </dev/null
+[ ! -e "$SAVED" ] || fail "a refused backup leaves something behind"
+
+say "a terminal asks twice, and shows nothing"
+# runs a command in a terminal; its output goes to $WORK/typed
+mkfifo "$WORK/hands"
+exec {hands}<>"$WORK/hands"
+script -qefc "'$BIN/trac' --home '$WORK/alpha' backup '$WORK/asked' --keys" "$WORK/typed" \
+	<"$WORK/hands" >/dev/null &
+asking=$!
+PIDS+=("$asking")
+wait_for 20 "it asks" grep -q "new passphrase" "$WORK/typed"
+cat "$WORDS" >&"$hands"
+wait_for 20 "it asks again" grep -q "repeat the passphrase:" "$WORK/typed"
+cat "$WORDS" >&"$hands"
+wait "$asking" || fail "$(cat "$WORK/typed")"
+! grep -q "four words" "$WORK/typed" || fail "the passphrase is shown"
+exec {hands}>&-
+
+say "all of it is in a backup, an attachment once for all days"
+told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
+grep -q "never include the secret keys that link beneficiaries" "$WORK/out" || fail "$(cat "$WORK/out")"
+first=$(cd "$SAVED" && printf '%s' *)
+told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
+[ "$(stat -c %h "$SAVED/$first/attachments/$hash")" = 2 ] || fail "the attachment was copied again"
+if grep -rqs "$(cat "$WORK/alpha/keys/sign.key")" "$SAVED"; then fail "a key is readable"; fi
+
+say "the sealed keys go along from day to day, and one without them replaces none"
+told "come from an earlier backup" trac alpha backup "$SAVED" --keep 1
+[ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
+mv "$SAVED/"20* "$SAVED/2020-01-01"
+trac alpha backup "$SAVED/2020-01-02" >/dev/null
+told "2020-01-01 was not removed: the old backup contains the keys" trac alpha backup "$SAVED" --keep 1
+grep -q "does not contain the keys" "$WORK/out" || fail "$(cat "$WORK/out")"
+told "removed: $SAVED/2020-01-01" trac alpha backup "$SAVED" --keep 1 "${sealed[@]}"
+[ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
+last=$SAVED/$(cd "$SAVED" && echo *)
+
+say "a rehearsal says what would be there, and changes nothing"
+sums "$SAVED" >"$WORK/was"
+told "attachments: $files, " trac alpha restore --check "$SAVED" --passphrase-file "$WORDS"
+grep -q "encrypted keys of the node: 3" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "waiting for review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
+told "encrypted keys: not verified" trac elsewhere restore --check "$SAVED" </dev/null
+[ ! -e "$WORK/elsewhere" ] || fail "a rehearsal made a home"
+refused "passphrase is wrong" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
+refused "does not contain a backup" trac alpha restore --check "$WORK/alpha/keys"
+sums "$SAVED" | cmp - "$WORK/was" || fail "a rehearsal changed the backup"
+
+say "a damaged attachment is found, and mended by the next backup"
+cp -a "$last" "$WORK/rotten"
+printf x | dd of="$WORK/rotten/attachments/$hash" conv=notrunc status=none
+refused "is damaged" trac alpha restore --check "$WORK/rotten"
+told "attachments: $files, " trac alpha backup "$WORK/rotten"
+cmp "$WORK/wipe.pdf" "$WORK/rotten/attachments/$hash" || fail "it is still damaged"
+
+say "a disk that is too small for them still gets the store, and it is said"
+mkdir "$WORK/tight"
+size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db{,}} | wc -c) # and its journal
+if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
+	trap 'umount -l "$WORK/tight"; cleanup' EXIT
+	refused "everything was saved except the attachments: .* No space left" trac alpha backup "$WORK/tight/saved"
+	refused "not a complete backup" trac alpha restore --check "$WORK/tight/saved"
+else
+	say "not possible: a small disk needs root to mount one"
+fi
+
+say "the disk is lost: all comes back"
+stop alpha
+mv "$WORK/alpha" "$WORK/lost"
+refused "passphrase is wrong" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
+[ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
+told "To start the node, run: TRAC_HOME=" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
+diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
+[ -z "$(find "$WORK/alpha"/{keys,attachments} -type f ! -perm 0600)" ] ||
+	fail "others may read: $(find "$WORK/alpha" -type f ! -perm 0600)"
+start alpha
+trac alpha attach --get "$hash" "$WORK/back"
+cmp "$WORK/wipe.pdf" "$WORK/back" || fail "the attachment is another"
+refused "beneficiary token .* is unknown here" trac alpha beneficiary "$token"
+[ "$(waits)" = "$waiting" ] || fail "$(waits) wait in review, not $waiting"
+
+stop alpha
+
+say "the sealed keys alone are enough: the rest comes back from the others"
+mkdir "$WORK/only-keys"
+cp "$last/keys.sealed" "$WORK/only-keys"
+for given in "$last/keys.sealed" "$WORK/only-keys"; do
+	rm -r "$WORK/alpha"
+	told "To start the node, run: TRAC_HOME=" trac alpha restore --keys "$given" \
+		--passphrase-file "$WORDS"
+	diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
+	diff "$WORK/lost/tracd.conf" "$WORK/alpha/tracd.conf" || fail "the settings differ"
+done
+refused "never overwritten" trac alpha restore --keys "$given" --passphrase-file "$WORDS"
+start alpha
+wait_for 30 "its log comes back" trac alpha show 5CG8301XYZ
+wait_for 30 "it publishes again" field_is alpha quarantine false
+stop alpha
+
+say "a sealed file of a released version brings back what it holds: first no settings, then no people"
+need_released
+for trac in "${released[@]/%//trac}"; do
+	"$trac" help backup | grep -q '^ *--keys' || continue
+	rm -rf "$WORK/old" "$WORK/back"
+	# as the first start after a downgrade does
+	"$trac" --home "$WORK/lost" store check --rebuild >/dev/null
+	"$trac" --home "$WORK/lost" backup "$WORK/old" "${sealed[@]}" >/dev/null
+	if [[ $trac != "${release[0.1.0]}/trac" && $trac != "${release[0.2.0]}/trac" ]]; then
+		told "To start the node, run" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"
+		diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
+		diff "$WORK/lost/tracd.conf" "$WORK/back/tracd.conf" || fail "the settings differ"
+		rm -r "$WORK/back"
+		continue
+	fi
+	refused "If you have removed all these people with trac privacy forget" \
+		trac alpha backup "$WORK/old" "${sealed[@]}"
+	told "again with trac privacy forget TOKEN" \
+		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
+	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"
+	rm -r "$WORK/back"
+	refused "does not identify its node" trac back restore --keys "$WORK/old/keys.sealed" \
+		--passphrase-file "$WORDS"
+	told "To start the node, run" trac back restore workshop --keys "$WORK/old" --name alpha \
+		--commune 31555 --authority "$VKEY" --peer "$JOIN" --passphrase-file "$WORDS"
+	diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
+	rm -r "$WORK/back"
+done
+
+say "a backup with the files of the released version is one, too"
+rm -r "$last/manifest" "$last/attachments" "$last/private.db" "$last/home.tar.gz" \
+	"$last/keys.sealed"
+rm -r "$WORK/alpha"
+told "no keys are in this backup" trac alpha restore --check "$SAVED"
+told "beneficiaries were not restored. If you" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"
+start alpha
+stop alpha
+stop authority
+rm -r "$WORK/lost"
+check_all

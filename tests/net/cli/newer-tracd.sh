@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# trac works with a later version of tracd whose replies have unknown fields:
+# after an upgrade, an older trac may still come first in PATH.
+# area: cli
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+make_authority
+mkdir "$WORK/later"
+cp "$WORK/authority/tracd.conf" "$WORK/authority/authority.vkey" "$WORK/later"
+/usr/bin/python3 tests/net/between.py "$WORK/later/tracd.sock" "$WORK/authority/tracd.sock" &
+PIDS+=($!)
+wait_for 20 "the later tracd answers" test -S "$WORK/later/tracd.sock"
+
+for verb in status peers members; do
+	trac later "$verb" >"$WORK/$verb" || fail "trac $verb cannot read the answer"
+done
+grep -q '^authority is running' "$WORK/status" || fail "status: $(cat "$WORK/status")"
+grep -q '^authority' "$WORK/members" || fail "members: $(cat "$WORK/members")"
+trac later record --quiet --kind stocked serial=SERIAL0001 maker=HP place=shop date=2025-03-05 \
+	commune=31555
+field_is authority entries 1 || fail "what was recorded is not there"
+check_all

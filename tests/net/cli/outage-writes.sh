@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# Whichever request to tracd is lost, success means stored, and a retry stores each event once.
+# usage: writes.sh [OPERATION...]
+# area: cli
+# cost: waiting
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/api_lib.sh
+. tests/net/api_lib.sh
+# shellcheck source=tests/net/erasure/reports.bash
+. tests/net/erasure/reports.bash
+
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+start_api shop
+wipe_log wipe.log '2026/03/02 12:00' Notebook SERIAL ASERIAL:good BSERIAL:failed
+PYTHONPATH+=:tests/net/privatedb
+api_python shop tests/net/cli/writes.py "$BIN" "$WORK/shop" "$@" || fail "see above"
+check_all

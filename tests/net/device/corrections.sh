@@ -1,0 +1,188 @@
+#!/usr/bin/env bash
+# What a volunteer reads when something recorded was wrong: which event was taken back, who
+# announced a device, and what settles an erasure that failed and was done again, to the letter.
+# area: device
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+wipe=(level=clear technique=overwrite tool=nwipe verification=full)
+rec() { # NODE KIND DAY FIELD=VALUE...: records an event of March 2026
+	local node=$1 kind=$2 day=$3
+	shift 3
+	trac "$node" record --json --kind "$kind" "date=2026-03-$day" "$@" >"$WORK/out" 2>&1 ||
+		fail "$kind at $node: $(cat "$WORK/out")"
+	said=$(sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
+}
+show() { # NODE IDENT: the answer is in $WORK/show, and as one line in $WORK/flat
+	trac "$1" show "$2" >"$WORK/show" 2>"$WORK/err" ||
+		fail "trac show $2 at $1: $(cat "$WORK/err")"
+	[ "$(wc -L <"$WORK/show")" -le 100 ] || fail "wider than 100 columns: $(cat "$WORK/show")"
+	tr -s ' \n' ' ' <"$WORK/show" >"$WORK/flat"
+}
+says() { grep -qF -- "$1" "$WORK/flat" || fail "no \"$1\" in: $(cat "$WORK/show")"; }
+begins() {
+	[[ $(cat "$WORK/flat") == "$1"* ]] || fail "not first: \"$1\" in: $(cat "$WORK/show")"
+}
+silent() { ! grep -qF -- "$1" "$WORK/flat" || fail "\"$1\" stands in: $(cat "$WORK/show")"; }
+
+make_authority
+make_node workshop alpha --title 'Atelier Garonne' --commune 31555
+start alpha
+make_node workshop beta --title 'Atelier Adour' --commune 64445
+start beta
+joined alpha
+
+say "the line of a correction says which event was taken back, and of which day"
+pc=(serial=PF0WRONG maker=Lenovo)
+rec alpha received 10 "${pc[@]}" origin=external donor_type=company device_type=desktop
+rec alpha identified 10 "${pc[@]}" device_type=desktop medium=WDFIRST1:hdd,WDOTHER2:hdd
+rec alpha data_erased 11 "${pc[@]}" medium=WDFIRST1:hdd "${wipe[@]}" result=success
+rec alpha corrected 12 "target=$said" reason=did_not_occur
+rec alpha data_erased 13 "${pc[@]}" medium=WDOTHER2:hdd "${wipe[@]}" result=failure
+rec alpha corrected 14 "target=$said" reason=incorrect_data
+voided=$said
+show alpha PF0WRONG
+wiped='data erased, verified according to the workshop, no report attached (disk WDFIRST1)'
+says "2026-03-12 Atelier Garonne undone: \"$wiped\" of 2026-03-11"
+says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED (disk WDOTHER2)" of 2026-03-13'
+says "$wiped (undone later)"
+says 'data remain on the disk (disk WDOTHER2) (corrected later)'
+
+say "so does that of a correction that was itself taken back"
+rec alpha corrected 15 "target=$voided" reason=did_not_occur
+show alpha PF0WRONG
+says 'undone: "corrected an event" of 2026-03-14'
+says 'of 2026-03-13 (undone later)'
+
+say "two serials recorded as one device by mistake: taken back, each is a device of its own"
+rec alpha donation_announced 10 count=2 donor_type=company \
+	announced=serial:5CG8123ABC:HP,serial:PF0OTHER:Lenovo
+rec alpha received 11 serial=PF0OTHER maker=Lenovo origin=external donor_type=company
+rec alpha received 11 serial=5CG8123ABC serial=5CG8123ABD maker=HP origin=external \
+	donor_type=company
+rec alpha corrected 12 "target=$said" reason=did_not_occur
+show alpha 5CG8123ABD
+begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for this item was undone'
+says 'received from a company (undone later)'
+says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced as'
+silent PF0OTHER
+silent 'may still contain data'
+show alpha 5CG8123ABC
+begins 'DEVICE HP, serial 5CG8123ABC Announced as a donation from a company'
+says 'received from a company (undone later)'
+silent 5CG8123ABD
+rec alpha received 13 serial=5CG8123ABD maker=HP origin=external donor_type=company
+show alpha 5CG8123ABD
+begins 'DEVICE HP, serial 5CG8123ABD Received at Atelier Garonne'
+silent 5CG8123ABC
+
+say "what only an event names that was taken back leads to its device, not to others of a list"
+rec alpha identified 14 serial=PF0OTHER maker=Lenovo device_type=laptop mac=00:1a:2b:3c:4d:5e
+rec alpha corrected 15 "target=$said" reason=incorrect_data
+show alpha 00:1a:2b:3c:4d:5e
+begins 'DEVICE LENOVO, serial PF0OTHER'
+
+say "an announced device names its donor: by number, by the name that this node knows, or by kind"
+announce() { # SERIAL FIELD...
+	local serial=$1
+	shift
+	rec alpha donation_announced 10 count=1 announced.kind=serial "announced.value=$serial" "$@"
+}
+town=21310555400017
+announce PF0NOTYET announced.maker=Lenovo donor_type=local_authority donor=$town
+show alpha PF0NOTYET
+says "Donation announced by SIRET $town, not received yet, on 2026-03-10"
+printf 'N° de série;Marque;Date de collecte;Donateur\nLA0TEST001;HP;12/03/2026;Mairie de Labège\n' \
+	>"$WORK/list.csv"
+printf 'kind=received\ndonor_type=local_authority\n' >"$WORK/town"
+trac alpha import --donor $town --map "$WORK/town" "$WORK/list.csv" >"$WORK/out" ||
+	fail "the list of the town: $(cat "$WORK/out")"
+show alpha PF0NOTYET
+says 'Announced by Mairie de Labège, not here yet'
+announce PF0NODONOR announced.maker=Lenovo donor_type=company
+show alpha PF0NODONOR
+says 'Announced as a donation from a company, not here yet'
+
+say "a failed erasure and its retry that are named differently: the screen has the way out"
+retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both does not name
+	rec alpha received 10 serial="$1" maker=Lenovo origin=external donor_type=company \
+		device_type=laptop
+	rec alpha data_erased 11 serial="$1" maker=Lenovo "medium=$2" "${wipe[@]}" result=failure
+	failed=$said
+	show alpha "$1"
+	silent 'To do'
+	rec alpha data_erased 12 serial="$1" maker=Lenovo "medium=$3" "${wipe[@]}" result=success
+}
+settle() { # SERIAL: does what the screen says, to the letter
+	local line
+	show alpha "$1"
+	says 'on 2026-03-12. If you are sure that it was a retry on this disk, correct the record'
+	line=$(sed -n 's/^  trac record //p' "$WORK/show")
+	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
+	# shellcheck disable=SC2086
+	trac alpha record --quiet $line || fail "trac record $line"
+	show alpha "$1"
+	silent 'To do'
+	silent 'the wipe failed'
+	silent 'no serial): ERASURE FAILED'
+	trac alpha show --json "$1" >"$WORK/flat"
+	says '"data": "erased"'
+}
+retry PF0AGAIN1 :ssd S3Z9NB0K:ssd
+settle PF0AGAIN1
+retry PF0AGAIN2 S3Z9NB1K:ssd :ssd
+settle PF0AGAIN2
+
+say "an erasure before the day on which the reception was entered: the screen has the way out"
+pc=(serial=PF0ENTERED maker=Lenovo)
+came=("${pc[@]}" origin=external donor_type=company device_type=laptop)
+rec alpha data_erased 11 "${pc[@]}" medium=WDENTERED1:hdd "${wipe[@]}" result=success
+rec alpha received 20 "${came[@]}"
+show alpha WDENTERED1
+says 'The wipe on 2026-03-11 does not count'
+says 'really arrived on or before 2026-03-11, correct its arrival date'
+says 'first undo the recorded arrival'
+show alpha PF0ENTERED
+says 'The wipe on 2026-03-11 does not count'
+says 'type its arrival date, such as date=2026-03-11, and choose "received".'
+line=$(sed -n 's/^  trac record //p' "$WORK/show")
+# shellcheck disable=SC2086
+trac alpha record --quiet $line || fail "trac record $line"
+printf '%s\n' PF0ENTERED date=2026-03-11 received external company '' laptop '' |
+	trac alpha scan >"$WORK/out" 2>&1 || fail "trac scan: $(cat "$WORK/out")"
+signed() { show alpha PF0ENTERED; ! grep -q 'not signed yet' "$WORK/flat"; }
+wait_for 20 "all lines are signed" signed
+says '2026-03-11 Atelier Garonne received from a company; data erased, verified'
+says 'Disk WDENTERED1: erased on 2026-03-11'
+silent DOUBT
+
+say "another workshop, which has the device now, reads who can correct it"
+retry PF0AGAIN3 :ssd S3Z9NB2K:ssd
+rec alpha transfer_sent 13 serial=PF0AGAIN3 maker=Lenovo recipient=beta nature=possession
+sent=$said
+arrived() { trac beta show "$sent"; }
+wait_for 20 "beta knows of the device" arrived
+rec beta transfer_received 14 serial=PF0AGAIN3 maker=Lenovo shipment="$sent"
+show beta PF0AGAIN3
+says 'To do: wipe the disk, because Atelier Garonne recorded a failed wipe'
+says 'ask that member to correct the record'
+
+say "what another workshop corrects has no effect, and says so"
+trac beta show --json "$failed" >"$WORK/json"
+id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
+rec beta corrected 15 "target=$id" reason=did_not_occur
+show beta PF0AGAIN3
+says 'undone: "ERASURE FAILED" of 2026-03-11 (this correction has no effect:'
+says 'no serial): ERASURE FAILED'
+
+say "nothing is offered where both are named, or look different: these are two disks"
+retry PF0TWO1 S3Z9NB3K:ssd S3Z9NB4K:ssd
+show alpha PF0TWO1
+silent 'To do'
+retry PF0TWO2 :hdd S3Z9NB5K:ssd
+show alpha PF0TWO2
+silent 'To do'
+check_all

@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Three workshops with forgotten shipments and mistyped serial numbers agree with the truth.
+# usage: world.sh [FIRST:END]    the seeds; make sim-long runs 0:1000
+# area: device
+# cost: heavy
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
+network alpha beta gamma
+PYTHONDONTWRITEBYTECODE=1 tests/world/three_workshops.py "$BIN" "$WORK" "${1:-0:40}" ||
+	fail "see above"
+check_all

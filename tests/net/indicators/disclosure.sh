@@ -1,0 +1,110 @@
+#!/usr/bin/env bash
+# Nobody can compute who was poor from all that a hub publishes: the downloads of its pages for all
+# periods and territories, and two publications. What both tell is the same.
+# area: indicators
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+make_authority
+make_node hub occitanie --http 127.0.0.1:0
+start occitanie
+make_node workshop alpha --commune 31555
+start_before_report alpha
+wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
+url=http://127.0.0.1:$(field occitanie http_port)
+last=$(($(date +%Y) - 1))
+places='31 82 09 65 34'
+
+say "some devices a month, in five départements"
+/usr/bin/python3 - "$last" "$places" >"$WORK/events" <<'END'
+import json
+import random
+import sys
+
+random.seed(93)
+year, places = sys.argv[1], sys.argv[2].split()
+commune = {"31": "31555", "82": "82121", "09": "09122", "65": "65440", "34": "34172"}
+disk = {"medium.serial": "", "medium.type": "ssd", "medium.capacity_bytes": "256GB"}
+number = 0
+for month in range(1, 13):
+    for place in places:
+        for _ in range(random.choice([0, 0, 1, 2, 4, 8, 12])):
+            number += 1
+            said = {"serial": f"DSC{number:04}X", "maker": "HP", "commune": commune[place]}
+            medium = dict(disk, **{"medium.serial": f"DSK{number:04}X"})
+
+            def tell(kind, day, **fields):
+                print(json.dumps({"kind": kind, "date": f"{year}-{month:02}-{day:02}T10:00:00Z",
+                                  **said, **fields}))
+
+            tell("received", 2, origin="external", donor_type="school", device_type="laptop")
+            tell("identified", 3, device_type="laptop", **medium)
+            if random.random() < .7:
+                tell("data_erased", 4, level="purge", technique="block_erase", tool="nwipe",
+                     verification="full", verification_result="success", result="success", **medium)
+            tell("refurbished_declared", 5)
+            if random.random() < .8:
+                tell("made_available", 6, mode="donation", recipient_type="final_user",
+                     public=random.choice(["low_income", "low_income", "everyone"]),
+                     department=random.choice(places))
+END
+trac alpha record - <"$WORK/events" >/dev/null
+report_households occitanie alpha
+
+out=$WORK/out
+mkdir "$out"
+fetch() { curl -sf "$url/$1" -o "$out/$2" || fail "$1"; }
+made=$(trac occitanie indicators I02 --csv | sed -n 's/^I02,"[^"]*",\([0-9]*\),.*/\1/p')
+counted() {
+	fetch "figures.json?period=$last" json &&
+		grep -q "\"chosen\": .*\"refurbished\": $made," "$out/json"
+}
+wait_for 60 "all is counted" counted
+fetch "?period=$last-T1" page
+grep -q '<td class="num">secret</td>' "$out/page" || fail "the page has no word for a secret number"
+
+say "all downloads of the pages, and two publications"
+fetch "months.csv?period=$last" "months-$last-FR.csv"
+for place in $places R76; do
+	fetch "months.csv?period=$last&department=$place" "months-$last-$place.csv"
+done
+for period in "$last" "$last"-{01..12} "$last"-T{1..4}; do
+	fetch "departments.csv?period=$period" "places-$period.csv"
+done
+trac occitanie indicators --publish "$WORK/year" --from "$last-01" --to "$last-12" >/dev/null
+trac occitanie indicators --publish "$WORK/part" --from "$last-03" --to "$last-08" >/dev/null
+cp "$WORK/year/indicateurs.csv" "$out/published-year.csv"
+cp "$WORK/part/indicateurs.csv" "$out/published-part.csv"
+DISCLOSURE=$out "$BUILD/unit/test_disclosure" >"$WORK/said" 2>&1 || fail "$(cat "$WORK/said")"
+grep '^fetched:' "$WORK/said" || fail "nothing was checked: $(cat "$WORK/said")"
+
+say "the pages tell what the publication tells"
+/usr/bin/python3 - "$out" "$last" <<'END' || fail "two doors tell different numbers"
+import csv
+import sys
+
+out, year = sys.argv[1:]
+column = {"given": "remis_menages_modestes", "given_erased": "menages_modestes_effaces",
+          "given_confirmed": "menages_modestes_confirmes",
+          "refurbished": "appareils_reconditionnes", "collected": "appareils_collectes",
+          "given_all": "appareils_mis_a_disposition", "waste": "appareils_remis_deee",
+          "refurbished_confirmed": "reconditionnes_confirmes"}
+lines = csv.DictReader(open(f"{out}/published-year.csv", encoding="utf-8"))
+published = {(line["periode"], line["territoire_code"]): line for line in lines}
+told = 0
+households = ("given", "given_erased", "given_confirmed")
+months = [f"{year}-{month:02}" for month in range(1, 13)]
+for period in [year] + months + [f"{year}-T{quarter}" for quarter in range(1, 5)]:
+    for row in csv.DictReader(open(f"{out}/places-{period}.csv", encoding="utf-8")):
+        line = published.get((period, row["department"]))
+        for page, name in column.items():
+            want = line[name] if line else "" if period in months and page in households else "0"
+            told += want not in ("0", "secret", "")
+            if row[page] != want:
+                sys.exit(f"{period} {row['department']}: {page} {row[page]}, published {want}")
+print(f"{told} numbers are told by both, and all others are the same")
+END
+check_all

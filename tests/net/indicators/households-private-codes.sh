@@ -1,0 +1,106 @@
+#!/usr/bin/env bash
+# A hand-over counts with the rest of its device's history, also if the log has a private code for
+# the identifier or omits the maker, or if another workshop refurbished the device. This holds for
+# the workshop's indicators, saved sums and monthly report, and for a released version's rows.
+# area: indicators
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=UTC
+need_released
+late_clock || exit 0
+
+# event KIND DAY DEVICE FIELDS: prints an event. DEVICE and FIELDS are members of a JSON object.
+event() { printf '{"kind": "%s", "date": "2025-%s", %s, %s}\n' "$@"; }
+refurbish() { # MONTH DEVICE
+	event received "$1-01" "$2" \
+		'"origin": "external", "donor_type": "school", "device_type": "laptop"'
+	event refurbished_declared "$1-05" "$2" '"warranty_months": "6"'
+}
+give() { # MONTH DEVICE
+	local household='"recipient_type": "final_user", "public": "low_income", "department": "31"'
+	event made_available "$1-20" "$2" "\"mode\": \"donation\", $household"
+}
+# histories MONTH COUNT: COUNT devices each with a private serial, maker or asset tag
+histories() {
+	local i device
+	for ((i = 100; i < 100 + $2; i++)); do
+		for device in "\"serial\": \"DEMOVPP$1$i\", \"maker\": \"HP\"" \
+			"\"serial\": \"5CG$1${i}XY\", \"maker\": \"Zorglub\"" \
+			"\"asset_tag\": \"CHERIF-$1$i\", \"scope\": \"alpha\""; do
+			refurbish "$1" "$device"
+			give "$1" "$device"
+		done
+	done
+}
+# counts NODE MONTH NUMBER: whether I03 of alpha is that number, and no device is left out of it
+counts() {
+	trac "$1" indicators --member alpha --from "2025-$2" --to "2025-$2" --json >"$WORK/counted" &&
+		json_matches "[.figures[] | {(.id): .numerator}] | add |
+			.I03 == $3 and .I03t == $3 and (.I03xt // 0) + (.I03xr // 0) == 0" cat "$WORK/counted"
+}
+expect() {
+	counts "$@" || fail "$1 does not count $3 in month $2: $(jq -c \
+		'[.figures[] | select(.id | startswith("I03")) | {(.id): .numerator}] | add' "$WORK/counted")"
+}
+
+make_authority
+receive authority 5CG0000001 # tells the released version that the authority reads monthly reports
+make_node workshop beta --commune 81004
+start beta
+
+say "rows of a released version"
+BIN=${release[0.3.0]} trac alpha init workshop --authority "$VKEY" --name alpha --peer "$JOIN" \
+	--commune 31555 >/dev/null
+BIN=${release[0.3.0]} trac alpha member request -o "$WORK/request" >/dev/null
+trac authority member admit "$WORK/request" >/dev/null
+BIN=${release[0.3.0]} start alpha
+BIN=${release[0.3.0]} wait_for 60 "alpha has the authority's event" shows alpha 5CG0000001
+histories 03 1 | BIN=${release[0.3.0]} exits 0 trac alpha record -q -
+stop alpha
+start alpha
+prints '^3$' private_sql alpha 'SELECT count(*) FROM recipients' || fail "no rows were migrated"
+expect alpha 03 3
+
+say "new rows"
+histories 04 1 | exits 0 trac alpha record -q -
+expect alpha 04 3
+assert_json '.devices | length == 1 and any(.[0].events[]; .body.public == "low_income")' \
+	trac alpha show DEMOVPP04100 --json
+
+say "a device that another workshop refurbished"
+device='"serial": "5CG7BETA01", "maker": "HP"'
+shipment=0123456789abcdef0123456789abcdef
+{
+	refurbish 05 "$device"
+	event transfer_sent 05-10 "$device" \
+		"\"id\": \"$shipment\", \"recipient\": \"alpha\", \"nature\": \"ownership\""
+} | exits 0 trac beta record -q -
+wait_for 60 "alpha has the shipment" shows alpha 5CG7BETA01 transfer_sent
+{
+	event transfer_received 05-12 "$device" "\"shipment\": \"$shipment\""
+	give 05 "$device"
+} | exits 0 trac alpha record -q -
+expect alpha 05 1
+
+say "saved sums"
+histories 06 70 | exits 0 trac alpha record -q -
+wait_for 60 "sums are saved" prints 1 private_sql alpha 'SELECT 1 FROM counter_blocks'
+expect alpha 06 210
+expect alpha 03 3
+
+say "the monthly report"
+wait_for 60 "the authority holds all" knows_all authority alpha beta
+if grep -aqE 'DEMOVPP|Zorglub|CHERIF|low_income' "$WORK/authority/store/data.mdb"; then
+	fail "the log has a text that must stay private for this test"
+fi
+if counts authority 03 3; then fail "the authority knows the households before the report"; fi
+for node in alpha beta authority; do stop $node; done
+for node in authority alpha; do LATE_S=$((40 * 86400)) start $node env "LD_PRELOAD=$LATE"; done
+wait_for 60 "the last month is reported" counts authority 06 210
+expect authority 03 3
+expect authority 04 3
+expect authority 05 1
+check_all

@@ -1,0 +1,118 @@
+#!/usr/bin/env bash
+# Hand-overs that were recorded with their households lose them at all nodes, and prices stay at the
+# workshop, once that is switched on. Figures are what they were, and old proofs hold.
+# area: privacy
+# cost: waiting sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=UTC
+late_clock || exit 0
+need_released
+old=${release[0.3.0-early]}
+
+figures() { trac "$1" indicators --member alpha --json --to 2026-11 "${@:3}" >"$WORK/$2.json"; }
+# as_before NODE [--by GROUP]
+as_before() {
+	figures "$1" now "${@:2}" &&
+		tests/net/hand_overs.py compare "$WORK/before${3:-}.json" "$WORK/now.json" "${@:2}"
+}
+same() { figures alpha before && as_before lille; }
+says() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
+
+make_older_network
+start_hubs lille
+make_node workshop alpha --commune 31555
+make_node workshop beta --commune 46042
+older beta
+
+say "a released tracd has recorded lives, a need and an opinion"
+older alpha
+BIN=$old start alpha
+tests/net/hand_overs.py lives 120 >"$WORK/events"
+BIN=$old trac alpha record --no-names - <"$WORK/events" >/dev/null
+given=$(tests/net/hand_overs.py given "$WORK/events" serial 0)
+BIN=$old trac alpha record --quiet need_requested need=n-7f3a9c21 device_type=laptop \
+	public=low_income date=2026-10-01
+BIN=$old trac alpha record --quiet satisfaction_recorded serial="$given" maker=HP score=4 \
+	answers=1 grid=fne-1 date=2026-11-30
+BIN=$old wait_for 60 "the hub has all" field_is lille entries "$(BIN=$old field alpha entries)"
+grep -q '^alpha .*older version' <(trac lille members) || fail "nobody knows who has to update"
+for by in "" month destination,public; do figures lille "before$by" ${by:+--by "$by"}; done
+trac lille show "$given" --proof "$WORK/old.bundle" >/dev/null
+trac lille indicators --publish "$WORK/published" --from 2026-09 --to 2026-11 >/dev/null
+start beta
+wait_for 60 "beta has it" says beta "$given" ccas-muret
+stop beta
+stop alpha
+
+say "all are updated, and nothing moves by itself"
+hubs_read_sums authority lille
+start alpha
+wait_for 60 "alpha has heard it" trac alpha show lille/1
+says lille "$given" ccas-muret || fail "it has moved without being asked"
+
+say "switched on, households leave the log, also after a kill, and the hub counts the same"
+echo 'move_hand_overs = "yes"' >>"$WORK/alpha/tracd.conf"
+trac alpha reload >/dev/null
+wait_for 60 "copies are made" grep -q 'will be removed from the log' "$WORK/alpha/tracd.log"
+kill -9 "$(pid_of alpha)"
+wait "$(pid_of alpha)" || true
+start alpha
+is_gone() { ! grep -qs 'ccas-muret\|n-7f3a9c21' "$WORK/$1/store/data.mdb"; }
+for node in lille alpha authority; do wait_for 60 "no file of $node has it" is_gone "$node"; done
+for by in "" month destination,public; do
+	wait_for 60 "the same by $by" as_before lille ${by:+--by "$by"}
+done
+as_before alpha >"$WORK/differ" || fail "alpha counts otherwise: $(<"$WORK/differ")"
+grep -q ccas-muret <(trac alpha household "$given") || fail "alpha has lost it"
+grep -q 'were removed from the log' <(trac lille show "$given" --detail | tr -s ' \n' ' ') ||
+	fail "$(trac lille show "$given" --detail)"
+trac alpha household --audit "$WORK/audit" "$given" >/dev/null
+trac lille household --check "$WORK/audit" >/dev/null
+
+say "a publication of before is still signed, and not called wrong when it is counted again"
+trac lille verify "$WORK/published" >"$WORK/out" || fail "$(<"$WORK/out")"
+if trac lille indicators --at "$WORK/published" --publish "$WORK/again" 2>"$WORK/out"; then
+	fail "households are counted that no log has"
+fi
+grep -q 'personal data may have been removed' "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q 'without a recipient' <(trac lille indicators --at "$WORK/published") ||
+	fail "who compares the figures is not told what they lack"
+
+say "so they do at a node that was away"
+start beta
+wait_for 60 "no file of beta has it" is_gone beta
+if says beta "$given" '"public"'; then fail "beta reads for whom it was"; fi
+
+say "a proof of before holds, the new one lacks nothing of it, and a released trac believes it"
+trac lille show "$given" --proof "$WORK/new.bundle" >/dev/null
+trac beta verify "$WORK/old.bundle" >/dev/null
+trac beta verify "$WORK/new.bundle" --known "$WORK/old.bundle" >"$WORK/out" || fail "$(<"$WORK/out")"
+"$old/trac" verify "$WORK/new.bundle" --authority "$VKEY" >"$WORK/out" || fail "$(<"$WORK/out")"
+
+say "prices stay, too, when that is switched on: the cap is judged at the workshop alone"
+echo 'keep_prices = "yes"' >>"$WORK/alpha/tracd.conf"
+trac alpha reload >/dev/null
+for sold in 1:solidarity_sale:450 2:solidarity_sale:40 3:donation:0 4:rental:5; do
+	IFS=: read -r i mode price <<<"$sold"
+	pc=(serial="5CGPRICE$i" maker=HP)
+	trac alpha record --quiet received "${pc[@]}" origin=external donor_type=local_authority \
+		device_type=laptop date=2026-11-02
+	trac alpha record --quiet made_available "${pc[@]}" mode="$mode" price="$price" \
+		department=31 recipient_type=final_user public=low_income date=2026-11-20
+done
+wait_for 60 "the hub has all" knows_all lille alpha
+cap() { trac "$1" show 5CGPRICE1 --json | tr -d ' \n' | grep -o '"price_cap","[^}]*'; }
+cap alpha | grep -q '"false"' || fail "at alpha: $(cap alpha)"
+cap lille | grep -q '"undetermined"' || fail "at the hub: $(cap lille)"
+if says lille 5CGPRICE1 'price_cents\|solidarity_sale' || says lille 5CGPRICE4 price_cents; then
+	fail "the hub reads a price"
+fi
+says lille 5CGPRICE4 rental || fail "nobody knows that it comes back"
+if same >/dev/null; then fail "the hub knows it before the 3rd"; fi
+export LATE_S=$((32 * 86400))
+for node in lille alpha; do stop "$node" && start "$node" env "LD_PRELOAD=$LATE"; done
+wait_for 60 "the hub has the sums of prices" same
+check_all

@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# A migration that meets a full disk loses nothing, and completes once there is room.
+# area: privatedb
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+if [ -z "${SMALL_DISK:-}" ]; then
+	if ! unshare -rm true 2>/dev/null; then
+		echo "not possible: this machine gives no mount namespaces"
+		exit 0
+	fi
+	SMALL_DISK=1 exec unshare -rm tests/net/privatedb/migration-full-disk.sh
+fi
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/privatedb/old_home.bash
+. tests/net/privatedb/old_home.bash
+need_released
+
+make_authority
+make_node workshop alpha --commune 31555
+BIN=${release[0.3.0]}
+start alpha
+fill_home alpha 20
+stop alpha
+stop authority
+add_bench_files alpha
+BIN=$TODAY
+mkdir "$WORK/disk"
+mount -t tmpfs -o size=24m none "$WORK/disk"
+home=$WORK/disk/alpha
+
+has_ended() { ! kill -0 "$1" || trac disk/alpha status; }
+# Runs tracd until it answers or gives up.
+run_tracd() {
+	"$BIN/tracd" --home "$home" 2>"$WORK/tracd.log" &
+	PIDS+=($!)
+	wait_for 20 "tracd answers or exits" has_ended $!
+	kill $! 2>/dev/null || true
+	wait $! || true
+}
+reset_home() {
+	rm -rf "${WORK:?}"/disk/*
+	cp -a "$WORK"/alpha{,.fence} "$WORK/disk"
+}
+
+reset_home
+run_tracd
+private_rows disk/alpha >"$WORK/expected"
+grep -q Guivarch "$WORK/expected" || fail "the undisturbed migration has no names"
+interrupted=0
+for free_kib in 0 100 200 300 400 600; do
+	reset_home
+	fallocate -l $(($(df -k --output=avail "$home" | tail -1) - free_kib))K "$WORK/disk/ballast"
+	run_tracd
+	if [ -e "$home/bench/people" ]; then
+		interrupted=$((interrupted + 1))
+		grep -qiE 'space|full' "$WORK/tracd.log" || fail "no reason: $(cat "$WORK/tracd.log")"
+	fi
+	says 'Anne Guivarch' trac disk/alpha people
+	rm "$WORK/disk/ballast"
+	run_tracd
+	private_rows disk/alpha | diff "$WORK/expected" - ||
+		fail "with $free_kib KiB free, the result differs"
+done
+((interrupted >= 3)) || fail "the disk was full in only $interrupted runs"
+say "$interrupted migrations met a full disk, each with the same result"
+umount "$WORK/disk"

@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# A migration that is killed before any flush, rename or removal ends with the same database.
+# area: privatedb
+# cost: light sanitized
+# usage: migration-killed.sh [STEP]    kills at every STEP-th of these calls
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/privatedb/old_home.bash
+. tests/net/privatedb/old_home.bash
+step=${1:-5}
+need_released
+"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
+preload=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/kill_at.so
+home=$WORK/alpha
+
+make_authority
+make_node workshop alpha --commune 31555
+BIN=${release[0.3.0]}
+start alpha
+fill_home alpha 20
+stop alpha
+stop authority
+add_bench_files alpha
+BIN=$TODAY
+mkdir "$WORK/original"
+cp -a "$home" "$home.fence" "$WORK/original"
+
+reset_home() {
+	rm -r "$home" "$home.fence"
+	cp -a "$WORK"/original/* "$WORK"
+}
+# Completes the migration, and prints the rows and the files that result.
+outcome() {
+	start alpha
+	stop alpha
+	private_rows alpha
+	(cd "$home" && find bench private households -type f ! -name 'private.db*.new*' | sort)
+	cat "$home"/bench/before-database/{people,notes,texts,acts}
+}
+has_ended() { ! kill -0 "$1" || trac alpha status; }
+
+outcome >"$WORK/expected"
+kills=0
+for ((at = 1; ; at += step)); do
+	reset_home
+	KILL_AT=$at LD_PRELOAD=$preload "$BIN/tracd" --home "$home" 2>>"$home/tracd.log" &
+	pid=$!
+	PIDS+=("$pid")
+	wait_for 20 "tracd is killed or answers" has_ended "$pid"
+	kill -9 "$pid" 2>/dev/null || true
+	wait "$pid" 2>/dev/null || true
+	if grep -q 'files were moved' "$home/tracd.log"; then break; fi
+	says 'Anne Guivarch' trac alpha people
+	outcome >"$WORK/actual"
+	diff "$WORK"/{expected,actual} || fail "killed at call $at: the result differs"
+	kills=$((kills + 1))
+done 2> >(grep -v ' Killed ' >&2)
+((kills * step >= 30)) || fail "only $kills kills fell into the migration"
+say "$kills kills, each with the same result"

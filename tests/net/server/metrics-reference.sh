@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# doc/operation.md lists exactly the metrics that /metrics serves, each with its type.
+# area: server
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+make_authority
+start_hubs lille
+make_node workshop alpha --http 127.0.0.1:0
+start alpha
+metrics() { curl -sf "http://127.0.0.1:$(field alpha http_port)/metrics"; }
+
+# Two metrics are absent until they are known. make_node has noted a backup, and the clock is
+# measured when the hub cosigns a new event.
+wait_for 20 "alpha is connected to the authority and the hub" field_is alpha links 2
+receive alpha 5CG0000001
+wait_for 20 "the clock is measured" prints '^tracd_clock_ahead_seconds ' metrics
+
+metrics | sed -n 's/^# TYPE //p' | sort >"$WORK/served"
+# shellcheck disable=SC2016  # backquotes of Markdown
+sed -En 's/^\| `(tracd_[a-z_]+)` \| (gauge|counter) \|.*/\1 \2/p' doc/operation.md |
+	sort >"$WORK/documented"
+diff "$WORK/served" "$WORK/documented" >&2 || fail "/metrics (<) and doc/operation.md (>) differ"
+check_all
