@@ -11,9 +11,9 @@
 
 #include <event2/event.h>
 
-#include "daemon/host/log.h"
+#include "daemon/common/log.h"
+#include "daemon/common/sandbox.h"
 #include "daemon/http/http.h"
-#include "daemon/process/sandbox.h"
 
 /* 128 headers of 8 KiB, 64 pieces of 256 KiB, and 128 pages of 150 KiB */
 #define MEMORY_BYTES (64 * 1024 * 1024)
@@ -74,7 +74,7 @@ static int open_doors(struct http *h, const char *host, uint16_t port, struct fa
 	memcpy(metrics, h->metrics.host, sizeof metrics);
 	if (*metrics && door_open(h, &h->metrics, metrics, h->metrics.port, f) < 0)
 		return -1;
-	if (!*host)
+	if (!*host && *metrics)
 		return 0;
 	if (door_open(h, &h->local, host, port, f) < 0)
 		return -1;
