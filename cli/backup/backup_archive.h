@@ -17,7 +17,8 @@ int archive_save(const char *home, const char *folder, struct made *made,
 		 archive_left_out *left_out, void *ctx, struct fault *f);
 /* Verifies the archive of a backup. Backups of older versions have none. */
 int archive_check(const char *folder, struct fault *f);
-/* Reads the node that a backup belongs to, with the network that it had as a standalone workshop. */
+/* Reads the node that a backup belongs to, with the network that it had as a standalone
+ * workshop. */
 int archive_read_node(const char *folder, struct home *out, struct fault *f);
 /* Extracts the archive of a backup, if it has one. Existing files are kept. */
 int archive_restore(const char *folder, const char *home, struct fault *f);

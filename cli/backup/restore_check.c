@@ -139,7 +139,9 @@ static int check_print(const struct rehearsal *k, struct fault *f)
 int restore_check(struct context *c, const struct backup_search *found, const char *keys,
 		  const char *passphrase_file, struct fault *f)
 {
-	struct rehearsal k = { .c = c, .found = found, .from = found->from, .damaged = json_array() };
+	struct rehearsal k = {
+		.c = c, .found = found, .from = found->from, .damaged = json_array()
+	};
 	search_print_choice(found, c);
 	int rc = check_look(&k, f);
 	if (rc == 0)

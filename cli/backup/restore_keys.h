@@ -8,7 +8,7 @@
 struct restoring_keys {
 	const char *home;
 	const char *from;                /* --keys: a folder or a file; may be NULL */
-	const char *backup_keys;         /* sealed keys found with the backup, or ""; NULL: no backup */
+	const char *backup_keys;         /* its sealed keys, or ""; NULL: there is no backup */
 	const char *passphrase_file;     /* NULL: ask in the terminal */
 	struct made *made;
 

@@ -61,7 +61,8 @@ static int restore_older(struct context *c, const struct arguments *a, struct fa
 static bool find_backup_in(const char *folder, const struct home *h, char out[PATH_MAX])
 {
 	struct backup_search found;
-	const bool has = search_backups(&found, folder, h, &(struct fault){ 0 }) == 0 && found.chosen;
+	const bool has = search_backups(&found, folder, h, &(struct fault){ 0 }) == 0
+			 && found.chosen;
 	snprintf(out, PATH_MAX, "%s", found.from);
 	search_clear(&found);
 	return has;

@@ -3,8 +3,8 @@
  * (from "startxref" on), and the parameter block, in this order. Versions up to 1.1.0 stored them
  * so, followed by the note with "% " before each line.
  *
- * PDF readers need the trailer at the end, so it is now moved after the note, whose lines begin with
- * "%# ". Older versions do not find that note, and so do not mistake it for a damaged one.
+ * PDF readers need the trailer at the end, so it is now moved after the note, whose lines begin
+ * with "%# ". Older versions do not find that note, and so do not mistake it for a damaged one.
  */
 #include "cli/certificate/proof.h"
 
@@ -29,7 +29,8 @@ static size_t trailer_size(struct span bytes)
 		return 0;
 	const uint8_t *offset = bytes.data + bytes.size - strlen(end);
 	size_t size = fixed;
-	for (; size < bytes.size && size < TRAILER_MAX && offset[-1] >= '0' && offset[-1] <= '9'; size++)
+	for (; size < bytes.size && size < TRAILER_MAX && offset[-1] >= '0' && offset[-1] <= '9';
+	     size++)
 		offset--;
 	return memcmp(offset - strlen(keyword), keyword, strlen(keyword)) ? 0 : size - 1;
 }
@@ -48,7 +49,8 @@ void proof_note_add(struct buffer *pdf, struct span note)
 	memmove(pdf->data + pages - size, pdf->data + pages, pdf->used - pages);
 	pdf->used -= size;
 	while (span_take_line(&note, &line))
-		write_format(pdf, "%s%.*s\n", MOVED_PREFIX, (int)line.size, (const char *)line.data);
+		write_format(pdf, "%s%.*s\n", MOVED_PREFIX, (int)line.size,
+			     (const char *)line.data);
 	write_bytes(pdf, trailer, size);
 }
 

@@ -1075,7 +1075,8 @@ void pdf_grid(struct pdf *p)
 		pdf_tag(p, "Table");
 }
 
-void pdf_grid_row(struct pdf *p, float x, const struct pdf_cell *cell, unsigned count, bool is_header)
+void pdf_grid_row(struct pdf *p, float x, const struct pdf_cell *cell, unsigned count,
+		  bool is_header)
 {
 	const float top = p->y;
 	float largest = 0;

@@ -92,8 +92,8 @@ void pdf_row_strong(struct pdf *p, const char *const *cell);
 void pdf_keep(struct pdf *p, unsigned height_mm);
 void pdf_table_end(struct pdf *p);
 
-/* A table in free layout, for a few columns of numbers. Each cell has its own style, and the cells of
- * a row share a baseline. The caller draws the rules, and breaks pages with pdf_need(). */
+/* A table in free layout, for a few columns of numbers. Each cell has its own style, and the cells
+ * of a row share a baseline. The caller draws the rules, and breaks pages with pdf_need(). */
 struct pdf_cell {
 	const char *text;
 	float width;
@@ -101,7 +101,8 @@ struct pdf_cell {
 };
 void pdf_grid(struct pdf *p);
 /* Adds a row, and moves below it. End the grid with pdf_table_end(). */
-void pdf_grid_row(struct pdf *p, float x, const struct pdf_cell *cell, unsigned count, bool is_header);
+void pdf_grid_row(struct pdf *p, float x, const struct pdf_cell *cell, unsigned count,
+		  bool is_header);
 
 /* Draws the code without its quiet zone, and moves below it. Screen readers read instead. */
 void pdf_qr(struct pdf *p, const struct qr *q, float x, float side, const char *instead);

@@ -37,7 +37,8 @@ static _Noreturn void program_become(const struct program *p, int in, int out)
 static void offer_lines(const struct program *p, struct buffer *said, size_t *start)
 {
 	uint8_t *end;
-	while (*start < said->used && (end = memchr(said->data + *start, '\n', said->used - *start))) {
+	while (*start < said->used
+	       && (end = memchr(said->data + *start, '\n', said->used - *start))) {
 		const size_t next = (size_t)(end + 1 - said->data);
 		if (p->consume_line((const char *)said->data + *start)) {
 			memmove(said->data + *start, end + 1, said->used - next);

@@ -107,7 +107,8 @@ static void write_confirmations(struct visit *v, const struct drives *d)
 	for (const struct drive *drive = d->drive; drive < d->drive + d->count; drive++) {
 		if (drive->needs_confirmation)
 			html(v,
-			     "<p><label><input type=\"checkbox\" name=\"ours%u\" value=\"%s\"%s> %s</label></p>\n",
+			     "<p><label><input type=\"checkbox\" name=\"ours%u\" "
+			     "value=\"%s\"%s> %s</label></p>\n",
 			     (unsigned)(drive - d->drive), foreign(drive->path),
 			     d->count == 1 ? " required" : "",
 			     ui_text(_("\"%s\" is the workshop's disk, not a donor's"),

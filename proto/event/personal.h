@@ -6,8 +6,8 @@
 
 /* Whether a text holds one, however its digits are grouped. */
 bool personal_has_number(const char *text);
-/* The same without a telephone number that is joined to a word, as in "Dupont0612345678". The member
- * log is validated with this rule, so it must never change. */
+/* The same without a telephone number that is joined to a word, as in "Dupont0612345678". The
+ * member log is validated with this rule, so it must never change. */
 bool personal_has_separate_number(const char *text);
 
 #endif

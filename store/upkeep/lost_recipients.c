@@ -63,8 +63,12 @@ int lost_recipients_check(struct store *store, struct private_db *db, const char
 	txn_abort(t);
 	if (rc < 0 || lost == 0)
 		return rc < 0 ? -1 : 0;
-	return fault_set(
-		f, FAULT_ABSENT,
-		"the private database has lost its last changes, including the recipients of %llu hand-overs. Its WAL file was probably damaged or deleted after a crash. If you have a backup from after these hand-overs, stop tracd and run trac restore --private DIR. Otherwise, run trac reload to end this alert",
-		lost);
+	return fault_set(f, FAULT_ABSENT,
+			 "the private database has lost its last changes, including the "
+			 "recipients of %llu hand-overs. "
+			 "Its WAL file was probably damaged or deleted after a crash. "
+			 "If you have a backup from after these hand-overs, stop tracd "
+			 "and run trac restore --private DIR. "
+			 "Otherwise, run trac reload to end this alert",
+			 lost);
 }

@@ -137,8 +137,9 @@ static void serial_leaves(const char *serial, bool wanted)
 static void serials_of_letters_leave(void **state)
 {
 	static const char *const serial[] = {
-		"DYKLPN2", "BYRLKX2", "PBKAMR2", "ALPHA00030", "BELOW00001",
-		"SQFUKCP", "VXNYQAF", "SVGHAGLUFL", "CNK0612345678", "2AUS0612345678", "LXPAW06123456789",
+		"DYKLPN2",       "BYRLKX2",        "PBKAMR2",          "ALPHA00030",
+		"BELOW00001",    "SQFUKCP",        "VXNYQAF",          "SVGHAGLUFL",
+		"CNK0612345678", "2AUS0612345678", "LXPAW06123456789",
 	};
 	static const char *const name[] = {
 		"guichaoua2026", "PC-THEPAUT-01", "YVINEC", "LAMBERT", "0612345678",

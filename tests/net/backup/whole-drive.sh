@@ -31,7 +31,7 @@ say "trac backup and the nightly copy share a directory"
 trac lac backup -q $DRIVE
 trac lac config set backup_copy $DRIVE >/dev/null
 trac lac backup -q --copy
-[ "$(ls $DRIVE)" = tracd-lac ] && [ "$(find $DRIVE -name manifest | wc -l)" = 2 ] || fail "$(find $DRIVE)"
+[ "$(ls $DRIVE) $(find $DRIVE -name manifest | wc -l)" = "tracd-lac 2" ] || fail "$(find $DRIVE)"
 
 say "the newest data and the newest keys are found, also after joining a network"
 cp -a "$WORK/first/." $DRIVE

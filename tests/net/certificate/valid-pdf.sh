@@ -9,8 +9,8 @@ cd "$(dirname "$0")/../../.."
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop
-for serial in 5CG10{10..59}AAA; do echo $serial; done >"$WORK/list"
-sed 's/.*/{"kind": "received", "serial": "&", "donor_type": "company", "donor": "21310555400017"}/' \
+printf '%s\n' 5CG10{10..59}AAA >"$WORK/list"
+sed 's/.*/{"kind":"received","serial":"&","donor_type":"company","donor":"21310555400017"}/' \
 	"$WORK/list" | trac shop record -q -
 for language in en fr; do
 	export LANGUAGE=$language

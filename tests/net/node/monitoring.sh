@@ -35,9 +35,9 @@ done
 rm "$WORK"/alpha/last-keys
 trac alpha reload >/dev/null
 status_of /metrics >/dev/null
-grep -qx 'tracd_alerts 1' "$WORK/body" &&
-	[ "$(grep '^tracd_alerts_by_cause.* [1-9]' "$WORK/body")" = 'tracd_alerts_by_cause{cause="sealed_keys"} 1' ] ||
-	fail "$(grep ^tracd_alerts "$WORK/body")"
+grep -qx 'tracd_alerts 1' "$WORK/body" || fail "$(grep ^tracd_alerts "$WORK/body")"
+[ "$(grep '^tracd_alerts_by_cause.* [1-9]' "$WORK/body")" = \
+	'tracd_alerts_by_cause{cause="sealed_keys"} 1' ] || fail "$(grep ^tracd_alerts "$WORK/body")"
 
 say "trac doctor names what the legal notice lacks"
 legal() { trac authority doctor --json | jq -r '.checks[] | select(.check == "legal") | .says'; }

@@ -149,8 +149,8 @@ refused 2 'changed after it was signed' verify "$WORK/longer.pdf"
 if installed chromium; then
 	exits 0 /usr/bin/python3 tests/net/browse.py "$(realpath "$BUILD/verify.html")" "$VKEY" \
 		"$pdf" "$WORK"/{changed,longer}.pdf
-	grep -q "^$pdf yes .*Atelier Alpha" "$WORK/out" && [ "$(grep -c '[.]pdf no ' "$WORK/out")" = 2 ] ||
-		fail "the page /verify: $(cat "$WORK/out")"
+	grep -q "^$pdf yes .*Atelier Alpha" "$WORK/out" || fail "the page /verify: $(cat "$WORK/out")"
+	[ "$(grep -c '[.]pdf no ' "$WORK/out")" = 2 ] || fail "the page /verify: $(cat "$WORK/out")"
 else
 	say "missing: chromium, so the page /verify is not tested"
 fi
