@@ -93,17 +93,19 @@ LDFLAGS += -pie -Wl,-z,relro,-z,now -pthread
 PROTOS = $(wildcard proto/wire/*.proto)
 GEN = $(PROTOS:%.proto=$(BUILD)/gen/%.pb-c.c)
 GEN_H = $(GEN:.c=.h)
-LAYERS = wire log life store core daemon cli
+LAYERS = wire log life store common pages core daemon cli
 rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
 life_SRC = $(call rooms,$(addprefix proto/,ident event device figure verdict bundle))
 store_SRC = $(call rooms,store/*)
+common_SRC = $(call rooms,daemon/common)
+pages_SRC = $(call rooms,daemon/pages)
 core_SRC = $(call rooms,daemon/core)
 net_SRC = $(call rooms,daemon/net)
 http_SRC = $(call rooms,daemon/http)
-daemon_SRC = $(filter-out daemon/main.c $(core_SRC) $(net_SRC) $(http_SRC), \
-	$(call rooms,daemon daemon/*))
+daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(core_SRC) $(net_SRC) \
+	$(http_SRC),$(call rooms,daemon daemon/*))
 sql_SRC = $(call rooms,cli/sql)
 cli_SRC = $(filter-out cli/main%.c $(sql_SRC),$(call rooms,cli cli/*))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
@@ -111,9 +113,9 @@ obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 # each library may use those to its right
 PROTO_A = $(BUILD)/liblife.a $(BUILD)/liblog.a $(BUILD)/libwire.a
 STORE_A = $(BUILD)/libstore.a $(PROTO_A)
-# trac web writes its pages with daemon/pages
-CLI_A = $(BUILD)/libcli.a $(BUILD)/libdaemon.a $(STORE_A)
-ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(STORE_A)
+SHARED_A = $(BUILD)/libpages.a $(BUILD)/libcommon.a
+CLI_A = $(BUILD)/libcli.a $(SHARED_A) $(STORE_A)
+ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(SHARED_A) $(STORE_A)
 PROTO_L = $(call libs,libsodium nettle libprotobuf-c libutf8proc)
 STORE_L = $(call libs,lmdb sqlite3) $(PROTO_L)
 DAEMON_L = $(STORE_L) $(call libs,libevent_core libconfuse libseccomp)
@@ -187,9 +189,9 @@ $(BUILD)/lib$(1).a: $(call obj,$($(1)_SRC)) $(2)
 endef
 $(eval $(call library,wire,$(PROTOS:%.proto=$(BUILD)/obj/gen/%.pb-c.o)))
 $(eval $(call library,life,$(DATA:%.tsv=$(BUILD)/obj/gen/%.o)))
-$(eval $(call library,daemon,$(PAGES:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)))
+$(eval $(call library,pages,$(PAGES:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,store,$(BUILD)/obj/gen/store/private/schema.o))
-$(foreach l,log core cli,$(eval $(call library,$(l))))
+$(foreach l,log common core daemon cli,$(eval $(call library,$(l))))
 
 include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk
@@ -205,13 +207,12 @@ $(BUILD)/bin/tracd: $(call obj,daemon/main.c) $(ALL_A)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(DAEMON_L)
 $(BUILD)/bin/tracd-run: systemd/tracd-run.sh
 	$(Q)install -D $< $@
-$(BUILD)/bin/tracd-net: $(call obj,$(net_SRC)) $(BUILD)/libdaemon.a $(BUILD)/libwire.a
+$(BUILD)/bin/tracd-net: $(call obj,$(net_SRC)) $(BUILD)/libcommon.a $(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
 		$(call libs,libczmq libzmq libprotobuf-c libevent_core libseccomp)
-$(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/liblife.a \
-		$(BUILD)/libwire.a
+$(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(SHARED_A) $(BUILD)/liblife.a $(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \

@@ -44,10 +44,10 @@ extract() {
 		-kgossip_refuse:2 "${sources[@]}"
 	extract -k -kN_ -kFAULT_WORDS "${headers[@]}" | sed '1,/^$/d'
 	# tables of sentences without marks
-	[ ! -f daemon/process/why.c ] || extract -a daemon/process/why.c | sed '1,/^$/d'
+	[ ! -f daemon/common/why.c ] || extract -a daemon/common/why.c | sed '1,/^$/d'
 	# reasons that other messages quote
 	extract -a proto/event/text.c proto/event/personal.c proto/event/check_kind.c \
-		daemon/host/clock_judge.c cli/output/csv.c 2>/dev/null |
+		daemon/record/clock_rule.c cli/output/csv.c 2>/dev/null |
 		msggrep --msgid -e ' .* ' | sed '1,/^$/d'
 	extract -k -kX:3 proto/wire/fault.h | sed '1,/^$/d'
 } | sed 's/%1\([a-z]\)/%\1/g' |   # the mark of the vocabulary: proto/wire/template.h

@@ -19,8 +19,8 @@ $(BUILD)/obj/tests/unit/test_%.o $(BUILD)/obj/tests/sim/test_%.o: \
 	WARNINGS += -Dmain=$(basename $(notdir $@))_main -Wno-missing-prototypes
 
 # Unit tests link all code, and some start the real programs.
-$(BUILD)/unit/all: $(call obj,$(wildcard tests/unit/*.c)) $(BUILD)/obj/tests/main_unit.o $(CLI_A) \
-		$(BUILD)/libcore.a $(STORE_A) \
+$(BUILD)/unit/all: $(call obj,$(wildcard tests/unit/*.c)) $(BUILD)/obj/tests/main_unit.o \
+		$(BUILD)/libcli.a $(ALL_A) \
 		| $(FRENCH) $(BUILD)/bin/tracd-net $(BUILD)/bin/tracd-http
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
@@ -65,8 +65,8 @@ $(UNIT) $(SIM) $(FUZZ):
 $(BUILD)/liar/tracd: $(call obj,tests/net/liar.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -Wl,--wrap=pack,--wrap=bundler_make,--wrap=transport_send -o $@ $^ \
-		$(DAEMON_L)
+	$(Q)$(CC) $(LDFLAGS) -Wl,--wrap=pack,--wrap=query_make_bundle,--wrap=replication_send \
+		-o $@ $^ $(DAEMON_L)
 	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac trac-all)) $(@D)
 
 # removes the links of tests that are no more

@@ -2,7 +2,7 @@
  * The history of actions: what people recorded here, read from the private database
  * (store/private/actions.h). An action is the only link between a donor's code in the address book
  * (cli/home/people.h) and the devices. Who received a device, and all that was answered then, is
- * kept by tracd (daemon/record/recipients.h): such an action has the id of an event instead.
+ * kept by tracd (daemon/privatedb/recipients.c): such an action has the id of an event instead.
  */
 #ifndef TRAC_ACTIONS_ACTS_H
 #define TRAC_ACTIONS_ACTS_H

@@ -69,7 +69,7 @@ static bool is_same(const char *a, const char *b)
 	return a && b && !strcmp(a, b);
 }
 
-/* tracd adds the agreement of the right announcement (daemon/record/agreements.h). */
+/* tracd adds the agreement of the right announcement (daemon/record/prepare.c). */
 static void change_announcement(struct copy *c, const Trac__Event *wrong, const Trac__Event *right)
 {
 	Trac__Event *e = &c->event;

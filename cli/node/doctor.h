@@ -1,5 +1,5 @@
 /* The checks of a node: trac doctor tells them all, trac status and the alert program what is
- * not well, the pages of trac web both. tracd judges (daemon/upkeep/checks.h); when it does not
+ * not well, the pages of trac web both. tracd judges (daemon/server/health.c); when it does not
  * run, trac looks why. */
 #ifndef TRAC_NODE_DOCTOR_H
 #define TRAC_NODE_DOCTOR_H

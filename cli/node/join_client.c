@@ -15,8 +15,8 @@
 #include <unistd.h>
 
 #include "cli/output/clock.h"
-#include "daemon/process/ipc.h"
-#include "daemon/process/why.h"
+#include "daemon/common/ipc.h"
+#include "daemon/common/why.h"
 #include "proto/wire/unpack.h"
 #include "store/files/beside.h"
 

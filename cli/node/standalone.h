@@ -1,7 +1,7 @@
 /*
  * Switches the home of a standalone workshop to a network, and back. Only the settings and
- * authority.vkey change here; tracd renames the log (daemon/gossip/standalone.h). After a kill, the
- * home is either standalone or joining, and both functions can be called again.
+ * authority.vkey change here; tracd renames the log (daemon/replication/standalone.c). After a
+ * kill, the home is either standalone or joining, and both functions can be called again.
  */
 #ifndef TRAC_NODE_STANDALONE_H
 #define TRAC_NODE_STANDALONE_H

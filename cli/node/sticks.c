@@ -18,7 +18,7 @@
 
 /*
  * The folder tracd/ of a stick. Each node has one file there, with 8 bytes that only it reads (the
- * number of daemon/gossip/stick_sign.h), then the sheets that tracd made (daemon/gossip/stick.h): a
+ * number of daemon/usb/signing.c), then the sheets that tracd made (daemon/usb/usb.c): a
  * length of 4 bytes, then the sheet. A file is written beside the old one and then renamed, so a
  * stick may be pulled out at any time. What is damaged or cut off all the same is left out when it
  * is read, and written anew at the next visit of its node.

@@ -1,7 +1,7 @@
 /*
  * May this node sign its log without a link? An old copy of a home that signs gives the log a
  * second history. On a link, the greetings of peers reveal such a copy. A node apart from all
- * others learns it from a stick that went to a hub and back (daemon/gossip/stick_sign.h). tracd and
+ * others learns it from a stick that went to a hub and back (daemon/usb/signing.c). tracd and
  * the simulator ask the same rule.
  */
 #ifndef TRAC_CORE_APART_H

@@ -13,7 +13,7 @@
 
 #include <event2/http.h>
 
-#include "daemon/host/clock.h"
+#include "daemon/common/clock.h"
 #include "daemon/http/http.h"
 #include "proto/ident/label.h"
 #include "proto/wire/hashtable.h"

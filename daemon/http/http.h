@@ -1,14 +1,12 @@
 /*
  * tracd-http: answers HTTP on this machine. It has no key and no store. It asks tracd for each path
- * and forwards the answer (daemon/process/ipc.h).
+ * and forwards the answer (daemon/common/ipc.h).
  *
- *	main.c    start, limits, sandbox, the loop
- *	server.c  the doors: evhttp, its limits (daemon/door/), and the names that they answer for
- *	reply.c   sending answers and refusals
- *	routes.c  the paths, and the requests that wait for tracd
- *	visits.c  visitors of the public pages, and what is asked of tracd for them
- *	shows.c   the pages, made of what tracd told (daemon/pages/)
- *	guess.c   how often labels and serials may be asked for
+ *         main.c start, limits, sandbox, the loop server.c the doors: evhttp, its limits
+ * (common/guests.h), and the names that they answer for reply.c sending answers and refusals
+ * routes.c the paths, and the requests that wait for tracd visits.c visitors of the public pages,
+ * and what is asked of tracd for them shows.c the pages, made of what tracd told (daemon/pages/)
+ * guess.c how often labels and serials may be asked for
  *
  * There are three listeners. That of the setting http is for this machine. That of http_public
  * serves only the pages, for a proxy. That of http_metrics serves only the paths for monitoring.
@@ -19,10 +17,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "daemon/door/guests.h"
+#include "daemon/common/channel.h"
+#include "daemon/common/guests.h"
+#include "daemon/common/ipc.h"
 #include "daemon/pages/html.h"
-#include "daemon/process/channel.h"
-#include "daemon/process/ipc.h"
 #include "proto/wire/fault.h"
 #include "proto/wire/limits.h"
 

@@ -12,7 +12,7 @@
 #include <event2/event.h>
 #include <event2/http.h>
 
-#include "daemon/host/clock.h"
+#include "daemon/common/clock.h"
 #include "daemon/http/http.h"
 #include "daemon/pages/directory.h"
 #include "daemon/pages/pages.h"

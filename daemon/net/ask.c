@@ -20,7 +20,7 @@
 
 #include <event2/event.h>
 
-#include "daemon/host/mdns.h"
+#include "daemon/common/mdns.h"
 #include "daemon/net/net.h"
 
 #define KNOCK_MS 6000            /* longer than the slowest round trip of 5 s */

@@ -1,8 +1,8 @@
 /* Handles the commands of tracd. */
 #include <string.h>
 
+#include "daemon/common/ipc.h"
 #include "daemon/net/net.h"
-#include "daemon/process/ipc.h"
 
 static bool take_config(struct net *n, struct reader *r)
 {

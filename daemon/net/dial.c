@@ -22,7 +22,7 @@
 
 #include <event2/event.h>
 
-#include "daemon/host/clock.h"
+#include "daemon/common/clock.h"
 #include "daemon/net/net.h"
 
 #define WAIT_LEAST_MS 200

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/host/clock.h"
+#include "daemon/common/clock.h"
+#include "daemon/common/ipc.h"
 #include "daemon/net/net.h"
-#include "daemon/process/ipc.h"
 
 /* The first byte of an encoded frame: field 5, type bytes. */
 #define FRAME_TAG 0x2a

@@ -1,7 +1,7 @@
 /*
  * tracd-net: the process that talks to peers over ZeroMQ. It only has the CURVE key of the node: no
  * file, no signing key, no store. It decodes and checks received messages for tracd, and encodes
- * those that tracd sends (daemon/process/ipc.h).
+ * those that tracd sends (daemon/common/ipc.h).
  *
  * All functions below are called from one libevent loop in one thread. libzmq has its own threads
  * for input, output and encryption, and ask.c uses some for blocking calls.
@@ -23,11 +23,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "daemon/host/log.h"
+#include "daemon/common/channel.h"
+#include "daemon/common/log.h"
+#include "daemon/common/why.h"
 #include "daemon/net/rate.h"
 #include "daemon/net/socket.h"
-#include "daemon/process/channel.h"
-#include "daemon/process/why.h"
 #include "proto/wire/gossip.h"
 
 #define KEY_BYTES 32

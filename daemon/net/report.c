@@ -6,8 +6,8 @@
 
 #include <event2/event.h>
 
+#include "daemon/common/ipc.h"
 #include "daemon/net/net.h"
-#include "daemon/process/ipc.h"
 
 static struct buffer *report_begin(struct net *n, enum ipc_type type)
 {

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/host/clock.h"
+#include "daemon/common/clock.h"
 #include "daemon/net/net.h"
 
 #define ZAP_FRAMES 7             /* version, id, domain, address, routing id, mechanism, key */

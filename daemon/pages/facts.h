@@ -1,6 +1,6 @@
 /*
  * What the public pages show, as plain data. tracd collects it from its store and sends it to
- * tracd-http (daemon/process/ipc.h) as the bytes of this module. Nothing else of a device or a
+ * tracd-http (daemon/common/ipc.h) as the bytes of this module. Nothing else of a device or a
  * workshop leaves tracd for a page: no serial, no donor, no household, no price.
  */
 #ifndef TRAC_PAGES_FACTS_H

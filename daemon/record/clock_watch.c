@@ -1,12 +1,15 @@
-/* Compares the clock of this machine with known times. */
-#include "daemon/record/clock_watch.h"
-
+/*
+ * Compares the clock of this machine with the release date of this program, the last event recorded
+ * here, and the clocks of hubs. A cosignature contains the time of the hub, and arrives within
+ * seconds after this node has signed a head. A wrong clock raises an alert until it is right again.
+ */
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/host/clock.h"
-#include "daemon/host/clock_judge.h"
-#include "daemon/host/log.h"
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/record/clock_rule.h"
+#include "daemon/record/internal.h"
 #include "proto/members/cosign.h"
 #include "proto/wire/unpack.h"
 #include "store/log/heads.h"
@@ -21,19 +24,19 @@
 
 /* The latest time in a cosignature of a hub. */
 struct hub {
-	uint8_t key[4];               /* key id in its signature lines */
+	uint8_t key[4]; /* key id in its signature lines */
 	int64_t ms;
 };
 
 struct clock_watch {
-	int64_t last_ms;              /* as in struct clock_facts */
+	int64_t last_ms; /* as in struct clock_facts */
 	unsigned hubs;
 	struct hub hub[COSIGNERS_MAX];
 	/* The last own head to be cosigned. Times are those of clock_boot_ms(). */
 	uint32_t log;
 	uint64_t size;
 	int64_t signed_ms;
-	bool heard;                   /* a hub has cosigned it */
+	bool heard; /* a hub has cosigned it */
 	int64_t heard_ms;
 	/* Offset between clock_boot_ms() and the time of the nearest hub. */
 	bool compared;
@@ -42,10 +45,10 @@ struct clock_watch {
 
 /* --- known times --- */
 
-static bool is_linked(const struct node *n)
+static bool is_linked(const struct record *self)
 {
 	struct core_link l;
-	for (unsigned i = 0; core_link(n->core, i, &l); i++) {
+	for (unsigned i = 0; core_link(replication_core(self->replication), i, &l); i++) {
 		if (l.greeted && l.member && l.member->cosigns)
 			return true;
 	}
@@ -68,49 +71,53 @@ static int64_t passed_ms(const struct clock_watch *w)
 	return w->hubs > 1 ? second_ms : first_ms;
 }
 
-static void facts(const struct node *n, struct clock_facts *c)
+static void facts(const struct record *self, struct clock_facts *c)
 {
-	const struct clock_watch *w = n->clock;
+	const struct clock_watch *w = self->clock;
 	const int64_t now_ms = clock_wall_ms(), steady_ms = clock_boot_ms();
 	*c = (struct clock_facts){
-		.now_ms = now_ms, .last_ms = w->last_ms, .hub_ms = passed_ms(w),
-		.linked = is_linked(n),
+		.now_ms = now_ms,
+		.last_ms = w->last_ms,
+		.hub_ms = passed_ms(w),
+		.linked = is_linked(self),
 		.compared = w->compared && steady_ms - w->heard_ms < COMPARED_MS,
 		.ahead_ms = now_ms - steady_ms - w->behind_ms,
 	};
 }
 
-int clock_watch_judge(const struct node *n, struct fault *f)
+int clock_watch_check(const struct record *self, struct fault *f)
 {
 	struct clock_facts c;
-	facts(n, &c);
-	return clock_judge(&c, f);
+	facts(self, &c);
+	return clock_check(&c, f);
 }
 
-void clock_watch_look(struct node *n)
+void record_check_clock(struct record *self)
 {
 	struct clock_facts c;
 	struct fault f;
-	facts(n, &c);
-	const bool is_refused = clock_judge(&c, &f) < 0;
+	facts(self, &c);
+	const bool is_refused = clock_check(&c, &f) < 0;
 	if (!is_refused && (!c.compared || llabs(c.ahead_ms) < OFF_MS)) {
-		node_alert_clear(n, TOPIC_CLOCK);
+		alert_clear(self->runtime, TOPIC_CLOCK);
 		return;
 	}
 	if (!is_refused && c.ahead_ms > 0)
-		fault_set(&f, FAULT_INPUT, "clock: this machine is %lld minutes ahead of the hubs, "
+		fault_set(&f, FAULT_INPUT,
+			  "clock: this machine is %lld minutes ahead of the hubs, "
 			  "so events are recorded with the wrong time. Set the clock",
 			  (long long)c.ahead_ms / 60000);
 	else if (!is_refused)
-		fault_set(&f, FAULT_INPUT, "clock: this machine is %lld minutes behind the hubs, "
+		fault_set(&f, FAULT_INPUT,
+			  "clock: this machine is %lld minutes behind the hubs, "
 			  "so events are recorded with the wrong time. Set the clock",
 			  (long long)-c.ahead_ms / 60000);
-	node_warn(n, TOPIC_CLOCK, &f);
+	alert_warn(self->runtime, TOPIC_CLOCK, &f);
 }
 
-int64_t clock_watch_heard_ms(const struct node *n, const struct member *hub)
+int64_t record_last_cosigned_ms(const struct record *self, const struct member *hub)
 {
-	const struct clock_watch *w = n->clock;
+	const struct clock_watch *w = self->clock;
 	struct verifier v;
 	for (unsigned i = 0; member_cosigner(hub, &v) && i < w->hubs; i++) {
 		if (!memcmp(w->hub[i].key, v.id, sizeof v.id))
@@ -119,17 +126,17 @@ int64_t clock_watch_heard_ms(const struct node *n, const struct member *hub)
 	return 0;
 }
 
-void clock_watch_confirm(struct node *n)
+void record_confirm_clock(struct record *self)
 {
 	log_line(LOG_NOTE, "the administrator has confirmed that the clock is correct");
-	n->clock->last_ms = 0;
-	clock_watch_look(n);
+	self->clock->last_ms = 0;
+	record_check_clock(self);
 }
 
-void clock_watch_fill(const struct node *n, Trac__StatusReply *s)
+void record_fill_clock_status(const struct record *self, Trac__StatusReply *s)
 {
 	struct clock_facts c;
-	facts(n, &c);
+	facts(self, &c);
 	s->has_last_event_ms = c.last_ms > 0;
 	s->last_event_ms = c.last_ms;
 	s->has_clock_ahead_ms = c.compared;
@@ -139,7 +146,7 @@ void clock_watch_fill(const struct node *n, Trac__StatusReply *s)
 /* --- times in the store --- */
 
 struct lines {
-	uint64_t size;                /* of the head */
+	uint64_t size; /* of the head */
 	unsigned count;
 	struct hub by[NOTE_SIGNATURES_MAX];
 };
@@ -190,8 +197,8 @@ static void read_last(struct clock_watch *w, struct txn *t, uint32_t log)
 	struct fault f;
 	struct span bytes;
 	uint64_t size = log ? log_size(t, log) : 0;
-	Trac__Event *e = size > 0 && log_entry(t, log, size - 1, &bytes) ? event_open(bytes, &f) :
-		NULL;
+	Trac__Event *e = size > 0 && log_entry(t, log, size - 1, &bytes) ? event_open(bytes, &f)
+									 : NULL;
 	struct lines l;
 	if (!e)
 		return;
@@ -234,14 +241,14 @@ static void pass_over(struct clock_watch *w, struct txn *t, uint32_t log)
 	w->heard_ms = clock_boot_ms() - ROUND_MS - 1;
 }
 
-/* Handles a new signature or cosignature of the own log. */
+/* Handles a new signature or cosignature of this node's log. */
 static void follow_own(struct clock_watch *w, struct txn *t, uint32_t log)
 {
 	struct lines proved, vouched;
 	read_lines(t, log, HEAD_PROVED, &proved);
 	read_lines(t, log, HEAD_VOUCHED, &vouched);
 	if ((proved.size > w->size && w->heard) || log != w->log) {
-		w->log = log;             /* a new log after a change of epoch */
+		w->log = log; /* a new log after a change of epoch */
 		w->size = proved.size;
 		w->signed_ms = clock_boot_ms();
 		w->heard = false;
@@ -252,49 +259,53 @@ static void follow_own(struct clock_watch *w, struct txn *t, uint32_t log)
 		compare(w, &vouched);
 }
 
-void clock_watch_log(struct node *n, uint32_t log)
+void clock_watch_log(struct record *self, uint32_t log)
 {
 	struct fault f;
-	struct txn *t = n->clock && n->core ? txn_begin(n->store, false, &f) : NULL;
+	struct txn *t = self->clock && replication_core(self->replication)
+				? txn_begin(self->store, false, &f)
+				: NULL;
 	struct core_counts c;
 	if (!t)
 		return;
-	hear_hubs(n->clock, t, log);
-	core_counts(n->core, &c);
+	hear_hubs(self->clock, t, log);
+	core_counts(replication_core(self->replication), &c);
 	/* heads that return to a restored node were signed long ago */
-	if (log == n->own && (n->doubt || c.quarantine))
-		pass_over(n->clock, t, log);
-	else if (log == n->own)
-		follow_own(n->clock, t, log);
-	if (log == n->own || log == n->aside)
-		read_last(n->clock, t, log);
+	if (log == self->own->number && (self->own->is_suspect || c.quarantine))
+		pass_over(self->clock, t, log);
+	else if (log == self->own->number)
+		follow_own(self->clock, t, log);
+	if (log == self->own->number || log == self->own->holding_log)
+		read_last(self->clock, t, log);
 	txn_abort(t);
 }
 
 /* --- interface --- */
 
-static void watch_begin(struct node *n, struct txn *t)
+static void watch_begin(struct record *self, struct txn *t)
 {
 	for (uint32_t log = 1; log <= log_last(t); log++)
-		hear_hubs(n->clock, t, log);
-	read_last(n->clock, t, n->aside && n->aside_held > 0 ? n->aside : n->own);
-	pass_over(n->clock, t, n->own);
+		hear_hubs(self->clock, t, log);
+	read_last(self->clock, t,
+		  self->own->holding_log && self->own->holding_size > 0 ? self->own->holding_log
+									: self->own->number);
+	pass_over(self->clock, t, self->own->number);
 }
 
-int clock_watch_create(struct node *n, struct fault *f)
+int clock_watch_create(struct record *self, struct fault *f)
 {
-	struct txn *t = txn_begin(n->store, false, f);
+	struct txn *t = txn_begin(self->store, false, f);
 	if (!t)
 		return -1;
-	n->clock = calloc(1, sizeof *n->clock);
-	if (n->clock)
-		watch_begin(n, t);
+	self->clock = calloc(1, sizeof *self->clock);
+	if (self->clock)
+		watch_begin(self, t);
 	txn_abort(t);
-	return n->clock ? 0 : fault_set(f, FAULT_FULL, "not enough memory to watch the clock");
+	return self->clock ? 0 : fault_set(f, FAULT_FULL, "not enough memory to watch the clock");
 }
 
-void clock_watch_destroy(struct node *n)
+void clock_watch_destroy(struct record *self)
 {
-	free(n->clock);
-	n->clock = NULL;
+	free(self->clock);
+	self->clock = NULL;
 }

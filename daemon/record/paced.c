@@ -1,11 +1,12 @@
-/* Passes the parts of a batch to the recorder, one in each turn of the event loop. */
-#include "daemon/record/paced.h"
-
+/*
+ * Records a batch of an import in parts, each with its own commit, so that the event loop answers
+ * the questions of other clients in between. The import is slower meanwhile.
+ */
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/host/clock.h"
-#include "daemon/record/derive.h"
+#include "daemon/common/clock.h"
+#include "daemon/record/internal.h"
 #include "proto/wire/unpack.h"
 
 #define PART_EVENTS 125
@@ -17,18 +18,16 @@
 #define SLOW_FACTOR 4
 
 struct paced {
-	struct node *node;
+	struct record *record;
 	Trac__Request *request; /* owned */
 	recorder_done *done;
 	void *ctx;
-	struct event *next; /* a timer, so that the loop reads its sockets first */
-	unsigned scale;     /* of the next part */
+	struct job next; /* The loop reads its sockets before it runs this. */
+	unsigned scale;  /* of the next part */
 	int64_t part_began_ms;
 	struct recorded all; /* of the parts so far */
 	uint64_t index[COMMIT_EVENTS_MAX];
 };
-
-static const struct timeval at_once = { 0, 0 };
 
 static void on_part(void *ctx, const struct recorded *part)
 {
@@ -41,17 +40,15 @@ static void on_part(void *ctx, const struct recorded *part)
 	if (part->refusal || p->all.count == p->request->append->n_event)
 		p->done(p->ctx, &p->all);
 	else
-		evtimer_add(p->next, &at_once);
+		job_schedule(&p->next, 0);
 }
 
-static void on_next(evutil_socket_t fd, short what, void *ctx)
+static void on_next(void *ctx)
 {
 	struct paced *p = ctx;
 	const unsigned left = (unsigned)p->request->append->n_event - p->all.count;
-	(void)fd;
-	(void)what;
-	if (derive_early(p->node)) {
-		evtimer_add(p->next, &at_once);
+	if (ledger_flush_index_early(p->record->ledger)) {
+		job_schedule(&p->next, 0);
 		return;
 	}
 	p->part_began_ms = clock_mono_ms();
@@ -60,35 +57,32 @@ static void on_next(evutil_socket_t fd, short what, void *ctx)
 		.count = left < p->scale * PART_EVENTS ? left : p->scale * PART_EVENTS,
 		.recipients = p->scale * PART_RECIPIENTS,
 	};
-	recorder_add_part(p->node, p->request->append, part, on_part, p);
+	recorder_add_part(p->record, p->request->append, part, on_part, p);
 }
 
-struct paced *paced_create(struct node *n, Trac__Request *request, recorder_done *done, void *ctx)
+struct paced *record_begin_paced(struct record *self, Trac__Request *request, recorder_done *done,
+				 void *ctx)
 {
 	struct paced *p = malloc(sizeof *p);
 	if (!p)
 		return NULL;
-	*p = (struct paced){ .node = n,
+	*p = (struct paced){ .record = self,
 			     .request = request,
 			     .done = done,
 			     .ctx = ctx,
-			     .next = evtimer_new(n->base, on_next, p),
 			     .scale = 1,
 			     .all.index = p->index };
-	if (p->next && evtimer_add(p->next, &at_once) == 0)
-		return p;
-	p->request = NULL;
-	paced_destroy(p);
-	return NULL;
+	job_init(&p->next, self->runtime, "record a part of an import", on_next, p);
+	job_schedule(&p->next, 0);
+	return p;
 }
 
-void paced_destroy(struct paced *p)
+void record_end_paced(struct paced *p)
 {
 	if (!p)
 		return;
-	recorder_cancel(p->node, p);
-	if (p->next)
-		event_free(p->next);
+	record_cancel(p->record, p);
+	job_cancel(&p->next);
 	unpack_free(p->request);
 	free(p);
 }

@@ -1,21 +1,15 @@
-/* Group commit: requests wait until the loop is idle, then share one transaction. */
-#include "daemon/record/recorder.h"
-
+/*
+ * Records events of clients in groups. All requests that are waiting when the loop becomes idle
+ * share one transaction, and each is answered when that is durable. If the log already has an event
+ * with the same id, the answer is the position of that event, or a refusal (retry.c).
+ */
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/host/clock.h"
-#include "daemon/host/clock_judge.h"
-#include "daemon/host/random.h"
-#include "daemon/record/agreements.h"
-#include "daemon/record/clock_watch.h"
-#include "daemon/record/corrections.h"
-#include "daemon/record/derive.h"
-#include "daemon/record/hash_key.h"
-#include "daemon/record/private_data.h"
-#include "daemon/record/retry.h"
-#include "daemon/record/stays.h"
-#include "daemon/record/writer.h"
+#include "daemon/common/clock.h"
+#include "daemon/common/random.h"
+#include "daemon/record/clock_rule.h"
+#include "daemon/record/internal.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/wire/hashtable.h"
@@ -23,53 +17,53 @@
 #include "store/private/texts.h"
 
 struct request {
-	recorder_done *done;         /* NULL: cancelled */
+	recorder_done *done; /* NULL: cancelled */
 	void *ctx;
-	unsigned first, count;       /* its accepted events, in item of the recorder */
+	unsigned first, count; /* its accepted events, in item of the recorder */
 	bool refused;
 	struct fault refusal;
 };
 
 struct item {
-	struct span bytes;           /* set when the batch is committed */
+	struct span bytes; /* set when the batch is committed */
 	size_t offset;
 	uint8_t id[EVENT_ID_SIZE];
-	size_t keys;                 /* where they begin in the keys of the batch */
+	size_t keys; /* where they begin in the keys of the batch */
 	uint64_t index;
 	bool repeated;
 };
 
 struct recorder {
-	struct buffer bytes;         /* the bytes of all waiting events */
+	struct buffer bytes; /* the bytes of all waiting events */
 	unsigned count;
 	struct item item[COMMIT_EVENTS_MAX];
-	struct hashtable by_id;      /* items by the id of their event */
-	unsigned fresh;              /* number of items that will be appended */
-	unsigned recipients;         /* of those, how many have a private row for their recipient */
-	bool has_announcement;       /* One of them announces devices under an agreement. */
-	uint32_t log;                /* where they are appended, from `first` on */
+	struct hashtable by_id; /* items by the id of their event */
+	unsigned fresh;         /* number of items that will be appended */
+	unsigned recipients;    /* of those, how many have a private row for their recipient */
+	bool has_announcement;  /* One of them announces devices under an agreement. */
+	uint32_t log;           /* where they are appended, from `first` on */
 	uint64_t first;
-	struct buffer keys;          /* of all events, for the index */
-	unsigned appended[COMMIT_EVENTS_MAX];   /* items */
+	struct buffer keys;                   /* of all events, for the index */
+	unsigned appended[COMMIT_EVENTS_MAX]; /* items */
 	unsigned request_count;
 	struct request request[CONTROL_CLIENTS_MAX];
 };
 
-int recorder_create(struct node *n, struct fault *f)
+int recorder_create(struct record *self, struct fault *f)
 {
 	struct recorder *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_FULL, "not enough memory to record events");
-	n->recorder = r;
+	self->recorder = r;
 	buffer_init(&r->bytes, COMMIT_BYTES_MAX + CONTROL_BYTES_MAX);
 	/* no event has more in its keys than in its bytes, but for their headers */
 	buffer_init(&r->keys, 2 * (COMMIT_BYTES_MAX + CONTROL_BYTES_MAX));
 	return 0;
 }
 
-void recorder_reset(struct node *n)
+void recorder_reset(struct record *self)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	if (r->request_count == 0)
 		return;
 	r->count = r->request_count = r->fresh = r->recipients = 0;
@@ -80,16 +74,16 @@ void recorder_reset(struct node *n)
 	buffer_reset(&r->keys);
 }
 
-void recorder_destroy(struct node *n)
+void recorder_destroy(struct record *self)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	if (!r)
 		return;
 	buffer_clear(&r->bytes);
 	buffer_clear(&r->keys);
 	hashtable_clear(&r->by_id);
 	free(r);
-	n->recorder = NULL;
+	self->recorder = NULL;
 }
 
 /* The last bytes of an id are random. */
@@ -108,45 +102,49 @@ static uint32_t item_of(const struct recorder *r, const uint8_t id[EVENT_ID_SIZE
 }
 
 /* Sets the position of the item if that id is recorded or in this batch. false: it is new. */
-static bool find_item(struct node *n, struct item *it, const uint8_t id[EVENT_ID_SIZE],
+static bool find_item(struct record *self, struct item *it, const uint8_t id[EVENT_ID_SIZE],
 		      struct txn *reader)
 {
-	const struct recorder *r = n->recorder;
+	const struct recorder *r = self->recorder;
 	const uint32_t same = item_of(r, id);
 	if (same != HASHTABLE_END) {
 		it->index = r->item[same].index;
 		it->repeated = true;
-	} else if (index_event(n->index, reader, n->own, id, &it->index)) {
+	} else if (index_event(ledger_index(self->ledger), reader, self->own->number, id,
+			       &it->index)) {
 		it->repeated = true;
-	} else if (n->aside && index_event(n->index, reader, n->aside, id, &it->index)) {
-		it->index += n->own_held;   /* entries aside will follow the own log */
+	} else if (self->own->holding_log
+		   && index_event(ledger_index(self->ledger), reader, self->own->holding_log, id,
+				  &it->index)) {
+		/* entries in the holding log will follow this node's log */
+		it->index += self->own->size;
 		it->repeated = true;
 	}
 	return it->repeated;
 }
 
 /* Refuses an event that is not a retry of the one that find_item() found. */
-static int check_retry(struct node *n, struct txn *reader, const struct item *it, Trac__Event *e,
-		       unsigned given, struct fault *f)
+static int check_retry(struct record *self, struct txn *reader, const struct item *it,
+		       Trac__Event *e, unsigned given, struct fault *f)
 {
-	const struct recorder *r = n->recorder;
+	const struct recorder *r = self->recorder;
 	const uint32_t same = item_of(r, it->id);
 	struct span entry = { NULL, 0 };
 	if (same != HASHTABLE_END && !r->item[same].repeated)
 		entry = (struct span){ r->bytes.data + r->item[same].offset,
 				       r->item[same].bytes.size };
-	else if (it->index < n->own_held)
-		log_entry(reader, n->own, it->index, &entry);
+	else if (it->index < self->own->size)
+		log_entry(reader, self->own->number, it->index, &entry);
 	else
-		log_entry(reader, n->aside, it->index - n->own_held, &entry);
-	return retry_check(n, e, given, entry, it->index, f);
+		log_entry(reader, self->own->holding_log, it->index - self->own->size, &entry);
+	return retry_check(self, e, given, entry, it->index, f);
 }
 
 /* What holds for all events of a request: the clock, and what somebody said of them. */
 struct moment {
-	unsigned no_names;            /* as in AppendRequest */
+	unsigned no_names; /* as in AppendRequest */
 	int64_t now_ms;
-	bool wrong;                  /* the clock is not plausible; why has the reason */
+	bool wrong; /* the clock is not plausible; why has the reason */
 	struct fault why;
 };
 
@@ -155,12 +153,13 @@ struct moment {
 #define SALT_TAG (11 << 3 | 2)
 #define SALT_SIZE 16
 
-int recorder_salt(size_t size, struct buffer *b, struct fault *f)
+int record_add_salt(size_t size, struct buffer *b, struct fault *f)
 {
 	uint8_t salt[2 + SALT_SIZE] = { SALT_TAG, SALT_SIZE, GREETING_LEVEL };
 	if (size + sizeof salt > ENTRY_SIZE_MAX)
-		return fault_set(f, FAULT_INPUT, "the event has %zu bytes: at most %zu fit into an "
-						 "entry of the log",
+		return fault_set(f, FAULT_INPUT,
+				 "the event has %zu bytes: at most %zu fit into an "
+				 "entry of the log",
 				 size, ENTRY_SIZE_MAX - sizeof salt);
 	if (random_salt(salt + 3, SALT_SIZE - 1, f) < 0)
 		return -1;
@@ -171,7 +170,7 @@ int recorder_salt(size_t size, struct buffer *b, struct fault *f)
 static int add_salt(struct recorder *r, struct item *it, struct fault *f)
 {
 	const size_t before = r->bytes.used;
-	if (recorder_salt(it->bytes.size, &r->bytes, f) < 0)
+	if (record_add_salt(it->bytes.size, &r->bytes, f) < 0)
 		return -1;
 	it->bytes.size += r->bytes.used - before;
 	return 0;
@@ -179,15 +178,15 @@ static int add_salt(struct recorder *r, struct item *it, struct fault *f)
 
 /* Leaves in the event what may leave the workshop. With nothing to take out, its bytes stay as they
  * came. */
-static int take_out(struct node *n, struct txn *reader, struct item *it, Trac__Event *e,
+static int take_out(struct record *self, struct txn *reader, struct item *it, Trac__Event *e,
 		    unsigned no_names, struct fault *f)
 {
-	struct buffer *b = &n->recorder->bytes;
+	struct buffer *b = &self->recorder->bytes;
 	bool changed;
-	const int recipients = stays_take(n, reader, e, no_names, &changed, f);
+	const int recipients = prepare_event(self, reader, e, no_names, &changed, f);
 	if (recipients < 0)
 		return -1;
-	n->recorder->recipients += (unsigned)recipients;
+	self->recorder->recipients += (unsigned)recipients;
 	if (changed) {
 		b->used = it->offset;
 		pack(e, b);
@@ -196,27 +195,30 @@ static int take_out(struct node *n, struct txn *reader, struct item *it, Trac__E
 	return 0;
 }
 
-static int take_event(struct node *n, struct txn *reader, struct span bytes, Trac__Event *e,
+static int take_event(struct record *self, struct txn *reader, struct span bytes, Trac__Event *e,
 		      unsigned given, const struct moment *at, struct fault *f)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	struct item *it = &r->item[r->count];
-	*it = (struct item){ .offset = r->bytes.used, .bytes = { NULL, bytes.size },
+	*it = (struct item){ .offset = r->bytes.used,
+			     .bytes = { NULL, bytes.size },
 			     .keys = r->keys.used };
 	memcpy(it->id, e->id.data, EVENT_ID_SIZE);
 	write_bytes(&r->bytes, bytes.data, bytes.size);
 	/* Recorded events are answered even if the clock has become wrong since. */
-	if (!find_item(n, it, it->id, reader)) {
+	if (!find_item(self, it, it->id, reader)) {
 		/* a date that a person gave stands for itself */
 		if (at->wrong && clock_dated(e))
 			return fault_take(f, at->why.code, at->why.text, at->why.parts);
-		if (hash_key_check(n, e, f) < 0 || take_out(n, reader, it, e, at->no_names, f) < 0
-		    || corrections_check(n, reader, e, f) < 0 || add_salt(r, it, f) < 0)
+		if (keys_check_commitment(self->keys, e, f) < 0
+		    || take_out(self, reader, it, e, at->no_names, f) < 0
+		    || corrections_check(self, reader, e, f) < 0 || add_salt(r, it, f) < 0)
 			return -1;
-		it->index = n->own_held + (n->aside ? n->aside_held : 0) + r->fresh;
+		it->index = self->own->size + (self->own->holding_log ? self->own->holding_size : 0)
+			    + r->fresh;
 		event_keys_write(e, &r->keys);
 		r->has_announcement |= agreement_is_announced(e);
-	} else if (given && check_retry(n, reader, it, e, given, f) < 0) {
+	} else if (given && check_retry(self, reader, it, e, given, f) < 0) {
 		return -1;
 	}
 	if (r->bytes.failed || r->keys.failed || hashtable_add(&r->by_id, id_hash(it->id)) < 0)
@@ -227,103 +229,107 @@ static int take_event(struct node *n, struct txn *reader, struct span bytes, Tra
 	return 0;
 }
 
-static int check_and_take(struct node *n, struct txn *reader, struct span bytes, unsigned given,
-			  const struct moment *at, struct fault *f)
+static int check_and_take(struct record *self, struct txn *reader, struct span bytes,
+			  unsigned given, const struct moment *at, struct fault *f)
 {
 	Trac__Event *e = event_checked(bytes, at->now_ms, f);
-	const int rc = e ? take_event(n, reader, bytes, e, given, at, f) : -1;
+	const int rc = e ? take_event(self, reader, bytes, e, given, at, f) : -1;
 	unpack_free(e);
 	return rc;
 }
 
-void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, unsigned count,
-		  recorder_done *done, void *ctx)
+void record_add(struct record *self, const Trac__AppendRequest *a, unsigned first, unsigned count,
+		recorder_done *done, void *ctx)
 {
-	recorder_add_part(n, a, (struct recorder_part){ first, count, count }, done, ctx);
+	recorder_add_part(self, a, (struct recorder_part){ first, count, count }, done, ctx);
 }
 
-void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct recorder_part part,
+void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct recorder_part part,
 		       recorder_done *done, void *ctx)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	struct moment at = { .no_names = a->no_names, .now_ms = clock_wall_ms() };
 	const uint8_t *given = a->given.len == a->n_event ? a->given.data : NULL;
 	bool ready;
 	struct request *q;
 	struct txn *reader;
 	struct fault f = { 0 };
-	if (r->request_count == CONTROL_CLIENTS_MAX || r->count + part.count > COMMIT_EVENTS_MAX ||
-	    r->bytes.used > COMMIT_BYTES_MAX)
-		writer_commit(n);
-	ready = !n->unfinished && derive_ready(n);
-	if (n->stopping)
-		return;   /* no answer: trac repeats the request to the next tracd */
-	if (n->unfinished)
-		fault_set(&f, FAULT_FULL, "no events can be recorded for now, because tracd could "
-					  "not finish a database update. Free some space on the "
-					  "disk of %s",
-			  n->settings.home);
+	if (r->request_count == CONTROL_CLIENTS_MAX || r->count + part.count > COMMIT_EVENTS_MAX
+	    || r->bytes.used > COMMIT_BYTES_MAX)
+		ledger_commit(self->ledger);
+	ready = !self->own->is_blocked && ledger_reserve_index(self->ledger);
+	if (runtime_is_stopping(self->runtime))
+		return; /* no answer: trac repeats the request to the next tracd */
+	if (self->own->is_blocked)
+		fault_set(&f, FAULT_FULL,
+			  "no events can be recorded for now, because tracd could "
+			  "not finish a database update. Free some space on the "
+			  "disk of %s",
+			  self->settings->home);
 	else if (!ready)
-		fault_set(&f, FAULT_FULL, "nothing is recorded, because the index cannot be "
-			  "written. Free some space on the disk of %s", n->settings.home);
+		fault_set(&f, FAULT_FULL,
+			  "nothing is recorded, because the index cannot be "
+			  "written. Free some space on the disk of %s",
+			  self->settings->home);
 	q = &r->request[r->request_count++];
 	*q = (struct request){ .done = done, .ctx = ctx, .first = r->count };
-	at.wrong = clock_watch_judge(n, &at.why) < 0;
-	reader = ready ? txn_begin(n->store, false, &f) : NULL;
+	at.wrong = clock_watch_check(self, &at.why) < 0;
+	reader = ready ? txn_begin(self->store, false, &f) : NULL;
 	if (!reader)
 		q->refused = true;
 	if (part.count > 1)
-		private_data_hold(n);
+		privatedb_hold(self->privatedb);
 	const unsigned end = part.first + part.count, full = r->recipients + part.recipients;
 	for (unsigned i = part.first; i < end && r->recipients < full && !q->refused; i++) {
 		const struct span event = { a->event[i].data, a->event[i].len };
 
-		q->refused = check_and_take(n, reader, event, given ? given[i] : 0, &at, &f) < 0;
+		q->refused = check_and_take(self, reader, event, given ? given[i] : 0, &at, &f) < 0;
 		if (q->refused && a->n_event > 1)
 			fault_prefix(&f, "event %u of %u", i + 1, (unsigned)a->n_event);
 	}
-	private_data_unhold(n);
+	privatedb_release(self->privatedb);
 	txn_abort(reader);
 	q->refusal = f;
 	q->count = r->count - q->first;
-	writer_soon(n);
+	ledger_commit_soon(self->ledger);
 }
 
-void recorder_try(struct node *n, const Trac__AppendRequest *a, recorder_done *done, void *ctx)
+void record_dry_run(struct record *self, const Trac__AppendRequest *a, recorder_done *done,
+		    void *ctx)
 {
 	struct fault ignored;
-	recorder_add(n, a, 0, (unsigned)a->n_event, done, ctx);
-	private_data_commit(n, -1, &ignored);
-	texts_release(n->texts);
-	recorder_answer(n, NULL);
-	recorder_reset(n);
+	record_add(self, a, 0, (unsigned)a->n_event, done, ctx);
+	privatedb_commit(self->privatedb, -1, &ignored);
+	texts_release(privatedb_texts(self->privatedb));
+	recorder_answer(self, NULL);
+	recorder_reset(self);
 }
 
-bool recorder_is_waiting(const struct node *n)
+bool recorder_is_waiting(const struct record *self)
 {
-	return n->recorder->request_count > 0;
+	return self->recorder->request_count > 0;
 }
 
-unsigned recorder_count(const struct node *n)
+unsigned recorder_count(const struct record *self)
 {
-	return n->recorder->count;
+	return self->recorder->count;
 }
 
-struct span recorder_event(const struct node *n, unsigned i)
+struct span recorder_event(const struct record *self, unsigned i)
 {
-	const struct item *it = &n->recorder->item[i];
-	return (struct span){ n->recorder->bytes.data + it->offset,
+	const struct item *it = &self->recorder->item[i];
+	return (struct span){ self->recorder->bytes.data + it->offset,
 			      it->repeated ? 0 : it->bytes.size };
 }
 
-bool recorder_has_announcement(const struct node *n)
+bool recorder_has_announcement(const struct record *self)
 {
-	return n->recorder->has_announcement;
+	return self->recorder->has_announcement;
 }
 
-void recorder_cancel(struct node *n, void *ctx)
+void record_cancel(struct record *self, void *ctx)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	for (unsigned i = 0; r && i < r->request_count; i++) {
 		if (r->request[i].ctx == ctx)
 			r->request[i].done = NULL;
@@ -332,23 +338,24 @@ void recorder_cancel(struct node *n, void *ctx)
 
 /* Commits the private rows of the batch, or else refuses all its requests. Only a full disk also
  * fails the commit of the store: a locked or damaged private database must not stop replication. */
-static int commit_private(struct node *n, struct fault *f)
+static int commit_private(struct record *self, struct fault *f)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	struct fault why;
-	if (private_data_commit(n, 0, &why) == 0)
+	if (privatedb_commit(self->privatedb, 0, &why) == 0)
 		return 0;
 	/* if an error has already rolled the transaction back, that error is the cause */
 	for (unsigned i = r->request_count; i-- > 0;) {
 		const struct fault *earlier = &r->request[i].refusal;
-		if (r->request[i].refused &&
-		    (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
+		if (r->request[i].refused
+		    && (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
 			why = *earlier;
 	}
 	for (unsigned i = 0; i < r->request_count; i++) {
 		struct request *q = &r->request[i];
-		*q = (struct request){ .done = q->done, .ctx = q->ctx, .refused = true,
-				       .refusal = why };
+		*q = (struct request){
+			.done = q->done, .ctx = q->ctx, .refused = true, .refusal = why
+		};
 	}
 	r->count = r->fresh = 0;
 	if (why.code != FAULT_FULL)
@@ -357,15 +364,15 @@ static int commit_private(struct node *n, struct fault *f)
 	return -1;
 }
 
-int recorder_append(struct node *n, struct fault *f)
+int recorder_append(struct record *self, struct fault *f)
 {
-	struct recorder *r = n->recorder;
-	const uint32_t log = n->aside ? n->aside : n->own;
+	struct recorder *r = self->recorder;
+	const uint32_t log = self->own->holding_log ? self->own->holding_log : self->own->number;
 	struct span entry[COMMIT_EVENTS_MAX];
-	struct log_id aside = { { 0 } };   /* the core does not know the log aside */
+	struct log_id aside = { { 0 } }; /* the core does not know the holding log */
 	unsigned count = 0;
 	struct txn *t;
-	if (commit_private(n, f) < 0)
+	if (commit_private(self, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < r->count; i++) {
 		r->item[i].bytes.data = r->bytes.data + r->item[i].offset;
@@ -376,18 +383,19 @@ int recorder_append(struct node *n, struct fault *f)
 	}
 	if (count == 0)
 		return 0;
-	t = writer_txn(n, f);
+	t = ledger_write(self->ledger, f);
 	if (!t || log_append(t, log, entry, count, NULL) < 0)
-		return t ? 0 : -1;   /* the commit will report the failure */
+		return t ? 0 : -1; /* the commit will report the failure */
 	r->log = log;
-	r->first = n->aside ? n->aside_held : n->own_held;
-	writer_changed(n, n->aside ? &aside : &n->log, log, r->first, count, r->bytes.used);
+	r->first = self->own->holding_log ? self->own->holding_size : self->own->size;
+	ledger_note_change(self->ledger, self->own->holding_log ? &aside : &self->own->id, log,
+			   r->first, count, r->bytes.used);
 	return 0;
 }
 
-bool recorder_keys(const struct node *n, uint32_t log, uint64_t index, struct span *keys)
+bool recorder_keys(const struct record *self, uint32_t log, uint64_t index, struct span *keys)
 {
-	const struct recorder *r = n->recorder;
+	const struct recorder *r = self->recorder;
 	unsigned item;
 	size_t end;
 	if (log != r->log || index < r->first || index - r->first >= r->fresh)
@@ -398,9 +406,9 @@ bool recorder_keys(const struct node *n, uint32_t log, uint64_t index, struct sp
 	return true;
 }
 
-static void answer(struct node *n, struct request *q, const struct fault *failure)
+static void answer(struct record *self, struct request *q, const struct fault *failure)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	uint64_t index[COMMIT_EVENTS_MAX];
 	struct recorded out = { .index = index };
 	if (!q->done)
@@ -418,36 +426,40 @@ static void answer(struct node *n, struct request *q, const struct fault *failur
 	q->done(q->ctx, &out);
 }
 
-void recorder_answer(struct node *n, const struct fault *failure)
+void recorder_answer(struct record *self, const struct fault *failure)
 {
-	struct recorder *r = n->recorder;
+	struct recorder *r = self->recorder;
 	for (unsigned i = 0; i < r->request_count; i++)
-		answer(n, &r->request[i], failure);
+		answer(self, &r->request[i], failure);
 }
 
-int recorder_own(struct node *n, const struct span *entry, unsigned count, struct fault *f)
+int record_own_entries(struct record *self, const struct span *entry, unsigned count,
+		       struct fault *f)
 {
-	const bool ready = derive_ready(n);
+	const bool ready = ledger_reserve_index(self->ledger);
 	struct txn *t;
 	size_t bytes = 0;
-	writer_settle(n);
-	const uint64_t first = n->own_held;
-	if (!ready || n->aside || n->unfinished || n->stopping)
-		return fault_set(f, FAULT_BUSY, "nothing can be added to this node's log at the "
+	ledger_settle(self->ledger);
+	const uint64_t first = self->own->size;
+	if (!ready || !ledger_may_append(self->ledger))
+		return fault_set(f, FAULT_BUSY,
+				 "nothing can be added to this node's log at the "
 				 "moment. Run trac status for the reason");
-	t = writer_txn(n, f);
+	t = ledger_write(self->ledger, f);
 	if (!t)
 		return -1;
 	for (unsigned i = 0; i < count; i++)
 		bytes += entry[i].size;
-	log_append(t, n->own, entry, count, NULL);
-	writer_changed(n, &n->log, n->own, first, count, bytes);
-	writer_commit(n);
-	return n->own_held >= first + count ? 0 :
-	       fault_set(f, FAULT_FULL, "%u events could not be recorded: see trac status", count);
+	log_append(t, self->own->number, entry, count, NULL);
+	ledger_note_change(self->ledger, &self->own->id, self->own->number, first, count, bytes);
+	ledger_commit(self->ledger);
+	return self->own->size >= first + count
+		       ? 0
+		       : fault_set(f, FAULT_FULL,
+				   "%u events could not be recorded: see trac status", count);
 }
 
-int recorder_pack(struct node *n, Trac__Event *e, struct buffer *b, struct fault *f)
+int record_pack_own_event(struct record *self, Trac__Event *e, struct buffer *b, struct fault *f)
 {
 	uint8_t id[EVENT_ID_SIZE];
 	if (!e->has_id && random_fill(id, sizeof id, f) < 0)
@@ -456,18 +468,18 @@ int recorder_pack(struct node *n, Trac__Event *e, struct buffer *b, struct fault
 		e->id = (ProtobufCBinaryData){ sizeof id, id };
 	e->has_id = e->has_time_ms = e->has_zone_minutes = e->has_recorded_ms = true;
 	e->time_ms = e->recorded_ms = clock_wall_ms();
-	e->commune = (char *)n->settings.commune;
+	e->commune = (char *)self->settings->commune;
 	pack(e, b);
-	return recorder_salt(b->used, b, f);
+	return record_add_salt(b->used, b, f);
 }
 
-int recorder_say(struct node *n, Trac__Event *e, struct fault *f)
+int record_own_event(struct record *self, Trac__Event *e, struct fault *f)
 {
 	struct buffer b;
 	buffer_init(&b, ENTRY_SIZE_MAX);
-	int rc = recorder_pack(n, e, &b, f);
+	int rc = record_pack_own_event(self, e, &b, f);
 	if (rc == 0)
-		rc = recorder_own(n, &(struct span){ b.data, b.used }, 1, f);
+		rc = record_own_entries(self, &(struct span){ b.data, b.used }, 1, f);
 	buffer_clear(&b);
 	return rc;
 }

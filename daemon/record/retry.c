@@ -1,13 +1,15 @@
-/* Compares an event with the recorded one that has its id. */
-#include "daemon/record/retry.h"
-
+/*
+ * Distinguishes a retry from another event that reuses the id of a recorded one.
+ *
+ * The bytes cannot be compared. The recorded event has a salt, codes in the place of private texts
+ * and no household, and it may have been redacted since. The retry has a new time of recording and
+ * new defaults. No hash of the original content is stored, because it would outlive a redaction.
+ * Data that this node has erased can therefore no longer cause a conflict.
+ */
 #include <string.h>
 #include <strings.h>
 
-#include "daemon/record/agreements.h"
-#include "daemon/record/private_data.h"
-#include "daemon/record/recipients.h"
-#include "daemon/record/typed.h"
+#include "daemon/record/internal.h"
 #include "proto/device/serial_code.h"
 #include "proto/event/commune.h"
 #include "proto/event/id.h"
@@ -24,7 +26,7 @@
 #define SAME_FORMS_LEVEL 3
 
 struct comparison {
-	struct node *node;
+	struct record *record;
 	bool has_old_forms;          /* of the recorded event */
 	const struct text_row *kept; /* its shortened texts, in full */
 	bool kept_differs;
@@ -51,10 +53,10 @@ static void match_name(void *ctx, const char *code, const char *name)
 		*text = NULL;
 }
 
-static bool is_other_person(const struct node *n, const char *code, const char *text)
+static bool is_other_person(const struct record *self, const char *code, const char *text)
 {
 	struct fault ignored;
-	struct private_db *db = private_data(n, &ignored);
+	struct private_db *db = privatedb_read(self->privatedb, &ignored);
 	return db && person_find(db, code, match_name, &text, &ignored) > 0 && text;
 }
 
@@ -65,14 +67,15 @@ static bool is_same_text(const struct comparison *c, const char *recorded, const
 	if (strcasecmp(recorded, sent) == 0)
 		return true;
 	if (is_person_code(recorded))
-		return !is_other_person(c->node, recorded, sent);
+		return !is_other_person(c->record, recorded, sent);
 	if (!alias_read(recorded, &code))
 		return is_person_code(sent); /* an earlier version recorded the name itself */
-	const struct text_row *row = texts_find(c->node->texts, code.text);
+	const struct text_row *row = texts_find(privatedb_texts(c->record->privatedb), code.text);
 	struct serial_readings serial;
 	serial_readings(sent, &serial);
 	return !row || strcasecmp(row->text, sent) == 0 || serial_readings_have(&serial, recorded)
-	       || (typed_code(c->node, sent, &code) && strcmp(code.text, recorded) == 0);
+	       || (privatedb_find_code(c->record->privatedb, sent, &code)
+		   && strcmp(code.text, recorded) == 0);
 }
 
 /* The commune of a private donor is now recorded as its department, followed by zeros. */
@@ -119,7 +122,7 @@ static void shorten_texts(struct comparison *c, Trac__Event *recorded, Trac__Eve
 	};
 	char id[2 * EVENT_ID_SIZE + 1];
 	hex_write(id, sent->id.data, EVENT_ID_SIZE);
-	c->kept = texts_find(c->node->texts, id);
+	c->kept = texts_find(privatedb_texts(c->record->privatedb), id);
 	leaves_only(sent, &how);
 	for (const struct text_row *row = c->kept; row; row = row->next)
 		leaves_return(recorded, row->text);
@@ -208,7 +211,7 @@ static const char *compare_events(struct comparison *c, Trac__Event *recorded, T
 	if ((given & TRAC__GIVEN__GIVEN_DAY) && !is_same_date(recorded, sent, given))
 		return "date";
 	if ((given & TRAC__GIVEN__GIVEN_COMMUNE) && !may_be_coarse(sent) && recorded->commune
-	    && strcmp(sent->commune, c->node->settings.commune) != 0
+	    && strcmp(sent->commune, c->record->settings->commune) != 0
 	    && strcmp(sent->commune, recorded->commune) != 0)
 		return "commune";
 	shorten_texts(c, recorded, sent);
@@ -229,17 +232,17 @@ static const char *compare_events(struct comparison *c, Trac__Event *recorded, T
 }
 
 /* Compares with the private copy of the event, if there is one: it has the household. */
-static const char *compare_with_logged(struct node *n, Trac__Event *logged, Trac__Event *sent,
+static const char *compare_with_logged(struct record *self, Trac__Event *logged, Trac__Event *sent,
 				       unsigned given)
 {
 	const unsigned level = logged->has_salt && logged->salt.len ? logged->salt.data[0] : 0;
-	struct comparison c = { .node = n,
+	struct comparison c = { .record = self,
 				.has_old_forms = level < SAME_FORMS_LEVEL || logged->has_erases };
 	struct fault ignored;
 	if (logged->body_case != sent->body_case)
 		return "kind";
 	Trac__Recipient *row = logged->has_kept || recipient_name(sent)
-				       ? recipients_open(n, sent->id.data, &ignored)
+				       ? recipients_open(self->privatedb, sent->id.data, &ignored)
 				       : NULL;
 	Trac__Event *whole = row ? recipients_event(row, &ignored) : NULL;
 	if (!whole)
@@ -250,19 +253,19 @@ static const char *compare_with_logged(struct node *n, Trac__Event *logged, Trac
 	return field;
 }
 
-int retry_check(struct node *n, Trac__Event *sent, unsigned given, struct span entry,
+int retry_check(struct record *self, Trac__Event *sent, unsigned given, struct span entry,
 		uint64_t index, struct fault *f)
 {
 	char reference[REFERENCE_MAX];
 	Trac__Event *logged = event_open(entry, f);
 	if (!logged)
 		return -1;
-	texts_release(n->texts);
-	const char *field = compare_with_logged(n, logged, sent, given);
+	texts_release(privatedb_texts(self->privatedb));
+	const char *field = compare_with_logged(self, logged, sent, given);
 	unpack_free(logged);
 	if (!field)
 		return 0;
-	const struct member *m = registry_by_name(n->registry, n->settings.member);
-	member_reference(n->settings.member, m ? m->epoch : 1, index, reference);
+	const struct member *m = registry_by_name(self->registry, self->settings->member);
+	member_reference(self->settings->member, m ? m->epoch : 1, index, reference);
 	return fault_set(f, FAULT_INPUT, event_id_reused, "id", reference, field);
 }

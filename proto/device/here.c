@@ -205,7 +205,7 @@ const struct ident *life_mistyped_serial(const struct life *l)
 }
 
 /* The agreement of a cost applies to that cost only. That of an announcement is copied into the
- * arrival (daemon/record/agreements.h). */
+ * arrival (daemon/record/prepare.c). */
 const char *line_agreement(const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;

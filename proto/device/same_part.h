@@ -1,6 +1,6 @@
 /*
  * Disks and parts whose serial was erased, and recorded again since. A hub links what stands for
- * the old serial with the new one (daemon/upkeep/renamed.h): all of it is about one disk, whose
+ * the old serial with the new one (daemon/privacy/renamed.c): all of it is about one disk, whose
  * failed erasure still counts.
  */
 #ifndef TRAC_DEVICE_SAME_PART_H

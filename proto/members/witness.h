@@ -2,7 +2,7 @@
  * The witness protocol, add-checkpoint: anyone who publishes a log asks for a
  * cosignature. Source: C2SP tlog-witness. Pure: a request and what was cosigned
  * last give the status. Who answers checks and keeps in one transaction, before the
- * answer leaves (daemon/answer/witness.c).
+ * answer leaves (daemon/server/witness.c).
  *
  *	old <size>
  *	<base64 hash>              none to 63: consistency from old to the checkpoint

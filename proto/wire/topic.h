@@ -19,7 +19,7 @@ enum topic {
 	TOPIC_MEMBERS,        /* the member log was lost, and comes back */
 	/* keys */
 	TOPIC_NAME, TOPIC_SIGN_KEY, TOPIC_LINK_KEY, TOPIC_NEXT_KEYS,
-	/* what is tried again: node_tried() */
+	/* what is tried again: alert_update() */
 	TOPIC_COMMIT, TOPIC_INDEX, TOPIC_FIGURES, TOPIC_TAKE, TOPIC_SIGN,
 	/* the machine */
 	TOPIC_ROOM, TOPIC_RESCUE, TOPIC_CLOCK, TOPIC_CONTROL,

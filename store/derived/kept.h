@@ -1,9 +1,9 @@
 /*
  * Events with Event.kept lack details that only their workshop knows, such as the household that
  * received a device. The counters of the store count them without these details. A workshop keeps
- * the difference elsewhere (daemon/record/own_counters.h); this module computes it for a block of
- * entries, and reports which blocks must be computed again:
- *	TABLE_DEVICES	'k' log, first index -> stamp
+ * the difference elsewhere (daemon/indicators/own_counters.c); this module computes it for a block
+ * of entries, and reports which blocks must be computed again: TABLE_DEVICES 'k' log, first index
+ * -> stamp
  *
  * A stamp changes whenever a device is counted that has such an event in the block. It depends only
  * on the logs, and no detail enters the store.

@@ -10,7 +10,7 @@
  *	keys/sign.key    Ed25519 seed, mode 0600 (store/files/keyfile.h)
  *	keys/link.key    CURVE secret key, mode 0600
  *	keys/cosign.key  Ed25519 seed of a hub that cosigns logs of others, mode 0600
- *	keys/hash.key    key for hashes of what events say, mode 0600 (daemon/record/hash_key.h)
+ *	keys/hash.key    key for hashes of what events say, mode 0600 (daemon/keys/keys.c)
  *	store/           LMDB
  *	tracd.sock       control socket, mode 0660
  */
@@ -84,7 +84,7 @@ struct settings {
 	unsigned net_memory_mib;           /* RLIMIT_DATA of tracd-net */
 	unsigned hubs_to_dial;             /* hubs of the registry, besides the peers */
 	unsigned scope;                    /* 1: own, only of a workshop; 0: all logs */
-	unsigned log_level;                /* enum log_level of daemon/host/log.h */
+	unsigned log_level;                /* enum log_level of daemon/common/log.h */
 	unsigned witness_policy;           /* hubs that must cosign: proto/members/policy.h */
 	unsigned witness_log_count;
 	struct verifier witness_log[WITNESS_LOGS_MAX];   /* logs of others to cosign */

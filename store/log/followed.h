@@ -1,6 +1,6 @@
 /*
  * The logs that a node with scope own follows, besides the member log. Its own log is among them as
- * soon as the scope has begun (daemon/gossip/scope.h).
+ * soon as the scope has begun (daemon/replication/scope.c).
  */
 #ifndef TRAC_LOG_FOLLOWED_H
 #define TRAC_LOG_FOLLOWED_H
@@ -25,7 +25,7 @@ void spare_set(struct txn *t, uint32_t log, uint64_t size, int64_t now_ms);   /*
 bool spare_is(struct txn *t, uint32_t log, int64_t now_ms);
 
 /* How many own entries were searched for partners. A hub searches other logs for what was erased
- * (daemon/upkeep/renamed.h). */
+ * (daemon/privacy/renamed.c). */
 #define SEARCHED_ROW 'p'               /* in TABLE_META, as progress.h has them */
 uint64_t followed_reached(struct txn *t, uint32_t log);
 void followed_set_reached(struct txn *t, uint32_t log, uint64_t size);

@@ -1,6 +1,6 @@
 /*
  * The tables with what households add to the indicators. Their sums are encrypted, so this module
- * cannot interpret them; daemon/record/own_counters.h does.
+ * cannot interpret them; daemon/indicators/own_counters.c does.
  */
 #ifndef TRAC_PRIVATE_OWN_COUNTERS_H
 #define TRAC_PRIVATE_OWN_COUNTERS_H

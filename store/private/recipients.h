@@ -1,6 +1,6 @@
 /*
  * The table of who received a device. Its rows are encrypted and its search keys are keyed hashes,
- * so this module cannot interpret either; daemon/record/recipients.h does.
+ * so this module cannot interpret either; daemon/privatedb/recipients.c does.
  */
 #ifndef TRAC_PRIVATE_RECIPIENTS_H
 #define TRAC_PRIVATE_RECIPIENTS_H

@@ -1,6 +1,6 @@
 /*
  * The record of what was removed from the private database on purpose, by which a restore removes
- * it again. tracd copies each record to the node's log (daemon/answer/replay.h).
+ * it again. tracd copies each record to the node's log (daemon/privacy/replay.c).
  *
  * A record has no content, only a 64-bit digest. That of a row depends on its number and on values
  * that identify nobody. That of a name is a keyed hash, which only tracd can compute. The records

@@ -1,7 +1,7 @@
 /*
  * Requests for equipment. A request is a sequence of steps, of which the last one that is not
  * undone gives its state. tracd adds a step for each event that names the request, however the
- * event was entered (daemon/record/request_steps.h).
+ * event was entered (daemon/privatedb/requests.c).
  *
  * The steps are rows of the table `facts`, and have no text. The texts are rows of `saved_answers`,
  * where names are found and erased. Released versions therefore still open the database.

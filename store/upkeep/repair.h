@@ -16,7 +16,7 @@
 #include "store/db/db.h"
 
 /* How the file is called in aside/ that was whole before the store was shrunk. tracd looks after it
- * (daemon/upkeep/spare.h); it was changed last when it was put there. */
+ * (daemon/partners/pruning.c); it was changed last when it was put there. */
 #define SHRUNK_PREFIX "all-"
 
 struct repair {

@@ -16,10 +16,10 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include "daemon/answer/web.h"
-#include "daemon/node.h"
+#include "daemon/common/ipc.h"
+#include "daemon/indicators/internal.h"
+#include "daemon/ledger/internal.h"
 #include "daemon/pages/pages.h"
-#include "daemon/process/ipc.h"
 #include "proto/wire/limits.h"
 #include "store/derived/counted.h"
 #include "tests/bench/measure.h"
@@ -29,7 +29,7 @@
 #define FIRST_DAY 19358                      /* 2023-01-01 */
 #define ROUNDS 5
 #define ROUNDS_OF_ONE 100
-/* Devices of one reply: daemon/answer/figures.c */
+/* Devices of one reply: daemon/indicators/answers.c */
 #define PART 4096
 
 static bool author(void *ctx, const char *origin, uint64_t index, char *name)
@@ -226,7 +226,7 @@ static void ask_for(const char *dir, const char *only)
 /* --- page --- */
 
 /* What tracd-http keeps for all visitors while it is fresh. */
-static void page_facts(struct node *n, struct facts_figures *out)
+static void page_facts(struct indicators *n, struct facts_figures *out)
 {
 	struct samples took = { .count = 0 };
 	struct fault f = { 0 };
@@ -236,7 +236,7 @@ static void page_facts(struct node *n, struct facts_figures *out)
 	for (int i = 0; i < ROUNDS; i++) {
 		const int64_t start = worked_ns();
 		buffer_reset(&b);
-		must(page_figures(n, &b, &f), &f);
+		must(indicators_write_public_facts(n, &b, &f), &f);
 		samples_add(&took, worked_ns() - start);
 	}
 	if (b.failed || facts_figures_read((struct span){ b.data, b.used }, out))
@@ -268,14 +268,17 @@ static void page_ask(const char *dir)
 {
 	static const char *const query[] = { "", "department=82", "period=2025&department=82" };
 	static const uint8_t key[KEY_SIZE];
-	static struct node n;
+	static const struct settings settings;
+	static struct ledger l = { .settings = &settings };
 	struct samples took = { .count = 0 };
 	struct open_store s = store_of(dir);
 	struct facts_figures facts;
 
-	n.store = s.store;
-	n.index = s.index;
-	n.registry = registry_create("fne.example", key);
+	l.store = s.store;
+	l.index = s.index;
+	l.registry = registry_create("fne.example", key);
+	struct indicators n = { .ledger = &l, .settings = &settings, .store = l.store,
+				.registry = l.registry, .own = &l.own };
 	page_facts(&n, &facts);
 	for (int i = 0; i < ROUNDS_OF_ONE; i++) {
 		const int64_t start = worked_ns();

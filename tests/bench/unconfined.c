@@ -2,7 +2,7 @@
  * Replaces the sandbox in the tracd whose instructions are counted. Valgrind runs inside the
  * process and needs executable memory, which the sandbox forbids.
  */
-#include "daemon/process/sandbox.h"
+#include "daemon/common/sandbox.h"
 
 int sandbox_enter(enum sandbox_role role, const char *home, const char *fence, size_t memory_bytes,
 		  struct fault *f)

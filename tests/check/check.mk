@@ -1,6 +1,7 @@
 # The checks of the source read files only. check-style takes seconds.
 check-style:
 	@tests/check/includes.sh
+	@tests/check/subsystems.sh
 	@tests/check/style.sh
 	@tests/check/docs.sh
 	@tests/check/areas.sh
@@ -11,7 +12,15 @@ check-self:
 	@tests/check/self-test.sh
 	@tests/check/packages.sh
 	@tests/check/runner.sh
-check-source: check-style check-shell check-self
+# These are minimum counts, which a move of files could lower without any other error.
+check-selections:
+	@test "$$(grep -lE '^# cost:.* sanitized' tests/net/*/*.sh | wc -l)" -ge 81 || \
+		{ echo "fewer than 81 network tests run under the sanitizers" >&2; exit 1; }
+	@test "$$(grep -lE '^#include "daemon/([a-z]+)/(\1|internal)\.h"' tests/unit/test_*.c | \
+		xargs grep -LE '"daemon/(core|net|http|pages)/' | wc -l)" -ge 8 || \
+		{ echo "fewer than 8 subsystems have a unit test" >&2; exit 1; }
+	@grep -rq '<czmq\.h>' daemon/net || { echo "tracd-net must use czmq" >&2; exit 1; }
+check-source: check-style check-shell check-self check-selections
 
 # Linters, for the files that tests/check/lint-exempt.txt does not list. clang-tidy needs the
 # generated headers.
@@ -40,4 +49,5 @@ check-installed:
 	@$(PACKAGES) $(INSTALLED_PACKAGES)
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)
 
-.PHONY: check-source check-style check-shell check-self check-tree check-installed lint
+.PHONY: check-source check-style check-shell check-self check-tree check-installed \
+	check-selections lint

@@ -1,5 +1,5 @@
 /* Fuzz target for responses of multicast DNS. */
-#include "daemon/host/mdns.h"
+#include "daemon/common/mdns.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -5,17 +5,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/answer/answers.h"
-#include "daemon/process/transport.h"
+#include "daemon/query/query.h"
+#include "daemon/replication/internal.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/unpack.h"
 
 void __real_pack(const void *message, struct buffer *b);
 void __wrap_pack(const void *message, struct buffer *b);
-int __real_bundler_make(struct node *n, const Trac__LookupRequest *q, bundler_take *take, void *ctx,
-			struct fault *f);
-int __wrap_bundler_make(struct node *n, const Trac__LookupRequest *q, bundler_take *take, void *ctx,
-			struct fault *f);
+int __real_query_make_bundle(struct queries *n, const Trac__LookupRequest *q, bundler_take *take,
+			     void *ctx, struct fault *f);
+int __wrap_query_make_bundle(struct queries *n, const Trac__LookupRequest *q, bundler_take *take,
+			     void *ctx, struct fault *f);
 
 static bool lies(const char *how)
 {
@@ -63,8 +63,8 @@ void __wrap_pack(const void *message, struct buffer *b)
 }
 
 /* Whatever is asked for, it tells of the device in the variable DEVICE. */
-int __wrap_bundler_make(struct node *n, const Trac__LookupRequest *q, bundler_take *take, void *ctx,
-			struct fault *f)
+int __wrap_query_make_bundle(struct queries *n, const Trac__LookupRequest *q, bundler_take *take,
+			     void *ctx, struct fault *f)
 {
 	Trac__LookupRequest other = *q;
 	char *device[] = { getenv("DEVICE") };
@@ -72,16 +72,16 @@ int __wrap_bundler_make(struct node *n, const Trac__LookupRequest *q, bundler_ta
 		other.n_device = 1;
 		other.device = device;
 	}
-	return __real_bundler_make(n, &other, take, ctx, f);
+	return __real_query_make_bundle(n, &other, take, ctx, f);
 }
 
-void __real_transport_send(struct node *n, uint32_t link, const struct gossip *g);
-void __wrap_transport_send(struct node *n, uint32_t link, const struct gossip *g);
+void __real_replication_send(struct replication *n, uint32_t link, const struct gossip *g);
+void __wrap_replication_send(struct replication *n, uint32_t link, const struct gossip *g);
 /* Who only says that it holds all asks for nothing but the member log. */
-void __wrap_transport_send(struct node *n, uint32_t link, const struct gossip *g)
+void __wrap_replication_send(struct replication *n, uint32_t link, const struct gossip *g)
 {
 	if (lies("holds") && g->type == GOSSIP_WANT &&
 	    memcmp(g->want.log.b, registry_log(n->registry)->b, LOG_ID_SIZE))
 		return;
-	__real_transport_send(n, link, g);
+	__real_replication_send(n, link, g);
 }

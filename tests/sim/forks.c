@@ -1,5 +1,5 @@
-/* Performs the core's decisions about forked logs on logs in memory, like daemon/gossip/forks.c.
- * Both use the rules of proto/fork/fork.h. */
+/* Performs the core's decisions about forked logs on logs in memory, like
+ * daemon/replication/forks.c. Both use the rules of proto/fork/fork.h. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -123,7 +123,7 @@ static void turn(struct node *n, unsigned log, bool again)
 	fork_follow(n, log);
 }
 
-/* Tells the core the result, like daemon/gossip/forks.c and engine.c. */
+/* Tells the core the result, like daemon/replication/forks.c and engine.c. */
 static void settle(struct node *n, const struct core_effect *x, unsigned log, enum fork_word word,
 		   const struct fork_evidence *e, const struct fault *f)
 {

@@ -105,7 +105,7 @@ static unsigned words_of(const struct node *n, const struct stick *s, struct see
 	return count;
 }
 
-/* Like stick_sign(). Returns the number to leave on the stick. */
+/* Like usb_sign(). Returns the number to leave on the stick. */
 static uint64_t sign(struct node *n, struct stick *s, const struct stick_visit *v)
 {
 	const struct ram_head *h = &n->log[n->own].head[RAM_PROVED];

@@ -181,7 +181,7 @@ const struct verifier *node_verifier(const struct node *n, unsigned log);
 int node_open_head(struct node *n, unsigned log, struct checkpoint *c, struct span bytes,
 		   struct fault *f);
 
-/* --- forks.c: like store/log/evidence.h and daemon/gossip/forks.h --- */
+/* --- forks.c: like store/log/evidence.h and daemon/replication/forks.c --- */
 uint64_t fork_level(const struct ram_log *l);
 /* Handle a head or range that came with effect x and contradicts the stored log, and tell the
  * core the result. */

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "daemon/process/ipc.h"
+#include "daemon/common/ipc.h"
 
 extern char http_program[PATH_MAX];
 extern pid_t http_pid;

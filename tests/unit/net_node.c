@@ -23,7 +23,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "daemon/host/log.h"
+#include "daemon/common/log.h"
 
 char net_program[PATH_MAX];
 bool net_is_closed;

@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "daemon/process/ipc.h"
-#include "daemon/process/why.h"
+#include "daemon/common/ipc.h"
+#include "daemon/common/why.h"
 
 /* Longer than the handshake timeout, after which a silent peer is detected. */
 #define NET_WAIT_MS 60000

@@ -1,5 +1,5 @@
 /* Tests of attachments: upload and download in pieces, permissions, leftovers of a crash. */
-#include "daemon/attach/attachments.h"
+#include "daemon/attachments/internal.h"
 
 #include <fcntl.h>
 #include <setjmp.h>
@@ -15,7 +15,8 @@
 #include "tests/unit/logs.h"
 #include "tests/unit/store_help.h"
 
-static struct node node;
+static struct settings settings;
+static struct attachments attachments;
 static struct fault fault;
 static const char *dir;
 static uint8_t bytes[ATTACH_PIECE_MAX + 1000];
@@ -23,27 +24,27 @@ static uint8_t bytes[ATTACH_PIECE_MAX + 1000];
 static int set_up(void **state)
 {
 	(void)state;
-	memset(&node, 0, sizeof node);
+	attachments = (struct attachments){ .settings = &settings };
 	dir = scratch_create();
-	snprintf(node.settings.home, sizeof node.settings.home, "%s", dir);
+	snprintf(settings.home, sizeof settings.home, "%s", dir);
 	for (size_t i = 0; i < sizeof bytes; i++)
 		bytes[i] = (uint8_t)(i * 7 + i / 256);
-	assert_int_equal(attachments_create(&node, &fault), 0);
+	assert_int_equal(files_open(&attachments, &fault), 0);
 	return 0;
 }
 
 static int tear_down(void **state)
 {
 	(void)state;
-	attachments_destroy(&node);
+	files_close(&attachments);
 	scratch_remove(dir);
 	return 0;
 }
 
 static int add(const struct hash *h, uint64_t size, uint64_t offset, size_t piece)
 {
-	return attachments_add(&node, h, size, offset, (struct span){ bytes + offset, piece },
-			       &fault);
+	return attachments_add(&attachments, h, size, offset,
+			       (struct span){ bytes + offset, piece }, &fault);
 }
 
 static void refused(int rc, enum fault_code code, const char *why)
@@ -74,25 +75,27 @@ static void a_file_comes_in_pieces(void **state)
 
 	(void)state;
 	hash_bytes(bytes, sizeof bytes, &h);
-	assert_int_equal(attachments_size(&node, &h), -1);
+	assert_int_equal(attachments_size(&attachments, &h), -1);
 	assert_int_equal(add(&h, sizeof bytes, 0, ATTACH_PIECE_MAX), 0);
-	assert_int_equal(attachments_size(&node, &h), -1);
-	assert_int_equal(attachments_held(&node, &h), ATTACH_PIECE_MAX);
+	assert_int_equal(attachments_size(&attachments, &h), -1);
+	assert_int_equal(attachments_held(&attachments, &h), ATTACH_PIECE_MAX);
 	assert_int_equal(files("*.part"), 1);
 	assert_int_equal(add(&h, sizeof bytes, ATTACH_PIECE_MAX, 1000), 0);
-	assert_int_equal(attachments_size(&node, &h), sizeof bytes);
+	assert_int_equal(attachments_size(&attachments, &h), sizeof bytes);
 	assert_int_equal(files("*.part"), 0);
-	assert_int_equal(attachments_read(&node, &h, 0, back, sizeof back, &fault), sizeof back);
+	assert_int_equal(attachments_read(&attachments, &h, 0, back, sizeof back, &fault),
+			 sizeof back);
 	assert_memory_equal(back, bytes, sizeof back);
-	assert_int_equal(attachments_read(&node, &h, ATTACH_PIECE_MAX, back, 5000, &fault), 1000);
-	assert_int_equal(attachments_read(&node, &h, sizeof bytes, back, 5, &fault), 0);
-	assert_int_equal(attachments_read(&node, &h, UINT64_MAX, back, 5, &fault), 0);
+	assert_int_equal(attachments_read(&attachments, &h, ATTACH_PIECE_MAX, back, 5000, &fault),
+			 1000);
+	assert_int_equal(attachments_read(&attachments, &h, sizeof bytes, back, 5, &fault), 0);
+	assert_int_equal(attachments_read(&attachments, &h, UINT64_MAX, back, 5, &fault), 0);
 	snprintf(path, sizeof path, "%s/attachments", dir);
 	assert_int_equal(stat(path, &st), 0);
 	assert_int_equal(st.st_mode & 0777, 0700);
 	/* storing it again is allowed */
 	assert_int_equal(add(&h, sizeof bytes, 0, 10), 0);
-	assert_int_equal(attachments_size(&node, &h), sizeof bytes);
+	assert_int_equal(attachments_size(&attachments, &h), sizeof bytes);
 }
 
 static void wrong_bytes_are_no_file(void **state)
@@ -124,7 +127,7 @@ static void order_and_bounds_are_held(void **state)
 	/* refused pieces did not change the upload */
 	assert_int_equal(add(&h, sizeof bytes, 100, ATTACH_PIECE_MAX), 0);
 	assert_int_equal(add(&h, sizeof bytes, 0, 100), 0);   /* starts again */
-	assert_int_equal(attachments_held(&node, &h), 100);
+	assert_int_equal(attachments_held(&attachments, &h), 100);
 	h.b[0] ^= 1;
 	refused(add(&h, 0, 0, 1), FAULT_INPUT, "empty");
 	refused(add(&h, ATTACHMENT_BYTES_MAX + 1, 0, 1), FAULT_LIMIT, "at most");
@@ -142,13 +145,13 @@ static void many_files_come_at_once(void **state)
 	/* one of them is on its way in pieces */
 	hash_bytes(bytes, 200, &h);
 	assert_int_equal(add(&h, 200, 0, 10), 0);
-	assert_int_equal(attachments_add_all(&node, twice, 3, &fault), 0);
-	assert_int_equal(attachments_size(&node, &h), 200);
+	assert_int_equal(attachments_add_all(&attachments, twice, 3, &fault), 0);
+	assert_int_equal(attachments_size(&attachments, &h), 200);
 	assert_int_equal(files("*"), 1 + 2);
-	refused(attachments_add_all(&node, large, 2, &fault), FAULT_INPUT, "1 to");
+	refused(attachments_add_all(&attachments, large, 2, &fault), FAULT_INPUT, "1 to");
 	assert_int_equal(files("*.part"), 0);
 	hash_bytes(bytes, 400, &h);
-	assert_int_equal(attachments_size(&node, &h), 400);
+	assert_int_equal(attachments_size(&attachments, &h), 400);
 }
 
 /* The number of parallel uploads is limited; a running one is never dropped for a new one. */
@@ -176,14 +179,14 @@ static void a_start_removes_halves(void **state)
 	hash_bytes(bytes, 1000, &half);
 	assert_int_equal(add(&whole, 100, 0, 100), 0);
 	assert_int_equal(add(&half, 1000, 0, 10), 0);
-	attachments_destroy(&node);
+	files_close(&attachments);
 	assert_int_equal(files("*.part"), 0);
 	/* a partial file as left by a crash */
 	snprintf(path, sizeof path, "%s/attachments/0123.part", dir);
 	close(open(path, O_WRONLY | O_CREAT, 0600));
-	assert_int_equal(attachments_create(&node, &fault), 0);
+	assert_int_equal(files_open(&attachments, &fault), 0);
 	assert_int_equal(files("*.part"), 0);
-	assert_int_equal(attachments_size(&node, &whole), 100);
+	assert_int_equal(attachments_size(&attachments, &whole), 100);
 }
 
 static void others_may_not_read_the_folder(void **state)
@@ -191,10 +194,10 @@ static void others_may_not_read_the_folder(void **state)
 	char path[600];
 
 	(void)state;
-	attachments_destroy(&node);
+	files_close(&attachments);
 	snprintf(path, sizeof path, "%s/attachments", dir);
 	chmod(path, 0750);
-	refused(attachments_create(&node, &fault), FAULT_CONFIG, "0700");
+	refused(files_open(&attachments, &fault), FAULT_CONFIG, "0700");
 }
 
 static void readers_are_members_that_were_named(void **state)
@@ -208,27 +211,27 @@ static void readers_are_members_that_were_named(void **state)
 	test_network_init(&net, "fne.example", 1);
 	test_network_admit(&net, &a, "alpha", TRAC__ROLE__WORKSHOP, 2);
 	test_network_admit(&net, &b, "beta", TRAC__ROLE__WORKSHOP, 3);
-	node.registry = net.registry;
+	attachments.registry = net.registry;
 	hash_bytes(bytes, 100, &h);
-	refused(attachments_share(&node, &h, "alpha", false, &fault), FAULT_ABSENT, "does not have");
+	refused(attachments_share(&attachments, &h, "alpha", false, &fault), FAULT_ABSENT, "does not have");
 	assert_int_equal(add(&h, 100, 0, 100), 0);
-	refused(attachments_share(&node, &h, "gamma", false, &fault), FAULT_ABSENT, "not a member");
-	refused(attachments_share(&node, &h, "../x", false, &fault), FAULT_INPUT, "name");
-	assert_false(attachments_may_read(&node, &h, "alpha"));
-	assert_int_equal(attachments_share(&node, &h, "alpha", false, &fault), 0);
-	assert_int_equal(attachments_share(&node, &h, "beta", false, &fault), 0);
-	assert_int_equal(attachments_share(&node, &h, "beta", false, &fault), 0);
-	assert_int_equal(attachments_readers(&node, &h, &r, &fault), 0);
+	refused(attachments_share(&attachments, &h, "gamma", false, &fault), FAULT_ABSENT, "not a member");
+	refused(attachments_share(&attachments, &h, "../x", false, &fault), FAULT_INPUT, "name");
+	assert_false(attachments_may_read(&attachments, &h, "alpha"));
+	assert_int_equal(attachments_share(&attachments, &h, "alpha", false, &fault), 0);
+	assert_int_equal(attachments_share(&attachments, &h, "beta", false, &fault), 0);
+	assert_int_equal(attachments_share(&attachments, &h, "beta", false, &fault), 0);
+	assert_int_equal(attachments_readers(&attachments, &h, &r, &fault), 0);
 	assert_int_equal(r.count, 2);
-	assert_true(attachments_may_read(&node, &h, "beta"));
-	assert_false(attachments_may_read(&node, &h, "bet"));
+	assert_true(attachments_may_read(&attachments, &h, "beta"));
+	assert_false(attachments_may_read(&attachments, &h, "bet"));
 	/* permissions survive a restart, and their file is not listed as an attachment */
-	attachments_destroy(&node);
-	assert_int_equal(attachments_create(&node, &fault), 0);
-	assert_true(attachments_may_read(&node, &h, "alpha"));
-	assert_int_equal(attachments_share(&node, &h, "alpha", true, &fault), 0);
-	assert_false(attachments_may_read(&node, &h, "alpha"));
-	assert_true(attachments_may_read(&node, &h, "beta"));
+	files_close(&attachments);
+	assert_int_equal(files_open(&attachments, &fault), 0);
+	assert_true(attachments_may_read(&attachments, &h, "alpha"));
+	assert_int_equal(attachments_share(&attachments, &h, "alpha", true, &fault), 0);
+	assert_false(attachments_may_read(&attachments, &h, "alpha"));
+	assert_true(attachments_may_read(&attachments, &h, "beta"));
 	test_member_clear(&a);
 	test_member_clear(&b);
 	test_network_clear(&net);
@@ -244,11 +247,11 @@ static void the_list_is_in_order_and_in_pages(void **state)
 		hash_bytes(bytes, size, &h);
 		assert_int_equal(add(&h, size, 0, size), 0);
 	}
-	while ((got = attachments_list(&node, &after, page, 3, &fault)) > 0) {
+	while ((got = attachments_list(&attachments, &after, page, 3, &fault)) > 0) {
 		for (int i = 0; i < got; i++) {
 			assert_true(memcmp(after.b, page[i].b, HASH_SIZE) < 0);
 			after = page[i];
-			assert_true(attachments_size(&node, &page[i]) > 0);
+			assert_true(attachments_size(&attachments, &page[i]) > 0);
 		}
 		total += got;
 	}

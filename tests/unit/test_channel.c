@@ -11,7 +11,7 @@
 #include <cmocka.h>
 #include <event2/event.h>
 
-#include "daemon/process/channel.h"
+#include "daemon/common/channel.h"
 
 #define MESSAGE_MAX 100000
 #define QUEUE_MAX 400000

@@ -1,5 +1,5 @@
 /* Tests of commitments for beneficiaries, whose keys can be destroyed. */
-#include "daemon/answer/commitments.h"
+#include "daemon/privacy/internal.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -13,12 +13,12 @@
 
 #include <cmocka.h>
 
-#include "daemon/record/hash_key.h"
 #include "proto/note/hmac.h"
 #include "store/files/keyfile.h"
 #include "tests/unit/store_help.h"
 
-static struct node node;
+static struct settings settings;
+static struct privacy privacy;
 static struct fault fault;
 static const char *dir;
 static char path[700];
@@ -36,22 +36,24 @@ static void write_key(const char *name, uint8_t first)
 static int set_up(void **state)
 {
 	(void)state;
-	memset(&node, 0, sizeof node);
+	privacy = (struct privacy){ .settings = &settings };
 	dir = scratch_create();
-	snprintf(node.settings.home, sizeof node.settings.home, "%s", dir);
+	snprintf(settings.home, sizeof settings.home, "%s", dir);
+	strcpy(settings.network, "fne.example");
+	strcpy(settings.member, "alpha");
 	snprintf(path, sizeof path, "%s/keys", dir);
 	assert_int_equal(mkdir(path, 0700), 0);
 	write_key("sign.key", 1);
-	assert_int_equal(hash_key_open(&node, &fault), 0);
-	assert_int_equal(commitments_create(&node, &fault), 0);
+	assert_non_null(privacy.keys = keys_open(&settings, &fault));
+	assert_int_equal(commitments_create(&privacy, &fault), 0);
 	return 0;
 }
 
 static int tear_down(void **state)
 {
 	(void)state;
-	commitments_destroy(&node);
-	hash_key_close(&node);
+	commitments_destroy(&privacy);
+	keys_close(privacy.keys);
 	scratch_remove(dir);
 	return 0;
 }
@@ -80,7 +82,7 @@ static struct tied make(const uint8_t token[TOKEN_SIZE], uint8_t event)
 {
 	struct tied t = { .event = { event } };
 
-	assert_int_equal(commitments_make(&node, token, &t, &fault), 0);
+	assert_int_equal(commitments_make(&privacy, token, &t, &fault), 0);
 	return t;
 }
 
@@ -91,7 +93,7 @@ static void each_event_has_its_own_commitment(void **state)
 	struct stat st;
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	a = make(token, 1);
 	b = make(token, 2);
 	again = make(token, 1);
@@ -100,14 +102,14 @@ static void each_event_has_its_own_commitment(void **state)
 	/* events without an id never share a commitment */
 	assert_memory_not_equal(make(token, 0).commitment, make(token, 0).commitment,
 				COMMITMENT_SIZE);
-	assert_int_equal(commitments_list(&node, token, list, 4, &fault), 4);
+	assert_int_equal(commitments_list(&privacy, token, list, 4, &fault), 4);
 	assert_memory_equal(&list[1], &b, sizeof b);
 	assert_int_equal(stat(key_file(), &st), 0);
 	assert_int_equal(st.st_mode & 0777, 0600);
 	/* after a restart */
-	commitments_destroy(&node);
-	assert_int_equal(commitments_create(&node, &fault), 0);
-	assert_int_equal(commitments_list(&node, token, list, 4, &fault), 4);
+	commitments_destroy(&privacy);
+	assert_int_equal(commitments_create(&privacy, &fault), 0);
+	assert_int_equal(commitments_list(&privacy, token, list, 4, &fault), 4);
 	assert_memory_equal(&list[0], &a, sizeof a);
 }
 
@@ -120,7 +122,7 @@ static int check(uint8_t commitment[COMMITMENT_SIZE])
 	given.commitment = (ProtobufCBinaryData){ COMMITMENT_SIZE, commitment };
 	event.body_case = TRAC__EVENT__BODY_MADE_AVAILABLE;
 	event.made_available = &given;
-	return hash_key_check(&node, &event, &fault);
+	return keys_check_commitment(privacy.keys, &event, &fault);
 }
 
 /* Who writes the hash of a name instead has it refused. */
@@ -131,15 +133,15 @@ static void only_own_commitments_are_recorded(void **state)
 	struct tied t;
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	t = make(token, 1);
 	assert_int_equal(check(t.commitment), 0);
 	hash_bytes("Aline Kowalczyk", 15, &name);
 	assert_int_equal(check(name.b), -1);
 	/* the signing key was changed, and the next start finds the key for hashes */
 	write_key("sign.key", 2);
-	hash_key_close(&node);
-	assert_int_equal(hash_key_open(&node, &fault), 0);
+	keys_close(privacy.keys);
+	assert_non_null(privacy.keys = keys_open(&settings, &fault));
 	assert_int_equal(check(t.commitment), 0);
 }
 
@@ -150,7 +152,7 @@ static void older_keys_keep_their_commitments(void **state)
 	struct tied t;
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	make(token, 1);
 	int fd = open(key_file(), O_WRONLY);
 	assert_int_equal(pwrite(fd, key, sizeof key, EVENT_ID_SIZE), sizeof key);
@@ -187,7 +189,7 @@ static void the_token_is_on_no_disk(void **state)
 	char hex[2 * TOKEN_SIZE + 1];
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	make(token, 1);
 	hex_write(hex, token, sizeof token);
 	int fd = open(key_file(), O_RDONLY);
@@ -206,19 +208,19 @@ static void forgetting_destroys(void **state)
 	struct tied t = { .event = { 3 } };
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	make(token, 1);
 	make(token, 2);
 	int fd = open(key_file(), O_RDONLY);
-	assert_int_equal(commitments_forget(&node, token, &fault), 2);
+	assert_int_equal(commitments_forget(&privacy, token, &fault), 2);
 	assert_null(key_file());
 	assert_int_equal(read(fd, content, sizeof content), sizeof zero);
 	assert_memory_equal(content, zero, sizeof zero);
 	close(fd);
-	assert_int_equal(commitments_forget(&node, token, &fault), -1);
+	assert_int_equal(commitments_forget(&privacy, token, &fault), -1);
 	assert_int_equal(fault.code, FAULT_ABSENT);
-	assert_int_equal(commitments_make(&node, token, &t, &fault), -1);
-	assert_int_equal(commitments_list(&node, token, &t, 1, &fault), -1);
+	assert_int_equal(commitments_make(&privacy, token, &t, &fault), -1);
+	assert_int_equal(commitments_list(&privacy, token, &t, 1, &fault), -1);
 }
 
 /* A power failure after the keys were overwritten, but before the file was deleted. */
@@ -229,16 +231,16 @@ static void forgetting_goes_on_past_a_crash(void **state)
 	int fd;
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	make(token, 1);
 	make(token, 2);
 	fd = open(key_file(), O_WRONLY);
 	assert_int_equal(write(fd, zeros, sizeof zeros), sizeof zeros);
 	close(fd);
-	assert_int_equal(commitments_list(&node, token, list, 4, &fault), -1);
+	assert_int_equal(commitments_list(&privacy, token, list, 4, &fault), -1);
 	assert_int_equal(fault.code, FAULT_ABSENT);
 	assert_null(key_file());
-	assert_int_equal(commitments_make(&node, token, &t, &fault), -1);
+	assert_int_equal(commitments_make(&privacy, token, &t, &fault), -1);
 }
 
 static void a_torn_key_is_none(void **state)
@@ -247,17 +249,17 @@ static void a_torn_key_is_none(void **state)
 	struct tied list[3], a, b;
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	a = make(token, 1);
 	int fd = open(key_file(), O_WRONLY | O_APPEND);
 	assert_int_equal(write(fd, "half a key", 10), 10);
 	close(fd);
-	assert_int_equal(commitments_list(&node, token, list, 3, &fault), 1);
+	assert_int_equal(commitments_list(&privacy, token, list, 3, &fault), 1);
 	b = make(token, 2);
-	assert_int_equal(commitments_list(&node, token, list, 3, &fault), 2);
+	assert_int_equal(commitments_list(&privacy, token, list, 3, &fault), 2);
 	assert_memory_equal(&list[0], &a, sizeof a);
 	assert_memory_equal(&list[1], &b, sizeof b);
-	assert_int_equal(commitments_forget(&node, token, &fault), 2);
+	assert_int_equal(commitments_forget(&privacy, token, &fault), 2);
 	assert_null(key_file());
 }
 
@@ -267,17 +269,17 @@ static void keys_of_a_token_are_bounded(void **state)
 	struct tied t = { .event = { 0 } };
 
 	(void)state;
-	assert_int_equal(commitments_draw(&node, token, &fault), 0);
+	assert_int_equal(commitments_draw(&privacy, token, &fault), 0);
 	for (unsigned i = 0; i < TOKEN_KEYS_MAX; i++) {
 		t.event[0] = 1;
 		t.event[1] = (uint8_t)i;
 		t.event[2] = (uint8_t)(i >> 8);
-		assert_int_equal(commitments_make(&node, token, &t, &fault), 0);
+		assert_int_equal(commitments_make(&privacy, token, &t, &fault), 0);
 	}
 	t.event[0] = 2;
-	assert_int_equal(commitments_make(&node, token, &t, &fault), -1);
+	assert_int_equal(commitments_make(&privacy, token, &t, &fault), -1);
 	assert_int_equal(fault.code, FAULT_LIMIT);
-	assert_int_equal(commitments_forget(&node, token, &fault), TOKEN_KEYS_MAX);
+	assert_int_equal(commitments_forget(&privacy, token, &fault), TOKEN_KEYS_MAX);
 }
 
 #define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -294,8 +296,8 @@ static void an_alias_is_of_one_name(void **state)
 	(void)state;
 	for (unsigned i = 0; i < sizeof pair / sizeof *pair; i++) {
 		struct alias one, other;
-		hash_key_alias(&node, pair[i].one, &one);
-		hash_key_alias(&node, pair[i].other, &other);
+		keys_make_alias(privacy.keys, pair[i].one, &one);
+		keys_make_alias(privacy.keys, pair[i].other, &other);
 		assert_int_equal(strcmp(one.text, other.text) == 0, pair[i].same);
 	}
 }

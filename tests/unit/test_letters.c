@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/process/seal.h"
+#include "daemon/common/seal.h"
 #include "proto/note/secret.h"
 #include "tests/unit/logs.h"
 

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/host/log.h"
+#include "daemon/common/log.h"
 
 static int real_stderr;
 static FILE *captured;

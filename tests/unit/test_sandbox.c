@@ -28,7 +28,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/process/sandbox.h"
+#include "daemon/common/sandbox.h"
 
 #if defined(__has_feature)
 #if __has_feature(address_sanitizer)

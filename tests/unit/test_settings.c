@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/host/log.h"
+#include "daemon/common/log.h"
 #include "proto/members/policy.h"
 #include "proto/wire/member.pb-c.h"
 #include "store/home/settings.h"

@@ -17,7 +17,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/process/spawner.h"
+#include "daemon/runtime/spawner.h"
 
 #define WAIT_MS 10000
 

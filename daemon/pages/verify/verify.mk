@@ -1,4 +1,4 @@
-# The page /verify as one file, and as bytes in libdaemon.a, because tracd-http may open no file.
+# The page /verify as one file, and as bytes in libpages.a, because tracd-http may open no file.
 VERIFY = daemon/pages/verify
 COMMON_STYLE = $(BUILD)/gen/daemon/pages/assets/whole.css
 $(BUILD)/verify.html: $(VERIFY)/build.sh $(COMMON_STYLE) \
@@ -12,4 +12,4 @@ $(BUILD)/gen/$(VERIFY)/page.c: $(BUILD)/verify.html
 		od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g'; \
 		echo '};'; \
 		echo 'const unsigned pages_verify_html_len = sizeof pages_verify_html;'; } >$@
-$(BUILD)/libdaemon.a: $(BUILD)/obj/gen/$(VERIFY)/page.o
+$(BUILD)/libpages.a: $(BUILD)/obj/gen/$(VERIFY)/page.o

@@ -1,0 +1,115 @@
+/* This is the state of the subsystem, and what its files share. No other directory includes it. */
+#ifndef TRAC_INDICATORS_INTERNAL_H
+#define TRAC_INDICATORS_INTERNAL_H
+
+#include "daemon/indicators/indicators.h"
+#include "proto/wire/control.pb-c.h"
+#include "store/derived/coverage.h"
+
+struct indicators {
+	struct runtime *runtime;
+	struct keys *keys;
+	struct ledger *ledger;
+	struct replication *replication;
+	struct privatedb *privatedb;
+	struct record *record;
+	struct queries *queries;
+	const struct settings *settings;
+	struct store *store;
+	struct registry *registry;
+	const struct own_log *own;
+
+	struct snapshot *snapshot; /* These two are NULL until they are requested. */
+	struct difference *difference;
+	struct reporting *reporting; /* This is NULL unless reports are being written. */
+	unsigned next_month;         /* This month is reported next. It is 0 if none is due. */
+	bool has_moved_households;   /* Entries may have been emptied since the last reports. */
+	unsigned households_until;   /* The public pages have the households up to this month. */
+	unsigned households_asked;   /* Other hubs are being asked for this month. */
+	int64_t households_asked_ms;
+};
+
+/* A handler writes one packed Reply. */
+typedef void request_handler(struct indicators *self, const Trac__Request *q, struct buffer *b);
+struct snapshot;
+
+/* --- indicators.c --- */
+
+/* Lists the workshops whose logs this node holds. Without memory, the list stays empty. */
+void suppliers_list(const struct indicators *self, struct txn *t, Trac__IndicatorReply *reply);
+void suppliers_clear(Trac__IndicatorReply *reply);
+/* What has left all the same. */
+request_handler answer_exposure;
+
+/* --- answers.c --- */
+
+/* The figures, and the devices that one of them counted. */
+request_handler answer_indicators;
+request_handler answer_explain;
+
+/* --- snapshot.c --- */
+
+/* The figures of this horizon; listed: with what each device counts for. NULL: refused; FAULT_BUSY:
+ * not all are computed yet, ask again. */
+struct snapshot *snapshot_find(struct indicators *self, struct span text, bool listed,
+			       struct fault *f);
+/* Begins to read their counters, for figures_sum(). End it with txn_abort(). */
+struct txn *snapshot_begin(struct snapshot *h, struct fault *f);
+/* The frame of the sums, and the time and logs for the answer, as query_read_log_sizes() has
+ * them. */
+void snapshot_frame(const struct snapshot *h, struct figure_frame *out);
+/* Adds the workshops that were silent then. t: a transaction of the node's store. */
+int snapshot_silent(const struct snapshot *h, struct txn *t, struct backlog *b, struct fault *f);
+int64_t snapshot_ms(const struct snapshot *h);
+unsigned snapshot_read(const struct snapshot *h, struct horizon *row, unsigned room);
+/* Gives back the room of figures that nobody asked for during the last ten minutes. */
+void snapshot_expire(struct indicators *self);
+void snapshot_destroy(struct indicators *self);
+void difference_destroy(struct indicators *self);
+/* Computes a part of the figures of a horizon, or makes one of now, and says how much is left; and
+ * what changed between two horizons, in parts. */
+request_handler answer_horizon;
+request_handler answer_difference;
+
+/* --- own_counters.c --- */
+
+/* An authority without other members has nobody to report to, and counts like a workshop. */
+bool own_counters_is_only_member(const struct indicators *self);
+/* Whether the node's indicators use its own rows. A hub reads its sums like those of others. */
+bool own_counters_are_used(const struct indicators *self);
+/* Begins a transaction whose counters include the households of the query's months. The caller must
+ * abort it. Call ledger_count_now() first. FAULT_BUSY: much is still to be computed; ask again. */
+struct txn *own_counters_begin(struct indicators *self, const struct figures_query *q,
+			       struct fault *f);
+/* The rules by which events count with their households. Test reader->fault after using them. */
+struct figures_rules own_counters_rules(struct indicators *self, struct recipients_reader *reader);
+/* Saves changed blocks for a few milliseconds. Call it when all entries are counted. Returns 1 if
+ * more are due, 0 if not, or -1. */
+int own_counters_catch_up(struct indicators *self, struct fault *f);
+/* The same, but it leaves no changed block unsaved. */
+int own_counters_save_all(struct indicators *self, struct fault *f);
+/* Appends bytes that change whenever a block with households of these months is saved. */
+int own_counters_write_version(struct indicators *self, int first_month, int last_month,
+			       struct buffer *out, struct fault *f);
+/* Whether the saved sums still include a row of recipients that was changed or deleted. */
+bool own_counters_are_outdated(struct indicators *self);
+/* Call this before the recipient of that event is deleted, so that its month keeps its totals. It
+ * needs ledger_count_now() before, and privatedb_commit() afterwards. */
+int own_counters_retain(struct indicators *self, struct txn *t, struct position at,
+			struct fault *f);
+
+/* --- reports.c --- */
+
+/* Counts the current month of those steps again, because entries may move. */
+void hand_overs_restart(struct indicators *self);
+/* Ends those steps. */
+void hand_overs_cancel(struct indicators *self);
+
+/* --- public_figures.c --- */
+
+/* Counts the households of the last month on each 10th; call it now and then. */
+void page_households_update(struct indicators *self);
+/* Appends the text that is kept of them; none: there is none yet. */
+int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f);
+
+#endif

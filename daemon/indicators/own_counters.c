@@ -1,0 +1,436 @@
+/*
+ * The indicators of a workshop for its own people, which include its households.
+ *
+ * The store counts devices without households, because copies of it leave the workshop. What the
+ * households add (store/derived/kept.h) is kept in the private database, encrypted like the
+ * recipients: once for each block of entries, and summed by month. A question reads the months. It
+ * computes only the blocks whose stamp has changed since they were saved, so its answer is exact
+ * after any crash, restore or repair of either database.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/random.h"
+#include "daemon/common/seal.h"
+#include "daemon/indicators/internal.h"
+#include "proto/wire/array.h"
+#include "proto/wire/deriving.h"
+#include "store/derived/cells.h"
+#include "store/derived/kept.h"
+#include "store/derived/named.h"
+#include "store/private/own_counters.h"
+
+/* A row is a nonce, from which its key is derived, and the ciphertext. The padding hides how many
+ * kinds of households a small block has. */
+#define NONCE_SIZE 16
+#define PADDING 768
+#define ROW_MAX ((size_t)1 << 29)
+#define KEY_OF_SUMS 'h'
+/* So many changed blocks are not worth a durable write. Each takes a question about 5 ms. */
+#define UNSAVED_MAX 2
+/* A question that finds more changed blocks saves some first, for this long. */
+#define ASKED_UNSAVED_MAX 8
+#define ASKED_MS 40
+#define SLICE_MS 8
+/* Events with one id: an event and its copies, in the logs of several epochs. */
+#define COPIES_MAX 32
+
+struct block {
+	uint64_t number;
+	uint64_t stamp; /* in the store; 0: the store no longer has the block */
+};
+
+struct blocks {
+	unsigned count, room;
+	struct block *at; /* owned; ascending */
+	bool failed;
+};
+
+struct counting {
+	struct indicators *indicators;
+	struct private_db *db;
+	struct txn *txn;
+	struct blocks in_store, changed;
+	unsigned compared; /* blocks of in_store */
+	bool has_expired;  /* a changed block includes an outdated row of recipients */
+	struct kept_sums *difference;
+	int sign; /* with which add_sealed() adds */
+	bool is_unreadable, has_lost_forgotten;
+};
+
+static int no_memory(struct fault *f)
+{
+	return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
+}
+
+bool own_counters_is_only_member(const struct indicators *self)
+{
+	return keys_member_signer(self->keys) && registry_count(self->registry) == 1;
+}
+
+bool own_counters_are_used(const struct indicators *self)
+{
+	return self->settings->role == TRAC__ROLE__WORKSHOP || own_counters_is_only_member(self);
+}
+
+struct figures_rules own_counters_rules(struct indicators *self, struct recipients_reader *reader)
+{
+	struct figures_rules rules = ledger_counting_rules(self->ledger);
+	rules.whole = recipients_complete_event;
+	rules.whole_ctx = reader;
+	return rules;
+}
+
+/* --- encryption --- */
+
+static int seal(struct indicators *self, struct buffer *plain, struct buffer *out, struct fault *f)
+{
+	static const uint8_t zeros[NONCE_SIZE + LOCK_BYTES];
+	uint8_t key[HMAC_SIZE];
+	while (plain->used % PADDING && !plain->failed)
+		write_u8(plain, 0);
+	write_bytes(out, zeros, sizeof zeros);
+	write_bytes(out, plain->data, plain->used);
+	if (plain->failed || out->failed)
+		return no_memory(f);
+	if (random_salt(out->data, NONCE_SIZE, f) < 0)
+		return -1;
+	keys_hash(self->keys, KEY_OF_SUMS, out->data, key);
+	lock_make(key, (struct span){ plain->data, plain->used }, out->data + NONCE_SIZE);
+	secret_wipe(key, sizeof key);
+	return 0;
+}
+
+static int add_sealed(void *ctx, struct span sealed, struct fault *f)
+{
+	struct counting *c = ctx;
+	uint8_t key[HMAC_SIZE], *plain = malloc(sealed.size + 1);
+	if (!plain)
+		return no_memory(f);
+	c->is_unreadable = sealed.size <= NONCE_SIZE + LOCK_BYTES;
+	if (!c->is_unreadable) {
+		const struct span locked = { sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE };
+		keys_hash(c->indicators->keys, KEY_OF_SUMS, sealed.data, key);
+		c->is_unreadable = lock_open(key, locked, plain) < 0;
+		secret_wipe(key, sizeof key);
+	}
+	const struct span sums = { plain, sealed.size - NONCE_SIZE - LOCK_BYTES };
+	const int rc = c->is_unreadable ? fault_set(f, FAULT_BUSY,
+						    "cannot read the counters of "
+						    "the indicators")
+					: kept_sums_read(c->difference, sums, c->sign, f);
+	free(plain);
+	return rc;
+}
+
+static int add_saved(struct counting *c, enum counter_table table, int64_t first, int64_t last,
+		     int sign, struct fault *f)
+{
+	c->sign = sign;
+	return counter_sums_select(c->db, table, first, last, add_sealed, c, f);
+}
+
+/* --- finding the changed blocks --- */
+
+static void add_block(void *ctx, uint64_t number, uint64_t stamp)
+{
+	struct blocks *b = ctx;
+	if (ARRAY_MORE(b->at, b->count, b->room))
+		b->at[b->count++] = (struct block){ number, stamp };
+	else
+		b->failed = true;
+}
+
+/* The blocks of the store up to this number were never saved. */
+static void add_unsaved(struct counting *c, uint64_t end)
+{
+	for (; c->compared < c->in_store.count; c->compared++) {
+		const struct block *b = &c->in_store.at[c->compared];
+		if (b->number >= end)
+			return;
+		add_block(&c->changed, b->number, b->stamp);
+	}
+}
+
+static void compare_saved(void *ctx, uint64_t number, uint64_t stamp)
+{
+	struct counting *c = ctx;
+	add_unsaved(c, number);
+	const bool exists = c->compared < c->in_store.count
+			    && c->in_store.at[c->compared].number == number;
+	const uint64_t now = exists ? c->in_store.at[c->compared++].stamp : 0;
+	if (!exists || now != stamp)
+		add_block(&c->changed, number, now);
+	c->has_expired |= stamp == 0;
+}
+
+static int find_changed(struct counting *c, struct fault *f)
+{
+	const struct indicators *self = c->indicators;
+	for (uint32_t log = 1, last = log_last(c->txn); log <= last; log++) {
+		const struct member *m = log_author(self->registry, c->txn, log);
+		if (log == self->own->number || (m && !strcmp(m->name, self->settings->member)))
+			kept_blocks(c->txn, log, add_block, &c->in_store);
+	}
+	/* Without households, the indicators do not depend on the private database. */
+	if (!(c->db = privatedb_read(self->privatedb, f)))
+		return c->in_store.count > 0 ? -1 : 0;
+	if (counter_stamps_select(c->db, compare_saved, c, f) < 0)
+		return -1;
+	add_unsaved(c, UINT64_MAX);
+	return c->in_store.failed || c->changed.failed ? no_memory(f) : 0;
+}
+
+static int expire_event(struct counting *c, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct position at[COPIES_MAX];
+	const unsigned count = index_find(ledger_index(c->indicators->ledger), c->txn, KEY_EVENT,
+					  id, EVENT_ID_SIZE, at, COPIES_MAX);
+	if (count > COPIES_MAX && counters_delete_all(c->db, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < count && i < COPIES_MAX; i++) {
+		if (counter_block_expire(c->db, kept_block_of(at[i]), f) < 0)
+			return -1;
+	}
+	return counter_change_delete(c->db, id, f);
+}
+
+/* Expires the blocks of the rows of recipients that have changed. */
+static int expire_blocks(struct counting *c, struct fault *f)
+{
+	uint8_t id[EVENT_ID_SIZE];
+	struct fault ignored; /* find_changed() reports it */
+	c->db = privatedb_read(c->indicators->privatedb, &ignored);
+	int rc = c->db ? counter_change_get(c->db, id, f) : 0;
+	if (rc <= 0)
+		return rc;
+	if (private_begin(c->db, f) < 0)
+		return -1;
+	while (rc > 0)
+		rc = expire_event(c, id, f) < 0 ? -1 : counter_change_get(c->db, id, f);
+	return private_end(c->db, rc, f);
+}
+
+bool own_counters_are_outdated(struct indicators *self)
+{
+	uint8_t id[EVENT_ID_SIZE];
+	struct fault ignored; /* the next question reports it */
+	struct private_db *db = privatedb_read(self->privatedb, &ignored);
+	return db && own_counters_are_used(self) && counter_change_get(db, id, &ignored) > 0;
+}
+
+static int counting_begin(struct counting *c, struct indicators *self, struct fault *f)
+{
+	*c = (struct counting){ .indicators = self, .difference = kept_sums_create() };
+	if (!c->difference)
+		return no_memory(f);
+	c->txn = txn_begin(self->store, false, f);
+	return !c->txn || expire_blocks(c, f) < 0 ? -1 : find_changed(c, f);
+}
+
+/* Sums that another key has encrypted are deleted, and computed again. */
+static void counting_end(struct counting *c)
+{
+	struct fault ignored; /* then the next attempt fails in the same way */
+	if (c->is_unreadable)
+		counters_delete_all(c->db, &ignored);
+	if (c->has_lost_forgotten)
+		counter_forgotten_delete_all(c->db, &ignored);
+	txn_abort(c->txn);
+	kept_sums_destroy(c->difference);
+	free(c->in_store.at);
+	free(c->changed.at);
+}
+
+/* --- computing --- */
+
+/* Writes the current sums of a block, and adds by how much they differ from the saved ones. */
+static int recount(struct counting *c, const struct block *b, struct buffer *sums, struct fault *f)
+{
+	struct recipients_reader reader = { .privatedb = c->indicators->privatedb };
+	const struct figures_rules rules = own_counters_rules(c->indicators, &reader);
+	struct kept_sums *now = kept_sums_create();
+	int rc = now ? 0 : no_memory(f);
+	if (rc == 0 && b->stamp)
+		rc = kept_sums_add_block(now, ledger_figures(c->indicators->ledger), c->txn, &rules,
+					 b->number, f);
+	if (reader.fault.code) {
+		*f = reader.fault;
+		rc = -1;
+	}
+	buffer_reset(sums);
+	if (rc == 0)
+		kept_sums_write(now, -1, sums);
+	kept_sums_destroy(now);
+	if (rc < 0 || sums->failed)
+		return rc < 0 ? -1 : no_memory(f);
+	if (kept_sums_read(c->difference, (struct span){ sums->data, sums->used }, 1, f) < 0)
+		return -1;
+	return add_saved(c, COUNTER_BLOCKS, (int64_t)b->number, (int64_t)b->number, -1, f);
+}
+
+static int save_block(struct counting *c, const struct block *b, struct fault *f)
+{
+	struct buffer sums = { .max = ROW_MAX }, sealed = { .max = ROW_MAX };
+	int rc = recount(c, b, &sums, f) < 0 ? -1 : seal(c->indicators, &sums, &sealed, f);
+	if (rc == 0)
+		rc = counter_block_put(c->db, b->number, b->stamp,
+				       (struct span){ sealed.data, sealed.used }, f);
+	buffer_clear(&sums);
+	buffer_clear(&sealed);
+	return rc;
+}
+
+static int save_month(struct counting *c, enum counter_table table, int month, struct fault *f)
+{
+	struct buffer sums = { .max = ROW_MAX }, sealed = { .max = ROW_MAX };
+	if (add_saved(c, table, month, month, 1, f) < 0)
+		return -1;
+	kept_sums_write(c->difference, month, &sums);
+	int rc = seal(c->indicators, &sums, &sealed, f);
+	if (rc == 0)
+		rc = (table == COUNTER_MONTHS ? counter_month_put : counter_forgotten_put)(
+			c->db, month, (struct span){ sealed.data, sealed.used }, f);
+	buffer_clear(&sums);
+	buffer_clear(&sealed);
+	return rc;
+}
+
+/* Saves changed blocks and their months in one transaction. Returns how many are left, or -1. */
+static int save_changed(struct counting *c, int ms, struct fault *f)
+{
+	const int64_t end = clock_mono_ms() + ms;
+	unsigned saved = 0;
+	int rc = 0, month = -1;
+	if (private_begin(c->db, f) < 0)
+		return -1;
+	do
+		rc = save_block(c, &c->changed.at[saved++], f);
+	while (rc == 0 && saved < c->changed.count && clock_mono_ms() < end);
+	while (rc == 0 && (month = kept_sums_next_month(c->difference, month)) >= 0)
+		rc = save_month(c, COUNTER_MONTHS, month, f);
+	return private_end(c->db, rc, f) < 0 ? -1 : (int)(c->changed.count - saved);
+}
+
+/* Saves some blocks if more than `most` have changed. Returns how many are left then, or -1. */
+static int save_if_many(struct indicators *self, unsigned most, int ms, struct fault *f)
+{
+	struct counting c;
+	int rc = counting_begin(&c, self, f);
+	if (rc == 0 && (c.changed.count > most || c.has_expired)
+	    && cells_lack(ledger_index(self->ledger), c.txn) == 0)
+		rc = save_changed(&c, ms, f);
+	counting_end(&c);
+	return rc;
+}
+
+int own_counters_catch_up(struct indicators *self, struct fault *f)
+{
+	if (!own_counters_are_used(self))
+		return 0;
+	const int left = save_if_many(self, UNSAVED_MAX, SLICE_MS, f);
+	return left > 0 ? 1 : left;
+}
+
+int own_counters_save_all(struct indicators *self, struct fault *f)
+{
+	const int left = save_if_many(self, 0, SLICE_MS, f);
+	return left > 0 ? 1 : left;
+}
+
+int own_counters_retain(struct indicators *self, struct txn *t, struct position at, struct fault *f)
+{
+	struct recipients_reader reader = { .privatedb = self->privatedb };
+	const struct figures_rules rules = own_counters_rules(self, &reader);
+	struct counting c = { .indicators = self, .db = privatedb_write(self->privatedb, f) };
+	if (!c.db)
+		return -1;
+	c.difference = kept_sums_create();
+	int rc = c.difference ? kept_sums_add_stated(c.difference, ledger_figures(self->ledger), t,
+						     &rules, at, f)
+			      : no_memory(f);
+	if (reader.fault.code) {
+		*f = reader.fault;
+		rc = -1;
+	}
+	const int month = rc == 0 ? kept_sums_next_month(c.difference, -1) : -1;
+	if (month >= 0)
+		rc = save_month(&c, COUNTER_FORGOTTEN, month, f);
+	kept_sums_destroy(c.difference);
+	return rc;
+}
+
+/* Each save of a month has a new nonce, also if its sums are the same. */
+static int write_nonce(void *out, struct span sealed, struct fault *f)
+{
+	(void)f;
+	write_bytes(out, sealed.data, sealed.size < NONCE_SIZE ? sealed.size : NONCE_SIZE);
+	return 0;
+}
+
+int own_counters_write_version(struct indicators *self, int first_month, int last_month,
+			       struct buffer *out, struct fault *f)
+{
+	struct private_db *db = privatedb_read(self->privatedb, f);
+	if (!db)
+		return -1;
+	return counter_sums_select(db, COUNTER_MONTHS, first_month, last_month, write_nonce, out,
+				   f);
+}
+
+/* --- answering --- */
+
+static int add_forgotten(struct counting *c, int from_month, int to_month, struct fault *f)
+{
+	const int rc = add_saved(c, COUNTER_FORGOTTEN, from_month, to_month, 1, f);
+	c->has_lost_forgotten = c->is_unreadable;
+	return rc;
+}
+
+/* Adds the saved months, and what has changed since. */
+static int sum_up(struct counting *c, int from_month, int to_month, struct fault *f)
+{
+	struct buffer sums = { .max = ROW_MAX };
+	if (private_begin_read(c->db, f) < 0)
+		return -1;
+	int rc = add_saved(c, COUNTER_MONTHS, from_month, to_month, 1, f);
+	if (rc == 0)
+		rc = add_forgotten(c, from_month, to_month, f);
+	for (unsigned i = 0; rc == 0 && i < c->changed.count; i++)
+		rc = recount(c, &c->changed.at[i], &sums, f);
+	buffer_clear(&sums);
+	return private_end(c->db, rc, f);
+}
+
+struct txn *own_counters_begin(struct indicators *self, const struct figures_query *q,
+			       struct fault *f)
+{
+	const int to_month = q->to_month ? q->to_month : UINT16_MAX;
+	struct counting c;
+	struct fault ignored; /* on a full disk, all changed blocks are computed for this answer */
+	struct txn *t = NULL;
+	if (!own_counters_are_used(self))
+		return txn_begin(self->store, false, f);
+	int rc = counting_begin(&c, self, f);
+	if (rc == 0 && (c.changed.count > ASKED_UNSAVED_MAX || c.has_expired)) {
+		counting_end(&c);
+		if (save_if_many(self, 0, ASKED_MS, &ignored) > ASKED_UNSAVED_MAX) {
+			fault_words(f, FAULT_BUSY, deriving_hand_overs);
+			return NULL;
+		}
+		rc = counting_begin(&c, self, f);
+	}
+	if (rc == 0 && c.db)
+		rc = sum_up(&c, q->from_month, to_month, f);
+	txn_abort(c.txn);
+	c.txn = NULL;
+	if (rc == 0)
+		t = txn_begin(self->store, kept_sums_next_month(c.difference, -1) >= 0, f);
+	if (t && kept_sums_apply(c.difference, t, q->from_month, to_month, f) < 0) {
+		txn_abort(t);
+		t = NULL;
+	}
+	counting_end(&c);
+	return t;
+}

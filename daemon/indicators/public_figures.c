@@ -1,0 +1,452 @@
+/*
+ * The figures of the public pages: what came, was refurbished, given and thrown away by month and
+ * département, and what is told of households. These are counted once a month, and kept in
+ * the private database. The first hub to count does so for all: the others verify its table and
+ * adopt it. A node without a table counts what is over anew, until the next 10th.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/indicators/internal.h"
+#include "daemon/pages/choice.h"
+#include "daemon/pages/facts.h"
+#include "daemon/pages/html.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/wire/array.h"
+#include "proto/wire/hashtable.h"
+#include "store/derived/cells.h"
+#include "store/derived/coverage.h"
+#include "store/private/facts.h"
+
+/* --- counting --- */
+
+/* What was counted in one month and place; of households, too. */
+struct gathering {
+	struct facts_row *row;
+	struct hashtable known;    /* of row */
+	unsigned count, room, now; /* now: the present month */
+	struct backlog backlog;
+	bool failed;
+};
+
+/* The numbers of a month and a département. NULL: that month is none, or no memory. */
+static uint32_t *numbers_of(struct gathering *g, unsigned month, const char *department)
+{
+	uint32_t code = 0;
+	if (g->failed || month < HOUSEHOLDS_FIRST || month > g->now)
+		return NULL;
+	memcpy(&code, department, 3);
+	const uint64_t hash = hash_number((uint64_t)month << 32 | code);
+	const uint32_t at = hashtable_find(&g->known, hash);
+	if (at != HASHTABLE_END)
+		return g->row[at].number;
+	g->failed = !ARRAY_MORE(g->row, g->count, g->room) || hashtable_add(&g->known, hash);
+	if (g->failed)
+		return NULL;
+	struct facts_row *r = &g->row[g->count++];
+	*r = (struct facts_row){ .month = (uint16_t)month };
+	memcpy(r->place, department, 3);
+	return r->number;
+}
+
+static void take_cell(void *ctx, const struct contribution *c)
+{
+	static const struct {
+		enum facts_number to;
+		enum measure from;
+	} number[] = {
+		{ FACTS_GIVEN, MEASURE_FNE },
+		{ FACTS_ERASED, MEASURE_FNE_ERASED },
+		{ FACTS_SURE, MEASURE_FNE_CONFIRMED },
+		{ FACTS_OUT, MEASURE_DISTRIBUTED },
+		{ FACTS_MADE, MEASURE_REFURBISHED },
+		{ FACTS_COLLECTED, MEASURE_COLLECTED },
+		{ FACTS_MADE_SURE, MEASURE_REFURBISHED_CONFIRMED },
+		{ FACTS_WASTE, MEASURE_WEEE },
+	};
+	uint64_t measure[MEASURE_COUNT] = { 0 };
+	const bool is_hand_over = c->counter == COUNT_DISTRIBUTED || c->counter == COUNT_FURTHER
+				  || c->counter == COUNT_STATED;
+	uint32_t *to = numbers_of(ctx, c->month, is_hand_over ? c->destination : c->department);
+	measure_cell(c, -1, measure);
+	for (unsigned i = 0; to && i < sizeof number / sizeof *number; i++)
+		to[number[i].to] += (uint32_t)measure[number[i].from];
+}
+
+/* Free g->row, g->known and g->backlog in any case. */
+static int gather(struct txn *t, struct gathering *g, struct fault *f)
+{
+	static const enum counter counter[] = {
+		COUNT_DISTRIBUTED, COUNT_STATED, COUNT_REFURBISHED,
+		COUNT_COLLECTED,   COUNT_WEEE,   COUNT_FURTHER,
+	};
+	for (unsigned i = 0; i < sizeof counter / sizeof *counter; i++) {
+		if (cells_visit(t, counter[i], take_cell, g))
+			return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
+	}
+	if (coverage_read_hand_overs(t, NULL, &g->backlog, f) < 0)
+		return -1;
+	backlog_drop_reported(&g->backlog);
+	/* a device came back, and its workshop has not stated that yet */
+	for (unsigned i = 0; i < g->count; i++) {
+		for (unsigned k = 0; k < FACTS_NUMBERS; k++)
+			if ((int32_t)g->row[i].number[k] < 0)
+				g->row[i].number[k] = 0;
+	}
+	return g->failed ? fault_set(f, FAULT_FULL, "not enough memory for the indicators") : 0;
+}
+
+/* Takes the households out of the rows. */
+static void households_take(struct gathering *g, struct households *out)
+{
+	for (unsigned i = 0; i < g->count; i++) {
+		struct facts_row *from = &g->row[i];
+		struct household_row r = { .month = from->month, .given = from->number[FACTS_OUT] };
+		memcpy(r.place, from->place, sizeof r.place);
+		memcpy(r.of, from->number, sizeof r.of);
+		memset(from->number, 0, sizeof r.of);
+		if (r.given)
+			households_add(out, &r);
+	}
+	households_omit_unattributed(out, &g->backlog);
+}
+
+/* --- what is kept --- */
+
+int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f)
+{
+	struct private_db *db = privatedb_read(self->privatedb, f);
+	return db && fact_get_text(db, FACT_HOUSEHOLDS_PUBLISHED, out, f) >= 0 ? 0 : -1;
+}
+
+/* What was kept up to a month; nothing: nothing was yet. Clear it also after a failure. */
+static int kept_read(const struct indicators *self, unsigned last, struct households *out,
+		     struct fault *f)
+{
+	struct buffer text;
+	buffer_init(&text, HOUSEHOLDS_BYTES_MAX);
+	const int rc = page_households_read(self, &text, f);
+	households_read((struct span){ text.data, text.used }, last, out);
+	buffer_clear(&text);
+	return rc;
+}
+
+static int kept_write(const struct indicators *self, const struct households *kept, struct fault *f)
+{
+	struct private_db *db = privatedb_read(self->privatedb, f);
+	struct buffer text;
+	if (!db)
+		return -1;
+	buffer_init(&text, HOUSEHOLDS_BYTES_MAX);
+	households_write(kept, &text);
+	const int rc = text.failed ? fault_set(f, FAULT_FULL,
+					       "not enough memory for the "
+					       "indicators")
+				   : fact_set_text(db, FACT_HOUSEHOLDS_PUBLISHED,
+						   (struct span){ text.data, text.used }, f);
+	buffer_clear(&text);
+	return rc;
+}
+
+/* The households as they are counted now. -1: also while entries wait to be counted. */
+static int count_now(struct indicators *self, struct households *now, struct fault *f)
+{
+	struct gathering g = { .now = month_of(clock_wall_ms()) };
+	struct txn *t = txn_begin(self->store, false, f);
+	const int rc = !t || cells_lack(ledger_index(self->ledger), t) > 0 ? -1 : gather(t, &g, f);
+	txn_abort(t);
+	if (rc == 0)
+		households_take(&g, now);
+	hashtable_clear(&g.known);
+	backlog_clear(&g.backlog);
+	free(g.row);
+	return rc;
+}
+
+/* Counts what was over on the last 10th, unless that was done. */
+static int keep(struct indicators *self, struct households *kept, unsigned last, struct fault *f)
+{
+	struct households now = { .count = 0 };
+	if (kept->until >= last)
+		return 0;
+	int rc = kept->until ? count_now(self, &now, f) : 0;
+	if (rc == 0) {
+		households_keep(kept, &now, last, self->settings->publish_threshold);
+		rc = kept_write(self, kept, f);
+	}
+	households_clear(&now);
+	return rc;
+}
+
+/* --- one count for all hubs --- */
+
+/* For this long a hub waits for a connection, or for the entries that another hub has counted. */
+#define PATIENCE_MS (5 * 60000)
+/* After that, a hub without a table asks this often. A new hub cannot read reports until the
+ * workshops repeat them on the next 3rd. */
+#define ASK_AGAIN_MS 3600000
+#define DIFFERENCE_MONTHS 3
+
+static bool has_other_hubs(const struct indicators *self)
+{
+	unsigned hubs = 0;
+	for (unsigned i = 0; i < registry_count(self->registry); i++)
+		hubs += segment_is_for(registry_member(self->registry, i), SEGMENT_HUBS);
+	return self->settings->role != TRAC__ROLE__WORKSHOP && hubs > 1;
+}
+
+void indicators_answer_households(struct indicators *self, struct buffer *b)
+{
+	Trac__HorizonReply r = TRAC__HORIZON_REPLY__INIT;
+	struct buffer text = { .max = HOUSEHOLDS_BYTES_MAX };
+	struct fault f = { 0 };
+	if (page_households_read(self, &text, &f) == 0) {
+		r.has_households = r.has_threshold = true;
+		r.households = (ProtobufCBinaryData){ text.used, text.data };
+		r.threshold = self->settings->publish_threshold;
+		reply_body(TRAC__REPLY__BODY_HORIZON, &r, b);
+	} else {
+		reply_refusal(&f, b);
+	}
+	buffer_clear(&text);
+}
+
+/* Adds the newer counts of another hub to the stored table. -1: the entries held here do not
+ * support them yet, or the table cannot be read or written. */
+static int adopt(struct indicators *self, const struct households *other, struct fault *f)
+{
+	struct households kept, now = { .count = 0 };
+	int rc = kept_read(self, UINT16_MAX, &kept, f);
+	const unsigned first = kept.count;
+	/* an empty table has published nothing, so it adopts the whole past */
+	kept.until = first ? kept.until : 0;
+	if (rc == 0 && other->count > 0 && other->until > kept.until) {
+		households_adopt(&kept, other);
+		if (count_now(self, &now, f) < 0 || !households_are_supported(&kept, first, &now))
+			rc = -1;
+		else
+			households_keep_rest(&kept, other, &now, self->settings->publish_threshold);
+		rc = rc < 0 || kept.failed ? -1 : kept_write(self, &kept, f);
+	}
+	households_clear(&kept);
+	households_clear(&now);
+	return rc;
+}
+
+/* Published numbers cannot be revised, so a difference is only reported, while it is new. */
+static void report_difference(struct indicators *self, const char *hub,
+			      const struct households *other, struct fault *f)
+{
+	struct households kept;
+	struct fault alert;
+	const bool has_rows = kept_read(self, UINT16_MAX, &kept, f) == 0 && kept.count
+			      && other->count;
+	for (unsigned back = 0; has_rows && back < DIFFERENCE_MONTHS; back++) {
+		const unsigned month = kept.until - back;
+		if (households_agree(&kept, other, month))
+			continue;
+		fault_set(&alert, FAULT_UNPROVED,
+			  "this hub and hub %s published different counts of the low-income "
+			  "households served in %u-%02u, because each hub counted separately. "
+			  "Later months are not affected. Keep the hubs connected to each other on "
+			  "the 10th of each month, when they count. Run trac reload to clear this "
+			  "alert",
+			  hub, month / 12, month % 12 + 1);
+		alert_warn(self->runtime, topic_of(TOPIC_PAST, "households"), &alert);
+		break;
+	}
+	households_clear(&kept);
+}
+
+static void on_tables(void *indicators, const struct hub_answer *told, unsigned count)
+{
+	struct indicators *self = indicators;
+	const unsigned last = households_last(clock_wall_ms());
+	struct households kept = { .count = 0 };
+	struct fault f = { 0 };
+	bool must_wait = count == 0, is_compared = true;
+	for (unsigned i = 0; i < count && !f.code; i++) {
+		const Trac__Reply *reply = told[i].reply->reply;
+		const bool has_table = reply && reply->body_case == TRAC__REPLY__BODY_HORIZON;
+		const Trac__HorizonReply *r = has_table ? reply->horizon : NULL;
+		struct households other;
+		if (!r || r->threshold != self->settings->publish_threshold
+		    || households_read((struct span){ r->households.data, r->households.len }, last,
+				       &other)
+			       < 0)
+			continue;
+		other.until = (uint16_t)(other.until < last ? other.until : last);
+		is_compared &= other.until == last;
+		must_wait |= adopt(self, &other, &f) < 0;
+		report_difference(self, told[i].hub, &other, &f);
+		households_clear(&other);
+	}
+	if (!must_wait && kept_read(self, UINT16_MAX, &kept, &f) == 0
+	    && keep(self, &kept, last, &f) == 0 && is_compared)
+		self->households_until = last;
+	if (*f.text)
+		log_line(LOG_NOTE, "%s", f.text);
+	households_clear(&kept);
+}
+
+static void ask_hubs(struct indicators *self)
+{
+	Trac__HorizonRequest q = TRAC__HORIZON_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	q.has_households = q.households = true;
+	request.body_case = TRAC__REQUEST__BODY_HORIZON;
+	request.horizon = &q;
+	replication_ask(self->replication, &request, HUBS_ASKED, on_tables, self);
+}
+
+void page_households_update(struct indicators *self)
+{
+	const unsigned last = households_last(clock_wall_ms());
+	const int64_t now_ms = clock_mono_ms();
+	struct households kept;
+	struct fault f = { 0 };
+	if (self->households_until >= last || runtime_is_stopping(self->runtime))
+		return;
+	int rc = kept_read(self, UINT16_MAX, &kept, &f);
+	if (self->households_asked != last
+	    || (kept.until >= last && now_ms - self->households_asked_ms > ASK_AGAIN_MS)) {
+		self->households_asked = last;
+		self->households_asked_ms = now_ms;
+	}
+	/* after its own count, a hub asks until it has compared the tables */
+	const bool has_counted = kept.until >= last && kept.count > 0;
+	const bool asks = has_other_hubs(self)
+			  && (has_counted || now_ms - self->households_asked_ms < PATIENCE_MS);
+	if (rc == 0 && (!asks || !kept.until))
+		rc = keep(self, &kept, last, &f);
+	if (rc == 0 && asks)
+		ask_hubs(self);
+	else if (rc == 0 && !has_other_hubs(self)
+		 && (kept.count > 0 || self->settings->role == TRAC__ROLE__WORKSHOP))
+		self->households_until = last;
+	if (*f.text)
+		log_line(LOG_NOTE, "%s", f.text);
+	households_clear(&kept);
+}
+
+/* --- telling --- */
+
+static void take_told(void *ctx, const struct household_told *t)
+{
+	struct gathering *g = ctx;
+	struct facts_row r = {
+		.month = t->month,
+		.months = t->months,
+		.secret = t->secret,
+		.late = t->late,
+	};
+	memcpy(r.place, t->place, sizeof r.place);
+	memcpy(r.number, t->of, sizeof t->of);
+	g->failed = g->failed || !ARRAY_MORE(g->row, g->count, g->room);
+	if (!g->failed)
+		g->row[g->count++] = r;
+}
+
+static int newest_first(const void *left, const void *right)
+{
+	const struct facts_row *a = left, *b = right;
+	return (a->month < b->month) - (a->month > b->month);
+}
+
+static int gather_rows(const struct indicators *self, struct txn *t, struct facts_figures *to,
+		       struct fault *f)
+{
+	struct gathering g = { .now = month_of(to->made_ms) };
+	struct households now = { .count = 0 }, kept;
+	int rc = gather(t, &g, f);
+	to->told = (uint16_t)households_last(to->made_ms);
+	if (kept_read(self, to->told, &kept, f) < 0)
+		rc = -1;
+	if (rc == 0)
+		households_take(&g, &now);
+	if (kept.count == 0)
+		households_keep(&kept, &now, to->told, to->threshold);
+	else
+		to->told = kept.until;
+	if (rc == 0) {
+		households_tell(&kept, to->told, to->threshold, take_told, &g);
+		households_tell_late(&kept, &now, to->told, take_told, &g);
+	}
+	if (rc == 0 && (g.failed || now.failed || kept.failed))
+		rc = fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+	/* leaves out what the pages do not show, and the oldest years if there is too much */
+	if (g.count > 1)
+		qsort(g.row, g.count, sizeof *g.row, newest_first);
+	if (g.count > FACTS_ROWS_MAX)
+		to->since = (uint16_t)(g.row[FACTS_ROWS_MAX].month / 12 + 1);
+	while (g.count > 0
+	       && (g.row[g.count - 1].month < FIRST_MONTH
+		   || g.row[g.count - 1].month < to->since * 12))
+		g.count--;
+	to->row = g.row;
+	to->count = g.count;
+	to->backlog = g.backlog;
+	hashtable_clear(&g.known);
+	households_clear(&now);
+	households_clear(&kept);
+	return rc;
+}
+
+/* --- who reports --- */
+
+static int take_workshops(const struct indicators *self, struct txn *t, struct facts_figures *to,
+			  struct fault *f)
+{
+	const unsigned members = registry_count(self->registry);
+	to->workshop = calloc(members + 1, sizeof *to->workshop);
+	if (!to->workshop)
+		return fault_set(f, FAULT_FULL, "not enough memory for the workshops");
+	for (unsigned i = 0; i < members && to->workshops < FACTS_WORKSHOPS_MAX; i++) {
+		const struct member *m = registry_member(self->registry, i);
+		struct facts_workshop *w = &to->workshop[to->workshops];
+		if (m->role != TRAC__ROLE__WORKSHOP || !member_may_link(m))
+			continue;
+		to->workshops++;
+		w->last_ms = coverage_last_recorded(t, m, NULL);
+		commune_department(m->commune, w->department);
+		backlog_add_workshop(&to->backlog, m->name, w->department, w->last_ms, to->made_ms);
+		to->reporting += w->last_ms > 0 || m->epoch > 1;
+		if (w->last_ms <= to->made_ms - FACTS_SILENT_MS)
+			snprintf(w->title, sizeof w->title, "%s", *m->title ? m->title : m->name);
+		/* a clock that is ahead does not make the figures newer than they are */
+		if (w->last_ms > to->newest_ms && w->last_ms <= to->made_ms)
+			to->newest_ms = w->last_ms;
+	}
+	return to->backlog.failed ? fault_set(f, FAULT_FULL, "not enough memory for the workshops")
+				  : 0;
+}
+
+int indicators_write_public_facts(struct indicators *self, struct buffer *out, struct fault *f)
+{
+	struct facts_figures g = {
+		.made_ms = clock_wall_ms(),
+		.own = self->own->keeps_own_scope,
+		.threshold = (uint16_t)self->settings->publish_threshold,
+	};
+	/* No number is exact while an entry waits to be counted, so count a few now. */
+	ledger_count_now(self->ledger, &(struct fault){ 0 });
+	const struct member *me = registry_by_name(self->registry, self->settings->member);
+	if (me && *me->region)
+		snprintf(g.region, sizeof g.region, "R%s", me->region);
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
+		return -1;
+	const uint64_t lack = cells_lack(ledger_index(self->ledger), t);
+	g.waiting = lack > UINT32_MAX ? UINT32_MAX : (uint32_t)lack;
+	int rc = gather_rows(self, t, &g, f);
+	if (rc == 0)
+		rc = take_workshops(self, t, &g, f);
+	txn_abort(t);
+	if (rc == 0)
+		facts_figures_write(&g, out);
+	facts_figures_clear(&g);
+	return rc;
+}

@@ -1,0 +1,748 @@
+/*
+ * Counts hand-overs with what only this node knows of them (recipients.h): in answers to its own
+ * people, and once a month for hubs, as sums without devices (proto/figure/stated.h).
+ *
+ * A month is stated on the 3rd of the next one, or when the node runs again, and then stands. When
+ * a device has come back since, or other hubs have to read it, it is stated anew on a 3rd, and the
+ * earlier one is corrected. So no sum moves on the day on which one device does.
+ *
+ * A period is counted again only if its state has changed since it was last counted: its rows, the
+ * saved sums of its months (own_counters.c), its readers or the version of tracd.
+ *
+ * Lines may be lost, or forgotten. What was stated with them stands, and later ones of that month
+ * are stated beside it.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/indicators/internal.h"
+#include "proto/figure/stated.h"
+#include "proto/wire/gossip.h"
+#include "proto/wire/keyed_hash.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/named.h"
+#include "store/log/emptied.h"
+#include "store/private/facts.h"
+
+/* Devices recorded late on the last of a month are in its first statement. */
+#define STATED_DAY 3
+#define DAY_MS INT64_C(86400000)
+/* Of a segment, so that its size tells nothing. */
+#define PAD 1024
+/* For so long others wait while months are counted. */
+#define STEP_MS 8
+/* Rows that are listed at a time, in about a millisecond. */
+#define LIST_ROWS 1024
+/* A hub that was updated tells it then: an update that is taken back has told nothing. */
+#define REPORT_AFTER_MS 3600000
+/* Lines are kept until the end of the third year: for after-sales and audits. */
+#define KEPT_YEARS 3
+#define FACT_NAME_SIZE 32
+
+/* --- who reads them --- */
+
+/* The salt of a hub's newest event shows its level, so an updated hub records one. A workshop holds
+ * the logs of only a few hubs, so each hub also records, once, that all of them read sums. */
+static void report_level(struct indicators *self)
+{
+	const struct member *m = registry_by_name(self->registry, self->settings->member);
+	Trac__HandOvers all = TRAC__HAND_OVERS__INIT;
+	Trac__Event e = TRAC__EVENT__INIT;
+	uint8_t id[EVENT_ID_SIZE];
+	struct fault f;
+	if (!m || !segment_is_for(m, SEGMENT_HUBS) || ledger_is_standalone(self->ledger)
+	    || clock_wall_ms() - runtime_started_ms(self->runtime) < REPORT_AFTER_MS)
+		return;
+	struct txn *t = txn_begin(self->store, false, &f);
+	const bool is_new = t && !recipients_hub_reads_reports(t, m);
+	all.has_all_read = all.all_read = t
+					  && !recipients_hub_confirms_readers(self->privatedb, t, m)
+					  && recipients_hubs_read_reports(self->privatedb, t);
+	txn_abort(t);
+	if (all.all_read) {
+		recipients_confirmation_id(m, id);
+		e.has_id = true;
+		e.id = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
+		e.hand_overs = &all;
+	}
+	if (is_new || all.all_read)
+		record_own_event(self->record, &e, &f);
+}
+
+/* --- counting here --- */
+
+static bool is_reporting(const struct indicators *self)
+{
+	return recipients_private_since_ms(self->privatedb) && !own_counters_is_only_member(self)
+	       && registry_size(self->registry) > 0;
+}
+
+/* Passes on the error of a row that could not be read while counting. */
+static int check_reader(const struct recipients_reader *reader, int rc, struct fault *f)
+{
+	if (!reader->fault.code)
+		return rc;
+	*f = reader->fault;
+	return -1;
+}
+
+/* --- what was stated --- */
+
+/* A month, or the year that ends with it. */
+struct period {
+	unsigned month;
+	bool whole_year;
+};
+
+static unsigned first_month_of(struct period p)
+{
+	return p.whole_year ? p.month - 11 : p.month;
+}
+
+static bool is_in_period(struct period p, unsigned month)
+{
+	return month >= first_month_of(p) && month <= p.month;
+}
+
+/* Ids that only this home can make find the statements of a period: 0, 1, 2... */
+static void statement_id(const struct indicators *self, struct period p, unsigned number,
+			 uint8_t id[EVENT_ID_SIZE])
+{
+	uint8_t in[16] = { p.whole_year }, out[HMAC_SIZE];
+	put_u32(in + 4, p.month);
+	put_u32(in + 8, number);
+	keys_hash(self->keys, 's', in, out);
+	memcpy(id, out, EVENT_ID_SIZE);
+}
+
+/* Returns how many there are, and where the last one is. */
+static unsigned statements(struct indicators *self, struct txn *t, struct period p,
+			   struct position *last)
+{
+	uint8_t id[EVENT_ID_SIZE];
+	struct position at;
+	for (unsigned number = 0;; number++) {
+		statement_id(self, p, number, id);
+		if (!recipients_find_event(self->privatedb, t, id, &at))
+			return number;
+		*last = at;
+	}
+}
+
+/* A hash of who reads the segments now. */
+static void readers_hash(const struct indicators *self, struct hash *out)
+{
+	struct buffer b;
+	buffer_init(&b, MEMBERS_MAX * LINK_KEY_SIZE);
+	for (unsigned i = 0; i < registry_count(self->registry); i++) {
+		const struct member *m = registry_member(self->registry, i);
+		if (segment_is_for(m, SEGMENT_HUBS))
+			write_bytes(&b, m->link_key, LINK_KEY_SIZE);
+	}
+	hash_bytes(b.data, b.used, out);
+	buffer_clear(&b);
+}
+
+static bool is_stated(struct indicators *self, struct txn *t, struct period p)
+{
+	struct position last;
+	struct hash now;
+	Trac__Event *e = statements(self, t, p, &last) ? event_stored(t, last) : NULL;
+	readers_hash(self, &now);
+	const ProtobufCBinaryData *then = e && e->hand_overs ? &e->hand_overs->readers : NULL;
+	const bool is = then && then->len == HASH_SIZE && !memcmp(then->data, now.b, HASH_SIZE);
+	unpack_free(e);
+	return is;
+}
+
+/* --- counting a period --- */
+
+struct statement {
+	struct period period;
+	unsigned number;                  /* of those before it */
+	struct position last;             /* of them */
+	uint64_t last_events, last_moved; /* what that one says */
+	bool replaces;                    /* it does not stand beside that one */
+	uint8_t mark[EVENT_ID_SIZE];      /* of that one */
+	bool has_first;                   /* lines before first are in statements that stand */
+	struct position first;
+	bool has_source;
+	struct hash source; /* of all that the sums depend on, before they are counted */
+	Trac__HandOvers said;
+	struct stated sums;
+};
+
+/* A pass over the lines of a period that were recorded between two places; NULL: no such bound. */
+struct lines {
+	const struct position *after, *before;
+	unsigned next;         /* in the list */
+	struct hashtable seen; /* ids, because the list has a replaced row twice */
+	unsigned found;
+	uint64_t moved; /* the highest Event.moved of them so far */
+};
+
+/* One round over all periods. No transaction stays open between its steps, so each step first adds
+ * the new rows to the list: a statement covers all lines that were recorded before it. */
+struct reporting {
+	struct job next_step;
+	int64_t step_end_ms;
+	bool only_moved;     /* states only periods whose households have left the log */
+	bool are_sums_saved; /* the saved sums show which months have changed */
+	unsigned last;       /* month */
+	struct recipient_list list;
+	enum phase {
+		PHASE_LIST,   /* until the list is complete for the first time */
+		PHASE_MOVED,  /* looks for moved lines that are not stated */
+		PHASE_STATED, /* counts the lines that the last statement covered */
+		PHASE_SUM,
+		PHASE_NEXT, /* the period is done */
+		PHASE_SWEEP,
+		PHASE_END,
+	} phase;
+	struct statement statement;
+	struct lines lines;
+};
+
+static bool has_time(const struct reporting *r)
+{
+	return clock_mono_ms() < r->step_end_ms;
+}
+
+static void begin_phase(struct reporting *r, enum phase phase, const struct position *after,
+			const struct position *before)
+{
+	hashtable_clear(&r->lines.seen);
+	r->lines = (struct lines){ .after = after, .before = before };
+	r->phase = phase;
+}
+
+/* Own entries are in the order in which they were recorded; only the present log grows. */
+static bool is_before(const struct indicators *self, struct position a, struct position b)
+{
+	return a.log == b.log ? a.index < b.index : b.log == self->own->number;
+}
+
+/* Whether the household of a line is not in the log. The line is compared with the bounds by the
+ * first entry that lacked the household: the event itself, or the copy that moved it. */
+static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
+		       const struct recipient *one, struct position *at)
+{
+	Trac__Event *e = recipients_find_event(self->privatedb, t, one->id, at)
+				 ? event_stored(t, *at)
+				 : NULL;
+	bool is = false;
+	if (e && e->has_kept) {
+		const struct position since = {
+			at->log, e->has_moved ? e->moved : emptied_place(t, at->log, at->index)
+		};
+		is = (!l->after || is_before(self, *l->after, since))
+		     && (!l->before || is_before(self, since, *l->before));
+		l->moved = e->moved > l->moved ? e->moved : l->moved;
+	}
+	unpack_free(e);
+	return is;
+}
+
+static void take_difference(void *ctx, const struct contribution *c, int sign)
+{
+	stated_add(ctx, c, sign);
+}
+
+/* Continues the pass by at least one line. Returns 1 at its end, 0 if the time is up, or -1. */
+static int continue_pass(struct indicators *self, struct txn *t, struct reporting *r,
+			 struct fault *f)
+{
+	struct recipients_reader reader = { .privatedb = self->privatedb };
+	const struct figures_rules rules = own_counters_rules(self, &reader);
+	struct lines *l = &r->lines;
+	struct position at;
+	int rc = 0;
+	while (rc == 0 && l->next < r->list.count) {
+		const struct recipient *one = &r->list.one[l->next++];
+		if (!is_in_period(r->statement.period, one->month))
+			continue;
+		const uint64_t hash = keyed_hash(one->id, EVENT_ID_SIZE);
+		if (hashtable_find(&l->seen, hash) == HASHTABLE_END
+		    && is_counted(self, t, l, one, &at)) {
+			l->found++;
+			if (hashtable_add(&l->seen, hash) < 0)
+				rc = fault_set(f, FAULT_FULL,
+					       "not enough memory to count "
+					       "hand-overs");
+			else if (r->phase == PHASE_SUM)
+				rc = figures_compare(ledger_figures(self->ledger), t, &rules, &at,
+						     1, take_difference, &r->statement.sums, f);
+		}
+		if (!has_time(r))
+			break;
+	}
+	return check_reader(&reader, rc, f) < 0 ? -1 : l->next == r->list.count;
+}
+
+/* Hashes all that the sums of the period depend on. Returns false if that is not known. */
+static bool hash_source(struct indicators *self, const struct reporting *r, struct hash *out)
+{
+	const struct period p = r->statement.period;
+	struct buffer b = { .max = ENTRY_SIZE_MAX };
+	struct hash readers;
+	struct fault ignored; /* the period is then counted */
+	unsigned rows = 0;
+	if (!r->are_sums_saved)
+		return false;
+	for (unsigned i = 0; i < r->list.count; i++)
+		rows += is_in_period(p, r->list.one[i].month);
+	readers_hash(self, &readers);
+	write_format(&b, "%s %u ", TRAC_VERSION, rows);
+	write_bytes(&b, readers.b, HASH_SIZE);
+	const int rc = own_counters_write_version(self, (int)first_month_of(p), (int)p.month, &b,
+						  &ignored);
+	const bool is_known = rc == 0 && !b.failed;
+	hash_bytes(b.data, b.used, out);
+	buffer_clear(&b);
+	return is_known;
+}
+
+/* Returns the value of the fact that says that the source leads to the last statement. */
+static int64_t reported_fact(const struct statement *s, char name[FACT_NAME_SIZE])
+{
+	uint8_t both[HASH_SIZE + sizeof s->mark];
+	struct hash h;
+	snprintf(name, FACT_NAME_SIZE, FACT_REPORTED "%u-%u", first_month_of(s->period),
+		 s->period.month);
+	memcpy(both, s->source.b, HASH_SIZE);
+	memcpy(both + HASH_SIZE, s->mark, sizeof s->mark);
+	hash_bytes(both, sizeof both, &h);
+	return (int64_t)get_u64(h.b);
+}
+
+static bool is_unchanged(struct indicators *self, const struct statement *s)
+{
+	char name[FACT_NAME_SIZE];
+	struct fault ignored; /* the period is then counted */
+	struct private_db *db = s->has_source ? privatedb_read(self->privatedb, &ignored) : NULL;
+	const int64_t now = reported_fact(s, name);
+	int64_t then;
+	return db && fact_get_number(db, name, &then, &ignored) > 0 && then == now;
+}
+
+static void note_reported(struct indicators *self, const struct statement *s)
+{
+	char name[FACT_NAME_SIZE];
+	struct fault ignored; /* the next report then counts the period again */
+	const int64_t value = reported_fact(s, name);
+	struct private_db *db = s->has_source ? privatedb_write(self->privatedb, &ignored) : NULL;
+	if (db)
+		privatedb_commit(self->privatedb, fact_set_number(db, name, value, &ignored),
+				 &ignored);
+}
+
+/* Reads what stands of the period, and begins the first pass over it. */
+static void begin_period(struct indicators *self, struct txn *t, struct reporting *r,
+			 struct period p)
+{
+	struct statement *s = &r->statement;
+	uint8_t id[EVENT_ID_SIZE];
+	stated_clear(&s->sums);
+	*s = (struct statement){ .period = p, .said = TRAC__HAND_OVERS__INIT };
+	s->sums.whole_year = p.whole_year;
+	s->number = statements(self, t, p, &s->last);
+	Trac__Event *e = s->number ? event_stored(t, s->last) : NULL;
+	if (e && e->hand_overs) {
+		const Trac__HandOvers *was = e->hand_overs;
+		s->replaces = true;
+		s->last_events = was->events;
+		s->last_moved = was->moved;
+		s->said.standing = was->standing;
+		if (was->mark.len == sizeof s->mark)
+			memcpy(s->mark, was->mark.data, sizeof s->mark);
+		statement_id(self, p, was->standing - 1, id);
+		s->has_first = was->standing > 0
+			       && recipients_find_event(self->privatedb, t, id, &s->first);
+	}
+	unpack_free(e);
+	s->has_source = hash_source(self, r, &s->source);
+	if (r->only_moved)
+		begin_phase(r, PHASE_MOVED, NULL, NULL);
+	else if (is_unchanged(self, s))
+		begin_phase(r, PHASE_NEXT, NULL, NULL);
+	else
+		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
+}
+
+/* Begins to count what the period comes to, beside what stands of it. */
+static void begin_sum(struct reporting *r)
+{
+	struct statement *s = &r->statement;
+	s->replaces = s->replaces && r->lines.found >= s->last_events;
+	if (s->number && !s->replaces) {
+		/* lines were lost or forgotten */
+		s->said.standing = s->number;
+		s->has_first = true;
+		s->first = s->last;
+	}
+	begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, NULL);
+}
+
+/* --- stating --- */
+
+/* Records it, and takes back the one that it replaces, in one commit. */
+static int record(struct indicators *self, struct statement *s, struct fault *f)
+{
+	Trac__Event e[2] = { TRAC__EVENT__INIT, TRAC__EVENT__INIT };
+	Trac__Corrected wrong = TRAC__CORRECTED__INIT;
+	uint8_t id[EVENT_ID_SIZE], was[EVENT_ID_SIZE];
+	struct buffer b[2];
+	struct span entry[2];
+	const unsigned entries = s->replaces ? 2 : 1;
+	int rc = 0;
+	statement_id(self, s->period, s->number, id);
+	statement_id(self, s->period, s->number - 1, was);
+	e[0].has_id = true;
+	e[0].id = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
+	e[0].hand_overs = &s->said;
+	wrong.has_target = wrong.has_reason = wrong.has_replacement = true;
+	wrong.target = (ProtobufCBinaryData){ EVENT_ID_SIZE, was };
+	wrong.replacement = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
+	wrong.reason = TRAC__CORRECTION_REASON__INCORRECT_DATA;
+	e[1].body_case = TRAC__EVENT__BODY_CORRECTED;
+	e[1].corrected = &wrong;
+	for (unsigned i = 0; i < entries; i++) {
+		buffer_init(&b[i], ENTRY_SIZE_MAX);
+		if (rc == 0)
+			rc = record_pack_own_event(self->record, &e[i], &b[i], f);
+		entry[i] = (struct span){ b[i].data, b[i].used };
+	}
+	if (rc == 0)
+		rc = record_own_entries(self->record, entry, entries, f);
+	for (unsigned i = 0; i < entries; i++)
+		buffer_clear(&b[i]);
+	return rc;
+}
+
+/* Seals the sums and records them, unless the same was said to the same readers. */
+static int state(struct indicators *self, struct statement *s, struct fault *f)
+{
+	struct buffer body, segment;
+	struct hash readers, h;
+	uint8_t mark[HMAC_SIZE];
+	int rc = 0;
+	buffer_init(&body, SEGMENT_BODY_MAX);
+	buffer_init(&segment, SEGMENT_BYTES_MAX);
+	readers_hash(self, &readers);
+	s->said.has_readers = true;
+	s->said.readers = (ProtobufCBinaryData){ HASH_SIZE, readers.b };
+	write_u32(&body, 0);
+	stated_write(&s->sums, &s->said, &body);
+	if (s->sums.failed || body.failed) {
+		rc = fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
+		goto out;
+	}
+	put_u32(body.data, (uint32_t)(body.used - 4));
+	hash_bytes(body.data, body.used, &h);
+	keys_hash(self->keys, 'm', h.b, mark);
+	if (!memcmp(mark, s->mark, sizeof s->mark))
+		goto out;
+	while (body.used % PAD && !body.failed)
+		write_u8(&body, 0);
+	rc = segment_seal(self->replication, SEGMENT_HUBS, (struct span){ body.data, body.used },
+			  &segment, f);
+	s->said.has_mark = s->said.has_sheet = true;
+	memcpy(s->mark, mark, sizeof s->mark);
+	s->said.mark = (ProtobufCBinaryData){ sizeof s->mark, s->mark };
+	s->said.sheet = (ProtobufCBinaryData){ segment.used, segment.data };
+	if (rc == 0)
+		rc = record(self, s, f);
+out:
+	buffer_clear(&body);
+	buffer_clear(&segment);
+	return rc;
+}
+
+static int state_period(struct indicators *self, struct reporting *r, struct fault *f)
+{
+	struct statement *s = &r->statement;
+	s->said.has_month = s->said.has_events = true;
+	s->said.month = s->period.month;
+	s->said.events = r->lines.found;
+	s->said.has_whole_year = s->said.whole_year = s->period.whole_year;
+	s->said.has_standing = s->said.standing > 0;
+	s->said.has_moved = r->lines.moved > 0;
+	s->said.moved = r->lines.moved;
+	if (state(self, s, f) < 0)
+		return -1;
+	note_reported(self, s);
+	return 0;
+}
+
+static unsigned first_month(const struct recipient_list *list, unsigned last)
+{
+	unsigned first = last;
+	for (unsigned i = 0; i < list->count; i++) {
+		if (list->one[i].month < first)
+			first = list->one[i].month;
+	}
+	return first;
+}
+
+static int delete_row(struct indicators *self, struct txn *t, const struct recipient *one,
+		      struct fault *f)
+{
+	struct position at;
+	const bool is_logged = recipients_find_event(self->privatedb, t, one->id, &at);
+	if (is_logged && event_is_copied(ledger_index(self->ledger), t, at))
+		return 0;
+	if (is_logged && own_counters_are_used(self) && own_counters_retain(self, t, at, f) < 0)
+		return -1;
+	return recipients_delete(self->privatedb, one->id, f);
+}
+
+/* Deletes the rows that are old or were let go. All months up to the last are
+ * stated; one whose event is on its way out of the log has to be counted yet. */
+static int sweep(struct indicators *self, struct txn *t, struct reporting *r, struct fault *f)
+{
+	int rc = 0;
+	while (rc == 0 && r->lines.next < r->list.count) {
+		const struct recipient *one = &r->list.one[r->lines.next++];
+		const bool is_old = one->month / 12u + KEPT_YEARS < (r->last + 1) / 12;
+		if (!is_old && (!one->is_leaving || one->month > r->last))
+			continue;
+		rc = delete_row(self, t, one, f);
+		if (!has_time(r))
+			break;
+	}
+	rc = privatedb_commit(self->privatedb, rc, f);
+	if (rc == 0 && r->lines.next == r->list.count)
+		r->phase = PHASE_END;
+	return rc;
+}
+
+/* --- the steps of a round --- */
+
+/* Months are stated in order, up to the last one that is due, which is how it is known that the
+ * others were. A year comes before its December. Then old lines go. */
+static void begin_month(struct indicators *self, struct txn *t, struct reporting *r, unsigned month)
+{
+	if (!r->only_moved)
+		self->next_month = month;
+	if (month <= r->last)
+		begin_period(self, t, r, (struct period){ month, month % 12 == 11 });
+	else
+		begin_phase(r, r->only_moved ? PHASE_END : PHASE_SWEEP, NULL, NULL);
+}
+
+static unsigned first_to_state(const struct indicators *self, const struct reporting *r)
+{
+	/* While events say all, there is nothing to state. */
+	const unsigned first = r->only_moved || is_reporting(self) ? first_month(&r->list, r->last)
+								   : r->last + 1;
+	/* The months that an only member skipped are reported once it has admitted others. */
+	return r->only_moved || self->next_month < first || self->next_month > r->last
+		       ? first
+		       : self->next_month;
+}
+
+/* Returns 1 if the list is complete, 0 if the time is up, or -1. */
+static int list_new_rows(struct indicators *self, struct reporting *r, struct fault *f)
+{
+	struct private_db *db = privatedb_read(self->privatedb, f);
+	for (;;) {
+		const int64_t before = r->list.last_number;
+		if (!db || recipient_list_more(db, LIST_ROWS, &r->list, f) < 0)
+			return -1;
+		if (r->list.last_number == before || !has_time(r))
+			return r->list.last_number == before;
+	}
+}
+
+/* Counts until a sum is complete, which returns 1, or for one pass at most. */
+static int count(struct indicators *self, struct txn *t, struct reporting *r, struct fault *f)
+{
+	const struct statement *s = &r->statement;
+	if (r->phase == PHASE_STATED && !s->replaces)
+		begin_sum(r);
+	privatedb_hold(self->privatedb);
+	const int rc = continue_pass(self, t, r, f);
+	privatedb_release(self->privatedb);
+	if (rc <= 0 || r->phase == PHASE_SUM)
+		return rc;
+	if (r->phase == PHASE_STATED)
+		begin_sum(r);
+	else if (r->lines.moved > s->last_moved)
+		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
+	else
+		r->phase = PHASE_NEXT;
+	return 0;
+}
+
+static int advance(struct indicators *self, struct reporting *r, struct fault *f)
+{
+	const struct period p = r->statement.period;
+	struct txn *t = txn_begin(self->store, false, f);
+	int rc = 0;
+	if (!t)
+		return -1;
+	if (r->phase == PHASE_LIST)
+		begin_month(self, t, r, first_to_state(self, r));
+	else if (r->phase == PHASE_NEXT && p.whole_year)
+		begin_period(self, t, r, (struct period){ p.month, false });
+	else if (r->phase == PHASE_NEXT)
+		begin_month(self, t, r, p.month + 1);
+	else if (r->phase == PHASE_SWEEP)
+		rc = sweep(self, t, r, f);
+	else
+		rc = count(self, t, r, f);
+	txn_abort(t);
+	if (rc <= 0)
+		return rc;
+	r->phase = PHASE_NEXT;
+	return state_period(self, r, f);
+}
+
+/* Returns false if the next step must continue. After a failure, all periods are counted. */
+static bool save_sums(struct indicators *self, struct reporting *r)
+{
+	struct fault ignored;
+	const bool is_needed = !r->only_moved && is_reporting(self) && own_counters_are_used(self);
+	const int rc = is_needed ? own_counters_save_all(self, &ignored) : -1;
+	r->are_sums_saved = rc == 0;
+	return rc <= 0;
+}
+
+static int step(struct indicators *self, struct reporting *r, struct fault *f)
+{
+	privatedb_settle(self->privatedb);
+	if ((r->only_moved || is_reporting(self) || own_counters_are_used(self))
+	    && ledger_count_now(self->ledger, f) < 0)
+		return -1;
+	r->step_end_ms = clock_mono_ms() + STEP_MS;
+	/* Rows that are newer than the statements must not be swept. */
+	const int is_listed = r->phase == PHASE_SWEEP ? 1 : list_new_rows(self, r, f);
+	if (is_listed <= 0)
+		return is_listed;
+	if (r->phase == PHASE_LIST && !save_sums(self, r))
+		return 0;
+	do {
+		if (advance(self, r, f) < 0) {
+			/* a later step repeats the whole month, or the whole sweep */
+			hand_overs_restart(self);
+			r->lines.next = 0;
+			return -1;
+		}
+	} while (r->phase != PHASE_END && has_time(r) && !runtime_is_stopping(self->runtime));
+	return 0;
+}
+
+void hand_overs_restart(struct indicators *self)
+{
+	if (self->reporting && self->reporting->phase < PHASE_SWEEP)
+		self->reporting->phase = PHASE_LIST;
+}
+
+void hand_overs_cancel(struct indicators *self)
+{
+	struct reporting *r = self->reporting;
+	if (!r)
+		return;
+	self->has_moved_households |= r->only_moved && r->phase != PHASE_END;
+	job_cancel(&r->next_step);
+	recipient_list_clear(&r->list);
+	hashtable_clear(&r->lines.seen);
+	stated_clear(&r->statement.sums);
+	free(r);
+	self->reporting = NULL;
+}
+
+static void log_failure(const struct fault *f)
+{
+	if (f->code && f->code != FAULT_BUSY)
+		log_line(LOG_NOTE, "cannot publish the totals of hand-overs yet: %s", f->text);
+}
+
+static void begin_round(struct indicators *self, bool only_moved);
+
+static void on_step(void *ctx)
+{
+	struct indicators *self = ctx;
+	struct reporting *r = self->reporting;
+	struct fault f = { 0 };
+	const bool may_go_on = ledger_may_append(self->ledger) && step(self, r, &f) == 0;
+	if (may_go_on ? r->phase != PHASE_END : f.code == FAULT_BUSY) {
+		job_schedule(&r->next_step, may_go_on ? 0 : 1000);
+		return;
+	}
+	hand_overs_cancel(self);
+	if (!may_go_on)
+		log_failure(&f);
+	else if (self->has_moved_households)
+		begin_round(self, true);
+}
+
+/* A hub no longer counts households once it has emptied their entries. With only_moved, their
+ * months are therefore stated now, without waiting for a 3rd. */
+static void begin_round(struct indicators *self, bool only_moved)
+{
+	struct reporting *r = self->reporting = calloc(1, sizeof *r);
+	if (!r)
+		return;
+	r->only_moved = only_moved;
+	self->has_moved_households &= !only_moved;
+	r->last = indicators_last_due_month();
+	job_init(&r->next_step, self->runtime, "write monthly reports", on_step, self);
+	job_set_idle(&r->next_step);
+	on_step(self);
+}
+
+/* --- when --- */
+
+/* The last 3rd. */
+static struct civil stated_day(void)
+{
+	struct civil day;
+	civil_from_ms(clock_wall_ms() - (STATED_DAY - 1) * DAY_MS, 0, &day);
+	return (struct civil){ .year = day.year, .month = day.month, .day = STATED_DAY };
+}
+
+unsigned indicators_last_due_month(void)
+{
+	const struct civil day = stated_day();
+	return (unsigned)(day.year * 12 + day.month - 2);
+}
+
+static bool is_due(struct indicators *self, unsigned last, struct fault *f)
+{
+	const struct civil day = stated_day();
+	if (!is_reporting(self))
+		return self->next_month <= last;
+	const bool begun = recipients_private_since_ms(self->privatedb) < civil_to_ms(&day);
+	struct txn *t = begun ? txn_begin(self->store, false, f) : NULL;
+	const bool due = t && !is_stated(self, t, (struct period){ last, false });
+	txn_abort(t);
+	if (!due)
+		self->next_month = 0;
+	return due;
+}
+
+void indicators_report_due_months(struct indicators *self)
+{
+	const unsigned last = indicators_last_due_month();
+	struct fault f = { 0 };
+	if (!ledger_may_append(self->ledger))
+		return;
+	privatedb_settle(self->privatedb);
+	report_level(self);
+	if (self->reporting)
+		return;
+	if (is_due(self, last, &f))
+		begin_round(self, false);
+	else if (self->has_moved_households)
+		begin_round(self, true);
+	log_failure(&f);
+}
+
+void indicators_note_moved_households(struct indicators *self)
+{
+	self->has_moved_households = true;
+}

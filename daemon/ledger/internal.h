@@ -1,0 +1,115 @@
+/* This is the state of the subsystem, and what its files share. No other directory includes it. */
+#ifndef TRAC_LEDGER_INTERNAL_H
+#define TRAC_LEDGER_INTERNAL_H
+
+#include "daemon/ledger/ledger.h"
+#include "proto/note/fence.h"
+#include "proto/wire/fault.h"
+#include "store/home/settings.h"
+
+struct ledger {
+	struct runtime *runtime;
+	struct keys *keys;
+	const struct settings *settings;
+
+	struct store *store;
+	struct registry *registry;
+	struct own_log own;
+	uint32_t members;  /* This is the local number of the member log. */
+	uint64_t cosigned; /* This counts the cosignatures since the start. */
+	struct index *index;
+	struct figures *figures;
+	struct standing standing;
+	struct writer *writer;
+	struct derive *derive;
+	struct worker *worker;
+	struct watermarks *watermarks;
+	bool rescued; /* The store has lost its file, and a copy was saved. */
+	const struct batch_source *source;
+	report_reader *read_report;
+	void *source_ctx, *read_report_ctx;
+	OBSERVERS(struct ledger_observer) observers;
+};
+
+/* A node to which nothing has come for so long is idle: it writes the tail, so that the next start
+ * has little to read. */
+#define IDLE_MS 1000
+
+struct derive {
+	struct job flush; /* timer */
+	struct job slice; /* computes figures, at idle priority */
+	bool flush_due, flush_soon, slice_due;
+	bool merge_due;      /* the index is to be put in order */
+	bool news;           /* the second thread has something to count */
+	int64_t grown_ms;    /* when the last entry came */
+	int64_t recorded_ms; /* when the last entry came from a local client */
+	int64_t uncounted;   /* entries that the figures lack, or a few more */
+	bool behind;         /* the index lacks committed entries */
+};
+
+struct watermarks {
+	int folder;
+	bool known[WATERMARKS];
+	bool failed;                   /* the administrator was informed */
+	bool met[WATERMARKS];          /* at the start, the store had all signed entries */
+	struct fence last[WATERMARKS]; /* content on disk; valid if known */
+	uint64_t cosigned;             /* This was ledger_cosignatures() at the last write. */
+};
+extern const char *const watermark_name[WATERMARKS];
+
+/* --- writer.c --- */
+
+int writer_create(struct ledger *self, struct fault *f);
+void writer_destroy(struct ledger *self);
+
+/* --- index.c --- */
+
+int derive_create(struct ledger *self, struct fault *f);
+void derive_destroy(struct ledger *self);
+/* Call it after each commit, when no transaction is open: while entries come without a pause, the
+ * index is put in order between them, and the snapshot of a finished thread is released. */
+void derive_in_order(struct ledger *self);
+/* Returns the number of entries that the tail has room for. No transaction may be open. */
+unsigned derive_free_entries(struct ledger *self);
+/* Adds a committed entry of any log except the member log. false: the index cannot take it or the
+ * following ones; ledger_reserve_index() adds them later. */
+bool derive_entry(struct ledger *self, uint32_t log, uint64_t index, struct span entry);
+/* The same, when its keys (event_keys_write()) are known. */
+bool derive_keys(struct ledger *self, uint32_t log, uint64_t index, struct span keys);
+/* Writes the tail of the index. */
+void derive_flush(struct ledger *self);
+/* Puts the index in order for some milliseconds, if that is due. */
+void derive_merge(struct ledger *self);
+
+/* --- counters.c --- */
+
+/* Has figures computed when the loop is idle. */
+void derive_ask(struct ledger *self);
+/* The callback for that. */
+void derive_on_slice(void *ctx);
+/* Stores the results of the second thread if it has finished. This must not wait for an idle
+ * moment: while its snapshot is open, LMDB can neither reuse freed pages nor enlarge its map. */
+void derive_release_snapshot(struct ledger *self);
+
+/* --- disk.c --- */
+
+/* Checks the free space and updates the alert. */
+void disk_check_space(struct ledger *self);
+/* Looks whether the file is still in its place, and rescues it if not. Call it now and then, and
+ * before the store is closed. */
+void disk_check_store_file(struct ledger *self);
+
+/* --- read_task.c --- */
+
+int worker_create(struct ledger *self, struct fault *f);
+void worker_destroy(struct ledger *self);
+/* Waits until no task uses the registry or the store. The next one starts from the event loop. */
+void worker_wait(struct ledger *self);
+
+/* --- watermark.c --- */
+
+void watermark_close(struct ledger *self);
+/* True if HOME/restored exists. trac restore creates it, and the end of quarantine removes it. */
+bool watermark_is_restored(const struct ledger *self);
+
+#endif

@@ -1,0 +1,699 @@
+/*
+ * Answers trac erase. Copies of own events without a name are made here; a hub says whether they
+ * may take the place of the entries before any is recorded. daemon/privacy/copies.c does the rest.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/privacy/internal.h"
+#include "proto/device/serial_code.h"
+#include "proto/event/name.h"
+#include "proto/wire/array.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/named.h"
+#include "store/private/mentions.h"
+
+/* --- the word of a hub --- */
+
+/* One question to one hub, for requests that trac repeats until the answer is there. */
+struct hub_word {
+	struct privacy *privacy;
+	bool asking;
+	Trac__Reply *told;    /* owned; a refusal, too */
+	struct fault refusal; /* why there is none; code 0: none was missed */
+};
+
+static void on_hub_answers(void *ctx, const struct hub_answer *told, unsigned count)
+{
+	struct hub_word *w = ctx;
+	struct buffer b;
+	w->asking = false;
+	if (count == 0) {
+		fault_set(&w->refusal, FAULT_UNAVAILABLE, "no hub is answering. Try again later");
+		return;
+	}
+	/* the reply is borrowed */
+	buffer_init(&b, ANSWER_BYTES_MAX);
+	pack(told->reply->reply, &b);
+	w->told = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
+			 UNPACK_KEEP_UNKNOWN, &w->refusal);
+	buffer_clear(&b);
+}
+
+/* FAULT_UNAVAILABLE: no hub is linked. w must stay where it is until hub_word_clear(). */
+static int hub_word_ask(struct hub_word *w, struct privacy *self, const Trac__Request *q,
+			struct fault *f)
+{
+	*w = (struct hub_word){ .privacy = self };
+	w->asking = replication_ask(self->replication, q, 1, on_hub_answers, w);
+	return w->asking
+		       ? 0
+		       : fault_set(
+				 f, FAULT_UNAVAILABLE,
+				 "removing a person's name from the log needs the confirmation of a hub, but no hub "
+				 "is connected. Check trac peers, then try again");
+}
+
+/* Writes to b why there is no answer of this kind. false: there is one. */
+static bool hub_word_refused(const struct hub_word *w, Trac__Reply__BodyCase wanted,
+			     struct buffer *b)
+{
+	struct fault f;
+	if (w->told && w->told->body_case == wanted)
+		return false;
+	/* The hub lacks recent entries. trac erase must not conclude that no event has the name. */
+	if (w->told && w->told->refusal && w->told->refusal->code == FAULT_ABSENT)
+		w->told->refusal->code = FAULT_BUSY;
+	if (w->told && w->told->refusal && w->told->refusal->code != FAULT_PROTOCOL)
+		reply_write(w->told, b);
+	else if (w->refusal.code)
+		reply_refusal(&w->refusal, b);
+	else {
+		fault_set(&f, FAULT_UNAVAILABLE,
+			  "a hub runs a version of tracd that is too old to "
+			  "erase names. Update that hub first");
+		reply_refusal(&f, b);
+	}
+	return true;
+}
+
+static void hub_word_clear(struct hub_word *w)
+{
+	if (w->asking)
+		replication_cancel_question(w->privacy->replication, w);
+	unpack_free(w->told);
+	*w = (struct hub_word){ 0 };
+}
+
+/* While a hub is being asked. */
+static void write_waits(struct buffer *b)
+{
+	Trac__EraseReply body = TRAC__ERASE_REPLY__INIT;
+	body.has_waits = body.waits = true;
+	reply_body(TRAC__REPLY__BODY_ERASE, &body, b);
+}
+
+/* --- what was erased from this node's log, and who may still have it --- */
+
+struct erased {
+	struct hub_word hub;
+	uint32_t count;   /* entries that were emptied */
+	uint32_t waiting; /* copies that wait for a hub */
+};
+
+static void erased_destroy(struct privacy *self)
+{
+	if (self->erased)
+		hub_word_clear(&self->erased->hub);
+	free(self->erased);
+	self->erased = NULL;
+}
+
+/* Finds what was erased, and asks a hub about the last of it. */
+static int erased_begin(struct privacy *self, struct fault *f)
+{
+	struct erased *e = self->erased = calloc(1, sizeof *self->erased);
+	Trac__HoldersRequest body = TRAC__HOLDERS_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	if (!e)
+		return fault_set(f, FAULT_FULL, "not enough memory to search for erased names");
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
+		return -1;
+	uint64_t latest = 0; /* copy */
+	for (uint64_t i = 0; i < self->own->size; i++) {
+		Trac__Event *event = event_stored(t, (struct position){ self->own->number, i });
+		const bool is_gap = event && !event->has_id && event->n_gap > 0;
+
+		e->count += is_gap;
+		if (is_gap && event->gap[0]->copy > latest) {
+			latest = event->gap[0]->copy;
+			body.index = i;
+		}
+		/* each copy has emptied one entry, or waits to */
+		e->waiting += event && event->has_erases;
+		unpack_free(event);
+	}
+	txn_abort(t);
+	e->waiting -= e->count < e->waiting ? e->count : e->waiting;
+	body.origin = (char *)self->own->origin;
+	body.has_index = true;
+	request.body_case = TRAC__REQUEST__BODY_HOLDERS;
+	request.holders = &body;
+	return e->count > 0 ? hub_word_ask(&e->hub, self, &request, f) : 0;
+}
+
+/* Answers trac erase --status. */
+static void answer_erased(struct privacy *self, struct buffer *b)
+{
+	Trac__EraseReply body = TRAC__ERASE_REPLY__INIT;
+	struct fault f = { 0 };
+	const int rc = self->erased ? 0 : erased_begin(self, &f);
+	const struct erased *e = self->erased;
+	if (rc == 0 && e->hub.asking) {
+		write_waits(b);
+		return;
+	}
+	if (rc < 0) {
+		reply_refusal(&f, b);
+	} else if (e->count == 0 || !hub_word_refused(&e->hub, TRAC__REPLY__BODY_HOLDERS, b)) {
+		body.has_erased = body.has_waits_for_hub = true;
+		body.erased = e->count;
+		body.waits_for_hub = e->waiting;
+		if (e->count > 0) {
+			body.n_holder = e->hub.told->holders->n_holder;
+			body.holder = e->hub.told->holders->holder;
+		}
+		reply_body(TRAC__REPLY__BODY_ERASE, &body, b);
+	}
+	erased_destroy(self);
+}
+
+/* --- a name goes from own events --- */
+
+/* A text that goes. */
+struct replacement {
+	struct replacement *next;
+	char reference[REFERENCE_MAX];
+	char text[TEXT_MAX + 1];
+	char typed[TEXT_MAX + 1]; /* the text, or the serial number behind a shared code */
+	struct alias alias;
+};
+
+/* Anyone can test a name against a shared code, so that code is redacted like the name itself. */
+struct named_code {
+	struct alias code;
+	char typed[TEXT_MAX + 1];
+};
+
+struct copy {
+	uint64_t index;
+	struct buffer bytes; /* without a salt */
+};
+
+struct eraser {
+	struct privacy *privacy;
+	struct buffer request; /* packed, without `record` */
+	char name[TEXT_MAX + 1];
+	removed_test *is_removed; /* if set, it selects the texts instead of the name */
+	void *ctx;
+	struct named_code *code; /* owned; sorted */
+	unsigned code_count, code_room;
+	unsigned count;
+	struct copy copy[ERASE_EVENTS_MAX]; /* by rising index */
+	struct replacement *first, **last;  /* owned */
+	char now[REFERENCE_MAX];            /* the entry whose copy is being made */
+	unsigned guessable;                 /* entries without a salt */
+	struct hub_word hub;
+	bool failed; /* no memory */
+};
+
+static void eraser_reset(struct privacy *self)
+{
+	struct eraser *e = self->eraser;
+	hub_word_clear(&e->hub);
+	for (unsigned i = 0; i < e->count; i++)
+		buffer_clear(&e->copy[i].bytes);
+	while (e->first) {
+		struct replacement *next = e->first->next;
+
+		free(e->first);
+		e->first = next;
+	}
+	free(e->code);
+	buffer_clear(&e->request);
+	*e = (struct eraser){ .privacy = self, .last = &e->first };
+	buffer_init(&e->request, ASK_BYTES_MAX);
+}
+
+void eraser_destroy(struct privacy *self)
+{
+	erased_destroy(self);
+	if (!self->eraser)
+		return;
+	eraser_reset(self);
+	free(self->eraser);
+	self->eraser = NULL;
+}
+
+/* --- shared codes --- */
+
+static int compare_codes(const void *a, const void *b)
+{
+	const struct named_code *left = a, *right = b;
+	return strcmp(left->code.text, right->code.text);
+}
+
+static int add_codes(struct eraser *e, const char *typed, struct fault *f)
+{
+	struct serial_readings serial;
+	serial_readings(typed, &serial);
+	for (unsigned i = 0; i < serial.count; i++) {
+		if (!ARRAY_MORE(e->code, e->code_count, e->code_room))
+			return fault_set(f, FAULT_FULL, "not enough memory to erase a name");
+		struct named_code *c = &e->code[e->code_count++];
+		c->code = serial.code[i];
+		snprintf(c->typed, sizeof c->typed, "%s", typed);
+	}
+	return 0;
+}
+
+/* Lists the shared codes of the name, and of the texts typed here that contain it. */
+static int find_codes(struct eraser *e, struct fault *f)
+{
+	struct mentions typed = { 0 };
+	struct private_db *db = privatedb_read(e->privacy->privatedb, f);
+	int rc = db ? mentions_find(db, MENTION_TEXT, e->name, name_occurs, &typed, f) : -1;
+	for (unsigned i = 0; rc == 0 && i <= typed.count; i++)
+		rc = add_codes(e, i < typed.count ? typed.at[i].text : e->name, f);
+	mentions_clear(&typed);
+	if (e->code_count > 0)
+		qsort(e->code, e->code_count, sizeof *e->code, compare_codes);
+	return rc;
+}
+
+/* Returns the text of an event as it was typed if it has the name, and otherwise NULL. */
+static const char *typed_with_name(const struct eraser *e, const char *text)
+{
+	struct named_code key;
+	const struct named_code *c = e->code_count > 0 && alias_read(text, &key.code)
+					     ? bsearch(&key, e->code, e->code_count,
+						       sizeof *e->code, compare_codes)
+					     : NULL;
+	return c ? c->typed : name_occurs(text, e->name) ? text : NULL;
+}
+
+/* --- copies --- */
+
+static const char *alias_of(void *ctx, const char *text)
+{
+	struct eraser *e = ctx;
+	const char *typed = e->is_removed ? text : typed_with_name(e, text);
+	/* the list of members says it anyway, and who has a device rests on it */
+	if (!typed || registry_by_name(e->privacy->registry, text))
+		return NULL;
+	struct alias alias;
+	keys_make_alias(e->privacy->keys, text, &alias);
+	if (e->is_removed && !e->is_removed(e->ctx, alias.text))
+		return NULL;
+	struct replacement *r = calloc(1, sizeof *r);
+	if (!r) {
+		e->failed = true;
+		return text;
+	}
+	memcpy(r->reference, e->now, sizeof r->reference);
+	memcpy(r->text, text, strlen(text) + 1);
+	memcpy(r->typed, typed, strlen(typed) + 1);
+	r->alias = alias;
+	*e->last = r;
+	e->last = &r->next;
+	return r->alias.text;
+}
+
+/* Makes the copy of an event, if it has the name. */
+static int make_copy(struct eraser *e, struct txn *t, uint64_t index, Trac__Event *event,
+		     struct fault *f)
+{
+	const bool has_salt = event->has_salt;
+	reference_write(t, (struct position){ e->privacy->own->number, index }, e->now);
+	if (erases_texts(event, index, alias_of, e) == 0)
+		return 0;
+	if (e->count == ERASE_EVENTS_MAX)
+		return fault_set(f, FAULT_LIMIT,
+				 "more than %d events contain this name, which is "
+				 "too many to change at once",
+				 ERASE_EVENTS_MAX);
+	e->guessable += !has_salt;
+	event->has_erases = !ledger_is_standalone(e->privacy->ledger);
+	struct buffer *b = &e->copy[e->count].bytes;
+	e->copy[e->count++].index = index;
+	buffer_init(b, ENTRY_SIZE_MAX);
+	pack(event, b);
+	return b->failed || e->failed ? fault_set(f, FAULT_FULL,
+						  "not enough memory to copy an "
+						  "event")
+				      : 0;
+}
+
+/* Only this node's log has copies. */
+static int read_reference(const struct eraser *e, struct txn *t, const char *text, uint64_t *index,
+			  struct fault *f)
+{
+	const char *slash = strrchr(text, '/');
+	char own[REFERENCE_MAX] = "";
+	if (slash && strlen(slash + 1) < 13
+	    && strspn(slash + 1, "0123456789") == strlen(slash + 1)) {
+		*index = strtoull(slash + 1, NULL, 10);
+		reference_write(t, (struct position){ e->privacy->own->number, *index }, own);
+	}
+	if (!strcmp(own, text) && *index < e->privacy->own->size)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "\"%.80s\" is not an event of this node, and a node can "
+			 "erase names only from its own events. Give a reference as printed by "
+			 "trac show --detail",
+			 text);
+}
+
+static int compare_copies(const void *a, const void *b)
+{
+	const struct copy *left = a, *right = b;
+	return (left->index > right->index) - (left->index < right->index);
+}
+
+static bool is_copied(const struct eraser *e, uint64_t index)
+{
+	for (unsigned i = 0; i < e->count; i++) {
+		if (e->copy[i].index == index)
+			return true;
+	}
+	return false;
+}
+
+static int copy_listed(struct eraser *e, struct txn *t, const Trac__EraseRequest *q,
+		       struct fault *f)
+{
+	for (size_t i = 0; i < q->n_reference; i++) {
+		const unsigned before = e->count;
+		uint64_t index = 0;
+		if (read_reference(e, t, q->reference[i], &index, f) < 0)
+			return -1;
+		if (is_copied(e, index))
+			continue;
+		Trac__Event *event =
+			event_stored(t, (struct position){ e->privacy->own->number, index });
+		const int rc = event ? make_copy(e, t, index, event, f) : 0;
+
+		unpack_free(event);
+		if (rc < 0)
+			return -1;
+		if (e->count == before)
+			return fault_set(f, FAULT_ABSENT, "event %s does not contain \"%s\"",
+					 q->reference[i], e->name);
+	}
+	qsort(e->copy, e->count, sizeof *e->copy, compare_copies);
+	return 0;
+}
+
+/* Finds the name in logs of this node that were closed: nobody can append a copy to them. */
+static int refuse_closed(struct eraser *e, struct txn *t, struct fault *f)
+{
+	const struct registry *r = e->privacy->registry;
+	for (unsigned i = 0; i < registry_closed_count(r); i++) {
+		const struct closed_log *c = registry_closed(r, i);
+		const uint32_t log = strcmp(registry_member(r, c->member)->name,
+					    e->privacy->settings->member)
+					     ? 0
+					     : log_find(t, c->origin);
+
+		for (uint64_t k = 0; log && k < log_size(t, log); k++) {
+			Trac__Event *event = event_stored(t, (struct position){ log, k });
+			const bool says = event && erases_texts(event, k, alias_of, e) > 0;
+
+			unpack_free(event);
+			if (!says)
+				continue;
+			reference_write(t, (struct position){ log, k }, e->now);
+			return fault_set(f, FAULT_ABSENT,
+					 "the name cannot be removed from event "
+					 "%s. That event is in an earlier log of this node, which "
+					 "is closed and can no longer be changed",
+					 e->now);
+		}
+	}
+	return fault_set(f, FAULT_ABSENT, "no event of this node contains \"%s\"", e->name);
+}
+
+static int copy_all(struct eraser *e, struct txn *t, struct fault *f)
+{
+	const uint64_t end = e->privacy->own->size;
+	uint8_t *copied = calloc(end / 8 + 1, 1);
+	int rc = copied ? 0 : fault_set(f, FAULT_FULL, "not enough memory to look for a name");
+	/* entries whose copy waits for a hub are left out */
+	for (uint64_t i = 0; copied && i < end; i++) {
+		Trac__Event *event = event_stored(t,
+						  (struct position){ e->privacy->own->number, i });
+
+		if (event && event->has_erases && event->erases < i)
+			copied[event->erases / 8] |= (uint8_t)(1 << event->erases % 8);
+		unpack_free(event);
+	}
+	for (uint64_t i = 0; rc == 0 && i < end; i++) {
+		Trac__Event *event =
+			copied[i / 8] >> i % 8 & 1
+				? NULL
+				: event_stored(t, (struct position){ e->privacy->own->number, i });
+
+		if (event)
+			rc = make_copy(e, t, i, event, f);
+		unpack_free(event);
+	}
+	free(copied);
+	return rc == 0 && e->count == 0 && !e->is_removed ? refuse_closed(e, t, f) : rc;
+}
+
+/* --- the hub --- */
+
+/* Each text once. */
+static size_t list_texts(const struct eraser *e, Trac__NamedText row[ERASE_TEXTS_MAX],
+			 Trac__NamedText *pointer[ERASE_TEXTS_MAX])
+{
+	size_t count = 0;
+	for (const struct replacement *r = e->first; r && count <= ERASE_TEXTS_MAX; r = r->next) {
+		size_t i = 0;
+
+		while (i < count && strcmp(row[i].text, r->text))
+			i++;
+		if (i < count)
+			continue;
+		if (count == ERASE_TEXTS_MAX)
+			return count + 1;
+		trac__named_text__init(&row[count]);
+		row[count].text = (char *)r->text;
+		row[count].alias = (char *)r->alias.text;
+		pointer[count] = &row[count];
+		count++;
+	}
+	return count;
+}
+
+static int ask_hub(struct eraser *e, struct fault *f)
+{
+	Trac__NamedText row[ERASE_TEXTS_MAX], *text[ERASE_TEXTS_MAX];
+	Trac__ConfirmRequest body = TRAC__CONFIRM_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	uint64_t index[ERASE_EVENTS_MAX];
+	for (unsigned i = 0; i < e->count; i++)
+		index[i] = e->copy[i].index;
+	body.n_text = list_texts(e, row, text);
+	if (body.n_text > ERASE_TEXTS_MAX)
+		return fault_set(f, FAULT_LIMIT,
+				 "\"%s\" occurs in more than %d different texts, "
+				 "too many to erase at once. Give more of the "
+				 "name, so that fewer texts match",
+				 e->name, ERASE_TEXTS_MAX);
+	body.origin = (char *)e->privacy->own->origin;
+	/* Released hubs replace the listed texts that contain this name, by their own rules of
+	 * matching. Every text contains the empty name. */
+	body.name = "";
+	body.text = text;
+	body.n_index = e->count;
+	body.index = index;
+	request.body_case = TRAC__REQUEST__BODY_CONFIRM;
+	request.confirm = &body;
+	return hub_word_ask(&e->hub, e->privacy, &request, f);
+}
+
+/* --- answers --- */
+
+static int eraser_begin(struct privacy *self, const Trac__EraseRequest *q, struct fault *f)
+{
+	struct eraser *e = self->eraser;
+	struct txn *t;
+	int rc;
+	if (!q->name || strlen(q->name) > TEXT_MAX)
+		return fault_set(f, FAULT_INPUT, "the name to erase is missing or too long");
+	if (name_length(q->name) < NAME_LENGTH_MIN)
+		return fault_set(f, FAULT_INPUT,
+				 "\"%s\" is too short and would match other words. "
+				 "Give at least %d letters of the name",
+				 q->name, NAME_LENGTH_MIN);
+	if (self->own->holding_log)
+		return fault_set(f, FAULT_BUSY,
+				 "this node is in quarantine: it publishes nothing, "
+				 "because its own log may be incomplete or may "
+				 "conflict with the copies on other nodes. Run trac "
+				 "status for the reason");
+	memcpy(e->name, q->name, strlen(q->name) + 1);
+	t = find_codes(e, f) < 0 ? NULL : txn_begin(self->store, false, f);
+	if (!t)
+		return -1;
+	rc = q->n_reference > 0 ? copy_listed(e, t, q, f) : copy_all(e, t, f);
+	txn_abort(t);
+	return rc < 0 || ledger_is_standalone(self->ledger) ? rc : ask_hub(e, f);
+}
+
+static int rewrite_standalone(struct privacy *self, const uint64_t *index, const struct span *entry,
+			      unsigned count, struct fault *f)
+{
+	const int rc = replication_rewrite_standalone(self->replication, index, entry, count, f);
+	if (!runtime_is_stopping(self->runtime))
+		purge_continue(self);
+	return rc;
+}
+
+static int record_copies(struct eraser *e, struct fault *f)
+{
+	struct span entry[ERASE_EVENTS_MAX];
+	uint64_t index[ERASE_EVENTS_MAX];
+	for (unsigned i = 0; i < e->count; i++) {
+		struct buffer *b = &e->copy[i].bytes;
+
+		if (record_add_salt(b->used, b, f) < 0)
+			return -1;
+		entry[i] = (struct span){ b->data, b->used };
+		index[i] = e->copy[i].index;
+	}
+	if (ledger_is_standalone(e->privacy->ledger))
+		return rewrite_standalone(e->privacy, index, entry, e->count, f);
+	if (record_own_entries(e->privacy->record, entry, e->count, f) < 0)
+		return -1;
+	copies_soon(e->privacy);
+	return 0;
+}
+
+/* A standalone log keeps no trace of a redaction, so the private database records it. */
+static int note_texts(struct eraser *e, struct fault *f)
+{
+	const struct removal_key key = removal_key(e->privacy->privatedb);
+	int rc = 0;
+	for (const struct replacement *r = e->first; rc == 0 && r; r = r->next) {
+		const struct replacement *same = e->first;
+		while (strcmp(same->alias.text, r->alias.text))
+			same = same->next;
+		const uint64_t digest = removal_digest(&key, REMOVAL_OF_TEXT, r->alias.text,
+						       strlen(r->alias.text));
+		rc = same == r ? removal_note(e->privacy->privatedb, digest, f) : 0;
+	}
+	return privatedb_commit(e->privacy->privatedb, rc, f);
+}
+
+static int eraser_create(struct privacy *self, struct fault *f)
+{
+	if (!self->eraser && !(self->eraser = calloc(1, sizeof *self->eraser)))
+		return fault_set(f, FAULT_FULL, "not enough memory to erase a name");
+	if (!self->eraser->privacy)
+		eraser_reset(self);
+	return 0;
+}
+
+int eraser_repeat(struct privacy *self, removed_test *is_removed, void *ctx, struct fault *f)
+{
+	if (eraser_create(self, f) < 0)
+		return -1;
+	eraser_reset(self);
+	struct eraser *e = self->eraser;
+	e->is_removed = is_removed;
+	e->ctx = ctx;
+	struct txn *t = txn_begin(self->store, false, f);
+	int rc = t ? copy_all(e, t, f) : -1;
+	txn_abort(t);
+	if (rc == 0 && e->count > 0)
+		rc = record_copies(e, f);
+	eraser_reset(self);
+	return rc;
+}
+
+static void write_plan(const struct eraser *e, bool recorded, struct buffer *b)
+{
+	Trac__EraseReply body = TRAC__ERASE_REPLY__INIT;
+	const Trac__ConfirmReply nobody = TRAC__CONFIRM_REPLY__INIT;
+	const Trac__ConfirmReply *told = e->hub.told ? e->hub.told->confirm : &nobody;
+	size_t count = 0, i = 0;
+	for (const struct replacement *r = e->first; r; r = r->next)
+		count++;
+	Trac__NamedText *text = calloc(count + 1, sizeof *text);
+	body.text = calloc(count + 1, sizeof *body.text);
+	for (const struct replacement *r = e->first; text && body.text && r; r = r->next, i++) {
+		trac__named_text__init(&text[i]);
+		text[i].reference = (char *)r->reference;
+		text[i].text = (char *)r->typed;
+		text[i].alias = (char *)r->alias.text;
+		body.text[i] = &text[i];
+	}
+	body.n_text = i;
+	body.n_old_hub = told->n_old_hub;
+	body.old_hub = told->old_hub;
+	body.n_old_member = told->n_old_member;
+	body.old_member = told->old_member;
+	body.n_also = told->n_also;
+	body.also = told->also;
+	body.n_gone = told->n_gone;
+	body.gone = told->gone;
+	body.has_guessable = true;
+	body.guessable = e->guessable;
+	body.has_recorded = body.recorded = recorded;
+	reply_body(TRAC__REPLY__BODY_ERASE, &body, b);
+	free(text);
+	free(body.text);
+}
+
+/* Begins anew unless this is about the same as before. */
+static int eraser_follow(struct privacy *self, const Trac__EraseRequest *q, struct fault *f)
+{
+	Trac__EraseRequest same = *q;
+	struct buffer b;
+	if (eraser_create(self, f) < 0)
+		return -1;
+	same.has_record = false;
+	buffer_init(&b, CONTROL_BYTES_MAX);
+	pack(&same, &b);
+	const struct buffer *was = &self->eraser->request;
+	/* without a hub to wait for, the log is searched again, and may have grown */
+	if (!ledger_is_standalone(self->ledger) && was->used == b.used && b.used > 0
+	    && !memcmp(was->data, b.data, b.used)) {
+		buffer_clear(&b);
+		return 0;
+	}
+	eraser_reset(self);
+	buffer_clear(&self->eraser->request);
+	self->eraser->request = b;
+	return eraser_begin(self, q, f);
+}
+
+void answer_erase(struct privacy *self, const Trac__Request *request, struct buffer *b)
+{
+	const Trac__EraseRequest *q = request->erase;
+	struct fault f = { 0 };
+	if (q->status) {
+		answer_erased(self, b);
+		return;
+	}
+	int rc = eraser_follow(self, q, &f);
+	struct eraser *e = self->eraser;
+	if (rc == 0 && e->hub.asking) {
+		write_waits(b);
+		return;
+	}
+	const bool has_hub = rc == 0 && !ledger_is_standalone(self->ledger);
+	if (has_hub && hub_word_refused(&e->hub, TRAC__REPLY__BODY_CONFIRM, b)) {
+		eraser_reset(self);
+		return;
+	}
+	if (has_hub && q->record && e->hub.told->confirm->n_old_hub > 0)
+		rc = fault_set(&f, FAULT_REFUSED,
+			       "hub %s runs a version of tracd that is too old "
+			       "to erase names. Update that hub first",
+			       e->hub.told->confirm->old_hub[0]);
+	if (rc == 0 && q->record && !has_hub)
+		rc = note_texts(e, &f);
+	if (rc == 0 && q->record)
+		rc = record_copies(e, &f);
+	if (rc == 0)
+		write_plan(e, q->record, b);
+	else
+		reply_refusal(&f, b);
+	if (e && (rc < 0 || q->record))
+		eraser_reset(self);
+}

@@ -1,0 +1,155 @@
+/*
+ * The private database: what a workshop knows and never shares.
+ *
+ * It owns tracd's connection to the SQLite file, its write transaction, and its verification. It
+ * takes recipients and free text out of new events, and keeps them here under codes.
+ *
+ * Invariants:
+ * - A private row is committed before the event that relies on it.
+ * - Recipients are encrypted, and nothing of them enters the store, whose copies travel.
+ * - tracd also runs without this database, as on a full disk. It then raises an alert, and refuses
+ *   only the requests that need private data.
+ *
+ * Threads: only the event loop may call these functions.
+ */
+#ifndef TRAC_PRIVATEDB_PRIVATEDB_H
+#define TRAC_PRIVATEDB_PRIVATEDB_H
+
+#include "daemon/keys/keys.h"
+#include "daemon/ledger/ledger.h"
+#include "daemon/replication/replication.h"
+#include "daemon/runtime/runtime.h"
+#include "store/private/db.h"
+#include "store/private/recipients.h"
+#include "store/private/texts.h"
+
+struct privatedb;
+
+struct privatedb_dependencies {
+	struct runtime *runtime;
+	struct keys *keys;
+	struct ledger *ledger;
+	struct replication *replication;
+};
+
+/* Migrates older formats. It fails only if a newer version has written the database. */
+struct privatedb *privatedb_create(const struct privatedb_dependencies *d, struct fault *f);
+void privatedb_destroy(struct privatedb *self);
+/* Ends the alert about lost recipients, which the administrator has now read. */
+void privatedb_reload(struct privatedb *self);
+/* Begins a verification at once if another program has met damage. */
+void privatedb_verify_if_suspect(struct privatedb *self);
+
+/* --- transactions --- */
+
+/* Returns the database, or NULL with the reason why it is not open. */
+struct private_db *privatedb_read(const struct privatedb *self, struct fault *f);
+/* The same inside a write transaction, which the first call begins. */
+struct private_db *privatedb_write(struct privatedb *self, struct fault *f);
+/* Commits that transaction if `rc` is not negative, and otherwise rolls it back. Call it after
+ * each function below that writes. Only the recorder leaves it open between requests. */
+int privatedb_commit(struct privatedb *self, int rc, struct fault *f);
+/* Commits the recorder's batch if it has private rows. Any other writer must call this first. */
+void privatedb_settle(struct privatedb *self);
+/* Lets many lookups share one lock, until the release or the next write. */
+void privatedb_hold(struct privatedb *self);
+void privatedb_release(struct privatedb *self);
+
+/* --- free text --- */
+
+/* The rows of the result are valid during one request. */
+struct texts *privatedb_texts(const struct privatedb *self);
+/* Replaces each text of a new event that must not leave with a code, and stores the text. */
+int privatedb_encode_texts(struct privatedb *self, struct txn *reader, Trac__Event *e,
+			   unsigned no_names, bool *changed, struct fault *f);
+/* Stores the text of a code, unless the code has one. Returns the code, or NULL on failure. */
+const char *privatedb_store_text(struct privatedb *self, const struct alias *code, const char *text,
+				 struct fault *f);
+/* Finds the code under which this node has recorded a text. */
+bool privatedb_find_code(const struct privatedb *self, const char *text, struct alias *out);
+/* The same for a search, which rarely has a code and then needs no SQL. */
+bool privatedb_find_query_code(struct privatedb *self, const char *text, struct alias *out);
+/* Returns true if the text was recorded as a serial number with a shared code. */
+bool privatedb_has_shared_code(const struct privatedb *self, const char *text);
+/* Gives a local name to a lot. Its earlier names still find it. */
+int privatedb_name_lot(struct privatedb *self, const char *lot, const char *name, struct fault *f);
+
+/* --- recipients --- */
+
+/* Returns since when households stay out of the log, or 0 if they do not yet. */
+int64_t recipients_private_since_ms(const struct privatedb *self);
+/* Returns true if all hubs and the authority are known to read monthly reports. */
+bool recipients_hubs_read_reports(const struct privatedb *self, struct txn *t);
+bool recipients_hub_reads_reports(struct txn *t, const struct member *m);
+/* Returns true if new households stay out of the log. They enter it only in a network that an older
+ * version founded, until its hubs read monthly reports. */
+bool recipients_stay_private(const struct privatedb *self, struct txn *t);
+/* Returns true if that hub has recorded that all of them do. */
+bool recipients_hub_confirms_readers(const struct privatedb *self, struct txn *t,
+				     const struct member *m);
+void recipients_confirmation_id(const struct member *m, uint8_t id[EVENT_ID_SIZE]);
+unsigned recipients_month(const Trac__Event *e);
+/* Finds an event in any of this node's logs. */
+bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
+			   struct position *at);
+/* These two append the rows that may match to a list. Decrypt a row to be sure. */
+int recipients_of_device(struct privatedb *self, const char *value, struct recipient_list *out,
+			 struct fault *f);
+int recipients_of_name(struct privatedb *self, const char *name, struct recipient_list *out,
+		       struct fault *f);
+/* Decrypts the row of an event, for unpack_free(). It fails with FAULT_ABSENT if there is none. */
+Trac__Recipient *recipients_open(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
+				 struct fault *f);
+/* Returns the event of a row as it was typed, for unpack_free(). */
+Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f);
+/* Combines those two. Returns 1, 0 if there is no row, or -1. is_leaving may be NULL. */
+int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
+		    bool *is_leaving, struct fault *f);
+
+/* This completes events while they are counted. If `fault` is set afterwards, the count is
+ * wrong. */
+struct recipients_reader {
+	struct privatedb *privatedb;
+	struct fault fault;
+};
+Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e);
+
+/* Stores a new event, and removes its private part. Returns 1 if the event has changed, and it
+ * is then valid until the next call. */
+int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f);
+/* The same for an event of the log that still contains its household. */
+int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f);
+int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
+		       struct fault *f);
+/* Removes the name from a row. The rest is deleted once its month has been reported. */
+int recipients_hide(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* The same, with a record by which a restore repeats it. */
+int recipients_forget(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* Replaces each text that contains the name with its alias, in all rows. */
+int recipients_erase_name(struct privatedb *self, const char *name, struct fault *f);
+int recipients_delete(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* Reopens the request that a hand-over had met, after a delivery error. */
+int privatedb_reopen_request(struct privatedb *self, const Trac__Event *hand_over,
+			     const Trac__Event *error, struct fault *f);
+
+/* --- digests of removals (store/private/removals.h) --- */
+
+struct removal_key {
+	uint8_t bytes[HMAC_SIZE];
+};
+/* The values enter stored digests, so they must never change. */
+enum removal_use {
+	REMOVAL_OF_WORD = 'w', /* a folded word; the digest of a name is the sum of its words */
+	REMOVAL_OF_RECIPIENT = 'r', /* the id of an event whose recipient was forgotten */
+	REMOVAL_OF_TEXT = 't',      /* the alias that replaced a text in a standalone log */
+	REMOVAL_RECORD = 'n',       /* the number of a record in the log, which gives its name */
+	REMOVAL_MASK = 'm',         /* the id of a removal, which hides its digest in the log */
+};
+
+struct removal_key removal_key(const struct privatedb *self);
+uint64_t removal_digest(const struct removal_key *key, enum removal_use use, const void *data,
+			size_t size);
+uint64_t removal_digest_of_name(const struct removal_key *key, const char *name);
+int removal_note(struct privatedb *self, uint64_t digest, struct fault *f);
+
+#endif

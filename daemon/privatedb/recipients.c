@@ -1,0 +1,454 @@
+/*
+ * Who received a device. This part of an event (proto/event/recipient.h) enters no log. The private
+ * database has each such event as it was typed, encrypted with a key of this home, and committed
+ * before the log has the event. Nothing of it enters the store, whose copies travel.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/common/random.h"
+#include "daemon/common/seal.h"
+#include "daemon/privatedb/internal.h"
+#include "proto/event/commune.h"
+#include "proto/event/id.h"
+#include "proto/event/name.h"
+#include "proto/event/recipient.h"
+#include "proto/figure/stated.h"
+#include "proto/wire/gossip.h"
+#include "proto/wire/keyed_hash.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/named.h"
+#include "store/log/emptied.h"
+#include "store/private/facts.h"
+#include "store/private/texts.h"
+
+/* An encrypted row is a nonce, from which its key is derived, and the ciphertext. */
+#define NONCE_SIZE 16
+#define SEALED_MAX (NONCE_SIZE + ENTRY_SIZE_MAX)
+#define BODY_MAX (ENTRY_SIZE_MAX - LOCK_BYTES)
+#define SALT_SIZE 16
+/* Texts of one event that can lose a name at once. */
+#define ALIASES_MAX 64
+/* Own logs and those of earlier epochs that may have an event. */
+#define FOUND_MAX (EPOCHS_MAX + 2)
+
+int64_t recipients_private_since_ms(const struct privatedb *self)
+{
+	struct private_db *db = self->texts->db;
+	struct fault ignored;
+	int64_t since_ms = 0;
+	if (db)
+		fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, &ignored);
+	return since_ms;
+}
+
+unsigned recipients_month(const Trac__Event *e)
+{
+	struct civil when;
+	civil_from_ms(e->time_ms, event_zone(e), &when);
+	return (unsigned)(when.year * 12 + when.month - 1);
+}
+
+bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
+			   struct position *at)
+{
+	struct position all[FOUND_MAX];
+	const unsigned found = index_find(ledger_index(self->ledger), t, KEY_EVENT, id,
+					  EVENT_ID_SIZE, all, FOUND_MAX);
+	*at = (struct position){ 0, 0 };
+	for (unsigned i = 0; i < found && i < FOUND_MAX; i++) {
+		const bool is_own = ledger_is_author(self->ledger, t, all[i].log);
+		if (is_own && (!at->log || (at->log == all[i].log && all[i].index < at->index)))
+			*at = all[i];
+	}
+	return at->log != 0;
+}
+
+/* --- search keys --- */
+
+int recipients_of_device(struct privatedb *self, const char *value, struct recipient_list *out,
+			 struct fault *f)
+{
+	struct private_db *db = privatedb_read(self, f);
+	return db ? recipient_list_by_key(db, search_key_of_device(self, value), out, f) : -1;
+}
+
+int recipients_of_name(struct privatedb *self, const char *name, struct recipient_list *out,
+		       struct fault *f)
+{
+	char word[NAME_FOLDED_SIZE];
+	struct private_db *db = privatedb_read(self, f);
+	name_longest_word(name, word);
+	return db ? recipient_list_by_word(db, search_key_of_word(self, word), out, f) : -1;
+}
+
+static int put_row(const struct privatedb *self, struct private_db *db, Trac__Event e,
+		   bool is_leaving, struct span sealed, struct fault *f)
+{
+	struct recipient row = { .month = (uint16_t)recipients_month(&e),
+				 .is_leaving = is_leaving };
+	memcpy(row.id, e.id.data, EVENT_ID_SIZE);
+	const int64_t number = recipient_put(db, &row, sealed, f);
+	return number < 0 ? -1 : search_keys_add(self, db, number, e, f);
+}
+
+/* --- reading --- */
+
+static Trac__Recipient *unseal(const struct privatedb *self, struct span sealed)
+{
+	static uint8_t body[ENTRY_SIZE_MAX];
+	uint8_t key[HMAC_SIZE];
+	struct fault ignored;
+	if (sealed.size <= NONCE_SIZE + LOCK_BYTES || sealed.size > SEALED_MAX)
+		return NULL;
+	const struct span locked = { sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE };
+	keys_hash(self->keys, 'r', sealed.data, key);
+	const int rc = lock_open(key, locked, body);
+	secret_wipe(key, sizeof key);
+	return rc < 0 ? NULL
+		      : unpack(&trac__recipient__descriptor,
+			       (struct span){ body, locked.size - LOCK_BYTES }, UNPACK_KEEP_UNKNOWN,
+			       &ignored);
+}
+
+Trac__Recipient *recipients_open(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
+				 struct fault *f)
+{
+	struct private_db *db = privatedb_read(self, f);
+	Trac__Recipient *row = NULL;
+	struct buffer sealed;
+	buffer_init(&sealed, SEALED_MAX);
+	if (db && recipient_get_sealed(db, id, &sealed, f) >= 0
+	    && !(row = unseal(self, (struct span){ sealed.data, sealed.used })))
+		fault_set(f, FAULT_ABSENT, "this node keeps no recipient data for that event");
+	buffer_clear(&sealed);
+	return row;
+}
+
+Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f)
+{
+	return event_open((struct span){ row->event.data, row->event.len }, f);
+}
+
+int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
+		    bool *is_leaving, struct fault *f)
+{
+	struct fault why;
+	Trac__Recipient *row = recipients_open(self, id, &why);
+	*typed = row ? recipients_event(row, &why) : NULL;
+	if (is_leaving)
+		*is_leaving = row && row->goes;
+	unpack_free(row);
+	if (*typed || why.code == FAULT_ABSENT)
+		return *typed != NULL;
+	*f = why;
+	return -1;
+}
+
+Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e)
+{
+	struct recipients_reader *r = reader;
+	Trac__Event *whole = NULL;
+	if (e->id.len == EVENT_ID_SIZE && e->has_kept && !r->fault.code
+	    && recipients_read(r->privatedb, e->id.data, &whole, NULL, &r->fault) > 0)
+		recipient_complete(whole, e);
+	return whole;
+}
+
+/* --- writing --- */
+
+static int seal_row(struct privatedb *self, struct private_db *db, const Trac__Event *typed,
+		    bool is_leaving, struct span body, struct fault *f)
+{
+	static uint8_t sealed[SEALED_MAX];
+	uint8_t key[HMAC_SIZE];
+	if (random_salt(sealed, NONCE_SIZE, f) < 0)
+		return -1;
+	keys_hash(self->keys, 'r', sealed, key);
+	lock_make(key, body, sealed + NONCE_SIZE);
+	secret_wipe(key, sizeof key);
+	return put_row(self, db, *typed, is_leaving,
+		       (struct span){ sealed, NONCE_SIZE + body.size + LOCK_BYTES }, f);
+}
+
+int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
+		       struct fault *f)
+{
+	struct private_db *db = privatedb_write(self, f);
+	Trac__Recipient row = TRAC__RECIPIENT__INIT;
+	struct buffer event, body;
+	if (!db)
+		return -1;
+	buffer_init(&event, ENTRY_SIZE_MAX);
+	buffer_init(&body, BODY_MAX);
+	pack(typed, &event);
+	row.has_event = true;
+	row.event = (ProtobufCBinaryData){ event.used, event.data };
+	row.has_goes = row.goes = is_leaving;
+	pack(&row, &body);
+	const int rc = event.failed || body.failed
+			       ? fault_set(f, FAULT_FULL, "not enough memory for recipients")
+			       : seal_row(self, db, typed, is_leaving,
+					  (struct span){ body.data, body.used }, f);
+	buffer_clear(&event);
+	buffer_clear(&body);
+	return rc;
+}
+
+int recipients_import(void *privatedb, struct private_db *db, struct span sealed, struct fault *f)
+{
+	struct fault ignored;
+	Trac__Recipient *row = unseal(privatedb, sealed);
+	Trac__Event *e = row ? recipients_event(row, &ignored) : NULL;
+	int rc = 0;
+	if (e && e->id.len == EVENT_ID_SIZE)
+		rc = put_row(privatedb, db, *e, row->goes, sealed, f) < 0 ? -1 : 1;
+	unpack_free(e);
+	unpack_free(row);
+	return rc;
+}
+
+int recipients_reindex(struct privatedb *self, struct private_db *db, struct fault *f)
+{
+	struct recipient_list all = { .count = 0 };
+	struct buffer sealed;
+	int64_t is_due;
+	if (fact_get_number(db, FACT_RECIPIENTS_UNINDEXED, &is_due, f) < 0)
+		return -1;
+	if (!is_due)
+		return 0;
+	if (private_begin(db, f) < 0)
+		return -1;
+	buffer_init(&sealed, SEALED_MAX);
+	int rc = recipient_list_all(db, &all, f);
+	for (unsigned i = 0; rc >= 0 && i < all.count; i++) {
+		buffer_reset(&sealed);
+		rc = recipient_get_sealed(db, all.one[i].id, &sealed, f);
+		if (rc > 0)
+			rc = recipients_import(self, db, (struct span){ sealed.data, sealed.used },
+					       f);
+	}
+	buffer_clear(&sealed);
+	recipient_list_clear(&all);
+	if (rc >= 0)
+		rc = fact_set_number(db, FACT_RECIPIENTS_UNINDEXED, 0, f);
+	return private_end(db, rc, f);
+}
+
+/* Notes that households stay out of the log from now on. */
+static int note_since(struct privatedb *self, struct fault *f)
+{
+	struct private_db *db = privatedb_write(self, f);
+	int64_t since_ms;
+	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
+		return -1;
+	return since_ms ? 0 : fact_set_number(db, FACT_HOUSEHOLDS_SINCE, clock_wall_ms(), f);
+}
+
+/* Stores the row of an event, with a salt by which nobody can guess it from its hash, and takes out
+ * of e what stays. */
+static int keep(struct privatedb *self, Trac__Event typed, bool is_leaving, Trac__Event *e,
+		enum stays what, struct fault *f)
+{
+	uint8_t salt[SALT_SIZE];
+	struct buffer audited;
+	typed.has_salt = true;
+	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
+	if (random_salt(salt, SALT_SIZE, f) < 0
+	    || recipients_replace(self, &typed, is_leaving, f) < 0
+	    || (what > STAYS_NAME && recipient_is_told(e) && note_since(self, f) < 0))
+		return -1;
+	if (what > STAYS_NAME) {
+		buffer_init(&audited, ENTRY_SIZE_MAX);
+		recipient_audited(&typed, &audited);
+		hash_bytes(audited.data, audited.used, &self->kept);
+		buffer_clear(&audited);
+		e->has_kept = true;
+		e->kept = (ProtobufCBinaryData){ HASH_SIZE, self->kept.b };
+	}
+	recipient_hide(e, what);
+	return 0;
+}
+
+bool recipients_stay_private(const struct privatedb *self, struct txn *t)
+{
+	return registry_size(self->registry) == 0 || registry_keeps_households(self->registry)
+	       || recipients_hubs_read_reports(self, t);
+}
+
+int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f)
+{
+	const bool is_named = recipient_name(e) != NULL;
+	enum stays what = STAYS_NAME;
+	int64_t since_ms;
+	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
+		return requests_follow_correction(self, e, f) < 0
+			       ? -1
+			       : reservations_undo(self, e->corrected, f);
+	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
+		return 0;
+	/* not recipients_private_since_ms(): an error must not let a household into the log */
+	struct private_db *db = privatedb_write(self, f);
+	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
+		return -1;
+	if ((is_named && reservations_forget(db, e, f) < 0) || requests_follow(db, e, f) < 0)
+		return -1;
+	if (recipient_is_told(e) && (since_ms || recipients_stay_private(self, t)))
+		what = self->settings->keep_prices ? STAYS_PRICE : STAYS_HOUSEHOLD;
+	/* No indicator counts the details of other recipients, so no hub needs them. */
+	if (!recipient_is_told(e) && recipient_has_details(e))
+		what = STAYS_HOUSEHOLD;
+	return keep(self, *e, false, e, what, f) < 0 ? -1 : is_named || what > STAYS_NAME;
+}
+
+int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f)
+{
+	Trac__Event *typed;
+	bool is_leaving;
+	if (recipients_read(self, e->id.data, &typed, &is_leaving, f) < 0)
+		return -1;
+	const int rc = keep(self, typed ? *typed : *e, is_leaving, e, STAYS_HOUSEHOLD, f);
+	unpack_free(typed);
+	return rc;
+}
+
+int recipients_hide(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	Trac__Event *typed;
+	bool is_leaving;
+	int rc = recipients_read(self, id, &typed, &is_leaving, f);
+	if (rc > 0 && !is_leaving) {
+		struct private_db *db = privatedb_write(self, f);
+		rc = db ? reservations_forget(db, typed, f) : -1;
+		if (rc == 0)
+			rc = requests_forget_household(db, typed, f);
+		recipient_hide(typed, STAYS_NAME);
+		if (rc == 0)
+			rc = recipients_replace(self, typed, true, f);
+	}
+	unpack_free(typed);
+	return rc < 0 ? -1 : 0;
+}
+
+static int let_go(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	const struct removal_key key = removal_key(self);
+	if (recipients_hide(self, id, f) < 0)
+		return -1;
+	return removal_note(self, removal_digest(&key, REMOVAL_OF_RECIPIENT, id, EVENT_ID_SIZE), f);
+}
+
+/* An edit of a serial number leaves the recipient under the old number too, for its undo. */
+int recipients_forget(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct recipient_list list = { .count = 0 };
+	struct private_db *db = privatedb_read(self, f);
+	int rc = db ? recipient_list_versions(db, id, &list, f) : -1;
+	for (unsigned i = 0; rc == 0 && i < list.count; i++) {
+		const uint8_t *other = list.one[i].id;
+		if (memcmp(other, id, EVENT_ID_SIZE) != 0
+		    && (event_id_is_copy(id, other) || event_id_is_copy(other, id)))
+			rc = let_go(self, other, f);
+	}
+	recipient_list_clear(&list);
+	return rc < 0 ? -1 : let_go(self, id, f);
+}
+
+struct aliases {
+	const struct privatedb *privatedb;
+	unsigned count;
+	struct alias alias[ALIASES_MAX];
+};
+
+/* The alias is the same as in the log. */
+static const char *alias_of(void *aliases, const char *text)
+{
+	struct aliases *a = aliases;
+	if (a->count == ALIASES_MAX)
+		return NULL;
+	keys_make_alias(a->privatedb->keys, text, &a->alias[a->count]);
+	return a->alias[a->count++].text;
+}
+
+int recipients_erase_name(struct privatedb *self, const char *name, struct fault *f)
+{
+	struct recipient_list list = { .count = 0 };
+	int rc = recipients_of_name(self, name, &list, f);
+	for (unsigned i = 0; rc >= 0 && i < list.count; i++) {
+		struct aliases a = { .privatedb = self };
+		Trac__Event *e;
+		bool is_leaving;
+		rc = recipients_read(self, list.one[i].id, &e, &is_leaving, f);
+		if (rc > 0 && erases_name(e, 0, name, alias_of, &a) > 0) {
+			e->has_erases = false;
+			e->has_salt = true;
+			rc = recipients_replace(self, e, is_leaving, f);
+		}
+		unpack_free(e);
+	}
+	recipient_list_clear(&list);
+	return rc < 0 ? -1 : 0;
+}
+
+int recipients_delete(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct private_db *db = privatedb_write(self, f);
+	Trac__Event *typed = NULL;
+	struct fault ignored; /* a row that cannot be decrypted is deleted too */
+	connection_confirm_recipients(self);
+	if (db)
+		recipients_read(self, id, &typed, NULL, &ignored);
+	const int rc = !db ? -1 : typed ? requests_forget_household(db, typed, f) : 0;
+	unpack_free(typed);
+	return rc < 0 ? -1 : recipient_delete(db, id, f);
+}
+
+/* The id of the event by which that hub says that all read sums. */
+void recipients_confirmation_id(const struct member *m, uint8_t id[EVENT_ID_SIZE])
+{
+	char text[MEMBER_NAME_MAX + 32];
+	struct hash h;
+	hash_bytes(text, (size_t)snprintf(text, sizeof text, "all read sums, says %s", m->name),
+		   &h);
+	memcpy(id, h.b, EVENT_ID_SIZE);
+}
+
+bool recipients_hub_confirms_readers(const struct privatedb *self, struct txn *t,
+				     const struct member *m)
+{
+	struct position at = { .log = log_find(t, m->origin) };
+	uint8_t id[EVENT_ID_SIZE];
+	recipients_confirmation_id(m, id);
+	Trac__Event *e = at.log && index_event(ledger_index(self->ledger), t, at.log, id, &at.index)
+				 ? event_stored(t, at)
+				 : NULL;
+	const bool says = e && e->hand_overs && e->hand_overs->all_read;
+	unpack_free(e);
+	return says;
+}
+
+bool recipients_hub_reads_reports(struct txn *t, const struct member *m)
+{
+	unsigned level;
+	return level_recorded(t, m, &level) && level >= LEVEL_HAND_OVERS;
+}
+
+bool recipients_hubs_read_reports(const struct privatedb *self, struct txn *t)
+{
+	unsigned readers = 0, known = 0;
+	if (recipients_private_since_ms(self))
+		return true;
+	for (unsigned i = 0; i < registry_count(self->registry); i++) {
+		const struct member *m = registry_member(self->registry, i);
+		if (!segment_is_for(m, SEGMENT_HUBS))
+			continue;
+		if (recipients_hub_confirms_readers(self, t, m))
+			return true;
+		readers++;
+		known += recipients_hub_reads_reports(t, m);
+	}
+	return readers > 0 && known == readers;
+}

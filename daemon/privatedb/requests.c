@@ -1,0 +1,158 @@
+/* Keeps requests and reservations in step with the events. */
+#include <string.h>
+
+#include "daemon/privatedb/internal.h"
+#include "proto/event/commune.h"
+#include "proto/event/keys.h"
+#include "proto/event/name.h"
+#include "proto/event/recipient.h"
+#include "proto/wire/unpack.h"
+#include "store/private/placements.h"
+#include "store/private/requests.h"
+
+/* Keeps the requests in the private database (store/private/requests.h) in step with the events. */
+
+/* Returns the request that the event names, or NULL. */
+static const char *read_step(const Trac__Event *e, struct request_step *out)
+{
+	*out = (struct request_step){ .time_ms = e->time_ms, .zone_minutes = event_zone(e) };
+	if (e->id.len != EVENT_ID_SIZE)
+		return NULL;
+	memcpy(out->event, e->id.data, EVENT_ID_SIZE);
+	if (e->body_case == TRAC__EVENT__BODY_NEED_REQUESTED) {
+		out->device_type = (int)e->need_requested->device_type;
+		out->public = (int)e->need_requested->public_;
+		out->is_urgent = e->need_requested->urgent;
+		return e->need_requested->need;
+	}
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED) {
+		out->state = e->reserved->cancelled ? REQUEST_WAITING : REQUEST_RESERVED;
+		return e->reserved->need;
+	}
+	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return NULL;
+	out->state = e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY
+			     ? REQUEST_WITH_PARTNER
+			     : REQUEST_MET;
+	return e->made_available->need;
+}
+
+int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f)
+{
+	char code[REQUEST_CODE_SIZE];
+	struct request_step step;
+	struct request known;
+	const char *need = read_step(typed, &step);
+	if (!need)
+		return 0;
+	request_code(need, code);
+	const int rc = step.device_type ? 1 : requests_get(db, code, &known, f);
+	if (rc <= 0)
+		return rc;
+	if (step.device_type && strcmp(need, code) != 0
+	    && requests_set_text(db, code, REQUEST_REFERENCE, need, f) < 0)
+		return -1;
+	return requests_add_step(db, code, &step,
+				 step.state == REQUEST_WAITING ? NULL : event_device(typed), f);
+}
+
+int privatedb_reopen_request(struct privatedb *self, const Trac__Event *hand_over,
+			     const Trac__Event *error, struct fault *f)
+{
+	struct fault ignored; /* A return is recorded also if the private database is unreadable. */
+	struct private_db *db = privatedb_read(self, &ignored);
+	if (!db || hand_over->id.len != EVENT_ID_SIZE
+	    || requests_have_event(db, hand_over->id.data, &ignored) <= 0)
+		return 0;
+	db = privatedb_write(self, f);
+	return db ? requests_cancel_step(db, hand_over->id.data, error->id.data, f) : -1;
+}
+
+/* A correction does not need the private database, so it is recorded also if that is unreadable. */
+int requests_follow_correction(struct privatedb *self, const Trac__Event *correction,
+			       struct fault *f)
+{
+	const ProtobufCBinaryData *target = &correction->corrected->target;
+	struct fault ignored;
+	struct private_db *db = privatedb_read(self, &ignored);
+	if (!db || target->len != EVENT_ID_SIZE || correction->id.len != EVENT_ID_SIZE
+	    || requests_have_event(db, target->data, &ignored) <= 0)
+		return 0;
+	db = privatedb_write(self, f);
+	return db ? requests_correct(db, target->data, correction->id.data, f) : -1;
+}
+
+int requests_forget_household(struct private_db *db, const Trac__Event *typed, struct fault *f)
+{
+	char code[REQUEST_CODE_SIZE];
+	struct request_step step;
+	const char *need = read_step(typed, &step);
+	if (step.state != REQUEST_MET && !step.device_type)
+		return 0;
+	int rc = requests_set_commune(db, step.event, "", f);
+	if (need)
+		request_code(need, code);
+	for (unsigned i = 0; need && rc == 0 && i < REQUEST_TEXTS; i++)
+		rc = requests_set_text(db, code, i, "", f);
+	return rc;
+}
+
+/*
+ * The name on a reservation is not encrypted, but that of a recipient is. A reservation therefore
+ * loses its name when the device is handed over to that person. All functions write in the
+ * transaction of privatedb_write().
+ */
+
+struct change {
+	struct private_db *db;
+	const char *recipient; /* may be NULL */
+	int rc;
+	struct fault *fault;
+};
+
+/* A reservation for "Mme Benali" is that of Nadia Benali. */
+static bool is_recipient(const void *recipient, const char *reserved_for)
+{
+	char word[NAME_FOLDED_SIZE];
+	name_longest_word(reserved_for, word);
+	return !recipient || name_occurs(recipient, word) || name_occurs(reserved_for, recipient);
+}
+
+static void drop_names(void *change, const struct ident *id)
+{
+	struct change *c = change;
+	if (c->rc == 0)
+		c->rc = placements_drop_names(c->db, id->value, is_recipient, c->recipient,
+					      c->fault);
+}
+
+int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f)
+{
+	struct change c = { db, recipient_name(typed), 0, f };
+	if (typed->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		event_idents(typed, drop_names, &c);
+	return c.rc;
+}
+
+static void return_name(void *change, const struct ident *id)
+{
+	struct change *c = change;
+	if (c->rc == 0)
+		c->rc = placements_return_name(c->db, id->value, c->recipient, c->fault);
+}
+
+/* A correction does not need the private database, so it is recorded also if that is unreadable. */
+int reservations_undo(struct privatedb *self, const Trac__Corrected *correction, struct fault *f)
+{
+	Trac__Event *typed = NULL;
+	struct fault ignored;
+	if (correction->target.len == EVENT_ID_SIZE && !correction->has_replacement)
+		recipients_read(self, correction->target.data, &typed, NULL, &ignored);
+	struct change c = { NULL, typed ? recipient_name(typed) : NULL, 0, f };
+	if (c.recipient && !(c.db = privatedb_write(self, f)))
+		c.rc = -1;
+	if (c.db)
+		event_idents(typed, return_name, &c);
+	unpack_free(typed);
+	return c.rc;
+}

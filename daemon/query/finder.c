@@ -1,0 +1,194 @@
+/* Finds the events that a lookup asks for: about a device, a list of devices, a lot, a donor or a
+ * watch. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/query/internal.h"
+#include "proto/device/serial_code.h"
+#include "store/derived/tail.h"
+
+/* Part of a wide bundle that is reserved for the member log and other data: a registry of 4,096
+ * members takes 2 MiB. */
+#define WIDE_RESERVE (8 * 1024 * 1024)
+
+static int find_wide(struct queries *self, struct txn *t, struct wide_query q, struct found *found,
+		     struct fault *f)
+{
+	const char *name = q.name;
+	q.bytes_max = BUNDLE_WIDE_BYTES_MAX - WIDE_RESERVE;
+	if (name[0] == '\0' || strlen(name) > TEXT_MAX)
+		return fault_set(f, FAULT_INPUT,
+				 "the name of the lot, donor or watchlist must "
+				 "have 1 to %d bytes",
+				 TEXT_MAX);
+	return index_lookup_wide(ledger_index(self->ledger), t, &q, found, f);
+}
+
+static int find_watched(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
+			const char *name, struct found *found, struct fault *f)
+{
+	struct wide_query wide = {
+		.scope = WIDE_WATCH,
+		.name = name,
+		.watch = watch_by_name(name),
+		.newest = q->own_newest,
+		.author = self->settings->member,
+		.registry = self->registry,
+		.oldest = q->oldest,
+		.from_ms = q->from_ms,
+	};
+	if (!wide.watch)
+		return fault_set(f, FAULT_INPUT,
+				 "'%.64s' is not a watchlist. Choose limbo "
+				 "(devices sent but not received), alarm (devices "
+				 "with an alarm), disk (loose disks that still "
+				 "hold data) or dispute",
+				 name);
+	wide.recipient = q->recipient ? registry_by_name(self->registry, q->recipient) : NULL;
+	if (q->recipient && !wide.recipient)
+		return fault_set(f, FAULT_ABSENT, "there is no member \"%.64s\"", q->recipient);
+	return find_wide(self, t, wide, found, f);
+}
+
+/* Adds the events of one more device. */
+static int add_one(struct found *all, const struct found *one, struct fault *f)
+{
+	struct position *more;
+	if (one->count > LOOKUP_WIDE_EVENTS_MAX - all->count)
+		return fault_set(f, FAULT_LIMIT,
+				 "these devices have more than %d events. Look up "
+				 "fewer devices at once",
+				 LOOKUP_WIDE_EVENTS_MAX);
+	more = realloc(all->at, (all->count + one->count + 1) * sizeof *more);
+	if (!more)
+		return fault_set(f, FAULT_FULL, "not enough memory for the lookup");
+	all->at = more;
+	for (unsigned i = 0; i < one->count; i++)
+		all->at[all->count++] = one->at[i];
+	all->cut = all->cut || one->cut;
+	return 0;
+}
+
+/* Orders the events and keeps each once: one may be about several devices. */
+static void sort_once(struct found *all)
+{
+	unsigned kept = 0;
+	if (all->count > 0)
+		qsort(all->at, all->count, sizeof *all->at, position_compare);
+	for (unsigned i = 0; i < all->count; i++) {
+		if (!kept || position_compare(&all->at[kept - 1], &all->at[i]))
+			all->at[kept++] = all->at[i];
+	}
+	all->count = kept;
+}
+
+/* Adds the events that have a code as an identifier. */
+static int add_coded(struct queries *self, struct txn *t, const struct alias *code,
+		     struct found *found, struct fault *f)
+{
+	struct found coded = { 0 };
+	if (!ledger_has_identifier(self->ledger, t, code->text))
+		return 0;
+	int rc = index_lookup(ledger_index(self->ledger), t, code->text, &coded, f);
+	if (rc == 0)
+		rc = add_one(found, &coded, f);
+	sort_once(found);
+	free(coded.at);
+	return rc;
+}
+
+/* Finds an identifier and its shared codes. Failing that, it looks for a redacted one: the node
+ * that erased it, and the hub that confirmed this, know it by a keyed hash. */
+static int find_named(struct queries *self, struct txn *t, const char *query, struct found *found,
+		      struct fault *f)
+{
+	char value[TEXT_MAX + 1];
+	struct serial_readings serial;
+	struct alias alias;
+	int rc = index_lookup(ledger_index(self->ledger), t, query, found, f);
+	serial_readings(query, &serial);
+	for (unsigned i = 0; rc == 0 && i < serial.count; i++)
+		rc = add_coded(self, t, &serial.code[i], found, f);
+	if (rc < 0 || found->count > 0 || strlen(query) > TEXT_MAX)
+		return rc;
+	ident_query(query, value);
+	for (unsigned i = 0; rc == 0 && i <= serial.count; i++) {
+		keys_make_alias(self->keys, i < serial.count ? serial.code[i].text : value, &alias);
+		rc = add_coded(self, t, &alias, found, f);
+	}
+	return rc;
+}
+
+static int find_one(struct queries *self, struct txn *t, const char *query, struct found *found,
+		    struct fault *f)
+{
+	uint64_t index;
+	if (!ledger_find_held(self->ledger, query, &index))
+		return find_named(self, t, query, found, f);
+	*found = (struct found){ .count = 1, .at = malloc(sizeof *found->at) };
+	if (!found->at)
+		return fault_set(f, FAULT_FULL, "not enough memory for the lookup");
+	found->at[0] = (struct position){ self->own->holding_log, index };
+	return 0;
+}
+
+static int find_list(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
+		     struct found *found, struct fault *f)
+{
+	int rc = 0;
+	*found = (struct found){ 0 };
+	if (q->n_device == 0 || q->n_device > LOOKUP_LIST_MAX)
+		return fault_set(f, FAULT_INPUT, "a lookup accepts 1 to %d devices, not %zu",
+				 LOOKUP_LIST_MAX, q->n_device);
+	for (size_t i = 0; i < q->n_device && rc == 0; i++) {
+		struct found one = { 0 };
+
+		rc = find_one(self, t, q->device[i], &one, f);
+		if (rc == 0)
+			rc = add_one(found, &one, f);
+		free(one.at);
+	}
+	sort_once(found);
+	return rc;
+}
+
+static int find_asked(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
+		      const char *query, struct found *found, struct fault *f)
+{
+	if (!q->has_scope)
+		return find_one(self, t, query, found, f);
+	switch (q->scope) {
+	case TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE:
+		return find_one(self, t, query, found, f);
+	case TRAC__LOOKUP_SCOPE__LOOKUP_LOT:
+		return find_wide(self, t, (struct wide_query){ .scope = WIDE_LOT, .name = query },
+				 found, f);
+	case TRAC__LOOKUP_SCOPE__LOOKUP_DONOR:
+		return find_wide(self, t, (struct wide_query){ .scope = WIDE_DONOR, .name = query },
+				 found, f);
+	case TRAC__LOOKUP_SCOPE__LOOKUP_WATCH:
+		return find_watched(self, t, q, query, found, f);
+	case TRAC__LOOKUP_SCOPE__LOOKUP_LIST:
+		return find_list(self, t, q, found, f);
+	case _TRAC__LOOKUP_SCOPE_IS_INT_SIZE:
+		break;
+	}
+	return fault_set(f, FAULT_PROTOCOL,
+			 "this tracd does not know this kind of lookup. If trac "
+			 "was updated, restart tracd");
+}
+
+int query_find_events(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
+		      const char *query, struct found *found, struct fault *f)
+{
+	struct found coded = { 0 };
+	int rc = find_asked(self, t, q, query, found, f);
+	if (rc < 0 || !q->code)
+		return rc;
+	rc = find_asked(self, t, q, q->code, &coded, f);
+	if (rc == 0)
+		rc = add_one(found, &coded, f);
+	sort_once(found);
+	free(coded.at);
+	return rc;
+}

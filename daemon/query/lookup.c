@@ -1,0 +1,720 @@
+/*
+ * Makes the bundle that answers a lookup: raw entries, proofs, checkpoints and member statements.
+ * tracd does not interpret them. trac verifies the bundle with proto/bundle/bundle.h, as any third
+ * party would.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/query/internal.h"
+#include "proto/tree/nearby.h"
+#include "proto/wire/arena.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/tail.h"
+#include "store/files/huge_pages.h"
+#include "store/log/branch.h"
+
+/* The message under construction. Entries and notes are borrowed from the transaction. Everything
+ * else is allocated from the arena. */
+struct bundling {
+	struct txn *txn;
+	const struct queries *queries;
+	struct arena *arena;      /* NULL until the first allocation */
+	bool failed;              /* no memory, or damage in the store */
+	struct fault fault;       /* reason, unless there was no memory */
+	size_t bytes;             /* size of entries and proofs so far */
+	struct span members_root; /* of the copy that the client has; may be empty */
+	Trac__Bundle bundle;
+};
+
+static void *get(struct bundling *b, size_t size)
+{
+	if (!b->arena)
+		b->arena = arena_create(32768, SIZE_MAX);
+	void *p = b->arena ? arena_alloc(b->arena, size) : NULL;
+	if (!p) {
+		b->failed = true;
+		return NULL;
+	}
+	return memset(p, 0, size);
+}
+
+static void place_held(const struct queries *self, struct found *found)
+{
+	bool any = false;
+	for (unsigned i = 0; self->own->holding_log && i < found->count; i++) {
+		if (found->at[i].log != self->own->holding_log)
+			continue;
+		found->at[i] = (struct position){ self->own->number,
+						  self->own->size + found->at[i].index };
+		any = true;
+	}
+	if (any)
+		qsort(found->at, found->count, sizeof *found->at, position_compare);
+}
+
+/* False for entries of the other branch of a forked log that are in both branches, or not covered
+ * by its signed head yet and so without proof. Statements of the member log are no events. */
+static bool is_told(const struct queries *self, struct txn *t, struct position at)
+{
+	struct checkpoint head;
+	if (!branch_is(t, at.log))
+		return true;
+	return branch_beside(t, at.log) != ledger_member_log(self->ledger)
+	       && ledger_fork_is_provable(self->ledger, t, branch_beside(t, at.log))
+	       && head_get(t, at.log, HEAD_PROVED, &head, NULL) && at.index < head.size
+	       && !branch_repeats(t, at.log, at.index);
+}
+
+static void drop_repeated(const struct queries *self, struct txn *t, struct found *found)
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < found->count; i++) {
+		if (is_told(self, t, found->at[i]))
+			found->at[kept++] = found->at[i];
+	}
+	found->count = kept;
+}
+
+static Trac__ProvedEntry *new_entry(struct bundling *b, uint32_t log, uint64_t index)
+{
+	const struct queries *self = b->queries;
+	/* those aside (daemon/replication/quarantine.c) have the positions that they will get in
+	 * this node's log */
+	const bool aside = self->own->holding_log && log == self->own->number
+			   && index >= self->own->size;
+	const struct position at = { aside ? self->own->holding_log : log,
+				     aside ? index - self->own->size : index };
+	Trac__ProvedEntry *e = get(b, sizeof *e);
+	struct span bytes;
+	if (!e)
+		return NULL;
+	trac__proved_entry__init(e);
+	if (!log_entry(b->txn, at.log, at.index, &bytes)) {
+		log_line(LOG_BUG, "lookup: log %u has no entry %llu", log,
+			 (unsigned long long)index);
+		b->failed = true;
+		return NULL;
+	}
+	e->has_index = e->has_bytes = true;
+	e->index = index;
+	e->bytes = (ProtobufCBinaryData){ bytes.size, (uint8_t *)bytes.data };
+	b->bytes += bytes.size;
+	return e;
+}
+
+/* Adds a log with its proved head and room for count entries. */
+static Trac__ProvedLog *new_log(struct bundling *b, uint32_t number, size_t count,
+				struct checkpoint *head)
+{
+	Trac__ProvedLog *l = get(b, sizeof *l);
+	char *origin = get(b, ORIGIN_MAX + 1), stored[ORIGIN_MAX + 1];
+	struct span note;
+	memset(head, 0, sizeof *head);
+	if (!l || !origin)
+		return NULL;
+	trac__proved_log__init(l);
+	log_origin(b->txn, number, stored);
+	l->has_branch = l->branch = branch_main(stored, origin);
+	l->origin = origin;
+	l->entry = get(b, (count + 1) * sizeof *l->entry);
+	if (head_get(b->txn, number, HEAD_PROVED, head, &note)) {
+		l->has_checkpoint = true;
+		l->checkpoint = (ProtobufCBinaryData){ note.size, (uint8_t *)note.data };
+	}
+	return b->failed ? NULL : l;
+}
+
+/* Adds the complete member log, or only its checkpoint if the client has the entries. Its root
+ * proves them, so they need no inclusion proofs. */
+static void add_members(struct queries *self, struct bundling *b)
+{
+	struct checkpoint head;
+	struct log_state s;
+	Trac__ProvedLog *l;
+	log_state(b->txn, ledger_member_log(self->ledger), &s);
+	l = new_log(b, ledger_member_log(self->ledger), s.head[HEAD_PROVED], &head);
+	if (!l)
+		return;
+	const bool is_known = span_equal(b->members_root, (struct span){ head.root.b, HASH_SIZE });
+	for (uint64_t i = 0; !is_known && i < head.size && !b->failed; i++)
+		l->entry[l->n_entry++] = new_entry(b, ledger_member_log(self->ledger), i);
+	b->bundle.members = l;
+}
+
+/* The paths of neighbouring entries end alike, so hashes are shared with the previous entry's. */
+static size_t add_hashes(struct bundling *b, const struct proof *proof,
+			 const Trac__ProvedEntry *previous, ProtobufCBinaryData **out)
+{
+	const ProtobufCBinaryData *known = previous ? previous->proof : NULL;
+	size_t own = proof->count, left = previous ? previous->n_proof : 0;
+	while (own && left && !memcmp(known[left - 1].data, proof->hash[own - 1].b, HASH_SIZE)) {
+		own--;
+		left--;
+	}
+	*out = get(b, proof->count * sizeof **out + own * HASH_SIZE);
+	if (!*out)
+		return 0;
+	uint8_t *hash = memcpy(*out + proof->count, proof->hash, own * HASH_SIZE);
+	for (size_t i = 0; i < proof->count; i++)
+		(*out)[i] = i < own ? (ProtobufCBinaryData){ HASH_SIZE, hash + i * HASH_SIZE }
+				    : known[left++];
+	b->bytes += (size_t)proof->count * (HASH_SIZE + 2);
+	return proof->count;
+}
+
+/* proof: that of the previous entry, which is replaced. */
+static void add_path(struct bundling *b, const struct tree_reader *tree, uint64_t size,
+		     const Trac__ProvedEntry *previous, struct proof *proof, Trac__ProvedEntry *e)
+{
+	if (tree_inclusion_after(tree, previous ? previous->index : 0, e->index, size, proof) < 0)
+		b->failed = true;
+	else
+		e->n_proof = add_hashes(b, proof, previous, &e->proof);
+}
+
+/* Adds the proof that a closed log contains the end given by the member log. There is none if
+ * another branch is held. */
+static void add_end(struct bundling *b, const struct tree_reader *tree, uint64_t size,
+		    Trac__ProvedLog *l)
+{
+	const struct closed_log *c;
+	struct log_id id;
+	struct proof proof;
+	struct hash root;
+	log_id_of(l->origin, &id);
+	registry_author(b->queries->registry, &id, &c);
+	if (!c || c->size == 0 || c->size >= size || tree_root(tree, c->size, &root) < 0
+	    || !hash_equal(&root, &c->root))
+		return;
+	if (tree_consistency(tree, c->size, size, &proof) < 0)
+		b->failed = true;
+	else
+		l->n_end_proof = add_hashes(b, &proof, NULL, &l->end_proof);
+}
+
+/* The latest head of an active log often has few cosignatures. Adds the last vouched head if it
+ * covers all entries proved here, which are below end. */
+static void add_vouched(struct bundling *b, const struct tree_reader *tree, uint32_t log,
+			uint64_t end, uint64_t size, Trac__ProvedLog *l)
+{
+	struct checkpoint older;
+	struct proof proof;
+	struct span note;
+	if (!ledger_find_older_cosigned_head(b->queries->ledger, b->txn, log, &older, &note)
+	    || older.size < end)
+		return;
+	if (tree_consistency(tree, older.size, size, &proof) < 0) {
+		b->failed = true;
+		return;
+	}
+	l->has_vouched = true;
+	l->vouched = (ProtobufCBinaryData){ note.size, (uint8_t *)note.data };
+	l->n_vouched_proof = add_hashes(b, &proof, NULL, &l->vouched_proof);
+}
+
+/* Adds entries of one log: at[0] to at[count - 1], in ascending order. */
+static Trac__ProvedLog *add_author(struct bundling *b, const struct position *at, unsigned count)
+{
+	struct log_tree stored;
+	struct tree_reader tree;
+	struct checkpoint head;
+	Trac__ProvedLog *l = new_log(b, at->log, count, &head);
+	struct proof proof = { .count = 0 };
+	uint64_t end = 0;
+	log_tree(&stored, &tree, b->txn, at->log);
+	if (l)
+		add_end(b, &tree, head.size, l);
+	for (unsigned i = 0; l && i < count && !b->failed; i++) {
+		Trac__ProvedEntry *e = new_entry(b, at->log, at[i].index);
+
+		if (!e)
+			break;
+		if (e->index < head.size) {
+			add_path(b, &tree, head.size, i ? l->entry[i - 1] : NULL, &proof, e);
+			end = e->index + 1;
+		} else {
+			e->has_pending = true;
+			e->pending = true;
+		}
+		l->entry[l->n_entry++] = e;
+	}
+	if (l && end > 0)
+		add_vouched(b, &tree, at->log, end, head.size, l);
+	return l;
+}
+
+/* Gives the arena one block for all entries and their proofs, if they are many. */
+static void reserve_entries(struct bundling *b, unsigned count)
+{
+	const size_t usual_hashes = 24, unshared_hashes = 4;
+	const size_t size = count
+			    * (sizeof(Trac__ProvedEntry) + unshared_hashes * HASH_SIZE
+			       + usual_hashes * sizeof(ProtobufCBinaryData));
+	if (b->arena && size > b->arena->left && arena_extend(b->arena, size))
+		huge_pages_advise(b->arena->at, b->arena->left);
+}
+
+static void add_found(struct bundling *b, const struct found *found)
+{
+	unsigned first = 0;
+	reserve_entries(b, found->count);
+	b->bundle.log = get(b, (found->count + 1) * sizeof *b->bundle.log);
+	while (first < found->count && !b->failed) {
+		unsigned end = first + 1;
+
+		while (end < found->count && found->at[end].log == found->at[first].log)
+			end++;
+		b->bundle.log[b->bundle.n_log++] = add_author(b, found->at + first, end - first);
+		first = end;
+	}
+}
+
+/* Adds the evidence if this log is forked. */
+static void add_fork(struct bundling *b, uint32_t log)
+{
+	struct fork_row row;
+	Trac__KnownFork *k;
+	char *text;
+	if (branch_is(b->txn, log))
+		log = branch_beside(b->txn, log);
+	const int forked = fork_find(b->txn, log, &row, &b->fault);
+	/* damaged evidence cannot say which entries are in doubt, so do not answer */
+	b->failed = b->failed || forked < 0;
+	if (forked <= 0 || !ledger_fork_is_provable(b->queries->ledger, b->txn, log))
+		return;
+	k = get(b, sizeof *k);
+	text = get(b, ORIGIN_MAX + 1 + sizeof row.from);
+	if (!k || !text)
+		return;
+	trac__known_fork__init(k);
+	log_origin(b->txn, log, text);
+	k->origin = text;
+	for (size_t i = 0; i < b->bundle.n_fork; i++) {
+		if (!strcmp(b->bundle.fork[i]->origin, text))
+			return;
+	}
+	k->from = memcpy(text + ORIGIN_MAX + 1, row.from, sizeof row.from);
+	k->has_evidence = true;
+	k->evidence = (ProtobufCBinaryData){ row.bytes.size, (uint8_t *)row.bytes.data };
+	b->bytes += row.bytes.size;
+	b->bundle.fork[b->bundle.n_fork++] = k;
+}
+
+static void add_forks(const struct queries *self, struct bundling *b, const struct found *found)
+{
+	b->bundle.fork = get(b, (b->bundle.n_log + 1) * sizeof *b->bundle.fork);
+	if (!b->bundle.fork)
+		return;
+	add_fork(b, ledger_member_log(self->ledger));
+	for (unsigned i = 0; i < found->count && !b->failed; i++) {
+		if (i == 0 || found->at[i].log != found->at[i - 1].log)
+			add_fork(b, found->at[i].log);
+	}
+}
+
+unsigned query_read_log_sizes(const struct queries *self, struct txn *t, struct horizon *row,
+			      unsigned room)
+{
+	unsigned count = 0;
+	for (uint32_t log = 1; log <= log_last(t); log++) {
+		struct log_state s;
+		struct horizon h;
+
+		log_state(t, log, &s);
+		if (log == ledger_member_log(self->ledger) || log == self->own->holding_log
+		    || branch_is(t, log) || !log_origin(t, log, h.origin)
+		    || (s.held == 0 && s.head[HEAD_SEEN] == 0))
+			continue;
+		h.seen = s.head[HEAD_SEEN];
+		h.held = s.held;
+		if (row && count < room)
+			row[count] = h;
+		count++;
+	}
+	return count;
+}
+
+/* Adds heads whose entries are not all held, to show what the answer may lack. */
+static void add_known(const struct queries *self, struct bundling *b)
+{
+	unsigned count = query_read_log_sizes(self, b->txn, NULL, 0);
+	struct horizon *h = get(b, (count + 1) * sizeof *h);
+	b->bundle.known = get(b, (count + 1) * sizeof *b->bundle.known);
+	if (b->failed)
+		return;
+	query_read_log_sizes(self, b->txn, h, count);
+	for (unsigned i = 0; i < count; i++) {
+		Trac__KnownHead *k;
+		struct log_id id;
+
+		log_id_of(h[i].origin, &id);
+		if (h[i].seen <= h[i].held || !core_wants(replication_core(self->replication), &id))
+			continue;
+		k = get(b, sizeof *k);
+		if (!k)
+			return;
+		trac__known_head__init(k);
+		k->origin = h[i].origin;
+		k->has_size = k->has_held = true;
+		k->size = h[i].seen;
+		k->held = h[i].held;
+		b->bundle.known[b->bundle.n_known++] = k;
+	}
+}
+
+/* Completes the figures before alarms are listed, because an incomplete list could look like no
+ * alarms. If damage prevents this, the administrator is informed and the known alarms are
+ * listed. */
+static int catch_up(struct queries *self, const Trac__LookupRequest *q, struct fault *f)
+{
+	if (!q->has_scope || q->scope != TRAC__LOOKUP_SCOPE__LOOKUP_WATCH
+	    || ledger_count_now(self->ledger, f) == 0)
+		return 0;
+	if (f->code == FAULT_BUSY)
+		return -1;
+	alert_raise(self->runtime, TOPIC_FIGURES, f);
+	*f = (struct fault){ 0 };
+	return 0;
+}
+
+/* Without a request, the entries are those already in `found`. */
+static int bundler_fill(struct queries *self, struct bundling *b, const Trac__LookupRequest *q,
+			struct found *found, struct fault *f)
+{
+	const char *query = q && q->query ? q->query : "";
+	b->queries = self;
+	if (q && query_find_events(self, b->txn, q, query, found, f) < 0)
+		return -1;
+	if (registry_size(self->registry) == 0 && *self->settings->standalone
+	    && !self->own->awaits_restore)
+		return fault_set(f, FAULT_UNPROVED,
+				 "this node cannot show devices until it is "
+				 "admitted to the network. Repeat trac join, or "
+				 "return to standalone work with: sudo trac "
+				 "init standalone");
+	if (registry_size(self->registry) == 0)
+		return fault_set(f, FAULT_UNPROVED,
+				 "cannot verify the %u events about '%.64s': "
+				 "this node has not received the member log yet. Connect it to "
+				 "another node (see trac peers)",
+				 found->count, query);
+	b->bundle.has_version = b->bundle.has_made_ms = true;
+	b->bundle.version = 1;
+	b->bundle.network = (char *)self->settings->network;
+	b->bundle.query = (char *)query;
+	b->bundle.made_ms = clock_wall_ms();
+	b->bundle.has_cut = b->bundle.cut = found->cut;
+	add_members(self, b);
+	drop_repeated(self, b->txn, found);
+	place_held(self, found);
+	add_found(b, found);
+	add_forks(self, b, found);
+	if (b->failed && b->fault.code)
+		return fault_take(f, b->fault.code, b->fault.text, b->fault.parts);
+	if (b->failed)
+		return fault_set(f, FAULT_FULL, "not enough memory to look up %u events",
+				 found->count);
+	/* An answer about one device leaves half of the space to the member log. A wide answer was
+	 * already cut to fit. */
+	const bool wide = !q || (q->has_scope && q->scope != TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE);
+	return b->bytes <= (wide ? BUNDLE_WIDE_BYTES_MAX - 1024 * 1024 : BUNDLE_BYTES_MAX / 2)
+		       ? 0
+		       : fault_set(f, FAULT_LIMIT,
+				   "%u events match, which is too many for one answer. Give "
+				   "a more precise identifier",
+				   found->count);
+}
+
+static void bundling_clear(struct bundling *b)
+{
+	if (b->arena)
+		arena_destroy(b->arena);
+	b->arena = NULL;
+}
+
+static int bundler_run(struct queries *self, const Trac__LookupRequest *q, struct found *found,
+		       bundler_take *take, void *ctx, struct fault *f)
+{
+	struct bundling b = { .bundle = TRAC__BUNDLE__INIT };
+	b.txn = q && catch_up(self, q, f) < 0 ? NULL : txn_begin(self->store, false, f);
+	if (!b.txn)
+		return -1;
+	add_known(self, &b);
+	const int rc = bundler_fill(self, &b, q, found, f);
+	if (rc == 0)
+		take(ctx, &b.bundle);
+	txn_abort(b.txn);
+	bundling_clear(&b);
+	return rc;
+}
+
+int query_make_bundle(struct queries *self, const Trac__LookupRequest *q, bundler_take *take,
+		      void *ctx, struct fault *f)
+{
+	struct found found = { 0 };
+	const int rc = bundler_run(self, q, &found, take, ctx, f);
+	free(found.at);
+	return rc;
+}
+
+int bundler_make_of(struct queries *self, struct found *found, bundler_take *take, void *ctx,
+		    struct fault *f)
+{
+	return bundler_run(self, NULL, found, take, ctx, f);
+}
+
+void lookup_write_entries(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
+			  struct buffer *out)
+{
+	struct bundling b = { .txn = t, .bundle = TRAC__BUNDLE__INIT };
+	struct found found = { 0 };
+	struct fault ignored;
+	if (bundler_fill(self, &b, q, &found, &ignored) == 0)
+		pack(&b.bundle, out);
+	free(found.at);
+	bundling_clear(&b);
+}
+
+/* --- the reply to trac --- */
+
+struct lookup {
+	Trac__LookupRequest request; /* with codes; owns its list of devices */
+	struct bundling bundling;
+	bool names_own_event, has_hub;
+	struct alias code[]; /* of the query, then of each device */
+};
+
+/* The answers of hubs are verified with the whole member log, which joined.c leaves out later. */
+static bool may_ask_hubs(const struct queries *self, const Trac__Request *request)
+{
+	const Trac__LookupRequest *q = request->lookup;
+	return joined_is_possible(self, request)
+	       && (!q->here || q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH);
+}
+
+/* Borrows the request. NULL: it is refused. */
+static struct lookup *lookup_create(struct queries *self, const Trac__Request *request,
+				    struct fault *f)
+{
+	const Trac__LookupRequest *q = request->lookup;
+	if (catch_up(self, q, f) < 0)
+		return NULL;
+	struct lookup *l = calloc(1, sizeof *l + (q->n_device + 1) * sizeof *l->code);
+	char **device = calloc(q->n_device + 1, sizeof *device);
+	if (!l || !device) {
+		free(l);
+		free(device);
+		fault_set(f, FAULT_FULL, "not enough memory for the lookup");
+		return NULL;
+	}
+	l->request = *q;
+	l->request.device = device;
+	trac__bundle__init(&l->bundling.bundle);
+	if (!may_ask_hubs(self, request))
+		l->bundling.members_root = (struct span){ request->members_root.data,
+							  request->members_root.len };
+	/* people ask for what was typed, and events have a code for some of it */
+	l->request.code = q->query && privatedb_find_query_code(self->privatedb, q->query, l->code)
+				  ? l->code->text
+				  : NULL;
+	if (q->n_device > 1)
+		privatedb_hold(self->privatedb);
+	for (size_t i = 0; i < q->n_device; i++)
+		device[i] =
+			privatedb_find_query_code(self->privatedb, q->device[i], &l->code[i + 1])
+					&& !privatedb_has_shared_code(self->privatedb, q->device[i])
+				? l->code[i + 1].text
+				: q->device[i];
+	privatedb_release(self->privatedb);
+	return l;
+}
+
+/* Whether query names an event of this node, such as "gamma/2": only its author corrects it, so
+ * nobody knows more if it is here. */
+static bool names_own_event(const struct queries *self, const char *query)
+{
+	const size_t size = strlen(self->settings->member);
+	const struct member *us = registry_by_name(self->registry, self->settings->member);
+	return query && !strncmp(query, self->settings->member, size) && query[size] == '/' && us
+	       && core_seen(replication_core(self->replication), &us->log) <= self->own->size;
+}
+
+/* Reads what only the event loop may read. t must stay open for lookup_write(). */
+static void lookup_prepare(struct lookup *l, const struct queries *self, struct txn *t)
+{
+	uint32_t hub;
+	l->bundling.txn = t;
+	add_known(self, &l->bundling);
+	l->names_own_event = names_own_event(self, l->request.query);
+	l->has_hub = core_hubs(replication_core(self->replication), &hub, 1) > 0;
+}
+
+/* Like reply_write(), for a reply that may have many megabytes. */
+static void write_large_reply(const Trac__Reply *reply, struct buffer *out)
+{
+	const size_t size = protobuf_c_message_get_packed_size(&reply->base);
+	buffer_reset(out);
+	uint8_t *to = buffer_grow(out, size);
+	if (!to)
+		return;
+	huge_pages_advise(to, size);
+	protobuf_c_message_pack(&reply->base, to);
+}
+
+/* Writes the packed reply, which may be a refusal. n may be a snapshot. */
+static void lookup_write(struct lookup *l, struct queries *self, struct buffer *out)
+{
+	Trac__Reply reply = TRAC__REPLY__INIT;
+	Trac__Asked asked = TRAC__ASKED__INIT; /* nobody but this node */
+	struct found found = { 0 };
+	struct fault f = { 0 };
+	const int rc = bundler_fill(self, &l->bundling, &l->request, &found, &f);
+	reply.body_case = TRAC__REPLY__BODY_BUNDLE;
+	reply.bundle = &l->bundling.bundle;
+	reply.has_witness_policy = true;
+	reply.witness_policy = self->settings->witness_policy;
+	reply.asked = self->own->keeps_own_scope && !(l->names_own_event && reply.bundle->n_log)
+			      ? &asked
+			      : NULL;
+	reply.has_until_ms = found.until_ms != 0;
+	reply.until_ms = found.until_ms;
+	asked.has_kept = true; /* else this reply is not sent alone */
+	asked.kept = l->has_hub;
+	if (rc == 0)
+		write_large_reply(&reply, out);
+	else
+		reply_refusal(&f, out);
+	free(found.at);
+	bundling_clear(&l->bundling);
+}
+
+static void lookup_destroy(struct lookup *l)
+{
+	if (!l)
+		return;
+	bundling_clear(&l->bundling);
+	free(l->request.device);
+	free(l);
+}
+
+void answer_lookup(struct queries *self, const Trac__Request *request, struct buffer *out)
+{
+	struct fault f = { 0 };
+	struct lookup *l = lookup_create(self, request, &f);
+	struct txn *t = l ? txn_begin(self->store, false, &f) : NULL;
+	if (t) {
+		lookup_prepare(l, self, t);
+		lookup_write(l, self, out);
+	} else {
+		reply_refusal(&f, out);
+	}
+	txn_abort(t);
+	lookup_destroy(l);
+}
+
+/*
+ * Answers a lookup of many devices in the worker thread, so that certificates and exports do not
+ * delay recording. The reply is the same as that of answer_lookup() and query_ask_hubs().
+ */
+
+/* A list of this length takes about 5 ms, and is answered in the event loop. */
+#define SHORT_LIST_MAX 128
+
+struct large_lookup {
+	struct queries *queries;
+	Trac__Request *request; /* owned */
+	struct lookup *lookup;  /* owned */
+	struct read_task task;
+	bool asks_hubs;
+	struct buffer reply;
+	struct joining *joining; /* owned */
+	joined_done *done;
+	void *ctx;
+};
+
+bool query_is_large(const Trac__Request *q)
+{
+	if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !q->lookup->has_scope)
+		return false;
+	if (q->lookup->scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST)
+		return q->lookup->n_device > SHORT_LIST_MAX;
+	return q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE && !q->lookup->own_newest;
+}
+
+static void prepare(void *ctx, struct txn *t)
+{
+	struct large_lookup *l = ctx;
+	lookup_prepare(l->lookup, l->queries, t);
+	l->asks_hubs = joined_is_possible(l->queries, l->request);
+}
+
+static void work(void *ctx, struct ledger *ledger, struct txn *t)
+{
+	struct large_lookup *l = ctx;
+	struct queries view = query_view(l->queries, ledger);
+	struct queries *snapshot = &view;
+	(void)t;
+	lookup_write(l->lookup, snapshot, &l->reply);
+	if (l->asks_hubs)
+		l->joining = joined_prepare(l->queries, l->request,
+					    (struct span){ l->reply.data, l->reply.used });
+}
+
+static void on_joined(void *ctx, struct buffer *reply)
+{
+	struct large_lookup *l = ctx;
+	l->joining = NULL;
+	l->done(l->ctx, reply);
+}
+
+static void on_worked(void *ctx, const struct fault *failure)
+{
+	struct large_lookup *l = ctx;
+	if (failure)
+		reply_refusal(failure, &l->reply);
+	l->joining = joined_start(l->joining, l->request, on_joined, l);
+	if (l->joining)
+		buffer_clear(&l->reply);
+	else
+		l->done(l->ctx, &l->reply);
+}
+
+struct large_lookup *query_begin_large(struct queries *self, Trac__Request *q, joined_done *done,
+				       void *ctx, struct fault *f)
+{
+	struct large_lookup *l = malloc(sizeof *l);
+	if (!l) {
+		fault_set(f, FAULT_FULL, "not enough memory");
+		return NULL;
+	}
+	*l = (struct large_lookup){
+		.queries = self,
+		.request = q,
+		.lookup = lookup_create(self, q, f),
+		.task = { .prepare = prepare, .work = work, .done = on_worked, .ctx = l },
+		.reply.max = BUNDLE_WIDE_BYTES_MAX,
+		.done = done,
+		.ctx = ctx,
+	};
+	if (!l->lookup) {
+		free(l);
+		return NULL;
+	}
+	ledger_queue_read(self->ledger, &l->task);
+	return l;
+}
+
+void query_end_large(struct large_lookup *l)
+{
+	if (!l)
+		return;
+	ledger_cancel_read(l->queries->ledger, &l->task);
+	query_cancel_hubs(l->joining);
+	lookup_destroy(l->lookup);
+	unpack_free(l->request);
+	buffer_clear(&l->reply);
+	free(l);
+}

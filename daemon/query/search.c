@@ -1,0 +1,129 @@
+/* Finds identifiers that begin with a text, contain it or look like it. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/query/internal.h"
+#include "proto/device/serial_code.h"
+#include "proto/event/erases.h"
+#include "proto/event/leaves.h"
+#include "proto/event/name.h"
+#include "proto/ident/ident.h"
+#include "store/derived/names.h"
+#include "store/private/text_search.h"
+
+static bool is_identifier(struct queries *self, struct txn *t, const char *code)
+{
+	char value[TEXT_MAX + 1];
+	struct position at;
+	ident_query(code, value);
+	return index_find(ledger_index(self->ledger), t, KEY_VALUE, value, strlen(value), &at, 1)
+	       > 0;
+}
+
+static bool has_shared_code(struct queries *self, struct txn *t, const char *text)
+{
+	struct serial_readings serial;
+	serial_readings(text, &serial);
+	for (unsigned i = 0; i < serial.count; i++) {
+		if (is_identifier(self, t, serial.code[i].text))
+			return true;
+	}
+	return false;
+}
+
+static void add_once(struct names_found *found, const char *text)
+{
+	for (unsigned i = 0; i < found->count; i++) {
+		if (!strcmp(found->value[i], text))
+			return;
+	}
+	snprintf(found->value[found->count++], TEXT_MAX + 1, "%s", text);
+}
+
+struct typed_search {
+	struct queries *queries;
+	struct txn *txn;
+	bool inside;
+	char asked[TEXT_MAX + 1];
+	struct names_found *found;
+};
+
+static bool add_if_match(void *ctx, const char *code, const char *text)
+{
+	const struct typed_search *s = ctx;
+	char is[TEXT_MAX + 1];
+	ident_query(text, is);
+	const char *found = strstr(is, s->asked);
+	if (found && strcmp(is, s->asked) && (s->inside || found == is)
+	    && is_identifier(s->queries, s->txn, code))
+		add_once(s->found, text);
+	return s->found->count < SEARCH_VALUES_MAX;
+}
+
+/* An import asks for each of its serial numbers, and a query of the private database costs ten
+ * system calls. A plain number has a code only if an older version gave it its own. */
+static bool may_have_code(struct queries *self, struct txn *t, const char *text)
+{
+	struct alias own;
+	if (strlen(text) > TEXT_MAX || !leaves_as_number(text))
+		return true;
+	keys_make_alias(self->keys, text, &own);
+	return is_identifier(self, t, own.text);
+}
+
+/* Adds those that were typed here, where events have codes. */
+static void add_typed(struct queries *self, struct txn *t, const struct names_query *q,
+		      struct names_found *found)
+{
+	struct typed_search s = { .queries = self, .txn = t, .inside = q->inside, .found = found };
+	char folded[NAME_FOLDED_SIZE];
+	struct alias code;
+	struct fault ignored; /* then only codes are found */
+	struct private_db *db = privatedb_read(self->privatedb, &ignored);
+	if (!db || *q->after || found->count == SEARCH_VALUES_MAX)
+		return;
+	if (q->look_alikes && !may_have_code(self, t, q->text))
+		return;
+	if (has_shared_code(self, t, q->text)
+	    || (privatedb_find_code(self->privatedb, q->text, &code)
+		&& is_identifier(self, t, code.text)))
+		add_once(found, q->text);
+	/* lists ask for look-alikes, of each device */
+	if (q->look_alikes || found->count == SEARCH_VALUES_MAX)
+		return;
+	ident_query(q->text, s.asked);
+	name_fold(s.asked, folded);
+	texts_search(db, q->inside ? TEXT_HAS_LETTERS : TEXT_BEGINS_WITH_LETTERS, folded,
+		     add_if_match, &s, &ignored);
+}
+
+void answer_search(struct queries *self, const Trac__Request *request, struct buffer *b)
+{
+	const Trac__SearchRequest *q = request->search;
+	static struct names_found found;
+	char *value[SEARCH_VALUES_MAX];
+	Trac__SearchReply s = TRAC__SEARCH_REPLY__INIT;
+	const struct names_query query = {
+		.text = q->text ? q->text : "",
+		.after = q->after ? q->after : "",
+		.look_alikes = q->look_alikes,
+		.inside = q->inside,
+	};
+	struct fault f;
+	struct txn *t = txn_begin(self->store, false, &f);
+	if (!t || index_search(ledger_index(self->ledger), t, &query, &found, &f)) {
+		reply_refusal(&f, b);
+	} else {
+		add_typed(self, t, &query, &found);
+		for (unsigned i = 0; i < found.count; i++)
+			value[i] = found.value[i];
+		s.n_value = found.count;
+		s.value = value;
+		s.has_more = true;
+		s.more = found.more;
+		s.looked = query.inside && found.more ? found.looked : NULL;
+		reply_body(TRAC__REPLY__BODY_SEARCH, &s, b);
+	}
+	txn_abort(t);
+}

@@ -1,0 +1,116 @@
+/* This is the state of the subsystem, and what its files share. No other directory includes it. */
+#ifndef TRAC_RECORD_INTERNAL_H
+#define TRAC_RECORD_INTERNAL_H
+
+#include "daemon/record/record.h"
+#include "proto/device/part.h"
+#include "proto/event/event.h"
+#include "proto/wire/control.pb-c.h"
+
+struct record {
+	struct runtime *runtime;
+	struct keys *keys;
+	struct ledger *ledger;
+	struct replication *replication;
+	struct privatedb *privatedb;
+	const struct settings *settings;
+	struct store *store;
+	struct registry *registry;
+	const struct own_log *own;
+
+	struct recorder *recorder;
+	struct clock_watch *clock;
+};
+
+/* A handler writes one packed Reply. */
+typedef void request_handler(struct record *self, const Trac__Request *q, struct buffer *b);
+
+/* The same for a part that ends early, without a refusal, once it has that many recipients. */
+struct recorder_part {
+	unsigned first, count, recipients;
+};
+
+struct recorded_history {
+	unsigned count;
+	struct life_input *input;            /* It owns all events except the new one. */
+	char (*author)[MEMBER_NAME_MAX + 1]; /* It is owned. */
+	struct lives lives;
+	struct parts parts;
+	/* These are the new event, and its device or NULL. */
+	const struct life_input *added;
+	const struct life *life;
+};
+
+/* --- record.c --- */
+
+/* The ids of events that are made from what they say. */
+request_handler answer_ids;
+
+/* --- recorder.c --- */
+
+int recorder_create(struct record *self, struct fault *f);
+void recorder_destroy(struct record *self);
+void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct recorder_part part,
+		       recorder_done *done, void *ctx);
+/* Whether a request waits for the next commit. */
+bool recorder_is_waiting(const struct record *self);
+/* These describe the events that wait for the next commit. A retry has no bytes. */
+unsigned recorder_count(const struct record *self);
+struct span recorder_event(const struct record *self, unsigned i);
+bool recorder_has_announcement(const struct record *self);
+/* The steps of a commit, called by daemon/ledger/writer.c. The first appends the waiting events to
+ * the open transaction. The second answers the requests after the commit; failure: why it failed,
+ * or NULL. The third empties the batch. */
+int recorder_append(struct record *self, struct fault *f);
+void recorder_answer(struct record *self, const struct fault *failure);
+void recorder_reset(struct record *self);
+/* Until the reset: the keys (event_keys_write()) of the event that was appended to that log at
+ * that index; false: it was not. Borrowed. */
+bool recorder_keys(const struct record *self, uint32_t log, uint64_t index, struct span *keys);
+
+/* --- retry.c --- */
+
+/*
+ * Returns 0 if `sent` repeats the entry with the same id, whose position in this node's log is
+ * `index`. Otherwise fails with event_id_reused (proto/event/id.h). `given` is a set of Given bits
+ * (control.proto). The texts of `sent` may be modified.
+ */
+int retry_check(struct record *self, Trac__Event *sent, unsigned given, struct span entry,
+		uint64_t index, struct fault *f);
+
+/* --- prepare.c --- */
+
+/* Returns true if the event could pass an agreement on, or could inherit one. */
+bool agreement_is_announced(const Trac__Event *e);
+bool agreement_is_awaited(const Trac__Event *e);
+/*
+ * After a restore, a stored reference such as "alpha/12" can name another event, and a correction
+ * that cites it would cancel that one. FAULT_INPUT: the event is a correction that has identifiers,
+ * and none of them belongs to the device of its target. Call it after prepare_event(), so that
+ * identifiers have the codes that the log has.
+ */
+int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, struct fault *f);
+/*
+ * Changes an event that nobody has recorded yet, so that it says only what may leave the workshop,
+ * and writes the rest to the private database; privatedb_commit() must follow.
+ * changed: whether it did; the event is packed anew then.
+ * What it puts into the event is valid until the next call. The same event may come again, after a
+ * commit that failed: it gets the same codes, and its new row of recipients replaces
+ * the earlier one. no_names: as record_add() has it.
+ * Returns 1 if a recipient was taken out, otherwise 0, or -1.
+ */
+int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsigned no_names,
+		  bool *changed, struct fault *f);
+
+/* --- clock_watch.c --- */
+
+/* Reads the known times from the store. */
+int clock_watch_create(struct record *self, struct fault *f);
+void clock_watch_destroy(struct record *self);
+/* Call it after a commit that changed entries or heads of that log. */
+void clock_watch_log(struct record *self, uint32_t log);
+/* Returns 0 if an event may be recorded now with the time of the clock. -1: the clock is wrong; f
+ * has the reason. */
+int clock_watch_check(const struct record *self, struct fault *f);
+
+#endif

@@ -1,0 +1,341 @@
+/*
+ * Prepares a new event for the log. tracd takes out what others need not know, completes the event
+ * from its device's history, and checks a correction. These rules therefore hold for every client.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/record/internal.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
+#include "proto/event/commune.h"
+#include "proto/event/keys.h"
+#include "proto/ident/ident.h"
+#include "proto/members/standalone.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/named.h"
+#include "store/private/requests.h"
+#include "store/private/texts.h"
+
+/*
+ * A label without a scope belongs to the author of its event (ident_owned()). A standalone workshop
+ * may join a network under another name, so its events never spell out its name as a scope. Its
+ * labels then follow it, and cannot be confused with those of a member that has the old name.
+ */
+static bool unscope(const struct record *self, Trac__Identifier *id)
+{
+	char scope[TEXT_MAX + 1];
+	if (!id || id->kind != TRAC__IDENTIFIER_KIND__LABEL || !id->scope)
+		return false;
+	ident_scope(id->scope, scope);
+	if (!is_standalone_member(self->settings->standalone, scope))
+		return false;
+	/* in a network, the name means the member that has it */
+	if (!ledger_is_standalone(self->ledger) && registry_by_name(self->registry, scope))
+		return false;
+	id->scope = NULL;
+	return true;
+}
+
+static bool unscope_all(const struct record *self, Trac__Identifier *const *id, size_t count)
+{
+	bool changed = false;
+	for (size_t i = 0; i < count; i++)
+		changed |= unscope(self, id[i]);
+	return changed;
+}
+
+/* Removes the node's standalone name from the scopes of labels. Returns true if e has changed. */
+static bool own_labels_unscope(const struct record *self, Trac__Event *e)
+{
+	if (!*self->settings->standalone)
+		return false;
+	bool changed = unscope_all(self, e->device, e->n_device);
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED)
+		changed |= unscope_all(self, e->identified->seen, e->identified->n_seen);
+	if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+		changed |= unscope_all(self, e->donation_announced->announced,
+				       e->donation_announced->n_announced);
+	if (e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED) {
+		changed |= unscope(self, e->identity_linked->a);
+		changed |= unscope(self, e->identity_linked->b);
+	}
+	return changed;
+}
+
+/* Collects the events of one device from the store and from the recorder. */
+
+static void add_stored(struct record *self, struct txn *t, struct position at,
+		       struct recorded_history *h)
+{
+	const struct figures_rules rules = ledger_counting_rules(self->ledger);
+	char origin[ORIGIN_MAX + 1], *author = h->author[h->count];
+	const Trac__Event *e = log_origin(t, at.log, origin) ? event_stored(t, at) : NULL;
+	if (!e)
+		return;
+	const bool is_valid = rules.author(rules.ctx, origin, at.index, author);
+	h->input[h->count++] = (struct life_input){
+		.event = e, .author = author, .index = at.index, .valid = is_valid
+	};
+}
+
+static const struct life_input *add_own(const struct record *self, const Trac__Event *e,
+					struct recorded_history *h)
+{
+	h->input[h->count] = (struct life_input){ .event = e,
+						  .author = self->settings->member,
+						  .index = self->own->size + h->count,
+						  .valid = true };
+	return &h->input[h->count++];
+}
+
+static void add_waiting(const struct record *self, const char *value, struct recorded_history *h)
+{
+	struct fault ignored; /* The recorder has checked the event. */
+	for (unsigned i = 0; i < recorder_count(self); i++) {
+		const struct span bytes = recorder_event(self, i);
+		const Trac__Event *e = memmem(bytes.data, bytes.size, value, strlen(value))
+					       ? event_open(bytes, &ignored)
+					       : NULL;
+		if (e)
+			add_own(self, e, h);
+	}
+}
+
+static const struct life *find_life(const struct recorded_history *h)
+{
+	for (const struct life *l = h->lives.life; l < h->lives.life + h->lives.count; l++) {
+		for (unsigned i = 0; i < l->line_count; i++) {
+			if (l->line[i].input == h->added)
+				return l;
+		}
+	}
+	return NULL;
+}
+
+/* Folds the stored events, those that wait for the same commit, and the new one.
+ * recorded_history_clear() is due also after a failure. */
+static int recorded_history_fold(struct record *self, struct txn *t, const Trac__Event *e,
+				 struct recorded_history *out, struct fault *f)
+{
+	const char *value = event_device(e);
+	struct found found;
+	*out = (struct recorded_history){ 0 };
+	if (!value)
+		return 0;
+	if (index_lookup(ledger_index(self->ledger), t, value, &found, f) < 0)
+		return -1;
+	const size_t room = (size_t)found.count + recorder_count(self) + 1;
+	out->input = calloc(room, sizeof *out->input);
+	out->author = calloc(room, sizeof *out->author);
+	const bool has_room = out->input && out->author;
+	for (unsigned i = 0; has_room && i < found.count; i++)
+		add_stored(self, t, found.at[i], out);
+	free(found.at);
+	if (has_room) {
+		add_waiting(self, value, out);
+		out->added = add_own(self, e, out);
+	}
+	if (!has_room || devices_fold(out->input, out->count, &out->lives, &out->parts) < 0)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	out->life = find_life(out);
+	return 0;
+}
+
+static void recorded_history_clear(struct recorded_history *h)
+{
+	parts_clear(&h->parts);
+	lives_clear(&h->lives);
+	for (unsigned i = 0; i < h->count; i++) {
+		if (&h->input[i] != h->added)
+			unpack_free((Trac__Event *)h->input[i].event);
+	}
+	free(h->input);
+	free(h->author);
+}
+
+/* An arrival inherits the agreement of its announcement. tracd writes that agreement into the
+ * event, so it counts at every entrance, and for nodes of every version. */
+
+/* This many events with the device's identifier are searched for an announcement. */
+#define SEARCHED_MAX 64
+/* The establishments of one donor share these first digits of their SIRET. */
+#define SIREN_DIGITS 9
+
+static bool is_from_donor(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_COLLECTED
+	       || (e->body_case == TRAC__EVENT__BODY_RECEIVED && !event_reports_missing(e)
+		   && e->received->origin == TRAC__ORIGIN__EXTERNAL);
+}
+
+bool agreement_is_announced(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED && e->agreement;
+}
+
+bool agreement_is_awaited(const Trac__Event *e)
+{
+	return is_from_donor(e) && !e->agreement;
+}
+
+/* Most arrivals have no announcement, and this test spares them a fold. */
+static bool may_be_announced(struct record *self, struct txn *t, const Trac__Event *arrival)
+{
+	static const enum event_key type[] = { KEY_ANNOUNCED, KEY_VALUE };
+	struct position at[SEARCHED_MAX];
+	bool is_found = recorder_has_announcement(self);
+	for (size_t i = 0; !is_found && i < 2 * arrival->n_device; i++) {
+		struct ident id;
+		ident_normalise(arrival->device[i / 2], &id);
+		const unsigned count = index_find(ledger_index(self->ledger), t, type[i % 2],
+						  id.value, strlen(id.value), at, SEARCHED_MAX);
+		is_found = count > SEARCHED_MAX;
+		for (unsigned k = 0; !is_found && k < count; k++) {
+			Trac__Event *e = event_stored(t, at[k]);
+			is_found = e && agreement_is_announced(e);
+			unpack_free(e);
+		}
+	}
+	return is_found;
+}
+
+static bool is_same_gift(const struct life_input *announcement, const struct life_input *arrival)
+{
+	const char *announcer = event_donor(announcement->event);
+	const char *donor = event_donor(arrival->event);
+	return !strcmp(announcement->author, arrival->author)
+	       && (!announcer || !donor || !strncmp(announcer, donor, SIREN_DIGITS));
+}
+
+/* An announcement is used up by the next arrival from a donor. */
+static const char *find_agreement(const struct recorded_history *h)
+{
+	const char *agreement = NULL;
+	bool is_past = false;
+	for (unsigned i = 0; h->life && i < h->life->line_count; i++) {
+		const struct life_input *at = h->life->line[i].input;
+		if (!line_counts(&h->life->line[i]))
+			continue;
+		if (agreement_is_announced(at->event) && is_same_gift(at, h->added))
+			agreement = at->event->agreement;
+		else if (at == h->added)
+			is_past = true;
+		else if (is_from_donor(at->event) && is_past)
+			break;
+		else if (is_from_donor(at->event))
+			agreement = NULL;
+	}
+	return agreement;
+}
+
+/* Returns 1 if the event has inherited an agreement, 0 if not, or -1. The text is valid until the
+ * next call. */
+static int agreement_inherit(struct record *self, struct txn *t, Trac__Event *e, struct fault *f)
+{
+	static char text[TEXT_MAX + 1];
+	struct recorded_history h;
+	if (!agreement_is_awaited(e) || !may_be_announced(self, t, e))
+		return 0;
+	const int rc = recorded_history_fold(self, t, e, &h, f);
+	const char *agreement = rc == 0 ? find_agreement(&h) : NULL;
+	if (agreement) {
+		snprintf(text, sizeof text, "%s", agreement);
+		e->agreement = text;
+	}
+	recorded_history_clear(&h);
+	return rc < 0 ? -1 : e->agreement != NULL;
+}
+
+/* After a delivery error, the request that the hand-over has met waits again. */
+static int requests_follow_return(struct record *self, struct txn *t, const Trac__Event *e,
+				  struct fault *f)
+{
+	struct recorded_history h;
+	if (e->body_case != TRAC__EVENT__BODY_RETURNED
+	    || e->returned->reason != TRAC__RETURN_REASON__DELIVERY_ERROR)
+		return 0;
+	int rc = recorded_history_fold(self, t, e, &h, f);
+	for (unsigned i = h.life ? h.life->hand_over_count : 0; rc == 0 && i-- > 0;) {
+		const struct hand_over *one = &h.life->hand_over[i];
+		if (one->status_by == h.added)
+			rc = privatedb_reopen_request(self->privatedb,
+						      h.life->line[one->line].input->event, e, f);
+	}
+	recorded_history_clear(&h);
+	return rc;
+}
+
+/* Compares the identifiers of a correction with those of its target. */
+
+struct comparison {
+	const char *value;
+	bool is_equal;
+};
+
+static void compare(void *comparison, const struct ident *id)
+{
+	struct comparison *c = comparison;
+	c->is_equal |= !strcmp(c->value, id->value);
+}
+
+/* Returns 1 if the identifier is in the event or leads to it through others, 0 if not, or -1. */
+static int identifies(struct record *self, struct txn *t, const Trac__Identifier *identifier,
+		      const Trac__Event *target, struct position at, struct fault *f)
+{
+	struct ident id;
+	struct found all;
+	ident_normalise(identifier, &id);
+	struct comparison c = { id.value, false };
+	event_idents(target, compare, &c);
+	if (c.is_equal || !*id.value)
+		return c.is_equal;
+	if (index_lookup(ledger_index(self->ledger), t, id.value, &all, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < all.count; i++)
+		c.is_equal |= all.at[i].log == at.log && all.at[i].index == at.index;
+	free(all.at);
+	return c.is_equal || all.cut;
+}
+
+int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, struct fault *f)
+{
+	char reference[REFERENCE_MAX];
+	struct position at;
+	if (e->body_case != TRAC__EVENT__BODY_CORRECTED || e->n_device == 0
+	    || e->corrected->target.len != EVENT_ID_SIZE
+	    || !recipients_find_event(self->privatedb, t, e->corrected->target.data, &at))
+		return 0;
+	Trac__Event *target = event_stored(t, at);
+	int rc = target ? 0 : 1;
+	for (size_t i = 0; rc == 0 && i < e->n_device; i++)
+		rc = identifies(self, t, e->device[i], target, at, f);
+	unpack_free(target);
+	if (rc != 0)
+		return rc < 0 ? -1 : 0;
+	reference_write(t, at, reference);
+	return fault_set(
+		f, FAULT_INPUT,
+		"%1s: the event %s is not about the device that this correction names. Check "
+		"it with trac show %s. A reference can change when a node is restored, so a "
+		"program should cite the event's id",
+		"target", reference, reference);
+}
+
+int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsigned no_names,
+		  bool *changed, struct fault *f)
+{
+	texts_release(privatedb_texts(self->privatedb));
+	const bool unscoped = own_labels_unscope(self, e);
+	/* first, as the list has what was typed */
+	const int household = recipients_extract(self->privatedb, reader, e, f);
+	*changed = household > 0 || unscoped;
+	if (household < 0
+	    || privatedb_encode_texts(self->privatedb, reader, e, no_names, changed, f) < 0)
+		return -1;
+	/* These two look the device up, which needs its identifiers as the log has them. */
+	const int has_inherited = agreement_inherit(self, reader, e, f);
+	*changed |= has_inherited > 0;
+	return has_inherited < 0 || requests_follow_return(self, reader, e, f) < 0 ? -1 : household;
+}

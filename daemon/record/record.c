@@ -1,0 +1,164 @@
+/* Connects the recorder to the ledger, and finds recorded events by their ids. */
+#include "daemon/record/record.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/record/internal.h"
+
+static bool is_waiting(void *ctx)
+{
+	return recorder_is_waiting(ctx);
+}
+
+static int append(void *ctx, struct fault *f)
+{
+	return recorder_append(ctx, f);
+}
+
+static void acknowledge(void *ctx, const struct fault *failure)
+{
+	recorder_answer(ctx, failure);
+}
+
+static bool find_keys(void *ctx, uint32_t log, uint64_t index, struct span *keys)
+{
+	return recorder_keys(ctx, log, index, keys);
+}
+
+static void reset(void *ctx)
+{
+	recorder_reset(ctx);
+}
+
+static void on_committed(void *ctx, uint32_t log)
+{
+	clock_watch_log(ctx, log);
+}
+
+static const struct batch_source source = { is_waiting, append, acknowledge, find_keys, reset };
+static const struct ledger_observer observer = { .committed = on_committed };
+
+struct record *record_create(const struct record_dependencies *d, struct fault *f)
+{
+	struct record *self = malloc(sizeof *self);
+	if (!self) {
+		fault_set(f, FAULT_FULL, "not enough memory");
+		return NULL;
+	}
+	*self = (struct record){
+		.runtime = d->runtime,
+		.keys = d->keys,
+		.ledger = d->ledger,
+		.replication = d->replication,
+		.privatedb = d->privatedb,
+		.settings = ledger_settings(d->ledger),
+		.store = ledger_store(d->ledger),
+		.registry = ledger_registry(d->ledger),
+		.own = ledger_own_log(d->ledger),
+	};
+	if (recorder_create(self, f) < 0 || clock_watch_create(self, f) < 0) {
+		record_destroy(self);
+		return NULL;
+	}
+	ledger_set_batch_source(self->ledger, &source, self);
+	ledger_observe(self->ledger, &observer, self);
+	return self;
+}
+
+void record_destroy(struct record *self)
+{
+	if (!self)
+		return;
+	clock_watch_destroy(self);
+	recorder_destroy(self);
+	free(self);
+}
+
+bool record_answer(struct record *self, const Trac__Request *q, struct buffer *b)
+{
+	static request_handler *const handler[] = {
+		[TRAC__REQUEST__BODY_IDS] = answer_ids,
+	};
+	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
+		return false;
+	handler[q->body_case](self, q, b);
+	return true;
+}
+
+/* Answers which ids events get that trac makes from what they say. */
+
+bool record_find_event(struct record *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
+		       uint64_t *index)
+{
+	if (index_event(ledger_index(self->ledger), t, self->own->number, id, index))
+		return true;
+	const bool is_held = self->own->holding_log
+			     && index_event(ledger_index(self->ledger), t, self->own->holding_log,
+					    id, index);
+	/* the holding log will follow this node's log */
+	*index = is_held ? *index + self->own->size : 0;
+	return is_held;
+}
+
+/* Whether it is recorded. Versions without a key recorded the plain hash. */
+static bool settle(struct record *self, struct txn *t, struct span made, uint8_t id[EVENT_ID_SIZE],
+		   uint64_t *index)
+{
+	for (size_t at = 0; at < made.size; at += EVENT_ID_SIZE) {
+		memcpy(id, made.data + at, EVENT_ID_SIZE);
+		if (record_find_event(self, t, id, index))
+			return true;
+		keys_hide_id(self->keys, id);
+		if (record_find_event(self, t, id, index))
+			return true;
+	}
+	return false;
+}
+
+static int ids_check(const Trac__IdsRequest *q, struct fault *f)
+{
+	if (q->n_made > COMMIT_EVENTS_MAX)
+		return fault_set(f, FAULT_LIMIT, "at most %d event ids can be requested at once",
+				 COMMIT_EVENTS_MAX);
+	for (size_t i = 0; i < q->n_made; i++) {
+		const size_t size = q->made[i].len;
+
+		if (size == 0 || size % EVENT_ID_SIZE || size > ID_WAYS_MAX * EVENT_ID_SIZE)
+			return fault_set(
+				f, FAULT_INPUT,
+				"invalid request to generate event ids: the request must give 1 to "
+				"%d hashes of %d bytes for each event",
+				ID_WAYS_MAX, EVENT_ID_SIZE);
+	}
+	return 0;
+}
+
+void answer_ids(struct record *self, const Trac__Request *request, struct buffer *b)
+{
+	const Trac__IdsRequest *q = request->ids;
+	uint8_t id[COMMIT_EVENTS_MAX][EVENT_ID_SIZE];
+	ProtobufCBinaryData out[COMMIT_EVENTS_MAX];
+	protobuf_c_boolean recorded[COMMIT_EVENTS_MAX];
+	uint64_t index[COMMIT_EVENTS_MAX];
+	Trac__IdsReply body = TRAC__IDS_REPLY__INIT;
+	struct fault f = { 0 };
+	struct txn *t = ids_check(q, &f) < 0 ? NULL : txn_begin(self->store, false, &f);
+	if (!t) {
+		reply_refusal(&f, b);
+		return;
+	}
+	for (size_t i = 0; i < q->n_made; i++) {
+		recorded[i] = settle(self, t, (struct span){ q->made[i].data, q->made[i].len },
+				     id[i], &index[i]);
+		out[i] = (ProtobufCBinaryData){ EVENT_ID_SIZE, id[i] };
+	}
+	txn_abort(t);
+	body.n_id = q->n_made;
+	body.id = out;
+	body.n_recorded = q->n_made;
+	body.recorded = recorded;
+	body.n_index = q->n_made;
+	body.index = index;
+	reply_body(TRAC__REPLY__BODY_IDS, &body, b);
+}

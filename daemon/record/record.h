@@ -1,0 +1,95 @@
+/*
+ * Recording: turns the events of clients, and of tracd itself, into entries of this node's log.
+ *
+ * It owns the batch that waits for the next commit, and the check of this machine's clock. It
+ * validates each event, has its private part removed, and adds a salt.
+ *
+ * Invariants:
+ * - A request is answered only after its events are durable.
+ * - An id is recorded once. A retry gets the position of the first event, and another event with
+ *   the same id is refused.
+ * - While the clock is implausible, no event takes its date from it.
+ *
+ * Threads: only the event loop may call these functions.
+ */
+#ifndef TRAC_RECORD_RECORD_H
+#define TRAC_RECORD_RECORD_H
+
+#include "daemon/keys/keys.h"
+#include "daemon/ledger/ledger.h"
+#include "daemon/privatedb/privatedb.h"
+#include "daemon/replication/replication.h"
+#include "daemon/runtime/runtime.h"
+
+struct record;
+
+struct record_dependencies {
+	struct runtime *runtime;
+	struct keys *keys;
+	struct ledger *ledger;
+	struct replication *replication;
+	struct privatedb *privatedb;
+};
+
+struct record *record_create(const struct record_dependencies *d, struct fault *f);
+void record_destroy(struct record *self);
+/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
+bool record_answer(struct record *self, const Trac__Request *q, struct buffer *b);
+
+/* --- events of clients --- */
+
+struct recorded {
+	unsigned count;        /* So many events were accepted, from the start of the request. */
+	const uint64_t *index; /* These are their positions, borrowed for the call. */
+	unsigned repeated;     /* The log already had so many of them. */
+	const struct fault *refusal; /* This is why the next event was refused, or NULL. */
+};
+typedef void recorder_done(void *ctx, const struct recorded *r);
+
+/* Queues at most COMMIT_EVENTS_MAX events, which are copied. done() is called after the commit,
+ * unless the request is cancelled or tracd stops. */
+void record_add(struct record *self, const Trac__AppendRequest *a, unsigned first, unsigned count,
+		recorder_done *done, void *ctx);
+/* Answers as record_add() would, but at once, and stores nothing. No other request may be
+ * waiting. */
+void record_dry_run(struct record *self, const Trac__AppendRequest *a, recorder_done *done,
+		    void *ctx);
+/* Cancels the answer to a client that has left. Its events are still recorded. */
+void record_cancel(struct record *self, void *ctx);
+/* Returns true if this node has recorded the event, and writes its position. */
+bool record_find_event(struct record *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
+		       uint64_t *index);
+
+/* A batch of this size may be recorded in parts, so that other clients are answered in between. A
+ * smaller one may be a single action, and is committed as a whole. */
+#define PACED_EVENTS_MIN 1000
+struct paced;
+/* Takes over the request, unless it returns NULL. done() may destroy the result. */
+struct paced *record_begin_paced(struct record *self, Trac__Request *request, recorder_done *done,
+				 void *ctx);
+/* Parts that have not begun are not recorded. The argument may be NULL. */
+void record_end_paced(struct paced *p);
+
+/* --- events of tracd itself --- */
+
+/* Adds the times, the commune, a salt and, if it has none, an id. Then it commits the event. */
+int record_own_event(struct record *self, Trac__Event *e, struct fault *f);
+/* The same without the commit. */
+int record_pack_own_event(struct record *self, Trac__Event *e, struct buffer *b, struct fault *f);
+/* Records packed events in a commit of their own. */
+int record_own_entries(struct record *self, const struct span *entry, unsigned count,
+		       struct fault *f);
+/* Appends the field "salt" to a packed event of that size. */
+int record_add_salt(size_t size, struct buffer *b, struct fault *f);
+
+/* --- the clock --- */
+
+/* Raises or clears the alert about a wrong clock. */
+void record_check_clock(struct record *self);
+/* The administrator states that the clock is right, although the last event is later. */
+void record_confirm_clock(struct record *self);
+/* Returns when that hub last cosigned a stored log, or 0. */
+int64_t record_last_cosigned_ms(const struct record *self, const struct member *hub);
+void record_fill_clock_status(const struct record *self, Trac__StatusReply *s);
+
+#endif

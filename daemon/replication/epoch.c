@@ -1,0 +1,138 @@
+/*
+ * Follows the epoch of this node's log, whose origin is given by the member log. When the authority
+ * starts a new epoch, the node continues under the new origin: the core is created again, and the
+ * entries in the holding log go to the new log (quarantine.c). The old log remains as one of the
+ * logs of others.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "daemon/common/log.h"
+#include "daemon/replication/internal.h"
+#include "proto/note/secret.h"
+#include "store/files/keyfile.h"
+
+/* Interval in seconds for retries while the disk is full. */
+#define ROOM_S 10
+
+/* Finds a closed log of this member whose unsigned entries were not put aside yet. NULL: none. */
+static const struct closed_log *unfinished(struct replication *self, struct txn *t,
+					   const struct member *m)
+{
+	for (unsigned i = registry_closed_count(self->registry); i-- > 0;) {
+		const struct closed_log *c = registry_closed(self->registry, i);
+		struct log_state s = { .held = 0 };
+		const uint32_t log = log_find(t, c->origin);
+
+		if (!log || registry_member(self->registry, c->member) != m)
+			continue;
+		log_state(t, log, &s);
+		/* Without a head that covers the end of the log, it is unknown which entries were
+		 * signed. Peers will show it. */
+		if (s.head[HEAD_SEEN] >= c->size && s.held > s.head[HEAD_SEEN])
+			return c;
+	}
+	return NULL;
+}
+
+static void on_rest(void *ctx);
+
+int epoch_open(struct replication *self, struct fault *f)
+{
+	const struct member *m = registry_by_name(self->registry, self->settings->member);
+	const struct closed_log *closed;
+	struct txn *t;
+	job_init(&self->epoch_due, self->runtime, "begin an epoch", on_rest, self);
+	t = m ? txn_begin(self->store, false, f) : NULL;
+	if (m && !t)
+		return -1;
+	closed = m ? unfinished(self, t, m) : NULL;
+	txn_abort(t);
+	return ledger_adopt_log(self->ledger,
+				closed ? closed->origin
+				: m    ? m->origin
+				       : self->own->origin,
+				f);
+}
+
+/* Closes all links. The new core knows nothing about the peers; they say what they know when they
+ * link again. */
+static void drop_links(struct replication *self)
+{
+	struct core_link l;
+	struct fault f;
+	fault_set(&f, FAULT_UNAVAILABLE,
+		  "reconnecting, because this node starts a new log (epoch "
+		  "%u)",
+		  registry_by_name(self->registry, self->settings->member)->epoch);
+	while (!runtime_is_stopping(self->runtime) && core_link(self->core, 0, &l))
+		transport_drop(self, l.link, &f);
+}
+
+static int change(struct replication *self, struct fault *f)
+{
+	ledger_settle(self->ledger);
+	/* unsigned entries belong to the next epoch */
+	if (quarantine_begin(self, f) < 0)
+		return -1;
+	drop_links(self);
+	if (runtime_is_stopping(self->runtime))
+		return 0;
+	core_destroy(self->core);
+	self->core = NULL;
+	if (ledger_adopt_log(self->ledger,
+			     registry_by_name(self->registry, self->settings->member)->origin, f)
+		    < 0
+	    || replication_create_core(self, f) < 0)
+		return -1;
+	/* the new core knows nothing of what the old one has told */
+	for (enum topic t = TOPIC_OWN_LOG; t <= TOPIC_CLAIM; t++)
+		alert_clear(self->runtime, t);
+	alert_clear(self->runtime, TOPIC_LINE);
+	ledger_set_blocked(self->ledger, false);
+	log_line(LOG_NOTE, "this node's log continues as %s", self->own->origin);
+	replication_start(self);
+	return 0;
+}
+
+static void soon(struct replication *self, long seconds)
+{
+	job_schedule(&self->epoch_due, seconds * 1000);
+}
+
+/* The unsigned entries cannot be put aside and would stay in the closed log: try again later. */
+static void wait_for_room(struct replication *self, struct fault *f)
+{
+	ledger_set_blocked(self->ledger, true);
+	fault_prefix(f, "this node must start a new log, but is short of disk space or memory. It "
+			"will keep trying. The last attempt failed");
+	alert_raise(self->runtime, TOPIC_OWN_LOG, f);
+	soon(self, ROOM_S);
+}
+
+static void on_rest(void *ctx)
+{
+	const struct member *m;
+	struct replication *self = ctx;
+	struct fault f = { 0 };
+	m = registry_by_name(self->registry, self->settings->member);
+	if (runtime_is_stopping(self->runtime) || !m || !strcmp(m->origin, self->own->origin))
+		return;
+	if (change(self, &f) == 0)
+		return;
+	/* the core exists as long as nothing was changed */
+	if (f.code == FAULT_FULL && self->core && ledger_index(self->ledger)
+	    && ledger_figures(self->ledger))
+		wait_for_room(self, &f);
+	else
+		runtime_fail(self->runtime, &f);
+}
+
+void epoch_follow(struct replication *self)
+{
+	const struct member *m = registry_by_name(self->registry, self->settings->member);
+
+	/* not directly: this may be called from a step of the core, which is destroyed */
+	if (m && strcmp(m->origin, self->own->origin))
+		soon(self, 0);
+}

@@ -1,0 +1,260 @@
+/* This is the state of the subsystem, and what its files share. No other directory includes it. */
+#ifndef TRAC_REPLICATION_INTERNAL_H
+#define TRAC_REPLICATION_INTERNAL_H
+
+#include "daemon/common/seal.h"
+#include "daemon/common/why.h"
+#include "daemon/replication/replication.h"
+#include "proto/fork/fork.h"
+#include "proto/members/registry.h"
+#include "proto/tree/tree.h"
+#include "proto/wire/control.pb-c.h"
+#include "proto/wire/invitation.pb-c.h"
+#include "store/log/cosigned.h"
+#include "store/log/evidence.h"
+
+struct replication {
+	struct runtime *runtime;
+	struct keys *keys;
+	struct ledger *ledger;
+	const struct settings *settings;
+	struct store *store;
+	struct registry *registry;
+	const struct own_log *own;
+
+	struct core *core;
+	struct engine *engine;
+	struct transport *transport;
+	struct asker *asker;
+	bool founded;        /* This run has founded the network, so there is no mark yet. */
+	uint32_t former_log; /* This log has entries that were recorded under a former name. */
+	struct job epoch_due, rekey_due, former_due;
+	struct {
+		unsigned logs, policy;
+		int64_t due_ms;
+	} few; /* This caches replication_count_undersigned(). */
+	OBSERVERS(struct replication_observer) observers;
+};
+
+struct net_link {
+	uint32_t id;                /* 0: unused, or the link has ended */
+	uint32_t dial;              /* 0: inbound */
+	uint8_t key[LINK_KEY_SIZE]; /* authenticated key of the peer */
+	int64_t ended_ms;           /* end of the link; wall clock */
+};
+
+struct net_links {
+	struct net_link item[LINKS_MAX];
+};
+#define NET_LINK_UP INT64_MAX
+
+enum intake_result {
+	INTAKE_TAKEN,    /* valid, in the open transaction; EV_LOG follows the commit */
+	INTAKE_STALE,    /* does not fit the held entries; nobody's fault */
+	INTAKE_EARLY,    /* the same; the local member log does not have its key yet */
+	INTAKE_FORKED,   /* valid but contradicts the held entries; evidence is stored */
+	INTAKE_PARTED,   /* valid but contradicts the held entries of this node's log */
+	INTAKE_REJECTED, /* invalid: the sender's fault */
+	INTAKE_FAILED,   /* the own store failed */
+};
+
+/* --- replication.c --- */
+
+/* Creates the core from the settings and the state of the ledger. */
+int replication_create_core(struct replication *self, struct fault *f);
+/* Passes the present addresses and keys of the peers to the core and to tracd-net. */
+void replication_update_dials(struct replication *self);
+void replication_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
+			 bool inbound);
+/* Passes a question or an answer to whoever waits for it. */
+void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g);
+
+/* --- transport.c --- */
+
+/* Copies the CURVE secret key into locked memory. transport_destroy() wipes it. */
+int transport_create(struct replication *self, const uint8_t secret[32], struct fault *f);
+/* Changes the link key, which restarts tracd-net. */
+int transport_rekey(struct replication *self, const uint8_t secret[32], struct fault *f);
+void transport_destroy(struct replication *self);
+void transport_drop(struct replication *self, uint32_t link, const struct fault *why);
+/* Call it when the admitted keys or the members to dial may have changed. */
+void transport_update(struct replication *self);
+/* Tells tracd-net to keep a connection to that address, under that id; or to end it. */
+void transport_dial(struct replication *self, uint32_t id, const char *address,
+		    const uint8_t key[LINK_KEY_SIZE]);
+void transport_undial(struct replication *self, uint32_t id);
+/* True if the node with that key is linked, whichever side connected. */
+bool transport_is_linked(const struct replication *self, const uint8_t key[LINK_KEY_SIZE]);
+
+/* --- dials.c --- */
+
+/* Tells tracd-net which addresses to dial and which no longer. */
+void dials_update(struct replication *self, struct dials *d);
+/* Reports of tracd-net about one dial. */
+void dials_linked(struct dials *d, uint32_t id);
+void dials_tried(struct dials *d, uint32_t id, enum why why);
+/* NULL: unknown. */
+struct dial *dials_find(struct dials *d, uint32_t id);
+
+/* --- segment.c --- */
+
+/* For struct figures_rules: opens the sums of another member. NULL: the event has none for us. */
+Trac__Event *segment_open_report(void *indicators, const Trac__Event *e);
+
+/* --- engine.c --- */
+
+int engine_create(struct replication *self, struct fault *f);
+void engine_destroy(struct replication *self);
+/* Reports that the registry has grown. */
+void engine_members_changed(struct replication *self);
+/* Lets the core do what has become due. */
+void engine_tick(struct replication *self);
+/* Reports of the transport. */
+void engine_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
+		    bool inbound);
+void engine_link_down(struct replication *self, uint32_t link);
+void engine_message(struct replication *self, uint32_t link, const struct gossip *g);
+
+/* --- intake.c --- */
+
+/* Verify and store the head or frame of that effect. */
+enum intake_result intake_head(struct replication *self, const struct core_effect *fx,
+			       struct fault *f);
+enum intake_result intake_frame(struct replication *self, const struct core_effect *fx,
+				struct fault *f);
+void intake_send_head(struct replication *self, uint32_t link, const struct log_id *log);
+void intake_serve(struct replication *self, const struct core_effect *fx);
+
+/* --- cosigner.c --- */
+
+/* Writes the note to be stored for a received head to kept: the line of its log, verified by v, and
+ * the valid lines of hubs that count, merged with those stored before. If the head has a
+ * cosignature of this hub that the store does not know, because an old copy of it is running, that
+ * is remembered. FAULT_UNPROVED: the line of a hub is invalid. */
+int cosigner_merge(struct replication *self, struct txn *t, uint32_t log, const struct head *h,
+		   const struct verifier *v, struct buffer *kept, struct fault *f);
+/* Cosigns the proved head of that log in the open transaction, unless that would contradict the
+ * last cosigned one. -1: the store failed, or the key is wrong. */
+int cosigner_sign(struct replication *self, const struct log_id *id, struct fault *f);
+
+/* --- forks.c --- */
+
+/* Sets the marks of the heads of a log and the state of its fork in ev, an EV_LOG. */
+void forks_state(struct replication *self, const struct known_log *l, struct core_event *ev);
+/*
+ * Handle, in the open transaction, a verified head that does not fit the held entries, and a frame
+ * that is valid for the target head but does not continue them. Return FORKED (evidence is stored),
+ * PARTED or STALE. fx is the effect that brought the data.
+ */
+enum intake_result forks_head(struct replication *self, struct txn *t, uint32_t log,
+			      const struct core_effect *fx);
+enum intake_result forks_frame(struct replication *self, struct txn *t, uint32_t log,
+			       const struct core_effect *fx, const struct range_taken *r);
+/* True if the stored evidence shows that the first from entries of a branch held here differ from
+ * those in the other branch, in its tree of `to` entries. */
+bool forks_parted(struct replication *self, const struct log_id *log, uint64_t *from, uint64_t *to);
+enum intake_result forks_take_evidence(struct replication *self, const struct core_effect *fx,
+				       struct fault *f);
+/* same: for an answer to our question (no checkpoint), whether it agrees with the held entries. */
+enum intake_result forks_take_proof(struct replication *self, const struct core_effect *fx,
+				    bool *same, struct fault *f);
+void forks_send(struct replication *self, const struct core_effect *fx);
+void forks_prove(struct replication *self, const struct core_effect *fx);
+/* Returns the number of the log that has the requested tree, which may be either branch of a forked
+ * log. 0: neither has it; the peer was sent a proof with our head, if possible. */
+uint32_t forks_serves(struct replication *self, struct txn *t, uint32_t log,
+		      const struct core_effect *fx);
+
+/* --- scope.c --- */
+
+/* Reads whether the scope has begun. Call it before the core is created. */
+int scope_open(struct replication *self, struct fault *f);
+/* Tells the core which members are followed. Call it after the core was created. */
+void scope_start(struct replication *self);
+/* The core has begun, or ended, to keep only what concerns this node. */
+void scope_changed(struct replication *self);
+/* The settings were read again. */
+void scope_reload(struct replication *self);
+
+/* --- epoch.c --- */
+
+/*
+ * Sets the origin, id, local number and signer of this node's log according to the registry. The
+ * store must be open. If a crash interrupted a change of epoch before the unsigned entries were put
+ * aside, this is still the old log, and epoch_follow() completes the change.
+ */
+int epoch_open(struct replication *self, struct fault *f);
+/* Call it when the registry has grown. Changes to a new epoch, if there is one, when the loop
+ * becomes idle. */
+void epoch_follow(struct replication *self);
+
+/* --- rekey.c --- */
+
+/* Call it at the start, when the registry is complete. Adopts the next keys if they are listed;
+ * otherwise signing is suspended. */
+int rekey_open(struct replication *self, struct fault *f);
+/* Checks the key files again after they were created or removed. */
+void rekey_check(struct replication *self);
+/* Call it when the registry has grown. When the loop becomes idle, it adopts the next keys if they
+ * are listed, and the new keys of dialled peers. */
+void rekey_follow(struct replication *self);
+/*
+ * True if the name in the settings belongs to another member, or the keys belong to a member with
+ * another name. The log of that name is not this node's then. New entries wait aside until the
+ * administrator has corrected the name. Always false for a home made by trac restore until its log
+ * has come back.
+ */
+bool rekey_is_misnamed(const struct replication *self);
+/* True if the member log has the next key. */
+bool rekey_is_named(const struct replication *self);
+/* Returns a signer for the next key with that name, to be freed with signer_destroy(). NULL: there
+ * is none. */
+struct signer *rekey_next(const struct replication *self, const char *name, struct fault *f);
+
+/* --- quarantine.c --- */
+
+/* Both continue where they were if they are called again after a fault. FAULT_FULL: the disk is
+ * full. Index and figures are open again, unless they are NULL. */
+int quarantine_begin(struct replication *self, struct fault *f);
+int quarantine_end(struct replication *self, struct fault *f);
+/* True if entries of the holding log reproduce the root of the checkpoint that is being fetched for
+ * this node's log. They are then the signed history. Commits the open transaction first. */
+bool quarantine_holds_signed(struct replication *self);
+/* Returns those entries to this node's log; later ones stay in the holding log. Fails like
+ * quarantine_begin(), which also completes an interrupted call. */
+int quarantine_restore_signed(struct replication *self, struct fault *f);
+
+/* --- former_name.c --- */
+
+/* Call it at the start, before the core is told about any log. If the disk is full, the entries
+ * stay where they are until the next start, and the administrator is informed. */
+void former_name_gather(struct replication *self);
+/*
+ * Call it when data signed by the author of that log contradicts the held entries. If those were
+ * recorded here, and left behind by an older version, they are moved to this node's log when the
+ * loop becomes idle. t is the open transaction of the writer.
+ */
+void former_name_contradicted(struct replication *self, struct txn *t, uint32_t log);
+
+/* --- standalone.c --- */
+
+/* Renames the logs to match the settings, in one transaction. Call it right after the store is
+ * opened. */
+int standalone_open(struct replication *self, struct fault *f);
+
+/* --- membership.c --- */
+
+/* Builds the registry from the store. At its first start, the authority writes entry 0. */
+int membership_open(struct replication *self, struct fault *f);
+/* Applies stored statements that are not applied yet. Returns true if the registry has grown. It
+ * stops with an alert at a statement that this version does not understand. */
+bool membership_follow(struct replication *self);
+
+/* --- questions.c --- */
+
+int asker_create(struct replication *self, struct fault *f);
+void asker_destroy(struct replication *self);
+/* A hub has answered. */
+void asker_answer(struct replication *self, uint32_t link, const struct gossip *g);
+
+#endif

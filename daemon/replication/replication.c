@@ -1,0 +1,203 @@
+/* Opens replication in a fixed order, and passes messages to the higher subsystems. */
+#include "daemon/replication/replication.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/replication/internal.h"
+#include "proto/note/secret.h"
+
+static int open_transport(struct replication *self, struct fault *f)
+{
+	uint8_t secret[KEY_SEED_SIZE];
+	const int rc = keys_read(self->keys, "link.key", secret, f) < 0
+			       ? -1
+			       : transport_create(self, secret, f);
+	secret_wipe(secret, sizeof secret);
+	return rc;
+}
+
+static int open_parts(struct replication *self, struct fault *f)
+{
+	ledger_set_report_reader(self->ledger, segment_open_report, self);
+	if (standalone_open(self, f) < 0 || open_transport(self, f) < 0
+	    || watermark_begin(self->ledger, f) < 0 || membership_open(self, f) < 0
+	    || epoch_open(self, f) < 0 || rekey_open(self, f) < 0 || scope_open(self, f) < 0
+	    || watermark_open(self->ledger, f) < 0)
+		return -1;
+	if (ledger_is_standalone(self->ledger))
+		return watermark_check_standalone(self->ledger, f);
+	return watermark_check_store(self->ledger, self->founded, rekey_is_misnamed(self), f);
+}
+
+static void check_identity(void *ctx)
+{
+	replication_reopen_if_renamed(ctx);
+}
+
+struct replication *replication_create(const struct replication_dependencies *d, struct fault *f)
+{
+	struct replication *self = malloc(sizeof *self);
+	if (!self) {
+		fault_set(f, FAULT_FULL, "not enough memory");
+		return NULL;
+	}
+	*self = (struct replication){
+		.runtime = d->runtime,
+		.keys = d->keys,
+		.ledger = d->ledger,
+		.settings = ledger_settings(d->ledger),
+		.store = ledger_store(d->ledger),
+		.registry = ledger_registry(d->ledger),
+		.own = ledger_own_log(d->ledger),
+	};
+	if (open_parts(self, f) < 0) {
+		replication_destroy(self);
+		return NULL;
+	}
+	runtime_set_maintenance(self->runtime, MAINTAIN_IDENTITY, check_identity, self);
+	return self;
+}
+
+void replication_destroy(struct replication *self)
+{
+	if (!self)
+		return;
+	job_cancel(&self->epoch_due);
+	job_cancel(&self->rekey_due);
+	job_cancel(&self->former_due);
+	asker_destroy(self);
+	transport_destroy(self);
+	engine_destroy(self);
+	core_destroy(self->core);
+	free(self);
+}
+
+/* The member log may have a newer link key for a peer than the settings. */
+static void read_dial_keys(const struct replication *self, uint8_t key[DIALS_MAX][LINK_KEY_SIZE])
+{
+	for (unsigned i = 0; i < self->settings->peer_count; i++) {
+		const uint8_t *named = self->settings->peer[i].key;
+		const struct member *m = registry_by_link_key(self->registry, named);
+		memcpy(key[i], m ? m->link_key : named, LINK_KEY_SIZE);
+	}
+}
+
+void replication_update_dials(struct replication *self)
+{
+	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
+	read_dial_keys(self, key);
+	core_set_dials(self->core, key, self->settings->peer_count);
+	transport_update(self);
+}
+
+int replication_create_core(struct replication *self, struct fault *f)
+{
+	const struct settings *s = self->settings;
+	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
+	const struct core_config c = {
+		.member = s->member,
+		.network = s->network,
+		.scope = 3,
+		.dial_count = s->peer_count,
+		.dial_key = key,
+		.dial_members = s->hubs_to_dial,
+		.doubt = self->own->is_suspect,
+		.fence_size = watermark_own_size(self->ledger),
+		.fence_members = watermark_members_size(self->ledger),
+		.authority = keys_member_signer(self->keys) != NULL,
+		.cosigns = keys_cosigner(self->keys) != NULL,
+		.own = self->own->keeps_own_scope,
+		.standalone = ledger_is_standalone(self->ledger),
+		.own_soon = scope_is_wanted(self) && !self->own->keeps_own_scope,
+		/* The seed only decides such things as whom to greet, so it need not be secret. */
+		.seed = (uint64_t)clock_wall_ms()
+			^ get_u64(signer_verifier(keys_signer(self->keys))->key),
+	};
+	read_dial_keys(self, key);
+	self->core = core_create(&c, self->registry);
+	if (!self->core)
+		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
+	core_hold(self->core, !ledger_may_sign(self->ledger));
+	return 0;
+}
+
+struct core *replication_core(const struct replication *self)
+{
+	return self->core;
+}
+
+static bool on_members_stored(void *ctx)
+{
+	return membership_follow(ctx);
+}
+
+static void on_log_changed(void *ctx, const struct log_id *log)
+{
+	replication_notify_log(ctx, log);
+}
+
+static void on_members_changed(void *ctx)
+{
+	engine_members_changed(ctx);
+}
+
+int replication_prepare(struct replication *self, struct fault *f)
+{
+	static const struct ledger_observer observer = {
+		.members_stored = on_members_stored,
+		.log_changed = on_log_changed,
+		.members_changed = on_members_changed,
+	};
+	if (replication_create_core(self, f) < 0 || engine_create(self, f) < 0
+	    || asker_create(self, f) < 0)
+		return -1;
+	ledger_observe(self->ledger, &observer, self);
+	epoch_follow(self);
+	return 0;
+}
+
+void replication_reload(struct replication *self)
+{
+	rekey_check(self);
+	core_hold(self->core, !ledger_may_sign(self->ledger));
+	replication_update_dials(self);
+	scope_reload(self);
+}
+
+/* --- observers --- */
+
+void replication_observe(struct replication *self, const struct replication_observer *observer,
+			 void *ctx)
+{
+	OBSERVERS_ADD(self->observers, observer, ctx);
+}
+
+void replication_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
+			 bool inbound)
+{
+	const struct member *peer = registry_by_link_key(self->registry, key);
+	if (peer || !inbound)
+		log_line(LOG_NOTE, "connected to %s",
+			 peer ? peer->name : replication_link_address(self, link));
+	OBSERVERS_CALL(self->observers, link_up, peer);
+	engine_link_up(self, link, key, inbound);
+}
+
+void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g)
+{
+	if (g->type == GOSSIP_ASK)
+		OBSERVERS_CALL(self->observers, question, link, g);
+	else if (link == 0 || g->answer.nonce == 0)
+		OBSERVERS_CALL(self->observers, notice, link, g);
+	else
+		asker_answer(self, link, g);
+}
+
+void replication_import_answer(struct replication *self, const struct gossip *g)
+{
+	replication_deliver(self, 0, g);
+}

@@ -1,0 +1,136 @@
+/*
+ * A segment: bytes that present members of the network can read, and nobody else. They are
+ * encrypted with a key of their own, and that key is sealed for each member (daemon/common/seal.h).
+ * doc/spec/usb.md has the format.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/common/random.h"
+#include "daemon/replication/internal.h"
+#include "proto/figure/stated.h"
+#include "proto/wire/gossip.h"
+#include "proto/wire/keyed_hash.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/named.h"
+#include "store/log/emptied.h"
+#include "store/private/facts.h"
+
+#define MAGIC "TRS1"
+#define BOX (LOCK_KEY_SIZE + SEAL_BYTES)
+
+bool segment_is_for(const struct member *m, enum segment_readers readers)
+{
+	return member_may_link(m) && (readers == SEGMENT_ALL || m->role != TRAC__ROLE__WORKSHOP);
+}
+
+static void write_boxes(const struct replication *self, enum segment_readers readers,
+			const uint8_t key[LOCK_KEY_SIZE], struct buffer *out)
+{
+	uint32_t count = 0;
+	write_bytes(out, MAGIC, strlen(MAGIC));
+	write_u32(out, 0);
+	for (unsigned i = 0; i < registry_count(self->registry); i++) {
+		const struct member *m = registry_member(self->registry, i);
+		const struct span bytes = { key, LOCK_KEY_SIZE };
+		uint8_t box[BOX];
+
+		if (!segment_is_for(m, readers) || seal_make(m->link_key, bytes, box) < 0)
+			continue;
+		write_bytes(out, box, BOX);
+		count++;
+	}
+	if (!out->failed)
+		put_u32(out->data + strlen(MAGIC), count);
+}
+
+int segment_seal(const struct replication *self, enum segment_readers readers, struct span body,
+		 struct buffer *out, struct fault *f)
+{
+	const size_t size = body.size + LOCK_BYTES;
+	uint8_t *sealed = malloc(size), key[LOCK_KEY_SIZE];
+	int rc = -1;
+	buffer_reset(out);
+	if (!sealed)
+		fault_set(f, FAULT_FULL,
+			  "not enough memory for %zu bytes of data for the USB "
+			  "drive",
+			  size);
+	else
+		rc = random_fill(key, sizeof key, f);
+	if (rc == 0) {
+		lock_make(key, body, sealed);
+		write_boxes(self, readers, key, out);
+		write_bytes(out, sealed, size);
+		explicit_bzero(key, sizeof key);
+	}
+	free(sealed);
+	if (rc == 0 && out->failed)
+		return fault_set(f, FAULT_FULL,
+				 "not enough memory for %zu bytes of data for the "
+				 "USB drive",
+				 size);
+	return rc;
+}
+
+/* Finds the box that is for this node. */
+static bool find_key(const struct replication *self, struct reader *r, uint8_t key[LOCK_KEY_SIZE])
+{
+	const uint8_t *magic = read_bytes(r, strlen(MAGIC));
+	const uint32_t count = read_u32(r);
+	bool found = false;
+	if (r->failed || memcmp(magic, MAGIC, strlen(MAGIC)) != 0 || count > MEMBERS_MAX)
+		return false;
+	for (uint32_t i = 0; i < count; i++) {
+		const uint8_t *box = read_bytes(r, BOX);
+
+		found = found || (box && relay_decrypt(self, (struct span){ box, BOX }, key) == 0);
+	}
+	return found && !r->failed;
+}
+
+int segment_open(const struct replication *self, struct span segment, struct buffer *body)
+{
+	struct reader r;
+	uint8_t key[LOCK_KEY_SIZE], *open;
+	int rc = -1;
+	buffer_reset(body);
+	reader_init(&r, segment.data, segment.size);
+	if (!find_key(self, &r, key) || r.left < LOCK_BYTES)
+		return -1;
+	open = malloc(r.left);
+	if (open && lock_open(key, (struct span){ r.data, r.left }, open) == 0) {
+		write_bytes(body, open, r.left - LOCK_BYTES);
+		rc = body->failed ? -1 : 0;
+	}
+	explicit_bzero(key, sizeof key);
+	free(open);
+	return rc;
+}
+
+Trac__Event *segment_open_report(void *replication, const Trac__Event *e)
+{
+	const struct replication *self = replication;
+	const Trac__HandOvers *b = e->hand_overs;
+	struct buffer body;
+	struct reader r;
+	struct fault ignored;
+	Trac__Event *whole = NULL;
+	if (!b || !b->has_sheet)
+		return NULL;
+	buffer_init(&body, SEGMENT_BODY_MAX);
+	if (segment_open(self, (struct span){ b->sheet.data, b->sheet.len }, &body) == 0) {
+		reader_init(&r, body.data, body.used);
+		whole = event_open(read_span(&r, ENTRY_SIZE_MAX), &ignored);
+	}
+	buffer_clear(&body);
+	if (whole) {
+		Trac__HandOvers *rows = whole->hand_overs;
+		*whole = *e; /* borrowed: it is folded beside e */
+		whole->hand_overs = rows;
+	}
+	return whole;
+}

@@ -1,0 +1,164 @@
+/* The list of alerts. */
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/common/log.h"
+#include "daemon/runtime/internal.h"
+
+/* Whether the alert is of that topic, or of one that a bare topic stands for. */
+static bool is_about(const struct alert *a, uint64_t topic)
+{
+	return a->topic == topic || (topic <= UINT8_MAX && (a->topic & UINT8_MAX) == topic);
+}
+
+static struct alert *alerts_find(struct alerts *a, uint64_t topic)
+{
+	for (unsigned i = 0; i < a->count; i++) {
+		if (is_about(&a->item[i], topic))
+			return &a->item[i];
+	}
+	return NULL;
+}
+
+static void take_out(struct alerts *a, unsigned i)
+{
+	a->count--;
+	memmove(&a->item[i], &a->item[i + 1], (a->count - i) * sizeof a->item[0]);
+}
+
+/* If the list is full, removes the oldest alert of alert_incident(), or else the oldest one. */
+static void make_room(struct alerts *a)
+{
+	const struct alert *past = alerts_find(a, TOPIC_PAST);
+	if (a->count == ALERTS_MAX)
+		take_out(a, past ? (unsigned)(past - a->item) : 0);
+}
+
+static void alerts_say(struct runtime *self, uint64_t topic, const struct fault *f, bool mild)
+{
+	struct alerts *a = &self->alerts;
+	for (unsigned i = 0; i < a->count; i++) {
+		if (!strcmp(a->item[i].fault.text, f->text))
+			return;
+	}
+	log_line(LOG_ALERT, "%s", f->text);
+	make_room(a);
+	a->item[a->count++] = (struct alert){
+		.topic = topic,
+		.fault = *f,
+		.since_ms = clock_wall_ms(),
+		.mild = mild,
+	};
+}
+
+void alert_raise(struct runtime *self, uint64_t topic, const struct fault *f)
+{
+	alerts_say(self, topic, f, false);
+}
+
+void alert_raise_text(struct runtime *self, uint64_t topic, const char *words)
+{
+	struct fault f;
+	fault_words(&f, FAULT_REFUSED, words);
+	alert_raise(self, topic, &f);
+}
+
+void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f)
+{
+	struct alert *old = alerts_find(&self->alerts, topic);
+	if (old)
+		old->fault = *f;
+	else
+		alerts_say(self, topic, f, true);
+}
+
+void alert_incident(struct runtime *self, const struct fault *f)
+{
+	alert_raise(self, TOPIC_PAST, f);
+}
+
+void alert_incident_text(struct runtime *self, const char *words)
+{
+	alert_raise_text(self, TOPIC_PAST, words);
+}
+
+/* An alert that was only reworded is raised again before this runs. */
+void alerts_log_ended(void *runtime)
+{
+	struct runtime *self = runtime;
+	for (unsigned i = 0; i < self->ended.count; i++) {
+		if (!alerts_find(&self->alerts, self->ended.item[i].topic))
+			log_line(LOG_NOTE, "alert ended: %s", self->ended.item[i].fault.text);
+	}
+	self->ended.count = 0;
+}
+
+static void note_ended(struct runtime *self, const struct alert *ended)
+{
+	job_activate(&self->log_ended);
+	if (self->ended.count < ALERTS_MAX)
+		self->ended.item[self->ended.count++] = *ended;
+}
+
+void alert_clear(struct runtime *self, uint64_t topic)
+{
+	struct alerts *a = &self->alerts;
+	for (unsigned i = a->count; i-- > 0;) {
+		if (!is_about(&a->item[i], topic))
+			continue;
+		note_ended(self, &a->item[i]);
+		take_out(a, i);
+	}
+}
+
+void alert_update(struct runtime *self, uint64_t topic, const struct fault *f)
+{
+	const struct alert *last = alerts_find(&self->alerts, topic);
+
+	/* On a full disk small writes may succeed: keep the alert until space returns. */
+	if (last && !(last->fault.code == FAULT_FULL && self->room_low)
+	    && (!f || strcmp(f->text, last->fault.text)))
+		alert_clear(self, topic);
+	if (f)
+		alert_raise(self, topic, f);
+}
+
+void alerts_clear_write_errors(struct runtime *self)
+{
+	for (enum topic t = TOPIC_COMMIT; t <= TOPIC_SIGN; t++)
+		alert_clear(self, t);
+}
+
+void runtime_set_disk_low(struct runtime *self, bool is_low)
+{
+	if (self->room_low && !is_low)
+		alerts_clear_write_errors(self);
+	self->room_low = is_low;
+}
+
+bool runtime_is_disk_low(const struct runtime *self)
+{
+	return self->room_low;
+}
+
+const struct alerts *runtime_alerts(const struct runtime *self)
+{
+	return &self->alerts;
+}
+
+void alerts_clear_incidents(struct alerts *a)
+{
+	for (unsigned i = a->count; i-- > 0;) {
+		if (a->item[i].topic == TOPIC_PAST)
+			take_out(a, i);
+	}
+}
+
+const char *alerts_find_grave(const struct alerts *a)
+{
+	for (unsigned i = a->count; i-- > 0;) {
+		if (!a->item[i].mild)
+			return a->item[i].fault.text;
+	}
+	return NULL;
+}

@@ -1,0 +1,289 @@
+/*
+ * What needs a person, as far as tracd can tell: each check raises its alert, or clears it. trac
+ * status, trac doctor, the pages of trac web, the alert program and the metrics go by the alerts,
+ * so that none says that all is well while another does not.
+ */
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/server/internal.h"
+#include "store/derived/figures.h"
+#include "store/home/saved.h"
+
+#define HOUR_MS (3600000)
+#define DAY_MS (24 * INT64_C(3600000))
+/* One is made each night: after two days something hinders it. */
+#define NIGHTLY_OLD_DAYS 2
+/* People carry copies to another disk by hand. */
+#define CARRIED_OLD_DAYS 31
+/* That copy is the only other one of a standalone node's events. */
+#define STANDALONE_OLD_DAYS 8
+/* To be offline is normal in a hangar, and hubs are repaired within days. */
+#define AWAY_DAYS 7
+/* After a start, networks and links need a while. */
+#define SETTLED_MS (10 * 60000)
+/* Somebody sits before a node that knows nobody yet. */
+#define GREETED_MS 20000
+
+/* --- the network --- */
+
+static int check_standing(struct server *self, struct fault *f)
+{
+	if (replication_is_revoked(self->replication))
+		return fault_set(f, FAULT_REFUSED,
+				 "the authority has revoked this node, so events "
+				 "recorded here no longer reach other nodes");
+	if (ledger_own_log(self->ledger)->awaits_restore
+	    || registry_by_name(self->registry, self->settings->member))
+		return 0;
+	if (*self->settings->standalone)
+		return fault_set(f, FAULT_REFUSED,
+				 "this node is not a member yet. To return to "
+				 "standalone work meanwhile, run: sudo trac init standalone");
+	return fault_set(f, FAULT_REFUSED, "this node is not a member yet");
+}
+
+static int64_t later(int64_t a_ms, int64_t b_ms)
+{
+	return a_ms > b_ms ? a_ms : b_ms;
+}
+
+/* A node that refuses the key is reachable: check_standing() reports the missing admission. */
+static bool is_refused(const struct server *self)
+{
+	const struct dials *all = replication_dials(self->replication);
+	for (unsigned i = 0; i < all->count; i++) {
+		if (all->dial[i].why == WHY_KEY_REFUSED)
+			return true;
+	}
+	return false;
+}
+
+/* The hubs that this node relies on are those that it dials all the time. */
+static int check_hubs(struct server *self, struct fault *f)
+{
+	const struct member *hub[DIALS_MAX];
+	const int64_t now_ms = clock_wall_ms();
+	char gone[8 * (MEMBER_NAME_MAX + 2)] = "";
+	struct core_counts c;
+	core_counts(replication_core(self->replication), &c);
+	const bool is_new = now_ms - runtime_started_ms(self->runtime) < SETTLED_MS;
+	if (keys_member_signer(self->keys) && registry_count(self->registry) == 0)
+		return fault_set(f, FAULT_UNAVAILABLE,
+				 "this node is the network's authority but "
+				 "has lost the member log. It no longer recognises the members, so "
+				 "it refuses their connections. To get the log back, add a hub to "
+				 "the \"peers\" setting");
+	/* nobody is known but those in the settings */
+	if (c.links == 0 && registry_count(self->registry) == 0
+	    && !replication_listen_address(self->replication)[0]) {
+		if (self->settings->peer_count == 0)
+			return fault_set(f, FAULT_UNAVAILABLE, "tracd.conf lists no other node");
+		if (!ledger_own_log(self->ledger)->awaits_restore && is_refused(self))
+			return 0;
+		return now_ms - runtime_started_ms(self->runtime) < GREETED_MS
+			       ? 0
+			       : fault_set(f, FAULT_UNAVAILABLE,
+					   "none of the nodes listed in tracd.conf "
+					   "can be reached");
+	}
+	const unsigned count = core_dials(replication_core(self->replication), hub,
+					  self->settings->hubs_to_dial);
+	for (unsigned i = 0; i < count && !is_new; i++) {
+		const int64_t heard_ms =
+			later(replication_last_connected_ms(self->replication, hub[i]->link_key),
+			      record_last_cosigned_ms(self->record, hub[i]));
+		const size_t used = strlen(gone);
+
+		if (now_ms - later(heard_ms, hub[i]->admitted_ms) > AWAY_DAYS * DAY_MS)
+			snprintf(gone + used, sizeof gone - used, "%s%s", used ? ", " : "",
+				 hub[i]->name);
+	}
+	return !*gone ? 0
+		      : fault_set(f, FAULT_UNAVAILABLE,
+				  "these hubs were not reached for a week or longer: %s", gone);
+}
+
+/* Hubs vouch within seconds once they are linked. */
+static int check_vouched(struct server *self, struct fault *f)
+{
+	const int64_t now_ms = clock_wall_ms();
+	struct core_counts c;
+	core_counts(replication_core(self->replication), &c);
+	const unsigned few = c.hubless_ms || !registry_cosigners(self->registry)
+				     ? 0
+				     : replication_count_undersigned(self->replication);
+	if (!few)
+		self->few_since_ms = 0;
+	else if (!self->few_since_ms)
+		self->few_since_ms = now_ms;
+	if (!few || now_ms - self->few_since_ms < HOUR_MS)
+		return 0;
+	return fault_set(f, FAULT_UNPROVED,
+			 "some logs are cosigned by fewer hubs than the setting "
+			 "witness_policy requires (%u). Logs affected: %u",
+			 self->settings->witness_policy, few);
+}
+
+/* --- what a lost disk would take --- */
+
+static int64_t written_ms(const struct server *self, const char *name)
+{
+	char path[sizeof self->settings->home + 32];
+	struct stat s;
+	snprintf(path, sizeof path, "%s/%s", self->settings->home, name);
+	return stat(path, &s) == 0 ? (int64_t)s.st_mtime * 1000 : 0;
+}
+
+/* The first night of a node that is saved by a service may still come. */
+static int check_backup(struct server *self, struct fault *f)
+{
+	struct saved last;
+	saved_read(self->settings->home, "last-backup", &last);
+	if (last.predates_join)
+		return fault_set(f, FAULT_ABSENT,
+				 "the last backup was made before this workshop joined its "
+				 "network, and would restore it as a standalone workshop");
+	const bool is_nightly = !strcmp(self->settings->home, SERVICE_HOME);
+	const int64_t made_ms = is_nightly ? written_ms(self, "authority.vkey") : 0;
+	const int64_t days = (clock_wall_ms() - later(last.at_ms, made_ms)) / DAY_MS;
+	if (days < NIGHTLY_OLD_DAYS)
+		return 0;
+	return !last.at_ms ? fault_set(f, FAULT_ABSENT, "no backup was made yet")
+			   : fault_set(f, FAULT_ABSENT, "the last backup is %lld days old",
+				       (long long)days);
+}
+
+static int check_keys(struct server *self, struct fault *f)
+{
+	struct saved last;
+	const enum saved_keys are = saved_keys(self->settings->home, &last);
+	if (are == KEYS_SEALED || are == KEYS_AWAY)
+		return 0;
+	if (are == KEYS_STANDALONE)
+		return fault_set(f, FAULT_ABSENT,
+				 "the keys were sealed before this workshop joined its "
+				 "network, and would restore it as a standalone workshop");
+	if (are == KEYS_REMOVED)
+		return fault_set(f, FAULT_ABSENT,
+				 "the sealed keys of this node (their "
+				 "passphrase-protected copy) are no longer in "
+				 "%.300s",
+				 last.folder);
+	return are == KEYS_CHANGED ? fault_set(f, FAULT_ABSENT,
+					       "the keys of this node have changed since their "
+					       "sealed (passphrase-protected) copy was made")
+				   : fault_set(f, FAULT_ABSENT,
+					       "no sealed copy of the keys is known to exist on "
+					       "another disk. Without that passphrase-protected "
+					       "copy, this node cannot be restored if its disk "
+					       "fails");
+}
+
+static int check_copy(struct server *self, struct fault *f)
+{
+	const char *to = self->settings->backup_copy;
+	struct saved last;
+	saved_read(self->settings->home, COPY_FAILED, &last);
+	if (*to && !strcmp(last.folder, to))
+		return fault_set(f, FAULT_IO, "the last attempt to copy the backup to %s failed",
+				 to);
+	saved_read(self->settings->home, "last-copy", &last);
+	if (last.predates_join)
+		return fault_set(
+			f, FAULT_ABSENT,
+			"the copy on another disk was made before this workshop joined its "
+			"network, and would restore it as a standalone workshop");
+	/* the first night with this setting may still come */
+	const int64_t since_ms = *to && !last.at_ms ? written_ms(self, "tracd.conf") : last.at_ms;
+	const int64_t days = (clock_wall_ms() - since_ms) / DAY_MS;
+	const int carried_days = ledger_is_standalone(self->ledger) ? STANDALONE_OLD_DAYS
+								    : CARRIED_OLD_DAYS;
+	if (days < (*to ? NIGHTLY_OLD_DAYS : carried_days))
+		return 0;
+	if (*to)
+		return fault_set(f, FAULT_ABSENT, "no backup has been copied to %s for %lld days",
+				 to, (long long)days);
+	return !last.at_ms ? fault_set(f, FAULT_ABSENT,
+				       "all backups are on the same disk as the "
+				       "node")
+			   : fault_set(f, FAULT_ABSENT,
+				       "the last backup on another disk is %lld days old",
+				       (long long)days);
+}
+
+/* --- settings --- */
+
+/* Whoever changed them may not look before the next start, which they would prevent. */
+static int check_settings(struct server *self, struct fault *f)
+{
+	static struct settings fresh;
+	return settings_load(&fresh, self->settings->home, f);
+}
+
+/* trac status --tell notes that the program fails, for it would tell nobody. */
+static int check_program(struct server *self, struct fault *f)
+{
+	if (!*self->settings->alert_program || !written_ms(self, PROGRAM_FAILED))
+		return 0;
+	return fault_set(f, FAULT_IO, "alerts are not delivered, because the program %s fails",
+			 self->settings->alert_program);
+}
+
+/* --- upgrades --- */
+
+static int check_reassessed(struct server *self, struct fault *f)
+{
+	static const char *const marker[] = { REASSESS_DUE, REASSESS_DONE };
+	char path[sizeof self->settings->home + 32];
+	for (unsigned i = 0; i < 2 && written_ms(self, REASSESS_DONE); i++) {
+		snprintf(path, sizeof path, "%s/%s", self->settings->home, marker[i]);
+		unlink(path);
+	}
+	if (!written_ms(self, REASSESS_DUE))
+		return 0;
+	return fault_set(f, FAULT_UNPROVED,
+			 "this version of tracd has a stricter rule for "
+			 "counting a device as \"erased\", so a certificate "
+			 "that you have sent may be wrong: run trac reassess");
+}
+
+void health_check_damage(struct server *self)
+{
+	struct fault f;
+	if (store_has_met_damage(ledger_store(self->ledger)))
+		saved_note_damage(self->settings->home, true);
+	fault_set(&f, FAULT_IO,
+		  "damage was found in the database. Run trac store check, which says "
+		  "how to repair it");
+	alert_update(self->runtime, TOPIC_STORE, written_ms(self, STORE_DAMAGED) ? &f : NULL);
+	privatedb_verify_if_suspect(self->privatedb);
+}
+
+void server_check_health(struct server *self)
+{
+	static const struct {
+		enum topic topic;
+		int (*check)(struct server *self, struct fault *f);
+	} checks[] = {
+		{ TOPIC_STANDING, check_standing },   { TOPIC_HUBS, check_hubs },
+		{ TOPIC_VOUCHED, check_vouched },     { TOPIC_BACKUP, check_backup },
+		{ TOPIC_SEALED, check_keys },         { TOPIC_COPY, check_copy },
+		{ TOPIC_SETTINGS, check_settings },   { TOPIC_PROGRAM, check_program },
+		{ TOPIC_REASSESS, check_reassessed },
+	};
+	struct fault f;
+	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
+		if (checks[i].check(self, &f) < 0)
+			alert_warn(self->runtime, checks[i].topic, &f);
+		else
+			alert_clear(self->runtime, checks[i].topic);
+	}
+	health_check_damage(self);
+	privacy_report_restore_losses(self->privacy);
+	record_check_clock(self->record);
+}

@@ -1,0 +1,140 @@
+/* This is the state of the subsystem, and what its files share. No other directory includes it. */
+#ifndef TRAC_SERVER_INTERNAL_H
+#define TRAC_SERVER_INTERNAL_H
+
+#include "daemon/common/ipc.h"
+#include "daemon/server/server.h"
+#include "proto/wire/control.pb-c.h"
+
+struct server {
+	struct runtime *runtime;
+	struct keys *keys;
+	struct ledger *ledger;
+	struct replication *replication;
+	struct privatedb *privatedb;
+	struct record *record;
+	struct usb *usb;
+	struct admission *admission;
+	struct attachments *attachments;
+	struct queries *queries;
+	struct indicators *indicators;
+	struct privacy *privacy;
+	struct partners *partners;
+	const struct settings *settings;
+	struct registry *registry;
+
+	struct control *control;
+	struct web *web;
+	struct hub_work *hub_work; /* This is NULL until another node asks. */
+	int64_t few_since_ms;      /* Cosignatures have been missing since then. */
+	struct {
+		server_reloader *run;
+		void *ctx;
+	} reloader;
+};
+
+/* A handler writes one packed Reply. */
+typedef void request_handler(struct server *self, const Trac__Request *q, struct buffer *b);
+
+/* A large body is sent in several answers, so that neither process holds all of it. */
+#define WEB_PIECE_MAX FRAME_BYTES_MAX
+
+/* The answer to a request for one path. */
+struct web_answer {
+	unsigned status;
+	const char *type; /* content type; static */
+	enum ipc_cache cache;
+	size_t total;       /* size of the whole body; 0: body is complete */
+	unsigned more;      /* where the next piece begins; 0: this is the last one */
+	struct buffer body; /* at most WEB_PIECE_MAX bytes */
+};
+
+/* Checkpoints that were cosigned, and a request for a cosignature. */
+#define WITNESS_ADD "/witness/add-checkpoint"
+
+/* Redacts the texts of a standalone log whose alias passes the test. */
+typedef bool removed_test(void *ctx, const char *alias);
+
+/* --- server.c --- */
+
+/* Answers any request by the table of daemon/server/server.c, but an append, whose answer comes
+ * after the commit. */
+request_handler requests_answer;
+
+/* --- control.c --- */
+
+/* Creates the socket again if it is missing, for example because somebody deleted it as rubbish.
+ * Without it nobody could control this node. */
+void control_check_socket(struct server *self);
+void control_destroy(struct server *self);
+unsigned control_clients(const struct server *self);
+
+/* --- hub_answers.c --- */
+
+void hub_answers_take(struct server *self, uint32_t link, const struct gossip *ask);
+void hub_answers_destroy(struct server *self);
+
+/* --- sync_answers.c --- */
+
+/* Segments of a USB drive. */
+request_handler answer_sync;
+
+/* --- web.c --- */
+
+int web_create(struct server *self, struct fault *f);
+void web_destroy(struct server *self);
+/* The port on which it listens; 0: none. */
+unsigned web_port(const struct server *self);
+
+/* --- page_data.c --- */
+
+int page_directory_facts(struct server *self, struct buffer *out, struct fault *f);
+void page_data_facts(const struct server *self, struct buffer *out);
+/* A file of open data. */
+void page_data_file(const struct server *self, const char *name, uint32_t from,
+		    struct web_answer *out);
+
+/* --- page_device.c --- */
+
+int page_device_facts(struct server *self, const char *code, struct buffer *out, struct fault *f);
+
+/* --- tiles.c --- */
+
+/* Logs as static files. */
+bool tiles_serve(const char *path);
+void tiles_answer(struct server *self, const char *path, uint32_t from, struct web_answer *out);
+
+/* --- witness.c --- */
+
+bool witness_serves(const char *path);
+void witness_get(struct server *self, const char *path, struct web_answer *out);
+void witness_post(struct server *self, struct span body, struct web_answer *out);
+
+/* --- status.c --- */
+
+/* The metrics of the node, for Prometheus or as OpenMetrics. */
+void metrics_write(struct server *self, struct buffer *b, bool openmetrics);
+/* How this node is; the forked logs with their evidence; the state of quarantine. With consent, the
+ * last first passes on the administrator's consent. */
+request_handler answer_status;
+request_handler answer_evidence;
+request_handler answer_recover;
+
+/* --- members.c --- */
+
+/* Members and what they recorded; links, and the addresses to dial. */
+request_handler answer_members;
+request_handler answer_peers;
+/* Fills the rows and their pointers, and returns their number. Texts are borrowed. */
+unsigned fill_dials(const struct server *self, Trac__Dial row[DIALS_ROOM],
+		    Trac__Dial *pointer[DIALS_ROOM]);
+/* Time at which the last of so many entries of that log was recorded, by its author's clock. 0:
+ * unknown. */
+int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held);
+
+/* --- health.c --- */
+
+/* The part of it that is cheap enough to precede each status. */
+void health_check_damage(struct server *self);
+
+#endif

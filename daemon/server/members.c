@@ -1,0 +1,174 @@
+/* Answers about members and what they recorded, and about links to peers. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/server/internal.h"
+#include "proto/wire/gossip.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/coverage.h"
+#include "store/derived/named.h"
+
+#define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
+
+int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held)
+{
+	Trac__Event *e = held > 0 ? event_stored(t, (struct position){ log, held - 1 }) : NULL;
+	const int64_t at_ms = e ? e->recorded_ms : 0;
+	unpack_free(e);
+	return at_ms;
+}
+
+/* Fills a row of `trac members`. address has room for its pointers. */
+static void fill_member(const struct server *self, struct txn *t, const struct member *m,
+			Trac__MemberRow *row, Trac__Member *body, char **address)
+{
+	const int64_t now_ms = clock_wall_ms(),
+		      linked_ms = replication_last_connected_ms(self->replication, m->link_key);
+	struct log_state s = { 0 };
+	uint32_t log = log_find(t, m->origin);
+	trac__member_row__init(row);
+	trac__member__init(body);
+	if (log)
+		log_state(t, log, &s);
+	body->name = (char *)m->name;
+	SET(body, role, m->role);
+	body->has_sign_key = body->has_link_key = true;
+	body->sign_key = (ProtobufCBinaryData){ KEY_SIZE, (uint8_t *)m->key.key };
+	body->link_key = (ProtobufCBinaryData){ LINK_KEY_SIZE, (uint8_t *)m->link_key };
+	for (unsigned i = 0; i < m->address_count; i++)
+		address[body->n_address++] = (char *)m->address[i];
+	body->address = address;
+	body->structure = (char *)m->structure;
+	body->commune = (char *)m->commune;
+	body->title = (char *)m->title;
+	row->member = body;
+	SET(row, revoked, m->revoked_from != REVOKED_NEVER);
+	SET(row, revoked_from, m->revoked_from);
+	SET(row, head_size, s.head[HEAD_SEEN]);
+	SET(row, held, s.held);
+	SET(row, admitted_ms, m->admitted_ms);
+	SET(row, recorded_ms, coverage_last_recorded(t, m, NULL));
+	row->has_recorded_ms = row->recorded_ms > 0;
+	unsigned level;
+	row->has_older = row->older =
+		s.held > 0 && (!level_recorded(t, m, &level) || level < LEVEL_HAND_OVERS);
+	/* the last sign of life: its link, or an entry, whose author's clock may be ahead */
+	const int64_t newest_ms = answer_recorded_ms(t, log, s.held);
+	row->heard_ms = linked_ms > newest_ms ? linked_ms : newest_ms;
+	if (row->heard_ms > now_ms || !strcmp(m->name, self->settings->member))
+		row->heard_ms = now_ms;
+	row->has_heard_ms = row->heard_ms > 0;
+	row->by = m->by[0] ? (char *)m->by : NULL;
+	row->region = m->region[0] ? (char *)m->region : NULL;
+}
+
+struct waiting_requests {
+	unsigned count;
+	ProtobufCBinaryData item[APPLICANTS_MAX];
+};
+
+static void add_request(void *ctx, struct span request)
+{
+	struct waiting_requests *w = ctx;
+	uint8_t *copy = w->count < APPLICANTS_MAX ? malloc(request.size) : NULL;
+	if (!copy)
+		return;
+	memcpy(copy, request.data, request.size);
+	w->item[w->count++] = (ProtobufCBinaryData){ request.size, copy };
+}
+
+void answer_members(struct server *self, const Trac__Request *request, struct buffer *b)
+{
+	struct row {
+		Trac__MemberRow row;
+		Trac__Member member;
+		char *address[MEMBER_ADDRESSES_MAX];
+	} *rows;
+	Trac__MembersReply m = TRAC__MEMBERS_REPLY__INIT;
+	unsigned count = registry_count(self->registry);
+	struct waiting_requests waiting = { 0 };
+	struct fault f = { 0 };
+	struct txn *t = txn_begin(ledger_store(self->ledger), false, &f);
+	Trac__MemberRow **pointer = calloc(count + 1, sizeof *pointer);
+	(void)request;
+	rows = calloc(count + 1, sizeof *rows);
+	if (!t || !rows || !pointer) {
+		if (!f.code)
+			fault_set(&f, FAULT_FULL, "not enough memory for %u members", count);
+		reply_refusal(&f, b);
+		goto out;
+	}
+	for (unsigned i = 0; i < count; i++) {
+		fill_member(self, t, registry_member(self->registry, i), &rows[i].row,
+			    &rows[i].member, rows[i].address);
+		pointer[i] = &rows[i].row;
+	}
+	m.n_member = count;
+	m.member = pointer;
+	admission_list_applicants(self->admission, add_request, &waiting);
+	m.n_request = waiting.count;
+	m.request = waiting.item;
+	reply_body(TRAC__REPLY__BODY_MEMBERS, &m, b);
+out:
+	txn_abort(t);
+	while (waiting.count > 0)
+		free(waiting.item[--waiting.count].data);
+	free(rows);
+	free(pointer);
+}
+
+unsigned fill_dials(const struct server *self, Trac__Dial row[DIALS_ROOM],
+		    Trac__Dial *pointer[DIALS_ROOM])
+{
+	const struct dials *all = replication_dials(self->replication);
+	for (unsigned i = 0; i < all->count; i++) {
+		const struct dial *d = &all->dial[i];
+		const struct member *m = registry_by_link_key(self->registry, d->key);
+		Trac__Dial *out = pointer[i] = &row[i];
+
+		trac__dial__init(out);
+		out->address = (char *)d->address;
+		out->member = m ? (char *)m->name : NULL;
+		SET(out, linked, d->linked);
+		SET(out, since_ms, d->since_ms);
+		if (d->tried_ms > 0)
+			SET(out, tried_ms, d->tried_ms);
+		if (!d->linked)
+			out->why = (char *)why_text(replication_explain_dial(self->replication, d));
+	}
+	return all->count;
+}
+
+void answer_peers(struct server *self, const Trac__Request *request, struct buffer *b)
+{
+	static Trac__Peer row[LINKS_MAX];
+	static Trac__Peer *pointer[LINKS_MAX];
+	static struct fault fault[LINKS_MAX];
+	Trac__PeersReply p = TRAC__PEERS_REPLY__INIT;
+	int64_t wall = clock_wall_ms(), mono = clock_mono_ms();
+	Trac__Dial dial[DIALS_ROOM], *dials[DIALS_ROOM];
+	struct core_link l;
+	(void)request;
+	for (unsigned i = 0; i < LINKS_MAX && core_link(replication_core(self->replication), i, &l);
+	     i++) {
+		Trac__Peer *q = pointer[p.n_peer++] = &row[i];
+
+		trac__peer__init(q);
+		q->address = (char *)replication_link_address(self->replication, l.link);
+		q->member = l.member ? (char *)l.member->name : NULL;
+		q->state = l.greeted ? (char *)"greeted" : (char *)"connecting";
+		SET(q, inbound, l.inbound);
+		SET(q, since_ms, wall - (mono - l.since_ms));
+		SET(q, frames_in, l.frames_in);
+		SET(q, frames_out, l.frames_out);
+		SET(q, faults, l.faults);
+		fault[i] = l.last_fault;
+		q->last_fault = fault[i].text;
+		SET(q, last_fault_parts, reply_parts(&fault[i]));
+	}
+	p.peer = pointer;
+	p.n_dial = fill_dials(self, dial, dials);
+	p.dial = dials;
+	reply_body(TRAC__REPLY__BODY_PEERS, &p, b);
+}

@@ -1,0 +1,439 @@
+/*
+ * What the public page of a device may say. The bundle that trac show would get is opened here,
+ * with the same checks, and all that stays inside tracd: the page gets a few facts without
+ * identifiers, people, donors and prices.
+ */
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/pages/facts.h"
+#include "daemon/server/internal.h"
+#include "proto/bundle/bundle_said.h"
+#include "proto/device/here.h"
+#include "proto/device/step.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/event/kind.h"
+#include "proto/ident/label.h"
+#include "proto/members/policy.h"
+#include "proto/verdict/verdict.h"
+#include "proto/wire/unpack.h"
+
+/* The opened bundle, folded. */
+struct folded {
+	struct opened_bundle bundle;
+	unsigned count;
+	Trac__Event **event;      /* owned */
+	struct life_input *input; /* owned */
+	struct lives lives;
+	struct parts parts;
+};
+
+static void folded_clear(struct folded *d)
+{
+	parts_clear(&d->parts);
+	lives_clear(&d->lives);
+	for (unsigned i = 0; i < d->count; i++)
+		unpack_free(d->event[i]);
+	free(d->event);
+	free(d->input);
+	bundle_clear(&d->bundle);
+}
+
+static int fold(struct folded *d, struct fault *f)
+{
+	struct fault ignored;
+	d->event = calloc(d->bundle.count + 1, sizeof *d->event);
+	d->input = calloc(d->bundle.count + 1, sizeof *d->input);
+	for (unsigned i = 0; d->event && d->input && i < d->bundle.count; i++) {
+		const struct proved_entry *e = &d->bundle.entry[i];
+		Trac__Event *event = event_open(e->bytes, &ignored);
+
+		if (!event)
+			continue;
+		d->input[d->count] = (struct life_input){
+			.event = event,
+			.author = e->author->name,
+			.index = e->index,
+			.valid = e->counts,
+			.epoch = bundle_epoch(e),
+			.is_by_hub = e->author->role != TRAC__ROLE__WORKSHOP,
+		};
+		d->event[d->count++] = event;
+	}
+	if (!d->event || !d->input || devices_fold(d->input, d->count, &d->lives, &d->parts))
+		return fault_set(f, FAULT_FULL, "not enough memory for the page of a device");
+	return 0;
+}
+
+static void pack_bundle(void *ctx, Trac__Bundle *bundle)
+{
+	pack(bundle, ctx);
+}
+
+/* Sets the bundle that trac show would get, with the same checks. */
+static int device_ask(struct server *self, const char *code, struct folded *d, struct fault *f)
+{
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	struct buffer bundle;
+	buffer_init(&bundle, BUNDLE_BYTES_MAX);
+	lookup.query = (char *)code;
+	int rc = query_make_bundle(self->queries, &lookup, pack_bundle, &bundle, f);
+	if (rc < 0)
+		fault_set(f, FAULT_UNAVAILABLE, "this device cannot be looked up at the moment");
+	else
+		rc = bundle_open(&d->bundle, (struct span){ bundle.data, bundle.used },
+				 self->settings->authority.key, f);
+	if (rc < 0)
+		d->bundle = (struct opened_bundle){ 0 };
+	buffer_clear(&bundle);
+	return rc;
+}
+
+/* --- the facts --- */
+
+static int64_t civil_ms(const Trac__Event *e)
+{
+	return e->time_ms + (int64_t)event_zone(e) * 60000;
+}
+
+/* Whether the device itself, and not a disk in it, has one of the identifiers. */
+static bool bears(const struct life *l, char (*value)[TEXT_MAX + 1], unsigned count)
+{
+	for (unsigned i = 0; i < l->ident_count; i++) {
+		const struct ident *is = &l->ident[i];
+
+		for (unsigned k = 0; k < count && !ident_is_of_part(is->kind); k++) {
+			if (!strcmp(is->value, value[k]))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* at: the last event that says it is lost; NULL: none. */
+static enum facts_stage stage_of(const struct life *l, const Trac__Event *at)
+{
+	if (life_is_ready(l))
+		return STAGE_READY;
+	switch (l->state) {
+	case STATE_DISTRIBUTED:
+		return STAGE_GIVEN;
+	case STATE_REFUSED:
+	case STATE_DISMANTLED:
+	case STATE_WEEE:
+		return STAGE_ENDED;
+	case STATE_LOST:
+		return at && at->body_case == TRAC__EVENT__BODY_LOST
+				       && at->lost->nature == TRAC__LOSS_NATURE__THEFT
+			       ? STAGE_STOLEN
+			       : STAGE_LOST;
+	case STATE_IN_TRANSFER:
+		return STAGE_MOVING;
+	case STATE_UNKNOWN:
+	case STATE_ANNOUNCED:
+	case STATE_COLLECTED:
+	case STATE_RECEIVED:
+	case STATE_IDENTIFIED:
+	case STATE_AUDITED:
+	case STATE_IN_WORK:
+	case STATE_REFURBISHED:
+	case STATE_STOCKED:
+	case STATE_RESERVED:
+	case STATE_RETURNED:
+		break;
+	}
+	return STAGE_WORKSHOP;
+}
+
+static enum facts_truth truth_of(enum truth t)
+{
+	return t == TRUE_ ? FACTS_YES : t == FALSE_ ? FACTS_NO : FACTS_UNKNOWN;
+}
+
+/* "HP EliteBook 840": the model often begins with the brand. */
+static void take_model(const Trac__Identified *i, struct facts_device *out)
+{
+	const char *brand = i->brand ? i->brand : "", *model = i->model ? i->model : "";
+	const bool twice = !strncasecmp(model, brand, strlen(brand));
+	if (*brand || *model)
+		snprintf(out->model, sizeof out->model, "%s%s%s", twice ? "" : brand,
+			 twice || !*model || !*brand ? "" : " ", model);
+}
+
+static void take_tests(const Trac__Tested *t, struct facts_device *out)
+{
+	out->tested = out->broken = 0;
+	for (size_t i = 0; i < t->n_results && out->tested < UINT8_MAX; i++) {
+		out->tested++;
+		out->broken += t->results[i]->result != TRAC__OUTCOME__SUCCESS;
+	}
+}
+
+/* functions: one bit for each value of enum Function. */
+static void list_functions(uint32_t functions, bool french, char out[FACTS_UNTESTED_SIZE])
+{
+	size_t used = 0;
+	*out = '\0';
+	for (int i = 0; i < 32 && used < FACTS_UNTESTED_SIZE; i++) {
+		if (!(functions >> i & 1))
+			continue;
+		const char *name = word_label(&trac__function__descriptor, i, french);
+		used += (size_t)snprintf(out + used, FACTS_UNTESTED_SIZE - used, "%s%s",
+					 used ? ", " : "", name);
+	}
+}
+
+static void take_workshop(const struct opened_bundle *b, const char *name, struct facts_device *out)
+{
+	const struct member *m = registry_by_name(b->registry, name);
+	snprintf(out->workshop, sizeof out->workshop, "%s", m && *m->title ? m->title : name);
+	bundle_contact(b, name, out->contact);
+}
+
+/* Processor, memory, system, grade and battery, each as recorded last. */
+static void take_parts(const Trac__Event *e, struct facts_device *out)
+{
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+		const Trac__Identified *i = e->identified;
+		if (i->cpu && *i->cpu)
+			snprintf(out->cpu, sizeof out->cpu, "%s", i->cpu);
+		if (i->memory_bytes)
+			out->memory_bytes = i->memory_bytes;
+		for (size_t k = 0; k < i->n_part; k++) {
+			if (i->part[k]->health_percent && i->part[k]->health_percent <= 100)
+				out->battery = (uint8_t)i->part[k]->health_percent;
+		}
+	} else if (e->body_case == TRAC__EVENT__BODY_AUDITED) {
+		if (e->audited->battery_percent && e->audited->battery_percent <= 100)
+			out->battery = (uint8_t)e->audited->battery_percent;
+	} else if (e->body_case == TRAC__EVENT__BODY_UPGRADED) {
+		const Trac__Upgraded *u = e->upgraded;
+		if (u->component == TRAC__COMPONENT__RAM && u->after_bytes)
+			out->memory_bytes = u->after_bytes;
+		if (u->component == TRAC__COMPONENT__BATTERY_PACK)
+			out->battery = u->installed && u->installed->health_percent <= 100
+					       ? (uint8_t)u->installed->health_percent
+					       : 0;
+	} else if (e->body_case == TRAC__EVENT__BODY_OS_INSTALLED) {
+		const Trac__OsInstalled *o = e->os_installed;
+		snprintf(out->system, sizeof out->system, "%s%s%s", o->system ? o->system : "",
+			 o->version && *o->version ? " " : "", o->version ? o->version : "");
+	} else if (e->body_case == TRAC__EVENT__BODY_GRADED) {
+		const int grade = (int)e->graded->grade;
+		out->grade[0] = grade > 0 && grade <= 5 ? (char)('A' + grade - 1) : '\0';
+	}
+}
+
+static void take_line(const struct opened_bundle *b, const struct life_input *at,
+		      struct facts_device *out)
+{
+	const Trac__Event *e = at->event;
+	take_parts(e, out);
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+		take_model(e->identified, out);
+	} else if (e->body_case == TRAC__EVENT__BODY_TESTED) {
+		take_tests(e->tested, out);
+		out->tested_ms = civil_ms(e);
+	} else if (e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED) {
+		out->refurbished_ms = civil_ms(e);
+		out->warranty_months = (uint16_t)e->refurbished_declared->warranty_months;
+		commune_department(e->commune ? e->commune : "", out->department);
+		take_workshop(b, at->author, out);
+	} else if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+		   && !e->made_available->to_owner) {
+		out->given_ms = civil_ms(e);
+		take_workshop(b, at->author, out);
+		if (e->made_available->has_warranty_months)
+			out->warranty_months = (uint16_t)e->made_available->warranty_months;
+	} else if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT) {
+		out->moved_ms = civil_ms(e);
+		take_workshop(b, at->author, out);
+	}
+}
+
+/* --- disks --- */
+
+/* by: the erasure by which it has no data; it may have been in another device. NULL: it has. */
+static void take_disk(Trac__MediumType type, uint64_t capacity, enum data_state data,
+		      const struct life_line *by, struct facts_device *out)
+{
+	struct facts_disk *k = &out->disk[out->disks++];
+	const Trac__Event *e = by ? by->input->event : NULL;
+	*k = (struct facts_disk){
+		.type = (uint8_t)type,
+		.capacity_bytes = capacity,
+		.data = data == DATA_ERASED      ? DISK_ERASED
+			: data == DATA_DESTROYED ? DISK_DESTROYED
+						 : DISK_LEFT,
+	};
+	if (!e)
+		return;
+	k->day_ms = civil_ms(e);
+	k->doubted = by->doubts != 0;
+	if (e->body_case != TRAC__EVENT__BODY_DATA_ERASED)
+		return;
+	k->technique = (uint8_t)e->data_erased->technique;
+	k->verified = erasure_is_verified(e->data_erased);
+}
+
+static void take_disks(const struct folded *d, unsigned life, struct facts_device *out)
+{
+	const struct parts *all = &d->parts;
+	for (unsigned i = 0; i < all->count && out->disks < FACTS_DISKS_MAX; i++) {
+		const struct part_life *part = &all->part[i];
+		const struct stay *s = part->stay_count ? &part->stay[part->stay_count - 1] : NULL;
+		const bool is_here = s && !s->to && s->device == (int)life;
+
+		if (part->component == TRAC__COMPONENT__DISK && is_here)
+			take_disk(part->medium_type, part->capacity_bytes, s->data, s->by, out);
+	}
+	for (unsigned i = 0; i < all->unnamed_count && out->disks < FACTS_DISKS_MAX; i++) {
+		const struct unnamed *u = &all->unnamed[i];
+
+		if (u->device == life)
+			take_disk(u->type, u->capacity_bytes, u->data, u->by, out);
+	}
+}
+
+/* --- the proof --- */
+
+static void take_proof(const struct server *self, const struct opened_bundle *b,
+		       struct facts_device *out)
+{
+	unsigned least = UINT8_MAX;
+	for (unsigned i = 0; i < b->count; i++) {
+		const struct proved_entry *e = &b->entry[i];
+
+		if (e->proof == LINE_PENDING)
+			out->pending++;
+		else if (e->contested || bundle_members_forked(b))
+			out->doubted++;
+		else if (e->proof == LINE_PROVED)
+			out->proved++;
+		else
+			out->void_++;
+	}
+	for (unsigned i = 0; i < b->log_count; i++) {
+		const struct proved_log *l = &b->log[i];
+		struct policy_word w;
+
+		policy_judge(&w, &l->vouches, b->registry, l->origin,
+			     self->settings->witness_policy);
+		if (l->count > 0 && w.count < least)
+			least = w.count;
+	}
+	out->hubs = least == UINT8_MAX ? 0 : (uint8_t)least;
+}
+
+static void take_life(const struct server *self, const struct folded *d, unsigned life,
+		      struct facts_device *out)
+{
+	const struct life *l = &d->lives.life[life];
+	struct cycle_truth truth = { .refurbished = UNDETERMINED };
+	out->found = FOUND_ONE;
+	out->type = (uint8_t)l->type;
+	unsigned lost = l->line_count;
+	while (lost > 0
+	       && (!line_counts(&l->line[lost - 1])
+		   || l->line[lost - 1].input->event->body_case != TRAC__EVENT__BODY_LOST))
+		lost--;
+	out->stage = stage_of(l, lost ? l->line[lost - 1].input->event : NULL);
+	for (unsigned i = 0; i < l->line_count; i++) {
+		/* what an earlier owner was told is not true of this one */
+		if (i > 0 && l->line[i].cycle != l->line[i - 1].cycle)
+			out->refurbished_ms = out->given_ms = out->warranty_months = out->tested =
+				out->broken = 0;
+		if (line_counts(&l->line[i]))
+			take_line(&d->bundle, l->line[i].input, out);
+	}
+	if (l->cycle_count > 0)
+		cycle_judge(&d->lives, &d->parts, life, l->cycle_count - 1, NULL, &truth);
+	const int collected = l->cycle_count ? l->cycle[l->cycle_count - 1].collected_at : -1;
+	out->collected_ms = collected < 0 ? 0 : civil_ms(l->line[collected].input->event);
+	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);
+	out->erased = truth_of(truth.erased);
+	out->works = truth_of(truth.tested);
+	const uint32_t untested = l->cycle_count
+					  ? cycle_untested(&d->lives, life, l->cycle_count - 1)
+					  : 0;
+	list_functions(untested, true, out->untested[0]);
+	list_functions(untested, false, out->untested[1]);
+	take_disks(d, life, out);
+	take_proof(self, &d->bundle, out);
+}
+
+/* --- given back after a repair --- */
+
+/* The life that bears the code; -1: none, or several, which found tells. */
+static int life_find(const struct lives *l, const char *code, enum facts_found *found)
+{
+	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
+	const unsigned count = ident_readings(code, value);
+	int life = -1;
+	*found = FOUND_NONE;
+	for (unsigned i = 0; i < l->count; i++) {
+		if (l->life[i].is_shadowed || !bears(&l->life[i], value, count))
+			continue;
+		*found = life < 0 ? FOUND_ONE : FOUND_SEVERAL;
+		life = (int)i;
+	}
+	return *found == FOUND_ONE ? life : -1;
+}
+
+/* Tells of a device as it was when its user first got it: the files on it are that user's own, and
+ * the warranty does not begin anew. false: it cannot be told so. */
+static bool take_repaired(const struct server *self, const struct folded *d, const char *code,
+			  const struct life *now, struct facts_device *out)
+{
+	struct folded then = { .bundle = d->bundle };
+	enum facts_found found;
+	const bool is_back = now->handed_back_at >= 0 && now->came_back_at > 0;
+	const struct life_input *back = is_back ? now->line[now->handed_back_at].input : NULL;
+	const unsigned from = is_back ? (unsigned)now->came_back_at : 0;
+	int life = -1;
+	then.input = from ? calloc(d->count + 1, sizeof *then.input) : NULL;
+	for (unsigned i = 0; then.input && i < d->count; i++) {
+		bool later = false;
+		for (unsigned k = from; k < now->line_count && !later; k++)
+			later = now->line[k].input == &d->input[i];
+		if (!later)
+			then.input[then.count++] = d->input[i];
+	}
+	if (then.input && devices_fold(then.input, then.count, &then.lives, &then.parts) == 0) {
+		life = life_find(&then.lives, code, &found);
+		if (life >= 0)
+			take_life(self, &then, (unsigned)life, out);
+		out->repaired_ms = life >= 0 ? civil_ms(back->event) : 0;
+		parts_clear(&then.parts);
+		lives_clear(&then.lives);
+	}
+	free(then.input);
+	return life >= 0;
+}
+
+int page_device_facts(struct server *self, const char *code, struct buffer *out, struct fault *f)
+{
+	struct facts_device facts = { .found = FOUND_NONE,
+				      .own = ledger_own_log(self->ledger)->keeps_own_scope,
+				      .made_ms = clock_wall_ms() };
+	char value[TEXT_MAX + 1], label[LABEL_SIZE + 1];
+	struct folded d = { .count = 0 };
+	int rc = 0;
+
+	/* serials and "member/12", an event of that log, could be gone through one by one */
+	if (label_typed(code, value) != TYPED_WRONG && label_read(value, label)) {
+		rc = device_ask(self, label, &d, f);
+		if (rc == 0)
+			rc = fold(&d, f);
+		const int life = rc == 0 ? life_find(&d.lives, label, &facts.found) : -1;
+		if (life >= 0 && !take_repaired(self, &d, label, &d.lives.life[life], &facts))
+			take_life(self, &d, (unsigned)life, &facts);
+		folded_clear(&d);
+	}
+	if (rc == 0)
+		facts_device_write(&facts, out);
+	return rc;
+}

@@ -1,0 +1,153 @@
+/* Opens the server, and passes each request to the subsystem that answers it. */
+#include "daemon/server/server.h"
+
+#include <stdlib.h>
+
+#include "daemon/server/internal.h"
+#include "proto/wire/unpack.h"
+
+static void on_question(void *ctx, uint32_t link, const struct gossip *g)
+{
+	hub_answers_take(ctx, link, g);
+}
+
+static void check_health(void *ctx)
+{
+	server_check_health(ctx);
+}
+
+static void check_socket(void *ctx)
+{
+	control_check_socket(ctx);
+}
+
+static const struct replication_observer messages = { .question = on_question };
+
+struct server *server_create(const struct server_dependencies *d, struct fault *f)
+{
+	struct server *self = malloc(sizeof *self);
+	if (!self) {
+		fault_set(f, FAULT_FULL, "not enough memory");
+		return NULL;
+	}
+	*self = (struct server){
+		.runtime = d->runtime,
+		.keys = d->keys,
+		.ledger = d->ledger,
+		.replication = d->replication,
+		.privatedb = d->privatedb,
+		.record = d->record,
+		.usb = d->usb,
+		.admission = d->admission,
+		.attachments = d->attachments,
+		.queries = d->queries,
+		.indicators = d->indicators,
+		.privacy = d->privacy,
+		.partners = d->partners,
+		.settings = ledger_settings(d->ledger),
+		.registry = ledger_registry(d->ledger),
+	};
+	if (web_create(self, f) < 0) {
+		server_destroy(self);
+		return NULL;
+	}
+	runtime_set_maintenance(self->runtime, MAINTAIN_HEALTH, check_health, self);
+	runtime_set_maintenance(self->runtime, MAINTAIN_CONTROL_SOCKET, check_socket, self);
+	replication_observe(self->replication, &messages, self);
+	return self;
+}
+
+void server_destroy(struct server *self)
+{
+	if (!self)
+		return;
+	control_destroy(self);
+	hub_answers_destroy(self);
+	web_destroy(self);
+	free(self);
+}
+
+void server_set_reloader(struct server *self, server_reloader *reload, void *ctx)
+{
+	self->reloader.run = reload;
+	self->reloader.ctx = ctx;
+}
+
+static void answer_state(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	struct buffer statement;
+	struct fault f = { 0 };
+	buffer_init(&statement, ENTRY_SIZE_MAX);
+	pack(q->state, &statement);
+	if (replication_add_statement(self->replication,
+				      (struct span){ statement.data, statement.used }, &f)
+	    < 0)
+		reply_refusal(&f, b);
+	else
+		reply_done(b);
+	buffer_clear(&statement);
+}
+
+static void answer_reload(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	Trac__Reply reply = TRAC__REPLY__INIT;
+	Trac__Empty empty = TRAC__EMPTY__INIT;
+	char late[SETTINGS_NAMES_MAX];
+	struct fault f = { 0 };
+	(void)q;
+	if (self->reloader.run(self->reloader.ctx, late, &f) < 0) {
+		reply_refusal(&f, b);
+		return;
+	}
+	reply.body_case = TRAC__REPLY__BODY_DONE;
+	reply.done = &empty;
+	reply.late = *late ? late : NULL;
+	reply_write(&reply, b);
+}
+
+static void answer_current_status(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	health_check_damage(self);
+	answer_status(self, q, b);
+}
+
+static void answer_stop(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	(void)q;
+	reply_done(b);
+	runtime_stop(self->runtime, 0);
+}
+
+static bool server_answer(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	static request_handler *const handler[] = {
+		[TRAC__REQUEST__BODY_STATUS] = answer_current_status,
+		[TRAC__REQUEST__BODY_PEERS] = answer_peers,
+		[TRAC__REQUEST__BODY_MEMBERS] = answer_members,
+		[TRAC__REQUEST__BODY_EVIDENCE] = answer_evidence,
+		[TRAC__REQUEST__BODY_STATE] = answer_state,
+		[TRAC__REQUEST__BODY_RECOVER] = answer_recover,
+		[TRAC__REQUEST__BODY_SYNC] = answer_sync,
+		[TRAC__REQUEST__BODY_RELOAD] = answer_reload,
+		[TRAC__REQUEST__BODY_STOP] = answer_stop,
+	};
+	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
+		return false;
+	handler[q->body_case](self, q, b);
+	return true;
+}
+
+void requests_answer(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	struct fault f;
+	if (query_answer(self->queries, q, b) || server_answer(self, q, b)
+	    || record_answer(self->record, q, b) || indicators_answer(self->indicators, q, b)
+	    || privacy_answer(self->privacy, q, b) || attachments_answer(self->attachments, q, b)
+	    || admission_answer(self->admission, q, b) || partners_answer(self->partners, q, b))
+		return;
+	fault_set(&f, FAULT_PROTOCOL,
+		  "this tracd (%s) does not know the request. If trac was "
+		  "updated, restart tracd",
+		  TRAC_VERSION);
+	reply_refusal(&f, b);
+}
