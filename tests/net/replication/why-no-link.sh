@@ -75,14 +75,14 @@ if late_clock; then
 	everywhere() {
 		says alpha "$gone" && grep -q "^! $gone" <(trac alpha status) &&
 			grep -q "^!!  links  *$gone" <(trac alpha doctor) &&
-			curl -s "$(url alpha)/metrics" | grep -qx 'tracd_alerts 1'
+			prints '^tracd_alerts 1$' curl -s "$(url alpha)/metrics"
 	}
 	stop metz
 	stop authority
 	wait_for 20 "the link is down" field_is alpha links 0
 	grep -q '^!' <(trac alpha status) && fail "called for a short absence: $(trac alpha status)"
 	trac alpha doctor >"$WORK/out" || fail "called for a short absence: $(cat "$WORK/out")"
-	curl -s "$(url alpha)/metrics" | grep -qx 'tracd_alerts 0' || fail "the metrics disagree"
+	prints '^tracd_alerts 0$' curl -s "$(url alpha)/metrics" || fail "the metrics disagree"
 	stop alpha
 	saved alpha
 	LATE_S=$((8 * 86400)) LATE_X=60 LD_PRELOAD=$LATE start alpha
