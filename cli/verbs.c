@@ -176,6 +176,9 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		home_commune(c->home, commune);
 		zone_select(commune);
 	}
+	/* A script then finds what it has just recorded signed, if tracd can sign it. */
+	if (!v->serves && !v->records)
+		client_commit_journal(c->home, &(struct fault){ 0 });
 	if (!v->serves)
 		client_begin_operation();
 	const int rc = client_end_operation(v->run(c, &a, f), f);

@@ -66,7 +66,7 @@ $(BUILD)/liar/tracd: $(call obj,tests/net/liar.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -Wl,--wrap=pack,--wrap=query_make_bundle,--wrap=replication_send \
-		-o $@ $^ $(DAEMON_L)
+		-Wl,--wrap=job_schedule -o $@ $^ $(DAEMON_L)
 	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac trac-all)) $(@D)
 
 # removes the links of tests that are no more

@@ -43,10 +43,13 @@ static void settle_row(const char *home, const struct action_row *row)
 {
 	struct fault ignored;
 	struct private_db *db = private_open(home, PRIVATE_WRITE, &ignored);
-	if (db && *row->entries)
+	if (db && *row->entries) {
+		private_set_durable(db, false); /* A lost confirmation is recovered too. */
 		actions_confirm(db, row, &ignored);
-	else if (db)
+		private_set_durable(db, true);
+	} else if (db) {
 		actions_discard(db, row->id, &ignored);
+	}
 	private_close(db);
 }
 

@@ -15,6 +15,7 @@
 #include "cli/backup/backup_dated.h"
 #include "cli/backup/manifest.h"
 #include "cli/backup/send.h"
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/node/drives.h"
 #include "cli/output/clock.h"
@@ -96,7 +97,8 @@ static void on_progress(void *ctx, uint64_t entries)
 static int fill_folder(struct saving *k, struct fault *f)
 {
 	char store[PATH_MAX];
-	if (made_path(k->c->home, "store", store, f) < 0)
+	if (made_path(k->c->home, "store", store, f) < 0
+	    || client_commit_journal(k->c->home, f) < 0)
 		return -1;
 	for (size_t i = 0; i < sizeof text_file / sizeof *text_file; i++) {
 		if (copy_text(k, text_file[i], f) < 0)

@@ -22,6 +22,7 @@
 #include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
 #include "proto/wire/value.h"
+#include "store/home/journal.h"
 #include "store/private/db.h"
 
 /* A bundle and its envelope. */
@@ -464,6 +465,25 @@ int client_reload(const char *home, struct fault *f)
 					  TRAC__REPLY__BODY_DONE, f);
 	unpack_free(r);
 	return r ? 0 : -1;
+}
+
+int client_commit_journal(const char *home, struct fault *f)
+{
+	if (!journal_is_pending(home))
+		return 0;
+	/* The caller decides whether its operation can go on without those events. */
+	const bool was_open = operation.is_open;
+	operation.is_open = false;
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_COMMIT_JOURNAL,
+					  TRAC__REPLY__BODY_DONE, f);
+	operation.is_open = was_open;
+	const bool is_done = r || !journal_is_pending(home);
+	unpack_free(r);
+	if (!is_done && f->code == FAULT_UNAVAILABLE)
+		fault_set(f, FAULT_UNAVAILABLE, "tracd ended before it could move the last events "
+			  "from its journal into the database. Start tracd, which recovers them, "
+			  "then try again");
+	return is_done ? 0 : -1;
 }
 
 void client_log_removals(const char *home)

@@ -98,6 +98,9 @@ Trac__Reply *client_ask_plain(const char *home, Trac__Request__BodyCase what,
 
 /* Lets tracd read its settings again. */
 int client_reload(const char *home, struct fault *f);
+/* Call this before reading the databases as files. It has tracd commit its journal, and fails if
+ * they still lack acknowledged events, as after a crash. */
+int client_commit_journal(const char *home, struct fault *f);
 /* Has tracd copy new removals (store/private/removals.h) to its log now, not within ten seconds. */
 void client_log_removals(const char *home);
 

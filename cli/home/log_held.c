@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
 #include "store/home/saved.h"
@@ -37,6 +38,8 @@ int held_open(struct held *h, const char *home, struct fault *f)
 		return -1;
 	if (!home_path(home, "store", path))
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
+	if (client_commit_journal(home, f) < 0)
+		return -1;
 	store_guard(lang_text);
 	h->store = store_open(path, STORE_READ_ONLY, f);
 	if (!h->store)

@@ -480,4 +480,5 @@ const struct verb verb_review = {
 		" \"questions\": the values to ask for, [{\"field\", \"ask\", \"help\", \"value\",\n"
 		" \"needed\", \"choices\": [[word, in English, in French]]}]}",
 	.option = option, .most = OPERANDS_ANY, .run = run,
+	.records = true,
 };

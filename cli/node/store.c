@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
@@ -161,6 +162,14 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 	return rc;
 }
 
+/* A damaged database may keep tracd from starting, so these commands run without the journal. */
+static void warn_of_journal(const struct context *c)
+{
+	if (client_commit_journal(c->home, &(struct fault){ 0 }) < 0)
+		fprintf(c->err, "%s\n", _("The last events are only in the journal, and are not "
+			"checked. tracd moves them into the database when it runs and can write."));
+}
+
 static int check_run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	bool rebuild = given(a, "rebuild");
@@ -168,6 +177,7 @@ static int check_run(struct context *c, const struct arguments *a, struct fault 
 	if (!home_path(c->home, "store", path))
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", c->home);
 	store_guard(lang_text);
+	warn_of_journal(c);
 	struct store *s = store_open(path, rebuild ? STORE_WRITE : STORE_DOUBTED, f);
 	if (!s && f->code == FAULT_IO)
 		saved_note_damage(c->home, true);
@@ -335,6 +345,7 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 		.progress = store_told_progress, .ctx = &k,
 	};
 	store_guard(lang_text);
+	warn_of_journal(c);
 	store_told_start(&k, c, _("repairing"));
 	int rc = store_repair(&r, f);
 	progress_end(&k.progress);

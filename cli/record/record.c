@@ -453,4 +453,5 @@ const struct verb verb_record = {
 		"With --dry-run, \"recorded\" is 0, and \"would_record\" counts the new events.",
 	.option = option, .most = OPERANDS_ANY, .run = run, .explain = explain_record,
 	.complete = record_complete,
+	.records = true,
 };

@@ -721,4 +721,5 @@ const struct verb verb_scan = {
 		     "Example:\n"
 		     "  trac scan --lot MAIRIE-7"),
 	.option = option, .serves = true, .run = run,
+	.records = true,
 };

@@ -134,6 +134,8 @@ static int copy(struct ledger *self, const char *path, struct fault *f)
 	/* a large store takes longer than systemd waits for a sign of life, or for the end */
 	notify_systemd("WATCHDOG_USEC=" COPY_US "\nEXTEND_TIMEOUT_USEC=" COPY_US);
 	int rc = store_copy(self->store, fd, &compact, f);
+	if (rc == 0)
+		rc = store_finish_copy(self->store, fresh, f);
 	if (rc == 0 && (fsync(fd) < 0 || rename(fresh, path) < 0))
 		rc = fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
 	close(fd);

@@ -154,7 +154,7 @@ bool ledger_reserve_index(struct ledger *self)
 	return !d->behind && index_tail(self->index) <= TAIL_FULL;
 }
 
-unsigned derive_free_entries(struct ledger *self)
+static unsigned derive_free_entries(struct ledger *self)
 {
 	if (index_tail(self->index) == INDEX_TAIL_MAX)
 		derive_flush(self);
@@ -183,18 +183,39 @@ static bool derived(struct ledger *self, int rc, const struct fault *f)
 	return true;
 }
 
-bool derive_entry(struct ledger *self, uint32_t log, uint64_t index, struct span entry)
+static bool derive_entry(struct ledger *self, uint32_t log, uint64_t index, struct span entry)
 {
 	struct fault f = { 0 };
 	return derived(self, index_add(self->index, (struct position){ log, index }, entry, &f),
 		       &f);
 }
 
-bool derive_keys(struct ledger *self, uint32_t log, uint64_t index, struct span keys)
+static bool derive_keys(struct ledger *self, uint32_t log, uint64_t index, struct span keys)
 {
 	struct fault f = { 0 };
 	const int rc = index_add_keys(self->index, (struct position){ log, index }, keys, &f);
 	const bool is_added = derived(self, rc, &f);
 	self->derive->recorded_ms = self->derive->grown_ms;
 	return is_added;
+}
+
+void derive_entries(struct ledger *self, uint32_t log, uint64_t first, uint64_t end,
+		    const struct span *keys)
+{
+	struct fault ignored;
+	struct span bytes;
+	for (uint64_t i = first; log != self->members && i < end;) {
+		unsigned room = derive_free_entries(self);
+		struct txn *t = keys ? NULL : txn_begin(self->store, false, &ignored);
+		while (i < end && room > 0
+		       && (keys ? derive_keys(self, log, i, keys[i - first])
+				: t && log_entry(t, log, i, &bytes)
+					   && derive_entry(self, log, i, bytes))) {
+			i++;
+			room--;
+		}
+		txn_abort(t);
+		if (room > 0 || runtime_is_stopping(self->runtime))
+			return;
+	}
 }

@@ -20,14 +20,20 @@ struct ledger {
 	struct index *index;
 	struct figures *figures;
 	struct standing standing;
+	struct journaling *journal;
 	struct writer *writer;
 	struct derive *derive;
 	struct worker *worker;
 	struct watermarks *watermarks;
 	bool rescued; /* The store has lost its file, and a copy was saved. */
-	const struct batch_source *source;
-	report_reader *read_report;
-	void *source_ctx, *read_report_ctx;
+	struct {
+		const struct batch_source *calls;
+		void *ctx;
+	} source;
+	struct {
+		report_reader *read;
+		void *ctx;
+	} reports;
 	OBSERVERS(struct ledger_observer) observers;
 };
 
@@ -62,6 +68,19 @@ extern const char *const watermark_name[WATERMARKS];
 int writer_create(struct ledger *self, struct fault *f);
 void writer_destroy(struct ledger *self);
 
+/* --- journal.c --- */
+
+/* Replays the journal into the store, if there is one. */
+int journaling_create(struct ledger *self, struct fault *f);
+int journaling_prepare(struct ledger *self, struct fault *f);
+/* Removes the journal if nothing is left in it. */
+void journaling_destroy(struct ledger *self);
+bool journaling_is_due(const struct ledger *self);
+/* These two surround the commit of the store, whose result is `rc`. The second returns the log
+ * that has grown since the last commit, or 0. */
+void journaling_save_rows(struct ledger *self);
+uint32_t journaling_finish(struct ledger *self, int *rc, struct fault *f);
+
 /* --- index.c --- */
 
 int derive_create(struct ledger *self, struct fault *f);
@@ -69,13 +88,10 @@ void derive_destroy(struct ledger *self);
 /* Call it after each commit, when no transaction is open: while entries come without a pause, the
  * index is put in order between them, and the snapshot of a finished thread is released. */
 void derive_in_order(struct ledger *self);
-/* Returns the number of entries that the tail has room for. No transaction may be open. */
-unsigned derive_free_entries(struct ledger *self);
-/* Adds a committed entry of any log except the member log. false: the index cannot take it or the
- * following ones; ledger_reserve_index() adds them later. */
-bool derive_entry(struct ledger *self, uint32_t log, uint64_t index, struct span entry);
-/* The same, when its keys (event_keys_write()) are known. */
-bool derive_keys(struct ledger *self, uint32_t log, uint64_t index, struct span keys);
+/* Adds durable entries to the index. `keys` has their event_keys_write(), or is NULL. If the index
+ * cannot take them, ledger_reserve_index() adds them later. */
+void derive_entries(struct ledger *self, uint32_t log, uint64_t first, uint64_t end,
+		    const struct span *keys);
 /* Writes the tail of the index. */
 void derive_flush(struct ledger *self);
 /* Puts the index in order for some milliseconds, if that is due. */

@@ -47,8 +47,8 @@ struct figures_rules ledger_counting_rules(struct ledger *self)
 	self->standing = (struct standing){ self->registry, self->settings->member };
 	struct figures_rules rules = standing_rules(&self->standing);
 	if (self->settings->role != TRAC__ROLE__WORKSHOP)
-		rules.whole = self->read_report;
-	rules.whole_ctx = self->read_report_ctx;
+		rules.whole = self->reports.read;
+	rules.whole_ctx = self->reports.ctx;
 	return rules;
 }
 
@@ -165,7 +165,7 @@ struct ledger *ledger_open(struct runtime *runtime, struct keys *keys, struct fa
 	snprintf(self->own.origin, sizeof self->own.origin, "%s/%s", s->network, s->member);
 	log_id_of(self->own.origin, &self->own.id);
 	self->own.awaits_restore = watermark_is_restored(self);
-	if (open_store(self, f) == 0)
+	if (open_store(self, f) == 0 && journaling_create(self, f) == 0)
 		return self;
 	ledger_close(self);
 	return NULL;
@@ -177,6 +177,8 @@ int ledger_start(struct ledger *self, struct fault *f)
 	if (ledger_open_derived(self, f) < 0 || writer_create(self, f) < 0
 	    || derive_create(self, f) < 0 || worker_create(self, f) < 0)
 		return -1;
+	/* On a full disk, the first event tries this again. */
+	journaling_prepare(self, &(struct fault){ 0 });
 	runtime_set_maintenance(self->runtime, MAINTAIN_DISK_SPACE, check_disk, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_STORE_FILE, check_file, self);
 	return 0;
@@ -185,10 +187,10 @@ int ledger_start(struct ledger *self, struct fault *f)
 void ledger_stop(struct ledger *self)
 {
 	ledger_pause(self);
-	if (self->source && !store_is_dead(self->store))
+	if (self->source.calls && !store_is_dead(self->store))
 		ledger_commit(self);
 	disk_check_store_file(self);
-	self->source = NULL;
+	self->source.calls = NULL;
 	self->observers.count = 0;
 }
 
@@ -206,6 +208,7 @@ void ledger_close(struct ledger *self)
 		return;
 	worker_destroy(self);
 	derive_destroy(self);
+	journaling_destroy(self);
 	writer_destroy(self);
 	ledger_close_derived(self);
 	watermark_close(self);
@@ -264,14 +267,14 @@ void ledger_count_cosignature(struct ledger *self)
 
 void ledger_set_batch_source(struct ledger *self, const struct batch_source *source, void *ctx)
 {
-	self->source = source;
-	self->source_ctx = ctx;
+	self->source.calls = source;
+	self->source.ctx = ctx;
 }
 
 void ledger_set_report_reader(struct ledger *self, report_reader *read, void *ctx)
 {
-	self->read_report = read;
-	self->read_report_ctx = ctx;
+	self->reports.read = read;
+	self->reports.ctx = ctx;
 }
 
 void ledger_observe(struct ledger *self, const struct ledger_observer *observer, void *ctx)

@@ -1,13 +1,15 @@
 /*
  * The ledger: the logs that this node stores, and everything that is derived from them.
  *
- * It owns the store (LMDB), the registry of members, the state of this node's log, the single write
- * transaction, the index, the counters of the indicators, the high-water marks, and a thread for
- * long reads.
+ * It owns the store (LMDB), the registry of members, the state of this node's log, the journal, the
+ * single write transaction, the index, the counters of the indicators, the high-water marks, and a
+ * thread for long reads.
  *
  * Invariants:
- * - All writes of one turn of the loop share a transaction. Clients and observers learn of a write
- *   only after its commit.
+ * - An entry of this node is acknowledged once it is in the journal, and every transaction sees it
+ *   from then on. The databases are committed later, and only then is the entry signed.
+ * - All other writes of one turn of the loop share a transaction. Observers learn of a write only
+ *   after its commit.
  * - The high-water mark of this node's log is on disk before its checkpoint is signed, so a
  *   restored copy can never sign a second history.
  * - The store, the registry and struct own_log keep their addresses. The index and the counters are
@@ -55,7 +57,7 @@ struct own_log {
 	char origin[ORIGIN_MAX + 1];
 	struct log_id id;
 	uint32_t number;
-	uint64_t size;        /* This counts the committed entries. */
+	uint64_t size;        /* This counts the durable entries. */
 	uint32_t holding_log; /* In quarantine, new entries go to this log. Otherwise it is 0. */
 	uint64_t holding_size;
 	bool awaits_restore;  /* The node was restored, and its log has not come back yet. */
@@ -111,23 +113,50 @@ void ledger_note_change(struct ledger *self, const struct log_id *log, uint32_t 
 			uint64_t first, unsigned entries, size_t bytes);
 /* Requests a commit in this turn of the loop, even if no transaction is open. */
 void ledger_commit_soon(struct ledger *self);
-/* Lets the transaction wait some milliseconds for more frames, unless a client is waiting. */
+/* Lets the transaction wait some milliseconds for more frames. */
 void ledger_expect_frames(struct ledger *self, bool more_follows);
 void ledger_commit(struct ledger *self);
 /* Commits until no transaction is open, because observers may write again. Call it before
  * beginning a write transaction of your own. */
 void ledger_settle(struct ledger *self);
 
-/* The events of clients join each commit through these steps. */
+/* After a failed write, stops the node if the state on disk is unknown, or else raises an alert. */
+void ledger_report_failure(struct ledger *self, const struct fault *f);
+
+/* --- new entries of this node --- */
+
+struct ledger_batch {
+	unsigned count;
+	const struct span *entry;
+	const struct span *keys; /* These are their index keys (event_keys_write()), or NULL. */
+	struct span rows;        /* These private rows become durable together with the entries. */
+	void (*acknowledge)(void *ctx); /* It is called as soon as they are, and may be NULL. */
+	void *ctx;
+};
+
+/* Call this before a batch is collected. It fails while the last commit cannot be repeated, as on a
+ * full disk. It may commit. */
+int ledger_prepare_append(struct ledger *self, struct fault *f);
+/* Appends a batch to this node's log, or to the holding log, with a single flush. */
+int ledger_append(struct ledger *self, const struct ledger_batch *b, struct fault *f);
+/* Returns the rows of all batches that are still in the journal. */
+struct span ledger_unsaved_rows(const struct ledger *self);
+/* Commits if the store lacks entries of the journal. Nothing may be signed after a failure. */
+int ledger_commit_entries(struct ledger *self, struct fault *f);
+/* Fails unless the journal is empty, as it normally is after ledger_settle(). A replay could undo a
+ * deletion, so nothing may be deleted after a failure. */
+int ledger_check_saved(const struct ledger *self, struct fault *f);
+
+/* Each commit first calls these two. */
 struct batch_source {
-	bool (*is_waiting)(void *ctx);
-	int (*append)(void *ctx, struct fault *f);
-	void (*acknowledge)(void *ctx, const struct fault *failure);
-	/* Supplies the index keys of an entry that it has appended, or returns false. */
-	bool (*find_keys)(void *ctx, uint32_t log, uint64_t index, struct span *keys);
-	void (*reset)(void *ctx);
+	void (*flush)(void *ctx); /* It appends the events that are waiting. */
+	int (*save_rows)(void *ctx, struct span rows, struct fault *f);
 };
 void ledger_set_batch_source(struct ledger *self, const struct batch_source *source, void *ctx);
+/* Has the waiting events appended now, without a commit. */
+void ledger_flush_batch(struct ledger *self);
+
+/* --- observers --- */
 
 /* Any function may be NULL. The first four follow a commit, in this order. */
 struct ledger_observer {

@@ -1,8 +1,7 @@
 /*
- * The single write transaction of a node. All changes of the store within a turn of the loop share
- * it: events of clients, heads and frames of peers, own signatures. It is committed when no more
- * input is waiting, or when it is large or old enough. Only then are the consequences reported:
- * answers to clients, EV_LOG to the core, entries to the index.
+ * The single write transaction of a node. The frames and checkpoints of peers, this node's
+ * signatures, and the tail of its log (journal.c) share it. It is committed when no more input is
+ * waiting, or when it is large or old enough. Only then do the observers hear of its changes.
  */
 #include <assert.h>
 #include <stdlib.h>
@@ -10,6 +9,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/ledger/internal.h"
+#include "store/db/tail.h"
 
 /* A stream of frames may delay the commit for this time. */
 #define OPEN_MAX_MS 20
@@ -71,7 +71,7 @@ void ledger_expect_frames(struct ledger *self, bool more_follows)
 	struct writer *w = self->writer;
 	if (!w->txn)
 		return;
-	if (!more_follows || (self->source && self->source->is_waiting(self->source_ctx))) {
+	if (!more_follows) {
 		ledger_commit_soon(self);
 		return;
 	}
@@ -124,35 +124,6 @@ void ledger_note_change(struct ledger *self, const struct log_id *log, uint32_t 
 		ledger_commit(self);
 }
 
-/* The keys of what clients recorded are known already. */
-static bool derive_one(struct ledger *self, struct txn *t, uint32_t log, uint64_t i)
-{
-	struct span keys, bytes;
-	if (self->source && self->source->find_keys(self->source_ctx, log, i, &keys))
-		return derive_keys(self, log, i, keys);
-	return log_entry(t, log, i, &bytes) && derive_entry(self, log, i, bytes);
-}
-
-/* Adds committed entries to the index, in slices that fit into its tail. */
-static void derive_change(struct ledger *self, const struct change *c)
-{
-	uint64_t i = c->first;
-	struct fault f = { 0 };
-	while (c->number != self->members && i < c->end) {
-		/* ledger_reserve_index() has made room */
-		unsigned room = derive_free_entries(self);
-		struct txn *t = txn_begin(self->store, false, &f);
-
-		for (; t && i < c->end && room > 0; i++, room--) {
-			if (!derive_one(self, t, c->number, i))
-				break;
-		}
-		txn_abort(t);
-		if (!t || room > 0 || runtime_is_stopping(self->runtime))
-			return; /* complete, or the index will catch up later */
-	}
-}
-
 static void follow_size(struct ledger *self, const struct change *c)
 {
 	if (c->number == self->own.number && c->end > self->own.size)
@@ -186,13 +157,44 @@ static void report_changes(struct ledger *self, const struct change *change, uns
 
 static int commit_open(struct ledger *self, struct fault *f)
 {
-	int rc = self->source ? self->source->append(self->source_ctx, f) : 0;
 	struct txn *t = self->writer->txn;
+	if (!t && store_has_tail(self->store) && !(t = txn_begin(self->store, true, f)))
+		return -1;
 	self->writer->txn = NULL;
 	job_cancel(&self->writer->commit);
-	if (rc < 0)
-		txn_abort(t);
-	return rc < 0 ? -1 : t ? txn_commit(t, f) : 0;
+	return t ? txn_commit(t, f) : 0;
+}
+
+/* The rows are saved first, so that no other program finds an event without its recipient. */
+static int commit_with_journal(struct ledger *self, bool *is_committed, struct fault *f)
+{
+	static const struct log_id holding; /* The core does not know the holding log. */
+	const bool is_due = journaling_is_due(self);
+	if (is_due)
+		journaling_save_rows(self);
+	int rc = commit_open(self, f);
+	*is_committed = rc == 0;
+	const uint32_t log = is_due ? journaling_finish(self, &rc, f) : 0;
+	if (log)
+		change_of(self->writer, log == self->own.number ? &self->own.id : &holding, log, 0);
+	return rc;
+}
+
+void ledger_report_failure(struct ledger *self, const struct fault *f)
+{
+	if (f->code == FAULT_IO) {
+		runtime_fail(self->runtime, f);
+	} else {
+		disk_check_space(self);
+		disk_check_store_file(self);
+	}
+	alert_update(self->runtime, TOPIC_COMMIT, f);
+}
+
+void ledger_flush_batch(struct ledger *self)
+{
+	if (self->source.calls)
+		self->source.calls->flush(self->source.ctx);
 }
 
 void ledger_commit(struct ledger *self)
@@ -200,41 +202,31 @@ void ledger_commit(struct ledger *self)
 	struct writer *w = self->writer;
 	struct change change[CHANGES_MAX + 1];
 	struct fault f = { 0 };
-	unsigned count;
-	int rc;
+	bool is_committed;
 
 	/* The consequences of a commit may write again. That belongs to the next commit. */
 	if (w->committing)
 		return;
 	w->committing = true;
-	rc = commit_open(self, &f);
-	count = w->change_count;
+	ledger_flush_batch(self);
+	int rc = commit_with_journal(self, &is_committed, &f);
+	const unsigned count = w->change_count;
 	memcpy(change, w->change, count * sizeof *change);
 	w->change_count = 0;
-	/* The clients continue while the index is updated. Their next requests are read later. */
-	if (self->source)
-		self->source->acknowledge(self->source_ctx, rc == 0 ? NULL : &f);
-	for (unsigned i = 0; rc == 0 && i < count; i++) {
-		derive_change(self, &change[i]);
+	for (unsigned i = 0; is_committed && i < count; i++) {
+		derive_entries(self, change[i].number, change[i].first, change[i].end, NULL);
 		follow_size(self, &change[i]);
 		OBSERVERS_CALL(self->observers, committed, change[i].number);
 	}
-	if (self->source)
-		self->source->reset(self->source_ctx);
-	/* The own head was fenced before it was signed, and watermark_check_writable() has checked
-	 * the high-water mark of a statement. If the disk is full, the rest is reported anyway and
-	 * fenced after the next commit. */
+	/* The mark of this node's log precedes its signature, and that of a statement was checked.
+	 * On a full disk the changes are reported anyway, and marked after the next commit. */
 	if (rc == 0)
 		rc = watermark_update(self, &f);
 	w->committing = false;
-	if (rc < 0 && f.code == FAULT_IO)
-		runtime_fail(self->runtime, &f);
-	else if (rc < 0) {
-		disk_check_space(self);
-		disk_check_store_file(self);
-	}
-	if (rc < 0 || count > 0)
-		alert_update(self->runtime, TOPIC_COMMIT, rc < 0 ? &f : NULL);
+	if (rc < 0)
+		ledger_report_failure(self, &f);
+	else if (count > 0)
+		alert_update(self->runtime, TOPIC_COMMIT, NULL);
 	if (!runtime_is_stopping(self->runtime))
 		report_changes(self, change, count);
 	if (count > 0 && !w->txn && !runtime_is_stopping(self->runtime))

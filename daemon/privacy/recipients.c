@@ -61,8 +61,7 @@ static void drop_repeated(struct recipient_list *list, unsigned first)
 static int list_candidates(struct asked *a, struct recipient_list *list, struct fault *f)
 {
 	const Trac__RecipientsRequest *q = a->request;
-	struct private_db *db = privatedb_read(a->privacy->privatedb, f);
-	int rc = db ? 0 : -1;
+	int rc = privatedb_read(a->privacy->privatedb, f) ? 0 : -1;
 	if (q->name)
 		return recipients_of_name(a->privacy->privatedb, q->name, list, f);
 	for (size_t i = 0; rc == 0 && i < q->n_event + a->count; i++) {
@@ -71,7 +70,7 @@ static int list_candidates(struct asked *a, struct recipient_list *list, struct 
 			rc = recipients_of_device(a->privacy->privatedb, a->value[i - q->n_event],
 						  list, f);
 		else if (q->event[i].len == EVENT_ID_SIZE)
-			rc = recipient_list_by_id(db, q->event[i].data, list, f);
+			rc = recipients_of_event(a->privacy->privatedb, q->event[i].data, list, f);
 		drop_repeated(list, before);
 	}
 	return rc;

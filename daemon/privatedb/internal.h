@@ -24,6 +24,9 @@ struct privatedb {
 	struct texts *texts;
 	char uncoded_lot[TEXT_MAX + 1]; /* This lot was last found to have no code. */
 	struct hash kept;               /* The last extracted event borrows it. */
+	struct buffer staged; /* These are the rows of the events that wait for the journal. */
+	int64_t since_ms;     /* This caches FACT_HOUSEHOLDS_SINCE, or is 0. */
+	struct fault unsaved; /* This is why recipients_save() has last failed. */
 };
 
 /* --- privatedb.c --- */
@@ -53,6 +56,7 @@ int search_keys_add(const struct privatedb *self, struct private_db *db, int64_t
 
 /* Adds the step of a new event, as it was typed, if it opens a request or names a known one. */
 int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f);
+bool requests_are_concerned(const Trac__Event *typed);
 /* Applies a new correction. */
 int requests_follow_correction(struct privatedb *self, const Trac__Event *correction,
 			       struct fault *f);

@@ -207,13 +207,16 @@ int privatedb_commit(struct privatedb *self, int rc, struct fault *f)
 	if (!p->is_writing)
 		return rc;
 	p->is_writing = false;
-	return private_end(p->texts.db, rc, f);
+	rc = private_end(p->texts.db, rc, f);
+	if (rc < 0)
+		self->since_ms = 0;
+	return rc;
 }
 
 void privatedb_settle(struct privatedb *self)
 {
-	if (self->connection->is_writing)
-		ledger_commit(self->ledger);
+	if (self->connection->is_writing || self->staged.used)
+		ledger_flush_batch(self->ledger);
 }
 
 void privatedb_hold(struct privatedb *self)
@@ -281,7 +284,8 @@ static void check_recipients(struct privatedb *self)
 void connection_confirm_recipients(struct privatedb *self)
 {
 	struct connection *p = self->connection;
-	if (p->texts.db && p->has_checked_recipients && !p->has_lost_recipients)
+	if (p->texts.db && p->has_checked_recipients && !p->has_lost_recipients
+	    && !ledger_unsaved_rows(self->ledger).size)
 		lost_recipients_set_start(p->texts.db, self->own->number, self->own->size,
 					  &(struct fault){ 0 });
 }
@@ -327,6 +331,7 @@ static void connection_maintain(struct privatedb *self)
 	privatedb_settle(self);
 	texts_release(&p->texts);
 	p->knows_keys = false;
+	self->since_ms = 0;
 	self->uncoded_lot[0] = '\0'; /* the file may have been replaced */
 	copies_expire_before(self->settings->home, clock_wall_ms(), &ignored);
 	if (!p->texts.db) {
@@ -339,7 +344,10 @@ static void connection_maintain(struct privatedb *self)
 	}
 	const bool is_idle = !p->has_checked_recipients
 			     || wal_is_idle(p->texts.db, clock_wall_ms());
+	/* After a crash, the journal has the last rows. */
 	if (!p->has_checked_recipients)
+		ledger_settle(self->ledger);
+	if (!p->has_checked_recipients && !ledger_unsaved_rows(self->ledger).size)
 		check_recipients(self);
 	if (is_idle)
 		connection_confirm_recipients(self);
@@ -382,6 +390,7 @@ struct privatedb *privatedb_create(const struct privatedb_dependencies *d, struc
 		.runtime = d->runtime,
 		.keys = d->keys,
 		.ledger = d->ledger,
+		.staged.max = SIZE_MAX / 2,
 		.replication = d->replication,
 		.settings = ledger_settings(d->ledger),
 		.store = ledger_store(d->ledger),
@@ -402,5 +411,6 @@ void privatedb_destroy(struct privatedb *self)
 	if (!self)
 		return;
 	connection_close(self);
+	buffer_clear(&self->staged);
 	free(self);
 }

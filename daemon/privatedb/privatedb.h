@@ -5,7 +5,9 @@
  * takes recipients and free text out of new events, and keeps them here under codes.
  *
  * Invariants:
- * - A private row is committed before the event that relies on it.
+ * - A text is committed before the event that relies on it. The row of a new recipient is in the
+ *   journal with its event, and all readers find it there until the late commit saves it.
+ * - No row is changed or deleted while the journal has rows, so a replay cannot bring one back.
  * - Recipients are encrypted, and nothing of them enters the store, whose copies travel.
  * - tracd also runs without this database, as on a full disk. It then raises an alert, and refuses
  *   only the requests that need private data.
@@ -49,7 +51,7 @@ struct private_db *privatedb_write(struct privatedb *self, struct fault *f);
 /* Commits that transaction if `rc` is not negative, and otherwise rolls it back. Call it after
  * each function below that writes. Only the recorder leaves it open between requests. */
 int privatedb_commit(struct privatedb *self, int rc, struct fault *f);
-/* Commits the recorder's batch if it has private rows. Any other writer must call this first. */
+/* Flushes the recorder's batch if it has private rows. Any other writer must call this first. */
 void privatedb_settle(struct privatedb *self);
 /* Lets many lookups share one lock, until the release or the next write. */
 void privatedb_hold(struct privatedb *self);
@@ -92,7 +94,9 @@ unsigned recipients_month(const Trac__Event *e);
 /* Finds an event in any of this node's logs. */
 bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
 			   struct position *at);
-/* These two append the rows that may match to a list. Decrypt a row to be sure. */
+/* These three append the rows that may match to a list. Decrypt a row to be sure. */
+int recipients_of_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
+			struct recipient_list *out, struct fault *f);
 int recipients_of_device(struct privatedb *self, const char *value, struct recipient_list *out,
 			 struct fault *f);
 int recipients_of_name(struct privatedb *self, const char *name, struct recipient_list *out,
@@ -114,10 +118,15 @@ struct recipients_reader {
 };
 Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e);
 
-/* Stores a new event, and removes its private part. Returns 1 if the event has changed, and it
- * is then valid until the next call. */
+/* Stages the row of a new event, and removes its private part. Returns 1 if the event has changed,
+ * and it is then valid until the next call. */
 int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f);
-/* The same for an event of the log that still contains its household. */
+/* The recorder passes the staged rows to ledger_append(), and then drops them. */
+struct span recipients_staged(const struct privatedb *self);
+void recipients_drop_staged(struct privatedb *self);
+/* Stores rows from the journal, in a commit of their own. */
+int recipients_save(struct privatedb *self, struct span rows, struct fault *f);
+/* Stores the row of an event in the log that still contains its household, and removes that. */
 int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f);
 int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
 		       struct fault *f);

@@ -1,7 +1,7 @@
 /*
  * Who received a device. This part of an event (proto/event/recipient.h) enters no log. The private
- * database has each such event as it was typed, encrypted with a key of this home, and committed
- * before the log has the event. Nothing of it enters the store, whose copies travel.
+ * database has each such event as it was typed, encrypted with a key of this home, and durable
+ * no later than the event. Nothing of it enters the store, whose copies travel.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +17,7 @@
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/figure/stated.h"
+#include "proto/wire/array.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/keyed_hash.h"
 #include "proto/wire/unpack.h"
@@ -67,13 +68,94 @@ bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t 
 	return at->log != 0;
 }
 
+/* --- rows that are not saved yet --- */
+
+/* Such a row is the id of its event, its month and its encrypted bytes. */
+static bool next_unsaved(struct reader *r, struct recipient *row, struct span *sealed)
+{
+	const uint8_t *id = r->left ? read_bytes(r, EVENT_ID_SIZE) : NULL;
+	*row = (struct recipient){ .month = id ? read_u16(r) : 0 };
+	*sealed = read_span(r, SEALED_MAX);
+	if (id)
+		memcpy(row->id, id, EVENT_ID_SIZE);
+	return id && !r->failed;
+}
+
+/* Returns the encrypted bytes of the last row for that event, or an empty span. */
+static struct span find_unsaved(struct span rows, const uint8_t id[EVENT_ID_SIZE])
+{
+	struct span sealed, found = { NULL, 0 };
+	struct recipient row;
+	struct reader r;
+	reader_init(&r, rows.data, rows.size);
+	while (next_unsaved(&r, &row, &sealed)) {
+		if (!memcmp(row.id, id, EVENT_ID_SIZE))
+			found = sealed;
+	}
+	return found;
+}
+
+/* They have no search keys yet, so each is a candidate, unless `id` selects one. */
+static int list_unsaved(const struct privatedb *self, const uint8_t *id, struct recipient_list *out,
+			struct fault *f)
+{
+	const struct span rows = ledger_unsaved_rows(self->ledger);
+	struct recipient row;
+	struct span sealed;
+	struct reader r;
+	reader_init(&r, rows.data, rows.size);
+	while (next_unsaved(&r, &row, &sealed)) {
+		if (id && memcmp(row.id, id, EVENT_ID_SIZE) != 0)
+			continue;
+		if (!ARRAY_MORE(out->one, out->count, out->room))
+			return fault_set(f, FAULT_FULL, "not enough memory for recipients");
+		out->one[out->count++] = row;
+	}
+	return 0;
+}
+
+struct span recipients_staged(const struct privatedb *self)
+{
+	return (struct span){ self->staged.data, self->staged.used };
+}
+
+void recipients_drop_staged(struct privatedb *self)
+{
+	buffer_clear(&self->staged);
+}
+
+int recipients_save(struct privatedb *self, struct span rows, struct fault *f)
+{
+	struct private_db *db = privatedb_write(self, f);
+	struct recipient row;
+	struct span sealed;
+	struct reader r;
+	int rc = db ? 0 : -1;
+	reader_init(&r, rows.data, rows.size);
+	while (rc >= 0 && next_unsaved(&r, &row, &sealed))
+		rc = recipients_import(self, db, sealed, f);
+	rc = privatedb_commit(self, rc, f);
+	self->unsaved = rc < 0 ? *f : (struct fault){ 0 };
+	return rc < 0 ? -1 : 0;
+}
+
 /* --- search keys --- */
+
+int recipients_of_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
+			struct recipient_list *out, struct fault *f)
+{
+	struct private_db *db = privatedb_read(self, f);
+	return !db || recipient_list_by_id(db, id, out, f) < 0 ? -1
+							       : list_unsaved(self, id, out, f);
+}
 
 int recipients_of_device(struct privatedb *self, const char *value, struct recipient_list *out,
 			 struct fault *f)
 {
 	struct private_db *db = privatedb_read(self, f);
-	return db ? recipient_list_by_key(db, search_key_of_device(self, value), out, f) : -1;
+	if (!db || recipient_list_by_key(db, search_key_of_device(self, value), out, f) < 0)
+		return -1;
+	return list_unsaved(self, NULL, out, f);
 }
 
 int recipients_of_name(struct privatedb *self, const char *name, struct recipient_list *out,
@@ -82,7 +164,9 @@ int recipients_of_name(struct privatedb *self, const char *name, struct recipien
 	char word[NAME_FOLDED_SIZE];
 	struct private_db *db = privatedb_read(self, f);
 	name_longest_word(name, word);
-	return db ? recipient_list_by_word(db, search_key_of_word(self, word), out, f) : -1;
+	if (!db || recipient_list_by_word(db, search_key_of_word(self, word), out, f) < 0)
+		return -1;
+	return list_unsaved(self, NULL, out, f);
 }
 
 static int put_row(const struct privatedb *self, struct private_db *db, Trac__Event e,
@@ -117,8 +201,14 @@ static Trac__Recipient *unseal(const struct privatedb *self, struct span sealed)
 Trac__Recipient *recipients_open(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
 				 struct fault *f)
 {
+	struct span unsaved = find_unsaved(recipients_staged(self), id);
+	if (!unsaved.size)
+		unsaved = find_unsaved(ledger_unsaved_rows(self->ledger), id);
+	Trac__Recipient *row = unseal(self, unsaved);
+	if (row)
+		return row;
+
 	struct private_db *db = privatedb_read(self, f);
-	Trac__Recipient *row = NULL;
 	struct buffer sealed;
 	buffer_init(&sealed, SEALED_MAX);
 	if (db && recipient_get_sealed(db, id, &sealed, f) >= 0
@@ -160,30 +250,14 @@ Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e)
 
 /* --- writing --- */
 
-static int seal_row(struct privatedb *self, struct private_db *db, const Trac__Event *typed,
-		    bool is_leaving, struct span body, struct fault *f)
+/* Encrypts the row of an event. The result is valid until the next call. */
+static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
+		    struct span *out, struct fault *f)
 {
 	static uint8_t sealed[SEALED_MAX];
-	uint8_t key[HMAC_SIZE];
-	if (random_salt(sealed, NONCE_SIZE, f) < 0)
-		return -1;
-	keys_hash(self->keys, 'r', sealed, key);
-	lock_make(key, body, sealed + NONCE_SIZE);
-	secret_wipe(key, sizeof key);
-	return put_row(self, db, *typed, is_leaving,
-		       (struct span){ sealed, NONCE_SIZE + body.size + LOCK_BYTES }, f);
-}
-
-int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
-		       struct fault *f)
-{
-	struct private_db *db = privatedb_write(self, f);
 	Trac__Recipient row = TRAC__RECIPIENT__INIT;
-	struct buffer event, body;
-	if (!db)
-		return -1;
-	buffer_init(&event, ENTRY_SIZE_MAX);
-	buffer_init(&body, BODY_MAX);
+	struct buffer event = { .max = ENTRY_SIZE_MAX }, body = { .max = BODY_MAX };
+	uint8_t key[HMAC_SIZE];
 	pack(typed, &event);
 	row.has_event = true;
 	row.event = (ProtobufCBinaryData){ event.used, event.data };
@@ -191,11 +265,46 @@ int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is
 	pack(&row, &body);
 	const int rc = event.failed || body.failed
 			       ? fault_set(f, FAULT_FULL, "not enough memory for recipients")
-			       : seal_row(self, db, typed, is_leaving,
-					  (struct span){ body.data, body.used }, f);
+			       : random_salt(sealed, NONCE_SIZE, f);
+	if (rc == 0) {
+		keys_hash(self->keys, 'r', sealed, key);
+		lock_make(key, (struct span){ body.data, body.used }, sealed + NONCE_SIZE);
+		secret_wipe(key, sizeof key);
+	}
+	*out = (struct span){ sealed, NONCE_SIZE + body.used + LOCK_BYTES };
 	buffer_clear(&event);
 	buffer_clear(&body);
 	return rc;
+}
+
+static int stage_row(struct privatedb *self, const Trac__Event *typed, struct fault *f)
+{
+	struct span sealed;
+	if (seal_row(self, typed, false, &sealed, f) < 0)
+		return -1;
+	write_bytes(&self->staged, typed->id.data, EVENT_ID_SIZE);
+	write_u16(&self->staged, (uint16_t)recipients_month(typed));
+	write_span(&self->staged, sealed);
+	return self->staged.failed ? fault_set(f, FAULT_FULL, "not enough memory for recipients")
+				   : 0;
+}
+
+/* Returns the database for a change to a row. A replay of the journal could undo such a change. */
+static struct private_db *begin_change(struct privatedb *self, struct fault *f)
+{
+	if (ledger_unsaved_rows(self->ledger).size && ledger_check_saved(self->ledger, f) < 0)
+		return NULL;
+	return privatedb_write(self, f);
+}
+
+int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
+		       struct fault *f)
+{
+	struct private_db *db = begin_change(self, f);
+	struct span sealed;
+	if (!db || seal_row(self, typed, is_leaving, &sealed, f) < 0)
+		return -1;
+	return put_row(self, db, *typed, is_leaving, sealed, f);
 }
 
 int recipients_import(void *privatedb, struct private_db *db, struct span sealed, struct fault *f)
@@ -241,6 +350,8 @@ int recipients_reindex(struct privatedb *self, struct private_db *db, struct fau
 /* Notes that households stay out of the log from now on. */
 static int note_since(struct privatedb *self, struct fault *f)
 {
+	if (self->since_ms)
+		return 0;
 	struct private_db *db = privatedb_write(self, f);
 	int64_t since_ms;
 	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
@@ -248,9 +359,11 @@ static int note_since(struct privatedb *self, struct fault *f)
 	return since_ms ? 0 : fact_set_number(db, FACT_HOUSEHOLDS_SINCE, clock_wall_ms(), f);
 }
 
+enum row_state { ROW_NEW, ROW_STORED, ROW_LEAVING };
+
 /* Stores the row of an event, with a salt by which nobody can guess it from its hash, and takes out
  * of e what stays. */
-static int keep(struct privatedb *self, Trac__Event typed, bool is_leaving, Trac__Event *e,
+static int keep(struct privatedb *self, Trac__Event typed, enum row_state state, Trac__Event *e,
 		enum stays what, struct fault *f)
 {
 	uint8_t salt[SALT_SIZE];
@@ -258,7 +371,9 @@ static int keep(struct privatedb *self, Trac__Event typed, bool is_leaving, Trac
 	typed.has_salt = true;
 	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
 	if (random_salt(salt, SALT_SIZE, f) < 0
-	    || recipients_replace(self, &typed, is_leaving, f) < 0
+	    || (state == ROW_NEW ? stage_row(self, &typed, f)
+				 : recipients_replace(self, &typed, state == ROW_LEAVING, f))
+		       < 0
 	    || (what > STAYS_NAME && recipient_is_told(e) && note_since(self, f) < 0))
 		return -1;
 	if (what > STAYS_NAME) {
@@ -279,29 +394,43 @@ bool recipients_stay_private(const struct privatedb *self, struct txn *t)
 	       || recipients_hubs_read_reports(self, t);
 }
 
+/* Updates the reservations and requests that a new event concerns. Most events concern none, and
+ * then need no lock. */
+static int prepare_row(struct privatedb *self, const Trac__Event *e, struct fault *f)
+{
+	const bool is_named = recipient_name(e) != NULL;
+	if (self->unsaved.code && self->unsaved.code != FAULT_BUSY) {
+		*f = self->unsaved;
+		return -1;
+	}
+	if (self->since_ms && !self->unsaved.code && !is_named && !requests_are_concerned(e))
+		return 0;
+	/* Unlike in recipients_private_since_ms(), an error must not let a household into the
+	 * log. */
+	struct private_db *db = privatedb_write(self, f);
+	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &self->since_ms, f) < 0)
+		return -1;
+	return is_named && reservations_forget(db, e, f) < 0 ? -1 : requests_follow(db, e, f);
+}
+
 int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f)
 {
 	const bool is_named = recipient_name(e) != NULL;
 	enum stays what = STAYS_NAME;
-	int64_t since_ms;
 	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
 		return requests_follow_correction(self, e, f) < 0
 			       ? -1
 			       : reservations_undo(self, e->corrected, f);
 	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
 		return 0;
-	/* not recipients_private_since_ms(): an error must not let a household into the log */
-	struct private_db *db = privatedb_write(self, f);
-	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
+	if (prepare_row(self, e, f) < 0)
 		return -1;
-	if ((is_named && reservations_forget(db, e, f) < 0) || requests_follow(db, e, f) < 0)
-		return -1;
-	if (recipient_is_told(e) && (since_ms || recipients_stay_private(self, t)))
+	if (recipient_is_told(e) && (self->since_ms || recipients_stay_private(self, t)))
 		what = self->settings->keep_prices ? STAYS_PRICE : STAYS_HOUSEHOLD;
 	/* No indicator counts the details of other recipients, so no hub needs them. */
 	if (!recipient_is_told(e) && recipient_has_details(e))
 		what = STAYS_HOUSEHOLD;
-	return keep(self, *e, false, e, what, f) < 0 ? -1 : is_named || what > STAYS_NAME;
+	return keep(self, *e, ROW_NEW, e, what, f) < 0 ? -1 : is_named || what > STAYS_NAME;
 }
 
 int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f)
@@ -310,7 +439,8 @@ int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f)
 	bool is_leaving;
 	if (recipients_read(self, e->id.data, &typed, &is_leaving, f) < 0)
 		return -1;
-	const int rc = keep(self, typed ? *typed : *e, is_leaving, e, STAYS_HOUSEHOLD, f);
+	const int rc = keep(self, typed ? *typed : *e, is_leaving ? ROW_LEAVING : ROW_STORED, e,
+			    STAYS_HOUSEHOLD, f);
 	unpack_free(typed);
 	return rc;
 }
@@ -395,7 +525,7 @@ int recipients_erase_name(struct privatedb *self, const char *name, struct fault
 
 int recipients_delete(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
-	struct private_db *db = privatedb_write(self, f);
+	struct private_db *db = begin_change(self, f);
 	Trac__Event *typed = NULL;
 	struct fault ignored; /* a row that cannot be decrypted is deleted too */
 	connection_confirm_recipients(self);

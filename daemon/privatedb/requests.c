@@ -37,6 +37,12 @@ static const char *read_step(const Trac__Event *e, struct request_step *out)
 	return e->made_available->need;
 }
 
+bool requests_are_concerned(const Trac__Event *typed)
+{
+	struct request_step step;
+	return read_step(typed, &step) != NULL;
+}
+
 int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f)
 {
 	char code[REQUEST_CODE_SIZE];

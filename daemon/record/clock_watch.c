@@ -126,6 +126,11 @@ int64_t record_last_cosigned_ms(const struct record *self, const struct member *
 	return 0;
 }
 
+void clock_watch_note_event(struct record *self, int64_t recorded_ms)
+{
+	self->clock->last_ms = recorded_ms;
+}
+
 void record_confirm_clock(struct record *self)
 {
 	log_line(LOG_NOTE, "the administrator has confirmed that the clock is correct");

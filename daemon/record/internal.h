@@ -50,23 +50,14 @@ request_handler answer_ids;
 
 int recorder_create(struct record *self, struct fault *f);
 void recorder_destroy(struct record *self);
+/* Appends the waiting events to the ledger, and answers their requests. */
+void recorder_flush(struct record *self);
 void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct recorder_part part,
 		       recorder_done *done, void *ctx);
-/* Whether a request waits for the next commit. */
-bool recorder_is_waiting(const struct record *self);
 /* These describe the events that wait for the next commit. A retry has no bytes. */
 unsigned recorder_count(const struct record *self);
 struct span recorder_event(const struct record *self, unsigned i);
 bool recorder_has_announcement(const struct record *self);
-/* The steps of a commit, called by daemon/ledger/writer.c. The first appends the waiting events to
- * the open transaction. The second answers the requests after the commit; failure: why it failed,
- * or NULL. The third empties the batch. */
-int recorder_append(struct record *self, struct fault *f);
-void recorder_answer(struct record *self, const struct fault *failure);
-void recorder_reset(struct record *self);
-/* Until the reset: the keys (event_keys_write()) of the event that was appended to that log at
- * that index; false: it was not. Borrowed. */
-bool recorder_keys(const struct record *self, uint32_t log, uint64_t index, struct span *keys);
 
 /* --- retry.c --- */
 
@@ -107,6 +98,7 @@ int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsig
 /* Reads the known times from the store. */
 int clock_watch_create(struct record *self, struct fault *f);
 void clock_watch_destroy(struct record *self);
+void clock_watch_note_event(struct record *self, int64_t recorded_ms);
 /* Call it after a commit that changed entries or heads of that log. */
 void clock_watch_log(struct record *self, uint32_t log);
 /* Returns 0 if an event may be recorded now with the time of the clock. -1: the clock is wrong; f

@@ -6,29 +6,15 @@
 
 #include "daemon/record/internal.h"
 
-static bool is_waiting(void *ctx)
+static void flush(void *ctx)
 {
-	return recorder_is_waiting(ctx);
+	recorder_flush(ctx);
 }
 
-static int append(void *ctx, struct fault *f)
+static int save_rows(void *ctx, struct span rows, struct fault *f)
 {
-	return recorder_append(ctx, f);
-}
-
-static void acknowledge(void *ctx, const struct fault *failure)
-{
-	recorder_answer(ctx, failure);
-}
-
-static bool find_keys(void *ctx, uint32_t log, uint64_t index, struct span *keys)
-{
-	return recorder_keys(ctx, log, index, keys);
-}
-
-static void reset(void *ctx)
-{
-	recorder_reset(ctx);
+	const struct record *self = ctx;
+	return recipients_save(self->privatedb, rows, f);
 }
 
 static void on_committed(void *ctx, uint32_t log)
@@ -36,7 +22,7 @@ static void on_committed(void *ctx, uint32_t log)
 	clock_watch_log(ctx, log);
 }
 
-static const struct batch_source source = { is_waiting, append, acknowledge, find_keys, reset };
+static const struct batch_source source = { flush, save_rows };
 static const struct ledger_observer observer = { .committed = on_committed };
 
 struct record *record_create(const struct record_dependencies *d, struct fault *f)

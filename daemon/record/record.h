@@ -1,7 +1,7 @@
 /*
  * Recording: turns the events of clients, and of tracd itself, into entries of this node's log.
  *
- * It owns the batch that waits for the next commit, and the check of this machine's clock. It
+ * It owns the batch that waits for the next flush, and the check of this machine's clock. It
  * validates each event, has its private part removed, and adds a salt.
  *
  * Invariants:
@@ -46,8 +46,8 @@ struct recorded {
 };
 typedef void recorder_done(void *ctx, const struct recorded *r);
 
-/* Queues at most COMMIT_EVENTS_MAX events, which are copied. done() is called after the commit,
- * unless the request is cancelled or tracd stops. */
+/* Queues at most COMMIT_EVENTS_MAX events, which are copied. done() is called once they are
+ * durable, unless the request is cancelled or tracd stops. */
 void record_add(struct record *self, const Trac__AppendRequest *a, unsigned first, unsigned count,
 		recorder_done *done, void *ctx);
 /* Answers as record_add() would, but at once, and stores nothing. No other request may be

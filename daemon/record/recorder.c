@@ -1,7 +1,7 @@
 /*
  * Records events of clients in groups. All requests that are waiting when the loop becomes idle
- * share one transaction, and each is answered when that is durable. If the log already has an event
- * with the same id, the answer is the position of that event, or a refusal (retry.c).
+ * share one record of the journal, and each is answered when that is durable. If the log already
+ * has an event with the same id, the answer is the position of that event, or a refusal (retry.c).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -25,8 +25,7 @@ struct request {
 };
 
 struct item {
-	struct span bytes; /* set when the batch is committed */
-	size_t offset;
+	size_t offset, size; /* Its bytes are in those of the batch. */
 	uint8_t id[EVENT_ID_SIZE];
 	size_t keys; /* where they begin in the keys of the batch */
 	uint64_t index;
@@ -41,13 +40,17 @@ struct recorder {
 	unsigned fresh;         /* number of items that will be appended */
 	unsigned recipients;    /* of those, how many have a private row for their recipient */
 	bool has_announcement;  /* One of them announces devices under an agreement. */
-	uint32_t log;           /* where they are appended, from `first` on */
-	uint64_t first;
-	struct buffer keys;                   /* of all events, for the index */
-	unsigned appended[COMMIT_EVENTS_MAX]; /* items */
+	int64_t recorded_ms;    /* This is the time of the last new one. */
+	struct job flush;
+	struct buffer keys; /* of all events, for the index */
 	unsigned request_count;
 	struct request request[CONTROL_CLIENTS_MAX];
 };
+
+static void on_flush(void *record)
+{
+	recorder_flush(record);
+}
 
 int recorder_create(struct record *self, struct fault *f)
 {
@@ -55,20 +58,22 @@ int recorder_create(struct record *self, struct fault *f)
 	if (!r)
 		return fault_set(f, FAULT_FULL, "not enough memory to record events");
 	self->recorder = r;
+	job_init(&r->flush, self->runtime, "record events", on_flush, self);
 	buffer_init(&r->bytes, COMMIT_BYTES_MAX + CONTROL_BYTES_MAX);
 	/* no event has more in its keys than in its bytes, but for their headers */
 	buffer_init(&r->keys, 2 * (COMMIT_BYTES_MAX + CONTROL_BYTES_MAX));
 	return 0;
 }
 
-void recorder_reset(struct record *self)
+static void recorder_reset(struct record *self)
 {
 	struct recorder *r = self->recorder;
 	if (r->request_count == 0)
 		return;
 	r->count = r->request_count = r->fresh = r->recipients = 0;
 	r->has_announcement = false;
-	r->log = 0;
+	recipients_drop_staged(self->privatedb);
+	job_cancel(&r->flush);
 	hashtable_cut(&r->by_id, 0);
 	buffer_reset(&r->bytes);
 	buffer_reset(&r->keys);
@@ -79,6 +84,7 @@ void recorder_destroy(struct record *self)
 	struct recorder *r = self->recorder;
 	if (!r)
 		return;
+	job_cancel(&r->flush);
 	buffer_clear(&r->bytes);
 	buffer_clear(&r->keys);
 	hashtable_clear(&r->by_id);
@@ -131,8 +137,7 @@ static int check_retry(struct record *self, struct txn *reader, const struct ite
 	const uint32_t same = item_of(r, it->id);
 	struct span entry = { NULL, 0 };
 	if (same != HASHTABLE_END && !r->item[same].repeated)
-		entry = (struct span){ r->bytes.data + r->item[same].offset,
-				       r->item[same].bytes.size };
+		entry = (struct span){ r->bytes.data + r->item[same].offset, r->item[same].size };
 	else if (it->index < self->own->size)
 		log_entry(reader, self->own->number, it->index, &entry);
 	else
@@ -170,9 +175,9 @@ int record_add_salt(size_t size, struct buffer *b, struct fault *f)
 static int add_salt(struct recorder *r, struct item *it, struct fault *f)
 {
 	const size_t before = r->bytes.used;
-	if (record_add_salt(it->bytes.size, &r->bytes, f) < 0)
+	if (record_add_salt(it->size, &r->bytes, f) < 0)
 		return -1;
-	it->bytes.size += r->bytes.used - before;
+	it->size += r->bytes.used - before;
 	return 0;
 }
 
@@ -190,7 +195,7 @@ static int take_out(struct record *self, struct txn *reader, struct item *it, Tr
 	if (changed) {
 		b->used = it->offset;
 		pack(e, b);
-		it->bytes.size = b->used - it->offset;
+		it->size = b->used - it->offset;
 	}
 	return 0;
 }
@@ -200,9 +205,7 @@ static int take_event(struct record *self, struct txn *reader, struct span bytes
 {
 	struct recorder *r = self->recorder;
 	struct item *it = &r->item[r->count];
-	*it = (struct item){ .offset = r->bytes.used,
-			     .bytes = { NULL, bytes.size },
-			     .keys = r->keys.used };
+	*it = (struct item){ .offset = r->bytes.used, .size = bytes.size, .keys = r->keys.used };
 	memcpy(it->id, e->id.data, EVENT_ID_SIZE);
 	write_bytes(&r->bytes, bytes.data, bytes.size);
 	/* Recorded events are answered even if the clock has become wrong since. */
@@ -217,6 +220,7 @@ static int take_event(struct record *self, struct txn *reader, struct span bytes
 		it->index = self->own->size + (self->own->holding_log ? self->own->holding_size : 0)
 			    + r->fresh;
 		event_keys_write(e, &r->keys);
+		r->recorded_ms = e->recorded_ms;
 		r->has_announcement |= agreement_is_announced(e);
 	} else if (given && check_retry(self, reader, it, e, given, f) < 0) {
 		return -1;
@@ -244,33 +248,37 @@ void record_add(struct record *self, const Trac__AppendRequest *a, unsigned firs
 	recorder_add_part(self, a, (struct recorder_part){ first, count, count }, done, ctx);
 }
 
+static int prepare_batch(struct record *self, struct fault *f)
+{
+	if (self->own->is_blocked)
+		return fault_set(
+			f, FAULT_FULL,
+			"no events can be recorded for now, because tracd could not finish a "
+			"database update. Free some space on the disk of %s",
+			self->settings->home);
+	if (!ledger_reserve_index(self->ledger))
+		return fault_set(f, FAULT_FULL,
+				 "nothing is recorded, because the index cannot be written. "
+				 "Free some space on the disk of %s",
+				 self->settings->home);
+	return ledger_prepare_append(self->ledger, f);
+}
+
 void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct recorder_part part,
 		       recorder_done *done, void *ctx)
 {
 	struct recorder *r = self->recorder;
 	struct moment at = { .no_names = a->no_names, .now_ms = clock_wall_ms() };
 	const uint8_t *given = a->given.len == a->n_event ? a->given.data : NULL;
-	bool ready;
 	struct request *q;
 	struct txn *reader;
 	struct fault f = { 0 };
 	if (r->request_count == CONTROL_CLIENTS_MAX || r->count + part.count > COMMIT_EVENTS_MAX
 	    || r->bytes.used > COMMIT_BYTES_MAX)
-		ledger_commit(self->ledger);
-	ready = !self->own->is_blocked && ledger_reserve_index(self->ledger);
+		recorder_flush(self);
+	const bool ready = prepare_batch(self, &f) == 0;
 	if (runtime_is_stopping(self->runtime))
 		return; /* no answer: trac repeats the request to the next tracd */
-	if (self->own->is_blocked)
-		fault_set(&f, FAULT_FULL,
-			  "no events can be recorded for now, because tracd could "
-			  "not finish a database update. Free some space on the "
-			  "disk of %s",
-			  self->settings->home);
-	else if (!ready)
-		fault_set(&f, FAULT_FULL,
-			  "nothing is recorded, because the index cannot be "
-			  "written. Free some space on the disk of %s",
-			  self->settings->home);
 	q = &r->request[r->request_count++];
 	*q = (struct request){ .done = done, .ctx = ctx, .first = r->count };
 	at.wrong = clock_watch_check(self, &at.why) < 0;
@@ -291,23 +299,7 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 	txn_abort(reader);
 	q->refusal = f;
 	q->count = r->count - q->first;
-	ledger_commit_soon(self->ledger);
-}
-
-void record_dry_run(struct record *self, const Trac__AppendRequest *a, recorder_done *done,
-		    void *ctx)
-{
-	struct fault ignored;
-	record_add(self, a, 0, (unsigned)a->n_event, done, ctx);
-	privatedb_commit(self->privatedb, -1, &ignored);
-	texts_release(privatedb_texts(self->privatedb));
-	recorder_answer(self, NULL);
-	recorder_reset(self);
-}
-
-bool recorder_is_waiting(const struct record *self)
-{
-	return self->recorder->request_count > 0;
+	job_activate(&r->flush);
 }
 
 unsigned recorder_count(const struct record *self)
@@ -319,7 +311,7 @@ struct span recorder_event(const struct record *self, unsigned i)
 {
 	const struct item *it = &self->recorder->item[i];
 	return (struct span){ self->recorder->bytes.data + it->offset,
-			      it->repeated ? 0 : it->bytes.size };
+			      it->repeated ? 0 : it->size };
 }
 
 bool recorder_has_announcement(const struct record *self)
@@ -334,76 +326,6 @@ void record_cancel(struct record *self, void *ctx)
 		if (r->request[i].ctx == ctx)
 			r->request[i].done = NULL;
 	}
-}
-
-/* Commits the private rows of the batch, or else refuses all its requests. Only a full disk also
- * fails the commit of the store: a locked or damaged private database must not stop replication. */
-static int commit_private(struct record *self, struct fault *f)
-{
-	struct recorder *r = self->recorder;
-	struct fault why;
-	if (privatedb_commit(self->privatedb, 0, &why) == 0)
-		return 0;
-	/* if an error has already rolled the transaction back, that error is the cause */
-	for (unsigned i = r->request_count; i-- > 0;) {
-		const struct fault *earlier = &r->request[i].refusal;
-		if (r->request[i].refused
-		    && (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
-			why = *earlier;
-	}
-	for (unsigned i = 0; i < r->request_count; i++) {
-		struct request *q = &r->request[i];
-		*q = (struct request){
-			.done = q->done, .ctx = q->ctx, .refused = true, .refusal = why
-		};
-	}
-	r->count = r->fresh = 0;
-	if (why.code != FAULT_FULL)
-		return 0;
-	*f = why;
-	return -1;
-}
-
-int recorder_append(struct record *self, struct fault *f)
-{
-	struct recorder *r = self->recorder;
-	const uint32_t log = self->own->holding_log ? self->own->holding_log : self->own->number;
-	struct span entry[COMMIT_EVENTS_MAX];
-	struct log_id aside = { { 0 } }; /* the core does not know the holding log */
-	unsigned count = 0;
-	struct txn *t;
-	if (commit_private(self, f) < 0)
-		return -1;
-	for (unsigned i = 0; i < r->count; i++) {
-		r->item[i].bytes.data = r->bytes.data + r->item[i].offset;
-		if (r->item[i].repeated)
-			continue;
-		r->appended[count] = i;
-		entry[count++] = r->item[i].bytes;
-	}
-	if (count == 0)
-		return 0;
-	t = ledger_write(self->ledger, f);
-	if (!t || log_append(t, log, entry, count, NULL) < 0)
-		return t ? 0 : -1; /* the commit will report the failure */
-	r->log = log;
-	r->first = self->own->holding_log ? self->own->holding_size : self->own->size;
-	ledger_note_change(self->ledger, self->own->holding_log ? &aside : &self->own->id, log,
-			   r->first, count, r->bytes.used);
-	return 0;
-}
-
-bool recorder_keys(const struct record *self, uint32_t log, uint64_t index, struct span *keys)
-{
-	const struct recorder *r = self->recorder;
-	unsigned item;
-	size_t end;
-	if (log != r->log || index < r->first || index - r->first >= r->fresh)
-		return false;
-	item = r->appended[index - r->first];
-	end = item + 1 < r->count ? r->item[item + 1].keys : r->keys.used;
-	*keys = (struct span){ r->keys.data + r->item[item].keys, end - r->item[item].keys };
-	return true;
 }
 
 static void answer(struct record *self, struct request *q, const struct fault *failure)
@@ -426,37 +348,96 @@ static void answer(struct record *self, struct request *q, const struct fault *f
 	q->done(q->ctx, &out);
 }
 
-void recorder_answer(struct record *self, const struct fault *failure)
+static void answer_all(struct record *self, const struct fault *failure)
 {
-	struct recorder *r = self->recorder;
-	for (unsigned i = 0; i < r->request_count; i++)
-		answer(self, &r->request[i], failure);
+	for (unsigned i = 0; i < self->recorder->request_count; i++)
+		answer(self, &self->recorder->request[i], failure);
+}
+
+static void acknowledge(void *record)
+{
+	answer_all(record, NULL);
+}
+
+/* New texts and requests are committed before the events that rely on them. Without any, this
+ * needs no flush. */
+static int commit_private(struct record *self, struct fault *f)
+{
+	const struct recorder *r = self->recorder;
+	if (privatedb_commit(self->privatedb, 0, f) == 0)
+		return 0;
+	/* If an error has already rolled the transaction back, that error is the cause. */
+	for (unsigned i = r->request_count; i-- > 0;) {
+		const struct fault *earlier = &r->request[i].refusal;
+		if (r->request[i].refused
+		    && (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
+			*f = *earlier;
+	}
+	if (f->code == FAULT_FULL)
+		ledger_report_failure(self->ledger, f);
+	return -1;
+}
+
+static int append_batch(struct record *self, struct fault *f)
+{
+	const struct recorder *r = self->recorder;
+	struct span entry[COMMIT_EVENTS_MAX], keys[COMMIT_EVENTS_MAX];
+	struct ledger_batch b = { 0,           entry, keys, recipients_staged(self->privatedb),
+				  acknowledge, self };
+	for (unsigned i = 0; i < r->count; i++) {
+		const struct item *it = &r->item[i];
+		const size_t keys_end = i + 1 < r->count ? it[1].keys : r->keys.used;
+		if (it->repeated)
+			continue;
+		entry[b.count] = (struct span){ r->bytes.data + it->offset, it->size };
+		keys[b.count++] = (struct span){ r->keys.data + it->keys, keys_end - it->keys };
+	}
+	if (b.count == 0)
+		acknowledge(self);
+	else if (ledger_append(self->ledger, &b, f) < 0)
+		return -1;
+	else
+		clock_watch_note_event(self, r->recorded_ms);
+	return 0;
+}
+
+void recorder_flush(struct record *self)
+{
+	struct fault f;
+	if (commit_private(self, &f) < 0 || append_batch(self, &f) < 0)
+		answer_all(self, &f);
+	recorder_reset(self);
+}
+
+void record_dry_run(struct record *self, const Trac__AppendRequest *a, recorder_done *done,
+		    void *ctx)
+{
+	struct fault ignored;
+	record_add(self, a, 0, (unsigned)a->n_event, done, ctx);
+	privatedb_commit(self->privatedb, -1, &ignored);
+	texts_release(privatedb_texts(self->privatedb));
+	answer_all(self, NULL);
+	recorder_reset(self);
 }
 
 int record_own_entries(struct record *self, const struct span *entry, unsigned count,
 		       struct fault *f)
 {
 	const bool ready = ledger_reserve_index(self->ledger);
-	struct txn *t;
-	size_t bytes = 0;
 	ledger_settle(self->ledger);
-	const uint64_t first = self->own->size;
 	if (!ready || !ledger_may_append(self->ledger))
 		return fault_set(f, FAULT_BUSY,
-				 "nothing can be added to this node's log at the "
-				 "moment. Run trac status for the reason");
-	t = ledger_write(self->ledger, f);
-	if (!t)
+				 "nothing can be added to this node's log at the moment. "
+				 "Run trac status for the reason");
+	if (count == 0)
+		return 0;
+	if (ledger_prepare_append(self->ledger, f) < 0
+	    || ledger_append(self->ledger, &(struct ledger_batch){ .count = count, .entry = entry },
+			     f)
+		       < 0)
 		return -1;
-	for (unsigned i = 0; i < count; i++)
-		bytes += entry[i].size;
-	log_append(t, self->own->number, entry, count, NULL);
-	ledger_note_change(self->ledger, &self->own->id, self->own->number, first, count, bytes);
 	ledger_commit(self->ledger);
-	return self->own->size >= first + count
-		       ? 0
-		       : fault_set(f, FAULT_FULL,
-				   "%u events could not be recorded: see trac status", count);
+	return 0;
 }
 
 int record_pack_own_event(struct record *self, Trac__Event *e, struct buffer *b, struct fault *f)

@@ -212,7 +212,7 @@ int replication_sign(struct replication *self, struct fault *f)
 	struct buffer note;
 	struct txn *t;
 	int rc = -1;
-	t = ledger_write(self->ledger, f);
+	t = ledger_commit_entries(self->ledger, f) < 0 ? NULL : ledger_write(self->ledger, f);
 	if (!t)
 		return -1;
 	buffer_init(&note, CHECKPOINT_BYTES_MAX);

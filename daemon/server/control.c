@@ -27,7 +27,7 @@
 struct client {
 	struct server *server;
 	struct channel *channel;     /* NULL: the slot is free */
-	unsigned waiting;            /* requests that are answered after the commit */
+	unsigned waiting;            /* requests that are answered after the next flush */
 	pid_t process;               /* 0: unknown */
 	struct paced *paced;         /* the batch that is recorded in parts; NULL: none */
 	struct joining *joining;     /* the request that hubs are asked for; NULL: none */
@@ -124,7 +124,7 @@ static void do_append(struct client *c, Trac__Request **q, struct buffer *b)
 	const bool is_paced = a->n_event >= PACED_EVENTS_MIN && has_reader(c);
 	/* A failure to answer an earlier request would close the client in the middle of a part. */
 	if (a->dry_run || (is_paced && c->waiting > 0))
-		ledger_commit(c->server->ledger);
+		ledger_flush_batch(c->server->ledger);
 	if (!c->channel)
 		return;
 	c->waiting++;
@@ -171,16 +171,37 @@ static void do_large_lookup(struct client *c, Trac__Request **q, struct buffer *
 	channel_pause(c->channel, true);
 }
 
+/* Only the requests around the recording of an event may leave the journal as it is. Any other,
+ * also a future one, finds the events in both databases, and signed if they can be. */
+static bool needs_commit(const Trac__Request *q)
+{
+	static const Trac__Request__BodyCase quick[] = {
+		TRAC__REQUEST__BODY_APPEND,  TRAC__REQUEST__BODY_IDS,    TRAC__REQUEST__BODY_STATUS,
+		TRAC__REQUEST__BODY_MEMBERS, TRAC__REQUEST__BODY_PEERS,  TRAC__REQUEST__BODY_SEARCH,
+		TRAC__REQUEST__BODY_ATTACH,  TRAC__REQUEST__BODY_COMMIT,
+	};
+	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP)
+		return query_is_large(q) && q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
+	if (q->body_case == TRAC__REQUEST__BODY_RECIPIENTS)
+		return q->recipients->forget || q->recipients->has_changed || q->recipients->name;
+	for (size_t i = 0; i < sizeof quick / sizeof *quick; i++) {
+		if (q->body_case == quick[i])
+			return false;
+	}
+	return true;
+}
+
 /* Answers a request in b, which stays empty if the answer follows later. */
 static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 {
 	const Trac__Request *q = *request;
 	struct server *self = c->server;
 
-	/* keep the order of the answers */
-	if (c->waiting > 0 && q->body_case != TRAC__REQUEST__BODY_APPEND)
-		ledger_commit(self->ledger);
-	if (q->body_case != TRAC__REQUEST__BODY_APPEND)
+	if (needs_commit(q))
+		ledger_settle(self->ledger);
+	else if (q->body_case != TRAC__REQUEST__BODY_APPEND && c->waiting > 0)
+		ledger_flush_batch(self->ledger); /* The answers keep their order. */
+	else if (q->body_case != TRAC__REQUEST__BODY_APPEND)
 		privatedb_settle(self->privatedb);
 	if (!c->channel)
 		return;

@@ -111,6 +111,17 @@ static void answer_current_status(struct server *self, const Trac__Request *q, s
 	answer_status(self, q, b);
 }
 
+static void answer_commit_journal(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	struct fault f;
+	(void)q;
+	ledger_settle(self->ledger);
+	if (ledger_check_saved(self->ledger, &f) < 0)
+		reply_refusal(&f, b);
+	else
+		reply_done(b);
+}
+
 static void answer_stop(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	(void)q;
@@ -129,6 +140,7 @@ static bool server_answer(struct server *self, const Trac__Request *q, struct bu
 		[TRAC__REQUEST__BODY_RECOVER] = answer_recover,
 		[TRAC__REQUEST__BODY_SYNC] = answer_sync,
 		[TRAC__REQUEST__BODY_RELOAD] = answer_reload,
+		[TRAC__REQUEST__BODY_COMMIT_JOURNAL] = answer_commit_journal,
 		[TRAC__REQUEST__BODY_STOP] = answer_stop,
 	};
 	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])

@@ -45,6 +45,7 @@ static const char *const label[] = {
 	[TOPIC_ALARMS] = "alarms",
 	[TOPIC_STORE] = "database",
 	[TOPIC_PURGE] = "private_purge",
+	[TOPIC_JOURNAL] = "journal",
 };
 _Static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
 

@@ -45,6 +45,7 @@ enum topic {
 	TOPIC_ALARMS,         /* about own devices; only trac status --tell raises it */
 	TOPIC_STORE,          /* some program has found the store damaged */
 	TOPIC_PURGE,          /* deleted data is still in the files of the private database */
+	TOPIC_JOURNAL,        /* Recipients cannot be moved from the journal to that database. */
 	TOPICS,
 };
 

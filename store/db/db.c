@@ -139,23 +139,25 @@ static int env_open(struct store *s, bool write, struct fault *f)
 
 static struct store *open_here(const char *dir, enum store_open mode, struct fault *f)
 {
-	bool write = mode == STORE_WRITE, doubted = mode >= STORE_DOUBTED;
+	bool write = mode == STORE_WRITE || mode == STORE_COPY;
+	bool doubted = !write && mode >= STORE_DOUBTED;
 	struct store *s = calloc(1, sizeof *s);
 	if (!s)
 		fault_set(f, FAULT_LIMIT, "database %s: not enough memory", dir);
 	else
 		s->locks = -1;
-	if (!s || (mode == STORE_FILE ? place_file(&s->place, dir, f) :
+	if (!s || (mode >= STORE_FILE ? place_file(&s->place, dir, f) :
 		   place_claim(&s->place, dir, write, f))) {
 		free(s);
 		return NULL;
 	}
+	s->place.write = write;
 	/* sync the folder after the first commit, because LMDB does not do it */
 	if ((doubted && db_first_pages(s, f)) ||
 	    (!s->place.file && locks_prepare(s->place.folder_fd, READERS_MAX, &s->locks, f)) ||
 	    env_open(s, write, f) ||
 	    db_is_whole(s, f) || (doubted && db_content(s, f)) ||
-	    content_open(s, write, f) || (write && place_sync(&s->place, f))) {
+	    content_open(s, write, f) || (mode == STORE_WRITE && place_sync(&s->place, f))) {
 		store_close(s);
 		return NULL;
 	}
@@ -182,6 +184,7 @@ void store_close(struct store *s)
 	if (!s)
 		return;
 	assert(s->open == 0);
+	tail_release(s->tail);
 	if (s->env)
 		mdb_env_close(s->env);
 	if (s->locks >= 0)
@@ -262,6 +265,21 @@ int store_copy(struct store *s, int fd, bool *compact, struct fault *f)
 	return rc ? db_fault(s, rc, "copy", f) : 0;
 }
 
+int store_finish_copy(const struct store *s, const char *path, struct fault *f)
+{
+	struct store *copy = open_here(path, STORE_COPY, f);
+	struct txn *t = copy ? txn_begin(copy, true, f) : NULL;
+	if (t) {
+		tail_follow(t, s);
+		identity_forget_journal(t);
+		tail_release(t->tail);
+		t->tail = NULL;
+	}
+	const int rc = t ? txn_commit(t, f) : -1;
+	store_close(copy);
+	return rc;
+}
+
 /* Writes a compact copy beside the file. */
 static int renewed_write(struct store *s, const char *path, struct fault *f)
 {
@@ -297,6 +315,8 @@ int store_renew(struct store *s, struct fault *f)
 {
 	char named[PATH_MAX + 16], data[PATH_MAX], lock[PATH_MAX + 16], fresh[PATH_MAX + 16];
 	assert(s->open == 0 && s->place.write);
+	if (s->tail)
+		return fault_set(f, FAULT_BUSY, "the last events are still being saved. Try again");
 	snprintf(named, sizeof named, "%s/data.mdb", s->place.path);
 	snprintf(lock, sizeof lock, "%s/lock.mdb", s->place.path);
 	/* it may be a link: what was emptied has to go from the file there */

@@ -4,6 +4,7 @@
  *	2	entries by arrival, runs, salted keys
  *	3	names, watch; keys of donors and lots
  *	4	the same with emptied entries, which older versions take for damaged ones
+ *	5, 6	formats 3 and 4 with a journal
  */
 #include "store/db/identity.h"
 
@@ -55,17 +56,52 @@ static void format_write(struct txn *t, uint32_t number)
 	txn_put(t, TABLE_META, meta_key("format"), (struct span){ format, sizeof format });
 }
 
-bool identity_may_have_gaps(struct txn *t)
+static uint32_t format_read(struct txn *t)
 {
 	struct span v;
-	return txn_get(t, TABLE_META, meta_key("format"), &v) && v.size == 4 &&
-	       get_u32(v.data) == STORE_FORMAT_GAPS;
+	return txn_get(t, TABLE_META, meta_key("format"), &v) && v.size == 4 ? get_u32(v.data) : 0;
+}
+
+static uint32_t format_without_journal(struct txn *t)
+{
+	const uint32_t format = format_read(t);
+	return format > STORE_FORMAT_GAPS ? format - STORE_FORMAT_JOURNAL : format;
+}
+
+bool identity_may_have_gaps(struct txn *t)
+{
+	return format_without_journal(t) == STORE_FORMAT_GAPS;
 }
 
 void identity_has_gaps(struct txn *t)
 {
 	if (!identity_may_have_gaps(t))
-		format_write(t, STORE_FORMAT_GAPS);
+		format_write(t, format_read(t) + STORE_FORMAT_GAPS - STORE_FORMAT);
+}
+
+void identity_note_journal(struct txn *t, uint64_t sequence)
+{
+	uint8_t value[8];
+	put_u64(value, sequence);
+	guarded_write(t, "journal", value, sizeof value);
+	if (format_read(t) <= STORE_FORMAT_GAPS)
+		format_write(t, format_read(t) + STORE_FORMAT_JOURNAL);
+}
+
+bool identity_read_journal(struct txn *t, uint64_t *sequence)
+{
+	struct span v;
+	const bool has = txn_get(t, TABLE_META, meta_key("journal"), &v) &&
+			 v.size == 8 + GUARD_SIZE && guard_is_good(meta_key("journal"), v);
+	*sequence = has ? get_u64(v.data) : 0;
+	return has;
+}
+
+void identity_forget_journal(struct txn *t)
+{
+	txn_delete(t, TABLE_META, meta_key("journal"));
+	if (format_read(t) > STORE_FORMAT_GAPS)
+		format_write(t, format_without_journal(t));
 }
 
 static int identity_create(struct txn *t, const char *path, struct identity *out,
@@ -97,10 +133,10 @@ static int format_take(struct txn *t, uint32_t format, bool write, const char *p
 				 "upgrades it to format %d and keeps every entry",
 				 path, (unsigned)format,
 			STORE_FORMAT);
-	if (format > STORE_FORMAT_GAPS)
+	if (format > STORE_FORMAT_GAPS + STORE_FORMAT_JOURNAL)
 		return fault_set(f, FAULT_INPUT, "database %s has format %u, but this program "
 				 "reads format %d. Install a newer version", path, (unsigned)format,
-			STORE_FORMAT_GAPS);
+			STORE_FORMAT_GAPS + STORE_FORMAT_JOURNAL);
 	if (format < STORE_FORMAT)
 		return fault_set(f, FAULT_INPUT, "database %s has format %u, which predates the "
 						 "first release, and this program reads format %d. "

@@ -20,6 +20,11 @@ int identity_open(struct txn *t, bool write, const char *path, struct identity *
 void identity_has_gaps(struct txn *t);
 bool identity_may_have_gaps(struct txn *t);
 
+/* Notes the last record of the journal that the store has, and raises the format. */
+void identity_note_journal(struct txn *t, uint64_t sequence);
+bool identity_read_journal(struct txn *t, uint64_t *sequence);
+void identity_forget_journal(struct txn *t);
+
 /* Writes id and salt to an empty store that replaces another one. */
 void identity_write(struct txn *t, const struct identity *of);
 

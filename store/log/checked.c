@@ -15,6 +15,8 @@ bool checked_entry(struct txn *t, uint32_t log, uint64_t index, struct span *byt
 	char origin[ORIGIN_MAX + 1];
 	struct hash leaf;
 	if (log_entry(t, log, index, bytes)) {
+		if (log_is_in_tail(t, log, index))
+			return true;
 		emptied_leaf(t, log, index, *bytes, &leaf);
 		if (tree_row_get(t, log, 0, index / TREE_GROUP, &hashes) > index % TREE_GROUP &&
 		    !memcmp(hashes + index % TREE_GROUP * HASH_SIZE, leaf.b, HASH_SIZE))

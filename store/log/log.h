@@ -44,6 +44,12 @@ int log_cut(struct txn *t, uint32_t log, uint64_t size);
 /* Reads an entry, borrowed until the transaction writes or ends. false: there is none. */
 bool log_entry(struct txn *t, uint32_t log, uint64_t index, struct span *bytes);
 
+/* Makes a group for the tail of the store (store/db/tail.h), or returns NULL. In a read
+ * transaction, all functions of this file treat the tail as a part of its log. */
+struct tail_group *log_make_tail_group(uint32_t log, uint64_t first, const struct span *entry,
+				       unsigned count);
+bool log_is_in_tail(struct txn *t, uint32_t log, uint64_t index);
+
 /* A tree reader for the stored hashes. It is valid while t is open. */
 struct log_tree {
 	struct txn *txn;

@@ -465,6 +465,15 @@ struct private_db *private_open(const char *home, enum private_mode mode, struct
 
 /* --- transactions --- */
 
+void private_set_durable(struct private_db *db, bool is_durable)
+{
+	if (db->sqlite && db->depth == 0 && (is_durable || vfs_wal(db->sqlite)))
+		sqlite3_exec(db->sqlite,
+			     is_durable ? "PRAGMA synchronous = EXTRA"
+					: "PRAGMA synchronous = NORMAL",
+			     NULL, NULL, NULL);
+}
+
 static int begin(struct private_db *db, const char *sql, struct fault *f)
 {
 	if (connection_run(db, db->depth ? "SAVEPOINT nested" : sql, f) < 0)

@@ -65,6 +65,10 @@ int private_begin_read(struct private_db *db, struct fault *f);
  * commit is durable. Returns rc, or -1 if the commit failed. FAULT_FULL: the disk is full. */
 int private_end(struct private_db *db, int rc, struct fault *f);
 
+/* Turns the flush of later commits off or on. Without it, a power cut may undo a commit, until the
+ * next one with a flush. Without a WAL, every commit keeps its flush. */
+void private_set_durable(struct private_db *db, bool is_durable);
+
 /* Writes a consistent, durable copy to a new file of mode 0600. Every page is verified as it is
  * read, so a damaged database is refused. After a failure, the file does not exist. */
 int private_snapshot(struct private_db *db, const char *path, struct fault *f);

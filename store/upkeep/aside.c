@@ -13,8 +13,7 @@
 /* Number of entries appended in one transaction. */
 #define MOVE_STEP CUT_STEP
 
-/* Writes the origin of the log aside: "<network>/<member>/aside", without an epoch. */
-static void origin_of(const char *origin, char out[ORIGIN_MAX + 1])
+void aside_origin(const char *origin, char out[ORIGIN_MAX + 1])
 {
 	const size_t network = strcspn(origin, "/");
 	const size_t member = origin[network] ? 1 + strcspn(origin + network + 1, "/") : 0;
@@ -24,14 +23,14 @@ static void origin_of(const char *origin, char out[ORIGIN_MAX + 1])
 uint32_t aside_find(struct txn *t, const char *origin)
 {
 	char aside[ORIGIN_MAX + 1];
-	origin_of(origin, aside);
+	aside_origin(origin, aside);
 	return log_find(t, aside);
 }
 
 uint32_t aside_open(struct txn *t, const char *origin)
 {
 	char aside[ORIGIN_MAX + 1];
-	origin_of(origin, aside);
+	aside_origin(origin, aside);
 	return log_open(t, aside);
 }
 

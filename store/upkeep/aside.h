@@ -9,6 +9,8 @@
 
 #include "store/derived/index.h"
 
+/* Writes the origin of the log aside: "<network>/<member>/aside", without an epoch. */
+void aside_origin(const char *origin, char out[ORIGIN_MAX + 1]);
 /* The log aside of the member whose own log has this origin, the same for all its epochs; 0: there
  * is none. */
 uint32_t aside_find(struct txn *t, const char *origin);

@@ -221,6 +221,8 @@ static int copy_out(struct backup *b, struct store *s, const char *file, struct 
 	if (!rc && fsync(fd))
 		rc = folder_fault(f, temporary, "cannot flush this file to disk");
 	if (!rc)
+		rc = store_finish_copy(s, temporary, f);
+	if (!rc)
 		rc = check_file(b, temporary, old, file, &own, f);
 	store_close(old);
 	if (!rc)

@@ -73,6 +73,9 @@ static void check_said(struct checker *c, struct txn *t, struct span key, struct
 		if (!is_whole(key, value, 8))
 			check_bad(c, FAULT_WORDS("the record of the last cleanup of the database "
 						 "is damaged: " REPAIR));
+	} else if (span_equal(key, (struct span){ (const uint8_t *)"journal", 7 })) {
+		if (!is_whole(key, value, 8))
+			check_bad(c, FAULT_WORDS("table 'meta' has an invalid row: " REPAIR));
 	} else if (key.size == 4 && memchr("igqfpst", key.data[0], 7)) {
 		check_reach(c, t, key, value);
 	} else if (key.size == EMPTIED_KEY_SIZE && key.data[0] == EMPTIED_ROW) {

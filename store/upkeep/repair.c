@@ -204,6 +204,12 @@ static int new_open(struct repairing *p, const char *path)
 	if (!t)
 		return -1;
 	identity_write(t, &of);
+	/* The journal stays, and the next start replays what the old store lacked. */
+	struct txn *old = txn_begin(p->from, false, &(struct fault){ 0 });
+	uint64_t sequence;
+	if (old && identity_read_journal(old, &sequence))
+		identity_note_journal(t, sequence);
+	txn_abort(old);
 	if (txn_commit(t, p->f))
 		return -1;
 	store_close(p->to);

@@ -17,6 +17,9 @@ int __real_query_make_bundle(struct queries *n, const Trac__LookupRequest *q, bu
 int __wrap_query_make_bundle(struct queries *n, const Trac__LookupRequest *q, bundler_take *take,
 			     void *ctx, struct fault *f);
 
+void __real_job_schedule(struct job *j, int64_t delay_ms);
+void __wrap_job_schedule(struct job *j, int64_t delay_ms);
+
 static bool lies(const char *how)
 {
 	const char *lie = getenv("LIE");
@@ -84,4 +87,14 @@ void __wrap_replication_send(struct replication *n, uint32_t link, const struct 
 	    memcmp(g->want.log.b, registry_log(n->registry)->b, LOG_ID_SIZE))
 		return;
 	__real_replication_send(n, link, g);
+}
+
+/* With LIE=late, new events stay in the journal until something asks for the commit. */
+void __wrap_job_schedule(struct job *j, int64_t delay_ms)
+{
+	const bool commits = !strcmp(j->name, "commit the journal") ||
+			     !strcmp(j->name, "maintenance") || !strcmp(j->name, "write the index") ||
+			     !strcmp(j->name, "count");
+	if (!commits || !lies("late"))
+		__real_job_schedule(j, delay_ms);
 }

@@ -182,6 +182,8 @@ start() {
 joined() {
 	wait_for 20 "$1 knows the members" field_is "$1" members_size "$(field authority members_size)"
 }
+# commit NAME: has that node move its journal into the databases, as every command that reads does
+commit() { trac "$1" status >/dev/null; }
 pid_of() { printf '%s' "$(<"$WORK/$1/pid")"; }
 stop() {
 	kill "$(pid_of "$1")"

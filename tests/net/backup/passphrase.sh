@@ -27,6 +27,7 @@ assert_json '.keys > 0' check bytes latin1
 
 say "released versions used the passphrase as it was typed"
 need_released
+stop authority
 BIN=${release[0.3.0]} seal old-decomposed decomposed
 assert_json '.keys > 0' check old-decomposed composed
 BIN=${release[0.3.0]} seal old-mixed mixed

@@ -44,7 +44,7 @@ answers() {
 }
 files() {
 	(cd "$1" && find . -type f -printf '%p %m\n') |
-		grep -Ev 'last-|restored|/lock|db-(wal|shm)' | sort
+		grep -Ev 'last-|restored|/lock|/journal|db-(wal|shm)' | sort
 }
 
 start_workshop

@@ -8,6 +8,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
 
 PG_BIN=$(find /usr/lib/postgresql -maxdepth 2 -name bin 2>/dev/null | sort -V | tail -n 1)
 if [ ! -x "$BIN/tracd-sql" ] || [ ! -x "$PG_BIN/postgres" ]; then
@@ -315,4 +317,17 @@ for _ in 1 2; do
 	sql "drop schema tracd, tracd_data cascade"
 	check "after it was dropped"
 done
+
+say "events in the hub's journal are copied, or tracd-sql says why not"
+killed "$SQL_PID"
+stop hub
+start_holding hub
+give hub 5CGSQHELD1 "Eva Marty"
+once || fail "$(cat "$WORK/err")"
+[ "$(sql "select count(*) from tracd_data.event t where t::text like '%5CGSQHELD1%'")" = 1 ] ||
+	fail "the event in the journal was not copied"
+give hub 5CGSQHELD2 "Luc Renard"
+crash hub
+if once || ! grep -q 'Start tracd' "$WORK/err"; then fail "after a crash: $(cat "$WORK/err")"; fi
+start hub
 check_all

@@ -19,6 +19,7 @@ records() {
 flip() {
 	local file at found=
 	file=$WORK/$1/store/data.mdb
+	commit "$1"
 	while read -r at; do
 		found=1
 		printf I | dd of="$file" bs=1 seek=$((at + 12)) conv=notrunc status=none

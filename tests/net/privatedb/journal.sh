@@ -16,6 +16,7 @@ trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop
 trac shop "${gift[@]}" serial=5CG1111AAA person="Client Un"
 trac shop "${gift[@]}" serial=5CG2222AAA person="Client Deux"
+commit shop
 kill -KILL "$(pid_of shop)"
 wait "$(pid_of shop)" 2>/dev/null || true
 [ -s "$db-wal" ] || fail "the crash has left no WAL"

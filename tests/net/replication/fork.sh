@@ -9,6 +9,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
 
 record() {
 	trac "$1" record --quiet --kind received serial="$2" maker=HP origin=external \
@@ -259,10 +261,19 @@ echo 'hello, world' >"$WORK/text"
 refused 'text: this is not a proof file' --bundle "$WORK/text" "$WORK/evidence"
 say "a new epoch goes on, accuses nobody, and hides neither history"
 answered() { trac alpha recover --json | grep '"answers": [1-9]' >/dev/null; }
+stop alpha
+start_holding alpha
 wait_for 20 "a hub answers alpha" answered
 trac alpha recover --new-epoch --reason fork --yes -o "$WORK/epoch" >/dev/null
+trac alpha record -q stocked serial=5CG1000012 maker=HP place=shop commune=59350
+is_pending alpha || fail "the journal is empty"
 trac authority member epoch "$WORK/epoch" >/dev/null
-wait_for 60 "alpha is in epoch 2" field_is alpha epoch 2
+wait_for 60 "alpha is in epoch 2" grep -q "log continues as" "$WORK/alpha/tracd.log"
+crash alpha
+start alpha
+field_is alpha epoch 2 || fail "alpha is in epoch $SEEN"
+json_matches '[.devices[].events[]] | length == 1' trac alpha show 5CG1000012 --json ||
+	fail "the event of the journal is lost or doubled"
 wait_for 60 "what was recorded meanwhile is proved" json_has lyon SERIAL0006 '"proof":"proved"'
 for node in lille lyon authority beta gamma alpha; do
 	[ "$(trac "$node" evidence --json | grep -c '"log"')" = 1 ] ||
@@ -298,7 +309,8 @@ for node in lille lyon; do
 done
 
 say "evidence that rots stops the figures of that node, and nothing else"
-stop lyon
+# A peer could otherwise send the evidence again before lyon has read its own copy.
+for node in authority lille lyon alpha beta gamma; do stop "$node"; done
 while read -r at; do
 	printf X | dd of="$WORK/lyon/store/data.mdb" bs=1 seek="$at" conv=notrunc status=none
 done < <(grep -abo 'tracd fork evidence v1' "$WORK/lyon/store/data.mdb" | cut -d: -f1)
@@ -307,6 +319,7 @@ waits() { grep -q 'updated: .*alpha has two conflicting versions, but the stored
 wait_for 20 "the operator of lyon is told" waits "$WORK/lyon/tracd.log"
 
 say "until a peer shows it again"
+for node in authority lille alpha beta gamma; do start "$node"; done
 alike 6 lyon
 is_calm() { ! waits <(trac lyon status); }
 wait_for 20 "lyon is calm" is_calm

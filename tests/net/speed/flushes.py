@@ -3,14 +3,14 @@
 
 usage: flushes.py PROGRAMS HOME PRELOAD
 
-HOME is a stopped workshop whose peers do not run, so that tracd signs nothing. It would do that
-after its reply, with flushes of its own. PRELOAD is built from tests/net/privatedb/crash_points.c. A
-list is that of the median run, because tracd has other work in the background too.
+HOME is a stopped workshop whose peer runs. PRELOAD is built from crash_points.c. A sale includes
+its result page. A list is that of the median run, because tracd also signs earlier events.
 """
 import json
 import os
 import re
 import sys
+import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../privatedb'))
 from crash_monitor import Monitor  # noqa: E402
@@ -38,7 +38,7 @@ def prepare_sale(shop, serial, buyer):
     form = {'a.' + name: value for name, value in answers.items()}
     form.update(act='sold', id=os.urandom(16).hex(),
                 device=re.search(r'name="device" value="([0-9a-f]+ [^"]*)"', page)[1])
-    return lambda: shop.post('/act', form)
+    return lambda: shop.post('/act', form) and shop.request(shop.landing)[0] == 200
 
 
 def prepare_event(shop, serial, buyer):
@@ -60,6 +60,10 @@ def count(shop, flushes, prepare, letter):
     for number in range(RUNS):
         serial = f'5CG{number:05}{letter}Z'
         assert shop.run('record', 'received', 'serial=' + serial, *RECEIVED), shop.last_reply
+        deadline = time.monotonic() + TIMEOUT_S
+        while shop.query('status')['unpublished']:
+            assert time.monotonic() < deadline, 'the peer gets no events'
+            time.sleep(0.05)
         perform = prepare(shop, serial, 'Zoe Le Gall' + letter.lower() * number)
         flushes.files.clear()
         assert perform(), shop.last_reply

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A sale in the application waits for at most 6 disk flushes, and an event with a recipient for 3.
+# A sale in the application waits for 2 disk flushes, and an event with a recipient for 1, at a
+# workshop that has a peer.
 # area: speed
 # cost: light sanitized
 set -euo pipefail
@@ -10,8 +11,9 @@ cd "$(dirname "$0")/../../.."
 . tests/net/privatedb/crashes.bash
 
 prepare_crashes alpha
-assert_json '(.sale | length <= 6) and (.event | length <= 3)
-	and all(.[]; index("private.db-wal") and index("data.mdb"))' \
-	tests/net/speed/flushes.py "$BIN" "$WORK/alpha" "$(crash_preload)"
+start authority
+# This tracd holds back the late commit, for which nobody waits.
+LIE=late assert_json '. == {"sale": ["private.db-wal", "journal"], "event": ["journal"]}' \
+	tests/net/speed/flushes.py "$BUILD/liar" "$WORK/alpha" "$(crash_preload)"
 cat "$WORK/out"
 check_all

@@ -1,0 +1,235 @@
+/* Writes, reads and erases the records of the journal. */
+#include "store/home/journal.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "proto/note/secret.h"
+#include "store/files/folder.h"
+
+/* A record begins with the magic number, its checksum, its size and the id of the store. */
+#define MAGIC 0x54524a31
+#define CHECKSUM_AT 4
+#define SIZE_AT 12
+#define STORE_AT 16
+#define HEADER_SIZE (STORE_AT + JOURNAL_ID_SIZE)
+/* The largest group, with its rows, is far smaller than this. */
+#define FILE_BYTES_MAX ((size_t)256 << 20)
+
+static size_t whole_blocks(size_t size)
+{
+	return (size + JOURNAL_BLOCK - 1) / JOURNAL_BLOCK * JOURNAL_BLOCK;
+}
+
+static int open_file(const char *home, int flags)
+{
+	char path[PATH_MAX + sizeof JOURNAL_PATH];
+	snprintf(path, sizeof path, "%s/" JOURNAL_PATH, home);
+	return open(path, flags | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0640);
+}
+
+static int write_failed(struct fault *f)
+{
+	return folder_fault(f, JOURNAL_PATH, "cannot write the journal of new events");
+}
+
+static int read_failed(struct fault *f)
+{
+	return folder_fault(f, JOURNAL_PATH, "cannot read the journal of new events");
+}
+
+static int write_zeros(int fd, size_t from, size_t to)
+{
+	static const uint8_t zeros[16 * JOURNAL_BLOCK];
+	for (size_t at = from; at < to; at += sizeof zeros) {
+		const struct span part = { zeros, to - at < sizeof zeros ? to - at : sizeof zeros };
+		if (folder_write(fd, part, at) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+int journal_open(struct journal *j, const char *home, struct fault *f)
+{
+	j->fd = open_file(home, O_RDWR);
+	j->end = j->dirty = 0;
+	return j->fd >= 0 ? 1 : errno == ENOENT ? 0 : read_failed(f);
+}
+
+int journal_allocate(struct journal *j, const char *home, struct fault *f)
+{
+	char directory[PATH_MAX + sizeof JOURNAL_PATH];
+	struct stat st;
+	if (j->fd < 0)
+		j->fd = open_file(home, O_RDWR | O_CREAT);
+	if (j->fd < 0 || fstat(j->fd, &st) < 0
+	    || write_zeros(j->fd, (size_t)st.st_size, JOURNAL_BYTES) < 0 || fsync(j->fd) < 0)
+		return write_failed(f);
+	snprintf(directory, sizeof directory, "%s/store", home);
+	return folder_sync_path(directory, f);
+}
+
+void journal_close(struct journal *j)
+{
+	if (j->fd >= 0)
+		close(j->fd);
+	j->fd = -1;
+	j->end = j->dirty = 0;
+}
+
+static uint64_t checksum(const struct journal *j, const uint8_t *record, size_t size)
+{
+	return hash_short(j->key, record + SIZE_AT, size - SIZE_AT);
+}
+
+static void encode(const struct journal *j, const struct journal_record *r, struct buffer *b)
+{
+	write_u32(b, MAGIC);
+	write_u64(b, 0);
+	write_u32(b, 0);
+	write_bytes(b, j->store, JOURNAL_ID_SIZE);
+	write_u64(b, r->sequence);
+	write_text(b, r->origin);
+	write_u64(b, r->first);
+	write_u32(b, r->count);
+	for (unsigned i = 0; i < r->count; i++)
+		write_span(b, r->entry[i]);
+	write_span(b, r->rows);
+
+	const size_t size = b->used, padding = whole_blocks(size) - size;
+	buffer_grow(b, padding);
+	if (b->failed)
+		return;
+	memset(b->data + size, 0, padding);
+	put_u32(b->data + SIZE_AT, (uint32_t)size);
+	put_u64(b->data + CHECKSUM_AT, checksum(j, b->data, size));
+}
+
+int journal_append(struct journal *j, const struct journal_record *r, struct fault *f)
+{
+	struct buffer b = { .max = FILE_BYTES_MAX - j->end };
+	encode(j, r, &b);
+	if (b.failed) {
+		buffer_clear(&b);
+		return fault_set(f, FAULT_FULL, "not enough memory to record events");
+	}
+	const size_t end = j->end + b.used;
+	const bool is_durable = folder_write(j->fd, (struct span){ b.data, b.used }, j->end) == 0
+				&& fdatasync(j->fd) == 0;
+	const int rc = is_durable ? 0 : write_failed(f);
+	buffer_clear(&b);
+	j->dirty = end > j->dirty ? end : j->dirty;
+	if (is_durable)
+		j->end = end;
+	else
+		journal_erase(j, j->end,
+			      &(struct fault){ 0 }); /* The next record overwrites it too. */
+	return rc;
+}
+
+int journal_erase(struct journal *j, size_t from, struct fault *f)
+{
+	const size_t size = from > JOURNAL_BYTES ? from : JOURNAL_BYTES;
+	if (j->dirty <= from)
+		return 0;
+	if ((j->dirty > size && ftruncate(j->fd, (off_t)size) < 0)
+	    || write_zeros(j->fd, from, j->dirty < size ? j->dirty : size) < 0
+	    || fdatasync(j->fd) < 0)
+		return write_failed(f);
+	j->end = j->dirty = from;
+	return 0;
+}
+
+/* Returns the size of the valid record at the start of these bytes, or 0. */
+static size_t measure(const struct journal *j, struct span rest)
+{
+	const size_t size = get_u32(rest.data + SIZE_AT);
+	const bool is_valid = size >= HEADER_SIZE && size <= rest.size
+			      && get_u64(rest.data + CHECKSUM_AT) == checksum(j, rest.data, size);
+	return is_valid ? size : 0;
+}
+
+static int decode(struct span bytes, bool follows_damage, journal_visit *visit, void *ctx,
+		  struct fault *f)
+{
+	char origin[ORIGIN_MAX + 1];
+	struct journal_record r = { .origin = origin };
+	struct reader in;
+	reader_init(&in, bytes.data + HEADER_SIZE, bytes.size - HEADER_SIZE);
+	r.sequence = read_u64(&in);
+	read_text(&in, origin, sizeof origin);
+	r.first = read_u64(&in);
+	r.count = read_u32(&in);
+	struct span *entry = r.count < bytes.size ? calloc(r.count + 1, sizeof *entry) : NULL;
+	for (unsigned i = 0; entry && i < r.count; i++)
+		entry[i] = read_span(&in, ENTRY_SIZE_MAX);
+	r.entry = entry;
+	r.rows = read_span(&in, bytes.size);
+	const int rc =
+		entry && *origin && reader_done(&in)
+			? visit(ctx, &r, follows_damage, f)
+			: fault_set(
+				  f, FAULT_IO,
+				  "%s has a record that this version cannot read. Start the version "
+				  "of tracd that wrote it",
+				  JOURNAL_PATH);
+	free(entry);
+	return rc;
+}
+
+static int scan(struct journal *j, struct span file, journal_visit *visit, void *ctx,
+		struct fault *f)
+{
+	bool is_foreign = false;
+	for (size_t at = 0; at + HEADER_SIZE <= file.size; at += JOURNAL_BLOCK) {
+		const struct span rest = { file.data + at, file.size - at };
+		if (at < j->end || get_u32(rest.data) != MAGIC)
+			continue;
+		const size_t size = measure(j, rest);
+		if (size == 0) {
+			is_foreign |= memcmp(rest.data + STORE_AT, j->store, JOURNAL_ID_SIZE) != 0;
+			continue;
+		}
+		if (decode((struct span){ rest.data, size }, at != j->end, visit, ctx, f) < 0)
+			return -1;
+		j->end = at + whole_blocks(size);
+	}
+	size_t used = file.size;
+	while (used > 0 && file.data[used - 1] == 0)
+		used--;
+	j->dirty = whole_blocks(used) > j->end ? whole_blocks(used) : j->end;
+	return is_foreign && j->end == 0;
+}
+
+int journal_read(struct journal *j, journal_visit *visit, void *ctx, struct fault *f)
+{
+	struct stat st;
+	if (fstat(j->fd, &st) < 0)
+		return read_failed(f);
+	const size_t size = (size_t)st.st_size < FILE_BYTES_MAX ? (size_t)st.st_size
+								: FILE_BYTES_MAX;
+	uint8_t *bytes = malloc(size + 1);
+	const long got = bytes ? folder_read(j->fd, bytes, size, 0) : -1;
+	j->end = 0;
+	const int rc = got < 0 ? read_failed(f)
+			       : scan(j, (struct span){ bytes, (size_t)got }, visit, ctx, f);
+	free(bytes);
+	return rc;
+}
+
+bool journal_is_pending(const char *home)
+{
+	uint64_t start = 0;
+	const int fd = open_file(home, O_RDONLY);
+	if (fd < 0)
+		return errno != ENOENT && errno != ENOTDIR;
+	const bool is_pending = folder_read(fd, &start, sizeof start, 0) < 0 || start != 0;
+	close(fd);
+	return is_pending;
+}

@@ -1,0 +1,59 @@
+/*
+ * The journal: a file in which one flush makes a group of new events durable, with the encrypted
+ * rows of their recipients. Both databases are committed shortly afterwards, and the records are
+ * then overwritten with zeros. doc/spec/store.md specifies the format.
+ */
+#ifndef TRAC_HOME_JOURNAL_H
+#define TRAC_HOME_JOURNAL_H
+
+#include "proto/wire/bytes.h"
+#include "proto/wire/fault.h"
+#include "proto/wire/limits.h"
+
+#define JOURNAL_PATH "store/journal"
+/* The file is written out in advance, so that a flush changes no metadata. A larger group extends
+ * it for a moment. */
+#define JOURNAL_BYTES (1 << 20)
+/* Each record has its own blocks, so a torn write cannot damage an earlier one. */
+#define JOURNAL_BLOCK 4096
+#define JOURNAL_ID_SIZE 16
+
+struct journal {
+	int fd;                         /* This is -1 while there is no file. */
+	uint8_t store[JOURNAL_ID_SIZE]; /* This is the id of the store. */
+	uint8_t key[JOURNAL_ID_SIZE]; /* With this secret, no event's text can imitate a record. */
+	size_t end;                   /* The next record is written here. */
+	size_t dirty;                 /* From here on, the file has only zeros. */
+};
+
+struct journal_record {
+	uint64_t sequence;
+	const char *origin; /* This names the node's log, or the holding log. */
+	uint64_t first;     /* This is the index of the first entry. */
+	unsigned count;
+	const struct span *entry;
+	struct span rows;
+};
+
+/* Opens the journal of a data directory. Returns 1, 0 if there is none, or -1. */
+int journal_open(struct journal *j, const char *home, struct fault *f);
+/* Creates the file if necessary, and makes it and its full size durable. */
+int journal_allocate(struct journal *j, const char *home, struct fault *f);
+void journal_close(struct journal *j);
+
+/* Returns when the record is durable. After a failure, the record is not in the file. */
+int journal_append(struct journal *j, const struct journal_record *r, struct fault *f);
+/* Durably erases all records from that offset on. */
+int journal_erase(struct journal *j, size_t from, struct fault *f);
+
+/* The record is borrowed. With `follows_damage`, something unreadable precedes it. */
+typedef int journal_visit(void *ctx, const struct journal_record *r, bool follows_damage,
+			  struct fault *f);
+/* Visits the valid records, and sets `end` and `dirty`. A torn last record was never acknowledged,
+ * and is ignored. Returns 1 if the file has records of another store, 0 if not, or -1. */
+int journal_read(struct journal *j, journal_visit *visit, void *ctx, struct fault *f);
+
+/* Returns true if the databases may lack acknowledged events. It needs no lock. */
+bool journal_is_pending(const char *home);
+
+#endif

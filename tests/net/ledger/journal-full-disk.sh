@@ -1,0 +1,81 @@
+#!/usr/bin/env bash
+# If the disk is full or the private database is locked at the late commit, acknowledged events stay
+# in the journal, and are committed later.
+# area: ledger
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+if [ -z "${SMALL_DISK:-}" ]; then
+	if ! unshare -rm true 2>/dev/null; then
+		echo "not possible: this machine gives no mount namespaces"
+		exit 0
+	fi
+	SMALL_DISK=1 exec unshare -rm tests/net/ledger/journal-full-disk.sh
+fi
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
+
+make_authority
+make_node workshop alpha --commune 31555
+mv "$WORK/alpha" "$WORK/made"
+mkdir "$WORK/alpha"
+mount -t tmpfs -o size=16m none "$WORK/alpha"
+cp -a "$WORK/made/." "$WORK/alpha"
+rm -r "$WORK/made"
+touch "$WORK/log" "$WORK/alpha/tracd.log"
+mount --bind "$WORK/log" "$WORK/alpha/tracd.log"
+fill() { cat /dev/zero >"$WORK/alpha/filler" 2>/dev/null || true; }
+# Free pages of the store would take a few events, so this list needs new ones.
+import_list() {
+	echo kind,serial,maker,donor_type,origin >"$WORK/list.csv"
+	seq -f "received,5CG$1%04g,HP,school,external" 900 >>"$WORK/list.csv"
+	trac alpha import -q --date 2026-02-01 "$WORK/list.csv"
+}
+
+start_holding alpha
+give alpha 5CG1000001 "Nadia Benali"
+field_is alpha own_size 1
+import_list 2A
+give alpha 5CG1000002 "Paul Morel"
+fill
+has_alert alpha 'disk is full' || fail "$(trac alpha status)"
+is_pending alpha || fail "the commit has succeeded on a full disk"
+has_once alpha 5CG1000002 "Paul Morel"
+refused 73 'disk is full' receive alpha 5CG1000003
+refused 71 'cannot move the last events' trac alpha backup "$WORK/backup"
+field_is alpha unpublished 901 || fail "$SEEN entries are unpublished"
+
+say "the advice helps: the events are committed when space returns"
+rm "$WORK/alpha/filler"
+receive alpha 5CG1000003
+wait_for 20 "all is published" field_is alpha published_size 903
+
+say "they also survive a crash on the full disk"
+import_list 3A
+give alpha 5CG1000004 "Lea Roux"
+fill
+crash alpha
+refused 73 'the journal, which keeps them' timeout 60 "$BIN/tracd" --home "$WORK/alpha"
+rm "$WORK/alpha/filler"
+start_holding alpha
+has_once alpha 5CG1000004 "Lea Roux"
+field_is alpha own_size 1804 || fail "the log has $SEEN entries"
+
+say "a locked private database stops neither the store nor other events"
+give alpha 5CG1000005 "Marc Vidal"
+coproc sqlite3 "$WORK/alpha/bench/private.db"
+echo "BEGIN IMMEDIATE; SELECT 'locked';" >&"${COPROC[1]}"
+read -r _ <&"${COPROC[0]}"
+has_alert alpha 'only in the journal' || fail "$(trac alpha status)"
+receive alpha 5CG1000006
+wait_for 20 "all is published" field_is alpha published_size 1806
+crash alpha
+echo .quit >&"${COPROC[1]}"
+wait "$COPROC_PID"
+start alpha
+has_once alpha 5CG1000005 "Marc Vidal"
+stop alpha
+check_all
+umount -l "$WORK/alpha"

@@ -1,0 +1,27 @@
+# shellcheck shell=bash
+# Shared by the tests of the journal. Source it after lib.sh.
+
+export PYTHONDONTWRITEBYTECODE=1
+HOLDING=$(cd "$BUILD/liar" && pwd)
+
+# start_holding NAME: starts a tracd that commits its journal only when something asks for that
+start_holding() { LIE=late BIN=$HOLDING start "$1"; }
+is_pending() { [ -n "$(head -c 8 "$WORK/$1/store/journal" | tr -d '\0')" ]; }
+
+# give NAME SERIAL PERSON: records a hand-over, whose event and recipient stay in the journal
+give() {
+	trac "$1" record -q made_available "serial=$2" maker=HP mode=donation department=81 \
+		recipient_type=final_user public=low_income commune=31555 "person=$3"
+	is_pending "$1" || fail "the journal of $1 is empty"
+}
+crash() {
+	kill -KILL "$(pid_of "$1")"
+	wait "$(pid_of "$1")" 2>/dev/null || true
+}
+# has_once NAME SERIAL [PERSON]: the node has exactly one hand-over of the device, to that person
+has_once() {
+	json_matches '[.devices[].events[] | select(.kind == "made_available")] | length == 1' \
+		trac "$1" show "$2" --json || fail "$2 is lost or doubled"
+	[ -z "${3:-}" ] || prints "$3" trac "$1" household "$2" || fail "$2 has lost its recipient"
+}
+has_alert() { prints "$2" trac "$1" status; }
