@@ -1,7 +1,7 @@
 # The benchmarks. doc/speed.md describes them.
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
-BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg)
+BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg tables)
 FIGURES_STORE ?= $(BENCH)/figures.store
 FIGURES_EVENTS ?= 4000000
 
@@ -19,6 +19,10 @@ $(BENCH)/crowd: $(call obj,tests/bench/crowd.c) $(BENCH_COMMON) $(BUILD)/libstor
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lczmq -lzmq -lsodium -lprotobuf-c
+$(BENCH)/tables: $(call obj,tests/bench/tables.c)
+	@mkdir -p $(@D)
+	$(call tell,LINK,$@)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,lmdb)
 $(BENCH)/many: $(call obj,tests/bench/many.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
@@ -42,6 +46,7 @@ bench-figures: $(BENCH)/figures
 	@$< page $(FIGURES_STORE)
 
 # BENCH_EVENTS (200000), BENCH_ROUNDS (5), BENCH_SECONDS (1) and BENCH_WORKSHOPS (397) set its size.
+# BENCH_COUCHDB is the path of the program couchdb, which Debian does not package.
 bench: packages-bench
 	@$(MAKE) $(JOBS) all $(BENCH_PROGRAMS)
 	@tests/bench/run.sh $(BUILD)

@@ -16,7 +16,7 @@ WORKSHOPS=${BENCH_WORKSHOPS:-397}
 # Unless BENCH_ROUNDS is set, no round begins that would end after this time.
 SECONDS_MAX=540
 BATCH=1000 WORKBOOK_ROWS=$((EVENTS / 4))
-# Hypercore and ssb-db2 are about twenty times slower than the others, so they get fewer events.
+# Hypercore, ssb-db2 and CouchDB are much slower than the others, so they get fewer events.
 NPM_EVENTS=$((EVENTS / 10))
 BENCH=$BUILD/bench RAW=$BUILD/bench/raw NPM=$BUILD/bench/npm
 PG=$(pg_address source)
@@ -160,6 +160,14 @@ replicate_npm() {
 	done
 }
 
+# CouchDB runs all its measurements at once, on as few events as the other slow systems.
+measure_couchdb() {
+	[ "${BENCH_COUCHDB:-}" ] || return 0
+	take couchdb python3 -B tests/bench/peer_couchdb.py "$BENCH_COUCHDB" "$BENCH/client" \
+		"$WORK/couchdb" $NPM_EVENTS "$DURATION"
+	rm -r "$WORK/couchdb"
+}
+
 # compare KEY COMMAND ARGUMENT...: runs that command of both load generators
 compare() {
 	local key=$1 command=$2 arguments=("${@:3}" "$DURATION")
@@ -173,6 +181,8 @@ measure_sizes() {
 	end "$(pid_of "$workshop")"
 	put tracd.disk.bytes $(($(du -sB1 "$home" | cut -f1) / EVENTS))
 	put pg.disk.bytes "$(pg_sql source "select pg_total_relation_size('event') / $EVENTS")"
+	put tracd.table.bytes $(($("$BENCH/tables" "$home/store") / EVENTS))
+	put pg.table.bytes "$(pg_sql source "select pg_total_relation_size('event') / $EVENTS")"
 	start "$workshop"
 	settle "$workshop"
 	put tracd.idle.mb "$(memory_mb Anonymous "$(pid_of "$workshop")")"
@@ -209,6 +219,7 @@ run_round() {
 	compare clients record $((round + 300)) 64
 	pg_remove source
 	settle "$workshop"
+	measure_couchdb
 	take tracd.workbook "$BENCH/client" once $WORKBOOK_ROWS \
 		"$BIN/trac" --home "$home" import --quiet "$WORK/list.xlsx"
 	settle "$workshop"
@@ -224,6 +235,8 @@ run_round() {
 		fs-native-extensions@1.4.5 ssb-db2@8.1.0 ssb-ebt@9.1.2 secret-stack@6.4.2 \
 		ssb-keys@8.5.0 ssb-caps@1.1.0 >&2 ||
 	say "bench: npm cannot install Hypercore and ssb-db2, so they are not measured" >&2
+[ "${BENCH_COUCHDB:-}" ] ||
+	say "bench: CouchDB is left out, because BENCH_COUCHDB does not give its path" >&2
 python3 tests/bench/inputs.py rows $WORKBOOK_ROWS "$WORK/list.xlsx"
 pg_init
 make_authority
