@@ -21,6 +21,8 @@ struct queries {
 	struct store *store;
 	struct registry *registry;
 	const struct own_log *own;
+
+	struct cached_node *nodes; /* This is NULL until a lookup needs it, and in a view. */
 };
 
 /* A handler writes one packed Reply. */
@@ -50,6 +52,19 @@ bool joined_is_possible(const struct queries *self, const Trac__Request *q);
 struct joining *joined_prepare(struct queries *self, const Trac__Request *q, struct span held);
 struct joining *joined_start(struct joining *j, const Trac__Request *q, joined_done *done,
 			     void *ctx);
+
+/* --- node_cache.c --- */
+
+struct cached_tree {
+	struct cached_node *cache;
+	uint64_t root;
+	struct tree_reader stored;
+};
+
+/* Makes the reader of that checkpoint's tree use the cache, for as long as `t` exists. */
+void node_cache_wrap(struct queries *self, const struct checkpoint *c, struct cached_tree *t,
+		     struct tree_reader *reader);
+void node_cache_clear(struct queries *self);
 
 /* --- lookup.c --- */
 

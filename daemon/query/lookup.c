@@ -20,7 +20,7 @@
  * else is allocated from the arena. */
 struct bundling {
 	struct txn *txn;
-	const struct queries *queries;
+	struct queries *queries;
 	struct arena *arena;      /* NULL until the first allocation */
 	bool failed;              /* no memory, or damage in the store */
 	struct fault fault;       /* reason, unless there was no memory */
@@ -219,12 +219,15 @@ static void add_vouched(struct bundling *b, const struct tree_reader *tree, uint
 static Trac__ProvedLog *add_author(struct bundling *b, const struct position *at, unsigned count)
 {
 	struct log_tree stored;
+	struct cached_tree cached;
 	struct tree_reader tree;
 	struct checkpoint head;
 	Trac__ProvedLog *l = new_log(b, at->log, count, &head);
 	struct proof proof = { .count = 0 };
 	uint64_t end = 0;
 	log_tree(&stored, &tree, b->txn, at->log);
+	if (l && head.size > 0)
+		node_cache_wrap(b->queries, &head, &cached, &tree);
 	if (l)
 		add_end(b, &tree, head.size, l);
 	for (unsigned i = 0; l && i < count && !b->failed; i++) {
@@ -340,18 +343,20 @@ unsigned query_read_log_sizes(const struct queries *self, struct txn *t, struct 
 /* Adds heads whose entries are not all held, to show what the answer may lack. */
 static void add_known(const struct queries *self, struct bundling *b)
 {
-	unsigned count = query_read_log_sizes(self, b->txn, NULL, 0);
-	struct horizon *h = get(b, (count + 1) * sizeof *h);
-	b->bundle.known = get(b, (count + 1) * sizeof *b->bundle.known);
+	const unsigned most = log_last(b->txn);
+	struct horizon *h = get(b, (most + 1) * sizeof *h);
+	b->bundle.known = get(b, (most + 1) * sizeof *b->bundle.known);
 	if (b->failed)
 		return;
-	query_read_log_sizes(self, b->txn, h, count);
+	const unsigned count = query_read_log_sizes(self, b->txn, h, most);
 	for (unsigned i = 0; i < count; i++) {
 		Trac__KnownHead *k;
 		struct log_id id;
 
+		if (h[i].seen <= h[i].held)
+			continue;
 		log_id_of(h[i].origin, &id);
-		if (h[i].seen <= h[i].held || !core_wants(replication_core(self->replication), &id))
+		if (!core_wants(replication_core(self->replication), &id))
 			continue;
 		k = get(b, sizeof *k);
 		if (!k)

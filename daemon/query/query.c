@@ -36,20 +36,22 @@ struct queries *query_create(const struct query_dependencies *d, struct fault *f
 
 void query_destroy(struct queries *self)
 {
+	if (self)
+		node_cache_clear(self);
 	free(self);
 }
 
 struct queries query_view(const struct queries *self, struct ledger *snapshot)
 {
-	struct queries view = *self;
-	view.ledger = snapshot;
-	view.settings = ledger_settings(snapshot);
-	view.own = ledger_own_log(snapshot);
-	/* A read task must not use what belongs to the event loop. */
-	if (snapshot != self->ledger) {
-		view.replication = NULL;
-		view.privatedb = NULL;
-	}
+	const struct queries view = {
+		.runtime = self->runtime,
+		.keys = self->keys,
+		.ledger = snapshot,
+		.settings = ledger_settings(snapshot),
+		.store = self->store,
+		.registry = self->registry,
+		.own = ledger_own_log(snapshot),
+	};
 	return view;
 }
 
