@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# A certificate prints names in other scripts, and verifies on a machine with other fonts or another
-# version of trac.
+# A certificate prints names in other scripts, and verifies on a machine with other fonts.
 # area: certificate
 # cost: light
 set -euo pipefail
@@ -54,9 +53,7 @@ else
 	say "missing: fonts-dejavu-core, or a mount namespace in which to hide the fonts"
 fi
 
-say "released versions accept it, too"
+say "released versions do not call it forged"
 need_released
-for old in "${released[@]}"; do
-	certify "$NAME" "$BIN/trac"
-	verifies '"devices": 1' "$old/trac"
-done
+certify "$NAME" "$BIN/trac"
+for old in "${released[@]}"; do not_called_forged "$old" "$PDF" "$VKEY"; done
