@@ -500,6 +500,8 @@ bool act_choose(struct act *a, struct form *s, const struct act_kind *k)
 	s->may_be_disk = form_may_be_disk(s, kind);
 	if (act_hands_back(k) && fields_set(&s->given, k->field, k->word, &ignored) == 0)
 		form_fill_hand_back(s, &s->given);
+	if (act_is_reset(k))
+		fields_set(&s->given, k->field, k->word, &ignored);
 	if (act_gives_up(k))
 		give_up(s, k);
 	form_choose(s, kind, &a->said);

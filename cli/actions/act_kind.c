@@ -18,14 +18,13 @@
 
 /* In the usual order of work. */
 static const struct act_kind row[] = {
-	{ "received", "received", GROUP_ARRIVAL, N_("Receive"),
-	  ngettext("Received", "Received") },
-	{ "wiped", "data_erased", GROUP_DISKS, N_("Wipe"),
-	  ngettext("Wiped", "Wiped") },
-	{ "tested", "tested", GROUP_WORK, N_("Test"),
-	  ngettext("Tested", "Tested") },
-	{ "repaired", "repaired", GROUP_WORK, N_("Repair"),
-	  ngettext("Repaired", "Repaired") },
+	{ "received", "received", GROUP_ARRIVAL, N_("Receive"), ngettext("Received", "Received") },
+	{ "wiped", "data_erased", GROUP_DISKS, N_("Wipe"), ngettext("Wiped", "Wiped") },
+	{ "reset", "data_erased", GROUP_DISKS, N_("Factory reset"),
+	  ngettext("Reset to factory settings", "Reset to factory settings"), "technique",
+	  "factory_reset" },
+	{ "tested", "tested", GROUP_WORK, N_("Test"), ngettext("Tested", "Tested") },
+	{ "repaired", "repaired", GROUP_WORK, N_("Repair"), ngettext("Repaired", "Repaired") },
 	{ "ready", "refurbished_declared", GROUP_WORK, N_("Declare ready"),
 	  ngettext("Refurbished, ready", "Refurbished, ready") },
 	{ "stored", "stocked", GROUP_WORK, N_("Store"),
@@ -131,6 +130,8 @@ const struct act_kind *act_kind_of(const struct fields *event)
 	const char *kind = fields_value(event, "kind");
 	if (is_hand_back(event))
 		return act_kind_named("handed_back");
+	if (fields_are_reset(event))
+		return act_kind_named("reset");
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		const char *value = row[i].field ? fields_value(event, row[i].field) : NULL;
 		if (!strcmp(row[i].kind, kind)
@@ -148,6 +149,11 @@ bool act_is_gift(const struct act_kind *k)
 bool act_gives_up(const struct act_kind *k)
 {
 	return !strcmp(k->name, "not_coming");
+}
+
+bool act_is_reset(const struct act_kind *k)
+{
+	return !strcmp(k->name, "reset");
 }
 
 bool act_is_edit(const struct act_kind *k)
@@ -256,7 +262,7 @@ bool act_applies(const struct form *s, const struct act_kind *k)
 		return is_expected(known);
 	if (!strcmp(k->name, "unlocked"))
 		return known->locks;
-	if (!is_possible_where_it_is(s, k))
+	if (!is_possible_where_it_is(s, k) || (act_is_reset(k) && !known->is_phone))
 		return false;
 	if (k->group == GROUP_ARRIVAL && is_here(s) && !state_has_left(known->state))
 		return !strcmp(k->name, "refused") && known->state <= STATE_IDENTIFIED;
@@ -299,7 +305,7 @@ static const char *next_of(const struct form *s)
 		return k->is_tested && !k->broken ? "handed_back repaired"
 						  : "repaired tested handed_back";
 	if (act_holds_data(k))
-		return "wiped disk_removed stored";
+		return k->is_phone ? "reset wiped stored" : "wiped disk_removed stored";
 	if (k->decision == TRAC__AUDIT_DECISION__PARTS || k->decision == TRAC__AUDIT_DECISION__WEEE)
 		return "recycled dismantled";
 	if (k->locks)
@@ -430,7 +436,9 @@ enum against act_against(const struct form *s, const struct act_kind *k, struct 
 								      : _("not received yet"));
 	if (act_gives_up(k))
 		return is_expected(&s->known) ? AGAINST_NOTHING
-		       : say(why, AGAINST_MUCH, _("is not expected"));
+					      : say(why, AGAINST_MUCH, _("is not expected"));
+	if (act_is_reset(k) && !s->known.is_phone)
+		return say(why, AGAINST_MUCH, _("is not a phone or a tablet"));
 	if (act_passes_on(k) && !act_is_with_partner(&s->known))
 		return say(why, AGAINST_MUCH, _("is not with a partner"));
 	const struct warnings w = act_warnings(s, k);

@@ -39,6 +39,7 @@ bool act_is_gift(const struct act_kind *k);
 
 /* True if it states that an announced device will not come. */
 bool act_gives_up(const struct act_kind *k);
+bool act_is_reset(const struct act_kind *k);
 bool act_is_edit(const struct act_kind *k);
 /* True if this workshop has the device, or was the last to have it. */
 bool act_can_edit(const struct form *s);

@@ -36,6 +36,8 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
 		return !is_about(step, "price_cents") && !is_about(step, "agreement")
 		       && !fields_value(&form->given, step->field);
+	if (fields_are_reset(&form->given) && !is_about(step, "result") && !is_about(step, "date"))
+		return false;
 	if (is_about(step, "lot"))
 		return form->device_count > 1 && !fields_value(form->always, "lot");
 	if (is_about(step, "agreement"))

@@ -9,6 +9,7 @@
 #include "cli/device/known.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
+#include "proto/device/phone.h"
 #include "proto/device/specs.h"
 #include "proto/device/step.h"
 #include "proto/device/watch.h"
@@ -155,6 +156,7 @@ void form_known_read(struct form_known *k, const struct life *l, const struct pa
 	unsigned doubts = 0;
 	bool refused;
 	k->type = l->type;
+	k->is_phone = life_is_phone(l);
 	k->state = l->state;
 	k->data = l->data;
 	k->in_repair = l->in_repair;

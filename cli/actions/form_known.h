@@ -62,6 +62,7 @@ struct form_known {
 
 	/* These members describe its condition. */
 	Trac__DeviceType type;
+	bool is_phone;                /* see life_is_phone() */
 	bool is_tagged;               /* it has an inventory number */
 	Trac__AuditDecision decision; /* of its last audit */
 	uint32_t broken;              /* the functions that need a repair, as bits */

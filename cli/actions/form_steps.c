@@ -102,7 +102,8 @@ static const struct form_step step[] = {
 				      .value = "low_income", .is_spoken = true,
 	  .help = N_("The network's indicators use this answer. If you are not sure, ask your "
 		     "workshop instead of guessing.") },
-	{ "made_available", "department", N_("In which département?"), .value = NULL },
+	{ "made_available", "department", N_("In which département?"),
+	  .help = N_("Enter 99 if the device goes to a foreign country.") },
 	{ "made_available", "agreement", AGREEMENT, .optional = true },
 	{ "transfer_sent", "recipient", N_("To which workshop? Type its short name"),
 					.value = NULL },

@@ -107,6 +107,7 @@ enum proof_cell {
 #define CELL_ROOM 2000
 struct proof_line {
 	char cell[PROOF_CELLS][CELL_ROOM];
+	char serial[TEXT_MAX + 1], imeis[CELL_ROOM]; /* CELL_SERIAL has both. */
 };
 void proof_line(const struct donor_year *p, const struct donor_device *d, bool french,
 		struct proof_line *out);

@@ -88,7 +88,7 @@ static const char *yes_or_no(bool yes)
 	return yes ? _("yes") : _("no");
 }
 
-/* The last cells of a line say in which totals it counts. */
+/* Three cells of a line say in which totals it counts. */
 static int put_lines(struct book *b, const struct donor_year *p, bool fr)
 {
 	struct proof_line *line = malloc(sizeof *line);
@@ -98,11 +98,13 @@ static int put_lines(struct book *b, const struct donor_year *p, bool fr)
 	for (unsigned i = 0; i < p->count + p->absent; i++) {
 		const struct donor_device *d = &p->device[i];
 		proof_line(p, d, fr, line);
-		book_row(b, (const char *const []){
-			line->cell[CELL_INVENTORY], line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
-			arrival(p, d, day), line->cell[CELL_DISKS], line->cell[CELL_FATE],
-			d->has_disk ? yes_or_no(d->outcome == OUTCOME_ERASED) : "",
-			yes_or_no(d->is_reused), yes_or_no(donor_counts(d)) });
+		book_row(b,
+			 (const char *const[]){
+				 line->cell[CELL_INVENTORY], line->cell[CELL_MODEL], line->serial,
+				 arrival(p, d, day), line->cell[CELL_DISKS], line->cell[CELL_FATE],
+				 d->has_disk ? yes_or_no(d->outcome == OUTCOME_ERASED) : "",
+				 yes_or_no(d->is_reused), yes_or_no(donor_counts(d)),
+				 line->imeis });
 	}
 	free(line);
 	return 0;
@@ -119,6 +121,7 @@ int proof_book(const struct donor_year *p, const struct proof_frame *by, struct 
 		{ _("Came on"), 12, BOOK_DATE }, { _("Disks"), 48, BOOK_TEXT }, { _("Fate"), 44, BOOK_TEXT },
 		{ _("Erased"), 10, BOOK_TEXT }, { _("Reused or ready"), 16, BOOK_TEXT },
 		{ _("Counts for the décret"), 20, BOOK_TEXT },
+		{ "IMEI", 32, BOOK_TEXT },
 		{ NULL, 0, BOOK_TEXT },
 	};
 	struct book *b = book_create(_("Proof of erasure and reuse"), by->made_ms);

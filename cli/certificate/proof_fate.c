@@ -4,6 +4,7 @@
 #include "cli/certificate/proof.h"
 #include "cli/output/lang.h"
 #include "proto/device/here.h"
+#include "proto/event/commune.h"
 #include "proto/event/erases.h"
 #include "proto/event/event.h"
 
@@ -157,8 +158,11 @@ void proof_fate(const struct donor_year *p, const struct donor_device *d, bool f
 	const char *mode = word_label(&trac__mode__descriptor, (int)b->mode, fr);
 	write_format(out, "%s, %s %u", mode ? mode : _("made available"), proof_month(month), year);
 	if (b->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
-		write_format(out, "%s", _(", to an organisation that passes the device on to a "
-					  "user"));
-	if (b->department)
+		write_format(out, "%s",
+			     _(", to an organisation that passes the device on to a "
+			       "user"));
+	if (b->department && !strcmp(b->department, DEPARTMENT_ABROAD))
+		write_format(out, "%s", _(", abroad"));
+	else if (b->department)
 		write_format(out, _(", dept. %s"), b->department);
 }

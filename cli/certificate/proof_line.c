@@ -136,6 +136,17 @@ static void put_inventory(const struct life *l, const struct donor_device *d, st
 		write_format(out, "%s", label ? label : "-");
 }
 
+/* Appends the IMEIs other than `shown`, each after the separator unless it comes first. */
+static void put_imeis(const struct life *l, const char *shown, const char *separator,
+		      struct buffer *out)
+{
+	const char *imei;
+	for (unsigned i = 0; (imei = proof_ident_at(l, TRAC__IDENTIFIER_KIND__IMEI, i)); i++) {
+		if (strcmp(imei, shown) != 0)
+			write_format(out, "%s%s", out->used ? separator : "", imei);
+	}
+}
+
 /* The maker as it was written beside a serial; "": nobody did. */
 static const char *maker_of(const struct life *l)
 {
@@ -308,8 +319,13 @@ void proof_line(const struct donor_year *p, const struct donor_device *d, bool f
 	put_inventory(l, d, &b);
 	line_take(&b, out->cell[CELL_INVENTORY]);
 	/* what the first column has already is not repeated */
-	snprintf(out->cell[CELL_SERIAL], CELL_ROOM, "%s",
+	snprintf(out->serial, sizeof out->serial, "%s",
 		 strcmp(out->cell[CELL_INVENTORY], proof_name(p, d)) ? proof_name(p, d) : "-");
+	write_format(&b, "%s", out->serial);
+	put_imeis(l, out->serial, "\nIMEI ", &b);
+	line_take(&b, out->cell[CELL_SERIAL]);
+	put_imeis(l, "", " ", &b);
+	line_take(&b, out->imeis);
 	put_model(l, d->announced, french, &b);
 	line_take(&b, out->cell[CELL_MODEL]);
 	if (d->trouble & TROUBLE_ABSENT)

@@ -35,7 +35,7 @@
 #define MARK "% tracd shape v1\n"
 /* Which trac wrote a document. Raise the number with every change of a word, here or in cli/fr.po,
  * that a document may have: else trac verify takes an older one for a forgery. */
-#define OURS TRAC_VERSION " words 26"
+#define OURS TRAC_VERSION " words 27"
 /* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */
 #define SHAPE_BYTES_MAX (LOOKUP_LIST_MAX * 4 * (TEXT_MAX + 32) + 4096)
 

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "cli/home/home.h"
+#include "proto/device/here.h"
+#include "proto/device/phone.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 
@@ -94,6 +96,86 @@ bool life_has_other(const struct life *l, Trac__IdentifierKind kind, const char 
 		any |= l->ident[k].kind == kind;
 	}
 	return any && *value;
+}
+
+int known_look_fields(const struct client *c, const struct fields *device, const char *name,
+		      struct view *v, struct fault *f)
+{
+	for (unsigned k = 0; k < device->count; k++) {
+		const struct field *one = &device->at[k];
+		if (strcmp(one->name, "imei") != 0 || one->value == name)
+			continue;
+		const int rc = known_look(c, one->value, v, f);
+		if (rc < 0 || v->lives.count)
+			return rc;
+		view_clear(v);
+		*v = (struct view){ 0 };
+	}
+	return known_look(c, name, v, f);
+}
+
+static bool shares_imei(const struct life *l, const struct fields *device)
+{
+	for (unsigned k = 0; life_imei(l) && k < device->count; k++) {
+		if (!strcmp(device->at[k].name, "imei")
+		    && !life_has_other(l, TRAC__IDENTIFIER_KIND__IMEI, device->at[k].value))
+			return true;
+	}
+	return false;
+}
+
+bool life_is_other_phone(const struct life *l, const struct fields *device)
+{
+	return life_imei(l) && fields_value(device, "imei") && !shares_imei(l, device);
+}
+
+static bool has_serial_of(const struct life *l, const struct fields *device)
+{
+	const char *serial = fields_value(device, "serial"), *maker = fields_value(device, "maker");
+	const struct ident id = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker ? maker : "");
+	for (unsigned k = 0; serial && k < l->ident_count && !l->is_shadowed; k++) {
+		if (ident_same(&l->ident[k], &id))
+			return true;
+	}
+	return false;
+}
+
+const struct life *life_of_fields(const struct lives *all, const struct fields *device,
+				  const char *name)
+{
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		if (!l->is_shadowed && shares_imei(l, device))
+			return l;
+	}
+	if (!fields_value(device, "serial"))
+		return life_meant(all, name);
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		if (has_serial_of(l, device) && !life_is_other_phone(l, device))
+			return l;
+	}
+	return NULL;
+}
+
+int refuse_other_imei(const char *serial, const char *imei, const char *other, struct fault *f)
+{
+	return fault_set(f, FAULT_INPUT, "the serial number %.60s also belongs to a phone with the IMEI %.20s. "
+			 "If %.20s is another phone, accept this item. If one phone has both IMEIs, "
+			 "enter both", serial, other, imei);
+}
+
+int known_check_imei(const struct lives *all, const struct fields *device, struct fault *f)
+{
+	const struct life *other = NULL;
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		if (!has_serial_of(l, device) || life_is_void(l))
+			continue;
+		if (shares_imei(l, device))
+			return 0;
+		other = life_is_other_phone(l, device) ? l : other;
+	}
+	return !other ? 0 : refuse_other_imei(fields_value(device, "serial"),
+					      fields_value(device, "imei"),
+					      life_imei(other)->value, f);
 }
 
 /* --- events --- */

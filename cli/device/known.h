@@ -41,6 +41,20 @@ int devices_alike(struct client *c, struct alike_asked *of, unsigned count, stru
 /* Whether the device has an identifier of that kind, and none that is this one. */
 bool life_has_other(const struct life *l, Trac__IdentifierKind kind, const char *value);
 
+/* The next three take the identifiers of a device from the fields of an event. `name` is the one to
+ * use if there is no serial number, or no known IMEI. */
+int known_look_fields(const struct client *c, const struct fields *device, const char *name,
+		      struct view *v, struct fault *f);
+/* Returns the device, or NULL. Two makers, or two phones, may have the same serial number. */
+const struct life *life_of_fields(const struct lives *all, const struct fields *device,
+				  const char *name);
+/* True if the device and the fields both have IMEIs, and none in common. */
+bool life_is_other_phone(const struct life *l, const struct fields *device);
+/* Refuses a phone whose serial number is known only with other IMEIs. */
+int known_check_imei(const struct lives *all, const struct fields *device, struct fault *f);
+/* Sets that fault, and returns -1. */
+int refuse_other_imei(const char *serial, const char *imei, const char *other, struct fault *f);
+
 /* --- events --- */
 
 /* The next event: of each device, then those about none. *life and *line begin at 0; then

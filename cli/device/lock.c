@@ -17,6 +17,17 @@ void locks_write(unsigned locks, bool french, struct buffer *out)
 	}
 }
 
+int locks_add_fields(unsigned locks, struct fields *event, struct fault *f)
+{
+	int rc = fields_add(event, "kind", "locked", f);
+	for (int lock = 1; rc == 0 && lock <= TRAC__LOCK_TYPE__LOCK_OTHER; lock++) {
+		if (locks >> lock & 1)
+			rc = fields_add(event, "lock",
+					word_of(&trac__lock_type__descriptor, lock, false), f);
+	}
+	return rc;
+}
+
 json_t *locks_json(unsigned locks)
 {
 	json_t *words = json_array();

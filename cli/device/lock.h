@@ -5,10 +5,13 @@
 
 #include <jansson.h>
 
+#include "cli/output/fields.h"
 #include "proto/device/life.h"
 
 /* Appends their names: "Windows Autopilot, firmware password". */
 void locks_write(unsigned locks, bool french, struct buffer *out);
+/* Adds the kind and the locks of the event that records them. */
+int locks_add_fields(unsigned locks, struct fields *event, struct fault *f);
 /* ["autopilot", "firmware_password"] */
 json_t *locks_json(unsigned locks);
 

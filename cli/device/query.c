@@ -228,7 +228,7 @@ static int rank(const struct ident *i)
 	struct alias code;
 	if (ident_is_of_part(i->kind))
 		return -1;
-	if (i->kind == TRAC__IDENTIFIER_KIND__SERIAL)
+	if (i->kind == TRAC__IDENTIFIER_KIND__SERIAL && i->strength != WEAK)
 		return 8 + 2 * i->strength + !alias_read(i->value, &code);
 	if (i->kind == TRAC__IDENTIFIER_KIND__LABEL)
 		return 5 + i->strength;

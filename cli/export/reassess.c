@@ -12,6 +12,7 @@
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
 #include "proto/device/here.h"
+#include "proto/device/phone.h"
 #include "proto/event/commune.h"
 #include "proto/verdict/lost_erasure.h"
 #include "store/home/saved.h"
@@ -32,7 +33,7 @@ static const struct {
 
 struct listing {
 	const char *home;
-	struct rows rows, edits;
+	struct rows rows, edits, phones;
 	unsigned certificates; /* rows that affect the certificate of a donor */
 };
 
@@ -118,12 +119,37 @@ static int print_edits(struct context *c, struct rows *edits, struct fault *f)
 	return rows_print(edits, c->out, f);
 }
 
+static void add_phone(struct rows *r, const struct life *l)
+{
+	const struct ident *serial = life_shared_serial(l), *imei = life_imei(l);
+	if (!serial || !imei || life_is_void(l))
+		return;
+	row_next(r);
+	row_name(r, "device", _("DEVICE"), imei->value);
+	row_name(r, "serial", _("SHARED NUMBER"), serial->value);
+	row_word(r, "state", _("NOW"), life_state_name(l->state),
+		 life_state_label(l->state, r->french));
+	row_word(r, "data", _("DATA"), data_state_name(l->data),
+		 data_state_label(l->data, r->french));
+}
+
+static int print_phones(struct context *c, struct rows *phones, struct fault *f)
+{
+	if (phones->count)
+		wrap_format(c->out, "\n%s\n\n",
+			    _("These phones have the same serial number as another one. Earlier "
+			      "versions counted them as one device, so the wipe of one counted for "
+			      "all. Check each phone by its IMEI, and record what is missing:"));
+	return rows_print(phones, c->out, f);
+}
+
 static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 {
 	const struct lives *all = &row->view->lives;
 	struct listing *list = ctx;
 	(void)f;
 	add_edit(&list->edits, row->life);
+	add_phone(&list->phones, row->life);
 	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
 		const enum lost_erasure cause = cycle_lost_erasure(
 			all, &row->view->parts, (unsigned)(row->life - all->life), cycle);
@@ -141,11 +167,11 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 			dngettext("trac", "%u device no longer counts as erased:\n\n",
 				  "%u devices no longer count as erased:\n\n", count),
 			count);
-	else
+	else if (!list->phones.count)
 		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
 	if (rows_print(&list->rows, c->out, f) < 0)
 		return -1;
-	if (print_edits(c, &list->edits, f) < 0)
+	if (print_edits(c, &list->edits, f) < 0 || print_phones(c, &list->phones, f) < 0)
 		return -1;
 	if (c->quiet)
 		return 0;
@@ -187,22 +213,26 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	home_member(c->home, member);
 	rows_start(&list.rows, c, a);
 	rows_start(&list.edits, c, a);
+	rows_start(&list.phones, c, a);
 	list.rows.keys = "device,donor,donor_name,donor_type,lot,arrived,state,cause";
 	int rc = export_each(c, &choice, false, take_device, &list, f);
 	/* FAULT_ABSENT only means that the workshop has no devices. */
 	if (rc < 0 && f->code != FAULT_ABSENT) {
 		discard_rows(&list.rows);
 		discard_rows(&list.edits);
+		discard_rows(&list.phones);
 		return -1;
 	}
 	if (c->json) {
 		rc = json_print(c->out,
-				json_pack("{s:o, s:o}", "devices", rows_json(&list.rows), "edits",
-					  rows_json(&list.edits)),
+				json_pack("{s:o, s:o, s:o}", "devices", rows_json(&list.rows),
+					  "edits", rows_json(&list.edits), "phones",
+					  rows_json(&list.phones)),
 				f);
 	} else if (given(a, "csv")) {
 		rc = rows_print(&list.rows, c->out, f);
 		discard_rows(&list.edits);
+		discard_rows(&list.phones);
 	} else {
 		rc = print_text(c, &list, f);
 	}
@@ -229,14 +259,16 @@ const struct verb verb_reassess = {
 		"Run\n"
 		"this command after an upgrade, and again after trac import --again. It also lists "
 		"the\n"
-		"corrected serial numbers that may hide a second device.\n\n"
+		"corrected serial numbers that may hide a second device, and the phones that\n"
+		"share a serial number.\n\n"
 		"Example:\n"
 		"  trac reassess --csv >to-correct.csv"),
 	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"
 		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
 		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
 		"   \"not_keeper\", \"disk_moved\" or \"seen_again\"}],\n"
-		" \"edits\": [{\"device\", \"old_serial\", \"state\"}]}",
+		" \"edits\": [{\"device\", \"old_serial\", \"state\"}],\n"
+		" \"phones\": [{\"device\", \"serial\", \"state\", \"data\"}]}",
 	.option = option,
 	.paged = true,
 	.run = run,

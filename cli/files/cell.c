@@ -143,6 +143,10 @@ const char cell_several[] = FAULT_WORDS("two serials in one cell, \"%.100s\": wr
 static int check_identifier(const struct column *c, const char *text, struct fault *f)
 {
 	const int kind = word_value(&trac__identifier_kind__descriptor, c->is.field);
+	char imei[2][IMEI_SIZE], bare[TEXT_MAX + 1];
+	if (kind == TRAC__IDENTIFIER_KIND__SERIAL && ident_imeis(text, imei))
+		return 0;
+	text = ident_unstarred(text, bare);
 	/* dates of a workbook come as 2020-10-12, whatever was typed */
 	if (ident_is_spoilt(c->in_workbook || kind <= 0 ? TRAC__IDENTIFIER_KIND__SERIAL
 						       : (Trac__IdentifierKind)kind, text))
@@ -162,6 +166,18 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 	if (!why)
 		return 0;
 	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", c->is.field, quote_text(text).text, why);
+}
+
+bool cell_identifies(const struct column *c, const char *text)
+{
+	char imei[2][IMEI_SIZE];
+	struct fault ignored;
+	if (ident_imeis(text, imei))
+		return true;
+	if (c->holds != HOLDS_SERIAL)
+		return !ident_of(TRAC__IDENTIFIER_KIND__IMEI, text, "").junk;
+	return !ident_is_phone_placeholder(text, "") && !cell_is_unknown(text) && !cell_is_error(text)
+	       && check_identifier(c, text, &ignored) == 0;
 }
 
 /* --- other forms --- */
@@ -239,6 +255,25 @@ const char *cell_word(const char *field, const char *text)
 			return cell[2];
 	}
 	return text;
+}
+
+enum cell_answer cell_answer(const char *question, const char *text)
+{
+	struct fault ignored;
+	bool yes;
+	if (value_yes("", cell_word("is_set", cell_word(question, text)), &yes, &ignored) < 0)
+		return ANSWER_UNCLEAR;
+	return yes ? ANSWER_YES : ANSWER_NO;
+}
+
+/* Returns the result of a reset, or "" if there was none. */
+static const char *reset_result(const char *text)
+{
+	static const char *const failed[] = { "KO", "échec", "échoué", "raté", "failed", NULL };
+	const enum cell_answer answer = cell_answer("is_reset", text);
+	if (answer != ANSWER_UNCLEAR)
+		return answer == ANSWER_YES ? "success" : "";
+	return is_any(text, failed) ? "failure" : text;
 }
 
 static bool is_type(const char *text)
@@ -335,6 +370,8 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 		return check_identifier(c, text, f) < 0 ? NULL : text;
 	if (c->is.how == HOW_EUROS)
 		return euros(text, room);
+	if (c->is.how == HOW_RESET)
+		return reset_result(text);
 	if (c->is.how == HOW_GIB)
 		return memory(c, text, room);
 	if (c->is.how == HOW_NUMBER)
@@ -388,7 +425,7 @@ void cell_see(struct column *c, const char *text, unsigned line)
 	} else if (c->holds == HOLDS_CENTS) {
 		c->has_cents |= strpbrk(text, ",.") != NULL;
 		c->has_whole |= is_digits(text);
-	} else if (c->holds == HOLDS_SERIAL && is_digits(text)) {
+	} else if (c->holds == HOLDS_SERIAL && is_digits(text) && !luhn_is_valid(text)) {
 		c->keeps_zeros |= *text == '0';
 		if (!c->digits_only++)
 			c->digits_line = line;

@@ -37,6 +37,11 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 /* The word of the field that people write in another way: "Mairie" is local_authority. Returns text
  * if there is none. */
 const char *cell_word(const char *field, const char *text);
+/* Reads a cell that answers a question of conf/data/cells.tsv, such as "is_locked". */
+enum cell_answer { ANSWER_UNCLEAR, ANSWER_NO, ANSWER_YES };
+enum cell_answer cell_answer(const char *question, const char *text);
+/* True if the cell of a column of serial numbers or IMEIs identifies one device. */
+bool cell_identifies(const struct column *c, const char *text);
 /* The SIRET, SIREN or RNA of a donor, without blanks. "": it is none, but may be the name of a
  * person. */
 const char *cell_donor(const char *text, char room[CELL_VALUE_SIZE]);

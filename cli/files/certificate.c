@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cli/files/cell.h"
 #include "cli/files/header.h"
 #include "cli/files/tree.h"
 #include "cli/output/csv.h"
@@ -250,7 +251,10 @@ static void blancco_check_extent(struct report_wipe *e, const json_t *j,
 	const char *type = tree_text(j, "target.type");
 	const uint64_t size = tree_number(j, "target.capacity");
 	const uint64_t cleaned = tree_number(j, "cleaned_sectors");
-	if (strcasecmp(type, "disk") && strcasecmp(type, "drive") && strcasecmp(type, "device"))
+	const bool is_storage = disk->is_of_phone
+		&& (strcasestr(type, "internal") || strcasestr(type, "mobile") || !strcasecmp(type, "flash"));
+	if (!is_storage && strcasecmp(type, "disk") && strcasecmp(type, "drive")
+	    && strcasecmp(type, "device"))
 		certificate_doubt(e, FAULT_WORDS("the wipe did not cover a whole disk; the report "
 						 "says that its target was of the type"), type);
 	/* the margin allows for sizes that were rounded */
@@ -313,8 +317,34 @@ static int blancco_disks(struct report *out, json_t *disks, struct fault *f)
 	return 0;
 }
 
+/* True if a disk of a phone, or the target of an erasure, is a memory card. */
+static bool blancco_is_card(const struct report *out, const json_t *j)
+{
+	const char *type = tree_text(j, "type"), *serial = tree_text(j, "serial");
+	for (unsigned i = 0; *serial && i < out->disk_count; i++) {
+		if (!strcmp(out->disk[i].serial, serial))
+			return true;
+	}
+	return strcasestr(type, "SD") || strcasestr(type, "card") || strcasestr(type, "external");
+}
+
+static unsigned blancco_locks(const json_t *hardware)
+{
+	static const struct { const char *path; Trac__LockType lock; } row[] = {
+		{ "system.find_my_iphone", TRAC__LOCK_TYPE__ACTIVATION_LOCK },
+		{ "system.frp_status", TRAC__LOCK_TYPE__ACTIVATION_LOCK },
+		{ "system.mdm_status", TRAC__LOCK_TYPE__MDM },
+	};
+	unsigned locks = 0;
+	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
+		if (cell_answer("is_locked", tree_text(hardware, row[i].path)) == ANSWER_YES)
+			locks |= 1u << row[i].lock;
+	}
+	return locks;
+}
+
 /* A report of Blancco's eraser for phones describes the phone, not the computer that erased it. The
- * phone's storage cannot be removed and has no serial, so it is named after the phone. */
+ * built-in storage has no serial number, and is added after the memory cards. */
 static int blancco_phone(struct report *out, const json_t *hardware, struct fault *f)
 {
 	static const struct tree_row row[] = {
@@ -322,16 +352,25 @@ static int blancco_phone(struct report *out, const json_t *hardware, struct faul
 		{ "system.imei_two", DEVICE(other_imei), IS(IMEI) }, { 0 }
 	};
 	struct found_device *d = &out->device;
-	struct report_disk storage = { .type = TRAC__MEDIUM_TYPE__FLASH, .capacity_rough = true };
+	struct report_disk storage = { .type = TRAC__MEDIUM_TYPE__FLASH, .capacity_rough = true,
+				       .is_of_phone = true };
+	json_t *one;
 	tree_take(d, hardware, row);
 	if (*tree_text(hardware, "system.market_name"))
 		tree_words(d->model, hardware, "system.market_name");
 	d->type = strcasestr(d->model, "pad") || strcasestr(d->model, "tab")
 		? TRAC__DEVICE_TYPE__TABLET : TRAC__DEVICE_TYPE__SMARTPHONE;
-	const char *lock = tree_text(hardware, "system.find_my_iphone");
-	d->is_locked = !strcasecmp(lock, "Locked") || !strcasecmp(lock, "On");
-	storage.capacity_bytes = tree_number(tree_item(tree_at(hardware, "disks.disk"), 0), "capacity");
-	memcpy(storage.serial, *d->serial ? d->serial : d->imei, sizeof storage.serial);
+	d->locks = blancco_locks(hardware);
+	for (size_t i = 0; (one = tree_item(tree_at(hardware, "disks.disk"), i)); i++) {
+		struct report_disk card = { .kind = "SD", .name = "SD", .model = "SD card",
+					    .capacity_bytes = tree_number(one, "capacity") };
+		const bool is_card = blancco_is_card(out, one);
+		tree_take(&card, one, blancco_disk);
+		if (is_card && !report_add_disk(out, &card, f))
+			return -1;
+		if (!is_card && !storage.capacity_bytes)
+			storage.capacity_bytes = card.capacity_bytes;
+	}
 	return report_add_disk(out, &storage, f) ? 0 : -1;
 }
 
@@ -351,6 +390,9 @@ static int blancco_report(struct report *out, const json_t *data, struct fault *
 		     : blancco_disks(out, tree_at(hardware, "disks.disk"), f) < 0)
 		return -1;
 	for (size_t i = 0; (one = tree_item(wipes, i)); i++) {
+		/* A card is no part of the phone, and its erasure says nothing about the phone. */
+		if (is_phone && blancco_is_card(out, tree_at(one, "target")))
+			continue;
 		const struct report_disk *disk = is_phone ? &out->disk[out->disk_count - 1]
 			: blancco_target(out, one, f);
 		if (blancco_erasure(out, one, disk, log, f) < 0)

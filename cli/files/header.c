@@ -139,6 +139,8 @@ int header_find(struct csv *c, char separator, const struct map *map, struct hea
 		if (header_look(c, *s, map, out, f) < 0)
 			return -1;
 	}
+	/* A row that one of the separators could not divide is no error of the list. */
+	f->code = FAULT_NONE;
 	return 0;
 }
 

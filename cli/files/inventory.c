@@ -428,6 +428,8 @@ static const struct tree_row apple_machine[] = {
 	{ "deviceType", DEVICE(model), 0 }, { "Puce", DEVICE(cpu), 0 },
 	{ "Nom du processeur", DEVICE(cpu), 0 },
 	{ "InternationalMobileEquipmentIdentity", DEVICE(imei), IS(IMEI) },
+	{ "InternationalMobileEquipmentIdentity2", DEVICE(other_imei), IS(IMEI) },
+	{ "IMEI2", DEVICE(other_imei), IS(IMEI) },
 	{ "Hardware UUID", DEVICE(uuid), IS(UUID) }, { "platform_UUID", DEVICE(uuid), IS(UUID) },
 	{ "ProductType", DEVICE(model), 0 }, { "Model Identifier", DEVICE(model), 0 },
 	{ "machine_model", DEVICE(model), 0 }, { "Chip", DEVICE(cpu), 0 },
@@ -435,7 +437,8 @@ static const struct tree_row apple_machine[] = {
 	{ "cpu_type", DEVICE(cpu), 0 }, { 0 }
 };
 
-/* "Activation Lock Status: Enabled", its French form, or "activation_lock_enabled" in JSON. */
+/* "Activation Lock Status: Enabled", its French form, or "activation_lock_enabled" in JSON.
+ * ideviceinfo prints "fm-activation-locked: WUVT", which is "YES" in Base64. */
 static bool apple_is_locked(const json_t *j)
 {
 	const char *key;
@@ -444,7 +447,8 @@ static bool apple_is_locked(const json_t *j)
 		const char *text = json_string_value(value);
 		if (text && strcasestr(key, "activation")
 		    && (strcasestr(key, "lock") || strcasestr(key, "verrouillage")))
-			return strcasestr(text, "enabled") || after(text, "Activ");
+			return strcasestr(text, "enabled") || after(text, "Activ")
+			       || after(text, "WUVT") || after(text, "YES");
 	}
 	return false;
 }
@@ -473,7 +477,7 @@ static int apple_take(struct report *out, const json_t *j, struct fault *f)
 	/* Since the M2, the model identifier ("Mac14,2") no longer contains the product family. */
 	for (size_t i = 0; !d->type && i < sizeof names / sizeof *names; i++)
 		d->type = found_type("", tree_text(j, names[i]));
-	d->is_locked = apple_is_locked(j);
+	d->locks = (unsigned)apple_is_locked(j) << TRAC__LOCK_TYPE__ACTIVATION_LOCK;
 	return 0;
 }
 

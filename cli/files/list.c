@@ -160,7 +160,8 @@ static enum passed list_judge(const struct list *l, const struct column *c, bool
 	if (!known)
 		return PASSED_UNKNOWN;
 	if (!c->is.field[0])
-		return mapped ? PASSED_MAP : c->is.how == HOW_NOTE ? PASSED_NOTE : PASSED_REMARK;
+		return mapped ? PASSED_MAP : c->is.how == HOW_NOTE ? PASSED_NOTE
+			: c->is.how == HOW_LOCK ? PASSED_LOCK : PASSED_REMARK;
 	return !may_repeat(c->is.field) && is_here(l, c->is.field) ? PASSED_TWICE : PASSED_NOT;
 }
 
@@ -374,14 +375,23 @@ void list_settle(struct list *l)
 	const struct kind *k = name ? kind_by_name(name) : NULL;
 	for (unsigned i = 0; k && i < l->columns; i++) {
 		struct column *c = &l->column[i];
+		/* The column "Brand" of an arrival names the maker. */
+		if (!strcmp(c->is.field, "brand") && !cell_rule(k, "brand") && !list_column(l, "maker")
+		    && !list_fixed(l, "maker") && c->filled == c->rows)
+			memcpy(c->is.field, "maker", sizeof "maker");
 		const struct field_rule *rule = cell_rule(k, c->is.field);
 		/* No announcement has these fields, but a workshop plans its work by them. */
 		const bool is_note = k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
 			&& (!strcmp(c->is.field, "cpu") || !strcmp(c->is.field, "memory_bytes"));
+		/* A supplier's word that a phone was reset is not the result of any other event. */
+		if (c->is.how == HOW_RESET && k->tag != TRAC__EVENT__BODY_DATA_ERASED)
+			rule = NULL;
 		if (!c->passed && !is_field_of_all(c->is.field) && !rule)
 			c->passed = is_note ? PASSED_NOTE : PASSED_KIND;
-		if (rule && rule->required)
+		if (rule && rule->required && c->optional_in) {
 			c->optional_in = NULL;
+			c->unread = 0;
+		}
 	}
 	list_find_owner(l);
 	/* lists that say the kind come from programs, and are taken as they are */

@@ -31,6 +31,7 @@ enum passed {
 	PASSED_UNTITLED,
 	PASSED_REMARK,         /* no field of any event: remarks, names, places */
 	PASSED_NOTE,           /* a note on the device: see cli/home/remarks.h */
+	PASSED_LOCK,           /* It gives an event of its own: see cli/import/listing_phone.c. */
 	PASSED_TWICE,          /* another column is that field */
 	PASSED_KIND,           /* events of this kind have no such field */
 	PASSED_SCOPE,          /* the number of an inventory, but not whose */
@@ -131,6 +132,8 @@ int list_next(struct list *l, struct fields *out, struct fault *f);
 int list_again(struct list *l, struct fault *f);
 /* What the current row has in that column, as the list has it; "": nothing. */
 const char *list_text(const struct list *l, unsigned column);
+/* Counts a cell of the current row that cannot be read, and without which the row is recorded. */
+void list_leave_out(const struct list *l, struct column *c, const char *text);
 /* Refuses a list in which two columns have serials that differ, after a first reading: that of a
  * computer and that of its screen are both called "N° de série". */
 int list_check_serials(const struct list *l, struct fault *f);

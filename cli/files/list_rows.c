@@ -266,16 +266,56 @@ static const char *resolve_ditto(struct column *c, const char *text)
 	return text;
 }
 
+void list_leave_out(const struct list *l, struct column *c, const char *text)
+{
+	if (c->unread++)
+		return;
+	c->unread_line = l->line;
+	c->unread_text = quote_text(text);
+}
+
+static bool is_serial_or_imei(const struct column *c)
+{
+	return !c->passed && (!strcmp(c->is.field, "serial") || !strcmp(c->is.field, "imei"));
+}
+
+/* True if another column than `except` has a usable serial number or IMEI. */
+static bool has_other_identifier(const struct list *l, const struct column *except)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		char copy[TEXT_MAX + 1];
+		snprintf(copy, sizeof copy, "%s", list_text(l, i));
+		if (c != except && is_serial_or_imei(c) && cell_identifies(c, cell_text(c, copy)))
+			return true;
+	}
+	return false;
+}
+
+/* An unusable serial number or IMEI is left out if the row has a usable one. Two serial numbers in
+ * one cell are two devices, so that row still waits. */
+static const char *leave_out_identifier(const struct list *l, struct column *c, const char *text,
+					const char *value)
+{
+	if (!*text || (value && c->holds == HOLDS_SERIAL) || !is_serial_or_imei(c)
+	    || cell_is_unknown(text) || cell_identifies(c, text)
+	    || (c->holds == HOLDS_SERIAL && ident_is_several(text)) || !has_other_identifier(l, c))
+		return value;
+	list_leave_out(l, c, text);
+	return "";
+}
+
 /* An optional cell that cannot be read is left out, and counted for its column. */
 static const char *leave_out_unread(const struct list *l, struct column *c, const char *text,
 				    const char *value)
 {
+	if (c->holds == HOLDS_SERIAL || c->holds == HOLDS_IDENTIFIER)
+		return leave_out_identifier(l, c, text, value);
+	if (c->passed == PASSED_LOCK && *text && cell_answer("is_locked", text) == ANSWER_UNCLEAR)
+		list_leave_out(l, c, text);
 	if (!c->optional_in || c->passed || (value && cell_is_accepted(c, value)))
 		return value;
-	if (!c->unread++) {
-		c->unread_line = l->line;
-		c->unread_text = quote_text(text);
-	}
+	list_leave_out(l, c, text);
 	return "";
 }
 

@@ -742,7 +742,8 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 	if (d && strstr(m, " excluded as per "))
 		d->is.is_excluded = true;
 	r->has_enumerated |= after(m, "Automatically enumerated ") != NULL;
-	if (after(m, "Unable to open device")) {
+	/* "Device /dev/sdb not found" is about a disk that was named on the command line. */
+	if (after(m, "Unable to open device") || (after(m, "Device ") && strstr(m, " not found"))) {
 		r->unopened += !d;
 		if (d && !d->listed)
 			d->listed = d->is.is_excluded = true;

@@ -1,6 +1,7 @@
 /* Unpacks the XML files of a workbook with libzip and parses them with Expat. */
 #include "cli/files/package.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <expat.h>
 #include <stdlib.h>
@@ -54,9 +55,29 @@ void package_close(struct package *p)
 	free(p);
 }
 
+static int fold_name(char c)
+{
+	return c == '\\' ? '/' : tolower((unsigned char)c);
+}
+
+/* Some Windows programs separate the folders in an archive with backslashes. Returns the index of
+ * the part, or -1. */
+static zip_int64_t locate(struct package *p, const char *part)
+{
+	const zip_int64_t count = zip_get_num_entries(p->zip, 0);
+	for (zip_int64_t i = 0; i < count; i++) {
+		const char *name = zip_get_name(p->zip, (zip_uint64_t)i, 0), *wanted = part;
+		for (; name && *name && fold_name(*name) == fold_name(*wanted); name++)
+			wanted++;
+		if (name && !*name && !*wanted)
+			return i;
+	}
+	return -1;
+}
+
 bool package_has(struct package *p, const char *part)
 {
-	return zip_name_locate(p->zip, part, ZIP_FL_NOCASE) >= 0;
+	return locate(p, part) >= 0;
 }
 
 static const char *local(const char *name)
@@ -171,10 +192,11 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 		 struct fault *f)
 {
 	struct parse x = { .parser = XML_ParserCreate(NULL), .reader = r, .f = f };
-	zip_file_t *in = zip_fopen(p->zip, part, ZIP_FL_NOCASE);
+	const zip_int64_t index = locate(p, part);
+	zip_file_t *in = index < 0 ? NULL : zip_fopen_index(p->zip, (zip_uint64_t)index, 0);
 	zip_stat_t entry;
 	int rc;
-	if (!in || zip_stat(p->zip, part, ZIP_FL_NOCASE, &entry) < 0)
+	if (!in || zip_stat_index(p->zip, (zip_uint64_t)index, 0, &entry) < 0)
 		rc = fault_set(f, FAULT_INPUT, "cannot read %.100s in the workbook, which is "
 					       "damaged or has a password. Save it again without a "
 					       "password", part);

@@ -9,6 +9,7 @@
 #include "cli/files/tree.h"
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
+#include "proto/ident/ident.h"
 #include "proto/wire/array.h"
 
 static const struct {
@@ -401,6 +402,8 @@ int report_read(enum report_format format, struct span bytes, struct report *out
 		: is_text ? formats[format].read(p.text, out, f)
 		: read_tree(format, p.text, out, f);
 	plain_close(&p);
+	if (*out->device.imei && ident_is_phone_placeholder(out->device.serial, out->device.maker))
+		out->device.serial[0] = '\0';
 	if (rc == 0)
 		rc = storage_settle(out, f);
 	if (rc == 0 && !out->has_device && !out->disk_count && out->unnamed.code)

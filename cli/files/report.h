@@ -66,7 +66,7 @@ struct found_device {
 	char board_serial[FOUND_TEXT], board_maker[FOUND_TEXT];
 	char cpu[FOUND_TEXT];
 	uint64_t memory_bytes;         /* 0: not given */
-	bool is_locked;                /* by an activation lock, which only its owner can remove */
+	unsigned locks;                /* It has the bit 1 << lock for each Trac__LockType. */
 	bool memory_rough;             /* less than the installed memory */
 	Trac__DeviceType type;
 };
@@ -81,6 +81,7 @@ struct report_disk {
 	bool by_usb;                   /* the serial may be that of an adapter */
 	char kind[32];                 /* in the tool's words: "rom", "DVD Writer", "SD" */
 	bool is_removable;             /* according to the tool, which may mean a hot-plug port */
+	bool is_of_phone;              /* It is the built-in storage of the phone of the report. */
 	bool is_boot_drive;            /* the tool's live system was started from it */
 	bool has_listed_members;       /* a RAID volume whose physical disks are listed, too */
 	uint32_t formats;              /* in a machine: a bit for each format that lists it */

@@ -108,10 +108,12 @@ static bool is_listed(const char *title, struct meaning *out)
 		const char *how = cell[CELL_HOW];
 		if (!title_equal(title, cell[CELL_TITLE]))
 			continue;
+		out->lock = *how ? word_value(&trac__lock_type__descriptor, how) : 0;
 		out->how = !strcmp(how, "euros") ? HOW_EUROS : !strcmp(how, "number") ? HOW_NUMBER
 			: !strcmp(how, "gib") ? HOW_GIB : !strcmp(how, "loose") ? HOW_LOOSE
 			: !strcmp(how, "label") ? HOW_LABEL
-			: !strcmp(how, "note") ? HOW_NOTE : HOW_PLAIN;
+			: !strcmp(how, "note") ? HOW_NOTE : !strcmp(how, "reset") ? HOW_RESET
+			: out->lock > 0 ? HOW_LOCK : HOW_PLAIN;
 		snprintf(out->field, sizeof out->field, "%s",
 			 strcmp(cell[CELL_FIELD], "-") ? cell[CELL_FIELD] : "");
 		return true;

@@ -15,11 +15,14 @@ enum how {
 	HOW_LOOSE,        /* another column of that field says it better */
 	HOW_LABEL,        /* free labels, which are types of devices only if some cell is one */
 	HOW_NOTE,         /* kept at the workshop, and in no event */
+	HOW_RESET,        /* Its cells state whether a phone was reset. */
+	HOW_LOCK,         /* Its cells state whether a device has a lock. */
 };
 
 struct meaning {
 	char field[FIELD_NAME_SIZE];  /* a field of an event; "": nothing is recorded of it */
 	enum how how;
+	int lock;                     /* This is the Trac__LockType for HOW_LOCK. */
 	bool exact;                   /* the title is the name of the field, letter by letter */
 };
 

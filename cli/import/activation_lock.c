@@ -1,7 +1,8 @@
-/* Records the activation locks that reports state. */
+/* Records the locks that reports state. */
 #include "cli/import/activation_lock.h"
 
 #include "cli/device/known.h"
+#include "cli/device/lock.h"
 #include "cli/output/clock.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
@@ -14,10 +15,23 @@ static bool is_outdated(struct import *i, const struct import_file *file)
 	struct query k;
 	if (file->state != FILE_KNOWN)
 		return false;
-	const struct life *l = known_device(&i->batch.client, file->found.device.serial, &k);
+	const struct found_device *d = &file->found.device;
+	const struct life *l = known_device(&i->batch.client, *d->imei ? d->imei : d->serial, &k);
 	const bool is_finished = !l || l->state >= STATE_REFURBISHED;
 	query_clear(&k);
 	return is_finished;
+}
+
+static void print_locks(const struct context *c, const struct found_device *d)
+{
+	struct buffer names;
+	buffer_init(&names, TEXT_MAX);
+	locks_write(d->locks, c->french, &names);
+	wrap_format(c->err,
+		    _("%s is locked (%s). The device cannot be reused until its donor removes the "
+		      "lock.\n"),
+		    safe(*d->serial ? d->serial : d->imei), text_end(&names));
+	buffer_clear(&names);
 }
 
 /* The id follows from the report, so importing it again does not restore a released lock. */
@@ -30,7 +44,7 @@ static int record_lock(struct import *i, struct import_file *file, struct fault 
 	struct fields l = { 0 };
 	struct fault ignored;
 	uint8_t id[EVENT_ID_SIZE];
-	int rc = fields_say(&l, f, "kind", "locked", "lock", "activation_lock", NULL);
+	int rc = locks_add_fields(r->device.locks, &l, f);
 	if (rc == 0 && date_field(i, &r->time, file, &l, &ignored) < 0)
 		rc = fields_add(&l, "date", date_text(now_ms, clock_zone(now_ms), false, today), f);
 	if (rc == 0
@@ -40,10 +54,7 @@ static int record_lock(struct import *i, struct import_file *file, struct fault 
 		rc = -1;
 	fields_clear(&l);
 	if (file->recorded > before && !i->c->json && !i->c->quiet)
-		wrap_format(
-			i->c->err, "%s%s%s\n", safe(r->device.serial), _(": "),
-			_("Activation lock is enabled. The device cannot be reused until its donor "
-			  "removes it from their Apple account."));
+		print_locks(i->c, &r->device);
 	return rc;
 }
 
@@ -53,7 +64,7 @@ int activation_locks_record(struct import *i, struct fault *f)
 		struct import_file *file = &i->files.at[k];
 		const struct found_device *d = &file->found.device;
 		const bool is_recorded = file->state == FILE_RECORDED || file->state == FILE_KNOWN;
-		if (is_recorded && d->is_locked && d->serial[0] && !is_outdated(i, file)
+		if (is_recorded && d->locks && (*d->serial || *d->imei) && !is_outdated(i, file)
 		    && record_lock(i, file, f) < 0)
 			return -1;
 	}

@@ -189,9 +189,11 @@ void device_words(const struct found_device *d, char out[200])
 
 int device_fields(const struct found_device *d, struct fields *l, struct fault *f)
 {
+	if (fields_say(l, f, "imei", d->imei, "imei", d->other_imei, NULL) < 0)
+		return -1;
 	if (d->serial[0])
 		return fields_say(l, f, "serial", d->serial, "maker", d->maker, NULL);
-	return fields_say(l, f, "imei", d->imei, "board_serial", d->board_serial, "maker",
+	return fields_say(l, f, "board_serial", d->board_serial, "maker",
 			  d->board_serial[0] ? d->board_maker : "", "uuid", d->uuid, NULL);
 }
 
@@ -261,8 +263,10 @@ int erasure_fields(const struct report_wipe *e, const struct report_disk *disk,
 	if (fields_say(l, f, "kind", "data_erased", NULL) < 0 || medium_fields(disk, l, f) < 0)
 		return -1;
 	/* overwriting is "clear", never "purge", least of all on an SSD; nor is more than that
-	 * proved by the name of a standard */
-	return fields_say(l, f, "level", "clear", "technique",
+	 * proved by the name of a standard. The exception is a phone whose key was destroyed. */
+	const bool is_purge =
+		disk->is_of_phone && e->technique == TRAC__ERASURE_TECHNIQUE__CRYPTO_ERASE;
+	return fields_say(l, f, "level", is_purge ? "purge" : "clear", "technique",
 			  WORD(erasure_technique, e->technique ? e->technique
 			       : TRAC__ERASURE_TECHNIQUE__OVERWRITE),
 			  "tool", e->tool, "tool_version", e->version, "verification",

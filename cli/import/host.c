@@ -11,24 +11,6 @@
 
 #define DAY_MS INT64_C(86400000)
 
-/* Finds the device that the fields identify. Two makers may use the same serial number. */
-static const struct life *find_life(const struct lives *all, const struct fields *device)
-{
-	const char *serial = fields_value(device, "serial");
-	const char *maker = fields_value(device, "maker");
-	if (!serial)
-		return life_meant(all, device_said(device));
-	const struct ident id = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker ? maker : "");
-	for (unsigned n = 0; n < all->count; n++) {
-		for (unsigned k = 0; k < all->life[n].ident_count && !all->life[n].is_shadowed;
-		     k++) {
-			if (ident_same(&all->life[n].ident[k], &id))
-				return &all->life[n];
-		}
-	}
-	return NULL;
-}
-
 /* Sets *life to the device, or to NULL if it is unknown. The caller clears the view. */
 static int look_up(const struct import *i, const struct fields *device, struct view *v,
 		   const struct life **life, struct fault *f)
@@ -37,9 +19,9 @@ static int look_up(const struct import *i, const struct fields *device, struct v
 	*life = NULL;
 	if (!name)
 		return 0;
-	if (known_look(&i->batch.client, name, v, f) < 0)
+	if (known_look_fields(&i->batch.client, device, name, v, f) < 0)
 		return -1;
-	const struct life *found = find_life(&v->lives, device);
+	const struct life *found = life_of_fields(&v->lives, device, name);
 	*life = found && !life_is_void(found) ? found : NULL;
 	return 0;
 }

@@ -192,8 +192,7 @@ static int add_loose(const struct listing *i, const struct fields *l, struct mad
  * what makes no difference. The first release made ids of titles and cells as they stood, and later
  * ones took "Désignation" for the model: rows that they recorded keep those ids.
  */
-static int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id,
-			  struct fault *f)
+int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id, struct fault *f)
 {
 	const char *member = i->import->batch.id_name;
 	id->count = 0;
@@ -206,12 +205,10 @@ static int listing_row_id(const struct listing *i, struct fields *l, struct made
 		return -1;
 	/* earlier versions recorded the errors of formulas and "n.c.", too */
 	const unsigned released = id->released;
-	if (!drop_errors(l))
-		return 0;
-	if (row_id_add(member, NULL, l, id, f) < 0)
+	if (drop_errors(l) && row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
 	id->released = released;
-	return 0;
+	return row_take_imeis(&i->list, l, f);
 }
 
 /* --- rows that cannot be recorded wait, each with its reason and what it says --- */
@@ -231,6 +228,8 @@ static int bad_row_take(struct listing *i, const struct fields *l, const struct 
 	*row = (struct bad_row){ .line = i->list.line, .why = strdup(why->text),
 				 .why_parts = strdup(why->parts), .row = fields_row(l) };
 	/* "HP 5CG8123ABC", or the first value that is there */
+	if (fields_value(l, "imei"))
+		serial = fields_value(l, "imei");
 	if (!serial && !maker && l->count)
 		serial = l->at[0].value;
 	snprintf(row->what, sizeof row->what, "%.40s%s%.50s", maker ? maker : "",
@@ -371,6 +370,10 @@ int row_keep_maker(struct fields *l, struct fault *f)
 {
 	char both[TEXT_MAX + 1];
 	const char *maker = fields_value(l, "maker"), *model = fields_value(l, "model");
+	const struct kind *k = fields_value(l, "kind") ? kind_by_name(fields_value(l, "kind")) : NULL;
+	if (maker && !model && fields_value(l, "imei") && !fields_value(l, "serial") && k
+	    && k->tag != TRAC__EVENT__BODY_IDENTIFIED && cell_rule(k, "model"))
+		return fields_add(l, "model", maker, f);
 	if (!maker || !model || fields_value(l, "serial")
 	    || !strncasecmp(model, maker, strlen(maker))
 	    || (size_t)snprintf(both, sizeof both, "%s %s", maker, model) >= sizeof both)
@@ -453,6 +456,8 @@ static int take_row(struct listing *i, struct fields *l, struct fault *f)
 	struct buffer tried;
 	if (listing_row_id(i, l, &id, f) < 0 || listing_take_sensitivity(i, l, f) < 0)
 		return -1;
+	if (!i->import->dry)
+		listing_remark(i, l);
 	drop_placeholder(l);
 	i->named += !i->import->no_names && row_may_name(l);
 	int rc = given_id_resolve(i->import->dry ? NULL : b, l, &d, &why) < 0
@@ -493,13 +498,13 @@ static int read_rows(struct listing *i, struct fault *f)
 	while (rc == 0) {
 		struct fields l = { 0 };
 		const int got = list_next(&i->list, &l, f);
-		if (got > 0) {
-			if (!i->import->dry)
-				listing_remark(i, &l);
+		if (got > 0 && row_is_not_reset(&i->list, &l)) {
+			i->not_reset++;
+		} else if (got > 0) {
 			rc = take_row(i, &l, f);
 		} else if (got < 0 && f->code == FAULT_INPUT) {
 			const struct fault why = *f;   /* the first reading has told it */
-			rc = bad_row_take(i, &l, &why, f);
+			rc = row_take_imeis(&i->list, &l, f) < 0 ? -1 : bad_row_take(i, &l, &why, f);
 		} else {
 			rc = got < 0 ? -1 : 1;
 		}
@@ -542,7 +547,8 @@ static int take_refused(struct listing *i, struct fault *f)
 		if (rc == 0 && i->list.line == i->late[n].line) {
 			row_make_plain(&l);
 			listing_tell_bad(i, i->bad + 1, &i->late[n].why);
-			rc = bad_row_take(i, &l, &i->late[n++].why, f);
+			rc = row_take_imeis(&i->list, &l, f) < 0 ? -1
+				: bad_row_take(i, &l, &i->late[n++].why, f);
 		}
 		fields_clear(&l);
 	}
@@ -596,7 +602,7 @@ static int listing_record(struct listing *i, struct fault *f)
 	b->refused = NULL;
 	b->check = NULL;
 	b->amounts_checked = false;
-	return rc < 0 ? -1 : take_refused(i, f);
+	return rc < 0 || take_refused(i, f) < 0 ? -1 : listing_record_locks(i, f);
 }
 
 /* --- a list is read twice: first to find out what is in doubt --- */

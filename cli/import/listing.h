@@ -7,6 +7,7 @@
  *	listing_ask.c    what the list does not say, and the person who is there is asked
  *	listing_dates.c  whether the day or the month comes first, when the dates do not show it
  *	listing_known.c  what is known already: lists, rows that waited, the device of a row
+ *	listing_phone.c  the IMEIs, locks and resets of phones
  *	listing_say.c    how the list was understood, for people and programs, and what is in doubt
  */
 #ifndef TRAC_IMPORT_LISTING_H
@@ -61,6 +62,8 @@ struct listing {
 	unsigned unsaid;            /* rows of donors whose data nobody called sensitive or not */
 	unsigned asked, known_rows; /* rows that were looked up, and of which something is known */
 	struct hashtable known_names;  /* with --donor: of rows of which something may be known */
+	struct hashtable recorded_names;   /* These are the same for rows that are recorded. */
+	unsigned locks, not_reset;     /* These count the new locks, and the phones not reset. */
 	unsigned mended, here, back;   /* what became of these */
 	unsigned named;             /* rows whose inventory number may be a name: it stays here */
 	bool corrects;              /* the list is recorded with another donor, who is wrong */
@@ -164,8 +167,24 @@ void old_rows_see(struct listing *i, const struct fields *l);
 int old_rows_done(struct listing *i, struct fault *f);
 void old_rows_clear(struct listing *i);
 
+/* --- phones --- */
+
+/* Gives each IMEI of the row a field of its own, also one in the column of serial numbers, and
+ * drops a serial number beside them that is a placeholder. */
+int row_take_imeis(const struct list *list, struct fields *row, struct fault *f);
+bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
+			const char *maker);
+/* Adds the kind and the technique that follow from a column or a field about factory resets. */
+int listing_imply_reset(struct list *l, struct fault *f);
+/* True if a list of resets states that this phone is still to be reset. */
+bool row_is_not_reset(const struct list *l, const struct fields *row);
+/* Records the locks that the list states, after its rows. */
+int listing_record_locks(struct listing *i, struct fault *f);
+
 /* --- rows --- */
 
+/* Makes the id of a row, and then removes what makes no difference to its event. */
+int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id, struct fault *f);
 /* The maker is recorded beside a serial. Where there is none, the model begins with it. */
 int row_keep_maker(struct fields *l, struct fault *f);
 /* Takes off blanks around values, and writes kinds as the program does. */
@@ -178,6 +197,13 @@ void bad_row_old_hash(const struct listing *i, const struct bad_row *row, struct
 
 /* Shows each column, the field that it is, and its first values. */
 int listing_show(struct listing *i, struct fault *f);
+/* A person should check these before the list is recorded. Further ones replace the last. */
+#define DOUBTS_MAX 8
+struct doubts {
+	unsigned count;
+	struct fault at[DOUBTS_MAX];
+};
+void list_doubts(const struct list *l, struct doubts *out);
 /* Names serials that may have lost zeros in front, and other doubts; once. */
 void listing_warn(struct listing *i);
 /* Tells what was passed over, and warns; once. */

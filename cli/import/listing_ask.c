@@ -58,8 +58,11 @@ static const char *listing_missing(const struct list *l)
 	if (!listing_has(l, "date"))
 		return "date";
 	for (const struct field_rule *r = k ? k->field : NULL; r && r->name; r++) {
-		if (r->required && !listing_has(l, r->name))
-			return r->name;
+		const bool may_be_reset =
+			fields_are_reset(&l->fixed) || list_column(l, "technique");
+		if (r->required && !listing_has(l, r->name)
+		    && !(may_be_reset && reset_implies(r->name)))
+			return strcmp(r->name, "medium") ? r->name : "medium.type";
 	}
 	return NULL;
 }
@@ -625,6 +628,8 @@ int announce_check(const struct listing *i, const struct fields *l, struct fault
  * network; of announced ones each row is one, unless the list counts them itself. */
 static int add_implied(struct listing *i, struct fault *f)
 {
+	if (listing_imply_reset(&i->list, f) < 0)
+		return -1;
 	const struct kind *k = listing_kind(&i->list);
 	if (k && k->tag == TRAC__EVENT__BODY_RECEIVED && listing_has(&i->list, "donor_type"))
 		return listing_fix(&i->list, "origin", "external", f);

@@ -22,6 +22,7 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "proto/device/here.h"
+#include "proto/device/phone.h"
 #include "proto/event/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/tree/digest.h"
@@ -31,6 +32,14 @@
 
 /* Rows for which tracd is asked before one is found to be known. */
 #define ROWS_ASKED_MAX 20
+
+/* Returns the serial number or the IMEI, or with by_tag the inventory number of a row without. */
+static const char *name_of_row(const struct fields *l, bool by_tag)
+{
+	const char *name = fields_value(l, "serial");
+	name = name ? name : fields_value(l, "imei");
+	return name || !by_tag ? name : fields_value(l, "asset_tag");
+}
 
 /* --- the same, from another donor --- */
 
@@ -50,13 +59,10 @@ static bool says_all(const struct fields *l, const Trac__Event *e)
 {
 	const struct kind *k;
 	const ProtobufCMessage *body = event_body(e, &k);
-	const char *maker = fields_value(l, "maker"), *model = fields_value(l, "model"), *brand, *said;
+	const char *model = fields_value(l, "model"), *brand, *said;
 	for (size_t n = 0; n < e->n_device; n++) {
 		const Trac__Identifier *x = e->device[n];
-		const char *own = fields_value(l, word_of(&trac__identifier_kind__descriptor,
-							  (int)x->kind, false));
-		if (!own || !value_same(x->kind, x->value, x->maker ? x->maker : "", own,
-					maker ? maker : ""))
+		if (!row_has_identifier(l, x->kind, x->value, x->maker ? x->maker : ""))
 			return false;
 	}
 	for (unsigned n = 0; n < body->descriptor->n_fields; n++) {
@@ -71,7 +77,7 @@ static bool says_all(const struct fields *l, const Trac__Event *e)
 	event_model(e, &brand, &said);
 	return !e->n_attachment && (!e->operator_ || fields_value(l, "operator"))
 	       && (!e->agreement || fields_value(l, "agreement"))
-	       && (fields_value(l, "serial") || (said && model && model_agrees(said, model)));
+	       && (name_of_row(l, false) || (said && model && model_agrees(said, model)));
 }
 
 static const char *donor_of(const Trac__Event *e)
@@ -143,10 +149,12 @@ static bool is_here(const struct listing *i, const struct fields *l, const struc
 	const struct life_input *at = NULL;
 	for (unsigned n = 0; n < v->lives.count && !at; n++) {
 		const struct life *life = &v->lives.life[n];
-		if (life_is_here(life) && !strcmp(life->holder, i->import->batch.member))
+		if (life_is_here(life) && !strcmp(life->holder, i->import->batch.member)
+		    && !life_is_other_phone(life, l)
+		    && (life_imei(life) || !life_shared_serial(life)))
 			at = life_arrival(life, life->holder);
 	}
-	if (!at || !fields_value(l, "serial") || !k || k->tag != TRAC__EVENT__BODY_RECEIVED
+	if (!at || !name_of_row(l, false) || !k || k->tag != TRAC__EVENT__BODY_RECEIVED
 	    || row_is_of_day(l, at->event))
 		return false;
 	date_text(at->event->time_ms, event_zone(at->event), i->c->french, since);
@@ -155,44 +163,88 @@ static bool is_here(const struct listing *i, const struct fields *l, const struc
 
 /* --- what becomes of the row --- */
 
-static const char *name_of_row(const struct fields *l, bool by_tag)
+/* A phone may be known by any of three identifiers. */
+#define ROW_READINGS_MAX (IDENT_READINGS_MAX + 2)
+
+/* These rows are asked about together. */
+struct asked_rows {
+	unsigned count, values;
+	struct made_id id[ALIKE_ASKED_MAX];
+	uint64_t name[ALIKE_ASKED_MAX];          /* the hash of name_of_row() */
+	struct alike_asked value[ALIKE_ASKED_MAX];
+	unsigned row_of[ALIKE_ASKED_MAX];
+};
+
+static void add_asked(struct asked_rows *a, const struct fields *l, const char *name)
 {
-	const char *serial = fields_value(l, "serial");
-	return serial || !by_tag ? serial : fields_value(l, "asset_tag");
+	char reading[ROW_READINGS_MAX][TEXT_MAX + 1];
+	unsigned readings = ident_readings(name, reading);
+	for (unsigned k = 0; k < l->count && readings < ROW_READINGS_MAX; k++) {
+		if (!strcmp(l->at[k].name, "imei") && l->at[k].value != name)
+			ident_query(l->at[k].value, reading[readings++]);
+	}
+	for (unsigned k = 0; k < readings; k++) {
+		memcpy(a->value[a->values].value, reading[k], sizeof *reading);
+		a->row_of[a->values++] = a->count;
+	}
+	a->name[a->count] = hash_text(name);
+	a->count += readings > 0;
 }
 
-/* Notes of which rows something may be known, by hundreds of them at once: with --donor a list is
- * often imported again, and who asks about each row of a new one waits for 10,000 answers. */
+static int ask_rows(struct listing *i, struct asked_rows *a, struct fault *f)
+{
+	struct client *c = &i->import->batch.client;
+	bool is_recorded[ALIKE_ASKED_MAX], is_full = false;
+	unsigned kept = 0;
+	made_ids_recorded(c, a->id, a->count, is_recorded);
+	for (unsigned k = 0; k < a->count; k++)
+		is_full |= is_recorded[k] && hashtable_add(&i->recorded_names, a->name[k]) < 0;
+	for (unsigned k = 0; k < a->values; k++) {
+		a->value[kept] = a->value[k];
+		a->row_of[kept] = a->row_of[k];
+		kept += !is_recorded[a->row_of[k]];
+	}
+	a->count = a->values = 0;
+	if (kept && devices_alike(c, a->value, kept, f) < 0)
+		return -1;
+	for (unsigned k = 0; k < kept; k++)
+		is_full |= (a->value[k].is_known || a->value[k].has_others)
+			   && hashtable_add(&i->known_names, a->name[a->row_of[k]]) < 0;
+	return is_full ? fault_set(f, FAULT_IO, "no memory") : 0;
+}
+
+/* Notes which rows are recorded, and of which others something may be known, by hundreds at once:
+ * with --donor a list is often imported again, and a lookup for each row takes too long. */
 static int find_known(struct listing *i, struct fault *f)
 {
-	struct alike_asked asked[ALIKE_ASKED_MAX];
-	uint64_t of[ALIKE_ASKED_MAX];
-	char reading[IDENT_READINGS_MAX][TEXT_MAX + 1];
-	unsigned count = 0;
-	int got = 1, rc = list_again(&i->list, f);
-	while (rc == 0 && got != 0) {
+	struct asked_rows *a = calloc(1, sizeof *a);
+	int got = 1, rc = a ? list_again(&i->list, f) : fault_set(f, FAULT_IO, "no memory");
+	while (a && rc == 0 && got != 0) {
 		struct fields l = { 0 };
 		got = list_next(&i->list, &l, f);
 		rc = got < 0 && f->code != FAULT_INPUT ? -1 : 0;
-		row_make_plain(&l);
-		const char *name = got > 0 ? name_of_row(&l, true) : NULL;
-		const unsigned readings = name ? ident_readings(name, reading) : 0;
-		if (rc == 0 && count && (got == 0 || count + readings > ALIKE_ASKED_MAX)) {
-			rc = devices_alike(&i->import->batch.client, asked, count, f);
-			for (unsigned k = 0; rc == 0 && k < count; k++) {
-				if ((asked[k].is_known || asked[k].has_others)
-				    && hashtable_add(&i->known_names, of[k]) < 0)
-					rc = fault_set(f, FAULT_IO, "no memory");
-			}
-			count = 0;
-		}
-		for (unsigned k = 0; k < readings; k++) {
-			memcpy(asked[count].value, reading[k], sizeof *reading);
-			of[count++] = hash_text(name);
-		}
+		if (got > 0)
+			rc = listing_row_id(i, &l, &a->id[a->count], f);
+		if (rc == 0 && got > 0 && name_of_row(&l, true))
+			add_asked(a, &l, name_of_row(&l, true));
+		if (rc == 0 && a->count
+		    && (got == 0 || a->values + ROW_READINGS_MAX > ALIKE_ASKED_MAX))
+			rc = ask_rows(i, a, f);
 		fields_clear(&l);
 	}
+	free(a);
 	return rc;
+}
+
+/* The first rows are looked up, and all others only if one of those has shown something. */
+static bool needs_lookup(const struct listing *i, const char *name)
+{
+	const bool is_sampled = i->known_rows || i->asked < ROWS_ASKED_MAX;
+	if (!*i->import->donor)
+		return is_sampled;
+	return hashtable_find(&i->known_names, hash_text(name)) != HASHTABLE_END
+	       || ((is_sampled || i->import->again)
+		   && hashtable_find(&i->recorded_names, hash_text(name)) != HASHTABLE_END);
 }
 
 /* Looks up what the row names. Empty: nothing is known, or the first rows were not either. */
@@ -200,13 +252,10 @@ static void look(struct listing *i, const struct fields *l, bool by_tag, struct 
 {
 	struct fault ignored;                  /* tracd tells again when the row is sent */
 	const char *name = name_of_row(l, by_tag);
-	if (!name || fields_value(l, "id")
-	    || (!*i->import->donor && !i->known_rows && i->asked >= ROWS_ASKED_MAX)
-	    || (*i->import->donor
-		&& hashtable_find(&i->known_names, hash_text(name)) == HASHTABLE_END))
+	if (!name || fields_value(l, "id") || !needs_lookup(i, name))
 		return;
 	i->asked++;
-	known_look(&i->import->batch.client, name, v, &ignored);
+	known_look_fields(&i->import->batch.client, l, name, v, &ignored);
 }
 
 static int correct(struct listing *i, const uint8_t wrong[EVENT_ID_SIZE],
@@ -321,6 +370,12 @@ void listing_tell_known(const struct listing *i)
 			    _("devices already received on another day, so no new arrival is "
 			      "recorded: %s (if they did arrive again, use --again)\n"),
 			    number_text(i->here, i->c->french, n));
+	if (i->locks)
+		wrap_format(i->c->out, _("devices recorded as locked: %s\n"),
+			    number_text(i->locks, i->c->french, n));
+	if (i->not_reset)
+		wrap_format(i->c->out, _("rows skipped because the device is not reset yet: %s\n"),
+			    number_text(i->not_reset, i->c->french, n));
 	if (i->back)
 		wrap_format(i->c->out, _("rows skipped because their events were undone: %s (to "
 					 "record them again, use --again)\n"),
@@ -347,7 +402,7 @@ static int check_row(struct listing *i, const struct fields *l, struct fault *f)
 						    "the donor that you have just specified. Each "
 						    "device still counts as received once. If you "
 						    "answer no, nothing changes."), f);
-	} else if (other && !fields_value(l, "serial")) {
+	} else if (other && !name_of_row(l, false)) {
 		/* a script that gives serials and --donor has said enough */
 		rc = fault_set(f, FAULT_INPUT,
 			       "these inventory numbers are already recorded for the donor %s. To "
@@ -379,13 +434,14 @@ int listing_check_recorded(struct listing *i, struct fault *f)
 		const int got = list_next(&i->list, &l, f);
 		row_make_plain(&l);
 		if (got > 0)
-			rc = check_row(i, &l, f);
+			rc = row_take_imeis(&i->list, &l, f) < 0 ? -1 : check_row(i, &l, f);
 		fields_clear(&l);
 		if (got == 0)
 			break;
 		if (got < 0 && f->code != FAULT_INPUT)
 			rc = -1;
 	}
+	i->asked = 0;
 	return rc;
 }
 
@@ -401,7 +457,7 @@ const char listed_twice[] = FAULT_WORDS("line %u has the serial %.60s, too, with
 
 struct row_model {
 	unsigned line;
-	char model[48], tag[48];
+	char model[48], tag[48], imei[IMEI_SIZE];
 };
 
 /* One of both rows is false, or the maker gave one serial to several. */
@@ -410,13 +466,17 @@ int listing_compare(struct listing *i, const struct fields *l, struct fault *f)
 	const struct column *c = list_column(&i->list, "model");
 	const char *serial = fields_value(l, "serial"), *tag = fields_value(l, "asset_tag");
 	const char *model = c && !c->is.exact ? fields_value(l, "model") : NULL;
-	if (!serial || (!model && !tag) || i->serials.count == COMPARED_MAX)
+	const char *imei = fields_value(l, "imei");
+	if (!serial || (!model && !tag && !imei) || i->serials.count == COMPARED_MAX)
 		return 0;
 	const struct ident x = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial,
 					fields_value(l, "maker"));
 	const uint64_t hash = hash_text(x.value) ^ hash_text(x.scope);
 	const uint32_t at = hashtable_find(&i->serials, hash);
 	const struct row_model *first = at == HASHTABLE_END ? NULL : &i->row_model[at];
+	if (first && imei && *first->imei
+	    && !row_has_identifier(l, TRAC__IDENTIFIER_KIND__IMEI, first->imei, ""))
+		return refuse_other_imei(serial, imei, first->imei, f);
 	if (first && model && *first->model && !model_agrees(first->model, model))
 		return fault_set(f, FAULT_INPUT, "line %u also has the serial number %.60s, but "
 						 "with the model %.48s instead of %.48s. Check the "
@@ -430,6 +490,8 @@ int listing_compare(struct listing *i, const struct fields *l, struct fault *f)
 		row->line = i->list.line;
 		snprintf(row->model, sizeof row->model, "%.47s", model ? model : "");
 		snprintf(row->tag, sizeof row->tag, "%.47s", tag ? tag : "");
+		snprintf(row->imei, sizeof row->imei, "%.15s",
+			 imei ? ident_of(TRAC__IDENTIFIER_KIND__IMEI, imei, "").value : "");
 		hashtable_add(&i->serials, hash);
 	}
 	return 0;
@@ -439,6 +501,7 @@ void listing_compare_end(struct listing *i)
 {
 	hashtable_clear(&i->serials);
 	hashtable_clear(&i->known_names);
+	hashtable_clear(&i->recorded_names);
 	free(i->row_model);
 	i->row_model = NULL;
 	i->row_models = 0;
@@ -462,6 +525,7 @@ int listing_check_device(const struct listing *i, const struct fields *l, struct
 struct named {
 	unsigned at;                   /* in the batch */
 	char serial[TEXT_MAX + 1], tag[TEXT_MAX + 1];     /* "": it has none */
+	char maker[TEXT_MAX + 1], imei[2][TEXT_MAX + 1];
 };
 
 static void take_names(const struct batch *b, struct named *out)
@@ -470,10 +534,15 @@ static void take_names(const struct batch *b, struct named *out)
 	const size_t start = out->at ? b->end[out->at - 1] : 0;
 	Trac__Event *e = event_open((struct span){ b->bytes.data + start, b->end[out->at] - start },
 				    &ignored);
-	out->serial[0] = out->tag[0] = '\0';
+	out->serial[0] = out->tag[0] = out->maker[0] = out->imei[0][0] = out->imei[1][0] = '\0';
 	for (size_t k = 0; e && k < e->n_device; k++) {
+		if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__SERIAL && e->device[k]->maker)
+			snprintf(out->maker, sizeof out->maker, "%s", e->device[k]->maker);
 		if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__SERIAL)
 			snprintf(out->serial, sizeof out->serial, "%s", e->device[k]->value);
+		else if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__IMEI)
+			snprintf(out->imei[*out->imei[0] != '\0'], sizeof *out->imei, "%s",
+				 e->device[k]->value);
 		else if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG)
 			snprintf(out->tag, sizeof out->tag, "%s", e->device[k]->value);
 	}
@@ -481,12 +550,19 @@ static void take_names(const struct batch *b, struct named *out)
 }
 
 /* Refuses an event whose serial only looks like that of a known device, or is that of one with
- * another inventory number. */
-static void check_one(struct batch *b, const struct named *n, const struct alike_asked *asked,
+ * another inventory number or IMEI. */
+static void check_one(struct batch *b, struct named *n, const struct alike_asked *asked,
 		      const struct lives *known)
 {
 	char alike[TEXT_MAX + 1] = "";
 	struct fault why;
+	struct field field[] = { { "serial", n->serial }, { "maker", n->maker },
+				 { "imei", n->imei[0] }, { "imei", n->imei[1] } };
+	const struct fields phone = { .count = *n->imei[1] ? 4 : 3, .at = field };
+	if (asked->is_known && *n->imei[0] && known_check_imei(known, &phone, &why) < 0) {
+		batch_refuse(b, n->at, &why);
+		return;
+	}
 	if (asked->has_others)
 		device_alike(&b->client, n->serial, alike);
 	if (*alike) {
@@ -526,7 +602,7 @@ int listing_check_alike(void *ctx, struct fault *f)
 		char *known[ALIKE_ASKED_MAX];
 		unsigned knowns = 0;
 		for (unsigned k = 0; k < count; k++) {
-			if (asked[k].is_known && *named[k].tag)
+			if (asked[k].is_known && (*named[k].tag || *named[k].imei[0]))
 				known[knowns++] = named[k].serial;
 		}
 		int rc = knowns ? query_ask_list(&q, b->client.home, known, knowns, f) : 0;
@@ -802,6 +878,10 @@ void old_rows_read(struct listing *i)
 static bool row_agrees(const struct listing *i, const struct old_row *old, const struct fields *l,
 		   bool in_all)
 {
+	const char *imei = fields_value(&old->said, "imei");
+	if (imei && fields_value(l, "imei") && !ident_of(TRAC__IDENTIFIER_KIND__IMEI, imei, "").junk
+	    && !row_has_identifier(l, TRAC__IDENTIFIER_KIND__IMEI, imei, ""))
+		return false;
 	for (unsigned k = 0; k < old->said.count; k++) {
 		const struct field *said = &old->said.at[k];
 		const char *now = fields_value(l, said->name);

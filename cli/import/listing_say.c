@@ -59,6 +59,7 @@ static const char *const passed_text[] = {
 	[PASSED_UNTITLED] = N_("not recorded: no title"),
 	[PASSED_REMARK] = N_("not recorded"),
 	[PASSED_NOTE] = N_("a private note"),
+	[PASSED_LOCK] = N_("a lock, where the cell states one"),
 	[PASSED_TWICE] = N_("not recorded: this column duplicates another column"),
 	[PASSED_KIND] = N_("not recorded: this column does not apply to this kind of event"),
 	[PASSED_SCOPE] = N_("not recorded: the donor who assigned these inventory numbers is "
@@ -155,7 +156,7 @@ static void tell_columns(struct listing *i, enum passed why, const char *label)
 	buffer_init(&titles, 4000);
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
-		if (!c->passed || !c->filled || c->passed == PASSED_NOTE
+		if (!c->passed || !c->filled || c->passed == PASSED_NOTE || c->passed == PASSED_LOCK
 		    || (c->passed == PASSED_KIND) != (why == PASSED_KIND))
 			continue;
 		write_format(&titles, "%s%s", titles.used ? ", " : "",
@@ -168,19 +169,12 @@ static void tell_columns(struct listing *i, enum passed why, const char *label)
 
 /* --- doubts --- */
 
-/* What a person should look at before the list is recorded; further ones replace the last. */
-#define DOUBTS_MAX 8
-struct doubts {
-	unsigned count;
-	struct fault at[DOUBTS_MAX];
-};
-
 static struct fault *next(struct doubts *d)
 {
 	return &d->at[d->count < DOUBTS_MAX ? d->count++ : DOUBTS_MAX - 1];
 }
 
-static void listing_doubts(const struct listing *i, struct doubts *out)
+void list_doubts(const struct list *l, struct doubts *out)
 {
 	/* what several rows often share, which people then merge into one cell. The others look
 	 * empty: what must be there is refused, and this is told */
@@ -190,8 +184,8 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 	struct buffer titles;
 	buffer_init(&titles, 199);
 	out->count = 0;
-	for (unsigned k = 0; k < i->list.columns; k++) {
-		const struct column *c = &i->list.column[k];
+	for (unsigned k = 0; k < l->columns; k++) {
+		const struct column *c = &l->column[k];
 		for (size_t n = 0; n < sizeof shared / sizeof *shared; n++) {
 			if (!c->passed && !c->is.exact && c->filled && c->filled < c->rows
 			    && !strcmp(c->is.field, shared[n]))
@@ -203,22 +197,22 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 			  "empty cells in these columns: %s (if cells are merged, only the first "
 			  "row has the value; copy it into each row)", text_end(&titles));
 	buffer_clear(&titles);
-	if (i->list.hidden)
+	if (l->hidden)
 		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter in the spreadsheet, "
 						  "which are also imported: %u",
-			  i->list.hidden);
-	if (i->list.sheet && i->list.sheet->partly_struck)
+			  l->hidden);
+	if (l->sheet && l->sheet->partly_struck)
 		fault_set(next(out), FAULT_INPUT, "rows with some text that is struck through, which "
 						  "are also imported: %u, the first in row %u",
-			  i->list.sheet->partly_struck, i->list.sheet->partly_struck_row);
-	for (unsigned k = 0; k < i->list.columns; k++) {
-		const struct column *c = &i->list.column[k];
+			  l->sheet->partly_struck, l->sheet->partly_struck_row);
+	for (unsigned k = 0; k < l->columns; k++) {
+		const struct column *c = &l->column[k];
 		if (!c->passed && c->errors)
 			fault_set(next(out), FAULT_INPUT,
 				"formula errors in column %s: %u, the first on line %u. These "
 				"cells are not recorded. Correct them in the spreadsheet",
 				  c->title, c->errors, c->errors_line);
-		if (!c->passed && c->optional_in && c->unread)
+		if ((!c->passed || c->passed == PASSED_LOCK) && c->unread)
 			fault_set(next(out), FAULT_INPUT,
 				"cells that cannot be read in column %s: %u, the first on line %u "
 				"(\"%s\"). Their rows are recorded without this field",
@@ -240,7 +234,7 @@ void listing_warn(struct listing *i)
 	if (i->was_warned || i->c->quiet || i->c->json)
 		return;
 	i->was_warned = true;
-	listing_doubts(i, &d);
+	list_doubts(&i->list, &d);
 	for (unsigned k = 0; k < d.count; k++)
 		wrap_format(i->c->err, "%s%s%s\n", listing_name(i), _(": "),
 			    safe_sentence(lang_fault(&d.at[k], words)));
@@ -287,7 +281,7 @@ static int report_json(struct listing *i, struct fault *f)
 	json_t *j = json_pack("{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "file",
 			      json_path(i->path), "entries", import_entries(i->import),
 			      "rows", (json_int_t)(i->good + i->bad),
-			      "recorded", (json_int_t)(b->recorded - i->mended),
+			      "recorded", (json_int_t)(b->recorded - i->mended - i->locks),
 			      "known_before", (json_int_t)b->known_before,
 			      "repeated", (json_int_t)b->repeated,
 			      "waiting", (json_int_t)i->waiting,
@@ -296,6 +290,7 @@ static int report_json(struct listing *i, struct fault *f)
 			      "here_already", (json_int_t)i->here,
 			      "taken_back", (json_int_t)i->back,
 			      "maybe_names", (json_int_t)i->named);
+	json_object_set_new(j, "locked", json_integer(i->locks));
 	json_object_set(j, "warnings", b->warnings);
 	return json_print(i->c->out, j, f);
 }
@@ -313,7 +308,7 @@ static void report_people(const struct listing *i)
 	}
 	wrap_format(i->c->out, _("%s: rows read: %s, recorded: %s, recorded before: %s\n"),
 				 listing_name(i), number_text(i->good + i->bad, french, n[0]),
-		    number_text(b->recorded - i->mended, french, n[1]),
+		    number_text(b->recorded - i->mended - i->locks, french, n[1]),
 		    number_text(b->known_before, french, n[2]));
 	if (b->repeated) {
 		wrap_format(i->c->out, _("duplicate rows, counted once: %s (if they are different "
@@ -412,7 +407,7 @@ int listing_look(const struct listing *i, struct fault *f)
 			"line", (json_int_t)row->line, "what", json_text(row->what),
 			"why", json_text(row->why), "why_parts", json_text(row->why_parts)));
 	}
-	listing_doubts(i, &d);
+	list_doubts(&i->list, &d);
 	for (unsigned k = 0; k < d.count; k++)
 		json_array_append_new(doubts,
 				      json_pack("{s:o, s:o}", "text", json_text(d.at[k].text),

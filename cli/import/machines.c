@@ -158,6 +158,12 @@ bool device_is_named(const struct found_device *d)
 	return d->serial[0] || d->uuid[0] || d->board_serial[0] || d->imei[0];
 }
 
+static bool has_imei(const struct found_device *d, const char *imei)
+{
+	return value_same(TRAC__IDENTIFIER_KIND__IMEI, d->imei, "", imei, "")
+	       || value_same(TRAC__IDENTIFIER_KIND__IMEI, d->other_imei, "", imei, "");
+}
+
 /* Makers of boards leave the same serial in many, and what is recorded as one device stays so. */
 static bool device_clash(const struct found_device *a, const struct found_device *b)
 {
@@ -170,7 +176,8 @@ static bool device_clash(const struct found_device *a, const struct found_device
 /* Compares the serials; if one is missing, the UUIDs, the IMEIs or the board serials. */
 bool device_same(const struct found_device *a, const struct found_device *b)
 {
-	if (device_clash(a, b))
+	if (device_clash(a, b)
+	    || (a->imei[0] && b->imei[0] && !has_imei(a, b->imei) && !has_imei(a, b->other_imei)))
 		return false;
 	if (a->serial[0] && b->serial[0])
 		return value_same(TRAC__IDENTIFIER_KIND__SERIAL, a->serial, a->maker, b->serial,
@@ -178,7 +185,7 @@ bool device_same(const struct found_device *a, const struct found_device *b)
 	if (a->uuid[0] && b->uuid[0])
 		return value_same(TRAC__IDENTIFIER_KIND__UUID, a->uuid, "", b->uuid, "");
 	if (a->imei[0] && b->imei[0])
-		return value_same(TRAC__IDENTIFIER_KIND__IMEI, a->imei, "", b->imei, "");
+		return true;
 	return value_same(TRAC__IDENTIFIER_KIND__BOARD_SERIAL, a->board_serial, a->board_maker,
 			  b->board_serial, b->board_maker);
 }

@@ -72,8 +72,12 @@ static int known_machine_check(const struct import *i, const struct found_device
 	int rc = known_look(c, named, &v, f);
 	const struct life *l = rc == 0 && d->serial[0] ? life_meant(&v.lives, d->serial) : NULL;
 	const bool is_new = !v.lives.count;
+	struct fields own = { 0 };
+	if (rc == 0 && (rc = device_fields(d, &own, f)) == 0)
+		rc = known_check_imei(&v.lives, &own, f);
+	fields_clear(&own);
 	/* a mainboard that was replaced has another UUID, and another serial of its own */
-	if (l && life_has_other(l, TRAC__IDENTIFIER_KIND__UUID, d->uuid))
+	if (rc == 0 && l && life_has_other(l, TRAC__IDENTIFIER_KIND__UUID, d->uuid))
 		rc = fault_set(f, FAULT_INPUT, "the serial number %.60s is already recorded with a "
 					       "different hardware UUID. If the mainboard was "
 					       "replaced, accept this import. If this is a second "
@@ -304,9 +308,9 @@ static bool group_add(struct group *g, struct fault *f)
 	uint8_t id[EVENT_ID_SIZE];
 	if (!i->files.at[m->file[0]].attached)
 		attach_ahead(i, g->end, f);
-	/* without a serial it is compared with all that are recorded */
+	/* without a serial, or with an IMEI, it is compared with all that are recorded */
 	bool good = i->batch.client.fd >= 0 && !m->clash.text[0] && m->all.device.serial[0]
-		&& m->file_count <= EVENT_ATTACHMENTS_MAX
+		&& !m->all.device.imei[0] && m->file_count <= EVENT_ATTACHMENTS_MAX
 		&& machine_fields(i, m, 0, &l, id, f) == 0 && import_add(i, &l, id, f) == 0;
 	fields_clear(&l);
 	return good;

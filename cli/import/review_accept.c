@@ -545,6 +545,10 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 	/* The answer may be the first event about the machine that the report names. */
 	if (rc == 0 && a->wipe && a->file.found.is_wipe_log)
 		rc = record_other_disks(a, f);
+	/* The successful wipes in a report have waited with the device that it describes. */
+	if (rc == 0 && !a->wipe && a->file.good && !a->file.found.is_wipe_log
+	    && a->file.found.wipe_count)
+		rc = erasures_record(a->i, &a->file, f);
 	if (rc == 0 && (!a->wipe || a->file.found.is_wipe_log))
 		rc = waiting_files_record(a->i, &a->file.found, f);
 	a->item = waiting_number(r, number);                    /* the list may have moved */

@@ -47,6 +47,8 @@ static int check_disk(struct import *i, const struct report *report, const struc
 	int rc = is_named ? disk_holder_ask(i, disk, NULL, &asked, f)
 			  : host_open(i, &report->device, &h, f);
 	const char *device = h.life ? device_said(&h.identity) : device_said(&asked.identity);
+	if (disk->is_of_phone && *report->device.imei)
+		device = report->device.imei;
 	const bool is_known = h.life || asked.is_known;
 	const bool has_data = h.life ? data_is_left(h.life->data) : asked.has_data;
 	const bool is_success = run && !has_failed;
@@ -55,9 +57,10 @@ static int check_disk(struct import *i, const struct report *report, const struc
 	const bool is_left = is_known ? has_data : has_failed || !report->wipe_count;
 	if (rc == 0 && (is_success ? why.code != FAULT_NONE : is_left))
 		add_once(i->unwiped,
-			 json_pack("{s:o, s:o, s:o, s:b, s:o, s:o}", "device", json_text(device),
-				   "disk", json_text(*disk->serial ? disk->serial : disk->name),
-				   "model", json_text(disk->model), "failed", has_failed, "why",
+			 json_pack("{s:o, s:b, s:o, s:o, s:b, s:o, s:o}", "device",
+				   json_text(device), "phone", disk->is_of_phone, "disk",
+				   json_text(*disk->serial ? disk->serial : disk->name), "model",
+				   json_text(disk->model), "failed", has_failed, "why",
 				   json_text(why.text), "why_parts", json_text(why.parts)));
 	fields_clear(&asked.identity);
 	host_close(&h);
@@ -116,7 +119,9 @@ void unwiped_print(const struct import *i)
 		above = device ? device : "";
 		wrap_format(
 			i->c->out,
-			json_is_true(json_object_get(one, "failed"))
+			json_is_true(json_object_get(one, "phone"))
+				? _("  Its built-in storage may still hold data. Reset the device again.\n")
+			: json_is_true(json_object_get(one, "failed"))
 				? _("  The wipe of disk %s did not succeed. Wipe it again, or remove it.\n")
 			: json_is_string(json_object_get(one, "why"))
 				? _("  Disk %s does not count as erased. Wipe it, or remove it.\n")

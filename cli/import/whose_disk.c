@@ -2,6 +2,7 @@
  * Whose is a disk? The only answer of an import; nobody else compares serials. In this order:
  *
  *	two disks have its serial, or a controller made it    a person says what is on the label
+ *	it is the storage of a phone                          that phone
  *	it is built into a received laptop, by the log        that laptop
  *	a machine of this import lists it                     that one
  *	tracd knows its device                                that one
@@ -254,6 +255,8 @@ static bool has_room(const struct report *log)
 
 bool disk_is_own(const struct report *log, const struct report_disk *disk)
 {
+	if (disk->is_of_phone)
+		return device_is_named(&log->device);
 	return log->is_wipe_log && log->device.type == TRAC__DEVICE_TYPE__LAPTOP
 	       && storage_is_part(disk) && has_room(log) && (disk->interface || disk->type)
 	       && device_is_named(&log->device);
@@ -271,6 +274,8 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 	const struct report_disk *known = disk;
 	const char *name = *disk->serial ? disk->serial : *disk->wwn ? disk->wwn : disk->name;
 	bool several;
+	if (disk->is_of_phone && device_is_named(own))
+		return device_fields(own, &out->device, f);
 	const struct machine *m = machine_with(&i->machines, file->folder, disk, &several, &known);
 	if (several)
 		return fault_set(f, FAULT_INPUT, "the inventories of several machines in this "

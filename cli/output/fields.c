@@ -292,6 +292,39 @@ static bool is_own_commune(const struct fields *l, const struct defaults *by)
 		|| (who_is_private(l) && is_same_department(commune, by->commune));
 }
 
+bool fields_are_reset(const struct fields *l)
+{
+	const char *technique = fields_value(l, "technique");
+	return technique && word_value(&trac__erasure_technique__descriptor, technique)
+				    == TRAC__ERASURE_TECHNIQUE__FACTORY_RESET;
+}
+
+static const char *const reset_default[][2] = {
+	{ "medium.type", "flash" }, { "level", "clear" }, { "tool", "settings" },
+	{ "verification", "no_verification" },
+};
+
+bool reset_implies(const char *field)
+{
+	const size_t size = strlen(field);
+	for (size_t i = 0; i < sizeof reset_default / sizeof *reset_default; i++) {
+		if (size == strcspn(reset_default[i][0], ".")
+		    && !strncmp(reset_default[i][0], field, size))
+			return true;
+	}
+	return false;
+}
+
+static int complete_reset(struct draft *d, const struct fields *l, struct fault *f)
+{
+	for (size_t i = 0; i < sizeof reset_default / sizeof *reset_default; i++) {
+		if (!fields_value(l, reset_default[i][0])
+		    && draft_set(d, reset_default[i][0], reset_default[i][1], f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
 static int set_all(struct draft *d, const struct fields *l, const struct defaults *by,
 		   struct fault *f)
 {
@@ -308,6 +341,8 @@ static int set_all(struct draft *d, const struct fields *l, const struct default
 		if (!value || draft_set(d, at->name, value, f) < 0)
 			return -1;
 	}
+	if (fields_are_reset(l) && complete_reset(d, l, f) < 0)
+		return -1;
 	if (who_is_private(l))
 		draft_origin_coarse(d);
 	return set_date(d, l, by, f);

@@ -49,6 +49,10 @@ int fields_check_serial(const char *name, const char *value, struct fault *f);
 int fields_check_new_serial(const char *name, const char *value, struct fault *f);
 /* The first value with that name; NULL: none. */
 const char *fields_value(const struct fields *l, const char *name);
+/* True for a factory reset. fields_event() gives it the fields for which reset_implies() is true,
+ * unless it has them. */
+bool fields_are_reset(const struct fields *l);
+bool reset_implies(const char *field);
 
 /* Whether a person asks for a new one: "new" or "nouveau". */
 bool says_new(const char *typed);

@@ -56,6 +56,7 @@ static const char *next_title(const struct device_page *p, const struct act_kind
 		{ "arrived", N_("Next step: record its arrival") },
 		{ "disk_received", N_("Next step: record its arrival") },
 		{ "wiped", N_("Next step: wipe it") },
+		{ "reset", N_("Next step: reset it") },
 		{ "disk_destroyed", N_("Next step: destroy it") },
 		{ ACT_EDIT, N_("Next step: describe it") },
 		{ "tested", N_("Next step: test it") },

@@ -293,7 +293,8 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 	}
 	if (k->data == DATA_FAILED)
 		ui_note(v, UI_RISK UI_LOUD, _("Wipe failed"),
-			_("Data remain on the disk. Wipe it again, or destroy it."));
+			k->is_phone ? _("Data remain on the device. Reset it again, or destroy it.")
+				    : _("Data remain on the disk. Wipe it again, or destroy it."));
 	if (p->life && act_holds_user_files(k)) {
 		if (p->owner)
 			write_format(text, _("This device belongs to %s, whose files are on it."),

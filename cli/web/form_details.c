@@ -32,7 +32,7 @@ static void write_day(struct visit *v, const struct act_form *f)
 	char today[TIME_TEXT];
 	act_today(f->s, today);
 	/* Whether it was wiped before or after it left matters to its donor. */
-	const bool is_needed = !strcmp(f->kind->name, "wiped")
+	const bool is_needed = !strcmp(f->kind->kind, "data_erased")
 			       && (state == STATE_IN_TRANSFER || state == STATE_DISTRIBUTED
 				   || state >= STATE_WEEE);
 	/* An arrival dated today would void an erasure of an earlier day. */

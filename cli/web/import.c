@@ -223,8 +223,10 @@ static bool is_doubtful(const json_t *column)
 	return *text_in(column, "like") && number_in(column, "filled");
 }
 
-static void ask_missing(struct visit *v, const char *field, const char *donor_type)
+static void ask_missing(struct visit *v, const char *field, const json_t *list)
 {
+	const char *donor_type = text_in(list, "donor_type");
+	const bool may_be_resets = !strcmp(field, "kind") && first_value(list, "result", &(bool){ false });
 	struct form_step s;
 	/* whether they came, or are only announced: nothing is proposed, as a list looks alike in
 	 * both cases. Other events are recorded with trac import */
@@ -234,12 +236,14 @@ static void ask_missing(struct visit *v, const char *field, const char *donor_ty
 			"<option value=\"\"></option>\n", _(s.ask));
 		write_option(v, "received", _("yes"), false);
 		write_option(v, "donation_announced", _("no, only announced"), false);
+		if (may_be_resets)
+			write_option(v, "data_erased", _("they were here already, and we reset them"), false);
 		html(v, "</select></label>\n");
 	}
 	if (!strcmp(field, "kind") || !strcmp(field, "donor_type")) {
 		form_step_about("list", "donor_type", &(struct fields){ 0 }, &s);
-		html(v, "<label>%s <select name=\"donor_type\" required>\n"
-			"<option value=\"\"></option>\n", _(s.ask));
+		html(v, "<label>%s <select name=\"donor_type\"%s>\n"
+			"<option value=\"\"></option>\n", _(s.ask), may_be_resets ? "" : " required");
 		write_words(v, &trac__donor_type__descriptor, donor_type);
 	} else if (form_step_about("list", field, &(struct fields){ 0 }, &s)) {
 		html(v, "<label>%s <input type=\"date\" name=\"date\" required></label>\n", _(s.ask));
@@ -255,7 +259,7 @@ static void ask_all(struct visit *v, const struct drop *d, const json_t *list)
 	size_t k;
 	form_begin(v, d->page, FORM_CARD);
 	json_array_foreach(json_object_get(list, "missing"), k, one)
-		ask_missing(v, json_string_value(one), text_in(list, "donor_type"));
+		ask_missing(v, json_string_value(one), list);
 	json_array_foreach(json_object_get(list, "columns"), k, one) {
 		const char *title = text_in(one, "column"), *like = text_in(one, "like");
 		if (!is_doubtful(one))
@@ -310,6 +314,7 @@ static void show_column(struct visit *v, size_t number, const json_t *column)
 	static const char *const choice[] = {
 		"serial", "maker", "model", "device_type", "imei", "asset_tag", "date", "lot",
 		"donor_type", "origin_commune", "grade", "cpu", "memory_bytes", "price_cents",
+		"in_service_on", "retired_on",
 	};
 	const char *title = text_in(column, "column"), *field = text_in(column, "field");
 	char date[TIME_TEXT];
@@ -768,7 +773,9 @@ static void show_unwiped(struct visit *v, const json_t *j)
 		const char *device = device_link(text_in(one, "device"), "");
 		const char *disk = foreign(text_in(one, "disk"));
 		html(v, "<div class=\"note risk\"><p>");
-		if (*text_in(one, "why"))
+		if (json_is_true(json_object_get(one, "phone")))
+			html(v, _("%s is not erased. Reset it again."), device);
+		else if (*text_in(one, "why"))
 			html(v, _("%s is not erased. Disk %s: %s"), device, disk, said_in(v, one, "why"));
 		else
 			html(v, _("%s is not erased: disk %s still holds data."), device, disk);
@@ -1035,8 +1042,10 @@ static int show_drop(struct visit *v, const struct drop *d)
 	buffer_init(&text, WEB_PAGE_MAX);
 	if (is_chosen) {                       /* it may refuse, and tell why in the JSON */
 		memcpy(argv + 3, target.word, sizeof target.word);
-		verb_text(v, argv, &text, &why);
-		fault_unprefix(&why, "%s");    /* the path, which is ours */
+		if (verb_text(v, argv, &text, &why) == 0)
+			why.code = FAULT_NONE;
+		else
+			fault_unprefix(&why, "%s");    /* the path, which is ours */
 	}
 	json_t *j = text.used ? json_loadb((const char *)text.data, text.used, 0, NULL) : NULL;
 	buffer_clear(&text);

@@ -151,6 +151,39 @@ static void show_item(struct visit *v, json_t *item, const struct fault *why, bo
 	html(v, "</form>\n</details>\n</section>\n");
 }
 
+/* One press answers for all disks of an import of which that is likely (review_likely()). */
+static const struct {
+	const char *answer, *text;
+} guess[] = {
+	{ "own", N_("Record each disk as part of the computer in which it was wiped (disks: %u)") },
+	{ "none", N_("These disks do not belong to any device (%u)") },
+};
+#define GUESSES (sizeof guess / sizeof *guess)
+
+/* Offers one answer for all wipe logs that name their computers, from whichever folder. */
+static void offer_own_disks(struct visit *v)
+{
+	struct waiting r;
+	struct fault ignored;
+	unsigned count = 0, number = 0;
+	const unsigned all = waiting_open(&r, v->web->c->home, false, &ignored) < 0 ? 0 : r.count;
+	for (unsigned i = 0; i < all; i++) {
+		if (!strcmp(review_likely(&r.item[i]), guess->answer) && !count++)
+			number = r.item[i].number;
+	}
+	waiting_close(&r);
+	if (count < 2)
+		return;
+	decision_begin(v, " class=\"card next stack\"", number);
+	form_hidden(v, "everywhere", "1");
+	html(v, "<p>%s</p>\n<div class=\"actions\"><button class=\"primary\" data-records "
+		"name=\"likely\" value=\"%s\">",
+	     _("If each computer wiped its own disks, one answer is enough. If one of them wiped "
+	       "the disks of others, answer those questions first."), guess->answer);
+	html(v, _(guess->text), count);
+	html(v, "</button></div></form>\n");
+}
+
 /* refused: the number of an item whose answer was refused; 0: none. */
 static int show_all(struct visit *v, unsigned refused, const struct fault *why, struct fault *f)
 {
@@ -170,6 +203,7 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 	if (waiting > 1)
 		import_total(v, waiting, _("%s questions about imported items are waiting. Each "
 					   "item is kept, but not recorded, until you answer."));
+	offer_own_disks(v);
 	json_array_foreach(json_object_get(j, "items"), k, item) {
 		const bool is_refused = number_in(item, "number") == refused;
 		if (k < SHOWN_MAX)
@@ -213,15 +247,6 @@ static int record(const struct visit *v, const char *number, struct fault *f)
 	buffer_clear(&words);
 	return rc;
 }
-
-/* One press answers for all disks of an import of which that is likely (review_likely()). */
-static const struct {
-	const char *answer, *text;
-} guess[] = {
-	{ "own", N_("Record each disk as part of the computer in which it was wiped (disks: %u)") },
-	{ "none", N_("These disks do not belong to any device (%u)") },
-};
-#define GUESSES (sizeof guess / sizeof *guess)
 
 /* Whether their files lie in one folder. */
 static bool is_beside(const struct waiting_item *a, const struct waiting_item *b)
@@ -295,7 +320,8 @@ static int record_likely(const struct visit *v, const char *number, const char *
 	for (unsigned i = 0; first && i < r.count; i++) {
 		const struct waiting_item *one = &r.item[i];
 		char which[16], device[TEXT_MAX + 10];
-		if (strcmp(review_likely(one), answer) || !is_beside(first, one))
+		if (strcmp(review_likely(one), answer)
+		    || !(*visit_arg(v, "everywhere") || is_beside(first, one)))
 			continue;
 		snprintf(which, sizeof which, "%u", one->number);
 		snprintf(device, sizeof device, "device=%s", one->likely ? one->likely : "");
@@ -314,7 +340,8 @@ int import_decide(struct visit *v, struct fault *f)
 	if (!v->is_post)
 		return show_all(v, 0, NULL, f);
 	if (*visit_arg(v, "likely"))
-		return record_likely(v, number, visit_arg(v, "likely"), f) < 0 ? -1 : visit_go(v, "/");
+		return record_likely(v, number, visit_arg(v, "likely"), f) < 0 ? -1
+			: visit_go(v, "%s", *visit_arg(v, "everywhere") ? "/import/decide" : "/");
 	if ((*leave ? decide(v, left_out, &why) : record(v, number, &why)) == 0)
 		return visit_go(v, "/import/decide");
 	return show_all(v, (unsigned)strtoul(number, NULL, 10), &why, f);

@@ -445,8 +445,11 @@ void page_directory_csv(const struct page *p, struct facts_directory *d)
 
 void page_template_csv(const struct page *p, const char *path)
 {
-	const char *donation = say(p, "Numéro de série;Marque;Modèle;Type d'appareil",
-				   "Serial number,Manufacturer,Model name,Type");
+	const char *donation = say(p,
+				   "Numéro de série;IMEI;N° d'inventaire;Année de mise en service;"
+				   "Date de réforme;Marque;Modèle;Type d'appareil",
+				   "Serial number,IMEI,Inventory number,Year put in service,"
+				   "Retirement date,Manufacturer,Model name,Type");
 	const char *request =
 		say(p, "Référence;Nom;Prescripteur;Type d'appareil;Public;Commune;Urgent",
 		    "Reference,Name,Prescriber,Device type,Target group,Commune,Urgent");

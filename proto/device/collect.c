@@ -73,7 +73,7 @@ void node_ident(const struct grouping *g, uint32_t node, struct ident *out)
 	assert(size <= TEXT_MAX && scope <= TEXT_MAX);
 	memset(out, 0, sizeof *out);
 	out->kind = (Trac__IdentifierKind)(key[0] - KIND_LETTER);
-	out->strength = g->node[node].strength;
+	out->strength = g->node[node].is_shared ? WEAK : g->node[node].strength;
 	memcpy(out->value, key + 1, size);
 	memcpy(out->scope, tab + 1, scope);
 }

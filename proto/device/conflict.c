@@ -85,27 +85,6 @@ static void agree_in_entry(const struct grouping *g, uint32_t *agree, uint32_t e
 	}
 }
 
-/* IMEIs that occur with the same serial agree: a telephone with two cards. */
-static void agree_by_serial(const struct grouping *g, uint32_t *agree)
-{
-	uint32_t imei = NO_NODE;
-	for (size_t t = 0; t < g->tie_count; t++) {
-		const struct tie *tie = &g->tie[t];
-		if (t == 0 || tie->node != g->tie[t - 1].node)
-			imei = NO_NODE;
-		if (tie->node >= g->node_count || !g->node[tie->node].maker_serial)
-			continue;
-		for (size_t i = g->first[tie->entry]; i < g->first[tie->entry + 1]; i++) {
-			uint32_t node = g->join[i].node;
-			if (!names_anchor(g, i) || !is_imei(&g->node[node]))
-				continue;
-			if (imei == NO_NODE)
-				imei = node;
-			forest_unite(agree, imei, node);
-		}
-	}
-}
-
 /* The same serial under two names of a maker ("HP", "Compaq") agrees. */
 static void agree_by_value(const struct grouping *g, uint32_t *agree)
 {
@@ -125,7 +104,6 @@ static uint32_t *agree_find(const struct grouping *g)
 		forest_unite(agree, g->link[i].low, g->link[i].high);
 	for (uint32_t e = 0; e < g->entry_count; e++)
 		agree_in_entry(g, agree, e);
-	agree_by_serial(g, agree);
 	return agree;
 }
 
@@ -271,7 +249,7 @@ int conflicts_find(struct grouping *g)
 	g->contested = calloc((size_t)g->node_count + g->pair_count + 1, sizeof *g->contested);
 	g->agree = agree_find(g);
 	uint8_t *classes = g->agree ? classes_find(g, g->agree) : NULL;
-	if (!g->contested || !classes) {
+	if (!g->contested || !classes || shared_serials_find(g) < 0) {
 		free(classes);
 		return -1;
 	}

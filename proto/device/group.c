@@ -234,7 +234,10 @@ static void set_roots(struct grouping *g)
 						    : shown_root(g, e);
 		for (size_t i = g->first[e]; i < g->first[e + 1]; i++) {
 			struct join *j = &g->join[i];
-			if (j->how == MENTION_DEVICE && !stands_alone(g, j))
+			const bool is_of_entry = j->how == MENTION_DEVICE
+				|| (j->how == MENTION_ANNOUNCED && g->node[j->node].is_shared
+				    && g->join[g->first[e]].how == MENTION_DEVICE);
+			if (is_of_entry && !stands_alone(g, j))
 				j->root = root;
 			else if (j->met != NO_NODE)
 				j->root = forest_root(g->parent, j->met);

@@ -23,14 +23,14 @@
  *
  * Two identifiers contradict each other if they cannot belong to one device: different serials of
  * makers, different IMEIs, or device types such as computer and telephone. They do not if one entry
- * names both, if a link is in force between them, or, for IMEIs, if both occur with one serial
- * (telephones with two cards).
+ * names both, or if a link is in force between them.
  *
  * An identifier shared by entries that contradict each other is contested: a label that was stuck
  * on two devices, or a pair of values that a maker gave to a whole series. It joins nothing.
  * Entries that name it belong to the device of their other identifiers; entries without others form
- * a device of their own, so that a lookup shows all candidates. A maker's serial is never
- * contested. If a contradiction spans several steps, everything between is contested.
+ * a device of their own, so that a lookup shows all candidates. A maker's serial is contested
+ * only by different IMEIs (shared_serial.c).
+ * If a contradiction spans several steps, everything between is contested.
  *
  * Each stage looks at all entries at once and only at the results of earlier stages, so the order
  * in which entries arrived does not matter.
@@ -62,6 +62,7 @@ struct node {
 	enum strength strength;
 	bool bare_serial;         /* a serial without its maker */
 	bool maker_serial;        /* a serial with its maker */
+	bool is_shared;           /* It is a serial number that several phones have. */
 	bool joins;               /* may tie entries together */
 	bool counted;             /* named by an entry that counts */
 	bool known;               /* named by more than announcements */
@@ -115,6 +116,8 @@ void grouping_clear(struct grouping *g);
 int group_links_find(struct grouping *g);        /* sets links, and joins of their nodes */
 int pairs_find(struct grouping *g);        /* sets pairs and ties */
 int conflicts_find(struct grouping *g);    /* sets contested, agree and classes */
+int shared_serials_find(struct grouping *g);   /* It needs agree, and changes ties. */
+void ties_sort(struct grouping *g);
 int arrivals_find(struct grouping *g);     /* sets join.met */
 /* These need join.root. */
 int members_list(struct grouping *g, struct groups *out);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "proto/device/doubt.h"
+#include "proto/device/phone.h"
 #include "proto/device/same_part.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -117,7 +118,7 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 
 int shelf_init(struct shelf *s, const struct lives *l)
 {
-	*s = (struct shelf){ .rack_count = l->count, .same = l->same };
+	*s = (struct shelf){ .rack_count = l->count, .same = l->same, .lives = l };
 	s->rack = calloc((size_t)l->count + 1, sizeof *s->rack);
 	if (!s->rack)
 		return -1;
@@ -313,13 +314,37 @@ static uint32_t best_fit(const struct shelf *s, uint32_t life, const struct fact
 	return fit_in_list(s, r->taken, r->taken_count == 1, f, named);
 }
 
+/* A phone has one built-in storage, however events describe it. Returns NO_ITEM if none is known
+ * yet, or if the fact is about a further medium. */
+static uint32_t find_built_in(const struct shelf *s, uint32_t life, const struct fact *f)
+{
+	const struct rack *r = &s->rack[life];
+	const bool has_one = r->count == 1
+			     && s->lives->life[life].type == TRAC__DEVICE_TYPE__SMARTPHONE;
+	if (f->kind == FACT_USED || f->kind == FACT_NEW)
+		return NO_ITEM;
+	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next) {
+		const struct item *i = &s->item[at];
+		if ((has_one || !is_named(i)) && i->looks.last != f->event
+		    && i->state != DATA_DESTROYED)
+			return at;
+	}
+	return NO_ITEM;
+}
+
 uint32_t shelf_find(struct shelf *s, uint32_t life, const struct fact *f)
 {
 	struct key k;
 	if (f->kind == FACT_EMPTY || !fact_key(&k, life, f))
 		return NO_ITEM;
+	const bool is_phone = life != IN_STOCK && life_is_phone(&s->lives->life[life]);
+	if (is_phone && k.text[0] == KEY_SERIAL
+	    && phone_names_storage(&s->lives->life[life], k.said))
+		medium_key(&k, life, NULL, NULL);
 	if (k.text[0] == KEY_NAMELESS) {
-		const uint32_t known = best_fit(s, life, f, false);
+		uint32_t known = best_fit(s, life, f, false);
+		if (known == NO_ITEM && is_phone)
+			known = find_built_in(s, life, f);
 		add_number(k.text + 1, s->count, 32);
 		return known == NO_ITEM ? item_make(s, &k) : known;
 	}

@@ -78,6 +78,7 @@ struct rack {
 
 struct shelf {
 	const struct same_parts *same;   /* borrowed */
+	const struct lives *lives;       /* borrowed */
 	uint32_t count, room;
 	struct item *item;         /* owned */
 	struct hashtable by_key;   /* of item */

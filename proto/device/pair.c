@@ -140,7 +140,7 @@ static int compare_ties(const void *left, const void *right)
 	return (a->entry > b->entry) - (a->entry < b->entry);
 }
 
-static void sort_ties(struct grouping *g)
+void ties_sort(struct grouping *g)
 {
 	size_t kept = 0;
 	if (g->tie_count > 0)
@@ -168,7 +168,7 @@ int pairs_find(struct grouping *g)
 		goto out;
 	tie_nodes(g);
 	keep_shared(g, &s);
-	sort_ties(g);
+	ties_sort(g);
 	rc = 0;
 out:
 	free(s.item);

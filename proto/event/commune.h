@@ -11,6 +11,8 @@
 void commune_department(const char *commune, char out[4]);
 /* Whether text is the code of a département: 31, 2A, 974. */
 bool is_department(const char *text);
+/* INSEE uses this code in place of a département for every foreign country. */
+#define DEPARTMENT_ABROAD "99"
 /* Minutes that the clocks of a commune are ahead of UTC at a time, for months and days of figures;
  * otherwise: the result for an unknown place. */
 int commune_zone(const char *commune, int64_t ms, int otherwise);

@@ -5,6 +5,7 @@
 #include "proto/event/draft.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -280,7 +281,11 @@ static int add_identifier(struct draft *d, const char *name, int kind, char *val
 static int add_identifiers(struct draft *d, const char *name, int kind, const char *value,
 			   struct fault *f)
 {
-	char clean[VALUE_TEXT_SIZE];
+	char clean[VALUE_TEXT_SIZE], imei[2][IMEI_SIZE], both[2 * IMEI_SIZE];
+	if (kind == TRAC__IDENTIFIER_KIND__IMEI && ident_imeis(value, imei) == 2) {
+		snprintf(both, sizeof both, "%s,%s", imei[0], imei[1]);
+		value = both;
+	}
 	/* the comma of 1,23457E+12 divides nothing, nor does that of a scanned code */
 	if (strlen(value) <= TEXT_MAX) {
 		if (value_identifier(name, 0, value, clean, f) < 0)

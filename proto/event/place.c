@@ -3,7 +3,10 @@
 #include <string.h>
 
 #include "proto/event/check.h"
+#include "proto/event/commune.h"
+#include "proto/event/reflect.h"
 #include "proto/event/value.h"
+#include "proto/event/words.h"
 #include "proto/ident/data.h"
 
 /* Cells of conf/data/postal.tsv. */
@@ -73,6 +76,8 @@ int value_department(const char *name, const char *text, char out[VALUE_TEXT_SIZ
 {
 	(void)name;
 	(void)f;
+	if (word_is(text, "abroad") || word_is(text, "etranger"))
+		text = DEPARTMENT_ABROAD;
 	if (!squeeze(text, out, VALUE_TEXT_SIZE))
 		return 1;
 	/* a spreadsheet drops the first zero */

@@ -115,7 +115,9 @@ static unsigned where_bits(const struct counting *w, const struct hand_over *h,
 	commune_department(counting_at(w, made)->event->commune, shop);
 	if (!*shop)
 		return 0;
-	return (*d->origin ? DIST_ORIGIN_KNOWN : 0) | (*d->destination ? DIST_GOAL_KNOWN : 0)
+	const char *goal = hand_over_body(w->life, h)->department;
+	const bool is_known = *d->destination || (goal && !strcmp(goal, DEPARTMENT_ABROAD));
+	return (*d->origin ? DIST_ORIGIN_KNOWN : 0) | (is_known ? DIST_GOAL_KNOWN : 0)
 	       | (strcmp(shop, d->origin) ? 0 : DIST_COLLECTED_HERE)
 	       | (strcmp(shop, d->destination) ? 0 : DIST_GIVEN_HERE);
 }

@@ -98,6 +98,15 @@ struct ident ident_owned(const struct ident *id, const char *author);
 /* True if kind and value are equal, and also the scope of serials and labels. An absent scope
  * matches any. */
 bool ident_same(const struct ident *a, const struct ident *b);
+/* Reads one or two valid IMEIs, such as "356938035700195 / 356938035700203". Returns their number,
+ * or 0 if the text contains anything else. */
+#define IMEI_SIZE 16
+unsigned ident_imeis(const char *typed, char out[2][IMEI_SIZE]);
+/* True if a phone's serial number identifies nothing: it is junk, or Android's default. */
+bool ident_is_phone_placeholder(const char *serial, const char *maker);
+/* Copies an identifier without the asterisks that are printed around it under a bar code. Returns
+ * `out`, or the text itself if it has none. */
+const char *ident_unstarred(const char *typed, char out[TEXT_MAX + 1]);
 /* True for an IMEI: 15 digits with a valid Luhn digit. */
 bool luhn_is_valid(const char *digits);
 

@@ -7,7 +7,8 @@
 
 void ident_query(const char *typed, char value[TEXT_MAX + 1])
 {
-	char code[TEXT_MAX + 1], room[CODE_MAX + 1];
+	char code[TEXT_MAX + 1], room[CODE_MAX + 1], bare[TEXT_MAX + 1];
+	typed = ident_unstarred(typed, bare);
 	form_squeeze(code_read(typed, code) ? code : code_serial(code_start(typed), room), value);
 	/* a typed UUID is recognised by its form only */
 	form_uuid(value);
@@ -68,6 +69,10 @@ unsigned ident_readings(const char *typed, char value[IDENT_READINGS_MAX][TEXT_M
 		return 0;
 	if (raw) {                              /* older events have what nobody sees, too */
 		ident_query(raw, other);
+		query_add(&r, other);
+	}
+	if (ident_unstarred(typed, other) != typed) {     /* Older events have the asterisks. */
+		form_squeeze(typed, other);
 		query_add(&r, other);
 	}
 	/* a device may be indexed under the Dell tag or its numeric code */

@@ -275,6 +275,71 @@ const char *ident_form_refusal(Trac__IdentifierKind kind, const char *typed)
 	return NULL;
 }
 
+const char *ident_unstarred(const char *typed, char out[TEXT_MAX + 1])
+{
+	const char *first = skip_spaces(typed), *last = strrchr(first, '*');
+	if (*first != '*' || strchr(first + 1, '*') != last || *skip_spaces(last + 1)
+	    || strlen(first) > TEXT_MAX)
+		return typed;
+	first = skip_spaces(first + 1);
+	while (last > first && last[-1] == ' ')
+		last--;
+	if (last == first)
+		return typed;
+	memmove(out, first, (size_t)(last - first));
+	out[last - first] = '\0';
+	return out;
+}
+
+/* Reads the 15 digits at the beginning of a text, which may be grouped. Returns the rest, or NULL
+ * if they are no IMEI. */
+static const char *read_imei(const char *at, char out[IMEI_SIZE])
+{
+	size_t used = 0;
+	while (*at != '\0' && used < IMEI_SIZE - 1) {
+		if (*at >= '0' && *at <= '9')
+			out[used++] = *at;
+		else if (*at != '-' && space_size(at) == 0)
+			return NULL;
+		at += space_size(at) ? space_size(at) : 1;
+	}
+	out[used] = '\0';
+	return ident_of(TRAC__IDENTIFIER_KIND__IMEI, out, "").junk ? NULL : at;
+}
+
+/* Skips what people write before an IMEI: a separator, and a title such as "IMEI 2:". */
+static const char *skip_to_imei(const char *at)
+{
+	at = skip_spaces(at);
+	at = skip_spaces(at + strspn(at, "/,;|+&-\r\n"));
+	const char *title = skip_word(at, "imei");
+	if (!title)
+		return at;
+	at = skip_spaces(title);
+	if ((*at == '1' || *at == '2') && (*skip_spaces(at + 1) == ':' || at == title)
+	    && !strchr(digit, at[1]))
+		at = skip_spaces(at + 1);
+	return at + (*at == ':');
+}
+
+unsigned ident_imeis(const char *typed, char out[2][IMEI_SIZE])
+{
+	char bare[TEXT_MAX + 1];
+	const char *at = ident_unstarred(typed, bare);
+	unsigned count = 0;
+	while (at && count < 2 && *(at = skip_to_imei(at)))
+		at = read_imei(at, out[count++]);
+	return at && !*skip_spaces(at) ? count : 0;
+}
+
+bool ident_is_phone_placeholder(const char *serial, const char *maker)
+{
+	static const char counting[] = "0123456789ABCDEFGHIJ";
+	const struct ident id = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker);
+	const size_t size = strlen(id.value);
+	return id.junk || (size >= 10 && !strncmp(id.value, counting, size));
+}
+
 const char *ident_typed(Trac__IdentifierKind kind, const char *typed, char out[TEXT_MAX + 1])
 {
 	const bool serial = kind == TRAC__IDENTIFIER_KIND__SERIAL
@@ -282,7 +347,7 @@ const char *ident_typed(Trac__IdentifierKind kind, const char *typed, char out[T
 			    || kind == TRAC__IDENTIFIER_KIND__CHASSIS_SERIAL;
 	char room[CODE_MAX + 1], visible[TEXT_MAX + 1];
 	ident_visible(typed, visible);
-	typed = visible;
+	typed = ident_unstarred(visible, visible);
 	if (code_read(typed, out))
 		return NULL;
 	if (serial)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "proto/device/here.h"
+#include "proto/device/phone.h"
 #include "proto/verdict/donor_match.h"
 
 /* By what a device that never came may be one that came without being announced. */
@@ -161,8 +162,9 @@ static void find_serials(const struct donor_year *p, struct donor_device *d)
 	const struct ident *id = next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, NULL);
 	const struct ident *listed = NULL, *right = life_corrected_serial(l);
 	bool agree = false;
-	d->serial = id;
-	if (!id || !next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, id) || is_absent(d))
+	d->serial = life_shared_serial(l) ? life_imei(l) : id;
+	if (!id || d->serial != id || !next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, id)
+	    || is_absent(d))
 		return;
 	for (d->serial = NULL; id; id = next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, id)) {
 		const bool came = right ? !strcmp(id->value, right->value) : is_said(l, id, false);

@@ -2,6 +2,7 @@
  * The storage media of a device in a cycle, in the terms of the verdicts. The fold has decided what
  * became of their data (proto/device/passage.h); this file only reads the result.
  */
+#include "proto/device/phone.h"
 #include "proto/verdict/verdict_judge.h"
 
 const char *medium_title(const struct medium_fact *m, bool fr)
@@ -25,7 +26,7 @@ void medium_say_unwiped(struct verdict *v, const struct medium_fact *m)
 
 void media_say_unknown(struct verdict *v, Trac__DeviceType type)
 {
-	if (type == TRAC__DEVICE_TYPE__SMARTPHONE || type == TRAC__DEVICE_TYPE__TABLET)
+	if (type_is_phone(type))
 		verdict_say(v, UNDETERMINED, "its erasure is not recorded",
 			    "aucun effacement n'est enregistré");
 	else
@@ -36,9 +37,12 @@ void media_say_unknown(struct verdict *v, Trac__DeviceType type)
 }
 
 /* Overwriting only reaches the sectors that the interface shows, so it is "clear" at most. The same
- * holds for a factory reset and for any erasure that was not verified. */
-static enum wipe erasure_level(const Trac__DataErased *b)
+ * holds for a factory reset and for any erasure that was not verified, unless it has destroyed the
+ * key of a phone, whose storage nobody can read back. */
+static enum wipe erasure_level(const struct life *l, const Trac__DataErased *b)
 {
+	if (phone_is_purged(l, b))
+		return WIPE_PURGE;
 	bool cleared = b->technique == TRAC__ERASURE_TECHNIQUE__OVERWRITE
 		       || b->technique == TRAC__ERASURE_TECHNIQUE__FACTORY_RESET;
 	if (b->level != TRAC__ERASURE_LEVEL__PURGE || cleared || !erasure_is_verified(b))
@@ -53,7 +57,8 @@ bool medium_is_clean(const struct medium_fact *m)
 	return m->gone && m->destination == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
 }
 
-static struct medium_fact describe(const struct passage_disk *d, const struct life_input *left_at)
+static struct medium_fact describe(const struct life *l, const struct passage_disk *d,
+				   const struct life_input *left_at)
 {
 	const Trac__Event *by = d->by ? d->by->input->event : NULL;
 	const Trac__Event *gone = d->gone ? d->gone->event : NULL;
@@ -69,7 +74,8 @@ static struct medium_fact describe(const struct passage_disk *d, const struct li
 	} else if (by) {
 		m.wiped_at = d->by->input;
 		m.doubts = d->by->doubts;
-		m.wipe = d->data == DATA_ERASED ? erasure_level(by->data_erased) : WIPE_DESTROYED;
+		m.wipe = d->data == DATA_ERASED ? erasure_level(l, by->data_erased)
+						: WIPE_DESTROYED;
 		m.verified = !event_is_unverified(by);
 	}
 	return m;
@@ -97,7 +103,7 @@ static void add_disks(const struct judged *j, const struct passage *p, bool is_e
 		if (out->count == JUDGED_MEDIA_MAX)
 			out->overflow = true;
 		else
-			out->item[out->count++] = describe(d, left_at);
+			out->item[out->count++] = describe(j->life, d, left_at);
 	}
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/device/here.h"
+#include "proto/device/phone.h"
 #include "proto/device/specs.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
@@ -192,11 +193,14 @@ static void set_specs(struct held *h, struct specs specs)
 }
 
 /* named: the event at h->named, or NULL. */
-static void set_names(struct held *h, const Trac__Event *named, const Trac__Event *since)
+static void set_names(struct held *h, const struct life *l, const Trac__Event *named,
+		      const Trac__Event *since)
 {
 	char model[TEXT_MAX + 1] = "", folded[NAME_FOLDED_SIZE];
 	const char *device = named && event_device(named) ? event_device(named)
 							  : event_device(since);
+	if (life_shared_serial(l) && life_imei(l))
+		device = life_imei(l)->value;
 	if (named)
 		event_model_name(named, model);
 	name_fold(model, folded);
@@ -258,7 +262,7 @@ static void write_life(const struct source *s, unsigned number, const struct lif
 	h->lot = s->where(s->ctx, life_lot(life));
 	h->donor = s->where(s->ctx, donation);
 	set_specs(h, life_specs(s->lives, s->parts, number));
-	set_names(h, h->named.log ? named->event : NULL, since->event);
+	set_names(h, life, h->named.log ? named->event : NULL, since->event);
 	set_lot(h, life_lot(life));
 	set_donor(h, donation);
 	held_write(h, s->out);

@@ -15,9 +15,10 @@
 /* Version of the rules by which events become devices, lives and figures, and of these bytes. When
  * a change gives other results for the same events, it takes the next number: a store is then
  * folded anew. */
-#define FOLD_RULES 19
-/* The first version that calls a device erased only on positive evidence from its keeper. */
-#define FOLD_RULES_EVIDENCE 18
+#define FOLD_RULES 20
+/* The first version that calls a device erased only on positive evidence from its keeper, and
+ * about that very device. */
+#define FOLD_RULES_EVIDENCE 20
 /* The same, and the version of the rows that each device has (device.h), which other nodes need not
  * share: when it changes, a store is folded anew as well. */
 #define FOLD_ROWS (12 << 16 | FOLD_RULES)

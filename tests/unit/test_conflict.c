@@ -65,9 +65,12 @@ static void contradictions_keep_devices_apart(void **state)
 	assert_int_equal(DEVICES("label=A1 serial=X1234 maker=HP", "label=A1"), 1);
 	assert_int_equal(DEVICES("label=A1 imei=352099001761481", "label=A1 imei=490154203237518"),
 			 2);
-	/* a phone with two SIM cards */
+	/* Two IMEIs are those of one phone only if an event says so. */
 	assert_int_equal(DEVICES("serial=X1234 maker=HP imei=352099001761481",
-				 "serial=X1234 maker=HP imei=490154203237518"), 1);
+				 "serial=X1234 maker=HP imei=490154203237518"), 2);
+	assert_int_equal(DEVICES("serial=X1234 maker=HP imei=352099001761481",
+				 "serial=X1234 maker=HP imei=490154203237518",
+				 "imei=490154203237518,352099001761481"), 1);
 	assert_int_equal(DEVICES("label=A1 imei=352099001761481", "label=A1 imei=490154203237518",
 				 "imei=490154203237518,352099001761481"), 1);
 	/* the contradiction appears only through the second event */

@@ -164,7 +164,7 @@ case_mac_since_m2() {
 }
 case_mac_activation_lock() {
 	says 'events: 2 newly recorded' trac alpha import --date 2026-12-01 "$IN/mac.txt"
-	grep -q 'Activation lock' "$WORK/err" || fail "the import does not warn of the lock"
+	grep -q 'activation lock' "$WORK/err" || fail "the import does not warn of the lock"
 	device FVFTST01Q6L4 '.locks == ["activation_lock"]'
 	exits 0 trac alpha record unlocked serial=FVFTST01Q6L4 maker=Apple date=2026-12-02
 	import --date 2026-12-03 mac.txt

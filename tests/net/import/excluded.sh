@@ -91,4 +91,8 @@ wipe 13 '' "$twin"
 erased 13 false
 wipe 14 '' 'Found /dev/sda,  ATA    , LOGICAL VOLUME,  500 GB, S/N=600508B1001C'
 erased 14 false
+
+say "a disk that nwipe was told to wipe, but did not find, is not erased"
+wipe 15 '' 'Device /dev/sdb not found'
+erased 15 false
 check_all

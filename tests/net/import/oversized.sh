@@ -87,10 +87,11 @@ bounded() {
 }
 
 for file in "$in"/huge.*; do
-	bounded 'limit of 256 MiB' import "$file"
+	[[ $file = *.log ]] && limit=16 || limit=256
+	bounded "limit of $limit MiB" import "$file"
 	bounded 'larger than the limit of 67108864 bytes' verify "$file"
 done
-bounded 'limit is 16777216' import "$in/folder"
+bounded 'limit of 16 MiB' import "$in/folder"
 bounded 'limit of 256 MiB' import - < <(cat "$in/huge.csv")
 bounded 'limit of 256 MiB' proof --devices "$in/huge.csv"
 bounded 'larger than the limit of 67108864 bytes' verify - <"$in/huge.log"

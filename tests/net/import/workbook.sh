@@ -75,6 +75,10 @@ sheet '<c t="inlineStr"><v>5CG8TSTWB4</v><is><t>5CG8TSTWB4</t></is></c>' \
 	'<c t="inlineStr"><is><r><rPr><strike/></rPr><t>5CG8TSTWB5</t></r></is></c>'
 look book.xlsx '.columns[0].values[0] == "5CG8TSTWB4" and [.refused[].line] == [3]'
 
+say "the names of the parts may have backslashes"
+LC_ALL=C sed 's|xl/_rels/|xl\\_rels\\|g; s|xl/|xl\\|g' "$WORK/book.xlsx" >"$WORK/windows.xlsx"
+look windows.xlsx '.columns[0].values[0] == "5CG8TSTWB4"'
+
 say "an .ods is read by the values of its numbers, and its password is named"
 mkdir -p "$WORK/ods/META-INF"
 cat >"$WORK/ods/content.xml" <<-XML

@@ -67,10 +67,13 @@ say "trac import reads the donor's template"
 printf 'kind=received\ndonor_type=company\n' >"$WORK/map"
 for language in 'fr ;' 'en ,'; do
 	page "donation.csv?lang=${language% *}" >"$WORK/list.csv"
-	say "5CG8999${language% *}A,HP,EliteBook 840,laptop" | tr , "${language#* }" >>"$WORK/list.csv"
+	say "5CG8999${language% *}A,,INV-${language% *}-0042,2019,2025-02-20,HP,EliteBook 840,laptop" |
+		tr , "${language#* }" >>"$WORK/list.csv"
 	exits 0 trac alpha import --donor 73282932000074 --map "$WORK/map" --date 2025-03-05 \
 		"$WORK/list.csv" </dev/null
-	shows alpha "5CG8999${language% *}A" received || fail "the list was not imported"
+	assert_json '.devices[0] | any(.identifiers[]; .kind == "asset_tag") and (.events[].body
+		| select(.origin) | .in_service_on and .retired_on)' \
+		trac alpha show --json "5CG8999${language% *}A"
 done
 
 if can_browse; then

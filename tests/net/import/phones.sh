@@ -1,0 +1,119 @@
+#!/usr/bin/env bash
+# An IMEI identifies a phone, and the wipe of one phone never counts for another.
+# rooms: cli/import cli/files cli/device/known proto/device/shared_serial proto/device/phone
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/import/phones.bash
+. tests/net/import/phones.bash
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+printf 'kind=received\ndonor_type=company\n' >"$WORK/map"
+receive() { trac alpha import --map "$WORK/map" --date "${DAY:-2025-03-03}" "$@" </dev/null; }
+report() {
+	blancco "$@" >"$WORK/report.xml"
+	trac alpha import "$WORK/report.xml" </dev/null
+}
+accept_all() {
+	local number
+	for number in $(trac alpha review --json | jq '.items[].number'); do
+		trac alpha review -q --accept "$number" </dev/null
+	done
+}
+in_stock() { assert_json ".devices | length == $1" trac alpha stock --json; }
+
+say "IMEIs are read wherever people put them"
+cat >"$WORK/list.csv" <<EOF
+N° de série;IMEI;Brand;Type;iCloud;MDM
+0123456789ABCDEF;$(imei 1);Wiko;Portable;OFF;
+0123456789ABCDEF;$(imei 2);Wiko;Smartphones;;
+unknown;$(imei 3) / $(imei 4);Samsung;GSM;non;non
+$(imei 5);;Apple;iPhone;ON;oui
+*F4GTST806N72*;356938035700105;Apple;iPhone;peut-être;
+étiquette arrachée;$(imei 7);Apple;iPhone;;
+EOF
+says "recorded: 6," receive --sensitivity personal_data --donor 21310395500018 "$WORK/list.csv"
+for text in 'column IMEI: 1' 'column iCloud: 1' 'locked: 1'; do
+	grep -q "$text" "$WORK"/{out,err} || fail "the summary lacks: $text"
+done
+assert_json '[.devices[].type] == [range(6) | "smartphone"]' trac alpha stock --json
+says "$(imei 3)" trac alpha show --detail "$(imei 4)"
+data_is alpha F4GTST806N72 unknown
+assert_json '.devices[0].locks == ["mdm", "activation_lock"]' trac alpha show --json "$(imei 5)"
+
+say "a reset is one field, and a repeated import changes nothing"
+trac alpha record -q unlocked "imei=$(imei 5)" date=2025-03-04
+{
+	echo 'IMEI;Réinitialisé;Date'
+	printf '%s;%s;05/03/2025\n' "$(imei 1)" oui "$(imei 2)" non "$(imei 4)" échec "$(imei 5)" x
+} >"$WORK/resets.csv"
+says "not reset yet: 1" trac alpha import "$WORK/resets.csv" </dev/null
+DAY=2025-03-08 says "already received on another day" receive --donor 21310395500018 "$WORK/list.csv"
+data_is alpha "$(imei 1)" erased
+data_is alpha "$(imei 2)" unknown
+data_is alpha "$(imei 3)" failed
+assert_json '.devices[0].locks == []' trac alpha show --json "$(imei 5)"
+says "reset it" trac alpha show "$(imei 2)"
+
+say "a phone has one storage, and its SD card is not that storage"
+says "memory card" report Successful "Internal memory" "imei=$(imei 4)" serial=R58TST804AB \
+	manufacturer=Samsung
+data_is alpha "$(imei 3)" erased
+report Successful "SD card" "imei=$(imei 2)" mdm_status=Locked >/dev/null 2>&1
+data_is alpha "$(imei 2)" to_erase
+assert_json '.devices[0].locks == ["mdm"]' trac alpha show --json "$(imei 2)"
+trac alpha record -q data_erased "imei=$(imei 2)" medium.type=emmc "medium.serial=IMEI:$(imei 2)" \
+	technique=factory_reset result=success date=2025-03-11
+data_is alpha "$(imei 2)" erased
+in_stock 6
+
+say "only the destruction of a key purges a phone"
+purge_is() {
+	assert_json "[.devices[].verdicts[] | select(.rule == \"donor_erasure\").verdict] == [\"$2\"]" \
+		trac alpha show --json "$(imei "$1")"
+}
+purge_is 1 false
+purge_is 5 true
+STANDARD="Cryptographic erasure" report Successful device "imei=$(imei 1)" >/dev/null
+purge_is 1 true
+
+say "the certificate has the IMEIs of a phone with a serial number"
+trac alpha certificate --donor 21310395500018 --year 2025 --here -o "$WORK/papers" \
+	</dev/null >/dev/null
+says "$(imei 4)" pdftotext "$WORK"/papers/*.pdf -
+
+say "phones with one serial number wait, and stay apart"
+printf 'N° de série;IMEI;Marque;Type\n' >"$WORK/twins.csv"
+printf 'LGC55501;%s;Logicom;Smartphone\n' "$(imei 11)" "$(imei 12)" >>"$WORK/twins.csv"
+refused 65 "also belongs to a phone" receive "$WORK/twins.csv"
+trac alpha record -q reset LGC55501 result=success date=2025-03-05
+sed "s/$(imei 11)/$(imei 13)/; \$d" "$WORK/twins.csv" >"$WORK/third.csv"
+refused 65 "also belongs to a phone" receive "$WORK/third.csv"
+accept_all
+in_stock 9
+assert_json "any(.devices[]; .device == \"$(imei 12)\")" trac alpha stock --json
+data_is alpha "$(imei 11)" erased
+data_is alpha "$(imei 12)" unknown
+twin() { report "$1" device "imei=$(imei "$2")" serial=LGC55501 manufacturer=Logicom; }
+says "Reset the device again" twin Failed 12
+DAY=2025-03-11 exits 0 twin Successful 13
+DAY=2025-03-12 exits 65 twin Successful 14
+grep -q "also belongs to a phone" "$WORK/out" || fail "no reason is given: $(cat "$WORK/out")"
+data_is alpha "$(imei 12)" failed
+data_is alpha "$(imei 13)" erased
+accept_all
+assert_json '[.phones[].data] | sort == ["erased", "erased", "erased", "failed"]' \
+	trac alpha reassess --json
+
+say "a delivery note has the IMEI"
+trac alpha delivery --pdf "$WORK/note.pdf" F4GTST806N72 R58TST804AB </dev/null >/dev/null
+says "$(imei 4)" pdftotext "$WORK/note.pdf" -
+
+say "a sale abroad"
+trac alpha record -q made_available "imei=$(imei 13)" mode=market_sale price_cents=8000 \
+	recipient_type=final_user public=not_known department=étranger
+says "department: 99" trac alpha household "$(imei 13)"
+check_all
