@@ -639,6 +639,8 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	r->device = o->named ? event_device(o->named) : NULL;
 	if (!r->device && o->since)
 		r->device = event_device(o->since);
+	if (luhn_is_valid(h->serial)) /* Phones that share a serial number are named by IMEI. */
+		r->device = memcpy(o->disk, h->serial, IMEI_SIZE);
 	if (*h->disk)
 		r->device = memcpy(o->disk, h->disk, sizeof o->disk);
 }
