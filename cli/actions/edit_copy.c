@@ -24,6 +24,7 @@ struct copy {
 		Trac__DonationAnnounced announced;
 		Trac__Received received;
 		Trac__Identified identified;
+		Trac__MadeAvailable hand_over;
 	} body;
 };
 
@@ -116,6 +117,11 @@ static void make_copy(struct copy *c, const Trac__Event *original, const struct 
 	} else if (kind_movement(kind_by_tag(e->body_case)) == MOVEMENT_ARRIVAL) {
 		/* The copy is logged later, but must precede the events that share its time. */
 		e->recorded_ms--;
+	}
+	if (a->need && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+		c->body.hand_over = *e->made_available;
+		c->body.hand_over.need = (char *)a->need;
+		e->made_available = &c->body.hand_over;
 	}
 	if (a->in_service_on)
 		set_service_date(c, (char *)a->in_service_on);

@@ -11,6 +11,7 @@ struct amendment {
 	const struct move *move; /* With it, the copy is about `serial`. */
 	const char *serial, *maker;
 	const char *in_service_on, *agreement;
+	const char *need; /* This is the request that a hand-over has met. */
 	/* An arrival was filled in from the first announcement, and belongs to the second. */
 	const Trac__Event *wrong_announcement, *right_announcement;
 };

@@ -7,6 +7,8 @@
 
 /* The reason for closing a request that should not have been recorded. */
 #define REQUEST_MISTAKE "mistake"
+/* The reason for closing a request whose hand-over did not name it. */
+#define REQUEST_SERVED "served"
 
 /* By enum request_state. */
 extern const struct request_state_name {
@@ -31,6 +33,22 @@ int request_read(struct recording *r, const struct fields *fields, struct reques
  */
 int request_add(struct recording *r, const struct fields *fields, const char *key,
 		char code[REQUEST_CODE_SIZE], struct fault *f);
+/* request_add() fails with this message if the reference is that of a different request. */
+extern const char request_conflict[];
+/* Like request_add(), but only `key` identifies the request. */
+int request_add_further(struct recording *r, const struct fields *fields, const char *key,
+			char code[REQUEST_CODE_SIZE], struct fault *f);
+/* Adds the fields of a recorded request, as request_read() takes them. */
+int request_write_fields(const struct request *known, struct fields *out, struct fault *f);
+/* Returns 1 if these fields would change the request, 0 if not, or -1. */
+int request_differs(struct recording *r, const struct request *known, const struct fields *changes,
+		    struct fault *f);
+/* Changes an open request. An empty field removes its value. */
+int request_edit(struct recording *r, const struct request *known, const struct fields *changes,
+		 struct fault *f);
+/* Replaces the last hand-over of the device by one that names the request. */
+int request_serve(const struct act_by *by, const char *who, const char *code, const char *device,
+		  struct fault *f);
 /* Closes a request without a hand-over, and cancels its reservation. The reason is the word of a
  * state after REQUEST_MET, or REQUEST_MISTAKE. */
 int request_close(const struct act_by *by, const char *who, const char *code, const char *reason,

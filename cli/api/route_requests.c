@@ -51,7 +51,7 @@ static int handle_post(struct api_call *call, struct fault *f)
 {
 	struct recording *r = calloc(1, sizeof *r);
 	struct fields fields = { 0 };
-	char code[REQUEST_CODE_SIZE];
+	char code[REQUEST_CODE_SIZE] = "";
 	if (!r)
 		return fault_set(f, FAULT_IO, "out of memory");
 	int rc = recording_open(r, call->context->home, &(struct recording_options){ 0 }, f);
@@ -62,6 +62,10 @@ static int handle_post(struct api_call *call, struct fault *f)
 	if (rc == 0 && (rc = request_add(r, &fields, NULL, code, f)) >= 0)
 		rc = api_respond_json(call, 200,
 				      json_pack("{s:s, s:b}", "request", code, "new", rc), f);
+	if (rc < 0 && fault_is(f, request_conflict))
+		rc = api_reject(
+			call, 409, "reference",
+			"This reference belongs to the request %s, which has other details.", code);
 	fields_clear(&fields);
 	recording_close(r);
 	free(r);

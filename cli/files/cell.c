@@ -31,7 +31,7 @@ enum holds cell_holds(const char *field)
 		return HOLDS_IDENTIFIER;
 	if (ends_with(field, "_cents"))
 		return HOLDS_CENTS;
-	if (!strcmp(field, "date") || !strcmp(field, "in_service_on") || !strcmp(field, "retired_on"))
+	if (!strcmp(field, "date") || (ends_with(field, "_on") && strcmp(field, "expires_on")))
 		return HOLDS_DATE;
 	for (unsigned i = 0; i < data_cells.count; i++) {
 		if (!strcmp(data_row(&data_cells, i).cell[0], field) && strcmp(field, "maker"))
@@ -176,7 +176,8 @@ bool cell_identifies(const struct column *c, const char *text)
 		return true;
 	if (c->holds != HOLDS_SERIAL)
 		return !ident_of(TRAC__IDENTIFIER_KIND__IMEI, text, "").junk;
-	return !ident_is_phone_placeholder(text, "") && !cell_is_unknown(text) && !cell_is_error(text)
+	return !ident_is_phone_placeholder(text, "") && !cell_is_unknown(text)
+	       && !cell_is_error(text)
 	       && check_identifier(c, text, &ignored) == 0;
 }
 

@@ -8,6 +8,18 @@
 #include "proto/event/event.h"
 #include "proto/ident/ident.h"
 
+/* Returns the day of "2026/10/03 3:49:23 PM UTC+2", whatever form its time has. */
+static const char *cut_time(const char *text, char room[CELL_VALUE_SIZE])
+{
+	const size_t size = strspn(text, "0123456789/.-");
+	if (size < strlen("1/1/26") || size > strlen("2026/10/03") || !text[size]
+	    || !strchr(" ,", text[size]) || !strpbrk(text + size, ":h"))
+		return text;
+	memmove(room, text, size);
+	room[size] = '\0';
+	return room;
+}
+
 const char *cell_date(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
 		      struct fault *f)
 {
@@ -17,6 +29,8 @@ const char *cell_date(const struct column *c, const char *text, char room[CELL_V
 	/* Windows puts marks of direction into the dates that it shows */
 	if (strlen(text) < CELL_VALUE_SIZE && ident_visible(text, visible))
 		text = memcpy(room, visible, strlen(visible) + 1);
+	if (strcmp(c->is.field, "date") != 0)
+		text = cut_time(text, room);
 	const char *date = date_normalise(text, c->date_order, ordered);
 	if (!date) {
 		fault_set(f, FAULT_INPUT, "%1s is \"%.40s\" in a column where some dates have the day first and "

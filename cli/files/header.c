@@ -32,10 +32,12 @@ bool header_title(const struct header *h, const struct map *map, unsigned i, str
 		const char *field = map->column.at[k].value;
 		if (!title_equal(map->column.at[k].name, title))
 			continue;
-		*out = (struct meaning){ .how = HOW_PLAIN };
+		*out = (struct meaning){ .how = HOW_PLAIN, .is_mapped = true };
 		snprintf(out->field, sizeof out->field, "%s", strcmp(field, "-") ? field : "");
 		return true;
 	}
+	if (map->subject)
+		return map->subject->find_title(title, out);
 	if (is_typed(h))
 		return title_find_typed(is_product_name(h, title) ? "model" : title, out);
 	const bool known = title_find(title, out);

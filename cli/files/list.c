@@ -33,10 +33,12 @@ const char *list_name(const struct list *l, const char *field)
 	return field;
 }
 
-/* A phone has two IMEIs, and a computer several network cards. */
+/* A phone has two IMEIs, and a computer several network cards. A request may have several
+ * contacts and notes. */
 static bool may_repeat(const char *field)
 {
-	return !strcmp(field, "imei") || !strcmp(field, "mac");
+	return !strcmp(field, "imei") || !strcmp(field, "mac") || !strcmp(field, "contact")
+	       || !strcmp(field, "note");
 }
 
 /* Whether the rows give the number of a donor. */
@@ -178,7 +180,7 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 	if (!c->title)
 		return fault_set(f, FAULT_IO, "no memory");
 	c->holds = cell_holds(c->is.field);
-	c->optional_in = c->is.exact ? NULL : cell_optional_in(c->is.field);
+	c->optional_in = c->is.exact || l->map->subject ? NULL : cell_optional_in(c->is.field);
 	c->in_workbook = l->source.workbook != NULL;
 	c->passed = list_judge(l, c, known, fields_value(&l->map->column, c->title) != NULL);
 	l->is_renamed |= c->is.exact && strcmp(c->title, c->is.field);

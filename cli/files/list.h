@@ -80,7 +80,16 @@ struct column {
 	bool differs;              /* and whether another cell says something else */
 };
 
+/* The rows of a list are events about devices, unless it is opened with another subject. */
+struct list_subject {
+	/* Returns false if the title is unknown. */
+	bool (*find_title)(const char *title, struct meaning *out);
+	/* Returns the field that a mapping names, or NULL. */
+	const char *(*find_field)(const char *name, struct fault *f);
+};
+
 struct map {                       /* what a person said of the list; see map.h */
+	const struct list_subject *subject;
 	struct fields column;      /* title and field, "-": pass over */
 	struct fields fixed;       /* fields of every row */
 };

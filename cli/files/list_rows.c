@@ -58,7 +58,7 @@ static bool row_is_total(const struct list *l)
 /* The titles again, as on each page of a printed list, or below them in a second language. */
 static bool row_is_titles(const struct list *l)
 {
-	const bool is_first = l->rows + l->empty + l->totals + l->titles == 0;
+	const bool is_first = l->rows + l->empty + l->totals + l->titles == 0 && !l->map->subject;
 	struct meaning is;
 	unsigned known = 0;
 	for (unsigned i = 0; i < l->columns; i++) {

@@ -24,6 +24,12 @@ static char *trim(char *text)
 	return text;
 }
 
+int map_add_column(struct map *m, const char *title, const char *name, struct fault *f)
+{
+	const char *field = strcmp(name, "-") ? m->subject->find_field(name, f) : name;
+	return field ? fields_add(&m->column, title, field, f) : -1;
+}
+
 static int take_line(struct map *m, char *line, struct fault *f)
 {
 	char *arrow = strstr(line, "->"), *equals = strchr(line, '=');
@@ -39,6 +45,9 @@ static int take_line(struct map *m, char *line, struct fault *f)
 	char *value = trim(mark + (arrow ? 2 : 1));
 	*mark = '\0';
 	line = trim(line);
+	if (m->subject)
+		return arrow ? map_add_column(m, line, value, f)
+			     : fields_add(&m->fixed, line, value, f);
 	const char *typed = arrow ? value : line;
 	const char *said = fields_value(&m->fixed, "kind");
 	const struct kind *k = said ? kind_by_name(said) : NULL;

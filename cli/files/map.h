@@ -15,6 +15,9 @@ void map_clear(struct map *m);   /* a zeroed struct is an empty map */
 /* Adds what the file says. */
 int map_read(struct map *m, const char *path, struct fault *f);
 
+/* Maps a title to a field of m->subject, or to "-". */
+int map_add_column(struct map *m, const char *title, const char *name, struct fault *f);
+
 /* Adds the answers that were saved for lists with the titles of this one. */
 int map_recall(struct map *m, const struct list *l, const char *home, struct fault *f);
 /* Saves the fixed fields of the list as these answers. */

@@ -23,6 +23,7 @@ struct meaning {
 	char field[FIELD_NAME_SIZE];  /* a field of an event; "": nothing is recorded of it */
 	enum how how;
 	int lock;                     /* This is the Trac__LockType for HOW_LOCK. */
+	bool is_mapped;               /* A person has chosen the field. */
 	bool exact;                   /* the title is the name of the field, letter by letter */
 };
 

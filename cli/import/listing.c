@@ -504,7 +504,8 @@ static int read_rows(struct listing *i, struct fault *f)
 			rc = take_row(i, &l, f);
 		} else if (got < 0 && f->code == FAULT_INPUT) {
 			const struct fault why = *f;   /* the first reading has told it */
-			rc = row_take_imeis(&i->list, &l, f) < 0 ? -1 : bad_row_take(i, &l, &why, f);
+			rc = row_take_imeis(&i->list, &l, f) < 0 ? -1
+				: bad_row_take(i, &l, &why, f);
 		} else {
 			rc = got < 0 ? -1 : 1;
 		}
@@ -647,7 +648,7 @@ static int open_list(struct listing *i, struct fault *f)
 	    || listing_take_date(i, f) < 0)
 		return -1;
 	int refused = read_cells(i, false, f);
-	if (refused >= 0 && dates_decide_list(i, f) < 0)
+	if (refused >= 0 && dates_decide_list(i->import, i->path, &i->list, f) < 0)
 		return -1;
 	/* cells in doubt beside others of their column, which may have come later */
 	bool is_mixed = false;

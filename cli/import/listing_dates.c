@@ -110,22 +110,21 @@ static enum date_order get_answer(struct import *i, const char *file, struct spa
 	return order;
 }
 
-int dates_decide_list(struct listing *i, struct fault *f)
+int dates_decide_list(struct import *i, const char *path, struct list *l, struct fault *f)
 {
-	const char *example = list_order_dates(&i->list, DATES_UNDECIDED);
-	enum date_order order = i->import->dates;
+	const char *example = list_order_dates(l, DATES_UNDECIDED);
+	enum date_order order = i->dates;
 	if (example) {
 		struct buffer titles;
 		buffer_init(&titles, CSV_ROW_MAX);
-		for (unsigned k = 0; k < i->list.columns; k++)
-			write_format(&titles, "%s\n", i->list.column[k].title);
-		order = get_answer(i->import, i->path, (struct span){ titles.data, titles.used },
-				   example);
+		for (unsigned k = 0; k < l->columns; k++)
+			write_format(&titles, "%s\n", l->column[k].title);
+		order = get_answer(i, path, (struct span){ titles.data, titles.used }, example);
 		buffer_clear(&titles);
 	}
 	if (example && !order)
 		return fault_set(f, FAULT_INPUT, MESSAGE_AMBIGUOUS_DATES, example);
-	list_order_dates(&i->list, order);
+	list_order_dates(l, order);
 	return 0;
 }
 

@@ -8,7 +8,7 @@
 int dates_parse_option(const char *value, enum date_order *out, struct fault *f);
 /* Decides the order for the columns of a list, after its first reading. Refuses the list if the
  * order is ambiguous and nobody gives it. */
-int dates_decide_list(struct listing *i, struct fault *f);
+int dates_decide_list(struct import *i, const char *path, struct list *l, struct fault *f);
 /* Returns the order for a list of certificates whose dates do not show it, or DATES_UNDECIDED. */
 enum date_order dates_decide_table(struct import *i, const struct import_file *file,
 				   enum report_format format, struct span text);

@@ -10,7 +10,7 @@
 		    "For the supported formats, run trac import --help")
 #define MESSAGE_TWO_SHEETS \
 	FAULT_WORDS("the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose one with " \
-		    "trac import --sheet NAME, or save it as a separate file")
+		    "--sheet NAME, or save it as a separate file")
 #define MESSAGE_WIPE_OUTPUT_WITHOUT_DISK \
 	FAULT_WORDS("this file is the output of a wipe command, but contains no disk serial " \
 		    "number. Record the wipe with trac scan. Then dismiss the file in trac " \
@@ -115,6 +115,15 @@
 #define MESSAGE_TAG_WITHOUT_DONOR \
 	FAULT_WORDS("the device has only an inventory number, and its donor is unknown. Import " \
 		    "the list again with --donor SIRET")
+#define MESSAGE_REQUEST_DATES \
+	FAULT_WORDS( \
+		"the column \"%.60s\" has dates, but its title does not show whether they are those " \
+		"of the requests. Rename it to Date, or pass --map a file with the line " \
+		"\"%.60s -> date\" (or \"-> -\" to ignore the column)")
+#define MESSAGE_RIVAL_COLUMNS \
+	FAULT_WORDS( \
+		"the columns \"%.60s\" and \"%.60s\" could both give the field %s. Rename the wrong " \
+		"one, or pass --map a file with the line \"TITLE -> -\" for it")
 #define MESSAGE_AMBIGUOUS_DATES \
 	FAULT_WORDS("dates such as %s can have the day or the month first. Import the file with " \
 		    "--date-order day-first or --date-order month-first, or write them as " \

@@ -133,11 +133,29 @@ static int cut_one(struct client *c, const char *name, struct kept_file *k, stru
 
 /* --- the private database --- */
 
+/* A telephone number or a note would still identify the household of a request. */
+static int erase_contacts(const struct erase_files *e, struct private_db *db, struct fault *f)
+{
+	static const char topic[] = REQUEST_TOPIC "person ";
+	struct mentions found;
+	int rc = mentions_find(db, MENTION_SAVED_ANSWER, e->name, name_occurs, &found, f) < 0 ? -1
+											      : 0;
+	for (unsigned i = 0; rc == 0 && i < found.count; i++) {
+		const char *about = found.at[i].about;
+		if (!strncmp(about, topic, strlen(topic))
+		    && (requests_set_text(db, about + strlen(topic), REQUEST_CONTACT, "", f) < 0
+			|| requests_set_text(db, about + strlen(topic), REQUEST_NOTE, "", f) < 0))
+			rc = -1;
+	}
+	mentions_clear(&found);
+	return rc;
+}
+
 static int erase_rows(const struct erase_files *e, struct private_db *db, struct fault *f)
 {
 	if (private_begin(db, f) < 0)
 		return -1;
-	int rc = 0;
+	int rc = erase_contacts(e, db, f);
 	for (unsigned i = 0; rc == 0 && i < e->count; i++)
 		rc = mentions_replace_file(db, &e->kept[i].hash, &e->kept[i].now, f);
 	return private_end(db, rc < 0 ? -1 : mentions_erase(db, e->name, f), f);

@@ -4,7 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/files/map.h"
 #include "cli/home/home.h"
+#include "cli/import/listing_dates.h"
 #include "cli/output/json.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
@@ -58,6 +60,8 @@ static void write_household(struct rows *rows, const struct request *r)
 	row_json(rows, ACT_DISTRICT, flag_json(r->text[REQUEST_DISTRICT]));
 	row_json(rows, ACT_CHARTER, flag_json(r->text[REQUEST_CHARTER]));
 	row_text(rows, "reference", NULL, or_null(r->text[REQUEST_REFERENCE]));
+	row_text(rows, "contact", NULL, or_null(r->text[REQUEST_CONTACT]));
+	row_text(rows, "note", NULL, or_null(r->text[REQUEST_NOTE]));
 	row_name(rows, "device", NULL, is_offer ? NULL : or_null(r->device));
 	row_name(rows, "offer", NULL, is_offer ? or_null(r->device) : NULL);
 	row_name(rows, NULL, _("Device"), r->device);
@@ -201,7 +205,8 @@ static int read_words(char *const *word, int count, struct fields *out, struct f
 		if (!equals)
 			return fault_set(f, FAULT_USAGE, "\"%s\" is not of the form FIELD=VALUE",
 					 quote_text(word[i]).text);
-		if (!form_field_named(word[i], name))
+		/* Elsewhere "note" is the French name of another field. */
+		if (!strncmp(word[i], "note=", strlen("note=")) || !form_field_named(word[i], name))
 			snprintf(name, sizeof name, "%.*s", (int)(equals - word[i]), word[i]);
 		if (fields_set(out, name, equals + 1, f) < 0)
 			return -1;
@@ -232,6 +237,30 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 	return rc < 0 ? -1 : 0;
 }
 
+static int run_edit(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct recording *r = calloc(1, sizeof *r);
+	struct fields changes = { 0 };
+	struct request known;
+	if (!r)
+		return fault_set(f, FAULT_IO, "no memory");
+	const bool is_done =
+		recording_open(r, c->home, &(struct recording_options){ .waits = true }, f) == 0
+		&& read_words(a->operand + 1, a->count - 1, &changes, f) == 0
+		&& act_request_read(c->home, a->operand[0], &known, f) == 0
+		&& request_edit(r, &known, &changes, f) == 0;
+	fields_clear(&changes);
+	recording_close(r);
+	free(r);
+	if (!is_done)
+		return -1;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s}", "request", known.code), f);
+	if (!c->quiet)
+		fprintf(c->out, _("Request %s is updated.\n"), known.code);
+	return 0;
+}
+
 static struct act_by act_by_terminal(const struct context *c, char member[MEMBER_NAME_MAX + 1])
 {
 	home_member(c->home, member);
@@ -242,7 +271,14 @@ static int run_close(struct context *c, const struct arguments *a, struct fault 
 {
 	char member[MEMBER_NAME_MAX + 1];
 	const struct act_by by = act_by_terminal(c, member);
-	if (request_close(&by, "", a->operand[0], a->operand[1], f) < 0)
+	const bool is_served = !strcmp(a->operand[1], REQUEST_SERVED);
+	if (is_served != (a->count == 3))
+		return fault_set(
+			f, FAULT_USAGE,
+			"specify a DEVICE after the reason served, and after no other reason");
+	if ((is_served ? request_serve(&by, "", a->operand[0], a->operand[2], f)
+		       : request_close(&by, "", a->operand[0], a->operand[1], f))
+	    < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", "closed", json_text(a->operand[0])),
@@ -257,10 +293,14 @@ static int print_import(struct context *c, const struct request_import *im, stru
 	struct buffer text;
 	if (c->json)
 		return json_print(c->out,
-				  json_pack("{s:i, s:i, s:i, s:O}",
+				  json_pack("{s:i, s:i, s:i, s:i, s:i, s:i, s:O}",
 					    im->is_dry_run ? "would_record" : "recorded",
-					    (int)im->recorded, "repeated", (int)im->repeated,
-					    "undated", (int)im->undated, "refused", im->refused),
+					    (int)im->count[ROW_RECORDED], "updated",
+					    (int)im->count[ROW_UPDATED], "repeated",
+					    (int)im->count[ROW_REPEATED], "closed",
+					    (int)im->count[ROW_CLOSED], "skipped",
+					    (int)im->list->settled, "undated",
+					    (int)im->count[ROW_UNDATED], "refused", im->refused),
 				  f);
 	buffer_init(&text, FORM_TEXT_MAX);
 	request_import_describe(im, &text);
@@ -279,12 +319,17 @@ static int print_import(struct context *c, const struct request_import *im, stru
 static int run_import(struct context *c, const struct arguments *a, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1];
-	struct fields defaults = { 0 };
-	struct request_import im = { .by = act_by_terminal(c, member),
+	struct request_import im = { .context = c,
+				     .by = act_by_terminal(c, member),
 				     .who = "",
-				     .defaults = &defaults,
+				     .map.subject = &request_subject,
+				     .sheet = given(a, "sheet"),
 				     .is_dry_run = given(a, "dry-run") != NULL };
-	int rc = read_words(a->operand + 1, a->count - 1, &defaults, f);
+	int rc = dates_parse_option(given(a, "date-order"), &im.dates, f);
+	if (rc == 0 && given(a, "map"))
+		rc = map_read(&im.map, given(a, "map"), f);
+	if (rc == 0)
+		rc = read_words(a->operand + 1, a->count - 1, &im.map.fixed, f);
 	if (rc == 0 && (rc = request_import_run(&im, a->operand[0], f)) == 0)
 		rc = print_import(c, &im, f);
 	if (rc == 0 && json_array_size(im.refused))
@@ -292,7 +337,6 @@ static int run_import(struct context *c, const struct arguments *a, struct fault
 			f, FAULT_INPUT,
 			"some rows were refused. Correct them, and import the whole list again");
 	request_import_clear(&im);
-	fields_clear(&defaults);
 	return rc;
 }
 
@@ -317,7 +361,7 @@ const struct verb verb_requests = {
 	.json = "{\"requests\": [{\"request\", \"state\", \"device_type\", \"urgent\": bool,\n"
 		"   \"requested\": time, \"closed\": time, \"days\": N, \"person\", \"prescriber\",\n"
 		"   \"public\", \"commune\", \"priority_district\": bool, \"charter_signed\": bool,\n"
-		"   \"reference\", \"device\", \"offer\"}],\n"
+		"   \"reference\", \"contact\", \"note\", \"device\", \"offer\"}],\n"
 		" \"nearby\": {TYPE: [{\"member\", \"department\", \"ready\": N, \"counted\",\n"
 		"   \"contact\"}] or null (no hub answered)}}\n"
 		"--partners: {\"devices\": [{\"partner\", \"device\", \"since\": time, \"days\": N,\n"
@@ -334,9 +378,10 @@ const struct verb verb_requests_add = {
 	.summary = N_("record a request for equipment"),
 	.manual = N_(
 		"The field device_type is required. The other fields are person, prescriber, public,\n"
-		"urgent, date, commune, priority_district, charter_signed and reference. A request\n"
-		"with the same prescriber and reference is recorded only once. Other members learn\n"
-		"only the type of device, the urgency and the date.\n\n"
+		"urgent, date, commune, priority_district, charter_signed, reference, contact and\n"
+		"note. A request with the same prescriber and reference is recorded only once, and is\n"
+		"refused if its details differ. Other members learn only the type\n"
+		"of device, the urgency and the date.\n\n"
 		"Example:\n"
 		"  trac requests add device_type=laptop person=\"Mme Benali\" prescriber=CCAS"),
 	.json = "{\"request\", \"new\": bool}",
@@ -345,23 +390,44 @@ const struct verb verb_requests_add = {
 	.run = run_add,
 };
 
+const struct verb verb_requests_edit = {
+	.name = "requests edit",
+	.operands = "REQUEST FIELD=VALUE...",
+	.summary = N_("change an open request"),
+	.manual = N_(
+		"The fields are those of trac requests add. An empty value removes the old one.\n\n"
+		"Example:\n"
+		"  trac requests edit n-7f3a9c21b04e urgent=yes contact=0612345678"),
+	.json = "{\"request\"}",
+	.least = 2,
+	.most = OPERANDS_ANY,
+	.run = run_edit,
+};
+
 const struct verb verb_requests_close = {
 	.name = "requests close",
-	.operands = "REQUEST REASON",
-	.summary = N_("close a request without a device"),
+	.operands = "REQUEST REASON [DEVICE]",
+	.summary = N_("close a request"),
 	.manual = N_(
 		"REASON is withdrawn, equipped_elsewhere, unreachable or mistake. A mistake is also\n"
-		"removed from the indicators. A device that is reserved for the request is freed.\n\n"
+		"removed from the indicators. A device that is reserved for the request is freed.\n"
+		"If the household got a device by a hand-over that did not name the request, give\n"
+		"the reason served and that DEVICE.\n\n"
 		"Example:\n"
 		"  trac requests close n-7f3a9c21b04e withdrawn"),
 	.json = "{\"closed\"}",
 	.least = 2,
-	.most = 2,
+	.most = 3,
 	.run = run_close,
 };
 
 static const struct option_row import_options[] = {
 	{ "dry-run", 'n', NULL, false, N_("check the list, but record nothing") },
+	{ "map", 0, "FILE", false,
+	  N_("a file of lines TITLE -> FIELD, TITLE -> - or FIELD=VALUE") },
+	{ "sheet", 0, "NAME", false, N_("the sheet to read, if several contain a list") },
+	{ "date-order", 0, "ORDER", false,
+	  N_("day-first or month-first, for dates such as 03/11/2026") },
 	{ 0 },
 };
 
@@ -370,13 +436,15 @@ const struct verb verb_requests_import = {
 	.operands = "FILE [FIELD=VALUE...]",
 	.summary = N_("import a prescriber's requests, or a partner's hand-overs"),
 	.manual = N_(
-		"FILE is a CSV, Excel or OpenDocument list. If it has serial numbers, each row with a\n"
-		"date records that a partner has passed that device on to a household. Otherwise\n"
-		"each row is a request. FIELD=VALUE applies to the rows that lack that field.\n"
-		"A row that was imported before is not recorded again.\n\n"
+		"FILE is a CSV, Excel or OpenDocument list. If it has serial numbers or IMEIs, each\n"
+		"row with a date records that a partner has passed that device on to a household.\n"
+		"Otherwise each row is a request. FIELD=VALUE applies to the rows that lack that field.\n"
+		"A row that was imported before is not recorded again, and a changed one updates\n"
+		"its request.\n\n"
 		"Example:\n"
 		"  trac requests import demandes.xlsx prescriber=CCAS"),
 	.json = "{\"recorded\" or \"would_record\": N, \"repeated\": N, \"undated\": N,\n"
+		" \"updated\": N, \"closed\": N (changed, but not taken), \"skipped\": N,\n"
 		" \"refused\": [{\"line\": N, \"reason\"}]}",
 	.option = import_options,
 	.least = 1,

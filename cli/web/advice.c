@@ -107,6 +107,12 @@ const struct advice advice_table[] = {
 	{ MESSAGE_TAG_WITHOUT_DONOR,
 	  N_("the device has only an inventory number, and its donor is unknown. Import the "
 	     "list again with the donor's SIRET") },
+	{ MESSAGE_REQUEST_DATES,
+	  N_("the column \"%.60s\" has dates, which may be those of the requests. Choose what "
+	     "this column contains") },
+	{ MESSAGE_RIVAL_COLUMNS,
+	  N_("the columns \"%.60s\" and \"%.60s\" could contain the same thing. Choose what each "
+	     "of them contains") },
 	{ MESSAGE_AMBIGUOUS_DATES,
 	  N_("dates such as %s are ambiguous. Choose whether the day or the month comes first") },
 	{ MESSAGE_COLUMN_IGNORED,

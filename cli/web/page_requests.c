@@ -155,8 +155,21 @@ static void write_selects(struct visit *v, const struct fields *answers)
 	     _("Urgent"));
 }
 
-static void write_new_form(struct visit *v, const struct fields *answers, const char *problem)
+static void write_question(struct visit *v, const struct fields *answers, const char *name,
+			   const char *label)
 {
+	const char *value = fields_value(answers, name);
+	html(v,
+	     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER
+	     "%s\" autocomplete=\"off\" "
+	     "maxlength=\"%d\" value=\"%s\"></label></div>\n",
+	     label, name, TEXT_MAX, foreign(value ? value : ""));
+}
+
+/* The form edits the request that the visit names in "edit", or else adds one. */
+static void write_form(struct visit *v, const struct fields *answers, const char *problem)
+{
+	const bool is_edit = *visit_arg(v, "edit");
 	const char *person = fields_value(answers, ACT_PERSON),
 		   *date = fields_value(answers, "date");
 	uint8_t key[EVENT_ID_SIZE];
@@ -167,7 +180,10 @@ static void write_new_form(struct visit *v, const struct fields *answers, const 
 		v, "/requests",
 		" class=\"card next act\" aria-labelledby=\"act\" data-preview=\"/requests/preview\"",
 		"key", hex);
-	html(v, "<h2 id=\"act\">%s</h2>\n<div class=\"stack\">\n", _("New request"));
+	html(v, "<h2 id=\"act\">%s</h2>\n<div class=\"stack\">\n",
+	     is_edit ? _("Edit the request") : _("New request"));
+	if (is_edit)
+		form_hidden(v, "edit", visit_arg(v, "edit"));
 	if (problem)
 		ui_note(v, UI_WARN, "", foreign(problem));
 	form_write_prescriber(v, answers, _("Who makes it?"));
@@ -179,17 +195,19 @@ static void write_new_form(struct visit *v, const struct fields *answers, const 
 	     foreign(person ? person : ""));
 	write_types(v, answers);
 	write_selects(v, answers);
+	write_question(v, answers, "contact", _("Telephone or e-mail"));
 	html(v,
 	     "<details class=\"settled\"><summary><span>%s</span></summary>\n"
 	     "<div class=\"stack\">\n"
 	     "<label>%s<input type=\"date\" name=\"" ANSWER "date\" value=\"%s\"></label>\n",
-	     _("Date, commune, priority district, charter"), _("Date of the request, if not today"),
-	     foreign(date ? date : ""));
+	     _("Date, commune, priority district, charter, note"),
+	     _("Date of the request, if not today"), foreign(date ? date : ""));
 	form_write_household(v, answers, "commune");
+	write_question(v, answers, "note", _("Note"));
 	html(v, "</div></details>\n</div>\n");
 	form_begin_sentence(v, "");
 	html(v, "</p>\n<div class=\"actions\"><button class=\"primary\"%s>%s</button>",
-	     ICON("check-lg"), _("Record the request"));
+	     ICON("check-lg"), is_edit ? _("Record the changes") : _("Record the request"));
 	ui_record_end(v);
 	html(v, "</form>\n");
 }
@@ -229,14 +247,18 @@ static void write_close_form(struct visit *v, const struct request *r)
 	html(v, "</form>\n");
 }
 
-static int close_request(struct visit *v, struct fault *f)
+static void write_served_form(struct visit *v, const struct request *r, const char *problem)
 {
-	const struct act_by by = act_by(v);
-	if (v->is_post
-	    && request_close(&by, visit_who(v), visit_arg(v, "request"), visit_arg(v, "reason"), f)
-		       < 0)
-		return -1;
-	return visit_go(v, "/requests");
+	begin_close(v, " class=\"card stack\"", r);
+	form_hidden(v, "reason", REQUEST_SERVED);
+	html(v, "<h2>%s</h2>\n", _("The household already got a device from us"));
+	if (problem)
+		ui_note(v, UI_WARN, "", foreign(problem));
+	html(v,
+	     "<label>%s<input name=\"device\" data-scan required autocomplete=\"off\" value=\"%s\"></label>\n"
+	     "<div class=\"actions\"><button data-records>%s</button></div></form>\n",
+	     _("Its serial number, IMEI or label"), foreign(visit_arg(v, "device")),
+	     _("Mark the request as served"));
 }
 
 /* --- the first tab --- */
@@ -252,11 +274,11 @@ static void write_added(struct visit *v, const struct request *r)
 	html(v, "<button class=\"quiet\" data-records>%s</button></form></div>\n", _("Undo"));
 }
 
-/* `problem` is the reason why the new request was refused, or NULL. */
+/* `problem` is the reason why a form was refused, or NULL. */
 static int show_waiting(struct visit *v, const struct fields *answers, const char *problem,
 			struct fault *f)
 {
-	const char *closing = visit_arg(v, "close"),
+	const char *closing = visit_arg(v, *visit_arg(v, "reason") ? "request" : "close"),
 		   *code = *closing ? closing : visit_arg(v, "added");
 	struct request r = { 0 };
 	if (*code && act_request_read(v->web->c->home, code, &r, f) < 0 && f->code != FAULT_ABSENT)
@@ -272,13 +294,47 @@ static int show_waiting(struct visit *v, const struct fields *answers, const cha
 	if (requests_write_waiting(v, f) < 0)
 		return -1;
 	html(v, "</div>\n");
-	if (*r.code && *closing)
+	if (*r.code && *closing) {
+		html(v, "<div class=\"stack\">\n");
 		write_close_form(v, &r);
-	else
-		write_new_form(v, answers, problem);
+		write_served_form(v, &r, problem);
+		html(v, "</div>\n");
+	} else {
+		write_form(v, answers, problem);
+	}
 	html(v, "</div>\n");
 	frame_end(v);
 	return 0;
+}
+
+static int close_request(struct visit *v, struct fault *f)
+{
+	const struct act_by by = act_by(v);
+	const char *code = visit_arg(v, "request"), *reason = visit_arg(v, "reason");
+	char problem[FAULT_TEXT_MAX];
+	if (!v->is_post)
+		return visit_go(v, "/requests");
+	if (strcmp(reason, REQUEST_SERVED) != 0)
+		return request_close(&by, visit_who(v), code, reason, f) < 0
+			       ? -1
+			       : visit_go(v, "/requests");
+	if (request_serve(&by, visit_who(v), code, visit_arg(v, "device"), f) == 0)
+		return visit_go(v, "/requests?show=closed");
+	return f->code == FAULT_INPUT
+		       ? show_waiting(v, &(const struct fields){ 0 }, lang_fault(f, problem), f)
+		       : -1;
+}
+
+static int show_edit(struct visit *v, struct fault *f)
+{
+	struct fields answers = { 0 };
+	struct request r;
+	const int rc = act_request_read(v->web->c->home, visit_arg(v, "edit"), &r, f) < 0
+				       || request_write_fields(&r, &answers, f) < 0
+			       ? -1
+			       : show_waiting(v, &answers, NULL, f);
+	fields_clear(&answers);
+	return rc;
 }
 
 /* Records the request of the form, or only describes it in `sentence`. */
@@ -290,7 +346,11 @@ static int take_request(struct visit *v, const struct fields *answers, struct bu
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
 	int rc = recording_open(r, v->web->c->home, &(struct recording_options){ 0 }, f);
-	if (rc == 0 && !sentence)
+	if (rc == 0 && !sentence && *visit_arg(v, "edit"))
+		rc = act_request_read(v->web->c->home, visit_arg(v, "edit"), &request, f) < 0
+			     ? -1
+			     : request_edit(r, &request, answers, f);
+	else if (rc == 0 && !sentence)
 		rc = request_add(r, answers, *visit_arg(v, "key") ? visit_arg(v, "key") : NULL,
 				 code, f);
 	else if (rc == 0 && (rc = request_read(r, answers, &request, f)) == 0)
@@ -318,7 +378,7 @@ static int preview_request(struct visit *v, struct fault *f)
 
 static int add_request(struct visit *v, struct fault *f)
 {
-	char code[REQUEST_CODE_SIZE], problem[FAULT_TEXT_MAX];
+	char code[REQUEST_CODE_SIZE] = "", problem[FAULT_TEXT_MAX];
 	struct fields answers = { 0 };
 	int rc = form_answers(v, &answers, f) < 0 ? -1 : take_request(v, &answers, NULL, code, f);
 	if (rc == 0)
@@ -333,6 +393,8 @@ static int show_requests(struct visit *v, struct fault *f)
 {
 	if (v->is_post)
 		return add_request(v, f);
+	if (*visit_arg(v, "edit"))
+		return show_edit(v, f);
 	if (!strcmp(visit_arg(v, "show"), "partners"))
 		return requests_show_partners(v, f);
 	if (!strcmp(visit_arg(v, "show"), "closed"))

@@ -51,13 +51,21 @@ static void write_supplier(struct visit *v, const struct supplier *s, int type, 
 				       foreign(s->title))));
 }
 
-static void write_close_link(struct visit *v, const struct request *r)
+static void write_link(struct visit *v, const struct request *r, const char *form, const char *icon,
+		       const char *label)
 {
-	const char *label = ui_text(_("Close the request: %s…"), request_title(r));
 	html(v,
-	     " <a class=\"button quiet\" href=\"/requests?close=%s#act\"%s aria-label=\"%s\" "
+	     " <a class=\"button quiet\" href=\"/requests?%s=%s#act\"%s aria-label=\"%s\" "
 	     "title=\"%s\"></a>",
-	     r->code, ICON("x-lg"), label, label);
+	     form, r->code, icon, label, label);
+}
+
+static void write_links(struct visit *v, const struct request *r)
+{
+	write_link(v, r, "edit", ICON("pencil"),
+		   ui_text(_("Edit the request: %s…"), request_title(r)));
+	write_link(v, r, "close", ICON("x-lg"),
+		   ui_text(_("Close the request: %s…"), request_title(r)));
 }
 
 static void write_lack(struct visit *v, struct waiting *w, const struct request *r)
@@ -74,7 +82,7 @@ static void write_lack(struct visit *v, struct waiting *w, const struct request 
 	     : count == 0 ? _("None is ready here, and no other workshop has one.")
 			  : _("None is ready here. No hub has answered, so the stock of the other "
 			      "workshops is unknown."));
-	write_close_link(v, r);
+	write_links(v, r);
 	if (count <= 0)
 		return;
 	html(v, "<ul class=\"rows\">\n");
@@ -116,13 +124,14 @@ static int write_device(struct visit *v, const struct waiting *w, const struct r
 	else
 		write_reserve_button(v, r,
 				     &(struct act){ .by = w->devices.by, .count = 1, .device = s });
-	write_close_link(v, r);
+	write_links(v, r);
 	return 0;
 }
 
 static void begin_row(struct visit *v, const struct request *r)
 {
-	const char *prescriber = r->text[REQUEST_PRESCRIBER];
+	static const enum request_text shown[] = { REQUEST_PRESCRIBER, REQUEST_CONTACT,
+						   REQUEST_NOTE };
 	const unsigned days = board_wait_days(r);
 	html(v, "<li>%s<p><strong>%s</strong> %s <small>",
 	     ui_tile(UI_PLAIN, device_type_icon(r->first.device_type)), request_title(r),
@@ -131,7 +140,9 @@ static void begin_row(struct visit *v, const struct request *r)
 		html(v, _("Waiting for %s"), ui_text("<b>%s</b>", request_days(days)));
 	else
 		html(v, "%s", _("Requested today"));
-	html(v, "%s%s</small>", *prescriber ? " · " : "", foreign(prescriber));
+	for (size_t i = 0; i < sizeof shown / sizeof *shown; i++)
+		html(v, "%s%s", *r->text[shown[i]] ? " · " : "", foreign(r->text[shown[i]]));
+	html(v, "</small>");
 }
 
 static int write_rows(struct visit *v, struct waiting *w, struct fault *f)

@@ -20,6 +20,8 @@
 			file = isLarge ? null : target.files[0]
 			target.setCustomValidity(isLarge ? form.dataset.large : "")
 			target.reportValidity()
+			for (const answer of form.querySelectorAll("[data-of-file]"))
+				answer.disabled = true
 		}
 		if (file)
 			sendSheet("")

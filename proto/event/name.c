@@ -649,3 +649,13 @@ bool name_may_cut(const uint8_t *bytes, size_t size)
 		return false;
 	return detect_encoding(bytes, size) != ENCODING_BYTES || !memchr(bytes, 0, size);
 }
+
+bool name_is_cut(const char *text)
+{
+	for (size_t size; *text; text += size + strspn(text + size, " -")) {
+		size = strcspn(text, " -");
+		if (size > 1 && strspn(text, "x") >= size)
+			return true;
+	}
+	return false;
+}

@@ -70,6 +70,8 @@ unsigned name_cut_raw(const char *name, uint8_t *bytes, size_t size, bool cut);
 bool name_excerpt(const char *name, const uint8_t *bytes, size_t size, char out[NAME_EXCERPT_SIZE]);
 /* name_cut() for a string, which may be NULL. */
 unsigned name_cut_text(const char *name, char *text, bool cut);
+/* True if a word of the text looks as if name_cut() had overwritten it. */
+bool name_is_cut(const char *text);
 /* Whether the bytes are text, which remains valid after name_cut(). */
 bool name_may_cut(const uint8_t *bytes, size_t size);
 

@@ -36,6 +36,8 @@ static const char *const topics[REQUEST_TEXTS] = {
 	[REQUEST_DISTRICT] = REQUEST_TOPIC "district",
 	[REQUEST_CHARTER] = REQUEST_TOPIC "charter",
 	[REQUEST_REFERENCE] = REQUEST_TOPIC "reference",
+	[REQUEST_CONTACT] = REQUEST_TOPIC "contact",
+	[REQUEST_NOTE] = REQUEST_TOPIC "note",
 };
 
 void request_code(const char *need, char out[REQUEST_CODE_SIZE])

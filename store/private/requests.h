@@ -35,6 +35,8 @@ enum request_text {
 	REQUEST_DISTRICT,  /* "1" for a priority district, "0" for another */
 	REQUEST_CHARTER,   /* "1" if it is signed, "0" if not */
 	REQUEST_REFERENCE, /* the prescriber's own number */
+	REQUEST_CONTACT,   /* how to reach the household or the prescriber */
+	REQUEST_NOTE,
 	REQUEST_TEXTS,
 };
 

@@ -1,23 +1,43 @@
 /* Fuzz target for the lists of requests and hand-overs. */
-#include "cli/requests/request_sheet.h"
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "cli/requests/request_list.h"
 #include "tests/fuzz/fuzz.h"
+
+static void read_rows(struct request_list *l, struct fault *f)
+{
+	static const struct fields none;
+	struct column *rival[2];
+	int got;
+	while (request_list_find_rivals(l, rival))
+		rival[1]->passed = PASSED_MAP;
+	request_list_check_dates(l, &none, f);
+	REQUIRE(list_again(&l->list, f) == 0);
+	do {
+		struct fields row = { 0 };
+		got = request_list_next(l, &none, &row, f);
+		REQUIRE(got >= 0 || (f->code != FAULT_NONE && f->text[0]));
+		for (unsigned i = 0; i < row.count; i++)
+			REQUIRE(*row.at[i].value);
+		fields_clear(&row);
+	} while (got > 0 || (got < 0 && f->code == FAULT_INPUT));
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	struct request_sheet sheet = { 0 };
+	static const struct map map = { .subject = &request_subject };
+	static struct request_list l;
 	struct fault f = { .code = FAULT_NONE };
-	FILE *in = size ? fmemopen((void *)data, size, "r") : NULL;
-	if (!in)
-		return 0;
-	const int rc = request_sheet_parse(in, &sheet, &f);
-	REQUIRE(rc >= 0 || (f.code != FAULT_NONE && f.text[0]));
-	for (unsigned i = 0; rc > 0 && i < sheet.count; i++) {
-		const struct request_row *row = &sheet.row[i];
-		REQUIRE(row->line > 1 && (row->problem || row->fields.count));
-		for (unsigned k = 0; k < row->fields.count; k++)
-			REQUIRE(*row->fields.at[k].value);
-	}
-	request_sheet_clear(&sheet);
-	fclose(in);
+	char path[32];
+	const int fd = memfd_create("list", MFD_CLOEXEC);
+	REQUIRE(fd >= 0 && write(fd, data, size) == (ssize_t)size);
+	snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+	if (request_list_open(&l, path, NULL, &map, &f) == 0)
+		read_rows(&l, &f);
+	else
+		REQUIRE(f.code != FAULT_NONE && f.text[0]);
+	list_close(&l.list);
+	close(fd);
 	return 0;
 }

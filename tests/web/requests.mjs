@@ -47,7 +47,7 @@ Mme Modèle;portable;modeste;${daysAgo(50)};oui;oui;Stains
 M. Essai;portable;précaire;${daysAgo(49)};non;;
 Mme Exemple;portable;modeste;${daysAgo(12)};oui;;
 M. Untel;portable;modeste;${daysAgo(2)};;;
-M. Flou;bidule;modeste;;;;`)
+M. Flou;bidule;modeste;${daysAgo(2)};;;`)
 await p.sees(/Ligne 7.*bidule/)
 check(trac("requests").requests.length === 1, "the check has recorded something")
 await p.look("requests-import")
@@ -153,6 +153,35 @@ await page.locator("#code").press("Enter")
 await page.locator("main").getByRole("link", { name: /pour M. Untel/ }).click()
 await row("M. Untel").waitFor()
 check(await row("pour").count() === 1, "the search shows other requests")
+
+// The pencil edits a request.
+await page.getByRole("link", { name: /Modifier.*Untel/ }).click()
+await sentence("M. Untel")
+await page.getByLabel("Téléphone ou e-mail").fill("06 11 22 33 44")
+await p.look("requests-edit")
+await press("Enregistrer les modifications")
+await row("M. Untel").getByText("06 11 22 33 44").waitFor()
+
+// A hand-over that did not name the request serves it.
+record({ kind: "made_available", serial: serial(1), maker: "HP", mode: "donation", recipient_type: "final_user",
+	public: "low_income", department: "31", date: daysAgo(1) })
+await p.go(`/requests?close=${trac("requests", "Untel").requests[0].request}`)
+await page.getByLabel("Son numéro de série").fill(serial(1))
+await press("Marquer la demande comme servie")
+await row("M. Untel").waitFor({ state: "detached" })
+check(figure("I03n").numerator === 4, "the request is not met")
+
+// The page asks which of two columns names the household.
+await p.go("/requests/import")
+await page.getByLabel("Fichier").setInputFiles({ name: "liste.csv", mimeType: "text/csv",
+	buffer: Buffer.from(`Demandeur;Bénéficiaire;Appareil;Date\nClaire Durand;Léa Roux;tablette;${daysAgo(3)}`) })
+await p.sees("pourraient contenir la même chose")
+await p.look("requests-columns")
+await page.getByLabel("Demandeur").selectOption("prescriber")
+await p.sees("Rien n'est encore enregistré")
+await press("Enregistrer la liste")
+await p.sees("La liste est importée")
+check(trac("requests", "Roux").requests[0].prescriber === "Claire Durand", "the social worker is the household")
 check(!p.wrong.length, p.wrong.join("; "))
 await p.close()
 console.log("requests are typed, imported, served and closed")

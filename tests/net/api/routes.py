@@ -24,6 +24,11 @@ def pages(path, key, **query):
         yield from page[key]
 
 
+def post_request(status, **fields):
+    api.send("POST", "/requests", json.dumps({"prescriber": "CCAS", "reference": "17", **fields}))
+    return api.receive(status)
+
+
 print("the document is consistent")
 for schema in document["components"]["schemas"].values():
     jsonschema.Draft202012Validator.check_schema(schema)
@@ -129,3 +134,9 @@ for event in received("5CG7000009", donor_type="martian"), {"kind": "stocked", "
     except jsonschema.ValidationError:
         continue
     sys.exit(f"the schema accepts {event}")
+
+print("a known reference is accepted only for the same request")
+for is_new in True, False:
+    assert post_request(200, device_type="smartphone", person="Aline Durand")["new"] == is_new
+post_request(409, device_type="smartphone", person="Paul Petit")
+post_request(409, device_type="laptop", person="Aline Durand")
