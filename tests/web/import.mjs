@@ -301,6 +301,22 @@ const failed = page.locator(".todo li:has(.risk)", { hasText: "Effacement raté"
 await failed.getByText("TWR0ONE12").waitFor()
 await failed.getByText("Z2ALOOSE4").waitFor()
 
+// Twelve towers have wiped their own disks. The page of decisions offers one answer for all.
+const twelve = Array.from({ length: 12 }, (_, n) => `TWR0ALL${n + 10}`)
+for (const serial of twelve)
+	writeFileSync(place(`${serial}.log`), nwipeLog({ [`Z2A${serial}`]: " Erased " }, {
+		"system-manufacturer": "HP", "system-serial-number": serial, "chassis-type": "Tower" }))
+record(...twelve.map(serial => ({ kind: "received", serial, maker: "HP", origin: "external",
+	donor_type: "company", device_type: "desktop", date: "2026-03-10" })))
+await choose(...twelve.map(serial => `${serial}.log`))
+await press("Enregistrer")
+await done()
+await press("Décider maintenant")
+await p.look("import-decide-all")
+await press(/^Rattacher chaque disque .*12/)
+await page.waitForFunction(() => document.querySelectorAll(".item").length === 1)
+check(twelve.every(serial => wipesOf(serial) === `Z2A${serial} success`), "a wipe is not recorded")
+
 // a workbook of 200, with what a spreadsheet does to serials
 execFileSync("/usr/bin/python3", ["tests/net/workbook.py", place("dons.xlsx"), "200"])
 await choose("dons.xlsx")

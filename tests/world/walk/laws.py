@@ -7,7 +7,7 @@ import subprocess
 from collections import Counter
 
 from network import text
-from truth import DONOR_TYPES, LAPTOPS, LOOSE, SHOPS, THINGS
+from truth import DONOR_TYPES, LOOSE, PHONES, SHOPS, THINGS
 from user import AGREEMENT, YEAR, other_shop
 
 FLOWS = 'I01 I02 I03t I03 I03d I19 I03n I16 I21 I25 I30'.split()  # They say what happened when.
@@ -56,6 +56,12 @@ class Observer:
 
     def short(self, serials):
         names = {self.story.real(name): name for name in [*THINGS, *self.story.world().disks]}
+        # The stock ignores announcements. It shows the serial number of P and Q until an event
+        # about each of them has stated it.
+        stated = {step.thing for step in self.story.steps()
+                  if step.act == 'imported' and step.thing in 'PQ'}
+        if len(stated) == 1:
+            names[self.story.numbers('P')[0]] = stated.pop()
         return {names[serial] for serial in serials if serial in names and serial}
 
     def workshop(self, shop):
@@ -83,7 +89,7 @@ class Observer:
 # --- after each step ---
 
 def laws_of_workshop(world, shop, seen):
-    here = [one for one in world.laptops() if one.shop == shop and one.place in ('here', 'refused')]
+    here = [one for one in world.devices() if one.shop == shop and one.place in ('here', 'refused')]
     yield 'conservation: the stock lists what is here', set(seen['stock']), {t.name for t in here}
     yield ('safety: a device with data is not called erased',
            {t.name for t in here if world.holds_data(t)
@@ -92,12 +98,12 @@ def laws_of_workshop(world, shop, seen):
            {name for name, disk in world.disks.items() if disk.shop == shop and disk.data}
            - seen['disks'], set())
     yield ('safety: a departure with data raises an alarm',
-           {t.name for t in world.laptops() if t.shop == shop and t.place not in ('here', 'sent')
+           {t.name for t in world.devices() if t.shop == shop and t.place not in ('here', 'sent')
             and any(world.disks[disk].has_leaked for disk in t.leaks & t.inside)}
            - seen['alarms'], set())
     figures = seen['figures']
     yield ('conservation: I01 counts the arrivals from donors', total(figures, 'I01'),
-           sum(at == shop for t in world.laptops() for _, at in t.gifts))
+           sum(at == shop for t in world.devices() for _, at in t.gifts))
     yield 'conservation: each device has one outcome', total(figures, *FATES), total(figures, 'I01')
     counted = [one for one in world.counted_hand_overs() if one.step.shop == shop]
     yield ('conservation: I03t counts the first hand-over of a cycle, in its month',
@@ -126,7 +132,7 @@ def laws_of_certificate(observer, world, donor):
     if not proof:
         return
     gifts = [(t, any((t.name, rank) in disk.data for disk in world.disks.values()))
-             for t in world.laptops() for rank, (giver, _) in enumerate(t.gifts, 1)
+             for t in world.devices() for rank, (giver, _) in enumerate(t.gifts, 1)
              if giver == donor]
     yield 'conservation: the certificate counts the arrivals', proof['arrived'], len(gifts)
     yield ('safety: the certificate calls erased only what is', proof['erased'],
@@ -140,7 +146,7 @@ def laws_of_certificate(observer, world, donor):
            bool(proof['disks_erased'] and (LOOSE, 1) in world.disks[LOOSE].data), False)
     yield ('agreement: only a device that left with data is said to have',
            observer.short(proof['left_with_data'])
-           - {t.name for t in world.laptops() if t.has_left_unwiped}, set())
+           - {t.name for t in world.devices() if t.has_left_unwiped}, set())
     page = text(alpha.page(f'/donors/{observer.story.real(donor)}?year={YEAR}'))
     disks = {'arrived': proof['disks'], 'with_disk': proof['disks'],
              'erased': proof['disks_erased']}
@@ -186,7 +192,7 @@ def laws_of_outputs(observer, world):
            total(own['alpha'], 'I03n') - total(observer.before['alpha'], 'I03n'))
     yield ('agreement: an arrival has the agreement of its announcement',
            observer.read_agreed() - observer.agreed_before,
-           sum(bool(world.things[name].gifts) for name in LAPTOPS if THINGS[name][0] == 'town'))
+           sum(bool(t.gifts) for t in world.devices() if THINGS[t.name][0] == 'town'))
     yield 'no dead end: each dispute has ended', observer.disputes(), []
 
 
@@ -208,7 +214,8 @@ def laws_of_stranger(observer, world, step):
     before = observer.workshop(thing.shop)
     stranger = story.go_to(other_shop(thing.shop))
     disk = [f'medium.serial={story.real(name)}' for name in sorted(thing.inside) if '?' not in name]
-    stranger.trac('record', 'data_erased', f'serial={story.real(thing.name)}', *disk[:1],
+    kind = 'imei' if thing.name in PHONES else 'serial'
+    stranger.trac('record', 'data_erased', f'{kind}={story.real(thing.name)}', *disk[:1],
                   'medium.type=hdd', 'level=clear', 'technique=overwrite', 'tool=nwipe',
                   'verification=full', 'verification_result=success', 'result=success',
                   f'date={step.day}T23:00')

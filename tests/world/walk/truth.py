@@ -1,16 +1,18 @@
 """Says what is physically true after a list of steps, whatever the product has understood.
 
-Steps use short names: laptops A to D, the loose disk L, and disks such as A1. The disk of laptop B
-has no readable serial number. Laptop C has two disks.
+Steps use short names: laptops A to D, phones P to R, the loose disk L, and disks such as A1. The
+disk of laptop B has no readable serial number. Laptop C has two disks. Each phone has an IMEI and
+one built-in storage. P and Q have the same serial number, and R has none.
 """
 from collections import namedtuple
 
 SHOPS = ('alpha', 'beta')
 LOOSE = 'L'
-# Each thing has a first donor and disks. The donors have announced A, B and C.
+# Each thing has a first donor and disks. The donors have announced A, B, C, P and Q.
 THINGS = {'A': ('town', ['A1']), 'B': ('town', ['B?']), 'C': ('firm', ['C1', 'C2']),
-          'D': ('firm', ['D1']), LOOSE: ('firm', [LOOSE])}
-LAPTOPS, ANNOUNCED = 'ABCD', 'ABC'
+          'D': ('firm', ['D1']), 'P': ('town', ['P?']), 'Q': ('town', ['Q?']),
+          'R': ('firm', ['R?']), LOOSE: ('firm', [LOOSE])}
+LAPTOPS, PHONES, ANNOUNCED = 'ABCD', 'PQR', 'ABCPQ'
 MAKER = 'HP'
 DONOR_TYPES = {'town': 'local_authority', 'firm': 'company'}
 HAND_OVERS = {'sold', 'given', 'lent', 'sold_dear', 'rented', 'passed_on', 'replacement'}
@@ -73,14 +75,14 @@ class World:
             if self.is_possible:
                 self.apply(step)
 
-    def laptops(self):
-        return [self.things[name] for name in LAPTOPS]
+    def devices(self):
+        return [self.things[name] for name in LAPTOPS + PHONES]
 
     def holds_data(self, thing):
         return any(self.disks[disk].data for disk in thing.inside)
 
     def mistyped(self):
-        return [thing for thing in self.laptops() if thing.is_mistyped()]
+        return [thing for thing in self.devices() if thing.is_mistyped()]
 
     # --- what can happen ---
 
@@ -104,7 +106,7 @@ class World:
     def allows_partner(self, step, other):
         if 'typo' in step.answers:
             return (self.things[step.thing].place == other.place == 'awaited'
-                    and not self.mistyped())
+                    and not self.mistyped() and {step.thing, other.name} <= set(LAPTOPS))
         return (other.place == 'here' and other.shop == step.shop and not other.owner
                 and self.things[step.thing].is_in_repair() and not self.mistyped())
 
@@ -153,8 +155,14 @@ class World:
     def allows_work(self, step, thing):
         act, said = step.act, step.answers
         disk = said.get('medium.serial')
+        if thing.name in PHONES:
+            if act in ('disk_removed', 'described') or said.get('component') == 'disk':
+                return False
+        if act == 'reset':
+            return thing.name + '?' in thing.inside and thing.name in PHONES
         if act == 'imported':
-            return set(said['log']) == thing.inside and not any('?' in d for d in thing.inside)
+            return set(said['log']) == thing.inside and (
+                thing.name in PHONES or not any('?' in d for d in thing.inside))
         # Nobody can know of a second disk before an inventory has shown it.
         if len(thing.inside) > 1 and not all(self.disks[d].is_known for d in thing.inside):
             return act not in ON_DISKS | {'upgraded', 'described'}
@@ -250,6 +258,9 @@ class World:
     def on_wiped(self, step, thing):
         self.erase(self.disks[step.answers['medium.serial']], step.answers['result'])
 
+    def on_reset(self, step, thing):
+        self.erase(self.disks[thing.name + '?'], step.answers['result'])
+
     def on_imported(self, step, thing):
         for name, outcome in step.answers['log'].items():
             self.disks[name].is_known = True
@@ -330,7 +341,7 @@ class World:
     def counted_hand_overs(self):
         """A cycle counts its first hand-over to a user. A replacement takes over that count, so the
         replaced device can count again."""
-        for cycle in (cycle for thing in self.laptops() for cycle in thing.cycles):
+        for cycle in (cycle for thing in self.devices() for cycle in thing.cycles):
             is_counted = False
             for one in cycle:
                 if one.is_cancelled or one.recipient != 'final_user':

@@ -9,8 +9,8 @@ import sys
 from collections import Counter
 
 from network import TIMEOUT_S, Form, text
-from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, SHOPS,
-                   THINGS, Step, World)
+from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, PHONES,
+                   SHOPS, THINGS, Step, World)
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'))
 import model  # noqa: E402
@@ -29,7 +29,8 @@ NAMED = {'serial', 'medium.serial', 'donor'}
 # The truth depends on these answers, also if they are preselected.
 DECISIVE = {'mode', 'recipient_type', 'public', 'result', 'reason', 'component', 'part',
             'destination', 'sent_back', 'origin'}
-IN_TRAY = {'received', 'tested', 'ready', 'stored', 'given', 'lent', 'sent', 'recycled', 'graded'}
+IN_TRAY = {'received', 'tested', 'ready', 'stored', 'given', 'lent', 'sent', 'recycled', 'graded',
+           'reset'}
 
 
 def with_check_digit(digits):
@@ -54,22 +55,38 @@ class Story:
                             'need=' + code, f'date={YEAR}-01-03')
 
     def real(self, name):
-        """Returns the serial number or the SIRET for a short name."""
+        """Returns the serial number, the IMEI or the SIRET for a short name."""
         if name in DONOR_TYPES:
             siren = with_check_digit(f'{21 if name == "town" else 73}{self.number:06}')
             return with_check_digit(siren + '0001')
         digits = int(hashlib.sha256(f'{self.number} {name}'.encode()).hexdigest(), 16) % 10**9
+        if name in set(PHONES):
+            return with_check_digit(f'35693{digits:09}')
         return '' if '?' in name else f'{"5CG" if name in LAPTOPS else "WD-WX"}{digits:09}'
+
+    def numbers(self, name):
+        """Returns the serial number and the IMEI of a device, either of which may be empty."""
+        if name not in PHONES:
+            return self.real(name), ''
+        return f'LGC{self.number:07}' * (name != 'R'), self.real(name)
 
     def announce(self, donor):
         path = self.alpha.work + '/list.csv'
         with open(path, 'w') as out:
-            print('kind,donor_type,serial,maker,device_type,count,agreement', file=out)
+            print('kind,donor_type,serial,imei,maker,device_type,count,agreement', file=out)
             for name in ANNOUNCED:
                 if THINGS[name][0] == donor:
-                    print(f'donation_announced,{DONOR_TYPES[donor]},{self.real(name)},HP,laptop,1,'
-                          + AGREEMENT * (donor == 'town'), file=out)
-        self.alpha.trac('import', path, '--date', f'{YEAR}-01-02', '--donor', self.real(donor))
+                    print('donation_announced', DONOR_TYPES[donor], *self.numbers(name), MAKER,
+                          type_of(name), 1, AGREEMENT * (donor == 'town'), sep=',', file=out)
+        self.alpha.trac('import', path, '--date', f'{YEAR}-01-02', '--donor', self.real(donor),
+                        may_fail=True)
+        self.accept_waiting(self.alpha)
+
+    @staticmethod
+    def accept_waiting(node):
+        """Phones with the same serial number wait until the user has looked at them."""
+        for item in node.trac('review')['items']:
+            node.trac('review', '--accept', str(item['number']))
 
     def steps(self, flipped=None):
         """Returns the steps that stand, as they would if step `flipped` were undone or restored."""
@@ -193,14 +210,27 @@ class Story:
             return False
         return not (later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'))
 
+    def import_reset(self, node, step):
+        """A list of resets has the serial number too, which does not tell P from Q."""
+        is_done = 'good' in step.answers['log'].values()
+        with open(node.work + '/resets.csv', 'w') as out:
+            print('N° de série;IMEI;Marque;Réinitialisé;Date', file=out)
+            print(*self.numbers(step.thing), MAKER, 'oui' if is_done else 'échec',
+                  step.day + 'T15:00', sep=';', file=out)
+        with open(node.work + '/map', 'w') as mapping:
+            print('kind=data_erased', file=mapping)
+        node.trac('import', '--map', mapping.name, out.name)
+
     def import_log(self, node, step):
+        if step.thing in PHONES:
+            return self.import_reset(node, step)
         disks = {model.Disk(self.real(name), self.real(name), 'hdd'): outcome
                  for name, outcome in step.answers['log'].items()}
         run = model.Run(model.Computer(self.real(step.thing), True, list(disks)), disks)
         end = datetime.datetime.fromisoformat(step.day + 'T15:00')
         with open(node.work + '/nwipe.log', 'w') as out:
             out.write(tools.nwipe_log(run, 'nwipe 0.40', end))
-        node.trac('import', '--own-disks', out.name, may_fail=True)
+        return node.trac('import', '--own-disks', out.name, may_fail=True)
 
     def scan(self, node, step):
         serial = self.real(self.world().things[step.thing].number)
@@ -219,6 +249,10 @@ class Story:
             node.send('/confirm-shipment', forms[0])
         else:
             node.errors.append(f'no page offers to confirm the shipment of {item}')
+
+
+def type_of(name):
+    return 'smartphone' if name in PHONES else 'laptop'
 
 
 def things_of(step):
@@ -291,8 +325,9 @@ def choose_action(story, dice, day, thing):
                                                            'replaced', 'sent'}]
     act = dice.choice(dice.choice([offers[:1], offers[:4], offers, offers, moves, moves])
                       or ['tested'])
-    peers = [one.name for one in world.laptops() if thing.name not in (one.name, LOOSE)
-             and (one.place, one.shop) == (thing.place, thing.shop)]
+    peers = [one.name for one in world.devices() if thing.name not in (one.name, LOOSE)
+             and (one.place, one.shop) == (thing.place, thing.shop)
+             and type_of(one.name) == type_of(thing.name)]
     if peers and thing.is_in_repair() and 'at' not in said and dice.random() < 0.4:
         act, said['with'] = 'replacement', dice.choice(peers)
     elif peers and act == 'received' and dice.random() < 0.25:
@@ -312,7 +347,7 @@ def fill(story, dice, step, form):
         elif name == 'request':
             said |= {name: str(dice.randrange(3))} if dice.random() < 0.6 else {}
         elif name == 'maker':
-            said[name] = 'Dell' if dice.random() < 0.2 else MAKER
+            said[name] = 'Dell' if dice.random() < 0.2 and thing.name in LAPTOPS else MAKER
         elif name == 'recipient':
             said[name] = other_shop(step.shop) if step.act == 'sent' else 'ecologic'
         elif name in TYPED and not any(form.sent[field]):
@@ -326,7 +361,8 @@ def fill(story, dice, step, form):
             said |= {name: choice} if choice else {}
     if 'a.donor' in form.sent and 'origin' not in said and 'at' not in said:
         donor = THINGS[thing.name][0] if thing.place == 'awaited' else dice.choice([*DONOR_TYPES])
-        said |= {'donor': donor, 'donor_type': DONOR_TYPES[donor], 'device_type': 'laptop'}
+        said |= {'donor': donor, 'donor_type': DONOR_TYPES[donor],
+                 'device_type': type_of(thing.name)}
     if said.get('component') == 'disk':
         said['medium.serial'] = f'N{len(story.taken)}'
     elif step.act in ON_DISKS and 'at' not in said:
