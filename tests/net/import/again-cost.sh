@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Importing a list again sends at most twice as many messages to tracd as the first import.
-# rooms: cli/import
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An IMEI identifies a phone, and the wipe of one phone never counts for another.
-# rooms: cli/import cli/files cli/device/known proto/device/shared_serial proto/device/phone
+# area: import
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Lists of requests follow the rules of trac import, and a recorded request can be changed.
-# rooms: cli/requests cli/actions/request cli/files
+# area: requests
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
