@@ -6,7 +6,8 @@ $(FONT): | $(BUILD)/machine
 
 # The file is replaced only if it differs, so that a change of a page does not relink tracd.
 $(BUILD)/gen/$(ASSETS)/icons.css: $(ASSETS)/icons.sh $(ASSETS)/style.css \
-		$(wildcard cli/web/*.[ch] cli/web/*.js daemon/pages/*.[ch] daemon/http/*.c) \
+		$(wildcard cli/app/*.[ch] cli/app/*.js cli/web/*.[ch] cli/web/*.js) \
+		$(wildcard daemon/pages/*.[ch] daemon/http/*.c) \
 		daemon/pages/verify/page.html | $(BUILD)/machine
 	@mkdir -p $(@D)
 	$(Q)$< $(ICONS) $(filter-out $<,$^) >$@.new

@@ -1,0 +1,31 @@
+/* The recent deliveries from which announced devices are still missing. */
+#ifndef TRAC_APP_DELIVERIES_H
+#define TRAC_APP_DELIVERIES_H
+
+#include <jansson.h>
+
+#include "cli/device/lot.h"
+#include "cli/files/donors.h"
+
+/* Announced lots and donors that are examined. Each costs a query to tracd. */
+#define DELIVERIES_MAX 12
+
+struct deliveries {
+	unsigned count;
+	struct delivery {
+		struct lot_name name;
+		char title[DONOR_NAME_SIZE]; /* the name of the lot or of the donor */
+		unsigned missing, arrived;   /* of the announced devices */
+		bool has_begun;              /* some of its devices have arrived */
+	} at[DELIVERIES_MAX];
+	bool has_more;   /* some recent announcements were not examined, or could not be read */
+	json_t *missing; /* owned; for each device that has not arrived, its delivery's title */
+};
+
+/* Returns true if the device has not arrived, and nobody has recorded that it will not come. */
+bool delivery_awaits(const struct lot_row *row);
+/* deliveries_clear() is due also after a failure. */
+int deliveries_find(struct deliveries *all, const char *home, struct fault *f);
+void deliveries_clear(struct deliveries *all);
+
+#endif

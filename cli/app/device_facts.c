@@ -1,0 +1,414 @@
+/* The cards of a device's page that state facts: hardware, disks, origin and destination. */
+#include "cli/app/device_page.h"
+
+#include <string.h>
+
+#include "cli/actions/edit.h"
+#include "cli/actions/form_say.h"
+#include "cli/device/name.h"
+#include "cli/device/ownership.h"
+#include "cli/files/donors.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "proto/device/doubt.h"
+#include "proto/device/here.h"
+#include "proto/device/specs.h"
+#include "proto/device/watch.h"
+#include "proto/event/commune.h"
+
+/* --- specifications --- */
+
+/* The last value of each that an event states. */
+struct specifications {
+	const struct life_input *at; /* the last inventory */
+	uint64_t memory_bytes;
+	unsigned battery_percent;
+	const Trac__OsInstalled *system;
+	Trac__Grade grade;
+};
+
+static void take_inventory(struct specifications *s, const Trac__Identified *b)
+{
+	s->memory_bytes = b->memory_bytes ? b->memory_bytes : s->memory_bytes;
+	for (size_t i = 0; i < b->n_part; i++) {
+		if (b->part[i]->has_health_percent)
+			s->battery_percent = b->part[i]->health_percent;
+	}
+}
+
+static void take_event(struct specifications *s, const struct life_input *at)
+{
+	const Trac__Event *e = at->event;
+	const bool is_upgrade = e->body_case == TRAC__EVENT__BODY_UPGRADED;
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+		take_inventory(s, e->identified);
+		s->at = at;
+	}
+	if (is_upgrade && e->upgraded->component == TRAC__COMPONENT__RAM)
+		s->memory_bytes = e->upgraded->after_bytes;
+	if ((is_upgrade && e->upgraded->component == TRAC__COMPONENT__BATTERY_PACK)
+	    || (e->body_case == TRAC__EVENT__BODY_REPAIRED
+		&& e->repaired->operation == TRAC__FUNCTION__BATTERY))
+		s->battery_percent = 0;
+	if (e->body_case == TRAC__EVENT__BODY_AUDITED && e->audited->has_battery_percent)
+		s->battery_percent = e->audited->battery_percent;
+	if (e->body_case == TRAC__EVENT__BODY_OS_INSTALLED)
+		s->system = e->os_installed;
+	if (e->body_case == TRAC__EVENT__BODY_GRADED)
+		s->grade = e->graded->grade;
+}
+
+void device_write_specifications(struct visit *v, const struct device_page *p)
+{
+	struct specifications s = { 0 };
+	const char *cpu = life_processor(p->life);
+	const unsigned year = edit_service_year(p->view, p->life);
+	char size[NUMBER_TEXT];
+	for (unsigned i = 0; i < p->life->line_count; i++) {
+		if (line_counts(&p->life->line[i]))
+			take_event(&s, p->life->line[i].input);
+	}
+	const char *grade = word_label(&trac__grade__descriptor, s.grade, v->page.french);
+	const struct {
+		const char *icon, *name, *value;
+	} item[] = {
+		{ ICON("cpu"), _("Processor"), foreign(cpu ? cpu : "") },
+		{ ICON("memory"), _("Memory"),
+		  s.memory_bytes ? size_text(s.memory_bytes, v->page.french, size) : "" },
+		{ ICON("calendar"), edit_label(EDIT_YEAR), year ? ui_text("%u", year) : "" },
+		{ ICON("battery-half"), _("Battery"),
+		  s.battery_percent ? ui_text(_("%u%% of original capacity"), s.battery_percent)
+				    : "" },
+		{ ICON("window"), _("System"),
+		  s.system ? foreign(ui_text("%s %s", safe(s.system->system),
+					     safe(s.system->version)))
+			   : "" },
+		{ ICON("stars"), _("Appearance"), grade ? ui_text(_("Grade %s"), grade) : "" },
+	};
+	bool is_begun = false;
+	for (size_t i = 0; i < sizeof item / sizeof *item; i++) {
+		if (!*item[i].value)
+			continue;
+		if (!is_begun) {
+			ui_card_begin(v, _("Specifications"),
+				      s.at ? ui_text("<small>%s</small>",
+						     ui_text(_("As of %s"), device_event_day(s.at)))
+					   : "");
+			html(v, "<dl class=\"specs\">\n");
+		}
+		is_begun = true;
+		html(v, "<div><dt%s>%s</dt><dd>%s</dd></div>\n", item[i].icon, item[i].name,
+		     item[i].value);
+	}
+	if (is_begun)
+		html(v, "</dl></section>\n");
+}
+
+/* --- disks --- */
+
+struct disk {
+	const char *serial; /* NULL: unknown */
+	Trac__MediumType type;
+	uint64_t capacity_bytes;
+	enum data_state data;
+	const struct life_line *by, *outdated; /* as in struct stay */
+	const struct life_input *removed;
+};
+
+const char *device_wipe_text(const struct life_input *wipe)
+{
+	if (event_is_unverified(wipe->event))
+		return _("Wiped, not verified");
+	return input_report(wipe) ? _("Wiped and verified") : _("Wiped, no report attached");
+}
+
+static const char *disk_badge(const struct device_page *p, const struct disk *d)
+{
+	const bool is_users = p->life && (p->life->in_repair || p->life->handed_back_at >= 0);
+	if (d->data == DATA_FAILED)
+		return ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed"));
+	if (is_users && !d->removed && data_is_left(d->data) && !p->life->has_foreign_data)
+		return ui_badge(UI_OWNED, "", _("Do not wipe"));
+	if (d->data == DATA_DOUBTED || (d->by && d->by->doubts))
+		return ui_badge(UI_RISK, "", _("Wipe in doubt"));
+	if (d->data == DATA_DESTROYED)
+		return ui_badge(UI_OK, ICON("shield-fill-check"), _("Destroyed"));
+	if (d->data != DATA_ERASED)
+		return ui_badge(UI_RISK, "", _("To wipe"));
+	return ui_badge(UI_OK, ICON("shield-fill-check"),
+			d->by ? device_wipe_text(d->by->input) : _("New, without data"));
+}
+
+static const char *disk_line(const struct visit *v, const struct device_page *p,
+			     const struct disk *d)
+{
+	const Trac__Event *e = d->by ? d->by->input->event : NULL;
+	if (d->removed)
+		return ui_text(_("Removed on %s"), device_event_day(d->removed));
+	if (e && d->by->doubts) /* the lowest bit is the gravest */
+		return doubt_label((enum doubt)(d->by->doubts & -d->by->doubts), v->page.french);
+	if (e && e->body_case == TRAC__EVENT__BODY_DATA_ERASED && e->data_erased->tool)
+		return ui_text(_("On %s, tool: %s"), device_event_day(d->by->input),
+			       foreign(e->data_erased->tool));
+	if (d->outdated)
+		return ui_text(
+			p->life && p->life->came_back_at >= 0
+				? _("The donor's data were wiped on %s")
+				: _("The wipe on %s does not count, because it is dated before the "
+				    "device arrived"),
+			device_event_day(d->outdated->input));
+	return "";
+}
+
+static void write_disk(struct visit *v, const struct device_page *p, const struct disk *d,
+		       unsigned *count)
+{
+	const char *type = d->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER
+				   ? NULL
+				   : word_label(&trac__medium_type__descriptor, d->type,
+						v->page.french);
+	char size[NUMBER_TEXT] = "";
+	if ((*count)++ == 0) {
+		ui_card_begin(v, _("Disks and data"), "");
+		html(v, "<ul class=\"rows capitals\">\n");
+	}
+	if (d->capacity_bytes)
+		size_text(d->capacity_bytes, v->page.french, size);
+	ui_row_begin(v,
+		     ui_tile("", d->type == TRAC__MEDIUM_TYPE__HDD ? ICON("device-hdd")
+								   : ICON("device-ssd")),
+		     NULL,
+		     ui_text("%s %s <code>%s</code>", type ? type : _("Storage"), size,
+			     foreign(d->serial ? d->serial : "")),
+		     disk_line(v, p, d));
+	html(v, "%s", disk_badge(p, d));
+	ui_row_end(v);
+}
+
+/* The last stay of the part in that device; NULL: it never was in it. */
+static const struct stay *stay_in(const struct part_life *part, int life)
+{
+	for (unsigned i = part->stay_count; i-- > 0;) {
+		if (part->stay[i].device == life)
+			return &part->stay[i];
+	}
+	return NULL;
+}
+
+void device_write_disks(struct visit *v, const struct device_page *p)
+{
+	const struct parts *all = &p->view->parts;
+	const struct part_life *loose = p->life ? NULL : parts_find(all, p->form->typed);
+	const int life = p->life ? (int)(p->life - p->view->lives.life) : -1;
+	unsigned count = 0;
+	for (const struct part_life *part = all->part; part < all->part + all->count; part++) {
+		const struct stay *here = p->life || part == loose ? stay_in(part, life) : NULL;
+		if (!here || part->component != TRAC__COMPONENT__DISK)
+			continue;
+		const struct stay *now = &part->stay[part->stay_count - 1];
+		write_disk(v, p,
+			   &(struct disk){ part->said, part->medium_type, part->capacity_bytes,
+					   now->data, now->by, now->outdated, here->to },
+			   &count);
+	}
+	for (const struct unnamed *u = all->unnamed; u < all->unnamed + all->unnamed_count; u++) {
+		if ((int)u->device == life)
+			write_disk(v, p,
+				   &(struct disk){ NULL, u->type, u->capacity_bytes, u->data, u->by,
+						   u->outdated, NULL },
+				   &count);
+	}
+	if (count)
+		html(v, "</ul></section>\n");
+}
+
+/* --- origin and destination --- */
+
+static void write_fact(struct visit *v, const char *name, const char *value, const char *detail)
+{
+	html(v, "<div><dt>%s</dt><dd>%s", name, value);
+	if (*detail)
+		html(v, " <small>%s</small>", detail);
+	html(v, "</dd></div>\n");
+}
+
+/* The last event that states who gave the device. */
+static const struct life_input *find_gift(const struct life *l, const char **donor, int *type)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (!line_counts(&l->line[i]))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_RECEIVED && e->received->has_donor_type) {
+			*donor = e->received->donor;
+			*type = e->received->donor_type;
+		} else if (e->body_case == TRAC__EVENT__BODY_COLLECTED) {
+			*donor = e->collected->donor;
+			*type = e->collected->donor_type;
+		} else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
+			*donor = e->donation_announced->donor;
+			*type = e->donation_announced->donor_type;
+		} else {
+			continue;
+		}
+		return l->line[i].input;
+	}
+	return NULL;
+}
+
+static void write_donor(struct visit *v, const struct life *l)
+{
+	char name[DONOR_NAME_SIZE];
+	const char *donor = NULL, *shown = NULL;
+	struct event_source source;
+	struct people book;
+	int type = 0;
+	const struct life_input *at = find_gift(l, &donor, &type);
+	if (!at) {
+		write_fact(v, _("Donor"), _("Not known yet"), "");
+		return;
+	}
+	const struct act_by by = act_by(v);
+	event_source_find(&by, at, &source);
+	people_open(&book, v->web->c->home);
+	const struct people_row *person = donor ? people_find(&book, donor) : NULL;
+	if (donor && donors_name(v->web->c->home, donor, name))
+		shown = name;
+	else
+		shown = *source.donor ? source.donor : person ? person->name : donor;
+	const char *kind = word_label(&trac__donor_type__descriptor, type, v->page.french);
+	struct buffer *detail = text_new();
+	write_format(detail, "%s", shown && kind ? kind : "");
+	for (unsigned i = 0; i < l->ident_count; i++) {
+		if (l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG)
+			write_format(detail, "%s%s <code>%s</code>", detail->used ? " · " : "",
+				     _("Inventory no."), foreign(l->ident[i].value));
+	}
+	write_fact(v, _("Donor"),
+		   !shown ? (kind ? kind : _("Not known yet"))
+			  : ui_text("<a href=\"%s%s\">%s</a>", donor ? "/donors/" : "/devices?q=",
+				    coded(donor ? donor : shown), foreign(shown)),
+		   text_end(detail));
+	people_close(&book);
+}
+
+static void write_source(struct visit *v, const struct life *l)
+{
+	const struct life_input *lot = life_lot(l);
+	write_donor(v, l);
+	if (lot)
+		write_fact(v, _("Lot"),
+			   ui_text("<a href=\"/lots/%s\">%s</a>", coded(lot->event->lot),
+				   foreign(lot->event->lot)),
+			   "");
+}
+
+static void write_user(struct visit *v, const struct device_page *p)
+{
+	const Trac__MadeAvailable *b =
+		(p->details ? p->details : p->hand_over->input->event)->made_available;
+	const bool is_lent = b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
+	const char *type = word_label(&trac__recipient_type__descriptor, b->recipient_type,
+				      v->page.french);
+	char price[NUMBER_TEXT] = "", today[TIME_TEXT];
+	struct civil due;
+	if (b->price_cents)
+		euros_text(b->price_cents, v->page.french, price);
+	write_fact(v, is_lent ? _("Borrower") : _("Owner"),
+		   p->owner ? foreign(p->owner)
+		   : type   ? type
+			    : "–",
+		   ui_text(_("%s on %s%s%s"), device_hand_over_name(b),
+			   device_event_day(p->hand_over->input), *price ? ", " : "", price));
+	if (is_lent && civil_parse(p->placement.due, 0, &due) == 0)
+		write_fact(v, _("Due back"),
+			   ui_text("%s %s", ui_day(civil_to_ms(&due), 0),
+				   strcmp(p->placement.due, act_today(p->form, today)) < 0
+					   ? ui_badge(UI_WARN, "", _("Overdue"))
+					   : ""),
+			   "");
+}
+
+static void write_warranty(struct visit *v, const struct device_page *p)
+{
+	const int64_t now_ms = clock_now_ms(), end_ms = device_warranty_end_ms(p);
+	const int zone = clock_zone(now_ms);
+	const unsigned months = warranty_months(p->life, p->life->cycle_count - 1);
+	if (end_ms && p->hand_over)
+		write_fact(v, _("Warranty"),
+			   ui_text(_("Until %s"),
+				   ui_day(end_ms, event_zone(p->hand_over->input->event))),
+			   "");
+	else if (p->hand_over || p->life->in_repair)
+		write_fact(v, _("Warranty"), _("None is recorded"), "");
+	else if (months && p->form->known.is_ready && !device_has_left(p->form))
+		write_fact(v, _("Warranty"),
+			   ui_text(_("Until %s"),
+				   ui_day(warranty_end_ms(now_ms, zone, months), zone)),
+			   _("if it leaves today"));
+}
+
+static void write_place(struct visit *v, const struct device_page *p)
+{
+	const struct life *l = p->life;
+	const char *shelf = p->placement.shelf;
+	bool is_refused;
+	const struct life_line *sent = life_limbo(l, &is_refused);
+	if (sent)
+		write_fact(v, _("Location"),
+			   ui_text(is_refused ? _("Refused by %s") : _("On its way to %s"),
+				   foreign(member_title(
+					   p->view, sent->input->event->transfer_sent->recipient))),
+			   "");
+	else if (life_is_here(l) && strcmp(l->holder, v->web->member) != 0)
+		write_fact(v, _("Location"), foreign(member_title(p->view, l->holder)), "");
+	else if (life_is_here(l))
+		write_fact(v, _("Location"),
+			   *shelf ? ui_text(_("At the workshop, shelf %s"), foreign(shelf))
+				  : _("At the workshop"),
+			   "");
+}
+
+/* Whether the rules allow the word, and if not, why. */
+static void write_verdict(struct visit *v, const struct device_page *p)
+{
+	struct verdict all[RULE_COUNT];
+	const struct verdict *d = &all[RULE_REFURBISHED];
+	const bool french = v->page.french;
+	verdicts_judge(&p->view->lives, &p->view->parts, (unsigned)(p->life - p->view->lives.life),
+		       p->life->cycle_count - 1, all);
+	if (d->truth != TRUE_)
+		write_fact(v, _("Can be called refurbished"),
+			   d->truth == FALSE_ ? _("No") : _("Not yet"),
+			   foreign(ui_text("%.*s", french ? d->size_fr : d->size,
+					   french ? d->reason_fr : d->reason)));
+}
+
+void device_write_origin(struct visit *v, const struct device_page *p)
+{
+	const struct form_known *k = &p->form->known;
+	const bool is_here = !device_has_left(p->form);
+	ui_card_begin(v, k->in_repair ? _("Owner and warranty") : _("Origin and destination"), "");
+	html(v, "<dl class=\"facts capitals\">\n");
+	if (!k->in_repair)
+		write_source(v, p->life);
+	if (p->hand_over)
+		write_user(v, p);
+	write_place(v, p);
+	if (k->is_reserved && is_here)
+		write_fact(v, _("Reserved for"),
+			   *p->placement.reserved_for ? foreign(p->placement.reserved_for) : "–",
+			   "");
+	write_warranty(v, p);
+	if (k->broken && is_here) {
+		struct buffer *broken = text_new();
+		form_say_functions(k->broken, v->page.french, broken);
+		write_fact(v, _("Defects"), text_end(broken), "");
+	}
+	if (k->in_repair)
+		write_source(v, p->life);
+	else if (is_here && k->state != STATE_ANNOUNCED)
+		write_verdict(v, p);
+	html(v, "</dl>\n");
+	ui_card_end(v);
+}

@@ -1,0 +1,378 @@
+/* The top of a device's page: warnings, name, badges and stages. */
+#include "cli/app/device_page.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "cli/actions/form_say.h"
+#include "cli/app/disputes.h"
+#include "cli/device/known.h"
+#include "cli/device/lock.h"
+#include "cli/device/ownership.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "proto/device/doubt.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
+#include "proto/device/specs.h"
+#include "proto/event/commune.h"
+
+#define HALF_DAY_MS INT64_C(43200000)
+
+const struct life *device_life(const struct form *s)
+{
+	return s->known.life ? life_meant(&s->known.life->view.lives, s->typed) : NULL;
+}
+
+bool device_has_left(const struct form *s)
+{
+	const enum life_state state = s->known.state;
+	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state_is_final(state);
+}
+
+const char *device_name(const struct form *s)
+{
+	const struct life *l = device_life(s);
+	const struct life_input *at = l ? life_identified(l) : NULL;
+	const char *brand = NULL, *model = NULL;
+	const char *type = word_of(&trac__device_type__descriptor, s->known.type, false);
+	struct buffer *name = text_new();
+	char both[TEXT_MAX + 1];
+	if (!l)
+		return s->known.is_loose ? _("Loose disk") : _("New device");
+	if (at)
+		event_model(at->event, &brand, &model);
+	if (!brand)
+		brand = fields_value(&s->known.ident, "maker");
+	if (!model) {
+		const char *kind = type ? act_type_name(type) : _("device");
+		const bool is_accented = !strncmp(kind, "é", 2);
+		write_format(name, is_accented ? "É" : "%c", toupper((unsigned char)*kind));
+		write_format(name, "%s%s", kind + 1 + is_accented, brand ? " " : "");
+	}
+	model_name(brand, model, both);
+	write_format(name, "%s", both);
+	return foreign(text_end(name));
+}
+
+const char *device_number(const struct form *s)
+{
+	const struct life *l = device_life(s);
+	const struct ident *right = l ? life_corrected_serial(l) : NULL;
+	return right && !ident_is(right, s->typed) ? right->value : s->typed;
+}
+
+const char *device_event_day(const struct life_input *at)
+{
+	return ui_day(at->event->time_ms, event_zone(at->event));
+}
+
+int64_t device_warranty_end_ms(const struct device_page *p)
+{
+	const unsigned months = p->hand_over ? warranty_months(p->life, p->hand_over->cycle) : 0;
+	const Trac__Event *e = months ? p->hand_over->input->event : NULL;
+	return e ? warranty_end_ms(e->time_ms, event_zone(e), months) : 0;
+}
+
+/* --- badges --- */
+
+static const char *departure_name(enum life_state state)
+{
+	static const char *const name[] = {
+		[STATE_IN_TRANSFER] = N_("On its way"),
+		[STATE_DISTRIBUTED] = N_("Handed over"),
+		[STATE_REFUSED] = N_("Refused at intake"),
+		[STATE_DISMANTLED] = N_("Dismantled"),
+		[STATE_WEEE] = N_("Recycled"),
+		[STATE_LOST] = N_("Lost or stolen device"),
+	};
+	return _(name[state]);
+}
+
+/* True if its data are not those of a user who has the device or expects it back. */
+static bool must_be_wiped(const struct form *s)
+{
+	const struct form_known *k = &s->known;
+	return !k->is_new && !device_has_left(s) && k->state != STATE_ANNOUNCED && act_holds_data(k)
+	       && !act_holds_user_files(k);
+}
+
+static const char *stage_badge(const struct form *s)
+{
+	const struct form_known *k = &s->known;
+	if (k->is_new)
+		return ui_badge(UI_PLAIN, "", _("Never seen here"));
+	if (device_has_left(s))
+		return ui_badge(UI_PLAIN, ICON("box-arrow-right"), departure_name(k->state));
+	if (k->is_loose)
+		return "";
+	if (k->state == STATE_ANNOUNCED)
+		return ui_badge(UI_PLAIN, ICON("truck"),
+				k->is_given_up ? _("Will not come") : _("Expected"));
+	if (form_is_elsewhere(s))
+		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
+	if (!k->has_arrived)
+		return ui_badge(UI_WARN, "", _("Not received"));
+	if (k->in_repair || k->locks || k->broken || act_holds_data(k) || form_disk_doubts(k))
+		return "";
+	if (k->is_ready)
+		return ui_badge(UI_OK, "", _("Ready"));
+	return ui_badge(UI_PLAIN, "", k->is_tested ? _("To declare") : _("To test"));
+}
+
+const char *device_badges(const struct form *s, unsigned most)
+{
+	const struct form_known *k = &s->known;
+	const bool is_here = !device_has_left(s), has_failed = k->data == DATA_FAILED;
+	const bool is_doubted = k->data == DATA_DOUBTED || form_disk_doubts(k);
+	const bool is_clean = is_here && !is_doubted && !k->in_repair;
+	const char *const badge[] = {
+		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
+		k->in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
+		k->locks ? ui_badge(UI_WARN, ICON("key"), _("Locked")) : "",
+		must_be_wiped(s) && !has_failed && !is_doubted ? ui_badge(UI_RISK, "", _("To wipe"))
+							       : "",
+		is_doubted && !has_failed ? ui_badge(UI_RISK, "", _("Wipe in doubt")) : "",
+		k->broken && is_here ? ui_badge(UI_WARN, "", _("To repair")) : "",
+		k->is_reserved && is_here
+			? ui_badge(UI_OWNED, "", lang_plural("Reserved", "Reserved", 1))
+			: "",
+		stage_badge(s),
+		is_clean && k->data == DATA_ERASED
+			? ui_badge(UI_OK, ICON("shield-fill-check"), _("Disk erased"))
+			: "",
+		is_clean && k->data == DATA_DESTROYED
+			? ui_badge(UI_OK, ICON("shield-fill-check"),
+				   lang_plural("Disk destroyed", "Disks destroyed", 1))
+			: "",
+	};
+	struct buffer *out = text_new();
+	for (size_t i = 0; i < sizeof badge / sizeof *badge && most; i++) {
+		write_format(out, "%s", badge[i]);
+		most -= *badge[i] != '\0';
+	}
+	return text_end(out);
+}
+
+/* --- stages --- */
+
+struct stage {
+	const char *done, *to_do;    /* its two names */
+	const struct life_input *at; /* NULL: it is not done */
+	bool has_failed;
+};
+
+/* The last event of that kind in the current cycle, from the line `from` on. */
+static const struct life_input *last_of(const struct life *l, unsigned from, unsigned tag)
+{
+	for (unsigned i = l->line_count; i-- > from;) {
+		const struct life_line *line = &l->line[i];
+		if (line_counts(line) && line->cycle + 1 == l->cycle_count
+		    && line->input->event->body_case == tag)
+			return line->input;
+	}
+	return NULL;
+}
+
+static const char *participle(const char *action)
+{
+	const struct act_kind *k = act_kind_named(action);
+	return lang_plural(k->one, k->many, 1);
+}
+
+static unsigned repair_stages(const struct device_page *p, struct stage *out)
+{
+	const struct life *l = p->life;
+	const struct form_known *k = &p->form->known;
+	const struct life_input *back = last_of(l, 0, TRAC__EVENT__BODY_RETURNED);
+	unsigned from = 0, n = 0;
+	while (back && l->line[from].input != back)
+		from++;
+	const struct life_input *repaired = last_of(l, from, TRAC__EVENT__BODY_REPAIRED);
+	const struct life_input *tested = last_of(l, from, TRAC__EVENT__BODY_TESTED);
+	if (k->broken || (repaired && repaired->event->repaired->result == TRAC__OUTCOME__FAILURE))
+		repaired = NULL;
+	if (k->broken || !k->is_tested)
+		tested = NULL;
+	out[n++] = (struct stage){ .done = participle("returned"), _("Not received"), back };
+	if (repaired || !tested)
+		out[n++] =
+			(struct stage){ .done = participle("repaired"), _("To repair"), repaired };
+	out[n++] = (struct stage){ .done = participle("tested"), _("To test"), tested };
+	out[n++] = (struct stage){ .done = _("Handed back"),
+				   _("To hand back"),
+				   l->handed_back_at < 0 ? NULL
+							 : l->line[l->handed_back_at].input };
+	return n;
+}
+
+static unsigned usual_stages(const struct device_page *p, struct stage *out)
+{
+	const struct life *l = p->life;
+	const struct form_known *k = &p->form->known;
+	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
+	const struct life_input *wiped = last_of(l, 0, TRAC__EVENT__BODY_DATA_ERASED);
+	const bool is_clean = !act_holds_data(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
+	const bool has_left = device_has_left(p->form), works = k->is_tested && !k->broken;
+	unsigned n = 0;
+	if (!came && !k->is_given_up)
+		came = last_of(l, 0, TRAC__EVENT__BODY_RECEIVED);
+	out[n++] = (struct stage){ .done = participle("received"), _("To receive"), came };
+	if (!is_clean || (wiped && k->data == DATA_ERASED))
+		out[n++] = (struct stage){ .done = participle("wiped"),
+					   _("To wipe"),
+					   is_clean ? wiped : NULL,
+					   k->data == DATA_FAILED };
+	out[n++] = (struct stage){ .done = participle("tested"),
+				   k->broken ? _("To repair") : _("To test"),
+				   works ? last_of(l, 0, TRAC__EVENT__BODY_TESTED) : NULL };
+	out[n++] = (struct stage){ .done = _("Ready"),
+				   k->locks ? _("To unlock") : _("To declare"),
+				   k->is_ready && !k->broken && is_clean
+					   ? last_of(l, 0, TRAC__EVENT__BODY_REFURBISHED_DECLARED)
+					   : NULL };
+	out[n++] = (struct stage){ .done = has_left ? departure_name(l->state) : "",
+				   _("To hand over"),
+				   has_left ? life_since(l) : NULL };
+	return n;
+}
+
+/* A device that has left shows only the stages that it went through. */
+static void write_stages(struct visit *v, const struct device_page *p)
+{
+	struct stage stage[5];
+	const bool is_repair = p->life->in_repair || p->life->handed_back_at >= 0;
+	const unsigned count = is_repair ? repair_stages(p, stage) : usual_stages(p, stage);
+	bool has_current = false;
+	html(v, "<ol class=\"steps\" aria-label=\"%s\">\n", _("Stages"));
+	for (const struct stage *s = stage; s < stage + count; s++) {
+		if (s->at) {
+			html(v, "<li class=\"ok\">%s <small>%s</small></li>\n", s->done,
+			     device_event_day(s->at));
+		} else if (!device_has_left(p->form)) {
+			html(v, "<li%s%s>%s</li>\n", s->has_failed ? " class=\"risk\"" : "",
+			     has_current ? "" : " aria-current=\"step\"", s->to_do);
+			has_current = true;
+		}
+	}
+	html(v, "</ol>\n");
+}
+
+/* --- warnings --- */
+
+static void write_alarm(struct visit *v, const struct device_page *p)
+{
+	const struct parts *all = &p->view->parts;
+	const struct alarm *a = all->alarm;
+	const int life = (int)(p->life - p->view->lives.life);
+	while (a < all->alarm + all->alarm_count && (a->device != life || a->healed))
+		a++;
+	if (a == all->alarm + all->alarm_count)
+		return;
+	if (a->kind == ALARM_REUSED)
+		ui_note(v, UI_RISK UI_LOUD, _("Contains a disk that was not wiped"),
+			_("The disk comes from another device. Wipe the disk, and record the "
+			  "wipe."));
+	else
+		ui_note(v, UI_RISK UI_LOUD, _("Left the workshop without proof of a wipe"),
+			a->after_sales ? _("This device was here for a repair. If it went back to "
+					   "its owner, the wrong type of event was recorded when "
+					   "it left. Undo that event, then choose \"Hand back\".")
+				       : _("Get the device back and wipe it, or inform the donor. "
+					   "If it was wiped before it left, record that wipe with "
+					   "its date."));
+}
+
+static void write_warnings(struct visit *v, const struct device_page *p)
+{
+	const struct form_known *k = &p->form->known;
+	struct buffer *text = text_new(), *locks = text_new();
+	if (p->life) {
+		write_alarm(v, p);
+		disputes_write_notes(v, p->view, p->life);
+	}
+	if (k->data == DATA_FAILED)
+		ui_note(v, UI_RISK UI_LOUD, _("Wipe failed"),
+			k->is_phone ? _("Data remain on the device. Reset it again, or destroy it.")
+				    : _("Data remain on the disk. Wipe it again, or destroy it."));
+	if (p->life && act_holds_user_files(k)) {
+		if (p->owner)
+			write_format(text, _("This device belongs to %s, whose files are on it."),
+				     foreign(p->owner));
+		else
+			write_format(text, "%s",
+				     _("This device belongs to its user, whose files are on it."));
+		if (p->life->has_foreign_data)
+			write_format(text, " %s",
+				     _("Wipe only the disk that was installed during the repair."));
+		ui_note(v, UI_OWNED UI_LOUD, _("Do not wipe"), text_end(text));
+	}
+	if (k->locks) {
+		locks_write(k->locks, v->page.french, locks);
+		buffer_reset(text);
+		write_format(text,
+			     _("%s. The device cannot be reused until its donor removes the lock."),
+			     text_end(locks));
+		ui_note(v, UI_WARN, _("Locked:"), text_end(text));
+	}
+}
+
+/* --- the card --- */
+
+const char *device_type_icon(int type)
+{
+	static const char *const icon[] = {
+		[TRAC__DEVICE_TYPE__DESKTOP] = ICON("pc-display"),
+		[TRAC__DEVICE_TYPE__LAPTOP] = ICON("laptop"),
+		[TRAC__DEVICE_TYPE__TABLET] = ICON("tablet"),
+		[TRAC__DEVICE_TYPE__SMARTPHONE] = ICON("phone"),
+		[TRAC__DEVICE_TYPE__SCREEN] = ICON("display"),
+		[TRAC__DEVICE_TYPE__PRINTER] = ICON("printer"),
+		[TRAC__DEVICE_TYPE__SERVER] = ICON("hdd-rack"),
+		[TRAC__DEVICE_TYPE__NETWORK_DEVICE] = ICON("router"),
+		[TRAC__DEVICE_TYPE__CONSOLE] = ICON("controller"),
+	};
+	return type > 0 && (size_t)type < sizeof icon / sizeof *icon ? icon[type]
+								     : ICON("upc-scan");
+}
+
+static const char *icon_of(const struct form_known *k)
+{
+	return k->is_loose ? ICON("device-hdd") : device_type_icon((int)k->type);
+}
+
+static const char *warranty_badge(const struct device_page *p)
+{
+	const int64_t end_ms = device_warranty_end_ms(p);
+	if (!end_ms)
+		return "";
+	return clock_now_ms() < end_ms + HALF_DAY_MS
+		       ? ui_badge(UI_OK, "", _("Under warranty"))
+		       : ui_badge(UI_PLAIN, "", _("Warranty expired"));
+}
+
+void device_write_status(struct visit *v, const struct device_page *p)
+{
+	const struct form *s = p->form;
+	write_warnings(v, p);
+	html(v, "<div class=\"card\"><header class=\"head\">%s<div><h1>%s</h1>\n",
+	     ui_tile("big", icon_of(&s->known)), device_name(s));
+	html(v, "<p><code>%s</code> ", foreign(device_number(s)));
+	html(v, "%s", p->life && life_is_void(p->life) ? "" : device_badges(s, UINT_MAX));
+	html(v, "%s</p></div>\n<div class=\"actions\">", warranty_badge(p));
+	if (act_can_edit(s))
+		html(v, "%s\n",
+		     ui_link("", "", ui_text("/device/%s?act=" ACT_EDIT, coded(s->typed)),
+			     ui_text("%s…", _("Edit"))));
+	form_about(v, "/tray", FORM_ONE, "code", s->typed);
+	html(v, "<button name=\"do\" value=\"put\"" ICON("inbox") ">%s</button></form>\n",
+	     _("Put on the tray"));
+	if (p->life) {
+		form_about(v, "/print/labels", FORM_ONE, "devices", device_number(s));
+		html(v, "<button" ICON("printer") ">%s</button></form>\n", _("Label"));
+	}
+	html(v, "</div></header>\n");
+	if (p->life && !life_is_void(p->life))
+		write_stages(v, p);
+	html(v, "</div>\n");
+}

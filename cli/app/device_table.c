@@ -1,0 +1,506 @@
+/* A table of devices with their model, memory, disk, step and shelf, as HTML or CSV. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/act.h"
+#include "cli/actions/tray.h"
+#include "cli/app/device_page.h"
+#include "cli/device/ownership.h"
+#include "cli/device/query.h"
+#include "cli/device/stock.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "cli/web/listing.h"
+#include "proto/device/here.h"
+#include "proto/device/specs.h"
+#include "proto/event/recipient.h"
+#include "store/private/placements.h"
+
+#define CELL_SIZE (2 * TEXT_MAX + 2)
+
+/* The texts of one device; "" if something is not known. */
+struct row {
+	char model[CELL_SIZE], memory[NUMBER_TEXT], disk[CELL_SIZE];
+	const char *status, *icon, *step;
+	char date[NUMBER_ROOM], due[NUMBER_ROOM];
+	char place[CELL_SIZE]; /* the shelf, or who has or will get the device */
+	bool is_late;
+};
+
+struct lookup {
+	struct visit *visit;
+	const struct device_table *table;
+	struct query query;
+	struct private_db *db;
+};
+
+/* --- the step --- */
+
+static void set_step(struct row *r, const char *status, const char *icon, const char *step)
+{
+	r->status = status;
+	r->icon = icon;
+	r->step = step;
+}
+
+static void read_work(const struct life *l, struct row *r)
+{
+	struct form_known k = { 0 };
+	for (unsigned i = 0; i < l->line_count; i++) {
+		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
+			form_learn_work(&k, l->line[i].input->event);
+	}
+	set_step(r, UI_PLAIN, ICON("clipboard-check"),
+		 k.is_tested ? _("To declare") : _("To test"));
+}
+
+static void read_step_here(const struct life *l, struct row *r)
+{
+	const bool is_locked = life_locks(l, l->cycle_count) != 0;
+	const enum device_step step = life_step(l);
+	if (l->data == DATA_FAILED)
+		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
+	else if (step == STEP_WIPE)
+		set_step(r, UI_RISK, "",
+			 l->data == DATA_DOUBTED ? _("Wipe in doubt") : _("To wipe"));
+	else if (l->in_repair)
+		set_step(r, UI_OWNED, "", _("After-sales"));
+	else if (step == STEP_REPAIR)
+		set_step(r, UI_WARN, "", _("To repair"));
+	else if (is_locked)
+		set_step(r, UI_WARN, ICON("lock-fill"), _("Locked"));
+	else if (l->state == STATE_RESERVED)
+		set_step(r, UI_OWNED, "", dngettext("trac", "Reserved", "Reserved", 1));
+	else if (step == STEP_READY)
+		set_step(r, UI_OK, "", _("Ready"));
+	else
+		read_work(l, r);
+}
+
+static bool has_alarm(const struct view *v, const struct life *l)
+{
+	for (unsigned i = 0; i < v->parts.alarm_count; i++) {
+		if (v->parts.alarm[i].device == l - v->lives.life && !v->parts.alarm[i].healed)
+			return true;
+	}
+	return false;
+}
+
+static void read_step_away(const struct lookup *k, const struct life *l, const Trac__Event *given,
+			   struct row *r)
+{
+	if (l->data == DATA_FAILED)
+		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
+	else if (has_alarm(&k->query.view, l))
+		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
+	else if (l->state == STATE_ANNOUNCED)
+		set_step(r, UI_PLAIN, ICON("truck"),
+			 life_is_given_up(l) ? _("Will not come") : _("Expected"));
+	else if (l->state == STATE_UNKNOWN)
+		set_step(r, UI_PLAIN, "", _("Not received"));
+	else if (life_loan(l))
+		set_step(r, r->is_late ? UI_WARN : UI_OWNED, "",
+			 r->is_late ? _("Overdue") : dngettext("trac", "Lent", "Lent", 1));
+	else if (l->state == STATE_DISTRIBUTED && given)
+		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
+			 given->made_available->to_owner
+				 ? _("Handed back")
+				 : device_hand_over_name(given->made_available));
+	else if (life_is_here(l))
+		set_step(r, UI_PLAIN, "", _("At another workshop"));
+	else
+		set_step(r, UI_PLAIN, "", life_state_label(l->state, k->visit->page.french));
+}
+
+/* --- the other cells --- */
+
+static void read_specs(const struct lookup *k, const struct life *l, struct row *r)
+{
+	const struct view *v = &k->query.view;
+	const bool french = k->visit->page.french;
+	const struct specs s = life_specs(&v->lives, &v->parts, (unsigned)(l - v->lives.life));
+	const struct life_input *named = life_identified(l);
+	const char *type = word_of(&trac__device_type__descriptor, (int)l->type, false);
+	const char *disk = word_label(&trac__medium_type__descriptor, (int)s.disk_type, french);
+	char size[NUMBER_TEXT] = "", more[16] = "";
+	if (named)
+		event_model_name(named->event, r->model);
+	if (!*r->model)
+		snprintf(r->model, sizeof r->model, "%s", type ? act_type_name(type) : _("device"));
+	if (s.memory_bytes)
+		size_text(s.memory_bytes, french, r->memory);
+	if (s.disk_bytes)
+		size_text(s.disk_bytes, french, size);
+	if (s.disks > 1)
+		snprintf(more, sizeof more, " + %u", s.disks - 1);
+	snprintf(r->disk, sizeof r->disk, "%s%s%s%s",
+		 s.has_no_disk ? _("No disk")
+		 : disk        ? disk
+			       : "",
+		 disk && *size ? " " : "", size, more);
+}
+
+static const Trac__Event *last_of_kind(const struct life *l, Trac__Event__BodyCase kind)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		if (line_counts(&l->line[i]) && l->line[i].input->event->body_case == kind)
+			return l->line[i].input->event;
+	}
+	return NULL;
+}
+
+static void read_due(const char *day, struct row *r)
+{
+	const int64_t now_ms = clock_now_ms();
+	char today[NUMBER_ROOM];
+	struct civil due;
+	if (!day || !*day || civil_parse(day, 0, &due) < 0)
+		return;
+	snprintf(r->due, sizeof r->due, "%s", ui_day(civil_to_ms(&due), 0));
+	html_iso_day(now_ms + clock_zone(now_ms) * INT64_C(60000), today);
+	r->is_late = strcmp(day, today) < 0;
+}
+
+static void read_date(const struct lookup *k, const struct life *l, bool is_here, struct row *r)
+{
+	const struct life_input *arrival = is_here ? life_arrival(l, l->holder) : NULL;
+	const struct life_input *at = life_loan(l) ? life_loan(l)
+				      : arrival    ? arrival
+						   : life_since(l);
+	const struct stock now = { .now_ms = clock_now_ms() };
+	if (!at)
+		return;
+	const unsigned days = stock_age(&now, at->event->time_ms);
+	if (is_here)
+		snprintf(r->date, sizeof r->date, dngettext("trac", "%u day", "%u days", days),
+			 days);
+	else if (k->table->kind != TABLE_HERE)
+		snprintf(r->date, sizeof r->date, "%s", device_event_day(at));
+}
+
+static int read_row(const struct lookup *k, const struct life *l, const char *device, struct row *r,
+		    struct fault *f)
+{
+	const bool is_here = life_is_here(l) && strcmp(l->holder, k->visit->web->member) == 0;
+	const Trac__Event *given = last_of_kind(l, TRAC__EVENT__BODY_MADE_AVAILABLE);
+	const Trac__Event *reserved = last_of_kind(l, TRAC__EVENT__BODY_RESERVED);
+	const struct life_line *user = ownership_last(l);
+	const enum table_kind kind = k->table->kind;
+	const char *place = NULL;
+	struct placement p;
+	if (placements_get(k->db, device, &p, f) < 0)
+		return -1;
+	if (life_loan(l))
+		read_due(p.due, r);
+	if (kind == TABLE_RESERVED && reserved)
+		read_due(reserved->reserved->expires_on, r);
+	if (is_here)
+		place = kind == TABLE_RESERVED ? p.reserved_for : p.shelf;
+	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
+		place = recipient_name(user ? user->input->event : given);
+	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
+	read_specs(k, l, r);
+	read_date(k, l, is_here, r);
+	if (is_here)
+		read_step_here(l, r);
+	else
+		read_step_away(k, l, given, r);
+	return 0;
+}
+
+/* --- finding the devices --- */
+
+static const struct life_line *find_line(const struct life *l, const char *reference)
+{
+	const char *slash = strrchr(reference, '/');
+	const uint64_t index = slash ? strtoull(slash + 1, NULL, 10) : 0;
+	char entry[REFERENCE_MAX];
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line->input->index != index)
+			continue;
+		member_reference(line->input->author, line->input->epoch, index, entry);
+		if (strcmp(entry, reference) == 0)
+			return line;
+	}
+	return NULL;
+}
+
+/* The device may have come back since, so these cells come from the departure itself. */
+static void read_departure(const struct lookup *k, const struct life *l,
+			   const struct life_line *line, struct row *r)
+{
+	const Trac__Event *e = line->input->event;
+	const bool is_hand_over = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	snprintf(r->date, sizeof r->date, "%s", device_event_day(line->input));
+	if (life_loan(l) == line->input)
+		return;
+	snprintf(r->place, sizeof r->place, "%s", recipient_name(e) ? recipient_name(e) : "");
+	if (l->data == DATA_FAILED || has_alarm(&k->query.view, l))
+		return;
+	if (!is_hand_over)
+		set_step(r, UI_PLAIN, "", life_state_label(line->state, k->visit->page.french));
+	else
+		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
+			 e->made_available->to_owner ? _("Handed back")
+						     : device_hand_over_name(e->made_available));
+}
+
+static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fault *f)
+{
+	const struct device_table *t = k->table;
+	const struct view *v = &k->query.view;
+	*r = (struct row){ 0 };
+	for (const struct life *l = v->lives.life; l < v->lives.life + v->lives.count; l++) {
+		const struct life_line *line = t->reference ? find_line(l, t->reference[i]) : NULL;
+		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
+			continue;
+		const int rc = read_row(k, l, t->device[i], r, f);
+		if (line && t->kind == TABLE_LEFT)
+			read_departure(k, l, line, r);
+		return rc;
+	}
+	const struct part_life *part = parts_find(&v->parts, t->device[i]);
+	const bool is_disk = part && part->component == TRAC__COMPONENT__DISK && part->stay_count;
+	const enum data_state data = is_disk ? part->stay[part->stay_count - 1].data : DATA_UNKNOWN;
+	snprintf(r->model, sizeof r->model, "%s",
+		 is_disk ? act_type_name("disk")
+		 : part  ? _("Part")
+			 : "–");
+	if (is_disk)
+		set_step(r, data_is_left(data) ? UI_RISK : UI_PLAIN, "",
+			 data_state_label(data, k->visit->page.french));
+	else
+		set_step(r, part ? UI_PLAIN : UI_WARN, "", part ? _("Part") : _("Not known here"));
+	return 0;
+}
+
+static const char *name_at(const struct device_table *t, unsigned i)
+{
+	return *t->device[i] || !t->reference ? t->device[i] : t->reference[i];
+}
+
+/* --- output --- */
+
+typedef void row_write(struct visit *v, const struct device_table *t, unsigned i,
+		       const struct row *r);
+
+static int write_rows(struct visit *v, const struct device_table *t, row_write *write,
+		      struct fault *f)
+{
+	const char *home = v->web->c->home;
+	struct lookup k = { .visit = v, .table = t };
+	char *name[LOOKUP_LIST_MAX];
+	struct row row;
+	if (!t->count)
+		return 0;
+	for (unsigned i = 0; i < t->count; i++)
+		name[i] = (char *)name_at(t, i);
+	int rc = query_ask_list(&k.query, home, name, t->count, f);
+	if (rc == 0 && (t->kind == TABLE_LENT || t->kind == TABLE_LEFT))
+		rc = query_complete(&k.query, NULL, f);
+	if (rc == 0 && (k.db = private_open(home, PRIVATE_READ, f)) == NULL)
+		rc = -1;
+	for (unsigned i = 0; rc >= 0 && i < t->count; i++) {
+		rc = find_row(&k, i, &row, f);
+		if (rc == 0)
+			write(v, t, i, &row);
+	}
+	private_close(k.db);
+	query_clear(&k.query);
+	return rc < 0 ? -1 : (int)t->count;
+}
+
+static const struct {
+	const char *date, *place, *due; /* NULL: no such column */
+} titles[] = {
+	[TABLE_HERE] = { N_("Here for"), N_("Shelf"), NULL },
+	[TABLE_RESERVED] = { N_("Here for"), N_("Reserved for"), N_("Until") },
+	[TABLE_LENT] = { N_("Lent on"), N_("Recipient"), N_("Due on") },
+	[TABLE_LEFT] = { N_("Left on"), N_("Recipient"), NULL },
+	[TABLE_EXPECTED] = { N_("Announced on"), N_("Donor or lot"), NULL },
+};
+
+static const char *cell(const char *text)
+{
+	return *text ? foreign(text) : "–";
+}
+
+static void write_html_row(struct visit *v, const struct device_table *t, unsigned i,
+			   const struct row *r)
+{
+	const char *name = foreign(name_at(t, i));
+	html(v,
+	     "<tr><td><label><input type=\"checkbox\" name=\"device\" value=\"%s\" aria-label=\"",
+	     name);
+	html(v, _("Select %s"), name);
+	html(v, "\"></label></td><th scope=\"row\" class=\"capital\">%s",
+	     device_link(name_at(t, i), r->model));
+	html(v, "<small class=\"folded\"><code>%s</code></small>", name);
+	if (t->remark && *t->remark[i])
+		html(v, "<small>%s</small>", foreign(t->remark[i]));
+	html(v,
+	     "</th><td class=\"wide\"><code>%s</code></td><td class=\"num wide\">%s</td>"
+	     "<td class=\"wide capital\">%s</td><td>%s</td>",
+	     name, cell(r->memory), cell(r->disk), ui_badge(r->status, r->icon, r->step));
+	html(v, "<td class=\"num wide\">%s</td><td>%s</td>", cell(r->date),
+	     cell(t->source ? t->source[i] : r->place));
+	if (titles[t->kind].due)
+		html(v, "<td>%s</td>", r->is_late ? ui_badge(UI_WARN, "", r->due) : cell(r->due));
+	char price[NUMBER_TEXT];
+	if (t->listed)
+		html(v, "<td class=\"num\">%s</td>",
+		     t->listed[i].price_cents < 0 ? "–"
+						  : euros_text((uint64_t)t->listed[i].price_cents,
+							       v->page.french, price));
+	html(v, "</tr>\n");
+}
+
+/* `sort` is NULL for a column by which the list cannot be sorted. */
+static void write_heading(struct visit *v, const struct device_table *t, const char *class,
+			  const char *sort, const char *title)
+{
+	if (!t->sort || !sort) {
+		html(v, "<th scope=\"col\" class=\"%s\">%s</th>", class, title);
+		return;
+	}
+	const bool is_current = strcmp(t->sort, sort) == 0;
+	/* The earliest arrival has the most days. */
+	const bool is_age = strcmp(sort, "date") == 0 && t->kind < TABLE_LENT;
+	const char *order = t->is_descending != is_age ? "descending" : "ascending";
+	html(v, "<th scope=\"col\" class=\"%s\" aria-sort=\"%s\"><a href=\"%s%s\">%s</a></th>",
+	     class, is_current ? order : "none", list_address(v, "sort", sort),
+	     is_current && !t->is_descending ? "&amp;down=1" : "", title);
+}
+
+int device_table_write(struct visit *v, const struct device_table *t, struct fault *f)
+{
+	list_table_begin(v, t->title);
+	html(v,
+	     "<th scope=\"col\"><label><input type=\"checkbox\" aria-label=\"%s\"></label>"
+	     "<span class=\"unseen\">%s</span></th>",
+	     _("Select all"), _("Selection"));
+	write_heading(v, t, "", "model", _("Model"));
+	write_heading(v, t, "wide", "serial", _("Serial no."));
+	write_heading(v, t, "num wide", "memory", _("Memory"));
+	write_heading(v, t, "wide", "disk", _("Main disk"));
+	write_heading(v, t, "", "step", _("Stage"));
+	write_heading(v, t, "num wide", "date", _(titles[t->kind].date));
+	write_heading(v, t, "", t->kind == TABLE_HERE || t->kind == TABLE_LEFT ? "shelf" : NULL,
+		      _(titles[t->kind].place));
+	if (titles[t->kind].due)
+		write_heading(v, t, "", t->kind == TABLE_LENT ? "due" : NULL,
+			      _(titles[t->kind].due));
+	if (t->listed)
+		write_heading(v, t, "num", NULL, _("Price"));
+	html(v, "</tr></thead>\n<tbody>\n");
+	const int rc = write_rows(v, t, write_html_row, f);
+	list_table_end(v);
+	return rc;
+}
+
+static void write_csv_row(struct visit *v, const struct device_table *t, unsigned i,
+			  const struct row *r)
+{
+	const struct stock_row *left = t->listed ? &t->listed[i] : NULL;
+	char price[NUMBER_TEXT] = "", day[TIME_TEXT];
+	if (left && left->price_cents >= 0)
+		snprintf(price, sizeof price, "%u%s%02u", (unsigned)(left->price_cents / 100),
+			 v->page.french ? "," : ".", (unsigned)(left->price_cents % 100));
+	const char *date = left ? date_text(left->since_ms, left->zone_minutes, v->page.french, day)
+				: r->date;
+	const char *more = left ? price : titles[t->kind].due ? r->due : NULL;
+	list_csv_row(v, (const char *const[]){ r->model, name_at(t, i), r->memory, r->disk, r->step,
+					       date, r->place, more, left ? left->donor : NULL,
+					       NULL });
+}
+
+static struct device_table part_of(const struct device_table *t, unsigned first, unsigned most)
+{
+	struct device_table part = *t;
+	part.count = t->count - first < most ? t->count - first : most;
+	part.device += first;
+	if (t->reference)
+		part.reference += first;
+	if (t->listed)
+		part.listed += first;
+	if (t->remark)
+		part.remark += first;
+	return part;
+}
+
+/* Each row is searched among all devices of its lookup, so lookups must be short. */
+#define EXPORT_ROWS 50
+
+int device_table_export(struct visit *v, const struct device_table *t, struct fault *f)
+{
+	const char *more = t->listed ? N_("Price") : titles[t->kind].due;
+	if (!v->out.used)
+		list_csv_begin(v, _("devices.csv"),
+			       (const char *const[]){
+				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
+				       _("Stage"), _(titles[t->kind].date),
+				       _(titles[t->kind].place), more ? _(more) : NULL,
+				       t->listed ? _("Donor") : NULL, NULL });
+	/* All parts share this connection, so that the schema is read only once. */
+	struct texts *typed = typed_open(v->web->c->home);
+	int rc = 0;
+	for (unsigned first = 0; rc >= 0 && first < t->count; first += EXPORT_ROWS) {
+		const struct device_table part = part_of(t, first, EXPORT_ROWS);
+		rc = write_rows(v, &part, write_csv_row, f);
+	}
+	typed_close(typed);
+	return rc < 0 ? -1 : 0;
+}
+
+/* --- the form around a table --- */
+
+void device_form_begin(struct visit *v)
+{
+	form_begin(v, "/devices/tray", " class=\"card\" data-checks");
+}
+
+void device_form_button(struct visit *v)
+{
+	html(v,
+	     "<p role=\"status\"><b data-one=\"%s\" data-many=\"%s\"></b>&ensp;</p>"
+	     "<button class=\"primary\"" ICON("inbox") ">%s</button>",
+	     dngettext("trac", "%u selected", "%u selected", 1),
+	     dngettext("trac", "%u selected", "%u selected", 2), _("Put on the tray"));
+}
+
+int device_card_write(struct visit *v, const struct device_table *t, struct fault *f)
+{
+	const unsigned skipped = list_skipped(v) < t->count ? list_skipped(v) : 0;
+	const struct device_table page = part_of(t, skipped, LIST_PAGE);
+	device_form_begin(v);
+	html(v, "<div class=\"picked\"><h2>%s</h2>", t->title);
+	device_form_button(v);
+	html(v, "</div>\n");
+	const int rc = device_table_write(v, &page, f) < 0 ? -1 : 0;
+	if (t->count > LIST_PAGE)
+		list_pager(v, t->count);
+	html(v, "</form>\n");
+	return rc;
+}
+
+int devices_put_on_tray(struct visit *v, char *const *device, unsigned count, struct fault *f)
+{
+	const int64_t now_ms = clock_now_ms();
+	struct trays all;
+	int rc = trays_open_own(&all, v->web->c->home, visit_who(v), true, f);
+	struct tray *mine = rc == 0 ? tray_for(&all, visit_who(v)) : NULL;
+	if (rc == 0 && !mine)
+		rc = fault_set(f, FAULT_IO, "no memory");
+	const enum tray_place place = mine && tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON;
+	if (mine && tray_load(mine) + count > LOOKUP_LIST_MAX)
+		rc = fault_set(f, FAULT_LIMIT,
+			       "a tray (list of scanned devices) holds at most %d devices: finish "
+			       "with the devices on the tray, then empty it",
+			       LOOKUP_LIST_MAX);
+	for (unsigned i = 0; rc == 0 && i < count; i++)
+		rc = tray_put(mine, device[i], place, now_ms, f);
+	if (rc == 0)
+		rc = trays_save(&all, f);
+	trays_close(&all);
+	return rc < 0 ? -1 : visit_go(v, "/tray");
+}

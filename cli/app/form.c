@@ -1,0 +1,507 @@
+/* Writes the questions of an act. */
+#include "cli/app/form.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/act_request.h"
+#include "cli/actions/form.h"
+#include "cli/actions/form_say.h"
+#include "cli/actions/tray.h"
+#include "cli/app/page_report.h"
+#include "cli/files/donor_record.h"
+#include "cli/files/donors.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "cli/web/ui.h"
+#include "proto/event/value.h"
+
+/* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
+ * is compared with all later ones. */
+#define NAMES_MAX 200
+/* The names come from so many recent acts of each kind. Recipients have to be decrypted. */
+#define DONOR_ACTS 2000
+#define RECIPIENT_ACTS 300
+/* The answer "another one", a disk whose serial number is typed beside it. */
+#define OTHER "?"
+
+/* --- what is sent --- */
+
+struct act_by act_by(const struct visit *v)
+{
+	return (struct act_by){ .home = v->web->c->home, .member = v->web->member,
+				.french = v->page.french, .thing = visit_arg(v, "thing") };
+}
+
+int form_answers(const struct visit *v, struct fields *out, struct fault *f)
+{
+	int rc = 0;
+	for (unsigned i = out->count; i-- > 0;) {
+		if (strcmp(out->at[i].name, TRAY_SENT) != 0)
+			fields_drop_at(out, i);
+	}
+	for (unsigned i = 0; rc == 0 && i < v->args.count; i++) {
+		const struct field *a = &v->args.at[i];
+		if (!strncmp(a->name, ANSWER, strlen(ANSWER)))
+			rc = fields_add(out, a->name + strlen(ANSWER), a->value, f);
+	}
+	return rc;
+}
+
+void act_begin(struct visit *v, const struct act *a, const struct act_kind *k, const char *more)
+{
+	char id[2 * EVENT_ID_SIZE + 1], text[TEXT_MAX + 12];
+	uint8_t raw[EVENT_ID_SIZE];
+	random_event_id(clock_now_ms(), raw);
+	hex_write(id, raw, EVENT_ID_SIZE);
+	form_about(v, "/act", more, "act", k->name);
+	form_hidden(v, "id", id);
+	if (*a->by.thing)
+		form_hidden(v, "thing", a->by.thing);
+	if (k->field) {                        /* on which other questions depend */
+		snprintf(text, sizeof text, ANSWER "%s", k->field);
+		form_hidden(v, text, k->word);
+	}
+	for (unsigned i = 0; i < a->count; i++) {
+		snprintf(text, sizeof text, "%08x %s", a->device[i].known.mark, a->device[i].typed);
+		form_hidden(v, "device", text);
+	}
+}
+
+/* --- answers to choose --- */
+
+/* is_list: several may be chosen. */
+static void write_chip(struct visit *v, const char *field, const char *value, const char *label,
+		       bool is_list, bool chosen)
+{
+	html(v, "<label><input name=\"" ANSWER "%s\" value=\"%s\" type=\"%s\"%s><span>%s</span></label>\n",
+		field, value, is_list ? "checkbox" : "radio", chosen ? " checked" : "", label);
+}
+
+static void write_choice(struct visit *v, const struct form_question *q,
+			 const ProtobufCEnumDescriptor *e, int value, bool is_list)
+{
+	const char *word = word_of(e, value, false);
+	char list[FORM_LINE_MAX + 1], *at = list, *one;
+	bool chosen = false;
+	snprintf(list, sizeof list, "%s", q->value);
+	while ((one = strsep(&at, ",")) != NULL)       /* "display,keyboard" */
+		chosen |= *one && word_value(e, one) == value;
+	write_chip(v, q->step.field, word, e == &trac__device_type__descriptor ? act_type_name(word)
+		   : word_label(e, value, v->who->french), is_list, chosen);
+}
+
+/* d: the field; NULL: the functions that a test of that kind of device includes. */
+static void write_choices(struct visit *v, const struct form *s, const struct form_question *q,
+			  const ProtobufCFieldDescriptor *d)
+{
+	static const char *const months[] = { "6", "12", "24", "0" };      /* of a warranty */
+	const bool is_list = !d || d->label == PROTOBUF_C_LABEL_REPEATED
+			     || !strcmp(q->step.field, "operation");
+	const bool is_enum = d && d->type == PROTOBUF_C_TYPE_ENUM;
+	const bool is_bool = d && d->type == PROTOBUF_C_TYPE_BOOL;
+	const bool is_release = s->kind->tag == TRAC__EVENT__BODY_UNLOCKED;
+	const bool is_spare_part = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
+				   && !strcmp(q->step.field, "part");
+	const char *ask = _(q->step.ask), *name;
+	const size_t size = strcspn(ask, "?");     /* without how several are typed */
+	char label[80];
+	html(v, "<legend>%.*s</legend>\n<div class=\"chips\">\n",
+		(int)(size + (ask[size] == '?')), ask);
+	if (is_list)                           /* none chosen is an answer, too */
+		html(v, "<input type=\"hidden\" name=\"" ANSWER "%s\" value=\"\">", q->step.field);
+	for (unsigned i = 0; !d && (name = form_grid_at(s->known.type, i)); i++)
+		write_choice(v, q, &trac__function__descriptor,
+			     word_value(&trac__function__descriptor, name), true);
+	if (is_spare_part)
+		write_chip(v, "part", "", _("none"), false, !*q->value);
+	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
+		/* The action "Replace" records both halves of a replacement. */
+		if (d->descriptor == &trac__return_reason__descriptor
+		    && i == TRAC__RETURN_REASON__REPLACED)
+			continue;
+		if (!is_release || s->known.locks >> i & 1 || s->device_count > 1)
+			write_choice(v, q, d->descriptor, i, is_list);
+	}
+	if (is_bool) {
+		write_chip(v, q->step.field, "yes", _("yes"), false, !strcmp(q->value, "yes"));
+		write_chip(v, q->step.field, "no", _("no"), false, !strcmp(q->value, "no"));
+	}
+	for (unsigned i = 0; d && !is_enum && !is_bool && i < 4; i++) {
+		snprintf(label, sizeof label, *months[i] == '0' ? _("none") : _("%s months"), months[i]);
+		write_chip(v, q->step.field, months[i], label, false, !strcmp(q->value, months[i]));
+	}
+	if (!strcmp(q->step.field, "public"))
+		write_chip(v, "public", "public_body", _("school, town hall"), false,
+			   !strcmp(q->value, "public_body"));
+	html(v, "</div>\n");
+	if (!d || is_release)
+		html(v, "<small>%s</small>\n",
+			d ? _(q->step.help) : _("Tick no box if the device has no defect."));
+}
+
+/* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
+ * disk that people believe to be empty. Nothing is chosen beforehand --- */
+
+static bool has_several(const struct form *s)
+{
+	return s->known.disks > 1 && form_asks_disk(s, "medium.serial");
+}
+
+/* What only the disk that is meant can say. */
+static bool is_of_disk(const struct form *s, const char *field)
+{
+	return !strcmp(field, "medium.type") && has_several(s);
+}
+
+static void write_disk(struct visit *v, const char *serial, bool chosen)
+{
+	html(v, "<label><input type=\"radio\"%s name=\"" ANSWER "medium.serial\" value=\"%s\"> ",
+		chosen ? " checked" : "", foreign(serial));
+}
+
+static void write_disks(struct visit *v, const struct form *s, const char *value)
+{
+	const bool is_other = *value && !form_disk_named((struct form_known *)&s->known, value);
+	html(v, "<legend>%s</legend>\n<div class=\"chips disks\">\n", _("Which disk?"));
+	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++) {
+		struct buffer *text = text_new();
+		form_say_disk(&s->known.disk[i], s->french, text);
+		write_disk(v, s->known.disk[i].serial, !strcmp(value, s->known.disk[i].serial));
+		html(v, "%s</label>\n", foreign(text_end(text)));
+	}
+	write_disk(v, OTHER, is_other);
+	html(v, "%s</label>\n<input name=\"" ANSWER "other\" autocomplete=\"off\" data-other "
+		"data-scan aria-label=\"%s\" value=\"%s\">\n</div>\n",
+		_("another disk, with this serial number:"), _("Serial number of its disk"),
+		foreign(is_other ? value : ""));
+}
+
+void form_take_disk(const struct form *s, struct fields *answers)
+{
+	const char *answer = fields_value(answers, "medium.serial"), *other = fields_value(answers, "other");
+	char serial[FORM_LINE_MAX + 1];
+	struct fault ignored;                  /* then it is missing, which the form says */
+	if (!answer || s->known.disks < 2)
+		return;
+	snprintf(serial, sizeof serial, "%s", strcmp(answer, OTHER) ? answer : other ? other : "");
+	const struct form_disk *d = form_disk_named((struct form_known *)&s->known, serial);
+	fields_drop(answers, "medium.serial");
+	if (*serial)
+		fields_add(answers, "medium.serial", d ? d->serial : serial, &ignored);
+	if (d && d->type)                      /* which is proposed then */
+		fields_drop(answers, "medium.type");
+}
+
+/* --- questions --- */
+
+/* After which answers it is asked: "mode=solidarity_sale mode=market_sale". same: so many rows ask
+ * for the same field, after different answers. */
+static void write_when(struct visit *v, const struct form *s, const struct form_question *q,
+		       unsigned same)
+{
+	bool are_known = true;
+	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++)
+		are_known &= s->known.disk[i].type != 0;
+	if (is_of_disk(s, q->step.field)) {    /* the type of a disk that is not known with it */
+		html(v, are_known ? " data-when=\"medium.serial=" OTHER "\"" : "");
+		return;
+	}
+	if (!strcmp(q->step.field, "donor"))   /* the whole network would read the name */
+		html(v, " data-unless=\"donor_type=individual\"");
+	if (!strcmp(q->step.field, "recipient_type"))  /* that answer says it */
+		html(v, " data-unless=\"public=public_body\"");
+	for (unsigned i = 0; q->step.when && i < same; i++)
+		html(v, "%s%s%s", i ? " " : " data-when=\"", q[i].step.when,
+			i + 1 < same ? "" : "\"");
+}
+
+/* Whether a person has to answer it: nothing is proposed. */
+static bool is_needed(const struct form *s, const struct form_question *q)
+{
+	return !*q->value && (!q->step.optional || form_needs_disk(s, q->step.field));
+}
+
+static void write_question(struct visit *v, const struct act_form *f, const struct form_question *q,
+			   unsigned same)
+{
+	const char *field = q->step.field;
+	const ProtobufCFieldDescriptor *d = q->step.of ? form_field(f->s->kind, field) : NULL;
+	const bool is_disk = !strcmp(field, "medium.serial") && has_several(f->s), is_test = !strcmp(field, "failed");
+	const bool has_choices = is_disk || is_test || !strcmp(field, "warranty_months")
+				 || !strcmp(field, "sent_back")
+				 || (d && d->type == PROTOBUF_C_TYPE_ENUM);
+	html(v, "<%s class=\"question\"%s", has_choices ? "fieldset" : "div",
+		is_needed(f->s, q) ? " data-needed" : "");
+	write_when(v, f->s, q, same);
+	html(v, ">");
+	if (is_disk) {
+		write_disks(v, f->s, q->value);
+	} else if (has_choices) {
+		write_choices(v, f->s, q, is_test ? NULL : d);
+	} else { /* people scan the bar code of a disk, the sticker of a donor */
+		html(v, "<label><span>%s</span><input name=\"" ANSWER "%s\" "
+			"autocomplete=\"off\"%s%s value=\"%s\"></label>", _(q->step.ask), field,
+			!strcmp(field, "medium.serial") || !strcmp(field, "asset_tag") ? " data-scan" : "",
+			!strcmp(field, "agreement") ? " list=\"" AGREEMENTS_LIST "\"" :
+			strcmp(field, "donor") ? "" : " list=\"" DONORS_LIST "\"",
+			foreign(strcmp(q->value, "no") ? q->value : _("no")));
+		if (!strcmp(field, "agreement"))
+			agreements_offer(v);
+	}
+	html(v, has_choices ? "</fieldset>\n" : "</div>\n");
+}
+
+/* Whether nobody is asked: the act says it, each device has its own, or form_write_details() asks
+ * it in another way. */
+static bool is_said(const struct act_form *f, const char *field)
+{
+	return (f->kind->field && !strcmp(field, f->kind->field)) || !strcmp(field, "date")
+	       || !strcmp(field, "need")
+	       || (f->act->count > 1 && form_is_single(field)) || act_keeps(f->act, field);
+}
+
+/* What is the same for most devices stands back, with its answer. */
+static bool is_aside(const struct act_form *f, const struct form_question *opened)
+{
+	const char *field = opened->step.field;
+	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.donor_type;
+	return !is_needed(f->s, opened) && !is_of_disk(f->s, field)
+	       && (!act_tells(field) || !strcmp(field, "lot") || is_announced);
+}
+
+/* opened: the questions before anybody answered. */
+static void write_some(struct visit *v, const struct act_form *f,
+		       const struct form_question *opened, bool aside)
+{
+	struct form_question q[FORM_QUESTIONS_MAX];
+	const unsigned count = form_questions(f->s, f->answers, q);
+	for (unsigned i = 0, same; i < count; i += same) {
+		const char *field = q[i].step.field;
+		same = 1;
+		while (i + same < count && !strcmp(field, q[i + same].step.field))
+			same++;
+		if (!is_said(f, field) && is_aside(f, &opened[i]) == aside)
+			write_question(v, f, &q[i], same);
+	}
+}
+
+/* The title of the fold lists its questions, with what is recorded unless somebody changes it. */
+static void write_aside(struct visit *v, const struct act_form *f,
+			const struct form_question *opened)
+{
+	struct form_question now[FORM_QUESTIONS_MAX];
+	const unsigned count = form_questions(f->s, f->answers, now);
+	struct buffer *text = text_new();
+	for (unsigned i = 0; i < count; i++) {
+		const struct form_question *q = &now[i];
+		const char *field = q->step.field, *dot = strchr(field, '.');
+		if (!is_aside(f, &opened[i]) || is_said(f, field))
+			continue;
+		const char *label = field_label(dot ? dot + 1 : field, v->page.french);
+		if (!strcmp(field, "asset_tag"))
+			label = word_label(&trac__identifier_kind__descriptor,
+					   TRAC__IDENTIFIER_KIND__ASSET_TAG, v->page.french);
+		write_format(text, "%s%s", text->used ? ", " : "", label);
+		if (!q->is_asked || !*q->value || !strcmp(field, "recipient_type"))
+			continue;
+		write_format(text, " (");
+		form_say_value(form_field(f->s->kind, field), q->value, v->page.french, text);
+		write_format(text, ")");
+	}
+	const bool has_household = act_takes_request(f->kind) && act_hands_over(f->kind);
+	const char *request = fields_value(f->answers, ACT_REQUEST);
+	if (has_household)
+		write_format(text, "%s%s…", text->used ? ", " : "",
+			     field_label(ACT_PRESCRIBER, v->page.french));
+	if (!text->used)
+		return;
+	html(v, "<details class=\"settled\"%s><summary><span>%s <span>%s</span></span></summary>\n"
+		"<div class=\"stack\">\n", request && *request ? " open" : "", _("More:"),
+		foreign(text_end(text)));
+	write_some(v, f, opened, true);
+	if (has_household) {
+		form_write_prescriber(v, f->answers, _("Prescriber"));
+		form_write_household(v, f->answers, ACT_HOUSEHOLD_COMMUNE);
+	}
+	html(v, "</div></details>\n");
+}
+
+/* --- names --- */
+
+/* Each name once, with what was said of it last. */
+static bool is_offered(const struct acts *all, unsigned at)
+{
+	const char *person = all->at[at].person;
+	for (unsigned later = at; *person && later-- > 0;) {
+		if (!strcmp(all->at[later].person, person))
+			return false;
+	}
+	return *person && *all->at[at].entries;
+}
+
+/* A donor that has a number is offered with it, and with its type. */
+static void write_known_donor(void *ctx, const char *number, const char *name)
+{
+	struct visit *v = ctx;
+	struct donor d;
+	if (donor_find(v->web->c->home, number, &d, &(struct fault){ 0 }) < 0)
+		return;
+	const char *type = word_of(&trac__donor_type__descriptor, d.type, false);
+	html(v, "<option value=\"%s\" data-said=\"donor_type=%s\">\n", foreign(name),
+		d.type && type ? type : "");
+}
+
+/* Says of each name what was answered with it: who is known is not asked about again. */
+static void write_person(struct visit *v, const struct act_form *f)
+{
+	const bool gives = act_is_gift(f->kind);
+	const char *typed = fields_value(f->answers, ACT_PERSON);
+	struct people book;
+	struct fault ignored;
+	struct acts all = { .home = v->web->c->home, .with_recipients = !gives };
+	const struct act_kind *k;
+	if (!gives && !act_hands_over(f->kind))
+		return;
+	if (!typed && !gives)
+		typed = f->recipient;
+	html(v, "<div class=\"question\"><label><span>%s</span> <small>%s</small>"
+		"<input name=\"" ANSWER ACT_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"
+		"</label></div>\n<datalist id=\"names\">\n", gives ? _("From whom?") : _("To whom?"),
+		_("This name is not shared outside the workshop."), foreign(typed ? typed : ""));
+	people_open(&book, v->web->c->home);
+	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
+		if (!strcmp(k->kind, f->kind->kind))
+			acts_find(&all, ACTIONS_OF_KIND, k->name,
+				  gives ? DONOR_ACTS : RECIPIENT_ACTS, &ignored);
+	}
+	for (unsigned i = 0, n = 0; i < all.count && n < NAMES_MAX; i++) {
+		const char *person = is_offered(&all, i) ? act_person(&all.at[i], &book) : NULL;
+		if (!person)
+			continue;
+		n++;
+		html(v, "<option value=\"%s\" data-said=\"%s\">\n", foreign(person),
+			foreign(all.at[i].answers));
+	}
+	if (gives)
+		donors_each(v->web->c->home, write_known_donor, v);
+	html(v, "</datalist>\n");
+	acts_clear(&all);
+	people_close(&book);
+}
+
+static void write_donor(void *ctx, const char *number, const char *name)
+{
+	struct visit *v = ctx;
+	html(v, "<option value=\"%s\">%s</option>\n", foreign(number), foreign(name));
+}
+
+void donors_offer(struct visit *v)
+{
+	html(v, "<datalist id=\"" DONORS_LIST "\">\n");
+	donors_each(v->web->c->home, write_donor, v);
+	html(v, "</datalist>\n");
+}
+
+/* --- the form --- */
+
+/* The box is never ticked in advance. A tray has none, because it keeps such devices back. */
+static void write_confirmation(struct visit *v, const struct act_form *f)
+{
+	const struct warnings w = act_warnings(f->s, f->kind);
+	struct buffer *codes = text_new(), *risk = text_new();
+	if (warnings_first(&w) == WARNING_COUNT)
+		return;
+	warnings_write_codes(&w, codes);
+	warnings_describe(&w, risk);
+	html(v, "<fieldset class=\"question\" data-needed><legend>%s</legend>\n<div class=\"chips\">\n",
+	     _("Record it despite the warning?"));
+	write_chip(v, ACT_CONFIRMED, text_end(codes),
+		   ui_text(_("Yes, I accept the risk: %s"), foreign(text_end(risk))), true, false);
+	html(v, "</div></fieldset>\n");
+}
+
+/* form.js fills in the sentence, and replaces its label while the answers cannot be recorded. */
+void form_write_sentence(struct visit *v, const char *head, const char *rest)
+{
+	html(v, "<div class=\"record\"><p aria-live=\"polite\"><small%s data-records-as=\"%s\" "
+		"data-lacks=\"%s\" data-refused=\"%s\">%s</small> ", head ? "" : " class=\"problem\"",
+		_("Will be recorded"), _("An answer is missing"), _("Cannot be recorded"),
+		head ? _("Will be recorded") : _("Cannot be recorded"));
+	html(v, "<span class=\"sentence\"><strong>%s</strong><span>%s</span></span>",
+		head ? head : "", rest);
+}
+
+void form_begin_sentence(struct visit *v, const char *head)
+{
+	form_write_sentence(v, head, "");
+}
+
+static void write_record(struct visit *v, const struct act_form *f)
+{
+	struct buffer *what = text_new(), *head = text_new();
+	act_write_what(f->act, what);
+	act_say_head(text_end(what), f->kind, head);
+	form_begin_sentence(v, foreign(text_end(head)));
+	if (f->left_out)
+		html(v, " <small>%s</small>",
+			ui_text(dngettext("trac", "The action does not apply to %u other device.",
+					  "The action does not apply to the %u other devices.",
+					  f->left_out),
+				f->left_out));
+	html(v,
+	     "</p>\n<div class=\"actions\"><button class=\"primary\"" ICON(
+		     "check-lg") ">%s</button>"
+				 "%s",
+	     _("Record"), ui_link("", "", f->close, _("Close")));
+	ui_record_end(v);
+}
+
+static void write_form(struct visit *v, const struct act_form *f)
+{
+	struct form_question opened[FORM_QUESTIONS_MAX];
+	/* A partner passes a device on as it has received it, so that question stands back. */
+	struct field mode = { "mode", "donation" };
+	form_questions(f->s, &(const struct fields){ .count = act_passes_on(f->kind), .at = &mode },
+		       opened);
+	act_begin(v, f->act, f->kind, " class=\"card next act\" aria-labelledby=\"act\"");
+	if (f->is_tray)
+		form_hidden(v, "tray", "1");
+	if (f->requests)
+		form_hidden(v, "requests", f->requests);
+	if (*f->s->doubted)
+		form_hidden(v, ANSWER ACT_SURE, f->s->doubted);
+	html(v, "%s<h2 id=\"act\"%s>%s</h2>\n<div class=\"stack\">\n", f->tabs ? f->tabs : "",
+		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
+	form_write_request(v, f);
+	write_person(v, f);
+	write_some(v, f, opened, false);
+	if (!*f->s->commune)
+		html(v, "<div class=\"question\" data-needed><label><span>%s</span><input name=\""
+			ANSWER "commune\" autocomplete=\"on\"></label></div>\n",
+			_("In which commune is this workshop? Enter its INSEE code, such as "
+			  "31555: "));
+	form_write_details(v, f);
+	write_aside(v, f, opened);
+	write_confirmation(v, f);
+	html(v, "</div>\n");
+	write_record(v, f);
+	html(v, "</form>\n");
+	if (act_is_gift(f->kind))
+		donors_offer(v);
+}
+
+void form_write(struct visit *v, const struct act_form *f)
+{
+	struct act_form proposed = *f;
+	struct fields answers = { 0 };
+	struct fault why;
+	/* A tray keeps its answers for the next devices, so none may come from a request. */
+	if (fields_copy(&answers, f->answers, &why) < 0
+	    || act_propose_mode(f->act, f->s, f->kind, &answers, &why) < 0
+	    || (!f->is_tray && act_request_propose(f->act, f->kind, &answers, &why) < 0))
+		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &why)));
+	proposed.answers = &answers;
+	write_form(v, &proposed);
+	fields_clear(&answers);
+}

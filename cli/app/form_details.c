@@ -1,0 +1,99 @@
+/* The questions of a form that are not fields of its event: the day, and the placement. */
+#include "cli/app/form.h"
+
+#include <string.h>
+
+#include "cli/web/ui.h"
+
+/* The day on which the form was written. A kept form then moves on to the next day by itself. */
+#define WRITTEN_ON "written_on"
+
+static const char *answer(const struct act_form *f, const char *name, const char *proposed)
+{
+	const char *value = fields_value(f->answers, name);
+	return foreign(value ? value : proposed ? proposed : "");
+}
+
+static void write_input(struct visit *v, const char *label, const char *name,
+			const char *attributes, const char *value, bool is_needed)
+{
+	html(v,
+	     "<div class=\"question\"%s><label>%s<input name=\"" ANSWER
+	     "%s\" %s value=\"%s\"></label></div>\n",
+	     is_needed ? " data-needed" : "", label, name, attributes, value);
+}
+
+static void write_day(struct visit *v, const struct act_form *f)
+{
+	const char *typed = fields_value(f->answers, ACT_DAY),
+		   *written = fields_value(f->answers, WRITTEN_ON);
+	const enum life_state state = f->s->known.state;
+	const char *hint = "";
+	char today[TIME_TEXT];
+	act_today(f->s, today);
+	/* Whether it was wiped before or after it left matters to its donor. */
+	const bool is_needed = !strcmp(f->kind->kind, "data_erased")
+			       && (state == STATE_IN_TRANSFER || state == STATE_DISTRIBUTED
+				   || state >= STATE_WEEE);
+	/* An arrival dated today would void an erasure of an earlier day. */
+	for (unsigned i = 0; i < f->act->count; i++) {
+		if (!strcmp(f->act->device[i].known.early_by, v->web->member)
+		    && strstr(f->kind->kind, "received"))
+			hint = _("If you leave this date empty, the arrival gets the date of the "
+				 "earliest work recorded on the device.");
+	}
+	if (!typed || (written && !strcmp(typed, written) && !is_needed && !*hint))
+		typed = is_needed || *hint ? "" : today;
+	form_hidden(v, ANSWER WRITTEN_ON, today);
+	write_input(v, ui_text("<span>%s</span> <small>%s</small>", _("Date"), hint), ACT_DAY,
+		    ui_text("type=\"date\" max=\"%s\"", today), foreign(typed), is_needed);
+}
+
+static void write_warranty(struct visit *v, const struct act_form *f)
+{
+	static const char *const usual[] = { "6", "12", "24" };
+	const char *chosen = answer(f, ACT_WARRANTY, "");
+	bool is_listed = !*chosen || !strcmp(chosen, "0");
+	html(v,
+	     "<div class=\"question\"><label><span>%s</span><select name=\"" ANSWER ACT_WARRANTY
+	     "\">\n"
+	     "<option value=\"\">%s</option>\n",
+	     _("Warranty"), _("As declared"));
+	for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
+		const bool is_chosen = !strcmp(chosen, usual[i]);
+		html(v, "<option value=\"%s\"%s>%s</option>\n", usual[i],
+		     is_chosen ? " selected" : "", ui_text(_("%s months"), usual[i]));
+		is_listed |= is_chosen;
+	}
+	if (!is_listed)
+		html(v, "<option value=\"%s\" selected>%s</option>\n", chosen,
+		     ui_text(_("%s months"), chosen));
+	html(v, "<option value=\"0\"%s>%s</option></select></label></div>\n",
+	     strcmp(chosen, "0") ? "" : " selected", _("No warranty"));
+}
+
+void form_write_details(struct visit *v, const struct act_form *f)
+{
+	const struct act_kind *k = f->kind;
+	const char *replaced = fields_value(f->answers, ACT_REPLACES);
+	if (replaced)
+		form_hidden(v, ANSWER ACT_REPLACES, replaced);
+	if (act_takes_placement(k, ACT_RESERVED_FOR))
+		write_input(v,
+			    ui_text("<span>%s</span> <small>%s</small>", _("For whom?"),
+				    _("This name is not shared outside the workshop.")),
+			    ACT_RESERVED_FOR, "autocomplete=\"off\" maxlength=\"100\"",
+			    answer(f, ACT_RESERVED_FOR, ""), true);
+	html(v, "<div class=\"even\">\n");
+	if (act_takes_placement(k, ACT_SHELF))
+		write_input(v, ui_text("<span>%s</span>", _("Shelf")), ACT_SHELF,
+			    "autocomplete=\"off\" maxlength=\"30\"", answer(f, ACT_SHELF, f->shelf),
+			    false);
+	write_day(v, f);
+	if (act_takes_placement(k, ACT_DUE))
+		write_input(v, ui_text("<span>%s</span>", _("Due back")), ACT_DUE, "type=\"date\"",
+			    answer(f, ACT_DUE, ""), false);
+	else if (act_hands_over(k))
+		write_warranty(v, f);
+	html(v, "</div>\n");
+}

@@ -1,0 +1,438 @@
+/* Writes the form that corrects devices, with the list of its changes, and submits it. */
+#include "cli/app/form_edit.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/edit.h"
+#include "cli/app/device_page.h"
+#include "cli/device/brief.h"
+#include "cli/output/text.h"
+#include "proto/device/here.h"
+#include "proto/wire/hashtable.h"
+
+/* The name of a hidden field that identifies the changes which the user has seen. */
+#define SHOWN "shown"
+
+/* An edit as the form shows it. */
+struct shown_edit {
+	struct edit edit;
+	const struct fields *answers;
+	bool is_tray;
+	bool is_preview;      /* No box is ticked then: edit.js keeps the ticks of the user. */
+	bool is_valid;        /* all answers could be read */
+	struct fault refusal; /* its code is FAULT_NONE if the edit can be recorded */
+	unsigned changes;     /* the number of fields that change */
+	char digest[20];
+};
+
+static void open_edit(struct shown_edit *e, struct act *a, const struct fields *answers,
+		      bool is_tray)
+{
+	uint64_t hash = 0;
+	*e = (struct shown_edit){ .answers = answers, .is_tray = is_tray };
+	e->is_valid = edit_open(&e->edit, a, answers, &e->refusal) == 0;
+	if (e->is_valid && edit_check(&e->edit, answers, &e->refusal) == 0)
+		e->refusal.code = FAULT_NONE;
+	for (enum edit_field field = 0; e->is_valid && field < EDIT_FIELDS; field++) {
+		e->changes += e->edit.changed[field] > 0;
+		hash = 31 * hash + hash_text(e->edit.wanted.of[field]);
+	}
+	snprintf(e->digest, sizeof e->digest, "%" PRIx64, hash);
+}
+
+/* --- the fields --- */
+
+static const char *present_text(const struct visit *v, const struct shown_edit *e,
+				enum edit_field field)
+{
+	struct buffer *text = text_new();
+	if (!e->is_tray)
+		edit_write_typed(field, e->edit.present.of[field], v->page.french, text);
+	return text_end(text);
+}
+
+static void write_types(struct visit *v, const char *present, const char *chosen)
+{
+	const char *word;
+	if (!*present)
+		html(v, "<option value=\"\">–</option>\n");
+	for (int type = 1; (word = word_of(&trac__device_type__descriptor, type, false)); type++) {
+		if (type != TRAC__DEVICE_TYPE__DEVICE_OTHER || !*present || !strcmp(present, word))
+			html(v, "<option value=\"%s\"%s>%s</option>\n", word,
+			     strcmp(word, chosen) ? "" : " selected", act_type_name(word));
+	}
+}
+
+static void write_field(struct visit *v, const struct shown_edit *e, enum edit_field field)
+{
+	static const char *const attributes[EDIT_FIELDS] = {
+		[EDIT_SERIAL] = " spellcheck=\"false\" data-scan",
+		[EDIT_MEMORY] = " inputmode=\"decimal\"",
+		[EDIT_YEAR] = " inputmode=\"numeric\"",
+		[EDIT_DUE] = " type=\"date\"",
+	};
+	const char *present = present_text(v, e, field);
+	const char *answer = fields_value(e->answers, edit_name(field));
+	const char *value = answer ? answer : present;
+	html(v, "<label%s>%s ", *value && strcmp(value, present) ? " class=\"changed\"" : "",
+	     edit_label(field));
+	if (field == EDIT_MEMORY)
+		html(v, "<small>%s</small> ", _("in GB"));
+	html(v, "<%s name=\"" ANSWER "%s\" data-present=\"%s\" autocomplete=\"off\"",
+	     field == EDIT_TYPE ? "select" : "input", edit_name(field), foreign(present));
+	if (field == EDIT_TYPE) {
+		html(v, ">\n");
+		write_types(v, present, value);
+		html(v, "</select>");
+	} else {
+		html(v, "%s value=\"%s\">", attributes[field] ? attributes[field] : "",
+		     foreign(value));
+	}
+	html(v, "</label>\n");
+}
+
+static void write_description(struct visit *v, const struct shown_edit *e)
+{
+	for (enum edit_field field = EDIT_BRAND; field < EDIT_YEAR; field += 2) {
+		html(v, "<div class=\"even\">");
+		write_field(v, e, field);
+		write_field(v, e, field + 1);
+		html(v, "</div>\n");
+	}
+}
+
+static void write_half(struct visit *v, const struct shown_edit *e, enum edit_field field)
+{
+	html(v, "<div class=\"even\">");
+	write_field(v, e, field);
+	html(v, "<div></div></div>\n");
+}
+
+/* --- the changes --- */
+
+static const char *value_text(const struct visit *v, enum edit_field field, const char *value)
+{
+	struct buffer *text = text_new();
+	edit_say_value(field, value, v->page.french, text);
+	return ui_text(field == EDIT_SERIAL ? "<code>%s</code>" : "%s", foreign(text_end(text)));
+}
+
+static const char *change_name(const struct shown_edit *e, enum edit_field field)
+{
+	const char *before = e->edit.present.of[field];
+	const unsigned count = e->edit.changed[field];
+	if (e->edit.act->count > 1)
+		return ui_text(dngettext("trac", "%u device", "%u devices", count), count);
+	if (!*before)
+		return _("Addition");
+	if (field == EDIT_DUE && strcmp(e->edit.wanted.of[field], before) > 0)
+		return _("Extension");
+	return _("Correction");
+}
+
+static void write_change(struct visit *v, const struct shown_edit *e, enum edit_field field)
+{
+	const char *before = e->edit.present.of[field];
+	html(v, "<li><p><small>%s</small> <span>", edit_label(field));
+	if (e->edit.act->count == 1)
+		html(v, "%s <span aria-hidden=\"true\">→</span><span class=\"unseen\"> %s</span> ",
+		     *before ? value_text(v, field, before) : _("not known"), _("becomes"));
+	html(v, "<strong>%s</strong></span></p> %s</li>\n",
+	     value_text(v, field, e->edit.wanted.of[field]),
+	     ui_badge(UI_PLAIN, "", change_name(e, field)));
+}
+
+static void write_changes(struct visit *v, const struct shown_edit *e)
+{
+	for (enum edit_field field = 0; e->is_valid && field < EDIT_FIELDS; field++) {
+		if (e->edit.changed[field])
+			write_change(v, e, field);
+	}
+}
+
+static const char *count_text(const struct shown_edit *e)
+{
+	if (!e->changes)
+		return _("No change");
+	return ui_text(dngettext("trac", "%u change", "%u changes", e->changes), e->changes);
+}
+
+static void write_twin(struct visit *v, const struct form *s)
+{
+	const struct life_input *since = life_since(device_life(s));
+	html(v, "<li><p><strong>%s</strong> <code>%s</code>", device_name(s), foreign(s->typed));
+	if (since)
+		html(v, " <small>%s</small>", ui_text(_("Since %s"), device_event_day(since)));
+	html(v, "</p>%s</li>\n", device_badges(s, 1));
+}
+
+static void write_box(struct visit *v, const char *name, const char *value, bool is_ticked,
+		      const char *label)
+{
+	html(v,
+	     "<label class=\"check\"><input type=\"checkbox\" name=\"" ANSWER
+	     "%s\" value=\"%s\"%s> %s</label>\n",
+	     name, foreign(value), is_ticked ? " checked" : "", label);
+}
+
+static void write_events(struct visit *v, const struct shown_edit *e, const struct move *m,
+			 enum move_choice choice, const char *title)
+{
+	const struct form *s = e->edit.act->device;
+	const struct brief b = { .view = &s->known.life->view, .french = v->page.french };
+	char id[2 * EVENT_ID_SIZE + 1];
+	unsigned count = 0;
+	for (unsigned i = 0; i < m->life->line_count; i++) {
+		const struct life_line *line = &m->life->line[i];
+		if (move_choice_of(m, line) != choice)
+			continue;
+		if (count++ == 0)
+			html(v, "<fieldset><legend>%s</legend>\n", title);
+		struct buffer *text = text_new();
+		brief_event(&b, line->input, text);
+		hex_write(id, line->input->event->id.data, EVENT_ID_SIZE);
+		write_box(v, MOVE_EXCEPT, id, !e->is_preview && move_is_excepted(m, line),
+			  ui_text("%s%s%s", device_event_day(line->input), _(": "),
+				  foreign(text_end(text))));
+	}
+	html(v, "%s", count ? "</fieldset>\n" : "");
+}
+
+static void write_move(struct visit *v, const struct shown_edit *e)
+{
+	const struct move m = edit_move(&e->edit, e->edit.act->device);
+	ui_card_begin(v, _("What moves to the new number"), "");
+	html(v, "<div class=\"stack\">\n");
+	if (edit_moves_events(&e->edit)) {
+		write_events(
+			v, e, &m, MOVE_BY_DEFAULT,
+			_("These events move. Tick those that really were about the old number."));
+		write_events(v, e, &m, MOVE_ON_REQUEST,
+			     _("These events stay. Tick those that were about this device."));
+		if (move_count(&m).foreign)
+			html(v, "<small>%s</small>\n",
+			     _("The events of other workshops stay with the old number."));
+	}
+	write_box(v, EDIT_MAINBOARD, "yes", !e->is_preview && !edit_moves_events(&e->edit),
+		  _("The old number was right: the mainboard was replaced"));
+	html(v, "</div>\n");
+	ui_card_end(v);
+}
+
+static bool has_notes(const struct shown_edit *e)
+{
+	return e->is_valid && e->edit.changed[EDIT_SERIAL]
+	       && (e->edit.joins || edit_replaces_serial(&e->edit)
+		   || edit_outdates_certificate(&e->edit));
+}
+
+static void write_notes(struct visit *v, const struct shown_edit *e)
+{
+	if (!has_notes(e))
+		return;
+	if (edit_outdates_certificate(&e->edit))
+		ui_note(v, UI_WARN, _("A signed certificate has the old number."),
+			_("Create a new one for the donor afterwards."));
+	if (e->edit.joins) {
+		ui_card_begin(v, _("Another device has this number"), "");
+		html(v, "<ul class=\"rows\">\n");
+		write_twin(v, e->edit.act->device);
+		write_twin(v, e->edit.other.device);
+		html(v, "</ul>\n");
+		write_box(v, ACT_CONFIRMED, e->edit.wanted.of[EDIT_SERIAL],
+			  !e->is_preview && !e->refusal.code,
+			  _("Both are the same device: merge their histories"));
+		ui_card_end(v);
+	}
+	if (edit_replaces_serial(&e->edit))
+		write_move(v, e);
+}
+
+/* Returns the plain sentence, with a tab after its head, or NULL if the edit is refused. */
+static const char *sentence_of(const struct shown_edit *e)
+{
+	const unsigned *changed = e->edit.changed;
+	struct buffer *text = text_new();
+	if (e->refusal.code)
+		return NULL;
+	write_format(text, "%s\t",
+		     e->edit.joins          ? _("One device instead of two")
+		     : changed[EDIT_SERIAL] ? _("A correction of the serial number")
+					    : _("A correction"));
+	if (changed[EDIT_DUE])
+		write_format(text, "%s", _(", with the new end of the same loan"));
+	write_format(text, ". %s", _("The old values stay in the history."));
+	if (edit_moves_events(&e->edit))
+		write_format(text, " %s",
+			     _("The old number is free again. Replace any label that shows it."));
+	else if (changed[EDIT_SERIAL])
+		write_format(text, " %s", _("The label and the old number still find the device."));
+	return text_end(text);
+}
+
+static void write_record(struct visit *v, const struct shown_edit *e, const char *close)
+{
+	const char *sentence = sentence_of(e);
+	const int size = sentence ? (int)strcspn(sentence, "\t") : 0;
+	html(v, "<ul class=\"rows\" data-part=\"changes\"%s>\n", e->changes ? "" : " hidden");
+	write_changes(v, e);
+	html(v, "</ul>\n");
+	form_write_sentence(v, sentence ? ui_text("%.*s", size, sentence) : NULL,
+			    sentence ? sentence + size + 1 : foreign(visit_fault(v, &e->refusal)));
+	html(v,
+	     "</p>\n<div class=\"actions\"><button class=\"primary\"" ICON(
+		     "check-lg") ">%s</button>%s",
+	     _("Record the correction"), ui_link("quiet", "", close, _("Go back")));
+	ui_record_end(v);
+}
+
+/* --- the form --- */
+
+static void begin_form(struct visit *v, const struct shown_edit *e, const char *classes)
+{
+	act_begin(v, e->edit.act, act_kind_named(ACT_EDIT),
+		  ui_text(" class=\"%s act\" aria-labelledby=\"act\" data-preview=\"/preview\"",
+			  classes));
+	form_hidden(v, SHOWN, e->digest);
+}
+
+static void write_head(struct visit *v, struct act *a)
+{
+	struct device_page p;
+	struct fault ignored; /* the form reports an error of the same database */
+	const struct form *s = a->device;
+	device_page_open(&p, a, &ignored);
+	html(v, "<header class=\"head\">%s<div><h1 id=\"act\">%s</h1><p><code>%s</code> %s ",
+	     ui_tile("big", device_type_icon((int)s->known.type)), _("Edit the device"),
+	     foreign(device_number(s)), device_name(s));
+	if (edit_loan(s) && p.owner)
+		html(v, "%s", ui_badge(UI_OWNED, "", ui_text(_("Lent to %s"), foreign(p.owner))));
+	else
+		html(v, "%s", device_badges(s, 1));
+	html(v, "</p></div></header>\n");
+	device_page_close(&p);
+}
+
+static void write_columns(struct visit *v, const struct shown_edit *e)
+{
+	const struct form *s = e->edit.act->device;
+	const struct life_input *loan = edit_loan(s);
+	html(v, "<div class=\"stack\">\n");
+	ui_card_begin(v, _("Device"),
+		      ui_text("<small>%s</small>", _("What you change turns blue")));
+	html(v, "<div class=\"stack\">\n");
+	write_field(v, e, EDIT_SERIAL);
+	write_description(v, e);
+	write_half(v, e, EDIT_AGREEMENT);
+	html(v, "</div>\n");
+	ui_card_end(v);
+	if (loan) {
+		ui_card_begin(v, _("Current loan"),
+			      ui_text("<small>%s</small>",
+				      ui_text(_("Since %s"), device_event_day(loan))));
+		write_half(v, e, EDIT_DUE);
+		ui_card_end(v);
+	}
+	html(v, "</div>\n<div class=\"stack\">\n<div class=\"stack\" data-part=\"notes\"%s>",
+	     has_notes(e) ? "" : " hidden");
+	write_notes(v, e);
+	html(v,
+	     "</div>\n<section class=\"card next\">"
+	     "<header><h2 data-part=\"count\">%s</h2></header>\n",
+	     count_text(e));
+	write_record(v, e, ui_text("/device/%s", coded(s->typed)));
+	html(v, "</section></div>\n");
+}
+
+void edit_write_page(struct visit *v, struct act *a, const struct fields *answers)
+{
+	struct shown_edit e;
+	open_edit(&e, a, answers, false);
+	frame_begin(v, _("Edit the device"));
+	if (a->said.used && v->is_post)
+		ui_note(v, UI_WARN, "", foreign(text_end(&a->said)));
+	write_head(v, a);
+	begin_form(v, &e, "cols");
+	write_columns(v, &e);
+	html(v, "</form>\n");
+	frame_end(v);
+	edit_close(&e.edit);
+}
+
+void edit_write_card(struct visit *v, struct act *a, const struct fields *answers, const char *tabs)
+{
+	struct shown_edit e;
+	bool has_loan = false;
+	open_edit(&e, a, answers, true);
+	for (unsigned i = 0; i < a->count; i++)
+		has_loan |= edit_loan(&a->device[i]) != NULL;
+	begin_form(v, &e, "card next");
+	form_hidden(v, "tray", "1");
+	html(v,
+	     "%s<h2 id=\"act\" class=\"unseen\">%s</h2>\n"
+	     "<div class=\"stack\">\n<small>%s</small>\n",
+	     tabs, _("Edit"), _("An empty field changes nothing."));
+	write_description(v, &e);
+	write_half(v, &e, EDIT_AGREEMENT);
+	if (has_loan)
+		write_half(v, &e, EDIT_DUE);
+	html(v, "</div>\n");
+	write_record(v, &e, "/tray?act=");
+	html(v, "</form>\n");
+	edit_close(&e.edit);
+}
+
+/* --- what the form sends --- */
+
+/* Returns what was written to the page so far, and removes it from there. */
+static json_t *take_html(struct visit *v)
+{
+	json_t *text = json_string(text_end(&v->out));
+	buffer_reset(&v->out);
+	return text;
+}
+
+int edit_answer_preview(struct visit *v, struct act *a, const struct fields *answers,
+			struct fault *f)
+{
+	struct shown_edit e;
+	open_edit(&e, a, answers, *visit_arg(v, "tray"));
+	const bool has_failed = e.refusal.code && e.refusal.code != FAULT_INPUT;
+	if (has_failed) {
+		*f = e.refusal;
+	} else {
+		e.is_preview = true;
+		write_notes(v, &e);
+		json_t *notes = take_html(v);
+		write_changes(v, &e);
+		json_t *changes = take_html(v);
+		form_answer_preview_with(v, sentence_of(&e),
+					 e.refusal.code ? visit_fault(v, &e.refusal) : NULL,
+					 json_pack("{s:s, s:{s:o, s:o, s:s}}", SHOWN, e.digest,
+						   "parts", "notes", notes, "changes", changes,
+						   "count", count_text(&e)));
+	}
+	edit_close(&e.edit);
+	return has_failed ? -1 : 0;
+}
+
+int edit_submit(struct visit *v, struct act *a, const struct act_said *said, struct fault *f)
+{
+	struct shown_edit e;
+	for (unsigned i = 0; i < a->count; i++) {
+		if (act_is_recorded(a, i, said->id))
+			return 0;
+	}
+	open_edit(&e, a, said->answers, *visit_arg(v, "tray"));
+	int rc = 1;
+	if (e.refusal.code && e.refusal.code != FAULT_INPUT) {
+		*f = e.refusal;
+		rc = -1;
+	} else if (!e.refusal.code && !strcmp(e.digest, visit_arg(v, SHOWN))) {
+		rc = edit_record(&e.edit, said, f);
+	}
+	edit_close(&e.edit);
+	return rc;
+}

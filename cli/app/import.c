@@ -1,0 +1,1147 @@
+/* /import: files of tools and lists are taken in: dropped or named here, shown as they were
+ * understood, recorded as a task, and all of it can be taken back. */
+#include "cli/app/import.h"
+
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/actions/acts.h"
+#include "cli/actions/form_steps.h"
+#include "cli/app/devices.h"
+#include "cli/app/page_report.h"
+#include "cli/device/attach.h"
+#include "cli/device/brief.h"
+#include "cli/device/known.h"
+#include "cli/files/donor_record.h"
+#include "cli/import/evidence.h"
+#include "cli/import/listing.h"
+#include "cli/import/listing_dates.h"
+#include "cli/import/waiting.h"
+#include "cli/indicators/figure_options.h"
+#include "cli/output/body.h"
+#include "cli/output/text.h"
+#include "cli/web/ui.h"
+#include "proto/device/here.h"
+
+/* A list of 10,000 rows, which takes a second. */
+#define LONG_BYTES (512 * 1024)
+/* Events that are read at a glance; the page of the devices has the others. */
+#define SHOWN_MAX 50
+/* Entries of an import that are looked through for them. */
+#define ASKED_MAX 500
+/* Of a SIRET as it is typed; longer text is no number. */
+#define TYPED_MAX 60
+
+/* --- what several of the pages need --- */
+
+const char *name_in(const json_t *o)
+{
+	const char *path = text_in(o, "file"), *slash = strrchr(path, '/');
+	return slash ? slash + 1 : path;
+}
+
+const char *said_in(const struct visit *v, const json_t *o, const char *key)
+{
+	char parts[80];
+	struct fault words;
+	snprintf(parts, sizeof parts, "%s_parts", key);
+	fault_take(&words, FAULT_INPUT, text_in(o, key),
+		   json_string_value(json_object_get(o, parts)));
+	return visit_fault(v, &words);
+}
+
+void import_total(struct visit *v, uint64_t count, const char *text)
+{
+	if (count)
+		frame_count(v, count, text);
+}
+
+const char *import_label(const struct visit *v, const char *field)
+{
+	return !strcmp(field, "date") ? _("date") : !strcmp(field, "kind") ? _("event")
+	       : !strcmp(field, "lot") ? _("lot") : listing_label(field, v->who->french);
+}
+
+#define FORM_CARD " class=\"card next\""
+
+/* Begins a card with that title, and a table with these columns. */
+static void table_begin(struct visit *v, const char *title, const char *const *column)
+{
+	ui_card_begin(v, title, "");
+	ui_table_begin(v, title, column);
+}
+
+static void table_end(struct visit *v)
+{
+	ui_table_end(v);
+	ui_card_end(v);
+}
+
+/* Ends a form with its one button. */
+static void form_end(struct visit *v, const char *kind, const char *text)
+{
+	html(v, "<div class=\"actions\"><button class=\"%s\">%s</button></div>\n</form>\n",
+		kind, text);
+}
+
+/* Begins the form that records the drop. */
+static void record_begin(struct visit *v, const char *id)
+{
+	form_about(v, "/import/record", FORM_CARD " data-once", "drop", id);
+}
+
+static void write_option(struct visit *v, const char *value, const char *text, bool chosen)
+{
+	html(v, "<option value=\"%s\"%s>%s</option>\n", value, chosen ? " selected" : "",
+		foreign(text));
+}
+
+/* The words of an enumeration, as the rest of a question. */
+static void write_words(struct visit *v, const ProtobufCEnumDescriptor *e, const char *chosen)
+{
+	const char *word;
+	for (int k = 1; (word = word_of(e, k, false)); k++)
+		write_option(v, word, word_label(e, k, v->who->french), !strcmp(word, chosen));
+	html(v, "</select></label>\n");
+}
+
+/* --- whose devices a list has: a certificate finds them only by the SIRET of their donor --- */
+
+/* The first value of that field in the list; NULL: none. *differs: another row has another one. */
+static const char *first_value(const json_t *list, const char *field, bool *differs)
+{
+	const json_t *column, *value;
+	const char *first = NULL;
+	size_t k, n;
+	json_array_foreach(json_object_get(list, "columns"), k, column) {
+		if (strcmp(text_in(column, "field"), field) != 0)
+			continue;
+		json_array_foreach(json_object_get(column, "values"), n, value) {
+			const char *text = json_string_value(value);
+			*differs |= first && text && strcmp(first, text) != 0;
+			first = first ? first : text;
+		}
+	}
+	return first;
+}
+
+/* Asks for the SIRET of the donor, if the list is of one and does not say it. */
+static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
+{
+	const uint64_t count = number_in(list, "without_donor");
+	char typed[TYPED_MAX + 1], number[SIRET_SIZE + 1], words[FAULT_TEXT_MAX], n[NUMBER_TEXT];
+	bool differs = false;
+	struct fault why;
+	if (!count)
+		return;
+	number_text(count, v->who->french, n);
+	const char *name = first_value(list, "donor", &differs);
+	first_value(list, "donor_type", &differs);
+	if (differs) {                         /* each row needs its own */
+		snprintf(words, sizeof words, _("Devices that lack their donor's SIRET (%s in this "
+						"list) cannot appear on a certificate. Add a "
+						"column titled SIRET to the list, fill it in for "
+						"each row, and import the list again."), n);
+		frame_note(v, "warn", words);
+		return;
+	}
+	drop_read(d, "donor", typed, sizeof typed);
+	const bool is_wrong = *typed && donor_typed(v->web->c->home, typed, number, &why) < 0;
+	if (is_wrong)
+		frame_note(v, "warn", visit_fault(v, &why));
+	html(v, "<label><span>%s%s%s%s</span> <input name=\"donor\" size=\"20\" maxlength=\"%d\" "
+		"autocomplete=\"off\" list=\"" DONORS_LIST "\" aria-describedby=\"donor-why\"%s "
+		"autofocus value=\"%s\"></label>\n", _("SIRET of the donor"), name ? " (" : "",
+		foreign(name ? name : ""), name ? ")" : "", TYPED_MAX,
+		is_wrong ? " aria-invalid=\"true\"" : "", foreign(typed));
+	donors_offer(v);
+	html(v, "<p id=\"donor-why\"><small>");
+	html(v, dngettext("tracd",
+		"A SIRET has 14 digits. Without it, this device cannot appear on the donor's "
+		"certificate. You can also add the SIRET later.",
+		"A SIRET has 14 digits. Without it, these %s devices cannot appear on the donor's "
+		"certificate. You can also add the SIRET later.", count), n);
+	html(v, "</small></p>\n");
+}
+
+/* Asks for the name of the list's only donor, unless the list or the workshop has it. */
+static void ask_donor_name(struct visit *v, const json_t *list)
+{
+	bool differs = false;
+	const char *listed = first_value(list, "donor", &differs);
+	struct donor d;
+	if (differs || (!listed && !number_in(list, "without_donor"))
+	    || (listed && (donor_find(v->web->c->home, listed, &d, &(struct fault){ 0 }) < 0
+			   || *d.name)))
+		return;
+	html(v, "<label>%s <small>%s</small><input name=\"donor-name\" maxlength=\"%d\" "
+		"autocomplete=\"off\"></label>\n", _("Name of the donor"),
+		_("The donor's name is saved with the SIRET, and is not shared with the network."),
+		TEXT_MAX);
+}
+
+/* Asks once how sensitive the data of the donor are, if the list does not say it. */
+static void ask_sensitivity(struct visit *v, const json_t *list)
+{
+	if (!number_in(list, "without_sensitivity"))
+		return;
+	html(v, "<label>%s <select name=\"sensitivity\">\n<option value=\"\">%s</option>\n",
+		_("How sensitive are the data on these devices?"), _("not stated by the donor"));
+	write_words(v, &trac__sensitivity__descriptor, "");
+}
+
+/* Asks for the agreement with a funder, unless the list has a column for it. */
+static void ask_agreement(struct visit *v, const json_t *list)
+{
+	if (first_value(list, "agreement", &(bool){ false }))
+		return;
+	html(v, "<label>%s <input name=\"agreement\" autocomplete=\"off\" ",
+	     _("Agreement with a funder"));
+	html(v, "list=\"" AGREEMENTS_LIST "\"></label>\n");
+	agreements_offer(v);
+}
+
+/* Gives every row the agreement that was typed, if any. */
+static int take_agreement(const struct visit *v, const struct drop *d, struct fault *f)
+{
+	char name[VALUE_TEXT_SIZE];
+	struct field agreement = { "agreement", name };
+	if (asked_agreement(visit_arg(v, "agreement"), name, f) < 0)
+		return -1;
+	return *name ? drop_answer(d, &(struct map){ .fixed = { .count = 1, .at = &agreement } }, f)
+		     : 0;
+}
+
+/* --- what the list does not say --- */
+
+/* Whether a title may be misspelt: nothing is recorded before that is decided. */
+static bool is_doubtful(const json_t *column)
+{
+	return *text_in(column, "like") && number_in(column, "filled");
+}
+
+static void ask_missing(struct visit *v, const char *field, const json_t *list)
+{
+	const char *donor_type = text_in(list, "donor_type");
+	const bool may_be_resets = !strcmp(field, "kind") && first_value(list, "result", &(bool){ false });
+	struct form_step s;
+	/* whether they came, or are only announced: nothing is proposed, as a list looks alike in
+	 * both cases. Other events are recorded with trac import */
+	if (!strcmp(field, "kind")) {
+		form_step_about("list", "kind", &(struct fields){ 0 }, &s);
+		html(v, "<label>%s <select name=\"kind\" required autofocus>\n"
+			"<option value=\"\"></option>\n", _(s.ask));
+		write_option(v, "received", _("yes"), false);
+		write_option(v, "donation_announced", _("no, only announced"), false);
+		if (may_be_resets)
+			write_option(v, "data_erased", _("they were here already, and we reset them"), false);
+		html(v, "</select></label>\n");
+	}
+	if (!strcmp(field, "kind") || !strcmp(field, "donor_type")) {
+		form_step_about("list", "donor_type", &(struct fields){ 0 }, &s);
+		html(v, "<label>%s <select name=\"donor_type\"%s>\n"
+			"<option value=\"\"></option>\n", _(s.ask), may_be_resets ? "" : " required");
+		write_words(v, &trac__donor_type__descriptor, donor_type);
+	} else if (form_step_about("list", field, &(struct fields){ 0 }, &s)) {
+		html(v, "<label>%s <input type=\"date\" name=\"date\" required></label>\n", _(s.ask));
+	} else {
+		html(v, "<label>%s <input name=\"%s\" required></label>\n", import_label(v, field),
+			field);
+	}
+}
+
+static void ask_all(struct visit *v, const struct drop *d, const json_t *list)
+{
+	const json_t *one;
+	size_t k;
+	form_begin(v, d->page, FORM_CARD);
+	json_array_foreach(json_object_get(list, "missing"), k, one)
+		ask_missing(v, json_string_value(one), list);
+	json_array_foreach(json_object_get(list, "columns"), k, one) {
+		const char *title = text_in(one, "column"), *like = text_in(one, "like");
+		if (!is_doubtful(one))
+			continue;
+		html(v, "<input type=\"hidden\" name=\"t%zu\" value=\"%s\">\n"
+			"<label><span>%s %s</span> <select name=\"c%zu\">\n", k, foreign(title),
+			_("Content of the column"), foreign(title), k);
+		write_option(v, like, import_label(v, like), true);
+		write_option(v, "-", _("not recorded"), false);
+		html(v, "</select></label>\n");
+	}
+	form_end(v, "primary", _("Continue"));
+}
+
+static void ask_sheet(struct visit *v, const struct drop *d, const json_t *sheets)
+{
+	const json_t *one;
+	size_t k;
+	form_begin(v, d->page, FORM_CARD);
+	html(v, "<label>%s <select name=\"sheet\" autofocus>\n", _("Which sheet has the list?"));
+	json_array_foreach(sheets, k, one)
+		html(v, "<option>%s</option>\n",
+			foreign(json_string_value(one) ? json_string_value(one) : ""));
+	html(v, "</select></label>\n");
+	form_end(v, "primary", _("Continue"));
+}
+
+/* Asks whether the day or the month comes first, if the dates of a file do not show it. An earlier
+ * answer is shown and can be changed. Returns true if the answer is still missing. */
+static bool ask_date_order(struct visit *v, const struct drop *d, const json_t *j)
+{
+	const char *example = text_in(j, "ambiguous_date"), *order = text_in(j, "date_order");
+	if (!*example)
+		return false;
+	form_begin(v, d->page, *order ? " class=\"card\"" : FORM_CARD);
+	html(v, "<label><span>");
+	html(v, _("In dates such as %s, which comes first?"), foreign(example));
+	html(v, *order ? "</span> <select name=\"date-order\">\n"
+		: "</span> <select name=\"date-order\" required autofocus>\n<option value=\"\"></option>\n");
+	write_option(v, "day-first", _("the day (French order)"), !strcmp(order, "day-first"));
+	write_option(v, "month-first", _("the month (American order)"), !strcmp(order, "month-first"));
+	html(v, "</select></label>\n");
+	form_end(v, *order ? "" : "primary", *order ? _("Change the order") : _("Continue"));
+	return !*order;
+}
+
+/* --- columns and rows --- */
+
+static void show_column(struct visit *v, size_t number, const json_t *column)
+{
+	/* those that lists of devices often have */
+	static const char *const choice[] = {
+		"serial", "maker", "model", "device_type", "imei", "asset_tag", "date", "lot",
+		"donor_type", "origin_commune", "grade", "cpu", "memory_bytes", "price_cents",
+		"in_service_on", "retired_on",
+	};
+	const char *title = text_in(column, "column"), *field = text_in(column, "field");
+	char date[TIME_TEXT];
+	const json_t *value;
+	size_t k;
+	html(v, "<tr><td>%s</td><td><input type=\"hidden\" name=\"t%zu\" value=\"%s\">"
+		"<select name=\"c%zu\" aria-label=\"%s\">\n", foreign(title), number,
+		foreign(title), number, foreign(title));
+	write_option(v, "", *field ? import_label(v, field) : said_in(v, column, "why"), true);
+	for (size_t n = 0; n < sizeof choice / sizeof *choice; n++) {
+		if (strcmp(choice[n], field) != 0)
+			write_option(v, choice[n], import_label(v, choice[n]), false);
+	}
+	if (*field)
+		write_option(v, "-", _("not recorded"), false);
+	html(v, "</select></td><td>");
+	json_array_foreach(json_object_get(column, "values"), k, value) {
+		const char *text = json_string_value(value) ? json_string_value(value) : "";
+		const bool is_date = !strcmp(field, "date");
+		html(v, "%s%s", k ? ", " : "",
+			foreign(listing_value(field, is_date, text, v->who->french, date)));
+	}
+	html(v, "</td></tr>\n");
+}
+
+/* The columns may be corrected. */
+static void show_table(struct visit *v, const struct drop *d, const json_t *list)
+{
+	const json_t *refused = json_object_get(list, "refused"), *one;
+	size_t k;
+	if (json_array_size(refused)) {
+		table_begin(v, _("Rows with a problem"), (const char *const[]){
+			N_("Line"), N_("Subject"), N_("Problem"), NULL });
+		json_array_foreach(refused, k, one) {
+			html(v, "<tr><td>%u</td><td>%s</td><td>%s</td></tr>\n",
+				(unsigned)number_in(one, "line"), foreign(text_in(one, "what")),
+				foreign(said_in(v, one, "why")));
+		}
+		table_end(v);
+	}
+	form_begin(v, d->page, " class=\"card\"");
+	html(v, "<header><h2>%s</h2></header>\n", _("Column mapping"));
+	ui_table_begin(v, _("Column mapping"), (const char *const[]){
+		N_("Column"), N_("Recorded as"), N_("First values"), NULL });
+	json_array_foreach(json_object_get(list, "columns"), k, one) {
+		if (number_in(one, "filled") && *text_in(one, "column"))
+			show_column(v, k, one);
+	}
+	ui_table_end(v);
+	form_end(v, "", _("Apply the mapping"));
+}
+
+/* The same list once more: nobody is asked what it does not say, unless the devices came again. */
+static void show_known(struct visit *v, const struct drop *d, const json_t *before)
+{
+	char words[FAULT_TEXT_MAX], n[NUMBER_TEXT];
+	struct civil at;
+	civil_parse(text_in(before, "time"), 0, &at);
+	snprintf(words, sizeof words, _("This list was already recorded on %s (rows: %s). Nothing "
+					"is recorded twice."),
+		 ui_day(civil_to_ms(&at), at.zone_minutes),
+		 number_text(number_in(before, "rows"), v->who->french, n));
+	frame_note(v, "good", words);
+	html(v, "<div class=\"card\"><p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p></div>\n",
+		device_link(text_in(before, "reference"),
+			_("Show the first device of this list")), d->page,
+		_("Import the list anyway, as a new arrival or a correction"));
+}
+
+/* An inventory number may name who had the computer. Only a person can tell, once for the list. */
+static void ask_names(struct visit *v, const json_t *list)
+{
+	const json_t *column;
+	const char *number = NULL;
+	size_t k;
+	json_array_foreach(json_object_get(list, "columns"), k, column)
+		number = number ? number : json_string_value(json_object_get(column, "may_name"));
+	if (!number)
+		return;
+	html(v, "<label>");
+	html(v, _("Do inventory numbers such as %s contain people's names?"), foreign(number));
+	html(v, " <select name=\"no-names\">\n");
+	write_option(v, "", _("yes (or I am not sure): other members of the network see codes "
+			      "instead of the inventory numbers"), true);
+	write_option(v, "1", _("no: other members of the network can see and search the inventory "
+			       "numbers"), false);
+	html(v, "</select></label>\n");
+}
+
+static const char *link_others(void)
+{
+	return ui_link("", ICON("upload"), "/import", _("Choose other files"));
+}
+
+static void ask_record(struct visit *v, const struct drop *d, const json_t *list, uint64_t good,
+		       uint64_t bad)
+{
+	char n[NUMBER_TEXT];
+	if (good)
+		record_begin(v, d->id);
+	import_total(v, bad, dngettext(
+		"tracd", "%s row has a problem, and will not be recorded until you review it",
+		"%s rows have a problem, and will not be recorded until you review them", bad));
+	if (!good)
+		return;
+	ask_sensitivity(v, list);
+	ask_names(v, list);
+	ask_siret(v, d, list);
+	ask_donor_name(v, list);
+	ask_agreement(v, list);
+	ui_record_begin(v, _("The rows of this list will be imported with the column mapping shown "
+			     "below."));
+	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
+	html(v, dngettext("tracd", "Record %s row", "Record %s rows", good),
+		number_text(good, v->who->french, n));
+	html(v, "</button>");
+	ui_record_end(v);
+	html(v, "</form>\n");
+}
+
+/* why: the list was refused, else FAULT_NONE. */
+static void show_list(struct visit *v, const struct drop *d, const json_t *list,
+		      const struct fault *why)
+{
+	const uint64_t rows = number_in(list, "rows"), bad = number_in(list, "waiting"), good = rows - bad;
+	const json_t *before = json_object_get(list, "recorded_before"), *one;
+	size_t k, doubts = json_array_size(json_object_get(list, "missing"));
+	char n[NUMBER_TEXT];
+	struct buffer *line = text_new();
+	write_format(line, "%s %s", number_text(rows, v->who->french, n),
+		     dngettext("tracd", "row", "rows", rows));
+	ui_head(v, foreign(name_in(list)), text_end(line), link_others());
+	if (json_is_object(before) && !*visit_arg(v, "again")) {
+		show_known(v, d, before);
+		return;
+	}
+	if (ask_date_order(v, d, list))
+		return;
+	json_array_foreach(json_object_get(list, "doubts"), k, one)
+		frame_note(v, "warn", said_in(v, one, "text"));
+	json_array_foreach(json_object_get(list, "columns"), k, one)
+		doubts += is_doubtful(one);
+	if (doubts) {
+		ask_all(v, d, list);
+	} else if (why->code != FAULT_NONE && !bad) {
+		frame_note(v, "warn", visit_fault(v, why));
+	} else {
+		ask_record(v, d, list, good, bad);
+	}
+	show_table(v, d, list);
+}
+
+static int take_answers(struct visit *v, const struct drop *d, struct fault *f)
+{
+	struct map said = { 0 };
+	char name[20];
+	int rc = 0;
+	for (unsigned k = 0; k < CSV_COLUMNS_MAX && rc == 0; k++) {
+		snprintf(name, sizeof name, "t%u", k);
+		const char *title = visit_arg(v, name);
+		*name = 'c';
+		const char *field = visit_arg(v, name);
+		if (*title && *field)
+			rc = fields_add(&said.column, title, field, f);
+	}
+	if (rc == 0 && *visit_arg(v, "donor_type") && !*visit_arg(v, "kind"))
+		rc = fields_add(&said.fixed, "kind", "received", f);
+	for (unsigned k = 0; k < v->args.count && rc == 0; k++) {
+		const struct field *one = &v->args.at[k];
+		if (is_field(one->name) && *one->value)
+			rc = fields_add(&said.fixed, one->name, one->value, f);
+	}
+	if (rc == 0)
+		rc = drop_answer(d, &said, f);
+	if (rc == 0 && *visit_arg(v, "sheet"))
+		rc = drop_write(d, "sheet", visit_arg(v, "sheet"), f);
+	const char *order = visit_arg(v, "date-order");
+	if (rc == 0 && *order)
+		rc = dates_parse_option(order, &(enum date_order){ 0 }, f) < 0 ? -1
+			: drop_write(d, "dates", order, f);
+	map_clear(&said);
+	return rc < 0 ? -1 : visit_go(v, "%s", d->page);
+}
+
+/* --- what an import has recorded --- */
+
+/* The runs of entries that an import has recorded, as "alpha/4410-4421"; false: there is none. */
+static bool run_at(const json_t *done, size_t k, char out[2 * REFERENCE_MAX])
+{
+	const json_t *run = json_array_get(json_object_get(done, "entries"), k);
+	const char *first = text_in(run, "first"), *slash = strrchr(first, '/');
+	if (slash)
+		snprintf(out, 2 * REFERENCE_MAX, "%s-%llu", first, strtoull(slash + 1, NULL, 10)
+			 + (unsigned long long)number_in(run, "count") - 1);
+	return slash;
+}
+
+/* Whether this import recorded it; an entry that was asked about brings the life of its device. */
+static bool is_ours(const struct visit *v, const json_t *done, const struct life_input *at)
+{
+	char run[2 * REFERENCE_MAX], *end;
+	for (size_t k = 0; run_at(done, k, run); k++) {
+		const unsigned long long first = strtoull(strrchr(run, '/') + 1, &end, 10);
+		if (at->index >= first && at->index <= strtoull(end + 1, NULL, 10))
+			return !strcmp(at->author, v->web->member);
+	}
+	return false;
+}
+
+static bool has_failed(const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	return line->doubts || (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+				&& !erasure_succeeded(e->data_erased));
+}
+
+/* "PF0ABC12: erasure FAILED"; of: its device, or NULL for a disk that is in none. */
+static void write_line(struct visit *v, const struct brief *b, const struct life *of,
+		       const struct life_line *line)
+{
+	const Trac__Medium *m = brief_medium(line->input->event);
+	const int ident = of ? life_ident(of) : -1;
+	const char *number = ident >= 0 ? of->ident[ident].value : m ? m->serial : NULL;
+	struct buffer *words = text_new();
+	brief_event(b, line->input, words);
+	const char *status = !line_counts(line) ? UI_PLAIN : has_failed(line) ? UI_RISK : UI_OK;
+	html(v, "<li>%s<p>%s <small>%s</small></p>", ui_tile(status, *status ? "" : ICON("x-lg")),
+		number ? device_link(number, "") : "", foreign(text_end(words)));
+	if (!line_stands(line))
+		html(v, "%s", ui_badge(UI_PLAIN, "", _("undone")));
+	else if (!line_counts(line))
+		html(v, "%s", ui_badge(UI_WARN, "", _("not counted")));
+	html(v, "</li>\n");
+}
+
+/* Those that a person has to look at come first. Returns how many of those that are shown count. */
+static unsigned tell_events(struct visit *v, const struct query *q, const json_t *done)
+{
+	const struct brief b = { .view = &q->view, .french = v->who->french, .out = stdout };
+	const struct lives *l = &q->view.lives;
+	const struct life_line *line;
+	unsigned shown = 0, counting = 0;
+	ui_card_begin(v, _("What was recorded"), "");
+	html(v, "<ul class=\"rows told\">\n");
+	for (int failed = 1; failed >= 0; failed--) {
+		for (unsigned i = 0, k = 0; shown < SHOWN_MAX && (line = lives_next(l, &i, &k));) {
+			if (has_failed(line) != failed || !is_ours(v, done, line->input))
+				continue;
+			shown++;
+			counting += line_stands(line);
+			write_line(v, &b, i < l->count ? &l->life[i] : NULL, line);
+		}
+	}
+	html(v, "</ul>\n");
+	ui_card_end(v);
+	return counting;
+}
+
+/* Asks for the devices of the first ASKED_MAX entries. Returns the number of these entries. */
+static int ask_recorded(const struct visit *v, const json_t *done, struct query *q, struct fault *f)
+{
+	char (*name)[REFERENCE_MAX] = calloc(ASKED_MAX, sizeof *name), run[2 * REFERENCE_MAX], *end;
+	char **list = calloc(ASKED_MAX, sizeof *list);
+	unsigned count = 0;
+	for (size_t k = 0; name && list && run_at(done, k, run); k++) {
+		const char *slash = strrchr(run, '/');
+		unsigned long long at = strtoull(slash + 1, &end, 10);
+		const unsigned long long last = strtoull(end + 1, NULL, 10);
+		for (; at <= last && count < ASKED_MAX; at++, count++) {
+			snprintf(name[count], REFERENCE_MAX, "%.*s/%llu", (int)(slash - run), run,
+				 at);
+			list[count] = name[count];
+		}
+	}
+	const int rc = count ? query_ask_list(q, v->web->c->home, list, count, f) : 0;
+	free(list);
+	free(name);
+	return rc < 0 ? -1 : (int)count;
+}
+
+static bool has_wipe_of_import(const struct visit *v, const json_t *done, const struct life *l)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line->input->event->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		    && line_stands(line) && is_ours(v, done, line->input))
+			return true;
+	}
+	return false;
+}
+
+/* Shows how many of the devices that have a wipe in this import are erased now. */
+static void show_wiped(struct visit *v, const struct lives *l, const json_t *done)
+{
+	unsigned erased = 0, left = 0;
+	for (const struct life *life = l->life; life < l->life + l->count; life++) {
+		if (!has_wipe_of_import(v, done, life))
+			continue;
+		erased += life->data == DATA_ERASED;
+		left += data_is_left(life->data);
+	}
+	import_total(v, erased,
+		     dngettext("tracd", "%s device erased", "%s devices erased", erased));
+	import_total(v, left,
+		     dngettext("tracd", "%s device not erased", "%s devices not erased", left));
+}
+
+/* Each device of it and what happened, and a button that takes all of it back. */
+static void tell_devices(struct visit *v, const struct query *q, const json_t *done)
+{
+	char run[2 * REFERENCE_MAX];
+	if (!tell_events(v, q, done))
+		return;
+	struct buffer *entries = text_new();
+	for (size_t k = 0; run_at(done, k, run); k++)
+		write_format(entries, "%s%s", k ? "," : "", run);
+	html(v, "<details>\n<summary>%s</summary>\n", _("Was this import a mistake?"));
+	undo_button(v, "entries", text_end(entries), _("Undo the whole import"));
+	html(v, "</details>\n");
+}
+
+/* --- PDF that an import has kept: nothing can be cut out of them, so a person decides --- */
+
+static void ignore_reader(void *ctx, const char *member)
+{
+	(void)ctx;
+	(void)member;
+}
+
+/* Returns how many are still kept, and deletes them if c is given. */
+static int kept_pdf(const struct visit *v, const json_t *done, struct client *c, struct fault *f)
+{
+	const json_t *one;
+	uint8_t sha256[ATTACH_HASH_SIZE];
+	struct fault ignored;
+	int count = 0;
+	size_t k;
+	json_array_foreach(json_object_get(done, "kept_pdf"), k, one) {
+		const char *hex = json_string_value(one);
+		if (!hex || hex_read(sha256, sizeof sha256, hex) < 0
+		    || attach_readers(v->web->c->home, sha256, ignore_reader, NULL, &ignored) < 0)
+			continue;
+		if (c && attach_delete(c, sha256, f) < 0)
+			return -1;
+		count++;
+	}
+	return count;
+}
+
+static int delete_pdf(struct visit *v, struct fault *f)
+{
+	const struct task *t = task_find(v->web, visit_arg(v, "task"));
+	struct client c;
+	if (!v->is_post)
+		return visit_go(v, "/import");
+	json_t *done = t ? task_json(t) : NULL;
+	int rc = done ? client_open(&c, v->web->c->home, f)
+		: fault_set(f, FAULT_ABSENT, "the result of this task is no longer available. The "
+					     "history shows what was recorded");
+	if (rc == 0) {
+		rc = kept_pdf(v, done, &c, f);
+		client_close(&c);
+	}
+	json_decref(done);
+	return rc < 0 ? -1 : visit_go(v, "/task/%u", t->id);
+}
+
+/* --- the page of an import that has ended --- */
+
+/* What an import left out, and a button that records it after all. */
+static void show_left(struct visit *v, const struct task *t, uint64_t count, const char *text,
+		      const char *name, const char *button)
+{
+	import_total(v, count, text);
+	if (!count)
+		return;
+	form_about(v, "/import/record", " data-once", "drop", strrchr(t->folder, '-') + 1);
+	html(v, "<button data-records name=\"%s\" value=\"1\">%s</button>\n</form>\n", name, button);
+}
+
+/* The same files once more: when they were recorded, and of which device. */
+static void show_before(struct visit *v, const json_t *j, uint64_t count)
+{
+	const json_t *one;
+	size_t k;
+	import_total(v, count, dngettext("tracd", "%s file was recorded already: nothing is "
+						  "recorded twice",
+					 "%s files were recorded already: nothing is recorded "
+					 "twice", count));
+	html(v, "<ul>\n");
+	json_array_foreach(json_object_get(j, "before"), k, one) {
+		struct civil at;
+		civil_parse(text_in(one, "time"), 0, &at);
+		html(v, "<li>%s%s", device_link(text_in(one, "device"), ""), _(": "));
+		html(v, _("recorded on %s"),
+			ui_day(civil_to_ms(&at), at.zone_minutes));
+		html(v, "</li>\n");
+	}
+	html(v, "</ul>\n");
+}
+
+static void show_totals(struct visit *v, const struct task *t, const json_t *j)
+{
+	const uint64_t recorded = number_in(j, "recorded"), waiting = number_in(j, "waiting"),
+		before = number_in(j, "files_before"), unproved = number_in(j, "without_donor");
+	const uint64_t known = number_in(j, "known_before"), here = number_in(j, "here_already"),
+		undone = number_in(j, "taken_back");
+	frame_count(v, recorded, dngettext("tracd", "%s event recorded",
+		"%s events recorded", recorded));
+	if (before)
+		show_before(v, j, before);
+	else
+		import_total(v, known, dngettext("tracd",
+			"%s event was already recorded, and is not recorded again",
+			"%s events were already recorded, and are not recorded again", known));
+	show_left(v, t, here, dngettext("tracd",
+		  "%s device was already received on another day, so no new arrival was recorded",
+		  "%s devices were already received on another day, so no new arrival was recorded",
+		  here), "again", _("Record a new arrival"));
+	show_left(v, t, undone, dngettext("tracd",
+		  "%s row was skipped, because its event was recorded earlier and then undone",
+		  "%s rows were skipped, because their events were recorded earlier and then "
+		  "undone",
+		  undone), "again", _("Record them after all"));
+	import_total(v, number_in(j, "maybe_names"),
+		     _("%s of the inventory numbers may contain people's names, so they are "
+		       "hidden: other members of the network see codes instead"));
+	import_total(v, number_in(j, "repeated"), _("%s identical rows were counted once"));
+	import_total(v, number_in(j, "passed_over"),
+		_("files skipped, such as photos and backups: %s"));
+	import_total(v, waiting,
+		     dngettext("tracd", "%s question needs your decision",
+			"%s questions need your decision", waiting));
+	if (waiting)
+		html(v, "<form action=\"/import/decide\"><button class=\"primary\" autofocus>%s"
+			"</button></form>\n", _("Decide now"));
+	import_total(v, unproved, dngettext("tracd",
+		"%s device cannot appear on a donor's certificate, because the SIRET of its donor "
+		"is missing",
+		"%s devices cannot appear on a donor's certificate, because the SIRET of their "
+		"donor is missing",
+		unproved));
+	if (unproved && *t->again)
+		html(v, "<p>%s</p>\n", ui_link("", "", t->again, _("Add their SIRET")));
+}
+
+/* Names the devices in which the reports show a disk that still holds data. */
+static void show_unwiped(struct visit *v, const json_t *j)
+{
+	const json_t *one;
+	size_t k;
+	json_array_foreach(json_object_get(j, "not_wiped"), k, one) {
+		if (k == SHOWN_MAX)
+			break;
+		if (!*text_in(one, "device"))
+			continue;
+		const char *device = device_link(text_in(one, "device"), "");
+		const char *disk = foreign(text_in(one, "disk"));
+		html(v, "<div class=\"note risk\"><p>");
+		if (json_is_true(json_object_get(one, "phone")))
+			html(v, _("%s is not erased. Reset it again."), device);
+		else if (*text_in(one, "why"))
+			html(v, _("%s is not erased. Disk %s: %s"), device, disk, said_in(v, one, "why"));
+		else
+			html(v, _("%s is not erased: disk %s still holds data."), device, disk);
+		html(v, "</p></div>\n");
+	}
+}
+
+static void show_left_out(struct visit *v, const json_t *j)
+{
+	char name[DISK_WORDS_SIZE];
+	const json_t *one;
+	size_t k;
+	json_array_foreach(json_object_get(j, "left_out"), k, one) {
+		if (k == SHOWN_MAX)
+			break;
+		disk_words(one, name);
+		html(v, "<p>");
+		html(v, left_out_format(one), foreign(name));
+		html(v, "</p>\n");
+	}
+}
+
+static void show_done(struct visit *v, const struct task *t, const json_t *j)
+{
+	const json_t *file;
+	struct fault ignored, f;
+	struct query q = { 0 };
+	size_t k;
+	const int asked = ask_recorded(v, j, &q, &f);
+	/* it was cut off, and has not only left something to decide */
+	if (t->state == TASK_REFUSED && t->fault.code != FAULT_INPUT)
+		task_refusal(v, t);
+	show_unwiped(v, j);
+	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
+	ui_card_begin(v, _("Result"), "");
+	if (asked > 0 && (uint64_t)asked >= number_in(j, "recorded"))
+		show_wiped(v, &q.view.lives, j);
+	show_totals(v, t, j);
+	show_left_out(v, j);
+	const int pdf = kept_pdf(v, j, NULL, &ignored);
+	if (pdf > 0) {
+		import_total(v, (uint64_t)pdf, dngettext("tracd",
+			"%s PDF file is stored at this workshop unchanged, including any personal "
+			"names in it",
+							 "%s PDF files are stored at this workshop "
+							 "unchanged, including any personal names "
+							 "in them", pdf));
+		form_begin(v, "/import/pdf", "");
+		html(v, "<input type=\"hidden\" name=\"task\" value=\"%u\">\n"
+			"<button data-records>%s</button>\n</form>\n", t->id,
+				_("Delete the stored PDFs"));
+	}
+	ui_card_end(v);
+	json_array_foreach(json_object_get(j, "files"), k, file) {
+		if (strcmp(text_in(file, "state"), "refused") != 0)
+			continue;              /* it could at least be opened */
+		struct buffer *words = text_new();
+		write_format(words, "%s%s%s", name_in(file), _(": "), said_in(v, file, "why"));
+		frame_note(v, "warn", text_end(words));
+	}
+	html(v, "<p>%s</p>\n</div>\n<div class=\"stack\">\n",
+		ui_link("", ICON("upload"), "/import", _("Import more")));
+	if (asked < 0)
+		frame_fault(v, &f);
+	else if (asked)
+		tell_devices(v, &q, j);
+	query_clear(&q);
+	html(v, "</div>\n</div>\n");
+}
+
+/* --- the first page --- */
+
+/* Files that are there already, for who sits at this machine: those of sticks and disks that the
+ * desktop has opened, one button each. */
+static void show_paths(struct visit *v)
+{
+	glob_t found = { 0 };
+	ui_card_begin(v, _("From this computer"), "");
+	glob("/media/*/*", GLOB_ONLYDIR, NULL, &found);
+	glob("/run/media/*/*", GLOB_ONLYDIR | GLOB_APPEND, NULL, &found);
+	for (size_t k = 0; k < found.gl_pathc; k++) {
+		if (access(found.gl_pathv[k], R_OK | X_OK) < 0)
+			continue;
+		form_about(v, "/import", "", "path", found.gl_pathv[k]);
+		html(v, "<button" ICON("usb-drive") ">%s %s</button>\n</form>\n",
+			_("Everything on the USB drive"),
+			foreign(strrchr(found.gl_pathv[k], '/') + 1));
+	}
+	globfree(&found);
+	form_begin(v, "/import", " class=\"stack\"");
+	html(v, "<label>%s <input name=\"path\" required placeholder=\"/media/usb/logs\"></label>\n",
+		_("Path of a file or folder"));
+	form_end(v, "", _("Preview"));
+	ui_card_end(v);
+}
+
+/* Those that run or have ended: nobody loses one by closing the browser. */
+static void show_tasks(struct visit *v)
+{
+	static const char *const state[] = {
+		[TASK_RUNS] = N_("is being recorded"), [TASK_DONE] = N_("recorded"),
+		[TASK_REFUSED] = N_("partly recorded"),
+	};
+	bool any = false;
+	for (unsigned k = 0; k < TASKS_MAX; k++) {
+		const struct task *t = v->web->task[k];
+		struct drop_words words;
+		struct drop d;
+		struct fault ignored;
+		if (!t || t->show != show_done || !strchr(t->folder, '-'))
+			continue;
+		if (!any) {
+			ui_card_begin(v, _("Last imports"), "");
+			html(v, "<ul class=\"rows\">\n");
+		}
+		any = true;
+		/* "dons.csv", or the folder that was named */
+		const char *id = strrchr(t->folder, '-') + 1, *name = "";
+		if (drop_find(v->web, id, &d, &ignored) == 0
+		    && drop_words(&d, &words, &ignored) == 0)
+			name = strrchr(words.target, '/') + 1;
+		html(v, "<li><p><a href=\"/task/%u\">%s</a></p>%s</li>\n", t->id,
+			foreign(*name && strcmp(name, "files") != 0 ? name : _("several files")),
+			ui_badge(t->state == TASK_DONE ? UI_OK
+				 : t->state == TASK_RUNS ? UI_PLAIN : UI_WARN,
+				 "", _(state[t->state])));
+	}
+	html(v, any ? "</ul>\n</section>\n" : "");
+}
+
+static int show_first(struct visit *v)
+{
+	struct waiting r;
+	struct fault ignored;
+	char n[NUMBER_TEXT];
+	const bool is_read = waiting_open(&r, v->web->c->home, false, &ignored) == 0;
+	const unsigned waiting = is_read ? waiting_count(&r) : 0;
+	waiting_close(&r);
+	frame_begin(v, _("Import"));
+	ui_head(v, _("Import"), "",
+		ui_link("", ICON("envelope"), "/inbox", _("Reports from benches")));
+	if (waiting) {
+		html(v, "<div class=\"note warn\"><p>");
+		html(v, dngettext("tracd", "%s question needs your decision",
+			"%s questions need your decision",
+				  waiting), number_text(waiting, v->who->french, n));
+		html(v, "</p>%s</div>\n", ui_link("quiet", "", "/import/decide", _("Decide now")));
+	}
+	html(v, "<div class=\"cols\">\n<div class=\"drop\" data-import=\"/import/piece?form=%s\" "
+		"hidden>\n%s<h2>%s</h2>\n<small>%s</small>\n", v->who->form,
+		ui_tile("big", ICON("upload")), _("Drop files or a folder here"),
+		_("Lists of devices (Excel, LibreOffice, CSV), wipe reports or inventories. You "
+		  "can check them before anything is recorded."));
+	html(v, "<div class=\"actions\"><label class=\"button primary\">%s"
+		"<input class=\"unseen\" type=\"file\" multiple></label>\n<label class=\"button\">%s"
+		"<input class=\"unseen\" type=\"file\" webkitdirectory></label></div>\n"
+		"<progress aria-label=\"%s\" max=\"1\" value=\"0\" hidden></progress>\n"
+		"<p role=\"status\"></p>\n</div>\n<div class=\"stack\">\n", _("Choose files"),
+		_("Choose a folder"), _("Progress"));
+	if (v->who->is_here)
+		show_paths(v);
+	show_tasks(v);
+	html(v, "</div>\n</div>\n");
+	frame_end(v);
+	return 0;
+}
+
+/* --- what is sent --- */
+
+/* A piece of a file, from import.js. The first one of all makes the drop. */
+static int take_piece(struct visit *v, struct fault *f)
+{
+	const char *id = visit_arg(v, "drop"), *name = visit_arg(v, "name");
+	char kept[PATH_MAX];
+	struct drop d;
+	if (!v->is_post)
+		return visit_go(v, "/import");
+	if (drop_check_size(strtoull(visit_arg(v, "total"), NULL, 10), f) < 0 ||
+	    (*id ? drop_find(v->web, id, &d, f) : drop_make(v->web, &d, f)) < 0)
+		return -1;
+	if (drop_add(&d, name, strtoull(visit_arg(v, "at"), NULL, 10), v->body, kept, f) < 0) {
+		folder_remove(d.folder);       /* the script sends no more */
+		return -1;
+	}
+	drop_date(&d, kept, strtoull(visit_arg(v, "time"), NULL, 10));
+	snprintf(v->type, sizeof v->type, "application/json");
+	json_t *said = json_pack("{s:s, s:s}", "drop", d.id, "name", kept);
+	char *text = said ? json_dumps(said, 0) : NULL;
+	write_format(&v->out, "%s\n", text ? text : "{}");
+	free(text);
+	json_decref(said);
+	return 0;
+}
+
+/* --- how it is understood, before anything is recorded --- */
+
+static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
+{
+	const uint64_t waiting = number_in(j, "waiting"), rows = number_in(j, "rows"),
+		devices = number_in(j, "devices"), wipes = number_in(j, "erasures"),
+		failed = number_in(j, "failed");
+	const json_t *file;
+	size_t k;
+	char n[NUMBER_TEXT];
+	ui_head(v, _("Content of the files"), "", link_others());
+	ask_date_order(v, d, j);       /* failed wipes can be recorded without an answer */
+	record_begin(v, d->id);
+	if (failed) {
+		html(v, "<p class=\"total risk\">");
+		frame_count_text(v, failed,
+				 dngettext("tracd", "%s failed wipe: data remain on the disk",
+					   "%s failed wipes: data remain on the disks", failed));
+		html(v, "</p>\n");
+	}
+	import_total(v, devices, dngettext("tracd", "%s device in inventories",
+		"%s devices in inventories", devices));
+	import_total(v, wipes, dngettext("tracd", "%s wipe", "%s wipes", wipes));
+	import_total(v, rows, dngettext("tracd", "%s row in lists", "%s rows in lists", rows));
+	import_total(v, waiting, dngettext("tracd", "%s file needs checking: you will be asked "
+						    "about it after the import",
+					   "%s files need checking: you will be asked about them "
+					   "after the import", waiting));
+	form_check(v, "mtime", _("If a report contains no date, use the modification date of its "
+				 "file"));
+	ui_record_begin(v, _("The content of the files listed below will be imported."));
+	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>", _("Record"));
+	ui_record_end(v);
+	html(v, "</form>\n");
+	table_begin(v, _("Files"), (const char *const[]){
+		N_("File"), N_("Format"), N_("Wipes or rows"), N_("To check"), NULL });
+	for (int doubt = 1; doubt >= 0; doubt--) {     /* those with one come first */
+		json_array_foreach(json_object_get(j, "files"), k, file) {
+			const uint64_t count = number_in(file, "erasures") + number_in(file, "rows");
+			if (json_is_true(json_object_get(file, "doubt")) != doubt)
+				continue;
+			html(v, "<tr><td>%s</td><td>%s</td><td>%s</td><td>%s</td></tr>\n",
+				foreign(name_in(file)), foreign(_(text_in(file, "format"))),
+				count ? number_text(count, v->who->french, n) : "",
+				foreign(doubt ? said_in(v, file, "why") : ""));
+		}
+	}
+	table_end(v);
+}
+
+static int show_drop(struct visit *v, const struct drop *d)
+{
+	const char *argv[12] = { "import", "--json", "--dry-run" };
+	struct fault why = { .code = FAULT_NONE };
+	struct drop_words target;
+	struct buffer text;
+	struct stat s;
+	const bool is_chosen = drop_words(d, &target, &why) == 0;
+	const bool is_long = is_chosen && stat(target.target, &s) == 0 && S_ISREG(s.st_mode)
+			     && s.st_size > LONG_BYTES;
+	/* a browser shows this page until the next one arrives */
+	if (is_long && !*visit_arg(v, "read")) {
+		frame_titled(v, _("The list is being read"));
+		html(v, "<progress aria-label=\"%s\" data-then=\"%s?read=1\">"
+			"</progress>\n<noscript><p><a href=\"%s?read=1\">%s</a></p></noscript>\n",
+			_("Progress"), d->page, d->page, _("Continue"));
+		frame_end(v);
+		return 0;
+	}
+	buffer_init(&text, WEB_PAGE_MAX);
+	if (is_chosen) {                       /* it may refuse, and tell why in the JSON */
+		memcpy(argv + 3, target.word, sizeof target.word);
+		if (verb_text(v, argv, &text, &why) == 0)
+			why.code = FAULT_NONE;
+		else
+			fault_unprefix(&why, "%s");    /* the path, which is ours */
+	}
+	json_t *j = text.used ? json_loadb((const char *)text.data, text.used, 0, NULL) : NULL;
+	buffer_clear(&text);
+	frame_begin(v, _("Import"));
+	const json_t *sheets = json_object_get(j, "sheets");
+	if (!j || (sheets && !json_array_size(json_object_get(j, "columns")))) {
+		ui_head(v, _("The file cannot be read"), "", link_others());
+		frame_note(v, "warn", visit_fault(v, &why));
+		if (json_array_size(sheets) > 1)
+			ask_sheet(v, d, sheets);
+	} else if (json_object_get(j, "files")) {
+		show_tools(v, d, j);
+	} else {
+		show_list(v, d, j, &why);
+	}
+	frame_end(v);
+	json_decref(j);
+	return 0;
+}
+
+static int web_import(struct visit *v, struct fault *f)
+{
+	struct drop d;
+	if (!strcmp(v->rest, "decide"))
+		return import_decide(v, f);
+	if (!*v->rest && !v->is_post)
+		return show_first(v);
+	if (*v->rest) {
+		if (drop_find(v->web, v->rest, &d, f) < 0)
+			return -1;
+		return v->is_post ? take_answers(v, &d, f) : show_drop(v, &d);
+	}
+	if (!v->who->is_here)
+		return fault_set(f, FAULT_REFUSED, "a file path can be typed only at the "
+						   "workshop's computer. In this browser, press "
+						   "\"Choose files\" instead");
+	if (drop_make(v->web, &d, f) < 0 || drop_type(&d, visit_arg(v, "path"), f) < 0)
+		return -1;
+	return visit_go(v, "%s", d.page);
+}
+
+/* --- recording it --- */
+
+static int record_drop(struct visit *v, struct fault *f)
+{
+	static const struct { const char *arg, *word, *value; } choice[] = {
+		{ "again", "--again", NULL }, { "no-names", "--no-names", NULL },
+		{ "mtime", "--date", "mtime" },
+	};
+	const char *argv[24] = { "import" }, *typed = visit_arg(v, "donor");
+	char donor[SIRET_SIZE + 1];
+	struct drop_words words;
+	struct drop d;
+	unsigned n = 1;
+	if (!v->is_post)
+		return visit_go(v, "/import");
+	if (drop_find(v->web, visit_arg(v, "drop"), &d, f) < 0)
+		return -1;
+	for (unsigned k = 0; k < TASKS_MAX; k++) {     /* somebody clicked twice */
+		const struct task *t = v->web->task[k];
+		if (t && t->state == TASK_RUNS && !strcmp(t->folder, d.folder))
+			return visit_go(v, "/task/%u", t->id);
+	}
+	/* the page of the list shows it again, and says why it is refused */
+	if (drop_write(&d, "donor", typed, f) < 0
+	    || (*typed && donor_typed(v->web->c->home, typed, donor, f) < 0))
+		return f->code == FAULT_INPUT ? visit_go(v, "%s", d.page) : -1;
+	if (take_agreement(v, &d, f) < 0 || drop_words(&d, &words, f) < 0)
+		return -1;
+	if (*typed) {
+		argv[n++] = "--donor";
+		argv[n++] = donor;
+	}
+	if (*visit_arg(v, "donor-name")) {
+		argv[n++] = "--donor-name";
+		argv[n++] = visit_arg(v, "donor-name");
+	}
+	if (*visit_arg(v, "sensitivity")) {
+		argv[n++] = "--sensitivity";
+		argv[n++] = visit_arg(v, "sensitivity");
+	}
+	for (unsigned i = 0; i < sizeof choice / sizeof *choice; i++) {
+		if (!*visit_arg(v, choice[i].arg))
+			continue;
+		argv[n++] = choice[i].word;
+		if (choice[i].value)
+			argv[n++] = choice[i].value;
+	}
+	memcpy(argv + n, words.word, sizeof words.word);
+	return task_start(v, N_("Import"), argv, d.folder, d.page, show_done, f);
+}
+
+const struct web_page pages_import[] = {
+	{ "/import/piece", WEB_HERE, take_piece },
+	{ "/import/record", WEB_HERE, record_drop },
+	{ "/import/pdf", WEB_APART, delete_pdf },
+	{ "/import", WEB_APART, web_import },
+	{ 0 },
+};

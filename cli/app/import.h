@@ -1,0 +1,74 @@
+/*
+ * What the pages of an import share. Files that a person dropped on a page, or a path that was
+ * typed there, lie in a folder until they are imported:
+ *
+ *	drop-ID/files/   as they were dropped, with their folders
+ *	drop-ID/path     the path that was typed instead
+ *	drop-ID/map      what was answered about a list, for trac import --map
+ *	drop-ID/sheet    the sheet of a workbook that was chosen
+ *	drop-ID/dates    the answer for trac import --date-order
+ *	drop-ID/donor    the SIRET of its donor, as it was typed
+ *	drop-ID/count    how many files and bytes it has
+ *
+ * A drop that is imported goes with its task; one that was forgotten goes after a day.
+ */
+#ifndef TRAC_APP_IMPORT_H
+#define TRAC_APP_IMPORT_H
+
+#include "cli/files/map.h"
+#include "cli/web/web.h"
+
+#define DROP_ID 16
+/* A stick of wipe logs has some MB, a list of a million devices 100 MB; the folder may lie in
+ * memory. */
+#define DROP_BYTES_MAX (256 * 1024 * 1024)
+/* What a drop leaves free on the disk. */
+#define DROP_LEAVES (64 * 1024 * 1024)
+
+struct drop {
+	char id[DROP_ID + 1];
+	char page[DROP_ID + 10];       /* "/import/ID" shows how it is understood */
+	char folder[PATH_MAX / 2];
+};
+
+int drop_make(const struct web *w, struct drop *d, struct fault *f);
+int drop_find(const struct web *w, const char *id, struct drop *d, struct fault *f);
+/* Fails if one upload may not have so many bytes. */
+int drop_check_size(uint64_t bytes, struct fault *f);
+/* Adds a piece to a file at the place where it ends so far. name: with its folders; foreign. The
+ * first piece makes the file, never in place of another one: kept is the name for what follows. */
+int drop_add(const struct drop *d, const char *name, uint64_t at, struct span piece,
+	     char kept[PATH_MAX], struct fault *f);
+/* The time of the file, which says when a wipe was if the file does not. */
+void drop_date(const struct drop *d, const char *name, uint64_t ms);
+/* Takes a path as people write or paste it. */
+int drop_type(const struct drop *d, const char *path, struct fault *f);
+/* What trac import is called with: the answers, and the only file or the folder. */
+struct drop_words {
+	char map[PATH_MAX], sheet[200], dates[16], target[PATH_MAX];
+	const char *word[8];           /* of the above; ends with NULL */
+};
+int drop_words(const struct drop *d, struct drop_words *out, struct fault *f);
+
+/* Adds what was answered; a field or column that has an answer gets the new one. */
+int drop_answer(const struct drop *d, const struct map *said, struct fault *f);
+/* A short text of the drop; "": there is none. */
+void drop_read(const struct drop *d, const char *name, char *out, size_t size);
+int drop_write(const struct drop *d, const char *name, const char *text, struct fault *f);
+
+/* A text of the JSON of a verb in the language of the reader: KEY, and KEY_parts. */
+const char *said_in(const struct visit *v, const json_t *o, const char *key);
+/* The name of a file, without its folders. */
+const char *name_in(const json_t *o);
+/* As frame_count(), but nothing of 0. */
+void import_total(struct visit *v, uint64_t count, const char *text);
+/* What people call a field. */
+const char *import_label(const struct visit *v, const char *field);
+
+/* What waits for a decision, as questions. */
+int import_decide(struct visit *v, struct fault *f);
+/* The same as items of what waits, those of one folder as one: who brought a stick of reports
+ * answers them together. Writes either the folders with failed wipes, or the others. */
+void import_questions_write(struct visit *v, bool with_failures);
+
+#endif

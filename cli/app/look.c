@@ -1,0 +1,113 @@
+/* /look takes what was scanned or typed into the field on top, and only shows: it leads to the page
+ * of a device, of a lot, of what somebody gave or got, or of what looks like it. While a tray is in
+ * front, a device is put on that. */
+#include "cli/app/look.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "cli/actions/act_kind.h"
+#include "cli/actions/form_steps.h"
+#include "cli/app/devices.h"
+#include "cli/app/form.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "cli/scan/talk_command.h"
+#include "cli/web/listing.h"
+#include "proto/ident/code.h"
+#include "proto/ident/label.h"
+
+bool look_is_device(const char *code)
+{
+	char value[TEXT_MAX + 1];
+	return code_read(code, value) || label_read(code, value)
+	       || (search_is_number(code) && strlen(code) <= TEXT_MAX && !strstr(code, "://"));
+}
+
+/* --- what was scanned --- */
+
+/* The number by which the tray expects what was scanned, also by another; NULL: it does not. */
+static const char *due_as(const struct tray *t, const struct query *k)
+{
+	const struct lives *l = &k->view.lives;
+	for (unsigned i = 0; l->count == 1 && i < t->count; i++) {
+		if (t->item[i].place == TRAY_DUE && life_is_meant(l->life, t->item[i].code))
+			return t->item[i].code;
+	}
+	return NULL;
+}
+
+/* The tray gets the device, and what was answered so far. Elsewhere it is kept in mind: who has
+ * forgotten the tray scans nothing again. */
+static int look_put(struct visit *v, const char *code, bool on_tray, struct fault *f)
+{
+	const int64_t now_ms = clock_now_ms();
+	char plain[TEXT_MAX + 1];              /* without what our labels put around it */
+	struct fault ignored;
+	struct query k = { 0 };
+	struct trays t;
+	if (label_typed(code, plain) == TYPED_WRONG)
+		snprintf(plain, sizeof plain, "%s", code);
+	if (on_tray)                           /* nobody else waits for it */
+		query_ask(&k, v->web->c->home, plain, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
+			  &ignored);
+	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
+	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
+	const char *due = mine ? due_as(mine, &k) : NULL;
+	if (due)
+		snprintf(plain, sizeof plain, "%s", due);
+	query_clear(&k);
+	if (mine && on_tray && v->args.count)
+		rc = form_answers(v, &mine->answers, f);
+	if (mine && rc == 0)
+		rc = !on_tray ? tray_see(mine, plain, now_ms, f)
+			: tray_put(mine, plain, tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON,
+				   now_ms, f);
+	if (mine && rc == 0)
+		rc = trays_save(&t, f);
+	trays_close(&t);
+	return rc;
+}
+
+int look_put_on_tray(const struct visit *v, const char *code, struct fault *f)
+{
+	struct visit without_answers = { .web = v->web, .who = v->who };
+	return look_put(&without_answers, code, true, f);
+}
+
+static int web_look(struct visit *v, struct fault *f)
+{
+	char room[CODE_MAX + 1];
+	const char *typed = *visit_arg(v, "code") ? visit_arg(v, "code") : visit_arg(v, "device");
+	const char *at = visit_arg(v, "at");
+	const bool is_here = *at == '/' && at[1] != '/', on_tray = !strncmp(at, "/tray", 5);
+	struct fault ignored;
+	while (isspace((unsigned char)*typed))
+		typed++;
+	const char *code = code_serial(typed, room);
+	const struct kind *card = strncmp(code, "TRAC-", 5) ? NULL : talk_kind_named(code);
+	const struct act_kind *act = card ? act_kind_named(card->name) : NULL;
+	if (act && !strcmp(act->kind, "identified"))
+		act = act_kind_named(ACT_EDIT);
+	/* printed cards choose an act for what is in front */
+	if (act && (on_tray || !strncmp(at, "/device/", 8)))
+		return visit_go(v, "%.*s?act=%s", (int)strcspn(at, "?"), at, act->name);
+	/* a card that recorded in earlier versions does not do it any more */
+	if (!*code || card || talk_command(code) != COMMAND_NONE)
+		return visit_go(v, "%s", is_here ? at : "/");
+	const int serials = on_tray ? search_serials(v, code, true, f) : 0;
+	if (serials)
+		return serials < 0 ? -1 : 0;
+	if (on_tray && look_is_device(code))
+		return look_put(v, code, true, f) < 0 ? -1 : visit_go(v, "/tray");
+	const int rc = devices_find(v, code, f);
+	if (rc == 0 && !strncmp(v->go, "/device/", 8))
+		look_put(v, code, false, &ignored);
+	return rc;
+}
+
+const struct web_page pages_look[] = {
+	{ "/look", WEB_APART, web_look },
+	{ "/scan", WEB_APART, web_look },        /* of released pages */
+	{ 0 },
+};

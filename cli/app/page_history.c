@@ -1,0 +1,335 @@
+/* /acts lists what was recorded here, /undo retracts an action, and the bar under the scan field
+ * shows an action on the page that follows it. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/history.h"
+#include "cli/app/device_page.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "cli/web/listing.h"
+
+#define PAGE_ACTIONS 50
+#define FOUND_ACTIONS 300
+#define TODAY_ACTIONS 4
+#define LATER_SHOWN 50
+
+static const char *day_text(const struct visit *v, int64_t ms, char out[NUMBER_ROOM])
+{
+	return html_day(&v->page, ms + clock_zone(ms) * INT64_C(60000), out);
+}
+
+static bool is_undo(const struct act_done *one)
+{
+	return strcmp(one->kind, ACT_UNDO) == 0;
+}
+
+/* --- one action --- */
+
+void undo_button(struct visit *v, const char *name, const char *value, const char *text)
+{
+	const char *query = *visit_arg(v, "q") ? "q" : "before";
+	struct buffer *back = text_new();
+	write_format(back, "%s%s%s", v->path, *v->rest ? "/" : "", coded(v->rest));
+	if (*visit_arg(v, query))
+		write_format(back, "?%s=%s", query, coded(visit_arg(v, query)));
+	form_about(v, "/undo", FORM_ONE, name, value);
+	form_hidden(v, "back", text_end(back));
+	html(v, "<button class=\"quiet\" data-records>%s</button></form>\n", text);
+}
+
+/* The certificate for who gave the devices, or the delivery note for who received them. */
+static void write_paper(struct visit *v, const struct act_done *one)
+{
+	const struct act_kind *k = act_kind_named(one->kind);
+	if (!k || act_hands_back(k) || !v->who->is_here)
+		return;
+	const bool is_gift = act_is_gift(k);
+	if (!is_gift && strcmp(k->kind, "made_available") != 0
+	    && strcmp(k->kind, "transfer_sent") != 0)
+		return;
+	form_about(v, is_gift ? "/print/proof" : "/print/delivery", FORM_ONE, "act", one->id);
+	html(v, "<button class=\"quiet\">%s</button></form>\n",
+	     is_gift ? _("Certificate") : _("Delivery note"));
+}
+
+static void write_buttons(struct visit *v, const struct act_done *one)
+{
+	if (one->undone_by) {
+		undo_button(v, "act", one->undone_by, _("Restore"));
+		return;
+	}
+	write_paper(v, one);
+	undo_button(v, "act", one->id, _("Undo"));
+}
+
+static const char *sentence(const struct visit *v, const struct acts *all, struct people *book,
+			    const struct act_done *one)
+{
+	struct buffer *text = text_new();
+	act_say(all, one, book, v->page.french, text);
+	return foreign(text_end(text));
+}
+
+static const char *icon_of(const struct act_done *one)
+{
+	const struct act_kind *k = act_kind_named(one->kind);
+	if (one->undone_by)
+		return ICON("arrow-counterclockwise");
+	if (!k)
+		return ICON("upload");
+	if (act_is_gift(k))
+		return ICON("box-arrow-in-down");
+	return strcmp(k->kind, "made_available") == 0 ? ICON("box-arrow-right") : ICON("tools");
+}
+
+/* `when` is the time or the date. */
+static void write_row(struct visit *v, const struct acts *all, struct people *book,
+		      const struct act_done *one, const char *when)
+{
+	const char *device = act_is_import(one) ? NULL : strchr(one->what, '=');
+	html(v, "<li data-action%s>%s<p>", one->undone_by ? " class=\"undone\"" : "",
+	     ui_tile("wide", icon_of(one)));
+	html(v, one->undone_by ? "<s>%s</s>" : "<span>%s</span>", sentence(v, all, book, one));
+	html(v, " <small>%s · %s", when, *one->who ? foreign(one->who) : _("command line"));
+	if (one->undone_by)
+		html(v, " · %s", _("undone"));
+	html(v, "</small></p><div class=\"actions\">");
+	if (device)
+		html(v, "<a class=\"button quiet\" href=\"/device/%s\">%s</a>", coded(device + 1),
+		     _("View"));
+	write_buttons(v, one);
+	html(v, "</div></li>\n");
+}
+
+/* --- lists --- */
+
+unsigned acts_write(struct visit *v, const char *asked, bool today)
+{
+	const unsigned most = today ? TODAY_ACTIONS : FOUND_ACTIONS;
+	struct acts all = { .home = v->web->c->home, .with_recipients = true };
+	char now[NUMBER_ROOM], day[NUMBER_ROOM];
+	struct people book;
+	struct fault f;
+	unsigned shown = 0;
+	day_text(v, clock_now_ms(), now);
+	people_open(&book, all.home);
+	const int rc = *asked ? acts_find_by_name(&all, &book, asked, most, &f)
+			      : acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, most, &f);
+	if (rc < 0)
+		frame_fault(v, &f);
+	html(v, "<ul class=\"rows history\">\n");
+	for (unsigned i = 0; i < all.count && shown < most; i++) {
+		const struct act_done *one = &all.at[i];
+		const char *person = act_person(one, &book);
+		day_text(v, one->ms, day);
+		if (today && strcmp(day, now) != 0)
+			break;
+		if (!*one->entries || (*asked && !(person && people_is_meant(person, asked))))
+			continue;
+		shown++;
+		write_row(v, &all, &book, one, today ? ui_clock(one->ms) : ui_local_day(one->ms));
+	}
+	html(v, "</ul>\n");
+	people_close(&book);
+	acts_clear(&all);
+	return shown + (rc < 0);
+}
+
+static void write_days(struct visit *v, const struct acts *all, unsigned count)
+{
+	char today[NUMBER_ROOM], open[NUMBER_ROOM] = "", day[NUMBER_ROOM];
+	struct people book;
+	people_open(&book, all->home);
+	day_text(v, clock_now_ms(), today);
+	for (unsigned i = 0; i < count; i++) {
+		const struct act_done *one = &all->at[i];
+		if (!*one->entries)
+			continue;
+		if (strcmp(day_text(v, one->ms, day), open) != 0) {
+			html(v, "%s", *open ? "</ul>\n</section>\n" : "");
+			ui_card_begin(v, strcmp(day, today) == 0 ? _("Today") : day, "");
+			html(v, "<ul class=\"rows history\">\n");
+			memcpy(open, day, sizeof open);
+		}
+		write_row(v, all, &book, one, ui_clock(one->ms));
+	}
+	html(v, "%s", *open ? "</ul>\n</section>\n" : "");
+	people_close(&book);
+}
+
+/* An undo has no row of its own: its action is shown as undone. */
+int history_show(struct visit *v, struct fault *f)
+{
+	const int64_t before = strtoll(visit_arg(v, "before"), NULL, 10);
+	struct acts all = { .home = v->web->c->home,
+			    .with_recipients = true,
+			    .query = { .filter = ACTIONS_EXCEPT_UNDO, .before = before } };
+	const int rc = acts_find_more(&all, PAGE_ACTIONS + 1, f);
+	const unsigned count = all.count < PAGE_ACTIONS ? all.count : PAGE_ACTIONS;
+	frame_titled(v, _("History"));
+	write_days(v, &all, count);
+	if (!count) {
+		html(v, "<div class=\"card\">");
+		ui_empty(v, ICON("clock-history"), _("Nothing is recorded yet"),
+			 _("Actions and imports appear here, and can be undone."));
+		html(v, "</div>\n");
+	}
+	if (before || all.count > count) {
+		html(v, "<nav class=\"actions\" aria-label=\"%s\">", _("Pages"));
+		if (before)
+			html(v, "%s", ui_link("", "", "/acts", _("Newest")));
+		if (all.count > count)
+			html(v, "<a class=\"button\" href=\"/acts?before=%" PRId64 "\">%s</a>",
+			     all.at[count - 1].seq, _("Older"));
+		html(v, "</nav>\n");
+	}
+	frame_end(v);
+	acts_clear(&all);
+	return rc;
+}
+
+/* --- the bar --- */
+
+static void write_bar(struct visit *v, const struct acts *all, const struct act_done *last)
+{
+	struct acts origin = { .home = all->home, .is_offline = all->is_offline };
+	struct people book;
+	const bool is_restored = is_undo(last) && history_find_origin(last, &origin);
+	const struct act_done *one = origin.count ? origin.at : last;
+	/* Somebody else may have changed the action since. An undo of entries is its own origin. */
+	const bool counts = is_undo(one) == (one->undone_by != NULL);
+	people_open(&book, all->home);
+	html(v, "<div class=\"note ok\"><p><b>");
+	if (last == one)
+		html(v, counts ? _("Recorded at %s:") : _("Recorded at %s, then undone:"),
+		     ui_clock(last->ms));
+	else if (counts != is_restored)
+		html(v, "%s", counts ? _("Restored:") : _("Undone:"));
+	else
+		html(v, counts ? _("Restored at %s:") : _("Undone at %s:"), ui_clock(last->ms));
+	html(v, "</b> <span class=\"what\">%s</span></p>", sentence(v, all, &book, last));
+	if (!is_undo(one))
+		write_buttons(v, one);
+	else if (counts)
+		undo_button(v, "entries", one->what, _("Undo"));
+	else
+		undo_button(v, "act", one->id, _("Restore"));
+	html(v, "</div>");
+	people_close(&book);
+	acts_clear(&origin);
+}
+
+void act_last_write(struct visit *v)
+{
+	struct acts all = { .home = v->web->c->home,
+			    .with_recipients = true,
+			    .is_offline = !v->may_wait };
+	struct fault f;
+	v->has_frame = true;
+	const int rc = acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
+	html(v, "<div id=\"said\" role=\"status\" data-last=\"%" PRId64 "\">",
+	     all.count ? all.at->seq : 0);
+	if (rc < 0)
+		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &f)));
+	/* While the last action is in doubt, the one before must not be offered instead. */
+	if (all.count && *all.at->entries && v->sent_ms && all.at->ms >= v->sent_ms)
+		write_bar(v, &all, all.at);
+	html(v, "</div>\n");
+	acts_clear(&all);
+}
+
+/* --- undo --- */
+
+struct dependents {
+	struct visit *visit;
+	unsigned count;
+	struct buffer rows;
+};
+
+static void add_dependent(void *ctx, const struct view *view, const char *device,
+			  const struct life_line *line)
+{
+	struct dependents *d = ctx;
+	const struct brief b = { .view = view, .french = d->visit->page.french, .out = stdout };
+	if (d->count++ >= LATER_SHOWN)
+		return;
+	struct buffer *text = text_new();
+	brief_event(&b, line->input, text);
+	write_format(&d->rows,
+		     "<li><p><a href=\"/device/%s\"><code>%s</code></a> <small>%s · %s</small></p>"
+		     "</li>\n",
+		     coded(device), foreign(device), device_event_day(line->input),
+		     foreign(text_end(text)));
+}
+
+static void write_subject(struct visit *v, const char *what)
+{
+	struct acts found = { .home = v->web->c->home, .with_recipients = true };
+	struct people book;
+	struct fault ignored; /* the later events name the devices anyway */
+	acts_find(&found, ACTIONS_WITH_ID, what, 1, &ignored);
+	people_open(&book, found.home);
+	ui_head(v, _("Undo this action?"), found.count ? sentence(v, &found, &book, found.at) : "",
+		"");
+	people_close(&book);
+	acts_clear(&found);
+}
+
+static void ask_undo(struct visit *v, const char *what, const char *back, struct dependents *d)
+{
+	struct buffer *lead = text_new();
+	write_format(lead,
+		     dngettext("trac",
+			       "Check before you undo this action: %u later record relies "
+			       "on it.",
+			       "Check before you undo this action: %u later records rely on "
+			       "it.",
+			       d->count),
+		     d->count);
+	frame_begin(v, _("Undo this action?"));
+	write_subject(v, what);
+	ui_note(v, UI_WARN, text_end(lead),
+		_("Nothing is undone yet. If you undo this action, the records made after it stay "
+		  "valid. If those records are wrong too, undo them first."));
+	form_about(v, "/undo", " class=\"card\"", "act", what);
+	form_hidden(v, "back", back);
+	form_hidden(v, "sure", "1");
+	html(v, "<h2>%s</h2>\n<ul class=\"rows\">\n%s", _("Recorded since"), text_end(&d->rows));
+	if (d->count > LATER_SHOWN) {
+		html(v, "<li><p>");
+		html(v, _("and %u more"), d->count - LATER_SHOWN);
+		html(v, "</p></li>\n");
+	}
+	html(v, "</ul>\n");
+	ui_record_begin(v, _("The action will be marked as undone. You can restore it from the "
+			     "History page."));
+	html(v, "%s<button>%s</button>",
+	     ui_link("primary", "", foreign(back), _("Keep the action")), _("Undo it anyway"));
+	ui_record_end(v);
+	html(v, "</form>\n");
+	frame_end(v);
+}
+
+int history_undo(struct visit *v, struct fault *f)
+{
+	const char *home = v->web->c->home, *back = visit_arg(v, "back");
+	const char *what = visit_arg(v, *visit_arg(v, "act") ? "act" : "entries");
+	struct dependents d = { .visit = v };
+	char import[2 * EVENT_ID_SIZE + 1];
+	if (!v->is_post)
+		return visit_go(v, "/");
+	if (*back != '/' || back[1] == '/' || back[1] == '\\')
+		back = "/";
+	if (!*visit_arg(v, "act") && history_find_import(home, what, import))
+		what = import;
+	buffer_init(&d.rows, WEB_PAGE_MAX);
+	int rc = *visit_arg(v, "sure") ? 0 : history_each_later(home, what, add_dependent, &d, f);
+	if (rc == 0 && d.count)
+		ask_undo(v, what, back, &d);
+	else if (rc == 0)
+		rc = undo_act(home, visit_who(v), what, f) < 0 ? -1 : visit_go(v, "%s", back);
+	buffer_clear(&d.rows);
+	return rc;
+}

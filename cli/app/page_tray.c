@@ -1,0 +1,566 @@
+/* /tray: one action for many devices. While this page is open, scans fill the tray. One button
+ * records the action for the devices that allow it; the others are listed with the reason. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/act_donor.h"
+#include "cli/actions/form.h"
+#include "cli/app/device_page.h"
+#include "cli/app/form_edit.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+
+/* Actions that are offered at once; the others are folded. */
+#define LIKELY_MAX 4
+#define KINDS_MAX 48
+/* The names that fit in the row of tabs, with the space between them. */
+#define TAB_BYTES 38
+/* Expected devices that are listed. */
+#define LACKING_MAX 100
+#define WHY_MAX 300
+
+/* What lies on the tray in front, the newest first; in the end those that stay. */
+struct load {
+	struct trays all;
+	struct tray *mine;             /* NULL: none */
+	const struct tray_item *last;  /* the newest */
+	struct act a;
+	const struct act_kind *kind;   /* what happened to them; NULL: not said yet */
+	struct donor donor;            /* of an arrival */
+	bool has_donor;
+	unsigned goes;                 /* so many of the devices go along */
+	bool is_repeat;                /* some are left out because it is already recorded */
+	char reserved_for[TEXT_MAX + 1];   /* if all are reserved for the same person; else "" */
+	struct row {
+		const struct tray_item *item;
+		enum against how;
+		bool may_include;      /* it is left out unless the user insists */
+		char why[WHY_MAX];     /* what speaks against it */
+		char reserved_for[TEXT_MAX + 1];
+	} *row;                        /* owned; by device */
+};
+
+/* --- who goes along --- */
+
+/* The same device was scanned by another of its numbers. */
+static bool is_again(const struct act *a, unsigned device)
+{
+	const struct form_known *is = &a->device[device].known;
+	for (unsigned i = 0; i < device && is->candidates; i++) {
+		const struct form_known *k = &a->device[i].known;
+		if (k->candidates && k->mark == is->mark && k->ident.count && is->ident.count
+		    && !strcmp(k->ident.at->value, is->ident.at->value))
+			return true;
+	}
+	return false;
+}
+
+static bool is_recorded(const struct load *l, unsigned device)
+{
+	const struct fields *answers = &l->mine->answers;
+	uint8_t id[EVENT_ID_SIZE];
+	for (unsigned i = 0; i < answers->count; i++) {
+		const char *sent = tray_sent_id(&answers->at[i], l->kind->name);
+		if (sent && hex_read(id, sizeof id, sent) == 0
+		    && act_is_in_force(&l->a, device, id))
+			return true;
+	}
+	return false;
+}
+
+/* True if the action would take away a device that is promised to somebody else. */
+static bool is_promised(const struct load *l, unsigned device)
+{
+	return l->kind && act_takes_away(l->kind) && l->a.device[device].known.is_reserved
+	       && l->row[device].item->place != TRAY_SURE
+	       && !(*l->reserved_for && act_hands_over(l->kind));
+}
+
+static enum against judge(struct load *l, unsigned device, struct buffer *why)
+{
+	const struct act_kind *k = l->kind;
+	const bool is_repeat = k && is_recorded(l, device);
+	const struct form *s = &l->a.device[device];
+	const struct tray_item *item = l->row[device].item;
+	const bool is_doubtful = s->known.is_new && item->place != TRAY_SURE;
+	const char *against = !act_is_open(s) ? _("this number does not identify one specific "
+		"device: use another identifier")
+		: is_doubtful && device_is_ean(item->code) ? _("this code identifies the model, "
+							       "not the device")
+		: is_repeat ? _("this action is already recorded")
+		: is_again(&l->a, device) ? _("this device was already scanned, under another of "
+					      "its identifiers")
+		: k && !strcmp(k->name, "disk_received") && !s->known.is_loose ? _("not a loose disk")
+		: k && !form_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
+								     "to a loose disk (a disk "
+								     "outside any device)")
+		: k && s->known.disks > 1 && strstr("data_erased medium_destroyed medium_removed", k->kind)
+		? _("this device has several disks: choose one on the device's page") : NULL;
+	l->is_repeat |= is_repeat;
+	if (is_doubtful && *s->known.alike)
+		write_format(why, _("check this number: did you mean %s?"), s->known.alike);
+	else if (against)
+		write_format(why, "%s", against);
+	if (why->used)
+		return AGAINST_MUCH;
+	const enum against how = k ? act_against(s, k, why) : AGAINST_NOTHING;
+	if (how != AGAINST_MUCH && l->has_donor
+	    && act_donor_excludes(&l->a, device, &l->donor, why))
+		return AGAINST_MUCH;
+	if (how != AGAINST_MUCH && is_promised(l, device)) {
+		const char *name = l->row[device].reserved_for;
+		buffer_reset(why);
+		write_format(why, *name ? _("Reserved for %s") : _("This device is reserved."), name);
+		l->row[device].may_include = true;
+		return AGAINST_MUCH;
+	}
+	if (how == AGAINST_LITTLE && s->known.broken && act_hands_over(k)
+	    && item->place != TRAY_SURE) {
+		l->row[device].may_include = true;
+		return AGAINST_MUCH;
+	}
+	const struct tray *other = how == AGAINST_NOTHING
+		? tray_with(&l->all, item->code, l->mine->who) : NULL;
+	if (!other || !*other->who)
+		return how;
+	write_format(why, _("%s has also scanned this device onto their tray"), other->who);
+	return AGAINST_LITTLE;
+}
+
+static int read_reservations(struct load *l, struct fault *f)
+{
+	bool is_same = true;
+	for (unsigned i = 0; i < l->a.count; i++) {
+		struct placement placed = { .device = "" };
+		if (l->a.device[i].known.is_reserved
+		    && act_placement_read(l->a.by.home, &l->a.device[i], &placed, f) < 0)
+			return -1;
+		memcpy(l->row[i].reserved_for, placed.reserved_for, sizeof placed.reserved_for);
+		is_same &= !strcmp(placed.reserved_for, l->row->reserved_for);
+	}
+	if (is_same)
+		memcpy(l->reserved_for, l->row->reserved_for, sizeof l->reserved_for);
+	return 0;
+}
+
+/* Those that go along come first: a form is about the first devices of an act. */
+static int sort_load(struct load *l, struct fault *f)
+{
+	const unsigned count = l->a.count;
+	struct form *device = calloc(count + 1, sizeof *device);
+	struct row *row = calloc(count + 1, sizeof *row);
+	if (!device || !row) {
+		free(device);
+		free(row);
+		return fault_set(f, FAULT_IO, "no memory");
+	}
+	for (unsigned pass = 0, n = 0; pass < 2; pass++) {
+		for (unsigned i = 0; i < count; i++) {
+			if ((l->row[i].how == AGAINST_MUCH) != pass)
+				continue;
+			device[n] = l->a.device[i];
+			row[n++] = l->row[i];
+			l->goes += !pass;
+		}
+	}
+	free(l->a.device);
+	free(l->row);
+	l->a.device = device;
+	l->row = row;
+	return 0;
+}
+
+/* Says what happened to all of them, or that nobody knows it yet. */
+static int choose(struct visit *v, const char *act, struct fault *f)
+{
+	struct trays t;
+	int rc = trays_open(&t, v->web->c->home, true, f);
+	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
+	if (mine && strcmp(mine->act, act) != 0) {
+		snprintf(mine->act, sizeof mine->act, "%s", act);
+		tray_forget_answers(mine);     /* "success" of a repair is not that of a wipe */
+		rc = trays_save(&t, f);
+	}
+	trays_close(&t);
+	return rc;
+}
+
+static int load_open(struct load *l, struct visit *v, struct fault *f)
+{
+	const char *act = fields_value(&v->args, "act");
+	struct act_by by = act_by(v);
+	char **code;
+	unsigned count = 0;
+	*l = (struct load){ .goes = 0 };
+	if ((act
+	     && (!*act || (act_kind_named(act) && act_kind_named(act)->group != ACT_GROUPS))
+	     && choose(v, act, f) < 0)
+	    || trays_open(&l->all, v->web->c->home, false, f) < 0)
+		return -1;
+	l->mine = tray_of(&l->all, visit_who(v));
+	const unsigned most = l->mine ? l->mine->count : 0;
+	l->kind = l->mine && *l->mine->act ? act_kind_named(l->mine->act) : NULL;
+	by.thing = l->kind && !strcmp(l->kind->name, "disk_received") ? "disk" : "guess";
+	l->row = calloc(most + 1, sizeof *l->row);
+	code = calloc(most + 1, sizeof *code);
+	for (unsigned i = most; l->row && code && i-- > 0;) {
+		if (l->mine->item[i].place > TRAY_SURE)
+			continue;
+		l->row[count].item = &l->mine->item[i];
+		l->last = count ? l->last : l->row->item;
+		code[count++] = l->mine->item[i].code;
+	}
+	int rc = l->row && code ? act_open(&l->a, &by, code, count, f)
+				: fault_set(f, FAULT_IO, "no memory");
+	free(code);
+	/* If the answers contradict each other, the form shows that. */
+	l->has_donor = rc == 0 && l->kind && act_is_gift(l->kind)
+		       && act_donor_find(&l->a, &l->mine->answers, &l->donor,
+					 &(struct fault){ 0 }) == 0;
+	if (l->has_donor)
+		rc = act_donor_answer(&l->donor, &l->mine->answers, f);
+	if (rc == 0)
+		rc = read_reservations(l, f);
+	for (unsigned i = 0; rc == 0 && i < count; i++) {
+		struct buffer why;
+		buffer_init(&why, WHY_MAX - 1);
+		l->row[i].how = judge(l, i, &why);
+		snprintf(l->row[i].why, WHY_MAX, "%s", text_end(&why));
+		buffer_clear(&why);
+	}
+	return rc == 0 ? sort_load(l, f) : -1;
+}
+
+/* --- its buttons --- */
+
+void tray_button(struct visit *v, const char *what, const char *code, const char *text)
+{
+	form_about(v, "/tray", FORM_ONE, "code", code);
+	html(v, "<button name=\"do\" value=\"%s\">%s</button></form>\n", what, text);
+}
+
+static void write_row(struct visit *v, const struct load *l, unsigned i)
+{
+	const struct row *r = &l->row[i];
+	const struct form *s = &l->a.device[i];
+	const char *code = r->item->code;
+	html(v, "<li class=\"%s%s\"><p><strong>%s</strong> <code>%s</code>",
+		r->item == l->last ? "last" : "", r->how == AGAINST_MUCH ? " stay" : "",
+		device_name(s), device_link(code, ""));
+	if (*r->why)
+		html(v, " <small>%s</small>", foreign(r->why));
+	html(v, "</p>%s\n", act_is_open(s) ? device_badges(s, 1) : "");
+	if (s->known.is_new && r->item->place != TRAY_SURE && *s->known.alike) {
+		tray_button(v, "same", ui_text("%s=%s", code, s->known.alike), _("Yes"));
+		tray_button(v, "sure", code, _("No"));
+	}
+	if (r->may_include)
+		tray_button(v, "sure", code, _("Include it"));
+	const char *label = foreign(ui_text(_("Remove %s from this list (the tray)"), code));
+	form_about(v, "/tray", FORM_ONE, "code", code);
+	html(v,
+	     "<button class=\"quiet\" name=\"do\" value=\"drop\"" ICON(
+		     "x-lg") " aria-label=\"%s\" "
+			     "title=\"%s\"></button></form></li>\n",
+	     label, label);
+}
+
+static void write_rows(struct visit *v, const struct load *l, unsigned from, unsigned to,
+		       const char *title, const char *aside)
+{
+	if (from == to)
+		return;
+	ui_card_begin(v, ui_text(title, to - from), *aside ? ui_text("<small>%s</small>", aside) : "");
+	html(v, "<ul class=\"rows load\">\n");
+	for (unsigned i = from; i < to; i++)
+		write_row(v, l, i);
+	html(v, "</ul>\n");
+	ui_card_end(v);
+}
+
+/* --- the action --- */
+
+/* The actions that come next for most devices, the likeliest first. Returns their number. */
+static unsigned find_likely(const struct load *l, const struct act_kind *out[LIKELY_MAX])
+{
+	unsigned wanted[KINDS_MAX] = { 0 }, count = 0;
+	for (unsigned i = 0; i < l->a.count; i++) {
+		const struct form *s = &l->a.device[i];
+		struct act_offer o[ACT_OFFERS_MAX];
+		const unsigned offers = act_is_open(s) ? act_offers(s, o) : 0;
+		for (unsigned at = 0; at < offers; at++)
+			wanted[o[at].kind - act_kind_at(0)] += ACT_OFFERS_MAX - at;
+		/* few serial numbers show by their form that they are of a disk */
+		if (s->known.is_new && !s->known.is_loose)
+			wanted[act_kind_named("disk_received") - act_kind_at(0)] |= 1;
+	}
+	for (; count < LIKELY_MAX; count++) {
+		unsigned best = 0;
+		for (unsigned n = 1; n < KINDS_MAX; n++)
+			best = wanted[n] > wanted[best] ? n : best;
+		if (!wanted[best])
+			break;
+		out[count] = act_kind_at(best);
+		wanted[best] = 0;
+	}
+	return count;
+}
+
+/* Asks which action it is. */
+static void write_choice(struct visit *v, const struct load *l)
+{
+	const struct act_kind *likely[LIKELY_MAX];
+	const unsigned count = find_likely(l, likely);
+	html(v, "<section class=\"card next\"><h2 id=\"act\">%s</h2>\n<div class=\"actions\">\n",
+		l->a.count > 1 ? _("What happened to all these devices?")
+			       : _("What happened to it?"));
+	for (unsigned i = 0; i < count; i++)
+		html(v, "<a class=\"button%s\" href=\"/tray?act=%s\">%s…</a>\n", i ? "" : " primary",
+			likely[i]->name, _(likely[i]->verb));
+	html(v, "<details%s><summary>%s</summary>\n", *visit_arg(v, "all") ? " open" : "",
+		_("Other actions"));
+	device_write_actions(v, &l->a, "/tray?act=");
+	html(v, "</details></div></section>\n");
+}
+
+/* The chosen action and the likely ones with a short name, in the order of work. */
+static void write_tabs(const struct load *l, struct buffer *out)
+{
+	const struct act_kind *likely[LIKELY_MAX], *k;
+	unsigned count = find_likely(l, likely);
+	bool is_tab[KINDS_MAX] = { false };
+	size_t room = TAB_BYTES;
+	for (unsigned i = 0; i <= count; i++) {
+		k = i ? likely[i - 1] : l->kind;
+		const size_t size = strlen(_(k->verb)) + 3;
+		if (is_tab[k - act_kind_at(0)] || (i && size > room))
+			continue;
+		is_tab[k - act_kind_at(0)] = true;
+		room -= size < room ? size : room;
+	}
+	write_format(out, "<nav class=\"tabs\" aria-label=\"%s\">", _("Action for the tray"));
+	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
+		if (is_tab[i])
+			write_format(out, "<a href=\"/tray?act=%s\"%s>%s</a>\n", k->name,
+				     k == l->kind ? " aria-current=\"true\"" : "", _(k->verb));
+	}
+	write_format(out, "<a href=\"/tray?act=&amp;all=1\">%s…</a></nav>\n", _("Other"));
+}
+
+static void write_form(struct visit *v, struct load *l, const char *tabs)
+{
+	unsigned least = 0;                    /* of which the least is known: it is asked about */
+	while (least < l->goes && l->a.device[least].known.type)
+		least++;
+	struct form *asked = &l->a.device[least < l->goes ? least : 0];
+	struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };
+	if (act_is_edit(l->kind)) {
+		/* Without a script, the tray has not kept the answers that were just sent. */
+		if (v->is_post)
+			form_answers(v, &l->mine->answers, &(struct fault){ 0 });
+		edit_write_card(v, &go, &l->mine->answers, tabs);
+		return;
+	}
+	act_choose(&l->a, asked, l->kind);
+	act_ask_one(&go, asked);
+	form_write(v, &(struct act_form){ .act = &go,
+					  .s = asked,
+					  .kind = l->kind,
+					  .answers = &l->mine->answers,
+					  .close = "/tray?act=",
+					  .is_tray = true,
+					  .tabs = tabs,
+					  .recipient = l->reserved_for,
+					  .left_out = l->a.count - l->goes });
+}
+
+static void write_panel(struct visit *v, struct load *l)
+{
+	struct buffer tabs;
+	if (!l->kind) {
+		if (l->a.count)
+			write_choice(v, l);
+		return;
+	}
+	buffer_init(&tabs, WEB_PAGE_MAX);
+	write_tabs(l, &tabs);
+	if (l->goes) {
+		write_form(v, l, text_end(&tabs));
+	} else {
+		html(v,
+		     "<section class=\"card next\" id=\"act\">%s<p>%s</p>\n<div class=\"actions\">",
+		     text_end(&tabs),
+		     l->a.count
+			     ? _("This action applies to none of these devices. The reason is "
+				 "shown beside each device.")
+			     : _("Scan the devices, one after the other."));
+		if (l->is_repeat)
+			tray_button(v, "again", "", _("Repeat the action…"));
+		html(v, "%s</div></section>\n", ui_link("", "", "/tray?act=", _("Close")));
+	}
+	buffer_clear(&tabs);
+}
+
+/* --- what is expected --- */
+
+static void write_due(struct visit *v, const struct load *l)
+{
+	const unsigned due = tray_count(l->mine, TRAY_DUE);
+	const bool is_stock = !l->kind;
+	unsigned here = 0, shown = 0;
+	if (!due)
+		return;
+	for (unsigned i = 0; i < l->mine->count; i++)
+		here += l->mine->item[i].place == TRAY_DUE
+			&& tray_find(l->mine, l->mine->item[i].code, false);
+	html(v, "<section class=\"card due\"><p><strong>");
+	html(v, _("%u of %u"), here, due);
+	html(v, "</strong>");
+	if (l->a.count > here)
+		html(v, is_stock ? _(", plus %u scanned here but recorded as being elsewhere")
+				 : _(", plus %u scanned but not on the list of expected devices"),
+			l->a.count - here);
+	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
+		here);
+	if (here < due) {
+		html(v, "<details%s><summary>", is_stock && here ? " open" : "");
+		html(v, _("Not scanned yet: %u"), due - here);
+		html(v, "</summary>\n<p>");
+		for (unsigned i = 0; i < l->mine->count && shown < LACKING_MAX; i++) {
+			const struct tray_item *at = &l->mine->item[i];
+			if (at->place == TRAY_DUE && !tray_find(l->mine, at->code, false))
+				html(v, "%s%s", shown++ ? ", " : "", device_link(at->code, ""));
+		}
+		html(v, "</p>\n");
+		if (is_stock && here)
+			tray_button(v, "lacking", "",
+				_("Start a new tray that lists only the missing devices"));
+		html(v, "</details>\n");
+	}
+	html(v, "</section>\n");
+}
+
+/* --- trays of others, and this one when it sleeps --- */
+
+void trays_write(struct visit *v, const struct trays *all)
+{
+	for (const struct tray *t = all->at; t < all->at + all->count; t++) {
+		const unsigned load = tray_load(t);
+		const bool is_mine = !strcmp(t->who, visit_who(v)), is_left = !*t->who;
+		unsigned i = 0;
+		if (!load || fields_value(&t->answers, TRAY_FINISHED)
+		    || (!is_left && !is_mine && !tray_sleeps(t, clock_now_ms())))
+			continue;
+		while (t->item[i].place > TRAY_SURE)
+			i++;
+		todo_begin(v, false, fields_value(&t->answers, TRAY_PRESSED)
+			   ? _("Check whether this action was recorded (tracd was not answering at "
+			       "the time)")
+			   : is_mine ? _("Your tray is waiting")
+			   : is_left ? _("A tray of scanned devices was put aside")
+			   : _("A tray is waiting:"));
+		if (!is_left && !is_mine)
+			html(v, "%s, ", foreign(t->who));
+		html(v, dngettext("trac", "%u device", "%u devices", load), load);
+		todo_buttons(v);
+		if (!is_mine)
+			tray_button(v, "take", t->item[i].code, _("Take over the tray"));
+		todo_end(v, is_mine ? "/tray" : NULL, _("Continue"));
+	}
+}
+
+static void write_sleep(struct visit *v, const struct tray *mine)
+{
+	const char *before = "";
+	if (!tray_count(mine, TRAY_LATE))
+		return;
+	html(v, "<div class=\"note warn\"><div class=\"stack\"><p>%s ",
+		_("Your tray (list of scanned devices) still holds devices from a while ago. "
+		  "Choose whether to add these new scans to it or to start a new tray:"));
+	for (unsigned i = 0; i < mine->count; i++) {
+		if (mine->item[i].place != TRAY_LATE)
+			continue;
+		html(v, "%s%s", before, foreign(mine->item[i].code));
+		before = ", ";
+	}
+	html(v, "</p>\n<div class=\"actions\">");
+	tray_button(v, "wake", "", _("Add these devices to the current tray"));
+	tray_button(v, "apart", "", _("Start a new tray with these devices"));
+	html(v, "</div></div></div>\n");
+}
+
+/* --- the page --- */
+
+static void write_load(struct visit *v, struct load *l)
+{
+	const unsigned count = l->a.count, stay = count - l->goes;
+	html(v,
+	     "<div class=\"even tray\">\n<div class=\"stack\">\n"
+	     "<header class=\"head\"><div><h1>%s</h1>"
+	     "<p>%s</p></div><div class=\"actions\">",
+	     _("Tray"), ui_text(dngettext("trac", "%u device", "%u devices", count), count));
+	if (count)
+		tray_button(v, "aside", "", _("Set aside"));
+	tray_button(v, "empty", "", _("Empty the tray"));
+	if (count)
+		html(v, "<a class=\"button narrow\" href=\"#act\">%s…</a>",
+			l->kind ? _(l->kind->verb) : _("Choose an action"));
+	html(v, "</div></header>\n");
+	write_sleep(v, l->mine);
+	write_due(v, l);
+	write_rows(v, l, l->goes, count,
+		   dngettext("trac", "%u is left out", "%u are left out", stay), "");
+	write_rows(v, l, 0, l->goes,
+		   l->kind ? dngettext("trac", "%u is included", "%u are included", l->goes)
+			   : dngettext("trac", "%u on the tray", "%u on the tray", l->goes),
+		   _("Scan to add more"));
+	html(v, "</div>\n");
+	write_panel(v, l);
+	html(v, "</div>\n");
+}
+
+/* People choose the action first, or scan first: both lead to the same page. */
+static void write_first(struct visit *v, const struct trays *all)
+{
+	static const char *const often[] = { "received", "tested", "stored", "given", "recycled" };
+	ui_head(v, _("Tray"), "", "");
+	html(v, "<section class=\"card next\">");
+	ui_empty(v, ICON("inbox"), _("The tray is empty"),
+		 _("Scan several devices to list them on this tray, then record one action for all "
+		   "of them. The devices stay in the list for the next action."));
+	html(v, "<div class=\"actions centred\">\n");
+	for (unsigned i = 0; i < sizeof often / sizeof *often; i++) {
+		const struct act_kind *k = act_kind_named(often[i]);
+		html(v, "<a class=\"button\" href=\"/tray?act=%s\">%s…</a>\n", k->name, _(k->verb));
+	}
+	tray_button(v, "stock", "", _("Take stock: scan every device here"));
+	html(v, "</div></section>\n");
+	const size_t before = v->out.used;
+	html(v, "<section class=\"card\"><ul class=\"rows todo\">\n");
+	const size_t empty = v->out.used;
+	trays_write(v, all);
+	if (v->out.used == empty)
+		v->out.used = before;
+	else
+		html(v, "</ul></section>\n");
+}
+
+int tray_show(struct visit *v, const char *why, struct fault *f)
+{
+	struct load l;
+	const int rc = load_open(&l, v, f);
+	if (rc == 0) {
+		frame_begin(v, _("Tray"));
+		if (*why)
+			ui_note(v, UI_WARN, "", foreign(why));
+		if (tray_is_begun(l.mine))
+			write_load(v, &l);
+		else
+			write_first(v, &l.all);
+		frame_end(v);
+	}
+	act_close(&l.a);
+	free(l.row);
+	trays_close(&l.all);
+	return rc;
+}
