@@ -23,6 +23,9 @@
 #   make soak           inject kills, a full disk and failing writes, for 20 minutes
 #   make soak-private   test the private database with crashes and 300,000 devices
 #   make bench          compare the performance with that of other databases
+#   make bench-workshop measure pages and commands with up to 300,000 devices
+#   make bench-figures  measure a hub with 4 million events
+#   make year           measure a hub with a year of events for France; needs 44 GB of disk
 #   make screenshots    replace the pictures and the sample certificate in doc/
 #   make french man vocabulary indicators   update the generated texts
 

@@ -1,6 +1,10 @@
 #!/usr/bin/env bash
 # Runs tests on a build that counts executed lines, and writes the report of gcovr. The report is
 # also written after a test has failed.
+#
+# The report is BUILD/report/index.html. A process that is killed or calls _exit() writes no data,
+# so the true coverage may be higher.
+#
 # usage: coverage.sh BUILD [REGEX]    REGEX selects lines of pick.sh; the default is all
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit

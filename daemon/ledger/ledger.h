@@ -105,7 +105,8 @@ int ledger_move_entries(struct ledger *self, uint32_t from, uint64_t first, uint
 
 /* --- writing --- */
 
-/* Returns the open write transaction, and begins one if necessary. Returns NULL on failure. */
+/* Returns the open write transaction, and begins one if necessary. Returns NULL on failure.
+ * Never open a second one, and tell no client or peer of a write before its commit. */
 struct txn *ledger_write(struct ledger *self, struct fault *f);
 /* Registers entries that were appended in that transaction, or with 0 entries, new checkpoints.
  * A large transaction is committed at once. */

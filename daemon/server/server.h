@@ -9,6 +9,9 @@
  * - Another member gets at most 5 % of a hub's time, and its questions are never logged.
  * - trac status, trac doctor, the application and the metrics all use the same alerts.
  *
+ * To add a request, define its message in proto/wire/control.proto, and add its handler to the
+ * table in the _answer() function of its subsystem.
+ *
  * Threads: only the event loop may call these functions.
  */
 #ifndef TRAC_SERVER_SERVER_H

@@ -7,6 +7,21 @@
  *	while (sql_next(&r))
  *		use(sql_column_text(&r, 0));
  *	return sql_finish(&r, f);
+ *
+ * To store a new kind of private data:
+ * 1. Add a table to schema.sql. It needs a rowid, unless it is derived from other tables. Free text
+ *    needs the triggers that index its words, so that trac privacy erase finds names (mentions.h).
+ * 2. Write its functions in this directory; facts.c is a short example. Every query about one
+ *    device or one person must use an index.
+ * 3. Put related writes between private_begin() and private_end(). An open transaction or query
+ *    locks out other processes, so never wait for tracd, a user or a pipe meanwhile. Code inside
+ *    tracd uses daemon/privatedb/privatedb.h instead.
+ *
+ * To change a released schema, increment user_version in schema.sql and SCHEMA_VERSION in db.c, and
+ * add an upgrade step that copies the rows into a new file. Do not use ALTER TABLE: trac store
+ * repair copies damaged schema pages from a new database, so the pages of both must be identical.
+ *
+ * Tests may read the database with private_sql, but a write would look like damage.
  */
 #ifndef TRAC_PRIVATE_SQL_H
 #define TRAC_PRIVATE_SQL_H

@@ -1,6 +1,14 @@
 #!/usr/bin/env bash
 # The demo: a region's network records two years of work on this machine. It prints a short story,
 # and fails if any statement of that story is not true.
+#
+# The network has an authority, two hubs and 13 fictitious workshops. events.py generates their
+# events, and the indicators that the hubs must compute from them.
+#
+# A kept demo is in /tmp/tracd-demo-UID, and a second run prints its addresses again. They lead to
+# launcher.py, because a login address of trac web works only once. The application accepts only
+# browsers of the user who started the demo, so do not start it with sudo.
+#
 # usage: run.sh [BUILD]    KEEP=1 leaves the network running until stop.sh
 #                          PERCENT=10 records a tenth of the devices
 set -euo pipefail

@@ -2,6 +2,11 @@
 # Runs libFuzzer on each target in turn, for an equal share of the time. Exits with 1 if a target
 # crashes, leaks or hangs. New inputs go to BUILD/corpus and findings to BUILD/findings; the corpus
 # in the repository is only read.
+#
+# A finding is saved as TARGET-KIND-HASH, and the command that reproduces it is printed. After the
+# fix, copy that file to tests/fuzz/corpus/TARGET/, where make check replays it.
+#
+# Run this script as make fuzz TIME=60 TARGETS='csv nwipe'.
 # usage: search.sh BUILD SECONDS TARGET...
 set -euo pipefail
 cd "$(dirname "$0")/../.."

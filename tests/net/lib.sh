@@ -3,6 +3,9 @@
 # ports below the ephemeral range. Tests wait for a state with wait_for, never for
 # a fixed time. Source this file after setting BUILD. On exit every started
 # process is ended by its pid.
+#
+# To find a place where a test fails to wait, suspend its daemons for a second or two at random
+# moments (kill -STOP, then kill -CONT). A correct test still passes.
 
 BUILD=${BUILD:-build}
 BIN=$(cd "$BUILD/bin" && pwd)

@@ -1,6 +1,11 @@
 #!/usr/bin/env bash
 # Recording, replicating and looking up a fixed set of events stay within their instruction budgets.
 # Callgrind counts only the functions that do this work, so the machine's load has little effect.
+#
+# The test fails if a count exceeds its budget by more than 15 %, or falls to half of it. Each
+# compiler version and set of options has its own budgets, and the test is skipped without them.
+# After an intended change, or with a new compiler, run make budgets and commit the file.
+#
 # usage: instructions.sh [--record]    --record writes the counts to tests/bench/budgets.tsv
 # area: speed
 # cost: heavy
