@@ -54,6 +54,7 @@ const struct spelling spellings[] = {
 	{ "label", "svg", "s" },
 	{ "lot", "detail", "d" },
 	{ "recover", "consent", "c" },
+	{ "requests import", "dry-run", "d" },
 	{ "restore", "commune", "c" },
 	{ "restore", "peer", "p" },
 	{ "review", "dismiss", "d" },

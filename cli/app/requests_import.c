@@ -49,7 +49,8 @@ static void write_result(struct visit *v, const struct request_import *im)
 		html(v, "<button class=\"primary\" data-records data-sheet-record%s>%s</button>",
 		     ICON("check-lg"), _("Record the list"));
 	html(v, "%s</div>\n",
-	     ui_link("", "", im->list->has_devices ? "/requests?show=partners" : "/requests",
+	     ui_link("", "",
+		     im->list && im->list->has_devices ? "/requests?show=partners" : "/requests",
 		     _("Back to the requests")));
 	ui_card_end(v);
 }
