@@ -1,5 +1,5 @@
 /*
- * Records a batch of an import in parts, each with its own commit, so that the event loop answers
+ * Records a batch of an import in parts, each with its own flush, so that the event loop answers
  * the questions of other clients in between. The import is slower meanwhile.
  */
 #include <stdlib.h>
@@ -25,6 +25,7 @@ struct paced {
 	struct job next; /* The loop reads its sockets before it runs this. */
 	unsigned scale;  /* of the next part */
 	int64_t part_began_ms;
+	bool has_committed;  /* The commit before the next part is done. */
 	struct recorded all; /* of the parts so far */
 	uint64_t index[COMMIT_EVENTS_MAX];
 };
@@ -51,7 +52,15 @@ static void on_next(void *ctx)
 		job_schedule(&p->next, 0);
 		return;
 	}
-	p->part_began_ms = clock_mono_ms();
+	if (!p->has_committed)
+		p->part_began_ms = clock_mono_ms();
+	/* Saving the recipients of many parts in one late commit would stall the other clients. */
+	p->has_committed = !p->has_committed && ledger_unsaved_rows(p->record->ledger).size > 0;
+	if (p->has_committed) {
+		job_schedule(&p->next, 0);
+		ledger_commit(p->record->ledger); /* It may end the batch, so it comes last. */
+		return;
+	}
 	const struct recorder_part part = {
 		.first = p->all.count,
 		.count = left < p->scale * PART_EVENTS ? left : p->scale * PART_EVENTS,
