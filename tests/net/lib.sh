@@ -363,7 +363,11 @@ receive() {
 }
 
 # private_sql NAME QUERY: reads the private database of that node
-private_sql() { sqlite3 -readonly -cmd '.timeout 30000' "$WORK/$1/bench/private.db" "$2"; }
+private_sql() {
+	# A running node has its newest recipients only in the journal.
+	[[ $2 != *recipients* ]] || commit "$1" 2>/dev/null || true
+	sqlite3 -readonly -cmd '.timeout 30000' "$WORK/$1/bench/private.db" "$2"
+}
 # zero_bytes FILE OFFSET COUNT: imitates a block that the disk has lost
 zero_bytes() { dd if=/dev/zero of="$1" bs=1 seek="$2" count="$3" conv=notrunc status=none; }
 # zero_page_of NAME TABLE N: zeroes 512 bytes in the Nth leaf page of a table or index, from 0
