@@ -310,7 +310,7 @@ static void other_formats_are_refused(void **state)
 		uint32_t format;
 		const char *says;
 	} other[] = {
-		{ STORE_FORMAT_GAPS + 1, "Install a newer version" },
+		{ STORE_FORMAT_GAPS + STORE_FORMAT_JOURNAL + 1, "Install a newer version" },
 		{ 1, "format 1, which predates the first release" },
 	};
 	(void)state;
