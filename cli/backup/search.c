@@ -192,13 +192,13 @@ static bool is_readable(const char *folder)
 	       && archive_check(folder, &ignored) == 0;
 }
 
-static void describe(struct found_backup *b, const struct home *node)
+static void describe(struct found_backup *b, const char *path, const struct home *node)
 {
 	int64_t made_ms;
-	b->state = manifest_read(b->path, &made_ms);
-	dated_read(&b->order, b->path, node);
+	b->state = manifest_read(path, &made_ms);
+	dated_read(&b->order, path, node);
 	b->order.is_incomplete = b->state < BACKUP_UNLISTED;
-	if (b->state == BACKUP_TRUNCATED || (b->order.is_incomplete && !is_readable(b->path)))
+	if (b->state == BACKUP_TRUNCATED || (b->order.is_incomplete && !is_readable(path)))
 		b->order.is_known = false;
 	snprintf(b->made, sizeof b->made, "%.10s", b->order.name);
 	if (made_ms)
@@ -208,9 +208,9 @@ static void describe(struct found_backup *b, const struct home *node)
 static int add_backup(struct backup_search *s, const char *path, struct fault *f)
 {
 	struct found_backup b = { 0 };
+	describe(&b, path, &s->node);
 	if (!ARRAY_MORE(s->backup, s->count, s->capacity) || !(b.path = strdup(path)))
 		return fault_set(f, FAULT_LIMIT, "out of memory");
-	describe(&b, &s->node);
 	unsigned at = s->count++;
 	for (; at > 0 && dated_is_newer(&b.order, &s->backup[at - 1].order); at--)
 		s->backup[at] = s->backup[at - 1];

@@ -1,7 +1,7 @@
 // Keeps the state of sending at the top of the page current. It is requested separately, so that no
 // page waits for it.
 if (document.getElementById("sending")) {
-	const SOON_MS = 2000, SELDOM_MS = 60000
+	const SOON_MS = 500, SELDOM_MS = 60000
 	let timer, asking = null
 
 	async function update() {

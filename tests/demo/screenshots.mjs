@@ -24,6 +24,7 @@ for (const lang of ["en", "fr"]) {
 	await page.locator("form[action='/who'] [name=name]").fill("Camille")
 	await page.locator("form[action='/who'] button").first().click()
 	await page.locator("#who").getByText("Camille").waitFor()
+	await page.locator("#sending.ok").waitFor()
 	await page.mouse.move(0, 0)
 	await page.waitForLoadState("networkidle")
 	await shoot("demo-app")
