@@ -323,9 +323,13 @@ killed "$SQL_PID"
 stop hub
 start_holding hub
 give hub 5CGSQHELD1 "Eva Marty"
-once || fail "$(cat "$WORK/err")"
-[ "$(sql "select count(*) from tracd_data.event t where t::text like '%5CGSQHELD1%'")" = 1 ] ||
-	fail "the event in the journal was not copied"
+# With --once it would wait for the indicators, which this hub does not compute.
+sql_start
+has_held() {
+	[ "$(sql "select count(*) from tracd_data.event t where t::text like '%5CGSQHELD1%'")" = 1 ]
+}
+wait_for 30 "the event in the journal is copied" has_held
+killed "$SQL_PID"
 give hub 5CGSQHELD2 "Luc Renard"
 crash hub
 if once || ! grep -q 'Start tracd' "$WORK/err"; then fail "after a crash: $(cat "$WORK/err")"; fi

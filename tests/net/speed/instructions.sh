@@ -32,7 +32,7 @@ fi
 
 # Counts the instructions for handling messages, for commits, and for writing the index. Each entry
 # to one of these functions toggles the counting, so none of them may call another.
-COUNTED=(on_readable on_commit on_flush derive_destroy)
+COUNTED=(on_readable on_commit on_late on_flush derive_destroy)
 
 # For start, whose first argument is the usual tracd.
 under_callgrind() {
