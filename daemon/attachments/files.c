@@ -202,7 +202,7 @@ static void deleted_name(const struct attachments *self, const struct hash *name
 {
 	uint8_t mark[HASH_KEY_MARK];
 	keys_mark_file(self->keys, name->b, mark);
-	memcpy(out, "file/", 5);
+	memcpy(out, "file/", sizeof "file/");
 	hex_write(out + 5, mark, sizeof mark);
 }
 

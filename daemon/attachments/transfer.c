@@ -328,9 +328,9 @@ void answer_fetch(struct attachments *self, const Trac__Request *request, struct
 
 /* The side of the owner: sends a file to members that may read it. */
 
-/* Makes the relayed message with the piece that q asks for. Returns 0, or why there is none. */
-static enum letter_refusal make_part(struct attachments *self, const struct gossip *q,
-				     const struct member *to, struct gossip *g)
+/* Makes the relayed message with the piece that q asks for. Returns 0, or an enum letter_refusal. */
+static unsigned make_part(struct attachments *self, const struct gossip *q, const struct member *to,
+			  struct gossip *g)
 {
 	struct transfers *l = self->transfers;
 	struct fault f = { 0 };
@@ -364,7 +364,7 @@ void transfer_take_request(struct attachments *self, uint32_t link, const struct
 			   const struct member *from)
 {
 	struct gossip g;
-	const enum letter_refusal code = make_part(self, q, from, &g);
+	const unsigned code = make_part(self, q, from, &g);
 	if (code)
 		relay_refuse(self->replication, link, q, code);
 	else
@@ -380,7 +380,7 @@ static bool put_pieces(struct attachments *self, struct gossip q, const struct m
 	struct gossip g;
 	while (body->used + GOSSIP_BYTES_MAX + 4 <= body->max && !body->failed) {
 		q.letter.offset = *offset;
-		const enum letter_refusal code = make_part(self, &q, to, &g);
+		const unsigned code = make_part(self, &q, to, &g);
 		if (code && *offset > 0)
 			return true;
 		if (code)

@@ -604,7 +604,7 @@ static int answer_part(struct indicators *self, const Trac__ExplainRequest *q,
 		e.counted = calloc(w.count + 1, sizeof *e.counted);
 	if (rc == 0 && (!e.counted || w.failed))
 		rc = fault_set(f, FAULT_FULL, "not enough memory for the list of devices");
-	for (unsigned i = 0; rc == 0 && i < w.count; i++)
+	for (unsigned i = 0; e.counted && i < w.count; i++)
 		e.counted[e.n_counted++] = &w.told[i]->row;
 	e.has_next = place->size > 0;
 	e.next = (ProtobufCBinaryData){ place->size, place->key };

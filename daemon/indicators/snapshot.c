@@ -431,8 +431,8 @@ static int rows_fill(struct reporting *r)
 		return -1;
 	if (r->count > 1)
 		qsort(r->at, r->count, sizeof *r->at, at_compare);
+	Trac__Reporting *last = NULL;
 	for (unsigned i = 0; i < r->count; i++) {
-		Trac__Reporting *last = r->row_count ? &r->row[r->row_count - 1] : NULL;
 		if (!last || strcmp(last->department, r->at[i].department)) {
 			last = r->pointer[r->row_count] = &r->row[r->row_count];
 			r->row_count++;
@@ -700,10 +700,9 @@ void answer_difference(struct indicators *self, const Trac__Request *request, st
 		rc = fault_set(&f, FAULT_UNAVAILABLE,
 			       "tracd was restarted during the request. Try "
 			       "again");
-	if (rc == 0)
-		rc = compare(self->difference, &all, &f);
-	if (rc == 0)
-		rc = write_difference(self->difference, &all, b, &f);
+	struct difference *d = rc == 0 ? self->difference : NULL;
+	if (d)
+		rc = compare(d, &all, &f) < 0 ? -1 : write_difference(d, &all, b, &f);
 	if (rc < 0) {
 		difference_destroy(self);
 		reply_refusal(&f, b);

@@ -49,9 +49,10 @@ static uint64_t aside_bytes(const struct ledger *self)
 	struct stat s;
 	snprintf(path, sizeof path, "%s/store/aside", self->settings->home);
 	DIR *d = opendir(path);
-	while (d && (e = readdir(d)) != NULL) {
+	const int fd = d ? dirfd(d) : -1;
+	while (fd >= 0 && (e = readdir(d)) != NULL) {
 		if (!strncmp(e->d_name, SHRUNK_PREFIX, strlen(SHRUNK_PREFIX))
-		    && fstatat(dirfd(d), e->d_name, &s, AT_SYMLINK_NOFOLLOW) == 0)
+		    && fstatat(fd, e->d_name, &s, AT_SYMLINK_NOFOLLOW) == 0)
 			bytes += (uint64_t)s.st_size;
 	}
 	if (d)

@@ -506,11 +506,11 @@ void answer_pruning(struct partners *self, const Trac__Request *q, struct buffer
 		fault_set(&f, FAULT_FULL, "not enough memory to look for logs");
 	else if (self->own->keeps_own_scope && q->spare->begin && begin_idle(self, &f) < 0)
 		pruning_destroy(self);
-	if (f.code) {
+	const struct pruning *s = self->pruning;
+	if (!s || f.code) {
 		reply_refusal(&f, b);
 		return;
 	}
-	const struct pruning *s = self->pruning;
 	body.has_later = body.later = !self->own->keeps_own_scope;
 	body.has_waits = body.waits = s->showing != NULL;
 	body.has_done = s->showing != NULL;
@@ -795,10 +795,11 @@ static bool choose_file(struct pruned *l)
 	struct stat s;
 	snprintf(path, sizeof path, "%s/store/aside", l->partners->settings->home);
 	DIR *d = opendir(path);
-	while (d && !l->name[0] && (e = readdir(d)) != NULL) {
+	const int fd = d ? dirfd(d) : -1;
+	while (fd >= 0 && !l->name[0] && (e = readdir(d)) != NULL) {
 		if (strncmp(e->d_name, SHRUNK_PREFIX, strlen(SHRUNK_PREFIX))
 		    || strlen(e->d_name) >= sizeof l->name
-		    || fstatat(dirfd(d), e->d_name, &s, AT_SYMLINK_NOFOLLOW) < 0
+		    || fstatat(fd, e->d_name, &s, AT_SYMLINK_NOFOLLOW) < 0
 		    || is_store(l->partners, &s) || now_s - s.st_ctime < LOOK_S)
 			continue;
 		l->days = now_s > s.st_mtime ? (int)((now_s - s.st_mtime) / DAY_S) : 0;

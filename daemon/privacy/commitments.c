@@ -120,7 +120,9 @@ static int receipt_open(const struct privacy *self, const struct receipt *r,
 	uint8_t masked[TOKEN_SIZE] = { 0 };
 	const int fd = openat(self->commitments->folder, r->name, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
 	if (fd >= 0 && folder_read(fd, masked, TOKEN_SIZE, 0) < 0) {
+		const int error = errno;
 		close(fd);
+		errno = error;
 		return -1;
 	}
 	receipt_mask(r, masked, token);

@@ -135,7 +135,7 @@ static int copy_hand_overs(struct copies *c, struct txn *t, struct buffer *b,
 static int move_hand_overs(struct copies *c, struct fault *f)
 {
 	struct privacy *self = c->privacy;
-	struct span entry[ERASE_EVENTS_MAX];
+	struct span entry[ERASE_EVENTS_MAX] = { 0 };
 	struct buffer b;
 	buffer_init(&b, COMMIT_BYTES_MAX + 2 * ENTRY_SIZE_MAX);
 	ledger_settle(self->ledger);

@@ -429,9 +429,11 @@ static int copy_all(struct eraser *e, struct txn *t, struct fault *f)
 {
 	const uint64_t end = e->privacy->own->size;
 	uint8_t *copied = calloc(end / 8 + 1, 1);
-	int rc = copied ? 0 : fault_set(f, FAULT_FULL, "not enough memory to look for a name");
+	if (!copied)
+		return fault_set(f, FAULT_FULL, "not enough memory to look for a name");
+	int rc = 0;
 	/* entries whose copy waits for a hub are left out */
-	for (uint64_t i = 0; copied && i < end; i++) {
+	for (uint64_t i = 0; i < end; i++) {
 		Trac__Event *event = event_stored(t,
 						  (struct position){ e->privacy->own->number, i });
 

@@ -138,9 +138,9 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	Trac__Recipient **row = calloc(list->count + 1, sizeof *row);
 	body.event = calloc(list->count + 1, sizeof *body.event);
 	body.logged = calloc(list->count + 1, sizeof *body.logged);
-	int rc = row && body.event && body.logged
-			 ? 0
-			 : fault_set(f, FAULT_FULL, "not enough memory for recipients");
+	int rc = row && body.event && body.logged ? 0 : -1;
+	if (rc < 0)
+		fault_set(f, FAULT_FULL, "not enough memory for recipients");
 	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
 		row[i] = recipients_open(a->privacy->privatedb, list->one[i].id, f);
 		if (row[i])

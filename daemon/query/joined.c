@@ -286,13 +286,13 @@ static int open_part(const struct joining *j, const struct queries *self, Trac__
 	const bool is_read = j->members->n_entry == registry_size(self->registry);
 	struct buffer b;
 	struct span bytes;
-	int rc;
+	int rc = -1;
 	buffer_init(&b, BUNDLE_WIDE_BYTES_MAX);
 	bundle->members = is_read ? (Trac__ProvedLog *)&j->head : j->members;
 	pack(bundle, &b);
 	bytes = (struct span){ b.data, b.used };
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for the answer of a hub");
+		fault_set(f, FAULT_FULL, "not enough memory for the answer of a hub");
 	else if (is_read)
 		rc = bundle_open_among(out, bytes, self->registry, f);
 	else
@@ -601,7 +601,7 @@ static bool ask_sent_here(struct joining *j, const Trac__LookupRequest *q)
 /* Asks for the devices in what is held here. */
 static bool ask_known(struct joining *j, const Trac__LookupRequest *q)
 {
-	const Trac__LookupScope scope = q->has_scope ? q->scope : 0;
+	const Trac__LookupScope scope = q->has_scope ? q->scope : TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
 	j->only_known = scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT
 			|| scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
 	return !j->asked.failed && j->asked.count > 0 && ask_part(j);

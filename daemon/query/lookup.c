@@ -389,8 +389,8 @@ static int catch_up(struct queries *self, const Trac__LookupRequest *q, struct f
 static int bundler_fill(struct queries *self, struct bundling *b, const Trac__LookupRequest *q,
 			struct found *found, struct fault *f)
 {
-	const char *query = q && q->query ? q->query : "";
 	b->queries = self;
+	const char *query = q && q->query ? q->query : "";
 	if (q && query_find_events(self, b->txn, q, query, found, f) < 0)
 		return -1;
 	if (registry_size(self->registry) == 0 && *self->settings->standalone

@@ -107,19 +107,18 @@ static enum intake_result prove_frame(struct replication *self, struct txn *t, u
 	struct proof proof = { .count = g->frame.proof_count };
 	const struct range_taken range = { g->frame.start, g->frame.count, g->frame.tree_size, leaf,
 					   &proof };
+	const unsigned long long end = g->frame.start + g->frame.count;
 	struct frontier before;
 	struct checkpoint c;
 	bool confirmed;
 	if (!head_get(t, log, HEAD_TARGET, &c, NULL) || c.size != g->frame.tree_size
 	    || g->frame.start != log_size(t, log))
 		return INTAKE_STALE;
-	if (g->frame.start + g->frame.count > c.size || !log_frontier(t, log, &before)) {
+	if (end > c.size || !log_frontier(t, log, &before)) {
 		fault_set(f, FAULT_UNPROVED,
 			  "a peer sent entries %llu to %llu of a log, but the "
 			  "log has only %llu entries",
-			  (unsigned long long)g->frame.start,
-			  (unsigned long long)(g->frame.start + g->frame.count),
-			  (unsigned long long)c.size);
+			  (unsigned long long)g->frame.start, end, (unsigned long long)c.size);
 		return INTAKE_REJECTED;
 	}
 	confirmed = leaves_of(self, c.origin, g, leaf);
@@ -136,8 +135,7 @@ static enum intake_result prove_frame(struct replication *self, struct txn *t, u
 			  "a peer sent entries %llu to %llu of the log %s, but "
 			  "they do not match that log's signed checkpoint of "
 			  "%llu entries",
-			  (unsigned long long)g->frame.start,
-			  (unsigned long long)(g->frame.start + g->frame.count), c.origin,
+			  (unsigned long long)g->frame.start, end, c.origin,
 			  (unsigned long long)c.size);
 		return INTAKE_REJECTED;
 	}

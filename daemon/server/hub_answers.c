@@ -70,6 +70,7 @@ static void write_hub_reply(const struct hub_reply_to *to, Trac__Reply *reply)
 {
 	to->reply->reply = reply;
 	pack(to->reply, to->out);
+	to->reply->reply = NULL;
 }
 
 /* The other side has the member log. */

@@ -45,6 +45,21 @@ void workshop_reopen(void)
 		fail_msg("%s", f.text);
 }
 
+__attribute__((format(printf, 2, 3))) static void write_text_file(const char *name,
+								  const char *format, ...)
+{
+	va_list arguments;
+	FILE *file = fopen(workshop_path(name), "w");
+	if (!file) {
+		fail_msg("cannot create %s", name);
+		return;
+	}
+	va_start(arguments, format);
+	vfprintf(file, format, arguments);
+	va_end(arguments);
+	fclose(file);
+}
+
 int workshop_create(void **state)
 {
 	const uint8_t seed[KEY_SEED_SIZE] = { 1 };
@@ -61,16 +76,11 @@ int workshop_create(void **state)
 					 &(struct fault){ 0 });
 	verifier_format(signer_verifier(s), vkey);
 	signer_destroy(s);
-	FILE *file = fopen(workshop_path("authority.vkey"), "w");
-	assert_non_null(file);
-	fprintf(file, "%s\n", vkey);
-	fclose(file);
-	file = fopen(workshop_path("tracd.conf"), "w");
-	assert_non_null(file);
-	fprintf(file,
+	write_text_file("authority.vkey", "%s\n", vkey);
+	write_text_file(
+		"tracd.conf",
 		"member = \"alpha\"\nrole = \"workshop\"\ncommune = \"82121\"\nfence = \"%s/marks\"\n",
 		scratch);
-	fclose(file);
 	workshop_reopen();
 	return 0;
 }
