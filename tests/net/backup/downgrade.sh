@@ -36,7 +36,7 @@ PATH=$BIN:$PATH exits 0 prerm 1.0.0
 BIN=${release[1.0.0]} says "Karim Benali" trac alpha people
 
 say "an upgrade prints nothing"
-[ -z "$(prerm 0.4.0)" ] || fail "$(prerm 0.4.0)"
+[ -z "$(prerm 99.0.0)" ] || fail "$(prerm 99.0.0)"
 
 say "back to 0.3.0"
 says "backup to use with the older version is $WORK/alpha/bench/before-database" \
