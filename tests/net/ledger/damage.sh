@@ -19,7 +19,6 @@ records() {
 flip() {
 	local file at found=
 	file=$WORK/$1/store/data.mdb
-	commit "$1"
 	while read -r at; do
 		found=1
 		printf I | dd of="$file" bs=1 seek=$((at + 12)) conv=notrunc status=none
@@ -48,6 +47,7 @@ found beta ALPHA00030 || fail "beta does not have it"
 say "an entry that nobody has yet rots: it is not signed over, and recording goes on"
 stop authority
 records alpha TAILA 20
+commit alpha
 flip alpha TAILA00010
 start authority
 wait_for 30 "the operator of alpha is told" alerts alpha "alpha/69 is damaged in the database"
