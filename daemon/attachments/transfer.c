@@ -328,7 +328,7 @@ void answer_fetch(struct attachments *self, const Trac__Request *request, struct
 
 /* The side of the owner: sends a file to members that may read it. */
 
-/* Makes the relayed message with the piece that q asks for. Returns 0, or an enum letter_refusal. */
+/* Makes the relayed message with the piece that q asks for. Returns 0 or a letter_refusal. */
 static unsigned make_part(struct attachments *self, const struct gossip *q, const struct member *to,
 			  struct gossip *g)
 {

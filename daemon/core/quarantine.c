@@ -174,7 +174,7 @@ static void end_of_log(struct core *c, uint32_t link)
 	core_alert(c, link, TOPIC_OWN_LOG, &f);
 }
 
-void quarantine_stale(struct core *c, struct link *l, bool contradicts)
+void quarantine_stale(struct core *c, struct link *l, bool contradicts, bool has_tail)
 {
 	const bool was_head = c->weighing > 0;
 	const uint32_t link = l ? l->id : 0;
@@ -184,7 +184,7 @@ void quarantine_stale(struct core *c, struct link *l, bool contradicts)
 	if (!contradicts || c->forked)
 		return;
 	/* It may only contradict the unsigned tail. The peer sends it again once that is aside. */
-	if (c->logs.row[ROW_OWN].held > c->logs.row[ROW_OWN].proved && !c->aside) {
+	if ((has_tail || c->logs.row[ROW_OWN].held > c->logs.row[ROW_OWN].proved) && !c->aside) {
 		if (was_head)
 			learn(c, link, c->weighed_size);
 		return;

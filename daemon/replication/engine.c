@@ -9,6 +9,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/replication/internal.h"
+#include "store/db/tail.h"
 
 /* Queued results: at most one for each effect of a step, and a few from outside. */
 #define QUEUE_MAX 4096
@@ -98,13 +99,12 @@ static void push_taken(struct replication *self, const struct core_effect *fx, e
 		ev.early = true;
 		break;
 	case INTAKE_FORKED:
-		push_forked(self, &ev);
-		ev.type = EV_STALE;
-		ev.forked = true;
-		break;
 	case INTAKE_PARTED:
+		if (r == INTAKE_FORKED)
+			push_forked(self, &ev);
 		ev.type = EV_STALE;
 		ev.forked = true;
+		ev.has_tail = store_has_tail(self->store);
 		break;
 	case INTAKE_REJECTED:
 		ev.type = EV_REJECTED;
