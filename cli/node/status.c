@@ -786,6 +786,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (tells || (s && !c->json))
 		lines = doctor_check(c->home, c->french, s, f, line);
 	if (tells) {
+		client_begin_operation(); /* A lost request is an alert here, not a failure. */
 		const int told = alerts_tell(c, line, lines, s, f);
 		unpack_free(r);
 		return told;

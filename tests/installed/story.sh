@@ -39,8 +39,9 @@ is_silent() {
 no_unit_failed() {
 	local units
 	units=$(at "$1" systemctl --failed --plain --no-legend)
-	echo "$units"
-	[ -z "$units" ]
+	[ -n "$units" ] || return 0
+	at "$1" systemctl status --no-pager --lines 5 "${units%% *}" || true
+	return 1
 }
 
 is_founded() {

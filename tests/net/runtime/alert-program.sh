@@ -57,6 +57,22 @@ tells alert 'tracd is not running' 0            # it may be starting again
 trac lille status --tell
 tells alert 'tracd is not running' 1
 
+say "a tracd that stops during the request is reported in the same way, and does not fail the unit"
+exec 3< <(exec /usr/bin/python3 -c "import socket
+s = socket.socket(socket.AF_UNIX)
+s.bind('$WORK/lille/tracd.sock')
+s.listen()
+print('listening', flush=True)
+while True:
+    s.accept()[0].close()")
+stopping=$!
+PIDS+=("$stopping")
+read -r -u 3 _
+trac lille status --tell || fail "the command has failed"
+tells end 'tracd is not running' 0
+kill "$stopping"
+rm "$WORK/lille/tracd.sock"
+
 say "a program that fails is named where people look, and tried again"
 chmod -x "$WORK/program"
 start lille
