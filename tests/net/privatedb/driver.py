@@ -64,7 +64,7 @@ class Workshop:
             assert time.monotonic() < deadline, 'tracd does not answer'
             time.sleep(0.01)
 
-    def start_web(self):
+    def start_web(self, volunteer='Lea'):
         if self.web and self.web.poll() is None:
             return
         self.web = self.spawn(self.argv('web', '--no-browser', '--json'), stdout=subprocess.PIPE)
@@ -73,7 +73,7 @@ class Workshop:
         self.host, self.cookies = address.netloc, {}
         self.get(re.search(r'url=([^"]*)"', self.get('/?' + address.query))[1])
         self.form = re.search(r'name="form" value="([^"]*)"', self.get('/'))[1]
-        self.post('/who', {'name': 'Lea'})
+        self.post('/who', {'name': volunteer})
 
     def kill_clients(self):
         kill_group(self.web)

@@ -68,6 +68,7 @@ class ReloadedTray(Operation):
         for serial in self.serials:
             assert self.shop.post('/tray', {'do': 'sure', 'code': serial})
         self.page = self.shop.get('/tray?act=stored')
+        assert 'name="device"' in self.page, 'the tray offers no action'
 
     def perform(self):
         page, self.page = self.page or self.shop.get('/tray'), None
