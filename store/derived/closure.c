@@ -288,7 +288,7 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 		if (!e)
 			continue;
 		if (c->without_announced && !(c->with_own_announced && e->n_device) &&
-		    e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
+		    event_is_mere_announcement(e)) {
 			drop_event(d, e);
 			continue;
 		}

@@ -62,7 +62,7 @@ struct closure {
 	bool cut;                /* a limit was reached: events may be missing */
 	bool is_stopped;         /* It was cut by `stop`, not by a limit. */
 	bool failed;             /* no memory */
-	bool without_announced;  /* skips announcements */
+	bool without_announced;  /* skips mere announcements */
 	bool with_own_announced; /* but those that are about the device alone */
 	bool without_repeats;    /* skips entries that the other branch of a forked log repeats */
 	const struct contest *contest;   /* skips entries that do not count; or NULL */

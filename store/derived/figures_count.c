@@ -230,8 +230,7 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 		return 0;
 	if (e->has_id && e->n_gap > 0 && !is_disputed)
 		return g->from == g->index ? count_gaps(g, t, at, e, f) : refuse(g, e);
-	/* announcements count nowhere, and leaving them out prevents them from joining devices */
-	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+	if (!event_is_mere_announcement(e))
 		return count_device(g, t, at, e, f);
 	unpack_free(e);
 	return 0;

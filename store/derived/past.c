@@ -355,8 +355,7 @@ static int fold_next(struct past *p, struct txn *t, struct txn *to,
 		if (!checked_entry(t, at.log, at.index, &entry, f))
 			return -1;
 		Trac__Event *e = event_open(entry, &ignored);
-		/* announcements count nowhere, and would join devices */
-		if (e && e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+		if (e && !event_is_mere_announcement(e))
 			rc = past_device(p, t, to, rules, at, e, tally, f);
 		else
 			unpack_free(e);

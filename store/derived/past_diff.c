@@ -116,7 +116,7 @@ static int fold(struct work *w, struct past *at_one, const struct figures_rules 
 	if (!past_is_due(at_one, w->txn, at) || !log_entry(w->txn, at.log, at.index, &entry))
 		return 0;
 	Trac__Event *e = event_open(entry, &ignored);
-	if (!e || e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
+	if (!e || event_is_mere_announcement(e)) {
 		unpack_free(e);
 		return 0;
 	}

@@ -109,6 +109,30 @@ accept_all
 assert_json '[.phones[].data] | sort == ["erased", "erased", "erased", "failed"]' \
 	trac alpha reassess --json
 
+say "the stock identifies announced phones as trac show does"
+announce() {
+	trac alpha record -q donation_announced "serial=$1" "imei=$(imei "$2")" maker=Logicom \
+		count=1 donor_type=company date=2025-03-01 </dev/null
+}
+arrive() {
+	trac alpha record -q received "${@:2}" "imei=$(imei "$1")" maker=Logicom \
+		device_type=smartphone donor_type=company date=2025-03-03 </dev/null
+}
+stock_is() {
+	data_is alpha "$(imei "$1")" "$2"
+	assert_json "[.devices[] | select(.device == \"$3\").data] == [\"$2\"]" trac alpha stock --json
+}
+announce LGC66601 21
+announce LGC77701 23
+arrive 21 serial=LGC66601
+arrive 23
+announce LGC66601 22
+report Successful device serial=LGC66601 manufacturer=Logicom >/dev/null
+report Successful device serial=LGC77701 manufacturer=Logicom >/dev/null
+stock_is 21 unknown "$(imei 21)"
+stock_is 23 erased LGC77701
+assert_json "all(.devices[]; .device != \"$(imei 22)\")" trac alpha stock --json
+
 say "a delivery note has the IMEI"
 trac alpha delivery --pdf "$WORK/note.pdf" F4GTST806N72 R58TST804AB </dev/null >/dev/null
 says "$(imei 4)" pdftotext "$WORK/note.pdf" -

@@ -56,12 +56,6 @@ class Observer:
 
     def short(self, serials):
         names = {self.story.real(name): name for name in [*THINGS, *self.story.world().disks]}
-        # The stock ignores announcements. It shows the serial number of P and Q until an event
-        # about each of them has stated it.
-        stated = {step.thing for step in self.story.steps()
-                  if step.act == 'imported' and step.thing in 'PQ'}
-        if len(stated) == 1:
-            names[self.story.numbers('P')[0]] = stated.pop()
         return {names[serial] for serial in serials if serial in names and serial}
 
     def workshop(self, shop):
