@@ -112,7 +112,7 @@ int batch_figures(struct batch *b, struct fault *f)
 {
 	struct backlog backlog = { .count = 0 };
 	uint64_t years = 0;
-	int rc = coverage_read_hand_overs(b->txn, NULL, &backlog, f);
+	int rc = coverage_read_hand_overs(b->txn, &(struct figures_query){ 0 }, &backlog, f);
 	backlog_drop_reported(&backlog);
 	if (rc == 0)
 		rc = coverage_read_silent(b->txn, b->held->registry, "", NULL, clock_now_ms(),

@@ -288,9 +288,9 @@ static int add_row(struct rows *r, const struct figure *g, const struct figure_g
 
 /* counters: the transaction of the sums, which for an earlier horizon has no logs. */
 static int read_backlog(struct indicators *self, struct txn *counters, const struct snapshot *then,
-			const struct asked *a, struct backlog *out, struct fault *f)
+			const struct figures_query *q, struct backlog *out, struct fault *f)
 {
-	if (coverage_read_hand_overs(counters, a->query.stated_by, out, f) < 0)
+	if (coverage_read_hand_overs(counters, q, out, f) < 0)
 		return -1;
 	if (!then)
 		return coverage_read_silent(counters, self->registry, self->settings->member, NULL,
@@ -402,7 +402,11 @@ static int answer_sums(struct indicators *self, const struct asked *a, struct sn
 {
 	struct figure_sum *sum = figure_sum_create(a->by, a->by_count);
 	struct rows *rows = malloc(sizeof *rows);
-	struct txn *t = then ? snapshot_begin(then, f) : own_counters_begin(self, &a->query, f);
+	struct tally households = { 0 };
+	struct figures_query query = a->query;
+	query.changes = &households;
+	struct txn *t = then ? snapshot_begin(then, f)
+			     : own_counters_begin(self, &query, &households, f);
 	const struct figure_group *group;
 	struct figure_frame frame;
 	unsigned count;
@@ -425,12 +429,12 @@ static int answer_sums(struct indicators *self, const struct asked *a, struct sn
 	figure_sum_frame(sum, &frame);
 	for (unsigned i = 0; i < a->figure_count; i++)
 		figure_sum_ask(sum, a->figure[i]);
-	if (figures_sum(t, &a->query, sum) < 0) {
+	if (figures_sum(t, &query, sum) < 0) {
 		fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 		goto out;
 	}
 	group = figure_sum_finish(sum, &count, f);
-	if (!group || read_backlog(self, t, then, a, &rows->backlog, f) < 0
+	if (!group || read_backlog(self, t, then, &query, &rows->backlog, f) < 0
 	    || fill_figures(rows, group, count, a, f) < 0)
 		goto out;
 	write_answer(self, t, then,
@@ -439,6 +443,7 @@ static int answer_sums(struct indicators *self, const struct asked *a, struct sn
 	rc = 0;
 out:
 	txn_abort(t);
+	tally_clear(&households);
 	if (rows)
 		backlog_clear(&rows->backlog);
 	free(rows);

@@ -77,10 +77,11 @@ request_handler answer_difference;
 bool own_counters_is_only_member(const struct indicators *self);
 /* Whether the node's indicators use its own rows. A hub reads its sums like those of others. */
 bool own_counters_are_used(const struct indicators *self);
-/* Begins a transaction whose counters include the households of the query's months. The caller must
- * abort it. Call ledger_count_now() first. FAULT_BUSY: much is still to be computed; ask again. */
+/* Begins a read transaction, and fills the empty tally with what the households of the query's
+ * months add to its counters. The caller must end both. Call ledger_count_now() first. FAULT_BUSY
+ * means that much is still to be computed, so ask again. */
 struct txn *own_counters_begin(struct indicators *self, const struct figures_query *q,
-			       struct fault *f);
+			       struct tally *changes, struct fault *f);
 /* The rules by which events count with their households. Test reader->fault after using them. */
 struct figures_rules own_counters_rules(struct indicators *self, struct recipients_reader *reader);
 /* Saves changed blocks for a few milliseconds. Call it when all entries are counted. Returns 1 if

@@ -404,7 +404,7 @@ static int sum_up(struct counting *c, int from_month, int to_month, struct fault
 }
 
 struct txn *own_counters_begin(struct indicators *self, const struct figures_query *q,
-			       struct fault *f)
+			       struct tally *changes, struct fault *f)
 {
 	const int to_month = q->to_month ? q->to_month : UINT16_MAX;
 	struct counting c;
@@ -425,12 +425,8 @@ struct txn *own_counters_begin(struct indicators *self, const struct figures_que
 		rc = sum_up(&c, q->from_month, to_month, f);
 	txn_abort(c.txn);
 	c.txn = NULL;
-	if (rc == 0)
-		t = txn_begin(self->store, kept_sums_next_month(c.difference, -1) >= 0, f);
-	if (t && kept_sums_apply(c.difference, t, q->from_month, to_month, f) < 0) {
-		txn_abort(t);
-		t = NULL;
-	}
+	if (rc == 0 && kept_sums_select(c.difference, q->from_month, to_month, changes, f) == 0)
+		t = txn_begin(self->store, false, f);
 	counting_end(&c);
 	return t;
 }

@@ -84,10 +84,10 @@ static int gather(struct txn *t, struct gathering *g, struct fault *f)
 		COUNT_COLLECTED,   COUNT_WEEE,   COUNT_FURTHER,
 	};
 	for (unsigned i = 0; i < sizeof counter / sizeof *counter; i++) {
-		if (cells_visit(t, counter[i], take_cell, g))
+		if (cells_visit(t, NULL, counter[i], take_cell, g))
 			return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 	}
-	if (coverage_read_hand_overs(t, NULL, &g->backlog, f) < 0)
+	if (coverage_read_hand_overs(t, &(struct figures_query){ 0 }, &g->backlog, f) < 0)
 		return -1;
 	backlog_drop_reported(&g->backlog);
 	/* a device came back, and its workshop has not stated that yet */

@@ -5,18 +5,18 @@
 #include "store/derived/key.h"
 #include "store/derived/tally.h"
 
-int cells_visit(struct txn *t, enum counter counter, cell_visit *visit, void *ctx)
+int cells_visit(struct txn *t, const struct tally *changes, enum counter counter, cell_visit *visit,
+		void *ctx)
 {
-	const uint8_t first = (uint8_t)counter;
 	struct contribution c;
 	struct span key, value;
-	struct walk w;
-	walk_begin(&w, t, TABLE_COUNTERS, (struct span){ &first, 1 });
-	while (walk_next(&w, &key, &value)) {
+	struct cell_walk w;
+	cell_walk_begin(&w, t, changes, (uint8_t)counter, 0);
+	while (cell_walk_next(&w, &key, &value)) {
 		if (cell_read(key, value, &c))
 			visit(ctx, &c);
 	}
-	walk_end(&w);
+	cell_walk_end(&w);
 	return txn_failed(t) ? -1 : 0;
 }
 

@@ -7,8 +7,11 @@
 
 typedef void cell_visit(void *ctx, const struct contribution *c);
 
-/* Visits all cells of a counter. -1: the store is damaged. */
-int cells_visit(struct txn *t, enum counter counter, cell_visit *visit, void *ctx);
+struct tally;
+
+/* Visits all cells of a counter, with sorted changes or NULL. -1: the store is damaged. */
+int cells_visit(struct txn *t, const struct tally *changes, enum counter counter, cell_visit *visit,
+		void *ctx);
 /* Number of entries that the cells lack so far. */
 uint64_t cells_lack(const struct index *x, struct txn *t);
 

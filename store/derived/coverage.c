@@ -76,10 +76,11 @@ static void add_cell(void *ctx, const struct contribution *c)
 		backlog_add_cell(r->backlog, c);
 }
 
-int coverage_read_hand_overs(struct txn *counters, const char *stated_by, struct backlog *b,
+int coverage_read_hand_overs(struct txn *counters, const struct figures_query *q, struct backlog *b,
 			     struct fault *f)
 {
-	if (cells_visit(counters, COUNT_COVERAGE, add_cell, &(struct reading){ b, stated_by }) < 0)
+	struct reading reading = { b, q->stated_by };
+	if (cells_visit(counters, q->changes, COUNT_COVERAGE, add_cell, &reading) < 0)
 		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 	return b->failed ? fault_set(f, FAULT_FULL, "not enough memory for the indicators") : 0;
 }

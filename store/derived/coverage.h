@@ -13,9 +13,9 @@
 int64_t coverage_last_recorded(struct txn *t, const struct member *m,
 			       const struct horizon_text *at);
 
-/* Adds the hand-overs that reports do not cover. stated_by: as in struct figures_query. Call it
- * first, on an empty backlog, and clear that in any case. */
-int coverage_read_hand_overs(struct txn *counters, const char *stated_by, struct backlog *b,
+/* Adds the hand-overs that reports do not cover. It uses only stated_by and changes of the query.
+ * Call it first, on an empty backlog, and clear that in any case. */
+int coverage_read_hand_overs(struct txn *counters, const struct figures_query *q, struct backlog *b,
 			     struct fault *f);
 /* Adds the workshops that are silent at now_ms, except the member `self`. */
 int coverage_read_silent(struct txn *t, const struct registry *r, const char *self,

@@ -10,6 +10,7 @@
 #include "store/derived/index.h"
 
 struct figures;
+struct tally;
 
 /* The size and root at which the member log closed a log. */
 struct log_end {
@@ -87,6 +88,8 @@ struct figures_query {
 	 * "" to select what has no agreement. */
 	bool has_agreement;
 	char agreement[2][AGREEMENT_KEY_MAX + 1];
+	/* These sorted changes count in addition to the stored cells. It may be NULL. */
+	const struct tally *changes;
 };
 bool figures_asked(const struct figures_query *q, const struct contribution *c);
 /* Adds the selected cells to sum, without those that it does not need. */

@@ -247,13 +247,9 @@ int kept_sums_next_month(const struct kept_sums *d, int after)
 	return next;
 }
 
-int kept_sums_apply(const struct kept_sums *d, struct txn *t, int from_month, int to_month,
-		    struct fault *f)
+int kept_sums_select(const struct kept_sums *d, int from_month, int to_month, struct tally *out,
+		     struct fault *f)
 {
-	struct tally part = select_months(d, from_month, to_month);
-	const int rc = part.failed ? no_memory(f) : 0;
-	if (rc == 0)
-		tally_apply(&part, t);
-	tally_clear(&part);
-	return rc;
+	*out = select_months(d, from_month, to_month);
+	return out->failed ? no_memory(f) : 0;
 }

@@ -37,14 +37,14 @@ int kept_sums_read(struct kept_sums *d, struct span bytes, int sign, struct faul
 void kept_sums_write(const struct kept_sums *d, int month, struct buffer *out);
 /* The first month after this one that has changes; -1: none. */
 int kept_sums_next_month(const struct kept_sums *d, int after);
-/* Applies the changes of these months to the counters. The caller must abort the transaction. */
-int kept_sums_apply(const struct kept_sums *d, struct txn *t, int from_month, int to_month,
-		    struct fault *f);
+/* Copies the changes of these months, sorted. They must never be written to the store, not even in
+ * a transaction that is aborted: LMDB reuses its pages in memory without clearing them. */
+int kept_sums_select(const struct kept_sums *d, int from_month, int to_month, struct tally *out,
+		     struct fault *f);
 
 /* --- used inside store/ only --- */
 
 struct closure;
-struct tally;
 /* Changes the stamps for a device that was counted, and whose contributions are now `row`. */
 void kept_note_device(struct txn *t, const struct closure *c, struct span row);
 /* The same for contributions that are removed although not all events of the device are known. */

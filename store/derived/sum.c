@@ -70,13 +70,12 @@ static void run_end(struct run *r, const struct figures_query *q, struct figure_
 static void sum_counter(struct txn *t, const struct figures_query *q, uint8_t counter,
 			struct figure_sum *sum)
 {
-	const uint8_t first[3] = { counter, (uint8_t)(q->from_month >> 8), (uint8_t)q->from_month };
 	const enum figure_detail detail = detail_of(q, sum);
 	struct run run = { .size = 0 };
 	struct span key, value;
-	struct walk w;
-	walk_from(&w, t, TABLE_COUNTERS, (struct span){ first, 1 }, (struct span){ first, 3 });
-	while (walk_next(&w, &key, &value)) {
+	struct cell_walk w;
+	cell_walk_begin(&w, t, q->changes, counter, q->from_month);
+	while (cell_walk_next(&w, &key, &value)) {
 		if (run_takes(&run, key, value, detail))
 			continue;
 		run_end(&run, q, sum);
@@ -89,7 +88,7 @@ static void sum_counter(struct txn *t, const struct figures_query *q, uint8_t co
 		run_begin(&run, key, detail);
 	}
 	run_end(&run, q, sum);
-	walk_end(&w);
+	cell_walk_end(&w);
 }
 
 int figures_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum)

@@ -249,31 +249,6 @@ struct delta {
 	uint64_t number_up, number_down, amount_up, amount_down;
 };
 
-static void cell_add(struct txn *t, const struct change *c, const struct delta *d)
-{
-	struct span key = { c->key, c->size }, v;
-	uint64_t number = 0, amount = 0;
-	uint8_t value[16];
-	struct fault f;
-	if (txn_get(t, TABLE_COUNTERS, key, &v) && (v.size == 8 || v.size == 16)) {
-		number = get_u64(v.data);
-		amount = v.size == 16 ? get_u64(v.data + 8) : 0;
-	}
-	if (!sum_add(&number, d->number_up, d->number_down, is_signed(c)) ||
-	    !sum_add(&amount, d->amount_up, d->amount_down, false)) {
-		fault_set(&f, FAULT_BUG, "a stored counter of the indicators is wrong, and would "
-					 "become negative: run 'trac store check --rebuild'");
-		txn_fail(t, &f);
-		return;
-	}
-	put_u64(value, number);
-	put_u64(value + 8, amount);
-	if (number == 0 && amount == 0)
-		txn_delete(t, TABLE_COUNTERS, key);
-	else
-		txn_put(t, TABLE_COUNTERS, key, (struct span){ value, amount ? 16 : 8 });
-}
-
 static void delta_add(struct delta *d, const struct change *c)
 {
 	if (c->sign > 0) {
@@ -285,16 +260,99 @@ static void delta_add(struct delta *d, const struct change *c)
 	}
 }
 
+/* Adds up the changes of the cell at *next, and moves past them. */
+static struct delta delta_take(const struct tally *a, unsigned *next)
+{
+	const struct change *first = &a->change[*next];
+	struct delta d = { 0 };
+	while (*next < a->count && cell_compare(first, &a->change[*next]) == 0)
+		delta_add(&d, &a->change[(*next)++]);
+	return d;
+}
+
+/* Returns the value of a cell after a change, in room. It is empty if the sums are 0, or if the
+ * transaction fails. */
+static struct span cell_add(struct txn *t, const struct change *c, const struct delta *d,
+			    struct span stored, uint8_t room[CELL_VALUE_MAX])
+{
+	uint64_t number = stored.size == 8 || stored.size == 16 ? get_u64(stored.data) : 0;
+	uint64_t amount = stored.size == 16 ? get_u64(stored.data + 8) : 0;
+	struct fault f;
+	if (!sum_add(&number, d->number_up, d->number_down, is_signed(c)) ||
+	    !sum_add(&amount, d->amount_up, d->amount_down, false)) {
+		fault_set(&f, FAULT_BUG, "a stored counter of the indicators is wrong, and would "
+					 "become negative: run 'trac store check --rebuild'");
+		txn_fail(t, &f);
+		return (struct span){ room, 0 };
+	}
+	put_u64(room, number);
+	put_u64(room + 8, amount);
+	return (struct span){ room, amount ? 16 : number ? 8 : 0 };
+}
+
 void tally_apply(const struct tally *a, struct txn *t)
 {
-	for (unsigned i = 0, end; i < a->count; i = end) {
-		struct delta d = { 0 };
-		for (end = i; end < a->count; end++) {
-			if (cell_compare(&a->change[i], &a->change[end]) != 0)
-				break;
-			delta_add(&d, &a->change[end]);
-		}
-		if (d.number_up != d.number_down || d.amount_up != d.amount_down)
-			cell_add(t, &a->change[i], &d);
+	uint8_t room[CELL_VALUE_MAX];
+	for (unsigned next = 0; next < a->count;) {
+		const struct change *c = &a->change[next];
+		const struct delta d = delta_take(a, &next);
+		const struct span key = { c->key, c->size };
+		struct span value;
+		if (d.number_up == d.number_down && d.amount_up == d.amount_down)
+			continue;
+		if (!txn_get(t, TABLE_COUNTERS, key, &value))
+			value.size = 0;
+		value = cell_add(t, c, &d, value, room);
+		if (value.size)
+			txn_put(t, TABLE_COUNTERS, key, value);
+		else
+			txn_delete(t, TABLE_COUNTERS, key);
 	}
+}
+
+/* --- reading cells with changes that are not stored --- */
+
+void cell_walk_begin(struct cell_walk *w, struct txn *t, const struct tally *changes,
+		     uint8_t counter, uint16_t from_month)
+{
+	static const struct tally none;
+	*w = (struct cell_walk){
+		.changes = changes ? changes : &none,
+		.first = { counter, (uint8_t)(from_month >> 8), (uint8_t)from_month },
+	};
+	while (w->next < w->changes->count
+	       && memcmp(w->changes->change[w->next].key, w->first, sizeof w->first) < 0)
+		w->next++;
+	walk_from(&w->stored, t, TABLE_COUNTERS, (struct span){ w->first, 1 },
+		  (struct span){ w->first, sizeof w->first });
+	w->has_stored = walk_next(&w->stored, &w->key, &w->value);
+}
+
+bool cell_walk_next(struct cell_walk *w, struct span *key, struct span *value)
+{
+	for (;;) {
+		const struct change *c =
+			w->next < w->changes->count ? &w->changes->change[w->next] : NULL;
+		const bool has_change = c && c->key[0] == w->first[0];
+		int order = has_change ? 1 : -1; /* Below 0, the stored cell comes first. */
+		if (!has_change && !w->has_stored)
+			return false;
+		if (has_change && w->has_stored)
+			order = span_compare(w->key, (struct span){ c->key, c->size });
+		*key = order <= 0 ? w->key : (struct span){ c->key, c->size };
+		*value = order <= 0 ? w->value : (struct span){ NULL, 0 };
+		if (order <= 0)
+			w->has_stored = walk_next(&w->stored, &w->key, &w->value);
+		if (order < 0)
+			return true;
+		const struct delta d = delta_take(w->changes, &w->next);
+		*value = cell_add(w->stored.txn, c, &d, *value, w->room);
+		if (value->size)
+			return true;
+	}
+}
+
+void cell_walk_end(struct cell_walk *w)
+{
+	walk_end(&w->stored);
 }

@@ -30,6 +30,8 @@
 #define CELL_FIXED 9
 #define CELL_KEY_MAX (CELL_FIXED + MEMBER_NAME_MAX + 1 + 1 + 1 + PARTY_MAX + 1 + 3 + 1 + 3)
 
+#define CELL_VALUE_MAX 16
+
 /* A change of the sums of one cell. */
 struct change {
 	uint8_t size;
@@ -58,6 +60,23 @@ void tally_write(const struct tally *a, struct buffer *out);
 bool tally_is_whole(struct span row);
 /* Applies the sorted changes to TABLE_COUNTERS. Cells with sum 0 are removed. */
 void tally_apply(const struct tally *a, struct txn *t);
+
+/* A walk over the cells of one counter, from a month on, as tally_apply() would leave them. */
+struct cell_walk {
+	struct walk stored;
+	const struct tally *changes;
+	unsigned next; /* This is the first change that was not read. */
+	bool has_stored;
+	struct span key, value; /* These are of the first stored cell that was not read. */
+	uint8_t first[3], room[CELL_VALUE_MAX];
+};
+
+/* The changes must be sorted, or NULL. */
+void cell_walk_begin(struct cell_walk *w, struct txn *t, const struct tally *changes,
+		     uint8_t counter, uint16_t from_month);
+/* The value is valid until the next call. */
+bool cell_walk_next(struct cell_walk *w, struct span *key, struct span *value);
+void cell_walk_end(struct cell_walk *w);
 
 /* Reads a contribution; c->at is NULL. false: it is damaged. */
 bool change_read(const struct change *from, struct contribution *out);
