@@ -88,7 +88,7 @@ struct figures_query {
 	 * "" to select what has no agreement. */
 	bool has_agreement;
 	char agreement[2][AGREEMENT_KEY_MAX + 1];
-	/* These sorted changes count in addition to the stored cells. It may be NULL. */
+	/* This is NULL, or a sorted list of changes that are added to the stored cells. */
 	const struct tally *changes;
 };
 bool figures_asked(const struct figures_query *q, const struct contribution *c);

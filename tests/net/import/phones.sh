@@ -133,6 +133,15 @@ stock_is 21 unknown "$(imei 21)"
 stock_is 23 erased LGC77701
 assert_json "all(.devices[]; .device != \"$(imei 22)\")" trac alpha stock --json
 
+say "both follow when an announcement is undone"
+for number in 22 23; do
+	id=$(trac alpha show --json "$(imei "$number")" |
+		jq -r '.devices[].events[] | select(.kind == "donation_announced").id')
+	trac alpha record -q corrected reason=did_not_occur target="$id" </dev/null
+done
+stock_is 21 erased LGC66601
+stock_is 23 unknown "$(imei 23)"
+
 say "a delivery note has the IMEI"
 trac alpha delivery --pdf "$WORK/note.pdf" F4GTST806N72 R58TST804AB </dev/null >/dev/null
 says "$(imei 4)" pdftotext "$WORK/note.pdf" -

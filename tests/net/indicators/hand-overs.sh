@@ -66,7 +66,7 @@ start alpha
 wait "$recording" || trac alpha record - <"$WORK/events" >/dev/null
 [ "$(trac alpha record - <"$WORK/events" | grep -c '^already recorded')" = "$(wc -l <"$WORK/events")" ] ||
 	fail "not all is recorded"
-# LMDB reuses the memory of an aborted transaction, and writes what is left of it with the next one.
+# A question must leave no private sums in the pages that LMDB reuses for the next commit.
 trac alpha indicators I03 >/dev/null
 trac alpha record -q received 5CGAFTER1 maker=HP donor_type=company date=2026-01-05
 wait_for 60 "the hub holds all" all_at lille
