@@ -135,6 +135,9 @@ static int replay(struct ledger *self, struct fault *f)
 	if (txn_commit(p.txn, f) < 0)
 		return fault_prefix(
 			f, "cannot recover the last events from the journal, which keeps them");
+	/* Later records may have been erased, and their numbers must not be used again. */
+	if (p.has_mark && p.mark - j->sequence <= UINT32_MAX)
+		j->sequence = p.mark;
 	j->rows_end = j->rows.used ? j->file.end : 0;
 	report_replay(&p);
 	return is_foreign ? set_foreign_aside(self, f) : 0;

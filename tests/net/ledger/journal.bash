@@ -25,3 +25,16 @@ has_once() {
 	[ -z "${3:-}" ] || prints "$3" trac "$1" household "$2" || fail "$2 has lost its recipient"
 }
 has_alert() { prints "$2" trac "$1" status; }
+
+# lock NAME: an sqlite3 shell holds the write lock of the private database, until unlock
+lock() {
+	coproc LOCKER { exec sqlite3 -cmd '.timeout 30000' "$WORK/$1/bench/private.db"; }
+	PIDS+=("$LOCKER_PID")
+	echo "BEGIN IMMEDIATE; SELECT 'locked';" >&"${LOCKER[1]}"
+	read -r _ <&"${LOCKER[0]}"
+}
+unlock() {
+	local pid=$LOCKER_PID
+	echo .quit >&"${LOCKER[1]}"
+	wait "$pid"
+}

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# A recipient stays in the journal while the private database is locked. Events that are
+# acknowledged after a restart in that state must survive a kill.
+# area: ledger
+# cost: waiting
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
+
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start_holding shop
+give shop 5CG1000001 "Ines Faure"
+commit shop
+give shop 5CG1000002 "Paul Morel"
+lock shop
+has_alert shop 'only in the journal' || fail "$(trac shop status)"
+receive shop 5CG2000001
+receive shop 5CG2000002
+stop shop
+
+start_holding shop
+receive shop 5CG2000003
+crash shop
+unlock
+start shop
+shows shop 5CG2000003 received || fail "an acknowledged event is lost"
+has_once shop 5CG1000002 "Paul Morel"
+check_all
