@@ -239,12 +239,12 @@ $(FRENCH): cli/fr.po cli/fr-stored.po | $(BUILD)/machine
 	$(call tell,MSGFMT,$<)
 	$(Q)cat $^ | msgfmt --check -o $@ -
 
-# adds new messages to the French catalogue, and takes out what is gone
+# Adds new messages to the French catalogue, removes unused ones, and sorts it.
 french:
 	@conf/french.sh >$(BUILD)/trac.pot
 	@msgmerge --quiet --no-fuzzy-matching --no-location -o $(BUILD)/fr.po \
 		cli/fr.po $(BUILD)/trac.pot
-	@msgattrib --no-obsolete $(BUILD)/fr.po | \
+	@msgattrib --no-obsolete --sort-output $(BUILD)/fr.po | \
 		sed '/^"POT-Creation-Date/d; /^"Report-Msgid/d' >cli/fr.po
 	@msgfmt --check --statistics -o /dev/null cli/fr.po
 .PHONY: french

@@ -20,6 +20,10 @@ while read -r message; do
 done < <(msgattrib --untranslated --no-obsolete --no-wrap "$work/fr.po" |
 	awk '/^$/ { n++ } n > 0 && /^msgid/ { sub(/^msgid /, ""); print substr($0, 1, 90) }')
 
+# In the order of the source, a moved file would change thousands of lines.
+cmp -s <(msgattrib --no-wrap "$po") <(msgattrib --no-wrap --sort-output "$po") ||
+	tell "$po" "the messages are not sorted: run  make french"
+
 # in translations only, and not in commands, times or addresses
 while read -r line; do
 	tell "$po" "a plain space where French has a no-break space: $line"
