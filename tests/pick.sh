@@ -104,12 +104,15 @@ changed_files() {
 	git ls-files --others --exclude-standard
 }
 
-# Prints the network tests of a C file: those of its areas, or the quick ones if it has no area.
+# Prints the network tests of a source file: those of its areas, or the quick ones if it has none.
 emit_covering() {
 	local directory areas name
 	directory=$(cut -d / -f 1,2 <<<"${1%/*}")
-	areas=$(awk -F '\t' -v d="$directory" '/^#/ { next }
-		d == "daemon/" $1 || d == "cli/" $1 || index(" " $3 " ", " " d " ") { print $1 }
+	areas=$(awk -F '\t' -v d="$directory" -v parent="${1%/*}" -v file="$1" '
+		function is_listed(path) { return index(" " $3 " ", " " path " ") }
+		/^#/ { next }
+		d == "daemon/" $1 || d == "cli/" $1 || is_listed(d) || is_listed(parent) ||
+			is_listed(file) { print $1 }
 	' tests/areas.tsv)
 	for name in $areas; do area "$name"; done
 	[ -z "$areas" ] || return 0
@@ -123,8 +126,9 @@ changed() {
 	for file in $(changed_files); do
 		case $file in
 		tests/net/*/*.sh) [ ! -f "$file" ] || emit_network "$plain" "$file" ;;
+		tests/bench/budgets.tsv) area speed ;;
 		tests/*) ;;
-		*.[ch]) emit_covering "$file" ;;
+		*.[ch] | *.proto | *.tsv | *.sql | *.js) emit_covering "$file" ;;
 		esac
 	done | sort -u
 }

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The test runner never counts a skipped check as a pass, and in CI accepts only the listed skips.
+# FAST=1 selects the tests of the changed files.
 # usage: runner.sh [ROOT]
 . "$(dirname "$0")/lib.sh"
 work=$(mktemp -d)
@@ -37,4 +38,23 @@ cat >"$work/bin/git" <<'END'
 END
 chmod +x "$work/bin/git"
 expect '1 passed, 1 failed, 0 skipped' '' a "$released"
+
+# In the following checks, git reports one changed file.
+mkdir "$work"/build/{unit,sim,fuzz}
+# selects FILE AREAS: a change of that file must select the network tests of exactly these areas
+selects() {
+	local areas
+	printf '#!/bin/sh\n[ "%s" != diff ] || echo %s\n' "\$1" "$1" >"$work/bin/git"
+	areas=$(PATH=$work/bin:$PATH tests/pick.sh changed "$work/build" | cut -d ' ' -f 2 |
+		cut -d / -f 3 | sort -u | xargs)
+	[ "$areas" = "$2" ] || tell tests/pick.sh "$1 selects \"$areas\", not \"$2\""
+}
+selects daemon/usb/import.c usb
+selects proto/wire/event.proto 'record replication'
+selects conf/data/words.tsv 'import record'
+selects tests/bench/budgets.tsv speed
+selects store/private/schema.sql privatedb
+selects cli/app/form.js web
+selects daemon/pages/verify/tree.js 'pages verify'
+selects README.md ''
 verdict
