@@ -7,8 +7,8 @@
 
 #include "daemon/common/log.h"
 #include "daemon/replication/internal.h"
-#include "proto/members/confirmed.h"
-#include "proto/wire/unpack.h"
+#include "proto/fork/frame.h"
+#include "proto/note/gap.h"
 #include "store/log/branch.h"
 #include "store/log/checked.h"
 
@@ -75,72 +75,30 @@ enum intake_result intake_head(struct replication *self, const struct core_effec
 	return r;
 }
 
-/* Sets the hashes of the entries of a frame. An entry that was emptied has its hash, if a hub has
- * confirmed that. false: there is one that nobody has confirmed, as far as is known here. */
-static bool leaves_of(const struct replication *self, const char *origin, const struct gossip *g,
-		      struct hash leaf[FRAME_ENTRIES_MAX])
-{
-	char main[ORIGIN_MAX + 1];
-	bool confirmed = true;
-	branch_main(origin, main);
-	for (uint32_t i = 0; i < g->frame.count; i++) {
-		const struct span entry = g->frame.entry[i];
-		Trac__Event *e = gap_read(entry);
-		const bool good = e && e->gap[0]->index == g->frame.start + i
-				  && gap_is_confirmed(self->registry, main, e->gap[0]);
-
-		hash_leaf(entry.data, entry.size, &leaf[i]);
-		if (good)
-			memcpy(leaf[i].b, e->gap[0]->hash.data, HASH_SIZE);
-		confirmed = confirmed && (!e || good);
-		unpack_free(e);
-	}
-	return confirmed;
-}
-
-/* Verifies the frame against the target head and the held entries. leaf: hashes of its entries. */
+/* Verifies the frame against the target checkpoint and the held entries. */
 static enum intake_result prove_frame(struct replication *self, struct txn *t, uint32_t log,
-				      const struct core_effect *fx,
-				      struct hash leaf[FRAME_ENTRIES_MAX], struct fault *f)
+				      const struct core_effect *fx, struct frame_hashes *hashes,
+				      struct fault *f)
 {
-	const struct gossip *g = fx->message;
-	struct proof proof = { .count = g->frame.proof_count };
-	const struct range_taken range = { g->frame.start, g->frame.count, g->frame.tree_size, leaf,
-					   &proof };
-	const unsigned long long end = g->frame.start + g->frame.count;
-	struct frontier before;
-	struct checkpoint c;
-	bool confirmed;
-	if (!head_get(t, log, HEAD_TARGET, &c, NULL) || c.size != g->frame.tree_size
-	    || g->frame.start != log_size(t, log))
+	struct frame_receiver receiver;
+	struct checkpoint target;
+	if (!head_get(t, log, HEAD_TARGET, &target, NULL) || !log_frontier(t, log, &receiver.held))
 		return INTAKE_STALE;
-	if (end > c.size || !log_frontier(t, log, &before)) {
-		fault_set(f, FAULT_UNPROVED,
-			  "a peer sent entries %llu to %llu of a log, but the "
-			  "log has only %llu entries",
-			  (unsigned long long)g->frame.start, end, (unsigned long long)c.size);
-		return INTAKE_REJECTED;
-	}
-	confirmed = leaves_of(self, c.origin, g, leaf);
-	memcpy(proof.hash, g->frame.proof, (size_t)proof.count * HASH_SIZE);
-	if (range_verify(g->frame.start, g->frame.count, c.size, leaf, &proof, &c.root, &before)
-	    == 0)
+	receiver.target = target;
+	branch_main(target.origin, receiver.target.origin);
+	receiver.is_forked = fork_level(t, log) || branch_is(t, log);
+	switch (frame_verify(fx->message, &receiver, self->registry, hashes, f)) {
+	case FRAME_VALID:
 		return INTAKE_TAKEN;
-	if (range_verify(g->frame.start, g->frame.count, c.size, leaf, &proof, &c.root, NULL) < 0) {
-		/* it may be of the other branch, requested before the target changed, or the
-		 * sender knows a hub that is new */
-		if (fork_level(t, log) || branch_is(t, log) || !confirmed)
-			return INTAKE_STALE;
-		fault_set(f, FAULT_UNPROVED,
-			  "a peer sent entries %llu to %llu of the log %s, but "
-			  "they do not match that log's signed checkpoint of "
-			  "%llu entries",
-			  (unsigned long long)g->frame.start, end, c.origin,
-			  (unsigned long long)c.size);
-		return INTAKE_REJECTED;
+	case FRAME_STALE:
+		return INTAKE_STALE;
+	case FRAME_DIVERGES:
+		former_name_contradicted(self, t, log);
+		return forks_frame(self, t, log, fx, &hashes->range);
+	case FRAME_FORGED:
+		break;
 	}
-	former_name_contradicted(self, t, log);
-	return forks_frame(self, t, log, fx, &range);
+	return INTAKE_REJECTED;
 }
 
 enum intake_result intake_frame(struct replication *self, const struct core_effect *fx,
@@ -148,7 +106,7 @@ enum intake_result intake_frame(struct replication *self, const struct core_effe
 {
 	const struct gossip *g = fx->message;
 	const bool more_follows = g->frame.start + g->frame.count < g->frame.tree_size;
-	struct hash leaf[FRAME_ENTRIES_MAX];
+	struct frame_hashes hashes;
 	enum intake_result r;
 	struct known_log l;
 	size_t bytes = 0;
@@ -164,10 +122,11 @@ enum intake_result intake_frame(struct replication *self, const struct core_effe
 	rc = ledger_write_log(self->ledger, &g->frame.log, &l, f);
 	if (rc <= 0)
 		return rc == 0 ? INTAKE_STALE : INTAKE_FAILED;
-	r = prove_frame(self, l.txn, l.number, fx, leaf, f);
+	r = prove_frame(self, l.txn, l.number, fx, &hashes, f);
 	if (r != INTAKE_TAKEN)
 		return r;
-	if (log_append_hashed(l.txn, l.number, g->frame.entry, leaf, g->frame.count, NULL) == 0) {
+	if (log_append_hashed(l.txn, l.number, g->frame.entry, hashes.leaf, g->frame.count, NULL)
+	    == 0) {
 		head_advance(l.txn, l.number);
 		ledger_update_cosigned_head(self->ledger, l.txn, l.number);
 	}

@@ -204,20 +204,6 @@ void do_send_evidence(struct node *n, const struct core_effect *x)
 		world_fail(n->world, n, "is to send evidence that it has not");
 }
 
-/* evidence_check() cannot verify the fake signatures of large simulations. */
-static int check_evidence(struct node *n, unsigned log, const struct fork_evidence *e,
-			  struct fault *f)
-{
-	struct checkpoint c;
-
-	if (!n->world->fake)
-		return evidence_check(e, node_verifier(n, log), f);
-	if (node_open_head(n, log, &c, e->small.note, f) ||
-	    node_open_head(n, log, &c, e->large.note, f))
-		return -1;
-	return evidence_judge(e, f);
-}
-
 void do_take_evidence(struct node *n, const struct core_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
@@ -225,7 +211,8 @@ void do_take_evidence(struct node *n, const struct core_effect *x)
 	struct fault f;
 	struct held h;
 
-	if (evidence_parse(&e, x->message->evidence.bytes, &f) || check_evidence(n, log, &e, &f)) {
+	if (evidence_parse(&e, x->message->evidence.bytes, &f) ||
+	    evidence_check(&e, node_verifier(n, log), &f)) {
 		node_result(n, EV_REJECTED, x->link, log, &f);
 		return;
 	}

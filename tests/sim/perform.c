@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/fork/frame.h"
+
 void node_result(struct node *n, enum core_event_type type, uint32_t link, unsigned log,
 		   const struct fault *f)
 {
@@ -18,51 +20,7 @@ void node_result(struct node *n, enum core_event_type type, uint32_t link, unsig
 	n->pending_count++;
 }
 
-/* --- real and fake signatures --- */
-
-static void fake_signature(const struct verifier *v, struct span text,
-			   uint8_t out[4 + SIGNATURE_SIZE])
-{
-	struct buffer b;
-	struct hash h;
-
-	buffer_init(&b, NOTE_BYTES_MAX);
-	write_bytes(&b, v->key, KEY_SIZE);
-	write_bytes(&b, text.data, text.size);
-	hash_bytes(b.data, b.used, &h);
-	buffer_clear(&b);
-	memcpy(out, v->id, 4);
-	memcpy(out + 4, h.b, HASH_SIZE);
-	memcpy(out + 4 + HASH_SIZE, h.b, HASH_SIZE);
-}
-
-static int fake_sign(const struct checkpoint *c, const struct signer *s, struct buffer *out)
-{
-	uint8_t signature[4 + SIGNATURE_SIZE];
-	char text[4 * ((sizeof signature + 2) / 3) + 1];
-
-	checkpoint_write(c, out);
-	fake_signature(signer_verifier(s), (struct span){ out->data, out->used }, signature);
-	base64_write(text, signature, sizeof signature);
-	write_format(out, "\n\xe2\x80\x94 %s %s\n", c->origin, text);
-	return out->failed ? -1 : 0;
-}
-
-static int fake_open(struct checkpoint *c, struct span bytes, const struct verifier *v,
-		     struct fault *f)
-{
-	uint8_t want[4 + SIGNATURE_SIZE], got[4 + SIGNATURE_SIZE];
-	struct note note;
-
-	if (note_parse(&note, bytes, f) || checkpoint_parse(c, note.text, f))
-		return -1;
-	fake_signature(v, note.text, want);
-	if (base64_read(got, sizeof got, (const char *)note.line[0].base64.data,
-			note.line[0].base64.size) != sizeof got
-	    || memcmp(want, got, sizeof got) != 0 || strcmp(c->origin, v->name) != 0)
-		return fault_set(f, FAULT_UNPROVED, "the fake signature does not verify");
-	return 0;
-}
+/* --- checkpoints --- */
 
 const struct verifier *node_verifier(const struct node *n, unsigned log)
 {
@@ -80,13 +38,17 @@ const struct verifier *node_verifier(const struct node *n, unsigned log)
 int node_open_head(struct node *n, unsigned log, struct checkpoint *c, struct span bytes,
 		     struct fault *f)
 {
-	const struct verifier *v = node_verifier(n, log);
+	const unsigned main = world_main(n->world, log);
+	const struct log_id *id = &n->world->log_id[main];
+	struct head h;
 
-	if (!v)
-		return fault_set(f, FAULT_BUG, "a head of a log that is in no member log");
-	if (n->world->fake && world_main(n->world, log) != MEMBERS_LOG)
-		return fake_open(c, bytes, v, f);
-	return checkpoint_open(c, bytes, v, f);
+	/* A node knows its own key before the member log lists it. */
+	if (main == n->own && !registry_key(n->registry, id, 0))
+		return checkpoint_open(c, bytes, signer_verifier(n->signer), f);
+	if (registry_open(n->registry, id, bytes, &h, f))
+		return -1;
+	*c = h.c;
+	return 0;
 }
 
 /* --- effects --- */
@@ -111,8 +73,7 @@ static void do_sign(struct node *n, const struct core_effect *x)
 		return;
 	check_signed(n, n->own, &c);
 	buffer_init(&note, CHECKPOINT_BYTES_MAX);
-	if (n->world->fake ? fake_sign(&c, n->signer, &note) :
-	    checkpoint_sign(&c, n->signer, &note, &f))
+	if (checkpoint_sign(&c, n->signer, &note, &f))
 		world_fail(n->world, n, "cannot sign: %.100s", f.text);
 	for (int kind = RAM_PROVED; kind < RAM_HEADS; kind++)
 		ram_head_set(l, kind, &c, (struct span){ note.data, note.used });
@@ -217,77 +178,10 @@ static void do_take_head(struct node *n, const struct core_effect *x)
 	buffer_clear(&kept);
 }
 
-/* Returns 0 if the frame is valid; -1 if its proof is invalid; 1 if it contradicts the stored
- * entries. */
-static int prove(const struct ram_log *l, const struct gossip *g,
-		 struct hash leaf[FRAME_ENTRIES_MAX])
+static void store_frame(struct node *n, unsigned log, const struct gossip *g)
 {
-	struct proof proof = { .count = g->frame.proof_count };
-	const struct hash *root = &l->head[RAM_TARGET].root;
-	struct frontier before;
-
-	for (uint32_t i = 0; i < g->frame.count; i++)
-		hash_leaf(g->frame.entry[i].data, g->frame.entry[i].size, &leaf[i]);
-	if (proof.count > 0)
-		memcpy(proof.hash, g->frame.proof, proof.count * sizeof(struct hash));
-	if (range_verify(g->frame.start, g->frame.count, g->frame.tree_size, leaf, &proof, root,
-			 NULL))
-		return -1;
-	frontier_init(&before);
-	if (l->count > 0)
-		before = l->frontier;
-	return range_verify(g->frame.start, g->frame.count, g->frame.tree_size, leaf, &proof, root,
-			    &before) ? 1 : 0;
-}
-
-static void frame_forks(struct node *n, const struct core_effect *x, unsigned log,
-			const struct hash *leaf)
-{
-	const struct gossip *g = x->message;
-	struct proof proof = { .count = g->frame.proof_count };
-	const struct range_taken r = { g->frame.start, g->frame.count, g->frame.tree_size, leaf,
-				       &proof };
-
-	if (proof.count > 0)
-		memcpy(proof.hash, g->frame.proof, proof.count * sizeof(struct hash));
-	fork_of_frame(n, x, log, &r);
-}
-
-static void do_take_frame(struct node *n, const struct core_effect *x)
-{
-	const struct gossip *g = x->message;
-	const unsigned log = world_log(n->world, &x->log);
 	struct ram_log *l = &n->log[log];
-	struct hash leaf[FRAME_ENTRIES_MAX];
-	struct fault f;
-	int rc = 1;
 
-	const bool is_branch = world_main(n->world, log) != log;
-	const bool proves = g->frame.start == l->count &&
-			    g->frame.tree_size == l->head[RAM_TARGET].size;
-
-	if (proves)
-		rc = prove(l, g, leaf);
-	if (rc > 0) {
-		world_say(n->world, n, "a frame of %s does not fit", world_log_name(n->world, log));
-		if (proves)
-			frame_forks(n, x, log, leaf);
-		else
-			node_result(n, EV_STALE, x->link, log, NULL);
-		return;
-	}
-	if (rc < 0 && (fork_level(l) || is_branch)) {
-		node_result(n, EV_STALE, x->link, log, NULL);
-		return;
-	}
-	if (rc < 0) {
-		fault_set(&f, FAULT_UNPROVED, "entries [%" PRIu64 ", %" PRIu64 ") of %s do not "
-			  "prove against its head of %" PRIu64, g->frame.start,
-			  g->frame.start + g->frame.count, world_log_name(n->world, log),
-			  g->frame.tree_size);
-		node_result(n, EV_REJECTED, x->link, log, &f);
-		return;
-	}
 	for (uint32_t i = 0; i < g->frame.count; i++)
 		ram_append(l, g->frame.entry[i]);
 	world_say(n->world, n, "%s [%" PRIu64 ", %" PRIu64 ") is proved, holds %" PRIu64 " of %"
@@ -300,6 +194,37 @@ static void do_take_frame(struct node *n, const struct core_effect *x)
 	if (log == MEMBERS_LOG && node_members(n)) {
 		world_say(n->world, n, "knows %u members", registry_count(n->registry));
 		node_result(n, EV_MEMBERS, 0, log, NULL);
+	}
+}
+
+static void do_take_frame(struct node *n, const struct core_effect *x)
+{
+	const unsigned log = world_log(n->world, &x->log);
+	const struct ram_log *l = &n->log[log];
+	struct frame_receiver receiver = {
+		.target = { .size = l->head[RAM_TARGET].size, .root = l->head[RAM_TARGET].root },
+		.held = l->frontier,
+		.is_forked = fork_level(l) || world_main(n->world, log) != log,
+	};
+	struct frame_hashes hashes;
+	struct fault f;
+
+	memcpy(receiver.target.origin, node_verifier(n, log)->name, sizeof receiver.target.origin);
+	switch (frame_verify(x->message, &receiver, n->registry, &hashes, &f)) {
+	case FRAME_VALID:
+		store_frame(n, log, x->message);
+		return;
+	case FRAME_STALE:
+		world_say(n->world, n, "a frame of %s does not fit", world_log_name(n->world, log));
+		node_result(n, EV_STALE, x->link, log, NULL);
+		return;
+	case FRAME_DIVERGES:
+		world_say(n->world, n, "a frame of %s does not fit", world_log_name(n->world, log));
+		fork_of_frame(n, x, log, &hashes.range);
+		return;
+	case FRAME_FORGED:
+		node_result(n, EV_REJECTED, x->link, log, &f);
+		return;
 	}
 }
 

@@ -36,6 +36,10 @@ static void a_revoked_member_learns_it_and_is_dropped(void **state)
 	story_end(s);
 }
 
+#define FORGED_FRAME "liar was disconnected because its data failed verification: a peer sent " \
+	"entries 0 to 5 of the log fne.example/members, but they do not match that log's signed " \
+	"checkpoint of 5 entries"
+
 static void a_liar_is_dropped_and_good_data_arrives(void **state)
 {
 	static const char *const names[] = { "authority", "hub", "liar", "a", "b" };
@@ -60,17 +64,13 @@ static void a_liar_is_dropped_and_good_data_arrives(void **state)
 	       "[ 4010] b: link to liar\n"
 	       "[ 4010] liar: link from b\n"
 	       "[ 4050] b: head of members grew 0 -> 5, wants 5\n"
-	       "[ 4070] b: tells: liar was disconnected because its data failed verification: entries "
-	         "[0, 5) of members do not prove against its head of 5\n"
-	       "[ 4070] b: drops liar: liar was disconnected because its data failed verification: "
-	         "entries [0, 5) of members do not prove against its head of 5\n"
-	       "[ 4080] liar: tells: b closed the connection: liar was disconnected because its data "
-	         "failed verification: entries [0, 5) of members do not prove against its head of 5\n"
+	       "[ 4070] b: tells: " FORGED_FRAME "\n"
+	       "[ 4070] b: drops liar: " FORGED_FRAME "\n"
+	       "[ 4080] liar: tells: b closed the connection: " FORGED_FRAME "\n"
 	       "[ 4080] liar: link with b is down\n"
 	       "[ 5090] b: link to liar\n"
 	       "[ 5090] liar: link from b\n"
-	       "[ 5130] b: drops liar: liar was disconnected because its data failed verification: "
-	         "entries [0, 5) of members do not prove against its head of 5\n"
+	       "[ 5130] b: drops liar: " FORGED_FRAME "\n"
 	       "[ 5140] liar: link with b is down\n");
 	node_dials(s->w, 4, 1);
 	net_dial_all(s->w, 4);

@@ -220,6 +220,7 @@ struct world *world_create(uint64_t seed, unsigned count, unsigned hubs,
 	w->seed = seed;
 	w->count = count;
 	w->fake = fake;
+	signatures_set_fake(fake);
 	w->delay_min = w->delay_max = 10;
 	rng_seed(&w->rng, seed);
 	w->node = calloc(count, sizeof *w->node);

@@ -135,6 +135,8 @@ struct world {
 struct world *world_create(uint64_t seed, unsigned count, unsigned hubs,
 			   const char *const *names, bool fake);
 void world_destroy(struct world *w);
+/* Selects a hash or Ed25519 for all signatures of the process. */
+void signatures_set_fake(bool fake);
 void world_at(struct world *w, int64_t at, void (*run)(struct world *, struct sim_event *),
 	      uint32_t a, uint32_t b, uint64_t c, struct span bytes);
 /* Runs all events up to that time, or until a check fails. */
