@@ -108,6 +108,9 @@ endif
 # Warnings are errors only in the full checks: a newer compiler must not break other builds.
 check-rest check-clang: export WERROR = -Werror
 
+# These targets build all that their tests run, so the tests need not check it (tests/net/lib.sh).
+check check-rest coverage: export ALL_BUILT = 1
+
 # for the elapsed time in the summary
 check check-rest: export BEGAN := $(shell date +%s)
 
@@ -128,8 +131,7 @@ check: packages-check
 	@tests/pick.sh quick $(BUILD) | V='$(V)' tests/run.sh
 endif
 check-rest: packages-check-all
-	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests \
-		$(BUILD)/bench/year $(BUILD)/bench/many
+	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests
 	@tests/pick.sh rest $(BUILD) $(SANITIZED) | V=1 tests/run.sh
 check-all:
 	@$(MAKE) check FAST= AREA=

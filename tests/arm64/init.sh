@@ -3,6 +3,7 @@
 # that was copied here, returns one created here if all succeeded, and powers the
 # machine off.
 export PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 BUILD=build/arm64 TRAC_BIN=build/arm64/bin
+export ALL_BUILT=1   # this machine has no make
 mkdir -p /proc /sys
 mount -t proc proc /proc
 mount -t sysfs sys /sys

@@ -60,7 +60,7 @@ $(BUILD)/callgrind/tracd: $(call obj,tests/bench/unconfined.c daemon/main.c) $(A
 	@echo $(lastword $(CC)) $$($(CC) -dumpversion) $$($(CC) -dumpmachine) $(OPTIMIZE) \
 		>$(@D)/compiler
 ifndef SANITIZE
-tests: $(BUILD)/callgrind/tracd $(BENCH)/client
+tests: $(BUILD)/callgrind/tracd $(addprefix $(BENCH)/,client many year)
 endif
 
 # records the instruction budgets of this compiler in tests/bench/budgets.tsv

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../.."
 # /tmp may be in memory, but flushes must reach a disk.
 export TMPDIR=${TMPDIR:-/var/tmp}
 . tests/net/lib.sh
+need_built bench/{client,crowd,many,peer_pg,tables}
 . tests/bench/members.sh
 . tests/bench/postgres.sh
 

@@ -8,6 +8,7 @@ BUILD=${1:-build} EVENTS=${2:-43000000}
 cd "$(dirname "$0")/../.."
 export TMPDIR=${TMPDIR:-/var/tmp}
 . tests/net/lib.sh
+need_built bench/{many,year}
 . tests/bench/members.sh
 YEAR=$BUILD/bench/year
 BY_MONTH=(--csv --by "month,department" I01 I02 I03 I03t)

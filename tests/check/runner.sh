@@ -1,6 +1,6 @@
 #!/bin/bash
 # The test runner never counts a skipped check as a pass, and in CI accepts only the listed skips.
-# FAST=1 selects the tests of the changed files.
+# No test runs an outdated program. FAST=1 selects the tests of the changed files.
 # usage: runner.sh [ROOT]
 . "$(dirname "$0")/lib.sh"
 work=$(mktemp -d)
@@ -38,6 +38,21 @@ cat >"$work/bin/git" <<'END'
 END
 chmod +x "$work/bin/git"
 expect '1 passed, 1 failed, 0 skipped' '' a "$released"
+
+# run_outdated BUILD: runs a test that needs the lying daemon, with a build of old programs
+run_outdated() {
+	mkdir -p "$1"/{bin,liar}
+	touch -d 2000-01-01 "$1"/liar/tracd "$1"/bin/{tracd,tracd-net,tracd-http}
+	ALL_BUILT='' BUILD=$1 TMPDIR=$work bash -c '. tests/net/lib.sh; need_built liar/tracd' 2>&1
+}
+[[ $(run_outdated "$work/build") = *"outdated in $work/build: liar/tracd"* ]] ||
+	tell tests/net/lib.sh "accepts an outdated program"
+[[ $(run_outdated "$work/san") = *"bin/tracd"*"make sanitized" ]] ||
+	tell tests/net/lib.sh "accepts an outdated sanitized build"
+while read -r file; do
+	tell "$file" "call need_built for the test programs that it runs"
+done < <(grep -rlE '[$]BUILD/(liar|loops|bench|soak|callgrind|unit|sim|fuzz)' \
+	tests/{net,loops,soak} | xargs grep -L need_built)
 
 # In the following checks, git reports one changed file.
 mkdir "$work"/build/{unit,sim,fuzz}

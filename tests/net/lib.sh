@@ -49,6 +49,22 @@ cleanup() {
 trap cleanup EXIT
 trap 'exit 130' INT
 
+# need_built PROGRAM...: fails the test unless make finds these paths below $BUILD up to date. Plain
+# make does not build them, and a test must not: other tests may be running them. The targets that
+# build everything before they run tests set ALL_BUILT, which saves this check.
+need_built() {
+	local options=() remedy="make ${*/#/$BUILD/}"
+	[ -z "${ALL_BUILT:-}" ] || return 0
+	[ "$BUILD" = build ] || remedy="$remedy BUILD=$BUILD"
+	case $BUILD in
+	*/san) options=(SANITIZE=address) remedy="make sanitized" ;;
+	*/coverage) remedy="make coverage" ;;
+	esac
+	env -u MAKEFLAGS make -rq BUILD="$BUILD" "${options[@]}" "${@/#/$BUILD/}" ||
+		fail "missing or outdated in $BUILD: $*. Run: $remedy"
+}
+case $BUILD in */san | */coverage) need_built bin/{tracd,tracd-net,tracd-http} ;; esac
+
 # wait_for SECONDS WHAT COMMAND...: repeats the command until it succeeds, at
 # longer and longer intervals. The limit is at least 90 s: it only catches tests
 # that hang, not a busy machine or a lost message that the next anti-entropy

@@ -9,6 +9,7 @@ BUILD=$1
 minutes=${2:-20}
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built soak/faulty.so
 
 RANDOM=${SEED:-$$}
 FAULTY_SO=$PWD/$BUILD/soak/faulty.so

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built unit/test_disclosure
 
 make_authority
 make_node hub occitanie --http 127.0.0.1:0

@@ -2,7 +2,7 @@
 # Shared by the tests of the journal. Source it after lib.sh.
 
 export PYTHONDONTWRITEBYTECODE=1
-HOLDING=$(cd "$BUILD/liar" && pwd)
+HOLDING=$(need_built liar/tracd && cd "$BUILD/liar" && pwd)
 
 # start_holding NAME: starts a tracd that commits its journal only when something asks for that
 start_holding() { LIE=late BIN=$HOLDING start "$1"; }

@@ -10,6 +10,7 @@ pictures=${KEEP:-}
 KEEP=
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built unit/test_pages
 can_browse || exit 0
 work=$WORK axe=$NPM/node_modules/axe-core/axe.min.js
 

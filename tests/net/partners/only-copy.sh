@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 late_clock || exit 0
+need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)
 
 holds() { # NODE MEMBER ENTRIES: how many entries of that member's log the node holds

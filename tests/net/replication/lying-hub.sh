@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)
 
 # start_liar LIE: metz runs as a hub that lies so (tests/net/liar.c)

@@ -4,6 +4,7 @@ pictures=${KEEP:-}
 KEEP=
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built loops/loop
 
 # browse NAME SCRIPT: runs a script of tests/web/loops at the app of that node
 browse() {

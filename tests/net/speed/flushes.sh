@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built liar/tracd
 # shellcheck source=tests/net/privatedb/crashes.bash
 . tests/net/privatedb/crashes.bash
 

@@ -13,6 +13,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built bench/client callgrind/tracd
 
 BUDGETS=tests/bench/budgets.tsv
 EVENTS=10000 LOOKUPS=50 SEED=1

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built bench/many
 installed strace || { say "missing: strace"; exit 0; }
 MEMBERS=397 BYTES_MAX=12000
 workshop() { tests/net/privatedb/workshop.py "$@"; }

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+need_built unit/test_{tree_vectors,checkpoint,note_verify,tile_verify}
 
 export TRAC_THIRD_PARTY=${TRAC_THIRD_PARTY:-../shared/data/third-party}
 if [ ! -d "$TRAC_THIRD_PARTY/tlog" ]; then
