@@ -63,11 +63,11 @@ $(FUZZ): $(BUILD)/fuzz/all
 $(UNIT) $(SIM) $(FUZZ):
 	@ln -sf all $@
 # a hub that lies, for tests/net
+LIAR_WRAPS = pack query_make_bundle replication_send replication_start gossip_pack job_schedule
 $(BUILD)/liar/tracd: $(call obj,tests/net/liar.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -Wl,--wrap=pack,--wrap=query_make_bundle,--wrap=replication_send \
-		-Wl,--wrap=job_schedule -o $@ $^ $(DAEMON_L)
+	$(Q)$(CC) $(LDFLAGS) $(LIAR_WRAPS:%=-Wl,--wrap=%) -o $@ $^ $(DAEMON_L)
 	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac trac-all)) $(@D)
 
 # removes the links of tests that are no more
