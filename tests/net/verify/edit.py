@@ -3,7 +3,9 @@
 
 usage: edit.py omit BUNDLE OUT REFERENCE...   leave out entries
        edit.py attest BUNDLE OUT [OTHER]      replace its attestations with those of OTHER, or none
-       edit.py sign HOME PDF BUNDLE DAYS      sign the PDF for BUNDLE, as if DAYS had passed
+       edit.py rename BUNDLE OUT HUB OTHER    attribute the attestation of HUB to OTHER
+       edit.py sign HOME PDF BUNDLE [DAYS]    sign the PDF for BUNDLE, as if DAYS had passed
+       edit.py report PDF OUT                 falsify the signature of an activity report
        edit.py entries BUNDLE                 print the references of its entries
        edit.py listed BUNDLE                  print those that its attestations list
        edit.py text BUNDLE                    print its attestations
@@ -57,14 +59,27 @@ def attest(path, out, other=None):
     write(out, pack([f for f in parse(read(path)) if not is_piece(f)] + pieces))
 
 
-def sign(home, pdf, bundle, days):
-    """Writes the PDF next to the bundle. It claims another version, so pages are not compared."""
+def rename(path, out, hub, other):
+    """The names must have the same length, and the name must be within one piece."""
+    bundle = parse(read(path))
+    for _, piece in filter(is_piece, bundle):
+        data = base64.b64decode(piece[0][1][1:])
+        piece[0][1] = b'+' + base64.b64encode(data.replace(hub.encode(), other.encode()))
+    write(out, pack(bundle))
+
+
+def sign(home, pdf, bundle, days=None):
+    """Writes the PDF next to the bundle.
+
+    With days, the PDF also claims another version, so that its pages are not compared.
+    """
     document, note = read(pdf).rsplit(b'%# tracd proof of reuse v1\n', 1)
     note, trailer = note.replace(b'%# ', b'% ').rsplit(b'startxref\n', 1)
     document = document.replace(b'% tracd shape v1', b'startxref\n' + trailer + b'% tracd shape v1')
-    document = re.sub(rb'\n% trac .*', b'\n% trac 9.9 words 1', document)
-    document = re.sub(rb'\n% made (\d+)',
-                      lambda m: b'\n%% made %d' % (int(m[1]) + int(days) * 86400000), document)
+    if days:
+        document = re.sub(rb'\n% trac .*', b'\n% trac 9.9 words 1', document)
+        document = re.sub(rb'\n% made (\d+)',
+                          lambda m: b'\n%% made %d' % (int(m[1]) + int(days) * 86400000), document)
     request = pack([[SIGN_PROOF, [
         [1, hashlib.sha256(document).digest()], [2, hashlib.sha256(read(bundle)).digest()],
         [3, re.search(rb'% donor (.*)', note)[1]], [4, int(re.search(rb'% year (.*)', note)[1])]]]])
@@ -75,6 +90,17 @@ def sign(home, pdf, bundle, days):
             body = dict(parse(reply.read(struct.unpack('>I', reply.read(4))[0])))[SIGN_PROOF]
     lines = dict(parse(body))[1].splitlines(keepends=True)
     write(bundle.removesuffix('.bundle') + '.pdf', document + b''.join(b'% ' + x for x in lines))
+
+
+def report(path, out):
+    """The signed note is embedded in base64, and ends with its signature and a zero byte."""
+    document = read(path)
+    lines = re.search(rb'(?:^% [A-Za-z0-9+/=]+\n)+(?=startxref)', document, re.MULTILINE)[0]
+    data = bytearray(base64.b64decode(lines))
+    at = data.index(0) - 20
+    data[at] = ord('B' if data[at] == ord('A') else 'A')
+    changed = b''.join(b'% ' + line for line in base64.encodebytes(data).splitlines(keepends=True))
+    write(out, document.replace(lines, changed))
 
 
 def entries(path):
@@ -95,5 +121,6 @@ def listed(path):
     print(*sorted(found))
 
 
-{'omit': omit, 'attest': attest, 'sign': sign, 'entries': entries, 'listed': listed,
+{'omit': omit, 'attest': attest, 'rename': rename, 'sign': sign, 'report': report,
+ 'entries': entries, 'listed': listed,
  'text': lambda path: print(text(path))}[sys.argv[1]](*sys.argv[2:])
