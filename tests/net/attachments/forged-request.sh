@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# A request for a file in another member's name is refused, and a hub cannot read a file that it
+# relays.
+# area: attachments
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/member.bash
+. tests/net/member.bash
+
+make_authority
+admit_hub metz
+make_node workshop beta
+echo "a report that only beta may read" >"$WORK/report.pdf"
+hash=$(trac authority attach "$WORK/report.pdf")
+trac authority attach --quiet --share "${hash%%:*}" beta
+as_member tests/net/attachments/forged_request.py "$JOIN" "$WORK/report.pdf"
+check_all
