@@ -29,6 +29,11 @@ field_is authority links 0 || fail "the authority counts a link"
 if shows spy 5CG8123ABC 2>/dev/null; then fail "a device was looked up"; fi
 stop spy
 
+say "a request for another name is refused"
+trac thief init workshop --authority "$VKEY" --name thief >/dev/null
+trac thief member request -o "$WORK/request" >/dev/null
+says "does not match this node" client "$line" join "$WORK/request"
+
 say "the oldest of 33 connections is closed"
 lines=()
 for i in {1..32}; do lines+=("$(trac authority invite "w$i")"); done

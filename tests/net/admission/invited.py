@@ -4,7 +4,7 @@
 
 A step is `key` (print the secret key), a size (send so many bytes), or another invitation (connect
 with it and ask for its terms). Prints `reply` for each reply, and `closed` when the first
-connection is closed.
+connection is closed. The steps `join FILE` send that admission request, and print the reply.
 """
 import base64
 import hmac
@@ -13,6 +13,10 @@ import socket
 import struct
 import subprocess
 import sys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..'))
+from damage import pack  # noqa: E402
 
 CONFIG, DIAL, SEND, UP, DOWN, INVITED, JOIN = 1, 3, 19, 8, 9, 25, 26
 # a private key in PKCS #8 form, without its last 32 bytes
@@ -64,6 +68,10 @@ def main(line, *steps):
     if steps == ("key",):
         return print(parse(line)[0].hex())
     first, others = Connection(line), []
+    if steps[0] == "join":
+        with open(steps[1], "rb") as request:
+            first.command(SEND, first.link + pack([[1, request.read()]]))
+        return print(first.wait(JOIN))
     for step in steps:
         if not step.isdigit():
             others.append(Connection(step))
