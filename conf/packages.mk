@@ -5,7 +5,7 @@ BUILD_PACKAGES := $(call required,build)
 DEMO_PACKAGES = $(call required,demo)
 CHECK_PACKAGES = $(DEMO_PACKAGES) $(call required,check)
 CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc binutils time \
-	openssl openssh-server fonts-dejavu-core zbar-tools librsvg2-bin \
+	openssh-server fonts-dejavu-core zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
 	iproute2 firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \

@@ -3,7 +3,7 @@
 # folder runs twice, the operators are told. A log whose signed entries are lost
 # for good continues in a new epoch.
 # area: replication
-# cost: light sanitized
+# cost: light quick sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # one by gossip. The hub cosigns nothing of the second one, and the stored
 # checkpoint becomes evidence.
 # area: replication
-# cost: light sanitized
+# cost: light quick sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
