@@ -24,8 +24,15 @@
 #define FRAME_SIZE (FRAME_HEADER_SIZE + VFS_PAGE_SIZE)
 #define FRAME_SUMMED_SIZE 8 /* of its header */
 #define WAL_SUM_SIZE 8
+#define WAL_SALT_AT 16
+#define FRAME_SALT_AT 8
+#define WAL_SALT_SIZE 8
 #define WAL_WRITE_LOCK 0
 #define WAL_BACKFILL_LOCK 3
+/* These are offsets in the header of the database. The second is that of the application id. */
+#define READ_VERSION_AT 19
+#define GENERATION_AT 68
+#define VERSION_WITHOUT_WAL 1
 
 static sqlite3_vfs *plain_vfs;
 static const sqlite3_io_methods *plain_io, *plain_wal_io;
@@ -143,9 +150,47 @@ static sqlite3_int64 offset_of_frame_page(const uint8_t *header)
 	return ((sqlite3_int64)get_u32(header) - 1) * VFS_PAGE_SIZE;
 }
 
+/* Each open WAL has this behind the part that belongs to SQLite's default layer. */
+static sqlite3_file **database_of(sqlite3_file *wal)
+{
+	return (sqlite3_file **)((char *)wal + plain_vfs->szOsFile);
+}
+
+/* Returns true if the WAL has copies of the first page, and the database is newer than all. */
+static bool is_outdated(sqlite3_file *wal, const uint8_t header[WAL_HEADER_SIZE])
+{
+	uint8_t page[VFS_PAGE_SIZE], frame[FRAME_SIZE];
+	if (read_verified(*database_of(wal), page, sizeof page, 0) != SQLITE_OK)
+		return false;
+	bool has_older = false;
+	for (sqlite3_int64 at = WAL_HEADER_SIZE;
+	     plain_wal_io->xRead(wal, frame, sizeof frame, at) == SQLITE_OK; at += FRAME_SIZE) {
+		const uint8_t *copy = frame + FRAME_HEADER_SIZE;
+		if (get_u32(frame) != 1 || !vfs_is_intact(copy, 0)
+		    || memcmp(frame + FRAME_SALT_AT, header + WAL_SALT_AT, WAL_SALT_SIZE) != 0)
+			continue;
+		if (get_u32(copy + GENERATION_AT) >= get_u32(page + GENERATION_AT))
+			return false;
+		has_older = true;
+	}
+	return has_older;
+}
+
+/* SQLite reads the header only when it recovers a WAL, with all writers locked out. Without a valid
+ * header, it takes the WAL for empty. */
+static int read_wal_header(sqlite3_file *wal, uint8_t header[WAL_HEADER_SIZE])
+{
+	const int status = plain_wal_io->xRead(wal, header, WAL_HEADER_SIZE, 0);
+	if (status == SQLITE_OK && is_outdated(wal, header))
+		memset(header, 0, WAL_HEADER_SIZE);
+	return status;
+}
+
 static int read_wal(sqlite3_file *file, void *to, int size, sqlite3_int64 offset)
 {
 	uint8_t frame[FRAME_SIZE];
+	if (offset == 0 && size == WAL_HEADER_SIZE)
+		return read_wal_header(file, to);
 	if (size != VFS_PAGE_SIZE || is_checkpointing)
 		return plain_wal_io->xRead(file, to, size, offset);
 	const int status = plain_wal_io->xRead(file, frame, FRAME_SIZE, offset - FRAME_HEADER_SIZE);
@@ -297,6 +342,7 @@ static int open_wal(const char *path, sqlite3_file *file, int flags, int *out)
 	wal_io.xRead = read_wal;
 	wal_io.xWrite = write_wal;
 	file->pMethods = &wal_io;
+	*database_of(file) = sqlite3_database_file_object(path);
 	return SQLITE_OK;
 }
 
@@ -325,6 +371,23 @@ static int open_file(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int
 	return SQLITE_OK;
 }
 
+/* SQLite would apply a WAL even to a database that has none. It asks for that file only while it
+ * holds a lock on the database, so the header cannot change here. */
+static int find_file(sqlite3_vfs *vfs, const char *path, int flags, int *is_found)
+{
+	const int status = plain_vfs->xAccess(plain_vfs, path, flags, is_found);
+	const char *suffix = strrchr(path, '-');
+	(void)vfs;
+	if (status != SQLITE_OK || !*is_found || !suffix || strcmp(suffix, "-wal") != 0)
+		return status;
+	uint8_t page[VFS_PAGE_SIZE];
+	if (read_verified(sqlite3_database_file_object(path), page, sizeof page, 0) != SQLITE_OK
+	    || page[READ_VERSION_AT] != VERSION_WITHOUT_WAL)
+		return SQLITE_OK;
+	*is_found = false;
+	return unlink(path) == 0 || errno == ENOENT || errno == EROFS ? SQLITE_OK : SQLITE_READONLY;
+}
+
 const char *vfs_name(void)
 {
 	static sqlite3_vfs vfs;
@@ -334,7 +397,9 @@ const char *vfs_name(void)
 		plain_vfs = sqlite3_vfs_find(NULL);
 		vfs = *plain_vfs;
 		vfs.zName = "tracd";
+		vfs.szOsFile += (int)sizeof(sqlite3_file *);
 		vfs.xOpen = open_file;
+		vfs.xAccess = find_file;
 		sqlite3_vfs_register(&vfs, 0);
 	}
 	return vfs.zName;

@@ -1,11 +1,14 @@
 /*
- * A layer between SQLite and the file system, with three tasks:
+ * A layer between SQLite and the file system, with four tasks:
  *
  * - Every page ends with a checksum, which is written and verified here. SQLite has none, and would
  *   return a value that contains a zeroed block. A mismatch is reported as SQLITE_IOERR_DATA.
  * - The unused part of a page is cleared, so that no copy of a deleted row survives there.
  * - A journal, a WAL and its index get the group of their database. Otherwise tracd could not
  *   open those that the trac of another user has created.
+ * - A WAL from an earlier copy of the directory is not applied. It is recognised because the
+ *   database no longer uses a WAL, or has a later generation than the WAL's copies of its first
+ *   page. The generation is SQLite's application id, which each purge raises (wal.c).
  *
  * The first two also apply to the pages in the WAL.
  */

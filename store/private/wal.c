@@ -18,9 +18,10 @@
 #define TOO_LONG_BYTES (32 << 20)
 /* In WAL mode even a reader needs space, for the index. */
 #define FREE_BYTES_MIN (1 << 20)
-/* A purge leaves a header and two pages, for its mark. */
+/* A purge leaves a header and at most two pages, for the generation and its mark. */
 #define PURGED_BYTES (32 + 2 * (24 + 4096))
 #define IDLE_MS 3000
+#define SYNCHRONOUS_NORMAL 1
 #define UPGRADE_MS INT64_C(86400000)
 
 static bool is_idle(const struct private_db *db)
@@ -42,28 +43,60 @@ static int wait_a_moment(void *left_ms, int attempts)
 /* --- purging --- */
 
 /* SQLite does not wait by itself for the checkpoint of another process. */
-static int checkpoint(struct private_db *db, int *left_ms)
+static int checkpoint(struct private_db *db, int mode, int *left_ms)
 {
 	int status;
 	do
-		status = sqlite3_wal_checkpoint_v2(db->sqlite, "main", SQLITE_CHECKPOINT_TRUNCATE,
-						   NULL, NULL);
+		status = sqlite3_wal_checkpoint_v2(db->sqlite, "main", mode, NULL, NULL);
 	while ((status & 0xff) == SQLITE_BUSY && wait_a_moment(left_ms, 0));
 	return status;
 }
 
-/* A newer mark stays, and so does this one after a failure. The write also makes the truncation
- * durable, and spares the next commit the flush of a new WAL header. It changes no data, so it adds
- * nothing to the history. */
-static void clear_mark(struct private_db *db, int64_t mark)
+/* Raises the generation (vfs.h), and clears the mark of a deletion unless there is a newer one.
+ * This changes no data, so it adds nothing to the history. A failure leaves both as they are. */
+static void advance(struct private_db *db, int64_t purged_mark)
 {
-	struct sql_rows r;
+	char sql[256];
 	struct fault ignored;
-	sql_select(&r, db,
-		   "INSERT OR REPLACE INTO facts VALUES (?1, "
-		   "coalesce((SELECT nullif(value, ?2) FROM facts WHERE name = ?1), 0))",
-		   SQL_ARGS(sql_text(FACT_PURGE_DUE), sql_int(mark)));
-	sql_finish(&r, &ignored);
+	int64_t generation = 0;
+	if (connection_run(db, "BEGIN IMMEDIATE", &ignored) < 0)
+		return;
+	const bool is_known = sql_number(db, "PRAGMA application_id", NULL, &generation, &ignored)
+			      > 0;
+	snprintf(sql, sizeof sql, "PRAGMA application_id = %lld", (long long)generation + 1);
+	if (is_known)
+		sqlite3_exec(db->sqlite, sql, NULL, NULL, NULL);
+	snprintf(sql, sizeof sql,
+		 "UPDATE facts SET value = 0 WHERE name = '" FACT_PURGE_DUE "' AND value = %lld",
+		 (long long)purged_mark);
+	if (purged_mark)
+		sqlite3_exec(db->sqlite, sql, NULL, NULL, NULL);
+	if (connection_run(db, "COMMIT", &ignored) < 0)
+		sqlite3_exec(db->sqlite, "ROLLBACK", NULL, NULL, NULL);
+}
+
+/* The first write makes every earlier copy of the WAL outdated, and the checkpoint flushes it. The
+ * second gives the new WAL its generation. It also makes the truncation durable, and spares the
+ * next commit the flush of a new WAL header. */
+static int purge(struct private_db *db, int64_t mark, int *left_ms)
+{
+	/* Repeated attempts must not lengthen a WAL that a reader keeps for days. */
+	int status = db->is_purge_blocked ? checkpoint(db, SQLITE_CHECKPOINT_FULL, left_ms)
+					  : SQLITE_OK;
+	if (status != SQLITE_OK)
+		return status;
+
+	int64_t flushes = 0;
+	struct fault ignored;
+	const bool is_durable = sql_number(db, "PRAGMA synchronous", NULL, &flushes, &ignored) <= 0
+				|| flushes > SYNCHRONOUS_NORMAL;
+	private_set_durable(db, false);
+	advance(db, 0);
+	private_set_durable(db, is_durable);
+	status = checkpoint(db, SQLITE_CHECKPOINT_TRUNCATE, left_ms);
+	if (status == SQLITE_OK)
+		advance(db, mark);
+	return status;
 }
 
 static int explain_failure(struct private_db *db, int status, struct fault *f)
@@ -86,9 +119,7 @@ int wal_purge(struct private_db *db, int wait_ms, struct fault *f)
 	if (!is_idle(db) || !vfs_wal(db->sqlite))
 		return 0;
 	sqlite3_busy_handler(db->sqlite, wait_a_moment, &wait_ms);
-	const int status = checkpoint(db, &wait_ms);
-	if (status == SQLITE_OK)
-		clear_mark(db, mark);
+	const int status = purge(db, mark, &wait_ms);
 	connection_wait_as_usual(db);
 	db->is_purge_blocked = status != SQLITE_OK;
 	return status == SQLITE_OK ? 0 : explain_failure(db, status, f);
@@ -208,7 +239,7 @@ void wal_leave(struct private_db *db)
 	sqlite3_file_control(db->sqlite, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
 	if (has_moved) {
 		sqlite3_busy_handler(db->sqlite, wait_a_moment, &left_ms);
-		checkpoint(db, &left_ms);
+		checkpoint(db, SQLITE_CHECKPOINT_TRUNCATE, &left_ms);
 		connection_wait_as_usual(db);
 	} else {
 		sqlite3_exec(db->sqlite, "PRAGMA journal_mode = DELETE", NULL, NULL, NULL);
