@@ -11,8 +11,6 @@
 #include <string.h>
 
 #include "daemon/common/clock.h"
-#include "daemon/common/random.h"
-#include "daemon/common/seal.h"
 #include "daemon/indicators/internal.h"
 #include "proto/wire/array.h"
 #include "proto/wire/deriving.h"
@@ -21,9 +19,7 @@
 #include "store/derived/named.h"
 #include "store/private/own_counters.h"
 
-/* A row is a nonce, from which its key is derived, and the ciphertext. The padding hides how many
- * kinds of households a small block has. */
-#define NONCE_SIZE 16
+/* The padding of a row hides how many kinds of households a small block has. */
 #define PADDING 768
 #define ROW_MAX ((size_t)1 << 29)
 #define KEY_OF_SUMS 'h'
@@ -55,8 +51,9 @@ struct counting {
 	unsigned compared; /* blocks of in_store */
 	bool has_expired;  /* a changed block includes an outdated row of recipients */
 	struct kept_sums *difference;
-	int sign; /* with which add_sealed() adds */
-	bool is_unreadable, has_lost_forgotten;
+	int sign;        /* with which add_sealed() adds */
+	bool is_derived; /* The table that add_sealed() reads can be computed again. */
+	bool is_unreadable;
 };
 
 static int no_memory(struct fault *f)
@@ -86,40 +83,29 @@ struct figures_rules own_counters_rules(struct indicators *self, struct recipien
 
 static int seal(struct indicators *self, struct buffer *plain, struct buffer *out, struct fault *f)
 {
-	static const uint8_t zeros[NONCE_SIZE + LOCK_BYTES];
-	uint8_t key[HMAC_SIZE];
 	while (plain->used % PADDING && !plain->failed)
 		write_u8(plain, 0);
-	write_bytes(out, zeros, sizeof zeros);
-	write_bytes(out, plain->data, plain->used);
-	if (plain->failed || out->failed)
+	if (plain->failed)
 		return no_memory(f);
-	if (random_salt(out->data, NONCE_SIZE, f) < 0)
-		return -1;
-	keys_hash(self->keys, KEY_OF_SUMS, out->data, key);
-	lock_make(key, (struct span){ plain->data, plain->used }, out->data + NONCE_SIZE);
-	secret_wipe(key, sizeof key);
-	return 0;
+	return keys_encrypt(self->keys, KEY_OF_SUMS, (struct span){ plain->data, plain->used }, out,
+			    f);
 }
 
+/* A total of forgotten recipients whose key is lost is skipped, which leaves a lower bound. */
 static int add_sealed(void *ctx, struct span sealed, struct fault *f)
 {
 	struct counting *c = ctx;
-	uint8_t key[HMAC_SIZE], *plain = malloc(sealed.size + 1);
+	uint8_t *plain = malloc(sealed.size + 1);
+	int rc = 0;
 	if (!plain)
 		return no_memory(f);
-	c->is_unreadable = sealed.size <= NONCE_SIZE + LOCK_BYTES;
-	if (!c->is_unreadable) {
-		const struct span locked = { sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE };
-		keys_hash(c->indicators->keys, KEY_OF_SUMS, sealed.data, key);
-		c->is_unreadable = lock_open(key, locked, plain) < 0;
-		secret_wipe(key, sizeof key);
+	if (hash_key_decrypt(keys_hash_key(c->indicators->keys), KEY_OF_SUMS, sealed, plain)) {
+		const struct span sums = { plain, sealed.size - HASH_KEY_OVERHEAD };
+		rc = kept_sums_read(c->difference, sums, c->sign, f);
+	} else if (c->is_derived) {
+		c->is_unreadable = true;
+		rc = fault_set(f, FAULT_BUSY, "cannot read the counters of the indicators");
 	}
-	const struct span sums = { plain, sealed.size - NONCE_SIZE - LOCK_BYTES };
-	const int rc = c->is_unreadable ? fault_set(f, FAULT_BUSY,
-						    "cannot read the counters of "
-						    "the indicators")
-					: kept_sums_read(c->difference, sums, c->sign, f);
 	free(plain);
 	return rc;
 }
@@ -128,6 +114,7 @@ static int add_saved(struct counting *c, enum counter_table table, int64_t first
 		     int sign, struct fault *f)
 {
 	c->sign = sign;
+	c->is_derived = table != COUNTER_FORGOTTEN;
 	return counter_sums_select(c->db, table, first, last, add_sealed, c, f);
 }
 
@@ -235,8 +222,6 @@ static void counting_end(struct counting *c)
 	struct fault ignored; /* then the next attempt fails in the same way */
 	if (c->is_unreadable)
 		counters_delete_all(c->db, &ignored);
-	if (c->has_lost_forgotten)
-		counter_forgotten_delete_all(c->db, &ignored);
 	txn_abort(c->txn);
 	kept_sums_destroy(c->difference);
 	free(c->in_store.at);
@@ -365,7 +350,8 @@ int own_counters_retain(struct indicators *self, struct txn *t, struct position 
 static int write_nonce(void *out, struct span sealed, struct fault *f)
 {
 	(void)f;
-	write_bytes(out, sealed.data, sealed.size < NONCE_SIZE ? sealed.size : NONCE_SIZE);
+	write_bytes(out, sealed.data,
+		    sealed.size < HASH_KEY_INPUT_SIZE ? sealed.size : HASH_KEY_INPUT_SIZE);
 	return 0;
 }
 
@@ -381,13 +367,6 @@ int own_counters_write_version(struct indicators *self, int first_month, int las
 
 /* --- answering --- */
 
-static int add_forgotten(struct counting *c, int from_month, int to_month, struct fault *f)
-{
-	const int rc = add_saved(c, COUNTER_FORGOTTEN, from_month, to_month, 1, f);
-	c->has_lost_forgotten = c->is_unreadable;
-	return rc;
-}
-
 /* Adds the saved months, and what has changed since. */
 static int sum_up(struct counting *c, int from_month, int to_month, struct fault *f)
 {
@@ -396,7 +375,7 @@ static int sum_up(struct counting *c, int from_month, int to_month, struct fault
 		return -1;
 	int rc = add_saved(c, COUNTER_MONTHS, from_month, to_month, 1, f);
 	if (rc == 0)
-		rc = add_forgotten(c, from_month, to_month, f);
+		rc = add_saved(c, COUNTER_FORGOTTEN, from_month, to_month, 1, f);
 	for (unsigned i = 0; rc == 0 && i < c->changed.count; i++)
 		rc = recount(c, &c->changed.at[i], &sums, f);
 	buffer_clear(&sums);

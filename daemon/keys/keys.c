@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "daemon/common/random.h"
 #include "proto/event/erases.h"
 #include "proto/event/words.h"
 #include "proto/members/standalone.h"
@@ -75,32 +76,6 @@ static void close_signers(struct keys *self)
 	signer_destroy(self->cosigner);
 }
 
-static int create_hash_key(const struct keys *self, const char *path, uint8_t key[32],
-			   struct fault *f)
-{
-	static const char use[] = "tracd key for hashes v1";
-	uint8_t seed[KEY_SEED_SIZE];
-	if (keys_read(self, "sign.key", seed, f) < 0)
-		return -1;
-	secret_hmac(seed, use, sizeof use - 1, key);
-	secret_wipe(seed, sizeof seed);
-	return keyfile_create(path, key, f);
-}
-
-static int open_hash_key(struct keys *self, struct fault *f)
-{
-	char path[PATH_MAX];
-	uint8_t key[32];
-	key_path(self, "hash.key", path);
-	const int rc = access(path, F_OK) == 0 ? keyfile_read(path, key, f)
-					       : create_hash_key(self, path, key, f);
-	if (rc == 0)
-		self->hash_key = hmac_key_create(key);
-	secret_wipe(key, sizeof key);
-	return rc == 0 && !self->hash_key ? fault_set(f, FAULT_FULL, "not enough memory for keys")
-					  : rc;
-}
-
 struct keys *keys_open(const struct settings *settings, struct fault *f)
 {
 	struct keys *self = calloc(1, sizeof *self);
@@ -109,7 +84,9 @@ struct keys *keys_open(const struct settings *settings, struct fault *f)
 		return NULL;
 	}
 	self->settings = settings;
-	if (open_signers(self, f) == 0 && open_hash_key(self, f) == 0)
+	if (open_signers(self, f) == 0)
+		self->hash_key = hash_key_open(settings->home, true, f);
+	if (self->hash_key)
 		return self;
 	keys_close(self);
 	return NULL;
@@ -182,9 +159,24 @@ bool keys_are_rotating(const struct keys *self)
 
 void keys_hash(const struct keys *self, char use, const uint8_t in[16], uint8_t out[HMAC_SIZE])
 {
-	uint8_t text[17] = { (uint8_t)use };
-	memcpy(text + 1, in, 16);
-	hmac_compute(self->hash_key, text, sizeof text, out);
+	hash_key_compute(self->hash_key, use, in, out);
+}
+
+int keys_encrypt(const struct keys *self, char use, struct span plain, struct buffer *out,
+		 struct fault *f)
+{
+	uint8_t *sealed = buffer_grow(out, plain.size + HASH_KEY_OVERHEAD);
+	if (!sealed)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	if (random_salt(sealed, HASH_KEY_INPUT_SIZE, f) < 0)
+		return -1;
+	hash_key_encrypt(self->hash_key, use, plain, sealed);
+	return 0;
+}
+
+const struct hmac_key *keys_hash_key(const struct keys *self)
+{
+	return self->hash_key;
 }
 
 void keys_hide_id(const struct keys *self, uint8_t id[EVENT_ID_SIZE])

@@ -1,9 +1,7 @@
 /*
  * The node's secret keys, from the directory keys/.
  *
- * It owns three signers and the hash key. The hash key makes identifiers and aliases that others
- * cannot guess. It is derived from the first signing key, so that sealed keys of any age restore
- * it.
+ * It owns three signers and the hash key (store/files/hash_key.h).
  *
  * Invariants:
  * - The hash key never changes. With another one, a list that is imported again would be recorded
@@ -20,6 +18,7 @@
 #include "proto/note/hmac.h"
 #include "proto/note/keys.h"
 #include "proto/tree/tree.h"
+#include "store/files/hash_key.h"
 #include "store/home/settings.h"
 
 struct keys;
@@ -54,10 +53,12 @@ bool keys_are_rotating(const struct keys *self);
 #define COMMITMENT_HALF 16
 #define HASH_KEY_MARK 16
 
-/* Hashes 16 bytes for one purpose, so that no purpose reveals the results of another: 'a'
- * aliases, 'b' receipts of tokens, 'c' commitments, 'f' files, 'h' household sums, 'i' ids, 'k'
- * search keys, 'l' links, 'm' and 's' monthly reports, 'r' recipients, 'x' removals. */
+const struct hmac_key *keys_hash_key(const struct keys *self);
+/* Hashes 16 bytes for one of the purposes that hash_key_compute() lists. */
 void keys_hash(const struct keys *self, char use, const uint8_t in[16], uint8_t out[HMAC_SIZE]);
+/* Appends an encrypted row, for hash_key_decrypt(). Only the event loop may call it. */
+int keys_encrypt(const struct keys *self, char use, struct span plain, struct buffer *out,
+		 struct fault *f);
 /* Replaces an id that is a plain hash with a keyed one. Its first 6 bytes, the time, remain. */
 void keys_hide_id(const struct keys *self, uint8_t id[EVENT_ID_SIZE]);
 /* Computes the alias of a private text. Case, accents and punctuation do not affect it. */

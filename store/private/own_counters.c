@@ -68,11 +68,6 @@ int counter_forgotten_put(struct private_db *db, int month, struct span sealed, 
 		   SQL_ARGS(sql_int(month), sql_blob(sealed.data, sealed.size)), f);
 }
 
-int counter_forgotten_delete_all(struct private_db *db, struct fault *f)
-{
-	return run(db, "DELETE FROM facts WHERE " IS_FORGOTTEN, NULL, f);
-}
-
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f)
 {
 	return run(db, "UPDATE counter_blocks SET stamp = 0 WHERE block = ? AND stamp <> 0",
