@@ -182,6 +182,8 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 	if (!v->serves)
 		client_begin_operation();
 	const int rc = client_end_operation(v->run(c, &a, f), f);
+	if (rc < 0)
+		home_blame_settings(c->home, f);
 	if (!c->json && !given(&a, "csv"))
 		zone_print_name(c->out);
 	pager_end();

@@ -5,7 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/home.h"
 #include "cli/output/json.h"
+#include "store/private/db.h"
 
 /* Bytes of a text in a body. */
 #define MEMBER_TEXT_MAX 255
@@ -226,20 +228,24 @@ int api_reject(struct api_call *call, int status, const char *field, const char 
 	return -1;
 }
 
-static int fault_status(enum fault_code code)
+static int fault_status(const struct fault *f)
 {
 	static const int status[FAULT_COUNT] = {
 		[FAULT_ABSENT] = 404,      [FAULT_USAGE] = 400, [FAULT_INPUT] = 422,
 		[FAULT_LIMIT] = 422,       [FAULT_BUSY] = 503,  [FAULT_UNPROVED] = 503,
-		[FAULT_UNAVAILABLE] = 503, [FAULT_FULL] = 507,
+		[FAULT_UNAVAILABLE] = 503, [FAULT_IO] = 503,    [FAULT_CONFIG] = 503,
+		[FAULT_FULL] = 507,
 	};
-	return status[code] ? status[code] : 500;
+	/* Damage lasts until somebody repairs it. */
+	return status[f->code] && !private_is_damage(f) ? status[f->code] : 500;
 }
 
-int api_reject_fault(struct api_call *call, const struct fault *f)
+int api_reject_fault(struct api_call *call, const struct fault *why)
 {
 	char field[128] = "";
-	const int status = fault_status(f->code);
+	struct fault cause = *why, *f = &cause;
+	home_blame_settings(call->context->home, f);
+	const int status = fault_status(f);
 	if (status < 500) {
 		fault_field(f, field, sizeof field);
 		return api_reject(call, status, field, "%s", f->text);

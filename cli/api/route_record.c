@@ -10,6 +10,7 @@
 #include "cli/actions/recording.h"
 #include "cli/api/objects.h"
 #include "cli/api/route.h"
+#include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lines.h"
@@ -64,8 +65,9 @@ static int reject_events(struct request *r, int status)
 }
 
 /* Whether the event is at fault, rather than the node. */
-static bool is_invalid(const struct fault *f)
+static bool is_invalid(const struct request *r, struct fault *f)
 {
+	home_blame_settings(r->call->context->home, f);
 	return f->code == FAULT_INPUT || f->code == FAULT_USAGE || f->code == FAULT_ABSENT
 	       || f->code == FAULT_LIMIT;
 }
@@ -88,7 +90,7 @@ static int read_events(struct request *r, struct fault *f)
 		if (fields_from_json(event, (const char *)text.data, text.size, f) == 0
 		    && recording_validate(r->recording.batch.commune, event, f) == 0)
 			continue;
-		if (!is_invalid(f))
+		if (!is_invalid(r, f))
 			return -1;
 		add_error(r, r->count - 1, f);
 	}
@@ -127,7 +129,7 @@ static int record_events(struct request *r, struct fault *f)
 	if (rc == 0)
 		return 0;
 	fault_unprefix(f, "event %u of %u");
-	if (!is_invalid(f))
+	if (!is_invalid(r, f))
 		return api_reject_fault(r->call, f);
 	add_error(r, (unsigned)b->acknowledged, f);
 	return reject_events(r, fault_is(f, event_id_reused) ? 409 : 422);

@@ -341,6 +341,18 @@ void home_commune(const char *home, char out[COMMUNE_SIZE + 1])
 	snprintf(out, COMMUNE_SIZE + 1, "%s", read ? m.commune : "");
 }
 
+bool home_blame_settings(const char *home, struct fault *f)
+{
+	char field[sizeof "commune"];
+	struct member m;
+	struct fault why;
+	if (f->code != FAULT_INPUT || !fault_field(f, field, sizeof field) ||
+	    strcmp(field, "commune") != 0 || home_member_read(home, &m, &why) == 0)
+		return false;
+	*f = why;
+	return true;
+}
+
 void home_member(const char *folder, char out[MEMBER_NAME_MAX + 1])
 {
 	struct member m;

@@ -88,6 +88,9 @@ void home_member(const char *folder, char out[MEMBER_NAME_MAX + 1]);
 bool home_export(const char *home, const char *name, char out[PATH_MAX]);
 /* The commune of the node; "" if the settings name none or cannot be read. */
 void home_commune(const char *home, char out[COMMUNE_SIZE + 1]);
+/* While the settings are unreadable, a valid event is refused because it gets no commune. Replaces
+ * such an error with its cause, and returns true if it did. */
+bool home_blame_settings(const char *home, struct fault *f);
 
 /*
  * The number of hubs that must vouch for a log, for verification without a tracd:

@@ -8,6 +8,7 @@
 #include "cli/device/attach.h"
 #include "cli/device/event_sentence.h"
 #include "cli/device/known.h"
+#include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -89,7 +90,11 @@ static int settle_problems(struct context *c, const struct arguments *a, struct 
 		return fault_set(f, FAULT_IO, "no memory");
 	problems_find(t, problems);
 	int rc = 0;
-	if (problems->count) {
+	for (unsigned i = 0; rc == 0 && i < problems->count; i++) {
+		*f = problems->at[i].why;
+		rc = home_blame_settings(c->home, f) ? -1 : 0;
+	}
+	if (rc == 0 && problems->count) {
 		const bool may_ask = problems->missing == problems->count && !c->json && !c->quiet
 				     && act_kind_named(t->kind->name) && person_is_there(c->out);
 		rc = may_ask ? typed_event_open_form(t, f) : 0;

@@ -13,7 +13,8 @@
 
 struct private_db {
 	sqlite3 *sqlite;
-	char path[PATH_MAX]; /* "" for a database in memory */
+	char path[PATH_MAX];     /* "" for a database in memory */
+	char original[PATH_MAX]; /* The file for which this copy stands in, or "". */
 	unsigned users;
 	unsigned depth;  /* of nested transactions */
 	int64_t changes; /* SQLite's count of changed rows when the transaction began */

@@ -64,6 +64,11 @@ static void tell_daemon(const struct private_db *db)
 	vfs_create_file(marker, 0660, db->path);
 }
 
+static bool is_on_read_only_disk(const struct private_db *db)
+{
+	return access(db->path, W_OK) < 0 && errno == EROFS;
+}
+
 int connection_fault(struct private_db *db, int status, struct fault *f)
 {
 	const int kind = status & 0xff, why = db->sqlite ? sqlite3_system_errno(db->sqlite) : 0;
@@ -85,6 +90,8 @@ int connection_fault(struct private_db *db, int status, struct fault *f)
 			"%.300s cannot be written: the disk is full. Free some space, then "
 			"try again",
 			db->path);
+	if ((is_system && why == EROFS) || (kind == SQLITE_READONLY && is_on_read_only_disk(db)))
+		return fault_set(f, FAULT_IO, "%.300s: %s", db->path, strerror(EROFS));
 	if (kind == SQLITE_NOMEM)
 		return fault_set(f, FAULT_FULL, "not enough memory");
 	if (kind == SQLITE_READONLY || (is_system && why == EACCES))
@@ -286,7 +293,9 @@ static struct private_db *open_existing(const char *path, int wait_ms, struct fa
 	if (resolve_path(path, real, f) < 0)
 		return NULL;
 	struct private_db *db = connections;
-	while (db && (db->process != getpid() || strcmp(db->path, real)))
+	while (db
+	       && (db->process != getpid()
+		   || (strcmp(db->path, real) && strcmp(db->original, real))))
 		db = db->next;
 	if (db) {
 		db->users++;
