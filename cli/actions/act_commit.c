@@ -108,6 +108,8 @@ static int stage_row(struct act_commit *c, struct private_db *db, struct fault *
 static int stage(void *ctx, struct fault *f)
 {
 	struct act_commit *c = ctx;
+	if (batch_check_space(c->batch, f) < 0)
+		return -1;
 	struct private_db *db = private_open(c->batch->client.home, PRIVATE_WRITE, f);
 	int rc = db ? private_begin(db, f) : -1;
 	if (rc == 0)

@@ -13,6 +13,7 @@
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
 #include "proto/wire/unpack.h"
+#include "store/files/room.h"
 #include "store/private/db.h"
 
 /* A standalone workshop may have joined under another name. A file that it imports again must still
@@ -91,6 +92,11 @@ void batch_close(struct batch *b)
 	event_set_clear(&b->events);
 	json_decref(b->warnings);
 	b->warnings = NULL;
+}
+
+int batch_check_space(const struct batch *b, struct fault *f)
+{
+	return b->is_dry_run ? 0 : room_require(b->client.home, ROOM_RESERVE, f);
 }
 
 struct span batch_event(const struct batch *b, unsigned position)
@@ -381,6 +387,8 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	if (!hides && !names_somebody)
 		return 0;
 	b->bytes.used = batch_end(b);
+	if (names_somebody && b->count == 0 && batch_check_space(b, f) < 0)
+		return -1;
 	own.coder = b->is_dry_run ? NULL : &coder;
 	return fields_event(l, &own, &b->bytes, b->id[b->count], f);
 }

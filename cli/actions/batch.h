@@ -97,6 +97,9 @@ int batch_open(struct batch *b, const char *home, struct fault *f);
  * callers who keep the events and may send them again later. */
 int batch_try(struct batch *b, const char *home, struct fault *f);
 void batch_close(struct batch *b);
+/* Fails if tracd would refuse events for lack of space. Call it before storing private data for an
+ * event, because there might be no space to delete that data again. */
+int batch_check_space(const struct batch *b, struct fault *f);
 /*
  * Builds an event with fields_event() and adds it; sends the batch when it is full. line: input
  * line for errors, or 0. When a list turns out to mix cents and euros, its events from the first

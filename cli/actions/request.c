@@ -189,7 +189,7 @@ static int send_request(struct recording *r, const struct request *request,
 	const char *home = r->batch.client.home;
 	struct fields event = { 0 };
 	struct fault ignored; /* the caller reports the first failure */
-	if (store_texts(home, request, false, f) < 0)
+	if (batch_check_space(&r->batch, f) < 0 || store_texts(home, request, false, f) < 0)
 		return -1;
 	int rc = make_event(request, fields, &event, f);
 	if (rc == 0 && (rc = recording_add(r, &event, request->first.event, 0, f)) == 0)

@@ -15,7 +15,6 @@
 #include "cli/backup/backup_dated.h"
 #include "cli/backup/manifest.h"
 #include "cli/backup/send.h"
-#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/node/drives.h"
 #include "cli/output/clock.h"
@@ -28,6 +27,7 @@
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/home/settings.h"
+#include "store/private/stand_in.h"
 #include "store/upkeep/backup.h"
 
 /* The settings and the authority's key: not secret, and needed for a new home. */
@@ -45,6 +45,7 @@ struct saving {
 	struct made made;
 	struct progress progress;
 	struct backup backup;
+	struct replay_copy journal;
 	struct beside beside;
 	struct sending sending;        /* to another machine */
 	bool is_dated;                 /* --keep, --keep-days; else it is the named folder itself */
@@ -93,20 +94,33 @@ static void on_progress(void *ctx, uint64_t entries)
 	progress_update(ctx, 0, 0, entries);
 }
 
+/* Every command first asks tracd to commit its journal. Records remain if tracd is stopped, or
+ * cannot write. */
+static int read_journal(struct saving *k, const char *store, struct fault *f)
+{
+	struct store *s = store_backup_open(store, f);
+	if (!s)
+		return -1;
+	replay_copy_read(&k->journal, s, k->c->home);
+	k->backup.journal = &k->journal;
+	store_close(s);
+	return 0;
+}
+
 /* The store is written last, so a folder that has it can be restored. */
 static int fill_folder(struct saving *k, struct fault *f)
 {
 	char store[PATH_MAX];
-	if (made_path(k->c->home, "store", store, f) < 0
-	    || client_commit_journal(k->c->home, f) < 0)
+	store_guard(lang_text);
+	if (made_path(k->c->home, "store", store, f) < 0 || read_journal(k, store, f) < 0)
 		return -1;
 	for (size_t i = 0; i < sizeof text_file / sizeof *text_file; i++) {
 		if (copy_text(k, text_file[i], f) < 0)
 			return -1;
 	}
-	if (manifest_begin(&k->made, k->folder, f) < 0 || beside_save(&k->beside, f) < 0)
+	if (manifest_begin(&k->made, k->folder, f) < 0 ||
+	    beside_save(&k->beside, &k->journal, f) < 0)
 		return -1;
-	store_guard(lang_text);
 	progress_start(&k->progress, _("verifying"), !k->c->quiet && !k->c->json);
 	int rc = store_backup(&k->backup, store, k->file, f);
 	progress_end(&k->progress);
@@ -176,11 +190,12 @@ static int save(struct saving *k, const char *named, struct fault *f)
 						   "another directory for the backup",
 				 named);
 	int lock = made_folder(&k->made, named, f) < 0 ? -1 : made_lock(named, f);
-	int rc = lock < 0 ? -1 : save_locked(k, named, f);
-	if (rc < 0)
+	struct private_db *stand_in = lock < 0 ? NULL : stand_in_open(k->c->home, named);
+	const bool is_saved = lock >= 0 && save_locked(k, named, f) == 0;
+	const int rc = is_saved ? finish(k, named, f) : -1;
+	stand_in_close(stand_in);
+	if (!is_saved)
 		made_undo(&k->made);
-	else
-		rc = finish(k, named, f);
 	if (lock >= 0)
 		close(lock);
 	return rc;
@@ -464,6 +479,7 @@ static int back_up(struct context *c, const struct arguments *a, const char *fol
 		rc = -1;
 	}
 	send_end(&k.sending);
+	replay_copy_clear(&k.journal);
 	json_decref(k.removed);
 	json_decref(k.told);
 	json_decref(k.beside.left_out);

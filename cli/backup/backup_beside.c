@@ -143,9 +143,16 @@ static void leave_out_file(void *ctx, const char *path)
 	leave_out(ctx, &f);
 }
 
-int beside_save(struct beside *b, struct fault *f)
+int beside_save(struct beside *b, const struct replay_copy *journal, struct fault *f)
 {
-	if (save_keys(b, f) < 0 || private_save(b->home, b->folder, b->made, &b->counts, f) < 0)
+	const struct span rows = { journal->rows.data, journal->rows.used };
+	struct fault lack = journal->lack;
+	if (lack.code) {
+		fault_prefix(&lack, "the backup may lack the last events");
+		leave_out(b, &lack);
+	}
+	if (save_keys(b, f) < 0 ||
+	    private_save(b->home, rows, b->folder, b->made, &b->counts, f) < 0)
 		return -1;
 	return archive_save(b->home, b->folder, b->made, leave_out_file, b, f);
 }

@@ -12,6 +12,7 @@
 #include "cli/backup/backup_private.h"
 #include "cli/home/sealed_keys.h"
 #include "cli/verb.h"
+#include "store/upkeep/replay.h"
 
 struct beside {
 	const char *home, *folder;       /* the home of the node, and its backup */
@@ -30,7 +31,7 @@ struct beside {
 };
 
 /* Saves everything but the attachments. */
-int beside_save(struct beside *b, struct fault *f);
+int beside_save(struct beside *b, const struct replay_copy *journal, struct fault *f);
 /* Saves the attachments. Called after the store is saved, so that a disk too small for the
  * attachments still gets the store. */
 void beside_save_attachments(struct beside *b);

@@ -16,6 +16,7 @@
 #include "store/home/saved.h"
 #include "store/private/copies.h"
 #include "store/private/facts.h"
+#include "store/private/journal_rows.h"
 #include "store/private/migrate.h"
 #include "store/upkeep/backup.h"
 
@@ -93,7 +94,17 @@ static int write_snapshot(struct private_db *db, const char *path, struct made *
 	return private_snapshot(db, to, f);
 }
 
-int private_save(const char *home, const char *folder, struct made *made,
+static int add_rows(const char *path, struct span rows, struct fault *f)
+{
+	if (rows.size == 0)
+		return 0;
+	struct private_db *copy = private_open_file(path, f);
+	const int rc = copy ? journal_rows_keep(copy, rows, f) : -1;
+	private_close(copy);
+	return rc;
+}
+
+int private_save(const char *home, struct span rows, const char *folder, struct made *made,
 		 struct private_counts *out, struct fault *f)
 {
 	char path[PATH_MAX], to[PATH_MAX];
@@ -105,7 +116,9 @@ int private_save(const char *home, const char *folder, struct made *made,
 		rc = contents_count(db, out, f);
 		unlink(path); /* empty: the caller has checked that it may be replaced */
 	} else if (rc == 0) {
-		rc = write_snapshot(db, path, made, to, f) < 0 ? -1 : verify_file(to, out, f);
+		rc = write_snapshot(db, path, made, to, f) < 0 || add_rows(to, rows, f) < 0
+			     ? -1
+			     : verify_file(to, out, f);
 	}
 	private_close(db);
 	return rc;

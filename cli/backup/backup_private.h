@@ -13,9 +13,10 @@
 /* Whether a file of that name in a backup is private data in the format of an older version. */
 bool private_is_old_file(const char *name);
 
-/* Writes a snapshot of the home's database to the folder of a backup, and verifies it. A home that
- * tracd has yet to migrate has no database: its files are in the archive (backup_archive.h). */
-int private_save(const char *home, const char *folder, struct made *made,
+/* Writes a snapshot of the home's database, with those rows of the journal, to the folder of a
+ * backup, and verifies it. A home that tracd has yet to migrate has no database: its files are in
+ * the archive (backup_archive.h). */
+int private_save(const char *home, struct span rows, const char *folder, struct made *made,
 		 struct private_counts *out, struct fault *f);
 /* Removes the files of an older version from a backup that has been replaced. */
 void private_remove_old_files(const char *folder);

@@ -26,6 +26,7 @@
 #include "store/db/place.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
+#include "store/private/key_check.h"
 #include "store/upkeep/backup.h"
 
 #define TEXT_FILE_MAX 65536
@@ -256,6 +257,17 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 	return 0;
 }
 
+/* The restored data is intact, and the right key can still be added, so this is only a warning. */
+static bool warn_of_key(const struct context *c)
+{
+	char text[FAULT_TEXT_MAX];
+	struct fault why;
+	if (key_check_verify_home(c->home, &why) == 0 || why.code != FAULT_UNPROVED)
+		return false;
+	fprintf(c->err, _("warning: %s\n"), safe_sentence(lang_fault(&why, text)));
+	return true;
+}
+
 int restore_finish(const struct context *c, bool is_complete, struct fault *f)
 {
 	const int started = service_set_up(c, is_complete ? START_IN_TERMINAL : START_NEVER, f);
@@ -284,7 +296,7 @@ int restore_backup(struct context *c, const struct backup_search *found, const c
 		saved_note_damage(c->home, false);
 		note_sealed_keys(&k);
 		rc = backup_print(c, &k, &b, f) < 0 ? -1
-			: restore_finish(c, json_array_size(k.others) == 0, f);
+			: restore_finish(c, !warn_of_key(c) && json_array_size(k.others) == 0, f);
 	} else {
 		made_undo(&k.made);
 	}
@@ -380,6 +392,8 @@ int restore_private(struct context *c, const char *folder, struct fault *f)
 		rc = made_keep(&k.made, f) < 0 ? -1 : print_replaced(c, &k, aside, f);
 	else
 		made_undo(&k.made);
+	if (rc == 0)
+		warn_of_key(c);
 	if (lock >= 0)
 		close(lock);
 	search_clear(&found);

@@ -18,11 +18,13 @@
 #include "store/files/folder.h"
 #include "store/home/saved.h"
 #include "store/private/copies.h"
+#include "store/private/key_check.h"
 #include "store/private/salvage.h"
 #include "store/upkeep/check.h"
 #include "store/upkeep/check_keys.h"
 #include "store/upkeep/lost_recipients.h"
 #include "store/upkeep/repair.h"
+#include "store/upkeep/replay.h"
 
 /* Maximum number of messages printed; all are counted. */
 #define TOLD_MAX 100
@@ -132,6 +134,26 @@ static int check_private(struct checking *k, struct store *s, struct check_repor
 	return 1;
 }
 
+/* Counts a lost journal and a wrong hash key as differences. Returns their number. */
+static unsigned check_beside(struct checking *k, struct store *s, struct fault *last)
+{
+	const char *home = k->told.c->home;
+	unsigned count = 0;
+	struct fault why;
+	if (replay_check(s, home, &why) < 0) {
+		store_told_sentence(&k->told, &why);
+		fault_set(last, FAULT_UNPROVED, "the journal of new events is missing or unreadable. "
+			  "Stop tracd and run trac store repair");
+		count++;
+	}
+	if (key_check_verify_home(home, &why) < 0 && why.code == FAULT_UNPROVED) {
+		store_told_sentence(&k->told, &why);
+		*last = why;
+		count++;
+	}
+	return count;
+}
+
 static int check_check(struct context *c, struct store *s, const char *path, struct fault *f)
 {
 	struct checking k = { .keys = NULL };
@@ -146,8 +168,10 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 	if (rc == 0 || f->code == FAULT_IO)
 		saved_note_damage(c->home, rc < 0 || r.bad > 0);
 	const int private_damage = rc == 0 ? check_private(&k, s, &r, f) : -1;
+	const unsigned beside = private_damage < 0 ? 0 : check_beside(&k, s, f);
+	r.bad += beside;
 	rc = private_damage < 0 ? -1 : print_report(&k, &r, store_lost(s), f);
-	if (rc == 0 && private_damage && r.bad == 1) {
+	if (rc == 0 && r.bad && r.bad == private_damage + beside) {
 		f->code = FAULT_UNPROVED;
 		rc = -1;
 	}
@@ -165,7 +189,11 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 /* A damaged database may keep tracd from starting, so these commands run without the journal. */
 static void warn_of_journal(const struct context *c)
 {
-	if (client_commit_journal(c->home, &(struct fault){ 0 }) < 0)
+	struct buffer file;
+	struct fault ignored; /* replay_check() reports an unreadable journal */
+	const bool is_readable = journal_load(c->home, &file, &ignored) > 0;
+	buffer_clear(&file);
+	if (is_readable && client_commit_journal(c->home, &ignored) < 0)
 		fprintf(c->err, "%s\n", _("The last events are only in the journal, and are not "
 			"checked. tracd moves them into the database when it runs and can write."));
 }
@@ -246,6 +274,73 @@ static bool may_shrink(void *ctx, const struct repair *r)
 	return person_confirm(stderr, question, &refused) == 0;
 }
 
+/* Keeps tracd from starting. Returns a descriptor for the caller to close, or -1. */
+static int lock_store(const char *store, struct fault *f)
+{
+	const int folder = open(store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (folder < 0)
+		return folder_fault(f, store, "cannot be opened");
+	const int lock = writer_lock(folder, store, f);
+	close(folder);
+	return lock;
+}
+
+/* Runs a function on the data directory while tracd is kept out. */
+static int run_locked(const char *home, const char *store,
+		      int (*run)(const char *home, struct fault *f), struct fault *f)
+{
+	const int lock = lock_store(store, f);
+	if (lock < 0)
+		return -1;
+	const int rc = run(home, f);
+	close(lock);
+	return rc;
+}
+
+/* Replaces a missing or unreadable journal, or without `confirmed` only reports it. Returns 1 if
+ * there was such a journal. */
+static int repair_journal(struct store_told *k, const char *store, bool confirmed, struct fault *f)
+{
+	struct fault said;
+	struct store *s = store_open(store, STORE_READ_ONLY, f);
+	if (!s)
+		return -1;
+	const bool is_good = replay_check(s, k->c->home, &said) == 0;
+	store_close(s);
+	if (is_good)
+		return 0;
+	store_told_sentence(k, &said);
+	if (!confirmed)
+		return 1;
+	if (run_locked(k->c->home, store, journal_salvage, f) < 0)
+		return -1;
+	fault_set(&said, FAULT_IO, "a new journal has the records that were readable, and any old file "
+		  "is kept as %sN. Start tracd, check the last actions, and record the missing ones "
+		  "again", JOURNAL_DAMAGED);
+	store_told_sentence(k, &said);
+	return 1;
+}
+
+/* Reports a wrong hash key, or accepts it if the user has declared the right one lost. Returns 1 if
+ * the key was wrong. */
+static int repair_key(struct store_told *k, const struct arguments *a, const char *store,
+		      struct fault *f)
+{
+	struct fault said;
+	if (key_check_verify_home(k->c->home, &said) == 0 || said.code != FAULT_UNPROVED)
+		return 0;
+	if (!given(a, "lost-hash-key")) {
+		*f = said;
+		return -1;
+	}
+	if (given(a, "yes") && run_locked(k->c->home, store, key_check_accept_home, f) < 0)
+		return -1;
+	fault_set(&said, FAULT_IO, "with the present hash.key, earlier recipients stay unreadable, and "
+		  "a list that you import again is recorded twice. Nothing is deleted");
+	store_told_sentence(k, &said);
+	return 1;
+}
+
 /* Repairs the private database, or without `confirmed` only reports damage. Returns 1 if it was
  * damaged. */
 static int repair_private(struct store_told *k, const char *store, bool confirmed, struct fault *f)
@@ -264,11 +359,7 @@ static int repair_private(struct store_told *k, const char *store, bool confirme
 		store_told_sentence(k, &said);
 		return 1;
 	}
-	const int folder = open(store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (folder < 0)
-		return folder_fault(f, store, "cannot be opened");
-	const int lock = writer_lock(folder, store, f);
-	close(folder);
+	const int lock = lock_store(store, f);
 	if (lock < 0)
 		return -1;
 	const int rc = salvage_home(home, &s, f);
@@ -285,6 +376,17 @@ static int repair_private(struct store_told *k, const char *store, bool confirme
 			  "damaged file is kept in %s/%s", (unsigned long long)s.rows, home, COPIES_DAMAGED);
 	store_told_sentence(k, &said);
 	return 1;
+}
+
+/* Repairs what lies beside the main database. Returns the number of problems, or -1. */
+static int repair_beside(struct store_told *k, const struct arguments *a, const struct repair *r,
+			 struct fault *f)
+{
+	const bool is_store_usable = !r->bad || r->confirmed;
+	const int journal = is_store_usable ? repair_journal(k, r->store, r->confirmed, f) : 0;
+	const int private = journal < 0 ? -1 : repair_private(k, r->store, r->confirmed, f);
+	const int key = private < 0 ? -1 : repair_key(k, a, r->store, f);
+	return key < 0 ? -1 : journal + private + key;
 }
 
 static int print_json(struct store_told *k, const struct repair *r, struct fault *f)
@@ -352,12 +454,12 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 	const bool is_store_bad = r.bad > 0;
 	if (rc == 0 && is_store_bad)
 		saved_note_damage(c->home, !r.confirmed);
-	const int private_damage = rc == 0 ? repair_private(&k, path, r.confirmed, f) : -1;
-	rc = private_damage < 0 ? -1 : 0;
-	r.bad += private_damage > 0;
+	const int beside = rc == 0 ? repair_beside(&k, a, &r, f) : -1;
+	rc = beside < 0 ? -1 : 0;
+	r.bad += beside > 0 ? beside : 0;
 	if (rc == 0 && c->json)
 		rc = print_json(&k, &r, f);
-	else if (rc == 0 && !c->quiet && (is_store_bad || !private_damage))
+	else if (rc == 0 && !c->quiet && (is_store_bad || !beside))
 		print_text(&k, &r);
 	if (rc == 0 && r.bad && !r.confirmed)
 		rc = fault_set(f, FAULT_UNPROVED, "%s: nothing has been changed yet. To repair the "
@@ -369,6 +471,8 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 
 static const struct option_row repair_option[] = {
 	{ "yes", 'y', NULL, false, N_("make the repair (default: only show what would be done)") },
+	{ "lost-hash-key", 0, NULL, false, N_("accept the present keys/hash.key, because the one "
+					      "that encrypted the recipients is lost") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -92,13 +92,28 @@ static void report_space(struct ledger *self, const struct room_facts *r)
 		alert_clear(self->runtime, TOPIC_ROOM);
 }
 
+int disk_require_space(struct ledger *self, uint64_t bytes, struct fault *f)
+{
+	const int rc = room_require(self->settings->home, bytes, f);
+	if (rc < 0 && !self->refused_bytes)
+		alert_raise(self->runtime, TOPIC_FULL, f);
+	else if (rc < 0)
+		alert_warn(self->runtime, TOPIC_FULL, f); /* This only updates its text. */
+	else if (self->refused_bytes)
+		alert_clear(self->runtime, TOPIC_FULL);
+	self->refused_bytes = rc < 0 ? bytes : 0;
+	return rc;
+}
+
 void disk_check_space(struct ledger *self)
 {
 	struct room_facts r;
+	struct fault f;
 	if (!read_facts(self, &r))
 		return;
 	runtime_set_disk_low(self->runtime, room_is_low(&r));
 	report_space(self, &r);
+	disk_require_space(self, self->refused_bytes ? self->refused_bytes : ROOM_RESERVE, &f);
 }
 
 /*
@@ -136,7 +151,7 @@ static int copy(struct ledger *self, const char *path, struct fault *f)
 	notify_systemd("WATCHDOG_USEC=" COPY_US "\nEXTEND_TIMEOUT_USEC=" COPY_US);
 	int rc = store_copy(self->store, fd, &compact, f);
 	if (rc == 0)
-		rc = store_finish_copy(self->store, fresh, f);
+		rc = store_finish_copy(self->store, fresh, NULL, NULL, f);
 	if (rc == 0 && (fsync(fd) < 0 || rename(fresh, path) < 0))
 		rc = fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
 	close(fd);

@@ -25,7 +25,8 @@ struct ledger {
 	struct derive *derive;
 	struct worker *worker;
 	struct watermarks *watermarks;
-	bool rescued; /* The store has lost its file, and a copy was saved. */
+	uint64_t refused_bytes; /* The space that the last refused events needed, or 0. */
+	bool rescued;           /* The store has lost its file, and a copy was saved. */
 	struct {
 		const struct batch_source *calls;
 		void *ctx;
@@ -63,6 +64,12 @@ struct watermarks {
 };
 extern const char *const watermark_name[WATERMARKS];
 
+/* --- ledger.c --- */
+
+/* Returns the number of a log and sets its size, or returns 0 on failure. Only the creation of a
+ * missing log writes, because any write must commit the tail, which fails on a full disk. */
+uint32_t ledger_open_log(struct ledger *self, const char *origin, uint64_t *size, struct fault *f);
+
 /* --- writer.c --- */
 
 int writer_create(struct ledger *self, struct fault *f);
@@ -70,15 +77,17 @@ void writer_destroy(struct ledger *self);
 
 /* --- journal.c --- */
 
-/* Replays the journal into the store, if there is one. */
+/* Replays the journal, if there is one. */
 int journaling_create(struct ledger *self, struct fault *f);
 int journaling_prepare(struct ledger *self, struct fault *f);
 /* Removes the journal if nothing is left in it. */
 void journaling_destroy(struct ledger *self);
+/* Fails if the store cannot be written. Writes the journal again if its file has disappeared. */
+int journaling_check_file(struct ledger *self, struct fault *f);
 bool journaling_is_due(const struct ledger *self);
 /* These two surround the commit of the store, whose result is `rc`. The second returns the log
  * that has grown since the last commit, or 0. */
-void journaling_save_rows(struct ledger *self);
+int journaling_begin(struct ledger *self, struct fault *f);
 uint32_t journaling_finish(struct ledger *self, int *rc, struct fault *f);
 
 /* --- index.c --- */
@@ -109,7 +118,10 @@ void derive_release_snapshot(struct ledger *self);
 
 /* --- disk.c --- */
 
-/* Checks the free space and updates the alert. */
+/* Fails if less than that is free. An alert lasts until there is that much, or a later call
+ * succeeds. */
+int disk_require_space(struct ledger *self, uint64_t bytes, struct fault *f);
+/* Checks the free space and updates the alerts. */
 void disk_check_space(struct ledger *self);
 /* Looks whether the file is still in its place, and rescues it if not. Call it now and then, and
  * before the store is closed. */

@@ -2,8 +2,8 @@
  * Makes new entries durable in the journal, and adds them to the tail of the store. The late commit
  * (writer.c) saves their rows, commits the store, and then erases the journal.
  *
- * The store notes the last record that it has. A replay therefore never repeats entries that were
- * moved or cut since, even if their record could not be erased.
+ * At the start, the records that the databases lack (store/upkeep/replay.h) return to the tail in
+ * the same way. tracd therefore starts, and finds their events, also if it cannot commit them.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -15,8 +15,9 @@
 #include "store/db/identity.h"
 #include "store/db/tail.h"
 #include "store/files/folder.h"
-#include "store/home/journal.h"
+#include "store/files/room.h"
 #include "store/upkeep/aside.h"
+#include "store/upkeep/replay.h"
 
 #define LATE_MS 200
 #define RETRY_MS 1000
@@ -25,37 +26,52 @@
 #define LATE_BYTES_MAX (JOURNAL_BYTES * 3 / 4)
 #define FOREIGN_PATH JOURNAL_PATH ".foreign"
 
+/* Estimates of the space that the late commit needs: for an entry with its hashes and index keys,
+ * and for a row with its search keys in the WAL and in the main file. */
+#define SPACE_PER_ENTRY 256
+#define SPACE_PER_ENTRY_BYTE 2
+#define SPACE_PER_ROW_BYTE 16
+
 struct journaling {
 	struct journal file;
 	bool is_ready;     /* The file is allocated, and the store has the format that says so. */
-	uint64_t sequence; /* This is that of the last record. Each journal starts at random. */
+	uint64_t sequence; /* This is that of the last record. A new store starts at random. */
 	struct job late;
 	uint32_t log;     /* The observers have not heard of new entries in this log, or it is 0. */
 	unsigned entries; /* This counts them. */
+	uint64_t entry_bytes;
 	struct buffer rows; /* These are the rows of all records that are not erased. */
 	size_t rows_end;    /* The last record with rows ends here. */
 	bool has_saved_rows;
-	struct fault failure; /* This is why the last late commit failed. */
+	bool retries_rows;       /* Saving them has failed, for another reason than a lock. */
+	struct fault failure;    /* This is why the last late commit failed. */
+	struct fault unreadable; /* This is why the file could not be replayed. */
 };
 
 /* --- replay --- */
 
 struct replay {
 	struct ledger *ledger;
-	struct txn *txn;
-	bool has_mark;
-	uint64_t mark;
 	unsigned long long entries;
 	bool has_damage, has_moved;
 };
 
-/* Without its mark, as after a restore, the store may still have the entries. */
-static bool is_stored(const struct replay *p, uint32_t log, const struct journal_record *r)
+static int replay_entries(struct replay *p, const struct journal_record *r, struct fault *f)
 {
-	struct span there;
-	return (p->has_mark && p->mark - r->sequence <= UINT32_MAX)
-	       || (r->count > 0 && log_entry(p->txn, log, r->first, &there)
-		   && span_equal(there, r->entry[0]));
+	struct ledger *self = p->ledger;
+	uint64_t size;
+	const uint32_t log = ledger_open_log(self, r->origin, &size, f);
+	if (!log)
+		return -1;
+	struct tail_group *g = log_make_tail_group(log, size, r->entry, r->count);
+	if (!g)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	g->sequence = self->journal->sequence;
+	store_add_to_tail(self->store, g);
+	self->journal->log = log;
+	p->has_moved |= size != r->first;
+	p->entries += r->count;
+	return 0;
 }
 
 static int replay_record(void *replay, const struct journal_record *r, bool follows_damage,
@@ -63,28 +79,34 @@ static int replay_record(void *replay, const struct journal_record *r, bool foll
 {
 	struct replay *p = replay;
 	struct journaling *j = p->ledger->journal;
-	j->sequence = r->sequence;
+	struct txn *t = txn_begin(p->ledger->store, false, f);
+	if (!t)
+		return -1;
+	const enum replay_need need = replay_find_need(t, r);
+	if (txn_commit(t, f) < 0)
+		return -1;
+	if (need == REPLAY_NOTHING)
+		return 0;
+
+	if (!replay_is_covered(j->sequence, r->sequence))
+		j->sequence = r->sequence;
 	write_bytes(&j->rows, r->rows.data, r->rows.size);
 	if (j->rows.failed)
 		return fault_set(f, FAULT_FULL, "not enough memory");
-	if (is_stored(p, log_find(p->txn, r->origin), r))
+	if (need != REPLAY_ALL)
 		return 0;
-
-	const uint32_t log = log_open(p->txn, r->origin);
 	p->has_damage |= follows_damage;
-	p->has_moved |= log_size(p->txn, log) != r->first;
-	p->entries += r->count;
-	log_append(p->txn, log, r->entry, r->count, NULL);
-	identity_note_journal(p->txn, r->sequence);
-	return 0;
+	return replay_entries(p, r, f);
 }
 
 static void report_replay(const struct replay *p)
 {
+	const struct journal *file = &p->ledger->journal->file;
 	struct fault f;
-	if (p->entries == 0)
-		return;
-	log_line(LOG_NOTE, "%llu events were recovered from the journal", p->entries);
+	if (file->dirty > file->end)
+		log_line(LOG_NOTE, "the last record of the journal is incomplete, and is ignored");
+	if (p->entries > 0)
+		log_line(LOG_NOTE, "%llu events were recovered from the journal", p->entries);
 	if (p->has_damage)
 		fault_set(&f, FAULT_IO,
 			  "the journal of new events was damaged, so some events from the "
@@ -120,27 +142,61 @@ static int set_foreign_aside(struct ledger *self, struct fault *f)
 	return 0;
 }
 
-static int replay(struct ledger *self, struct fault *f)
+/* A full disk must not prevent the start. The late commit then tries again. */
+static int commit_replayed(struct ledger *self, struct fault *f)
 {
-	struct journaling *j = self->journal;
-	struct replay p = { .ledger = self, .txn = txn_begin(self->store, true, f) };
-	if (!p.txn)
-		return -1;
-	p.has_mark = identity_read_journal(p.txn, &p.mark);
-	const int is_foreign = journal_read(&j->file, replay_record, &p, f);
-	if (is_foreign < 0) {
-		txn_abort(p.txn);
-		return -1;
-	}
-	if (txn_commit(p.txn, f) < 0)
+	if (!store_has_tail(self->store))
+		return 0;
+	struct txn *t = txn_begin(self->store, true, f);
+	if (t && txn_commit(t, f) == 0)
+		self->journal->log = 0;
+	else if (f->code != FAULT_FULL)
 		return fault_prefix(
 			f, "cannot recover the last events from the journal, which keeps them");
-	/* Later records may have been erased, and their numbers must not be used again. */
-	if (p.has_mark && p.mark - j->sequence <= UINT32_MAX)
-		j->sequence = p.mark;
+	return 0;
+}
+
+static int replay(struct ledger *self, struct span file, struct fault *f)
+{
+	struct journaling *j = self->journal;
+	struct replay p = { .ledger = self };
+	const int is_foreign = journal_scan(&j->file, file, replay_record, &p, f);
+	if (is_foreign)
+		return is_foreign < 0 ? -1 : set_foreign_aside(self, f);
 	j->rows_end = j->rows.used ? j->file.end : 0;
 	report_replay(&p);
-	return is_foreign ? set_foreign_aside(self, f) : 0;
+	return commit_replayed(self, f);
+}
+
+/* The file may become readable again, so it is left alone, and nothing is recorded meanwhile. */
+static void refuse_unreadable(struct ledger *self, const struct fault *why)
+{
+	struct journaling *j = self->journal;
+	journal_close(&j->file);
+	j->unreadable = *why;
+	fault_prefix(&j->unreadable,
+		     "nothing is recorded, and the last events may be missing. Stop tracd, run "
+		     "trac store repair, and start tracd again. The cause");
+	alert_raise(self->runtime, TOPIC_DAMAGE, &j->unreadable);
+}
+
+static int recover(struct ledger *self, struct fault *f)
+{
+	struct buffer file;
+	struct fault why;
+	int rc = replay_load(self->store, self->settings->home, &file, &why);
+	if (rc < 0 && why.code == FAULT_ABSENT) {
+		alert_incident(self->runtime, &why);
+		rc = 0;
+	}
+	if (rc < 0 || journal_open(&self->journal->file, self->settings->home, &why) < 0) {
+		refuse_unreadable(self, &why);
+		rc = 0;
+	} else {
+		rc = replay(self, (struct span){ file.data, file.used }, f);
+	}
+	buffer_clear(&file);
+	return rc;
 }
 
 /* --- opening and closing --- */
@@ -157,12 +213,18 @@ int journaling_create(struct ledger *self, struct fault *f)
 		return fault_set(f, FAULT_FULL, "not enough memory");
 	job_init(&j->late, self->runtime, "commit the journal", on_late, self);
 	buffer_init(&j->rows, SIZE_MAX / 2);
-	memcpy(j->file.store, store_uuid(self->store), JOURNAL_ID_SIZE);
-	memcpy(j->file.key, store_salt(self->store), JOURNAL_ID_SIZE);
-	const int exists = journal_open(&j->file, self->settings->home, f);
-	if (exists < 0 || random_fill(&j->sequence, sizeof j->sequence, f) < 0)
+	j->file = replay_journal_of(self->store);
+
+	/* Numbers are never used twice, although the records that had them are erased. */
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
 		return -1;
-	return exists ? replay(self, f) : 0;
+	const bool has_mark = identity_read_journal(t, &j->sequence)
+			      || identity_read_saved(t, &j->sequence);
+	txn_abort(t);
+	if (!has_mark && random_fill(&j->sequence, sizeof j->sequence, f) < 0)
+		return -1;
+	return recover(self, f);
 }
 
 /* Older versions would ignore the journal, so the store gets a format that they refuse. */
@@ -172,6 +234,10 @@ int journaling_prepare(struct ledger *self, struct fault *f)
 	uint64_t mark;
 	if (j->is_ready)
 		return 0;
+	if (j->unreadable.code) {
+		*f = j->unreadable;
+		return -1;
+	}
 	ledger_settle(self);
 	struct txn *t = journal_allocate(&j->file, self->settings->home, f) < 0
 				? NULL
@@ -202,7 +268,7 @@ void journaling_destroy(struct ledger *self)
 	struct journaling *j = self->journal;
 	if (!j)
 		return;
-	if (self->writer && !journaling_is_due(self)) {
+	if (self->writer && !journaling_is_due(self) && !j->unreadable.code) {
 		writer_destroy(self);
 		remove_journal(self);
 	}
@@ -215,10 +281,43 @@ void journaling_destroy(struct ledger *self)
 
 /* --- appending --- */
 
+int journaling_check_file(struct ledger *self, struct fault *f)
+{
+	struct journaling *j = self->journal;
+	if (store_check_writable(self->store, f) < 0)
+		return -1;
+	const int rc = j->is_ready ? journal_reinstate(&j->file, self->settings->home, f) : 0;
+	if (rc > 0)
+		alert_incident_text(self->runtime,
+				    FAULT_WORDS(
+					    "the journal of new events was deleted or changed "
+					    "while tracd was running, and was created again. No "
+					    "event is lost. Find the program that did this"));
+	return rc < 0 ? -1 : 0;
+}
+
+/* Fails unless the late commit would fit, with that many more entries and bytes. */
+static int check_space(struct ledger *self, unsigned entries, uint64_t entry_bytes,
+		       size_t row_bytes, struct fault *f)
+{
+	const struct journaling *j = self->journal;
+	const uint64_t needed = ROOM_RESERVE + (j->is_ready ? 0 : JOURNAL_BYTES)
+				+ SPACE_PER_ENTRY * (uint64_t)(j->entries + entries)
+				+ SPACE_PER_ENTRY_BYTE * (j->entry_bytes + entry_bytes)
+				+ SPACE_PER_ROW_BYTE * (j->rows.used + row_bytes);
+	return disk_require_space(self, needed, f);
+}
+
+void ledger_explain_full(struct ledger *self, struct fault *f)
+{
+	if (f->code == FAULT_FULL && check_space(self, 0, 0, 0, f) < 0)
+		disk_check_space(self);
+}
+
 int ledger_prepare_append(struct ledger *self, struct fault *f)
 {
 	struct journaling *j = self->journal;
-	if (j->failure.code)
+	if (j->failure.code || j->retries_rows)
 		ledger_commit(self);
 	if (j->failure.code) {
 		*f = j->failure;
@@ -242,8 +341,8 @@ static int write_record(struct ledger *self, const struct ledger_batch *b,
 	write_bytes(&j->rows, b->rows.data, b->rows.size);
 	const int rc = j->rows.failed
 			       ? fault_set(f, FAULT_FULL, "not enough memory to record events")
-		       : store_check_writable(self->store, f) < 0 ? -1
-								  : journal_append(&j->file, &r, f);
+		       : journaling_check_file(self, f) < 0 ? -1
+							    : journal_append(&j->file, &r, f);
 	if (rc < 0) {
 		j->rows.used = before;
 		j->rows.failed = false;
@@ -259,6 +358,13 @@ int ledger_append(struct ledger *self, const struct ledger_batch *b, struct faul
 	uint64_t *size = self->own.holding_log ? &self->own.holding_size : &self->own.size;
 	const uint32_t log = self->own.holding_log ? self->own.holding_log : self->own.number;
 	const uint64_t first = *size;
+	uint64_t bytes = 0;
+	for (unsigned i = 0; i < b->count; i++)
+		bytes += b->entry[i].size;
+	if (check_space(self, b->count, bytes, b->rows.size, f) < 0) {
+		disk_check_space(self);
+		return -1;
+	}
 	struct tail_group *g = log_make_tail_group(log, first, b->entry, b->count);
 	if (!g)
 		return fault_set(f, FAULT_FULL, "not enough memory to record events");
@@ -272,6 +378,7 @@ int ledger_append(struct ledger *self, const struct ledger_batch *b, struct faul
 	j->sequence++;
 	j->log = log;
 	j->entries += b->count;
+	j->entry_bytes += bytes;
 	*size += b->count;
 
 	/* The clients continue while the index is updated. Their next requests are read later. */
@@ -298,7 +405,7 @@ bool journaling_is_due(const struct ledger *self)
 }
 
 /* A locked or damaged private database must not stop the store, so its failure is only reported. */
-void journaling_save_rows(struct ledger *self)
+static void save_rows(struct ledger *self)
 {
 	struct journaling *j = self->journal;
 	struct fault f;
@@ -307,10 +414,23 @@ void journaling_save_rows(struct ledger *self)
 		return;
 	j->has_saved_rows =
 		self->source.calls->save_rows(self->source.ctx, ledger_unsaved_rows(self), &f) == 0;
+	j->retries_rows = !j->has_saved_rows && f.code != FAULT_BUSY;
 	if (!j->has_saved_rows)
-		fault_prefix(&f, "the recipients of the last hand-overs are only in the journal. "
-				 "tracd will keep trying to save them");
+		fault_prefix(&f, "private data of the last events, such as their recipients, is "
+				 "only in the journal. tracd will keep trying to save it");
 	alert_update(self->runtime, TOPIC_JOURNAL, j->has_saved_rows ? NULL : &f);
+}
+
+int journaling_begin(struct ledger *self, struct fault *f)
+{
+	struct journaling *j = self->journal;
+	save_rows(self);
+	if (!j->has_saved_rows)
+		return 0;
+	struct txn *t = ledger_write(self, f);
+	if (t)
+		identity_note_saved(t, j->sequence);
+	return t ? 0 : -1;
 }
 
 uint32_t journaling_finish(struct ledger *self, int *rc, struct fault *f)
@@ -319,6 +439,7 @@ uint32_t journaling_finish(struct ledger *self, int *rc, struct fault *f)
 	const uint32_t log = *rc == 0 ? j->log : 0;
 	if (*rc == 0) {
 		j->log = j->entries = 0;
+		j->entry_bytes = 0;
 		*rc = journal_erase(&j->file, j->has_saved_rows ? 0 : j->rows_end, f);
 	}
 	if (*rc == 0 && j->has_saved_rows) {
@@ -346,9 +467,15 @@ int ledger_commit_entries(struct ledger *self, struct fault *f)
 
 int ledger_check_saved(const struct ledger *self, struct fault *f)
 {
-	if (!journaling_is_due(self))
+	if (!journaling_is_due(self) && !self->journal->unreadable.code)
 		return 0;
 	return fault_set(f, FAULT_BUSY,
 			 "tracd cannot move the last events from its journal into its "
 			 "databases. Run trac status for the reason");
+}
+
+int ledger_check_rows_saved(const struct ledger *self, struct fault *f)
+{
+	const struct journaling *j = self->journal;
+	return j->rows.used || j->unreadable.code ? ledger_check_saved(self, f) : 0;
 }

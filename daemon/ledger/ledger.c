@@ -134,6 +134,7 @@ static void check_disk(void *ledger)
 static void check_file(void *ledger)
 {
 	disk_check_store_file(ledger);
+	journaling_check_file(ledger, &(struct fault){ 0 }); /* The next event reports a failure. */
 }
 
 static int open_store(struct ledger *self, struct fault *f)
@@ -252,10 +253,25 @@ uint64_t ledger_cosignatures(const struct ledger *self)
 	return self->cosigned;
 }
 
-uint32_t ledger_open_member_log(struct ledger *self, struct txn *t)
+uint32_t ledger_open_log(struct ledger *self, const char *origin, uint64_t *size, struct fault *f)
 {
-	self->members = log_open(t, registry_verifier(self->registry)->name);
-	return self->members;
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
+		return 0;
+	uint32_t log = log_find(t, origin);
+	*size = log ? log_size(t, log) : 0;
+	if (txn_commit(t, f) < 0)
+		return 0;
+	if (log || !(t = txn_begin(self->store, true, f)))
+		return log;
+	log = log_open(t, origin);
+	return txn_commit(t, f) < 0 ? 0 : log;
+}
+
+int ledger_open_member_log(struct ledger *self, uint64_t *size, struct fault *f)
+{
+	self->members = ledger_open_log(self, registry_verifier(self->registry)->name, size, f);
+	return self->members ? 0 : -1;
 }
 
 void ledger_count_cosignature(struct ledger *self)
@@ -331,12 +347,13 @@ int ledger_adopt_log(struct ledger *self, const char *origin, struct fault *f)
 		if (keys_reload(self->keys, own->origin, NULL, f) < 0)
 			return -1;
 	}
-	struct txn *t = txn_begin(self->store, true, f);
-	if (!t)
+	uint64_t size;
+	const uint32_t log = ledger_open_log(self, own->origin, &size, f);
+	if (!log)
 		return -1;
-	own->number = log_open(t, own->origin);
-	own->size = log_size(t, own->number);
-	return txn_commit(t, f);
+	own->number = log;
+	own->size = size;
+	return 0;
 }
 
 void ledger_read_sizes(struct ledger *self, struct txn *t)

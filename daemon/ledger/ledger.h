@@ -48,8 +48,8 @@ struct index *ledger_index(const struct ledger *self);
 struct figures *ledger_figures(const struct ledger *self);
 /* Returns the local number of the member log. */
 uint32_t ledger_member_log(const struct ledger *self);
-/* Creates the member log in that write transaction if it is missing, and returns its number. */
-uint32_t ledger_open_member_log(struct ledger *self, struct txn *t);
+/* Creates the member log if it is missing, and sets its size. */
+int ledger_open_member_log(struct ledger *self, uint64_t *size, struct fault *f);
 
 /* --- this node's log --- */
 
@@ -138,15 +138,20 @@ struct ledger_batch {
 /* Call this before a batch is collected. It fails while the last commit cannot be repeated, as on a
  * full disk. It may commit. */
 int ledger_prepare_append(struct ledger *self, struct fault *f);
-/* Appends a batch to this node's log, or to the holding log, with a single flush. */
+/* Appends a batch to this node's log, or to the holding log, with a single flush. It fails if the
+ * disk has no space for the late commit. */
 int ledger_append(struct ledger *self, const struct ledger_batch *b, struct fault *f);
+/* If an event was refused because the disk is full, says how much space to free, and raises the
+ * alert. Any other error is left as it is. */
+void ledger_explain_full(struct ledger *self, struct fault *f);
 /* Returns the rows of all batches that are still in the journal. */
 struct span ledger_unsaved_rows(const struct ledger *self);
 /* Commits if the store lacks entries of the journal. Nothing may be signed after a failure. */
 int ledger_commit_entries(struct ledger *self, struct fault *f);
-/* Fails unless the journal is empty, as it normally is after ledger_settle(). A replay could undo a
- * deletion, so nothing may be deleted after a failure. */
+/* Fails unless the journal is empty, as it normally is after ledger_settle(). */
 int ledger_check_saved(const struct ledger *self, struct fault *f);
+/* Fails if the journal may have rows. A replay could then undo a deletion of private data. */
+int ledger_check_rows_saved(const struct ledger *self, struct fault *f);
 
 /* Each commit first calls these two. */
 struct batch_source {

@@ -599,5 +599,8 @@ int watermark_check_standalone(struct ledger *self, struct fault *f)
 			  (unsigned long long)(last->size - held));
 		alert_incident(self->runtime, f);
 	}
-	return watermark_renew(self, f);
+	/* A full disk must not prevent the start. The next signature writes the mark first. */
+	if (watermark_renew(self, f) == 0 || (f->code == FAULT_FULL && !self->own.awaits_restore))
+		return 0;
+	return -1;
 }

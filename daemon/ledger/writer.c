@@ -170,9 +170,7 @@ static int commit_with_journal(struct ledger *self, bool *is_committed, struct f
 {
 	static const struct log_id holding; /* The core does not know the holding log. */
 	const bool is_due = journaling_is_due(self);
-	if (is_due)
-		journaling_save_rows(self);
-	int rc = commit_open(self, f);
+	int rc = is_due && journaling_begin(self, f) < 0 ? -1 : commit_open(self, f);
 	*is_committed = rc == 0;
 	const uint32_t log = is_due ? journaling_finish(self, &rc, f) : 0;
 	if (log)

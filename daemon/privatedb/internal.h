@@ -8,7 +8,17 @@
 #include "proto/note/secret.h"
 #include "store/derived/index.h"
 #include "store/private/db.h"
-#include "store/private/recipients.h"
+#include "store/private/journal_rows.h"
+
+/* The size of the largest encrypted row. */
+#define SEALED_MAX (HASH_KEY_INPUT_SIZE + ENTRY_SIZE_MAX)
+
+/* The new event that is being prepared. */
+struct staging {
+	const uint8_t *id; /* NULL between events. */
+	size_t start;      /* The offset of its first staged row. */
+	enum { STAGING_UNCHANGED, STAGING_TRANSACTION, STAGING_SAVEPOINT } has_begun;
+};
 
 struct privatedb {
 	struct runtime *runtime;
@@ -26,7 +36,9 @@ struct privatedb {
 	struct hash kept;               /* The last extracted event borrows it. */
 	struct buffer staged; /* These are the rows of the events that wait for the journal. */
 	int64_t since_ms;     /* This caches FACT_HOUSEHOLDS_SINCE, or is 0. */
-	struct fault unsaved; /* This is why recipients_save() has last failed. */
+	struct fault unsaved; /* This is why privatedb_save_rows() has last failed. */
+	bool must_redo; /* The database may lack other changes of the journal than recipients. */
+	struct staging event;
 };
 
 /* --- privatedb.c --- */
@@ -35,9 +47,27 @@ struct privatedb {
 bool connection_may_have_text(struct privatedb *self, const char *key);
 /* Notes that no recipient of a committed event is lost. Call it before deleting one on purpose. */
 void connection_confirm_recipients(struct privatedb *self);
+/* Keeps the changes of the event if `rc` is not negative, and otherwise rolls them back. */
+int connection_end_event(struct privatedb *self, int rc, struct fault *f);
+
+/* --- unsaved.c --- */
+
+/* These two stage a row for the new event. They do nothing between events. */
+void unsaved_stage(struct privatedb *self, uint16_t tag, struct span bytes);
+int unsaved_stage_text(struct privatedb *self, const char *key, const char *text, struct fault *f);
+/* Returns the encrypted recipient of a staged or journaled event, or an empty span. */
+struct span unsaved_find_recipient(const struct privatedb *self, const uint8_t id[EVENT_ID_SIZE]);
+/* Appends the recipients of the journal to a list of saved ones. They have no search keys yet, so
+ * each is a candidate, unless `id` selects one. */
+int unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
+			    struct recipient_list *out, struct fault *f);
+/* Applies the rows that a backup has taken from the journal. */
+int unsaved_apply_restored(struct privatedb *self, struct private_db *db, struct fault *f);
 
 /* --- recipients.c --- */
 
+/* Notes that households stay out of the log from now on. */
+int recipients_note_private(struct privatedb *self, struct fault *f);
 /* For struct migration: stores an encrypted row of an older version. */
 int recipients_import(void *privatedb, struct private_db *db, struct span sealed, struct fault *f);
 /* Computes the search keys of all rows, if a repair has dropped them. */
@@ -57,15 +87,16 @@ int search_keys_add(const struct privatedb *self, struct private_db *db, int64_t
 /* Adds the step of a new event, as it was typed, if it opens a request or names a known one. */
 int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f);
 bool requests_are_concerned(const Trac__Event *typed);
-/* Applies a new correction. */
+/* Applies a new correction to requests and reservations. */
 int requests_follow_correction(struct privatedb *self, const Trac__Event *correction,
 			       struct fault *f);
+/* Applies an event that corrects, undoes or returns the target, as the tag says. */
+int requests_apply_link(struct privatedb *self, uint16_t tag, const uint8_t target[EVENT_ID_SIZE],
+			const uint8_t event[EVENT_ID_SIZE], struct fault *f);
 /* Deletes the texts about the household of a request or of a hand-over. */
 int requests_forget_household(struct private_db *db, const Trac__Event *typed, struct fault *f);
 /* Deletes the name of a hand-over's recipient from the reservations of its device. If it
  * names nobody, deletes all their names. */
 int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f);
-/* Gives the name back if the correction undoes a hand-over. */
-int reservations_undo(struct privatedb *self, const Trac__Corrected *correction, struct fault *f);
 
 #endif

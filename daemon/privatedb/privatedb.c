@@ -22,6 +22,7 @@
 #include "store/log/checked.h"
 #include "store/log/emptied.h"
 #include "store/private/copies.h"
+#include "store/private/key_check.h"
 #include "store/private/migrate.h"
 #include "store/private/references.h"
 #include "store/private/texts.h"
@@ -132,15 +133,29 @@ static struct private_db *open_or_create(struct privatedb *self, struct fault *f
 	return db;
 }
 
+/* A damaged or full database must stay usable as far as it is, so only a wrong key is an error. */
+static int check_key(struct privatedb *self, struct private_db *db, struct fault *f)
+{
+	const struct hmac_key *key = keys_hash_key(self->keys);
+	const int rc = key_check_verify(db, key, f);
+	if (rc == 0)
+		key_check_store(db, key, f);
+	return rc < 0 && f->code == FAULT_UNPROVED ? -1 : 0;
+}
+
 static void try_open(struct privatedb *self)
 {
 	struct connection *p = self->connection;
-	struct private_db *db = open_or_create(self, &p->unopened);
-	if (db && migrate(self, db, &p->unopened) == 0
-	    && recipients_reindex(self, db, &p->unopened) == 0)
+	struct fault *f = &p->unopened;
+	struct private_db *db = open_or_create(self, f);
+	if (db && check_key(self, db, f) == 0 && migrate(self, db, f) == 0
+	    && recipients_reindex(self, db, f) == 0) {
 		p->texts.db = db;
-	else
-		private_close(db);
+		if (unsaved_apply_restored(self, db, f) == 0)
+			return;
+	}
+	p->texts.db = NULL;
+	private_close(db);
 }
 
 /* Needs the hash key and the store. Fails only if a newer version has written the database. */
@@ -194,11 +209,26 @@ struct private_db *privatedb_write(struct privatedb *self, struct fault *f)
 	struct connection *p = self->connection;
 	struct private_db *db = privatedb_read(self, f);
 	privatedb_release(self);
-	if (!db || (!p->is_writing && private_begin(db, f) < 0))
+	/* The first change of a new event begins a savepoint, unless it begins the transaction. */
+	const bool is_first = self->event.id && !self->event.has_begun;
+	if (!db || ((!p->is_writing || is_first) && private_begin(db, f) < 0))
 		return NULL;
+	if (is_first)
+		self->event.has_begun = p->is_writing ? STAGING_SAVEPOINT : STAGING_TRANSACTION;
 	p->is_writing = true;
 	p->knows_keys = false;
 	return db;
+}
+
+int connection_end_event(struct privatedb *self, int rc, struct fault *f)
+{
+	if (self->event.has_begun == STAGING_SAVEPOINT)
+		rc = private_end(self->texts->db, rc, f);
+	else if (self->event.has_begun == STAGING_TRANSACTION && rc < 0)
+		privatedb_commit(self, rc, f);
+	if (rc < 0)
+		self->since_ms = 0;
+	return rc;
 }
 
 int privatedb_commit(struct privatedb *self, int rc, struct fault *f)
@@ -347,7 +377,8 @@ static void connection_maintain(struct privatedb *self)
 	/* After a crash, the journal has the last rows. */
 	if (!p->has_checked_recipients)
 		ledger_settle(self->ledger);
-	if (!p->has_checked_recipients && !ledger_unsaved_rows(self->ledger).size)
+	if (!p->has_checked_recipients && !ledger_unsaved_rows(self->ledger).size
+	    && (!p->has_looked || !self->own->is_suspect))
 		check_recipients(self);
 	if (is_idle)
 		connection_confirm_recipients(self);
@@ -379,6 +410,17 @@ static void maintain(void *ctx)
 	connection_maintain(ctx);
 }
 
+/* After a return to an old copy, peers bring back hand-overs, but not their recipients. A restore
+ * reports that by itself. */
+static void on_committed(void *ctx, uint32_t log)
+{
+	struct privatedb *self = ctx;
+	if (log == self->own->number && self->own->is_suspect && !self->own->awaits_restore)
+		self->connection->has_checked_recipients = false;
+}
+
+static const struct ledger_observer observer = { .committed = on_committed };
+
 struct privatedb *privatedb_create(const struct privatedb_dependencies *d, struct fault *f)
 {
 	struct privatedb *self = malloc(sizeof *self);
@@ -391,6 +433,7 @@ struct privatedb *privatedb_create(const struct privatedb_dependencies *d, struc
 		.keys = d->keys,
 		.ledger = d->ledger,
 		.staged.max = SIZE_MAX / 2,
+		.must_redo = ledger_unsaved_rows(d->ledger).size > 0,
 		.replication = d->replication,
 		.settings = ledger_settings(d->ledger),
 		.store = ledger_store(d->ledger),
@@ -402,6 +445,7 @@ struct privatedb *privatedb_create(const struct privatedb_dependencies *d, struc
 		return NULL;
 	}
 	runtime_set_maintenance(self->runtime, MAINTAIN_PRIVATE_DATABASE, maintain, self);
+	ledger_observe(self->ledger, &observer, self);
 	rename_references(self);
 	return self;
 }

@@ -5,8 +5,8 @@
  * takes recipients and free text out of new events, and keeps them here under codes.
  *
  * Invariants:
- * - A text is committed before the event that relies on it. The row of a new recipient is in the
- *   journal with its event, and all readers find it there until the late commit saves it.
+ * - What a new event changes here is in the journal with that event, and is committed only after
+ *   it. All readers find a new recipient in the journal until the late commit saves it.
  * - No row is changed or deleted while the journal has rows, so a replay cannot bring one back.
  * - Recipients are encrypted, and nothing of them enters the store, whose copies travel.
  * - tracd also runs without this database, as on a full disk. It then raises an alert, and refuses
@@ -56,6 +56,18 @@ void privatedb_settle(struct privatedb *self);
 /* Lets many lookups share one lock, until the release or the next write. */
 void privatedb_hold(struct privatedb *self);
 void privatedb_release(struct privatedb *self);
+
+/* --- new events --- */
+
+/* These two surround the preparation of an event. If `rc` is negative, its changes are undone. */
+void privatedb_begin_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE]);
+int privatedb_end_event(struct privatedb *self, int rc, struct fault *f);
+/* Returns the rows of the prepared events, for ledger_append(). */
+struct span privatedb_staged_rows(const struct privatedb *self);
+/* Commits the changes of those events once the journal has them, or else rolls them back. */
+void privatedb_end_batch(struct privatedb *self, bool is_recorded);
+/* Stores rows from the journal, in a commit of their own. */
+int privatedb_save_rows(struct privatedb *self, struct span rows, struct fault *f);
 
 /* --- free text --- */
 
@@ -121,11 +133,6 @@ Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e);
 /* Stages the row of a new event, and removes its private part. Returns 1 if the event has changed,
  * and it is then valid until the next call. */
 int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f);
-/* The recorder passes the staged rows to ledger_append(), and then drops them. */
-struct span recipients_staged(const struct privatedb *self);
-void recipients_drop_staged(struct privatedb *self);
-/* Stores rows from the journal, in a commit of their own. */
-int recipients_save(struct privatedb *self, struct span rows, struct fault *f);
 /* Stores the row of an event in the log that still contains its household, and removes that. */
 int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f);
 int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,

@@ -10,7 +10,6 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
-#include "daemon/common/seal.h"
 #include "daemon/privatedb/internal.h"
 #include "proto/event/commune.h"
 #include "proto/event/id.h"
@@ -26,10 +25,8 @@
 #include "store/private/facts.h"
 #include "store/private/texts.h"
 
-/* An encrypted row is a nonce, from which its key is derived, and the ciphertext. */
-#define NONCE_SIZE 16
-#define SEALED_MAX (NONCE_SIZE + ENTRY_SIZE_MAX)
-#define BODY_MAX (ENTRY_SIZE_MAX - LOCK_BYTES)
+#define KEY_OF_RECIPIENTS 'r'
+#define BODY_MAX (SEALED_MAX - HASH_KEY_OVERHEAD)
 #define SALT_SIZE 16
 /* Texts of one event that can lose a name at once. */
 #define ALIASES_MAX 64
@@ -68,85 +65,15 @@ bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t 
 	return at->log != 0;
 }
 
-/* --- rows that are not saved yet --- */
-
-/* Such a row is the id of its event, its month and its encrypted bytes. */
-static bool next_unsaved(struct reader *r, struct recipient *row, struct span *sealed)
-{
-	const uint8_t *id = r->left ? read_bytes(r, EVENT_ID_SIZE) : NULL;
-	*row = (struct recipient){ .month = id ? read_u16(r) : 0 };
-	*sealed = read_span(r, SEALED_MAX);
-	if (id)
-		memcpy(row->id, id, EVENT_ID_SIZE);
-	return id && !r->failed;
-}
-
-/* Returns the encrypted bytes of the last row for that event, or an empty span. */
-static struct span find_unsaved(struct span rows, const uint8_t id[EVENT_ID_SIZE])
-{
-	struct span sealed, found = { NULL, 0 };
-	struct recipient row;
-	struct reader r;
-	reader_init(&r, rows.data, rows.size);
-	while (next_unsaved(&r, &row, &sealed)) {
-		if (!memcmp(row.id, id, EVENT_ID_SIZE))
-			found = sealed;
-	}
-	return found;
-}
-
-/* They have no search keys yet, so each is a candidate, unless `id` selects one. */
-static int list_unsaved(const struct privatedb *self, const uint8_t *id, struct recipient_list *out,
-			struct fault *f)
-{
-	const struct span rows = ledger_unsaved_rows(self->ledger);
-	struct recipient row;
-	struct span sealed;
-	struct reader r;
-	reader_init(&r, rows.data, rows.size);
-	while (next_unsaved(&r, &row, &sealed)) {
-		if (id && memcmp(row.id, id, EVENT_ID_SIZE) != 0)
-			continue;
-		if (!ARRAY_MORE(out->one, out->count, out->room))
-			return fault_set(f, FAULT_FULL, "not enough memory for recipients");
-		out->one[out->count++] = row;
-	}
-	return 0;
-}
-
-struct span recipients_staged(const struct privatedb *self)
-{
-	return (struct span){ self->staged.data, self->staged.used };
-}
-
-void recipients_drop_staged(struct privatedb *self)
-{
-	buffer_clear(&self->staged);
-}
-
-int recipients_save(struct privatedb *self, struct span rows, struct fault *f)
-{
-	struct private_db *db = privatedb_write(self, f);
-	struct recipient row;
-	struct span sealed;
-	struct reader r;
-	int rc = db ? 0 : -1;
-	reader_init(&r, rows.data, rows.size);
-	while (rc >= 0 && next_unsaved(&r, &row, &sealed))
-		rc = recipients_import(self, db, sealed, f);
-	rc = privatedb_commit(self, rc, f);
-	self->unsaved = rc < 0 ? *f : (struct fault){ 0 };
-	return rc < 0 ? -1 : 0;
-}
-
 /* --- search keys --- */
 
 int recipients_of_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
 			struct recipient_list *out, struct fault *f)
 {
 	struct private_db *db = privatedb_read(self, f);
-	return !db || recipient_list_by_id(db, id, out, f) < 0 ? -1
-							       : list_unsaved(self, id, out, f);
+	return !db || recipient_list_by_id(db, id, out, f) < 0
+		       ? -1
+		       : unsaved_list_recipients(self, id, out, f);
 }
 
 int recipients_of_device(struct privatedb *self, const char *value, struct recipient_list *out,
@@ -155,7 +82,7 @@ int recipients_of_device(struct privatedb *self, const char *value, struct recip
 	struct private_db *db = privatedb_read(self, f);
 	if (!db || recipient_list_by_key(db, search_key_of_device(self, value), out, f) < 0)
 		return -1;
-	return list_unsaved(self, NULL, out, f);
+	return unsaved_list_recipients(self, NULL, out, f);
 }
 
 int recipients_of_name(struct privatedb *self, const char *name, struct recipient_list *out,
@@ -166,7 +93,7 @@ int recipients_of_name(struct privatedb *self, const char *name, struct recipien
 	name_longest_word(name, word);
 	if (!db || recipient_list_by_word(db, search_key_of_word(self, word), out, f) < 0)
 		return -1;
-	return list_unsaved(self, NULL, out, f);
+	return unsaved_list_recipients(self, NULL, out, f);
 }
 
 static int put_row(const struct privatedb *self, struct private_db *db, Trac__Event e,
@@ -184,27 +111,19 @@ static int put_row(const struct privatedb *self, struct private_db *db, Trac__Ev
 static Trac__Recipient *unseal(const struct privatedb *self, struct span sealed)
 {
 	static uint8_t body[ENTRY_SIZE_MAX];
-	uint8_t key[HMAC_SIZE];
 	struct fault ignored;
-	if (sealed.size <= NONCE_SIZE + LOCK_BYTES || sealed.size > SEALED_MAX)
+	if (sealed.size > SEALED_MAX
+	    || !hash_key_decrypt(keys_hash_key(self->keys), KEY_OF_RECIPIENTS, sealed, body))
 		return NULL;
-	const struct span locked = { sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE };
-	keys_hash(self->keys, 'r', sealed.data, key);
-	const int rc = lock_open(key, locked, body);
-	secret_wipe(key, sizeof key);
-	return rc < 0 ? NULL
-		      : unpack(&trac__recipient__descriptor,
-			       (struct span){ body, locked.size - LOCK_BYTES }, UNPACK_KEEP_UNKNOWN,
-			       &ignored);
+	return unpack(&trac__recipient__descriptor,
+		      (struct span){ body, sealed.size - HASH_KEY_OVERHEAD }, UNPACK_KEEP_UNKNOWN,
+		      &ignored);
 }
 
 Trac__Recipient *recipients_open(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
 				 struct fault *f)
 {
-	struct span unsaved = find_unsaved(recipients_staged(self), id);
-	if (!unsaved.size)
-		unsaved = find_unsaved(ledger_unsaved_rows(self->ledger), id);
-	Trac__Recipient *row = unseal(self, unsaved);
+	Trac__Recipient *row = unseal(self, unsaved_find_recipient(self, id));
 	if (row)
 		return row;
 
@@ -250,14 +169,12 @@ Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e)
 
 /* --- writing --- */
 
-/* Encrypts the row of an event. The result is valid until the next call. */
+/* Appends the encrypted row of an event. */
 static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
-		    struct span *out, struct fault *f)
+		    struct buffer *out, struct fault *f)
 {
-	static uint8_t sealed[SEALED_MAX];
 	Trac__Recipient row = TRAC__RECIPIENT__INIT;
 	struct buffer event = { .max = ENTRY_SIZE_MAX }, body = { .max = BODY_MAX };
-	uint8_t key[HMAC_SIZE];
 	pack(typed, &event);
 	row.has_event = true;
 	row.event = (ProtobufCBinaryData){ event.used, event.data };
@@ -265,13 +182,8 @@ static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_le
 	pack(&row, &body);
 	const int rc = event.failed || body.failed
 			       ? fault_set(f, FAULT_FULL, "not enough memory for recipients")
-			       : random_salt(sealed, NONCE_SIZE, f);
-	if (rc == 0) {
-		keys_hash(self->keys, 'r', sealed, key);
-		lock_make(key, (struct span){ body.data, body.used }, sealed + NONCE_SIZE);
-		secret_wipe(key, sizeof key);
-	}
-	*out = (struct span){ sealed, NONCE_SIZE + body.used + LOCK_BYTES };
+			       : keys_encrypt(self->keys, KEY_OF_RECIPIENTS,
+					      (struct span){ body.data, body.used }, out, f);
 	buffer_clear(&event);
 	buffer_clear(&body);
 	return rc;
@@ -279,32 +191,32 @@ static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_le
 
 static int stage_row(struct privatedb *self, const Trac__Event *typed, struct fault *f)
 {
-	struct span sealed;
-	if (seal_row(self, typed, false, &sealed, f) < 0)
-		return -1;
-	write_bytes(&self->staged, typed->id.data, EVENT_ID_SIZE);
-	write_u16(&self->staged, (uint16_t)recipients_month(typed));
-	write_span(&self->staged, sealed);
-	return self->staged.failed ? fault_set(f, FAULT_FULL, "not enough memory for recipients")
-				   : 0;
+	struct buffer sealed = { .max = SEALED_MAX };
+	const int rc = seal_row(self, typed, false, &sealed, f);
+	if (rc == 0)
+		unsaved_stage(self, (uint16_t)recipients_month(typed),
+			      (struct span){ sealed.data, sealed.used });
+	buffer_clear(&sealed);
+	return rc;
 }
 
 /* Returns the database for a change to a row. A replay of the journal could undo such a change. */
 static struct private_db *begin_change(struct privatedb *self, struct fault *f)
 {
-	if (ledger_unsaved_rows(self->ledger).size && ledger_check_saved(self->ledger, f) < 0)
-		return NULL;
-	return privatedb_write(self, f);
+	return ledger_check_rows_saved(self->ledger, f) < 0 ? NULL : privatedb_write(self, f);
 }
 
 int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
 		       struct fault *f)
 {
 	struct private_db *db = begin_change(self, f);
-	struct span sealed;
-	if (!db || seal_row(self, typed, is_leaving, &sealed, f) < 0)
-		return -1;
-	return put_row(self, db, *typed, is_leaving, sealed, f);
+	struct buffer sealed = { .max = SEALED_MAX };
+	int rc = db ? seal_row(self, typed, is_leaving, &sealed, f) : -1;
+	if (rc == 0)
+		rc = put_row(self, db, *typed, is_leaving,
+			     (struct span){ sealed.data, sealed.used }, f);
+	buffer_clear(&sealed);
+	return rc;
 }
 
 int recipients_import(void *privatedb, struct private_db *db, struct span sealed, struct fault *f)
@@ -347,8 +259,7 @@ int recipients_reindex(struct privatedb *self, struct private_db *db, struct fau
 	return private_end(db, rc, f);
 }
 
-/* Notes that households stay out of the log from now on. */
-static int note_since(struct privatedb *self, struct fault *f)
+int recipients_note_private(struct privatedb *self, struct fault *f)
 {
 	if (self->since_ms)
 		return 0;
@@ -356,7 +267,10 @@ static int note_since(struct privatedb *self, struct fault *f)
 	int64_t since_ms;
 	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
 		return -1;
-	return since_ms ? 0 : fact_set_number(db, FACT_HOUSEHOLDS_SINCE, clock_wall_ms(), f);
+	if (since_ms)
+		return 0;
+	unsaved_stage(self, TAG_HOUSEHOLDS, (struct span){ 0 });
+	return fact_set_number(db, FACT_HOUSEHOLDS_SINCE, clock_wall_ms(), f);
 }
 
 enum row_state { ROW_NEW, ROW_STORED, ROW_LEAVING };
@@ -374,7 +288,7 @@ static int keep(struct privatedb *self, Trac__Event typed, enum row_state state,
 	    || (state == ROW_NEW ? stage_row(self, &typed, f)
 				 : recipients_replace(self, &typed, state == ROW_LEAVING, f))
 		       < 0
-	    || (what > STAYS_NAME && recipient_is_told(e) && note_since(self, f) < 0))
+	    || (what > STAYS_NAME && recipient_is_told(e) && recipients_note_private(self, f) < 0))
 		return -1;
 	if (what > STAYS_NAME) {
 		buffer_init(&audited, ENTRY_SIZE_MAX);
@@ -418,9 +332,7 @@ int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, st
 	const bool is_named = recipient_name(e) != NULL;
 	enum stays what = STAYS_NAME;
 	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
-		return requests_follow_correction(self, e, f) < 0
-			       ? -1
-			       : reservations_undo(self, e->corrected, f);
+		return requests_follow_correction(self, e, f);
 	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
 		return 0;
 	if (prepare_row(self, e, f) < 0)
@@ -506,7 +418,8 @@ static const char *alias_of(void *aliases, const char *text)
 int recipients_erase_name(struct privatedb *self, const char *name, struct fault *f)
 {
 	struct recipient_list list = { .count = 0 };
-	int rc = recipients_of_name(self, name, &list, f);
+	/* The journal may also have the name in a text. */
+	int rc = begin_change(self, f) ? recipients_of_name(self, name, &list, f) : -1;
 	for (unsigned i = 0; rc >= 0 && i < list.count; i++) {
 		struct aliases a = { .privatedb = self };
 		Trac__Event *e;

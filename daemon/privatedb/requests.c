@@ -62,32 +62,6 @@ int requests_follow(struct private_db *db, const Trac__Event *typed, struct faul
 				 step.state == REQUEST_WAITING ? NULL : event_device(typed), f);
 }
 
-int privatedb_reopen_request(struct privatedb *self, const Trac__Event *hand_over,
-			     const Trac__Event *error, struct fault *f)
-{
-	struct fault ignored; /* A return is recorded also if the private database is unreadable. */
-	struct private_db *db = privatedb_read(self, &ignored);
-	if (!db || hand_over->id.len != EVENT_ID_SIZE
-	    || requests_have_event(db, hand_over->id.data, &ignored) <= 0)
-		return 0;
-	db = privatedb_write(self, f);
-	return db ? requests_cancel_step(db, hand_over->id.data, error->id.data, f) : -1;
-}
-
-/* A correction does not need the private database, so it is recorded also if that is unreadable. */
-int requests_follow_correction(struct privatedb *self, const Trac__Event *correction,
-			       struct fault *f)
-{
-	const ProtobufCBinaryData *target = &correction->corrected->target;
-	struct fault ignored;
-	struct private_db *db = privatedb_read(self, &ignored);
-	if (!db || target->len != EVENT_ID_SIZE || correction->id.len != EVENT_ID_SIZE
-	    || requests_have_event(db, target->data, &ignored) <= 0)
-		return 0;
-	db = privatedb_write(self, f);
-	return db ? requests_correct(db, target->data, correction->id.data, f) : -1;
-}
-
 int requests_forget_household(struct private_db *db, const Trac__Event *typed, struct fault *f)
 {
 	char code[REQUEST_CODE_SIZE];
@@ -147,13 +121,13 @@ static void return_name(void *change, const struct ident *id)
 		c->rc = placements_return_name(c->db, id->value, c->recipient, c->fault);
 }
 
-/* A correction does not need the private database, so it is recorded also if that is unreadable. */
-int reservations_undo(struct privatedb *self, const Trac__Corrected *correction, struct fault *f)
+/* Gives the name back if the undone event is a hand-over. An unreadable row is skipped. */
+static int reservations_undo(struct privatedb *self, const uint8_t target[EVENT_ID_SIZE],
+			     struct fault *f)
 {
 	Trac__Event *typed = NULL;
 	struct fault ignored;
-	if (correction->target.len == EVENT_ID_SIZE && !correction->has_replacement)
-		recipients_read(self, correction->target.data, &typed, NULL, &ignored);
+	recipients_read(self, target, &typed, NULL, &ignored);
 	struct change c = { NULL, typed ? recipient_name(typed) : NULL, 0, f };
 	if (c.recipient && !(c.db = privatedb_write(self, f)))
 		c.rc = -1;
@@ -161,4 +135,49 @@ int reservations_undo(struct privatedb *self, const Trac__Corrected *correction,
 		event_idents(typed, return_name, &c);
 	unpack_free(typed);
 	return c.rc;
+}
+
+/* --- corrections and returns --- */
+
+/* These events do not need the private database, so they are recorded also if it is unreadable. */
+int requests_apply_link(struct privatedb *self, uint16_t tag, const uint8_t target[EVENT_ID_SIZE],
+			const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+{
+	struct fault ignored;
+	struct private_db *db = privatedb_read(self, &ignored);
+	if (db && requests_have_event(db, target, &ignored) > 0) {
+		if (!privatedb_write(self, f)
+		    || (tag == TAG_RETURN ? requests_cancel_step(db, target, event, f)
+					  : requests_correct(db, target, event, f))
+			       < 0)
+			return -1;
+	}
+	return tag == TAG_UNDO ? reservations_undo(self, target, f) : 0;
+}
+
+/* The target may have no step yet, if its own changes are still waiting to be redone. */
+static int follow_link(struct privatedb *self, uint16_t tag, ProtobufCBinaryData target,
+		       const Trac__Event *e, struct fault *f)
+{
+	if (target.len != EVENT_ID_SIZE || e->id.len != EVENT_ID_SIZE)
+		return 0;
+	if (requests_apply_link(self, tag, target.data, e->id.data, f) < 0)
+		return -1;
+	if (self->event.has_begun || self->must_redo)
+		unsaved_stage(self, tag, (struct span){ target.data, target.len });
+	return 0;
+}
+
+int requests_follow_correction(struct privatedb *self, const Trac__Event *correction,
+			       struct fault *f)
+{
+	const Trac__Corrected *c = correction->corrected;
+	return follow_link(self, c->has_replacement ? TAG_CORRECTION : TAG_UNDO, c->target,
+			   correction, f);
+}
+
+int privatedb_reopen_request(struct privatedb *self, const Trac__Event *hand_over,
+			     const Trac__Event *error, struct fault *f)
+{
+	return follow_link(self, TAG_RETURN, hand_over->id, error, f);
 }

@@ -150,7 +150,7 @@ static int add_text(struct privatedb *self, const char *key, const char *text, s
 {
 	self->uncoded_lot[0] = '\0';
 	struct private_db *db = check_lookups(self, f) < 0 ? NULL : privatedb_write(self, f);
-	return db ? texts_add(db, key, text, f) : -1;
+	return !db || texts_add(db, key, text, f) < 0 ? -1 : unsaved_stage_text(self, key, text, f);
 }
 
 /* Files a text under a code that was not made of it, and that code under the text's own. */

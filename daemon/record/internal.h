@@ -83,7 +83,7 @@ bool agreement_is_awaited(const Trac__Event *e);
 int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, struct fault *f);
 /*
  * Changes an event that nobody has recorded yet, so that it says only what may leave the workshop,
- * and writes the rest to the private database; privatedb_commit() must follow.
+ * and writes the rest to the private database. Call it after privatedb_begin_event().
  * changed: whether it did; the event is packed anew then.
  * What it puts into the event is valid until the next call. The same event may come again, after a
  * commit that failed: it gets the same codes, and its new row of recipients replaces

@@ -14,7 +14,7 @@ static void flush(void *ctx)
 static int save_rows(void *ctx, struct span rows, struct fault *f)
 {
 	const struct record *self = ctx;
-	return recipients_save(self->privatedb, rows, f);
+	return privatedb_save_rows(self->privatedb, rows, f);
 }
 
 static void on_committed(void *ctx, uint32_t log)

@@ -72,7 +72,6 @@ static void recorder_reset(struct record *self)
 		return;
 	r->count = r->request_count = r->fresh = r->recipients = 0;
 	r->has_announcement = false;
-	recipients_drop_staged(self->privatedb);
 	job_cancel(&r->flush);
 	hashtable_cut(&r->by_id, 0);
 	buffer_reset(&r->bytes);
@@ -228,18 +227,29 @@ static int take_event(struct record *self, struct txn *reader, struct span bytes
 	if (r->bytes.failed || r->keys.failed || hashtable_add(&r->by_id, id_hash(it->id)) < 0)
 		return fault_set(f, FAULT_FULL, "not enough memory for %zu bytes of events",
 				 bytes.size);
-	r->fresh += !it->repeated;
-	r->count++;
 	return 0;
 }
 
 static int check_and_take(struct record *self, struct txn *reader, struct span bytes,
 			  unsigned given, const struct moment *at, struct fault *f)
 {
+	struct recorder *r = self->recorder;
+	struct item *it = &r->item[r->count];
 	Trac__Event *e = event_checked(bytes, at->now_ms, f);
-	const int rc = e ? take_event(self, reader, bytes, e, given, at, f) : -1;
+	if (!e)
+		return -1;
+	privatedb_begin_event(self->privatedb, it->id);
+	int rc = take_event(self, reader, bytes, e, given, at, f);
+	rc = privatedb_end_event(self->privatedb, rc, f);
 	unpack_free(e);
-	return rc;
+	if (rc < 0) {
+		hashtable_cut(&r->by_id, r->count);
+		r->keys.used = it->keys;
+		return -1;
+	}
+	r->fresh += !it->repeated;
+	r->count++;
+	return 0;
 }
 
 void record_add(struct record *self, const Trac__AppendRequest *a, unsigned first, unsigned count,
@@ -283,8 +293,8 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 	*q = (struct request){ .done = done, .ctx = ctx, .first = r->count };
 	at.wrong = clock_watch_check(self, &at.why) < 0;
 	reader = ready ? txn_begin(self->store, false, &f) : NULL;
-	if (!reader)
-		q->refused = true;
+	const bool has_begun = reader != NULL;
+	q->refused = !has_begun;
 	if (part.count > 1)
 		privatedb_hold(self->privatedb);
 	const unsigned end = part.first + part.count, full = r->recipients + part.recipients;
@@ -292,13 +302,15 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 		const struct span event = { a->event[i].data, a->event[i].len };
 
 		q->refused = check_and_take(self, reader, event, given ? given[i] : 0, &at, &f) < 0;
-		if (q->refused && a->n_event > 1)
-			fault_prefix(&f, "event %u of %u", i + 1, (unsigned)a->n_event);
 	}
 	privatedb_release(self->privatedb);
 	txn_abort(reader);
-	q->refusal = f;
 	q->count = r->count - q->first;
+	if (q->refused)
+		ledger_explain_full(self->ledger, &f);
+	if (q->refused && has_begun && a->n_event > 1)
+		fault_prefix(&f, "event %u of %u", part.first + q->count + 1, (unsigned)a->n_event);
+	q->refusal = f;
 	job_activate(&r->flush);
 }
 
@@ -354,35 +366,20 @@ static void answer_all(struct record *self, const struct fault *failure)
 		answer(self, &self->recorder->request[i], failure);
 }
 
+/* The client may read the private database at once, so its commit precedes the answers. It needs a
+ * flush only if the events have new texts, or concern requests. */
 static void acknowledge(void *record)
 {
-	answer_all(record, NULL);
-}
-
-/* New texts and requests are committed before the events that rely on them. Without any, this
- * needs no flush. */
-static int commit_private(struct record *self, struct fault *f)
-{
-	const struct recorder *r = self->recorder;
-	if (privatedb_commit(self->privatedb, 0, f) == 0)
-		return 0;
-	/* If an error has already rolled the transaction back, that error is the cause. */
-	for (unsigned i = r->request_count; i-- > 0;) {
-		const struct fault *earlier = &r->request[i].refusal;
-		if (r->request[i].refused
-		    && (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
-			*f = *earlier;
-	}
-	if (f->code == FAULT_FULL)
-		ledger_report_failure(self->ledger, f);
-	return -1;
+	struct record *self = record;
+	privatedb_end_batch(self->privatedb, true);
+	answer_all(self, NULL);
 }
 
 static int append_batch(struct record *self, struct fault *f)
 {
 	const struct recorder *r = self->recorder;
 	struct span entry[COMMIT_EVENTS_MAX], keys[COMMIT_EVENTS_MAX];
-	struct ledger_batch b = { 0,           entry, keys, recipients_staged(self->privatedb),
+	struct ledger_batch b = { 0,           entry, keys, privatedb_staged_rows(self->privatedb),
 				  acknowledge, self };
 	for (unsigned i = 0; i < r->count; i++) {
 		const struct item *it = &r->item[i];
@@ -404,17 +401,18 @@ static int append_batch(struct record *self, struct fault *f)
 void recorder_flush(struct record *self)
 {
 	struct fault f;
-	if (commit_private(self, &f) < 0 || append_batch(self, &f) < 0)
+	if (append_batch(self, &f) < 0) {
+		privatedb_end_batch(self->privatedb, false);
 		answer_all(self, &f);
+	}
 	recorder_reset(self);
 }
 
 void record_dry_run(struct record *self, const Trac__AppendRequest *a, recorder_done *done,
 		    void *ctx)
 {
-	struct fault ignored;
 	record_add(self, a, 0, (unsigned)a->n_event, done, ctx);
-	privatedb_commit(self->privatedb, -1, &ignored);
+	privatedb_end_batch(self->privatedb, false);
 	texts_release(privatedb_texts(self->privatedb));
 	answer_all(self, NULL);
 	recorder_reset(self);

@@ -156,10 +156,11 @@ int membership_open(struct replication *self, struct fault *f)
 {
 	struct txn *t;
 	uint64_t size;
-	t = txn_begin(self->store, true, f);
+	if (ledger_open_member_log(self->ledger, &size, f) < 0)
+		return -1;
+	t = txn_begin(self->store, false, f);
 	if (!t)
 		return -1;
-	size = log_size(t, ledger_open_member_log(self->ledger, t));
 	self->founded = keys_member_signer(self->keys) && size == 0 && may_found(self, t);
 	if (txn_commit(t, f) < 0)
 		return -1;

@@ -65,11 +65,17 @@ static int rename_logs(struct replication *self, const char *was, struct fault *
 /* A repair may have dropped the only statement. The network is then founded again. */
 static int forget_lost_founding(struct replication *self, struct fault *f)
 {
-	struct txn *t = txn_begin(self->store, true, f);
+	struct txn *t = txn_begin(self->store, false, f);
 	if (!t)
 		return -1;
-	if (log_size(t, MEMBER_LOG) == 0)
-		head_drop_all(t, MEMBER_LOG);
+	const bool is_founded = log_size(t, MEMBER_LOG) > 0;
+	txn_abort(t);
+	if (is_founded)
+		return 0;
+	t = txn_begin(self->store, true, f);
+	if (!t)
+		return -1;
+	head_drop_all(t, MEMBER_LOG);
 	return txn_commit(t, f);
 }
 

@@ -46,6 +46,7 @@ static const char *const label[] = {
 	[TOPIC_STORE] = "database",
 	[TOPIC_PURGE] = "private_purge",
 	[TOPIC_JOURNAL] = "journal",
+	[TOPIC_FULL] = "disk_full",
 };
 _Static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
 

@@ -46,6 +46,7 @@ enum topic {
 	TOPIC_STORE,          /* some program has found the store damaged */
 	TOPIC_PURGE,          /* deleted data is still in the files of the private database */
 	TOPIC_JOURNAL,        /* Recipients cannot be moved from the journal to that database. */
+	TOPIC_FULL,           /* New events are refused for lack of space. */
 	TOPICS,
 };
 

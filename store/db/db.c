@@ -114,7 +114,7 @@ static int env_open(struct store *s, bool write, struct fault *f)
 	/* A daemon looks up what lies anywhere. With read-ahead the disk would bring megabytes for
 	 * each page, and push out what is needed next. */
 	unsigned flags = (write ? MDB_NORDAHEAD : MDB_RDONLY) |
-		(s->place.file ? MDB_NOSUBDIR | MDB_NOLOCK : 0);
+		(s->place.file ? MDB_NOSUBDIR : 0) | (s->is_unlocked ? MDB_NOLOCK : 0);
 	int rc = mdb_env_create(&s->env);
 	s->maps++;
 	if (rc) {
@@ -152,9 +152,10 @@ static struct store *open_here(const char *dir, enum store_open mode, struct fau
 		return NULL;
 	}
 	s->place.write = write;
+	s->is_unlocked = s->place.file || mode == STORE_UNLOCKED;
 	/* sync the folder after the first commit, because LMDB does not do it */
 	if ((doubted && db_first_pages(s, f)) ||
-	    (!s->place.file && locks_prepare(s->place.folder_fd, READERS_MAX, &s->locks, f)) ||
+	    (!s->is_unlocked && locks_prepare(s->place.folder_fd, READERS_MAX, &s->locks, f)) ||
 	    env_open(s, write, f) ||
 	    db_is_whole(s, f) || (doubted && db_content(s, f)) ||
 	    content_open(s, write, f) || (mode == STORE_WRITE && place_sync(&s->place, f))) {
@@ -169,7 +170,7 @@ struct store *store_open(const char *dir, enum store_open mode, struct fault *f)
 {
 	char inside[PATH_MAX + sizeof "/data.mdb"];
 	struct owner was;
-	assert(dir && f && mode >= STORE_WRITE && mode <= STORE_FILE);
+	assert(dir && f && mode <= STORE_FILE);
 	if (mode == STORE_FILE)
 		return open_here(dir, mode, f);
 	snprintf(inside, sizeof inside, "%s/data.mdb", dir);
@@ -265,13 +266,17 @@ int store_copy(struct store *s, int fd, bool *compact, struct fault *f)
 	return rc ? db_fault(s, rc, "copy", f) : 0;
 }
 
-int store_finish_copy(const struct store *s, const char *path, struct fault *f)
+int store_finish_copy(const struct store *s, const char *path, store_addition *add, void *ctx,
+		      struct fault *f)
 {
 	struct store *copy = open_here(path, STORE_COPY, f);
 	struct txn *t = copy ? txn_begin(copy, true, f) : NULL;
 	if (t) {
 		tail_follow(t, s);
+		if (add && add(ctx, t, f) < 0)
+			txn_fail(t, f);
 		identity_forget_journal(t);
+		identity_forget_saved(t);
 		tail_release(t->tail);
 		t->tail = NULL;
 	}

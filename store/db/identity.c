@@ -88,13 +88,39 @@ void identity_note_journal(struct txn *t, uint64_t sequence)
 		format_write(t, format_read(t) + STORE_FORMAT_JOURNAL);
 }
 
-bool identity_read_journal(struct txn *t, uint64_t *sequence)
+static bool sequence_read(struct txn *t, enum table table, struct span key, uint64_t *sequence)
 {
 	struct span v;
-	const bool has = txn_get(t, TABLE_META, meta_key("journal"), &v) &&
-			 v.size == 8 + GUARD_SIZE && guard_is_good(meta_key("journal"), v);
+	const bool has = txn_get(t, table, key, &v) && v.size == 8 + GUARD_SIZE &&
+			 guard_is_good(key, v);
 	*sequence = has ? get_u64(v.data) : 0;
 	return has;
+}
+
+bool identity_read_journal(struct txn *t, uint64_t *sequence)
+{
+	return sequence_read(t, TABLE_META, meta_key("journal"), sequence);
+}
+
+/* This row is in TABLE_LOGS, because released versions take an unknown row of TABLE_META for
+ * damage. */
+#define SAVED_KEY meta_key("saved")
+
+void identity_note_saved(struct txn *t, uint64_t sequence)
+{
+	uint8_t value[8 + GUARD_SIZE];
+	put_u64(value, sequence);
+	txn_put(t, TABLE_LOGS, SAVED_KEY, guard_put(SAVED_KEY, value, 8));
+}
+
+bool identity_read_saved(struct txn *t, uint64_t *sequence)
+{
+	return sequence_read(t, TABLE_LOGS, SAVED_KEY, sequence);
+}
+
+void identity_forget_saved(struct txn *t)
+{
+	txn_delete(t, TABLE_LOGS, SAVED_KEY);
 }
 
 void identity_forget_journal(struct txn *t)

@@ -24,6 +24,11 @@ bool identity_may_have_gaps(struct txn *t);
 void identity_note_journal(struct txn *t, uint64_t sequence);
 bool identity_read_journal(struct txn *t, uint64_t *sequence);
 void identity_forget_journal(struct txn *t);
+/* Notes the last record whose entries and private rows are both saved. Unlike the other mark, this
+ * one outlives the journal, so that an earlier copy of the journal is recognised. */
+void identity_note_saved(struct txn *t, uint64_t sequence);
+bool identity_read_saved(struct txn *t, uint64_t *sequence);
+void identity_forget_saved(struct txn *t);
 
 /* Writes id and salt to an empty store that replaces another one. */
 void identity_write(struct txn *t, const struct identity *of);

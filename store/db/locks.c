@@ -107,6 +107,11 @@ static bool prepare(int folder, int fd, size_t size)
 	if (takes_new_blocks(folder) && is_to_do(fd, size) && is_unused(fd) &&
 	    locks_fill(fd, size) < 0 && errno_is_full())
 		return false;
+	/* LMDB would give a new file its size, but no block. */
+	struct stat st;
+	if (fstat(fd, &st) == 0 && st.st_size < PAGE_BYTES &&
+	    pwrite(fd, "", 1, PAGE_BYTES - 1) < 0 && errno_is_full())
+		return false;
 	return has_room(fd);
 }
 

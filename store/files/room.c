@@ -1,6 +1,10 @@
 /* Decides when a disk is too full for a growing store. */
 #include "store/files/room.h"
 
+#include <limits.h>
+#include <stdio.h>
+#include <sys/statvfs.h>
+
 #define MIB (UINT64_C(1) << 20)
 /* Free space below which the disk is low: an import, a rebuilt index or a backup can take as much
  * at once. On a small disk a tenth is enough. */
@@ -28,4 +32,20 @@ bool room_is_low(const struct room_facts *r)
 	const int64_t days = room_days(r), wanted_days = r->was_low ? 2 * LEFT_DAYS : LEFT_DAYS;
 	return r->left_bytes < (r->was_low ? wanted + wanted / 4 : wanted) ||
 	       (days >= 0 && days < wanted_days);
+}
+
+int room_require(const char *home, uint64_t bytes, struct fault *f)
+{
+	char path[PATH_MAX + sizeof "/store"];
+	struct statvfs v;
+	snprintf(path, sizeof path, "%s/store", home);
+	/* Some file systems do not report their size. */
+	if (statvfs(path, &v) < 0 || v.f_blocks == 0 || v.f_bavail * v.f_frsize >= bytes)
+		return 0;
+	/* With the bare minimum, the next event would be refused again. */
+	const uint64_t missing = 2 * bytes - v.f_bavail * v.f_frsize;
+	return fault_set(f, FAULT_FULL,
+			 "the disk is full, so no new event is recorded. Free at least %llu MiB on "
+			 "the disk of %s, then try again",
+			 (unsigned long long)((missing + MIB - 1) / MIB), home);
 }

@@ -12,6 +12,7 @@
 
 #include "proto/note/secret.h"
 #include "store/files/folder.h"
+#include "store/files/owner.h"
 
 /* A record begins with the magic number, its checksum, its size and the id of the store. */
 #define MAGIC 0x54524a31
@@ -21,17 +22,29 @@
 #define HEADER_SIZE (STORE_AT + JOURNAL_ID_SIZE)
 /* The largest group, with its rows, is far smaller than this. */
 #define FILE_BYTES_MAX ((size_t)256 << 20)
+#define NEW_PATH JOURNAL_PATH ".new"
+#define PATH_SIZE (PATH_MAX + 64)
 
 static size_t whole_blocks(size_t size)
 {
 	return (size + JOURNAL_BLOCK - 1) / JOURNAL_BLOCK * JOURNAL_BLOCK;
 }
 
+static const char *make_path(const char *home, const char *name, char out[PATH_SIZE])
+{
+	snprintf(out, PATH_SIZE, "%s/%s", home, name);
+	return out;
+}
+
+static int open_named(const char *home, const char *name, int flags)
+{
+	char path[PATH_SIZE];
+	return open(make_path(home, name, path), flags | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0640);
+}
+
 static int open_file(const char *home, int flags)
 {
-	char path[PATH_MAX + sizeof JOURNAL_PATH];
-	snprintf(path, sizeof path, "%s/" JOURNAL_PATH, home);
-	return open(path, flags | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0640);
+	return open_named(home, JOURNAL_PATH, flags);
 }
 
 static int write_failed(struct fault *f)
@@ -64,15 +77,92 @@ int journal_open(struct journal *j, const char *home, struct fault *f)
 
 int journal_allocate(struct journal *j, const char *home, struct fault *f)
 {
-	char directory[PATH_MAX + sizeof JOURNAL_PATH];
+	char directory[PATH_SIZE];
 	struct stat st;
 	if (j->fd < 0)
 		j->fd = open_file(home, O_RDWR | O_CREAT);
 	if (j->fd < 0 || fstat(j->fd, &st) < 0
 	    || write_zeros(j->fd, (size_t)st.st_size, JOURNAL_BYTES) < 0 || fsync(j->fd) < 0)
 		return write_failed(f);
-	snprintf(directory, sizeof directory, "%s/store", home);
-	return folder_sync_path(directory, f);
+	return folder_sync_path(make_path(home, "store", directory), f);
+}
+
+/* Writes a new journal that begins with the blocks of `from`. Unreadable blocks become zeros.
+ * Returns its descriptor, or -1. */
+static int write_copy(int from, size_t size, const char *home, struct fault *f)
+{
+	char path[PATH_SIZE];
+	struct owner was;
+	owner_enter(&was, make_path(home, NEW_PATH, path));
+	unlink(path);
+	const int fd = open_named(home, NEW_PATH, O_RDWR | O_CREAT | O_EXCL);
+	owner_leave(&was);
+	int rc = fd < 0 ? -1 : fchmod(fd, 0640); /* The group makes backups, whatever the umask. */
+	for (size_t at = 0; rc == 0 && (at < size || at < JOURNAL_BYTES); at += JOURNAL_BLOCK) {
+		uint8_t block[JOURNAL_BLOCK] = { 0 };
+		if (at < size && folder_read(from, block, sizeof block, at) < 0)
+			memset(block, 0, sizeof block);
+		rc = folder_write(fd, (struct span){ block, sizeof block }, at);
+	}
+	if (rc == 0 && fsync(fd) == 0)
+		return fd;
+	write_failed(f);
+	unlink(path);
+	if (fd >= 0)
+		close(fd);
+	return -1;
+}
+
+static int rename_durably(const char *home, const char *from, const char *to, struct fault *f)
+{
+	char path[2][PATH_SIZE];
+	if (rename(make_path(home, from, path[0]), make_path(home, to, path[1])) < 0)
+		return folder_fault(f, path[1], "cannot move the new file into place");
+	return folder_sync_path(make_path(home, "store", path[0]), f);
+}
+
+int journal_reinstate(struct journal *j, const char *home, struct fault *f)
+{
+	char path[PATH_SIZE];
+	struct stat opened, named;
+	if (fstat(j->fd, &opened) < 0)
+		return read_failed(f);
+	if (lstat(make_path(home, JOURNAL_PATH, path), &named) == 0 && named.st_ino == opened.st_ino
+	    && opened.st_size >= JOURNAL_BYTES)
+		return 0;
+	const int fd = write_copy(j->fd, j->end, home, f);
+	if (fd < 0)
+		return -1;
+	if (rename_durably(home, NEW_PATH, JOURNAL_PATH, f) < 0) {
+		close(fd);
+		return -1;
+	}
+	close(j->fd);
+	j->fd = fd;
+	return 1;
+}
+
+int journal_salvage(const char *home, struct fault *f)
+{
+	char path[PATH_SIZE];
+	struct stat st;
+	const bool exists = lstat(make_path(home, JOURNAL_PATH, path), &st) == 0;
+	const int old = open_file(home, O_RDONLY);
+	const bool has_blocks = exists && old >= 0 && (size_t)st.st_size <= FILE_BYTES_MAX;
+	const int fd = write_copy(old, has_blocks ? (size_t)st.st_size : 0, home, f);
+	if (old >= 0)
+		close(old);
+	if (fd < 0)
+		return -1;
+	close(fd);
+	char name[sizeof JOURNAL_DAMAGED + 16];
+	unsigned number = 1;
+	do
+		snprintf(name, sizeof name, JOURNAL_DAMAGED "%u", number++);
+	while (lstat(make_path(home, name, path), &(struct stat){ 0 }) == 0);
+	if (exists && rename_durably(home, JOURNAL_PATH, name, f) < 0)
+		return -1;
+	return rename_durably(home, NEW_PATH, JOURNAL_PATH, f);
 }
 
 void journal_close(struct journal *j)
@@ -183,10 +273,11 @@ static int decode(struct span bytes, bool follows_damage, journal_visit *visit, 
 	return rc;
 }
 
-static int scan(struct journal *j, struct span file, journal_visit *visit, void *ctx,
-		struct fault *f)
+int journal_scan(struct journal *j, struct span file, journal_visit *visit, void *ctx,
+		 struct fault *f)
 {
 	bool is_foreign = false;
+	j->end = 0;
 	for (size_t at = 0; at + HEADER_SIZE <= file.size; at += JOURNAL_BLOCK) {
 		const struct span rest = { file.data + at, file.size - at };
 		if (at < j->end || get_u32(rest.data) != MAGIC)
@@ -207,19 +298,30 @@ static int scan(struct journal *j, struct span file, journal_visit *visit, void 
 	return is_foreign && j->end == 0;
 }
 
-int journal_read(struct journal *j, journal_visit *visit, void *ctx, struct fault *f)
+static int load_file(int fd, struct buffer *out, struct fault *f)
 {
 	struct stat st;
-	if (fstat(j->fd, &st) < 0)
+	if (fstat(fd, &st) < 0)
 		return read_failed(f);
 	const size_t size = (size_t)st.st_size < FILE_BYTES_MAX ? (size_t)st.st_size
 								: FILE_BYTES_MAX;
-	uint8_t *bytes = malloc(size + 1);
-	const long got = bytes ? folder_read(j->fd, bytes, size, 0) : -1;
-	j->end = 0;
-	const int rc = got < 0 ? read_failed(f)
-			       : scan(j, (struct span){ bytes, (size_t)got }, visit, ctx, f);
-	free(bytes);
+	/* One more byte makes even an empty file report a read error. */
+	buffer_grow(out, size + 1);
+	if (out->failed)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	const long got = folder_read(fd, out->data, size + 1, 0);
+	out->used = got < 0 ? 0 : (size_t)got;
+	return got < 0 ? read_failed(f) : 1;
+}
+
+int journal_load(const char *home, struct buffer *out, struct fault *f)
+{
+	buffer_init(out, FILE_BYTES_MAX + 1);
+	const int fd = open_file(home, O_RDONLY);
+	if (fd < 0)
+		return errno == ENOENT ? 0 : read_failed(f);
+	const int rc = load_file(fd, out, f);
+	close(fd);
 	return rc;
 }
 

@@ -11,6 +11,7 @@
 #include "proto/wire/limits.h"
 
 #define JOURNAL_PATH "store/journal"
+#define JOURNAL_DAMAGED JOURNAL_PATH ".damaged-"
 /* The file is written out in advance, so that a flush changes no metadata. A larger group extends
  * it for a moment. */
 #define JOURNAL_BYTES (1 << 20)
@@ -35,10 +36,13 @@ struct journal_record {
 	struct span rows;
 };
 
-/* Opens the journal of a data directory. Returns 1, 0 if there is none, or -1. */
+/* Opens the journal of a data directory for writing. Returns 1, 0 if there is none, or -1. */
 int journal_open(struct journal *j, const char *home, struct fault *f);
 /* Creates the file if necessary, and makes it and its full size durable. */
 int journal_allocate(struct journal *j, const char *home, struct fault *f);
+/* Writes the open file again if it was deleted, replaced or truncated. Returns 1 if it was, 0 if
+ * not, or -1. */
+int journal_reinstate(struct journal *j, const char *home, struct fault *f);
 void journal_close(struct journal *j);
 
 /* Returns when the record is durable. After a failure, the record is not in the file. */
@@ -46,12 +50,21 @@ int journal_append(struct journal *j, const struct journal_record *r, struct fau
 /* Durably erases all records from that offset on. */
 int journal_erase(struct journal *j, size_t from, struct fault *f);
 
+/* Reads the whole file into `out`, which the caller clears. Returns 1, 0 if there is no file, or
+ * -1. Like journal_is_pending(), it needs no lock and no write access. */
+int journal_load(const char *home, struct buffer *out, struct fault *f);
+
 /* The record is borrowed. With `follows_damage`, something unreadable precedes it. */
 typedef int journal_visit(void *ctx, const struct journal_record *r, bool follows_damage,
 			  struct fault *f);
-/* Visits the valid records, and sets `end` and `dirty`. A torn last record was never acknowledged,
- * and is ignored. Returns 1 if the file has records of another store, 0 if not, or -1. */
-int journal_read(struct journal *j, journal_visit *visit, void *ctx, struct fault *f);
+/* Visits the valid records of a loaded file, and sets `end` and `dirty`. A torn last record is
+ * ignored. Returns 1 if the file has records of another store, 0 if not, or -1. */
+int journal_scan(struct journal *j, struct span file, journal_visit *visit, void *ctx,
+		 struct fault *f);
+
+/* Replaces an unreadable or missing journal with one that has its readable blocks. The old file is
+ * renamed to JOURNAL_DAMAGED and a number. Stop tracd first. */
+int journal_salvage(const char *home, struct fault *f);
 
 /* Returns true if the databases may lack acknowledged events. It needs no lock. */
 bool journal_is_pending(const char *home);

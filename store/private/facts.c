@@ -61,3 +61,9 @@ int fact_set_text(struct private_db *db, const char *name, struct span value, st
 {
 	return set_value(db, name, sql_text_span(value), f);
 }
+
+int fact_delete(struct private_db *db, const char *name, struct fault *f)
+{
+	const int rc = sql_run(db, "DELETE FROM facts WHERE name = ?", SQL_ARGS(sql_text(name)), f);
+	return rc < 0 ? -1 : 0;
+}

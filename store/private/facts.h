@@ -25,6 +25,10 @@
 #define FACT_WAL_FROM "wal-from"
 /* A position in this node's log (store/upkeep/lost_recipients.h). */
 #define FACT_RECIPIENTS_UNTIL "recipients-until"
+/* In a backup: rows that were still in the journal (journal_rows.h). */
+#define FACT_JOURNAL_ROWS "journal-rows"
+/* The check value of the key that encrypts this database's rows (key_check.h). */
+#define FACT_HASH_KEY "hash-key"
 
 /* All three return 1, 0 if the fact is absent, or -1. An absent number is 0. */
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);
@@ -38,5 +42,6 @@ int fact_set_number(struct private_db *db, const char *name, int64_t value, stru
  * unused. */
 int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
 int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);
+int fact_delete(struct private_db *db, const char *name, struct fault *f);
 
 #endif

@@ -221,7 +221,8 @@ static int copy_out(struct backup *b, struct store *s, const char *file, struct 
 	if (!rc && fsync(fd))
 		rc = folder_fault(f, temporary, "cannot flush this file to disk");
 	if (!rc)
-		rc = store_finish_copy(s, temporary, f);
+		rc = store_finish_copy(s, temporary, b->journal ? replay_copy_add : NULL,
+				       b->journal, f);
 	if (!rc)
 		rc = check_file(b, temporary, old, file, &own, f);
 	store_close(old);
@@ -233,12 +234,19 @@ static int copy_out(struct backup *b, struct store *s, const char *file, struct 
 	return rc;
 }
 
+struct store *store_backup_open(const char *store, struct fault *f)
+{
+	struct store *s = store_open(store, STORE_READ_ONLY, f);
+	/* Without the lock file, tracd cannot run either, so nothing writes to the store. */
+	return s || f->code != FAULT_FULL ? s : store_open(store, STORE_UNLOCKED, f);
+}
+
 int store_backup(struct backup *b, const char *store, const char *file, struct fault *f)
 {
 	int rc = -1;
 	if (refuse_store(file, f))
 		return -1;
-	struct store *s = store_open(store, STORE_READ_ONLY, f);
+	struct store *s = store_backup_open(store, f);
 	if (s)
 		rc = copy_out(b, s, file, f);
 	store_close(s);

@@ -9,6 +9,7 @@
 #include "proto/note/keys.h"
 #include "store/db/db.h"
 #include "store/upkeep/backup_judge.h"
+#include "store/upkeep/replay.h"
 
 struct backup {
 	const struct verifier *authority;
@@ -17,6 +18,7 @@ struct backup {
 	void (*progress)(void *ctx, uint64_t entries);   /* called during the check; may be NULL */
 	void *ctx;
 	bool has_next;                       /* for a restore: the node also has its next key */
+	struct replay_copy *journal;         /* for a backup: more entries; may be NULL */
 
 	/* results */
 	uint64_t logs, entries, own_entries, bytes;
@@ -31,6 +33,9 @@ struct backup {
  * "<file>.new" first. FAULT_UNAVAILABLE: another process is writing it.
  */
 int store_backup(struct backup *b, const char *store, const char *file, struct fault *f);
+
+/* Opens the store in a folder for reading, also if its disk is too full for the lock file. */
+struct store *store_backup_open(const char *store, struct fault *f);
 
 /* Checks a backup as store_restore() does, but without keys and without writing anything. */
 int store_backup_look(struct backup *b, const char *file, struct fault *f);

@@ -66,7 +66,8 @@ int lost_recipients_check(struct store *store, struct private_db *db, const char
 	return fault_set(f, FAULT_ABSENT,
 			 "the private database has lost its last changes, including the "
 			 "recipients of %llu hand-overs. "
-			 "Its WAL file was probably damaged or deleted after a crash. "
+			 "Either its WAL file was damaged or deleted after a crash, "
+			 "or the node was put back to an older copy. "
 			 "If you have a backup from after these hand-overs, stop tracd "
 			 "and run trac restore --private DIR. "
 			 "Otherwise, run trac reload to end this alert",

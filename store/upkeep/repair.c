@@ -209,6 +209,8 @@ static int new_open(struct repairing *p, const char *path)
 	uint64_t sequence;
 	if (old && identity_read_journal(old, &sequence))
 		identity_note_journal(t, sequence);
+	if (old && identity_read_saved(old, &sequence))
+		identity_note_saved(t, sequence);
 	txn_abort(old);
 	if (txn_commit(t, p->f))
 		return -1;

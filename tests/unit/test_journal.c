@@ -77,7 +77,11 @@ static void damage_loses_only_its_own_record(void **state)
 		assert_int_equal(pread(j.fd, &byte, 1, at), 1);
 		byte ^= 1 + dice(255);
 		assert_int_equal(pwrite(j.fd, &byte, 1, at), 1);
-		assert_int_equal(journal_read(&j, visit, &s, &fault), 0);
+		struct buffer file;
+		assert_int_equal(journal_load(home, &file, &fault), 1);
+		const struct span loaded = { file.data, file.used };
+		assert_int_equal(journal_scan(&j, loaded, visit, &s, &fault), 0);
+		buffer_clear(&file);
 		assert_int_equal(s.records, ((1U << RECORDS) - 1) & ~(1U << victim));
 		assert_int_equal(s.has_damage, victim != RECORDS - 1);
 		assert_int_equal(journal_erase(&j, 0, &fault), 0);

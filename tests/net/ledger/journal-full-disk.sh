@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # If the disk is full or the private database is locked at the late commit, acknowledged events stay
-# in the journal, and are committed later.
+# in the journal, and are committed later. New events are refused while that commit would not fit.
 # area: ledger
 # cost: light
 set -euo pipefail
@@ -44,7 +44,8 @@ has_alert alpha 'disk is full' || fail "$(trac alpha status)"
 is_pending alpha || fail "the commit has succeeded on a full disk"
 has_once alpha 5CG1000002 "Paul Morel"
 refused 73 'disk is full' receive alpha 5CG1000003
-refused 71 'cannot move the last events' trac alpha backup "$WORK/backup"
+assert_json '.own_entries == 902 and .private.recipients == 2' \
+	trac alpha backup "$WORK/backup" --json
 field_is alpha unpublished 901 || fail "$SEEN entries are unpublished"
 
 say "the advice helps: the events are committed when space returns"
@@ -57,23 +58,39 @@ import_list 3A
 give alpha 5CG1000004 "Lea Roux"
 fill
 crash alpha
-refused 73 'the journal, which keeps them' timeout 60 "$BIN/tracd" --home "$WORK/alpha"
+for day in 1 2; do
+	say "day $day: tracd starts, answers, and says how much to free"
+	start alpha
+	shows alpha 5CG3A0900 received || fail "an event of the journal is not found"
+	has_alert alpha 'disk is full' || fail "$(trac alpha status)"
+	refused 73 'Free at least' import_list 4A
+	stop alpha
+	fill
+done
 rm "$WORK/alpha/filler"
 start_holding alpha
 has_once alpha 5CG1000004 "Lea Roux"
 field_is alpha own_size 1804 || fail "the log has $SEEN entries"
 
+say "an event is refused before the disk is full, and the advised space is enough"
+commit alpha
+fill
+truncate -s -1M "$WORK/alpha/filler"
+refused 73 'Free at least' receive alpha 5CG1000007
+truncate -s "-$(sed -n 's/.*Free at least \([0-9]*\) MiB.*/\1/p' "$WORK/err")M" "$WORK/alpha/filler"
+receive alpha 5CG1000007
+! has_alert alpha 'no new event is recorded' || fail "the alert outlasts its cause"
+wait_for 20 "all is published" field_is alpha published_size 1805
+rm "$WORK/alpha/filler"
+
 say "a locked private database stops neither the store nor other events"
 give alpha 5CG1000005 "Marc Vidal"
-coproc sqlite3 "$WORK/alpha/bench/private.db"
-echo "BEGIN IMMEDIATE; SELECT 'locked';" >&"${COPROC[1]}"
-read -r _ <&"${COPROC[0]}"
+lock alpha
 has_alert alpha 'only in the journal' || fail "$(trac alpha status)"
 receive alpha 5CG1000006
-wait_for 20 "all is published" field_is alpha published_size 1806
+wait_for 20 "all is published" field_is alpha published_size 1807
 crash alpha
-echo .quit >&"${COPROC[1]}"
-wait "$COPROC_PID"
+unlock
 start alpha
 has_once alpha 5CG1000005 "Marc Vidal"
 stop alpha

@@ -24,11 +24,12 @@ give alpha 5CG1000001 "Nadia Benali"
 trac alpha backup "$WORK/backup" --json >"$WORK/saved"
 assert_json ".own_entries == $(field alpha own_size)" cat "$WORK/saved"
 
-say "after a crash, they ask for one start"
+say "after a crash, a backup reads the journal, and the others ask for one start"
 give alpha 5CG1000002 "Paul Morel"
 crash alpha
 advice='Start tracd, which recovers them'
-refused 69 "$advice" trac alpha backup "$WORK/crashed"
+assert_json ".own_entries == $(jq .own_entries "$WORK/saved") + 1" \
+	trac alpha backup "$WORK/crashed" --json
 refused 69 "$advice" trac alpha log export "$WORK/tiles"
 refused 69 "$advice" trac alpha log proof alpha/0 -o "$WORK/proof"
 refused 0 'only in the journal' trac alpha store check

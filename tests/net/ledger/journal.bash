@@ -8,10 +8,11 @@ HOLDING=$(need_built liar/tracd && cd "$BUILD/liar" && pwd)
 start_holding() { LIE=late BIN=$HOLDING start "$1"; }
 is_pending() { [ -n "$(head -c 8 "$WORK/$1/store/journal" | tr -d '\0')" ]; }
 
-# give NAME SERIAL PERSON: records a hand-over, whose event and recipient stay in the journal
+GIFT=(record -q made_available maker=HP mode=donation department=81 recipient_type=final_user
+	public=low_income commune=31555)
+# give NAME SERIAL PERSON [FIELD=VALUE...]: records a hand-over, which stays in the journal
 give() {
-	trac "$1" record -q made_available "serial=$2" maker=HP mode=donation department=81 \
-		recipient_type=final_user public=low_income commune=31555 "person=$3"
+	trac "$1" "${GIFT[@]}" "serial=$2" "person=$3" "${@:4}"
 	is_pending "$1" || fail "the journal of $1 is empty"
 }
 crash() {
@@ -37,4 +38,17 @@ unlock() {
 	local pid=$LOCKER_PID
 	echo .quit >&"${LOCKER[1]}"
 	wait "$pid"
+}
+
+# build_obstacles: builds obstacles.c, and sets $PRELOAD. A sanitizer's library must come first.
+build_obstacles() {
+	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/obstacles.so" \
+		tests/net/ledger/obstacles.c -ldl; then
+		say "not possible: no compiler to build obstacles.c with"
+		exit 0
+	fi
+	# shellcheck disable=SC2034
+	PRELOAD=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/obstacles.so
+	export OBSTACLES=$WORK/obstacles
+	mkdir "$OBSTACLES"
 }

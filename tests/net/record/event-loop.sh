@@ -61,7 +61,7 @@ start alpha
 stop alpha
 
 say "a full disk"
-mkdir "$WORK/tight" && if mount -t tmpfs -o size=8m,mode=700 none "$WORK/tight" 2>/dev/null; then
+mkdir "$WORK/tight" && if mount -t tmpfs -o size=12m,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
 	make_node workshop tight --commune 31555
 	start tight
@@ -70,7 +70,7 @@ mkdir "$WORK/tight" && if mount -t tmpfs -o size=8m,mode=700 none "$WORK/tight" 
 		seq -f "stocked,2025-03-05T10:00:00Z,SN%08.0f,Dell,shop" 1 30000
 	} >"$WORK/many.csv"
 	if trac tight import --quiet "$WORK/many.csv" 2>"$WORK/err"; then
-		fail "30,000 events fit into 8 MB"
+		fail "30,000 events fit into 12 MB"
 	fi
 	grep -qi 'room\|full' "$WORK/err" || fail "the refusal does not say why: $(cat "$WORK/err")"
 	kept=$(field tight own_size)

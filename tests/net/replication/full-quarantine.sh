@@ -72,7 +72,7 @@ fill 600K
 start authority
 wait_for 30 "the operator is told" is_told
 if record SERIAL0003 2>"$WORK/why"; then fail "recorded between two logs"; fi
-grep -q 'Free some space' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
+grep -q 'Free at least' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
 rm "$WORK/tight/fill"
 wait_for 60 "all is published" field_is tight published_size $((EVENTS + 2))
 if is_told; then fail "still warned"; fi

@@ -1,0 +1,83 @@
+#!/usr/bin/env bash
+# A wrong hash.key is reported at a restore and at the start, and no data is deleted because of it.
+# area: keys
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
+
+day=$(date -d '97 days ago' +%F)
+record() {
+	trac shop record -q "$2" serial="$1" maker=HP date="$(date -d "$day -$3 days" +%F)" "${@:4}"
+}
+households_are() {
+	assert_json ".figures[0] | $1" trac shop indicators I03 --to "${day:0:7}" --json
+}
+totals() { private_sql shop "SELECT hex(value) FROM facts WHERE name GLOB 'forgotten/*'"; }
+has_total() { [ "$(totals)" ]; }
+use_key() { install -m 600 "$WORK/$1" "$WORK/shop/keys/hash.key"; }
+printf '%064d\n' 7 >"$WORK/wrong.key"
+
+say "version 1.2.0 stored no check value"
+need_released
+BIN=${release[1.2.0]}
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+for serial in 5CG610{1..3}AAA; do
+	record "$serial" received 3 donor_type=company device_type=laptop
+	record "$serial" data_erased 2 medium.serial="WD$serial" medium.type=hdd level=clear \
+		technique=overwrite tool=nwipe verification=full verification_result=success \
+		result=success
+	record "$serial" refurbished_declared 1
+	trac shop "${GIFT[@]}" serial="$serial" date="$day" 'person=Odile Petit'
+done
+trac shop household --forget 5CG6101AAA >/dev/null
+stop shop
+start shop
+wait_for 30 "only a total remains of the first recipient" has_total
+total=$(totals)
+trac shop backup -q "$WORK/backup"
+stop shop
+BIN=$TODAY
+cp "$WORK/shop/keys/hash.key" "$WORK/right.key"
+use_key wrong.key
+mv "$WORK/shop/keys" "$WORK/keys"
+rm -r "$WORK"/shop*
+refused 0 'hash.key is not the key' trac shop restore --from "$WORK/backup" --keys "$WORK/keys"
+
+for round in 'without a check value' 'with one'; do
+	say "the start notices it $round, and the advice helps"
+	use_key wrong.key
+	start shop
+	has_alert shop 'hash.key is not the key' || fail "$(trac shop status)"
+	shows shop 5CG6102AAA made_available || fail "lookups do not work"
+	refused 2 hash.key trac shop indicators I03
+	refused 2 hash.key trac shop "${GIFT[@]}" serial=5CG6104AAA 'person=Paul Morel'
+	refused 2 hash.key trac shop store check
+	stop shop
+	use_key right.key
+	start shop
+	households_are '.status == "exact" and .numerator == 3'
+	stop shop
+done
+
+say "the manual's way to get the key from its sealed copy works"
+echo 'correct horse battery staple' >"$WORK/words"
+trac shop backup -q --keys --passphrase-file "$WORK/words" "$WORK/sealed"
+trac empty restore --keys "$WORK/sealed/keys.sealed" --passphrase-file "$WORK/words" >/dev/null
+cmp "$WORK/right.key" "$WORK/empty/keys/hash.key"
+
+say "a workshop that has lost the key can go on, and a question deletes nothing"
+use_key wrong.key
+refused 2 --lost-hash-key trac shop store repair --yes
+exits 2 trac shop store repair --lost-hash-key
+says 'Nothing is deleted' trac shop store repair --lost-hash-key --yes
+start shop
+trac shop "${GIFT[@]}" serial=5CG6104AAA 'person=Paul Morel' 2>/dev/null
+has_once shop 5CG6104AAA 'Paul Morel'
+households_are '.status != "exact"'
+[ "$(totals)" = "$total" ] || fail "the total of forgotten recipients has changed"
+check_all

@@ -1,0 +1,96 @@
+#!/usr/bin/env bash
+# A journal that is missing or unreadable is reported, does not prevent a backup, and is repaired.
+# area: ledger
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
+
+journal=$WORK/shop/store/journal
+trac shop init standalone --name shop --commune 31555 >/dev/null
+number=0
+# crash_with_gift: leaves the hand-over of $serial in the journal
+crash_with_gift() {
+	serial=5CG100000$((++number))
+	start_holding shop
+	give shop "$serial" "Ines Faure"
+	crash shop
+}
+
+for harm in rm 'truncate -s 0'; do
+	say "$harm: tracd raises an alert, and continues"
+	crash_with_gift
+	$harm "$journal"
+	refused 2 'trac store repair' trac shop store check
+	says 'may lack the last events' trac shop backup "$WORK/backup"
+	start shop
+	has_alert shop 'was deleted or truncated' || fail "$(trac shop status)"
+	receive shop "$serial"
+	stop shop
+
+	say "$harm: the repair reports it too"
+	crash_with_gift
+	$harm "$journal"
+	exits 2 trac shop store repair
+	says 'record the missing ones again' trac shop store repair --yes
+	exits 0 trac shop store check
+
+	say "$harm: while tracd runs, later events are safe"
+	start_holding shop
+	$harm "$journal"
+	give shop "${serial}B" "Paul Morel"
+	has_alert shop 'while tracd was running' || fail "$(trac shop status)"
+	give shop "${serial}C" "Lea Roux"
+	crash shop
+	start shop
+	has_once shop "${serial}B" "Paul Morel"
+	has_once shop "${serial}C" "Lea Roux"
+	stop shop
+done
+
+say "a deletion while tracd runs keeps the earlier records"
+start_holding shop
+give shop 5CG2000001 "Marc Vidal"
+rm "$journal"
+give shop 5CG2000002 "Zoe Lambert"
+crash shop
+start shop
+has_once shop 5CG2000001 "Marc Vidal"
+stop shop
+
+say "an unreadable journal stops only new events, and is used once it is readable again"
+crash_with_gift
+mv "$journal" "$WORK/journal"
+mkdir "$journal"
+start shop
+has_alert shop 'cannot read the journal' || fail "$(trac shop status)"
+has_once shop 5CG2000002 "Zoe Lambert"
+refused 74 'trac store repair' receive shop 5CG3000001
+says 'may lack the last events' trac shop backup "$WORK/backup"
+stop shop
+rmdir "$journal"
+mv "$WORK/journal" "$journal"
+start shop
+has_once shop "$serial" "Ines Faure"
+stop shop
+
+say "the advised repair sets it aside"
+crash_with_gift
+rm "$journal"
+mkdir "$journal"
+says journal.damaged trac shop store repair --yes
+start shop
+receive shop 5CG3000001
+stop shop
+
+say "the repair keeps the records that it can read"
+crash_with_gift
+chmod 400 "$journal"
+says journal.damaged trac shop store repair --yes
+start shop
+has_once shop "$serial" "Ines Faure"
+! has_alert shop journal || fail "$(trac shop status)"
+check_all
