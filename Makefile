@@ -21,7 +21,7 @@
 #   make sim-long       run thousands of seeds of the simulated networks and workshops
 #   make country        run 397 workshops and 13 hubs on this machine
 #   make soak           inject kills, a full disk and failing writes, for 20 minutes
-#   make soak-private   test the private database with crashes and 300,000 devices
+#   make soak-private   test the journal and the private database with faults and 300,000 devices
 #   make bench          compare the performance with that of other databases
 #   make bench-workshop measure pages and commands with up to 300,000 devices
 #   make bench-figures  measure a hub with 4 million events

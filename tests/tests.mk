@@ -191,8 +191,9 @@ soak: all $(BUILD)/soak/faulty.so
 
 .PHONY: soak
 
-# the tests of the private database at full size
-soak-private: all
+# the tests of the journal and of the private database at full size
+soak-private: all $(BUILD)/liar/tracd
+	@BUILD=$(BUILD) tests/net/ledger/lasting-faults.sh 0:200
 	@BUILD=$(BUILD) tests/net/privatedb/kills.sh 500
 	@BUILD=$(BUILD) tests/net/privatedb/power-loss.sh 200
 	@BUILD=$(BUILD) tests/net/privatedb/concurrent.sh 60

@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# However long a disk is full, read-only or failing, or the private database is locked, no
+# acknowledged event is lost, a refused one changes nothing, and a backup works.
+# usage: lasting-faults.sh [FIRST-SEED:END]
+# area: ledger
+# cost: waiting
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+if [ -z "${SMALL_DISK:-}" ]; then
+	if ! unshare -rm true 2>/dev/null; then
+		echo "not possible: this machine gives no mount namespaces"
+		exit 0
+	fi
+	SMALL_DISK=1 exec unshare -rm tests/net/ledger/lasting-faults.sh "$@"
+fi
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/ledger/journal.bash
+. tests/net/ledger/journal.bash
+
+build_obstacles
+# The authority is stopped, so that no peer can bring back a lost event.
+make_authority
+make_node workshop member --commune 31555
+start member
+stop member
+stop authority
+trac standalone init standalone --name standalone --commune 31555 >/dev/null
+tests/net/ledger/lasting_faults.py "$BIN" "$HOLDING" "$PRELOAD" "$WORK" "${1:-0:6}"
