@@ -95,13 +95,13 @@ static void report_space(struct ledger *self, const struct room_facts *r)
 int disk_require_space(struct ledger *self, uint64_t bytes, struct fault *f)
 {
 	const int rc = room_require(self->settings->home, bytes, f);
-	if (rc < 0 && !self->refused_bytes)
+	if (rc < 0 && !self->disk.refused_bytes)
 		alert_raise(self->runtime, TOPIC_FULL, f);
 	else if (rc < 0)
 		alert_warn(self->runtime, TOPIC_FULL, f); /* This only updates its text. */
-	else if (self->refused_bytes)
+	else if (self->disk.refused_bytes)
 		alert_clear(self->runtime, TOPIC_FULL);
-	self->refused_bytes = rc < 0 ? bytes : 0;
+	self->disk.refused_bytes = rc < 0 ? bytes : 0;
 	return rc;
 }
 
@@ -113,7 +113,8 @@ void disk_check_space(struct ledger *self)
 		return;
 	runtime_set_disk_low(self->runtime, room_is_low(&r));
 	report_space(self, &r);
-	disk_require_space(self, self->refused_bytes ? self->refused_bytes : ROOM_RESERVE, &f);
+	disk_require_space(self, self->disk.refused_bytes ? self->disk.refused_bytes : ROOM_RESERVE,
+			   &f);
 }
 
 /*
@@ -184,8 +185,8 @@ static void rescue(struct ledger *self)
 			  "Delete those that you no longer need",
 			  FILES_MAX);
 	else
-		self->rescued = copy(self, path, &why) == 0;
-	if (self->rescued) {
+		self->disk.rescued = copy(self, path, &why) == 0;
+	if (self->disk.rescued) {
 		alert_clear(self->runtime, TOPIC_RESCUE); /* that it could not be kept */
 		return;
 	}
@@ -202,7 +203,7 @@ void disk_check_store_file(struct ledger *self)
 {
 	char path[PATH_MAX];
 	const bool is_there = !self->store || store_is_there(self->store);
-	if (!is_there && !self->rescued)
+	if (!is_there && !self->disk.rescued)
 		rescue(self);
 	if (rescue_find(self, true, path))
 		report_waiting(self, path);

@@ -25,8 +25,10 @@ struct ledger {
 	struct derive *derive;
 	struct worker *worker;
 	struct watermarks *watermarks;
-	uint64_t refused_bytes; /* The space that the last refused events needed, or 0. */
-	bool rescued;           /* The store has lost its file, and a copy was saved. */
+	struct {
+		uint64_t refused_bytes; /* The space that the last refused events needed, or 0. */
+		bool rescued;           /* The store has lost its file, and a copy was saved. */
+	} disk;
 	struct {
 		const struct batch_source *calls;
 		void *ctx;
