@@ -167,9 +167,13 @@ valid_pdf() {
 	done
 }
 
-# not_called_forged PROGRAMS PDF KEY: a released trac finds no signature in a certificate of today's
-# layout. It must say so, and not that the file is forged or damaged.
+# not_called_forged PROGRAMS PDF KEY: a released trac verifies a certificate of today's layout. One
+# before 1.2.0 finds no signature. It must say so, and not that the file is forged or damaged.
 not_called_forged() {
+	if [[ " ${released[*]:6} " = *" $1 "* ]]; then
+		exits 0 "$1/trac" verify "$2" --authority "$3"
+		return
+	fi
 	exits 65 "$1/trac" verify "$2" --authority "$3"
 	! grep -Ei 'forged|changed|damaged' "$WORK/err" || fail "$1 calls $2 forged"
 }

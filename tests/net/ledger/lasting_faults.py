@@ -156,6 +156,10 @@ class Run:
             return None
         obstacle = self.random.choice(sorted(self.obstacles))
         self.remove(obstacle)
+        # After a failed write, tracd may still be on its way out.
+        if obstacle in ('read-only', 'flush') and self.node.is_running():
+            if self.node.attempt('status') != YES:
+                self.node.tracd.wait(TIMEOUT_S)
         return obstacle
 
     def apply_obstacles(self):
