@@ -501,6 +501,8 @@ static void read_reach(const Trac__Reply *r, struct reach *out)
 {
 	*out = (struct reach){ .need = r->has_witness_policy ? r->witness_policy : POLICY_DEFAULT,
 			       .limited = r->asked != NULL,
+			       .has_all_logs = r->asked && r->asked->has_all_logs,
+			       .shortfall = r->asked ? r->asked->shortfall : 0,
 			       .kept = r->asked && r->asked->kept };
 	for (size_t i = 0; r->asked && i < r->asked->n_hub && i < REACH_HUBS_MAX; i++)
 		snprintf(out->hub[out->hub_count++], sizeof *out->hub, "%s", r->asked->hub[i]);

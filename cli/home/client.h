@@ -27,7 +27,10 @@
 
 struct reach {
 	unsigned need;           /* hubs that must vouch for a log, by tracd's settings */
-	bool limited;            /* tracd keeps only the logs that concern its node */
+	bool limited;            /* tracd keeps only the logs that concern its node, or is cut
+	                          * off from servers */
+	bool has_all_logs;       /* the latter: the hubs below are connected, but were not asked */
+	Trac__Shortfall shortfall; /* the reason if fewer than two hubs answered */
 	bool kept;               /* the text may be a name, which no hub is asked for: of a lot or
 	                          * donor, hubs told only of the devices that are known here */
 	unsigned hub_count;      /* hubs whose answers are in it, too */

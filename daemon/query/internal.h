@@ -53,6 +53,16 @@ struct joining *joined_prepare(struct queries *self, const Trac__Request *q, str
 struct joining *joined_start(struct joining *j, const Trac__Request *q, joined_done *done,
 			     void *ctx);
 
+/* --- contact.c --- */
+
+/* Whether a node that stores all logs can rely on their being current. */
+struct contact {
+	bool is_short;                    /* The node is connected to too few servers. */
+	char server[MEMBER_NAME_MAX + 1]; /* The only server that it then reaches, or "". */
+};
+
+struct contact query_assess_contact(const struct queries *self);
+
 /* --- node_cache.c --- */
 
 struct cached_tree {

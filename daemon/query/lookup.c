@@ -489,6 +489,7 @@ struct lookup {
 	Trac__LookupRequest request; /* with codes; owns its list of devices */
 	struct bundling bundling;
 	bool names_own_event, has_hub;
+	struct contact contact;
 	struct alias code[]; /* of the query, then of each device */
 };
 
@@ -555,6 +556,8 @@ static void lookup_prepare(struct lookup *l, const struct queries *self, struct 
 	add_known(self, &l->bundling);
 	l->names_own_event = names_own_event(self, l->request.query);
 	l->has_hub = core_hubs(replication_core(self->replication), &hub, 1) > 0;
+	if (!self->own->keeps_own_scope)
+		l->contact = query_assess_contact(self);
 }
 
 /* Like reply_write(), for a reply that may have many megabytes. */
@@ -574,6 +577,7 @@ static void lookup_write(struct lookup *l, struct queries *self, struct buffer *
 {
 	Trac__Reply reply = TRAC__REPLY__INIT;
 	Trac__Asked asked = TRAC__ASKED__INIT; /* nobody but this node */
+	char *server = l->contact.server;
 	struct found found = { 0 };
 	struct fault f = { 0 };
 	const int rc = bundler_fill(self, &l->bundling, &l->request, &found, &f);
@@ -581,13 +585,16 @@ static void lookup_write(struct lookup *l, struct queries *self, struct buffer *
 	reply.bundle = &l->bundling.bundle;
 	reply.has_witness_policy = true;
 	reply.witness_policy = self->settings->witness_policy;
-	reply.asked = self->own->keeps_own_scope && !(l->names_own_event && reply.bundle->n_log)
-			      ? &asked
-			      : NULL;
+	if ((self->own->keeps_own_scope || l->contact.is_short)
+	    && !(l->names_own_event && reply.bundle->n_log))
+		reply.asked = &asked;
 	reply.has_until_ms = found.until_ms != 0;
 	reply.until_ms = found.until_ms;
 	asked.has_kept = true; /* else this reply is not sent alone */
-	asked.kept = l->has_hub;
+	asked.kept = l->has_hub && !l->contact.is_short;
+	asked.has_has_all_logs = asked.has_all_logs = l->contact.is_short;
+	asked.hub = &server;
+	asked.n_hub = *server != '\0';
 	if (rc == 0)
 		write_large_reply(&reply, out);
 	else
