@@ -7,7 +7,7 @@ CHECK_PACKAGES = $(DEMO_PACKAGES) $(call required,check)
 CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc binutils time \
 	openssh-server fonts-dejavu-core zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
-	iproute2 firefox-esr git strace qpdf \
+	iproute2 nftables firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \
 	$(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # tests/net/import/inbox-tools.sh unpacks Debian's inventory agents, which need these Perl modules
