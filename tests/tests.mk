@@ -63,8 +63,9 @@ $(FUZZ): $(BUILD)/fuzz/all
 $(UNIT) $(SIM) $(FUZZ):
 	@ln -sf all $@
 # a hub that lies, for tests/net
-LIAR_WRAPS = pack query_make_bundle replication_send replication_start gossip_pack job_schedule
-$(BUILD)/liar/tracd: $(call obj,tests/net/liar.c daemon/main.c) $(ALL_A)
+LIAR_WRAPS = pack query_make_bundle replication_send replication_start gossip_pack job_schedule \
+	job_init child_init
+$(BUILD)/liar/tracd: $(call obj,tests/net/liar.c tests/net/ledger/held.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) $(LIAR_WRAPS:%=-Wl,--wrap=%) -o $@ $^ $(DAEMON_L)

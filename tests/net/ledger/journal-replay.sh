@@ -10,6 +10,9 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
 journal=$WORK/alpha/store/journal
+# While this file exists, no background work commits the journal (held.c).
+export HOLD=$WORK/hold
+touch "$HOLD"
 make_authority
 make_node workshop alpha --commune 31555
 start_holding alpha
@@ -86,7 +89,9 @@ crash alpha
 start_holding alpha
 give alpha 5CG1000011 "Jean Huet"
 start authority
+rm "$HOLD"
 wait_for 60 "the authority gets all" prints 5CG1000011 trac authority search 5CG1000011
+touch "$HOLD"
 crash alpha
 start_holding alpha
 for number in 05 08 09 10 11; do has_once alpha "5CG10000$number"; done
