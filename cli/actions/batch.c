@@ -366,12 +366,23 @@ static size_t batch_end(const struct batch *b)
 	return b->count ? b->end[b->count - 1] : 0;
 }
 
+/* Returns the code of a name. A new name is stored only if there is space for its event. */
+static const char *code_person(void *batch, const char *name, struct fault *f)
+{
+	struct batch *b = batch;
+	const struct people_row *known;
+	const int is_known = people_get(&b->people, name, &known, f);
+	if (is_known < 0 || (!is_known && batch_check_space(b, f) < 0))
+		return NULL;
+	return people_code(&b->people, name, f);
+}
+
 /* Builds the event. Who is named in it joins the address book only when the event is as it must be.
  * */
 static int make_event(struct batch *b, const struct fields *l, const struct defaults *d,
 		      struct fault *f)
 {
-	const struct coder coder = { people_code, &b->people };
+	const struct coder coder = { code_person, b };
 	const size_t start = batch_end(b);
 	struct defaults own = *d;
 	own.coder = NULL;
@@ -387,8 +398,6 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	if (!hides && !names_somebody)
 		return 0;
 	b->bytes.used = batch_end(b);
-	if (names_somebody && b->count == 0 && batch_check_space(b, f) < 0)
-		return -1;
 	own.coder = b->is_dry_run ? NULL : &coder;
 	return fields_event(l, &own, &b->bytes, b->id[b->count], f);
 }

@@ -76,6 +76,13 @@ say "an event is refused before the disk is full, and the advised space is enoug
 commit alpha
 fill
 truncate -s -1M "$WORK/alpha/filler"
+cat >"$WORK/list.csv" <<LIST
+kind,serial,maker,donor_type,origin,operator
+received,5CG1000008,HP,school,external,
+received,5CG1000009,HP,school,external,Yves Colin
+LIST
+refused 73 'Free at least' trac alpha import -q --date 2026-02-01 "$WORK/list.csv"
+! prints Colin trac alpha people || fail "the address book has a name from a refused list"
 refused 73 'Free at least' receive alpha 5CG1000007
 truncate -s "-$(sed -n 's/.*Free at least \([0-9]*\) MiB.*/\1/p' "$WORK/err")M" "$WORK/alpha/filler"
 receive alpha 5CG1000007
