@@ -45,6 +45,7 @@ struct connection {
 	bool is_writing, is_held, has_looked;
 	bool knows_keys;       /* of all texts, until the next write or look */
 	bool has_failed_purge; /* at the last look */
+	enum { KEY_UNSETTLED, KEY_RIGHT, KEY_WRONG } key; /* the result of check_key() */
 	bool has_checked_recipients, has_lost_recipients;
 	uint32_t next_page;
 	int64_t next_pass_ms;
@@ -133,14 +134,29 @@ static struct private_db *open_or_create(struct privatedb *self, struct fault *f
 	return db;
 }
 
-/* A damaged or full database must stay usable as far as it is, so only a wrong key is an error. */
+/* Fails if the key is wrong, or cannot be verified now. A damaged or full database must stay usable
+ * as far as it is, so it is no error. The key is right once the database has its check value. */
 static int check_key(struct privatedb *self, struct private_db *db, struct fault *f)
 {
+	struct connection *p = self->connection;
 	const struct hmac_key *key = keys_hash_key(self->keys);
 	const int rc = key_check_verify(db, key, f);
-	if (rc == 0)
-		key_check_store(db, key, f);
-	return rc < 0 && f->code == FAULT_UNPROVED ? -1 : 0;
+	if (rc > 0 || (rc == 0 && key_check_store(db, key, f) == 0))
+		p->key = KEY_RIGHT;
+	else
+		p->key = rc < 0 && f->code == FAULT_UNPROVED ? KEY_WRONG : KEY_UNSETTLED;
+	return rc < 0 && !private_is_damage(f) ? -1 : 0;
+}
+
+/* Repeats a check that could not finish, and closes the database if the key is wrong. */
+static void check_key_again(struct privatedb *self)
+{
+	struct connection *p = self->connection;
+	if (check_key(self, p->texts.db, &p->unopened) == 0 || p->key != KEY_WRONG)
+		return;
+	texts_clear(&p->texts);
+	private_close(p->texts.db);
+	p->texts.db = NULL;
 }
 
 static void try_open(struct privatedb *self)
@@ -364,7 +380,10 @@ static void connection_maintain(struct privatedb *self)
 	self->since_ms = 0;
 	self->uncoded_lot[0] = '\0'; /* the file may have been replaced */
 	copies_expire_before(self->settings->home, clock_wall_ms(), &ignored);
-	if (!p->texts.db) {
+	if (p->texts.db && p->key == KEY_UNSETTLED)
+		check_key_again(self);
+	/* The key is read only at the start, so a wrong one stays wrong. */
+	if (!p->texts.db && p->key != KEY_WRONG) {
 		ledger_settle(self->ledger);
 		try_open(self);
 	}

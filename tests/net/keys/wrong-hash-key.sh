@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A wrong hash.key is reported at a restore and at the start, and no data is deleted because of it.
 # area: keys
-# cost: light
+# cost: waiting
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -48,8 +48,7 @@ mv "$WORK/shop/keys" "$WORK/keys"
 rm -r "$WORK"/shop*
 refused 0 'hash.key is not the key' trac shop restore --from "$WORK/backup" --keys "$WORK/keys"
 
-for round in 'without a check value' 'with one'; do
-	say "the start notices it $round, and the advice helps"
+notices_wrong_key() {
 	use_key wrong.key
 	start shop
 	has_alert shop 'hash.key is not the key' || fail "$(trac shop status)"
@@ -58,11 +57,46 @@ for round in 'without a check value' 'with one'; do
 	refused 2 hash.key trac shop "${GIFT[@]}" serial=5CG6104AAA 'person=Paul Morel'
 	refused 2 hash.key trac shop store check
 	stop shop
-	use_key right.key
-	start shop
-	households_are '.status == "exact" and .numerator == 3'
+}
+has_check_value() { [ "$(private_sql shop "SELECT 1 FROM facts WHERE name = 'hash-key'")" ]; }
+
+say "the start notices it without a check value"
+notices_wrong_key
+
+build_obstacles
+page=$(private_sql shop "SELECT rootpage FROM sqlite_schema WHERE name = 'recipients'")
+for obstacle in timeout bad-block; do
+	say "$obstacle: a key that could not be verified is verified later"
+	ln -s "$WORK/shop/bench/private.db" "$OBSTACLES/$obstacle"
+	start shop env LD_PRELOAD="$PRELOAD" BAD_OFFSET=$(((page - 1) * 4096))
+	! has_alert shop 'hash.key is not the key' || fail "the obstacle has no effect"
+	# Only a damaged database is used meanwhile.
+	[ $obstacle = bad-block ] ||
+		refused 74 private.db trac shop "${GIFT[@]}" serial=5CG6104AAA 'person=Paul Morel'
+	rm "$OBSTACLES/$obstacle"
+	wait_for 30 "the wrong key is reported" has_alert shop 'hash.key is not the key'
+	refused 2 hash.key trac shop "${GIFT[@]}" serial=5CG6104AAA 'person=Paul Morel'
 	stop shop
 done
+
+say "the advice helps, and the check value is stored as soon as a lock has ended"
+use_key right.key
+BIN=${release[1.2.0]} start shop
+lock shop
+stop shop
+start shop
+! has_check_value || fail "the lock has no effect"
+unlock
+wait_for 30 "the check value is stored" has_check_value
+households_are '.status == "exact" and .numerator == 3'
+stop shop
+
+say "the start notices it with a check value, and the advice helps"
+notices_wrong_key
+use_key right.key
+start shop
+households_are '.status == "exact" and .numerator == 3'
+stop shop
 
 say "the manual's way to get the key from its sealed copy works"
 echo 'correct horse battery staple' >"$WORK/words"

@@ -2,6 +2,7 @@
  * Preloaded into tracd to imitate a failing disk. The directory OBSTACLES holds symbolic links.
  * While "read-only" exists, no file on the disk of its target can be written. While "flush" exists,
  * every flush of its target fails; if the target is a directory, every flush on that disk does.
+ * While "bad-block" or "timeout" exists, reading its target at the offset BAD_OFFSET fails.
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -29,6 +30,19 @@ static bool fails(int fd, const char *obstacle, int error)
 		return false;
 	errno = error;
 	return true;
+}
+
+static bool fails_to_read(int fd, off64_t at)
+{
+	const char *offset = getenv("BAD_OFFSET");
+	return offset && at == strtoll(offset, NULL, 10)
+	       && (fails(fd, "bad-block", EIO) || fails(fd, "timeout", ETIMEDOUT));
+}
+
+ssize_t pread64(int fd, void *data, size_t size, off64_t at)
+{
+	FIND_REAL(pread64);
+	return fails_to_read(fd, at) ? -1 : real(fd, data, size, at);
 }
 
 ssize_t pwrite(int fd, const void *data, size_t size, off_t at)
