@@ -3,7 +3,6 @@
 #include "cli/backup/restore_backup.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,11 +22,9 @@
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "store/db/place.h"
-#include "store/files/folder.h"
-#include "store/files/owner.h"
 #include "store/private/key_check.h"
 #include "store/upkeep/backup.h"
+#include "store/upkeep/repair.h"
 
 #define TEXT_FILE_MAX 65536
 
@@ -308,25 +305,6 @@ int restore_backup(struct context *c, const struct backup_search *found, const c
 
 /* --- private data alone --- */
 
-/* Keeps tracd from running meanwhile. Returns a descriptor for the caller to close, or -1. */
-static int lock_store(const char *home, struct fault *f)
-{
-	char path[PATH_MAX];
-	if (made_path(home, "store", path, f) < 0)
-		return -1;
-	const int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (folder < 0)
-		return folder_fault(f, path, "cannot be opened");
-	struct owner was;
-	char lock[PATH_MAX + 16];
-	snprintf(lock, sizeof lock, "%s/writer.lock", path);
-	owner_enter(&was, lock);
-	const int fd = writer_lock(folder, path, f);
-	owner_leave(&was);
-	close(folder);
-	return fd;
-}
-
 static int replace_private(struct restoring *k, const struct home *h, char aside[PATH_MAX],
 			   struct fault *f)
 {
@@ -378,9 +356,10 @@ int restore_private(struct context *c, const char *folder, struct fault *f)
 		.home = c->home, .from = found.from, .found = &found,
 		.made = { .stayed = json_array() }, .shows_progress = !c->quiet && !c->json,
 	};
-	char aside[PATH_MAX];
+	char aside[PATH_MAX], store[PATH_MAX];
 	struct home h;
-	const int lock = lock_store(c->home, f);
+	const int lock = made_path(c->home, "store", store, f) < 0 ? -1
+		: repair_lock_store(store, f);
 	undone_begin(&k.undone, c->home, true);
 	int rc = lock < 0 || home_read_keyless(c->home, &h, f) < 0 ? -1
 		: search_backups(&found, folder, &h, f);

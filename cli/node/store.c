@@ -1,7 +1,6 @@
 /* trac store: recomputes all hashes, rebuilds what is derived, and sets damaged data aside. */
 #include "cli/node/store.h"
 
-#include <fcntl.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -13,9 +12,7 @@
 #include "cli/output/person.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
-#include "store/db/place.h"
 #include "store/derived/rebuild.h"
-#include "store/files/folder.h"
 #include "store/home/saved.h"
 #include "store/private/copies.h"
 #include "store/private/key_check.h"
@@ -274,31 +271,29 @@ static bool may_shrink(void *ctx, const struct repair *r)
 	return person_confirm(stderr, question, &refused) == 0;
 }
 
-/* Keeps tracd from starting. Returns a descriptor for the caller to close, or -1. */
-static int lock_store(const char *store, struct fault *f)
+static int salvage_journal(const struct journal *j, const char *home, const char *store,
+			   struct fault *f)
 {
-	const int folder = open(store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (folder < 0)
-		return folder_fault(f, store, "cannot be opened");
-	const int lock = writer_lock(folder, store, f);
-	close(folder);
-	return lock;
-}
-
-/* Runs a function on the data directory while tracd is kept out. */
-static int run_locked(const char *home, const char *store,
-		      int (*run)(const char *home, struct fault *f), struct fault *f)
-{
-	const int lock = lock_store(store, f);
+	const int lock = repair_lock_store(store, f);
 	if (lock < 0)
 		return -1;
-	const int rc = run(home, f);
+	const int rc = journal_salvage(j, home, f);
 	close(lock);
 	return rc;
 }
 
-/* Replaces a missing or unreadable journal, or without `confirmed` only reports it. Returns 1 if
- * there was such a journal. */
+static int accept_key(const char *home, const char *store, struct fault *f)
+{
+	const int lock = repair_lock_store(store, f);
+	if (lock < 0)
+		return -1;
+	const int rc = key_check_accept_home(home, f);
+	close(lock);
+	return rc;
+}
+
+/* Replaces a missing, damaged or unreadable journal, or without `confirmed` only reports it.
+ * Returns 1 if there was such a journal. */
 static int repair_journal(struct store_told *k, const char *store, bool confirmed, struct fault *f)
 {
 	struct fault said;
@@ -306,13 +301,14 @@ static int repair_journal(struct store_told *k, const char *store, bool confirme
 	if (!s)
 		return -1;
 	const bool is_good = replay_check(s, k->c->home, &said) == 0;
+	const struct journal journal = replay_journal_of(s);
 	store_close(s);
 	if (is_good)
 		return 0;
 	store_told_sentence(k, &said);
 	if (!confirmed)
 		return 1;
-	if (run_locked(k->c->home, store, journal_salvage, f) < 0)
+	if (salvage_journal(&journal, k->c->home, store, f) < 0)
 		return -1;
 	fault_set(&said, FAULT_IO, "a new journal has the records that were readable, and any old file "
 		  "is kept as %sN. Start tracd, check the last actions, and record the missing ones "
@@ -333,7 +329,7 @@ static int repair_key(struct store_told *k, const struct arguments *a, const cha
 		*f = said;
 		return -1;
 	}
-	if (given(a, "yes") && run_locked(k->c->home, store, key_check_accept_home, f) < 0)
+	if (given(a, "yes") && accept_key(k->c->home, store, f) < 0)
 		return -1;
 	fault_set(&said, FAULT_IO, "with the present hash.key, earlier recipients stay unreadable, and "
 		  "a list that you import again is recorded twice. Nothing is deleted");
@@ -359,7 +355,7 @@ static int repair_private(struct store_told *k, const char *store, bool confirme
 		store_told_sentence(k, &said);
 		return 1;
 	}
-	const int lock = lock_store(store, f);
+	const int lock = repair_lock_store(store, f);
 	if (lock < 0)
 		return -1;
 	const int rc = salvage_home(home, &s, f);

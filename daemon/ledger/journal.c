@@ -44,6 +44,7 @@ struct journaling {
 	size_t rows_end;    /* The last record with rows ends here. */
 	bool has_saved_rows;
 	bool retries_rows;       /* Saving them has failed, for another reason than a lock. */
+	bool is_only_in_memory;  /* The file has lost its records, and cannot be written again. */
 	struct fault failure;    /* This is why the last late commit failed. */
 	struct fault unreadable; /* This is why the file could not be replayed. */
 };
@@ -163,6 +164,8 @@ static int replay(struct ledger *self, struct span file, struct fault *f)
 	const int is_foreign = journal_scan(&j->file, file, replay_record, &p, f);
 	if (is_foreign)
 		return is_foreign < 0 ? -1 : set_foreign_aside(self, f);
+	if (journal_remember(&j->file, file, f) < 0)
+		return -1;
 	j->rows_end = j->rows.used ? j->file.end : 0;
 	report_replay(&p);
 	return commit_replayed(self, f);
@@ -281,19 +284,41 @@ void journaling_destroy(struct ledger *self)
 
 /* --- appending --- */
 
-int journaling_check_file(struct ledger *self, struct fault *f)
+static void end_memory_alert(struct ledger *self)
+{
+	if (self->journal->is_only_in_memory)
+		alert_clear(self->runtime, TOPIC_JOURNAL);
+	self->journal->is_only_in_memory = false;
+}
+
+static int reinstate(struct ledger *self, struct fault *f)
 {
 	struct journaling *j = self->journal;
-	if (store_check_writable(self->store, f) < 0)
-		return -1;
-	const int rc = j->is_ready ? journal_reinstate(&j->file, self->settings->home, f) : 0;
+	if (!j->is_ready && j->file.end == 0)
+		return 0;
+	const int rc = journal_reinstate(&j->file, self->settings->home, f);
+	if (rc >= 0)
+		end_memory_alert(self);
 	if (rc > 0)
 		alert_incident_text(self->runtime,
 				    FAULT_WORDS(
 					    "the journal of new events was deleted or changed "
 					    "while tracd was running, and was created again. No "
 					    "event is lost. Find the program that did this"));
+	if (rc < 0 && j->file.end > 0) {
+		struct fault risk = *f;
+		fault_prefix(&risk, "do not stop tracd. Its journal was deleted or changed, so the "
+				    "last events or their recipients are only in memory. Fix this "
+				    "error");
+		j->is_only_in_memory = true;
+		alert_update(self->runtime, TOPIC_JOURNAL, &risk);
+	}
 	return rc < 0 ? -1 : 0;
+}
+
+int journaling_check_file(struct ledger *self, struct fault *f)
+{
+	return store_check_writable(self->store, f) < 0 ? -1 : reinstate(self, f);
 }
 
 /* Fails unless the late commit would fit, with that many more entries and bytes. */
@@ -418,7 +443,8 @@ static void save_rows(struct ledger *self)
 	if (!j->has_saved_rows)
 		fault_prefix(&f, "private data of the last events, such as their recipients, is "
 				 "only in the journal. tracd will keep trying to save it");
-	alert_update(self->runtime, TOPIC_JOURNAL, j->has_saved_rows ? NULL : &f);
+	if (!j->is_only_in_memory)
+		alert_update(self->runtime, TOPIC_JOURNAL, j->has_saved_rows ? NULL : &f);
 }
 
 int journaling_begin(struct ledger *self, struct fault *f)
@@ -437,6 +463,11 @@ uint32_t journaling_finish(struct ledger *self, int *rc, struct fault *f)
 {
 	struct journaling *j = self->journal;
 	const uint32_t log = *rc == 0 ? j->log : 0;
+	/* Records will remain, and this may be the last commit before tracd stops. */
+	if (*rc < 0 || !j->has_saved_rows)
+		reinstate(self, &(struct fault){ 0 });
+	else
+		end_memory_alert(self);
 	if (*rc == 0) {
 		j->log = j->entries = 0;
 		j->entry_bytes = 0;

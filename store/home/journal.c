@@ -84,12 +84,12 @@ int journal_allocate(struct journal *j, const char *home, struct fault *f)
 	if (j->fd < 0 || fstat(j->fd, &st) < 0
 	    || write_zeros(j->fd, (size_t)st.st_size, JOURNAL_BYTES) < 0 || fsync(j->fd) < 0)
 		return write_failed(f);
+	j->is_allocated = true;
 	return folder_sync_path(make_path(home, "store", directory), f);
 }
 
-/* Writes a new journal that begins with the blocks of `from`. Unreadable blocks become zeros.
- * Returns its descriptor, or -1. */
-static int write_copy(int from, size_t size, const char *home, struct fault *f)
+/* Writes a new journal with these records. Returns its descriptor, or -1. */
+static int write_copy(const struct buffer *records, const char *home, struct fault *f)
 {
 	char path[PATH_SIZE];
 	struct owner was;
@@ -97,14 +97,10 @@ static int write_copy(int from, size_t size, const char *home, struct fault *f)
 	unlink(path);
 	const int fd = open_named(home, NEW_PATH, O_RDWR | O_CREAT | O_EXCL);
 	owner_leave(&was);
-	int rc = fd < 0 ? -1 : fchmod(fd, 0640); /* The group makes backups, whatever the umask. */
-	for (size_t at = 0; rc == 0 && (at < size || at < JOURNAL_BYTES); at += JOURNAL_BLOCK) {
-		uint8_t block[JOURNAL_BLOCK] = { 0 };
-		if (at < size && folder_read(from, block, sizeof block, at) < 0)
-			memset(block, 0, sizeof block);
-		rc = folder_write(fd, (struct span){ block, sizeof block }, at);
-	}
-	if (rc == 0 && fsync(fd) == 0)
+	/* The group makes backups, whatever the umask. */
+	if (fd >= 0 && fchmod(fd, 0640) == 0
+	    && folder_write(fd, (struct span){ records->data, records->used }, 0) == 0
+	    && write_zeros(fd, records->used, JOURNAL_BYTES) == 0 && fsync(fd) == 0)
 		return fd;
 	write_failed(f);
 	unlink(path);
@@ -127,10 +123,12 @@ int journal_reinstate(struct journal *j, const char *home, struct fault *f)
 	struct stat opened, named;
 	if (fstat(j->fd, &opened) < 0)
 		return read_failed(f);
-	if (lstat(make_path(home, JOURNAL_PATH, path), &named) == 0 && named.st_ino == opened.st_ino
-	    && opened.st_size >= JOURNAL_BYTES)
+	j->is_lost |= lstat(make_path(home, JOURNAL_PATH, path), &named) < 0
+		      || named.st_ino != opened.st_ino || (size_t)opened.st_size < j->end
+		      || (j->is_allocated && opened.st_size < JOURNAL_BYTES);
+	if (!j->is_lost)
 		return 0;
-	const int fd = write_copy(j->fd, j->end, home, f);
+	const int fd = write_copy(&j->records, home, f);
 	if (fd < 0)
 		return -1;
 	if (rename_durably(home, NEW_PATH, JOURNAL_PATH, f) < 0) {
@@ -139,30 +137,8 @@ int journal_reinstate(struct journal *j, const char *home, struct fault *f)
 	}
 	close(j->fd);
 	j->fd = fd;
+	j->is_lost = false;
 	return 1;
-}
-
-int journal_salvage(const char *home, struct fault *f)
-{
-	char path[PATH_SIZE];
-	struct stat st;
-	const bool exists = lstat(make_path(home, JOURNAL_PATH, path), &st) == 0;
-	const int old = open_file(home, O_RDONLY);
-	const bool has_blocks = exists && old >= 0 && (size_t)st.st_size <= FILE_BYTES_MAX;
-	const int fd = write_copy(old, has_blocks ? (size_t)st.st_size : 0, home, f);
-	if (old >= 0)
-		close(old);
-	if (fd < 0)
-		return -1;
-	close(fd);
-	char name[sizeof JOURNAL_DAMAGED + 16];
-	unsigned number = 1;
-	do
-		snprintf(name, sizeof name, JOURNAL_DAMAGED "%u", number++);
-	while (lstat(make_path(home, name, path), &(struct stat){ 0 }) == 0);
-	if (exists && rename_durably(home, JOURNAL_PATH, name, f) < 0)
-		return -1;
-	return rename_durably(home, NEW_PATH, JOURNAL_PATH, f);
 }
 
 void journal_close(struct journal *j)
@@ -171,6 +147,7 @@ void journal_close(struct journal *j)
 		close(j->fd);
 	j->fd = -1;
 	j->end = j->dirty = 0;
+	buffer_clear(&j->records);
 }
 
 static uint64_t checksum(const struct journal *j, const uint8_t *record, size_t size)
@@ -180,6 +157,7 @@ static uint64_t checksum(const struct journal *j, const uint8_t *record, size_t 
 
 static void encode(const struct journal *j, const struct journal_record *r, struct buffer *b)
 {
+	const size_t start = b->used;
 	write_u32(b, MAGIC);
 	write_u64(b, 0);
 	write_u32(b, 0);
@@ -192,34 +170,44 @@ static void encode(const struct journal *j, const struct journal_record *r, stru
 		write_span(b, r->entry[i]);
 	write_span(b, r->rows);
 
-	const size_t size = b->used, padding = whole_blocks(size) - size;
+	const size_t size = b->used - start, padding = whole_blocks(size) - size;
 	buffer_grow(b, padding);
 	if (b->failed)
 		return;
-	memset(b->data + size, 0, padding);
-	put_u32(b->data + SIZE_AT, (uint32_t)size);
-	put_u64(b->data + CHECKSUM_AT, checksum(j, b->data, size));
+	uint8_t *record = b->data + start;
+	memset(record + size, 0, padding);
+	put_u32(record + SIZE_AT, (uint32_t)size);
+	put_u64(record + CHECKSUM_AT, checksum(j, record, size));
+}
+
+/* Forgets the copy of the file from that offset on. */
+static void forget_records(struct journal *j, size_t from)
+{
+	j->records.used = from;
+	j->records.failed = false;
+	if (from == 0)
+		buffer_clear(&j->records);
 }
 
 int journal_append(struct journal *j, const struct journal_record *r, struct fault *f)
 {
-	struct buffer b = { .max = FILE_BYTES_MAX - j->end };
-	encode(j, r, &b);
-	if (b.failed) {
-		buffer_clear(&b);
+	j->records.max = FILE_BYTES_MAX;
+	encode(j, r, &j->records);
+	if (j->records.failed) {
+		forget_records(j, j->end);
 		return fault_set(f, FAULT_FULL, "not enough memory to record events");
 	}
-	const size_t end = j->end + b.used;
-	const bool is_durable = folder_write(j->fd, (struct span){ b.data, b.used }, j->end) == 0
-				&& fdatasync(j->fd) == 0;
+	const size_t end = j->records.used;
+	const struct span record = { j->records.data + j->end, end - j->end };
+	const bool is_durable = folder_write(j->fd, record, j->end) == 0 && fdatasync(j->fd) == 0;
 	const int rc = is_durable ? 0 : write_failed(f);
-	buffer_clear(&b);
 	j->dirty = end > j->dirty ? end : j->dirty;
-	if (is_durable)
+	if (is_durable) {
 		j->end = end;
-	else
-		journal_erase(j, j->end,
-			      &(struct fault){ 0 }); /* The next record overwrites it too. */
+		return 0;
+	}
+	forget_records(j, j->end);
+	journal_erase(j, j->end, &(struct fault){ 0 }); /* The next record overwrites it too. */
 	return rc;
 }
 
@@ -233,6 +221,7 @@ int journal_erase(struct journal *j, size_t from, struct fault *f)
 	    || fdatasync(j->fd) < 0)
 		return write_failed(f);
 	j->end = j->dirty = from;
+	forget_records(j, from);
 	return 0;
 }
 
@@ -298,6 +287,20 @@ int journal_scan(struct journal *j, struct span file, journal_visit *visit, void
 	return is_foreign && j->end == 0;
 }
 
+int journal_remember(struct journal *j, struct span file, struct fault *f)
+{
+	buffer_init(&j->records, FILE_BYTES_MAX);
+	if (j->end == 0)
+		return 0;
+	uint8_t *copy = buffer_grow(&j->records, j->end);
+	if (!copy)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	/* A truncated file may lack the padding of its last record. */
+	memset(copy, 0, j->end);
+	memcpy(copy, file.data, file.size < j->end ? file.size : j->end);
+	return 0;
+}
+
 static int load_file(int fd, struct buffer *out, struct fault *f)
 {
 	struct stat st;
@@ -323,6 +326,62 @@ int journal_load(const char *home, struct buffer *out, struct fault *f)
 	const int rc = load_file(fd, out, f);
 	close(fd);
 	return rc;
+}
+
+/* Reads the file block by block. Unreadable blocks become zeros. */
+static void read_blocks(const char *home, struct buffer *out)
+{
+	struct stat st;
+	const int fd = open_file(home, O_RDONLY);
+	if (fd < 0)
+		return;
+	const bool has_blocks = fstat(fd, &st) == 0 && (size_t)st.st_size <= FILE_BYTES_MAX;
+	for (size_t at = 0; has_blocks && at < (size_t)st.st_size; at += JOURNAL_BLOCK) {
+		uint8_t block[JOURNAL_BLOCK] = { 0 };
+		if (folder_read(fd, block, sizeof block, at) < 0)
+			memset(block, 0, sizeof block);
+		write_bytes(out, block, sizeof block);
+	}
+	close(fd);
+}
+
+/* A file without a valid record stays as it is, because it may belong to another store. */
+static void drop_damaged_blocks(const struct journal *j, struct buffer *file)
+{
+	size_t end = 0;
+	for (size_t at = 0; at < file->used;) {
+		const struct span rest = { file->data + at, file->used - at };
+		const size_t size = get_u32(rest.data) == MAGIC ? whole_blocks(measure(j, rest))
+								: 0;
+		memmove(file->data + end, rest.data, size);
+		end += size;
+		at += size ? size : JOURNAL_BLOCK;
+	}
+	if (end > 0)
+		file->used = end;
+}
+
+int journal_salvage(const struct journal *j, const char *home, struct fault *f)
+{
+	char path[PATH_SIZE], name[sizeof JOURNAL_DAMAGED + 16];
+	struct buffer file = { .max = FILE_BYTES_MAX };
+	struct stat st;
+	const bool exists = lstat(make_path(home, JOURNAL_PATH, path), &st) == 0;
+	read_blocks(home, &file);
+	drop_damaged_blocks(j, &file);
+	const int fd = file.failed ? fault_set(f, FAULT_FULL, "not enough memory")
+				   : write_copy(&file, home, f);
+	buffer_clear(&file);
+	if (fd < 0)
+		return -1;
+	close(fd);
+	unsigned number = 1;
+	do
+		snprintf(name, sizeof name, JOURNAL_DAMAGED "%u", number++);
+	while (lstat(make_path(home, name, path), &st) == 0);
+	if (exists && rename_durably(home, JOURNAL_PATH, name, f) < 0)
+		return -1;
+	return rename_durably(home, NEW_PATH, JOURNAL_PATH, f);
 }
 
 bool journal_is_pending(const char *home)

@@ -25,6 +25,9 @@ struct journal {
 	uint8_t key[JOURNAL_ID_SIZE]; /* With this secret, no event's text can imitate a record. */
 	size_t end;                   /* The next record is written here. */
 	size_t dirty;                 /* From here on, the file has only zeros. */
+	struct buffer records;        /* The writer keeps a copy of the file, up to `end`. */
+	bool is_allocated;
+	bool is_lost; /* The file must be written again, even if an erasure has extended it. */
 };
 
 struct journal_record {
@@ -40,8 +43,8 @@ struct journal_record {
 int journal_open(struct journal *j, const char *home, struct fault *f);
 /* Creates the file if necessary, and makes it and its full size durable. */
 int journal_allocate(struct journal *j, const char *home, struct fault *f);
-/* Writes the open file again if it was deleted, replaced or truncated. Returns 1 if it was, 0 if
- * not, or -1. */
+/* Writes the open file again, with all its records, if it was deleted, replaced or truncated.
+ * Returns 1 if it was, 0 if not, or -1. */
 int journal_reinstate(struct journal *j, const char *home, struct fault *f);
 void journal_close(struct journal *j);
 
@@ -61,10 +64,12 @@ typedef int journal_visit(void *ctx, const struct journal_record *r, bool follow
  * ignored. Returns 1 if the file has records of another store, 0 if not, or -1. */
 int journal_scan(struct journal *j, struct span file, journal_visit *visit, void *ctx,
 		 struct fault *f);
+/* The writer calls this after journal_scan(), to keep a copy of the records. */
+int journal_remember(struct journal *j, struct span file, struct fault *f);
 
-/* Replaces an unreadable or missing journal with one that has its readable blocks. The old file is
- * renamed to JOURNAL_DAMAGED and a number. Stop tracd first. */
-int journal_salvage(const char *home, struct fault *f);
+/* Replaces a damaged, unreadable or missing journal with one that has its valid records. The old
+ * file is renamed to JOURNAL_DAMAGED and a number. `j` only gives the key. Stop tracd first. */
+int journal_salvage(const struct journal *j, const char *home, struct fault *f);
 
 /* Returns true if the databases may lack acknowledged events. It needs no lock. */
 bool journal_is_pending(const char *home);

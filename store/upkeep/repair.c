@@ -89,13 +89,17 @@ static int folder_make(const struct repair *r, const char *name, char path[PATH_
 		"cannot create this directory");
 }
 
-/* Keeps daemons out during the repair. */
-static int lock_store(const struct repair *r, struct fault *f)
+int repair_lock_store(const char *store, struct fault *f)
 {
-	const int folder = open(r->store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	char lock[PATH_MAX + sizeof "/writer.lock"];
+	struct owner was;
+	const int folder = open(store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (folder < 0)
-		return folder_fault(f, r->store, "cannot open this directory");
-	const int fd = writer_lock(folder, r->store, f);
+		return folder_fault(f, store, "cannot open this directory");
+	snprintf(lock, sizeof lock, "%s/writer.lock", store);
+	owner_enter(&was, lock);
+	const int fd = writer_lock(folder, store, f);
+	owner_leave(&was);
 	close(folder);
 	return fd;
 }
@@ -479,7 +483,7 @@ static int repair(struct repairing *p)
 static int repair_here(struct repair *r, struct fault *f)
 {
 	struct repairing p = { .r = r, .aside_fd = -1, .f = f };
-	int lock = lock_store(r, f);
+	int lock = repair_lock_store(r->store, f);
 	if (lock < 0)
 		return -1;
 	folders_remove(r);

@@ -50,4 +50,8 @@ struct repair {
  */
 int store_repair(struct repair *r, struct fault *f);
 
+/* Keeps tracd and other writers out of the store in that directory. Returns a descriptor for the
+ * caller to close, or -1. FAULT_BUSY: the store is in use. */
+int repair_lock_store(const char *store, struct fault *f);
+
 #endif

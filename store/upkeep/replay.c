@@ -89,12 +89,66 @@ int replay_load(struct store *s, const char *home, struct buffer *file, struct f
 		JOURNAL_PATH);
 }
 
+struct damage {
+	struct txn *txn;
+	bool is_found;
+	uint64_t before; /* The sequence of the first record that follows lost events. */
+};
+
+static int note_damage(void *damage, const struct journal_record *r, bool follows_damage,
+		       struct fault *f)
+{
+	struct damage *d = damage;
+	(void)f;
+	/* An unreadable record is no loss if the store has the events of a later one. */
+	if (follows_damage && !d->is_found && replay_find_need(d->txn, r) == REPLAY_ALL) {
+		d->is_found = true;
+		d->before = r->sequence;
+	}
+	return 0;
+}
+
+/* The file was loaded before this transaction, which therefore has all records that were erased. */
+static struct damage find_damage(struct store *s, const struct buffer *file)
+{
+	struct fault ignored; /* Other checks report an unreadable store. */
+	struct journal j = replay_journal_of(s);
+	struct damage d = { .txn = txn_begin(s, false, &ignored) };
+	if (d.txn)
+		journal_scan(&j, (struct span){ file->data, file->used }, note_damage, &d,
+			     &ignored);
+	txn_abort(d.txn);
+	return d;
+}
+
+/* Fails as replay_load() does, and also if a record is damaged. A read can miss a record that tracd
+ * is appending, and still see the next one, so a second read must find the same gap. */
+static int load_undamaged(struct store *s, const char *home, struct buffer *file, struct fault *f)
+{
+	if (replay_load(s, home, file, f) < 0)
+		return -1;
+	const struct damage first = find_damage(s, file);
+	if (!first.is_found)
+		return 0;
+	buffer_clear(file);
+	if (replay_load(s, home, file, f) < 0)
+		return -1;
+	const struct damage second = find_damage(s, file);
+	if (!second.is_found || second.before != first.before)
+		return 0;
+	return fault_set(f, FAULT_IO,
+			 "the journal of new events (%s) has a damaged record, so some of the last "
+			 "events may be lost. Check the last actions, and record the missing ones "
+			 "again",
+			 JOURNAL_PATH);
+}
+
 int replay_check(struct store *s, const char *home, struct fault *f)
 {
 	char path[2][PATH_MAX + sizeof JOURNAL_PATH];
 	struct stat journal, directory;
 	struct buffer file;
-	const int rc = replay_load(s, home, &file, f);
+	const int rc = load_undamaged(s, home, &file, f);
 	buffer_clear(&file);
 	snprintf(path[0], sizeof path[0], "%s/" JOURNAL_PATH, home);
 	snprintf(path[1], sizeof path[1], "%s/store", home);
@@ -144,7 +198,7 @@ static int scan(struct replay_copy *c, struct txn *t, journal_visit *visit, stru
 void replay_copy_read(struct replay_copy *c, struct store *s, const char *home)
 {
 	*c = (struct replay_copy){ .journal = replay_journal_of(s), .rows.max = SIZE_MAX / 2 };
-	replay_load(s, home, &c->file, &c->lack);
+	load_undamaged(s, home, &c->file, &c->lack);
 	struct txn *t = txn_begin(s, false, &c->lack);
 	if (!t || scan(c, t, collect_rows, &c->lack) < 0)
 		c->file.used = c->rows.used = 0;

@@ -28,7 +28,8 @@ struct journal replay_journal_of(const struct store *s);
  * store expects a journal, but it is missing or truncated; `file` has what is left of it. */
 int replay_load(struct store *s, const char *home, struct buffer *file, struct fault *f);
 
-/* Fails as replay_load() does, and also if the owner of the store cannot write the journal. */
+/* Fails as replay_load() does, and also if events were lost with a damaged record, or if the owner
+ * of the store cannot write the journal. */
 int replay_check(struct store *s, const char *home, struct fault *f);
 
 /* What a backup takes from the journal. */
@@ -40,7 +41,7 @@ struct replay_copy {
 };
 
 /* Reads the journal. Call it before either database is copied, because tracd may still move records
- * into them. An unreadable journal is no failure, and only sets `lack`. */
+ * into them. A damaged or unreadable journal is no failure, and only sets `lack`. */
 void replay_copy_read(struct replay_copy *c, struct store *s, const char *home);
 /* Appends the entries that a copy of the store lacks. This is a store_addition. */
 int replay_copy_add(void *replay_copy, struct txn *t, struct fault *f);

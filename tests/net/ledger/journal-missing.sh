@@ -51,15 +51,64 @@ for harm in rm 'truncate -s 0'; do
 	stop shop
 done
 
-say "a deletion while tracd runs keeps the earlier records"
+for harm in rm 'truncate -s 0' 'truncate -s 100'; do
+	say "$harm: while tracd runs, earlier events are safe too"
+	serial=5CG100000$((++number))
+	start_holding shop
+	give shop "$serial" "Marc Vidal"
+	$harm "$journal"
+	give shop "${serial}B" "Zoe Lambert"
+	crash shop
+	start shop
+	has_once shop "$serial" "Marc Vidal"
+	has_once shop "${serial}B" "Zoe Lambert"
+	stop shop
+done
+
+say "a recipient that cannot be saved returns to the journal, or an alert reports the risk"
 start_holding shop
-give shop 5CG2000001 "Marc Vidal"
-rm "$journal"
 give shop 5CG2000002 "Zoe Lambert"
+lock shop
 crash shop
 start shop
-has_once shop 5CG2000001 "Marc Vidal"
+mkdir "$journal.new"
+truncate -s 0 "$journal"
+wait_for 20 "the risk is reported" has_alert shop 'only in memory'
+! has_alert shop 'only in the journal\|No event is lost' || fail "$(trac shop status)"
+rmdir "$journal.new"
+wait_for 20 "the journal is back" has_alert shop 'No event is lost'
+! has_alert shop 'only in memory' || fail "the alert outlasts its cause"
+rm "$journal"
 stop shop
+unlock
+start shop
+has_once shop 5CG2000002 "Zoe Lambert"
+stop shop
+
+say "a damaged record is reported, and the advised repair keeps the others"
+start_holding shop
+for letter in A B C; do give shop "5CG4000001$letter" "Anna Leroy"; done
+crash shop
+zero_bytes "$journal" 4096 4096
+refused 2 'trac store repair' trac shop store check
+says 'may lack the last events' trac shop backup "$WORK/backup"
+exits 2 trac shop store repair
+says journal.damaged trac shop store repair --yes
+exits 0 trac shop store check
+start shop
+for letter in A C; do has_once shop "5CG4000001$letter" "Anna Leroy"; done
+stop shop
+
+say "a half-erased journal is not damaged, because the databases have its records"
+start_holding shop
+for letter in A B; do give shop "5CG4000002$letter" "Anna Leroy"; done
+cp "$journal" "$WORK/journal"
+commit shop
+crash shop
+cp "$WORK/journal" "$journal"
+zero_bytes "$journal" 0 4096
+exits 0 trac shop store check
+! prints 'may lack' trac shop backup "$WORK/backup" || fail "the backup reports a loss"
 
 say "an unreadable journal stops only new events, and is used once it is readable again"
 crash_with_gift

@@ -29,6 +29,7 @@ crash alpha
 [ "$(sed -n 3p "$WORK/alpha.fence/head")" = 1 ] || fail "an entry of the journal was signed"
 if grep -q Benali "$journal"; then fail "a name is readable in the journal"; fi
 zero_bytes "$journal" $((4096 + 100)) 3000
+exits 0 trac alpha store check
 start_holding alpha
 has_once alpha 5CG1000001 "Nadia Benali"
 field_is alpha own_size 2 || fail "the log has $SEEN entries"
@@ -39,6 +40,8 @@ give alpha 5CG1000003 "Lea Roux"
 give alpha 5CG1000004 "Marc Vidal"
 crash alpha
 zero_bytes "$journal" 100 50
+refused 2 'trac store repair' trac alpha store check
+says 'may lack the last events' trac alpha backup "$WORK/backup"
 start_holding alpha
 has_once alpha 5CG1000004 "Marc Vidal"
 has_alert alpha "journal of new events was damaged" || fail "$(trac alpha status)"
