@@ -210,6 +210,8 @@ void greet_take(struct core *c, struct link *l, const struct gossip *g)
 	}
 	if (c->first_greeting_ms == NEVER_MS)
 		c->first_greeting_ms = c->now_ms;
+	if (c->first_hearer_ms == NEVER_MS && scope_hears_us(c, l))
+		c->first_hearer_ms = c->now_ms;
 	if ((first && l->inbound) || core_twin(c, l) != l->told_twin)
 		greet_send(c, l);
 	greet_twins(c, l->key);

@@ -206,7 +206,7 @@ bool log_concerns(const struct logs *l, uint32_t row)
 	if (row == ROW_MEMBERS || row == ROW_OWN)
 		return true;
 	return owner != ROW_NONE && (owner == l->row[ROW_OWN].owner || l->followed[owner] ||
-				     log_is_kept(l, row));
+				     l->is_peer[owner] || log_is_kept(l, row));
 }
 
 bool log_is_wanted(const struct logs *l, uint32_t row)

@@ -85,6 +85,7 @@ struct logs {
 	/* Scope own: only the logs of some members are fetched. */
 	bool own_scope;
 	bool followed[MEMBERS_MAX];    /* by place in the registry; this member is among them */
+	bool is_peer[MEMBERS_MAX];     /* the workshops in the settings, which are followed too */
 	bool is_hub[MEMBERS_MAX];      /* the heads of hubs and of the authority are known to all */
 	unsigned hubs;                 /* number of hubs, without the authority */
 	uint32_t kept[HUBS_KEPT];      /* hubs whose logs are copied here, too; ROW_NONE: none */
@@ -112,7 +113,7 @@ uint32_t logs_find(const struct logs *l, const struct log_id *id);
  * behind the last. Each node has another order, which stays when hubs come or go. */
 uint32_t logs_next_hub(const struct logs *l, const struct registry *r, uint32_t hub);
 /* Whether that log concerns this node: the member log, its own logs, and those of followed members
- * and of the hubs that rank first. */
+ * and peer workshops, and of the hubs that rank first. */
 bool log_concerns(const struct logs *l, uint32_t row);
 /* Whether this node wants the entries of that log; whether it wants at least its head. */
 bool log_is_wanted(const struct logs *l, uint32_t row);

@@ -133,13 +133,16 @@ void push_late_lines(struct core *c)
 
 /* --- signing --- */
 
-/* Others may not hear of our log, and could not tell an old copy of this node. */
-static bool has_greeted_link(const struct core *c)
+/* True if a connected node would receive a new checkpoint of our log. A workshop with a limited
+ * scope counts only if the settings list it, because a quarantine waits for no other. */
+static bool has_receiver(const struct core *c)
 {
 	for (unsigned i = 0; i < c->links.count; i++) {
 		const struct link *l = c->links.item[i];
 
-		if (!l->gone && l->greeted && scope_hears_us(c, l))
+		if (l->gone || !l->greeted)
+			continue;
+		if (scope_hears_us(c, l) || (scope_is_peer(c, l->key) && link_wants(l, ROW_OWN)))
 			return true;
 	}
 	return false;
@@ -175,9 +178,11 @@ bool core_may_sign_apart(const struct core *c)
 /* The earliest time for the first signature after a start. */
 static int64_t first_sign_ms(const struct core *c)
 {
-	if (c->signed_once || has_all_dials(c))
+	if (c->signed_once || c->standalone)
 		return c->now_ms;
-	return c->first_greeting_ms + SIGN_FIRST_MS;
+	if (c->first_hearer_ms == NEVER_MS)
+		return c->first_greeting_ms + PEER_FIRST_MS;
+	return has_all_dials(c) ? c->now_ms : c->first_hearer_ms + SIGN_FIRST_MS;
 }
 
 void core_hold(struct core *c, bool held)
@@ -193,7 +198,7 @@ int64_t push_sign(struct core *c)
 	if (own->held <= own->proved || c->quarantine || c->held || c->weighing > 0 ||
 	    !is_admitted(c))
 		return NEVER_MS;
-	if ((!c->standalone && !has_greeted_link(c)) || claims_wait_until(c) == NEVER_MS)
+	if ((!c->standalone && !has_receiver(c)) || claims_wait_until(c) == NEVER_MS)
 		return NEVER_MS;
 	at_ms = first_sign_ms(c);
 	if (c->signed_once && at_ms < c->sign_ms + SIGN_MS)

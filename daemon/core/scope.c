@@ -80,13 +80,41 @@ void core_set_scope(struct core *c, bool own)
 	c->all_soon = !own && c->logs.own_scope;
 }
 
+/* The set of wanted logs has changed, so all connected nodes need a new summary. */
+static void announce_wanted(struct core *c)
+{
+	c->logs.dirty = c->plan_due = true;
+	for (unsigned i = 0; c->logs.own_scope && i < c->links.count; i++)
+		c->links.item[i]->greeting_due |= c->links.item[i]->greeted;
+}
+
 void core_follow(struct core *c, unsigned member)
 {
 	if (c->logs.followed[member])
 		return;
-	c->logs.followed[member] = c->logs.dirty = c->plan_due = true;
-	for (unsigned i = 0; c->logs.own_scope && i < c->links.count; i++)
-		c->links.item[i]->greeting_due |= c->links.item[i]->greeted;
+	c->logs.followed[member] = true;
+	announce_wanted(c);
+}
+
+void scope_follow_peers(struct core *c)
+{
+	bool is_peer[MEMBERS_MAX] = { false };
+	for (unsigned i = 0; i < c->dial_count; i++) {
+		const struct member *m = registry_by_link_key(c->registry, c->dial[i].key);
+
+		if (m && m->role == TRAC__ROLE__WORKSHOP && member_may_link(m))
+			is_peer[m - registry_member(c->registry, 0)] = true;
+	}
+	if (memcmp(is_peer, c->logs.is_peer, sizeof is_peer) == 0)
+		return;
+	memcpy(c->logs.is_peer, is_peer, sizeof is_peer);
+	announce_wanted(c);
+}
+
+bool scope_is_peer(const struct core *c, const uint8_t key[LINK_KEY_SIZE])
+{
+	const struct member *m = registry_by_link_key(c->registry, key);
+	return m && c->logs.is_peer[m - registry_member(c->registry, 0)];
 }
 
 bool core_follows(const struct core *c, unsigned member)

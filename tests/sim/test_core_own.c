@@ -144,7 +144,7 @@ static void a_stored_head_is_a_proof(void **state)
 	struct lone *b = lone_begin(4, 1);
 
 	(void)state;
-	greet(b, 1, 3);
+	greet(b, 1, 2);
 	hear_head(b, 1, 1, 9);
 	log_is(b, 1, 3, 2, 9, 9);
 	assert_true(in_quarantine(b));
@@ -219,7 +219,7 @@ static void a_head_that_contradicts_the_tail_comes_again(void **state)
 	struct lone *b = lone_begin(4, 1);
 
 	(void)state;
-	greet(b, 1, 3);
+	greet(b, 1, 2);
 	log_is(b, 1, 12, 4, 4, 4);
 	assert_int_equal(1, count(b, FX_SIGN));   /* in an open transaction, not yet on disk */
 	hear_head(b, 1, 1, 9);

@@ -2,7 +2,8 @@
  * Tests that no restore forks a log, on thousands of small networks. Nodes record,
  * crash between any two effects, lose their links, and are restored from old copies
  * of their disk: with the current fence, without one, or with that of the copy. One
- * node keeps only its keys, and liars claim to know more. After every step no node
+ * node keeps only its keys, and liars claim to know more. In a third of the networks,
+ * the workshops that can lose their fence have a peer workshop. After every step no node
  * may have been shown two histories of one log (check.c). In the end every
  * acknowledged entry exists, unless all copies were lost, and all logs are complete
  * and equal.
@@ -31,6 +32,7 @@ enum fate { FATE_KEPT, FATE_LOST, FATE_SNAPSHOT, FATE_KEYS };
 
 #define END_MS 300000
 static bool hubs_too;           /* hubs are restored as well; then no fence is lost */
+static bool has_peers;
 static struct disk_copy copies[NODES][COPIES];
 static unsigned restores, stuck;
 
@@ -121,6 +123,9 @@ static void restore(struct world *w)
 
 	if ((id < SHOPS && !hubs_too) || (d->logs == 0 && fate != FATE_KEYS))
 		return;
+	/* without a fence, a workshop relies on what its peer remembers */
+	if (has_peers && id == SHOPS && !hubs_too)
+		return;
 	node_stop(w, id);
 	if (fate == FATE_KEYS && (d->logs == 0 || rng_below(&w->rng, 2)))
 		disk_lose(&w->node[id]);
@@ -164,6 +169,10 @@ static void dial(struct world *w, unsigned id)
 		/* a node without fence can ask only the peers in its settings */
 		w->node[id].dial_members = fate_of(id) == FATE_KEPT;
 	}
+	if (has_peers && id > SHOPS && id < LIAR && id % 2) {
+		node_dials(w, id, SHOPS);
+		node_dials(w, SHOPS, id);
+	}
 }
 
 static struct world *make(uint64_t seed)
@@ -171,6 +180,7 @@ static struct world *make(uint64_t seed)
 	struct world *w = world_create(seed, NODES, HUBS, NULL, true);
 
 	hubs_too = seed % 2;
+	has_peers = seed / 4 % 3 == 0;
 	w->delay_min = 1;
 	w->delay_max = 200;
 	w->double_in = 100;
