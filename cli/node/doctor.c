@@ -541,6 +541,11 @@ static void judge_links(const struct doctor_facts *d, struct doctor_line *l)
 	if (s->links) {
 		judge_say(l, FAULT_NONE, _("connected nodes: %s"),
 			  number_text(status_nodes(s), d->french, n));
+		for (size_t i = 0; i < s->n_dial && !*l->todo; i++) {
+			if (s->dial[i]->linked && s->dial[i]->why)
+				judge_advise(l, "%s%s%s", safe(s->dial[i]->member), _(": "),
+					     said(s->dial[i]->why, why));
+		}
 		return;
 	}
 	judge_say(l, FAULT_NONE, s->role == TRAC__ROLE__AUTHORITY && !s->n_dial
@@ -565,7 +570,7 @@ static void advise_links(const struct doctor_facts *d, struct doctor_line *l)
 				  "address), then run: %sjoin LINE"), d->trac);
 	else
 		judge_advise(l, _("run %speers to see why a connection fails, and contact the "
-				  "administrator of the unreachable node. If that node is gone "
+				  "administrator of the unreachable node. If a hub is gone "
 				  "permanently, the authority can remove it with trac member "
 				  "revoke"), d->trac);
 }

@@ -9,6 +9,7 @@
 #include "cli/home/conf_file.h"
 #include "cli/home/home.h"
 #include "cli/node/join_invited.h"
+#include "cli/node/join_peer.h"
 #include "cli/node/peers.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
@@ -47,23 +48,29 @@ static int print_value(struct context *c, const char *key, const char *value, st
 	return 0;
 }
 
-static int print_join_line(struct context *c, struct fault *f)
+int join_read_own_line(const char *home, char line[JOIN_MAX + 1], struct fault *f)
 {
-	char line[JOIN_MAX + 1];
 	struct fault unread;
 	struct member m;
-	if (home_member_read(c->home, &m, f) < 0)
+	if (home_member_read(home, &m, f) < 0)
 		return -1;
 	if (!m.address_count)
 		return fault_set(f, FAULT_ABSENT,
 				 "this node has no join line (the key and address that other nodes "
 				 "connect to), because it has no public address. To give it one, "
 				 "set listen and address in %s/tracd.conf",
-				 c->home);
-	if (home_link_key(c->home, m.link_key, &unread) < 0
-	    && ask_link_key(c->home, m.link_key, f) < 0)
+				 home);
+	if (home_link_key(home, m.link_key, &unread) < 0 && ask_link_key(home, m.link_key, f) < 0)
 		return -1;
 	join_line(&m, line);
+	return 0;
+}
+
+static int print_join_line(struct context *c, struct fault *f)
+{
+	char line[JOIN_MAX + 1];
+	if (join_read_own_line(c->home, line, f) < 0)
+		return -1;
 	return print_value(c, "join_address", line, f);
 }
 
@@ -216,14 +223,32 @@ static int join_by_text(struct context *c, const struct arguments *a, struct buf
 	return check_home(c->home, f) < 0 ? -1 : add_join_line(c, trim(text), f);
 }
 
+static int change_peers(struct context *c, const struct arguments *a, struct fault *f)
+{
+	const char *added = given(a, "peer"), *removed = given(a, "remove");
+	if (a->count > 0 || given(a, "authority") || (removed && (added || given(a, "address"))))
+		return fault_set(f, FAULT_USAGE,
+				 "use --peer only with --address, and use --remove alone");
+	if (check_home(c->home, f) < 0 || home_refuse_standalone(c->home, f) < 0)
+		return -1;
+	return added ? join_peer_accept(c, added, given(a, "address"), f)
+		     : join_peer_remove(c, removed, f);
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct buffer text;
+	if (given(a, "peer") || given(a, "remove"))
+		return change_peers(c, a, f);
 	if (given(a, "authority") && a->count > 0)
 		return fault_set(f, FAULT_USAGE,
 				 "--authority only prints the authority's key: use it alone");
 	if (given(a, "authority"))
 		return print_authority(c, f);
+	if (a->count == 0 && given(a, "address"))
+		return fault_set(f, FAULT_USAGE,
+				 "--address needs an invitation, or --peer with the name of the "
+				 "workshop that will connect to this one");
 	if (a->count == 0)
 		return check_home(c->home, f) < 0 ? -1 : print_join_line(c, f);
 	buffer_init(&text, TEXT_BYTES_MAX);
@@ -237,8 +262,9 @@ static const struct option_row option[] = {
 	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
 	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
 	{ "address", 0, "HOST:PORT", false,
-	  N_("for a hub: the address where other nodes connect "
-	     "to it") },
+	  N_("for a hub, or with --peer: the address where other nodes connect to this one") },
+	{ "peer", 0, "NAME", false, N_("make that workshop a peer, which connects to this one") },
+	{ "remove", 0, "NAME", false, N_("remove that workshop from this node's peers") },
 	{ "authority", 0, NULL, false, N_("print the public key of the network's authority") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -257,10 +283,15 @@ const struct verb verb_join = {
 		"Without an argument, the command only prints this node's join line: the public\n"
 		"key and the address that other nodes need to connect to it.\n\n"
 		"With LINE (another node's join line), it adds that node to the settings.\n\n"
+		"Peer workshops exchange their logs directly, even while all servers are off.\n"
+		"One of the two runs this command with --peer and --address. It then listens on\n"
+		"that port, and prints the command that the other workshop must run.\n\n"
 		"Examples:\n"
 		"  sudo trac join - <invitation.txt\n"
+		"  sudo trac join --peer atelier-du-lac --address pont.example.org:7500\n"
 		"  trac join"),
-	.json = "{\"join_address\": string}; with LINE: {\"peer\": string, \"dialled\": bool};\n"
+	.json = "{\"join_address\": string}, also with --peer; with --remove: {\"removed\": NAME};\n"
+		" with LINE: {\"peer\": string, \"dialled\": bool};\n"
 		" with INVITATION: {\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"peer\", \"admitted\": bool, \"running\": bool}; with --authority: {\"authority_vkey\"}",
 	.option = option,

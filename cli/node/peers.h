@@ -25,4 +25,7 @@ void join_line(const struct member *m, char out[JOIN_MAX + 1]);
 
 json_t *dials_json(Trac__Dial *const *dial, size_t count);
 
+/* Returns the address that this node dials, or NULL for a peer workshop that dials this node. */
+const char *dial_address(const Trac__Dial *d);
+
 #endif

@@ -241,6 +241,26 @@ uint64_t status_unsent(const Trac__StatusReply *s)
 		+ (s->recovery && s->recovery->quarantine ? s->recovery->waiting : 0);
 }
 
+/* Returns a sentence, with a leading space, about why events wait. It may be empty. */
+static const char *explain_unsent(const Trac__StatusReply *s)
+{
+	if (s->recovery && s->recovery->quarantine)
+		return _(" Run trac recover to see why this node is not sending its events.");
+	if (!s->admitted)
+		return "";
+	if (!s->links)
+		return _(" Sending resumes at the next connection to another node.");
+	if (!s->has_no_hub_ms || s->role != TRAC__ROLE__WORKSHOP || !status_unpublished(s))
+		return "";
+	for (size_t i = 0; i < s->n_dial; i++) {
+		if (s->dial[i]->linked && !s->dial[i]->why)
+			return _(" No server is connected. After a start, this node waits a few "
+				 "seconds for one before it sends events to a peer workshop.");
+	}
+	return _(" No server is connected, and no connected workshop is a peer of this one. Run "
+		 "trac peers to see why.");
+}
+
 /* is_noted: people have noted more, so that not all is sent whatever this node has sent. */
 static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_noted)
 {
@@ -259,11 +279,7 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 	else if (left)
 		say_say(c, dngettext("trac", "%s event is waiting to be sent.%s",
 				     "%s events are waiting to be sent.%s", left),
-		    number_text(left, c->french, number),
-		    s->recovery && s->recovery->quarantine ? _(" Run trac recover to see why this "
-							       "node is not sending its events.")
-		    : s->links || !s->admitted ? "" : _(" Sending resumes at the next connection "
-							"to another node."));
+		    number_text(left, c->french, number), explain_unsent(s));
 	else if (!s->own_size)
 		say_say(c, "%s", _("Nothing has been recorded here yet."));
 	else if (is_noted)
@@ -380,8 +396,8 @@ static void print_dial(struct context *c, const Trac__Dial *d)
 	char where[2 * ADDRESS_MAX], text[2 * SAID_ROOM], why[SAID_ROOM], time[TIME_TEXT];
 	const int64_t at_ms = d->linked ? d->since_ms : d->tried_ms;
 	const char *when = at_ms ? zone_time(at_ms, c->french, time) : "";
-	snprintf(where, sizeof where, d->member ? "%s (%s)" : "%s", safe(d->address),
-		 safe(d->member));
+	snprintf(where, sizeof where, d->member ? "%s (%s)" : "%s",
+		 dial_address(d) ? safe(d->address) : _("(incoming)"), safe(d->member));
 	if (d->linked)
 		snprintf(text, sizeof text, _("%s since %s"), where, when);
 	else if (at_ms)

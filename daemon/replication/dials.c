@@ -69,14 +69,15 @@ static void drop_unwanted(struct replication *self, struct dials *all)
 	all->count = kept;
 }
 
-/* Others dial the address that the member log has. */
+/* Others dial the address that the member log has for a server. The peers of a workshop have its
+ * address in their settings. */
 static void check_address(struct replication *self)
 {
 	const struct member *m = registry_by_name(self->registry, self->settings->member);
 	const char *own = self->settings->address,
 		   *known = m && m->address_count ? m->address[0] : "";
 	struct fault f;
-	bool right = !m || !*own;
+	bool right = !m || !*own || m->role == TRAC__ROLE__WORKSHOP;
 	for (size_t i = 0; !right && i < m->address_count; i++)
 		right = !strcmp(own, m->address[i]);
 	if (right) {

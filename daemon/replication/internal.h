@@ -75,6 +75,8 @@ void replication_deliver(struct replication *self, uint32_t link, const struct g
 int transport_create(struct replication *self, const uint8_t secret[32], struct fault *f);
 /* Changes the link key, which restarts tracd-net. */
 int transport_rekey(struct replication *self, const uint8_t secret[32], struct fault *f);
+/* Restarts tracd-net if the setting listen has changed. */
+void transport_reload(struct replication *self);
 void transport_destroy(struct replication *self);
 void transport_drop(struct replication *self, uint32_t link, const struct fault *why);
 /* Call it when the admitted keys or the members to dial may have changed. */

@@ -164,6 +164,7 @@ void replication_reload(struct replication *self)
 {
 	rekey_check(self);
 	core_hold(self->core, !ledger_may_sign(self->ledger));
+	transport_reload(self);
 	replication_update_dials(self);
 	scope_reload(self);
 }

@@ -71,6 +71,7 @@ struct transport {
 	struct buffer invited; /* the last IPC_NET_INVITED; empty: none */
 	uint8_t *secret;       /* locked memory */
 	uint8_t public[LINK_KEY_SIZE];
+	char listen_setting[ADDRESS_MAX + 1]; /* what tracd-net was started with */
 	char listens[ADDRESS_MAX + 1];
 	struct dials dials;
 	struct net_links links;
@@ -181,6 +182,7 @@ static void on_started(void *ctx)
 	write_bytes(b, t->secret, LINK_KEY_SIZE);
 	write_bytes(b, t->public, LINK_KEY_SIZE);
 	write_text(b, self->settings->listen);
+	memcpy(t->listen_setting, self->settings->listen, sizeof t->listen_setting);
 	child_send(&t->child, b);
 	secret_wipe(b->data, b->used);
 	t->dials.count = 0;
@@ -384,6 +386,16 @@ int transport_rekey(struct replication *self, const uint8_t secret[32], struct f
 	t->secret = fresh;
 	child_restart(&t->child, "it has a new key");
 	return 0;
+}
+
+void transport_reload(struct replication *self)
+{
+	struct transport *t = self->transport;
+	if (!strcmp(t->listen_setting, self->settings->listen))
+		return;
+	t->listens[0] = '\0';
+	alert_clear(self->runtime, TOPIC_LISTEN);
+	child_restart(&t->child, "the setting listen has changed");
 }
 
 int replication_spawn_network(struct replication *self, struct fault *f)

@@ -67,6 +67,7 @@ int runtime_reload(struct runtime *self, char late[SETTINGS_NAMES_MAX], struct f
 	struct settings fresh, *now = &self->settings;
 	if (settings_load(&fresh, now->home, f) < 0)
 		return -1;
+	memcpy(now->listen, fresh.listen, sizeof now->listen);
 	memcpy(now->address, fresh.address, sizeof now->address);
 	memcpy(now->title, fresh.title, sizeof now->title);
 	memcpy(now->structure, fresh.structure, sizeof now->structure);

@@ -118,6 +118,53 @@ out:
 	free(pointer);
 }
 
+/* Finds a connection with that member whose hello message has arrived. */
+static bool find_link(const struct server *self, const struct member *m, struct core_link *out)
+{
+	for (unsigned i = 0; m && core_link(replication_core(self->replication), i, out); i++) {
+		if (out->greeted && out->member == m)
+			return true;
+	}
+	return false;
+}
+
+/* A connection to a workshop is of no use unless that workshop follows this node's log. */
+static void check_followed(const struct server *self, const struct member *m, Trac__Dial *out)
+{
+	struct core_link l;
+	if (find_link(self, m, &l) && !l.follows_us)
+		out->why = (char *)FAULT_WORDS(
+			"that workshop is connected, but has not made this one its peer. Ask it to "
+			"run trac join --peer with the name of this workshop");
+}
+
+/* Describes a peer workshop that connects to this node. In place of an address, the row has the key
+ * as the setting peers lists it. Returns false for any other item of that setting. */
+static bool fill_incoming(const struct server *self, unsigned item, Trac__Dial *out)
+{
+	static char key[DIALS_MAX][2 * LINK_KEY_SIZE + 1];
+	const struct peer_address *p = &self->settings->peer[item];
+	const struct member *m = registry_by_link_key(self->registry, p->key);
+	struct core_link l;
+	if (*p->address || !m || !member_may_link(m) || m->role != TRAC__ROLE__WORKSHOP
+	    || self->settings->role != TRAC__ROLE__WORKSHOP)
+		return false;
+	trac__dial__init(out);
+	hex_write(key[item], p->key, LINK_KEY_SIZE);
+	out->address = key[item];
+	out->member = (char *)m->name;
+	SET(out, linked, find_link(self, m, &l));
+	if (out->linked)
+		SET(out, since_ms, clock_wall_ms() - (clock_mono_ms() - l.since_ms));
+	else
+		out->why = (char *)FAULT_WORDS(
+			"that workshop has not connected. Check that it runs, that it has added the "
+			"line that trac join prints here, and that no firewall blocks this node's "
+			"port");
+	check_followed(self, m, out);
+	return true;
+}
+
 unsigned fill_dials(const struct server *self, Trac__Dial row[DIALS_ROOM],
 		    Trac__Dial *pointer[DIALS_ROOM])
 {
@@ -136,8 +183,14 @@ unsigned fill_dials(const struct server *self, Trac__Dial row[DIALS_ROOM],
 			SET(out, tried_ms, d->tried_ms);
 		if (!d->linked)
 			out->why = (char *)why_text(replication_explain_dial(self->replication, d));
+		check_followed(self, m, out);
 	}
-	return all->count;
+	unsigned count = all->count;
+	for (unsigned i = 0; i < self->settings->peer_count && count < DIALS_ROOM; i++) {
+		pointer[count] = &row[count];
+		count += fill_incoming(self, i, &row[count]);
+	}
+	return count;
 }
 
 void answer_peers(struct server *self, const Trac__Request *request, struct buffer *b)

@@ -1,0 +1,243 @@
+/*
+ * trac join --peer and --remove. Two workshops are peers if each lists the other in the setting
+ * peers. The one that listens lists only the other's key, which it finds in the member log.
+ */
+#include "cli/node/join_peer.h"
+
+#include <poll.h>
+#include <string.h>
+
+#include "cli/home/client.h"
+#include "cli/home/conf_file.h"
+#include "cli/home/home.h"
+#include "cli/node/join.h"
+#include "cli/node/reload.h"
+#include "cli/output/json.h"
+#include "cli/output/lang.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+#include "proto/wire/topic.h"
+#include "proto/wire/unpack.h"
+
+/* tracd-net needs a moment to restart with a new port. */
+#define POLL_MS 100
+#define POLLS_MAX 300
+
+static int check_workshop(const Trac__MemberRow *row, const struct settings *s, const char *name,
+			  struct fault *f)
+{
+	if (!row || row->member->link_key.len != LINK_KEY_SIZE)
+		return fault_set(f, FAULT_ABSENT,
+				 "this node knows no member named \"%s\". To list the members, run "
+				 "trac members",
+				 safe(name));
+	if (s->role != TRAC__ROLE__WORKSHOP || row->member->role != TRAC__ROLE__WORKSHOP
+	    || strcmp(name, s->member) == 0)
+		return fault_set(f, FAULT_REFUSED,
+				 "only two different workshops can be peers. Workshops connect to "
+				 "hubs and to the authority automatically");
+	return 0;
+}
+
+/* Reads the settings, and the link key of the named workshop. Returns 1 if it is revoked. */
+static int find_workshop(const char *home, const char *name, struct settings *s,
+			 uint8_t key[LINK_KEY_SIZE], struct fault *f)
+{
+	if (settings_read(s, home, f) < 0)
+		return -1;
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_MEMBERS,
+					  TRAC__REPLY__BODY_MEMBERS, f);
+	if (!r)
+		return -1;
+	const Trac__MemberRow *row = NULL;
+	for (size_t i = 0; i < r->members->n_member; i++) {
+		const Trac__Member *m = r->members->member[i]->member;
+		if (m && m->name && strcmp(m->name, name) == 0)
+			row = r->members->member[i];
+	}
+	int rc = check_workshop(row, s, name, f);
+	if (rc == 0 && row) {
+		memcpy(key, row->member->link_key.data, LINK_KEY_SIZE);
+		rc = row->revoked ? 1 : 0;
+	}
+	unpack_free(r);
+	return rc;
+}
+
+static int write_setting(const char *home, const char *name, const struct settings *s,
+			 struct fault *f)
+{
+	struct buffer line;
+	buffer_init(&line, CONF_BYTES_MAX);
+	conf_write_setting(&line, setting_find(name), s);
+	const int rc = conf_add(home, text_end(&line), name, f);
+	buffer_clear(&line);
+	return rc;
+}
+
+/* --- adding a peer --- */
+
+static int add_key(struct settings *s, const uint8_t key[LINK_KEY_SIZE], struct fault *f)
+{
+	for (unsigned i = 0; i < s->peer_count; i++) {
+		if (memcmp(s->peer[i].key, key, LINK_KEY_SIZE) == 0)
+			return 0;
+	}
+	if (s->peer_count >= DIALS_MAX)
+		return fault_set(f, FAULT_LIMIT,
+				 "%s/tracd.conf already has the maximum of %d peers. Remove one "
+				 "first",
+				 s->home, DIALS_MAX);
+	s->peer[s->peer_count] = (struct peer_address){ 0 };
+	memcpy(s->peer[s->peer_count++].key, key, LINK_KEY_SIZE);
+	return 0;
+}
+
+/* Writes the value of listen that suits an address: the same port, on all interfaces unless the
+ * address is one of loopback. */
+static void derive_listen(const char *address, char out[ADDRESS_MAX + 1])
+{
+	const char *port = strrchr(address, ':');
+	if (!port || strncmp(address, "tcp://127.0.0.1:", strlen("tcp://127.0.0.1:")) == 0)
+		snprintf(out, ADDRESS_MAX + 1, "%s", address);
+	else
+		snprintf(out, ADDRESS_MAX + 1, "tcp://*%s", port);
+}
+
+/* Keeps a value of listen that the administrator has chosen, such as a forwarded port. */
+static int set_address(struct settings *s, const char *address, struct fault *f)
+{
+	char derived[ADDRESS_MAX + 1];
+	derive_listen(s->address, derived);
+	if (address && address_complete(address, s->address) < 0)
+		return fault_set(f, FAULT_USAGE,
+				 "--address \"%s\" is not HOST:PORT with a port of 1 to 65535",
+				 safe(address));
+	if (!*s->address)
+		return fault_set(f, FAULT_USAGE,
+				 "this workshop has no address yet. Add --address HOST:PORT, with "
+				 "the address at which the other workshop can reach this machine");
+	if (!*s->listen || strcmp(s->listen, derived) == 0)
+		derive_listen(s->address, s->listen);
+	return 0;
+}
+
+/* Returns 1 if tracd listens, and 0 if it has not tried yet. */
+static int check_listening(const char *home, struct fault *f)
+{
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, f);
+	if (!r)
+		return -1;
+	const Trac__StatusReply *s = r->status;
+	int rc = s->listen && *s->listen;
+	for (size_t i = 0; rc == 0 && i < s->n_alert_topic; i++) {
+		if (s->alert_topic[i] == TOPIC_LISTEN)
+			rc = fault_set(f, FAULT_UNAVAILABLE,
+				       "the settings were changed, but tracd cannot listen on that "
+				       "port. Run trac status to see why, or repeat this command "
+				       "with another port");
+	}
+	unpack_free(r);
+	return rc;
+}
+
+static int reload_and_listen(struct context *c, struct fault *f)
+{
+	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_RELOAD,
+					  TRAC__REPLY__BODY_DONE, f);
+	if (!r)
+		return -1;
+	/* An older tracd, which an upgrade has not replaced yet, needs a restart. */
+	const bool is_late = r->late && strstr(r->late, "listen");
+	if (is_late && !c->json && !c->quiet)
+		reload_print_late(c, r->late);
+	unpack_free(r);
+	for (unsigned i = 0; !is_late && i < POLLS_MAX; i++) {
+		const int rc = check_listening(c->home, f);
+		if (rc != 0)
+			return rc < 0 ? -1 : 0;
+		poll(NULL, 0, POLL_MS);
+	}
+	return 0;
+}
+
+int join_peer_accept(struct context *c, const char *name, const char *address, struct fault *f)
+{
+	static struct settings s;
+	uint8_t key[LINK_KEY_SIZE];
+	char line[JOIN_MAX + 1];
+	const int revoked = find_workshop(c->home, name, &s, key, f);
+	if (revoked > 0)
+		return fault_set(f, FAULT_REFUSED,
+				 "%s cannot be a peer, because the authority has revoked it", name);
+	if (revoked < 0 || set_address(&s, address, f) < 0 || add_key(&s, key, f) < 0)
+		return -1;
+	if (write_setting(c->home, "listen", &s, f) < 0
+	    || write_setting(c->home, "address", &s, f) < 0
+	    || write_setting(c->home, "peers", &s, f) < 0 || reload_and_listen(c, f) < 0
+	    || join_read_own_line(c->home, line, f) < 0)
+		return -1;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s}", "join_address", line), f);
+	if (!c->quiet)
+		wrap_format(
+			c->out,
+			_("%s was added to this workshop's peers. Allow incoming connections to "
+			  "%s in the firewall and on the router. Then, at %s, run:\n"),
+			name, s.address + strlen("tcp://"), name);
+	fprintf(c->out, "%s%s\n", c->quiet ? "" : "  sudo trac join ", line);
+	return 0;
+}
+
+/* --- removing a peer --- */
+
+/* True if tracd attributes this item of the settings to that member. The item may have the key that
+ * the member had before it replaced its keys. */
+static bool is_item_of(const struct peer_address *item, const char *name, const Trac__PeersReply *r)
+{
+	char key[2 * LINK_KEY_SIZE + 1];
+	hex_write(key, item->key, LINK_KEY_SIZE);
+	for (size_t i = 0; i < r->n_dial; i++) {
+		const Trac__Dial *d = r->dial[i];
+		if (d->member && d->address && strcmp(d->member, name) == 0
+		    && strcmp(d->address, key) == 0)
+			return true;
+	}
+	return false;
+}
+
+int join_peer_remove(struct context *c, const char *name, struct fault *f)
+{
+	static struct settings s;
+	uint8_t key[LINK_KEY_SIZE];
+	if (find_workshop(c->home, name, &s, key, f) < 0)
+		return -1;
+	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_PEERS,
+					  TRAC__REPLY__BODY_PEERS, f);
+	if (!r)
+		return -1;
+	unsigned kept = 0;
+	for (unsigned i = 0; i < s.peer_count; i++) {
+		if (memcmp(s.peer[i].key, key, LINK_KEY_SIZE) != 0
+		    && !is_item_of(&s.peer[i], name, r->peers))
+			s.peer[kept++] = s.peer[i];
+	}
+	unpack_free(r);
+	if (kept == s.peer_count)
+		return fault_set(f, FAULT_ABSENT,
+				 "%s is not a peer of this workshop. To list the peers, run trac "
+				 "peers",
+				 name);
+	s.peer_count = kept;
+	if (write_setting(c->home, "peers", &s, f) < 0 || client_reload(c->home, f) < 0)
+		return -1;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s}", "removed", name), f);
+	if (!c->quiet)
+		wrap_format(c->out,
+			    _("%s was removed from this workshop's peers. If it is still a member, "
+			      "run there: sudo trac join --remove %s\n"),
+			    name, s.member);
+	return 0;
+}
