@@ -24,10 +24,22 @@
 #define STANDALONE_OLD_DAYS 8
 /* To be offline is normal in a hangar, and hubs are repaired within days. */
 #define AWAY_DAYS 7
+/* The authority is needed only for changes of membership, and may be off for longer. */
+#define AUTHORITY_AWAY_DAYS 30
+/* The modification time of this file is the last day on which the authority was connected. */
+#define AUTHORITY_REACHED "last-authority"
 /* After a start, networks and links need a while. */
 #define SETTLED_MS (10 * 60000)
 /* Somebody sits before a node that knows nobody yet. */
 #define GREETED_MS 20000
+
+static int64_t written_ms(const struct server *self, const char *name)
+{
+	char path[sizeof self->settings->home + 32];
+	struct stat s;
+	snprintf(path, sizeof path, "%s/%s", self->settings->home, name);
+	return stat(path, &s) == 0 ? (int64_t)s.st_mtime * 1000 : 0;
+}
 
 /* --- the network --- */
 
@@ -61,6 +73,52 @@ static bool is_refused(const struct server *self)
 			return true;
 	}
 	return false;
+}
+
+/* Returns the authority if this node is a hub that dials it, or NULL. */
+static const struct member *find_dialled_authority(const struct server *self)
+{
+	const struct dials *all = replication_dials(self->replication);
+	for (unsigned i = 0; self->settings->role == TRAC__ROLE__HUB && i < all->count; i++) {
+		const struct member *m = registry_by_link_key(self->registry, all->dial[i].key);
+		if (m && m->role == TRAC__ROLE__AUTHORITY)
+			return m;
+	}
+	return NULL;
+}
+
+static void note_authority_reached(const struct server *self, int64_t at_ms)
+{
+	const struct timespec times[2] = { { .tv_sec = at_ms / 1000 }, { .tv_sec = at_ms / 1000 } };
+	char path[sizeof self->settings->home + 32];
+	snprintf(path, sizeof path, "%s/" AUTHORITY_REACHED, self->settings->home);
+	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0640);
+	if (fd < 0)
+		return;
+	futimens(fd, times);
+	close(fd);
+}
+
+/* Without a plausible note, the absence is counted from now. */
+static int check_authority(struct server *self, bool is_new, struct fault *f)
+{
+	const struct member *authority = find_dialled_authority(self);
+	if (!authority)
+		return 0;
+	const int64_t noted_ms = written_ms(self, AUTHORITY_REACHED);
+	int64_t reached_ms = replication_last_connected_ms(self->replication, authority->link_key);
+	const int64_t now_ms = clock_wall_ms();
+	reached_ms = later(reached_ms, noted_ms);
+	if (!reached_ms || reached_ms > now_ms)
+		reached_ms = now_ms;
+	if (reached_ms < noted_ms || reached_ms - noted_ms > DAY_MS)
+		note_authority_reached(self, reached_ms);
+	if (is_new || now_ms - reached_ms <= AUTHORITY_AWAY_DAYS * DAY_MS)
+		return 0;
+	return fault_set(f, FAULT_UNAVAILABLE,
+			 "the authority (%s) was not reached for more than %d days. No member can "
+			 "be admitted or revoked without it",
+			 authority->name, AUTHORITY_AWAY_DAYS);
 }
 
 /* The hubs that this node relies on are those that it dials all the time. */
@@ -103,7 +161,8 @@ static int check_hubs(struct server *self, struct fault *f)
 			snprintf(gone + used, sizeof gone - used, "%s%s", used ? ", " : "",
 				 hub[i]->name);
 	}
-	return !*gone ? 0
+	const int rc = check_authority(self, is_new, f);
+	return !*gone ? rc
 		      : fault_set(f, FAULT_UNAVAILABLE,
 				  "these hubs were not reached for a week or longer: %s", gone);
 }
@@ -130,14 +189,6 @@ static int check_vouched(struct server *self, struct fault *f)
 }
 
 /* --- what a lost disk would take --- */
-
-static int64_t written_ms(const struct server *self, const char *name)
-{
-	char path[sizeof self->settings->home + 32];
-	struct stat s;
-	snprintf(path, sizeof path, "%s/%s", self->settings->home, name);
-	return stat(path, &s) == 0 ? (int64_t)s.st_mtime * 1000 : 0;
-}
 
 /* The first night of a node that is saved by a service may still come. */
 static int check_backup(struct server *self, struct fault *f)
