@@ -1,13 +1,16 @@
 /*
  * Connects with the key of an invitation. The connection is made by a tracd-net of our own, so it
- * runs in that program's sandbox, and resolves names exactly as the new node will.
+ * runs in that program's sandbox, and resolves names exactly as the new node will. If a name has
+ * several addresses, all are tried at once, because a firewall may silently drop some of them.
  */
 #include "cli/node/join_client.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <netdb.h>
 #include <signal.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -24,15 +27,20 @@
 #define MESSAGE_BYTES_MAX (IPC_JOIN_BYTES_MAX + 256)
 /* Longer than a connection attempt and its handshake may take. */
 #define SILENCE_S 60
-/* Each attempt uses the next address of a name. No attempt begins after RETRY_MS. */
+/* The limits for one address. No attempt begins after RETRY_MS. */
 #define ATTEMPTS_MAX 4
 #define RETRY_MS 15000
+/* The name, and the numeric addresses that it has. */
+#define TARGETS_MAX 32
 
 struct exchange {
 	const struct invitation *invitation;
 	struct span request;
 	int fd;
-	unsigned failures;
+	unsigned targets;
+	unsigned failures[TARGETS_MAX]; /* ATTEMPTS_MAX: this target is given up */
+	enum why why;                   /* the most informative reason of a failure */
+	bool is_connected;
 	int64_t started_ms;
 	bool was_sent;
 	Trac__JoinReply *reply;
@@ -98,7 +106,39 @@ static void send_message(int fd, struct buffer *b)
 	buffer_clear(b);
 }
 
-static int dial(const struct exchange *x, struct fault *f)
+static void dial_target(struct exchange *x, const char *address)
+{
+	struct buffer b;
+	begin_message(&b, IPC_NET_DIAL);
+	write_u32(&b, ++x->targets);
+	write_text(&b, address);
+	write_bytes(&b, x->invitation->node_key, LINK_KEY_SIZE);
+	send_message(x->fd, &b);
+}
+
+/* tracd-net keeps the first connection that succeeds, and closes the others unused. */
+static void dial_each_address(struct exchange *x)
+{
+	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV };
+	const char *name = x->invitation->address + strlen("tcp://"), *port = strrchr(name, ':');
+	char host[ADDRESS_MAX + 1], address[ADDRESS_MAX + 1];
+	struct addrinfo *list;
+	snprintf(host, sizeof host, "%.*s", port ? (int)(port - name) : 0, name);
+	if (!port || *host == '[' || getaddrinfo(host, port + 1, &hints, &list) != 0)
+		return;
+	for (const struct addrinfo *a = list; a && list->ai_next && x->targets < TARGETS_MAX;
+	     a = a->ai_next) {
+		const char *format = a->ai_family == AF_INET6 ? "tcp://[%s]%s" : "tcp://%s%s";
+		if (getnameinfo(a->ai_addr, a->ai_addrlen, host, sizeof host, NULL, 0,
+				NI_NUMERICHOST)
+			    == 0
+		    && snprintf(address, sizeof address, format, host, port) <= ADDRESS_MAX)
+			dial_target(x, address);
+	}
+	freeaddrinfo(list);
+}
+
+static int dial(struct exchange *x, struct fault *f)
 {
 	uint8_t secret[LINK_KEY_SIZE], public[LINK_KEY_SIZE];
 	struct buffer b;
@@ -112,11 +152,8 @@ static int dial(const struct exchange *x, struct fault *f)
 	begin_message(&b, IPC_NET_INVITED);
 	write_bytes(&b, x->invitation->node_key, LINK_KEY_SIZE);
 	send_message(x->fd, &b);
-	begin_message(&b, IPC_NET_DIAL);
-	write_u32(&b, 1);
-	write_text(&b, x->invitation->address);
-	write_bytes(&b, x->invitation->node_key, LINK_KEY_SIZE);
-	send_message(x->fd, &b);
+	dial_target(x, x->invitation->address);
+	dial_each_address(x);
 	return 0;
 }
 
@@ -146,11 +183,15 @@ static int refuse_connection(const struct exchange *x, enum why why, struct faul
 	if (why == WHY_REFUSED)
 		fault_set(f, FAULT_UNAVAILABLE,
 			  "the connection was refused. Check that tracd runs on the remote "
-			  "machine, then repeat this command");
+			  "machine, and that the firewall of this network allows outgoing "
+			  "connections to that port, then repeat this command");
 	else if (why == WHY_SILENT || why == WHY_LOST)
-		fault_set(f, FAULT_UNAVAILABLE,
-			  "no answer came from the remote machine. Check that it is on and that no "
-			  "firewall blocks the port, then repeat this command");
+		fault_set(
+			f, FAULT_UNAVAILABLE,
+			"no answer came from the remote machine. Check that it is on, and that no "
+			"firewall blocks the port there or for outgoing connections here, then "
+			"repeat this command. If this network allows only port 443, ask for an "
+			"invitation with that port");
 	else
 		fault_words(f, FAULT_UNAVAILABLE, why_text(why));
 	return fault_prefix(f, "cannot reach the inviting node at %s", address);
@@ -173,6 +214,24 @@ static int parse_reply(struct exchange *x, struct reader *r, struct fault *f)
 			 "the reply of the inviting node cannot be read: upgrade tracd here");
 }
 
+/* Counts a failed attempt. Fails once every target is given up. */
+static int count_failure(struct exchange *x, uint32_t id, enum why why, struct fault *f)
+{
+	if (why == WHY_TWIN || id == 0 || id > x->targets)
+		return 0;
+	if (why == WHY_KEY_REFUSED)
+		return refuse_connection(x, why, f);
+	if (!x->why || why != WHY_NO_WAY)
+		x->why = why;
+	if (++x->failures[id - 1] < ATTEMPTS_MAX && clock_steady_ms() - x->started_ms >= RETRY_MS)
+		x->failures[id - 1] = ATTEMPTS_MAX;
+	for (unsigned i = 0; i < x->targets; i++) {
+		if (x->failures[i] < ATTEMPTS_MAX)
+			return 0;
+	}
+	return x->is_connected ? 0 : refuse_connection(x, x->why, f);
+}
+
 /* Waits for one message of tracd-net, and handles it. */
 static int receive(struct exchange *x, struct fault *f)
 {
@@ -193,12 +252,10 @@ static int receive(struct exchange *x, struct fault *f)
 	const uint32_t id = read_u32(&r);
 	if (type == IPC_NET_UP)
 		send_request(x, id);
+	if (type == IPC_NET_UP || type == IPC_NET_DOWN)
+		x->is_connected = type == IPC_NET_UP;
 	const uint8_t why = read_u8(&r);
-	if (type != IPC_NET_TRIED || why >= WHY_COUNT)
-		return 0;
-	const bool retries = why != WHY_KEY_REFUSED && ++x->failures < ATTEMPTS_MAX
-			     && clock_steady_ms() - x->started_ms < RETRY_MS;
-	return retries ? 0 : refuse_connection(x, why, f);
+	return type == IPC_NET_TRIED && why < WHY_COUNT ? count_failure(x, id, why, f) : 0;
 }
 
 Trac__JoinReply *join_client_ask(const struct invitation *in, struct span request, bool *was_sent,
