@@ -205,6 +205,22 @@ write_report() {
 	say "7. The workshop's funder receives a signed activity report, which also verifies offline."
 }
 
+connect_peers() {
+	local server servers=(authority "${hubs[@]}") serial=DEMO7PEER01 sender=${workshops[-1]}
+	next_port
+	exits 0 trac pic-fictif join --peer "$sender" --address "127.0.0.1:$PORT" --quiet
+	exits 0 trac "$sender" join "$(<"$WORK/out")"
+	wait_for 60 "the new peer has reconnected" field_is pic-fictif nodes 4
+	for server in "${servers[@]}"; do stop "$server"; done
+	exits 0 trac "$sender" record received $serial maker=HP donor_type=company
+	exits 0 trac "$sender" record sent $serial recipient=pic-fictif nature=ownership
+	wait_for 60 "the peer has the shipment" \
+		json_matches '.proved == 2 and .pending == 0' trac pic-fictif show $serial --json
+	say "8. Two workshops become peers. With all servers off, one ships a laptop, and the other"
+	say "   sees and verifies the shipment."
+	[ -z "$KEEP" ] || for server in "${servers[@]}"; do start_node "$server"; done
+}
+
 open_services() {
 	local api launcher token bench report label trac=${BIN#"$PWD/"}/trac
 	# Until then, the laptop that the partner has wiped would raise an alarm.
@@ -264,6 +280,7 @@ show_laptop
 write_certificate
 serve_requests
 write_report
+connect_peers
 ! grep 'bug:' "$WORK"/*/tracd.log || fail "a daemon has logged a bug"
 
 if [ "$KEEP" ]; then
