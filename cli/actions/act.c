@@ -199,6 +199,11 @@ int act_look(const char *home, const char *typed, bool french, struct form_known
 	struct fault ignored;
 	*known = (struct form_known){ 0 };
 	int rc = query_ask(&k, home, typed, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	if (rc < 0 && query_awaits_admission(&k, f)) {
+		query_clear(&k);
+		*f = (struct fault){ 0 };
+		return 0;
+	}
 	if (rc == 0)
 		rc = tell_known(&k, typed, french, known, f);
 	if (rc == 0 && (known->life = malloc(sizeof k))) {

@@ -206,6 +206,11 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 					  "identifier", typed);
 }
 
+bool query_awaits_admission(const struct query *k, const struct fault *f)
+{
+	return f->code == FAULT_UNPROVED && k->bytes.used == 0;
+}
+
 void query_clear(struct query *k)
 {
 	view_clear(&k->view);

@@ -46,6 +46,8 @@ int query_whole(struct query *k, const char *home, struct fault *f);
 int query_complete(struct query *k, FILE *warnings, struct fault *f);
 /* Fails with the reason why no event names this identifier. */
 int query_refuse_unknown(const struct query *k, const char *typed, struct fault *f);
+/* True if the query failed because this node cannot verify events before it has the member log. */
+bool query_awaits_admission(const struct query *k, const struct fault *f);
 void query_clear(struct query *k);
 
 /* Adds the identifiers that name this device in a new event: a strong one, or all without scope. */
