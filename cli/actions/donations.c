@@ -303,6 +303,7 @@ static int add_view(struct collection *c, const struct view *v, struct donor_cho
 		rc = add_disk(c, &all.loose[i], f);
 	c->out->unlisted += year.absent_more;
 	c->out->is_cut |= v->bundle.message->cut;
+	reach_add(&c->out->reach, &v->reach);
 	donor_clear(&all);
 	donor_clear(&year);
 	return rc;

@@ -7,6 +7,7 @@
 
 #include "cli/actions/acts.h"
 #include "cli/files/donor_record.h"
+#include "cli/home/reach.h"
 #include "proto/verdict/donor.h"
 
 /* A device or a loose disk that was announced or has arrived. */
@@ -31,6 +32,7 @@ struct donations {
 	struct donation *at; /* owned */
 	unsigned unlisted;   /* announced without a serial number, and not received */
 	bool is_cut;         /* an answer of tracd was too large, so devices are missing */
+	struct reach reach;  /* of all answers of tracd */
 	/* The donor field by which events alone yield all devices of the year, or "". */
 	char key[TEXT_MAX + 1];
 };

@@ -15,10 +15,9 @@ static int look_up(struct api_call *call, struct query *q, struct fault *f)
 					      : -1;
 	if (v->lives.count || v->lives.other_count)
 		return 0;
-	const bool is_partial = reach_is_here(&v->reach) || view_missing(v);
 	api_reject(call, 404, "identifier", "No event known here has this identifier.%s",
-		   is_partial ? " Other nodes may know it." : "");
-	json_object_set_new(call->problem, "complete", json_boolean(!is_partial));
+		   view_is_complete(v) ? "" : " Other nodes may know it.");
+	view_complete_json(v, call->problem);
 	return -1;
 }
 

@@ -230,16 +230,19 @@ void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 		frame_note(v, "warn", visit_fault(v, &f));
 	if (a->said.used)
 		ui_note(v, UI_WARN, "", foreign(text_end(&a->said)));
+	struct buffer *gaps = text_new();
+	const bool is_cut_off = p.view && reach_is_here(&p.view->reach) && !p.view->reach.kept;
+	if (p.view)
+		view_write_gaps(p.view, v->page.french, gaps);
+	if (is_cut_off)
+		ui_note(v, UI_PLAIN, "", foreign(text_end(gaps)));
 	device_write_status(v, &p);
 	if (p.view && *visit_arg(v, "proofs"))
 		write_proofs(v, p.view);
 	else
 		write_columns(v, &p, k, answers);
-	struct buffer *reach = text_new();
-	if (p.view)
-		reach_write(&p.view->reach, reach);
-	if (reach->used)
-		html(v, "<small>%s</small>\n", foreign(text_end(reach)));
+	if (gaps->used && !is_cut_off)
+		html(v, "<small>%s</small>\n", foreign(text_end(gaps)));
 	frame_end(v);
 	device_page_close(&p);
 }

@@ -442,6 +442,10 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 			add_up(&year, &d->at[i]);
 	}
 	write_head(v, d, year.arrived + year.announced + d->unlisted > 0);
+	struct buffer *reach = text_new();
+	reach_write(&d->reach, reach);
+	if (reach->used && !d->reach.kept)
+		ui_note(v, UI_PLAIN, "", foreign(text_end(reach)));
 	if (d->is_cut)
 		ui_note(v, UI_WARN, "",
 			_("This donor has more devices than this page can count, so the totals "

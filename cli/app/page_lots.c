@@ -31,6 +31,7 @@ static void write_needs(struct visit *v, const struct lot_report *r)
 				 .out = stdout,
 				 .sink = &answer_lines,
 				 .ctx = &lines };
+	brief_tell_reach(&b);
 	lot_say_needs(&b, r);
 	answer_end(&lines);
 }

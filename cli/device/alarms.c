@@ -40,6 +40,7 @@ static int ask_part(struct query *k, const char *home, Trac__LookupRequest looku
 		return -1;
 	if (r->has_until_ms)
 		*until_ms = r->until_ms;
+	const struct reach reach = reach_of_list(reach_of_reply(r));
 	pack(r->bundle, &bundle);
 	unpack_free(r);
 	struct texts *typed = typed_open(home);
@@ -48,6 +49,7 @@ static int ask_part(struct query *k, const char *home, Trac__LookupRequest looku
 	typed_close(typed);
 	buffer_clear(&bundle);
 	k->view.home = home;
+	k->view.reach = reach;
 	return rc;
 }
 
@@ -92,7 +94,8 @@ static json_t *alarms_json(const struct context *c, const struct view *v)
 	struct rows r;
 	rows_start(&r, c, NULL);
 	alarms_say(&r, v);
-	return json_pack("{s:o, s:b}", "alarms", rows_json(&r), "cut", v->bundle.message->cut);
+	return view_complete_json(v, json_pack("{s:o, s:b}", "alarms", rows_json(&r), "cut",
+					       v->bundle.message->cut));
 }
 
 json_t *alarms_json_from(struct context *c, int64_t from_ms, unsigned most, int64_t *until_ms,
@@ -152,6 +155,8 @@ static int print(struct context *c, const struct arguments *a, const struct view
 	for (unsigned i = 0; i < v->parts.alarm_count; i++)
 		count += !v->parts.alarm[i].healed;
 	struct rows r;
+	brief_tell_reach(&(struct brief){ .view = v, .french = c->french,
+					  .out = csv ? c->err : c->out });
 	rows_start(&r, c, a);
 	if (r.list || r.detail)
 		alarms_say(&r, v);
@@ -201,6 +206,6 @@ const struct verb verb_alarms = {
 		     "  trac alarms --detail"),
 	.json = "{\"alarms\": [{\"alarm\": \"left\", \"moved\" or \"reused\",\n"
 		" \"device\": {\"kind\", \"value\", \"scope\"} or null, \"medium\", \"reference\", \"time\",\n"
-		" \"author\"}], \"cut\": bool}",
+		" \"author\"}], \"cut\": bool,\n " COMPLETE_JSON "}",
 	.option = option, .paged = true, .run = run,
 };

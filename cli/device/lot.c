@@ -220,13 +220,13 @@ static int print_json(struct context *c, const struct lot_report *r, struct faul
 			reference(&r->query.view, row->reception), "said", (int)row->said));
 	}
 	const unsigned *n = r->lot.number;
-	return json_print(c->out, json_pack(
+	return json_print(c->out, view_complete_json(&r->query.view, json_pack(
 		"{s:o, s:o, s:I, s:i, s:i, s:i, s:i, s:o, s:o, s:b}", "lot", json_text(r->choice.lot),
 		"donor", json_text(r->choice.donor), "promised",
 		(json_int_t)r->lot.promised, "arrived", (int)n[LOT_ARRIVED], "missing",
 		(int)n[LOT_MISSING], "unexpected", (int)n[LOT_UNEXPECTED], "mismatch",
 		(int)n[LOT_MISMATCH], "types", types_json(r), "rows", rows, "cut",
-		(int)r->query.view.bundle.message->cut), f);
+		(int)r->query.view.bundle.message->cut)), f);
 }
 
 static void events_cell(struct table *t, const struct view *v, const struct lot_row *row)
@@ -550,7 +550,8 @@ const struct verb verb_lot = {
 	.json = "{\"lot\", \"donor\", \"promised\": N, \"arrived\", \"missing\", \"unexpected\", \"mismatch\": N,\n"
 		" \"types\": [{\"type\", \"announced\": N, \"received\": N}],\n"
 		" \"rows\": [{\"match\", \"announced\": IDENT or null, \"received\": IDENT or null,\n"
-		"   \"announcement\", \"reception\": reference or null, \"said\": bool}], \"cut\": bool}\n"
+		"   \"announcement\", \"reception\": reference or null, \"said\": bool}], \"cut\": bool,\n"
+		" " COMPLETE_JSON "}\n"
 		"IDENT: {\"kind\", \"value\", \"scope\"}\n"
 		"\"said\" is true if the workshop recorded that the device is missing.\n"
 		"Without LOT: {\"lots\": [{\"lot\", \"time\"}],\n \"donors\": [{\"donor\", \"time\"}], \"more\": bool}",

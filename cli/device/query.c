@@ -56,7 +56,7 @@ static int fetch_over(struct query *k, struct client *c, const char *query, Trac
 	if (rc == 0 && query)
 		rc = query_check(k, query, f);
 	k->view.home = c->home;
-	k->view.reach = reach;
+	k->view.reach = scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH ? reach_of_list(reach) : reach;
 	k->view.listed = device;
 	k->view.listed_count = count;
 	return rc;
@@ -185,14 +185,8 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 {
 	const struct view *v = &k->view;
 	const bool is_reference = strchr(typed, '/') != NULL;
-	if (reach_is_here(&v->reach) && v->reach.kept)
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". The hubs "
-						  "were not searched, because they are searched "
-						  "only for identifiers with digits or in "
-						  "capitals, such as a serial number",
-						  typed);
-	if (reach_is_here(&v->reach))
-		return fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_WITHOUT_HUB, typed);
+	if (reach_refuse_unknown(&v->reach, typed, f) < 0)
+		return -1;
 	if (view_missing(v))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", but this "
 						  "node has not yet received all events of the "

@@ -175,8 +175,16 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 static Trac__Reply *suggest_ask(struct context *c, const char *query, bool look_alikes)
 {
 	struct fault ignored;
+	char typed[TEXT_MAX + 1];
 	Trac__Reply *r = search_ask(c->home, query, look_alikes, NULL, &ignored);
-	if (r && r->search->n_value == 0) {
+	size_t kept = 0;
+	/* A hub that has just become reachable may know the very number that was not found. */
+	ident_query(query, typed);
+	for (size_t i = 0; r && i < r->search->n_value; i++) {
+		if (strcmp(r->search->value[i], typed) != 0)
+			r->search->value[kept++] = r->search->value[i];
+	}
+	if (r && (r->search->n_value = kept) == 0) {
 		unpack_free(r);
 		r = NULL;
 	}
@@ -504,6 +512,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (!r)
 		return -1;
 	int rc = 0;
+	struct reach reach = reach_of_reply(r);
+	/* A search proves nothing, so only one hub is asked. */
+	reach.limited &= reach.hub_count == 0 || reach.has_all_logs;
+	if (!c->json)
+		reach_print(&reach, c->err);
 	const bool asks_words = !like && !after && (!r->search->n_value || search_is_words(text));
 	json_t *devices = c->json && asks_words ? words_json(c, text) : NULL;
 	bool found = json_array_size(devices) > 0;
@@ -514,6 +527,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		for (size_t i = 0; i < s->n_value; i++)
 			json_array_append_new(list, json_string(s->value[i]));
 		json_t *all = json_pack("{s:o, s:b}", "values", list, "more", (int)s->more);
+		reach_complete_json(&reach, false, all);
 		if (devices)
 			json_object_set_new(all, "devices", devices);
 		json_t *noted = json_array();
@@ -575,6 +589,7 @@ const struct verb verb_search = {
 		" \"notes\": [string] devices by their notes and reservations; absent if none,\n"
 		" \"inside\": {\"values\": [string], \"more\": bool} identifiers that contain "
 		"TEXT;\n"
-		" present only if nothing else matches, and the exit status is then still 1}",
+		" present only if nothing else matches, and the exit status is then still 1,\n"
+		" " COMPLETE_JSON "}",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
 };

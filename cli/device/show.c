@@ -46,7 +46,8 @@ static int show_print(struct context *c, const struct query *k, bool detail, con
 	}
 	if (rc < 0 || found)
 		return rc;
-	if (some)
+	/* A similar number is no evidence against the typed one if other nodes may know that. */
+	if (some && (view_is_complete(v) || v->reach.kept))
 		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a complete identifier of a known "
 						  "device. Choose one of the identifiers above",
 						  query);

@@ -7,6 +7,8 @@
 #include "cli/device/name.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
+#include "cli/output/lang.h"
+#include "cli/output/text.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
@@ -318,6 +320,38 @@ uint64_t view_missing(const struct view *v)
 			missing += k->size - k->held;
 	}
 	return missing;
+}
+
+static bool lacks_events(const struct view *v)
+{
+	return v->bundle.message->cut || view_missing(v) > 0;
+}
+
+bool view_is_complete(const struct view *v)
+{
+	return reach_is_complete(&v->reach) && !lacks_events(v);
+}
+
+void view_write_gaps(const struct view *v, bool french, struct buffer *out)
+{
+	const uint64_t missing = view_missing(v);
+	const size_t start = out->used;
+	char number[NUMBER_TEXT];
+	reach_write(&v->reach, out);
+	if (!missing)
+		return;
+	write_format(out, "%s", out->used > start ? " " : "");
+	write_format(out, dngettext("trac", "The history may be incomplete: this node has not yet "
+					    "received %s event from other workshops.",
+				    "The history may be incomplete: this node has not yet received "
+				    "%s events from other workshops.", missing),
+		     number_text(missing, french, number));
+}
+
+json_t *view_complete_json(const struct view *v, json_t *to)
+{
+	reach_complete_json(&v->reach, lacks_events(v), to);
+	return to;
 }
 
 bool view_is_replaced(const struct view *v, const struct life_input *wrong)

@@ -82,18 +82,17 @@ json_t *view_life_json(const struct view *v, unsigned life);
 json_t *view_idents_json(const struct life *l);
 json_t *view_event_json(const struct view *v, const struct life_line *line);
 
-/* Appends that an answer is from this node or from one hub alone, or lacks devices that others
- * know; nothing if two hubs were asked. */
-void reach_write(const struct reach *r, struct buffer *out);
-/* Prints the same on lines of its own. */
-void reach_print(const struct reach *r, FILE *out);
-/* Adds the same to JSON. */
-void reach_json(const struct reach *r, json_t *to);
-#define REACH_JSON "\"only_here\": bool (no hub answered), \"hubs\": [name] (asked besides),\n" \
-	" \"only_known\": bool (of a lot or donor: others may know more devices)"
+/* True if no event can be missing: the answer reached enough servers, was not cut, and this node
+ * holds all entries that it knows of. */
+bool view_is_complete(const struct view *v);
+/* Appends the sentences that state which events of other workshops may be missing, if any. */
+void view_write_gaps(const struct view *v, bool french, struct buffer *out);
+/* Adds the keys of COMPLETE_JSON, and returns `to`. */
+json_t *view_complete_json(const struct view *v, json_t *to);
 
 #define VIEW_JSON \
 	"{\"network\", \"query\", \"made\": time, " REACH_JSON ",\n" \
+	" " COMPLETE_JSON ",\n" \
 	" \"ambiguous\": bool, \"cut\": bool,\n" \
 	" \"proved\": N, \"pending\": N, \"revoked\": N, \"orphans\": N, \"contested\": N,\n" \
 	" \"unreadable\": N,\n" \

@@ -381,5 +381,5 @@ json_t *view_json(const struct view *v)
 			 "other", events_json(v, v->lives.other, v->lives.other_count),
 			 "missing", missing_json(v), "forks", view_forks_json(v), "part", view_stays_json(v));
 	reach_json(&v->reach, all);
-	return all;
+	return view_complete_json(v, all);
 }

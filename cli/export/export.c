@@ -92,7 +92,7 @@ struct asking {
 	void *ctx;
 	struct progress progress;
 	uint64_t listed, taken;
-	struct reach reach;            /* of the last answer */
+	struct reach reach;            /* of all answers so far */
 };
 
 /* --- what is of the choice --- */
@@ -200,7 +200,7 @@ static int ask_named(struct asking *a, struct fault *f)
 	int rc = proof_choice_read(&named, a->choice->given, a->c->home, clock_now_ms(), f);
 	if (rc == 0)
 		rc = choice_ask(&named, a->c->home, &q, f);
-	a->reach = q.view.reach;
+	reach_add(&a->reach, &q.view.reach);
 	if (rc == 0)
 		rc = take_answer(a, &q.view, &named.choice, f);
 	query_clear(&q);
@@ -231,7 +231,7 @@ int export_each(struct context *c, const struct export_choice *choice, bool prog
 	progress_start(&a.progress, _("exported"), progress);
 	int rc = named ? ask_named(&a, f) : export_period(c, choice, take_listed, &a, &a.reach, f);
 	progress_end(&a.progress);
-	if (rc == 0 && !c->quiet)
+	if (rc == 0 && (!c->quiet || (reach_is_here(&a.reach) && !a.reach.kept)))
 		reach_print(&a.reach, c->err);
 	if (rc == 0 && !a.taken)
 		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches. Check "

@@ -128,8 +128,10 @@ static int take_batch(struct period *p, struct fault *f)
 	if (rc == 0)
 		rc = p->typed ? view_fold(&q.view, p->typed, f) : query_fold(&q, f);
 	typed_release(p->typed);
-	*p->reach = q.view.reach;
-	p->reach->kept = p->reach->limited; /* devices that only hubs know are not listed */
+	struct reach reach = q.view.reach;
+	/* Devices that only hubs know are not listed. */
+	reach.kept |= reach.hub_count > 0 && !reach.has_all_logs;
+	reach_add(p->reach, &reach);
 	p->is_cut = p->is_cut || (rc == 0 && q.view.bundle.message->cut);
 	for (unsigned i = 0; rc == 0 && i < q.view.lives.count; i++)
 		rc = take_once(p, &q.view, &q.view.lives.life[i], f);

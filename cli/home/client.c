@@ -497,17 +497,6 @@ void client_log_removals(const char *home)
 	operation.is_open = was_open;
 }
 
-static void read_reach(const Trac__Reply *r, struct reach *out)
-{
-	*out = (struct reach){ .need = r->has_witness_policy ? r->witness_policy : POLICY_DEFAULT,
-			       .limited = r->asked != NULL,
-			       .has_all_logs = r->asked && r->asked->has_all_logs,
-			       .shortfall = r->asked ? r->asked->shortfall : 0,
-			       .kept = r->asked && r->asked->kept };
-	for (size_t i = 0; r->asked && i < r->asked->n_hub && i < REACH_HUBS_MAX; i++)
-		snprintf(out->hub[out->hub_count++], sizeof *out->hub, "%s", r->asked->hub[i]);
-}
-
 static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buffer *out,
 		      struct reach *reach, struct fault *f)
 {
@@ -530,7 +519,7 @@ static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buff
 		members_copy_apply(&copy, c->home, out);
 	members_copy_clear(&copy);
 	if (r && reach)
-		read_reach(r, reach);
+		*reach = reach_of_reply(r);
 	unpack_free(r);
 	if (rc == 0 && out->failed)
 		rc = fault_set(f, FAULT_IO, "out of memory");

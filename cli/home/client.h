@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "cli/home/reach.h"
 #include "proto/wire/bytes.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/fault.h"
@@ -21,27 +22,6 @@
  * usual timeout of a proxy, which is one minute. */
 #define CLIENT_DERIVE_COMMAND_MS INT64_C(600000)
 #define CLIENT_DERIVE_SERVING_MS INT64_C(50000)
-
-/* On whose word an answer rests. */
-#define REACH_HUBS_MAX 4
-
-struct reach {
-	unsigned need;           /* hubs that must vouch for a log, by tracd's settings */
-	bool limited;            /* tracd keeps only the logs that concern its node, or is cut
-	                          * off from servers */
-	bool has_all_logs;       /* the latter: the hubs below are connected, but were not asked */
-	Trac__Shortfall shortfall; /* the reason if fewer than two hubs answered */
-	bool kept;               /* the text may be a name, which no hub is asked for: of a lot or
-	                          * donor, hubs told only of the devices that are known here */
-	unsigned hub_count;      /* hubs whose answers are in it, too */
-	char hub[REACH_HUBS_MAX][MEMBER_NAME_MAX + 1];
-};
-
-/* True if it says only what is known at this node. */
-static inline bool reach_is_here(const struct reach *r)
-{
-	return r->limited && r->hub_count == 0;
-}
 
 struct client {
 	int fd;             /* -1: closed */

@@ -30,6 +30,7 @@
 
 struct indicators {
 	const Trac__IndicatorReply *reply;
+	struct reach reach;
 	uint64_t logs, entries, missing;   /* sums over the logs that were counted */
 	const struct asked_room *asked;
 	uint64_t unsaid;                   /* UNSAID, of all groups */
@@ -334,13 +335,15 @@ static int indicators_json(struct context *c, const struct indicators *a, struct
 			"{s:o, s:I, s:I}", "log", json_text(r->horizon[i]->origin), "known",
 			(json_int_t)r->horizon[i]->size, "held", (json_int_t)r->horizon[i]->held));
 	}
-	return json_print(c->out, json_pack(
+	json_t *all = json_pack(
 		"{s:o, s:I, s:o, s:o, s:I, s:I, s:i, s:i, s:o}", "figures", list, "not_said_to_whom",
 		(json_int_t)a->unsaid, "unattributed", r->has_all_unattributed ?
 		json_integer((json_int_t)r->all_unattributed) : json_null(), "computed",
 		json_time(r->computed_ms, 0), "entries", (json_int_t)a->entries, "missing",
 		(json_int_t)a->missing, "reporting", (int)r->reporting, "known", (int)r->known,
-		"horizon", horizon), f);
+		"horizon", horizon);
+	reach_complete_json(&a->reach, a->missing > 0, all);
+	return json_print(c->out, all, f);
 }
 
 /* With several dimensions, each has a column of its own behind the others. */
@@ -397,10 +400,10 @@ static bool lacks_unsaid(const struct arguments *a)
 
 static int indicators_print(struct context *c, const struct arguments *given_arguments,
 			    const Trac__IndicatorRequest *q, const struct asked_room *asked,
-			    const Trac__IndicatorReply *r, const struct goals *goals,
-			    struct fault *f)
+			    const Trac__Reply *reply, const struct goals *goals, struct fault *f)
 {
-	struct indicators a = { .reply = r, .asked = asked };
+	const Trac__IndicatorReply *r = reply->indicators;
+	struct indicators a = { .reply = r, .asked = asked, .reach = reach_of_reply(reply) };
 	a.shown = calloc(r->n_figure + MORE_ROWS, sizeof *a.shown);
 	if (!a.shown)
 		return fault_set(f, FAULT_IO, "not enough memory");
@@ -419,6 +422,8 @@ static int indicators_print(struct context *c, const struct arguments *given_arg
 		: given(given_arguments, "csv") ? indicators_csv(c, &a)
 		: summary_is_wanted(c, given_arguments) ? indicators_summary(c, q, &a, f)
 		: indicators_table(c, &a, f);
+	if (rc == 0 && !c->json)
+		reach_print(&a.reach, given(given_arguments, "csv") ? c->err : c->out);
 	free(a.shown);
 	return rc;
 }
@@ -620,7 +625,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = indicators_recompute(c, &request, f);
 	else if (rc == 0) {
 		r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
-		rc = r ? indicators_print(c, a, &q, &asked, r->indicators, &goals, f) : -1;
+		rc = r ? indicators_print(c, a, &q, &asked, r, &goals, f) : -1;
 	}
 	if (r && rc == 0 && goals.has_budget && !c->quiet)
 		warn_budget(c, &q);
@@ -691,7 +696,8 @@ const struct verb verb_indicators = {
 		"   \"percent\": string, for percentages}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
 		" \"not_said_to_whom\": N devices missing from household indicators,\n"
 		" \"unattributed\": N hand-overs that no monthly report covers yet, or null,\n"
-		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}]}",
+		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}],\n"
+		" " COMPLETE_JSON "}",
 	.option = option, .paged = true, .run = run,
 	.explain = indicators_help, .complete = asked_complete,
 };

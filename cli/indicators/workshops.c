@@ -157,7 +157,8 @@ static int numbers_ask(struct context *c, const struct workshops *w, const char 
 		const struct shown one = shown_row(r->indicators, i);
 		figure_take(w, &one);
 	}
-	for (size_t i = 0; r && r->asked && i < r->indicators->n_horizon; i++)
+	for (size_t i = 0; r && r->asked && !r->asked->has_all_logs &&
+			   i < r->indicators->n_horizon; i++)
 		head_take(w, r->indicators->horizon[i]);
 	unpack_free(r);
 	return r ? 0 : -1;

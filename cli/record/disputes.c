@@ -60,6 +60,8 @@ static int print(struct context *c, const struct view *v, struct fault *f)
 	json_t *list = json_array();
 	int rc = home_member_read(c->home, &self, f);
 	const char *only = self.role == TRAC__ROLE__WORKSHOP ? self.name : NULL;
+	if (rc == 0 && !c->json)
+		brief_tell_reach(&b);
 	for (struct dispute d = { 0 }; rc == 0 && dispute_next(v, only, &d);) {
 		json_array_append_new(list, dispute_json(v, &d, self.name));
 		if (!c->json)
@@ -67,7 +69,9 @@ static int print(struct context *c, const struct view *v, struct fault *f)
 	}
 	const bool is_cut = v->bundle.message->cut;
 	if (rc == 0 && c->json)
-		rc = json_print(c->out, json_pack("{s:O, s:b}", "disputes", list, "cut", is_cut),
+		rc = json_print(c->out,
+				view_complete_json(v, json_pack("{s:O, s:b}", "disputes", list,
+								"cut", is_cut)),
 				f);
 	else if (rc == 0 && is_cut)
 		brief_tell(&b, INK_PLAIN,
@@ -123,7 +127,8 @@ const struct verb verb_disputes = {
 		"  trac disputes --confirm 5CG8301XYZ"),
 	.json = "{\"disputes\": [{\"kind\": \"device\", \"disk\" or \"not_counted\",\n"
 		" \"device\": {\"kind\", \"value\", \"scope\"} or null, \"medium\", \"reference\", \"time\",\n"
-		" \"author\", \"keeper\", \"can_confirm\": bool}], \"cut\": bool}\n"
+		" \"author\", \"keeper\", \"can_confirm\": bool}], \"cut\": bool,\n"
+		" " COMPLETE_JSON "}\n"
 		"with --confirm: {\"recipient\"}",
 	.option = option,
 	.paged = true,

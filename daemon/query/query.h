@@ -75,6 +75,9 @@ void query_cancel_hubs(struct joining *j);
 /* Returns true for indicators of others, whose logs this node lacks. */
 bool query_needs_hubs(const struct queries *self, const Trac__Request *q);
 void query_refuse_without_hubs(const struct queries *self, struct buffer *b);
+/* Completes the packed reply to a search or a request for indicators, for which no hub was asked,
+ * if this node is connected to too few servers. */
+void query_append_contact(const struct queries *self, const Trac__Request *q, struct buffer *reply);
 
 /* --- lookups that would delay recording --- */
 

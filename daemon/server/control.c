@@ -225,6 +225,8 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 		buffer_reset(b);
 	} else if (query_needs_hubs(self->queries, q)) {
 		query_refuse_without_hubs(self->queries, b);
+	} else {
+		query_append_contact(self->queries, q, b);
 	}
 }
 
