@@ -20,7 +20,7 @@
 #include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
 
-#define WAIT_SECONDS 60
+/* Also the default, because tracd itself ends a transfer that makes no progress. */
 #define WAIT_SECONDS_MAX 3600
 #define ASK_MS 100
 
@@ -301,10 +301,13 @@ static int fetch_ask(struct client *c, const struct hash *h, const char *member,
 
 static int refuse_late(const char *member, const struct far *far, long seconds, struct fault *f)
 {
-	return fault_set(f, FAULT_UNAVAILABLE, "%s did not send the file within %ld s (%llu of "
-					       "%llu bytes received). That member may be offline, "
-					       "or may share no hub with this node. Check trac "
-					       "peers, and try again later", member, seconds,
+	if (far->held == 0)
+		return fault_set(f, FAULT_UNAVAILABLE, "no data has arrived from %s within the "
+				 "time limit of %ld s (--wait). Repeat the command without --wait",
+				 member, seconds);
+	return fault_set(f, FAULT_UNAVAILABLE, "the transfer from %s has reached the time limit of "
+			 "%ld s (--wait) after %llu of %llu bytes. Repeat the command to resume it",
+			 member, seconds,
 			 (unsigned long long)far->held, (unsigned long long)far->size);
 }
 
@@ -315,7 +318,7 @@ static int fetch(struct context *c, const struct hash *h, const char *member, co
 	struct progress p;
 	struct client client;
 	char *end = NULL;
-	long seconds = wait ? strtol(wait, &end, 10) : WAIT_SECONDS;
+	long seconds = wait ? strtol(wait, &end, 10) : WAIT_SECONDS_MAX;
 	if (wait && (*end || seconds < 1 || seconds > WAIT_SECONDS_MAX))
 		return fault_set(f, FAULT_USAGE, "--wait must be a number of seconds from 1 to %d",
 				 WAIT_SECONDS_MAX);
@@ -593,7 +596,8 @@ static const struct option_row option[] = {
 	{ "withdraw", 0, "HASH", false, N_("stop sharing a file with MEMBER") },
 	{ "delete", 0, "HASH", false, N_("permanently delete a stored file") },
 	{ "fetch", 0, "HASH", false, N_("request a file from MEMBER, and wait for it") },
-	{ "wait", 0, "SECONDS", false, N_("with --fetch: how long to wait (default: 60)") },
+	{ "wait", 0, "SECONDS", false,
+	  N_("with --fetch: time limit, even if data still arrives (default: 3600)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

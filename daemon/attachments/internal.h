@@ -39,24 +39,24 @@ struct readers {
 /* Concurrent transfers; a person waits for each. */
 #define TRANSFERS_MAX 16
 
-/* Timeout of a request for a piece, and the interval of the timer that checks it. */
-#define RELAY_WAIT_MS 3000
-#define RELAY_TURN_MS 500
-
-/* Number of tries on each route before giving up. */
-#define TRIES_MAX 3
-
-/* A transfer ends if no client has asked about it for this time. */
-#define FORGET_MS 30000
-
+/* A transfer from another member. A slot that is no longer used remembers where to resume. */
 struct fetch {
-	bool used, no_route; /* no_route: a hub has no link to the owner */
+	bool used;
+	bool has_answered;     /* the owner has answered a probe */
+	bool has_fixed_pieces; /* the owner ignores the requested size */
 	struct hash name;
 	char member[MEMBER_NAME_MAX + 1];
-	uint64_t nonce, size, next; /* size 0: unknown yet */
-	uint32_t link;              /* the route of the last request */
-	unsigned route, tries;
-	int64_t asked_ms, polled_ms;
+	/* A request carries nonce + round. The round rises with each request for a piece and each
+	 * search for a route, which makes the probes before it obsolete. */
+	uint64_t nonce, round;
+	uint64_t size;         /* 0: unknown yet */
+	uint64_t next, asked;  /* the bytes below these offsets are stored, and requested */
+	uint64_t piece;        /* bytes to request at once */
+	uint32_t link;         /* the route; 0: a route is being searched */
+	uint64_t route_offset; /* the value of next when the route was chosen */
+	unsigned dead_ends;
+	uint32_t dead_end[ROUTES_MAX]; /* hubs that are not connected to the owner */
+	int64_t route_ms, progress_ms, probed_ms, polled_ms, longest_wait_ms;
 	struct fault refusal; /* code 0: still in progress */
 };
 

@@ -5,11 +5,15 @@
  * between pieces. Relayed messages use a direct link or one hub, which cannot read the file
  * (daemon/core/letters.c).
  *
- * The requester tries its routes in turn, repeats requests for missing pieces, and checks the
- * SHA-256 of the complete file (daemon/attachments/files.c).
+ * The requester sends a probe over every route, and fetches over the route that answers first. A
+ * probe requests an offset beyond the end of any file, so every version answers it with a short
+ * refusal. Answers keep the order of the requests. If a probe is answered before an earlier piece,
+ * that piece was therefore lost, and only then is it requested again on the same route.
+ * daemon/attachments/files.c checks the SHA-256 of the complete file.
  */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "daemon/attachments/internal.h"
@@ -19,6 +23,25 @@
 #include "daemon/common/seal.h"
 #include "proto/note/letter.h"
 #include "proto/wire/unpack.h"
+
+#define PROBE_OFFSET ATTACHMENT_BYTES_MAX
+/* Interval of the probes while no piece arrives, and of the timer that checks all time limits. */
+#define PROBE_MS 3000
+#define TURN_MS 500
+/* A transfer fails if the owner never answers, or if no piece arrives, for these times. The second
+ * is long enough to notice a dead connection and to open a new one. */
+#define NO_ANSWER_MS 45000
+#define NO_PROGRESS_MS 120000
+/* A silent route is abandoned after the first time, until its speed is known. Afterwards it gets
+ * four times the longest wait for a piece, and at least the second time. */
+#define FIRST_PIECE_MS 60000
+#define PATIENCE_MIN_MS 15000
+/* A transfer pauses if no client has asked about it for this time. */
+#define FORGET_MS 30000
+/* A piece has the size that the route carries in PIECE_MS, so that progress stays visible. */
+#define PIECE_MS 1500
+#define PIECE_MIN (16 * 1024)
+#define PIECES_IN_FLIGHT 4
 
 /* --- start and end --- */
 
@@ -31,7 +54,7 @@ int transfer_create(struct attachments *self, struct fault *f)
 		return fault_set(f, FAULT_FULL, "not enough memory for fetching files");
 	self->transfers = l;
 	l->wanted = -1;
-	job_init(&l->turn, self->runtime, "repeat requests for files", on_turn, self);
+	job_init(&l->turn, self->runtime, "watch transfers of files", on_turn, self);
 	return wanted_open(self, f);
 }
 
@@ -54,62 +77,146 @@ static void turn_in(struct attachments *self, int64_t wait_ms)
 
 /* --- requests --- */
 
-static void give_up(struct fetch *f, const char *sentence, const char *member)
+static bool is_running(const struct fetch *f)
 {
-	fault_set(&f->refusal, FAULT_UNAVAILABLE, sentence, member);
+	return f->used && !f->refusal.code && (f->size == 0 || f->next < f->size);
 }
 
-static void give_up_routes(struct attachments *self, struct fetch *f)
+static unsigned list_routes(struct attachments *self, const struct fetch *f,
+			    uint32_t route[ROUTES_MAX])
 {
-	if (f->no_route || f->tries == 0)
+	return core_routes(replication_core(self->replication), f->member, route, ROUTES_MAX);
+}
+
+static bool is_among(uint32_t link, const uint32_t *list, unsigned count)
+{
+	for (unsigned i = 0; i < count; i++) {
+		if (list[i] == link)
+			return true;
+	}
+	return false;
+}
+
+/* False if this node has no route, or if each of its hubs has reported that it has none. */
+static bool may_reach_owner(struct attachments *self, const struct fetch *f)
+{
+	uint32_t route[ROUTES_MAX];
+	const unsigned routes = list_routes(self, f, route);
+	for (unsigned i = 0; i < routes; i++) {
+		if (!is_among(route[i], f->dead_end, f->dead_ends))
+			return true;
+	}
+	return false;
+}
+
+static void give_up(struct attachments *self, struct fetch *f)
+{
+	uint32_t route[ROUTES_MAX];
+	if (!may_reach_owner(self, f))
 		wanted_add(self, &f->name, f->member);
-	if (f->no_route)
-		give_up(f,
-			FAULT_WORDS("%s is not connected to any of this node's hubs: it is "
-				    "offline or uses another hub. Try again when it is online, "
-				    "connect both nodes to the same hub, or use a USB drive "
-				    "(trac sync)"),
-			f->member);
-	else if (f->tries > 0)
-		give_up(f,
-			FAULT_WORDS("%s did not answer: its tracd is stopped, or is an older "
-				    "version"),
-			f->member);
+	if (list_routes(self, f, route) == 0)
+		fault_set(&f->refusal, FAULT_UNAVAILABLE,
+			  "this node is connected neither to %s nor to a hub. Check "
+			  "trac peers, or use a USB drive (trac sync)",
+			  f->member);
+	else if (!may_reach_owner(self, f))
+		fault_set(&f->refusal, FAULT_UNAVAILABLE,
+			  "%s is not connected to any of this node's hubs: it is "
+			  "offline or uses another hub. Try again when it is online, "
+			  "connect both nodes to the same hub, or use a USB drive "
+			  "(trac sync)",
+			  f->member);
 	else
-		give_up(f,
-			FAULT_WORDS("this node is connected neither to %s nor to a hub. Check "
-				    "trac peers, or use a USB drive (trac sync)"),
-			f->member);
+		fault_set(&f->refusal, FAULT_UNAVAILABLE,
+			  "no data has arrived from %s for %d s. A connection between the two "
+			  "nodes may have failed, or that member's tracd does not respond. Check "
+			  "trac peers, then repeat the command",
+			  f->member, (f->has_answered ? NO_PROGRESS_MS : NO_ANSWER_MS) / 1000);
+	if (f->next > 0)
+		fault_prefix(&f->refusal, "the transfer stopped after %llu of %llu bytes",
+			     (unsigned long long)f->next, (unsigned long long)f->size);
 }
 
-/* Requests the next piece over the current route. */
-static void transfer_ask(struct attachments *self, struct fetch *f)
+/* Requests size bytes. Owners up to version 1.2.0 ignore the size, and send LETTER_PIECE_MAX. */
+static void send_request(struct attachments *self, const struct fetch *f, uint32_t link,
+			 uint64_t offset, uint64_t size)
 {
 	struct gossip g = { .type = GOSSIP_LETTER };
-	uint32_t route[ROUTES_MAX];
-	unsigned routes = core_routes(replication_core(self->replication), f->member, route,
-				      ROUTES_MAX);
-	if (routes == 0 && f->next > 0 && f->tries < TRIES_MAX) {
-		f->tries++; /* the transfer had begun: a hub may be restarting */
-		f->asked_ms = clock_mono_ms();
-		return;
-	}
-	if (routes == 0 || f->tries >= TRIES_MAX * routes) {
-		give_up_routes(self, f);
-		return;
-	}
-	f->link = route[f->route % routes];
-	f->asked_ms = clock_mono_ms();
-	f->tries++;
 	g.letter.kind = LETTER_REQUEST;
 	snprintf(g.letter.to, sizeof g.letter.to, "%s", f->member);
 	memcpy(g.letter.sha256, f->name.b, HASH_SIZE);
-	g.letter.nonce = f->nonce;
-	g.letter.offset = f->next;
-	relay_send(self->replication, f->link, &g);
+	g.letter.nonce = f->nonce + f->round;
+	g.letter.offset = offset;
+	g.letter.total = size;
+	relay_send(self->replication, link, &g);
 }
 
-/* Repeats requests over another route, and forgets transfers that no client asks about. */
+/* Probes the current route. Without one, probes all routes except `skipped`. */
+static void send_probes(struct attachments *self, struct fetch *f, uint32_t skipped)
+{
+	uint32_t route[ROUTES_MAX];
+	const unsigned routes = list_routes(self, f, route);
+	f->probed_ms = clock_mono_ms();
+	for (unsigned i = 0; i < routes; i++) {
+		if (f->link ? route[i] == f->link : route[i] != skipped)
+			send_request(self, f, route[i], PROBE_OFFSET, 0);
+	}
+}
+
+/* The route that has just failed is probed one interval later than the others. */
+static void search_route(struct attachments *self, struct fetch *f)
+{
+	const uint32_t failed = f->link;
+	f->link = 0;
+	f->dead_ends = 0;
+	f->round++;
+	send_probes(self, f, failed);
+}
+
+/* The first piece on a route is requested alone: it shows the size of the file and of a piece. */
+static void request_pieces(struct attachments *self, struct fetch *f)
+{
+	const unsigned pieces = f->has_fixed_pieces ? PIECES_IN_FLIGHT / 2 : PIECES_IN_FLIGHT;
+	const uint64_t end = f->next == f->route_offset ? f->next + 1
+							: MIN(f->size, f->next + pieces * f->piece);
+	for (f->asked = MAX(f->asked, f->next); f->asked < end; f->asked += f->piece) {
+		f->round++;
+		send_request(self, f, f->link, f->asked, f->piece);
+	}
+}
+
+static void begin_route(struct attachments *self, struct fetch *f, uint32_t link)
+{
+	f->link = link;
+	f->has_answered = true;
+	f->dead_ends = 0;
+	f->route_ms = f->probed_ms = clock_mono_ms();
+	f->route_offset = f->asked = f->next;
+	f->piece = PIECE_MIN;
+	request_pieces(self, f);
+}
+
+static bool has_route_failed(struct attachments *self, const struct fetch *f, int64_t now_ms)
+{
+	uint32_t route[ROUTES_MAX];
+	const unsigned routes = list_routes(self, f, route);
+	const int64_t patience_ms = f->next == f->route_offset
+					    ? FIRST_PIECE_MS
+					    : MAX(PATIENCE_MIN_MS, 4 * f->longest_wait_ms);
+	return !is_among(f->link, route, routes)
+	       || now_ms - MAX(f->route_ms, f->progress_ms) >= patience_ms;
+}
+
+static void watch_fetch(struct attachments *self, struct fetch *f, int64_t now_ms)
+{
+	if (now_ms - f->progress_ms >= (f->has_answered ? NO_PROGRESS_MS : NO_ANSWER_MS))
+		give_up(self, f);
+	else if (f->link && has_route_failed(self, f, now_ms))
+		search_route(self, f);
+	else if (now_ms - MAX(f->probed_ms, f->progress_ms) >= PROBE_MS)
+		send_probes(self, f, 0);
+}
+
 static void on_turn(void *ctx)
 {
 	struct attachments *self = ctx;
@@ -118,20 +225,13 @@ static void on_turn(void *ctx)
 	for (unsigned i = 0; i < TRANSFERS_MAX; i++) {
 		struct fetch *f = &self->transfers->fetch[i];
 
-		if (!f->used)
-			continue;
-		if (now_ms - f->polled_ms > FORGET_MS) {
-			f->used = false;
-			continue;
-		}
-		busy = true;
-		if (!f->refusal.code && now_ms - f->asked_ms >= RELAY_WAIT_MS) {
-			f->route++;
-			transfer_ask(self, f);
-		}
+		f->used = f->used && now_ms - f->polled_ms <= FORGET_MS;
+		busy = busy || f->used;
+		if (is_running(f))
+			watch_fetch(self, f, now_ms);
 	}
 	if (busy)
-		turn_in(self, RELAY_TURN_MS);
+		turn_in(self, TURN_MS);
 }
 
 /* --- received relayed messages --- */
@@ -141,8 +241,7 @@ static struct fetch *find_fetch(struct transfers *l, const struct gossip *g)
 	for (unsigned i = 0; i < TRANSFERS_MAX; i++) {
 		struct fetch *f = &l->fetch[i];
 
-		if (f->used && !f->refusal.code && f->nonce == g->letter.nonce
-		    && f->next == g->letter.offset
+		if (is_running(f) && g->letter.nonce - f->nonce <= f->round
 		    && !memcmp(f->name.b, g->letter.sha256, HASH_SIZE))
 			return f;
 	}
@@ -167,21 +266,35 @@ int transfer_store(struct attachments *self, const struct gossip *g, struct faul
 			       (struct span){ piece, size }, f);
 }
 
-static void take_part(struct attachments *self, uint32_t link, const struct gossip *g)
+/* The size of the next pieces, from the speed of the route so far. */
+static uint64_t choose_piece(const struct fetch *f, int64_t now_ms)
+{
+	const uint64_t spent_ms = (uint64_t)(now_ms - f->route_ms) + 1;
+	const uint64_t size = (f->next - f->route_offset) * PIECE_MS / spent_ms;
+	return f->has_fixed_pieces ? LETTER_PIECE_MAX : MIN(MAX(size, PIECE_MIN), LETTER_PIECE_MAX);
+}
+
+/* A late piece from an earlier route is as good as any other. */
+static void take_part(struct attachments *self, const struct gossip *g)
 {
 	struct fetch *f = find_fetch(self->transfers, g);
-	if (!f || strcmp(f->member, g->letter.from) != 0)
-		return; /* late, or not requested */
-	if (transfer_store(self, g, &f->refusal) < 0)
+	const int64_t now_ms = clock_mono_ms();
+	if (!f || strcmp(f->member, g->letter.from) != 0 || g->letter.offset != f->next)
 		return;
+	if (transfer_store(self, g, &f->refusal) < 0) {
+		f->next = 0; /* The next attempt must not resume. */
+		return;
+	}
+	const uint64_t size = g->letter.body.size - SEAL_BYTES;
+	if (f->next == f->route_offset)
+		f->has_fixed_pieces = size > f->piece;
 	f->size = g->letter.total;
-	f->next = g->letter.offset + g->letter.body.size - SEAL_BYTES;
-	f->tries = 0;
-	f->no_route = false;
-	if (f->next < f->size && link == f->link)
-		transfer_ask(self, f);
-	else if (f->next < f->size)
-		f->asked_ms = 0; /* late, over the previous route: the timer asks again */
+	f->next += size;
+	f->longest_wait_ms = MAX(f->longest_wait_ms, now_ms - f->progress_ms);
+	f->progress_ms = now_ms;
+	f->piece = choose_piece(f, now_ms);
+	if (f->link && is_running(f))
+		request_pieces(self, f);
 }
 
 int transfer_refused(const struct attachments *self, const struct gossip *g, struct fault *f)
@@ -198,19 +311,32 @@ int transfer_refused(const struct attachments *self, const struct gossip *g, str
 	return fault_set(f, FAULT_BUSY, "%s cannot send the file now. Try again later", owner);
 }
 
-static void take_refusal(struct attachments *self, const struct gossip *g)
+/* The hub on that link is not connected to the owner. */
+static void take_dead_end(struct attachments *self, struct fetch *f, uint32_t link)
+{
+	if (link == f->link)
+		search_route(self, f);
+	if (!is_among(link, f->dead_end, f->dead_ends) && f->dead_ends < ROUTES_MAX)
+		f->dead_end[f->dead_ends++] = link;
+	if (!f->has_answered && !may_reach_owner(self, f))
+		give_up(self, f);
+}
+
+static void take_refusal(struct attachments *self, uint32_t link, const struct gossip *g)
 {
 	struct fetch *f = find_fetch(self->transfers, g);
-	const bool of_owner = f && !strcmp(f->member, g->letter.from);
 	if (!f)
 		return;
-	if (!of_owner) { /* from a hub; another one may have a link */
-		f->no_route = true;
-		f->route++;
-		transfer_ask(self, f);
-	} else {
+	const bool is_current = g->letter.nonce == f->nonce + f->round;
+	if (strcmp(f->member, g->letter.from) != 0)
+		take_dead_end(self, f, link);
+	else if (g->letter.offset != PROBE_OFFSET || g->letter.code != LETTER_ABSENT)
 		transfer_refused(self, g, &f->refusal);
-	}
+	else if (is_current && f->link)
+		search_route(self,
+			     f); /* The probe has overtaken a piece, which is therefore lost. */
+	else if (is_current)
+		begin_route(self, f, link);
 }
 
 void transfer_receive(struct attachments *self, uint32_t link, const struct gossip *g,
@@ -221,22 +347,41 @@ void transfer_receive(struct attachments *self, uint32_t link, const struct goss
 	else if (g->letter.kind == LETTER_REQUEST)
 		transfer_take_request(self, link, g, from);
 	else if (g->letter.kind == LETTER_PART)
-		take_part(self, link, g);
+		take_part(self, g);
 	else if (g->letter.kind == LETTER_REFUSAL)
-		take_refusal(self, g);
+		take_refusal(self, link, g);
 }
 
 /* --- the local socket --- */
 
+static bool is_same(const struct fetch *f, const struct hash *name, const char *member)
+{
+	return hash_equal(&f->name, name) && !strcmp(f->member, member);
+}
+
+/* Returns the slot of an earlier attempt at this transfer, or else the slot that has been free for
+ * longest. NULL: all are in use. */
+static struct fetch *find_slot(struct transfers *l, const struct hash *name, const char *member)
+{
+	struct fetch *oldest = NULL;
+	for (unsigned i = 0; i < TRANSFERS_MAX; i++) {
+		struct fetch *f = &l->fetch[i];
+
+		if (is_same(f, name, member))
+			return f;
+		if (!f->used && (!oldest || f->polled_ms < oldest->polled_ms))
+			oldest = f;
+	}
+	return oldest;
+}
+
+/* Starts a transfer, or resumes it if the bytes of an earlier attempt are still stored. */
 static struct fetch *transfer_begin(struct attachments *self, const struct hash *name,
 				    const char *member, struct fault *f)
 {
 	const struct member *m = registry_by_name(self->registry, member);
-	struct fetch *free_slot = NULL;
-	for (unsigned i = 0; i < TRANSFERS_MAX && !free_slot; i++) {
-		if (!self->transfers->fetch[i].used)
-			free_slot = &self->transfers->fetch[i];
-	}
+	struct fetch *slot = find_slot(self->transfers, name, member);
+	struct fetch fresh = { .used = true, .name = *name };
 	if (!m || !member_may_link(m)) {
 		fault_set(f, FAULT_ABSENT,
 			  "\"%s\" is not a member of this network. Run trac "
@@ -251,21 +396,26 @@ static struct fetch *transfer_begin(struct attachments *self, const struct hash 
 			  member);
 		return NULL;
 	}
-	if (!free_slot) {
+	if (!slot) {
 		fault_set(f, FAULT_BUSY, "%d files are being fetched at once: try again later",
 			  TRANSFERS_MAX);
 		return NULL;
 	}
-	*free_slot = (struct fetch){ .used = true, .name = *name };
-	snprintf(free_slot->member, sizeof free_slot->member, "%s", member);
-	if (random_fill(&free_slot->nonce, sizeof free_slot->nonce, f) < 0) {
-		free_slot->used = false;
+	if (random_fill(&fresh.nonce, sizeof fresh.nonce, f) < 0)
 		return NULL;
+	snprintf(fresh.member, sizeof fresh.member, "%s", member);
+	if (is_same(slot, name, member) && slot->next > 0
+	    && slot->next == attachments_held(self, name)) {
+		fresh.size = slot->size;
+		fresh.next = slot->next;
 	}
-	free_slot->polled_ms = clock_mono_ms();
-	transfer_ask(self, free_slot);
-	turn_in(self, RELAY_TURN_MS);
-	return free_slot;
+	fresh.polled_ms = fresh.progress_ms = clock_mono_ms();
+	*slot = fresh;
+	search_route(self, slot);
+	if (!may_reach_owner(self, slot))
+		give_up(self, slot);
+	turn_in(self, TURN_MS);
+	return slot;
 }
 
 static struct fetch *find_asked(struct transfers *l, const struct hash *name, const char *member)
@@ -273,7 +423,7 @@ static struct fetch *find_asked(struct transfers *l, const struct hash *name, co
 	for (unsigned i = 0; i < TRANSFERS_MAX; i++) {
 		struct fetch *f = &l->fetch[i];
 
-		if (f->used && hash_equal(&f->name, name) && !strcmp(f->member, member))
+		if (f->used && is_same(f, name, member))
 			return f;
 	}
 	return NULL;
@@ -342,8 +492,9 @@ static unsigned make_part(struct attachments *self, const struct gossip *q, cons
 	const int64_t size = attachments_size(self, &name);
 	if (size <= 0 || q->letter.offset >= (uint64_t)size)
 		return LETTER_ABSENT;
-	const long got = attachments_read(self, &name, q->letter.offset, l->piece, LETTER_PIECE_MAX,
-					  &f);
+	const size_t wanted = q->letter.total ? MIN(q->letter.total, LETTER_PIECE_MAX)
+					      : LETTER_PIECE_MAX;
+	const long got = attachments_read(self, &name, q->letter.offset, l->piece, wanted, &f);
 	if (got <= 0 || size > ATTACHMENT_BYTES_MAX
 	    || seal_make(to->link_key, (struct span){ l->piece, (size_t)got }, l->sealed) < 0) {
 		log_line(LOG_NOTE, "cannot send an attachment to %s: %s", to->name, f.text);

@@ -9,9 +9,11 @@
 
 #include "daemon/core/state.h"
 
+/* Letters are older than level 1, so a node of that level is slow if it has not answered yet. */
 static bool knows_letters(const struct link *l)
 {
-	return l->letters || l->letters_out < LETTERS_UNANSWERED_MAX;
+	return l->letters || instance_level(l->instance) > 0 ||
+	       l->letters_out < LETTERS_UNANSWERED_MAX;
 }
 
 /* The open link of that member; NULL when there is none. */
