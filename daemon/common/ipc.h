@@ -69,6 +69,9 @@ enum ipc_type {
 	IPC_NET_JOIN,        /* u32 link, 32 bytes key, that message (rest), as received */
 	/* tracd to tracd-http, before IPC_HTTP_CONFIG, whose address may then be "" */
 	IPC_HTTP_METRICS,    /* text address for monitoring, u16 port */
+	/* tracd-net to tracd, while a ping is unanswered (daemon/net/watch.c) */
+	IPC_NET_BUSY,        /* u32 link: bytes have moved in the last second */
+	IPC_NET_BLOCKED,     /* u32 link: nothing moves, although small packets pass */
 };
 
 /* What tracd-http asks for as the path /metrics when the client does not accept OpenMetrics. */

@@ -203,7 +203,44 @@ unsigned link_slots_used(const struct link *l)
 	return n;
 }
 
+static int64_t later(int64_t a, int64_t b)
+{
+	return a > b ? a : b;
+}
+
 int64_t link_slot_due(const struct link *l, const struct want_slot *s)
 {
-	return (s->asked_ms > l->progress_ms ? s->asked_ms : l->progress_ms) + WANT_MS;
+	const int64_t wait_ms = s->turn < l->answered ? WANT_MS : WANT_LOST_MS;
+	return later(s->asked_ms, l->progress_ms) + wait_ms;
+}
+
+/* Since when the next frame has been awaited. INT64_MAX: none may still be on its way. */
+static int64_t awaited_since(const struct link *l)
+{
+	int64_t first_ms = INT64_MAX;
+	for (unsigned k = 0; k < WANTS_MAX; k++) {
+		const struct want_slot *s = &l->slot[k];
+
+		if (s->used && s->turn >= l->answered && s->asked_ms < first_ms)
+			first_ms = s->asked_ms;
+	}
+	return later(first_ms, l->progress_ms);
+}
+
+int64_t link_stall_due(const struct link *l)
+{
+	const int64_t since_ms = awaited_since(l);
+	if (since_ms == INT64_MAX)
+		return INT64_MAX;
+	const int64_t quiet_ms = later(since_ms, l->moved_ms) + (WANT_MS << l->doublings);
+	const int64_t busy_ms = since_ms + (WANT_BUSY_MS << l->doublings);
+	return quiet_ms < busy_ms ? quiet_ms : busy_ms;
+}
+
+int64_t link_ping_due(const struct link *l)
+{
+	const int64_t quiet_since_ms = later(awaited_since(l), l->moved_ms);
+	if (quiet_since_ms == INT64_MAX)
+		return INT64_MAX;
+	return l->ping_ms > quiet_since_ms ? l->ping_ms + PING_MS : quiet_since_ms + WANT_PING_MS;
 }

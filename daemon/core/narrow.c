@@ -1,7 +1,8 @@
 /*
  * Lines that lose large packets. A link can greet on such a line, since its first messages are
  * small. Then nothing more arrives, because TCP delivers in order and repeats the lost packet for
- * ever. One such link may be a machine that was switched off; two in a row indicate the line.
+ * ever. An outage causes the same silence, so a link counts only if tracd-net has found that small
+ * packets still pass (EV_LINK_BLOCKED). Two such links in a row indicate the line.
  */
 #include <string.h>
 
@@ -23,17 +24,17 @@ bool narrow_is_stuck(const struct link *l)
 	return l->greeted && l->heard_ms < l->since_ms + PING_MS;
 }
 
-void narrow_learn(struct core *c, const struct link *l)
+void narrow_take_pong(struct core *c, const struct link *l)
 {
 	struct narrow *n = narrow_find(c, l->key);
-	if (!n)
+	if (!n || narrow_is_stuck(l))
 		return;
 	if (n->stuck >= LINKS_JUDGED)
 		core_alert_clear(c, topic_of(TOPIC_LINE, core_name(c, l)));
 	n->stuck = 0;
 }
 
-bool narrow_judge(struct core *c, const struct link *l, struct fault *f)
+static struct narrow *narrow_add(struct core *c, const struct link *l)
 {
 	struct narrow *n = narrow_find(c, l->key);
 	if (!n) {
@@ -41,7 +42,24 @@ bool narrow_judge(struct core *c, const struct link *l, struct fault *f)
 		memcpy(n->key, l->key, LINK_KEY_SIZE);
 		n->stuck = 0;
 	}
-	if (++n->stuck < LINKS_JUDGED)
+	return n;
+}
+
+bool narrow_take_bye(struct core *c, const struct link *l, const struct fault *f)
+{
+	if (f->code != FAULT_LIMIT || !l->greeted || !strstr(f->text, "(an MTU problem)"))
+		return false;
+	struct narrow *n = narrow_add(c, l);
+	/* The peer controls the text, so it may raise only one alert until that is cleared. */
+	if (n->stuck < LINKS_JUDGED)
+		core_alert(c, l->id, topic_of(TOPIC_LINE, core_name(c, l)), f);
+	n->stuck = LINKS_JUDGED;
+	return true;
+}
+
+bool narrow_judge(struct core *c, const struct link *l, struct fault *f)
+{
+	if (l->blocked_ms <= l->heard_ms || ++narrow_add(c, l)->stuck < LINKS_JUDGED)
 		return false;
 	fault_set(f, FAULT_LIMIT, "connection to %s: packets over 1,400 bytes seem to be lost "
 		  "between %s and %s (an MTU problem). On both machines, run sysctl -w "

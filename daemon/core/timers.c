@@ -12,12 +12,33 @@ void timers_start(struct core *c)
 	c->entropy_ms = c->now_ms + 1 + (int64_t)rng_below(&c->rng, (uint64_t)entropy_ms(c));
 }
 
+/* The nonce is the number of wants so far, so the pong shows which of them the peer has read. */
 void timers_ping(struct core *c, struct link *l)
 {
 	struct gossip *g = core_send(c, l, GOSSIP_PING);
 	if (g)
-		g->ping.nonce = rng_next(&c->rng);
+		g->ping.nonce = l->turns;
 	l->pinged = true;
+	l->ping_ms = c->now_ms;
+}
+
+void timers_take_pong(struct core *c, struct link *l, uint64_t nonce)
+{
+	if (nonce > l->answered && nonce <= l->turns)
+		l->answered = nonce;
+	l->moved_ms = c->now_ms;
+	narrow_take_pong(c, l);
+	fetch_expire(c, l);
+}
+
+void timers_take_busy(struct core *c, struct link *l)
+{
+	l->heard_ms = l->moved_ms = c->now_ms;
+	l->prove_ms = 0;
+	/* A peer that sends a long message hears nothing else meanwhile. */
+	if (c->now_ms >= l->ping_ms + PING_MS)
+		timers_ping(c, l);
+	fetch_expire(c, l);
 }
 
 static void drop_silent(struct core *c, struct link *l)
@@ -49,11 +70,15 @@ static int64_t dead_ms(const struct link *l)
 	return l->heard_ms + (instance_level(l->instance) > 0 ? CALM_DEAD_MS : DEAD_MS);
 }
 
-/* When it is pinged if nothing is received. A new link must first show that the line is good. */
+/* When it is pinged if nothing is received. A new link is pinged in any case, to show that the
+ * line is good in both directions. */
 static int64_t ping_ms(const struct link *l)
 {
-	const bool calm = instance_level(l->instance) > 0 && !narrow_is_stuck(l);
-	return l->heard_ms + (calm ? CALM_PING_MS : PING_MS);
+	if (l->ping_ms < l->since_ms + PING_MS)
+		return l->since_ms + PING_MS;
+	if (l->pinged)
+		return NEVER_MS;
+	return l->heard_ms + (instance_level(l->instance) > 0 ? CALM_PING_MS : PING_MS);
 }
 
 static void tick_link(struct core *c, struct link *l)
@@ -70,9 +95,7 @@ static void tick_link(struct core *c, struct link *l)
 		greet_bound(c);
 		return;
 	}
-	if (l->greeted && !narrow_is_stuck(l))
-		narrow_learn(c, l);
-	if (l->greeted && !l->pinged && c->now_ms >= ping_ms(l))
+	if (l->greeted && c->now_ms >= ping_ms(l))
 		timers_ping(c, l);
 	fetch_expire(c, l);
 	if (l->greeting_due) {
@@ -133,6 +156,18 @@ static int64_t earlier(int64_t a, int64_t b)
 	return a < b ? a : b;
 }
 
+static int64_t wants_next(const struct link *l)
+{
+	int64_t at_ms = NEVER_MS;
+	for (unsigned k = 0; k < WANTS_MAX; k++) {
+		if (l->slot[k].used)
+			at_ms = earlier(at_ms, link_slot_due(l, &l->slot[k]));
+	}
+	if (at_ms == NEVER_MS)
+		return at_ms;
+	return earlier(earlier(at_ms, link_ping_due(l)), l->stalled ? NEVER_MS : link_stall_due(l));
+}
+
 static int64_t link_next(const struct link *l)
 {
 	int64_t at_ms = l->greeting_due ? 0 : dead_ms(l);
@@ -140,15 +175,11 @@ static int64_t link_next(const struct link *l)
 		at_ms = earlier(at_ms, l->leave_ms);
 	if (l->judge_ms)
 		at_ms = earlier(at_ms, l->judge_ms);
-	if (l->greeted && !l->pinged)
+	if (l->greeted && !l->leave_ms)
 		at_ms = earlier(at_ms, ping_ms(l));
 	if (l->summary_due)
 		at_ms = earlier(at_ms, l->summaries_ms + SUMMARY_MS);
-	for (unsigned k = 0; k < WANTS_MAX; k++) {
-		if (l->slot[k].used)
-			at_ms = earlier(at_ms, link_slot_due(l, &l->slot[k]));
-	}
-	return at_ms;
+	return l->leave_ms ? at_ms : earlier(at_ms, wants_next(l));
 }
 
 int64_t timers_next(const struct core *c)

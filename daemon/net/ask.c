@@ -228,6 +228,7 @@ static void on_answer(evutil_socket_t fd, short what, void *arg)
 	while (read(fd, &a, sizeof a) == sizeof a) {
 		n->questions--;
 		dial_answer(n, a.number, a.address, a.why);
+		watch_answer(n, a.number, a.why);
 	}
 }
 

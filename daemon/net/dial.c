@@ -80,6 +80,7 @@ static void dial_failed(struct dialer *d, enum why why)
 	if (!d->is_noted)
 		d->failed_ms = clock_mono_ms();
 	d->is_noted = true;
+	d->failures++;
 	dial_wait(d, is_refused ? REFUSED_LEAST_MS : WAIT_LEAST_MS,
 		  is_refused ? REFUSED_MOST_MS : WAIT_MOST_MS);
 	report_dial(d->net, d, why);
@@ -124,6 +125,7 @@ static void dial_succeeded(struct dialer *d)
 	}
 	event_del(d->timer);
 	l->dial = d;
+	l->fd = d->fd;
 	d->link = l;
 	d->state = DIAL_UP;
 	d->up_ms = clock_mono_ms();
@@ -156,10 +158,16 @@ static enum why hung_up(const struct dialer *d)
 	return clock_mono_ms() - d->connected_ms < SLOW_MS ? WHY_OTHER_KEY : WHY_SLOW;
 }
 
+static void dial_connected(struct dialer *d, int fd)
+{
+	d->connected_ms = clock_mono_ms();
+	d->fd = fd;
+}
+
 void dial_event(struct dialer *d, const struct monitor_event *e)
 {
 	if (e->event == ZMQ_EVENT_CONNECTED)
-		d->connected_ms = clock_mono_ms();
+		dial_connected(d, (int)e->value);
 	else if (e->event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED && d->state == DIAL_TRYING)
 		dial_succeeded(d);
 	else if (d->state == DIAL_UP && e->event == ZMQ_EVENT_DISCONNECTED)
@@ -205,7 +213,7 @@ static void dial_try(struct dialer *d)
 		return;
 	}
 	/* libzmq would resolve the name in the thread that serves all links */
-	d->question = ask_name(d->net, d->address, d->tries++);
+	d->question = ask_name(d->net, d->address, d->failures);
 	d->state = DIAL_ASKING;
 	if (d->question == 0)
 		dial_failed(d, WHY_NO_ROOM);

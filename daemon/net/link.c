@@ -13,6 +13,8 @@
 #define FRAME_TAG 0x2a
 /* And of a want: field 4. */
 #define WANT_TAG 0x22
+/* The first byte of a ping: field 6. */
+#define PING_TAG 0x32
 /* Limit on frames_due: a peer that never answers cannot collect a right to send more frames. */
 #define FRAMES_DUE_MAX 64
 
@@ -255,6 +257,8 @@ void link_receive(struct link *l, struct span bytes)
 	}
 	if (!l->is_up)
 		link_up(l);
+	if (box.msg.type == GOSSIP_PONG)
+		watch_end(l);
 	gossip_box_clear(&box);
 	report_message(l->net, l, bytes);
 }
@@ -325,6 +329,8 @@ void link_send(struct link *l, struct span bytes)
 {
 	if (bytes.size > 0 && bytes.data[0] == WANT_TAG && l->frames_due < FRAMES_DUE_MAX)
 		l->frames_due++;
+	if (bytes.size > 0 && bytes.data[0] == PING_TAG && !l->is_invited)
+		watch_begin(l);
 	if (l->first || link_transmit(l, bytes) < 0)
 		link_wait(l, bytes);
 }

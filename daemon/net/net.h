@@ -16,6 +16,7 @@
  *	ask.c      name lookups, and the reason why a connection fails
  *	link.c     links in both directions, by number
  *	rate.c     rate limit of a peer
+ *	watch.c    why a ping has no answer yet; tcp_state.c reads the kernel's counters
  */
 #ifndef TRAC_NET_NET_H
 #define TRAC_NET_NET_H
@@ -28,6 +29,7 @@
 #include "daemon/common/why.h"
 #include "daemon/net/rate.h"
 #include "daemon/net/socket.h"
+#include "daemon/net/tcp_state.h"
 #include "proto/wire/gossip.h"
 
 #define KEY_BYTES 32
@@ -74,6 +76,15 @@ _Static_assert(CONNECTIONS_MAX + UNREAD_EVENTS_MAX + 16 * DIAL_SLOTS < DESCRIPTO
 struct dialer;
 struct net;
 
+/* The observation of a connection while a ping is unanswered. */
+struct watch {
+	bool is_on;
+	bool is_delivered;             /* the peer's kernel has acknowledged the last ping */
+	struct tcp_state last;
+	unsigned quiet_s;              /* time since a byte last moved */
+	uint32_t question;             /* number of the expected answer of ask_why(); 0: none */
+};
+
 struct link {
 	uint32_t id;
 	struct net *net;               /* borrowed */
@@ -83,9 +94,10 @@ struct link {
 	struct dialer *dial;             /* outbound; borrowed */
 	uint8_t routing_id[255];       /* inbound */
 	uint8_t routing_id_size;
-	int fd;                        /* inbound: descriptor of its connection, owned by libzmq */
+	int fd;                        /* descriptor of its connection, owned by libzmq */
 	uint8_t key[KEY_BYTES];
 	struct rate rate;
+	struct watch watch;
 	unsigned frames_due;           /* requested frames that have not arrived */
 	unsigned junk;
 	bool is_rate_noted;
@@ -105,7 +117,9 @@ struct dialer {
 	struct source dealer, monitor;
 	struct link *link;             /* borrowed; only in state UP */
 	struct event *timer;           /* end of the waiting time or of the try */
-	unsigned wait_ms, tries;
+	unsigned wait_ms;
+	unsigned failures;             /* selects the address of a name */
+	int fd;                        /* descriptor of the last connection, owned by libzmq */
 	uint32_t question;             /* ASKING: number of the expected answer */
 	enum why guess;                /* why the try failed, if ask_why() finds a node there */
 	int64_t connected_ms;          /* time of the TCP connection */
@@ -149,6 +163,7 @@ struct net {
 	struct source zap, router, router_monitor;
 	struct event *again;           /* continues draining in the next turn of the loop */
 	struct event *listen_again;
+	struct event *sample;          /* the timer of watch.c */
 
 	uint8_t (*allowed)[KEY_BYTES]; /* sorted; owned */
 	unsigned allowed_count;
@@ -185,6 +200,9 @@ void report_ready(struct net *n, const char *address);
 void report_deaf(struct net *n, const struct fault *why);
 void report_up(struct net *n, const struct link *l);
 void report_down(struct net *n, const struct link *l, const char *why);
+/* The two findings of watch.c. */
+void report_busy(struct net *n, const struct link *l);
+void report_blocked(struct net *n, const struct link *l);
 /* Reports why a dial is not linked. */
 void report_dial(struct net *n, const struct dialer *d, enum why why);
 /* These bytes came over l; holds the sockets when tracd is behind. */
@@ -255,6 +273,15 @@ void ask_close(struct net *n);
 uint32_t ask_name(struct net *n, const char *address, unsigned turn);
 /* Finds out why a connection failed, with another TCP connection. WHY_LOST: a node answers. */
 uint32_t ask_why(struct net *n, const char *digits);
+
+/* --- watch.c --- */
+
+int watch_open(struct net *n, struct fault *f);
+/* A ping is sent, and a pong has arrived. */
+void watch_begin(struct link *l);
+void watch_end(struct link *l);
+/* Receives an answer of ask.c, which may be meant for a dial instead. */
+void watch_answer(struct net *n, uint32_t question, enum why why);
 
 /* --- link.c --- */
 

@@ -65,6 +65,18 @@ void report_down(struct net *n, const struct link *l, const char *why)
 	end(n);
 }
 
+void report_busy(struct net *n, const struct link *l)
+{
+	write_u32(report_begin(n, IPC_NET_BUSY), l->id);
+	end(n);
+}
+
+void report_blocked(struct net *n, const struct link *l)
+{
+	write_u32(report_begin(n, IPC_NET_BLOCKED), l->id);
+	end(n);
+}
+
 void report_dial(struct net *n, const struct dialer *d, enum why why)
 {
 	struct buffer *b = report_begin(n, IPC_NET_TRIED);

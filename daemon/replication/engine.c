@@ -365,6 +365,11 @@ void engine_link_down(struct replication *self, uint32_t link)
 	step(self, &(struct core_event){ .type = EV_LINK_DOWN, .link = link });
 }
 
+void engine_link_watched(struct replication *self, uint32_t link, enum core_event_type type)
+{
+	step(self, &(struct core_event){ .type = type, .link = link });
+}
+
 void engine_message(struct replication *self, uint32_t link, const struct gossip *g)
 {
 	step(self, &(struct core_event){ .type = EV_MESSAGE, .link = link, .message = g });

@@ -115,6 +115,8 @@ void engine_tick(struct replication *self);
 void engine_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
 		    bool inbound);
 void engine_link_down(struct replication *self, uint32_t link);
+/* type: EV_LINK_BUSY or EV_LINK_BLOCKED. */
+void engine_link_watched(struct replication *self, uint32_t link, enum core_event_type type);
 void engine_message(struct replication *self, uint32_t link, const struct gossip *g);
 
 /* --- intake.c --- */

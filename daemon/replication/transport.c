@@ -322,6 +322,12 @@ static void on_message(void *ctx, struct span bytes)
 	case IPC_NET_MESSAGE:
 		link_message(self, &r);
 		break;
+	case IPC_NET_BUSY:
+		engine_link_watched(self, read_u32(&r), EV_LINK_BUSY);
+		break;
+	case IPC_NET_BLOCKED:
+		engine_link_watched(self, read_u32(&r), EV_LINK_BLOCKED);
+		break;
 	case IPC_NET_JOIN:
 		join_message(self, &r);
 		break;

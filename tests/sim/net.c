@@ -160,6 +160,39 @@ static void deliver(struct world *w, struct sim_event *e)
 	gossip_box_clear(&box);
 }
 
+static void report_busy(struct world *w, struct sim_event *e)
+{
+	unsigned side;
+	const struct conn *c = conn_of(w, e->a, &side);
+	struct node *n = &w->node[c->node[side]];
+	const struct core_event ev = { .type = EV_LINK_BUSY, .now_ms = w->now, .link = e->a };
+
+	if (c->open && !c->hung && n->up)
+		node_step(n, &ev);
+}
+
+/* Queues a message on the sender's line. Until it has left, both ends see bytes move, as
+ * daemon/net/watch.c reports it. */
+static void occupy_line(struct world *w, struct conn *c, uint32_t to, unsigned side, size_t size)
+{
+	struct node *n = &w->node[c->node[1 - side]];
+
+	n->sent_bytes += size;
+	if (!n->kbit)
+		return;
+	if (n->line_free_ms < w->now)
+		n->line_free_ms = w->now;
+	n->line_free_ms += (int64_t)(size * 8 / n->kbit);
+	for (int64_t at = (c->last[side] > w->now ? c->last[side] : w->now) + 1000;
+	     at < n->line_free_ms; at += 1000) {
+		for (unsigned end = 0; end < 2; end++)
+			world_at(w, at, report_busy, link_of((to - 1) / 2, end), 0, 0,
+				 (struct span){ NULL, 0 });
+	}
+	if (c->last[side] < n->line_free_ms + w->delay_min)
+		c->last[side] = n->line_free_ms + w->delay_min;
+}
+
 static void post(struct world *w, struct conn *c, uint32_t to, unsigned side,
 		 const struct buffer *b)
 {
@@ -169,6 +202,7 @@ static void post(struct world *w, struct conn *c, uint32_t to, unsigned side,
 		abort();
 	memcpy(copy, b->data, b->used);
 	w->messages++;
+	occupy_line(w, c, to, side, b->used);
 	world_at(w, arrival(w, c, side), deliver, to, 0, 0, (struct span){ copy, b->used });
 }
 

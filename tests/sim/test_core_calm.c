@@ -87,6 +87,16 @@ static void undone(struct lone *b, enum core_effect_type effect)
 	step(b, (struct core_event){ .type = EV_UNDONE, .undone = effect });
 }
 
+/* Member 3 is the only hub. The answer of a workshop would not end a quarantine. */
+static struct lone *begin_with_hub(void)
+{
+	struct lone *b = lone_begin(3, 0);
+
+	add_member(b, 3, true);
+	step(b, (struct core_event){ .type = EV_MEMBERS });
+	return b;
+}
+
 static void what_could_not_be_put_aside_is_asked_for_again(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
@@ -113,7 +123,7 @@ static void what_could_not_be_put_aside_is_asked_for_again(void **state)
 
 static void what_could_not_be_put_back_goes_aside_first(void **state)
 {
-	struct lone *b = lone_begin(4, 1);
+	struct lone *b = begin_with_hub();
 
 	(void)state;
 	dial_hub(b);
@@ -141,7 +151,7 @@ static void what_could_not_be_put_back_goes_aside_first(void **state)
 
 static void nothing_comes_back_while_held(void **state)
 {
-	struct lone *b = lone_begin(4, 1);
+	struct lone *b = begin_with_hub();
 
 	(void)state;
 	dial_hub(b);
@@ -215,12 +225,14 @@ static void a_signature_that_failed_waits(void **state)
 }
 
 /* The hub greets on that link, then stays silent until the link is closed. */
-static void greet_and_fall_silent(struct lone *b, uint32_t link)
+static void greet_and_fall_silent(struct lone *b, uint32_t link, bool small_packets_pass)
 {
 	link_up(b, link, 3, false);
 	greet_twin(b, link, TWIN_NONE, 0);
 	for (int i = 0; i < 9 && !effect(b, FX_DROP); i++) {
 		b->now += DEAD_MS / 8;
+		if (small_packets_pass)
+			step(b, (struct core_event){ .type = EV_LINK_BLOCKED, .link = link });
 		step(b, tick);
 	}
 	assert_int_equal(1, count(b, FX_DROP));
@@ -231,10 +243,14 @@ static void a_line_that_loses_large_packets_is_named(void **state)
 	struct lone *b = lone_begin(4, 1);
 
 	(void)state;
-	greet_and_fall_silent(b, 1);
+	for (uint32_t outage = 10; outage < 13; outage++) {
+		greet_and_fall_silent(b, outage, false);
+		assert_int_equal(0, count(b, FX_TELL));
+	}
+	greet_and_fall_silent(b, 1, true);
 	/* once: it may have been switched off */
 	assert_int_equal(0, count(b, FX_TELL));
-	greet_and_fall_silent(b, 2);
+	greet_and_fall_silent(b, 2, true);
 	assert_int_equal(1, count(b, FX_TELL));
 	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "over 1,400 bytes"));
 	/* the other side is informed by a small packet, too */
@@ -245,6 +261,10 @@ static void a_line_that_loses_large_packets_is_named(void **state)
 	b->now += PING_MS;
 	greet_twin(b, 3, TWIN_NONE, 0);
 	step(b, tick);
+	/* Only a pong shows that both directions work. */
+	assert_int_equal(0, count(b, FX_ALERT_CLEAR));
+	assert_non_null(sent(b, GOSSIP_PING));
+	hear(b, 3, &(struct gossip){ .type = GOSSIP_PONG });
 	assert_true(takes_back(b, topic_of(TOPIC_LINE, "m3")));
 	lone_end(b);
 }

@@ -82,6 +82,9 @@ struct node {
 	struct pending *pending;
 	uint64_t pending_room;
 	uint64_t recorded;
+	unsigned kbit;                 /* rate at which it sends, over all links; 0: no limit */
+	int64_t line_free_ms;          /* when its last message will have left */
+	uint64_t sent_bytes;
 	uint64_t store;                /* id of the store */
 	unsigned stepping;             /* within core_step() or performing effects */
 };
