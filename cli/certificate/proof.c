@@ -104,9 +104,18 @@ static bool is_name(const char *text)
 /* A device may have gone on to others, whose events are not here. */
 static int check_reach(struct proof_work *w, const struct arguments *a, struct fault *f)
 {
-	proof_take_reach(&w->frame, &w->query.view.reach);
+	const struct reach *reach = &w->query.view.reach;
+	proof_take_reach(&w->frame, reach);
 	if (!w->frame.here || given(a, "here"))
 		return 0;
+	if (reach->shortfall == TRAC__SHORTFALL__SHORTFALL_TOO_LARGE)
+		return fault_set(f, FAULT_LIMIT, "these devices have too many events for the hubs "
+						 "to send at once. Make several certificates, each "
+						 "for one lot or one list of devices");
+	if (reach->shortfall == TRAC__SHORTFALL__SHORTFALL_BUSY)
+		return fault_set(f, FAULT_UNAVAILABLE, "the hubs are busy, so events that other "
+						       "workshops recorded about these devices may "
+						       "be missing. Try again in a minute");
 	return fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB);
 }
 

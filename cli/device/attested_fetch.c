@@ -58,6 +58,7 @@ struct collection {
 	struct buffer all;
 	const struct member *objector; /* a hub that lists entries which the bundle lacks */
 	bool is_last_round;            /* until then, a hub that lags is given time to catch up */
+	Trac__Shortfall shortfall;     /* of the last round */
 };
 
 static int collect(struct collection *c, const struct opened_bundle *b, const struct claim *claim,
@@ -96,6 +97,7 @@ static int collect_all(struct collection *c, const struct view *v, const struct 
 		int rc = 0;
 		c->is_last_round = !r || !r->attest->later
 				   || clock_steady_ms() + pause_ms > deadline;
+		c->shortfall = r && r->asked ? r->asked->shortfall : 0;
 		for (size_t i = 0; r && rc == 0 && i < r->attest->n_attestation; i++)
 			rc = collect(c, &v->bundle, claim, &r->attest->attestation[i], f);
 		unpack_free(r);
@@ -126,6 +128,13 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 			      "confirm that the file is complete. Create the file again when trac "
 			      "status shows that this node is up to date.\n"),
 			    safe(c.objector->name));
+	} else if (rc == 0 && c.count == 0 && c.shortfall == TRAC__SHORTFALL__SHORTFALL_BUSY) {
+		wrap_format(err,
+			    _("The hubs are busy, so none has confirmed that the file is complete. "
+			      "Create the file again in a minute.\n"));
+	} else if (rc == 0 && c.count == 0 && c.shortfall == TRAC__SHORTFALL__SHORTFALL_TOO_LARGE) {
+		wrap_format(err, _("The file has too many events for a hub to confirm that it is "
+				   "complete. Create several files with fewer devices.\n"));
 	}
 	if (rc == 0) {
 		const struct span all = { c.all.data, c.all.used };

@@ -31,11 +31,21 @@
 #define AGAIN_MS 100
 /* This pause lets tracd serve other clients between two steps of a long computation. */
 #define DERIVE_AGAIN_MS 10
+/* While a reply is overdue, tracd is asked for its progress at these intervals. */
+#define PROGRESS_SHOWN_MS 1000
+#define PROGRESS_HIDDEN_MS 10000
+/* tracd ends a question to hubs after an hour. */
+#define PENDING_MS_MAX INT64_C(7200000)
 
 static struct {
 	bool is_open, has_reply;
 	struct fault loss; /* FAULT_NONE: no request was lost */
 } operation;
+
+static struct {
+	int64_t limit_ms;
+	bool shows_progress;
+} derived;
 
 void client_begin_operation(void)
 {
@@ -241,7 +251,7 @@ static Trac__Reply *unpack_reply(uint8_t *bytes, size_t size, struct buffer *out
 }
 
 /* bundle: as for unpack_reply(). */
-static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buffer *bundle,
+static Trac__Reply *read_reply(struct client *c, int64_t deadline, struct buffer *bundle,
 				  struct fault *f)
 {
 	uint8_t head[4];
@@ -268,6 +278,68 @@ static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buf
 	Trac__Reply *reply = unpack_reply(bytes, size, bundle, f);
 	operation.has_reply = true;
 	return reply ? typed_reply(c->home, reply) : NULL;
+}
+
+/* Asks on a second connection. Returns NULL if tracd does not answer, or is too old. */
+static Trac__Reply *ask_progress(const char *home, int64_t deadline)
+{
+	struct client c = { .fd = -1, .home = home };
+	Trac__Empty empty = TRAC__EMPTY__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	Trac__Reply *r = NULL;
+	struct fault ignored;
+	request.body_case = TRAC__REQUEST__BODY_PROGRESS;
+	request.progress = &empty;
+	if (reach(&c, &ignored) == 0 && send_requests(&c, &request, 1, deadline, &ignored) == 0)
+		r = read_reply(&c, deadline, NULL, &ignored);
+	client_close(&c);
+	if (r && r->body_case == TRAC__REPLY__BODY_PROGRESS)
+		return r;
+	unpack_free(r);
+	return NULL;
+}
+
+static void print_progress(const Trac__Progress *p)
+{
+	fputs("\r\033[K", stderr);
+	fprintf(stderr, _("downloading from hubs: %llu of %llu kB"),
+		(unsigned long long)p->received / 1000, (unsigned long long)p->total / 1000);
+}
+
+/* Waits until a reply begins or the deadline passes, and returns that deadline. It is extended as
+ * long as tracd reports that it is working on the request. */
+static int64_t await_reply(const struct client *c, int64_t deadline)
+{
+	const int64_t start_ms = clock_steady_ms();
+	int64_t pause_ms = PROGRESS_SHOWN_MS;
+	bool has_printed = false;
+	while (wait_for(c->fd, POLLIN, clock_steady_ms() + pause_ms) < 0
+	       && clock_steady_ms() < deadline) {
+		const bool shows_progress = derived.shows_progress && isatty(STDERR_FILENO);
+		if (!shows_progress && pause_ms != PROGRESS_HIDDEN_MS) {
+			pause_ms = PROGRESS_HIDDEN_MS;
+			continue;
+		}
+		Trac__Reply *r = ask_progress(c->home, deadline);
+		if (r && r->progress->is_pending && clock_steady_ms() - start_ms < PENDING_MS_MAX)
+			deadline = clock_steady_ms() + CLIENT_WAIT_MS;
+		if (r && shows_progress && r->progress->total > 0) {
+			print_progress(r->progress);
+			has_printed = true;
+		}
+		unpack_free(r);
+		if (clock_steady_ms() + pause_ms > deadline)
+			break;
+	}
+	if (has_printed)
+		fputs("\r\033[K", stderr);
+	return deadline;
+}
+
+static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buffer *bundle,
+				  struct fault *f)
+{
+	return read_reply(c, await_reply(c, deadline), bundle, f);
 }
 
 static Trac__Reply *ask_now(struct client *c, const Trac__Request *request, struct buffer *bundle,
@@ -323,11 +395,6 @@ static Trac__Reply *ask_until_answered(struct client *c, const Trac__Request *re
 		note_loss(f);
 	return reply;
 }
-
-static struct {
-	int64_t limit_ms;
-	bool shows_progress;
-} derived;
 
 void client_await_derived(int64_t limit_ms, bool shows_progress)
 {

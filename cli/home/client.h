@@ -11,6 +11,7 @@
 #include "proto/wire/fault.h"
 #include "proto/wire/limits.h"
 
+/* The wait begins again whenever tracd reports that it is still working on the request. */
 #define CLIENT_WAIT_MS 30000
 /* How long to wait for tracd to return after its connection was lost. systemd restarts the
  * service after 2 s, and a large store opens within seconds. */

@@ -1,5 +1,7 @@
 /* Questions of nodes to hubs, and the answers. Here it is decided who may ask whom; what is asked
  * and answered is for the performer. */
+#include "daemon/core/asks.h"
+
 #include <string.h>
 
 #include "daemon/core/state.h"
@@ -12,11 +14,19 @@ static bool is_due(const struct core *c, const struct link *l, const struct goss
 	return core_is_hub(g->type == GOSSIP_ASK ? registry_by_name(c->registry, c->member) : peer);
 }
 
+/* A further piece of an answer costs as little as a frame. */
+static bool is_within_rate(const struct core *c, struct link *l, const struct gossip *g)
+{
+	if (g->type == GOSSIP_ANSWER ? g->answer.offset > 0 : g->ask.offset > 0)
+		return link_take(&l->serves_left, &l->serves_ms, c->now_ms, SERVES_RATE,
+				 SERVES_RATE);
+	return link_take(&l->asks_left, &l->asks_ms, c->now_ms, ASKS_RATE, ASKS_RATE);
+}
+
 void asks_take(struct core *c, struct link *l, const struct gossip *g)
 {
 	struct core_effect *x;
-	if (!is_due(c, l, g) ||
-	    !link_take(&l->asks_left, &l->asks_ms, c->now_ms, ASKS_RATE, ASKS_RATE)) {
+	if (!is_due(c, l, g) || !is_within_rate(c, l, g)) {
 		c->ignored++;
 		return;
 	}
@@ -41,6 +51,12 @@ static bool is_again(const struct core *c, unsigned i)
 			return true;
 	}
 	return false;
+}
+
+int64_t core_heard_ms(const struct core *c, uint32_t link)
+{
+	const struct link *l = links_find(&c->links, link);
+	return l ? l->heard_ms : -1;
 }
 
 unsigned core_hubs(const struct core *c, uint32_t *link, unsigned room)

@@ -155,55 +155,54 @@ static bool is_catching_up(const struct queries *self)
 	return counts.missing > 0;
 }
 
-static int attest(struct queries *self, struct txn *t, const Trac__AttestRequest *q,
-		  struct buffer *out, struct fault *f)
+void query_prepare_attestation(const struct queries *self, struct attesting *a)
 {
-	struct attestation a = {
-		.time_s = clock_wall_ms() / 1000,
-		.is_lagging = is_cut_off(self) || is_catching_up(self),
+	*a = (struct attesting){
+		.can_attest = ledger_is_admitted(self->ledger),
+		.is_catching_up = is_catching_up(self),
 	};
-	struct found seeds = { .at = calloc(LOOKUP_WIDE_EVENTS_MAX, sizeof *seeds.at) };
-	int rc = seeds.at && take_question(self, t, q, &a, &seeds)
-			 ? list_entries(self, t, &seeds, &a, f)
-			 : fault_set(f, FAULT_INPUT, "the request for an attestation is malformed");
-	snprintf(a.hub, sizeof a.hub, "%s/%s", self->settings->network, self->settings->member);
-	if (rc == 0 && txn_failed(t))
-		rc = fault_set(f, FAULT_IO,
-			       "cannot sign an attestation about these devices, because the "
-			       "database is damaged: run trac store check");
-	if (rc == 0)
-		attestation_sign(&a, keys_signer(self->keys), out);
-	if (rc == 0 && out->failed)
-		rc = fault_set(f, FAULT_LIMIT,
-			       "cannot attest that the history of these devices is complete: they "
-			       "have too many events for a single request. Select fewer devices");
-	attestation_clear(&a);
-	free(seeds.at);
-	return rc;
+	a->attestation.time_s = clock_wall_ms() / 1000;
+	a->attestation.is_lagging = is_cut_off(self) || a->is_catching_up;
+	snprintf(a->attestation.hub, sizeof a->attestation.hub, "%s/%s", self->settings->network,
+		 self->settings->member);
 }
 
-void query_attest(struct queries *self, const Trac__AttestRequest *q, struct buffer *b)
+void query_list_attestation(const struct queries *self, struct ledger *snapshot, struct txn *t,
+			    const Trac__AttestRequest *q, struct attesting *a)
+{
+	struct queries view = query_view(self, snapshot);
+	a->can_attest = a->can_attest && is_up_to_date(t, q);
+	if (!a->can_attest)
+		return;
+	struct found seeds = { .at = calloc(LOOKUP_WIDE_EVENTS_MAX, sizeof *seeds.at) };
+	if (!seeds.at || !take_question(&view, t, q, &a->attestation, &seeds))
+		fault_set(&a->fault, FAULT_INPUT, "the request for an attestation is malformed");
+	else if (list_entries(&view, t, &seeds, &a->attestation, &a->fault) == 0 && txn_failed(t))
+		fault_set(&a->fault, FAULT_IO,
+			  "cannot sign an attestation about these devices, because the "
+			  "database is damaged: run trac store check");
+	free(seeds.at);
+}
+
+void query_sign_attestation(const struct queries *self, struct attesting *a, struct buffer *b)
 {
 	Trac__AttestReply reply = TRAC__ATTEST_REPLY__INIT;
 	struct buffer text;
-	struct fault f;
-	struct txn *t = txn_begin(self->store, false, &f);
-	if (!t) {
-		reply_refusal(&f, b);
-		return;
-	}
 	buffer_init(&text, ATTESTATIONS_BYTES_MAX);
-	const bool can_attest = ledger_is_admitted(self->ledger) && is_up_to_date(t, q);
-	reply.has_later = reply.later = !can_attest || is_catching_up(self);
-	if (can_attest && attest(self, t, q, &text, &f) < 0) {
-		reply_refusal(&f, b);
-	} else {
-		reply.n_attestation = can_attest;
-		reply.attestation = &(ProtobufCBinaryData){ text.used, text.data };
+	if (a->can_attest && !a->fault.code)
+		attestation_sign(&a->attestation, keys_signer(self->keys), &text);
+	if (text.failed)
+		fault_set(&a->fault, FAULT_LIMIT,
+			  "cannot attest that the history of these devices is complete: they "
+			  "have too many events for a single request. Select fewer devices");
+	reply.has_later = reply.later = !a->can_attest || a->is_catching_up;
+	reply.n_attestation = a->can_attest;
+	reply.attestation = &(ProtobufCBinaryData){ text.used, text.data };
+	if (a->fault.code)
+		reply_refusal(&a->fault, b);
+	else
 		reply_body(TRAC__REPLY__BODY_ATTEST, &reply, b);
-	}
 	buffer_clear(&text);
-	txn_abort(t);
 }
 
 void answer_attest(struct queries *self, const Trac__Request *q, struct buffer *b)

@@ -23,6 +23,7 @@ struct queries {
 	const struct own_log *own;
 
 	struct cached_node *nodes; /* This is NULL until a lookup needs it, and in a view. */
+	unsigned turn;             /* It selects the hubs for the next question. */
 };
 
 /* A handler writes one packed Reply. */

@@ -11,6 +11,7 @@
 #include "daemon/query/internal.h"
 #include "proto/bundle/attestation.h"
 #include "proto/bundle/bundle_join.h"
+#include "proto/bundle/compact.h"
 #include "proto/device/watch.h"
 #include "proto/figure/publication.h"
 #include "proto/ident/ident.h"
@@ -23,30 +24,47 @@
 #define PARTS_MAX 8
 /* Joining so many entries takes about 5 ms. More are left to the worker thread. */
 #define ENTRIES_HERE_MAX 1000
+/* A question names at most so many logs that this node stores. They take up to 22 KiB. */
+#define HELD_LOGS_MAX 128
+
+/* What hubs may leave out. If an answer cannot be completed, they are asked again for more. */
+enum omission {
+	OMIT_DUPLICATES, /* what this node stores, and what the first hub sends */
+	OMIT_STORED,
+	OMIT_NOTHING,
+};
 
 /* The answer of one hub to a lookup. */
 struct hub_part {
 	struct hub_answer told;
-	struct fault fault; /* why it is not proved */
+	Trac__Bundle *bundle;            /* in the answer, or in `expanded`; NULL after a failure */
+	struct expanded_bundle expanded; /* It is valid while the transaction of a task is open. */
+	enum omission retry;             /* A failure may be due to more omission than this. */
+	struct fault fault;              /* why it is not proved */
 	unsigned entries;
 	char left_out[REFERENCE_MAX]; /* an entry that it lacks although the hub knows it; or "" */
 };
 
 struct joining {
 	struct queries *queries;
-	Trac__Reply *here;        /* owned; what this node answers */
-	Trac__Reply *held;        /* owned; the same with what hubs have added so far */
-	Trac__ProvedLog *members; /* in here: the member log */
-	Trac__ProvedLog head;     /* the same without entries, which the registry has */
-	bool client_has_members;  /* The reply then needs only that head. */
-	struct values asked;      /* of a lookup, part by part */
-	unsigned first, last;     /* the part that is being asked for */
-	bool sent_here;           /* devices on their way to this node are asked for */
-	bool of_donor;            /* all devices of a donor are asked for */
-	bool only_known;          /* hubs tell of the devices that are known here, not which
+	Trac__Reply *here;         /* owned; what this node answers */
+	Trac__Reply *held;         /* owned; the same with what hubs have added so far */
+	Trac__ProvedLog *members;  /* in here: the member log */
+	Trac__ProvedLog head;      /* the same without entries, which the registry has */
+	bool client_has_members;   /* The reply then needs only that head. */
+	struct values asked;       /* of a lookup, part by part */
+	unsigned first, last;      /* the part that is being asked for */
+	bool sent_here;            /* devices on their way to this node are asked for */
+	bool of_donor;             /* all devices of a donor are asked for */
+	bool only_known;           /* hubs tell of the devices that are known here, not which
 	                                * others a lot or donor has */
-	unsigned hub_count;       /* that answered each part */
-	unsigned refusals;        /* answers of hubs that were useless */
+	unsigned hub_count;        /* that answered each part */
+	Trac__Shortfall shortfall; /* why hubs did not answer, if too few did */
+	bool is_huge;              /* Hubs up to version 1.2.0 cannot send so much. */
+	enum omission omission;
+	Trac__LookupRequest question; /* It borrows its texts from this struct. */
+	unsigned turn;
+	unsigned refusals; /* answers of hubs that were useless */
 	char hub[HUBS_TRIED_MAX][MEMBER_NAME_MAX + 1];
 	struct read_task task;
 	unsigned part_count;
@@ -57,6 +75,13 @@ struct joining {
 	joined_done *done;
 	void *ctx;
 };
+
+/* Names the reason if fewer hubs answered than were asked. */
+static void set_shortfall(Trac__Asked *asked, unsigned wanted, Trac__Shortfall reason)
+{
+	asked->has_shortfall = asked->n_hub < wanted || asked->kept;
+	asked->shortfall = reason;
+}
 
 /* --- figures come from one hub whole: sums of several nodes would count events twice --- */
 
@@ -94,16 +119,25 @@ static bool same_figures(const Trac__IndicatorReply *a, const Trac__IndicatorRep
 	return a->n_figure == b->n_figure;
 }
 
+/* Some indicators depend on the date and on revocations. */
+static bool is_comparable(const struct hub_answer *a, const struct hub_answer *b)
+{
+	const Trac__IndicatorReply *x = figures_of(a), *y = figures_of(b);
+	const int64_t day_ms = INT64_C(86400000);
+	return x && y && x->rules == y->rules && same_horizon(x, y)
+	       && a->reply->members_size == b->reply->members_size
+	       && x->computed_ms / day_ms == y->computed_ms / day_ms;
+}
+
 static void compare_hubs(struct queries *self, const struct hub_answer *a,
 			 const struct hub_answer *b)
 {
-	const Trac__IndicatorReply *x = figures_of(a), *y = figures_of(b);
 	struct fault f;
-	if (!x || !y || x->rules != y->rules || !same_horizon(x, y) || same_figures(x, y))
+	if (!is_comparable(a, b) || same_figures(figures_of(a), figures_of(b)))
 		return;
 	fault_set(&f, FAULT_UNPROVED,
-		  "hubs %s and %s give different counts for the same events, "
-		  "so one of them is faulty or dishonest. Notify the administrators of both",
+		  "hubs %s and %s give different counts for the same events. One of them is "
+		  "faulty, or a member's log has just forked. Notify the administrators of both",
 		  a->hub, b->hub);
 	alert_incident(self->runtime, &f);
 }
@@ -117,12 +151,12 @@ static bool is_better(const Trac__IndicatorReply *a, const Trac__IndicatorReply 
 
 /* Writes the packed reply to b: the figures of the best hub. false: none has answered. Two hubs
  * that counted the same events by the same rules must agree; else the administrator is told. */
-static bool joined_figures(struct queries *self, const Trac__Reply *held,
-			   const struct hub_answer *told, unsigned count, struct buffer *b)
+static bool joined_figures(const struct joining *j, const struct hub_answer *told, unsigned count,
+			   struct buffer *b)
 {
 	const struct hub_answer *best = NULL;
 	Trac__Asked asked = TRAC__ASKED__INIT;
-	Trac__Reply reply = *held;
+	Trac__Reply reply = *j->held;
 	char *hub;
 	for (unsigned i = 0; i < count; i++) {
 		if (figures_of(&told[i])
@@ -132,10 +166,12 @@ static bool joined_figures(struct queries *self, const Trac__Reply *held,
 	if (!best)
 		return false;
 	if (count > 1)
-		compare_hubs(self, &told[0], &told[1]);
+		compare_hubs(j->queries, &told[0], &told[1]);
 	hub = (char *)best->hub;
 	asked.n_hub = 1;
 	asked.hub = &hub;
+	asked.has_shortfall = count < HUBS_ASKED;
+	asked.shortfall = j->shortfall;
 	reply.asked = &asked;
 	reply.indicators = best->reply->reply->indicators;
 	reply_write(&reply, b);
@@ -193,9 +229,10 @@ static void write_values(const Trac__SearchReply *const *list, unsigned count,
 	out->n_value = kept;
 }
 
-static void joined_search(const Trac__Reply *held, const struct hub_answer *told, unsigned count,
+static void joined_search(const struct joining *j, const struct hub_answer *told, unsigned count,
 			  struct buffer *b)
 {
+	const Trac__Reply *held = j->held;
 	const Trac__SearchReply *list[LISTS_MAX] = { held->search };
 	char *value[LISTS_MAX * SEARCH_VALUES_MAX], *hub[HUBS_TRIED_MAX];
 	Trac__SearchReply search = TRAC__SEARCH_REPLY__INIT;
@@ -214,6 +251,7 @@ static void joined_search(const Trac__Reply *held, const struct hub_answer *told
 	write_values(list, lists, &search);
 	search.looked = held->search->looked;
 	asked.hub = hub;
+	set_shortfall(&asked, 1, j->shortfall);
 	reply.search = &search;
 	reply.asked = &asked;
 	reply_write(&reply, b);
@@ -224,21 +262,25 @@ static void joined_search(const Trac__Reply *held, const struct hub_answer *told
 /* One more than are needed, so that two hubs can be preferred to the authority. */
 #define ATTESTERS_ASKED (ATTESTATIONS_MAX + 1)
 
-/* answered: the number of hubs that sent any answer, including a refusal. */
-static void joined_attestations(const struct queries *self, const struct hub_answer *told,
-				unsigned count, unsigned answered, struct buffer *b)
+static void joined_attestations(const struct joining *j, const struct hub_answer *told,
+				unsigned count, struct buffer *b)
 {
+	const struct queries *self = j->queries;
+	Trac__Reply reply = TRAC__REPLY__INIT;
+	Trac__Asked asked = TRAC__ASKED__INIT;
+	char *hub[HUBS_TRIED_MAX];
 	Trac__AttestReply all = TRAC__ATTEST_REPLY__INIT;
 	ProtobufCBinaryData text[HUBS_TRIED_MAX];
 	const ProtobufCBinaryData *of_authority = NULL;
 	uint32_t link[ATTESTATIONS_MAX];
 	all.attestation = text;
 	all.has_later = true;
-	all.later = answered
+	all.later = count + j->refusals
 		    < core_hubs(replication_core(self->replication), link, ATTESTATIONS_MAX);
 	for (unsigned i = 0; i < count; i++) {
 		const Trac__AttestReply *r = told[i].reply->reply->attest;
 
+		hub[asked.n_hub++] = (char *)told[i].hub;
 		all.later |= r->later;
 		if (r->n_attestation != 1 || r->attestation->len > ATTESTATIONS_BYTES_MAX)
 			continue;
@@ -249,7 +291,12 @@ static void joined_attestations(const struct queries *self, const struct hub_ans
 	}
 	if (of_authority)
 		text[all.n_attestation++] = *of_authority;
-	reply_body(TRAC__REPLY__BODY_ATTEST, &all, b);
+	asked.hub = hub;
+	set_shortfall(&asked, ATTESTATIONS_MAX, j->shortfall);
+	reply.body_case = TRAC__REPLY__BODY_ATTEST;
+	reply.attest = &all;
+	reply.asked = &asked;
+	reply_write(&reply, b);
 }
 
 /* --- joining --- */
@@ -275,8 +322,80 @@ void query_cancel_hubs(struct joining *j)
 	joining_free(j);
 }
 
+void query_read_progress(const struct joining *j, Trac__Progress *out)
+{
+	if (j)
+		replication_read_progress(j->queries->replication, j, out);
+}
+
 /* --- lookups. A function with a transaction is the work of a task (daemon/ledger/read_task.c)
  * --- */
+
+/* The log that compact_expand() is reading from the store. */
+struct stored_log {
+	struct txn *txn;
+	uint32_t number;
+	struct log_tree tree;
+};
+
+static bool select_stored(void *ctx, const char *origin, struct tree_reader *tree)
+{
+	struct stored_log *l = ctx;
+	l->number = log_find(l->txn, origin);
+	log_tree(&l->tree, tree, l->txn, l->number);
+	return l->number != 0;
+}
+
+static bool read_stored(void *ctx, uint64_t index, struct span *entry)
+{
+	const struct stored_log *l = ctx;
+	return log_entry(l->txn, l->number, index, entry);
+}
+
+static void expand_part(struct hub_part *p, const struct compact_source *source)
+{
+	const Trac__HubReply *r = p->told.reply;
+	const struct compact_answer answer = {
+		.bundle = r->reply->bundle,
+		.bytes = { r->compact.data, r->compact.len },
+		.is_outline = r->is_outline,
+	};
+	p->bundle = r->reply->bundle;
+	if (!r->has_compact)
+		return;
+	p->fault.code = FAULT_NONE;
+	const int rc = compact_expand(&p->expanded, &answer, source, &p->fault);
+	p->bundle = rc == 0 ? &p->expanded.bundle : NULL;
+	if (p->expanded.uses_other)
+		p->retry = OMIT_STORED;
+	else if (p->expanded.uses_stored)
+		p->retry = OMIT_NOTHING;
+}
+
+/* Gives each part its bundle. Outlines come last, because they need the entries of another part. */
+static void expand_parts(struct joining *j, struct txn *t)
+{
+	struct stored_log stored = { .txn = t };
+	struct compact_source source = { select_stored, read_stored, &stored, NULL };
+	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (p->told.reply->is_outline)
+			continue;
+		expand_part(p, &source);
+		source.other = source.other ? source.other : p->bundle;
+	}
+	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (p->told.reply->is_outline)
+			expand_part(p, &source);
+	}
+}
+
+static void release_parts(struct joining *j)
+{
+	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		compact_clear(&p->expanded);
+		p->bundle = NULL;
+	}
+}
 
 /* Opens the bundle of a hub, or that of this node. Both come without the member log. */
 static int open_part(const struct joining *j, const struct queries *self, Trac__Bundle *bundle,
@@ -292,7 +411,8 @@ static int open_part(const struct joining *j, const struct queries *self, Trac__
 	pack(bundle, &b);
 	bytes = (struct span){ b.data, b.used };
 	if (b.failed)
-		fault_set(f, FAULT_FULL, "not enough memory for the answer of a hub");
+		fault_set(f, FAULT_LIMIT, "the answer is larger than the limit of %zu bytes",
+			  b.max);
 	else if (is_read)
 		rc = bundle_open_among(out, bytes, self->registry, f);
 	else
@@ -301,16 +421,17 @@ static int open_part(const struct joining *j, const struct queries *self, Trac__
 	return rc;
 }
 
-/* An answer that names a member whom this node does not know yet is no lie. */
-static void report_false(struct queries *self, const struct hub_answer *told, struct fault *f)
+/* Only a false proof is evidence, and only if the hub had the same member log. Otherwise it may
+ * know other members and keys, be of a newer version, or this node may be short of memory. */
+static void report_false(const struct joining *j, const struct hub_answer *told, struct fault *f)
 {
-	if (told->reply->members_size > registry_size(self->registry)) {
-		log_line(LOG_NOTE, "hub %s has a newer member log than this node: %s", told->hub,
+	if (f->code != FAULT_UNPROVED || told->reply->members_size != j->members->n_entry) {
+		log_line(LOG_NOTE, "the answer of hub %s cannot be verified here: %s", told->hub,
 			 f->text);
 		return;
 	}
 	fault_prefix(f, "the answer of hub %s failed verification and was ignored", told->hub);
-	alert_incident(self->runtime, f);
+	alert_incident(j->queries->runtime, f);
 }
 
 static void report_omissions(struct queries *self, const char *hub, const char *reference)
@@ -324,6 +445,11 @@ static void report_omissions(struct queries *self, const char *hub, const char *
 	alert_incident(self->runtime, &f);
 }
 
+static bool lacks_own_events(const struct queries *self, const struct hub_part *p)
+{
+	return p->told.reply->your_size < self->own->size + self->own->holding_size;
+}
+
 /* Lists the identifiers in the answers of hubs that lack events of this node. */
 static void find_named(void *ctx, struct ledger *ledger, struct txn *t)
 {
@@ -332,14 +458,20 @@ static void find_named(void *ctx, struct ledger *ledger, struct txn *t)
 	struct queries *self = &view;
 	struct opened_bundle opened;
 	struct fault ignored; /* join_parts() finds it again */
-	(void)t;
+	bool is_needed = false;
+	for (const struct hub_part *p = j->part; p < j->part + j->part_count; p++)
+		is_needed |= lacks_own_events(self, p);
+	if (!is_needed)
+		return;
+	expand_parts(j, t);
 	for (const struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
-		if (p->told.reply->your_size >= self->own->size + self->own->holding_size
-		    || open_part(j, self, p->told.reply->reply->bundle, &opened, &ignored) < 0)
+		if (!p->bundle || !lacks_own_events(self, p)
+		    || open_part(j, self, p->bundle, &opened, &ignored) < 0)
 			continue;
 		event_values(opened.message, &j->named);
 		bundle_clear(&opened);
 	}
+	release_parts(j);
 }
 
 /* Keeps as many values as one lookup takes, each as the events of this node have it. */
@@ -398,18 +530,22 @@ static unsigned open_parts(struct joining *j, struct queries *self, struct txn *
 		log_line(LOG_BUG, "cannot verify this node's own answer: %s", f.text);
 		return 0;
 	}
-	part[parts++] = (struct join_part){ &opened[0], NULL };
+	part[parts++] = (struct join_part){ .bundle = &opened[0] };
+	expand_parts(j, t);
 	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
-		if (open_part(j, self, p->told.reply->reply->bundle, &opened[parts], &f) < 0) {
-			p->fault = f;
+		if (!p->bundle || open_part(j, self, p->bundle, &opened[parts], &p->fault) < 0)
 			continue;
-		}
 		p->entries = opened[parts].count;
-		part[parts] = (struct join_part){ &opened[parts], p->told.hub };
+		part[parts] = (struct join_part){ .bundle = &opened[parts], .hub = p->told.hub };
+		if (p->told.reply->members_size == j->members->n_entry) {
+			part[parts].signed_size = p->told.reply->signed_size;
+			part[parts].signed_count = p->told.reply->n_signed_size;
+		}
 		parts++;
 	}
+	release_parts(j);
 	if (look_again(j, self, t, &opened[parts])) {
-		part[parts] = (struct join_part){ &opened[parts], NULL };
+		part[parts] = (struct join_part){ .bundle = &opened[parts] };
 		parts++;
 	}
 	return parts;
@@ -460,6 +596,14 @@ static void note_hubs(struct joining *j)
 	memcpy(j->hub, hub, sizeof hub);
 }
 
+static size_t count_entries(const Trac__Bundle *b)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < b->n_log; i++)
+		count += b->log[i]->n_entry;
+	return count;
+}
+
 /* Copies the result of a join, which borrows from its parts. */
 static void copy_joined(struct joining *j, const struct joined_bundle *joined)
 {
@@ -476,8 +620,11 @@ static void copy_joined(struct joining *j, const struct joined_bundle *joined)
 	buffer_init(&b, BUNDLE_WIDE_BYTES_MAX);
 	reply.bundle = (Trac__Bundle *)&joined->bundle;
 	reply_write(&reply, &b);
-	j->joined = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used }, UNPACK_STRICT,
-			   &f);
+	if (b.failed || count_entries(reply.bundle) > LOOKUP_WIDE_EVENTS_MAX)
+		j->shortfall = TRAC__SHORTFALL__SHORTFALL_TOO_LARGE;
+	else
+		j->joined = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
+				   UNPACK_STRICT, &f);
 	buffer_clear(&b);
 }
 
@@ -504,6 +651,24 @@ static void join_parts(void *ctx, struct ledger *ledger, struct txn *t)
 		bundle_clear(&opened[i]);
 }
 
+/* An answer that fails after this node has completed it proves nothing against the hub: the other
+ * hub may have lied, or this node may store another history or a redacted entry. Returns true if
+ * the question must be asked again with less omitted. */
+static bool reduce_omission(struct joining *j)
+{
+	const enum omission before = j->omission;
+	for (const struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (!p->fault.code || p->fault.code == FAULT_LIMIT || p->retry == OMIT_DUPLICATES
+		    || before == OMIT_NOTHING)
+			continue;
+		if (p->retry == OMIT_NOTHING || before == OMIT_STORED)
+			j->omission = OMIT_NOTHING;
+		else if (j->omission == OMIT_DUPLICATES)
+			j->omission = OMIT_STORED;
+	}
+	return j->omission != before;
+}
+
 /* Reports answers that are not proved. true: other hubs are asked in their place. */
 static bool replace_false(struct joining *j)
 {
@@ -511,7 +676,9 @@ static bool replace_false(struct joining *j)
 	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
 		if (!p->fault.code)
 			continue;
-		report_false(j->queries, &p->told, &p->fault);
+		if (p->fault.code == FAULT_LIMIT)
+			j->shortfall = TRAC__SHORTFALL__SHORTFALL_TOO_LARGE;
+		report_false(j, &p->told, &p->fault);
 		more |= replication_ask_another(j->queries->replication, j, p->told.hub);
 	}
 	return more;
@@ -552,6 +719,7 @@ static void write_joined(void *ctx, struct ledger *ledger, struct txn *t)
 		hub[asked.n_hub++] = (char *)j->hub[i];
 	asked.hub = hub;
 	asked.has_kept = asked.kept = j->only_known;
+	set_shortfall(&asked, HUBS_ASKED, j->shortfall);
 	reply.asked = &asked;
 	reply_write(&reply, &j->reply);
 }
@@ -560,12 +728,71 @@ static void write_joined(void *ctx, struct ledger *ledger, struct txn *t)
 
 static asker_done on_answers;
 
-static bool ask_lookup(struct joining *j, Trac__LookupRequest *lookup)
+static bool is_forked(const Trac__Bundle *b, const char *origin)
 {
-	Trac__Request request = TRAC__REQUEST__INIT;
-	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
-	request.lookup = lookup;
-	return replication_ask(j->queries->replication, &request, HUBS_ASKED, on_answers, j);
+	for (size_t i = 0; i < b->n_fork; i++) {
+		if (strcmp(b->fork[i]->origin, origin) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Lists the logs of this node's own answer, which the hubs' answers will mostly repeat. */
+static void list_held(const Trac__Bundle *b, Trac__KnownHead *row, Trac__CompactRequest *out)
+{
+	for (size_t i = 0; i < b->n_log && out->n_held < HELD_LOGS_MAX; i++) {
+		const Trac__ProvedLog *log = b->log[i];
+		const struct span note = { log->checkpoint.data, log->checkpoint.len };
+		struct head head;
+		struct fault ignored;
+		if (!log->has_checkpoint || is_forked(b, log->origin)
+		    || head_parse(&head, note, &ignored) < 0)
+			continue;
+		Trac__KnownHead *held = out->held[out->n_held] = &row[out->n_held];
+		out->n_held++;
+		trac__known_head__init(held);
+		held->origin = log->origin;
+		held->has_held = true;
+		held->held = head.c.size;
+	}
+}
+
+static bool send_lookup(struct joining *j)
+{
+	Trac__KnownHead row[HELD_LOGS_MAX], *held[HELD_LOGS_MAX];
+	Trac__CompactRequest whole = TRAC__COMPACT_REQUEST__INIT;
+	whole.held = held;
+	if (j->omission != OMIT_NOTHING)
+		list_held(j->here->bundle, row, &whole);
+	Trac__CompactRequest indexes = whole;
+	indexes.has_outline = indexes.outline = true;
+	Trac__Request plain = TRAC__REQUEST__INIT;
+	plain.body_case = TRAC__REQUEST__BODY_LOOKUP;
+	plain.lookup = &j->question;
+	Trac__Request compact = plain, outline = plain;
+	compact.compact = &whole;
+	outline.compact = &indexes;
+	const bool is_of_donor = j->question.scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
+	const struct hub_question question = {
+		.request = is_of_donor && j->is_huge ? NULL : &plain,
+		.compact = &compact,
+		.outline = j->omission == OMIT_DUPLICATES ? &outline : NULL,
+		.hubs = HUBS_ASKED,
+		.turn = j->turn,
+		.is_urgent = j->question.scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST && !j->only_known,
+	};
+	return replication_ask_as(j->queries->replication, &question, on_answers, j);
+}
+
+/* The texts of the lookup must live as long as j. */
+static bool ask_lookup(struct joining *j, const Trac__LookupRequest *lookup)
+{
+	j->question = *lookup;
+	j->question.code = NULL;
+	if (lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_LIST)
+		j->question.n_device = 0;
+	j->turn = j->queries->turn++;
+	return send_lookup(j);
 }
 
 /* Asks hubs for the next devices. */
@@ -592,6 +819,7 @@ static bool ask_part(struct joining *j)
 static bool ask_sent_here(struct joining *j, const Trac__LookupRequest *q)
 {
 	Trac__LookupRequest lookup = *q;
+	lookup.query = j->here->bundle->query;
 	lookup.recipient = (char *)j->queries->settings->member;
 	j->sent_here = true;
 	return q->query && watch_by_name(q->query) == WATCH_LIMBO && !q->recipient
@@ -610,21 +838,39 @@ static bool ask_known(struct joining *j, const Trac__LookupRequest *q)
 static bool ask_donor(struct joining *j, const Trac__LookupRequest *q)
 {
 	Trac__LookupRequest lookup = *q;
+	lookup.query = j->here->bundle->query;
 	j->of_donor = q->has_scope && q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR && q->query
 		      && query_may_send_donor(q->query) && ask_lookup(j, &lookup);
 	return j->of_donor;
 }
 
-/* Hubs of an older version do not say which devices a donor gave. */
+/* Hubs of an older version refuse to say which devices a donor gave, or cannot send them at once.
+ * A busy or silent hub would not answer the smaller questions either. */
 static bool ask_known_instead(struct joining *j)
 {
 	Trac__LookupRequest q = TRAC__LOOKUP_REQUEST__INIT;
 	q.has_scope = true;
 	q.scope = TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
-	if (!j->of_donor || j->hub_count > 0)
+	const bool is_refused = j->shortfall == TRAC__SHORTFALL__SHORTFALL_TOO_LARGE
+				|| (j->refusals > 0
+				    && j->shortfall != TRAC__SHORTFALL__SHORTFALL_BUSY);
+	if (!j->of_donor || j->hub_count > 0 || !is_refused)
 		return false;
 	j->of_donor = false;
 	return ask_known(j, &q);
+}
+
+static void note_shortfall(struct joining *j, Trac__Shortfall reason)
+{
+	j->shortfall = reason > j->shortfall ? reason : j->shortfall;
+}
+
+static void note_refusal(struct joining *j, uint32_t code)
+{
+	if (code == FAULT_LIMIT)
+		note_shortfall(j, TRAC__SHORTFALL__SHORTFALL_TOO_LARGE);
+	else if (code == FAULT_BUSY)
+		note_shortfall(j, TRAC__SHORTFALL__SHORTFALL_BUSY);
 }
 
 /* Keeps the answers to the question. *more: other hubs are asked in the place of the rest. */
@@ -642,24 +888,20 @@ static unsigned keep_answers(struct joining *j, const struct hub_answer *told, u
 		log_line(LOG_NOTE, "hub %s: %s", told[i].hub,
 			 r && r->refusal && r->refusal->text ? r->refusal->text : "no answer");
 		j->refusals++;
+		if (r && r->refusal)
+			note_refusal(j, r->refusal->code);
 		*more |= replication_ask_another(j->queries->replication, j, told[i].hub);
 	}
 	return answers;
-}
-
-static size_t count_entries(const Trac__Bundle *b)
-{
-	size_t count = 0;
-	for (size_t i = 0; i < b->n_log; i++)
-		count += b->log[i]->n_entry;
-	return count;
 }
 
 static void run_task(struct joining *j, struct read_task task)
 {
 	size_t entries = count_entries(j->held->bundle);
 	for (unsigned i = 0; i < j->part_count; i++)
-		entries += count_entries(j->part[i].told.reply->reply->bundle);
+		/* An entry may take a single byte of a compact answer. */
+		entries += count_entries(j->part[i].told.reply->reply->bundle)
+			   + j->part[i].told.reply->compact.len / 8;
 	j->task = task;
 	j->task.ctx = j;
 	if (entries > ENTRIES_HERE_MAX)
@@ -681,15 +923,20 @@ static void on_written(void *ctx, const struct fault *failure)
 static void on_parts_joined(void *ctx, const struct fault *failure)
 {
 	struct joining *j = ctx;
-	const bool more = replace_false(j);
+	const bool asks_again = reduce_omission(j);
+	const bool more = !asks_again && replace_false(j);
 	(void)failure;
-	if (!more)
+	if (!more && !asks_again)
 		keep_joined(j);
 	unpack_free(j->joined);
 	j->joined = NULL;
 	values_clear(&j->named);
 	j->part_count = 0;
 	replication_release_answers(j->queries->replication, j);
+	if (asks_again && send_lookup(j))
+		return;
+	if (asks_again)
+		j->hub_count = 0;
 	if (more || ask_known_instead(j))
 		return;
 	const bool has_next = !j->of_donor && j->last < j->asked.count;
@@ -724,6 +971,7 @@ static void on_answers(void *ctx, const struct hub_answer *all, unsigned count)
 	struct joining *j = ctx;
 	struct hub_answer told[HUBS_TRIED_MAX];
 	bool more = false;
+	note_shortfall(j, replication_shortfall(j->queries->replication, j));
 	count = keep_answers(j, all, count, told, &more);
 	if (more)
 		return;
@@ -732,11 +980,11 @@ static void on_answers(void *ctx, const struct hub_answer *all, unsigned count)
 		return;
 	}
 	if (j->held->body_case == TRAC__REPLY__BODY_SEARCH)
-		joined_search(j->held, told, count, &j->reply);
+		joined_search(j, told, count, &j->reply);
 	else if (j->held->body_case == TRAC__REPLY__BODY_ATTEST)
-		joined_attestations(j->queries, told, count, count + j->refusals, &j->reply);
-	else if (!joined_figures(j->queries, j->held, told, count, &j->reply))
-		query_refuse_without_hubs(j->queries, &j->reply);
+		joined_attestations(j, told, count, &j->reply);
+	else if (!joined_figures(j, told, count, &j->reply))
+		query_refuse_without_hubs(j->queries, j->shortfall, &j->reply);
 	on_written(j, NULL);
 }
 
@@ -761,8 +1009,11 @@ static bool ask_hubs(struct joining *j, const Trac__Request *q)
 	if (q->body_case != TRAC__REQUEST__BODY_SEARCH)
 		return false;
 	text = q->search->text ? q->search->text : "";
+	const struct hub_question search = {
+		.request = q, .hubs = 1, .turn = j->queries->turn++, .is_urgent = true
+	};
 	return !q->search->inside && query_may_send_text(text)
-	       && replication_ask(j->queries->replication, q, 1, on_answers, j);
+	       && replication_ask_as(j->queries->replication, &search, on_answers, j);
 }
 
 bool joined_is_possible(const struct queries *self, const Trac__Request *q)
@@ -795,6 +1046,8 @@ struct joining *joined_prepare(struct queries *self, const Trac__Request *q, str
 	buffer_init(&j->reply, BUNDLE_WIDE_BYTES_MAX);
 	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP && !here->refusal) {
 		j->members = here->bundle->members;
+		j->is_huge = held.size - protobuf_c_message_get_packed_size(&j->members->base)
+			     > (size_t)ANSWER_BYTES_MAX_V1_2;
 		j->head = *j->members;
 		j->head.n_entry = 0;
 		j->client_has_members = has_root(j->members, &q->members_root);
@@ -841,14 +1094,25 @@ bool query_needs_hubs(const struct queries *self, const Trac__Request *q)
 	return body == TRAC__REQUEST__BODY_HORIZON || body == TRAC__REQUEST__BODY_DIFFERENCE;
 }
 
-void query_refuse_without_hubs(const struct queries *self, struct buffer *b)
+void query_refuse_without_hubs(const struct queries *self, Trac__Shortfall reason, struct buffer *b)
 {
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE,
-		  "the indicators of other members are not available: this "
-		  "node does not store all logs, and no hub supplied the "
-		  "results. Run the command on a hub, or add --member %s to "
-		  "see only this node's indicators",
-		  self->settings->member);
+	if (reason == TRAC__SHORTFALL__SHORTFALL_TOO_LARGE)
+		fault_set(&f, FAULT_LIMIT,
+			  "the table of indicators is too large for a hub to send. Select fewer "
+			  "indicators, a shorter period or fewer groups");
+	else if (reason == TRAC__SHORTFALL__SHORTFALL_BUSY)
+		fault_set(&f, FAULT_UNAVAILABLE,
+			  "the indicators of other members are not available, because the hubs "
+			  "are busy. Try again in a minute, or add --member %s to see only this "
+			  "node's indicators",
+			  self->settings->member);
+	else
+		fault_set(&f, FAULT_UNAVAILABLE,
+			  "the indicators of other members are not available: this "
+			  "node does not store all logs, and no hub supplied the "
+			  "results. Run the command on a hub, or add --member %s to "
+			  "see only this node's indicators",
+			  self->settings->member);
 	reply_refusal(&f, b);
 }

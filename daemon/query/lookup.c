@@ -465,6 +465,36 @@ int query_make_bundle(struct queries *self, const Trac__LookupRequest *q, bundle
 	return rc;
 }
 
+struct bundling *query_prepare_bundle(const struct queries *self, struct txn *t)
+{
+	struct bundling *b = malloc(sizeof *b);
+	if (!b)
+		return NULL;
+	*b = (struct bundling){ .txn = t, .bundle = TRAC__BUNDLE__INIT };
+	add_known(self, b);
+	return b;
+}
+
+int query_fill_bundle(const struct queries *self, struct ledger *snapshot, struct bundling *b,
+		      const Trac__LookupRequest *q, bundler_take *take, void *ctx, struct fault *f)
+{
+	struct queries view = query_view(self, snapshot);
+	struct found found = { 0 };
+	const int rc = bundler_fill(&view, b, q, &found, f);
+	if (rc == 0)
+		take(ctx, &b->bundle);
+	b->queries = NULL;
+	free(found.at);
+	return rc;
+}
+
+void query_end_bundle(struct bundling *b)
+{
+	if (b)
+		bundling_clear(b);
+	free(b);
+}
+
 int bundler_make_of(struct queries *self, struct found *found, bundler_take *take, void *ctx,
 		    struct fault *f)
 {
@@ -641,6 +671,7 @@ struct large_lookup {
 	struct lookup *lookup;  /* owned */
 	struct read_task task;
 	bool asks_hubs;
+	bool is_worked; /* Until then, the worker thread owns `joining`. */
 	struct buffer reply;
 	struct joining *joining; /* owned */
 	joined_done *done;
@@ -687,6 +718,7 @@ static void on_worked(void *ctx, const struct fault *failure)
 	struct large_lookup *l = ctx;
 	if (failure)
 		reply_refusal(failure, &l->reply);
+	l->is_worked = true;
 	l->joining = joined_start(l->joining, l->request, on_joined, l);
 	if (l->joining)
 		buffer_clear(&l->reply);
@@ -717,6 +749,11 @@ struct large_lookup *query_begin_large(struct queries *self, Trac__Request *q, j
 	}
 	ledger_queue_read(self->ledger, &l->task);
 	return l;
+}
+
+const struct joining *query_joining_of(const struct large_lookup *l)
+{
+	return l && l->is_worked ? l->joining : NULL;
 }
 
 void query_end_large(struct large_lookup *l)

@@ -20,6 +20,7 @@
 #include "daemon/privatedb/privatedb.h"
 #include "daemon/replication/replication.h"
 #include "daemon/runtime/runtime.h"
+#include "proto/bundle/attestation.h"
 #include "proto/ident/ident.h"
 
 struct queries;
@@ -37,8 +38,19 @@ void query_destroy(struct queries *self);
 /* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
 bool query_answer(struct queries *self, const Trac__Request *q, struct buffer *b);
 
-/* Attests to another member that this node has no further events on some devices. */
-void query_attest(struct queries *self, const Trac__AttestRequest *q, struct buffer *b);
+/* An attestation to another member that this node has no further events on some devices. */
+struct attesting {
+	struct attestation attestation;
+	bool can_attest, is_catching_up;
+	struct fault fault;
+};
+/* These are the three steps of a read task. The last writes the reply. The caller then calls
+ * attestation_clear(), also if the task was cancelled. */
+void query_prepare_attestation(const struct queries *self, struct attesting *a);
+void query_list_attestation(const struct queries *self, struct ledger *snapshot, struct txn *t,
+			    const Trac__AttestRequest *q, struct attesting *a);
+void query_sign_attestation(const struct queries *self, struct attesting *a, struct buffer *b);
+
 /* Writes one page of the events of some months, as trac export needs them. */
 int query_list_period(struct queries *self, const Trac__ExplainRequest *q,
 		      const struct figures_query *asked, struct buffer *b, struct fault *f);
@@ -47,6 +59,13 @@ int query_list_period(struct queries *self, const Trac__ExplainRequest *q,
 typedef void bundler_take(void *ctx, Trac__Bundle *bundle);
 int query_make_bundle(struct queries *self, const Trac__LookupRequest *q, bundler_take *take,
 		      void *ctx, struct fault *f);
+/* The same in a read task, for any lookup but a watch. query_prepare_bundle() returns NULL if
+ * memory is short. query_end_bundle() frees its result. */
+struct bundling;
+struct bundling *query_prepare_bundle(const struct queries *self, struct txn *t);
+int query_fill_bundle(const struct queries *self, struct ledger *snapshot, struct bundling *b,
+		      const Trac__LookupRequest *q, bundler_take *take, void *ctx, struct fault *f);
+void query_end_bundle(struct bundling *b);
 /* Finds the events of a lookup. The caller owns found->at, also after a failure. */
 int query_find_events(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
 		      const char *query, struct found *found, struct fault *f);
@@ -74,10 +93,13 @@ struct joining *query_ask_hubs(struct queries *self, const Trac__Request *q, str
 void query_cancel_hubs(struct joining *j);
 /* Returns true for indicators of others, whose logs this node lacks. */
 bool query_needs_hubs(const struct queries *self, const Trac__Request *q);
-void query_refuse_without_hubs(const struct queries *self, struct buffer *b);
+void query_refuse_without_hubs(const struct queries *self, Trac__Shortfall reason,
+			       struct buffer *b);
 /* Completes the packed reply to a search or a request for indicators, for which no hub was asked,
  * if this node is connected to too few servers. */
 void query_append_contact(const struct queries *self, const Trac__Request *q, struct buffer *reply);
+/* Adds the bytes of the hubs' answers. The argument `j` may be NULL. */
+void query_read_progress(const struct joining *j, Trac__Progress *out);
 
 /* --- lookups that would delay recording --- */
 
@@ -86,6 +108,8 @@ bool query_is_large(const Trac__Request *q);
 /* Takes over the request, unless it fails. done() is called later, and must end the lookup. */
 struct large_lookup *query_begin_large(struct queries *self, Trac__Request *q, joined_done *done,
 				       void *ctx, struct fault *f);
+/* Returns NULL unless hubs are being asked. The argument may be NULL. */
+const struct joining *query_joining_of(const struct large_lookup *l);
 /* This also cancels it. The argument may be NULL. */
 void query_end_large(struct large_lookup *l);
 

@@ -185,10 +185,7 @@ int segment_open(const struct replication *self, struct span segment, struct buf
 
 /* --- questions to hubs --- */
 
-/* Two hubs are asked, because one alone could omit something. After this time, one answer
- * suffices. */
-#define ASK_WAIT_MS 2000
-#define ASK_ROUNDS 4 /* The node waits so many times while no hub has answered. */
+/* Two hubs are asked, because one alone could omit something. */
 #define HUBS_ASKED 2
 #define HUBS_TRIED_MAX 6
 
@@ -205,9 +202,29 @@ typedef void asker_done(void *ctx, const struct hub_answer *answer, unsigned cou
  * cancelled. */
 bool replication_ask(struct replication *self, const Trac__Request *request, unsigned hubs,
 		     asker_done *done, void *ctx);
+
+struct hub_question {
+	/* Hubs below LEVEL_COMPACT get this request. NULL: the answer is too large for them. */
+	const Trac__Request *request;
+	/* Other hubs get these if they are not NULL. A hub gets `outline` if another hub has been
+	 * asked for the whole answer. */
+	const Trac__Request *compact, *outline;
+	unsigned hubs;
+	unsigned turn;  /* The same number selects the same hubs. */
+	bool is_urgent; /* Somebody is waiting to record, so a silent hub is given up early. */
+};
+
+/* Like replication_ask(). The requests are copied. */
+bool replication_ask_as(struct replication *self, const struct hub_question *question,
+			asker_done *done, void *ctx);
+/* Returns why hubs have not answered. It may be called until done() returns. */
+Trac__Shortfall replication_shortfall(const struct replication *self, const void *ctx);
+/* Sets the bytes that have arrived, and the total of the answers that have begun. */
+void replication_read_progress(const struct replication *self, const void *ctx,
+			       Trac__Progress *out);
 void replication_cancel_question(struct replication *self, const void *ctx);
-/* Rejects the answer of one hub, and calls done() again once another has answered. Returns false
- * if none is left. */
+/* Rejects the answer of one hub, and calls done() again once another has answered or failed.
+ * Returns false if none is left. */
 bool replication_ask_another(struct replication *self, const void *ctx, const char *hub);
 /* Keeps the answers valid after done() has returned, until they are released. */
 void replication_hold_answers(struct replication *self, const void *ctx);

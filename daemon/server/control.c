@@ -171,14 +171,31 @@ static void do_large_lookup(struct client *c, Trac__Request **q, struct buffer *
 	channel_pause(c->channel, true);
 }
 
+/* Reports on the request that the same process is waiting for on another connection. */
+static void do_progress(const struct client *asker, struct buffer *b)
+{
+	Trac__Progress progress = TRAC__PROGRESS__INIT;
+	for (unsigned i = 0; i < CONTROL_CLIENTS_MAX; i++) {
+		const struct client *c = &asker->server->control->client[i];
+		if (!c->channel || c->process != asker->process || (!c->joining && !c->lookup))
+			continue;
+		progress.has_is_pending = progress.is_pending = true;
+		query_read_progress(c->joining ? c->joining : query_joining_of(c->lookup),
+				    &progress);
+	}
+	reply_body(TRAC__REPLY__BODY_PROGRESS, &progress, b);
+}
+
 /* Only the requests around the recording of an event may leave the journal as it is. Any other,
  * also a future one, finds the events in both databases, and signed if they can be. */
 static bool needs_commit(const Trac__Request *q)
 {
 	static const Trac__Request__BodyCase quick[] = {
-		TRAC__REQUEST__BODY_APPEND,  TRAC__REQUEST__BODY_IDS,    TRAC__REQUEST__BODY_STATUS,
-		TRAC__REQUEST__BODY_MEMBERS, TRAC__REQUEST__BODY_PEERS,  TRAC__REQUEST__BODY_SEARCH,
-		TRAC__REQUEST__BODY_ATTACH,  TRAC__REQUEST__BODY_COMMIT,
+		TRAC__REQUEST__BODY_APPEND,   TRAC__REQUEST__BODY_IDS,
+		TRAC__REQUEST__BODY_STATUS,   TRAC__REQUEST__BODY_MEMBERS,
+		TRAC__REQUEST__BODY_PEERS,    TRAC__REQUEST__BODY_SEARCH,
+		TRAC__REQUEST__BODY_ATTACH,   TRAC__REQUEST__BODY_COMMIT,
+		TRAC__REQUEST__BODY_PROGRESS,
 	};
 	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP)
 		return query_is_large(q) && q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
@@ -211,6 +228,10 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 		do_append(c, request, b);
 		return;
 	}
+	if (q->body_case == TRAC__REQUEST__BODY_PROGRESS) {
+		do_progress(c, b);
+		return;
+	}
 	self->control->asked.process = c->process;
 	self->control->asked.ms = clock_mono_ms();
 	if (query_is_large(q)) {
@@ -224,7 +245,7 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 		channel_pause(c->channel, true);
 		buffer_reset(b);
 	} else if (query_needs_hubs(self->queries, q)) {
-		query_refuse_without_hubs(self->queries, b);
+		query_refuse_without_hubs(self->queries, TRAC__SHORTFALL__SHORTFALL_UNREACHABLE, b);
 	} else {
 		query_append_contact(self->queries, q, b);
 	}

@@ -1,86 +1,225 @@
 /*
  * Questions of other nodes to this hub: devices by their identifiers, values, figures. Nothing that
- * is asked is logged or stored. A member gets at most 5 % of the hub's time, so that a script at
- * one workshop keeps nobody else waiting.
+ * is asked is logged or stored. A member gets at most 5 % of the event loop's time, so that a
+ * script at one workshop keeps nobody else waiting. Large lookups and attestations are made in the
+ * worker thread, of which a member has another 5 %.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
+#include "proto/bundle/compact.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
 
-/* Processor time that a member may use: 50 of each 1,000 microseconds, and so much at once. */
+/* Processor time that a member may use: 50 of each 1,000 microseconds, and so much at once. The
+ * worker's share suffices for several of the largest certificates. */
 #define SHARE_US_A_MS 50
-#define SHARE_MOST_US 1000000
-/* Answers of several pieces are kept until the last one is fetched, for so long at most. */
-#define KEPT_MAX 16
-#define KEPT_MS 10000
+#define LOOP_SHARE_US INT64_C(1000000)
+#define WORKER_SHARE_US INT64_C(30000000)
+/* These limits apply to answers that are being made or fetched. */
+#define ANSWERS_MAX 128
+#define MEMBER_ANSWERS_MAX 8
+#define KEPT_BYTES_MAX (4 * (size_t)ANSWER_BYTES_MAX)
+#define MEMBER_KEPT_BYTES_MAX (ANSWER_BYTES_MAX + (size_t)ANSWER_BYTES_MAX_V1_2)
+/* An answer is dropped if no piece is requested for this time. */
+#define KEPT_MS 60000
+/* This takes 1 s at 256 kbit/s. Versions up to 1.2.0 fetch one piece at a time, and get larger
+ * ones. */
+#define PIECE_SIZE ((size_t)32 * 1024)
+/* Fewer entries are sent with their proofs, and fewer lacking entries are sent in full. A small
+ * answer then needs nothing else to be verified. */
+#define COMPACT_ENTRIES_MIN 32
+#define OUTLINE_ENTRIES_MIN 128
+/* HubReply.signed_size is a lower bound, so it may be this old. */
+#define SIZES_MS 1000
 
 struct share {
 	int64_t left_us, filled_ms;
 };
 
-/* An answer of which pieces are still to be fetched. */
-struct kept {
+/* An answer that is being made, or of which pieces are still to be fetched. */
+struct answer {
+	struct answer *next;
+	struct server *server;
 	uint32_t link;
 	uint64_t nonce;
-	int64_t until_ms;
-	struct buffer answer;
+	unsigned member; /* The asker's place in the registry. */
+	bool knows_compact;
+	struct buffer question;
+	Trac__Request *request; /* owned; NULL: it is malformed */
+	Trac__HubReply reply;   /* It owns signed_size. */
+	struct buffer bytes;
+	int64_t until_ms; /* 0: the answer is still being made */
+	/* The worker thread uses the following fields. */
+	struct read_task task;
+	struct bundling *bundling; /* owned */
+	struct attesting attesting;
+	struct fault fault;
+	int64_t work_us;
 };
 
 struct hub_work {
-	struct share share[MEMBERS_MAX]; /* by place in the registry */
-	struct kept kept[KEPT_MAX];
-	unsigned next;
+	struct share loop[MEMBERS_MAX], worker[MEMBERS_MAX]; /* by place in the registry */
+	struct answer *first;                                /* The newest comes first. */
+	struct job expiry;
+	uint64_t signed_size[MEMBERS_MAX];
+	uint64_t sizes_members; /* The size of the member log when they were read. */
+	int64_t sizes_ms;
 };
+
+static void answer_destroy(struct answer *a)
+{
+	struct answer **at = &a->server->hub_work->first;
+	while (*at != a)
+		at = &(*at)->next;
+	*at = a->next;
+	ledger_cancel_read(a->server->ledger, &a->task);
+	query_end_bundle(a->bundling);
+	attestation_clear(&a->attesting.attestation);
+	unpack_free(a->request);
+	buffer_clear(&a->question);
+	buffer_clear(&a->bytes);
+	free(a->reply.signed_size);
+	free(a);
+}
 
 void hub_answers_destroy(struct server *self)
 {
-	for (unsigned i = 0; self->hub_work && i < KEPT_MAX; i++)
-		buffer_clear(&self->hub_work->kept[i].answer);
+	if (!self->hub_work)
+		return;
+	while (self->hub_work->first)
+		answer_destroy(self->hub_work->first);
+	job_cancel(&self->hub_work->expiry);
 	free(self->hub_work);
 	self->hub_work = NULL;
 }
 
 /* --- the share of a member --- */
 
-static struct share *share_of(struct server *self, const struct member *m)
+static bool has_time(struct share *s, int64_t most_us)
 {
-	struct share *s = &self->hub_work->share[m - registry_member(self->registry, 0)];
-	const int64_t now_ms = clock_mono_ms(), passed_ms = now_ms - s->filled_ms;
-	const bool full = !s->filled_ms || passed_ms > SHARE_MOST_US / SHARE_US_A_MS;
-	s->left_us = full ? SHARE_MOST_US : s->left_us + passed_ms * SHARE_US_A_MS;
-	if (s->left_us > SHARE_MOST_US)
-		s->left_us = SHARE_MOST_US;
+	const int64_t now_ms = clock_mono_ms();
+	s->left_us = s->filled_ms ? s->left_us + (now_ms - s->filled_ms) * SHARE_US_A_MS : most_us;
+	if (s->left_us > most_us)
+		s->left_us = most_us;
 	s->filled_ms = now_ms;
-	return s;
+	return s->left_us > 0;
+}
+
+/* Returns true if an answer may be kept. A member over its limits loses the answer that it has
+ * neglected longest, which is usually that of an interrupted command. */
+static bool make_room(const struct answer *wanted)
+{
+	for (;;) {
+		unsigned count = 0, own_count = 0;
+		size_t bytes = 0, own_bytes = 0;
+		struct answer *oldest = NULL;
+		for (struct answer *a = wanted->server->hub_work->first; a; a = a->next) {
+			const size_t size = a->until_ms || a == wanted ? a->bytes.used : 0;
+			const bool is_own = a->member == wanted->member;
+			count++;
+			bytes += size;
+			own_count += is_own;
+			own_bytes += is_own ? size : 0;
+			if (is_own && a->until_ms && (!oldest || a->until_ms < oldest->until_ms))
+				oldest = a;
+		}
+		if (own_count <= MEMBER_ANSWERS_MAX && own_bytes <= MEMBER_KEPT_BYTES_MAX)
+			return count <= ANSWERS_MAX && bytes <= KEPT_BYTES_MAX;
+		if (!oldest)
+			return false;
+		answer_destroy(oldest);
+	}
+}
+
+static void expire(void *ctx)
+{
+	struct hub_work *w = ctx;
+	for (struct answer *a = w->first, *next; a; a = next) {
+		next = a->next;
+		if (a->until_ms && a->until_ms < clock_mono_ms())
+			answer_destroy(a);
+	}
+	if (w->first)
+		job_schedule(&w->expiry, KEPT_MS / 4);
 }
 
 /* --- making an answer --- */
 
-struct hub_reply_to {
-	const struct member *asker;
-	struct buffer *out;
-	Trac__HubReply *reply;
-};
-
-static void write_hub_reply(const struct hub_reply_to *to, Trac__Reply *reply)
+static void write_hub_reply(struct answer *a, Trac__Reply *reply)
 {
-	to->reply->reply = reply;
-	pack(to->reply, to->out);
-	to->reply->reply = NULL;
+	buffer_reset(&a->bytes);
+	a->reply.reply = reply;
+	pack(&a->reply, &a->bytes);
+	a->reply.reply = NULL;
+}
+
+/* Returns true if the entries were moved from the bundle to `out`. */
+static bool compact_entries(struct answer *a, Trac__Bundle *bundle, struct buffer *out)
+{
+	const Trac__CompactRequest *q = a->request->compact;
+	if (!q || q->n_held > LOGS_MAX
+	    || compact_count_lacking(bundle, (struct held_logs){ .count = 0 })
+		       < COMPACT_ENTRIES_MIN)
+		return false;
+	const struct held_logs held = { q->held, q->n_held };
+	a->reply.has_is_outline = a->reply.is_outline =
+		q->outline && compact_count_lacking(bundle, held) >= OUTLINE_ENTRIES_MIN;
+	compact_write(bundle, held, a->reply.is_outline, out);
+	return true;
 }
 
 /* The other side has the member log. */
 static void take_bundle(void *ctx, Trac__Bundle *bundle)
 {
+	struct answer *a = ctx;
 	Trac__Reply reply = TRAC__REPLY__INIT;
+	struct buffer compact;
+	buffer_init(&compact, a->bytes.max);
 	bundle->members = NULL;
 	reply.body_case = TRAC__REPLY__BODY_BUNDLE;
 	reply.bundle = bundle;
-	write_hub_reply(ctx, &reply);
+	a->reply.has_compact = compact_entries(a, bundle, &compact);
+	a->reply.compact = (ProtobufCBinaryData){ compact.used, compact.data };
+	write_hub_reply(a, &reply);
+	a->bytes.failed |= compact.failed;
+	a->reply.has_compact = a->reply.has_is_outline = false;
+	a->reply.compact = (ProtobufCBinaryData){ 0, NULL };
+	buffer_clear(&compact);
+}
+
+static void read_signed_sizes(struct server *self)
+{
+	struct hub_work *w = self->hub_work;
+	struct fault ignored;
+	struct txn *t = txn_begin(ledger_store(self->ledger), false, &ignored);
+	for (unsigned i = 0; i < registry_count(self->registry); i++) {
+		const uint32_t log = t ? log_find(t, registry_member(self->registry, i)->origin)
+				       : 0;
+		struct log_state state = { .held = 0 };
+		if (log)
+			log_state(t, log, &state);
+		w->signed_size[i] = state.head[HEAD_PROVED];
+	}
+	txn_abort(t);
+	w->sizes_members = registry_size(self->registry);
+	w->sizes_ms = clock_mono_ms();
+}
+
+/* States what this hub holds, so that the asker can tell an omission from a delay. */
+static void add_signed_sizes(struct answer *a)
+{
+	const struct hub_work *w = a->server->hub_work;
+	const size_t count = registry_count(a->server->registry);
+	if (w->sizes_members != a->reply.members_size || clock_mono_ms() - w->sizes_ms > SIZES_MS)
+		read_signed_sizes(a->server);
+	a->reply.signed_size = malloc(count * sizeof *w->signed_size);
+	if (!a->reply.signed_size)
+		return;
+	memcpy(a->reply.signed_size, w->signed_size, count * sizeof *w->signed_size);
+	a->reply.n_signed_size = count;
 }
 
 /* Devices that are named, on their way to a member, or of a donor. */
@@ -93,43 +232,49 @@ static bool is_of_devices(const Trac__LookupRequest *q)
 		   && query_may_send_donor(q->query));
 }
 
-/* Answers as trac would be answered here. */
-static void answer_like_trac(struct server *self, const Trac__Request *q,
-			     const struct hub_reply_to *to)
+/* Takes a packed Reply, and frees it. */
+static void wrap_reply(struct answer *a, struct buffer *b)
 {
+	struct fault ignored;
+	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b->data, b->used },
+				    UNPACK_STRICT, &ignored);
+	if (reply)
+		write_hub_reply(a, reply);
+	a->bytes.failed |= b->failed;
+	unpack_free(reply);
+	buffer_clear(b);
+}
+
+/* Answers as trac would be answered here. */
+static void answer_like_trac(struct answer *a, const struct member *asker)
+{
+	struct server *self = a->server;
+	const Trac__Request *q = a->request;
 	struct buffer b;
-	struct fault f;
-	buffer_init(&b, ANSWER_BYTES_MAX);
+	buffer_init(&b, a->bytes.max);
 	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS)
-		indicators_answer_member(self->indicators, q->indicators, to->asker, &b);
-	else if (q->body_case == TRAC__REQUEST__BODY_ATTEST)
-		query_attest(self->queries, q->attest, &b);
+		indicators_answer_member(self->indicators, q->indicators, asker, &b);
 	else if (q->body_case == TRAC__REQUEST__BODY_HORIZON)
 		indicators_answer_households(self->indicators, &b);
 	else if (q->body_case == TRAC__REQUEST__BODY_LISTINGS)
-		partners_exchange_listings(self->partners, q->listings, to->asker, &b);
+		partners_exchange_listings(self->partners, q->listings, asker, &b);
 	else
 		requests_answer(self, q, &b);
-	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
-				    UNPACK_STRICT, &f);
-	if (reply)
-		write_hub_reply(to, reply);
-	unpack_free(reply);
-	buffer_clear(&b);
+	wrap_reply(a, &b);
 }
 
-static void refuse_question(const struct fault *f, const struct hub_reply_to *to)
+static void refuse_question(struct answer *a)
 {
 	Trac__Reply reply = TRAC__REPLY__INIT;
 	Trac__Refusal refusal;
-	reply_fill_refusal(f, &refusal);
+	reply_fill_refusal(&a->fault, &refusal);
 	reply.refusal = &refusal;
-	write_hub_reply(to, &reply);
+	write_hub_reply(a, &reply);
 }
 
-static void answer_question(struct server *self, const Trac__Request *q, struct hub_reply_to *to)
+static void answer_in_loop(struct answer *a, const struct member *asker)
 {
-	struct fault f = { 0 };
+	const Trac__Request *q = a->request;
 	if (q->body_case == TRAC__REQUEST__BODY_SEARCH
 	    || q->body_case == TRAC__REQUEST__BODY_MEMBERS
 	    || q->body_case == TRAC__REQUEST__BODY_CONFIRM
@@ -138,37 +283,19 @@ static void answer_question(struct server *self, const Trac__Request *q, struct 
 	    || q->body_case == TRAC__REQUEST__BODY_PARTNERS
 	    || q->body_case == TRAC__REQUEST__BODY_LISTINGS
 	    || (q->body_case == TRAC__REQUEST__BODY_HORIZON && q->horizon->households
-		&& to->asker->role != TRAC__ROLE__WORKSHOP)
-	    || q->body_case == TRAC__REQUEST__BODY_ATTEST
+		&& asker->role != TRAC__ROLE__WORKSHOP)
 	    || (q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute
 		&& !q->indicators->has_at && !q->indicators->agreement))
-		answer_like_trac(self, q, to);
+		answer_like_trac(a, asker);
 	else if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !is_of_devices(q->lookup))
-		fault_set(&f, FAULT_REFUSED,
+		fault_set(&a->fault, FAULT_REFUSED,
 			  "a hub answers only requests about devices and "
 			  "identifiers");
 	else
-		query_make_bundle(self->queries, q->lookup, take_bundle, to, &f);
-	if (f.code)
-		refuse_question(&f, to);
+		query_make_bundle(a->server->queries, q->lookup, take_bundle, a, &a->fault);
 }
 
 /* --- sending it --- */
-
-static void send_piece(struct server *self, uint32_t link, const struct gossip *ask,
-		       struct span answer, const uint8_t *signature)
-{
-	struct gossip g = { .type = GOSSIP_ANSWER };
-	const uint64_t left = answer.size - ask->ask.offset;
-	g.answer.nonce = ask->ask.nonce;
-	g.answer.offset = ask->ask.offset;
-	g.answer.total = answer.size;
-	g.answer.body.data = answer.data + ask->ask.offset;
-	g.answer.body.size = left < ANSWER_PIECE_MAX ? left : ANSWER_PIECE_MAX;
-	if (signature)
-		memcpy(g.answer.signature, signature, sizeof g.answer.signature);
-	replication_send(self->replication, link, &g);
-}
 
 static void send_busy(struct server *self, uint32_t link, uint64_t nonce)
 {
@@ -176,61 +303,180 @@ static void send_busy(struct server *self, uint32_t link, uint64_t nonce)
 	replication_send(self->replication, link, &g);
 }
 
-static void send_first(struct server *self, uint32_t link, const struct gossip *ask,
-		       const struct member *asker)
+static size_t piece_size(const struct answer *a)
 {
-	struct answered is = {
-		.network = self->settings->network,
-		.hub = self->settings->member,
-		.asker = asker->name,
-		.nonce = ask->ask.nonce,
-		.question = ask->ask.body,
-	};
-	uint8_t signature[ANSWER_SIGNATURE_SIZE];
-	Trac__HubReply reply = TRAC__HUB_REPLY__INIT;
-	struct buffer b;
-	struct hub_reply_to to = { asker, &b, &reply };
-	struct fault f = { 0 };
-	Trac__Request *q = unpack(&trac__request__descriptor, is.question, UNPACK_STRICT, &f);
-	buffer_init(&b, ANSWER_BYTES_MAX);
-	reply.has_members_size = reply.has_your_size = true;
-	reply.members_size = registry_size(self->registry);
-	reply.your_size = core_seen(replication_core(self->replication), &asker->log);
-	if (q)
-		answer_question(self, q, &to);
-	else
-		refuse_question(&f, &to);
-	unpack_free(q);
-	is.answer = (struct span){ b.data, b.used };
-	if (b.failed || answer_sign(keys_signer(self->keys), &is, signature, &f) < 0)
-		send_busy(self, link, ask->ask.nonce);
-	else
-		send_piece(self, link, ask, is.answer, signature);
-	if (b.failed || b.used <= ANSWER_PIECE_MAX) {
-		buffer_clear(&b);
-		return;
-	}
-	struct kept *k = &self->hub_work->kept[self->hub_work->next++ % KEPT_MAX];
-	buffer_clear(&k->answer);
-	*k = (struct kept){ link, ask->ask.nonce, clock_mono_ms() + KEPT_MS, b };
+	return a->knows_compact ? PIECE_SIZE : (size_t)ANSWER_PIECE_MAX;
 }
 
-/* Sends a further piece, and frees the answer with the last one. */
+/* Destroys the answer after its last piece. */
+static void send_piece(struct answer *a, uint64_t offset, const uint8_t *signature)
+{
+	struct gossip g = { .type = GOSSIP_ANSWER };
+	const uint64_t left = a->bytes.used - offset;
+	g.answer.nonce = a->nonce;
+	g.answer.offset = offset;
+	g.answer.total = a->bytes.used;
+	g.answer.body.data = a->bytes.data + offset;
+	g.answer.body.size = left < piece_size(a) ? left : piece_size(a);
+	if (signature)
+		memcpy(g.answer.signature, signature, sizeof g.answer.signature);
+	replication_send(a->server->replication, a->link, &g);
+	a->until_ms = clock_mono_ms() + KEPT_MS;
+	if (left == g.answer.body.size)
+		answer_destroy(a);
+	else if (!job_is_scheduled(&a->server->hub_work->expiry))
+		job_schedule(&a->server->hub_work->expiry, KEPT_MS);
+}
+
+static void give_up(struct answer *a)
+{
+	send_busy(a->server, a->link, a->nonce);
+	answer_destroy(a);
+}
+
+static void send_first(struct answer *a)
+{
+	struct server *self = a->server;
+	uint8_t signature[ANSWER_SIGNATURE_SIZE];
+	if (a->bytes.failed && !a->fault.code)
+		fault_set(&a->fault, FAULT_LIMIT,
+			  "the answer is larger than the limit of %zu bytes", a->bytes.max);
+	if (a->fault.code)
+		refuse_question(a);
+	const struct answered is = {
+		.network = self->settings->network,
+		.hub = self->settings->member,
+		.asker = registry_member(self->registry, a->member)->name,
+		.nonce = a->nonce,
+		.question = { a->question.data, a->question.used },
+		.answer = { a->bytes.data, a->bytes.used },
+	};
+	if (a->bytes.failed || (a->bytes.used > piece_size(a) && !make_room(a))
+	    || answer_sign(keys_signer(self->keys), &is, signature, &a->fault) < 0)
+		give_up(a);
+	else
+		send_piece(a, 0, signature);
+}
+
+/* The work is done, so the remaining pieces are sent whatever the member's share. */
 static void send_next(struct server *self, uint32_t link, const struct gossip *ask)
 {
-	for (unsigned i = 0; i < KEPT_MAX; i++) {
-		struct kept *k = &self->hub_work->kept[i];
-		const uint64_t offset = ask->ask.offset;
-
-		if (k->link != link || k->nonce != ask->ask.nonce || offset >= k->answer.used)
-			continue;
-		send_piece(self, link, ask, (struct span){ k->answer.data, k->answer.used }, NULL);
-		k->until_ms = clock_mono_ms() + KEPT_MS;
-		if (offset + ANSWER_PIECE_MAX >= k->answer.used)
-			buffer_clear(&k->answer);
-		return;
+	for (struct answer *a = self->hub_work->first; a; a = a->next) {
+		if (a->link == link && a->nonce == ask->ask.nonce && a->until_ms
+		    && ask->ask.offset < a->bytes.used) {
+			send_piece(a, ask->ask.offset, NULL);
+			return;
+		}
 	}
 	send_busy(self, link, ask->ask.nonce);
+}
+
+/* --- answers that the worker thread makes --- */
+
+static bool is_attestation(const struct answer *a)
+{
+	return a->request->body_case == TRAC__REQUEST__BODY_ATTEST;
+}
+
+static bool needs_worker(const struct answer *a)
+{
+	const Trac__Request *q = a->request;
+	return is_attestation(a)
+	       || (query_is_large(q) && is_of_devices(q->lookup)
+		   && q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_WATCH);
+}
+
+static void prepare(void *ctx, struct txn *t)
+{
+	struct answer *a = ctx;
+	if (is_attestation(a))
+		query_prepare_attestation(a->server->queries, &a->attesting);
+	else
+		a->bundling = query_prepare_bundle(a->server->queries, t);
+	/* The member log may have grown while the task was waiting. */
+	if (a->reply.members_size != registry_size(a->server->registry))
+		a->reply.n_signed_size = 0;
+	a->reply.members_size = registry_size(a->server->registry);
+}
+
+static void work(void *ctx, struct ledger *snapshot, struct txn *t)
+{
+	struct answer *a = ctx;
+	const struct queries *queries = a->server->queries;
+	const int64_t began_us = clock_work_us();
+	if (is_attestation(a))
+		query_list_attestation(queries, snapshot, t, a->request->attest, &a->attesting);
+	else if (a->bundling)
+		query_fill_bundle(queries, snapshot, a->bundling, a->request->lookup, take_bundle,
+				  a, &a->fault);
+	else
+		fault_set(&a->fault, FAULT_FULL, "not enough memory");
+	query_end_bundle(a->bundling);
+	a->bundling = NULL;
+	a->work_us = clock_work_us() - began_us;
+}
+
+static void on_worked(void *ctx, const struct fault *failure)
+{
+	struct answer *a = ctx;
+	struct buffer b;
+	a->server->hub_work->worker[a->member].left_us -= a->work_us;
+	if (failure) {
+		a->fault = *failure;
+	} else if (is_attestation(a)) {
+		buffer_init(&b, a->bytes.max);
+		query_sign_attestation(a->server->queries, &a->attesting, &b);
+		wrap_reply(a, &b);
+	}
+	send_first(a);
+}
+
+static void queue_answer(struct answer *a)
+{
+	if (!has_time(&a->server->hub_work->worker[a->member], WORKER_SHARE_US) || !make_room(a)) {
+		give_up(a);
+		return;
+	}
+	a->task =
+		(struct read_task){ .prepare = prepare, .work = work, .done = on_worked, .ctx = a };
+	ledger_queue_read(a->server->ledger, &a->task);
+}
+
+/* --- questions --- */
+
+static void begin_answer(struct server *self, const struct core_link *l, const struct gossip *ask)
+{
+	struct answer *a = malloc(sizeof *a);
+	if (!a) {
+		send_busy(self, l->link, ask->ask.nonce);
+		return;
+	}
+	*a = (struct answer){
+		.next = self->hub_work->first,
+		.server = self,
+		.link = l->link,
+		.nonce = ask->ask.nonce,
+		.member = (unsigned)(l->member - registry_member(self->registry, 0)),
+		.knows_compact = l->level >= LEVEL_COMPACT,
+		.reply = TRAC__HUB_REPLY__INIT,
+	};
+	self->hub_work->first = a;
+	buffer_init(&a->bytes, a->knows_compact ? ANSWER_BYTES_MAX : ANSWER_BYTES_MAX_V1_2);
+	buffer_init(&a->question, ASK_BYTES_MAX);
+	write_bytes(&a->question, ask->ask.body.data, ask->ask.body.size);
+	a->request = unpack(&trac__request__descriptor, ask->ask.body, UNPACK_STRICT, &a->fault);
+	a->reply.has_members_size = a->reply.has_your_size = true;
+	a->reply.members_size = registry_size(self->registry);
+	a->reply.your_size = core_seen(replication_core(self->replication), &l->member->log);
+	if (a->request && a->request->body_case == TRAC__REQUEST__BODY_LOOKUP && a->knows_compact)
+		add_signed_sizes(a);
+	if (a->request && needs_worker(a)) {
+		queue_answer(a);
+		return;
+	}
+	if (a->request)
+		answer_in_loop(a, l->member);
+	send_first(a);
 }
 
 void hub_answers_take(struct server *self, uint32_t link, const struct gossip *ask)
@@ -238,23 +484,21 @@ void hub_answers_take(struct server *self, uint32_t link, const struct gossip *a
 	const struct member *asker = NULL;
 	const int64_t began_us = clock_work_us();
 	struct core_link l;
-	struct share *share;
 	for (unsigned i = 0; !asker && core_link(replication_core(self->replication), i, &l); i++)
 		asker = l.link == link ? l.member : NULL;
-	if (!self->hub_work)
-		self->hub_work = calloc(1, sizeof *self->hub_work);
+	if (!self->hub_work && (self->hub_work = calloc(1, sizeof *self->hub_work)))
+		job_init(&self->hub_work->expiry, self->runtime, "drop unfetched answers", expire,
+			 self->hub_work);
 	if (!asker || !self->hub_work)
 		return;
-	for (unsigned i = 0; i < KEPT_MAX; i++) {
-		if (self->hub_work->kept[i].until_ms < clock_mono_ms())
-			buffer_clear(&self->hub_work->kept[i].answer);
-	}
-	share = share_of(self, asker);
-	if (share->left_us <= 0)
-		send_busy(self, link, ask->ask.nonce);
-	else if (ask->ask.offset > 0)
+	if (ask->ask.offset > 0) {
 		send_next(self, link, ask);
+		return;
+	}
+	struct share *share = &self->hub_work->loop[asker - registry_member(self->registry, 0)];
+	if (has_time(share, LOOP_SHARE_US))
+		begin_answer(self, &l, ask);
 	else
-		send_first(self, link, ask, asker);
+		send_busy(self, link, ask->ask.nonce);
 	share->left_us -= clock_work_us() - began_us;
 }

@@ -12,6 +12,8 @@
 struct join_part {
 	const struct opened_bundle *bundle;
 	const char *hub;                /* who answered; NULL: this node */
+	const uint64_t *signed_size;    /* as in HubReply, for the same member log; may be NULL */
+	size_t signed_count;
 };
 
 struct join_question {
@@ -24,7 +26,8 @@ struct join_question {
 
 struct joined_bundle {
 	Trac__Bundle bundle;            /* borrows from the parts */
-	/* For each part: an entry that it left out although it knows it. NULL: none. */
+	/* For each part: an entry that it left out, although its own answer shows that it holds the
+	 * entry. NULL: none. */
 	const struct proved_entry *left_out[JOIN_PARTS_MAX];
 	Trac__ProvedLog *log;           /* owned, as are the lists */
 	Trac__ProvedLog **log_list;

@@ -52,14 +52,11 @@ void __wrap_pack(const void *message, struct buffer *b)
 	if (m->descriptor == &trac__hub_reply__descriptor) {
 		Trac__HubReply *r = (Trac__HubReply *)message;
 
-		const bool is_bundle = r->reply && r->reply->body_case == TRAC__REPLY__BODY_BUNDLE;
-		if (lies("less") && is_bundle)
-			leave_out(r->reply->bundle);
-		if (lies("empty") && is_bundle)
-			r->reply->bundle->n_log = 0;
 		refusal.text = "it does not want to";
 		refused.refusal = &refusal;
-		if (lies("refuse"))
+		refusal.has_code = lies("large");
+		refusal.code = FAULT_LIMIT;
+		if (lies("refuse") || lies("large"))
 			r->reply = &refused;
 		if (lies("old") && r->your_size > 0)
 			r->your_size--;
@@ -67,6 +64,25 @@ void __wrap_pack(const void *message, struct buffer *b)
 			claim_all(r->reply->members);
 	}
 	__real_pack(message, b);
+}
+
+static bundler_take *true_take;
+
+static void take_false_bundle(void *ctx, Trac__Bundle *b)
+{
+	static uint8_t altered[ENTRY_SIZE_MAX];
+	if (lies("less"))
+		leave_out(b);
+	if (lies("empty"))
+		b->n_log = 0;
+	if (lies("alter") && b->n_log > 0) {
+		const Trac__ProvedLog *log = b->log[b->n_log - 1];
+		ProtobufCBinaryData *bytes = &log->entry[log->n_entry - 1]->bytes;
+
+		bytes->data = memcpy(altered, bytes->data, bytes->len);
+		altered[bytes->len - 1] ^= 1;
+	}
+	true_take(ctx, b);
 }
 
 /* Whatever is asked for, it tells of the device in the variable DEVICE. */
@@ -79,7 +95,8 @@ int __wrap_query_make_bundle(struct queries *n, const Trac__LookupRequest *q, bu
 		other.n_device = 1;
 		other.device = device;
 	}
-	return __real_query_make_bundle(n, &other, take, ctx, f);
+	true_take = take;
+	return __real_query_make_bundle(n, &other, take_false_bundle, ctx, f);
 }
 
 /*
@@ -221,6 +238,12 @@ void __wrap_replication_send(struct replication *n, uint32_t link, const struct 
 	if (lies("holds") && g->type == GOSSIP_WANT &&
 	    memcmp(g->want.log.b, registry_log(n->registry)->b, LOG_ID_SIZE))
 		return;
+	if (lies("busy") && g->type == GOSSIP_ANSWER) {
+		const struct gossip busy = { .type = g->type, .answer.nonce = g->answer.nonce };
+
+		__real_replication_send(n, link, &busy);
+		return;
+	}
 	__real_replication_send(n, link, g);
 	/* No peer requests entries under an unknown key, so they follow the checkpoint at once. */
 	if (is_to_forge(g, GOSSIP_HEAD) && (lies("impostor") || lies("stranger"))) {

@@ -183,7 +183,9 @@ static void answers_about_a_forked_log_add_up(void **state)
 {
 	struct net *t = *state;
 	struct opened_bundle opened[2], b;
-	const struct join_part part[] = { { &opened[0], NULL }, { &opened[1], "hub" } };
+	const struct join_part part[] = {
+		{ .bundle = &opened[0] }, { .bundle = &opened[1], .hub = "hub" },
+	};
 	const struct join_question q = { .part = part, .count = 2 };
 	struct joined_bundle j;
 	struct fault f;

@@ -20,6 +20,7 @@ struct net {
 	struct test_member us, other;
 	struct opened_bundle opened[3];
 	unsigned count;
+	uint64_t stated[3];            /* what hub-a states that it holds, by member */
 };
 
 static void say(struct test_member *m, const char *pairs, unsigned number)
@@ -97,7 +98,9 @@ static void join(struct net *t, struct joined_bundle *j, struct opened_bundle *o
 {
 	static char *const value[] = { SERIAL };
 	const struct join_part part[] = {
-		{ &t->opened[0], NULL }, { &t->opened[1], "hub-a" }, { &t->opened[2], "hub-b" },
+		{ .bundle = &t->opened[0] },
+		{ &t->opened[1], "hub-a", t->stated, 3 },
+		{ .bundle = &t->opened[2], .hub = "hub-b" },
 	};
 	const struct join_question q = { part, t->count, value, 1 };
 	struct buffer b;
@@ -186,6 +189,73 @@ static void another_device_may_be_left_out(void **state)
 	expect(&b, 2, 4, 0);
 	assert_null(j.left_out[1]);
 	bundle_clear(&b);
+	joined_clear(&j);
+}
+
+static bool accuses_first_hub(struct net *t)
+{
+	struct joined_bundle j;
+	struct opened_bundle b;
+
+	join(t, &j, &b);
+	const bool accuses = j.left_out[1] != NULL;
+	bundle_clear(&b);
+	joined_clear(&j);
+	return accuses;
+}
+
+/* The hub has stored entry 3, but is still fetching the checkpoint's other entries. */
+static void a_hub_that_is_fetching_is_not_accused(void **state)
+{
+	struct net *t = *state;
+	Trac__KnownHead known = TRAC__KNOWN_HEAD__INIT, *list[] = { &known };
+
+	known.origin = t->other.member.origin;
+	known.has_size = known.has_held = true;
+	known.size = 9;
+	known.held = 4;
+	answer(t, 2, 4, UINT64_MAX);
+	answer(t, 2, 2, UINT64_MAX);
+	t->opened[1].message->known = list;
+	t->opened[1].message->n_known = 1;
+	assert_false(accuses_first_hub(t));
+}
+
+/* The hub may have cosigned entry 3 after its answer, or before it was restored from a backup. */
+static void a_cosignature_counts_only_if_the_hub_states_that_it_holds_the_entry(void **state)
+{
+	static const struct member hub = { .name = "hub-a" };
+	struct net *t = *state;
+
+	answer(t, 2, 0, UINT64_MAX);
+	answer(t, 2, 2, 3);
+	answer(t, 2, 4, UINT64_MAX);
+	t->stated[2] = 4;
+	assert_false(accuses_first_hub(t));   /* It may hold another history. */
+	t->opened[2].log[2].vouches.count = 1;
+	t->opened[2].log[2].vouches.vouch[0].hub = &hub;
+	assert_true(accuses_first_hub(t));
+	t->stated[2] = 3;
+	assert_false(accuses_first_hub(t));
+}
+
+/* The author has signed two histories, and nobody has noticed yet. */
+static void a_hub_with_the_other_history_is_not_accused(void **state)
+{
+	struct net *t = *state;
+
+	answer(t, 2, 4, UINT64_MAX);
+	ram_log_clear(&t->other.log);
+	for (unsigned i = 0; i < 4; i++)
+		say(&t->other, "serial=" SERIAL " maker=HP grade=b", 20 + i);
+	answer(t, 2, 4, UINT64_MAX);
+	struct joined_bundle j;
+	const struct join_part part[] = {
+		{ .bundle = &t->opened[0] }, { .bundle = &t->opened[1], .hub = "hub-a" },
+	};
+	const struct join_question q = { part, 2, (char *const[]){ SERIAL }, 1 };
+	assert_int_equal(0, bundle_join(&j, &q, &(struct fault){ 0 }));
+	assert_null(j.left_out[1]);
 	joined_clear(&j);
 }
 
@@ -297,6 +367,13 @@ int main(void)
 						teardown),
 		cmocka_unit_test_setup_teardown(an_entry_at_the_end_is_not_hidden, setup, teardown),
 		cmocka_unit_test_setup_teardown(another_device_may_be_left_out, setup, teardown),
+		cmocka_unit_test_setup_teardown(a_hub_that_is_fetching_is_not_accused, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(
+			a_cosignature_counts_only_if_the_hub_states_that_it_holds_the_entry, setup,
+			teardown),
+		cmocka_unit_test_setup_teardown(a_hub_with_the_other_history_is_not_accused, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(what_one_hub_lacks_may_be_missing, setup, teardown),
 		cmocka_unit_test_setup_teardown(what_was_erased_is_not_left_out, setup, teardown),
 		cmocka_unit_test_setup_teardown(what_was_erased_twice_is_not_left_out, setup,

@@ -310,7 +310,7 @@ static void ask(struct draw *d, uint64_t number)
 	all.size[0] -= below(&d->rng, all.size[0] + 1) / 2;
 	make_answers(d, &all, q.count, honest, behind, opened);
 	for (unsigned i = 0; i < q.count; i++)
-		part[i] = (struct join_part){ &opened[i], hub[i] };
+		part[i] = (struct join_part){ .bundle = &opened[i], .hub = hub[i] };
 	assert_int_equal(0, bundle_join(&j, &q, &f));
 	buffer_init(&b, BUNDLE_BYTES_MAX);
 	pack(&j.bundle, &b);

@@ -1,0 +1,25 @@
+#!/usr/bin/env bash
+# Large answers work between version 1.2.0 and this one, in both directions and with mixed hubs.
+# area: query
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/query/donor.bash
+. tests/net/query/donor.bash
+need_released
+PROGRAMS=([metz]=${release[1.2.0]} [old]=${release[1.2.0]})
+
+make_network alpha beta old
+record_devices alpha 5CG 200
+replicated alpha
+# Each hub is asked first once.
+for name in alpha alpha beta beta old; do certify $name 200; done
+
+stop lille
+PROGRAMS[lille]=${release[1.2.0]}
+BIN=${release[1.2.0]} start lille
+wait_for 30 "beta reaches both hubs" asks_both beta
+certify beta 200
+nobody_is_accused

@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# For a certificate, a workshop downloads no entry that it stores, and other entries only once.
+# DEVICES=5000 LINE='2000 40' runs the same at full size.
+# area: query
+# cost: heavy
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/query/donor.bash
+. tests/net/query/donor.bash
+DEVICES=${DEVICES:-1000}
+
+make_network alpha beta
+record_devices alpha 5CG "$DEVICES"
+replicated alpha
+set_line "${LINE:-10000000 0}"
+
+certify alpha "$DEVICES"
+((BYTES <= 200 * DEVICES)) || fail "alpha downloaded its own entries"
+trac alpha verify "$PDF" --authority "$VKEY" >/dev/null
+
+certify beta "$DEVICES"
+entries=$(PYTHONPATH=tests/net python3 -B - "${PDF%.pdf}.bundle" <<'END'
+import os, sys
+os.environ['NETWORK'] = ''
+from member import read_fields
+print(sum(len(dict(read_fields(entry))[2])
+          for number, log in read_fields(open(sys.argv[1], 'rb').read()) if number == 4
+          for kind, entry in read_fields(log) if kind == 3))
+END
+)
+say "the entries have $entries bytes"
+((BYTES <= entries * 3 / 2)) || fail "beta downloaded entries twice"
+nobody_is_accused
+
+need_released
+"${release[1.2.0]}/trac" verify "$PDF" --authority "$VKEY" --json >"$WORK/verified"
+assert_json '.attestation.state == "complete"' cat "$WORK/verified"
