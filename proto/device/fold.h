@@ -3,6 +3,7 @@
  *
  *	order.c   inputs in canonical order; repetitions and corrections are marked
  *	day_order.c the place of events that have no time of day
+ *	wipe_order.c the order of wipes that a wrong clock has dated
  *	group.c   which entries are about which device; its stages are in group.h
  *	keeper.c  whose entries count, and which begin another version of a history
  *	cycle.c   all devices, entry by entry: cycles and notes
@@ -51,6 +52,8 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 int order_settle(struct entry *e, unsigned count, const struct groups *g);
 /* Does the same for a shipment that its reception does not name. */
 int order_settle_shipments(struct entry *e, unsigned count, const struct groups *g);
+/* Returns the time at which the input is placed in that order. */
+int64_t order_placed_ms(const struct life_input *i);
 /* Compares two inputs in canonical order, like strcmp(). */
 int order_compare(const struct life_input *a, const struct life_input *b);
 /* Compares two inputs by their stated times, as if neither had been moved. */
@@ -67,6 +70,12 @@ int64_t day_order_presume(const Trac__Event *e);
 /* Sets shift_ms for the entries of one device. Returns 1 if any has changed, 0, or -1 for lack of
  * memory. */
 int day_order_settle(const struct entry *all, const struct group_member *member, size_t count);
+
+/* --- wipe_order.c --- */
+
+/* Sets early_ms where the dates of two wipes contradict the order of their log. Returns 1 if any
+ * has changed, 0, or -1 for lack of memory. */
+int wipe_order_settle(const struct entry *e, unsigned count, const struct groups *g);
 
 /* --- group.c --- */
 

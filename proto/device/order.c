@@ -36,7 +36,7 @@ static uint64_t place_of(const struct life_input *i)
 	return i->event->has_erases ? i->event->erases : i->index;
 }
 
-static int64_t happened_ms(const struct life_input *i)
+int64_t order_placed_ms(const struct life_input *i)
 {
 	return i->event->time_ms + i->shift_ms - i->early_ms;
 }
@@ -67,7 +67,7 @@ int order_compare_dates(const struct life_input *a, const struct life_input *b)
 
 int order_compare(const struct life_input *a, const struct life_input *b)
 {
-	const int c = compare_numbers(happened_ms(a), happened_ms(b));
+	const int c = compare_numbers(order_placed_ms(a), order_placed_ms(b));
 	return c ? c : order_compare_dates(a, b);
 }
 
@@ -320,11 +320,11 @@ static bool put_before(const struct entry *all, const struct group_member *m, si
 		       const struct entry *named, const struct entry *e)
 {
 	const struct life_input late = *named->input;
-	const int64_t end = happened_ms(e->input) - 1;
+	const int64_t end = order_placed_ms(e->input) - 1;
 	bool moved = false;
 	for (size_t i = 0; i < count; i++) {
 		struct life_input *one = all[m[i].entry].input;
-		if (happened_ms(one) <= end || strcmp(one->author, late.author)
+		if (order_placed_ms(one) <= end || strcmp(one->author, late.author)
 		    || order_compare(one, &late) > 0)
 			continue;
 		one->shift_ms = 0;
@@ -370,7 +370,10 @@ int order_settle(struct entry *e, unsigned count, const struct groups *g)
 			return -1;
 		moved |= settle_device(e, g->member + i, end - i) || shifted;
 	}
-	return moved ? sort_again(e, count) : 0;
+	const int wipes = wipe_order_settle(e, count, g);
+	if (wipes < 0)
+		return -1;
+	return moved || wipes ? sort_again(e, count) : 0;
 }
 
 int order_settle_shipments(struct entry *e, unsigned count, const struct groups *g)
