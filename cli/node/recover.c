@@ -156,16 +156,21 @@ static int run_clock(struct context *c, const struct arguments *a, struct fault 
 {
 	Trac__RecoverRequest q = TRAC__RECOVER_REQUEST__INIT;
 	const int64_t now = clock_now_ms();
-	char text[TIME_TEXT], warning[200];
+	char text[TIME_TEXT], warning[400];
 	time_text(now, clock_zone(now), c->french, text);
 	snprintf(warning, sizeof warning,
-		 _("This machine's clock shows %s. New events are dated by this clock, and their "
-		   "dates can never be changed."), text);
+		 _("This machine's clock shows %s. If you confirm it, this clock dates new "
+		   "events, reports and certificates, and decides which data is old enough to be "
+		   "deleted. None of this can be undone."), text);
 	if (home_confirm(c->home, given(a, "yes"), warning, f) < 0)
 		return -1;
 	q.has_clock = q.clock = true;
 	Trac__Reply *r = recover_ask_with(c->home, &q, f);
-	int rc = r ? recover_print(c, r->recover, false, f) : -1;
+	int rc = r ? 0 : -1;
+	if (r && c->json)
+		rc = recover_print(c, r->recover, false, f);
+	else if (r && !c->quiet)
+		fputs(_("The clock is confirmed.\n"), c->out);
 	unpack_free(r);
 	return rc;
 }

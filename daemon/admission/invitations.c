@@ -123,12 +123,18 @@ static void delete_old_records(void *ctx)
 {
 	struct admission *self = ctx;
 	struct invitations *all = self->forwarding->invitations;
+	struct fault f;
+	int64_t delay_ms = INT64_C(3600000);
 	for (unsigned i = all->count; i-- > 0;) {
-		if (all->record[i].stored->created_ms + KEPT_MS < clock_wall_ms())
+		if (all->record[i].stored->created_ms + KEPT_MS >= clock_wall_ms())
+			continue;
+		if (runtime_check_clock(self->runtime, &f) == 0)
 			delete_record(all, &all->record[i]);
+		else if (f.code == FAULT_BUSY)
+			delay_ms = 1000;
 	}
 	publish_keys(self);
-	job_schedule(&all->hourly, INT64_C(3600000));
+	job_schedule(&all->hourly, delay_ms);
 }
 
 int invitations_open(struct admission *self, struct fault *f)

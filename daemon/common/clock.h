@@ -6,7 +6,6 @@
 
 int64_t clock_wall_ms(void);   /* since 1970 UTC; may jump */
 int64_t clock_mono_ms(void);   /* monotonic */
-int64_t clock_boot_ms(void);   /* monotonic, and includes the time in which the machine sleeps */
 int64_t clock_work_us(void);   /* processor time that this thread has used */
 
 #endif

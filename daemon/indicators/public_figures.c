@@ -268,6 +268,8 @@ static void on_tables(void *indicators, const struct hub_answer *told, unsigned 
 	struct households kept = { .count = 0 };
 	struct fault f = { 0 };
 	bool must_wait = count == 0, is_compared = true;
+	if (runtime_check_clock(self->runtime, &f) < 0)
+		return;
 	for (unsigned i = 0; i < count && !f.code; i++) {
 		const Trac__Reply *reply = told[i].reply->reply;
 		const bool has_table = reply && reply->body_case == TRAC__REPLY__BODY_HORIZON;
@@ -308,7 +310,8 @@ void page_households_update(struct indicators *self)
 	const int64_t now_ms = clock_mono_ms();
 	struct households kept;
 	struct fault f = { 0 };
-	if (self->households_until >= last || runtime_is_stopping(self->runtime))
+	if (self->households_until >= last || runtime_is_stopping(self->runtime)
+	    || runtime_check_clock(self->runtime, &f) < 0)
 		return;
 	int rc = kept_read(self, UINT16_MAX, &kept, &f);
 	if (self->households_asked != last

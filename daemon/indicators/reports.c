@@ -9,6 +9,9 @@
  * A period is counted again only if its state has changed since it was last counted: its rows, the
  * saved sums of its months (own_counters.c), its readers or the version of tracd.
  *
+ * Nothing is reported or deleted unless the clock is trusted. A report that is dated in the future
+ * came from a wrong clock, and is replaced when its period is due.
+ *
  * Lines may be lost, or forgotten. What was stated with them stands, and later ones of that month
  * are stated beside it.
  */
@@ -146,6 +149,12 @@ static void readers_hash(const struct indicators *self, struct hash *out)
 	buffer_clear(&b);
 }
 
+/* The tolerance keeps a small correction of the clock from repeating a report. */
+static bool is_premature(const Trac__Event *report)
+{
+	return report->recorded_ms > clock_wall_ms() + DAY_MS / 24;
+}
+
 static bool is_stated(struct indicators *self, struct txn *t, struct period p)
 {
 	struct position last;
@@ -153,7 +162,8 @@ static bool is_stated(struct indicators *self, struct txn *t, struct period p)
 	Trac__Event *e = statements(self, t, p, &last) ? event_stored(t, last) : NULL;
 	readers_hash(self, &now);
 	const ProtobufCBinaryData *then = e && e->hand_overs ? &e->hand_overs->readers : NULL;
-	const bool is = then && then->len == HASH_SIZE && !memcmp(then->data, now.b, HASH_SIZE);
+	const bool is = then && then->len == HASH_SIZE && !memcmp(then->data, now.b, HASH_SIZE)
+			&& !is_premature(e);
 	unpack_free(e);
 	return is;
 }
@@ -356,7 +366,7 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 		s->last_events = was->events;
 		s->last_moved = was->moved;
 		s->said.standing = was->standing;
-		if (was->mark.len == sizeof s->mark)
+		if (was->mark.len == sizeof s->mark && !is_premature(e))
 			memcpy(s->mark, was->mark.data, sizeof s->mark);
 		statement_id(self, p, was->standing - 1, id);
 		s->has_first = was->standing > 0
@@ -676,7 +686,7 @@ static void on_step(void *ctx)
 	hand_overs_cancel(self);
 	if (!may_go_on)
 		log_failure(&f);
-	else if (self->has_moved_households)
+	else if (self->has_moved_households && runtime_check_clock(self->runtime, &f) == 0)
 		begin_round(self, true);
 }
 
@@ -716,7 +726,9 @@ static bool is_due(struct indicators *self, unsigned last, struct fault *f)
 	const struct civil day = stated_day();
 	if (!is_reporting(self))
 		return self->next_month <= last;
-	const bool begun = recipients_private_since_ms(self->privatedb) < civil_to_ms(&day);
+	const int64_t since_ms = recipients_private_since_ms(self->privatedb);
+	/* A time in the future came from a wrong clock, and must not delay the reports. */
+	const bool begun = since_ms < civil_to_ms(&day) || since_ms > clock_wall_ms() + DAY_MS;
 	struct txn *t = begun ? txn_begin(self->store, false, f) : NULL;
 	const bool due = t && !is_stated(self, t, (struct period){ last, false });
 	txn_abort(t);
@@ -733,7 +745,7 @@ void indicators_report_due_months(struct indicators *self)
 		return;
 	privatedb_settle(self->privatedb);
 	report_level(self);
-	if (self->reporting)
+	if (self->reporting || runtime_check_clock(self->runtime, &f) < 0)
 		return;
 	if (is_due(self, last, &f))
 		begin_round(self, false);

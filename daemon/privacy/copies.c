@@ -159,7 +159,7 @@ void copies_move_households(struct privacy *self)
 	struct copies *c = self->copies;
 	struct fault f = { 0 };
 	if (!self->settings->move_hand_overs || !ledger_may_append(self->ledger) || c->count > 0
-	    || !ledger_reserve_index(self->ledger))
+	    || runtime_check_clock(self->runtime, &f) < 0 || !ledger_reserve_index(self->ledger))
 		return;
 	if (c->moved_month != indicators_last_due_month()) {
 		c->moved_month = indicators_last_due_month();

@@ -17,6 +17,8 @@ static int sign_begin(const struct queries *self, char made[21], struct fault *f
 		return fault_set(f, FAULT_REFUSED,
 				 "this node is not admitted to its network, or "
 				 "was revoked, so nobody could verify its signature");
+	if (runtime_check_clock(self->runtime, f) < 0)
+		return -1;
 	civil_format(clock_wall_ms(), 0, now);
 	snprintf(made, 21, "%.19sZ", now); /* replaces +00:00 */
 	return 0;

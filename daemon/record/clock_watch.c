@@ -1,8 +1,9 @@
 /*
- * Compares the clock of this machine with the release date of this program, the last event recorded
- * here, and the clocks of hubs. A cosignature contains the time of the hub, and arrives within
- * seconds after this node has signed a head. A wrong clock raises an alert until it is right again.
+ * Collects the facts for clock_rule.c, and publishes its verdict. The node asks the servers for
+ * their time with a lookup that matches nothing, because every released server dates its answer.
+ * The query contains this node's time, so that a server learns the time of its workshops.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,307 +11,370 @@
 #include "daemon/common/log.h"
 #include "daemon/record/clock_rule.h"
 #include "daemon/record/internal.h"
-#include "proto/members/cosign.h"
 #include "proto/wire/unpack.h"
-#include "store/log/heads.h"
 
-/* All hubs cosign a head within this time. The clock nearest to ours counts, so that a single hub
- * with a wrong clock causes no alert. */
-#define ROUND_MS 60000
-/* How long a comparison is valid. If a virtual machine is suspended, its clocks drift apart. */
-#define COMPARED_MS (24 * 3600000)
-/* People notice an error of so much in what they record. */
-#define OFF_MS (5 * 60000)
+#define QUERY_PREFIX "the time here is "
+#define QUERY_BYTES_MAX 64
+/* A later time is not a date, and could overflow. */
+#define TIME_MAX_MS (INT64_C(1) << 47)
+#define READINGS_MAX 15
+/* After a start or a jump, irreversible work waits this long for a connection. */
+#define PATIENCE_MS 20000
+/* An event waits this long for the answers, and answers of this age need no repetition. */
+#define FRESH_MS 1000
+/* While anything is amiss, the interval between questions doubles from the first to the second. */
+#define ASK_SOON_MS 2000
+#define ASK_AGAIN_MS 600000
+#define SAVE_AGAIN_MS 3600000
+/* A new connection can be used only after its handshake, for which there is no notification. */
+#define POLL_MS 20
+#define POLL_MAX_MS 2000
 
-/* The latest time in a cosignature of a hub. */
-struct hub {
-	uint8_t key[4]; /* key id in its signature lines */
-	int64_t ms;
+/* The clocks of connected nodes. */
+struct readings {
+	unsigned count;
+	struct {
+		char name[MEMBER_NAME_MAX + 1];
+		int64_t offset_ms; /* That node's time, minus clock_mono_ms(). */
+	} item[READINGS_MAX];
 };
 
+/* Unless a comment states otherwise, times are those of clock_mono_ms(). */
 struct clock_watch {
-	int64_t last_ms; /* as in struct clock_facts */
-	unsigned hubs;
-	struct hub hub[COSIGNERS_MAX];
-	/* The last own head to be cosigned. Times are those of clock_boot_ms(). */
-	uint32_t log;
-	uint64_t size;
-	int64_t signed_ms;
-	bool heard; /* a hub has cosigned it */
-	int64_t heard_ms;
-	/* Offset between clock_boot_ms() and the time of the nearest hub. */
-	bool compared;
-	int64_t behind_ms;
+	int64_t last_event_ms; /* This is wall-clock time. */
+	struct clock_verdict verdict;
+	int64_t evaluated_ms, offset_ms; /* The offset is our wall-clock time minus evaluated_ms. */
+	struct clock_history saved;
+	struct readings servers, workshops;
+	uint64_t links; /* This hash identifies the connections to servers. */
+	bool is_asking;
+	bool is_unanswered; /* No server answered the last question. */
+	bool was_trusted;
+	int64_t asked_ms, answered_ms, interval_ms, patience_end_ms, poll_ms;
+	struct job look;
 };
 
-/* --- known times --- */
+/* --- readings --- */
 
-static bool is_linked(const struct record *self)
+static void note_reading(struct readings *r, const char *name, int64_t offset_ms)
+{
+	unsigned i = 0;
+	while (i < r->count && strcmp(r->item[i].name, name) != 0)
+		i++;
+	if (i == READINGS_MAX)
+		return;
+	r->count += i == r->count;
+	snprintf(r->item[i].name, sizeof r->item[i].name, "%s", name);
+	r->item[i].offset_ms = offset_ms;
+}
+
+static void drop_disconnected(const struct record *self, struct readings *r)
 {
 	struct core_link l;
-	for (unsigned i = 0; core_link(replication_core(self->replication), i, &l); i++) {
-		if (l.greeted && l.member && l.member->cosigns)
-			return true;
+	for (unsigned i = r->count; i-- > 0;) {
+		bool is_connected = false;
+		for (unsigned k = 0;
+		     !is_connected && core_link(replication_core(self->replication), k, &l); k++)
+			is_connected = l.member && strcmp(l.member->name, r->item[i].name) == 0;
+		if (!is_connected)
+			r->item[i] = r->item[--r->count];
 	}
-	return false;
 }
 
-/* A time that is certainly past. A single hub may have a wrong clock, so the second latest counts
- * if there are several. */
-static int64_t passed_ms(const struct clock_watch *w)
+/* `out` needs room for READINGS_MAX + 1 witnesses. Returns their number. */
+static unsigned list_witnesses(const struct clock_watch *w, struct clock_witness *out)
 {
-	int64_t first_ms = 0, second_ms = 0;
-	for (unsigned i = 0; i < w->hubs; i++) {
-		if (w->hub[i].ms > first_ms) {
-			second_ms = first_ms;
-			first_ms = w->hub[i].ms;
-		} else if (w->hub[i].ms > second_ms) {
-			second_ms = w->hub[i].ms;
-		}
-	}
-	return w->hubs > 1 ? second_ms : first_ms;
+	const int64_t offset_ms = clock_wall_ms() - clock_mono_ms();
+	unsigned count = 0;
+	for (unsigned i = 0; i < w->workshops.count; i++)
+		out[i] = (struct clock_witness){ w->workshops.item[i].name,
+						 offset_ms - w->workshops.item[i].offset_ms, true };
+	if (w->workshops.count > 0)
+		out[count++] = clock_median(out, w->workshops.count);
+	for (unsigned i = 0; i < w->servers.count; i++)
+		out[count++] = (struct clock_witness){ w->servers.item[i].name,
+						       offset_ms - w->servers.item[i].offset_ms,
+						       false };
+	return count;
 }
 
-static void facts(const struct record *self, struct clock_facts *c)
+static void on_answers(void *ctx, const struct hub_answer *answer, unsigned count)
 {
-	const struct clock_watch *w = self->clock;
-	const int64_t now_ms = clock_wall_ms(), steady_ms = clock_boot_ms();
-	*c = (struct clock_facts){
+	struct clock_watch *w = ((struct record *)ctx)->clock;
+	const int64_t now_ms = clock_wall_ms(), mono_ms = clock_mono_ms();
+	struct readings fresh = { 0 };
+	for (unsigned i = 0; i < count; i++) {
+		const Trac__Reply *r = answer[i].reply->reply;
+		if (!r || r->body_case != TRAC__REPLY__BODY_BUNDLE || !r->bundle->has_made_ms
+		    || r->bundle->made_ms < 0 || r->bundle->made_ms > TIME_MAX_MS)
+			continue;
+		const int64_t from_ms = now_ms - (mono_ms - w->asked_ms);
+		note_reading(&fresh, answer[i].hub,
+			     now_ms - mono_ms - clock_ahead(from_ms, now_ms, r->bundle->made_ms));
+	}
+	if (fresh.count > 0)
+		w->servers = fresh;
+	w->is_asking = false;
+	w->is_unanswered = fresh.count == 0;
+	w->answered_ms = mono_ms;
+	job_activate(&w->look);
+}
+
+static void ask_servers(struct record *self)
+{
+	struct clock_watch *w = self->clock;
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	char query[QUERY_BYTES_MAX];
+	snprintf(query, sizeof query, QUERY_PREFIX "%lld", (long long)clock_wall_ms());
+	lookup.query = query;
+	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
+	request.lookup = &lookup;
+	replication_cancel_question(self->replication, self);
+	w->asked_ms = clock_mono_ms();
+	w->is_asking = replication_ask(self->replication, &request, HUBS_TRIED_MAX, on_answers,
+				       self);
+}
+
+static void on_question(void *ctx, uint32_t link, const struct gossip *g)
+{
+	struct record *self = ctx;
+	const size_t prefix = strlen(QUERY_PREFIX);
+	const struct span body = g->ask.body;
+	struct core_link l = { 0 };
+	struct fault f;
+	if (body.size < prefix || body.size > QUERY_BYTES_MAX
+	    || !memmem(body.data, body.size, QUERY_PREFIX, prefix))
+		return;
+	for (unsigned i = 0; l.link != link; i++) {
+		if (!core_link(replication_core(self->replication), i, &l))
+			return;
+	}
+	Trac__Request *q = unpack(&trac__request__descriptor, body, UNPACK_STRICT, &f);
+	const char *query = q && q->body_case == TRAC__REQUEST__BODY_LOOKUP ? q->lookup->query : "";
+	const bool has_time = query && strncmp(query, QUERY_PREFIX, prefix) == 0;
+	const int64_t ms = has_time ? strtoll(query + prefix, NULL, 10) : -1;
+	unpack_free(q);
+	if (ms < 0 || ms > TIME_MAX_MS || !l.member || l.member->role != TRAC__ROLE__WORKSHOP)
+		return;
+	note_reading(&self->clock->workshops, l.member->name, ms - clock_mono_ms());
+	job_activate(&self->clock->look);
+}
+
+static void on_link_up(void *ctx, const struct member *peer)
+{
+	struct clock_watch *w = ((struct record *)ctx)->clock;
+	if (peer && peer->role == TRAC__ROLE__WORKSHOP)
+		return;
+	w->poll_ms = POLL_MS;
+	job_schedule(&w->look, POLL_MS);
+}
+
+/* --- the verdict --- */
+
+/* Asks the servers if the connections have changed, or if the clock has jumped. Readings from
+ * before a jump are dropped, because the machine may have been paused. */
+static void follow_changes(struct record *self, int64_t now_ms, int64_t mono_ms)
+{
+	struct clock_watch *w = self->clock;
+	uint32_t link[LINKS_MAX];
+	uint64_t links = 0;
+	const bool has_jumped = llabs(now_ms - mono_ms - w->offset_ms) >= CLOCK_NOTICED_MS;
+	for (unsigned i = core_hubs(replication_core(self->replication), link, LINKS_MAX); i-- > 0;)
+		links += hash_number(link[i]);
+	w->offset_ms = now_ms - mono_ms;
+	if (has_jumped) {
+		w->servers.count = 0;
+		w->patience_end_ms = mono_ms + PATIENCE_MS;
+	}
+	if (!has_jumped && links == w->links)
+		return;
+	w->links = links;
+	w->is_unanswered = false;
+	w->interval_ms = ASK_SOON_MS;
+	drop_disconnected(self, &w->servers);
+	ask_servers(self);
+}
+
+static const struct clock_verdict *evaluate(struct record *self)
+{
+	struct clock_watch *w = self->clock;
+	const int64_t now_ms = clock_wall_ms(), mono_ms = clock_mono_ms();
+	struct clock_witness witness[READINGS_MAX + 1];
+	follow_changes(self, now_ms, mono_ms);
+	struct clock_facts c = {
 		.now_ms = now_ms,
-		.last_ms = w->last_ms,
-		.hub_ms = passed_ms(w),
-		.linked = is_linked(self),
-		.compared = w->compared && steady_ms - w->heard_ms < COMPARED_MS,
-		.ahead_ms = now_ms - steady_ms - w->behind_ms,
+		.last_event_ms = w->last_event_ms,
+		.history = w->verdict.history,
+		.awaits_witness = (registry_count(self->registry) > 1
+				   && mono_ms < w->patience_end_ms)
+				  || (w->is_asking && !w->is_unanswered),
+		.count = list_witnesses(w, witness),
+		.witness = witness,
 	};
+	if (c.history.accepted_ms)
+		c.history.accepted_ms += mono_ms - w->evaluated_ms;
+	w->evaluated_ms = mono_ms;
+	clock_evaluate(&c, &w->verdict);
+	return &w->verdict;
 }
 
-int clock_watch_check(const struct record *self, struct fault *f)
+static void save_history(struct record *self, int64_t tolerance_ms)
 {
-	struct clock_facts c;
-	facts(self, &c);
-	return clock_check(&c, f);
+	struct clock_watch *w = self->clock;
+	const struct clock_history *h = &w->verdict.history, *old = &w->saved;
+	const bool is_same = h->basis == old->basis && h->jump_ms == old->jump_ms
+			     && !h->denied_ms == !old->denied_ms
+			     && llabs(h->denied_ms - old->denied_ms) <= tolerance_ms
+			     && llabs(h->accepted_ms - old->accepted_ms) <= tolerance_ms;
+	if (!is_same && clock_history_write(self->settings->home, h))
+		w->saved = *h;
 }
 
 void record_check_clock(struct record *self)
 {
-	struct clock_facts c;
-	struct fault f;
-	facts(self, &c);
-	const bool is_refused = clock_check(&c, &f) < 0;
-	if (!is_refused && (!c.compared || llabs(c.ahead_ms) < OFF_MS)) {
+	struct clock_watch *w = self->clock;
+	drop_disconnected(self, &w->workshops);
+	const struct clock_verdict *v = evaluate(self);
+	const int64_t mono_ms = clock_mono_ms();
+	const bool is_amiss = v->why.code || w->is_unanswered;
+	if (!v->why.code)
 		alert_clear(self->runtime, TOPIC_CLOCK);
+	else if (v->trust != CLOCK_UNCHECKED)
+		alert_warn(self->runtime, TOPIC_CLOCK, &v->why);
+	save_history(self, SAVE_AGAIN_MS);
+	w->was_trusted &= v->trust == CLOCK_TRUSTED;
+	if (w->is_asking || mono_ms - w->asked_ms < (is_amiss ? w->interval_ms : ASK_AGAIN_MS))
 		return;
-	}
-	if (!is_refused && c.ahead_ms > 0)
-		fault_set(&f, FAULT_INPUT,
-			  "clock: this machine is %lld minutes ahead of the hubs, "
-			  "so events are recorded with the wrong time. Set the clock",
-			  (long long)c.ahead_ms / 60000);
-	else if (!is_refused)
-		fault_set(&f, FAULT_INPUT,
-			  "clock: this machine is %lld minutes behind the hubs, "
-			  "so events are recorded with the wrong time. Set the clock",
-			  (long long)-c.ahead_ms / 60000);
-	alert_warn(self->runtime, TOPIC_CLOCK, &f);
+	const int64_t doubled_ms = 2 * w->interval_ms < ASK_AGAIN_MS ? 2 * w->interval_ms
+								     : ASK_AGAIN_MS;
+	w->interval_ms = is_amiss ? doubled_ms : ASK_SOON_MS;
+	ask_servers(self);
 }
 
-int64_t record_last_cosigned_ms(const struct record *self, const struct member *hub)
+static void on_look(void *ctx)
 {
-	const struct clock_watch *w = self->clock;
-	struct verifier v;
-	for (unsigned i = 0; member_cosigner(hub, &v) && i < w->hubs; i++) {
-		if (!memcmp(w->hub[i].key, v.id, sizeof v.id))
-			return w->hub[i].ms;
-	}
-	return 0;
+	struct record *self = ctx;
+	struct clock_watch *w = self->clock;
+	record_check_clock(self);
+	w->poll_ms = w->poll_ms < POLL_MAX_MS ? w->poll_ms * 3 / 2 : 0;
+	if (w->poll_ms)
+		job_schedule(&w->look, w->poll_ms);
+	if (w->was_trusted || w->verdict.trust != CLOCK_TRUSTED)
+		return;
+	w->was_trusted = true;
+	runtime_maintain(self->runtime); /* The work that had to wait runs now. */
 }
 
-void clock_watch_note_event(struct record *self, int64_t recorded_ms)
+static int check(void *ctx, enum clock_trust least_refused, struct fault *f)
 {
-	self->clock->last_ms = recorded_ms;
+	const struct clock_verdict *v = evaluate(ctx);
+	return v->trust < least_refused ? 0 : fault_take(f, v->why.code, v->why.text, v->why.parts);
+}
+
+static int check_irreversible(void *ctx, struct fault *f)
+{
+	return check(ctx, CLOCK_UNCHECKED, f);
+}
+
+int clock_watch_check(struct record *self, struct fault *f)
+{
+	return check(self, CLOCK_WRONG, f);
+}
+
+bool record_awaits_clock(struct record *self, const Trac__Request *q, int64_t waited_ms)
+{
+	struct clock_watch *w = self->clock;
+	const bool signs = q->body_case == TRAC__REQUEST__BODY_SIGN_PROOF
+			   || q->body_case == TRAC__REQUEST__BODY_SIGN_PUBLICATION;
+	if (!signs && q->body_case != TRAC__REQUEST__BODY_APPEND)
+		return false;
+	const enum clock_trust trust = evaluate(self)->trust;
+	const int64_t mono_ms = clock_mono_ms();
+	if (signs && trust == CLOCK_UNCHECKED)
+		return waited_ms < PATIENCE_MS;
+	if (trust == CLOCK_TRUSTED || (!signs && trust == CLOCK_DOUBTFUL) || waited_ms >= FRESH_MS)
+		return false;
+	if (!w->is_asking && mono_ms - w->answered_ms >= FRESH_MS)
+		ask_servers(self);
+	return w->is_asking && !w->is_unanswered && mono_ms - w->asked_ms < FRESH_MS;
 }
 
 void record_confirm_clock(struct record *self)
 {
+	struct clock_watch *w = self->clock;
 	log_line(LOG_NOTE, "the administrator has confirmed that the clock is correct");
-	self->clock->last_ms = 0;
+	w->evaluated_ms = clock_mono_ms();
+	w->verdict.history = (struct clock_history){ .accepted_ms = clock_wall_ms(),
+						     .basis = CLOCK_CONFIRMED };
 	record_check_clock(self);
+	job_activate(&w->look);
 }
 
 void record_fill_clock_status(const struct record *self, Trac__StatusReply *s)
 {
-	struct clock_facts c;
-	facts(self, &c);
-	s->has_last_event_ms = c.last_ms > 0;
-	s->last_event_ms = c.last_ms;
-	s->has_clock_ahead_ms = c.compared;
-	s->clock_ahead_ms = c.ahead_ms;
+	struct clock_witness witness[READINGS_MAX + 1];
+	const unsigned count = list_witnesses(self->clock, witness);
+	s->has_last_event_ms = self->clock->last_event_ms > 0;
+	s->last_event_ms = self->clock->last_event_ms;
+	s->has_clock_ahead_ms = count > 0;
+	s->clock_ahead_ms = count > 0 ? clock_nearest(witness, count)->ahead_ms : 0;
 }
 
-/* --- times in the store --- */
+/* --- the last event --- */
 
-struct lines {
-	uint64_t size; /* of the head */
-	unsigned count;
-	struct hub by[NOTE_SIGNATURES_MAX];
-};
-
-/* Reads the times at which hubs cosigned that head. Stored signatures were verified. */
-static void read_lines(struct txn *t, uint32_t log, enum head_kind kind, struct lines *out)
+void clock_watch_note_event(struct record *self, int64_t recorded_ms)
 {
-	struct checkpoint c;
+	self->clock->last_event_ms = recorded_ms;
+}
+
+void clock_watch_read_log(struct record *self, struct txn *t, uint32_t log)
+{
+	const uint64_t size = log ? log_size(t, log) : 0;
 	struct span bytes;
-	struct note note;
 	struct fault f;
-	uint64_t time_s;
-	*out = (struct lines){ .size = 0 };
-	if (!head_get(t, log, kind, &c, &bytes) || note_parse(&note, bytes, &f) < 0)
-		return;
-	out->size = c.size;
-	for (unsigned i = 0; i < note.count; i++) {
-		if (!note_line_time(&note.line[i], &time_s) || time_s > COSIGN_TIME_MAX_S)
-			continue;
-		memcpy(out->by[out->count].key, note.line[i].id, sizeof note.line[i].id);
-		out->by[out->count++].ms = (int64_t)time_s * 1000;
-	}
-}
-
-static void hear_hub(struct clock_watch *w, const struct hub *by)
-{
-	unsigned i = 0;
-	while (i < w->hubs && memcmp(w->hub[i].key, by->key, sizeof by->key) != 0)
-		i++;
-	if (i == COSIGNERS_MAX)
-		return;
-	if (i == w->hubs)
-		w->hub[w->hubs++] = *by;
-	else if (by->ms > w->hub[i].ms)
-		w->hub[i].ms = by->ms;
-}
-
-static void hear_hubs(struct clock_watch *w, struct txn *t, uint32_t log)
-{
-	struct lines l;
-	read_lines(t, log, HEAD_SEEN, &l);
-	for (unsigned i = 0; i < l.count; i++)
-		hear_hub(w, &l.by[i]);
-}
-
-static void read_last(struct clock_watch *w, struct txn *t, uint32_t log)
-{
-	struct fault f;
-	struct span bytes;
-	uint64_t size = log ? log_size(t, log) : 0;
-	Trac__Event *e = size > 0 && log_entry(t, log, size - 1, &bytes) ? event_open(bytes, &f)
-									 : NULL;
-	struct lines l;
-	if (!e)
-		return;
-	w->last_ms = e->recorded_ms;
+	Trac__Event *e = size && log_entry(t, log, size - 1, &bytes) ? event_open(bytes, &f) : NULL;
+	if (e)
+		clock_watch_note_event(self, e->recorded_ms);
 	unpack_free(e);
-	/* If the clock was ahead, the event is not later than its first cosignature. */
-	read_lines(t, log, HEAD_PROVED, &l);
-	for (unsigned i = 0; l.size == size && i < l.count; i++)
-		w->last_ms = l.by[i].ms < w->last_ms ? l.by[i].ms : w->last_ms;
 }
 
-/* --- comparison --- */
+/* --- life cycle --- */
 
-static void compare(struct clock_watch *w, const struct lines *l)
+int clock_watch_create(struct record *self, struct txn *t, struct fault *f)
 {
-	const int64_t now_ms = clock_wall_ms(), steady_ms = clock_boot_ms();
-	const int64_t from_ms = now_ms - (steady_ms - w->signed_ms);
-	if (w->heard && steady_ms - w->heard_ms > ROUND_MS)
-		return;
-	for (unsigned i = 0; i < l->count; i++) {
-		const int64_t ahead_ms = clock_ahead(from_ms, now_ms, l->by[i].ms);
-
-		if (w->heard && llabs(ahead_ms) >= llabs(now_ms - steady_ms - w->behind_ms))
-			continue;
-		if (!w->heard)
-			w->heard_ms = steady_ms;
-		w->heard = w->compared = true;
-		w->behind_ms = now_ms - steady_ms - ahead_ms;
-	}
-}
-
-/* Ignores heads up to this one: the time from signature to cosignature is unknown. */
-static void pass_over(struct clock_watch *w, struct txn *t, uint32_t log)
-{
-	struct lines l;
-	read_lines(t, log, HEAD_PROVED, &l);
-	w->log = log;
-	w->size = l.size;
-	w->heard = true;
-	w->heard_ms = clock_boot_ms() - ROUND_MS - 1;
-}
-
-/* Handles a new signature or cosignature of this node's log. */
-static void follow_own(struct clock_watch *w, struct txn *t, uint32_t log)
-{
-	struct lines proved, vouched;
-	read_lines(t, log, HEAD_PROVED, &proved);
-	read_lines(t, log, HEAD_VOUCHED, &vouched);
-	if ((proved.size > w->size && w->heard) || log != w->log) {
-		w->log = log; /* a new log after a change of epoch */
-		w->size = proved.size;
-		w->signed_ms = clock_boot_ms();
-		w->heard = false;
-	}
-	if (proved.size >= w->size)
-		compare(w, &proved);
-	if (vouched.size >= w->size)
-		compare(w, &vouched);
-}
-
-void clock_watch_log(struct record *self, uint32_t log)
-{
-	struct fault f;
-	struct txn *t = self->clock && replication_core(self->replication)
-				? txn_begin(self->store, false, &f)
-				: NULL;
-	struct core_counts c;
-	if (!t)
-		return;
-	hear_hubs(self->clock, t, log);
-	core_counts(replication_core(self->replication), &c);
-	/* heads that return to a restored node were signed long ago */
-	if (log == self->own->number && (self->own->is_suspect || c.quarantine))
-		pass_over(self->clock, t, log);
-	else if (log == self->own->number)
-		follow_own(self->clock, t, log);
-	if (log == self->own->number || log == self->own->holding_log)
-		read_last(self->clock, t, log);
-	txn_abort(t);
-}
-
-/* --- interface --- */
-
-static void watch_begin(struct record *self, struct txn *t)
-{
-	for (uint32_t log = 1; log <= log_last(t); log++)
-		hear_hubs(self->clock, t, log);
-	read_last(self->clock, t,
-		  self->own->holding_log && self->own->holding_size > 0 ? self->own->holding_log
-									: self->own->number);
-	pass_over(self->clock, t, self->own->number);
-}
-
-int clock_watch_create(struct record *self, struct fault *f)
-{
-	struct txn *t = txn_begin(self->store, false, f);
-	if (!t)
-		return -1;
-	self->clock = calloc(1, sizeof *self->clock);
-	if (self->clock)
-		watch_begin(self, t);
-	txn_abort(t);
-	return self->clock ? 0 : fault_set(f, FAULT_FULL, "not enough memory to watch the clock");
+	static const struct replication_observer observer = { .link_up = on_link_up,
+							      .question = on_question };
+	const struct own_log *own = self->own;
+	struct clock_watch *w = self->clock = calloc(1, sizeof *w);
+	if (!w)
+		return fault_set(f, FAULT_FULL, "not enough memory to watch the clock");
+	clock_watch_read_log(self, t, own->holding_size > 0 ? own->holding_log : own->number);
+	clock_history_read(self->settings->home, &w->saved);
+	w->verdict.history = w->saved;
+	/* After an upgrade or a restore, the last event shows when the node last ran. */
+	if (!w->saved.accepted_ms && w->last_event_ms > 0)
+		w->verdict.history = (struct clock_history){ .accepted_ms = w->last_event_ms,
+							     .basis = CLOCK_PLAUSIBLE };
+	w->was_trusted = true;
+	w->evaluated_ms = clock_mono_ms();
+	w->offset_ms = clock_wall_ms() - w->evaluated_ms;
+	w->patience_end_ms = w->evaluated_ms + PATIENCE_MS;
+	w->interval_ms = ASK_SOON_MS;
+	job_init(&w->look, self->runtime, "check the clock", on_look, self);
+	replication_observe(self->replication, &observer, self);
+	runtime_set_clock_check(self->runtime, check_irreversible, self);
+	return 0;
 }
 
 void clock_watch_destroy(struct record *self)
 {
+	if (!self->clock)
+		return;
+	runtime_set_clock_check(self->runtime, NULL, NULL);
+	replication_cancel_question(self->replication, self);
+	job_cancel(&self->clock->look);
+	save_history(self, 0);
 	free(self->clock);
 	self->clock = NULL;
 }

@@ -7,6 +7,14 @@
 #include "proto/event/event.h"
 #include "proto/wire/control.pb-c.h"
 
+struct cosigned_times {
+	unsigned count;
+	struct {
+		uint8_t key[4]; /* This is the key id in the hub's signature lines. */
+		int64_t ms;
+	} hub[COSIGNERS_MAX];
+};
+
 struct record {
 	struct runtime *runtime;
 	struct keys *keys;
@@ -20,6 +28,7 @@ struct record {
 
 	struct recorder *recorder;
 	struct clock_watch *clock;
+	struct cosigned_times cosigned;
 };
 
 /* A handler writes one packed Reply. */
@@ -95,14 +104,17 @@ int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsig
 
 /* --- clock_watch.c --- */
 
-/* Reads the known times from the store. */
-int clock_watch_create(struct record *self, struct fault *f);
+int clock_watch_create(struct record *self, struct txn *t, struct fault *f);
 void clock_watch_destroy(struct record *self);
 void clock_watch_note_event(struct record *self, int64_t recorded_ms);
-/* Call it after a commit that changed entries or heads of that log. */
-void clock_watch_log(struct record *self, uint32_t log);
-/* Returns 0 if an event may be recorded now with the time of the clock. -1: the clock is wrong; f
- * has the reason. */
-int clock_watch_check(const struct record *self, struct fault *f);
+/* Notes the last event of that log, which must belong to this node. */
+void clock_watch_read_log(struct record *self, struct txn *t, uint32_t log);
+/* Fails if no event may take its date from the clock now. */
+int clock_watch_check(struct record *self, struct fault *f);
+
+/* --- cosigned.c --- */
+
+/* Notes the times of the cosignatures of that log. */
+void cosigned_read_times(struct record *self, struct txn *t, uint32_t log);
 
 #endif

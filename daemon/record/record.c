@@ -19,7 +19,26 @@ static int save_rows(void *ctx, struct span rows, struct fault *f)
 
 static void on_committed(void *ctx, uint32_t log)
 {
-	clock_watch_log(ctx, log);
+	struct record *self = ctx;
+	struct txn *t = txn_begin(self->store, false, &(struct fault){ 0 });
+	if (!t)
+		return;
+	cosigned_read_times(self, t, log);
+	if (log == self->own->number || log == self->own->holding_log)
+		clock_watch_read_log(self, t, log);
+	txn_abort(t);
+}
+
+static int read_times(struct record *self, struct fault *f)
+{
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
+		return -1;
+	for (uint32_t log = 1; log <= log_last(t); log++)
+		cosigned_read_times(self, t, log);
+	const int rc = clock_watch_create(self, t, f);
+	txn_abort(t);
+	return rc;
 }
 
 static const struct batch_source source = { flush, save_rows };
@@ -43,7 +62,7 @@ struct record *record_create(const struct record_dependencies *d, struct fault *
 		.registry = ledger_registry(d->ledger),
 		.own = ledger_own_log(d->ledger),
 	};
-	if (recorder_create(self, f) < 0 || clock_watch_create(self, f) < 0) {
+	if (recorder_create(self, f) < 0 || read_times(self, f) < 0) {
 		record_destroy(self);
 		return NULL;
 	}

@@ -8,7 +8,7 @@
  * - A request is answered only after its events are durable.
  * - An id is recorded once. A retry gets the position of the first event, and another event with
  *   the same id is refused.
- * - While the clock is implausible, no event takes its date from it.
+ * - While the clock is known to be wrong, no event takes its date from it.
  *
  * Threads: only the event loop may call these functions.
  */
@@ -84,9 +84,12 @@ int record_add_salt(size_t size, struct buffer *b, struct fault *f);
 
 /* --- the clock --- */
 
-/* Raises or clears the alert about a wrong clock. */
+/* Raises or clears the alert about a wrong clock, and asks the servers for their time if due. */
 void record_check_clock(struct record *self);
-/* The administrator states that the clock is right, although the last event is later. */
+/* Returns true if a request should wait briefly, because the servers are being asked for their time
+ * and the answer depends on it. Call it again until it returns false. */
+bool record_awaits_clock(struct record *self, const Trac__Request *q, int64_t waited_ms);
+/* The administrator states that the clock is right. This overrides all evidence until it jumps. */
 void record_confirm_clock(struct record *self);
 /* Returns when that hub last cosigned a stored log, or 0. */
 int64_t record_last_cosigned_ms(const struct record *self, const struct member *hub);

@@ -16,6 +16,10 @@ struct runtime {
 		void (*run)(void *owner);
 		void *owner;
 	} task[MAINTENANCE_TASKS];
+	struct {
+		int (*check)(void *owner, struct fault *f);
+		void *owner;
+	} clock;
 	bool room_low;
 	bool stopping;
 	int exit_code;

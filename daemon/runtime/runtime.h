@@ -100,6 +100,15 @@ void runtime_set_maintenance(struct runtime *self, enum maintenance_task task,
 /* Runs all those tasks now, and schedules their next run. */
 void runtime_maintain(struct runtime *self);
 
+/* --- the clock --- */
+
+/* Fails unless the wall clock is trusted. Call it before anything irreversible that depends on the
+ * date: a deletion by age, a report, a dated signature. FAULT_BUSY means that the clock is still
+ * being compared. The recording subsystem decides (daemon/record/clock_rule.h). */
+int runtime_check_clock(const struct runtime *self, struct fault *f);
+void runtime_set_clock_check(struct runtime *self, int (*check)(void *owner, struct fault *f),
+			     void *owner);
+
 /* --- observers --- */
 
 /* A subsystem keeps the callbacks of higher ones in this list, and calls them in their order. */

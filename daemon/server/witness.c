@@ -237,6 +237,8 @@ static unsigned cosign(struct server *self, const struct witness_request *q,
 		       const struct verifier *v, struct buffer *line, struct fault *f)
 {
 	const int64_t time_s = clock_wall_ms() / 1000;
+	if (runtime_check_clock(self->runtime, f) < 0 && f->code != FAULT_BUSY)
+		return 503;
 	struct txn *t = txn_begin(ledger_store(self->ledger), true, f);
 	struct buffer note;
 	int rc = t ? 0 : -1;

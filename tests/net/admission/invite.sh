@@ -106,6 +106,9 @@ days_later 7 0
 state_is authority late expired || fail "the invitation is not listed as expired"
 refused 77 "has expired" trac late join "$line" --yes
 days_later 38 0
+trac authority recover --clock --yes >/dev/null
+is_deleted() { ! grep -rqa late "$WORK/authority/invitations"; }
+wait_for 20 "the old invitation is deleted" is_deleted
 refused 77 "does not know this invitation" trac late join "$line" --yes
 has_no_home late || fail "an expired invitation has created a home"
 check_all

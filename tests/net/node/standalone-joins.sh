@@ -90,8 +90,10 @@ refused 77 'never overwritten' trac lac init standalone --name lac --commune 315
 
 # on the next 3rd, the hub gets the household that the workshop served alone
 if late_clock; then
-	stop lac
-	LATE_S=$((32 * 86400)) start lac env "LD_PRELOAD=$LATE"
+	for node in authority lille lac; do stop $node; done
+	for node in authority lille lac; do
+		LATE_S=$((32 * 86400)) start $node env "LD_PRELOAD=$LATE"
+	done
 	wait_for 30 "the hub counts the household" indicator_is lille I03 1
 fi
 check_all

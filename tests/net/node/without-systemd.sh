@@ -43,6 +43,8 @@ wait_for 30 "the jobs have ended with tracd" has_ended
 say "40 days later, the missed jobs run, and alerts reach their program"
 printf 'alert_program = "%s"\nbackup_copy = "%s"\n' "$WORK/alert" "$WORK/unplugged" \
 	>>"$WORK/lille/tracd.conf"
+stop authority
+LATE_S=$((40 * 86400)) start authority env "LD_PRELOAD=$LATE"
 run_hub 40
 wait_for 60 "a new backup" has_backup 40
 wait_for 60 "a publication" test -s "$WORK/lille/publication/indicateurs.csv"

@@ -14,7 +14,7 @@ start alpha
 metrics() { curl -sf "http://127.0.0.1:$(field alpha http_port)/metrics"; }
 
 # Two metrics are absent until they are known. make_node has noted a backup, and the clock is
-# measured when the hub cosigns a new event.
+# measured on connection.
 wait_for 20 "alpha is connected to the authority and the hub" field_is alpha links 2
 receive alpha 5CG0000001
 wait_for 20 "the clock is measured" prints '^tracd_clock_ahead_seconds ' metrics
