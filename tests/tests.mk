@@ -131,8 +131,12 @@ check: packages-check
 	$(QUIET_MAKE) all tests
 	@tests/pick.sh quick $(BUILD) | V='$(V)' tests/run.sh
 endif
+# Otherwise the first test that needs the released versions builds them within its time limit, while
+# others wait. The tests report a failure.
+released:
+	@tests/net/released.sh >/dev/null 2>&1 || true
 check-rest: packages-check-all
-	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests
+	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests released
 	@tests/pick.sh rest $(BUILD) $(SANITIZED) | V=1 tests/run.sh
 check-all:
 	@$(MAKE) check FAST= AREA=
@@ -213,7 +217,7 @@ check-clang: $(GEN_H)
 		$(CLANG_SRC:%=-Xclang %) -x c /dev/null
 	@echo "clang: $(words $(CLANG_SRC)) files without a warning"
 
-.PHONY: check check-rest check-all check-clang sanitized
+.PHONY: check check-rest check-all check-clang sanitized released
 
 include tests/bench/bench.mk
 include tests/bench/workshop.mk

@@ -39,6 +39,7 @@ mkdir -p "${passed%/*}" && touch "$passed"
 options=${*:2}
 settings="$($tidy --version) $(<"$config/.clang-tidy") ${options//$PWD/}"
 export -f analyse
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # The analyser is faster with huge pages.
 export tidy config passed settings
 
 new_files() { files_named "$@" | grep -vxFf <(cut -d ' ' -f 1 $exempt); }

@@ -22,8 +22,9 @@ for version in "${versions[@]}"; do
 		git archive "$commit" | tar -x -C "$work"
 		# Without warnings, which newer compilers may add and which are errors in
 		# that version; without optimization and debug data, because compiling
-		# them would take longer than the test.
-		env -u MAKEFLAGS -u MAKELEVEL make -s -C "$work" -j "$(nproc)" \
+		# them would take longer than the test. Without ccache, because the programs are
+		# kept, and two versions have almost no object file in common.
+		env -u MAKEFLAGS -u MAKELEVEL make -s -C "$work" -j "$(nproc)" CC=gcc \
 			BUILD=build WARNINGS= CFLAGS="-std=c11 -O0 -fPIE -pthread" all >"$kept/$commit.log" 2>&1 ||
 			{ tail "$kept/$commit.log" >&2; exit 2; }
 		rm -rf "${kept:?}/$commit" "$work"/build/{obj,gen,*.a}

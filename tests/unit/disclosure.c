@@ -19,6 +19,7 @@ struct cell {
 	char place[4];
 	int given, returned;
 	int column;
+	const char *region;
 };
 
 /* What is told of several cells, or is to be possible of them. */
@@ -61,8 +62,9 @@ void disclosure_given(struct disclosure *d, unsigned edition, unsigned month, co
 	}
 	assert(d->cells < CELLS);
 	struct cell *to = &d->cell[d->cells++];
-	*to = (struct cell){ edition, month, "", (int)given, (int)returned, 0 };
+	*to = (struct cell){ edition, month, "", (int)given, (int)returned, 0, NULL };
 	snprintf(to->place, sizeof to->place, "%s", place);
+	to->region = department_region(to->place);
 }
 
 static void claim_add(struct disclosure *d, struct claim k, const char *territory)
@@ -186,11 +188,10 @@ void disclosure_read(struct disclosure *d, const char *csv, unsigned first, unsi
 
 static bool is_of(const struct cell *c, const struct claim *k)
 {
-	const char *region = department_region(c->place);
 	return c->edition >= k->first_edition && c->edition <= k->last_edition &&
 	       c->month >= k->first && c->month <= k->last &&
 	       (!strcmp(k->territory, "FR") || !strcmp(k->territory, c->place) ||
-		(*k->territory == 'R' && !strncmp(region, k->territory + 1, 2)));
+		(*k->territory == 'R' && !strncmp(c->region, k->territory + 1, 2)));
 }
 
 /* Lists the columns that a claim is about. */
