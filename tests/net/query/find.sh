@@ -43,8 +43,8 @@ finds 5cd123
 grep -q '^2 identifiers begin with "5cd123":$' "$WORK/out" || fail "no total: $(cat "$WORK/out")"
 finds --like SCD123OXYZ
 wait_for 20 "the index is written" field_is alpha index_tail 0
-[ "$(trac alpha search 5CD9 --json | tr -d ' \n')" = '{"values":["5CD9999XYZ"],"more":false}' ] ||
-	fail "search in the table: $(trac alpha search 5CD9 --json)"
+assert_json '. == {values: ["5CD9999XYZ"], more: false, complete: true, shortfall: null}' \
+	trac alpha search 5CD9 --json
 if trac alpha search 6CD >"$WORK/out" 2>&1; then fail "a beginning of nothing was found"; fi
 
 say "what is left of a worn label is enough"
