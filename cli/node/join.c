@@ -15,6 +15,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/person.h"
+#include "cli/output/wrap.h"
 #include "proto/wire/unpack.h"
 
 /* Enough for a whole e-mail. */
@@ -246,9 +247,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "authority"))
 		return print_authority(c, f);
 	if (a->count == 0 && given(a, "address"))
-		return fault_set(f, FAULT_USAGE,
-				 "--address needs an invitation, or --peer with the name of the "
-				 "workshop that will connect to this one");
+		wrap_format(c->err, _("warning: --address has no effect without an invitation, or "
+				      "--peer with the name of the workshop that will connect to "
+				      "this one\n"));
 	if (a->count == 0)
 		return check_home(c->home, f) < 0 ? -1 : print_join_line(c, f);
 	buffer_init(&text, TEXT_BYTES_MAX);

@@ -14,7 +14,7 @@ make_region
 
 say "mistakes change nothing"
 cp "$WORK/pont/tracd.conf" "$WORK/before"
-refused 64 "--peer" trac pont join --address 127.0.0.1:7500
+refused 1 "--peer" trac pont join --address 127.0.0.1:7500
 refused 64 "--address" trac pont join --peer lac
 refused 64 "is not HOST:PORT" trac pont join --peer lac --address nowhere
 refused 1 "knows no member" trac pont join --peer lake --address 127.0.0.1:7500
