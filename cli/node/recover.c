@@ -33,21 +33,18 @@ static Trac__Reply *recover_ask(const char *home, bool consent, struct fault *f)
 }
 
 /* When quarantine ends, if nothing is missing. */
-static const char *when_answered(const Trac__Recovery *r, bool consented)
+static const char *when_answered(bool consented)
 {
 	if (consented)
 		return _("This node will publish its events again when the first peer answers, and "
 			 "none has answered yet.\n"
 			 "Run trac peers to see why no peer is connected.\n");
-	if (r->answers == 0 && r->answers_due > 0)
-		return _("This node publishes nothing until it knows how much of its log the other "
-			 "nodes hold.\n"
-			 "It is waiting for answers from two hubs, or from all configured peers.\n"
-			 "No peer has answered yet. Run trac peers to see why.\n");
 	return _("This node publishes nothing until it knows how much of its log the other nodes "
 		 "hold.\n"
 		 "The quarantine ends when two hubs, or all configured peers, have answered.\n"
-		 "If the remaining peers will never answer, run: trac recover --consent\n");
+		 "A workshop always waits for its peer workshops, and for at least one server.\n"
+		 "Run trac peers to see which nodes are not connected.\n"
+		 "If they will never answer, run: trac recover --consent\n");
 }
 
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
@@ -88,7 +85,7 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 			"If no peer holds them any more, request a new log with: trac recover "
 			"--new-epoch\n"), c->out);
 	else
-		fputs(when_answered(r, consented), c->out);
+		fputs(when_answered(consented), c->out);
 }
 
 static bool lacks_member_log(const char *home)

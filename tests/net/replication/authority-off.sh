@@ -28,6 +28,7 @@ start lille
 receive lille 5CG0000002
 wait_for 60 "metz has returned the event" shows lille 5CG0000001
 assert_json .quarantine trac lille recover --json
+says "trac recover --consent" trac lille recover
 start alpha
 wait_for 120 "the quarantine ends" shows metz 5CG0000002
 assert_json '.forks == []' trac metz status --json
