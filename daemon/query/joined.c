@@ -157,20 +157,20 @@ static bool joined_figures(const struct joining *j, const struct hub_answer *tol
 	const struct hub_answer *best = NULL;
 	Trac__Asked asked = TRAC__ASKED__INIT;
 	Trac__Reply reply = *j->held;
-	char *hub;
+	char *hub[HUBS_TRIED_MAX];
 	for (unsigned i = 0; i < count; i++) {
-		if (figures_of(&told[i])
-		    && (!best || is_better(figures_of(&told[i]), figures_of(best))))
+		if (!figures_of(&told[i]))
+			continue;
+		hub[asked.n_hub++] = (char *)told[i].hub;
+		if (!best || is_better(figures_of(&told[i]), figures_of(best)))
 			best = &told[i];
 	}
 	if (!best)
 		return false;
 	if (count > 1)
 		compare_hubs(j->queries, &told[0], &told[1]);
-	hub = (char *)best->hub;
-	asked.n_hub = 1;
-	asked.hub = &hub;
-	asked.has_shortfall = count < HUBS_ASKED;
+	asked.hub = hub;
+	asked.has_shortfall = asked.n_hub < HUBS_ASKED;
 	asked.shortfall = j->shortfall;
 	reply.asked = &asked;
 	reply.indicators = best->reply->reply->indicators;

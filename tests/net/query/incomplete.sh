@@ -37,6 +37,7 @@ is_complete() {
 		# shellcheck disable=SC2086
 		! warns "$1" $question || fail "trac $question warns at $1, which is connected"
 	done
+	assert_json .complete trac "$1" indicators I01 --json
 	refused 1 'Choose one of the identifiers above' trac "$1" show 5CG0000003
 }
 
@@ -81,6 +82,7 @@ if [ ${#hubs[@]} -gt 0 ]; then
 	wait_for 90 "lac names its only server" json_matches \
 		'.hubs == ["lille"] and .complete == false and .only_here == false' \
 		trac lac show 5CG0000001 --json
+	assert_json '.complete == false' trac lac indicators I01 --json
 	refused 1 'only one server, lille' trac lac show PF7777777
 	stop lille
 else
