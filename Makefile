@@ -20,6 +20,7 @@
 #   make loops          run the six loops of the study, and compare their indicators
 #   make sim-long       run thousands of seeds of the simulated networks and workshops
 #   make country        run 397 workshops and 13 hubs on this machine
+#   make nemesis        check the laws of the network under random faults; needs root
 #   make soak           inject kills, a full disk and failing writes, for 20 minutes
 #   make soak-private   test the journal and the private database with faults and 300,000 devices
 #   make bench          compare the performance with that of other databases

@@ -185,6 +185,14 @@ country: all
 
 .PHONY: country
 
+# twelve runs of three minutes, with 0, 1 and 2 hubs; needs root
+nemesis: packages-check-all all
+	@for seed in $$(seq 12); do \
+		echo "$(BUILD) tests/net/lab/nemesis.sh $$seed 180 $$((seed % 3))"; \
+	done | AT_ONCE=$${AT_ONCE:-3} tests/run.sh
+
+.PHONY: nemesis
+
 # kills, a full disk and failing writes while three workshops record, for MINUTES (20)
 $(BUILD)/soak/faulty.so: tests/soak/faulty.c
 	@mkdir -p $(@D)

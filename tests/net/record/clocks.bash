@@ -61,5 +61,7 @@ hand_over() {
 }
 # certify NAME [OPTION...]: signs a certificate for the year of the first events
 FIRST_YEAR=$(date +%Y)
-certify() { trac "$1" certificate --donor $DONOR --year "$FIRST_YEAR" --json "${@:2}"; }
+certify() {
+	trac "$1" certificate --donor $DONOR --year "$FIRST_YEAR" -o "$WORK" --json "${@:2}"
+}
 knows_recipient() { prints Camille trac "$1" household "$2"; }
