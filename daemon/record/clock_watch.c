@@ -125,6 +125,9 @@ static void ask_servers(struct record *self)
 	struct clock_watch *w = self->clock;
 	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
+	const struct hub_question question = { .request = &request,
+					       .hubs = HUBS_TRIED_MAX,
+					       .is_urgent = true };
 	char query[QUERY_BYTES_MAX];
 	snprintf(query, sizeof query, QUERY_PREFIX "%lld", (long long)clock_wall_ms());
 	lookup.query = query;
@@ -132,8 +135,7 @@ static void ask_servers(struct record *self)
 	request.lookup = &lookup;
 	replication_cancel_question(self->replication, self);
 	w->asked_ms = clock_mono_ms();
-	w->is_asking = replication_ask(self->replication, &request, HUBS_TRIED_MAX, on_answers,
-				       self);
+	w->is_asking = replication_ask_as(self->replication, &question, on_answers, self);
 }
 
 static void on_question(void *ctx, uint32_t link, const struct gossip *g)

@@ -67,6 +67,7 @@ say "alpha is paused for the night, and NTP then corrects its date"
 stop lyon
 set_clock $((14 * 3600)) alpha
 restart_at $((14 * 3600)) authority lille lyon
+wait_for 60 "alpha is connected again" field_is alpha links 3
 works
 wait_for 60 "all clocks agree" agrees alpha
 
