@@ -75,12 +75,13 @@ static void take_false_bundle(void *ctx, Trac__Bundle *b)
 		leave_out(b);
 	if (lies("empty"))
 		b->n_log = 0;
-	if (lies("alter") && b->n_log > 0) {
-		const Trac__ProvedLog *log = b->log[b->n_log - 1];
-		ProtobufCBinaryData *bytes = &log->entry[log->n_entry - 1]->bytes;
+	if ((lies("alter") || lies("origin")) && b->n_log > 0) {
+		Trac__ProvedLog *log = b->log[b->n_log - 1];
+		ProtobufCBinaryData *bytes = lies("alter") ? &log->entry[log->n_entry - 1]->bytes
+							   : &log->checkpoint;
 
 		bytes->data = memcpy(altered, bytes->data, bytes->len);
-		altered[bytes->len - 1] ^= 1;
+		altered[lies("alter") ? bytes->len - 1 : 0] ^= 1;
 	}
 	true_take(ctx, b);
 }

@@ -40,6 +40,9 @@ done
 start_liar alter
 for _ in 1 2; do catches beta "answer of hub metz failed verification" && caught=1; done
 [ "${caught:-}" ] || fail "beta did not notice the alteration"
+# alpha supplies the entries itself, so it must ask again before it can blame the hub.
+start_liar origin
+catches alpha "answer of hub metz failed verification" || fail "alpha accepted a false checkpoint"
 for name in alpha beta; do
 	! prints "hub lille" trac $name status --json || fail "lille is accused"
 done
