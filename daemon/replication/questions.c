@@ -34,6 +34,8 @@
 #define QUESTION_MS_MAX INT64_C(3600000)
 /* tracd-net closes a connection if 64 messages are waiting to be sent. */
 #define PIECES_IN_FLIGHT_MAX 8
+/* Hubs up to version 1.2.0 drop an answer if no piece is requested for 10 s. */
+#define OLD_HUB_REQUEST_MS 7000
 /* Reading so much of an answer takes about 5 ms. A longer one is left to the worker thread. */
 #define READ_HERE_MAX (2 * 1024 * 1024)
 
@@ -45,9 +47,10 @@ struct hub_asked {
 	bool waits;
 	enum form form;
 	uint32_t link;
-	uint64_t nonce, total;           /* The total is 0 until the first piece arrives. */
-	uint64_t piece_size, requested;  /* All bytes below `requested` have been asked for. */
-	int64_t asked_ms, progress_ms;   /* The latter is the time of the last piece, if any. */
+	uint64_t nonce, total;          /* The total is 0 until the first piece arrives. */
+	uint64_t piece_size, requested; /* All bytes below `requested` have been asked for. */
+	int64_t asked_ms, progress_ms;  /* The latter is the time of the last piece, if any. */
+	int64_t requested_ms;
 	uint64_t members_size, own_size; /* what it had announced when it was asked */
 	uint8_t signature[ANSWER_SIGNATURE_SIZE];
 	struct buffer got;
@@ -364,6 +367,29 @@ static bool ask_next(struct question *q)
 	return true;
 }
 
+/* Keeps in flight what the line carries in about a second, and at least two pieces. A longer queue
+ * would delay other questions. All pieces but the last have the size of the first. */
+static void request_pieces(struct question *q, struct hub_asked *a)
+{
+	const int64_t now_ms = clock_mono_ms();
+	const uint64_t per_second = a->got.used * 1000 / (uint64_t)(now_ms - a->asked_ms + 1);
+	while (a->requested < a->total) {
+		const uint64_t in_flight = (a->requested - a->got.used) / a->piece_size;
+		const bool may_expire = a->piece_size == (uint64_t)ANSWER_PIECE_MAX
+					&& now_ms - a->requested_ms >= OLD_HUB_REQUEST_MS;
+		const struct gossip g = {
+			.type = GOSSIP_ASK,
+			.ask = { .nonce = a->nonce, .offset = a->requested },
+		};
+		if (in_flight >= PIECES_IN_FLIGHT_MAX
+		    || (in_flight >= 2 + per_second / a->piece_size && !may_expire))
+			return;
+		replication_send(q->replication, a->link, &g);
+		a->requested += a->piece_size;
+		a->requested_ms = now_ms;
+	}
+}
+
 /* Asks further hubs if too few can still answer. Returns false if no answer is awaited. */
 static bool ask_enough(struct question *q)
 {
@@ -443,6 +469,10 @@ static void review(struct question *q)
 {
 	if (q->holds > 0)
 		return;
+	for (struct hub_asked *a = q->hub; a < q->hub + q->tried; a++) {
+		if (a->waits)
+			request_pieces(q, a);
+	}
 	if (ask_enough(q))
 		review_in(q, TICK_MS);
 	else
@@ -536,24 +566,6 @@ static void on_read(void *ctx, const struct fault *failure)
 	hub_is_done(a->question, a, failure ? failure : &a->fault);
 }
 
-/* Keeps in flight what the line carries in about a second, and at least two pieces. A longer queue
- * would delay other questions. All pieces but the last have the size of the first. */
-static void request_pieces(struct question *q, struct hub_asked *a)
-{
-	const uint64_t per_second = a->got.used * 1000
-				    / (uint64_t)(a->progress_ms - a->asked_ms + 1);
-	uint64_t pieces = 2 + per_second / a->piece_size;
-	pieces = pieces < PIECES_IN_FLIGHT_MAX ? pieces : PIECES_IN_FLIGHT_MAX;
-	while (a->requested < a->total && a->requested < a->got.used + pieces * a->piece_size) {
-		const struct gossip g = {
-			.type = GOSSIP_ASK,
-			.ask = { .nonce = a->nonce, .offset = a->requested },
-		};
-		replication_send(q->replication, a->link, &g);
-		a->requested += a->piece_size;
-	}
-}
-
 static void take_piece(struct question *q, struct hub_asked *a, const struct gossip *g)
 {
 	struct fault f = { 0 };
@@ -567,6 +579,9 @@ static void take_piece(struct question *q, struct hub_asked *a, const struct gos
 		a->piece_size = a->requested = g->answer.body.size;
 	}
 	a->progress_ms = clock_mono_ms();
+	if (a->requested < a->got.used + g->answer.body.size)
+		a->requested = a->got.used
+			       + g->answer.body.size; /* The hub sent more than asked. */
 	write_bytes(&a->got, g->answer.body.data, g->answer.body.size);
 	if (a->got.failed)
 		fault_set(&f, FAULT_FULL, "not enough memory for the hub's answer");
