@@ -210,6 +210,14 @@ static void write_columns(struct visit *v, const struct device_page *p, const st
 	html(v, "</div>\n</div>\n");
 }
 
+/* Returns the HTML of the sentences about events that may be missing, or "". */
+static const char *describe_gaps(const struct visit *v, const struct view *view)
+{
+	struct buffer *gaps = text_new();
+	view_write_gaps(view, v->page.french, gaps);
+	return foreign(text_end(gaps));
+}
+
 void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 		  const struct fields *answers)
 {
@@ -230,19 +238,17 @@ void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 		frame_note(v, "warn", visit_fault(v, &f));
 	if (a->said.used)
 		ui_note(v, UI_WARN, "", foreign(text_end(&a->said)));
-	struct buffer *gaps = text_new();
 	const bool is_cut_off = p.view && reach_is_here(&p.view->reach) && !p.view->reach.kept;
-	if (p.view)
-		view_write_gaps(p.view, v->page.french, gaps);
 	if (is_cut_off)
-		ui_note(v, UI_PLAIN, "", foreign(text_end(gaps)));
+		ui_note(v, UI_PLAIN, "", describe_gaps(v, p.view));
 	device_write_status(v, &p);
 	if (p.view && *visit_arg(v, "proofs"))
 		write_proofs(v, p.view);
 	else
 		write_columns(v, &p, k, answers);
-	if (gaps->used && !is_cut_off)
-		html(v, "<small>%s</small>\n", foreign(text_end(gaps)));
+	const char *gaps = p.view && !is_cut_off ? describe_gaps(v, p.view) : "";
+	if (*gaps)
+		html(v, "<small>%s</small>\n", gaps);
 	frame_end(v);
 	device_page_close(&p);
 }
