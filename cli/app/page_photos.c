@@ -11,6 +11,7 @@
 #include "cli/device/known.h"
 #include "cli/files/jpeg.h"
 #include "cli/output/clock.h"
+#include "store/home/clock_history.h"
 #include "store/private/photos.h"
 
 /* Two records that were joined may each have had the full number. */
@@ -178,7 +179,8 @@ static int show_usage(struct visit *v, struct private_db *db, struct fault *f)
 	char count[NUMBER_TEXT], used[NUMBER_TEXT], most[NUMBER_TEXT];
 	struct photos_usage u;
 	if (v->is_post && days >= 30 && days <= 365)
-		return photos_remove_before(db, now_ms - days * DAY_MS, f) < 0
+		return clock_history_check(v->web->c->home, now_ms, f) < 0
+				       || photos_remove_before(db, now_ms - days * DAY_MS, f) < 0
 			       ? -1
 			       : visit_go(v, "/photos");
 	if (photos_count(db, INT64_MAX, &u, f) < 0)

@@ -244,7 +244,7 @@ static const char *describe_problem(const struct doctor_line *l)
 		const char *check, *title;
 	} problem[] = {
 		{ "backup", N_("The backups need attention") },
-		{ "clock", N_("The clock of this computer is wrong") },
+		{ "clock", N_("The clock of this computer or of a server is wrong") },
 		{ "copy", N_("The copy of the backups on another disk needs attention") },
 		{ "disk", N_("The disk of this computer is almost full") },
 		{ "fence", N_("Records cannot be signed or sent at the moment") },

@@ -26,6 +26,7 @@
 #include "cli/verb.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
+#include "store/home/clock_history.h"
 #include "store/home/settings.h"
 #include "store/private/stand_in.h"
 #include "store/upkeep/backup.h"
@@ -145,6 +146,17 @@ static void told(void *ctx, const char *folder, const struct fault *why)
 	json_array_append_new(k->told, json_string(k->c->json ? f.text : lang_fault(&f, text)));
 }
 
+/* Returns the rule for removing old backups. Their age counts only if the clock is trusted. */
+static struct dated_keep trusted_keep(struct saving *k)
+{
+	char text[FAULT_TEXT_MAX];
+	struct fault f;
+	if (!k->keep.days || clock_history_check(k->c->home, clock_now_ms(), &f) == 0)
+		return k->keep;
+	json_array_append_new(k->told, json_string(k->c->json ? f.text : lang_fault(&f, text)));
+	return (struct dated_keep){ .count = k->keep.count };
+}
+
 /* Chooses the folder for today's backup, and the previous backup, whose attachments are
  * hard-linked. */
 static int choose_dated(struct saving *k, const char *parent, struct fault *f)
@@ -180,7 +192,7 @@ static int finish(struct saving *k, const char *named, struct fault *f)
 	    (!k->beside.lacks.code && manifest_finish(k->folder, f) < 0))
 		return -1;
 	return !k->is_dated ? 0
-		: dated_prune(named, k->folder, k->keep, k->c->home, &k->home, told, k, f);
+		: dated_prune(named, k->folder, trusted_keep(k), k->c->home, &k->home, told, k, f);
 }
 
 static int save(struct saving *k, const char *named, struct fault *f)
@@ -253,7 +265,7 @@ static int save_there(struct saving *k, const struct remote *to, struct fault *f
 	if (send_backup(&k->sending, bytes, f) < 0)
 		return -1;
 	snprintf(k->file, sizeof k->file, "%s/data.mdb", k->sending.place);
-	send_prune(&k->sending, k->keep, told, k);
+	send_prune(&k->sending, trusted_keep(k), told, k);
 	return 0;
 }
 

@@ -588,8 +588,8 @@ static void judge_clock(const struct doctor_facts *d, struct doctor_line *l)
 	judge_say(l, FAULT_NONE, "%s", d->status->has_clock_ahead_ms ? _("this machine's clock "
 									 "agrees with the clocks "
 									 "of the hubs")
-		  : _("this machine's clock will be compared with the clocks of the hubs when the "
-		      "next event is sent"));
+		  : _("this machine's clock will be compared with the clocks of the hubs when a "
+		      "server is connected"));
 }
 
 static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)

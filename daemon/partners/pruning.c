@@ -792,6 +792,7 @@ static bool choose_file(struct pruned *l)
 	const int64_t now_s = clock_wall_ms() / 1000;
 	char path[PATH_ROOM];
 	struct dirent *e;
+	struct fault ignored;
 	struct stat s;
 	snprintf(path, sizeof path, "%s/store/aside", l->partners->settings->home);
 	DIR *d = opendir(path);
@@ -802,7 +803,9 @@ static bool choose_file(struct pruned *l)
 		    || fstatat(fd, e->d_name, &s, AT_SYMLINK_NOFOLLOW) < 0
 		    || is_store(l->partners, &s) || now_s - s.st_ctime < LOOK_S)
 			continue;
-		l->days = now_s > s.st_mtime ? (int)((now_s - s.st_mtime) / DAY_S) : 0;
+		const bool has_age = now_s > s.st_mtime
+				     && runtime_check_clock(l->partners->runtime, &ignored) == 0;
+		l->days = has_age ? (int)((now_s - s.st_mtime) / DAY_S) : 0;
 		memcpy(l->name, e->d_name, strlen(e->d_name) + 1);
 	}
 	if (d)

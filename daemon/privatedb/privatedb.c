@@ -379,7 +379,8 @@ static void connection_maintain(struct privatedb *self)
 	p->knows_keys = false;
 	self->since_ms = 0;
 	self->uncoded_lot[0] = '\0'; /* the file may have been replaced */
-	copies_expire_before(self->settings->home, clock_wall_ms(), &ignored);
+	if (runtime_check_clock(self->runtime, &ignored) == 0)
+		copies_expire_before(self->settings->home, clock_wall_ms(), &ignored);
 	if (p->texts.db && p->key == KEY_UNSETTLED)
 		check_key_again(self);
 	/* The key is read only at the start, so a wrong one stays wrong. */

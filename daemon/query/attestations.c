@@ -157,8 +157,11 @@ static bool is_catching_up(const struct queries *self)
 
 void query_prepare_attestation(const struct queries *self, struct attesting *a)
 {
+	struct fault f;
+	const bool has_time = runtime_check_clock(self->runtime, &f) == 0;
 	*a = (struct attesting){
-		.can_attest = ledger_is_admitted(self->ledger),
+		.can_attest = has_time && ledger_is_admitted(self->ledger),
+		.has_wrong_clock = !has_time && f.code != FAULT_BUSY,
 		.is_catching_up = is_catching_up(self),
 	};
 	a->attestation.time_s = clock_wall_ms() / 1000;
@@ -195,7 +198,8 @@ void query_sign_attestation(const struct queries *self, struct attesting *a, str
 		fault_set(&a->fault, FAULT_LIMIT,
 			  "cannot attest that the history of these devices is complete: they "
 			  "have too many events for a single request. Select fewer devices");
-	reply.has_later = reply.later = !a->can_attest || a->is_catching_up;
+	reply.has_later = reply.later = !a->has_wrong_clock
+					&& (!a->can_attest || a->is_catching_up);
 	reply.n_attestation = a->can_attest;
 	reply.attestation = &(ProtobufCBinaryData){ text.used, text.data };
 	if (a->fault.code)

@@ -251,6 +251,8 @@ int cosigner_sign(struct replication *self, const struct log_id *id, struct faul
 		return 0;
 	if (replication_check_cosigner(self, f) < 0)
 		return -1;
+	if (runtime_check_clock(self->runtime, f) < 0 && f->code != FAULT_BUSY)
+		return 0; /* A cosignature is dated. The core repeats the request. */
 	rc = ledger_write_log(self->ledger, id, &l, f);
 	if (rc < 0 && !l.txn)
 		return -1;

@@ -23,6 +23,8 @@
 
 /* For so long after a question, the batches of other processes are recorded in parts. */
 #define READER_MS 250
+/* A request that waits for the time of the servers is examined this often. */
+#define HELD_MS 10
 
 struct client {
 	struct server *server;
@@ -32,6 +34,9 @@ struct client {
 	struct paced *paced;         /* the batch that is recorded in parts; NULL: none */
 	struct joining *joining;     /* the request that hubs are asked for; NULL: none */
 	struct large_lookup *lookup; /* the request that the worker answers; NULL: none */
+	Trac__Request *held;         /* the request that waits for the clock; NULL: none */
+	int64_t held_ms;
+	struct job resume;
 };
 
 struct control {
@@ -49,6 +54,9 @@ struct control {
 static void client_close(struct client *c)
 {
 	record_cancel(c->server->record, c);
+	job_cancel(&c->resume);
+	unpack_free(c->held);
+	c->held = NULL;
 	record_end_paced(c->paced);
 	c->paced = NULL;
 	query_cancel_hubs(c->joining);
@@ -251,20 +259,39 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 	}
 }
 
+/* Answers the held request, unless it must wait for the servers to report their time. */
+static void on_resume(void *ctx)
+{
+	struct client *c = ctx;
+	struct buffer *b = &c->server->control->out;
+	Trac__Request *q = c->held;
+	const bool waits = record_awaits_clock(c->server->record, q, clock_mono_ms() - c->held_ms);
+	channel_pause(c->channel, waits);
+	if (waits) {
+		job_schedule(&c->resume, HELD_MS);
+		return;
+	}
+	c->held = NULL;
+	buffer_reset(b);
+	handle(c, &q, b);
+	unpack_free(q);
+	if (c->channel && b->used > 0)
+		send_reply(c, b);
+}
+
 static void on_message(void *ctx, struct span bytes)
 {
 	struct client *c = ctx;
 	struct buffer *b = &c->server->control->out;
 	struct fault f = { 0 };
-	Trac__Request *q = unpack(&trac__request__descriptor, bytes, UNPACK_STRICT, &f);
-	buffer_reset(b);
-	if (q)
-		handle(c, &q, b);
-	else
-		reply_refusal(&f, b);
-	unpack_free(q);
-	if (c->channel && b->used > 0)
-		send_reply(c, b);
+	c->held = unpack(&trac__request__descriptor, bytes, UNPACK_STRICT, &f);
+	c->held_ms = clock_mono_ms();
+	if (c->held) {
+		on_resume(c);
+		return;
+	}
+	reply_refusal(&f, b);
+	send_reply(c, b);
 }
 
 static void on_closed(void *ctx, const char *why)
@@ -297,6 +324,7 @@ static void on_accept(struct evconnlistener *l, evutil_socket_t fd, struct socka
 	struct ucred peer = { .pid = 0 };
 	getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){ sizeof peer });
 	*c = (struct client){ .server = self, .process = peer.pid };
+	job_init(&c->resume, self->runtime, "wait for the time of the servers", on_resume, c);
 	c->channel = channel_create(runtime_event_base(self->runtime), fd, CONTROL_BYTES_MAX,
 				    BUNDLE_WIDE_BYTES_MAX + (size_t)CONTROL_BYTES_MAX, &calls);
 	if (c->channel)

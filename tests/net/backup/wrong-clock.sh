@@ -11,8 +11,16 @@ cd "$(dirname "$0")/../../.."
 late_clock || exit 0
 
 SAVED=$WORK/saved
-# back_up DAYS OPTION...: makes a dated backup with the clock that many days ahead, and sets $MADE
+# accept_day DAYS: restarts alpha with its clock that many days ahead, and confirms that clock
+accept_day() {
+	stop alpha
+	LATE_S=$(($1 * 86400)) start alpha env "LD_PRELOAD=$LATE"
+	trac alpha recover --clock --yes >/dev/null
+}
+# back_up DAYS OPTION...: makes a dated backup with the clock that many days ahead, and sets $MADE.
+# Unless $DOUBTED is set, tracd accepts that clock first.
 back_up() {
+	[ "${DOUBTED:-}" ] || accept_day "$1"
 	LATE_S=$(($1 * 86400)) LD_PRELOAD=$LATE exits 0 "$BIN/trac" --home "$WORK/alpha" backup \
 		"$SAVED" --json "${@:2}"
 	MADE=$(dirname "$(jq -r .file "$WORK/out")")
@@ -25,12 +33,19 @@ receive alpha SERIAL0001
 nightly 0
 first=$MADE
 
+say "no backup expires by a date that tracd has not accepted"
+DOUBTED=1 nightly 60
+[ -d "$first" ] || fail "the earlier backup was removed"
+grep -q "nothing is deleted by age" "$WORK/out" || fail "the reason is not given"
+rm -r "$MADE"
+
 say "a night with the clock ten years ahead keeps the earlier backup"
 nightly 3650
 future=$MADE
 [ -d "$first" ] || fail "the earlier backup was removed"
 
 say "the backup from the future is not the newest, and is removed in its turn"
+accept_day 0
 receive alpha SERIAL0002
 nightly 0
 newest_is "$MADE"

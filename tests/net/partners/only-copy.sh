@@ -84,6 +84,7 @@ stop alpha
 LATE_S=$((8 * 86400)) LD_PRELOAD=${LATE##*:} "$BIN/trac" --home "$WORK/alpha" scope own >"$WORK/out"
 grep -q '^Removed 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 LATE_S=$((17 * 86400)) LD_PRELOAD=$LATE start alpha
+trac alpha recover --clock --yes >/dev/null
 gone() { [ -z "$(ls "$WORK/alpha/store/aside")" ]; }
 wait_for 60 "nothing lies aside" gone
 holds alpha gamma 0 || fail "alpha still holds the log of gamma"

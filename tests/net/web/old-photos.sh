@@ -27,6 +27,7 @@ for serial in 5CG000000{1..3}; do receive alpha "$serial"; done
 open_at -40
 says /photos/1.jpg add 5CG0000001
 says 'Record its arrival' add 5CG9999999
+says 'deleted by age' page /photos -d "form=$form&days=30"
 open_at 0
 says /photos/2.jpg add 5CG0000002
 exits 0 trac alpha same 5CG0000002 5CG0000003
