@@ -52,13 +52,14 @@ def outages():
 
 
 def black_hole(senders):
-    """Large packets are lost, and the named nodes have a backlog to send."""
+    """The named nodes have a backlog to send, and their large packets are lost."""
     server, lac, pont = network(0, 'lac', 'pont')
     both = [server, lac]
     lac.stop()
     for node in both:  # The router must see single packets.
         node.sh(f'ip link set h{node.number} gso_max_segs 1')
-    firewall(*(f'{way} {lac.port} meta length > 1400 drop' for way in ('iifname', 'oifname')))
+    way = {'lac': 'iifname', 'server': 'oifname'}
+    firewall(*(f'{way[sender]} {lac.port} meta length > 1400 drop' for sender in senders))
     if 'server' in senders:
         pont.fill('P', 40)
         need(lambda: server.status('entries') == 120, 'the server has the entries')
