@@ -254,7 +254,8 @@ def find_differences(acknowledged):
         for node, devices in zip(everyone, answers):
             if sorted(e['id'] for d in devices for e in d['events']) != sorted(ids):
                 lost.append((node.name, serial))
-        states = {node.name: str([(d['state'], d['data'], d['holder']) for d in devices])
+        # Of two versions of a disputed device, a workshop lists its own first.
+        states = {node.name: str(sorted(f'{d["state"]} {d["data"]} {d["holder"]}' for d in devices))
                   for node, devices in zip(everyone, answers)}
         if len(set(states.values())) > 1:
             disputed.append((serial, states))
