@@ -69,7 +69,7 @@ stop authority
 start alpha
 tells "ait vérifié auprès des autres que son journal est complet (depuis" \
 	trac alpha status
-tells 'a encore répondu. Lancez trac peers' trac alpha recover
+tells 'Lancez trac peers' trac alpha recover
 tells "dès qu'un autre nœud répond, et aucun n'a encore répondu" trac alpha recover --consent --yes
 start authority
 
