@@ -226,6 +226,8 @@ static void take(struct node *n, struct span bytes)
 		const uint32_t dial = read_u32(&r);
 		assert_in_range(dial, 1, DIALS - 1);
 		n->tried[dial] |= 1u << read_u8(&r);
+	} else if (type == IPC_NET_BUSY || type == IPC_NET_BLOCKED) {
+		read_u32(&r);
 	} else {
 		assert_true(type == IPC_NET_NOTE || type == IPC_NET_DEAF);
 		assert_true(type == IPC_NET_DEAF || read_u8(&r) != LOG_BUG);
