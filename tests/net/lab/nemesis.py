@@ -12,13 +12,14 @@ The laws:
   record     A workshop whose clock is right can record, unless two servers have wrong clocks.
              After the repair, every workshop can record without any command.
   converge   After the repair, every server holds all logs, and no node is in quarantine.
-  durable    Every node shows each acknowledged event exactly once.
+  durable    Every node shows each acknowledged event, as exactly one entry of a log.
   agree      All nodes give each device the same state, and all servers have the same indicators
              and alarms.
   innocent   No log is forked, nobody is accused, no daemon ends by itself, no database is damaged.
 
 The node of 1.2.0 is exempt from lookup and record, and its accusations are ignored: those are its
-known faults.
+known faults. It also orders wipes by their times alone, so it need not agree on a device that a
+workshop handled while its clock was wrong.
 """
 import collections
 import json
@@ -182,6 +183,7 @@ class Workload:
         self.acknowledged = collections.defaultdict(set)  # by serial number: event ids
         self.shown_by = collections.defaultdict(set)  # by event id: servers
         self.published_at = {}  # by event id
+        self.misdated = set()  # serial numbers
         self.silent_gaps, self.refusals = [], []
 
     def tick(self):
@@ -215,6 +217,8 @@ class Workload:
         counts['refused' if done.returncode else 'recorded'] += 1
         if not done.returncode:
             self.acknowledged[serial] |= {e['id'] for e in json.loads(done.stdout)['events']}
+            if shop in self.faults.wrong_clock:
+                self.misdated.add(serial)
             self.place[serial] = {'send': other, 'give': None}.get(step, shop), step
         elif 'clock' in done.text and shop not in self.faults.excused and shop.name != OLD:
             self.refusals.append(f'{now():.0f} s: {shop.name}: {done.text}')
@@ -246,25 +250,29 @@ def has_converged():
                for s in states)
 
 
-def find_differences(acknowledged):
+def find_differences(work):
     """Returns the lookups with wrong events, and the devices on whose state nodes differ."""
     lost, disputed = [], []
-    for serial, ids in acknowledged.items():
+    for serial, ids in work.acknowledged.items():
         answers = [node.json('show', serial).get('devices', []) for node in everyone]
         for node, devices in zip(everyone, answers):
-            if sorted(e['id'] for d in devices for e in d['events']) != sorted(ids):
+            # A failed wipe is shown in both versions of a disputed device.
+            entries = {e['reference']: e['id'] for d in devices for e in d['events']}
+            if sorted(entries.values()) != sorted(ids):
                 lost.append((node.name, serial))
         # Of two versions of a disputed device, a workshop lists its own first.
         states = {node.name: str(sorted(f'{d["state"]} {d["data"]} {d["holder"]}' for d in devices))
-                  for node, devices in zip(everyone, answers)}
+                  for node, devices in zip(everyone, answers)
+                  if node.name != OLD or serial not in work.misdated}
         if len(set(states.values())) > 1:
             disputed.append((serial, states))
     return lost, disputed
 
 
-def servers_agree():
+def servers_agree(work):
+    compared = [s for s in servers if s.name != OLD or not work.misdated]
     return len({str((s.json('indicators', '--all')['figures'],
-                     sorted(map(str, s.json('alarms')['alarms'])))) for s in servers}) == 1
+                     sorted(map(str, s.json('alarms')['alarms'])))) for s in compared}) == 1
 
 
 def find_accusations():
@@ -287,9 +295,9 @@ def main():
     expect(counts['recorded'] and counts['complete lookups'], 'the network has worked')
     expect(not work.silent_gaps, 'lookup', work.silent_gaps[:5])
     expect(wait(has_converged, 150), 'converge', ''.join(n.run('status').text for n in everyone))
-    lost, disputed = find_differences(work.acknowledged)
+    lost, disputed = find_differences(work)
     expect(not lost, 'durable', lost)
-    expect(not disputed and wait(servers_agree), 'agree', disputed)
+    expect(not disputed and wait(lambda: servers_agree(work)), 'agree', disputed)
     accusations = find_accusations()
     expect(not accusations, 'innocent', accusations[:5])
     for shop in shops:
