@@ -89,6 +89,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	char vkey[VKEY_TEXT_MAX];
 	struct query k;
 	struct completeness attested = { .missing = NULL };
+	client_await_hubs();
 	int rc = look_up(c, query, detail, &k, f);
 	if (rc == 0 && file)
 		rc = attest(c, query, detail, &k, &attested, f);

@@ -564,6 +564,13 @@ void client_log_removals(const char *home)
 	operation.is_open = was_open;
 }
 
+static bool awaits_hubs;
+
+void client_await_hubs(void)
+{
+	awaits_hubs = true;
+}
+
 static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buffer *out,
 		      struct reach *reach, struct fault *f)
 {
@@ -576,9 +583,10 @@ static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buff
 	request.members_root = (ProtobufCBinaryData){ copy.root.size, (uint8_t *)copy.root.data };
 	Trac__Reply *r = ask_patiently(c, &request, out, f);
 	/* An older tracd refuses a field that it does not know. */
-	if (r && r->refusal && r->refusal->code == FAULT_INPUT && request.has_members_root) {
+	if (r && r->refusal && r->refusal->code == FAULT_INPUT
+	    && (request.has_members_root || lookup->has_is_patient)) {
 		unpack_free(r);
-		request.has_members_root = false;
+		request.has_members_root = lookup->has_is_patient = false;
 		r = ask_patiently(c, &request, out, f);
 	}
 	int rc = !r || reply_refused(r, TRAC__REPLY__BODY_BUNDLE, f) ? -1 : 0;
@@ -600,6 +608,8 @@ int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,
 	lookup.query = (char *)query;
 	lookup.has_scope = true;
 	lookup.scope = scope;
+	lookup.is_patient = awaits_hubs && scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
+	lookup.has_is_patient = lookup.is_patient;
 	return lookup_ask(c, &lookup, out, reach, f);
 }
 

@@ -88,6 +88,9 @@ int client_commit_journal(const char *home, struct fault *f);
 /* Has tracd copy new removals (store/private/removals.h) to its log now, not within ten seconds. */
 void client_log_removals(const char *home);
 
+/* From now on, a lookup of a device that this node does not know waits some seconds for hubs that
+ * are slow to respond. Without this call it gives up early, because recording must not wait. */
+void client_await_hubs(void);
 /* Looks up query and appends the bundle of the reply, not yet verified, to out. reach may
  * be NULL. */
 int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,

@@ -56,6 +56,7 @@ struct joining {
 	unsigned first, last;      /* the part that is being asked for */
 	bool sent_here;            /* devices on their way to this node are asked for */
 	bool of_donor;             /* all devices of a donor are asked for */
+	bool is_patient;           /* The client has nothing to show unless a hub answers. */
 	bool only_known;           /* hubs tell of the devices that are known here, not which
 	                                * others a lot or donor has */
 	unsigned hub_count;        /* that answered each part */
@@ -779,7 +780,8 @@ static bool send_lookup(struct joining *j)
 		.outline = j->omission == OMIT_DUPLICATES ? &outline : NULL,
 		.hubs = HUBS_ASKED,
 		.turn = j->turn,
-		.is_urgent = j->question.scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST && !j->only_known,
+		.is_urgent = j->question.scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST && !j->only_known
+			     && !j->is_patient,
 	};
 	return replication_ask_as(j->queries->replication, &question, on_answers, j);
 }
@@ -1045,6 +1047,7 @@ struct joining *joined_prepare(struct queries *self, const Trac__Request *q, str
 	j->held = j->here = here;
 	buffer_init(&j->reply, BUNDLE_WIDE_BYTES_MAX);
 	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP && !here->refusal) {
+		j->is_patient = q->lookup->is_patient && here->bundle->n_log == 0;
 		j->members = here->bundle->members;
 		j->is_huge = held.size - protobuf_c_message_get_packed_size(&j->members->base)
 			     > (size_t)ANSWER_BYTES_MAX_V1_2;
