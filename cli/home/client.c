@@ -16,7 +16,6 @@
 #include "cli/output/clock.h"
 #include "cli/output/lang.h"
 #include "cli/output/said.h"
-#include "proto/members/policy.h"
 #include "proto/wire/bytes.h"
 #include "proto/wire/deriving.h"
 #include "proto/wire/limits.h"
