@@ -36,12 +36,21 @@ fail() {
 	exit 1
 }
 
+# is_ours PID: true for a child of this shell, and for a process whose command names $WORK. The pid
+# of a process that has ended may belong to another test by now.
+is_ours() {
+	local stat parent
+	read -r stat 2>/dev/null <"/proc/$1/stat" || return
+	read -r _ parent _ <<<"${stat##*) }"
+	[ "$parent" = "$BASHPID" ] || grep -qsF "$WORK" "/proc/$1/cmdline"
+}
+
 cleanup() {
 	local status=$?
 	if [ -n "$KEEP" ] && [ "$status" -eq 0 ]; then
 		return
 	fi
-	for pid in "${PIDS[@]}"; do kill "$pid" 2>/dev/null || true; done
+	for pid in "${PIDS[@]}"; do ! is_ours "$pid" || kill "$pid" 2>/dev/null || true; done
 	for pid in "${PIDS[@]}"; do wait "$pid" 2>/dev/null || true; done
 	case $status in 0 | 130) rm -rf "$WORK" ;; esac   # after a failure the folder is kept
 	return 0
