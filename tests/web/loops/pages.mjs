@@ -8,6 +8,7 @@ const { page } = p
 const main = page.locator("main")
 const press = name => main.getByRole("button", { name }).first().click()
 const LONG_IMPORT_MS = 300000 // This limit only catches an import that hangs.
+const SCANNED = 3
 let lists = 0, onTray = ""
 
 // Saves rows, which are objects with the titles as keys, as a French spreadsheet does.
@@ -91,8 +92,14 @@ export async function loadTray(serials) {
 		await press("Vider")
 		await p.sees("Le plateau est vide")
 	}
-	for (const serial of serials)
+	// Each scan draws the whole tray again, so only the first devices are scanned. The rest is pasted.
+	for (const serial of serials.slice(0, SCANNED))
 		await p.scan(serial)
+	if (serials.length > SCANNED) {
+		const field = page.locator("form[action='/look'] [name=code]")
+		await field.fill(serials.slice(SCANNED).join(" "))
+		await field.press("Enter")
+	}
 	await page.waitForFunction(count => document.querySelectorAll(".load li").length === count, serials.length)
 }
 
