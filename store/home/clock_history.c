@@ -58,8 +58,7 @@ bool clock_history_write(const char *home, const struct clock_history *h)
 int clock_history_check(const char *home, int64_t now_ms, struct fault *f)
 {
 	struct clock_history h;
-	if (!clock_history_read(home, &h)
-	    || (!h.denied_ms && llabs(now_ms - h.accepted_ms) <= DAY_MS))
+	if (clock_history_read(home, &h) && !h.denied_ms && llabs(now_ms - h.accepted_ms) <= DAY_MS)
 		return 0;
 	return fault_set(f, FAULT_REFUSED,
 			 "nothing is deleted by age until tracd has accepted the date of this "

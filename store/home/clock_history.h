@@ -32,7 +32,7 @@ bool clock_history_read(const char *home, struct clock_history *out);
 bool clock_history_write(const char *home, const struct clock_history *h);
 
 /* trac must call this before it deletes anything by age. It fails unless tracd has accepted a time
- * within a day of now_ms, or has never written the file. */
+ * within a day of now_ms. */
 int clock_history_check(const char *home, int64_t now_ms, struct fault *f);
 
 #endif

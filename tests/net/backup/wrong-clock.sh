@@ -39,6 +39,12 @@ DOUBTED=1 nightly 60
 grep -q "nothing is deleted by age" "$WORK/out" || fail "the reason is not given"
 rm -r "$MADE"
 
+say "nor does one expire if the accepted date is unknown"
+echo damaged >"$WORK/alpha/last-clock"
+DOUBTED=1 nightly 60
+[ -d "$first" ] || fail "the earlier backup was removed"
+rm -r "$MADE"
+
 say "a night with the clock ten years ahead keeps the earlier backup"
 nightly 3650
 future=$MADE
