@@ -4,6 +4,7 @@
  * income. With DISCLOSURE=DIR it reads the tables that tests/net/indicators/disclosure.sh
  * fetched there.
  */
+/* cost: heavy unsanitized */
 #include "tests/unit/disclosure.h"
 
 #include <dirent.h>
