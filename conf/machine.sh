@@ -29,6 +29,15 @@ image() {
 	mv "$tar.part" "$tar"
 }
 
+# compiler_cache: prints the directory of ccache for builds in containers. Debian 13's packages
+# and the container image compile the same files in the same directory, but in different locales.
+compiler_cache() {
+	local directory=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/ccache-containers
+	mkdir -p "$directory"
+	printf 'sloppiness = locale\nmax_size = 500M\n' >"$directory/ccache.conf"
+	echo "$directory"
+}
+
 # machine NAME SUITE: copies the image to $WORK/NAME
 machine() {
 	mkdir "$WORK/$1"

@@ -16,7 +16,8 @@ if [ "$arch" != "$(dpkg --print-architecture)" ]; then
 	run_in build "${CLEAN[@]}" dpkg --add-architecture "$arch"
 	foreign="ARCH=$arch"
 fi
-run_in build --bind-ro="$PWD:/srv/tracd" --chdir=/srv/tracd "${CLEAN[@]}" \
-	sh -c "conf/packages.sh make && make deb BUILD=/srv/build STAMP='$STAMP' $foreign"
-cp "$WORK"/build/srv/build/deb/*.deb "$dir"
+run_in build --bind-ro="$PWD:/srv/source" --chdir=/srv/source \
+	--bind="$(compiler_cache):/srv/ccache" "${CLEAN[@]}" CCACHE_DIR=/srv/ccache sh -c \
+	"conf/packages.sh make ccache && make deb BUILD=/srv/tracd/build STAMP='$STAMP' $foreign"
+cp "$WORK"/build/srv/tracd/build/deb/*.deb "$dir"
 chown --reference="$dir" "$dir"/*.deb

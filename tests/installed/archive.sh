@@ -21,7 +21,6 @@ unpacks() {
 	mkdir -p "$WORK/plain/home/marie/mes outils"
 	tar -C "$WORK/plain/home/marie/mes outils" -xf "$DIST"/*.tar.xz
 	at plain chown -R marie: /home/marie
-	echo "note: $(du -m "$DIST"/*.tar.xz | cut -f 1) MB"
 }
 certifies() {
 	marie "trac init standalone --name Lac --commune 31555

@@ -16,18 +16,18 @@ podman() {
 OPTIONS=(--network host --ulimit nofile=8192:8192 --ulimit nproc=4096:4096)
 
 # The base image is made from Debian's packages, so that the test needs no container registry.
-# It has the exclusions of debian:13-slim.
+# It has the exclusions of debian:13-slim, and ccache, which saves a second compilation.
 builds() {
 	local base=$KEPT/slim-trixie.tar
 	if [ ! -s "$base" ]; then
-		mmdebstrap --quiet --format=tar --variant=minbase \
+		mmdebstrap --quiet --format=tar --variant=minbase --include=ccache \
 			--dpkgopt='path-exclude /usr/share/'{doc,info,locale,man}'/*' \
 			--dpkgopt='path-include /usr/share/doc/*/copyright' trixie "$base.part"
 		mv "$base.part" "$base"
 	fi
-	podman import "$base" localhost/base
+	podman import --change ENV=CCACHE_DIR=/srv/ccache "$base" localhost/base
 	podman build "${OPTIONS[@]}" --isolation chroot --pull=never \
-		--build-arg BASE=localhost/base \
+		--build-arg BASE=localhost/base --volume "$(compiler_cache):/srv/ccache" \
 		-t tracd -f conf/container/Containerfile --format docker .
 	echo "note: $(($(podman image inspect --format '{{.Size}}' tracd) / 1000000)) MB"
 }

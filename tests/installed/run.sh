@@ -10,7 +10,9 @@ HERE=$(. /etc/os-release && echo "$VERSION_CODENAME")
 mkdir -p "$KEPT"	# by who runs this, who can then remove it
 # the packages for the release of this machine hold the programs that make check has tested
 if [ -z "${HAS_PACKAGES:-}" ]; then
-	make dist BUILD="$BUILT" >"$KEPT/deb.log" 2>&1 || { tail -n 30 "$KEPT/deb.log"; exit 1; }
+	# The archive's usual compression takes a minute.
+	XZ_OPT=-0 make dist BUILD="$BUILT" >"$KEPT/deb.log" 2>&1 ||
+		{ tail -n 30 "$KEPT/deb.log"; exit 1; }
 	tests/web/install.sh "$BUILT/npm"
 	export HAS_PACKAGES=1
 fi
