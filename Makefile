@@ -99,7 +99,7 @@ GEN = $(PROTOS:%.proto=$(BUILD)/gen/%.pb-c.c)
 GEN_H = $(GEN:.c=.h)
 LAYERS = wire log life store common pages core daemon cli
 rooms = $(wildcard $(addsuffix /*.c,$(1)))
-wire_SRC = $(call rooms,proto/wire)
+wire_SRC = $(call rooms,proto/base proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
 life_SRC = $(call rooms,$(addprefix proto/,ident event device figure verdict bundle))
 store_SRC = $(call rooms,store/*)

@@ -5,7 +5,7 @@
 
 #include "cli/node/admin.h"
 #include "cli/output/clock.h"
-#include "proto/wire/keyed_hash.h"
+#include "proto/base/keyed_hash.h"
 
 int main(int argc, char **argv)
 {

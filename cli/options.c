@@ -8,7 +8,7 @@
 
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
-#include "proto/wire/near.h"
+#include "proto/base/near.h"
 
 #define OPTIONS_MAX 48
 #define OPTION_NAME_MAX 23

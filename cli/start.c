@@ -9,7 +9,7 @@
 #include "cli/output/screen.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
-#include "proto/wire/keyed_hash.h"
+#include "proto/base/keyed_hash.h"
 #include "store/home/settings.h"
 
 static int start_refuse(const struct context *c, const struct fault *f)

@@ -13,9 +13,9 @@
 #include "cli/output/files.h"
 #include "cli/output/screen.h"
 #include "cli/output/zone.h"
+#include "proto/base/bytes.h"
+#include "proto/base/near.h"
 #include "proto/ident/fold.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/near.h"
 #include "store/files/beside.h"
 
 /* What people who speak French try first. */

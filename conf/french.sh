@@ -49,6 +49,6 @@ extract() {
 	extract -a proto/event/text.c proto/event/personal.c proto/event/check_kind.c \
 		daemon/record/clock_rule.c cli/output/csv.c 2>/dev/null |
 		msggrep --msgid -e ' .* ' | sed '1,/^$/d'
-	extract -k -kX:3 proto/wire/fault.h | sed '1,/^$/d'
-} | sed 's/%1\([a-z]\)/%\1/g' |   # the mark of the vocabulary: proto/wire/template.h
+	extract -k -kX:3 proto/base/fault.h | sed '1,/^$/d'
+} | sed 's/%1\([a-z]\)/%\1/g' |   # the mark of the vocabulary: proto/base/template.h
 	sed 's/%<PRIu64>/%lu/g; s/%<PRId64>/%ld/g; s/=CHARSET/=UTF-8/' | msguniq --no-location

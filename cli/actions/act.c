@@ -21,11 +21,11 @@
 #include "cli/output/clock.h"
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
+#include "proto/base/hashtable.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
 #include "proto/event/value.h"
-#include "proto/wire/hashtable.h"
 
 /* --- what is known of a device --- */
 

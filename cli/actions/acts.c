@@ -22,11 +22,11 @@
 #include "cli/output/body.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
 #include "proto/event/id.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
 /* Entries about which tracd is asked at once. */

@@ -2,8 +2,8 @@
 #ifndef TRAC_ACTIONS_CONFIRM_SHIPMENT_H
 #define TRAC_ACTIONS_CONFIRM_SHIPMENT_H
 
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 /* `recipient` names the workshop whose arrival is confirmed. If it is empty, the first such
  * workshop is chosen, and `recipient` receives its name. */

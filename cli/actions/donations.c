@@ -8,6 +8,7 @@
 
 #include "cli/actions/act_kind.h"
 #include "cli/device/query.h"
+#include "proto/base/array.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
 #include "proto/device/specs.h"
@@ -15,7 +16,6 @@
 #include "proto/event/commune.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
-#include "proto/wire/array.h"
 
 #define SOURCE_ACTIONS UINT_MAX
 

@@ -6,8 +6,8 @@
 #define TRAC_ACTIONS_EVENT_SET_H
 
 #include "cli/home/client.h"
+#include "proto/base/hashtable.h"
 #include "proto/device/part.h"
-#include "proto/wire/hashtable.h"
 
 /* Unsent events are numbered from 0, and sort after every entry of the log. */
 #define EVENT_SET_UNSENT (UINT64_C(1) << 62)

@@ -11,12 +11,12 @@
 #include "cli/output/body.h"
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
+#include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "proto/ident/data.h"
 #include "proto/ident/fold.h"
-#include "proto/wire/near.h"
 #include "proto/wire/unpack.h"
 
 /* In the usual order of work, without kinds that do not concern a single device. */

@@ -6,9 +6,9 @@
 #define TRAC_ACTIONS_MADE_ID_H
 
 #include "cli/home/client.h"
+#include "proto/base/limits.h"
 #include "proto/event/event.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/limits.h"
 
 /* The hashes of one event: those by which earlier versions knew it, then the present one. */
 struct made_id {

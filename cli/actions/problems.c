@@ -6,8 +6,8 @@
 #include "cli/actions/given_id.h"
 #include "cli/actions/recording.h"
 #include "cli/device/example.h"
+#include "proto/base/near.h"
 #include "proto/event/check.h"
-#include "proto/wire/near.h"
 
 /* --- examples --- */
 

@@ -7,7 +7,7 @@
 #include <strings.h>
 
 #include "cli/output/text.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "store/private/trays.h"
 
 /* More than the answers of any form. */

@@ -6,8 +6,8 @@
 #include "cli/actions/act_request.h"
 #include "cli/home/home.h"
 #include "cli/output/text.h"
+#include "proto/base/near.h"
 #include "proto/event/check.h"
-#include "proto/wire/near.h"
 
 const struct kind *typed_event_kind(const char *word, const struct act_kind **action,
 				    struct fault *f)

@@ -6,8 +6,8 @@
 
 #include <stdio.h>
 
+#include "proto/base/limits.h"
 #include "proto/event/kind.h"
-#include "proto/wire/limits.h"
 
 #define SCHEMA_NAME_SIZE 80
 

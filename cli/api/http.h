@@ -7,7 +7,7 @@
 #ifndef TRAC_API_HTTP_H
 #define TRAC_API_HTTP_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* The request line and the headers. The cursor of a node with LOGS_MAX logs fits. */
 #define HTTP_HEAD_MAX (96 * 1024)

@@ -6,8 +6,8 @@
 #include <sys/mman.h>
 
 #include "cli/output/clock.h"
+#include "proto/base/bytes.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/bytes.h"
 
 /* Tokens or addresses beyond this number share a rate. */
 #define RATES 1024

@@ -3,7 +3,7 @@
 #ifndef TRAC_API_OBJECTS_H
 #define TRAC_API_OBJECTS_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 struct objects {
 	struct span rest;

@@ -9,8 +9,8 @@
 #include "cli/app/device_page.h"
 #include "cli/device/brief.h"
 #include "cli/output/text.h"
+#include "proto/base/hashtable.h"
 #include "proto/device/here.h"
-#include "proto/wire/hashtable.h"
 
 /* The name of a hidden field that identifies the changes which the user has seen. */
 #define SHOWN "shown"

@@ -8,8 +8,8 @@
 #include "cli/device/lot.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "proto/base/array.h"
 #include "proto/event/erases.h"
-#include "proto/wire/array.h"
 
 /* Arrivals that are searched for donors without a number, for each page. */
 #define ACTIONS_PER_PAGE 500

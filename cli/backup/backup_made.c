@@ -13,7 +13,7 @@
 #include "cli/home/home.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 

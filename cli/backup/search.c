@@ -15,9 +15,9 @@
 #include "cli/output/files.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/tree/digest.h"
-#include "proto/wire/array.h"
 #include "store/upkeep/backup.h"
 
 /* The depth of DRIVE/tracd-NAME/DATE is 2. Users may add directories of their own above it. */

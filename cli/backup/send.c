@@ -15,7 +15,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/program.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/home/remote.h"

@@ -6,8 +6,8 @@
 #ifndef TRAC_BACKUP_SFTP_H
 #define TRAC_BACKUP_SFTP_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "store/home/remote.h"
 
 struct sftp {

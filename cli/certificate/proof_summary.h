@@ -10,8 +10,8 @@
 #ifndef TRAC_CERTIFICATE_PROOF_SUMMARY_H
 #define TRAC_CERTIFICATE_PROOF_SUMMARY_H
 
+#include "proto/base/bytes.h"
 #include "proto/verdict/donor.h"
-#include "proto/wire/bytes.h"
 
 void proof_summary_write(const struct donor_year *p, unsigned claimed, struct buffer *out);
 /* Returns false if the comment lines contain a summary other than that of p. */

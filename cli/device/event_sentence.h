@@ -5,8 +5,8 @@
 
 #include <stdbool.h>
 
+#include "proto/base/bytes.h"
 #include "proto/device/life.h"
-#include "proto/wire/bytes.h"
 #include "proto/wire/event.pb-c.h"
 
 /*

@@ -9,9 +9,9 @@
 #include "cli/output/lang.h"
 #include "cli/output/table.h"
 #include "cli/verb.h"
+#include "proto/base/limits.h"
 #include "proto/event/value.h"
 #include "proto/wire/event.pb-c.h"
-#include "proto/wire/limits.h"
 
 #define WORDS_ROOM ACCEPTED_SIZE
 

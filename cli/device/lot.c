@@ -14,8 +14,8 @@
 #include "cli/output/table.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
 /* Lots of a list without a name: some years of a workshop. */

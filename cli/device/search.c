@@ -18,10 +18,10 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
+#include "proto/base/bytes.h"
+#include "proto/base/limits.h"
+#include "proto/base/near.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/limits.h"
-#include "proto/wire/near.h"
 #include "proto/wire/unpack.h"
 #include "store/private/remark_search.h"
 

@@ -7,9 +7,9 @@
 #include <stdbool.h>
 
 #include "cli/verb.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
 
 /* Returns the reply with its search results; the caller frees it with unpack_free(). after: the
  * last value of the page before, or NULL. */

@@ -7,7 +7,7 @@
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
 #include "cli/output/wrap.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "proto/wire/unpack.h"
 
 /* Devices of one lookup, which occupies tracd for about 5 ms. */

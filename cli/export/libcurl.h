@@ -5,7 +5,7 @@
 
 #include <curl/curl.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Each member is the function of libcurl whose name is "curl_" followed by the member's name. */
 extern struct libcurl {

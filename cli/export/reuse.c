@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "cli/indicators/figure_options.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
 #include "proto/event/event.h"
 #include "proto/figure/figure.h"
-#include "proto/wire/array.h"
 
 const char *const reuse_name[REUSE_WORDS] = {
 	"quarter", "member", "siret", "department", "origin", "type", "came", "reused", "kilograms",

@@ -7,8 +7,8 @@
 #ifndef TRAC_FILES_AGENT_H
 #define TRAC_FILES_AGENT_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 enum agent_message {
 	AGENT_OTHER, /* any other body, including an inventory in JSON */

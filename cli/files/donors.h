@@ -5,8 +5,8 @@
 #ifndef TRAC_FILES_DONORS_H
 #define TRAC_FILES_DONORS_H
 
+#include "proto/base/fault.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/fault.h"
 
 /* Towns may share a name; further ones are not told. */
 #define DONORS_SAME_MAX 8

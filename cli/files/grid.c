@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 
 void grid_open(struct grid *g, struct sheet *sheet, FILE *out)
 {

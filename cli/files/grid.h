@@ -6,8 +6,8 @@
 #include <stdio.h>
 
 #include "cli/files/source.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* 32,767 characters, the most that a cell of Excel holds, of up to 4 bytes. */
 #define CELL_BYTES_MAX (32767 * 4)

@@ -2,8 +2,8 @@
 #ifndef TRAC_FILES_JPEG_H
 #define TRAC_FILES_JPEG_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* Appends only the segments that a decoder needs. EXIF, XMP, colour profiles, thumbnails, comments
  * and anything after the end of the image are left out. FAULT_INPUT: the file is not a whole JPEG,

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /*
  * Returns the text in UTF-8: `in` itself, or a temporary file with the converted text, and

@@ -4,7 +4,7 @@
 #define TRAC_FILES_MARKUP_H
 
 #include "cli/files/source.h"
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* The first table begins within so many bytes. Excel writes its styles before the table. */
 #define MARKUP_HEAD_BYTES 262144

@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The most that one file of a workbook may unpack to: a sheet of 1,048,576 rows, the most that
  * Excel and LibreOffice have, with 1,000 bytes for each row. A ZIP bomb ends here. */

@@ -9,8 +9,8 @@
 #include "cli/files/tree.h"
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
+#include "proto/base/array.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/array.h"
 
 static const struct {
 	const char *name;

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "proto/base/array.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/array.h"
 
 void report_clear(struct report *f)
 {

@@ -19,9 +19,9 @@
 #define TRAC_FILES_REPORT_H
 
 #include "cli/files/date_order.h"
+#include "proto/base/bytes.h"
 #include "proto/event/event.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/bytes.h"
 
 /* A parsed JSON document takes up to 40 times the size of its text. Inventories with all
  * software of a machine are below 2 MB. */

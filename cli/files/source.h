@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The largest list, as a file or as the text of a sheet: 1,048,576 rows, the most that a
  * spreadsheet has, of 256 bytes. */

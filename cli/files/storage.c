@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "cli/files/tree.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 
 #define WORDS(...) ((const char *const[]){ __VA_ARGS__, NULL })
 

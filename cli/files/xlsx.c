@@ -7,8 +7,8 @@
 
 #include "cli/files/grid.h"
 #include "cli/files/workbook.h"
+#include "proto/base/array.h"
 #include "proto/event/event.h"
-#include "proto/wire/array.h"
 
 /* --- sheets: their names are in one part, their places in another --- */
 

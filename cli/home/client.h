@@ -6,10 +6,10 @@
 #include <stdbool.h>
 
 #include "cli/home/reach.h"
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
 
 /* The wait begins again whenever tracd reports that it is still working on the request. */
 #define CLIENT_WAIT_MS 30000

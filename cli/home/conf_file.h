@@ -2,7 +2,7 @@
 #ifndef TRAC_HOME_CONF_FILE_H
 #define TRAC_HOME_CONF_FILE_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/home/settings_table.h"
 
 #define CONF_BYTES_MAX SETTINGS_BYTES_MAX

@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "cli/home/home.h"
+#include "proto/base/limits.h"
 #include "proto/note/checkpoint.h"
-#include "proto/wire/limits.h"
 #include "proto/wire/value.h"
 #include "store/files/folder.h"
 #include "store/private/copies.h"

@@ -5,7 +5,7 @@
 #ifndef TRAC_HOME_MEMBERS_COPY_H
 #define TRAC_HOME_MEMBERS_COPY_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 #define MEMBERS_COPY PRIVATE_DIRECTORY "/members.cache"

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "cli/output/clock.h"
+#include "proto/base/array.h"
 #include "proto/event/name.h"
-#include "proto/wire/array.h"
 #include "store/private/mentions.h"
 #include "store/private/people.h"
 

@@ -2,8 +2,8 @@
 #ifndef TRAC_HOME_PUBLIC_ADDRESS_H
 #define TRAC_HOME_PUBLIC_ADDRESS_H
 
+#include "proto/base/fault.h"
 #include "proto/ident/code.h"
-#include "proto/wire/fault.h"
 
 /* Writes the setting public_url or, if that is empty, the address that tracd has learned from the
  * hubs. Writes "" if there is neither. Returns 1 if the address was learned, 0 if it was not, and

@@ -13,10 +13,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
 
 #define REACH_HUBS_MAX 4
 

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "cli/home/client.h"
-#include "proto/wire/array.h"
-#include "proto/wire/bytes.h"
+#include "proto/base/array.h"
+#include "proto/base/bytes.h"
 #include "store/private/notes.h"
 
 void remarks_clear(struct remarks *n)

@@ -10,8 +10,8 @@
 
 #include <stdbool.h>
 
+#include "proto/base/fault.h"
 #include "proto/device/life.h"
-#include "proto/wire/fault.h"
 
 /* A cell of a list holds a sentence or two. */
 #define REMARK_MAX 500

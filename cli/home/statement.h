@@ -2,9 +2,9 @@
 #ifndef TRAC_HOME_STATEMENT_H
 #define TRAC_HOME_STATEMENT_H
 
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/members/registry.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
 
 /* Sends a packed Statement of member.proto to tracd. */
 int statement_state(const char *home, const struct buffer *statement, struct fault *f);

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 struct tls;
 struct ssl_st;

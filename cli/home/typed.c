@@ -9,11 +9,11 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/base/keyed_hash.h"
 #include "proto/device/serial_code.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/ident/fold.h"
-#include "proto/wire/keyed_hash.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 

@@ -24,9 +24,9 @@
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/base/array.h"
 #include "proto/event/leaves.h"
 #include "proto/event/value.h"
-#include "proto/wire/array.h"
 
 /* --- the id of a row --- */
 

@@ -17,7 +17,7 @@
 #include "cli/import/machine_import.h"
 #include "cli/import/question.h"
 #include "cli/output/lang.h"
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 
 /* A person decides about a few rows one by one; further ones are counted in one item. A list with
  * more has one fault in all of them. */

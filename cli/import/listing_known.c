@@ -21,12 +21,12 @@
 #include "cli/output/json.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
 #include "proto/device/phone.h"
 #include "proto/event/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/tree/digest.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/private/imported_lists.h"
 

@@ -14,8 +14,8 @@
 #include "cli/import/machine_import.h"
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
-#include "proto/wire/array.h"
-#include "proto/wire/hashtable.h"
+#include "proto/base/array.h"
+#include "proto/base/hashtable.h"
 
 /* --- are two readings of one disk? --- */
 

@@ -15,8 +15,8 @@
 #include "cli/output/table.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
-#include "proto/wire/array.h"
 
 struct reread {
 	struct import *i;

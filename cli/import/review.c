@@ -17,8 +17,8 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
+#include "proto/base/template.h"
 #include "proto/event/reflect.h"
-#include "proto/wire/template.h"
 
 const struct review_reason review_reason[REVIEW_REASONS] = {
 	{ N_("duplicate"), "doublon", N_("It is recorded already") },

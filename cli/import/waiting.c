@@ -13,8 +13,8 @@
 #include "cli/device/known.h"
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
-#include "proto/wire/array.h"
-#include "proto/wire/limits.h"
+#include "proto/base/array.h"
+#include "proto/base/limits.h"
 #include "store/private/review_items.h"
 
 #define BACK "its event was taken back"

@@ -6,8 +6,8 @@
 #ifndef TRAC_IMPORT_WAITING_H
 #define TRAC_IMPORT_WAITING_H
 
+#include "proto/base/fault.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/fault.h"
 
 /* So many accepted and dismissed items are kept: some years of decisions. */
 #define WAITING_DECIDED_KEPT 4096

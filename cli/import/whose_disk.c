@@ -20,11 +20,11 @@
 #include "cli/device/known.h"
 #include "cli/import/evidence.h"
 #include "cli/output/text.h"
+#include "proto/base/array.h"
 #include "proto/device/doubt.h"
 #include "proto/device/here.h"
 #include "proto/device/looks.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/array.h"
 
 /* Adds the strongest identifier of the device; among equals, the first. */
 static int identity_of(const struct life *life, struct fields *l, struct fault *f)

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The usual share of the budget that is paid in advance. */
 #define ADVANCE_PERCENT 40

@@ -10,9 +10,9 @@
 #include "cli/output/rows.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
+#include "proto/base/array.h"
+#include "proto/base/limits.h"
 #include "proto/event/event.h"
-#include "proto/wire/array.h"
-#include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
 
 /* Rows that a terminal shows unless more are asked for, and rows that are listed at all: a year of

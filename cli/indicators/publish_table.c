@@ -8,10 +8,10 @@
 #include "cli/indicators/figure_options.h"
 #include "cli/output/lang.h"
 #include "cli/output/progress.h"
+#include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/figure/figure_sum.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30

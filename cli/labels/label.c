@@ -23,12 +23,12 @@
 #include "cli/output/text.h"
 #include "cli/record/same.h"
 #include "cli/verb.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
 #include "proto/event/kind.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/ident.h"
 #include "proto/ident/label.h"
-#include "proto/wire/array.h"
 
 /* Large enough for phone cameras, small enough for the back of a phone. */
 #define SIDE_MM 30

@@ -6,8 +6,8 @@
 #define TRAC_LABELS_LABEL_ROLL_H
 
 #include "cli/labels/label.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 struct label_roll {
 	unsigned width_mm, height_mm;

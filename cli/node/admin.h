@@ -18,7 +18,7 @@
 
 #include <stdio.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Runs an operation, and prints the JSON of its command to out. value ends with NULL. Call it in a
  * process that ends afterwards: it may change the user and the standard input. */

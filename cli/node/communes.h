@@ -4,8 +4,8 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 /* The longest name has 45 letters. */
 #define COMMUNE_NAME 80

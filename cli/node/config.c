@@ -12,7 +12,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "proto/wire/near.h"
+#include "proto/base/near.h"
 #include "proto/wire/unpack.h"
 #include "store/home/settings_table.h"
 

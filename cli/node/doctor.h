@@ -8,8 +8,8 @@
 #include "cli/home/home.h"
 #include "cli/output/said.h"
 #include "cli/verb.h"
+#include "proto/base/limits.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/limits.h"
 #include "store/home/saved.h"
 #include "store/home/settings.h"
 

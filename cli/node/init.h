@@ -6,7 +6,7 @@
 #include "cli/node/peers.h"
 #include "cli/node/service.h"
 #include "cli/verb.h"
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 struct plan {
 	struct home home;        /* role 0 and network "": not given yet */

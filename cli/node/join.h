@@ -3,7 +3,7 @@
 #define TRAC_NODE_JOIN_H
 
 #include "cli/node/peers.h"
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Adds a valid join line to the settings. Returns 1, 0 if they have it already, or -1. */
 int join_add_peer(const char *home, const char *line, struct fault *f);

@@ -12,8 +12,8 @@
 #include "cli/node/sync.h"
 #include "cli/output/lang.h"
 #include "cli/verb.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "store/files/folder.h"
 
 /*

@@ -18,10 +18,10 @@
 #include "cli/output/said.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/members/registry.h"
 #include "proto/members/request.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
 #include "proto/wire/unpack.h"
 
 struct sync {

@@ -9,9 +9,9 @@
 #include <stdio.h>
 
 #include "cli/home/client.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/members/registry.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
 
 /* Nodes that share one stick. Their summaries are all in memory. */
 #define SHEETS_FILES_MAX 64

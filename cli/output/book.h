@@ -4,8 +4,8 @@
 #ifndef TRAC_OUTPUT_BOOK_H
 #define TRAC_OUTPUT_BOOK_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* 5,000 devices take 400 kB. */
 #define BOOK_BYTES_MAX (32 * 1024 * 1024)

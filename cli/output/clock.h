@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 int64_t clock_now_ms(void);
 /* Monotonic clock, for time limits. */

@@ -14,9 +14,9 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/csv_write.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/csv_write.h"
+#include "proto/base/fault.h"
 
 /* The widest export that workshops use, of Snipe-IT, has about 60 columns. */
 #define CSV_COLUMNS_MAX 128

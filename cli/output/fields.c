@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/output/clock.h"
+#include "proto/base/array.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/leaves.h"
@@ -14,7 +15,6 @@
 #include "proto/event/value.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/array.h"
 
 void fields_clear(struct fields *l)
 {

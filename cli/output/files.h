@@ -13,8 +13,8 @@
 #include <sys/stat.h>
 #include <sys/types.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* Reads path ("-": standard input) into out; fails if the file is larger than out->max. */
 int file_read(const char *path, struct buffer *out, struct fault *f);

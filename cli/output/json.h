@@ -5,8 +5,8 @@
 #include <jansson.h>
 #include <stdio.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* Prints the document and a newline; takes ownership of j. If j is NULL: FAULT_IO, no memory. */
 int json_print(FILE *out, json_t *j, struct fault *f);

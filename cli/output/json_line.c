@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/arena.h"
+#include "proto/base/arena.h"
 
 /* Enough for a device with a dozen events. More blocks follow if necessary. */
 #define SCRATCH_BYTES 100000

@@ -437,7 +437,7 @@ static const char *words_french(const char *text)
 	return found || !strpbrk(text, "._") || strchr(text, ' ') ? found : names_french(text);
 }
 
-/* What a template marks as vocabulary (proto/wire/template.h). field: the name marked before it, or
+/* What a template marks as vocabulary (proto/base/template.h). field: the name marked before it, or
  * "". "price_cents" is prix; behind it, "2000" is 20,00 euros. Never NULL. */
 static const char *vocabulary_french(const char *text, const char *field)
 {

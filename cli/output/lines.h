@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The JSON form of an event is rarely longer than the event, which has at most 65,535 bytes. */
 #define LINE_MAX_BYTES (256 * 1024)

@@ -3,7 +3,7 @@
 #ifndef TRAC_OUTPUT_MESSAGES_H
 #define TRAC_OUTPUT_MESSAGES_H
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 #define MESSAGE_NOT_A_LIST \
 	FAULT_WORDS("this file is neither a list with columns nor the output of a known tool. " \

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "cli/output/pdf_letters.h"
-#include "proto/wire/arena.h"
+#include "proto/base/arena.h"
 
 #define MM (72.0f / 25.4f)
 #define PAGE_HEIGHT (297 * MM)

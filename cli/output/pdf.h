@@ -13,8 +13,8 @@
 
 #include "cli/output/picture.h"
 #include "cli/output/qr.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* 5,000 devices with an annex fill 1,600 pages of about 28 kB. trac verify reads no larger file. */
 #define PDF_BYTES_MAX (64 * 1024 * 1024)

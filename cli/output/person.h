@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The longest answer, an authority's key. */
 #define ANSWER_MAX 512

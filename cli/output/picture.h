@@ -3,8 +3,8 @@
 #ifndef TRAC_OUTPUT_PICTURE_H
 #define TRAC_OUTPUT_PICTURE_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* Larger files are no logos: this is a photograph. */
 #define PICTURE_BYTES_MAX (8 * 1024 * 1024)

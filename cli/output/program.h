@@ -2,7 +2,7 @@
 #ifndef TRAC_OUTPUT_PROGRAM_H
 #define TRAC_OUTPUT_PROGRAM_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define PROGRAM_ABSENT 127
 

@@ -7,7 +7,7 @@
 #include "cli/output/screen.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 static void append(char out[SAID_ROOM], size_t *used, const char *text)
 {

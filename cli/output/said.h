@@ -5,8 +5,8 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "proto/base/fault.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/fault.h"
 
 #define SAID_ROOM 2048
 
@@ -16,7 +16,7 @@
  * ...". The result is safe for a terminal. Returns out.
  */
 const char *said(const char *text, char out[SAID_ROOM]);
-/* The same for a message whose parts (proto/wire/template.h) came with it; parts may be NULL. */
+/* The same for a message whose parts (proto/base/template.h) came with it; parts may be NULL. */
 const char *said_whole(const char *text, const ProtobufCBinaryData *parts, char out[SAID_ROOM]);
 
 /* Sets a fault that came over the socket as a text and its parts; older versions of tracd do not

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "cli/output/clock.h"
+#include "proto/base/limits.h"
 #include "proto/event/commune.h"
-#include "proto/wire/limits.h"
 
 static struct {
 	bool is_selected, is_used;

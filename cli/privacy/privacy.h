@@ -6,8 +6,8 @@
 #ifndef TRAC_PRIVACY_PRIVACY_H
 #define TRAC_PRIVACY_PRIVACY_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* Some 400 members in each of three lists, and the vocabulary. */
 #define PAPER_BYTES_MAX (256 * 1024)

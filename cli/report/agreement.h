@@ -3,7 +3,7 @@
 #define TRAC_REPORT_AGREEMENT_H
 
 #include "cli/indicators/budget.h"
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* Appends the names in alphabetical order, each followed by a NUL. */
 int agreements_list(const char *home, struct buffer *out, struct fault *f);

@@ -7,7 +7,7 @@
 
 #include "cli/home/client.h"
 #include "cli/home/home.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "proto/wire/unpack.h"
 
 #define DAY_MS INT64_C(86400000)

@@ -6,8 +6,8 @@
 #ifndef TRAC_REPORT_SIGNATURE_H
 #define TRAC_REPORT_SIGNATURE_H
 
+#include "proto/base/bytes.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/bytes.h"
 
 /* Sets pdf->failed if memory is short. */
 void report_signature_add(struct buffer *pdf, struct span note, struct span members);

@@ -17,11 +17,11 @@
 #include "cli/output/messages.h"
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
+#include "proto/base/array.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
 #define KEY_SIZE_MAX (2 * NAME_FOLDED_SIZE + TEXT_MAX + 100)

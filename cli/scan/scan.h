@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* Prints the text and empties the buffer. Lines are broken at the width of the terminal, and a
  * question at the end stays open for the answer. */

@@ -8,10 +8,10 @@
 #include "cli/actions/hand_back.h"
 #include "cli/output/text.h"
 #include "cli/scan/talk_say.h"
+#include "proto/base/hashtable.h"
 #include "proto/device/fold.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
-#include "proto/wire/hashtable.h"
 
 /* --- what is remembered from one device to the next --- */
 

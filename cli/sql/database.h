@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /*
  * Rows for a table, in the text format of COPY. They wait in a file without a name, so that no

@@ -2,7 +2,7 @@
 #ifndef TRAC_WEB_ADVICE_H
 #define TRAC_WEB_ADVICE_H
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* What a page shows instead of a message. The wording may omit the last arguments. */
 struct advice {

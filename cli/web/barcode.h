@@ -4,8 +4,8 @@
 
 #include <jansson.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 #define BARCODE_SIDE_MAX 1024
 

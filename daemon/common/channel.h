@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 struct event_base;
 struct channel;

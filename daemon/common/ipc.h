@@ -1,6 +1,6 @@
 /*
  * The messages between tracd and its child processes over socket pairs: a u32 length, a u8 type,
- * then the fields listed below, in big-endian order (proto/wire/bytes.h). The receiver checks every
+ * then the fields listed below, in big-endian order (proto/base/bytes.h). The receiver checks every
  * field, whoever the sender is.
  *
  * The child uses the descriptor IPC_FD. It exits when the other end is closed.
@@ -8,7 +8,7 @@
 #ifndef TRAC_COMMON_IPC_H
 #define TRAC_COMMON_IPC_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "proto/wire/gossip.h"
 
 #define IPC_FD 3

@@ -8,7 +8,7 @@
 
 #include <netinet/in.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define MDNS_ADDRESSES_MAX 8
 

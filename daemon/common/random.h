@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Fills to with size bytes. -1: the kernel provides none; the caller must not continue. */
 int random_fill(void *to, size_t size, struct fault *f);

@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 enum sandbox_role {
 	SANDBOX_STORE,   /* tracd: writes below its home, Unix sockets; no network socket, no fork,

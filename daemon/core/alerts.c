@@ -1,6 +1,6 @@
 /* Messages and alerts to the operator. Repetitions are suppressed. */
 #include "daemon/core/state.h"
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 
 static bool was_told(struct core *c, uint64_t hash, uint64_t topic)
 {

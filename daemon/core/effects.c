@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 
 void core_effects_clear(struct core_effects *e)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/wire/template.h"
+#include "proto/base/template.h"
 
 /* `sent` is the wording that released nodes recognise: it never changes. `shown` repeats the
  * message in the code that raises the error. Both have the same arguments: %s, %u or %d. */

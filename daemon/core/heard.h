@@ -6,7 +6,7 @@
 #ifndef TRAC_CORE_HEARD_H
 #define TRAC_CORE_HEARD_H
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Sets a fault that another node sent, with its parts if the sentence is known. Returns -1. */
 int heard_fault(struct fault *f, unsigned code, const char *text);

@@ -15,8 +15,8 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/http/http.h"
+#include "proto/base/hashtable.h"
 #include "proto/ident/label.h"
-#include "proto/wire/hashtable.h"
 
 #define GUESSES 200
 #define HOUR_MS 3600000

@@ -21,8 +21,8 @@
 #include "daemon/common/guests.h"
 #include "daemon/common/ipc.h"
 #include "daemon/pages/html.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 #define HEADERS_MAX 8192
 #define BODY_MAX 65536           /* requests to a witness have less than 36 KiB */

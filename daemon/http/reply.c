@@ -10,7 +10,7 @@
 
 #include "daemon/http/http.h"
 #include "daemon/pages/assets.h"
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 
 /* The pages load only the assets, whatever may get into them. The one with scripts
  * has its own policy. */

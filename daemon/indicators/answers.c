@@ -5,9 +5,9 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/indicators/internal.h"
+#include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/figure/households.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/counted.h"
 #include "store/derived/figures.h"

@@ -12,7 +12,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/indicators/internal.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "proto/wire/deriving.h"
 #include "store/derived/cells.h"
 #include "store/derived/kept.h"

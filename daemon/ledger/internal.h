@@ -3,8 +3,8 @@
 #define TRAC_LEDGER_INTERNAL_H
 
 #include "daemon/ledger/ledger.h"
+#include "proto/base/fault.h"
 #include "proto/note/fence.h"
-#include "proto/wire/fault.h"
 #include "store/home/settings.h"
 
 struct ledger {

@@ -14,7 +14,7 @@
 /* czmq.h includes syslog.h, whose macro would hide the constant of enum log_level. */
 #undef LOG_ALERT
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 struct event;
 struct net;

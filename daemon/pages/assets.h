@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* The directives that a Content-Security-Policy needs for these files. */
 #define ASSETS_POLICY "style-src 'self'; font-src 'self'; img-src 'self' data:"

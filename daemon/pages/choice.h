@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The first month of the programme France Numérique Ensemble: no page shows an earlier one. */
 #define FIRST_MONTH (2023 * 12)

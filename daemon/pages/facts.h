@@ -9,9 +9,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "proto/base/bytes.h"
+#include "proto/base/limits.h"
 #include "proto/figure/households.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/limits.h"
 
 /* What tracd-http asks for: these words as the path of IPC_HTTP_ASK, which no URL begins with. */
 #define FACTS_FIGURES "figures"

@@ -8,8 +8,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/limits.h"
+#include "proto/base/bytes.h"
+#include "proto/base/limits.h"
 
 /* The largest page: the map and two tables take 150 KiB. */
 #define PAGE_BYTES_MAX (1024 * 1024)

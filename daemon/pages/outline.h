@@ -2,7 +2,7 @@
 #ifndef TRAC_PAGES_OUTLINE_H
 #define TRAC_PAGES_OUTLINE_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 struct point {
 	double x, y;

@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "daemon/privacy/internal.h"
+#include "proto/base/array.h"
 #include "proto/device/serial_code.h"
 #include "proto/event/name.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/private/mentions.h"

@@ -12,7 +12,7 @@
 
 #include "daemon/common/log.h"
 #include "daemon/privacy/internal.h"
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/log/followed.h"

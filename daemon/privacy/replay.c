@@ -10,10 +10,10 @@
 
 #include "daemon/common/log.h"
 #include "daemon/privacy/internal.h"
+#include "proto/base/array.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/event/name.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/private/copies.h"

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "daemon/privatedb/internal.h"
+#include "proto/base/array.h"
 #include "proto/event/recipient.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/private/contents.h"
 #include "store/private/facts.h"

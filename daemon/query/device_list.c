@@ -7,12 +7,12 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
+#include "proto/base/array.h"
 #include "proto/device/here.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/held_index.h"
 #include "store/derived/named.h"

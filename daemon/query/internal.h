@@ -5,9 +5,9 @@
 #include <stdbool.h>
 
 #include "daemon/query/query.h"
+#include "proto/base/limits.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/limits.h"
 #include "store/derived/figures.h"
 #include "store/derived/index.h"
 

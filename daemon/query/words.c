@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
+#include "proto/base/array.h"
 #include "proto/event/erases.h"
 #include "proto/event/name.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/catalog.h"
 #include "store/derived/grams.h"

@@ -10,9 +10,9 @@
 #include "daemon/common/random.h"
 #include "daemon/record/clock_rule.h"
 #include "daemon/record/internal.h"
+#include "proto/base/hashtable.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/wire/hashtable.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 

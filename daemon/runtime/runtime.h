@@ -19,8 +19,8 @@
 
 #include "daemon/common/channel.h"
 #include "daemon/runtime/spawner.h"
+#include "proto/base/fault.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/fault.h"
 #include "proto/wire/topic.h"
 #include "store/home/settings.h"
 

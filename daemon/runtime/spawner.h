@@ -9,7 +9,7 @@
 
 #include <sys/types.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 enum spawn_program { SPAWN_NET, SPAWN_HTTP };
 

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/check.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
 /* The first line of a checkpoint has no space, so neither text can be mistaken for the other. */

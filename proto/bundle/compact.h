@@ -7,11 +7,11 @@
 #ifndef TRAC_BUNDLE_COMPACT_H
 #define TRAC_BUNDLE_COMPACT_H
 
+#include "proto/base/arena.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/arena.h"
 #include "proto/wire/bundle.pb-c.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
 
 /* The asker stores the first `held` entries of each of these logs. */
 struct held_logs {

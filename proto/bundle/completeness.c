@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/members/standalone.h"
-#include "proto/wire/array.h"
 
 #define DAY_MS INT64_C(86400000)
 

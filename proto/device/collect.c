@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/device/group.h"
-#include "proto/wire/array.h"
 
 /* Limits the text, so that uint32_t offsets are enough. */
 #define KEYS_BYTES_MAX (1u << 30)

@@ -38,9 +38,9 @@
 #ifndef TRAC_DEVICE_GROUP_H
 #define TRAC_DEVICE_GROUP_H
 
+#include "proto/base/bytes.h"
 #include "proto/device/fold.h"
 #include "proto/event/mention.h"
-#include "proto/wire/bytes.h"
 
 #define NO_NODE UINT32_MAX
 

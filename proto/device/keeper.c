@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/device/cycle.h"
 #include "proto/device/here.h"
-#include "proto/wire/array.h"
 
 /* The most entries that are searched for a shipment that is dated too late. */
 #define LOOK_AHEAD_MAX 64

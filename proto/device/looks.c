@@ -3,8 +3,8 @@
 
 #include <string.h>
 
+#include "proto/base/limits.h"
 #include "proto/device/same_part.h"
-#include "proto/wire/limits.h"
 
 /* Below this, a size was given in the wrong unit: no disk of a computer is so small. */
 #define SIZE_LEAST (UINT64_C(1) << 24)

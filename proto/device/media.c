@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
+#include "proto/base/keyed_hash.h"
 #include "proto/device/doubt.h"
 #include "proto/device/phone.h"
 #include "proto/device/same_part.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/law.h"
-#include "proto/wire/array.h"
-#include "proto/wire/keyed_hash.h"
 
 /* --- keys --- */
 

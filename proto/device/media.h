@@ -18,9 +18,9 @@
 #ifndef TRAC_DEVICE_MEDIA_H
 #define TRAC_DEVICE_MEDIA_H
 
+#include "proto/base/hashtable.h"
 #include "proto/device/fold.h"
 #include "proto/device/looks.h"
-#include "proto/wire/hashtable.h"
 
 /* Largest number of disks in a device. Further ones count together as one that must be erased. */
 #define MEDIA_MAX 64

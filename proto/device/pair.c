@@ -5,8 +5,8 @@
  */
 #include <stdlib.h>
 
+#include "proto/base/array.h"
 #include "proto/device/group.h"
-#include "proto/wire/array.h"
 
 /* Largest number of tokens used from one entry, which limits the pairs that a hostile entry can
  * create. Further tokens, in sort order, are ignored on all nodes alike. */

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/device/part_work.h"
 #include "proto/device/same_part.h"
 #include "proto/event/keys.h"
-#include "proto/wire/array.h"
 
 /* --- stays --- */
 

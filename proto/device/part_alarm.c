@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/device/part_work.h"
-#include "proto/wire/array.h"
 
 /* Adds an alarm about a device, which names the item if that has an identifier. */
 static void raise_alarm(struct part_work *w, struct alarm alarm, uint32_t item)

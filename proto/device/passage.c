@@ -1,8 +1,8 @@
 /* Records the disks of each passage of a device, and follows their state on the shelf. */
 #include "proto/device/passage.h"
 
+#include "proto/base/array.h"
 #include "proto/device/part_work.h"
-#include "proto/wire/array.h"
 
 /* Limits on the work that the events of one member can cause. Beyond them, disks count as holding
  * data. No real disk comes back so often without being erased. */

@@ -8,9 +8,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/limits.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
-#include "proto/wire/limits.h"
 
 struct quote quote_text(const char *text)
 {

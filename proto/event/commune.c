@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "proto/base/limits.h"
 #include "proto/event/event.h"
 #include "proto/ident/data.h"
-#include "proto/wire/limits.h"
 
 static bool is_digit(char c)
 {

@@ -5,8 +5,8 @@
 #ifndef TRAC_EVENT_EVENT_H
 #define TRAC_EVENT_EVENT_H
 
+#include "proto/base/limits.h"
 #include "proto/event/kind.h"
-#include "proto/wire/limits.h"
 
 /*
  * Checks an event before it is recorded by this node:

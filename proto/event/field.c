@@ -3,13 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/known_good.h"
+#include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/event/kind.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "proto/ident/data.h"
-#include "proto/wire/known_good.h"
-#include "proto/wire/near.h"
 
 enum { CELL_NAME, CELL_LABEL, CELL_LABEL_FRENCH };
 

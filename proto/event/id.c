@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/hashtable.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/hashtable.h"
 
 /* A copy has a UUID of version 8, whereas a new event has one of version 7. */
 #define VERSION_AT 6

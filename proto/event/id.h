@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 /* A template for fault_is(), with the code FAULT_INPUT. Its arguments are "id", the reference of
  * the recorded event, and the first field that differs. */

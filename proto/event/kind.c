@@ -7,9 +7,9 @@
 #include <assert.h>
 #include <string.h>
 
+#include "proto/base/known_good.h"
+#include "proto/base/limits.h"
 #include "proto/event/reflect.h"
-#include "proto/wire/known_good.h"
-#include "proto/wire/limits.h"
 
 /* NEED: required. MAY: optional. _IN: with bounds. _ZERO: 0 is allowed. LIST: may be empty. */
 #define NEED(n) { .name = #n, .required = true }

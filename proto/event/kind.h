@@ -12,9 +12,9 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/wire/event.pb-c.h"
-#include "proto/wire/fault.h"
 
 struct field_rule {
 	const char *name;       /* protobuf name of the field */

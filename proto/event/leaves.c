@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/known_good.h"
 #include "proto/event/check.h"
 #include "proto/event/erases.h"
 #include "proto/event/personal.h"
@@ -12,7 +13,6 @@
 #include "proto/ident/form.h"
 #include "proto/ident/ident.h"
 #include "proto/ident/label.h"
-#include "proto/wire/known_good.h"
 
 /* --- letters that stand together --- */
 

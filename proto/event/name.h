@@ -13,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 /* Holds any text of TEXT_MAX bytes: folding expands a character at most elevenfold. */
 #define NAME_FOLDED_SIZE (11 * TEXT_MAX + 1)

@@ -5,8 +5,8 @@
 #ifndef TRAC_EVENT_VALUE_H
 #define TRAC_EVENT_VALUE_H
 
+#include "proto/base/limits.h"
 #include "proto/event/kind.h"
-#include "proto/wire/limits.h"
 
 /*
  * name is the field's name as the user typed it. Its ending gives the unit of a bare number, which

@@ -8,9 +8,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/known_good.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/data.h"
-#include "proto/wire/known_good.h"
 
 enum {
 	CELL_ENUMERATION, CELL_VALUE, CELL_ENGLISH, CELL_FRENCH, CELL_LABEL, CELL_LABEL_FRENCH,

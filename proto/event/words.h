@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "proto/base/limits.h"
 #include "proto/ident/data.h"
-#include "proto/wire/limits.h"
 
 /* More words than any field may have. Words after them are ignored. */
 #define WORDS_MAX 24

@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/figure/figure.h"
 #include "proto/figure/households.h"
-#include "proto/wire/array.h"
 
 /* A summary shares one message with the rows of the public pages. A longer one omits the
  * destinations, which only makes lower bounds lower. */

@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/limits.h"
+#include "proto/base/bytes.h"
+#include "proto/base/limits.h"
 
 struct contribution;
 

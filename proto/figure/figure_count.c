@@ -2,10 +2,10 @@
 #include <assert.h>
 #include <string.h>
 
+#include "proto/base/hashtable.h"
 #include "proto/event/commune.h"
 #include "proto/figure/counting.h"
 #include "proto/ident/fold.h"
-#include "proto/wire/hashtable.h"
 
 /* --- places and parties --- */
 

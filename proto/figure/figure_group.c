@@ -2,12 +2,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/array.h"
+#include "proto/base/keyed_hash.h"
+#include "proto/base/limits.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/figure/sum.h"
-#include "proto/wire/array.h"
-#include "proto/wire/keyed_hash.h"
-#include "proto/wire/limits.h"
 
 /* Name in a dimension that is no time, borrowed; NULL: unknown. */
 static const char *dimension_text(Trac__GroupBy by, const struct contribution *c)

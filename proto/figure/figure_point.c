@@ -1,10 +1,10 @@
 /* The points of a sum. One is looked for with nearly each cell, so they are small. */
 #include <string.h>
 
+#include "proto/base/array.h"
+#include "proto/base/keyed_hash.h"
+#include "proto/base/limits.h"
 #include "proto/figure/sum.h"
-#include "proto/wire/array.h"
-#include "proto/wire/keyed_hash.h"
-#include "proto/wire/limits.h"
 
 /* Points that most groups have, at most. */
 #define GROUP_ROOM 64

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
+#include "proto/base/limits.h"
 #include "proto/event/event.h"
 #include "proto/figure/stated.h"
 #include "proto/figure/sum.h"
-#include "proto/wire/array.h"
-#include "proto/wire/limits.h"
 
 static bool is_of_place(Trac__GroupBy by)
 {

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/ident/data.h"
 #include "proto/note/checkpoint.h"
 #include "proto/tree/digest.h"
-#include "proto/wire/array.h"
 
 #define TITLE "tracd horizon v1\n"
 

@@ -13,10 +13,10 @@
 #ifndef TRAC_FIGURE_HORIZON_H
 #define TRAC_FIGURE_HORIZON_H
 
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
 
 /* 4,096 members with a dozen closed logs each would fit. */
 #define HORIZON_BYTES_MAX (2 * 1024 * 1024)

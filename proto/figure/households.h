@@ -18,8 +18,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "proto/base/bytes.h"
 #include "proto/figure/backlog.h"
-#include "proto/wire/bytes.h"
 
 #define HOUSEHOLDS_DAY 10              /* of a month, UTC: the one before is counted */
 #define HOUSEHOLDS_EVERYWHERE "FR"

@@ -13,9 +13,9 @@
 #ifndef TRAC_FIGURE_PUBLICATION_H
 #define TRAC_FIGURE_PUBLICATION_H
 
+#include "proto/base/limits.h"
 #include "proto/note/keys.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/limits.h"
 
 /* The files of its folder that trac reads again: the horizon, the note, and a bundle with the
  * member log, which proves who signed. The last two are not named in the note. */

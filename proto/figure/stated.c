@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/figure/counting.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
 const enum measure stated_measure[STATED_COUNT] = {

@@ -3,8 +3,8 @@
 #ifndef TRAC_FIGURE_SUM_H
 #define TRAC_FIGURE_SUM_H
 
+#include "proto/base/hashtable.h"
 #include "proto/figure/figure_sum.h"
-#include "proto/wire/hashtable.h"
 
 #define DONOR_WORDS (TRAC__DONOR_TYPE__DONOR_ASSOCIATION + 1)
 

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 /* A longer address makes a code too fine for a label of 21 mm. */
 #define PUBLIC_URL_MAX 64

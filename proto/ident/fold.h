@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 /* A character outside ASCII, folded. Letters of other alphabets match nothing. */
 struct folded {

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 /* Squeezes a value; also removes "S/N:" and braces. false: it was cut to TEXT_MAX. */
 bool form_squeeze(const char *from, char to[TEXT_MAX + 1]);

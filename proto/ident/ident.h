@@ -7,8 +7,8 @@
 
 #include <stdbool.h>
 
+#include "proto/base/limits.h"
 #include "proto/wire/event.pb-c.h"
-#include "proto/wire/limits.h"
 
 enum strength { WEAK, MEDIUM, STRONG };
 

@@ -6,9 +6,9 @@
 
 #include <string.h>
 
+#include "proto/base/known_good.h"
 #include "proto/ident/data.h"
 #include "proto/ident/fold.h"
-#include "proto/wire/known_good.h"
 
 /* Cells of conf/data/junk.tsv. */
 enum { KIND, HOW, VALUE };

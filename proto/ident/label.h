@@ -15,7 +15,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 #define LABEL_SIZE 9
 #define LABEL_SHOWN_SIZE (LABEL_SIZE + 2)

@@ -1,9 +1,9 @@
 /* Recognises text that was entered as a serial number and is not one. */
 #include <string.h>
 
+#include "proto/base/fault.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/ident.h"
-#include "proto/wire/fault.h"
 
 /* In UTF-8, Greek letters begin with the bytes CE and CF, and Cyrillic letters with D0 to D4. */
 static bool has_greek_or_cyrillic(const char *text)

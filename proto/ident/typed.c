@@ -4,12 +4,12 @@
  */
 #include <string.h>
 
+#include "proto/base/fault.h"
 #include "proto/ident/code.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/form.h"
 #include "proto/ident/ident.h"
 #include "proto/ident/junk.h"
-#include "proto/wire/fault.h"
 
 static size_t space_size(const char *at)
 {

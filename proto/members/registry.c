@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/members/registry_internal.h"
-#include "proto/wire/array.h"
 
 static_assert(MEMBERS_MAX <= UINT16_MAX, "positions of members fit the indexes");
 

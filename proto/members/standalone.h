@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 #define STANDALONE_SUFFIX ".standalone"
 #define STANDALONE_NAME_MAX (NETWORK_MAX - (sizeof STANDALONE_SUFFIX - 1))

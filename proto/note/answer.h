@@ -11,8 +11,8 @@
 #ifndef TRAC_NOTE_ANSWER_H
 #define TRAC_NOTE_ANSWER_H
 
+#include "proto/base/limits.h"
 #include "proto/note/keys.h"
-#include "proto/wire/limits.h"
 
 #define ANSWER_SIGNATURE_SIZE 64
 

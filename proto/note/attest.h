@@ -13,9 +13,9 @@
 #ifndef TRAC_NOTE_ATTEST_H
 #define TRAC_NOTE_ATTEST_H
 
+#include "proto/base/limits.h"
 #include "proto/note/keys.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/limits.h"
 
 struct attest {
 	char origin[ORIGIN_MAX + 1];

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/known_good.h"
 #include "proto/tree/digest.h"
-#include "proto/wire/known_good.h"
 
 #define TYPED_KEY_SIZE (1 + KEY_SIZE)
 

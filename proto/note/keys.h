@@ -5,9 +5,9 @@
 #ifndef TRAC_NOTE_KEYS_H
 #define TRAC_NOTE_KEYS_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 #define KEY_SIZE 32
 #define KEY_SEED_SIZE 32

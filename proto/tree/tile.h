@@ -9,9 +9,9 @@
 #ifndef TRAC_TREE_TILE_H
 #define TRAC_TREE_TILE_H
 
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
 
 #define TILE_WIDTH 256
 /* The format allows 64 levels, although 8 cover every 64-bit size. */

@@ -14,7 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 #define HASH_SIZE 32
 

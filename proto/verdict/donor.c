@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/device/hand_over.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/verdict/donor_match.h"
 #include "proto/verdict/verdict_judge.h"
-#include "proto/wire/array.h"
 
 void line_month(const struct life_line *line, unsigned *year, unsigned *month)
 {

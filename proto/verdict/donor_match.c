@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/device/here.h"
 #include "proto/event/reflect.h"
 #include "proto/verdict/verdict_judge.h"
-#include "proto/wire/array.h"
 
 static bool is_siren(const char *text)
 {

@@ -8,9 +8,9 @@
 #ifndef TRAC_WIRE_CURSOR_H
 #define TRAC_WIRE_CURSOR_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 #define CURSOR_TAG_SIZE 5
 #define CURSOR_CHECK_SIZE 3

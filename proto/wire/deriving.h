@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The first two messages take the number of remaining entries, as a long long. */
 extern const char deriving_indicators[], deriving_snapshot[], deriving_hand_overs[];

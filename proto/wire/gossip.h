@@ -6,9 +6,9 @@
 #ifndef TRAC_WIRE_GOSSIP_H
 #define TRAC_WIRE_GOSSIP_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 #define GOSSIP_VERSION 1
 #define LOG_ID_SIZE 16

@@ -11,7 +11,7 @@
 
 #include <stddef.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Overwrites all comments with spaces and replaces typographic quotes around values by plain ones.
  * Text inside quotes and the line numbers stay as they are. */

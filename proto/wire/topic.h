@@ -5,7 +5,7 @@
 #ifndef TRAC_WIRE_TOPIC_H
 #define TRAC_WIRE_TOPIC_H
 
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 
 enum topic {
 	TOPIC_PAST,           /* something that happened once: it goes when it was read */

@@ -10,8 +10,8 @@
 #include <assert.h>
 #include <string.h>
 
-#include "proto/wire/arena.h"
-#include "proto/wire/limits.h"
+#include "proto/base/arena.h"
+#include "proto/base/limits.h"
 #include "proto/wire/value.h"
 
 /* Schemas are not recursive. The deepest nesting is Reply > Bundle > log > entry. */

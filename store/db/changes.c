@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
-#include "proto/wire/hashtable.h"
-#include "proto/wire/keyed_hash.h"
+#include "proto/base/array.h"
+#include "proto/base/hashtable.h"
+#include "proto/base/keyed_hash.h"
 
 /* The rows of 8,192 devices take some ten MiB. */
 #define BYTES_MAX ((size_t)256 << 20)

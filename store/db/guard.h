@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define GUARD_SIZE 8
 

@@ -7,7 +7,7 @@
 #ifndef TRAC_DB_LOCKS_H
 #define TRAC_DB_LOCKS_H
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /*
  * Prepares lock.mdb for this number of readers if nobody uses it, and tests whether it can be

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 struct place {
 	char path[PATH_MAX];

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define LOG_NUMBER_MAX 0xffffffu
 #define ENTRY_INDEX_MAX (((uint64_t)1 << 40) - 1)

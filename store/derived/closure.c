@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
+#include "proto/base/keyed_hash.h"
 #include "proto/event/join_keys.h"
 #include "proto/event/keys.h"
 #include "proto/members/member.h"
-#include "proto/wire/array.h"
-#include "proto/wire/keyed_hash.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 

@@ -13,8 +13,8 @@
 #ifndef TRAC_DERIVED_CLOSURE_H
 #define TRAC_DERIVED_CLOSURE_H
 
+#include "proto/base/hashtable.h"
 #include "proto/event/mention.h"
-#include "proto/wire/hashtable.h"
 #include "store/derived/contest.h"
 #include "store/derived/key.h"
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/wipe.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/db/row.h"
 #include "store/derived/key.h"

@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 
 /* Runs of three digits occur in any large set of serial numbers; runs of five do not. */
 static const unsigned lengths[] = { 3, 5 };

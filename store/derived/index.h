@@ -6,9 +6,9 @@
 #ifndef TRAC_DERIVED_INDEX_H
 #define TRAC_DERIVED_INDEX_H
 
+#include "proto/base/hashtable.h"
 #include "proto/device/watch.h"
 #include "proto/event/keys.h"
-#include "proto/wire/hashtable.h"
 #include "store/log/log.h"
 
 /* Largest number of events in the tail, with 3 keys each: 16 MiB of memory. Fewer events would have

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/figure/stated.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/db/guard.h"
 #include "store/derived/device.h"

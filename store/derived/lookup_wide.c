@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/keys.h"
 #include "proto/members/member.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/closure.h"
 #include "store/derived/named.h"

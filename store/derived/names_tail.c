@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 
 void names_init(struct names_tail *n)
 {

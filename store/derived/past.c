@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "proto/base/array.h"
 #include "proto/event/event.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/db/row.h"
 #include "store/derived/contest.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "store/log/emptied.h"
 
 #define IDENT_KEY (1 + 16)

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/keys.h"
-#include "proto/wire/array.h"
 #include "store/db/row.h"
 
 void tail_clear(struct tail *q)

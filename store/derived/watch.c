@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/array.h"
 #include "store/db/row.h"
 
 /* Inverts the sign bit, so that times before 1970 come first. */

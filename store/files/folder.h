@@ -8,8 +8,8 @@
 
 #include <stddef.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 /* Opens HOME/NAME, and creates it with mode 0700 if necessary. Refuses a folder that others can
  * read. Returns a descriptor, which the caller must close, or -1. */

@@ -6,9 +6,9 @@
 #ifndef TRAC_FILES_HASH_KEY_H
 #define TRAC_FILES_HASH_KEY_H
 
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 #include "proto/note/hmac.h"
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
 
 #define HASH_KEY_PATH "keys/hash.key"
 #define HASH_KEY_INPUT_SIZE 16

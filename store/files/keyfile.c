@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define KEY_BYTES 32
 #define FILE_SIZE (2 * KEY_BYTES + 1)

@@ -7,7 +7,7 @@
 
 #include <stdint.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* Creates a key file and syncs it with its folder. An existing file is refused. */
 int keyfile_create(const char *path, const uint8_t key[32], struct fault *f);

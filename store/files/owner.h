@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 struct owner {
 	bool changed;

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 struct room_facts {
 	uint64_t left_bytes, disk_bytes;      /* free for this user; size of the disk */

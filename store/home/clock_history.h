@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 /* The reason why the clock was last accepted. The file stores these numbers. */
 enum clock_basis {

@@ -6,9 +6,9 @@
 #ifndef TRAC_HOME_JOURNAL_H
 #define TRAC_HOME_JOURNAL_H
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
-#include "proto/wire/limits.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+#include "proto/base/limits.h"
 
 #define JOURNAL_PATH "store/journal"
 #define JOURNAL_DAMAGED JOURNAL_PATH ".damaged-"

@@ -16,8 +16,8 @@
 
 #include <confuse.h>
 
+#include "proto/base/near.h"
 #include "proto/members/standalone.h"
-#include "proto/wire/near.h"
 #include "proto/wire/remark.h"
 #include "store/home/settings_table.h"
 

@@ -19,10 +19,10 @@
 
 #include <stdio.h>
 
+#include "proto/base/limits.h"
 #include "proto/ident/code.h"
 #include "proto/members/registry.h"
 #include "proto/note/keys.h"
-#include "proto/wire/limits.h"
 
 /* The home of the service that the package installs. */
 #define SERVICE_HOME "/var/lib/tracd"

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/bytes.h"
 #include "proto/event/kind.h"
 #include "proto/members/policy.h"
-#include "proto/wire/bytes.h"
 #include "proto/wire/member.pb-c.h"
 #include "store/home/remote.h"
 

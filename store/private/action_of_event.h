@@ -2,7 +2,7 @@
 #ifndef TRAC_PRIVATE_ACTION_OF_EVENT_H
 #define TRAC_PRIVATE_ACTION_OF_EVENT_H
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 #include "store/private/actions.h"
 
 /* Visits the actions of that period that may have recorded the event: the one that lists its id,

@@ -3,7 +3,7 @@
 #ifndef TRAC_PRIVATE_ACTIONS_H
 #define TRAC_PRIVATE_ACTIONS_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 /* The columns are described in schema.sql. No text is NULL. */

@@ -2,7 +2,7 @@
 #ifndef TRAC_PRIVATE_COPIES_H
 #define TRAC_PRIVATE_COPIES_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 /* The backup that the migration takes, which the previous version can restore. */

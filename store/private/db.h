@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 #define PRIVATE_DIRECTORY "bench"
 #define PRIVATE_FILE "private.db"

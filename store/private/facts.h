@@ -2,7 +2,7 @@
 #ifndef TRAC_PRIVATE_FACTS_H
 #define TRAC_PRIVATE_FACTS_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 /* Present once tracd has imported the files of an older version; 1 if nothing of them is lost. */

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "proto/base/array.h"
+#include "proto/base/limits.h"
 #include "proto/event/name.h"
-#include "proto/wire/array.h"
-#include "proto/wire/limits.h"
 #include "store/private/removals.h"
 
 #define HASH_KEPT_MS INT64_C(86400000)

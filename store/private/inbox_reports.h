@@ -2,8 +2,8 @@
 #ifndef TRAC_PRIVATE_INBOX_REPORTS_H
 #define TRAC_PRIVATE_INBOX_REPORTS_H
 
+#include "proto/base/bytes.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/bytes.h"
 #include "store/private/db.h"
 
 #define INBOX_BENCH_SIZE 65

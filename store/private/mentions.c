@@ -7,8 +7,8 @@
 
 #include <sqlite3.h>
 
+#include "proto/base/array.h"
 #include "proto/event/name.h"
-#include "proto/wire/array.h"
 #include "store/private/inbox_reports.h"
 #include "store/private/sql.h"
 

@@ -8,7 +8,7 @@
 #ifndef TRAC_PRIVATE_MIGRATE_H
 #define TRAC_PRIVATE_MIGRATE_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 enum migrate_layout { MIGRATE_HOME, MIGRATE_BACKUP };

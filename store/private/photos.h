@@ -2,7 +2,7 @@
 #ifndef TRAC_PRIVATE_PHOTOS_H
 #define TRAC_PRIVATE_PHOTOS_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 /* Every backup copies all photos, and delays writers while it does. */

@@ -8,7 +8,7 @@
 #ifndef TRAC_PRIVATE_PLACEMENTS_H
 #define TRAC_PRIVATE_PLACEMENTS_H
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 #include "store/private/db.h"
 
 #define SHELF_NAME_MAX 40

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/id.h"
-#include "proto/wire/array.h"
 #include "store/private/connection.h"
 #include "store/private/sql.h"
 

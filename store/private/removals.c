@@ -5,8 +5,8 @@
 
 #include <sqlite3.h>
 
+#include "proto/base/array.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/array.h"
 
 #define SQL_SIZE 1024
 /* This range uses the index of the names: '0' follows '/'. */

@@ -12,9 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/name.h"
 #include "proto/tree/tree.h"
-#include "proto/wire/array.h"
 #include "store/private/mentions.h"
 #include "store/private/saved_answers.h"
 #include "store/private/sql.h"

@@ -9,7 +9,7 @@
 #ifndef TRAC_PRIVATE_REQUESTS_H
 #define TRAC_PRIVATE_REQUESTS_H
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 #include "store/private/db.h"
 
 #define REQUEST_CODE_SIZE sizeof "n-0123456789abcdef"

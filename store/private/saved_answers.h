@@ -2,7 +2,7 @@
 #ifndef TRAC_PRIVATE_SAVED_ANSWERS_H
 #define TRAC_PRIVATE_SAVED_ANSWERS_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 /* The key is a hash of the column titles; the value has the format of trac import --map. */

@@ -26,7 +26,7 @@
 #ifndef TRAC_PRIVATE_SQL_H
 #define TRAC_PRIVATE_SQL_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
 
 struct sql_value {

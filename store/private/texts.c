@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/keyed_hash.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/event/name.h"
 #include "proto/event/reflect.h"
-#include "proto/wire/keyed_hash.h"
 #include "store/private/sql.h"
 
 #define SELECT_ROWS "SELECT k.id, k.key, t.text FROM text_keys k JOIN texts t ON t.id = k.text "

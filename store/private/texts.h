@@ -10,8 +10,8 @@
 #ifndef TRAC_PRIVATE_TEXTS_H
 #define TRAC_PRIVATE_TEXTS_H
 
+#include "proto/base/hashtable.h"
 #include "proto/event/event.h"
-#include "proto/wire/hashtable.h"
 #include "store/private/db.h"
 
 /* A text that begins with this character is another code, under which the real text is stored. */

@@ -12,7 +12,7 @@
 #include <sodium.h>
 #include <sqlite3.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define CONTENT_SIZE (VFS_PAGE_SIZE - VFS_CHECKSUM_SIZE)
 

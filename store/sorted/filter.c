@@ -5,7 +5,7 @@
  */
 #include <stdlib.h>
 
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 #include "store/db/row.h"
 #include "store/sorted/run.h"
 

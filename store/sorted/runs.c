@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "store/db/guard.h"
 #include "store/db/row.h"
 #include "store/sorted/run.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 #include "store/sorted/run.h"
 
 static struct span string_of(const struct run_reader *r)

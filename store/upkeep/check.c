@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/wire/template.h"
+#include "proto/base/template.h"
 #include "store/db/progress.h"
 #include "store/db/row.h"
 #include "store/derived/key.h"

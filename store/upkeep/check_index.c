@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
 #include "store/db/row.h"

@@ -20,7 +20,7 @@
 #include "daemon/indicators/internal.h"
 #include "daemon/ledger/internal.h"
 #include "daemon/pages/pages.h"
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 #include "store/derived/counted.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/seeding.h"

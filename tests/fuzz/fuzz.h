@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/limits.h"
 #include "proto/note/keys.h"
-#include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
 
 #define FUZZ_NETWORK "fne.example"

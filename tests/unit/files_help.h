@@ -2,7 +2,7 @@
 #ifndef TRAC_TESTS_UNIT_FILES_HELP_H
 #define TRAC_TESTS_UNIT_FILES_HELP_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* Writes the file, and creates missing folders. */
 void files_put(const char *path, struct span bytes);

@@ -3,7 +3,7 @@
 #ifndef TRAC_TESTS_IDENTITIES_H
 #define TRAC_TESTS_IDENTITIES_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 #include "tests/unit/stories.h"
 
 uint32_t identities_dice(uint32_t *seed);

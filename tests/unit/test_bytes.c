@@ -1,4 +1,4 @@
-/* Tests for each rule in proto/wire/bytes.h. */
+/* Tests for each rule in proto/base/bytes.h. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 static void numbers_are_big_endian_both_ways(void **state)
 {

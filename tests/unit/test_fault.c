@@ -1,4 +1,4 @@
-/* Tests for each rule in proto/wire/fault.h. */
+/* Tests for each rule in proto/base/fault.h. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/fault.h"
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
 
 static void set_fills_code_and_sentence(void **state)
 {

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 static struct contribution cell(enum counter counter, const char *structure, const char *party,
 				unsigned detail, uint64_t number)

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include "proto/wire/array.h"
-#include "proto/wire/hashtable.h"
+#include "proto/base/array.h"
+#include "proto/base/hashtable.h"
 
 #define MANY 5000u
 

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "proto/wire/limits.h"
+#include "proto/base/limits.h"
 
 static void passes(const char *field, const char *text)
 {

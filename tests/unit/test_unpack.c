@@ -8,10 +8,10 @@
 
 #include <cmocka.h>
 
+#include "proto/base/limits.h"
 #include "proto/wire/bundle.pb-c.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/event.pb-c.h"
-#include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
 
 #define BYTES(text) ((struct span){ (const uint8_t *)(text), sizeof(text) - 1 })

@@ -6,7 +6,7 @@
 #ifndef TRAC_TESTS_UNIT_VECTORS_H
 #define TRAC_TESTS_UNIT_VECTORS_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* The path of a file or folder. If it is missing, returns NULL and prints a message that
  * tests/run.sh shows. */

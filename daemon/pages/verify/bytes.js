@@ -1,4 +1,4 @@
-/* Bytes and texts, read as strictly as tracd reads them (proto/wire/text.c). */
+/* Bytes and texts, read as strictly as tracd reads them (proto/base/text.c). */
 
 /* Why a file is refused: a sentence of words.js, and the one above it. */
 class Refusal extends Error {

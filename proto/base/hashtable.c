@@ -1,5 +1,5 @@
 /* A hash table with chains: the newest item of each bucket first. */
-#include "proto/wire/hashtable.h"
+#include "proto/base/hashtable.h"
 
 #include <assert.h>
 #include <stdlib.h>

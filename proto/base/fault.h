@@ -11,10 +11,10 @@
  * and has no full stop or newline at the end. Logs and JSON show it so; trac shows
  * people fault_translate(). "%1s" marks the name of a field or kind (template.h).
  */
-#ifndef TRAC_WIRE_FAULT_H
-#define TRAC_WIRE_FAULT_H
+#ifndef TRAC_BASE_FAULT_H
+#define TRAC_BASE_FAULT_H
 
-#include "proto/wire/template.h"
+#include "proto/base/template.h"
 
 #define FAULT_TEXT_MAX 512
 /* Template and arguments: what fills a text, and a template that is longer than what it fills. */

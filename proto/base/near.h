@@ -6,8 +6,8 @@
  *	near_try(&n, "title");
  *	n.best: "role"; NULL when no word is similar enough
  */
-#ifndef TRAC_WIRE_NEAR_H
-#define TRAC_WIRE_NEAR_H
+#ifndef TRAC_BASE_NEAR_H
+#define TRAC_BASE_NEAR_H
 
 struct near {
 	const char *typed;     /* borrowed, like every word passed to near_try() */

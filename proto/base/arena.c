@@ -1,5 +1,5 @@
 /* Memory of one message, freed in one call. */
-#include "proto/wire/arena.h"
+#include "proto/base/arena.h"
 
 #include <stdlib.h>
 

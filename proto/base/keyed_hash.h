@@ -3,8 +3,8 @@
  * a member could compute keys that all fall into one bucket, and make every insertion linear.
  * The values differ from one process to the next: never store or send them.
  */
-#ifndef TRAC_WIRE_KEYED_HASH_H
-#define TRAC_WIRE_KEYED_HASH_H
+#ifndef TRAC_BASE_KEYED_HASH_H
+#define TRAC_BASE_KEYED_HASH_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,8 +1,8 @@
 /* Writes the cells of a CSV file. */
-#ifndef TRAC_WIRE_CSV_WRITE_H
-#define TRAC_WIRE_CSV_WRITE_H
+#ifndef TRAC_BASE_CSV_WRITE_H
+#define TRAC_BASE_CSV_WRITE_H
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* Writes a cell, always in quotes. Text that a spreadsheet would take for a formula gets an
  * apostrophe in front. */

@@ -1,5 +1,5 @@
 /* Readers and buffers. Every length is checked here and nowhere else. */
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #include <assert.h>
 #include <stdarg.h>

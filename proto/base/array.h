@@ -1,6 +1,6 @@
 /* Arrays that grow, for the items that each owner keeps with a count and a room. */
-#ifndef TRAC_WIRE_ARRAY_H
-#define TRAC_WIRE_ARRAY_H
+#ifndef TRAC_BASE_ARRAY_H
+#define TRAC_BASE_ARRAY_H
 
 #include <stdbool.h>
 #include <stddef.h>

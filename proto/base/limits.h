@@ -2,8 +2,8 @@
  * Every limit of the network and of one node, with its reason. A quantity that someone else
  * controls and that has no limit here is a defect.
  */
-#ifndef TRAC_WIRE_LIMITS_H
-#define TRAC_WIRE_LIMITS_H
+#ifndef TRAC_BASE_LIMITS_H
+#define TRAC_BASE_LIMITS_H
 
 /* --- the network: all nodes must agree on these --- */
 

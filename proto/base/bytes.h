@@ -2,8 +2,8 @@
  * Reading and writing bytes with a sticky failure flag: after the first failure later calls do
  * nothing, and the caller checks once, at the end.
  */
-#ifndef TRAC_WIRE_BYTES_H
-#define TRAC_WIRE_BYTES_H
+#ifndef TRAC_BASE_BYTES_H
+#define TRAC_BASE_BYTES_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Faults: one table of codes, and messages that are always safe to print. */
-#include "proto/wire/fault.h"
+#include "proto/base/fault.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/wire/bytes.h"
-#include "proto/wire/template.h"
+#include "proto/base/bytes.h"
+#include "proto/base/template.h"
 
 struct fault_row {
 	const char *name;

@@ -1,5 +1,5 @@
 /* Quotes the cells of a CSV file. */
-#include "proto/wire/csv_write.h"
+#include "proto/base/csv_write.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Arrays that grow. */
-#include "proto/wire/array.h"
+#include "proto/base/array.h"
 
 #include <limits.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* A small table in which what comes later replaces another with the same place. */
-#include "proto/wire/known_good.h"
+#include "proto/base/known_good.h"
 
 #include <assert.h>
 #include <stdatomic.h>

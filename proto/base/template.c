@@ -1,12 +1,12 @@
 /* Templates and their arguments. */
-#include "proto/wire/template.h"
+#include "proto/base/template.h"
 
 #include <assert.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 #define ARGUMENTS_MAX 16
 /* A longer argument is not translated. */

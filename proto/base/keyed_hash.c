@@ -1,5 +1,5 @@
 /* SipHash under a key of the process. */
-#include "proto/wire/keyed_hash.h"
+#include "proto/base/keyed_hash.h"
 
 #include <assert.h>
 #include <sodium.h>

@@ -3,12 +3,12 @@
  * and judging one takes much longer than finding it here. This changes no answer: what is not
  * remembered is judged anew.
  */
-#ifndef TRAC_WIRE_KNOWN_GOOD_H
-#define TRAC_WIRE_KNOWN_GOOD_H
+#ifndef TRAC_BASE_KNOWN_GOOD_H
+#define TRAC_BASE_KNOWN_GOOD_H
 
 #include <stdbool.h>
 
-#include "proto/wire/bytes.h"
+#include "proto/base/bytes.h"
 
 /* rule: by what it was judged; the address of anything that stands for the rule. */
 bool is_known_good(const void *rule, struct span what);

@@ -9,8 +9,8 @@
  * 20,00 euros". Catalogues have these templates without the mark. An argument between quotes, "%s"
  * or '%s', is what somebody typed, and never translated.
  */
-#ifndef TRAC_WIRE_TEMPLATE_H
-#define TRAC_WIRE_TEMPLATE_H
+#ifndef TRAC_BASE_TEMPLATE_H
+#define TRAC_BASE_TEMPLATE_H
 
 #include <stdarg.h>
 #include <stdbool.h>

@@ -1,5 +1,5 @@
 /* The Damerau-Levenshtein distance between two words, computed row by row. */
-#include "proto/wire/near.h"
+#include "proto/base/near.h"
 
 #include <stdbool.h>
 #include <string.h>

@@ -2,8 +2,8 @@
  * Finds the items of an array by the hash of their key. The items stay with their owner, who
  * numbers them 0, 1, 2... as they are added here; several may have the same key.
  */
-#ifndef TRAC_WIRE_HASHTABLE_H
-#define TRAC_WIRE_HASHTABLE_H
+#ifndef TRAC_BASE_HASHTABLE_H
+#define TRAC_BASE_HASHTABLE_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -2,8 +2,8 @@
  * The memory of one message, which is freed in one call. When the first block is full, further
  * blocks are allocated up to a budget.
  */
-#ifndef TRAC_WIRE_ARENA_H
-#define TRAC_WIRE_ARENA_H
+#ifndef TRAC_BASE_ARENA_H
+#define TRAC_BASE_ARENA_H
 
 #include <stdbool.h>
 #include <stddef.h>
