@@ -101,7 +101,8 @@ LAYERS = wire log life store common pages core daemon cli
 rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/base proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
-life_SRC = $(call rooms,$(addprefix proto/,ident event device figure verdict bundle))
+life_SRC = $(call rooms,$(addprefix proto/,ident event bundle grouping history device verdict \
+	donation figure))
 store_SRC = $(call rooms,store/*)
 common_SRC = $(call rooms,daemon/common)
 pages_SRC = $(call rooms,daemon/pages)

@@ -22,10 +22,10 @@
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
 #include "proto/base/hashtable.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/value.h"
+#include "proto/history/history.h"
 
 /* --- what is known of a device --- */
 
@@ -44,7 +44,7 @@ static void say_reach(const struct view *v, struct buffer *out)
 static void say_life(const struct brief *b, unsigned at, struct buffer *out)
 {
 	const struct life *l = &b->view->lives.life[at];
-	unsigned lines = l->line_count;
+	const struct life_line *line = life_find_last(l, ANY_CYCLE, ANY_KIND);
 	char when[TIME_TEXT];
 	for (unsigned i = 0; i < b->view->parts.alarm_count; i++) {
 		const struct alarm *a = &b->view->parts.alarm[i];
@@ -59,11 +59,9 @@ static void say_life(const struct brief *b, unsigned at, struct buffer *out)
 	write_format(out, "  ");
 	brief_place(b, l, out);
 	write_format(out, _("; data: %s\n"), life_data_label(l, b->french));
-	while (lines > 0 && !line_counts(&l->line[lines - 1]))
-		lines--;
-	if (!lines)
+	if (!line)
 		return;
-	const struct life_input *last = l->line[lines - 1].input;
+	const struct life_input *last = line->input;
 	write_format(out, _("  last: %s, %s, "), brief_day(b, last, when),
 		     member_title(b->view, last->author));
 	brief_event(b, last, out);
@@ -75,25 +73,21 @@ static void say_life(const struct brief *b, unsigned at, struct buffer *out)
 static void find_early(const struct brief *b, const struct life *l, struct form_known *known)
 {
 	char today[TIME_TEXT], day[TIME_TEXT];
-	const int64_t now_ms = clock_now_ms();
-	for (unsigned i = 0; i < l->line_count && !*known->early_by; i++) {
-		const struct life_input *at = l->line[i].input;
-		date_text(now_ms, event_zone(at->event), b->french, today);
-		const struct kind *k = kind_by_tag(at->event->body_case);
-		const enum life_state next = k ? state_step(k)->next : STATE_UNKNOWN;
-		if (!line_counts(&l->line[i]) || next < STATE_IDENTIFIED || next > STATE_STOCKED
-		    || !strcmp(brief_day(b, at, day), today) || life_arrival(l, at->author))
-			continue;
-		snprintf(known->early_by, sizeof known->early_by, "%s", at->author);
-		snprintf(known->early_day, sizeof known->early_day, "%s", day);
-		known->early_tag = k->tag;
-	}
+	const struct life_input *at = life_work_before_arrival(l);
+	if (!at)
+		return;
+	date_text(clock_now_ms(), event_zone(at->event), b->french, today);
+	if (!strcmp(brief_day(b, at, day), today))
+		return;
+	snprintf(known->early_by, sizeof known->early_by, "%s", at->author);
+	snprintf(known->early_day, sizeof known->early_day, "%s", day);
+	known->early_tag = at->event->body_case;
 }
 
 static int take_life(const struct brief *b, unsigned at, struct form_known *known, struct fault *f)
 {
 	const struct life *l = &b->view->lives.life[at];
-	form_known_read(known, l, &b->view->parts, (int)at);
+	form_known_read(known, &b->view->lives, &b->view->parts, l);
 	find_early(b, l, known);
 	return life_fields(l, &known->ident, f);
 }

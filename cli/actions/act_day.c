@@ -7,9 +7,9 @@
 #include "cli/device/known.h"
 #include "cli/output/clock.h"
 #include "cli/output/day.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/history/history.h"
 
 #define DAY_MS INT64_C(86400000)
 

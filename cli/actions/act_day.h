@@ -1,6 +1,6 @@
 /*
  * The day of an action. The event of an earlier day gets no time of day, and the fold orders it
- * among the other events of that day (proto/device/day_order.c).
+ * among the other events of that day (proto/history/day_order.c).
  */
 #ifndef TRAC_ACTIONS_ACT_DAY_H
 #define TRAC_ACTIONS_ACT_DAY_H

@@ -5,7 +5,7 @@
 
 #include "cli/actions/act.h"
 #include "cli/files/donor_record.h"
-#include "proto/figure/lot.h"
+#include "proto/donation/donation.h"
 
 /* Without an answer, the donor is the one that announced most of the devices. If none did, *out is
  * empty. Fails if the name and the number in the answers belong to different donors. */

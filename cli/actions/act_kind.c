@@ -8,9 +8,8 @@
 #include "cli/actions/hand_back.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
-#include "proto/device/media.h"
 #include "proto/event/reflect.h"
+#include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
 /* Translators are asked for both forms by the name of this macro, which makes two texts of them. */

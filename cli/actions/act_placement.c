@@ -7,7 +7,7 @@
 #include "cli/actions/act_day.h"
 #include "cli/device/known.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
+#include "proto/history/history.h"
 
 static bool is_named(const struct act_kind *k, const char *name)
 {

@@ -7,10 +7,10 @@
 #include "cli/device/known.h"
 #include "cli/device/stock.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/id.h"
+#include "proto/history/history.h"
 
 /* Further promised devices are looked up. */
 #define LISTED_MAX 5000
@@ -33,20 +33,15 @@ int request_check_text(const char *field, const char *text, struct fault *f)
 /* Returns the id of the reservation, or of the hand-over to a partner, that is still in force. */
 static const uint8_t *find_promise(const struct life *l)
 {
-	for (unsigned i = l ? l->line_count : 0;
-	     i-- > 0 && l->line[i].cycle + 1 == l->cycle_count;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (!line_counts(&l->line[i]) || e->id.len != EVENT_ID_SIZE)
-			continue;
-		if (e->body_case == TRAC__EVENT__BODY_RESERVED)
-			return e->reserved->cancelled || state_has_left(l->state) ? NULL
-										  : e->id.data;
-		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-			return l->state == STATE_DISTRIBUTED ? e->id.data : NULL;
-		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
-			break;
-	}
-	return NULL;
+	const uint64_t kinds = EVENT_KIND(RESERVED) | EVENT_KIND(MADE_AVAILABLE)
+			       | EVENT_KIND(TRANSFER_SENT);
+	const struct life_line *last = l ? life_find_last(l, l->cycle_count - 1, kinds) : NULL;
+	const Trac__Event *e = last ? last->input->event : NULL;
+	if (!e || e->id.len != EVENT_ID_SIZE || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
+		return NULL;
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
+		return e->reserved->cancelled || state_has_left(l->state) ? NULL : e->id.data;
+	return l->state == STATE_DISTRIBUTED ? e->id.data : NULL;
 }
 
 static bool has_device(const struct request *r)

@@ -23,7 +23,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "proto/base/array.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/id.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"

@@ -402,6 +402,17 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	return fields_event(l, &own, &b->bytes, b->id[b->count], f);
 }
 
+/* Computes the history to which an identifier leads. */
+static int look_up(struct batch *b, const char *device, struct history *h, struct fault *f)
+{
+	history_clear(h);
+	if (event_set_look_up(&b->events, &b->client, (char *const *)&device, 1, true, f) < 0
+	    || event_set_fold(&b->events, device, EVENT_SET_ALL, h, f) < 0)
+		return -1;
+	lives_prefer(&h->lives, b->member);
+	return 0;
+}
+
 /* Builds a hand-back that leaves fields to the history of its device. That history may end in this
  * batch, which is therefore sent first. */
 static int make_hand_back(struct batch *b, const struct fields *l, const struct defaults *d,
@@ -409,16 +420,13 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 {
 	const char *device = household_device(l);
 	struct fields whole = { 0 };
-	struct device_history h = { 0 };
+	struct history h = { 0 };
 	int rc = batch_send(b, f) < 0 ? -1 : fields_copy(&whole, l, f);
-	if (rc == 0 && device
-	    && (event_set_look_up(&b->events, &b->client, (char *const *)&device, 1, true, f) < 0
-		|| event_set_fold(&b->events, device, EVENT_SET_ALL, &h, f) < 0))
-		rc = -1;
-	lives_prefer(&h.lives, b->member);
+	if (rc == 0 && device)
+		rc = look_up(b, device, &h, f);
 	if (rc == 0 && device)
 		rc = hand_back_complete(life_meant(&h.lives, device), device, &whole, f);
-	device_history_clear(&h);
+	history_clear(&h);
 	if (!b->is_dry_run)
 		event_set_clear(&b->events);
 	if (rc == 0)

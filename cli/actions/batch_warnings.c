@@ -9,9 +9,9 @@
 #include "cli/output/json.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
 /* A larger batch reads only the histories of departures, which keeps bulk recording fast. Its
@@ -46,7 +46,7 @@ static char *find_device(const Trac__Event *e)
 	return brief_medium(e) ? brief_medium(e)->serial : NULL;
 }
 
-static const struct life_input *find_input(const struct device_history *h, const char *author,
+static const struct life_input *find_input(const struct history *h, const char *author,
 					   const uint8_t id[EVENT_ID_SIZE])
 {
 	for (const struct life_input *input = h->input; input < h->input + h->count; input++) {
@@ -94,24 +94,24 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 {
 	const Trac__Event *e = s->event;
 	struct form_known device = { 0 };
-	struct device_history h;
+	struct history h;
 	int rc = event_set_fold(&b->events, s->device, number + 1, &h, f);
 	const struct life_input *input = rc == 0 ? find_input(&h, b->member, e->id.data) : NULL;
 	const struct life *l = input ? find_life(&h.lives, input->event) : NULL;
 	const Trac__Event *first = l && l->line->input != input ? l->line->input->event : NULL;
-	b->warning[s->position].is_retry = input && input->index != EVENT_SET_UNSENT + number;
+	b->warning[s->position].is_retry = input && input->index != INDEX_PENDING + number;
 	const unsigned notes = input ? find_notes(&h.lives, input) : 0;
-	if (first)
-		rc = device_history_cut(&h, input, f);
+	if (first && history_rewind(&h, input) < 0)
+		rc = fault_set(f, FAULT_IO, "no memory");
 	l = rc == 0 ? find_life(&h.lives, first) : NULL;
 	if (l)
-		form_known_read(&device, l, &h.parts, (int)(l - h.lives.life));
+		form_known_read(&device, &h.lives, &h.parts, l);
 	b->warning[s->position].found = warnings_find(&device, b->member, kind_by_tag(e->body_case),
 						      e->made_available);
 	warnings_add_disputes(&b->warning[s->position].found, notes);
 	const Trac__Medium *disk = brief_medium(e);
 	s->is_unknown = is_unknown(e, &device, disk && form_disk_named(&device, disk->serial));
-	device_history_clear(&h);
+	history_clear(&h);
 	return rc;
 }
 
@@ -173,7 +173,7 @@ int batch_find_warnings(struct batch *b, struct fault *f)
 			unpack_free(e);
 	}
 	for (unsigned i = 0; rc == 0 && (count || b->is_dry_run) && i < b->count; i++)
-		rc = event_set_add_unsent(&b->events, batch_event(b, i), b->member, b->epoch, f);
+		rc = event_set_add_unsent(&b->events, batch_event(b, i), b->member, f);
 	if (rc == 0 && count)
 		rc = judge_subjects(b, subject, count, first, f);
 	for (unsigned i = 0; i < count; i++)

@@ -11,10 +11,10 @@
 #include "cli/device/dispute.h"
 #include "cli/device/known.h"
 #include "cli/output/clock.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 
 #define SECOND_MS 1000
 

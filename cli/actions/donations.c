@@ -9,13 +9,11 @@
 #include "cli/actions/act_kind.h"
 #include "cli/device/query.h"
 #include "proto/base/array.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
-#include "proto/device/specs.h"
-#include "proto/device/step.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 
 #define SOURCE_ACTIONS UINT_MAX
 
@@ -171,7 +169,7 @@ static const char *entry_name(const struct life_line *line, char out[REFERENCE_M
 }
 
 /* `first` is the arrival, or else the announcement. */
-static int add_row(struct collection *c, struct donation *row, const struct life_line *first,
+static int add_row(struct collection *c, struct donor_row *row, const struct life_line *first,
 		   struct fault *f)
 {
 	struct donations *d = c->out;
@@ -196,116 +194,82 @@ static int add_row(struct collection *c, struct donation *row, const struct life
 }
 
 /* Reads the lot and the donor's type, and returns the arrival, or else the announcement. */
-static const struct life_line *read_origin(const struct life *l, unsigned cycle,
-					   struct donation *row, int *type)
+static const struct life_line *read_origin(const struct life *l, const struct donor_device *d,
+					   struct donor_row *row, int *type)
 {
-	const struct life_line *first = NULL;
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		const Trac__Event *e = line->input->event;
-		if (line->cycle != cycle || !line_counts(line) || !event_donor_type(e)
-		    || (first && event_reports_missing(e)))
-			continue;
-		if (!first || first->input->event->body_case != TRAC__EVENT__BODY_RECEIVED)
-			first = line;
-		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-			row->listed_ms = civil_ms(line);
-		if (e->lot)
-			snprintf(row->lot, sizeof row->lot, "%s", e->lot);
-		if (!*type && event_donor(e))
-			*type = (int)event_donor_type(e);
-	}
-	return first;
+	/* The announcement of a missing device may be for a cycle that has not begun. */
+	const bool is_next = d->state <= STATE_COLLECTED
+			     && l->cycle[d->cycle].fate > STATE_COLLECTED;
+	const struct device_origin o = life_origin(l, d->cycle + is_next);
+	const struct life_line *received = life_find_first(l, d->cycle, EVENT_KIND(RECEIVED));
+	if (o.announcement)
+		row->listed_ms = civil_ms(o.announcement);
+	snprintf(row->lot, sizeof row->lot, "%s", o.lot ? o.lot : "");
+	if (!*type && o.donor)
+		*type = (int)o.donor_type;
+	/* An action records the reception, even of a device that was collected before. */
+	if (received && !is_next && event_donor_type(received->input->event))
+		return received;
+	return o.arrival ? o.arrival : o.announcement;
 }
 
-static bool has_cycle(const struct donor_year *p, const struct donor_device *d)
-{
-	for (unsigned i = 0; i < p->count + p->absent; i++) {
-		if (p->device[i].life == d->life && p->device[i].cycle == d->cycle)
-			return true;
-	}
-	return false;
-}
-
-/* A device that its donor gives twice was announced only for the next arrival. */
-static bool is_announced_for(const struct life *l, unsigned cycle)
-{
-	const int after = cycle ? l->cycle[cycle - 1].collected_at : -1;
-	const int before = cycle + 1 < l->cycle_count ? l->cycle[cycle].collected_at : -1;
-	for (int i = after + 1; i < (before < 0 ? (int)l->line_count : before); i++) {
-		if (line_counts(&l->line[i])
-		    && l->line[i].input->event->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-			return true;
-	}
-	return false;
-}
-
-static int add_device(struct collection *c, const struct donor_year *year,
+static int add_device(struct collection *c, const struct donation *year,
 		      const struct donor_device *d, struct fault *f)
 {
 	const struct life *l = &year->lives->life[d->life];
 	const struct life_input *named = life_identified(l);
 	const char *brand = NULL, *model = NULL;
-	struct donation row = {
-		.fate = d->fate,
+	struct donor_row row = {
+		.summary = donor_summary(year, d),
 		.trouble = d->trouble,
-		.is_announced = (d->is_announced && is_announced_for(l, d->cycle))
-				|| (d->announced && d->announced != l),
-		.has_arrived = d->fate > STATE_COLLECTED,
+		.has_arrived = d->fate != DONOR_NOT_ARRIVED,
 		.is_given_up = life_is_given_up(l),
-		.has_disk = d->has_disk,
-		.is_clean = d->outcome == OUTCOME_ERASED,
-		.is_in_year = has_cycle(year, d),
+		.is_in_year = d->is_in_year,
 		.is_current = d->cycle + 1 == l->cycle_count,
 	};
 	if (row.is_current && !state_is_final(l->state))
 		row.locks = life_locks(l, l->cycle_count);
-	row.is_ready = row.is_current && life_is_ready(l);
 	if (named)
 		event_model(named->event, &brand, &model);
 	snprintf(row.device, sizeof row.device, "%s", d->name);
 	snprintf(row.model, sizeof row.model, "%s", model ? model : "");
-	const struct life_line *first = read_origin(l, d->cycle, &row, &c->out->donor.type);
+	const struct life_line *first = read_origin(l, d, &row, &c->out->donor.type);
 	return add_row(c, &row, first ? first : l->line, f);
 }
 
 static int add_disk(struct collection *c, const struct donor_loose *disk, struct fault *f)
 {
-	const char *lot = disk->came->input->event->lot;
-	struct donation row = {
-		.fate = STATE_RECEIVED,
+	const char *lot = disk->arrival->input->event->lot;
+	struct donor_row row = {
+		.summary = donor_loose_summary(disk),
+		.trouble = disk->trouble,
 		.has_arrived = true,
-		.is_disk = true,
-		.has_disk = true,
-		.is_clean = disk->clean,
-		.is_in_year = year_of(disk->came) == c->out->year,
+		.is_in_year = disk->is_in_year,
 		.is_current = true,
 	};
-	if (!disk->clean)
-		row.trouble = disk->data == DATA_FAILED    ? TROUBLE_FAILED
-			      : disk->data == DATA_DOUBTED ? TROUBLE_DOUBT
-							   : TROUBLE_WAITING;
 	snprintf(row.device, sizeof row.device, "%s", disk->part->said);
 	snprintf(row.lot, sizeof row.lot, "%s", lot ? lot : "");
-	return add_row(c, &row, disk->came, f);
+	return add_row(c, &row, disk->arrival, f);
 }
 
 static int add_view(struct collection *c, const struct view *v, struct donor_choice choice,
 		    struct fault *f)
 {
-	struct donor_year all, year;
-	int rc = donor_collect(&v->lives, &v->parts, &choice, &all);
+	struct donation all;
 	choice.year = c->out->year;
-	if (donor_collect(&v->lives, &v->parts, &choice, &year) < 0 || rc < 0)
-		rc = fault_set(f, FAULT_IO, "no memory");
+	choice.keeps_other_years = true;
+	int rc = donor_collect(&v->lives, &v->parts, &choice, &all);
+	if (rc < 0)
+		fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; rc == 0 && i < all.count + all.absent; i++)
-		rc = add_device(c, &year, &all.device[i], f);
+		rc = add_device(c, &all, &all.device[i], f);
 	for (unsigned i = 0; rc == 0 && i < all.loose_count; i++)
 		rc = add_disk(c, &all.loose[i], f);
-	c->out->unlisted += year.absent_more;
+	const struct donor_summary unlisted = donor_summary(&all, NULL);
+	donor_summary_add(&c->out->unlisted, &unlisted);
 	c->out->is_cut |= v->bundle.message->cut;
 	reach_add(&c->out->reach, &v->reach);
 	donor_clear(&all);
-	donor_clear(&year);
 	return rc;
 }
 

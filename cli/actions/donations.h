@@ -8,17 +8,17 @@
 #include "cli/actions/acts.h"
 #include "cli/files/donor_record.h"
 #include "cli/home/reach.h"
-#include "proto/verdict/donor.h"
+#include "proto/donation/donation.h"
 
 /* A device or a loose disk that was announced or has arrived. */
-struct donation {
+struct donor_row {
 	char device[TEXT_MAX + 1], lot[TEXT_MAX + 1], model[TEXT_MAX + 1];
 	int64_t day_ms;    /* civil time of its arrival, or else of its announcement */
 	int64_t listed_ms; /* of its announcement, or else of its arrival */
-	enum life_state fate;
+	struct donor_summary summary;
 	unsigned trouble; /* enum donor_trouble */
 	unsigned locks;
-	bool is_announced, has_arrived, is_disk, has_disk, is_clean, is_ready;
+	bool has_arrived;
 	bool is_given_up; /* it was announced, and will not come */
 	bool is_in_year;  /* it belongs on the certificate of the year */
 	bool is_current;  /* nobody has given it again since */
@@ -29,10 +29,10 @@ struct donations {
 	struct donor donor;
 	unsigned year;
 	unsigned count, room;
-	struct donation *at; /* owned */
-	unsigned unlisted;   /* announced without a serial number, and not received */
-	bool is_cut;         /* an answer of tracd was too large, so devices are missing */
-	struct reach reach;  /* of all answers of tracd */
+	struct donor_row *at;          /* owned */
+	struct donor_summary unlisted; /* announced without a serial number, and not received */
+	bool is_cut;        /* an answer of tracd was too large, so devices are missing */
+	struct reach reach; /* of all answers of tracd */
 	/* The donor field by which events alone yield all devices of the year, or "". */
 	char key[TEXT_MAX + 1];
 };

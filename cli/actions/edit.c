@@ -10,14 +10,13 @@
 #include "cli/device/known.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
-#include "proto/device/specs.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/event/value.h"
-#include "proto/verdict/verdict_judge.h"
+#include "proto/history/history.h"
+#include "proto/verdict/verdict.h"
 #include "store/private/certificates.h"
 
 #define GIBIBYTE (UINT64_C(1) << 30)
@@ -163,9 +162,9 @@ static int read_present(const struct act *a, const struct form *s, struct edit_v
 	const struct view *v = &s->known.life->view;
 	read_names(l, out);
 	set_text(out->of[EDIT_TYPE], word_of(&trac__device_type__descriptor, l->type, false));
-	set_text(out->of[EDIT_CPU], life_processor(l));
-	set_number(out->of[EDIT_MEMORY],
-		   life_specs(&v->lives, &v->parts, (unsigned)(l - v->lives.life)).memory_bytes);
+	const struct specs specs = life_specs(&v->lives, &v->parts, (unsigned)(l - v->lives.life));
+	set_text(out->of[EDIT_CPU], specs.processor);
+	set_number(out->of[EDIT_MEMORY], specs.memory_bytes);
 	set_number(out->of[EDIT_YEAR], edit_service_year(v, l));
 	set_text(out->of[EDIT_AGREEMENT], cycle_agreement(l, l->cycle_count - 1, s->member));
 	if (act_placement_read(a->by.home, s, placed, f) < 0)
@@ -433,17 +432,16 @@ int edit_check(const struct edit *e, const struct fields *answers, struct fault 
 bool edit_outdates_certificate(const struct edit *e)
 {
 	const struct life *l = e->changed[EDIT_SERIAL] ? life_of(e->act->device) : NULL;
-	const struct life_input *gift = l ? life_donation(l, l->cycle_count - 1) : NULL;
+	const struct device_origin origin = l ? life_origin(l, l->cycle_count - 1)
+					      : (struct device_origin){ 0 };
 	struct certificate_row row[CERTIFICATES_READ];
 	struct fault ignored; /* the edit is valid without this reminder */
-	if (!gift)
+	if (!origin.donor)
 		return false;
 	struct private_db *db = private_open(e->act->by.home, PRIVATE_READ, &ignored);
-	int count = db ? certificates_list(db, event_donor(gift->event), row, CERTIFICATES_READ,
-					   &ignored)
-		       : 0;
+	int count = db ? certificates_list(db, origin.donor, row, CERTIFICATES_READ, &ignored) : 0;
 	private_close(db);
-	while (count > 0 && row[count - 1].time_ms < gift->event->recorded_ms)
+	while (count > 0 && row[count - 1].time_ms < origin.donor_line->input->event->recorded_ms)
 		count--;
 	return count > 0;
 }
@@ -602,13 +600,11 @@ static const Trac__Event *find_replaceable(const struct form *s, const struct li
 				   && (!e->n_device || e->donation_announced->n_announced);
 	if (!is_of_several && !strcmp(stated->author, s->member))
 		return e;
-	for (unsigned i = l->line_count; i-- > 0 && l->line[i].cycle + 1 == l->cycle_count;) {
-		const struct life_input *at = l->line[i].input;
-		if (line_counts(&l->line[i]) && !strcmp(at->author, s->member)
-		    && at->event->body_case == TRAC__EVENT__BODY_RECEIVED)
-			return at->event;
-	}
-	return NULL;
+	const struct life_line *own = life_find_last_by(l, l->cycle_count - 1,
+							EVENT_KIND(RECEIVED) | EVENT_NO_ARRIVAL,
+							s->member);
+	return own && own->input->event->body_case == TRAC__EVENT__BODY_RECEIVED ? own->input->event
+										 : NULL;
 }
 
 /* Sets *out to the event whose year of service must be replaced, or to NULL. */
@@ -634,13 +630,9 @@ static bool names_agreement(const struct form *s, const struct life_line *line, 
 
 static const Trac__Event *find_announcement(const struct life *l)
 {
-	for (unsigned i = l ? l->line_count : 0; i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
-		    && line_counts(&l->line[i]))
-			return e;
-	}
-	return NULL;
+	const struct life_line *last =
+		l ? life_find_last(l, ANY_CYCLE, EVENT_KIND(DONATION_ANNOUNCED)) : NULL;
+	return last ? last->input->event : NULL;
 }
 
 static int send_copies(const struct edit *e, const struct form *s,
@@ -669,7 +661,7 @@ static int send_copies(const struct edit *e, const struct form *s,
 		struct amendment a = same;
 		if (moves && !move_includes(&m, line))
 			continue;
-		if (line->input->event == listed)
+		if (listed && line->input->event == listed)
 			a.in_service_on = e->wanted.of[EDIT_YEAR];
 		if (has_new_agreement && names_agreement(s, line, present->of[EDIT_AGREEMENT]))
 			a.agreement = e->wanted.of[EDIT_AGREEMENT];

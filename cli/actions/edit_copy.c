@@ -6,9 +6,9 @@
 
 #include "cli/actions/correction.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 #include "store/private/notes.h"
 #include "store/private/photos.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/keys.h"
 
 static bool is_own(const struct move *m, const struct life_line *line)
@@ -11,24 +11,11 @@ static bool is_own(const struct move *m, const struct life_line *line)
 	return line_stands(line) && !strcmp(line->input->author, m->member);
 }
 
-/* A return continues a stay, and so does the reception that follows a collection. */
 struct move move_begin(const struct life *l, const char *member, const struct fields *answers)
 {
-	struct move m = { .life = l, .member = member, .answers = answers, .first = l->line };
-	Trac__Event__BodyCase last = TRAC__EVENT__BODY__NOT_SET;
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		const Trac__Event *e = line->input->event;
-		const Trac__Event__BodyCase tag = e->body_case;
-		if (!is_own(&m, line) || event_reports_missing(e)
-		    || (tag != TRAC__EVENT__BODY_COLLECTED && tag != TRAC__EVENT__BODY_RECEIVED
-			&& tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED))
-			continue;
-		if (last
-		    && (last != TRAC__EVENT__BODY_COLLECTED || tag != TRAC__EVENT__BODY_RECEIVED))
-			m.first = line;
-		last = tag;
-	}
-	return m;
+	return (struct move){
+		.life = l, .member = member, .answers = answers, .first = life_stay_start(l, member)
+	};
 }
 
 static bool cites(const Trac__Event *e, const ProtobufCBinaryData *hash)

@@ -6,7 +6,7 @@
 #define TRAC_ACTIONS_EDIT_MOVE_H
 
 #include "cli/output/fields.h"
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 
 /* This repeated answer has the id of an event for which the user reverses the default. */
 #define MOVE_EXCEPT "except"

@@ -8,7 +8,7 @@
 #include "cli/actions/edit.h"
 #include "cli/actions/edit_copy.h"
 #include "cli/device/known.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/id.h"
 

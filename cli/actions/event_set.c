@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "cli/device/query.h"
-#include "proto/device/fold.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
 #define SET_BYTES_MAX ((size_t)1 << 31)
@@ -17,9 +17,7 @@ struct item {
 	uint8_t id[EVENT_ID_SIZE];
 	uint8_t replacement[EVENT_ID_SIZE]; /* It is zero unless a correction names one. */
 	char author[MEMBER_NAME_MAX + 1];
-	uint64_t index;
-	unsigned epoch;
-	bool is_valid, is_by_hub;
+	struct life_input input; /* without its event and author */
 	uint32_t search;
 };
 
@@ -72,11 +70,9 @@ static void index_key(void *set, enum event_key type, const void *key, size_t si
 
 static int add(struct event_set *s, const struct life_input *input, struct fault *f)
 {
-	struct item item = { .offset = s->bytes.used,
-			     .index = input->index,
-			     .epoch = input->epoch,
-			     .is_valid = input->valid,
-			     .is_by_hub = input->is_by_hub };
+	struct item item = { .offset = s->bytes.used, .input = *input };
+	item.input.event = NULL;
+	item.input.author = NULL;
 	s->bytes.max = s->items.max = s->key_items.max = SET_BYTES_MAX;
 	snprintf(item.author, sizeof item.author, "%s", input->author);
 	if (input->event->id.len == EVENT_ID_SIZE)
@@ -91,15 +87,11 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	return s->bytes.failed || s->items.failed || s->key_items.failed ? refuse_memory(f) : 0;
 }
 
-int event_set_add_unsent(struct event_set *s, struct span event, const char *member, unsigned epoch,
+int event_set_add_unsent(struct event_set *s, struct span event, const char *member,
 			 struct fault *f)
 {
 	Trac__Event *e = event_open(event, f);
-	const struct life_input input = { .event = e,
-					  .author = member,
-					  .index = EVENT_SET_UNSENT + s->unsent_count++,
-					  .epoch = epoch,
-					  .valid = true };
+	const struct life_input input = history_pending(e, member, s->unsent_count++);
 	const int rc = e ? add(s, &input, f) : -1;
 	unpack_free(e);
 	return rc;
@@ -113,9 +105,9 @@ static const struct item *find_by_id(const struct event_set *s, const uint8_t id
 	uint32_t key = hashtable_find(&s->by_key, hash_data(id, EVENT_ID_SIZE));
 	for (; key != HASHTABLE_END; key = hashtable_next(&s->by_key, key)) {
 		const struct item *item = item_of_key(s, key);
-		if (!memcmp(item->id, id, EVENT_ID_SIZE) && item->index >= least
+		if (!memcmp(item->id, id, EVENT_ID_SIZE) && item->input.index >= least
 		    && (!author || !strcmp(item->author, author))
-		    && (!first || item->index < first->index))
+		    && (!first || item->input.index < first->input.index))
 			first = item;
 	}
 	return first;
@@ -123,7 +115,7 @@ static const struct item *find_by_id(const struct event_set *s, const uint8_t id
 
 struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE])
 {
-	const struct item *item = find_by_id(s, id, NULL, EVENT_SET_UNSENT);
+	const struct item *item = find_by_id(s, id, NULL, INDEX_PENDING);
 	return item ? bytes_of(s, item) : (struct span){ NULL, 0 };
 }
 
@@ -135,7 +127,7 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 						   ? find_by_id(s, id->data, input->author,
 								input->index)
 						   : NULL;
-		if ((!known || known->index != input->index) && add(s, input, f) < 0)
+		if ((!known || known->input.index != input->index) && add(s, input, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -146,18 +138,19 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 struct search {
 	struct event_set *set;
 	uint32_t limit;
-	struct buffer inputs;
+	struct history *history;
+	bool has_failed;
 };
 
 /* tracd records an id only once, so a retry adds nothing to the history. A correction must follow
  * its replacement, but applies together with it. */
 static bool is_included(const struct search *s, const struct item *item)
 {
-	if (item->index < EVENT_SET_UNSENT)
+	if (item->input.index < INDEX_PENDING)
 		return true;
 	const struct item *replacement = find_by_id(s->set, item->replacement, item->author,
-						    EVENT_SET_UNSENT);
-	return (replacement ? replacement : item)->index - EVENT_SET_UNSENT < s->limit
+						    INDEX_PENDING);
+	return (replacement ? replacement : item)->input.index - INDEX_PENDING < s->limit
 	       && find_by_id(s->set, item->id, item->author, 0) == item;
 }
 
@@ -166,87 +159,44 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	struct search *s = search;
 	const struct hashtable *by_key = &s->set->by_key;
 	struct fault ignored; /* the bytes were an event when they were added */
-	uint32_t key = is_link(type) ? hashtable_find(by_key, hash_data(data, size))
-				     : HASHTABLE_END;
+	const uint64_t hash = hash_data(data, size);
+	uint32_t key = is_link(type) ? hashtable_find(by_key, hash) : HASHTABLE_END;
 	for (; key != HASHTABLE_END; key = hashtable_next(by_key, key)) {
 		struct item *item = item_of_key(s->set, key);
-		if (item->search == s->set->search
-		    || s->inputs.used == LOOKUP_EVENTS_MAX * sizeof(struct life_input))
+		if (item->search == s->set->search || s->history->count == LOOKUP_EVENTS_MAX)
 			continue;
 		item->search = s->set->search;
 		if (!is_included(s, item))
 			continue;
 		Trac__Event *e = event_open(bytes_of(s->set, item), &ignored);
-		const struct life_input input = { .event = e,
-						  .author = item->author,
-						  .index = item->index,
-						  .epoch = item->epoch,
-						  .valid = item->is_valid,
-						  .is_by_hub = item->is_by_hub };
-		s->inputs.failed |= !e;
-		if (e)
-			write_bytes(&s->inputs, &input, sizeof input);
-		if (s->inputs.failed)
-			unpack_free(e);
+		struct life_input input = item->input;
+		input.event = e;
+		input.author = item->author;
+		s->has_failed |= !e || history_own(s->history, e) < 0
+				 || history_add(s->history, &input) < 0;
 	}
 }
 
 static int collect(struct event_set *set, const char *identifier, uint32_t limit,
-		   struct device_history *out, struct fault *f)
+		   struct history *out, struct fault *f)
 {
-	struct search s = { .set = set, .limit = limit };
+	struct search s = { .set = set, .limit = limit, .history = out };
 	char value[TEXT_MAX + 1];
-	buffer_init(&s.inputs, SET_BYTES_MAX);
+	*out = (struct history){ 0 };
 	set->search++;
 	ident_query(identifier, value);
 	follow_key(&s, KEY_VALUE, value, strlen(value));
-	for (size_t i = 0; i < s.inputs.used / sizeof *out->input; i++)
-		event_keys(((struct life_input *)s.inputs.data)[i].event, follow_key, &s);
-	*out = (struct device_history){ .input = (struct life_input *)s.inputs.data,
-					.count = (unsigned)(s.inputs.used / sizeof *out->input) };
-	return s.inputs.failed ? refuse_memory(f) : 0;
+	for (unsigned i = 0; i < out->count; i++)
+		event_keys(out->input[i].event, follow_key, &s);
+	return s.has_failed ? refuse_memory(f) : 0;
 }
 
-static int fold(struct device_history *h, struct fault *f)
+int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
+		   struct fault *f)
 {
-	return devices_fold(h->input, h->count, &h->lives, &h->parts) < 0 ? refuse_memory(f) : 0;
-}
-
-int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit,
-		   struct device_history *out, struct fault *f)
-{
-	return collect(s, identifier, limit, out, f) < 0 ? -1 : fold(out, f);
-}
-
-int device_history_cut(struct device_history *h, const struct life_input *first, struct fault *f)
-{
-	const struct life_input cut = *first;
-	unsigned kept = 0;
-	parts_clear(&h->parts);
-	lives_clear(&h->lives);
-	for (unsigned i = 0; i < h->count; i++) {
-		const struct life_input input = h->input[i];
-		const Trac__Event__BodyCase tag = input.event->body_case;
-		/* Corrections and links say what was true all along. */
-		if (tag != TRAC__EVENT__BODY_CORRECTED && tag != TRAC__EVENT__BODY_IDENTITY_LINKED
-		    && order_compare(&input, &cut) >= 0)
-			continue;
-		h->input[i] = h->input[kept];
-		h->input[kept++] = input;
-	}
-	while (h->count > kept)
-		unpack_free((Trac__Event *)h->input[--h->count].event);
-	return fold(h, f);
-}
-
-void device_history_clear(struct device_history *h)
-{
-	parts_clear(&h->parts);
-	lives_clear(&h->lives);
-	for (unsigned i = 0; i < h->count; i++)
-		unpack_free((Trac__Event *)h->input[i].event);
-	free(h->input);
-	*h = (struct device_history){ 0 };
+	if (collect(s, identifier, limit, out, f) < 0)
+		return -1;
+	return history_compute(out) < 0 ? refuse_memory(f) : 0;
 }
 
 /* --- looking up --- */
@@ -292,15 +242,15 @@ int event_set_look_up(struct event_set *s, struct client *c, char *const *identi
 {
 	struct lookup l = { .set = s, .client = c, .asks_hubs = asks_hubs, .fault = f };
 	for (unsigned i = 0; l.rc == 0 && i < count; i++) {
-		struct device_history h;
+		struct history h;
 		l.rc = collect(s, identifier[i], EVENT_SET_ALL, &h, f);
 		if (l.rc == 0)
 			l.rc = fields_add(&l.values, "", identifier[i], f);
 		for (unsigned k = 0; k < h.count; k++) {
-			if (h.input[k].index >= EVENT_SET_UNSENT)
+			if (h.input[k].index >= INDEX_PENDING)
 				event_idents(h.input[k].event, add_value, &l);
 		}
-		device_history_clear(&h);
+		history_clear(&h);
 		const bool is_full = l.values.count + LOOKUP_IDENTIFIERS_MAX > LOOKUP_LIST_MAX;
 		if (l.rc == 0 && (is_full || i + 1 == count))
 			l.rc = send_lookup(&l);

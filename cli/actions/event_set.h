@@ -7,10 +7,8 @@
 
 #include "cli/home/client.h"
 #include "proto/base/hashtable.h"
-#include "proto/device/part.h"
+#include "proto/history/history.h"
 
-/* Unsent events are numbered from 0, and sort after every entry of the log. */
-#define EVENT_SET_UNSENT (UINT64_C(1) << 62)
 #define EVENT_SET_ALL UINT32_MAX
 
 /* A zeroed set is empty. */
@@ -22,17 +20,10 @@ struct event_set {
 	uint32_t search; /* marks the items that the current search has found */
 };
 
-/* The events that share identifiers with one device, and the lives that they describe. */
-struct device_history {
-	unsigned count;
-	struct life_input *input; /* owned, with its events */
-	struct lives lives;
-	struct parts parts;
-};
-
 void event_set_clear(struct event_set *s);
-/* Adds an event that `member` is about to record. It gets the number s->unsent_count. */
-int event_set_add_unsent(struct event_set *s, struct span event, const char *member, unsigned epoch,
+/* Adds an event that `member` is about to record. Its index is INDEX_PENDING plus its number,
+ * which is s->unsent_count. */
+int event_set_add_unsent(struct event_set *s, struct span event, const char *member,
 			 struct fault *f);
 /* Returns the first of the unsent events with that id, or an empty span. */
 struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE]);
@@ -42,11 +33,8 @@ int event_set_look_up(struct event_set *s, struct client *c, char *const *identi
 		      unsigned count, bool asks_hubs, struct fault *f);
 
 /* Folds the events of one identifier. Unsent events count if their number is below `limit`.
- * device_history_clear() is due also after a failure. */
-int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit,
-		   struct device_history *out, struct fault *f);
-/* Folds the history again without that event and those that follow it. */
-int device_history_cut(struct device_history *h, const struct life_input *first, struct fault *f);
-void device_history_clear(struct device_history *h);
+ * history_clear() is due also after a failure. */
+int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
+		   struct fault *f);
 
 #endif

@@ -9,9 +9,9 @@
 #include "cli/actions/household.h"
 #include "cli/device/known.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/value.h"
+#include "proto/history/history.h"
 
 static bool is_about(const struct form_step *step, const char *field)
 {

@@ -7,12 +7,8 @@
 
 #include "cli/actions/form.h"
 #include "cli/device/known.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
-#include "proto/device/phone.h"
-#include "proto/device/specs.h"
-#include "proto/device/step.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
 void form_known_clear(struct form_known *k)
@@ -150,8 +146,8 @@ static void learn_announcement(struct form_known *k, const Trac__Event *e)
 	snprintf(k->lot, sizeof k->lot, "%s", e->lot ? e->lot : "");
 }
 
-void form_known_read(struct form_known *k, const struct life *l, const struct parts *parts,
-		     int device)
+void form_known_read(struct form_known *k, const struct lives *all, const struct parts *parts,
+		     const struct life *l)
 {
 	unsigned doubts = 0;
 	bool refused;
@@ -183,7 +179,7 @@ void form_known_read(struct form_known *k, const struct life *l, const struct pa
 	k->is_ready = life_is_declared(l) && !k->locks;
 	for (unsigned i = 0; i < l->ident_count; i++)
 		k->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
-	find_disks(parts, device, k);
+	find_disks(parts, (int)(l - all->life), k);
 	if (!k->disks)
 		k->doubts = doubts;
 	const struct life_line *shipment = life_limbo(l, &refused);
@@ -217,43 +213,40 @@ static const struct kind *find_lacking(const struct verdict *v)
 	return kind_by_tag(TRAC__EVENT__BODY_STOCKED);
 }
 
+/* Computes the history that the device will have once the unsent events are recorded. */
+static int compute_history(const struct form *form, const struct unsent_events *unsent,
+			   struct history *h)
+{
+	const struct view *view = form->known.life ? &form->known.life->view : NULL;
+	for (unsigned i = 0; view && i < view->count; i++) {
+		if (history_add(h, &view->input[i]) < 0)
+			return -1;
+	}
+	for (unsigned i = 0; unsent && i < unsent->count; i++) {
+		Trac__Event *e = open_unsent(&unsent->event[i], form->commune, unsent->now_ms);
+		if (e && (history_own(h, e) < 0 || history_add_pending(h, e, form->member, i) < 0))
+			return -1;
+	}
+	return history_compute(h);
+}
+
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,
 			      char why[VERDICT_REASON_MAX])
 {
-	const struct view *view = form->known.life ? &form->known.life->view : NULL;
-	const unsigned recorded = view ? view->count : 0, added = unsent ? unsent->count : 0;
-	struct life_input *input = calloc(recorded + added + 1, sizeof *input);
-	struct lives lives = { 0 };
-	struct parts parts = { 0 };
+	struct history h = { 0 };
 	struct verdict all[RULE_COUNT];
 	const struct kind *first = NULL;
-	unsigned count = recorded;
-	if (!input)
-		return NULL;
-	if (view)
-		memcpy(input, view->input, recorded * sizeof *input);
-	for (unsigned i = 0; i < added; i++) {
-		Trac__Event *e = open_unsent(&unsent->event[i], form->commune, unsent->now_ms);
-		if (e)
-			input[count++] = (struct life_input){ .event = e,
-							      .author = form->member,
-							      .valid = true,
-							      .index = UINT64_MAX - added + i };
-	}
-	const int rc = devices_fold(input, count, &lives, &parts);
-	lives_prefer(&lives, form->member);
-	const struct life *l = rc == 0 ? life_meant(&lives, form->typed) : NULL;
+	const int rc = compute_history(form, unsent, &h);
+	lives_prefer(&h.lives, form->member);
+	const struct life *l = rc == 0 ? life_meant(&h.lives, form->typed) : NULL;
 	if (l && l->cycle_count) {
-		verdicts_judge(&lives, &parts, (unsigned)(l - lives.life), l->cycle_count - 1, all);
+		verdicts_judge(&h.lives, &h.parts, (unsigned)(l - h.lives.life), l->cycle_count - 1,
+			       all);
 		const struct verdict *v = &all[RULE_REFURBISHED];
 		snprintf(why, VERDICT_REASON_MAX, "%.*s", form->french ? v->size_fr : v->size,
 			 form->french ? v->reason_fr : v->reason);
 		first = find_lacking(v);
 	}
-	parts_clear(&parts);
-	lives_clear(&lives);
-	for (unsigned i = recorded; i < count; i++)
-		unpack_free((Trac__Event *)input[i].event);
-	free(input);
+	history_clear(&h);
 	return first;
 }

@@ -4,8 +4,8 @@
 
 #include "cli/output/fields.h"
 #include "cli/output/lang.h"
-#include "proto/device/life.h"
-#include "proto/device/part.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
 /* At most this many disks are offered as choices. A server may have more. */
@@ -80,9 +80,9 @@ struct form_known {
 	unsigned doubts;          /* about the last wipe of storage that disk[] does not list */
 };
 
-/* Reads the place, condition and storage of a device. `device` is the index of `l` in its lives. */
-void form_known_read(struct form_known *k, const struct life *l, const struct parts *parts,
-		     int device);
+/* Reads the place, condition and storage of a device. */
+void form_known_read(struct form_known *k, const struct lives *all, const struct parts *parts,
+		     const struct life *l);
 /* Updates the condition of the device with its next event. */
 void form_learn_work(struct form_known *k, const Trac__Event *e);
 void form_known_clear(struct form_known *k);

@@ -8,9 +8,9 @@
 #include "cli/device/event_sentence.h"
 #include "cli/output/body.h"
 #include "cli/output/text.h"
-#include "proto/device/doubt.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
 #define NO_BREAK "\xc2\xa0"

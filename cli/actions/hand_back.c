@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
@@ -36,23 +36,12 @@ bool hand_back_is_incomplete(const struct fields *event)
 	return is_sale(event) && !fields_value(event, "price_cents");
 }
 
-static const Trac__MadeAvailable *last_hand_over(const struct life *l)
-{
-	for (unsigned i = l->line_count; i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && line_counts(&l->line[i]))
-			return e->made_available;
-	}
-	return NULL;
-}
-
 int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 {
 	static const Trac__MadeAvailable unknown = TRAC__MADE_AVAILABLE__INIT;
-	const Trac__MadeAvailable *b = last_hand_over(l);
+	const struct life_line *last = life_find_last(l, ANY_CYCLE, EVENT_KIND(MADE_AVAILABLE));
+	const Trac__MadeAvailable *b = last ? last->input->event->made_available : &unknown;
 	char here[4];
-	if (!b)
-		b = &unknown;
 	commune_department(l->line[l->line_count - 1].input->event->commune, here);
 	/* What a workshop keeps private about a household is not copied. */
 	const int type = b->recipient_type ? b->recipient_type : TRAC__RECIPIENT_TYPE__FINAL_USER;

@@ -11,7 +11,7 @@
 #include "cli/device/query.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 
 #define RECENT_IMPORTS 100
 #define DEVICES_AT_ONCE 500

@@ -16,9 +16,10 @@ bool household_may(const struct fields *l)
 {
 	const char *name = fields_value(l, "kind");
 	const struct kind *k = name ? kind_by_name(name) : NULL;
-	return k && (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
-		     || k->tag == TRAC__EVENT__BODY_RETURNED
-		     || k->tag == TRAC__EVENT__BODY_TRAINING_GIVEN);
+	return k
+	       && (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+		   || k->tag == TRAC__EVENT__BODY_RETURNED
+		   || k->tag == TRAC__EVENT__BODY_TRAINING_GIVEN);
 }
 
 void household_id(const struct fields *l, uint8_t id[EVENT_ID_SIZE])
@@ -67,14 +68,14 @@ static int64_t later_ms(const Trac__ProvedLog *log, int64_t last, int64_t to_ms)
 /* Like later_ms(), for the events of a dry run, which tracd does not have. */
 static int64_t later_tried_ms(struct batch *b, const char *device, int64_t last, int64_t to_ms)
 {
-	struct device_history h;
+	struct history h;
 	struct fault ignored;
 	event_set_fold(&b->events, device, EVENT_SET_ALL, &h, &ignored);
 	for (unsigned i = 0; i < h.count; i++) {
 		const int64_t ms = h.input[i].event->time_ms;
 		last = ms > last && ms <= to_ms ? ms : last;
 	}
-	device_history_clear(&h);
+	history_clear(&h);
 	return last;
 }
 

@@ -10,9 +10,9 @@
 #include "cli/actions/edit_copy.h"
 #include "cli/actions/given_id.h"
 #include "cli/device/known.h"
-#include "cli/device/ownership.h"
 #include "cli/device/query.h"
 #include "cli/output/clock.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/name.h"
 #include "proto/event/value.h"
@@ -414,7 +414,7 @@ static const Trac__Event *find_hand_over(const struct act *a, struct fault *f)
 	const struct life *life = s->known.life ? life_meant(&s->known.life->view.lives, s->typed)
 						: NULL;
 	const struct life_line *line = life && life->state == STATE_DISTRIBUTED
-					       ? ownership_last(life)
+					       ? life_hand_over(life, life->cycle_count - 1)
 					       : NULL;
 	if (!line || strcmp(line->input->author, a->by.member) != 0) {
 		fault_set(f, FAULT_INPUT,

@@ -5,7 +5,7 @@
 
 #include "cli/actions/act_kind.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
+#include "proto/history/history.h"
 
 const char *warning_code(enum warning w)
 {

@@ -134,7 +134,9 @@ static int handle_certificate(struct api_call *call, struct fault *f)
 static const struct api_parameter certificate_member[] = {
 	{ "donor", API_TEXT, .description = "The donor's SIRET, SIREN, RNA or name." },
 	{ "year", API_NUMBER, 2000, 2999, 0, "The year to certify. Default: this year." },
-	{ "lot", API_TEXT, .description = "The devices of this lot, instead of a donor's year." },
+	{ "lot", API_TEXT,
+	  .description = "The devices of this lot, instead of a year. Also give the donor if "
+			 "several lots have this name." },
 	{ "name", API_TEXT, .description = "The donor's name, as it is to be printed." },
 	{ "stock", API_NUMBER, 1, 100000000, 0,
 	  "The retired devices that a public donor had on 1 January, for the reuse rate." },

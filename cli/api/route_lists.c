@@ -12,8 +12,8 @@
 #include "cli/device/alarms.h"
 #include "cli/device/stock.h"
 #include "cli/output/json.h"
-#include "proto/device/part.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 #include "proto/tree/tree.h"
 
 #define KEY_BYTES 16

@@ -10,7 +10,7 @@
 
 bool delivery_awaits(const struct lot_row *row)
 {
-	return row->match == LOT_MISSING && !row->said;
+	return row->match == LOT_MISSING && !row->is_given_up;
 }
 
 /* Returns the number of devices that no other delivery has: a donor and its lot have the same. */

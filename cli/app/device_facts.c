@@ -6,73 +6,26 @@
 #include "cli/actions/edit.h"
 #include "cli/actions/form_say.h"
 #include "cli/device/name.h"
-#include "cli/device/ownership.h"
 #include "cli/files/donors.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "proto/device/doubt.h"
-#include "proto/device/here.h"
-#include "proto/device/specs.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/history/history.h"
 
 /* --- specifications --- */
 
-/* The last value of each that an event states. */
-struct specifications {
-	const struct life_input *at; /* the last inventory */
-	uint64_t memory_bytes;
-	unsigned battery_percent;
-	const Trac__OsInstalled *system;
-	Trac__Grade grade;
-};
-
-static void take_inventory(struct specifications *s, const Trac__Identified *b)
-{
-	s->memory_bytes = b->memory_bytes ? b->memory_bytes : s->memory_bytes;
-	for (size_t i = 0; i < b->n_part; i++) {
-		if (b->part[i]->has_health_percent)
-			s->battery_percent = b->part[i]->health_percent;
-	}
-}
-
-static void take_event(struct specifications *s, const struct life_input *at)
-{
-	const Trac__Event *e = at->event;
-	const bool is_upgrade = e->body_case == TRAC__EVENT__BODY_UPGRADED;
-	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
-		take_inventory(s, e->identified);
-		s->at = at;
-	}
-	if (is_upgrade && e->upgraded->component == TRAC__COMPONENT__RAM)
-		s->memory_bytes = e->upgraded->after_bytes;
-	if ((is_upgrade && e->upgraded->component == TRAC__COMPONENT__BATTERY_PACK)
-	    || (e->body_case == TRAC__EVENT__BODY_REPAIRED
-		&& e->repaired->operation == TRAC__FUNCTION__BATTERY))
-		s->battery_percent = 0;
-	if (e->body_case == TRAC__EVENT__BODY_AUDITED && e->audited->has_battery_percent)
-		s->battery_percent = e->audited->battery_percent;
-	if (e->body_case == TRAC__EVENT__BODY_OS_INSTALLED)
-		s->system = e->os_installed;
-	if (e->body_case == TRAC__EVENT__BODY_GRADED)
-		s->grade = e->graded->grade;
-}
-
 void device_write_specifications(struct visit *v, const struct device_page *p)
 {
-	struct specifications s = { 0 };
-	const char *cpu = life_processor(p->life);
+	const struct lives *all = &p->view->lives;
+	const struct specs s = life_specs(all, &p->view->parts, (unsigned)(p->life - all->life));
 	const unsigned year = edit_service_year(p->view, p->life);
 	char size[NUMBER_TEXT];
-	for (unsigned i = 0; i < p->life->line_count; i++) {
-		if (line_counts(&p->life->line[i]))
-			take_event(&s, p->life->line[i].input);
-	}
 	const char *grade = word_label(&trac__grade__descriptor, s.grade, v->page.french);
 	const struct {
 		const char *icon, *name, *value;
 	} item[] = {
-		{ ICON("cpu"), _("Processor"), foreign(cpu ? cpu : "") },
+		{ ICON("cpu"), _("Processor"), foreign(s.processor ? s.processor : "") },
 		{ ICON("memory"), _("Memory"),
 		  s.memory_bytes ? size_text(s.memory_bytes, v->page.french, size) : "" },
 		{ ICON("calendar"), edit_label(EDIT_YEAR), year ? ui_text("%u", year) : "" },
@@ -91,9 +44,10 @@ void device_write_specifications(struct visit *v, const struct device_page *p)
 			continue;
 		if (!is_begun) {
 			ui_card_begin(v, _("Specifications"),
-				      s.at ? ui_text("<small>%s</small>",
-						     ui_text(_("As of %s"), device_event_day(s.at)))
-					   : "");
+				      s.inventory ? ui_text("<small>%s</small>",
+							    ui_text(_("As of %s"),
+								    device_event_day(s.inventory)))
+						  : "");
 			html(v, "<dl class=\"specs\">\n");
 		}
 		is_begun = true;
@@ -232,51 +186,31 @@ static void write_fact(struct visit *v, const char *name, const char *value, con
 	html(v, "</dd></div>\n");
 }
 
-/* The last event that states who gave the device. */
-static const struct life_input *find_gift(const struct life *l, const char **donor, int *type)
-{
-	for (unsigned i = l->line_count; i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (!line_counts(&l->line[i]))
-			continue;
-		if (e->body_case == TRAC__EVENT__BODY_RECEIVED && e->received->has_donor_type) {
-			*donor = e->received->donor;
-			*type = e->received->donor_type;
-		} else if (e->body_case == TRAC__EVENT__BODY_COLLECTED) {
-			*donor = e->collected->donor;
-			*type = e->collected->donor_type;
-		} else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
-			*donor = e->donation_announced->donor;
-			*type = e->donation_announced->donor_type;
-		} else {
-			continue;
-		}
-		return l->line[i].input;
-	}
-	return NULL;
-}
-
 static void write_donor(struct visit *v, const struct life *l)
 {
 	char name[DONOR_NAME_SIZE];
-	const char *donor = NULL, *shown = NULL;
+	const struct device_origin origin = life_origin(l, l->cycle_count - 1);
+	const char *donor = origin.donor, *shown = NULL;
 	struct event_source source;
 	struct people book;
-	int type = 0;
-	const struct life_input *at = find_gift(l, &donor, &type);
-	if (!at) {
-		write_fact(v, _("Donor"), _("Not known yet"), "");
+	if (!origin.donor_line) {
+		const bool is_returned = origin.arrival
+					 && origin.arrival->input->event->body_case
+						    == TRAC__EVENT__BODY_RETURNED;
+		write_fact(v, _("Donor"), is_returned ? _("Its previous user") : _("Not known yet"),
+			   "");
 		return;
 	}
 	const struct act_by by = act_by(v);
-	event_source_find(&by, at, &source);
+	event_source_find(&by, origin.donor_line->input, &source);
 	people_open(&book, v->web->c->home);
 	const struct people_row *person = donor ? people_find(&book, donor) : NULL;
 	if (donor && donors_name(v->web->c->home, donor, name))
 		shown = name;
 	else
 		shown = *source.donor ? source.donor : person ? person->name : donor;
-	const char *kind = word_label(&trac__donor_type__descriptor, type, v->page.french);
+	const char *kind = word_label(&trac__donor_type__descriptor, origin.donor_type,
+				      v->page.french);
 	struct buffer *detail = text_new();
 	write_format(detail, "%s", shown && kind ? kind : "");
 	for (unsigned i = 0; i < l->ident_count; i++) {
@@ -294,7 +228,7 @@ static void write_donor(struct visit *v, const struct life *l)
 
 static void write_source(struct visit *v, const struct life *l)
 {
-	const struct life_input *lot = life_lot(l);
+	const struct life_input *lot = cycle_lot(l, l->cycle_count - 1);
 	write_donor(v, l);
 	if (lot)
 		write_fact(v, _("Lot"),

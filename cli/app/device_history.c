@@ -6,7 +6,7 @@
 #include "cli/device/name.h"
 #include "cli/device/ownership.h"
 #include "cli/output/text.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
@@ -66,20 +66,6 @@ static void say_event(const struct visit *v, const struct device_page *p,
 		brief_event(&(struct brief){ .view = p->view, .french = v->page.french }, at, out);
 	if (e->body_case == TRAC__EVENT__BODY_STOCKED && *placed.shelf)
 		write_format(out, _(", shelf %s"), placed.shelf);
-}
-
-/* The correction that undoes the event; NULL: it is replaced by another, or was never valid. */
-static const struct life_line *find_correction(const struct life_line *line, unsigned count,
-					       const Trac__Event *undone)
-{
-	for (unsigned i = 0; i < count; i++) {
-		const Trac__Event *e = line[i].input->event;
-		if (e->body_case == TRAC__EVENT__BODY_CORRECTED && line_counts(&line[i])
-		    && e->corrected->target.len == undone->id.len
-		    && !memcmp(e->corrected->target.data, undone->id.data, undone->id.len))
-			return &line[i];
-	}
-	return NULL;
 }
 
 static const char *undo_label(bool counts, const char *sentence)
@@ -151,8 +137,9 @@ void device_write_history(struct visit *v, const struct device_page *p)
 					      && !form_disk_same(disk->serial, p->form->typed);
 		if (e->body_case != TRAC__EVENT__BODY_CORRECTED && !is_of_other_disk)
 			write_event(v, p, &line[i],
-				    line_stands(&line[i]) ? &line[i]
-							  : find_correction(line, count, e));
+				    line_stands(&line[i])
+					    ? &line[i]
+					    : lines_find_correction(line, count, &line[i]));
 	}
 	html(v, "</ol>\n");
 	ui_card_end(v);

@@ -2,8 +2,8 @@
 #include "cli/app/device_page.h"
 
 #include "cli/app/form.h"
-#include "cli/device/ownership.h"
 #include "cli/output/clock.h"
+#include "proto/device/device.h"
 
 #define WARRANTY_MAX_MONTHS 240
 

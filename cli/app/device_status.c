@@ -11,11 +11,10 @@
 #include "cli/device/ownership.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "proto/device/doubt.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
-#include "proto/device/specs.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/event/keys.h"
+#include "proto/history/history.h"
 
 #define HALF_DAY_MS INT64_C(43200000)
 
@@ -162,16 +161,12 @@ struct stage {
 	bool has_failed;
 };
 
-/* The last event of that kind in the current cycle, from the line `from` on. */
-static const struct life_input *last_of(const struct life *l, unsigned from, unsigned tag)
+/* The last event of these kinds in the current cycle, unless it precedes `from`. */
+static const struct life_input *last_of(const struct life *l, const struct life_line *from,
+					uint64_t kinds)
 {
-	for (unsigned i = l->line_count; i-- > from;) {
-		const struct life_line *line = &l->line[i];
-		if (line_counts(line) && line->cycle + 1 == l->cycle_count
-		    && line->input->event->body_case == tag)
-			return line->input;
-	}
-	return NULL;
+	const struct life_line *line = life_find_last(l, l->cycle_count - 1, kinds);
+	return line && (!from || line >= from) ? line->input : NULL;
 }
 
 static const char *participle(const char *action)
@@ -184,12 +179,11 @@ static unsigned repair_stages(const struct device_page *p, struct stage *out)
 {
 	const struct life *l = p->life;
 	const struct form_known *k = &p->form->known;
-	const struct life_input *back = last_of(l, 0, TRAC__EVENT__BODY_RETURNED);
-	unsigned from = 0, n = 0;
-	while (back && l->line[from].input != back)
-		from++;
-	const struct life_input *repaired = last_of(l, from, TRAC__EVENT__BODY_REPAIRED);
-	const struct life_input *tested = last_of(l, from, TRAC__EVENT__BODY_TESTED);
+	const struct life_line *from = life_find_last(l, l->cycle_count - 1, EVENT_KIND(RETURNED));
+	const struct life_input *back = from ? from->input : NULL;
+	unsigned n = 0;
+	const struct life_input *repaired = last_of(l, from, EVENT_KIND(REPAIRED));
+	const struct life_input *tested = last_of(l, from, EVENT_KIND(TESTED));
 	if (k->broken || (repaired && repaired->event->repaired->result == TRAC__OUTCOME__FAILURE))
 		repaired = NULL;
 	if (k->broken || !k->is_tested)
@@ -211,12 +205,12 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const struct life *l = p->life;
 	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
-	const struct life_input *wiped = last_of(l, 0, TRAC__EVENT__BODY_DATA_ERASED);
+	const struct life_input *wiped = last_of(l, NULL, EVENT_KIND(DATA_ERASED));
 	const bool is_clean = !act_holds_data(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
 	const bool has_left = device_has_left(p->form), works = k->is_tested && !k->broken;
 	unsigned n = 0;
-	if (!came && !k->is_given_up)
-		came = last_of(l, 0, TRAC__EVENT__BODY_RECEIVED);
+	if (!came)
+		came = last_of(l, NULL, EVENT_KIND(RECEIVED));
 	out[n++] = (struct stage){ .done = participle("received"), _("To receive"), came };
 	if (!is_clean || (wiped && k->data == DATA_ERASED))
 		out[n++] = (struct stage){ .done = participle("wiped"),
@@ -225,11 +219,11 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 					   k->data == DATA_FAILED };
 	out[n++] = (struct stage){ .done = participle("tested"),
 				   k->broken ? _("To repair") : _("To test"),
-				   works ? last_of(l, 0, TRAC__EVENT__BODY_TESTED) : NULL };
+				   works ? last_of(l, NULL, EVENT_KIND(TESTED)) : NULL };
 	out[n++] = (struct stage){ .done = _("Ready"),
 				   k->locks ? _("To unlock") : _("To declare"),
 				   k->is_ready && !k->broken && is_clean
-					   ? last_of(l, 0, TRAC__EVENT__BODY_REFURBISHED_DECLARED)
+					   ? last_of(l, NULL, EVENT_KIND(REFURBISHED_DECLARED))
 					   : NULL };
 	out[n++] = (struct stage){ .done = has_left ? departure_name(l->state) : "",
 				   _("To hand over"),

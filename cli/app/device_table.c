@@ -5,14 +5,12 @@
 #include "cli/actions/act.h"
 #include "cli/actions/tray.h"
 #include "cli/app/device_page.h"
-#include "cli/device/ownership.h"
 #include "cli/device/query.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/listing.h"
-#include "proto/device/here.h"
-#include "proto/device/specs.h"
+#include "proto/device/device.h"
 #include "proto/event/recipient.h"
 #include "store/private/placements.h"
 
@@ -45,19 +43,14 @@ static void set_step(struct row *r, const char *status, const char *icon, const 
 
 static void read_work(const struct life *l, struct row *r)
 {
-	struct form_known k = { 0 };
-	for (unsigned i = 0; i < l->line_count; i++) {
-		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
-			form_learn_work(&k, l->line[i].input->event);
-	}
 	set_step(r, UI_PLAIN, ICON("clipboard-check"),
-		 k.is_tested ? _("To declare") : _("To test"));
+		 life_is_tested(l) ? _("To declare") : _("To test"));
 }
 
-static void read_step_here(const struct life *l, struct row *r)
+static void read_step_here(const struct view *v, const struct life *l, struct row *r)
 {
 	const bool is_locked = life_locks(l, l->cycle_count) != 0;
-	const enum device_step step = life_step(l);
+	const enum device_step step = life_step(&v->lives, &v->parts, l);
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
 	else if (step == STEP_WIPE)
@@ -140,13 +133,10 @@ static void read_specs(const struct lookup *k, const struct life *l, struct row 
 		 disk && *size ? " " : "", size, more);
 }
 
-static const Trac__Event *last_of_kind(const struct life *l, Trac__Event__BodyCase kind)
+static const Trac__Event *last_event(const struct life *l, uint64_t kinds)
 {
-	for (unsigned i = l->line_count; i-- > 0;) {
-		if (line_counts(&l->line[i]) && l->line[i].input->event->body_case == kind)
-			return l->line[i].input->event;
-	}
-	return NULL;
+	const struct life_line *line = life_find_last(l, ANY_CYCLE, kinds);
+	return line ? line->input->event : NULL;
 }
 
 static void read_due(const char *day, struct row *r)
@@ -182,9 +172,9 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 		    struct fault *f)
 {
 	const bool is_here = life_is_here(l) && strcmp(l->holder, k->visit->web->member) == 0;
-	const Trac__Event *given = last_of_kind(l, TRAC__EVENT__BODY_MADE_AVAILABLE);
-	const Trac__Event *reserved = last_of_kind(l, TRAC__EVENT__BODY_RESERVED);
-	const struct life_line *user = ownership_last(l);
+	const Trac__Event *given = last_event(l, EVENT_KIND(MADE_AVAILABLE));
+	const Trac__Event *reserved = last_event(l, EVENT_KIND(RESERVED));
+	const struct life_line *user = life_hand_over(l, l->cycle_count - 1);
 	const enum table_kind kind = k->table->kind;
 	const char *place = NULL;
 	struct placement p;
@@ -202,28 +192,13 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	read_specs(k, l, r);
 	read_date(k, l, is_here, r);
 	if (is_here)
-		read_step_here(l, r);
+		read_step_here(&k->query.view, l, r);
 	else
 		read_step_away(k, l, given, r);
 	return 0;
 }
 
 /* --- finding the devices --- */
-
-static const struct life_line *find_line(const struct life *l, const char *reference)
-{
-	const char *slash = strrchr(reference, '/');
-	const uint64_t index = slash ? strtoull(slash + 1, NULL, 10) : 0;
-	char entry[REFERENCE_MAX];
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		if (line->input->index != index)
-			continue;
-		member_reference(line->input->author, line->input->epoch, index, entry);
-		if (strcmp(entry, reference) == 0)
-			return line;
-	}
-	return NULL;
-}
 
 /* The device may have come back since, so these cells come from the departure itself. */
 static void read_departure(const struct lookup *k, const struct life *l,
@@ -251,7 +226,8 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 	const struct view *v = &k->query.view;
 	*r = (struct row){ 0 };
 	for (const struct life *l = v->lives.life; l < v->lives.life + v->lives.count; l++) {
-		const struct life_line *line = t->reference ? find_line(l, t->reference[i]) : NULL;
+		const struct life_line *line = t->reference ? life_find_entry(l, t->reference[i])
+							    : NULL;
 		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
 			continue;
 		const int rc = read_row(k, l, t->device[i], r, f);

@@ -10,7 +10,7 @@
 #include "cli/device/brief.h"
 #include "cli/output/text.h"
 #include "proto/base/hashtable.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 
 /* The name of a hidden field that identifies the changes which the user has seen. */
 #define SHOWN "shown"

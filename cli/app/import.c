@@ -24,7 +24,7 @@
 #include "cli/output/body.h"
 #include "cli/output/text.h"
 #include "cli/web/ui.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 
 /* A list of 10,000 rows, which takes a second. */
 #define LONG_BYTES (512 * 1024)

@@ -13,7 +13,7 @@
 #include "cli/device/ownership.h"
 #include "cli/output/text.h"
 #include "cli/record/same.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/recipient.h"
 #include "proto/ident/code.h"
 #include "proto/wire/unpack.h"
@@ -26,7 +26,7 @@ int device_page_open(struct device_page *p, struct act *a, struct fault *f)
 	if (p->view && view_find_missing_reports(&s->known.life->view, f) < 0)
 		return -1;
 	if (p->life && (p->life->in_repair || p->life->state == STATE_DISTRIBUTED))
-		p->hand_over = ownership_last(p->life);
+		p->hand_over = life_hand_over(p->life, p->life->cycle_count - 1);
 	if (p->hand_over && !strcmp(p->hand_over->input->author, a->by.member)
 	    && ownership_details(a->by.home, p->hand_over->input->event, &p->details, f) < 0)
 		return -1;

@@ -5,7 +5,7 @@
 #include "cli/app/devices.h"
 #include "cli/output/text.h"
 #include "cli/web/listing.h"
-#include "proto/device/media.h"
+#include "proto/history/history.h"
 
 /* --- what they wait for --- */
 

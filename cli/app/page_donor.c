@@ -46,34 +46,23 @@ static const struct {
 	  ngettext("%u other remark", "%u other remarks") },
 };
 
-struct sums {
-	unsigned announced, arrived, disks, with_disk, clean, waste;
-	unsigned share[SHARES], trouble[COUNT(troubles)];
+/* The bar of a lot has fewer parts than the certificate has fates. */
+static const enum share share_of[DONOR_FATES] = {
+	[DONOR_WITH_USER] = HANDED_OVER, [DONOR_WITH_ORGANISATION] = HANDED_OVER,
+	[DONOR_READY] = READY,           [DONOR_IN_WORK] = IN_WORK,
+	[DONOR_RETURNED] = IN_WORK,      [DONOR_IN_TRANSIT] = IN_WORK,
+	[DONOR_DISMANTLED] = RECYCLED,   [DONOR_WASTE] = RECYCLED,
+	[DONOR_REFUSED] = RECYCLED,      [DONOR_LOST] = RECYCLED,
+	[DONOR_NOT_ARRIVED] = ABSENT,
 };
 
-static enum share share_of(const struct donation *one)
+/* This page shows loose disks together with the devices. */
+static unsigned share_size(const struct donor_summary *s, enum share share)
 {
-	if (!one->has_arrived)
-		return ABSENT;
-	if (one->fate == STATE_DISTRIBUTED)
-		return HANDED_OVER;
-	return one->fate >= STATE_REFUSED ? RECYCLED : one->is_ready ? READY : IN_WORK;
-}
-
-static void add_up(struct sums *s, const struct donation *one)
-{
-	unsigned worst = 0;
-	while (worst < COUNT(troubles) && !(one->trouble & troubles[worst].bits))
-		worst++;
-	if (worst < COUNT(troubles))
-		s->trouble[worst]++;
-	s->announced += one->is_announced;
-	s->arrived += one->has_arrived;
-	s->disks += one->is_disk;
-	s->with_disk += one->has_arrived && one->has_disk;
-	s->clean += one->is_clean;
-	s->waste += one->fate == STATE_WEEE;
-	s->share[share_of(one)]++;
+	unsigned size = share == IN_WORK ? s->loose : 0;
+	for (unsigned fate = 0; fate < DONOR_FATES; fate++)
+		size += share_of[fate] == share ? s->fate[fate] : 0;
+	return size;
 }
 
 static const char *counted(const char *one, const char *many, unsigned count)
@@ -81,6 +70,18 @@ static const char *counted(const char *one, const char *many, unsigned count)
 	struct buffer *out = text_new();
 	write_format(out, lang_plural(one, many, count), count);
 	return text_end(out);
+}
+
+static const char *share_text(const struct donor_summary *s, enum share share)
+{
+	return counted(shares[share].one, shares[share].many, share_size(s, share));
+}
+
+/* Returns NULL if no device counts for that entry of `troubles`. */
+static const char *trouble_text(const struct donor_summary *s, unsigned entry)
+{
+	const unsigned count = donor_count_troubles(s->worst, troubles[entry].bits);
+	return count ? counted(troubles[entry].one, troubles[entry].many, count) : NULL;
 }
 
 static unsigned year_of(int64_t civil_ms)
@@ -163,38 +164,38 @@ static void write_years(struct visit *v, const struct donations *d)
 	html(v, "</nav>\n");
 }
 
-static void write_figures(struct visit *v, const struct donations *d, const struct sums *s)
+static void write_figures(struct visit *v, const struct donations *d, const struct donor_summary *s)
 {
 	html(v, "<ul class=\"figures\">\n<li>");
 	html(v, _("Arrivals for %u"), d->year);
-	html(v, " <strong>%u</strong> <small>", s->arrived);
-	if (s->announced + d->unlisted)
-		html(v,
-		     dngettext("trac", "%u announced", "%u announced", s->announced + d->unlisted),
-		     s->announced + d->unlisted);
-	if (s->disks)
-		html(v, "%s%s", s->announced + d->unlisted ? " · " : "",
-		     counted(ngettext("%u loose disk", "%u loose disks"), s->disks));
-	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>", _("Data erased"), s->clean);
-	html(v, _("of %u with storage"), s->with_disk);
+	html(v, " <strong>%u</strong> <small>", s->arrived + s->loose);
+	if (s->announced)
+		html(v, dngettext("trac", "%u announced", "%u announced", s->announced),
+		     s->announced);
+	if (s->loose)
+		html(v, "%s%s", s->announced ? " · " : "",
+		     counted(ngettext("%u loose disk", "%u loose disks"), s->loose));
+	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>", _("Data erased"),
+	     s->clean + s->loose_clean);
+	html(v, _("of %u with storage"), s->with_disk + s->loose);
 	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>%s, %s</small></li>\n",
-	     _("Devices reused or ready"), s->share[HANDED_OVER] + s->share[READY],
-	     counted(shares[HANDED_OVER].one, shares[HANDED_OVER].many, s->share[HANDED_OVER]),
-	     counted(shares[READY].one, shares[READY].many, s->share[READY]));
-	html(v, "<li>%s <strong>%u</strong></li>\n</ul>\n", _("Sent to WEEE recycling"), s->waste);
+	     _("Devices reused or ready"), s->used, share_text(s, HANDED_OVER),
+	     share_text(s, READY));
+	html(v, "<li>%s <strong>%u</strong></li>\n</ul>\n", _("Sent to WEEE recycling"),
+	     s->fate[DONOR_WASTE]);
 }
 
-static void write_troubles(struct visit *v, const struct sums *s)
+static void write_troubles(struct visit *v, const struct donor_summary *s)
 {
 	unsigned written = 0;
 	for (unsigned i = 0; i < COUNT(troubles); i++) {
-		if (!s->trouble[i])
+		const char *text = trouble_text(s, i);
+		if (!text)
 			continue;
 		if (!written++)
 			html(v, "<div class=\"note warn\"><p><b>%s</b>",
 			     _("The certificate will report:"));
-		html(v, "%s %s", written > 1 ? "," : "",
-		     counted(troubles[i].one, troubles[i].many, s->trouble[i]));
+		html(v, "%s %s", written > 1 ? "," : "", text);
 	}
 	if (written)
 		html(v, ".</p>%s</div>\n",
@@ -205,7 +206,7 @@ static void write_troubles(struct visit *v, const struct sums *s)
 /* --- lots --- */
 
 /* Devices without a lot are grouped by the day of their announcement or arrival. */
-static bool is_same_lot(const struct donation *a, const struct donation *b)
+static bool is_same_lot(const struct donor_row *a, const struct donor_row *b)
 {
 	return strcmp(a->lot, b->lot) == 0
 	       && (*a->lot || a->listed_ms / INT64_C(86400000) == b->listed_ms / INT64_C(86400000));
@@ -213,42 +214,44 @@ static bool is_same_lot(const struct donation *a, const struct donation *b)
 
 static int compare_newest_first(const void *left, const void *right)
 {
-	const struct donation *a = left, *b = right;
+	const struct donor_row *a = left, *b = right;
 	if (a->day_ms / INT64_C(86400000) != b->day_ms / INT64_C(86400000))
 		return a->day_ms > b->day_ms ? -1 : 1;
 	return strcmp(a->device, b->device);
 }
 
-static void write_progress(struct visit *v, const struct sums *s)
+static void write_progress(struct visit *v, const struct donor_summary *s)
 {
-	const unsigned total = s->arrived + s->share[ABSENT];
+	const unsigned total = s->arrived + s->loose + s->fate[DONOR_NOT_ARRIVED];
 	unsigned before = 0;
 	html(v, "<svg class=\"bar\" height=\"16\" aria-hidden=\"true\">");
-	for (unsigned i = 0; i < SHARES; before += s->share[i++]) {
-		if (s->share[i])
+	for (unsigned i = 0; i < SHARES; i++) {
+		const unsigned size = share_size(s, i);
+		if (size)
 			html(v, "<rect class=\"%s\" x=\"%u%%\" width=\"%u%%\" height=\"16\"/>",
 			     shares[i].class, before * 100 / total,
-			     (before + s->share[i]) * 100 / total - before * 100 / total);
+			     (before + size) * 100 / total - before * 100 / total);
+		before += size;
 	}
 	html(v, "</svg><small>");
 	for (unsigned i = 0, written = 0; i < SHARES; i++) {
-		if (s->share[i])
-			html(v, "%s%s", written++ ? " · " : "",
-			     counted(shares[i].one, shares[i].many, s->share[i]));
+		if (share_size(s, i))
+			html(v, "%s%s", written++ ? " · " : "", share_text(s, i));
 	}
 	html(v, "</small>");
 }
 
-static const char *lot_badge(const struct sums *s)
+static const char *lot_badge(const struct donor_summary *s)
 {
-	if (!s->arrived)
+	if (!s->arrived && !s->loose)
 		return ui_badge(UI_PLAIN, ICON("truck"), _("Expected"));
 	for (unsigned i = 0; i < COUNT(troubles); i++) {
-		if (s->trouble[i])
-			return ui_badge(troubles[i].status, "",
-					counted(troubles[i].one, troubles[i].many, s->trouble[i]));
+		const char *text = trouble_text(s, i);
+		if (text)
+			return ui_badge(troubles[i].status, "", text);
 	}
-	return s->share[READY] + s->share[IN_WORK] ? "" : ui_badge(UI_OK, "", _("Finished"));
+	const bool is_open = share_size(s, READY) || share_size(s, IN_WORK);
+	return is_open ? "" : ui_badge(UI_OK, "", _("Finished"));
 }
 
 static void write_number(struct visit *v, const char *class, bool is_known, unsigned number)
@@ -256,7 +259,8 @@ static void write_number(struct visit *v, const char *class, bool is_known, unsi
 	html(v, is_known ? "<td class=\"%s\">%u</td>" : "<td class=\"%s\">–</td>", class, number);
 }
 
-static void write_lot(struct visit *v, const struct donation *newest, const struct sums *s)
+static void write_lot(struct visit *v, const struct donor_row *newest,
+		      const struct donor_summary *s)
 {
 	char iso[NUMBER_ROOM];
 	html(v, "<tr><th scope=\"row\"><a href=\"%s\">%s</a> <small>",
@@ -268,8 +272,8 @@ static void write_lot(struct visit *v, const struct donation *newest, const stru
 	     ui_day(newest->day_ms, 0));
 	html(v, "</small></th>");
 	write_number(v, "num wide", s->announced, s->announced);
-	write_number(v, "num", s->arrived, s->arrived);
-	write_number(v, "num wide", s->with_disk, s->clean);
+	write_number(v, "num", s->arrived + s->loose, s->arrived + s->loose);
+	write_number(v, "num wide", s->with_disk + s->loose, s->clean + s->loose_clean);
 	html(v, "<td class=\"wide\">");
 	write_progress(v, s);
 	html(v, "</td><td>%s</td></tr>\n", lot_badge(s));
@@ -308,14 +312,14 @@ static int write_lots(struct visit *v, const struct donations *d, struct fault *
 		return fault_set(f, FAULT_IO, "no memory");
 	write_lots_head(v);
 	for (unsigned i = 0; i < d->count; i++) {
-		struct sums s = { 0 };
+		struct donor_summary s = { 0 };
 		/* The lots of earlier years are shown as long as the table is short. */
 		if (is_done[i] || (lots >= LOTS_SHOWN && !d->at[i].is_in_year))
 			continue;
 		for (unsigned k = 0; k < d->count; k++) {
 			if (is_done[k] || !is_same_lot(&d->at[i], &d->at[k]))
 				continue;
-			add_up(&s, &d->at[k]);
+			donor_summary_add(&s, &d->at[k].summary);
 			is_done[k] = true;
 		}
 		write_lot(v, &d->at[i], &s);
@@ -329,7 +333,7 @@ static int write_lots(struct visit *v, const struct donations *d, struct fault *
 
 /* --- locks --- */
 
-static const char *lock_names(const struct visit *v, const struct donation *one)
+static const char *lock_names(const struct visit *v, const struct donor_row *one)
 {
 	struct buffer *out = text_new();
 	locks_write(one->locks, v->page.french, out);
@@ -340,7 +344,7 @@ static void export_locks(struct visit *v, const struct donations *d)
 {
 	list_csv_begin(v, _("to-unlock.csv"),
 		       (const char *const[]){ _("Serial no."), _("Model"), _("Lock"), NULL });
-	for (const struct donation *one = d->at; one < d->at + d->count; one++) {
+	for (const struct donor_row *one = d->at; one < d->at + d->count; one++) {
 		if (one->locks)
 			list_csv_row(v, (const char *const[]){ one->device, one->model,
 							       lock_names(v, one), NULL });
@@ -368,7 +372,7 @@ static void show_locks(struct visit *v, const struct donations *d)
 	     "<th scope=\"col\">%s</th><th scope=\"col\">%s</th><th scope=\"col\">%s</th></tr>"
 	     "</thead>\n<tbody>\n",
 	     _("Serial no."), _("Model"), _("Lock"));
-	for (const struct donation *one = d->at; one < d->at + d->count; one++) {
+	for (const struct donor_row *one = d->at; one < d->at + d->count; one++) {
 		if (one->locks)
 			html(v,
 			     "<tr><th scope=\"row\"><code>%s</code></th>"
@@ -436,12 +440,12 @@ static void write_record(struct visit *v, const struct donor *d, bool is_incompl
 static int show_overview(struct visit *v, const struct donations *d, struct fault *f)
 {
 	const struct donor *donor = &d->donor;
-	struct sums year = { 0 };
+	struct donor_summary year = d->unlisted;
 	for (unsigned i = 0; i < d->count; i++) {
 		if (d->at[i].is_in_year)
-			add_up(&year, &d->at[i]);
+			donor_summary_add(&year, &d->at[i].summary);
 	}
-	write_head(v, d, year.arrived + year.announced + d->unlisted > 0);
+	write_head(v, d, year.arrived + year.loose + year.announced > 0);
 	struct buffer *reach = text_new();
 	reach_write(&d->reach, reach);
 	if (reach->used && !d->reach.kept)
@@ -462,7 +466,7 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 	return rc;
 }
 
-static bool is_selected(const struct visit *v, const struct donation *one)
+static bool is_selected(const struct visit *v, const struct donor_row *one)
 {
 	char day[NUMBER_ROOM];
 	if (*visit_arg(v, "lot"))
@@ -529,7 +533,7 @@ int donor_show(struct visit *v, struct fault *f)
 		rc = ask_year(v, &donor, &d, f);
 	if (d.count > 1)
 		qsort(d.at, d.count, sizeof *d.at, compare_newest_first);
-	if (rc == 0 && !d.count && !d.unlisted && !(*donor.name && *donor.number))
+	if (rc == 0 && !d.count && !d.unlisted.announced && !(*donor.name && *donor.number))
 		rc = fault_set(
 			f, FAULT_ABSENT,
 			"no device here came from \"%s\". Choose a donor from the list of donors",

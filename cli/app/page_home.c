@@ -18,7 +18,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/scan_keep.h"
-#include "proto/device/specs.h"
+#include "proto/device/device.h"
 #include "proto/wire/unpack.h"
 
 /* Alarms and failed wipes that get a row each. */

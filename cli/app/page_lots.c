@@ -5,7 +5,7 @@
 #include "cli/device/lot.h"
 #include "cli/output/text.h"
 #include "cli/web/listing.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 
 /* Lots that are shown with their numbers. Each costs a lookup of all its devices. */
 #define LOTS_COUNTED 4

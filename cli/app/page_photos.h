@@ -3,7 +3,7 @@
 #define TRAC_APP_PAGE_PHOTOS_H
 
 #include "cli/web/web.h"
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 
 extern const struct web_page pages_photos[];
 

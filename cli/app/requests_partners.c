@@ -7,7 +7,7 @@
 #include "cli/app/form.h"
 #include "cli/output/text.h"
 #include "cli/web/listing.h"
-#include "proto/device/specs.h"
+#include "proto/device/device.h"
 
 /* After this many days, the partner should be asked for news. */
 #define SILENT_DAYS 30

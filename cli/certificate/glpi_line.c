@@ -7,7 +7,7 @@
 #include "cli/home/home.h"
 #include "cli/output/csv.h"
 #include "cli/output/files.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 
 #define STATES_BYTES_MAX 65536
@@ -90,25 +90,22 @@ static void put_cell(struct buffer *out, const char *cell)
 
 /* The event that says what became of it: for what is open, the last one, so that the next run adds
  * what came of it. */
-static int find_event(const struct life *l, const struct donor_device *d, int decided, bool is_open)
+static const struct life_line *find_event(const struct life *l, const struct donor_device *d,
+					  bool is_open)
 {
-	int at = decided >= 0 ? decided : l->cycle[d->cycle].collected_at;
-	for (unsigned i = l->line_count; i-- > 0 && is_open;) {
-		if (l->line[i].cycle == d->cycle && line_counts(&l->line[i]))
-			return (int)i;
-	}
-	return at;
+	const struct life_line *last = is_open ? life_find_last(l, d->cycle, ANY_KIND) : NULL;
+	return last ? last : d->decided ? d->decided : life_origin(l, d->cycle).arrival;
 }
 
-static void take_names(const struct donor_year *p, const struct donor_device *d,
+static void take_names(const struct donation *p, const struct donor_device *d,
 		       struct glpi_line *out)
 {
 	const struct life *l = &p->lives->life[d->life];
-	const char *listed = d->announced ? proof_listed(p, d) : NULL;
+	const char *listed = d->listed_life ? proof_listed(p, d) : NULL;
 	const char *serial = NULL;
 	out->serials = 0;
 	/* GLPI has the serial that the list of the donor had */
-	if (listed && d->listed)
+	if (listed && d->listed_serial)
 		out->serial[out->serials++] = listed;
 	for (unsigned i = 0; (serial = proof_ident_at(l, TRAC__IDENTIFIER_KIND__SERIAL, i)); i++) {
 		if (out->serials < GLPI_SERIALS_MAX && !(listed && !strcmp(listed, serial)))
@@ -117,17 +114,16 @@ static void take_names(const struct donor_year *p, const struct donor_device *d,
 	out->numbers = proof_numbers(d, l, out->number);
 }
 
-bool glpi_line(const struct view *v, const struct donor_year *p, const struct donor_device *d,
+bool glpi_line(const struct view *v, const struct donation *p, const struct donor_device *d,
 	       const struct glpi_states *states, bool french, struct glpi_line *out)
 {
 	const struct life *l = &p->lives->life[d->life];
-	const int decided = proof_deciding(l, d->cycle);
 	char reference[REFERENCE_MAX];
 	struct buffer b;
 	out->is_open = d->trouble & UNSETTLED;
-	const int at = find_event(l, d, decided, out->is_open);
+	const struct life_line *at = find_event(l, d, out->is_open);
 	take_names(p, d, out);
-	if (at < 0 || !(out->serials + out->numbers))
+	if (!at || !(out->serials + out->numbers))
 		return false;
 	struct proof_line *cells = malloc(sizeof *cells);
 	if (!cells)
@@ -135,12 +131,12 @@ bool glpi_line(const struct view *v, const struct donor_year *p, const struct do
 	out->state = out->is_open ? "" : states->name[fate_of(l, d->cycle)];
 	/* what is open has another mark: the same event may settle it later */
 	snprintf(out->mark, sizeof out->mark, "tracd %s%s",
-		 bundle_reference(view_entry(v, &l->line[at]), reference), out->is_open ? " -" : ":");
+		 bundle_reference(view_entry(v, at), reference), out->is_open ? " -" : ":");
 	proof_line(p, d, french, cells);
 	buffer_init(&b, GLPI_COMMENT_SIZE);
 	write_format(&b, "%s ", out->mark);
 	/* of a device that is on its way, disks are not told yet: that will change */
-	if ((decided >= 0 || out->is_open) && d->has_disk) {
+	if ((d->decided || out->is_open) && d->has_disk) {
 		put_cell(&b, cells->cell[CELL_DISKS]);
 		write_format(&b, "; ");
 	}
@@ -151,7 +147,7 @@ bool glpi_line(const struct view *v, const struct donor_year *p, const struct do
 	return true;
 }
 
-bool glpi_is_earlier(const struct donor_year *p, unsigned i)
+bool glpi_is_earlier(const struct donation *p, unsigned i)
 {
 	return i + 1 < p->count && p->device[i].life == p->device[i + 1].life;
 }
@@ -203,12 +199,12 @@ static void put_device(const struct glpi_line *l, struct buffer out[GLPI_FILES])
 		put_row(out, GLPI_NO_NUMBER, ROW(serial, state, text));
 }
 
-int glpi_files(const struct view *v, const struct donor_year *p, const struct glpi_states *states,
+int glpi_files(const struct view *v, const struct donation *p, const struct glpi_states *states,
 	       bool french, struct buffer out[GLPI_FILES], unsigned *left)
 {
 	struct glpi_line *line = malloc(sizeof *line);
 	bool failed = !line;
-	*left = p->absent_more;
+	*left = p->unlisted;
 	write_format(&out[GLPI_ALL], "%s", titles[GLPI_ALL]);
 	for (unsigned i = 0; line && i < p->count + p->absent; i++) {
 		if (glpi_is_earlier(p, i))

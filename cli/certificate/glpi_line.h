@@ -30,10 +30,10 @@ struct glpi_line {
 	char comment[GLPI_COMMENT_SIZE];
 };
 /* false: nothing names the device in GLPI, or no event says what became of it. */
-bool glpi_line(const struct view *v, const struct donor_year *p, const struct donor_device *d,
+bool glpi_line(const struct view *v, const struct donation *p, const struct donor_device *d,
 	       const struct glpi_states *states, bool french, struct glpi_line *out);
 /* Whether the same device follows with a later cycle: each has one line. */
-bool glpi_is_earlier(const struct donor_year *p, unsigned i);
+bool glpi_is_earlier(const struct donation *p, unsigned i);
 
 /* The files that GLPI's plugin for data injection reads. An empty cell empties what the donor has
  * there, so a device stands in the file whose columns it can fill. */
@@ -42,7 +42,7 @@ enum glpi_file {
 };
 /* Appends each device to one of them. The first has titles at least, the others are empty if no
  * device is in them. left: devices that nothing names. */
-int glpi_files(const struct view *v, const struct donor_year *p, const struct glpi_states *states,
+int glpi_files(const struct view *v, const struct donation *p, const struct glpi_states *states,
 	       bool french, struct buffer out[GLPI_FILES], unsigned *left);
 
 #endif

@@ -19,6 +19,7 @@
 #include "cli/output/files.h"
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
+#include "proto/device/device.h"
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
@@ -64,13 +65,14 @@ static int make_paths(struct proof_work *w, const char *dir, struct fault *f)
 		name[i] = plain ? c : '_';
 	}
 	const size_t room = sizeof w->pdf_path;
-	int size = snprintf(w->pdf_path, room, "%s/proof-%s-%u.pdf", dir, name, w->proof.year);
-	snprintf(w->bundle_path, room, "%s/proof-%s-%u.bundle", dir, name, w->proof.year);
-	snprintf(w->book_path, room, "%s/proof-%s-%u.xlsx", dir, name, w->proof.year);
-	snprintf(w->reports_path, room, "%s/proof-%s-%u-reports", dir, name, w->proof.year);
+	int size = snprintf(w->pdf_path, room, "%s/proof-%s-%u.pdf", dir, name,
+			    w->proof.choice.year);
+	snprintf(w->bundle_path, room, "%s/proof-%s-%u.bundle", dir, name, w->proof.choice.year);
+	snprintf(w->book_path, room, "%s/proof-%s-%u.xlsx", dir, name, w->proof.choice.year);
+	snprintf(w->reports_path, room, "%s/proof-%s-%u-reports", dir, name, w->proof.choice.year);
 	for (unsigned i = 0; i < GLPI_FILES; i++)
 		snprintf(w->glpi_path[i], room, "%s/proof-%s-%u-glpi%s.csv", dir, name,
-			 w->proof.year, glpi_end[i]);
+			 w->proof.choice.year, glpi_end[i]);
 	if (size < 0 || (size_t)size >= room - 20)
 		return fault_set(f, FAULT_USAGE, "--out: the path is too long");
 	if (mkdir(dir, 0755) < 0 && errno != EEXIST)
@@ -156,7 +158,7 @@ static int sign(struct proof_work *w, struct fault *f)
 	proof.document_sha256 = (ProtobufCBinaryData){ HASH_SIZE, document.b };
 	proof.bundle_sha256 = (ProtobufCBinaryData){ HASH_SIZE, w->frame.bundle.b };
 	proof.donor = w->proof.donor;
-	proof.year = w->proof.year;
+	proof.year = w->proof.choice.year;
 	request.body_case = TRAC__REQUEST__BODY_SIGN_PROOF;
 	request.sign_proof = &proof;
 	Trac__Reply *r = client_ask_once(w->c->home, &request, TRAC__REPLY__BODY_SIGN_PROOF, f);
@@ -182,7 +184,8 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 		f->code = FAULT_ABSENT;
 		return -1;
 	}
-	return fault_set(f, FAULT_ABSENT, MESSAGE_NO_DONATION, w->proof.donor, w->proof.year);
+	return fault_set(f, FAULT_ABSENT, MESSAGE_NO_DONATION, w->proof.donor,
+			 w->proof.choice.year);
 }
 
 /* Refuses a proof that would contain anything the donor cannot verify. */
@@ -194,7 +197,7 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 						 "certificate. Make several certificates, with "
 						 "--lot or --devices",
 						 w->proof.donor);
-	if (!w->proof.count && !w->proof.announced && !w->proof.loose_count)
+	if (!w->proof.count && !w->proof.total.announced && !w->proof.loose_count)
 		return refuse_empty(w, f);
 	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
 		return -1;
@@ -204,10 +207,23 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 }
 
 int proof_collect(const struct query *query, const struct donor_choice *choice,
-		  struct donor_year *out, struct fault *f)
+		  struct donation *out, struct fault *f)
 {
-	if (donor_collect(&query->view.lives, &query->view.parts, choice, out) < 0)
+	char label[TEXT_MAX + 1], member[MEMBER_NAME_MAX + 1] = "";
+	struct donor_choice c = *choice;
+	choice_label(choice, label);
+	if (c.donor && !strcmp(c.donor, label))
+		c.donor = NULL;
+	if (!c.issuer && query->view.home)
+		home_member(query->view.home, member);
+	c.workshop = c.issuer ? c.issuer : member;
+	if (donor_collect(&query->view.lives, &query->view.parts, &c, out) < 0)
 		return fault_set(f, FAULT_IO, "not enough memory for the devices of a certificate");
+	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
+	if (out->clash == CLASH_WORKSHOPS)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, c.lot);
+	if (out->clash == CLASH_DONORS && !c.for_next)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_DONORS, c.lot);
 	return 0;
 }
 
@@ -226,7 +242,7 @@ static bool is_of_donor(const Trac__Event *e, struct texts *all, const char *don
 	const char *named = event_donor(e);
 	if (named)
 		texts_return_text(all, &named);
-	return named && donor_is(named, donor);
+	return named && is_same_donor(named, donor);
 }
 
 /* Picks what came with the devices of the donor, the serials of their disks, and who took the
@@ -350,21 +366,63 @@ static int write_glpi(const struct proof_work *w, struct fault *f)
 	return 0;
 }
 
-int proof_look_up(struct proof_work *w, struct fault *f)
+static int select_devices(struct proof_work *w, struct fault *f)
 {
-	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0 || take_typed(w, f) < 0
-	    || choice_check_found(&w->choice, &w->query.view, f) < 0
+	typed_close(w->frame.typed);
+	w->frame.typed = NULL;
+	if (take_typed(w, f) < 0 || choice_check_found(&w->choice, &w->query.view, f) < 0
 	    || view_find_missing_reports(&w->query.view, f) < 0)
 		return -1;
 	w->choice.choice.issuer = w->member;
 	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);
 }
 
-static int look_up_again(struct proof_work *w, struct fault *f)
+static int fetch_devices(struct proof_work *w, struct fault *f)
 {
 	donor_clear(&w->proof);
 	query_clear(&w->query);
-	return proof_look_up(w, f);
+	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0)
+		return -1;
+	return select_devices(w, f);
+}
+
+/* Replaces the bundle with that one, which it takes over. Returns true if the findings stay. */
+static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
+{
+	const struct reach reach = w->query.view.reach;
+	struct buffer before, after;
+	struct fault ignored;
+	buffer_init(&before, SUMMARY_BYTES_MAX);
+	buffer_init(&after, SUMMARY_BYTES_MAX);
+	proof_summary_write(&w->proof, w->proof.total.announced, &before);
+	donor_clear(&w->proof);
+	query_clear(&w->query);
+	w->query = (struct query){ .bytes = *bundle };
+	const int rc = view_verify(&w->query.view, (struct span){ bundle->data, bundle->used },
+				   w->authority.key, &ignored);
+	w->query.view.home = w->c->home;
+	w->query.view.reach = reach;
+	if (rc == 0 && select_devices(w, &ignored) == 0)
+		proof_summary_write(&w->proof, w->proof.total.announced, &after);
+	const bool is_same = after.used && before.used == after.used
+			     && !memcmp(before.data, after.data, after.used);
+	buffer_clear(&before);
+	buffer_clear(&after);
+	return is_same;
+}
+
+/* tracd finds a lot by its name. The donor gets the bundle, so the events of other lots of that
+ * name are removed from it, unless a finding depends on them. */
+int proof_look_up(struct proof_work *w, struct fault *f)
+{
+	struct buffer narrow;
+	buffer_init(&narrow, BUNDLE_WIDE_BYTES_MAX);
+	if (fetch_devices(w, f) < 0)
+		return -1;
+	if (!w->choice.choice.lot || w->keeps_other_lots
+	    || !proof_narrow(&w->query.view, &w->proof, &narrow) || replace_bundle(w, &narrow))
+		return 0;
+	return fetch_devices(w, f);
 }
 
 /* tracd signs an event a moment after it has acknowledged it, and a script may be faster. */
@@ -376,7 +434,7 @@ static int await_signature(struct proof_work *w, const struct arguments *a, stru
 		    || check_reach(w, a, &ignored) < 0)
 			break;
 		usleep(pause_ms * 1000);
-		if (look_up_again(w, f) < 0)
+		if (proof_look_up(w, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -399,7 +457,9 @@ static int attest(struct proof_work *w, const struct arguments *a, struct fault 
 		free(claim.device);
 		if (rc <= 0)
 			return rc;
-		if (look_up_again(w, f) < 0)
+		/* The hub may insist on an event that was removed. */
+		w->keeps_other_lots = attempt + 1 == ATTESTED_LOOKUPS_MAX;
+		if (proof_look_up(w, f) < 0)
 			return -1;
 	}
 }
@@ -473,8 +533,8 @@ static const struct option_row option[] = {
 					 "certificate covers the devices that were retired or "
 					 "assigned to reuse in that year. If a device has no "
 					 "retirement date, its arrival date is used") },
-	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a donor and a "
-				       "year") },
+	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a year. Add "
+				       "--donor if several lots have this name") },
 	{ "devices", 0, "FILE", false,
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
 	{ "act", 0, "ID", false, N_("select the devices of one action, such as a hand-over. ID is "
@@ -529,7 +589,7 @@ const struct verb verb_certificate = {
 		" \"never_arrived\": [serial], \"never_arrived_unnamed\": N,\n"
 		" \"other_serial\": [serial] (than announced),\n"
 		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
-		" \"disputed\": [serial],\n"
+		" \"disputed\": [serial], \"handed_over\": N (as in the indicator I03t),\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
 		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "

@@ -6,6 +6,7 @@
  *	proof_print.c    its answer
  *	proof_pairs.c    devices that seem to have come under another serial, asked before
  *	proof_choice.c   which devices it is about, from the options or a list
+ *	proof_narrow.c   removes other lots of the same name from its bundle
  *	proof_waiting.c  rows of the donor's lists that are not recorded yet
  *	proof_page.c     the document: the order of its parts, the table of devices, the annex
  *	proof_front.c    its first page: who made it for whom, and how to verify it
@@ -31,12 +32,14 @@
 #include "cli/indicators/figure_options.h"
 #include "cli/output/pdf.h"
 #include "cli/verb.h"
+#include "proto/donation/donation.h"
+#include "proto/figure/figure.h"
 #include "proto/note/attest.h"
-#include "proto/verdict/donor.h"
 
-/* Runs donor_collect() on the result of a lookup. */
+/* Runs donor_collect() on the result of a lookup, where a label may stand for the donor. Refuses
+ * a name that denotes several lots. Call donor_clear() also after a failure. */
 int proof_collect(const struct query *query, const struct donor_choice *choice,
-		  struct donor_year *out, struct fault *f);
+		  struct donation *out, struct fault *f);
 
 /* Data of the document that is not in the events. */
 struct proof_frame {
@@ -74,27 +77,27 @@ struct proof_frame {
 #define PROOF_TEXT_SIZE 9.5f
 
 /* Appends the text of the QR code: what to verify, in a few lines. */
-void proof_code(const struct donor_year *p, const struct proof_frame *by, struct buffer *out);
+void proof_code(const struct donation *p, const struct proof_frame *by, struct buffer *out);
 /* Appends the document to out. The same input gives the same bytes. */
-int proof_page(const struct donor_year *p, const struct proof_frame *by, struct buffer *out,
+int proof_page(const struct donation *p, const struct proof_frame *by, struct buffer *out,
 	       struct fault *f);
 /* Appends the workbook with the same figures and lines. */
-int proof_book(const struct donor_year *p, const struct proof_frame *by, struct buffer *out,
+int proof_book(const struct donation *p, const struct proof_frame *by, struct buffer *out,
 	       struct fault *f);
 /* "Mairie de Blagnac (21310555400017)", "lot L-9", "12 devices". */
-const char *proof_subject(const struct donor_year *p, const struct proof_frame *by,
+const char *proof_subject(const struct donation *p, const struct proof_frame *by,
 			  char out[2 * TEXT_MAX]);
 
 /* Whether a lot or a list stands for the donor. */
-bool proof_is_nameless(const struct donor_year *p, const struct proof_frame *by);
+bool proof_is_nameless(const struct donation *p, const struct proof_frame *by);
 
 /* --- proof_front.c --- */
 
 /* Writes the logo, the title, the QR code, the donor, the period and the date. */
-int proof_put_head(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by,
+int proof_put_head(struct pdf *pdf, const struct donation *p, const struct proof_frame *by,
 		   struct fault *f);
 /* Writes who answers for the document, and how to verify it. */
-void proof_put_verify(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+void proof_put_verify(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
 /* Returns the sentence that says whom to ask for the key, with %s for that member. */
 const char *proof_key_advice(const char *network);
 
@@ -109,12 +112,12 @@ struct proof_line {
 	char cell[PROOF_CELLS][CELL_ROOM];
 	char serial[TEXT_MAX + 1], imeis[CELL_ROOM]; /* CELL_SERIAL has both. */
 };
-void proof_line(const struct donor_year *p, const struct donor_device *d, bool french,
+void proof_line(const struct donation *p, const struct donor_device *d, bool french,
 		struct proof_line *out);
 /* The serial under which it came, or what else names it best; and the same as the donor has it in
  * his list. */
-const char *proof_name(const struct donor_year *p, const struct donor_device *d);
-const char *proof_listed(const struct donor_year *p, const struct donor_device *d);
+const char *proof_name(const struct donation *p, const struct donor_device *d);
+const char *proof_listed(const struct donation *p, const struct donor_device *d);
 /* Its numbers in the inventory of the donor, as they were recorded: mostly one. l: its life. */
 #define NUMBERS_MAX 8                  /* what more have is no serial */
 unsigned proof_numbers(const struct donor_device *d, const struct life *l,
@@ -128,24 +131,21 @@ const char *proof_text(struct buffer *b);
 
 /* --- proof_figures.c, proof_limits.c, proof_year.c, proof_fate.c --- */
 
-/* How many of those that arrived did so in the year of the proof, if it is about one. Others were
- * retired or reused in it. */
-unsigned proof_came(const struct donor_year *p, const struct proof_frame *by);
-void proof_put_figures(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+/* The hand-overs and the CO2e of the devices, by the rules of the indicators I03t and I20. */
+struct cycle_use proof_use(const struct donation *p);
+void proof_put_figures(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
 /* Writes what the weights on the first page rest on. */
-void proof_put_weights(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+void proof_put_weights(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
 /* Appends what limits the figures, as sentences that each end with a space. */
-void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, struct buffer *out);
+void proof_add_limits(const struct donation *p, const struct proof_frame *by, struct buffer *out);
 /* Writes the reuse rate, and beside it the weights and CO2e. */
-void proof_put_rate(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+void proof_put_rate(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
 /* Prints which devices do not count for want of a year, and how to add it; nothing if none does. */
-void proof_print_lacking(const struct donor_year *p, bool french, FILE *out);
+void proof_print_lacking(const struct donation *p, bool french, FILE *out);
 /* Writes how many devices have which fate. */
-void proof_put_fates(struct pdf *pdf, const struct donor_year *p, bool french);
-/* The line of the life that decided the fate of this cycle; -1: the device is still on its way. */
-int proof_deciding(const struct life *l, unsigned cycle);
+void proof_put_fates(struct pdf *pdf, const struct donation *p, bool french);
 /* "donation, April 2026". Of a household it adds only the département, if the event has it. */
-void proof_fate(const struct donor_year *p, const struct donor_device *d, bool french,
+void proof_fate(const struct donation *p, const struct donor_device *d, bool french,
 		struct buffer *out);
 
 /* Draws the workshop's logo, or else a laptop with a barcode. Returns the width. */
@@ -175,19 +175,19 @@ const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARN
 /* What is no fault of anybody: the line of such a device is printed as any other. */
 #define PROOF_PLAIN (TROUBLE_ON_WAY | TROUBLE_BACK | TROUBLE_WAITING | TROUBLE_SERIAL)
 /* Number of devices with this trouble, also those that were announced without a serial. */
-unsigned trouble_count(const struct donor_year *p, enum donor_trouble t);
+unsigned trouble_count(const struct donation *p, enum donor_trouble t);
 /* "3 devices left with data on a disk". */
-void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french,
+void trouble_title(const struct donation *p, enum donor_trouble t, bool french,
 		   struct buffer *out);
 /* Prints each trouble with its number of devices. */
-void trouble_print(const struct donor_year *p, bool french, FILE *out);
+void trouble_print(const struct donation *p, bool french, FILE *out);
 /* What the line of a device says of it: "LEFT WITH DATA". */
 const char *trouble_mark(enum donor_trouble t);
 /* Writes all of it with a few devices of each, and what limits the figures. Returns how many
  * devices it left out. */
-unsigned trouble_put(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+unsigned trouble_put(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
 /* Writes all devices of what trouble_put() cut. */
-void trouble_put_all(struct pdf *pdf, const struct donor_year *p, bool french);
+void trouble_put_all(struct pdf *pdf, const struct donation *p, bool french);
 
 /* --- proof_shape.c --- */
 
@@ -238,7 +238,7 @@ enum proof_match {
 };
 /* Makes the document again and compares. A word that differs is refused, unless another version of
  * trac wrote it. *p and by are those of the bundle. */
-int proof_compare(const struct donor_year *p, const struct proof_shape *s, struct span document,
+int proof_compare(const struct donation *p, const struct proof_shape *s, struct span document,
 		  enum proof_match *out, struct fault *f);
 
 #endif

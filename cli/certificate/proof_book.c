@@ -19,44 +19,44 @@ static const char *day_of(int64_t ms, int zone_minutes, char out[DAY_ROOM])
 }
 
 /* Of whom and when the workbook is, which stands beside the PDF and may be sent alone. */
-static void put_head(struct book *b, const struct donor_year *p, const struct proof_frame *by)
+static void put_head(struct book *b, const struct donation *p, const struct proof_frame *by)
 {
 	char subject[2 * TEXT_MAX], day[DAY_ROOM];
 	proof_subject(p, by, subject);
 	book_row(b, (const char *const []){ _("donor"), subject });
 	if (!by->choice.lot && !by->choice.device_count)
-		book_figure(b, _("year"), p->year);
+		book_figure(b, _("year"), p->choice.year);
 	book_date(b, _("made on"), day_of(by->made_ms, 0, day));
 }
 
-static void put_figures(struct book *b, const struct donor_year *p, const struct proof_frame *by)
+static void put_figures(struct book *b, const struct donation *p, const struct proof_frame *by)
 {
-	if (p->announced)
-		book_figure(b, _("devices announced"), p->announced);
+	if (p->total.announced)
+		book_figure(b, _("devices announced"), p->total.announced);
 	if (by->waiting)
 		book_figure(b, _("rows of the donor's lists that are not yet recorded"), by->waiting);
-	book_figure(b, _("devices that arrived"), p->arrived);
-	if (proof_came(p, by) != p->arrived)
-		book_figure(b, _("devices that arrived in this year"), proof_came(p, by));
-	book_figure(b, _("devices with a disk"), p->with_disk);
-	book_figure(b, _("devices whose disks were erased"), p->clean);
-	book_figure(b, _("devices reused"), p->used);
-	if (p->used_unproved)
-		book_figure(b, _("devices reused without a proved erasure"), p->used_unproved);
+	book_figure(b, _("devices that arrived"), p->total.arrived);
+	if (p->total.arrived_in_year != p->total.arrived)
+		book_figure(b, _("devices that arrived in this year"), p->total.arrived_in_year);
+	book_figure(b, _("devices with a disk"), p->total.with_disk);
+	book_figure(b, _("devices whose disks were erased"), p->total.clean);
+	book_figure(b, _("devices reused"), p->total.used);
+	if (p->total.used_unproved)
+		book_figure(b, _("devices reused without a proved erasure"), p->total.used_unproved);
 }
 
-static void put_rate(struct book *b, const struct donor_year *p, const struct proof_frame *by)
+static void put_rate(struct book *b, const struct donation *p, const struct proof_frame *by)
 {
-	if (p->public_donor)
+	if (p->total.under_decree)
 		book_figure(b, _("devices reused according to décret n° 2023-266 (A in the reuse "
-				 "rate A/B)"), p->reused);
+				 "rate A/B)"), p->total.reused);
 	if (by->stock)
 		book_figure(b, _("retired devices in stock on 1 January, as declared by the donor "
 				 "(the denominator B in the reuse rate A/B)"),
 			    by->stock);
 }
 
-static void put_troubles(struct book *b, const struct donor_year *p, bool fr)
+static void put_troubles(struct book *b, const struct donation *p, bool fr)
 {
 	struct buffer title;
 	buffer_init(&title, 512);
@@ -72,7 +72,7 @@ static void put_troubles(struct book *b, const struct donor_year *p, bool fr)
 }
 
 /* The day on which the device came, "" if it never did. */
-static const char *arrival(const struct donor_year *p, const struct donor_device *d,
+static const char *arrival(const struct donation *p, const struct donor_device *d,
 			   char out[DAY_ROOM])
 {
 	const struct life *l = &p->lives->life[d->life];
@@ -89,7 +89,7 @@ static const char *yes_or_no(bool yes)
 }
 
 /* Three cells of a line say in which totals it counts. */
-static int put_lines(struct book *b, const struct donor_year *p, bool fr)
+static int put_lines(struct book *b, const struct donation *p, bool fr)
 {
 	struct proof_line *line = malloc(sizeof *line);
 	char day[DAY_ROOM];
@@ -103,14 +103,14 @@ static int put_lines(struct book *b, const struct donor_year *p, bool fr)
 				 line->cell[CELL_INVENTORY], line->cell[CELL_MODEL], line->serial,
 				 arrival(p, d, day), line->cell[CELL_DISKS], line->cell[CELL_FATE],
 				 d->has_disk ? yes_or_no(d->outcome == OUTCOME_ERASED) : "",
-				 yes_or_no(d->is_reused), yes_or_no(donor_counts(d)),
-				 line->imeis });
+				 yes_or_no(donor_fate_is_reuse(d->fate)),
+				 yes_or_no(donor_counts(d)), line->imeis });
 	}
 	free(line);
 	return 0;
 }
 
-int proof_book(const struct donor_year *p, const struct proof_frame *by, struct buffer *out,
+int proof_book(const struct donation *p, const struct proof_frame *by, struct buffer *out,
 	       struct fault *f)
 {
 	const struct book_column totals[] = {

@@ -12,7 +12,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/messages.h"
 #include "cli/output/text.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
@@ -219,7 +219,7 @@ static int check_options(const struct arguments *a, struct fault *f)
 
 static int list_donations(struct proof_choice *p, const struct donations *all, struct fault *f)
 {
-	for (const struct donation *one = all->at; one < all->at + all->count; one++) {
+	for (const struct donor_row *one = all->at; one < all->at + all->count; one++) {
 		if (!one->is_in_year || !one->has_arrived)
 			continue;
 		if (!one->is_current)
@@ -321,7 +321,7 @@ int choice_check_found(const struct proof_choice *p, const struct view *v, struc
 }
 
 /* Whether the document has this disk, by itself or in one of its devices. */
-static bool has_disk(const struct donor_year *all, const struct part_life *part)
+static bool has_disk(const struct donation *all, const struct part_life *part)
 {
 	struct donor_disks disks;
 	for (unsigned i = 0; i < all->loose_count; i++) {
@@ -331,7 +331,7 @@ static bool has_disk(const struct donor_year *all, const struct part_life *part)
 	for (unsigned i = 0; i < all->count; i++) {
 		donor_disks(all, &all->device[i], &disks);
 		for (unsigned k = 0; k < disks.count; k++) {
-			const char *serial = disks.item[k].said;
+			const char *serial = disks.item[k].serial;
 			if (serial && ident_is(&part->ident, serial))
 				return true;
 		}
@@ -342,16 +342,11 @@ static bool has_disk(const struct donor_year *all, const struct part_life *part)
 /* False if all events of the device were undone. */
 static bool has_valid_event(const struct life *l)
 {
-	for (unsigned i = 0; i < l->line_count; i++) {
-		if (line_counts(&l->line[i]) &&
-		    l->line[i].input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
-			return true;
-	}
-	return false;
+	return life_find_first(l, ANY_CYCLE, ANY_KIND & ~EVENT_KIND(CORRECTED)) != NULL;
 }
 
 /* listed: room for a flag for each history. */
-static int check_included(const char *typed, const struct donor_year *all, bool *listed,
+static int check_included(const char *typed, const struct donation *all, bool *listed,
 			  struct fault *f)
 {
 	memset(listed, 0, all->lives->count * sizeof *listed);
@@ -369,7 +364,7 @@ static int check_included(const char *typed, const struct donor_year *all, bool 
 	return fault_set(f, FAULT_ABSENT, MESSAGE_PART_IN_LIST, typed);
 }
 
-int choice_check_complete(const struct proof_choice *p, const struct donor_year *all,
+int choice_check_complete(const struct proof_choice *p, const struct donation *all,
 			  struct fault *f)
 {
 	bool *listed = calloc(all->lives->count + 1, sizeof *listed);

@@ -43,7 +43,7 @@ void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1]);
 int choice_number(const char *name, const char *text, uint64_t least, uint64_t most,
 		  uint64_t *out, struct fault *f);
 /* Fails if the devices that were collected for a document lack an entry of the list. */
-int choice_check_complete(const struct proof_choice *p, const struct donor_year *all,
+int choice_check_complete(const struct proof_choice *p, const struct donation *all,
 			  struct fault *f);
 
 #endif

@@ -60,7 +60,7 @@ static int compare_text(struct span document, struct span again, struct fault *f
 	return rc;
 }
 
-int proof_compare(const struct donor_year *p, const struct proof_shape *s, struct span document,
+int proof_compare(const struct donation *p, const struct proof_shape *s, struct span document,
 		  enum proof_match *out, struct fault *f)
 {
 	const struct span pages = { document.data, s->document };

@@ -4,29 +4,11 @@
 
 #include "cli/certificate/proof.h"
 #include "cli/output/lang.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/law.h"
 #include "proto/figure/figure.h"
 
 #define WORDS_MAX 240
-
-unsigned proof_came(const struct donor_year *p, const struct proof_frame *by)
-{
-	unsigned count = 0, year, month;
-	if (by->choice.lot || by->choice.device_count)
-		return p->arrived;
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct life *l = &p->lives->life[p->device[i].life];
-		const struct cycle *c = &l->cycle[p->device[i].cycle];
-		const bool lacks_arrival = p->device[i].fate != c->fate;
-		count += lacks_arrival;
-		if (c->fate <= STATE_COLLECTED || c->collected_at < 0)
-			continue;
-		line_month(&l->line[c->collected_at], &year, &month);
-		count += year == p->year;
-	}
-	return count;
-}
 
 /* --- weight and CO2e --- */
 
@@ -37,12 +19,11 @@ static const struct weight *usual_of(const struct proof_frame *by, const struct 
 }
 
 /* What a workshop weighed, else what such a device usually weighs; 0: nobody knows. */
-static unsigned grams_of(const struct donor_year *p, const struct donor_device *d,
+static unsigned grams_of(const struct donation *p, const struct donor_device *d,
 			 const struct proof_frame *by, bool *weighed)
 {
 	const struct life *l = &p->lives->life[d->life];
-	const int at = proof_deciding(l, d->cycle);
-	const Trac__Event *e = at >= 0 ? l->line[at].input->event : NULL;
+	const Trac__Event *e = d->decided ? d->decided->input->event : NULL;
 	const unsigned grams = e && e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER
 			       && e->weee_handed_over->weight_grams
 		? e->weee_handed_over->weight_grams : life_weighed(l);
@@ -52,31 +33,27 @@ static unsigned grams_of(const struct donor_year *p, const struct donor_device *
 
 struct impact {
 	uint64_t reused, waste;            /* grams */
-	uint64_t carbon;                   /* grams of CO2e that reuse avoids */
 	unsigned weighed, estimated, unknown;
-	unsigned with_factor, without_factor;   /* of the devices that were handed over */
-	const char *source;                /* of the factors */
 };
 
-static void add_device(const struct donor_year *p, const struct donor_device *d,
+static void add_device(const struct donation *p, const struct donor_device *d,
 		       const struct proof_frame *by, struct impact *out)
 {
-	const struct life *l = &p->lives->life[d->life];
-	const struct cycle *c = &l->cycle[d->cycle];
-	const bool is_waste = c->fate == STATE_WEEE;
-	unsigned year, month;
+	const bool is_waste = d->fate == DONOR_WASTE;
 	bool weighed;
 	const unsigned grams = grams_of(p, d, by, &weighed);
-	if (!d->is_reused && !is_waste)
+	if (!donor_fate_is_reuse(d->fate) && !is_waste)
 		return;
 	*(is_waste ? &out->waste : &out->reused) += grams;
 	++*(weighed ? &out->weighed : grams ? &out->estimated : &out->unknown);
-	if (!c->distributed || c->distributed_at < 0)
-		return;
-	line_month(&l->line[c->distributed_at], &year, &month);
-	const int64_t carbon = carbon_factor(l->type, year * 12 + month - 1, &out->source);
-	out->carbon += carbon > 0 ? (uint64_t)carbon : 0;
-	++*(carbon > 0 ? &out->with_factor : &out->without_factor);
+}
+
+struct cycle_use proof_use(const struct donation *p)
+{
+	struct cycle_use use = { 0 };
+	for (unsigned i = 0; i < p->count; i++)
+		cycle_use_add(&p->lives->life[p->device[i].life], p->device[i].cycle, &use);
+	return use;
 }
 
 /* A short section of the first page. Two of them stand side by side. */
@@ -86,22 +63,24 @@ struct column {
 	struct buffer rest;
 };
 
-static void describe_impact(const struct donor_year *p, const struct proof_frame *by,
+static void describe_impact(const struct donation *p, const struct proof_frame *by,
 			    struct column *out)
 {
-	struct impact all = { .source = "" };
+	const struct cycle_use use = proof_use(p);
+	struct impact all = { 0 };
 	char reused[NUMBER_TEXT], waste[NUMBER_TEXT], carbon[NUMBER_TEXT], n[NUMBER_TEXT];
 	const bool fr = by->french;
 	for (unsigned i = 0; i < p->count; i++)
 		add_device(p, &p->device[i], by, &all);
-	if (!all.weighed && !all.estimated && !all.with_factor)
+	if (!all.weighed && !all.estimated && !use.with_factor)
 		return;
 	out->heading = _("Weight and climate");
 	ratio_text(all.reused, 1000, all.reused < 10000, fr, reused);
 	ratio_text(all.waste, 1000, all.waste && all.waste < 10000, fr, waste);
 	if (all.weighed + all.estimated) {
-		snprintf(out->lead, sizeof out->lead, _("%s kg reused or ready, %s kg as waste."), reused,
-			 waste);
+		snprintf(out->lead, sizeof out->lead, all.estimated || all.unknown
+			 ? _("An estimated %s kg reused or ready, and %s kg as waste.")
+			 : _("%s kg reused or ready, %s kg as waste."), reused, waste);
 		write_format(&out->rest, _("Devices weighed: %s"), number_text(all.weighed, fr, n));
 		write_format(&out->rest, _("; estimated: %s"), number_text(all.estimated, fr, n));
 		if (all.unknown)
@@ -109,22 +88,23 @@ static void describe_impact(const struct donor_year *p, const struct proof_frame
 				     number_text(all.unknown, fr, n));
 		write_format(&out->rest, ".\n");
 	}
-	if (!all.with_factor)
+	if (!use.with_factor)
 		return;
 	write_format(&out->rest, dngettext("trac",
 		"CO2e avoided: %s kg, estimated for %s device handed over (%s).",
-		"CO2e avoided: %s kg, estimated for %s devices handed over (%s).", all.with_factor),
-		     ratio_text(all.carbon, 1000, 0, fr, carbon),
-		     number_text(all.with_factor, fr, n), all.source);
-	if (all.without_factor)
+		"CO2e avoided: %s kg, estimated for %s devices handed over (%s).", use.with_factor),
+		     ratio_text(use.carbon_grams, 1000, 0, fr, carbon),
+		     number_text(use.with_factor, fr, n), use.carbon_source);
+	write_format(&out->rest, " %s", _("This assumes that a device replaces a new purchase."));
+	if (use.without_factor)
 		write_format(&out->rest, dngettext("trac",
 			" %s other device is omitted: no CO2e data for its type.",
 			" %s other devices are omitted: no CO2e data for their types.",
-			all.without_factor),
-			     number_text(all.without_factor, fr, n));
+			use.without_factor),
+			     number_text(use.without_factor, fr, n));
 }
 
-void proof_put_weights(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+void proof_put_weights(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	bool told[WEIGHED_TYPES] = { false };
 	char kilograms[NUMBER_TEXT];
@@ -133,7 +113,7 @@ void proof_put_weights(struct pdf *pdf, const struct donor_year *p, const struct
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct donor_device *d = &p->device[i];
 		const struct life *l = &p->lives->life[d->life];
-		const bool counts = d->is_reused || l->cycle[d->cycle].fate == STATE_WEEE;
+		const bool counts = donor_fate_is_reuse(d->fate) || d->fate == DONOR_WASTE;
 		const struct weight *usual = usual_of(by, l);
 		if (!counts || !usual->grams || life_weighed(l) || told[l->type])
 			continue;
@@ -149,11 +129,11 @@ void proof_put_weights(struct pdf *pdf, const struct donor_year *p, const struct
 }
 
 /* How sensitive the donor said that all of the data are; NULL: he did not, or of some otherwise. */
-static const char *find_sensitivity(const struct donor_year *p, bool fr)
+static const char *find_sensitivity(const struct donation *p, bool fr)
 {
 	Trac__Sensitivity all = 0;
 	for (unsigned i = 0; i < p->count; i++) {
-		const Trac__Sensitivity asks = p->device[i].asks;
+		const Trac__Sensitivity asks = p->device[i].sensitivity;
 		if (!p->device[i].has_disk)
 			continue;
 		if (!asks || (all && all != asks))
@@ -173,69 +153,64 @@ struct key_figure {
 };
 
 /* "of 200 announced", "197 of 200 announced, and 2 others" */
-static void describe_arrived(const struct donor_year *p, const struct proof_frame *by,
+static void describe_arrived(const struct donation *p, const struct proof_frame *by,
 			     struct key_figure *out)
 {
-	const unsigned absent = p->absent + p->absent_more, then = proof_came(p, by);
+	const unsigned then = p->total.arrived_in_year;
 	char came[NUMBER_TEXT], of[NUMBER_TEXT], others[NUMBER_TEXT];
 	struct buffer note;
 	buffer_init(&note, WORDS_MAX);
-	if (p->announced && absent <= p->announced) {
-		const unsigned expected = p->announced - absent;
+	if (p->total.announced) {
+		const unsigned expected = p->total.arrived - p->total.extra;
 		number_text(expected, by->french, came);
-		number_text(p->announced, by->french, of);
-		if (p->extra)
+		number_text(p->total.announced, by->french, of);
+		if (p->total.extra)
 			write_format(&note, dngettext("trac",
 				"%s of %s announced, plus %s unannounced",
-				     "%s of %s announced, plus %s unannounced", p->extra), came, of,
-				     number_text(p->extra, by->french, others));
-		else if (expected != p->arrived)
-			write_format(&note, _("%s of %s announced"), came, of);
+				     "%s of %s announced, plus %s unannounced", p->total.extra),
+				     came, of, number_text(p->total.extra, by->french, others));
 		else
 			write_format(&note, dngettext("trac", "of %s announced", "of %s announced",
-						      p->announced), of);
+						      p->total.announced), of);
 		write_u8(&note, '\n');
 	}
-	if (then != p->arrived)
+	if (then != p->total.arrived)
 		write_format(&note, _("of which %s arrived in "
-				      "%u"), number_text(then, by->french, came), p->year);
-	out->number = p->arrived;
-	out->label = dngettext("trac", "device arrived", "devices arrived", p->arrived);
+				      "%u"), number_text(then, by->french, came), p->choice.year);
+	out->number = p->total.arrived;
+	out->label = dngettext("trac", "device arrived", "devices arrived", p->total.arrived);
 	snprintf(out->note, WORDS_MAX, "%s", proof_text(&note));
 	buffer_clear(&note);
 }
 
-static void describe_erased(const struct donor_year *p, bool fr, struct key_figure *out)
+static void describe_erased(const struct donation *p, bool fr, struct key_figure *out)
 {
 	const char *data = find_sensitivity(p, fr);
 	char n[NUMBER_TEXT];
-	out->number = p->clean;
-	out->label = dngettext("trac", "device erased", "devices erased", p->clean);
-	const int size = snprintf(out->note, WORDS_MAX, p->with_disk == p->arrived
-		? dngettext("trac", "of %s that arrived", "of %s that arrived", p->with_disk)
-		: _("out of %s with data storage"), number_text(p->with_disk, fr, n));
+	out->number = p->total.clean;
+	out->label = dngettext("trac", "device erased", "devices erased", p->total.clean);
+	const int size = snprintf(out->note, WORDS_MAX, p->total.with_disk == p->total.arrived
+		? dngettext("trac", "of %s that arrived", "of %s that arrived", p->total.with_disk)
+		: _("out of %s with data storage"), number_text(p->total.with_disk, fr, n));
 	if (data && size < WORDS_MAX)
-		snprintf(out->note + size, WORDS_MAX - (size_t)size, _(", as required for the "
+		snprintf(out->note + size, WORDS_MAX - (size_t)size, _(", judged by the "
 			"sensitivity level \"%s\""), data);
 }
 
-static void describe_used(const struct donor_year *p, bool fr, struct key_figure *out)
+static void describe_used(const struct donation *p, bool fr, struct key_figure *out)
 {
 	char n[NUMBER_TEXT];
-	bool all_have_disks = true;
-	for (unsigned i = 0; i < p->count; i++)
-		all_have_disks &= !p->device[i].is_reused || p->device[i].has_disk;
-	out->number = p->used;
-	out->label = dngettext("trac", "reused or ready", "reused or ready", p->used);
-	out->is_warning = p->used_unproved > 0;
-	if (p->used_unproved)
+	out->number = p->total.used;
+	out->label = dngettext("trac", "reused or ready", "reused or ready", p->total.used);
+	out->is_warning = p->total.used_unproved > 0;
+	if (p->total.used_unproved)
 		snprintf(out->note, WORDS_MAX, _("including %s not proved to be erased"),
-			 number_text(p->used_unproved, fr, n));
-	else if (p->used)
-		snprintf(out->note, WORDS_MAX, "%s", all_have_disks
-			 ? dngettext("trac", "and erased", "all erased", p->used)
+			 number_text(p->total.used_unproved, fr, n));
+	else if (p->total.used)
+		snprintf(out->note, WORDS_MAX, "%s", !p->total.used_without_disk
+			 ? dngettext("trac", "and erased", "all erased", p->total.used)
 			 : dngettext("trac", "erased, or without a disk", "all erased, or without a disk",
-				     p->used));
+				     p->total.used));
 }
 
 static void put_band(struct pdf *pdf, const struct key_figure *figure, unsigned count, bool fr)
@@ -267,11 +242,12 @@ static void put_band(struct pdf *pdf, const struct key_figure *figure, unsigned 
 	pdf_move(pdf, bottom);
 }
 
-void proof_put_figures(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+void proof_put_figures(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	struct key_figure figure[4] = { {
-		.number = p->announced,
-		.label = dngettext("trac", "device announced", "devices announced", p->announced),
+		.number = p->total.announced,
+		.label = dngettext("trac", "device announced", "devices announced",
+				   p->total.announced),
 	} };
 	snprintf(figure[0].note, WORDS_MAX, by->waiting
 		 ? dngettext("trac", "and %u row not yet recorded", "and %u rows not yet recorded",
@@ -280,69 +256,71 @@ void proof_put_figures(struct pdf *pdf, const struct donor_year *p, const struct
 	describe_arrived(p, by, &figure[1]);
 	describe_erased(p, by->french, &figure[2]);
 	describe_used(p, by->french, &figure[3]);
-	put_band(pdf, p->announced ? figure : figure + 1, p->announced ? 4 : 3, by->french);
+	put_band(pdf, p->total.announced ? figure : figure + 1, p->total.announced ? 4 : 3,
+		 by->french);
 }
 
 /* --- the rate of the décret --- */
 
 /* How many devices count, and the rate when the donor has told its stock. */
-static void describe_counted(const struct donor_year *p, uint64_t stock, bool fr,
+static void describe_counted(const struct donation *p, uint64_t stock, bool fr,
 			     struct column *out)
 {
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], rate[NUMBER_TEXT];
-	number_text(p->reused, fr, a);
-	if (p->reused)
+	number_text(p->total.reused, fr, a);
+	if (p->total.reused)
 		snprintf(out->lead, sizeof out->lead, dngettext("trac",
 			"%s device counts as reused in %u.",
-			 "%s devices count as reused in %u.", p->reused), a, p->year);
+			 "%s devices count as reused in %u.", p->total.reused), a, p->choice.year);
 	else
 		snprintf(out->lead, sizeof out->lead,
-			_("No device counts as reused in %u."), p->year);
+			_("No device counts as reused in %u."), p->choice.year);
 	if (stock)
 		write_format(&out->rest, _("Your reuse rate is %s of the %s retired devices that "
 					   "you declared in stock on 1 January.\n"),
-			     percent_text(p->reused, stock, 1, fr, rate),
+			     percent_text(p->total.reused, stock, 1, fr, rate),
 			     number_text(stock, fr, b));
-	else if (p->reused)
+	else if (p->total.reused)
 		write_format(&out->rest, _("Your rate: %s ÷ the number of retired devices that you had in "
 					   "stock on 1 January.\n"), a);
-	if (p->reused_unproved)
+	if (p->total.reused_unproved)
 		write_format(&out->rest, _("Devices counted, but not proved erased: %s.\n"),
-			     number_text(p->reused_unproved, fr, a));
+			     number_text(p->total.reused_unproved, fr, a));
 }
 
-static void describe_rate(const struct donor_year *p, const struct proof_frame *by,
+static void describe_rate(const struct donation *p, const struct proof_frame *by,
 			  struct column *out)
 {
 	const char *source = "";
-	const int64_t target = law_value("reuse_target", (int)p->year * 10000 + 1231, &source);
+	const int64_t target = law_value("reuse_target", (int)p->choice.year * 10000 + 1231,
+					 &source);
 	char n[NUMBER_TEXT];
-	if (!p->public_donor || by->choice.lot || by->choice.device_count)
+	if (!p->total.under_decree || by->choice.lot || by->choice.device_count)
 		return;
 	out->heading = _("Reuse under the décret");
 	/* a rate of 0 would say that nothing was reused */
-	if (p->reused || !p->lack_year)
+	if (p->total.reused || !p->total.lack_year)
 		describe_counted(p, by->stock, by->french, out);
 	else
 		snprintf(out->lead, sizeof out->lead, "%s", _("No device counts as reused yet."));
-	if (p->lack_year)
+	if (p->total.lack_year)
 		write_format(&out->rest, dngettext("trac",
 			"%s reused device cannot count in your reuse rate without the year it was "
 			"put in service. Give that year to the workshop.\n",
 			"%s reused devices cannot count in your reuse rate without the year they "
 			"were put in service. Give those years to the workshop.\n",
-			p->lack_year), number_text(p->lack_year, by->french, n));
+			p->total.lack_year), number_text(p->total.lack_year, by->french, n));
 	if (target >= 0)
 		write_format(&out->rest, _("Target reuse rate for the year %u: %lld %% "
-					   "(%s)."), p->year,
+					   "(%s)."), p->choice.year,
 			     (long long)target, source);
-	if (p->used > p->reused + p->lack_year)
+	if (p->total.used > p->total.reused + p->total.lack_year)
 		write_format(&out->rest, "\n%s", _("Not counted: devices reused outside the "
 						   "reporting year, over ten years old, or not "
 						   "covered by décret n° 2023-266."));
 }
 
-void proof_put_rate(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+void proof_put_rate(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	const struct pdf_style lead = { .size = 10, .is_bold = true };
 	const struct pdf_style plain = { .size = PROOF_TEXT_SIZE };

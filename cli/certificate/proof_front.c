@@ -6,7 +6,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/qr.h"
 #include "proto/bundle/bundle_said.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/erases.h"
 #include "proto/members/cosign.h"
 #include "proto/members/standalone.h"
@@ -73,7 +73,7 @@ static void put_maker(struct pdf *pdf, const struct proof_frame *by)
 	buffer_clear(&line);
 }
 
-static int put_code(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by,
+static int put_code(struct pdf *pdf, const struct donation *p, const struct proof_frame *by,
 		    struct fault *f)
 {
 	const struct pdf_style caption = { .size = 8, .grey = PDF_GREY, .align = PDF_RIGHT };
@@ -99,7 +99,7 @@ struct fact_column {
 	char value[LINE_SIZE], note[LINE_SIZE];
 };
 
-static void describe_donor(const struct donor_year *p, const struct proof_frame *by,
+static void describe_donor(const struct donation *p, const struct proof_frame *by,
 			   struct fact_column *out)
 {
 	const char *id = proof_is_nameless(p, by) ? p->only_donor : p->donor;
@@ -112,7 +112,7 @@ static void describe_donor(const struct donor_year *p, const struct proof_frame 
 }
 
 /* The number of lots in which the devices arrived; 0 if there are too many to count. */
-static unsigned count_lots(const struct donor_year *p)
+static unsigned count_lots(const struct donation *p)
 {
 	const char *lot[LOTS_MAX];
 	unsigned count = 0;
@@ -131,7 +131,7 @@ static unsigned count_lots(const struct donor_year *p)
 	return count;
 }
 
-static void describe_scope(const struct donor_year *p, const struct proof_frame *by,
+static void describe_scope(const struct donation *p, const struct proof_frame *by,
 			   struct fact_column *out)
 {
 	const unsigned listed = by->choice.device_count, lots = count_lots(p);
@@ -151,7 +151,7 @@ static void describe_scope(const struct donor_year *p, const struct proof_frame 
 		snprintf(out->note, LINE_SIZE, "%s", _("chosen by the workshop"));
 	} else {
 		out->label = _("Period");
-		snprintf(out->value, LINE_SIZE, _("Year %u"), p->year);
+		snprintf(out->value, LINE_SIZE, _("Year %u"), p->choice.year);
 		if (lots)
 			snprintf(out->note, LINE_SIZE,
 				 dngettext("trac", "%u lot received", "%u lots received", lots),
@@ -168,7 +168,7 @@ static void describe_date(const struct proof_frame *by, struct fact_column *out)
 		 proof_month((unsigned)c.month), c.year);
 }
 
-static void put_facts(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+static void put_facts(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	const float x[] = { PDF_MARGIN, PROOF_COLUMN_X, DATE_X, PDF_MARGIN + PDF_WIDTH + 2 * GAP };
 	const struct pdf_style value = { .size = 13, .is_bold = true };
@@ -189,7 +189,7 @@ static void put_facts(struct pdf *pdf, const struct donor_year *p, const struct 
 	pdf_move(pdf, bottom + GAP);
 }
 
-int proof_put_head(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by,
+int proof_put_head(struct pdf *pdf, const struct donation *p, const struct proof_frame *by,
 		   struct fault *f)
 {
 	const struct pdf_style title = { .size = 25, .is_bold = true, .role = "H1" };
@@ -214,56 +214,12 @@ static void put_workshop(const struct proof_frame *by, const char *member, struc
 		write_format(out, " (%s)", m->structure);
 }
 
-/* Whether the author of this event worked on the device, and did not only pass it on. */
-static bool is_work(const Trac__Event *e)
-{
-	static const Trac__Event__BodyCase work[] = {
-		TRAC__EVENT__BODY_IDENTIFIED,
-		TRAC__EVENT__BODY_AUDITED,
-		TRAC__EVENT__BODY_DATA_ERASED,
-		TRAC__EVENT__BODY_MEDIUM_DESTROYED,
-		TRAC__EVENT__BODY_REPAIRED,
-		TRAC__EVENT__BODY_UPGRADED,
-		TRAC__EVENT__BODY_TESTED,
-		TRAC__EVENT__BODY_OS_INSTALLED,
-		TRAC__EVENT__BODY_REFURBISHED_DECLARED,
-		TRAC__EVENT__BODY_DISMANTLED,
-	};
-	for (unsigned i = 0; i < sizeof work / sizeof *work; i++) {
-		if (e->body_case == work[i])
-			return true;
-	}
-	return false;
-}
-
-/* Finds the members that worked on the devices, in the order of the events. */
-static unsigned find_workshops(const struct donor_year *p, const char *name[WORKSHOPS_MAX])
-{
-	unsigned count = 0;
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct life *l = &p->lives->life[p->device[i].life];
-		for (unsigned k = 0; k < l->line_count; k++) {
-			const char *author = l->line[k].input->author;
-			unsigned at = 0;
-			if (l->line[k].cycle != p->device[i].cycle || !line_counts(&l->line[k])
-			    || !is_work(l->line[k].input->event))
-				continue;
-			while (at < count && at < WORKSHOPS_MAX && strcmp(name[at], author))
-				at++;
-			if (at < count || at == WORKSHOPS_MAX)
-				continue;
-			name[count++] = author;
-		}
-	}
-	return count;
-}
-
 /* Names the workshops, unless the signer did all the work. */
-static void add_workshops(const struct donor_year *p, const struct proof_frame *by,
+static void add_workshops(const struct donation *p, const struct proof_frame *by,
 			  struct buffer *out)
 {
 	const char *name[WORKSHOPS_MAX];
-	const unsigned count = find_workshops(p, name);
+	const unsigned count = donor_workshops(p, name, WORKSHOPS_MAX);
 	struct buffer all;
 	if (!count || (count == 1 && !strcmp(name[0], by->member)))
 		return;
@@ -278,8 +234,7 @@ static void add_workshops(const struct donor_year *p, const struct proof_frame *
 }
 
 /* Who has signed the records, who attests that they are complete, and whom to ask about them. */
-static void add_signers(const struct donor_year *p, const struct proof_frame *by,
-			struct buffer *out)
+static void add_signers(const struct donation *p, const struct proof_frame *by, struct buffer *out)
 {
 	char contact[NOTICE_MAX + 1], attested[ATTESTED_TEXT];
 	write_format(out, _("Attestation: %s."),
@@ -341,7 +296,7 @@ const char *proof_key_advice(const char *network)
 			   "and check that the two match:");
 }
 
-void proof_put_verify(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+void proof_put_verify(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	const struct pdf_style plain = { .size = PROOF_TEXT_SIZE };
 	const struct pdf_style strong = { .size = 9, .is_bold = true };

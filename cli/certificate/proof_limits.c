@@ -15,34 +15,13 @@ static void add_sentence(struct buffer *out, const char *fmt, ...)
 	write_format(out, "%s ", text);
 }
 
-/* Whether a disk of it was erased or destroyed, and another was not. */
-static bool is_partly_erased(const struct donor_year *p, const struct donor_device *d)
-{
-	struct donor_disks disks;
-	bool done = false, open = false;
-	if (!d->has_disk || d->clean)
-		return false;
-	donor_disks(p, d, &disks);
-	for (unsigned i = 0; i < disks.count; i++) {
-		const enum data_state data = disks.item[i].data;
-		done |= data == DATA_ERASED || data == DATA_DESTROYED;
-		open |= data == DATA_FAILED || data == DATA_TO_ERASE;
-	}
-	return done && open;
-}
-
 /* Says how far the devices that are counted as erased are so, and why others are not among them. */
-static void add_erased(const struct donor_year *p, struct buffer *out)
+static void add_erased(const struct donation *p, struct buffer *out)
 {
-	unsigned unverified = 0, unreported = 0, partly = 0, ordinary = 0;
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct donor_device *d = &p->device[i];
-		const bool counts = d->outcome == OUTCOME_ERASED;
-		unverified += counts && d->is_unverified;
-		unreported += counts && d->is_unreported;
-		partly += is_partly_erased(p, d);
-		ordinary += counts && d->may_be_short;
-	}
+	const unsigned *caveat = p->total.caveat;
+	const unsigned unverified = caveat[CAVEAT_UNVERIFIED], partly = caveat[CAVEAT_PARTLY];
+	const unsigned unreported = caveat[CAVEAT_UNREPORTED];
+	const unsigned ordinary = caveat[CAVEAT_NOT_PERSONAL];
 	if (partly)
 		add_sentence(out, dngettext("trac",
 			"%u device does not count as erased: only some of its disks were erased.",
@@ -67,11 +46,11 @@ static void add_erased(const struct donor_year *p, struct buffer *out)
 			"For %u erased devices, the workshop declared the wipe but attached no "
 			"report of a wipe tool.",
 			unreported), unreported);
-	else if (p->clean && p->erased)
+	else if (p->total.clean && p->total.wipes)
 		add_sentence(out, "%s", _("Every counted wipe has a tool's report."));
 }
 
-void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, struct buffer *out)
+void proof_add_limits(const struct donation *p, const struct proof_frame *by, struct buffer *out)
 {
 	unsigned nothing = 0;
 	for (unsigned i = 0; i < by->proved->count; i++)
@@ -84,19 +63,33 @@ void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, 
 			"that recorded them.",
 			nothing), nothing);
 	add_erased(p, out);
-	if (p->again)
+	const unsigned handed_over = proof_use(p).hand_overs;
+	if (handed_over > p->total.fate[DONOR_WITH_USER])
+		add_sentence(out, dngettext("trac",
+			"%u device has reached a user, but has since come back or was lost.",
+			"%u devices have reached a user, including those that have since come back "
+			"or were lost.",
+			handed_over), handed_over);
+	if (p->reassigned)
+		add_sentence(out, dngettext("trac",
+			"%u announced device is not counted, because its arrival is not recorded "
+			"as this donor's.",
+			"%u announced devices are not counted, because their arrival is not recorded "
+			"as this donor's.",
+			p->reassigned), p->reassigned);
+	if (p->repeats)
 		add_sentence(out, dngettext("trac",
 			"%u row of the donor's lists is a duplicate; each device counts once.",
 			"%u rows of the donor's lists are duplicates; each device counts once.",
-			p->again), p->again);
-	if (p->earlier)
+			p->repeats), p->repeats);
+	if (p->total.earlier)
 		add_sentence(out, dngettext("trac",
 			"%u device was donated or retired in an earlier year, and also appears in "
 			"that year's certificate.",
 			"%u devices were donated or retired in earlier years, and also appear in "
 			"those years' certificates.",
-			p->earlier), p->earlier);
-	if (!p->announced && !by->choice.device_count)
+			p->total.earlier), p->total.earlier);
+	if (!p->total.announced && !p->reassigned && !by->choice.device_count)
 		add_sentence(out, "%s", _("No list of the donated devices was recorded: compare "
 					  "the number that arrived with the number that you "
 					  "gave."));

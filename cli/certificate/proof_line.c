@@ -3,9 +3,10 @@
 
 #include "cli/certificate/proof.h"
 #include "cli/output/lang.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/erases.h"
+#include "proto/event/keys.h"
 
 const char *proof_text(struct buffer *b)
 {
@@ -31,54 +32,11 @@ static const char *word(const ProtobufCEnumDescriptor *e, int value, bool french
 
 /* --- names --- */
 
-/* The identifier as this list has it; NULL: it does not. */
-static const char *find_said(Trac__Identifier *const *list, size_t count, const struct ident *id)
-{
-	struct ident read;
-	for (size_t i = 0; i < count; i++) {
-		if (!list[i] || list[i]->kind != id->kind)
-			continue;
-		ident_normalise(list[i], &read);
-		if (!strcmp(read.value, id->value))
-			return list[i]->value;
-	}
-	return NULL;
-}
-
-/* The same for all that the event says: its device, what a donor announced, what was read on the
- * device, what was tied to it. */
-static const char *find_in_event(const Trac__Event *e, const struct ident *id)
-{
-	const char *said = find_said(e->device, e->n_device, id);
-	if (said)
-		return said;
-	if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-		return find_said(e->donation_announced->announced,
-				 e->donation_announced->n_announced, id);
-	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED)
-		return find_said(e->identified->seen, e->identified->n_seen, id);
-	if (e->body_case != TRAC__EVENT__BODY_IDENTITY_LINKED)
-		return NULL;
-	said = find_said(&e->identity_linked->a, 1, id);
-	return said ? said : find_said(&e->identity_linked->b, 1, id);
-}
-
-/* The identifier as it was first recorded, with the hyphens that its normal form lacks. */
-static const char *as_said(const struct life *l, const struct ident *id)
-{
-	for (unsigned i = 0; i < l->line_count; i++) {
-		const char *said = find_in_event(l->line[i].input->event, id);
-		if (said)
-			return said;
-	}
-	return id->value;
-}
-
 const char *proof_ident_at(const struct life *l, Trac__IdentifierKind kind, unsigned number)
 {
 	for (unsigned i = 0; i < l->ident_count; i++) {
 		if (l->ident[i].kind == kind && !l->ident[i].junk && !number--)
-			return as_said(l, &l->ident[i]);
+			return donor_spell_ident(l, &l->ident[i]);
 	}
 	return NULL;
 }
@@ -94,17 +52,19 @@ static const char *name_said(const struct life *l, const struct ident *serial)
 	struct alias code;
 	if (serial && alias_read(serial->value, &code))
 		serial = NULL;         /* The device may also have a readable serial number. */
-	return serial ? as_said(l, serial) : best >= 0 ? as_said(l, &l->ident[best]) : "?";
+	if (!serial && best >= 0)
+		serial = &l->ident[best];
+	return serial ? donor_spell_ident(l, serial) : "?";
 }
 
-const char *proof_name(const struct donor_year *p, const struct donor_device *d)
+const char *proof_name(const struct donation *p, const struct donor_device *d)
 {
 	return name_said(&p->lives->life[d->life], d->serial);
 }
 
-const char *proof_listed(const struct donor_year *p, const struct donor_device *d)
+const char *proof_listed(const struct donation *p, const struct donor_device *d)
 {
-	return d->announced ? name_said(d->announced, d->listed) : proof_name(p, d);
+	return d->listed_life ? name_said(d->listed_life, d->listed_serial) : proof_name(p, d);
 }
 
 unsigned proof_numbers(const struct donor_device *d, const struct life *l,
@@ -118,10 +78,10 @@ unsigned proof_numbers(const struct donor_device *d, const struct life *l,
 		    || (scope && strcmp(scope, id->scope)))
 			continue;
 		scope = id->scope;
-		number[count++] = as_said(l, id);
+		number[count++] = donor_spell_ident(l, id);
 	}
-	return count || !d->announced || l == d->announced ? count
-	       : proof_numbers(d, d->announced, number);
+	return count || !d->listed_life || l == d->listed_life ? count
+	       : proof_numbers(d, d->listed_life, number);
 }
 
 /* The numbers in the inventory of the donor, else the label of a workshop. */
@@ -147,25 +107,6 @@ static void put_imeis(const struct life *l, const char *shown, const char *separ
 	}
 }
 
-/* The maker as it was written beside a serial; "": nobody did. */
-static const char *maker_of(const struct life *l)
-{
-	for (unsigned i = 0; i < l->line_count; i++) {
-		const Trac__Event *e = l->line[i].input->event;
-		for (size_t k = 0; k < e->n_device; k++) {
-			const Trac__Identifier *id = e->device[k];
-			if (id->kind == TRAC__IDENTIFIER_KIND__SERIAL && id->maker)
-				return id->maker;
-		}
-	}
-	/* some serials tell their maker */
-	for (unsigned i = 0; i < l->ident_count; i++) {
-		if (l->ident[i].kind == TRAC__IDENTIFIER_KIND__SERIAL && *l->ident[i].scope)
-			return l->ident[i].scope;
-	}
-	return "";
-}
-
 /* "laptop HP EliteBook 840 G5": the last brand and model on record, else those of the list. */
 static void put_model(const struct life *l, const struct life *listed, bool french,
 		      struct buffer *out)
@@ -175,7 +116,7 @@ static void put_model(const struct life *l, const struct life *listed, bool fren
 	const char *brand = NULL, *model = NULL;
 	if (at)
 		event_model(at->event, &brand, &model);
-	brand = brand ? brand : maker_of(l);
+	brand = brand ? brand : donor_spell_maker(l);
 	model = model ? model : "";
 	write_format(out, "%s", l->type ? word(&trac__device_type__descriptor, l->type, french)
 					: _("device"));
@@ -257,8 +198,9 @@ static void put_group(const struct donor_disks *all, unsigned first, bool *told,
 		if (out->used > CELL_ROOM / 2 && count)
 			left++;
 		else
-			write_format(out, "%s%s", count ? ", " : out->used ? "\n" : "", d->said
-				     ? d->said : word(&trac__medium_type__descriptor, d->type, fr));
+			write_format(out, "%s%s", count ? ", " : out->used ? "\n" : "",
+				     d->serial ? d->serial
+				     : word(&trac__medium_type__descriptor, d->type, fr));
 		count++;
 	}
 	if (left)
@@ -273,7 +215,7 @@ static bool has_data(const struct donor_disk *d)
 }
 
 /* Those with data on them come first. */
-static void put_disks(const struct donor_year *p, const struct donor_device *d, bool fr,
+static void put_disks(const struct donation *p, const struct donor_device *d, bool fr,
 		      struct buffer *out)
 {
 	struct donor_disks disks;
@@ -297,20 +239,20 @@ static void put_disks(const struct donor_year *p, const struct donor_device *d, 
 
 /* --- the line --- */
 
-static void put_marks(const struct donor_year *p, const struct donor_device *d, struct buffer *out)
+static void put_marks(const struct donation *p, const struct donor_device *d, struct buffer *out)
 {
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		const char *mark = d->trouble & 1u << i ? trouble_mark(1u << i) : "";
 		if (*mark)
 			write_format(out, "%s%s", out->used ? "\n" : "", mark);
 	}
-	if (d->announced) {
+	if (d->listed_life) {
 		write_format(out, "\n");
 		write_format(out, _("announced as %s"), proof_listed(p, d));
 	}
 }
 
-void proof_line(const struct donor_year *p, const struct donor_device *d, bool french,
+void proof_line(const struct donation *p, const struct donor_device *d, bool french,
 		struct proof_line *out)
 {
 	const struct life *l = &p->lives->life[d->life];
@@ -326,7 +268,7 @@ void proof_line(const struct donor_year *p, const struct donor_device *d, bool f
 	line_take(&b, out->cell[CELL_SERIAL]);
 	put_imeis(l, "", " ", &b);
 	line_take(&b, out->imeis);
-	put_model(l, d->announced, french, &b);
+	put_model(l, d->listed_life, french, &b);
 	line_take(&b, out->cell[CELL_MODEL]);
 	if (d->trouble & TROUBLE_ABSENT)
 		write_format(&b, "-");

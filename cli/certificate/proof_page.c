@@ -12,7 +12,7 @@
 /* Bytes of a name that leave room for the rest of the foot. */
 #define FOOT_NAME_MAX 50
 
-void proof_code(const struct donor_year *p, const struct proof_frame *by, struct buffer *out)
+void proof_code(const struct donation *p, const struct proof_frame *by, struct buffer *out)
 {
 	char bundle[2 * HASH_SIZE + 1];
 	hex_write(bundle, by->bundle.b, HASH_SIZE);
@@ -23,17 +23,18 @@ void proof_code(const struct donor_year *p, const struct proof_frame *by, struct
 	}
 	/* no accents in any language: readers guess in which characters it is */
 	write_format(out, _("tracd proof of reuse v1\n%s/%s\ndonor %s\nyear %u\nbundle sha256:%s\n"
-			    "trac verify"), by->network, by->member, p->donor, p->year, bundle);
+			    "trac verify"), by->network, by->member, p->donor, p->choice.year,
+		     bundle);
 }
 
-bool proof_is_nameless(const struct donor_year *p, const struct proof_frame *by)
+bool proof_is_nameless(const struct donation *p, const struct proof_frame *by)
 {
 	char label[TEXT_MAX + 1];
 	choice_label(&by->choice, label);
 	return *label && !strcmp(label, p->donor);
 }
 
-const char *proof_subject(const struct donor_year *p, const struct proof_frame *by,
+const char *proof_subject(const struct donation *p, const struct proof_frame *by,
 			  char out[2 * TEXT_MAX])
 {
 	const unsigned listed = by->choice.device_count;
@@ -69,7 +70,7 @@ void proof_put_reach(struct pdf *pdf, const struct proof_frame *by)
 				"available for comparison."), by->hub);
 }
 
-static void put_signatures(struct pdf *pdf, const struct donor_year *p,
+static void put_signatures(struct pdf *pdf, const struct donation *p,
 			   const struct proof_frame *by)
 {
 	char ours[2 * TEXT_MAX], theirs[3 * TEXT_MAX];
@@ -101,7 +102,7 @@ static int by_number(const void *left, const void *right)
 }
 
 /* Returns the lines, which the caller frees; NULL: no memory. */
-static struct sorted_line *sort_lines(const struct donor_year *p)
+static struct sorted_line *sort_lines(const struct donation *p)
 {
 	struct sorted_line *all = calloc(p->count + p->absent, sizeof *all);
 	for (unsigned i = 0; all && i < p->count + p->absent; i++) {
@@ -115,7 +116,7 @@ static struct sorted_line *sort_lines(const struct donor_year *p)
 	return all;
 }
 
-static int put_lines(struct pdf *pdf, const struct donor_year *p, bool fr, struct fault *f)
+static int put_lines(struct pdf *pdf, const struct donation *p, bool fr, struct fault *f)
 {
 	const struct pdf_column column[] = {
 		{ _("Inventory"), 22 }, { _("Serial"), 24 }, { _("Device"), 38 }, { _("Disks"), 48 },
@@ -148,7 +149,7 @@ static int put_lines(struct pdf *pdf, const struct donor_year *p, bool fr, struc
 	return 0;
 }
 
-static void put_disks(struct pdf *pdf, const struct donor_year *p, bool fr)
+static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
 {
 	const struct pdf_column column[] = {
 		{ _("Disk"), 60 }, { _("Came on"), 30 }, { _("Data"), 80 }, { NULL, 0 },
@@ -159,7 +160,7 @@ static void put_disks(struct pdf *pdf, const struct donor_year *p, bool fr)
 		const struct donor_loose *one = &p->loose[i];
 		const int is = one->part->medium_type;
 		const char *type = word_label(&trac__medium_type__descriptor, is, fr);
-		const Trac__Event *came = one->came->input->event;
+		const Trac__Event *came = one->arrival->input->event;
 		const Trac__Event *by = one->by ? one->by->input->event : NULL;
 		char name[2 * TEXT_MAX], day[TIME_TEXT], wiped[TIME_TEXT], data[120];
 		snprintf(name, sizeof name, "%s%s%s", one->part->said, type ? ", " : "", type ? type : "");
@@ -256,16 +257,12 @@ static void put_erasures(struct pdf *pdf, const struct life *l, unsigned cycle, 
 		{ _("Date"), 18 }, { _("Medium"), 48 }, { _("Level, technique"), 34 },
 		{ _("Tool"), 26 }, { _("Verification"), 24 }, { _("Result"), 20 }, { NULL, 0 },
 	};
-	bool any = false;
-	for (unsigned i = 0; i < l->line_count; i++) {
-		if (l->line[i].cycle != cycle || !erasure_medium(&l->line[i]))
-			continue;
-		if (!any)
-			pdf_table(pdf, column);
-		any = true;
-		put_erasure(pdf, &l->line[i], fr);
-	}
-	if (any)
+	const struct life_line *first = donor_next_erasure(l, cycle, NULL);
+	if (first)
+		pdf_table(pdf, column);
+	for (const struct life_line *at = first; at; at = donor_next_erasure(l, cycle, at))
+		put_erasure(pdf, at, fr);
+	if (first)
 		pdf_table_end(pdf);
 	else
 		pdf_text(pdf, "%s", _("No erasure or destruction is on record."));
@@ -278,7 +275,7 @@ static bool is_reason_public(enum rule r)
 	return r != RULE_FINAL_FATE && r != RULE_REUSE_TARGET && r != RULE_PUBLIC_DONATION;
 }
 
-static void put_verdicts(struct pdf *pdf, const struct donor_year *p, const struct donor_device *d,
+static void put_verdicts(struct pdf *pdf, const struct donation *p, const struct donor_device *d,
 			 bool fr)
 {
 	struct verdict verdict[RULE_COUNT];
@@ -295,7 +292,7 @@ static void put_verdicts(struct pdf *pdf, const struct donor_year *p, const stru
 	}
 }
 
-static void put_device(struct pdf *pdf, const struct donor_year *p, unsigned i, bool fr)
+static void put_device(struct pdf *pdf, const struct donation *p, unsigned i, bool fr)
 {
 	const struct donor_device *d = &p->device[i];
 	const struct life *l = &p->lives->life[d->life];
@@ -342,7 +339,7 @@ static void put_logs(struct pdf *pdf, const struct proof_frame *by)
 	pdf_table_end(pdf);
 }
 
-static void put_annex(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+static void put_annex(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	pdf_page(pdf);
 	pdf_heading(pdf, _("Annex: device by device"));
@@ -354,16 +351,16 @@ static void put_annex(struct pdf *pdf, const struct donor_year *p, const struct 
 /* --- the whole --- */
 
 /* "Mairie de Blagnac · 2026" */
-static void format_foot(const struct donor_year *p, const struct proof_frame *by,
+static void format_foot(const struct donation *p, const struct proof_frame *by,
 			char out[3 * TEXT_MAX])
 {
 	char subject[2 * TEXT_MAX];
 	const char *who = by->name && strlen(by->name) <= FOOT_NAME_MAX ? by->name
 		: proof_is_nameless(p, by) ? proof_subject(p, by, subject) : p->donor;
-	snprintf(out, 3 * TEXT_MAX, "%s · %u", who, p->year);
+	snprintf(out, 3 * TEXT_MAX, "%s · %u", who, p->choice.year);
 }
 
-int proof_page(const struct donor_year *p, const struct proof_frame *by, struct buffer *out,
+int proof_page(const struct donation *p, const struct proof_frame *by, struct buffer *out,
 	       struct fault *f)
 {
 	char foot[3 * TEXT_MAX], first_foot[4 * TEXT_MAX];

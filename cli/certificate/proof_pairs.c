@@ -21,9 +21,9 @@
 #define SIGNED_PAUSE_US 200000
 
 /* Whether nobody has said yet that both are one device. */
-static bool is_guess(const struct donor_year *p, const struct donor_device *d)
+static bool is_guess(const struct donation *p, const struct donor_device *d)
 {
-	return d->announced && d->announced != &p->lives->life[d->life];
+	return d->listed_life && d->listed_life != &p->lives->life[d->life];
 }
 
 /* Its serial, else what names it best. */
@@ -38,8 +38,8 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 {
 	char ask[400], answer[ANSWER_MAX];
 	const char *number[NUMBERS_MAX];
-	const struct donor_year *p = &w->proof;
-	const bool has_number = proof_numbers(d, d->announced, number) > 0;
+	const struct donation *p = &w->proof;
+	const bool has_number = proof_numbers(d, d->listed_life, number) > 0;
 	struct question q = {
 		.ask = ask,
 		.help = _("The donor's list may contain a mistyped serial number, so check the "
@@ -91,7 +91,7 @@ static int look_again(struct proof_work *w, struct fault *f)
 
 int proof_ask_pairs(struct proof_work *w, struct fault *f)
 {
-	const struct donor_year *p = &w->proof;
+	const struct donation *p = &w->proof;
 	unsigned asked = 0, said = 0;
 	if (w->c->json || w->c->quiet || !person_is_there(w->c->out))
 		return 0;
@@ -112,7 +112,7 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 				"not enough memory");
 		}
 		if (rc == 0)
-			rc = same_add(b, ident_of_life(d->announced, d->listed),
+			rc = same_add(b, ident_of_life(d->listed_life, d->listed_serial),
 				      ident_of_life(&p->lives->life[d->life], d->serial), one, f);
 		said++;
 	}
@@ -137,12 +137,12 @@ static bool is_swapped(const char *a, const char *b)
 }
 
 /* Serials of one batch often differ in this way, so such a pair is proposed and never assumed. */
-static void print_swapped(const struct donor_year *p, FILE *out)
+static void print_swapped(const struct donation *p, FILE *out)
 {
 	unsigned told = 0;
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct donor_device *came = &p->device[i], *absent = p->device + p->count;
-		if (came->is_announced || came->announced)
+		if (came->announcement || came->listed_life)
 			continue;
 		for (unsigned k = 0; k < p->absent && told < PAIRS_TOLD; k++) {
 			if (!is_swapped(came->name, absent[k].name))
@@ -157,7 +157,7 @@ static void print_swapped(const struct donor_year *p, FILE *out)
 	}
 }
 
-void proof_print_pairs(const struct donor_year *p, FILE *out)
+void proof_print_pairs(const struct donation *p, FILE *out)
 {
 	unsigned told = 0;
 	for (unsigned i = 0; i < p->count && told < PAIRS_TOLD; i++) {

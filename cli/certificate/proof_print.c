@@ -10,7 +10,7 @@
 #include "cli/scan/scan_keep.h"
 #include "proto/event/recipient.h"
 
-static json_t *lacking_json(const struct donor_year *p)
+static json_t *lacking_json(const struct donation *p)
 {
 	json_t *all = json_array();
 	for (unsigned i = 0; i < p->count; i++) {
@@ -22,7 +22,7 @@ static json_t *lacking_json(const struct donor_year *p)
 }
 
 /* The serials of the devices with this trouble. */
-static json_t *names_json(const struct donor_year *p, enum donor_trouble t)
+static json_t *names_json(const struct donation *p, enum donor_trouble t)
 {
 	json_t *all = json_array();
 	for (unsigned i = 0; i < p->count + p->absent; i++) {
@@ -40,7 +40,7 @@ static const char *const glpi_key[GLPI_FILES] = {
 /* True if a public donor's year is certified as a list of devices, which has no reuse rate. */
 static bool lacks_reuse_section(const struct proof_work *w)
 {
-	return w->choice.is_listed_by_name && w->proof.public_donor;
+	return w->choice.is_listed_by_name && w->proof.total.under_decree;
 }
 
 static int print_json(const struct proof_work *w, struct fault *f)
@@ -49,30 +49,33 @@ static int print_json(const struct proof_work *w, struct fault *f)
 	struct hash pdf_hash;
 	hash_bytes(w->pdf.data, w->pdf.used, &pdf_hash);
 	hex_write(document, pdf_hash.b, HASH_SIZE);
-	const struct donor_year *p = &w->proof;
+	const struct donation *p = &w->proof;
 	json_t *all = json_pack(
 		"{s:s, s:i, s:i, s:i, s:i, s:i, s:I, s:b, s:s, s:s, s:s, s:o}", "donor", p->donor,
-		"year", (int)p->year, "devices", (int)p->count, "refurbished", (int)p->refurbished,
-		"distributed", (int)p->distributed, "reused", (int)p->reused, "stock",
-		(json_int_t)w->frame.stock, "public_donor", (int)p->public_donor, "document",
+		"year", (int)p->choice.year, "devices", (int)p->count,
+		"refurbished", (int)p->total.refurbished,
+		"distributed", (int)p->total.distributed, "reused", (int)p->total.reused, "stock",
+		(json_int_t)w->frame.stock, "public_donor", p->total.under_decree > 0, "document",
 		w->pdf_path, "bundle", w->bundle_path, "document_sha256", document, "bundle_sha256",
 		json_hex((struct span){ w->frame.bundle.b, HASH_SIZE }));
 	json_t *more = json_pack(
 		"{s:i, s:i, s:i, s:i, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:i}", "announced",
-		(int)p->announced, "arrived", (int)p->arrived, "with_disk", (int)p->with_disk, "erased",
-		(int)p->clean, "left_with_data", names_json(p, TROUBLE_LEFT), "left_unknown",
+		(int)p->total.announced, "arrived", (int)p->total.arrived,
+		"with_disk", (int)p->total.with_disk, "erased",
+		(int)p->total.clean, "left_with_data", names_json(p, TROUBLE_LEFT), "left_unknown",
 		names_json(p, TROUBLE_UNKNOWN), "erasure_failed", names_json(p, TROUBLE_FAILED),
 		"erasure_doubtful", names_json(p, TROUBLE_DOUBT), "lost", names_json(p, TROUBLE_LOST),
 		"never_arrived", names_json(p, TROUBLE_ABSENT), "not_erased_yet",
-		names_json(p, TROUBLE_WAITING), "never_arrived_unnamed", (int)p->absent_more);
+		names_json(p, TROUBLE_WAITING), "never_arrived_unnamed", (int)p->unlisted);
 	json_object_set_new(all, "erasure_too_low", names_json(p, TROUBLE_LEVEL));
 	json_object_set_new(all, "on_the_way", names_json(p, TROUBLE_ON_WAY));
 	json_object_set_new(all, "given_back", names_json(p, TROUBLE_BACK));
 	json_object_set_new(all, "other_serial", names_json(p, TROUBLE_SERIAL));
 	json_object_set_new(all, "disputed", names_json(p, TROUBLE_DISPUTED));
-	json_object_set_new(all, "used", json_integer(p->used));
+	json_object_set_new(all, "used", json_integer(p->total.used));
+	json_object_set_new(all, "handed_over", json_integer(proof_use(p).hand_overs));
 	json_object_set_new(all, "disks", json_integer(p->loose_count));
-	json_object_set_new(all, "disks_erased", json_integer(p->loose_clean));
+	json_object_set_new(all, "disks_erased", json_integer(p->total.loose_clean));
 	json_object_set_new(all, "year_unknown", lacking_json(p));
 	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
@@ -171,10 +174,11 @@ static void warn_without_rate(const struct proof_work *w)
 			   "because some devices were recorded with the donor's name but no SIRET. "
 			   "To get that section for the devices that were recorded with the SIRET, "
 			   "run trac certificate --donor %s --year %u"),
-			 has_number ? p->donor : "SIRET", w->proof.year);
+			 has_number ? p->donor : "SIRET", w->proof.choice.year);
 		said_print(w->c->err, "", text);
 	}
-	if (w->frame.stock && (!w->proof.public_donor || p->choice.lot || p->choice.device_count))
+	if (w->frame.stock
+	    && (!w->proof.total.under_decree || p->choice.lot || p->choice.device_count))
 		said_print(w->c->err, "",
 			   _("--stock has no effect on the certificate, because a reuse rate is "
 			     "given only for a whole year of the State or of a local authority, "
@@ -186,38 +190,39 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	struct context *c = w->c;
 	char number[NUMBER_TEXT], rate[NUMBER_TEXT];
 	char vkey[VKEY_TEXT_MAX], subject[2 * TEXT_MAX];
-	const struct donor_year *p = &w->proof;
+	const struct donation *p = &w->proof;
 	warn_without_rate(w);
 	if (c->json)
 		return print_json(w, f);
 	if (c->quiet)
 		return 0;
 	fprintf(c->out, dngettext("trac", "%s, %u: %s device\n", "%s, %u: %s devices\n", p->count),
-		safe(subject_of(w, subject)), p->year, number_text(p->count, c->french, number));
+		safe(subject_of(w, subject)), p->choice.year,
+		number_text(p->count, c->french, number));
 	if (p->loose_count)
 		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer (%u erased "
 						  "or destroyed)\n",
 					  "  %u disks arrived without a computer (%u of them "
 					  "erased or destroyed)\n", p->loose_count),
-			p->loose_count, p->loose_clean);
+			p->loose_count, p->total.loose_clean);
 	if (w->is_this_year)
 		fprintf(c->out, _("  the certificate covers the year %u; use --year for another "
-				  "one\n"), p->year);
+				  "one\n"), p->choice.year);
 	reach_print(&w->query.view.reach, c->out);
 	trouble_print(p, c->french, c->out);
 	proof_print_pairs(p, c->out);
 	print_waiting_rows(w);
 	proof_print_lacking(p, c->french, c->out);
-	if (w->frame.stock && w->frame.stock < p->reused)
+	if (w->frame.stock && w->frame.stock < p->total.reused)
 		fprintf(c->out, "  %s\n", _("--stock is too small: it cannot be less than the "
 					    "number of devices reused in the year. Specify how "
 					    "many retired devices the donor had in stock on 1 "
 					    "January"));
-	if (w->frame.stock && p->public_donor && !w->frame.choice.lot
+	if (w->frame.stock && p->total.under_decree && !w->frame.choice.lot
 	    && !w->frame.choice.device_count)
 		fprintf(c->out, _("reuse rate (devices reused in the year / donor's stock of "
 				  "retired devices on 1 January): %s\n"),
-			percent_text(p->reused, w->frame.stock, 1, c->french, rate));
+			percent_text(p->total.reused, w->frame.stock, 1, c->french, rate));
 	fprintf(c->out, w->frame.embedded.size
 		? _("%s: the signed certificate, which contains its proof\n"
 		    "%s: the same proof, for verifiers older than version 1.1\n")

@@ -67,7 +67,7 @@ static int write_report(struct proof_work *w, struct client *c, const Trac__Even
 
 int proof_write_reports(struct proof_work *w, struct fault *f)
 {
-	const struct donor_year *p = &w->proof;
+	const struct donation *p = &w->proof;
 	struct client c;
 	if (mkdir(w->reports_path, 0755) < 0 && errno != EEXIST)
 		return fault_set(f, FAULT_IO, "cannot create %s: %s",
@@ -75,10 +75,9 @@ int proof_write_reports(struct proof_work *w, struct fault *f)
 	int rc = client_open(&c, w->c->home, f);
 	for (unsigned i = 0; i < p->count && rc == 0; i++) {
 		const struct life *l = &p->lives->life[p->device[i].life];
-		for (unsigned k = 0; k < l->line_count && rc == 0; k++) {
-			if (l->line[k].cycle == p->device[i].cycle && erasure_medium(&l->line[k]))
-				rc = write_report(w, &c, l->line[k].input->event, f);
-		}
+		const struct life_line *at = NULL;
+		while (rc == 0 && (at = donor_next_erasure(l, p->device[i].cycle, at)))
+			rc = write_report(w, &c, at->input->event, f);
 	}
 	for (unsigned i = 0; i < p->loose_count && rc == 0; i++) {
 		if (p->loose[i].by)

@@ -35,7 +35,9 @@
 #define MARK "% tracd shape v1\n"
 /* Which trac wrote a document. Raise the number with every change of a word, here or in cli/fr.po,
  * that a document may have: else trac verify takes an older one for a forgery. */
-#define OURS TRAC_VERSION " words 27"
+#define OURS TRAC_VERSION " words 28"
+/* Documents with a lower number chose their devices by other rules (struct donor_choice). */
+#define WORDS_OF_RULES 28
 /* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */
 #define SHAPE_BYTES_MAX (LOOKUP_LIST_MAX * 4 * (TEXT_MAX + 32) + 4096)
 
@@ -206,7 +208,7 @@ static int read_line(struct proof_shape *s, char *line, struct span document)
 int proof_shape_read(struct proof_shape *s, struct span document, struct fault *f)
 {
 	const uint8_t *at = find_mark(document);
-	*s = (struct proof_shape){ .version = "" };
+	*s = (struct proof_shape){ .version = "", .frame.choice.uses_old_rules = true };
 	buffer_init(&s->bytes, SHAPE_BYTES_MAX + 1);
 	buffer_init(&s->unreported, SHAPE_BYTES_MAX);
 	if (!at)
@@ -225,6 +227,9 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 				"the data stored after the last page of the PDF is damaged. Ask "
 				"the sender for the file again");
 	}
+	const char *words = strstr(s->version, " words ");
+	s->frame.choice.uses_old_rules = !words
+		|| strtoul(words + strlen(" words "), NULL, 10) < WORDS_OF_RULES;
 	return 1;
 }
 

@@ -6,7 +6,6 @@
 #include "cli/certificate/proof.h"
 
 #define MARK "% reports "
-#define SUMMARY_BYTES_MAX 1024
 
 /* In the order of enum donor_trouble. daemon/pages/verify/findings.js has a sentence for each. */
 static const char *const finding[] = {
@@ -15,20 +14,21 @@ static const char *const finding[] = {
 };
 _Static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs a name");
 
-void proof_summary_write(const struct donor_year *p, unsigned claimed, struct buffer *out)
+void proof_summary_write(const struct donation *p, unsigned claimed, struct buffer *out)
 {
-	write_format(out, "%sdevices=%u reused=%u claimed=%u", MARK, p->count, p->used, claimed);
+	write_format(out, "%sdevices=%u reused=%u claimed=%u", MARK, p->count, p->total.used,
+		     claimed);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		const unsigned count = trouble_count(p, 1u << i);
 		if (count)
 			write_format(out, " %s=%u", finding[i], count);
 	}
-	if (p->loose_clean < p->loose_count)
-		write_format(out, " loose=%u", p->loose_count - p->loose_clean);
+	if (p->total.loose_clean < p->loose_count)
+		write_format(out, " loose=%u", p->loose_count - p->total.loose_clean);
 	write_u8(out, '\n');
 }
 
-bool proof_summary_matches(const struct donor_year *p, unsigned claimed, struct span lines)
+bool proof_summary_matches(const struct donation *p, unsigned claimed, struct span lines)
 {
 	struct buffer expected;
 	struct span line;

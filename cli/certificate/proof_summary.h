@@ -11,10 +11,12 @@
 #define TRAC_CERTIFICATE_PROOF_SUMMARY_H
 
 #include "proto/base/bytes.h"
-#include "proto/verdict/donor.h"
+#include "proto/donation/donation.h"
 
-void proof_summary_write(const struct donor_year *p, unsigned claimed, struct buffer *out);
+#define SUMMARY_BYTES_MAX 1024
+
+void proof_summary_write(const struct donation *p, unsigned claimed, struct buffer *out);
 /* Returns false if the comment lines contain a summary other than that of p. */
-bool proof_summary_matches(const struct donor_year *p, unsigned claimed, struct span lines);
+bool proof_summary_matches(const struct donation *p, unsigned claimed, struct span lines);
 
 #endif

@@ -12,29 +12,32 @@
 #define NAMES_ROOM 2000
 
 /* t: one trouble, several, or SEVERAL_NUMBERS. */
-static bool has_trouble(const struct donor_year *p, const struct donor_device *d, unsigned t)
+static bool has_trouble(const struct donation *p, const struct donor_device *d, unsigned t)
 {
 	const char *number[NUMBERS_MAX];
 	return d->trouble & t
-	       || (t & SEVERAL_NUMBERS && p->again
+	       || (t & SEVERAL_NUMBERS && p->repeats
 		   && proof_numbers(d, &p->lives->life[d->life], number) > 1);
 }
 
-static unsigned count_devices(const struct donor_year *p, unsigned t)
+/* A device can have several troubles, so only those of one trouble are in the summary. */
+static unsigned count_devices(const struct donation *p, unsigned t)
 {
-	unsigned count = t & TROUBLE_ABSENT ? p->absent_more : 0;
+	if (t < SEVERAL_NUMBERS)
+		return trouble_count(p, t);
+	unsigned count = t & TROUBLE_ABSENT ? p->unlisted : 0;
 	for (unsigned i = 0; i < p->count + p->absent; i++)
 		count += has_trouble(p, &p->device[i], t);
 	return count;
 }
 
-unsigned trouble_count(const struct donor_year *p, enum donor_trouble t)
+unsigned trouble_count(const struct donation *p, enum donor_trouble t)
 {
-	return count_devices(p, t);
+	return donor_count_troubles(p->total.trouble, t);
 }
 
 /* Whether data may be left on the disks of a device that is between two workshops. */
-static bool waits_on_way(const struct donor_year *p)
+static bool waits_on_way(const struct donation *p)
 {
 	const unsigned both = TROUBLE_WAITING | TROUBLE_ON_WAY;
 	for (unsigned i = 0; i < p->count; i++) {
@@ -44,7 +47,7 @@ static bool waits_on_way(const struct donor_year *p)
 	return false;
 }
 
-static void put_waiting(const struct donor_year *p, unsigned count, const char *n,
+static void put_waiting(const struct donation *p, unsigned count, const char *n,
 			struct buffer *out)
 {
 	if (waits_on_way(p))
@@ -128,7 +131,7 @@ static const char *title_format(enum donor_trouble t, unsigned count)
 	return NULL;
 }
 
-void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french,
+void trouble_title(const struct donation *p, enum donor_trouble t, bool french,
 		   struct buffer *out)
 {
 	char n[NUMBER_TEXT];
@@ -141,7 +144,7 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 }
 
 /* The words beside the number of devices on the first page. */
-static const char *trouble_label(const struct donor_year *p, unsigned t, unsigned n)
+static const char *trouble_label(const struct donation *p, unsigned t, unsigned n)
 {
 	switch (t) {
 	case TROUBLE_LEFT:
@@ -186,15 +189,15 @@ static const char *trouble_label(const struct donor_year *p, unsigned t, unsigne
 }
 
 /* Names the disks whose erasure failed; no more than a few of a server. */
-static void put_failed(const struct donor_year *p, const struct donor_device *d, struct buffer *out)
+static void put_failed(const struct donation *p, const struct donor_device *d, struct buffer *out)
 {
 	const char *said[DONOR_DISKS_MAX];
 	struct donor_disks disks;
 	unsigned count = 0;
 	donor_disks(p, d, &disks);
 	for (unsigned i = 0; i < disks.count; i++) {
-		if (disks.item[i].data == DATA_FAILED && disks.item[i].said)
-			said[count++] = disks.item[i].said;
+		if (disks.item[i].data == DATA_FAILED && disks.item[i].serial)
+			said[count++] = disks.item[i].serial;
 	}
 	if (!count)
 		return;
@@ -205,19 +208,23 @@ static void put_failed(const struct donor_year *p, const struct donor_device *d,
 		write_format(out, _(" and %zu more"), (size_t)count - DISKS_NAMED);
 }
 
-static void put_level_reason(const struct donor_year *p, const struct donor_device *d, bool fr,
-			     struct buffer *out)
+/* `last` has the reason of the previous device in the list, which is not repeated. */
+static void put_level_reason(const struct donation *p, const struct donor_device *d, bool fr,
+			     char last[VERDICT_REASON_MAX], struct buffer *out)
 {
 	struct verdict verdict[RULE_COUNT];
 	const struct verdict *level = &verdict[RULE_DONOR_ERASURE];
 	donor_verdicts(p, d, verdict);
-	write_format(out, ", %.*s", fr ? level->size_fr : level->size,
-		     fr ? level->reason_fr : level->reason);
+	char reason[VERDICT_REASON_MAX];
+	snprintf(reason, sizeof reason, "%.*s", fr ? level->size_fr : level->size,
+		 fr ? level->reason_fr : level->reason);
+	write_format(out, ", %s", strcmp(reason, last) ? reason : _("same reason"));
+	memcpy(last, reason, sizeof reason);
 }
 
 /* "5CG8123ABC (INV-0431, disk S4EUNX0M715)" */
-static void put_name(const struct donor_year *p, const struct donor_device *d, unsigned t, bool fr,
-		     struct buffer *out)
+static void put_name(const struct donation *p, const struct donor_device *d, unsigned t, bool fr,
+		     char reason[VERDICT_REASON_MAX], struct buffer *out)
 {
 	const char *name = proof_name(p, d), *number[NUMBERS_MAX];
 	const unsigned numbers = proof_numbers(d, &p->lives->life[d->life], number);
@@ -230,7 +237,7 @@ static void put_name(const struct donor_year *p, const struct donor_device *d, u
 	if (t == TROUBLE_SERIAL)
 		write_format(&details, _(", announced as %s"), proof_listed(p, d));
 	if (t == TROUBLE_LEVEL && d->truth[RULE_DONOR_ERASURE] == FALSE_)
-		put_level_reason(p, d, fr, &details);
+		put_level_reason(p, d, fr, reason, &details);
 	if (t == TROUBLE_FAILED)
 		put_failed(p, d, &details);
 	write_format(out, "%s", name);
@@ -241,23 +248,24 @@ static void put_name(const struct donor_year *p, const struct donor_device *d, u
 
 /* Appends at most `most` devices from index *at on, and no more than out has room for. Advances *at
  * and returns how many it appended. */
-static unsigned put_names(const struct donor_year *p, unsigned t, bool fr, unsigned *at,
+static unsigned put_names(const struct donation *p, unsigned t, bool fr, unsigned *at,
 			  unsigned most, struct buffer *out)
 {
+	char reason[VERDICT_REASON_MAX] = "";
 	unsigned told = 0;
 	for (; *at < p->count + p->absent && told < most && out->used < out->max / 2; ++*at) {
 		if (!has_trouble(p, &p->device[*at], t))
 			continue;
 		write_format(out, "%s", told++ ? ", " : "");
-		put_name(p, &p->device[*at], t, fr, out);
+		put_name(p, &p->device[*at], t, fr, reason, out);
 	}
 	return told;
 }
 
 /* Appends the devices that the first page names. Returns how many it left out. */
-static unsigned put_first_names(const struct donor_year *p, unsigned t, bool fr, struct buffer *out)
+static unsigned put_first_names(const struct donation *p, unsigned t, bool fr, struct buffer *out)
 {
-	const unsigned named = count_devices(p, t) - (t == TROUBLE_ABSENT ? p->absent_more : 0);
+	const unsigned named = count_devices(p, t) - (t == TROUBLE_ABSENT ? p->unlisted : 0);
 	unsigned at = 0;
 	/* of a list that is cut anyway, a few examples leave more room on the page */
 	const unsigned most = named > PROOF_NAMES_MAX ? PROOF_NAMES_MAX / 2 : named;
@@ -284,7 +292,7 @@ const char *trouble_mark(enum donor_trouble t)
 	return "";
 }
 
-void trouble_print(const struct donor_year *p, bool french, FILE *out)
+void trouble_print(const struct donation *p, bool french, FILE *out)
 {
 	struct buffer title;
 	buffer_init(&title, 512);
@@ -327,7 +335,7 @@ static void put_row(struct pdf *pdf, unsigned count, const char *label, const ch
 }
 
 /* Writes a trouble with its first names; returns how many names were left out. */
-static unsigned put_trouble(struct pdf *pdf, const struct donor_year *p, unsigned t, bool fr)
+static unsigned put_trouble(struct pdf *pdf, const struct donation *p, unsigned t, bool fr)
 {
 	const unsigned count = count_devices(p, t);
 	char n[NUMBER_TEXT];
@@ -340,19 +348,19 @@ static unsigned put_trouble(struct pdf *pdf, const struct donor_year *p, unsigne
 		write_format(&names, dngettext("trac", " and %s other (see the full list)",
 					       " and %s others (see the full list)", left),
 			     number_text(left, fr, n));
-	if (t == TROUBLE_ABSENT && p->absent_more)
+	if (t == TROUBLE_ABSENT && p->unlisted)
 		write_format(&names, dngettext("trac", "%s%s with no known serial number",
-					       "%s%s with no known serial number", p->absent_more),
-			     names.used ? _("; ") : "", number_text(p->absent_more, fr, n));
+					       "%s%s with no known serial number", p->unlisted),
+			     names.used ? _("; ") : "", number_text(p->unlisted, fr, n));
 	put_row(pdf, count, trouble_label(p, t, count), proof_text(&names), fr);
 	buffer_clear(&names);
 	return left;
 }
 
 /* Disks that came by themselves, and may have data on them. */
-static void put_disks(struct pdf *pdf, const struct donor_year *p, bool fr)
+static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
 {
-	const unsigned open = p->loose_count - p->loose_clean;
+	const unsigned open = p->loose_count - p->total.loose_clean;
 	struct buffer names;
 	unsigned told = 0;
 	if (!open)
@@ -371,15 +379,16 @@ static void put_disks(struct pdf *pdf, const struct donor_year *p, bool fr)
 }
 
 /* Writes what went well, and what limits the figures. */
-static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+static void put_notes(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	/* with any of these, data may have left the workshop */
 	const unsigned exposed = TROUBLE_LEFT | TROUBLE_UNKNOWN | TROUBLE_DOUBT | TROUBLE_LEVEL
 				 | TROUBLE_LOST | TROUBLE_ON_WAY | TROUBLE_BACK | TROUBLE_DISPUTED;
-	const bool all_came = p->announced && !by->waiting && !count_devices(p, TROUBLE_ABSENT);
+	const bool all_came = p->total.announced && !by->waiting
+			      && !trouble_count(p, TROUBLE_ABSENT);
 	struct buffer notes;
 	buffer_init(&notes, 4000);
-	if (p->arrived && !count_devices(p, exposed))
+	if (p->total.arrived && !donor_count_troubles(p->total.trouble, exposed))
 		write_format(&notes, "%s ", all_came
 			     ? _("Every device arrived, and none left the workshop with data.")
 			     : _("No device left the workshop with data."));
@@ -388,7 +397,7 @@ static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct 
 			"%u disk arrived without a computer (%u erased or destroyed).",
 			"%u disks arrived without a computer (%u of them erased or destroyed).",
 			p->loose_count),
-			     p->loose_count, p->loose_clean);
+			     p->loose_count, p->total.loose_clean);
 		write_u8(&notes, ' ');
 	}
 	proof_add_limits(p, by, &notes);
@@ -398,7 +407,7 @@ static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct 
 	buffer_clear(&notes);
 }
 
-unsigned trouble_put(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+unsigned trouble_put(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	const unsigned devices = count_devices(p, ~0u);
 	char heading[160], n[NUMBER_TEXT];
@@ -420,7 +429,7 @@ unsigned trouble_put(struct pdf *pdf, const struct donor_year *p, const struct p
 }
 
 /* All names of a trouble, in as many paragraphs as they need. */
-static void put_all_names(struct pdf *pdf, const struct donor_year *p, unsigned t, bool fr)
+static void put_all_names(struct pdf *pdf, const struct donation *p, unsigned t, bool fr)
 {
 	const unsigned count = count_devices(p, t);
 	char title[240], n[NUMBER_TEXT];
@@ -438,7 +447,7 @@ static void put_all_names(struct pdf *pdf, const struct donor_year *p, unsigned 
 	buffer_clear(&names);
 }
 
-void trouble_put_all(struct pdf *pdf, const struct donor_year *p, bool fr)
+void trouble_put_all(struct pdf *pdf, const struct donation *p, bool fr)
 {
 	struct buffer ignored;
 	buffer_init(&ignored, NAMES_ROOM);

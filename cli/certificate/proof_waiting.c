@@ -7,6 +7,7 @@
 #include "cli/import/waiting.h"
 #include "cli/output/fields.h"
 #include "cli/output/lang.h"
+#include "proto/device/device.h"
 
 /* Whether the date, if the row has one that is well formed, is in another year. */
 static bool is_other_year(const char *date, unsigned year)
@@ -19,14 +20,16 @@ static bool is_of_certificate(const struct proof_work *w, const struct fields *r
 	const struct donor_choice *choice = &w->choice.choice;
 	const char *serial = fields_value(row, "serial"), *donor = fields_value(row, "donor");
 	const char *retired = fields_value(row, "retired_on");
+	const char *owner = w->proof.choice.donor ? w->proof.choice.donor : w->proof.only_donor;
 	if (!donor && !fields_value(row, "donor_type"))
 		return false;
 	if (choice->lot)
-		return lot_is(fields_value(row, "lot"), choice->lot);
+		return lot_is(fields_value(row, "lot"), choice->lot)
+		       && (!donor || !owner || is_same_donor(donor, owner));
 	if (choice->device_count)
-		return serial && donor_is(donor, w->proof.only_donor)
+		return serial && is_same_donor(donor, w->proof.only_donor)
 		       && donor_list(w->proof.lives, serial, NULL) > 0;
-	return donor_is(donor, choice->donor)
+	return is_same_donor(donor, choice->donor)
 	       && !is_other_year(retired ? retired : fields_value(row, "date"), choice->year);
 }
 

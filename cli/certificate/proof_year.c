@@ -6,7 +6,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 
 /* Serials that are named; trac proof --json has all. */
 #define NAMES_ROOM 400
@@ -50,7 +50,7 @@ static void put_date(const struct life *l, unsigned cycle, struct buffer *out)
 
 /* The type that is recorded of all of them; NULL: they have several, or of one nobody said it. A
  * guess here would be recorded, and with a type that holds no data no alarm is raised. */
-static const char *type_of_all(const struct donor_year *p)
+static const char *type_of_all(const struct donation *p)
 {
 	int type = -1;
 	for (unsigned i = 0; i < p->count; i++) {
@@ -72,7 +72,7 @@ static void print_types(bool fr, FILE *out)
 	said_print(out, "    ", text);
 }
 
-static void print_command(const struct donor_year *p, const struct donor_device *d, bool fr,
+static void print_command(const struct donation *p, const struct donor_device *d, bool fr,
 			  FILE *out)
 {
 	const struct life *l = &p->lives->life[d->life];
@@ -94,13 +94,13 @@ static void print_command(const struct donor_year *p, const struct donor_device 
 	buffer_clear(&fields);
 }
 
-void proof_print_lacking(const struct donor_year *p, bool fr, FILE *out)
+void proof_print_lacking(const struct donation *p, bool fr, FILE *out)
 {
 	const struct donor_device *first = NULL;
 	char text[SAID_ROOM], n[NUMBER_TEXT];
 	struct buffer names;
 	size_t left = 0;
-	if (!p->lack_year)
+	if (!p->total.lack_year)
 		return;
 	buffer_init(&names, SAID_ROOM / 2);
 	for (unsigned i = 0; i < p->count; i++) {
@@ -119,13 +119,13 @@ void proof_print_lacking(const struct donor_year *p, bool fr, FILE *out)
 		"%s device does not count in the reuse rate: the year in which it was put in service is "
 		"not recorded: %s",
 		"%s devices do not count in the reuse rate: the year in which they were put in service is "
-		"not recorded: %s", p->lack_year), number_text(p->lack_year, fr, n),
+		"not recorded: %s", p->total.lack_year), number_text(p->total.lack_year, fr, n),
 		 proof_text(&names));
 	said_print(out, "  ", text);
 	said_print(out, "  ", _("Ask the donor in which year each device was put in service, "
 				"record the year as follows, and make the certificate again:"));
 	print_command(p, first, fr, out);
-	if (p->lack_year > 1)
+	if (p->total.lack_year > 1)
 		said_print(out, "  ", _("To record the year for all devices at once, import a list "
 					"with the columns serial, type and year. When trac import "
 					"asks what happened to the devices, answer \"identified\": "

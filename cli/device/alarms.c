@@ -12,7 +12,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/rows.h"
 #include "cli/output/text.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/wire/unpack.h"
 

@@ -4,14 +4,14 @@
 
 #include "cli/device/query.h"
 #include "proto/bundle/completeness.h"
-#include "proto/verdict/donor.h"
+#include "proto/donation/donation.h"
 
 /* --- attested_claim.c: free(out->device) is due, also after a failure --- */
 
 /* The claim of a bundle by itself: the devices that its query names. */
 int claim_of_bundle(struct claim *out, const struct view *v, struct fault *f);
 /* The claim of a certificate: the devices in p, which were selected from v by choice. */
-int claim_of_certificate(struct claim *out, const struct view *v, const struct donor_year *p,
+int claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
 			 const struct donor_choice *choice, struct fault *f);
 
 /* --- attested_fetch.c --- */

@@ -48,7 +48,7 @@ int claim_of_bundle(struct claim *out, const struct view *v, struct fault *f)
 	return 0;
 }
 
-int claim_of_certificate(struct claim *out, const struct view *v, const struct donor_year *p,
+int claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
 			 const struct donor_choice *choice, struct fault *f)
 {
 	if (claim_begin(out, v, f) < 0)
@@ -58,6 +58,6 @@ int claim_of_certificate(struct claim *out, const struct view *v, const struct d
 	for (unsigned i = 0; i < p->count + p->absent; i++)
 		add_life(out, v, &v->lives.life[p->device[i].life]);
 	for (unsigned i = 0; i < p->loose_count; i++)
-		add_entry(out, v, view_entry(v, p->loose[i].came));
+		add_entry(out, v, view_entry(v, p->loose[i].arrival));
 	return 0;
 }

@@ -5,9 +5,8 @@
 
 #include "cli/device/name.h"
 #include "cli/output/text.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 
 int disputes_ask(struct query *q, const char *home, struct fault *f)
 {
@@ -75,11 +74,7 @@ const struct life *dispute_kept_life(const struct dispute *d)
 /* A failure belongs to both versions, also if the sender recorded it after a return. */
 static bool is_in_claim(const struct dispute *d, const struct life_input *input)
 {
-	for (unsigned i = 0; d->line->rival && i < d->life->line_count; i++) {
-		if (d->life->line[i].input == input)
-			return true;
-	}
-	return false;
+	return d->line->rival && life_line_of(d->life, input);
 }
 
 /* Returns the keeper's last arrival, work or departure before the device could have gone to the

@@ -6,8 +6,8 @@
 #include "cli/output/body.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
-#include "proto/device/part.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 
 /* A test names this many functions that failed; a further one ends the list with "...". */
 #define FAILED_SHOWN 3

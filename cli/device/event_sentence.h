@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "proto/base/bytes.h"
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 #include "proto/wire/event.pb-c.h"
 
 /*

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "cli/home/home.h"
-#include "proto/device/here.h"
-#include "proto/device/phone.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 

@@ -2,8 +2,8 @@
 #include "cli/device/lock.h"
 
 #include "cli/device/query.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 
 void locks_write(unsigned locks, bool french, struct buffer *out)
 {

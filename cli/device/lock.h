@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 #include "cli/output/fields.h"
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 
 /* Appends their names: "Windows Autopilot, firmware password". */
 void locks_write(unsigned locks, bool french, struct buffer *out);

@@ -7,15 +7,17 @@
 #include "cli/device/name.h"
 #include "cli/files/donors.h"
 #include "cli/home/client.h"
+#include "cli/home/home.h"
 #include "cli/home/typed.h"
 #include "cli/output/body.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/table.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
 #include "proto/base/array.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/wire/unpack.h"
 
 /* Lots of a list without a name: some years of a workshop. */
@@ -25,40 +27,18 @@
  * catalog. */
 #define PARTS_MAX 800
 
-/* Adds the numbers by type of an announcement, or those of the devices that it does not name. It
- * may appear in the history of several devices: seen marks the events already counted. */
-static void count_announced(struct lot_report *r, const struct life_line *line, bool *seen)
-{
-	const Trac__Event *e = line->input->event;
-	size_t at = (size_t)(line->input - r->query.view.input);
-	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED || !line_counts(line) || seen[at]
-	    || !lot_has(&r->choice, e))
-		return;
-	seen[at] = true;
-	const Trac__DonationAnnounced *b = e->donation_announced;
-	const size_t named = b->n_announced ? b->n_announced : e->n_device > 0;
-	if (!b->n_types && (unsigned)b->device_type < LOT_TYPES && b->count > named)
-		r->announced[b->device_type] += b->count - named;
-	for (size_t i = 0; i < b->n_types; i++) {
-		const Trac__TypeCount *t = b->types[i];
-		if (t->type > 0 && (unsigned)t->type < LOT_TYPES)
-			r->announced[t->type] += t->count;
-	}
-}
-
 static int report_make(struct lot_report *r, struct fault *f)
 {
 	const struct view *v = &r->query.view;
-	bool *seen = calloc(v->count + 1, sizeof *seen);
-	if (!seen || lot_reconcile(&v->lives, &v->parts, &r->choice, &r->lot) < 0) {
-		free(seen);
+	char member[MEMBER_NAME_MAX + 1];
+	struct lot_choice choice = r->choice;
+	home_member(v->home, member);
+	choice.workshop = member;
+	if (lot_reconcile(&v->lives, &v->parts, &choice, &r->lot) < 0)
 		return fault_set(f, FAULT_IO, "no memory for a lot of %u events", v->count);
-	}
-	for (unsigned i = 0; i < v->lives.count; i++) {
-		const struct life *l = &v->lives.life[i];
-		for (unsigned k = 0; k < l->line_count; k++)
-			count_announced(r, &l->line[k], seen);
-	}
+	if (r->lot.clash == CLASH_WORKSHOPS)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, choice.lot);
+	memcpy(r->announced, r->lot.unlisted, sizeof r->announced);
 	for (unsigned i = 0; i < r->lot.count; i++) {
 		const struct lot_row *row = &r->lot.row[i];
 		const struct life_input *by = row->announcement;
@@ -66,9 +46,6 @@ static int report_make(struct lot_report *r, struct fault *f)
 		r->received[type] += row->match != LOT_MISSING;
 		r->announced[type] += by && !by->event->donation_announced->n_types;
 	}
-	for (unsigned i = 0; i < v->lives.other_count; i++)
-		count_announced(r, &v->lives.other[i], seen);
-	free(seen);
 	return 0;
 }
 
@@ -83,7 +60,7 @@ int lot_report_ask(struct lot_report *r, const char *home, const struct lot_choi
 		return -1;
 	if (r->query.view.count > 0)
 		return report_make(r, f);
-	if (donor)
+	if (!lot)
 		return fault_set(f, FAULT_ABSENT, "this node has no event for the donor \"%s\". "
 						  "Check the number, or ask a hub", donor);
 	return fault_set(f, FAULT_ABSENT, "this node has no event for the lot \"%s\". Check the "
@@ -112,7 +89,7 @@ const char *lot_row_text(const struct lot_row *row)
 	case LOT_ARRIVED:
 		return _("arrived");
 	case LOT_MISSING:
-		return row->said ? _("reported missing by the workshop") : _("missing");
+		return row->is_given_up ? _("reported missing by the workshop") : _("missing");
 	case LOT_UNEXPECTED:
 		return _("unexpected");
 	case LOT_MISMATCH:
@@ -129,7 +106,7 @@ static void say_missing(const struct brief *b, const struct lot_report *r)
 	struct buffer text;
 	unsigned given_up = 0;
 	for (unsigned i = 0; i < r->lot.count; i++)
-		given_up += r->lot.row[i].match == LOT_MISSING && r->lot.row[i].said;
+		given_up += r->lot.row[i].match == LOT_MISSING && r->lot.row[i].is_given_up;
 	const bool is_closed = missing && given_up == missing;
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	/* announced by number, without serials */
@@ -174,7 +151,7 @@ bool lot_say_needs(const struct brief *b, const struct lot_report *r)
 void lot_say_sum(const struct brief *b, const struct lot_report *r, struct buffer *out)
 {
 	char number[2][NUMBER_TEXT], known[DONOR_NAME_SIZE];
-	const char *donor = r->choice.donor;
+	const char *donor = r->choice.lot ? NULL : r->choice.donor;
 	if (donor && b->view->home && donors_name(b->view->home, donor, known))
 		donor = known;
 	write_format(out, donor ? _("Devices from donor %s: %s announced, %s arrived.")
@@ -217,7 +194,7 @@ static int print_json(struct context *c, const struct lot_report *r, struct faul
 			"announced", ident_json(&row->announced), "received",
 			ident_json(&row->received), "announcement",
 			reference(&r->query.view, row->announcement), "reception",
-			reference(&r->query.view, row->reception), "said", (int)row->said));
+			reference(&r->query.view, row->reception), "said", (int)row->is_given_up));
 	}
 	const unsigned *n = r->lot.number;
 	return json_print(c->out, view_complete_json(&r->query.view, json_pack(
@@ -509,8 +486,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *typed = given(a, "donor"), *called = given(a, "called");
 	char donor[TEXT_MAX + 1];
 	struct lot_report r;
-	if (a->count && typed)
-		return fault_set(f, FAULT_USAGE, "give a lot or --donor, not both");
 	if (called && call_lot(c, a->operand[0], called, f) < 0)
 		return -1;
 	if (!a->count && !typed)
@@ -527,7 +502,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "donor", 0, "SIRET", false, N_("compare this donor's announced devices with those that "
-					 "arrived, in all lots") },
+					 "arrived, in LOT or in all lots") },
 	{ "called", 0, "TEXT", false, N_("give the lot a name on this node; other members see only "
 					 "the lot's code") },
 	{ "all", 'a', NULL, false, N_("also list the devices that arrived as announced") },

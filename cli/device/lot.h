@@ -4,9 +4,7 @@
 
 #include "cli/device/brief.h"
 #include "cli/device/query.h"
-#include "proto/figure/lot.h"
-
-#define LOT_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
+#include "proto/donation/donation.h"
 
 struct lot_report {
 	char name[TEXT_MAX + 1];       /* of the lot, if it was asked for by another */

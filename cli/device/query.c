@@ -9,7 +9,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
 #include "cli/output/wrap.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/members/policy.h"

@@ -13,7 +13,7 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"

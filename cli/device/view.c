@@ -10,6 +10,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "proto/bundle/bundle_said.h"
+#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"
@@ -19,12 +20,10 @@
 
 static void clear_events(struct view *v)
 {
-	parts_clear(&v->parts);
-	lives_clear(&v->lives);
+	history_clear(&v->history);
 	for (unsigned i = 0; i < (v->is_decoded ? v->bundle.count : v->count); i++)
 		unpack_free(v->event[i]);
 	free(v->event);
-	free(v->input);
 	free(v->entry);
 	free(v->asked);
 	*v = (struct view){ .bundle = v->bundle, .reach = v->reach, .home = v->home,
@@ -171,13 +170,30 @@ int view_decode(struct view *v, struct fault *f)
 	struct fault ignored;
 	clear_events(v);
 	v->event = calloc(room, sizeof *v->event);
-	v->input = calloc(room, sizeof *v->input);
 	v->entry = calloc(room, sizeof *v->entry);
-	if (!v->event || !v->input || !v->entry)
+	if (!v->event || !v->entry)
 		return fault_set(f, FAULT_IO, "no memory for %u events", v->bundle.count);
 	for (unsigned i = 0; i < v->bundle.count; i++)
 		v->event[i] = event_open(v->bundle.entry[i].bytes, &ignored);
 	v->is_decoded = true;
+	return 0;
+}
+
+static int compute(struct view *v, struct fault *f)
+{
+	const int rc = history_compute(&v->history);
+	v->input = v->history.input;
+	v->lives = v->history.lives;
+	v->parts = v->history.parts;
+	if (rc < 0)
+		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
+	for (unsigned i = 0; i < v->count; i++) {
+		const char *lot = v->event[i]->lot;
+		const struct span logged = v->entry[i]->bytes;
+		v->input[i].has_lot_code = lot && (alias_is(lot)
+			|| !memmem(logged.data, logged.size, lot, strlen(lot)));
+	}
+	prefer_own(v);
 	return 0;
 }
 
@@ -187,7 +203,8 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 		return -1;
 	if (typed)
 		restore_texts(typed, v->event, v->bundle.count);
-	if (!v->asks_all && restore_asked(v) < 0)
+	if ((!v->asks_all && restore_asked(v) < 0)
+	    || history_add_bundle(&v->history, &v->bundle, v->event) < 0)
 		return fault_set(f, FAULT_IO, "not enough memory to process %u events",
 				 v->bundle.count);
 	v->is_decoded = false;
@@ -203,18 +220,10 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 			v->unreadable++;
 			continue;
 		}
-		v->input[v->count] = (struct life_input){
-			.event = event, .author = e->author->name, .index = e->index,
-			.valid = e->counts, .epoch = bundle_epoch(e),
-			.is_by_hub = e->author->role != TRAC__ROLE__WORKSHOP,
-		};
 		v->entry[v->count] = e;
 		v->event[v->count++] = event;
 	}
-	if (devices_fold(v->input, v->count, &v->lives, &v->parts) < 0)
-		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
-	prefer_own(v);
-	return view_ask(v, f);
+	return compute(v, f) < 0 ? -1 : view_ask(v, f);
 }
 
 /* Replaces an event of the view by its typed form. */
@@ -248,13 +257,8 @@ int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count
 		if (rc < 0)
 			return -1;
 	}
-	parts_clear(&v->parts);
-	lives_clear(&v->lives);
 	/* they name the same devices, in the same order */
-	if (devices_fold(v->input, v->count, &v->lives, &v->parts) < 0)
-		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
-	prefer_own(v);
-	return 0;
+	return compute(v, f);
 }
 
 bool view_is_other_version(const struct view *v, unsigned life)

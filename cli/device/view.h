@@ -9,15 +9,16 @@
 #include "cli/home/client.h"
 #include "cli/home/typed.h"
 #include "proto/bundle/bundle.h"
-#include "proto/device/part.h"
+#include "proto/history/history.h"
 
 struct view {
 	struct opened_bundle bundle;
 	unsigned count;                  /* entries that are valid events */
 	unsigned unreadable;             /* entries that are not */
 	Trac__Event **event;             /* owned */
-	struct life_input *input;        /* owned; same order as event */
 	const struct proved_entry **entry;  /* owned list; the entry of each event */
+	struct history history;          /* owns the next three, which are short for its members */
+	struct life_input *input;        /* same order as event */
 	struct lives lives;
 	struct parts parts;              /* of all lives */
 	bool *asked;                     /* owned; per device: whether the query names it */

@@ -8,9 +8,9 @@
 #include "cli/output/lang.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
-#include "proto/device/doubt.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/history/history.h"
 #include "proto/members/policy.h"
 #include "proto/verdict/verdict.h"
 

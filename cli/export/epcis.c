@@ -8,9 +8,10 @@
 #include "cli/output/json.h"
 #include "cli/output/json_line.h"
 #include "cli/output/text.h"
-#include "proto/device/part.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 #include "proto/ident/code.h"
 
 #define CONTEXT "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld"
@@ -166,30 +167,23 @@ static void say_more(const struct epcis *e, json_t *to, const Trac__Event *ev, c
 /* --- the event --- */
 
 /* Says that it was wrong, and when that was said. */
-static void say_corrected(json_t *to, const struct life *l, const Trac__Event *wrong)
+static void say_corrected(json_t *to, const struct life *l, const struct life_line *wrong)
 {
-	for (unsigned i = 0; i < l->line_count; i++) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (e->body_case != TRAC__EVENT__BODY_CORRECTED
-		    || e->corrected->target.len != wrong->id.len
-		    || memcmp(e->corrected->target.data, wrong->id.data, wrong->id.len))
-			continue;
-		const bool never = e->corrected->reason == TRAC__CORRECTION_REASON__DID_NOT_OCCUR;
-		json_object_set_new(to, "errorDeclaration", json_pack(
-			"{s:o, s:s}", "declarationTime", json_time(e->time_ms, event_zone(e)), "reason",
-			never ? "did_not_occur" : "incorrect_data"));
+	const struct life_line *by = lines_find_correction(l->line, l->line_count, wrong);
+	if (!by)
 		return;
-	}
+	const Trac__Event *e = by->input->event;
+	const bool never = e->corrected->reason == TRAC__CORRECTION_REASON__DID_NOT_OCCUR;
+	json_object_set_new(to, "errorDeclaration", json_pack(
+		"{s:o, s:s}", "declarationTime", json_time(e->time_ms, event_zone(e)), "reason",
+		never ? "did_not_occur" : "incorrect_data"));
 }
 
 /* An object is commissioned once: what is read on it later is an inspection. */
 static bool is_first(const struct life *l, const struct life_line *line)
 {
-	for (unsigned i = 0; i < l->line_count && &l->line[i] != line; i++) {
-		if (l->line[i].input->event->body_case == line->input->event->body_case)
-			return false;
-	}
-	return true;
+	const struct life_line *first = life_find_first(l, ANY_CYCLE, EVENT_KIND(IDENTIFIED));
+	return !first || line <= first;
 }
 
 static json_t *event_of(const struct epcis *e, const struct export_row *row, unsigned at)
@@ -215,7 +209,7 @@ static json_t *event_of(const struct epcis *e, const struct export_row *row, uns
 	if (ev->body_case == TRAC__EVENT__BODY_IDENTIFIED && !again)
 		say_identified(to, ev->identified);
 	say_more(e, to, ev, entry->author->name);
-	say_corrected(to, row->life, ev);
+	say_corrected(to, row->life, row->line);
 	json_object_set_new(to, "trac:event", ours(e, "event", bundle_reference(entry, reference)));
 	return to;
 }

@@ -21,7 +21,7 @@
 #include "cli/output/progress.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -149,48 +149,39 @@ static int take_life(struct asking *a, const struct view *v, const struct life *
 
 /* --- of a donor or a lot --- */
 
-static bool is_of_lot(const struct life *l, const char *lot)
-{
-	for (unsigned i = 0; lot && i < l->line_count; i++) {
-		if (lot_is(l->line[i].input->event->lot, lot))
-			return true;
-	}
-	return false;
-}
-
 /* Other devices are in the answer because they have had a disk of the lot's or donor's devices. */
-static int take_named(struct asking *a, const struct view *v, const struct donor_choice *named,
+static int take_named(struct asking *a, const struct view *v, const struct donation *of,
 		      struct fault *f)
 {
-	struct donor_choice any_year = *named;
-	struct donor_year of;
 	bool *is_named = calloc(v->lives.count + 1, sizeof *is_named);
-	any_year.year = 0;
-	int rc = donor_collect(&v->lives, &v->parts, &any_year, &of) < 0 || !is_named ? -1 : 0;
-	if (rc < 0)
-		fault_set(f, FAULT_IO, "not enough memory");
-	for (unsigned i = 0; rc == 0 && i < of.count + of.absent; i++)
-		is_named[of.device[i].life] = true;
-	for (unsigned i = 0; i < v->lives.count && rc == 0; i++) {
-		if (is_named[i] || is_of_lot(&v->lives.life[i], named->lot))
+	int rc = is_named ? 0 : fault_set(f, FAULT_IO, "not enough memory");
+	if (is_named)
+		donor_mark_lives(of, is_named);
+	for (unsigned i = 0; is_named && i < v->lives.count && rc == 0; i++) {
+		if (is_named[i])
 			rc = take_life(a, v, &v->lives.life[i], f);
 		progress_update(&a->progress, i, v->lives.count, a->taken);
 	}
-	donor_clear(&of);
+	for (unsigned i = 0; rc == 0 && a->choice->events && i < v->lives.other_count; i++) {
+		if (donor_has_event(of, &v->lives.other[i]))
+			rc = take_events(a, v, NULL, &v->lives.other[i], 1, f);
+	}
 	free(is_named);
 	return rc;
 }
 
-static int take_answer(struct asking *a, const struct view *v, const struct donor_choice *named,
+static int take_answer(struct asking *a, const struct query *q, struct donor_choice named,
 		       struct fault *f)
 {
-	if (v->bundle.message->cut)
+	struct donation of;
+	if (q->view.bundle.message->cut)
 		return fault_set(f, FAULT_LIMIT, "there are too many events for one export. Export "
 						 "one lot at a time, with --lot");
-	if (take_named(a, v, named, f) < 0)
-		return -1;
-	return a->choice->events
-		? take_events(a, v, NULL, v->lives.other, v->lives.other_count, f) : 0;
+	named.year = 0;
+	named.issuer = a->choice->member;
+	const int rc = proof_collect(q, &named, &of, f) < 0 ? -1 : take_named(a, &q->view, &of, f);
+	donor_clear(&of);
+	return rc;
 }
 
 static int ask_named(struct asking *a, struct fault *f)
@@ -202,7 +193,7 @@ static int ask_named(struct asking *a, struct fault *f)
 		rc = choice_ask(&named, a->c->home, &q, f);
 	reach_add(&a->reach, &q.view.reach);
 	if (rc == 0)
-		rc = take_answer(a, &q.view, &named.choice, f);
+		rc = take_answer(a, &q, named.choice, f);
 	query_clear(&q);
 	choice_clear(&named);
 	return rc;
@@ -393,8 +384,6 @@ static int read_choice(struct exporting *e, const struct arguments *a, struct fa
 		return fault_set(f, FAULT_USAGE, "cannot export \"%s\". Choose devices, events or "
 						 "reuse",
 				 quote_text(of).text);
-	if (given(a, "donor") && given(a, "lot"))
-		return fault_set(f, FAULT_USAGE, "use either --donor or --lot, not both");
 	if ((from && asked_month("from", from, c->from, f) < 0)
 	    || (to && asked_month("to", to, c->to, f) < 0))
 		return -1;

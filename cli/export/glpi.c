@@ -78,7 +78,7 @@ struct work {
 	const char *ca_file;               /* borrowed; NULL: the authorities of the system */
 	char session[TOKEN_SIZE];          /* "": none yet */
 	struct view view;
-	struct donor_year given;
+	struct donation given;
 	struct glpi_states states;
 	unsigned state[GLPI_FATES];        /* numbers in GLPI; 0: not asked yet */
 	struct glpi_line line;
@@ -568,7 +568,7 @@ static int take_device(struct work *w, unsigned own, const char *name, struct fa
 
 static int take_devices(struct work *w, struct fault *f)
 {
-	const struct donor_year *p = &w->given;
+	const struct donation *p = &w->given;
 	int rc = 0;
 	for (unsigned i = 0; i < p->count + p->absent && rc == 0; i++) {
 		const struct donor_device *d = &p->device[i];
@@ -643,8 +643,9 @@ static int read_bundle(struct work *w, const struct arguments *a, struct fault *
 	buffer_clear(&b);
 	if (rc < 0 || verify_doubts(&w->view, path, f) < 0)
 		return -1;
-	choice.donor = w->view.bundle.message->query;
+	const char *query = w->view.bundle.message->query;
 	choice.lot = given(a, "lot");
+	choice.donor = choice.lot ? NULL : query;
 	if (donor_collect(&w->view.lives, &w->view.parts, &choice, &w->given) < 0)
 		return fault_set(f, FAULT_IO, "not enough memory");
 	if (w->given.count + w->given.absent)
@@ -652,7 +653,7 @@ static int read_bundle(struct work *w, const struct arguments *a, struct fault *
 	return fault_set(f, FAULT_ABSENT, "%s contains no device of the donor \"%s\". Use the "
 					  ".bundle file that came with the certificate, and add "
 					  "--lot if the certificate is for a lot",
-					  path, safe(choice.donor));
+					  path, safe(query));
 }
 
 /* --- what it says --- */

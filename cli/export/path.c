@@ -9,12 +9,12 @@
 #include "cli/export/reuse.h"
 #include "cli/files/title.h"
 #include "cli/output/body.h"
-#include "proto/device/here.h"
-#include "proto/device/part.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
+#include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
 /* What trac show says of the device. */

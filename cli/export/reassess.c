@@ -11,10 +11,10 @@
 #include "cli/output/rows.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
-#include "proto/device/here.h"
-#include "proto/device/phone.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
-#include "proto/verdict/lost_erasure.h"
+#include "proto/history/history.h"
+#include "proto/verdict/verdict.h"
 #include "store/home/saved.h"
 
 static const struct {
@@ -37,58 +37,28 @@ struct listing {
 	unsigned certificates; /* rows that affect the certificate of a donor */
 };
 
-/* What the first events of a cycle record about the donation. */
-struct donation {
-	const Trac__Event *arrival;
-	const char *donor, *lot;
-	Trac__DonorType type;
-};
-
-static void take_donor(struct donation *d, const char *donor, Trac__DonorType type)
-{
-	d->donor = d->donor ? d->donor : donor;
-	d->type = d->type ? d->type : type;
-}
-
-static struct donation find_donation(const struct life *l, unsigned cycle)
-{
-	const int at = l->cycle[cycle].collected_at;
-	struct donation d = { .arrival = at < 0 ? NULL : l->line[at].input->event };
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		const Trac__Event *e = line->input->event;
-		if (line->cycle != cycle || !line_counts(line))
-			continue;
-		d.lot = d.lot ? d.lot : e->lot;
-		if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
-			take_donor(&d, e->received->donor, e->received->donor_type);
-		else if (e->body_case == TRAC__EVENT__BODY_COLLECTED)
-			take_donor(&d, e->collected->donor, e->collected->donor_type);
-		else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-			take_donor(&d, e->donation_announced->donor,
-				   e->donation_announced->donor_type);
-	}
-	return d;
-}
-
 static void add_row(struct listing *list, const struct life *l, unsigned cycle,
 		    enum lost_erasure cause)
 {
 	struct rows *r = &list->rows;
-	const struct donation d = find_donation(l, cycle);
+	const struct device_origin d = life_origin(l, cycle);
+	const Trac__Event *arrival = d.arrival ? d.arrival->input->event : NULL;
+	const struct life_input *listed = cycle_lot(l, cycle);
 	const enum life_state fate = l->cycle[cycle].fate;
 	const int name = life_ident(l);
 	char known[DONOR_NAME_SIZE];
 	const bool has_name = d.donor && donors_name(list->home, d.donor, known);
-	const char *type = word_label(&trac__donor_type__descriptor, d.type, r->french);
+	const char *type = word_label(&trac__donor_type__descriptor, d.donor_type, r->french);
 	row_next(r);
 	row_name(r, "device", _("DEVICE"), name < 0 ? NULL : l->ident[name].value);
 	row_text(r, NULL, _("DONOR"), has_name ? known : d.donor ? d.donor : type);
 	row_name(r, "donor", NULL, d.donor);
 	row_text(r, "donor_name", NULL, has_name ? known : NULL);
-	row_name(r, "donor_type", NULL, word_of(&trac__donor_type__descriptor, d.type, false));
-	row_text(r, "lot", _("LOT"), d.lot);
-	row_day(r, "arrived", _("ARRIVED"), d.arrival ? d.arrival->time_ms : 0,
-		d.arrival ? event_zone(d.arrival) : 0);
+	row_name(r, "donor_type", NULL,
+		 word_of(&trac__donor_type__descriptor, d.donor_type, false));
+	row_text(r, "lot", _("LOT"), d.lot || !listed ? d.lot : listed->event->lot);
+	row_day(r, "arrived", _("ARRIVED"), arrival ? arrival->time_ms : 0,
+		arrival ? event_zone(arrival) : 0);
 	row_word(r, "state", _("NOW"), life_state_name(fate), life_state_label(fate, r->french));
 	row_text(r, "cause", _("WHY"), r->list ? causes[cause].name : _(causes[cause].label));
 	row_json(r, "affects_certificate", json_boolean(cause != LOST_SEEN_AGAIN));

@@ -7,7 +7,7 @@
 
 #include "cli/indicators/figure_options.h"
 #include "proto/base/array.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/event.h"
 #include "proto/figure/figure.h"
 

@@ -6,9 +6,9 @@
 
 #include "cli/files/cell.h"
 #include "cli/home/people.h"
+#include "proto/device/device.h"
 #include "proto/event/name.h"
 #include "proto/event/value.h"
-#include "proto/verdict/donor.h"
 #include "store/private/donors.h"
 
 static bool read_number(const char *text, char out[SIRET_SIZE + 1])
@@ -110,7 +110,7 @@ bool donor_matches(const char *home, const struct donor *d, const char *text)
 	char one[NAME_FOLDED_SIZE], other[NAME_FOLDED_SIZE];
 	struct donor named;
 	struct fault ignored;
-	if (donor_is(text, d->number))
+	if (is_same_donor(text, d->number))
 		return true;
 	if (donor_find(home, text, &named, &ignored) < 0)
 		return false;

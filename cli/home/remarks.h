@@ -11,7 +11,7 @@
 #include <stdbool.h>
 
 #include "proto/base/fault.h"
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 
 /* A cell of a list holds a sentence or two. */
 #define REMARK_MAX 500

@@ -47,7 +47,7 @@ int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 /* The same for a text, if it has a code. */
 int typed_pick_text(struct texts *from, const char *text, struct texts **to);
 /* Adds the serial numbers that the user gave, if the events have their shared codes
- * (proto/device/serial_code.h). An event may be NULL. */
+ * (proto/event/serial_code.h). An event may be NULL. */
 int typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
 		       unsigned event_count, struct texts **to);
 /* Writes them, a line for each behind that word, and adds such a line without the word. */

@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "cli/device/known.h"
-#include "proto/device/looks.h"
+#include "proto/event/fact.h"
+#include "proto/history/history.h"
 
 static bool has_one_name(const struct report_disk *d)
 {

@@ -13,7 +13,7 @@
 
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 
 /* --- sending --- */
 

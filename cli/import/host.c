@@ -4,10 +4,10 @@
 #include "cli/device/known.h"
 #include "cli/import/evidence.h"
 #include "cli/output/clock.h"
-#include "proto/device/doubt.h"
-#include "proto/device/here.h"
-#include "proto/device/looks.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/event/fact.h"
+#include "proto/history/history.h"
 
 #define DAY_MS INT64_C(86400000)
 
@@ -161,17 +161,15 @@ bool time_is_possible(const struct life *life, int64_t ms)
 	/* A history that begins with an arrival shows when the device first reached a workshop.
 	 * Events from reports are skipped, because their clock is in question. The margin of a day
 	 * allows for an arrival that was typed after the work. */
-	for (unsigned k = 0; life && k < life->line_count; k++) {
-		const Trac__Event *e = life->line[k].input->event;
-		if (!line_counts(&life->line[k]) || e->body_case == TRAC__EVENT__BODY_DATA_ERASED
-		    || e->body_case == TRAC__EVENT__BODY_IDENTIFIED)
-			continue;
-		const bool is_arrival = e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
-					|| e->body_case == TRAC__EVENT__BODY_COLLECTED
-					|| e->body_case == TRAC__EVENT__BODY_RECEIVED;
-		return !is_arrival || ms > e->time_ms - DAY_MS;
-	}
-	return true;
+	const uint64_t reports = EVENT_KIND(DATA_ERASED) | EVENT_KIND(IDENTIFIED);
+	const struct life_line *first = life ? life_find_first(life, ANY_CYCLE, ~reports) : NULL;
+	if (!first)
+		return true;
+	const Trac__Event *e = first->input->event;
+	const bool is_arrival = e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+				|| e->body_case == TRAC__EVENT__BODY_COLLECTED
+				|| e->body_case == TRAC__EVENT__BODY_RECEIVED;
+	return !is_arrival || ms > e->time_ms - DAY_MS;
 }
 
 int device_time_is_possible(const struct import *i, const struct fields *device, int64_t ms,

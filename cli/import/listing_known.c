@@ -22,10 +22,11 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "proto/base/array.h"
-#include "proto/device/here.h"
-#include "proto/device/phone.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/event/keys.h"
 #include "proto/event/reflect.h"
+#include "proto/history/history.h"
 #include "proto/tree/digest.h"
 #include "proto/wire/unpack.h"
 #include "store/private/imported_lists.h"
@@ -80,12 +81,6 @@ static bool says_all(const struct fields *l, const Trac__Event *e)
 	       && (name_of_row(l, false) || (said && model && model_agrees(said, model)));
 }
 
-static const char *donor_of(const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_RECEIVED ? e->received->donor
-							  : e->donation_announced->donor;
-}
-
 /* What was answered once stays when the donor is corrected. */
 static int keep_sensitivity(const Trac__Event *e, struct fields *l, struct fault *f)
 {
@@ -110,7 +105,7 @@ static bool is_other_donor(const struct import *i, const struct fields *l, const
 	    || !(is_announced || (e->body_case == TRAC__EVENT__BODY_RECEIVED
 				  && e->received->origin == TRAC__ORIGIN__EXTERNAL)))
 		return false;
-	const char *own = donor_of(e);
+	const char *own = event_donor(e);
 	const bool is_there = is_announced && line->cycle + 1 == life->cycle_count
 		&& life->cycle[line->cycle].ended_at < 0;
 	return (donor ? !own || strcmp(own, donor) : own != NULL)
@@ -391,7 +386,7 @@ static int check_row(struct listing *i, const struct fields *l, struct fault *f)
 	int rc = 0;
 	look(i, l, true, &v);
 	const Trac__Event *wrong = find_wrong(i, l, &v);
-	const char *other = wrong ? donor_of(wrong) : NULL;
+	const char *other = wrong ? event_donor(wrong) : NULL;
 	if (other && i->asks) {
 		snprintf(question, sizeof question,
 			 _("\n"

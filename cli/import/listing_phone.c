@@ -6,8 +6,8 @@
 #include "cli/files/cell.h"
 #include "cli/import/listing.h"
 #include "cli/output/clock.h"
-#include "proto/device/phone.h"
 #include "proto/event/words.h"
+#include "proto/history/history.h"
 
 /* --- identifiers --- */
 

@@ -83,8 +83,8 @@ bool model_agrees(const char *a, const char *b)
 	return 4 * common >= 3 * shorter;
 }
 
-/* Stricter than may_be_one() of proto/device/looks.c, though identifiers are read alike: tools give
- * exact sizes and whole models, and a person is asked about what clashes. */
+/* Stricter than may_be_one() of proto/history/looks.c, though identifiers are read alike: tools
+ * give exact sizes and whole models, and a person is asked about what clashes. */
 enum medium_match medium_compare(const struct report_disk *a, const struct report_disk *b)
 {
 	const bool one_wwn = value_same(TRAC__IDENTIFIER_KIND__WWN, a->wwn, "", b->wwn, "");

@@ -16,7 +16,7 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "proto/base/array.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 
 struct reread {
 	struct import *i;

@@ -18,7 +18,7 @@
 #include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 
 const struct kind *review_kind(const struct waiting_item *item)

@@ -21,9 +21,8 @@
 #include "cli/import/evidence.h"
 #include "cli/output/text.h"
 #include "proto/base/array.h"
-#include "proto/device/doubt.h"
-#include "proto/device/here.h"
-#include "proto/device/looks.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 #include "proto/ident/ident.h"
 
 /* Adds the strongest identifier of the device; among equals, the first. */

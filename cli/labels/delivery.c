@@ -14,7 +14,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
 #include "cli/output/text.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
@@ -29,7 +29,7 @@ struct delivery {
 	struct context *c;
 	struct proof_choice choice;
 	struct query query;
-	struct donor_year all;
+	struct donation all;
 	const char *to;                    /* borrowed; "": left to be written */
 	char name[TEXT_MAX + 1];           /* of who got the devices of an act */
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
@@ -82,7 +82,7 @@ static const Trac__Event *departure_of(const struct life *l)
 static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_TEXT],
 		     struct fault *f)
 {
-	const struct life_line *last = ownership_last(l);
+	const struct life_line *last = life_hand_over(l, l->cycle_count - 1);
 	const Trac__Event *e = last ? last->input->event : NULL;
 	Trac__Event *details = NULL;
 	snprintf(out, NUMBER_TEXT, "-");

@@ -13,6 +13,7 @@
 #include "proto/event/leaves.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
+#include "proto/event/wipe.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/ident.h"
 

@@ -133,6 +133,11 @@
 #define MESSAGE_AMBIGUOUS_DONOR \
 	FAULT_WORDS("several donors are called \"%s\". Use --donor with one of these numbers: " \
 		    "%s")
+#define MESSAGE_LOT_OF_DONORS \
+	FAULT_WORDS("the lot \"%s\" has devices of several donors. Add --donor to choose one")
+#define MESSAGE_LOT_OF_WORKSHOPS \
+	FAULT_WORDS("several workshops have a lot called \"%s\". Run this command at the " \
+		    "workshop that you mean, or select the devices by their donor")
 #define MESSAGE_NO_KNOWN_COLUMN \
 	FAULT_WORDS("line %u has no known column title (%s). Rename the column of serial " \
 		    "numbers to \"N° de série\" or \"serial\". To keep your own title instead, " \

@@ -308,9 +308,9 @@ static void add_event(struct search *s, enum section section, Trac__Event *e, st
 	    "%s  %s  %s", date_text(e->time_ms, e->zone_minutes, s->c->french, day),
 	    safe(device ? device : "-"), text_end(&words));
 	buffer_clear(&words);
-	const char *donor = e->body_case == TRAC__EVENT__BODY_RECEIVED    ? e->received->donor
-			    : e->body_case == TRAC__EVENT__BODY_COLLECTED ? e->collected->donor
-									  : NULL;
+	const bool is_gift = e->body_case == TRAC__EVENT__BODY_RECEIVED
+			     || e->body_case == TRAC__EVENT__BODY_COLLECTED;
+	const char *donor = is_gift ? event_donor(e) : NULL;
 	if (donor && device && subject_has_code(&s->who, donor))
 		add_gift(s, e->time_ms, device);
 }

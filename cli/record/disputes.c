@@ -8,7 +8,7 @@
 #include "cli/output/json.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 
 static json_t *dispute_json(const struct view *v, const struct dispute *d, const char *member)

@@ -9,12 +9,14 @@
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "cli/record/record_refuse.h"
-#include "proto/device/fold.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
+#include "proto/donation/donation.h"
+#include "proto/history/history.h"
+#include "proto/members/member.h"
 #include "proto/tree/tree.h"
-#include "proto/verdict/donor.h"
 
 struct lot_job {
 	struct context *c;
@@ -28,16 +30,6 @@ struct lot_job {
 	unsigned taken, left;
 	json_t *events, *left_out;
 };
-
-static bool is_of_lot(const struct life *l, const char *lot)
-{
-	for (unsigned i = 0; i < l->line_count; i++) {
-		if (!(l->line[i].notes & (NOTE_CORRECTED | NOTE_INVALID))
-		    && lot_is(l->line[i].input->event->lot, lot))
-			return true;
-	}
-	return false;
-}
 
 /* Whether this kind can still be recorded for a device that has left the workshop. */
 static bool is_for_gone(const char *kind)
@@ -92,6 +84,41 @@ static const char *reason(const struct lot_job *j, const struct life *l, bool *u
 
 static const char not_of_lot[] = "";
 
+/* A shipment is received under the name that its sender gave it, whatever lots exist here. */
+static bool is_awaited(const struct lot_job *j, const struct life *l)
+{
+	const struct member *self = registry_by_name(j->query.view.bundle.registry,
+						     j->batch.member);
+	bool refused;
+	const struct life_line *sent = life_limbo(l, &refused);
+	const char *to = sent ? sent->input->event->transfer_sent->recipient : NULL;
+	return life_was_held_by(l, j->batch.member) || (self && to && member_is_named(self, to));
+}
+
+/* Sets the reason of each device that is in the lot now to NULL. */
+static int find_devices(struct lot_job *j, struct fault *f)
+{
+	const struct view *v = &j->query.view;
+	const char *workshop = is_reception(j->kind) ? NULL : j->batch.member;
+	const struct donor_choice choice = { .lot = j->lot, .workshop = workshop };
+	struct donation lot;
+	int rc = donor_collect(&v->lives, &v->parts, &choice, &lot);
+	if (rc < 0)
+		fault_set(f, FAULT_IO, "no memory for %u devices", v->lives.count);
+	else if (workshop && lot.clash == CLASH_WORKSHOPS)
+		rc = fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, j->lot);
+	for (unsigned i = 0; i < v->lives.count; i++)
+		j->why[i] = not_of_lot;
+	for (unsigned i = 0; rc == 0 && i < lot.count + lot.absent; i++) {
+		const struct donor_device *d = &lot.device[i];
+		const struct life *l = &v->lives.life[d->life];
+		if (d->cycle + 1 == l->cycle_count && (workshop || is_awaited(j, l)))
+			j->why[d->life] = NULL;
+	}
+	donor_clear(&lot);
+	return rc;
+}
+
 static int choose(struct lot_job *j, struct fault *f)
 {
 	const struct lives *lives = &j->query.view.lives;
@@ -99,9 +126,10 @@ static int choose(struct lot_job *j, struct fault *f)
 	j->why = calloc(lives->count + 1, sizeof *j->why);
 	if (!j->why)
 		return fault_set(f, FAULT_IO, "no memory for %u devices", lives->count);
+	if (find_devices(j, f) < 0)
+		return -1;
 	for (unsigned i = 0; i < lives->count; i++) {
-		j->why[i] = not_of_lot;
-		if (!is_of_lot(&lives->life[i], j->lot))
+		if (j->why[i] == not_of_lot)
 			continue;
 		j->why[i] = reason(j, &lives->life[i], used);
 		j->taken += !j->why[i];

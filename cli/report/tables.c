@@ -766,6 +766,8 @@ static void add_method(struct report *r, const struct report_counts *n)
 		     ratio_text((uint64_t)phone, 1000, 1, r->french, b),
 		     number_text(sum_of(n->total[NOW], "I20c"), r->french, covered), all,
 		     CARBON_SOURCE);
+	add_sentence(&r->method, "%s",
+		     _("A loan that ends in the month in which it began earns no CO2e."));
 }
 
 /* --- the report --- */

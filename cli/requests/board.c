@@ -8,6 +8,7 @@
 #include "cli/device/known.h"
 #include "cli/device/ownership.h"
 #include "cli/output/clock.h"
+#include "proto/device/device.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
@@ -148,7 +149,7 @@ int board_count_waits(const struct requests *closed, int first_month, int last_m
 static int read_entrusted(const char *home, const struct life *life, struct entrusted *out,
 			  struct fault *f)
 {
-	const struct life_line *line = life ? ownership_last(life) : NULL;
+	const struct life_line *line = life ? life_hand_over(life, life->cycle_count - 1) : NULL;
 	Trac__Event *typed = NULL;
 	if (line && ownership_details(home, line->input->event, &typed, f) < 0)
 		return -1;

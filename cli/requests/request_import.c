@@ -18,6 +18,7 @@
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
 #include "proto/base/array.h"
+#include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/name.h"
@@ -259,7 +260,7 @@ static int compare_hand_over(const struct act *a, const struct fields *row, stru
 {
 	const struct form *s = a->device;
 	const struct life *life = life_meant(&s->known.life->view.lives, s->typed);
-	const struct life_line *line = life ? ownership_last(life) : NULL;
+	const struct life_line *line = life ? life_hand_over(life, life->cycle_count - 1) : NULL;
 	const char *person = value_of(row, "person");
 	char day[TIME_TEXT], recorded[TIME_TEXT] = "";
 	Trac__Event *typed = NULL;

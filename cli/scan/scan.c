@@ -19,7 +19,7 @@
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
 #include "cli/verb.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/value.h"
 
 /* So soon after a question comes what a scanner types, and no answer. */

@@ -9,9 +9,9 @@
 #include "cli/output/text.h"
 #include "cli/scan/talk_say.h"
 #include "proto/base/hashtable.h"
-#include "proto/device/fold.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
+#include "proto/history/history.h"
 
 /* --- what is remembered from one device to the next --- */
 

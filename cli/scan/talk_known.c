@@ -9,9 +9,8 @@
 #include "cli/actions/warning.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
-#include "proto/device/doubt.h"
-#include "proto/device/fold.h"
-#include "proto/device/step.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
 /* --- what pending events say of it --- */

@@ -28,7 +28,7 @@ struct checked {
 	const struct member *author;      /* points into the bundle */
 	struct query query;
 	struct proof_shape shape;
-	struct donor_year proof;
+	struct donation proof;
 	enum proof_match match;
 };
 
@@ -63,26 +63,26 @@ static int check_author(struct checked *k, struct span note, struct fault *f)
 	return k->author ? 0 : -1;
 }
 
-static void say_devices(const struct context *c, const struct donor_year *p)
+static void say_devices(const struct context *c, const struct donation *p)
 {
 	char text[SAID_ROOM], a[NUMBER_TEXT], b[NUMBER_TEXT], n[NUMBER_TEXT];
 	struct buffer title;
 	bool any = false;
 	buffer_init(&title, 512);
 	number_text(p->count, c->french, a);
-	number_text(p->used, c->french, b);
-	number_text(p->reused, c->french, n);
+	number_text(p->total.used, c->french, b);
+	number_text(p->total.reused, c->french, n);
 	snprintf(text, sizeof text,
 		 _("number of devices on this certificate: %s. Reused or ready for reuse: %s. "
 		   "Counted in the donor's legal reuse rate for %u: %s"),
-		 a, b, p->year, n);
+		 a, b, p->choice.year, n);
 	said_print(c->out, _("Devices:     "), text);
 	if (p->loose_count)
 		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer (%u erased "
 						  "or destroyed)\n",
 					  "  %u disks arrived without a computer (%u of them "
 					  "erased or destroyed)\n", p->loose_count),
-			p->loose_count, p->loose_clean);
+			p->loose_count, p->total.loose_clean);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		if (!trouble_count(p, 1u << i))
 			continue;
@@ -175,8 +175,8 @@ static int verify_print(const struct context *c, const struct checked *k, bool s
 			k->attest.origin, "donor", k->attest.donor, "year", (int)k->attest.year, "made",
 			k->attest.made, "network", registry_network(v->bundle.registry), "proved",
 			(int)v->proved, "pending", (int)v->pending, "revoked", (int)v->revoked, "devices",
-			(int)k->proof.count, "distributed", (int)k->proof.distributed, "reused",
-			(int)k->proof.reused, "pages", pages[k->match], "erased",
+			(int)k->proof.count, "distributed", (int)k->proof.total.distributed,
+			"reused", (int)k->proof.total.reused, "pages", pages[k->match], "erased",
 			(int)verify_say_erased(c, &v->bundle), "attestation",
 			attested_json(&k->shape.frame.attested)), f);
 	}
@@ -353,7 +353,7 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 		if (query_read(&k->query, span_of(&p->proof), authority->key, NULL, &ignored) < 0
 		    || check_author(k, span_of(&p->note), &ignored) < 0
 		    || select_devices(k, span_of(&p->document), &ignored) < 0
-		    || !(k->proof.count + k->proof.announced + k->proof.loose_count))
+		    || !(k->proof.count + k->proof.total.announced + k->proof.loose_count))
 			return -1;
 		return fault_set(f, FAULT_UNPROVED, "%s is for the same donor and year as %s, but "
 						    "they were made at different times. Use the "

@@ -119,6 +119,10 @@ const struct advice advice_table[] = {
 	  N_("not recorded") },
 	{ MESSAGE_AMBIGUOUS_DONOR,
 	  N_("several donors are called \"%s\". Enter one of these numbers instead: %s") },
+	{ MESSAGE_LOT_OF_DONORS,
+	  N_("the lot \"%s\" has devices of several donors. Enter the donor too") },
+	{ MESSAGE_LOT_OF_WORKSHOPS,
+	  N_("several workshops have a lot called \"%s\". Select the devices by their donor") },
 	{ MESSAGE_NO_KNOWN_COLUMN,
 	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
 	     "the serial numbers") },

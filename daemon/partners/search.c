@@ -17,7 +17,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/partners/internal.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "proto/event/event.h"
 #include "proto/members/member.h"
 #include "proto/note/answer.h"

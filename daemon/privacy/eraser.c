@@ -8,8 +8,8 @@
 
 #include "daemon/privacy/internal.h"
 #include "proto/base/array.h"
-#include "proto/device/serial_code.h"
 #include "proto/event/name.h"
+#include "proto/event/serial_code.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/private/mentions.h"

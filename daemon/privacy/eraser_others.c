@@ -227,7 +227,7 @@ struct side {
 };
 
 /* An identification by a member that does not keep the device joins no identifiers, but a link does
- * (proto/device/keeper.h). */
+ * (proto/history/keeper.h). */
 static bool side_is_tied(const struct side *s)
 {
 	return s->has_serial

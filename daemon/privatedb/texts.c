@@ -7,11 +7,11 @@
 #include <strings.h>
 
 #include "daemon/privatedb/internal.h"
-#include "proto/device/serial_code.h"
 #include "proto/event/check.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/event/personal.h"
+#include "proto/event/serial_code.h"
 #include "proto/ident/ident.h"
 #include "proto/members/member.h"
 #include "proto/wire/unpack.h"

@@ -8,9 +8,9 @@
 
 #include "daemon/query/internal.h"
 #include "proto/base/array.h"
-#include "proto/device/here.h"
-#include "proto/device/step.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
@@ -158,8 +158,14 @@ static unsigned step_of(const struct held *h)
 {
 	const Trac__DeviceType type = h->type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
 							   : (Trac__DeviceType)h->type;
-	return step_awaited(h->is_declared, h->data, type, h->in_repair, h->is_locked,
-			    h->is_broken);
+	return step_awaited((struct readiness){
+		.type = type,
+		.data = h->data,
+		.in_repair = h->in_repair,
+		.is_broken = h->is_broken,
+		.is_locked = h->is_locked,
+		.is_declared = h->is_declared,
+	});
 }
 
 /* Bits by DeviceView. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
-#include "proto/device/serial_code.h"
+#include "proto/event/serial_code.h"
 #include "store/derived/tail.h"
 
 /* Part of a wide bundle that is reserved for the member log and other data: a registry of 4,096

@@ -12,7 +12,7 @@
 #include "proto/bundle/attestation.h"
 #include "proto/bundle/bundle_join.h"
 #include "proto/bundle/compact.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "proto/figure/publication.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"

@@ -7,10 +7,10 @@
 #include "daemon/query/internal.h"
 #include "proto/base/array.h"
 #include "proto/bundle/attestation.h"
-#include "proto/device/serial_code.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/event/leaves.h"
+#include "proto/event/serial_code.h"
 #include "proto/wire/unpack.h"
 
 struct queries *query_create(const struct query_dependencies *d, struct fault *f)

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
-#include "proto/device/serial_code.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/event/name.h"
+#include "proto/event/serial_code.h"
 #include "proto/ident/ident.h"
 #include "store/derived/names.h"
 #include "store/private/text_search.h"

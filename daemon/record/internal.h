@@ -3,8 +3,8 @@
 #define TRAC_RECORD_INTERNAL_H
 
 #include "daemon/record/record.h"
-#include "proto/device/part.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 #include "proto/wire/control.pb-c.h"
 
 struct cosigned_times {
@@ -37,17 +37,6 @@ typedef void request_handler(struct record *self, const Trac__Request *q, struct
 /* The same for a part that ends early, without a refusal, once it has that many recipients. */
 struct recorder_part {
 	unsigned first, count, recipients;
-};
-
-struct recorded_history {
-	unsigned count;
-	struct life_input *input;            /* It owns all events except the new one. */
-	char (*author)[MEMBER_NAME_MAX + 1]; /* It is owned. */
-	struct lives lives;
-	struct parts parts;
-	/* These are the new event, and its device or NULL. */
-	const struct life_input *added;
-	const struct life *life;
 };
 
 /* --- record.c --- */

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "daemon/record/internal.h"
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 #include "proto/ident/ident.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
@@ -66,100 +66,81 @@ static bool own_labels_unscope(const struct record *self, Trac__Event *e)
 
 /* Collects the events of one device from the store and from the recorder. */
 
-static void add_stored(struct record *self, struct txn *t, struct position at,
-		       struct recorded_history *h)
+struct recorded_history {
+	struct history history;
+	const struct life_input *added; /* the new event */
+	const struct life *life;        /* its device, or NULL */
+};
+
+static int add_stored(struct record *self, struct txn *t, struct position at, struct history *h)
 {
 	const struct figures_rules rules = ledger_counting_rules(self->ledger);
-	char origin[ORIGIN_MAX + 1], *author = h->author[h->count];
-	const Trac__Event *e = log_origin(t, at.log, origin) ? event_stored(t, at) : NULL;
+	char origin[ORIGIN_MAX + 1];
+	Trac__Event *e = log_origin(t, at.log, origin) ? event_stored(t, at) : NULL;
 	if (!e)
-		return;
-	const bool is_valid = rules.author(rules.ctx, origin, at.index, author);
-	h->input[h->count++] = (struct life_input){
-		.event = e, .author = author, .index = at.index, .valid = is_valid
-	};
+		return 0;
+	return history_own(h, e) < 0 ? -1 : standing_add_event(h, &rules, origin, at.index, e);
 }
 
-static const struct life_input *add_own(const struct record *self, const Trac__Event *e,
-					struct recorded_history *h)
-{
-	h->input[h->count] = (struct life_input){ .event = e,
-						  .author = self->settings->member,
-						  .index = self->own->size + h->count,
-						  .valid = true };
-	return &h->input[h->count++];
-}
-
-static void add_waiting(const struct record *self, const char *value, struct recorded_history *h)
+static int add_waiting(const struct record *self, const char *value, struct history *h)
 {
 	struct fault ignored; /* The recorder has checked the event. */
 	for (unsigned i = 0; i < recorder_count(self); i++) {
 		const struct span bytes = recorder_event(self, i);
-		const Trac__Event *e = memmem(bytes.data, bytes.size, value, strlen(value))
-					       ? event_open(bytes, &ignored)
-					       : NULL;
-		if (e)
-			add_own(self, e, h);
+		Trac__Event *e = memmem(bytes.data, bytes.size, value, strlen(value))
+					 ? event_open(bytes, &ignored)
+					 : NULL;
+		if (!e)
+			continue;
+		if (history_own(h, e) < 0
+		    || history_add_pending(h, e, self->settings->member, i) < 0)
+			return -1;
 	}
+	return 0;
 }
 
-static const struct life *find_life(const struct recorded_history *h)
+static const struct life *find_life(const struct lives *all, const struct life_input *input)
 {
-	for (const struct life *l = h->lives.life; l < h->lives.life + h->lives.count; l++) {
-		for (unsigned i = 0; i < l->line_count; i++) {
-			if (l->line[i].input == h->added)
-				return l;
-		}
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		if (life_line_of(l, input))
+			return l;
 	}
 	return NULL;
 }
 
-/* Folds the stored events, those that wait for the same commit, and the new one.
- * recorded_history_clear() is due also after a failure. */
+/* This many events with one identifier are searched before the history is computed. */
+#define SEARCHED_MAX 64
+
+/* Computes the history of the stored events, those that wait for the same commit, and the new one.
+ * `named` is an event that identifies the device. history_clear() is due also after a failure. */
 static int recorded_history_fold(struct record *self, struct txn *t, const Trac__Event *e,
-				 struct recorded_history *out, struct fault *f)
+				 const Trac__Event *named, struct recorded_history *out,
+				 struct fault *f)
 {
-	const char *value = event_device(e);
+	const char *value = event_device(named);
+	struct history *h = &out->history;
 	struct found found;
+	int rc = 0;
 	*out = (struct recorded_history){ 0 };
 	if (!value)
 		return 0;
 	if (index_lookup(ledger_index(self->ledger), t, value, &found, f) < 0)
 		return -1;
-	const size_t room = (size_t)found.count + recorder_count(self) + 1;
-	out->input = calloc(room, sizeof *out->input);
-	out->author = calloc(room, sizeof *out->author);
-	const bool has_room = out->input && out->author;
-	for (unsigned i = 0; has_room && i < found.count; i++)
-		add_stored(self, t, found.at[i], out);
+	for (unsigned i = 0; rc == 0 && i < found.count; i++)
+		rc = add_stored(self, t, found.at[i], h);
 	free(found.at);
-	if (has_room) {
-		add_waiting(self, value, out);
-		out->added = add_own(self, e, out);
-	}
-	if (!has_room || devices_fold(out->input, out->count, &out->lives, &out->parts) < 0)
+	if (rc < 0 || add_waiting(self, value, h) < 0
+	    || history_add_pending(h, e, self->settings->member, recorder_count(self)) < 0
+	    || history_compute(h) < 0)
 		return fault_set(f, FAULT_FULL, "not enough memory");
-	out->life = find_life(out);
+	out->added = &h->input[h->count - 1];
+	out->life = find_life(&h->lives, out->added);
 	return 0;
-}
-
-static void recorded_history_clear(struct recorded_history *h)
-{
-	parts_clear(&h->parts);
-	lives_clear(&h->lives);
-	for (unsigned i = 0; i < h->count; i++) {
-		if (&h->input[i] != h->added)
-			unpack_free((Trac__Event *)h->input[i].event);
-	}
-	free(h->input);
-	free(h->author);
 }
 
 /* An arrival inherits the agreement of its announcement. tracd writes that agreement into the
  * event, so it counts at every entrance, and for nodes of every version. */
 
-/* This many events with the device's identifier are searched for an announcement. */
-#define SEARCHED_MAX 64
 /* The establishments of one donor share these first digits of their SIRET. */
 #define SIREN_DIGITS 9
 
@@ -238,14 +219,14 @@ static int agreement_inherit(struct record *self, struct txn *t, Trac__Event *e,
 	struct recorded_history h;
 	if (!agreement_is_awaited(e) || !may_be_announced(self, t, e))
 		return 0;
-	const int rc = recorded_history_fold(self, t, e, &h, f);
+	const int rc = recorded_history_fold(self, t, e, e, &h, f);
 	const char *agreement = rc == 0 ? find_agreement(&h) : NULL;
 	if (agreement) {
 		snprintf(text, sizeof text, "%s", agreement);
 		e->agreement = text;
 	}
-	recorded_history_clear(&h);
-	return rc < 0 ? -1 : e->agreement != NULL;
+	history_clear(&h.history);
+	return rc < 0 ? -1 : agreement != NULL;
 }
 
 /* After a delivery error, the request that the hand-over has met waits again. */
@@ -256,14 +237,14 @@ static int requests_follow_return(struct record *self, struct txn *t, const Trac
 	if (e->body_case != TRAC__EVENT__BODY_RETURNED
 	    || e->returned->reason != TRAC__RETURN_REASON__DELIVERY_ERROR)
 		return 0;
-	int rc = recorded_history_fold(self, t, e, &h, f);
+	int rc = recorded_history_fold(self, t, e, e, &h, f);
 	for (unsigned i = h.life ? h.life->hand_over_count : 0; rc == 0 && i-- > 0;) {
 		const struct hand_over *one = &h.life->hand_over[i];
 		if (one->status_by == h.added)
 			rc = privatedb_reopen_request(self->privatedb,
 						      h.life->line[one->line].input->event, e, f);
 	}
-	recorded_history_clear(&h);
+	history_clear(&h.history);
 	return rc;
 }
 

@@ -11,8 +11,7 @@
 #include "daemon/pages/facts.h"
 #include "daemon/server/internal.h"
 #include "proto/bundle/bundle_said.h"
-#include "proto/device/here.h"
-#include "proto/device/step.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
@@ -21,49 +20,22 @@
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 
-/* The opened bundle, folded. */
+/* The opened bundle, and the history of its events. */
 struct folded {
 	struct opened_bundle bundle;
-	unsigned count;
-	Trac__Event **event;      /* owned */
-	struct life_input *input; /* owned */
-	struct lives lives;
-	struct parts parts;
+	struct history history;
 };
 
 static void folded_clear(struct folded *d)
 {
-	parts_clear(&d->parts);
-	lives_clear(&d->lives);
-	for (unsigned i = 0; i < d->count; i++)
-		unpack_free(d->event[i]);
-	free(d->event);
-	free(d->input);
+	history_clear(&d->history);
 	bundle_clear(&d->bundle);
 }
 
 static int fold(struct folded *d, struct fault *f)
 {
-	struct fault ignored;
-	d->event = calloc(d->bundle.count + 1, sizeof *d->event);
-	d->input = calloc(d->bundle.count + 1, sizeof *d->input);
-	for (unsigned i = 0; d->event && d->input && i < d->bundle.count; i++) {
-		const struct proved_entry *e = &d->bundle.entry[i];
-		Trac__Event *event = event_open(e->bytes, &ignored);
-
-		if (!event)
-			continue;
-		d->input[d->count] = (struct life_input){
-			.event = event,
-			.author = e->author->name,
-			.index = e->index,
-			.valid = e->counts,
-			.epoch = bundle_epoch(e),
-			.is_by_hub = e->author->role != TRAC__ROLE__WORKSHOP,
-		};
-		d->event[d->count++] = event;
-	}
-	if (!d->event || !d->input || devices_fold(d->input, d->count, &d->lives, &d->parts))
+	if (history_add_bundle(&d->history, &d->bundle, NULL) < 0
+	    || history_compute(&d->history) < 0)
 		return fault_set(f, FAULT_FULL, "not enough memory for the page of a device");
 	return 0;
 }
@@ -116,8 +88,6 @@ static bool bears(const struct life *l, char (*value)[TEXT_MAX + 1], unsigned co
 /* at: the last event that says it is lost; NULL: none. */
 static enum facts_stage stage_of(const struct life *l, const Trac__Event *at)
 {
-	if (life_is_ready(l))
-		return STAGE_READY;
 	switch (l->state) {
 	case STATE_DISTRIBUTED:
 		return STAGE_GIVEN;
@@ -194,64 +164,52 @@ static void take_workshop(const struct opened_bundle *b, const char *name, struc
 }
 
 /* Processor, memory, system, grade and battery, each as recorded last. */
-static void take_parts(const Trac__Event *e, struct facts_device *out)
+static void take_parts(struct specs s, struct facts_device *out)
 {
-	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
-		const Trac__Identified *i = e->identified;
-		if (i->cpu && *i->cpu)
-			snprintf(out->cpu, sizeof out->cpu, "%s", i->cpu);
-		if (i->memory_bytes)
-			out->memory_bytes = i->memory_bytes;
-		for (size_t k = 0; k < i->n_part; k++) {
-			if (i->part[k]->health_percent && i->part[k]->health_percent <= 100)
-				out->battery = (uint8_t)i->part[k]->health_percent;
-		}
-	} else if (e->body_case == TRAC__EVENT__BODY_AUDITED) {
-		if (e->audited->battery_percent && e->audited->battery_percent <= 100)
-			out->battery = (uint8_t)e->audited->battery_percent;
-	} else if (e->body_case == TRAC__EVENT__BODY_UPGRADED) {
-		const Trac__Upgraded *u = e->upgraded;
-		if (u->component == TRAC__COMPONENT__RAM && u->after_bytes)
-			out->memory_bytes = u->after_bytes;
-		if (u->component == TRAC__COMPONENT__BATTERY_PACK)
-			out->battery = u->installed && u->installed->health_percent <= 100
-					       ? (uint8_t)u->installed->health_percent
-					       : 0;
-	} else if (e->body_case == TRAC__EVENT__BODY_OS_INSTALLED) {
-		const Trac__OsInstalled *o = e->os_installed;
+	const Trac__OsInstalled *o = s.system;
+	const int grade = (int)s.grade;
+	snprintf(out->cpu, sizeof out->cpu, "%s", s.processor ? s.processor : "");
+	out->memory_bytes = s.memory_bytes;
+	out->battery = (uint8_t)(s.battery_percent < 100 ? s.battery_percent : 100);
+	out->grade[0] = grade > 0 && grade <= 5 ? (char)('A' + grade - 1) : '\0';
+	if (o)
 		snprintf(out->system, sizeof out->system, "%s%s%s", o->system ? o->system : "",
 			 o->version && *o->version ? " " : "", o->version ? o->version : "");
-	} else if (e->body_case == TRAC__EVENT__BODY_GRADED) {
-		const int grade = (int)e->graded->grade;
-		out->grade[0] = grade > 0 && grade <= 5 ? (char)('A' + grade - 1) : '\0';
-	}
 }
 
-static void take_line(const struct opened_bundle *b, const struct life_input *at,
-		      struct facts_device *out)
+static const struct life_line *later(const struct life_line *a, const struct life_line *b)
 {
-	const Trac__Event *e = at->event;
-	take_parts(e, out);
-	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
-		take_model(e->identified, out);
-	} else if (e->body_case == TRAC__EVENT__BODY_TESTED) {
-		take_tests(e->tested, out);
-		out->tested_ms = civil_ms(e);
-	} else if (e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED) {
-		out->refurbished_ms = civil_ms(e);
-		out->warranty_months = (uint16_t)e->refurbished_declared->warranty_months;
-		commune_department(e->commune ? e->commune : "", out->department);
-		take_workshop(b, at->author, out);
-	} else if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-		   && !e->made_available->to_owner) {
-		out->given_ms = civil_ms(e);
-		take_workshop(b, at->author, out);
-		if (e->made_available->has_warranty_months)
-			out->warranty_months = (uint16_t)e->made_available->warranty_months;
-	} else if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT) {
-		out->moved_ms = civil_ms(e);
-		take_workshop(b, at->author, out);
+	return !a || (b && b > a) ? b : a;
+}
+
+/* What an earlier owner was told is not true of this one, so most facts are of the last cycle. */
+static void take_stages(const struct opened_bundle *b, const struct life *l,
+			struct facts_device *out)
+{
+	const unsigned cycle = l->cycle_count - 1;
+	const struct life_input *named = life_identified(l);
+	const struct life_line *tested = life_find_last(l, cycle, EVENT_KIND(TESTED));
+	const struct life_line *sent = life_find_last(l, ANY_CYCLE, EVENT_KIND(TRANSFER_SENT));
+	const struct life_line *given = life_hand_over(l, ANY_CYCLE);
+	const struct life_line *declared = life_find_last(l, ANY_CYCLE,
+							  EVENT_KIND(REFURBISHED_DECLARED));
+	const struct life_line *contact = later(later(declared, sent), given);
+	if (named && named->event->body_case == TRAC__EVENT__BODY_IDENTIFIED)
+		take_model(named->event->identified, out);
+	if (tested) {
+		take_tests(tested->input->event->tested, out);
+		out->tested_ms = civil_ms(tested->input->event);
 	}
+	if (declared && declared->cycle == cycle) {
+		const Trac__Event *e = declared->input->event;
+		out->refurbished_ms = civil_ms(e);
+		commune_department(e->commune ? e->commune : "", out->department);
+	}
+	out->moved_ms = sent ? civil_ms(sent->input->event) : 0;
+	out->given_ms = given && given->cycle == cycle ? civil_ms(given->input->event) : 0;
+	out->warranty_months = (uint16_t)warranty_months(l, cycle);
+	if (contact)
+		take_workshop(b, contact->input->author, out);
 }
 
 /* --- disks --- */
@@ -281,7 +239,7 @@ static void take_disk(Trac__MediumType type, uint64_t capacity, enum data_state 
 
 static void take_disks(const struct folded *d, unsigned life, struct facts_device *out)
 {
-	const struct parts *all = &d->parts;
+	const struct parts *all = &d->history.parts;
 	for (unsigned i = 0; i < all->count && out->disks < FACTS_DISKS_MAX; i++) {
 		const struct part_life *part = &all->part[i];
 		const struct stay *s = part->stay_count ? &part->stay[part->stay_count - 1] : NULL;
@@ -331,36 +289,27 @@ static void take_proof(const struct server *self, const struct opened_bundle *b,
 static void take_life(const struct server *self, const struct folded *d, unsigned life,
 		      struct facts_device *out)
 {
-	const struct life *l = &d->lives.life[life];
+	const struct life *l = &d->history.lives.life[life];
 	struct cycle_truth truth = { .refurbished = UNDETERMINED };
 	out->found = FOUND_ONE;
 	out->type = (uint8_t)l->type;
-	unsigned lost = l->line_count;
-	while (lost > 0
-	       && (!line_counts(&l->line[lost - 1])
-		   || l->line[lost - 1].input->event->body_case != TRAC__EVENT__BODY_LOST))
-		lost--;
-	out->stage = stage_of(l, lost ? l->line[lost - 1].input->event : NULL);
-	for (unsigned i = 0; i < l->line_count; i++) {
-		/* what an earlier owner was told is not true of this one */
-		if (i > 0 && l->line[i].cycle != l->line[i - 1].cycle)
-			out->refurbished_ms = out->given_ms = out->warranty_months = out->tested =
-				out->broken = 0;
-		if (line_counts(&l->line[i]))
-			take_line(&d->bundle, l->line[i].input, out);
-	}
+	const struct life_line *lost = life_find_last(l, ANY_CYCLE, EVENT_KIND(LOST));
+	const bool is_ready = life_is_ready(&d->history.lives, &d->history.parts, l);
+	out->stage = is_ready ? STAGE_READY : stage_of(l, lost ? lost->input->event : NULL);
+	take_stages(&d->bundle, l, out);
 	if (l->cycle_count > 0)
-		cycle_judge(&d->lives, &d->parts, life, l->cycle_count - 1, NULL, &truth);
+		cycle_judge(&d->history.lives, &d->history.parts, life, l->cycle_count - 1, NULL,
+			    &truth);
 	const int collected = l->cycle_count ? l->cycle[l->cycle_count - 1].collected_at : -1;
 	out->collected_ms = collected < 0 ? 0 : civil_ms(l->line[collected].input->event);
 	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);
 	out->erased = truth_of(truth.erased);
 	out->works = truth_of(truth.tested);
-	const uint32_t untested = l->cycle_count
-					  ? cycle_untested(&d->lives, life, l->cycle_count - 1)
-					  : 0;
+	const uint32_t untested =
+		l->cycle_count ? cycle_untested(&d->history.lives, life, l->cycle_count - 1) : 0;
 	list_functions(untested, true, out->untested[0]);
 	list_functions(untested, false, out->untested[1]);
+	take_parts(life_specs(&d->history.lives, &d->history.parts, life), out);
 	take_disks(d, life, out);
 	take_proof(self, &d->bundle, out);
 }
@@ -390,27 +339,21 @@ static bool take_repaired(const struct server *self, const struct folded *d, con
 {
 	struct folded then = { .bundle = d->bundle };
 	enum facts_found found;
-	const bool is_back = now->handed_back_at >= 0 && now->came_back_at > 0;
-	const struct life_input *back = is_back ? now->line[now->handed_back_at].input : NULL;
-	const unsigned from = is_back ? (unsigned)now->came_back_at : 0;
-	int life = -1;
-	then.input = from ? calloc(d->count + 1, sizeof *then.input) : NULL;
-	for (unsigned i = 0; then.input && i < d->count; i++) {
-		bool later = false;
-		for (unsigned k = from; k < now->line_count && !later; k++)
-			later = now->line[k].input == &d->input[i];
-		if (!later)
-			then.input[then.count++] = d->input[i];
+	int life = -1, rc = 0;
+	if (now->handed_back_at < 0 || now->came_back_at <= 0)
+		return false;
+	for (unsigned i = 0; rc == 0 && i < d->history.count; i++) {
+		const struct life_line *line = life_line_of(now, &d->history.input[i]);
+		if (!line || line < &now->line[now->came_back_at])
+			rc = history_add(&then.history, &d->history.input[i]);
 	}
-	if (then.input && devices_fold(then.input, then.count, &then.lives, &then.parts) == 0) {
-		life = life_find(&then.lives, code, &found);
-		if (life >= 0)
-			take_life(self, &then, (unsigned)life, out);
-		out->repaired_ms = life >= 0 ? civil_ms(back->event) : 0;
-		parts_clear(&then.parts);
-		lives_clear(&then.lives);
+	if (rc == 0 && history_compute(&then.history) == 0)
+		life = life_find(&then.history.lives, code, &found);
+	if (life >= 0) {
+		take_life(self, &then, (unsigned)life, out);
+		out->repaired_ms = civil_ms(now->line[now->handed_back_at].input->event);
 	}
-	free(then.input);
+	history_clear(&then.history);
 	return life >= 0;
 }
 
@@ -420,7 +363,7 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 				      .own = ledger_own_log(self->ledger)->keeps_own_scope,
 				      .made_ms = clock_wall_ms() };
 	char value[TEXT_MAX + 1], label[LABEL_SIZE + 1];
-	struct folded d = { .count = 0 };
+	struct folded d = { 0 };
 	int rc = 0;
 
 	/* serials and "member/12", an event of that log, could be gone through one by one */
@@ -428,8 +371,9 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 		rc = device_ask(self, label, &d, f);
 		if (rc == 0)
 			rc = fold(&d, f);
-		const int life = rc == 0 ? life_find(&d.lives, label, &facts.found) : -1;
-		if (life >= 0 && !take_repaired(self, &d, label, &d.lives.life[life], &facts))
+		const struct lives *all = &d.history.lives;
+		const int life = rc == 0 ? life_find(all, label, &facts.found) : -1;
+		if (life >= 0 && !take_repaired(self, &d, label, &all->life[life], &facts))
 			take_life(self, &d, (unsigned)life, &facts);
 		folded_clear(&d);
 	}

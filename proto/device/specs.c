@@ -1,64 +1,104 @@
-/* Reads the memory, the disks and the loan of a device from its history. */
-#include "proto/device/specs.h"
+/* Finds what a device is: its model, its serial number and its equipment. */
+#include "proto/device/device.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/device/here.h"
+#include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/ident/form.h"
 
-static uint64_t find_memory(const struct life *l)
+static const struct life_input *find_last(const struct life *l,
+					  bool (*is_wanted)(const Trac__Event *e))
 {
 	for (unsigned i = l->line_count; i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (!line_counts(&l->line[i]))
-			continue;
-		if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->memory_bytes)
-			return e->identified->memory_bytes;
-		if (e->body_case == TRAC__EVENT__BODY_UPGRADED && e->upgraded->after_bytes
-		    && e->upgraded->component == TRAC__COMPONENT__RAM)
-			return e->upgraded->after_bytes;
-	}
-	return 0;
-}
-
-const char *life_processor(const struct life *l)
-{
-	for (unsigned i = l->line_count; i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (line_counts(&l->line[i]) && e->body_case == TRAC__EVENT__BODY_IDENTIFIED
-		    && e->identified->cpu)
-			return e->identified->cpu;
+		if (line_counts(&l->line[i]) && is_wanted(l->line[i].input->event))
+			return l->line[i].input;
 	}
 	return NULL;
 }
 
-static void add_disk(struct specs *s, Trac__MediumType type, uint64_t bytes)
+/* --- The serial number --- */
+
+static bool is_link_with_evidence(const Trac__Event *e)
 {
-	if (s->disks++ == 0 || bytes > s->disk_bytes) {
-		s->disk_type = type;
-		s->disk_bytes = bytes;
-	}
+	return e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED
+	       && e->identity_linked->n_evidence == 1
+	       && e->identity_linked->direction == TRAC__LINK_DIRECTION__LINK;
 }
 
-struct specs life_specs(const struct lives *all, const struct parts *parts, unsigned life)
+static bool is_typing_correction(const Trac__Event *e)
 {
-	const struct life *l = &all->life[life];
-	struct specs s = { .memory_bytes = find_memory(l) };
-	for (unsigned i = 0; i < parts->count; i++) {
-		const struct part_life *p = &parts->part[i];
-		const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
-		if (p->component == TRAC__COMPONENT__DISK && last && last->device == (int)life
-		    && !last->to)
-			add_disk(&s, p->medium_type, p->capacity_bytes);
+	return is_link_with_evidence(e) && !e->identity_linked->mainboard && e->identity_linked->a
+	       && e->identity_linked->a->kind == TRAC__IDENTIFIER_KIND__SERIAL;
+}
+
+static bool is_evidence(const Trac__Event *e, const Trac__IdentityLinked *link)
+{
+	return e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->n_device == 1
+	       && e->device[0]->kind == TRAC__IDENTIFIER_KIND__SERIAL && e->device[0]->value
+	       && e->id.len == EVENT_ID_SIZE && link->evidence->len == EVENT_ID_SIZE
+	       && memcmp(e->id.data, link->evidence->data, EVENT_ID_SIZE) == 0;
+}
+
+/* Returns the identification under the corrected serial number, or NULL. */
+static const struct life_input *find_serial_correction(const struct life *l)
+{
+	const struct life_input *link = find_last(l, is_link_with_evidence);
+	for (const struct life_line *at = l->line; link && at < l->line + l->line_count; at++) {
+		if (line_counts(at) && is_evidence(at->input->event, link->event->identity_linked))
+			return at->input;
 	}
-	for (unsigned i = 0; i < parts->unnamed_count; i++) {
-		if (parts->unnamed[i].device == life)
-			add_disk(&s, parts->unnamed[i].type, parts->unnamed[i].capacity_bytes);
+	return NULL;
+}
+
+/* A number may be listed twice, first without its maker and then with it. */
+static const struct ident *find_identifier(const struct life *l, const Trac__Identifier *recorded)
+{
+	struct ident wanted;
+	ident_normalise(recorded, &wanted);
+	for (unsigned i = l->ident_count; i-- > 0;) {
+		if (ident_same(&l->ident[i], &wanted))
+			return &l->ident[i];
 	}
-	s.has_no_disk = !s.disks && (l->data == DATA_NO_MEDIUM || l->data == DATA_DESTROYED);
-	return s;
+	return NULL;
+}
+
+const struct ident *life_corrected_serial(const struct life *l)
+{
+	const struct life_input *at = l->ident_count > 1 ? find_serial_correction(l) : NULL;
+	return at ? find_identifier(l, at->event->device[0]) : NULL;
+}
+
+const struct ident *life_mistyped_serial(const struct life *l)
+{
+	const struct life_input *link = find_last(l, is_typing_correction);
+	if (!link || !life_corrected_serial(l))
+		return NULL;
+	return find_identifier(l, link->event->identity_linked->a);
+}
+
+/* --- The model --- */
+
+static bool identifies_model(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+	       && (e->identified->model || e->identified->brand);
+}
+
+static bool has_model(const Trac__Event *e)
+{
+	const char *brand, *model;
+	event_model(e, &brand, &model);
+	return model != NULL;
+}
+
+const struct life_input *life_identified(const struct life *l)
+{
+	const struct life_input *at = find_last(l, identifies_model);
+	if (!at)
+		at = find_last(l, has_model);
+	return at ? at : find_serial_correction(l);
 }
 
 /* Ignores the case of ASCII letters. */
@@ -90,81 +130,87 @@ void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1])
 	model_name(model && !brand && e->n_device ? e->device[0]->maker : brand, model, out);
 }
 
-bool life_is_given_up(const struct life *l)
+/* --- The equipment --- */
+
+static void apply_inventory(struct specs *s, const Trac__Identified *b)
 {
-	for (unsigned i = l->line_count; l->state == STATE_ANNOUNCED && i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (!line_counts(&l->line[i]))
-			continue;
-		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-			break;
-		if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
-			return e->received->discrepancy == TRAC__DISCREPANCY__MISSING;
+	if (b->cpu && *b->cpu)
+		s->processor = b->cpu;
+	if (b->memory_bytes)
+		s->memory_bytes = b->memory_bytes;
+	for (size_t i = 0; i < b->n_part; i++) {
+		if (b->part[i]->has_health_percent)
+			s->battery_percent = b->part[i]->health_percent;
 	}
-	return false;
 }
 
-const struct life_input *life_loan(const struct life *l)
+/* Earlier measurements do not apply to a battery that was repaired or replaced. */
+static void replace_battery(struct specs *s, const Trac__Part *installed)
 {
-	for (unsigned i = l->line_count; l->state == STATE_DISTRIBUTED && i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (!line_counts(&l->line[i]) || e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
-			continue;
-		const Trac__Mode mode = e->made_available->mode;
-		return mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL ? l->line[i].input
-									      : NULL;
+	s->battery_percent = installed ? installed->health_percent : 0;
+}
+
+static void apply_event(struct specs *s, const struct life_input *at)
+{
+	const Trac__Event *e = at->event;
+	switch ((unsigned)e->body_case) {
+	case TRAC__EVENT__BODY_IDENTIFIED:
+		s->inventory = at;
+		apply_inventory(s, e->identified);
+		break;
+	case TRAC__EVENT__BODY_AUDITED:
+		if (e->audited->has_battery_percent)
+			s->battery_percent = e->audited->battery_percent;
+		break;
+	case TRAC__EVENT__BODY_UPGRADED:
+		if (e->upgraded->component == TRAC__COMPONENT__RAM && e->upgraded->after_bytes)
+			s->memory_bytes = e->upgraded->after_bytes;
+		if (e->upgraded->component == TRAC__COMPONENT__BATTERY_PACK)
+			replace_battery(s, e->upgraded->installed);
+		break;
+	case TRAC__EVENT__BODY_REPAIRED:
+		if (e->repaired->operation == TRAC__FUNCTION__BATTERY
+		    && e->repaired->result != TRAC__OUTCOME__FAILURE)
+			replace_battery(s, e->repaired->installed);
+		break;
+	case TRAC__EVENT__BODY_OS_INSTALLED:
+		s->system = e->os_installed;
+		break;
+	case TRAC__EVENT__BODY_GRADED:
+		s->grade = e->graded->grade;
+		break;
+	default:
+		break;
 	}
-	return NULL;
 }
 
-/* Whether the event is a departure that has taken effect. */
-static bool is_departure(const struct life_line *line)
+static void add_disk(struct specs *s, Trac__MediumType type, uint64_t bytes)
 {
-	static const Trac__Event__BodyCase cause[STATE_LOST + 1] = {
-		[STATE_IN_TRANSFER] = TRAC__EVENT__BODY_TRANSFER_SENT,
-		[STATE_DISTRIBUTED] = TRAC__EVENT__BODY_MADE_AVAILABLE,
-		[STATE_REFUSED] = TRAC__EVENT__BODY_INTAKE_REFUSED,
-		[STATE_DISMANTLED] = TRAC__EVENT__BODY_DISMANTLED,
-		[STATE_WEEE] = TRAC__EVENT__BODY_WEEE_HANDED_OVER,
-		[STATE_LOST] = TRAC__EVENT__BODY_LOST,
-	};
-	return cause[line->state] && cause[line->state] == line->input->event->body_case;
+	if (s->disks++ == 0 || bytes > s->disk_bytes) {
+		s->disk_type = type;
+		s->disk_bytes = bytes;
+	}
 }
 
-static bool is_final_hand_over(const struct life_line *line)
+struct specs life_specs(const struct lives *all, const struct parts *parts, unsigned life)
 {
-	if (!line || line->state != STATE_DISTRIBUTED)
-		return false;
-	const Trac__Mode mode = line->input->event->made_available->mode;
-	return mode != TRAC__MODE__LOAN && mode != TRAC__MODE__RENTAL;
-}
-
-const struct life_line *life_departure(const struct life *l, unsigned cycle, const char *member)
-{
-	const struct life_line *found = NULL;
-	bool is_away = false;
+	const struct life *l = &all->life[life];
+	struct specs s = { 0 };
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		if (line->cycle != cycle || !line_counts(line))
-			continue;
-		if (strcmp(line->holder, member) == 0 && line->state != STATE_IN_TRANSFER) {
-			is_away = false;
-		} else if (is_departure(line) && strcmp(line->input->author, member) == 0) {
-			/* A hand-back, a second sale or a later loss leaves a sale as it is. */
-			if (!is_final_hand_over(found) || !(is_away || line->handed_back))
-				found = line;
-			is_away = true;
-		}
+		if (line_counts(line))
+			apply_event(&s, line->input);
 	}
-	const bool is_in_repair = l->in_repair && cycle + 1 == l->cycle_count;
-	return is_away || (is_in_repair && is_final_hand_over(found)) ? found : NULL;
-}
-
-const struct life_input *life_donation(const struct life *l, unsigned cycle)
-{
-	for (unsigned i = l->line_count; i-- > 0;) {
-		const struct life_line *line = &l->line[i];
-		if (line->cycle == cycle && line_counts(line) && event_donor(line->input->event))
-			return line->input;
+	for (unsigned i = 0; i < parts->count; i++) {
+		const struct part_life *p = &parts->part[i];
+		const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
+		if (p->component == TRAC__COMPONENT__DISK && last && last->device == (int)life
+		    && !last->to)
+			add_disk(&s, p->medium_type, p->capacity_bytes);
 	}
-	return NULL;
+	for (unsigned i = 0; i < parts->unnamed_count; i++) {
+		if (parts->unnamed[i].device == life)
+			add_disk(&s, parts->unnamed[i].type, parts->unnamed[i].capacity_bytes);
+	}
+	s.has_no_disk = !s.disks && (l->data == DATA_NO_MEDIUM || l->data == DATA_DESTROYED);
+	return s;
 }

@@ -1,31 +1,37 @@
 /* Decides what a device at a workshop waits for. */
-#include "proto/device/step.h"
+#include "proto/device/device.h"
 
-#include "proto/device/here.h"
-#include "proto/device/media.h"
+#include "proto/history/history.h"
 
-enum device_step step_awaited(bool is_declared, enum data_state data, Trac__DeviceType type,
-			      bool in_repair, bool is_locked, bool is_broken)
+enum device_step step_awaited(struct readiness r)
 {
-	if (in_repair)
+	if (r.in_repair)
 		return STEP_REPAIR;
-	if (data_is_left(data) || data == DATA_DOUBTED
-	    || (data == DATA_UNKNOWN && device_has_medium(type)))
+	if (data_is_left(r.data) || r.data == DATA_DOUBTED
+	    || (r.data == DATA_UNKNOWN && device_has_medium(r.type)))
 		return STEP_WIPE;
-	if (is_broken)
+	if (r.is_broken)
 		return STEP_REPAIR;
-	return is_declared && !is_locked ? STEP_READY : STEP_WORK;
+	return r.is_declared && !r.is_locked ? STEP_READY : STEP_WORK;
 }
 
-enum device_step life_step(const struct life *l)
+enum device_step life_step(const struct lives *all, const struct parts *parts, const struct life *l)
 {
-	return step_awaited(life_is_declared(l), l->data, l->type, life_holds_user_files(l),
-			    life_locks(l, l->cycle_count) != 0, life_is_broken(l));
+	(void)all;
+	(void)parts;
+	return step_awaited((struct readiness){
+		.type = l->type,
+		.data = l->data,
+		.in_repair = life_holds_user_files(l),
+		.is_broken = life_is_broken(l),
+		.is_locked = life_locks(l, l->cycle_count) != 0,
+		.is_declared = life_is_declared(l),
+	});
 }
 
-bool life_is_ready(const struct life *l)
+bool life_is_ready(const struct lives *all, const struct parts *parts, const struct life *l)
 {
-	return life_is_here(l) && life_step(l) == STEP_READY;
+	return life_is_here(l) && life_step(all, parts, l) == STEP_READY;
 }
 
 bool event_requires_retest(const Trac__Event *e)

@@ -1,115 +1,107 @@
-/* Finds shipments that did not arrive, and alarms. */
-#include "proto/device/watch.h"
+/* Finds the devices and disks that need attention. */
+#include "proto/device/device.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/device/fold.h"
-#include "proto/device/here.h"
+#include "proto/history/history.h"
 
 static const char *const names[WATCH_KINDS] = {
-	[WATCH_LIMBO] = "limbo", [WATCH_ALARM] = "alarm", [WATCH_DISK] = "disk",
+	[WATCH_LIMBO] = "limbo",     [WATCH_ALARM] = "alarm", [WATCH_DISK] = "disk",
 	[WATCH_DISPUTE] = "dispute", [WATCH_LARGE] = "large",
 };
 
-const char *watch_name(enum watch_kind k)
+const char *watch_name(enum watch_kind kind)
 {
-	return k < WATCH_KINDS ? names[k] : NULL;
+	return kind < WATCH_KINDS ? names[kind] : NULL;
 }
 
 enum watch_kind watch_by_name(const char *name)
 {
-	for (int k = 1; k < WATCH_KINDS; k++) {
-		if (strcmp(names[k], name) == 0)
-			return (enum watch_kind)k;
+	for (int kind = WATCH_LIMBO; kind < WATCH_KINDS; kind++) {
+		if (strcmp(names[kind], name) == 0)
+			return (enum watch_kind)kind;
 	}
 	return 0;
 }
 
-const struct life_line *life_limbo(const struct life *l, bool *refused)
+struct watchlist {
+	struct watch *entry; /* NULL while the entries are only counted */
+	unsigned count;
+};
+
+static void add(struct watchlist *list, struct watch entry)
 {
-	*refused = false;
-	if (l->state != STATE_IN_TRANSFER)
-		return NULL;
-	for (unsigned i = l->line_count; i-- > 0;) {
-		const struct life_line *line = &l->line[i];
-		const Trac__Event *e = line->input->event;
-		if (!line_counts(line))
-			continue;
-		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
-			return line;
-		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
-			*refused |= e->transfer_received->refused
-				    && e->transfer_received->discrepancy
-					       != TRAC__DISCREPANCY__MISSING;
+	if (list->entry)
+		list->entry[list->count] = entry;
+	list->count++;
+}
+
+static void add_disputes(struct watchlist *list, int device, const struct life_line *line,
+			 unsigned count)
+{
+	for (unsigned i = count; i-- > 0;) {
+		if (line_is_in_dispute(&line[i]))
+			add(list,
+			    (struct watch){ WATCH_DISPUTE, device, line[i].input, line[i].keeper });
 	}
-	return NULL;
 }
 
-const struct stay *part_is_open(const struct part_life *p)
+static void add_devices(struct watchlist *list, const struct lives *all)
 {
-	const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
-	return last && last->device < 0 && !last->to && p->component == TRAC__COMPONENT__DISK
-	       && data_is_left(last->data) ? last : NULL;
+	for (unsigned i = 0; i < all->count; i++) {
+		bool is_refused;
+		const struct life *l = &all->life[i];
+		const struct life_line *shipment = life_limbo(l, &is_refused);
+		if (shipment)
+			add(list, (struct watch){ WATCH_LIMBO, (int)i, shipment->input, NULL });
+		add_disputes(list, (int)i, l->line, l->line_count);
+	}
+	add_disputes(list, -1, all->other, all->other_count);
 }
 
-static int compare_watches(const void *left, const void *right)
+static void add_disks(struct watchlist *list, const struct parts *all)
+{
+	for (unsigned i = 0; i < all->alarm_count; i++) {
+		const struct alarm *a = &all->alarm[i];
+		if (!a->healed)
+			add(list, (struct watch){ WATCH_ALARM, a->device, a->at, NULL });
+	}
+	for (unsigned i = 0; i < all->count; i++) {
+		const struct part_life *p = &all->part[i];
+		const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
+		if (p->component == TRAC__COMPONENT__DISK && last && last->device < 0 && !last->to
+		    && data_is_left(last->data))
+			add(list, (struct watch){ WATCH_DISK, -1, last->from, NULL });
+	}
+}
+
+static int compare_entries(const void *left, const void *right)
 {
 	const struct watch *a = left, *b = right;
-	int c = order_compare_dates(a->at, b->at);
-	if (c == 0)
-		c = (a->device > b->device) - (a->device < b->device);
-	return c ? c : (a->kind > b->kind) - (a->kind < b->kind);
-}
-
-/* Stores the disputes of all lives in `out`, unless that is NULL, and returns their number. */
-static unsigned find_disputes(const struct lives *l, struct watch *out)
-{
-	unsigned count = 0;
-	for (unsigned i = 0; i <= l->count; i++) {
-		const bool is_device = i < l->count;
-		const struct life_line *line = is_device ? l->life[i].line : l->other;
-		for (unsigned k = is_device ? l->life[i].line_count : l->other_count; k-- > 0;) {
-			if (line_is_in_dispute(&line[k]) && out)
-				out[count] = (struct watch){ WATCH_DISPUTE, is_device ? (int)i : -1,
-							     line[k].input, line[k].keeper };
-			count += line_is_in_dispute(&line[k]);
-		}
-	}
-	return count;
+	int order = order_compare_dates(a->at, b->at);
+	if (order == 0)
+		order = (a->device > b->device) - (a->device < b->device);
+	return order ? order : (a->kind > b->kind) - (a->kind < b->kind);
 }
 
 int lives_watch(const struct lives *l, const struct parts *p, struct watch **out)
 {
-	unsigned count = find_disputes(l, NULL), kept = 0;
-	struct watch *list = calloc((size_t)count + l->count + p->alarm_count + p->count + 1,
-				    sizeof *list);
-	*out = list;
-	if (!list)
-		return -1;
-	if (count)
-		find_disputes(l, list);
-	for (unsigned i = 0; i < l->count; i++) {
-		bool refused;
-		const struct life_line *line = life_limbo(&l->life[i], &refused);
-		if (line)
-			list[count++] = (struct watch){ WATCH_LIMBO, (int)i, line->input, NULL };
-	}
-	for (unsigned i = 0; i < p->alarm_count; i++) {
-		const struct alarm *a = &p->alarm[i];
-		if (!a->healed)
-			list[count++] = (struct watch){ WATCH_ALARM, a->device, a->at, NULL };
-	}
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct stay *last = part_is_open(&p->part[i]);
-		if (last)
-			list[count++] = (struct watch){ WATCH_DISK, -1, last->from, NULL };
-	}
-	qsort(list, count, sizeof *list, compare_watches);
-	/* one watch for all disks of a device */
-	for (unsigned i = 0; i < count; i++) {
-		if (kept == 0 || compare_watches(&list[kept - 1], &list[i]) != 0)
-			list[kept++] = list[i];
+	struct watchlist list = { 0 };
+	add_devices(&list, l);
+	add_disks(&list, p);
+	*out = calloc((size_t)list.count + 1, sizeof **out);
+	if (!*out || list.count == 0)
+		return *out ? 0 : -1;
+	list = (struct watchlist){ .entry = *out };
+	add_devices(&list, l);
+	add_disks(&list, p);
+	qsort(list.entry, list.count, sizeof *list.entry, compare_entries);
+	/* The alarms that one event raises for several disks of a device become one entry. */
+	unsigned kept = 0;
+	for (unsigned i = 0; i < list.count; i++) {
+		if (kept == 0 || compare_entries(&list.entry[kept - 1], &list.entry[i]) != 0)
+			list.entry[kept++] = list.entry[i];
 	}
 	return (int)kept;
 }

@@ -118,7 +118,7 @@ static bool is_drawn(const struct letters *l)
 }
 
 /* Whatever may be a serial number is shared unchanged, so that others can also search for a part of
- * it. The rest gets a shared code (proto/device/serial_code.h). */
+ * it. The rest gets a shared code (proto/event/serial_code.h). */
 static bool is_serial(const char *text)
 {
 	struct words w;

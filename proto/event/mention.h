@@ -1,5 +1,5 @@
 /*
- * The identifiers by which an event belongs to devices. Both the fold (group.h) and the lookup of
+ * The identifiers by which an event belongs to devices. Both proto/grouping and the lookup of
  * a node (store/derived/closure.h) ask here, so that they agree on which events are about one
  * device.
  */

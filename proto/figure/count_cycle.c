@@ -2,12 +2,12 @@
  * was handed over. */
 #include <string.h>
 
-#include "proto/device/hand_over.h"
-#include "proto/device/step.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/leaves.h"
 #include "proto/event/recipient.h"
 #include "proto/figure/counting.h"
+#include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -55,7 +55,7 @@ static struct source source_of(struct counting *w, unsigned cycle)
 		const struct life_line *line = &w->life->line[w->next];
 		if (line->cycle > cycle)
 			break;
-		if (line_counts(line))
+		if (line_counts(line) && !line->is_reception)
 			source_read(&s, line->input->event);
 	}
 	return s;
@@ -264,9 +264,75 @@ static struct contribution describe(const struct counting *w, const struct hand_
 
 /* What the hand-overs of a cycle have counted so far. */
 struct counted {
-	bool has_first;
+	bool has_first, has_carbon;
 	unsigned kinds;          /* These are bits of ONCE. */
 };
+
+static bool uses_device(const struct life *l, const struct hand_over *h)
+{
+	return hand_over_body(l, h)->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER
+	       && h->status != HAND_OVER_SUPERSEDED;
+}
+
+static unsigned month_of(const Trac__Event *e)
+{
+	struct civil day;
+	counting_civil(e, &day);
+	return (unsigned)(day.year * 12 + day.month - 1);
+}
+
+/* A loan that ends in the month in which it began has replaced no purchase. A later return must not
+ * change a month that was reported. */
+static bool is_short_loan(const struct life *l, const struct hand_over *h)
+{
+	const Trac__Event *back = h->returned ? h->returned->event : NULL;
+	return back && back->returned->reason == TRAC__RETURN_REASON__LOAN_ENDED
+	       && !mode_bits(hand_over_body(l, h))
+	       && month_of(back) == month_of(l->line[h->line].input->event);
+}
+
+/* Returns true if I03t counts the hand-over. */
+static bool is_first(const struct life *l, const struct hand_over *h, const struct counted *so_far)
+{
+	return uses_device(l, h) && !hand_over_body(l, h)->exchange && !so_far->has_first;
+}
+
+/* Returns true if I20 counts the hand-over. */
+static bool earns_carbon(const struct life *l, const struct hand_over *h,
+			 const struct counted *so_far)
+{
+	return uses_device(l, h) && !hand_over_body(l, h)->exchange && !so_far->has_carbon
+	       && !is_short_loan(l, h);
+}
+
+static void note_counted(const struct life *l, const struct hand_over *h, unsigned kinds,
+			 struct counted *so_far)
+{
+	/* After an exchange, the replacement holds the count, so this device can count again. */
+	if (h->status == HAND_OVER_EXCHANGED) {
+		*so_far = (struct counted){ 0 };
+	} else if (uses_device(l, h)) {
+		so_far->has_first = true;
+		so_far->has_carbon |= !is_short_loan(l, h) || hand_over_body(l, h)->exchange;
+		so_far->kinds |= kinds;
+	}
+}
+
+void cycle_use_add(const struct life *l, unsigned cycle, struct cycle_use *total)
+{
+	struct counted so_far = { 0 };
+	for (const struct hand_over *h = NULL; (h = hand_over_next(l, cycle, h));) {
+		const unsigned month = month_of(l->line[h->line].input->event);
+		total->hand_overs += is_first(l, h, &so_far);
+		if (earns_carbon(l, h, &so_far)) {
+			const int64_t grams = carbon_factor(l->type, month, &total->carbon_source);
+			total->carbon_grams += grams > 0 ? (uint64_t)grams : 0;
+			++*(grams > 0 ? &total->with_factor : &total->without_factor);
+		}
+		if (hand_over_body(l, h)->recipient_type != TRAC__RECIPIENT_TYPE__INTERMEDIARY)
+			note_counted(l, h, 0, &so_far);
+	}
+}
 
 static void count_hand_over(const struct counting *w, const struct hand_over *h,
 			    const struct source *s, const struct cycle_truth *truth,
@@ -275,28 +341,29 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 	const Trac__MadeAvailable *b = hand_over_body(w->life, h);
 	const struct cycle *c = &w->life->cycle[w->life->line[h->line].cycle];
 	const bool is_to_user = b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER;
-	const bool uses_device = is_to_user && h->status != HAND_OVER_SUPERSEDED;
+	const bool has_carbon = earns_carbon(w->life, h, so_far);
 	struct contribution d = describe(w, h, s, truth);
 	/* A hand-over whose household another workshop keeps private may have counted. */
 	const unsigned kinds = (d.detail & ONCE)
 			       | (hand_over_is_fne(w->life, h, true) ? DIST_FNE : 0);
-	if (uses_device && !b->exchange && !so_far->has_first) {
+	if (is_first(w->life, h, so_far)) {
+		if (!(d.detail & DIST_SOLIDARITY))
+			d.detail = has_carbon ? d.detail & ~DIST_SHORT_LOAN
+					      : d.detail | DIST_SHORT_LOAN;
 		count_weight(w, d.at);
 		if (c->collected)
 			count_delay(w, c, d.at, s);
 	} else {
 		d.counter = COUNT_FURTHER;
-		d.detail &= (uint16_t)~(uses_device && !b->exchange ? so_far->kinds : ONCE);
+		const bool is_new_use = uses_device(w->life, h) && !b->exchange;
+		d.detail &= (uint16_t)~((is_new_use ? so_far->kinds : ONCE) | DIST_EARNS_CARBON);
+		d.detail |= has_carbon ? DIST_EARNS_CARBON : 0;
 		d.amount = d.detail & DIST_SALE ? d.amount : 0;
 	}
 	counting_tell(w, &d);
 	if (is_to_user && d.at->event->has_kept)
 		count_kept(w, d.at);
-	/* After an exchange, the replacement holds the count, so this device can count again. */
-	if (h->status == HAND_OVER_EXCHANGED)
-		*so_far = (struct counted){ 0 };
-	else if (uses_device)
-		*so_far = (struct counted){ true, so_far->kinds | kinds };
+	note_counted(w->life, h, kinds, so_far);
 }
 
 /* A device in stock is ready since it was declared refurbished. */
@@ -347,7 +414,8 @@ void count_cycle(struct counting *w, unsigned number)
 		count_source(w, COUNT_REFURBISHED, c->counted_at, (unsigned)made, &s);
 	else if (c->lapse)
 		count_source(w, COUNT_LAPSED, c->lapsed_at, c->lapse, &s);
-	if (c->collected && number + 1 == w->life->cycle_count && life_is_ready(w->life))
+	if (c->collected && number + 1 == w->life->cycle_count
+	    && life_is_ready(w->lives, w->parts, w->life))
 		count_stock(w, c);
 }
 

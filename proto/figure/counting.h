@@ -6,7 +6,7 @@
 #ifndef TRAC_FIGURE_COUNTING_H
 #define TRAC_FIGURE_COUNTING_H
 
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/event.h"
 #include "proto/figure/figure.h"
 

@@ -52,7 +52,8 @@ static void measure_carbon(const struct contribution *c, int64_t grams, uint64_t
 {
 	if (grams < 0)
 		return;
-	m[MEASURE_CARBON] += (uint64_t)grams * c->number;
+	if ((c->detail & (DIST_SOLIDARITY | DIST_SHORT_LOAN)) != DIST_SHORT_LOAN)
+		m[MEASURE_CARBON] += (uint64_t)grams * c->number;
 	m[MEASURE_CARBON_KNOWN] += c->number;
 }
 
@@ -183,6 +184,8 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 		return;
 	case COUNT_FURTHER:
 		measure_hand_over(c, m);
+		if (c->detail & DIST_EARNS_CARBON && carbon > 0)
+			m[MEASURE_CARBON] += (uint64_t)carbon * c->number;
 		return;
 	case COUNT_WEEE:
 		m[MEASURE_WEEE] += c->number;

@@ -11,7 +11,7 @@
 #ifndef TRAC_FIGURE_FIGURE_H
 #define TRAC_FIGURE_FIGURE_H
 
-#include "proto/device/part.h"
+#include "proto/history/history.h"
 
 /* What is counted. Unless stated otherwise, number is 1, and amount and detail are 0. */
 enum counter {
@@ -86,6 +86,10 @@ enum {
 	DIST_GOAL_KNOWN = 8192,    /* those of workshop and destination are */
 	DIST_PRIORITY_KNOWN = 16384,   /* an event says whether it is in a priority district */
 	DIST_TESTED = 32768,       /* the rules confirm that all its functions work */
+	/* All 16 bits are in use. Places matter only in COUNT_DISTRIBUTED with DIST_SOLIDARITY, so
+	 * one of their bits has another meaning elsewhere. */
+	DIST_SHORT_LOAN = DIST_COLLECTED_HERE,   /* without DIST_SOLIDARITY: it earns no CO2e */
+	DIST_EARNS_CARBON = DIST_COLLECTED_HERE, /* in COUNT_FURTHER: it follows short loans only */
 };
 
 /* Parties are a SIRET, an RNA or a short name; longer ones end with a hash. */
@@ -252,6 +256,15 @@ bool figure_counts(const struct figure *g, const struct contribution *c, int64_t
 		   uint64_t *value);
 /* -1: the figure counts no devices or events, and the fault says what shows the rest. */
 int figure_listed(const struct figure *g, struct fault *f);
+/* What the hand-overs of one cycle add to I03t and I20. */
+struct cycle_use {
+	unsigned hand_overs;
+	unsigned with_factor, without_factor;   /* of those that earn CO2e */
+	uint64_t carbon_grams;
+	const char *carbon_source;              /* NULL unless with_factor */
+};
+/* Adds the cycle to *total. */
+void cycle_use_add(const struct life *l, unsigned cycle, struct cycle_use *total);
 /* Days from the day that a contribution of COUNT_STOCK names to today. */
 unsigned stock_days(const struct contribution *c, int64_t today);
 

@@ -141,7 +141,7 @@ static struct structure_sum *structure_of(struct figure_sum *s, uint32_t group, 
 /* The factor of a cell. Neighbours mostly have the same one. */
 static int64_t carbon_of(struct figure_sum *s, const struct contribution *c)
 {
-	if (c->counter != COUNT_DISTRIBUTED)
+	if (c->counter != COUNT_DISTRIBUTED && c->counter != COUNT_FURTHER)
 		return -1;
 	if (c->device_type != s->carbon.device_type || c->month != s->carbon.month) {
 		s->carbon.device_type = c->device_type;

@@ -145,7 +145,8 @@ const struct figure figures[] = {
 	  "Collectés dans la période, et remis. La somme de tous les I08 est égale à I01." },
 	{ "I08s", "Fate: in stock", "Devenir : en stock", UNIT_COUNT,
 	  MEASURE_FATE + FATE_STOCK, 0, 0, FROM_ORIGIN,
-	  "Collected in the period, and ready in stock.", "Collectés dans la période, prêts en stock." },
+	  "Collected in the period, and declared refurbished, stored or reserved.",
+	  "Collectés dans la période, et déclarés reconditionnés, rangés ou réservés." },
 	{ "I08p", "Fate: dismantled for parts", "Devenir : démonté pour pièces", UNIT_COUNT,
 	  MEASURE_FATE + FATE_PARTS, 0, 0, FROM_ORIGIN,
 	  "Collected in the period, and dismantled.", "Collectés dans la période, et démontés." },
@@ -264,9 +265,13 @@ const struct figure figures[] = {
 	  "ou qui n'en ont pas." },
 	{ "I20", "CO2e avoided", "Émissions évitées (CO2e)", UNIT_KG, MEASURE_CARBON, 0, 0, EVERYWHERE,
 	  "I03t multiplied by the emissions avoided when a refurbished device of that type "
-	  "replaces a new one (laptop 54.9 kg; smartphone 25.5 kg). Source: " CARBON_SOURCE ".",
+	  "replaces a new one (laptop 54.9 kg; smartphone 25.5 kg). A loan that ends in the month "
+	  "in which it began earns nothing, and the next hand-over counts instead. Source: "
+	  CARBON_SOURCE ".",
 	  "I03t fois le facteur de chaque type d'appareil, pour un reconditionné au lieu d'un neuf "
-	  "(ordinateur portable 54,9 kg ; smartphone 25,5 kg). Source : " CARBON_SOURCE "." },
+	  "(ordinateur portable 54,9 kg ; smartphone 25,5 kg). Un prêt terminé dans le mois où il "
+	  "a commencé ne compte pas : la remise suivante compte à sa place. Source : "
+	  CARBON_SOURCE "." },
 	{ "I20c", "Devices with a factor of CO2e", "Appareils ayant un facteur d'émission", UNIT_PERCENT,
 	  MEASURE_CARBON_KNOWN, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
 	  "The part of I03t that I20 covers. Other types of device have no emission factor from a "

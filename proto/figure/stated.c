@@ -96,7 +96,7 @@ void stated_add(struct stated *s, const struct contribution *c, int sign)
 {
 	uint64_t measure[MEASURE_COUNT] = { 0 };
 	struct stated_row place = { .public = c->public }, prescriber = { .public = 0 };
-	measure_cell(c, c->counter == COUNT_DISTRIBUTED ?
+	measure_cell(c, c->counter == COUNT_DISTRIBUTED || c->counter == COUNT_FURTHER ?
 		     carbon_factor(c->device_type, c->month, NULL) : -1, measure);
 	if (s->whole_year) {
 		add_sources(s, c, measure, sign);

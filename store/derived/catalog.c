@@ -4,8 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/device/here.h"
+#include "proto/device/device.h"
 #include "proto/event/erases.h"
+#include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "proto/wire/unpack.h"
 #include "store/db/guard.h"

@@ -1,6 +1,6 @@
 /*
  * The closure of a device: all events that can affect the fold of this device. It contains at least
- * everything that proto/device/group.c would join, including events that do not count and those
+ * everything that proto/grouping/group.c would join, including events that do not count and those
  * that were split off, with their repetitions and corrections. Each of these events leads to the
  * same set. The size is limited. Used only inside store/.
  *

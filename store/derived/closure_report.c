@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/device/doubt.h"
 #include "proto/event/keys.h"
+#include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 

@@ -1,9 +1,12 @@
 /* Counts what is new: each entry is folded with all events of its device. */
 #include "store/derived/figures_count.h"
 
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"

@@ -4,15 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/device/here.h"
-#include "proto/device/phone.h"
-#include "proto/device/specs.h"
-#include "proto/device/step.h"
+#include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/event/name.h"
+#include "proto/history/history.h"
 #include "store/db/row.h"
 
 static void position_write(struct position at, struct buffer *out)
@@ -170,13 +168,8 @@ static const struct life_input *failure_before_arrival(const struct life *l)
 {
 	if (l->data != DATA_FAILED || (l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED))
 		return NULL;
-	for (unsigned i = l->line_count; i-- > 0 && l->line[i].state == l->state;) {
-		const struct life_input *at = l->line[i].input;
-		if (line_counts(&l->line[i])
-		    && at->event->body_case == TRAC__EVENT__BODY_DATA_ERASED)
-			return at;
-	}
-	return NULL;
+	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
+	return wipe && wipe->state == l->state ? wipe->input : NULL;
 }
 
 static uint32_t millions(uint64_t bytes)
@@ -248,8 +241,10 @@ static void write_life(const struct source *s, unsigned number, const struct lif
 		       const struct life_input *since, struct held *h)
 {
 	const struct life_input *named = life_identified(&s->lives->life[number]);
-	const struct life_input *donation =
-		life_donation(life, life->line[life->line_count - 1].cycle);
+	const unsigned cycle = life->line[life->line_count - 1].cycle;
+	const struct device_origin origin = life_origin(life, cycle);
+	const struct life_input *donation = origin.donor ? origin.donor_line->input : NULL;
+	const struct life_input *lot = cycle_lot(life, cycle);
 	h->since = s->where(s->ctx, since);
 	if (h->since.log == 0)
 		return;
@@ -259,11 +254,11 @@ static void write_life(const struct source *s, unsigned number, const struct lif
 	/* foreign events may say any number */
 	h->type = (unsigned)life->type < HELD_DISK ? (unsigned)life->type : 0u;
 	h->named = s->where(s->ctx, named);
-	h->lot = s->where(s->ctx, life_lot(life));
+	h->lot = s->where(s->ctx, lot);
 	h->donor = s->where(s->ctx, donation);
 	set_specs(h, life_specs(s->lives, s->parts, number));
 	set_names(h, life, h->named.log ? named->event : NULL, since->event);
-	set_lot(h, life_lot(life));
+	set_lot(h, lot);
 	set_donor(h, donation);
 	held_write(h, s->out);
 }
@@ -294,11 +289,8 @@ static bool is_with_partner(const struct life *life, const struct life_line *lin
 	const Trac__Event *e = line->input->event;
 	if (life->state != STATE_DISTRIBUTED || e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return false;
-	while (++line < life->line + life->line_count) {
-		if (line_counts(line) && line->input->event->body_case == e->body_case)
-			return false;
-	}
-	return e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+	return line == life_find_last(life, ANY_CYCLE, EVENT_KIND(MADE_AVAILABLE))
+	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
 static void write_departures(const struct source *s, unsigned number)

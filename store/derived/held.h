@@ -8,7 +8,7 @@
 #ifndef TRAC_DERIVED_HELD_H
 #define TRAC_DERIVED_HELD_H
 
-#include "proto/device/part.h"
+#include "proto/history/history.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/derived/index.h"
 #include "store/derived/paths.h"

@@ -7,7 +7,7 @@
 #define TRAC_DERIVED_INDEX_H
 
 #include "proto/base/hashtable.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "proto/event/keys.h"
 #include "store/log/log.h"
 

@@ -2,6 +2,7 @@
 #include "store/derived/standing.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "proto/members/confirmed.h"
@@ -71,6 +72,35 @@ struct figures_rules standing_rules(struct standing *s)
 		.author = author, .ctx = s, .closed = closed, .confirmed = confirmed,
 		.is_hub = is_hub, .self = s->self,
 	};
+}
+
+/* An origin is "<network>/<member>", followed by "/<epoch>" from the second epoch on, and by
+ * "/branch" for the other branch of a fork. The holding log has "/aside" instead of an epoch. */
+static unsigned epoch_of(const char *origin)
+{
+	const char *member = strchr(origin, '/');
+	const char *suffix = member ? strchr(member + 1, '/') : NULL;
+	if (!suffix || strcmp(suffix, "/branch") == 0)
+		return 1;
+	return strcmp(suffix, "/aside") == 0 ? EPOCH_PENDING
+					     : (unsigned)strtoul(suffix + 1, NULL, 10);
+}
+
+int standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
+		       uint64_t index, const Trac__Event *e)
+{
+	char name[MEMBER_NAME_MAX + 1] = "";
+	const bool is_valid = rules->author(rules->ctx, origin, index, name);
+	const bool is_link = e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED;
+	const struct life_input input = {
+		.event = e,
+		.author = name,
+		.epoch = epoch_of(origin),
+		.index = index,
+		.valid = is_valid,
+		.is_by_hub = is_link && rules->is_hub && rules->is_hub(rules->ctx, name),
+	};
+	return history_add(h, &input);
 }
 
 /* A revocation makes all entries void from one on. */

@@ -19,6 +19,10 @@ bool standing_author(const struct registry *r, const char *self, const char *ori
 bool standing_is_hub(const struct registry *r, const char *member);
 /* Returns the rules by which entries count in the figures. Valid as long as s. */
 struct figures_rules standing_rules(struct standing *s);
+/* Adds entry `index` of the log with that origin to a history, as a bundle would describe it.
+ * Returns -1 if memory runs out. */
+int standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
+		       uint64_t index, const Trac__Event *e);
 
 /* Of each log, the entries [from, to) that count in the figures; the others are void or contested.
  * Sets out[1] to out[log_last()]. -1: as contest_read(). */

@@ -15,7 +15,7 @@
 /* Version of the rules by which events become devices, lives and figures, and of these bytes. When
  * a change gives other results for the same events, it takes the next number: a store is then
  * folded anew. */
-#define FOLD_RULES 21
+#define FOLD_RULES 22
 /* The first version that calls a device erased only on positive evidence from its keeper, and
  * about that very device. */
 #define FOLD_RULES_EVIDENCE 20

@@ -1,5 +1,5 @@
 /*
- * Derived: the devices and disks that need attention (proto/device/watch.h). device.c updates them
+ * Derived: the devices and disks that need attention (proto/device/device.h). device.c updates them
  * together with the counters:
  *	TABLE_WATCH	kind (u8), time (u64), log, index of the event -> nothing
  *			0, kind -> number of watches of that kind (u64)
@@ -11,7 +11,7 @@
 #ifndef TRAC_DERIVED_WATCH_H
 #define TRAC_DERIVED_WATCH_H
 
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "store/derived/index.h"
 
 /* Number of devices under this kind of watch. */

@@ -31,6 +31,13 @@ for name in $(printf '%s\n' "${subsystems[@]}" | cut -d / -f 2 | uniq); do
 	done < <(grep -Hn "^#include \"daemon/$name/" "${process[@]}" |
 		grep -v -e "^daemon/$name/" -e "/$name\.h\"")
 done
+mapfile -t product < <(files_named '*.c' '*.h' | grep -v '^tests/')
+for name in grouping history device verdict donation; do
+	while IFS=: read -r file line _; do
+		tell "$file:$line" "of another module, include only proto/$name/$name.h"
+	done < <(grep -Hn "^#include \"proto/$name/" "${product[@]}" |
+		grep -v -e "^proto/$name/" -e "/$name\.h\"")
+done
 forbid '^(CLI_A|.\(BUILD\)/bin/(trac|tracd-(net|http|admin|sql))\b).*(libdaemon|ALL_A)' \
 	"only tracd may link libdaemon.a" Makefile
 [ "$(grep -c '^#include "daemon/.*/' daemon/main.c)" -le 4 ] ||

@@ -65,7 +65,7 @@ static inline void look(struct world *w)
 }
 
 static inline void collect(struct world *w, const char *donor, unsigned year,
-			   struct donor_year *out)
+			   struct donation *out)
 {
 	const struct donor_choice choice = { .donor = donor, .year = year };
 	struct fault f;
@@ -93,7 +93,7 @@ static inline void receive(struct world *w, const char *serial, const char *disk
 }
 
 /* The devices with this trouble. */
-static inline void assert_trouble(const struct donor_year *p, enum donor_trouble t,
+static inline void assert_trouble(const struct donation *p, enum donor_trouble t,
 				  const char *names)
 {
 	struct buffer b;

@@ -2,7 +2,7 @@
 #ifndef TRAC_TESTS_EVENTS_HELP_H
 #define TRAC_TESTS_EVENTS_HELP_H
 
-#include "proto/device/life.h"
+#include "proto/history/history.h"
 #include "store/derived/index.h"
 
 #define WORLD_LOGS 4

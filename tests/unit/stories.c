@@ -20,15 +20,16 @@ struct story *story_begin(void)
 {
 	struct story *s = calloc(1, sizeof *s);
 	assert_non_null(s);
+	assert_int_equal(history_reserve(&s->history, STORY_MAX), 0);
+	s->input = s->history.input;
 	return s;
 }
 
 void story_end(struct story *s)
 {
-	parts_clear(&s->parts);
-	lives_clear(&s->lives);
 	for (unsigned i = 0; i < s->count; i++)
 		unpack_free((void *)s->input[i].event);
+	history_clear(&s->history);
 	free(s);
 }
 
@@ -46,7 +47,7 @@ unsigned story_tell(struct story *s, const char *author, const char *kind, const
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	event_build(&b, kind, all, number);
 	struct life_input *i = &s->input[number];
-	i->event = event_open((struct span){ b.data, b.used }, &f);
+	*i = (struct life_input){ .event = event_open((struct span){ b.data, b.used }, &f) };
 	assert_non_null(i->event);
 	/* An event without a date of its own is recorded as it happens. */
 	if (i->event->time_ms == now_ms)
@@ -99,9 +100,10 @@ void story_refurbish(struct story *s, const char *author, const char *device)
 
 const struct lives *story_lives(struct story *s)
 {
-	parts_clear(&s->parts);
-	lives_clear(&s->lives);
-	assert_int_equal(devices_fold(s->input, s->count, &s->lives, &s->parts), 0);
+	s->history.count = s->count;
+	assert_int_equal(history_compute(&s->history), 0);
+	s->lives = s->history.lives;
+	s->parts = s->history.parts;
 	return &s->lives;
 }
 
@@ -111,12 +113,13 @@ const struct parts *story_parts(struct story *s)
 	return &s->parts;
 }
 
-int lives_fold(struct life_input *input, unsigned count, struct lives *out)
+struct history history_of(const struct life_input *input, unsigned count)
 {
-	struct parts parts;
-	const int rc = devices_fold(input, count, out, &parts);
-	parts_clear(&parts);
-	return rc;
+	struct history h = { 0 };
+	for (unsigned i = 0; i < count; i++)
+		assert_int_equal(history_add(&h, &input[i]), 0);
+	assert_int_equal(history_compute(&h), 0);
+	return h;
 }
 
 const struct life *story_life(struct story *s)

@@ -3,13 +3,15 @@
 #ifndef TRAC_TESTS_UNIT_STORIES_H
 #define TRAC_TESTS_UNIT_STORIES_H
 
-#include "proto/device/part.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 
 #define STORY_MAX 400
 
 struct story {
-	struct life_input input[STORY_MAX];
+	struct history history;
+	/* short for the members of the history; tests may change the inputs and their count */
+	struct life_input *input;
 	unsigned count;
 	struct lives lives;
 	struct parts parts;
@@ -38,7 +40,7 @@ const struct life *story_claim(struct story *s);
 const struct lives *story_lives(struct story *s);
 /* Folds the events so far and returns the histories of their parts, which the story owns. */
 const struct parts *story_parts(struct story *s);
-/* Like devices_fold(), for tests that do not look at parts. */
-int lives_fold(struct life_input *input, unsigned count, struct lives *out);
+/* Computes the history of copies of these inputs. The caller must call history_clear(). */
+struct history history_of(const struct life_input *input, unsigned count);
 
 #endif

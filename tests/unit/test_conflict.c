@@ -68,6 +68,14 @@ static void contradictions_keep_devices_apart(void **state)
 	/* Two IMEIs are those of one phone only if an event says so. */
 	assert_int_equal(DEVICES("serial=X1234 maker=HP imei=352099001761481",
 				 "serial=X1234 maker=HP imei=490154203237518"), 2);
+	/* Labels separate devices only under a placeholder, and only if no IMEI joins them. */
+	assert_int_equal(DEVICES("serial=X1234 maker=HP label=A1",
+				 "serial=X1234 maker=HP label=A2"), 1);
+	assert_int_equal(DEVICES("serial=0123456789ABCDEF maker=Archos label=A1",
+				 "serial=0123456789ABCDEF maker=Archos label=A2"), 2);
+	assert_int_equal(DEVICES("serial=0123456789ABCDEF maker=Wiko imei=352099001761481 label=A1",
+				 "serial=0123456789ABCDEF maker=Wiko imei=352099001761481 label=A2",
+				 "serial=0123456789ABCDEF maker=Wiko"), 1);
 	assert_int_equal(DEVICES("serial=X1234 maker=HP imei=352099001761481",
 				 "serial=X1234 maker=HP imei=490154203237518",
 				 "imei=490154203237518,352099001761481"), 1);

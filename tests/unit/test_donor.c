@@ -3,11 +3,11 @@
 
 static unsigned devices(struct world *w, const char *donor, unsigned year, unsigned *reused)
 {
-	struct donor_year p;
+	struct donation p;
 	collect(w, donor, year, &p);
 	unsigned count = p.count;
 	if (reused)
-		*reused = p.reused;
+		*reused = p.total.reused;
 	donor_clear(&p);
 	return count;
 }
@@ -68,7 +68,7 @@ static void only_what_succeeded_counts_as_erased(void **state)
 	static const char *const end[] = {
 		"", " hidden_areas=left", " verification_result=failure",
 	};
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -84,15 +84,20 @@ static void only_what_succeeded_counts_as_erased(void **state)
 	}
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.erased, 1);
-	assert_int_equal(p.failed, 2);
+	assert_int_equal(p.total.wipes, 1);
+	struct donor_disks disks;
+	unsigned failed = 0;
+	donor_disks(&p, p.device, &disks);
+	for (unsigned i = 0; i < disks.count; i++)
+		failed += disks.item[i].data == DATA_FAILED;
+	assert_int_equal(failed, 2);
 	donor_clear(&p);
 	stop(&w);
 }
 
 static void what_went_wrong_is_told(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -123,13 +128,13 @@ static void what_went_wrong_is_told(void **state)
 	assert_trouble(&p, TROUBLE_LOST, "AAAA0006");
 	assert_trouble(&p, TROUBLE_ABSENT, "BBBB0001");
 	assert_trouble(&p, TROUBLE_UNKNOWN, "");
-	assert_int_equal(p.announced, 9);
-	assert_int_equal(p.arrived, 6);
-	assert_int_equal(p.absent_more, 2);
+	assert_int_equal(p.total.announced, 9);
+	assert_int_equal(p.total.arrived, 6);
+	assert_int_equal(p.unlisted, 2);
 	assert_int_equal(trouble_count(&p, TROUBLE_ABSENT), 3);
-	assert_int_equal(p.clean, 1);
-	assert_int_equal(p.used, 2);
-	assert_int_equal(p.used_unproved, 1);
+	assert_int_equal(p.total.clean, 1);
+	assert_int_equal(p.total.used, 2);
+	assert_int_equal(p.total.used_unproved, 1);
 	donor_clear(&p);
 	stop(&w);
 }
@@ -141,7 +146,7 @@ static void what_went_wrong_is_told(void **state)
 /* Who wipes a disk need not say in which device it was. */
 static void the_last_erasure_of_a_disk_decides(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -165,7 +170,7 @@ static void the_last_erasure_of_a_disk_decides(void **state)
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
 	assert_trouble(&p, TROUBLE_FAILED, "AAAA0001, AAAA0003");
-	assert_int_equal(p.clean, 2);
+	assert_int_equal(p.total.clean, 2);
 	donor_clear(&p);
 	stop(&w);
 }
@@ -175,7 +180,7 @@ static void the_last_erasure_of_a_disk_decides(void **state)
 static void a_returned_device_was_erased_for_its_donor(void **state)
 {
 	struct donor_choice next = { .lot = "L-1", .donor = "lot L-1", .for_next = true };
-	struct donor_year p;
+	struct donation p;
 	struct fault f;
 	struct world w;
 	(void)state;
@@ -186,11 +191,11 @@ static void a_returned_device_was_erased_for_its_donor(void **state)
 	record(&w, "returned", "serial=AAAA0001 maker=HP reason=after_sales" DAY("4-01"));
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.clean, 1);
+	assert_int_equal(p.total.clean, 1);
 	assert_int_equal(p.device[0].trouble, 0);
 	donor_clear(&p);
 	assert_int_equal(proof_collect(&w.looked, &next, &p, &f), 0);
-	assert_int_equal(p.clean, 0);
+	assert_int_equal(p.total.clean, 0);
 	donor_clear(&p);
 	stop(&w);
 }
@@ -198,7 +203,7 @@ static void a_returned_device_was_erased_for_its_donor(void **state)
 /* Of a device of unknown type nobody can say that it holds no data. */
 static void an_unknown_device_may_hold_data(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -206,8 +211,8 @@ static void an_unknown_device_may_hold_data(void **state)
 	       " donor=" SIRET DAY("1-03"));
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.with_disk, 1);
-	assert_int_equal(p.clean, 0);
+	assert_int_equal(p.total.with_disk, 1);
+	assert_int_equal(p.total.clean, 0);
 	assert_trouble(&p, TROUBLE_WAITING, "AAAA0001");
 	donor_clear(&p);
 	stop(&w);
@@ -215,7 +220,7 @@ static void an_unknown_device_may_hold_data(void **state)
 
 static void each_announced_device_counts_once(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -226,14 +231,14 @@ static void each_announced_device_counts_once(void **state)
 	receive(&w, "AAAA0002", "DISK0002");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.announced, 2);
+	assert_int_equal(p.total.announced, 2);
 	assert_int_equal(trouble_count(&p, TROUBLE_ABSENT), 0);
-	assert_int_equal(p.extra, 0);
+	assert_int_equal(p.total.extra, 0);
 	donor_clear(&p);
 	receive(&w, "AAAA0003", "DISK0003");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.extra, 1);
+	assert_int_equal(p.total.extra, 1);
 	donor_clear(&p);
 	stop(&w);
 }
@@ -249,7 +254,7 @@ static void arrive(struct world *w, const char *serial, const char *more)
 }
 
 /* The cells of the line that begins with this inventory number. */
-static void assert_line(const struct donor_year *p, const char *number, const char *serial,
+static void assert_line(const struct donation *p, const char *number, const char *serial,
 			const char *fate)
 {
 	struct proof_line line;
@@ -269,7 +274,7 @@ static void assert_line(const struct donor_year *p, const char *number, const ch
 /* Another device that looks like it, and was announced itself, does not make it arrive. */
 static void a_missing_device_is_not_its_neighbour(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -279,8 +284,8 @@ static void a_missing_device_is_not_its_neighbour(void **state)
 	arrive(&w, "5CG9301B10", "");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.announced, 3);
-	assert_int_equal(p.arrived, 1);
+	assert_int_equal(p.total.announced, 3);
+	assert_int_equal(p.total.arrived, 1);
 	assert_trouble(&p, TROUBLE_ABSENT, "5CG9301810, 5CG9444444");
 	assert_line(&p, "LA-0002", "5CG9301810", "NOT ARRIVED");
 	donor_clear(&p);
@@ -291,7 +296,7 @@ static void a_missing_device_is_not_its_neighbour(void **state)
  * number says that it is another device. */
 static void a_mistyped_serial_is_told_with_its_device(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -304,9 +309,9 @@ static void a_mistyped_serial_is_told_with_its_device(void **state)
 	arrive(&w, "5CG8888888", " asset_tag=INV-20175 scope=alpha");     /* another inventory */
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.announced, 3);
-	assert_int_equal(p.arrived, 4);
-	assert_int_equal(p.extra, 2);
+	assert_int_equal(p.total.announced, 3);
+	assert_int_equal(p.total.arrived, 4);
+	assert_int_equal(p.total.extra, 2);
 	assert_trouble(&p, TROUBLE_ABSENT, "5CG84FW111");
 	assert_trouble(&p, TROUBLE_SERIAL, "5CG8400001 (announced as 5CG84FWYEU), "
 		       "5CG84FW0A0 (announced as 5CG84FW0AO)");
@@ -319,7 +324,7 @@ static void a_mistyped_serial_is_told_with_its_device(void **state)
 /* Once a person has joined both serials, it is one device, which came under another one. */
 static void a_joined_serial_stays_told(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -329,9 +334,9 @@ static void a_joined_serial_stays_told(void **state)
 	       " b.value=5CG8400001 b.maker=HP direction=link" TIMES);
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.announced, 1);
-	assert_int_equal(p.arrived, 1);
-	assert_int_equal(p.extra, 0);
+	assert_int_equal(p.total.announced, 1);
+	assert_int_equal(p.total.arrived, 1);
+	assert_int_equal(p.total.extra, 0);
 	assert_trouble(&p, TROUBLE_ABSENT, "");
 	assert_trouble(&p, TROUBLE_SERIAL, "5CG8400001 (announced as 5CG84FWYEU)");
 	assert_line(&p, "INV-20173", "5CG8400001", "announced as 5CG84FWYEU");
@@ -346,7 +351,7 @@ static void a_level_that_is_too_low_is_told(void **state)
 		{ "clear technique=overwrite", "AAAA0001" },
 		{ "purge technique=block_erase", "" },
 	};
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	char pairs[400];
 	(void)state;
@@ -359,7 +364,7 @@ static void a_level_that_is_too_low_is_told(void **state)
 		look(&w);
 		collect(&w, SIRET, 2025, &p);
 		assert_trouble(&p, TROUBLE_LEVEL, wipe[i].said);
-		assert_int_equal(p.clean, i);
+		assert_int_equal(p.total.clean, i);
 		donor_clear(&p);
 	}
 	stop(&w);
@@ -368,7 +373,7 @@ static void a_level_that_is_too_low_is_told(void **state)
 /* Of two numbers beside one serial, a person has said that they are one device. */
 static void each_inventory_number_is_told(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -377,8 +382,8 @@ static void each_inventory_number_is_told(void **state)
 	arrive(&w, "5CG9301B10", "");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.announced, 1);
-	assert_int_equal(p.arrived, 1);
+	assert_int_equal(p.total.announced, 1);
+	assert_int_equal(p.total.arrived, 1);
 	assert_line(&p, "DUP-0001, DUP-0002", "5CG9301B10", "in progress at the workshop");
 	donor_clear(&p);
 	stop(&w);
@@ -386,7 +391,7 @@ static void each_inventory_number_is_told(void **state)
 
 static void a_disk_given_back_is_not_erased(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -400,8 +405,8 @@ static void a_disk_given_back_is_not_erased(void **state)
 	collect(&w, SIRET, 2025, &p);
 	assert_trouble(&p, TROUBLE_BACK, "AAAA0001");
 	assert_trouble(&p, TROUBLE_ON_WAY, "AAAA0002");
-	assert_int_equal(p.with_disk, 1);
-	assert_int_equal(p.clean, 0);
+	assert_int_equal(p.total.with_disk, 1);
+	assert_int_equal(p.total.clean, 0);
 	donor_clear(&p);
 	stop(&w);
 }
@@ -409,7 +414,7 @@ static void a_disk_given_back_is_not_erased(void **state)
 /* What an association got to pass on is reused; a device of another year is told as such. */
 static void what_was_passed_on_is_reused(void **state)
 {
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	(void)state;
 	start(&w);
@@ -419,15 +424,15 @@ static void what_was_passed_on_is_reused(void **state)
 	       " recipient_type=intermediary department=31" DAY("3-03"));
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.used, 1);
-	assert_int_equal(p.earlier, 0);
+	assert_int_equal(p.total.used, 1);
+	assert_int_equal(p.total.earlier, 0);
 	donor_clear(&p);
 	record(&w, "made_available", "serial=AAAA0001 maker=HP mode=donation public=low_income"
 	       " recipient_type=final_user department=31 date=2026-02-01T09:00:00+01:00");
 	look(&w);
 	collect(&w, SIRET, 2026, &p);
 	assert_int_equal(p.count, 1);
-	assert_int_equal(p.earlier, 1);
+	assert_int_equal(p.total.earlier, 1);
 	donor_clear(&p);
 	stop(&w);
 }
@@ -438,7 +443,7 @@ static void a_lot_and_a_list_choose(void **state)
 	struct donor_choice lot = { .donor = "lot l-1", .year = 2030, .lot = "l-1" };
 	struct donor_choice list = { .donor = "1 devices", .year = 2030, .device = listed,
 		.device_count = 1 };
-	struct donor_year p;
+	struct donation p;
 	struct world w;
 	struct fault f;
 	(void)state;

@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
-#include "proto/device/hand_over.h"
-#include "proto/verdict/donor.h"
+#include "proto/donation/donation.h"
+#include "proto/history/history.h"
 #include "tests/unit/verdicts.h"
 
 /* clang-format off */
@@ -201,7 +201,7 @@ static struct row observe(struct story *s)
 {
 	const struct lives *l = story_lives(s);
 	const struct donor_choice choice = { .lot = "L1" };
-	struct donor_year proof;
+	struct donation proof;
 	struct cycle_truth truth;
 	unsigned at = 0;
 	while (strcmp(l->life[at].ident[0].value, "PF0S0001") != 0)
@@ -213,10 +213,10 @@ static struct row observe(struct story *s)
 	is.counted = truth.erased == TRUE_;
 	assert_int_equal(donor_collect(l, &s->parts, &choice, &proof), 0);
 	assert_int_equal(proof.count, 1);
-	is.certified = proof.clean == 1
+	is.certified = proof.total.clean == 1
 		       && (proof.device->trouble & ~(TROUBLE_ON_WAY | TROUBLE_DISPUTED)) == 0;
 	/* A certificate never counts a device if it has a warning about its data. */
-	assert_int_equal(is.certified, proof.clean == 1);
+	assert_int_equal(is.certified, proof.total.clean == 1);
 	donor_clear(&proof);
 	return is;
 }

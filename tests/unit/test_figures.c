@@ -15,6 +15,7 @@
 #include "store/derived/tally.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
+#include "tests/unit/stories.h"
 
 static struct world w;
 /* Entries of the last log from this index on are revoked. */
@@ -53,8 +54,6 @@ static void fold_all(void)
 {
 	static const struct contribution_sink sink = { keep, NULL, NULL };
 	static struct life_input input[WORLD_EVENTS];
-	struct lives lives;
-	struct parts parts;
 	unsigned count = 0;
 
 	for (unsigned i = 0; i < w.count; i++) {
@@ -71,11 +70,10 @@ static void fold_all(void)
 			.valid = author(NULL, origin, w.item[i].at.index, name),
 		};
 	}
-	assert_int_equal(devices_fold(input, count, &lives, &parts), 0);
+	struct history h = history_of(input, count);
 	counted_count = 0;
-	lives_contribute(&lives, &parts, &sink);
-	parts_clear(&parts);
-	lives_clear(&lives);
+	lives_contribute(&h.lives, &h.parts, &sink);
+	history_clear(&h);
 }
 
 /* All groups and measures as text. */

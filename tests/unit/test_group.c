@@ -222,10 +222,9 @@ static void events_without_device_are_apart(void **state)
 	assert_int_equal(l->other_count, 4);
 	assert_int_equal(l->other[1].notes, NOTE_CORRECTED);
 	story_end(s);
-	struct lives none;
-	assert_int_equal(lives_fold(NULL, 0, &none), 0);
-	assert_int_equal(none.count, 0);
-	lives_clear(&none);
+	struct history none = history_of(NULL, 0);
+	assert_int_equal(none.lives.count, 0);
+	history_clear(&none);
 }
 
 /* --- random orders --- */
@@ -335,10 +334,9 @@ static void order_and_repetition_change_nothing(void **state)
 			for (unsigned k = 0; k < total; k++)
 				more[k] = s->input[k < count ? k : dice(&seed) % count];
 			shuffle(more, total, &seed);
-			struct lives lives;
-			assert_int_equal(lives_fold(more, total, &lives), 0);
-			print_lives(&again, &lives);
-			lives_clear(&lives);
+			struct history h = history_of(more, total);
+			print_lives(&again, &h.lives);
+			history_clear(&h);
 			if (first.used != again.used
 			    || memcmp(first.data, again.data, first.used) != 0)
 				fail_msg("round %u:\n%.*s\n--- is not\n%.*s", round,
@@ -387,19 +385,18 @@ static void hostile_events_are_folded(void **state)
 	erased.body_case = TRAC__EVENT__BODY_DATA_ERASED;
 	erased.data_erased = &bare;
 	struct life_input input[] = {
-		{ &e, "a", 1, true, 1, 0, 0, NULL, false, false },
-		{ &empty, "a", 2, true, 1, 0, 0, NULL, false, false },
-		{ &linked, "a", 3, true, 1, 0, 0, NULL, false, false },
-		{ &corrected, "a", 4, true, 1, 0, 0, NULL, false, false },
-		{ &erased, "b", 0, true, 1, 0, 0, NULL, false, false },
-		{ &erased, "b", 1, true, 1, 0, 0, NULL, false, false },
+		{ .event = &e, .author = "a", .index = 1, .valid = true },
+		{ .event = &empty, .author = "a", .index = 2, .valid = true },
+		{ .event = &linked, .author = "a", .index = 3, .valid = true },
+		{ .event = &corrected, .author = "a", .index = 4, .valid = true },
+		{ .event = &erased, .author = "b", .index = 0, .valid = true },
+		{ .event = &erased, .author = "b", .index = 1, .valid = true },
 	};
-	struct lives lives;
-	assert_int_equal(lives_fold(input, 6, &lives), 0);
+	struct history h = history_of(input, 6);
 	/* the first 16 identifiers are one device; of the announced ones the first 512 are shown */
-	assert_int_equal(lives.count, 512 - 16 + 1);
-	assert_int_equal(lives.other_count, 2);
-	lives_clear(&lives);
+	assert_int_equal(h.lives.count, 512 - 16 + 1);
+	assert_int_equal(h.lives.other_count, 2);
+	history_clear(&h);
 }
 
 int main(void)

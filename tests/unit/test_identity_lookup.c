@@ -94,7 +94,6 @@ static unsigned expect_whole(const struct filed *d, struct index *x, struct txn 
 			     const char *value, unsigned number)
 {
 	struct life_input some[STORY_MAX];
-	struct lives lives;
 	struct found found;
 	struct fault f;
 	unsigned compared = 0;
@@ -103,20 +102,20 @@ static unsigned expect_whole(const struct filed *d, struct index *x, struct txn 
 	assert_false(found.cut);
 	for (unsigned i = 0; i < found.count; i++)
 		some[i] = d->story->input[find_number(d, found.at[i])];
-	assert_int_equal(lives_fold(some, found.count, &lives), 0);
+	struct history h = history_of(some, found.count);
 	for (unsigned i = 0; i < d->story->lives.count; i++) {
 		const struct life *l = &d->story->lives.life[i];
 		bool same = false;
 		if (!life_has(l, value) || is_hearsay(l))
 			continue;
-		for (unsigned k = 0; k < lives.count && !same; k++)
-			same = same_lines(l, &lives.life[k]);
+		for (unsigned k = 0; k < h.lives.count && !same; k++)
+			same = same_lines(l, &h.lives.life[k]);
 		if (!same)
 			fail_msg("seed %u, %s: a life of %u lines is not found whole", number,
 				 value, l->line_count);
 		compared++;
 	}
-	lives_clear(&lives);
+	history_clear(&h);
 	free(found.at);
 	return compared;
 }

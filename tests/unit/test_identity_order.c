@@ -28,14 +28,13 @@ static void expect_same(const struct story *s, const struct buffer *first, struc
 			uint32_t *seed, unsigned number)
 {
 	struct life_input more[2 * STORY_MAX];
-	struct lives lives;
 	unsigned total = s->count + identities_dice(seed) % s->count;
 	for (unsigned k = 0; k < total; k++)
 		more[k] = s->input[k < s->count ? k : identities_dice(seed) % s->count];
 	shuffle(more, total, seed);
-	assert_int_equal(lives_fold(more, total, &lives), 0);
-	identities_print(again, &lives);
-	lives_clear(&lives);
+	struct history h = history_of(more, total);
+	identities_print(again, &h.lives);
+	history_clear(&h);
 	if (first->used != again->used || memcmp(first->data, again->data, first->used) != 0)
 		fail_msg("seed %u:\n%.*s\n--- is not\n%.*s", number, (int)first->used,
 			 (char *)first->data, (int)again->used, (char *)again->data);

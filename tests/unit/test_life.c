@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-#include "proto/device/hand_over.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 #include "tests/unit/stories.h"
 
 static bool is_fne(const struct life *l)

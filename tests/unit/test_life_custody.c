@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
 #include "tests/unit/stories.h"
 
 #define SENT LAPTOP "recipient=envie nature=possession"

@@ -8,8 +8,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/looks.h"
-#include "proto/device/part.h"
+#include "proto/history/looks.h"
 #include "tests/unit/verdicts.h"
 
 #define WIPE(medium, result) ERASE(medium, "clear", "overwrite", "full", result)

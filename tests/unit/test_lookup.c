@@ -23,7 +23,7 @@ struct folded {
 	struct life_input input[WORLD_EVENTS];
 	unsigned item[WORLD_EVENTS];      /* index in w.item */
 	unsigned count;
-	struct lives lives;
+	struct history history;
 };
 
 static void fold_begin(struct folded *o)
@@ -46,7 +46,7 @@ static void fold_item(struct folded *o, unsigned i)
 
 static void fold_end(struct folded *o)
 {
-	assert_int_equal(lives_fold(o->input, o->count, &o->lives), 0);
+	o->history = history_of(o->input, o->count);
 }
 
 static const char *wanted;
@@ -76,7 +76,7 @@ static bool life_has(const struct life *l, const char *value)
 
 static unsigned item_of(const struct folded *o, const struct life_line *l)
 {
-	return o->item[l->input - o->input];
+	return o->item[l->input - o->history.input];
 }
 
 /* Whether both have the same events, notes and final state. */
@@ -146,19 +146,19 @@ static unsigned check_value(struct index *x, struct txn *t, const char *value)
 	}
 	free(found.at);
 	fold_end(&some);
-	for (unsigned i = 0; i < all.lives.count; i++) {
-		const struct life *l = &all.lives.life[i];
+	for (unsigned i = 0; i < all.history.lives.count; i++) {
+		const struct life *l = &all.history.lives.life[i];
 		bool same = false;
 		if (!life_has(l, value) || is_hearsay(l))
 			continue;
 		lives++;
-		for (unsigned k = 0; k < some.lives.count && !same; k++)
-			same = same_life(&all, l, &some, &some.lives.life[k]);
+		for (unsigned k = 0; k < some.history.lives.count && !same; k++)
+			same = same_life(&all, l, &some, &some.history.lives.life[k]);
 		if (!same)
 			fail_msg("%s: a life of %u lines is not found whole", value,
 				 l->line_count);
 	}
-	lives_clear(&some.lives);
+	history_clear(&some.history);
 	return lives;
 }
 
@@ -190,7 +190,7 @@ static void lookups_find_whole_lives(void **state)
 			lives += check_value(x, t, value);
 		}
 		txn_abort(t);
-		lives_clear(&all.lives);
+		history_clear(&all.history);
 		index_destroy(x);
 		world_end(&w);
 		store_close(s);

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part.h"
-#include "proto/device/watch.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
 #include "tests/unit/stories.h"
 
 #define A "serial=PF0S0001 maker=LENOVO "

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part.h"
+#include "proto/history/history.h"
 #include "tests/unit/stories.h"
 
 #define WIPE "level=purge tool=nwipe technique=block_erase verification=full result=success"
@@ -110,11 +110,11 @@ static void dump(const struct lives *l, const struct parts *p, FILE *out)
 
 static char *dump_of(struct life_input *input, unsigned count)
 {
-	struct lives l;
-	struct parts p;
+	struct history h = history_of(input, count);
+	const struct lives l = h.lives;
+	const struct parts p = h.parts;
 	char *text = NULL;
 	size_t size;
-	assert_int_equal(devices_fold(input, count, &l, &p), 0);
 	FILE *f = open_memstream(&text, &size);
 	dump(&l, &p, f);
 	fclose(f);
@@ -126,8 +126,7 @@ static char *dump_of(struct life_input *input, unsigned count)
 			assert_true(l.life[last->device].data == DATA_TO_ERASE
 				    || l.life[last->device].data == DATA_FAILED);
 	}
-	parts_clear(&p);
-	lives_clear(&l);
+	history_clear(&h);
 	return text;
 }
 

@@ -8,13 +8,13 @@
 static void assert_disks(struct world *w, bool clean, const char *said)
 {
 	struct proof_line *line = malloc(sizeof *line);
-	struct donor_year p;
+	struct donation p;
 	look(w);
 	collect(w, SIRET, 2025, &p);
 	assert_non_null(line);
 	proof_line(&p, &p.device[0], false, line);
 	assert_string_equal(line->cell[CELL_DISKS], said);
-	assert_int_equal(p.clean, clean);
+	assert_int_equal(p.total.clean, clean);
 	donor_clear(&p);
 	free(line);
 }
@@ -47,7 +47,7 @@ static void an_erasure_without_a_report_is_told_apart(void **state)
 static void all_disks_are_told(void **state)
 {
 	struct world w;
-	struct donor_year p;
+	struct donation p;
 	(void)state;
 	start(&w);
 	receive(&w, "AAAA0001", "DISK0001");
@@ -64,8 +64,8 @@ static void all_disks_are_told(void **state)
 		erase(&w, i, "success");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_int_equal(p.with_disk, 1);
-	assert_int_equal(p.clean, 0);
+	assert_int_equal(p.total.with_disk, 1);
+	assert_int_equal(p.total.clean, 0);
 	assert_trouble(&p, TROUBLE_WAITING, "AAAA0001");
 	donor_clear(&p);
 	stop(&w);
@@ -83,7 +83,7 @@ static struct proof_frame frame(const struct world *w, int64_t made_ms)
 static void page(struct world *w, int64_t made_ms, struct buffer *out)
 {
 	const struct proof_frame by = frame(w, made_ms);
-	struct donor_year p;
+	struct donation p;
 	struct fault f;
 	buffer_init(out, PDF_BYTES_MAX);
 	collect(w, SIRET, 2025, &p);
@@ -156,7 +156,7 @@ static void equal_input_gives_equal_bytes(void **state)
 static int compare(struct world *w, struct span document, enum proof_match *match, struct fault *f)
 {
 	struct proof_shape shape;
-	struct donor_year p;
+	struct donation p;
 	const struct proof_frame by = frame(w, 0);
 	assert_int_equal(proof_shape_read(&shape, document, f), 1);
 	assert_int_equal(shape.frame.stock, 2);

@@ -9,8 +9,7 @@
 
 static bool matches(const char *lines)
 {
-	struct donor_device device[] = { { .trouble = TROUBLE_LEFT }, { .trouble = 0 } };
-	const struct donor_year p = { .count = 2, .used = 1, .device = device };
+	const struct donation p = { .count = 2, .total = { .used = 1, .trouble = { 1 } } };
 	return proof_summary_matches(&p, 2, (struct span){ (const uint8_t *)lines, strlen(lines) });
 }
 

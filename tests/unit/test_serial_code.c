@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/serial_code.h"
+#include "proto/event/serial_code.h"
 
 static bool code_of(Trac__IdentifierKind kind, const char *typed, const char *maker,
 		    struct alias *out)

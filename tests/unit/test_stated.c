@@ -11,9 +11,9 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part.h"
 #include "proto/event/recipient.h"
 #include "proto/figure/figure_sum.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/events.h"
 #include "tests/unit/stories.h"
@@ -123,12 +123,9 @@ static void add(void *ctx, const struct contribution *c)
 static void figure(struct figuring *w, struct life_input *input, unsigned count)
 {
 	const struct contribution_sink sink = { .add = add, .ctx = w };
-	struct lives lives = { 0 };
-	struct parts parts = { 0 };
-	assert_int_equal(devices_fold(input, count, &lives, &parts), 0);
-	lives_contribute(&lives, &parts, &sink);
-	parts_clear(&parts);
-	lives_clear(&lives);
+	struct history h = history_of(input, count);
+	lives_contribute(&h.lives, &h.parts, &sink);
+	history_clear(&h);
 }
 
 /* Counts what a workshop states, as hubs do. */

@@ -8,13 +8,14 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "proto/device/part.h"
 #include "proto/event/event.h"
+#include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/figures.h"
 #include "store/upkeep/check.h"
 #include "tests/unit/events.h"
 #include "tests/unit/store_help.h"
+#include "tests/unit/stories.h"
 
 #define LOGS 3
 #define EVENTS_MAX 400
@@ -140,14 +141,12 @@ static char *stored(void)
 /* The same text from one fold of all events. */
 static char *folded(void)
 {
-	struct lives lives;
-	struct parts parts;
+	struct history h = history_of(it.input, it.count);
 	struct watch *list;
 	struct buffer b;
 
 	buffer_init(&b, 1 << 20);
-	assert_int_equal(devices_fold(it.input, it.count, &lives, &parts), 0);
-	int count = lives_watch(&lives, &parts, &list);
+	int count = lives_watch(&h.lives, &h.parts, &list);
 	assert_true(count >= 0);
 	for (int k = 1; k < WATCH_KINDS; k++) {
 		const struct life_input *last = NULL;
@@ -156,14 +155,13 @@ static char *folded(void)
 			if ((int)list[i].kind != k || list[i].at == last)
 				continue;
 			last = list[i].at;
-			const struct position *at = &it.at[last - it.input];
+			const struct position *at = &it.at[last - h.input];
 			write_format(&b, "%s %u/%u\n", watch_name((enum watch_kind)k),
 				     (unsigned)at->log, (unsigned)at->index);
 		}
 	}
 	free(list);
-	parts_clear(&parts);
-	lives_clear(&lives);
+	history_clear(&h);
 	write_u8(&b, 0);
 	return (char *)b.data;
 }

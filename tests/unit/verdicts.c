@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part.h"
+#include "proto/history/history.h"
 
 static void tell_line(struct story *s, const char *line)
 {

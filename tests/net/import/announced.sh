@@ -99,14 +99,17 @@ proved $LABEGE 6 4 AN0TEST012 MIN-TEST420
 
 say "another donor who is named is believed, and of two who announced it nobody is guessed"
 come serial=AN0TEST012 maker=HP donor=$MURET
-proved $LABEGE 6 4 MIN-TEST420
+proved $LABEGE 5 4 MIN-TEST420
+tr -s ' \n' ' ' <"$WORK/pages" | grep -q '1 announced device is not counted' ||
+	fail "it is not explained"
 printf 'N° de série;Marque\nAN0TEST021;HP\n' >"$WORK/both.csv"
 will --donor $LABEGE "$WORK/both.csv" || fail "$(cat "$WORK/out")"
 trac alpha record --quiet donation_announced donor_type=state donor=$MURET count=1 date=2026-03-02 \
 	serial=AN0TEST021 maker=HP
 come serial=AN0TEST021 maker=HP
-proved $LABEGE 7 4 MIN-TEST420
-proved $MURET 1 1
+proved $LABEGE 5 4 MIN-TEST420
+proved $MURET 0 1
+! grep 'No list of the donated' "$WORK/pages" || fail "the certificate denies the announcement"
 
 say "a list that was announced with a wrong SIRET is corrected by importing it again"
 sed 's/TEST/WRNG/g; s/MIN-04/WRO-04/' "$WORK/ministry.csv" >"$WORK/wrong.csv"

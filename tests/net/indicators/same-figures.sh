@@ -121,7 +121,7 @@ same "the certificate" '21 annoncés par le donateur 20 arrivés'
 same "the certificate" '16 effacés'
 same "the certificate" '14 réemployés ou disponibles'
 same "the certificate" '18 sur 21 annoncés, et 2 autres'
-same "the certificate" 'Remis pour un nouvel usage 12 Déclarés reconditionnés'
+same "the certificate" 'Remis pour un nouvel usage 12 Prêts, à l'
 same "the certificate" '(effacement par blocs), vérifié selon l'
 same "the certificate" 'Réemploi et réutilisation'
 tests/net/book.py "$WORK/town/"*.xlsx >"$WORK/said"

@@ -166,8 +166,11 @@ for i in "${!released[@]}"; do
 			origin=external donor_type=company lot="${typed%:*}" 2>/dev/null ||
 			by "$i" trac "$node" record --quiet --kind received serial="$serial" maker=HP \
 				origin=external donor_type=company lot="${typed%:*}"
-		wait_for 60 "$typed is that lot at alpha" is_in "tri Guivarch" "$serial"
+		wait_for 60 "alpha has $serial" shown alpha "$serial" "tri Guivarch"
 	done
+	is_in "tri Guivarch" 5CG8308AB"$i" || fail "the code denotes another lot at alpha"
+	# Without a common donor or device, the name alone does not show that the lot is alpha's.
+	! is_in "tri Guivarch" 5CG8309AB"$i" || fail "the partner's own lot has joined alpha's"
 	by "$i" stop "$node"
 done
 logs_without tregarantec

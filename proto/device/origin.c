@@ -1,0 +1,266 @@
+/* Finds how a device arrived: its donor, its lot and its agreement. */
+#include "proto/device/device.h"
+
+#include <string.h>
+
+#include "proto/event/event.h"
+#include "proto/event/keys.h"
+#include "proto/history/history.h"
+
+#define SIREN_DIGITS 9
+#define SIRET_DIGITS 14
+
+/* --- The donation --- */
+
+bool is_same_donor(const char *named, const char *wanted)
+{
+	char a[TEXT_MAX + 1], b[TEXT_MAX + 1];
+	if (!named || !wanted)
+		return false;
+	ident_scope(named, a);
+	ident_scope(wanted, b);
+	const bool is_siren = strlen(b) == SIREN_DIGITS && strspn(b, "0123456789") == SIREN_DIGITS;
+	if (is_siren && strlen(a) == SIRET_DIGITS)
+		return strncmp(a, b, SIREN_DIGITS) == 0;
+	return *a && strcmp(a, b) == 0;
+}
+
+static bool is_announcement(const struct life_line *line)
+{
+	return line->input->event->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
+}
+
+static bool is_away(enum life_state state)
+{
+	return state == STATE_DISTRIBUTED || state_is_final(state);
+}
+
+/* A donor who announces a device that has left for good is about to give it again. */
+unsigned life_line_cycle(const struct life *l, unsigned line)
+{
+	const struct life_line *at = &l->line[line];
+	if (!is_announcement(at) || at->cycle >= l->cycle_count)
+		return at->cycle;
+	const struct cycle *c = &l->cycle[at->cycle];
+	const int end = c->ended_at >= 0 ? c->ended_at : c->distributed_at;
+	if (end >= 0)
+		return at->cycle + (line > (unsigned)end);
+	return at->cycle + (is_away(at->state) && is_away(c->fate));
+}
+
+static bool belongs_to_cycle(const struct life *l, const struct life_line *line, unsigned cycle)
+{
+	return life_line_cycle(l, (unsigned)(line - l->line)) == cycle && line_counts(line);
+}
+
+/* This includes a report that the donor's device is missing. */
+static bool is_from_donor(const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	if (line->is_reception)
+		return false;
+	if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
+		return e->received->origin == TRAC__ORIGIN__EXTERNAL;
+	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
+		return e->returned->reason == TRAC__RETURN_REASON__DONATED_BACK;
+	return e->body_case == TRAC__EVENT__BODY_COLLECTED;
+}
+
+/* Updates an origin with what a later event states. A type alone does not replace a named donor. */
+static void apply_event(struct device_origin *o, const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	if (event_donor(e) || (event_donor_type(e) && !o->donor)) {
+		o->donor_line = line;
+		o->donor = event_donor(e);
+		o->donor_type = event_donor_type(e) ? event_donor_type(e) : o->donor_type;
+	}
+	if (e->lot && *e->lot)
+		o->lot = e->lot;
+}
+
+struct device_origin life_origin(const struct life *l, unsigned cycle)
+{
+	struct device_origin arrived = { 0 }, announced = { 0 };
+	bool has_several_donors = false;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (!belongs_to_cycle(l, line, cycle))
+			continue;
+		if (is_from_donor(line) && !event_reports_missing(line->input->event))
+			apply_event(&arrived, line);
+		if (!is_announcement(line))
+			continue;
+		const char *donor = event_donor(line->input->event);
+		has_several_donors |= donor && announced.donor
+				      && !is_same_donor(donor, announced.donor);
+		apply_event(&announced, line);
+		arrived.announcement = line;
+	}
+	if (cycle < l->cycle_count && l->cycle[cycle].collected_at >= 0)
+		arrived.arrival = &l->line[l->cycle[cycle].collected_at];
+	const bool is_ambiguous = has_several_donors && arrived.arrival;
+	if (!is_ambiguous && !arrived.donor && (announced.donor || !arrived.donor_line)) {
+		arrived.donor_line = announced.donor_line;
+		arrived.donor = announced.donor;
+		arrived.donor_type = announced.donor_type;
+	}
+	if (!is_ambiguous && !arrived.lot)
+		arrived.lot = announced.lot;
+	return arrived;
+}
+
+const struct life_input *cycle_lot(const struct life *l, unsigned cycle)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const struct life_input *at = l->line[i].input;
+		if (at->event->lot && *at->event->lot && belongs_to_cycle(l, &l->line[i], cycle))
+			return at;
+	}
+	return NULL;
+}
+
+static bool is_same_text(const char *a, const char *b)
+{
+	return a && b && !strcmp(a, b);
+}
+
+/* The name of a lot is not unique, so the author or the donor must match too. */
+static bool has_arrived_in(const struct life *l, unsigned cycle, const struct life_input *lot)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const struct life_input *own = line->input;
+		if (line->cycle == cycle && line_counts(line) && is_from_donor(line)
+		    && is_same_text(own->event->lot, lot->event->lot)
+		    && (is_same_text(own->author, lot->author)
+			|| is_same_text(event_donor(own->event), event_donor(lot->event))))
+			return true;
+	}
+	return false;
+}
+
+const struct life_input *device_next_lot_event(const struct lives *all, const struct life *l,
+					       unsigned cycle, unsigned *cursor)
+{
+	while (*cursor < all->other_count) {
+		const struct life_line *line = &all->other[(*cursor)++];
+		const Trac__Event__BodyCase kind = line->input->event->body_case;
+		if ((kind == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+		     || kind == TRAC__EVENT__BODY_COLLECTED)
+		    && line_counts(line) && has_arrived_in(l, cycle, line->input))
+			return line->input;
+	}
+	return NULL;
+}
+
+/* The agreement of a cost applies to that cost only. That of an announcement is copied into the
+ * arrival (daemon/record/prepare.c). */
+const char *line_agreement(const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	if (e->body_case == TRAC__EVENT__BODY_COST_RECORDED || is_announcement(line))
+		return NULL;
+	return line_counts(line) ? e->agreement : NULL;
+}
+
+const char *cycle_agreement(const struct life *l, unsigned cycle, const char *member)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const char *agreement = line->cycle == cycle ? line_agreement(line) : NULL;
+		if (agreement && strcmp(line->input->author, member) == 0)
+			return agreement;
+	}
+	return NULL;
+}
+
+/* --- The arrival at a workshop --- */
+
+const struct life_input *life_arrival(const struct life *l, const char *member)
+{
+	const uint64_t kinds = EVENT_KIND(COLLECTED) | EVENT_KIND(RECEIVED)
+			       | EVENT_KIND(TRANSFER_RECEIVED) | EVENT_KIND(RETURNED);
+	const struct life_line *line = life_find_last_by(l, ANY_CYCLE, kinds, member);
+	return line ? line->input : NULL;
+}
+
+const struct life_line *life_stay_start(const struct life *l, const char *member)
+{
+	const struct life_line *start = l->line;
+	Trac__Event__BodyCase previous = TRAC__EVENT__BODY__NOT_SET;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		const bool is_reception = e->body_case == TRAC__EVENT__BODY_RECEIVED;
+		const bool is_arrival = is_reception || e->body_case == TRAC__EVENT__BODY_COLLECTED
+					|| e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
+		if (!is_arrival || event_reports_missing(e) || !line_stands(line)
+		    || strcmp(line->input->author, member) != 0)
+			continue;
+		if (previous && !(is_reception && previous == TRAC__EVENT__BODY_COLLECTED))
+			start = line;
+		previous = e->body_case;
+	}
+	return start;
+}
+
+static const struct step *step_of(const struct life_line *line)
+{
+	return state_step(kind_by_tag(line->input->event->body_case));
+}
+
+static bool is_bench_work(const struct life_line *line)
+{
+	const enum life_state next = step_of(line)->next;
+	return next >= STATE_IDENTIFIED && next <= STATE_STOCKED;
+}
+
+const struct life_input *life_work_before_arrival(const struct life *l)
+{
+	const char *arrived = ""; /* avoids a search for each event of the same member */
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const char *author = line->input->author;
+		if (!line_counts(line) || !is_bench_work(line) || strcmp(author, arrived) == 0)
+			continue;
+		if (!life_arrival(l, author))
+			return line->input;
+		arrived = author;
+	}
+	return NULL;
+}
+
+static bool is_today_by(const struct life_input *at, const char *member, int64_t now_ms,
+			int zone_minutes)
+{
+	struct civil then, now;
+	civil_from_ms(at->event->time_ms, zone_minutes, &then);
+	civil_from_ms(now_ms, zone_minutes, &now);
+	return then.year == now.year && then.month == now.month && then.day == now.day
+	       && strcmp(at->author, member) == 0;
+}
+
+int64_t life_worked_ms(const struct life *l, const char *member, int64_t now_ms, int zone_minutes)
+{
+	int64_t began_ms = 0;
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const struct life_line *line = &l->line[i];
+		const struct step *step = step_of(line);
+		const bool is_neutral = step->next == STATE_UNKNOWN
+					&& step->custody == CUSTODY_NONE;
+		if (!line_counts(line) || is_neutral)
+			continue;
+		/* The last event before today's work shows whether the device was at a workshop. */
+		if (!is_bench_work(line) || !is_today_by(line->input, member, now_ms, zone_minutes))
+			return line->state < STATE_RECEIVED || state_has_left(line->state)
+				       ? began_ms
+				       : 0;
+		began_ms = line->input->event->time_ms;
+	}
+	return began_ms;
+}
+
+int64_t part_worked_ms(const struct part_life *p, const char *member, int64_t now_ms,
+		       int zone_minutes)
+{
+	const struct life_input *first = p->stay_count == 1 ? p->stay->from : NULL;
+	if (!first || first->event->body_case == TRAC__EVENT__BODY_MEDIUM_RECEIVED)
+		return 0;
+	return is_today_by(first, member, now_ms, zone_minutes) ? first->event->time_ms : 0;
+}

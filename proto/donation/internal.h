@@ -1,0 +1,62 @@
+/* The functions that the files of proto/donation share. */
+#ifndef TRAC_DONATION_INTERNAL_H
+#define TRAC_DONATION_INTERNAL_H
+
+#include "proto/device/device.h"
+#include "proto/donation/donation.h"
+
+/* --- Lots that have the same name (lot_scope.c) --- */
+
+/* The histories must outlive the result. Returns NULL for lack of memory. */
+struct lot_scope *lot_scope_create(const struct donor_choice *choice, const struct lives *lives);
+void lot_scope_destroy(struct lot_scope *s);
+/* For the choice of a lot: returns true if the event names that lot, and not only its name. `l` is
+ * NULL for an event that is about no device. */
+bool lot_scope_has(const struct lot_scope *s, const struct life *l, const struct life_line *line);
+/* For the choice of a donor: returns true if the event names a lot that the donor announced. */
+bool lot_scope_is_announced(const struct lot_scope *s, const struct life_line *line);
+/* Returns true if the name denotes the lots of several other workshops. */
+bool lot_scope_is_ambiguous(const struct lot_scope *s);
+/* Returns true if the chosen workshop has used the name for several donors. */
+bool lot_scope_is_mixed(const struct lot_scope *s);
+/* Like is_same_donor(), where either name may be the SIREN. */
+bool donors_agree(const char *a, const char *b);
+
+/* --- Years (select.c) --- */
+
+/* Returns the year in which the donor retired the devices of an event, or else that of its date. */
+unsigned line_donation_year(const struct life_line *line);
+/* Returns true if the device was retired in that year. If no event states when it was retired, its
+ * arrival decides, or else its announcement. */
+bool device_is_given_in(const struct donation *p, const struct donor_device *d, unsigned year);
+/* Returns true if the choice is limited to one year of a donor. */
+bool choice_has_year(const struct donor_choice *c);
+
+/* --- Announcements (announced.c) --- */
+
+/* Counts the announcements of the choice that list the device for this cycle, and sets *first to
+ * the first of them unless it is already set. `cycle` may be the one that has not begun. */
+unsigned announcements_count(const struct donation *p, const struct life *l, unsigned cycle,
+			     const struct life_line **first);
+/* Assigns unlisted devices to the announcements that state only a number. Sets is_expected of each
+ * device, and unlisted. Returns -1 for lack of memory. */
+int announcements_fill(struct donation *p);
+
+/* --- Serial numbers (serial.c) --- */
+
+/* Merges each announced device that is missing into the device that arrived under a similar serial
+ * number or the same inventory number. Then names all devices. Returns -1 for lack of memory. */
+int serials_resolve(struct donation *p);
+
+/* --- Erasure (erasure.c) --- */
+
+/* Sets the findings about the device's data: its troubles, its outcome and its required level. */
+void erasure_evaluate(const struct donation *p, struct donor_device *d);
+
+/* --- Fates and totals (summary.c) --- */
+
+/* Evaluates a device that is selected and named. */
+void device_evaluate(const struct donation *p, struct donor_device *d);
+void totals_compute(struct donation *p);
+
+#endif

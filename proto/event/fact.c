@@ -1,0 +1,115 @@
+/* What an event says about disks and parts. */
+#include "proto/event/fact.h"
+
+#include "proto/event/wipe.h"
+
+struct facts {
+	const Trac__Event *event;
+	unsigned count;
+	struct fact *out;          /* FACTS_MAX */
+};
+
+static void tell_medium(struct facts *t, enum fact_kind kind, const Trac__Medium *m)
+{
+	if (t->count < FACTS_MAX)
+		t->out[t->count++] = (struct fact){
+			.kind = kind, .medium = m, .event = t->event };
+}
+
+static void tell_part(struct facts *t, enum fact_kind kind, const Trac__Part *p)
+{
+	if (p && t->count < FACTS_MAX)
+		t->out[t->count++] = (struct fact){
+			.kind = kind, .part = p, .event = t->event };
+}
+
+static void tell_identified(struct facts *t, const Trac__Identified *b)
+{
+	if (b->no_medium && b->n_medium == 0)
+		tell_medium(t, FACT_EMPTY, NULL);
+	/* events that passed event_check() have no more; foreign ones may */
+	for (size_t i = 0; i < b->n_medium && i < EVENT_LIST_MAX; i++)
+		tell_medium(t, FACT_SEEN, b->medium[i]);
+	for (size_t i = 0; i < b->n_part && i < EVENT_LIST_MAX; i++)
+		tell_part(t, FACT_SEEN, b->part[i]);
+}
+
+Trac__PartOrigin event_part_origin(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_UPGRADED)
+		return e->upgraded->part;
+	return e->body_case == TRAC__EVENT__BODY_REPAIRED
+		? e->repaired->part : TRAC__PART_ORIGIN__PART_ORIGIN_UNSPECIFIED;
+}
+
+static enum fact_kind came_in(Trac__PartOrigin origin)
+{
+	return origin == TRAC__PART_ORIGIN__PART_NEW ? FACT_NEW : FACT_USED;
+}
+
+static void tell_dismantled(struct facts *t, const Trac__Dismantled *b)
+{
+	for (size_t i = 0; i < b->n_medium && i < EVENT_LIST_MAX; i++)
+		tell_medium(t, FACT_TAKEN, b->medium[i]);
+	for (size_t i = 0; i < b->n_recovered && i < EVENT_LIST_MAX; i++)
+		tell_part(t, FACT_TAKEN, b->recovered[i]);
+}
+
+/* A disk that is installed without a description may still hold data, unless it is new. */
+static void tell_installed(struct facts *t, Trac__PartOrigin origin, const Trac__Part *p,
+			   bool is_disk)
+{
+	tell_part(t, came_in(origin), p);
+	if (p && p->component == TRAC__COMPONENT__DISK)
+		return;
+	if (is_disk && came_in(origin) == FACT_USED)
+		tell_medium(t, FACT_USED, NULL);
+}
+
+static void tell_upgraded(struct facts *t, const Trac__Upgraded *b)
+{
+	tell_part(t, FACT_TAKEN, b->removed);
+	tell_installed(t, b->part, b->installed,
+		       b->component == TRAC__COMPONENT__DISK && !b->medium);
+	if (b->medium)
+		tell_medium(t, came_in(b->part), b->medium);
+}
+
+unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX])
+{
+	struct facts t = { .event = e, .out = out };
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+		tell_identified(&t, e->identified);
+	} else if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED) {
+		tell_medium(&t, erasure_succeeded(e->data_erased) ? FACT_ERASED : FACT_FAILED,
+			    e->data_erased->medium);
+	} else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED) {
+		tell_medium(&t, FACT_TAKEN, e->medium_removed->medium);
+	} else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED) {
+		bool done = e->medium_destroyed->result == TRAC__OUTCOME__SUCCESS;
+		tell_medium(&t, done ? FACT_DESTROYED : FACT_FAILED, e->medium_destroyed->medium);
+	} else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_RECEIVED) {
+		tell_medium(&t, FACT_CAME, e->medium_received->medium);
+	} else if (e->body_case == TRAC__EVENT__BODY_REPAIRED) {
+		tell_part(&t, FACT_TAKEN, e->repaired->removed);
+		tell_installed(&t, e->repaired->part, e->repaired->installed,
+			       e->repaired->operation == TRAC__FUNCTION__STORAGE
+			       && e->repaired->has_part);
+	} else if (e->body_case == TRAC__EVENT__BODY_UPGRADED) {
+		tell_upgraded(&t, e->upgraded);
+	} else if (e->body_case == TRAC__EVENT__BODY_DISMANTLED) {
+		tell_dismantled(&t, e->dismantled);
+	}
+	return t.count;
+}
+
+bool medium_is_flash(Trac__MediumType t)
+{
+	return t == TRAC__MEDIUM_TYPE__SSD || t == TRAC__MEDIUM_TYPE__NVME
+	       || t == TRAC__MEDIUM_TYPE__EMMC || t == TRAC__MEDIUM_TYPE__FLASH;
+}
+
+bool size_agrees(uint64_t a, uint64_t b)
+{
+	return (a > b ? a - b : b - a) <= (a > b ? a : b) / 8;
+}

@@ -1,0 +1,39 @@
+/* What a single event states about disks and other parts. A medium is a disk of any type. */
+#ifndef TRAC_EVENT_FACT_H
+#define TRAC_EVENT_FACT_H
+
+#include "proto/base/limits.h"
+#include "proto/event/kind.h"
+
+enum fact_kind {
+	FACT_SEEN, /* An inventory found the part in the device. */
+	FACT_USED, /* The part was installed, and is not stated to be new. */
+	FACT_NEW,  /* The part was installed, and was never used before. */
+	FACT_ERASED,
+	FACT_FAILED, /* An erasure or a destruction failed. */
+	FACT_DESTROYED,
+	FACT_TAKEN, /* The part was removed from the device. */
+	FACT_CAME,  /* The disk was donated without a device, with data on it. */
+	FACT_EMPTY, /* The device has no disk. */
+};
+
+/* A statement about one part. If `medium` and `part` are NULL, it is about an undescribed disk. */
+struct fact {
+	enum fact_kind kind;
+	const Trac__Medium *medium;
+	const Trac__Part *part;
+	const Trac__Event *event;
+};
+
+#define FACTS_MAX (2 * EVENT_LIST_MAX)
+
+/* Lists the facts of an event in the order in which they apply, and returns their number. */
+unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX]);
+/* Returns whether an upgrade or a repair installs a new or a used part, or 0 if not stated. */
+Trac__PartOrigin event_part_origin(const Trac__Event *e);
+
+bool medium_is_flash(Trac__MediumType t);
+/* Returns true if two sizes may be those of one disk. People round, and confuse GB with GiB. */
+bool size_agrees(uint64_t a, uint64_t b);
+
+#endif

@@ -1,0 +1,252 @@
+/*
+ * Orders events that have no time of day among the other events of their day. Such an event is
+ * stored at noon, but an arrival precedes the work of its day, and a departure follows that work.
+ * doc/spec/devices.md states the rules.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/history/passes.h"
+
+#define MINUTE_MS INT64_C(60000)
+#define DAY_MS INT64_C(86400000)
+/* An event moves past at most this many events of its device, which bounds the time of a fold. */
+#define WINDOW 64
+/* An event that is dated within this time of its recording was recorded as it happened. */
+#define LIVE_MS 1000
+
+/* An event of one device, and the time at which it is placed. */
+struct slot {
+	struct life_input *input;
+	enum movement movement;
+	int64_t ms;
+};
+
+/* A hostile date is left alone, so that the arithmetic on days cannot overflow. */
+static bool has_plausible_time(const Trac__Event *e)
+{
+	return e->time_ms >= EVENT_TIME_MIN_MS && e->time_ms < INT64_MAX / 2;
+}
+
+static int64_t day_start(const Trac__Event *e)
+{
+	return e->time_ms - (e->time_ms + event_zone(e) * MINUTE_MS) % DAY_MS;
+}
+
+bool event_has_only_day(const Trac__Event *e)
+{
+	return e->time_ms % MINUTE_MS == 0 && has_plausible_time(e)
+	       && e->time_ms == day_start(e) + DAY_MS / 2;
+}
+
+/* The log hides the time of a hand-over to a household (cli/actions/household.h). */
+static bool has_hidden_time(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && has_plausible_time(e)
+	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER;
+}
+
+static bool is_movable(const Trac__Event *e)
+{
+	return event_has_only_day(e) || has_hidden_time(e);
+}
+
+int64_t day_order_presume(const Trac__Event *e)
+{
+	if (!event_has_only_day(e))
+		return 0;
+	const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+	if (movement == MOVEMENT_ARRIVAL)
+		return day_start(e) - e->time_ms;
+	return movement == MOVEMENT_DEPARTURE ? day_start(e) + DAY_MS - 1 - e->time_ms : 0;
+}
+
+static int compare_slots(const void *left, const void *right)
+{
+	const struct slot *a = left, *b = right;
+	return a->ms != b->ms ? (a->ms > b->ms) - (a->ms < b->ms)
+			      : order_compare_dates(a->input, b->input);
+}
+
+static bool has_same_author(const struct slot *a, const struct slot *b)
+{
+	return strcmp(a->input->author, b->input->author) == 0;
+}
+
+static bool is_logged_before(const struct slot *a, const struct slot *b)
+{
+	return has_same_author(a, b) && order_compare_positions(a->input, b->input) < 0;
+}
+
+static bool is_kind(const struct slot *s, Trac__Event__BodyCase tag)
+{
+	return s->input->event->body_case == tag;
+}
+
+/* Returns the end of the slots after `at` that are on its day. */
+static size_t window_end(const struct slot *slot, size_t count, size_t at)
+{
+	const int64_t end_ms = day_start(slot[at].input->event) + DAY_MS;
+	size_t end = at + 1;
+	while (end < count && end - at < WINDOW && slot[end].ms < end_ms)
+		end++;
+	return end;
+}
+
+/* Returns the arrival or departure before that slot, if it has the same author, or NULL. */
+static const struct slot *find_own_movement(const struct slot *slot, size_t at)
+{
+	size_t i = at;
+	while (i > 0 && slot[i - 1].movement != MOVEMENT_ARRIVAL
+	       && slot[i - 1].movement != MOVEMENT_DEPARTURE)
+		i--;
+	return i > 0 && has_same_author(&slot[i - 1], &slot[at]) ? &slot[i - 1] : NULL;
+}
+
+/* Returns true if the author had the device just before that slot. */
+static bool is_held(const struct slot *slot, size_t at)
+{
+	const struct slot *last = find_own_movement(slot, at);
+	return last && last->movement == MOVEMENT_ARRIVAL;
+}
+
+/* A device that is lent, or is with a partner, is handed over without coming back. */
+static bool continues_hand_over(const struct slot *slot, size_t at)
+{
+	const struct slot *last = find_own_movement(slot, at);
+	return last && is_kind(last, TRAC__EVENT__BODY_MADE_AVAILABLE)
+	       && is_kind(&slot[at], TRAC__EVENT__BODY_MADE_AVAILABLE)
+	       && hand_over_continues(last->input->event->made_available,
+				      slot[at].input->event->made_available);
+}
+
+/* Work follows the arrival and the work that were recorded before it. An arrival of a device that
+ * is still here follows its departure. Wipes keep their order, and an inventory may be old. */
+static int64_t follow(const struct slot *slot, size_t count, size_t at)
+{
+	const struct slot *s = &slot[at];
+	const bool is_return = s->movement == MOVEMENT_ARRIVAL && is_held(slot, at);
+	const bool is_inventory = is_kind(s, TRAC__EVENT__BODY_IDENTIFIED);
+	int64_t ms = s->ms;
+	if (!is_return && s->movement != MOVEMENT_WORK)
+		return ms;
+	for (size_t i = at + 1, end = window_end(slot, count, at); i < end; i++) {
+		const enum movement other = slot[i].movement;
+		if (is_kind(s, TRAC__EVENT__BODY_DATA_ERASED)
+		    && is_kind(&slot[i], TRAC__EVENT__BODY_DATA_ERASED))
+			break;
+		const bool precedes = is_return ? other == MOVEMENT_DEPARTURE
+						: other == MOVEMENT_ARRIVAL
+							  || (other == MOVEMENT_WORK
+							      && !is_inventory);
+		if (precedes && is_logged_before(&slot[i], s))
+			ms = slot[i].ms + 1;
+	}
+	return ms;
+}
+
+/* An arrival moves back over its author's work. */
+static int64_t place_arrival(const struct slot *slot, size_t at)
+{
+	const struct slot *s = &slot[at];
+	const size_t first = at < WINDOW ? 0 : at - WINDOW;
+	int64_t ms = day_start(s->input->event);
+	for (size_t i = first; i < at; i++) {
+		const bool is_own_work = slot[i].movement == MOVEMENT_WORK
+					 && has_same_author(&slot[i], s);
+		if ((!is_own_work || (i == first && first)) && slot[i].ms > ms
+		    && slot[i].ms <= s->ms)
+			ms = slot[i].ms < s->input->event->time_ms ? slot[i].ms : s->ms;
+	}
+	return ms;
+}
+
+/* Returns true if the log shows that `other` happened after a hand-over whose time is hidden. The
+ * hand-over was dated just after the earlier events that its author knew of. */
+static bool is_known_later(const struct slot *hand_over, const struct slot *other)
+{
+	const Trac__Event *e = other->input->event;
+	return !event_has_only_day(hand_over->input->event) && !event_has_only_day(e)
+	       && (is_logged_before(other, hand_over) || e->time_ms + LIVE_MS > e->recorded_ms);
+}
+
+/* A departure moves over its author's work, and over the arrival that it needs. One with a hidden
+ * time moves no further than that, because later events about its disks alone are not seen here. */
+static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
+{
+	const struct slot *s = &slot[at];
+	const bool has_only_day = event_has_only_day(s->input->event);
+	const size_t end = window_end(slot, count, at);
+	bool needs_arrival = !is_held(slot, at) && !continues_hand_over(slot, at);
+	int64_t ms = s->ms;
+	for (size_t i = at + 1; i < end; i++) {
+		const struct slot *other = &slot[i];
+		bool passes = other->movement == MOVEMENT_WORK;
+		if (other->movement == MOVEMENT_DEPARTURE && is_movable(other->input->event))
+			continue;
+		if (other->movement == MOVEMENT_ARRIVAL) {
+			passes = needs_arrival
+				 && (!is_kind(other, TRAC__EVENT__BODY_RETURNED)
+				     || is_logged_before(other, s));
+			needs_arrival = false;
+		}
+		if (!passes || !has_same_author(other, s) || is_known_later(s, other))
+			return other->ms > s->ms && (has_only_day || ms >= other->ms)
+				       ? other->ms - 1
+				       : ms;
+		ms = other->ms + 1;
+	}
+	return has_only_day && end - at < WINDOW ? day_start(s->input->event) + DAY_MS - 1 : ms;
+}
+
+static void place_all(struct slot *slot, size_t count)
+{
+	qsort(slot, count, sizeof *slot, compare_slots);
+	for (size_t i = 0; i < count; i++) {
+		if (event_has_only_day(slot[i].input->event))
+			slot[i].ms = follow(slot, count, i);
+	}
+	qsort(slot, count, sizeof *slot, compare_slots);
+	for (size_t i = 0; i < count; i++) {
+		if (!is_movable(slot[i].input->event))
+			continue;
+		if (slot[i].movement == MOVEMENT_ARRIVAL)
+			slot[i].ms = place_arrival(slot, i);
+		else if (slot[i].movement == MOVEMENT_DEPARTURE)
+			slot[i].ms = place_departure(slot, count, i);
+	}
+}
+
+int day_order_settle(const struct entry *all, const struct group_member *member, size_t count)
+{
+	size_t i = 0, used = 0;
+	bool has_moved = false;
+	while (i < count && !is_movable(all[member[i].entry].input->event))
+		i++;
+	if (i == count)
+		return 0;
+	struct slot *slot = calloc(count, sizeof *slot);
+	if (!slot)
+		return -1;
+	for (i = 0; i < count; i++) {
+		const struct entry *e = &all[member[i].entry];
+		const enum movement movement = kind_movement(e->kind);
+		if (!e->counted && e->input->shift_ms) {
+			e->input->shift_ms = 0;
+			has_moved = true;
+		}
+		if (e->counted && movement != MOVEMENT_NONE && has_plausible_time(e->input->event))
+			slot[used++] = (struct slot){ e->input, movement,
+						      e->input->event->time_ms };
+	}
+	place_all(slot, used);
+	for (i = 0; i < used; i++) {
+		const int64_t shift_ms = slot[i].ms - slot[i].input->event->time_ms;
+		has_moved |= shift_ms != slot[i].input->shift_ms;
+		slot[i].input->shift_ms = shift_ms;
+	}
+	free(slot);
+	return has_moved;
+}

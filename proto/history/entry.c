@@ -1,0 +1,79 @@
+/* Classifies entries for the passes, and hands them to proto/grouping. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/event/erases.h"
+#include "proto/event/keys.h"
+#include "proto/history/passes.h"
+
+int entries_group(const struct entry *entry, unsigned count, struct groups *out)
+{
+	struct group_entry *all = reallocarray(NULL, count, sizeof *all);
+	*out = (struct groups){ 0 };
+	if (!all)
+		return -1;
+	for (unsigned i = 0; i < count; i++) {
+		all[i] = (struct group_entry){
+			.event = entry[i].input->event,
+			.author = entry[i].input->author,
+			.target = entry[i].target,
+			.counted = entry[i].counted,
+			.is_corrected = entry[i].notes & NOTE_CORRECTED,
+		};
+	}
+	const int rc = groups_find(all, count, out);
+	free(all);
+	return rc;
+}
+
+unsigned entry_tag(const struct entry *e)
+{
+	return e->kind ? e->kind->tag : 0;
+}
+
+bool entry_is_missing(const struct entry *e)
+{
+	return e->kind && event_reports_missing(e->input->event);
+}
+
+bool entry_is_refused(const struct entry *e)
+{
+	return entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_RECEIVED && !entry_is_missing(e)
+	       && e->input->event->transfer_received->refused;
+}
+
+bool entry_is_from_outside(const struct entry *e)
+{
+	if (entry_tag(e) == TRAC__EVENT__BODY_COLLECTED)
+		return !e->is_reception;
+	return entry_tag(e) == TRAC__EVENT__BODY_RECEIVED && !entry_is_missing(e)
+	       && e->input->event->received->origin == TRAC__ORIGIN__EXTERNAL && !e->is_reception;
+}
+
+bool entry_is_from_network(const struct entry *e)
+{
+	if (entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		return !entry_is_missing(e) && !entry_is_refused(e);
+	return e->is_reception
+	       || (entry_tag(e) == TRAC__EVENT__BODY_RECEIVED && !entry_is_missing(e)
+		   && e->input->event->received->origin == TRAC__ORIGIN__NETWORK);
+}
+
+bool entry_is_departure(const struct entry *e)
+{
+	const unsigned tag = entry_tag(e);
+	if (tag == TRAC__EVENT__BODY_INTAKE_REFUSED)
+		return e->input->event->intake_refused->sent_back;
+	return tag == TRAC__EVENT__BODY_MADE_AVAILABLE || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
+	       || tag == TRAC__EVENT__BODY_LOST;
+}
+
+/* Member names begin with a lower-case letter. Other recipients (SIREN, SIRET, RNA) are
+ * organisations whose member name is unknown, so any member may receive. The same holds for a code,
+ * which a standalone workshop records for a name that it does not know. */
+bool shipment_is_for(const struct life_input *shipment, const char *member)
+{
+	const char *recipient = shipment->event->transfer_sent->recipient;
+	bool name = recipient && recipient[0] >= 'a' && recipient[0] <= 'z' && !alias_is(recipient);
+	return !name || strcmp(member, recipient) == 0;
+}

@@ -1,0 +1,409 @@
+/* The lives of parts: applies the facts of events to the shelf, and records where each part was. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/base/array.h"
+#include "proto/event/keys.h"
+#include "proto/history/part_work.h"
+
+/* --- stays --- */
+
+static const char *holder_of(const struct part_work *w, const struct track *t, int device)
+{
+	return device < 0 ? t->keeper : w->device[device].holder;
+}
+
+static struct stay *last_stay(const struct track *t)
+{
+	return t->part.stay_count ? &t->part.stay[t->part.stay_count - 1] : NULL;
+}
+
+static void end_stay(const struct part_work *w, struct track *t)
+{
+	struct stay *s = last_stay(t);
+	if (s)
+		strncpy(s->holder, holder_of(w, t, s->device), MEMBER_NAME_MAX);
+}
+
+/* Records that a part is in a device, or in stock if device is -1. */
+static void place_part(struct part_work *w, struct track *t, int device,
+		       const struct life_input *at)
+{
+	struct part_life *p = &t->part;
+	struct stay *last = last_stay(t);
+	if (last && last->device == device)
+		return;
+	if (!ARRAY_MORE(p->stay, p->stay_count, t->stay_room)) {
+		w->failed = true;
+		return;
+	}
+	end_stay(w, t);
+	if (p->stay_count)
+		p->stay[p->stay_count - 1].to = at;
+	p->stay[p->stay_count++] = (struct stay){ .device = device, .from = at };
+}
+
+static const struct life_line *cleaned_by(const struct item *i)
+{
+	return data_is_left(i->state) ? NULL : i->by;
+}
+
+static struct wipe_failure failure_of(const struct item *i)
+{
+	return (struct wipe_failure){ i->state == DATA_FAILED ? i->by : NULL, i->retry };
+}
+
+/* Copies the state of a medium from the shelf to its history. */
+static void copy_state(struct part_work *w, uint32_t item)
+{
+	const struct item *i = &w->shelf.item[item];
+	struct stay *s = last_stay(&w->track[item]);
+	if (s) {
+		s->data = i->state;
+		s->by = cleaned_by(i);
+		s->outdated = i->outdated;
+	}
+	passage_follow(w, item);
+}
+
+/* --- description --- */
+
+static void describe_part(struct track *t, const struct item *i, const struct fact *f)
+{
+	struct part_life *p = &t->part;
+	const Trac__Medium *m = f->medium;
+	const Trac__Part *part = f->part;
+	p->ident = i->ident;
+	p->said = i->said;
+	p->component = i->medium ? TRAC__COMPONENT__DISK : part->component;
+	if (m && m->has_type && p->medium_type == TRAC__MEDIUM_TYPE__MEDIUM_UNSPECIFIED)
+		p->medium_type = m->type;
+	if (p->capacity_bytes == 0)
+		p->capacity_bytes = m ? m->capacity_bytes : part ? part->capacity_bytes : 0;
+	if (!p->model)
+		p->model = m ? m->model : part ? part->model : NULL;
+}
+
+static void keep_part(struct track *t, const struct life_input *at)
+{
+	const Trac__Event *e = at->event;
+	bool back = e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED
+		    && e->medium_removed->destination
+			       == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
+	t->keeper = back ? "" : at->author;
+	t->recipient = event_disk_recipient(e);
+}
+
+/* The place of a part after an event about this device, or about none. */
+static int new_place(const struct track *t, uint32_t life, const struct fact *f)
+{
+	const struct stay *last = t->part.stay_count ? last_stay(t) : NULL;
+	if (f->kind == FACT_TAKEN || f->kind == FACT_CAME)
+		return -1;
+	if (life != IN_STOCK)
+		return (int)life;
+	return last ? last->device : -1;
+}
+
+static void follow_part(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f,
+			const struct life_input *at)
+{
+	struct track *t = &w->track[item];
+	if (w->shelf.item[item].ident.value[0] == '\0')
+		return;
+	if (!t->first) {
+		t->first = at;
+		t->keeper = at->author;
+	}
+	describe_part(t, &w->shelf.item[item], f);
+	if (f->kind == FACT_TAKEN && life != IN_STOCK)
+		place_part(w, t, (int)life, at);   /* even if never recorded */
+	place_part(w, t, new_place(t, life, f), at);
+	keep_part(t, at);
+	struct stay *s = last_stay(t);
+	if (s && (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED))
+		s->erased = at;
+	if (s && f->kind == FACT_CAME && data_is_left(w->shelf.item[item].state))
+		s->erased = NULL;
+}
+
+/* Makes as many tracks as the shelf has room for. */
+static bool grow_tracks(struct part_work *w)
+{
+	if (w->track_room >= w->shelf.count)
+		return true;
+	struct track *more = realloc(w->track, w->shelf.room * sizeof *more);
+	if (!more) {
+		w->failed = true;
+		return false;
+	}
+	for (uint32_t i = w->track_room; i < w->shelf.room; i++)
+		more[i] = (struct track){ .alarm = NO_ALARM, .followers = NO_DISK };
+	w->track = more;
+	w->track_room = w->shelf.room;
+	return true;
+}
+
+/*
+ * A failure, or a disk that nobody knew, may be recorded with a date after the device left. Unless
+ * a return is recorded, that date proves nothing, and the device may have left with these data.
+ */
+static void charge_departure(struct part_work *w, uint32_t item, bool is_new,
+			     const struct life_input *at)
+{
+	const struct item *i = &w->shelf.item[item];
+	const bool has_failed = i->state == DATA_FAILED && i->by->input == at;
+	if (i->home == IN_STOCK || !w->device[i->home].departure || !(is_new || has_failed))
+		return;
+	passage_add_late(w, item, at);
+	if (!item_is_clean(i))
+		alarm_late(w, item, at);
+}
+
+static void follow_item(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f,
+			struct life_line *line)
+{
+	const struct life_input *at = line->input;
+	const struct item *i = &w->shelf.item[item];
+	const uint32_t nameless = shelf_nameless(&w->shelf, life, item, f);
+	if (nameless != NO_ITEM) {
+		shelf_adopt(&w->shelf, life, item, nameless);
+		passage_adopt(w, item, nameless);
+	}
+	const uint32_t from = i->home;
+	if (f->kind <= FACT_NEW)
+		alarm_reuse(w, item, item, life, at);
+	shelf_apply(&w->shelf, life, f, item, line);
+	follow_part(w, item, life, f, at);
+	if (!i->medium)
+		return;
+	w->track[item].part.wipe_count += i->by == line;
+	passage_note(w, item, from, life, f, at);
+	charge_departure(w, item, i->home != from && !i->foreign, at);
+	copy_state(w, item);
+}
+
+/* Applies a failure to the copies of a disk that other members keep. */
+static void fail_copies(struct part_work *w, uint32_t first, struct life_line *line)
+{
+	for (uint32_t at = first; at != NO_ITEM; at = w->shelf.item[at].copy) {
+		if (w->shelf.item[at].by && w->shelf.item[at].by->input == line->input)
+			continue;
+		shelf_fail(&w->shelf, at, line);
+		w->track[at].part.wipe_count++;
+		charge_departure(w, at, false, line->input);
+		copy_state(w, at);
+	}
+}
+
+static void follow_fact(struct part_work *w, uint32_t life, const struct fact *f,
+			struct life_line *line)
+{
+	const uint32_t first = shelf_find(&w->shelf, life, f);
+	if (w->shelf.failed || !grow_tracks(w))
+		return;
+	const uint32_t item = parts_choose_copy(w, first, life, f, line);
+	if (w->shelf.failed || !grow_tracks(w))
+		return;
+	/* Bad news counts from anyone, also while the shipment of a loose disk is not confirmed. */
+	if (item != NO_ITEM && item != first && !w->track[item].first && f->kind <= FACT_NEW
+	    && !parts_is_in_workshop(w, first))
+		alarm_reuse(w, item, first, life, line->input);
+	if (item != NO_ITEM)
+		follow_item(w, item, life, f, line);
+	else
+		shelf_apply(&w->shelf, life, f, item, line);
+	if (f->kind == FACT_FAILED)
+		fail_copies(w, first, line);
+	alarm_heal(w, item, life, f);
+}
+
+/* Moves all disks of a device to stock after an event that says it has none. Nobody records where
+ * they went. */
+static void follow_empty(struct part_work *w, uint32_t life, struct life_line *line)
+{
+	const struct fact gone = { .kind = FACT_TAKEN, .event = line->input->event };
+	w->shelf.rack[life].emptied |= shelf_has_data(&w->shelf, life);
+	while (w->shelf.rack[life].first != NO_ITEM)
+		follow_item(w, w->shelf.rack[life].first, life, &gone, line);
+	passage_note_none(w, life, line->input);
+}
+
+void parts_apply(struct part_work *w, uint32_t life, struct life_line *line)
+{
+	struct fact fact[FACTS_MAX];
+	const unsigned count = event_facts(line->input->event, fact);
+	for (unsigned i = 0; i < count && !w->failed; i++) {
+		if (fact[i].kind == FACT_EMPTY && life != IN_STOCK)
+			follow_empty(w, life, line);
+		follow_fact(w, life, &fact[i], line);
+	}
+}
+
+void parts_apply_bad_news(struct part_work *w, uint32_t life, struct life_line *line)
+{
+	struct fact fact[FACTS_MAX];
+	struct rack *r = &w->shelf.rack[life];
+	const unsigned count = event_facts(line->input->event, fact);
+	for (const struct fact *f = fact; f < fact + count && !w->failed; f++) {
+		const bool missing = !shelf_knows_media(&w->shelf, life);
+		if (f->kind != FACT_SEEN || !f->medium || missing || r->away)
+			continue;
+		const uint32_t item = shelf_find(&w->shelf, life, f);
+		if (item != NO_ITEM && grow_tracks(w) && !w->shelf.item[item].known
+		    && shelf_nameless(&w->shelf, life, item, f) == NO_ITEM)
+			follow_item(w, item, life, f, line);
+	}
+}
+
+void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at)
+{
+	struct rack *r = &w->shelf.rack[life];
+	const struct rack *other = &w->shelf.rack[from];
+	r->overflow = other->overflow;
+	r->missing = other->missing;
+	r->none = other->none;
+	for (uint32_t i = other->first; i != NO_ITEM; i = w->shelf.item[i].next) {
+		const uint32_t copy = shelf_copy(&w->shelf, i, life);
+		r->overflow |= copy == NO_ITEM;
+		if (copy == NO_ITEM || !grow_tracks(w) || !w->track[i].first)
+			continue;
+		struct track *t = &w->track[copy];
+		t->part = w->track[i].part;
+		t->part.stay = NULL;
+		t->part.stay_count = 0;
+		t->first = at;
+		t->keeper = at->author;
+		place_part(w, t, (int)life, at);
+		copy_state(w, copy);
+	}
+	/* A user may have written to the disks of a device that had left. */
+	if (other->away)
+		parts_arrive(w, life, at, true);
+}
+
+void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used)
+{
+	shelf_arrive(&w->shelf, life, at, used);
+	for (uint32_t i = w->shelf.rack[life].first; i != NO_ITEM; i = w->shelf.item[i].next)
+		copy_state(w, i);
+}
+
+/* --- the result --- */
+
+static int compare_tracks(const void *left, const void *right)
+{
+	const struct track *a = left, *b = right;
+	int c = order_compare(a->first, b->first);
+	if (c == 0)
+		c = (a->part.ident.kind > b->part.ident.kind)
+		    - (a->part.ident.kind < b->part.ident.kind);
+	return c ? c : strcmp(a->part.ident.value, b->part.ident.value);
+}
+
+static int list_unnamed(const struct part_work *w, struct parts *out)
+{
+	unsigned room = 0;
+	for (uint32_t life = 0; life < w->shelf.rack_count; life++) {
+		uint32_t at = w->shelf.rack[life].first;
+		for (; at != NO_ITEM; at = w->shelf.item[at].next) {
+			const struct item *i = &w->shelf.item[at];
+			if (i->ident.value[0])
+				continue;
+			if (!ARRAY_MORE(out->unnamed, out->unnamed_count, room))
+				return -1;
+			out->unnamed[out->unnamed_count++] = (struct unnamed){
+				.device = life, .type = i->looks.type, .data = i->state,
+				.capacity_bytes = i->looks.size, .by = cleaned_by(i),
+				.outdated = i->outdated, .failure = failure_of(i),
+			};
+		}
+	}
+	return 0;
+}
+
+static int list_parts(struct part_work *w, struct parts *out)
+{
+	uint32_t kept = 0;
+	for (uint32_t i = 0; i < w->track_room; i++) {
+		if (!w->track[i].first)
+			continue;
+		end_stay(w, &w->track[i]);
+		w->track[i].part.failure = failure_of(&w->shelf.item[i]);
+		w->track[kept] = w->track[i];
+		if (kept++ != i)
+			w->track[i].part.stay = NULL;
+	}
+	out->part = calloc((size_t)kept + 1, sizeof *out->part);
+	if (kept > 0)
+		qsort(w->track, kept, sizeof *w->track, compare_tracks);
+	for (uint32_t i = 0; out->part && i < kept; i++) {
+		out->part[out->count++] = w->track[i].part;
+		w->track[i].part.stay = NULL;
+	}
+	return out->part ? 0 : -1;
+}
+
+int parts_begin(struct part_work *w, struct lives *l)
+{
+	*w = (struct part_work){ .lives = l };
+	w->device = calloc((size_t)l->count + 1, sizeof *w->device);
+	if (!w->device)
+		return -1;
+	for (uint32_t i = 0; i < l->count; i++)
+		w->device[i] = (struct device_track){
+			.holder = "", .alarm = NO_ALARM, .passage = NO_PASSAGE };
+	return shelf_init(&w->shelf, l);
+}
+
+int parts_finish(struct part_work *w, struct parts *out)
+{
+	*out = (struct parts){
+		.same = w->lives->same, .passage = w->passage, .disk = w->disk,
+		.disk_count = w->disk_count,
+	};
+	w->passage = NULL;
+	w->disk = NULL;
+	alarms_finish(w, out);
+	if (!w->failed && !w->shelf.failed && list_unnamed(w, out) == 0 && list_parts(w, out) == 0)
+		return 0;
+	parts_clear(out);
+	return -1;
+}
+
+void parts_work_clear(struct part_work *w)
+{
+	for (uint32_t i = 0; i < w->track_room; i++)
+		free(w->track[i].part.stay);
+	free(w->track);
+	free(w->device);
+	free(w->alarm);
+	free(w->passage);
+	free(w->disk);
+	shelf_clear(&w->shelf);
+}
+
+void parts_clear(struct parts *p)
+{
+	for (unsigned i = 0; i < p->count; i++)
+		free(p->part[i].stay);
+	free(p->passage);
+	free(p->disk);
+	free(p->unnamed);
+	free(p->part);
+	free(p->alarm);
+	*p = (struct parts){ 0 };
+}
+
+const struct part_life *parts_find(const struct parts *p, const char *typed)
+{
+	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
+	const unsigned readings = ident_readings(typed, value);
+	for (unsigned i = 0; i < p->count; i++) {
+		for (unsigned k = 0; k < readings; k++) {
+			if (!strcmp(p->part[i].ident.value, part_serial(p->same, value[k])))
+				return &p->part[i];
+		}
+	}
+	return NULL;
+}

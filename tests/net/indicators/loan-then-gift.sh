@@ -1,0 +1,49 @@
+#!/usr/bin/env bash
+# A device that is given after a loan counts in I03 at most once, although a second workshop cannot
+# see who borrowed it.
+# area: indicators
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
+network alpha beta
+
+total() {
+	for node in alpha beta; do trac $node indicators I03 --member $node --json; done |
+		jq -s '[.[].figures[].numerator] | add'
+}
+
+# counts RECIPIENT_TYPE PUBLIC ALPHA BETA: each workshop gives a low-income household a laptop that
+# alpha had lent to such a borrower. The loan and the gift must add that number to I03.
+counts() {
+	local giver s before
+	local -A adds=([alpha]=$3 [beta]=$4)
+	for giver in alpha beta; do
+		s=5CG81$((++laptops))0AAA before=$(total)
+		arrive alpha "$s" 02
+		wipe alpha "$s" 03 success
+		tell alpha "$s" 04 refurbished_declared
+		tell alpha "$s" 05 made_available mode=loan recipient_type="$1" public="$2" department=31
+		tell alpha "$s" 10 returned reason=loan_ended
+		wipe alpha "$s" 11 success
+		if [ $giver = beta ]; then
+			tell alpha "$s" 12 transfer_sent recipient=beta nature=ownership
+			settle
+			tell beta "$s" 13 received origin=network
+		fi
+		tell $giver "$s" 14 refurbished_declared
+		tell $giver "$s" 15 made_available mode=donation recipient_type=final_user \
+			public=low_income department=31
+		settle
+		[ $(($(total) - before)) = "${adds[$giver]}" ] ||
+			fail "after a loan to $1 $2, $giver does not add ${adds[$giver]}"
+	done
+}
+laptops=0
+counts final_user low_income 1 1
+counts final_user association 1 0
+counts intermediary association 1 1
+check_all
