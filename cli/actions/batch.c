@@ -418,11 +418,16 @@ static int look_up(struct batch *b, const char *device, struct history *h, struc
 static int make_hand_back(struct batch *b, const struct fields *l, const struct defaults *d,
 			  struct fault *f)
 {
-	const char *device = household_device(l);
+	const char *device = household_device(l), *imei = fields_value(l, "imei");
 	struct fields whole = { 0 };
 	struct history h = { 0 };
 	int rc = batch_send(b, f) < 0 ? -1 : fields_copy(&whole, l, f);
-	if (rc == 0 && device)
+	/* Phones may share a serial number, so an IMEI that is known decides. */
+	if (rc == 0 && imei)
+		rc = look_up(b, imei, &h, f);
+	if (imei && life_meant(&h.lives, imei))
+		device = imei;
+	else if (rc == 0 && device)
 		rc = look_up(b, device, &h, f);
 	if (rc == 0 && device)
 		rc = hand_back_complete(life_meant(&h.lives, device), device, &whole, f);

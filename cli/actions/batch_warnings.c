@@ -34,7 +34,8 @@ static char *find_device(const Trac__Event *e)
 	for (size_t i = 0; e && i < e->n_device; i++) {
 		ident_normalise(e->device[i], &id);
 		if (!id.junk && !ident_is_of_part(id.kind)
-		    && (best.junk || id.strength > best.strength)) {
+		    && (best.junk || id.strength > best.strength
+			|| id.kind == TRAC__IDENTIFIER_KIND__IMEI)) {
 			best = id;
 			value = e->device[i]->value;
 		}

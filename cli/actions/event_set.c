@@ -10,6 +10,9 @@
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
+/* The most events with an IMEI that one search reaches by another identifier. Thousands of phones
+ * may share a serial number. */
+#define PHONE_EVENTS_MAX 32
 #define SET_BYTES_MAX ((size_t)1 << 31)
 
 struct item {
@@ -18,6 +21,7 @@ struct item {
 	uint8_t replacement[EVENT_ID_SIZE]; /* It is zero unless a correction names one. */
 	char author[MEMBER_NAME_MAX + 1];
 	struct life_input input; /* without its event and author */
+	uint64_t imei;           /* the hash of its first IMEI, or 0 */
 	uint32_t search;
 };
 
@@ -68,6 +72,13 @@ static void index_key(void *set, enum event_key type, const void *key, size_t si
 	s->key_items.failed |= hashtable_add(&s->by_key, hash_data(key, size)) < 0;
 }
 
+static void note_imei(void *item, const struct ident *id)
+{
+	struct item *to = item;
+	if (id->kind == TRAC__IDENTIFIER_KIND__IMEI && !to->imei)
+		to->imei = hash_data((const uint8_t *)id->value, strlen(id->value));
+}
+
 static int add(struct event_set *s, const struct life_input *input, struct fault *f)
 {
 	struct item item = { .offset = s->bytes.used, .input = *input };
@@ -80,6 +91,7 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	if (input->event->body_case == TRAC__EVENT__BODY_CORRECTED
 	    && input->event->corrected->replacement.len == EVENT_ID_SIZE)
 		memcpy(item.replacement, input->event->corrected->replacement.data, EVENT_ID_SIZE);
+	event_idents(input->event, note_imei, &item);
 	pack(input->event, &s->bytes);
 	item.size = s->bytes.used - item.offset;
 	event_keys(input->event, index_key, s);
@@ -139,6 +151,7 @@ struct search {
 	struct event_set *set;
 	uint32_t limit;
 	struct history *history;
+	unsigned phone_events;
 	bool has_failed;
 };
 
@@ -164,6 +177,9 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	for (; key != HASHTABLE_END; key = hashtable_next(by_key, key)) {
 		struct item *item = item_of_key(s->set, key);
 		if (item->search == s->set->search || s->history->count == LOOKUP_EVENTS_MAX)
+			continue;
+		if (type == KEY_VALUE && item->imei && item->imei != hash
+		    && ++s->phone_events > PHONE_EVENTS_MAX)
 			continue;
 		item->search = s->set->search;
 		if (!is_included(s, item))

@@ -131,6 +131,10 @@ int household_hide(struct batch *b, const struct fields *l, struct span tried, s
 		const int64_t start = gained > 0 ? day + gained * INT64_C(60000) : day;
 		d->coarse = true;
 		d->time_ms = is_day || rc < 0 ? ms : last_ms(b, device, start, ms) + 1;
+		/* The answer about a serial number that many phones share may omit this phone. */
+		const char *imei = fields_value(l, "imei");
+		if (!is_day && rc >= 0 && imei && imei != device)
+			d->time_ms = last_ms(b, imei, d->time_ms, ms) + 1;
 		/* who records it on the day itself says when it was */
 		d->recorded_ms = d->now_ms - day < DAY_MS ? d->time_ms : d->now_ms;
 	}

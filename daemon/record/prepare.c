@@ -111,13 +111,33 @@ static const struct life *find_life(const struct lives *all, const struct life_i
 /* This many events with one identifier are searched before the history is computed. */
 #define SEARCHED_MAX 64
 
+/* Returns the IMEI of a phone whose serial number has so many events that other phones probably
+ * share it, and otherwise NULL. */
+static const char *find_telling_imei(struct record *self, struct txn *t, const Trac__Event *e)
+{
+	const char *imei = NULL, *device = event_device(e);
+	struct position at[SEARCHED_MAX];
+	char value[TEXT_MAX + 1];
+	for (size_t i = e->n_device; i-- > 0;) {
+		if (e->device[i]->kind == TRAC__IDENTIFIER_KIND__IMEI)
+			imei = e->device[i]->value;
+	}
+	if (!imei || imei == device)
+		return imei;
+	ident_query(device, value);
+	const unsigned count = index_find(ledger_index(self->ledger), t, KEY_VALUE, value,
+					  strlen(value), at, SEARCHED_MAX);
+	return count > SEARCHED_MAX ? imei : NULL;
+}
+
 /* Computes the history of the stored events, those that wait for the same commit, and the new one.
  * `named` is an event that identifies the device. history_clear() is due also after a failure. */
 static int recorded_history_fold(struct record *self, struct txn *t, const Trac__Event *e,
 				 const Trac__Event *named, struct recorded_history *out,
 				 struct fault *f)
 {
-	const char *value = event_device(named);
+	const char *imei = find_telling_imei(self, t, named);
+	const char *value = imei ? imei : event_device(named);
 	struct history *h = &out->history;
 	struct found found;
 	int rc = 0;
@@ -166,10 +186,13 @@ static bool may_be_announced(struct record *self, struct txn *t, const Trac__Eve
 {
 	static const enum event_key type[] = { KEY_ANNOUNCED, KEY_VALUE };
 	struct position at[SEARCHED_MAX];
+	const bool is_shared = find_telling_imei(self, t, arrival);
 	bool is_found = recorder_has_announcement(self);
 	for (size_t i = 0; !is_found && i < 2 * arrival->n_device; i++) {
 		struct ident id;
 		ident_normalise(arrival->device[i / 2], &id);
+		if (is_shared && id.kind == TRAC__IDENTIFIER_KIND__SERIAL)
+			continue;
 		const unsigned count = index_find(ledger_index(self->ledger), t, type[i % 2],
 						  id.value, strlen(id.value), at, SEARCHED_MAX);
 		is_found = count > SEARCHED_MAX;

@@ -230,6 +230,7 @@ struct seek {
 	uint64_t mediums;            /* wanted identifiers that the event has, as bits */
 	bool bare;                   /* events that name nothing better than ident are tied */
 	bool named, better;          /* the event names ident; and something better */
+	unsigned wanted_max;         /* stops when the closure has more identifiers; 0: never */
 };
 
 static int match_mention(void *ctx, const struct ident *id, enum mention how)
@@ -269,6 +270,11 @@ static bool is_left_out(const struct closure *c, struct txn *t, struct position 
 	return c->without_repeats && branch_repeats(t, at.log, at.index);
 }
 
+Trac__Event *closure_read(const struct closure *c, struct txn *t, struct position at)
+{
+	return is_left_out(c, t, at) ? NULL : event_at(t, at);
+}
+
 static void follow(struct closure *c, struct index *x, struct txn *t, enum event_key type,
 		   const void *key, size_t size, struct seek *k)
 {
@@ -277,6 +283,7 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 	candidates_begin(&found, x, t, type, key_prefix(index_store(x), type, key, size), 0);
 	/* A disk that leads to too many devices is given up at once. */
 	while (!c->failed && c->looks > 0 && !(c->cut && c->own > 0) &&
+	       !(k->wanted_max && c->wanted_count > k->wanted_max) &&
 	       candidates_next(&found, &at)) {
 		const struct tied *d = tied_at(c, at);
 		if (d && !d->shown)
@@ -307,8 +314,15 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 
 void closure_add_value(struct closure *c, struct index *x, struct txn *t, const char *value)
 {
-	struct seek k = { .ident = NULL };
+	struct seek k = { .wanted_max = LOOKUP_IDENTIFIERS_MAX - 1 };
 	follow(c, x, t, KEY_VALUE, value, strlen(value), &k);
+	if (c->wanted_count > k.wanted_max && closure_finds_shared(c, x, t, value)) {
+		c->cut = true;
+		return;
+	}
+	k.wanted_max = 0;
+	if (c->wanted_count == LOOKUP_IDENTIFIERS_MAX)
+		follow(c, x, t, KEY_VALUE, value, strlen(value), &k);
 	if (!c->without_announced)
 		follow(c, x, t, KEY_ANNOUNCED, value, strlen(value), &k);
 }
@@ -324,7 +338,7 @@ static unsigned find_named(struct closure *c, struct index *x, struct txn *t, co
 	candidates_begin_some(&found, x, t, KEY_VALUE,
 			      key_prefix(index_store(x), KEY_VALUE, value, size), 0, tail_most);
 	while (count <= most && c->looks > 0 && candidates_next(&found, &at)) {
-		Trac__Event *e = is_left_out(c, t, at) ? NULL : event_at(t, at);
+		Trac__Event *e = closure_read(c, t, at);
 		c->looks--;
 		if (e && event_has_key(e, KEY_VALUE, value, size))
 			named[count++] = at;
@@ -382,6 +396,42 @@ static void follow_scoped(struct closure *c, struct index *x, struct txn *t, str
 	follow_join(c, x, t, JOIN_SCOPED, &unscoped, NULL, k);
 }
 
+/* Removes the events and identifiers that were added since the closure had these numbers. */
+static void take_back(struct closure *c, unsigned count, unsigned wanted_count)
+{
+	const uint64_t kept = UINT64_MAX >> (64 - wanted_count);
+	while (c->count > count)
+		unpack_free(c->tied[--c->count].event);
+	hashtable_cut(&c->by_position, count);
+	c->wanted_count = wanted_count;
+	for (unsigned n = 0; n < wanted_count; n++)
+		c->wanted[n].pairs &= kept;
+}
+
+/* Adds the events of a serial number, unless many phones share it. That is examined only when the
+ * closure has many identifiers, so that an ordinary device pays nothing for it. */
+static void follow_serial(struct closure *c, struct index *x, struct txn *t, struct wanted *w,
+			  struct seek *k)
+{
+	const char *value = w->ident.value;
+	const unsigned count = c->count, wanted_count = c->wanted_count;
+	const bool was_cut = c->cut;
+	if (strcmp(c->shared.value, value) != 0) {
+		k->wanted_max = SHARED_PHONES_MAX;
+		follow(c, x, t, KEY_VALUE, value, strlen(value), k);
+		k->wanted_max = 0;
+		if (c->wanted_count <= SHARED_PHONES_MAX)
+			return;
+	}
+	w->is_shared = closure_finds_shared(c, x, t, value);
+	if (!w->is_shared) {
+		follow(c, x, t, KEY_VALUE, value, strlen(value), k);
+		return;
+	}
+	take_back(c, count, wanted_count);
+	c->cut = was_cut || c->looks == 0;
+}
+
 static void follow_ident(struct closure *c, struct index *x, struct txn *t, unsigned n)
 {
 	struct wanted *w = &c->wanted[n];
@@ -394,6 +444,8 @@ static void follow_ident(struct closure *c, struct index *x, struct txn *t, unsi
 	w->bare_done = w->bare;
 	if (was.joins && join_has_keys(k.ident) && *k.ident->scope)
 		follow_scoped(c, x, t, &k);
+	else if (was.joins && k.ident->kind == TRAC__IDENTIFIER_KIND__SERIAL)
+		follow_serial(c, x, t, w, &k);
 	else if (was.joins)
 		follow(c, x, t, KEY_VALUE, k.ident->value, strlen(k.ident->value), &k);
 	else if (!was.done)
@@ -404,7 +456,7 @@ static void follow_ident(struct closure *c, struct index *x, struct txn *t, unsi
 		if ((was.pairs & ~was.pairs_done) >> other & 1)
 			follow_join(c, x, t, JOIN_PAIR, k.ident, &c->wanted[other].ident, &k);
 	}
-	if (was.joins && !c->without_announced)
+	if (was.joins && !w->is_shared && !c->without_announced)
 		follow(c, x, t, KEY_ANNOUNCED, k.ident->value, strlen(k.ident->value), &k);
 }
 
@@ -468,6 +520,14 @@ static bool follow_idents(struct closure *c, struct index *x, struct txn *t, boo
 	return true;
 }
 
+static void follow_shared(struct closure *c, struct index *x, struct txn *t, unsigned n)
+{
+	for (unsigned i = 0; i < c->wanted_count && !c->tied[n].is_assigned; i++) {
+		if (c->wanted[i].is_shared && c->tied[n].names >> i & 1)
+			closure_follow_shared(c, x, t, c->wanted[i].ident.value, n);
+	}
+}
+
 /* Follows each event once, and again if it was only shown before. */
 static bool follow_events(struct closure *c, struct index *x, struct txn *t, bool *more)
 {
@@ -477,7 +537,12 @@ static bool follow_events(struct closure *c, struct index *x, struct txn *t, boo
 			continue;
 		if (d->alone && !d->shown && is_stopped(c, NULL, d->at))
 			return false;
+		/* The serial numbers of a new event must be examined first. */
+		if (c->wanted_count > 0 && !c->wanted[c->wanted_count - 1].done)
+			break;
 		follow_ids(c, x, t, n);
+		if (*c->shared.value)
+			follow_shared(c, x, t, n);
 		*more = true;
 	}
 	return true;

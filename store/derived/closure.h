@@ -8,7 +8,8 @@
  * names it, or if they share a second one. It is therefore looked up for links and for events with
  * such a pair. A UUID or a board serial also joins events that name nothing better. Serials with
  * the same value are looked up together, because one without a maker belongs to the only maker.
- * Contested identifiers are followed too.
+ * Contested identifiers are followed too, except a serial number that many phones share
+ * (closure_phones.c).
  */
 #ifndef TRAC_DERIVED_CLOSURE_H
 #define TRAC_DERIVED_CLOSURE_H
@@ -26,6 +27,7 @@ struct wanted {
 	struct ident ident;
 	bool joins;              /* all events with it belong here; false: only its links */
 	bool bare, bare_done;    /* events with it that name nothing better belong here, too */
+	bool is_shared;          /* a serial number of more than SHARED_PHONES_MAX phones */
 	bool done, joined;       /* looked up; looked up with all its events */
 	/* Bits of the wanted identifiers that occur in one event with it, and those that were
 	 * considered in its last lookup. */
@@ -39,6 +41,7 @@ struct tied {
 	bool shown;              /* only shown because it announces the device; not followed */
 	bool alone;              /* none of its own identifiers joins */
 	uint64_t names;          /* wanted identifiers that it has, as bits */
+	bool is_assigned;        /* closure_follow_shared() has nothing to add for it */
 	bool followed, followed_shown;   /* its ids were looked up; only while it was shown */
 	uint8_t id[EVENT_ID_SIZE], target[EVENT_ID_SIZE];   /* zero: none */
 };
@@ -50,6 +53,19 @@ struct tied {
 /* Largest number of devices that are counted again because one that shared a disk with them has
  * changed. */
 #define NEIGHBOURS_MAX 16
+
+/* The most phones with one serial number that form one closure. */
+#define SHARED_PHONES_MAX 8
+
+/* The last serial number that more phones were found to share. It outlives closure_reset(). */
+struct shared_serial {
+	char value[TEXT_MAX + 1];   /* "": none */
+	struct position sample[2];  /* arrivals or inventories of two of the phones; log 0: none */
+	/* In that log, the first events that name one phone and a second one, or UINT64_MAX. */
+	uint32_t log;
+	uint64_t first, second;
+	bool is_divided;            /* the stored rows already have a device for each phone */
+};
 
 struct closure {
 	unsigned count, room;
@@ -73,6 +89,7 @@ struct closure {
 	struct ident large;      /* value "": none */
 	/* The first id that very many events have or correct, in hex and without a kind. */
 	struct ident crowded;    /* value "": none */
+	struct shared_serial shared;   /* zero it when the logs may have changed */
 	/* Called before an identifier, or an event if id is NULL, is followed. Returning true ends
 	 * the closure as if a limit were reached. May be NULL. */
 	bool (*stop)(void *ctx, const struct ident *id, struct position at);
@@ -86,7 +103,8 @@ void closure_reset(struct closure *c);   /* empties, keeps the memory */
 void closure_add(struct closure *c, struct txn *t, struct position at, Trac__Event *e);
 /* The same for an event that is only shown. Its identifiers are not followed. */
 void closure_show(struct closure *c, struct position at, Trac__Event *e);
-/* Adds all events in which an identifier of any kind has this normalised value. */
+/* Adds all events in which an identifier of any kind has this normalised value. Of the phones that
+ * share a serial number, it adds only as many as the limit on identifiers allows. */
 void closure_add_value(struct closure *c, struct index *x, struct txn *t, const char *value);
 /* Shows the events that have this value, unless there are more than most. */
 void closure_show_value(struct closure *c, struct index *x, struct txn *t, const char *value,
@@ -113,5 +131,26 @@ void closure_add_reports(struct closure *c, struct index *x, struct txn *t);
 void closure_complete(struct closure *c, struct index *x, struct txn *t);
 /* Number of events of the device itself. They come first. */
 unsigned closure_own(const struct closure *c);
+/* Returns the event at a position, or NULL if the closure skips it. Free it with unpack_free(). */
+Trac__Event *closure_read(const struct closure *c, struct txn *t, struct position at);
+
+/* --- closure_phones.c --- */
+
+/* The distinct phones that events name together with one serial number. Start with zeros. */
+struct phone_count {
+	unsigned count; /* stops at SHARED_PHONES_MAX + 1 */
+	uint64_t hash[SHARED_PHONES_MAX + 1];
+};
+
+/* Counts the phone that an event of that log names with the serial number. True if it is new. */
+bool phone_count_add(struct phone_count *p, const char *serial, const Trac__Event *e, struct txn *t,
+		     uint32_t log);
+/* Returns true if more than SHARED_PHONES_MAX phones have the serial number, and sets c->shared. */
+bool closure_finds_shared(struct closure *c, struct index *x, struct txn *t, const char *serial);
+/* Adds the events to which such a serial number leads from the event number n, which names it. */
+void closure_follow_shared(struct closure *c, struct index *x, struct txn *t, const char *serial,
+			   unsigned n);
+/* Returns such a serial number of the device itself, or NULL. */
+const char *closure_shared_serial(const struct closure *c);
 
 #endif

@@ -29,5 +29,7 @@ int device_subtract_stored(const struct closure *c, struct index *x, struct txn 
 /* Call this before log_cut(), in the same transaction: takes back what the devices count that have
  * ways from these entries on. They count again once the same events return in any log. */
 int device_forget(struct txn *t, uint32_t log, uint64_t from, struct fault *f);
+/* Does the same for the devices that have an identifier with this value. */
+int device_forget_value(struct index *x, struct txn *t, const char *value, struct fault *f);
 
 #endif

@@ -94,14 +94,6 @@ static void close_device(struct figures *g, struct txn *t)
 	g->work += CLOSURE_LOOKS_MAX - g->closure.looks;
 }
 
-static int count_closure(struct figures *g, struct txn *t, struct fault *f)
-{
-	close_device(g, t);
-	if (!g->closure.cut && !has_events(&g->closure))
-		return 0;
-	return device_count(&g->closure, g->from, t, &g->rules, f);
-}
-
 static int mark_done(struct figures *g, struct fault *f)
 {
 	for (unsigned i = 0; i < closure_own(&g->closure); i++) {
@@ -111,6 +103,92 @@ static int mark_done(struct figures *g, struct fault *f)
 			return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	}
 	return 0;
+}
+
+/* false: no event is there any more. */
+static bool take_stored(struct figures *g, struct txn *t, struct position at)
+{
+	Trac__Event *e = event_at(t, at);
+	closure_reset(&g->closure);
+	if (e)
+		closure_add(&g->closure, t, at, e);
+	return e != NULL;
+}
+
+/* --- phones that share a serial number --- */
+
+struct counted_events {
+	struct phone_count phones;
+	struct position *at; /* owned */
+	unsigned count, room;
+};
+
+/* Lists the events with the serial number that were counted, until they name many phones. */
+static int find_counted(struct figures *g, struct txn *t, const char *serial,
+			struct counted_events *out)
+{
+	const uint64_t prefix = key_prefix(g->store, KEY_VALUE, serial, strlen(serial));
+	struct candidates found;
+	struct position at;
+	int rc = 0;
+	candidates_begin(&found, g->from, t, KEY_VALUE, prefix, 0);
+	found.left = UINT_MAX;
+	while (rc == 0 && out->phones.count <= SHARED_PHONES_MAX && candidates_next(&found, &at)) {
+		const bool is_counted = is_done(g, at)
+					|| at.index < progress_get(t, PROGRESS_FOLDED, at.log);
+		Trac__Event *e = is_counted ? closure_read(&g->closure, t, at) : NULL;
+		if (e && !event_is_mere_announcement(e)) {
+			phone_count_add(&out->phones, serial, e, t, at.log);
+			rc = ARRAY_MORE(out->at, out->count, out->room) ? 0 : -1;
+			if (rc == 0)
+				out->at[out->count++] = at;
+		}
+		unpack_free(e);
+	}
+	candidates_end(&found);
+	return rc;
+}
+
+/* The first few phones with a serial number are stored as one device. This function removes that
+ * device, and counts each phone again by itself. It overwrites the closure. */
+static int divide_phones(struct figures *g, struct txn *t, struct fault *f)
+{
+	struct counted_events old = { 0 };
+	char serial[TEXT_MAX + 1];
+	snprintf(serial, sizeof serial, "%s", closure_shared_serial(&g->closure));
+	int rc = find_counted(g, t, serial, &old);
+	if (rc < 0)
+		fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
+	if (rc == 0 && old.phones.count <= SHARED_PHONES_MAX) {
+		rc = device_forget_value(g->from, t, serial, f);
+		g->fresh = g->done.count;
+	} else {
+		old.count = 0;
+	}
+	for (unsigned i = 0; rc == 0 && i < old.count; i++) {
+		if (is_fresh(g, old.at[i]) || !take_stored(g, t, old.at[i]))
+			continue;
+		close_device(g, t);
+		rc = device_count(&g->closure, g->from, t, &g->rules, f) ? -1 : mark_done(g, f);
+	}
+	g->closure.shared.is_divided = strcmp(g->closure.shared.value, serial) == 0;
+	free(old.at);
+	return rc;
+}
+
+static int count_closure(struct figures *g, struct txn *t, struct fault *f)
+{
+	close_device(g, t);
+	if (closure_shared_serial(&g->closure) && !g->closure.shared.is_divided) {
+		const struct position at = g->closure.tied[0].at;
+		if (divide_phones(g, t, f) < 0)
+			return -1;
+		take_stored(g, t, at);
+		close_device(g, t);
+	}
+	if (!g->closure.cut && !has_events(&g->closure))
+		return 0;
+	return device_count(&g->closure, g->from, t, &g->rules, f);
 }
 
 /* --- devices that have had the same disks, whose watches may change with the new events --- */
@@ -210,6 +288,7 @@ static int count_gaps(struct figures *g, struct txn *t, struct position at, Trac
 	};
 	index_unmerge(g->from);
 	emptying_follow(&w, said);
+	g->closure.shared = (struct shared_serial){ 0 };
 	const int rc = w.count > 0 ? count_copies(g, t, at.log, said, f) : 0;
 	g->renamed = g->renamed || w.renamed;
 	unpack_free(said);
@@ -240,16 +319,6 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 }
 
 /* --- what a node knows beside the logs --- */
-
-/* false: no event is there any more. */
-static bool take_stored(struct figures *g, struct txn *t, struct position at)
-{
-	Trac__Event *e = event_at(t, at);
-	closure_reset(&g->closure);
-	if (e)
-		closure_add(&g->closure, t, at, e);
-	return e != NULL;
-}
 
 int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
 		    struct position at, struct tally *out, struct fault *f)
@@ -285,6 +354,7 @@ int figures_compare(struct figures *g, struct txn *t, const struct figures_rules
 		    struct fault *f)
 {
 	int rc = 0;
+	g->closure.shared = (struct shared_serial){ 0 };
 	for (unsigned i = 0; !rc && i < count; i++) {
 		if (!take_stored(g, t, at[i]))
 			continue;
@@ -342,6 +412,7 @@ int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fau
 {
 	unsigned budget = max * WORK_OF_ONE;
 	int64_t left = 0, rest = 0;
+	g->closure.shared = (struct shared_serial){ 0 };
 	for (uint32_t log = 1, last = log_last(t); rest >= 0 && log <= last; log++) {
 		rest = count_log(g, t, log, &budget, f);
 		left += rest;

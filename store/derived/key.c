@@ -16,6 +16,9 @@
 /* Largest number of positions read for one key, because a hostile member could file any number
  * under another member's serial. At 2 us each this takes 32 ms. */
 #define CANDIDATES_MAX 16384
+/* Positions of the tail that index_find() reads beyond its room. Thousands of phones may share a
+ * serial number, and each arrival would otherwise sort all the earlier ones. */
+#define TAIL_SPARE 1024
 
 uint64_t key_prefix(const struct store *s, enum event_key type, const void *key, size_t size)
 {
@@ -167,14 +170,17 @@ static bool is_at(struct txn *t, struct position at, enum event_key type, const 
 	return found;
 }
 
-unsigned index_find(struct index *x, struct txn *t, enum event_key type,
-		    const void *key, size_t size, struct position *out, unsigned room)
+/* Like index_find(), but reads only the newest tail_most positions of the tail, if they suffice to
+ * exceed the room. */
+static unsigned find_some(struct index *x, struct txn *t, enum event_key type, const void *key,
+			  size_t size, struct position *out, unsigned room, unsigned tail_most)
 {
 	struct candidates c;
 	struct position at;
 	unsigned count = 0;
-	candidates_begin(&c, x, t, type, key_prefix(index_store(x), type, key, size), 0);
-	while (candidates_next(&c, &at)) {
+	candidates_begin_some(&c, x, t, type, key_prefix(index_store(x), type, key, size), 0,
+			      tail_most);
+	while (count <= room && candidates_next(&c, &at)) {
 		if (!is_at(t, at, type, key, size))
 			continue;
 		if (count < room)
@@ -183,8 +189,15 @@ unsigned index_find(struct index *x, struct txn *t, enum event_key type,
 	}
 	if (c.cut && count <= room)
 		count = room + 1;
+	const bool may_miss = count <= room && c.tail_count == (long)tail_most;
 	candidates_end(&c);
-	return count;
+	return may_miss ? find_some(x, t, type, key, size, out, room, UINT_MAX) : count;
+}
+
+unsigned index_find(struct index *x, struct txn *t, enum event_key type,
+		    const void *key, size_t size, struct position *out, unsigned room)
+{
+	return find_some(x, t, type, key, size, out, room, room + TAIL_SPARE);
 }
 
 bool index_event(struct index *x, struct txn *t, uint32_t log, const uint8_t *id,

@@ -303,7 +303,7 @@ static bool device_take(struct wide *w)
 	for (unsigned i = 0; i < c->count; i++) {
 		const uint64_t hash = position_hash(c->tied[i].at);
 
-		if (i < closure_own(c))
+		if (i < closure_own(c) && !c->tied[i].shown)
 			w->failed |= hashtable_add(&w->done, hash) < 0;
 		if (is_in(&w->taken, c->tied[i].at))
 			continue;

@@ -134,16 +134,13 @@ static void look(struct stored *w, struct position at)
 	w->failed = w->failed || paths_add(w->ways, key) || paths_add(w->parts, v.data);
 }
 
-/* Looks at all events that have an identifier. This is done once, because it is marked then. */
-static void look_everywhere(struct stored *w, struct index *x, const struct ident *id)
+/* Looks at all events that have an identifier with this value. */
+static void look_everywhere(struct stored *w, struct index *x, const char *value)
 {
-	const struct position none = { 0 };
 	struct candidates found;
 	struct position at;
-	if (device_is_large(w->txn, id, none))
-		return;
 	candidates_begin(&found, x, w->txn, KEY_VALUE,
-			 key_prefix(index_store(x), KEY_VALUE, id->value, strlen(id->value)), 0);
+			 key_prefix(index_store(x), KEY_VALUE, value, strlen(value)), 0);
 	found.left = UINT_MAX;
 	while (!w->failed && candidates_next(&found, &at))
 		look(w, at);
@@ -160,6 +157,21 @@ static void look_behind(struct stored *w, const struct tied *d)
 	look(w, (struct position){ at.log, emptied_place(w->txn, at.log, at.index) });
 }
 
+/* Phones that share a serial number were one device until it was divided. A way that is left from
+ * that time leads to a key that may now be another phone's. A device's key is one of its ways. */
+static void drop_foreign(struct paths *parts, const struct paths *ways)
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < parts->count; i++) {
+		uint8_t way[DEVICE_KEY];
+		memcpy(way, parts->key[i], DEVICE_KEY);
+		way[0] = 'p';
+		if (bsearch(way, ways->key, ways->count, DEVICE_KEY, key_compare))
+			memmove(parts->key[kept++], parts->key[i], DEVICE_KEY);
+	}
+	parts->count = kept;
+}
+
 int paths_stored(struct paths *ways, struct paths *parts, const struct closure *c, struct index *x,
 		 struct txn *t)
 {
@@ -170,11 +182,25 @@ int paths_stored(struct paths *ways, struct paths *parts, const struct closure *
 		look(&w, c->tied[i].at);
 		look_behind(&w, &c->tied[i]);
 	}
+	/* This is done once, because the identifiers are marked then. */
 	for (unsigned i = 0; c->cut && i < c->wanted_count; i++) {
-		if (c->wanted[i].joins)
-			look_everywhere(&w, x, &c->wanted[i].ident);
+		const struct wanted *one = &c->wanted[i];
+		if (one->joins && !one->is_shared
+		    && !device_is_large(t, &one->ident, (struct position){ 0 }))
+			look_everywhere(&w, x, one->ident.value);
 	}
 	paths_sort(ways);
+	paths_sort(parts);
+	if (closure_shared_serial(c))
+		drop_foreign(parts, ways);
+	return w.failed ? -1 : 0;
+}
+
+int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
+		   const char *value)
+{
+	struct stored w = { .txn = t, .ways = ways, .parts = parts };
+	look_everywhere(&w, x, value);
 	paths_sort(parts);
 	return w.failed ? -1 : 0;
 }
@@ -222,7 +248,7 @@ void device_mark_large(const struct closure *c, struct txn *t)
 	if (*c->crowded.value)
 		medium_mark_large(&c->crowded, t);
 	for (unsigned i = 0; i < wanted; i++) {
-		if (c->wanted[i].joins)
+		if (c->wanted[i].joins && !c->wanted[i].is_shared)
 			medium_mark_large(&c->wanted[i].ident, t);
 	}
 	for (unsigned i = 0, own = closure_own(c); i < own; i++) {

@@ -31,6 +31,9 @@ int paths_of(struct paths *p, const struct closure *c);
  */
 int paths_stored(struct paths *ways, struct paths *parts, const struct closure *c, struct index *x,
 		 struct txn *t);
+/* The same for the ways at all events that have an identifier with this value. */
+int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
+		   const char *value);
 /* The same for all ways from that entry on, in its log. */
 int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from);
 bool paths_equal(const struct paths *a, const struct paths *b);

@@ -81,7 +81,7 @@ static void check_key(struct index *x, struct txn *t, struct key k)
 	for (unsigned i = 0; i < count; i++)
 		assert_int_equal(compare(&got[i], &want[i]), 0);
 	memset(got, 0, sizeof got[0] * 3);
-	assert_int_equal(index_find(x, t, k.type, k.data, k.size, got, 2), count);
+	assert_int_equal(index_find(x, t, k.type, k.data, k.size, got, 2), count < 3 ? count : 3);
 	assert_int_equal(got[2].log, 0);
 	for (unsigned i = 0; i < count && i < 2; i++)
 		assert_int_equal(compare(&got[i], &want[i]), 0);
