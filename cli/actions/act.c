@@ -1028,6 +1028,9 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 		write_format(out, _(" for %s"), value);
 	} else if (!strcmp(field, ACT_REPLACES)) {
 		write_format(out, _(", as a replacement for device %s"), value);
+	} else if (!strcmp(field, FIELD_ENCRYPTED)) {
+		write_format(out, "%s", strcmp(value, "yes") ? _(", storage not encrypted")
+			     : _(", storage encrypted"));
 	} else if (!strcmp(field, "results")) {
 		form_say_results(value, french, out);
 	} else if (!strcmp(field, "warranty_months")) {

@@ -6,6 +6,7 @@
 
 #include "cli/actions/form_say.h"
 #include "cli/actions/hand_back.h"
+#include "cli/device/erasure_text.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "proto/event/reflect.h"
@@ -275,6 +276,11 @@ bool act_holds_data(const struct form_known *k)
 	return data_is_left(k->data) || (k->data == DATA_UNKNOWN && device_has_medium(k->type));
 }
 
+bool act_needs_wipe(const struct form_known *k)
+{
+	return act_holds_data(k) || k->erasure.is_below_level;
+}
+
 bool act_holds_user_files(const struct form_known *k)
 {
 	return k->in_repair && act_holds_data(k) && k->data != DATA_FAILED;
@@ -293,7 +299,7 @@ static const char *next_of(const struct form *s)
 	if (act_is_with_partner(k))
 		return "passed_on returned";
 	if (is_refused_but_kept(s))
-		return act_holds_data(k) ? "refused wiped recycled" : "refused recycled";
+		return act_needs_wipe(k) ? "refused wiped recycled" : "refused recycled";
 	if (state_has_left(k->state))
 		return can_come_back(k) ? "returned received" : "received";
 	if (!is_here(s))
@@ -303,7 +309,9 @@ static const char *next_of(const struct form *s)
 	if (act_holds_user_files(k))
 		return k->is_tested && !k->broken ? "handed_back repaired"
 						  : "repaired tested handed_back";
-	if (act_holds_data(k))
+	if (act_needs_wipe(k) && k->erasure.method == METHOD_DESTRUCTION)
+		return k->is_phone ? "disk_destroyed stored" : "disk_destroyed disk_removed stored";
+	if (act_needs_wipe(k))
 		return k->is_phone ? "reset wiped stored" : "wiped disk_removed stored";
 	if (k->decision == TRAC__AUDIT_DECISION__PARTS || k->decision == TRAC__AUDIT_DECISION__WEEE)
 		return "recycled dismantled";
@@ -369,12 +377,14 @@ static enum against against_data(const struct form_known *k, unsigned tag, struc
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && act_holds_data(k))
 		return say(why, AGAINST_LITTLE, _("the device would leave with its data still on "
 						  "it"));
+	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && k->erasure.is_below_level)
+		return say(why, AGAINST_LITTLE, _(erasure_method_advice(k->erasure.method)));
 	if (tag != TRAC__EVENT__BODY_DATA_ERASED)
 		return AGAINST_NOTHING;
 	if (act_holds_user_files(k))
 		return say(why, AGAINST_MUCH, _("a wipe would delete files that the device's user "
 						"expects to keep"));
-	if (k->data == DATA_ERASED && !form_disk_doubts(k))
+	if (k->data == DATA_ERASED && !form_disk_doubts(k) && !k->erasure.is_below_level)
 		return say(why, AGAINST_MUCH, _("already wiped"));
 	if (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED)
 		return say(why, AGAINST_MUCH, _("has no disk"));

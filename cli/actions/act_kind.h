@@ -71,6 +71,8 @@ unsigned act_offers(const struct form *s, struct act_offer out[ACT_OFFERS_MAX]);
 
 /* Data may be on what can have a disk, also when nobody ever noted one. */
 bool act_holds_data(const struct form_known *k);
+/* The same, but also true if the device is erased less thoroughly than its donor requires. */
+bool act_needs_wipe(const struct form_known *k);
 /* True if these data belong to a user who brought the device for repair. */
 bool act_holds_user_files(const struct form_known *k);
 

@@ -37,6 +37,7 @@ static const struct {
 	[EDIT_MEMORY] = { "memory_bytes", N_("Memory") },
 	[EDIT_YEAR] = { "year", N_("In service since") },
 	[EDIT_AGREEMENT] = { "agreement", N_("Agreement") },
+	[EDIT_SENSITIVITY] = { "sensitivity", N_("Sensitivity") },
 	[EDIT_DUE] = { ACT_DUE, N_("Due back") },
 };
 
@@ -52,6 +53,13 @@ const char *edit_label(enum edit_field field)
 	return _(field_row[field].label);
 }
 
+/* Returns 0 for an unknown word. */
+static Trac__Sensitivity sensitivity_named(const char *word)
+{
+	const int value = word_value(&trac__sensitivity__descriptor, word);
+	return (Trac__Sensitivity)(value > 0 ? value : 0);
+}
+
 void edit_say_value(enum edit_field field, const char *value, bool french, struct buffer *out)
 {
 	char size[NUMBER_TEXT], day[TIME_TEXT];
@@ -61,6 +69,9 @@ void edit_say_value(enum edit_field field, const char *value, bool french, struc
 		value = size_text(strtoull(value, NULL, 10), french, size);
 	else if (field == EDIT_DUE)
 		value = act_day_text(value, day);
+	else if (field == EDIT_SENSITIVITY && sensitivity_named(value))
+		value = word_label(&trac__sensitivity__descriptor, sensitivity_named(value),
+				   french);
 	write_format(out, "%s", value);
 }
 
@@ -167,6 +178,8 @@ static int read_present(const struct act *a, const struct form *s, struct edit_v
 	set_number(out->of[EDIT_MEMORY], specs.memory_bytes);
 	set_number(out->of[EDIT_YEAR], edit_service_year(v, l));
 	set_text(out->of[EDIT_AGREEMENT], cycle_agreement(l, l->cycle_count - 1, s->member));
+	set_text(out->of[EDIT_SENSITIVITY],
+		 word_of(&trac__sensitivity__descriptor, s->known.erasure.sensitivity, false));
 	if (act_placement_read(a->by.home, s, placed, f) < 0)
 		return -1;
 	set_text(out->of[EDIT_DUE], life_loan(l) ? placed->due : NULL);
@@ -206,7 +219,7 @@ static int read_year(const char *typed, char out[TEXT_MAX + 1], struct fault *f)
 static int read_value(enum edit_field field, const char *typed, char out[TEXT_MAX + 1],
 		      struct fault *f)
 {
-	struct field kind = { "kind", "identified" };
+	struct field kind = { "kind", field == EDIT_SENSITIVITY ? "received" : "identified" };
 	if (field == EDIT_MEMORY)
 		return read_memory(typed, out, f);
 	if (field == EDIT_YEAR)
@@ -357,6 +370,49 @@ static int check_dates(const struct edit *e, const struct form *s,
 	return act_check_due(e->wanted.of[EDIT_DUE], day, f);
 }
 
+/* Returns true if the event must be replaced by one that states this sensitivity. */
+static bool needs_sensitivity(const struct form *s, const struct life_line *line,
+			      Trac__Sensitivity wanted)
+{
+	const struct life *l = life_of(s);
+	const Trac__Event *e = line->input->event;
+	if (!line_counts(line)
+	    || life_line_cycle(l, (unsigned)(line - l->line)) + 1 != l->cycle_count)
+		return false;
+	return event_sensitivity(e) > wanted
+	       || (e->body_case == TRAC__EVENT__BODY_RECEIVED && !event_reports_missing(e)
+		   && event_sensitivity(e) != wanted && !strcmp(line->input->author, s->member));
+}
+
+static int check_sensitivity(const struct form *s, Trac__Sensitivity wanted, struct fault *f)
+{
+	const struct life *l = life_of(s);
+	unsigned own = 0, others = 0;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		if (!needs_sensitivity(s, line, wanted))
+			continue;
+		if (strcmp(line->input->author, s->member) != 0)
+			others++;
+		else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+			 && e->donation_announced->n_announced > 1)
+			return fault_set(
+				f, FAULT_INPUT,
+				"the sensitivity of %s comes from an announcement of several "
+				"devices. Undo that announcement, record it again with the "
+				"right sensitivity, and repeat this edit",
+				quote_text(s->typed).text);
+		else
+			own++;
+	}
+	if (own && !others)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "this workshop did not receive %s from its donor, or another workshop has "
+			 "recorded its sensitivity. Ask that workshop to correct its record",
+			 quote_text(s->typed).text);
+}
+
 static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 {
 	struct edit_values present;
@@ -368,6 +424,9 @@ static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 	if (has_change(e, s, &present) && !*present.of[EDIT_TYPE] && !*e->wanted.of[EDIT_TYPE])
 		return fault_set(f, FAULT_INPUT, "the type of %s is not known yet. Choose it",
 				 quote_text(s->typed).text);
+	if (is_changed(e, s, &present, EDIT_SENSITIVITY)
+	    && check_sensitivity(s, sensitivity_named(e->wanted.of[EDIT_SENSITIVITY]), f) < 0)
+		return -1;
 	return check_dates(e, s, &present, f);
 }
 
@@ -643,6 +702,8 @@ static int send_copies(const struct edit *e, const struct form *s,
 	const struct move m = edit_move(e, s);
 	const bool moves = moves_events(e, s);
 	const bool has_new_agreement = is_changed(e, s, present, EDIT_AGREEMENT);
+	const bool has_new_sensitivity = is_changed(e, s, present, EDIT_SENSITIVITY);
+	const Trac__Sensitivity sensitivity = sensitivity_named(e->wanted.of[EDIT_SENSITIVITY]);
 	const struct amendment same = {
 		.move = moves ? &m : NULL,
 		.serial = serial_text(e, &serial),
@@ -665,7 +726,9 @@ static int send_copies(const struct edit *e, const struct form *s,
 			a.in_service_on = e->wanted.of[EDIT_YEAR];
 		if (has_new_agreement && names_agreement(s, line, present->of[EDIT_AGREEMENT]))
 			a.agreement = e->wanted.of[EDIT_AGREEMENT];
-		if (a.move || a.in_service_on || a.agreement)
+		if (has_new_sensitivity && needs_sensitivity(s, line, sensitivity))
+			a.sensitivity = sensitivity;
+		if (a.move || a.in_service_on || a.agreement || a.sensitivity)
 			rc = copies_add(&to->copies, line->input->event, &a, f);
 	}
 	return rc;

@@ -8,6 +8,8 @@
  * - A first serial number, or that of a new mainboard, is linked to the old identifier instead.
  * - A year of service from a donor's list outweighs an identification, and so does an earlier
  *   agreement. The events that state them are replaced by corrected copies.
+ * - The sensitivity of the donor's data is corrected in the arrival, and in each event that states
+ *   a stricter one.
  * - The due date of a loan is a placement, which belongs to the "identified" event.
  */
 #ifndef TRAC_ACTIONS_EDIT_H
@@ -35,6 +37,7 @@ enum edit_field {
 	EDIT_MEMORY,
 	EDIT_YEAR,
 	EDIT_AGREEMENT,
+	EDIT_SENSITIVITY,
 	EDIT_DUE,
 	EDIT_FIELDS
 };

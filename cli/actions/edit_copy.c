@@ -70,7 +70,23 @@ static bool is_same(const char *a, const char *b)
 	return a && b && !strcmp(a, b);
 }
 
-/* tracd adds the agreement of the right announcement (daemon/record/prepare.c). */
+static void set_sensitivity(struct copy *c, Trac__Sensitivity sensitivity)
+{
+	Trac__Event *e = &c->event;
+	if (e->body_case == TRAC__EVENT__BODY_RECEIVED) {
+		c->body.received = *e->received;
+		c->body.received.has_sensitivity = true;
+		c->body.received.sensitivity = sensitivity;
+		e->received = &c->body.received;
+	} else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
+		c->body.announced = *e->donation_announced;
+		c->body.announced.has_sensitivity = true;
+		c->body.announced.sensitivity = sensitivity;
+		e->donation_announced = &c->body.announced;
+	}
+}
+
+/* tracd adds the agreement of the right announcement (daemon/record/). */
 static void change_announcement(struct copy *c, const Trac__Event *wrong, const Trac__Event *right)
 {
 	Trac__Event *e = &c->event;
@@ -125,6 +141,8 @@ static void make_copy(struct copy *c, const Trac__Event *original, const struct 
 	}
 	if (a->in_service_on)
 		set_service_date(c, (char *)a->in_service_on);
+	if (a->sensitivity)
+		set_sensitivity(c, a->sensitivity);
 }
 
 /* Sets *out to the event with its recipient, or to NULL if the log has all of it. */

@@ -6,11 +6,12 @@
 #include "cli/actions/batch.h"
 #include "cli/actions/edit_move.h"
 
-/* These are the differences between a copy and its original. NULL changes nothing. */
+/* These are the differences between a copy and its original. NULL or 0 changes nothing. */
 struct amendment {
 	const struct move *move; /* With it, the copy is about `serial`. */
 	const char *serial, *maker;
 	const char *in_service_on, *agreement;
+	Trac__Sensitivity sensitivity;
 	const char *need; /* This is the request that a hand-over has met. */
 	/* An arrival was filled in from the first announcement, and belongs to the second. */
 	const Trac__Event *wrong_announcement, *right_announcement;

@@ -36,8 +36,14 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
 		return !is_about(step, "price_cents") && !is_about(step, "agreement")
 		       && !fields_value(&form->given, step->field);
+	if (is_about(step, "level"))
+		return false; /* it follows from the technique */
+	if (is_about(step, FIELD_ENCRYPTED))
+		return known->erasure.method == METHOD_ENCRYPTED_RESET;
 	if (fields_are_reset(&form->given) && !is_about(step, "result") && !is_about(step, "date"))
 		return false;
+	if (is_about(step, "sensitivity"))
+		return known->state != STATE_ANNOUNCED || !known->erasure.sensitivity;
 	if (is_about(step, "lot"))
 		return form->device_count > 1 && !fields_value(form->always, "lot");
 	if (is_about(step, "agreement"))

@@ -155,6 +155,7 @@ void form_known_read(struct form_known *k, const struct lives *all, const struct
 	k->is_phone = life_is_phone(l);
 	k->state = l->state;
 	k->data = l->data;
+	k->erasure = device_erasure(all, parts, l);
 	k->in_repair = l->in_repair;
 	k->is_given_up = life_is_given_up(l);
 	snprintf(k->holder, sizeof k->holder, "%s", life_is_here(l) ? l->holder : "");

@@ -73,7 +73,8 @@ struct form_known {
 
 	/* These members describe its storage. */
 	enum data_state data;
-	unsigned disks; /* may exceed FORM_DISKS_MAX */
+	struct device_erasure erasure; /* what its donor requires */
+	unsigned disks;                /* may exceed FORM_DISKS_MAX */
 	struct form_disk disk[FORM_DISKS_MAX];
 	bool unnamed_left;        /* data remain on a disk whose serial number is unknown */
 	Trac__MediumType unnamed; /* the type of that disk */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "cli/actions/form_say.h"
+#include "cli/device/erasure_text.h"
 #include "cli/output/body.h"
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
@@ -55,6 +56,8 @@ static const struct form_step step[] = {
 	{ "received", "asset_tag", N_("Donor's inventory number, such as MUR-0231"),
 				   .optional = true, .when = "donor" },
 	{ "received", "device_type", N_("What is it?"), .value = "laptop", .is_spoken = true },
+	{ "received", "sensitivity", SENSITIVITY_QUESTION, .optional = true,
+	  .when = "origin=external", .help = SENSITIVITY_HELP },
 	{ "received", "date", N_("When did it arrive?"), .value = NULL },
 	{ "received", "lot", N_("Name of the lot, such as MAIRIE-7"), .optional = true,
 	  .help = N_("The lot groups these devices in lists, labels and certificates.") },
@@ -76,10 +79,15 @@ static const struct form_step step[] = {
 	{ "data_erased", "medium.type", N_("What kind of disk?"), .value = "other",
 	  .help = N_("The type of disk is printed on the disk. If you cannot see it, choose "
 		     "\"unknown type\".") },
+	/* Only a pipe is asked for the level, because its answers are read by position. */
 	{ "data_erased", "level", N_("How thoroughly was it wiped?"), .value = "clear",
 	  .help = N_("The wipe level \"purge\" means that not even a laboratory can recover the "
 		     "data.") },
 	{ "data_erased", "technique", N_("How was it wiped?"), .value = "overwrite", .is_chosen = true },
+	{ "data_erased", FIELD_ENCRYPTED, N_("Was the storage encrypted before the reset? yes or no"),
+	  .when = "technique=factory_reset", .is_spoken = true,
+	  .help = N_("The donor requires a purge, and a reset is one only if the storage was "
+		     "encrypted. The device's security settings show whether it is.") },
 	{ "data_erased", "tool", N_("With which tool?"), .value = N_("unknown") },
 	{ "data_erased", "verification", N_("Was the wipe checked afterwards?"),
 	  .help = N_("Full verification means that the wipe tool read back the whole disk.") },
@@ -305,7 +313,13 @@ static const ProtobufCFieldDescriptor *outer_field(const struct kind *k, const c
 
 const ProtobufCFieldDescriptor *form_field(const struct kind *k, const char *name)
 {
+	static const ProtobufCFieldDescriptor encrypted = {
+		.name = FIELD_ENCRYPTED, .label = PROTOBUF_C_LABEL_OPTIONAL,
+		.type = PROTOBUF_C_TYPE_BOOL,
+	};
 	const char *inner;
+	if (k->tag == TRAC__EVENT__BODY_DATA_ERASED && !strcmp(name, FIELD_ENCRYPTED))
+		return &encrypted;
 	const ProtobufCFieldDescriptor *d = outer_field(k, name, &inner);
 	if (!d || !inner)
 		return d;
@@ -319,7 +333,7 @@ const ProtobufCFieldDescriptor *form_field(const struct kind *k, const char *nam
 Trac__Event *form_event_open(const struct fields *l, const char *name, const char *value,
 			     struct fault *f)
 {
-	static const char *const of_time[] = { "kind", "date", "zone", "id" };
+	static const char *const of_time[] = { "kind", "date", "zone", "id", FIELD_ENCRYPTED };
 	struct draft *d = draft_create(kind_by_name(fields_value(l, "kind")));
 	Trac__Event *e = NULL;
 	struct buffer b;
@@ -331,7 +345,7 @@ Trac__Event *form_event_open(const struct fields *l, const char *name, const cha
 		if (!is_left_out)
 			rc = draft_set(d, l->at[i].name, l->at[i].value, f);
 	}
-	if (rc == 0 && name)
+	if (rc == 0 && name && strcmp(name, FIELD_ENCRYPTED) != 0)
 		rc = draft_set(d, name, value, f);
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	if (rc == 0)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/actions/act_kind.h"
+#include "cli/device/erasure_text.h"
 #include "cli/output/text.h"
 #include "proto/history/history.h"
 
@@ -14,6 +15,7 @@ const char *warning_code(enum warning w)
 		[WARNING_HELD_ELSEWHERE] = "held_elsewhere",
 		[WARNING_NEVER_RECEIVED] = "never_received",
 		[WARNING_NOT_ERASED] = "not_erased",
+		[WARNING_BELOW_LEVEL] = "below_level",
 		[WARNING_LOCKED] = "locked",
 		[WARNING_NOT_COUNTED] = "not_counted",
 		[WARNING_DISPUTED] = "disputed",
@@ -76,8 +78,11 @@ struct warnings warnings_find(const struct form_known *device, const char *membe
 				    && !hand_over->to_owner);
 	/* A shipment is not a risk: workshops send devices to others for wiping. */
 	if (is_for_use || k->tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
-	    || k->tag == TRAC__EVENT__BODY_DISMANTLED)
+	    || k->tag == TRAC__EVENT__BODY_DISMANTLED) {
 		w.text[WARNING_NOT_ERASED] = find_data_risk(device);
+		if (device->erasure.is_below_level)
+			w.text[WARNING_BELOW_LEVEL] = erasure_method_advice(device->erasure.method);
+	}
 	if (is_for_use && device->locks)
 		w.text[WARNING_LOCKED] = N_("locked: the donor must unlock the device");
 	return w;

@@ -13,6 +13,7 @@ enum warning {
 	WARNING_HELD_ELSEWHERE,
 	WARNING_NEVER_RECEIVED,
 	WARNING_NOT_ERASED,
+	WARNING_BELOW_LEVEL, /* erased less thoroughly than its donor requires */
 	WARNING_LOCKED,
 	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */
 	WARNING_DISPUTED,

@@ -76,6 +76,18 @@ const char *device_wipe_text(const struct life_input *wipe)
 	return input_report(wipe) ? _("Wiped and verified") : _("Wiped, no report attached");
 }
 
+static bool is_below_level(const struct device_page *p, const struct disk *d)
+{
+	const struct device_erasure *e = &p->form->known.erasure;
+	const struct parts *all = &p->view->parts;
+	uint32_t at = p->life && e->is_below_level ? all->passage[p->life->passage].first_disk
+						   : NO_DISK;
+	while (at != NO_DISK && all->disk[at].by != d->by)
+		at = all->disk[at].next;
+	return at != NO_DISK
+	       && disk_erasure(p->life, &all->disk[at], e->sensitivity).is_below_level;
+}
+
 static const char *disk_badge(const struct device_page *p, const struct disk *d)
 {
 	const bool is_users = p->life && (p->life->in_repair || p->life->handed_back_at >= 0);
@@ -89,6 +101,8 @@ static const char *disk_badge(const struct device_page *p, const struct disk *d)
 		return ui_badge(UI_OK, ICON("shield-fill-check"), _("Destroyed"));
 	if (d->data != DATA_ERASED)
 		return ui_badge(UI_RISK, "", _("To wipe"));
+	if (is_below_level(p, d))
+		return ui_badge(UI_RISK, "", _("Wipe too weak"));
 	return ui_badge(UI_OK, ICON("shield-fill-check"),
 			d->by ? device_wipe_text(d->by->input) : _("New, without data"));
 }
@@ -237,6 +251,13 @@ static void write_source(struct visit *v, const struct life *l)
 			   "");
 }
 
+static void write_sensitivity(struct visit *v, Trac__Sensitivity sensitivity)
+{
+	const char *label = word_label(&trac__sensitivity__descriptor, sensitivity, v->page.french);
+	if (label)
+		write_fact(v, _("Sensitivity"), label, "");
+}
+
 static void write_user(struct visit *v, const struct device_page *p)
 {
 	const Trac__MadeAvailable *b =
@@ -324,8 +345,10 @@ void device_write_origin(struct visit *v, const struct device_page *p)
 	const bool is_here = !device_has_left(p->form);
 	ui_card_begin(v, k->in_repair ? _("Owner and warranty") : _("Origin and destination"), "");
 	html(v, "<dl class=\"facts capitals\">\n");
-	if (!k->in_repair)
+	if (!k->in_repair) {
 		write_source(v, p->life);
+		write_sensitivity(v, k->erasure.sensitivity);
+	}
 	if (p->hand_over)
 		write_user(v, p);
 	write_place(v, p);

@@ -76,6 +76,8 @@ static const char *next_title(const struct device_page *p, const struct act_kind
 		return ui_text(_("Next step: hand it over to %s"), foreign(reserved_for));
 	if (p->form->known.is_loose && !p->form->known.is_new && !act_holds_data(&p->form->known))
 		return _("Nothing is left to do");
+	if (!p->form->known.is_loose && !strcmp(k->name, "disk_destroyed"))
+		return _("Next step: destroy its storage");
 	for (size_t i = 0; i < sizeof title / sizeof *title; i++) {
 		if (!strcmp(title[i][0], k->name))
 			return _(title[i][1]);

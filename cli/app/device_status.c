@@ -6,6 +6,7 @@
 
 #include "cli/actions/form_say.h"
 #include "cli/app/disputes.h"
+#include "cli/device/erasure_text.h"
 #include "cli/device/known.h"
 #include "cli/device/lock.h"
 #include "cli/device/ownership.h"
@@ -92,7 +93,7 @@ static const char *departure_name(enum life_state state)
 static bool must_be_wiped(const struct form *s)
 {
 	const struct form_known *k = &s->known;
-	return !k->is_new && !device_has_left(s) && k->state != STATE_ANNOUNCED && act_holds_data(k)
+	return !k->is_new && !device_has_left(s) && k->state != STATE_ANNOUNCED && act_needs_wipe(k)
 	       && !act_holds_user_files(k);
 }
 
@@ -112,7 +113,7 @@ static const char *stage_badge(const struct form *s)
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
 	if (!k->has_arrived)
 		return ui_badge(UI_WARN, "", _("Not received"));
-	if (k->in_repair || k->locks || k->broken || act_holds_data(k) || form_disk_doubts(k))
+	if (k->in_repair || k->locks || k->broken || act_needs_wipe(k) || form_disk_doubts(k))
 		return "";
 	if (k->is_ready)
 		return ui_badge(UI_OK, "", _("Ready"));
@@ -124,7 +125,7 @@ const char *device_badges(const struct form *s, unsigned most)
 	const struct form_known *k = &s->known;
 	const bool is_here = !device_has_left(s), has_failed = k->data == DATA_FAILED;
 	const bool is_doubted = k->data == DATA_DOUBTED || form_disk_doubts(k);
-	const bool is_clean = is_here && !is_doubted && !k->in_repair;
+	const bool is_clean = is_here && !is_doubted && !k->in_repair && !act_needs_wipe(k);
 	const char *const badge[] = {
 		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
 		k->in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
@@ -206,7 +207,7 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
 	const struct life_input *wiped = last_of(l, NULL, EVENT_KIND(DATA_ERASED));
-	const bool is_clean = !act_holds_data(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
+	const bool is_clean = !act_needs_wipe(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
 	const bool has_left = device_has_left(p->form), works = k->is_tested && !k->broken;
 	unsigned n = 0;
 	if (!came)
@@ -277,6 +278,16 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 					   "its date."));
 }
 
+static void write_required_method(struct visit *v, const struct form *s)
+{
+	const struct device_erasure *e = &s->known.erasure;
+	if (must_be_wiped(s) && (e->method || e->is_below_level))
+		ui_note(v, e->is_below_level ? UI_RISK : "",
+			e->is_below_level ? _("The recorded wipe is not enough:")
+					  : _("Before you wipe it:"),
+			ui_text("%s.", _(erasure_method_advice(e->method))));
+}
+
 static void write_warnings(struct visit *v, const struct device_page *p)
 {
 	const struct form_known *k = &p->form->known;
@@ -289,6 +300,7 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 		ui_note(v, UI_RISK UI_LOUD, _("Wipe failed"),
 			k->is_phone ? _("Data remain on the device. Reset it again, or destroy it.")
 				    : _("Data remain on the disk. Wipe it again, or destroy it."));
+	write_required_method(v, p->form);
 	if (p->life && act_holds_user_files(k)) {
 		if (p->owner)
 			write_format(text, _("This device belongs to %s, whose files are on it."),

@@ -103,6 +103,7 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 	const bool is_release = s->kind->tag == TRAC__EVENT__BODY_UNLOCKED;
 	const bool is_spare_part = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
 				   && !strcmp(q->step.field, "part");
+	const bool is_sensitivity = !strcmp(q->step.field, "sensitivity");
 	const char *ask = _(q->step.ask), *name;
 	const size_t size = strcspn(ask, "?");     /* without how several are typed */
 	char label[80];
@@ -115,6 +116,8 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 			     word_value(&trac__function__descriptor, name), true);
 	if (is_spare_part)
 		write_chip(v, "part", "", _("none"), false, !*q->value);
+	if (is_sensitivity)
+		write_chip(v, q->step.field, "", _("not stated by the donor"), false, !*q->value);
 	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
 		/* The action "Replace" records both halves of a replacement. */
 		if (d->descriptor == &trac__return_reason__descriptor
@@ -135,7 +138,7 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 		write_chip(v, "public", "public_body", _("school, town hall"), false,
 			   !strcmp(q->value, "public_body"));
 	html(v, "</div>\n");
-	if (!d || is_release)
+	if (!d || is_release || is_sensitivity || !strcmp(q->step.field, FIELD_ENCRYPTED))
 		html(v, "<small>%s</small>\n",
 			d ? _(q->step.help) : _("Tick no box if the device has no defect."));
 }
@@ -229,7 +232,7 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 	const ProtobufCFieldDescriptor *d = q->step.of ? form_field(f->s->kind, field) : NULL;
 	const bool is_disk = !strcmp(field, "medium.serial") && has_several(f->s), is_test = !strcmp(field, "failed");
 	const bool has_choices = is_disk || is_test || !strcmp(field, "warranty_months")
-				 || !strcmp(field, "sent_back")
+				 || !strcmp(field, "sent_back") || !strcmp(field, FIELD_ENCRYPTED)
 				 || (d && d->type == PROTOBUF_C_TYPE_ENUM);
 	html(v, "<%s class=\"question\"%s", has_choices ? "fieldset" : "div",
 		is_needed(f->s, q) ? " data-needed" : "");
@@ -267,7 +270,8 @@ static bool is_aside(const struct act_form *f, const struct form_question *opene
 	const char *field = opened->step.field;
 	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.donor_type;
 	return !is_needed(f->s, opened) && !is_of_disk(f->s, field)
-	       && (!act_tells(field) || !strcmp(field, "lot") || is_announced);
+	       && (!act_tells(field) || !strcmp(field, "lot") || !strcmp(field, "sensitivity")
+		   || is_announced);
 }
 
 /* opened: the questions before anybody answered. */

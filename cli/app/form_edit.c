@@ -8,6 +8,7 @@
 #include "cli/actions/edit.h"
 #include "cli/app/device_page.h"
 #include "cli/device/brief.h"
+#include "cli/device/erasure_text.h"
 #include "cli/output/text.h"
 #include "proto/base/hashtable.h"
 #include "proto/device/device.h"
@@ -65,6 +66,18 @@ static void write_types(struct visit *v, const char *present, const char *chosen
 	}
 }
 
+static void write_sensitivities(struct visit *v, const char *present, const char *chosen)
+{
+	const ProtobufCEnumDescriptor *words = &trac__sensitivity__descriptor;
+	const char *word;
+	if (!*present)
+		html(v, "<option value=\"\">–</option>\n");
+	for (int value = 1; (word = word_of(words, value, false)); value++)
+		html(v, "<option value=\"%s\"%s>%s</option>\n", word,
+		     strcmp(word, chosen) ? "" : " selected",
+		     word_label(words, value, v->page.french));
+}
+
 static void write_field(struct visit *v, const struct shown_edit *e, enum edit_field field)
 {
 	static const char *const attributes[EDIT_FIELDS] = {
@@ -76,15 +89,16 @@ static void write_field(struct visit *v, const struct shown_edit *e, enum edit_f
 	const char *present = present_text(v, e, field);
 	const char *answer = fields_value(e->answers, edit_name(field));
 	const char *value = answer ? answer : present;
+	const bool is_choice = field == EDIT_TYPE || field == EDIT_SENSITIVITY;
 	html(v, "<label%s>%s ", *value && strcmp(value, present) ? " class=\"changed\"" : "",
 	     edit_label(field));
 	if (field == EDIT_MEMORY)
 		html(v, "<small>%s</small> ", _("in GB"));
 	html(v, "<%s name=\"" ANSWER "%s\" data-present=\"%s\" autocomplete=\"off\"",
-	     field == EDIT_TYPE ? "select" : "input", edit_name(field), foreign(present));
-	if (field == EDIT_TYPE) {
+	     is_choice ? "select" : "input", edit_name(field), foreign(present));
+	if (is_choice) {
 		html(v, ">\n");
-		write_types(v, present, value);
+		(field == EDIT_TYPE ? write_types : write_sensitivities)(v, present, value);
 		html(v, "</select>");
 	} else {
 		html(v, "%s value=\"%s\">", attributes[field] ? attributes[field] : "",
@@ -101,6 +115,14 @@ static void write_description(struct visit *v, const struct shown_edit *e)
 		write_field(v, e, field + 1);
 		html(v, "</div>\n");
 	}
+}
+
+static void write_terms(struct visit *v, const struct shown_edit *e)
+{
+	html(v, "<div class=\"even\">");
+	write_field(v, e, EDIT_AGREEMENT);
+	write_field(v, e, EDIT_SENSITIVITY);
+	html(v, "</div>\n<small>%s</small>\n", _(SENSITIVITY_HELP));
 }
 
 static void write_half(struct visit *v, const struct shown_edit *e, enum edit_field field)
@@ -325,7 +347,7 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 	html(v, "<div class=\"stack\">\n");
 	write_field(v, e, EDIT_SERIAL);
 	write_description(v, e);
-	write_half(v, e, EDIT_AGREEMENT);
+	write_terms(v, e);
 	html(v, "</div>\n");
 	ui_card_end(v);
 	if (loan) {
@@ -375,7 +397,7 @@ void edit_write_card(struct visit *v, struct act *a, const struct fields *answer
 	     "<div class=\"stack\">\n<small>%s</small>\n",
 	     tabs, _("Edit"), _("An empty field changes nothing."));
 	write_description(v, &e);
-	write_half(v, &e, EDIT_AGREEMENT);
+	write_terms(v, &e);
 	if (has_loan)
 		write_half(v, &e, EDIT_DUE);
 	html(v, "</div>\n");

@@ -14,6 +14,7 @@
 #include "cli/app/page_report.h"
 #include "cli/device/attach.h"
 #include "cli/device/brief.h"
+#include "cli/device/erasure_text.h"
 #include "cli/device/known.h"
 #include "cli/files/donor_record.h"
 #include "cli/import/evidence.h"
@@ -188,8 +189,9 @@ static void ask_sensitivity(struct visit *v, const json_t *list)
 {
 	if (!number_in(list, "without_sensitivity"))
 		return;
-	html(v, "<label>%s <select name=\"sensitivity\">\n<option value=\"\">%s</option>\n",
-		_("How sensitive are the data on these devices?"), _("not stated by the donor"));
+	html(v, "<label>%s <small>%s</small><select name=\"sensitivity\">\n"
+		"<option value=\"\">%s</option>\n", _(SENSITIVITY_QUESTION), _(SENSITIVITY_HELP),
+		_("not stated by the donor"));
 	write_words(v, &trac__sensitivity__descriptor, "");
 }
 

@@ -353,6 +353,10 @@ static void write_form(struct visit *v, struct load *l, const char *tabs)
 	while (least < l->goes && l->a.device[least].known.type)
 		least++;
 	struct form *asked = &l->a.device[least < l->goes ? least : 0];
+	for (unsigned i = 0; !strcmp(l->kind->kind, "data_erased") && i < l->goes; i++) {
+		if (l->a.device[i].known.erasure.method == METHOD_ENCRYPTED_RESET)
+			asked = &l->a.device[i];       /* it has one more question */
+	}
 	struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };
 	if (act_is_edit(l->kind)) {
 		/* Without a script, the tray has not kept the answers that were just sent. */

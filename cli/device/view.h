@@ -101,6 +101,7 @@ json_t *view_complete_json(const struct view *v, json_t *to);
 	"     \"reference\"}], \"type\",\n" \
 	"   \"state\", \"data\", \"holder\", \"cycles\": N, \"parts\": [PART with \"data\", \"wipe\"],\n" \
 	"   \"in_repair\": bool (in after-sales: do not erase), \"locks\": [string],\n" \
+	"   \"below_level\": bool, \"required_method\",\n" \
 	"   \"unnamed_disks\": [{\"type\", \"capacity_bytes\", \"data\", \"wipe\"}],\n" \
 	"   \"alarms\": [ALARM], \"verdicts\": [{\"cycle\": N, \"rule\", \"verdict\",\n" \
 	"     \"reason\", \"source\", \"decided_by\": N, \"events\": [reference]}],\n" \

@@ -262,11 +262,7 @@ int erasure_fields(const struct report_wipe *e, const struct report_disk *disk,
 	hex_write(hex, file->kept.b, HASH_SIZE);
 	if (fields_say(l, f, "kind", "data_erased", NULL) < 0 || medium_fields(disk, l, f) < 0)
 		return -1;
-	/* overwriting is "clear", never "purge", least of all on an SSD; nor is more than that
-	 * proved by the name of a standard. The exception is a phone whose key was destroyed. */
-	const bool is_purge =
-		disk->is_of_phone && e->technique == TRAC__ERASURE_TECHNIQUE__CRYPTO_ERASE;
-	return fields_say(l, f, "level", is_purge ? "purge" : "clear", "technique",
+	return fields_say(l, f, "technique",
 			  WORD(erasure_technique, e->technique ? e->technique
 			       : TRAC__ERASURE_TECHNIQUE__OVERWRITE),
 			  "tool", e->tool, "tool_version", e->version, "verification",

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "cli/actions/form_steps.h"
+#include "cli/device/erasure_text.h"
 #include "cli/device/known.h"
 #include "cli/files/cell.h"
 #include "cli/files/donor_record.h"
@@ -60,7 +61,8 @@ static const char *listing_missing(const struct list *l)
 	for (const struct field_rule *r = k ? k->field : NULL; r && r->name; r++) {
 		const bool may_be_reset =
 			fields_are_reset(&l->fixed) || list_column(l, "technique");
-		if (r->required && !listing_has(l, r->name)
+		/* The level of a wipe follows from its technique. */
+		if (r->required && !listing_has(l, r->name) && strcmp(r->name, "level")
 		    && !(may_be_reset && reset_implies(r->name)))
 			return strcmp(r->name, "medium") ? r->name : "medium.type";
 	}
@@ -472,7 +474,7 @@ static int listing_save_donor(struct listing *i, struct fault *f)
 static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 {
 	const ProtobufCEnumDescriptor *e = &trac__sensitivity__descriptor;
-	char answer[ANSWER_MAX], above[300];
+	char answer[ANSWER_MAX], above[800];
 	struct question q = {
 		.above = above, .ask = _("(Press Enter if the donor did not say): "),
 		.help = _("Personal data are data about clients, pupils, patients or staff. "
@@ -482,7 +484,8 @@ static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 	if (!i->asks || i->import->dry || i->import->sensitivity
 	    || donors_of(&i->list) != DONORS_SAID || listing_has(&i->list, "sensitivity"))
 		return 0;
-	int size = snprintf(above, sizeof above, "\n%s\n ", _("How sensitive are the data on these devices?"));
+	int size = snprintf(above, sizeof above, "\n%s\n%s\n ", _(SENSITIVITY_QUESTION),
+			    _(SENSITIVITY_HELP));
 	for (int k = 1; word_of(e, k, false); k++)
 		size += snprintf(above + size, sizeof above - (size_t)size, " %d %s%s", k,
 				 word_label(e, k, i->c->french), word_of(e, k + 1, false) ? "," : "\n");

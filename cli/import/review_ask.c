@@ -441,10 +441,9 @@ int review_ask(struct acceptance *a, struct fault *f)
 		&& (said ? !strcmp(said->name, "data_erased") : form && !strcmp(form, "certificate"));
 	char hex[2 * HASH_SIZE + 1];
 	hex_write(hex, a->file.kept.b, HASH_SIZE);
-	/* of the event it says that it is a wipe, which this file certifies; no name of a method
-	 * proves more than "clear" */
+	/* of the event it says that it is a wipe, which this file certifies */
 	const char *const implied[][2] = {
-		{ "kind", "data_erased" }, { "level", "clear" }, { "certificate_sha256", hex },
+		{ "kind", "data_erased" }, { "certificate_sha256", hex },
 	};
 	for (size_t k = 0; is_certificate && k < sizeof implied / sizeof *implied; k++) {
 		if (!fields_value(&a->said, implied[k][0])

@@ -301,7 +301,7 @@ bool fields_are_reset(const struct fields *l)
 }
 
 static const char *const reset_default[][2] = {
-	{ "medium.type", "flash" }, { "level", "clear" }, { "tool", "settings" },
+	{ "medium.type", "flash" }, { "tool", "settings" },
 	{ "verification", "no_verification" },
 };
 
@@ -326,23 +326,53 @@ static int complete_reset(struct draft *d, const struct fields *l, struct fault 
 	return 0;
 }
 
+/* The reset of encrypted storage destroys its key, so it is recorded as a cryptographic erase. */
+static int find_technique(const struct fields *l, const char **out, struct fault *f)
+{
+	const char *answer = fields_are_reset(l) ? fields_value(l, FIELD_ENCRYPTED) : NULL;
+	bool is_encrypted = false;
+	if (answer && value_yes(FIELD_ENCRYPTED, answer, &is_encrypted, f) < 0)
+		return -1;
+	*out = is_encrypted ? "crypto_erase" : fields_value(l, "technique");
+	return 0;
+}
+
+/* A level that is not given follows from the technique. It is also set if the technique is missing,
+ * so that the error names the technique. */
+static int complete_wipe(struct draft *d, const struct fields *l, const char *technique,
+			 struct fault *f)
+{
+	const int value = technique ? word_value(&trac__erasure_technique__descriptor, technique)
+				    : TRAC__ERASURE_TECHNIQUE__OVERWRITE;
+	const char *level = word_of(&trac__erasure_level__descriptor, technique_level(value),
+				    false);
+	if (!fields_value(l, "level") && draft_set(d, "level", level, f) < 0)
+		return -1;
+	return fields_are_reset(l) ? complete_reset(d, l, f) : 0;
+}
+
 static int set_all(struct draft *d, const struct fields *l, const struct defaults *by,
-		   struct fault *f)
+		   bool is_wipe, struct fault *f)
 {
 	const bool own = is_own_commune(l, by);
+	const char *technique = NULL;
+	if (is_wipe && find_technique(l, &technique, f) < 0)
+		return -1;
 	if (own)
 		draft_commune(d, by->commune);
 	draft_id(d, by->id);
 	draft_recorded(d, by->coarse ? by->recorded_ms : by->now_ms);
 	for (unsigned i = 0; i < l->count; i++) {
 		const struct field *at = &l->at[i];
-		if (is_ours(at->name) || (own && !strcmp(at->name, "commune")))
+		if (is_ours(at->name) || (own && !strcmp(at->name, "commune"))
+		    || (!strcmp(at->name, FIELD_ENCRYPTED) && fields_are_reset(l)))
 			continue;
-		const char *value = value_said(l, at, by, f);
+		const char *value = is_wipe && !strcmp(at->name, "technique")
+			? technique : value_said(l, at, by, f);
 		if (!value || draft_set(d, at->name, value, f) < 0)
 			return -1;
 	}
-	if (fields_are_reset(l) && complete_reset(d, l, f) < 0)
+	if (is_wipe && complete_wipe(d, l, technique, f) < 0)
 		return -1;
 	if (who_is_private(l))
 		draft_origin_coarse(d);
@@ -400,7 +430,7 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 	size_t start = out->used;
 	int rc = event_id(l, by, id, f);
 	if (rc == 0)
-		rc = set_all(d, l, by, f);
+		rc = set_all(d, l, by, k->tag == TRAC__EVENT__BODY_DATA_ERASED, f);
 	if (rc == 0) {
 		draft_write(d, out);
 		if (out->failed)

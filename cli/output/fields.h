@@ -53,6 +53,8 @@ const char *fields_value(const struct fields *l, const char *name);
  * unless it has them. */
 bool fields_are_reset(const struct fields *l);
 bool reset_implies(const char *field);
+/* A reset may have this field, "yes" or "no", although its event has none. */
+#define FIELD_ENCRYPTED "encrypted"
 
 /* Whether a person asks for a new one: "new" or "nouveau". */
 bool says_new(const char *typed);

@@ -61,7 +61,7 @@ void talk_habit_drop(struct talk *s)
 static bool is_for_people(const struct form_step *step)
 {
 	return !strcmp(step->field, "lot") || !strcmp(step->field, "asset_tag")
-	       || !strcmp(step->field, "date")
+	       || !strcmp(step->field, "date") || !strcmp(step->field, FIELD_ENCRYPTED)
 	       || (!strcmp(step->field, "part") && !strcmp(step->of, "upgraded"));
 }
 
@@ -73,9 +73,13 @@ static bool is_due(const struct talk *s, const struct form_step *step)
 		return is_open && talk_asks_hand_back(s);
 	if (!strcmp(step->field, "agreement")) /* a terminal has the option --agreement */
 		return false;
+	if (!strcmp(step->field, "sensitivity")) /* sensitivity=personal_data gives it */
+		return false;
 	if (!strcmp(step->field, "part") && !strcmp(step->of, "repaired")) /* part=new gives it */
 		return false;
 	if (!s->is_typed && !strcmp(step->field, "donor"))     /* also after "individual" */
+		return is_open;
+	if (!s->is_typed && !strcmp(step->field, "level"))
 		return is_open;
 	return (s->is_typed || !is_for_people(step)) && form_is_due(&s->form, step);
 }

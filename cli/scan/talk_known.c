@@ -53,6 +53,7 @@ static void learn_data(struct form_known *k, const Trac__Medium *m, enum data_st
 	}
 	for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
 		is_left |= k->disk[i].data != DATA_ERASED && k->disk[i].data != DATA_DESTROYED;
+	k->erasure.is_below_level = false; /* The next lookup evaluates the new wipe. */
 	if (data == DATA_FAILED || (!is_left && !k->unnamed_left))
 		k->data = data;
 }
@@ -165,6 +166,13 @@ static bool may_have_data(const struct form_known *k)
 	return data_is_left(k->data) || ((k->type || k->candidates) && act_holds_data(k));
 }
 
+/* Returns the kind of event that meets the donor's requirement. */
+static unsigned required_kind(const struct form_known *k)
+{
+	return k->erasure.method == METHOD_DESTRUCTION ? TRAC__EVENT__BODY_MEDIUM_DESTROYED
+						       : TRAC__EVENT__BODY_DATA_ERASED;
+}
+
 /* What has to come before it by the life of the device; the kind itself if nothing has to. */
 static unsigned needed_first(const struct form_known *k, unsigned tag)
 {
@@ -182,6 +190,8 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 		return TRAC__EVENT__BODY_REPAIRED;
 	if (is_for_use && (may_have_data(k) || form_disk_doubts(k)))
 		return TRAC__EVENT__BODY_DATA_ERASED;
+	if (is_for_use && k->erasure.is_below_level)
+		return required_kind(k);
 	if (is_for_use && k->locks)
 		return TRAC__EVENT__BODY_UNLOCKED;
 	return declares && !k->is_tested ? TRAC__EVENT__BODY_TESTED : tag;
@@ -261,6 +271,8 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		return kind_by_name(*s->form.known.shipment ? "transfer_received" : "received");
 	case WARNING_NOT_ERASED:
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
+	case WARNING_BELOW_LEVEL:
+		return kind_by_tag(required_kind(&s->form.known));
 	case WARNING_LOCKED:
 		return kind_by_tag(TRAC__EVENT__BODY_UNLOCKED);
 	case WARNING_NOT_COUNTED:

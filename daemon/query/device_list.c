@@ -161,6 +161,7 @@ static unsigned step_of(const struct held *h)
 	return step_awaited((struct readiness){
 		.type = type,
 		.data = h->data,
+		.is_below_level = h->is_below_level,
 		.in_repair = h->in_repair,
 		.is_broken = h->is_broken,
 		.is_locked = h->is_locked,
@@ -631,6 +632,7 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	SET(r, locked, h->is_locked);
 	SET(r, broken, h->is_broken);
 	SET(r, declared, h->is_declared);
+	SET(r, below_level, h->is_below_level);
 	SET(r, way, h->way);
 	if (h->has_price)
 		SET(r, price_cents, h->price_cents);

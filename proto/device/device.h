@@ -214,9 +214,10 @@ enum device_step { STEP_WIPE, STEP_WORK, STEP_REPAIR, STEP_READY, STEPS };
 struct readiness {
 	Trac__DeviceType type;
 	enum data_state data;
-	bool in_repair, is_broken, is_locked, is_declared;
+	bool is_below_level, in_repair, is_broken, is_locked, is_declared;
 };
 
+/* A device waits for a wipe until it is erased to the level that its donor requires. */
 enum device_step step_awaited(struct readiness r);
 /* The same for a device whose history is at hand. */
 enum device_step life_step(const struct lives *all, const struct parts *parts,

@@ -7,7 +7,7 @@ enum device_step step_awaited(struct readiness r)
 {
 	if (r.in_repair)
 		return STEP_REPAIR;
-	if (data_is_left(r.data) || r.data == DATA_DOUBTED
+	if (data_is_left(r.data) || r.data == DATA_DOUBTED || r.is_below_level
 	    || (r.data == DATA_UNKNOWN && device_has_medium(r.type)))
 		return STEP_WIPE;
 	if (r.is_broken)
@@ -17,11 +17,10 @@ enum device_step step_awaited(struct readiness r)
 
 enum device_step life_step(const struct lives *all, const struct parts *parts, const struct life *l)
 {
-	(void)all;
-	(void)parts;
 	return step_awaited((struct readiness){
 		.type = l->type,
 		.data = l->data,
+		.is_below_level = device_erasure(all, parts, l).is_below_level,
 		.in_repair = life_holds_user_files(l),
 		.is_broken = life_is_broken(l),
 		.is_locked = life_locks(l, l->cycle_count) != 0,

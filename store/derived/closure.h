@@ -134,6 +134,19 @@ unsigned closure_own(const struct closure *c);
 /* Returns the event at a position, or NULL if the closure skips it. Free it with unpack_free(). */
 Trac__Event *closure_read(const struct closure *c, struct txn *t, struct position at);
 
+/* --- closure_lists.c --- */
+
+/* Completes a closure that skips mere announcements, after closure_run(). It shows the lists that
+ * raise the sensitivity of the device, and clears all else that such announcements state. */
+void closure_add_sensitivity(struct closure *c, struct index *x, struct txn *t, bool with_lists);
+/* Returns such a list if the entry is one or corrects one, and sets `at` to its position; or NULL.
+ * Free it with unpack_free(). */
+Trac__Event *sensitive_list_find(struct index *x, struct txn *t, struct position *at);
+/* Visits events of each device of a list in that log. Returns the first result that is not 0. */
+typedef int listed_visit(void *ctx, struct position at);
+int sensitive_list_visit(struct index *x, struct txn *t, const Trac__Event *list, uint32_t log,
+			 listed_visit *visit, void *ctx);
+
 /* --- closure_phones.c --- */
 
 /* The distinct phones that events name together with one serial number. Start with zeros. */

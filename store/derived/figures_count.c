@@ -79,6 +79,16 @@ static bool has_events(const struct closure *c)
 	return false;
 }
 
+/* This row exists once a list with a raised sensitivity has been counted. Few stores have such a
+ * list, and the others need not search for one for each device. */
+static const uint8_t lists_key[DEVICE_KEY] = { 'l' };
+
+static bool has_sensitive_lists(struct txn *t)
+{
+	struct span value;
+	return txn_get(t, TABLE_DEVICES, (struct span){ lists_key, DEVICE_KEY }, &value);
+}
+
 /* Finds all events of the device whose event is there. */
 static void close_device(struct figures *g, struct txn *t)
 {
@@ -88,16 +98,21 @@ static void close_device(struct figures *g, struct txn *t)
 	g->closure.stop_ctx = t;
 	closure_run(&g->closure, g->from, t);
 	if (!g->closure.cut)
+		closure_add_sensitivity(&g->closure, g->from, t, has_sensitive_lists(t));
+	if (!g->closure.cut)
 		closure_add_disks(&g->closure, g->from, t);
 	if (!g->closure.cut)
 		closure_add_media(&g->closure, g->from, t);
 	g->work += CLOSURE_LOOKS_MAX - g->closure.looks;
 }
 
-static int mark_done(struct figures *g, struct fault *f)
+static int mark_done(struct figures *g, struct txn *t, struct fault *f)
 {
 	for (unsigned i = 0; i < closure_own(&g->closure); i++) {
 		const struct tied *d = &g->closure.tied[i];
+		/* count_listed() must see each correction. */
+		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && has_sensitive_lists(t))
+			continue;
 		/* a device that was cut may be complete when found from another event */
 		if (!d->shown && !g->closure.cut && done_add(g, d->at))
 			return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
@@ -169,7 +184,7 @@ static int divide_phones(struct figures *g, struct txn *t, struct fault *f)
 		if (is_fresh(g, old.at[i]) || !take_stored(g, t, old.at[i]))
 			continue;
 		close_device(g, t);
-		rc = device_count(&g->closure, g->from, t, &g->rules, f) ? -1 : mark_done(g, f);
+		rc = device_count(&g->closure, g->from, t, &g->rules, f) ? -1 : mark_done(g, t, f);
 	}
 	g->closure.shared.is_divided = strcmp(g->closure.shared.value, serial) == 0;
 	free(old.at);
@@ -255,12 +270,47 @@ static int count_device(struct figures *g, struct txn *t, struct position at, Tr
 	struct neighbours n;
 	closure_reset(&g->closure);
 	closure_add(&g->closure, t, at, e);
-	if (count_closure(g, t, f) || mark_done(g, f))
+	if (count_closure(g, t, f) || mark_done(g, t, f))
 		return -1;
 	if (neighbours_find(&n, &g->closure))
 		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	int rc = neighbours_count(g, t, &n, f);
 	free(n.event);
+	return rc;
+}
+
+struct listed_count {
+	struct figures *figures;
+	struct txn *txn;
+	struct fault *fault;
+};
+
+static int count_listed_event(void *ctx, struct position at)
+{
+	const struct listed_count *w = ctx;
+	struct figures *g = w->figures;
+	Trac__Event *e = is_fresh(g, at) ? NULL : closure_read(&g->closure, w->txn, at);
+	if (e && !event_is_mere_announcement(e))
+		return count_device(g, w->txn, at, e, w->fault);
+	unpack_free(e);
+	return 0;
+}
+
+/* Counts the devices of a list again, if the entry is a sensitive list or corrects one. */
+static int count_listed(struct figures *g, struct txn *t, struct position at, struct fault *f)
+{
+	struct listed_count w = { g, t, f };
+	Trac__Event *list = sensitive_list_find(g->from, t, &at);
+	if (!list)
+		return 0;
+	if (!has_sensitive_lists(t)) {
+		txn_put(t, TABLE_DEVICES, (struct span){ lists_key, DEVICE_KEY },
+			(struct span){ lists_key, 1 });
+		g->fresh = g->done.count;
+	}
+	g->closure.contest = &g->contest;
+	const int rc = sensitive_list_visit(g->from, t, list, at.log, count_listed_event, &w);
+	unpack_free(list);
 	return rc;
 }
 
@@ -312,10 +362,15 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 		return 0;
 	if (e->has_id && e->n_gap > 0 && !is_disputed)
 		return g->from == g->index ? count_gaps(g, t, at, e, f) : refuse(g, e);
-	if (!event_is_mere_announcement(e))
-		return count_device(g, t, at, e, f);
-	unpack_free(e);
-	return 0;
+	if (event_is_mere_announcement(e)) {
+		const bool is_sensitive = event_sensitivity(e) > TRAC__SENSITIVITY__STANDARD;
+		unpack_free(e);
+		return is_sensitive ? count_listed(g, t, at, f) : 0;
+	}
+	const bool is_correction = e->body_case == TRAC__EVENT__BODY_CORRECTED;
+	if (count_device(g, t, at, e, f))
+		return -1;
+	return is_correction && has_sensitive_lists(t) ? count_listed(g, t, at, f) : 0;
 }
 
 /* --- what a node knows beside the logs --- */
@@ -323,6 +378,7 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
 		    struct position at, struct tally *out, struct fault *f)
 {
+	g->closure.shared = (struct shared_serial){ 0 };
 	if (!take_stored(g, t, at))
 		return 0;
 	close_device(g, t);

@@ -75,7 +75,7 @@ bool held_knows_disk(const struct held *h)
 void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 {
 	out[0] = (uint8_t)h->state;
-	out[1] = (uint8_t)h->data;
+	out[1] = (uint8_t)(h->data | h->is_below_level << 7);
 	out[2] = (uint8_t)h->type;
 	out[3] = (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
 			   | h->is_broken << 3 | h->has_price << 4 | h->has_code << 5
@@ -89,7 +89,8 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 {
 	const unsigned flags = bytes[3];
 	*out = (struct held){
-		.state = bytes[0], .data = bytes[1], .type = bytes[2],
+		.state = bytes[0], .data = bytes[1] & 127, .is_below_level = bytes[1] & 128,
+		.type = bytes[2],
 		.unreceived = flags & 1, .in_repair = flags & 2, .is_locked = flags & 4,
 		.is_broken = flags & 8, .has_price = flags & 16, .has_code = flags & 32,
 		.with_partner = flags & 64, .is_declared = flags & 128,
@@ -279,6 +280,7 @@ static void write_if_here(const struct source *s, unsigned number)
 		.is_locked = life_locks(life, life->cycle_count) != 0,
 		.is_broken = life_is_broken(life),
 		.is_declared = life_is_declared(life),
+		.is_below_level = device_erasure(s->lives, s->parts, life).is_below_level,
 	};
 	write_life(s, number, life, failure ? failure : life_since(life), &h);
 }

@@ -28,6 +28,7 @@ struct held {
 	bool in_repair;                /* it holds the files of a user who brought it for repair */
 	bool is_locked;                /* life_locks() */
 	bool is_broken;                /* life_is_broken() */
+	bool is_below_level;           /* device_erasure() */
 	bool is_declared;              /* life_is_declared() */
 	bool unreceived;               /* the holder has recorded no arrival of it */
 	Trac__Way way;                 /* WAY_NONE: the device is here */

@@ -89,6 +89,10 @@ struct work {
 	unsigned event_room, cell_room;
 	struct hashtable known;        /* of change.event */
 	struct tally tally;
+	struct position entry;         /* the entry that counts for one horizon only */
+	int (*visit)(void *ctx, struct txn *t, const struct past_change *change);
+	void *ctx;
+	struct fault *fault;
 };
 
 static int event_add(struct work *w, struct position at, struct fault *f)
@@ -167,11 +171,10 @@ static int cells_find(struct work *w, struct fault *f)
 }
 
 /* Folds the device of an entry at both horizons, with all that it was joined with at either. */
-static int compare(struct work *w, struct position at,
-		   int (*visit)(void *ctx, struct txn *t, const struct past_change *change),
-			void *ctx,
-		   struct fault *f)
+static int compare(void *work, struct position at)
 {
+	struct work *w = work;
+	struct fault *f = w->fault;
 	struct past_pair *p = w->pair;
 	int rc = 0;
 	w->change.cells = w->change.events = w->tally.count = 0;
@@ -185,8 +188,21 @@ static int compare(struct work *w, struct position at,
 								    f);
 	}
 	if (rc == 0)
-		rc = cells_find(w, f);
-	return rc ? -1 : w->change.cells ? visit(ctx, w->txn, &w->change) : 0;
+		rc = event_add(w, w->entry, f) || cells_find(w, f);
+	return rc ? -1 : w->change.cells ? w->visit(w->ctx, w->txn, &w->change) : 0;
+}
+
+/* Compares the device of an entry, and the devices of a sensitive list that it is or corrects. */
+static int compare_entry(struct work *w, struct position at)
+{
+	struct index *x = w->pair->a->index;
+	w->entry = at;
+	int rc = compare(w, at);
+	Trac__Event *list = rc == 0 ? sensitive_list_find(x, w->txn, &at) : NULL;
+	if (list)
+		rc = sensitive_list_visit(x, w->txn, list, at.log, compare, w);
+	unpack_free(list);
+	return rc;
 }
 
 int64_t past_diff(struct past_pair *p, unsigned max,
@@ -194,13 +210,14 @@ int64_t past_diff(struct past_pair *p, unsigned max,
 			void *ctx,
 		  struct fault *f)
 {
-	struct work w = { .pair = p, .txn = txn_begin(p->a->store, false, f) };
+	struct work w = { .pair = p, .txn = txn_begin(p->a->store, false, f),
+			  .visit = visit, .ctx = ctx, .fault = f };
 	int rc = !w.txn ? -1 : p->begun ? 0 : past_diff_begin(p, w.txn, f);
 	for (; rc == 0 && max > 0 && p->count > 0; max--) {
 		struct past_range *last = &p->range[p->count - 1];
 		const uint64_t index = emptied_copy(w.txn, last->log, last->from);
 
-		rc = compare(&w, (struct position){ last->log, index }, visit, ctx, f);
+		rc = compare_entry(&w, (struct position){ last->log, index });
 		p->left--;
 		if (++last->from == last->to)
 			p->count--;

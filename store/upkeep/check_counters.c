@@ -75,7 +75,7 @@ static void check_device_row(struct checker *c, struct txn *t, struct counter_su
 					      "damaged"));
 		return;
 	}
-	if (!kind || !strchr("dwsipckv", kind) || (kind != 'i' && key.size != DEVICE_KEY))
+	if (!kind || !strchr("dwsipckvl", kind) || (kind != 'i' && key.size != DEVICE_KEY))
 		bad(c, s, FAULT_WORDS("the table of devices has an invalid row"));
 	else if (strchr("dws", kind) && !is_led_to(t, key))
 		bad(c, s, FAULT_WORDS("a device is missing from the database's index of devices"));

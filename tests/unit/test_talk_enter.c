@@ -235,7 +235,7 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	expect_prompt(&t, "Serial number of its disk");
 	enter(&t, "S4EU2", "");
 	expect_field(&t, 1, "medium.serial", "S4EU2");
-	enter(&t, "5CG8300AAA|data_erased||purge|overwrite|nwipe|full|success|5CG8300AAB", "");
+	enter(&t, "5CG8300AAA|data_erased||block_erase|nwipe|full|success|5CG8300AAB", "");
 	assert_int_equal(t.talk.pending_count, 3);
 	expect_prompt(&t, "  next step: data erased\n");
 	expect_prompt(&t, "What happened? (type \"=\" to repeat \"data erased\")");
@@ -249,7 +249,7 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	expect_prompt(&t, "Did the wipe succeed");
 	enter(&t, "success", "");
 	expect_field(&t, 3, "medium.serial", "S4EU2");
-	expect_field(&t, 3, "level", "purge");
+	expect_field(&t, 3, "technique", "block_erase");
 	/* a new disk is not the one that was in it */
 	enter(&t, "5CG8300AAB|upgraded|disk|256|512", "");
 	expect_prompt(&t, "(Enter: skip)");

@@ -52,6 +52,12 @@ case_second_disk_not_wiped_blancco() {
 	arrives 5CG8TSTA02
 	import report.xml
 	not_erased 5CG8TSTA02
+	# The level follows from the technique that the report names.
+	sed 's/TSTA02/TSTA92/g; s/800-88 Clear/800-88 Purge/' "$IN/report.xml" >"$WORK/purge.xml"
+	arrives 5CG8TSTA92
+	import "$WORK/purge.xml"
+	device 5CG8TSTA02 "$WIPES"'[0].body.level == "clear"'
+	device 5CG8TSTA92 "$WIPES"'[0].body.level == "purge"'
 }
 case_failed_disk_without_serial() {
 	arrives 5CG8TSTA05

@@ -260,7 +260,8 @@ told 'recorded as "identified" (described), not as "received"'
 shown 5CGASKED01
 hasnt '"kind": "received"'
 asked 0 yes 3 12/03/2026 21310555400017 2
-told 'How sensitive are the data on these devices?'
+told "How sensitive are the donor's data?"
+told 'Personal data require a purge'
 shown 5CGASKED01
 has local_authority
 has personal_data

@@ -100,7 +100,7 @@ said 'Did you mean Atelier Ariège?'
 said 'transfer sent (beta, possession)'
 
 say "no choice is broken at the end of a line"
-printf '%s\n' 5CG8400AA3 data_erased S4EU1 ssd purge '<' '<' '<' '<' 0 '<' quit >"$WORK/lines"
+printf '%s\n' 5CG8400AA3 data_erased S4EU1 ssd '<' '<' '<' 0 '<' quit >"$WORK/lines"
 LANGUAGE=fr NO_COLOR=1 script -qec "stty cols 100 rows 50 -echo; \
 	$BIN/trac --home $WORK/alpha scan" /dev/null <"$WORK/lines" | tr -d '\r' >"$WORK/out"
 said 'format.NVMe'
@@ -233,7 +233,7 @@ say "a wipe names its disk: one of several by its number, the only one when its 
 record 5CG8300AAF received origin=external donor_type=company device_type=laptop
 record 5CG8300AAF identified device_type=laptop \
 	medium='S4EUNX0M715:ssd:256GB:Samsung MZ7LN256,WD-WCC6Y4:hdd:1TB'
-wiped=(clear overwrite nwipe full success)
+wiped=(overwrite nwipe full success)
 typed 5CG8300AAF data_erased '' - 3 2 "${wiped[@]}" 5CG8300AAF 4 1 "${wiped[@]}" quit
 said '1. Samsung MZ7LN256, S4EUNX0M715, 256 GB'
 said '2. WD-WCC6Y4, 1 TB'
@@ -267,7 +267,7 @@ typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared
 said "no test is recorded since the device's arrival"
 said 'done but not recorded, repeat your choice'
 said 'next step: tested'
-typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
+typed 5CG8300AAG data_erased '' level=purge "${wiped[@]}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
 [ "$(grep -c 'the wipe of the device.s disk is in doubt: ' "$WORK/out")" = 4 ] ||
@@ -278,7 +278,7 @@ said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
 
 say "a wipe that failed is not told as done"
-asked 5CG8300AAG data_erased '' "${wiped[@]:0:3}" oui non non n quit
+asked 5CG8300AAG data_erased '' "${wiped[@]:0:2}" oui non non n quit
 said 'how was the wipe checked? Type 3 for full, or 2 for sampled'
 said 'Record: 5CG8300AAG, ERASURE FAILED: data remain on the disk (S4EU7'
 say "a failed wipe of one disk stays when another one is wiped"

@@ -1,0 +1,102 @@
+#!/usr/bin/env bash
+# The stock and I28 read the sensitivity in the announcement of one device or of several, whenever
+# it is recorded or corrected, and also if release 1.2.0 recorded it. No other indicator changes.
+# area: device
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/device/network.bash
+. tests/net/device/network.bash
+exec </dev/null
+
+# refurbish SERIAL [FIELD=VALUE...]: records the arrival and an overwrite, and declares the device
+refurbish() {
+	tell $node "$1" 02 received donor=$DONOR donor_type=local_authority lot=L1 "${@:2}"
+	wipe $node "$1" 03 success
+	tell $node "$1" 04 refurbished_declared
+}
+TERMS=(donor="$DONOR" donor_type=local_authority device_type=desktop sensitivity=classified)
+announce_one() { tell $node "$1" 01 donation_announced "${TERMS[@]}" count=1 "${@:2}"; }
+# announce_two ID DAY SERIAL SERIAL
+announce_two() {
+	trac $node record --quiet donation_announced "${TERMS[@]}" count=2 lot=L2 id="$1" \
+		date="2026-03-$2" announced="serial:$3:HP" announced="serial:$4"
+}
+correct() { trac $node record --quiet corrected target="$1" reason=incorrect_data "${@:2}"; }
+# are_ready COUNT: the stock, I28 and the history of each device agree
+are_ready() {
+	local serial below
+	assert_json "(.devices | length) == $1" trac $node stock --step ready --json
+	indicator_is $node I28 "$1"
+	trac $node stock --json | jq -r '.devices[] | "\(.device) \(.below_level)"' >"$WORK/stock"
+	while read -r serial below; do
+		assert_json ".devices[0].below_level == $below" trac $node show "$serial" --json
+	done <"$WORK/stock"
+}
+# Prints indicators that do not depend on readiness, by the type that the announcements state.
+others() {
+	trac $node indicators I01 I02 I03 --by month,type --json |
+		jq -c '.figures[] | [.id, .group, .numerator]'
+}
+
+node=shop
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+
+say "a list is recorded after the arrivals, undone and restored"
+for serial in 5CG1111AAA 8CC2222BBB CND3333CCC; do refurbish $serial; done
+are_ready 3
+others >"$WORK/before"
+announce_two list 09 5CG1111AAA 8CC2222BBB
+are_ready 1
+assert_json '(.devices | length) == 3' trac shop stock --lot L1 --json
+correct list id=undo
+are_ready 3
+correct undo
+are_ready 1
+
+say "the announcement of one device changes no other indicator either"
+announce_one CND3333CCC
+are_ready 0
+others | diff "$WORK/before" - || fail "other indicators have changed"
+
+say "an arrival keeps nothing of an announcement that is undone"
+announce_one PF4444DDDD id=one
+announce_two two 01 MXL5555EEE CZC6666FFF
+refurbish PF4444DDDD
+refurbish MXL5555EEE
+refurbish CZC6666FFF sensitivity=standard
+are_ready 0
+correct one
+are_ready 1
+correct two
+are_ready 3
+trac shop indicators --recompute >/dev/null
+
+say "a publication reads the lists too, and the comparison with it finds their devices"
+trac shop indicators --publish "$WORK/then" >/dev/null
+announce_two late 09 PF4444DDDD MXL5555EEE
+are_ready 1
+assert_json '.figures[0].numerator == 3' trac shop indicators I28 --at "$WORK/then" --json
+trac shop indicators diff "$WORK/then" >"$WORK/said"
+grep -q '^2 devices changed' "$WORK/said" || fail "$(<"$WORK/said")"
+
+say "release 1.2.0 has recorded the announcements and the arrivals"
+check_all
+need_released
+node=old
+BIN=${release[1.2.0]} trac old init standalone --name old --commune 31555 >/dev/null
+BIN=${release[1.2.0]} start old
+BIN=${release[1.2.0]} announce_one 5CG1111AAA
+BIN=${release[1.2.0]} announce_two list 01 8CC2222BBB CND3333CCC
+for serial in 5CG1111AAA 8CC2222BBB CND3333CCC PF4444DDDD; do
+	BIN=${release[1.2.0]} refurbish $serial
+done
+BIN=${release[1.2.0]} announce_one PF4444DDDD agreement=SIEG
+BIN=${release[1.2.0]} indicator_is old I28 4
+stop old
+start old
+are_ready 0
+check_all

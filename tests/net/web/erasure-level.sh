@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# A device is ready only if it is erased to the level that its donor requires: in the application,
+# in trac's commands and on the certificate alike.
+# area: web
+# cost: light quick
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/erasure_level.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
