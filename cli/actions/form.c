@@ -96,7 +96,7 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 		return word_of(&trac__donor_type__descriptor, (int)known->donor_type, false);
 	if (is_about(step, "shipment") && *known->shipment)
 		return known->shipment;
-	if (is_about(step, "origin") && form_is_elsewhere(form))
+	if (is_about(step, "origin") && (form_is_elsewhere(form) || form_is_awaited(form)))
 		return "network";
 	if (is_about(step, "operation") && known->broken)
 		return word_of(&trac__function__descriptor, __builtin_ctz(known->broken), false);
@@ -111,6 +111,8 @@ const char *form_usual_answer(const struct form *form, const struct form_step *s
 {
 	if (is_about(step, "department") && *form->department)
 		return form->department;
+	if (is_about(step, "origin") && form_is_awaited(form))
+		return "network";
 	if (is_about(step, "nature") && form->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
 	    && act_holds_data(&form->known))
 		return "possession";

@@ -71,6 +71,8 @@ bool form_may_be_disk(const struct form *form, const struct kind *k);
 void form_set_disk(struct form *form, const char *type);
 /* Returns true if another member holds the device. */
 bool form_is_elsewhere(const struct form *form);
+/* Returns true if the device is on its way to this member. */
+bool form_is_awaited(const struct form *form);
 /* Returns the untranslated question about form->owner. */
 const char *form_owner_ask(const struct form *form);
 /* Reads the answer to that question, and returns the name in it, or NULL after an error. */

@@ -188,6 +188,11 @@ bool form_is_elsewhere(const struct form *form)
 	return *form->known.holder && strcmp(form->known.holder, form->member) != 0;
 }
 
+bool form_is_awaited(const struct form *form)
+{
+	return *form->known.shipment && strcmp(form->known.addressee, form->member) == 0;
+}
+
 /* --- the maker of a serial number, or the owner of an inventory number --- */
 
 const char *form_owner_ask(const struct form *form)

@@ -184,6 +184,8 @@ void form_known_read(struct form_known *k, const struct lives *all, const struct
 	if (!k->disks)
 		k->doubts = doubts;
 	const struct life_line *shipment = life_limbo(l, &refused);
+	const char *addressee = shipment ? shipment->input->event->transfer_sent->recipient : NULL;
+	snprintf(k->addressee, sizeof k->addressee, "%s", addressee ? addressee : "");
 	if (shipment && shipment->input->event->id.len == EVENT_ID_SIZE)
 		hex_write(k->shipment, shipment->input->event->id.data, EVENT_ID_SIZE);
 }

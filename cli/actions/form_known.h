@@ -47,6 +47,7 @@ struct form_known {
 	char disk_holder[MEMBER_NAME_MAX + 1]; /* This member has the loose disk. */
 	bool has_arrived;                      /* the holder has recorded an arrival */
 	char sender[MEMBER_NAME_MAX + 1];      /* of a device in transfer */
+	char addressee[MEMBER_NAME_MAX + 1];   /* of that device */
 	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */
 	Trac__Mode mode;                       /* of its last hand-over */
 	Trac__RecipientType recipient_type;    /* of the same */

@@ -90,6 +90,12 @@ static int settle_problems(struct context *c, const struct arguments *a, struct 
 		return fault_set(f, FAULT_IO, "no memory");
 	problems_find(t, problems);
 	int rc = 0;
+	/* The origin to propose depends on whether the device is on its way to this workshop. */
+	if (problems->missing && t->kind->tag == TRAC__EVENT__BODY_RECEIVED && !t->form.is_open) {
+		struct fault ignored; /* the example then has the usual origin */
+		if (typed_event_open_form(t, &ignored) > 0)
+			problems_find(t, problems);
+	}
 	for (unsigned i = 0; rc == 0 && i < problems->count; i++) {
 		*f = problems->at[i].why;
 		rc = home_blame_settings(c->home, f) ? -1 : 0;

@@ -74,6 +74,7 @@ void talk_learn(struct talk *s, const struct fields *pending)
 	const bool arrives = e->body_case == TRAC__EVENT__BODY_RECEIVED;
 	/* from another workshop: it goes on here as it was */
 	const bool passed_on = e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+			       || (arrives && form_is_awaited(&s->form))
 			       || (arrives && k->state > STATE_RECEIVED
 				   && e->received->origin == TRAC__ORIGIN__NETWORK);
 	if (step->custody == CUSTODY_TAKE) {

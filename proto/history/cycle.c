@@ -65,7 +65,8 @@ static void begin_cycle(struct fold *f, const struct entry *e)
 		open_cycle(f);
 		return;
 	}
-	/* A donor can give a device whose shipment no workshop has answered. */
+	/* A donor can give a device whose shipment is still open. An arrival at the addressee is a
+	 * reception, so it does not come from outside. */
 	const bool was_shipped = l->state == STATE_IN_TRANSFER
 				 && event_day(e->input->event) > event_day(f->shipment->event);
 	const bool away = f->closed || l->state == STATE_DISTRIBUTED || was_shipped;

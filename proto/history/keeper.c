@@ -24,6 +24,7 @@ struct version {
 	const char *keeper; /* NULL if no member has had the device */
 	enum phase phase;
 	const struct life_input *shipment; /* in PHASE_SHIPPED */
+	bool is_fetched;                   /* the addressee has collected the shipment */
 };
 
 struct walk {
@@ -163,6 +164,19 @@ static enum phase next_phase(const struct version *v, const struct entry *e)
 	return is_late_work ? v->phase : PHASE_KEPT;
 }
 
+/* Returns true if an arrival that is recorded as a donation comes from another member. */
+static bool is_reception(const struct version *v, const struct entry *e)
+{
+	if (!entry_is_from_outside(e))
+		return false;
+	if (is_own(v, e))
+		return v->is_fetched;
+	if (v->phase == PHASE_SHIPPED && is_shipped_by_name(v->shipment, e->input->author))
+		return true;
+	return event_is_from_workshop(e->input->event)
+	       && (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY);
+}
+
 static struct ruling step(struct walk *w, const struct entry *e)
 {
 	struct ruling r = { .version = find_version(w, e) };
@@ -177,10 +191,9 @@ static struct ruling step(struct walk *w, const struct entry *e)
 		return r;
 	struct version *v = &w->version[r.version];
 	r.is_by_keeper = true;
-	r.is_reception = event_is_from_workshop(e->input->event) && entry_is_from_outside(e)
-			 && !is_own(v, e)
-			 && (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY);
+	r.is_reception = is_reception(v, e);
 	v->phase = next_phase(v, e);
+	v->is_fetched = r.is_reception && v->phase == PHASE_COLLECTED;
 	v->keeper = e->input->author;
 	if (entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_SENT)
 		v->shipment = e->input;
@@ -223,6 +236,12 @@ static const struct entry *find_first_shipment(const struct entry *all,
 	return shipment;
 }
 
+/* Within one day, the order of two members' events proves nothing. */
+static bool is_same_day(const struct entry *a, const struct entry *b)
+{
+	return event_day(a->input->event) == event_day(b->input->event);
+}
+
 const struct entry *keeper_find_late_shipment(const struct entry *all, const struct group_member *m,
 					      size_t count, const struct entry **arrival)
 {
@@ -230,17 +249,19 @@ const struct entry *keeper_find_late_shipment(const struct entry *all, const str
 	walk_begin(&w, all, m, count);
 	for (size_t i = 0; i < count; i++) {
 		const struct entry *e = *arrival = &all[m[i].entry];
-		const bool is_first = !w.version->keeper && e->counted && entry_is_from_network(e);
+		const bool is_first = !w.version->keeper && e->counted
+				      && (entry_is_from_network(e) || entry_is_from_outside(e));
 		const struct entry *first = is_first ? find_first_shipment(all, m + i, count - i)
 						     : NULL;
-		if (first)
+		if (first && (entry_is_from_network(e) || is_same_day(first, e)))
 			return first;
-		if (!step(&w, e).is_claim || !event_is_from_workshop(e->input->event))
+		const bool is_stated = event_is_from_workshop(e->input->event);
+		if (!step(&w, e).is_claim || !(is_stated || entry_is_from_outside(e)))
 			continue;
 		for (const struct version *v = w.version; v < w.version + w.count - 1; v++) {
 			const struct entry *next = find_next_movement(all, m + i, count - i, v);
 			if (next && entry_tag(next) == TRAC__EVENT__BODY_TRANSFER_SENT
-			    && v->phase == PHASE_KEPT
+			    && v->phase == PHASE_KEPT && (is_stated || is_same_day(next, e))
 			    && is_shipped_by_name(next->input, e->input->author))
 				return next;
 		}
