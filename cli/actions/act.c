@@ -159,7 +159,8 @@ static int tell_known(const struct query *k, const char *typed, bool french,
 			continue;
 		say_life(&b, i, &text);
 		known->mark = mark_of(lives->life[i].line, lives->life[i].line_count, known->mark);
-		if (known->candidates++ == 0)
+		/* A device whose events were all retracted has freed its identifiers. */
+		if (!life_is_void(&lives->life[i]) && known->candidates++ == 0)
 			rc = take_life(&b, i, known, f);
 	}
 	const struct part_life *part = known->candidates ? NULL : parts_find(&k->view.parts, typed);

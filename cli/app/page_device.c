@@ -205,7 +205,7 @@ static void write_columns(struct visit *v, const struct device_page *p, const st
 	html(v, "</div>\n<div class=\"stack\">\n");
 	if (p->life && p->life->cycle_count && !life_is_void(p->life))
 		device_write_origin(v, p);
-	if (is_known)
+	if (is_known || p->life) /* A device whose events were all undone counts as new. */
 		device_write_history(v, p);
 	html(v, "</div>\n</div>\n");
 }
