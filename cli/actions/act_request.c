@@ -10,6 +10,7 @@
 #include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/id.h"
+#include "proto/event/keys.h"
 #include "proto/history/history.h"
 
 /* Further promised devices are looked up. */
@@ -362,17 +363,16 @@ static bool has_version(const struct life *l, const uint8_t event[EVENT_ID_SIZE]
 	return false;
 }
 
-/* To withdraw a correction or a delivery error can make a hand-over count again. */
-static int refuse_met(void *db, const struct life *of, const struct life_line *line,
-		      struct fault *f)
+/* Fails if another device has met the request of a hand-over, or of its correction. */
+static int refuse_if_met(const char *home, const struct life *of, const Trac__Event *e,
+			 struct fault *f)
 {
-	const Trac__Event *e = line->input->event;
 	struct request r;
-	if (!of || !line_stands(line) || e->id.len != EVENT_ID_SIZE
-	    || (e->body_case != TRAC__EVENT__BODY_CORRECTED
-		&& e->body_case != TRAC__EVENT__BODY_RETURNED))
+	if (e->id.len != EVENT_ID_SIZE)
 		return 0;
-	const int found = requests_of_event(db, e->id.data, &r, f);
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int found = db ? requests_of_event(db, e->id.data, &r, f) : -1;
+	private_close(db);
 	if (found <= 0)
 		return found;
 	if (r.last.state != REQUEST_MET || has_version(of, r.last.event))
@@ -383,12 +383,61 @@ static int refuse_met(void *db, const struct life *of, const struct life_line *l
 			 quote_text(r.device).text);
 }
 
+/* Checks the hand-overs that a delivery error has cancelled, in the device's whole history. */
+static int check_cancelled(const char *home, const struct life *of, const Trac__Event *error,
+			   struct fault *f)
+{
+	char *device = life_imei(of) ? (char *)life_imei(of)->value : event_device(error);
+	struct query k = { 0 };
+	int rc = device ? query_ask_list(&k, home, &device, 1, f) : 0;
+	const struct life_line *line = rc == 0 ? known_event(&k.view.lives, error->id.data) : NULL;
+	for (unsigned n = 0; line && n < k.view.lives.count; n++) {
+		const struct life *l = &k.view.lives.life[n];
+		for (unsigned i = 0; rc == 0 && i < l->hand_over_count; i++) {
+			const struct hand_over *h = &l->hand_over[i];
+			if (h->status_by == line->input)
+				rc = refuse_if_met(home, l, l->line[h->line].input->event, f);
+		}
+	}
+	query_clear(&k);
+	return rc;
+}
+
+/* Follows a chain of corrections to the event that they undo or restore. Returns any other line
+ * itself, and NULL if the chain is broken or circular. */
+static const struct life_line *find_subject(const struct life *of, const struct life_line *line)
+{
+	const struct lives only = { .count = 1, .life = (struct life *)of };
+	for (unsigned steps = 0; line && steps < of->line_count; steps++) {
+		const Trac__Event *e = line->input->event;
+		if (e->body_case != TRAC__EVENT__BODY_CORRECTED)
+			return line;
+		const ProtobufCBinaryData *target = &e->corrected->target;
+		line = target->len == EVENT_ID_SIZE ? known_event(&only, target->data) : NULL;
+	}
+	return NULL;
+}
+
+/* To withdraw a correction or a delivery error can make a hand-over count again. */
+static int refuse_met(void *home, const struct life *of, const struct life_line *line,
+		      struct fault *f)
+{
+	if (!of || !line_stands(line))
+		return 0;
+	const struct life_line *subject = find_subject(of, line);
+	const Trac__Event *e = subject ? subject->input->event : NULL;
+	if (e && e->body_case == TRAC__EVENT__BODY_RETURNED && e->id.len == EVENT_ID_SIZE
+	    && e->returned->reason == TRAC__RETURN_REASON__DELIVERY_ERROR)
+		return check_cancelled(home, of, e, f);
+	return subject == line ? 0 : refuse_if_met(home, of, line->input->event, f);
+}
+
 int act_request_check_undo(const char *home, const struct act_done *one, struct fault *f)
 {
 	if (one->kind && strcmp(one->kind, ACT_UNDO) != 0 && strcmp(one->kind, "returned") != 0)
 		return 0;
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	const int rc = db ? act_each_event(home, one, refuse_met, db, f) : -1;
+	struct private_db *db = private_open(home, PRIVATE_READ, f); /* shared by all events */
+	const int rc = db ? act_each_event(home, one, refuse_met, (void *)home, f) : -1;
 	private_close(db);
 	return rc;
 }

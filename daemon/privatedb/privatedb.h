@@ -144,9 +144,10 @@ int recipients_forget(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], s
 /* Replaces each text that contains the name with its alias, in all rows. */
 int recipients_erase_name(struct privatedb *self, const char *name, struct fault *f);
 int recipients_delete(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
-/* Reopens the request that a hand-over had met, after a delivery error. */
-int privatedb_reopen_request(struct privatedb *self, const Trac__Event *hand_over,
-			     const Trac__Event *error, struct fault *f);
+/* Reopens the request that a hand-over had met if it was a delivery error, and otherwise takes such
+ * a reopening back. `cause` is the event that is being recorded. */
+int privatedb_follow_delivery(struct privatedb *self, const Trac__Event *hand_over, bool is_error,
+			      const Trac__Event *cause, struct fault *f);
 
 /* --- digests of removals (store/private/removals.h) --- */
 

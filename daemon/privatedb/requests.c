@@ -147,8 +147,9 @@ int requests_apply_link(struct privatedb *self, uint16_t tag, const uint8_t targ
 	struct private_db *db = privatedb_read(self, &ignored);
 	if (db && requests_have_event(db, target, &ignored) > 0) {
 		if (!privatedb_write(self, f)
-		    || (tag == TAG_RETURN ? requests_cancel_step(db, target, event, f)
-					  : requests_correct(db, target, event, f))
+		    || (tag == TAG_RETURN || tag == TAG_DELIVERY
+				? requests_cancel_step(db, target, tag == TAG_RETURN, f)
+				: requests_correct(db, target, event, f))
 			       < 0)
 			return -1;
 	}
@@ -176,8 +177,8 @@ int requests_follow_correction(struct privatedb *self, const Trac__Event *correc
 			   correction, f);
 }
 
-int privatedb_reopen_request(struct privatedb *self, const Trac__Event *hand_over,
-			     const Trac__Event *error, struct fault *f)
+int privatedb_follow_delivery(struct privatedb *self, const Trac__Event *hand_over, bool is_error,
+			      const Trac__Event *cause, struct fault *f)
 {
-	return follow_link(self, TAG_RETURN, hand_over->id, error, f);
+	return follow_link(self, is_error ? TAG_RETURN : TAG_DELIVERY, hand_over->id, cause, f);
 }

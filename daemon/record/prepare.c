@@ -82,14 +82,31 @@ static int add_stored(struct record *self, struct txn *t, struct position at, st
 	return history_own(h, e) < 0 ? -1 : standing_add_event(h, &rules, origin, at.index, e);
 }
 
+static bool may_change_delivery(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	       || e->body_case == TRAC__EVENT__BODY_RETURNED
+	       || e->body_case == TRAC__EVENT__BODY_CORRECTED;
+}
+
+/* A correction need not name its device, so it is recognised by the id of its target. */
+static bool may_concern(const struct history *h, const char *value, struct span event)
+{
+	bool is_found = memmem(event.data, event.size, value, strlen(value));
+	for (unsigned i = 0; !is_found && i < h->count; i++) {
+		const Trac__Event *e = h->input[i].event;
+		is_found = may_change_delivery(e) && e->id.len == EVENT_ID_SIZE
+			   && memmem(event.data, event.size, e->id.data, EVENT_ID_SIZE);
+	}
+	return is_found;
+}
+
 static int add_waiting(const struct record *self, const char *value, struct history *h)
 {
 	struct fault ignored; /* The recorder has checked the event. */
 	for (unsigned i = 0; i < recorder_count(self); i++) {
 		const struct span bytes = recorder_event(self, i);
-		Trac__Event *e = memmem(bytes.data, bytes.size, value, strlen(value))
-					 ? event_open(bytes, &ignored)
-					 : NULL;
+		Trac__Event *e = may_concern(h, value, bytes) ? event_open(bytes, &ignored) : NULL;
 		if (!e)
 			continue;
 		if (history_own(h, e) < 0
@@ -252,22 +269,75 @@ static int agreement_inherit(struct record *self, struct txn *t, Trac__Event *e,
 	return rc < 0 ? -1 : agreement != NULL;
 }
 
-/* After a delivery error, the request that the hand-over has met waits again. */
-static int requests_follow_return(struct record *self, struct txn *t, const Trac__Event *e,
-				  struct fault *f)
+/* After a delivery error, the request that the hand-over has met waits again. The history decides
+ * which hand-overs were errors, so it is read whenever an event can change that. */
+
+/* Limits chains of corrections, which may be circular. */
+#define CORRECTIONS_MAX 16
+
+/* Returns this node's stored or waiting event that a correction names, or NULL. The caller frees it
+ * with unpack_free(). */
+static Trac__Event *open_target(struct record *self, struct txn *t, const Trac__Event *correction)
+{
+	const ProtobufCBinaryData *id = &correction->corrected->target;
+	struct fault ignored; /* The recorder has checked the event. */
+	struct position at;
+	if (id->len != EVENT_ID_SIZE)
+		return NULL;
+	if (recipients_find_event(self->privatedb, t, id->data, &at))
+		return event_stored(t, at);
+	for (unsigned i = 0; i < recorder_count(self); i++) {
+		const struct span bytes = recorder_event(self, i);
+		Trac__Event *e = memmem(bytes.data, bytes.size, id->data, id->len)
+					 ? event_open(bytes, &ignored)
+					 : NULL;
+		if (e && e->id.len == id->len && memcmp(e->id.data, id->data, id->len) == 0)
+			return e;
+		unpack_free(e);
+	}
+	return NULL;
+}
+
+/* Like open_target(), but continues through corrections of corrections. */
+static Trac__Event *open_subject(struct record *self, struct txn *t, const Trac__Event *correction)
+{
+	Trac__Event *e = open_target(self, t, correction);
+	for (unsigned i = 0; e && e->body_case == TRAC__EVENT__BODY_CORRECTED; i++) {
+		Trac__Event *next = i < CORRECTIONS_MAX ? open_target(self, t, e) : NULL;
+		unpack_free(e);
+		e = next;
+	}
+	return e;
+}
+
+static int follow_deliveries(struct record *self, struct txn *t, const Trac__Event *e,
+			     const Trac__Event *named, struct fault *f)
 {
 	struct recorded_history h;
-	if (e->body_case != TRAC__EVENT__BODY_RETURNED
-	    || e->returned->reason != TRAC__RETURN_REASON__DELIVERY_ERROR)
-		return 0;
-	int rc = recorded_history_fold(self, t, e, e, &h, f);
-	for (unsigned i = h.life ? h.life->hand_over_count : 0; rc == 0 && i-- > 0;) {
+	int rc = recorded_history_fold(self, t, e, named, &h, f);
+	for (unsigned i = 0; rc == 0 && h.life && i < h.life->hand_over_count; i++) {
 		const struct hand_over *one = &h.life->hand_over[i];
-		if (one->status_by == h.added)
-			rc = privatedb_reopen_request(self->privatedb,
-						      h.life->line[one->line].input->event, e, f);
+		const struct life_input *at = h.life->line[one->line].input;
+		if (strcmp(at->author, self->settings->member) == 0)
+			rc = privatedb_follow_delivery(self->privatedb, at->event,
+						       one->status == HAND_OVER_ERROR, e, f);
 	}
 	history_clear(&h.history);
+	return rc;
+}
+
+static int requests_follow_history(struct record *self, struct txn *t, const Trac__Event *e,
+				   bool meets_request, struct fault *f)
+{
+	if (meets_request || e->body_case == TRAC__EVENT__BODY_RETURNED)
+		return follow_deliveries(self, t, e, e, f);
+	if (e->body_case != TRAC__EVENT__BODY_CORRECTED)
+		return 0;
+	Trac__Event *subject = open_subject(self, t, e);
+	const int rc = subject && may_change_delivery(subject)
+			       ? follow_deliveries(self, t, e, subject, f)
+			       : 0;
+	unpack_free(subject);
 	return rc;
 }
 
@@ -332,6 +402,8 @@ int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsig
 {
 	texts_release(privatedb_texts(self->privatedb));
 	const bool unscoped = own_labels_unscope(self, e);
+	const bool meets_request = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+				   && e->made_available->need;
 	/* first, as the list has what was typed */
 	const int household = recipients_extract(self->privatedb, reader, e, f);
 	*changed = household > 0 || unscoped;
@@ -341,5 +413,7 @@ int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsig
 	/* These two look the device up, which needs its identifiers as the log has them. */
 	const int has_inherited = agreement_inherit(self, reader, e, f);
 	*changed |= has_inherited > 0;
-	return has_inherited < 0 || requests_follow_return(self, reader, e, f) < 0 ? -1 : household;
+	if (has_inherited < 0 || requests_follow_history(self, reader, e, meets_request, f) < 0)
+		return -1;
+	return household;
 }

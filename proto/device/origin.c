@@ -162,6 +162,25 @@ const char *line_agreement(const struct life_line *line)
 	return line_counts(line) ? e->agreement : NULL;
 }
 
+/* Returns the agreement under which a member announced a donation that it has received, or NULL. */
+static const char *find_announced_agreement(const struct life *l, unsigned cycle,
+					    const char *member)
+{
+	const struct life_line *arrival = life_origin(l, cycle).arrival;
+	const char *agreement = NULL;
+	if (!arrival || strcmp(arrival->input->author, member) != 0)
+		return NULL;
+	const char *donor = event_donor(arrival->input->event);
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		if (is_announcement(line) && e->agreement && belongs_to_cycle(l, line, cycle)
+		    && strcmp(line->input->author, member) == 0
+		    && (!donor || !event_donor(e) || !strncmp(donor, event_donor(e), SIREN_DIGITS)))
+			agreement = e->agreement;
+	}
+	return agreement;
+}
+
 const char *cycle_agreement(const struct life *l, unsigned cycle, const char *member)
 {
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
@@ -169,7 +188,8 @@ const char *cycle_agreement(const struct life *l, unsigned cycle, const char *me
 		if (agreement && strcmp(line->input->author, member) == 0)
 			return agreement;
 	}
-	return NULL;
+	/* An announcement that was recorded after the arrival could not be copied into it. */
+	return find_announced_agreement(l, cycle, member);
 }
 
 /* --- The arrival at a workshop --- */

@@ -16,6 +16,7 @@ enum journal_tag {
 	TAG_UNDO,          /* The same for an event that is retracted. */
 	TAG_RETURN,        /* The same for a hand-over that was a delivery error. */
 	TAG_HOUSEHOLDS,    /* Households stay out of the log from this event on. */
+	TAG_DELIVERY,      /* The bytes are the id of a hand-over that is no delivery error. */
 };
 
 struct journal_row {

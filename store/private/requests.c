@@ -338,12 +338,27 @@ int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 }
 
 int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
-			 const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+			 bool is_cancelled, struct fault *f)
 {
 	char name[NAME_SIZE], value[sizeof CANCELS + EVENT_HEX] = CANCELS;
-	const int found = find_step(db, step, name, f);
+	uint8_t id[EVENT_ID_SIZE];
+	int rc = find_step(db, step, name, f);
+	if (rc <= 0)
+		return rc;
+	const char *code = cut_code(name);
 	hex_write(value + strlen(CANCELS), step, EVENT_ID_SIZE);
-	return found < 0 || (found && add_row(db, cut_code(name), event, value, f) < 0) ? -1 : 0;
+	/* The row has an id that no event has. Earlier versions used that of the delivery error. */
+	for (unsigned i = 0; i < EVENT_ID_SIZE; i++)
+		id[i] = (uint8_t)~step[i];
+	if (is_cancelled)
+		rc = sql_run(db,
+			     "INSERT OR REPLACE INTO facts "
+			     "VALUES ('request/' || ?1 || '/' || lower(hex(?2)), ?3)",
+			     SQL_ARGS(sql_text(code), sql_blob(id, sizeof id), sql_text(value)), f);
+	else
+		rc = sql_run(db, "DELETE FROM facts WHERE " OF_REQUEST " AND value = ?2",
+			     SQL_ARGS(sql_text(code), sql_text(value)), f);
+	return rc <= 0 ? rc : update_open(db, code, f);
 }
 
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],

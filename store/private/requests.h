@@ -104,10 +104,9 @@ int requests_each_commune(struct private_db *db,
 /* Adds a step, unless the request has it. `device` may be NULL. */
 int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
 		      const char *device, struct fault *f);
-/* Cancels the step of a hand-over, for as long as `event` is not undone. An event cancels only one
- * step: the first for which this is called. */
+/* Sets whether a delivery error has cancelled the step of a hand-over. */
 int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
-			 const uint8_t event[EVENT_ID_SIZE], struct fault *f);
+			 bool is_cancelled, struct fault *f);
 /* Undoes the step of an event, or restores it if the target is its correction. */
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f);

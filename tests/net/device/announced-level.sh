@@ -99,4 +99,5 @@ BIN=${release[1.2.0]} indicator_is old I28 4
 stop old
 start old
 are_ready 0
+assert_json '.figures[0].numerator == 1' trac old indicators I01 --agreement SIEG --json
 check_all
