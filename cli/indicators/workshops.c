@@ -259,8 +259,8 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 		"(a disk still held data, or it later failed a test or audit)",
 		"%s devices declared refurbished but not counted "
 		"(a disk still held data, or they later failed a test or audit)", excluded), french);
-	lack(out, n[LEFT], dngettext("trac", "%s device handed over to a user with data still on a disk",
-		"%s devices handed over to users with data still on a disk", n[LEFT]), french);
+	lack(out, n[LEFT], dngettext("trac", "%s device handed over to a user without a proved erasure",
+		"%s devices handed over to users without a proved erasure", n[LEFT]), french);
 	lack(out, w->unspecified, dngettext("trac",
 		"%s device handed over with no record of the type of recipient",
 		"%s devices handed over with no record of the type of recipient", w->unspecified), french);

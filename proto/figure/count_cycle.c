@@ -232,6 +232,20 @@ static bool meets_request(const struct life *l, unsigned cycle, const struct han
 	return need && *need;
 }
 
+/* Returns true if the hand-over has raised an alarm. A later erasure ends the alarm, but the device
+ * has still left without one. */
+static bool is_alarming(const struct counting *w, const struct hand_over *h,
+			const struct cycle_truth *truth)
+{
+	const struct parts *p = w->parts;
+	for (const struct alarm *a = p->alarm; a < p->alarm + p->alarm_count; a++) {
+		if (a->at == counting_at(w, (int)h->line) && a->device == w->life - w->lives->life
+		    && (!a->healed || truth->left_erased != TRUE_))
+			return true;
+	}
+	return false;
+}
+
 /* Describes a hand-over with all its properties, as if it were the only one of its cycle. */
 static struct contribution describe(const struct counting *w, const struct hand_over *h,
 				    const struct source *s, const struct cycle_truth *truth)
@@ -243,6 +257,8 @@ static struct contribution describe(const struct counting *w, const struct hand_
 	goal_write(b, &d);
 	unsigned bits = mode_bits(b) | where_bits(w, h, &d) | truth_bits(truth)
 			| (hand_over_is_fne(w->life, h, false) ? DIST_FNE : 0);
+	if (is_alarming(w, h, truth))
+		bits |= DIST_DATA_LEFT;
 	if (b->has_priority_district)
 		bits |= DIST_PRIORITY_KNOWN | (b->priority_district ? DIST_PRIORITY : 0);
 	if (!b->exchange && meets_request(w->life, w->life->line[h->line].cycle, h))
@@ -265,7 +281,7 @@ static struct contribution describe(const struct counting *w, const struct hand_
 /* What the hand-overs of a cycle have counted so far. */
 struct counted {
 	bool has_first, has_carbon;
-	unsigned kinds;          /* These are bits of ONCE. */
+	unsigned kinds;          /* These are bits of ONCE, and DIST_DATA_LEFT. */
 };
 
 static bool uses_device(const struct life *l, const struct hand_over *h)
@@ -360,6 +376,10 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 		d.detail |= has_carbon ? DIST_EARNS_CARBON : 0;
 		d.amount = d.detail & DIST_SALE ? d.amount : 0;
 	}
+	/* Data count also on a replacement, and on a device that was replaced. */
+	if (!is_to_user || so_far->kinds & DIST_DATA_LEFT)
+		d.detail &= (uint16_t)~DIST_DATA_LEFT;
+	so_far->kinds |= d.detail & DIST_DATA_LEFT;
 	counting_tell(w, &d);
 	if (is_to_user && d.at->event->has_kept)
 		count_kept(w, d.at);

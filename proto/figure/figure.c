@@ -81,8 +81,8 @@ static void measure_rows(const struct contribution *c, const struct measure_row 
 	}
 }
 
-/* Any hand-over of a cycle can be the first for the FNE count, the first sale, or the first for a
- * request. */
+/* Any hand-over of a cycle can be the first for the FNE count, the first sale, the first for a
+ * request, or the first with data. */
 static void measure_hand_over(const struct contribution *c, uint64_t *m)
 {
 	static const struct measure_row row[] = {
@@ -93,6 +93,7 @@ static void measure_hand_over(const struct contribution *c, uint64_t *m)
 		{ DIST_SALE, MEASURE_PRICED },
 		{ DIST_OVER_CAP, MEASURE_OVER_CAP },
 		{ DIST_NEED, MEASURE_NEEDS_MET },
+		{ DIST_DATA_LEFT, MEASURE_DATA_LEFT },
 	};
 	measure_rows(c, row, sizeof row / sizeof *row, m);
 	if ((c->detail & DIST_FNE) && c->month >= FNE_FIRST_MONTH)
@@ -106,7 +107,6 @@ static void measure_distributed(const struct contribution *c, int64_t carbon, ui
 	enum { KNOWN = DIST_ORIGIN_KNOWN | DIST_GOAL_KNOWN };
 	static const struct measure_row row[] = {
 		{ 0, MEASURE_DISTRIBUTED },
-		{ DIST_DATA_LEFT, MEASURE_DATA_LEFT },
 		{ DIST_ERASED, MEASURE_ERASED },
 		{ DIST_SOLIDARITY, MEASURE_SOLIDARITY },
 		{ DIST_SOLIDARITY | DIST_ORIGIN_KNOWN, MEASURE_ORIGIN_KNOWN },

@@ -142,6 +142,21 @@ static void heal(struct part_work *w, uint32_t *chain, bool unknown_only)
 		*chain = NO_ALARM;
 }
 
+/* Moves the alarms that a device raised with no recorded disk to the disk that was found in it. */
+static void move_unknown_alarms(struct part_work *w, uint32_t life, uint32_t item)
+{
+	for (uint32_t *link = &w->device[life].alarm; *link != NO_ALARM;) {
+		const uint32_t i = *link;
+		if (!w->alarm[i].alarm.unknown) {
+			link = &w->alarm[i].before;
+			continue;
+		}
+		*link = w->alarm[i].before;
+		w->alarm[i].before = w->track[item].alarm;
+		w->track[item].alarm = i;
+	}
+}
+
 void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f)
 {
 	if (item != NO_ITEM && (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED)
@@ -150,6 +165,11 @@ void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct 
 	if (life == IN_STOCK || w->device[life].alarm == NO_ALARM)
 		return;
 	enum data_state worst = shelf_worst(&w->shelf, life);
+	const struct item *taken = f->kind == FACT_TAKEN && item != NO_ITEM ? &w->shelf.item[item]
+									    : NULL;
+	if (taken && taken->medium && *taken->ident.value && !item_is_clean(taken)
+	    && worst == DATA_NO_MEDIUM)
+		move_unknown_alarms(w, life, item);
 	if (worst == DATA_ERASED || worst == DATA_DESTROYED)
 		heal(w, &w->device[life].alarm, false);
 	else if (f->kind == FACT_EMPTY)

@@ -305,7 +305,8 @@ static void distributions_have_their_bits(void **state)
 	tell(s, &t);
 	assert_int_equal(find(&t, COUNT_DISTRIBUTED)->detail, DIST_FNE | DIST_SOLIDARITY
 			 | DIST_SALE | DIST_GIVEN_HERE | DIST_PRIORITY | DIST_NEED
-			 | DIST_ORIGIN_KNOWN | DIST_GOAL_KNOWN | DIST_PRIORITY_KNOWN);
+			 | DIST_ORIGIN_KNOWN | DIST_GOAL_KNOWN | DIST_PRIORITY_KNOWN
+			 | DIST_DATA_LEFT);
 	assert_string_equal(find(&t, COUNT_COLLECTED)->origin, "81");
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_PRICE], 9900);

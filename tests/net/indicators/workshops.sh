@@ -77,6 +77,7 @@ shows 'Atelier Garonne' '1 device handed over with no record of the type of reci
 
 say "a hand-over whose report is not due is no gap"
 missing=$(trac occitanie workshops 76 --json | jq '.workshops[0].missing')
+rec WSH0TEST05 received origin=external donor_type=school device_type=screen # It needs no wipe.
 rec WSH0TEST05 made_available mode=donation recipient_type=final_user public=low_income \
 	department=31
 wait_for 30 "the hub counts the hand-over" json_matches '.workshops[0].given == 4' \

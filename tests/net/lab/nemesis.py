@@ -19,7 +19,7 @@ The laws:
 
 The node of 1.2.0 is exempt from lookup and record, and its accusations are ignored: those are its
 known faults. It also orders wipes by their times alone, so it need not agree on a device that a
-workshop handled while its clock was wrong.
+workshop handled while its clock was wrong. Its I03d omits the devices with no recorded disk.
 """
 import collections
 import json
@@ -269,10 +269,19 @@ def find_differences(work):
     return lost, disputed
 
 
-def servers_agree(work):
-    compared = [s for s in servers if s.name != OLD or not work.misdated]
-    return len({str((s.json('indicators', '--all')['figures'],
-                     sorted(map(str, s.json('alarms')['alarms'])))) for s in compared}) == 1
+def find_server_differences(work):
+    """Returns the indicators and alarms in which a server differs from the authority."""
+    def results(server, omitted):
+        figures = [f for f in server.json('indicators', '--all')['figures'] if f['id'] != omitted]
+        return collections.Counter(map(str, figures + server.json('alarms')['alarms']))
+
+    found = []
+    for server in servers[1:]:
+        omitted = 'I03d' if server.name == OLD else None
+        own, expected = results(server, omitted), results(authority, omitted)
+        if own != expected and (server.name != OLD or not work.misdated):
+            found.append((server.name, list(own - expected), list(expected - own)))
+    return found
 
 
 def find_accusations():
@@ -297,7 +306,8 @@ def main():
     expect(wait(has_converged, 150), 'converge', ''.join(n.run('status').text for n in everyone))
     lost, disputed = find_differences(work)
     expect(not lost, 'durable', lost)
-    expect(not disputed and wait(lambda: servers_agree(work)), 'agree', disputed)
+    expect(not disputed and wait(lambda: not find_server_differences(work)), 'agree',
+           disputed + find_server_differences(work))
     accusations = find_accusations()
     expect(not accusations, 'innocent', accusations[:5])
     for shop in shops:
