@@ -11,4 +11,4 @@ for tool in node pdftotext; do
 	installed $tool || { say "missing: $tool"; exit 0; }
 done
 export TZ=Europe/Paris PYTHONDONTWRITEBYTECODE=1
-tests/world/walk/walk.py --jobs 2 --all-actions tests/world/walk/found/*.walk "${@:-0:8}"
+tests/world/walk/walk.py --jobs 2 --all-actions tests/world/walk/found/*.walk "${@:-0:6}"

@@ -6,27 +6,46 @@ import re
 import subprocess
 from collections import Counter
 
+import exemptions
 from network import text
-from truth import DONOR_TYPES, LOOSE, PHONES, SHOPS, THINGS
-from user import AGREEMENT, YEAR, other_shop
+from truth import DONOR_TYPES, LOOSE, PHONES, SHOPS, THINGS, cents, disk_type, month_of
+from user import AGREEMENT, LOT, YEAR, name_of, other_shop
 
 FLOWS = 'I01 I02 I03t I03 I03d I19 I03n I16 I21 I25 I30'.split()  # They say what happened when.
 FATES = 'I08d I08s I08p I08w I08r I08l I08u'.split()
-WITHOUT_HOUSEHOLDS = 'I01 I02 I03t I03d I19 I16 I21 I30'.split() + FATES
+WAYS = {'donation': 'given', 'solidarity_sale': 'sold', 'market_sale': 'sold', 'loan': 'lent',
+        'rental': 'lent', 'recycled': 'recycled'}  # or 'other'
 REPORTED = {'collected': 'I01', 'refurbished': 'I02', 'given': 'I03t', 'low_income': 'I03',
             'requests_met': 'I03n', 'trained': 'I16'}
 DONOR_PAGE = {'arrived': r'Arrivals for \d+ (\d+)', 'announced': r'for \d+ \d+ (\d+) announced',
               'erased': r'erased (\d+)', 'with_disk': r'(\d+) with storage',
               'used': r'or ready (\d+)'}
+VOLATILE = ('document_sha256', 'bundle_sha256', 'replaces', 'hubs', 'attestation')
 CLEAN = ('erased', 'destroyed', 'no_medium')
 
 
 # --- reading ---
 
-def read_figures(node, *options):
+def by_month(answer):
+    figures = Counter()
+    for row in answer.get('figures', []):
+        figures[exemptions.SAME_FATE.get(row['id'], row['id']), row['group']] += row['numerator']
+    return figures
+
+
+def read_figures(node, *options, ids=FLOWS + FATES):
     """Returns the numbers by indicator and month."""
-    rows = node.trac('indicators', *FLOWS, *FATES, '--by', 'month', *options)['figures']
-    return Counter({(row['id'], row['group']): row['numerator'] for row in rows})
+    return by_month(node.trac('indicators', *ids, '--by', 'month', *options))
+
+
+def read_own_figures(network, shop):
+    """The API answers with a fraction of the CPU time that the command takes to start."""
+    return by_month(network.nodes[shop].ask_api(
+        f'/indicators?id={",".join(FLOWS + FATES)}&by=month&member={shop}&limit=500'))
+
+
+def select(figures, *ids):
+    return {key: number for key, number in sorted(figures.items()) if key[0] in ids and number}
 
 
 def total(figures, *ids):
@@ -47,12 +66,15 @@ class Observer:
 
     def __init__(self, story):
         self.story, self.network, self.nodes = story, story.network, story.network.nodes
-        self.before = {shop: read_figures(self.nodes[shop], '--member', shop) for shop in SHOPS}
+        self.before = {shop: read_own_figures(self.network, shop) for shop in SHOPS}
         self.agreed_before = self.read_agreed()
         self.met_before = read_requests_met(self.nodes['alpha'])
+        self.documents = {}  # The certificates and requests, by the steps that stood.
+        self.last_documents = {}
 
     def read_agreed(self):
-        return total(read_figures(self.nodes['alpha'], '--agreement', AGREEMENT), 'I01')
+        return total(read_figures(self.nodes['alpha'], '--agreement', AGREEMENT, ids=['I01']),
+                     'I01')
 
     def short(self, serials):
         names = {self.story.real(name): name for name in [*THINGS, *self.story.world().disks]}
@@ -65,15 +87,24 @@ class Observer:
         return {
             'stock': {name: (one['stage'], one['data']) for one in stock['devices']
                       for name in self.short([one['device']])},
+            'ready': self.short(one['device'] for one in self.listed(shop, 'ready')['devices']),
             'disks': self.short(one['disk'] for one in stock['disks']),
             'alarms': self.short((one['device'] or {}).get('value') for one in alarms),
-            'figures': difference(read_figures(node, '--member', shop), self.before[shop]),
+            'figures': difference(read_own_figures(self.network, shop), self.before[shop]),
         }
 
-    def certificate(self, donor):
+    def listed(self, shop, step):
+        return self.nodes[shop].trac('stock', '--step', step, '--limit', '1000')
+
+    def certificate(self, donor, *options):
         node = self.nodes['alpha']
-        return node.trac('proof', '--donor', self.story.real(donor), '--year', str(YEAR), '-o',
+        return node.trac('proof', '--donor', self.story.real(donor), *options, '-o',
                          node.work + '/proof')
+
+    def requests(self):
+        return {one['request']: (one['state'], one.get('device'))
+                for one in self.nodes['alpha'].trac('requests')['requests']
+                if one['request'] in self.story.requests}
 
     def disputes(self):
         return [one for one in self.nodes['hub'].trac('disputes')['disputes']
@@ -83,34 +114,42 @@ class Observer:
 # --- after each step ---
 
 def laws_of_workshop(world, shop, seen):
-    here = [one for one in world.devices() if one.shop == shop and one.place in ('here', 'refused')]
-    yield 'conservation: the stock lists what is here', set(seen['stock']), {t.name for t in here}
-    yield ('safety: a device with data is not called erased',
-           {t.name for t in here if world.holds_data(t)
-            and seen['stock'].get(t.name, ('', ''))[1] in CLEAN}, set())
+    unsure = exemptions.misrecorded(world)
+    things = [thing for thing in world.devices() if thing.name not in unsure]
+    here = [one for one in things if one.shop == shop and one.place in ('here', 'refused')]
+    yield ('conservation: the stock lists what is here', set(seen['stock']) - unsure,
+           {t.name for t in here})
+    clean = {name for name, (_, data) in seen['stock'].items() if data in CLEAN} - unsure
+    yield ('safety: a device is called erased if and only if it is', clean,
+           {t.name for t in here if not world.holds_data(t)})
+    yield ('safety: a device is called ready if and only if it is', seen['ready'] - unsure,
+           {t.name for t in here if world.is_ready(t)})
     yield ('safety: a loose disk with data is listed',
            {name for name, disk in world.disks.items() if disk.shop == shop and disk.data}
-           - seen['disks'], set())
+           - seen['disks'] - unsure, set())
     yield ('safety: a departure with data raises an alarm',
-           {t.name for t in world.devices() if t.shop == shop and t.place not in ('here', 'sent')
-            and any(world.disks[disk].has_leaked for disk in t.leaks & t.inside)}
-           - seen['alarms'], set())
-    figures = seen['figures']
-    yield ('conservation: I01 counts the arrivals from donors', total(figures, 'I01'),
-           sum(at == shop for t in world.devices() for _, at in t.gifts))
-    yield 'conservation: each device has one outcome', total(figures, *FATES), total(figures, 'I01')
-    counted = [one for one in world.counted_hand_overs() if one.step.shop == shop]
-    yield ('conservation: I03t counts the first hand-over of a cycle, in its month',
-           {month: number for (name, month), number in figures.items() if name == 'I03t'},
-           dict(Counter(one.step.day[:7] for one in counted)))
-    for name, has_data in ('I19', False), ('I03d', True):
-        yield (f'safety: {name} counts only hand-overs of its kind', total(figures, name),
-               min(total(figures, name), sum(one.has_data == has_data for one in counted)))
+           {t.name for t in things if world.must_have_alarm(t, shop)} - seen['alarms'], set())
+    yield ('safety: no alarm is false',
+           seen['alarms'] - unsure - {t.name for t in things if world.may_have_alarm(t)}, set())
+    if exemptions.has_comparable_numbers(world):
+        yield from laws_of_figures(seen['figures'], world.figures(shop), FLOWS + FATES, shop)
 
 
-def may_change_past(step):
-    return (step.act in ('undo', 'restore', 'edited', 'confirmed')
-            or step.answers.get('reason') == 'delivery_error')
+def laws_of_figures(said, right, ids, where):
+    for name in ids:
+        if name not in exemptions.WITHOUT_TRUTH:
+            yield f'counting: {name} at {where}', select(said, name), select(right, name)
+
+
+def first_changed_month(world, step, steps):
+    """A past month changes only through a correction, or a delivery error."""
+    if step.act in ('undo', 'restore'):
+        step = next(one for one in steps if name_of(one) == step.answers['of'])
+    if step.answers.get('reason') != 'delivery_error':
+        return month_of(step)
+    earlier = [month_of(one.step) for cycle in world.things[step.thing].cycles
+               for one in cycle.hand_overs if one.step.day <= step.day]
+    return min([month_of(step)] + earlier[-2:])
 
 
 def law_of_past(month, before, seen):
@@ -121,33 +160,45 @@ def law_of_past(month, before, seen):
 
 # --- after each month, when the nodes have the same events ---
 
-def laws_of_certificate(observer, world, donor):
-    proof, alpha = observer.certificate(donor), observer.nodes['alpha']
-    if not proof:
-        return
-    gifts = [(t, any((t.name, rank) in disk.data for disk in world.disks.values()))
-             for t in world.devices() for rank, (giver, _) in enumerate(t.gifts, 1)
-             if giver == donor]
+def laws_of_certificate(observer, world, donor, proof):
+    gifts = [(thing, cycle) for thing, cycle in world.cycles() if cycle.donor == donor]
     yield 'conservation: the certificate counts the arrivals', proof['arrived'], len(gifts)
-    yield ('safety: the certificate calls erased only what is', proof['erased'],
-           min(proof['erased'], sum(not has_data for _, has_data in gifts)))
+    announced = world.announced(donor)
+    missing = {thing.name for thing in announced if not thing.cycles}
+    yield ('conservation: announced = arrived + not arrived',
+           (proof['announced'], observer.short(proof['never_arrived']),
+            proof['never_arrived_unnamed']), (len(announced), missing, 0))
+    bounds = [world.certified(*gift) for gift in gifts]
+    yield ('safety: the certificate calls erased only what is, to the required level',
+           proof['erased'], min(proof['erased'], sum(may for _, may in bounds)))
+    yield ('past: an erased device stays erased on the certificate',
+           proof['erased'], max(proof['erased'], sum(must for must, _ in bounds)))
+    yield ('counting: reused or ready, on the certificate', proof['used'],
+           sum(world.is_reused(*gift) for gift in gifts))
     named = observer.short(name for names in proof.values() if isinstance(names, list)
                            for name in names)
     yield ('safety: the certificate names each departure with data',
-           {t.name for t, _ in gifts if len(t.gifts) == 1
-            and any((t.name, 1) in world.disks[disk].data for disk in t.leaks)} - named, set())
+           {t.name for t, cycle in gifts if len(t.cycles) == 1
+            and any(cycle in world.disks[disk].data for disk in t.leaks)} - named, set())
     yield ('safety: a loose disk with data is not certified',
-           bool(proof['disks_erased'] and (LOOSE, 1) in world.disks[LOOSE].data), False)
+           bool(proof['disks_erased'] and world.things[LOOSE].cycle in world.disks[LOOSE].data),
+           False)
     yield ('agreement: only a device that left with data is said to have',
            observer.short(proof['left_with_data'])
            - {t.name for t in world.devices() if t.has_left_unwiped}, set())
-    page = text(alpha.page(f'/donors/{observer.story.real(donor)}?year={YEAR}'))
+    page = text(observer.nodes['alpha'].page(f'/donors/{observer.story.real(donor)}?year={YEAR}'))
     disks = {'arrived': proof['disks'], 'with_disk': proof['disks'],
              'erased': proof['disks_erased']}
     for name, pattern in DONOR_PAGE.items():
         yield (f"agreement: {name} on the donor's page and on the certificate",
                int((re.findall(pattern, page) or [0])[0]), proof[name] + disks.get(name, 0))
-    yield from laws_of_document(observer, proof)
+
+
+def law_of_lot(observer, world, donor):
+    proof, announced = observer.certificate(donor, '--lot', LOT), world.announced(donor)
+    yield ("conservation: a lot has only its donor's devices",
+           (proof.get('announced'), proof.get('arrived')),
+           (len(announced), world.arrived_in_lot(donor)))
 
 
 def laws_of_document(observer, proof):
@@ -155,6 +206,11 @@ def laws_of_document(observer, proof):
                                   text=True)
     headline = [int(n) for n in re.search(r'^ *\d+( +\d+){2,3} *$', pdf, re.M)[0].split()][-3:]
     yield 'agreement: the headline', headline, [proof['arrived'], proof['erased'], proof['used']]
+    came = re.search(r'(\d+) of (\d+) announced', pdf)
+    if came:
+        yield ('conservation: announced = arrived + not arrived, in the headline',
+               [int(came[1]) + len(proof['never_arrived']), int(came[2]),
+                int(came[1]) <= proof['arrived']], [proof['announced']] * 2 + [True])
     outcomes = (re.findall(r'What became of.*?\n(.*?)\n\n\n', pdf, re.S) or [''])[0]
     yield ('conservation: the outcomes on the certificate add up',
            sum(int(n) for n in re.findall(r'^\S.*?  +(\d+)\b', outcomes, re.M)), proof['arrived'])
@@ -165,38 +221,89 @@ def laws_of_document(observer, proof):
            proof['arrived'])
 
 
-def laws_of_outputs(observer, world):
+def laws_of_departures(observer, world, shop):
+    """The totals cover all stories, and the list has them too."""
+    listed = observer.listed(shop, 'left')
+    said = [(name, one['since'][:10], one['way'], one.get('price_cents') or 0)
+            for one in listed['devices'] for name in observer.short([one['device']])]
+    right = []
+    for name, step, terms in world.departures(shop):
+        way = WAYS.get(terms.get('mode', step.act), 'other')
+        price = cents(terms.get('price_cents')) * (way == 'sold')
+        right.append((name, step.day, way, price))
+    yield 'conservation: the list of departures', sorted(said), sorted(right)
+    sales = [one.get('price_cents') or 0 for one in listed['devices'] if one['way'] == 'sold']
+    yield ('conservation: the total of the sales',
+           (listed['totals']['sold'], listed['totals']['price_cents']), (len(sales), sum(sales)))
+
+
+def laws_of_ready(observer):
+    """Each list equals the truth of its stories, so these numbers must equal the lists."""
+    ready = {shop: observer.listed(shop, 'ready')['found'] for shop in SHOPS}
+    home = re.findall(r'Ready to leave (\d+)', text(observer.nodes['alpha'].page('/')))
+    yield 'counting: ready, on the home page', int((home or [0])[0]), ready['alpha']
+    rows = observer.nodes['hub'].trac('indicators', 'I28')['figures']
+    yield 'counting: I28 at the hub', sum(row['numerator'] for row in rows), sum(ready.values())
+
+
+def laws_of_outputs(observer, world, own):
     alpha, hub = observer.nodes['alpha'], observer.nodes['hub']
-    own = {shop: read_figures(observer.nodes[shop], '--member', shop) for shop in SHOPS}
+    public = [name for name in FLOWS + FATES if name not in exemptions.OF_HOUSEHOLDS]
     for shop in SHOPS:
-        yield ('agreement: the hub and the workshop',
-               {key: n for key, n in difference(read_figures(hub, '--member', shop),
-                                                own[shop]).items()
-                if key[0] in WITHOUT_HOUSEHOLDS}, {})
+        yield from laws_of_figures(read_figures(hub, '--member', shop, ids=public), own[shop],
+                                   public, 'the hub')
     report = alpha.trac('report', '--from', f'{YEAR}-01', '--to', f'{YEAR + 1}-12')
     values = {row['id']: float(row['period']['value'] or 0) for row in report['figures']}
-    api = observer.network.ask_api('/indicators?member=alpha')['figures']
+    yield ('agreement: trac indicators and the API', +read_figures(alpha, '--member', 'alpha'),
+           own['alpha'])
     for name, indicator in REPORTED.items():
         yield f'agreement: the report and {indicator}', values[name], total(own['alpha'], indicator)
-        yield (f'agreement: the API and {indicator}',
-               sum(row['numerator'] for row in api if row['id'] == indicator),
-               total(own['alpha'], indicator))
     yield ('agreement: requests met, on their page and in I03n',
            read_requests_met(alpha) - observer.met_before,
            total(own['alpha'], 'I03n') - total(observer.before['alpha'], 'I03n'))
     yield ('agreement: an arrival has the agreement of its announcement',
            observer.read_agreed() - observer.agreed_before,
-           sum(bool(t.gifts) for t in world.devices() if THINGS[t.name][0] == 'town'))
+           sum([one.donor for one in t.cycles if one.arrival.act != 'refused'][:1] == ['town']
+               for t in world.announced('town')))
     yield 'no dead end: each dispute has ended', observer.disputes(), []
 
 
 def laws_of_network(observer, world):
     observer.network.settle()
+    own, documents = {}, {'requests': observer.requests()}
     for shop in SHOPS:
-        yield from laws_of_workshop(world, shop, observer.workshop(shop))
-    yield from laws_of_outputs(observer, world)
+        seen = observer.workshop(shop)
+        own[shop] = observer.before[shop] + seen['figures']
+        yield from laws_of_workshop(world, shop, seen)
+        yield from laws_of_departures(observer, world, shop)
+    yield from laws_of_ready(observer)
+    yield from laws_of_outputs(observer, world, own)
     for donor in DONOR_TYPES:
-        yield from laws_of_certificate(observer, world, donor)
+        proof = observer.certificate(donor, '--year', str(YEAR))
+        documents[donor] = {key: value for key, value in proof.items() if key not in VOLATILE}
+        yield from laws_of_certificate(observer, world, donor, proof) if proof else ()
+        if proof and documents[donor] != observer.last_documents.get(donor):
+            yield from laws_of_document(observer, proof)
+            yield from law_of_lot(observer, world, donor)
+    observer.last_documents = documents
+    yield ('past: an undo restores the certificates and the requests', documents,
+           observer.documents.setdefault(repr(observer.story.steps()), documents))
+
+
+# --- after all walks of a network ---
+
+def laws_of_households(network, worlds):
+    """The workshops send their monthly totals, and the hub then has the sum of all truths."""
+    network.settle()
+    network.report_households()
+    ids = exemptions.OF_HOUSEHOLDS
+    for shop in SHOPS:
+        said = read_figures(network.nodes['hub'], '--member', shop, ids=ids)
+        yield from laws_of_figures(said, sum((world.figures(shop) for world in worlds), Counter()),
+                                   ids, 'the hub')
+        yield ('agreement: the households at the hub and at the workshop', select(said, *ids),
+               select(read_figures(network.nodes[shop], '--member', shop, ids=ids), *ids))
+    yield 'no dead end: every page and command works', network.errors, []
 
 
 # --- while another workshop has mistyped a number ---
@@ -210,7 +317,8 @@ def laws_of_stranger(observer, world, step):
     disk = [f'medium.serial={story.real(name)}' for name in sorted(thing.inside) if '?' not in name]
     kind = 'imei' if thing.name in PHONES else 'serial'
     stranger.trac('record', 'data_erased', f'{kind}={story.real(thing.name)}', *disk[:1],
-                  'medium.type=hdd', 'level=clear', 'technique=overwrite', 'tool=nwipe',
+                  'medium.type=' + disk_type(min(thing.inside, default='')),
+                  'level=clear', 'technique=overwrite', 'tool=nwipe',
                   'verification=full', 'verification_result=success', 'result=success',
                   f'date={step.day}T23:00')
     observer.network.settle()

@@ -13,6 +13,8 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, '..', '..', 'net', 'privatedb'))
 from driver import TIMEOUT_S, Workshop  # noqa: E402
 
+WITHOUT_PROXY = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
 
 def text(markup):
     return ' '.join(html.unescape(re.sub(r'<[^>]*>', ' ', markup)).split())
@@ -43,6 +45,7 @@ class Node(Workshop):
     def __init__(self, programs, home, errors):
         super().__init__(programs, home, work=home + '-work')
         self.errors, self.pages, self.landing = errors, {}, None
+        self.api = self.token = None
 
     def command_text(self, *words, lines='', may_fail=False):
         done = subprocess.run(self.argv(*words), env=self.plain, input=lines, capture_output=True,
@@ -53,6 +56,12 @@ class Node(Workshop):
 
     def trac(self, *words, may_fail=False):
         return json.loads(self.command_text(*words, '--json', may_fail=may_fail) or '{}')
+
+    def ask_api(self, path):
+        request = urllib.request.Request(self.api + path,
+                                         headers={'Authorization': 'Bearer ' + self.token})
+        with WITHOUT_PROXY.open(request, timeout=TIMEOUT_S) as response:
+            return json.load(response)
 
     def page(self, path):
         if path not in self.pages:
@@ -77,12 +86,13 @@ class Network:
     def __init__(self):
         self.launcher = subprocess.Popen([os.path.join(HERE, 'network.sh')], text=True,
                                          stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        programs, self.work, self.api, self.token = self.launcher.stdout.readline().split()
+        programs, self.work, *apis = self.launcher.stdout.readline().split()
         self.errors = []
         self.nodes = {name: Node(programs, f'{self.work}/{name}', self.errors)
                       for name in ('alpha', 'beta', 'hub')}
-        self.nodes['alpha'].start_web()
-        self.nodes['beta'].start_web()
+        for shop, api, token in zip(('alpha', 'beta'), apis[::2], apis[1::2]):
+            self.nodes[shop].api, self.nodes[shop].token = api, token
+            self.nodes[shop].start_web()
         self.verifier = subprocess.Popen(
             ['node', os.path.join(HERE, 'verify.mjs'), f'{self.work}/authority/authority.vkey'],
             text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
@@ -109,13 +119,10 @@ class Network:
         for node in self.nodes.values():
             node.pages = {}
 
-    def ask_api(self, path):
-        """The API is that of alpha."""
-        request = urllib.request.Request(self.api + path,
-                                         headers={'Authorization': 'Bearer ' + self.token})
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with opener.open(request, timeout=TIMEOUT_S) as response:
-            return json.load(response)
+    def report_households(self):
+        """The 3rd of the month comes, and the hub receives the totals. No walk can follow."""
+        print(file=self.launcher.stdin, flush=True)
+        assert self.launcher.stdout.readline(), 'the hub does not receive the monthly totals'
 
     def verify(self, certificate):
         """Returns what the scripts of the page /verify read in the file."""

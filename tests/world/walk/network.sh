@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Starts the nodes of network.py, which run until the standard input is closed.
+# Starts the nodes of network.py, which run until the standard input is closed. A line on that
+# input moves all clocks to the next 3rd of a month, when workshops report their households.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -7,10 +8,24 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 network alpha beta >&2
-token=$(trac alpha token add walker --scope read --quiet)
-next_port
-"$BIN/trac" --home "$WORK/alpha" api --listen "127.0.0.1:$PORT" &>"$WORK/alpha/api.log" &
-PIDS+=($!)
-wait_for 20 "the API answers" curl -sf "http://127.0.0.1:$PORT/api/v1/openapi.json"
-echo "$BIN $WORK http://127.0.0.1:$PORT/api/v1 $token"
+apis=()
+for shop in alpha beta; do
+	next_port
+	apis+=("http://127.0.0.1:$PORT/api/v1" "$(trac $shop token add walker --scope read --quiet)")
+	"$BIN/trac" --home "$WORK/$shop" api --listen "127.0.0.1:$PORT" &>"$WORK/$shop/api.log" &
+	PIDS+=($!)
+	wait_for 20 "the API answers" curl -sf "http://127.0.0.1:$PORT/api/v1/openapi.json"
+done
+echo "$BIN $WORK ${apis[*]}"
+read -r || exit 0
+
+late_clock >&2
+third=$(date -u -d "$(date -u +%Y-%m-03) 18:00 UTC 1 month" +%s)
+late=(env "LATE_S=$((third - EPOCHSECONDS))" "LD_PRELOAD=$LATE")
+{
+	for node in alpha beta hub authority; do stop $node; done
+	for node in authority hub alpha beta; do start $node "${late[@]}"; done
+	wait_for 120 "the hub has all reports" has_reports hub alpha beta
+} >&2
+echo reported
 read -r || true

@@ -1,23 +1,37 @@
-"""Says what is physically true after a list of steps, whatever the product has understood.
+"""Says what is true after a list of steps, and what the manual then requires of the product.
 
 Steps use short names: laptops A to D, phones P to R, the loose disk L, and disks such as A1. The
 disk of laptop B has no readable serial number. Laptop C has two disks. Each phone has an IMEI and
 one built-in storage. P and Q have the same serial number, and R has none.
+
+The rules are those of doc/erasure.md, doc/indicators.md, and their pages in doc/spec.
 """
-from collections import namedtuple
+from collections import Counter, namedtuple
+
+import exemptions as why
 
 SHOPS = ('alpha', 'beta')
 LOOSE = 'L'
-# Each thing has a first donor and disks. The donors have announced A, B, C, P and Q.
+# Each thing has a first donor and disks.
 THINGS = {'A': ('town', ['A1']), 'B': ('town', ['B?']), 'C': ('firm', ['C1', 'C2']),
           'D': ('firm', ['D1']), 'P': ('town', ['P?']), 'Q': ('town', ['Q?']),
           'R': ('firm', ['R?']), LOOSE: ('firm', [LOOSE])}
-LAPTOPS, PHONES, ANNOUNCED = 'ABCD', 'PQR', 'ABCPQ'
+LAPTOPS, PHONES = 'ABCD', 'PQR'
+# The devices that the donors have announced, with the sensitivity of their data.
+ANNOUNCED = {'A': 'personal_data', 'B': '', 'C': 'personal_data', 'P': 'personal_data', 'Q': ''}
 MAKER = 'HP'
 DONOR_TYPES = {'town': 'local_authority', 'firm': 'company'}
 HAND_OVERS = {'sold', 'given', 'lent', 'sold_dear', 'rented', 'passed_on', 'replacement'}
 ON_DISKS = {'wiped', 'disk_destroyed', 'disk_removed'}
-AWAY = {'final_user', 'public_body', 'intermediary'}
+USERS = {'final_user', 'public_body'}
+AWAY = USERS | {'intermediary'}
+SENSITIVITIES = ('', 'standard', 'personal_data', 'restricted', 'classified')
+CLEAR, VERIFIED, PURGE, DESTROY = range(4)
+PURGES = {'block_erase', 'crypto_erase', 'ata_secure_erase', 'nvme_format'}
+OWN_FILES = {'user', 'failed'}  # They may stay on a device during a repair.
+REPLACED_FUNCTION = {'ram': 'memory', 'disk': 'storage', 'battery_pack': 'battery'}
+FATES = {'refused': 'I08r', 'given_back': 'I08r', 'recycled': 'I08w', 'dismantled': 'I08p',
+         'lost': 'I08l'} | dict.fromkeys(AWAY, 'I08d')  # or 'I08u'
 
 # `answers` has the fields of the form, and these others:
 #   typo    the laptop whose number is typed instead    with   the laptop that replaces this one
@@ -26,36 +40,125 @@ AWAY = {'final_user', 'public_body', 'intermediary'}
 Step = namedtuple('Step', 'day shop thing act answers')
 
 
+def month_of(step):
+    return step.day[:7]
+
+
+def cents(euros):
+    return int(euros or 0) * 100
+
+
+def disk_type(name):
+    if '?' in name:
+        return 'emmc' if name[0] in PHONES else 'other'
+    return 'ssd' if name == 'A1' else 'hdd'
+
+
+def recipient_of(terms):
+    is_public = terms.get('public') == 'public_body'
+    return 'public_body' if is_public else terms.get('recipient_type', 'final_user')
+
+
+def unless(condition, objection):
+    return None if condition else objection
+
+
 class Disk:
-    def __init__(self, data, is_known=False):
-        # It holds the files of (thing, gift), 'user' or 'anyone', or its wipe has 'failed'.
-        self.data = data
-        self.is_known = is_known  # An event has named it.
+    def __init__(self, name):
+        self.is_flash = disk_type(name) in ('ssd', 'emmc')
+        # It holds the files of a Cycle's donor, of 'user' or 'anyone', or its wipe has 'failed'.
+        self.data = set()
+        self.wipes = []  # The strength of each successful wipe.
+        self.is_known = False  # An event has named it.
         self.shop = None  # This workshop has it on a shelf.
-        self.has_leaked = False
+        self.leaked_by = set()  # It has left these workshops with the data that it still holds.
+
+    def erase(self, result, strength):
+        self.is_known = True
+        if result == 'success':
+            self.data, self.leaked_by = set(), set()
+            self.wipes.append(strength)
+        else:
+            self.data.add('failed')
+
+    def required(self, sensitivity):
+        if sensitivity == 'personal_data':
+            return PURGE if self.is_flash else VERIFIED
+        return DESTROY if sensitivity in ('restricted', 'classified') else CLEAR
+
+    def meets(self, sensitivity):
+        return not self.data and self.wipes[-1] >= self.required(sensitivity)
 
 
 class HandOver:
-    def __init__(self, step, recipient):
-        self.step, self.recipient = step, recipient
-        self.is_cancelled = self.is_exchanged = False
-        self.has_data = False
+    def __init__(self, step, terms, is_declared, has_data):
+        self.step, self.terms = step, terms
+        self.is_declared, self.has_data = is_declared, has_data
+        self.recipient = recipient_of(terms)
+        self.is_passed_on = self.is_cancelled = self.is_exchanged = False
+        self.wipes = {}  # The strength of the last wipe, for each disk that was erased.
+
+    def decides_fne(self):
+        return self.is_declared and self.terms.get('mode') != 'market_sale'
+
+    def is_solidarity_sale(self):
+        return self.terms.get('mode') == 'solidarity_sale'
+
+
+class Cycle:
+    """One passage of a device through the network, from one donation."""
+
+    def __init__(self, arrival, donor, sensitivity):
+        self.arrival, self.donor, self.sensitivity = arrival, donor, sensitivity
+        self.disks = {}  # Each disk with the donor's data, and the number of its earlier wipes.
+        self.hand_overs = []
+        self.declaration = None  # The step of the declaration that holds.
+        self.counted = None  # The step of the first declaration that lasted.
+        self.needs_declaration = True
+        self.defects, self.locks = set(), set()
+        self.end = None  # The device's place when its next cycle began.
+        self.departures = {}  # By workshop, the step by which the device is gone, and its terms.
+        self.was_lost = False
+        self.waste = None  # The step that recycled the device.
+
+    def count_declaration(self):
+        self.counted = self.counted or self.declaration
+
+    def first_hand_overs(self, is_of_kind=lambda one: True, with_replacements=False):
+        """A cycle counts its first hand-over of each kind to a user. A replacement takes over that
+        count, so the replaced device can count again."""
+        is_counted = False
+        for one in self.hand_overs:
+            if one.is_cancelled or one.recipient != 'final_user':
+                continue
+            if is_of_kind(one) and not is_counted and (with_replacements
+                                                       or one.step.act != 'replacement'):
+                yield one
+            is_counted = (is_counted or is_of_kind(one)) and not one.is_exchanged
+
+    def left_at_level(self, disk):
+        return any(one.wipes.get(disk, -1) >= disk.required(self.sensitivity)
+                   for one in self.hand_overs)
 
 
 class Thing:
     def __init__(self, name):
         self.name = self.number = name  # It is recorded under `number` and `maker`.
         self.maker = MAKER
-        # This is 'awaited', 'here', 'refused' (but kept), 'sent', 'lost', 'gone', or in AWAY.
+        # This is 'awaited', 'here', 'sent', or in FATES. A 'refused' device is still kept.
         self.place = 'awaited'
         self.shop = 'alpha'  # This workshop has it, had it last, or awaits its shipment.
         self.inside = set(THINGS[name][1])
-        self.gifts = []  # Each is a donor and a workshop.
-        self.cycles = []  # Each is a list of hand-overs.
+        self.cycles = []
         self.owner = None  # It is in AWAY while the device is a recipient's, also in a repair.
         self.sent_on = None
+        self.is_expected = name in ANNOUNCED
         self.is_lent = self.has_left_unwiped = False
         self.leaks = set()  # These disks had data when they left with it.
+
+    @property
+    def cycle(self):
+        return self.cycles[-1]
 
     def is_mistyped(self):
         return (self.number, self.maker) != (self.name, MAKER)
@@ -63,133 +166,190 @@ class Thing:
     def is_in_repair(self):
         return self.place == 'here' and self.owner
 
+    def place_in(self, cycle):
+        return cycle.end or self.place
+
 
 class World:
     def __init__(self, steps):
         self.things = {name: Thing(name) for name in THINGS}
-        self.disks = {disk: Disk(set()) for _, disks in THINGS.values() for disk in disks}
+        self.disks = {disk: Disk(disk) for _, disks in THINGS.values() for disk in disks}
         self.unconfirmed = []  # Each is a forgotten shipment: the sender and what it has sent.
+        self.sums = Counter()  # The indicators that count events, by workshop, id and month.
         self.is_possible = True
         for step in steps:
-            self.is_possible = self.is_possible and self.allows(step)
+            self.is_possible = self.is_possible and not self.objection(step)
             if self.is_possible:
                 self.apply(step)
 
     def devices(self):
         return [self.things[name] for name in LAPTOPS + PHONES]
 
+    def cycles(self):
+        return [(thing, cycle) for thing in self.devices() for cycle in thing.cycles]
+
+    def disks_in(self, thing):
+        return [self.disks[name] for name in thing.inside]
+
     def holds_data(self, thing):
-        return any(self.disks[disk].data for disk in thing.inside)
+        return any(disk.data for disk in self.disks_in(thing))
 
     def mistyped(self):
         return [thing for thing in self.devices() if thing.is_mistyped()]
 
+    def is_unconfirmed(self, thing):
+        return any(name == thing.name for _, name in self.unconfirmed)
+
+    def announced(self, donor):
+        return [self.things[name] for name in ANNOUNCED if THINGS[name][0] == donor]
+
+    def expected(self, donor):
+        return [thing for thing in self.announced(donor) if thing.is_expected]
+
     # --- what can happen ---
 
-    def allows(self, step):
-        """Returns False if the step could not happen, or if its answers would be a lie."""
+    def objection(self, step):
+        """Returns the reason in exemptions.py why the step is not taken, or None."""
+        if step.act == 'delivery_closed':
+            donor = step.answers['donor']
+            return why.MISTAKE_FIRST if self.mistyped() else unless(
+                self.expected(donor) and any(t.cycles for t in self.announced(donor)), why.UNTRUE)
         if 'at' in step.answers:
-            return self.allows_on_shelf(step, self.disks.get(step.answers['at']))
+            return self.objection_on_shelf(step, self.disks.get(step.answers['at']))
         other = step.answers.get('with') or step.answers.get('typo')
-        if other and not self.allows_partner(step, self.things[other]):
-            return False
-        names = {step.thing, step.answers.get('also', step.thing)}
-        return all(self.allows_on(step, self.things[name]) for name in names)
+        found = [self.objection_to_partner(step, self.things[other])] if other else []
+        found += [self.objection_on(step, self.things[name]) for name in names_of(step)]
+        return next(filter(None, found), None)
 
-    def allows_on_shelf(self, step, disk):
-        if not disk or not disk.shop or ('at', step.answers['at']) in self.unconfirmed:
-            return bool(disk) and step.act == 'confirmed' and disk.shop != step.shop
+    def objection_on_shelf(self, step, disk):
+        if not disk or not disk.shop:
+            return why.ABSENT
+        if ('at', step.answers['at']) in self.unconfirmed:
+            return unless(step.act == 'confirmed' and disk.shop != step.shop, why.MISTAKE_FIRST)
         if step.act == 'disk_received':
-            return disk.shop != step.shop and disk.is_known
-        return disk.shop == step.shop and step.act in ('wiped', 'disk_destroyed')
+            return unless(disk.shop != step.shop and disk.is_known, why.UNTRUE)
+        if step.act not in ('wiped', 'disk_destroyed'):
+            return why.NOT_A_DISK
+        return unless(disk.shop == step.shop, why.ABSENT)
 
-    def allows_partner(self, step, other):
+    def objection_to_partner(self, step, other):
+        thing = self.things[step.thing]
+        if self.mistyped():
+            return why.MISTAKE_FIRST
         if 'typo' in step.answers:
-            return (self.things[step.thing].place == other.place == 'awaited'
-                    and not self.mistyped() and {step.thing, other.name} <= set(LAPTOPS))
-        return (other.place == 'here' and other.shop == step.shop and not other.owner
-                and self.things[step.thing].is_in_repair() and not self.mistyped())
+            return unless(thing.place == other.place == 'awaited'
+                          and {thing.name, other.name} <= set(LAPTOPS), why.UNTRUE)
+        if not (other.place == 'here' and other.shop == step.shop and not other.owner
+                and thing.is_in_repair()):
+            return why.ABSENT
+        return unless(thing.cycle.hand_overs[-1].step.shop == step.shop, why.PRIVATE_TERMS)
 
-    def allows_on(self, step, thing):
-        act, said = step.act, step.answers
+    def objection_on(self, step, thing):
+        act = step.act
+        if (act == 'disk_received') != (thing.name == LOOSE) and act not in ON_DISKS:
+            return why.NOT_A_DISK
         if thing.place == 'awaited':
-            acts = ['disk_received'] if thing.name == LOOSE else ['received', 'not_coming']
-            is_taken = any(other.number == thing.name for other in self.mistyped())
-            return act in acts and step.shop == 'alpha' and not is_taken
-        if thing.name == LOOSE or act in ('not_coming', 'disk_received'):
-            return False
+            return self.objection_before_arrival(step, thing)
+        if thing.name == LOOSE or act == 'not_coming':
+            return why.UNTRUE
         if act == 'confirmed':
-            return (step.shop, thing.name) in self.unconfirmed
+            return unless((step.shop, thing.name) in self.unconfirmed, why.UNTRUE)
         if thing.is_mistyped() and (act in ('sent', 'imported') or step.shop != 'alpha'):
-            return False
-        if act in ('received', 'arrived', 'returned'):
-            return self.allows_arrival(step, thing)
+            return why.MISTAKE_FIRST
+        if act in ('received', 'arrived', 'returned', 'typed_as_gift'):
+            return self.objection_to_arrival(step, thing)
         if step.shop != thing.shop or thing.place == 'sent':
-            return False
+            return why.ABSENT
         if act == 'passed_on':
-            return thing.place == 'intermediary'
+            return unless(thing.place == 'intermediary', why.UNTRUE)
         if thing.place in ('here', 'refused'):
-            return self.allows_work(step, thing)
+            return self.objection_to_work(step, thing)
         if act in HAND_OVERS:
-            return thing.is_lent and thing.place == said.get('recipient_type') == 'final_user'
-        return act in ('edited', 'taught', 'cost', 'locked', 'unlocked')
+            return unless(recipient_of(step.answers) == 'final_user' and (
+                thing.is_lent and thing.place == 'final_user' or thing.place == 'intermediary'),
+                why.ABSENT)
+        if act == 'lost':
+            return unless(thing.is_lent or thing.place == 'intermediary', why.ABSENT)
+        return unless(act in ('edited', 'taught', 'cost', 'locked', 'unlocked'), why.ABSENT)
 
-    def allows_arrival(self, step, thing):
-        reason = step.answers.get('reason')
-        if step.act == 'arrived':
-            return thing.place == 'sent' and step.shop == thing.shop
-        if step.answers.get('origin') == 'network':  # The sender has forgotten the shipment.
-            return (thing.place == 'here' and step.shop != thing.shop and not thing.owner
-                    and not any(name == thing.name for _, name in self.unconfirmed))
-        if thing.is_mistyped() or any(name == thing.name for _, name in self.unconfirmed):
-            return False
-        if step.act == 'received' and thing.place == 'sent':  # Its recipient has recorded nothing.
-            return step.shop != thing.shop and step.day > thing.sent_on
-        if step.act == 'received':
-            return thing.place in ('final_user', 'public_body') and not thing.is_lent
+    def objection_before_arrival(self, step, thing):
+        if any(other.number == thing.name for other in self.mistyped()):
+            return why.MISTAKE_FIRST
+        if step.act == 'not_coming':
+            return unless(thing.is_expected and step.shop == 'alpha', why.UNTRUE)
+        return unless(step.act in ('received', 'disk_received', 'refused')
+                      and step.shop == 'alpha', why.ABSENT)
+
+    def objection_to_arrival(self, step, thing):
+        act, reason = step.act, step.answers.get('reason')
+        is_reception = thing.place == 'sent' and step.shop == thing.shop
+        if act == 'arrived' or (is_reception and act != 'returned'):
+            return unless(is_reception, why.UNTRUE)
+        if self.is_unconfirmed(thing) or thing.is_mistyped():
+            return why.MISTAKE_FIRST
+        if is_from_workshop(step):  # The sender has forgotten the shipment.
+            return unless(thing.place == 'here' and step.shop != thing.shop and not thing.owner,
+                          why.UNTRUE)
+        if thing.place in ('recycled', 'dismantled'):
+            return why.STAYS_AWAY
+        if act == 'received' and thing.place == 'sent':  # Its recipient has recorded nothing.
+            return unless(step.day > thing.sent_on, why.UNTRUE)
+        if act == 'received':
+            return unless(thing.place in USERS | {'lost', 'given_back'} and not thing.is_lent,
+                          why.UNTRUE)
         if step.shop != thing.shop or thing.place not in AWAY | {'lost'}:
-            return False
-        return reason == 'delivery_error' or (thing.place in ('final_user', 'public_body')
-                                              and (reason != 'loan_ended' or thing.is_lent))
+            return why.UNTRUE
+        if reason == 'delivery_error' or thing.place == 'lost':  # No reason says "found".
+            return None
+        return unless({'loan_ended': thing.is_lent, 'donated_back': True}.get(
+            reason, thing.place in USERS), why.UNTRUE)
 
-    def allows_work(self, step, thing):
+    def objection_to_work(self, step, thing):
         act, said = step.act, step.answers
-        disk = said.get('medium.serial')
-        if thing.name in PHONES:
-            if act in ('disk_removed', 'described') or said.get('component') == 'disk':
-                return False
+        disk, is_phone = said.get('medium.serial'), thing.name in PHONES
+        are_known = all(one.is_known for one in self.disks_in(thing))
+        if is_phone and (act in ('disk_removed', 'described') or said.get('component') == 'disk'):
+            return why.ONE_STORAGE
         if act == 'reset':
-            return thing.name + '?' in thing.inside and thing.name in PHONES
+            return unless(is_phone and thing.inside, why.UNTRUE)
         if act == 'imported':
-            return set(said['log']) == thing.inside and (
-                thing.name in PHONES or not any('?' in d for d in thing.inside))
-        # Nobody can know of a second disk before an inventory has shown it.
-        if len(thing.inside) > 1 and not all(self.disks[d].is_known for d in thing.inside):
-            return act not in ON_DISKS | {'upgraded', 'described'}
+            return unless(set(said['log']) == thing.inside, why.UNTRUE) or unless(
+                is_phone or not any('?' in name for name in thing.inside), why.NO_REPORT)
+        if len(thing.inside) > 1 and not are_known:
+            return unless(act not in ON_DISKS | {'upgraded', 'described'}, why.HIDDEN_DISK)
         if act in ON_DISKS:
-            return disk in thing.inside
+            return unless(disk in thing.inside, why.UNTRUE)
         if act == 'upgraded' and said['component'] == 'disk':
-            return disk not in self.disks and all(self.disks[d].is_known for d in thing.inside)
-        return act != 'handed_back' or bool(thing.owner)
+            return unless(disk not in self.disks, why.UNTRUE) or unless(are_known, why.HIDDEN_DISK)
+        return unless(act != 'handed_back' or thing.owner, why.UNTRUE)
 
     # --- what it changes ---
 
     def apply(self, step):
         said = step.answers
-        if 'at' in said:
-            return self.apply_on_shelf(step, said['at'])
-        if step.act == 'replacement':
+        for _, cycle in self.cycles():
+            if cycle.declaration and month_of(cycle.declaration) < month_of(step):
+                cycle.count_declaration()
+        if step.act == 'delivery_closed':
+            for thing in self.expected(said['donor']):
+                thing.is_expected = False
+        elif 'at' in said:
+            self.apply_on_shelf(step, said['at'])
+        elif step.act == 'replacement':
             self.exchange(step, self.things[step.thing], self.things[said['with']])
-            return None
-        for name in {step.thing, said.get('also', step.thing)}:
-            thing = self.things[name]
-            thing.number = said.get('typo') or said.get('serial') or thing.number
-            thing.maker = said.get('maker') or said.get('brand') or thing.maker
-            change = getattr(self, 'hand_over' if step.act in HAND_OVERS else 'on_' + step.act,
-                             None)
-            if change:
-                change(step, thing)
-        return None
+        else:
+            for name in names_of(step):
+                self.apply_on(step, self.things[name])
+
+    def apply_on(self, step, thing):
+        said = step.answers
+        thing.number = said.get('typo') or said.get('serial') or thing.number
+        thing.maker = said.get('maker') or said.get('brand') or thing.maker
+        thing.is_expected = False
+        if step.act in HAND_OVERS:
+            self.hand_over(step, thing, said)
+        elif hasattr(self, 'on_' + step.act):
+            getattr(self, 'on_' + step.act)(step, thing)
 
     def apply_on_shelf(self, step, name):
         disk = self.disks[name]
@@ -199,30 +359,45 @@ class World:
             self.unconfirmed += [('at', name)] * bool(disk.data)
             disk.shop = step.shop
             disk.data.add('anyone')
+        elif step.act == 'wiped':
+            disk.erase(step.answers['result'], strength_of(step))
+        elif self.destroy(step, disk):
+            disk.shop = None
+
+    # arrivals
+
+    def disks_after_use(self, thing):
+        """Whoever has used a device without a disk has fitted one."""
+        if not thing.inside:
+            name = f'{thing.name}{len(self.disks)}?'
+            thing.inside, self.disks[name] = {name}, Disk(name)
+        return self.disks_in(thing)
+
+    def add_gift(self, step, thing, donor):
+        stated = [step.answers.get('sensitivity', '')]
+        if thing.cycles:
+            thing.cycle.end = thing.place
         else:
-            self.erase(disk, step.answers['result'])
-            if step.act == 'disk_destroyed' and not disk.data:
-                disk.shop = None
-
-    @staticmethod
-    def erase(disk, result):
-        disk.is_known = True
-        disk.data = set() if result == 'success' else disk.data | {'failed'}
-        disk.has_leaked = disk.has_leaked and result != 'success'
-
-    def add_gift(self, step, thing):
-        thing.gifts.append((step.answers.get('donor'), step.shop))
-        thing.cycles.append([])
+            stated.append(ANNOUNCED.get(thing.name, ''))
+        cycle = Cycle(step, donor, max(stated, key=SENSITIVITIES.index))
+        thing.cycles.append(cycle)
         thing.owner, thing.is_lent = None, False
-        for disk in thing.inside:
-            self.disks[disk].data.add((thing.name, len(thing.gifts)))
+        for disk in self.disks_after_use(thing):
+            disk.data.add(cycle)
+            cycle.disks[disk] = len(disk.wipes)
 
     def on_received(self, step, thing):
-        if step.answers.get('origin') == 'network':
+        if thing.place == 'sent' and step.shop == thing.shop:
+            pass  # An arrival at the addressee is the reception, whatever origin was typed.
+        elif is_from_workshop(step):
             self.unconfirmed.append((thing.shop, thing.name))
+            self.leave(step._replace(shop=thing.shop), thing, 'sent')
         else:
-            self.add_gift(step, thing)
+            self.add_gift(step, thing, step.answers.get('donor'))
         thing.place, thing.shop = 'here', step.shop
+        thing.cycle.departures.pop(step.shop, None)
+
+    on_arrived = on_typed_as_gift = on_received
 
     def on_disk_received(self, step, thing):
         self.on_received(step, thing)
@@ -231,45 +406,53 @@ class World:
     def on_confirmed(self, step, thing):
         self.unconfirmed.remove((step.shop, thing.name))
 
-    @staticmethod
-    def on_arrived(step, thing):
-        thing.place = 'here'
-
     def on_returned(self, step, thing):
-        reason, was = step.answers['reason'], thing.place
-        thing.place = 'here'
+        reason = 'found' if thing.place == 'lost' else step.answers['reason']
         if reason == 'donated_back':
-            self.add_gift(step, thing)
-        elif reason == 'delivery_error' and was != 'lost':
-            self.cancel(thing.cycles[-1])
+            self.add_gift(step, thing, None)
+        elif reason == 'delivery_error':
+            self.cancel(thing.cycle.hand_overs)
         else:
-            for disk in thing.inside:
-                self.disks[disk].data.add('anyone' if was == 'lost' else 'user')
+            for disk in self.disks_after_use(thing):
+                disk.data.add('anyone' if reason == 'found' else 'user')
+        thing.place, thing.cycle.needs_declaration = 'here', True
         if reason != 'after_sales':
             thing.owner, thing.is_lent = None, False
+            thing.cycle.departures.pop(step.shop, None)
 
     @staticmethod
-    def cancel(cycle):
+    def cancel(hand_overs):
         """A delivery error cancels the last hand-over, and the partner's step before it."""
-        cycle[-1].is_cancelled = True
-        if cycle[-1].step.act == 'passed_on':
-            cycle[-2].is_cancelled = True
+        hand_overs[-1].is_cancelled = True
+        if hand_overs[-1].is_passed_on:
+            hand_overs[-2].is_cancelled = True
+
+    # disks
 
     def on_wiped(self, step, thing):
-        self.erase(self.disks[step.answers['medium.serial']], step.answers['result'])
+        self.disks[step.answers['medium.serial']].erase(step.answers['result'], strength_of(step))
 
     def on_reset(self, step, thing):
-        self.erase(self.disks[thing.name + '?'], step.answers['result'])
+        self.disks[min(thing.inside)].erase(
+            step.answers['result'], PURGE if step.answers.get('encrypted') == 'yes' else CLEAR)
 
     def on_imported(self, step, thing):
         for name, outcome in step.answers['log'].items():
             self.disks[name].is_known = True
             if outcome != 'skipped':
-                self.erase(self.disks[name], 'success' if outcome == 'good' else outcome)
+                self.disks[name].erase('success' if outcome == 'good' else outcome,
+                                       CLEAR if thing.name in PHONES else VERIFIED)
+
+    @staticmethod
+    def destroy(step, disk):
+        """Returns True if the disk is destroyed. Degaussing has no effect on flash memory."""
+        has_no_effect = disk.is_flash and step.answers.get('method') == 'degaussing'
+        result = 'failure' if has_no_effect else step.answers['result']
+        disk.erase(result, DESTROY)
+        return result == 'success'
 
     def on_disk_destroyed(self, step, thing):
-        self.on_wiped(step, thing)
-        if step.answers['result'] == 'success':
+        if self.destroy(step, self.disks[step.answers['medium.serial']]):
             thing.inside.discard(step.answers['medium.serial'])
 
     def on_disk_removed(self, step, thing):
@@ -278,74 +461,222 @@ class World:
         self.disks[name].is_known = True
         if step.answers.get('destination') == 'back_to_donor':
             self.disks[name].data = set()
+            self.disks[name].wipes.append(DESTROY)
         elif '?' not in name:
             self.disks[name].shop = step.shop
 
-    def on_upgraded(self, step, thing):
-        if step.answers['component'] == 'disk':
-            name = step.answers['medium.serial']
-            thing.inside.add(name)
-            self.disks[name] = Disk(set() if step.answers.get('part') == 'new' else {'anyone'},
-                                    is_known=True)
+    # work
 
-    def leave(self, thing, place, harmless=frozenset()):
+    def on_upgraded(self, step, thing):
+        said = step.answers
+        thing.cycle.needs_declaration = True
+        thing.cycle.defects.discard(REPLACED_FUNCTION.get(said['component']))
+        if said['component'] == 'disk':
+            name = said['medium.serial']
+            thing.inside.add(name)
+            disk = self.disks[name] = Disk(name)
+            disk.is_known, disk.data = True, {'anyone'}
+            if said.get('part') == 'new':  # A new disk has never held any data.
+                disk.erase('success', DESTROY)
+
+    @staticmethod
+    def on_repaired(step, thing):
+        if step.answers['result'] == 'success':
+            thing.cycle.needs_declaration = True
+            thing.cycle.defects.discard(step.answers.get('operation'))
+
+    @staticmethod
+    def on_tested(step, thing):
+        if step.answers.get('failed'):
+            thing.cycle.defects.add(step.answers['failed'])
+            thing.cycle.declaration = None
+
+    @staticmethod
+    def on_sorted(step, thing):
+        thing.cycle.defects |= {step.answers.get('defect')} - {None}
+        if step.answers.get('decision') in ('parts', 'weee'):
+            thing.cycle.declaration = None
+
+    def on_ready(self, step, thing):
+        """A declaration is void if the records show a disk with data."""
+        if not any(disk.data and disk.is_known for disk in self.disks_in(thing)):
+            thing.cycle.declaration, thing.cycle.needs_declaration = step, False
+
+    @staticmethod
+    def on_locked(step, thing):
+        thing.cycle.locks.add(step.answers['lock'])
+
+    @staticmethod
+    def on_unlocked(step, thing):
+        thing.cycle.locks -= {step.answers['lock']} if 'lock' in step.answers else thing.cycle.locks
+
+    @staticmethod
+    def on_edited(step, thing):
+        thing.cycle.sensitivity = step.answers.get('sensitivity', thing.cycle.sensitivity)
+
+    def on_cost(self, step, thing):
+        if step.answers.get('item') != 'subsidy':
+            self.sums[step.shop, 'I30', month_of(step)] += cents(step.answers['amount_cents'])
+
+    def on_taught(self, step, thing):
+        self.sums[step.shop, 'I16', month_of(step)] += step.answers.get('type') != 'staff_training'
+
+    # departures
+
+    def leave(self, step, thing, place, terms=None):
+        if thing.place not in AWAY or thing.is_lent:
+            thing.cycle.departures[step.shop] = (step, terms or {})
+        is_for_repair = thing.owner and step.answers.get('nature') == 'possession'
+        self.leak(thing, OWN_FILES if is_for_repair else frozenset())
         thing.place = place
+
+    def leak(self, thing, harmless):
         for name in thing.inside:
             disk = self.disks[name]
             thing.has_left_unwiped |= bool(disk.data - {'user'})
             if disk.data - harmless:
-                disk.has_leaked = True
+                disk.leaked_by.add(thing.shop)
                 thing.leaks.add(name)
 
-    def hand_over(self, step, thing):
-        said = step.answers
-        recipient = ('public_body' if said.get('public') == 'public_body'
-                     else said.get('recipient_type', 'final_user'))
-        one = HandOver(step, recipient)
-        one.has_data = self.holds_data(thing)
-        thing.cycles[-1].append(one)
-        self.leave(thing, recipient)
-        thing.owner, thing.is_lent = recipient, said.get('mode') in ('loan', 'rental')
+    def hand_over(self, step, thing, terms):
+        cycle = thing.cycle
+        cycle.count_declaration()
+        one = HandOver(step, terms, bool(cycle.declaration), self.holds_data(thing))
+        one.wipes = {disk: disk.wipes[-1] for disk in {*cycle.disks, *self.disks_in(thing)}
+                     if not disk.data}
+        one.is_passed_on = thing.place == 'intermediary'
+        cycle.hand_overs.append(one)
+        self.leave(step, thing, one.recipient, terms)
+        thing.owner, thing.is_lent = one.recipient, terms.get('mode') in ('loan', 'rental')
 
     def exchange(self, step, old, new):
-        self.hand_over(step, new)
-        old.cycles[-1][-1].is_exchanged = True
+        """The replacement gets the terms of the old device."""
+        replaced = old.cycle.hand_overs[-1]
+        self.hand_over(step, new, replaced.terms | step.answers)
+        replaced.is_exchanged = True
         old.owner, old.is_lent = None, False
+        old.cycle.departures.pop(step.shop, None)
 
     def on_handed_back(self, step, thing):
-        self.leave(thing, thing.owner, harmless={'user', 'failed'})
+        self.leak(thing, OWN_FILES)
+        thing.cycle.departures.setdefault(step.shop, (step, {}))
+        thing.place = thing.owner
 
-    @staticmethod
-    def on_sent(step, thing):
-        thing.has_left_unwiped = True  # A change of owner may count as a departure.
+    def on_sent(self, step, thing):
+        self.leave(step, thing, 'sent')
         thing.sent_on = step.day
-        thing.place, thing.shop, thing.owner = 'sent', step.answers['recipient'], None
+        thing.shop = step.answers['recipient']
 
-    @staticmethod
-    def on_refused(step, thing):
-        thing.place = 'gone' if step.answers.get('sent_back') == 'yes' else 'refused'
+    def on_refused(self, step, thing):
+        if thing.place == 'awaited':  # It is refused at the door.
+            self.add_gift(step, thing, THINGS[thing.name][0] if thing.name in ANNOUNCED else None)
+        thing.place = 'given_back' if step.answers.get('sent_back') == 'yes' else 'refused'
+        if thing.place == 'given_back':
+            thing.cycle.departures[step.shop] = (step, {})
 
     def on_recycled(self, step, thing):
-        self.leave(thing, 'gone')
+        self.leave(step, thing, 'recycled')
+        thing.cycle.waste = step
 
     def on_lost(self, step, thing):
-        self.leave(thing, 'lost')
-        thing.owner = None
+        self.leave(step, thing, 'lost')
+        thing.cycle.was_lost = True
+        thing.owner, thing.is_lent = None, False
 
     @staticmethod
     def on_dismantled(step, thing):
-        thing.place = 'gone'
+        thing.place = 'dismantled'
+        thing.cycle.departures[step.shop] = (step, {})
 
-    # --- what must be counted ---
+    # --- what the product must say ---
 
-    def counted_hand_overs(self):
-        """A cycle counts its first hand-over to a user. A replacement takes over that count, so the
-        replaced device can count again."""
-        for cycle in (cycle for thing in self.devices() for cycle in thing.cycles):
-            is_counted = False
-            for one in cycle:
-                if one.is_cancelled or one.recipient != 'final_user':
-                    continue
-                if not is_counted and one.step.act != 'replacement':
-                    yield one
-                is_counted = not one.is_exchanged
+    def is_ready(self, thing):
+        if thing.place != 'here' or self.holds_data(thing):
+            return False
+        cycle = thing.cycle
+        return (bool(cycle.declaration) and not cycle.needs_declaration and not cycle.defects
+                and not cycle.locks and all(disk.meets(cycle.sensitivity)
+                                            or cycle.left_at_level(disk)
+                                            for disk in self.disks_in(thing)))
+
+    def may_have_alarm(self, thing):
+        return any(self.disks[name].leaked_by for name in thing.leaks)
+
+    def must_have_alarm(self, thing, shop):
+        return any(shop in self.disks[name].leaked_by for name in thing.leaks
+                   if why.is_traceable(name, thing))
+
+    def departures(self, shop):
+        """Yields the name, the step and the terms of each departure from which the device has not
+        come back. A repair does not cancel a sale, and a loan is listed while it runs."""
+        for thing, cycle in self.cycles():
+            step, terms = cycle.departures.get(shop, (None, {}))
+            is_running = not cycle.end and thing.place in AWAY
+            if step and (is_running or terms.get('mode') not in ('loan', 'rental')):
+                yield thing.name, step, terms
+
+    def arrived_in_lot(self, donor):
+        return sum(thing.cycles[0].donor == donor
+                   and bool(why.announced_as(thing.name, thing.cycles[0].arrival) & set(ANNOUNCED))
+                   for thing in self.devices() if thing.cycles)
+
+    def is_reused(self, thing, cycle):
+        return thing.place_in(cycle) in AWAY or (not cycle.end and self.is_ready(thing))
+
+    def certified(self, thing, cycle):
+        """Returns whether a certificate must count the device as erased, and whether it may."""
+        may = all(max(disk.wipes[earlier:], default=-1) >= disk.required(cycle.sensitivity)
+                  for disk, earlier in cycle.disks.items())
+        if cycle.hand_overs:  # A later user's files do not change the donor's certificate.
+            first = cycle.hand_overs[0]
+            must = not first.is_cancelled and not first.has_data and all(
+                first.wipes.get(disk, -1) >= disk.required(cycle.sensitivity)
+                for disk in {*cycle.disks, *first.wipes})
+        else:
+            must = not cycle.end and all(disk.meets(cycle.sensitivity)
+                                         for disk in [*cycle.disks, *self.disks_in(thing)])
+        return must and may and not (cycle.was_lost and thing.leaks), may
+
+    def counts_of(self, thing, cycle):
+        """Yields each indicator that a cycle adds to, the step that dates it, and the amount."""
+        if cycle.arrival.act != 'refused':
+            yield 'I01', cycle.arrival, 1
+            yield FATES.get(thing.place_in(cycle), 'I08u'), cycle.arrival, 1
+        yield 'I02', cycle.counted or cycle.declaration, 1
+        yield 'I21', cycle.waste, 1
+        for one in cycle.first_hand_overs():
+            yield 'I03t', one.step, 1
+            yield 'I19', one.step, not one.has_data
+        for one in cycle.first_hand_overs(lambda one: one.has_data, with_replacements=True):
+            yield 'I03d', one.step, 1
+        for one in cycle.first_hand_overs(HandOver.decides_fne):
+            yield 'I03', one.step, one.terms.get('public') in ('low_income', 'precarious')
+        for one in cycle.first_hand_overs(HandOver.is_solidarity_sale):
+            yield 'I25', one.step, cents(one.terms.get('price_cents'))
+
+    def figures(self, shop):
+        """Returns a workshop's numerators by indicator and month."""
+        sums = self.sums.copy()
+        for thing, cycle in self.cycles():
+            for name, step, amount in self.counts_of(thing, cycle):
+                if step:
+                    sums[step.shop, name, month_of(step)] += amount
+        return Counter({key[1:]: number for key, number in sums.items()
+                        if key[0] == shop and number})
+
+
+def names_of(step):
+    return sorted({step.thing, step.answers.get('also', step.thing)})
+
+
+def is_from_workshop(step):
+    return step.act == 'typed_as_gift' or step.answers.get('origin') == 'network'
+
+
+def strength_of(step):
+    """A purge must be verified, except on a phone, whose storage cannot be read back."""
+    technique = step.answers.get('technique')
+    is_verified = step.answers.get('verification') in ('sampled', 'full')
+    if technique == 'crypto_erase' and step.thing in PHONES and 'at' not in step.answers:
+        return PURGE
+    return CLEAR if not is_verified else PURGE if technique in PURGES else VERIFIED

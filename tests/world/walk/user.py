@@ -8,9 +8,10 @@ import sqlite3
 import sys
 from collections import Counter
 
+import exemptions
 from network import TIMEOUT_S, Form, text
 from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, PHONES,
-                   SHOPS, THINGS, Step, World)
+                   SENSITIVITIES, SHOPS, THINGS, Step, World, disk_type)
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'))
 import model  # noqa: E402
@@ -18,6 +19,7 @@ import tools  # noqa: E402
 
 YEAR = (datetime.date.today() - datetime.timedelta(days=100)).year  # Its March is over.
 AGREEMENT = 'SIEG'
+LOT = 'MAIRIE-7'  # All donors give their lists this name.
 TYPED = {'person': 'Awa Diallo', 'reserved_for': 'Awa Diallo', 'price_cents': '50',
          'amount_cents': '30', 'minutes': '20', 'before_bytes': '4 GB', 'after_bytes': '8 GB'}
 EDITS = {'model': 'ProBook 450', 'year': '2021', 'memory_bytes': '16',
@@ -28,7 +30,10 @@ FACTS = {'origin', 'donor_type', 'device_type', 'medium.type', 'confirmed', 'mod
 NAMED = {'serial', 'medium.serial', 'donor'}
 # The truth depends on these answers, also if they are preselected.
 DECISIVE = {'mode', 'recipient_type', 'public', 'result', 'reason', 'component', 'part',
-            'destination', 'sent_back', 'origin'}
+            'destination', 'sent_back', 'origin', 'technique', 'verification', 'nature'}
+# These techniques cannot be true of that type of disk.
+IMPOSSIBLE = {'hdd': {'block_erase', 'nvme_format'}, 'ssd': {'nvme_format'},
+              'emmc': {'ata_secure_erase', 'nvme_format'}, 'other': set()}
 IN_TRAY = {'received', 'tested', 'ready', 'stored', 'given', 'lent', 'sent', 'recycled', 'graded',
            'reset'}
 
@@ -45,7 +50,8 @@ class Story:
         self.network, self.number = network, number
         self.taken = []  # Each is a step, the id of its action, and the id of its undo or None.
         self.known = (None, None)  # This is the world after some steps.
-        self.last_shop = 'alpha'
+        self.last_shop, self.exchanged = 'alpha', None  # All nodes have these steps.
+        self.declined = Counter()  # The offered steps, by reason, action and place of the device.
         self.alpha = network.nodes['alpha']
         for donor in DONOR_TYPES:
             self.announce(donor)
@@ -73,11 +79,13 @@ class Story:
     def announce(self, donor):
         path = self.alpha.work + '/list.csv'
         with open(path, 'w') as out:
-            print('kind,donor_type,serial,imei,maker,device_type,count,agreement', file=out)
-            for name in ANNOUNCED:
+            print('kind,donor_type,serial,imei,maker,device_type,count,agreement,lot,sensitivity',
+                  file=out)
+            for name, sensitivity in ANNOUNCED.items():
                 if THINGS[name][0] == donor:
                     print('donation_announced', DONOR_TYPES[donor], *self.numbers(name), MAKER,
-                          type_of(name), 1, AGREEMENT * (donor == 'town'), sep=',', file=out)
+                          type_of(name), 1, AGREEMENT * (donor == 'town'), LOT, sensitivity,
+                          sep=',', file=out)
         self.alpha.trac('import', path, '--date', f'{YEAR}-01-02', '--donor', self.real(donor),
                         may_fail=True)
         self.accept_waiting(self.alpha)
@@ -100,8 +108,9 @@ class Story:
 
     def go_to(self, shop):
         """Work moves to another workshop only after the nodes have exchanged their events."""
-        if shop != self.last_shop:
+        if shop != self.last_shop and self.exchanged != self.taken:
             self.network.settle()
+            self.exchanged = self.taken[:]
         self.last_shop = shop
         return self.network.nodes[shop]
 
@@ -144,16 +153,26 @@ class Story:
             is_here = self.world().things[step.thing].place == 'here'
             return step if is_here and step.thing != LOOSE else None
         other_way = {'imported': self.import_log, 'described': self.scan,
-                     'confirmed': self.confirm}.get(step.act)
+                     'confirmed': self.confirm, 'typed_as_gift': self.type_as_gift,
+                     'delivery_closed': self.close_delivery}.get(step.act)
         if not other_way:
             return self.submit(step)
-        if not self.world().allows(step):
+        if self.world().objection(step):
             return None
         node = self.go_to(step.shop)
         other_way(node, step)
         node.pages = {}
-        self.taken.append((step, last_action(node) if step.act == 'imported' else None, None))
+        has_undo = step.act in ('imported', 'delivery_closed')
+        self.taken.append((step, last_action(node) if has_undo else None, None))
         return step
+
+    def declines(self, step, reason):
+        """Counts a step that the application has offered, if there is a reason against it."""
+        if reason:
+            thing = self.world().things.get(step.thing)
+            place = 'on a shelf' if 'at' in step.answers else thing.place if thing else 'any'
+            self.declined[reason, step.act, place] += 1
+        return bool(reason)
 
     def submit(self, step):
         form, node = self.form(step), self.network.nodes[step.shop]
@@ -163,12 +182,16 @@ class Story:
         if 'a.request' in typed:
             typed['a.request'] = [code for code in [self.requests[int(step.answers['request'])]]
                                   if code in form.choices['a.request']] or ['']
+        if 'a.medium.type' in form.choices:
+            typed['a.medium.type'] = [disk_type(disk_of(step))]
         if 'a.day' in form.sent:
             typed['a.day'] = [step.day]
         preset = {name[2:]: value[-1] for name, value in form.sent.items()
                   if name[2:] in DECISIVE and value[-1]}
         step = step._replace(answers=preset | step.answers)
-        if not form.sent or not self.world().allows(step):
+        objection = self.world().objection(step)
+        if not form.sent or (objection and is_unexpected_arrival(step)) or self.declines(
+                step, objection):
             return None
         for _ in range(3):  # The page may ask for a confirmation.
             page = node.send('/act', form.sent | typed)
@@ -184,10 +207,10 @@ class Story:
         """Undoes an action of any age, or restores it, if all other steps remain possible."""
         rank = max((i for i, one in enumerate(self.taken) if name_of(one[0]) == step.answers['of']),
                    default=None)
-        if rank is None or not World(self.steps(flipped=rank)).is_possible:
+        target, action, undo = (None, None, None) if rank is None else self.taken[rank]
+        if not action or (undo is None) != (step.act == 'undo'):
             return None
-        target, action, undo = self.taken[rank]
-        if not action or (undo is None) != (step.act == 'undo') or not self.may_flip(rank):
+        if self.declines(step._replace(thing=''), self.objection_to_flip(rank)):
             return None
         node = self.go_to(target.shop)
         refusal = node.send('/undo', {'act': undo or action, 'back': '/acts', 'sure': '1'})
@@ -198,17 +221,32 @@ class Story:
         self.taken[rank] = (target, action, None if undo else last_action(node))
         return step._replace(shop=target.shop, thing=target.thing)
 
-    def may_flip(self, rank):
-        """An event keeps the number and the shipment that it was recorded with."""
+    def objection_to_flip(self, rank):
         target, _, undo = self.taken[rank]
+        if not World(self.steps(flipped=rank)).is_possible:
+            return exemptions.NEEDED_LATER
         later = [one for one, _, _ in self.taken[rank + 1:] if things_of(one) & things_of(target)]
-        # The product refuses these two, and says what to do (tests/net/web/edit_serial.py).
-        if undo and any('serial' in step.answers or 'typo' in step.answers for step in later):
-            return False
-        if 'serial' in target.answers and any(is_undone and target.thing in things_of(one)
-                                              for one, _, is_undone in self.taken[:rank]):
-            return False
-        return not (later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'))
+        undone = [one for one, _, is_undone in self.taken[:rank]
+                  if is_undone and target.thing in things_of(one)]
+        return exemptions.objection_to_flip(target, bool(undo), later, undone)
+
+    def type_as_gift(self, node, step):
+        """A device comes from the other workshop, and a script records it as a donation."""
+        donor, kind = step.answers['donor'], 'imei' if step.thing in PHONES else 'serial'
+        node.trac('record', 'received', f'{kind}={self.real(step.thing)}', 'origin=external',
+                  f'donor={self.real(donor)}', f'donor_type={DONOR_TYPES[donor]}',
+                  f'date={step.day}')
+
+    def close_delivery(self, node, step):
+        """The button puts the missing devices of one donor on the tray."""
+        donor = step.answers['donor']
+        node.send('/tray', {'do': 'empty'})
+        node.send('/tray', {'do': 'close_donor', 'code': self.real(donor)})
+        form = Form(node.page('/tray'))
+        said = [device.split()[-1] for device in form.sent.get('device', [])]
+        right = [self.real(thing.name) for thing in self.world().expected(donor)]
+        if sorted(said) != sorted(right) or node.send('/act', form.sent | {'a.day': [step.day]}):
+            node.errors.append(f'the delivery is not closed: the tray has {said}, not {right}')
 
     def import_reset(self, node, step):
         """A list of resets has the serial number too, which does not tell P from Q."""
@@ -224,7 +262,7 @@ class Story:
     def import_log(self, node, step):
         if step.thing in PHONES:
             return self.import_reset(node, step)
-        disks = {model.Disk(self.real(name), self.real(name), 'hdd'): outcome
+        disks = {model.Disk(self.real(name), self.real(name), disk_type(name)): outcome
                  for name, outcome in step.answers['log'].items()}
         run = model.Run(model.Computer(self.real(step.thing), True, list(disks)), disks)
         end = datetime.datetime.fromisoformat(step.day + 'T15:00')
@@ -253,6 +291,10 @@ class Story:
 
 def type_of(name):
     return 'smartphone' if name in PHONES else 'laptop'
+
+
+def disk_of(step):
+    return step.answers.get('at') or step.answers.get('medium.serial') or step.thing
 
 
 def things_of(step):
@@ -297,11 +339,16 @@ def invent_unusual(story, dice, day, thing):
            for disk in sorted(thing.inside)}
     taken = [name_of(step) for step, _, _ in story.taken]
     undone = [name_of(step) for step, _, undo in story.taken if undo]
+    typed_donor = {'donor': dice.choice([*DONOR_TYPES])}
     steps = [Step(day, shop, thing.name, 'imported', {'log': log})] * 6 * bool(
         set(log.values()) - {'skipped'})
     steps += [Step(day, shop, thing.name, 'described', {}),
               Step(day, other_shop(shop), thing.name, 'stranger', {}),
-              Step(day, other_shop(shop), thing.name, 'received', {'origin': 'network'})]
+              Step(day, other_shop(shop), thing.name, 'received', {'origin': 'network'}),
+              Step(day, other_shop(shop), thing.name, 'typed_as_gift', typed_donor),
+              Step(day, 'alpha', '', 'delivery_closed', {'donor': THINGS[thing.name][0]})]
+    steps += [Step(day, shop, thing.name, 'typed_as_gift', typed_donor)] * 20 * (
+        thing.place == 'sent')
     steps += [Step(day, shop, thing.name, 'undo', {'of': name})
               for name in taken[-1:] + dice.choices(taken, k=2)]
     steps += [Step(day, shop, thing.name, 'restore', {'of': name}) for name in undone[-2:]]
@@ -322,7 +369,7 @@ def choose_action(story, dice, day, thing):
             return Step(day, other_shop(shop), LOOSE, 'disk_received', said)
     offers = story.offers(Step(day, shop, thing.name, '', said))
     moves = [act for act in offers if act in HAND_OVERS | {'returned', 'handed_back', 'ready',
-                                                           'replaced', 'sent'}]
+                                                           'replaced', 'sent', 'locked'}]
     act = dice.choice(dice.choice([offers[:1], offers[:4], offers, offers, moves, moves])
                       or ['tested'])
     peers = [one.name for one in world.devices() if thing.name not in (one.name, LOOSE)
@@ -330,19 +377,28 @@ def choose_action(story, dice, day, thing):
              and type_of(one.name) == type_of(thing.name)]
     if peers and thing.is_in_repair() and 'at' not in said and dice.random() < 0.4:
         act, said['with'] = 'replacement', dice.choice(peers)
-    elif peers and act == 'received' and dice.random() < 0.25:
+    elif peers and act == 'received' and thing.name in LAPTOPS and dice.random() < 0.25:
         said['typo'] = dice.choice(peers)
     elif peers and act in IN_TRAY - {'received'} and dice.random() < 0.2:
         said['also'] = dice.choice(peers)
-    return Step(day, shop, thing.name, act, said)
+    return Step(day, shop, LOOSE if 'at' in said else thing.name, act, said)
 
 
 def fill(story, dice, step, form):
     """Returns the answers that differ from the preselected ones."""
     thing, said = story.world().things[step.thing], dict(step.answers)
+    if step.act in ON_DISKS and 'at' not in said:
+        said['medium.serial'] = dice.choice(sorted(thing.inside) or ['?'])
     for field, options in form.choices.items():
         name = field[2:]
-        if step.act == 'edited':
+        if name == 'technique':
+            impossible = IMPOSSIBLE[disk_type(disk_of(step._replace(answers=said)))]
+            options = [option for option in options if option not in impossible]
+        if name == 'verification':
+            said[name] = dice.choice(options)
+        elif name == 'sensitivity':
+            said |= {name: dice.choice(SENSITIVITIES[1:4])} if dice.random() < 0.25 else {}
+        elif step.act == 'edited':
             said |= {name: EDITS[name]} if name in EDITS and dice.random() < 0.3 else {}
         elif name == 'request':
             said |= {name: str(dice.randrange(3))} if dice.random() < 0.6 else {}
@@ -365,9 +421,18 @@ def fill(story, dice, step, form):
                  'device_type': type_of(thing.name)}
     if said.get('component') == 'disk':
         said['medium.serial'] = f'N{len(story.taken)}'
-    elif step.act in ON_DISKS and 'at' not in said:
-        said['medium.serial'] = dice.choice(sorted(thing.inside) or ['?'])
     return said
+
+
+def prepare(day, name):
+    """Returns the steps that make an awaited device ready."""
+    donor, disks = THINGS[name]
+    wipe = (('imported', {'log': dict.fromkeys(disks, 'good')}) if len(disks) > 1 else
+            ('wiped', {'medium.serial': disks[0], 'technique': 'crypto_erase',
+                       'verification': 'full', 'result': 'success'}))
+    gift = {'donor': donor, 'donor_type': DONOR_TYPES[donor], 'device_type': type_of(name)}
+    return [Step(day, 'alpha', name, *one)
+            for one in (('received', gift | {'maker': MAKER}), wipe, ('ready', {}))]
 
 
 def invent(story, dice, day, name):
@@ -375,7 +440,8 @@ def invent(story, dice, day, name):
     thing = story.world().things[name]
     is_unusual = dice.random() < 0.2 and thing.place != 'awaited'
     step = (invent_unusual if is_unusual else choose_action)(story, dice, day, thing)
-    if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed'):
+    if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed',
+                    'typed_as_gift', 'delivery_closed'):
         return step
     if 'serial' in step.answers or step.act == 'replaced':
         return step if 'serial' in step.answers else None

@@ -4,6 +4,7 @@
 usage: walk.py FIRST:END [--jobs N] [--shrink]    walks with these seeds
        walk.py FILE...                            repeats walks that an earlier run has printed
 
+It prints the offered steps that it has declined. exemptions.py lists all such limits.
 With --all-actions, it also fails if an action of act_kind.c was never reached. A new action is
 walked without a change here. If it moves a device or a disk, add its effect to truth.py.
 """
@@ -17,10 +18,11 @@ import re
 import sys
 from collections import Counter
 
+import exemptions
 import laws
 from network import HERE, Network
-from truth import HAND_OVERS, LOOSE, THINGS, Step
-from user import YEAR, Story, corrections, invent, name_of
+from truth import HAND_OVERS, LAPTOPS, LOOSE, PHONES, THINGS, Step
+from user import YEAR, Story, corrections, invent, name_of, prepare, things_of
 
 STEPS_PER_MONTH = 9
 WALKS_PER_NETWORK = 25  # The lists of a workshop grow with each walk.
@@ -28,29 +30,54 @@ ENDS = ['not_coming', 'recycled', 'dismantled', 'lost', 'refused']
 END_OF_MONTH = 'check'
 
 
+def on_a_free_day(story, step):
+    """Returns the step, on the next day if the order of that day would be unclear."""
+    if any(one.day == step.day and things_of(one) & things_of(step)
+           and exemptions.needs_another_day(step, one) for one, _, _ in story.taken):
+        return step._replace(day=day_after(step.day))
+    return step
+
+
+def day_after(day):
+    return str(datetime.date.fromisoformat(day) + datetime.timedelta(days=1))
+
+
+def regret(story, dice, day, names):
+    """Yields one more step and its undo, after which the certificates must be as before."""
+    count = len(story.taken)
+    for step in (invent(story, dice, day, name) for name in names):
+        if step and step.act not in ('undo', 'restore', 'stranger', 'described', 'typed_as_gift'):
+            yield step
+        if len(story.taken) > count:
+            yield Step(day, 'alpha', '', 'undo', {'of': name_of(step)})
+            yield Step(day, 'alpha', '', END_OF_MONTH, {})
+            return
+
+
 def wander(story, seed):
     """Each seed avoids some actions and prefers some things, so that rare pairs meet."""
     dice = random.Random(seed)
     avoided = {act for act in ENDS if dice.random() < 0.6}
     avoided |= {act for act in sorted(HAND_OVERS - {'replacement'}) if dice.random() < 0.2}
-    interest = [dice.random() ** 2 / (4 if name == LOOSE else 1) for name in THINGS]
+    interest = {name: dice.random() ** 2 / (4 if name == LOOSE else 1) for name in THINGS}
+    favourites = sorted(LAPTOPS + PHONES, key=interest.get, reverse=True)
+    for name in favourites[:dice.choice([0, 1, 2])]:
+        yield from prepare(f'{YEAR}-01-03', name)
     for month in 1, 2, 3:
-        day, end = datetime.date(YEAR, month, 4), len(story.taken) + STEPS_PER_MONTH
-        for name in dice.choices(list(THINGS), interest, k=6 * STEPS_PER_MONTH):
+        day, end = f'{YEAR}-{month:02}-04', len(story.taken) + STEPS_PER_MONTH
+        names = dice.choices(list(THINGS), interest.values(), k=6 * STEPS_PER_MONTH)
+        for name in names:
             count = len(story.taken)
-            step = invent(story, dice, str(day), name) if count < end and day.day < 27 else None
-            if not step or step.act in avoided:
-                continue
-            # Nothing would order these among the steps of the same day: the first two have a time
-            # of day, which the others lack, and a disk that moves has no shipment.
-            is_alone = step.act in ('imported', 'stranger') or (
-                step.act == 'disk_received' and 'at' in step.answers)
-            day += datetime.timedelta(days=is_alone)
-            yield step._replace(day=str(day))
-            day += datetime.timedelta(days=is_alone or (len(story.taken) > count
-                                                        and dice.random() < 0.6))
-        yield from corrections(story.world(), str(day))
-        yield Step(str(day), 'alpha', '', END_OF_MONTH, {})
+            step = invent(story, dice, day, name) if count < end and day[8:] < '26' else None
+            if step and step.act not in avoided:
+                step = on_a_free_day(story, step)
+                yield step
+                moves_on = len(story.taken) > count and dice.random() < 0.6
+                day = day_after(step.day) if moves_on or step.act == 'stranger' else step.day
+        yield from corrections(story.world(), day)
+        yield Step(day, 'alpha', '', END_OF_MONTH, {})
+        if dice.random() < 0.2:
+            yield from regret(story, dice, day_after(day), names)
 
 
 class Walk:
@@ -63,39 +90,45 @@ class Walk:
         self.seen = {}  # By workshop, this is the last output, and the one before the last step.
 
     def run(self, steps):
+        errors = self.story.network.errors
         for step in steps:
             taken = step if step.act == END_OF_MONTH else self.story.take(step)
-            self.steps += [taken or step] * bool(taken or self.story.network.errors)
-            checks = [*self.check(taken)] if taken and not self.story.network.errors else []
-            checks.insert(0, ('no dead end: every page and command works',
-                              self.story.network.errors[:], []))
-            self.story.network.errors.clear()
-            for law, said, right in checks:
-                if said != right:
-                    self.violation = (law, f'{said}, not {right}')
-                    return self
+            self.steps += [taken or step] * bool(taken or errors)
+            checks = [*self.check(taken)] if taken and not errors else []
+            self.violation = first_violation(
+                [('no dead end: every page and command works', errors[:], []), *checks])
+            errors.clear()
+            if self.violation:
+                break
         return self
 
     def check(self, step):
         world = self.story.world()
-        if corrections(world, step.day):  # The product cannot know the truth yet.
-            self.seen = {}
-        elif step.act == END_OF_MONTH:
-            yield from laws.laws_of_network(self.observer, world)
-        elif step.act == 'stranger':
-            yield from laws.laws_of_stranger(self.observer, world, step)
-        else:
+        if step.act not in (END_OF_MONTH, 'stranger'):
             yield from self.check_step(step, world)
+        elif step.act == END_OF_MONTH and not corrections(world, step.day):
+            yield from laws.laws_of_network(self.observer, world)
+        elif not corrections(world, step.day):
+            yield from laws.laws_of_stranger(self.observer, world, step)
 
     def check_step(self, step, world):
         seen = self.observer.workshop(step.shop)
         last, earlier = self.seen.get(step.shop, (None, None))
         yield from laws.laws_of_workshop(world, step.shop, seen)
-        if last and not laws.may_change_past(step):
-            yield from laws.law_of_past(step.day[:7], last, seen)
+        if not exemptions.has_comparable_numbers(world):
+            self.seen = {}
+            return
+        if last:
+            month = laws.first_changed_month(world, step, self.steps)
+            yield from laws.law_of_past(month, last, seen)
         if earlier and step.act == 'undo' and step.answers['of'] == name_of(self.steps[-2]):
             yield 'past: an undo restores every output', seen, earlier
         self.seen = {step.shop: (seen, last)}
+
+
+def first_violation(checks):
+    return next(((law, f'{said}, not {right}') for law, said, right in checks if said != right),
+                None)
 
 
 def shrink(network, walk, numbers):
@@ -121,8 +154,9 @@ def read_steps(path):
 
 
 def play(sources, shrinks):
-    """Returns the actions that were reached, and the number of walks that broke a law."""
-    reached, failures, numbers = Counter(), 0, iter(range(1, 10**6))
+    """Returns the reached actions, the declined ones, and the number of failures."""
+    reached, declined, failures = Counter(), Counter(), 0
+    numbers, worlds = iter(range(1, 10**6)), []
     with Network() as network:
         for source in sources:
             walk = Walk(network, next(numbers))
@@ -131,12 +165,25 @@ def play(sources, shrinks):
             if isinstance(source, str) and not walk.violation and len(walk.steps) < len(steps):
                 walk.violation = ('the saved walk is still possible', 'a step was not offered')
             reached.update(step.act for step in walk.steps)
+            declined.update(walk.story.declined)
+            worlds.append(walk.story.world())
             if walk.violation:
                 failures += 1
                 walk = shrink(network, walk, numbers) if shrinks else walk
                 print(f'{source}: {": ".join(walk.violation)}',
                       *map(json.dumps, walk.steps), sep='\n    ', flush=True)
-    return reached, failures
+        violation = not failures and first_violation(laws.laws_of_households(network, worlds))
+        if violation:
+            failures += 1
+            print(f'one of {sources}: {": ".join(violation)}', flush=True)
+    return reached, declined, failures
+
+
+def print_declined(declined):
+    for reason in sorted({key[0] for key in declined}):
+        print(f'declined, because {reason}:\n   ', ', '.join(
+            f'{act} ({place}) {count}' for (why, act, place), count in sorted(declined.items())
+            if why == reason))
 
 
 def unreached(reached):
@@ -160,7 +207,9 @@ def main():
     parts = [sources[at:at + size] for at in range(0, len(sources), size)]
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
         results = list(pool.map(play, parts, [options.shrink] * len(parts)))
-    reached, failures = sum((r[0] for r in results), Counter()), sum(r[1] for r in results)
+    reached, declined = (sum((result[i] for result in results), Counter()) for i in (0, 1))
+    failures = sum(result[2] for result in results)
+    print_declined(declined)
     print('steps:', ', '.join(f'{act} {count}' for act, count in reached.most_common()))
     print(f'{len(sources) - failures} of {len(sources)} walks broke no law')
     if options.all_actions and unreached(reached):

@@ -1,0 +1,93 @@
+"""Everything that the walker does not try, or does not compare, with the reason.
+
+Add nothing here to make a walk pass. An entry needs a reason in the manual, or a limit of the
+product that is stated as such.
+"""
+
+# --- offered steps that the walker declines; walk.py prints each with one of these reasons ---
+
+ABSENT = 'the device or disk is somewhere else, so the record would be false'
+UNTRUE = 'the answers would describe another device, disk or earlier event than the true one'
+HIDDEN_DISK = 'nobody knows of a second or replaced disk before a report has shown it'
+ONE_STORAGE = 'the storage of a phone is built in'
+NO_REPORT = 'a wipe log cannot name a disk that has no serial number'
+NOT_A_DISK = 'a device is not received as a loose disk, nor a disk as a device'
+STAYS_AWAY = 'a dismantled or recycled device does not return'
+MISTAKE_FIRST = ('an event keeps the number and the shipment that it was recorded with, so a wrong'
+                 ' number or a forgotten shipment is corrected before the device moves again')
+PRIVATE_TERMS = 'only the workshop that served a household knows the terms of a replacement'
+NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
+UNCHECKED_CORRECTION = ('the product does not check an undo or a restore against later corrections:'
+                        ' the event would return under a number that is no longer its device\'s')
+
+
+def objection_to_flip(target, is_restore, later, undone_before):
+    """Returns why a step is not undone or restored, or None. The lists are about its devices."""
+    if is_restore and any('serial' in step.answers or 'typo' in step.answers for step in later):
+        return UNCHECKED_CORRECTION
+    if 'serial' in target.answers and undone_before:
+        return UNCHECKED_CORRECTION
+    if later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'):
+        return MISTAKE_FIRST
+    return None
+
+
+# --- dates ---
+# Dates only advance, and the nodes exchange their events before work moves to another workshop.
+# The truth is a list of steps in the order in which they happened, and has no late records.
+
+ORDERED = {'imported', 'wiped', 'reset', 'disk_destroyed', 'disk_removed', 'upgraded', 'returned',
+           'arrived', 'typed_as_gift', 'received'}
+
+
+def needs_another_day(step, earlier):
+    """Returns True if nothing in the events would order two steps of one day.
+
+    A report has a time of day, and a form has only a date. The manual asks for the time of both if
+    both change the data on one device. A loose disk that moves has no shipment to order it.
+    """
+    if any(one.act == 'stranger' or (one.act == 'disk_received' and 'at' in one.answers)
+           for one in (step, earlier)):
+        return True
+    acts = {step.act, earlier.act}
+    return 'imported' in acts and acts <= ORDERED
+
+
+# --- laws ---
+
+def misrecorded(world):
+    """Returns the devices that no list can have right before somebody corrects a mistake."""
+    return ({name for thing in world.mistyped() for name in (thing.name, thing.number)}
+            | {name for _, name in world.unconfirmed})
+
+
+def has_comparable_numbers(world):
+    """During a dispute, each workshop counts its own version of the history."""
+    return not world.unconfirmed
+
+
+def announced_as(name, arrival):
+    """Returns the devices whose lot applies to a first arrival. The product copies the announced
+    lot of a mistyped number into the arrival, and its correction keeps it."""
+    return {name, arrival.answers.get('typo', name)}
+
+
+def is_traceable(disk, thing):
+    """No later event can be about a removed disk that has no serial number, so its alarm may end
+    when the device is erased."""
+    return '?' not in disk or disk in thing.inside
+
+
+# I08s counts the devices that were declared, stored or reserved last, whether or not they are
+# ready. It is compared together with I08u. "Ready" itself is compared in I28 and in the lists.
+SAME_FATE = {'I08s': 'I08u'}
+
+# A hub learns these from the monthly totals. It is compared once, after all walks of a network.
+OF_HOUSEHOLDS = ('I03', 'I03n', 'I25')
+
+# I03n has no truth, because a form offers only the requests that the product holds to be open. It
+# is compared with the page of the requests, the report, the API and the hub.
+WITHOUT_TRUTH = ('I03n',)
+
+# "Erased" on a certificate has two bounds (World.certified). A wipe after a hand-over removes the
+# donor's data, but the manual does not say whether the certificate then counts the device.
