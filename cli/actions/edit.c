@@ -384,10 +384,29 @@ static bool needs_sensitivity(const struct form *s, const struct life_line *line
 		   && event_sensitivity(e) != wanted && !strcmp(line->input->author, s->member));
 }
 
+static int refuse_shared_sensitivity(const struct form *s, struct fault *f)
+{
+	return fault_set(
+		f, FAULT_INPUT,
+		"the sensitivity of %s comes from an announcement of several devices. Undo "
+		"that announcement, record it again with the right sensitivity, and repeat "
+		"this edit",
+		quote_text(s->typed).text);
+}
+
 static int check_sensitivity(const struct form *s, Trac__Sensitivity wanted, struct fault *f)
 {
 	const struct life *l = life_of(s);
-	unsigned own = 0, others = 0;
+	const struct life_input *lot;
+	unsigned own = 0, others = 0, cursor = 0;
+	while ((lot = device_next_lot_event(&s->known.life->view.lives, l, l->cycle_count - 1,
+					    &cursor))) {
+		if (event_sensitivity(lot->event) <= wanted)
+			continue;
+		if (strcmp(lot->author, s->member) == 0)
+			return refuse_shared_sensitivity(s, f);
+		others++;
+	}
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
 		const Trac__Event *e = line->input->event;
 		if (!needs_sensitivity(s, line, wanted))
@@ -396,12 +415,7 @@ static int check_sensitivity(const struct form *s, Trac__Sensitivity wanted, str
 			others++;
 		else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
 			 && e->donation_announced->n_announced > 1)
-			return fault_set(
-				f, FAULT_INPUT,
-				"the sensitivity of %s comes from an announcement of several "
-				"devices. Undo that announcement, record it again with the "
-				"right sensitivity, and repeat this edit",
-				quote_text(s->typed).text);
+			return refuse_shared_sensitivity(s, f);
 		else
 			own++;
 	}

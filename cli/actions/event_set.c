@@ -62,14 +62,41 @@ static bool is_link(enum event_key type)
 	return type == KEY_VALUE || type == KEY_EVENT || type == KEY_TARGET;
 }
 
+static void add_key(struct event_set *s, uint64_t hash)
+{
+	const uint32_t number = (uint32_t)(s->items.used / sizeof(struct item));
+	write_bytes(&s->key_items, &number, sizeof number);
+	s->key_items.failed |= hashtable_add(&s->by_key, hash) < 0;
+}
+
+/* The name of a lot may equal an identifier. */
+static uint64_t hash_key(enum event_key type, const void *key, size_t size)
+{
+	return hash_data(key, size) ^ (type == KEY_LOT);
+}
+
 static void index_key(void *set, enum event_key type, const void *key, size_t size)
 {
-	struct event_set *s = set;
-	const uint32_t number = (uint32_t)(s->items.used / sizeof(struct item));
-	if (!is_link(type))
-		return;
-	write_bytes(&s->key_items, &number, sizeof number);
-	s->key_items.failed |= hashtable_add(&s->by_key, hash_data(key, size)) < 0;
+	if (is_link(type))
+		add_key(set, hash_key(type, key, size));
+}
+
+static void index_lot(void *set, enum event_key type, const void *key, size_t size)
+{
+	if (type == KEY_LOT)
+		add_key(set, hash_key(type, key, size));
+}
+
+static void index_listed(void *set, enum event_key type, const void *key, size_t size)
+{
+	if (type == KEY_ANNOUNCED)
+		add_key(set, hash_key(type, key, size));
+}
+
+/* Returns true for the announcement of a lot or of a list that raises the required erasure. */
+static bool is_sensitive_list(const Trac__Event *e)
+{
+	return event_is_mere_announcement(e) && event_sensitivity(e) > TRAC__SENSITIVITY__STANDARD;
 }
 
 static void note_imei(void *item, const struct ident *id)
@@ -91,7 +118,11 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	if (input->event->body_case == TRAC__EVENT__BODY_CORRECTED
 	    && input->event->corrected->replacement.len == EVENT_ID_SIZE)
 		memcpy(item.replacement, input->event->corrected->replacement.data, EVENT_ID_SIZE);
-	event_idents(input->event, note_imei, &item);
+	if (is_sensitive_list(input->event))
+		event_keys(input->event,
+			   event_announces_lot(input->event) ? index_lot : index_listed, s);
+	else
+		event_idents(input->event, note_imei, &item);
 	pack(input->event, &s->bytes);
 	item.size = s->bytes.used - item.offset;
 	event_keys(input->event, index_key, s);
@@ -167,13 +198,20 @@ static bool is_included(const struct search *s, const struct item *item)
 	       && find_by_id(s->set, item->id, item->author, 0) == item;
 }
 
+static bool is_value(const void *span, const char *value)
+{
+	const struct span *wanted = span;
+	return strlen(value) == wanted->size && memcmp(value, wanted->data, wanted->size) == 0;
+}
+
 static void follow_key(void *search, enum event_key type, const void *data, size_t size)
 {
 	struct search *s = search;
 	const struct hashtable *by_key = &s->set->by_key;
 	struct fault ignored; /* the bytes were an event when they were added */
-	const uint64_t hash = hash_data(data, size);
-	uint32_t key = is_link(type) ? hashtable_find(by_key, hash) : HASHTABLE_END;
+	const uint64_t hash = hash_key(type, data, size);
+	uint32_t key = is_link(type) || type == KEY_LOT ? hashtable_find(by_key, hash)
+							: HASHTABLE_END;
 	for (; key != HASHTABLE_END; key = hashtable_next(by_key, key)) {
 		struct item *item = item_of_key(s->set, key);
 		if (item->search == s->set->search || s->history->count == LOOKUP_EVENTS_MAX)
@@ -185,6 +223,8 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 		if (!is_included(s, item))
 			continue;
 		Trac__Event *e = event_open(bytes_of(s->set, item), &ignored);
+		if (e && type == KEY_VALUE && is_sensitive_list(e))
+			event_narrow_list(e, is_value, &(struct span){ data, size });
 		struct life_input input = item->input;
 		input.event = e;
 		input.author = item->author;

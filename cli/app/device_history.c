@@ -7,6 +7,7 @@
 #include "cli/device/ownership.h"
 #include "cli/output/text.h"
 #include "proto/device/device.h"
+#include "proto/event/keys.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
@@ -135,7 +136,8 @@ void device_write_history(struct visit *v, const struct device_page *p)
 		const Trac__Medium *disk = brief_medium(e);
 		const bool is_of_other_disk = !p->life && disk && disk->serial
 					      && !form_disk_same(disk->serial, p->form->typed);
-		if (e->body_case != TRAC__EVENT__BODY_CORRECTED && !is_of_other_disk)
+		if (e->body_case != TRAC__EVENT__BODY_CORRECTED && !is_of_other_disk
+		    && !event_announces_lot(e))
 			write_event(v, p, &line[i],
 				    line_stands(&line[i])
 					    ? &line[i]

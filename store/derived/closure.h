@@ -136,16 +136,25 @@ Trac__Event *closure_read(const struct closure *c, struct txn *t, struct positio
 
 /* --- closure_lists.c --- */
 
-/* Completes a closure that skips mere announcements, after closure_run(). It shows the lists that
- * raise the sensitivity of the device, and clears all else that such announcements state. */
-void closure_add_sensitivity(struct closure *c, struct index *x, struct txn *t, bool with_lists);
+/* Returns true for a mere announcement that sets an agreement or a raised sensitivity. */
+bool list_has_terms(const Trac__Event *e);
+/* Writes the rows by which closures find such a list. Returns true if any of them is new. */
+bool terms_register(const struct index *x, struct txn *t, const Trac__Event *list,
+		    struct position at);
+/* Returns true once a list is registered. Until then, closures need not search for one. */
+bool terms_exist(struct txn *t);
+/* Shows the registered announcements of the lots in which the devices arrived. */
+void closure_add_lots(struct closure *c, struct index *x, struct txn *t);
+/* Completes a closure that skips mere announcements, after closure_run(). It shows those that set
+ * terms for the device, and clears all else that they state. */
+void closure_add_terms(struct closure *c, struct index *x, struct txn *t, bool with_lists);
 /* Returns such a list if the entry is one or corrects one, and sets `at` to its position; or NULL.
  * Free it with unpack_free(). */
-Trac__Event *sensitive_list_find(struct index *x, struct txn *t, struct position *at);
+Trac__Event *terms_find(struct index *x, struct txn *t, struct position *at);
 /* Visits events of each device of a list in that log. Returns the first result that is not 0. */
 typedef int listed_visit(void *ctx, struct position at);
-int sensitive_list_visit(struct index *x, struct txn *t, const Trac__Event *list, uint32_t log,
-			 listed_visit *visit, void *ctx);
+int terms_visit(struct index *x, struct txn *t, const Trac__Event *list, uint32_t log,
+		listed_visit *visit, void *ctx);
 
 /* --- closure_phones.c --- */
 

@@ -3,7 +3,7 @@
  *	'd' key -> its contributions (tally.h)
  *	'w' key -> its watches (watch.h)
  *	's' key -> its lives that somebody holds (held.h)
- *	'l' zeros -> a list with a raised sensitivity has been counted (figures_count.c)
+ *	'l' hash -> the announcements of a lot (closure_lists.c)
  *
  * A device here is a closure (closure.h): all lives that depend on each other. Its key is the place
  * of its first event (paths.h). Only devices with one of these rows have ways to them. A device

@@ -79,16 +79,6 @@ static bool has_events(const struct closure *c)
 	return false;
 }
 
-/* This row exists once a list with a raised sensitivity has been counted. Few stores have such a
- * list, and the others need not search for one for each device. */
-static const uint8_t lists_key[DEVICE_KEY] = { 'l' };
-
-static bool has_sensitive_lists(struct txn *t)
-{
-	struct span value;
-	return txn_get(t, TABLE_DEVICES, (struct span){ lists_key, DEVICE_KEY }, &value);
-}
-
 /* Finds all events of the device whose event is there. */
 static void close_device(struct figures *g, struct txn *t)
 {
@@ -98,7 +88,7 @@ static void close_device(struct figures *g, struct txn *t)
 	g->closure.stop_ctx = t;
 	closure_run(&g->closure, g->from, t);
 	if (!g->closure.cut)
-		closure_add_sensitivity(&g->closure, g->from, t, has_sensitive_lists(t));
+		closure_add_terms(&g->closure, g->from, t, terms_exist(t));
 	if (!g->closure.cut)
 		closure_add_disks(&g->closure, g->from, t);
 	if (!g->closure.cut)
@@ -111,7 +101,7 @@ static int mark_done(struct figures *g, struct txn *t, struct fault *f)
 	for (unsigned i = 0; i < closure_own(&g->closure); i++) {
 		const struct tied *d = &g->closure.tied[i];
 		/* count_listed() must see each correction. */
-		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && has_sensitive_lists(t))
+		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && terms_exist(t))
 			continue;
 		/* a device that was cut may be complete when found from another event */
 		if (!d->shown && !g->closure.cut && done_add(g, d->at))
@@ -296,20 +286,17 @@ static int count_listed_event(void *ctx, struct position at)
 	return 0;
 }
 
-/* Counts the devices of a list again, if the entry is a sensitive list or corrects one. */
+/* Counts the devices of a list again, if the entry is a list with terms or corrects one. */
 static int count_listed(struct figures *g, struct txn *t, struct position at, struct fault *f)
 {
 	struct listed_count w = { g, t, f };
-	Trac__Event *list = sensitive_list_find(g->from, t, &at);
+	Trac__Event *list = terms_find(g->from, t, &at);
 	if (!list)
 		return 0;
-	if (!has_sensitive_lists(t)) {
-		txn_put(t, TABLE_DEVICES, (struct span){ lists_key, DEVICE_KEY },
-			(struct span){ lists_key, 1 });
+	if (terms_register(g->from, t, list, at))
 		g->fresh = g->done.count;
-	}
 	g->closure.contest = &g->contest;
-	const int rc = sensitive_list_visit(g->from, t, list, at.log, count_listed_event, &w);
+	const int rc = terms_visit(g->from, t, list, at.log, count_listed_event, &w);
 	unpack_free(list);
 	return rc;
 }
@@ -324,7 +311,7 @@ static int count_copies(struct figures *g, struct txn *t, uint32_t log, const Tr
 		Trac__Event *copy = event_at(t, at);
 
 		if (copy)
-			rc = count_device(g, t, at, copy, f);
+			rc = count_device(g, t, at, copy, f) ? -1 : count_listed(g, t, at, f);
 	}
 	return rc;
 }
@@ -363,14 +350,14 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 	if (e->has_id && e->n_gap > 0 && !is_disputed)
 		return g->from == g->index ? count_gaps(g, t, at, e, f) : refuse(g, e);
 	if (event_is_mere_announcement(e)) {
-		const bool is_sensitive = event_sensitivity(e) > TRAC__SENSITIVITY__STANDARD;
+		const bool has_terms = list_has_terms(e);
 		unpack_free(e);
-		return is_sensitive ? count_listed(g, t, at, f) : 0;
+		return has_terms ? count_listed(g, t, at, f) : 0;
 	}
 	const bool is_correction = e->body_case == TRAC__EVENT__BODY_CORRECTED;
 	if (count_device(g, t, at, e, f))
 		return -1;
-	return is_correction && has_sensitive_lists(t) ? count_listed(g, t, at, f) : 0;
+	return is_correction && terms_exist(t) ? count_listed(g, t, at, f) : 0;
 }
 
 /* --- what a node knows beside the logs --- */

@@ -99,6 +99,8 @@ static int lookup_values(struct index *x, struct txn *t, char (*value)[TEXT_MAX 
 		return no_memory(f);
 	for (unsigned i = 0; i < values; i++)
 		closure_add_value(&c, x, t, value[i]);
+	closure_run(&c, x, t);
+	closure_add_lots(&c, x, t);
 	closure_complete(&c, x, t);
 	const int rc = lookup_take(&c, out, f);
 	closure_clear(&c);

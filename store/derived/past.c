@@ -308,7 +308,7 @@ int past_device(struct past *p, struct txn *t, struct txn *to, const struct figu
 	closure_add(c, t, at, e);
 	closure_run(c, p->index, t);
 	if (!c->cut)
-		closure_add_sensitivity(c, p->index, t, true);
+		closure_add_terms(c, p->index, t, true);
 	if (c->cut && to)
 		device_mark_large(c, to);
 	if (c->cut)

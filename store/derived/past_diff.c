@@ -192,15 +192,15 @@ static int compare(void *work, struct position at)
 	return rc ? -1 : w->change.cells ? w->visit(w->ctx, w->txn, &w->change) : 0;
 }
 
-/* Compares the device of an entry, and the devices of a sensitive list that it is or corrects. */
+/* Compares the device of an entry, and the devices of a list with terms that it is or corrects. */
 static int compare_entry(struct work *w, struct position at)
 {
 	struct index *x = w->pair->a->index;
 	w->entry = at;
 	int rc = compare(w, at);
-	Trac__Event *list = rc == 0 ? sensitive_list_find(x, w->txn, &at) : NULL;
+	Trac__Event *list = rc == 0 ? terms_find(x, w->txn, &at) : NULL;
 	if (list)
-		rc = sensitive_list_visit(x, w->txn, list, at.log, compare, w);
+		rc = terms_visit(x, w->txn, list, at.log, compare, w);
 	unpack_free(list);
 	return rc;
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# The stock and I28 read the sensitivity in the announcement of one device or of several, whenever
-# it is recorded or corrected, and also if release 1.2.0 recorded it. No other indicator changes.
+# The stock and I28 read the sensitivity in the announcement of one device, of a list or of a lot,
+# whenever it is recorded or corrected, and also if release 1.2.0 recorded it. So do the warnings.
+# No other indicator changes.
 # area: device
 # cost: light
 set -euo pipefail
@@ -13,7 +14,7 @@ exec </dev/null
 
 # refurbish SERIAL [FIELD=VALUE...]: records the arrival and an overwrite, and declares the device
 refurbish() {
-	tell $node "$1" 02 received donor=$DONOR donor_type=local_authority lot=L1 "${@:2}"
+	tell $node "$1" 02 received donor=$DONOR donor_type=local_authority lot="${LOT:-L1}" "${@:2}"
 	wipe $node "$1" 03 success
 	tell $node "$1" 04 refurbished_declared
 }
@@ -24,8 +25,13 @@ announce_two() {
 	trac $node record --quiet donation_announced "${TERMS[@]}" count=2 lot=L2 id="$1" \
 		date="2026-03-$2" announced="serial:$3:HP" announced="serial:$4"
 }
+# announce_lot ID LOT
+announce_lot() {
+	trac $node record --quiet donation_announced "${TERMS[@]}" count=9 lot="$2" id="$1" \
+		date=2026-03-01
+}
 correct() { trac $node record --quiet corrected target="$1" reason=incorrect_data "${@:2}"; }
-# are_ready COUNT: the stock, I28 and the history of each device agree
+# are_ready COUNT: the stock, I28, and the history and the warnings of each device agree
 are_ready() {
 	local serial below
 	assert_json "(.devices | length) == $1" trac $node stock --step ready --json
@@ -33,6 +39,9 @@ are_ready() {
 	trac $node stock --json | jq -r '.devices[] | "\(.device) \(.below_level)"' >"$WORK/stock"
 	while read -r serial below; do
 		assert_json ".devices[0].below_level == $below" trac $node show "$serial" --json
+		[ "$below" = true ] || continue
+		refused 65 below_level trac $node record --strict given "$serial" \
+			recipient_type=final_user public=low_income department=31
 	done <"$WORK/stock"
 }
 # Prints indicators that do not depend on readiness, by the type that the announcements state.
@@ -83,6 +92,16 @@ assert_json '.figures[0].numerator == 3' trac shop indicators I28 --at "$WORK/th
 trac shop indicators diff "$WORK/then" >"$WORK/said"
 grep -q '^2 devices changed' "$WORK/said" || fail "$(<"$WORK/said")"
 
+say "the announcement of a lot applies to earlier and later arrivals, and to no other lot"
+announce_lot other L9
+are_ready 1
+announce_lot whole L1
+refurbish 2UA7777GGG
+are_ready 0
+trac shop indicators --recompute >/dev/null
+correct whole
+are_ready 2
+
 say "release 1.2.0 has recorded the announcements and the arrivals"
 check_all
 need_released
@@ -95,7 +114,9 @@ for serial in 5CG1111AAA 8CC2222BBB CND3333CCC PF4444DDDD; do
 	BIN=${release[1.2.0]} refurbish $serial
 done
 BIN=${release[1.2.0]} announce_one PF4444DDDD agreement=SIEG
-BIN=${release[1.2.0]} indicator_is old I28 4
+BIN=${release[1.2.0]} announce_lot whole L3
+LOT=L3 BIN=${release[1.2.0]} refurbish MXL5555EEE
+BIN=${release[1.2.0]} indicator_is old I28 5
 stop old
 start old
 are_ready 0

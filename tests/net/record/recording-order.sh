@@ -88,6 +88,11 @@ announce CZC6666FFF $OTHER_DONOR
 under_agreement 2
 correct late
 under_agreement 1
+trac shop record --quiet donation_announced donor=$DONOR donor_type=local_authority count=2 \
+	agreement=SIEG date=2026-03-01 id=both announced=serial:{MXL5555EEE,CZC6666FFF}:HP
+under_agreement 3
+correct both
+under_agreement 1
 
 say "a list that is recorded late raises the level that a device needs"
 s=2UA7777GGG
