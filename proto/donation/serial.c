@@ -147,9 +147,12 @@ static void try_to_merge(const struct donation *p, enum clue clue, struct donor_
 		return;
 	const struct life *a = &p->lives->life[missing->life], *b = &p->lives->life[arrived->life];
 	const int numbers = compare_inventory_numbers(a, b);
+	/* Two histories cannot have the same IMEI, but phones can share a serial number. */
+	const bool are_two_phones = life_imei(a) && life_imei(b) && !p->choice.uses_old_rules;
 	const bool is_plausible = clue == SAME_INVENTORY_NUMBER
 					  ? numbers > 0
-					  : numbers >= 0 && !have_different_makers(a, b);
+					  : numbers >= 0 && !are_two_phones
+						    && !have_different_makers(a, b);
 	if (a == b || !is_plausible || are_split(a, b))
 		return;
 	arrived->announcement = missing->announcement;
