@@ -109,15 +109,20 @@ static const struct slot *find_own_movement(const struct slot *slot, size_t at)
 static bool is_held(const struct slot *slot, size_t at)
 {
 	const struct slot *last = find_own_movement(slot, at);
+	if (last && is_kind(last, TRAC__EVENT__BODY_INTAKE_REFUSED))
+		return !last->input->event->intake_refused->sent_back;
 	return last && last->movement == MOVEMENT_ARRIVAL;
 }
 
-/* A device that is lent, or is with a partner, is handed over without coming back. */
+/* A device that is lent, or is with a partner, is handed over or lost without coming back. */
 static bool continues_hand_over(const struct slot *slot, size_t at)
 {
 	const struct slot *last = find_own_movement(slot, at);
-	return last && is_kind(last, TRAC__EVENT__BODY_MADE_AVAILABLE)
-	       && is_kind(&slot[at], TRAC__EVENT__BODY_MADE_AVAILABLE)
+	if (!last || !is_kind(last, TRAC__EVENT__BODY_MADE_AVAILABLE))
+		return false;
+	if (is_kind(&slot[at], TRAC__EVENT__BODY_LOST))
+		return true;
+	return is_kind(&slot[at], TRAC__EVENT__BODY_MADE_AVAILABLE)
 	       && hand_over_continues(last->input->event->made_available,
 				      slot[at].input->event->made_available);
 }
