@@ -449,6 +449,10 @@ void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, b
 	r->arrival = at;
 	r->used = used;
 	r->none &= !used;          /* its user may have added a disk */
+	if (used) {                /* An unnamed disk is then not one that was removed earlier. */
+		r->taken = NO_ITEM;
+		r->taken_count = 0;
+	}
 	for (uint32_t k = r->first; k != NO_ITEM; k = s->item[k].next) {
 		struct item *i = &s->item[k];
 		if (used || is_older_than_arrival(i, r))
@@ -520,6 +524,15 @@ static void erase(struct shelf *s, struct item *i, const struct life_line *line)
 	}
 }
 
+/* A disk that was destroyed before the device's last use stays in its list. */
+static bool has_current_medium(const struct shelf *s, const struct rack *r)
+{
+	uint32_t at = r->first;
+	while (at != NO_ITEM && s->item[at].obsolete)
+		at = s->item[at].next;
+	return at != NO_ITEM;
+}
+
 static void take_out(struct shelf *s, uint32_t life, uint32_t at)
 {
 	struct item *i = &s->item[at];
@@ -529,7 +542,7 @@ static void take_out(struct shelf *s, uint32_t life, uint32_t at)
 		return;
 	struct rack *r = &s->rack[life];
 	r->missing &= here;        /* otherwise this removal explains where the disk went */
-	r->none |= r->count == 0 && (here || !i->known);
+	r->none |= !has_current_medium(s, r) && (here || !i->known);
 	if (r->taken_count == MEDIA_MAX)
 		return;
 	i->taken_from = life;
@@ -618,10 +631,7 @@ bool item_is_clean(const struct item *i)
 bool shelf_knows_media(const struct shelf *s, uint32_t life)
 {
 	const struct rack *r = &s->rack[life];
-	bool is_known = r->none;
-	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
-		is_known |= !s->item[at].obsolete;
-	return is_known && !r->missing;
+	return (r->none || has_current_medium(s, r)) && !r->missing;
 }
 
 bool shelf_has_foreign_data(const struct shelf *s, uint32_t life)

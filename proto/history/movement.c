@@ -153,11 +153,27 @@ static bool shows_device(const struct fold *f, const struct entry *e)
 	       || (state_step(e->kind)->custody == CUSTODY_HOLD && tag != TRAC__EVENT__BODY_LOST);
 }
 
+/* Returns true if a hand-over to a user still stands for this absence, such as a loan after a
+ * delivery error has cancelled the sale that followed it. */
+static bool has_been_used(const struct fold *f)
+{
+	const struct life *l = f->life;
+	const uint32_t passage = f->parts->device[f->number].passage;
+	for (unsigned i = l->hand_over_count; i-- > 0 && l->hand_over[i].passage == passage;) {
+		const struct hand_over *h = &l->hand_over[i];
+		if (h->status == HAND_OVER_VALID
+		    && !event_goes_to_intermediary(l->line[h->line].input->event))
+			return true;
+	}
+	return false;
+}
+
 static enum arrival classify(const struct fold *f, const struct entry *e)
 {
 	/* Anybody may have used a device that was lost. */
 	const bool was_lost = f->left && f->left->event->body_case == TRAC__EVENT__BODY_LOST;
-	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR) && !was_lost)
+	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR) && !was_lost
+	    && !has_been_used(f))
 		return f->left ? ARRIVAL_UNUSED : ARRIVAL_NONE;
 	/* The device has not left since it came for repair, so a wipe in between stays valid. */
 	if (is_returned_for(e, TRAC__RETURN_REASON__REPLACED) && e->input->event->returned->exchange

@@ -37,17 +37,20 @@ def objection_to_flip(target, is_restore, later, undone_before):
 # The truth is a list of steps in the order in which they happened, and has no late records.
 
 ORDERED = {'imported', 'wiped', 'reset', 'disk_destroyed', 'disk_removed', 'upgraded', 'returned',
-           'arrived', 'typed_as_gift', 'received'}
+           'arrived', 'typed_as_gift', 'received', 'ready'}
 
 
 def needs_another_day(step, earlier):
     """Returns True if nothing in the events would order two steps of one day.
 
     A report has a time of day, and a form has only a date. The manual asks for the time of both if
-    both change the data on one device. A loose disk that moves has no shipment to order it.
+    both concern the data on one device. A loose disk that moves has no shipment to order it. A
+    failed wipe overrides a success of the same day, unless both have a time.
     """
     if any(one.act == 'stranger' or (one.act == 'disk_received' and 'at' in one.answers)
            for one in (step, earlier)):
+        return True
+    if step.act in ORDERED and earlier.answers.get('result') in ('failure', 'partial'):
         return True
     acts = {step.act, earlier.act}
     return 'imported' in acts and acts <= ORDERED

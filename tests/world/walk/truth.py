@@ -59,6 +59,10 @@ def recipient_of(terms):
     return 'public_body' if is_public else terms.get('recipient_type', 'final_user')
 
 
+def is_loan(terms):
+    return terms.get('mode') in ('loan', 'rental')
+
+
 def unless(condition, objection):
     return None if condition else objection
 
@@ -70,6 +74,7 @@ class Disk:
         self.data = set()
         self.wipes = []  # The strength of each successful wipe.
         self.is_known = False  # An event has named it.
+        self.is_with_donor = False
         self.shop = None  # This workshop has it on a shelf.
         self.leaked_by = set()  # It has left these workshops with the data that it still holds.
 
@@ -95,11 +100,13 @@ class HandOver:
         self.step, self.terms = step, terms
         self.is_declared, self.has_data = is_declared, has_data
         self.recipient = recipient_of(terms)
-        self.is_passed_on = self.is_cancelled = self.is_exchanged = False
+        self.is_passed_on = self.follows_loan = self.is_cancelled = self.is_exchanged = False
         self.wipes = {}  # The strength of the last wipe, for each disk that was erased.
 
-    def decides_fne(self):
-        return self.is_declared and self.terms.get('mode') != 'market_sale'
+    def may_be_fne(self, shop):
+        """A workshop does not know the households of the other one."""
+        return self.is_declared and self.terms.get('mode') != 'market_sale' and (
+            self.step.shop != shop or self.terms.get('public') in ('low_income', 'precarious'))
 
     def is_solidarity_sale(self):
         return self.terms.get('mode') == 'solidarity_sale'
@@ -151,7 +158,7 @@ class Thing:
         self.inside = set(THINGS[name][1])
         self.cycles = []
         self.owner = None  # It is in AWAY while the device is a recipient's, also in a repair.
-        self.sent_on = None
+        self.sent_on = self.lost_at = None
         self.is_expected = name in ANNOUNCED
         self.is_lent = self.has_left_unwiped = False
         self.leaks = set()  # These disks had data when they left with it.
@@ -407,12 +414,15 @@ class World:
         self.unconfirmed.remove((step.shop, thing.name))
 
     def on_returned(self, step, thing):
-        reason = 'found' if thing.place == 'lost' else step.answers['reason']
-        if reason == 'donated_back':
-            self.add_gift(step, thing, None)
-        elif reason == 'delivery_error':
+        reason = step.answers['reason']
+        if thing.place == 'lost' and not (reason == 'donated_back' and thing.lost_at in AWAY):
+            reason = 'found'
+        if reason == 'delivery_error':
             self.cancel(thing.cycle.hand_overs)
-        else:
+        if reason == 'donated_back':
+            thing.place = thing.lost_at if thing.place == 'lost' else thing.place
+            self.add_gift(step, thing, None)
+        elif reason != 'delivery_error' or thing.cycle.hand_overs[-1].follows_loan:
             for disk in self.disks_after_use(thing):
                 disk.data.add('anyone' if reason == 'found' else 'user')
         thing.place, thing.cycle.needs_declaration = 'here', True
@@ -460,7 +470,7 @@ class World:
         thing.inside.discard(name)
         self.disks[name].is_known = True
         if step.answers.get('destination') == 'back_to_donor':
-            self.disks[name].data = set()
+            self.disks[name].data, self.disks[name].is_with_donor = set(), True
             self.disks[name].wipes.append(DESTROY)
         elif '?' not in name:
             self.disks[name].shop = step.shop
@@ -524,7 +534,8 @@ class World:
     # departures
 
     def leave(self, step, thing, place, terms=None):
-        if thing.place not in AWAY or thing.is_lent:
+        _, earlier_terms = thing.cycle.departures.get(step.shop, (None, {}))
+        if thing.place not in AWAY or is_loan(earlier_terms):
             thing.cycle.departures[step.shop] = (step, terms or {})
         is_for_repair = thing.owner and step.answers.get('nature') == 'possession'
         self.leak(thing, OWN_FILES if is_for_repair else frozenset())
@@ -545,9 +556,10 @@ class World:
         one.wipes = {disk: disk.wipes[-1] for disk in {*cycle.disks, *self.disks_in(thing)}
                      if not disk.data}
         one.is_passed_on = thing.place == 'intermediary'
+        one.follows_loan = thing.place in USERS
         cycle.hand_overs.append(one)
         self.leave(step, thing, one.recipient, terms)
-        thing.owner, thing.is_lent = one.recipient, terms.get('mode') in ('loan', 'rental')
+        thing.owner, thing.is_lent = one.recipient, is_loan(terms)
 
     def exchange(self, step, old, new):
         """The replacement gets the terms of the old device."""
@@ -559,7 +571,9 @@ class World:
 
     def on_handed_back(self, step, thing):
         self.leak(thing, OWN_FILES)
-        thing.cycle.departures.setdefault(step.shop, (step, {}))
+        _, terms = thing.cycle.departures.get(step.shop, (None, {}))
+        if not terms or is_loan(terms):  # A loan is listed from its last departure.
+            thing.cycle.departures[step.shop] = (step, {'mode': 'loan' if thing.is_lent else ''})
         thing.place = thing.owner
 
     def on_sent(self, step, thing):
@@ -579,6 +593,7 @@ class World:
         thing.cycle.waste = step
 
     def on_lost(self, step, thing):
+        thing.lost_at = thing.place
         self.leave(step, thing, 'lost')
         thing.cycle.was_lost = True
         thing.owner, thing.is_lent = None, False
@@ -612,7 +627,7 @@ class World:
         for thing, cycle in self.cycles():
             step, terms = cycle.departures.get(shop, (None, {}))
             is_running = not cycle.end and thing.place in AWAY
-            if step and (is_running or terms.get('mode') not in ('loan', 'rental')):
+            if step and (is_running or not is_loan(terms)):
                 yield thing.name, step, terms
 
     def arrived_in_lot(self, donor):
@@ -627,7 +642,9 @@ class World:
         """Returns whether a certificate must count the device as erased, and whether it may."""
         may = all(max(disk.wipes[earlier:], default=-1) >= disk.required(cycle.sensitivity)
                   for disk, earlier in cycle.disks.items())
-        if cycle.hand_overs:  # A later user's files do not change the donor's certificate.
+        if thing.place_in(cycle) == 'given_back' or all(d.is_with_donor for d in cycle.disks):
+            must = False  # Its disks are the donor's again.
+        elif cycle.hand_overs:  # A later user's files do not change the donor's certificate.
             first = cycle.hand_overs[0]
             must = not first.is_cancelled and not first.has_data and all(
                 first.wipes.get(disk, -1) >= disk.required(cycle.sensitivity)
@@ -637,7 +654,7 @@ class World:
                                          for disk in [*cycle.disks, *self.disks_in(thing)])
         return must and may and not (cycle.was_lost and thing.leaks), may
 
-    def counts_of(self, thing, cycle):
+    def counts_of(self, thing, cycle, shop):
         """Yields each indicator that a cycle adds to, the step that dates it, and the amount."""
         if cycle.arrival.act != 'refused':
             yield 'I01', cycle.arrival, 1
@@ -649,8 +666,8 @@ class World:
             yield 'I19', one.step, not one.has_data
         for one in cycle.first_hand_overs(lambda one: one.has_data, with_replacements=True):
             yield 'I03d', one.step, 1
-        for one in cycle.first_hand_overs(HandOver.decides_fne):
-            yield 'I03', one.step, one.terms.get('public') in ('low_income', 'precarious')
+        for one in cycle.first_hand_overs(lambda one: one.may_be_fne(shop)):
+            yield 'I03', one.step, 1
         for one in cycle.first_hand_overs(HandOver.is_solidarity_sale):
             yield 'I25', one.step, cents(one.terms.get('price_cents'))
 
@@ -658,7 +675,7 @@ class World:
         """Returns a workshop's numerators by indicator and month."""
         sums = self.sums.copy()
         for thing, cycle in self.cycles():
-            for name, step, amount in self.counts_of(thing, cycle):
+            for name, step, amount in self.counts_of(thing, cycle, shop):
                 if step:
                     sums[step.shop, name, month_of(step)] += amount
         return Counter({key[1:]: number for key, number in sums.items()
@@ -676,6 +693,8 @@ def is_from_workshop(step):
 def strength_of(step):
     """A purge must be verified, except on a phone, whose storage cannot be read back."""
     technique = step.answers.get('technique')
+    if technique == 'factory_reset' and step.answers.get('encrypted') == 'yes':
+        technique = 'crypto_erase'
     is_verified = step.answers.get('verification') in ('sampled', 'full')
     if technique == 'crypto_erase' and step.thing in PHONES and 'at' not in step.answers:
         return PURGE
