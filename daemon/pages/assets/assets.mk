@@ -4,14 +4,12 @@ ASSETS = daemon/pages/assets
 $(FONT): | $(BUILD)/machine
 	@[ -e $@ ] || $(PACKAGES) --check fonts-inter-variable
 
-# The file is replaced only if it differs, so that a change of a page does not relink tracd.
 $(BUILD)/gen/$(ASSETS)/icons.css: $(ASSETS)/icons.sh $(ASSETS)/style.css \
 		$(wildcard cli/app/*.[ch] cli/app/*.js cli/web/*.[ch] cli/web/*.js) \
 		$(wildcard daemon/pages/*.[ch] daemon/http/*.c) \
 		daemon/pages/verify/page.html | $(BUILD)/machine
 	@mkdir -p $(@D)
-	$(Q)$< $(ICONS) $(filter-out $<,$^) >$@.new
-	$(Q)if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
+	$(Q)$< $(ICONS) $(filter-out $<,$^) >$@
 $(BUILD)/gen/$(ASSETS)/whole.css: $(ASSETS)/style.css $(ASSETS)/hub.css \
 		$(BUILD)/gen/$(ASSETS)/icons.css
 	$(Q)cat $^ >$@
