@@ -112,7 +112,7 @@ http_SRC = $(call rooms,daemon/http)
 daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(core_SRC) $(net_SRC) \
 	$(http_SRC),$(call rooms,daemon daemon/*))
 sql_SRC = $(call rooms,cli/sql)
-cli_SRC = $(filter-out cli/main%.c $(sql_SRC),$(call rooms,cli cli/*))
+cli_SRC = $(filter-out cli/main%.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 
 # each library may use those to its right
@@ -180,7 +180,7 @@ $(BUILD)/obj/%.o: %.c | $(GEN_H)
 	$(call tell,CC,$<)
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) $(WARNINGS) -MD -MP -c -o $@ $<
 
-$(BUILD)/obj/cli/output/pdf.o check-clang lint: CPPFLAGS += \
+$(BUILD)/obj/cli/workshop/documents/pdf.o check-clang lint: CPPFLAGS += \
 	-DLIBERATION_FONTS='"$(LIBERATION_FONTS)"' -DDEJAVU_FONTS='"$(DEJAVU_FONTS)"'
 
 # what names the version is compiled again for each
@@ -202,7 +202,7 @@ include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk
 include cli/api/api.mk
 include cli/web/web.mk
-include cli/privacy/privacy.mk
+include cli/core/privacy/privacy.mk
 include cli/sql/sql.mk
 include store/private/private.mk
 

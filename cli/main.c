@@ -1,5 +1,5 @@
 /* trac: the verbs of everyday. */
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 #define ROW(name, when, group) VERB_##when(name)
 static const struct verb *const daily[] = { VERBS(ROW) NULL };

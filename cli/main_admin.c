@@ -1,10 +1,10 @@
-/* tracd-admin: runs one operation of trac web as root, through pkexec (cli/node/admin.h). */
+/* tracd-admin: runs one operation of trac web as root, through pkexec (cli/commands/admin.h). */
 #include <signal.h>
 #include <sodium.h>
 #include <sys/stat.h>
 
-#include "cli/node/admin.h"
-#include "cli/output/clock.h"
+#include "cli/commands/admin.h"
+#include "cli/core/output/clock.h"
 #include "proto/base/keyed_hash.h"
 
 int main(int argc, char **argv)

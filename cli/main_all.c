@@ -1,5 +1,5 @@
 /* trac-all: every verb. trac replaces itself with it for what it does not do itself. */
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 int main(int argc, char **argv)
 {

@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/screen.h"
-#include "cli/output/wrap.h"
-#include "cli/verb.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/terminal/screen.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/base/keyed_hash.h"
 #include "store/home/settings.h"
 

@@ -1,122 +1,24 @@
-/* How a command line finds its verb. */
-#include "cli/verb.h"
+/* Runs a command line. */
+#include "cli/terminal/verb.h"
 
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/act_kind.h"
-#include "cli/complete.h"
-#include "cli/home/client.h"
-#include "cli/home/group.h"
-#include "cli/home/home.h"
-#include "cli/output/files.h"
-#include "cli/output/screen.h"
-#include "cli/output/zone.h"
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/group.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/observer.h"
+#include "cli/core/output/zone.h"
+#include "cli/terminal/complete.h"
+#include "cli/terminal/screen.h"
+#include "cli/terminal/wrap.h"
 #include "proto/base/bytes.h"
 #include "proto/base/near.h"
 #include "proto/ident/fold.h"
 #include "store/files/beside.h"
-
-/* What people who speak French try first. */
-static const char *const french[][2] = {
-	{ "aide", "help" }, { "voir", "show" }, { "montrer", "show" }, { "chercher", "search" },
-	{ "scanner", "scan" }, { "enregistrer", "record" }, { "importer", "import" },
-	{ "revoir", "review" }, { "étiquette", "label" }, { "livraison", "delivery" },
-	{ "justificatif", "certificate" }, { "vérifier", "verify" }, { "alertes", "alarms" },
-	{ "état", "status" }, { "membres", "members" }, { "indicateurs", "indicators" },
-	{ "sauvegarder", "backup" }, { "rejoindre", "join" },
-};
-
-static const char *in_english(const char *verb)
-{
-	for (unsigned i = 0; i < sizeof french / sizeof *french; i++) {
-		if (fold_is_same(verb, french[i][0]))
-			return french[i][1];
-	}
-	return verb;
-}
-
-/* Returns how many words of argv spell the name, 0 if they do not. */
-static int words_of(const char *name, int argc, char **argv)
-{
-	const char *space = strchr(name, ' ');
-	if (!space)
-		return argc > 0 && !strcmp(name, in_english(argv[0])) ? 1 : 0;
-	size_t first = (size_t)(space - name);
-	if (argc < 2 || strlen(argv[0]) != first || strncmp(argv[0], name, first))
-		return 0;
-	return strcmp(argv[1], space + 1) ? 0 : 2;
-}
-
-const struct verb *verb_find(const struct context *c, int argc, char **argv, int *words)
-{
-	const struct verb *v, *found = NULL;
-	*words = 0;
-	for (unsigned i = 0; (v = c->verbs[i]); i++) {
-		int matched = words_of(v->name, argc, argv);
-		if (!matched && v->alias)
-			matched = words_of(v->alias, argc, argv);
-		if (matched > *words) {
-			*words = matched;
-			found = v;
-		}
-	}
-	return found;
-}
-
-/* People often type these words, which are no commands. */
-static const char *const synonyms[][2] = {
-	{ "history", "show" }, { "lookup", "show" }, { "list", "stock" }, { "find", "search" },
-	{ "settings", "config list" },
-};
-
-static int refuse_word(const struct context *c, const char *word, struct fault *f)
-{
-	const struct act_kind *action = act_kind_typed(word);
-	struct near meant = near_to(word);
-	char restart[COMMAND_MAX];
-	if (!strcmp(word, "restart"))
-		return fault_set(f, FAULT_USAGE, "there is no command \"restart\". To restart tracd, run: %.400s",
-				 home_restart_command(c->home, restart));
-	if (action)
-		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. Run: trac record %s DEVICE",
-				 word, action->name);
-	for (unsigned i = 0; c->verbs[i]; i++)
-		near_try(&meant, c->verbs[i]->name);
-	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {
-		if (!strcmp(word, synonyms[i][0]))
-			meant.best = synonyms[i][1];
-	}
-	if (meant.best)
-		return fault_set(f, FAULT_USAGE, "unknown command \"%s\": did you mean trac %s? "
-						 "Run trac help all for the list of commands",
-						 word, meant.best);
-	return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help all for the list of "
-					 "commands", word);
-}
-
-/* For an unknown word: lists the verbs that begin with it, as with "member" alone. */
-int verb_refuse(const struct context *c, const char *word, struct fault *f)
-{
-	const size_t size = strlen(word);
-	const struct verb *v;
-	struct buffer list;
-	int rc;
-	buffer_init(&list, FAULT_TEXT_MAX);
-	for (unsigned i = 0; (v = c->verbs[i]); i++) {
-		if (!strncmp(v->name, word, size) && v->name[size] == ' ')
-			write_format(&list, "%s%s", list.used ? ", " : "", v->name);
-	}
-	if (list.used > 0)
-		rc = fault_set(f, FAULT_USAGE, "trac %s needs a subcommand. Choose one of: %.*s",
-					       word, (int)list.used,
-			       (const char *)list.data);
-	else
-		rc = refuse_word(c, word, f);
-	buffer_clear(&list);
-	return rc;
-}
 
 /* Names the first operand that was not given: "REGION" of "HUB REGION". */
 static int refuse_few(const struct context *c, const struct verb *v, int count, struct fault *f)
@@ -181,7 +83,9 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		client_commit_journal(c->home, &(struct fault){ 0 });
 	if (!v->serves)
 		client_begin_operation();
+	const struct observer outer = observer_set(terminal_observer(c->err));
 	const int rc = client_end_operation(v->run(c, &a, f), f);
+	observer_set(outer);
 	if (rc < 0)
 		home_blame_settings(c->home, f);
 	if (!c->json && !given(&a, "csv"))

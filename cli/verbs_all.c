@@ -1,5 +1,5 @@
 /* Every verb. */
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 #define ROW(name, when, group) &verb_##name,
 const struct verb *const verbs_all[] = { VERBS(ROW) NULL };

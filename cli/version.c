@@ -1,7 +1,7 @@
 /* trac version. */
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/verb.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/terminal/verb.h"
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {

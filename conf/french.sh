@@ -47,7 +47,7 @@ extract() {
 	[ ! -f daemon/common/why.c ] || extract -a daemon/common/why.c | sed '1,/^$/d'
 	# reasons that other messages quote
 	extract -a proto/event/text.c proto/event/personal.c proto/event/check_kind.c \
-		daemon/record/clock_rule.c cli/output/csv.c 2>/dev/null |
+		daemon/record/clock_rule.c cli/core/output/csv.c 2>/dev/null |
 		msggrep --msgid -e ' .* ' | sed '1,/^$/d'
 	extract -k -kX:3 proto/base/fault.h | sed '1,/^$/d'
 } | sed 's/%1\([a-z]\)/%\1/g' |   # the mark of the vocabulary: proto/base/template.h

@@ -107,7 +107,7 @@ changed_files() {
 # Prints the network tests of a source file: those of its areas, or the quick ones if it has none.
 emit_covering() {
 	local directory areas name
-	directory=$(cut -d / -f 1,2 <<<"${1%/*}")
+	directory=$(sed -E 's,^cli/(core|workshop)/,cli/,' <<<"${1%/*}" | cut -d / -f 1,2)
 	areas=$(awk -F '\t' -v d="$directory" -v parent="${1%/*}" -v file="$1" '
 		function is_listed(path) { return index(" " $3 " ", " " path " ") }
 		/^#/ { next }

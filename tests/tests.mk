@@ -219,7 +219,7 @@ soak-private: all $(BUILD)/liar/tracd
 # The same warnings with clang, without output. One process reads all files,
 # because starting clang takes longer than reading a file.
 CLANG_SRC = $(wildcard proto/*/*.c store/*/*.c daemon/*.c daemon/*/*.c cli/*.c cli/*/*.c \
-	tests/*/*.c)
+	cli/*/*/*.c tests/*/*.c)
 check-clang: $(GEN_H)
 	@clang -fsyntax-only $(CPPFLAGS) $(ALL_TARGETS) -std=c11 $(WARNINGS) \
 		$(CLANG_SRC:%=-Xclang %) -x c /dev/null

@@ -4,9 +4,9 @@
 
 #include "cli/api/address.h"
 #include "cli/api/listener.h"
-#include "cli/home/home.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
 
 /* Clients are configured with this very certificate, so each renewal is manual work for them. */
 #define OWN_CERTIFICATE_DAYS 3650

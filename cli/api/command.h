@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /* Adds an option, whose name and value are borrowed. The value of a switch is "". */
 void api_add_option(struct arguments *a, const char *name, const char *value);

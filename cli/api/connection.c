@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 
 /* For a whole head, including the idle time before it and the TLS handshake. */
 #define HEAD_MS 30000

@@ -5,7 +5,7 @@
 #include <netinet/in.h>
 
 #include "cli/api/http.h"
-#include "cli/home/tls.h"
+#include "cli/api/tls.h"
 
 struct connection {
 	int fd;

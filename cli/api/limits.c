@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 #include "proto/base/bytes.h"
 #include "proto/tree/tree.h"
 

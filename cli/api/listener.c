@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 
 /* How long requests in progress may delay the end of the service. */
 #define STOP_MS 10000

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cli/files/agent.h"
-#include "cli/home/client.h"
-#include "cli/import/inbox.h"
+#include "cli/core/client/client.h"
+#include "cli/workshop/files/agent.h"
+#include "cli/workshop/import/inbox.h"
 
 extern const char api_shredos_script[]; /* shredos.sh; see api.mk */
 

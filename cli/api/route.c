@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/home/home.h"
-#include "cli/output/json.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
 #include "store/private/db.h"
 
 /* Bytes of a text in a body. */

@@ -14,7 +14,7 @@
 #include <jansson.h>
 
 #include "cli/api/http.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 #include "store/private/tokens.h"
 
 #define API_ROOT "/api/v1"

@@ -1,7 +1,7 @@
 /* POST /attachments: stores a file that an event will cite, as trac attach does. */
 #include "cli/api/route.h"
-#include "cli/device/attach.h"
-#include "cli/output/json.h"
+#include "cli/core/attachments/attachments.h"
+#include "cli/core/output/json.h"
 
 static int handle(struct api_call *call, struct fault *f)
 {

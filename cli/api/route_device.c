@@ -1,7 +1,8 @@
 /* GET /devices/{identifier} and its bundle. */
 #include "cli/api/route.h"
-#include "cli/device/query.h"
-#include "cli/export/export.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/view_json.h"
+#include "cli/workshop/export/export.h"
 #include "proto/event/recipient.h"
 
 /* query_clear() is due also after a failure. */

@@ -12,8 +12,8 @@
 
 #include "cli/api/command.h"
 #include "cli/api/route.h"
-#include "cli/output/files.h"
-#include "cli/output/lang.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/lang.h"
 #include "store/files/folder.h"
 
 #define BODY_MAX (256 * 1024)

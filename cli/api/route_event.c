@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/given_id.h"
-#include "cli/device/known.h"
-#include "cli/export/feed.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/recording.h"
+#include "cli/workshop/export/feed.h"
 
 /* Writes the reference that the identifier stands for, and looks it up without asking a hub. */
 static int look_up(struct batch *b, const char *identifier, char *reference, struct query *q,
@@ -17,7 +17,12 @@ static int look_up(struct batch *b, const char *identifier, char *reference, str
 		return found;
 	if (!found && snprintf(reference, REFERENCE_MAX, "%s", identifier) >= REFERENCE_MAX)
 		return 0;
-	return query_ask_list_over(q, &b->client, &reference, 1, false, f);
+	return query_run(q,
+			 &(struct query_request){ .client = &b->client,
+						  .list = &reference,
+						  .count = 1,
+						  .is_local = true },
+			 f);
 }
 
 const struct life_line *api_find_event(struct api_call *call, struct query *q, struct fault *f)

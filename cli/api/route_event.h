@@ -3,7 +3,7 @@
 #define TRAC_API_ROUTE_EVENT_H
 
 #include "cli/api/route.h"
-#include "cli/device/query.h"
+#include "cli/core/provenance/provenance.h"
 
 /* Looks up call->identifier, which is an id of an event of this node or any event's reference.
  * Returns a line of q, or NULL as a handler fails. Call query_clear() also after a failure. */

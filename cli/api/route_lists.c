@@ -9,9 +9,9 @@
 
 #include "cli/api/command.h"
 #include "cli/api/route.h"
-#include "cli/device/alarms.h"
-#include "cli/device/stock.h"
-#include "cli/output/json.h"
+#include "cli/commands/alarms.h"
+#include "cli/commands/stock.h"
+#include "cli/core/output/json.h"
 #include "proto/event/event.h"
 #include "proto/history/history.h"
 #include "proto/tree/tree.h"

@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/recording.h"
 #include "cli/api/objects.h"
 #include "cli/api/route.h"
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lines.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lines.h"
+#include "cli/core/recording/recording.h"
 #include "proto/event/id.h"
 
 #define BODY_MAX (8 * 1024 * 1024)
@@ -131,7 +131,7 @@ static int record_events(struct request *r, struct fault *f)
 	fault_unprefix(f, "event %u of %u");
 	if (!is_invalid(r, f))
 		return api_reject_fault(r->call, f);
-	add_error(r, (unsigned)b->acknowledged, f);
+	add_error(r, (unsigned)b->result.acknowledged, f);
 	return reject_events(r, fault_is(f, event_id_reused) ? 409 : 422);
 }
 
@@ -157,7 +157,8 @@ static int respond(struct request *r, int rc, struct fault *f)
 	if (!r->call->problem)
 		api_reject_fault(r->call, f);
 	json_object_update_new(r->call->problem, result);
-	json_object_set_new(r->call->problem, "uncertain", json_boolean(r->recording.batch.unsure));
+	json_object_set_new(r->call->problem, "uncertain",
+			    json_boolean(r->recording.batch.result.unsure));
 	return -1;
 }
 

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "cli/api/route.h"
-#include "cli/output/json.h"
-#include "cli/requests/board.h"
-#include "cli/requests/requests.h"
+#include "cli/core/output/json.h"
+#include "cli/workshop/requests/board.h"
+#include "cli/workshop/requests/requests.h"
 
 #define BODY_MAX 8192
 

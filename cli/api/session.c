@@ -7,9 +7,8 @@
 
 #include "cli/api/connection.h"
 #include "cli/api/route.h"
-#include "cli/home/client.h"
-#include "cli/home/typed.h"
-#include "cli/output/clock.h"
+#include "cli/core/client/client.h"
+#include "cli/core/output/clock.h"
 
 #define RESPONSE_MAX (256 * 1024 * 1024)
 #define RESPONSE_HEAD_MAX 1024

@@ -3,8 +3,8 @@
 #define TRAC_API_SESSION_H
 
 #include "cli/api/limits.h"
-#include "cli/home/tls.h"
-#include "cli/verb.h"
+#include "cli/api/tls.h"
+#include "cli/terminal/verb.h"
 
 /* What all connections have in common. */
 struct api_service {

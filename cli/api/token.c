@@ -2,13 +2,13 @@
 #include <string.h>
 
 #include "cli/api/token_usage.h"
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/rows.h"
-#include "cli/output/wrap.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/terminal/rows.h"
+#include "cli/terminal/wrap.h"
 #include "store/private/tokens.h"
 
 static struct private_db *open_tokens(const char *home, enum private_mode mode, struct fault *f)

@@ -4,8 +4,8 @@
 #include <stdarg.h>
 
 #include "cli/api/address.h"
-#include "cli/home/home.h"
-#include "cli/output/lang.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/lang.h"
 #include "store/private/tokens.h"
 
 /* What the lines assume while the setting api is empty. */

@@ -2,14 +2,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_donor.h"
-#include "cli/actions/edit.h"
 #include "cli/app/devices.h"
 #include "cli/app/disputes.h"
 #include "cli/app/form.h"
 #include "cli/app/form_edit.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/act_donor.h"
+#include "cli/core/actions/edit.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 
 static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct fields *answers,
@@ -39,7 +39,8 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 			v->sent_ms = 1;
 			tray_recorded(v, a, is_tray);
 			if (*visit_arg(v, "requests"))
-				return visit_go(v, "/requests?show=%s", coded(visit_arg(v, "requests")));
+				return visit_go(v, "/requests?show=%s",
+						coded(visit_arg(v, "requests")));
 			const char *serial = fields_value(answers, edit_name(EDIT_SERIAL));
 			if (!act_is_edit(said.kind) || !serial || !serial[strspn(serial, " ")])
 				serial = a->device->typed;

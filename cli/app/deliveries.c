@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 
 #define RECENT_MS (60 * 86400 * INT64_C(1000))
 #define NEWEST_LOTS 6

@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "cli/actions/edit.h"
-#include "cli/actions/form_say.h"
-#include "cli/device/name.h"
-#include "cli/files/donors.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/edit.h"
+#include "cli/core/actions/form_say.h"
+#include "cli/core/contacts/contacts.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/name.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/history/history.h"
@@ -78,7 +78,7 @@ const char *device_wipe_text(const struct life_input *wipe)
 
 static bool is_below_level(const struct device_page *p, const struct disk *d)
 {
-	const struct device_erasure *e = &p->form->known.erasure;
+	const struct device_erasure *e = &p->form->known.status.erasure;
 	const struct parts *all = &p->view->parts;
 	uint32_t at = p->life && e->is_below_level ? all->passage[p->life->passage].first_disk
 						   : NO_DISK;
@@ -296,7 +296,7 @@ static void write_warranty(struct visit *v, const struct device_page *p)
 			   "");
 	else if (p->hand_over || p->life->in_repair)
 		write_fact(v, _("Warranty"), _("None is recorded"), "");
-	else if (months && p->form->known.is_ready && !device_has_left(p->form))
+	else if (months && p->form->known.status.is_ready && !device_has_left(p->form))
 		write_fact(v, _("Warranty"),
 			   ui_text(_("Until %s"),
 				   ui_day(warranty_end_ms(now_ms, zone, months), zone)),
@@ -343,11 +343,13 @@ void device_write_origin(struct visit *v, const struct device_page *p)
 {
 	const struct form_known *k = &p->form->known;
 	const bool is_here = !device_has_left(p->form);
-	ui_card_begin(v, k->in_repair ? _("Owner and warranty") : _("Origin and destination"), "");
+	ui_card_begin(v,
+		      k->status.in_repair ? _("Owner and warranty") : _("Origin and destination"),
+		      "");
 	html(v, "<dl class=\"facts capitals\">\n");
-	if (!k->in_repair) {
+	if (!k->status.in_repair) {
 		write_source(v, p->life);
-		write_sensitivity(v, k->erasure.sensitivity);
+		write_sensitivity(v, k->status.erasure.sensitivity);
 	}
 	if (p->hand_over)
 		write_user(v, p);
@@ -357,14 +359,14 @@ void device_write_origin(struct visit *v, const struct device_page *p)
 			   *p->placement.reserved_for ? foreign(p->placement.reserved_for) : "–",
 			   "");
 	write_warranty(v, p);
-	if (k->broken && is_here) {
+	if (k->status.broken && is_here) {
 		struct buffer *broken = text_new();
-		form_say_functions(k->broken, v->page.french, broken);
+		form_say_functions(k->status.broken, v->page.french, broken);
 		write_fact(v, _("Defects"), text_end(broken), "");
 	}
-	if (k->in_repair)
+	if (k->status.in_repair)
 		write_source(v, p->life);
-	else if (is_here && k->state != STATE_ANNOUNCED)
+	else if (is_here && k->status.state != STATE_ANNOUNCED)
 		write_verdict(v, p);
 	html(v, "</dl>\n");
 	ui_card_end(v);

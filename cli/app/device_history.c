@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cli/device/name.h"
-#include "cli/device/ownership.h"
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/name.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"

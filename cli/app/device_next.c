@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "cli/actions/edit.h"
-#include "cli/actions/form.h"
 #include "cli/app/form.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/edit.h"
+#include "cli/core/actions/form.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 
 /* For how long the last arrival is offered again: unloading a van may go on after lunch. */
 #define AGAIN_MS (INT64_C(4) * 3600 * 1000)
@@ -74,7 +74,8 @@ static const char *next_title(const struct device_page *p, const struct act_kind
 		return ui_text(_("Next step: hand it back to %s"), foreign(p->owner));
 	if (act_hands_over(k) && *reserved_for)
 		return ui_text(_("Next step: hand it over to %s"), foreign(reserved_for));
-	if (p->form->known.is_loose && !p->form->known.is_new && !act_holds_data(&p->form->known))
+	if (p->form->known.is_loose && !p->form->known.is_new
+	    && !status_holds_data(&p->form->known.status))
 		return _("Nothing is left to do");
 	if (!p->form->known.is_loose && !strcmp(k->name, "disk_destroyed"))
 		return _("Next step: destroy its storage");
@@ -141,8 +142,8 @@ static bool write_hand_back(struct visit *v, const struct device_page *p, const 
 	begin_record(v, p->act, k,
 		     p->owner ? ui_text(_("Handed back to %s"), foreign(p->owner))
 			      : lang_plural(k->one, k->many, 1),
-		     act_holds_user_files(&p->form->known) ? _(" today, with their files")
-							   : _(" today"));
+		     status_holds_user_files(&p->form->known.status) ? _(" today, with their files")
+								     : _(" today"));
 	end_form(v, _("Record"));
 	return true;
 }
@@ -206,7 +207,7 @@ void device_write_next(struct visit *v, const struct device_page *p)
 		     : act_hands_back(k)           ? _("Another date")
 						   : _("Other answers"));
 	}
-	if (p->form->known.in_repair)
+	if (p->form->known.status.in_repair)
 		html(v, "<a class=\"button\" href=\"?act=replaced\">%s…</a>\n", _("Replace"));
 	write_gather(v);
 	html(v, "<details><summary>%s</summary>\n", _("Other actions"));

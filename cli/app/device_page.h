@@ -2,9 +2,9 @@
 #ifndef TRAC_APP_DEVICE_PAGE_H
 #define TRAC_APP_DEVICE_PAGE_H
 
-#include "cli/actions/event_source.h"
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
+#include "cli/core/actions/event_source.h"
 #include "cli/web/ui.h"
 
 struct device_page {

@@ -2,7 +2,7 @@
 #include "cli/app/device_page.h"
 
 #include "cli/app/form.h"
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 #include "proto/device/device.h"
 
 #define WARRANTY_MAX_MONTHS 240

@@ -4,14 +4,13 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "cli/actions/form_say.h"
 #include "cli/app/disputes.h"
-#include "cli/device/erasure_text.h"
-#include "cli/device/known.h"
-#include "cli/device/lock.h"
-#include "cli/device/ownership.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/form_say.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/erasure_text.h"
+#include "cli/core/wording/lock.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
@@ -26,7 +25,7 @@ const struct life *device_life(const struct form *s)
 
 bool device_has_left(const struct form *s)
 {
-	const enum life_state state = s->known.state;
+	const enum life_state state = s->known.status.state;
 	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state_is_final(state);
 }
 
@@ -35,7 +34,7 @@ const char *device_name(const struct form *s)
 	const struct life *l = device_life(s);
 	const struct life_input *at = l ? life_identified(l) : NULL;
 	const char *brand = NULL, *model = NULL;
-	const char *type = word_of(&trac__device_type__descriptor, s->known.type, false);
+	const char *type = word_of(&trac__device_type__descriptor, s->known.status.type, false);
 	struct buffer *name = text_new();
 	char both[TEXT_MAX + 1];
 	if (!l)
@@ -93,8 +92,8 @@ static const char *departure_name(enum life_state state)
 static bool must_be_wiped(const struct form *s)
 {
 	const struct form_known *k = &s->known;
-	return !k->is_new && !device_has_left(s) && k->state != STATE_ANNOUNCED && act_needs_wipe(k)
-	       && !act_holds_user_files(k);
+	return !k->is_new && !device_has_left(s) && k->status.state != STATE_ANNOUNCED
+	       && act_needs_wipe(k) && !status_holds_user_files(&k->status);
 }
 
 static const char *stage_badge(const struct form *s)
@@ -103,45 +102,46 @@ static const char *stage_badge(const struct form *s)
 	if (k->is_new)
 		return ui_badge(UI_PLAIN, "", _("Never seen here"));
 	if (device_has_left(s))
-		return ui_badge(UI_PLAIN, ICON("box-arrow-right"), departure_name(k->state));
+		return ui_badge(UI_PLAIN, ICON("box-arrow-right"), departure_name(k->status.state));
 	if (k->is_loose)
 		return "";
-	if (k->state == STATE_ANNOUNCED)
+	if (k->status.state == STATE_ANNOUNCED)
 		return ui_badge(UI_PLAIN, ICON("truck"),
 				k->is_given_up ? _("Will not come") : _("Expected"));
 	if (form_is_elsewhere(s))
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
-	if (!k->has_arrived)
+	if (!k->status.has_arrived)
 		return ui_badge(UI_WARN, "", _("Not received"));
-	if (k->in_repair || k->locks || k->broken || act_needs_wipe(k) || form_disk_doubts(k))
+	if (k->status.in_repair || k->status.locks || k->status.broken || act_needs_wipe(k)
+	    || k->status.doubts)
 		return "";
-	if (k->is_ready)
+	if (k->status.is_ready)
 		return ui_badge(UI_OK, "", _("Ready"));
-	return ui_badge(UI_PLAIN, "", k->is_tested ? _("To declare") : _("To test"));
+	return ui_badge(UI_PLAIN, "", k->status.is_tested ? _("To declare") : _("To test"));
 }
 
 const char *device_badges(const struct form *s, unsigned most)
 {
 	const struct form_known *k = &s->known;
-	const bool is_here = !device_has_left(s), has_failed = k->data == DATA_FAILED;
-	const bool is_doubted = k->data == DATA_DOUBTED || form_disk_doubts(k);
-	const bool is_clean = is_here && !is_doubted && !k->in_repair && !act_needs_wipe(k);
+	const bool is_here = !device_has_left(s), has_failed = k->status.data == DATA_FAILED;
+	const bool is_doubted = k->status.data == DATA_DOUBTED || k->status.doubts;
+	const bool is_clean = is_here && !is_doubted && !k->status.in_repair && !act_needs_wipe(k);
 	const char *const badge[] = {
 		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
-		k->in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
-		k->locks ? ui_badge(UI_WARN, ICON("key"), _("Locked")) : "",
+		k->status.in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
+		k->status.locks ? ui_badge(UI_WARN, ICON("key"), _("Locked")) : "",
 		must_be_wiped(s) && !has_failed && !is_doubted ? ui_badge(UI_RISK, "", _("To wipe"))
 							       : "",
 		is_doubted && !has_failed ? ui_badge(UI_RISK, "", _("Wipe in doubt")) : "",
-		k->broken && is_here ? ui_badge(UI_WARN, "", _("To repair")) : "",
+		k->status.broken && is_here ? ui_badge(UI_WARN, "", _("To repair")) : "",
 		k->is_reserved && is_here
 			? ui_badge(UI_OWNED, "", lang_plural("Reserved", "Reserved", 1))
 			: "",
 		stage_badge(s),
-		is_clean && k->data == DATA_ERASED
+		is_clean && k->status.data == DATA_ERASED
 			? ui_badge(UI_OK, ICON("shield-fill-check"), _("Disk erased"))
 			: "",
-		is_clean && k->data == DATA_DESTROYED
+		is_clean && k->status.data == DATA_DESTROYED
 			? ui_badge(UI_OK, ICON("shield-fill-check"),
 				   lang_plural("Disk destroyed", "Disks destroyed", 1))
 			: "",
@@ -185,9 +185,10 @@ static unsigned repair_stages(const struct device_page *p, struct stage *out)
 	unsigned n = 0;
 	const struct life_input *repaired = last_of(l, from, EVENT_KIND(REPAIRED));
 	const struct life_input *tested = last_of(l, from, EVENT_KIND(TESTED));
-	if (k->broken || (repaired && repaired->event->repaired->result == TRAC__OUTCOME__FAILURE))
+	if (k->status.broken
+	    || (repaired && repaired->event->repaired->result == TRAC__OUTCOME__FAILURE))
 		repaired = NULL;
-	if (k->broken || !k->is_tested)
+	if (k->status.broken || !k->status.is_tested)
 		tested = NULL;
 	out[n++] = (struct stage){ .done = participle("returned"), _("Not received"), back };
 	if (repaired || !tested)
@@ -207,23 +208,25 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
 	const struct life_input *wiped = last_of(l, NULL, EVENT_KIND(DATA_ERASED));
-	const bool is_clean = !act_needs_wipe(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
-	const bool has_left = device_has_left(p->form), works = k->is_tested && !k->broken;
+	const bool is_clean = !act_needs_wipe(k) && k->status.data != DATA_DOUBTED
+			      && !k->status.doubts;
+	const bool has_left = device_has_left(p->form),
+		   works = k->status.is_tested && !k->status.broken;
 	unsigned n = 0;
 	if (!came)
 		came = last_of(l, NULL, EVENT_KIND(RECEIVED));
 	out[n++] = (struct stage){ .done = participle("received"), _("To receive"), came };
-	if (!is_clean || (wiped && k->data == DATA_ERASED))
+	if (!is_clean || (wiped && k->status.data == DATA_ERASED))
 		out[n++] = (struct stage){ .done = participle("wiped"),
 					   _("To wipe"),
 					   is_clean ? wiped : NULL,
-					   k->data == DATA_FAILED };
+					   k->status.data == DATA_FAILED };
 	out[n++] = (struct stage){ .done = participle("tested"),
-				   k->broken ? _("To repair") : _("To test"),
+				   k->status.broken ? _("To repair") : _("To test"),
 				   works ? last_of(l, NULL, EVENT_KIND(TESTED)) : NULL };
 	out[n++] = (struct stage){ .done = _("Ready"),
-				   k->locks ? _("To unlock") : _("To declare"),
-				   k->is_ready && !k->broken && is_clean
+				   k->status.locks ? _("To unlock") : _("To declare"),
+				   k->status.is_ready && !k->status.broken && is_clean
 					   ? last_of(l, NULL, EVENT_KIND(REFURBISHED_DECLARED))
 					   : NULL };
 	out[n++] = (struct stage){ .done = has_left ? departure_name(l->state) : "",
@@ -280,7 +283,7 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 
 static void write_required_method(struct visit *v, const struct form *s)
 {
-	const struct device_erasure *e = &s->known.erasure;
+	const struct device_erasure *e = &s->known.status.erasure;
 	if (must_be_wiped(s) && (e->method || e->is_below_level))
 		ui_note(v, e->is_below_level ? UI_RISK : "",
 			e->is_below_level ? _("The recorded wipe is not enough:")
@@ -296,12 +299,12 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 		write_alarm(v, p);
 		disputes_write_notes(v, p->view, p->life);
 	}
-	if (k->data == DATA_FAILED)
+	if (k->status.data == DATA_FAILED)
 		ui_note(v, UI_RISK UI_LOUD, _("Wipe failed"),
 			k->is_phone ? _("Data remain on the device. Reset it again, or destroy it.")
 				    : _("Data remain on the disk. Wipe it again, or destroy it."));
 	write_required_method(v, p->form);
-	if (p->life && act_holds_user_files(k)) {
+	if (p->life && status_holds_user_files(&k->status)) {
 		if (p->owner)
 			write_format(text, _("This device belongs to %s, whose files are on it."),
 				     foreign(p->owner));
@@ -313,8 +316,8 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 				     _("Wipe only the disk that was installed during the repair."));
 		ui_note(v, UI_OWNED UI_LOUD, _("Do not wipe"), text_end(text));
 	}
-	if (k->locks) {
-		locks_write(k->locks, v->page.french, locks);
+	if (k->status.locks) {
+		locks_write(k->status.locks, v->page.french, locks);
 		buffer_reset(text);
 		write_format(text,
 			     _("%s. The device cannot be reused until its donor removes the lock."),
@@ -344,7 +347,7 @@ const char *device_type_icon(int type)
 
 static const char *icon_of(const struct form_known *k)
 {
-	return k->is_loose ? ICON("device-hdd") : device_type_icon((int)k->type);
+	return k->is_loose ? ICON("device-hdd") : device_type_icon((int)k->status.type);
 }
 
 static const char *warranty_badge(const struct device_page *p)

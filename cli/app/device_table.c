@@ -2,13 +2,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act.h"
-#include "cli/actions/tray.h"
 #include "cli/app/device_page.h"
-#include "cli/device/query.h"
-#include "cli/device/stock.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/commands/stock.h"
+#include "cli/core/actions/act.h"
+#include "cli/core/actions/tray.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
 #include "cli/web/listing.h"
 #include "proto/device/device.h"
 #include "proto/event/recipient.h"
@@ -271,9 +271,11 @@ static int write_rows(struct visit *v, const struct device_table *t, row_write *
 		return 0;
 	for (unsigned i = 0; i < t->count; i++)
 		name[i] = (char *)name_at(t, i);
-	int rc = query_ask_list(&k.query, home, name, t->count, f);
+	int rc = query_run(&k.query,
+			   &(struct query_request){ .home = home, .list = name, .count = t->count },
+			   f);
 	if (rc == 0 && (t->kind == TABLE_LENT || t->kind == TABLE_LEFT))
-		rc = query_complete(&k.query, NULL, f);
+		rc = query_complete(&k.query, false, f);
 	if (rc == 0 && (k.db = private_open(home, PRIVATE_READ, f)) == NULL)
 		rc = -1;
 	for (unsigned i = 0; rc >= 0 && i < t->count; i++) {

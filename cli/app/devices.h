@@ -2,11 +2,11 @@
 #ifndef TRAC_APP_DEVICES_H
 #define TRAC_APP_DEVICES_H
 
-#include "cli/actions/act.h"
-#include "cli/actions/tray.h"
-#include "cli/device/brief.h"
-#include "cli/device/query.h"
-#include "cli/device/stock.h"
+#include "cli/commands/stock.h"
+#include "cli/core/actions/act.h"
+#include "cli/core/actions/tray.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/render/brief.h"
 #include "cli/web/web.h"
 
 /* --- page_devices.c --- */
@@ -17,7 +17,7 @@ struct answer_lines {
 	bool titled;                   /* the page has its <h1> */
 	bool in_alarm, in_list;        /* elements that are open */
 };
-/* Writes the lines of cli/device/brief.h as HTML; ctx is a struct answer_lines. */
+/* Writes the lines of cli/render/brief.h as HTML; ctx is a struct answer_lines. */
 extern const struct brief_sink answer_lines;
 void answer_end(struct answer_lines *a);
 

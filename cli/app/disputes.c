@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/actions/confirm_shipment.h"
 #include "cli/app/device_page.h"
 #include "cli/app/devices.h"
-#include "cli/device/dispute.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/confirm_shipment.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/dispute.h"
 #include "cli/web/listing.h"
 
 #define SHOWN_MAX 20
@@ -23,7 +23,7 @@ static const char *title_of(const struct dispute *d)
 
 static const char *describe(const struct visit *v, const struct view *view, const struct dispute *d)
 {
-	const struct brief b = { .view = view, .french = v->page.french, .out = stdout };
+	const struct brief b = { .view = view, .french = v->page.french };
 	struct buffer *text = text_new();
 	dispute_write(&b, d, text);
 	write_format(text, " %s", dispute_advice(d, v->web->member));

@@ -2,7 +2,7 @@
 #ifndef TRAC_APP_DISPUTES_H
 #define TRAC_APP_DISPUTES_H
 
-#include "cli/device/view.h"
+#include "cli/core/provenance/provenance.h"
 #include "cli/web/web.h"
 
 /* Writes the disputes of this workshop as items of the list of priorities. */

@@ -2,7 +2,7 @@
 #ifndef TRAC_APP_DONOR_PAGE_H
 #define TRAC_APP_DONOR_PAGE_H
 
-#include "cli/files/donor_record.h"
+#include "cli/core/contacts/contacts.h"
 #include "cli/web/listing.h"
 
 /* /donors/NUMBER or /donors/NAME */

@@ -4,15 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_request.h"
-#include "cli/actions/form.h"
-#include "cli/actions/form_say.h"
-#include "cli/actions/tray.h"
 #include "cli/app/page_report.h"
-#include "cli/files/donor_record.h"
-#include "cli/files/donors.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/act_request.h"
+#include "cli/core/actions/form.h"
+#include "cli/core/actions/form_say.h"
+#include "cli/core/actions/tray.h"
+#include "cli/core/contacts/contacts.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 #include "proto/event/value.h"
 
@@ -111,7 +110,7 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 		(int)(size + (ask[size] == '?')), ask);
 	if (is_list)                           /* none chosen is an answer, too */
 		html(v, "<input type=\"hidden\" name=\"" ANSWER "%s\" value=\"\">", q->step.field);
-	for (unsigned i = 0; !d && (name = form_grid_at(s->known.type, i)); i++)
+	for (unsigned i = 0; !d && (name = form_grid_at(s->known.status.type, i)); i++)
 		write_choice(v, q, &trac__function__descriptor,
 			     word_value(&trac__function__descriptor, name), true);
 	if (is_spare_part)
@@ -123,7 +122,7 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 		if (d->descriptor == &trac__return_reason__descriptor
 		    && i == TRAC__RETURN_REASON__REPLACED)
 			continue;
-		if (!is_release || s->known.locks >> i & 1 || s->device_count > 1)
+		if (!is_release || s->known.status.locks >> i & 1 || s->device_count > 1)
 			write_choice(v, q, d->descriptor, i, is_list);
 	}
 	if (is_bool) {
@@ -182,7 +181,8 @@ static void write_disks(struct visit *v, const struct form *s, const char *value
 
 void form_take_disk(const struct form *s, struct fields *answers)
 {
-	const char *answer = fields_value(answers, "medium.serial"), *other = fields_value(answers, "other");
+	const char *answer = fields_value(answers, "medium.serial"),
+		   *other = fields_value(answers, "other");
 	char serial[FORM_LINE_MAX + 1];
 	struct fault ignored;                  /* then it is missing, which the form says */
 	if (!answer || s->known.disks < 2)

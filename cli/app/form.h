@@ -5,7 +5,7 @@
 #ifndef TRAC_APP_FORM_H
 #define TRAC_APP_FORM_H
 
-#include "cli/actions/act.h"
+#include "cli/core/actions/act.h"
 #include "cli/web/web.h"
 
 /* Answers are sent under this and the name of their field. */

@@ -27,7 +27,7 @@ static void write_day(struct visit *v, const struct act_form *f)
 {
 	const char *typed = fields_value(f->answers, ACT_DAY),
 		   *written = fields_value(f->answers, WRITTEN_ON);
-	const enum life_state state = f->s->known.state;
+	const enum life_state state = f->s->known.status.state;
 	const char *hint = "";
 	char today[TIME_TEXT];
 	act_today(f->s, today);

@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/edit.h"
 #include "cli/app/device_page.h"
-#include "cli/device/brief.h"
-#include "cli/device/erasure_text.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/edit.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/erasure_text.h"
+#include "cli/render/brief.h"
 #include "proto/base/hashtable.h"
 #include "proto/device/device.h"
 
@@ -327,7 +327,7 @@ static void write_head(struct visit *v, struct act *a)
 	const struct form *s = a->device;
 	device_page_open(&p, a, &ignored);
 	html(v, "<header class=\"head\">%s<div><h1 id=\"act\">%s</h1><p><code>%s</code> %s ",
-	     ui_tile("big", device_type_icon((int)s->known.type)), _("Edit the device"),
+	     ui_tile("big", device_type_icon((int)s->known.status.type)), _("Edit the device"),
 	     foreign(device_number(s)), device_name(s));
 	if (edit_loan(s) && p.owner)
 		html(v, "%s", ui_badge(UI_OWNED, "", ui_text(_("Lent to %s"), foreign(p.owner))));

@@ -1,4 +1,4 @@
-/* The form that corrects a device, or the devices on a tray (cli/actions/edit.h). */
+/* The form that corrects a device, or the devices on a tray (cli/core/actions/edit.h). */
 #ifndef TRAC_APP_FORM_EDIT_H
 #define TRAC_APP_FORM_EDIT_H
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_request.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/act_request.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 
 #define REQUESTS_OFFERED 500
@@ -43,7 +43,7 @@ static int rank_of(const struct act_form *f, const struct request *r)
 		return 0;
 	if (r->last.state != REQUEST_WAITING)
 		return 3;
-	return r->first.device_type == (int)f->s->known.type ? 1 : 2;
+	return r->first.device_type == (int)f->s->known.status.type ? 1 : 2;
 }
 
 static void write_choice(struct visit *v, const struct act_form *f, const struct requests *all)

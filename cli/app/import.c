@@ -8,23 +8,23 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/actions/acts.h"
-#include "cli/actions/form_steps.h"
 #include "cli/app/devices.h"
 #include "cli/app/page_report.h"
-#include "cli/device/attach.h"
-#include "cli/device/brief.h"
-#include "cli/device/erasure_text.h"
-#include "cli/device/known.h"
-#include "cli/files/donor_record.h"
-#include "cli/import/evidence.h"
-#include "cli/import/listing.h"
-#include "cli/import/listing_dates.h"
-#include "cli/import/waiting.h"
-#include "cli/indicators/figure_options.h"
-#include "cli/output/body.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/acts.h"
+#include "cli/core/actions/form_steps.h"
+#include "cli/core/attachments/attachments.h"
+#include "cli/core/contacts/contacts.h"
+#include "cli/core/indicators/indicators.h"
+#include "cli/core/output/body.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/review/waiting.h"
+#include "cli/core/wording/erasure_text.h"
+#include "cli/render/brief.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/import/evidence.h"
+#include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/listing_dates.h"
 #include "proto/device/device.h"
 
 /* A list of 10,000 rows, which takes a second. */
@@ -441,7 +441,8 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 		      const struct fault *why)
 {
-	const uint64_t rows = number_in(list, "rows"), bad = number_in(list, "waiting"), good = rows - bad;
+	const uint64_t rows = number_in(list, "rows"), bad = number_in(list, "waiting"),
+		       good = rows - bad;
 	const json_t *before = json_object_get(list, "recorded_before"), *one;
 	size_t k, doubts = json_array_size(json_object_get(list, "missing"));
 	char n[NUMBER_TEXT];
@@ -555,7 +556,7 @@ static void write_line(struct visit *v, const struct brief *b, const struct life
 /* Those that a person has to look at come first. Returns how many of those that are shown count. */
 static unsigned tell_events(struct visit *v, const struct query *q, const json_t *done)
 {
-	const struct brief b = { .view = &q->view, .french = v->who->french, .out = stdout };
+	const struct brief b = { .view = &q->view, .french = v->who->french };
 	const struct lives *l = &q->view.lives;
 	const struct life_line *line;
 	unsigned shown = 0, counting = 0;
@@ -591,7 +592,12 @@ static int ask_recorded(const struct visit *v, const json_t *done, struct query 
 			list[count] = name[count];
 		}
 	}
-	const int rc = count ? query_ask_list(q, v->web->c->home, list, count, f) : 0;
+	const int rc = count ? query_run(q,
+					 &(struct query_request){ .home = v->web->c->home,
+								  .list = list,
+								  .count = count },
+					 f)
+			     : 0;
 	free(list);
 	free(name);
 	return rc < 0 ? -1 : (int)count;

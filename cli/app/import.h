@@ -15,8 +15,8 @@
 #ifndef TRAC_APP_IMPORT_H
 #define TRAC_APP_IMPORT_H
 
-#include "cli/files/map.h"
 #include "cli/web/web.h"
+#include "cli/workshop/files/map.h"
 
 #define DROP_ID 16
 /* A stick of wipe logs has some MB, a list of a million devices 100 MB; the folder may lie in

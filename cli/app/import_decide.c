@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "cli/app/devices.h"
-#include "cli/device/example.h"
-#include "cli/files/title.h"
-#include "cli/import/review.h"
+#include "cli/core/wording/example.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/files/title.h"
+#include "cli/workshop/import/review.h"
 
 /* Further ones follow when these are decided. */
 #define SHOWN_MAX 20
@@ -126,7 +126,8 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 /* why: that the answer to this item was refused; NULL: it was not. */
 static void show_item(struct visit *v, json_t *item, const struct fault *why, bool first)
 {
-	const bool is_row = json_is_object(json_object_get(item, "row")), is_said = *text_in(item, "what");
+	const bool is_row = json_is_object(json_object_get(item, "row")),
+		   is_said = *text_in(item, "what");
 	const bool is_list = !strcmp(text_in(item, "format"), "list") && !is_row;
 	html(v, "<section class=\"card item prose\">\n<h2>%s</h2>\n<p>%s",
 		foreign(is_said ? said_in(v, item, "what") : name_in(item)),

@@ -13,10 +13,10 @@
 
 #include <event2/http.h>
 
-#include "cli/import/machines.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/text.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/import/machines.h"
 
 #define PREFIX "drop-"
 #define DAY_S 86400

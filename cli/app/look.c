@@ -6,13 +6,13 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "cli/actions/act_kind.h"
-#include "cli/actions/form_steps.h"
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
-#include "cli/scan/talk_command.h"
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/form_steps.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/talk_command.h"
 #include "cli/web/listing.h"
 #include "proto/ident/code.h"
 #include "proto/ident/label.h"

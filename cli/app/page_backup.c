@@ -4,12 +4,12 @@
 
 #include "cli/app/page_settings.h"
 #include "cli/app/page_welcome.h"
-#include "cli/home/drive_files.h"
-#include "cli/home/home.h"
-#include "cli/home/sealed_keys.h"
-#include "cli/node/admin.h"
+#include "cli/commands/admin.h"
+#include "cli/core/home/drive_files.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/node/drives.h"
-#include "cli/output/clock.h"
+#include "cli/node/sealed_keys.h"
 #include "cli/web/ui.h"
 
 #define DAY_MS INT64_C(86400000)

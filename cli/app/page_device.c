@@ -8,11 +8,10 @@
 #include "cli/app/form.h"
 #include "cli/app/form_edit.h"
 #include "cli/app/page_photos.h"
-#include "cli/device/missing_reports.h"
-#include "cli/device/note.h"
-#include "cli/device/ownership.h"
-#include "cli/output/text.h"
-#include "cli/record/same.h"
+#include "cli/commands/note.h"
+#include "cli/core/actions/same.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
 #include "proto/event/recipient.h"
 #include "proto/ident/code.h"
@@ -258,13 +257,13 @@ static int show_other(struct visit *v, struct act *a, struct fault *f)
 {
 	struct query k;
 	struct answer_lines lines = { .visit = v };
-	const struct brief b = { .view = &k.view, .french = v->page.french, .out = stdout,
+	const struct brief b = { .view = &k.view, .french = v->page.french,
 				 .sink = &answer_lines, .ctx = &lines };
 	int rc = query_ask(&k, v->web->c->home, v->rest, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
 	if (rc == 0)
 		rc = query_whole(&k, v->web->c->home, f);
 	if (rc == 0)
-		rc = query_complete(&k, NULL, f);
+		rc = query_complete(&k, false, f);
 	if (rc == 0) {
 		frame_begin(v, v->rest);
 		if (!k.view.count)                 /* no number: "inconnu" */
@@ -324,7 +323,8 @@ int web_same(struct visit *v, struct fault *f)
 
 int web_note(struct visit *v, struct fault *f)
 {
-	const char *home = v->web->c->home, *device = visit_arg(v, "device"), *text = visit_arg(v, "text");
+	const char *home = v->web->c->home, *device = visit_arg(v, "device"),
+		   *text = visit_arg(v, "text");
 	struct query k;
 	if (!v->is_post)
 		return visit_go(v, "/devices");

@@ -4,7 +4,7 @@
 
 #include "cli/app/deliveries.h"
 #include "cli/app/devices.h"
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 #include "store/private/placements.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/app/devices.h"
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 #include "proto/history/history.h"
 
@@ -43,8 +43,8 @@ static void write_element(struct answer_lines *a, const char *name, const char *
 static void on_say(const struct brief *b, enum ink i, const char *text)
 {
 	static const char *const class[] = {
-		[INK_STRONG] = "open", [INK_ALARM] = "open", [INK_GOOD] = "good", [INK_FAINT] = "faint",
-		[INK_PLAIN] = "capital",
+		[INK_STRONG] = "open", [INK_ALARM] = "open",    [INK_GOOD] = "good",
+		[INK_FAINT] = "faint", [INK_PLAIN] = "capital",
 	};
 	struct answer_lines *a = b->ctx;
 	const bool in_alarm = a->in_alarm && i != INK_ALARM;

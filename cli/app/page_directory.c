@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "cli/app/page_settings.h"
-#include "cli/home/client.h"
-#include "cli/node/admin.h"
+#include "cli/commands/admin.h"
+#include "cli/core/client/client.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/node/status.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
 #include "cli/web/ui.h"
 #include "daemon/pages/directory.h"
 #include "proto/event/commune.h"

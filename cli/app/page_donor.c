@@ -2,12 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/donations.h"
 #include "cli/app/devices.h"
 #include "cli/app/donor_page.h"
-#include "cli/device/lock.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/donations.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/lock.h"
 #include "store/private/certificates.h"
 
 #define LOTS_SHOWN 100

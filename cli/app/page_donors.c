@@ -2,12 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_kind.h"
-#include "cli/actions/acts.h"
 #include "cli/app/donor_page.h"
-#include "cli/device/lot.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/commands/lot.h"
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/acts.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "proto/base/array.h"
 #include "proto/event/erases.h"
 

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/history.h"
 #include "cli/app/device_page.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/history.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 
 #define PAGE_ACTIONS 50
@@ -252,7 +252,7 @@ static void add_dependent(void *ctx, const struct view *view, const char *device
 			  const struct life_line *line)
 {
 	struct dependents *d = ctx;
-	const struct brief b = { .view = view, .french = d->visit->page.french, .out = stdout };
+	const struct brief b = { .view = view, .french = d->visit->page.french };
 	if (d->count++ >= LATER_SHOWN)
 		return;
 	struct buffer *text = text_new();

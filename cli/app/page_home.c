@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/form_say.h"
 #include "cli/app/deliveries.h"
 #include "cli/app/device_page.h"
 #include "cli/app/disputes.h"
@@ -12,12 +11,13 @@
 #include "cli/app/page_inbox.h"
 #include "cli/app/page_settings.h"
 #include "cli/app/page_welcome.h"
-#include "cli/device/alarms.h"
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
-#include "cli/scan/scan_keep.h"
+#include "cli/commands/alarms.h"
+#include "cli/core/actions/form_say.h"
+#include "cli/core/actions/scan_keep.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "proto/device/device.h"
 #include "proto/wire/unpack.h"
 
@@ -151,7 +151,7 @@ static int write_alarms(struct visit *v, struct fault *f)
 	struct query k;
 	unsigned shown = 0;
 	const int rc = alarms_ask_own(&k, v->web->c->home, SHOWN_MAX, f);
-	const struct brief b = { .view = &k.view, .french = v->page.french, .out = stdout };
+	const struct brief b = { .view = &k.view, .french = v->page.french };
 	for (unsigned i = rc == 0 ? k.view.parts.alarm_count : 0; i-- > 0 && shown < SHOWN_MAX;) {
 		const struct alarm *a = &k.view.parts.alarm[i];
 		const struct life *l = a->device >= 0 ? &k.view.lives.life[a->device] : NULL;

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 
 /* The reports of each bench that are listed: failures first, then the newest. */

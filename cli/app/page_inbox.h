@@ -2,8 +2,8 @@
 #ifndef TRAC_APP_PAGE_INBOX_H
 #define TRAC_APP_PAGE_INBOX_H
 
-#include "cli/import/inbox.h"
 #include "cli/web/web.h"
+#include "cli/workshop/import/inbox.h"
 
 extern const struct web_page pages_inbox[];
 

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "cli/app/devices.h"
-#include "cli/device/lot.h"
-#include "cli/output/text.h"
+#include "cli/commands/lot.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 #include "proto/device/device.h"
 
@@ -28,7 +28,6 @@ static void write_needs(struct visit *v, const struct lot_report *r)
 	struct answer_lines lines = { .visit = v, .titled = true };
 	const struct brief b = { .view = &r->query.view,
 				 .french = v->page.french,
-				 .out = stdout,
 				 .sink = &answer_lines,
 				 .ctx = &lines };
 	brief_tell_reach(&b);
@@ -123,7 +122,6 @@ static int write_shipments(struct visit *v, struct fault *f)
 	struct answer_lines lines = { .visit = v, .titled = true };
 	const struct brief b = { .view = &k.view,
 				 .french = v->page.french,
-				 .out = stdout,
 				 .sink = &answer_lines,
 				 .ctx = &lines };
 	int rc = query_ask(&k, v->web->c->home, watch_name(WATCH_LIMBO),

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "cli/app/device_page.h"
-#include "cli/device/known.h"
-#include "cli/files/jpeg.h"
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/workshop/files/jpeg.h"
 #include "store/home/clock_history.h"
 #include "store/private/photos.h"
 

@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "cli/device/exposure.h"
-#include "cli/output/text.h"
-#include "cli/privacy/privacy.h"
+#include "cli/core/inventory/inventory.h"
+#include "cli/core/output/text.h"
+#include "cli/core/privacy/privacy.h"
 #include "cli/web/ui.h"
 
 static void begin_page(struct visit *v, const char *title)

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
@@ -86,7 +86,8 @@ static void add_figure(struct region *r, const json_t *one)
 	unsigned year, month, k = 0, i = 0;
 	while (k < NUMBERS && strcmp(text_in(one, "id"), figure[k]))
 		k++;
-	while (i < r->count && strcmp(text_in(groups, "structure"), text_in(r->workshop[i].row, "name")))
+	while (i < r->count
+	       && strcmp(text_in(groups, "structure"), text_in(r->workshop[i].row, "name")))
 		i++;
 	if (sscanf(text_in(groups, "month"), "%4u-%2u", &year, &month) != 2)
 		return;
@@ -558,9 +559,14 @@ static void write_invite_form(struct visit *v)
 static int show_invite(struct visit *v, struct fault *f)
 {
 	struct fault refusal = { 0 };
-	json_t *j = !v->is_post ? NULL : verb_json(v, (const char *const[]){
-		"invite", "--title", visit_arg(v, "title"), "--commune", visit_arg(v, "commune"), "--",
-		visit_arg(v, "name"), NULL }, &refusal);
+	json_t *j = !v->is_post
+			    ? NULL
+			    : verb_json(v,
+					(const char *const[]){ "invite", "--title",
+							       visit_arg(v, "title"), "--commune",
+							       visit_arg(v, "commune"), "--",
+							       visit_arg(v, "name"), NULL },
+					&refusal);
 	(void)f;
 	frame_titled(v, _("Invite a workshop"));
 	if (j) {

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "cli/output/text.h"
-#include "cli/report/agreement.h"
-#include "cli/report/report.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/report/agreement.h"
+#include "cli/workshop/report/report.h"
 #include "proto/event/commune.h"
 
 /* The values of the two lists. A period is otherwise "2026-01/2026-09". The argument "of" is

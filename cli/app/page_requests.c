@@ -7,8 +7,8 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 
 #define FOUND_MAX 50
 

@@ -2,8 +2,8 @@
 #ifndef TRAC_APP_PAGE_REQUESTS_H
 #define TRAC_APP_PAGE_REQUESTS_H
 
-#include "cli/requests/board.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/requests/board.h"
 
 extern const struct web_page pages_requests[];
 

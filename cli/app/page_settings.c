@@ -5,14 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/home/client.h"
-#include "cli/home/public_address.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/public_address.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/node/doctor.h"
 #include "cli/node/drives.h"
 #include "cli/node/status.h"
 #include "cli/node/sync.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
 #include "cli/web/tablets.h"
 #include "cli/web/ui.h"
 #include "proto/wire/unpack.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "cli/api/token_usage.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 #include "store/private/tokens.h"
 

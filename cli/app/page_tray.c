@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_donor.h"
-#include "cli/actions/form.h"
 #include "cli/app/device_page.h"
 #include "cli/app/form_edit.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/act_donor.h"
+#include "cli/core/actions/form.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 
 /* Actions that are offered at once; the others are folded. */
 #define LIKELY_MAX 4
@@ -114,7 +114,7 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		l->row[device].may_include = true;
 		return AGAINST_MUCH;
 	}
-	if (how == AGAINST_LITTLE && s->known.broken && act_hands_over(k)
+	if (how == AGAINST_LITTLE && s->known.status.broken && act_hands_over(k)
 	    && item->place != TRAY_SURE) {
 		l->row[device].may_include = true;
 		return AGAINST_MUCH;
@@ -270,7 +270,8 @@ static void write_rows(struct visit *v, const struct load *l, unsigned from, uns
 {
 	if (from == to)
 		return;
-	ui_card_begin(v, ui_text(title, to - from), *aside ? ui_text("<small>%s</small>", aside) : "");
+	ui_card_begin(v, ui_text(title, to - from),
+		      *aside ? ui_text("<small>%s</small>", aside) : "");
 	html(v, "<ul class=\"rows load\">\n");
 	for (unsigned i = from; i < to; i++)
 		write_row(v, l, i);
@@ -350,11 +351,11 @@ static void write_tabs(const struct load *l, struct buffer *out)
 static void write_form(struct visit *v, struct load *l, const char *tabs)
 {
 	unsigned least = 0;                    /* of which the least is known: it is asked about */
-	while (least < l->goes && l->a.device[least].known.type)
+	while (least < l->goes && l->a.device[least].known.status.type)
 		least++;
 	struct form *asked = &l->a.device[least < l->goes ? least : 0];
 	for (unsigned i = 0; !strcmp(l->kind->kind, "data_erased") && i < l->goes; i++) {
-		if (l->a.device[i].known.erasure.method == METHOD_ENCRYPTED_RESET)
+		if (l->a.device[i].known.status.erasure.method == METHOD_ENCRYPTED_RESET)
 			asked = &l->a.device[i];       /* it has one more question */
 	}
 	struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };

@@ -1,7 +1,7 @@
 /* Welcomes a new user. */
 #include "cli/app/page_welcome.h"
 
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
 #include "cli/web/ui.h"
 
 static void begin_choice(struct visit *v, bool is_first, const char *icon, const char *title)

@@ -5,14 +5,13 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/certificate/proof.h"
-#include "cli/files/donor_record.h"
-#include "cli/home/answers.h"
-#include "cli/labels/label.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/text.h"
+#include "cli/core/contacts/contacts.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/labels/label.h"
 #include "store/private/certificates.h"
 
 #define PDF "application/pdf"

@@ -1,7 +1,7 @@
 /* The report's chart of hand-overs by month. As on the dashboard, x is in percent and y in pixels,
  * so that the chart stretches and its text does not. */
 #include "cli/app/page_report.h"
-#include "cli/report/report.h"
+#include "cli/workshop/report/report.h"
 
 #define HEIGHT 240
 #define BASE 204 /* the y of zero */

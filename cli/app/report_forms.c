@@ -3,16 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act.h"
-#include "cli/actions/form_say.h"
-#include "cli/actions/history.h"
-#include "cli/actions/recording.h"
 #include "cli/app/form.h"
 #include "cli/app/page_report.h"
-#include "cli/output/text.h"
-#include "cli/report/agreement.h"
-#include "cli/report/report.h"
+#include "cli/core/actions/act.h"
+#include "cli/core/actions/form_say.h"
+#include "cli/core/actions/history.h"
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/report/agreement.h"
+#include "cli/workshop/report/report.h"
 
 #define QUESTIONS_MAX 4
 
@@ -182,7 +182,7 @@ static int record_entry(const struct visit *v, struct fault *f)
 		rc = -1;
 	history_set_worker(visit_who(v));
 	if (rc == 0)
-		history_add_batch(&r->batch, ACT_REPORT, text_end(&summary), false, v->web->c->err);
+		history_add_batch(&r->batch, ACT_REPORT, text_end(&summary), false);
 	recording_close(r);
 	free(r);
 	fields_clear(&event);

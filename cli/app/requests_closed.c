@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cli/app/devices.h"
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 #include "cli/web/listing.h"
 
 /* Nothing is known of these, as opposed to a count of zero. */

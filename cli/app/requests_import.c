@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "cli/app/form.h"
-#include "cli/files/map.h"
-#include "cli/import/listing_dates.h"
-#include "cli/output/text.h"
-#include "cli/requests/request_import.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/map.h"
+#include "cli/workshop/import/listing_dates.h"
+#include "cli/workshop/requests/request_import.h"
 
 #define REFUSED_SHOWN 100
 

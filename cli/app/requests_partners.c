@@ -5,7 +5,7 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 #include "proto/device/device.h"
 

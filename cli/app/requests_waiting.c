@@ -6,10 +6,10 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/home/home.h"
-#include "cli/output/text.h"
-#include "cli/requests/nearby.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/text.h"
 #include "cli/web/listing.h"
+#include "cli/workshop/requests/nearby.h"
 #include "proto/event/commune.h"
 
 struct waiting {

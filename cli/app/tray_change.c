@@ -2,14 +2,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_donor.h"
-#include "cli/actions/form.h"
 #include "cli/app/deliveries.h"
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/device/lot.h"
-#include "cli/device/stock.h"
-#include "cli/output/clock.h"
+#include "cli/commands/lot.h"
+#include "cli/commands/stock.h"
+#include "cli/core/actions/act_donor.h"
+#include "cli/core/actions/form.h"
+#include "cli/core/output/clock.h"
 
 /* The tray that keeps an action that was pressed while tracd was away; NULL: there is none. */
 static struct tray *find_pressed(const struct trays *t, const char *act)

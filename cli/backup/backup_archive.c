@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/output/program.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/program.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/home/saved.h"

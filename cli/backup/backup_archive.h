@@ -7,7 +7,7 @@
 #define TRAC_BACKUP_BACKUP_ARCHIVE_H
 
 #include "cli/backup/backup_made.h"
-#include "cli/home/drive_files.h"
+#include "cli/core/home/drive_files.h"
 
 /* Called for each file or directory that this user may not read. */
 typedef void archive_left_out(void *ctx, const char *path);

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
 #include "proto/tree/digest.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"

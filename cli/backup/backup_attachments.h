@@ -9,8 +9,8 @@
 #define TRAC_BACKUP_BACKUP_ATTACHMENTS_H
 
 #include "cli/backup/backup_made.h"
-#include "cli/home/drive_files.h"
-#include "cli/output/progress.h"
+#include "cli/core/home/drive_files.h"
+#include "cli/core/output/progress.h"
 
 struct carrying {
 	struct made *made;

@@ -9,9 +9,9 @@
 #include <unistd.h>
 
 #include "cli/backup/backup_archive.h"
-#include "cli/home/home.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "proto/tree/tree.h"
 #include "store/files/folder.h"
 

@@ -10,8 +10,8 @@
 
 #include "cli/backup/backup_attachments.h"
 #include "cli/backup/backup_private.h"
-#include "cli/home/sealed_keys.h"
-#include "cli/verb.h"
+#include "cli/node/sealed_keys.h"
+#include "cli/terminal/verb.h"
 #include "store/upkeep/replay.h"
 
 struct beside {

@@ -7,7 +7,7 @@
 #include <limits.h>
 
 #include "cli/backup/backup_order.h"
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
 
 /* The name of the first backup of that day. */
 void dated_day(int64_t ms, char out[DATED_SIZE]);

@@ -10,9 +10,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
 #include "proto/base/array.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"

@@ -7,11 +7,11 @@
 #include <unistd.h>
 
 #include "cli/backup/backup_archive.h"
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "store/files/folder.h"
 #include "store/home/saved.h"
 #include "store/private/copies.h"

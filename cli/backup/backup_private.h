@@ -6,7 +6,7 @@
 #define TRAC_BACKUP_BACKUP_PRIVATE_H
 
 #include "cli/backup/backup_made.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 #include "proto/note/keys.h"
 #include "store/private/contents.h"
 

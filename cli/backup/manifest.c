@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cli/backup/backup_attachments.h"
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 #include "proto/event/event.h"
 #include "store/home/saved.h"
 

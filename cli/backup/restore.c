@@ -4,9 +4,9 @@
 #include "cli/backup/restore_backup.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/backup/restore_sealed.h"
+#include "cli/core/output/lang.h"
 #include "cli/node/init.h"
-#include "cli/output/lang.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /* Searches the directory of --keys. A file, or a directory of unencrypted keys, needs no search. */
 static int search_keys(struct backup_search *s, const char *keys, const struct home *node,

@@ -14,14 +14,14 @@
 #include "cli/backup/backup_dated.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/backup/restore_removals.h"
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
 #include "cli/node/service.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/progress.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/terminal/wrap.h"
 #include "store/private/key_check.h"
 #include "store/upkeep/backup.h"
 #include "store/upkeep/repair.h"
@@ -158,11 +158,10 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 	char file[PATH_MAX], store[PATH_MAX], next[PATH_MAX];
 	struct home h;
 	bool keyless;
-	if (made_path(k->from, "data.mdb", file, f) < 0 || made_path(k->home, "store", store, f) < 0 ||
-	    made_path(k->home, "keys/sign.key.next", next, f) < 0 ||
-	    private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0 ||
-	    make_home(k, f) < 0 ||
-	    home_read_open(k->home, &h, &keyless, f) < 0)
+	if (made_path(k->from, "data.mdb", file, f) < 0 || made_path(k->home, "store", store, f) < 0
+	    || made_path(k->home, "keys/sign.key.next", next, f) < 0
+	    || private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0
+	    || make_home(k, f) < 0 || home_read_open(k->home, &h, &keyless, f) < 0)
 		return -1;
 	*b = (struct backup){
 		.authority = &h.authority, .own = &h.self.key, .progress = on_progress, .ctx = k,
@@ -219,16 +218,28 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 {
 	char n[2][NUMBER_TEXT], command[COMMAND_MAX];
 	if (c->json) {
-		return json_print(c->out, search_json(k->found, undone_json(&k->undone, json_pack(
-			"{s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O, s:o, s:I}", "home", c->home,
-			"from", json_path(k->from), "logs", (json_int_t)b->logs, "entries",
-			(json_int_t)b->entries, "own_entries", (json_int_t)b->own_entries,
-			"attachments", (json_int_t)k->attachments.files,
-			"damaged", (json_int_t)k->damaged, "review", (json_int_t)k->counts.review,
-			"beneficiaries", k->keys.has_private ? (json_int_t)0 :
-			(json_int_t)k->keys.sealed.beneficiaries, "stayed", k->made.stayed,
-			"private", private_json(&k->counts), "keys",
-			(json_int_t)k->keys.sealed.keys))), f);
+		return json_print(
+			c->out,
+			search_json(
+				k->found,
+				undone_json(
+					&k->undone,
+					json_pack(
+						"{s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O, s:o, s:I}",
+						"home", c->home, "from", json_path(k->from), "logs",
+						(json_int_t)b->logs, "entries",
+						(json_int_t)b->entries, "own_entries",
+						(json_int_t)b->own_entries, "attachments",
+						(json_int_t)k->attachments.files, "damaged",
+						(json_int_t)k->damaged, "review",
+						(json_int_t)k->counts.review, "beneficiaries",
+						k->keys.has_private
+							? (json_int_t)0
+							: (json_int_t)k->keys.sealed.beneficiaries,
+						"stayed", k->made.stayed, "private",
+						private_json(&k->counts), "keys",
+						(json_int_t)k->keys.sealed.keys))),
+			f);
 	}
 	if (c->quiet)
 		return 0;

@@ -6,11 +6,11 @@
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_beside.h"
 #include "cli/backup/restore_backup.h"
-#include "cli/home/home.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/progress.h"
-#include "cli/output/text.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
 #include "store/upkeep/backup.h"
 
 struct rehearsal {

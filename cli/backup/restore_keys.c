@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
 #include "store/files/keyfile.h"
 #include "store/files/owner.h"
 

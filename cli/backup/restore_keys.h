@@ -3,7 +3,7 @@
 #define TRAC_BACKUP_RESTORE_KEYS_H
 
 #include "cli/backup/backup_made.h"
-#include "cli/home/sealed_keys.h"
+#include "cli/node/sealed_keys.h"
 
 struct restoring_keys {
 	const char *home;

@@ -6,12 +6,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/event.h"
 #include "store/private/tokens.h"
 

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 #include "store/private/removals.h"
 
 struct undone_removals {

@@ -7,13 +7,13 @@
 
 #include "cli/backup/restore_backup.h"
 #include "cli/backup/restore_keys.h"
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "cli/node/init.h"
 #include "cli/node/status.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/terminal/wrap.h"
 #include "store/home/settings.h"
 
 /* Where tracd-backup.service writes. */

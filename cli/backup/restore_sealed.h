@@ -2,7 +2,7 @@
 #ifndef TRAC_BACKUP_RESTORE_SEALED_H
 #define TRAC_BACKUP_RESTORE_SEALED_H
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /* The log comes back from the peers that the settings in the file name. Older files have no
  * settings: they need the operand and options of trac init. */

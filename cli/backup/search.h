@@ -4,8 +4,8 @@
 
 #include "cli/backup/backup_order.h"
 #include "cli/backup/manifest.h"
-#include "cli/home/home.h"
-#include "cli/verb.h"
+#include "cli/core/home/home.h"
+#include "cli/terminal/verb.h"
 
 struct found_backup {
 	char *path;

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/output/program.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/program.h"
 
 /* Some lines for each of the copies that are there. */
 #define COMMANDS_MAX ((size_t)1 << 20)
@@ -76,7 +76,8 @@ static const char *last_line(char *said)
 {
 	const char *last = "";
 	char *rest;
-	for (char *line = strtok_r(said, "\r\n", &rest); line; line = strtok_r(NULL, "\r\n", &rest)) {
+	for (char *line = strtok_r(said, "\r\n", &rest); line;
+	     line = strtok_r(NULL, "\r\n", &rest)) {
 		if (strncmp(line, "Connection closed", 17) && strncmp(line, "sftp> ", 6))
 			last = line;
 	}
@@ -142,9 +143,17 @@ int sftp_do(struct sftp *s, const char *commands, struct fault *f)
 {
 	char place[sizeof s->to.host + 20];
 	char *const argv[] = {
-		(char *)"sftp", (char *)"-C", (char *)"-oBatchMode=no",
-		(char *)"-oNumberOfPasswordPrompts=0", (char *)"-oConnectTimeout=30",
-		(char *)"-oServerAliveInterval=30", (char *)"-b", (char *)"-", (char *)"--", place, NULL,
+		(char *)"sftp",
+		(char *)"-C",
+		(char *)"-oBatchMode=no",
+		(char *)"-oNumberOfPasswordPrompts=0",
+		(char *)"-oConnectTimeout=30",
+		(char *)"-oServerAliveInterval=30",
+		(char *)"-b",
+		(char *)"-",
+		(char *)"--",
+		place,
+		NULL,
 	};
 	struct buffer all;
 	buffer_init(&all, COMMANDS_MAX);

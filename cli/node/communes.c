@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/output/files.h"
-#include "cli/output/text.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/text.h"
 #include "proto/event/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"

@@ -11,17 +11,18 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/program.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
 #include "cli/node/status.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/program.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/event.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/member.pb-c.h"
@@ -906,7 +907,9 @@ static int doctor_tell(struct context *c, const struct doctor_line *line, unsign
 		if (used > none)
 			print_row(c, "--", "", text);
 	}
-	int rc = c->json ? json_print(c->out, json_pack("{s:b, s:O}", "good", !bad, "checks", list), f) : 0;
+	int rc = c->json ? json_print(c->out, json_pack("{s:b, s:O}", "good", !bad, "checks", list),
+				      f)
+			 : 0;
 	json_decref(list);
 	if (rc < 0 || !first)
 		return rc;

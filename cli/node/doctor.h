@@ -4,10 +4,10 @@
 #ifndef TRAC_NODE_DOCTOR_H
 #define TRAC_NODE_DOCTOR_H
 
-#include "cli/device/exposure.h"
-#include "cli/home/home.h"
-#include "cli/output/said.h"
-#include "cli/verb.h"
+#include "cli/core/home/home.h"
+#include "cli/core/inventory/inventory.h"
+#include "cli/core/output/said.h"
+#include "cli/terminal/verb.h"
 #include "proto/base/limits.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/home/saved.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/drive_files.h"
+#include "cli/core/home/drive_files.h"
 
 /* An encrypted volume may be inside a logical volume, and so on. */
 #define LAYERS_MAX 8

@@ -12,24 +12,24 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/conf_file.h"
-#include "cli/home/drive_files.h"
-#include "cli/home/home.h"
-#include "cli/home/sealed_keys.h"
-#include "cli/home/statement.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/drive_files.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
 #include "cli/node/communes.h"
+#include "cli/node/conf_file.h"
 #include "cli/node/peers.h"
+#include "cli/node/sealed_keys.h"
 #include "cli/node/standalone.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/person.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
-#include "cli/verb.h"
+#include "cli/node/statement.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/base/limits.h"
 #include "proto/event/kind.h"
 #include "proto/event/value.h"
@@ -895,10 +895,12 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 	char join[JOIN_MAX + 1];
 	join_line(m, join);
 	if (c->json) {
-		return json_print(c->out, json_pack(
-			"{s:s, s:s, s:s, s:s, s:s, s:o}", "home", c->home, "network", p->home.network,
-			"member", p->home.self.name, "authority_vkey", p->vkey, "sign_vkey", p->sign_vkey,
-			"join_address", json_text(join)), f);
+		return json_print(c->out,
+				  json_pack("{s:s, s:s, s:s, s:s, s:s, s:o}", "home", c->home,
+					    "network", p->home.network, "member", p->home.self.name,
+					    "authority_vkey", p->vkey, "sign_vkey", p->sign_vkey,
+					    "join_address", json_text(join)),
+				  f);
 	}
 	if (p->standalone) {
 		print_standalone(c, p, started);

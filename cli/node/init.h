@@ -2,10 +2,10 @@
 #ifndef TRAC_NODE_INIT_H
 #define TRAC_NODE_INIT_H
 
-#include "cli/home/home.h"
+#include "cli/core/home/home.h"
 #include "cli/node/peers.h"
 #include "cli/node/service.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 #include "proto/base/limits.h"
 
 struct plan {

@@ -5,17 +5,17 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/home/client.h"
-#include "cli/home/conf_file.h"
-#include "cli/home/home.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/node/conf_file.h"
 #include "cli/node/join_invited.h"
 #include "cli/node/join_peer.h"
 #include "cli/node/peers.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/person.h"
-#include "cli/output/wrap.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/wrap.h"
 #include "proto/wire/unpack.h"
 
 /* Enough for a whole e-mail. */

@@ -17,7 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/output/clock.h"
+#include "cli/core/output/clock.h"
 #include "daemon/common/ipc.h"
 #include "daemon/common/why.h"
 #include "proto/wire/unpack.h"

@@ -2,7 +2,7 @@
 #ifndef TRAC_NODE_JOIN_INVITED_H
 #define TRAC_NODE_JOIN_INVITED_H
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 #include "proto/members/invitation.h"
 #include "proto/wire/invitation.pb-c.h"
 

@@ -7,15 +7,15 @@
 #include <poll.h>
 #include <string.h>
 
-#include "cli/home/client.h"
-#include "cli/home/conf_file.h"
-#include "cli/home/home.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/node/conf_file.h"
 #include "cli/node/join.h"
 #include "cli/node/reload.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/terminal/wrap.h"
 #include "proto/wire/topic.h"
 #include "proto/wire/unpack.h"
 

@@ -2,7 +2,7 @@
 #ifndef TRAC_NODE_JOIN_PEER_H
 #define TRAC_NODE_JOIN_PEER_H
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /* Makes the named workshop a peer, listens for it, and prints the command that it must run.
  * `address` may be NULL if this node already has one. */

@@ -8,14 +8,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/home/log_held.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/progress.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/home/home.h"
+#include "cli/core/logs/logs.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/verb.h"
 #include "proto/tree/tile.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"

@@ -3,12 +3,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/log_held.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/logs/logs.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/verb.h"
 #include "proto/note/tlog_proof.h"
 #include "store/log/emptied.h"
 

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /* Says who asks, and what a person does about it. */
 void request_say(const char *name, const char *title, const char *vkey, FILE *out);

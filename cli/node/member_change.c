@@ -12,17 +12,17 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/home/log_held.h"
-#include "cli/home/statement.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/person.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/logs/logs.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/node/statement.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/verb.h"
 #include "proto/event/kind.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/data.h"
@@ -120,8 +120,10 @@ static int run_move(struct context *c, const struct arguments *a, struct fault *
 	if (rc < 0)
 		return -1;
 	if (c->json)
-		return json_print(c->out, json_pack("{s:s, s:I}", "moved", a->operand[0], "addresses",
-						    (json_int_t)count), f);
+		return json_print(c->out,
+				  json_pack("{s:s, s:I}", "moved", a->operand[0], "addresses",
+					    (json_int_t)count),
+				  f);
 	if (!c->quiet)
 		fprintf(c->out, _("The addresses of %s are changed. Nodes that connect to it will "
 				  "also try the new address.\n"),

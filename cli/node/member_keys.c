@@ -10,15 +10,15 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/home/log_held.h"
-#include "cli/home/statement.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/verb.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/logs/logs.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/node/statement.h"
+#include "cli/terminal/verb.h"
 #include "proto/members/registry.h"
 #include "proto/members/request.h"
 #include "proto/note/note.h"
@@ -353,8 +353,10 @@ static int run_name(struct context *c, const struct arguments *a, struct fault *
 	if (rc < 0)
 		return -1;
 	if (c->json)
-		return json_print(c->out, json_pack("{s:i, s:i}", "needs", (int)g.needs, "guardians",
-						    (int)g.count), f);
+		return json_print(c->out,
+				  json_pack("{s:i, s:i}", "needs", (int)g.needs, "guardians",
+					    (int)g.count),
+				  f);
 	if (!c->quiet)
 		fprintf(c->out, _("Any %u of these %u guardians can now replace the authority's "
 				  "key.\n"),
@@ -383,9 +385,10 @@ static int tell_succession(struct context *c, const char *network, const struct 
 	char key[KEY_TEXT_MAX + 1], from[NUMBER_TEXT];
 	base64_write(key, q->sign_key, KEY_SIZE);
 	if (c->json)
-		return json_print(c->out, json_pack("{s:s, s:s, s:I, s:s}", "signed", file, "network",
-						    network, "from", (json_int_t)q->from,
-						    "sign_key", key), f);
+		return json_print(c->out,
+				  json_pack("{s:s, s:s, s:I, s:s}", "signed", file, "network",
+					    network, "from", (json_int_t)q->from, "sign_key", key),
+				  f);
 	if (!c->quiet)
 		fprintf(c->out, _("From entry %s of the member log on, the authority of %s will "
 				  "sign with this key:\n"

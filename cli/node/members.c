@@ -1,15 +1,15 @@
 /* trac members (trac member list): lists the members of the network. */
 #include <string.h>
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
 #include "cli/node/member_admit.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/rows.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/terminal/rows.h"
+#include "cli/terminal/verb.h"
 #include "proto/event/kind.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
@@ -55,7 +55,8 @@ static void member_say(struct rows *r, const Trac__MemberRow *row)
 	else
 		snprintf(text, sizeof text, "%s", _("member"));
 	if (row->older && !row->revoked)
-		snprintf(text + strlen(text), sizeof text - strlen(text), "%s", _(", older version"));
+		snprintf(text + strlen(text), sizeof text - strlen(text), "%s",
+			 _(", older version"));
 	row_text(r, NULL, _("STATE"), text);
 }
 
@@ -103,8 +104,10 @@ static int print(struct context *c, const struct arguments *a, const Trac__Membe
 	if (c->json) {
 		json_t *requests = json_array();
 		each_request(r, request_json, requests);
-		return json_print(c->out, json_pack("{s:o, s:o}", "members", rows_json(&rows), "requests",
-						    requests), f);
+		return json_print(c->out,
+				  json_pack("{s:o, s:o}", "members", rows_json(&rows), "requests",
+					    requests),
+				  f);
 	}
 	if (rows_print(&rows, c->out, f) < 0)
 		return -1;

@@ -4,16 +4,17 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/home/client.h"
-#include "cli/home/conf_file.h"
-#include "cli/home/home.h"
-#include "cli/home/statement.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/node/conf_file.h"
+#include "cli/node/statement.h"
 #include "cli/node/status.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/wrap.h"
-#include "cli/verb.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
 
@@ -104,13 +105,15 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 {
 	char advice[SAID_ROOM];
 	if (c->json) {
-		return json_print(c->out, json_pack(
-			"{s:b, s:b, s:b, s:I, s:I, s:I, s:i, s:i, s:i}", "quarantine",
-			(int)r->quarantine, "keys_wait", (int)r->keys_wait,
-			"forked", (int)r->forked, "signed_size", (json_int_t)r->signed_size, "known",
-			(json_int_t)r->known, "waiting", (json_int_t)r->waiting, "answers",
-			(int)r->answers, "answers_due", (int)r->answers_due, "epoch",
-			(int)r->epoch), f);
+		return json_print(c->out,
+				  json_pack("{s:b, s:b, s:b, s:I, s:I, s:I, s:i, s:i, s:i}",
+					    "quarantine", (int)r->quarantine, "keys_wait",
+					    (int)r->keys_wait, "forked", (int)r->forked,
+					    "signed_size", (json_int_t)r->signed_size, "known",
+					    (json_int_t)r->known, "waiting", (json_int_t)r->waiting,
+					    "answers", (int)r->answers, "answers_due",
+					    (int)r->answers_due, "epoch", (int)r->epoch),
+				  f);
 	}
 	if (!c->quiet && r->quarantine && lacks_member_log(c->home))
 		wrap_format(c->out, _("This authority has lost its list of members, so it refuses "

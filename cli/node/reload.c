@@ -1,11 +1,11 @@
 /* trac reload and trac stop: send one command to tracd. */
 #include "cli/node/reload.h"
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "proto/wire/unpack.h"
 
 void reload_print_late(const struct context *c, const char *names)

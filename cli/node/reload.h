@@ -2,7 +2,7 @@
 #ifndef TRAC_NODE_RELOAD_H
 #define TRAC_NODE_RELOAD_H
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /* Names the changed settings that tracd reads only at its start, and explains how to restart it. */
 void reload_print_late(const struct context *c, const char *names);

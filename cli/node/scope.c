@@ -4,16 +4,16 @@
 #include <poll.h>
 #include <string.h>
 
-#include "cli/home/client.h"
-#include "cli/home/conf_file.h"
-#include "cli/home/home.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/node/conf_file.h"
 #include "cli/node/store.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/wire/unpack.h"
 #include "store/home/settings.h"
 #include "store/upkeep/repair.h"
@@ -192,14 +192,17 @@ static int print_scope(struct context *c, struct scoping *s, bool said, struct f
 {
 	ask_scope(c, s);
 	if (c->json)
-		return json_print(c->out, json_pack("{s:s, s:s?, s:b, s:I, s:I, s:I, s:I}", "scope",
-						    s->own ? "own" : "all", "in_effect",
-						    !s->running ? NULL : s->own_now ? "own" : "all",
-						    "running", (int)s->running,
-						    "left_out", (json_int_t)s->shrunk.spared, "kept",
-						    (json_int_t)s->shrunk.holds, "shown",
-						    (json_int_t)s->shown, "not_shown",
-						    (json_int_t)s->kept), f);
+		return json_print(c->out,
+				  json_pack("{s:s, s:s?, s:b, s:I, s:I, s:I, s:I}", "scope",
+					    s->own ? "own" : "all", "in_effect",
+					    !s->running  ? NULL
+					    : s->own_now ? "own"
+							 : "all",
+					    "running", (int)s->running, "left_out",
+					    (json_int_t)s->shrunk.spared, "kept",
+					    (json_int_t)s->shrunk.holds, "shown",
+					    (json_int_t)s->shown, "not_shown", (json_int_t)s->kept),
+				  f);
 	print_effect(c, s);
 	if (!s->own || !said || c->quiet)
 		return 0;

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/conf_file.h"
-#include "cli/home/home.h"
-#include "cli/output/lang.h"
-#include "cli/output/person.h"
-#include "cli/output/program.h"
-#include "cli/output/said.h"
-#include "cli/output/wrap.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/program.h"
+#include "cli/core/output/said.h"
+#include "cli/node/conf_file.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/wrap.h"
 #include "store/files/beside.h"
 #include "store/home/settings.h"
 

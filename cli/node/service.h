@@ -2,7 +2,7 @@
 #ifndef TRAC_NODE_SERVICE_H
 #define TRAC_NODE_SERVICE_H
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 enum service_start {
 	START_NEVER,

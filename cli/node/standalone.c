@@ -4,18 +4,18 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/conf_file.h"
-#include "cli/home/drive_files.h"
-#include "cli/home/log_held.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/drive_files.h"
+#include "cli/core/logs/logs.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
+#include "cli/node/conf_file.h"
 #include "cli/node/init.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/lang.h"
-#include "cli/output/person.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/kind.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
@@ -305,7 +305,8 @@ static bool await_admission(const char *home)
 /* Uses the layout of a drive, wherever the disk is mounted. */
 static int back_up_with_keys(struct context *c, const char *disk, struct fault *f)
 {
-	extern const struct verb verb_backup;
+	int words;
+	const struct verb *backup = verb_find(c, 1, (char *[]){ "backup" }, &words);
 	char name[NAME_MAX + 1], folder[PATH_MAX], keep[8], days[8], *operand = folder;
 	const struct arguments a = {
 		.given_count = 3,
@@ -321,7 +322,7 @@ static int back_up_with_keys(struct context *c, const char *disk, struct fault *
 	snprintf(days, sizeof days, "%d", DRIVE_KEEP_DAYS);
 	if (access(disk, F_OK) < 0 || strstr(disk, name) || !home_path(disk, name, folder))
 		snprintf(folder, sizeof folder, "%s", disk);
-	return verb_backup.run(c, &a, f);
+	return backup->run(c, &a, f);
 }
 
 void standalone_offer_backup(struct context *c)

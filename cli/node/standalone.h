@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 struct plan;
 

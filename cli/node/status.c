@@ -12,23 +12,24 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/device/stock.h"
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/home/sql_state.h"
-#include "cli/import/waiting.h"
+#include "cli/core/actions/scan_keep.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/home/sql_state.h"
+#include "cli/core/inventory/inventory.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/zone.h"
+#include "cli/core/review/waiting.h"
 #include "cli/node/doctor.h"
 #include "cli/node/peers.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/said.h"
-#include "cli/output/screen.h"
-#include "cli/output/text.h"
-#include "cli/output/zone.h"
-#include "cli/scan/scan_keep.h"
-#include "cli/verb.h"
+#include "cli/terminal/screen.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
 #include "proto/event/kind.h"
 #include "proto/members/standalone.h"
@@ -44,11 +45,6 @@
 static uint64_t status_unpublished(const Trac__StatusReply *s)
 {
 	return s->own_size > s->published_size ? s->own_size - s->published_size : 0;
-}
-
-unsigned status_nodes(const Trac__StatusReply *s)
-{
-	return s->has_nodes ? s->nodes : s->links;   /* older versions of tracd only count links */
 }
 
 bool status_is_standalone(const Trac__StatusReply *s)
@@ -675,11 +671,13 @@ static json_t *forks_json(const Trac__StatusReply *s)
 {
 	json_t *fork = json_array();
 	for (size_t i = 0; i < s->n_fork; i++)
-		json_array_append_new(fork, json_pack(
-			"{s:o, s:I, s:I, s:I, s:I, s:o}", "log", json_text(s->fork[i]->origin), "small",
-			(json_int_t)s->fork[i]->small, "large", (json_int_t)s->fork[i]->large,
-			"common", (json_int_t)s->fork[i]->common, "held",
-			(json_int_t)s->fork[i]->held, "shown_by", json_text(s->fork[i]->from)));
+		json_array_append_new(fork, json_pack("{s:o, s:I, s:I, s:I, s:I, s:o}", "log",
+						      json_text(s->fork[i]->origin), "small",
+						      (json_int_t)s->fork[i]->small, "large",
+						      (json_int_t)s->fork[i]->large, "common",
+						      (json_int_t)s->fork[i]->common, "held",
+						      (json_int_t)s->fork[i]->held, "shown_by",
+						      json_text(s->fork[i]->from)));
 	return fork;
 }
 
@@ -692,22 +690,22 @@ static json_t *trouble_json(const Trac__StatusReply *s)
 		json_array_append_new(since, i < s->n_alert_ms ? json_time(s->alert_ms[i], 0)
 				      : json_null());
 	}
-	return json_pack("{s:i, s:o, s:o, s:o, s:s, s:I, s:o, s:o, s:o, s:b, s:I, s:o, s:o, s:o, s:o}",
-			 "nodes", (int)status_nodes(s), "no_hub_since",
-			 s->has_no_hub_ms ? json_time(s->no_hub_ms, 0) : json_null(),
-			 "delivered_known", s->has_delivered_said_ms ?
-			 json_time(s->delivered_said_ms, 0) : json_null(), "at_two_hubs_known",
-			 s->has_two_hubs_said_ms ? json_time(s->two_hubs_said_ms, 0) : json_null(),
-			 "scope", s->own_scope ? "own" : "all", "at_two_hubs",
-			 (json_int_t)s->at_two_hubs, "two_hubs_until",
-			 s->has_two_hubs_ms ? json_time(s->two_hubs_ms, 0) : json_null(), "alerts",
-			 alert, "alerts_since", since, "revoked", (int)s->revoked,
-			 "unpublished", (json_int_t)status_unpublished(s), "delivered",
-			 s->has_delivered ? json_integer((json_int_t)s->delivered) : json_null(),
-			 "last_event",
-			 s->has_last_event_ms ? json_time(s->last_event_ms, 0) : json_null(),
-			 "clock_ahead_ms", s->has_clock_ahead_ms ? json_integer(s->clock_ahead_ms)
-			 : json_null(), "dials", dials_json(s->dial, s->n_dial));
+	return json_pack(
+		"{s:i, s:o, s:o, s:o, s:s, s:I, s:o, s:o, s:o, s:b, s:I, s:o, s:o, s:o, s:o}",
+		"nodes", (int)status_nodes(s), "no_hub_since",
+		s->has_no_hub_ms ? json_time(s->no_hub_ms, 0) : json_null(), "delivered_known",
+		s->has_delivered_said_ms ? json_time(s->delivered_said_ms, 0) : json_null(),
+		"at_two_hubs_known",
+		s->has_two_hubs_said_ms ? json_time(s->two_hubs_said_ms, 0) : json_null(), "scope",
+		s->own_scope ? "own" : "all", "at_two_hubs", (json_int_t)s->at_two_hubs,
+		"two_hubs_until", s->has_two_hubs_ms ? json_time(s->two_hubs_ms, 0) : json_null(),
+		"alerts", alert, "alerts_since", since, "revoked", (int)s->revoked, "unpublished",
+		(json_int_t)status_unpublished(s), "delivered",
+		s->has_delivered ? json_integer((json_int_t)s->delivered) : json_null(),
+		"last_event", s->has_last_event_ms ? json_time(s->last_event_ms, 0) : json_null(),
+		"clock_ahead_ms",
+		s->has_clock_ahead_ms ? json_integer(s->clock_ahead_ms) : json_null(), "dials",
+		dials_json(s->dial, s->n_dial));
 }
 
 /* How far the database of the setting sql is behind. */

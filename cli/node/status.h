@@ -4,11 +4,9 @@
 
 #include <stdbool.h>
 
-#include "cli/output/said.h"
+#include "cli/core/output/said.h"
 #include "proto/wire/control.pb-c.h"
 
-/* Other nodes that are linked; several links with one count once. */
-unsigned status_nodes(const Trac__StatusReply *s);
 bool status_is_standalone(const Trac__StatusReply *s);
 /* True if no hub has been reached for more than a few minutes. */
 bool status_is_hubless(const Trac__StatusReply *s);

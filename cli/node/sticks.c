@@ -8,10 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/drive_files.h"
+#include "cli/core/home/drive_files.h"
+#include "cli/core/output/lang.h"
 #include "cli/node/sync.h"
-#include "cli/output/lang.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 #include "store/files/folder.h"

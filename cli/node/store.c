@@ -4,14 +4,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/person.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/verb.h"
 #include "store/derived/rebuild.h"
 #include "store/home/saved.h"
 #include "store/private/copies.h"

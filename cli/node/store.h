@@ -4,8 +4,8 @@
 
 #include <jansson.h>
 
-#include "cli/output/progress.h"
-#include "cli/verb.h"
+#include "cli/core/output/progress.h"
+#include "cli/terminal/verb.h"
 
 struct store_told {
 	struct context *c;

@@ -9,15 +9,16 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "cli/home/client.h"
-#include "cli/home/home.h"
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
 #include "cli/node/member_admit.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/progress.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/verb.h"
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 #include "proto/members/registry.h"
@@ -136,9 +137,10 @@ static json_t *newcomers_json(const struct sync_told *t)
 	json_t *list = json_array();
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct sync_asks *a = &t->newcomer[i];
-		json_array_append_new(list, json_pack(
-			"{s:o, s:o, s:s, s:o}", "name", json_text(a->name), "title", json_text(a->title),
-			"sign_vkey", a->vkey, "why", a->why.code ? json_text(a->why.text) : json_null()));
+		json_array_append_new(
+			list, json_pack("{s:o, s:o, s:s, s:o}", "name", json_text(a->name), "title",
+					json_text(a->title), "sign_vkey", a->vkey, "why",
+					a->why.code ? json_text(a->why.text) : json_null()));
 	}
 	return list;
 }
@@ -147,13 +149,13 @@ static json_t *newcomers_json(const struct sync_told *t)
 static json_t *sync_json(const struct sync_told *t)
 {
 	return json_pack("{s:I, s:I, s:i, s:i, s:I, s:i, s:b, s:b, s:b, s:b, s:b, s:b, s:o, s:o}",
-			 "taken", (json_int_t)t->taken, "given", (json_int_t)t->given,
-			 "files", (int)t->came, "nodes", (int)t->readers, "waiting", (json_int_t)t->waiting,
-			 "unread", (int)t->unread, "full", (int)t->full,
-			 "quarantine", (int)t->quarantine, "alone", (int)t->alone, "confirmed", (int)t->confirmed,
-			 "asks", (int)t->asks, "asked", (int)t->asked,
-			 "sign_vkey", t->vkey[0] ? json_text(t->vkey) : json_null(),
-			 "newcomers", newcomers_json(t));
+			 "taken", (json_int_t)t->taken, "given", (json_int_t)t->given, "files",
+			 (int)t->came, "nodes", (int)t->readers, "waiting", (json_int_t)t->waiting,
+			 "unread", (int)t->unread, "full", (int)t->full, "quarantine",
+			 (int)t->quarantine, "alone", (int)t->alone, "confirmed", (int)t->confirmed,
+			 "asks", (int)t->asks, "asked", (int)t->asked, "sign_vkey",
+			 t->vkey[0] ? json_text(t->vkey) : json_null(), "newcomers",
+			 newcomers_json(t));
 }
 
 static void text_read(const json_t *j, const char *key, char *to, size_t room)
@@ -187,10 +189,11 @@ int sync_read(const json_t *j, struct sync_told *t)
 	int full, quarantine, alone, confirmed, asks, asked;
 	*t = (struct sync_told){ 0 };
 	if (json_unpack((json_t *)j, "{s:I, s:I, s:i, s:i, s:I, s:i, s:b, s:b, s:b, s:b, s:b, s:b}",
-			"taken", &taken, "given", &given, "files", &t->came,
-			"nodes", &t->readers, "waiting", &waiting,
-			"unread", &t->unread, "full", &full, "quarantine", &quarantine, "alone", &alone,
-			"confirmed", &confirmed, "asks", &asks, "asked", &asked) < 0)
+			"taken", &taken, "given", &given, "files", &t->came, "nodes", &t->readers,
+			"waiting", &waiting, "unread", &t->unread, "full", &full, "quarantine",
+			&quarantine, "alone", &alone, "confirmed", &confirmed, "asks", &asks,
+			"asked", &asked)
+	    < 0)
 		return -1;
 	t->taken = (uint64_t)taken;
 	t->given = (uint64_t)given;

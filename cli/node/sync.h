@@ -8,7 +8,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "cli/home/client.h"
+#include "cli/core/client/client.h"
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 #include "proto/members/registry.h"

@@ -1,13 +1,15 @@
 /* trac disputes: lists contradictions between workshops, and confirms forgotten shipments. */
 #include <string.h>
 
-#include "cli/actions/confirm_shipment.h"
-#include "cli/device/dispute.h"
-#include "cli/device/name.h"
-#include "cli/home/home.h"
-#include "cli/output/json.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/actions/confirm_shipment.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/dispute.h"
+#include "cli/core/wording/name.h"
+#include "cli/render/brief.h"
+#include "cli/terminal/screen.h"
+#include "cli/terminal/verb.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 

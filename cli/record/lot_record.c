@@ -4,13 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/batch.h"
-#include "cli/device/query.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/messages.h"
-#include "cli/output/text.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/recording.h"
 #include "cli/record/record_refuse.h"
 #include "proto/device/device.h"
 #include "proto/donation/donation.h"
@@ -278,26 +278,27 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 {
 	struct context *c = j->c;
 	const struct batch *b = &j->batch;
-	uint64_t before = b->known_before + b->repeated;
+	uint64_t before = b->result.known_before + b->result.repeated;
 	say_left_out(j);
 	if (c->json) {
 		struct fault later;
-		json_t *report = json_pack("{s:s, s:i, s:I, s:I, s:O, s:O, s:O}", "lot", j->lot, "devices",
-					   (int)j->taken, "recorded", (json_int_t)b->recorded,
-					   "repeated", (json_int_t)before, "left_out", j->left_out,
-					   "events", j->events, "warnings", b->warnings);
+		json_t *report = json_pack("{s:s, s:i, s:I, s:I, s:O, s:O, s:O}", "lot", j->lot,
+					   "devices", (int)j->taken, "recorded",
+					   (json_int_t)b->result.recorded, "repeated",
+					   (json_int_t)before, "left_out", j->left_out, "events",
+					   j->events, "warnings", b->result.warnings);
 		return json_print(c->out, report, rc < 0 ? &later : f) < 0 ? -1 : rc;
 	}
 	if (dry)
 		fprintf(c->out, dngettext("trac", "lot %s: %u event would be recorded\n",
-					  "lot %s: %u events would be recorded\n", b->would_record),
-			safe(j->lot), (unsigned)b->would_record);
+					  "lot %s: %u events would be recorded\n", b->result.would_record),
+			safe(j->lot), (unsigned)b->result.would_record);
 	else
 		fprintf(c->out, dngettext("trac", "lot %s: %llu event recorded, %llu already "
 						  "recorded\n",
 					  "lot %s: %llu events recorded, %llu already recorded\n",
-					  b->recorded), safe(j->lot),
-			(unsigned long long)b->recorded, (unsigned long long)before);
+					  b->result.recorded), safe(j->lot),
+			(unsigned long long)b->result.recorded, (unsigned long long)before);
 	return rc;
 }
 
@@ -324,15 +325,21 @@ static int work(struct lot_job *j, struct fault *f)
 	bool dry = given(j->a, "dry-run") != NULL;
 	if (read_typed(j, f) < 0 || batch_open(&j->batch, j->c->home, f) < 0)
 		return -1;
-	j->batch.tell = record_tell;
-	j->batch.ctx = j;
-	j->batch.no_names = given(j->a, "no-names") ? 2 : 0;
-	j->batch.people.tell = j->batch.warns_on = j->c->quiet || j->c->json ? NULL : j->c->err;
-	j->batch.warnings = json_array();
-	j->batch.is_strict = given(j->a, "strict");
-	j->batch.is_dry_run = dry;
-	if (query_ask_over(&j->query, &j->batch.client, j->lot, TRAC__LOOKUP_SCOPE__LOOKUP_LOT,
-			    f) < 0 || choose(j, f) < 0)
+	j->batch.listener.acknowledged = record_tell;
+	j->batch.listener.ctx = j;
+	j->batch.options.no_names = given(j->a, "no-names") ? 2 : 0;
+	j->batch.options.reports_names = j->batch.options.reports_warnings = !j->c->quiet
+									     && !j->c->json;
+	j->batch.result.warnings = json_array();
+	j->batch.options.is_strict = given(j->a, "strict");
+	j->batch.options.is_dry_run = dry;
+	if (query_run(&j->query,
+		      &(struct query_request){ .client = &j->batch.client,
+					       .text = j->lot,
+					       .scope = TRAC__LOOKUP_SCOPE__LOOKUP_LOT },
+		      f)
+		    < 0
+	    || choose(j, f) < 0)
 		return -1;
 	if (!j->c->json && !j->c->quiet)
 		fprintf(j->c->out, dngettext("trac", "lot %s: %u device, of which %u will not get "
@@ -343,7 +350,7 @@ static int work(struct lot_job *j, struct fault *f)
 	int rc = each(j, false, f);
 	if (rc == 0)
 		rc = each(j, true, f);
-	if (rc < 0 && !j->batch.recorded)
+	if (rc < 0 && !j->batch.result.recorded)
 		return -1;
 	return report(j, dry, rc, f);
 }

@@ -2,7 +2,7 @@
 #ifndef TRAC_RECORD_LOT_RECORD_H
 #define TRAC_RECORD_LOT_RECORD_H
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 /*
  * Reads --lot, --except, --dry-run and the FIELD=VALUE operands from a. All events

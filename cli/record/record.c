@@ -3,26 +3,26 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/batch_warnings.h"
-#include "cli/actions/recording.h"
-#include "cli/device/attach.h"
-#include "cli/device/event_sentence.h"
-#include "cli/device/known.h"
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/lines.h"
-#include "cli/output/person.h"
-#include "cli/output/progress.h"
-#include "cli/output/screen.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/core/attachments/attachments.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/lines.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/recording.h"
+#include "cli/core/wording/event_sentence.h"
 #include "cli/record/lot_record.h"
 #include "cli/record/record_ask.h"
 #include "cli/record/record_complete.h"
 #include "cli/record/record_refuse.h"
-#include "cli/verb.h"
+#include "cli/render/brief.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/screen.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/wire/unpack.h"
 
 /* "--from ", a line number and an id */
@@ -123,7 +123,7 @@ static void describe(struct command *r, const struct typed_event *t)
 	if (!e)
 		return;
 	buffer_init(&text, FORM_LINE_MAX);
-	event_sentence(e, to ? to : t->form.known.sender, r->c->french, &text);
+	event_sentence(e, to ? to : t->form.known.status.sender, r->c->french, &text);
 	snprintf(r->sentence, sizeof r->sentence, "%s%s%s", safe(device), _(": "), text_end(&text));
 	buffer_clear(&text);
 	unpack_free(e);
@@ -207,9 +207,9 @@ static int record_stream(struct command *r, int fd, struct fault *f)
  * needed. */
 static void repeat_words(const struct command *r, bool stream, unsigned line, char out[WORDS_MAX])
 {
-	const bool unsure = r->recording.batch.unsure || r->was_sent;
+	const bool unsure = r->recording.batch.result.unsure || r->was_sent;
 	char id[2 * EVENT_ID_SIZE + 1];
-	hex_write(id, stream ? r->id : r->recording.batch.id[0], EVENT_ID_SIZE);
+	hex_write(id, stream ? r->id : batch_id(&r->recording.batch, 0), EVENT_ID_SIZE);
 	out[0] = '\0';
 	if (stream && unsure)
 		snprintf(out, WORDS_MAX, "--from %u:%s", line, id);
@@ -238,7 +238,7 @@ static void say_rest(const struct command *r, bool stream, unsigned line, const 
 
 static void say_tried(const struct command *r, int rc)
 {
-	const unsigned valid = (unsigned)r->recording.batch.acknowledged;
+	const unsigned valid = (unsigned)r->recording.batch.result.acknowledged;
 	if (rc == 0 || valid)
 		fprintf(r->c->out, dngettext("trac", "nothing was recorded in this dry run: %u event "
 						     "is valid\n",
@@ -249,19 +249,20 @@ static void say_tried(const struct command *r, int rc)
 static void say_total(const struct command *r)
 {
 	const struct batch *b = &r->recording.batch;
-	const unsigned recorded = (unsigned)b->recorded;
+	const unsigned recorded = (unsigned)b->result.recorded;
 	char number[NUMBER_TEXT];
 	fprintf(r->c->out, dngettext("trac", "recorded: %u event\n", "recorded: %u events\n",
 				     recorded), recorded);
-	if (b->known_before + b->repeated > 0)
+	if (b->result.known_before + b->result.repeated > 0)
 		fprintf(r->c->out, _("already recorded: %s\n"),
-			number_text(b->known_before + b->repeated, r->c->french, number));
+			number_text(b->result.known_before + b->result.repeated, r->c->french,
+				    number));
 }
 
 /* An O for a zero makes another serial; a file may name people. */
 static void say_doubts(const struct command *r)
 {
-	if (r->recording.files > 0 && !r->recording.batch.is_dry_run && !r->c->quiet)
+	if (r->recording.files > 0 && !r->recording.batch.options.is_dry_run && !r->c->quiet)
 		attach_say_kept(r->c);
 	if (*r->alike)
 		wrap_format(r->c->err, _("%s is new here, and looks like %s, a known identifier. "
@@ -280,13 +281,13 @@ static int finish(struct command *r, bool stream, int rc, struct fault *f)
 	if (batch_send(b, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	progress_end(&r->progress);
-	const unsigned line = b->stopped_at ? b->stopped_at : b->count ? b->line[0] : r->line;
+	const unsigned line = b->result.stopped_at ? b->result.stopped_at : r->line;
 	if (!b->member[0])
 		return rc;
-	if (rc < 0 && !b->is_dry_run)
+	if (rc < 0 && !b->options.is_dry_run)
 		repeat_words(r, stream, line, words);
 	if (!r->c->json) {
-		if (b->is_dry_run)
+		if (b->options.is_dry_run)
 			say_tried(r, rc);
 		else if (r->is_counted)
 			say_total(r);
@@ -345,8 +346,8 @@ static int open_recording(struct command *r, const struct arguments *a, struct f
 	r->recording.context = r;
 	r->recording.on_event = c->quiet || c->json ? NULL : print_event;
 	r->recording.on_token = c->json ? NULL : print_token;
-	r->recording.batch.people.tell = c->quiet || c->json ? NULL : c->err;
-	r->recording.batch.warns_on = r->recording.batch.people.tell;
+	r->recording.batch.options.reports_names = !c->quiet && !c->json;
+	r->recording.batch.options.reports_warnings = r->recording.batch.options.reports_names;
 	return rc;
 }
 

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/given_id.h"
-#include "cli/output/person.h"
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
 #include "cli/scan/scan.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
+#include "cli/terminal/person.h"
 #include "proto/event/value.h"
 
 /* A form cannot check these fields, which are resolved when the event is recorded. */

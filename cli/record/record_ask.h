@@ -2,8 +2,8 @@
 #ifndef TRAC_RECORD_RECORD_ASK_H
 #define TRAC_RECORD_RECORD_ASK_H
 
-#include "cli/actions/typed_event.h"
-#include "cli/verb.h"
+#include "cli/core/actions/typed_event.h"
+#include "cli/terminal/verb.h"
 
 /* Adds the answers to t->event. t->form must be open, and is cleared. FAULT_USAGE: the user has
  * given up. */

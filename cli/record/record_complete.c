@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/actions/typed_event.h"
+#include "cli/core/actions/typed_event.h"
 
 static void offer_kinds(const struct completion *request)
 {

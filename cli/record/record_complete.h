@@ -2,7 +2,7 @@
 #ifndef TRAC_RECORD_RECORD_COMPLETE_H
 #define TRAC_RECORD_RECORD_COMPLETE_H
 
-#include "cli/complete.h"
+#include "cli/terminal/complete.h"
 
 void record_complete(const struct completion *request);
 

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/device/example.h"
-#include "cli/device/explain.h"
-#include "cli/home/home.h"
-#include "cli/output/shell.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/shell.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/example.h"
+#include "cli/record/explain.h"
+#include "cli/terminal/wrap.h"
 
 #define DETAILS_MAX 32768
 

@@ -2,8 +2,8 @@
 #ifndef TRAC_RECORD_RECORD_REFUSE_H
 #define TRAC_RECORD_RECORD_REFUSE_H
 
-#include "cli/actions/problems.h"
-#include "cli/verb.h"
+#include "cli/core/actions/problems.h"
+#include "cli/terminal/verb.h"
 
 /* Sets the fault, and c->details to a line for each problem and a corrected command. `a` holds the
  * options, and the operands that follow the kind. Returns -1. */

@@ -5,20 +5,21 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/act.h"
-#include "cli/actions/hand_back.h"
-#include "cli/device/brief.h"
-#include "cli/device/event_sentence.h"
-#include "cli/device/known.h"
-#include "cli/device/name.h"
-#include "cli/output/clock.h"
-#include "cli/output/lines.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/scan/scan_keep.h"
+#include "cli/core/actions/act.h"
+#include "cli/core/actions/scan_keep.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/lines.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/recording.h"
+#include "cli/core/wording/event_sentence.h"
+#include "cli/core/wording/name.h"
+#include "cli/render/brief.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/device/device.h"
 #include "proto/event/value.h"
 
@@ -142,14 +143,20 @@ static int recall_ask(const struct scan *b, struct query *k, struct fault *f)
 	struct batch own;
 	unsigned count = 0;
 	if (b->talk.is_typed && *b->talk.about)
-		return query_ask_list(k, b->c->home, list, 1, f);
+		return query_run(
+			k, &(struct query_request){ .home = b->c->home, .list = list, .count = 1 },
+			f);
 	int rc = batch_open(&own, b->c->home, f);
-	for (uint64_t i = own.size_before; rc == 0 && i-- > 0 && count < OWN_ENTRIES_MAX; count++) {
+	for (uint64_t i = own.result.next; rc == 0 && i-- > 0 && count < OWN_ENTRIES_MAX; count++) {
 		list[count] = entry[count];
 		member_reference(own.member, own.epoch, i, entry[count]);
 	}
 	batch_close(&own);
-	return count ? query_ask_list(k, b->c->home, list, count, f) : rc;
+	return count ? query_run(k,
+				 &(struct query_request){
+					 .home = b->c->home, .list = list, .count = count },
+				 f)
+		     : rc;
 }
 
 /* The next older act that counts; NULL: there is none. Earlier results become invalid. */
@@ -676,7 +683,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = batch_open(&b->batch, c->home, f);
 	else
 		b->batch.client.fd = -1;
-	b->batch.people.tell = c->err;
+	b->batch.options.reports_names = true;
 	memcpy(b->talk.form.commune, b->batch.commune, sizeof b->talk.form.commune);
 	talk_start(&b->talk);
 	if (rc == 0) {

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
 #include "proto/event/check.h"

@@ -8,7 +8,7 @@
  *
  * All of it is pure: it takes a line and the time and returns text and an action. scan.c reads the
  * lines, looks devices up and sends the events. The questions, their checks and the event itself
- * belong to the form (cli/actions/form.h).
+ * belong to the form (cli/core/actions/form.h).
  *
  *	talk.h         a dialogue, as those see it who hold one: lines come in
  *	talk_known.h   what pending events say of the scanned device, and what comes next for it
@@ -18,12 +18,11 @@
 #ifndef TRAC_SCAN_TALK_H
 #define TRAC_SCAN_TALK_H
 
-#include "cli/actions/form.h"
-#include "cli/scan/talk_command.h"
+#include "cli/core/actions/form.h"
+#include "cli/core/actions/scan_keep.h"
 #include "cli/scan/talk_known.h"
+#include "cli/terminal/talk_command.h"
 
-/* Unsaved scans, lost on power failure. */
-#define TALK_PENDING_MAX 100
 /* The same event for the same device within this time is taken for a double scan. */
 #define TALK_REPEAT_MS 10000
 /* Number of kinds listed by default. */

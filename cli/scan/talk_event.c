@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/hand_back.h"
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
 #include "cli/scan/talk_say.h"
 #include "proto/base/hashtable.h"
 #include "proto/event/reflect.h"
@@ -94,8 +94,8 @@ static void last_name(const struct talk *s, const char *field, char out[128])
 {
 	/* Phones are not wiped with the tool and the technique of the computer before them. */
 	const bool is_apart = (!strcmp(field, "tool") || !strcmp(field, "technique"))
-		&& (s->form.known.type == TRAC__DEVICE_TYPE__SMARTPHONE
-		    || s->form.known.type == TRAC__DEVICE_TYPE__TABLET);
+		&& (s->form.known.status.type == TRAC__DEVICE_TYPE__SMARTPHONE
+		    || s->form.known.status.type == TRAC__DEVICE_TYPE__TABLET);
 	snprintf(out, 128, "%s.%s%s", s->form.kind->name, is_apart ? "mobile_" : "", field);
 }
 
@@ -173,7 +173,8 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	last_name(s, step->field, name);
 	/* also when it was left out, or all worked */
 	if (talk_command(line) == COMMAND_SAME) {
-		skip = talk_needs_disk(s, step->field) || (last && !*last && !s->form.known.broken);
+		skip = talk_needs_disk(s, step->field)
+		       || (last && !*last && !s->form.known.status.broken);
 		line = last ? last : "";
 	}
 	if (!strcmp(step->field, "failed"))
@@ -370,7 +371,8 @@ void talk_repeat(struct talk *s, const struct form_now *now, struct buffer *out)
 		const bool was_left_out = last && !*last && line == step.value;
 		if (!line || was_left_out || tests)
 			line = last ? last : "";
-		if (talk_take(s, &step, line, !*line && !(tests && s->form.known.broken), &f) < 0) {
+		if (talk_take(s, &step, line, !*line && !(tests && s->form.known.status.broken), &f)
+		    < 0) {
 			fields_cut(&s->form.event, before);
 			return;      /* the stored answer is refused, so ask the question */
 		}

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/act_kind.h"
-#include "cli/actions/warning.h"
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/recording/recording.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
 #include "proto/device/device.h"
@@ -18,14 +18,14 @@
 /* A disk that is named for the first time may be the one that was wiped without its name. */
 static void learn_disk(struct form_known *k, const Trac__Medium *m)
 {
-	const bool is_wiped = k->data == DATA_ERASED && !k->disks;
+	const bool is_wiped = k->status.data == DATA_ERASED && !k->disks;
 	struct form_disk d = { .type = m->type, .capacity_bytes = m->capacity_bytes };
 	if (!m->serial || form_disk_named(k, m->serial))
 		return;
 	snprintf(d.serial, sizeof d.serial, "%s", m->serial);
 	snprintf(d.model, sizeof d.model, "%s", m->model ? m->model : "");
 	d.data = is_wiped ? DATA_ERASED : DATA_TO_ERASE;
-	k->data = d.data;
+	k->status.data = d.data;
 	form_disk_add(k, &d);
 }
 
@@ -46,16 +46,19 @@ static void learn_data(struct form_known *k, const Trac__Medium *m, enum data_st
 	if (d) {
 		d->data = data;
 		d->doubts = doubts;
+		k->status.doubts = 0;
+		for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
+			k->status.doubts |= k->disk[i].doubts;
 	} else if (!k->disks) {
-		k->doubts = doubts;
+		k->status.doubts = doubts;
 		k->unnamed_left = data == DATA_FAILED || (k->unnamed_left && type != k->unnamed);
 		k->unnamed = data == DATA_FAILED ? type : k->unnamed;
 	}
 	for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
 		is_left |= k->disk[i].data != DATA_ERASED && k->disk[i].data != DATA_DESTROYED;
-	k->erasure.is_below_level = false; /* The next lookup evaluates the new wipe. */
+	k->status.erasure.is_below_level = false; /* The next lookup evaluates the new wipe. */
 	if (data == DATA_FAILED || (!is_left && !k->unnamed_left))
-		k->data = data;
+		k->status.data = data;
 }
 
 void talk_learn(struct talk *s, const struct fields *pending)
@@ -68,36 +71,38 @@ void talk_learn(struct talk *s, const struct fields *pending)
 	const struct step *step = state_step(kind);
 	k->last_tag = kind->tag;
 	if (type)
-		k->type = (Trac__DeviceType)word_value(&trac__device_type__descriptor, type);
+		k->status.type = (Trac__DeviceType)word_value(&trac__device_type__descriptor, type);
 	if (!e)
 		return;
 	const bool arrives = e->body_case == TRAC__EVENT__BODY_RECEIVED;
 	/* from another workshop: it goes on here as it was */
 	const bool passed_on = e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
 			       || (arrives && form_is_awaited(&s->form))
-			       || (arrives && k->state > STATE_RECEIVED
+			       || (arrives && k->status.state > STATE_RECEIVED
 				   && e->received->origin == TRAC__ORIGIN__NETWORK);
 	if (step->custody == CUSTODY_TAKE) {
-		snprintf(k->holder, sizeof k->holder, "%s", s->form.member);
+		snprintf(k->status.holder, sizeof k->status.holder, "%s", s->form.member);
 		k->shipment[0] = '\0';
-		k->has_arrived = true;
+		k->status.has_arrived = true;
 	}
-	snprintf(k->sender, sizeof k->sender, "%s", step->next == STATE_IN_TRANSFER ? s->form.member
+	snprintf(k->status.sender, sizeof k->status.sender, "%s",
+		 step->next == STATE_IN_TRANSFER ? s->form.member
 		 : "");
 	if (e->body_case == TRAC__EVENT__BODY_RETURNED) {
-		k->in_repair = e->returned->reason == TRAC__RETURN_REASON__AFTER_SALES;
-		if (k->in_repair && k->data == DATA_ERASED)
-			k->data = DATA_TO_ERASE;
+		k->status.in_repair = e->returned->reason == TRAC__RETURN_REASON__AFTER_SALES;
+		if (k->status.in_repair && k->status.data == DATA_ERASED)
+			k->status.data = DATA_TO_ERASE;
 	}
-	k->in_repair &= e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE;
+	k->status.in_repair &= e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE;
 	if (!passed_on && arrives) {
-		k->broken = 0;                     /* another life begins */
+		k->status.broken = 0;                     /* another life begins */
 		k->decision = 0;
-		k->is_tested = k->is_ready = false;
+		k->status.is_tested = k->status.is_ready = false;
 	}
-	if (!passed_on && step->next != STATE_UNKNOWN && !(step->keep >> k->state & 1))
-		k->state = step->next;
+	if (!passed_on && step->next != STATE_UNKNOWN && !(step->keep >> k->status.state & 1))
+		k->status.state = step->next;
 	form_learn_work(k, e);
+	device_status_apply(&k->status, e);
 	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->n_medium)
 		learn_disk(k, e->identified->medium[0]);
 	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
@@ -145,7 +150,7 @@ const struct kind *talk_kind_after(enum life_state state, unsigned last_tag)
 static void after_name(const struct form_known *k, char out[128])
 {
 	const struct kind *last = k->last_tag ? kind_by_tag(k->last_tag) : NULL;
-	snprintf(out, 128, "after.%s%s", last ? last->name : "nothing", k->broken ? ".broken" : "");
+	snprintf(out, 128, "after.%s%s", last ? last->name : "nothing", k->status.broken ? ".broken" : "");
 }
 
 /* What came of one device is not proposed for the next when it is the end of it, or only its way
@@ -164,13 +169,14 @@ void talk_kind_remember(struct talk *s)
 /* What is new here has no type yet: what waits says more of it. */
 static bool may_have_data(const struct form_known *k)
 {
-	return data_is_left(k->data) || ((k->type || k->candidates) && act_holds_data(k));
+	return data_is_left(k->status.data)
+	       || ((k->status.type || k->candidates) && status_holds_data(&k->status));
 }
 
 /* Returns the kind of event that meets the donor's requirement. */
 static unsigned required_kind(const struct form_known *k)
 {
-	return k->erasure.method == METHOD_DESTRUCTION ? TRAC__EVENT__BODY_MEDIUM_DESTROYED
+	return k->status.erasure.method == METHOD_DESTRUCTION ? TRAC__EVENT__BODY_MEDIUM_DESTROYED
 						       : TRAC__EVENT__BODY_DATA_ERASED;
 }
 
@@ -179,7 +185,7 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 {
 	const bool declares = tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
 	const bool is_for_use = declares || tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
-	const bool tests = tag == TRAC__EVENT__BODY_TESTED, is_left = data_is_left(k->data);
+	const bool tests = tag == TRAC__EVENT__BODY_TESTED, is_left = data_is_left(k->status.data);
 	const unsigned end = k->decision == TRAC__AUDIT_DECISION__PARTS
 		? TRAC__EVENT__BODY_DISMANTLED : k->decision == TRAC__AUDIT_DECISION__WEEE
 		? TRAC__EVENT__BODY_WEEE_HANDED_OVER : 0;
@@ -187,15 +193,15 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 		return TRAC__EVENT__BODY_DATA_ERASED;      /* it failed, or there is another disk */
 	if ((is_for_use || tests) && end)
 		return is_left ? TRAC__EVENT__BODY_DATA_ERASED : end;
-	if ((is_for_use || tests) && k->broken)
+	if ((is_for_use || tests) && k->status.broken)
 		return TRAC__EVENT__BODY_REPAIRED;
-	if (is_for_use && (may_have_data(k) || form_disk_doubts(k)))
+	if (is_for_use && (may_have_data(k) || k->status.doubts))
 		return TRAC__EVENT__BODY_DATA_ERASED;
-	if (is_for_use && k->erasure.is_below_level)
+	if (is_for_use && k->status.erasure.is_below_level)
 		return required_kind(k);
-	if (is_for_use && k->locks)
+	if (is_for_use && k->status.locks)
 		return TRAC__EVENT__BODY_UNLOCKED;
-	return declares && !k->is_tested ? TRAC__EVENT__BODY_TESTED : tag;
+	return declares && !k->status.is_tested ? TRAC__EVENT__BODY_TESTED : tag;
 }
 
 /* A device that was sent here goes on where it was, but it has a new shelf. */
@@ -203,9 +209,11 @@ static const struct kind *next_by_life(const struct form_known *k)
 {
 	const bool came = k->last_tag == TRAC__EVENT__BODY_RECEIVED
 			  || k->last_tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
-	if (!came || k->state <= STATE_RECEIVED || k->state >= STATE_IN_TRANSFER)
-		return talk_kind_after(k->state, k->last_tag);
-	return talk_kind_after(k->state >= STATE_REFURBISHED ? STATE_REFURBISHED : k->state, 0);
+	if (!came || k->status.state <= STATE_RECEIVED || k->status.state >= STATE_IN_TRANSFER)
+		return talk_kind_after(k->status.state, k->last_tag);
+	return talk_kind_after(k->status.state >= STATE_REFURBISHED ? STATE_REFURBISHED
+								    : k->status.state,
+			       0);
 }
 
 static const struct kind *find_lacking(const struct talk *s, char why[VERDICT_REASON_MAX])
@@ -217,24 +225,24 @@ static const struct kind *find_lacking(const struct talk *s, char why[VERDICT_RE
 const struct kind *talk_kind_next(const struct talk *s)
 {
 	const struct form_known *k = &s->form.known;
-	const bool is_wiped = k->data == DATA_ERASED || k->data == DATA_DESTROYED
-			      || k->data == DATA_NO_MEDIUM;
+	const bool is_wiped = k->status.data == DATA_ERASED || k->status.data == DATA_DESTROYED
+			      || k->status.data == DATA_NO_MEDIUM;
 	char name[128], ignored[VERDICT_REASON_MAX];
 	if (form_is_elsewhere(&s->form))
 		return kind_by_tag(TRAC__EVENT__BODY_TRANSFER_RECEIVED);
 	/* a device in after-sales is repaired and tested, and goes back with its files */
-	if (s->is_typed && act_holds_user_files(k))
-		return kind_by_name(k->broken ? "repaired" : k->is_tested ? "made_available"
+	if (s->is_typed && status_holds_user_files(&k->status))
+		return kind_by_name(k->status.broken ? "repaired" : k->status.is_tested ? "made_available"
 				    : k->last_tag == TRAC__EVENT__BODY_RETURNED ? "repaired" : "tested");
 	after_name(k, name);
 	const char *then = talk_recall(s, name);
 	const struct kind *next = then ? kind_by_name(then) : next_by_life(k);
 	/* a disk is not wiped twice */
 	if (next->tag == TRAC__EVENT__BODY_DATA_ERASED && is_wiped)
-		next = talk_kind_after(k->state, next->tag);
-	if (next->tag == TRAC__EVENT__BODY_TESTED && k->is_tested
+		next = talk_kind_after(k->status.state, next->tag);
+	if (next->tag == TRAC__EVENT__BODY_TESTED && k->status.is_tested
 	    && k->last_tag == TRAC__EVENT__BODY_DATA_ERASED)
-		next = talk_kind_after(k->state, next->tag);       /* nor tested twice for that */
+		next = talk_kind_after(k->status.state, next->tag); /* nor tested twice for that */
 	next = kind_by_tag(needed_first(k, next->tag));
 	if (s->is_typed && form_lacks_type(&s->form, next))
 		return kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
@@ -248,9 +256,9 @@ const struct kind *talk_kind_next(const struct talk *s)
 static bool is_received_twice(const struct talk *s)
 {
 	const struct form_known *k = &s->form.known;
-	return s->is_typed && s->form.kind->tag == TRAC__EVENT__BODY_RECEIVED && k->has_arrived
-	       && k->state >= STATE_RECEIVED && k->state < STATE_IN_TRANSFER
-	       && !strcmp(k->holder, s->form.member);
+	return s->is_typed && s->form.kind->tag == TRAC__EVENT__BODY_RECEIVED
+	       && k->status.has_arrived && k->status.state >= STATE_RECEIVED
+	       && k->status.state < STATE_IN_TRANSFER && !strcmp(k->status.holder, s->form.member);
 }
 
 /* Prints the warnings of the chosen kind, and returns the kind that removes the first one. */
@@ -259,7 +267,7 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 	/* The mode is asked later, so the one with the most warnings is assumed. */
 	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
 	const struct warnings w =
-		warnings_find(&s->form.known, s->form.member, s->form.kind, &loan);
+		warnings_find(&s->form.known.status, s->form.member, s->form.kind, &loan);
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
 		if (w.text[i])
 			write_format(out, _("CAREFUL: %s.\n"), _(w.text[i]));
@@ -311,16 +319,16 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	first = declares && s->is_typed ? find_lacking(s, why) : NULL;
 	if (*why && !first)
 		return NULL;
-	if (data_is_left(k->data)
+	if (data_is_left(k->status.data)
 	    && (is_for_use || is_shipment || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER))
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
 	if (!declares)
 		return NULL;
-	if (!k->is_tested)
+	if (!k->status.is_tested)
 		form_say_line(out, _("CAREFUL: no test is recorded since the device's arrival or "
 				     "its last repair."));
-	if (k->broken || (s->is_typed && !k->is_tested))
-		return kind_by_name(k->broken ? "repaired" : "tested");
+	if (k->status.broken || (s->is_typed && !k->status.is_tested))
+		return kind_by_name(k->status.broken ? "repaired" : "tested");
 	if (first)
 		write_format(out, _("CAREFUL: %s.\n"), why);
 	return first;
@@ -328,7 +336,7 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 
 bool talk_asks_hand_back(const struct talk *s)
 {
-	return s->is_typed && s->form.known.in_repair
+	return s->is_typed && s->form.known.status.in_repair
 	       && s->form.kind->tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
 }
 
@@ -344,7 +352,7 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 		     ? _("The device does not meet all the conditions for being called refurbished "
 			 "(decree 2022-190). If the missing steps were done but not recorded, "
 			 "repeat your choice to override this warning.")
-		     : is_received_twice(s) || state_has_left(s->form.known.state)
+		     : is_received_twice(s) || state_has_left(s->form.known.status.state)
 		     ? _("If this event is not a duplicate, select the same type of event again to "
 			 "record it anyway.")
 		     : _("If the device is leaving the workshop despite this warning, repeat your "

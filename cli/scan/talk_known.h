@@ -2,7 +2,7 @@
 #ifndef TRAC_SCAN_TALK_KNOWN_H
 #define TRAC_SCAN_TALK_KNOWN_H
 
-#include "cli/actions/form.h"
+#include "cli/core/actions/form.h"
 
 struct talk;
 /* Adds what a pending event says of the scanned device. */

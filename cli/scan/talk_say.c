@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/scan/talk_event.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
@@ -110,11 +110,11 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	if (tests || is_word || asks_member)
 		write_format(out, "  ");
 	/* the functions that a test of that kind of device includes; all if it is not known */
-	for (unsigned i = 0; tests && (name = form_grid_at(s->form.known.type, i)); i++) {
+	for (unsigned i = 0; tests && (name = form_grid_at(s->form.known.status.type, i)); i++) {
 		const int v = word_value(functions, name);
 		form_say_choice((unsigned)v, word_label(functions, v, s->form.french), out);
 	}
-	if (is_word || (tests && !form_grid_at(s->form.known.type, 0)))
+	if (is_word || (tests && !form_grid_at(s->form.known.status.type, 0)))
 		form_say_words(tests ? functions : d->descriptor, s->form.french, out);
 	for (unsigned i = 0; asks_member && form_member_at(&s->form, i); i++)
 		form_say_choice(i + 1, safe(form_member_at(&s->form, i)->value), out);
@@ -126,7 +126,7 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 		form_say_value(d, by, s->form.french, &text);
 	else if (by)
 		write_format(&text, "%s", by);
-	const bool is_free = step.optional && !(tests && s->form.known.broken);
+	const bool is_free = step.optional && !(tests && s->form.known.status.broken);
 	if (form_asks_disk(&s->form, step.field) && (s->is_typed || s->form.known.disks > 1)) {
 		talk_ask_disk(s, out);
 	} else if (!strcmp(step.field, "asset_tag")) {

@@ -6,7 +6,7 @@
 #ifndef TRAC_SQL_BATCH_H
 #define TRAC_SQL_BATCH_H
 
-#include "cli/home/log_held.h"
+#include "cli/core/logs/logs.h"
 #include "cli/sql/database.h"
 #include "store/derived/standing.h"
 

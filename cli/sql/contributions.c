@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/indicators/indicators.h"
+#include "cli/core/indicators/indicators.h"
 #include "cli/sql/batch.h"
 #include "proto/event/commune.h"
 #include "proto/event/kind.h"

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/indicators/indicators.h"
-#include "cli/output/clock.h"
+#include "cli/core/indicators/indicators.h"
+#include "cli/core/output/clock.h"
 #include "cli/sql/batch.h"
 #include "proto/event/commune.h"
 #include "store/derived/coverage.h"

@@ -9,9 +9,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/home/sql_state.h"
-#include "cli/output/clock.h"
+#include "cli/core/home/home.h"
+#include "cli/core/home/sql_state.h"
+#include "cli/core/output/clock.h"
 #include "cli/sql/batch.h"
 #include "cli/sql/texts.h"
 #include "store/derived/blocks.h"
@@ -202,8 +202,11 @@ static int send_new(struct sending *s, struct fault *f)
 static int read_options(int argc, char **argv, const char **home, bool *once)
 {
 	static const struct option known[] = {
-		{ "home", required_argument, NULL, 'h' }, { "once", no_argument, NULL, 'o' },
-		{ "version", no_argument, NULL, 'v' }, { "help", no_argument, NULL, '?' + 256 }, { 0 },
+		{ "home", required_argument, NULL, 'h' },
+		{ "once", no_argument, NULL, 'o' },
+		{ "version", no_argument, NULL, 'v' },
+		{ "help", no_argument, NULL, '?' + 256 },
+		{ 0 },
 	};
 	int c;
 	while ((c = getopt_long(argc, argv, "", known, NULL)) != -1) {

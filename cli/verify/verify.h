@@ -2,8 +2,8 @@
 #ifndef TRAC_VERIFY_VERIFY_H
 #define TRAC_VERIFY_VERIFY_H
 
-#include "cli/device/view.h"
-#include "cli/verb.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/terminal/verb.h"
 #include "proto/note/keys.h"
 
 /* If the node of this home knows that names were erased from entries of a bundle, prints that a new

@@ -8,13 +8,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/zone.h"
-#include "cli/verb.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/zone.h"
+#include "cli/terminal/verb.h"
 #include "cli/verify/verify.h"
 #include "proto/bundle/bundle.h"
 #include "proto/fork/evidence.h"
@@ -394,11 +394,12 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 	const struct checkpoint *a = &e->small.head, *b = &e->large.head;
 	char one[NUMBER_TEXT];
 	if (c->json)
-		return json_print(c->out, json_pack(
-			"{s:b, s:s, s:I, s:I, s:I, s:[o, o]}", "forked", 1, "log", a->origin, "small",
-			(json_int_t)a->size, "large", (json_int_t)b->size, "common",
-			(json_int_t)e->common, "keys", key_json(&by->small),
-			key_json(&by->large)), f);
+		return json_print(c->out,
+				  json_pack("{s:b, s:s, s:I, s:I, s:I, s:[o, o]}", "forked", 1,
+					    "log", a->origin, "small", (json_int_t)a->size, "large",
+					    (json_int_t)b->size, "common", (json_int_t)e->common,
+					    "keys", key_json(&by->small), key_json(&by->large)),
+				  f);
 	print_keys(c, e, by);
 	fprintf(c->out, _("proved: the two checkpoints contradict each other: the log is FORKED "
 			  "(its key has signed two conflicting histories)\n"));

@@ -7,17 +7,20 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/certificate/proof.h"
-#include "cli/device/view.h"
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/said.h"
-#include "cli/output/screen.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/attested_text.h"
+#include "cli/render/completeness.h"
+#include "cli/terminal/screen.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "cli/verify/verify.h"
+#include "cli/workshop/certificate/proof.h"
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "proto/note/keys.h"
@@ -170,15 +173,19 @@ static int verify_print(const struct context *c, const struct checked *k, bool s
 	if (c->json) {
 		static const char *const pages[] = { "same", "same text", "not compared" };
 		const struct view *v = &k->query.view;
-		return json_print(c->out, json_pack(
-			"{s:s, s:s, s:i, s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:s, s:i, s:o}", "signed_by",
-			k->attest.origin, "donor", k->attest.donor, "year", (int)k->attest.year, "made",
-			k->attest.made, "network", registry_network(v->bundle.registry), "proved",
-			(int)v->proved, "pending", (int)v->pending, "revoked", (int)v->revoked, "devices",
-			(int)k->proof.count, "distributed", (int)k->proof.total.distributed,
-			"reused", (int)k->proof.total.reused, "pages", pages[k->match], "erased",
-			(int)verify_say_erased(c, &v->bundle), "attestation",
-			attested_json(&k->shape.frame.attested)), f);
+		return json_print(
+			c->out,
+			json_pack(
+				"{s:s, s:s, s:i, s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:s, s:i, s:o}",
+				"signed_by", k->attest.origin, "donor", k->attest.donor, "year",
+				(int)k->attest.year, "made", k->attest.made, "network",
+				registry_network(v->bundle.registry), "proved", (int)v->proved,
+				"pending", (int)v->pending, "revoked", (int)v->revoked, "devices",
+				(int)k->proof.count, "distributed", (int)k->proof.total.distributed,
+				"reused", (int)k->proof.total.reused, "pages", pages[k->match],
+				"erased", (int)verify_say_erased(c, &v->bundle), "attestation",
+				attested_json(&k->shape.frame.attested)),
+			f);
 	}
 	const char *answer = _("This certificate is genuine: its statements about the devices "
 			       "match the signed events.");

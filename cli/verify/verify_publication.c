@@ -6,15 +6,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/said.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
-#include "cli/report/signature.h"
-#include "cli/verb.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/said.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "cli/verify/verify.h"
+#include "cli/workshop/report/signature.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/figure/publication.h"
@@ -115,10 +115,13 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 	const struct publication *p = &k->said;
 	const bool hub = k->author->role == TRAC__ROLE__HUB;
 	if (c->json)
-		return json_print(c->out, json_pack(
-			"{s:s, s:b, s:s, s:s, s:s, s:i, s:i, s:s}", "signed_by", p->origin, "hub", (int)hub,
-			"made", p->made, "from", p->from, "to", p->to, "threshold", (int)p->threshold,
-			"files", (int)p->count, "network", registry_network(k->members.registry)), f);
+		return json_print(c->out,
+				  json_pack("{s:s, s:b, s:s, s:s, s:s, s:i, s:i, s:s}", "signed_by",
+					    p->origin, "hub", (int)hub, "made", p->made, "from",
+					    p->from, "to", p->to, "threshold", (int)p->threshold,
+					    "files", (int)p->count, "network",
+					    registry_network(k->members.registry)),
+				  f);
 	if (c->quiet)
 		return 0;
 	fprintf(c->out, _("signed: %s (%s) published the indicators for the period %s to %s "
@@ -151,7 +154,8 @@ int verify_publication(struct context *c, const char *path, const struct verifie
 	if (is_folder(path))
 		snprintf(k.dir, sizeof k.dir, "%s", path);
 	else
-		snprintf(k.dir, sizeof k.dir, "%.*s", slash ? (int)(slash - path) : 1, slash ? path : ".");
+		snprintf(k.dir, sizeof k.dir, "%.*s", slash ? (int)(slash - path) : 1,
+			 slash ? path : ".");
 	buffer_init(&note, NOTE_BYTES_MAX);
 	buffer_init(&bundle, BUNDLE_WIDE_BYTES_MAX);
 	rc = check_all(&k, authority, &note, &bundle, f);

@@ -11,12 +11,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/output/files.h"
-#include "cli/output/json.h"
-#include "cli/output/lang.h"
-#include "cli/output/progress.h"
-#include "cli/output/text.h"
-#include "cli/verb.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/verb.h"
 #include "cli/verify/verify.h"
 #include "proto/note/checkpoint.h"
 #include "proto/note/gap.h"

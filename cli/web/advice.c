@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "cli/output/lang.h"
-#include "cli/output/messages.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
 #include "cli/web/ui.h"
 
 /* --- messages that name a command or an option --- */

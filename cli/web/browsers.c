@@ -6,8 +6,8 @@
 
 #include <event2/http.h>
 
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
 #include "cli/web/tablets.h"
 
 static void secret_make(char out[WEB_SECRET + 1])

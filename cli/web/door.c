@@ -21,7 +21,7 @@
 #include <event2/bufferevent_ssl.h>
 #include <event2/http.h>
 
-#include "cli/home/tls.h"
+#include "cli/api/tls.h"
 #include "daemon/pages/assets.h"
 
 /* --- whose program is at the other end of a connection of this machine --- */

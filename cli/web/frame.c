@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 
 const char *visit_arg(const struct visit *v, const char *name)

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/output/csv.h"
-#include "cli/output/text.h"
+#include "cli/core/output/csv.h"
+#include "cli/core/output/text.h"
 
 #define PAGES_MAX 20000
 /* Page links on each side of the current page. */

@@ -2,7 +2,7 @@
 #ifndef TRAC_WEB_LISTING_H
 #define TRAC_WEB_LISTING_H
 
-#include "cli/device/stock.h"
+#include "cli/commands/stock.h"
 #include "cli/web/ui.h"
 
 #define LIST_PAGE 25

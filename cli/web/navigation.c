@@ -2,8 +2,8 @@
  * small pages to which only the frame leads. */
 #include <string.h>
 
-#include "cli/actions/tray.h"
-#include "cli/home/client.h"
+#include "cli/core/actions/tray.h"
+#include "cli/core/client/client.h"
 #include "cli/node/status.h"
 #include "cli/web/ui.h"
 #include "proto/wire/unpack.h"

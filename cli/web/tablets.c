@@ -16,10 +16,10 @@
 #include <event2/http.h>
 #include <event2/keyvalq_struct.h>
 
-#include "cli/home/tls.h"
-#include "cli/output/clock.h"
-#include "cli/output/qr.h"
+#include "cli/api/tls.h"
+#include "cli/core/output/clock.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/documents/qr.h"
 #include "store/files/folder.h"
 
 #define ROOM_PORT 8443
@@ -403,7 +403,8 @@ void tablets_called(struct web *w, struct evhttp_request *r)
 		rc = fault_set(&f, FAULT_REFUSED, "request refused: only the user who started trac "
 						  "web can allow phones and tablets");
 	else
-		rc = tablets_open(w, evhttp_find_header(&all, "listen"), evhttp_find_header(&all, "proxy"), &f);
+		rc = tablets_open(w, evhttp_find_header(&all, "listen"),
+				  evhttp_find_header(&all, "proxy"), &f);
 	if (rc < 0 && body)
 		evbuffer_add_printf(body, "%s", lang_fault(&f, words));
 	evhttp_send_reply(r, rc < 0 ? HTTP_BADREQUEST : HTTP_OK, NULL, body);

@@ -14,9 +14,9 @@
 
 #include <event2/event.h>
 
-#include "cli/actions/history.h"
-#include "cli/output/progress.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/history.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 
 /* --- a child that does one piece of work: what it writes lies in a file without a name --- */

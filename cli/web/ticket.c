@@ -16,8 +16,8 @@
 #include <event2/buffer.h>
 #include <event2/http.h>
 
-#include "cli/output/clock.h"
-#include "cli/output/files.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
 
 /* An address is for now: somebody may find an old one in a terminal. */
 #define TICKET_S 600

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/output/clock.h"
-#include "cli/output/day.h"
-#include "cli/output/text.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/day.h"
+#include "cli/core/output/text.h"
 
 const char *ui_text(const char *format, ...)
 {

@@ -11,11 +11,10 @@
 #include <event2/http.h>
 #include <event2/keyvalq_struct.h>
 
-#include "cli/actions/history.h"
-#include "cli/home/client.h"
-#include "cli/home/typed.h"
-#include "cli/output/clock.h"
-#include "cli/output/text.h"
+#include "cli/core/actions/history.h"
+#include "cli/core/client/client.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 
 /* Points v->page to v, after it has moved or its language has changed. */

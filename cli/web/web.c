@@ -8,8 +8,8 @@
 
 #include <event2/event.h>
 
-#include "cli/home/home.h"
-#include "cli/output/clock.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/web/tablets.h"
 
 /* Shows the address in the browser of the desktop, if there is one. */
@@ -21,7 +21,8 @@ static int browser_open(const struct web *w, const char *address, struct fault *
 	if (ticket_file(w, address, path, f) < 0)
 		return -1;
 	/* browsers that are snaps may not read the folder of tickets */
-	const bool is_snap = access("/snap/bin/firefox", X_OK) == 0 || access("/snap/bin/chromium", X_OK) == 0;
+	const bool is_snap = access("/snap/bin/firefox", X_OK) == 0
+			     || access("/snap/bin/chromium", X_OK) == 0;
 	const pid_t pid = fork();
 	if (pid != 0)
 		return 0;

@@ -1,4 +1,4 @@
-# Completion of trac in bash. trac itself lists the candidates: see cli/complete.h.
+# Completion of trac in bash. trac itself lists the candidates: see cli/terminal/complete.h.
 _trac() {
 	local words=() word i
 	# Bash splits FIELD=VALUE into three words, and replaces only the part after the sign.

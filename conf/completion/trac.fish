@@ -1,4 +1,4 @@
-# Completion of trac in fish. trac itself lists the candidates: see cli/complete.h.
+# Completion of trac in fish. trac itself lists the candidates: see cli/terminal/complete.h.
 function __trac_candidates
 	set -l words (commandline -opc)
 	set -l word (commandline -ct)

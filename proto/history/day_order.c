@@ -41,7 +41,7 @@ bool event_has_only_day(const Trac__Event *e)
 	       && e->time_ms == day_start(e) + DAY_MS / 2;
 }
 
-/* The log hides the time of a hand-over to a household (cli/actions/household.h). */
+/* The log hides the time of a hand-over to a household (cli/core/recording/household.h). */
 static bool has_hidden_time(const Trac__Event *e)
 {
 	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && has_plausible_time(e)

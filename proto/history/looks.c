@@ -112,8 +112,8 @@ static bool type_agrees(Trac__MediumType a, Trac__MediumType b, bool listed)
 	       && (b == TRAC__MEDIUM_TYPE__SSD || b == TRAC__MEDIUM_TYPE__NVME);
 }
 
-/* Looser than medium_compare() of cli/import/whose_disk.c: people typed and rounded what events
- * say, nobody can be asked, and another rule would change what is counted of old events. */
+/* Looser than medium_compare() of cli/workshop/import/whose_disk.c: people typed and rounded what
+ * events say, nobody can be asked, and another rule would change what is counted of old events. */
 static bool may_be_one(const struct looks *a, const struct looks *b, bool listed)
 {
 	return type_agrees(a->type, b->type, listed)

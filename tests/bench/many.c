@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 #define WORDS_MAX 32
 

@@ -69,6 +69,7 @@ selects proto/wire/event.proto 'record replication'
 selects conf/data/words.tsv 'import record'
 selects tests/bench/budgets.tsv speed
 selects store/private/schema.sql privatedb
+selects cli/workshop/labels/label.c labels
 selects cli/app/form.js web
 selects daemon/pages/verify/tree.js 'pages verify'
 selects README.md ''

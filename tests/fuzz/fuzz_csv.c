@@ -1,7 +1,7 @@
 /* Fuzz target for lists: titles, rows and cells of a CSV file, in any character set. */
 #include <unistd.h>
 
-#include "cli/files/list.h"
+#include "cli/workshop/files/list.h"
 #include "tests/fuzz/fuzz.h"
 
 /* Reads all rows; those that are good have clean names and values. */

@@ -1,7 +1,7 @@
 /* Fuzz target for the bundle in a certificate and the signature in a report: the result is always
  * smaller than the PDF. */
-#include "cli/certificate/proof.h"
-#include "cli/report/signature.h"
+#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/report/signature.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

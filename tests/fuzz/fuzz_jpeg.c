@@ -1,5 +1,5 @@
 /* Fuzz target for the removal of metadata from a JPEG file. */
-#include "cli/files/jpeg.h"
+#include "cli/workshop/files/jpeg.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

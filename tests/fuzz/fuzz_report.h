@@ -3,7 +3,7 @@
 #ifndef TRAC_FUZZ_FUZZ_REPORT_H
 #define TRAC_FUZZ_FUZZ_REPORT_H
 
-#include "cli/files/report.h"
+#include "cli/workshop/files/report.h"
 #include "tests/fuzz/fuzz.h"
 
 static inline void fuzz_text(const char *text)

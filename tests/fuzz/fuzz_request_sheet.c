@@ -2,7 +2,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/requests/request_list.h"
+#include "cli/workshop/requests/request_list.h"
 #include "tests/fuzz/fuzz.h"
 
 static void read_rows(struct request_list *l, struct fault *f)

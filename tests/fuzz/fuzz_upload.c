@@ -1,6 +1,6 @@
 /* Fuzz target for POST /reports: decompression, the agents' protocol, validation. */
-#include "cli/files/agent.h"
-#include "cli/files/upload.h"
+#include "cli/workshop/files/agent.h"
+#include "cli/workshop/files/upload.h"
 #include "tests/fuzz/fuzz.h"
 
 /* Small, so that the search reaches the limit. */

@@ -3,7 +3,7 @@
 #include <unistd.h>
 #include <zip.h>
 
-#include "cli/files/source.h"
+#include "cli/workshop/files/source.h"
 #include "tests/fuzz/fuzz.h"
 
 static const char workbook[] = "<workbook><sheets><sheet name='a' id='r'/></sheets></workbook>";

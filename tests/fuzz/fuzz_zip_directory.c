@@ -3,7 +3,7 @@
 #include <unistd.h>
 #include <zip.h>
 
-#include "cli/files/zip_directory.h"
+#include "cli/workshop/files/zip_directory.h"
 #include "tests/fuzz/fuzz.h"
 
 #define ENTRY_MIN 46

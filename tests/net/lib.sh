@@ -411,14 +411,14 @@ zero_page_of() {
 check_places() {
 	local file pattern patterns
 	read -ra patterns < <(sed -n '/^} places\[\]/,/^};/s/^\t{ "\([^"]*\)".*/\1/p' \
-		cli/privacy/erase_files.c | xargs)
+		cli/core/privacy/erase_files.c | xargs)
 	while read -r file; do
 		# The first four belong to the tests.
 		for pattern in pid request tracd.log api.log "${patterns[@]}"; do
 			# shellcheck disable=SC2053  # it is a pattern
 			[[ $file != $pattern ]] || continue 2
 		done
-		fail "$file is not in the list of places in cli/privacy/erase_files.c"
+		fail "$file is not in the list of places in cli/core/privacy/erase_files.c"
 	done < <(find "$WORK/$1" ! -type d -printf '%P\n')
 }
 

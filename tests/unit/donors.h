@@ -3,7 +3,7 @@
 #ifndef TRAC_TESTS_DONORS_H
 #define TRAC_TESTS_DONORS_H
 
-#include "cli/certificate/proof.h"
+#include "cli/workshop/certificate/proof.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

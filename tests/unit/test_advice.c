@@ -9,9 +9,9 @@
 
 #include <cmocka.h>
 
-#include "cli/certificate/proof_choice.h"
-#include "cli/output/lang.h"
-#include "cli/output/messages.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
+#include "cli/workshop/certificate/proof_choice.h"
 
 static void assert_shown(const struct fault *f, const char *expected)
 {

@@ -17,7 +17,7 @@
 
 #include <cmocka.h>
 
-#include "cli/device/view.h"
+#include "cli/core/provenance/provenance.h"
 #include "proto/bundle/bundle_join.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"

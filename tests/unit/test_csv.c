@@ -1,5 +1,5 @@
 /* Tests of the CSV reader: accepted rows, and rows that are refused alone. */
-#include "cli/output/csv.h"
+#include "cli/core/output/csv.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

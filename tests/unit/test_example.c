@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "cli/device/example.h"
+#include "cli/core/wording/example.h"
 #include "proto/event/value.h"
 
 static void each_word_is_read(const ProtobufCEnumDescriptor *e)

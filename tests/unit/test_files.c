@@ -1,5 +1,5 @@
 /* Which path means an open file, and which link may be followed. */
-#include "cli/output/files.h"
+#include "cli/core/output/files.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* A form takes all answers at once, and returns an event or the errors by field. */
-#include "cli/actions/form.h"
+#include "cli/core/actions/form.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -18,7 +18,7 @@ struct fixture {
 /* Opens the form of a device that no event mentions. */
 static void open_form(struct fixture *t, const char *kind, Trac__DeviceType type)
 {
-	struct form_known nothing = { .type = type };
+	struct form_known nothing = { .status.type = type };
 	struct buffer notes;
 	*t = (struct fixture){
 		.form = { .member = "alpha", .commune = "31555", .always = &t->always }
@@ -108,7 +108,7 @@ static void a_broken_device_does_not_pass_its_test_by_default(void **state)
 	assert_null(strstr(fields_value(&t.form.event, "results"), "failure"));
 	assert_int_equal(fill(&t, "failed=|failed=battery"), 0);
 	assert_has(&t.form.event, "results", "battery:failure");
-	t.form.known.broken = 1U << TRAC__FUNCTION__BATTERY;
+	t.form.known.status.broken = 1U << TRAC__FUNCTION__BATTERY;
 	assert_int_equal(fill(&t, ""), -1);
 	assert_has(&t.errors, "failed", "found broken and has not been repaired");
 	close_form(&t);

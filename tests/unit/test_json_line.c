@@ -1,5 +1,5 @@
 /* The encoder for exports must write the same bytes as jansson. */
-#include "cli/output/json_line.h"
+#include "cli/core/output/json_line.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Tests of events from JSON lines, CSV cells and command line fields. */
-#include "cli/output/fields.h"
+#include "cli/core/output/fields.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Tests of lists as people keep them: titles, rows that are none, and cells that are in doubt. */
-#include "cli/files/list.h"
+#include "cli/workshop/files/list.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,8 +9,9 @@
 
 #include <cmocka.h>
 
-#include "cli/files/cell.h"
-#include "cli/files/map.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/cell.h"
+#include "cli/workshop/files/map.h"
 #include "proto/ident/ident.h"
 
 static char path[] = "/tmp/trac-list-XXXXXX";
@@ -215,11 +216,12 @@ static void test_errors(void **state)
 static void test_spoilt(void **state)
 {
 	(void)state;
-	struct opened *o = OPEN("serial;date\n\"=\"\"0012AB\"\"\";2026-03-01\n'0013AB;2026-03-01\n"
-				"1,23457E+12;2026-03-01\n1.23457E+12;2026-03-01\n"
-				"356938035643809000;2026-03-01\n12/10/2020;2026-03-01\n"
-				"5CG8123ABC, 5CG8123ABD;2026-03-01\n5CG8123ABC / 5CG8123ABD;2026-03-01\n"
-				"PF 12E45678;2026-03-01\n1234567;2026-03-01\n");
+	struct opened *o = OPEN(
+		"serial;date\n\"=\"\"0012AB\"\"\";2026-03-01\n'0013AB;2026-03-01\n"
+		"1,23457E+12;2026-03-01\n1.23457E+12;2026-03-01\n"
+		"356938035643809000;2026-03-01\n12/10/2020;2026-03-01\n"
+		"5CG8123ABC, 5CG8123ABD;2026-03-01\n5CG8123ABC / 5CG8123ABD;2026-03-01\n"
+		"PF 12E45678;2026-03-01\n1234567;2026-03-01\n");
 	assert_int_equal(o->list.column[0].digits_only, 2);
 	row(o, 2, "serial", "0012AB");
 	row(o, 3, "serial", "0013AB");

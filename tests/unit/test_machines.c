@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-#include "cli/import/import.h"
-#include "cli/import/machine_import.h"
+#include "cli/workshop/import/import.h"
+#include "cli/workshop/import/machine_import.h"
 #define OWN "tests/vectors/bench/vm-elitebook"
 
 static struct files read_folder(const char *path)

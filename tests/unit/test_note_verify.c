@@ -1,6 +1,6 @@
 /* Tests of trac verify --vkey: third-party notes, checkpoints and proofs are accepted, copies
  * with a flipped bit or missing end are refused. */
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 #include <limits.h>
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* Tests of the pages of a proof, and of the line of each device. */
-#include "cli/output/pdf.h"
+#include "cli/workshop/documents/pdf.h"
 #include "tests/unit/donors.h"
 
 #define REPORT "0011223344556677889900112233445566778899001122334455667788990011"

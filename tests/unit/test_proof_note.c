@@ -1,5 +1,5 @@
 /* Tests of the signed note at the end of a proof. */
-#include "cli/certificate/proof.h"
+#include "cli/workshop/certificate/proof.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

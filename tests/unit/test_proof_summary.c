@@ -1,5 +1,5 @@
 /* A summary that hides a finding does not match the events. */
-#include "cli/certificate/proof_summary.h"
+#include "cli/workshop/certificate/proof_summary.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* The reach of an answer: when it is complete, and how each reason is reported. */
-#include "cli/home/reach.h"
+#include "cli/core/client/client.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "cli/output/text.h"
+#include "cli/core/output/text.h"
 
 static const char *const reason[] = { "unreachable", "busy", "too_large" };
 

@@ -1,5 +1,5 @@
 /* Tests of the output of show and verify for a bundle, as text in two languages and as JSON. */
-#include "cli/device/view.h"
+#include "cli/core/provenance/provenance.h"
 
 #include <libintl.h>
 #include <locale.h>
@@ -10,11 +10,13 @@
 
 #include <cmocka.h>
 
-#include "cli/output/body.h"
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/zone.h"
-#include "cli/verb.h"
+#include "cli/core/output/body.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/core/output/zone.h"
+#include "cli/core/wording/view_json.h"
+#include "cli/render/brief.h"
+#include "cli/terminal/verb.h"
 #include "proto/figure/figure.h"
 #include "proto/verdict/verdict.h"
 #include "tests/unit/events.h"

@@ -1,6 +1,6 @@
 /* Tests of the readers for files, with real and with small files. */
-#include "cli/files/report.h"
-#include "cli/import/machines.h"
+#include "cli/workshop/files/report.h"
+#include "cli/workshop/import/machines.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -221,15 +221,21 @@ static void test_refusals(void **state)
 
 static void test_recognise(void **state)
 {
-	static const struct { const char *text; enum report_format format; } row[] = {
-		{ "", REPORT_EMPTY }, { " \r\n", REPORT_EMPTY }, { "%PDF-1.7", REPORT_PDF },
-		{ "kind,date,serial\n", REPORT_CSV }, { "\xef\xbb\xbf\"date\";\"kind\"\n", REPORT_CSV },
+	static const struct { const char *text; enum report_format format;
+	} row[] = {
+		{ "", REPORT_EMPTY },
+		{ " \r\n", REPORT_EMPTY },
+		{ "%PDF-1.7", REPORT_PDF },
+		{ "kind,date,serial\n", REPORT_CSV },
+		{ "\xef\xbb\xbf\"date\";\"kind\"\n", REPORT_CSV },
 		{ "name,size\nkind,date\n", REPORT_UNKNOWN },
 		{ "{\"kind\": \"graded\"}\n{\"kind\"", REPORT_JSON_LINES },
 		{ "{\n\"kind\": \"graded\"}", REPORT_UNKNOWN },
-		{ "{\"blockdevices\": []}", REPORT_LSBLK }, { "[", REPORT_UNKNOWN },
+		{ "{\"blockdevices\": []}", REPORT_LSBLK },
+		{ "[", REPORT_UNKNOWN },
 		{ "[{\"id\": \"a\", \"class\": \"system\"}]", REPORT_LSHW },
-		{ "<html>", REPORT_UNKNOWN }, { "shred: /dev/sdd: pass 1/3", REPORT_ERASE_TEXT },
+		{ "<html>", REPORT_UNKNOWN },
+		{ "shred: /dev/sdd: pass 1/3", REPORT_ERASE_TEXT },
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {

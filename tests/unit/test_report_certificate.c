@@ -1,5 +1,5 @@
 /* Tests of certificates of erasing programs: what counts as a success, and what never does. */
-#include "cli/import/machine_import.h"
+#include "cli/workshop/import/machine_import.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Tests of what is cut out of files that name people. */
-#include "cli/files/report.h"
+#include "cli/workshop/files/report.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Tests of the nwipe reader: which results count as a success. */
-#include "cli/files/storage.h"
+#include "cli/workshop/files/storage.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "cli/files/shredos.h"
+#include "cli/workshop/files/shredos.h"
 
 #define OWN "tests/vectors/bench/erasure/"
 

@@ -1,5 +1,5 @@
 /* Tests of files that hold several reports: each is told alone, and none is lost. */
-#include "cli/files/report.h"
+#include "cli/workshop/files/report.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Tests of the output of tools as people save it: appended, with warnings, in UTF-16. */
-#include "cli/files/report.h"
+#include "cli/workshop/files/report.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

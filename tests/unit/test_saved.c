@@ -2,7 +2,7 @@
  * Tests that a file says the same however people, Windows and spreadsheets save it. Each round
  * saves a sample again in ways that follow from its seed, which a failure names.
  */
-#include "cli/files/report.h"
+#include "cli/workshop/files/report.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -15,7 +15,7 @@
 #include <iconv.h>
 #include <jansson.h>
 
-#include "cli/files/list.h"
+#include "cli/workshop/files/list.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/files_help.h"

@@ -1,5 +1,5 @@
 /* Tests of the short sentences about events, and of text that is too long or too wide. */
-#include "cli/device/event_sentence.h"
+#include "cli/core/wording/event_sentence.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/output/wrap.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/events.h"

@@ -14,7 +14,7 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-#include "cli/import/machines.h"
+#include "cli/workshop/import/machines.h"
 #include "store/upkeep/backup.h"
 #include "tests/unit/check_help.h"
 #include "tests/unit/store_help.h"

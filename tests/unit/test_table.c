@@ -1,5 +1,5 @@
 /* Tables of text, as they stand in a file and on terminals of several widths. */
-#include "cli/output/table.h"
+#include "cli/terminal/table.h"
 
 #include <pty.h>
 #include <setjmp.h>

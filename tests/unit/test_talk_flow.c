@@ -72,9 +72,9 @@ static void a_wipe_is_proposed_in_doubt(void **state)
 	(void)state;
 	start(&t);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		t.talk.form.known.state = STATE_AUDITED;
+		t.talk.form.known.status.state = STATE_AUDITED;
 		t.talk.form.known.last_tag = TRAC__EVENT__BODY_AUDITED;
-		t.talk.form.known.data = cases[i].data;
+		t.talk.form.known.status.data = cases[i].data;
 		talk_kind_propose(&t.talk);
 		assert_string_equal(t.talk.form.kind->name, cases[i].next);
 	}
@@ -88,24 +88,32 @@ static void refurbished_is_not_proposed_in_doubt(void **state)
 		struct form_known known;
 		const char *next;
 	} cases[] = {
-		{ { .data = DATA_ERASED, .is_tested = true }, "refurbished_declared" },
-		{ { .data = DATA_TO_ERASE, .is_tested = true }, "data_erased" },
-		{ { .data = DATA_UNKNOWN, .is_tested = true }, "data_erased" },
-		{ { .data = DATA_ERASED, .is_tested = true, .broken = 8 }, "repaired" },
-		{ { .data = DATA_TO_ERASE, .is_tested = true, .broken = 8 }, "repaired" },
-		{ { .data = DATA_ERASED, .is_tested = true, .holder = "beta" }, "transfer_received" },
-		{ { .data = DATA_ERASED, .is_tested = true, .holder = "alpha" },
+		{ { .status.data = DATA_ERASED, .status.is_tested = true },
 		  "refurbished_declared" },
-		{ { .data = DATA_ERASED, .is_tested = true,
-		    .decision = TRAC__AUDIT_DECISION__PARTS }, "dismantled" },
+		{ { .status.data = DATA_TO_ERASE, .status.is_tested = true }, "data_erased" },
+		{ { .status.data = DATA_UNKNOWN, .status.is_tested = true }, "data_erased" },
+		{ { .status.data = DATA_ERASED, .status.is_tested = true, .status.broken = 8 },
+		  "repaired" },
+		{ { .status.data = DATA_TO_ERASE, .status.is_tested = true, .status.broken = 8 },
+		  "repaired" },
+		{ { .status.data = DATA_ERASED, .status.is_tested = true, .status.holder = "beta" },
+		  "transfer_received" },
+		{ { .status.data = DATA_ERASED,
+		    .status.is_tested = true,
+		    .status.holder = "alpha" },
+		  "refurbished_declared" },
+		{ { .status.data = DATA_ERASED,
+		    .status.is_tested = true,
+		    .decision = TRAC__AUDIT_DECISION__PARTS },
+		  "dismantled" },
 	};
 	struct session t;
 	(void)state;
 	start(&t);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		t.talk.form.known = cases[i].known;
-		t.talk.form.known.type = TRAC__DEVICE_TYPE__LAPTOP;
-		t.talk.form.known.state = STATE_IN_WORK;
+		t.talk.form.known.status.type = TRAC__DEVICE_TYPE__LAPTOP;
+		t.talk.form.known.status.state = STATE_IN_WORK;
 		t.talk.form.known.last_tag = TRAC__EVENT__BODY_TESTED;
 		talk_kind_propose(&t.talk);
 		assert_string_equal(t.talk.form.kind->name, cases[i].next);
@@ -122,7 +130,7 @@ static void an_end_is_no_habit(void **state)
 	lines(&t, "PF0S0001|Lenovo|stocked|shop|PF0S0001|lost|");
 	lines(&t, "PF0S0002||stocked|shop|PF0S0002");
 	expect_prompt(&t, "(Enter: made available)");
-	snprintf(t.talk.form.known.holder, sizeof t.talk.form.known.holder, "beta");
+	snprintf(t.talk.form.known.status.holder, sizeof t.talk.form.known.status.holder, "beta");
 	lines(&t, "transfer_received|laptop");
 	expect_field(&t, 3, "origin", "network");
 	lines(&t, "PF0S0003||stocked|shop|PF0S0003");

@@ -1,6 +1,6 @@
 /* Tests of trac verify --vkey for folders: a third-party tiled log is accepted, but no copy with
  * a changed byte. A generated log is damaged in each possible way. */
-#include "cli/verb.h"
+#include "cli/terminal/verb.h"
 
 #include <ftw.h>
 #include <limits.h>

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "cli/import/waiting.h"
-#include "cli/output/files.h"
+#include "cli/core/output/files.h"
+#include "cli/core/review/waiting.h"
 #include "tests/unit/store_help.h"
 
 static const char *home;

@@ -46,7 +46,7 @@ function joinBytes(...parts) {
 	return all;
 }
 
-/* Returns the note, and the signed bytes in their original order (cli/certificate/proof_note.c). */
+/* Returns the note, and the signed bytes in their original order (cli/workshop/certificate/proof_note.c). */
 function splitCertificate(bytes) {
 	const text = new TextDecoder("latin1").decode(bytes);
 	const from = Math.max(0, bytes.length - 2 * 96 * 1024), tail = latin(bytes.subarray(from));
@@ -62,7 +62,7 @@ function splitCertificate(bytes) {
 	return { document, note: parseNote(fromLatin(note), "PDF") };
 }
 
-/* Returns the bundle in the PDF (cli/certificate/proof_embed.c) as a list of no or one file. */
+/* Returns the bundle in the PDF (cli/workshop/certificate/proof_embed.c) as a list of no or one file. */
 function embeddedFiles(document) {
 	const text = new TextDecoder("latin1").decode(document);
 	const start = text.indexOf(BUNDLE_MARK + "% "), end = text.indexOf("\nstartxref", start);
@@ -114,7 +114,7 @@ function parsePublication(bytes) {
 	return { note, origin, made, from, to, list };
 }
 
-/* The signature of an activity report is a note, a NUL and a bundle (cli/report/signature.h). */
+/* The signature of an activity report is a note, a NUL and a bundle (cli/workshop/report/signature.h). */
 async function openReport(file, { bytes, start, end }, authority, progress) {
 	const separator = bytes.indexOf(0);
 	if (separator < 0)

@@ -1,4 +1,4 @@
-/* What a certificate reports, from its signed summary line (cli/certificate/proof_summary.h). */
+/* What a certificate reports, from its signed summary line (cli/workshop/certificate/proof_summary.h). */
 /* global element, isFrench, latin, say */
 /* exported readSummary, showFindings, worstFinding */
 

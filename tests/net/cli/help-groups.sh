@@ -13,7 +13,7 @@ commands() {
 		/^[^ ].*:$/ { group = $0 }
 		/^  [a-z]/ { split(substr($0, 3), cell, /  +/); print group, cell[1] }' "$WORK/out"
 }
-# the commands that the source defines, whether or not cli/verb.h lists them
+# the commands that the source defines, whether or not cli/terminal/verb.h lists them
 grep -rhA1 '^const struct verb verb_' cli --include='*.c' |
 	sed -n 's/^\t\.name = "\([a-z ]*\)".*/\1/p' | sort >"$WORK/defined"
 [ -s "$WORK/defined" ] || fail "no command was found in the source"

@@ -98,7 +98,7 @@ class Trial:
 
 
 def main():
-    verbs = re.findall(r'X\((\w+), [A-Z]+, [A-Z]+\)', read('cli/verb.h'))
+    verbs = re.findall(r'X\((\w+), [A-Z]+, [A-Z]+\)', read('cli/terminal/verb.h'))
     unknown = [verb for verb in verbs if verb not in COMMANDS and verb not in OTHER_COMMANDS
                and not verb.startswith(OTHER_FAMILIES)]
     assert verbs and not unknown, f'say whether these commands read events: {unknown}'

@@ -61,7 +61,7 @@ alike() {
 		fail "$2: $tracd for tracd, $trac for trac: $(cat "$WORK/err")"
 }
 alike good "peers += {\"$JOIN\"} # once more"
-# trac must know the name of every list (conf_open() in cli/home/home.c)
+# trac must know the name of every list (conf_open() in cli/core/home/home.c)
 while read -r list; do
 	alike good "$list += {}"
 done < <(sed -n 's/^#\([a-z_]*\) = {}$/\1/p' conf/tracd.conf.sample)

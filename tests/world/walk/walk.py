@@ -187,7 +187,7 @@ def print_declined(declined):
 
 
 def unreached(reached):
-    with open(os.path.join(HERE, '../../../cli/actions/act_kind.c')) as source:
+    with open(os.path.join(HERE, '../../../cli/core/actions/act_kind.c')) as source:
         actions = set(re.findall(r'^\t\{ "(\w+)", "\w+", \w*GROUP', source.read(), re.M))
     # A replacement records both of its halves.
     return sorted((actions | {'edited'}) - set(reached) - {'replaced' * ('replacement' in reached)})

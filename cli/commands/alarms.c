@@ -1,0 +1,161 @@
+/* trac alarms: lists disks that changed hands with data on them. */
+#include "cli/commands/alarms.h"
+
+#include <string.h>
+
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/body.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/name.h"
+#include "cli/render/brief.h"
+#include "cli/terminal/rows.h"
+#include "proto/device/device.h"
+#include "proto/event/commune.h"
+#include "proto/wire/unpack.h"
+
+/* The newest first; JSON has them last. */
+static void alarms_say(struct rows *r, const struct view *v)
+{
+	const unsigned count = v->parts.alarm_count;
+	for (unsigned i = 0; i < count; i++) {
+		const struct alarm *a = &v->parts.alarm[r->as == ROWS_JSON ? i : count - 1 - i];
+		if (!a->healed) {
+			const struct proved_entry *p = view_entry_at(v, a->at);
+			const struct life *l = a->device >= 0 ? &v->lives.life[a->device] : NULL;
+			const Trac__Event *e = a->at->event;
+			char name[NAME_TEXT], reference[REFERENCE_MAX];
+			row_next(r);
+			row_time(r, "time", _("WHEN"), e->time_ms, event_zone(e));
+			row_json(r, "device", l ? life_json_name(l) : json_null());
+			row_name(r, NULL, _("DEVICE"), l ? life_text(l, r->french, name)
+				: _("a loose disk"));
+			row_name(r, "medium", _("DISK"), r->list || a->said ? a->said : _("not known"));
+			row_text(r, "alarm", _("WHAT"), r->list ? alarm_name(a->kind)
+				 : alarm_label(a->kind, r->french));
+			row_name(r, "author", NULL, a->at->author);
+			row_text(r, NULL, _("WHO"),
+				 *p->author->title ? p->author->title : p->author->name);
+			row_name(r, "reference", _("ENTRY"), bundle_reference(p, reference));
+		}
+	}
+}
+
+static json_t *alarms_json(const struct context *c, const struct view *v)
+{
+	struct rows r;
+	rows_start(&r, c, NULL);
+	alarms_say(&r, v);
+	return view_complete_json(v, json_pack("{s:o, s:b}", "alarms", rows_json(&r), "cut",
+					       v->bundle.message->cut));
+}
+
+json_t *alarms_json_from(struct context *c, int64_t from_ms, unsigned most, int64_t *until_ms,
+			 struct fault *f)
+{
+	struct query k;
+	json_t *document = NULL;
+	if (alarms_ask_from(&k, c->home, from_ms, most, until_ms, f) == 0
+	    && !(document = alarms_json(c, &k.view)))
+		fault_set(f, FAULT_IO, "out of memory");
+	query_clear(&k);
+	return document;
+}
+
+static void print_whose(const struct brief *b, const char *member, bool own)
+{
+	const struct parts *p = &b->view->parts;
+	bool titled = own;
+	for (unsigned i = p->alarm_count; i-- > 0;) {
+		const struct alarm *a = &p->alarm[i];
+		if (a->healed || !strcmp(a->at->author, member) != own)
+			continue;
+		if (!titled)
+			brief_heading(b, _("Alarms that other workshops are responsible for"));
+		titled = true;
+		brief_alarm(b, a, true);
+	}
+}
+
+static void print_brief(struct context *c, const struct view *v, unsigned count)
+{
+	const struct brief b = { .view = v, .french = c->french, .out = c->out };
+	char member[MEMBER_NAME_MAX + 1];
+	fprintf(c->out, dngettext("trac", "%u alarm: data may be in the wrong hands.\n\n",
+				  "%u alarms: data may be in the wrong hands.\n\n",
+				  count), count);
+	home_member(c->home, member);
+	print_whose(&b, member, true);
+	print_whose(&b, member, false);
+	if (!c->quiet)
+		fputs(_("To correct an event, you need its reference. To see the references: trac "
+			"alarms --detail\n"),
+		      c->out);
+}
+
+static int print(struct context *c, const struct arguments *a, const struct view *v,
+		 struct fault *f)
+{
+	const bool cut = v->bundle.message->cut, csv = given(a, "csv");
+	unsigned count = 0;
+	if (c->json)
+		return json_print(c->out, alarms_json(c, v), f);
+	for (unsigned i = 0; i < v->parts.alarm_count; i++)
+		count += !v->parts.alarm[i].healed;
+	struct rows r;
+	brief_tell_reach(&(struct brief){ .view = v, .french = c->french,
+					  .out = csv ? c->err : c->out });
+	rows_start(&r, c, a);
+	if (r.list || r.detail)
+		alarms_say(&r, v);
+	if (!count && !csv)
+		fprintf(c->out, "%s\n", _("No disk has left a workshop unwiped, as far as this "
+					  "node knows."));
+	else if (!r.detail && !csv)
+		print_brief(c, v, count);
+	if (rows_print(&r, c->out, f) < 0)
+		return -1;
+	if (count && cut)
+		fprintf(csv ? c->err : c->out, "%s\n",
+			_("The list is incomplete: only the newest alarms are shown."));
+	return 0;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct query k;
+	int rc = query_ask(&k, c->home, watch_name(WATCH_ALARM),
+			    TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, f);
+	if (rc == 0)
+		rc = print(c, a, &k.view, f);
+	query_clear(&k);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	{ "detail", 'd', NULL, false, N_("print a table with the reference of each event") },
+	ROWS_CSV_OPTION,
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_alarms = {
+	.name = "alarms", .operands = "",
+	.summary = N_("list disks that changed hands without a valid wipe"),
+	.manual = N_("Lists each disk that left a workshop, or was moved to a device at another "
+		     "workshop,\n"
+		     "without a valid wipe after its last use, and tells you what to do about it. "
+		     "The alarm\n"
+		     "ends when you record a wipe or the destruction of the disk, or correct the "
+		     "event that\n"
+		     "caused it. Nodes that have the same events show the same alarms. This node "
+		     "verifies\n"
+		     "every event.\n\n"
+		     "Example:\n"
+		     "  trac alarms --detail"),
+	.json = "{\"alarms\": [{\"alarm\": \"left\", \"moved\" or \"reused\",\n"
+		" \"device\": {\"kind\", \"value\", \"scope\"} or null, \"medium\", \"reference\", \"time\",\n"
+		" \"author\"}], \"cut\": bool,\n " COMPLETE_JSON "}",
+	.option = option, .paged = true, .run = run,
+};

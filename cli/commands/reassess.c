@@ -1,0 +1,245 @@
+/* trac reassess: lists the devices that no longer count as erased, with their donors. */
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "cli/core/contacts/contacts.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/wording/name.h"
+#include "cli/terminal/rows.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
+#include "cli/workshop/export/export.h"
+#include "proto/device/device.h"
+#include "proto/event/commune.h"
+#include "proto/history/history.h"
+#include "proto/verdict/verdict.h"
+#include "store/home/saved.h"
+
+static const struct {
+	const char *name, *label;
+} causes[] = {
+	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
+	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
+	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may hold old data was "
+						       "installed") },
+	[LOST_NOT_KEEPER] = { "not_keeper", N_("erased by a workshop that did not have it") },
+	[LOST_BEFORE_ARRIVAL] = { "before_arrival",
+				  N_("erased before it arrived at the workshop") },
+	[LOST_OTHER_DISK] = { "other_disk", N_("an unerased disk was later found in the device") },
+	[LOST_FAILED] = { "failed", N_("an erasure failed") },
+};
+
+struct listing {
+	const char *home;
+	struct rows rows, edits, phones;
+	unsigned certificates; /* rows that affect the certificate of a donor */
+};
+
+static void add_row(struct listing *list, const struct life *l, unsigned cycle,
+		    enum lost_erasure cause)
+{
+	struct rows *r = &list->rows;
+	const struct device_origin d = life_origin(l, cycle);
+	const Trac__Event *arrival = d.arrival ? d.arrival->input->event : NULL;
+	const struct life_input *listed = cycle_lot(l, cycle);
+	const enum life_state fate = l->cycle[cycle].fate;
+	const int name = life_ident(l);
+	char known[DONOR_NAME_SIZE];
+	const bool has_name = d.donor && donors_name(list->home, d.donor, known);
+	const char *type = word_label(&trac__donor_type__descriptor, d.donor_type, r->french);
+	row_next(r);
+	row_name(r, "device", _("DEVICE"), name < 0 ? NULL : l->ident[name].value);
+	row_text(r, NULL, _("DONOR"), has_name ? known : d.donor ? d.donor : type);
+	row_name(r, "donor", NULL, d.donor);
+	row_text(r, "donor_name", NULL, has_name ? known : NULL);
+	row_name(r, "donor_type", NULL,
+		 word_of(&trac__donor_type__descriptor, d.donor_type, false));
+	row_text(r, "lot", _("LOT"), d.lot || !listed ? d.lot : listed->event->lot);
+	row_day(r, "arrived", _("ARRIVED"), arrival ? arrival->time_ms : 0,
+		arrival ? event_zone(arrival) : 0);
+	row_word(r, "state", _("NOW"), life_state_name(fate), life_state_label(fate, r->french));
+	row_text(r, "cause", _("WHY"), r->list ? causes[cause].name : _(causes[cause].label));
+	row_json(r, "affects_certificate", json_boolean(cause != LOST_SEEN_AGAIN));
+	list->certificates += cause != LOST_SEEN_AGAIN;
+}
+
+static void add_edit(struct rows *r, const struct life *l)
+{
+	const struct ident *old = life_mistyped_serial(l);
+	if (!old)
+		return;
+	row_next(r);
+	row_name(r, "device", _("DEVICE"), life_corrected_serial(l)->value);
+	row_name(r, "old_serial", _("OLD NUMBER"), old->value);
+	row_word(r, "state", _("NOW"), life_state_name(l->state),
+		 life_state_label(l->state, r->french));
+}
+
+static int print_edits(struct context *c, struct rows *edits, struct fault *f)
+{
+	if (edits->count)
+		wrap_format(
+			c->out, "\n%s\n\n",
+			_("An earlier version has linked these corrected serial numbers to the "
+			  "old ones. A device that really has an old number would share their "
+			  "history, and their wipe. Undo each edit on the page of its device, and "
+			  "edit the number again:"));
+	return rows_print(edits, c->out, f);
+}
+
+static void add_phone(struct rows *r, const struct life *l)
+{
+	const struct ident *serial = life_shared_serial(l), *imei = life_imei(l);
+	if (!serial || !imei || life_is_void(l))
+		return;
+	row_next(r);
+	row_name(r, "device", _("DEVICE"), imei->value);
+	row_name(r, "serial", _("SHARED NUMBER"), serial->value);
+	row_word(r, "state", _("NOW"), life_state_name(l->state),
+		 life_state_label(l->state, r->french));
+	row_word(r, "data", _("DATA"), data_state_name(l->data),
+		 data_state_label(l->data, r->french));
+}
+
+static int print_phones(struct context *c, struct rows *phones, struct fault *f)
+{
+	if (phones->count)
+		wrap_format(c->out, "\n%s\n\n",
+			    _("These phones have the same serial number as another one. Earlier "
+			      "versions counted them as one device, so the wipe of one counted for "
+			      "all. Check each phone by its IMEI, and record what is missing:"));
+	return rows_print(phones, c->out, f);
+}
+
+static int take_device(void *ctx, const struct export_row *row, struct fault *f)
+{
+	const struct lives *all = &row->view->lives;
+	struct listing *list = ctx;
+	(void)f;
+	add_edit(&list->edits, row->life);
+	add_phone(&list->phones, row->life);
+	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
+		const enum lost_erasure cause = cycle_lost_erasure(
+			all, &row->view->parts, (unsigned)(row->life - all->life), cycle);
+		if (cause != LOST_NOTHING)
+			add_row(list, row->life, cycle, cause);
+	}
+	return 0;
+}
+
+static int print_text(struct context *c, struct listing *list, struct fault *f)
+{
+	const unsigned count = list->rows.count;
+	if (count)
+		fprintf(c->out,
+			dngettext("trac", "%u device no longer counts as erased:\n\n",
+				  "%u devices no longer count as erased:\n\n", count),
+			count);
+	else if (!list->phones.count)
+		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
+	if (rows_print(&list->rows, c->out, f) < 0)
+		return -1;
+	if (print_edits(c, &list->edits, f) < 0 || print_phones(c, &list->phones, f) < 0)
+		return -1;
+	if (c->quiet)
+		return 0;
+	if (count)
+		fputs(_("\nTo see what to do about a device: trac show DEVICE\n"), c->out);
+	if (list->certificates)
+		fputs(_("If a listed donor has already received a certificate, make a new one with "
+			"trac certificate.\n"),
+		      c->out);
+	fputs(_("Earlier versions of tracd did not record every disk and every failure in a wipe "
+		"report.\n"
+		"To add the missing ones from the stored reports, run: trac import --again\n"),
+	      c->out);
+	return 0;
+}
+
+static void dismiss_reminder(const char *home)
+{
+	char path[PATH_MAX];
+	if (!home_path(home, REASSESS_DUE, path) || access(path, F_OK) < 0
+	    || !home_path(home, REASSESS_DONE, path))
+		return;
+	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0660);
+	if (fd >= 0)
+		close(fd);
+}
+
+static void discard_rows(struct rows *r)
+{
+	json_decref(r->list);
+	buffer_clear(&r->table.text);
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	char member[MEMBER_NAME_MAX + 1];
+	const struct export_choice choice = { .given = a, .member = member };
+	struct listing list = { .home = c->home };
+	home_member(c->home, member);
+	rows_start(&list.rows, c, a);
+	rows_start(&list.edits, c, a);
+	rows_start(&list.phones, c, a);
+	list.rows.keys = "device,donor,donor_name,donor_type,lot,arrived,state,cause";
+	int rc = export_each(c, &choice, false, take_device, &list, f);
+	/* FAULT_ABSENT only means that the workshop has no devices. */
+	if (rc < 0 && f->code != FAULT_ABSENT) {
+		discard_rows(&list.rows);
+		discard_rows(&list.edits);
+		discard_rows(&list.phones);
+		return -1;
+	}
+	if (c->json) {
+		rc = json_print(c->out,
+				json_pack("{s:o, s:o, s:o}", "devices", rows_json(&list.rows),
+					  "edits", rows_json(&list.edits), "phones",
+					  rows_json(&list.phones)),
+				f);
+	} else if (given(a, "csv")) {
+		rc = rows_print(&list.rows, c->out, f);
+		discard_rows(&list.edits);
+		discard_rows(&list.phones);
+	} else {
+		rc = print_text(c, &list, f);
+	}
+	if (rc == 0)
+		dismiss_reminder(c->home);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	ROWS_CSV_OPTION,
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_reassess = {
+	.name = "reassess",
+	.operands = "",
+	.summary = N_("list devices that no longer count as erased, with their donors"),
+	.manual = N_(
+		"Lists devices that have a successful wipe on record, but do not count as erased. "
+		"For example,\n"
+		"a failed wipe or another disk was recorded later, or an earlier version of tracd "
+		"applied\n"
+		"a weaker rule. If you have sent a certificate for such a device, it may be wrong. "
+		"Run\n"
+		"this command after an upgrade, and again after trac import --again. It also lists "
+		"the\n"
+		"corrected serial numbers that may hide a second device, and the phones that\n"
+		"share a serial number.\n\n"
+		"Example:\n"
+		"  trac reassess --csv >to-correct.csv"),
+	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"
+		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
+		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
+		"   \"not_keeper\", \"disk_moved\" or \"seen_again\"}],\n"
+		" \"edits\": [{\"device\", \"old_serial\", \"state\"}],\n"
+		" \"phones\": [{\"device\", \"serial\", \"state\", \"data\"}]}",
+	.option = option,
+	.paged = true,
+	.run = run,
+};

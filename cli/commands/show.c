@@ -1,0 +1,145 @@
+/* trac show: prints the history of a device across all workshops. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/commands/note.h"
+#include "cli/commands/search.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/view_json.h"
+#include "cli/render/brief.h"
+#include "cli/render/completeness.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
+#include "proto/event/recipient.h"
+
+static int show_print(struct context *c, const struct query *k, bool detail, const char *query,
+		      struct fault *f)
+{
+	const struct view *v = &k->view;
+	bool found = v->lives.count || v->lives.other_count;
+	json_t *json = c->json ? view_json(v) : NULL;
+	char words[FAULT_TEXT_MAX];
+	struct remarks notes;
+	struct fault why;
+	/* the history is proved without the notes, so it is still shown */
+	if (device_remarks_read(&notes, c->home, v, &why) < 0)
+		wrap_format(c->err, _("Notes are not shown: %s\n"),
+			    safe_sentence(lang_fault(&why, words)));
+	if (c->json)
+		json_object_set_new(json, "notes", device_remarks_json(&notes));
+	else
+		device_remarks_print(&notes, c->french, c->out);
+	remarks_clear(&notes);
+	if (c->json && !found)
+		suggest_json(c, query, json);
+	int rc = c->json ? json_print(c->out, json, f) :
+		view_print(v, detail, c->french, c->out, f);
+	const bool some = rc == 0 && !found && !c->json && suggest_print(c, query);
+	if (rc == 0 && found && !c->json && !detail && !c->quiet) {
+		const char *quote = strchr(v->bundle.message->query, ' ') ? "\"" : "";
+		fprintf(c->out, _("Proofs and rules: trac show --detail %s%s%s\n"), quote,
+			safe(v->bundle.message->query), quote);
+	}
+	if (rc < 0 || found)
+		return rc;
+	/* A similar number is no evidence against the typed one if other nodes may know that. */
+	if (some && (view_is_complete(v) || v->reach.kept))
+		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a complete identifier of a known "
+						  "device. Choose one of the identifiers above",
+						  query);
+	return query_refuse_unknown(k, query, f);
+}
+
+static int look_up(const struct context *c, const char *query, bool detail, struct query *k,
+		   struct fault *f)
+{
+	if (query_ask(k, c->home, query, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f) < 0)
+		return -1;
+	return detail || c->json ? 0 : query_whole(k, c->home, f);
+}
+
+/* Adds the attestations of hubs to the bundle, unless it is about a single event. */
+static int attest(const struct context *c, const char *query, bool detail, struct query *k,
+		  struct completeness *out, struct fault *f)
+{
+	for (unsigned attempt = 1; !view_is_of_event(&k->view); attempt++) {
+		struct claim claim;
+		int rc = claim_of_bundle(&claim, &k->view, f);
+		claim.donor[0] = '\0';   /* a serial number can look like a SIREN */
+		if (rc == 0)
+			rc = attested_fetch(out, k, &claim, attempt, f);
+		free(claim.device);
+		if (rc <= 0)
+			return rc;
+		query_clear(k);
+		if (look_up(c, query, detail, k, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	const char *query = a->operand[0], *file = given(a, "proof");
+	bool detail = given(a, "detail");
+	char vkey[VKEY_TEXT_MAX];
+	struct query k;
+	struct completeness attested = { .missing = NULL };
+	client_await_hubs();
+	int rc = look_up(c, query, detail, &k, f);
+	if (rc == 0 && file)
+		rc = attest(c, query, detail, &k, &attested, f);
+	if (rc == 0)
+		rc = query_complete(&k, true, f);
+	if (rc == 0)
+		rc = view_find_missing_reports(&k.view, f);
+	/* others may see this screen; trac household prints the recipient's name */
+	for (unsigned i = 0; rc == 0 && !c->json && i < k.view.count; i++)
+		recipient_hide(k.view.event[i], STAYS_NAME);
+	if (rc == 0)
+		rc = show_print(c, &k, detail, query, f);
+	if (rc == 0 && file)
+		rc = file_write(file, (struct span){ k.bytes.data, k.bytes.used }, 0644, FILE_KEEP,
+				f);
+	if (rc == 0 && file && !c->json && !c->quiet) {
+		fprintf(c->out, _("\n"
+				  "Wrote %s. Anyone can verify it with: trac verify %s --authority "
+				  "%s\n"), file, file, home_vkey(c->home, vkey));
+		attested_print(&attested, c->french, c->out);
+	}
+	completeness_clear(&attested);
+	query_clear(&k);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	{ "detail", 'd', NULL, false, N_("also print the proofs, rule checks, event references and "
+					 "hubs' cosignatures") },
+	{ "proof", 'p', "FILE", false, N_("write a proof file (bundle) with which anyone can "
+					  "verify the history") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_show = {
+	.name = "show", .operands = "IDENT",
+	.summary = N_("show the verified history of a device"),
+	.manual = N_("IDENT is an identifier of a device (serial number, IMEI, label), the serial "
+		     "number of a\n"
+		     "disk, or the reference of an event (member/index).\n"
+		     "Alarms are printed first, then the device's description and location, the "
+		     "state of its\n"
+		     "data, and its events, newest first. This node verifies every event against "
+		     "its author's\n"
+		     "signed log and the authority's key. The last lines report anything that is "
+		     "not verified.\n\n"
+		     "Example:\n"
+		     "  trac show 5CD1234XYZ"),
+	.json = VIEW_JSON "\n\"notes\": [{\"day\", \"text\"}] of this workshop\n"
+		"When nothing is found: \"look_alikes\", \"begin_so\", \"mistyped\": [string]",
+	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
+};

@@ -1,0 +1,316 @@
+/* trac stock: lists the devices that are here, lent or gone. */
+#include "cli/commands/stock.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/complete.h"
+#include "cli/terminal/rows.h"
+#include "cli/terminal/wrap.h"
+#include "proto/base/array.h"
+#include "proto/event/commune.h"
+#include "proto/event/kind.h"
+#include "proto/wire/control.pb-c.h"
+#include "proto/wire/unpack.h"
+
+/* Devices that are listed unless more are asked for. */
+#define SHOWN_ROWS 50
+
+#define KIND_TEXT 400
+
+/* --- sentences, also of the page --- */
+
+static void write_count(const char *format, uint64_t count, bool french, struct buffer *out)
+{
+	char number[NUMBER_TEXT];
+	write_format(out, "%s", out->used ? _("; ") : "");
+	write_format(out, format, number_text(count, french, number));
+}
+
+void stock_words(const struct stock *s, bool french, struct buffer *out)
+{
+	write_count(dngettext("trac", "%s device is here", "%s devices are here", s->held),
+		    s->held, french, out);
+	if (s->with_data)
+		write_count(dngettext("trac", "%s device has DATA ON IT and must be wiped",
+				      "%s devices have DATA ON THEM and must be wiped",
+				      s->with_data), s->with_data, french, out);
+	if (s->in_repair)
+		write_count(dngettext("trac", "%s device in after-sales repair must not be wiped",
+				      "%s devices in after-sales repair must not be wiped",
+				      s->in_repair), s->in_repair, french, out);
+	if (s->doubted)
+		write_count(dngettext("trac", "the WIPE IS IN DOUBT for %s device",
+				      "the WIPE IS IN DOUBT for %s devices", s->doubted),
+			    s->doubted, french, out);
+	if (s->unknown)
+		write_count(dngettext("trac", "no disk is recorded for %s device",
+				      "no disk is recorded for %s devices", s->unknown),
+			    s->unknown, french, out);
+}
+
+void stock_write_totals(const struct stock *s, bool french, struct buffer *out)
+{
+	char price[NUMBER_TEXT];
+	write_count(dngettext("trac", "%s departure", "%s departures", s->found), s->found, french,
+		    out);
+	if (s->sold)
+		write_count(dngettext("trac", "%s sale", "%s sales", s->sold), s->sold, french,
+			    out);
+	if (s->price_cents)
+		write_format(out, " (%s)", euros_text(s->price_cents, french, price));
+	if (s->unpriced)
+		write_count(dngettext("trac", "the price of %s hand-over is unknown",
+				      "the prices of %s hand-overs are unknown", s->unpriced),
+			    s->unpriced, french, out);
+}
+
+json_t *stock_totals_json(const struct stock *s)
+{
+	return json_pack("{s:I, s:I, s:I}", "sold", (json_int_t)s->sold, "price_cents",
+			 (json_int_t)s->price_cents, "unpriced", (json_int_t)s->unpriced);
+}
+
+/* --- lists --- */
+
+static void add_departure(struct rows *r, const struct stock_row *d)
+{
+	const struct stock_choice *way = stock_way(d->way);
+	const bool has_price = d->price_cents >= 0;
+	char price[NUMBER_TEXT];
+	row_word(r, "way", _("Departure"), way ? way->word : NULL,
+		 way && d->way != TRAC__WAY__WAY_OTHER ? _(way->label)
+						       : life_state_label(d->stage, r->french));
+	row_json(r, "price_cents", has_price ? json_integer(d->price_cents) : json_null());
+	row_name(r, NULL, _("Price"),
+		 has_price ? euros_text((uint64_t)d->price_cents, r->french, price) : "-");
+	row_name(r, "donor", NULL, d->donor);
+}
+
+void stock_say(struct rows *r, const struct stock *s)
+{
+	struct buffer kind;
+	buffer_init(&kind, KIND_TEXT);
+	for (unsigned i = 0; i < s->count; i++) {
+		const struct stock_row *d = &s->row[i];
+		const bool left = data_is_left(d->data);
+		buffer_reset(&kind);
+		const char *type = word_label(&trac__device_type__descriptor, d->type, r->french);
+		write_format(&kind, "%s", type ? type : _("device"));
+		if (*d->brand && strncasecmp(d->model, d->brand, strlen(d->brand)))
+			write_format(&kind, " %s", safe(d->brand));
+		if (*d->model)
+			write_format(&kind, " %s", safe(d->model));
+		row_next(r);
+		row_day(r, "since", _("Since"), d->since_ms, d->zone_minutes);
+		row_count(r, "days", s->is_away ? NULL : _("Days"), stock_age(s, d->since_ms));
+		row_word(r, "stage", s->is_away ? NULL : _("Stage"), life_state_name(d->stage),
+			 d->is_locked ? _("locked") : life_state_label(d->stage, r->french));
+		row_word(r, "data", s->is_away ? NULL : _("Data"), data_state_name(d->data),
+			 d->in_repair ? _("user's files")
+			 : left ? _("TO BE ERASED")
+			 : d->is_below_level ? _("WIPE TOO WEAK")
+			 : data_state_label(d->data, r->french));
+		row_json(r, "below_level", json_boolean(d->is_below_level));
+		row_json(r, "in_repair", json_boolean(d->in_repair));
+		row_json(r, "locked", json_boolean(d->is_locked));
+		row_name(r, "device", NULL, d->device);
+		row_name(r, NULL, _("Device"), *d->device ? d->device : d->reference);
+		row_text(r, NULL, _("What"), text_end(&kind));
+		row_name(r, "type", NULL, word_of(&trac__device_type__descriptor, d->type, false));
+		row_name(r, "brand", NULL, d->brand);
+		row_name(r, "model", NULL, d->model);
+		row_text(r, "lot", _("Lot"), d->lot);
+		row_name(r, "reference", NULL, d->reference);
+		if (s->is_away)
+			add_departure(r, d);
+	}
+	buffer_clear(&kind);
+}
+
+static int print_json(struct context *c, const struct stock *s, struct rows *stages,
+		      struct rows *devices, struct rows *disks, struct fault *f)
+{
+	return json_print(c->out,
+			  json_pack("{s:I, s:I, s:I, s:I, s:o, s:I, s:o, s:o, s:o}", "held",
+				    (json_int_t)s->held, "in_repair", (json_int_t)s->in_repair,
+				    "with_data", (json_int_t)s->with_data, "doubtful",
+				    (json_int_t)s->doubted, "stages", rows_json(stages), "found",
+				    (json_int_t)s->found, "devices", rows_json(devices), "disks",
+				    rows_json(disks), "totals", stock_totals_json(s)),
+			  f);
+}
+
+static int print_text(struct context *c, const struct stock *s, struct rows *stages,
+		      struct rows *devices, struct fault *f)
+{
+	char number[2][NUMBER_TEXT];
+	struct buffer words;
+	buffer_init(&words, KIND_TEXT);
+	(s->is_away ? stock_write_totals : stock_words)(s, c->french, &words);
+	wrap_format(c->out, "%s\n", text_end(&words));
+	buffer_clear(&words);
+	if (s->is_away ? !s->found : !s->held)
+		return 0;
+	fputc('\n', c->out);
+	if (!s->is_away && rows_print(stages, c->out, f) < 0)
+		return -1;
+	fputs(s->is_away ? "" : "\n", c->out);
+	if (!s->found)
+		fprintf(c->out, "%s\n", _("No device matches these options."));
+	else if (rows_print(devices, c->out, f) < 0)
+		return -1;
+	if (s->found > s->count && !c->quiet)
+		fprintf(c->out, _("\n"
+				  "Showing the first %s of %s devices. Use --limit to see "
+				  "more.\n"),
+			number_text(s->count, c->french, number[0]),
+			number_text(s->found, c->french, number[1]));
+	return 0;
+}
+
+/* Disks in no device, of which each has data on it. */
+static void disks_say(struct rows *r, const struct stock *s)
+{
+	for (unsigned i = 0; i < s->count; i++) {
+		const struct stock_row *d = &s->row[i];
+		row_next(r);
+		row_day(r, "since", _("SINCE"), d->since_ms, d->zone_minutes);
+		row_word(r, "data", _("DATA"), data_state_name(d->data),
+			 data_state_label(d->data, r->french));
+		row_name(r, "disk", _("DISK"), d->device);
+		row_name(r, "reference", NULL, d->reference);
+	}
+}
+
+static int print(struct context *c, const struct arguments *a, const struct stock *s,
+		 const struct stock *disks, struct fault *f)
+{
+	struct rows stages, devices, loose;
+	char commune[COMMUNE_SIZE + 1];
+	rows_start(&devices, c, a);
+	stock_say(&devices, s);
+	if (devices.as == ROWS_CSV)
+		return rows_print(&devices, c->out, f);
+	rows_start(&stages, c, a);
+	home_commune(c->home, commune);
+	for (unsigned i = 0; i < STOCK_STAGES; i++) {
+		const int64_t since_ms = s->stage[i].oldest_ms;
+		if (!s->stage[i].count || (s->is_away && !c->json))
+			continue;
+		row_next(&stages);
+		row_word(&stages, "stage", _("STAGE"), life_state_name((enum life_state)i),
+			 life_state_label((enum life_state)i, stages.french));
+		row_count(&stages, "count", _("DEVICES"), s->stage[i].count);
+		row_count(&stages, "with_data", _("WITH DATA"), s->stage[i].with_data);
+		row_count(&stages, "unknown", s->unknown ? _("NO DISK KNOWN") : NULL,
+			  s->stage[i].unknown);
+		row_count(&stages, "days", NULL, stock_age(s, since_ms));
+		row_day(&stages, NULL, _("THE OLDEST SINCE"), since_ms,
+			commune_zone(commune, since_ms, clock_zone(since_ms)));
+	}
+	rows_start(&loose, c, a);
+	disks_say(&loose, disks);
+	if (c->json)
+		return print_json(c, s, &stages, &devices, &loose, f);
+	if (print_text(c, s, &stages, &devices, f) < 0)
+		return -1;
+	if (disks->count)
+		fprintf(c->out, dngettext("trac", "\n"
+						  "%u loose disk with DATA ON IT, to be erased\n\n",
+					  "\n%u loose disks with DATA ON THEM, to be erased\n\n",
+					  (unsigned)disks->found), (unsigned)disks->found);
+	return rows_print(&loose, c->out, f);
+}
+
+/* --- the verb --- */
+
+static const char *option_value(const void *arguments, const struct stock_filter *filter)
+{
+	return given(arguments, filter->option);
+}
+
+/* Loose disks have no stage and no main disk, and only wait for a wipe. */
+static bool includes_disks(const Trac__StockRequest *q)
+{
+	return !q->has_state && q->view <= TRAC__DEVICE_VIEW__VIEW_WIPE && !q->disk;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct stock_filters filters;
+	struct stock_query q = {
+		.filters = &filters.request,
+		.most = c->json || given(a, "csv") ? LISTED_ROWS_MAX : SHOWN_ROWS,
+	};
+	struct stock s, disks = { 0 };
+	if (given_number(a, "limit", 1, LISTED_ROWS_MAX, &q.most, f) < 0 ||
+	    stock_filters_read(&filters, c->home, option_value, a, f))
+		return -1;
+	int rc = stock_ask(&s, c->home, &q, f);
+	q.disks = true;
+	if (rc == 0 && includes_disks(q.filters))
+		rc = stock_ask(&disks, c->home, &q, f);
+	if (rc == 0)
+		rc = print(c, a, &s, &disks, f);
+	stock_clear(&disks);
+	stock_clear(&s);
+	return rc;
+}
+
+#define OPTION(parameter, name, letter, placeholder, kind, maximum, help, ...) \
+	{ name, letter, placeholder, false, help },
+
+static void complete(const struct completion *request)
+{
+	for (int s = STATE_COLLECTED; complete_is_option(request, "stage") && s <= STATE_LOST; s++)
+		complete_offer(request, life_state_name((enum life_state)s));
+	for (const struct stock_filter *filter = stock_filter_table; filter->name; filter++) {
+		if (!complete_is_option(request, filter->option))
+			continue;
+		for (const struct stock_choice *c = filter->choice; c && c->word; c++)
+			complete_offer(request, c->word);
+		if (filter->words)
+			complete_words(request, filter->words);
+	}
+}
+
+static const struct option_row option[] = {
+	STOCK_FILTERS(OPTION)
+	{ "limit", 'n', "N", false, N_("list at most N devices (default: 50, or 100000 with --json "
+				       "or --csv)") },
+	ROWS_CSV_OPTION,
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_stock = {
+	.name = "stock", .operands = "",
+	.summary = N_("list the devices in this workshop, its loans and its departures"),
+	.manual = N_("Prints the number of devices at each stage, then the devices, longest "
+		     "waiting first.\n"
+		     "Loose disks are listed until they are wiped or destroyed, except with "
+		     "--stage or --csv.\n"
+		     "For devices that were sent but have not arrived, run trac overdue.\n\n"
+		     "With --step left, prints all departures, newest first, and the total of the sales.\n"
+		     "The types are desktop, laptop, tablet, smartphone, screen, printer, server,\n"
+		     "network_device, console and other.\n\n"
+		     "Examples:\n"
+		     "  trac stock --stage received --older 30\n"
+		     "  trac stock --way sold --from 2026-03-01 --to 2026-03-31 --csv"),
+	.json = "{\"held\": N, \"with_data\": N, \"doubtful\": N, \"in_repair\": N,\n"
+		" \"stages\": [{\"stage\", \"count\": N, \"with_data\": N, \"unknown\": N, \"days\": N}],\n"
+		" \"found\": N, \"totals\": {\"sold\": N, \"price_cents\": N, \"unpriced\": N},\n"
+		" \"devices\": [{\"device\", \"type\", \"brand\", \"model\", \"stage\", \"data\",\n"
+		"   \"since\": time, \"days\": N, \"lot\", \"reference\", \"in_repair\": bool,\n"
+		"   \"locked\": bool, \"below_level\": bool;\n"
+		"   for departures also \"way\", \"price_cents\": N, \"donor\"}],\n"
+		" \"disks\": [{\"disk\", \"data\", \"since\": time, \"reference\"}]}",
+	.option = option, .paged = true, .run = run, .complete = complete,
+};

@@ -1,0 +1,245 @@
+/* Requests the list of devices from tracd, and joins its parts. */
+#include <string.h>
+#include <strings.h>
+
+#include "cli/core/inventory/inventory.h"
+#include "cli/core/output/clock.h"
+#include "proto/base/array.h"
+#include "proto/wire/unpack.h"
+
+#define DAY_MS INT64_C(86400000)
+
+static void row_clear(struct stock_row *r)
+{
+	free(r->reference);
+	free(r->device);
+	free(r->brand);
+	free(r->model);
+	free(r->lot);
+	free(r->donor);
+}
+
+void stock_clear(struct stock *s)
+{
+	while (s->count > 0)
+		row_clear(&s->row[--s->count]);
+	free(s->row);
+	s->row = NULL;
+	s->room = 0;
+}
+
+static int oldest_first(const void *left, const void *right)
+{
+	const struct stock_row *a = left, *b = right;
+	if (a->since_ms != b->since_ms)
+		return a->since_ms < b->since_ms ? -1 : 1;
+	return strcmp(a->reference, b->reference);
+}
+
+static void keep_oldest(struct stock *s, unsigned most)
+{
+	if (s->count > 1)
+		qsort(s->row, s->count, sizeof *s->row, oldest_first);
+	while (s->count > most)
+		row_clear(&s->row[--s->count]);
+}
+
+static char *copy(const char *text)
+{
+	return strdup(text ? text : "");
+}
+
+static int add_row(struct stock *s, const Trac__Held *h, struct fault *f)
+{
+	if (h->state > STATE_LOST || h->data > DATA_FAILED)
+		return fault_set(f, FAULT_PROTOCOL,
+				 "tracd reported a stage that this version of "
+				 "trac does not know. Use the same version of "
+				 "trac and tracd");
+	if (!ARRAY_MORE(s->row, s->count, s->room))
+		return fault_set(f, FAULT_IO, "no memory");
+	struct stock_row *r = &s->row[s->count++];
+	*r = (struct stock_row){
+		.stage = h->state,
+		.data = h->data,
+		.type = (int)h->device_type,
+		.since_ms = h->time_ms,
+		.zone_minutes = h->zone_minutes,
+		.unreceived = h->unreceived,
+		.in_repair = h->in_repair,
+		.is_locked = h->locked,
+		.is_broken = h->broken,
+		.is_below_level = h->below_level,
+		/* An older tracd reports only the stage. */
+		.is_declared = h->has_declared ? h->declared
+					       : h->state >= STATE_REFURBISHED
+							 && h->state <= STATE_RESERVED,
+		.reference = copy(h->reference),
+		.device = copy(h->device),
+		.brand = copy(h->brand),
+		.model = copy(h->model),
+		.lot = copy(h->lot),
+		.donor = copy(h->donor),
+		.way = h->way,
+		.price_cents = h->has_price_cents ? (int64_t)h->price_cents : -1,
+	};
+	bool whole = r->reference && r->device && r->brand && r->model && r->lot && r->donor;
+	return whole ? 0 : fault_set(f, FAULT_IO, "no memory");
+}
+
+static struct stock_place read_place(ProtobufCBinaryData bytes)
+{
+	struct stock_place place = { 0 };
+	if (bytes.len > 0 && bytes.len <= sizeof place.bytes) {
+		place.size = bytes.len;
+		memcpy(place.bytes, bytes.data, bytes.len);
+	}
+	return place;
+}
+
+static int add_part(struct stock *s, const Trac__StockReply *r, unsigned most, struct fault *f)
+{
+	s->rest = read_place(r->rest);
+	s->found += r->found;
+	s->is_current = r->n_in_view > 0;
+	s->sold += r->sold;
+	s->price_cents += r->price_cents;
+	s->unpriced += r->unpriced;
+	for (size_t i = 0; i < r->n_in_view && i < STOCK_VIEWS; i++)
+		s->in_view[i] += r->in_view[i];
+	s->failed += r->failed;
+	s->unreceived += r->unreceived;
+	for (size_t i = 0; i < r->n_at_step && i < STEPS; i++)
+		s->at_step[i] += r->at_step[i];
+	for (size_t i = 0; i < r->n_stage; i++) {
+		const Trac__Stage *g = r->stage[i];
+		if (g->state > STATE_LOST || g->data > DATA_FAILED || !g->count)
+			continue;
+		const uint64_t own = g->count - g->in_repair;
+		const uint64_t left = data_is_left((enum data_state)g->data) ? own : 0;
+		const uint64_t unknown = g->data == DATA_UNKNOWN ? own : 0;
+		if (!s->stage[g->state].count || g->oldest_ms < s->stage[g->state].oldest_ms)
+			s->stage[g->state].oldest_ms = g->oldest_ms;
+		s->stage[g->state].count += g->count;
+		s->stage[g->state].with_data += left;
+		s->stage[g->state].unknown += unknown;
+		s->held += g->count;
+		s->with_data += left;
+		s->unknown += unknown;
+		s->in_repair += g->in_repair;
+		s->doubted += g->data == DATA_DOUBTED ? g->count : 0;
+	}
+	for (size_t i = 0; i < r->n_held; i++) {
+		if (add_row(s, r->held[i], f) < 0)
+			return -1;
+	}
+	/* Before 1.0.0, tracd did not sort across parts. */
+	if (!s->is_current && (s->count >= 2 * most || !r->has_next))
+		keep_oldest(s, most);
+	return 0;
+}
+
+static int ask_parts(struct stock *s, const char *home, const struct stock_query *q,
+		     struct fault *f)
+{
+	const unsigned most = q->by_step ? LISTED_ROWS_MAX : q->most;
+	Trac__StockRequest asked = q->filters ? *q->filters
+					      : (Trac__StockRequest)TRAC__STOCK_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	struct client c;
+	struct stock_place place = q->after;
+	int rc;
+	*s = (struct stock){ .now_ms = clock_now_ms(), .is_away = stock_is_away(&asked) };
+	asked.has_skip = q->skip > 0;
+	asked.skip = q->skip;
+	asked.has_disks = asked.disks = q->disks;
+	asked.has_by_step = asked.by_step = q->by_step;
+	asked.has_codes = asked.codes = q->codes;
+	asked.has_most = true;
+	asked.most = q->most;
+	request.body_case = TRAC__REQUEST__BODY_STOCK;
+	request.stock = &asked;
+	if (client_open(&c, home, f) < 0)
+		return -1;
+	do {
+		asked.has_after = place.size > 0;
+		asked.after = (ProtobufCBinaryData){ place.size, place.bytes };
+		Trac__Reply *r = client_answer(&c, &request, TRAC__REPLY__BODY_STOCK, f);
+		rc = r ? add_part(s, r->stock, most, f) : -1;
+		if (rc == 0)
+			place = read_place(r->stock->next);
+		unpack_free(r);
+	} while (rc == 0 && place.size > 0);
+	client_close(&c);
+	/* An older tracd refuses a request for loose disks. */
+	return rc < 0 && q->disks && f->code == FAULT_INPUT ? 0 : rc;
+}
+
+enum device_step device_step(const struct stock_row *r)
+{
+	return step_awaited((struct readiness){
+		.type = (Trac__DeviceType)r->type,
+		.data = r->data,
+		.is_below_level = r->is_below_level,
+		.in_repair = r->in_repair,
+		.is_broken = r->is_broken,
+		.is_locked = r->is_locked,
+		.is_declared = r->is_declared,
+	});
+}
+
+int stock_ask(struct stock *s, const char *home, const struct stock_query *q, struct fault *f)
+{
+	struct stock_query all = *q;
+	int rc = ask_parts(s, home, q, f);
+	if (rc == 0 || !q->by_step || f->code != FAULT_INPUT)
+		return rc;
+	/* An older tracd refuses by_step, so all devices are listed and counted here. */
+	all.by_step = false;
+	all.most = LISTED_ROWS_MAX;
+	rc = ask_parts(s, home, &all, f);
+	for (unsigned i = 0; i < s->count; i++) {
+		const enum device_step step = device_step(&s->row[i]);
+		s->at_step[step]++;
+		s->failed += step == STEP_WIPE && s->row[i].data == DATA_FAILED;
+		s->unreceived += s->row[i].unreceived;
+	}
+	return rc;
+}
+
+unsigned stock_age(const struct stock *s, int64_t since_ms)
+{
+	const int64_t zone_ms = clock_zone(s->now_ms) * INT64_C(60000);
+	const int64_t days = (s->now_ms + zone_ms) / DAY_MS - (since_ms + zone_ms) / DAY_MS;
+	return days > 0 ? (unsigned)days : 0;
+}
+
+/* The French names that released versions accept. */
+static const struct {
+	enum life_state stage;
+	const char *name;
+} former[] = {
+	{ STATE_IN_WORK, "en atelier" },
+	{ STATE_REFURBISHED, "reconditionné" },
+	{ STATE_IN_TRANSFER, "en transfert" },
+	{ STATE_DISTRIBUTED, "mis à disposition" },
+};
+
+int stock_stage(const char *typed, struct fault *f)
+{
+	for (unsigned i = 0; i < sizeof former / sizeof *former; i++) {
+		if (!strcasecmp(typed, former[i].name))
+			return (int)former[i].stage;
+	}
+	for (int s = STATE_COLLECTED; s <= STATE_LOST; s++) {
+		if (!strcasecmp(typed, life_state_name((enum life_state)s))
+		    || !strcasecmp(typed, life_state_label((enum life_state)s, false))
+		    || !strcasecmp(typed, life_state_label((enum life_state)s, true)))
+			return s;
+	}
+	return fault_set(f, FAULT_USAGE,
+			 "\"%s\" is not a stage. Use collected, received, "
+			 "identified, audited, in_work, refurbished, stocked, "
+			 "reserved, returned or refused",
+			 typed);
+}

@@ -1,0 +1,98 @@
+/*
+ * trac erase: takes the name of a person out of what a workshop has recorded and kept.
+ *
+ *	erase.c         the verb: events, which tracd records again without the name
+ *	erase_files.c   files that events cite, and the private database
+ *	erase_copies.c  the backup of the migration, and damaged files that were kept
+ *	erase_also.c    other members that had recorded the same name
+ *	erase_preview.c what would change, for the API
+ *	erase_say.c     what is told
+ */
+#ifndef TRAC_PRIVACY_ERASE_H
+#define TRAC_PRIVACY_ERASE_H
+
+#include <jansson.h>
+
+#include "cli/core/client/client.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/verb.h"
+#include "proto/tree/tree.h"
+
+/* --- files --- */
+
+struct kept_file {
+	struct hash hash;
+	struct hash now;               /* of the same without the name */
+	bool may_cut;                  /* false: a PDF, which only goes as a whole */
+};
+
+#define PLACE_INBOX_PDF N_("PDF in the inbox (deleted)")
+#define PLACE_HAND_OVER N_("hand-over (replaced by a code)")
+#define PLACE_DONOR N_("donor's name (deleted)")
+
+struct erase_files {
+	const char *home, *name;       /* borrowed */
+	bool shows;                    /* a bar while files are searched */
+	unsigned count, room;
+	struct kept_file *kept;        /* owned; those that have the name */
+	unsigned cut;                  /* of these, those that may_cut */
+	unsigned closed;               /* files that cannot be searched, such as pictures */
+	struct hash one_closed;
+	unsigned places;               /* in notes, what waits for review, who got a device */
+	unsigned copies;               /* old copies of private data that have the name */
+	json_t *texts;                 /* owned; {place: {text: true}}; a place is a message id */
+	json_t *recipients;            /* owned; [{"event": id, "name"}] */
+	struct buffer readers;         /* members who may have fetched one of them: " alpha beta" */
+};
+
+/* Looks for the name in all files of the home; nothing changes. erase_files_clear() is due. */
+int erase_files_find(struct erase_files *e, struct fault *f);
+/* Takes it out of those that were found. */
+int erase_files_cut(struct erase_files *e, struct fault *f);
+void erase_files_clear(struct erase_files *e);
+json_t *erase_files_json(const struct erase_files *e);
+
+/* The number of readable copies of private data (store/private/copies.h) that contain the name. */
+unsigned erase_copies_count(const char *home, const char *name);
+bool erase_copies_has_backup(const char *home);
+/* Removes the backup of the migration, and overwrites the name in damaged files where it can. */
+int erase_copies(const char *home, const char *name, struct fault *f);
+
+/* Returns {"matches": [{"place", "text", "longer"}], "recipients"}, and changes nothing. */
+json_t *erase_preview(struct context *c, const char *name, struct fault *f);
+json_t *erase_preview_json(const Trac__EraseReply *events, const struct erase_files *e);
+
+/* Asks for a name. Typed here, it is in no history of a shell, and in no list of processes. */
+int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f);
+
+/* --- other members --- */
+
+/* Of each other log that has the name, the reference of an event, which says nothing of it. */
+struct erase_also {
+	json_t *also;                  /* owned; their authors can erase it */
+	json_t *gone;                  /* owned; nobody can append to these any more */
+};
+
+/* Looks through all logs that this node holds. erase_also_clear() is due. */
+int erase_also_find(const char *home, const char *name, struct erase_also *a, struct fault *f);
+/* Adds what a hub has told. */
+void erase_also_take(struct erase_also *a, const Trac__EraseReply *r);
+void erase_also_clear(struct erase_also *a);
+/* Notes them, for erase_also_left(). */
+int erase_also_note(const char *home, const struct erase_also *a, struct fault *f);
+/* Calls tell() for those that have it still, and forgets the others. */
+int erase_also_left(const char *home, void (*tell)(void *ctx, const char *reference), void *ctx,
+		    struct fault *f);
+
+/* --- what is told --- */
+
+void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct erase_files *e);
+/* What a person has to do: files that only go as a whole, the address book, other members. */
+void erase_say_left(struct context *c, const struct erase_files *e, const struct erase_also *a);
+void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
+		    const struct erase_also *a);
+int erase_json(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
+	       const struct erase_also *a, struct fault *f);
+int erase_say_status(struct context *c, const Trac__EraseReply *r, struct fault *f);
+
+#endif

@@ -1,0 +1,234 @@
+/* Reads the history of the devices of a batch, to find the warnings of its events. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/output/json.h"
+#include "cli/core/output/observer.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/internal.h"
+#include "cli/core/wording/sentences.h"
+#include "proto/device/device.h"
+#include "proto/event/keys.h"
+#include "proto/history/history.h"
+#include "proto/wire/unpack.h"
+
+/* The JSON of a command lists at most this many warnings. */
+#define BATCH_WARNINGS_MAX 50000
+/* A larger batch reads only the histories of departures, which keeps bulk recording fast. Its
+ * disputes appear in trac status. */
+#define DISPUTES_CHECKED_MAX 100
+
+/* An event whose kind can have warnings. */
+struct subject {
+	unsigned position; /* in the batch */
+	Trac__Event *event;
+	char *device;    /* points into the event */
+	bool is_unknown; /* Another workshop may know the device or its disk better. */
+};
+
+/* Returns the identifier by which the device of the event is looked up, or NULL. */
+static char *find_device(const Trac__Event *e)
+{
+	struct ident best = { .junk = true }, id;
+	char *value = NULL;
+	for (size_t i = 0; e && i < e->n_device; i++) {
+		ident_normalise(e->device[i], &id);
+		if (!id.junk && !ident_is_of_part(id.kind)
+		    && (best.junk || id.strength > best.strength
+			|| id.kind == TRAC__IDENTIFIER_KIND__IMEI)) {
+			best = id;
+			value = e->device[i]->value;
+		}
+	}
+	if (value || !e)
+		return value;
+	if (e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED)
+		return e->identity_linked->a ? e->identity_linked->a->value : NULL;
+	return brief_medium(e) ? brief_medium(e)->serial : NULL;
+}
+
+static const struct life_input *find_input(const struct history *h, const char *author,
+					   const uint8_t id[EVENT_ID_SIZE])
+{
+	for (const struct life_input *input = h->input; input < h->input + h->count; input++) {
+		const ProtobufCBinaryData *its = &input->event->id;
+		if (its->len == EVENT_ID_SIZE && !memcmp(its->data, id, EVENT_ID_SIZE)
+		    && !strcmp(input->author, author))
+			return input;
+	}
+	return NULL;
+}
+
+/* Two makers may have used one serial number. The event belongs to only one of these devices, so
+ * another event of that device identifies it after the history is cut. */
+static const struct life *find_life(const struct lives *all, const Trac__Event *member)
+{
+	const struct life_line *line;
+	for (unsigned life = 0, n = 0; member && (line = lives_next(all, &life, &n));) {
+		if (line->input->event == member)
+			return life < all->count ? &all->life[life] : NULL;
+	}
+	return NULL;
+}
+
+static unsigned find_notes(const struct lives *all, const struct life_input *input)
+{
+	const struct life_line *line;
+	unsigned notes = 0;
+	for (unsigned life = 0, n = 0; (line = lives_next(all, &life, &n));)
+		notes |= line->input == input ? line->notes : 0;
+	return notes;
+}
+
+/* A new device from a donor is not worth the wait for a hub. */
+static bool is_unknown(const Trac__Event *e, const struct device_status *device, bool is_disk_known)
+{
+	const struct kind *k = kind_by_tag(e->body_case);
+	if (kind_movement(k) == MOVEMENT_ARRIVAL)
+		return event_is_from_workshop(e) && !*device->sender;
+	if (warnings_concern(k))
+		return !device->has_arrived && !*device->sender && !state_has_left(device->state);
+	return !device->has_arrived || (brief_medium(e) && !is_disk_known);
+}
+
+static int judge(struct batch *b, struct subject *s, uint32_t number, struct fault *f)
+{
+	const Trac__Event *e = s->event;
+	struct device_status device = { 0 };
+	struct history h;
+	int rc = event_set_fold(&b->queue->events, s->device, number + 1, &h, f);
+	const struct life_input *input = rc == 0 ? find_input(&h, b->member, e->id.data) : NULL;
+	const struct life *l = input ? find_life(&h.lives, input->event) : NULL;
+	const Trac__Event *first = l && l->line->input != input ? l->line->input->event : NULL;
+	b->queue->event[s->position].is_retry = input && input->index != INDEX_PENDING + number;
+	const unsigned notes = input ? find_notes(&h.lives, input) : 0;
+	if (first && history_rewind(&h, input) < 0)
+		rc = fault_set(f, FAULT_IO, "no memory");
+	l = rc == 0 ? find_life(&h.lives, first) : NULL;
+	if (l)
+		device = device_status(&h.lives, &h.parts, l);
+	b->queue->event[s->position].warnings =
+		warnings_find(&device, b->member, kind_by_tag(e->body_case), e->made_available);
+	warnings_add_disputes(&b->queue->event[s->position].warnings, notes);
+	const Trac__Medium *disk = brief_medium(e);
+	const struct part_life *part = l && disk && disk->serial
+					       ? parts_find(&h.parts, disk->serial)
+					       : NULL;
+	s->is_unknown = is_unknown(e, &device, part && disk_stay_in(part, (int)(l - h.lives.life)));
+	history_clear(&h);
+	return rc;
+}
+
+/* `first` is the number in b->queue->events of the first event of the batch. */
+static int judge_all(struct batch *b, struct subject *s, unsigned count, uint32_t first,
+		     bool asks_hubs, struct fault *f)
+{
+	char *device[BATCH_EVENTS] = { 0 };
+	for (unsigned i = 0; i < count; i++)
+		device[i] = s[i].device;
+	int rc = event_set_look_up(&b->queue->events, &b->client, device, count, asks_hubs, f);
+	/* A node that is not admitted yet answers no lookup, but it records. */
+	if (rc < 0 && b->client.fd >= 0 && f->code != FAULT_IO) {
+		for (unsigned i = 0; !asks_hubs && i < count; i++) {
+			if (warnings_concern(b->queue->event[s[i].position].kind))
+				b->queue->event[s[i].position]
+					.warnings.text[WARNING_NOT_CHECKED] = N_(
+					"the device's history could not be read, so nothing was checked");
+		}
+		return 0;
+	}
+	for (unsigned i = 0; rc == 0 && i < count; i++)
+		rc = judge(b, &s[i], first + s[i].position, f);
+	return rc;
+}
+
+/* Only a device or a disk that this node does not know is worth the wait for a hub. */
+static int judge_subjects(struct batch *b, struct subject *s, unsigned count, uint32_t first,
+			  struct fault *f)
+{
+	unsigned unknown = 0;
+	if (judge_all(b, s, count, first, false, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < count; i++) {
+		const struct subject one = s[i];
+		if (!one.is_unknown)
+			continue;
+		s[i] = s[unknown];
+		s[unknown++] = one;
+	}
+	return unknown ? judge_all(b, s, unknown, first, true, f) : 0;
+}
+
+int batch_find_warnings(struct batch *b, struct fault *f)
+{
+	struct subject subject[BATCH_EVENTS];
+	const uint32_t first = b->queue->events.unsent_count;
+	unsigned count = 0;
+	int rc = 0;
+	for (unsigned i = 0; i < b->count; i++) {
+		const struct kind *k = b->queue->event[i].kind;
+		const bool is_due = warnings_concern(k)
+				    || (b->count <= DISPUTES_CHECKED_MAX
+					&& warnings_may_dispute(k));
+		Trac__Event *e = is_due ? event_open(batch_event(b, i), f) : NULL;
+		subject[count] = (struct subject){ i, e, find_device(e), false };
+		if (e && subject[count].device)
+			count++;
+		else
+			unpack_free(e);
+	}
+	for (unsigned i = 0; rc == 0 && (count || b->options.is_dry_run) && i < b->count; i++)
+		rc = event_set_add_unsent(&b->queue->events, batch_event(b, i), b->member, f);
+	if (rc == 0 && count)
+		rc = judge_subjects(b, subject, count, first, f);
+	for (unsigned i = 0; i < count; i++)
+		unpack_free(subject[i].event);
+	if (!b->options.is_dry_run)
+		event_set_clear(&b->queue->events);
+	return rc;
+}
+
+static void name_device(const struct batch *b, unsigned position, char out[TEXT_MAX + 1])
+{
+	struct fault ignored;
+	Trac__Event *e = event_open(batch_event(b, position), &ignored);
+	const char *device = find_device(e);
+	snprintf(out, TEXT_MAX + 1, "%s", device ? device : "");
+	unpack_free(e);
+}
+
+void batch_report_warnings(struct batch *b, unsigned position)
+{
+	const struct warnings *w = &b->queue->event[position].warnings;
+	const json_int_t index = (json_int_t)b->result.acknowledged;
+	const unsigned line = b->queue->event[position].line;
+	char device[TEXT_MAX + 1];
+	if (warnings_first(w) == WARNING_COUNT)
+		return;
+	name_device(b, position, device);
+	for (enum warning i = 0; i < WARNING_COUNT; i++) {
+		if (!w->text[i])
+			continue;
+		if (b->options.reports_warnings)
+			observer_notice(_("warning: %s: %s\n"), safe(device), _(w->text[i]));
+		if (json_array_size(b->result.warnings) < BATCH_WARNINGS_MAX)
+			json_array_append_new(b->result.warnings,
+					      json_pack("{s:I, s:o, s:o, s:s, s:s}", "index", index,
+							"line",
+							line ? json_integer(line) : json_null(),
+							"device", json_path(device), "code",
+							warning_code(i), "detail", w->text[i]));
+	}
+}
+
+int batch_refuse_warned(const struct batch *b, unsigned position, struct fault *f)
+{
+	const struct warnings *w = &b->queue->event[position].warnings;
+	char device[TEXT_MAX + 1];
+	name_device(b, position, device);
+	return fault_set(f, FAULT_INPUT,
+			 "the event for %s is refused in strict mode, because of the warning %s. "
+			 "Record what is missing first, or record the event without strict mode",
+			 device, warning_code(warnings_first(w)));
+}

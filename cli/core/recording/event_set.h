@@ -1,0 +1,40 @@
+/*
+ * Recorded events together with events that tracd does not have yet, indexed by identifier. The
+ * set answers what the history of a device will be once its unsent events are recorded.
+ */
+#ifndef TRAC_RECORDING_EVENT_SET_H
+#define TRAC_RECORDING_EVENT_SET_H
+
+#include "cli/core/client/client.h"
+#include "proto/base/hashtable.h"
+#include "proto/history/history.h"
+
+#define EVENT_SET_ALL UINT32_MAX
+
+/* A zeroed set is empty. */
+struct event_set {
+	struct buffer bytes, items;
+	struct hashtable by_key;
+	struct buffer key_items; /* the item of each key in by_key, as uint32_t */
+	uint32_t unsent_count;
+	uint32_t search; /* marks the items that the current search has found */
+};
+
+void event_set_clear(struct event_set *s);
+/* Adds an event that `member` is about to record. Its index is INDEX_PENDING plus its number,
+ * which is s->unsent_count. */
+int event_set_add_unsent(struct event_set *s, struct span event, const char *member,
+			 struct fault *f);
+/* Returns the first of the unsent events with that id, or an empty span. */
+struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE]);
+/* Adds the recorded events of these identifiers and of those that the set links to them. With
+ * `asks_hubs`, the events that only other nodes hold are included. */
+int event_set_look_up(struct event_set *s, struct client *c, char *const *identifier,
+		      unsigned count, bool asks_hubs, struct fault *f);
+
+/* Folds the events of one identifier. Unsent events count if their number is below `limit`.
+ * history_clear() is due also after a failure. */
+int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
+		   struct fault *f);
+
+#endif

@@ -1,0 +1,76 @@
+/* Completes the event that hands a repaired device back to its user. */
+#include <stdio.h>
+
+#include "cli/core/recording/internal.h"
+#include "proto/device/device.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/event/value.h"
+
+static const char *const required[] = { "mode", "recipient_type", "public", "department" };
+#define REQUIRED (sizeof required / sizeof *required)
+
+bool is_hand_back(const struct fields *event)
+{
+	const char *value = fields_value(event, "to_owner");
+	struct fault ignored;
+	bool yes = false;
+	return value && value_yes("to_owner", value, &yes, &ignored) == 0 && yes;
+}
+
+static bool is_sale(const struct fields *event)
+{
+	const char *word = fields_value(event, "mode");
+	return word && mode_is_sale(word_value(&trac__mode__descriptor, word));
+}
+
+bool hand_back_is_incomplete(const struct fields *event)
+{
+	if (!is_hand_back(event))
+		return false;
+	for (unsigned i = 0; i < REQUIRED; i++) {
+		if (!fields_value(event, required[i]))
+			return true;
+	}
+	return is_sale(event) && !fields_value(event, "price_cents");
+}
+
+int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
+{
+	static const Trac__MadeAvailable unknown = TRAC__MADE_AVAILABLE__INIT;
+	const struct life_line *last = life_find_last(l, ANY_CYCLE, EVENT_KIND(MADE_AVAILABLE));
+	const Trac__MadeAvailable *b = last ? last->input->event->made_available : &unknown;
+	char here[4];
+	commune_department(l->line[l->line_count - 1].input->event->commune, here);
+	/* What a workshop keeps private about a household is not copied. */
+	const int type = b->recipient_type ? b->recipient_type : TRAC__RECIPIENT_TYPE__FINAL_USER;
+	const int public = b->public_ ? b->public_ : TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
+	const char *const value[REQUIRED] = {
+		word_of(&trac__mode__descriptor, b->mode, false),
+		word_of(&trac__recipient_type__descriptor, type, false),
+		word_of(&trac__public__descriptor, public, false),
+		b->department ? b->department : here,
+	};
+	for (unsigned i = 0; i < REQUIRED; i++) {
+		if (value[i] && *value[i] && !fields_value(event, required[i])
+		    && fields_add(event, required[i], value[i], f) < 0)
+			return -1;
+	}
+	if (!b->has_price_cents || !is_sale(event) || fields_value(event, "price_cents"))
+		return 0;
+	char price[16];
+	snprintf(price, sizeof price, "%u", (unsigned)b->price_cents);
+	return fields_add(event, "price_cents", price, f);
+}
+
+int hand_back_complete(const struct life *l, const char *device, struct fields *event,
+		       struct fault *f)
+{
+	if (l && (l->in_repair || l->state == STATE_DISTRIBUTED))
+		return hand_back_fill(l, event, f);
+	return fault_set(f, FAULT_INPUT,
+			 "cannot hand \"%s\" back to its user: the device is not recorded as "
+			 "brought in for repair. If it was brought in, first record a "
+			 "\"returned\" event with reason=after_sales",
+			 device);
+}

@@ -1,0 +1,144 @@
+/* Makes events about households coarse. */
+#include "cli/core/recording/household.h"
+
+#include <string.h>
+
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/internal.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/wire/unpack.h"
+
+#define DAY_MS INT64_C(86400000)
+/* A day alone is its noon: fields_event() */
+#define NOON_MS (DAY_MS / 2)
+
+bool household_may(const struct fields *l)
+{
+	const char *name = fields_value(l, "kind");
+	const struct kind *k = name ? kind_by_name(name) : NULL;
+	return k
+	       && (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+		   || k->tag == TRAC__EVENT__BODY_RETURNED
+		   || k->tag == TRAC__EVENT__BODY_TRAINING_GIVEN);
+}
+
+void household_id(const struct fields *l, uint8_t id[EVENT_ID_SIZE])
+{
+	/* The first 48 bits are milliseconds; the version follows, and 12 bits of chance, which all
+	 * of a batch share. These come from the rest of the id: the index finds events by its first
+	 * half, which would be that of many. */
+	const uint64_t head = get_u64(id), ms = head >> 16;
+	const uint64_t mixed = get_u64(id + 8) * UINT64_C(0x9e3779b97f4a7c15) >> 52;
+	if (household_may(l))
+		put_u64(id, (ms - ms % DAY_MS) << 16 | (head & 0xf000) | mixed);
+}
+
+static bool is_about_household(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER;
+	return e->body_case == TRAC__EVENT__BODY_RETURNED
+	       || (e->body_case == TRAC__EVENT__BODY_TRAINING_GIVEN
+		   && e->training_given->has_commitment);
+}
+
+const char *household_device(const struct fields *l)
+{
+	for (unsigned i = 0; i < l->count; i++) {
+		if (word_value(&trac__identifier_kind__descriptor, l->at[i].name) > 0)
+			return l->at[i].value;
+	}
+	return NULL;
+}
+
+/* The time of the last event of a log within these times, if it is later than last. */
+static int64_t later_ms(const Trac__ProvedLog *log, int64_t last, int64_t to_ms)
+{
+	struct fault ignored;
+	for (size_t i = 0; i < log->n_entry; i++) {
+		const ProtobufCBinaryData *bytes = &log->entry[i]->bytes;
+		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
+		if (e && e->time_ms > last && e->time_ms <= to_ms)
+			last = e->time_ms;
+		unpack_free(e);
+	}
+	return last;
+}
+
+/* Like later_ms(), for the events of a dry run, which tracd does not have. */
+static int64_t later_tried_ms(struct batch *b, const char *device, int64_t last, int64_t to_ms)
+{
+	struct history h;
+	struct fault ignored;
+	event_set_fold(&b->queue->events, device, EVENT_SET_ALL, &h, &ignored);
+	for (unsigned i = 0; i < h.count; i++) {
+		const int64_t ms = h.input[i].event->time_ms;
+		last = ms > last && ms <= to_ms ? ms : last;
+	}
+	history_clear(&h);
+	return last;
+}
+
+/* The time of the last event about the device between these times, by what this node holds; before
+ * from_ms: there is none. A node that has no member log yet refuses the question, and so does a
+ * tracd of an earlier version: if there may be one, the order goes first, and the time stays. */
+static int64_t last_ms(struct batch *b, const char *device, int64_t from_ms, int64_t to_ms)
+{
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	int64_t last = from_ms - 1;
+	struct fault ignored;
+	if (!device || b->client.fd < 0)
+		return last;
+	lookup.query = (char *)device;
+	lookup.has_here = lookup.here = true;
+	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
+	request.lookup = &lookup;
+	Trac__Reply *r = client_ask(&b->client, &request, &ignored);
+	if (!r || reply_refused(r, TRAC__REPLY__BODY_BUNDLE, &ignored))
+		last = identifier_is_known(&b->client, device) ? to_ms - 1 : last;
+	else
+		for (size_t i = 0; i < r->bundle->n_log; i++)
+			last = later_ms(r->bundle->log[i], last, to_ms);
+	unpack_free(r);
+	return b->options.is_dry_run ? later_tried_ms(b, device, last, to_ms) : last;
+}
+
+/* Whether an event that waits names the device. */
+static bool is_waiting(const struct batch *b, const char *device, size_t end)
+{
+	return device && memmem(b->queue->bytes.data, end, device, strlen(device));
+}
+
+int household_hide(struct batch *b, const struct fields *l, struct span tried, struct defaults *d,
+		   struct fault *f)
+{
+	struct fault ignored;
+	Trac__Event *e = event_open(tried, &ignored);
+	const char *device = household_device(l);
+	const bool hides = e && is_about_household(e);
+	int rc = hides;
+	if (hides) {
+		const int64_t ms = e->time_ms;
+		/* days are cut where the workshop is, whatever zone was given */
+		d->zone_minutes = commune_zone(b->commune, ms, e->zone_minutes);
+		const int64_t day = ms - (ms + d->zone_minutes * INT64_C(60000)) % DAY_MS;
+		const bool is_day = ms == day + NOON_MS;
+		if (!is_day && is_waiting(b, device, b->queue->bytes.used - tried.size))
+			rc = batch_send(b, f) < 0 ? -1 : 1;
+		/* On the day when summer time begins, midnight still had the winter offset. */
+		const int gained = d->zone_minutes - commune_zone(b->commune, day, e->zone_minutes);
+		const int64_t start = gained > 0 ? day + gained * INT64_C(60000) : day;
+		d->coarse = true;
+		d->time_ms = is_day || rc < 0 ? ms : last_ms(b, device, start, ms) + 1;
+		/* The answer about a serial number that many phones share may omit this phone. */
+		const char *imei = fields_value(l, "imei");
+		if (!is_day && rc >= 0 && imei && imei != device)
+			d->time_ms = last_ms(b, imei, d->time_ms, ms) + 1;
+		/* who records it on the day itself says when it was */
+		d->recorded_ms = d->now_ms - day < DAY_MS ? d->time_ms : d->now_ms;
+	}
+	unpack_free(e);
+	return rc;
+}

@@ -1,0 +1,21 @@
+/*
+ * What an event says of a household is as coarse as order and figures allow: where one family a
+ * month gets a computer, place and time name it. The place is the seat of the workshop, the time is
+ * the day, right behind what was known of the device by then.
+ */
+#ifndef TRAC_RECORDING_HOUSEHOLD_H
+#define TRAC_RECORDING_HOUSEHOLD_H
+
+#include "cli/core/recording/recording.h"
+
+/* Whether such an event may be about a household: a hand-over, a return, a training. */
+bool household_may(const struct fields *l);
+/* What the device is called here; NULL: the event is about none. */
+const char *household_device(const struct fields *l);
+/* Looks at the event as it was tried, behind those that wait, and sets in d what it is to say
+ * instead. Sends those that wait, if one is about the same device. Returns 1; 0: it is about no
+ * household, and stays; -1: what waits was refused. */
+int household_hide(struct batch *b, const struct fields *l, struct span tried, struct defaults *d,
+		   struct fault *f);
+
+#endif

@@ -1,0 +1,133 @@
+/* Ids made from what events say. */
+#include <assert.h>
+#include <string.h>
+
+#include "cli/core/recording/internal.h"
+#include "proto/wire/unpack.h"
+
+static uint8_t *id_add(struct made_id *m, const struct hash *all)
+{
+	assert(m->count < ID_WAYS_MAX);
+	return memcpy(m->way[m->count++], all->b, EVENT_ID_SIZE);
+}
+
+void made_id_add(struct made_id *m, const struct hash *all, int64_t time_ms)
+{
+	uint8_t ms[8];
+	m->released = m->count;
+	put_u64(ms, (uint64_t)time_ms);
+	memcpy(id_add(m, all), ms + 2, 6);
+}
+
+/* tracd leaves the first bytes as they are, where a hash would give something away. */
+void made_id_add_timeless(struct made_id *m, const struct hash *all)
+{
+	m->released = m->count;
+	id_add(m, all);
+	memset(id_add(m, all), 0, 6);
+}
+
+static int id_take(const Trac__IdsReply *r, const struct made_id *of, unsigned count,
+		   uint8_t id[][EVENT_ID_SIZE], struct fault *f)
+{
+	size_t next = 0;
+	for (unsigned i = 0; i < count; i++) {
+		if (!of[i].count)
+			continue;
+		if (next == r->n_id || r->id[next].len != EVENT_ID_SIZE)
+			return fault_set(f, FAULT_PROTOCOL,
+				"tracd did not return the ids of all events");
+		memcpy(id[i], r->id[next++].data, EVENT_ID_SIZE);
+	}
+	return 0;
+}
+
+/* Returns the reply. NULL: there is none, or tracd refuses. */
+static Trac__Reply *id_ask(struct client *c, const struct made_id *of, unsigned count,
+			   struct fault *f)
+{
+	ProtobufCBinaryData made[COMMIT_EVENTS_MAX];
+	Trac__IdsRequest ids = TRAC__IDS_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	assert(count <= COMMIT_EVENTS_MAX);
+	for (unsigned i = 0; i < count; i++) {
+		if (of[i].count)
+			made[ids.n_made++] = (ProtobufCBinaryData){ of[i].count * sizeof *of[i].way,
+								    (uint8_t *)of[i].way };
+	}
+	ids.made = made;
+	request.body_case = TRAC__REQUEST__BODY_IDS;
+	request.ids = &ids;
+	return client_answer(c, &request, TRAC__REPLY__BODY_IDS, f);
+}
+
+/* Whether tracd answered that it does not know the request: one that does finds no fault in it.
+ * Without an answer the client is closed. */
+static bool is_older(const struct client *c, const struct fault *f)
+{
+	return c->fd >= 0 && f->code == FAULT_INPUT;
+}
+
+int made_ids_ask(struct client *c, const struct made_id *of, unsigned count,
+		 uint8_t id[][EVENT_ID_SIZE], struct fault *f)
+{
+	unsigned hashed = 0;
+	for (unsigned i = 0; i < count; i++)
+		hashed += of[i].count > 0;
+	if (!hashed)
+		return 0;
+	Trac__Reply *r = id_ask(c, of, count, f);
+	if (!r && !is_older(c, f))
+		return -1;
+	/* while an upgrade runs: as its own trac did, and the next tracd finds them by that */
+	for (unsigned i = 0; !r && i < count; i++) {
+		if (of[i].count)
+			memcpy(id[i], of[i].way[of[i].released], EVENT_ID_SIZE);
+	}
+	const int rc = r ? id_take(r->ids, of, count, id, f) : 0;
+	unpack_free(r);
+	return rc;
+}
+
+void made_ids_recorded(struct client *c, const struct made_id *of, unsigned count, bool out[])
+{
+	struct fault ignored;
+	Trac__Reply *r = id_ask(c, of, count, &ignored);
+	size_t next = 0;
+	for (unsigned i = 0; i < count; i++)
+		out[i] = of[i].count && r && next < r->ids->n_recorded && r->ids->recorded[next++];
+	unpack_free(r);
+}
+
+int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *index,
+		 struct fault *f)
+{
+	struct made_id made = { .count = 1 };
+	memcpy(made.way[0], id, EVENT_ID_SIZE);
+	Trac__Reply *r = id_ask(c, &made, 1, f);
+	if (!r)
+		return -1;
+	const bool is_found = r->ids->n_recorded && r->ids->recorded[0] && r->ids->n_index;
+	*index = is_found ? r->ids->index[0] : 0;
+	unpack_free(r);
+	return is_found;
+}
+
+bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE])
+{
+	struct made_id made = { .count = 1 };
+	bool recorded;
+	memcpy(made.way[0], id, EVENT_ID_SIZE);
+	made_ids_recorded(c, &made, 1, &recorded);
+	return recorded;
+}
+
+int made_id_ask(struct client *c, const struct made_id *of, uint8_t id[EVENT_ID_SIZE],
+		struct fault *f)
+{
+	uint8_t one[1][EVENT_ID_SIZE];
+	if (made_ids_ask(c, of, 1, one, f) < 0)
+		return -1;
+	memcpy(id, one[0], EVENT_ID_SIZE);
+	return 0;
+}

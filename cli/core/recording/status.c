@@ -1,0 +1,67 @@
+/* Reads from a history the facts on which warnings depend. */
+#include "cli/core/recording/internal.h"
+
+void device_status_apply(struct device_status *s, const Trac__Event *e)
+{
+	s->broken = defects_after(s->broken, e);
+	if (event_requires_retest(e))
+		s->is_tested = s->is_ready = false;
+	s->is_tested |= e->body_case == TRAC__EVENT__BODY_TESTED;
+	s->is_ready |= e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
+	if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+		s->mode = e->made_available->mode;
+		s->recipient_type = e->made_available->recipient_type;
+	}
+}
+
+const struct stay *disk_stay_in(const struct part_life *part, int device)
+{
+	const struct stay *last = part->stay_count ? &part->stay[part->stay_count - 1] : NULL;
+	const bool is_disk = part->ident.kind != TRAC__IDENTIFIER_KIND__PART_SERIAL;
+	return is_disk && last && last->device == device && !last->to ? last : NULL;
+}
+
+static unsigned find_doubts(const struct parts *parts, const struct life *l, int device)
+{
+	unsigned doubts = 0, disks = 0;
+	for (unsigned i = 0; i < parts->count; i++) {
+		const struct stay *stay = disk_stay_in(&parts->part[i], device);
+		disks += stay != NULL;
+		doubts |= stay && stay->by ? stay->by->doubts : 0;
+	}
+	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
+	return !disks && wipe && l->data == DATA_DOUBTED ? wipe->doubts : doubts;
+}
+
+struct device_status device_status(const struct lives *all, const struct parts *parts,
+				   const struct life *l)
+{
+	struct device_status s = {
+		.type = l->type,
+		.state = l->state,
+		.data = l->data,
+		.erasure = device_erasure(all, parts, l),
+		.doubts = find_doubts(parts, l, (int)(l - all->life)),
+		.in_repair = l->in_repair,
+		.locks = life_locks(l, l->cycle_count),
+	};
+	snprintf(s.holder, sizeof s.holder, "%s", life_is_here(l) ? l->holder : "");
+	snprintf(s.sender, sizeof s.sender, "%s", l->state == STATE_IN_TRANSFER ? l->holder : "");
+	s.has_arrived = *s.holder && life_arrival(l, s.holder);
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line_counts(line) && line->cycle + 1 == l->cycle_count)
+			device_status_apply(&s, line->input->event);
+	}
+	s.is_ready = life_is_declared(l) && !s.locks;
+	return s;
+}
+
+bool status_holds_data(const struct device_status *s)
+{
+	return data_is_left(s->data) || (s->data == DATA_UNKNOWN && device_has_medium(s->type));
+}
+
+bool status_holds_user_files(const struct device_status *s)
+{
+	return s->in_repair && status_holds_data(s) && s->data != DATA_FAILED;
+}

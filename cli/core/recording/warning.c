@@ -1,0 +1,133 @@
+/* Decides which warnings an event gets. */
+#include <string.h>
+
+#include "cli/core/output/text.h"
+#include "cli/core/recording/internal.h"
+#include "cli/core/wording/erasure_text.h"
+#include "proto/history/history.h"
+
+const char *warning_code(enum warning w)
+{
+	static const char *const code[WARNING_COUNT] = {
+		[WARNING_ALREADY_GONE] = "already_gone",
+		[WARNING_HELD_ELSEWHERE] = "held_elsewhere",
+		[WARNING_NEVER_RECEIVED] = "never_received",
+		[WARNING_NOT_ERASED] = "not_erased",
+		[WARNING_BELOW_LEVEL] = "below_level",
+		[WARNING_LOCKED] = "locked",
+		[WARNING_NOT_COUNTED] = "not_counted",
+		[WARNING_DISPUTED] = "disputed",
+		[WARNING_NOT_CHECKED] = "not_checked",
+	};
+	return code[w];
+}
+
+bool warnings_concern(const struct kind *k)
+{
+	return k
+	       && (kind_movement(k) == MOVEMENT_DEPARTURE
+		   || k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED);
+}
+
+/* A lent device can be lost, the remains of a dismantled one are recycled, and a refused one may
+ * still be at the workshop. */
+static bool may_follow_departure(const struct device_status *device, const struct kind *k,
+				 const Trac__MadeAvailable *hand_over)
+{
+	if (device->state == STATE_REFUSED)
+		return *device->holder;
+	if (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+		const Trac__MadeAvailable last = { .mode = device->mode,
+						   .recipient_type = device->recipient_type };
+		return device->state == STATE_DISTRIBUTED && hand_over_continues(&last, hand_over);
+	}
+	return state_step(k)->from >> device->state & 1;
+}
+
+static const char *find_data_risk(const struct device_status *device)
+{
+	if (status_holds_user_files(device))
+		return N_("the device contains its user's files: wipe it first");
+	if (device->data == DATA_FAILED)
+		return N_("wipe failed: data remain on the device");
+	if (device->data == DATA_DOUBTED || (!status_holds_data(device) && device->doubts))
+		return N_("the device's wipe is in doubt, so data may remain");
+	return status_holds_data(device) ? N_("never wiped") : NULL;
+}
+
+struct warnings warnings_find(const struct device_status *device, const char *member,
+			      const struct kind *k, const Trac__MadeAvailable *hand_over)
+{
+	struct warnings w = { 0 };
+	if (!warnings_concern(k))
+		return w;
+	const bool is_incoming = *device->sender && strcmp(device->sender, member) != 0;
+	if (state_has_left(device->state) && !is_incoming) {
+		if (!may_follow_departure(device, k, hand_over))
+			w.text[WARNING_ALREADY_GONE] = N_("has already left");
+		return w;
+	}
+	if (*device->holder && strcmp(device->holder, member) != 0)
+		w.text[WARNING_HELD_ELSEWHERE] = N_("held by another workshop");
+	else if (!device->has_arrived)
+		w.text[WARNING_NEVER_RECEIVED] = N_("not received yet");
+	const bool is_for_use = k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
+				|| (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+				    && !hand_over->to_owner);
+	/* A shipment is not a risk: workshops send devices to others for wiping. */
+	if (is_for_use || k->tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
+	    || k->tag == TRAC__EVENT__BODY_DISMANTLED) {
+		w.text[WARNING_NOT_ERASED] = find_data_risk(device);
+		if (device->erasure.is_below_level)
+			w.text[WARNING_BELOW_LEVEL] = erasure_method_advice(device->erasure.method);
+	}
+	if (is_for_use && device->locks)
+		w.text[WARNING_LOCKED] = N_("locked: the donor must unlock the device");
+	return w;
+}
+
+bool warnings_may_dispute(const struct kind *k)
+{
+	const enum movement movement = kind_movement(k);
+	return (movement != MOVEMENT_NONE && movement != MOVEMENT_OUTSIDE)
+	       || (k
+		   && (k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED
+		       || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED));
+}
+
+void warnings_add_disputes(struct warnings *w, unsigned notes)
+{
+	if (notes & NOTE_NOT_KEEPER && !w->text[WARNING_HELD_ELSEWHERE]
+	    && !w->text[WARNING_ALREADY_GONE])
+		w->text[WARNING_NOT_COUNTED] = N_(
+			"the event does not count, because another workshop had the device or the "
+			"disk: check the serial number, then run trac disputes");
+	if (notes & NOTE_DISPUTED)
+		w->text[WARNING_DISPUTED] = N_(
+			"another workshop has recorded this device or its disk, and no shipment: "
+			"check the serial number, then run trac disputes");
+}
+
+enum warning warnings_first(const struct warnings *w)
+{
+	enum warning first = 0;
+	while (first < WARNING_COUNT && !w->text[first])
+		first++;
+	return first;
+}
+
+void warnings_describe(const struct warnings *w, struct buffer *out)
+{
+	for (enum warning i = warnings_first(w), first = i; i < WARNING_COUNT; i++) {
+		if (w->text[i])
+			write_format(out, "%s%s", i == first ? "" : _("; "), _(w->text[i]));
+	}
+}
+
+void warnings_write_codes(const struct warnings *w, struct buffer *out)
+{
+	for (enum warning i = warnings_first(w), first = i; i < WARNING_COUNT; i++) {
+		if (w->text[i])
+			write_format(out, "%s%s", i == first ? "" : ",", warning_code(i));
+	}
+}

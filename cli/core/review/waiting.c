@@ -1,0 +1,353 @@
+/* Reads and writes the review list. What was accepted and taken back since waits again. */
+#include "cli/core/review/waiting.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "cli/core/home/home.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/provenance/provenance.h"
+#include "proto/base/array.h"
+#include "proto/base/limits.h"
+#include "store/private/review_items.h"
+
+#define BACK "its event was taken back"
+
+static const char *const state_name[] = {
+	[ITEM_WAITS] = "waits", [ITEM_ACCEPTED] = N_("accepted"),
+	[ITEM_DISMISSED] = N_("dismissed"),
+};
+
+const char *item_state_name(enum item_state s)
+{
+	return state_name[s];
+}
+
+/* The texts of an item. The first TEXTS_NEEDED are never NULL. */
+static const size_t texts[] = {
+	offsetof(struct waiting_item, file), offsetof(struct waiting_item, format),
+	offsetof(struct waiting_item, what), offsetof(struct waiting_item, why),
+	offsetof(struct waiting_item, what_parts), offsetof(struct waiting_item, why_parts),
+	offsetof(struct waiting_item, likely), offsetof(struct waiting_item, reason),
+	offsetof(struct waiting_item, event),
+};
+#define TEXTS (sizeof texts / sizeof *texts)
+#define TEXTS_NEEDED 4
+#define TEXTS_ADDED 7                  /* the others say what became of it */
+
+static char **text_at(const struct waiting_item *i, size_t k)
+{
+	return (char **)((char *)i + texts[k]);
+}
+
+static void item_clear(struct waiting_item *i)
+{
+	for (size_t k = 0; k < TEXTS; k++)
+		free(*text_at(i, k));
+	free(i->row);
+	*i = (struct waiting_item){ 0 };
+}
+
+static int set_text(char **to, const char *from, struct fault *f)
+{
+	char *copy = strdup(from ? from : "");
+	if (!copy)
+		return fault_set(f, FAULT_IO, "no memory");
+	/* file names may be any bytes, and messages may be cut inside a character */
+	if (!text_is_clean(copy, strlen(copy))) {
+		for (char *at = copy; *at; at++) {
+			if (*at < ' ' || *at > '~')
+				*at = '?';
+		}
+	}
+	free(*to);
+	*to = copy;
+	return 0;
+}
+
+static int set_parts(char **to, const char *from, struct fault *f)
+{
+	free(*to);
+	*to = from ? strdup(from) : NULL;
+	return from && !*to ? fault_set(f, FAULT_IO, "no memory") : 0;
+}
+
+static struct waiting_item *item_new(struct waiting *r, struct fault *f)
+{
+	if (!ARRAY_MORE(r->item, r->count, r->room)) {
+		fault_set(f, FAULT_IO, "no memory");
+		return NULL;
+	}
+	struct waiting_item *i = &r->item[r->count++];
+	*i = (struct waiting_item){ 0 };
+	return i;
+}
+
+static int item_read(void *ctx, const struct review_row *row, struct fault *f)
+{
+	struct waiting *r = ctx;
+	const char *const text[TEXTS] = { row->file, row->format, row->what, row->why,
+					  row->what_parts, row->why_parts, row->likely, row->reason,
+					  row->event };
+	struct waiting_item *i = item_new(r, f);
+	if (!i)
+		return -1;
+	i->state = ITEM_DISMISSED;
+	while (i->state > ITEM_WAITS && strcmp(row->state, state_name[i->state]))
+		i->state--;
+	i->number = r->last = (unsigned)row->number;
+	i->hash = row->sha256;
+	i->kept = row->kept;
+	i->line = (unsigned)row->line;
+	i->at_ms = row->ms;
+	for (size_t k = 0; k < TEXTS; k++) {
+		if (set_parts(text_at(i, k), text[k], f) < 0)
+			return -1;
+	}
+	return set_parts(&i->row, row->row_json, f);
+}
+
+/* Has the item wait again of which that event was made. */
+static void reopen(struct waiting *r, const char *reference)
+{
+	struct fault why, ignored;
+	for (unsigned i = 0; i < r->count; i++) {
+		struct waiting_item *item = &r->item[i];
+		if (item->state != ITEM_ACCEPTED || !item->event || strcmp(item->event, reference))
+			continue;
+		fault_take(&why, FAULT_INPUT, item->why, item->why_parts);
+		/* taken back once more, it says so already */
+		if (strncmp(why.text, BACK, sizeof BACK - 1))
+			fault_prefix(&why, BACK);
+		if (set_text(&item->why, why.text, &ignored) < 0
+		    || set_parts(&item->why_parts, why.parts, &ignored) < 0)
+			continue;
+		item->state = ITEM_WAITS;
+		item->changed = true;
+	}
+}
+
+/* Asks the tracd of home which events of accepted items were taken back. */
+static void ask_back(struct waiting *r, const char *home)
+{
+	char *event[LOOKUP_LIST_MAX], reference[REFERENCE_MAX];
+	const struct life_line *line;
+	struct fault ignored;                  /* without tracd, the list tells what it knows */
+	int rc = 0;
+	for (unsigned next = 0; rc == 0 && next < r->count;) {
+		struct query q = { 0 };
+		unsigned count = 0;
+		for (; next < r->count && count < LOOKUP_LIST_MAX; next++) {
+			if (r->item[next].state == ITEM_ACCEPTED && r->item[next].event)
+				event[count++] = r->item[next].event;
+		}
+		rc = count ? query_run(&q,
+				       &(struct query_request){
+					       .home = home, .list = event, .count = count },
+				       &ignored)
+			   : 0;
+		for (unsigned k = 0, n = 0;
+		     rc == 0 && (line = lives_next(&q.view.lives, &k, &n));) {
+			if ((line->notes & NOTE_CORRECTED)
+			    && !view_is_replaced(&q.view, line->input))
+				reopen(r, bundle_reference(view_entry(&q.view, line), reference));
+		}
+		query_clear(&q);
+	}
+}
+
+/* An import or review may wait for a person for minutes, so it cannot hold a transaction. */
+static int lock_out_others(struct waiting *r, struct fault *f)
+{
+	char folder[PATH_MAX];
+	if (!home_path(r->home, PRIVATE_DIRECTORY, folder))
+		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", r->home);
+	r->lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (r->lock < 0)
+		return fault_set(f, FAULT_IO, "%s: cannot be opened: %s", folder, strerror(errno));
+	if (flock(r->lock, LOCK_EX | LOCK_NB) < 0)
+		return fault_set(f, FAULT_BUSY, "%s: another import or review is running. Wait "
+						"until it has finished", folder);
+	return 0;
+}
+
+int waiting_open(struct waiting *r, const char *home, bool write, struct fault *f)
+{
+	struct private_db *db = private_open(home, write ? PRIVATE_WRITE : PRIVATE_READ, f);
+	*r = (struct waiting){ .lock = -1, .home = home };
+	int rc = !db ? -1 : write ? lock_out_others(r, f) : 0;
+	if (rc == 0)
+		rc = review_items_select(db, item_read, r, f);
+	private_close(db);
+	if (rc == 0)
+		ask_back(r, home);
+	return rc;
+}
+
+static int store_changed(const struct waiting *r, struct private_db *db, struct fault *f)
+{
+	const struct hash none = { .b = { 0 } };   /* a row of a list has no copy */
+	for (const struct waiting_item *i = r->item; i < r->item + r->count; i++) {
+		const struct review_row row = {
+			.number = i->number, .state = state_name[i->state], .sha256 = i->hash,
+			.kept = hash_equal(&i->kept, &none) ? i->hash : i->kept, .line = i->line,
+			.ms = i->at_ms, .file = i->file, .format = i->format, .what = i->what,
+			.why = i->why, .what_parts = i->what_parts, .why_parts = i->why_parts,
+			.likely = i->likely, .reason = i->reason, .event = i->event,
+			.row_json = i->row,
+		};
+		if (i->changed && review_items_store(db, &row, f) < 0)
+			return -1;
+	}
+	return review_items_prune(db, WAITING_DECIDED_KEPT, f);
+}
+
+int waiting_save(struct waiting *r, struct fault *f)
+{
+	bool has_changed = false;
+	for (unsigned i = 0; i < r->count; i++)
+		has_changed |= r->item[i].changed;
+	if (!has_changed)
+		return 0;
+	struct private_db *db = private_open(r->home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0)
+		rc = private_end(db, store_changed(r, db, f), f);
+	private_close(db);
+	for (unsigned i = 0; rc == 0 && i < r->count; i++)
+		r->item[i].changed = false;
+	return rc;
+}
+
+void waiting_close(struct waiting *r)
+{
+	for (unsigned i = 0; i < r->count; i++)
+		item_clear(&r->item[i]);
+	free(r->item);
+	if (r->lock >= 0)
+		close(r->lock);
+	*r = (struct waiting){ .lock = -1 };
+}
+
+struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line)
+{
+	for (unsigned i = 0; i < r->count; i++) {
+		if (r->item[i].line == line && hash_equal(&r->item[i].hash, hash))
+			return &r->item[i];
+	}
+	return NULL;
+}
+
+bool waiting_is_first(const struct waiting *r, const struct waiting_item *i)
+{
+	for (const struct waiting_item *other = r->item; other < i; other++) {
+		if (other->state == ITEM_WAITS && hash_equal(&other->hash, &i->hash))
+			return false;
+	}
+	return true;
+}
+
+bool waiting_is_back(const struct waiting_item *i)
+{
+	return i->state == ITEM_WAITS && i->event;
+}
+
+struct waiting_item *waiting_number(struct waiting *r, unsigned number)
+{
+	for (unsigned i = 0; i < r->count; i++) {
+		if (r->item[i].number == number)
+			return &r->item[i];
+	}
+	return NULL;
+}
+
+struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like,
+				 struct fault *f)
+{
+	struct waiting_item *i = waiting_find(r, &like->hash, like->line);
+	if (i && (i->state != ITEM_WAITS || waiting_is_back(i)))
+		return i;
+	if (!i) {
+		i = item_new(r, f);
+		if (!i)
+			return NULL;
+		i->number = ++r->last;
+		i->hash = like->hash;
+		i->kept = like->kept;
+		i->line = like->line;
+		i->at_ms = like->at_ms;
+	}
+	if (like->row && !i->row && !(i->row = strdup(like->row))) {
+		fault_set(f, FAULT_IO, "no memory");
+		return NULL;
+	}
+	for (size_t k = 0; k < TEXTS_ADDED; k++) {
+		const char *text = *text_at(like, k);
+		if ((k < TEXTS_NEEDED ? set_text : set_parts)(text_at(i, k), text, f) < 0)
+			return NULL;
+	}
+	i->changed = true;
+	return i;
+}
+
+void waiting_done(struct waiting *r, const struct hash *hash, unsigned line)
+{
+	struct waiting_item *i = waiting_find(r, hash, line);
+	if (i && i->state == ITEM_WAITS && !waiting_is_back(i))
+		waiting_became(i, NULL);
+}
+
+void waiting_became(struct waiting_item *i, const char *event)
+{
+	i->state = ITEM_ACCEPTED;
+	free(i->reason);
+	free(i->event);
+	i->reason = NULL;
+	i->event = event ? strdup(event) : NULL;
+	i->changed = true;
+}
+
+int waiting_dismiss(struct waiting_item *i, const char *reason, struct fault *f)
+{
+	char *why = strdup(reason);
+	const char *slash = strrchr(i->file, '/');
+	if (!why || set_text(&i->what, "", f) < 0 || set_text(&i->why, "", f) < 0
+	    || (slash && set_text(&i->file, slash + 1, f) < 0)) {
+		free(why);
+		return fault_set(f, FAULT_IO, "no memory");
+	}
+	free(i->row);
+	free(i->reason);
+	set_parts(&i->what_parts, NULL, f);
+	set_parts(&i->why_parts, NULL, f);
+	i->row = NULL;
+	i->reason = why;
+	i->state = ITEM_DISMISSED;
+	i->changed = true;
+	return 0;
+}
+
+bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i)
+{
+	for (unsigned k = 0; k < r->count; k++) {
+		const struct waiting_item *other = &r->item[k];
+		if (hash_equal(&other->hash, &i->hash) && other->state != ITEM_DISMISSED)
+			return false;
+	}
+	/* a part of a file: events of other parts may cite it */
+	return i->line == 0;
+}
+
+unsigned waiting_count(const struct waiting *r)
+{
+	unsigned waiting = 0;
+	for (unsigned i = 0; i < r->count; i++)
+		waiting += r->item[i].state == ITEM_WAITS;
+	return waiting;
+}

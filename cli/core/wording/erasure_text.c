@@ -1,0 +1,30 @@
+/* The names of the methods of erasure, and the advice for each. */
+#include "cli/core/wording/erasure_text.h"
+
+static const struct {
+	const char *name, *advice;
+} method_text[] = {
+	[METHOD_ANY] = { "any", N_("the donor's data require a wipe, or the reset of a phone") },
+	[METHOD_VERIFIED_WIPE] = { "verified_wipe",
+				   N_("the donor's data require a verified wipe: let the wipe tool read "
+				      "the disk back") },
+	[METHOD_PURGE] = { "purge",
+			   N_("the donor's data require a verified wipe, and a purge of any SSD: use ATA "
+			      "secure erase, NVMe format, block erase or crypto erase") },
+	[METHOD_ENCRYPTED_RESET] = { "encrypted_reset",
+				     N_("the donor's data require a purge: reset the device while its "
+					"storage is encrypted") },
+	[METHOD_DESTRUCTION] = { "destruction",
+				 N_("the donor's data require the destruction of the storage: no wipe "
+				    "is enough") },
+};
+
+const char *erasure_method_name(enum erasure_method method)
+{
+	return method_text[method].name;
+}
+
+const char *erasure_method_advice(enum erasure_method method)
+{
+	return method_text[method].advice;
+}

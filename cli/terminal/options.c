@@ -1,0 +1,384 @@
+/* Finds the command of a command line, and parses its options with getopt_long. */
+#include "cli/terminal/verb.h"
+
+#include <assert.h>
+#include <getopt.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
+#include "proto/base/bytes.h"
+#include "proto/base/near.h"
+#include "proto/ident/fold.h"
+
+#define OPTIONS_MAX 48
+#define OPTION_NAME_MAX 23
+#define LETTERS_MAX (2 * OPTIONS_MAX + 2)
+
+/* Return values of getopt_long for rows: base + index, above all characters. */
+enum { ROW_BASE = 256, GLOBAL_BASE = 512 };
+
+static const struct option_row global[] = {
+	{ "home", 0, "DIR", false, N_("the node's data directory (default: TRAC_HOME or "
+				      "/var/lib/tracd)") },
+	{ "json", 0, NULL, false, N_("print JSON for programs, with stable English keys") },
+	{ "quiet", 'q', NULL, false, N_("do not print progress or advice") },
+	{ "help", 'h', NULL, false, N_("print this help") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct option_row *const global_options = global;
+
+/* tests/net/cli/released-spellings.sh reports an abbreviation that needs a row here. */
+const struct spelling spellings[] = {
+	{ "certificate", "xlsx", "workbook" },
+	{ "delivery", "pdf", "output" },
+	{ "label", "pdf", "output" },
+	{ "report", "workbook", "xlsx" },
+	/* These abbreviations, and the longer ones, were unique in a released version. */
+	{ "backup", "copy", "c" },
+	{ "backup", "keep", "kee" },
+	{ "certificate", "annex", "a" },
+	{ "certificate", "donor", "d" },
+	{ "certificate", "help", "he" },
+	{ "export", "as", "a" },
+	{ "import", "date", "d" },
+	{ "import", "donor", "do" },
+	{ "import", "sheet", "s" },
+	{ "indicators", "at", "a" },
+	{ "indicators", "department", "d" },
+	{ "indicators", "member", "m" },
+	{ "indicators explain", "at", "a" },
+	{ "init", "peer", "p" },
+	{ "invite", "revoke", "r" },
+	{ "label", "devices", "d" },
+	{ "label", "svg", "s" },
+	{ "lot", "detail", "d" },
+	{ "recover", "consent", "c" },
+	{ "requests import", "dry-run", "d" },
+	{ "restore", "commune", "c" },
+	{ "restore", "peer", "p" },
+	{ "review", "dismiss", "d" },
+	{ "stock", "stage", "s" },
+	{ "stock", "with-data", "w" },
+	{ 0 },
+};
+
+struct option_table {
+	struct option option[OPTIONS_MAX + 1];
+	char spelling[OPTIONS_MAX][OPTION_NAME_MAX + 1];
+	unsigned count;
+	char letters[LETTERS_MAX + 4];
+};
+
+static void table_add(struct option_table *t, const struct option_row *row, int base)
+{
+	for (int i = 0; row && row[i].name; i++) {
+		assert(t->count < OPTIONS_MAX);
+		t->option[t->count++] = (struct option){
+			row[i].name, row[i].value ? required_argument : no_argument,
+			NULL, base + i,
+		};
+		if (!row[i].letter)
+			continue;
+		size_t used = strlen(t->letters);
+		snprintf(t->letters + used, sizeof t->letters - used, "%c%s", row[i].letter,
+			 row[i].value ? ":" : "");
+	}
+}
+
+/* getopt_long() prefers an exact match, and does not call two names of one option ambiguous. */
+static void add_name(struct option_table *t, const struct option *of, const char *name, size_t size)
+{
+	assert(t->count < OPTIONS_MAX);
+	snprintf(t->spelling[t->count], sizeof *t->spelling, "%.*s", (int)size, name);
+	t->option[t->count] = *of;
+	t->option[t->count].name = t->spelling[t->count];
+	t->count++;
+}
+
+bool spelling_is_abbreviation(const struct spelling *s)
+{
+	return !strncmp(s->option, s->name, strlen(s->name));
+}
+
+static void add_spellings(struct option_table *t, const struct verb *v)
+{
+	for (const struct spelling *s = spellings; s->command; s++) {
+		if (strcmp(s->command, v->name) != 0)
+			continue;
+		const struct option *of = t->option;
+		while (strcmp(of->name, s->option) != 0)
+			of++;
+		add_name(t, of, s->name, strlen(s->name));
+		const size_t longest = spelling_is_abbreviation(s) ? strlen(of->name) - 1 : 0;
+		for (size_t n = strlen(s->name) + 1; n <= longest; n++)
+			add_name(t, of, of->name, n);
+	}
+}
+
+static int row_of_letter(const struct option_row *row, int letter)
+{
+	for (int i = 0; row && row[i].name; i++) {
+		if (row[i].letter == letter)
+			return i;
+	}
+	return -1;
+}
+
+static void global_set(struct context *c, int i, const char *value, bool *help)
+{
+	if (i == 0)
+		c->home = value;
+	else if (i == 1)
+		c->json = true;
+	else if (i == 2)
+		c->quiet = true;
+	else
+		*help = true;
+}
+
+/* The known option nearest to a mistyped --NAME or --NAME=VALUE; NULL: none is near. */
+static const char *meant(const struct option_table *t, const char *word)
+{
+	char name[32];
+	if (strncmp(word, "--", 2))
+		return NULL;
+	snprintf(name, sizeof name, "%.*s", (int)strcspn(word + 2, "="), word + 2);
+	struct near n = near_to(name);
+	for (unsigned i = 0; i < t->count && t->option[i].name != t->spelling[i]; i++)
+		near_try(&n, t->option[i].name);
+	return n.best;
+}
+
+/* What getopt_long() has just refused, as it was typed; a letter among several stands alone. It
+ * reorders argv, but what it has read last stays before optind. */
+static const char *refused_word(char **argv, char letter[3])
+{
+	if (optopt == 0 || optopt >= ROW_BASE)
+		return argv[optind - 1];
+	if (optopt < ' ' || optopt > '~')
+		return argv[optind];
+	snprintf(letter, 3, "-%c", optopt);
+	return letter;
+}
+
+/* got: what getopt_long() returned, ':' for a value that is missing. verb: "" before one. */
+static int refuse_option(const struct option_table *t, int got, char **argv, const char *verb,
+			 struct fault *f)
+{
+	char letter[3], help[48];
+	const char *word = refused_word(argv, letter), *near = got == '?' ? meant(t, word) : NULL;
+	snprintf(help, sizeof help, "trac help%s%s", *verb ? " " : "", verb);
+	if (got == '?' && optopt >= ROW_BASE)
+		return fault_set(f, FAULT_USAGE, "\"%s\": this option does not accept a value. "
+						 "Remove the value", word);
+	if (near)
+		return fault_set(f, FAULT_USAGE, "unknown option \"%s\": did you mean --%s? Run %s "
+						 "for the list of options", word, near, help);
+	if (got == ':')
+		return fault_set(f, FAULT_USAGE, "a value is missing after \"%s\". Run %s for the "
+						 "list of options", word, help);
+	return fault_set(f, FAULT_USAGE, "unknown option \"%s\". Run %s for the list of options",
+			 word, help);
+}
+
+int globals_read(struct context *c, int argc, char **argv, int *used, bool *help,
+		 struct fault *f)
+{
+	struct option_table t = { .letters = "+:" };
+	table_add(&t, global, GLOBAL_BASE);
+	opterr = 0;
+	optind = 0;
+	for (;;) {
+		int got = getopt_long(argc, argv, t.letters, t.option, NULL);
+		if (got == -1)
+			break;
+		if (got == '?' || got == ':')
+			return refuse_option(&t, got, argv, "", f);
+		if (got < ROW_BASE)
+			got = GLOBAL_BASE + row_of_letter(global, got);
+		global_set(c, got - GLOBAL_BASE, optarg, help);
+	}
+	*used = optind;
+	return 0;
+}
+
+static int given_add(struct arguments *a, const struct option_row *row, const char *value,
+		     struct fault *f)
+{
+	if (!row->many && given(a, row->name))
+		return fault_set(f, FAULT_USAGE, "--%s was given twice", row->name);
+	if (a->given_count == GIVEN_MAX)
+		return fault_set(f, FAULT_USAGE, "more than %d options were given", GIVEN_MAX);
+	a->given[a->given_count].name = row->name;
+	a->given[a->given_count++].value = value ? value : "";
+	return 0;
+}
+
+int arguments_read(struct context *c, const struct verb *v, int argc, char **argv,
+		   struct arguments *out, bool *help, struct fault *f)
+{
+	struct option_table t = { .letters = ":" };
+	table_add(&t, v->option, ROW_BASE);
+	table_add(&t, global, GLOBAL_BASE);
+	add_spellings(&t, v);
+	*out = (struct arguments){ 0 };
+	opterr = 0;
+	optind = 0;
+	for (;;) {
+		int got = getopt_long(argc, argv, t.letters, t.option, NULL);
+		if (got == -1)
+			break;
+		if (got == '?' || got == ':')
+			return refuse_option(&t, got, argv, v->name, f);
+		int row = got >= GLOBAL_BASE ? -1 : got >= ROW_BASE ? got - ROW_BASE
+			: row_of_letter(v->option, got);
+		if (row >= 0) {
+			if (given_add(out, &v->option[row], optarg, f) < 0)
+				return -1;
+			continue;
+		}
+		int i = got >= GLOBAL_BASE ? got - GLOBAL_BASE : row_of_letter(global, got);
+		global_set(c, i, optarg, help);
+	}
+	out->count = argc - optind;
+	out->operand = argv + optind;
+	/* barcode scanners end their input with CR or LF */
+	for (int i = optind; i < argc; i++)
+		for (size_t n = strlen(argv[i]); n && strchr("\r\n", argv[i][n - 1]); n--)
+			argv[i][n - 1] = '\0';
+	return 0;
+}
+
+const char *given_at(const struct arguments *a, const char *name, unsigned i)
+{
+	for (unsigned k = 0; k < a->given_count; k++) {
+		if (!strcmp(a->given[k].name, name) && i-- == 0)
+			return a->given[k].value;
+	}
+	return NULL;
+}
+
+const char *given(const struct arguments *a, const char *name)
+{
+	return given_at(a, name, 0);
+}
+
+int given_number(const struct arguments *a, const char *name, unsigned least, unsigned most,
+		 unsigned *out, struct fault *f)
+{
+	const char *text = given(a, name);
+	char *end;
+	if (!text)
+		return 0;
+	const unsigned long n = strtoul(text, &end, 10);
+	if (*text < '0' || *text > '9' || *end || n < least || n > most)
+		return fault_set(f, FAULT_USAGE, MESSAGE_OPTION_OUT_OF_RANGE, name, text,
+				 least, most);
+	*out = (unsigned)n;
+	return 0;
+}
+
+/* What people who speak French try first. */
+static const char *const french[][2] = {
+	{ "aide", "help" }, { "voir", "show" }, { "montrer", "show" }, { "chercher", "search" },
+	{ "scanner", "scan" }, { "enregistrer", "record" }, { "importer", "import" },
+	{ "revoir", "review" }, { "étiquette", "label" }, { "livraison", "delivery" },
+	{ "justificatif", "certificate" }, { "vérifier", "verify" }, { "alertes", "alarms" },
+	{ "état", "status" }, { "membres", "members" }, { "indicateurs", "indicators" },
+	{ "sauvegarder", "backup" }, { "rejoindre", "join" },
+};
+
+static const char *in_english(const char *verb)
+{
+	for (unsigned i = 0; i < sizeof french / sizeof *french; i++) {
+		if (fold_is_same(verb, french[i][0]))
+			return french[i][1];
+	}
+	return verb;
+}
+
+/* Returns how many words of argv spell the name, 0 if they do not. */
+static int words_of(const char *name, int argc, char **argv)
+{
+	const char *space = strchr(name, ' ');
+	if (!space)
+		return argc > 0 && !strcmp(name, in_english(argv[0])) ? 1 : 0;
+	size_t first = (size_t)(space - name);
+	if (argc < 2 || strlen(argv[0]) != first || strncmp(argv[0], name, first))
+		return 0;
+	return strcmp(argv[1], space + 1) ? 0 : 2;
+}
+
+const struct verb *verb_find(const struct context *c, int argc, char **argv, int *words)
+{
+	const struct verb *v, *found = NULL;
+	*words = 0;
+	for (unsigned i = 0; (v = c->verbs[i]); i++) {
+		int matched = words_of(v->name, argc, argv);
+		if (!matched && v->alias)
+			matched = words_of(v->alias, argc, argv);
+		if (matched > *words) {
+			*words = matched;
+			found = v;
+		}
+	}
+	return found;
+}
+
+/* People often type these words, which are no commands. */
+static const char *const synonyms[][2] = {
+	{ "history", "show" }, { "lookup", "show" }, { "list", "stock" }, { "find", "search" },
+	{ "settings", "config list" },
+};
+
+static int refuse_word(const struct context *c, const char *word, struct fault *f)
+{
+	const struct act_kind *action = act_kind_typed(word);
+	struct near meant = near_to(word);
+	char restart[COMMAND_MAX];
+	if (!strcmp(word, "restart"))
+		return fault_set(f, FAULT_USAGE, "there is no command \"restart\". To restart tracd, run: %.400s",
+				 home_restart_command(c->home, restart));
+	if (action)
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. Run: trac record %s DEVICE",
+				 word, action->name);
+	for (unsigned i = 0; c->verbs[i]; i++)
+		near_try(&meant, c->verbs[i]->name);
+	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {
+		if (!strcmp(word, synonyms[i][0]))
+			meant.best = synonyms[i][1];
+	}
+	if (meant.best)
+		return fault_set(f, FAULT_USAGE, "unknown command \"%s\": did you mean trac %s? "
+						 "Run trac help all for the list of commands",
+						 word, meant.best);
+	return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help all for the list of "
+					 "commands", word);
+}
+
+/* For an unknown word: lists the verbs that begin with it, as with "member" alone. */
+int verb_refuse(const struct context *c, const char *word, struct fault *f)
+{
+	const size_t size = strlen(word);
+	const struct verb *v;
+	struct buffer list;
+	int rc;
+	buffer_init(&list, FAULT_TEXT_MAX);
+	for (unsigned i = 0; (v = c->verbs[i]); i++) {
+		if (!strncmp(v->name, word, size) && v->name[size] == ' ')
+			write_format(&list, "%s%s", list.used ? ", " : "", v->name);
+	}
+	if (list.used > 0)
+		rc = fault_set(f, FAULT_USAGE, "trac %s needs a subcommand. Choose one of: %.*s",
+					       word, (int)list.used,
+			       (const char *)list.data);
+	else
+		rc = refuse_word(c, word, f);
+	buffer_clear(&list);
+	return rc;
+}

@@ -1,0 +1,37 @@
+/* A text table that fits the terminal: columns are as wide as their cells, and those that may wrap
+ * get narrower. Errors are sticky: after a failure further calls do nothing, and table_print()
+ * reports it. */
+#ifndef TRAC_TERMINAL_TABLE_H
+#define TRAC_TERMINAL_TABLE_H
+
+#include <stdio.h>
+
+#include "proto/base/bytes.h"
+#include "proto/base/fault.h"
+
+enum column_flags { COLUMN_LEFT = 0, COLUMN_RIGHT = 1, COLUMN_WRAP = 2 };
+
+#define TABLE_COLUMNS_MAX 12
+
+struct table {
+	struct buffer text;          /* the cells row by row, each with its NUL */
+	unsigned columns, filled;    /* filled: cells set in the last row */
+	struct table_column {
+		const char *title;   /* borrowed */
+		int flags;
+		size_t width, word;  /* of its widest cell, of its widest word */
+	} column[TABLE_COLUMNS_MAX];
+};
+
+void table_start(struct table *t);
+void table_column(struct table *t, const char *title, int flags);
+void table_line(struct table *t);
+/* Sets the next cell of the line. Text from others must have passed through safe(). */
+void table_cell(struct table *t, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Sets cell to those of the first line, then to those behind at, which it returned before. NULL:
+ * there are no more. */
+const char *table_next(struct table *t, const char *at, const char *cell[TABLE_COLUMNS_MAX]);
+/* Prints the table, or nothing if it has no line, and frees it, also after a failure. */
+int table_print(struct table *t, FILE *out, struct fault *f);
+
+#endif

@@ -1,0 +1,599 @@
+/* trac proof: writes the proof for one donor and year. */
+#include "cli/workshop/certificate/proof.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/home/public_address.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/fields.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/attested_text.h"
+#include "cli/workshop/certificate/proof_summary.h"
+#include "cli/workshop/certificate/proof_work.h"
+#include "cli/workshop/documents/book.h"
+#include "proto/device/device.h"
+#include "proto/event/keys.h"
+#include "proto/note/note.h"
+#include "proto/wire/unpack.h"
+#include "store/files/huge_pages.h"
+#include "store/private/texts.h"
+
+#define STOCK_MAX 100000000
+
+/* Asks tracd for the name of this member, which signs. */
+static int ask_member(struct proof_work *w, struct fault *f)
+{
+	Trac__Reply *r = client_ask_plain(w->c->home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, f);
+	if (!r)
+		return -1;
+	snprintf(w->network, sizeof w->network, "%s", r->status->network ? r->status->network : "");
+	snprintf(w->member, sizeof w->member, "%s", r->status->member ? r->status->member : "");
+	unpack_free(r);
+	w->frame.network = w->network;
+	w->frame.member = w->member;
+	w->frame.authority = w->authority.key;
+	return home_authority(w->c->home, &w->authority, w->network, f);
+}
+
+static const char *title_of(const struct proof_work *w)
+{
+	const struct member *m = registry_by_name(w->query.view.bundle.registry, w->member);
+	return m && *m->title ? m->title : w->member;
+}
+
+static const char *const glpi_end[GLPI_FILES] = {
+	"", "-no-number", "-comment", "-by-number", "-by-number-comment",
+};
+
+/* Builds DIR/proof-DONOR-YEAR.pdf, with the donor's name reduced to letters, digits and '-'. */
+static int make_paths(struct proof_work *w, const char *dir, struct fault *f)
+{
+	char *name = w->choice.file;
+	for (size_t i = 0; name[i]; i++) {
+		const char c = name[i];
+		bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')
+			     || (c >= 'A' && c <= 'Z') || c == '-';
+		name[i] = plain ? c : '_';
+	}
+	const size_t room = sizeof w->pdf_path;
+	int size = snprintf(w->pdf_path, room, "%s/proof-%s-%u.pdf", dir, name,
+			    w->proof.choice.year);
+	snprintf(w->bundle_path, room, "%s/proof-%s-%u.bundle", dir, name, w->proof.choice.year);
+	snprintf(w->book_path, room, "%s/proof-%s-%u.xlsx", dir, name, w->proof.choice.year);
+	snprintf(w->reports_path, room, "%s/proof-%s-%u-reports", dir, name, w->proof.choice.year);
+	for (unsigned i = 0; i < GLPI_FILES; i++)
+		snprintf(w->glpi_path[i], room, "%s/proof-%s-%u-glpi%s.csv", dir, name,
+			 w->proof.choice.year, glpi_end[i]);
+	if (size < 0 || (size_t)size >= room - 20)
+		return fault_set(f, FAULT_USAGE, "--out: the path is too long");
+	if (mkdir(dir, 0755) < 0 && errno != EEXIST)
+		return fault_set(f, FAULT_IO, "cannot create %s: %s", dir, strerror(errno));
+	return 0;
+}
+
+/* The logo from --logo, else logo.png in the home, if there is one. */
+static int read_logo(struct proof_work *w, const char *path, struct fault *f)
+{
+	char own[PATH_MAX];
+	struct buffer png;
+	if (!path) {
+		if (!home_path(w->c->home, "logo.png", own) || access(own, F_OK) < 0)
+			return 0;
+		path = own;
+	}
+	buffer_init(&png, PICTURE_BYTES_MAX);
+	int rc = file_read(path, &png, f);
+	if (rc == 0 && picture_read(&w->frame.logo, (struct span){ png.data, png.used }, f) < 0)
+		rc = fault_prefix(f, "%s", path);
+	buffer_clear(&png);
+	return rc;
+}
+
+static bool is_name(const char *text)
+{
+	return *text && strlen(text) <= PROOF_NAME_MAX && text_is_clean(text, strlen(text));
+}
+
+/* A device may have gone on to others, whose events are not here. */
+static int check_reach(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	const struct reach *reach = &w->query.view.reach;
+	proof_take_reach(&w->frame, reach);
+	if (!w->frame.here || given(a, "here"))
+		return 0;
+	if (reach->shortfall == TRAC__SHORTFALL__SHORTFALL_TOO_LARGE)
+		return fault_set(f, FAULT_LIMIT, "these devices have too many events for the hubs "
+						 "to send at once. Make several certificates, each "
+						 "for one lot or one list of devices");
+	if (reach->shortfall == TRAC__SHORTFALL__SHORTFALL_BUSY)
+		return fault_set(f, FAULT_UNAVAILABLE, "the hubs are busy, so events that other "
+						       "workshops recorded about these devices may "
+						       "be missing. Try again in a minute");
+	return fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB);
+}
+
+static int read_frame(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	const char *stock = given(a, "stock");
+	const char *name = given(a, "name"), *known = w->choice.name;
+	struct proof_frame *by = &w->frame;
+	if (name && !is_name(name))
+		return fault_set(f, FAULT_USAGE, MESSAGE_DONOR_NAME_LENGTH, PROOF_NAME_MAX);
+	by->name = name ? name : known && is_name(known) ? known : NULL;
+	by->annex = given(a, "annex") != NULL;
+	by->french = w->c->french;
+	by->unicode = pdf_has_unicode_font();
+	by->made_ms = clock_now_ms();
+	by->made_ms += clock_zone(by->made_ms) * INT64_C(60000);
+	if (stock && choice_number("stock", stock, 1, STOCK_MAX, &by->stock, f) < 0)
+		return -1;
+	/* the weights that hold at the end of the year */
+	const uint16_t month = (uint16_t)(w->choice.choice.year * 12 + 11);
+	if (public_address_read(w->c->home, w->pages, f) < 0
+	    || weights_at(w->c->home, month, by->usual, f) < 0)
+		return -1;
+	by->pages = *w->pages ? w->pages : NULL;
+	return read_logo(w, given(a, "logo"), f);
+}
+
+/* Has tracd sign the hashes of both files and appends the note to the PDF. */
+static int sign(struct proof_work *w, struct fault *f)
+{
+	struct hash document;
+	Trac__ProofRequest proof = TRAC__PROOF_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	proof_shape_add(&w->pdf, &w->frame);
+	proof_summary_write(&w->proof, w->frame.attested.device_count, &w->pdf);
+	hash_bytes(w->pdf.data, w->pdf.used, &document);
+	proof.has_document_sha256 = proof.has_bundle_sha256 = proof.has_year = true;
+	proof.document_sha256 = (ProtobufCBinaryData){ HASH_SIZE, document.b };
+	proof.bundle_sha256 = (ProtobufCBinaryData){ HASH_SIZE, w->frame.bundle.b };
+	proof.donor = w->proof.donor;
+	proof.year = w->proof.choice.year;
+	request.body_case = TRAC__REQUEST__BODY_SIGN_PROOF;
+	request.sign_proof = &proof;
+	Trac__Reply *r = client_ask_once(w->c->home, &request, TRAC__REPLY__BODY_SIGN_PROOF, f);
+	if (!r)
+		return -1;
+	write_bytes(&w->note, r->sign_proof->note.data, r->sign_proof->note.len);
+	unpack_free(r);
+	proof_note_add(&w->pdf, (struct span){ w->note.data, w->note.used });
+	return w->pdf.failed || w->note.failed ? fault_set(f, FAULT_LIMIT,
+		"the PDF is too large to add its signature") : 0;
+}
+
+static int refuse_empty(const struct proof_work *w, struct fault *f)
+{
+	const struct donor_choice *c = &w->choice.choice;
+	if (c->lot || c->device_count)
+		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches your "
+						  "selection (%s). Check the selection with trac "
+						  "lot or trac search",
+						  w->proof.donor);
+	/* events may have a wrong number: only one that none has is a slip of who typed it */
+	if (!w->query.view.count && fields_check_structure("donor", w->proof.donor, f) < 0) {
+		f->code = FAULT_ABSENT;
+		return -1;
+	}
+	return fault_set(f, FAULT_ABSENT, MESSAGE_NO_DONATION, w->proof.donor,
+			 w->proof.choice.year);
+}
+
+/* Refuses a proof that would contain anything the donor cannot verify. */
+static int check_proved(const struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	const struct view *v = &w->query.view;
+	if (v->bundle.message->cut)
+		return fault_set(f, FAULT_LIMIT, "the donor %s has too many events for one "
+						 "certificate. Make several certificates, with "
+						 "--lot or --devices",
+						 w->proof.donor);
+	if (!w->proof.count && !w->proof.total.announced && !w->proof.loose_count)
+		return refuse_empty(w, f);
+	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
+		return -1;
+	if (v->pending && !given(a, "pending"))
+		return fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, v->pending, v->count);
+	return 0;
+}
+
+int proof_collect(const struct query *query, const struct donor_choice *choice,
+		  struct donation *out, struct fault *f)
+{
+	char label[TEXT_MAX + 1], member[MEMBER_NAME_MAX + 1] = "";
+	struct donor_choice c = *choice;
+	choice_label(choice, label);
+	if (c.donor && !strcmp(c.donor, label))
+		c.donor = NULL;
+	if (!c.issuer && query->view.home)
+		home_member(query->view.home, member);
+	c.workshop = c.issuer ? c.issuer : member;
+	if (donor_collect(&query->view.lives, &query->view.parts, &c, out) < 0)
+		return fault_set(f, FAULT_IO, "not enough memory for the devices of a certificate");
+	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
+	if (out->clash == CLASH_WORKSHOPS)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, c.lot);
+	if (out->clash == CLASH_DONORS && !c.for_next)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_DONORS, c.lot);
+	return 0;
+}
+
+/* Says which disks a device had, what became of them, or who took the device as waste. */
+static bool is_printed(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+	       || e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+	       || e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED
+	       || e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED
+	       || e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER;
+}
+
+static bool is_of_donor(const Trac__Event *e, struct texts *all, const char *donor)
+{
+	const char *named = event_donor(e);
+	if (named)
+		texts_return_text(all, &named);
+	return named && is_same_donor(named, donor);
+}
+
+/* Picks what came with the devices of the donor, the serials of their disks, and who took the
+ * waste. How the workshop calls its people, tools and lots is its own. */
+static int pick_event(const struct proof_work *w, unsigned at, struct texts *all,
+		      struct texts **to)
+{
+	const Trac__Event *e = w->query.view.event[at];
+	const bool is_his = e && is_of_donor(e, all, w->choice.choice.donor);
+	const struct span entry = w->query.view.bundle.entry[at].bytes;
+	if (!is_his && !(e && is_printed(e) && typed_has_code(entry)))
+		return 0;
+	Trac__Event shown = *e;
+	Trac__DataErased erased;
+	Trac__MediumDestroyed destroyed;
+	Trac__WeeeHandedOver waste;
+	shown.operator_ = shown.agreement = shown.lot = NULL;
+	if (!is_his)
+		shown.id.len = 0;
+	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED) {
+		erased = *e->data_erased;
+		erased.tool = NULL;
+		shown.data_erased = &erased;
+	} else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED) {
+		destroyed = *e->medium_destroyed;
+		destroyed.witness_role = NULL;
+		shown.medium_destroyed = &destroyed;
+	} else if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER) {
+		waste = *e->weee_handed_over;
+		waste.flow = NULL;
+		shown.weee_handed_over = &waste;
+	}
+	struct buffer b;
+	buffer_init(&b, ENTRY_SIZE_MAX);
+	pack(&shown, &b);
+	const int rc = typed_pick(all, (struct span){ b.data, b.used }, &shown, to);
+	buffer_clear(&b);
+	return rc;
+}
+
+/* Locking the database costs more than a query, but a long lock would delay recording. */
+#define EVENTS_PER_LOCK 256
+
+static int pick_events(const struct proof_work *w, unsigned first, struct texts *all,
+		       struct texts **to)
+{
+	struct fault ignored;                  /* all->fault has any error that matters */
+	const bool is_held = private_begin_read(all->db, &ignored) == 0;
+	int rc = 0;
+	const unsigned end = first + EVENTS_PER_LOCK;
+	for (unsigned i = first; rc == 0 && i < end && i < w->query.view.bundle.count; i++)
+		rc = pick_event(w, i, all, to);
+	if (is_held)
+		private_end(all->db, 0, &ignored);
+	return rc;
+}
+
+/* Of what was typed here the donor reads what concerns him: others verify the pages with it. */
+static int take_typed(struct proof_work *w, struct fault *f)
+{
+	const struct donor_choice *choice = &w->choice.choice;
+	w->query.view.asks_all = true;
+	if (view_decode(&w->query.view, f) < 0)
+		return -1;
+	struct texts *all = typed_open(w->c->home), **to = &w->frame.typed;
+	if (all)
+		texts_load(all, w->query.view.bundle.count);
+	int rc = all && choice->lot ? typed_pick_text(all, choice->lot, to) : 0;
+	for (unsigned i = 0; all && rc == 0 && i < choice->device_count; i++)
+		rc = typed_pick_text(all, choice->device[i], to);
+	for (unsigned i = 0; all && rc == 0 && i < w->query.view.bundle.count; i += EVENTS_PER_LOCK)
+		rc = pick_events(w, i, all, to);
+	if (rc == 0)
+		rc = typed_pick_serials(w->choice.device, choice->device_count, w->query.view.event,
+					w->query.view.bundle.count, to);
+	typed_close(all);
+	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory") : view_fold(&w->query.view, *to, f);
+}
+
+static int fill_glpi(struct proof_work *w, struct fault *f)
+{
+	struct glpi_states states;
+	if (glpi_states_read(&states, w->c->home, NULL, f) < 0)
+		return -1;
+	const int rc = glpi_files(&w->query.view, &w->proof, &states, w->frame.french, w->glpi,
+				  &w->glpi_left);
+	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory for the file for GLPI") : 0;
+}
+
+/* Makes the files in memory. */
+static int proof_fill(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	const struct span bundle = { w->query.bytes.data, w->query.bytes.used };
+	w->frame.title = title_of(w);
+	w->frame.proved = &w->query.view.bundle;
+	w->frame.view = &w->query.view;
+	w->frame.choice = w->choice.choice;
+	if (bundle.size <= PROOF_EMBEDDED_MAX)
+		w->frame.embedded = bundle;
+	hash_bytes(bundle.data, bundle.size, &w->frame.bundle);
+	if (proof_find_waiting(w, f) < 0 || proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
+	    || (given(a, "glpi") && fill_glpi(w, f) < 0))
+		return -1;
+	return given(a, "xlsx") ? proof_book(&w->proof, &w->frame, &w->book, f) : 0;
+}
+
+static int write_file(const char *path, const struct buffer *b, struct fault *f)
+{
+	return file_write(path, (struct span){ b->data, b->used }, 0644, FILE_REPLACE, f);
+}
+
+/* One that an earlier proof needed is taken away, so that nobody imports it again. */
+static int write_glpi(const struct proof_work *w, struct fault *f)
+{
+	for (unsigned i = 0; i < GLPI_FILES; i++) {
+		if (!w->glpi[i].used)
+			unlink(w->glpi_path[i]);
+		else if (write_file(w->glpi_path[i], &w->glpi[i], f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int select_devices(struct proof_work *w, struct fault *f)
+{
+	typed_close(w->frame.typed);
+	w->frame.typed = NULL;
+	if (take_typed(w, f) < 0 || choice_check_found(&w->choice, &w->query.view, f) < 0
+	    || view_find_missing_reports(&w->query.view, f) < 0)
+		return -1;
+	w->choice.choice.issuer = w->member;
+	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);
+}
+
+static int fetch_devices(struct proof_work *w, struct fault *f)
+{
+	donor_clear(&w->proof);
+	query_clear(&w->query);
+	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0)
+		return -1;
+	return select_devices(w, f);
+}
+
+/* Replaces the bundle with that one, which it takes over. Returns true if the findings stay. */
+static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
+{
+	const struct reach reach = w->query.view.reach;
+	struct buffer before, after;
+	struct fault ignored;
+	buffer_init(&before, SUMMARY_BYTES_MAX);
+	buffer_init(&after, SUMMARY_BYTES_MAX);
+	proof_summary_write(&w->proof, w->proof.total.announced, &before);
+	donor_clear(&w->proof);
+	query_clear(&w->query);
+	w->query = (struct query){ .bytes = *bundle };
+	const int rc = view_verify(&w->query.view, (struct span){ bundle->data, bundle->used },
+				   w->authority.key, &ignored);
+	w->query.view.home = w->c->home;
+	w->query.view.reach = reach;
+	if (rc == 0 && select_devices(w, &ignored) == 0)
+		proof_summary_write(&w->proof, w->proof.total.announced, &after);
+	const bool is_same = after.used && before.used == after.used
+			     && !memcmp(before.data, after.data, after.used);
+	buffer_clear(&before);
+	buffer_clear(&after);
+	return is_same;
+}
+
+/* tracd finds a lot by its name. The donor gets the bundle, so the events of other lots of that
+ * name are removed from it, unless a finding depends on them. */
+int proof_look_up(struct proof_work *w, struct fault *f)
+{
+	struct buffer narrow;
+	buffer_init(&narrow, BUNDLE_WIDE_BYTES_MAX);
+	if (fetch_devices(w, f) < 0)
+		return -1;
+	if (!w->choice.choice.lot || w->keeps_other_lots
+	    || !proof_narrow(&w->query.view, &w->proof, &narrow) || replace_bundle(w, &narrow))
+		return 0;
+	return fetch_devices(w, f);
+}
+
+/* tracd signs an event a moment after it has acknowledged it, and a script may be faster. */
+static int await_signature(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	struct fault ignored;                  /* attest() reports it */
+	for (unsigned pause_ms = 100; pause_ms <= 400; pause_ms *= 2) {
+		if (!w->query.view.pending || given(a, "pending")
+		    || check_reach(w, a, &ignored) < 0)
+			break;
+		usleep(pause_ms * 1000);
+		if (proof_look_up(w, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Checks the result of the lookup, and adds the attestations of hubs to its bundle. */
+static int attest(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	for (unsigned attempt = 1;; attempt++) {
+		struct claim claim;
+		if (check_reach(w, a, f) < 0 || check_proved(w, a, f) < 0)
+			return -1;
+		int rc = claim_of_certificate(&claim, &w->query.view, &w->proof, &w->choice.choice,
+					      f);
+		claim.signer = w->member;
+		claim.made_ms = w->frame.made_ms;
+		if (rc == 0)
+			rc = attested_fetch(&w->frame.attested, &w->query, &claim, attempt, f);
+		free(claim.device);
+		if (rc <= 0)
+			return rc;
+		/* The hub may insist on an event that was removed. */
+		w->keeps_other_lots = attempt + 1 == ATTESTED_LOOKUPS_MAX;
+		if (proof_look_up(w, f) < 0)
+			return -1;
+	}
+}
+
+static int make(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	const char *out = given(a, "output"), *home = w->c->home;
+	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
+	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, a, f) < 0
+	    || proof_ask_pairs(w, f) < 0 || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
+	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0
+	    || client_check_operation(f) < 0)
+		return -1;
+	w->replaces = access(w->pdf_path, F_OK) == 0 || access(w->bundle_path, F_OK) == 0;
+	/* write the bundle first, so that the PDF never exists without the file that it names */
+	if (write_file(w->bundle_path, &w->query.bytes, f) < 0
+	    || (w->book.used && write_file(w->book_path, &w->book, f) < 0)
+	    || (given(a, "glpi") && write_glpi(w, f) < 0)
+	    || (given(a, "reports") && proof_write_reports(w, f) < 0))
+		return -1;
+	return write_file(w->pdf_path, &w->pdf, f);
+}
+
+/* Who writes the name of a donor once need not know his number by heart the next time. */
+static void learn_name(const struct proof_work *w, const struct arguments *a)
+{
+	const char *name = given(a, "name"), *donor = w->choice.choice.donor;
+	if (name && given(a, "donor") && !w->choice.name
+	    && strspn(donor, "0123456789") == SIRET_SIZE)
+		donors_keep(w->c->home, name, donor, &(struct fault){ 0 });
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	huge_pages_for_heap();
+	struct proof_work *w = calloc(1, sizeof *w);
+	if (!w)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	w->c = c;
+	w->is_this_year = !given(a, "year") && !given(a, "lot") && !given(a, "devices")
+			  && !given(a, "act");
+	buffer_init(&w->pdf, PDF_BYTES_MAX);
+	buffer_init(&w->note, NOTE_BYTES_MAX);
+	buffer_init(&w->book, BOOK_BYTES_MAX);
+	for (unsigned i = 0; i < GLPI_FILES; i++)
+		buffer_init(&w->glpi[i], BOOK_BYTES_MAX);
+	proof_print_waiting(c);
+	int rc = make(w, a, f);
+	if (rc == 0) {
+		learn_name(w, a);
+		rc = proof_print(w, f);
+	}
+	donor_clear(&w->proof);
+	query_clear(&w->query);
+	buffer_clear(&w->pdf);
+	buffer_clear(&w->note);
+	buffer_clear(&w->book);
+	for (unsigned i = 0; i < GLPI_FILES; i++)
+		buffer_clear(&w->glpi[i]);
+	completeness_clear(&w->frame.attested);
+	picture_clear(&w->frame.logo);
+	typed_close(w->frame.typed);
+	choice_clear(&w->choice);
+	free(w);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	{ "donor", 'd', "SIRET", false, N_("the donor's SIRET, SIREN, RNA or name") },
+	{ "year", 'y', "YEAR", false, N_("the year to certify (default: this year). The "
+					 "certificate covers the devices that were retired or "
+					 "assigned to reuse in that year. If a device has no "
+					 "retirement date, its arrival date is used") },
+	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a year. Add "
+				       "--donor if several lots have this name") },
+	{ "devices", 0, "FILE", false,
+	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
+	{ "act", 0, "ID", false, N_("select the devices of one action, such as a hand-over. ID is "
+				    "the action's identifier in the web application. If the action "
+				    "is a donation, the donor's other donations are included "
+				    "too") },
+	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
+	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
+				       "directory)") },
+	{ "annex", 0, NULL, false, N_("add an annex with the wipes of each device, and the list of "
+				      "signed logs used") },
+	{ "xlsx", 0, NULL, false, N_("also write the totals and the devices as a workbook") },
+	{ "glpi", 0, NULL, false, N_("also write CSV files that the donor can import into GLPI") },
+	{ "reports", 0, NULL, false, N_("also write the wipe reports that contain no personal "
+					"names, into a directory") },
+	{ "stock", 0, "B", false, N_("the number of retired devices that the donor had in stock on "
+				     "1 January, to compute the reuse rate") },
+	{ "output", 'o', "DIR", false, N_("the output directory (default: the current one)") },
+	{ "here", 0, NULL, false, N_("continue if no hub answers; the certificate then warns that "
+				     "events may be missing") },
+	{ "pending", 0, NULL, false, N_("include entries that are not signed yet, and so cannot be "
+					"verified") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_certificate = {
+	.name = "certificate", .alias = "proof", .operands = "",
+	.summary = N_("write a donor's signed certificate of erasure and reuse"),
+	.manual = N_("Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
+		     "member. It also\n"
+		     "writes proof-DONOR-YEAR.bundle, a file with the signed events that prove "
+		     "every line.\n"
+		     "The first page states how many devices were announced, arrived, erased and "
+		     "reused. It\n"
+		     "lists problems by serial and inventory number. For a public donor's year, it "
+		     "gives the\n"
+		     "reuse rate of décret n° 2023-266 if you add --stock.\n"
+		     "A line for each device follows. For a device given to a household, the line\n"
+		     "shows the month and the type of hand-over, such as a donation.\n\n"
+		     "Example:\n"
+		     "  trac certificate --donor \"Mairie de Muret\" --year 2026"),
+	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
+		" \"reused\": N (A), \"stock\": N (B; 0 if --stock was not given), \"public_donor\": bool,\n"
+		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"
+		" \"workbook\", \"glpi\", \"glpi_no_number\", \"glpi_comment\",\n"
+		" \"glpi_by_number\", \"glpi_by_number_comment\",\n"
+		" \"reports\": {\"folder\", \"written\": N, \"left\": N}, if asked for,\n"
+		" \"announced\": N, \"arrived\": N, \"with_disk\": N, \"erased\": N,\n"
+		" \"left_with_data\": [serial], \"left_unknown\": [serial],\n"
+		" \"erasure_failed\": [serial], \"erasure_doubtful\": [serial],\n"
+		" \"erasure_too_low\": [serial] (less than the donor's data ask), \"lost\": [serial],\n"
+		" \"never_arrived\": [serial], \"never_arrived_unnamed\": N,\n"
+		" \"other_serial\": [serial] (than announced),\n"
+		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
+		" \"disputed\": [serial], \"handed_over\": N (as in the indicator I03t),\n"
+		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
+		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
+		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
+		"devices),\n"
+		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",
+	.option = option, .run = run,
+};

@@ -1,0 +1,408 @@
+/* Which devices a proof is about. */
+#include "cli/workshop/certificate/proof_choice.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/actions/act.h"
+#include "cli/core/actions/donations.h"
+#include "cli/core/client/client.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/list.h"
+#include "proto/device/device.h"
+#include "proto/event/check.h"
+#include "proto/event/event.h"
+#include "proto/event/value.h"
+
+int choice_number(const char *name, const char *text, uint64_t least, uint64_t most,
+		  uint64_t *out, struct fault *f)
+{
+	char *end;
+	errno = 0;
+	unsigned long long n = strtoull(text, &end, 10);
+	if (*text < '0' || *text > '9' || *end || errno || n < least || n > most)
+		return fault_set(f, FAULT_USAGE, MESSAGE_NUMBER_OUT_OF_RANGE, name,
+				 text, (unsigned long long)least, (unsigned long long)most);
+	*out = n;
+	return 0;
+}
+
+void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1])
+{
+	out[0] = '\0';
+	if (c->device_count)
+		snprintf(out, TEXT_MAX + 1, "%u devices", c->device_count);
+	else if (c->lot)
+		snprintf(out, TEXT_MAX + 1, "lot %.*s", TEXT_MAX - 4, c->lot);
+}
+
+int choice_add(struct proof_choice *p, const char *text, struct fault *f)
+{
+	if (strlen(text) > TEXT_MAX || !text_is_clean(text, strlen(text)))
+		return fault_set(f, FAULT_INPUT, "a serial number must have at most %d bytes, and "
+						 "no control characters", TEXT_MAX);
+	if (p->choice.device_count == LOOKUP_LIST_MAX)
+		return fault_set(f, FAULT_LIMIT, "the list has more than %d devices. Split it, and "
+						 "make a document for each part", LOOKUP_LIST_MAX);
+	char *copy = strdup(text);
+	if (!copy)
+		return fault_set(f, FAULT_IO, "not enough memory for a list");
+	p->device[p->choice.device_count++] = copy;
+	return 0;
+}
+
+/* --- a list with titles --- */
+
+/* What names the device best. What is wrong with other cells does not matter here. */
+static int take_row(struct proof_choice *p, const struct fields *row, struct fault *f)
+{
+	static const char *const kinds[] = {
+		"serial", "imei", "asset_tag", "label", "uuid", "mac", "board_serial",
+	};
+	for (unsigned i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		const char *typed = fields_value(row, kinds[i]);
+		if (typed && *typed)
+			return choice_add(p, typed, f);
+	}
+	return fault_set(f, FAULT_INPUT, "this line identifies no device. Add the serial number, "
+					 "or remove the line");
+}
+
+static int take_rows(struct proof_choice *p, struct list *l, struct fault *f)
+{
+	int rc = 0;
+	while (rc == 0) {
+		struct fields row = { 0 };
+		struct fault bad;
+		const int got = list_next(l, &row, &bad);
+		if (got < 0 && bad.code != FAULT_INPUT)
+			rc = fault_take(f, bad.code, bad.text, bad.parts);
+		else
+			rc = got == 0 ? 1 : take_row(p, &row, f);
+		fields_clear(&row);
+	}
+	return rc < 0 ? fault_prefix(f, "line %u", l->line) : 0;
+}
+
+/* Returns 1 if nobody knows its titles, or it has none. */
+static int read_titled(struct proof_choice *p, const char *path, struct fault *f)
+{
+	static const struct map nothing;
+	struct list *l = malloc(sizeof *l);
+	if (!l)
+		return fault_set(f, FAULT_IO, "not enough memory for a list");
+	int rc = list_open(l, path, NULL, &nothing, f);
+	if (rc == 0)
+		rc = take_rows(p, l, f);
+	else if (l->is_untitled)
+		rc = 1;
+	list_close(l);
+	free(l);
+	return rc;
+}
+
+/* --- a list without --- */
+
+static bool has_digit(const char *text)
+{
+	return text[strcspn(text, "0123456789")] != '\0';
+}
+
+static char *trim(char *text)
+{
+	text += strspn(text, " \t");
+	for (size_t size = strlen(text); size && strchr(" \t\r", text[size - 1]);)
+		text[--size] = '\0';
+	return text;
+}
+
+/* Reads the first cell of each row. A title has no digit, and other columns may hold remarks, so
+ * those cells count only if they name a known device. */
+static int read_cells(struct proof_choice *p, struct csv *rows, const char *home, struct fault *f)
+{
+	int more;
+	while ((more = csv_next(rows, f)) > 0) {
+		for (unsigned i = 0; i < rows->cells && *trim(rows->cell[0]) != '#'; i++) {
+			const char *text = trim(rows->cell[i]);
+			const bool is_certain = i == 0
+						&& (p->choice.device_count || has_digit(text));
+			if (*text && (is_certain || act_names_device(home, text))
+			    && choice_add(p, text, f) < 0)
+				return fault_prefix(f, "line %u", rows->row_line);
+		}
+	}
+	return more < 0 ? fault_prefix(f, "line %u", rows->row_line) : 0;
+}
+
+static char separator_of(FILE *in)
+{
+	int c;
+	do
+		c = getc(in);
+	while (c != EOF && c != ';' && c != ',' && c != '\t');
+	rewind(in);
+	return c == ',' || c == '\t' ? (char)c : ';';
+}
+
+static int read_untitled(struct proof_choice *p, const char *path, const char *home,
+			 struct fault *f)
+{
+	struct source s;
+	struct csv rows = { 0 };
+	int rc = source_open(&s, path, f);
+	if (rc == 0 && !s.in)
+		rc = source_sheet(&s, 0, f);
+	if (rc == 0)
+		rc = csv_open(&rows, s.in, s.workbook ? ',' : separator_of(s.in), f);
+	if (rc == 0)
+		rc = read_cells(p, &rows, home, f);
+	csv_close(&rows);
+	source_close(&s);
+	return rc;
+}
+
+int choice_list(struct proof_choice *p, const char *path, const char *home, struct fault *f)
+{
+	int rc = read_titled(p, path, f);
+	if (rc == 1)
+		rc = read_untitled(p, path, home, f);
+	if (rc == 0 && !p->choice.device_count)
+		rc = fault_set(f, FAULT_INPUT, "the list contains no device. Write one serial "
+					       "number per line, in the first column");
+	return rc < 0 ? fault_prefix(f, "%s", path) : 0;
+}
+
+int choice_act(struct proof_choice *p, const char *home, const char *id, char name[TEXT_MAX + 1],
+	       struct fault *f)
+{
+	struct buffer list;
+	char *at, *line;
+	buffer_init(&list, LOOKUP_LIST_MAX * (TEXT_MAX + 1));
+	int rc = act_devices(home, id, &list, name, f);
+	write_u8(&list, 0);
+	at = (char *)list.data;
+	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
+		rc = choice_add(p, line, f);
+	if (rc == 0 && !p->choice.device_count)
+		rc = fault_set(f, FAULT_ABSENT, "there are no devices to put in the document, "
+						"because the action that you selected has been "
+						"completely undone");
+	buffer_clear(&list);
+	return rc;
+}
+
+/* --- options --- */
+
+/* The name of the file without its folder and its ending. */
+static void take_name(const char *path, char out[TEXT_MAX + 1])
+{
+	const char *slash = strrchr(path, '/');
+	snprintf(out, TEXT_MAX + 1, "%s", slash ? slash + 1 : path);
+	char *dot = strrchr(out, '.');
+	if (dot && dot > out)
+		*dot = '\0';
+}
+
+static int check_options(const struct arguments *a, struct fault *f)
+{
+	if (!!given(a, "lot") + !!given(a, "devices") + !!given(a, "act") > 1)
+		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
+	if (!given(a, "lot") && !given(a, "devices") && !given(a, "act") && !given(a, "donor"))
+		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
+						 "SIRET (add --year YYYY for an earlier year), or "
+						 "select the devices with --lot or --devices");
+	return 0;
+}
+
+static int list_donations(struct proof_choice *p, const struct donations *all, struct fault *f)
+{
+	for (const struct donor_row *one = all->at; one < all->at + all->count; one++) {
+		if (!one->is_in_year || !one->has_arrived)
+			continue;
+		if (!one->is_current)
+			return fault_set(f, FAULT_INPUT, MESSAGE_DONATED_AGAIN, one->device);
+		if (choice_add(p, one->device, f) < 0)
+			return -1;
+	}
+	choice_label(&p->choice, p->label);
+	return 0;
+}
+
+/* A name also finds the devices that were recorded without the donor's number. If events alone do
+ * not yield all of them, the certificate is made for the list of these devices. */
+static int widen_to_name(struct proof_choice *p, const char *home, const char *typed,
+			 struct fault *f)
+{
+	struct donations all = { 0 };
+	struct donor donor;
+	int rc = donor_find(home, typed, &donor, f);
+	if (rc < 0 || (*donor.number && p->name != typed))
+		return rc;
+	rc = donations_ask(&all, home, &donor, p->choice.year, f);
+	if (rc == 0 && !*all.key)
+		rc = list_donations(p, &all, f);
+	p->is_listed_by_name = p->choice.device_count > 0;
+	if (rc == 0 && *all.key)
+		snprintf(p->donor, sizeof p->donor, "%s", all.key);
+	if (rc == 0 && strcmp(p->donor, typed) != 0)
+		p->name = typed;
+	if (rc == 0 && p->choice.device_count && !*donor.number) {
+		p->name = typed;
+		p->choice.donor = p->label;
+	}
+	donations_clear(&all);
+	return rc;
+}
+
+static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
+{
+	const char *typed = p->choice.donor;
+	const int found = donors_typed(home, typed, p->donor, f);
+	if (found < 0)
+		return -1;
+	p->choice.donor = p->donor;
+	p->name = found > 0 ? typed : donors_name(home, p->donor, p->known) ? p->known : NULL;
+	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
+}
+
+int proof_choice_read(struct proof_choice *p, const struct arguments *a, const char *home,
+		      int64_t now_ms, struct fault *f)
+{
+	struct donor_choice *c = &p->choice;
+	struct civil now;
+	uint64_t year;
+	*p = (struct proof_choice){ .choice = { .donor = given(a, "donor") } };
+	p->choice.lot = typed_lot(home, given(a, "lot"), p->lot);
+	civil_from_ms(now_ms, clock_zone(now_ms), &now);
+	year = (uint64_t)now.year;
+	if (check_options(a, f) < 0
+	    || (given(a, "year") && choice_number("year", given(a, "year"), 2000, 2999, &year, f) < 0)
+	    || (given(a, "devices") && choice_list(p, given(a, "devices"), home, f) < 0)
+	    || (given(a, "act") && choice_act(p, home, given(a, "act"), p->known, f) < 0))
+		return -1;
+	p->name = *p->known ? p->known : NULL;
+	c->year = (unsigned)year;
+	c->device = p->device;
+	choice_label(c, p->label);
+	if (c->donor && take_donor(p, home, f) < 0)
+		return -1;
+	if (!c->donor)
+		c->donor = p->label;
+	if (given(a, "devices"))
+		take_name(given(a, "devices"), p->file);
+	else
+		snprintf(p->file, sizeof p->file, "%s", c->lot ? c->lot : c->donor);
+	return 0;
+}
+
+void choice_clear(struct proof_choice *p)
+{
+	for (unsigned i = 0; i < p->choice.device_count; i++)
+		free(p->device[i]);
+	p->choice.device_count = 0;
+}
+
+int choice_check_found(const struct proof_choice *p, const struct view *v, struct fault *f)
+{
+	const char *first = NULL;
+	unsigned unknown = 0;
+	for (unsigned i = 0; i < p->choice.device_count; i++) {
+		if (donor_list(&v->lives, p->device[i], NULL)
+		    || parts_find(&v->parts, p->device[i]))
+			continue;
+		first = first ? first : p->device[i];
+		unknown++;
+	}
+	return !unknown ? 0 : fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_DEVICES,
+		unknown, p->choice.device_count, first);
+}
+
+/* Whether the document has this disk, by itself or in one of its devices. */
+static bool has_disk(const struct donation *all, const struct part_life *part)
+{
+	struct donor_disks disks;
+	for (unsigned i = 0; i < all->loose_count; i++) {
+		if (all->loose[i].part == part)
+			return true;
+	}
+	for (unsigned i = 0; i < all->count; i++) {
+		donor_disks(all, &all->device[i], &disks);
+		for (unsigned k = 0; k < disks.count; k++) {
+			const char *serial = disks.item[k].serial;
+			if (serial && ident_is(&part->ident, serial))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* False if all events of the device were undone. */
+static bool has_valid_event(const struct life *l)
+{
+	return life_find_first(l, ANY_CYCLE, ANY_KIND & ~EVENT_KIND(CORRECTED)) != NULL;
+}
+
+/* listed: room for a flag for each history. */
+static int check_included(const char *typed, const struct donation *all, bool *listed,
+			  struct fault *f)
+{
+	memset(listed, 0, all->lives->count * sizeof *listed);
+	donor_list(all->lives, typed, listed);
+	for (unsigned i = 0; i < all->count; i++) {
+		const unsigned life = all->device[i].life;
+		if (listed[life] && has_valid_event(&all->lives->life[life]))
+			return 0;
+	}
+	const struct part_life *part = parts_find(all->parts, typed);
+	if (!part)
+		return fault_set(f, FAULT_ABSENT, MESSAGE_NO_VALID_EVENT, typed);
+	if (has_disk(all, part))
+		return 0;
+	return fault_set(f, FAULT_ABSENT, MESSAGE_PART_IN_LIST, typed);
+}
+
+int choice_check_complete(const struct proof_choice *p, const struct donation *all,
+			  struct fault *f)
+{
+	bool *listed = calloc(all->lives->count + 1, sizeof *listed);
+	int rc = listed ? 0 : fault_set(f, FAULT_IO, "not enough memory for a list");
+	for (unsigned i = 0; listed && rc == 0 && i < p->choice.device_count; i++)
+		rc = check_included(p->device[i], all, listed, f);
+	free(listed);
+	return rc;
+}
+
+int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
+{
+	const struct donor_choice *c = &p->choice;
+	if (c->device_count)
+		return query_run(q,
+				 &(struct query_request){ .home = home,
+							  .list = p->device,
+							  .count = c->device_count,
+							  .only_verifies = true },
+				 f);
+	return c->lot ? query_run(q,
+				  &(struct query_request){ .home = home,
+							   .text = c->lot,
+							   .scope = TRAC__LOOKUP_SCOPE__LOOKUP_LOT,
+							   .only_verifies = true },
+				  f)
+		      : query_run(q,
+				  &(struct query_request){
+					  .home = home,
+					  .text = c->donor,
+					  .scope = TRAC__LOOKUP_SCOPE__LOOKUP_DONOR,
+					  .only_verifies = true },
+				  f);
+}
+
+int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
+{
+	if (choice_fetch(p, home, q, f) < 0 || query_fold(q, f) < 0)
+		return -1;
+	return choice_check_found(p, &q->view, f);
+}

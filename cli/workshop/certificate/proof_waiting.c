@@ -1,0 +1,81 @@
+/* The rows of a donor's lists that wait in trac review. No event has them, so a certificate that
+ * did not mention them would silently count fewer devices than the donor announced. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/output/fields.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/review/waiting.h"
+#include "cli/workshop/certificate/proof_work.h"
+#include "proto/device/device.h"
+
+/* Whether the date, if the row has one that is well formed, is in another year. */
+static bool is_other_year(const char *date, unsigned year)
+{
+	return date && strspn(date, "0123456789") == 4 && strtoul(date, NULL, 10) != year;
+}
+
+static bool is_of_certificate(const struct proof_work *w, const struct fields *row)
+{
+	const struct donor_choice *choice = &w->choice.choice;
+	const char *serial = fields_value(row, "serial"), *donor = fields_value(row, "donor");
+	const char *retired = fields_value(row, "retired_on");
+	const char *owner = w->proof.choice.donor ? w->proof.choice.donor : w->proof.only_donor;
+	if (!donor && !fields_value(row, "donor_type"))
+		return false;
+	if (choice->lot)
+		return lot_is(fields_value(row, "lot"), choice->lot)
+		       && (!donor || !owner || is_same_donor(donor, owner));
+	if (choice->device_count)
+		return serial && is_same_donor(donor, w->proof.only_donor)
+		       && donor_list(w->proof.lives, serial, NULL) > 0;
+	return is_same_donor(donor, choice->donor)
+	       && !is_other_year(retired ? retired : fields_value(row, "date"), choice->year);
+}
+
+/* The value, if a line of the certificate can have it; else "". */
+static const char *printable(const struct fields *row, const char *name)
+{
+	const char *value = fields_value(row, name);
+	return value && strlen(value) <= TEXT_MAX && text_is_clean(value, strlen(value)) ? value
+											 : "";
+}
+
+/* Appends "5CG8123ABC (INV-21)", or the line number of a row that has neither. */
+static void add_name(struct proof_work *w, const struct fields *row, unsigned line)
+{
+	const char *serial = printable(row, "serial"), *number = printable(row, "asset_tag");
+	const size_t used = strlen(w->waiting_names), room = sizeof w->waiting_names - used;
+	const char *comma = used ? ", " : "";
+	char *end = w->waiting_names + used;
+	if (w->frame.waiting == PROOF_NAMES_MAX)
+		snprintf(end, room, ", ...");
+	else if (*serial && *number)
+		snprintf(end, room, "%s%s (%s)", comma, serial, number);
+	else if (*serial || *number)
+		snprintf(end, room, "%s%s%s", comma, serial, number);
+	else
+		snprintf(end, room, _("%sline %u"), comma, line);
+}
+
+int proof_find_waiting(struct proof_work *w, struct fault *f)
+{
+	struct waiting list;
+	int rc = waiting_open(&list, w->c->home, false, f);
+	w->frame.waiting_names = w->waiting_names;
+	for (unsigned i = 0; rc == 0 && i < list.count; i++) {
+		const struct waiting_item *item = &list.item[i];
+		struct fields row = { 0 };
+		struct fault ignored;
+		if (item->state == ITEM_WAITS && item->row
+		    && fields_from_json(&row, item->row, strlen(item->row), &ignored) == 0
+		    && is_of_certificate(w, &row)) {
+			if (w->frame.waiting <= PROOF_NAMES_MAX)
+				add_name(w, &row, item->line);
+			w->frame.waiting++;
+		}
+		fields_clear(&row);
+	}
+	waiting_close(&list);
+	return rc;
+}

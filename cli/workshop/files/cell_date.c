@@ -1,0 +1,51 @@
+/* Reads the dates of lists, in the order of day and month that was decided for their column. */
+#include "cli/workshop/files/cell_date.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/output/clock.h"
+#include "proto/event/event.h"
+#include "proto/ident/ident.h"
+
+/* Returns the day of "2026/10/03 3:49:23 PM UTC+2", whatever form its time has. */
+static const char *cut_time(const char *text, char room[CELL_VALUE_SIZE])
+{
+	const size_t size = strspn(text, "0123456789/.-");
+	if (size < strlen("1/1/26") || size > strlen("2026/10/03") || !text[size]
+	    || !strchr(" ,", text[size]) || !strpbrk(text + size, ":h"))
+		return text;
+	memmove(room, text, size);
+	room[size] = '\0';
+	return room;
+}
+
+const char *cell_date(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
+		      struct fault *f)
+{
+	char visible[TEXT_MAX + 1], ordered[DATE_TEXT_SIZE];
+	struct fault ignored;
+	struct civil t;
+	/* Windows puts marks of direction into the dates that it shows */
+	if (strlen(text) < CELL_VALUE_SIZE && ident_visible(text, visible))
+		text = memcpy(room, visible, strlen(visible) + 1);
+	if (strcmp(c->is.field, "date") != 0)
+		text = cut_time(text, room);
+	const char *date = date_normalise(text, c->date_order, ordered);
+	if (!date) {
+		fault_set(f, FAULT_INPUT, "%1s is \"%.40s\" in a column where some dates have the day first and "
+			  "others the month. Write them as 2026-03-25", c->is.field, text);
+		return NULL;
+	}
+	/* what is no date is refused with the event; one with a zone is exact as it is */
+	if (civil_read(c->is.field, date, &t, &ignored) <= 0)
+		return date == text ? text : memcpy(room, date, strlen(date) + 1);
+	snprintf(room, CELL_VALUE_SIZE, "%04d-%02d-%02d", t.year, t.month, t.day);
+	/* midday stands for a date without a time, and for the midnight of spreadsheets */
+	if (strcmp(c->is.field, "date") || (t.hour == 12 && t.minute == 0 && t.second == 0))
+		return room;
+	const int64_t ms = civil_to_ms(&t);
+	const int zone = clock_zone(ms);
+	civil_format(ms - zone * 60000ll, zone, room);
+	return room;
+}

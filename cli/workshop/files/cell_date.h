@@ -1,0 +1,11 @@
+/* Dates in lists: 12/03/2026, 2026-3-12, 12.03.26, also with a time. */
+#ifndef TRAC_FILES_CELL_DATE_H
+#define TRAC_FILES_CELL_DATE_H
+
+#include "cli/workshop/files/cell.h"
+
+/* As cell_value(). Text that is no such date is returned as it is. */
+const char *cell_date(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
+		      struct fault *f);
+
+#endif

@@ -1,0 +1,33 @@
+/* Finds the titles of a list. */
+#ifndef TRAC_FILES_HEADER_H
+#define TRAC_FILES_HEADER_H
+
+#include "cli/workshop/files/list.h"
+
+/* Letterheads and remarks above a table take a few rows. */
+#define HEADER_ROWS 30
+
+struct header {
+	char separator;
+	unsigned first, line;    /* of the row with the titles, or the upper and lower of two */
+	unsigned known;          /* titles that mean something; 0: no header */
+	unsigned cells;
+	char *title[CSV_COLUMNS_MAX];   /* owned; "": none */
+};
+
+/* Looks for the row with the most known titles, with each separator unless one is given (not 0).
+ * Titles in two rows, groups above and names below, are joined. */
+int header_find(struct csv *c, char separator, const struct map *map, struct header *out,
+		struct fault *f);
+/* Says why there is no header: -1. */
+int header_refuse(struct csv *c, char separator, struct fault *f);
+/* Takes the current row for titles. */
+int header_take(struct header *out, const struct csv *c, struct fault *f);
+void header_clear(struct header *h);
+/* What --map or the tables say of the i-th title. */
+bool header_title(const struct header *h, const struct map *map, unsigned i, struct meaning *out);
+
+/* Finds the columns of these titles, and adds those that no table of the list had so far. */
+int list_take_titles(struct list *l, const struct header *h, struct fault *f);
+
+#endif

@@ -1,0 +1,403 @@
+/* Opens a list, and settles which of its columns is which field. */
+#include "cli/workshop/files/list.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/contacts/contacts.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/cell.h"
+#include "cli/workshop/files/header.h"
+#include "cli/workshop/files/report.h"
+
+const char *list_fixed(const struct list *l, const char *field)
+{
+	return fields_value(&l->fixed, field);
+}
+
+const struct column *list_column(const struct list *l, const char *field)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (!l->column[i].passed && !strcmp(l->column[i].is.field, field))
+			return &l->column[i];
+	}
+	return NULL;
+}
+
+const char *list_name(const struct list *l, const char *field)
+{
+	for (unsigned i = 0; l->is_renamed && i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (!c->passed && c->is.exact && !strcmp(c->is.field, field))
+			return c->title;
+	}
+	return field;
+}
+
+/* A phone has two IMEIs, and a computer several network cards. A request may have several
+ * contacts and notes. */
+static bool may_repeat(const char *field)
+{
+	return !strcmp(field, "imei") || !strcmp(field, "mac") || !strcmp(field, "contact")
+	       || !strcmp(field, "note");
+}
+
+/* Whether the rows give the number of a donor. */
+static bool names_donor(const struct list *l)
+{
+	char room[CELL_VALUE_SIZE];
+	const struct column *c = list_column(l, "donor");
+	const char *fixed = list_fixed(l, "donor");
+	return (c && c->names_donor) || (fixed && *donor_read_number(fixed, room));
+}
+
+/* Of two columns, "Donateur" and "SIRET", that with numbers is the donor. */
+static void prefer_numbers(struct list *l)
+{
+	struct column *name = NULL;
+	for (unsigned i = 0; i < l->columns; i++) {
+		struct column *c = &l->column[i];
+		if (strcmp(c->is.field, "donor"))
+			continue;
+		if (!c->passed && !c->names_donor && (c->is.how == HOW_NUMBER || !c->filled))
+			name = c;
+		if (!name || c->passed != PASSED_TWICE || !c->names_donor)
+			continue;
+		c->passed = PASSED_NOT;
+		name->passed = PASSED_TWICE;
+		return;
+	}
+}
+
+/* "Ordinateur portable" is the type of the device, and no model. */
+static void take_types(struct list *l, struct column *c)
+{
+	static const char type[] = "device_type";
+	if (!c->filled || c->types < c->filled)
+		return;
+	const bool is_said = list_column(l, type) || list_fixed(l, type);
+	memcpy(c->is.field, type, sizeof type);
+	c->holds = cell_holds(type);
+	c->passed = is_said ? PASSED_TWICE : PASSED_NOT;
+}
+
+void list_find_model(struct list *l)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		struct column *loose = &l->column[i];
+		if (loose->is.how == HOW_LABEL && !loose->passed && loose->filled && !loose->types)
+			loose->passed = PASSED_REMARK;
+		if (loose->is.how != HOW_LOOSE)
+			continue;
+		for (unsigned k = 0; k < l->columns; k++) {
+			struct column *c = &l->column[k];
+			if (loose->passed || c->passed != PASSED_TWICE || !c->filled
+			    || c->is.how == HOW_LOOSE || strcmp(c->is.field, loose->is.field))
+				continue;
+			c->passed = PASSED_NOT;
+			loose->passed = PASSED_TWICE;
+		}
+		take_types(l, loose);
+		if (loose->passed == PASSED_TWICE || strcmp(loose->is.field, "model"))
+			l->loose = loose;
+		loose->is.how = HOW_PLAIN;
+	}
+}
+
+void list_find_owner(struct list *l)
+{
+	const bool is_said = list_column(l, "scope") || list_fixed(l, "scope");
+	prefer_numbers(l);
+	/* scope would be the owner of both */
+	l->donor_owns = !is_said && !list_column(l, "label") && names_donor(l);
+	for (unsigned i = 0; i < l->columns; i++) {
+		struct column *c = &l->column[i];
+		if ((c->passed == PASSED_NOT || c->passed == PASSED_SCOPE) && !c->is.exact
+		    && !strcmp(c->is.field, "asset_tag"))
+			c->passed = is_said || l->donor_owns ? PASSED_NOT : PASSED_SCOPE;
+	}
+}
+
+/* French spreadsheets separate cells by semicolons, and field names as titles come from a program
+ * that follows the manual. Both write the day first. */
+static bool may_be_american(const struct list *l)
+{
+	bool is_english = false;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (title_is_french(c->title))
+			return false;
+		is_english |= strcmp(c->title, c->is.field) && title_is_english(c->title);
+	}
+	return is_english && l->separator != ';';
+}
+
+const char *list_order_dates(struct list *l, enum date_order answer)
+{
+	const char *ambiguous = NULL;
+	for (unsigned i = 0; i < l->columns; i++) {
+		struct column *c = &l->column[i];
+		if (c->passed || c->date_order || !*c->ambiguous.text)
+			continue;
+		c->date_order = answer;
+		if (!answer && may_be_american(l))
+			ambiguous = c->ambiguous.text;
+	}
+	return ambiguous;
+}
+
+static bool is_here(const struct list *l, const char *field)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (l->place[i] != NOWHERE && !c->passed && !strcmp(c->is.field, field))
+			return true;
+	}
+	return false;
+}
+
+static enum passed list_judge(const struct list *l, const struct column *c, bool known, bool mapped)
+{
+	if (!*c->title)
+		return PASSED_UNTITLED;
+	if (!known)
+		return PASSED_UNKNOWN;
+	if (!c->is.field[0])
+		return mapped ? PASSED_MAP : c->is.how == HOW_NOTE ? PASSED_NOTE
+			: c->is.how == HOW_LOCK ? PASSED_LOCK : PASSED_REMARK;
+	return !may_repeat(c->is.field) && is_here(l, c->is.field) ? PASSED_TWICE : PASSED_NOT;
+}
+
+/* Adds a column for the title. */
+static int add_column(struct list *l, const struct header *h, unsigned cell, struct fault *f)
+{
+	struct column *c = &l->column[l->columns];
+	if (l->columns == CSV_COLUMNS_MAX)
+		return fault_set(f, FAULT_IO, "line %u: the tables in this list exceed the limit "
+					      "of 128 columns. Save each table as a separate list",
+					      h->line);
+	const bool known = header_title(h, l->map, cell, &c->is);
+	c->title = strdup(h->title[cell]);
+	if (!c->title)
+		return fault_set(f, FAULT_IO, "no memory");
+	c->holds = cell_holds(c->is.field);
+	c->optional_in = c->is.exact || l->map->subject ? NULL : cell_optional_in(c->is.field);
+	c->in_workbook = l->source.workbook != NULL;
+	c->passed = list_judge(l, c, known, fields_value(&l->map->column, c->title) != NULL);
+	l->is_renamed |= c->is.exact && strcmp(c->title, c->is.field);
+	l->place[l->columns++] = cell;
+	return 0;
+}
+
+int list_take_titles(struct list *l, const struct header *h, struct fault *f)
+{
+	for (unsigned i = 0; i < CSV_COLUMNS_MAX; i++)
+		l->place[i] = NOWHERE;
+	l->width = h->cells;
+	for (unsigned cell = 0; cell < h->cells; cell++) {
+		unsigned i = 0;
+		while (i < l->columns && (l->place[i] != NOWHERE
+					  || !title_equal(l->column[i].title, h->title[cell])))
+			i++;
+		if (i < l->columns)
+			l->place[i] = cell;
+		else if (add_column(l, h, cell, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int take_header(struct list *l, struct header *h, struct fault *f)
+{
+	if (list_take_titles(l, h, f) < 0)
+		return -1;
+	l->first_width = l->width;
+	l->header_line = h->line;
+	for (unsigned i = 0; i < l->map->fixed.count; i++) {
+		const struct field *one = &l->map->fixed.at[i];
+		if (fields_add(&l->fixed, one->name, one->value, f) < 0)
+			return -1;
+	}
+	return list_again(l, f);
+}
+
+/* --- the sheets of a workbook --- */
+
+static int list_find(struct list *l, const struct map *map, struct header *h, struct fault *f)
+{
+	csv_close(&l->csv);
+	if (csv_open(&l->csv, l->source.in, ',', f) < 0)
+		return -1;
+	return header_find(&l->csv, l->source.workbook ? ',' : 0, map, h, f);
+}
+
+static int sheet_named(const struct source *s, const char *name, struct fault *f)
+{
+	for (unsigned i = 0; s->workbook && i < s->sheets; i++) {
+		if (title_equal(s->sheet[i].name, name))
+			return (int)i;
+	}
+	return fault_set(f, FAULT_INPUT, "there is no sheet \"%.100s\"", name);
+}
+
+/* True if the current sheet is a list of wipes. Its titles are in its first rows. */
+static bool sheet_is_report(const struct source *s)
+{
+	uint8_t head[CSV_ROW_MAX];
+	rewind(s->in);
+	return blancco_is_csv((struct span){ head, fread(head, 1, sizeof head, s->in) });
+}
+
+/* Looks for the one sheet that holds a list. Returns its number. */
+static int sheet_with_list(struct list *l, const struct map *map, struct fault *f)
+{
+	struct source *s = &l->source;
+	int found = -1;
+	for (unsigned i = 0; i < s->sheets; i++) {
+		struct header h;
+		if (s->sheet[i].hidden)
+			continue;
+		if (source_sheet(s, i, f) < 0 || list_find(l, map, &h, f) < 0)
+			return -1;
+		const bool has_list = h.known > 0 || sheet_is_report(s);
+		header_clear(&h);
+		if (has_list && found >= 0)
+			return fault_set(f, FAULT_INPUT, MESSAGE_TWO_SHEETS,
+				s->sheet[found].name, s->sheet[i].name);
+		if (has_list)
+			found = (int)i;
+	}
+	return found < 0 ? 0 : found;
+}
+
+static int choose_sheet(struct list *l, const char *name, const struct map *map, struct fault *f)
+{
+	if (!l->source.workbook && !name)
+		return 0;
+	const int number = name ? sheet_named(&l->source, name, f) : sheet_with_list(l, map, f);
+	if (number < 0 || source_sheet(&l->source, (unsigned)number, f) < 0)
+		return -1;
+	l->sheet = &l->source.sheet[number];
+	l->hidden = l->sheet->hidden_rows;
+	l->is_report = sheet_is_report(&l->source);
+	return l->is_report ? fault_set(f, FAULT_INPUT, "this workbook is a list of wipes, not of "
+							"devices. Save it as CSV, and import it") : 0;
+}
+
+static bool has_field(const struct list *l)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (!l->column[i].passed)
+			return true;
+	}
+	return false;
+}
+
+int list_open(struct list *l, const char *path, const char *sheet, const struct map *map,
+	      struct fault *f)
+{
+	struct header h = { .known = 0 };
+	*l = (struct list){ .map = map };
+	if (source_open(&l->source, path, f) < 0 || choose_sheet(l, sheet, map, f) < 0)
+		return -1;
+	int rc = list_find(l, map, &h, f);
+	l->separator = h.separator;
+	l->first = h.first;
+	if (rc == 0 && h.known)
+		rc = take_header(l, &h, f);
+	header_clear(&h);
+	/* of identifiers alone, a row may be refused with the separator that was tried */
+	l->is_untitled = !has_field(l) && (rc == 0 || f->code == FAULT_INPUT);
+	if (rc < 0 || !l->is_untitled)
+		return rc;
+	return header_refuse(&l->csv, l->source.workbook ? ',' : 0, f);
+}
+
+void list_close(struct list *l)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		free(l->column[i].title);
+		free(l->column[i].first);
+	}
+	l->columns = 0;
+	fields_clear(&l->fixed);
+	csv_close(&l->csv);
+	source_close(&l->source);
+}
+
+bool list_read_report(const char *path, const char *sheet, struct buffer *out)
+{
+	static const struct map nothing;
+	struct list *l = malloc(sizeof *l);
+	struct fault ignored;
+	uint8_t block[4096];
+	size_t size;
+	if (!l)
+		return false;
+	const bool is_report = list_open(l, path, sheet, &nothing, &ignored) < 0 && l->is_report;
+	if (is_report)
+		rewind(l->source.in);
+	while (is_report && (size = fread(block, 1, sizeof block, l->source.in)) > 0)
+		write_bytes(out, block, size);
+	list_close(l);
+	free(l);
+	return is_report && !out->failed;
+}
+
+int list_check_serials(const struct list *l, struct fault *f)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (c->passed == PASSED_TWICE && c->other_line)
+			return fault_set(f, FAULT_INPUT,
+				"line %u has two serial numbers, and the column title \"%.60s\" "
+				"does not show which is the computer's. If one belongs to a "
+				"monitor, rename its column to \"N° de série écran\"",
+				c->other_line, c->title);
+	}
+	return 0;
+}
+
+/* --- the kind of event --- */
+
+/* Google Admin lists "HP Chromebook 11 G8 EE", and no maker. */
+static const struct column *column_with_maker(const struct list *l)
+{
+	if (list_column(l, "maker") || list_fixed(l, "maker"))
+		return NULL;
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (!strcmp(l->column[i].is.field, "model"))
+			return &l->column[i];
+	}
+	return NULL;
+}
+
+void list_settle(struct list *l)
+{
+	const char *name = list_fixed(l, "kind");
+	const struct kind *k = name ? kind_by_name(name) : NULL;
+	for (unsigned i = 0; k && i < l->columns; i++) {
+		struct column *c = &l->column[i];
+		/* The column "Brand" of an arrival names the maker. */
+		if (!strcmp(c->is.field, "brand") && !cell_rule(k, "brand") && !list_column(l, "maker")
+		    && !list_fixed(l, "maker") && c->filled == c->rows)
+			memcpy(c->is.field, "maker", sizeof "maker");
+		const struct field_rule *rule = cell_rule(k, c->is.field);
+		/* No announcement has these fields, but a workshop plans its work by them. */
+		const bool is_note = k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+			&& (!strcmp(c->is.field, "cpu") || !strcmp(c->is.field, "memory_bytes"));
+		/* A supplier's word that a phone was reset is not the result of any other event. */
+		if (c->is.how == HOW_RESET && k->tag != TRAC__EVENT__BODY_DATA_ERASED)
+			rule = NULL;
+		if (!c->passed && !is_field_of_all(c->is.field) && !rule)
+			c->passed = is_note ? PASSED_NOTE : PASSED_KIND;
+		if (rule && rule->required && c->optional_in) {
+			c->optional_in = NULL;
+			c->unread = 0;
+		}
+	}
+	list_find_owner(l);
+	/* lists that say the kind come from programs, and are taken as they are */
+	l->maker_in = k ? column_with_maker(l) : NULL;
+}

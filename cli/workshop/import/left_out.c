@@ -1,0 +1,125 @@
+/* Lists the storage that the files of an import name and that is not recorded, with the reason. */
+#include <string.h>
+
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/wrap.h"
+#include "cli/workshop/import/evidence.h"
+
+/* People see this many different drives for each reason. The JSON output has all of them. */
+#define NAMES_MAX 20
+
+static const struct {
+	const char *code, *words;
+} reasons[] = {
+	[EXCLUDED_VIRTUAL] = { "virtual", N_("Left out (partition or virtual device): %s\n") },
+	[EXCLUDED_DRIVE] = { "drive", N_("Left out (optical, tape or floppy drive): %s\n") },
+	[EXCLUDED_BOOT] = { "boot_drive", N_("Left out (boot drive of the tool): %s\n") },
+	[EXCLUDED_USB] = { "usb", N_("Left out (connected by USB): %s\n") },
+	[EXCLUDED_CARD] = { "card", N_("Left out (memory card): %s\n") },
+	[EXCLUDED_EMPTY] = { "empty", N_("Left out (drive without a medium): %s\n") },
+	[EXCLUDED_VOLUME] = { "volume", N_("Left out (RAID volume whose disks are listed): %s\n") },
+	[EXCLUDED_BENCH] = { "bench",
+			     N_("Left out (not wiped, and in a computer that is not recorded): %s\n") },
+};
+
+void left_out_add(struct import *i, const struct import_file *file, const struct report_disk *disk,
+		  enum exclusion reason)
+{
+	if (reason == EXCLUDED_NOT)
+		return;
+	json_array_append_new(
+		i->left_out,
+		json_pack("{s:o, s:o, s:o, s:s}", "file", json_path(file->path), "disk",
+			  json_text(*disk->serial ? disk->serial : disk->name), "model",
+			  json_text(disk->model), "reason", reasons[reason].code));
+}
+
+void left_out_find(struct import *i)
+{
+	for (unsigned n = 0; n < i->files.count; n++) {
+		const struct import_file *file = &i->files.at[n];
+		const struct report *r = &file->found;
+		for (unsigned k = 0; k < r->left_out_count; k++)
+			left_out_add(i, file, &r->left_out[k], storage_exclusion(&r->left_out[k]));
+		for (unsigned k = 0; k < r->disk_count; k++) {
+			if (!report_has_run(r, k))
+				left_out_add(i, file, &r->disk[k], storage_exclusion(&r->disk[k]));
+		}
+	}
+	/* Only the files of a machine together show that the disks of a volume are listed. */
+	for (unsigned n = 0; n < i->machines.count; n++) {
+		const struct machine *m = &i->machines.at[n];
+		for (unsigned k = 0; k < m->all.disk_count; k++) {
+			if (m->all.disk[k].has_listed_members)
+				left_out_add(i, &i->files.at[m->file[0]], &m->all.disk[k],
+					     EXCLUDED_VOLUME);
+		}
+	}
+}
+
+void disk_words(const json_t *one, char out[DISK_WORDS_SIZE])
+{
+	const char *disk = json_string_value(json_object_get(one, "disk"));
+	const char *model = json_string_value(json_object_get(one, "model"));
+	if (disk && model)
+		snprintf(out, DISK_WORDS_SIZE, "%s (%s)", disk, model);
+	else
+		snprintf(out, DISK_WORDS_SIZE, "%s", disk ? disk : model ? model : "?");
+}
+
+static void print_reason(const struct import *i, enum exclusion reason)
+{
+	json_t *seen = json_object();
+	char name[DISK_WORDS_SIZE];
+	struct buffer names;
+	buffer_init(&names, (size_t)(NAMES_MAX + 1) * 4 * DISK_WORDS_SIZE);
+	for (size_t k = 0; k < json_array_size(i->left_out); k++) {
+		const json_t *one = json_array_get(i->left_out, k);
+		const char *code = json_string_value(json_object_get(one, "reason"));
+		disk_words(one, name);
+		if (strcmp(code, reasons[reason].code) != 0 || json_object_get(seen, name))
+			continue;
+		json_object_set_new(seen, name, json_true());
+		if (json_object_size(seen) <= NAMES_MAX)
+			write_format(&names, "%s%s", names.used ? ", " : "", safe(name));
+	}
+	if (json_object_size(seen) > NAMES_MAX)
+		write_format(&names, ", ... (+%zu)", json_object_size(seen) - NAMES_MAX);
+	if (names.used)
+		wrap_format(i->c->out, _(reasons[reason].words), text_end(&names));
+	buffer_clear(&names);
+	json_decref(seen);
+}
+
+const char *left_out_format(const json_t *one)
+{
+	const char *code = json_string_value(json_object_get(one, "reason"));
+	enum exclusion reason = EXCLUDED_VIRTUAL;
+	while (reason < EXCLUDED_BENCH && strcmp(code, reasons[reason].code) != 0)
+		reason++;
+	return _(reasons[reason].words);
+}
+
+void left_out_print(const struct import *i)
+{
+	for (enum exclusion reason = EXCLUDED_VIRTUAL; reason <= EXCLUDED_BENCH; reason++)
+		print_reason(i, reason);
+}
+
+void selective_logs_print(const struct import *i)
+{
+	char name[FILE_NAME_SHORT];
+	for (unsigned n = 0; n < i->files.count; n++) {
+		const struct import_file *file = &i->files.at[n];
+		const struct report *r = &file->found;
+		const bool is_own = i->own_disks || r->device.type == TRAC__DEVICE_TYPE__LAPTOP;
+		if (r->is_selective && is_own && file->recorded)
+			wrap_format(
+				i->c->out,
+				_("%s lists only the disks that were named on nwipe's command line. If "
+				  "the computer has other disks, import an inventory of it.\n"),
+				safe(files_name(&i->files, file->path, 1, name)));
+	}
+}

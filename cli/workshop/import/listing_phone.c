@@ -1,0 +1,201 @@
+/* What lists state about phones: their IMEIs, their locks and their resets. */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/lock.h"
+#include "cli/workshop/files/cell.h"
+#include "cli/workshop/import/listing.h"
+#include "proto/event/words.h"
+#include "proto/history/history.h"
+
+/* --- identifiers --- */
+
+/* Adds a field for each IMEI in the text that the row does not have yet. */
+static int add_imeis(struct fields *row, char imei[2][IMEI_SIZE], unsigned count, struct fault *f)
+{
+	for (unsigned n = 0; n < count; n++) {
+		if (!row_has_identifier(row, TRAC__IDENTIFIER_KIND__IMEI, imei[n], "")
+		    && fields_add(row, "imei", imei[n], f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
+			const char *maker)
+{
+	const char *name = word_of(&trac__identifier_kind__descriptor, (int)kind, false);
+	const char *own = fields_value(row, "maker");
+	for (unsigned k = 0; name && k < row->count; k++) {
+		if (!strcmp(row->at[k].name, name)
+		    && value_same(kind, value, maker, row->at[k].value, own ? own : ""))
+			return true;
+	}
+	return false;
+}
+
+/* In French, « portable » is a mobile phone as well as a laptop. */
+static bool is_called_portable(const struct list *list)
+{
+	const struct column *c = list_column(list, "device_type");
+	return c && (title_equal(c->last, "portable") || title_equal(c->last, "portables"));
+}
+
+/* One in ten serial numbers of 15 digits has a valid check digit by chance. */
+static bool may_be_phone(const struct list *list, const struct fields *row)
+{
+	const char *word = fields_value(row, "device_type");
+	const int type = word ? word_value(&trac__device_type__descriptor, word) : 0;
+	return type <= 0 || type == TRAC__DEVICE_TYPE__DEVICE_OTHER
+	       || type_is_phone((Trac__DeviceType)type) || is_called_portable(list);
+}
+
+int row_take_imeis(const struct list *list, struct fields *row, struct fault *f)
+{
+	char imei[2][IMEI_SIZE];
+	for (unsigned k = row->count; k-- > 0;) {
+		const bool is_serial = !strcmp(row->at[k].name, "serial");
+		if (!is_serial && strcmp(row->at[k].name, "imei") != 0)
+			continue;
+		const unsigned count = ident_imeis(row->at[k].value, imei);
+		if (!count
+		    || (is_serial ? !may_be_phone(list, row)
+				  : count == 1 && !strcmp(imei[0], row->at[k].value)))
+			continue;
+		fields_drop_at(row, k);
+		if (add_imeis(row, imei, count, f) < 0)
+			return -1;
+	}
+	const char *serial = fields_value(row, "serial"), *maker = fields_value(row, "maker");
+	if (!fields_value(row, "imei"))
+		return 0;
+	if (serial && ident_is_phone_placeholder(serial, maker ? maker : ""))
+		fields_drop(row, "serial");
+	return is_called_portable(list) ? fields_set(row, "device_type", "smartphone", f) : 0;
+}
+
+/* --- resets --- */
+
+static const struct column *find_reset_column(const struct list *l)
+{
+	const struct column *c = list_column(l, "result");
+	return c && c->is.how == HOW_RESET ? c : NULL;
+}
+
+/* A supplier's list describes its devices. A list of resets only identifies them. */
+static bool has_only_resets(const struct list *l)
+{
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		const bool is_plain = c->holds == HOLDS_SERIAL || c->holds == HOLDS_IDENTIFIER
+				      || c->is.how == HOW_RESET || c->passed == PASSED_NOTE
+				      || !strcmp(c->is.field, "date")
+				      || !strcmp(c->is.field, "operator");
+		if (c->filled && !is_plain)
+			return false;
+	}
+	return find_reset_column(l) && !listing_has(l, "donor_type");
+}
+
+int listing_imply_reset(struct list *l, struct fault *f)
+{
+	if (!listing_has(l, "kind") && (fields_are_reset(&l->fixed) || has_only_resets(l))
+	    && fields_add(&l->fixed, "kind", "data_erased", f) < 0)
+		return -1;
+	const struct kind *k = listing_kind(l);
+	if (!k || k->tag != TRAC__EVENT__BODY_DATA_ERASED || !find_reset_column(l)
+	    || listing_has(l, "technique"))
+		return 0;
+	return fields_add(&l->fixed, "technique", "factory_reset", f);
+}
+
+bool row_is_not_reset(const struct list *l, const struct fields *row)
+{
+	return !fields_value(row, "result") && find_reset_column(l);
+}
+
+/* --- locks --- */
+
+static unsigned read_locks(const struct list *l)
+{
+	unsigned locks = 0;
+	for (unsigned k = 0; k < l->columns; k++) {
+		const struct column *c = &l->column[k];
+		if (c->passed == PASSED_LOCK && cell_answer("is_locked", c->last) == ANSWER_YES)
+			locks |= 1u << c->is.lock;
+	}
+	return locks;
+}
+
+/* An IMEI alone identifies the phone, whatever a review decides about its serial number. */
+static int identify_device(const struct fields *row, struct fields *event, struct fault *f)
+{
+	if (fields_value(row, "imei"))
+		return fields_say(event, f, "imei", fields_value(row, "imei"), NULL);
+	if (fields_value(row, "serial"))
+		return fields_say(event, f, "serial", fields_value(row, "serial"), "maker",
+				  fields_value(row, "maker"), NULL);
+	return fields_say(event, f, "label", fields_value(row, "label"), "asset_tag",
+			  fields_value(row, "asset_tag"), "scope", fields_value(row, "scope"),
+			  NULL);
+}
+
+/* The id leaves out a date that is not in the list, so that an import on another day does not
+ * restore a lock that was released since. */
+static int add_lock(struct listing *i, const struct fields *row, unsigned locks, struct fault *f)
+{
+	struct batch *b = &i->import->batch;
+	struct defaults d = { .commune = i->import->commune, .now_ms = clock_now_ms() };
+	const bool is_dated = list_column(&i->list, "date") || i->import->again;
+	const char *date = fields_value(row, "date");
+	struct fields event = { 0 };
+	struct made_id id = { 0 };
+	struct fault refusal; /* A row with a bad identifier or date waits in review already. */
+	int rc = 0;
+	if (locks_add_fields(locks, &event, f) < 0 || identify_device(row, &event, f) < 0
+	    || fields_say(&event, f, "date", is_dated ? date : NULL, NULL) < 0
+	    || row_id_add(b->id_name, NULL, &event, &id, f) < 0
+	    || fields_say(&event, f, "date", is_dated ? NULL : date, NULL) < 0)
+		rc = -1;
+	else if (batch_add_made(b, &event, &d, &id, i->list.line, &refusal) < 0 && b->client.fd < 0)
+		rc = fault_take(f, refusal.code, refusal.text, refusal.parts);
+	fields_clear(&event);
+	return rc;
+}
+
+static int add_locks(struct listing *i, struct fault *f)
+{
+	int rc = list_again(&i->list, f);
+	for (int got = 1; rc == 0 && got != 0;) {
+		struct fields row = { 0 };
+		got = list_next(&i->list, &row, f);
+		row_make_plain(&row);
+		const unsigned locks = got > 0 || row.count ? read_locks(&i->list) : 0;
+		if (got < 0 && f->code != FAULT_INPUT)
+			rc = -1;
+		else if (locks)
+			rc = row_take_imeis(&i->list, &row, f) < 0 ? -1
+								   : add_lock(i, &row, locks, f);
+		fields_clear(&row);
+	}
+	return rc < 0 ? -1 : batch_send(&i->import->batch, f);
+}
+
+int listing_record_locks(struct listing *i, struct fault *f)
+{
+	struct batch *b = &i->import->batch;
+	const uint64_t recorded = b->result.recorded, known = b->result.known_before,
+		       repeated = b->result.repeated;
+	bool has_locks = false;
+	for (unsigned k = 0; k < i->list.columns; k++)
+		has_locks |= i->list.column[k].passed == PASSED_LOCK && i->list.column[k].filled;
+	if (!has_locks || i->import->dry)
+		return 0;
+	const int rc = add_locks(i, f);
+	/* The summary counts rows, so it has the locks apart. */
+	i->locks = (unsigned)(b->result.recorded - recorded);
+	b->result.known_before = known;
+	b->result.repeated = repeated;
+	return rc;
+}

@@ -1,0 +1,451 @@
+/* Records the machines that inventories describe. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/attachments/attachments.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/workshop/import/evidence.h"
+
+/*
+ * --- is it known? ---
+ *
+ * Makers give one serial or UUID to a whole series, a serial that was typed has an O for a zero,
+ * and a new mainboard has another one. What speaks for or against one device is for a person.
+ */
+
+/* Whether the event names the device by this value alone. */
+static bool names(const Trac__Event *e, const struct found_device *d)
+{
+	bool named = false;
+	for (size_t i = 0; i < e->n_device; i++) {
+		const Trac__Identifier *id = e->device[i];
+		if (id->kind == TRAC__IDENTIFIER_KIND__SERIAL)
+			return false;
+		named |= id->value && (value_same(id->kind, id->value, "", d->uuid, "")
+				       || value_same(id->kind, id->value, "", d->board_serial, ""));
+	}
+	return named;
+}
+
+/* Refuses a new serial that only looks like one that people typed. */
+static int check_alike(struct client *c, const struct found_device *d, struct fault *f)
+{
+	char alike[TEXT_MAX + 1];
+	struct query k = { 0 };
+	device_alike(c, d->serial, alike);
+	const struct life *l = *alike ? known_device(c, alike, &k) : NULL;
+	bool is_typed = l != NULL;
+	for (unsigned i = 0; l && i < l->ident_count; i++)
+		is_typed &= l->ident[i].kind != TRAC__IDENTIFIER_KIND__UUID
+			    && l->ident[i].kind != TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
+	query_clear(&k);
+	return !is_typed ? 0 : fault_set(f, FAULT_INPUT, MESSAGE_SIMILAR_SERIAL,
+			 d->serial, alike, alike,
+			 d->serial);
+}
+
+/* Refuses a machine that may be one that is known under another identifier, or that gives the
+ * identifier of another one, and a virtual one. */
+static int known_machine_check(const struct import *i, const struct found_device *d,
+			       struct fault *f)
+{
+	/* what runs in a window of a computer is none */
+	static const char *const sign[] = {
+		"QEMU", "VMware", "VirtualBox", "innotek", "Xen", "Bochs", "Parallels", "KVM",
+		"Virtual Machine", "Standard PC (",
+	};
+	const char *named = d->serial[0] ? d->serial : d->uuid[0] ? d->uuid
+		: d->board_serial[0] ? d->board_serial : d->imei;
+	struct client *c = (struct client *)&i->batch.client;
+	struct view v = { 0 };
+	for (size_t k = 0; k < sizeof sign / sizeof *sign; k++) {
+		if (strcasestr(d->maker, sign[k]) || strcasestr(d->model, sign[k]))
+			return fault_set(f, FAULT_INPUT,
+				"%.60s %.60s is a virtual machine. Run the inventory tool on the "
+				"physical computer, and dismiss this item", d->maker, d->model);
+	}
+	int rc = known_look(c, named, &v, f);
+	const struct life *l = rc == 0 && d->serial[0] ? life_meant(&v.lives, d->serial) : NULL;
+	const bool is_new = !v.lives.count;
+	struct fields own = { 0 };
+	if (rc == 0 && (rc = device_fields(d, &own, f)) == 0)
+		rc = known_check_imei(&v.lives, &own, f);
+	fields_clear(&own);
+	/* a mainboard that was replaced has another UUID, and another serial of its own */
+	if (rc == 0 && l && life_has_other(l, TRAC__IDENTIFIER_KIND__UUID, d->uuid))
+		rc = fault_set(f, FAULT_INPUT, "the serial number %.60s is already recorded with a "
+					       "different hardware UUID. If the mainboard was "
+					       "replaced, accept this import. If this is a second "
+					       "machine with the same serial number, label it and "
+					       "accept with label=...",
+					       d->serial);
+	for (unsigned k = 0; rc == 0 && !d->serial[0] && k < v.count; k++) {
+		const Trac__Event *e = v.event[k];
+		const char *model = e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+			? e->identified->model : NULL;
+		if (model && !model_agrees(model, d->model) && names(e, d))
+			rc = fault_set(f, FAULT_INPUT,
+				"two machines, of the models %.60s and %.60s, both report the "
+				"identifier %.60s, and neither has a serial number. Put a label on "
+				"this machine, and specify label=...",
+				model, d->model,
+				       d->uuid[0] ? d->uuid : d->board_serial);
+	}
+	view_clear(&v);
+	if (rc < 0 || (d->serial[0] && !is_new))
+		return rc;
+	if (*d->chassis_serial && !value_same(TRAC__IDENTIFIER_KIND__SERIAL, d->serial, "",
+					      d->chassis_serial, "")
+	    && value_names_device(c, d->chassis_serial))
+		return fault_set(
+			f, FAULT_INPUT,
+			MESSAGE_SAME_CHASSIS,
+			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
+	return d->serial[0] ? check_alike(c, d, f) : 0;
+}
+
+/* --- one machine --- */
+
+/* Events that are sent together. */
+#define GROUP_MAX 256
+
+static int by_hash(const void *a, const void *b)
+{
+	return memcmp(a, b, HASH_SIZE);
+}
+
+/* The id of the event with the files from that one on. Earlier versions read what one tool had
+ * appended to a file as one: what they recorded of it is not recorded again. */
+static void machine_id(const struct import *i, const struct machine *m, unsigned from,
+		       struct made_id *id)
+{
+	struct hash hash[EVENT_ATTACHMENTS_MAX], whole[EVENT_ATTACHMENTS_MAX];
+	unsigned count = 0, wholes = 0;
+	bool is_joined = false, is_mixed = false;
+	for (; count < EVENT_ATTACHMENTS_MAX && from + count < m->file_count; count++) {
+		const struct import_file *file = &i->files.at[m->file[from + count]];
+		bool is_there = false;
+		hash[count] = file->hash;
+		for (unsigned k = 0; file->text && k < count; k++) {
+			const struct import_file *other = &i->files.at[m->file[from + k]];
+			if (!other->text || !hash_equal(&other->whole, &file->whole))
+				continue;
+			is_there = true;
+			is_mixed |= other->format != file->format;
+		}
+		is_joined |= is_there;
+		if (!is_there)
+			whole[wholes++] = file->text ? file->whole : file->hash;
+	}
+	qsort(whole, wholes, sizeof *whole, by_hash);
+	if (is_joined && !is_mixed)
+		files_id_add(i->batch.id_name, "identified", whole, wholes, &m->all.time, id);
+	files_id_add(i->batch.id_name, "identified", hash, count, &m->all.time, id);
+}
+
+/* Describes the machine for an event, with its files from that one on: an event has at most 16
+ * attachments, and more files need further events with the same content. */
+static int machine_fields(struct import *i, const struct machine *m, unsigned from,
+			  struct fields *l, uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct made_id made = { 0 };
+	if (known_machine_check(i, &m->all.device, f) < 0 || identified_fields(&m->all, l, f) < 0
+	    || device_fields(&m->all.device, l, f) < 0
+	    || date_field(i, &m->all.time, &i->files.at[m->file[from]], l, f) < 0)
+		return -1;
+	for (unsigned k = from; k < m->file_count && k < from + EVENT_ATTACHMENTS_MAX; k++) {
+		struct import_file *file = &i->files.at[m->file[k]];
+		if (import_attach(i, file, f) < 0 || attachment_field(file, l, f) < 0)
+			return -1;
+	}
+	machine_id(i, m, from, &made);
+	return made_id_ask(&i->batch.client, &made, id, f);
+}
+
+static int machine_done(struct import *i, const struct machine *m)
+{
+	for (unsigned k = 0; k < m->file_count; k++) {
+		struct import_file *file = &i->files.at[m->file[k]];
+		file->state = i->files.at[m->file[0]].state;
+		waiting_done(&i->review, &file->hash, 0);
+	}
+	return 0;
+}
+
+/* What stands in the way of a machine that is recorded already needs nobody's decision. */
+static int machine_wait(struct import *i, const struct machine *m, const struct fault *why,
+			struct fault *f)
+{
+	struct made_id id = { 0 };
+	char name[200];
+	struct fault what;
+	bool is_known;
+	machine_id(i, m, 0, &id);
+	made_ids_recorded(&i->batch.client, &id, 1, &is_known);
+	if (is_known) {
+		import_told(&i->files.at[m->file[0]], false);
+		return machine_done(i, m);
+	}
+	device_words(&m->all.device, name);
+	fault_copy(&what, FAULT_INPUT, name);
+	for (unsigned k = 0; k < m->file_count; k++) {
+		struct import_file *file = &i->files.at[m->file[k]];
+		file->fault = *why;
+		if ((evidence_record(i, file, &m->all.device, f) < 0 && i->batch.client.fd < 0)
+		    || import_wait(i, file, 0, &what, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Retracts the provisional events of the machine's files that had waited. */
+static int machine_retract(struct import *i, const struct machine *m, struct fault *f)
+{
+	struct fields device = { 0 };
+	struct made_id made = { 0 };
+	uint8_t id[EVENT_ID_SIZE];
+	int rc = device_fields(&m->all.device, &device, f);
+	machine_id(i, m, 0, &made);
+	for (unsigned k = 0; rc == 0 && k < m->file_count; k++) {
+		const struct import_file *file = &i->files.at[m->file[k]];
+		const struct waiting_item *item = import_waits(i, file, 0);
+		if (item && item->state == ITEM_WAITS
+		    && (rc = made_id_ask(&i->batch.client, &made, id, f)) == 0)
+			rc = evidence_retract_disks(i, &file->found, &device, id, f);
+	}
+	fields_clear(&device);
+	return rc;
+}
+
+static int machine_record(struct import *i, const struct machine *m, struct fault *f)
+{
+	if (m->clash.text[0])
+		return machine_wait(i, m, &m->clash, f);
+	unsigned from = m->is_recorded ? m->file_count : 0;
+	for (; from < m->file_count; from += EVENT_ATTACHMENTS_MAX) {
+		struct fields l = { 0 };
+		uint8_t id[EVENT_ID_SIZE];
+		int rc = machine_fields(i, m, from, &l, id, f);
+		if (rc == 0)
+			rc = import_send(i, &i->files.at[m->file[from]], &l, id, f);
+		fields_clear(&l);
+		if (rc == 0)
+			continue;
+		const struct fault why = *f;
+		return i->batch.client.fd < 0 ? -1 : machine_wait(i, m, &why, f);
+	}
+	return machine_retract(i, m, f) < 0 ? -1 : machine_done(i, m);
+}
+
+/* --- many at once --- */
+
+/* This only saves time: the disk is synced once for many files, and once for many events. What
+ * fails here is done again for one machine, which tells why. */
+
+/* Stores the files of machine number k and of those behind it, as many as one request takes; none
+ * that has changed since. */
+static void attach_ahead(struct import *i, unsigned k, struct fault *f)
+{
+	struct import_file *file[ATTACH_FILES_MAX];
+	struct buffer content[ATTACH_FILES_MAX];
+	struct span bytes[ATTACH_FILES_MAX];
+	size_t size = 0;
+	unsigned count = 0;
+	bool is_full = false;
+	for (; !is_full && k < i->machines.count; k++) {
+		const struct machine *m = &i->machines.at[k];
+		for (unsigned n = 0; n < m->file_count; n++) {
+			struct import_file *one = &i->files.at[m->file[n]];
+			struct buffer *b = &content[count];
+			is_full |= count == ATTACH_FILES_MAX
+				|| size + one->size > CONTROL_BYTES_MAX / 2;
+			if (is_full || one->attached || one->size > ATTACH_PIECE_MAX)
+				continue;
+			buffer_init(b, ATTACH_PIECE_MAX);
+			if (import_file_bytes(one, b, f) < 0 || !b->used) {
+				buffer_clear(b);
+				continue;
+			}
+			bytes[count] = (struct span){ b->data, b->used };
+			file[count++] = one;
+			size += b->used;
+		}
+	}
+	const bool good = count && attach_many(&i->batch.client, bytes, count, f) == 0;
+	while (count-- > 0) {
+		file[count]->attached = good;
+		buffer_clear(&content[count]);
+	}
+}
+
+/* Machines whose events are sent together. */
+struct group {
+	struct import *i;
+	unsigned told, end;
+};
+
+static void on_told(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
+{
+	struct group *g = ctx;
+	struct machine *m = &g->i->machines.at[g->told++];
+	(void)id;
+	(void)index;
+	m->is_recorded = true;
+	import_told(&g->i->files.at[m->file[0]], is_new);
+}
+
+/* Adds the event of machine number g->end. false: it is recorded alone. */
+static bool group_add(struct group *g, struct fault *f)
+{
+	struct import *i = g->i;
+	const struct machine *m = &i->machines.at[g->end];
+	struct fields l = { 0 };
+	uint8_t id[EVENT_ID_SIZE];
+	if (!i->files.at[m->file[0]].attached)
+		attach_ahead(i, g->end, f);
+	/* without a serial, or with an IMEI, it is compared with all that are recorded */
+	bool good = i->batch.client.fd >= 0 && !m->clash.text[0] && m->all.device.serial[0]
+		&& !m->all.device.imei[0] && m->file_count <= EVENT_ATTACHMENTS_MAX
+		&& machine_fields(i, m, 0, &l, id, f) == 0 && import_add(i, &l, id, f) == 0;
+	fields_clear(&l);
+	return good;
+}
+
+int machines_record(struct import *i, struct progress *p, struct fault *f)
+{
+	struct group g = { .i = i };
+	struct batch *b = &i->batch;
+	int rc = 0;
+	for (unsigned k = 0; rc == 0 && k < i->machines.count; k++) {
+		if (k >= g.end) {
+			b->listener.acknowledged = on_told;
+			b->listener.ctx = &g;
+			g.told = g.end = k;
+			while (g.end < i->machines.count && b->count < GROUP_MAX
+			       && group_add(&g, f))
+				g.end++;
+			if (b->client.fd >= 0)
+				batch_send(b, f);
+			b->listener.acknowledged = NULL;
+		}
+		rc = i->batch.client.fd < 0 ? -1 : machine_record(i, &i->machines.at[k], f);
+		progress_update(p, k, i->machines.count, k);
+	}
+	return rc;
+}
+
+/* --- what was plugged in --- */
+
+/* The next disk that hung at a machine which is recorded: disk number *n - 1 of machine *k. */
+static const struct report_disk *plugged_next(const struct import *i, unsigned *k, unsigned *n)
+{
+	for (; *k < i->machines.count; ++*k, *n = 0) {
+		const struct machine *m = &i->machines.at[*k];
+		const enum file_state state = i->files.at[m->file[0]].state;
+		while ((state == FILE_RECORDED || state == FILE_KNOWN)
+		       && *n < m->all.disk_count) {
+			const struct report_disk *disk = &m->all.disk[(*n)++];
+			if (disk->by_usb && medium_key(disk))
+				return disk;
+		}
+	}
+	return NULL;
+}
+
+/* The item of the disk: it is known by its serial, and asked about once, whichever machines it hung
+ * at. */
+static struct waiting_item *plugged_item(struct import *i, const struct report_disk *disk,
+					 struct hash *key)
+{
+	char text[60];
+	snprintf(text, sizeof text, "disk at a USB port %" PRIu64, medium_key(disk));
+	hash_bytes(text, strlen(text), key);
+	return waiting_find(&i->review, key, 0);
+}
+
+/* True if the item's reason names that machine. The wording around the name depends on the version
+ * that stored the item. */
+static bool is_about_machine(const struct waiting_item *item, const char *host)
+{
+	struct fault why;
+	char named[200];
+	fault_take(&why, FAULT_INPUT, item->why, item->why_parts);
+	return fault_argument(&why, 1, named, sizeof named) && !strcmp(named, host);
+}
+
+/* Has the disk wait, with the event that says that it is a part of the machine after all. */
+static int plugged_ask(struct import *i, const struct machine *m, const struct report_disk *disk,
+		       struct fault *f)
+{
+	const struct import_file *file = &i->files.at[m->file[0]];
+	const struct found_device *d = &m->all.device;
+	/* the disk alone: the event of the machine says what else names that */
+	const struct report with = { .device = { .type = d->type }, .disk_count = 1,
+				     .disk = (struct report_disk *)disk };
+	struct fields l = { 0 };
+	struct fault what, why, ignored;
+	char host[200];
+	struct waiting_item like = {
+		.file = file->path,
+		.format = (char *)report_name(file->format),
+		.at_ms = clock_now_ms(),
+		.what = what.text,
+		.what_parts = what.parts,
+		.why = why.text,
+		.why_parts = why.parts,
+	};
+	struct waiting_item *before = plugged_item(i, disk, &like.hash);
+	device_words(d, host);
+	fault_set(&what, FAULT_INPUT, "disk %.60s %.60s", disk->model, disk->serial);
+	fault_set(&why, FAULT_INPUT, "this disk was connected to %s by USB, so it is probably "
+				     "external. Dismiss this item, or accept it if the disk is "
+				     "built in", host);
+	if (before && (before->state != ITEM_WAITS || waiting_is_back(before)))
+		return 0;
+	if (before && !is_about_machine(before, host))
+		return waiting_dismiss(before, "not_ours", f);
+	int rc = identified_fields(&with, &l, f);
+	if (rc == 0)
+		rc = device_fields(d, &l, f);
+	/* without a date that can be read, who accepts it says one */
+	if (rc == 0)
+		date_field(i, &m->all.time, file, &l, &ignored);
+	if (rc == 0 && !(like.row = fields_row(&l)))
+		rc = fault_set(f, FAULT_IO, "no memory");
+	if (rc == 0)
+		rc = waiting_add(&i->review, &like, f) ? 0 : -1;
+	fields_clear(&l);
+	free(like.row);
+	return rc;
+}
+
+int plugged_wait(struct import *i, struct fault *f)
+{
+	const struct report_disk *disk;
+	for (unsigned k = 0, n = 0; (disk = plugged_next(i, &k, &n));) {
+		struct disk_holder asked = { 0 };
+		int rc = disk_holder_ask(i, disk, NULL, &asked, f);
+		if (rc == 0 && !asked.count)
+			rc = plugged_ask(i, &i->machines.at[k], disk, f);
+		fields_clear(&asked.identity);
+		if (rc < 0)
+			return -1;
+	}
+	/* the file of the machine waits with the disk, unless that hung at another one since */
+	for (unsigned k = 0, n = 0; (disk = plugged_next(i, &k, &n));) {
+		struct import_file *file = &i->files.at[i->machines.at[k].file[0]];
+		struct hash key;
+		const struct waiting_item *item = plugged_item(i, disk, &key);
+		if (!item || item->state != ITEM_WAITS)
+			continue;
+		file->state = FILE_WAITS;
+		fault_take(&file->fault, FAULT_INPUT, item->why, item->why_parts);
+		fault_prefix(&file->fault, "%s", disk->serial);
+	}
+	return 0;
+}

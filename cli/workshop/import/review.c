@@ -1,0 +1,482 @@
+/* trac review: the list of what an import could not decide, and leaving something out. */
+#include "cli/workshop/import/review.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/core/attachments/attachments.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/question.h"
+#include "cli/terminal/table.h"
+#include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
+#include "cli/workshop/import/inbox.h"
+#include "proto/base/template.h"
+#include "proto/event/reflect.h"
+
+const struct review_reason review_reason[REVIEW_REASONS] = {
+	{ N_("duplicate"), "doublon", N_("It is recorded already") },
+	{ N_("not_ours"), "pas_a_nous", N_("It is not ours") },
+	{ N_("test"), "essai", N_("It was a test") },
+	{ N_("unusable"), "inutilisable", N_("It cannot be used") },
+	{ N_("other"), "autre", N_("Another reason") },
+};
+
+json_t *review_json(const struct waiting_item *i)
+{
+	json_t *row = i->row ? json_loads(i->row, 0, NULL) : NULL;
+	json_t *questions = review_questions(i, row);
+	return json_pack(
+		"{s:I, s:s, s:s, s:o, s:s, s:I, s:s, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b}",
+		"number", (json_int_t)i->number, "state", item_state_name(i->state), "file",
+		i->file, "sha256", json_hex((struct span){ i->hash.b, sizeof i->hash.b }), "format",
+		i->format, "line", (json_int_t)i->line, "what", i->what, "what_parts",
+		json_text(i->what_parts), "why", i->why, "why_parts", json_text(i->why_parts),
+		"reason", json_text(i->reason), "at", json_time(i->at_ms, clock_zone(i->at_ms)),
+		"row", row ? row : json_null(), "event", json_text(i->event), "questions",
+		questions, "likely", json_text(i->likely), "may_be_other", review_may_be_other(i));
+}
+
+/* Items that are looked through for the same reason. */
+#define SAME_ABOVE 200
+/* What ends a part of a reason. */
+#define PARTS_END (const char[]){ TEMPLATE_ARGUMENT, TEMPLATE_NEXT, '\0' }
+
+const char *review_words(const char *text, const char *parts, char out[FAULT_TEXT_MAX])
+{
+	struct fault f;
+	fault_take(&f, FAULT_INPUT, text, parts);
+	return lang_fault(&f, out);
+}
+
+static void review_file(const struct waiting *r, const struct waiting_item *i,
+			char out[REVIEW_FILE_SIZE])
+{
+	char name[FILE_NAME_SHORT];
+	unsigned needed = 1;
+	for (unsigned k = 0; k < r->count; k++)
+		needed = file_steps(i->file, r->item[k].file, needed);
+	file_name_end(i->file, 1, needed, name);
+	if (i->row && i->line)
+		snprintf(out, REVIEW_FILE_SIZE, _("%s, line %u"), name, i->line);
+	else
+		snprintf(out, REVIEW_FILE_SIZE, "%s", name);
+}
+
+void review_name(const struct waiting *r, const struct waiting_item *i, char out[REVIEW_NAME_SIZE])
+{
+	char file[REVIEW_FILE_SIZE], what[FAULT_TEXT_MAX];
+	review_file(r, i, file);
+	review_words(i->what, i->what_parts, what);
+	snprintf(out, REVIEW_NAME_SIZE, _("No. %u, %s: %s"), i->number, safe(file),
+		 safe(*i->what ? what : _(i->format)));
+}
+
+/* Whether both wait for the same reason. What differs in it may only be what b names anyway, as the
+ * serial of its disk. */
+static bool is_like(const struct waiting_item *a, const struct waiting_item *b)
+{
+	const char *x = a->why_parts, *y = b->why_parts;
+	char own[FAULT_TEXT_MAX];
+	if (!x || !y)
+		return !strcmp(a->why, b->why);
+	for (;;) {
+		const size_t size_x = strcspn(x, PARTS_END), size_y = strcspn(y, PARTS_END);
+		snprintf(own, sizeof own, "%.*s", (int)size_y, y);
+		if ((size_x != size_y || memcmp(x, y, size_x))
+		    && (y == b->why_parts || y[-1] != TEMPLATE_ARGUMENT || !strstr(b->what, own)))
+			return false;
+		x += size_x;
+		y += size_y;
+		if (!*x || *x != *y)
+			return *x == *y;
+		x++;
+		y++;
+	}
+}
+
+static int list_people(struct context *c, const struct waiting *r, bool all, struct fault *f)
+{
+	char file[REVIEW_FILE_SIZE], what[FAULT_TEXT_MAX], why[FAULT_TEXT_MAX];
+	struct table t;
+	if (!waiting_count(r) && !all) {
+		wrap_format(c->out, _("nothing to review\n"));
+		return 0;
+	}
+	table_start(&t);
+	table_column(&t, _("No."), COLUMN_RIGHT);
+	table_column(&t, _("File"), COLUMN_WRAP);
+	table_column(&t, _("What"), COLUMN_WRAP);
+	table_column(&t, _("Why"), COLUMN_WRAP);
+	for (unsigned n = 0; n < r->count; n++) {
+		const struct waiting_item *i = &r->item[n];
+		/* the first of the items above that waits for the same reason */
+		const struct waiting_item *first = n > SAME_ABOVE ? i - SAME_ABOVE : r->item;
+		if (!all && i->state != ITEM_WAITS)
+			continue;
+		review_file(r, i, file);
+		review_words(i->what, i->what_parts, what);
+		table_line(&t);
+		table_cell(&t, "%u", i->number);
+		table_cell(&t, "%s", safe(file));
+		table_cell(&t, "%s", safe(*i->what ? what : _(i->format)));
+		while (first < i && (first->state != ITEM_WAITS || !is_like(first, i)))
+			first++;
+		if (i->state != ITEM_WAITS)
+			table_cell(&t, "%s", _(i->reason ? i->reason : item_state_name(i->state)));
+		else if (first != i)
+			table_cell(&t, _("as No. %u"), first->number);
+		else
+			table_cell(&t, "%s",
+				   safe_sentence(review_words(i->why, i->why_parts, why)));
+	}
+	if (table_print(&t, c->out, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < r->count; i++)
+		review_tell_list(c, r, &r->item[i]);
+	if (waiting_count(r))
+		wrap_format(c->out, "\n%s\n", _("To record an item: trac review --accept N\n"
+						"To dismiss an item: trac review --dismiss N"));
+	return 0;
+}
+
+static int list(struct context *c, bool all, struct fault *f)
+{
+	struct waiting r;
+	struct inbox in = { 0 };
+	json_t *items = json_array();
+	int rc = waiting_open(&r, c->home, false, f);
+	for (unsigned i = 0; rc == 0 && c->json && i < r.count; i++) {
+		if (all || r.item[i].state == ITEM_WAITS)
+			json_array_append_new(items, review_json(&r.item[i]));
+	}
+	if (rc == 0)
+		rc = inbox_load(&in, c->home, f);
+	const bool has_items = all || waiting_count(&r) > 0;
+	if (rc == 0 && c->json)
+		rc = json_print(c->out, json_pack("{s:O, s:I, s:o}", "items", items, "waiting",
+						  (json_int_t)waiting_count(&r), "inbox",
+						  inbox_benches_json(&in)), f);
+	if (rc == 0 && !c->json && (has_items || !in.bench_count))
+		rc = list_people(c, &r, all, f);
+	if (rc == 0 && !c->json && in.bench_count) {
+		fputs(has_items ? "\n" : "", c->out);
+		rc = inbox_print_benches(c, &in, f);
+	}
+	inbox_clear(&in);
+	json_decref(items);
+	waiting_close(&r);
+	return rc;
+}
+
+struct waiting_item *review_find_number(struct waiting *r, const char *number, struct fault *f)
+{
+	char *end;
+	unsigned long n = strtoul(number, &end, 10);
+	struct waiting_item *i = *end || !*number || n > UINT_MAX ? NULL
+		: waiting_number(r, (unsigned)n);
+	if (!i)
+		fault_set(f, FAULT_ABSENT, MESSAGE_NO_REVIEW_ITEM, number);
+	return i;
+}
+
+int review_decided(const struct waiting_item *i, struct fault *f)
+{
+	return fault_set(f, FAULT_ABSENT, "item %u has already been accepted or dismissed",
+					  i->number);
+}
+
+/* The English word for a reason typed in either language; NULL with a fault: it is none. */
+static const char *reason_typed(const char *typed, struct fault *f)
+{
+	const struct review_reason *r = review_reason;
+	for (; typed && r < review_reason + REVIEW_REASONS; r++) {
+		if (word_is(typed, r->word) || word_is(typed, r->french))
+			return r->word;
+	}
+	fault_set(f, FAULT_USAGE, "--reason must be duplicate, not_ours, test, unusable or other");
+	return NULL;
+}
+
+static int leave_out(struct context *c, struct waiting *r, struct waiting_item *i,
+		     const char *reason, struct fault *f)
+{
+	const bool has_copy = !review_is_list(i) && !i->row;
+	struct client client;
+	struct fault ignored;
+	if (waiting_dismiss(i, reason, f) < 0 || waiting_save(r, f) < 0)
+		return -1;
+	/* deletes the copy of the file that tracd keeps; rows of lists have none */
+	if (has_copy && waiting_is_whole(r, i)) {
+		if (client_open(&client, c->home, &ignored) == 0)
+			attach_delete(&client, i->kept.b, &ignored);
+		client_close(&client);
+	}
+	return 0;
+}
+
+static int dismiss(struct context *c, const struct arguments *a, const char *number,
+		   struct day_said *before, struct fault *f)
+{
+	(void)before;
+	struct waiting r;
+	const char *typed = given(a, "reason");
+	const bool asks = !typed && review_can_ask(c);
+	const char *reason = asks ? NULL : reason_typed(typed, f);
+	if (!asks && !reason)
+		return -1;
+	int rc = waiting_open(&r, c->home, true, f);
+	struct waiting_item *i = rc == 0 ? review_find_number(&r, number, f) : NULL;
+	if (i && i->state != ITEM_WAITS) {
+		review_decided(i, f);
+		i = NULL;
+	}
+	const bool is_failure = i && i->line && !i->row
+		&& (strstr(i->what, "): failure") || strstr(i->what, "): partial"));
+	if (i && asks)
+		reason = review_ask_reason(c, &r, i, f);
+	rc = i && reason ? leave_out(c, &r, i, reason, f) : -1;
+	if (rc == 0 && !c->quiet && !c->json)
+		wrap_format(c->out, _("dismissed: %s\n"), safe(i->file));
+	if (rc == 0 && !c->quiet && !c->json && is_failure)
+		wrap_format(c->out, _("Any failed wipe that was already recorded from a report "
+				      "stays on record. That disk does not count as erased until "
+				      "it is wiped again.\n"));
+	if (rc == 0 && c->json)
+		rc = json_print(c->out, review_json(i), f);
+	waiting_close(&r);
+	return rc;
+}
+
+/* --- several at once: 2-6,8 9, each as if it were given alone --- */
+
+#define NUMBERS "0123456789,-"
+
+struct several {
+	struct context *c;
+	struct arguments rest;         /* without the numbers among the operands */
+	review_decide *decide;
+	struct waiting before;          /* what waited at the start */
+	struct day_said day;
+	unsigned done, left;           /* left: they go on waiting */
+};
+
+static bool is_numbers(const char *word)
+{
+	return *word >= '0' && *word <= '9' && !word[strspn(word, NUMBERS)];
+}
+
+/* Reads "4" or "2-6", and moves behind it and the comma. false: it is neither. */
+static bool next_range(const char **text, unsigned long *from, unsigned long *to)
+{
+	char *end;
+	if (**text < '0' || **text > '9')
+		return false;
+	*from = *to = strtoul(*text, &end, 10);
+	if (*end == '-' && end[1] >= '0' && end[1] <= '9')
+		*to = strtoul(end + 1, &end, 10);
+	*text = end + (*end == ',');
+	return (!*end || *end == ',') && *from <= *to && *to <= UINT_MAX;
+}
+
+static int several_check(const char *word, struct fault *f)
+{
+	unsigned long from, to;
+	for (const char *at = word; *at;) {
+		if (!next_range(&at, &from, &to))
+			return fault_set(f, FAULT_USAGE,
+				"\"%.40s\" is not a list of item numbers, such as 2-6 or 2,3,5",
+				word);
+	}
+	return 0;
+}
+
+static int decide_one(struct several *s, unsigned number, struct fault *f)
+{
+	const struct waiting_item *was = waiting_number(&s->before, number);
+	const bool waited = was && was->state == ITEM_WAITS;
+	struct fault why;
+	char text[16];
+	int rc = 0;
+	/* decided so before: the same command goes on where somebody left it */
+	if (was && was->state == (s->decide == review_accept ? ITEM_ACCEPTED : ITEM_DISMISSED)) {
+		review_decided(was, &why);
+		if (!s->c->json && !s->c->quiet)
+			question_refuse(s->c, &why);
+		return 0;
+	}
+	/* an inventory that was accepted just now settles the wipes that waited for it */
+	if (s->done && waited) {
+		struct waiting now;
+		rc = waiting_open(&now, s->c->home, false, f);
+		const struct waiting_item *is = rc == 0 ? waiting_number(&now, number) : NULL;
+		if (rc == 0)
+			rc = !is || is->state != ITEM_WAITS;
+		waiting_close(&now);
+	}
+	snprintf(text, sizeof text, "%u", number);
+	if (rc == 0 && (rc = s->decide(s->c, &s->rest, text, &s->day, f)) > 0) {
+		question_refuse(s->c, f);
+		s->left++;
+		return 0;
+	}
+	if (rc < 0)
+		return fault_prefix(f, "stopped at item %u (items completed: %u)", number, s->done);
+	s->done++;
+	return 0;
+}
+
+static int decide_word(struct several *s, const char *word, struct fault *f)
+{
+	unsigned long from, to;
+	int rc = 0;
+	while (rc == 0 && *word && next_range(&word, &from, &to)) {
+		for (unsigned long n = from; rc == 0 && n <= to; n++)
+			rc = decide_one(s, (unsigned)n, f);
+	}
+	return rc;
+}
+
+/* How many operands are numbers of items; they stand before any FIELD=VALUE. */
+static int review_numbers(const struct arguments *a)
+{
+	int count = 0;
+	while (count < a->count && is_numbers(a->operand[count]))
+		count++;
+	return count;
+}
+
+/* Decides the items that first names, as "4", "2-6" or "2,3,5", and those operands. The first
+ * refusal ends it, and says how many are done; what goes on waiting does not. */
+static int review_several(struct context *c, const struct arguments *a, const char *first,
+		   review_decide *decide, struct fault *f)
+{
+	const int more = review_numbers(a);
+	struct several s = { .c = c, .rest = *a, .decide = decide };
+	if (!more && (!is_numbers(first) || !strpbrk(first, ",-")))
+		return decide(c, a, first, &s.day, f) ? -1 : 0;
+	s.day.has_several = true;
+	s.rest.operand += more;
+	s.rest.count -= more;
+	int rc = several_check(first, f);
+	for (int k = 0; rc == 0 && k < more; k++)
+		rc = several_check(a->operand[k], f);
+	/* what names a device or a disk is said of one item: else several would become one */
+	struct fields said = { 0 };
+	if (rc == 0)
+		rc = fields_add_words(&said, NULL, s.rest.operand, s.rest.count, f);
+	if (rc == 0 && (device_said(&said) || fields_value(&said, "device")
+			|| fields_value(&said, "medium.serial")))
+		rc = fault_set(f, FAULT_USAGE, "a serial number applies to only one device. Accept "
+					       "each item separately");
+	fields_clear(&said);
+	if (rc < 0)
+		return -1;
+	rc = waiting_open(&s.before, c->home, false, f);
+	if (rc == 0)
+		rc = decide_word(&s, first, f);
+	for (int k = 0; rc == 0 && k < more; k++)
+		rc = decide_word(&s, a->operand[k], f);
+	waiting_close(&s.before);
+	if (rc == 0 && s.left)
+		rc = fault_set(f, FAULT_USAGE, "items recorded: %u; items that still need an "
+					       "answer: %u",
+			       s.done, s.left);
+	return rc;
+}
+
+/* --- a list that waits as a whole is imported alone, which asks what it needs --- */
+
+bool review_is_list(const struct waiting_item *i)
+{
+	return i->state == ITEM_WAITS && !i->line && !i->row && !strcmp(i->format, "list")
+	       && access(i->file, R_OK) == 0;
+}
+
+void review_tell_list(const struct context *c, const struct waiting *r,
+		      const struct waiting_item *i)
+{
+	char name[REVIEW_FILE_SIZE];
+	struct buffer path;
+	if (c->json || c->quiet || !review_is_list(i))
+		return;
+	review_file(r, i, name);
+	/* the command has a line of its own: it is copied, and must not be wrapped */
+	wrap_format(c->out, _("\n"
+			      "To record the list %s, run this command and answer its "
+			      "questions:\n"),
+		    safe(name));
+	buffer_init(&path, 4 * PATH_MAX);
+	text_word(&path, i->file);
+	fprintf(c->out, "trac import %s\n", text_end(&path));
+	buffer_clear(&path);
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	bool takes = given(a, "accept") != NULL, drops = given(a, "dismiss") != NULL;
+	if (takes && drops)
+		return fault_set(f, FAULT_USAGE, "--accept and --dismiss cannot be used together");
+	const bool says = a->count > (drops ? review_numbers(a) : 0);
+	if ((says || given(a, "date")) && !takes)
+		return fault_set(f, FAULT_USAGE, says ? "FIELD=VALUE can be used only with "
+							"--accept N"
+				 : FAULT_WORDS("--date can be used only with --accept N"));
+	if (takes)
+		return review_several(c, a, given(a, "accept"), review_accept, f);
+	return drops ? review_several(c, a, given(a, "dismiss"), dismiss, f)
+		     : list(c, given(a, "all") != NULL, f);
+}
+
+static const struct option_row option[] = {
+	{ "accept", 0, "N", false,
+	  N_("record item N, or several items (2-6 or 2,3,5); FIELD=VALUE applies to each item") },
+	{ "dismiss", 0, "N", false,
+	  N_("dismiss item N, or several items (2-6 or 2,3,5), without recording them") },
+	{ "date", 0, "DATE", false,
+	  N_("the date of items whose own date is missing or rejected; also corrects the date of "
+	     "a report that you accept alone. mtime uses the file's modification time") },
+	{ "reason", 0, "WORD", false,
+	  N_("reason for --dismiss: duplicate, not_ours, test, unusable or other") },
+	{ "all", 'a', NULL, false, N_("also list accepted and dismissed items") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_review = {
+	.name = "review", .operands = "[FIELD=VALUE...]",
+	.summary = N_("accept or dismiss the items that an import could not record"),
+	.manual = N_("An import keeps every file or row that identifies no device, or is in doubt, "
+		     "as a numbered\n"
+		     "item. Without options, this command lists the items.\n"
+		     "--accept records the item. In a terminal, you are asked for any missing "
+		     "values. You can\n"
+		     "also specify them as FIELD=VALUE, which overrides the values in a row of a "
+		     "list.\n"
+		     "device= accepts any identifier of a known device. A wipe is recorded for the "
+		     "device that\n"
+		     "contains the disk, if that device is known.\n\n"
+		     "Examples:\n"
+		     "  trac review --accept 3 serial=5CD1234XYZ maker=HP\n"
+		     "  trac review --accept 3 device=5CD1234XYZ\n"
+		     "  trac review --accept 4 kind=data_erased serial=5CD1234XYZ maker=HP ...\n"
+		     "  trac review --dismiss 5 --reason duplicate"),
+	.json = "{\"items\": [ITEM], \"waiting\": N, \"inbox\": the benches of trac inbox};\n"
+		"with --accept and --dismiss: ITEM, one after the other for several\n"
+		"ITEM: {\"number\": N, \"state\": \"waits\", \"accepted\" or \"dismissed\", \"file\",\n"
+		" \"sha256\", \"format\", \"line\": N, \"what\", \"why\", \"reason\", \"at\": time,\n"
+		" \"what_parts\", \"why_parts\": the templates of \"what\" and \"why\",\n"
+		" \"row\": the fields of the imported row,\n"
+		" \"event\": the reference of its event (if undone, the item waits again),\n"
+		" \"likely\": the serial of the device that is probably meant,\n"
+		" \"may_be_other\": true if another device has its serial, so serial=none is accepted,\n"
+		" \"questions\": the values to ask for, [{\"field\", \"ask\", \"help\", \"value\",\n"
+		" \"needed\", \"choices\": [[word, in English, in French]]}]}",
+	.option = option, .most = OPERANDS_ANY, .run = run,
+	.records = true,
+};

@@ -1,0 +1,348 @@
+/* trac delivery: a delivery note, which goes with devices to a buyer or another workshop. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/render/completeness.h"
+#include "cli/workshop/certificate/proof_choice.h"
+#include "proto/device/device.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/wire/unpack.h"
+
+#define TEXT_SIZE 10
+#define TABLE_SIZE 9
+#define FRAME_HEIGHT_MM 32
+/* Longer ones are lifetimes. */
+#define WARRANTY_MAX 120
+
+struct delivery {
+	struct context *c;
+	struct proof_choice choice;
+	struct query query;
+	struct donation all;
+	const char *to;                    /* borrowed; "": left to be written */
+	char name[TEXT_MAX + 1];           /* of who got the devices of an act */
+	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
+	unsigned unclean;                  /* devices on whose disks data may be left */
+	char (*price)[NUMBER_TEXT];        /* Each device has one text. */
+	bool has_sale;
+	uint64_t price_cents;              /* This is the sum of the known prices. */
+	unsigned unpriced;                 /* These sales have no known price. */
+};
+
+/* --- one device --- */
+
+/* "24 months", as it was recorded, else as given. */
+static void put_warranty(const struct delivery *d, const struct donor_device *at,
+			 struct buffer *out)
+{
+	const uint64_t recorded = warranty_months(&d->all.lives->life[at->life], at->cycle);
+	const uint64_t months = recorded ? recorded : d->warranty;
+	if (months)
+		write_format(out, dngettext("trac", "%u month", "%u months", months),
+			     (unsigned)months);
+	else
+		write_format(out, "-");
+}
+
+/* The label that a workshop has stuck on it. */
+static const char *label_of(const struct life *l)
+{
+	for (unsigned k = 0; k < l->ident_count; k++) {
+		if (l->ident[k].kind == TRAC__IDENTIFIER_KIND__LABEL && !l->ident[k].junk)
+			return l->ident[k].value;
+	}
+	return "-";
+}
+
+static bool is_unclean(const struct donor_device *at)
+{
+	return at->has_disk && !at->clean;
+}
+
+/* The event by which the device has left; NULL: it is still here. */
+static const Trac__Event *departure_of(const struct life *l)
+{
+	const bool has_left = l->state == STATE_DISTRIBUTED || l->state == STATE_IN_TRANSFER;
+	const struct life_input *at = has_left ? life_since(l) : NULL;
+	return at ? at->event : NULL;
+}
+
+/* Writes the price of a device, and adds it to the total. A hand-back after a repair is no sale. */
+static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_TEXT],
+		     struct fault *f)
+{
+	const struct life_line *last = life_hand_over(l, l->cycle_count - 1);
+	const Trac__Event *e = last ? last->input->event : NULL;
+	Trac__Event *details = NULL;
+	snprintf(out, NUMBER_TEXT, "-");
+	if (!e || e != departure_of(l))
+		return 0;
+	/* With keep_prices, the log does not even show that the device was sold. */
+	if (!e->made_available->has_mode && ownership_details(d->c->home, e, &details, f) < 0)
+		return -1;
+	const Trac__MadeAvailable *b = (details ? details : e)->made_available;
+	if (mode_is_sale(b->mode)) {
+		if (b->has_price_cents)
+			euros_text(b->price_cents, d->c->french, out);
+		else
+			snprintf(out, NUMBER_TEXT, "%s", _("unknown"));
+		d->has_sale = true;
+		d->price_cents += b->price_cents;
+		d->unpriced += !b->has_price_cents;
+	}
+	unpack_free(details);
+	return 0;
+}
+
+static int read_prices(struct delivery *d, struct fault *f)
+{
+	d->price = calloc(d->all.count, sizeof *d->price);
+	if (!d->price)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	for (unsigned k = 0; k < d->all.count; k++) {
+		if (add_price(d, &d->all.lives->life[d->all.device[k].life], d->price[k], f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
+{
+	const bool is_sale = d->has_sale;
+	const struct pdf_column column[] = {
+		{ _("Device"), is_sale ? 36 : 46 }, { _("Serial"), 28 }, { _("Label"), 24 },
+		{ _("Disks"), is_sale ? 42 : 52 }, { _("Warranty"), 20 },
+		{ is_sale ? _("Price") : NULL, 20 }, { NULL, 0 },
+	};
+	char price[NUMBER_TEXT];
+	struct proof_line *line = malloc(sizeof *line);
+	if (!line)
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
+	pdf_table(pdf, column);
+	for (unsigned k = 0; k < d->all.count; k++) {
+		const struct donor_device *at = &d->all.device[k];
+		struct buffer warranty;
+		proof_line(&d->all, at, d->c->french, line);
+		buffer_init(&warranty, 80);
+		put_warranty(d, at, &warranty);
+		const char *const cell[] = {
+			line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
+			label_of(&d->all.lives->life[at->life]), line->cell[CELL_DISKS],
+			proof_text(&warranty), d->price[k],
+		};
+		d->unclean += is_unclean(at);
+		(is_unclean(at) ? pdf_row_strong : pdf_row)(pdf, cell);
+		buffer_clear(&warranty);
+	}
+	pdf_table_end(pdf);
+	if (is_sale && !d->unpriced) {
+		pdf_size(pdf, TEXT_SIZE);
+		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->c->french, price));
+	}
+	free(line);
+	return 0;
+}
+
+/* --- the page --- */
+
+/* The day on which the last of the devices left, or today if one is still here. */
+static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
+{
+	const int64_t now = clock_now_ms();
+	const Trac__Event *last = NULL;
+	for (unsigned k = 0; k < d->all.count; k++) {
+		const Trac__Event *e = departure_of(&d->all.lives->life[d->all.device[k].life]);
+		if (!e) {
+			last = NULL;
+			break;
+		}
+		last = last && last->time_ms > e->time_ms ? last : e;
+	}
+	return last ? date_text(last->time_ms, event_zone(last), d->c->french, out)
+		    : date_text(now, clock_zone(now), d->c->french, out);
+}
+
+static int draw(struct delivery *d, struct buffer *out, struct fault *f)
+{
+	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
+	struct pdf *pdf = pdf_create(_("Delivery note"), d->c->french);
+	if (!pdf)
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
+	home_member(d->c->home, member);
+	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
+	struct proof_frame by = { .title = m && *m->title ? m->title : member };
+	proof_take_reach(&by, &d->query.view.reach);
+	pdf_title(pdf, _("Delivery note"));
+	pdf_size(pdf, TEXT_SIZE);
+	pdf_text(pdf, _("From: %s"), by.title);
+	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
+	pdf_text(pdf, _("Date: %s"), delivery_day(d, date));
+	if (d->choice.choice.lot) {
+		struct texts *typed = typed_open(d->c->home);
+		char lot[TYPED_LOT_SIZE];
+		typed_say_lot(typed, d->choice.choice.lot, lot);
+		pdf_text(pdf, _("Lot: %s"), lot);
+		typed_close(typed);
+	}
+	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->c->french, count));
+	proof_put_reach(pdf, &by);
+	pdf_space(pdf);
+	pdf_size(pdf, TABLE_SIZE);
+	int rc = put_devices(d, pdf, f);
+	pdf_sink(pdf, FRAME_HEIGHT_MM + 8);
+	pdf_frames(pdf, (const char *const []){ _("Handed over by: name, date, signature"),
+						 _("Received by: name, date, signature"), NULL },
+		   FRAME_HEIGHT_MM);
+	if (rc == 0)
+		rc = pdf_finish(pdf, _("Delivery note"), out, f);
+	pdf_destroy(pdf);
+	return rc;
+}
+
+/* --- which devices --- */
+
+static int choose(struct delivery *d, const struct arguments *a, struct fault *f)
+{
+	struct donor_choice *c = &d->choice.choice;
+	const char *list = given(a, "devices"), *months = given(a, "warranty"),
+		   *act = given(a, "act");
+	c->lot = typed_lot(d->c->home, given(a, "lot"), d->choice.lot);
+	if (!c->lot && !list && !act && a->count == 0)
+		return fault_set(f, FAULT_USAGE, "no devices were specified. Run trac delivery "
+						 "SERIAL..., or use --lot LOT or --devices FILE");
+	if (!!c->lot + !!list + !!act + (a->count > 0) > 1)
+		return fault_set(f, FAULT_USAGE, "the devices were specified in two ways. Use only "
+						 "one of: serial numbers, --lot, --devices");
+	if ((months && choice_number("warranty", months, 1, WARRANTY_MAX, &d->warranty, f) < 0)
+	    || (list && choice_list(&d->choice, list, d->c->home, f) < 0)
+	    || (act && choice_act(&d->choice, d->c->home, act, d->name, f) < 0))
+		return -1;
+	for (int k = 0; k < a->count; k++) {
+		if (choice_add(&d->choice, a->operand[k], f) < 0)
+			return -1;
+	}
+	c->device = d->choice.device;
+	c->for_next = true;
+	choice_label(c, d->choice.label);
+	c->donor = d->choice.label;
+	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->name;
+	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
+		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
+	return 0;
+}
+
+static int delivery_find(struct delivery *d, struct fault *f)
+{
+	if (choice_ask(&d->choice, d->c->home, &d->query, f) < 0
+	    || view_find_missing_reports(&d->query.view, f) < 0
+	    || proof_collect(&d->query, &d->choice.choice, &d->all, f) < 0)
+		return -1;
+	if (d->query.view.bundle.message->cut)
+		return fault_set(f, FAULT_LIMIT, "these devices have too many events for one "
+						 "delivery note. Split them into several notes");
+	if (!d->all.count)
+		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches your "
+						  "selection (%s). Check the selection with trac "
+						  "lot or trac search",
+						  d->choice.label);
+	return choice_check_complete(&d->choice, &d->all, f);
+}
+
+const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARNING])
+{
+	char n[NUMBER_TEXT];
+	snprintf(out, DELIVERY_WARNING,
+		 dngettext("trac", "%s device has a disk that is not proved erased: do not hand it over",
+			   "%s devices have disks that are not proved erased: do not hand them over",
+			   count), number_text(count, french, n));
+	return out;
+}
+
+static int delivery_tell(const struct delivery *d, const char *path, struct fault *f)
+{
+	struct context *c = d->c;
+	char n[NUMBER_TEXT], words[DELIVERY_WARNING];
+	if (c->json) {
+		json_t *all = json_pack("{s:o, s:i, s:i}", "pdf", json_path(path), "devices",
+					(int)d->all.count, "not_erased", (int)d->unclean);
+		reach_json(&d->query.view.reach, all);
+		return json_print(c->out, all, f);
+	}
+	if (c->quiet)
+		return 0;
+	fprintf(c->out, dngettext("trac", "%s: %s device\n", "%s: %s devices\n", d->all.count), safe(path),
+		number_text(d->all.count, c->french, n));
+	reach_print(&d->query.view.reach, c->out);
+	if (d->unclean)
+		fprintf(c->out, "%s\n", delivery_warning(d->unclean, c->french, words));
+	return 0;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	const char *path = given(a, "pdf") ? given(a, "pdf") : "delivery.pdf";
+	struct delivery *d = calloc(1, sizeof *d);
+	struct buffer pdf;
+	if (!d)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	d->c = c;
+	buffer_init(&pdf, PDF_BYTES_MAX);
+	int rc = choose(d, a, f);
+	if (rc == 0)
+		rc = delivery_find(d, f);
+	if (rc == 0)
+		rc = read_prices(d, f);
+	if (rc == 0)
+		rc = draw(d, &pdf, f);
+	if (rc == 0)
+		rc = file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f);
+	if (rc == 0)
+		rc = delivery_tell(d, path, f);
+	buffer_clear(&pdf);
+	donor_clear(&d->all);
+	query_clear(&d->query);
+	choice_clear(&d->choice);
+	free(d->price);
+	free(d);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	{ "lot", 'l', "LOT", false, N_("the devices of this lot") },
+	{ "devices", 'd', "FILE", false,
+	  N_("the devices in this list (a workbook, CSV, or one serial number per line)") },
+	{ "act", 0, "ID", false, N_("the devices of one action in the web application, such as a "
+				    "hand-over") },
+	{ "to", 't', "TEXT", false, N_("the recipient's name (default: the recipient of --act, or "
+				       "a blank line to fill in)") },
+	{ "warranty", 'w', "MONTHS", false, N_("the warranty to print for devices that have no "
+					       "recorded warranty") },
+	{ "pdf", 'o', "FILE", false, N_("the file to write (default: delivery.pdf)") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_delivery = {
+	.name = "delivery", .operands = "[SERIAL...]",
+	.summary = N_("write a delivery note for devices"),
+	.manual = N_("Writes a delivery note as a PDF, for a buyer or another workshop. The note "
+		     "lists each\n"
+		     "device with its serial number, label, warranty, and when and how its disks "
+		     "were wiped.\n"
+		     "For a sale, it also shows the price. It has space for two signatures. This\n"
+		     "command records no event.\n\n"
+		     "Example:\n"
+		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
+	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",
+	.option = option, .most = OPERANDS_ANY, .run = run,
+};

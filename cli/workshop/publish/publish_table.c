@@ -1,0 +1,477 @@
+/* The figures by month and territory, and what is told of households. */
+#include "cli/workshop/publish/publish.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/client/client.h"
+#include "cli/core/indicators/indicators.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
+#include "cli/terminal/verb.h"
+#include "proto/base/array.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/figure/figure_sum.h"
+#include "proto/wire/unpack.h"
+
+#define YEARS_MAX 30
+
+void publish_clear(struct publishing *p)
+{
+	free(p->value);
+	free(p->household);
+	free(p->reporting);
+	households_clear(&p->households);
+	backlog_clear(&p->backlog);
+}
+
+/* --- asking --- */
+
+/* Asks for the figures at the horizon; none: for all of them. */
+static Trac__Reply *figures_take(struct context *c, const struct publishing *p,
+				 Trac__IndicatorRequest *q, struct fault *f)
+{
+	Trac__Request request = TRAC__REQUEST__INIT;
+	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
+	request.indicators = q;
+	q->has_by = q->has_at = true;
+	q->at = (ProtobufCBinaryData){ p->horizon.used, p->horizon.data };
+	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+}
+
+/* --- places and numbers --- */
+
+static int place_find(const struct publishing *p, const char *code)
+{
+	for (unsigned i = 0; i < p->places; i++) {
+		if (!strcmp(p->place[i], code))
+			return (int)i;
+	}
+	return -1;
+}
+
+static uint64_t *value_at(const struct publishing *p, unsigned number, unsigned month,
+			  unsigned place)
+{
+	return &p->value[(number * p->months + month - p->first) * PUBLISH_PLACES_MAX + place];
+}
+
+/* The place of a group such as "2026-03|31"; NULL: it is none. */
+static const char *group_place(const Trac__Figure *figure, unsigned *month)
+{
+	unsigned year;
+	if (!figure->group || sscanf(figure->group, "%4u-%2u", &year, month) != 2)
+		return NULL;
+	*month += year * 12 - 1;
+	const char *place = strchr(figure->group, GROUP_SEPARATOR);
+	return place && strlen(place) <= 4 ? place + 1 : NULL;
+}
+
+static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, struct fault *f)
+{
+	unsigned month, number;
+	for (size_t i = 0; i < r->n_figure; i++) {
+		const Trac__Figure *one = r->figure[i];
+		const char *code = group_place(one, &month);
+		for (number = 0; number < PUBLISHED_COUNT; number++) {
+			if (one->id && !strcmp(published[number].id, one->id))
+				break;
+		}
+		if (!code || number == PUBLISHED_COUNT || month < p->first ||
+		    month >= p->first + p->months)
+			continue;
+		int place = place_find(p, code);
+		if (place < 0 && p->places == PUBLISH_PLACES_MAX)
+			return fault_set(f, FAULT_LIMIT,
+				"cannot publish: the indicators cover more than the limit of %d "
+				"départements",
+					 PUBLISH_PLACES_MAX);
+		if (place < 0) {
+			place = (int)p->places++;
+			snprintf(p->place[place], sizeof *p->place, "%.3s", code);
+		}
+		*value_at(p, number, month, (unsigned)place) += one->numerator;
+	}
+	return 0;
+}
+
+static int backlog_take(struct publishing *p, const Trac__IndicatorReply *r, struct fault *f)
+{
+	struct reader in;
+	reader_init(&in, r->backlog.data, r->backlog.len);
+	backlog_clear(&p->backlog);
+	backlog_read(&in, &p->backlog);
+	if (reader_done(&in))
+		return 0;
+	return fault_set(f, FAULT_UNAVAILABLE, "cannot publish: the running tracd is older than "
+			 "trac and does not report which indicator values are still incomplete. "
+			 "Restart tracd");
+}
+
+/* Asks for a year, by the places of households or of workshops. */
+static int numbers_ask(struct context *c, struct publishing *p, unsigned first, bool by_household,
+		       struct fault *f)
+{
+	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
+	Trac__GroupBy place = by_household ? TRAC__GROUP_BY__BY_DESTINATION :
+		TRAC__GROUP_BY__BY_DEPARTMENT;
+	char from[8], to[8], *name[PUBLISHED_COUNT];
+	month_name(first, from);
+	month_name(first + 11, to);
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
+		if (published[i].by_household == by_household)
+			name[q.n_figure++] = (char *)published[i].id;
+	}
+	q.figure = name;
+	q.from = from;
+	q.to = to;
+	q.by = TRAC__GROUP_BY__BY_MONTH;
+	q.n_then_by = 1;
+	q.then_by = &place;
+	Trac__Reply *r = figures_take(c, p, &q, f);
+	const int rc = r && backlog_take(p, r->indicators, f) == 0 ?
+		numbers_take(p, r->indicators, f) : -1;
+	unpack_free(r);
+	return rc;
+}
+
+/* --- households --- */
+
+static void household_take(void *ctx, const struct household_told *t)
+{
+	struct publishing *p = ctx;
+	if (ARRAY_MORE(p->household, p->told_count, p->told_room))
+		p->household[p->told_count++] = *t;
+	else
+		p->households.failed = true;
+}
+
+/* What the node has told, or would tell now if it has told nothing yet. */
+static int households_find(struct publishing *p, struct fault *f)
+{
+	struct households now = { .count = 0 };
+	struct civil when;
+	if (civil_read("counted", p->counted, &when, f) < 0)
+		return -1;
+	p->told = households_last(civil_to_ms(&when));
+	for (unsigned i = 0; i < p->months * p->places; i++) {
+		const unsigned month = p->first + i / p->places, place = i % p->places;
+		struct household_row r = { .month = (uint16_t)month };
+		memcpy(r.place, p->place[place], sizeof r.place);
+		r.given = (uint32_t)*value_at(p, PUBLISHED_GIVEN, month, place);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			r.of[k] = (uint32_t)*value_at(p, k, month, place);
+		if (r.given)
+			households_add(&now, &r);
+	}
+	households_omit_unattributed(&now, &p->backlog);
+	if (p->households.count == 0)
+		households_keep(&p->households, &now, p->told, p->threshold);
+	else if (p->households.until < p->told)
+		p->told = p->households.until;
+	p->households.failed = p->households.failed || now.failed;
+	households_tell(&p->households, p->told, p->threshold, household_take, p);
+	households_tell_late(&p->households, &now, p->told, household_take, p);
+	households_clear(&now);
+	return p->households.failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
+}
+
+/* --- the periods --- */
+
+typedef int each_period(void *ctx, unsigned from, unsigned to, bool quarter);
+
+/* The months of each year, its whole quarters, and all of it that is published. */
+static int periods_visit(const struct publishing *p, each_period *visit, void *ctx)
+{
+	const unsigned first = month_read(p->from), last = month_read(p->to);
+	int rc = 0;
+	for (unsigned year = first / 12; year <= last / 12; year++) {
+		const unsigned from = first > year * 12 ? first : year * 12;
+		const unsigned to = last < year * 12 + 11 ? last : year * 12 + 11;
+		for (unsigned month = from; rc == 0 && month <= to; month++)
+			rc = visit(ctx, month, month, false);
+		for (unsigned month = (from + 2) / 3 * 3; rc == 0 && month + 2 <= to; month += 3)
+			rc = visit(ctx, month, month + 2, true);
+		/* a single month is the whole of it */
+		if (rc == 0 && to > from)
+			rc = visit(ctx, from, to, false);
+	}
+	return rc;
+}
+
+struct asking {
+	struct context silent;
+	struct publishing *p;
+	struct progress bar;
+	unsigned done;
+	struct fault *f;
+};
+
+/* Asks which workshops report. */
+static int reporting_ask(void *ctx, unsigned first, unsigned last, bool quarter)
+{
+	struct asking *w = ctx;
+	struct publishing *p = w->p;
+	char from[8], to[8];
+	(void)quarter;
+	month_name(first, from);
+	month_name(last, to);
+	Trac__Reply *reply = horizon_compute(w->silent.home, false, &p->horizon, from, to, w->f);
+	if (!reply)
+		return -1;
+	const Trac__HorizonReply *r = reply->horizon;
+	for (size_t i = 0; i < r->n_reporting; i++) {
+		struct reporting_in at = {
+			(uint16_t)first, (uint16_t)last, "", r->reporting[i]->workshops,
+		};
+		snprintf(at.place, sizeof at.place, "%s", r->reporting[i]->department ?
+			 r->reporting[i]->department : "");
+		if (ARRAY_MORE(p->reporting, p->reporting_count, p->reporting_room))
+			p->reporting[p->reporting_count++] = at;
+	}
+	unpack_free(reply);
+	w->done++;
+	progress_update(&w->bar, w->done, p->months * 17 / 12, w->done);
+	return 0;
+}
+
+/* Without --from and --to: all years in which something was counted, up to the month of the
+ * horizon. */
+static int period_find(struct context *c, struct publishing *p, struct fault *f)
+{
+	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
+	q.by = TRAC__GROUP_BY__BY_YEAR;
+	if (!*p->from) {
+		Trac__Reply *reply = figures_take(c, p, &q, f);
+		if (!reply)
+			return -1;
+		const Trac__IndicatorReply *r = reply->indicators;
+		for (size_t i = 0; i < r->n_figure && !*p->from; i++) {
+			if (r->figure[i]->group && strlen(r->figure[i]->group) == 4)
+				snprintf(p->from, sizeof p->from, "%.4s-01", r->figure[i]->group);
+		}
+		unpack_free(reply);
+	}
+	if (!*p->from)
+		return fault_set(f, FAULT_ABSENT, "there is nothing to publish, because no device "
+						  "has been counted yet");
+	if (!*p->to || strncmp(p->to, p->counted, 7) > 0)
+		snprintf(p->to, sizeof p->to, "%.7s", p->counted);
+	if (strcmp(p->from, p->to) > 0)
+		return fault_set(f, FAULT_USAGE, "--from %s is after %s, the last month that has "
+						 "indicators", p->from,
+				 p->to);
+	return 0;
+}
+
+static int numbers_read(struct context *c, struct publishing *p, struct fault *f)
+{
+	for (unsigned i = 0; i < p->months / 12 * 2; i++) {
+		if (numbers_ask(c, p, p->first + i / 2 * 12, i % 2, f) < 0)
+			return -1;
+	}
+	for (unsigned i = 0; i < p->places; i++) {
+		unsigned at = i;
+		for (; at > 0 && strcmp(p->place[p->order[at - 1]], p->place[i]) > 0; at--)
+			p->order[at] = p->order[at - 1];
+		p->order[at] = (uint8_t)i;
+	}
+	return 0;
+}
+
+int publish_table(struct context *c, struct publishing *p, struct fault *f)
+{
+	struct asking w = { .silent = *c, .p = p, .f = f };
+	if (period_find(c, p, f) < 0)
+		return -1;
+	p->first = month_read(p->from) / 12 * 12;
+	p->months = month_read(p->to) / 12 * 12 + 12 - p->first;
+	if (p->months > YEARS_MAX * 12)
+		return fault_set(f, FAULT_LIMIT, "cannot publish more than 30 years at once. "
+						 "Choose a later start with --from");
+	p->value = calloc((size_t)PUBLISHED_COUNT * p->months * PUBLISH_PLACES_MAX,
+			  sizeof *p->value);
+	if (!p->value)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	if (numbers_read(c, p, f) < 0 || households_find(p, f) < 0)
+		return -1;
+	w.silent.quiet = true;
+	progress_start(&w.bar, _("months"), !c->quiet && !c->json);
+	const int rc = periods_visit(p, reporting_ask, &w);
+	progress_end(&w.bar);
+	return rc;
+}
+
+/* --- lines --- */
+
+/* Sums the published numbers of the period. The sum is 0 if it is withheld, or if one of its months
+ * is not published yet. */
+static void household_sum(const struct published_line *line, unsigned number,
+			  struct public_number *out)
+{
+	const struct publishing *p = line->all;
+	const bool by_quarter = !strcmp(line->level, "departement");
+	const char *place = out->place;
+	if (line->to > p->told || (by_quarter && (line->from % 3 != 0 || line->to % 3 != 2)))
+		return;
+	for (unsigned i = 0; i < p->told_count; i++) {
+		const struct household_told *t = &p->household[i];
+		if (t->month < line->from || t->month > line->to || strcmp(t->place, place) != 0 ||
+		    (t->months == 3) != by_quarter)
+			continue;
+		out->is_secret |= t->secret;
+		out->is_partial |= t->late;
+		out->counted += t->of[number];
+	}
+	if (public_number_is_withheld(out))
+		out->counted = 0;
+}
+
+/* Whether a département is in the place of the line. */
+static bool is_in(const struct published_line *line, const char *department)
+{
+	return !strcmp(line->code, "FR") || !strcmp(*department ? department : "ND", line->code) ||
+	       (*line->code == 'R' && !strncmp(department_region(department), line->code + 1, 2));
+}
+
+static uint64_t places_sum(const struct published_line *line, unsigned number)
+{
+	const struct publishing *p = line->all;
+	uint64_t sum = 0;
+	for (unsigned place = 0; place < p->places; place++) {
+		if (!is_in(line, p->place[place]))
+			continue;
+		for (unsigned month = line->from; month <= line->to; month++)
+			sum += *value_at(p, number, month, place);
+	}
+	return sum;
+}
+
+int64_t published_value(const struct published_line *line, unsigned column,
+			enum figure_status *status)
+{
+	const unsigned number = figure_column[column].number;
+	struct public_number n = {
+		.basis = number < HOUSEHOLD_NUMBERS ? BASIS_HOUSEHOLDS :
+			 published[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
+		.from = line->from, .to = line->to,
+		.place = strcmp(line->code, "ND") ? line->code : "",
+	};
+	/* whoever wants data knows where to look for them otherwise */
+	if (number == PUBLISHED_DATA_LEFT && strcmp(line->code, "FR") != 0) {
+		*status = FIGURE_SECRET;
+		return PUBLISHED_NEVER;
+	}
+	if (n.basis == BASIS_HOUSEHOLDS)
+		household_sum(line, number, &n);
+	else
+		n.counted = places_sum(line, number);
+	const struct qualified q = public_number_qualify(&n, &line->all->backlog, line->all->told);
+	*status = q.status;
+	if (q.status == FIGURE_EXACT || q.status == FIGURE_AT_LEAST)
+		return (int64_t)q.number;
+	return n.is_secret ? PUBLISHED_SECRET : PUBLISHED_NEVER;
+}
+
+uint64_t published_unattributed(const struct published_line *line)
+{
+	const struct backlog_scope period = { .from = line->from, .to = line->to };
+	return backlog_select(&line->all->backlog, &period).unattributed;
+}
+
+const char *published_word(int64_t value)
+{
+	return value == PUBLISHED_SECRET ? "secret" : "";
+}
+
+static unsigned days_of(unsigned year, unsigned month)
+{
+	static const uint8_t days[] = { 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
+	return days[month % 12] + (month == 1 && year % 4 == 0 &&
+				   (year % 100 != 0 || year % 400 == 0));
+}
+
+static void name_period(struct published_line *line, bool quarter)
+{
+	char from[8], to[8];
+	month_name(line->from, from);
+	month_name(line->to, to);
+	snprintf(line->first, sizeof line->first, "%s-01", from);
+	snprintf(line->last, sizeof line->last, "%.7s-%02u", to,
+		 days_of(line->to / 12, line->to % 12) % 100);
+	if (line->from == line->to)
+		snprintf(line->period, sizeof line->period, "%s", from);
+	else if (quarter)
+		snprintf(line->period, sizeof line->period, "%.4s-T%u", from,
+			 line->from % 12 / 3 + 1);
+	else if (line->to == line->from + 11)
+		snprintf(line->period, sizeof line->period, "%.4s", from);
+	else
+		snprintf(line->period, sizeof line->period, "%s/%s", from, to);
+}
+
+/* Workshops that counted something; a region would count those twice that work in two places. */
+static int64_t reporting_of(const struct published_line *line)
+{
+	const struct publishing *p = line->all;
+	const char *place = strcmp(line->code, "ND") ? line->code : "";
+	for (unsigned i = 0; i < p->reporting_count; i++) {
+		const struct reporting_in *r = &p->reporting[i];
+		if (r->first == line->from && r->last == line->to && !strcmp(r->place, place))
+			return r->workshops;
+	}
+	return *place == 'R' ? PUBLISHED_NEVER : 0;
+}
+
+struct lines {
+	const struct publishing *p;
+	void (*visit)(void *ctx, const struct published_line *line);
+	void *ctx;
+};
+
+static void line_visit(const struct lines *w, struct published_line line, const char *level,
+		       const char *name)
+{
+	line.level = level;
+	line.name = name;
+	line.reporting = reporting_of(&line);
+	w->visit(w->ctx, &line);
+}
+
+/* Départements, then their regions, then France. */
+static int period_lines(void *ctx, unsigned from, unsigned to, bool quarter)
+{
+	const struct lines *w = ctx;
+	const struct publishing *p = w->p;
+	struct published_line line = { .all = p, .from = from, .to = to };
+	name_period(&line, quarter);
+	for (unsigned i = 0; i < p->places; i++) {
+		const char *code = p->place[p->order[i]];
+		line.region = department_region(code);
+		snprintf(line.code, sizeof line.code, "%s", *code ? code : "ND");
+		line_visit(w, line, *code ? "departement" : "inconnu", *code ? department_name(code) :
+			   "Non renseigné");
+	}
+	for (unsigned i = 0; i < p->places; i++) {
+		bool written = false;
+		line.region = department_region(p->place[p->order[i]]);
+		for (unsigned k = 0; k < i; k++)
+			written = written ||
+				!strcmp(department_region(p->place[p->order[k]]), line.region);
+		snprintf(line.code, sizeof line.code, "R%.2s", line.region);
+		if (*line.region && !written)
+			line_visit(w, line, "region", line.region + 3);
+	}
+	line.region = "";
+	snprintf(line.code, sizeof line.code, "FR");
+	line_visit(w, line, "pays", "France");
+	return 0;
+}
+
+void publish_lines(const struct publishing *p,
+		   void (*visit)(void *ctx, const struct published_line *line), void *ctx)
+{
+	struct lines w = { p, visit, ctx };
+	periods_visit(p, period_lines, &w);
+}

@@ -1,0 +1,210 @@
+/* Asks tracd for the indicators of a report, as trac indicators does. */
+#include "cli/workshop/report/counts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
+#include "cli/terminal/verb.h"
+#include "proto/wire/unpack.h"
+
+#define UNGROUPED 0
+
+static Trac__IndicatorRequest select_scope(const struct report_scope *s)
+{
+	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
+	q.structure = *s->member ? (char *)s->member : NULL;
+	q.territory = *s->department ? (char *)s->department : NULL;
+	q.agreement = s->has_agreement ? (char *)s->agreement : NULL;
+	return q;
+}
+
+/* by is a Trac__GroupBy or UNGROUPED, and figure ends with NULL. from 0 selects all months. */
+static Trac__Reply *ask(struct context *c, const struct report_scope *s, unsigned from, unsigned to,
+			int by, const char *const *figure, struct fault *f)
+{
+	Trac__IndicatorRequest q = select_scope(s);
+	Trac__Request request = TRAC__REQUEST__INIT;
+	char first[MONTH_SIZE], last[MONTH_SIZE];
+	month_name(from, first);
+	month_name(to, last);
+	q.from = from ? first : NULL;
+	q.to = last;
+	q.has_by = by != UNGROUPED;
+	if (q.has_by)
+		q.by = (Trac__GroupBy)by;
+	q.figure = (char **)figure;
+	while (figure[q.n_figure])
+		q.n_figure++;
+	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
+	request.indicators = &q;
+	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+}
+
+/* Learns the role of the node. A workshop reports only its own activity. */
+static int ask_role(struct context *c, struct report *r, struct report_scope *s, struct fault *f)
+{
+	static const char *const any[] = { "I30t", NULL };
+	struct report_scope own = { .from = 0 };
+	home_member(c->home, own.member);
+	Trac__Reply *reply = ask(c, &own, s->to, s->to, UNGROUPED, any, f);
+	if (!reply)
+		return -1;
+	r->is_hub = !reply->indicators->is_workshop;
+	r->made_ms = reply->indicators->computed_ms;
+	r->threshold = reply->indicators->threshold;
+	unpack_free(reply);
+	if (r->is_hub && s->has_agreement)
+		return fault_set(f, FAULT_USAGE,
+				 "a hub does not know the agreements of its workshops. Make this "
+				 "report at the workshop, or select a département or a member");
+	if (r->is_hub)
+		return 0;
+	if (*s->department || (*s->member && strcmp(s->member, own.member) != 0))
+		return fault_set(f, FAULT_USAGE,
+				 "a workshop reports only its own activity. For a département or "
+				 "another member, make the report on a hub");
+	memcpy(s->member, own.member, sizeof s->member);
+	return 0;
+}
+
+static int ask_published(struct report_counts *n, struct context *c, const struct report_scope *s,
+			 struct fault *f)
+{
+	struct context silent = *c;
+	struct publishing *p = n->published = calloc(1, sizeof *p);
+	if (!p)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	silent.quiet = true;
+	buffer_init(&p->horizon, HORIZON_BYTES_MAX);
+	month_name(s->from - 12, p->from);
+	month_name(s->to, p->to);
+	return publish_horizon(&silent, p, f) < 0 ? -1 : publish_table(&silent, p, f);
+}
+
+int counts_ask(struct report_counts *n, struct context *c, struct report *r, struct fault *f)
+{
+	static const char *const all[] = { "I01",  "I02",  "I03t", "I03",  "I03xp", "I03n", "I13",
+					   "I16",  "I16h", "I18",  "I20",  "I20c",  "I25",  "I30",
+					   "I30t", "I31",  "I31c", "I03q", "I12s",  "I24p", NULL };
+	static const char *const monthly[] = { "I01",  "I02",  "I03t", "I03",  "I03xp",
+					       "I03n", "I16",  "I18",  "I25",  "I30",
+					       "I30t", "I03q", "I12s", "I24p", NULL };
+	static const char *const optional[] = { "I01", "I02", "I03t", "I12s",
+						"I16", "I30", "I30t", NULL };
+	static const char *const given[] = { "I03t", "I03", "I03xp", NULL };
+	static const char *const costs[] = { "I30", "I30t", NULL };
+	struct report_scope s = r->scope;
+	*n = (struct report_counts){ .months = NULL };
+	if (ask_role(c, r, &s, f) < 0)
+		return -1;
+	n->months = ask(c, &s, 0, s.to, TRAC__GROUP_BY__BY_MONTH, monthly, f);
+	n->costs = n->months ? ask(c, &s, s.from, s.to, TRAC__GROUP_BY__BY_COST_ITEM, costs, f)
+			     : NULL;
+	if (!n->costs)
+		return -1;
+	const bool has_earlier = r->is_compared && counts_have_begun(n, NULL, s.from - 12);
+	for (unsigned i = NOW; i <= (has_earlier ? EARLIER : NOW); i++) {
+		const unsigned from = s.from - 12 * i, to = s.to - 12 * i;
+		n->total[i] = ask(c, &s, from, to, UNGROUPED, all, f);
+		if (n->total[i])
+			n->places[i] = ask(c, &s, from, to, TRAC__GROUP_BY__BY_DESTINATION, given,
+					   f);
+		if (n->places[i] && r->is_hub)
+			n->workshops[i] = ask(c, &s, from, to, TRAC__GROUP_BY__BY_STRUCTURE,
+					      optional, f);
+		if (!n->places[i] || (r->is_hub && !n->workshops[i]))
+			return -1;
+	}
+	if (r->is_hub)
+		return s.is_for_others ? ask_published(n, c, &s, f) : 0;
+	const Trac__IndicatorRequest selection = select_scope(&s);
+	return households_ask(&n->households, c, &selection, &s, has_earlier ? PERIODS : 1, f);
+}
+
+void counts_clear(struct report_counts *n)
+{
+	unpack_free(n->months);
+	unpack_free(n->costs);
+	free(n->households.commune);
+	free(n->households.prescriber);
+	for (unsigned i = 0; i < PERIODS; i++) {
+		unpack_free(n->total[i]);
+		unpack_free(n->places[i]);
+		unpack_free(n->workshops[i]);
+	}
+	if (n->published) {
+		buffer_clear(&n->published->horizon);
+		publish_clear(n->published);
+	}
+	free(n->published);
+}
+
+struct shown counts_find(const Trac__Reply *reply, const char *id, const char *group)
+{
+	const Trac__IndicatorReply *r = reply ? reply->indicators : NULL;
+	for (size_t i = 0; r && i < r->n_figure; i++) {
+		const Trac__Figure *one = r->figure[i];
+		if (!strcmp(one->id, id) && !strcmp(one->group ? one->group : "", group))
+			return shown_row(r, i);
+	}
+	struct shown none = shown_figure(&(Trac__Figure){ .id = (char *)id });
+	none.status = !r || r->any_silent || r->large ? FIGURE_UNKNOWN : FIGURE_EXACT;
+	return none;
+}
+
+struct workshop_coverage counts_coverage(const struct report_counts *n, unsigned period,
+					 const char *id)
+{
+	const Trac__IndicatorReply *r = n->workshops[period] ? n->workshops[period]->indicators
+							     : NULL;
+	struct workshop_coverage c = { 0, 0 };
+	for (size_t i = 0; r && i < r->n_figure; i++) {
+		const Trac__Figure *one = r->figure[i];
+		size_t first = 0;
+		if (!one->numerator || !one->group)
+			continue;
+		while (!r->figure[first]->numerator || !r->figure[first]->group
+		       || strcmp(r->figure[first]->group, one->group) != 0)
+			first++;
+		c.active += first == i;
+		c.reporting += !strcmp(one->id, id);
+	}
+	return c;
+}
+
+bool counts_have_begun(const struct report_counts *n, const char *id, unsigned month)
+{
+	const Trac__IndicatorReply *r = n->months->indicators;
+	for (size_t i = 0; i < r->n_figure; i++) {
+		const Trac__Figure *one = r->figure[i];
+		if ((!id || !strcmp(one->id, id)) && (one->numerator || one->denominator)
+		    && month_read(one->group) <= month)
+			return true;
+	}
+	return false;
+}
+
+struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,
+			      unsigned from, unsigned to, const char *department)
+{
+	struct published_line line = { .all = n->published,
+				       .from = from,
+				       .to = to,
+				       .level = department && *department ? "departement" : "" };
+	struct shown s = { .status = FIGURE_SECRET };
+	unsigned column = 0;
+	/* No publication has this number by workshop, or by the workshop's département. */
+	if (*scope->member || *scope->department)
+		return s;
+	while (figure_column[column].number != PUBLISHED_HOUSEHOLDS)
+		column++;
+	snprintf(line.code, sizeof line.code, "%s",
+		 !department   ? HOUSEHOLDS_EVERYWHERE
+		 : *department ? department
+			       : "ND");
+	const int64_t value = published_value(&line, column, &s.status);
+	s.numerator = value > 0 ? (uint64_t)value : 0;
+	return s;
+}

@@ -1,0 +1,108 @@
+/*
+ * The activity report for a funder. report_make() turns indicators into tables and notes, in the
+ * current language. The terminal, the page, the workbook and the PDF only lay these out.
+ */
+#ifndef TRAC_REPORT_REPORT_H
+#define TRAC_REPORT_REPORT_H
+
+#include <jansson.h>
+
+#include "cli/core/indicators/indicators.h"
+#include "cli/terminal/verb.h"
+
+#define REPORT_MONTHS_MAX 120
+/* Enough for those months, or for all départements. */
+#define REPORT_ROWS_MAX 128
+#define REPORT_COLUMNS_MAX 3
+#define REPORT_LABEL_SIZE 96
+/* The first rows of the figures, which the PDF shows in large print. */
+#define REPORT_HEADLINES 4
+
+/* What a report covers. */
+struct report_scope {
+	unsigned from, to; /* year * 12 + month - 1, included */
+	bool has_agreement;
+	char agreement[VALUE_TEXT_SIZE]; /* "": the activity without an agreement */
+	char department[VALUE_TEXT_SIZE], member[MEMBER_NAME_MAX + 1]; /* at a hub; "": all */
+	bool is_for_others; /* a hub then hides what its publications hide */
+};
+
+/* The same as a person types it. NULL selects the default, and so does "" except for agreement. */
+struct report_choice {
+	const char *from, *to, *agreement, *department, *member;
+};
+/* The default period runs from January to the last complete month. FAULT_USAGE. */
+int report_scope_read(struct report_scope *s, const struct report_choice *typed, struct fault *f);
+unsigned report_this_month(void);
+/* "January to September 2026", "Year 2025" or "March 2026". Returns out. */
+const char *report_period(unsigned from, unsigned to, bool french, char out[REPORT_LABEL_SIZE]);
+
+struct report_cell {
+	enum figure_status status;
+	uint64_t number;              /* in the indicator's own unit, such as cents */
+	char text[NUMBER_TEXT];       /* "7 140 €", without the status; "": there is no number */
+	char plain[NUMBER_TEXT];      /* "7140.00"; "": there is no number */
+	char more[REPORT_LABEL_SIZE]; /* "for 119 devices", or why there is no number */
+};
+
+struct report_row {
+	char id[24]; /* for programs */
+	char label[REPORT_LABEL_SIZE];
+	enum unit unit;
+	bool is_total;
+	bool is_detail; /* only for the workbook and JSON: others have it in `more` of a cell */
+	struct report_cell cell[REPORT_COLUMNS_MAX];
+};
+
+struct report_table {
+	const char *id, *title, *heading; /* heading: of the labels */
+	const char *note;                 /* NULL: none */
+	bool has_names;                   /* Programs need the labels too, which people typed. */
+	unsigned columns, rows;           /* a table without rows is not shown */
+	struct report_column {
+		const char *id;
+		char title[REPORT_LABEL_SIZE];
+	} column[REPORT_COLUMNS_MAX];
+	struct report_row row[REPORT_ROWS_MAX];
+};
+
+enum {
+	REPORT_FIGURES,
+	REPORT_COSTS,
+	REPORT_BALANCE,
+	REPORT_MONTHS,
+	REPORT_PLACES,
+	REPORT_PRESCRIBERS,
+	REPORT_TABLES
+};
+/* The columns of the tables of months and places. */
+enum { REPORT_GIVEN, REPORT_LOW_INCOME, REPORT_GIVEN_EARLIER };
+
+struct report {
+	struct report_scope scope;
+	bool french, is_hub;
+	bool is_compared; /* with the same months one year earlier */
+	int64_t made_ms;
+	unsigned threshold;
+	char period[REPORT_LABEL_SIZE], comparison[REPORT_LABEL_SIZE];
+	char subject[2 * VALUE_TEXT_SIZE]; /* the agreement or the territory; typed by a person */
+	struct report_table table[REPORT_TABLES];
+	struct buffer gaps, method; /* owned; sentences, each followed by a NUL */
+};
+
+/* Returns NULL on a fault. */
+struct report *report_make(struct context *c, const struct report_scope *scope, struct fault *f);
+void report_destroy(struct report *r); /* r may be NULL */
+
+/* Returns the sentence after `at`, or the first one if that is NULL; NULL after the last. */
+const char *report_next_sentence(const struct buffer *sentences, const char *at);
+/* "at least 870 kg", "148 in 236 h" or "–". Returns out. */
+#define REPORT_CELL_SIZE (2 * REPORT_LABEL_SIZE)
+const char *report_cell_text(const struct report_cell *cell, char out[REPORT_CELL_SIZE]);
+
+json_t *report_json(const struct report *r);
+/* These append a file to out. */
+int report_book(const struct report *r, struct buffer *out, struct fault *f);
+int report_pdf(struct context *c, const struct report *r, struct buffer *out, struct fault *f);
+
+#endif
