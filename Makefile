@@ -1,6 +1,7 @@
 # tracd: distributed traceability for refurbishing workshops.
 #
 #   make                build everything below build/; V=1 shows each command
+#   make CORE=1         omit the application, the API, imports and documents; also for install
 #   make demo           run a regional network; KEEP=1 leaves it running until make demo-stop
 #   make check          run the quick tests, which need no server, browser or git history
 #   make check AREA=privacy   run the network tests of one area of tests/areas.tsv
@@ -113,6 +114,9 @@ daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(core_SRC) $
 	$(http_SRC),$(call rooms,daemon daemon/*))
 sql_SRC = $(call rooms,cli/sql)
 cli_SRC = $(filter-out cli/main%.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
+# the part of libcli.a that trac itself links
+trac_SRC = $(filter-out $(addprefix cli/,workshop/% app/% web/% api/% verbs_all.c \
+	verify/verify_proof.c commands/glpi.c commands/libcurl.c commands/reassess.c),$(cli_SRC))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 
 # each library may use those to its right
@@ -128,14 +132,14 @@ DAEMON_L = $(STORE_L) $(call libs,libevent_core libconfuse libseccomp)
 CLI_L = $(call libs,jansson libconfuse libqrencode libpng expat libzip zlib \
 	libevent_core libevent_extra libevent_openssl openssl) -lxlsxwriter -lzint -lhpdf -lm
 # tracd-sql needs libpq, and nothing else does: where it is missing, the rest is built
-SQL := $(shell $(PKG_CONFIG) --exists libpq 2>/dev/null && echo tracd-sql)
+SQL := $(if $(CORE),,$(shell $(PKG_CONFIG) --exists libpq 2>/dev/null && echo tracd-sql))
 # what tracd, trac and systemd start themselves
-HELPERS = $(addprefix $(BUILD)/bin/,tracd-net tracd-http tracd-admin trac-all $(SQL))
+HELPERS = $(addprefix $(BUILD)/bin/,tracd-net tracd-http $(if $(CORE),,tracd-admin trac-all) $(SQL))
 PROGRAMS = $(addprefix $(BUILD)/bin/,tracd tracd-run trac) $(HELPERS)
 FRENCH = $(BUILD)/locale/fr/LC_MESSAGES/trac.mo
 
 all: $(PROGRAMS) $(FRENCH)
-	@$(if $(SQL),:,echo "tracd-sql was not built, because the library libpq is missing")
+	@$(if $(SQL)$(CORE),:,echo "tracd-sql was not built, because the library libpq is missing")
 
 # --- rules -------------------------------------------------------------------
 .SECONDARY:
@@ -196,7 +200,7 @@ $(eval $(call library,wire,$(PROTOS:%.proto=$(BUILD)/obj/gen/%.pb-c.o)))
 $(eval $(call library,life,$(DATA:%.tsv=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,pages,$(PAGES:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,store,$(BUILD)/obj/gen/store/private/schema.o))
-$(foreach l,log common core daemon cli,$(eval $(call library,$(l))))
+$(foreach l,log common core daemon cli trac,$(eval $(call library,$(l))))
 
 include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk
@@ -223,11 +227,10 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(SHARED_A) $(BUILD)/liblife.a 
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
 		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c libutf8proc)
 # trac starts fast because it loads few libraries
-$(BUILD)/bin/trac: $(call obj,cli/main.c) $(BUILD)/libcli.a $(STORE_A)
+$(BUILD)/bin/trac: $(call obj,cli/main.c) $(BUILD)/libtrac.a $(SHARED_A) $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
-		$(call libs,sqlite3 libsodium nettle libprotobuf-c libutf8proc jansson libconfuse)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(call libs,jansson libconfuse)
 $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
@@ -295,7 +298,8 @@ man: all
 		sed -i -e '/^\.\\" from here/r /dev/stdin' -e '/^\.\\" from/,/^\.\\" to/{//!d}' doc/man/trac.1
 
 TEMPLATES = $(wildcard conf/data/export/*)
-UNITS = $(filter-out $(if $(SQL),,%/tracd-sql.service), \
+UNITS = $(filter-out $(if $(SQL),,%/tracd-sql.service) \
+	$(if $(CORE),$(addprefix systemd/tracd-,api.% inbox.% publish.%)), \
 	$(wildcard systemd/*.service systemd/*.timer))
 POLICY = /usr/share/polkit-1/actions/org.tracd.admin.policy
 # The directories of the manual, the deepest first. They keep their layout, so that links work.
@@ -311,9 +315,6 @@ define laid
 		$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
 	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql)
 	$(call put,644,$(PREFIX)/share/tracd,conf/ateliers.csv conf/communes.txt)
-	$(call put,644,$(PREFIX)/share/tracd/export,$(TEMPLATES))
-	$(call put,644,$(PREFIX)/share/applications,conf/desktop/trac-web.desktop)
-	$(call put,644,$(PREFIX)/share/icons/hicolor/scalable/apps,conf/desktop/trac-web.svg)
 	$(call put,644,$(PREFIX)/share/bash-completion/completions,conf/completion/trac.bash)
 	$(call put,644,$(PREFIX)/share/zsh/vendor-completions,conf/completion/_trac)
 	$(call put,644,$(PREFIX)/share/fish/vendor_completions.d,conf/completion/trac.fish)
@@ -323,6 +324,12 @@ define laid
 	$(call put,644,/usr/lib/systemd/system,$(UNITS))
 	$(call put,644,/usr/lib/sysusers.d,systemd/sysusers.d/tracd.conf)
 	$(call put,644,/usr/lib/tmpfiles.d,systemd/tmpfiles.d/tracd.conf)
+	$(if $(CORE),,$(laid_for_workshop))
+endef
+define laid_for_workshop
+	$(call put,644,$(PREFIX)/share/tracd/export,$(TEMPLATES))
+	$(call put,644,$(PREFIX)/share/applications,conf/desktop/trac-web.desktop)
+	$(call put,644,$(PREFIX)/share/icons/hicolor/scalable/apps,conf/desktop/trac-web.svg)
 	$(call put,644,$(dir $(POLICY)),conf/desktop/$(notdir $(POLICY)))
 endef
 
@@ -331,7 +338,9 @@ install: all
 	$(laid)
 	sed -i 's,=/usr/\(s*bin/trac\|libexec/tracd/\),=$(PREFIX)/\1,' \
 		$(UNITS:systemd/%=$(DESTDIR)/usr/lib/systemd/system/%)
+ifndef CORE
 	sed -i 's,>/usr/libexec/,>$(PREFIX)/libexec/,' $(DESTDIR)$(POLICY)
+endif
 
 uninstall: put = rm -f $(addprefix $(DESTDIR)$(2)/,$(notdir $(3)))
 uninstall:

@@ -1,10 +1,40 @@
-/* trac: the verbs of everyday. */
+/* trac: the commands of the core. */
 #include "cli/terminal/verb.h"
+#include "cli/verify/verify.h"
+#include "cli/workshop/publish/publish.h"
 
-#define ROW(name, when, group) VERB_##when(name)
-static const struct verb *const daily[] = { VERBS(ROW) NULL };
+/* The next four functions replace those of trac-all. They run only if it is not installed. */
+
+int publish(struct context *c, const struct arguments *a, struct fault *f)
+{
+	(void)c, (void)a;
+	return trac_refuse_workshop(f);
+}
+
+int indicators_fragile(struct context *c, const struct arguments *a, struct fault *f)
+{
+	(void)c, (void)a;
+	return trac_refuse_workshop(f);
+}
+
+int verify_pdf(struct context *c, const struct arguments *a, struct span file,
+	       const struct verifier *authority, struct fault *f)
+{
+	(void)c, (void)a, (void)file, (void)authority;
+	return trac_refuse_workshop(f);
+}
+
+/* The bundle is then shown with codes in place of its donor's texts. */
+struct texts *verify_typed(const char *bundle, const struct verifier *authority)
+{
+	(void)bundle, (void)authority;
+	return NULL;
+}
+
+#define ROW(name, program, group) IF_##program(&verb_##name)
+static const struct verb *const core[] = { VERBS(ROW) NULL };
 
 int main(int argc, char **argv)
 {
-	return trac_start(argc, argv, daily, false);
+	return trac_start(argc, argv, core, false);
 }

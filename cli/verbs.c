@@ -47,12 +47,26 @@ static bool fills_output(const struct arguments *a)
 	return false;
 }
 
+/* Executes trac-all with the same arguments. Returns 0 if this is trac-all or if it is not
+ * installed, and -1 if it cannot be started. */
+static int become_all(const struct context *c, char **argv, struct fault *f)
+{
+	static const char *const place[] = { "trac-all", "../libexec/tracd/trac-all", NULL };
+	char path[PATH_MAX];
+	if (c->all || !beside_find(place, path))
+		return 0;
+	execv(path, argv);
+	return fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));
+}
+
 static int run_verb(struct context *c, const struct verb *v, int argc, char **argv,
-		    struct fault *f)
+		    char **whole, struct fault *f)
 {
 	struct arguments a;
 	bool help = false;
 	if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
+		return -1;
+	if (v->prefers_all && v->prefers_all(&a) && become_all(c, whole, f) < 0)
 		return -1;
 	if (help && v->explain)
 		return v->explain(c, a.count ? a.operand[0] : NULL, f);
@@ -94,18 +108,6 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 	return rc;
 }
 
-/* Becomes trac-all with the same arguments; returns only if that fails. */
-static int become_all(char **argv, struct fault *f)
-{
-	static const char *const place[] = { "trac-all", "../libexec/tracd/trac-all", NULL };
-	char path[PATH_MAX];
-	if (!beside_find(place, path))
-		return fault_set(f, FAULT_CONFIG, "this command needs the program trac-all, which "
-						  "is missing. Reinstall the package trac-cli");
-	execv(path, argv);
-	return fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));
-}
-
 int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 {
 	char **const whole = argv;
@@ -115,7 +117,7 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 	if (argc == 2 && !strcmp(argv[1], "--version"))
 		return verb_version.run(c, &(struct arguments){ .count = 0 }, f);
 	if (argc > 2 && !strcmp(argv[1], COMPLETE_OPTION))
-		return c->all ? complete_line(c, argc - 1, argv + 1) : become_all(whole, f);
+		return become_all(c, whole, f) < 0 ? -1 : complete_line(c, argc - 1, argv + 1);
 	if (globals_read(c, argc, argv, &used, &help, f) < 0)
 		return -1;
 	group_enter(c->home, whole + 1);
@@ -123,9 +125,9 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 	argv += used;
 	const struct verb *v = help ? NULL : verb_find(c, argc, argv, &words);
 	if (v)
-		return run_verb(c, v, argc - words + 1, argv + words - 1, f);
-	if (!c->all)
-		return become_all(whole, f);
+		return run_verb(c, v, argc - words + 1, argv + words - 1, whole, f);
+	if (become_all(c, whole, f) < 0)
+		return -1;
 	if (argc > 0 && !help)
 		return verb_refuse(c, argv[0], f);
 	help_first(c);

@@ -1,7 +1,7 @@
 # Debian packages for each purpose (Debian 12 and 13). conf/packages.sh installs
 # the missing ones.
 required = $(shell awk '$$1 == "$(1)" { print $$2 }' conf/packages.tsv)
-BUILD_PACKAGES := $(call required,build)
+BUILD_PACKAGES := $(call required,build) $(if $(CORE),,$(call required,workshop))
 DEMO_PACKAGES = $(call required,demo)
 CHECK_PACKAGES = $(DEMO_PACKAGES) $(call required,check)
 CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc binutils time \

@@ -437,6 +437,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	return rc;
 }
 
+static bool prefers_all(const struct arguments *a)
+{
+	return given(a, "publish") || given(a, "population");
+}
+
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "all", 0, NULL, false, N_("print every indicator; a terminal otherwise gets a summary") },
@@ -502,5 +507,6 @@ const struct verb verb_indicators = {
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}],\n"
 		" " COMPLETE_JSON "}",
 	.option = option, .paged = true, .run = run,
+	.prefers_all = prefers_all,
 	.explain = indicators_help, .complete = asked_complete,
 };

@@ -1,5 +1,4 @@
 /* trac help, and --help of every verb, from the table. */
-#include <assert.h>
 #include <ctype.h>
 #include <string.h>
 
@@ -27,14 +26,19 @@ static const struct {
 #define ALL_TOPICS "all"
 
 #define GROUP_OF(name, when, group) group,
-static const enum group group_of[] = { VERBS(GROUP_OF) };
+#define CORE_GROUP_OF(name, program, group) IF_##program(group)
+
+static enum group group_of(const struct context *c, unsigned i)
+{
+	static const enum group all[] = { VERBS(GROUP_OF) }, core[] = { VERBS(CORE_GROUP_OF) };
+	return c->all ? all[i] : core[i];
+}
 
 /* Returns the untranslated title of the group that begins with the i-th command, or NULL if that
  * command continues a group. */
 static const char *group_heading(const struct context *c, unsigned i)
 {
-	assert(c->all);
-	return i == 0 || group_of[i] != group_of[i - 1] ? groups[group_of[i]].title : NULL;
+	return i == 0 || group_of(c, i) != group_of(c, i - 1) ? groups[group_of(c, i)].title : NULL;
 }
 
 /* Returns the first group of the topic, or GROUPS if the word is no topic. */
@@ -210,7 +214,7 @@ static void print_groups(struct context *c, const char *topic)
 {
 	for (unsigned i = 0; c->verbs[i]; i++) {
 		const char *heading = group_heading(c, i);
-		if (topic && strcmp(groups[group_of[i]].topic, topic) != 0)
+		if (topic && strcmp(groups[group_of(c, i)].topic, topic) != 0)
 			continue;
 		if (heading)
 			fprintf(c->out, "\n%s\n", _(heading));
@@ -403,6 +407,12 @@ static void complete(const struct completion *request)
 	}
 }
 
+static bool prefers_all(const struct arguments *a)
+{
+	(void)a;
+	return true;
+}
+
 static const struct option_row option[] = {
 	{ "man", 0, NULL, false, N_("print the help of all commands in the format of the manual "
 				    "page") },
@@ -415,4 +425,5 @@ const struct verb verb_help = {
 	.manual = N_("The topics are workshop, documents, privacy, network, node and all.\n\n"
 		     "Example:\n  trac help member admit"),
 	.option = option, .least = 0, .most = 3, .paged = true, .run = run, .complete = complete,
+	.prefers_all = prefers_all,
 };

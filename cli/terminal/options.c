@@ -336,11 +336,33 @@ static const char *const synonyms[][2] = {
 	{ "settings", "config list" },
 };
 
+int trac_refuse_workshop(struct fault *f)
+{
+	return fault_set(f, FAULT_CONFIG, "only the core of tracd is installed. The application, the API, "
+			 "imports, exports and documents need the program trac-all. Install the "
+			 "package trac-cli, or run make packages && make && sudo make install "
+			 "without CORE=1");
+}
+
+/* Returns true if the word begins a command of trac-all, or is a former name of one. */
+static bool is_command(const char *word)
+{
+#define NAME(name, program, group) #name,
+	static const char *const name[] = { VERBS(NAME) "proof" };
+	for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
+		if (strlen(word) == strcspn(name[i], "_") && !strncmp(name[i], word, strlen(word)))
+			return true;
+	}
+	return false;
+}
+
 static int refuse_word(const struct context *c, const char *word, struct fault *f)
 {
 	const struct act_kind *action = act_kind_typed(word);
 	struct near meant = near_to(word);
 	char restart[COMMAND_MAX];
+	if (!c->all && is_command(in_english(word)))
+		return trac_refuse_workshop(f);
 	if (!strcmp(word, "restart"))
 		return fault_set(f, FAULT_USAGE, "there is no command \"restart\". To restart tracd, run: %.400s",
 				 home_restart_command(c->home, restart));

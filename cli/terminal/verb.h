@@ -3,8 +3,7 @@
  * usage and --help use the same rows, so they cannot disagree.
  *
  * trac is two programs, because loading libraries takes longer than most answers. main.c lists
- * the verbs of everyday, and verbs_all.c every verb: for the others trac replaces itself with
- * trac-all, which nobody has to know.
+ * the commands of the core. For the others, trac executes trac-all, which may not be installed.
  *
  * A verb prints to c->out and returns 0, or -1 with a fault: main prints the fault
  * on standard error and exits with fault_exit().
@@ -63,6 +62,9 @@ struct verb {
 	bool serves;  /* it runs many operations (cli/core/client/client.h), not just one */
 	bool records; /* It adds events, so it does not wait for tracd to commit earlier ones. */
 	int (*run)(struct context *c, const struct arguments *a, struct fault *f);
+	/* Returns true if trac-all should run this call, provided that it is installed. May be
+	 * NULL. */
+	bool (*prefers_all)(const struct arguments *a);
 	/* Replaces help_verb() for `trac VERB --help [TOPIC]`; topic may be NULL. */
 	int (*explain)(struct context *c, const char *topic, struct fault *f);
 	/* Offers operands and the values of options to a shell (complete.h). It may be NULL. */
@@ -81,99 +83,100 @@ bool spelling_is_abbreviation(const struct spelling *s);
 
 /*
  * Every command, in the order of trac help all: X(name, program, group).
- * program: DAILY is linked into trac itself. A command that needs more libraries is OTHER.
+ * program: CORE is linked into trac itself. A command that needs cli/workshop is WORKSHOP.
  * group: the heading in trac help (help.c). The rows of a group are adjacent, the most used first.
  */
 #define VERBS(X) \
-	X(web, OTHER, WORK) \
-	X(scan, DAILY, WORK) \
-	X(import, OTHER, WORK) \
-	X(review, OTHER, WORK) \
-	X(inbox, OTHER, WORK) \
-	X(inbox_record, OTHER, WORK) \
-	X(inbox_discard, OTHER, WORK) \
-	X(record, DAILY, WORK) \
-	X(show, DAILY, WORK) \
-	X(search, DAILY, WORK) \
-	X(stock, DAILY, WORK) \
-	X(requests, OTHER, WORK) \
-	X(requests_add, OTHER, WORK) \
-	X(requests_edit, OTHER, WORK) \
-	X(requests_close, OTHER, WORK) \
-	X(requests_import, OTHER, WORK) \
-	X(lot, DAILY, WORK) \
-	X(overdue, DAILY, WORK) \
-	X(alarms, DAILY, WORK) \
-	X(disputes, OTHER, WORK) \
-	X(note, OTHER, WORK) \
-	X(attach, DAILY, WORK) \
-	X(merge, OTHER, WORK) \
-	X(label, OTHER, DOCUMENTS) \
-	X(delivery, OTHER, DOCUMENTS) \
-	X(certificate, OTHER, DOCUMENTS) \
-	X(reassess, OTHER, DOCUMENTS) \
-	X(verify, OTHER, DOCUMENTS) \
-	X(export, OTHER, DOCUMENTS) \
-	X(glpi, OTHER, DOCUMENTS) \
-	X(report, OTHER, DOCUMENTS) \
-	X(indicators, OTHER, DOCUMENTS) \
-	X(indicators_explain, OTHER, DOCUMENTS) \
-	X(indicators_diff, OTHER, DOCUMENTS) \
-	X(workshops, OTHER, DOCUMENTS) \
-	X(log_export, OTHER, DOCUMENTS) \
-	X(log_proof, OTHER, DOCUMENTS) \
-	X(people, OTHER, PRIVACY) \
-	X(household, DAILY, PRIVACY) \
-	X(beneficiary, DAILY, PRIVACY) \
-	X(privacy_forget, OTHER, PRIVACY) \
-	X(privacy_erase, OTHER, PRIVACY) \
-	X(privacy, OTHER, PRIVACY) \
-	X(privacy_person, OTHER, PRIVACY) \
-	X(init, OTHER, NETWORK) \
-	X(join, OTHER, NETWORK) \
-	X(sync, OTHER, NETWORK) \
-	X(peers, DAILY, NETWORK) \
-	X(members, DAILY, NETWORK) \
-	X(scope, OTHER, NETWORK) \
-	X(member_request, OTHER, NETWORK) \
-	X(member_rotate, OTHER, NETWORK) \
-	X(member_petition, OTHER, NETWORK) \
-	X(evidence, OTHER, NETWORK) \
-	X(api, OTHER, API) \
-	X(token_add, OTHER, API) \
-	X(token_list, OTHER, API) \
-	X(token_revoke, OTHER, API) \
-	X(status, DAILY, MAINTENANCE) \
-	X(doctor, OTHER, MAINTENANCE) \
-	X(backup, OTHER, MAINTENANCE) \
-	X(restore, OTHER, MAINTENANCE) \
-	X(recover, OTHER, MAINTENANCE) \
-	X(store_check, OTHER, MAINTENANCE) \
-	X(store_repair, OTHER, MAINTENANCE) \
-	X(inbox_watch, OTHER, MAINTENANCE) \
-	X(config_list, OTHER, MAINTENANCE) \
-	X(config_get, OTHER, MAINTENANCE) \
-	X(config_set, OTHER, MAINTENANCE) \
-	X(reload, DAILY, MAINTENANCE) \
-	X(stop, OTHER, MAINTENANCE) \
-	X(version, DAILY, MAINTENANCE) \
-	X(help, OTHER, MAINTENANCE) \
-	X(invite, OTHER, AUTHORITY) \
-	X(member_admit, OTHER, AUTHORITY) \
-	X(member_revoke, OTHER, AUTHORITY) \
-	X(member_move, OTHER, AUTHORITY) \
-	X(member_delegate, OTHER, AUTHORITY) \
-	X(member_epoch, OTHER, AUTHORITY) \
-	X(guardian_init, OTHER, AUTHORITY) \
-	X(guardian_name, OTHER, AUTHORITY) \
-	X(guardian_sign, OTHER, AUTHORITY) \
-	X(member_succession, OTHER, AUTHORITY) \
-	X(member_succeed, OTHER, AUTHORITY)
+	X(web, WORKSHOP, WORK) \
+	X(scan, CORE, WORK) \
+	X(import, WORKSHOP, WORK) \
+	X(review, WORKSHOP, WORK) \
+	X(inbox, WORKSHOP, WORK) \
+	X(inbox_record, WORKSHOP, WORK) \
+	X(inbox_discard, WORKSHOP, WORK) \
+	X(record, CORE, WORK) \
+	X(show, CORE, WORK) \
+	X(search, CORE, WORK) \
+	X(stock, CORE, WORK) \
+	X(requests, WORKSHOP, WORK) \
+	X(requests_add, WORKSHOP, WORK) \
+	X(requests_edit, WORKSHOP, WORK) \
+	X(requests_close, WORKSHOP, WORK) \
+	X(requests_import, WORKSHOP, WORK) \
+	X(lot, CORE, WORK) \
+	X(overdue, CORE, WORK) \
+	X(alarms, CORE, WORK) \
+	X(disputes, CORE, WORK) \
+	X(note, CORE, WORK) \
+	X(attach, CORE, WORK) \
+	X(merge, CORE, WORK) \
+	X(label, WORKSHOP, DOCUMENTS) \
+	X(delivery, WORKSHOP, DOCUMENTS) \
+	X(certificate, WORKSHOP, DOCUMENTS) \
+	X(reassess, WORKSHOP, DOCUMENTS) \
+	X(verify, CORE, DOCUMENTS) \
+	X(export, WORKSHOP, DOCUMENTS) \
+	X(glpi, WORKSHOP, DOCUMENTS) \
+	X(report, WORKSHOP, DOCUMENTS) \
+	X(indicators, CORE, DOCUMENTS) \
+	X(indicators_explain, CORE, DOCUMENTS) \
+	X(indicators_diff, CORE, DOCUMENTS) \
+	X(workshops, CORE, DOCUMENTS) \
+	X(log_export, CORE, DOCUMENTS) \
+	X(log_proof, CORE, DOCUMENTS) \
+	X(people, CORE, PRIVACY) \
+	X(household, CORE, PRIVACY) \
+	X(beneficiary, CORE, PRIVACY) \
+	X(privacy_forget, CORE, PRIVACY) \
+	X(privacy_erase, CORE, PRIVACY) \
+	X(privacy, CORE, PRIVACY) \
+	X(privacy_person, CORE, PRIVACY) \
+	X(init, CORE, NETWORK) \
+	X(join, CORE, NETWORK) \
+	X(sync, CORE, NETWORK) \
+	X(peers, CORE, NETWORK) \
+	X(members, CORE, NETWORK) \
+	X(scope, CORE, NETWORK) \
+	X(member_request, CORE, NETWORK) \
+	X(member_rotate, CORE, NETWORK) \
+	X(member_petition, CORE, NETWORK) \
+	X(evidence, CORE, NETWORK) \
+	X(api, WORKSHOP, API) \
+	X(token_add, WORKSHOP, API) \
+	X(token_list, WORKSHOP, API) \
+	X(token_revoke, WORKSHOP, API) \
+	X(status, CORE, MAINTENANCE) \
+	X(doctor, CORE, MAINTENANCE) \
+	X(backup, CORE, MAINTENANCE) \
+	X(restore, CORE, MAINTENANCE) \
+	X(recover, CORE, MAINTENANCE) \
+	X(store_check, CORE, MAINTENANCE) \
+	X(store_repair, CORE, MAINTENANCE) \
+	X(inbox_watch, WORKSHOP, MAINTENANCE) \
+	X(config_list, CORE, MAINTENANCE) \
+	X(config_get, CORE, MAINTENANCE) \
+	X(config_set, CORE, MAINTENANCE) \
+	X(reload, CORE, MAINTENANCE) \
+	X(stop, CORE, MAINTENANCE) \
+	X(version, CORE, MAINTENANCE) \
+	X(help, CORE, MAINTENANCE) \
+	X(invite, CORE, AUTHORITY) \
+	X(member_admit, CORE, AUTHORITY) \
+	X(member_revoke, CORE, AUTHORITY) \
+	X(member_move, CORE, AUTHORITY) \
+	X(member_delegate, CORE, AUTHORITY) \
+	X(member_epoch, CORE, AUTHORITY) \
+	X(guardian_init, CORE, AUTHORITY) \
+	X(guardian_name, CORE, AUTHORITY) \
+	X(guardian_sign, CORE, AUTHORITY) \
+	X(member_succession, CORE, AUTHORITY) \
+	X(member_succeed, CORE, AUTHORITY)
 
 #define VERB_DECLARE(name, when, group) extern const struct verb verb_##name;
 VERBS(VERB_DECLARE)
-#define VERB_DAILY(name) &verb_##name,
-#define VERB_OTHER(name)
+/* IF_##program(element) keeps an element of a list only for a command of the core. */
+#define IF_CORE(element) element,
+#define IF_WORKSHOP(element)
 
 /* In the order of trac help; ends with NULL. */
 extern const struct verb *const verbs_all[];
@@ -204,6 +207,8 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 
 /* The whole program; returns its exit code. */
 int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all);
+/* Sets the fault for a feature that only trac-all has, and returns -1. */
+int trac_refuse_workshop(struct fault *f);
 /* Runs one command line: finds the verb, reads its options, calls it. */
 int trac_run(struct context *c, int argc, char **argv, struct fault *f);
 

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
@@ -24,8 +25,6 @@
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
-#include "cli/workshop/certificate/proof.h"
-#include "cli/workshop/report/signature.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/members/policy.h"
@@ -617,6 +616,37 @@ static int check_attested(const struct view *v, struct completeness *out, struct
 	return rc;
 }
 
+static bool is_pdf(struct span file)
+{
+	return file.size > 5 && !memcmp(file.data, "%PDF-", 5);
+}
+
+bool verify_pdf_beside(const char *bundle, char out[PATH_MAX])
+{
+	const char *end = strrchr(bundle, '.');
+	return end && !strcmp(end, ".bundle")
+	       && snprintf(out, PATH_MAX, "%.*s.pdf", (int)(end - bundle), bundle) < PATH_MAX
+	       && access(out, R_OK) == 0;
+}
+
+/* Only trac-all reads a PDF. A pipe may deliver one, and cannot be read twice. */
+static bool prefers_all(const struct arguments *a)
+{
+	char pdf[PATH_MAX];
+	uint8_t start[8];
+	struct stat s;
+	if (!a->count || stat(a->operand[0], &s) < 0 || S_ISDIR(s.st_mode))
+		return false;
+	if (!S_ISREG(s.st_mode) || verify_pdf_beside(a->operand[0], pdf))
+		return true;
+	FILE *in = fopen(a->operand[0], "re");
+	if (!in)
+		return false;
+	const size_t size = fread(start, 1, sizeof start, in);
+	fclose(in);
+	return is_pdf((struct span){ start, size });
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct verifier authority;
@@ -637,9 +667,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct span bytes = { bundle.data, bundle.used };
 	if (rc == 0 && !given(a, "authority"))
 		choose_former_key(c->home, bytes, &authority);
-	if (rc == 0 && proof_is_pdf(bytes)) {
-		rc = report_is_signed(bytes) ? verify_report(c, a->operand[0], bytes, &authority, f)
-					     : verify_pages(c, a, bytes, &authority, f);
+	if (rc == 0 && is_pdf(bytes)) {
+		rc = verify_pdf(c, a, bytes, &authority, f);
 		buffer_clear(&bundle);
 		return rc;
 	}
@@ -724,4 +753,5 @@ const struct verb verb_verify = {
 	.json = VIEW_JSON "\n\"erased\": N events that this node knows to be redacted since\n"
 		ATTESTED_JSON "\n",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
+	.prefers_all = prefers_all,
 };

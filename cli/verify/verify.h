@@ -61,7 +61,7 @@ int verify_known(struct context *c, const struct arguments *a, const struct view
 		 const struct verifier *authority, struct fault *f);
 
 /* Runs trac verify on a PDF. Its bundle is that of --bundle, or FILE.bundle next to FILE.pdf. */
-int verify_pages(struct context *c, const struct arguments *a, struct span file,
+int verify_pdf(struct context *c, const struct arguments *a, struct span file,
 		 const struct verifier *authority, struct fault *f);
 
 /* What the donor typed, where the events of this bundle have codes: it stands in the PDF beside it,
@@ -72,8 +72,12 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 bool verify_is_publication(const char *path);
 int verify_publication(struct context *c, const char *path, const struct verifier *authority,
 		       struct fault *f);
+/* Writes FILE.pdf for FILE.bundle, and returns true if that file can be read. */
+bool verify_pdf_beside(const char *bundle, char out[PATH_MAX]);
+
+struct report_signature;
 /* Verifies the PDF of trac report, whose signature is in the file. */
-int verify_report(struct context *c, const char *path, struct span file,
+int verify_report(struct context *c, const char *path, const struct report_signature *s,
 		  const struct verifier *authority, struct fault *f);
 
 #endif

@@ -21,6 +21,7 @@
 #include "cli/terminal/wrap.h"
 #include "cli/verify/verify.h"
 #include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/report/signature.h"
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "proto/note/keys.h"
@@ -391,16 +392,14 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 	struct fault ignored;
 	struct texts *typed = NULL;
 	char pdf[PATH_MAX];
-	const char *end = strrchr(bundle, '.');
-	if (!end || strcmp(end, ".bundle")
-	    || snprintf(pdf, PATH_MAX, "%.*s.pdf", (int)(end - bundle), bundle) >= PATH_MAX)
+	if (!verify_pdf_beside(bundle, pdf))
 		return NULL;
 	struct pair p = { .pdf = pdf, .bundle = bundle, .is_given = true };
 	buffer_init(&file, PDF_BYTES_MAX);
 	buffer_init(&p.document, BUNDLE_WIDE_BYTES_MAX + PDF_BYTES_MAX);
 	buffer_init(&p.note, NOTE_BYTES_MAX);
 	buffer_init(&p.proof, BUNDLE_WIDE_BYTES_MAX);
-	if (access(pdf, R_OK) == 0 && file_read(pdf, &file, &ignored) == 0
+	if (file_read(pdf, &file, &ignored) == 0
 	    && check_signed(&k, &p, span_of(&file), authority, &ignored) == 0
 	    && proof_shape_read(&k.shape, span_of(&p.document), &ignored) > 0) {
 		typed = k.shape.frame.typed;
@@ -411,7 +410,7 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 	return typed;
 }
 
-int verify_pages(struct context *c, const struct arguments *a, struct span file,
+static int verify_pages(struct context *c, const struct arguments *a, struct span file,
 		 const struct verifier *authority, struct fault *f)
 {
 	const char *path = a->operand[0], *bundle = given(a, "bundle");
@@ -438,5 +437,17 @@ int verify_pages(struct context *c, const struct arguments *a, struct span file,
 	if (rc == 0)
 		rc = answer(c, &k, p.bundle, f);
 	checked_clear(&k, &p);
+	return rc;
+}
+
+int verify_pdf(struct context *c, const struct arguments *a, struct span file,
+	       const struct verifier *authority, struct fault *f)
+{
+	struct report_signature s;
+	if (!report_is_signed(file))
+		return verify_pages(c, a, file, authority, f);
+	report_signature_read(&s, file);
+	const int rc = verify_report(c, a->operand[0], &s, authority, f);
+	report_signature_clear(&s);
 	return rc;
 }

@@ -207,15 +207,12 @@ static int report_print(struct context *c, const struct checked *k, struct fault
 	return 0;
 }
 
-int verify_report(struct context *c, const char *path, struct span file,
+int verify_report(struct context *c, const char *path, const struct report_signature *s,
 		  const struct verifier *authority, struct fault *f)
 {
 	struct checked k = { .author = NULL };
-	struct report_signature s;
-	report_signature_read(&s, file);
-	const int rc = check_report(&k, &s, authority, f) < 0 ? fault_prefix(f, "%s", path)
+	const int rc = check_report(&k, s, authority, f) < 0 ? fault_prefix(f, "%s", path)
 							      : report_print(c, &k, f);
 	bundle_clear(&k.members);
-	report_signature_clear(&s);
 	return rc;
 }

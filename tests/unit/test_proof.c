@@ -143,7 +143,7 @@ static void equal_input_gives_equal_bytes(void **state)
 	page(&w, SAMPLE_NOW_MS, &two);
 	assert_int_equal(one.used, two.used);
 	assert_memory_equal(one.data, two.data, one.used);
-	assert_true(proof_is_pdf(SPAN(one)));
+	assert_memory_equal(one.data, "%PDF-", 5);
 	buffer_clear(&two);
 	page(&w, SAMPLE_NOW_MS + INT64_C(86400000), &two);
 	assert_true(one.used != two.used || memcmp(one.data, two.data, one.used));

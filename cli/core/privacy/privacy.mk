@@ -6,4 +6,4 @@ $(PRIVACY): $(sort $(wildcard cli/core/privacy/*.html))
 	$(Q)for paper in $^; do \
 		echo "const char privacy_$$(basename $$paper .html)[] ="; \
 		sed 's/[\\"]/\\&/g; s/.*/"&\\n"/' $$paper; echo ';'; done > $@
-$(BUILD)/libcli.a: $(PRIVACY:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)
+$(BUILD)/libcli.a $(BUILD)/libtrac.a: $(PRIVACY:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)

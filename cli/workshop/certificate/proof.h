@@ -219,7 +219,6 @@ void proof_note_add(struct buffer *pdf, struct span note);
 /* Splits a file of any version into the signed bytes and the note, and appends them. */
 int proof_note_find(struct span file, struct buffer *document, struct buffer *note,
 		    struct fault *f);
-bool proof_is_pdf(struct span file);
 /* Inserts the bundle into a finished PDF as comment lines, unless the file would become too large
  * for the verifiers. */
 void proof_embed_bundle(struct buffer *pdf, struct span bundle);

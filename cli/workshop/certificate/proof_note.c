@@ -15,11 +15,6 @@
 #define MOVED_PREFIX "%# "
 #define TRAILER_MAX 64
 
-bool proof_is_pdf(struct span file)
-{
-	return file.size > 5 && !memcmp(file.data, "%PDF-", 5);
-}
-
 /* Returns the size of the trailer at the end of these bytes, or 0. */
 static size_t trailer_size(struct span bytes)
 {
