@@ -412,7 +412,8 @@ void donors_offer(struct visit *v)
 /* The box is never ticked in advance. A tray has none, because it keeps such devices back. */
 static void write_confirmation(struct visit *v, const struct act_form *f)
 {
-	const struct warnings w = act_warnings(f->s, f->kind);
+	const struct warnings w = warnings_first(&f->act->unconfirmed) != WARNING_COUNT
+		? f->act->unconfirmed : act_warnings(f->s, f->kind);
 	struct buffer *codes = text_new(), *risk = text_new();
 	if (warnings_first(&w) == WARNING_COUNT)
 		return;

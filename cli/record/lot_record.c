@@ -330,7 +330,6 @@ static int work(struct lot_job *j, struct fault *f)
 	j->batch.options.no_names = given(j->a, "no-names") ? 2 : 0;
 	j->batch.options.reports_names = j->batch.options.reports_warnings = !j->c->quiet
 									     && !j->c->json;
-	j->batch.result.warnings = json_array();
 	j->batch.options.is_strict = given(j->a, "strict");
 	j->batch.options.is_dry_run = dry;
 	if (query_run(&j->query,

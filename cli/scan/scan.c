@@ -254,6 +254,10 @@ static int send_events(struct scan *b, struct act_commit *act, unsigned *sent, s
 {
 	const struct unsent_events events = { .event = b->talk.pending,
 					      .count = b->talk.pending_count };
+	/* At a terminal, the dialogue has shown the warnings that follow from the device's
+	 * status. */
+	b->batch.options.reports_warnings = true;
+	b->batch.options.confirmed = act ? WARNINGS_OF_STATUS : NULL;
 	return scan_send(&events, b->talk.form.commune, &b->batch, b->c->home, act, sent, f);
 }
 

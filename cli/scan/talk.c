@@ -159,7 +159,6 @@ static bool known_from_pending(struct talk *s)
 		const struct fields *l = &s->pending[i];
 		if (!is_about(l, s->form.typed))
 			continue;
-		talk_learn(s, l);
 		for (unsigned k = 0; !s->form.known.candidates && !waits && k < l->count; k++) {
 			const char *name = l->at[k].name;
 			if (word_value(&trac__identifier_kind__descriptor, name) > 0
@@ -168,6 +167,9 @@ static bool known_from_pending(struct talk *s)
 		}
 		waits = true;
 	}
+	if (waits)
+		form_known_update(&s->form, &(struct unsent_events){ s->pending, s->pending_count,
+								     s->now_ms });
 	return waits;
 }
 
@@ -576,7 +578,7 @@ void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *o
 	if (s->is_typed && why)
 		s->want = WANT_RECORD;             /* a yes tries again */
 	else if (s->form.known.ident.count)
-		talk_finished(s, s->pending, out);
+		talk_finished(s, out);
 	else if (s->want == WANT_RECORD)
 		talk_drop_device(s);
 	for (unsigned i = 0; i < count; i++)

@@ -227,10 +227,11 @@ static bool is_repeated(struct talk *s, int64_t now_ms)
 	return false;
 }
 
-void talk_finished(struct talk *s, const struct fields *event, struct buffer *out)
+void talk_finished(struct talk *s, struct buffer *out)
 {
 	if (!s->form.known.is_loose) {
-		talk_learn(s, event);
+		const struct unsent_events unsent = { s->pending, s->pending_count, s->now_ms };
+		form_known_update(&s->form, &unsent);
 		if (s->form.known.last_tag == TRAC__EVENT__BODY_DATA_ERASED)
 			form_say_doubt(&s->form, out);        /* while the disk is still at hand */
 		/* what follows for that device, when the order of work says so */
@@ -274,7 +275,7 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 	write_format(out, "%s ", _("Pending:"));
 	form_say_event(event, s->form.french, out);
 	write_format(out, "\n");
-	talk_finished(s, event, out);
+	talk_finished(s, out);
 }
 
 /* --- the sequence of questions --- */

@@ -47,6 +47,6 @@ void talk_advance(struct talk *s, const struct form_now *now, struct buffer *out
 /* Adds the complete event to the pending ones, or asks for what is missing. */
 void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out);
 /* The event about the device that is open is told to its end: says what follows for it. */
-void talk_finished(struct talk *s, const struct fields *event, struct buffer *out);
+void talk_finished(struct talk *s, struct buffer *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* What pending events say of a device, as far as the next step depends on it; and that step. */
+/* Proposes the next step for a device, and shows the warnings of the chosen one. */
 #include "cli/scan/talk_known.h"
 
 #include <stdio.h>
@@ -12,107 +12,6 @@
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
-
-/* --- what pending events say of it --- */
-
-/* A disk that is named for the first time may be the one that was wiped without its name. */
-static void learn_disk(struct form_known *k, const Trac__Medium *m)
-{
-	const bool is_wiped = k->status.data == DATA_ERASED && !k->disks;
-	struct form_disk d = { .type = m->type, .capacity_bytes = m->capacity_bytes };
-	if (!m->serial || form_disk_named(k, m->serial))
-		return;
-	snprintf(d.serial, sizeof d.serial, "%s", m->serial);
-	snprintf(d.model, sizeof d.model, "%s", m->model ? m->model : "");
-	d.data = is_wiped ? DATA_ERASED : DATA_TO_ERASE;
-	k->status.data = d.data;
-	form_disk_add(k, &d);
-}
-
-/* One disk of several leaves the others as they were; so does the wipe of another one that failed
- * and has no name. */
-static void learn_data(struct form_known *k, const Trac__Medium *m, enum data_state data,
-		       unsigned doubts)
-{
-	const Trac__MediumType type = m ? m->type : TRAC__MEDIUM_TYPE__MEDIUM_UNSPECIFIED;
-	const char *serial = m ? m->serial : NULL;
-	struct form_disk named = { .type = type, .data = DATA_TO_ERASE };
-	if (serial && !form_disk_named(k, serial)) {
-		snprintf(named.serial, sizeof named.serial, "%s", serial);
-		form_disk_add(k, &named);
-	}
-	struct form_disk *d = serial ? form_disk_named(k, serial) : k->disks == 1 ? k->disk : NULL;
-	bool is_left = k->disks > FORM_DISKS_MAX || (k->disks && !d);
-	if (d) {
-		d->data = data;
-		d->doubts = doubts;
-		k->status.doubts = 0;
-		for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
-			k->status.doubts |= k->disk[i].doubts;
-	} else if (!k->disks) {
-		k->status.doubts = doubts;
-		k->unnamed_left = data == DATA_FAILED || (k->unnamed_left && type != k->unnamed);
-		k->unnamed = data == DATA_FAILED ? type : k->unnamed;
-	}
-	for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
-		is_left |= k->disk[i].data != DATA_ERASED && k->disk[i].data != DATA_DESTROYED;
-	k->status.erasure.is_below_level = false; /* The next lookup evaluates the new wipe. */
-	if (data == DATA_FAILED || (!is_left && !k->unnamed_left))
-		k->status.data = data;
-}
-
-void talk_learn(struct talk *s, const struct fields *pending)
-{
-	struct form_known *k = &s->form.known;
-	struct fault ignored;
-	const char *type = fields_value(pending, "device_type");
-	Trac__Event *e = form_event_open(pending, NULL, NULL, &ignored);
-	const struct kind *kind = kind_by_name(fields_value(pending, "kind"));
-	const struct step *step = state_step(kind);
-	k->last_tag = kind->tag;
-	if (type)
-		k->status.type = (Trac__DeviceType)word_value(&trac__device_type__descriptor, type);
-	if (!e)
-		return;
-	const bool arrives = e->body_case == TRAC__EVENT__BODY_RECEIVED;
-	/* from another workshop: it goes on here as it was */
-	const bool passed_on = e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
-			       || (arrives && form_is_awaited(&s->form))
-			       || (arrives && k->status.state > STATE_RECEIVED
-				   && e->received->origin == TRAC__ORIGIN__NETWORK);
-	if (step->custody == CUSTODY_TAKE) {
-		snprintf(k->status.holder, sizeof k->status.holder, "%s", s->form.member);
-		k->shipment[0] = '\0';
-		k->status.has_arrived = true;
-	}
-	snprintf(k->status.sender, sizeof k->status.sender, "%s",
-		 step->next == STATE_IN_TRANSFER ? s->form.member
-		 : "");
-	if (e->body_case == TRAC__EVENT__BODY_RETURNED) {
-		k->status.in_repair = e->returned->reason == TRAC__RETURN_REASON__AFTER_SALES;
-		if (k->status.in_repair && k->status.data == DATA_ERASED)
-			k->status.data = DATA_TO_ERASE;
-	}
-	k->status.in_repair &= e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE;
-	if (!passed_on && arrives) {
-		k->status.broken = 0;                     /* another life begins */
-		k->decision = 0;
-		k->status.is_tested = k->status.is_ready = false;
-	}
-	if (!passed_on && step->next != STATE_UNKNOWN && !(step->keep >> k->status.state & 1))
-		k->status.state = step->next;
-	form_learn_work(k, e);
-	device_status_apply(&k->status, e);
-	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->n_medium)
-		learn_disk(k, e->identified->medium[0]);
-	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
-		learn_data(k, e->data_erased->medium, erasure_succeeded(e->data_erased)
-			   ? DATA_ERASED : DATA_FAILED, erasure_own_doubts(e, 0, 0));
-	if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
-		learn_data(k, e->medium_destroyed->medium, e->medium_destroyed->result
-			   == TRAC__OUTCOME__SUCCESS ? DATA_DESTROYED : DATA_FAILED, 0);
-	unpack_free(e);
-}
 
 /* --- the order of work --- */
 
@@ -252,15 +151,6 @@ const struct kind *talk_kind_next(const struct talk *s)
 	return first ? first : next;
 }
 
-/* Two people may enter the same arrival. */
-static bool is_received_twice(const struct talk *s)
-{
-	const struct form_known *k = &s->form.known;
-	return s->is_typed && s->form.kind->tag == TRAC__EVENT__BODY_RECEIVED
-	       && k->status.has_arrived && k->status.state >= STATE_RECEIVED
-	       && k->status.state < STATE_IN_TRANSFER && !strcmp(k->status.holder, s->form.member);
-}
-
 /* Prints the warnings of the chosen kind, and returns the kind that removes the first one. */
 static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 {
@@ -269,10 +159,13 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 	const struct warnings w =
 		warnings_find(&s->form.known.status, s->form.member, s->form.kind, &loan);
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
-		if (w.text[i])
+		if (w.text[i]
+		    && i != WARNING_NOT_WORKING) /* form_say_broken() names the defects. */
 			write_format(out, _("CAREFUL: %s.\n"), _(w.text[i]));
 	}
-	switch (warnings_first(&w)) {
+	switch ((unsigned)warnings_first(&w)) {
+	case WARNING_ALREADY_HERE:
+	case WARNING_NEVER_LEFT:
 	case WARNING_ALREADY_GONE:
 		return next_by_life(&s->form.known);
 	case WARNING_HELD_ELSEWHERE:
@@ -284,10 +177,9 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		return kind_by_tag(required_kind(&s->form.known));
 	case WARNING_LOCKED:
 		return kind_by_tag(TRAC__EVENT__BODY_UNLOCKED);
-	case WARNING_NOT_COUNTED:
-	case WARNING_DISPUTED:
-	case WARNING_NOT_CHECKED:
-	case WARNING_COUNT:
+	case WARNING_NOT_WORKING:
+		return kind_by_tag(TRAC__EVENT__BODY_REPAIRED);
+	default:
 		break;
 	}
 	return NULL;
@@ -303,11 +195,6 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	const bool is_for_use = declares || tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
 	const bool is_shipment = tag == TRAC__EVENT__BODY_TRANSFER_SENT;
 	char why[VERDICT_REASON_MAX] = "";
-	if (is_received_twice(s)) {
-		form_say_line(out, _("CAREFUL: this device has already been received, and has not "
-				     "left since."));
-		return next_by_life(k);
-	}
 	const struct kind *first = say_warnings(s, out);
 	if (is_shipment && may_have_data(k))
 		write_format(out, _("CAREFUL: %s.\n"), _("the device would leave with its data "
@@ -319,7 +206,7 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	first = declares && s->is_typed ? find_lacking(s, why) : NULL;
 	if (*why && !first)
 		return NULL;
-	if (data_is_left(k->status.data)
+	if (data_is_left(k->status.data) && !k->is_wipe_void_by_unsent
 	    && (is_for_use || is_shipment || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER))
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
 	if (!declares)
@@ -352,7 +239,7 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 		     ? _("The device does not meet all the conditions for being called refurbished "
 			 "(decree 2022-190). If the missing steps were done but not recorded, "
 			 "repeat your choice to override this warning.")
-		     : is_received_twice(s) || state_has_left(s->form.known.status.state)
+		     : !warnings_concern(s->form.kind) || state_has_left(s->form.known.status.state)
 		     ? _("If this event is not a duplicate, select the same type of event again to "
 			 "record it anyway.")
 		     : _("If the device is leaving the workshop despite this warning, repeat your "

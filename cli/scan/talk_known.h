@@ -1,12 +1,10 @@
-/* What pending events say of the scanned device, and what usually comes next for it. */
+/* What usually comes next for the scanned device. */
 #ifndef TRAC_SCAN_TALK_KNOWN_H
 #define TRAC_SCAN_TALK_KNOWN_H
 
 #include "cli/core/actions/form.h"
 
 struct talk;
-/* Adds what a pending event says of the scanned device. */
-void talk_learn(struct talk *s, const struct fields *pending);
 /* True if a person at a terminal is asked whether the device goes back to its user. */
 bool talk_asks_hand_back(const struct talk *s);
 

@@ -51,7 +51,7 @@ static inline void agree(struct session *t)
 	write_format(&t->out, "Record: ");
 	form_say_event(&t->talk.pending[t->talk.pending_count - 1], t->talk.form.french, &t->out);
 	write_format(&t->out, "\n");
-	talk_finished(&t->talk, &t->talk.pending[t->talk.pending_count - 1], &t->out);
+	talk_finished(&t->talk, &t->out);
 }
 
 /* Enters one line; each takes a second, and lookups find nothing. */

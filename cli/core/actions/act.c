@@ -664,29 +664,19 @@ static int make_event(struct act *a, struct form *s, const struct act_said *said
 	return is_good ? 0 : refuse_answers(a, f);
 }
 
-/* Refuses the action unless its answers confirm exactly the warnings of each device. */
-static int check_confirmed(struct act *a, const struct act_said *said, struct fault *f)
+/* Turns the warnings for which the batch was refused into an error of the form. */
+static void ask_confirmation(struct act *a, const struct batch *b, struct fault *f)
 {
-	const char *confirmed = fields_value(said->answers, ACT_CONFIRMED);
+	char device[TEXT_MAX + 1] = "";
 	struct buffer text;
+	a->unconfirmed = b->result.refused;
+	fault_argument(f, 1, device, sizeof device);
 	buffer_init(&text, FORM_LINE_MAX);
-	for (unsigned i = 0; i < a->count && !a->errors.count; i++) {
-		const struct warnings w = act_warnings(&a->device[i], said->kind);
-		buffer_reset(&text);
-		warnings_write_codes(&w, &text);
-		if (!text.used || (confirmed && !strcmp(confirmed, text_end(&text)))
-		    || act_is_recorded(a, i, said->id))
-			continue;
-		buffer_reset(&text);
-		write_format(&text, _("Device %s needs your confirmation: "), safe(a->device[i].typed));
-		warnings_describe(&w, &text);
-		if (fields_add(&a->errors, ACT_CONFIRMED, text_end(&text), f) < 0) {
-			buffer_clear(&text);
-			return -1;
-		}
-	}
+	write_format(&text, _("Device %s needs your confirmation: "), safe(device));
+	warnings_describe(&a->unconfirmed, &text);
+	if (fields_add(&a->errors, ACT_CONFIRMED, text_end(&text), f) == 0)
+		refuse_answers(a, f);
 	buffer_clear(&text);
-	return a->errors.count ? refuse_answers(a, f) : 0;
 }
 
 /* Whether the events that wait say the same there. */
@@ -883,15 +873,18 @@ int act_record(struct act *a, const struct act_said *said, struct fault *f)
 	struct batch *b = malloc(sizeof *b);
 	struct prepared p = { 0 };
 	int rc = b ? prepare(a, said, &p, f) : fault_set(f, FAULT_IO, "no memory");
-	if (rc == 0)
-		rc = check_confirmed(a, said, f);
+	const char *confirmed = fields_value(said->answers, ACT_CONFIRMED);
 	if (rc == 0) {
 		struct act_note note;
 		act_note_prepare(&note, a, said);
 		rc = batch_try(b, a->by.home, f);
+		b->options.is_atomic = true;
+		b->options.confirmed = confirmed ? confirmed : "";
 		act_commit_begin(&note.commit, b);
 		if (rc == 0)
 			rc = send_events(a, said, &p, b, f);
+		if (warnings_first(&b->result.refused) != WARNING_COUNT)
+			ask_confirmation(a, b, f);
 		act_commit_end(&note.commit);
 		act_note_clear(&note);
 		batch_close(b);

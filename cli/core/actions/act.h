@@ -29,6 +29,7 @@ struct act {
 	unsigned count;
 	struct form *device;           /* owned; a form for each, in their order */
 	struct fields errors;          /* owned; a sentence for each refused answer, by field */
+	struct warnings unconfirmed;   /* those for which act_record() has refused the action */
 	struct buffer said;            /* notes and errors, in lines */
 };
 

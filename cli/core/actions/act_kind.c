@@ -423,6 +423,8 @@ struct warnings act_warnings(const struct form *s, const struct act_kind *k)
 	const int mode = k->field ? word_value(&trac__mode__descriptor, k->word) : 0;
 	const Trac__MadeAvailable hand_over = { .mode = (Trac__Mode)(mode > 0 ? mode : 0),
 						.to_owner = act_hands_back(k) };
+	if (act_gives_up(k))
+		return (struct warnings){ 0 };
 	return warnings_find(&s->known.status, s->member, kind_by_name(k->kind), &hand_over);
 }
 
@@ -444,6 +446,10 @@ enum against act_against(const struct form *s, const struct act_kind *k, struct 
 		return say(why, AGAINST_MUCH, _("is not with a partner"));
 	const struct warnings w = act_warnings(s, k);
 	warnings_describe(&w, why);
+	if (w.text[WARNING_NOT_WORKING]) {
+		write_format(why, "%s", _(": "));
+		form_say_functions(s->known.status.broken, s->french, why);
+	}
 	if (warnings_first(&w) != WARNING_COUNT)
 		return AGAINST_MUCH;
 	enum against how = warnings_concern(kind_by_tag(tag)) ? AGAINST_NOTHING

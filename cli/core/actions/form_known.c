@@ -64,7 +64,7 @@ bool form_is_of_disk(const struct kind *k)
 	return form_is_wipe(k) || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
 }
 
-void form_learn_work(struct form_known *k, const Trac__Event *e)
+static void learn_work(struct form_known *k, const Trac__Event *e)
 {
 	switch ((unsigned)e->body_case) {
 	case TRAC__EVENT__BODY_AUDITED:
@@ -136,7 +136,7 @@ void form_known_read(struct form_known *k, const struct lives *all, const struct
 		if (*line->holder)
 			snprintf(k->last_holder, sizeof k->last_holder, "%s", line->holder);
 		if (line->cycle + 1 == l->cycle_count)
-			form_learn_work(k, e);
+			learn_work(k, e);
 		if (l->state == STATE_ANNOUNCED
 		    && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
 			learn_announcement(k, e);
@@ -192,6 +192,36 @@ static int compute_history(const struct form *form, const struct unsent_events *
 			return -1;
 	}
 	return history_compute(h);
+}
+
+static bool is_wipe_void_by_unsent(const struct life *l)
+{
+	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
+	const struct life_line *back = life_find_last(l, ANY_CYCLE,
+						      EVENT_KIND(RETURNED) | EVENT_KIND(RECEIVED));
+	if (!wipe || l->in_repair || l->data == DATA_FAILED)
+		return false;
+	if (back && back > wipe)
+		return back->input->index >= INDEX_PENDING;
+	return l->data == DATA_DOUBTED && wipe->input->index >= INDEX_PENDING;
+}
+
+void form_known_update(struct form *form, const struct unsent_events *unsent)
+{
+	struct form_known *k = &form->known;
+	struct history h = { 0 };
+	const int rc = compute_history(form, unsent, &h);
+	lives_prefer(&h.lives, form->member);
+	const struct life *l = rc == 0 ? life_meant(&h.lives, form->typed) : NULL;
+	if (l) {
+		k->disks = 0;
+		k->decision = TRAC__AUDIT_DECISION__DECISION_UNSPECIFIED;
+		k->unnamed_left = k->is_reserved = k->is_repaired = false;
+		k->shipment[0] = '\0';
+		k->is_wipe_void_by_unsent = is_wipe_void_by_unsent(l);
+		form_known_read(k, &h.lives, &h.parts, l);
+	}
+	history_clear(&h);
 }
 
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,

@@ -66,15 +66,14 @@ struct form_known {
 	/* These members describe its storage. */
 	unsigned disks; /* may exceed FORM_DISKS_MAX */
 	struct form_disk disk[FORM_DISKS_MAX];
-	bool unnamed_left;        /* data remain on a disk whose serial number is unknown */
-	Trac__MediumType unnamed; /* the type of that disk */
+	bool is_wipe_void_by_unsent; /* A pending event is the reason why its wipe does not count. */
+	bool unnamed_left;           /* data remain on a disk whose serial number is unknown */
+	Trac__MediumType unnamed;    /* the type of that disk */
 };
 
 /* Reads the place, condition and storage of a device. */
 void form_known_read(struct form_known *k, const struct lives *all, const struct parts *parts,
 		     const struct life *l);
-/* Updates the condition of the device with its next event. */
-void form_learn_work(struct form_known *k, const Trac__Event *e);
 void form_known_clear(struct form_known *k);
 
 /* Returns true if both texts are the serial number of one disk. */
@@ -97,6 +96,8 @@ struct unsent_events {
 	int64_t now_ms;
 };
 struct form;
+/* Reads the facts about the device again, as they will be once these events are recorded. */
+void form_known_update(struct form *form, const struct unsent_events *unsent);
 /* Returns the kind of event that the device needs before it may be called refurbished, or NULL.
  * `why` receives the reason that trac show gives. `unsent` may be NULL. */
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,

@@ -17,8 +17,10 @@ int scan_send(const struct unsent_events *events, const char *commune, struct ba
 	struct defaults d = { .commune = commune, .now_ms = clock_now_ms() };
 	int rc = 0;
 	if (b->client.fd < 0) {
+		const struct batch_options options = b->options;
 		batch_close(b);
 		rc = batch_open(b, home, f);
+		b->options = options;
 	}
 	if (act)
 		act_commit_begin(act, b);

@@ -59,6 +59,7 @@ static int open_batch(struct batch *b, const char *home, bool repeats, struct fa
 	struct fault ignored; /* The users of the database report its errors. */
 	memset(b, 0, sizeof *b);
 	b->client.fd = -1;
+	b->result.warnings = json_array();
 	b->queue = calloc(1, sizeof *b->queue);
 	if (!b->queue)
 		return fault_set(f, FAULT_IO, "no memory");
@@ -175,7 +176,7 @@ static int acknowledge(struct batch *b, const Trac__AppendReply *r, bool again)
 						 is_new);
 		/* A program that retries by its own id may have missed the first answer. */
 		if (is_new || b->queue->event[i].given)
-			batch_report_warnings(b, (unsigned)i);
+			batch_report_warnings(b, (unsigned)i, b->result.acknowledged);
 		b->result.acknowledged++;
 	}
 	repeated = again ? r->n_index - fresh : r->repeated_count;
@@ -201,7 +202,7 @@ static int acknowledge_dry_run(struct batch *b, const Trac__AppendReply *r, unsi
 		b->result.would_record += is_new;
 		b->result.repeated += !is_new;
 		if (is_new || b->queue->event[i - resent].given)
-			batch_report_warnings(b, i - resent);
+			batch_report_warnings(b, i - resent, b->result.acknowledged);
 		b->result.acknowledged++;
 	}
 	return r->n_index < resent ? 0 : (int)(r->n_index - resent);
@@ -337,48 +338,45 @@ static int derive_ids(struct batch *b, struct fault *f)
 	return 0;
 }
 
-/* Returns the number of waiting events before the first one that a strict batch refuses. */
-static unsigned count_allowed(const struct batch *b)
-{
-	unsigned i = 0;
-	while (i < b->count
-	       && (!b->options.is_strict || b->queue->event[i].is_retry
-		   || warnings_first(&b->queue->event[i].warnings) == WARNING_COUNT))
-		i++;
-	return i;
-}
-
-int batch_send(struct batch *b, struct fault *f)
+static int send_admitted(struct batch *b, struct fault *f)
 {
 	unsigned accepted;
-	if (!b->count)
-		return 0;
-	int rc = b->listener.check ? b->listener.check(b->listener.ctx, f) : 0;
-	if (rc == 0)
-		rc = derive_ids(b, f);
-	b->queue->tried_bytes = b->queue->events.bytes.used;
-	if (rc == 0 && b->count && b->result.warnings)
-		rc = batch_find_warnings(b, f);
-	const unsigned allowed = count_allowed(b);
-	const bool has_refusal = allowed < b->count;
-	b->count = allowed;
-	if (rc == 0 && b->count && b->listener.stage)
+	if (b->count && b->listener.stage)
 		b->listener.stage(b->listener.owner);
-	while (rc == 0 && b->count && (rc = send_all(b, &accepted, f)) < 0) {
+	while (b->count && send_all(b, &accepted, f) < 0) {
 		if (!b->listener.refused || f->code != FAULT_INPUT || accepted == b->count)
-			break;
+			return -1;
 		fault_unprefix(f, "line %u");
 		fault_unprefix(f, "event %u of %u");
 		drop(b, 0, accepted);
 		batch_refuse(b, 0, f);
-		rc = 0;
 	}
-	if (rc == 0 && has_refusal) {
-		b->count = allowed + 1;
-		batch_report_warnings(b, allowed);
-		batch_refuse_warned(b, allowed, f);
-		rc = refuse_at(b, allowed, f);
-	}
+	return 0;
+}
+
+static int admit_and_send(struct batch *b, struct fault *f)
+{
+	struct refusal r;
+	if (derive_ids(b, f) < 0 || batch_admit(b, &r, f) < 0)
+		return -1;
+	const unsigned count = b->count;
+	b->count = r.allowed;
+	const int rc = send_admitted(b, f);
+	if (rc < 0 || r.position == count)
+		return rc;
+	b->count = count;
+	batch_report_warnings(b, r.position, b->result.acknowledged + r.position - r.allowed);
+	*f = r.why;
+	refuse_at(b, r.position, f);
+	b->result.stopped_at = b->queue->event[r.allowed].line;
+	return -1;
+}
+
+int batch_send(struct batch *b, struct fault *f)
+{
+	int rc = b->count && b->listener.check ? b->listener.check(b->listener.ctx, f) : 0;
+	if (rc == 0 && b->count)
+		rc = admit_and_send(b, f);
 	batch_truncate(b, 0);
 	return rc;
 }
@@ -471,12 +469,12 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 	return rc;
 }
 
-/* Adds the event whose bytes were written last. `warned` is its kind, if warnings are wanted. */
-static int append(struct batch *b, const struct kind *warned, unsigned given, unsigned line,
+/* Adds the event whose bytes were written last. */
+static int append(struct batch *b, const struct kind *kind, unsigned given, unsigned line,
 		  struct fault *f)
 {
 	b->queue->event[b->count++] = (struct queued_event){
-		.end = b->queue->bytes.used, .line = line, .given = (uint8_t)given, .kind = warned
+		.end = b->queue->bytes.used, .line = line, .given = (uint8_t)given, .kind = kind
 	};
 	if (b->count < BATCH_EVENTS && b->queue->bytes.used < BATCH_BYTES)
 		return 0;
@@ -504,8 +502,7 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	b->queue->made[b->count].count = 0;
 	if (made)
 		b->queue->made[b->count] = *made;
-	return append(b, b->result.warnings ? kind_by_name(fields_value(l, "kind")) : NULL,
-		      d->given, line, f);
+	return append(b, kind_by_name(fields_value(l, "kind")), d->given, line, f);
 }
 
 int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
@@ -522,7 +519,7 @@ int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
 	}
 	memcpy(b->queue->id[b->count], e->id.data, EVENT_ID_SIZE);
 	b->queue->made[b->count].count = 0;
-	return append(b, NULL, 0, 0, f);
+	return append(b, kind_by_tag(e->body_case), 0, 0, f);
 }
 
 int batch_add(struct batch *b, const struct fields *l, const struct defaults *d, unsigned line,

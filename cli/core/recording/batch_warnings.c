@@ -15,9 +15,6 @@
 
 /* The JSON of a command lists at most this many warnings. */
 #define BATCH_WARNINGS_MAX 50000
-/* A larger batch reads only the histories of departures, which keeps bulk recording fast. Its
- * disputes appear in trac status. */
-#define DISPUTES_CHECKED_MAX 100
 
 /* An event whose kind can have warnings. */
 struct subject {
@@ -27,8 +24,7 @@ struct subject {
 	bool is_unknown; /* Another workshop may know the device or its disk better. */
 };
 
-/* Returns the identifier by which the device of the event is looked up, or NULL. */
-static char *find_device(const Trac__Event *e)
+char *event_lookup_key(const Trac__Event *e)
 {
 	struct ident best = { .junk = true }, id;
 	char *value = NULL;
@@ -103,14 +99,21 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	const Trac__Event *first = l && l->line->input != input ? l->line->input->event : NULL;
 	b->queue->event[s->position].is_retry = input && input->index != INDEX_PENDING + number;
 	const unsigned notes = input ? find_notes(&h.lives, input) : 0;
+	const bool leaves_again = l && warnings_leaves_again(l, life_line_of(l, input));
 	if (first && history_rewind(&h, input) < 0)
 		rc = fault_set(f, FAULT_IO, "no memory");
 	l = rc == 0 ? find_life(&h.lives, first) : NULL;
 	if (l)
 		device = device_status(&h.lives, &h.parts, l);
-	b->queue->event[s->position].warnings =
-		warnings_find(&device, b->member, kind_by_tag(e->body_case), e->made_available);
-	warnings_add_disputes(&b->queue->event[s->position].warnings, notes);
+	struct warnings *w = &b->queue->event[s->position].warnings;
+	*w = warnings_find(&device, b->member, kind_by_tag(e->body_case), e->made_available);
+	/* Only an arrival from a donor begins a new cycle. */
+	if (event_reports_missing(e) || event_is_from_workshop(e))
+		w->text[WARNING_ALREADY_HERE] = NULL;
+	if (leaves_again)
+		w->text[WARNING_LEAVES_AGAIN] =
+			N_("a later departure is already recorded: check the date");
+	warnings_add_disputes(w, notes);
 	const Trac__Medium *disk = brief_medium(e);
 	const struct part_life *part = l && disk && disk->serial
 					       ? parts_find(&h.parts, disk->serial)
@@ -118,6 +121,11 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	s->is_unknown = is_unknown(e, &device, part && disk_stay_in(part, (int)(l - h.lives.life)));
 	history_clear(&h);
 	return rc;
+}
+
+bool lookup_is_unavailable(const struct batch *b, const struct fault *f)
+{
+	return b->client.fd >= 0 && f->code != FAULT_IO;
 }
 
 /* `first` is the number in b->queue->events of the first event of the batch. */
@@ -128,8 +136,7 @@ static int judge_all(struct batch *b, struct subject *s, unsigned count, uint32_
 	for (unsigned i = 0; i < count; i++)
 		device[i] = s[i].device;
 	int rc = event_set_look_up(&b->queue->events, &b->client, device, count, asks_hubs, f);
-	/* A node that is not admitted yet answers no lookup, but it records. */
-	if (rc < 0 && b->client.fd >= 0 && f->code != FAULT_IO) {
+	if (rc < 0 && lookup_is_unavailable(b, f)) {
 		for (unsigned i = 0; !asks_hubs && i < count; i++) {
 			if (warnings_concern(b->queue->event[s[i].position].kind))
 				b->queue->event[s[i].position]
@@ -163,45 +170,32 @@ static int judge_subjects(struct batch *b, struct subject *s, unsigned count, ui
 int batch_find_warnings(struct batch *b, struct fault *f)
 {
 	struct subject subject[BATCH_EVENTS];
-	const uint32_t first = b->queue->events.unsent_count;
 	unsigned count = 0;
-	int rc = 0;
 	for (unsigned i = 0; i < b->count; i++) {
-		const struct kind *k = b->queue->event[i].kind;
-		const bool is_due = warnings_concern(k)
-				    || (b->count <= DISPUTES_CHECKED_MAX
-					&& warnings_may_dispute(k));
-		Trac__Event *e = is_due ? event_open(batch_event(b, i), f) : NULL;
-		subject[count] = (struct subject){ i, e, find_device(e), false };
-		if (e && subject[count].device)
-			count++;
-		else
-			unpack_free(e);
+		Trac__Event *e = b->queue->event[i].opened;
+		if (e && e->body_case != TRAC__EVENT__BODY_CORRECTED && event_lookup_key(e))
+			subject[count++] = (struct subject){ i, e, event_lookup_key(e), false };
 	}
-	for (unsigned i = 0; rc == 0 && (count || b->options.is_dry_run) && i < b->count; i++)
-		rc = event_set_add_unsent(&b->queue->events, batch_event(b, i), b->member, f);
-	if (rc == 0 && count)
-		rc = judge_subjects(b, subject, count, first, f);
-	for (unsigned i = 0; i < count; i++)
-		unpack_free(subject[i].event);
-	if (!b->options.is_dry_run)
-		event_set_clear(&b->queue->events);
-	return rc;
+	return count ? judge_subjects(b, subject, count, b->queue->first_unsent, f) : 0;
+}
+
+bool batch_is_confirmed(const struct batch *b, enum warning w)
+{
+	return b->options.confirmed && strstr(b->options.confirmed, warning_code(w));
 }
 
 static void name_device(const struct batch *b, unsigned position, char out[TEXT_MAX + 1])
 {
 	struct fault ignored;
 	Trac__Event *e = event_open(batch_event(b, position), &ignored);
-	const char *device = find_device(e);
+	const char *device = event_lookup_key(e);
 	snprintf(out, TEXT_MAX + 1, "%s", device ? device : "");
 	unpack_free(e);
 }
 
-void batch_report_warnings(struct batch *b, unsigned position)
+void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 {
 	const struct warnings *w = &b->queue->event[position].warnings;
-	const json_int_t index = (json_int_t)b->result.acknowledged;
 	const unsigned line = b->queue->event[position].line;
 	char device[TEXT_MAX + 1];
 	if (warnings_first(w) == WARNING_COUNT)
@@ -210,25 +204,14 @@ void batch_report_warnings(struct batch *b, unsigned position)
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
 		if (!w->text[i])
 			continue;
-		if (b->options.reports_warnings)
+		if (b->options.reports_warnings && !batch_is_confirmed(b, i))
 			observer_notice(_("warning: %s: %s\n"), safe(device), _(w->text[i]));
 		if (json_array_size(b->result.warnings) < BATCH_WARNINGS_MAX)
 			json_array_append_new(b->result.warnings,
-					      json_pack("{s:I, s:o, s:o, s:s, s:s}", "index", index,
-							"line",
+					      json_pack("{s:I, s:o, s:o, s:s, s:s}", "index",
+							(json_int_t)index, "line",
 							line ? json_integer(line) : json_null(),
 							"device", json_path(device), "code",
 							warning_code(i), "detail", w->text[i]));
 	}
-}
-
-int batch_refuse_warned(const struct batch *b, unsigned position, struct fault *f)
-{
-	const struct warnings *w = &b->queue->event[position].warnings;
-	char device[TEXT_MAX + 1];
-	name_device(b, position, device);
-	return fault_set(f, FAULT_INPUT,
-			 "the event for %s is refused in strict mode, because of the warning %s. "
-			 "Record what is missing first, or record the event without strict mode",
-			 device, warning_code(warnings_first(w)));
 }

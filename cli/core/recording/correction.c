@@ -39,3 +39,19 @@ const uint8_t *correction_copy(const Trac__Event *e)
 		       ? c->replacement.data
 		       : NULL;
 }
+
+Trac__Corrected *batch_correction(const struct batch *b, unsigned position)
+{
+	const Trac__Event *e = b->queue->event[position].opened;
+	return e && e->body_case == TRAC__EVENT__BODY_CORRECTED ? e->corrected : NULL;
+}
+
+bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE])
+{
+	for (unsigned i = 0; i < b->count; i++) {
+		const Trac__Corrected *c = batch_correction(b, i);
+		if (c && !memcmp(c->target.data, id, EVENT_ID_SIZE))
+			return true;
+	}
+	return false;
+}

@@ -7,11 +7,12 @@
 #include "cli/core/recording/recording.h"
 
 struct queued_event {
-	size_t end;              /* its end in the bytes of the queue */
-	unsigned line;           /* its position in the input, or 0 */
-	uint8_t given;           /* the field of AppendRequest */
-	const struct kind *kind; /* NULL if no warnings are looked for */
-	bool is_retry;           /* An earlier event has its id. */
+	size_t end;    /* its end in the bytes of the queue */
+	unsigned line; /* its position in the input, or 0 */
+	uint8_t given; /* the field of AppendRequest */
+	const struct kind *kind;
+	Trac__Event *opened; /* during batch_admit(), if the event needs a history */
+	bool is_retry;       /* An earlier event has its id. */
 	struct warnings warnings;
 };
 
@@ -22,6 +23,7 @@ struct batch_queue {
 	struct made_id made[BATCH_EVENTS]; /* the hashes of the ids that tracd has yet to derive */
 	struct event_set events;           /* In a dry run, it keeps all events that were sent. */
 	size_t tried_bytes;                /* its size before the waiting events were added */
+	uint32_t first_unsent;             /* the number of the first waiting event in that set */
 	uint64_t size_before;              /* the size of the log when the batch was opened */
 	unsigned texts_before;             /* the number of private texts at that time */
 	struct private_db *private_db;     /* It stays open, because opening it is slow. */
@@ -31,15 +33,45 @@ struct batch_queue {
 	unsigned sends;
 };
 
+/* --- admit.c --- */
+
+struct refusal {
+	unsigned position; /* the first event that is refused, or the size of the batch */
+	unsigned allowed;  /* the number of events before it that may be sent */
+	struct fault why;
+};
+/* Applies the rules to the waiting events. No event is sent without this call. */
+int batch_admit(struct batch *b, struct refusal *out, struct fault *f);
+
+/* --- correction.c --- */
+
+/* Returns the body of a waiting correction, or NULL for another event. */
+Trac__Corrected *batch_correction(const struct batch *b, unsigned position);
+/* Returns true if a waiting correction has that target. */
+bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+
+/* --- requests.c --- */
+
+bool event_is_delivery_error(const Trac__Event *e);
+/* Warns of each waiting hand-over whose request another device has met. */
+void requests_find_warnings(struct batch *b);
+
 /* --- batch_warnings.c and warning.c --- */
 
-/* Sets the warnings of the waiting events. Each is judged by what precedes it in time, among the
+/* Returns the identifier by which the device of an event is looked up, or NULL. */
+char *event_lookup_key(const Trac__Event *e);
+/* Returns true if a failed lookup only means that this node cannot answer yet. It still records. */
+bool lookup_is_unavailable(const struct batch *b, const struct fault *f);
+/* Finds the warnings of the opened events. Each is judged by what precedes it in time, among the
  * recorded events and those that were added before it. */
 int batch_find_warnings(struct batch *b, struct fault *f);
-/* Reports the warnings of the waiting event at that position. */
-void batch_report_warnings(struct batch *b, unsigned position);
-/* Sets the fault with which a strict batch refuses that event, and returns -1. */
-int batch_refuse_warned(const struct batch *b, unsigned position, struct fault *f);
+bool batch_is_confirmed(const struct batch *b, enum warning w);
+/* Reports the warnings of the waiting event at that position. `index` is its place among all events
+ * of the batch. */
+void batch_report_warnings(struct batch *b, unsigned position, uint64_t index);
+/* Returns true if this line is a departure, and the device leaves again without having come
+ * back. */
+bool warnings_leaves_again(const struct life *l, const struct life_line *line);
 /* Returns true if an event of this kind can contradict another member's record. */
 bool warnings_may_dispute(const struct kind *k);
 /* Adds the warnings that follow from the notes of the new event in the history. */

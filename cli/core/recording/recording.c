@@ -38,7 +38,6 @@ int recording_open(struct recording *r, const char *home, const struct recording
 	b->options.no_names = options->no_names ? 2 : 0;
 	b->options.is_dry_run = options->is_dry_run;
 	b->options.is_strict = options->is_strict;
-	b->result.warnings = json_array();
 	return rc;
 }
 

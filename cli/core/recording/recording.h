@@ -22,6 +22,7 @@ struct device_status {
 	enum life_state state;
 	char holder[MEMBER_NAME_MAX + 1];   /* the workshop that has it, or "" */
 	bool has_arrived;                   /* That workshop has recorded an arrival. */
+	bool is_collected;                  /* That arrival is only the collection at the donor. */
 	char sender[MEMBER_NAME_MAX + 1];   /* the sender of a device in transit, or "" */
 	Trac__Mode mode;                    /* the mode of its last hand-over */
 	Trac__RecipientType recipient_type; /* the recipient of that hand-over */
@@ -36,7 +37,6 @@ struct device_status {
 };
 struct device_status device_status(const struct lives *all, const struct parts *parts,
 				   const struct life *l);
-void device_status_apply(struct device_status *s, const Trac__Event *e);
 /* Returns the current stay of a part, if it is a disk in that device, or else NULL. */
 const struct stay *disk_stay_in(const struct part_life *part, int device);
 /* Returns true if data may be on the device, even if no disk was ever recorded. */
@@ -50,9 +50,15 @@ enum warning {
 	WARNING_ALREADY_GONE,
 	WARNING_HELD_ELSEWHERE,
 	WARNING_NEVER_RECEIVED,
+	WARNING_ALREADY_HERE,
+	WARNING_NEVER_LEFT,
 	WARNING_NOT_ERASED,
 	WARNING_BELOW_LEVEL, /* erased less thoroughly than its donor requires */
 	WARNING_LOCKED,
+	WARNING_NOT_WORKING,
+	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
+	/* The following warnings need no confirmation in a form. */
+	WARNING_REQUEST_MET,
 	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */
 	WARNING_DISPUTED,
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
@@ -64,11 +70,16 @@ struct warnings {
 };
 
 const char *warning_code(enum warning w);
-/* Returns true if an event of this kind can have warnings. Other events need no history. */
+/* Returns true for a departure, and for a declaration as refurbished. */
 bool warnings_concern(const struct kind *k);
-/* `hand_over` is read only for that kind, and needs only its mode and to_owner. */
+/* Returns the warnings that follow from the status before an event, so that a form can show them in
+ * advance. `hand_over` is read only for that kind, and needs only its mode and to_owner. */
 struct warnings warnings_find(const struct device_status *device, const char *member,
 			      const struct kind *k, const Trac__MadeAvailable *hand_over);
+/* The codes of all warnings that warnings_find() can return. */
+#define WARNINGS_OF_STATUS \
+	"already_gone,held_elsewhere,never_received,already_here,never_left,not_erased," \
+	"below_level,locked,not_working"
 /* Returns the first warning that applies, or WARNING_COUNT. */
 enum warning warnings_first(const struct warnings *w);
 /* Appends the translated reasons, separated by semicolons. */
@@ -85,8 +96,12 @@ void warnings_write_codes(const struct warnings *w, struct buffer *out);
 #define BATCH_RUNS_MAX 1024
 
 struct batch_options {
-	bool is_strict;        /* A new event with a warning is refused. */
-	bool is_dry_run;       /* tracd answers as usual, but stores nothing. */
+	bool is_strict;  /* A new event with a warning is refused. */
+	bool is_dry_run; /* tracd answers as usual, but stores nothing. */
+	bool is_atomic;  /* If one waiting event is refused here, none is sent. */
+	/* The codes that a person has confirmed, or NULL. Those warnings are not reported. In an
+	 * atomic batch, an event with another one that needs confirmation is refused. */
+	const char *confirmed;
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
 	bool amounts_checked;  /* The caller checks that cents and euros are not mixed. */
@@ -121,7 +136,8 @@ struct batch_result {
 		uint64_t first, count;
 	} run[BATCH_RUNS_MAX];
 	unsigned runs;
-	json_t *warnings; /* the list of WARNINGS_JSON; if it is NULL, none are looked for */
+	json_t *warnings;        /* the list of WARNINGS_JSON */
+	struct warnings refused; /* those of the event that was refused for them */
 	/* After a failure: the line of the first unacknowledged event. If `unsure` is set, that
 	 * event and later ones may be recorded, so they may be sent again only with the same
 	 * ids. */

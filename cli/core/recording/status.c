@@ -1,13 +1,12 @@
 /* Reads from a history the facts on which warnings depend. */
 #include "cli/core/recording/internal.h"
 
-void device_status_apply(struct device_status *s, const Trac__Event *e)
+static void apply_event(struct device_status *s, const Trac__Event *e)
 {
 	s->broken = defects_after(s->broken, e);
 	if (event_requires_retest(e))
-		s->is_tested = s->is_ready = false;
+		s->is_tested = false;
 	s->is_tested |= e->body_case == TRAC__EVENT__BODY_TESTED;
-	s->is_ready |= e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
 	if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
 		s->mode = e->made_available->mode;
 		s->recipient_type = e->made_available->recipient_type;
@@ -47,10 +46,12 @@ struct device_status device_status(const struct lives *all, const struct parts *
 	};
 	snprintf(s.holder, sizeof s.holder, "%s", life_is_here(l) ? l->holder : "");
 	snprintf(s.sender, sizeof s.sender, "%s", l->state == STATE_IN_TRANSFER ? l->holder : "");
-	s.has_arrived = *s.holder && life_arrival(l, s.holder);
+	const struct life_input *arrival = *s.holder ? life_arrival(l, s.holder) : NULL;
+	s.has_arrived = arrival != NULL;
+	s.is_collected = arrival && arrival->event->body_case == TRAC__EVENT__BODY_COLLECTED;
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
 		if (line_counts(line) && line->cycle + 1 == l->cycle_count)
-			device_status_apply(&s, line->input->event);
+			apply_event(&s, line->input->event);
 	}
 	s.is_ready = life_is_declared(l) && !s.locks;
 	return s;

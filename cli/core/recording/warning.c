@@ -12,9 +12,14 @@ const char *warning_code(enum warning w)
 		[WARNING_ALREADY_GONE] = "already_gone",
 		[WARNING_HELD_ELSEWHERE] = "held_elsewhere",
 		[WARNING_NEVER_RECEIVED] = "never_received",
+		[WARNING_ALREADY_HERE] = "already_here",
+		[WARNING_NEVER_LEFT] = "never_left",
 		[WARNING_NOT_ERASED] = "not_erased",
 		[WARNING_BELOW_LEVEL] = "below_level",
 		[WARNING_LOCKED] = "locked",
+		[WARNING_NOT_WORKING] = "not_working",
+		[WARNING_LEAVES_AGAIN] = "leaves_again",
+		[WARNING_REQUEST_MET] = "request_met",
 		[WARNING_NOT_COUNTED] = "not_counted",
 		[WARNING_DISPUTED] = "disputed",
 		[WARNING_NOT_CHECKED] = "not_checked",
@@ -59,6 +64,13 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 			      const struct kind *k, const Trac__MadeAvailable *hand_over)
 {
 	struct warnings w = { 0 };
+	const bool is_here = device->has_arrived && !state_has_left(device->state)
+			     && !strcmp(device->holder, member);
+	if (k->tag == TRAC__EVENT__BODY_RECEIVED && is_here && !device->is_collected)
+		w.text[WARNING_ALREADY_HERE] = N_("already here");
+	/* The user of a device in repair may still give it up. */
+	if (k->tag == TRAC__EVENT__BODY_RETURNED && is_here && !device->in_repair)
+		w.text[WARNING_NEVER_LEFT] = N_("has not left");
 	if (!warnings_concern(k))
 		return w;
 	const bool is_incoming = *device->sender && strcmp(device->sender, member) != 0;
@@ -83,7 +95,34 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 	}
 	if (is_for_use && device->locks)
 		w.text[WARNING_LOCKED] = N_("locked: the donor must unlock the device");
+	if (k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED && device->broken)
+		w.text[WARNING_NOT_WORKING] = N_("does not work");
 	return w;
+}
+
+bool warnings_leaves_again(const struct life *l, const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	struct device_status after = { .state = line->state };
+	if (kind_movement(kind_by_tag(e->body_case)) != MOVEMENT_DEPARTURE
+	    || line->state == STATE_REFUSED)
+		return false;
+	if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+		after.mode = e->made_available->mode;
+		after.recipient_type = e->made_available->recipient_type;
+	}
+	for (const struct life_line *next = line + 1; next < l->line + l->line_count; next++) {
+		const Trac__Event *later = next->input->event;
+		const struct kind *k = kind_by_tag(later->body_case);
+		if (!k || !line_counts(next))
+			continue;
+		if (state_step(k)->custody == CUSTODY_TAKE
+		    || strcmp(next->input->author, line->input->author) != 0)
+			return false;
+		if (kind_movement(k) == MOVEMENT_DEPARTURE)
+			return !may_follow_departure(&after, k, later->made_available);
+	}
+	return false;
 }
 
 bool warnings_may_dispute(const struct kind *k)

@@ -124,7 +124,6 @@ int import_connect(struct import *i, bool waits, struct fault *f)
 	const int rc = (waits ? batch_open : batch_try)(&i->batch, i->c->home, f);
 	i->batch.listener.stage = stage;
 	i->batch.listener.owner = i;
-	i->batch.result.warnings = json_array();
 	i->batch.options.reports_warnings = !i->c->quiet && !i->c->json;
 	return rc;
 }

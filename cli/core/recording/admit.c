@@ -1,0 +1,101 @@
+/* Decides which events of a batch are sent, and with which warnings. */
+#include "cli/core/recording/internal.h"
+#include "proto/wire/unpack.h"
+
+/* A larger batch reads no history for arrivals and work, which keeps bulk recording fast. Its
+ * disputes appear in trac status. A strict batch always checks its arrivals. */
+#define ALL_CHECKED_MAX 100
+
+static bool needs_history(const struct batch *b, const struct kind *k)
+{
+	if (warnings_concern(k) || k->tag == TRAC__EVENT__BODY_RETURNED
+	    || k->tag == TRAC__EVENT__BODY_CORRECTED)
+		return true;
+	if (k->tag == TRAC__EVENT__BODY_RECEIVED && (b->options.is_strict || b->options.is_atomic))
+		return true;
+	return b->count <= ALL_CHECKED_MAX && warnings_may_dispute(k);
+}
+
+/* Returns the number of events that need a history, or -1. */
+static int open_events(struct batch *b, struct fault *f)
+{
+	int count = 0;
+	for (unsigned i = 0; i < b->count; i++) {
+		struct queued_event *one = &b->queue->event[i];
+		if (!one->kind || !needs_history(b, one->kind))
+			continue;
+		one->opened = event_open(batch_event(b, i), f);
+		if (!one->opened)
+			return -1;
+		count++;
+	}
+	return count;
+}
+
+static int refuse_unconfirmed(const struct batch *b, const struct warnings *w, const char *device,
+			      struct fault *f)
+{
+	enum warning i = 0;
+	while (i < WARNING_REQUEST_MET && (!w->text[i] || batch_is_confirmed(b, i)))
+		i++;
+	if (i == WARNING_REQUEST_MET || !b->options.confirmed || !b->options.is_atomic)
+		return 0;
+	return fault_set(f, FAULT_INPUT, "the event for %s needs a confirmation", device);
+}
+
+static int refuse_warned(const struct batch *b, const struct queued_event *one, struct fault *f)
+{
+	const enum warning first = warnings_first(&one->warnings);
+	if (first == WARNING_COUNT || one->is_retry)
+		return 0;
+	const char *device = event_lookup_key(one->opened);
+	if (!b->options.is_strict)
+		return refuse_unconfirmed(b, &one->warnings, device, f);
+	return fault_set(f, FAULT_INPUT,
+			 "the event for %s is refused in strict mode, because of the warning %s. "
+			 "Record what is missing first, or record the event without strict mode",
+			 device, warning_code(first));
+}
+
+static int apply_rules(struct batch *b, struct refusal *out, struct fault *f)
+{
+	struct batch_queue *q = b->queue;
+	for (unsigned i = 0; i < b->count; i++) {
+		if (event_set_add_unsent(&q->events, batch_event(b, i), b->member, f) < 0)
+			return -1;
+	}
+	if (batch_find_warnings(b, f) < 0)
+		return -1;
+	requests_find_warnings(b);
+	for (unsigned i = 0; i < out->position; i++) {
+		if (refuse_warned(b, &q->event[i], &out->why) < 0) {
+			b->result.refused = q->event[i].warnings;
+			out->position = i;
+		}
+	}
+	return 0;
+}
+
+static unsigned count_allowed(const struct batch *b, unsigned refused)
+{
+	return refused < b->count && b->options.is_atomic ? 0 : refused;
+}
+
+int batch_admit(struct batch *b, struct refusal *out, struct fault *f)
+{
+	struct batch_queue *q = b->queue;
+	out->position = b->count;
+	q->tried_bytes = q->events.bytes.used;
+	q->first_unsent = q->events.unsent_count;
+	int rc = open_events(b, f);
+	if (rc > 0 || (rc == 0 && b->options.is_dry_run))
+		rc = apply_rules(b, out, f);
+	out->allowed = count_allowed(b, out->position);
+	for (unsigned i = 0; i < b->count; i++) {
+		unpack_free(q->event[i].opened);
+		q->event[i].opened = NULL;
+	}
+	if (!b->options.is_dry_run)
+		event_set_clear(&q->events);
+	return rc;
+}

@@ -1,0 +1,77 @@
+/* One request for equipment is met by one device. */
+#include <string.h>
+
+#include "cli/core/output/lang.h"
+#include "cli/core/recording/internal.h"
+#include "proto/event/keys.h"
+#include "store/private/requests.h"
+
+/* Returns the request that an event meets, or NULL. */
+static const char *met_request(const Trac__Event *e)
+{
+	if (!e || e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return NULL;
+	const Trac__MadeAvailable *body = e->made_available;
+	const bool is_further = body->to_owner || body->exchange;
+	return is_further || body->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY
+		       ? NULL
+		       : body->need;
+}
+
+static bool names_device(const Trac__Event *e, const char *device)
+{
+	struct ident id;
+	for (size_t i = 0; device && i < e->n_device; i++) {
+		ident_normalise(e->device[i], &id);
+		if (ident_is(&id, device))
+			return true;
+	}
+	return false;
+}
+
+bool event_is_delivery_error(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_RETURNED
+	       && e->returned->reason == TRAC__RETURN_REASON__DELIVERY_ERROR;
+}
+
+/* Returns true if an earlier hand-over is of another device, and counts after this batch. */
+static bool is_rival(const struct batch *b, const Trac__Event *e, const uint8_t id[EVENT_ID_SIZE],
+		     const char *device)
+{
+	for (unsigned i = 0; i < b->count; i++) {
+		const Trac__Event *other = b->queue->event[i].opened;
+		if (other && event_is_delivery_error(other) && names_device(other, device))
+			return false;
+	}
+	return !names_device(e, device) && !batch_corrects(b, id);
+}
+
+static bool is_met(const struct batch *b, unsigned position, const char *need)
+{
+	const struct batch_queue *q = b->queue;
+	const Trac__Event *e = q->event[position].opened;
+	char code[REQUEST_CODE_SIZE];
+	struct fault ignored; /* tracd reports an unreadable database. */
+	struct request r;
+	for (unsigned i = 0; i < position; i++) {
+		const char *earlier = met_request(q->event[i].opened);
+		if (earlier && !strcmp(earlier, need)
+		    && is_rival(b, e, q->id[i], event_device(q->event[i].opened)))
+			return true;
+	}
+	request_code(need, code);
+	return q->private_db && requests_get(q->private_db, code, &r, &ignored) > 0
+	       && r.last.state == REQUEST_MET && is_rival(b, e, r.last.event, r.device);
+}
+
+void requests_find_warnings(struct batch *b)
+{
+	for (unsigned i = 0; i < b->count; i++) {
+		struct queued_event *one = &b->queue->event[i];
+		const char *need = met_request(one->opened);
+		if (need && is_met(b, i, need))
+			one->warnings.text[WARNING_REQUEST_MET] = N_(
+				"another device has already met this request, which now counts twice");
+	}
+}

@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# Programs and pipes get the warnings that the application shows.
+# area: record
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/record/shop.bash
+. tests/net/record/shop.bash
+
+say "a laptop without power is declared refurbished"
+arrive 5CG6666BRK 1 && wipe 5CG6666BRK 2 && rec tested 5CG6666BRK 3 failed=display,power
+warns not_working rec ready 5CG6666BRK 4
+
+say "a laptop in stock arrives again, or comes back"
+ready 5CG1111AAA
+warns already_here rec received 5CG1111AAA 5 donor=35600000000048 donor_type=company
+warns never_left rec returned 5CG1111AAA 5 reason=after_sales
+
+say "a departure is dated before another"
+give 5CG1111AAA 50
+warns leaves_again rec recycled 5CG1111AAA 20 recipient=ecologic waste_code=160214
+
+say "two devices meet one request, unless the first was delivered in error"
+code=$(new_request "Ana Exemple")
+ready 8CC2222BBB && ready PF3333CCCC
+give 8CC2222BBB 10 "need=$code" --strict
+warns request_met give PF3333CCCC 12 "need=$code"
+rec returned 8CC2222BBB 11 reason=delivery_error --strict
+give PF3333CCCC 12 "need=$code" --strict
+counts I03n 1
+
+say "a pipe ends a loan, and gives the laptop away without a wipe"
+ready 5CG8305EEE
+rec lent 5CG8305EEE 9 "${HOUSEHOLD[@]}"
+printf '%s\n' 5CG8305EEE returned loan_ended 5CG8305EEE made_available donation final_user \
+	low_income 31 '' | trac shop scan &>"$WORK/said"
+assert_json '.devices[0].state == "distributed"' trac shop show 5CG8305EEE --json
+grep -q 'CAREFUL: never wiped' "$WORK/said" || fail "no warning: $(cat "$WORK/said")"
+check_all
