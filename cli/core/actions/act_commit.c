@@ -194,33 +194,6 @@ void act_commit_end(struct act_commit *c)
 
 /* --- recovery --- */
 
-/* Appends the indexes of those events that are recorded. There are at most BATCH_EVENTS. */
-static int ask_indexes(struct client *client, struct span events, struct buffer *indexes,
-		       struct fault *f)
-{
-	ProtobufCBinaryData id[BATCH_EVENTS];
-	Trac__IdsRequest ids = TRAC__IDS_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
-	for (size_t at = 0; at + EVENT_ID_SIZE <= events.size; at += EVENT_ID_SIZE)
-		id[ids.n_made++] = (ProtobufCBinaryData){ EVENT_ID_SIZE,
-							  (uint8_t *)events.data + at };
-	ids.made = id;
-	request.body_case = TRAC__REQUEST__BODY_IDS;
-	request.ids = &ids;
-	Trac__Reply *r = client_answer(client, &request, TRAC__REPLY__BODY_IDS, f);
-	if (!r)
-		return -1;
-	const bool has_indexes = r->ids->n_index == ids.n_made && r->ids->n_recorded == ids.n_made;
-	for (size_t i = 0; has_indexes && i < ids.n_made; i++) {
-		if (r->ids->recorded[i])
-			write_bytes(indexes, &r->ids->index[i], sizeof(uint64_t));
-	}
-	unpack_free(r);
-	return has_indexes ? 0
-			   : fault_set(f, FAULT_PROTOCOL,
-				       "tracd's reply lacks the ids of some submitted events");
-}
-
 /* Keeps only the indexes that an import has added after the entries of its row. */
 static void keep_new(const struct action_row *row, struct buffer *indexes)
 {
@@ -253,7 +226,7 @@ int act_commit_recover(const char *home, const struct action_row *row, struct bu
 	for (size_t at = 0; rc == 0 && at < row->events.size; at += step) {
 		const size_t left = row->events.size - at;
 		const struct span part = { row->events.data + at, left < step ? left : step };
-		rc = ask_indexes(&b->client, part, &indexes, f);
+		rc = recording_find_indexes(&b->client, part, &indexes, f);
 	}
 	struct action_row settled = *row;
 	settled.is_pending = indexes.used / sizeof(uint64_t) < row->events.size / EVENT_ID_SIZE;

@@ -49,8 +49,6 @@ int act_request_give(struct form *s, const struct fields *answers, struct fault 
 /* Stores the household's commune for each pending hand-over. `answers` is indexed by device. */
 int act_communes_store(const struct act *a, const struct fields *answers, struct fault *f);
 
-/* Refuses to undo an action, or mere entries, if two devices would then have met one request. */
-int act_request_check_undo(const char *home, const struct act_done *one, struct fault *f);
 /* Refuses a text that is too long for a request, or is not one line. */
 int request_check_text(const char *field, const char *text, struct fault *f);
 

@@ -10,7 +10,7 @@
 #include "cli/core/actions/act_kind.h"
 #include "cli/core/actions/act_placement.h"
 #include "cli/core/actions/act_request.h"
-#include "cli/core/actions/edit_undo.h"
+#include "cli/core/actions/edit_copy.h"
 #include "cli/core/actions/form.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/body.h"
@@ -576,7 +576,7 @@ static int correct(void *ctx, const struct life *of, const struct life_line *lin
 		write_device(&u->devices, of, line, f);
 		summarise_devices(u);
 	}
-	return 0;
+	return batch_cite(&u->batch, line->input, f);
 }
 
 int undo_act(const char *home, const char *who, const char *what, struct fault *f)
@@ -600,11 +600,8 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	if (rc == 0 && u->is_of_act && found.at->is_pending)
 		rc = fault_set(f, FAULT_UNAVAILABLE, "tracd did not report what this action has "
 			       "recorded, so nothing was undone. Try again");
-	if (rc == 0 && u->is_of_act)
-		rc = edit_check_undo(home, found.at, f);
 	const struct act_done *undone = u->is_of_act ? found.at : &entries;
-	if (rc == 0)
-		rc = act_request_check_undo(home, undone, f);
+	u->batch.options.is_atomic = true;
 	act_commit_begin(&u->commit, &u->batch);
 	if (rc == 0)
 		rc = act_each_event(home, undone, correct, u, f);

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/edit.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "proto/event/id.h"
@@ -224,5 +226,32 @@ int device_move_notes(const char *home, const char *from, const char *to, struct
 		rc = private_end(
 			db, notes_move(db, from, to, f) < 0 ? -1 : photos_move(db, from, to, f), f);
 	private_close(db);
+	return rc;
+}
+
+static int move_notes(const char *home, const char *answers, bool is_undone, struct fault *f)
+{
+	char old[TEXT_MAX + 1];
+	const char *pair = strstr(answers, EDIT_NOTES_MOVED);
+	const char *arrow = pair ? strstr(pair, EDIT_BECOMES) : NULL;
+	if (!arrow)
+		return 0;
+	pair += strlen(EDIT_NOTES_MOVED);
+	snprintf(old, sizeof old, "%.*s", (int)(arrow - pair), pair);
+	const char *now = arrow + strlen(EDIT_BECOMES);
+	return device_move_notes(home, is_undone ? now : old, is_undone ? old : now, f);
+}
+
+int edit_follow_undo(const char *home, const struct act_done *one, bool is_undone, struct fault *f)
+{
+	struct acts subject = { .home = home };
+	if (!strcmp(one->kind, ACT_EDIT))
+		return move_notes(home, one->answers, is_undone, f);
+	if (strcmp(one->kind, ACT_UNDO) != 0)
+		return 0;
+	int rc = acts_find(&subject, ACTIONS_WITH_ID, one->what, 1, f);
+	if (rc == 0 && subject.count)
+		rc = edit_follow_undo(home, subject.at, !is_undone, f);
+	acts_clear(&subject);
 	return rc;
 }

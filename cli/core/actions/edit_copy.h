@@ -3,6 +3,7 @@
 #ifndef TRAC_ACTIONS_EDIT_COPY_H
 #define TRAC_ACTIONS_EDIT_COPY_H
 
+#include "cli/core/actions/acts.h"
 #include "cli/core/actions/edit_move.h"
 #include "cli/core/recording/recording.h"
 
@@ -30,5 +31,8 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
 
 /* Gives the notes and photos of one serial number to another. */
 int device_move_notes(const char *home, const char *from, const char *to, struct fault *f);
+
+/* Moves the notes and photos of an edit back, or forth again. `one` may be any action. */
+int edit_follow_undo(const char *home, const struct act_done *one, bool is_undone, struct fault *f);
 
 #endif

@@ -51,6 +51,12 @@ static int refuse_warned(const struct batch *b, const struct queued_event *one, 
 	const char *device = event_lookup_key(one->opened);
 	if (!b->options.is_strict)
 		return refuse_unconfirmed(b, &one->warnings, device, f);
+	if (one->kind->tag == TRAC__EVENT__BODY_CORRECTED)
+		return fault_set(
+			f, FAULT_INPUT,
+			"the correction is refused in strict mode, because of the warning %s. "
+			"Check the events that it cites",
+			warning_code(first));
 	return fault_set(f, FAULT_INPUT,
 			 "the event for %s is refused in strict mode, because of the warning %s. "
 			 "Record what is missing first, or record the event without strict mode",
@@ -60,11 +66,7 @@ static int refuse_warned(const struct batch *b, const struct queued_event *one, 
 static int apply_rules(struct batch *b, struct refusal *out, struct fault *f)
 {
 	struct batch_queue *q = b->queue;
-	for (unsigned i = 0; i < b->count; i++) {
-		if (event_set_add_unsent(&q->events, batch_event(b, i), b->member, f) < 0)
-			return -1;
-	}
-	if (batch_find_warnings(b, f) < 0)
+	if (corrections_admit(b, out, f) < 0 || batch_find_warnings(b, f) < 0)
 		return -1;
 	requests_find_warnings(b);
 	for (unsigned i = 0; i < out->position; i++) {
@@ -76,9 +78,16 @@ static int apply_rules(struct batch *b, struct refusal *out, struct fault *f)
 	return 0;
 }
 
+/* A replacement is held back with its correction, or both versions would count. */
 static unsigned count_allowed(const struct batch *b, unsigned refused)
 {
-	return refused < b->count && b->options.is_atomic ? 0 : refused;
+	unsigned allowed = refused;
+	for (unsigned i = b->count; i-- > allowed;) {
+		const Trac__Corrected *c = batch_correction(b, i);
+		if (c && c->has_replacement && batch_find(b, c->replacement.data) < allowed)
+			allowed = batch_find(b, c->replacement.data);
+	}
+	return refused < b->count && b->options.is_atomic ? 0 : allowed;
 }
 
 int batch_admit(struct batch *b, struct refusal *out, struct fault *f)
@@ -90,6 +99,9 @@ int batch_admit(struct batch *b, struct refusal *out, struct fault *f)
 	int rc = open_events(b, f);
 	if (rc > 0 || (rc == 0 && b->options.is_dry_run))
 		rc = apply_rules(b, out, f);
+	const Trac__Corrected *c = out->position < b->count ? batch_correction(b, out->position)
+							    : NULL;
+	out->replacement = c && c->has_replacement ? batch_find(b, c->replacement.data) : b->count;
 	out->allowed = count_allowed(b, out->position);
 	for (unsigned i = 0; i < b->count; i++) {
 		unpack_free(q->event[i].opened);

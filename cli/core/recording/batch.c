@@ -98,6 +98,7 @@ void batch_close(struct batch *b)
 	buffer_clear(&q->bytes);
 	private_close(q->private_db);
 	event_set_clear(&q->events);
+	fields_clear(&q->cited);
 	free(q);
 	b->queue = NULL;
 }
@@ -354,11 +355,26 @@ static int send_admitted(struct batch *b, struct fault *f)
 	return 0;
 }
 
+static void refuse_with_replacement(struct batch *b, const struct refusal *r)
+{
+	const unsigned other = r->replacement < b->count ? r->replacement : r->position;
+	const unsigned first = other < r->position ? other : r->position;
+	const unsigned last = other < r->position ? r->position : other;
+	if (b->queue->event[first].line != b->queue->event[last].line)
+		batch_refuse(b, last, &r->why);
+	batch_refuse(b, first, &r->why);
+}
+
 static int admit_and_send(struct batch *b, struct fault *f)
 {
 	struct refusal r;
 	if (derive_ids(b, f) < 0 || batch_admit(b, &r, f) < 0)
 		return -1;
+	while (r.position < b->count && b->listener.refused) {
+		refuse_with_replacement(b, &r);
+		if (batch_admit(b, &r, f) < 0)
+			return -1;
+	}
 	const unsigned count = b->count;
 	b->count = r.allowed;
 	const int rc = send_admitted(b, f);

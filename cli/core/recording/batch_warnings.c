@@ -205,7 +205,8 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 		if (!w->text[i])
 			continue;
 		if (b->options.reports_warnings && !batch_is_confirmed(b, i))
-			observer_notice(_("warning: %s: %s\n"), safe(device), _(w->text[i]));
+			observer_notice(_("warning: %s: %s\n"),
+					*device ? safe(device) : _("correction"), _(w->text[i]));
 		if (json_array_size(b->result.warnings) < BATCH_WARNINGS_MAX)
 			json_array_append_new(b->result.warnings,
 					      json_pack("{s:I, s:o, s:o, s:s, s:s}", "index",

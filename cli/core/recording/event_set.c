@@ -19,9 +19,9 @@ struct item {
 	size_t offset, size; /* in bytes of the set */
 	uint8_t id[EVENT_ID_SIZE];
 	uint8_t replacement[EVENT_ID_SIZE]; /* It is zero unless a correction names one. */
-	char author[MEMBER_NAME_MAX + 1];
-	struct life_input input; /* without its event and author */
-	uint64_t imei;           /* the hash of its first IMEI, or 0 */
+	const char *author;                 /* one of the set's authors */
+	struct life_input input;            /* without its event and author */
+	uint64_t imei;                      /* the hash of its first IMEI, or 0 */
 	uint32_t search;
 };
 
@@ -51,6 +51,7 @@ void event_set_clear(struct event_set *s)
 	buffer_clear(&s->items);
 	buffer_clear(&s->key_items);
 	hashtable_clear(&s->by_key);
+	fields_clear(&s->authors);
 	*s = (struct event_set){ 0 };
 }
 
@@ -112,7 +113,10 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	item.input.event = NULL;
 	item.input.author = NULL;
 	s->bytes.max = s->items.max = s->key_items.max = SET_BYTES_MAX;
-	snprintf(item.author, sizeof item.author, "%s", input->author);
+	if (!fields_value(&s->authors, input->author)
+	    && fields_add(&s->authors, input->author, input->author, f) < 0)
+		return -1;
+	item.author = fields_value(&s->authors, input->author);
 	if (input->event->id.len == EVENT_ID_SIZE)
 		memcpy(item.id, input->event->id.data, EVENT_ID_SIZE);
 	if (input->event->body_case == TRAC__EVENT__BODY_CORRECTED
@@ -183,6 +187,7 @@ struct search {
 	uint32_t limit;
 	struct history *history;
 	unsigned phone_events;
+	bool only_ids; /* Identifiers and lots are not followed. */
 	bool has_failed;
 };
 
@@ -209,6 +214,8 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	struct search *s = search;
 	const struct hashtable *by_key = &s->set->by_key;
 	struct fault ignored; /* the bytes were an event when they were added */
+	if (s->only_ids && type != KEY_EVENT && type != KEY_TARGET)
+		return;
 	const uint64_t hash = hash_key(type, data, size);
 	uint32_t key = is_link(type) || type == KEY_LOT ? hashtable_find(by_key, hash)
 							: HASHTABLE_END;
@@ -253,6 +260,23 @@ int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, 
 	if (collect(s, identifier, limit, out, f) < 0)
 		return -1;
 	return history_compute(out) < 0 ? refuse_memory(f) : 0;
+}
+
+int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
+			 struct history *out, struct fault *f)
+{
+	struct search s = { .set = set, .limit = limit, .history = out, .only_ids = true };
+	*out = (struct history){ 0 };
+	set->search++;
+	follow_key(&s, KEY_EVENT, id, EVENT_ID_SIZE);
+	for (unsigned i = 0; i < out->count; i++)
+		event_keys(out->input[i].event, follow_key, &s);
+	return s.has_failed || history_compute(out) < 0 ? refuse_memory(f) : 0;
+}
+
+bool event_set_has(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE], const char *author)
+{
+	return find_by_id(s, id, author, 0) != NULL;
 }
 
 /* --- looking up --- */

@@ -6,6 +6,7 @@
 #define TRAC_RECORDING_EVENT_SET_H
 
 #include "cli/core/client/client.h"
+#include "cli/core/output/fields.h"
 #include "proto/base/hashtable.h"
 #include "proto/history/history.h"
 
@@ -16,6 +17,7 @@ struct event_set {
 	struct buffer bytes, items;
 	struct hashtable by_key;
 	struct buffer key_items; /* the item of each key in by_key, as uint32_t */
+	struct fields authors;   /* Histories point to these names, also while the set grows. */
 	uint32_t unsent_count;
 	uint32_t search; /* marks the items that the current search has found */
 };
@@ -36,5 +38,10 @@ int event_set_look_up(struct event_set *s, struct client *c, char *const *identi
  * history_clear() is due also after a failure. */
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
 		   struct fault *f);
+
+/* The same for one event, its corrections, and the event that it corrects. */
+int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
+			 struct history *out, struct fault *f);
+bool event_set_has(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE], const char *author);
 
 #endif

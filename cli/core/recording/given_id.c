@@ -5,6 +5,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
+#include "proto/wire/unpack.h"
 
 /* The secret is the id that tracd derives from a constant with the node's hash key. No event has
  * that id, and it survives a restore of the keys. */
@@ -45,16 +46,11 @@ static int hash_text_id(struct batch *b, const char *text, uint8_t id[EVENT_ID_S
 
 static bool is_earlier_event(struct batch *b, const uint8_t id[EVENT_ID_SIZE])
 {
-	for (unsigned i = 0; i < b->count; i++) {
-		if (memcmp(b->queue->id[i], id, EVENT_ID_SIZE) == 0)
-			return true;
-	}
-	return event_set_find_unsent(&b->queue->events, id).size
+	return batch_find(b, id) < b->count || event_set_find_unsent(&b->queue->events, id).size
 	       || made_id_is_recorded(&b->client, id);
 }
 
-/* Finds the id of the event with a reference such as "member/12". */
-static int find_reference(struct batch *b, const char *field, const char *reference,
+int given_id_of_reference(struct batch *b, const char *field, const char *reference,
 			  uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	struct query q;
@@ -74,6 +70,8 @@ static int find_reference(struct batch *b, const char *field, const char *refere
 			       field, reference);
 	else if (line)
 		memcpy(id, line->input->event->id.data, EVENT_ID_SIZE);
+	if (rc == 0 && line)
+		rc = batch_cite(b, line->input, f);
 	query_clear(&q);
 	return rc;
 }
@@ -94,7 +92,7 @@ static int resolve_citation(struct batch *b, const char *field, const char *text
 	uint8_t id[EVENT_ID_SIZE];
 	bool is_found = hex_read(id, sizeof id, text) == 0 || find_own_id(b, text, id);
 	if (!is_found && strchr(text, '/')) {
-		if (find_reference(b, field, text, id, f) < 0)
+		if (given_id_of_reference(b, field, text, id, f) < 0)
 			return -1;
 		is_found = true;
 	}
@@ -219,4 +217,30 @@ bool given_id_is_recorded(struct client *c, const struct fields *l)
 	const char *hex = fields_value(l, "id");
 	uint8_t id[EVENT_ID_SIZE];
 	return hex && hex_read(id, sizeof id, hex) == 0 && made_id_is_recorded(c, id);
+}
+
+int recording_find_indexes(struct client *client, struct span events, struct buffer *indexes,
+			   struct fault *f)
+{
+	ProtobufCBinaryData id[BATCH_EVENTS];
+	Trac__IdsRequest ids = TRAC__IDS_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	for (size_t at = 0; at + EVENT_ID_SIZE <= events.size; at += EVENT_ID_SIZE)
+		id[ids.n_made++] = (ProtobufCBinaryData){ EVENT_ID_SIZE,
+							  (uint8_t *)events.data + at };
+	ids.made = id;
+	request.body_case = TRAC__REQUEST__BODY_IDS;
+	request.ids = &ids;
+	Trac__Reply *r = client_answer(client, &request, TRAC__REPLY__BODY_IDS, f);
+	if (!r)
+		return -1;
+	const bool has_indexes = r->ids->n_index == ids.n_made && r->ids->n_recorded == ids.n_made;
+	for (size_t i = 0; has_indexes && i < ids.n_made; i++) {
+		if (r->ids->recorded[i])
+			write_bytes(indexes, &r->ids->index[i], sizeof(uint64_t));
+	}
+	unpack_free(r);
+	return has_indexes ? 0
+			   : fault_set(f, FAULT_PROTOCOL,
+				       "tracd's reply lacks the ids of some submitted events");
 }

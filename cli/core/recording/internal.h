@@ -27,6 +27,7 @@ struct batch_queue {
 	uint64_t size_before;              /* the size of the log when the batch was opened */
 	unsigned texts_before;             /* the number of private texts at that time */
 	struct private_db *private_db;     /* It stays open, because opening it is slow. */
+	struct fields cited;               /* the references of batch_cite() */
 	bool has_id_secret;
 	uint8_t id_secret[EVENT_ID_SIZE];
 	struct amounts amounts;
@@ -36,8 +37,9 @@ struct batch_queue {
 /* --- admit.c --- */
 
 struct refusal {
-	unsigned position; /* the first event that is refused, or the size of the batch */
-	unsigned allowed;  /* the number of events before it that may be sent */
+	unsigned position;    /* the first event that is refused, or the size of the batch */
+	unsigned replacement; /* the event that it names as a replacement, or that size */
+	unsigned allowed;     /* the number of events before it that may be sent */
 	struct fault why;
 };
 /* Applies the rules to the waiting events. No event is sent without this call. */
@@ -50,8 +52,46 @@ Trac__Corrected *batch_correction(const struct batch *b, unsigned position);
 /* Returns true if a waiting correction has that target. */
 bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
 
+/* The same for a correction without a replacement. */
+bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+/* Returns the position of a waiting event, or b->count. */
+unsigned batch_find(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+
+/* The most replacements, or corrections of corrections, that are followed from one event. */
+#define CHAIN_MAX 200
+
+/* One event of this workshop, with its corrections. The lines belong to the history. */
+struct version {
+	struct history history;
+	const struct life_line *line;       /* NULL if the event is unknown */
+	const struct life_line *correction; /* one that stands, preferably with a replacement */
+};
+/* Reads an event, and looks it up if necessary. Waiting events count if their number is below
+ * `limit`. `v` is zeroed or holds an earlier result, into which `id` may point. The caller clears
+ * its history in any case. */
+int version_read(struct batch *b, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
+		 struct version *v, struct fault *f);
+/* Returns the id of the event that has replaced this one, or NULL. */
+const uint8_t *version_successor(const struct version *v);
+/* Writes the reference of an event, or its id if it is not recorded yet, and returns `out`. */
+const char *version_name(const struct life_line *line, char out[REFERENCE_MAX]);
+/* Looks up the events that the waiting corrections cite, with few requests. */
+int corrections_look_up(struct batch *b, struct fault *f);
+/* Returns true if two events have an identifier in common, or if neither has any. */
+bool events_share_device(const Trac__Event *a, const Trac__Event *b);
+
+/* --- correction_check.c --- */
+
+/* Checks the waiting corrections, and redirects each to the current version of its target. It adds
+ * all waiting events to the queue's set. */
+int corrections_admit(struct batch *b, struct refusal *out, struct fault *f);
+
 /* --- requests.c --- */
 
+/* Refuses with FAULT_INPUT if a hand-over counts only in the second history, and another device has
+ * met its request. */
+int requests_check_restored(const struct batch *b, const struct history *before,
+			    const struct history *after, struct fault *f);
 bool event_is_delivery_error(const Trac__Event *e);
 /* Warns of each waiting hand-over whose request another device has met. */
 void requests_find_warnings(struct batch *b);
@@ -85,6 +125,9 @@ int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *in
 bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE]);
 /* Whether the fields, once resolved, have the id of a recorded event. */
 bool given_id_is_recorded(struct client *c, const struct fields *l);
+/* Finds the id of the event with a reference such as "member/12". An error names `field`. */
+int given_id_of_reference(struct batch *b, const char *field, const char *reference,
+			  uint8_t id[EVENT_ID_SIZE], struct fault *f);
 
 /* --- hand_back.c --- */
 

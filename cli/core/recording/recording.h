@@ -2,7 +2,10 @@
  * Recording is the only way by which trac adds events to the log.
  *
  * A caller opens a batch, adds events, and sends it. Commands, pages, routes and imports differ
- * only in the options of their batch.
+ * only in the options of their batch, so the same rules apply to all of them. An event loses its
+ * placeholder identifiers when it is built. Before it is sent, batch_admit() checks it if it is a
+ * correction, and finds its warnings. Those rules read the log, never the history of actions.
+ * tests/check/modules.py proves that no other code can send an event.
  *
  * tracd acknowledges an event when it is on disk. Each event has its id before it is sent, and
  * tracd records an id only once, so a batch whose reply was lost can be sent again.
@@ -59,6 +62,9 @@ enum warning {
 	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
 	/* The following warnings need no confirmation in a form. */
 	WARNING_REQUEST_MET,
+	WARNING_UNKNOWN_EVENT, /* A correction cites an event that this workshop has not recorded. */
+	WARNING_ALREADY_UNDONE,
+	WARNING_UNRELATED_REPLACEMENT,
 	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */
 	WARNING_DISPUTED,
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
@@ -193,6 +199,12 @@ void batch_truncate(struct batch *b, unsigned count);
 int correction_add(struct batch *b, const uint8_t id[EVENT_ID_SIZE],
 		   const uint8_t target[EVENT_ID_SIZE], const uint8_t *replacement,
 		   struct fault *f);
+/* Announces that a correction will cite this entry. tracd finds an event by its id only in the log
+ * of the current epoch. */
+int batch_cite(struct batch *b, const struct life_input *entry, struct fault *f);
+/* Follows the replacements of an entry, and overwrites its reference with that of the current
+ * version. */
+int correction_find_current(struct batch *b, char reference[REFERENCE_MAX], struct fault *f);
 /* Returns the id of the copy with which that event replaces its target, or NULL. */
 const uint8_t *correction_copy(const Trac__Event *e);
 
@@ -241,6 +253,10 @@ int given_id_validate(struct fields *l, struct fault *f);
  * is none, or -1. */
 int given_id_find(struct batch *b, const char *text, char reference[REFERENCE_MAX],
 		  struct fault *f);
+/* Appends the indexes, as uint64_t, of those ids that are recorded. There are at most
+ * BATCH_EVENTS. */
+int recording_find_indexes(struct client *client, struct span events, struct buffer *indexes,
+			   struct fault *f);
 
 /* --- households --- */
 

@@ -3,6 +3,8 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/core/recording/internal.h"
+#include "proto/event/check.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "store/private/requests.h"
 
@@ -74,4 +76,60 @@ void requests_find_warnings(struct batch *b)
 			one->warnings.text[WARNING_REQUEST_MET] = N_(
 				"another device has already met this request, which now counts twice");
 	}
+}
+
+/* Returns true if the device has that event, its original, or a copy that an edit has made. */
+static bool has_version(const struct life *l, const uint8_t event[EVENT_ID_SIZE])
+{
+	for (unsigned i = 0; i < l->line_count; i++) {
+		const ProtobufCBinaryData *id = &l->line[i].input->event->id;
+		if (id->len == EVENT_ID_SIZE
+		    && (!memcmp(id->data, event, EVENT_ID_SIZE) || event_id_is_copy(id->data, event)
+			|| event_id_is_copy(event, id->data)))
+			return true;
+	}
+	return false;
+}
+
+static bool is_delivered(const struct history *h, const uint8_t id[EVENT_ID_SIZE])
+{
+	const struct life_line *line = known_event(&h->lives, id);
+	for (const struct life *l = h->lives.life; l < h->lives.life + h->lives.count; l++) {
+		for (unsigned i = 0; i < l->hand_over_count; i++) {
+			if (&l->line[l->hand_over[i].line] == line)
+				return l->hand_over[i].status != HAND_OVER_ERROR;
+		}
+	}
+	return false;
+}
+
+static int refuse_if_met(const struct batch *b, const struct life *l,
+			 const uint8_t hand_over[EVENT_ID_SIZE], struct fault *f)
+{
+	struct private_db *db = b->queue->private_db;
+	struct request r;
+	if (!db || requests_of_event(db, hand_over, &r, f) <= 0 || r.last.state != REQUEST_MET
+	    || has_version(l, r.last.event) || batch_corrects(b, r.last.event))
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "nothing was changed, because the device %s has met the same request "
+			 "since. Record a new hand-over instead",
+			 quote_text(r.device).text);
+}
+
+int requests_check_restored(const struct batch *b, const struct history *before,
+			    const struct history *after, struct fault *f)
+{
+	const struct lives *all = &after->lives;
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		for (const struct hand_over *h = l->hand_over;
+		     h < l->hand_over + l->hand_over_count; h++) {
+			const ProtobufCBinaryData id = l->line[h->line].input->event->id;
+			if (id.len == EVENT_ID_SIZE && h->status != HAND_OVER_ERROR
+			    && !is_delivered(before, id.data)
+			    && refuse_if_met(b, l, id.data, f) < 0)
+				return -1;
+		}
+	}
+	return 0;
 }
