@@ -485,6 +485,19 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 	return rc;
 }
 
+/* Appends the bytes of the event to the queue. */
+static int build(struct batch *b, const struct fields *l, const struct defaults *d, struct fault *f)
+{
+	struct fields cleaned = { 0 };
+	int rc = identifiers_clean(b, l, &cleaned, f);
+	if (cleaned.count)
+		l = &cleaned;
+	if (rc == 0)
+		rc = (hand_back_is_incomplete(l) ? make_hand_back : make_event)(b, l, d, f);
+	fields_clear(&cleaned);
+	return rc;
+}
+
 /* Adds the event whose bytes were written last. */
 static int append(struct batch *b, const struct kind *kind, unsigned given, unsigned line,
 		  struct fault *f)
@@ -501,7 +514,7 @@ static int append(struct batch *b, const struct kind *kind, unsigned given, unsi
 static int add(struct batch *b, const struct fields *l, const struct defaults *d,
 	       const struct made_id *made, unsigned line, struct fault *f)
 {
-	if ((hand_back_is_incomplete(l) ? make_hand_back : make_event)(b, l, d, f) < 0) {
+	if (build(b, l, d, f) < 0) {
 		b->queue->bytes.used = start_of(b, b->count);
 		if (line)
 			fault_prefix(f, "line %u", line);

@@ -45,6 +45,11 @@ struct refusal {
 /* Applies the rules to the waiting events. No event is sent without this call. */
 int batch_admit(struct batch *b, struct refusal *out, struct fault *f);
 
+/* --- identifiers.c --- */
+
+/* Sets `out` to the cleaned fields, or leaves it empty if they need no change. */
+int identifiers_clean(struct batch *b, const struct fields *l, struct fields *out, struct fault *f);
+
 /* --- correction.c --- */
 
 /* Returns the body of a waiting correction, or NULL for another event. */

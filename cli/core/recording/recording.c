@@ -59,6 +59,8 @@ int recording_validate(const char *commune, const struct fields *event, struct f
 		return 0;
 	int rc = fields_copy(&copy, event, f);
 	fields_drop(&copy, "beneficiary");
+	if (recording_ignores_serial(&copy))
+		fields_drop(&copy, "serial");
 	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);
 	if (rc < 0 || given_id_validate(&copy, f) < 0
 	    || fields_event(&copy, &d, &bytes, d.id, f) < 0)

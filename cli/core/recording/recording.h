@@ -176,6 +176,11 @@ void batch_close(struct batch *b);
  * event, because there might be no space to delete that data again. */
 int batch_check_space(const struct batch *b, struct fault *f);
 
+/* Returns true if the serial number is a placeholder, and an IMEI or an inventory number identifies
+ * the device. batch_add() then leaves it out. */
+bool recording_ignores_serial(const struct fields *l);
+/* The maker is stored with the serial number. Without one, this call adds it to the model. */
+int recording_keep_maker(struct fields *l, struct fault *f);
 /* Builds an event from its fields and adds it. A full batch is sent. `line` is the position in the
  * input, for errors, or 0. */
 int batch_add(struct batch *b, const struct fields *l, const struct defaults *d, unsigned line,

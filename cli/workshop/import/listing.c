@@ -366,30 +366,6 @@ static void listing_remark(struct listing *i, const struct fields *l)
 
 /* --- the rows are recorded; those that trac or tracd refuses are noted --- */
 
-int row_keep_maker(struct fields *l, struct fault *f)
-{
-	char both[TEXT_MAX + 1];
-	const char *maker = fields_value(l, "maker"), *model = fields_value(l, "model");
-	const struct kind *k = fields_value(l, "kind") ? kind_by_name(fields_value(l, "kind")) : NULL;
-	if (maker && !model && fields_value(l, "imei") && !fields_value(l, "serial") && k
-	    && k->tag != TRAC__EVENT__BODY_IDENTIFIED && cell_rule(k, "model"))
-		return fields_add(l, "model", maker, f);
-	if (!maker || !model || fields_value(l, "serial")
-	    || !strncasecmp(model, maker, strlen(maker))
-	    || (size_t)snprintf(both, sizeof both, "%s %s", maker, model) >= sizeof both)
-		return 0;
-	return fields_set(l, "model", both, f);
-}
-
-/* "To Be Filled By O.E.M.": a number of the donor's inventory names the device without it. */
-static void drop_placeholder(struct fields *l)
-{
-	const char *serial = fields_value(l, "serial"), *maker = fields_value(l, "maker");
-	if (serial && fields_value(l, "asset_tag") && fields_value(l, "scope")
-	    && ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker ? maker : "").junk)
-		fields_drop(l, "serial");
-}
-
 /* No telephone has as much memory: "128 Go" is its storage. */
 #define PHONE_MEMORY_MAX (UINT64_C(32) << 30)
 
@@ -459,13 +435,14 @@ static int take_row(struct listing *i, struct fields *l, struct fault *f)
 		return -1;
 	if (!i->import->dry)
 		listing_remark(i, l);
-	drop_placeholder(l);
+	if (recording_ignores_serial(l))
+		fields_drop(l, "serial");
 	i->named += !i->import->no_names && row_may_name(l);
 	int rc = given_id_resolve(i->import->dry ? NULL : b, l, &d, &why) < 0
 		|| listing_compare(i, l, &why) < 0
 		|| keep_disk(l, &why) < 0
 		|| listing_check_device(i, l, &why) < 0 || announce_check(i, l, &why) < 0
-		|| row_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0 ? -1 : 0;
+		|| recording_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0 ? -1 : 0;
 	/* A date that is not in the file may be another one at the next import. */
 	if (d.given && !list_column(&i->list, "date"))
 		d.given &= ~(unsigned)(TRAC__GIVEN__GIVEN_DAY | TRAC__GIVEN__GIVEN_TIME);

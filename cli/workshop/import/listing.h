@@ -185,8 +185,6 @@ int listing_record_locks(struct listing *i, struct fault *f);
 
 /* Makes the id of a row, and then removes what makes no difference to its event. */
 int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id, struct fault *f);
-/* The maker is recorded beside a serial. Where there is none, the model begins with it. */
-int row_keep_maker(struct fields *l, struct fault *f);
 /* Takes off blanks around values, and writes kinds as the program does. */
 void row_make_plain(struct fields *l);
 /* The key that older versions gave to the row, of its good cells alone: rows that they refused for

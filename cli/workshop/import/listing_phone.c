@@ -68,10 +68,9 @@ int row_take_imeis(const struct list *list, struct fields *row, struct fault *f)
 		if (add_imeis(row, imei, count, f) < 0)
 			return -1;
 	}
-	const char *serial = fields_value(row, "serial"), *maker = fields_value(row, "maker");
 	if (!fields_value(row, "imei"))
 		return 0;
-	if (serial && ident_is_phone_placeholder(serial, maker ? maker : ""))
+	if (recording_ignores_serial(row))
 		fields_drop(row, "serial");
 	return is_called_portable(list) ? fields_set(row, "device_type", "smartphone", f) : 0;
 }

@@ -437,7 +437,7 @@ static int record_row(struct acceptance *a, struct fault *f)
 		|| fields_from_json(&from, row, strlen(row), f) < 0 ? -1 : 0;
 	if (rc == 0 && a->is_other) {
 		fields_drop(&from, "serial");
-		rc = row_keep_maker(&from, f);
+		rc = recording_keep_maker(&from, f);
 	}
 	if (rc == 0)
 		rc = add_unsaid(&l, &from, &a->said, f) < 0 || fields_join(&l, &a->said, f) < 0

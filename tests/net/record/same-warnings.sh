@@ -38,4 +38,15 @@ printf '%s\n' 5CG8305EEE returned loan_ended 5CG8305EEE made_available donation 
 	low_income 31 '' | trac shop scan &>"$WORK/said"
 assert_json '.devices[0].state == "distributed"' trac shop show 5CG8305EEE --json
 grep -q 'CAREFUL: never wiped' "$WORK/said" || fail "no warning: $(cat "$WORK/said")"
+
+say "a placeholder beside another identifier is not recorded"
+phone='{"kind": "received", "id": "phone", "serial": "0123456789ABCDEF", "maker": "Wiko",
+	"imei": "356938035643809", "origin": "external", "donor_type": "company"}'
+for _ in 1 2; do api 200 POST /events "$phone"; done
+trac shop record received "serial=To Be Filled By O.E.M." maker=Asus asset_tag=INV-7 scope=$DONOR \
+	origin=external donor_type=company
+for device in 356938035643809 INV-7; do
+	assert_json '.devices[0].identifiers | length == 1' trac shop show $device --json
+done
+says Wiko trac shop show 356938035643809
 check_all
