@@ -76,8 +76,8 @@ static void print_horizon(struct context *c, const struct indicator_table *a)
 				  "%s\n"),
 			number_text(a->missing, c->french, n[2]));
 	if (a->unattributed)
-		wrap_format(c->out, _("devices handed over without a recipient category (missing "
-				      "from the indicators about households): %s\n"),
+		wrap_format(c->out, _("hand-overs whose recipient category this node does not know "
+				      "(missing from the indicators about households): %s\n"),
 			    number_text(a->unattributed, c->french, n[2]));
 	if (r->all_unattributed)
 		wrap_format(c->out, _("hand-overs for which this node lacks the recipient's "

@@ -232,17 +232,17 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 	char number[NUMBER_TEXT];
 	number_text(d->status->own_size - d->status->delivered, d->french, number);
 	if (*until && *said)
-		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. Two hubs "
+		judge_say(l, FAULT_NONE, _("events that no other node has confirmed: %s. Two hubs "
 					   "last confirmed their copies on %s. These copies "
 					   "include all events recorded up to %s"),
 					 number, said, until);
 	else if (*until)
-		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. All events "
+		judge_say(l, FAULT_NONE, _("events that no other node has confirmed: %s. All events "
 					   "recorded until %s are also stored on two "
 					   "hubs"), number, until);
 	else
-		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s"), number);
-	judge_advise(l, _("unsent events go out at the next connection to a hub (see %speers). To "
+		judge_say(l, FAULT_NONE, _("events that no other node has confirmed: %s"), number);
+	judge_advise(l, _("a connected node confirms them within a minute (see %speers). To "
 			  "send them by USB drive, run: %ssync DIR"),
 	       d->trac, d->trac);
 }

@@ -279,10 +279,11 @@ void standalone_advise_backup(const struct context *c)
 	saved_read(c->home, "last-keys", &keys);
 	if (c->json || c->quiet || (keys.at_ms && !keys.predates_join))
 		return;
-	wrap_format(c->out,
-		    _("Earlier backups would restore this workshop as a standalone one. Once it is "
-		      "admitted, make a new one with: %sbackup --keys DIR\n"),
-		    home_trac_command(c->home, trac));
+	wrap_format(
+		c->out,
+		_("Earlier backups would restore this workshop as a standalone one. As a member, "
+		  "it needs a new one. Make it with: %sbackup --keys DIR\n"),
+		home_trac_command(c->home, trac));
 }
 
 /* A backup is verified against the member log, which arrives with the first connection. */

@@ -138,6 +138,11 @@ static void print_event(const struct view *v, const struct life_line *line, stru
 	buffer_reset(&text);
 	buffer_init(&said, BRIEF_TEXT_MAX);
 	body_words(e, french, &said);
+	if (e->lot)
+		write_format(&said, ", %s%s%s", field_label("lot", french), _(": "), safe(e->lot));
+	if (e->agreement)
+		write_format(&said, ", %s%s%s", field_label("agreement", french), _(": "),
+			     safe(e->agreement));
 	if (e->operator_)
 		write_format(&said, ", %s%s%s", field_label("operator", french), _(": "),
 			     safe(e->operator_));
@@ -389,6 +394,10 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (b->log_count == 0 || (cosign_marks_all(b->registry) == 0 && v->reach.need == 0))
 		return;
+	if (v->home && home_is_standalone(v->home)) {
+		fprintf(out, "\n%s\n", _("This workshop is standalone, so no hub cosigns its log."));
+		return;
+	}
 	fprintf(out, "\n%s\n", _("Cosignatures by hubs, which confirm that they saw only one "
 				 "version of each log:"));
 	for (unsigned i = 0; i < b->log_count; i++) {

@@ -390,8 +390,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 		   ? _("this file does not prove that the events are true or complete. The node "
 		       "that made it knew that some events were missing, so ask a hub for a new "
 		       "file")
-		   : _("this file does not prove that the events are true or complete. A newer "
-		       "file may contain more events"));
+		   : _("this file does not prove that the events are true, or that the "
+		       "workshops recorded everything. A newer file may contain more events"));
 	fputc('\n', c->out);
 	say_alarms(c, v);
 	say_short_devices(c, v);

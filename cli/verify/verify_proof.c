@@ -153,8 +153,8 @@ static void say_proved(const struct context *c, const struct checked *k)
 		say_cosigned(c, &v->bundle);
 	attested_print(&k->shape.frame.attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "),
-		   _("this file does not prove that the events are true or complete. A newer file "
-		     "may contain more events"));
+		   _("this file does not prove that the events are true, or that the "
+		     "workshops recorded everything. A newer file may contain more events"));
 	if (k->shape.frame.name)
 		said_print(c->out, _("             "),
 			   _("the donor's name, which was typed by the member that signed the "

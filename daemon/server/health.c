@@ -259,9 +259,7 @@ static int check_copy(struct server *self, struct fault *f)
 	if (*to)
 		return fault_set(f, FAULT_ABSENT, "no backup has been copied to %s for %lld days",
 				 to, (long long)days);
-	return !last.at_ms ? fault_set(f, FAULT_ABSENT,
-				       "all backups are on the same disk as the "
-				       "node")
+	return !last.at_ms ? fault_set(f, FAULT_ABSENT, "no backup was made on another disk yet")
 			   : fault_set(f, FAULT_ABSENT,
 				       "the last backup on another disk is %lld days old",
 				       (long long)days);

@@ -175,7 +175,7 @@ static void test_events(void **state)
 	status.own_size = 10;
 	status.has_delivered = true;
 	status.delivered = 4;
-	only("events", FAULT_NONE, "only on this machine: 6", "peers");
+	only("events", FAULT_NONE, "no other node has confirmed: 6", "peers");
 	status.delivered = 10;
 	only("events", FAULT_NONE, "not yet copied to two hubs", "");
 	status.at_two_hubs = 3;

@@ -49,7 +49,7 @@ say "without a network it still knows that, and how much is here only"
 start beta unshare -rn
 wait_for 20 "the hubs' lines are there" says "two hubs held all events recorded here"
 receive beta 5CG7XK2
-must_say "events that are only on this machine: 1. Two hubs last confirmed their copies on 20"
+must_say "events that no other node has confirmed: 1. Two hubs last confirmed their copies on 20"
 must_say "These copies include all events recorded up to 20"
 [ "$(until_when)" = "$first" ] || fail "the day is another one"
 
