@@ -67,7 +67,7 @@ struct api_route {
 #define API_ROUTES(X) \
 	X(openapi) X(bundle) X(history) X(devices) X(feed) X(alarms) X(indicators) X(record) \
 	X(post_report) X(put_report) X(shredos) X(requests) X(post_request) X(attach) \
-	X(names) X(forget) X(event) X(erase) X(certificate) X(delivery) X(labels)
+	X(names) X(forget) X(event) X(edit) X(erase) X(certificate) X(delivery) X(labels)
 // clang-format on
 
 #define API_ROUTE_DECLARE(name) extern const struct api_route api_route_##name;

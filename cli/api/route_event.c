@@ -1,9 +1,11 @@
-/* GET /events/{id}: one event, by the client's own id or by its reference. */
+/* GET and PATCH /events/{id}: one event, by the client's own id or by its reference. */
 #include "cli/api/route_event.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/corrections/corrections.h"
+#include "cli/core/home/home.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
 #include "cli/workshop/export/feed.h"
@@ -61,4 +63,48 @@ const struct api_route api_route_event = {
 	.path = "/events/{id}",
 	.scope = TOKEN_READ,
 	.handle = handle,
+};
+
+static int reject_edit(struct api_call *call, const struct fault *f)
+{
+	char field[FIELD_NAME_SIZE];
+	if (f->code == FAULT_ABSENT)
+		return api_reject(call, 404, "id",
+				  "This node has no event with this id or reference.");
+	if (f->code != FAULT_INPUT && f->code != FAULT_USAGE)
+		return -1;
+	return api_reject(call, 422, fault_field(f, field, sizeof field) ? field : NULL, "%s",
+			  f->text);
+}
+
+static int handle_edit(struct api_call *call, struct fault *f)
+{
+	char member[MEMBER_NAME_MAX + 1];
+	struct fields changes = { 0 };
+	struct correction_result r = { 0 };
+	const struct correction_request q = { .by = { call->context->home, member, false, "" },
+					      .worker = call->token.name,
+					      .target = call->identifier,
+					      .changes = &changes,
+					      .only_events = true };
+	home_member(q.by.home, member);
+	int rc = fields_from_json(&changes, (const char *)call->body.data, call->body.size, f);
+	if (rc < 0)
+		api_reject(call, 400, NULL,
+			   "The body must be a JSON object with the new values: %s", f->text);
+	else
+		rc = correction_edit(&q, &r, f) < 0
+			     ? reject_edit(call, f)
+			     : api_respond_json(call, 200, correction_json(&r), f);
+	correction_clear(&r);
+	fields_clear(&changes);
+	return rc;
+}
+
+const struct api_route api_route_edit = {
+	.method = "PATCH",
+	.path = "/events/{id}",
+	.scope = TOKEN_WRITE,
+	.body_max = ENTRY_SIZE_MAX,
+	.handle = handle_edit,
 };

@@ -141,6 +141,7 @@ const struct web_page pages_act[] = {
 	{ "/act", WEB_APART, web_act },
 	{ "/preview", WEB_APART, web_act },
 	{ .path = "/undo", .where = WEB_APART, .show = history_undo },
+	{ .path = "/event", .where = WEB_APART, .show = event_edit_show },
 	{ .path = "/confirm-shipment", .where = WEB_APART, .show = disputes_confirm },
 	{ .path = "/acts", .where = WEB_APART, .show = history_show },
 	{ 0 },

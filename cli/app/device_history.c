@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "cli/app/form_edit.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/name.h"
@@ -113,6 +115,11 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	     counts        ? ""
 	     : is_replaced ? _("corrected")
 			   : _("undone"));
+	if (is_ours && counts && !is_edit && correction_can_edit(at->event))
+		html(v, "%s",
+		     event_edit_link(p->form, line,
+				     ui_text("%s<span class=\"unseen\">%s%s</span>", _("Correct"),
+					     _(": "), sentence)));
 	if (is_edit && counts && *source.action)
 		undo_button(v, "act", source.action, undo_label(counts, sentence));
 	else if (is_ours && to_undo && !is_replaced && !*source.edit)

@@ -16,10 +16,13 @@
 /* The name of a hidden field that identifies the changes which the user has seen. */
 #define SHOWN "shown"
 
+/* The prefix of the hidden answer that has the value with which a field was shown. */
+#define FORMER "former_"
+
 /* An edit as the form shows it. */
 struct shown_edit {
 	struct edit edit;
-	const struct fields *answers;
+	struct fields answers; /* those that the user has changed */
 	bool is_tray;
 	bool is_preview;      /* No box is ticked then: edit.js keeps the ticks of the user. */
 	bool is_valid;        /* all answers could be read */
@@ -28,12 +31,35 @@ struct shown_edit {
 	char digest[20];
 };
 
+/* A field that the user has left alone must not revert what a colleague has changed meanwhile. */
+static int keep_changed(const struct fields *answers, struct fields *out, struct fault *f)
+{
+	char name[FIELD_NAME_SIZE];
+	if (fields_copy(out, answers, f) < 0)
+		return -1;
+	for (enum edit_field field = 0; field < EDIT_FIELDS; field++) {
+		snprintf(name, sizeof name, FORMER "%s", edit_name(field));
+		const char *former = fields_value(answers, name),
+			   *value = fields_value(answers, edit_name(field));
+		if (former && value && !strcmp(former, value))
+			fields_drop(out, edit_name(field));
+	}
+	return 0;
+}
+
+static void close_edit(struct shown_edit *e)
+{
+	edit_close(&e->edit);
+	fields_clear(&e->answers);
+}
+
 static void open_edit(struct shown_edit *e, struct act *a, const struct fields *answers,
 		      bool is_tray)
 {
 	uint64_t hash = 0;
-	*e = (struct shown_edit){ .answers = answers, .is_tray = is_tray };
-	e->is_valid = edit_open(&e->edit, a, answers, &e->refusal) == 0;
+	*e = (struct shown_edit){ .edit.act = a, .is_tray = is_tray };
+	e->is_valid = keep_changed(answers, &e->answers, &e->refusal) == 0
+		      && edit_open(&e->edit, a, &e->answers, &e->refusal) == 0;
 	if (e->is_valid && edit_check(&e->edit, answers, &e->refusal) == 0)
 		e->refusal.code = FAULT_NONE;
 	for (enum edit_field field = 0; e->is_valid && field < EDIT_FIELDS; field++) {
@@ -66,9 +92,9 @@ static void write_types(struct visit *v, const char *present, const char *chosen
 	}
 }
 
-static void write_sensitivities(struct visit *v, const char *present, const char *chosen)
+void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, const char *present,
+		      const char *chosen)
 {
-	const ProtobufCEnumDescriptor *words = &trac__sensitivity__descriptor;
 	const char *word;
 	if (!*present)
 		html(v, "<option value=\"\">–</option>\n");
@@ -87,9 +113,11 @@ static void write_field(struct visit *v, const struct shown_edit *e, enum edit_f
 		[EDIT_DUE] = " type=\"date\"",
 	};
 	const char *present = present_text(v, e, field);
-	const char *answer = fields_value(e->answers, edit_name(field));
+	const char *answer = fields_value(&e->answers, edit_name(field));
 	const char *value = answer ? answer : present;
-	const bool is_choice = field == EDIT_TYPE || field == EDIT_SENSITIVITY;
+	const bool is_choice = edit_words(field) != NULL;
+	if (!e->is_tray)
+		form_hidden(v, ui_text(ANSWER FORMER "%s", edit_name(field)), present);
 	html(v, "<label%s>%s ", *value && strcmp(value, present) ? " class=\"changed\"" : "",
 	     edit_label(field));
 	if (field == EDIT_MEMORY)
@@ -98,7 +126,10 @@ static void write_field(struct visit *v, const struct shown_edit *e, enum edit_f
 	     is_choice ? "select" : "input", edit_name(field), foreign(present));
 	if (is_choice) {
 		html(v, ">\n");
-		(field == EDIT_TYPE ? write_types : write_sensitivities)(v, present, value);
+		if (field == EDIT_TYPE)
+			write_types(v, present, value);
+		else
+			edit_write_words(v, edit_words(field), present, value);
 		html(v, "</select>");
 	} else {
 		html(v, "%s value=\"%s\">", attributes[field] ? attributes[field] : "",
@@ -117,19 +148,24 @@ static void write_description(struct visit *v, const struct shown_edit *e)
 	}
 }
 
-static void write_terms(struct visit *v, const struct shown_edit *e)
-{
-	html(v, "<div class=\"even\">");
-	write_field(v, e, EDIT_AGREEMENT);
-	write_field(v, e, EDIT_SENSITIVITY);
-	html(v, "</div>\n<small>%s</small>\n", _(SENSITIVITY_HELP));
-}
-
 static void write_half(struct visit *v, const struct shown_edit *e, enum edit_field field)
 {
 	html(v, "<div class=\"even\">");
 	write_field(v, e, field);
 	html(v, "<div></div></div>\n");
+}
+
+static void write_terms(struct visit *v, const struct shown_edit *e)
+{
+	html(v, "<div class=\"even\">");
+	write_field(v, e, EDIT_DONOR);
+	write_field(v, e, EDIT_DONOR_TYPE);
+	html(v, "</div>\n<div class=\"even\">");
+	write_field(v, e, EDIT_LOT);
+	write_field(v, e, EDIT_AGREEMENT);
+	html(v, "</div>\n");
+	write_half(v, e, EDIT_SENSITIVITY);
+	html(v, "<small>%s</small>\n", _(SENSITIVITY_HELP));
 }
 
 /* --- the changes --- */
@@ -341,6 +377,8 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 {
 	const struct form *s = e->edit.act->device;
 	const struct life_input *loan = edit_loan(s);
+	const struct life_line *hand_over = life_hand_over(device_life(s),
+							   device_life(s)->cycle_count - 1);
 	html(v, "<div class=\"stack\">\n");
 	ui_card_begin(v, _("Device"),
 		      ui_text("<small>%s</small>", _("What you change turns blue")));
@@ -350,6 +388,10 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 	write_terms(v, e);
 	html(v, "</div>\n");
 	ui_card_end(v);
+	if (hand_over && !strcmp(hand_over->input->author, s->member))
+		html(v, "<p>%s</p>\n",
+		     event_edit_link(s, hand_over,
+				     _("Edit the recipient, the price or the date…")));
 	if (loan) {
 		ui_card_begin(v, _("Current loan"),
 			      ui_text("<small>%s</small>",
@@ -380,7 +422,7 @@ void edit_write_page(struct visit *v, struct act *a, const struct fields *answer
 	write_columns(v, &e);
 	html(v, "</form>\n");
 	frame_end(v);
-	edit_close(&e.edit);
+	close_edit(&e);
 }
 
 void edit_write_card(struct visit *v, struct act *a, const struct fields *answers, const char *tabs)
@@ -403,7 +445,7 @@ void edit_write_card(struct visit *v, struct act *a, const struct fields *answer
 	html(v, "</div>\n");
 	write_record(v, &e, "/tray?act=");
 	html(v, "</form>\n");
-	edit_close(&e.edit);
+	close_edit(&e);
 }
 
 /* --- what the form sends --- */
@@ -436,7 +478,7 @@ int edit_answer_preview(struct visit *v, struct act *a, const struct fields *ans
 						   "parts", "notes", notes, "changes", changes,
 						   "count", count_text(&e)));
 	}
-	edit_close(&e.edit);
+	close_edit(&e);
 	return has_failed ? -1 : 0;
 }
 
@@ -455,6 +497,6 @@ int edit_submit(struct visit *v, struct act *a, const struct act_said *said, str
 	} else if (!e.refusal.code && !strcmp(e.digest, visit_arg(v, SHOWN))) {
 		rc = edit_record(&e.edit, said, f);
 	}
-	edit_close(&e.edit);
+	close_edit(&e);
 	return rc;
 }

@@ -16,4 +16,14 @@ int edit_answer_preview(struct visit *v, struct act *a, const struct fields *ans
  * if the form will show why they are refused. */
 int edit_submit(struct visit *v, struct act *a, const struct act_said *said, struct fault *f);
 
+/* Writes the options of a list of words. It has an empty one only if `present` is empty. */
+void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, const char *present,
+		      const char *chosen);
+
+/* --- page_event.c --- */
+
+/* Returns a link to the form that corrects one event of that device. */
+const char *event_edit_link(const struct form *s, const struct life_line *line, const char *label);
+int event_edit_show(struct visit *v, struct fault *f);
+
 #endif

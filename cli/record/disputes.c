@@ -50,7 +50,7 @@ static void print_dispute(const struct brief *b, const struct dispute *d, const 
 	if (dispute_awaits_shipment(d, member))
 		fprintf(b->out, "  trac disputes --confirm %s\n", safe(dispute_shipped_item(d)));
 	else if (is_author)
-		fprintf(b->out, "  trac record corrected target=%s reason=did_not_occur\n",
+		fprintf(b->out, "  trac undo %s\n",
 			safe(bundle_reference(view_entry(b->view, d->line), reference)));
 	fputc('\n', b->out);
 }

@@ -1,6 +1,7 @@
 /* Records one event for each device of a lot, with exceptions. */
 #include "cli/record/lot_record.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +13,7 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
 #include "cli/record/record_refuse.h"
+#include "cli/terminal/screen.h"
 #include "proto/device/device.h"
 #include "proto/donation/donation.h"
 #include "proto/history/history.h"
@@ -351,7 +353,15 @@ static int work(struct lot_job *j, struct fault *f)
 		rc = each(j, true, f);
 	if (rc < 0 && !j->batch.result.recorded)
 		return -1;
-	return report(j, dry, rc, f);
+	rc = report(j, dry, rc, f);
+	const struct batch *b = &j->batch;
+	char first[REFERENCE_MAX], range[2 * REFERENCE_MAX];
+	snprintf(range, sizeof range, "%s-%" PRIu64,
+		 member_reference(b->member, b->epoch, b->result.run->first, first),
+		 b->result.next - 1);
+	if (b->result.runs == 1 && !j->c->json && !j->c->quiet && screen_columns(j->c->out))
+		fprintf(j->c->out, _("To undo this: trac undo %s\n"), range);
+	return rc;
 }
 
 int lot_record(struct context *c, const char *kind, const struct arguments *a, struct fault *f)

@@ -40,13 +40,12 @@ const struct verb verb_merge = {
 	.alias = "same",
 	.operands = "IDENT IDENT",
 	.summary = N_("merge two records of the same device"),
-	.manual = N_("A device can be recorded twice when its serial number was mistyped or its "
-		     "mainboard was\n"
-		     "replaced. This command merges the two records. The events are unchanged, but "
-		     "count as\n"
-		     "the events of one device.\n\n"
-		     "Example:\n"
-		     "  trac merge 5CD1234XYZ 5CD1234XY2"),
+	.manual = N_(
+		"A device can be recorded twice under two identifiers that are both right, such as a\n"
+		"label and a serial number. This command makes their events count for one device.\n"
+		"For a mistyped serial number, use trac edit, which frees the wrong one.\n\n"
+		"Example:\n"
+		"  trac merge 5CD1234XYZ MUR-0231"),
 	.json = "{\"a\": identifier, \"b\": identifier, \"one\": bool}",
 	.option = option,
 	.least = 2,

@@ -14,6 +14,7 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/event_sentence.h"
+#include "cli/record/correct.h"
 #include "cli/record/lot_record.h"
 #include "cli/record/record_ask.h"
 #include "cli/record/record_complete.h"
@@ -266,9 +267,8 @@ static void say_doubts(const struct command *r)
 		attach_say_kept(r->c);
 	if (*r->alike)
 		wrap_format(r->c->err, _("%s is new here, and looks like %s, a known identifier. "
-					 "If they are the same device, run: trac merge %s %s\n"),
-				       safe(r->serial), safe(r->alike),
-			    safe(r->alike), safe(r->serial));
+					 "If it was mistyped, run: trac edit %s serial=%s --merge\n"),
+			    safe(r->serial), safe(r->alike), safe(r->serial), safe(r->alike));
 }
 
 /* Sends the remaining events, so that valid ones before an invalid one are recorded. Keeps the
@@ -371,6 +371,9 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 		return fault_set(f, FAULT_USAGE, "specify one event with trac record KIND DEVICE "
 						 "FIELD=VALUE ..., or read JSON lines from "
 						 "standard input with trac record -");
+	const int is_edit = kind ? record_as_edit(c, kind, &a, f) : 0;
+	if (is_edit)
+		return is_edit < 0 ? -1 : 0;
 	struct command *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");

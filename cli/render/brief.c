@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/dispute.h"
@@ -156,6 +157,15 @@ static const struct { unsigned tag; const char *work; } works[] = {
 	{ TRAC__EVENT__BODY_UNLOCKED, N_("ask the donor to unlock the device") },
 };
 
+static bool is_at_this_workshop(const struct brief *b, const struct life *l)
+{
+	char member[MEMBER_NAME_MAX + 1];
+	if (!life_is_here(l) || !b->view->home)
+		return false;
+	home_member(b->view->home, member);
+	return !strcmp(l->holder, member);
+}
+
 /* Says what to do before a device may be called refurbished, and how trac scan calls it. */
 static void print_lacks(const struct brief *b, const struct life *l, const struct verdict *d)
 {
@@ -217,7 +227,7 @@ void brief_verdict(const struct brief *b, unsigned life)
 	}
 	brief_say(b, INK_PLAIN, &text);
 	buffer_clear(&text);
-	if (d->truth != TRUE_ && life_is_here(l))
+	if (d->truth != TRUE_ && is_at_this_workshop(b, l))
 		print_lacks(b, l, d);
 }
 
@@ -227,7 +237,7 @@ void brief_verdict(const struct brief *b, unsigned life)
 static void say_correction(const struct brief *b, const struct life_line *wrong)
 {
 	char reference[REFERENCE_MAX];
-	say(b, INK_PLAIN, "  trac record corrected target=%s reason=incorrect_data",
+	say(b, INK_PLAIN, "  trac undo %s",
 	    safe(bundle_reference(view_entry(b->view, wrong), reference)));
 }
 
@@ -487,7 +497,7 @@ static void print_other_cause(const struct brief *b, const struct alarm *a)
 		return;
 	brief_tell(b, INK_PLAIN, _("If the device went back to the user who brought it for repair, "
 				   "correct the record with these commands:"));
-	say(b, INK_PLAIN, "  trac record corrected target=%s reason=incorrect_data",
+	say(b, INK_PLAIN, "  trac undo %s",
 	    safe(bundle_reference(view_entry_at(b->view, a->at), reference)));
 	say(b, INK_PLAIN, "  trac record made_available %s=%s to_owner=yes date=%s",
 	    word_of(&trac__identifier_kind__descriptor, l->ident[name].kind, false),

@@ -84,28 +84,6 @@ void scan_print(FILE *out, struct buffer *text)
 #define OWN_DAYS_MAX 7
 #define DAY_MS (24 * 60 * 60 * INT64_C(1000))
 
-/* Appends when it was, what it happened to, and what: "2026-03-12, serial 5CG8123ABC (HP), received
- * from a company", or "..., disk S4EUNX0M715, data erased". of: its device; NULL: it is of a disk
- * alone, a lot or the workshop. */
-static void say_own(const struct brief *b, const struct life_line *line, const struct life *of,
-		    struct buffer *out)
-{
-	char name[NAME_TEXT], day[TIME_TEXT];
-	const Trac__Event *e = line->input->event;
-	const Trac__Medium *m = brief_medium(e);
-	write_format(out, "%s, ", brief_day(b, line->input, day));
-	if (of) {
-		write_format(out, "%s, ", life_text(of, b->french, name));
-		brief_event(b, line->input, out);
-		return;
-	}
-	if (m && (m->serial || m->wwn))
-		write_format(out, _("disk %s, "), safe(m->serial ? m->serial : m->wwn));
-	else if (e->lot)
-		write_format(out, _("lot %s, "), safe(e->lot));
-	event_sentence(e, "", b->french, out);
-}
-
 /* The newest event of ours before that entry, of the device or disk that is asked about, and its
  * device; NULL: there is none. */
 static const struct life_line *own_before(const struct scan *b, const struct lives *l,
@@ -196,7 +174,7 @@ static void recall(struct scan *b)
 		return;
 	}
 	people_open(&book, b->c->home);
-	const struct brief brief = { .view = &k.view, .french = s->form.french, .out = stdout };
+	const struct brief brief = { .view = &k.view, .french = s->form.french };
 	const struct act_done *act = act_before(&all, &at);
 	const struct life_line *line = own_before(b, &k.view.lives, UINT64_MAX, &of);
 	while (count < TALK_DONE_MAX && (act || line)) {
@@ -212,7 +190,7 @@ static void recall(struct scan *b)
 		} else {
 			bundle_reference(view_entry(&k.view, line), entry);
 			if (!acts_have(&all, entry))
-				say_own(&brief, line, of, &text);
+				brief_entry(&brief, line, of, &text);
 			line = own_before(b, &k.view.lives, line->input->index, &of);
 		}
 		if (text.used && !left) {

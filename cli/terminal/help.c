@@ -173,6 +173,7 @@ static const struct {
 	{ "web", N_("open the workshop application in a browser") },
 	{ NULL, N_("Devices:") },
 	{ "record", N_("record what happened to a device") },
+	{ "undo", N_("undo the last action; trac edit corrects a value") },
 	{ "import", N_("import wipe logs, inventories and lists") },
 	{ "show", N_("show the verified history of a serial number") },
 	{ "stock", N_("list devices") },

@@ -290,7 +290,8 @@ static const char *const french[][2] = {
 	{ "revoir", "review" }, { "étiquette", "label" }, { "livraison", "delivery" },
 	{ "justificatif", "certificate" }, { "vérifier", "verify" }, { "alertes", "alarms" },
 	{ "état", "status" }, { "membres", "members" }, { "indicateurs", "indicators" },
-	{ "sauvegarder", "backup" }, { "rejoindre", "join" },
+	{ "sauvegarder", "backup" }, { "rejoindre", "join" }, { "annuler", "undo" },
+	{ "modifier", "edit" }, { "corriger", "edit" },
 };
 
 static const char *in_english(const char *verb)
@@ -333,7 +334,8 @@ const struct verb *verb_find(const struct context *c, int argc, char **argv, int
 /* People often type these words, which are no commands. */
 static const char *const synonyms[][2] = {
 	{ "history", "show" }, { "lookup", "show" }, { "list", "stock" }, { "find", "search" },
-	{ "settings", "config list" },
+	{ "settings", "config list" }, { "correct", "edit" }, { "fix", "edit" },
+	{ "cancel", "undo" }, { "delete", "undo" },
 };
 
 int trac_refuse_workshop(struct fault *f)

@@ -95,6 +95,8 @@ bool spelling_is_abbreviation(const struct spelling *s);
 	X(inbox_record, WORKSHOP, WORK) \
 	X(inbox_discard, WORKSHOP, WORK) \
 	X(record, CORE, WORK) \
+	X(undo, CORE, WORK) \
+	X(edit, CORE, WORK) \
 	X(show, CORE, WORK) \
 	X(search, CORE, WORK) \
 	X(stock, CORE, WORK) \

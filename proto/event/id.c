@@ -33,7 +33,7 @@ void event_id_of_copy(const uint8_t original[EVENT_ID_SIZE], const uint8_t edit[
 
 bool event_id_is_of_copy(const uint8_t id[EVENT_ID_SIZE])
 {
-	return (id[VERSION_AT] & 0xf0) == COPY_VERSION;
+	return (id[VERSION_AT] & 0xf0) == COPY_VERSION && (id[VARIANT_AT] & 0xc0) == 0x80;
 }
 
 bool event_id_is_copy(const uint8_t id[EVENT_ID_SIZE], const uint8_t other[EVENT_ID_SIZE])

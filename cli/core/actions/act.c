@@ -487,6 +487,11 @@ static void give_up(struct form *s, const struct act_kind *k)
 	fields_set(&s->given, "origin", "external", &ignored);
 	if (type)
 		fields_set(&s->given, "donor_type", type, &ignored);
+	if (s->known.status.type)
+		fields_set(&s->given, "device_type",
+			   word_of(&trac__device_type__descriptor, (int)s->known.status.type,
+				   false),
+			   &ignored);
 	if (*s->known.donor)
 		fields_set(&s->given, "donor", s->known.donor, &ignored);
 }

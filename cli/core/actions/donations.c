@@ -23,7 +23,9 @@ struct gifts {
 	const char *home;
 	const struct donor *donor;
 	bool only_unnumbered; /* skip the events that name a donor */
-	bool is_whole_action; /* the events of this action name the donor by an unlinked number */
+	/* The unlinked number by which the events of this action name the donor, or "". An edit may
+	 * have given some of them another. */
+	char number[TEXT_MAX + 1];
 	act_device_visit *visit;
 	void *ctx;
 };
@@ -52,7 +54,7 @@ static int visit_gift(void *ctx, const char *device, const struct life_line *lin
 {
 	const struct gifts *g = ctx;
 	const char *named = event_donor(line->input->event);
-	if (named && !g->is_whole_action
+	if (named && strcmp(named, g->number) != 0
 	    && (g->only_unnumbered || !donor_matches(g->home, g->donor, named)))
 		return 0;
 	return g->visit(g->ctx, device, line, f);
@@ -66,9 +68,11 @@ static int visit_action(struct gifts *g, const struct act_done *one, struct faul
 	if (!is_gift(one) || one->undone_by)
 		return 0;
 	read_common_donor(one, common);
-	g->is_whole_action = *common && !*g->donor->number
-			     && donor_find(g->home, common, &named, &ignored) == 0 && !*named.name;
-	if (*common && g->only_unnumbered && !g->is_whole_action)
+	const bool is_whole_action = *common && !*g->donor->number
+				     && donor_find(g->home, common, &named, &ignored) == 0
+				     && !*named.name;
+	snprintf(g->number, sizeof g->number, "%s", is_whole_action ? common : "");
+	if (*common && g->only_unnumbered && !is_whole_action)
 		return 0;
 	return act_each_device(g->home, one, visit_gift, g, f);
 }

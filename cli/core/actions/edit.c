@@ -6,7 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/actions/amend.h"
 #include "cli/core/actions/edit_copy.h"
+#include "cli/core/actions/event_source.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
@@ -17,6 +19,7 @@
 #include "proto/event/value.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
+#include "proto/wire/unpack.h"
 #include "store/private/certificates.h"
 
 #define GIBIBYTE (UINT64_C(1) << 30)
@@ -38,6 +41,9 @@ static const struct {
 	[EDIT_YEAR] = { "year", N_("In service since") },
 	[EDIT_AGREEMENT] = { "agreement", N_("Agreement") },
 	[EDIT_SENSITIVITY] = { "sensitivity", N_("Sensitivity") },
+	[EDIT_DONOR] = { "donor", N_("Donor") },
+	[EDIT_DONOR_TYPE] = { "donor_type", N_("Type of donor") },
+	[EDIT_LOT] = { "lot", N_("Lot") },
 	[EDIT_DUE] = { ACT_DUE, N_("Due back") },
 };
 
@@ -51,6 +57,14 @@ const char *edit_name(enum edit_field field)
 const char *edit_label(enum edit_field field)
 {
 	return _(field_row[field].label);
+}
+
+const ProtobufCEnumDescriptor *edit_words(enum edit_field field)
+{
+	return field == EDIT_TYPE          ? &trac__device_type__descriptor
+	       : field == EDIT_SENSITIVITY ? &trac__sensitivity__descriptor
+	       : field == EDIT_DONOR_TYPE  ? &trac__donor_type__descriptor
+					   : NULL;
 }
 
 /* Returns 0 for an unknown word. */
@@ -69,9 +83,8 @@ void edit_say_value(enum edit_field field, const char *value, bool french, struc
 		value = size_text(strtoull(value, NULL, 10), french, size);
 	else if (field == EDIT_DUE)
 		value = act_day_text(value, day);
-	else if (field == EDIT_SENSITIVITY && sensitivity_named(value))
-		value = word_label(&trac__sensitivity__descriptor, sensitivity_named(value),
-				   french);
+	else if (edit_words(field) && word_value(edit_words(field), value) > 0)
+		value = word_label(edit_words(field), word_value(edit_words(field), value), french);
 	write_format(out, "%s", value);
 }
 
@@ -93,6 +106,8 @@ void edit_say_answer(const char *name, const char *value, bool french, struct bu
 	enum edit_field field = 0;
 	while (field < EDIT_FIELDS && strcmp(edit_name(field), name) != 0)
 		field++;
+	if (!strcmp(name, EDIT_EVENT_FIELD))
+		write_format(out, " · %s", field_label(value, french));
 	if (field == EDIT_FIELDS)
 		return;
 	write_format(out, " · %s%s", edit_label(field), _(": "));
@@ -136,7 +151,7 @@ const struct life_input *edit_loan(const struct form *s)
 
 static void set_text(char out[TEXT_MAX + 1], const char *text)
 {
-	snprintf(out, TEXT_MAX + 1, "%s", text ? text : "");
+	snprintf(out, TEXT_MAX + 1, "%.*s", TEXT_MAX, text ? text : "");
 }
 
 static void set_number(char out[TEXT_MAX + 1], uint64_t n)
@@ -160,6 +175,25 @@ static void read_names(const struct life *l, struct edit_values *out)
 		model_name(name->scope, NULL, out->of[EDIT_BRAND]);
 }
 
+static void read_gift(const struct act *a, const struct life *l, struct edit_values *out)
+{
+	const struct device_origin origin = life_origin(l, l->cycle_count - 1);
+	const struct life_input *lot = cycle_lot(l, l->cycle_count - 1);
+	struct event_source source = { .donor = "" };
+	struct donor known = { 0 };
+	struct fault ignored; /* The donor is then shown as the event has it. */
+	if (origin.donor)
+		donor_find(a->by.home, origin.donor, &known, &ignored);
+	else if (origin.arrival && a->count == 1)
+		event_source_find(&a->by, origin.arrival->input, &source);
+	set_text(out->of[EDIT_DONOR], *donor_title(&known) ? donor_title(&known)
+				      : origin.donor       ? origin.donor
+							   : source.donor);
+	set_text(out->of[EDIT_DONOR_TYPE],
+		 word_of(&trac__donor_type__descriptor, origin.donor_type, false));
+	set_text(out->of[EDIT_LOT], lot ? lot->event->lot : NULL);
+}
+
 static int read_present(const struct act *a, const struct form *s, struct edit_values *out,
 			struct placement *placed, struct fault *f)
 {
@@ -172,6 +206,7 @@ static int read_present(const struct act *a, const struct form *s, struct edit_v
 				 quote_text(s->typed).text);
 	const struct view *v = &s->known.life->view;
 	read_names(l, out);
+	read_gift(a, l, out);
 	set_text(out->of[EDIT_TYPE], word_of(&trac__device_type__descriptor, l->type, false));
 	const struct specs specs = life_specs(&v->lives, &v->parts, (unsigned)(l - v->lives.life));
 	set_text(out->of[EDIT_CPU], specs.processor);
@@ -192,7 +227,12 @@ static int read_memory(const char *typed, char out[TEXT_MAX + 1], struct fault *
 {
 	char size[VALUE_OWN_SIZE];
 	struct fault ignored;
-	uint64_t bytes = 0;
+	/* A program gives the number of bytes. */
+	uint64_t bytes = typed[strspn(typed, "0123456789")] ? 0 : strtoull(typed, NULL, 10);
+	if (bytes >= GIBIBYTE / 1024) {
+		set_number(out, bytes);
+		return 0;
+	}
 	if (value_own("memory", "memory_bytes", typed, size, &ignored) < 0
 	    || value_number("memory_bytes", size, &bytes, &ignored) < 0 || !bytes)
 		return fault_set(
@@ -219,7 +259,7 @@ static int read_year(const char *typed, char out[TEXT_MAX + 1], struct fault *f)
 static int read_value(enum edit_field field, const char *typed, char out[TEXT_MAX + 1],
 		      struct fault *f)
 {
-	struct field kind = { "kind", field == EDIT_SENSITIVITY ? "received" : "identified" };
+	struct field kind = { "kind", field >= EDIT_SENSITIVITY ? "received" : "identified" };
 	if (field == EDIT_MEMORY)
 		return read_memory(typed, out, f);
 	if (field == EDIT_YEAR)
@@ -230,7 +270,8 @@ static int read_value(enum edit_field field, const char *typed, char out[TEXT_MA
 			     f)
 	    < 0)
 		return -1;
-	set_text(out, typed);
+	const ProtobufCEnumDescriptor *words = edit_words(field);
+	set_text(out, words ? word_of(words, word_value(words, typed), false) : typed);
 	return 0;
 }
 
@@ -331,11 +372,19 @@ static int64_t find_time(const struct life *l, const struct life_input *correcte
 
 /* --- the changes --- */
 
+static bool is_present_donor(const struct life *l, const char *number)
+{
+	const char *donor = life_origin(l, l->cycle_count - 1).donor;
+	return donor && !strcmp(donor, number);
+}
+
 static bool is_changed(const struct edit *e, const struct form *s,
 		       const struct edit_values *present, enum edit_field field)
 {
 	const char *wanted = e->wanted.of[field];
 	if (!*wanted || !strcmp(wanted, present->of[field]))
+		return false;
+	if (field == EDIT_DONOR && is_present_donor(life_of(s), wanted))
 		return false;
 	/* The fold takes "other" for an inventory that cannot tell, and keeps the known type. */
 	if (field == EDIT_TYPE && !strcmp(wanted, "other"))
@@ -427,6 +476,85 @@ static int check_sensitivity(const struct form *s, Trac__Sensitivity wanted, str
 			 quote_text(s->typed).text);
 }
 
+/* Appends the changes of the donor and of the lot that concern this event. */
+static int find_gift_changes(const struct edit *e, const struct form *s,
+			     const struct edit_values *present, const struct life_line *line,
+			     struct fields *out, struct fault *f)
+{
+	const struct life *l = life_of(s);
+	const Trac__Event *event = line->input->event;
+	const struct kind *kind = kind_by_tag(event->body_case);
+	if (!kind || !line_counts(line) || line->cycle + 1 != l->cycle_count
+	    || strcmp(line->input->author, s->member) != 0
+	    || kind->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+	    || kind->tag == TRAC__EVENT__BODY_CORRECTED
+	    || kind->tag == TRAC__EVENT__BODY_IDENTITY_LINKED)
+		return 0;
+	const bool is_gift = event_donor_type(event) && !line->is_reception
+			     && !event_reports_missing(event);
+	const bool has_lot = event->lot ? !strcmp(event->lot, present->of[EDIT_LOT])
+					: is_gift || line->input == life_arrival(l, s->member);
+	for (enum edit_field field = EDIT_DONOR; field <= EDIT_LOT; field++) {
+		if (is_changed(e, s, present, field) && (field == EDIT_LOT ? has_lot : is_gift)
+		    && fields_add(out, edit_name(field), e->wanted.of[field], f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Tries these changes, and refuses one that no event of this workshop can take. */
+static int check_gift(const struct edit *e, const struct form *s, const struct edit_values *present,
+		      struct fault *f)
+{
+	const struct life *l = life_of(s);
+	struct fields all = { 0 };
+	struct people book;
+	int rc = 0;
+	people_open(&book, e->act->by.home);
+	for (const struct life_line *line = l->line; rc == 0 && line < l->line + l->line_count;
+	     line++) {
+		const unsigned first = all.count;
+		rc = find_gift_changes(e, s, present, line, &all, f);
+		if (rc < 0 || all.count == first || line->input->event->has_kept)
+			continue;
+		const struct fields own = { .count = all.count - first, .at = all.at + first };
+		Trac__Event *tried = amend_event(line->input->event, &own, &book, false, f);
+		rc = tried ? 0 : -1;
+		unpack_free(tried);
+	}
+	for (enum edit_field field = EDIT_DONOR; rc == 0 && field <= EDIT_LOT; field++) {
+		if (is_changed(e, s, present, field) && !fields_value(&all, edit_name(field)))
+			rc = fault_set(
+				f, FAULT_INPUT,
+				"this workshop did not receive %s from its donor. Ask the workshop "
+				"that did to correct its arrival",
+				quote_text(s->typed).text);
+	}
+	people_close(&book);
+	fields_clear(&all);
+	if (rc < 0 && f->code == FAULT_USAGE)
+		f->code = FAULT_INPUT;
+	return rc;
+}
+
+static bool moves_events(const struct edit *e, const struct form *s);
+
+/* An "identified" event needs the type. Without one, only what copies can correct is edited. */
+static bool is_untyped(const struct edit *e, const struct edit_values *present)
+{
+	return !*present->of[EDIT_TYPE] && !*e->wanted.of[EDIT_TYPE];
+}
+
+static bool needs_identification(const struct edit *e, const struct form *s,
+				 const struct edit_values *present)
+{
+	for (enum edit_field field = 0; field <= EDIT_AGREEMENT; field++) {
+		if (is_changed(e, s, present, field) && (field > EDIT_BRAND || !moves_events(e, s)))
+			return true;
+	}
+	return is_changed(e, s, present, EDIT_DUE);
+}
+
 static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 {
 	struct edit_values present;
@@ -435,13 +563,14 @@ static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 		return -1;
 	for (enum edit_field field = 0; field < EDIT_FIELDS; field++)
 		e->changed[field] += is_changed(e, s, &present, field);
-	if (has_change(e, s, &present) && !*present.of[EDIT_TYPE] && !*e->wanted.of[EDIT_TYPE])
-		return fault_set(f, FAULT_INPUT, "the type of %s is not known yet. Choose it",
-				 quote_text(s->typed).text);
+	if (is_untyped(e, &present) && needs_identification(e, s, &present))
+		return fault_set(f, FAULT_INPUT,
+				 "the type of %s is not known yet. Give its %1s too",
+				 quote_text(s->typed).text, "device_type");
 	if (is_changed(e, s, &present, EDIT_SENSITIVITY)
 	    && check_sensitivity(s, sensitivity_named(e->wanted.of[EDIT_SENSITIVITY]), f) < 0)
 		return -1;
-	return check_dates(e, s, &present, f);
+	return check_gift(e, s, &present, f) < 0 ? -1 : check_dates(e, s, &present, f);
 }
 
 int edit_open(struct edit *e, struct act *a, const struct fields *answers, struct fault *f)
@@ -742,8 +871,13 @@ static int send_copies(const struct edit *e, const struct form *s,
 			a.agreement = e->wanted.of[EDIT_AGREEMENT];
 		if (has_new_sensitivity && needs_sensitivity(s, line, sensitivity))
 			a.sensitivity = sensitivity;
-		if (a.move || a.in_service_on || a.agreement || a.sensitivity)
+		struct fields changes = { 0 };
+		a.changes = &changes;
+		rc = find_gift_changes(e, s, present, line, &changes, f);
+		if (rc == 0
+		    && (a.move || a.in_service_on || a.agreement || a.sensitivity || changes.count))
 			rc = copies_add(&to->copies, line->input->event, &a, f);
+		fields_clear(&changes);
 	}
 	return rc;
 }
@@ -768,10 +902,13 @@ static int send_device(const struct edit *e, struct form *s, struct placement *p
 	struct edit_values present;
 	if (read_present(e->act, s, &present, placed, f) < 0
 	    || make_identified(e, s, &present, to->act, f) < 0
-	    || batch_add(&to->batch, &s->event, &to->defaults, 0, f) < 0)
+	    || (!is_untyped(e, &present)
+		&& batch_add(&to->batch, &s->event, &to->defaults, 0, f) < 0))
 		return -1;
 	to->defaults.now_ms++;
 	change_placement(e, s, is_changed(e, s, &present, EDIT_DUE), placed);
+	if (is_untyped(e, &present))
+		placed->device[0] = '\0';
 	if (e->changed[EDIT_SERIAL] && !edit_moves_events(e) && send_link(e, s, to, f) < 0)
 		return -1;
 	return send_copies(e, s, &present, to, f);
@@ -807,7 +944,9 @@ static void write_answers(const struct edit *e, struct buffer *out)
 {
 	for (enum edit_field field = 0; field < EDIT_FIELDS; field++) {
 		const char *before = e->present.of[field];
-		if (e->changed[field])
+		if (e->changed[field] && field == EDIT_DONOR) /* The donor may be a person. */
+			write_format(out, "%s" EDIT_EVENT_FIELD "=donor", out->used ? "\t" : "");
+		else if (e->changed[field])
 			write_format(out, "%s%s=%s%s%s", out->used ? "\t" : "", edit_name(field),
 				     before, *before ? EDIT_BECOMES : "", e->wanted.of[field]);
 	}
@@ -860,6 +999,7 @@ int edit_record(struct edit *e, const struct act_said *said, struct fault *f)
 	note.commit.row.answers = text_end(&note.answers);
 	to->act = said->id;
 	rc = batch_try(&to->batch, a->by.home, f);
+	to->batch.options.is_atomic = true;
 	act_commit_begin(&note.commit, &to->batch);
 	if (rc == 0)
 		rc = send_all(e, placed, to, f);

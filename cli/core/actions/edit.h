@@ -10,6 +10,7 @@
  *   agreement. The events that state them are replaced by corrected copies.
  * - The sensitivity of the donor's data is corrected in the arrival, and in each event that states
  *   a stricter one.
+ * - The donor is corrected in the arrival, and the lot in each event that names it.
  * - The due date of a loan is a placement, which belongs to the "identified" event.
  */
 #ifndef TRAC_ACTIONS_EDIT_H
@@ -28,6 +29,9 @@
 #define EDIT_EVENTS_MOVED "\tevents_moved=yes"
 #define EDIT_NOTES_MOVED "\tnotes_moved="
 
+/* An edit of one event stores this answer for each field. Its values may be private. */
+#define EDIT_EVENT_FIELD "event_field"
+
 enum edit_field {
 	EDIT_SERIAL,
 	EDIT_BRAND,
@@ -38,6 +42,9 @@ enum edit_field {
 	EDIT_YEAR,
 	EDIT_AGREEMENT,
 	EDIT_SENSITIVITY,
+	EDIT_DONOR,
+	EDIT_DONOR_TYPE,
+	EDIT_LOT,
 	EDIT_DUE,
 	EDIT_FIELDS
 };
@@ -60,6 +67,8 @@ struct edit {
 /* Returns the name of the answer, or the translated label. */
 const char *edit_name(enum edit_field field);
 const char *edit_label(enum edit_field field);
+/* Returns the words from which the value is chosen, or NULL. */
+const ProtobufCEnumDescriptor *edit_words(enum edit_field field);
 /* Appends a value for people to read, or as they would type it. */
 void edit_say_value(enum edit_field field, const char *value, bool french, struct buffer *out);
 void edit_write_typed(enum edit_field field, const char *value, bool french, struct buffer *out);

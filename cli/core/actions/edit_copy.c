@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/amend.h"
 #include "cli/core/actions/edit.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
@@ -147,8 +148,7 @@ static void make_copy(struct copy *c, const Trac__Event *original, const struct 
 		set_sensitivity(c, a->sensitivity);
 }
 
-/* Sets *out to the event with its recipient, or to NULL if the log has all of it. */
-static int read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f)
+int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f)
 {
 	ProtobufCBinaryData id = e->id;
 	Trac__Reply *r = NULL;
@@ -187,8 +187,16 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 {
 	const char *home = all->batch->client.home;
 	Trac__Event *whole;
-	if (read_whole(home, original, &whole, f) < 0)
+	if (copies_read_whole(home, original, &whole, f) < 0)
 		return -1;
+	if (a->changes && a->changes->count) {
+		Trac__Event *amended = amend_event(whole ? whole : original, a->changes,
+						   &all->batch->people, true, f);
+		unpack_free(whole);
+		whole = amended;
+		if (!whole)
+			return -1;
+	}
 	event_id_of_copy(original->id.data, all->edit, c->id);
 	make_copy(c, whole ? whole : original, a);
 	int rc = batch_add_event(all->batch, &c->event, f);

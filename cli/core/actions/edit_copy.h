@@ -11,6 +11,7 @@
 struct amendment {
 	const struct move *move; /* With it, the copy is about `serial`. */
 	const char *serial, *maker;
+	const struct fields *changes; /* the argument of amend_event() */
 	const char *in_service_on, *agreement;
 	Trac__Sensitivity sensitivity;
 	const char *need; /* This is the request that a hand-over has met. */
@@ -25,6 +26,8 @@ struct copies {
 	struct buffer corrected; /* It is the argument for act_placements_correct(). */
 };
 
+/* Sets *out to the event with its recipient, or to NULL if the log has all of it. */
+int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f);
 /* Adds the copy and the correction of its original to the batch. A link is only withdrawn. */
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f);

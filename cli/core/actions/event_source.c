@@ -7,6 +7,7 @@
 #include "cli/core/actions/act_commit.h"
 #include "cli/core/output/text.h"
 #include "proto/event/id.h"
+#include "proto/event/keys.h"
 #include "store/private/action_of_event.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -32,6 +33,14 @@ static void take_edit(const struct source_search *s, const struct action_row *ro
 		snprintf(s->out->action, sizeof s->out->action, "%s", row->id);
 }
 
+/* Any id may look like that of a copy. An edit's own events have ids that begin like its id. */
+static bool is_made_by_edit(const struct action_row *row, const uint8_t id[EVENT_ID_SIZE])
+{
+	uint8_t edit[EVENT_ID_SIZE];
+	return !strcmp(row->kind, ACT_EDIT) && act_has_event(row->events, id)
+	       && hex_read(edit, sizeof edit, row->id) == 0 && memcmp(edit, id, COPY_ID_HEAD) != 0;
+}
+
 static int take_action(void *ctx, const struct action_row *row, struct fault *f)
 {
 	const struct source_search *s = ctx;
@@ -40,7 +49,7 @@ static int take_action(void *ctx, const struct action_row *row, struct fault *f)
 	if (!row->events.size && !acts_have(&one, s->entry))
 		return 0;
 	/* The source of a copy is that of its original, not the edit that has made it. */
-	if (s->copy && act_has_event(row->events, s->copy))
+	if (s->copy && is_made_by_edit(row, s->copy))
 		return 0;
 	snprintf(s->out->worker, sizeof s->out->worker, "%s", row->worker);
 	snprintf(s->out->donor, sizeof s->out->donor, "%s", row->person);
@@ -72,6 +81,11 @@ void event_source_find(const struct act_by *by, const struct life_input *at,
 	people_open(&book, by->home);
 	const struct people_row *person = *out->donor ? people_find(&book, out->donor) : NULL;
 	snprintf(out->donor, sizeof out->donor, "%s", person ? person->name : "");
+	/* An edit may have replaced the donor that was typed. */
+	struct donor named;
+	if (search.copy && event_donor(e)
+	    && donor_find(by->home, event_donor(e), &named, &ignored) == 0)
+		snprintf(out->donor, sizeof out->donor, "%.*s", TEXT_MAX, donor_title(&named));
 	people_close(&book);
 	private_close(db);
 }

@@ -66,7 +66,7 @@ struct form_known {
 	/* These members describe its storage. */
 	unsigned disks; /* may exceed FORM_DISKS_MAX */
 	struct form_disk disk[FORM_DISKS_MAX];
-	bool is_wipe_void_by_unsent; /* A pending event is the reason why its wipe does not count. */
+	bool is_wipe_void_by_unsent; /* Only a pending event keeps its wipe from counting. */
 	bool unnamed_left;           /* data remain on a disk whose serial number is unknown */
 	Trac__MediumType unnamed;    /* the type of that disk */
 };

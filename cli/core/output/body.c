@@ -136,9 +136,14 @@ static void field_words(const ProtobufCMessage *m, const ProtobufCFieldDescripto
 int body_fields(const Trac__Event *e, struct fields *to, struct fault *f)
 {
 	json_t *body = body_json(e);
+	const struct kind *k = kind_by_tag(e->body_case);
+	/* The kind is needed to read a list of messages. */
+	json_object_set_new(body, "kind", json_string(k ? k->name : ""));
 	char *text = json_dumps(body, 0);
 	const int rc = text ? fields_from_json(to, text, strlen(text), f) :
 		fault_set(f, FAULT_IO, "out of memory");
+	if (rc == 0)
+		fields_cut(to, to->count - 1);
 	free(text);
 	json_decref(body);
 	return rc;

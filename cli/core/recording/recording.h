@@ -62,7 +62,7 @@ enum warning {
 	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
 	/* The following warnings need no confirmation in a form. */
 	WARNING_REQUEST_MET,
-	WARNING_UNKNOWN_EVENT, /* A correction cites an event that this workshop has not recorded. */
+	WARNING_UNKNOWN_EVENT, /* A correction cites an event that is not in the log. */
 	WARNING_ALREADY_UNDONE,
 	WARNING_UNRELATED_REPLACEMENT,
 	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */

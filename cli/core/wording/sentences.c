@@ -398,3 +398,22 @@ void brief_data(const struct brief *b, const struct part_life *p, const struct s
 				     life_text(&b->view->lives.life[at->device], b->french, name));
 	}
 }
+
+void brief_entry(const struct brief *b, const struct life_line *line, const struct life *of,
+		 struct buffer *out)
+{
+	char name[NAME_TEXT], day[TIME_TEXT];
+	const Trac__Event *e = line->input->event;
+	const Trac__Medium *m = brief_medium(e);
+	write_format(out, "%s, ", brief_day(b, line->input, day));
+	if (of) {
+		write_format(out, "%s, ", life_text(of, b->french, name));
+		brief_event(b, line->input, out);
+		return;
+	}
+	if (m && (m->serial || m->wwn))
+		write_format(out, _("disk %s, "), safe(m->serial ? m->serial : m->wwn));
+	else if (e->lot)
+		write_format(out, _("lot %s, "), safe(e->lot));
+	event_sentence(e, "", b->french, out);
+}

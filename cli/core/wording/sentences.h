@@ -41,4 +41,8 @@ void brief_event(const struct brief *b, const struct life_input *at, struct buff
 unsigned brief_last_events(const struct brief *b, const struct life_line *line, unsigned count,
 			   struct buffer *out);
 
+/* Appends "2026-03-12, serial 5CG8123ABC (HP), received from a company". `of` may be NULL. */
+void brief_entry(const struct brief *b, const struct life_line *line, const struct life *of,
+		 struct buffer *out);
+
 #endif

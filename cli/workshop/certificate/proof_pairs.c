@@ -149,9 +149,10 @@ static void print_swapped(const struct donation *p, FILE *out)
 				continue;
 			fprintf(out, _("    a serial number in the donor's list may have two "
 				       "characters swapped.\n"
-				       "    If both numbers belong to one device, run: trac merge "
-				       "%s %s\n"), safe(proof_name(p, came)),
-				safe(proof_name(p, &absent[k])));
+				       "    If the list is right, run: trac edit %s serial=%s\n"
+				       "    If the list is wrong, run: trac merge %s %s\n"),
+				safe(proof_name(p, came)), safe(proof_name(p, &absent[k])),
+				safe(proof_name(p, came)), safe(proof_name(p, &absent[k])));
 			told++;
 		}
 	}

@@ -1,0 +1,164 @@
+/* The form that corrects the fields of one event. */
+#include <ctype.h>
+#include <string.h>
+
+#include "cli/app/form.h"
+#include "cli/app/form_edit.h"
+#include "cli/core/corrections/corrections.h"
+#include "cli/web/ui.h"
+#include "proto/event/value.h"
+
+/* The prefix of the hidden field that has the value with which an answer was shown. */
+#define FORMER "former."
+
+struct event_form {
+	struct fields present, changes;
+	struct correction_result event;
+	unsigned written; /* the number of fields on the page */
+};
+
+const char *event_edit_link(const struct form *s, const struct life_line *line, const char *label)
+{
+	char entry[REFERENCE_MAX];
+	member_reference(line->input->author, line->input->epoch, line->input->index, entry);
+	return ui_link("quiet", "",
+		       ui_text("/event?entry=%s&amp;device=%s", coded(entry), coded(s->typed)),
+		       label);
+}
+
+/* A field that the user has left alone must not revert what a colleague has changed meanwhile. */
+static int read_changes(const struct visit *v, struct fields *changes, struct fault *f)
+{
+	const int rc = form_answers(v, changes, f);
+	for (unsigned i = changes->count; i-- > 0;) {
+		if (!strcmp(changes->at[i].value,
+			    visit_arg(v, ui_text(FORMER "%s", changes->at[i].name))))
+			fields_drop_at(changes, i);
+	}
+	return rc;
+}
+
+static void write_choice(struct visit *v, const ProtobufCFieldDescriptor *field,
+			 const char *present, const char *value)
+{
+	if (field->type == PROTOBUF_C_TYPE_ENUM) {
+		edit_write_words(v, field->descriptor, present, value);
+		return;
+	}
+	html(v, "<option value=\"\">–</option>\n");
+	html(v, "<option value=\"true\"%s>%s</option>\n", strcmp(value, "true") ? "" : " selected",
+	     _("yes"));
+	html(v, "<option value=\"false\"%s>%s</option>\n",
+	     strcmp(value, "false") ? "" : " selected", _("no"));
+}
+
+/* Amounts are typed in euros, under the name for people. `field` is NULL outside the body. */
+static void write_field(struct visit *v, struct event_form *e, const char *name, const char *label,
+			const ProtobufCFieldDescriptor *field)
+{
+	const char *present = fields_value(&e->present, name), *accepted;
+	const bool is_date = !strcmp(name, "date");
+	present = ui_text(is_date ? "%.10s" : "%s", present ? present : "");
+	if (strstr(name, "_cents") && value_own_name(name, false, &accepted)) {
+		const unsigned long cents = strtoul(present, NULL, 10);
+		name = value_own_name(name, false, &accepted);
+		label = ui_text("%s <small>€</small>", label);
+		if (*present)
+			present = ui_text("%lu%s%02lu", cents / 100, v->page.french ? "," : ".",
+					  cents % 100);
+	}
+	const char *value = fields_value(&e->changes, name) ? fields_value(&e->changes, name)
+							    : present;
+	html(v, "%s", e->written++ % 2 ? "" : "<div class=\"even\">");
+	form_hidden(v, ui_text(FORMER "%s", name), present);
+	html(v, "<label>%c%s ", toupper((unsigned char)*label), label + 1);
+	if (field && (field->type == PROTOBUF_C_TYPE_ENUM || field->type == PROTOBUF_C_TYPE_BOOL)) {
+		html(v, "<select name=\"" ANSWER "%s\" data-present=\"%s\">\n", name,
+		     foreign(present));
+		write_choice(v, field, present, value);
+		html(v, "</select>");
+	} else {
+		html(v,
+		     "<input name=\"" ANSWER
+		     "%s\" data-present=\"%s\" value=\"%s\" autocomplete=\"off\"%s>",
+		     name, foreign(present), foreign(value), is_date ? " type=\"date\"" : "");
+	}
+	html(v, "</label>%s\n", e->written % 2 ? "" : "</div>");
+}
+
+/* The form has the fields that were recorded, and those that people often add to a hand-over. */
+static void write_message(struct visit *v, struct event_form *e,
+			  const ProtobufCMessageDescriptor *type, const char *outer)
+{
+	for (const ProtobufCFieldDescriptor *field = type->fields;
+	     field < type->fields + type->n_fields; field++) {
+		const char *name = outer ? ui_text("%s.%s", outer, field->name) : field->name;
+		const char *label = field_label(field->name, v->page.french);
+		if (field->label == PROTOBUF_C_LABEL_REPEATED
+		    || field->type == PROTOBUF_C_TYPE_BYTES)
+			continue;
+		if (outer)
+			label = ui_text("%s%s%s", field_label(outer, v->page.french), _(": "),
+					label);
+		if (field->type == PROTOBUF_C_TYPE_MESSAGE && !outer)
+			write_message(v, e, field->descriptor, field->name);
+		else if (fields_value(&e->present, name) || !strcmp(name, ACT_PERSON)
+			 || !strcmp(name, "price_cents"))
+			write_field(v, e, name, label, field);
+	}
+}
+
+static void write_page(struct visit *v, struct event_form *e, const char *back,
+		       const struct fault *refusal)
+{
+	frame_begin(v, _("Correct an event"));
+	ui_head(v, _("Correct an event"), foreign(e->event.subject), "");
+	if (refusal)
+		ui_note(v, UI_WARN, "", foreign(visit_fault(v, refusal)));
+	form_about(v, "/event", " class=\"card\"", "entry", e->event.current);
+	form_hidden(v, "device", visit_arg(v, "device"));
+	html(v, "<div class=\"stack\">\n");
+	write_field(v, e, "date", field_label("date", v->page.french), NULL);
+	write_message(v, e, kind_body_type(kind_by_name(fields_value(&e->present, "kind"))), NULL);
+	html(v, "%s</div>\n", e->written % 2 ? "<div></div></div>" : "");
+	ui_record_begin(v, _("The old values stay in the history."));
+	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>%s",
+	     _("Record the correction"), ui_link("quiet", "", back, _("Go back")));
+	ui_record_end(v);
+	html(v, "</form>\n");
+	frame_end(v);
+}
+
+static int show(struct visit *v, struct event_form *e, struct fault *f)
+{
+	const char *back = ui_text("/device/%s", coded(visit_arg(v, "device")));
+	const struct correction_request q = { .by = act_by(v),
+					      .worker = visit_who(v),
+					      .target = visit_arg(v, "entry"),
+					      .changes = &e->changes,
+					      .only_events = true };
+	struct fault refusal;
+	if (!*q.target)
+		return visit_go(v, "/");
+	if (v->is_post) {
+		if (read_changes(v, &e->changes, f) < 0)
+			return -1;
+		if (correction_edit(&q, &e->event, &refusal) == 0)
+			return visit_go(v, "%s", back);
+		correction_clear(&e->event);
+	}
+	if (correction_read_event(&q, &e->event, &e->present, f) < 0)
+		return -1;
+	write_page(v, e, back, v->is_post ? &refusal : NULL);
+	return 0;
+}
+
+int event_edit_show(struct visit *v, struct fault *f)
+{
+	struct event_form e = { 0 };
+	const int rc = show(v, &e, f);
+	correction_clear(&e.event);
+	fields_clear(&e.present);
+	fields_clear(&e.changes);
+	return rc;
+}

@@ -1,0 +1,73 @@
+/*
+ * Corrections undo and edit what this workshop has recorded, for commands, pages and routes alike.
+ *
+ * Nothing leaves the log. An undo withdraws events, and an edit replaces them with corrected
+ * copies. Either is one action in the history, so it can itself be undone. The module `recording`
+ * decides whether the log permits a correction.
+ *
+ * A result states what has changed, and what follows from that. To find the latter, the devices are
+ * looked up before and after the change.
+ */
+#ifndef TRAC_CLI_CORRECTIONS_H
+#define TRAC_CLI_CORRECTIONS_H
+
+#include "cli/core/actions/act.h"
+
+/* All pointers are borrowed. */
+struct correction_request {
+	struct act_by by;
+	const char *worker; /* the name for the history, or "" */
+	/* A device, the reference of an event, or the id that its author gave it. An undo also
+	 * takes a range such as lac/12-40, or NULL for the last action. */
+	const char *target;
+	const struct fields
+		*changes; /* the fields of an edit, with the names that the user typed */
+	bool only_events; /* The target is never a device. */
+	bool merges;      /* A new serial number may be that of another device. */
+	bool is_dry_run;
+};
+
+#define CORRECTION_TEXT_MAX 2000
+
+/* Call correction_clear() after each function that fills a result, also after a failure. */
+struct correction_result {
+	char subject
+		[CORRECTION_TEXT_MAX]; /* a translated description of the action, event or device */
+	char current[TEXT_MAX + 1];    /* after an edit, the name of the device or of the event */
+	char action[2 * REFERENCE_MAX]; /* the id of the action that is undone, or its entries */
+	bool restores;                  /* That action is itself an undo. */
+	json_t *changes;  /* [{"field", "label", "from", "to"}], with private values */
+	json_t *effects;  /* [{"device", "code", "detail"}]; the detail is not translated */
+	json_t *events;   /* [{"reference", "id", "new"}]: the first events that were recorded */
+	json_t *warnings; /* those of an edited event, as in a batch */
+	unsigned recorded;
+};
+void correction_clear(struct correction_result *r);
+
+#define CORRECTION_JSON \
+	"{\"recorded\": N, \"events\": [{\"reference\", \"id\", \"new\": true}], \"changed\": [field],\n" \
+	" \"current\": device, reference or null, \"effects\": [{\"device\", \"code\", \"detail\"}],\n " WARNINGS_JSON \
+	"}"
+/* Returns that document, which has no private value. */
+json_t *correction_json(const struct correction_result *r);
+
+/* Finds what an undo would withdraw, so that the user can confirm it. */
+int correction_find_undo(const struct correction_request *q, struct correction_result *out,
+			 struct fault *f);
+/* Withdraws what correction_find_undo() has found. */
+int correction_undo(const struct correction_request *q, struct correction_result *r,
+		    struct fault *f);
+
+/* Edits a device, or the current version of an event. It succeeds without recording anything if no
+ * value differs, so a retry is harmless. */
+int correction_edit(const struct correction_request *q, struct correction_result *out,
+		    struct fault *f);
+/* Returns true if a typed name is that of a field of a device. */
+bool correction_is_device_field(const char *name);
+/* Returns true if an event of this workshop can be edited alone. */
+bool correction_can_edit(const Trac__Event *e);
+/* Describes the current version of an event, and appends its kind and its fields to `fields`. */
+int correction_read_event(const struct correction_request *q, struct correction_result *out,
+			  struct fields *fields, struct fault *f);
+
+#endif

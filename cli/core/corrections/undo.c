@@ -1,0 +1,303 @@
+/* Finds the action that the user wants to undo, and undoes it. */
+#include <string.h>
+
+#include "cli/core/actions/history.h"
+#include "cli/core/corrections/internal.h"
+#include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/sentences.h"
+#include "proto/event/check.h"
+#include "proto/event/id.h"
+#include "store/private/action_of_event.h"
+
+/* The number of entries at the end of the log among which the last action is sought. */
+#define LAST_ENTRIES 500
+#define MINUTE_MS INT64_C(60000)
+#define DAY_MS (1440 * MINUTE_MS)
+
+static bool is_correction(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_CORRECTED;
+}
+
+/* An undo is skipped, so that a second one goes further back. So is an entry that tracd wrote. */
+static bool is_candidate(const struct target *t, const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	return line_stands(line) && !strcmp(line->input->author, t->batch.member)
+	       && kind_by_tag(e->body_case) && e->id.len == EVENT_ID_SIZE
+	       && (!is_correction(e) || e->corrected->has_replacement);
+}
+
+/* An announcement of several devices is no action on one of them. */
+static bool is_about(const struct life *of, const struct life_line *line, const char *name)
+{
+	const Trac__Event *e = line->input->event;
+	const Trac__Medium *disk = brief_medium(e);
+	if (is_correction(e)
+	    || (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED && !e->n_device))
+		return false;
+	return (of && life_is_meant(of, name))
+	       || (disk && disk->serial && form_disk_same(disk->serial, name));
+}
+
+/* A redaction logs an old event again. */
+static bool is_newer(const struct life_input *a, const struct life_input *b)
+{
+	const uint64_t left = a->event->has_erases ? a->event->erases : a->index;
+	const uint64_t right = b->event->has_erases ? b->event->erases : b->index;
+	return a->epoch != b->epoch ? a->epoch > b->epoch : left > right;
+}
+
+/* Chooses the newest event of the lookup, or of that device. */
+static int choose_newest(struct target *t, const char *device, struct fault *f)
+{
+	const struct lives *all = &t->query.view.lives;
+	const struct life_line *line, *newest = NULL;
+	const struct life *only = NULL;
+	for (unsigned life = 0, n = 0; (line = lives_next(all, &life, &n));) {
+		const struct life *of = life < all->count ? &all->life[life] : NULL;
+		if (!is_candidate(t, line) || (device && !is_about(of, line, device)))
+			continue;
+		if (device && of && life_is_meant(of, device)) {
+			if (only && only != of)
+				return fault_set(f, FAULT_INPUT, MESSAGE_NOT_ONE_DEVICE,
+						 quote_text(device).text, quote_text(device).text);
+			only = of;
+		}
+		newest = !newest || is_newer(line->input, newest->input) ? line : newest;
+	}
+	if (!newest)
+		return fault_set(
+			f, FAULT_ABSENT,
+			"no action of this workshop was found to undo. To undo or restore one "
+			"event, give its reference, which trac show --detail prints");
+	bundle_reference(view_entry(&t->query.view, newest), t->reference);
+	return target_read(t, f);
+}
+
+static int look_up_last_entries(struct target *t, struct fault *f)
+{
+	const struct batch *b = &t->batch;
+	char entry[LAST_ENTRIES][REFERENCE_MAX], *list[LAST_ENTRIES];
+	struct query_request request = { .client = &t->batch.client,
+					 .list = list,
+					 .is_local = true };
+	for (uint64_t i = b->result.next; i-- > 0 && request.count < LAST_ENTRIES;
+	     request.count++) {
+		list[request.count] = entry[request.count];
+		member_reference(b->member, b->epoch, i, entry[request.count]);
+	}
+	return request.count ? query_run(&t->query, &request, f) : 0;
+}
+
+/* --- the action of an event --- */
+
+struct action_search {
+	const struct target *target;
+	char id[2 * EVENT_ID_SIZE + 1];
+	bool is_single; /* The action concerns one device. */
+	bool is_edit, is_undo;
+};
+
+static int take_action(void *ctx, const struct action_row *row, struct fault *f)
+{
+	struct action_search *s = ctx;
+	const struct acts one = { .count = 1, .at = &(struct act_done){ .entries = row->entries } };
+	(void)f;
+	if (row->events.size ? !act_has_event(row->events, s->target->line->input->event->id.data)
+			     : !acts_have(&one, s->target->reference))
+		return 0;
+	snprintf(s->id, sizeof s->id, "%s", row->id);
+	s->is_single = !act_is_import(&(struct act_done){ .kind = row->kind })
+		       && strchr(row->subject, '=');
+	s->is_edit = !strcmp(row->kind, ACT_EDIT);
+	s->is_undo = !strcmp(row->kind, ACT_UNDO);
+	return 0;
+}
+
+/* A copy has the time of recording of its original, so any later edit may have made it. */
+static int find_action(struct action_search *s, const char *home, struct fault *f)
+{
+	const Trac__Event *e = s->target->line->input->event;
+	const struct action_query edits = { .filter = ACTIONS_OF_KIND, .value = ACT_EDIT };
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int rc = db ? actions_of_event(db, e->id.data, e->recorded_ms - MINUTE_MS,
+				       e->recorded_ms + DAY_MS, take_action, s, f)
+		    : -1;
+	if (rc == 0 && !*s->id && event_id_is_of_copy(e->id.data))
+		rc = actions_select(db, &edits, UINT_MAX, take_action, s, f);
+	private_close(db);
+	return rc;
+}
+
+static int describe_action(const struct correction_request *q, struct correction_result *r,
+			   struct fault *f)
+{
+	struct acts found = { .home = q->by.home, .with_recipients = true }, origin = found;
+	struct buffer text = { .max = sizeof r->subject - 4 };
+	struct people book;
+	const int rc = acts_find(&found, ACTIONS_WITH_ID, r->action, 1, f);
+	people_open(&book, q->by.home);
+	if (found.count)
+		act_say(&found, found.at, &book, q->by.french, &text);
+	if (found.count && !strcmp(found.at->kind, ACT_UNDO))
+		r->restores = !history_find_origin(found.at, &origin);
+	snprintf(r->subject, sizeof r->subject, "%s", safe_sentence(text_end(&text)));
+	people_close(&book);
+	buffer_clear(&text);
+	acts_clear(&origin);
+	acts_clear(&found);
+	return rc;
+}
+
+/* Returns the correction that names this event as a replacement, or NULL. */
+static const struct life_line *find_replacing(const struct target *t)
+{
+	const struct life_line *line;
+	for (unsigned life = 0, n = 0; (line = lives_next(&t->query.view.lives, &life, &n));) {
+		const Trac__Event *e = line->input->event;
+		if (is_candidate(t, line) && is_correction(e)
+		    && e->corrected->replacement.len == EVENT_ID_SIZE
+		    && !memcmp(e->corrected->replacement.data, t->line->input->event->id.data,
+			       EVENT_ID_SIZE))
+			return line;
+	}
+	return NULL;
+}
+
+/* A replacement and its correction are undone together, which restores the original. */
+static int choose_entries(struct target *t, bool is_named, bool french, struct correction_result *r,
+			  struct fault *f)
+{
+	const struct life_line *replacing = is_named ? NULL : find_replacing(t);
+	char id[2 * EVENT_ID_SIZE + 1], other[REFERENCE_MAX] = "";
+	if (replacing) {
+		t->line = replacing;
+		bundle_reference(view_entry(&t->query.view, replacing), t->reference);
+	}
+	const Trac__Event *e = t->line->input->event;
+	if (is_correction(e) && e->corrected->replacement.len == EVENT_ID_SIZE) {
+		hex_write(id, e->corrected->replacement.data, EVENT_ID_SIZE);
+		if (given_id_find(&t->batch, id, other, f) < 0)
+			return -1;
+	}
+	snprintf(r->action, sizeof r->action, "%s%s%s", other, *other ? "," : "", t->reference);
+	target_describe(t, french, r);
+	return 0;
+}
+
+/* A reference names one event, and a device its own part of an action. The corrections of an edit
+ * or of an undo belong together. */
+static int choose(struct target *t, const struct correction_request *q, bool is_named,
+		  struct correction_result *r, struct fault *f)
+{
+	const Trac__Event *e = t->line->input->event;
+	struct action_search s = { .target = t };
+	if (!kind_by_tag(e->body_case) || e->id.len != EVENT_ID_SIZE)
+		return fault_set(
+			f, FAULT_INPUT,
+			"%s cannot be undone, because it is no event that a user has recorded",
+			t->reference);
+	if (!line_stands(t->line))
+		return fault_set(
+			f, FAULT_INPUT,
+			"%s is already undone. To restore it, undo its correction: see trac show --detail %s",
+			t->reference, t->reference);
+	if (find_action(&s, q->by.home, f) < 0)
+		return -1;
+	const bool is_whole = is_named
+				      ? s.is_undo || (s.is_edit && !event_id_is_of_copy(e->id.data))
+				      : !q->target || s.is_single;
+	if (s.is_edit && !is_named && !is_whole)
+		return fault_set(
+			f, FAULT_INPUT,
+			"the last action on this device has edited several devices. Edit this "
+			"one again, or undo that action in the application");
+	if (!*s.id || !is_whole)
+		return choose_entries(t, is_named, q->by.french, r, f);
+	snprintf(r->action, sizeof r->action, "%s", s.id);
+	return describe_action(q, r, f);
+}
+
+/* Returns true for a range of this workshop's log, such as lac/12-40. */
+static bool is_range(const struct batch *b, const char *text)
+{
+	const char *slash = strrchr(text, '/');
+	char first[REFERENCE_MAX], expected[2 * REFERENCE_MAX], *end;
+	if (!slash)
+		return false;
+	const unsigned long long from = strtoull(slash + 1, &end, 10);
+	const unsigned long long to = *end ? strtoull(end + 1, NULL, 10) : 0;
+	snprintf(expected, sizeof expected, "%s-%llu",
+		 member_reference(b->member, b->epoch, from, first), to);
+	return !strcmp(text, expected) && from <= to && to < b->result.next;
+}
+
+static int find(struct target *t, const struct correction_request *q, struct correction_result *r,
+		struct fault *f)
+{
+	if (q->target && is_range(&t->batch, q->target)) {
+		snprintf(r->action, sizeof r->action, "%s", q->target);
+		snprintf(r->subject, sizeof r->subject, "%s", q->target);
+		return 0;
+	}
+	const int is_named = q->target ? target_find(t, q, f) : look_up_last_entries(t, f);
+	if (is_named < 0 || (!is_named && choose_newest(t, q->target, f) < 0))
+		return -1;
+	return choose(t, q, is_named, r, f);
+}
+
+int correction_find_undo(const struct correction_request *q, struct correction_result *out,
+			 struct fault *f)
+{
+	struct target t;
+	result_begin(out);
+	const int rc = target_open(&t, q->by.home, f) < 0 ? -1 : find(&t, q, out, f);
+	target_close(&t);
+	return rc;
+}
+
+/* --- undoing --- */
+
+/* The keys of the object are the first distinct devices. */
+static int add_device(void *devices, const struct life *of, const struct life_line *line,
+		      struct fault *f)
+{
+	const Trac__Medium *disk = brief_medium(line->input->event);
+	const char *name = of ? device_key(of) : disk ? disk->serial : NULL;
+	if (name && json_object_size(devices) < LOOKUP_LIST_MAX
+	    && json_object_set_nocheck(devices, name, json_true()) < 0)
+		return fault_set(f, FAULT_IO, "no memory");
+	return 0;
+}
+
+int correction_undo(const struct correction_request *q, struct correction_result *r,
+		    struct fault *f)
+{
+	const char *home = q->by.home;
+	const struct act_done entries = { .entries = r->action };
+	struct acts found = { .home = home };
+	struct snapshot before = { 0 };
+	json_t *devices = json_object();
+	int rc = acts_find(&found, ACTIONS_WITH_ID, r->action, 1, f);
+	if (rc == 0)
+		rc = act_each_event(home, found.count ? found.at : &entries, add_device, devices,
+				    f);
+	for (void *at = json_object_iter(devices); at; at = json_object_iter_next(devices, at))
+		before.device[before.count++] = (char *)json_object_iter_key(at);
+	if (rc == 0)
+		rc = snapshot_take(&before, home, q->by.member, f) < 0
+			     ? -1
+			     : undo_act(home, q->worker, r->action, f);
+	if (rc == 0)
+		rc = fault_set(f, FAULT_INPUT,
+			       "nothing was changed, because these events are already undone");
+	if (rc > 0)
+		rc = result_list_events(r, home, ACTIONS_UNDOING, r->action, f) < 0
+			     ? -1
+			     : result_add_effects(r, &before, &q->by, f);
+	json_decref(devices);
+	acts_clear(&found);
+	return rc;
+}

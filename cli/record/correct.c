@@ -1,0 +1,319 @@
+/* trac undo and trac edit. */
+#include "cli/record/correct.h"
+
+#include <string.h>
+
+#include "cli/core/actions/history.h"
+#include "cli/core/corrections/corrections.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/sentences.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/wrap.h"
+#include "proto/event/check.h"
+#include "proto/ident/fold.h"
+
+/* The most lines of one list that are printed. */
+#define LINES_MAX 10
+
+struct command {
+	struct context *c;
+	char member[MEMBER_NAME_MAX + 1];
+	struct fields changes;
+	struct correction_request request;
+	struct correction_result result;
+	unsigned later; /* the events that follow the action to undo */
+};
+
+static void command_begin(struct command *k, struct context *c, const struct arguments *a)
+{
+	*k = (struct command){ .c = c };
+	home_member(c->home, k->member);
+	k->request = (struct correction_request){
+		.by = { c->home, k->member, c->french, "" },
+		.worker = "",
+		.target = a->count ? a->operand[0] : NULL,
+		.changes = &k->changes,
+		.merges = given(a, "merge"),
+		.is_dry_run = given(a, "dry-run"),
+	};
+}
+
+static int command_end(struct command *k, int rc)
+{
+	fields_clear(&k->changes);
+	correction_clear(&k->result);
+	return rc;
+}
+
+static const char *text_at(json_t *list, size_t i, const char *key)
+{
+	const char *text = json_string_value(json_object_get(json_array_get(list, i), key));
+	return text ? text : "";
+}
+
+static void print_effects(const struct command *k)
+{
+	json_t *effects = k->result.effects, *warnings = k->result.warnings;
+	for (size_t i = 0; i < json_array_size(effects) && i < LINES_MAX; i++)
+		wrap_format(k->c->out, "%s%s%s\n", safe(text_at(effects, i, "device")), _(": "),
+			    _(text_at(effects, i, "detail")));
+	if (json_array_size(effects) > LINES_MAX)
+		fprintf(k->c->out, "%s\n",
+			_("Other devices have changed too: see trac stock and trac alarms."));
+	for (size_t i = 0; i < json_array_size(warnings); i++)
+		wrap_format(k->c->err, _("warning: %s: %s\n"), safe(text_at(warnings, i, "device")),
+			    _(text_at(warnings, i, "detail")));
+	if (k->result.recorded)
+		fprintf(k->c->out, _("To undo this: trac undo %s\n"),
+			text_at(k->result.events, json_array_size(k->result.events) - 1,
+				"reference"));
+}
+
+/* --- trac undo --- */
+
+static void print_later(void *command, const struct view *v, const char *device,
+			const struct life_line *line)
+{
+	struct command *k = command;
+	const struct brief b = { .view = v, .french = k->c->french };
+	struct buffer text = { .max = BRIEF_TEXT_MAX };
+	char day[TIME_TEXT];
+	if (k->later++ == 0)
+		fprintf(k->c->out, "%s\n", _("These later events stay valid:"));
+	if (k->later == LINES_MAX + 1)
+		fputs("  ...\n", k->c->out);
+	if (k->later > LINES_MAX)
+		return;
+	brief_event(&b, line->input, &text);
+	wrap_format(k->c->out, "  %s  %s  %s\n", brief_day(&b, line->input, day), safe(device),
+		    text_end(&text));
+	buffer_clear(&text);
+}
+
+static int undo(struct command *k, struct fault *f)
+{
+	const struct context *c = k->c;
+	struct correction_result *r = &k->result;
+	const bool can_ask = !c->json && !c->quiet && person_is_there(c->out);
+	if (!k->request.target && !can_ask)
+		return fault_set(
+			f, FAULT_USAGE,
+			"without a terminal, specify what to undo: trac undo DEVICE, or trac undo REFERENCE");
+	if (correction_find_undo(&k->request, r, f) < 0)
+		return -1;
+	if (c->json || c->quiet) {
+		const int rc = correction_undo(&k->request, r, f);
+		return rc == 0 && c->json ? json_print(c->out, correction_json(r), f) : rc;
+	}
+	wrap_format(c->out, "%s\n", r->subject);
+	if (history_each_later(c->home, r->action, print_later, k, f) < 0)
+		return -1;
+	if (can_ask && (!k->request.target || k->later)
+	    && person_confirm(c->out, _("Undo this action? yes or no: "), f) < 0)
+		return -1;
+	if (correction_undo(&k->request, r, f) < 0)
+		return -1;
+	fprintf(c->out, "%s\n", r->restores ? _("Restored.") : _("Undone."));
+	print_effects(k);
+	return 0;
+}
+
+static int run_undo(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct command k;
+	command_begin(&k, c, a);
+	return command_end(&k, undo(&k, f));
+}
+
+const struct verb verb_undo = {
+	.name = "undo",
+	.operands = "[DEVICE | REFERENCE]",
+	.summary = N_("undo an action that was recorded by mistake"),
+	.manual = N_(
+		"Without an argument, shows the last action of this workshop, and asks whether to\n"
+		"undo it. With a DEVICE, undoes the last action on that device. A REFERENCE names\n"
+		"one event (lac/12), a range (lac/12-40), or the id that you gave the event.\n"
+		"The events stay in the log, but no longer count. An undo can itself be undone.\n\n"
+		"Example:\n"
+		"  trac undo 5CD1234XYZ"),
+	.json = CORRECTION_JSON,
+	.most = 1,
+	.run = run_undo,
+};
+
+/* --- trac edit --- */
+
+/* The module translates the names, because they depend on the kind of the event. */
+static int read_changes(struct command *k, char *const *word, int count, struct fault *f)
+{
+	char name[FIELD_NAME_SIZE];
+	for (int i = 0; i < count; i++) {
+		const size_t size = strcspn(word[i], "=");
+		if (!size || !word[i][size] || size >= sizeof name)
+			return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
+					 quote_text(word[i]).text);
+		snprintf(name, sizeof name, "%.*s", (int)size, word[i]);
+		if (fields_add(&k->changes, name, word[i] + size + 1, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static void print_edit(const struct command *k)
+{
+	json_t *changes = k->result.changes;
+	wrap_format(k->c->out, "%s\n", k->result.subject);
+	for (size_t i = 0; i < json_array_size(changes); i++) {
+		const char *from = text_at(changes, i, "from"), *to = text_at(changes, i, "to");
+		wrap_format(k->c->out, "  %s%s%s -> %s\n", text_at(changes, i, "label"), _(": "),
+			    *from ? safe(from) : "-", *to ? safe(to) : "-");
+	}
+	if (k->result.recorded)
+		print_effects(k);
+	else
+		fprintf(k->c->out, "%s\n",
+			json_array_size(changes)
+				? _("Nothing was recorded in this dry run.")
+				: _("Nothing was recorded, because no value differs."));
+}
+
+/* `more` has further members for the JSON, or is NULL. It is freed. */
+static int edit(struct command *k, json_t *more, struct fault *f)
+{
+	int rc = correction_edit(&k->request, &k->result, f);
+	if (rc == 0 && k->c->json) {
+		json_t *document = correction_json(&k->result);
+		json_object_update(document, more);
+		if (k->request.is_dry_run) /* An edit counts as one event here. */
+			json_object_set_new(document, "would_record",
+					    json_integer(json_array_size(k->result.changes) > 0));
+		rc = json_print(k->c->out, document, f);
+	} else if (rc == 0 && !k->c->quiet) {
+		print_edit(k);
+	}
+	json_decref(more);
+	return rc;
+}
+
+static int run_edit(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct command k;
+	command_begin(&k, c, a);
+	return command_end(&k, read_changes(&k, a->operand + 1, a->count - 1, f) < 0
+				       ? -1
+				       : edit(&k, NULL, f));
+}
+
+static const struct option_row edit_options[] = {
+	{ "merge", 0, NULL, false,
+	  N_("confirm that the device which has the new serial number is the same one") },
+	{ 0 },
+};
+
+const struct verb verb_edit = {
+	.name = "edit",
+	.operands = "DEVICE|REFERENCE FIELD=VALUE...",
+	.summary = N_("correct a device, or a field of one event"),
+	.manual = N_(
+		"The fields of a DEVICE are serial, maker, model, device_type, cpu, memory, year,\n"
+		"donor, donor_type, lot, sensitivity, agreement, due, and those of its last hand-over.\n"
+		"A new serial number takes the events with it, and frees the old number. If the old\n"
+		"one was right until the mainboard was replaced, add mainboard=yes.\n\n"
+		"A REFERENCE, which trac show --detail prints, names one event. Its fields are those\n"
+		"of trac record, and an empty value removes one. The old values stay in the log.\n\n"
+		"Examples:\n"
+		"  trac edit 5CD1234XYZ maker=Dell\n"
+		"  trac edit lac/12 price=80"),
+	.json = CORRECTION_JSON,
+	.option = edit_options,
+	.least = 2,
+	.most = OPERANDS_ANY,
+	.run = run_edit,
+};
+
+/* --- trac record --- */
+
+/* Moves a field from the changes to `out`, and makes it the target. */
+static void take_target(struct command *k, const char *name, char out[TEXT_MAX + 2])
+{
+	const char *value = fields_value(&k->changes, name);
+	snprintf(out, TEXT_MAX + 2, "%s", value ? value : "");
+	fields_drop(&k->changes, name);
+	k->request.target = out;
+}
+
+/* Returns true if the fields of "corrected" include one that only its target can have. */
+static bool corrects_fields(const struct fields *all)
+{
+	struct draft *draft = draft_create(kind_by_tag(TRAC__EVENT__BODY_CORRECTED));
+	char name[FIELD_NAME_SIZE];
+	struct fault why;
+	bool has_other = false;
+	for (unsigned i = 0; draft && i < all->count; i++) {
+		has_other |= field_typed(kind_by_tag(TRAC__EVENT__BODY_CORRECTED), all->at[i].name,
+					 name, &why)
+				     == 0
+			     && strcmp(name, "date") != 0 && strcmp(name, "id") != 0
+			     && draft_set(draft, name, all->at[i].value, &why) < 0
+			     && (fault_is(&why, draft_unknown_field)
+				 || fault_is(&why, draft_mistyped_field));
+	}
+	draft_destroy(draft);
+	return has_other && fields_value(all, "target") && !fields_value(all, "replacement");
+}
+
+/* Released versions recorded an "identified" event for any device, and with any of its fields. That
+ * remains so where an edit is impossible, but a maker is corrected first. Returns 1 for an edit. */
+static int prepare_edited(struct command *k, struct fault *f)
+{
+	struct correction_request q = k->request;
+	struct act a;
+	const int rc = act_open(&a, &q.by, (char *const *)&q.target, 1, f);
+	const bool is_editable = rc == 0 && a.device->known.candidates == 1
+				 && act_can_edit(a.device);
+	bool is_edit = k->changes.count > 0;
+	act_close(&a);
+	if (!is_editable)
+		return rc < 0 ? -1 : fields_value(&k->changes, "serial") != NULL;
+	for (unsigned i = 0; i < k->changes.count; i++)
+		is_edit &= correction_is_device_field(k->changes.at[i].name);
+	struct field maker = { "maker", (char *)fields_value(&k->changes, "maker") };
+	if (is_edit || !maker.value)
+		return is_edit;
+	q.changes = &(struct fields){ .count = 1, .at = &maker };
+	return correction_edit(&q, &k->result, f);
+}
+
+int record_as_edit(struct context *c, const char *kind, const struct arguments *a, struct fault *f)
+{
+	const struct act_kind *action = kind_by_name(kind) ? NULL : act_kind_typed(kind);
+	const bool is_correction = kind_by_name(kind) == kind_by_tag(TRAC__EVENT__BODY_CORRECTED);
+	const bool has_device = a->count && !strchr(a->operand[0], '=');
+	char target[TEXT_MAX + 2];
+	struct command k;
+	if (!strcmp(kind, "undo") || (is_correction && has_device && a->count == 1))
+		return fault_set(
+			f, FAULT_USAGE,
+			"to withdraw an event, use trac undo. To correct one of its fields, use trac edit");
+	if (!is_correction && !(action && (act_is_edit(action) || fold_is_same(kind, "edit"))))
+		return 0;
+	command_begin(&k, c, a);
+	int rc = read_changes(&k, a->operand + has_device, a->count - has_device, f);
+	if (rc == 0 && is_correction) {
+		rc = !has_device && corrects_fields(&k.changes);
+		take_target(&k, "target", target);
+		fields_drop(&k.changes, "reason");
+		k.request.only_events = true;
+	} else if (rc == 0) {
+		if (!has_device)
+			take_target(&k, "serial", target);
+		rc = *k.request.target ? prepare_edited(&k, f) : 0;
+	}
+	if (rc > 0) {
+		json_t *more = json_pack("{s:i, s:[]}", "repeated", 0, "beneficiaries");
+		rc = edit(&k, more, f) < 0 ? -1 : 1;
+	}
+	return command_end(&k, rc);
+}
