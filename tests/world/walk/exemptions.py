@@ -16,25 +16,51 @@ STAYS_AWAY = 'a dismantled or recycled device does not return'
 MISTAKE_FIRST = ('an event keeps the number and the shipment that it was recorded with, so a wrong'
                  ' number or a forgotten shipment is corrected before the device moves again')
 PRIVATE_TERMS = 'only the workshop that served a household knows the terms of a replacement'
+OWN_TERMS = 'a replacement has recorded its own copy of the terms, which would need an edit too'
 NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
-UNCHECKED_CORRECTION = ('the product does not check an undo or a restore against later corrections:'
-                        ' the event would return under a number that is no longer its device\'s')
+ORDER_OF_LOG = ('the order of recording decides between the events of one day, and between two'
+                ' wipes of one disk')
 
 
-def objection_to_flip(target, is_restore, later, undone_before):
-    """Returns why a step is not undone or restored, or None. The lists are about its devices."""
-    if is_restore and any('serial' in step.answers or 'typo' in step.answers for step in later):
-        return UNCHECKED_CORRECTION
-    if 'serial' in target.answers and undone_before:
-        return UNCHECKED_CORRECTION
+def objection_to_flip(target, is_restore, later):
+    """Returns why a step is not undone or restored, or None. The list is about its devices."""
+    if is_restore and any('typo' in step.answers for step in later):
+        return MISTAKE_FIRST
     if later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'):
         return MISTAKE_FIRST
     return None
 
 
+def objection_to_lateness(target, others):
+    """Returns why a step is not recorded again after the others of its device, or None."""
+    wipes = {'wiped', 'reset', 'imported'}
+    if any(one.day == target.day or {one.act, target.act} <= wipes for one in others):
+        return ORDER_OF_LOG
+    if 'amended' in target.answers or target.act == 'sent' or any(
+            one.act == 'edited' or 'typo' in one.answers for one in [target, *others]):
+        return MISTAKE_FIRST
+    return None
+
+
+# --- entrances ---
+
+def needs_application(step, recorded):
+    """Trays, replacements, edits and reports record several events."""
+    return len(recorded.indexes) > 1 or step.act in ('imported', 'delivery_closed', 'edited')
+
+
+def can_scan(step, event):
+    """Scripts answer trac scan by position, so a pipe gets only the questions of released versions.
+    It asks for a maker only if the number is new, and takes a new number for that of a device."""
+    unasked = {'person', 'to_owner', 'discrepancy', 'cancelled', 'sensitivity'}
+    unasked |= {'made_available': {'need', 'warranty_months', 'priority_district',
+                                   'charter_signed'},
+                'upgraded': {'part'}}.get(event['kind'], set())
+    return not (unasked & set(event) or step.thing == 'L' or 'maker' in step.answers)
+
+
 # --- dates ---
-# Dates only advance, and the nodes exchange their events before work moves to another workshop.
-# The truth is a list of steps in the order in which they happened, and has no late records.
+# The nodes exchange their events before work moves to another workshop.
 
 ORDERED = {'imported', 'wiped', 'reset', 'disk_destroyed', 'disk_removed', 'upgraded', 'returned',
            'arrived', 'typed_as_gift', 'received', 'ready'}
@@ -45,12 +71,15 @@ def needs_another_day(step, earlier):
 
     A report has a time of day, and a form has only a date. The manual asks for the time of both if
     both concern the data on one device. A loose disk that moves has no shipment to order it. A
-    failed wipe overrides a success of the same day, unless both have a time.
+    failed wipe overrides a success of the same day, unless both have a time. An arrival is presumed
+    to precede a refusal of the same day.
     """
     if any(one.act == 'stranger' or (one.act == 'disk_received' and 'at' in one.answers)
            for one in (step, earlier)):
         return True
     if step.act in ORDERED and earlier.answers.get('result') in ('failure', 'partial'):
+        return True
+    if (earlier.act, step.act) == ('refused', 'received'):
         return True
     acts = {step.act, earlier.act}
     return 'imported' in acts and acts <= ORDERED

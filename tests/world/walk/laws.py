@@ -143,7 +143,7 @@ def laws_of_figures(said, right, ids, where):
 
 def first_changed_month(world, step, steps):
     """A past month changes only through a correction, or a delivery error."""
-    if step.act in ('undo', 'restore'):
+    if 'of' in step.answers:
         step = next(one for one in steps if name_of(one) == step.answers['of'])
     if step.answers.get('reason') != 'delivery_error':
         return month_of(step)

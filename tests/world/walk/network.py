@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 import time
+import urllib.error
 import urllib.parse
 import urllib.request
 
@@ -45,7 +46,7 @@ class Node(Workshop):
     def __init__(self, programs, home, errors):
         super().__init__(programs, home, work=home + '-work')
         self.errors, self.pages, self.landing = errors, {}, None
-        self.api = self.token = None
+        self.name, self.api, self.token = os.path.basename(home), None, None
 
     def command_text(self, *words, lines='', may_fail=False):
         done = subprocess.run(self.argv(*words), env=self.plain, input=lines, capture_output=True,
@@ -62,6 +63,16 @@ class Node(Workshop):
                                          headers={'Authorization': 'Bearer ' + self.token})
         with WITHOUT_PROXY.open(request, timeout=TIMEOUT_S) as response:
             return json.load(response)
+
+    def call_api(self, method, path, body):
+        """Returns the response, also that of a refusal."""
+        request = urllib.request.Request(self.api + path, json.dumps(body).encode(), method=method,
+                                         headers={'Authorization': 'Bearer ' + self.token})
+        try:
+            with WITHOUT_PROXY.open(request, timeout=TIMEOUT_S) as response:
+                return json.load(response)
+        except urllib.error.HTTPError as refusal:
+            return json.load(refusal)
 
     def page(self, path):
         if path not in self.pages:

@@ -522,6 +522,7 @@ class World:
 
     @staticmethod
     def on_edited(step, thing):
+        thing.cycle.donor = step.answers.get('donor', thing.cycle.donor)
         thing.cycle.sensitivity = step.answers.get('sensitivity', thing.cycle.sensitivity)
 
     def on_cost(self, step, thing):

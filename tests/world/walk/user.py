@@ -8,7 +8,9 @@ import sqlite3
 import sys
 from collections import Counter
 
+import entrances
 import exemptions
+from entrances import ENTRANCES, Recorded, log_size
 from network import TIMEOUT_S, Form, text
 from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, PHONES,
                    SENSITIVITIES, SHOPS, THINGS, Step, World, disk_type)
@@ -24,6 +26,11 @@ TYPED = {'person': 'Awa Diallo', 'reserved_for': 'Awa Diallo', 'price_cents': '5
          'amount_cents': '30', 'minutes': '20', 'before_bytes': '4 GB', 'after_bytes': '8 GB'}
 EDITS = {'model': 'ProBook 450', 'year': '2021', 'memory_bytes': '16',
          'due': f'{YEAR}-09-30'}
+# These fields of these actions are corrected later, from one of the values to another.
+AMENDMENTS = {'price_cents': ({'sold', 'sold_dear'}, ['50', '80', '120']),
+              'amount_cents': ({'cost'}, ['30', '200', '300']),
+              'public': ({'given', 'sold', 'lent'}, ['low_income', 'everyone']),
+              'technique': ({'wiped'}, ['overwrite', 'crypto_erase'])}
 # The user does not choose these answers at random.
 FACTS = {'origin', 'donor_type', 'device_type', 'medium.type', 'confirmed', 'mode'}
 # These answers have the short names of truth.py.
@@ -48,7 +55,9 @@ class Story:
 
     def __init__(self, network, number):
         self.network, self.number = network, number
-        self.taken = []  # Each is a step, the id of its action, and the id of its undo or None.
+        self.taken = []  # Each is a step, what it has recorded, and what its undo has, or None.
+        self.checks = []  # These laws concern the last step.
+        self.entrances = Counter()
         self.known = (None, None)  # This is the world after some steps.
         self.last_shop, self.exchanged = 'alpha', None  # All nodes have these steps.
         self.declined = Counter()  # The offered steps, by reason, action and place of the device.
@@ -149,6 +158,8 @@ class Story:
         """Returns the step with all its answers if it was possible and is recorded, or None."""
         if step.act in ('undo', 'restore'):
             return self.flip(step)
+        if step.act in ('late', 'amended'):
+            return self.revise(step)
         if step.act == 'stranger':
             is_here = self.world().things[step.thing].place == 'here'
             return step if is_here and step.thing != LOOSE else None
@@ -160,10 +171,11 @@ class Story:
         if self.world().objection(step):
             return None
         node = self.go_to(step.shop)
+        start = log_size(node)
         other_way(node, step)
         node.pages = {}
         has_undo = step.act in ('imported', 'delivery_closed')
-        self.taken.append((step, last_action(node) if has_undo else None, None))
+        self.taken.append((step, recorded_since(node, start) if has_undo else None, None))
         return step
 
     def declines(self, step, reason):
@@ -193,32 +205,122 @@ class Story:
         if not form.sent or (objection and is_unexpected_arrival(step)) or self.declines(
                 step, objection):
             return None
+        start = log_size(node)
+        if step.act == 'edited' and via(step) != 'app':
+            return self.edit(node, step, {name[2:]: value[0] for name, value in typed.items()})
         for _ in range(3):  # The page may ask for a confirmation.
             page = node.send('/act', form.sent | typed)
             if not page:
-                self.taken.append((step, form.sent['id'][0], None))
+                warnings = set(form.sent.get('a.confirmed', [''])[0].split(',')) - {''}
+                recorded = self.repeat(node, step, via(step), recorded_since(node, start), warnings)
+                self.taken.append((step, recorded, None))
                 return step
             form = Form(page) if Form(page).sent else form
         if step.act != 'edited' or 'serial' in step.answers:
             node.errors.append(f'{step.act} is refused: {text(page.split("<main")[-1])[:500]}')
         return None
 
+    def repeat(self, node, step, entrance, recorded, warnings=None):
+        """Undoes a step and records it at another entrance, with the same result."""
+        thing, is_disk = self.world().things[step.thing], step.thing == LOOSE
+        if entrance == 'app' or exemptions.needs_application(step, recorded):
+            self.entrances['app'] += 1
+            return recorded
+        event = entrances.read_event(node, recorded.indexes[0])
+        if entrance == 'scan' and not exemptions.can_scan(step, event):
+            entrance = 'record'
+        self.entrances[entrance] += 1
+        number = step.answers.get('at') or step.answers.get('typo') or thing.number
+        serial, imei = self.numbers(number)
+        identifiers = {'serial': serial, 'imei': imei,
+                       'maker': serial and step.answers.get('maker', thing.maker)}
+        identifiers = {name: value for name, value in identifiers.items() if value and not is_disk}
+        private = {}
+        if event['kind'] == 'reserved':  # trac show does not print the request of a reservation.
+            codes = [one['request'] for one in node.trac('requests')['requests']
+                     if one.get('device') in {serial, imei} - {''}]
+            private['need'] = (codes + ['n-0000abcd'])[0]
+        node.errors += filter(None, [entrances.undo(node, entrance, recorded, now())])
+        start = log_size(node)
+        said = entrances.record(node, entrance, action_of(step, event), self.real(number),
+                                identifiers, event | private)
+        if not node.errors:
+            self.checks += [(f'entrances: {entrance} records the same event',
+                             entrances.read_event(node, start), event),
+                            (f'entrances: {entrance} gives the same warnings', said,
+                             said if warnings is None else warnings)]
+        return recorded_since(node, start)
+
+    def edit(self, node, step, fields):
+        """Edits a device outside the application. The API takes a new number in the arrival."""
+        start, device = log_size(node), self.real(self.world().things[step.thing].number)
+        arrivals = [recorded for one, recorded, undo in self.taken
+                    if (one.act, one.thing, undo) == ('received', step.thing, None)]
+        if via(step) == 'api' and 'serial' in fields:
+            refusal = entrances.edit_event(node, 'api', arrivals[-1].indexes[0], fields)
+        else:
+            command = ['record', 'edited'] if via(step) == 'record' else ['edit', '--merge']
+            refusal = fields and entrances.run(node, *command, device,
+                                               *entrances.words_of(fields)).get('detail')
+        node.pages = {}
+        if refusal and '--merge' in refusal:
+            return self.edit(node, step._replace(answers=step.answers | {'via': 'scan'}), fields)
+        node.errors += [refusal] * bool(refusal and 'serial' in fields)
+        if log_size(node) == start:
+            return None
+        self.taken.append((step, recorded_since(node, start), None))
+        return step
+
+    def rank_of(self, step):
+        return max((i for i, one in enumerate(self.taken) if name_of(one[0]) == step.answers['of']),
+                   default=None)
+
+    def revise(self, step):
+        """Corrects one field of an earlier step, or moves its record to the end of the log."""
+        rank = self.rank_of(step)
+        target, recorded, undo = (None, None, None) if rank is None else self.taken[rank]
+        if not recorded or undo or exemptions.needs_application(target, recorded):
+            return None
+        others = [one for one, _, _ in self.taken
+                  if one is not target and things_of(one) & things_of(target)]
+        changes = step.answers.get('to', {})
+        revised = target._replace(answers=target.answers | changes | {step.act: True})
+        is_possible = World(revised if one is target else one for one in self.steps()).is_possible
+        reason = (exemptions.NEEDED_LATER if not is_possible else
+                  exemptions.objection_to_lateness(target, others) if step.act == 'late' else
+                  exemptions.OWN_TERMS * any(one.act == 'replacement' for one in others))
+        if self.declines(step._replace(thing=''), reason):
+            return None
+        node = self.go_to(target.shop)
+        if step.act == 'late':
+            recorded = self.repeat(node, target, via(step), recorded)
+        else:
+            fields = {name.removesuffix('_cents'): value for name, value in changes.items()}
+            node.errors += filter(None, [
+                entrances.edit_event(node, via(step), recorded.indexes[0], fields)])
+        self.taken[rank] = (revised, recorded, None)
+        return step._replace(shop=target.shop, thing=target.thing)
+
     def flip(self, step):
         """Undoes an action of any age, or restores it, if all other steps remain possible."""
-        rank = max((i for i, one in enumerate(self.taken) if name_of(one[0]) == step.answers['of']),
-                   default=None)
+        rank = self.rank_of(step)
         target, action, undo = (None, None, None) if rank is None else self.taken[rank]
         if not action or (undo is None) != (step.act == 'undo'):
             return None
         if self.declines(step._replace(thing=''), self.objection_to_flip(rank)):
             return None
         node = self.go_to(target.shop)
-        refusal = node.send('/undo', {'act': undo or action, 'back': '/acts', 'sure': '1'})
+        start = log_size(node)
+        refusal = entrances.undo(node, via(step), undo or action, now())
         requests = Counter(one.answers.get('request') for one in self.steps(flipped=rank))
-        if 'has met the same request' in refusal and max(requests[n] for n in '012') > 1:
-            node.errors.pop()
-            return step._replace(shop=target.shop, thing=target.thing)
-        self.taken[rank] = (target, action, None if undo else last_action(node))
+        is_edited = any(one.act == 'edited' and things_of(one) & things_of(target)
+                        for one, _, _ in self.taken)
+        if not refusal:
+            self.taken[rank] = (target, action, None if undo else recorded_since(node, start))
+        elif log_size(node) > start or not (
+                max(requests[n] for n in '012') > 1 if 'has met the same request' in refusal
+                else is_edited and re.search('(corrected|edited) since', refusal)):
+            node.errors.append(f'{step.act} is refused: {refusal[:500]}')
         return step._replace(shop=target.shop, thing=target.thing)
 
     def objection_to_flip(self, rank):
@@ -226,9 +328,7 @@ class Story:
         if not World(self.steps(flipped=rank)).is_possible:
             return exemptions.NEEDED_LATER
         later = [one for one, _, _ in self.taken[rank + 1:] if things_of(one) & things_of(target)]
-        undone = [one for one, _, is_undone in self.taken[:rank]
-                  if is_undone and target.thing in things_of(one)]
-        return exemptions.objection_to_flip(target, bool(undo), later, undone)
+        return exemptions.objection_to_flip(target, bool(undo), later)
 
     def type_as_gift(self, node, step):
         """A device comes from the other workshop, and a script records it as a donation."""
@@ -305,11 +405,28 @@ def is_unexpected_arrival(step):
     return step.answers.get('origin') == 'network'
 
 
-def last_action(node):
-    """Returns the id that the button "Undo" or "Restore" has on some page of the history."""
+def via(step):
+    return step.answers.get('via', 'app')
+
+
+def now():
+    return datetime.datetime.now().isoformat(timespec='milliseconds')
+
+
+def action_of(step, event):
+    """Returns the word for trac record. An action does not take a field that it implies."""
+    is_implied = step.act in ('arrived', 'reset', 'handed_back', 'unreserved')
+    return event['kind'] if is_implied else step.act
+
+
+def recorded_since(node, start):
+    """The action has the id that the button "Undo" or "Restore" has on a page of the history."""
     with contextlib.closing(sqlite3.connect(f'file:{node.home}/bench/private.db?mode=ro',
                                             TIMEOUT_S, uri=True)) as db:
-        return db.execute('SELECT id FROM actions ORDER BY seq DESC').fetchone()[0]
+        row = db.execute('SELECT id, entries FROM actions ORDER BY seq DESC').fetchone()
+    is_new = row and re.match(rf'{node.name}/{start}\b', row[1])
+    indexes = range(start, log_size(node))
+    return Recorded(row[0] if is_new else None, indexes) if indexes else None
 
 
 def name_of(step):
@@ -353,6 +470,24 @@ def invent_unusual(story, dice, day, thing):
               for name in taken[-1:] + dice.choices(taken, k=2)]
     steps += [Step(day, shop, thing.name, 'restore', {'of': name}) for name in undone[-2:]]
     return dice.choice(steps + corrections(world, day) * 4)
+
+
+def invent_revision(story, dice, day):
+    """Returns a step that corrects a field of an earlier one, or records that one late."""
+    steps = story.steps()
+    changes = [(one, {name: dice.choice([v for v in values if v != one.answers[name]])})
+               for one in steps
+               for name, (acts, values) in AMENDMENTS.items()
+               if one.act in acts and one.answers.get(name) in values]
+    if changes and dice.random() < 0.5:
+        target, to = dice.choice(changes)
+        return Step(day, 'alpha', '', 'amended', {'of': name_of(target), 'to': to})
+    return Step(day, 'alpha', '', 'late', {'of': name_of(dice.choice(steps)),
+                                           'via': dice.choice(['record', 'import', 'api'])})
+
+
+def at_any_entrance(step, dice):
+    return step._replace(answers={'via': dice.choice(ENTRANCES)} | step.answers)
 
 
 def choose_action(story, dice, day, thing):
@@ -415,7 +550,11 @@ def fill(story, dice, step, form):
             options = options + ['after_sales'] * 2 * ('after_sales' in options)
             choice = dice.choice(options) if dice.random() < chance else options[0] * is_open
             said |= {name: choice} if choice else {}
-    if 'a.donor' in form.sent and 'origin' not in said and 'at' not in said:
+    if step.act == 'edited':
+        if thing.name not in ANNOUNCED and dice.random() < 0.5:
+            donor = dice.choice([*DONOR_TYPES])
+            said |= {'donor': donor, 'donor_type': DONOR_TYPES[donor]}
+    elif 'a.donor' in form.sent and 'origin' not in said and 'at' not in said:
         donor = THINGS[thing.name][0] if thing.place == 'awaited' else dice.choice([*DONOR_TYPES])
         said |= {'donor': donor, 'donor_type': DONOR_TYPES[donor],
                  'device_type': type_of(thing.name)}
@@ -438,6 +577,8 @@ def prepare(day, name):
 def invent(story, dice, day, name):
     """Returns a step with the thing of that name, or None."""
     thing = story.world().things[name]
+    if story.steps() and dice.random() < 0.12:
+        return invent_revision(story, dice, day)
     is_unusual = dice.random() < 0.2 and thing.place != 'awaited'
     step = (invent_unusual if is_unusual else choose_action)(story, dice, day, thing)
     if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed',

@@ -4,6 +4,9 @@
 usage: walk.py FIRST:END [--jobs N] [--shrink]    walks with these seeds
        walk.py FILE...                            repeats walks that an earlier run has printed
 
+Each step has a random entrance. The application records it first; for another entrance, that
+record is undone and repeated there, and must give the same event and the same warnings.
+
 It prints the offered steps that it has declined. exemptions.py lists all such limits.
 With --all-actions, it also fails if an action of act_kind.c was never reached. A new action is
 walked without a change here. If it moves a device or a disk, add its effect to truth.py.
@@ -22,7 +25,7 @@ import exemptions
 import laws
 from network import HERE, Network
 from truth import HAND_OVERS, LAPTOPS, LOOSE, PHONES, THINGS, Step
-from user import YEAR, Story, corrections, invent, name_of, prepare, things_of
+from user import YEAR, Story, at_any_entrance, corrections, invent, name_of, prepare, things_of
 
 STEPS_PER_MONTH = 9
 WALKS_PER_NETWORK = 25  # The lists of a workshop grow with each walk.
@@ -46,7 +49,8 @@ def regret(story, dice, day, names):
     """Yields one more step and its undo, after which the certificates must be as before."""
     count = len(story.taken)
     for step in (invent(story, dice, day, name) for name in names):
-        if step and step.act not in ('undo', 'restore', 'stranger', 'described', 'typed_as_gift'):
+        if step and 'of' not in step.answers and step.act not in (
+                'stranger', 'described', 'typed_as_gift'):
             yield step
         if len(story.taken) > count:
             yield Step(day, 'alpha', '', 'undo', {'of': name_of(step)})
@@ -55,6 +59,11 @@ def regret(story, dice, day, names):
 
 
 def wander(story, seed):
+    dice = random.Random(-1 - seed)
+    return (at_any_entrance(step, dice) for step in invent_months(story, seed))
+
+
+def invent_months(story, seed):
     """Each seed avoids some actions and prefers some things, so that rare pairs meet."""
     dice = random.Random(seed)
     avoided = {act for act in ENDS if dice.random() < 0.6}
@@ -96,7 +105,9 @@ class Walk:
             self.steps += [taken or step] * bool(taken or errors)
             checks = [*self.check(taken)] if taken and not errors else []
             self.violation = first_violation(
-                [('no dead end: every page and command works', errors[:], []), *checks])
+                [('no dead end: every page and command works', errors[:], []), *self.story.checks,
+                 *checks])
+            self.story.checks.clear()
             errors.clear()
             if self.violation:
                 break
@@ -123,6 +134,8 @@ class Walk:
             yield from laws.law_of_past(month, last, seen)
         if earlier and step.act == 'undo' and step.answers['of'] == name_of(self.steps[-2]):
             yield 'past: an undo restores every output', seen, earlier
+        if last and step.act == 'late':
+            yield 'order: a late record gives the same outputs', seen, last
         self.seen = {step.shop: (seen, last)}
 
 
@@ -165,6 +178,7 @@ def play(sources, shrinks):
             if isinstance(source, str) and not walk.violation and len(walk.steps) < len(steps):
                 walk.violation = ('the saved walk is still possible', 'a step was not offered')
             reached.update(step.act for step in walk.steps)
+            reached.update({'via ' + name: n for name, n in walk.story.entrances.items()})
             declined.update(walk.story.declined)
             worlds.append(walk.story.world())
             if walk.violation:
