@@ -31,6 +31,7 @@ lint: $(GEN_H)
 # vocabulary page, the indicators, the verbs of trac.1, and an installed tree that systemd accepts.
 check-tree: all
 	@tests/check/pure.sh $(BUILD)
+	@tests/check/modules.py $(BUILD)
 	@$(BUILD)/bin/tracd --print-sample | diff -u conf/tracd.conf.sample -
 	@LC_ALL=C $(BUILD)/bin/trac record --help all | diff -u doc/vocabulary.md - || \
 		{ echo "doc/vocabulary.md is old: run make vocabulary" >&2; exit 1; }

@@ -32,11 +32,12 @@ for name in $(printf '%s\n' "${subsystems[@]}" | cut -d / -f 2 | uniq); do
 		grep -v -e "^daemon/$name/" -e "/$name\.h\"")
 done
 mapfile -t product < <(files_named '*.c' '*.h' | grep -v '^tests/')
-for name in grouping history device verdict donation; do
+for module in proto/{grouping,history,device,verdict,donation} cli/core/{client,logs,provenance} \
+	cli/core/{attachments,contacts,inventory,recording,indicators,corrections}; do
 	while IFS=: read -r file line _; do
-		tell "$file:$line" "of another module, include only proto/$name/$name.h"
-	done < <(grep -Hn "^#include \"proto/$name/" "${product[@]}" |
-		grep -v -e "^proto/$name/" -e "/$name\.h\"")
+		tell "$file:$line" "of another module, include only $module/${module##*/}.h"
+	done < <(grep -Hn "^#include \"$module/" "${product[@]}" |
+		grep -v -e "^$module/" -e "/${module##*/}\.h\"")
 done
 forbid '^(CLI_A|.\(BUILD\)/bin/(trac|tracd-(net|http|admin|sql))\b).*(libdaemon|ALL_A)' \
 	"only tracd may link libdaemon.a" Makefile
