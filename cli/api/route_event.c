@@ -36,8 +36,14 @@ const struct life_line *api_find_event(struct api_call *call, struct query *q, s
 		fault_set(f, FAULT_IO, "out of memory");
 		return NULL;
 	}
-	const bool has_failed = batch_try(b, call->context->home, f) < 0
-				|| look_up(b, call->identifier, reference, q, f) < 0;
+	bool has_failed = batch_try(b, call->context->home, f) < 0
+			  || look_up(b, call->identifier, reference, q, f) < 0;
+	/* A redaction between the two requests of look_up() gives the event another reference. */
+	if (!has_failed && *reference && !known_entry(&q->view, reference)) {
+		query_clear(q);
+		*q = (struct query){ 0 };
+		has_failed = look_up(b, call->identifier, reference, q, f) < 0;
+	}
 	batch_close(b);
 	free(b);
 	const struct life_line *line = has_failed ? NULL : known_entry(&q->view, reference);

@@ -413,7 +413,7 @@ const struct verb verb_household = {
 		     "no\n"
 		     "value. The hubs receive monthly totals about the recipients, and get the\n"
 		     "corrected totals on the 3rd of each month. To correct a field that is not\n"
-		     "private, use trac record corrected instead.\n\n"
+		     "private, use trac edit instead.\n\n"
 		     "With --audit, the command exports these private records for an auditor. The\n"
 		     "auditor picks the devices from trac indicators explain I03 --member NAME. "
 		     "At\n"

@@ -827,7 +827,7 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 	if (!count) {
 		form_say_line(out, s->older ? _("There are no older events to undo.")
 			      : _("There is no recent event to undo. To correct an older one, use "
-				  "trac record corrected."));
+				  "trac undo."));
 		s->want = WANT_DEVICE;
 		return;
 	}

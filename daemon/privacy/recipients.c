@@ -206,7 +206,7 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 			     ? recipients_replace(a->privacy->privatedb, e, false, f)
 			     : fault_set(f, FAULT_REFUSED,
 					 "this value is in the signed log and cannot be "
-					 "edited. Correct the event with trac record corrected");
+					 "edited. Correct the event with trac edit");
 	}
 	unpack_free(logged);
 	unpack_free(was);

@@ -438,11 +438,14 @@ static int take_row(struct listing *i, struct fields *l, struct fault *f)
 	if (recording_ignores_serial(l))
 		fields_drop(l, "serial");
 	i->named += !i->import->no_names && row_may_name(l);
-	int rc = given_id_resolve(i->import->dry ? NULL : b, l, &d, &why) < 0
-		|| listing_compare(i, l, &why) < 0
-		|| keep_disk(l, &why) < 0
-		|| listing_check_device(i, l, &why) < 0 || announce_check(i, l, &why) < 0
-		|| recording_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0 ? -1 : 0;
+	int rc = (i->import->dry ? given_id_validate(l, &why) : given_id_resolve(b, l, &d, &why))
+					 < 0
+				 || listing_compare(i, l, &why) < 0 || keep_disk(l, &why) < 0
+				 || listing_check_device(i, l, &why) < 0
+				 || announce_check(i, l, &why) < 0
+				 || recording_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0
+			 ? -1
+			 : 0;
 	/* A date that is not in the file may be another one at the next import. */
 	if (d.given && !list_column(&i->list, "date"))
 		d.given &= ~(unsigned)(TRAC__GIVEN__GIVEN_DAY | TRAC__GIVEN__GIVEN_TIME);

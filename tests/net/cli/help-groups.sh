@@ -43,7 +43,7 @@ for language in fr en; do
 	[ "$(wc -l <"$WORK/out")" -lt 24 ] || fail "$language: the first page has 24 lines or more"
 	if grep -E '^.{81}' "$WORK/out"; then fail "$language: a line exceeds 80 columns"; fi
 	commands | sed 's/.*: //' >"$WORK/first"
-	[ "$(grep -cxFf "$WORK/defined" "$WORK/first")" = 12 ] || fail "not twelve commands"
+	[ "$(grep -cxFf "$WORK/defined" "$WORK/first")" = 13 ] || fail "not thirteen commands"
 done
 [ "$(head -n 1 "$WORK/first")" = init ] || fail "init is not the first command"
 read -ra topics < <(sed -n 's/^More commands: trac help //p' "$WORK/out" | sed 's/|//g; s/ all$//')

@@ -120,10 +120,9 @@ settle() { # SERIAL: does what the screen says, to the letter
 	local line
 	show alpha "$1"
 	says 'on 2026-03-12. If you are sure that it was a retry on this disk, correct the record'
-	line=$(sed -n 's/^  trac record //p' "$WORK/show")
-	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
-	# shellcheck disable=SC2086
-	trac alpha record --quiet $line || fail "trac record $line"
+	line=$(sed -n 's/^  trac undo //p' "$WORK/show")
+	[[ $line == "$failed" ]] || fail "not of $failed: $line"
+	exits 0 trac alpha undo "$line"
 	show alpha "$1"
 	silent 'To do'
 	silent 'the wipe failed'
@@ -148,9 +147,8 @@ says 'first undo the recorded arrival'
 show alpha PF0ENTERED
 says 'The wipe on 2026-03-11 does not count'
 says 'type its arrival date, such as date=2026-03-11, and choose "received".'
-line=$(sed -n 's/^  trac record //p' "$WORK/show")
-# shellcheck disable=SC2086
-trac alpha record --quiet $line || fail "trac record $line"
+line=$(sed -n 's/^  trac undo //p' "$WORK/show")
+exits 0 trac alpha undo "$line"
 printf '%s\n' PF0ENTERED date=2026-03-11 received external company '' laptop '' |
 	trac alpha scan >"$WORK/out" 2>&1 || fail "trac scan: $(cat "$WORK/out")"
 signed() { show alpha PF0ENTERED; ! grep -q 'not signed yet' "$WORK/flat"; }

@@ -72,7 +72,7 @@ assert_json '.erased == 4 and .left_with_data == []' \
 
 say "the commands that the alarm prints settle it"
 says 'correct the record with' t alarms
-while read -ra words; do exits 0 t "${words[@]:1}"; done < <(grep '^ *trac record' "$WORK/out")
+while read -ra words; do exits 0 t "${words[@]:1}"; done < <(grep -E '^ *trac (record|undo)' "$WORK/out")
 assert_json '.alarms == []' t alarms --json
 
 say "each device counts once, in the month of its first hand-over"

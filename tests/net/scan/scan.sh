@@ -509,7 +509,7 @@ said 'Record: 5CG8300AHB, tested, everything works'
 
 say "an arrival that is noted already is asked about"
 typed 5CG8300AGA received '<' quit
-said 'has already been received, and has not left since'
+said 'CAREFUL: already here'
 unsaid 'Record:'
 
 say "of a device that is named, older mistakes are taken back, too"

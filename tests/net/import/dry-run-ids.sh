@@ -1,0 +1,17 @@
+#!/usr/bin/env bash
+# A dry run reads a list whose rows have the ids of another program.
+# area: import
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/record/shop.bash
+. tests/net/record/shop.bash
+
+printf '%s\n' 'kind,id,serial,maker,donor_type,device_type,date' \
+	'received,ERP-1,5CG8301XYZ,HP,company,laptop,2026-03-02' >"$WORK/list.csv"
+exits 0 trac shop import --dry-run "$WORK/list.csv"
+exits 1 trac shop show 5CG8301XYZ
+exits 0 trac shop import "$WORK/list.csv"
+exits 0 trac shop show 5CG8301XYZ
