@@ -26,7 +26,6 @@
 #   make soak-private   test the journal and the private database with faults and 300,000 devices
 #   make bench          compare the performance with that of other databases
 #   make bench-workshop measure pages and commands with up to 300,000 devices
-#   make bench-figures  measure a hub with 4 million events
 #   make year           measure a hub with a year of events for France; needs 44 GB of disk
 #   make screenshots    replace the pictures and the sample certificate in doc/
 #   make french man vocabulary indicators   update the generated texts
@@ -103,7 +102,7 @@ rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/base proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
 life_SRC = $(call rooms,$(addprefix proto/,ident event bundle grouping history device verdict \
-	donation figure))
+	donation counting indicators publication))
 store_SRC = $(call rooms,store/*)
 common_SRC = $(call rooms,daemon/common)
 pages_SRC = $(call rooms,daemon/pages)

@@ -10,7 +10,7 @@
 #include "cli/web/ui.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
-#include "proto/figure/status.h"
+#include "proto/indicators/indicators.h"
 
 #define MONTHS 14                      /* from the last complete month a year ago, until now */
 #define LAST (MONTHS - 2)              /* the last complete month */

@@ -10,7 +10,7 @@
 #include "cli/terminal/verb.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 #include "proto/wire/unpack.h"
 
 struct totals {

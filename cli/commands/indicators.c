@@ -18,9 +18,9 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/publish/publish.h"
+#include "proto/counting/counting.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
-#include "proto/figure/stated.h"
 #include "proto/wire/unpack.h"
 
 /* --- output --- */

@@ -11,9 +11,9 @@
 #include "cli/terminal/rows.h"
 #include "proto/event/commune.h"
 #include "proto/event/reflect.h"
-#include "proto/figure/figure_sum.h"
-#include "proto/figure/households.h"
 #include "proto/ident/data.h"
+#include "proto/indicators/indicators.h"
+#include "proto/publication/publication.h"
 #include "proto/wire/unpack.h"
 
 #define DAY_MS (INT64_C(24) * 3600 * 1000)

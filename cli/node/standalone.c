@@ -19,9 +19,9 @@
 #include "proto/event/kind.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
 #include "store/files/owner.h"
 #include "store/home/saved.h"
+#include "store/log/entries.h"
 
 #define AGAIN_US 50000
 

@@ -12,7 +12,6 @@
 #include "cli/core/output/text.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
-#include "store/derived/rebuild.h"
 #include "store/home/saved.h"
 #include "store/private/copies.h"
 #include "store/private/key_check.h"

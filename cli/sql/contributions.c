@@ -6,12 +6,11 @@
 #include "cli/sql/batch.h"
 #include "proto/event/commune.h"
 #include "proto/event/kind.h"
-#include "store/derived/blocks.h"
+#include "store/counters/counters.h"
 
 struct comparing {
 	struct batch *batch;
-	bool *seen;                    /* owned; for each block of the database: the store has it */
-	const struct block *block;
+	const struct device_block *block;
 	char log[ORIGIN_MAX + 1];
 	bool failed;
 };
@@ -76,7 +75,7 @@ static void write_contribution(void *ctx, struct position device, struct positio
 		write_row(w, device, at, c, "I13", text);
 	}
 	for (const struct figure *g = figures; g->id; g++) {
-		if (!is_sum(g) || !figure_counts(g, c, w->batch->today, &value))
+		if (g->denominator || !figure_counts(g, c, w->batch->today, &value) || !is_sum(g))
 			continue;
 		const struct shown one = { .unit = g->unit, .numerator = value };
 		write_row(w, device, at, c, g->id, shown_plain(&one, text));
@@ -116,40 +115,45 @@ static void replace(struct batch *b, const char *log, const char *number)
 	copy_end(&b->rows[SQL_REPLACED_BLOCK]);
 }
 
-static void compare_block(void *ctx, const struct block *block)
+bool batch_renews_block(struct batch *b, const char *name, uint64_t number, uint64_t hash)
+{
+	const int row = block_find(b, name, number);
+	if (row >= 0) {
+		b->seen[row] = true;
+		if (strtoull(PQgetvalue(b->block, row, 2), NULL, 10) == hash)
+			return false;
+		replace(b, name, PQgetvalue(b->block, row, 1));
+	}
+	copy_text(&b->rows[SQL_BLOCK], name);
+	copy_number(&b->rows[SQL_BLOCK], number);
+	copy_number(&b->rows[SQL_BLOCK], hash);
+	copy_end(&b->rows[SQL_BLOCK]);
+	return true;
+}
+
+void batch_remove_unseen(struct batch *b)
+{
+	for (int i = 0; i < PQntuples(b->block); i++) {
+		if (!b->seen[i])
+			replace(b, PQgetvalue(b->block, i, 0), PQgetvalue(b->block, i, 1));
+	}
+}
+
+static void compare_block(void *ctx, const struct device_block *block)
 {
 	struct comparing *w = ctx;
 	struct batch *b = w->batch;
-	char origin[ORIGIN_MAX + 1], hash[2 * HASH_SIZE + 1];
+	char origin[ORIGIN_MAX + 1];
 	snprintf(w->log, sizeof w->log, "%s", log_name(b->txn, block->log, origin));
-	hex_write(hash, block->hash.b, HASH_SIZE);
-	const int row = block_find(b, w->log, block->number);
-	if (row >= 0) {
-		w->seen[row] = true;
-		if (!strcmp(PQgetvalue(b->block, row, 2), hash))
-			return;
-		replace(b, w->log, PQgetvalue(b->block, row, 1));
-	}
-	copy_text(&b->rows[SQL_BLOCK], w->log);
-	copy_number(&b->rows[SQL_BLOCK], block->number);
-	copy_text(&b->rows[SQL_BLOCK], hash);
-	copy_end(&b->rows[SQL_BLOCK]);
 	w->block = block;
-	w->failed = w->failed || block_read(b->txn, block, write_contribution, w) < 0;
+	if (batch_renews_block(b, w->log, block->number, block->hash))
+		w->failed = w->failed || block_read(b->txn, block, write_contribution, w) < 0;
 }
 
 int batch_contributions(struct batch *b, struct fault *f)
 {
-	struct comparing w = { .batch = b, .seen = calloc((size_t)PQntuples(b->block) + 1, 1) };
-	if (!w.seen)
-		return fault_set(f, FAULT_FULL, "out of memory while computing the indicators");
+	struct comparing w = { .batch = b };
 	w.failed = blocks_visit(b->txn, b->held->store, compare_block, &w) < 0 || w.failed;
-	/* devices that joined others, or count no more */
-	for (int i = 0; i < PQntuples(b->block); i++) {
-		if (!w.seen[i])
-			replace(b, PQgetvalue(b->block, i, 0), PQgetvalue(b->block, i, 1));
-	}
-	free(w.seen);
 	return w.failed ? fault_set(f, FAULT_IO, "the counters of the indicators are damaged: run "
 				    "'trac store check --rebuild'") : 0;
 }

@@ -6,10 +6,10 @@
 #include "cli/core/output/clock.h"
 #include "cli/sql/batch.h"
 #include "proto/event/commune.h"
-#include "store/derived/coverage.h"
+#include "store/counters/counters.h"
 
 /* Each way to group figures that has a view. By months, they are summed year by year: a sum has
- * FIGURE_GROUPS_MAX groups at most. */
+ * FIGURE_POINTS_MAX points at most. */
 static const struct grouping {
 	const char *name;
 	unsigned count;
@@ -30,48 +30,60 @@ static bool is_by_place(const struct grouping *how)
 	return how->count == 1 && how->by[0] == TRAC__GROUP_BY__BY_DEPARTMENT;
 }
 
-static unsigned along(const struct grouping *how)
+/* Splits the name of a group into the columns `period` and `place`. */
+static const char *split_group(const struct grouping *how, const char *group,
+			       char period[GROUP_NAME_SIZE])
 {
-	unsigned bits = how->count > 1 || is_by_place(how) ? ALONG_WORKSHOP : 0;
-	return bits | (how->count && !is_by_place(how) ? ALONG_TIME : 0);
+	const char *end = is_by_place(how) ? group : strchrnul(group, GROUP_SEPARATOR);
+	snprintf(period, GROUP_NAME_SIZE, "%.*s", (int)(end - group), group);
+	return end + (*end == GROUP_SEPARATOR);
 }
 
-static void write_place(struct copy *to, const struct grouping *how, const char *group)
+/* Changes with anything that decides the rows of a group. */
+static uint64_t group_hash(const struct evaluation *e, unsigned group)
 {
-	char name[GROUP_NAME_SIZE];
-	snprintf(name, sizeof name, "%s", group);
-	char *const bar = strchr(name, GROUP_SEPARATOR);
-	if (bar)
-		*bar = '\0';
-	copy_text(to, how->name);
-	copy_text(to, is_by_place(how) ? "" : name);
-	copy_text(to, is_by_place(how) ? name : bar ? bar + 1 : "");
-}
-
-static void write_group(struct copy *to, const struct grouping *how,
-			const struct figure_group *group, const struct group_backlog *open)
-{
-	char text[NUMBER_TEXT];
+	uint64_t hash = hash_text(TRAC_VERSION);
+	struct indicator_row row;
 	for (const struct figure *g = figures; g->id; g++) {
-		const uint64_t under = figure_denominator(g, group->measure);
-		const Trac__Figure row = { .id = (char *)g->id,
-			.numerator = group->measure[g->numerator], .denominator = under };
-		const struct qualified q = figure_qualify(g, row.numerator, open);
-		struct shown shown = shown_figure(&row);
-		if (g->narrowed & (NEEDS_PEOPLE | NEEDS_NAME) ||
-		    !figure_has_row(g, group->measure, along(how), how->count > 0, &q))
+		if (!evaluation_row(e, g, group, &row))
 			continue;
-		shown_qualify(&shown, &q);
-		write_place(to, how, group->name);
+		const uint64_t part[] = { (uint64_t)(g - figures) << 8 | row.value.status,
+					  row.numerator, row.denominator, row.value.number,
+					  row.value.unattributed };
+		for (size_t i = 0; i < sizeof part / sizeof *part; i++)
+			hash = hash_number(hash ^ part[i]);
+	}
+	return hash;
+}
+
+static void write_group(struct batch *b, const struct grouping *how, const struct evaluation *e,
+			unsigned group)
+{
+	struct copy *const to = &b->rows[SQL_FIGURE];
+	char text[NUMBER_TEXT], period[GROUP_NAME_SIZE], name[3 * GROUP_NAME_SIZE];
+	const char *place = split_group(how, e->group[group].name, period);
+	struct indicator_row row;
+	snprintf(name, sizeof name, "%s|%s|%s", how->name, period, place);
+	if (!batch_renews_block(b, name, 0, group_hash(e, group)))
+		return;
+	for (const struct figure *g = figures; g->id; g++) {
+		if (!evaluation_row(e, g, group, &row))
+			continue;
+		struct shown shown = shown_figure(&(Trac__Figure){ .id = (char *)g->id,
+			.numerator = row.numerator, .denominator = row.denominator });
+		shown_qualify(&shown, &row.value);
+		copy_text(to, how->name);
+		copy_text(to, period);
+		copy_text(to, place);
 		copy_text(to, g->id);
 		copy_text(to, *shown_plain(&shown, text) ? text : NULL);
 		copy_number(to, row.numerator);
 		if (shown.divided)
-			copy_number(to, under);
+			copy_number(to, row.denominator);
 		else
 			copy_text(to, NULL);
-		copy_text(to, figure_status_name(q.status));
-		copy_number(to, q.unattributed);
+		copy_text(to, figure_status_name(row.value.status));
+		copy_number(to, row.value.unattributed);
 		copy_end(to);
 	}
 }
@@ -79,56 +91,41 @@ static void write_group(struct copy *to, const struct grouping *how,
 /* year: only of this one; 0: of all. years, unless it is NULL, gets a bit for each year from 2000
  * on that is a group. */
 static int write_sum(struct batch *b, const struct grouping *how, unsigned year, uint64_t *years,
-		     const struct backlog *backlog, struct fault *f)
+		     struct fault *f)
 {
-	const struct figures_query query = { .from_month = (uint16_t)(year * 12),
-		.to_month = (uint16_t)(year ? year * 12 + 11 : 0) };
-	const struct breakdown asked = coverage_breakdown(&query, how->by, how->count);
-	struct figure_sum *sum = figure_sum_create(how->by, how->count);
-	const struct figure_group *group = NULL;
-	struct figure_frame frame;
-	unsigned count = 0;
-	if (!sum)
-		return fault_set(f, FAULT_FULL, "out of memory while computing the indicators");
-	standing_frame(b->held->registry, b->txn, b->today, &frame);
-	figure_sum_frame(sum, &frame);
-	if (figures_sum(b->txn, &query, sum) < 0)
-		fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
-	else
-		group = figure_sum_finish(sum, &count, f);
-	for (unsigned i = 0; group && i < count; i++) {
-		const long of = strtol(group[i].name, NULL, 10) - 2000;
-		const struct group_backlog open = breakdown_select(&asked, backlog, group[i].name);
-
-		write_group(&b->rows[SQL_NEXT_FIGURE], how, &group[i], &open);
+	const struct counters_source source = { b->txn, b->txn, b->held->registry,
+						.now_ms = clock_now_ms() };
+	const struct indicator_query query = {
+		.cells = { .from_month = (uint16_t)(year * 12),
+			   .to_month = (uint16_t)(year ? year * 12 + 11 : 0) },
+		.by_count = how->count, .by = { how->by[0], how->by[1] },
+	};
+	struct evaluation e;
+	const int rc = counters_evaluate(&source, &query, &e, f);
+	for (unsigned i = 0; rc == 0 && i < e.group_count; i++) {
+		const long of = strtol(e.group[i].name, NULL, 10) - 2000;
+		write_group(b, how, &e, i);
 		if (years && of >= 0 && of < 64)
 			*years |= UINT64_C(1) << of;
 	}
-	figure_sum_destroy(sum);
-	return group ? 0 : -1;
+	evaluation_clear(&e);
+	return rc;
 }
 
 int batch_figures(struct batch *b, struct fault *f)
 {
-	struct backlog backlog = { .count = 0 };
 	uint64_t years = 0;
-	int rc = coverage_read_hand_overs(b->txn, &(struct figures_query){ 0 }, &backlog, f);
-	backlog_drop_reported(&backlog);
-	if (rc == 0)
-		rc = coverage_read_silent(b->txn, b->held->registry, "", NULL, clock_now_ms(),
-					  &backlog, f);
+	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < sizeof grouping / sizeof *grouping; i++) {
 		const struct grouping *how = &grouping[i];
 		const bool by_month = how->count && how->by[0] == TRAC__GROUP_BY__BY_MONTH;
 		if (!by_month)
-			rc = write_sum(b, how, 0, strcmp(how->name, "year") ? NULL : &years,
-				       &backlog, f);
+			rc = write_sum(b, how, 0, strcmp(how->name, "year") ? NULL : &years, f);
 		for (unsigned year = 0; by_month && rc == 0 && year < 64; year++) {
 			if (years >> year & 1)
-				rc = write_sum(b, how, 2000 + year, NULL, &backlog, f);
+				rc = write_sum(b, how, 2000 + year, NULL, f);
 		}
 	}
-	backlog_clear(&backlog);
 	b->figures = rc == 0;
 	return rc;
 }

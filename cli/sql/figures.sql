@@ -1,7 +1,7 @@
--- Writes the figures that have changed, so that those of past years stay as they are.
-delete from figure f where not exists (select from next_figure n
-	where (n.by, n.period, n.place, n.id) = (f.by, f.period, f.place, f.id)
-	and (n.value, n.numerator, n.denominator, n.status, n.unattributed)
-		is not distinct from (f.value, f.numerator, f.denominator, f.status, f.unattributed));
-insert into figure select * from next_figure on conflict do nothing;
+-- Removes the figures of the groups that have changed. Versions up to 1.2 keep no hashes of groups, so all
+-- of their figures are removed.
+delete from figure where not exists (select from block where log = '||');
+analyze replaced_block;
+delete from figure using replaced_block where log like '%|%'
+	and (by, period, place) = (split_part(log, '|', 1), split_part(log, '|', 2), split_part(log, '|', 3));
 update copied set figures_at = now();

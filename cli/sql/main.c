@@ -14,15 +14,14 @@
 #include "cli/core/output/clock.h"
 #include "cli/sql/batch.h"
 #include "cli/sql/texts.h"
-#include "store/derived/blocks.h"
+#include "store/counters/counters.h"
 #include "store/home/settings.h"
 
 /* Seconds between two looks at the store, and after a failure. */
 #define PAUSE 1
 #define PAUSE_FAILED 5
-/* The pause is so much longer than the work before it: comparing the devices of a country takes a
- * while, and the machine has others to serve. */
-#define PAUSE_TIMES 4
+/* After a batch, the machine gets some time for its other work. */
+#define PAUSE_SENT 2
 
 static const char usage[] =
 	"usage: tracd-sql [--home DIR] [--once]\n"
@@ -39,13 +38,15 @@ struct sending {
 	uint64_t mark;                 /* the store when it was sent last; 0: it is not known */
 	int64_t today;
 	uint64_t sent;                 /* entries in the database, as trac status counts them */
+	enum counting_state counting;  /* of the store, at the last batch */
+	struct sql_state told;         /* what trac status was told last */
 };
 
 /* --- one transaction after the other, until the database has what the store has --- */
 
 static const char *const table[SQL_TABLES] = {
 	[SQL_REPLACED_LOG] = "replaced_log", [SQL_REPLACED_BLOCK] = "replaced_block",
-	[SQL_ERASED] = "erased", [SQL_NEXT_FIGURE] = "next_figure", [SQL_EVENT] = "event",
+	[SQL_ERASED] = "erased", [SQL_FIGURE] = "figure", [SQL_EVENT] = "event",
 	[SQL_ERASURE] = "erasure", [SQL_POSITION] = "position", [SQL_BLOCK] = "block",
 	[SQL_CONTRIBUTION] = "contribution", [SQL_WORKSHOP] = "workshop",
 };
@@ -64,7 +65,10 @@ static int batch_begin(struct batch *b, struct sending *s, struct fault *f)
 	b->erasure = b->position ? database_ask(s->to, "select log, index from erasure", f) : NULL;
 	b->block = b->erasure ? database_ask(s->to, "select log, number, hash from block "
 					     "order by log collate \"C\", number", f) : NULL;
-	return b->block ? 0 : -1;
+	if (!b->block)
+		return -1;
+	b->seen = calloc((size_t)PQntuples(b->block) + 1, sizeof *b->seen);
+	return b->seen ? 0 : fault_set(f, FAULT_FULL, "out of memory while computing the indicators");
 }
 
 /* VACUUM FULL keeps the deleted rows that an older snapshot can still see, so this waits for such
@@ -100,12 +104,11 @@ static int finish_erasing(PGconn *to, struct fault *f)
 static int tables_send(struct batch *b, PGconn *to, struct fault *f)
 {
 	for (unsigned i = 0; i < SQL_TABLES; i++) {
-		if ((i == SQL_EVENT && database_run(to, sql_clear, f) < 0) ||
+		if ((i == SQL_EVENT && b->figures && database_run(to, sql_figures, f) < 0) ||
+		    (i == SQL_EVENT && database_run(to, sql_clear, f) < 0) ||
 		    database_copy(to, table[i], &b->rows[i], f) < 0)
 			return -1;
 	}
-	if (b->figures && database_run(to, sql_figures, f) < 0)
-		return -1;
 	if (database_run(to, "commit", f) < 0)
 		return -1;
 	return b->erases && b->figures ? finish_erasing(to, f) : 0;
@@ -118,14 +121,15 @@ static int batch_read(struct batch *b, struct sending *s, uint64_t *mark, struct
 	b->txn = txn_begin(b->held->store, false, f);
 	if (!b->txn)
 		return -1;
-	const bool is_settled = blocks_mark(b->txn, mark);
+	s->counting = counters_state(b->txn, mark);
 	batch_workshops(b);
 	rc = batch_events(b, f);
 	/* Figures that are being counted anew would be too small: the old ones stay until then. */
-	if (rc == 0 && is_settled && b->events < BATCH_EVENTS) {
+	if (rc == 0 && s->counting != COUNTING_AGAIN && b->events < BATCH_EVENTS) {
 		rc = batch_contributions(b, f);
 		if (rc == 0)
 			rc = batch_figures(b, f);
+		batch_remove_unseen(b);
 	}
 	s->today = b->today;
 	txn_abort(b->txn);
@@ -155,7 +159,28 @@ static int send_batch(struct sending *s, struct held *held, bool *more, struct f
 	PQclear(b.position);
 	PQclear(b.erasure);
 	PQclear(b.block);
+	free(b.seen);
 	return rc;
+}
+
+/* Tells what has changed: to the journal, and to trac status. */
+static void tell(struct sending *s, const struct fault *failed)
+{
+	struct sql_state *const last = &s->told;
+	struct sql_state now = { .sent = s->sent ? s->sent : last->sent,
+		.since_ms = clock_now_ms() };
+	struct fault f;
+	now.why = failed ? *failed : now.why;
+	const bool same = !strcmp(now.why.text, last->why.text);
+	if (same && failed)
+		return;
+	if (failed)
+		fprintf(stderr, "%s\n", now.why.text);
+	else if (!same || !last->since_ms)
+		fprintf(stderr, "PostgreSQL has %llu events\n", (unsigned long long)now.sent);
+	*last = now;
+	if (sql_state_write(s->home, &now, &f) < 0)
+		fprintf(stderr, "%s\n", f.text);
 }
 
 static bool is_new(struct sending *s, struct held *held)
@@ -164,7 +189,7 @@ static bool is_new(struct sending *s, struct held *held)
 	uint64_t mark = 0;
 	struct txn *t = txn_begin(held->store, false, &ignored);
 	if (t)
-		blocks_mark(t, &mark);
+		counters_state(t, &mark);
 	txn_abort(t);
 	return !s->to || mark != s->mark || s->today != clock_now_ms() / 86400000;
 }
@@ -183,8 +208,11 @@ static int send_new(struct sending *s, struct fault *f)
 		s->to = database_open(s->where, f);
 		rc = s->to ? indicators_send(s->to, s->home, f) : -1;
 	}
-	while (rc == 0 && due && more)
+	while (rc == 0 && due && more) {
 		rc = send_batch(s, &held, &more, f);
+		if (rc == 0)
+			tell(s, NULL);
+	}
 	held_close(&held);
 	/* Without new events, nothing else would show that the tables or the server are gone. */
 	if (rc == 0 && !due)
@@ -224,42 +252,20 @@ static int read_options(int argc, char **argv, const char **home, bool *once)
 	return optind == argc ? -1 : (fputs(usage, stderr), fault_exit(FAULT_USAGE));
 }
 
-/* Tells what has changed: to the journal, and to trac status. */
-static void tell(struct sql_state *last, const struct sending *s, const struct fault *failed)
-{
-	struct sql_state now = { .sent = s->sent ? s->sent : last->sent,
-		.since_ms = clock_now_ms() };
-	struct fault f;
-	now.why = failed ? *failed : now.why;
-	const bool same = !strcmp(now.why.text, last->why.text);
-	if (same && failed)
-		return;
-	if (failed)
-		fprintf(stderr, "%s\n", now.why.text);
-	else if (!same || !last->since_ms)
-		fprintf(stderr, "PostgreSQL has %llu events\n", (unsigned long long)now.sent);
-	*last = now;
-	if (sql_state_write(s->home, &now, &f) < 0)
-		fprintf(stderr, "%s\n", f.text);
-}
-
 static int run(struct sending *s, bool once)
 {
-	struct sql_state last;
 	struct fault f;
-	sql_state_read(s->home, &last);
-	last.since_ms = 0;
+	sql_state_read(s->home, &s->told);
+	s->told.since_ms = 0;
 	for (;;) {
-		const int64_t began_ms = clock_steady_ms();
 		const int rc = send_new(s, &f);
-		const int64_t took_ms = clock_steady_ms() - began_ms;
-		if (rc != 0)
-			tell(&last, s, rc < 0 ? &f : NULL);
+		if (rc < 0)
+			tell(s, &f);
 		if (once && rc < 0)
 			return fault_exit(f.code);
-		if (once && s->mark)
+		if (once && s->mark && s->counting == COUNTING_DONE)
 			return 0;
-		sleep(rc < 0 ? PAUSE_FAILED : PAUSE + (unsigned)(PAUSE_TIMES * took_ms / 1000));
+		sleep(rc < 0 ? PAUSE_FAILED : rc > 0 && !once ? PAUSE_SENT : PAUSE);
 	}
 }
 

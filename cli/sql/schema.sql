@@ -19,7 +19,8 @@ create index on event (device);
 -- entries that an event says may be erased, until the hub has done so
 create table erasure (log text not null, index bigint not null, primary key (log, index));
 
--- what each device adds to the figures that are sums, replaced block by block
+-- what each device adds to the figures that are sums, replaced block by block; each group of figures is a
+-- block too
 create table block (log text not null, number bigint not null, hash text not null,
 	primary key (log, number));
 create table contribution (log text not null, block bigint not null, device text not null,

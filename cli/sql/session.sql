@@ -9,4 +9,3 @@ set search_path = tracd_data;
 create temp table replaced_log (log text) on commit delete rows;
 create temp table replaced_block (log text, number bigint) on commit delete rows;
 create temp table erased (log text, index bigint) on commit delete rows;
-create temp table next_figure (like figure) on commit delete rows;

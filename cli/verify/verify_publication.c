@@ -17,9 +17,9 @@
 #include "cli/workshop/report/signature.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
-#include "proto/figure/publication.h"
 #include "proto/note/keys.h"
 #include "proto/note/note.h"
+#include "proto/publication/publication.h"
 
 #define FILE_BYTES_MAX (64 * 1024 * 1024)
 

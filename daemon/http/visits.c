@@ -189,10 +189,10 @@ static void take_figures(struct visits *v, const struct answer *a)
 
 static void serve(struct visits *v, struct evhttp_request *r, const struct answer *a)
 {
-	const bool figures = !strcmp(v->ask, FACTS_FIGURES);
-	if (a->status != 200 || (figures && !v->figures_ms))
+	const bool is_figures = !strcmp(v->ask, FACTS_FIGURES);
+	if (a->status != 200 || (is_figures && !v->figures_ms))
 		refuse_busy(v, r);
-	else if (figures)
+	else if (is_figures)
 		show_figures(v->http, r, &v->figures);
 	else if (!strcmp(v->ask, FACTS_DATA))
 		show_data(v->http, r, a->body);
@@ -291,7 +291,7 @@ static bool is_of_figures(const char *path)
 bool visit(struct door *d, struct evhttp_request *r, const char *path)
 {
 	const struct http *h = d->http;
-	const bool figures = h->groups & GROUP_FIGURES && is_of_figures(path);
+	const bool is_figures = h->groups & GROUP_FIGURES && is_of_figures(path);
 	const bool device = h->groups & GROUP_DEVICES && !strncmp(path, "/d/", 3);
 	const bool verify = h->groups & GROUP_VERIFY && !strcmp(path, "/verify");
 	const bool data = h->groups & GROUP_FIGURES && !strcmp(path, DATA_PATH);
@@ -302,15 +302,15 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 	const bool blank = h->groups & GROUP_WORKSHOPS &&
 			   (!strcmp(path, DONATION_CSV_PATH) || !strcmp(path, REQUEST_CSV_PATH));
 	if (!h->visits ||
-	    !(figures || device || verify || data || legal || access || directory || blank))
+	    !(is_figures || device || verify || data || legal || access || directory || blank))
 		return false;
 	/* programs of other sites may read these; the local door is for this machine alone */
-	if (d->is_public && (list || (figures && path[1])))
+	if (d->is_public && (list || (is_figures && path[1])))
 		evhttp_add_header(evhttp_request_get_output_headers(r),
 				  "Access-Control-Allow-Origin", "*");
 	if (!(evhttp_request_get_command(r) & (EVHTTP_REQ_GET | EVHTTP_REQ_HEAD)))
 		show_methods(h, r, "GET, HEAD");
-	else if (figures)
+	else if (is_figures)
 		visit_figures(h->visits, r);
 	else if (device)
 		visit_device(d, r, path + 3);

@@ -1,4 +1,4 @@
-/* Answers about figures: of now, or of an earlier horizon. */
+/* Validates requests for indicators, and lists the devices behind one. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,28 +7,14 @@
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
 #include "proto/event/commune.h"
-#include "proto/figure/households.h"
+#include "proto/publication/publication.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/counted.h"
-#include "store/derived/figures.h"
-#include "store/derived/named.h"
-#include "store/derived/tally.h"
-#include "store/derived/watch.h"
+#include "store/counters/counters.h"
+#include "store/derived/derived.h"
+#include "store/log/entries.h"
+#include "store/watchlist/watchlist.h"
 
 /* --- what a request about figures asks for, checked --- */
-
-/* More than there are figures. */
-#define ASKED_FIGURES_MAX 128
-
-struct asked {
-	struct figures_query query;
-	bool is_remote;    /* another node asks */
-	unsigned by_count; /* 0: not grouped */
-	Trac__GroupBy by[FIGURE_DIMENSIONS_MAX];
-	unsigned along;        /* ALONG_ bits that a figure must have to be told */
-	unsigned figure_count; /* 0: all figures that can be told */
-	const struct figure *figure[ASKED_FIGURES_MAX];
-};
 
 /* Converts "2026-03" to year * 12 + month - 1. 0: absent. Returns -1 if malformed. */
 static int read_month(const char *text, const char *what, uint16_t *month, struct fault *f)
@@ -95,7 +81,7 @@ static int read_query(const struct indicators *self, const Trac__IndicatorReques
 {
 	if (read_month(q->from, "from", &out->from_month, f) < 0
 	    || read_month(q->to, "to", &out->to_month, f) < 0
-	    || read_department(q->territory, "department", out->department, f) < 0
+	    || read_department(q->territory, "department", out->area, f) < 0
 	    || read_department(q->origin, "origin", out->origin, f) < 0
 	    || read_department(q->destination, "destination", out->destination, f) < 0)
 		return -1;
@@ -109,7 +95,7 @@ static int read_query(const struct indicators *self, const Trac__IndicatorReques
 	return read_agreement(self, q, out, f);
 }
 
-static int add_dimension(struct asked *a, Trac__GroupBy by, struct fault *f)
+static int add_dimension(struct indicator_query *a, Trac__GroupBy by, struct fault *f)
 {
 	if (!protobuf_c_enum_descriptor_get_value(&trac__group_by__descriptor, (int)by))
 		return fault_set(f, FAULT_INPUT,
@@ -131,78 +117,12 @@ static int add_dimension(struct asked *a, Trac__GroupBy by, struct fault *f)
 	return 0;
 }
 
-static unsigned along_dimension(Trac__GroupBy by)
+static int read_figures(const Trac__IndicatorRequest *q, struct indicator_query *out,
+			struct fault *f)
 {
-	if (by == TRAC__GROUP_BY__BY_MONTH || by == TRAC__GROUP_BY__BY_QUARTER
-	    || by == TRAC__GROUP_BY__BY_YEAR)
-		return ALONG_TIME;
-	if (by == TRAC__GROUP_BY__BY_ORIGIN || by == TRAC__GROUP_BY__BY_DONOR_TYPE)
-		return ALONG_ORIGIN;
-	if (by == TRAC__GROUP_BY__BY_DESTINATION || by == TRAC__GROUP_BY__BY_PUBLIC)
-		return ALONG_DESTINATION;
-	return ALONG_WORKSHOP;
-}
-
-static unsigned along_all(const struct asked *a)
-{
-	const struct figures_query *q = &a->query;
-	unsigned along = (q->from_month || q->to_month ? ALONG_TIME : 0)
-			 | (*q->department || *q->structure ? ALONG_WORKSHOP : 0)
-			 | (*q->origin ? ALONG_ORIGIN : 0)
-			 | (*q->destination ? ALONG_DESTINATION : 0);
-	for (unsigned i = 0; i < a->by_count; i++)
-		along |= along_dimension(a->by[i]);
-	return along;
-}
-
-/* Says why a figure that was named cannot be told so. */
-static int check_along(const struct asked *a, const struct figure *g, struct fault *f)
-{
-	const unsigned missing = a->along & ~g->narrowed;
-	if (g->narrowed & NEEDS_PEOPLE)
-		return fault_set(f, FAULT_INPUT,
-				 "indicator %s needs the population of each "
-				 "département. Provide it with trac indicators "
-				 "--population FILE",
-				 g->id);
-	if (missing & ALONG_WORKSHOP)
-		return fault_set(f, FAULT_INPUT,
-				 "indicator %s applies to the whole network. "
-				 "Request it without --department, --member or "
-				 "--by",
-				 g->id);
-	if (missing & ALONG_TIME)
-		return fault_set(f, FAULT_INPUT,
-				 "indicator %s describes today's situation. "
-				 "Request it without a period, and do not group it "
-				 "by month, quarter or year",
-				 g->id);
-	if (missing & ALONG_ORIGIN)
-		return fault_set(f, FAULT_INPUT,
-				 "indicator %s cannot be broken down by origin or "
-				 "type of donor. Request the indicator without "
-				 "these groupings",
-				 g->id);
-	if (missing & ALONG_DESTINATION)
-		return fault_set(f, FAULT_INPUT,
-				 "indicator %s cannot be broken down by "
-				 "destination or type of recipient. Request the "
-				 "indicator without these groupings",
-				 g->id);
-	if (g->target && a->by_count > 0)
-		return fault_set(f, FAULT_INPUT,
-				 "indicator %s has a single target for the whole "
-				 "programme, so it cannot be grouped. Request it "
-				 "without --by, or group indicator I03 instead",
-				 g->id);
-	return 0;
-}
-
-static int read_figures(const Trac__IndicatorRequest *q, struct asked *out, struct fault *f)
-{
-	if (q->n_figure > ASKED_FIGURES_MAX)
+	if (q->n_figure > FIGURE_NAMES_MAX)
 		return fault_set(f, FAULT_INPUT, "at most %d indicators can be requested at once",
-				 ASKED_FIGURES_MAX);
+				 FIGURE_NAMES_MAX);
 	for (size_t i = 0; i < q->n_figure; i++) {
 		const struct figure *g = figure_find(q->figure[i]);
 		if (!g)
@@ -210,7 +130,7 @@ static int read_figures(const Trac__IndicatorRequest *q, struct asked *out, stru
 					 "there is no indicator '%.40s'. Run trac "
 					 "indicators --help to list them",
 					 q->figure[i]);
-		if (check_along(out, g, f) < 0)
+		if (indicator_query_check(out, g, f) < 0)
 			return -1;
 		out->figure[out->figure_count++] = g;
 	}
@@ -219,277 +139,18 @@ static int read_figures(const Trac__IndicatorRequest *q, struct asked *out, stru
 
 /* -1: a place, month, member, dimension or figure that does not exist, or a figure that cannot be
  * narrowed down so. */
-static int asked_read(const struct indicators *self, const Trac__IndicatorRequest *q,
-		      struct asked *out, struct fault *f)
+int asked_read(const struct indicators *self, const Trac__IndicatorRequest *q,
+	       struct indicator_query *out, struct fault *f)
 {
 	memset(out, 0, sizeof *out);
-	if (read_query(self, q, &out->query, f) < 0
+	if (read_query(self, q, &out->cells, f) < 0
 	    || (q->has_by && add_dimension(out, q->by, f) < 0))
 		return -1;
 	for (size_t i = 0; i < q->n_then_by; i++) {
 		if (add_dimension(out, q->then_by[i], f) < 0)
 			return -1;
 	}
-	out->along = along_all(out);
 	return read_figures(q, out, f);
-}
-
-/* --- trac indicators: the figures, and the horizon from which they were computed --- */
-
-/* The rows of an answer: one for each figure and group. */
-struct rows {
-	unsigned count;
-	Trac__Figure row[FIGURE_ROWS_MAX];
-	Trac__Figure *pointer[FIGURE_ROWS_MAX];
-	uint32_t status[FIGURE_ROWS_MAX], unattributed[FIGURE_ROWS_MAX], withdrawn[FIGURE_ROWS_MAX];
-	struct backlog backlog;     /* owned */
-	struct backlog_counts open; /* of all groups */
-	uint64_t large;             /* This many devices have too many events to count. */
-	struct group_backlog of_group[FIGURE_GROUPS_MAX];
-};
-
-static bool is_asked(const struct asked *a, const struct figure *g)
-{
-	for (unsigned i = 0; i < a->figure_count; i++) {
-		if (a->figure[i] == g)
-			return true;
-	}
-	return a->figure_count == 0 && !(g->narrowed & (NEEDS_PEOPLE | NEEDS_NAME));
-}
-
-static uint32_t capped(uint64_t n)
-{
-	return n < UINT32_MAX ? (uint32_t)n : UINT32_MAX;
-}
-
-static int add_row(struct rows *r, const struct figure *g, const struct figure_group *group,
-		   bool grouped, const struct qualified *q, struct fault *f)
-{
-	if (r->count == FIGURE_ROWS_MAX)
-		return fault_set(f, FAULT_LIMIT,
-				 "the result has more than %d rows. Request one "
-				 "indicator, or narrow the request with --from, --to, --department "
-				 "or --member",
-				 FIGURE_ROWS_MAX);
-	Trac__Figure *row = r->pointer[r->count] = &r->row[r->count];
-	r->status[r->count] = q->status;
-	r->unattributed[r->count] = capped(q->unattributed);
-	r->withdrawn[r->count] = capped(group->measure[g->numerator] - q->number);
-	r->count++;
-	trac__figure__init(row);
-	row->id = (char *)g->id;
-	row->has_numerator = true;
-	row->numerator = group->measure[g->numerator];
-	row->has_denominator = true;
-	row->denominator = figure_denominator(g, group->measure);
-	row->group = grouped ? (char *)group->name : NULL;
-	return 0;
-}
-
-/* counters: the transaction of the sums, which for an earlier horizon has no logs. */
-static int read_backlog(struct indicators *self, struct txn *counters, const struct snapshot *then,
-			const struct figures_query *q, struct backlog *out, struct fault *f)
-{
-	if (coverage_read_hand_overs(counters, q, out, f) < 0)
-		return -1;
-	if (!then)
-		return coverage_read_silent(counters, self->registry, self->settings->member, NULL,
-					    clock_wall_ms(), out, f);
-	struct txn *t = txn_begin(self->store, false, f);
-	const int rc = t ? snapshot_silent(then, t, out, f) : -1;
-	txn_abort(t);
-	return rc;
-}
-
-static int fill_figures(struct rows *r, const struct figure_group *group, unsigned count,
-			const struct asked *a, struct fault *f)
-{
-	const bool grouped = a->by_count > 0;
-	const struct breakdown how = coverage_breakdown(&a->query, a->by, a->by_count);
-	breakdown_prepare(&how, &r->backlog);
-	r->open = backlog_select(&r->backlog, &how.scope);
-	for (unsigned i = 0; i < count; i++) {
-		r->of_group[i] = breakdown_select(&how, &r->backlog, group[i].name);
-		r->of_group[i].counts.is_silent |= r->large > 0;
-	}
-	for (const struct figure *g = figures; g->id; g++) {
-		if (!is_asked(a, g))
-			continue;
-		for (unsigned i = 0; i < count; i++) {
-			const uint64_t *m = group[i].measure;
-			const struct qualified q = figure_qualify(g, m[g->numerator],
-								  &r->of_group[i]);
-			/* Workshops compare the rows of two hubs, and one may be of an earlier
-			 * version. */
-			const bool has_row = a->is_remote
-						     ? figure_is_told(g, m, a->along, grouped)
-						     : figure_has_row(g, m, a->along, grouped, &q);
-			if (has_row && add_row(r, g, &group[i], grouped, &q, f) < 0)
-				return -1;
-		}
-	}
-	return 0;
-}
-
-static void write_answer(struct indicators *self, struct txn *t, const struct snapshot *then,
-			 bool is_stock, struct rows *rows, const struct figure_frame *frame,
-			 struct buffer *b)
-{
-	unsigned logs = then ? snapshot_read(then, NULL, 0)
-			     : query_read_log_sizes(self->queries, t, NULL, 0);
-	struct horizon *h = calloc(logs + 1, sizeof *h);
-	Trac__KnownHead *row = calloc(logs + 1, sizeof *row);
-	Trac__KnownHead **pointer = calloc(logs + 1, sizeof *pointer);
-	Trac__IndicatorReply i = TRAC__INDICATOR_REPLY__INIT;
-	struct buffer summary = { .max = HOUSEHOLDS_BYTES_MAX };
-	struct fault f;
-	if (then)
-		backlog_write(&rows->backlog, UINT16_MAX, &summary);
-	if (!h || !row || !pointer || summary.failed) {
-		fault_set(&f, FAULT_FULL, "not enough memory for the snapshot of the logs");
-		reply_refusal(&f, b);
-		goto out;
-	}
-	i.n_figure = i.n_status = i.n_unattributed = i.n_withdrawn = rows->count;
-	i.figure = rows->pointer;
-	i.status = rows->status;
-	i.unattributed = rows->unattributed;
-	i.withdrawn = rows->withdrawn;
-	i.has_all_unattributed = i.has_any_silent = i.has_rules = true;
-	i.rules = FOLD_RULES;
-	i.all_unattributed = rows->open.unattributed;
-	i.any_silent = rows->open.is_silent;
-	i.has_large = rows->large > 0;
-	i.large = rows->large;
-	i.has_backlog = then != NULL;
-	i.backlog = (ProtobufCBinaryData){ summary.used, summary.data };
-	if (then)
-		snapshot_read(then, h, logs);
-	else
-		query_read_log_sizes(self->queries, t, h, logs);
-	for (unsigned k = 0; k < logs; k++) {
-		pointer[k] = &row[k];
-		trac__known_head__init(&row[k]);
-		row[k].origin = h[k].origin;
-		row[k].has_size = row[k].has_held = true;
-		row[k].size = h[k].seen;
-		row[k].held = h[k].held;
-	}
-	i.n_horizon = logs;
-	i.horizon = pointer;
-	i.has_computed_ms = i.has_reporting = i.has_known = true;
-	i.computed_ms = then ? snapshot_ms(then) : clock_wall_ms();
-	i.has_is_workshop = i.has_threshold = true;
-	i.is_workshop = own_counters_are_used(self);
-	i.threshold = self->settings->publish_threshold;
-	i.known = frame->workshops;
-	i.reporting = frame->reporting;
-	if (is_stock)
-		suppliers_list(self, t, &i);
-	reply_body(TRAC__REPLY__BODY_INDICATORS, &i, b);
-out:
-	suppliers_clear(&i);
-	buffer_clear(&summary);
-	free(h);
-	free(row);
-	free(pointer);
-}
-
-/* Computes and answers within one read transaction, so that figures and horizon match. then: the
- * figures of an earlier horizon; NULL: those of now. */
-static int answer_sums(struct indicators *self, const struct asked *a, struct snapshot *then,
-		       struct buffer *b, struct fault *f)
-{
-	struct figure_sum *sum = figure_sum_create(a->by, a->by_count);
-	struct rows *rows = malloc(sizeof *rows);
-	struct tally households = { 0 };
-	struct figures_query query = a->query;
-	query.changes = &households;
-	struct txn *t = then ? snapshot_begin(then, f)
-			     : own_counters_begin(self, &query, &households, f);
-	const struct figure_group *group;
-	struct figure_frame frame;
-	unsigned count;
-	int rc = -1;
-	if (rows)
-		rows->backlog = (struct backlog){ .count = 0 };
-	if (!t)
-		goto out;
-	if (!sum || !rows) {
-		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
-		goto out;
-	}
-	rows->count = 0;
-	rows->large = *a->query.structure ? watch_count_member(t, WATCH_LARGE, a->query.structure)
-					  : watch_count(t, WATCH_LARGE);
-	if (then)
-		snapshot_frame(then, &frame);
-	else
-		standing_frame(self->registry, t, clock_wall_ms() / (24 * 3600 * 1000), &frame);
-	figure_sum_frame(sum, &frame);
-	for (unsigned i = 0; i < a->figure_count; i++)
-		figure_sum_ask(sum, a->figure[i]);
-	if (figures_sum(t, &query, sum) < 0) {
-		fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
-		goto out;
-	}
-	group = figure_sum_finish(sum, &count, f);
-	if (!group || read_backlog(self, t, then, &query, &rows->backlog, f) < 0
-	    || fill_figures(rows, group, count, a, f) < 0)
-		goto out;
-	write_answer(self, t, then,
-		     !then && a->figure_count == 1 && a->figure[0] == figure_find("I28"), rows,
-		     &frame, b);
-	rc = 0;
-out:
-	txn_abort(t);
-	tally_clear(&households);
-	if (rows)
-		backlog_clear(&rows->backlog);
-	free(rows);
-	figure_sum_destroy(sum);
-	return rc;
-}
-
-/* Whether the answer tells nothing of one place or workshop. */
-static bool is_of_country(const struct asked *a)
-{
-	const struct figures_query *q = &a->query;
-	bool is = !*q->department && !*q->origin && !*q->destination && !*q->structure;
-	for (unsigned i = 0; is && i < a->by_count; i++)
-		is = along_dimension(a->by[i]) == ALONG_TIME || a->by[i] == TRAC__GROUP_BY__BY_TYPE
-		     || a->by[i] == TRAC__GROUP_BY__BY_PUBLIC
-		     || a->by[i] == TRAC__GROUP_BY__BY_DONOR_TYPE;
-	return is;
-}
-
-void answer_indicators(struct indicators *self, const Trac__Request *request, struct buffer *b)
-{
-	indicators_answer_member(self, request->indicators, NULL, b);
-}
-
-void indicators_answer_member(struct indicators *self, const Trac__IndicatorRequest *q,
-			      const struct member *asker, struct buffer *b)
-{
-	struct snapshot *then = NULL;
-	struct asked asked;
-	struct fault f = { 0 };
-	if (asked_read(self, q, &asked, &f) < 0)
-		goto refuse;
-	asked.is_remote = asker != NULL;
-	if (asker && asker->role == TRAC__ROLE__WORKSHOP && !is_of_country(&asked))
-		asked.query.stated_by = asker->name;
-	const struct span at = { q->at.data, q->at.len };
-	if (q->has_at && !(then = snapshot_find(self, at, false, &f)))
-		goto refuse;
-	if (q->recompute)
-		ledger_drop_counters(self->ledger);
-	if (!then && ledger_count_now(self->ledger, &f) < 0)
-		goto refuse;
-	if (answer_sums(self, &asked, then, b, &f) == 0)
-		return;
-refuse:
-	reply_refusal(&f, b);
 }
 
 /* --- trac indicators explain: the devices that a figure counted, part by part --- */
@@ -558,8 +219,8 @@ static bool is_in_months(struct txn *t, struct position at, const struct figures
 }
 
 static int report_events(struct indicators *self, struct txn *t, const Trac__ExplainRequest *q,
-			 const struct asked *a, int64_t today, const struct counted_sink *sink,
-			 struct fault *f)
+			 const struct indicator_query *a, int64_t today,
+			 const struct counted_sink *sink, struct fault *f)
 {
 	if (!sink->whole || q->n_event > EXPLAIN_EVENTS_MAX)
 		return fault_set(f, FAULT_INPUT,
@@ -572,8 +233,8 @@ static int report_events(struct indicators *self, struct txn *t, const Trac__Exp
 		const unsigned count = index_find(ledger_index(self->ledger), t, KEY_EVENT,
 						  q->event[i].data, q->event[i].len, at, 4);
 		for (unsigned k = 0; k < count && k < 4; k++) {
-			if (is_in_months(t, at[k], &a->query)
-			    && figures_counted_at(t, &a->query, a->figure[0], today, at[k], sink, f)
+			if (is_in_months(t, at[k], &a->cells)
+			    && figures_counted_at(t, &a->cells, a->figure[0], today, at[k], sink, f)
 				       < 0)
 				return -1;
 		}
@@ -583,8 +244,8 @@ static int report_events(struct indicators *self, struct txn *t, const Trac__Exp
 
 /* then: what counted at an earlier horizon; NULL: what counts now. */
 static int answer_part(struct indicators *self, const Trac__ExplainRequest *q,
-		       const struct asked *a, struct snapshot *then, struct counted_place *place,
-		       struct buffer *b, struct fault *f)
+		       const struct indicator_query *a, struct snapshot *then,
+		       struct counted_place *place, struct buffer *b, struct fault *f)
 {
 	struct telling w = { .txn = txn_begin(self->store, false, f), .tells_ids = q->n_event > 0 };
 	struct txn *counted = then ? snapshot_begin(then, f) : w.txn;
@@ -598,7 +259,7 @@ static int answer_part(struct indicators *self, const Trac__ExplainRequest *q,
 	privatedb_hold(self->privatedb);
 	int rc = !w.txn || !counted ? -1
 		 : q->n_event       ? report_events(self, w.txn, q, a, today, &sink, f)
-			      : figures_counted(counted, &a->query, a->figure[0], today, PART_MAX,
+			      : figures_counted(counted, &a->cells, a->figure[0], today, PART_MAX,
 						place, &sink, f);
 	privatedb_release(self->privatedb);
 	if (reader.fault.code) {
@@ -632,12 +293,12 @@ void answer_explain(struct indicators *self, const Trac__Request *request, struc
 	const Trac__ExplainRequest *q = request->explain;
 	struct snapshot *then = NULL;
 	struct counted_place place = { .size = q->has_after ? q->after.len : 0 };
-	struct asked asked;
+	struct indicator_query asked;
 	struct fault f = { 0 };
 	if (q->asked && q->asked->n_figure == 0) {
-		if (read_month(q->asked->from, "from", &asked.query.from_month, &f) < 0
-		    || read_month(q->asked->to, "to", &asked.query.to_month, &f) < 0
-		    || query_list_period(self->queries, q, &asked.query, b, &f) < 0)
+		if (read_month(q->asked->from, "from", &asked.cells.from_month, &f) < 0
+		    || read_month(q->asked->to, "to", &asked.cells.to_month, &f) < 0
+		    || query_list_period(self->queries, q, &asked.cells, b, &f) < 0)
 			goto refuse;
 		return;
 	}

@@ -7,8 +7,8 @@
 #include "daemon/indicators/internal.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/coverage.h"
-#include "store/derived/named.h"
+#include "store/counters/counters.h"
+#include "store/log/entries.h"
 #include "store/log/heads.h"
 
 static bool on_summarise(void *ctx)

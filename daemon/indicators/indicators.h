@@ -39,9 +39,29 @@ struct indicators *indicators_create(const struct indicators_dependencies *d, st
 void indicators_destroy(struct indicators *self);
 /* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
 bool indicators_answer(struct indicators *self, const Trac__Request *q, struct buffer *b);
-/* A workshop learns only what the households of others add to the whole country. */
-void indicators_answer_member(struct indicators *self, const Trac__IndicatorRequest *q,
-			      const struct member *asker, struct buffer *b);
+
+/* --- answers that the worker thread computes --- */
+
+struct indicator_result {
+	struct buffer bytes;
+	struct fault fault;    /* if it has a code, the bytes are not valid */
+	uint64_t members_size; /* of the member log by which it was counted */
+	int64_t work_us;
+};
+typedef void indicators_done(void *ctx, struct indicator_result *result);
+
+/* Returns true unless the node must add its own households, or must ask a hub. */
+bool indicators_use_worker(const struct indicators *self);
+/* Begins to make a packed Reply, or returns NULL. `asker` is NULL for trac. A workshop learns only
+ * what the households of others add to the whole country. */
+struct indicator_task *indicators_begin(struct indicators *self, const Trac__IndicatorRequest *q,
+					const struct member *asker, indicators_done *done,
+					void *ctx, struct fault *f);
+/* Does the same for the facts of the dashboard (daemon/pages/facts.h). */
+struct indicator_task *indicators_begin_public(struct indicators *self, indicators_done *done,
+					       void *ctx, struct fault *f);
+/* Frees a task, and cancels it if done() was not called yet. NULL is ignored. */
+void indicators_end(struct indicator_task *task);
 
 /* --- monthly reports --- */
 
@@ -54,8 +74,6 @@ void indicators_report_due_months(struct indicators *self);
 
 /* --- public pages --- */
 
-/* Writes what the dashboard may show (daemon/pages/facts.h). */
-int indicators_write_public_facts(struct indicators *self, struct buffer *out, struct fault *f);
 /* Replies to another hub that asks for the published counts of households. */
 void indicators_answer_households(struct indicators *self, struct buffer *b);
 

@@ -4,7 +4,7 @@
 
 #include "daemon/indicators/indicators.h"
 #include "proto/wire/control.pb-c.h"
-#include "store/derived/coverage.h"
+#include "store/counters/counters.h"
 
 struct indicators {
 	struct runtime *runtime;
@@ -21,6 +21,8 @@ struct indicators {
 
 	struct snapshot *snapshot; /* These two are NULL until they are requested. */
 	struct difference *difference;
+	struct fault counting;       /* why entries were not counted before the current task */
+	unsigned snapshot_readers;   /* the tasks for which the snapshot must stay */
 	struct reporting *reporting; /* This is NULL unless reports are being written. */
 	unsigned next_month;         /* This month is reported next. It is 0 if none is due. */
 	bool has_moved_households;   /* Entries may have been emptied since the last reports. */
@@ -43,9 +45,29 @@ request_handler answer_exposure;
 
 /* --- answers.c --- */
 
-/* The figures, and the devices that one of them counted. */
-request_handler answer_indicators;
+int asked_read(const struct indicators *self, const Trac__IndicatorRequest *q,
+	       struct indicator_query *out, struct fault *f);
 request_handler answer_explain;
+
+/* --- tasks.c --- */
+
+/* The event loop fills a task, and then work() runs on a snapshot of the ledger. */
+struct indicator_task {
+	struct indicators *indicators;
+	struct read_task read;
+	int (*work)(struct indicator_task *task, struct ledger *ledger);
+	indicators_done *done;
+	void *ctx;
+	struct counters_source source;
+	struct indicator_query query;
+	struct snapshot *snapshot; /* NULL for the present */
+	bool is_workshop;
+	char asker[MEMBER_NAME_MAX + 1];
+	struct households published; /* only for the public pages */
+	struct indicator_result result;
+};
+
+request_handler answer_indicators;
 
 /* --- snapshot.c --- */
 
@@ -53,13 +75,10 @@ request_handler answer_explain;
  * not all are computed yet, ask again. */
 struct snapshot *snapshot_find(struct indicators *self, struct span text, bool listed,
 			       struct fault *f);
-/* Begins to read their counters, for figures_sum(). End it with txn_abort(). */
+/* Begins to read their counters, for figures_counted(). End it with txn_abort(). */
 struct txn *snapshot_begin(struct snapshot *h, struct fault *f);
-/* The frame of the sums, and the time and logs for the answer, as query_read_log_sizes() has
- * them. */
-void snapshot_frame(const struct snapshot *h, struct figure_frame *out);
-/* Adds the workshops that were silent then. t: a transaction of the node's store. */
-int snapshot_silent(const struct snapshot *h, struct txn *t, struct backlog *b, struct fault *f);
+/* Sets all of a source except its transactions. */
+void snapshot_describe(const struct snapshot *h, struct counters_source *out);
 int64_t snapshot_ms(const struct snapshot *h);
 unsigned snapshot_read(const struct snapshot *h, struct horizon *row, unsigned room);
 /* Gives back the room of figures that nobody asked for during the last ten minutes. */
@@ -112,5 +131,9 @@ void hand_overs_cancel(struct indicators *self);
 void page_households_update(struct indicators *self);
 /* Appends the text that is kept of them; none: there is none yet. */
 int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f);
+
+/* These read the published counts in the event loop, and then write the facts. */
+int public_facts_prepare(struct indicator_task *task);
+int public_facts_write(struct indicator_task *task, struct ledger *ledger);
 
 #endif

@@ -2,7 +2,7 @@
  * The indicators of a workshop for its own people, which include its households.
  *
  * The store counts devices without households, because copies of it leave the workshop. What the
- * households add (store/derived/kept.h) is kept in the private database, encrypted like the
+ * households add (store/derived/derived.h) is kept in the private database, encrypted like the
  * recipients: once for each block of entries, and summed by month. A question reads the months. It
  * computes only the blocks whose stamp has changed since they were saved, so its answer is exact
  * after any crash, restore or repair of either database.
@@ -14,9 +14,9 @@
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
 #include "proto/wire/deriving.h"
-#include "store/derived/cells.h"
-#include "store/derived/kept.h"
-#include "store/derived/named.h"
+#include "store/counters/counters.h"
+#include "store/derived/derived.h"
+#include "store/log/entries.h"
 #include "store/private/own_counters.h"
 
 /* The padding of a row hides how many kinds of households a small block has. */
@@ -50,7 +50,7 @@ struct counting {
 	struct blocks in_store, changed;
 	unsigned compared; /* blocks of in_store */
 	bool has_expired;  /* a changed block includes an outdated row of recipients */
-	struct kept_sums *difference;
+	struct tally difference;
 	int sign;        /* with which add_sealed() adds */
 	bool is_derived; /* The table that add_sealed() reads can be computed again. */
 	bool is_unreadable;
@@ -101,7 +101,7 @@ static int add_sealed(void *ctx, struct span sealed, struct fault *f)
 		return no_memory(f);
 	if (hash_key_decrypt(keys_hash_key(c->indicators->keys), KEY_OF_SUMS, sealed, plain)) {
 		const struct span sums = { plain, sealed.size - HASH_KEY_OVERHEAD };
-		rc = kept_sums_read(c->difference, sums, c->sign, f);
+		rc = kept_sums_read(&c->difference, sums, c->sign, f);
 	} else if (c->is_derived) {
 		c->is_unreadable = true;
 		rc = fault_set(f, FAULT_BUSY, "cannot read the counters of the indicators");
@@ -209,9 +209,7 @@ bool own_counters_are_outdated(struct indicators *self)
 
 static int counting_begin(struct counting *c, struct indicators *self, struct fault *f)
 {
-	*c = (struct counting){ .indicators = self, .difference = kept_sums_create() };
-	if (!c->difference)
-		return no_memory(f);
+	*c = (struct counting){ .indicators = self };
 	c->txn = txn_begin(self->store, false, f);
 	return !c->txn || expire_blocks(c, f) < 0 ? -1 : find_changed(c, f);
 }
@@ -223,7 +221,7 @@ static void counting_end(struct counting *c)
 	if (c->is_unreadable)
 		counters_delete_all(c->db, &ignored);
 	txn_abort(c->txn);
-	kept_sums_destroy(c->difference);
+	tally_clear(&c->difference);
 	free(c->in_store.at);
 	free(c->changed.at);
 }
@@ -235,22 +233,22 @@ static int recount(struct counting *c, const struct block *b, struct buffer *sum
 {
 	struct recipients_reader reader = { .privatedb = c->indicators->privatedb };
 	const struct figures_rules rules = own_counters_rules(c->indicators, &reader);
-	struct kept_sums *now = kept_sums_create();
-	int rc = now ? 0 : no_memory(f);
-	if (rc == 0 && b->stamp)
-		rc = kept_sums_add_block(now, ledger_figures(c->indicators->ledger), c->txn, &rules,
-					 b->number, f);
+	struct tally now = { 0 };
+	int rc = 0;
+	if (b->stamp)
+		rc = kept_sums_add_block(&now, ledger_figures(c->indicators->ledger), c->txn,
+					 &rules, b->number, f);
 	if (reader.fault.code) {
 		*f = reader.fault;
 		rc = -1;
 	}
 	buffer_reset(sums);
 	if (rc == 0)
-		kept_sums_write(now, -1, sums);
-	kept_sums_destroy(now);
+		kept_sums_write(&now, -1, sums);
+	tally_clear(&now);
 	if (rc < 0 || sums->failed)
 		return rc < 0 ? -1 : no_memory(f);
-	if (kept_sums_read(c->difference, (struct span){ sums->data, sums->used }, 1, f) < 0)
+	if (kept_sums_read(&c->difference, (struct span){ sums->data, sums->used }, 1, f) < 0)
 		return -1;
 	return add_saved(c, COUNTER_BLOCKS, (int64_t)b->number, (int64_t)b->number, -1, f);
 }
@@ -272,7 +270,7 @@ static int save_month(struct counting *c, enum counter_table table, int month, s
 	struct buffer sums = { .max = ROW_MAX }, sealed = { .max = ROW_MAX };
 	if (add_saved(c, table, month, month, 1, f) < 0)
 		return -1;
-	kept_sums_write(c->difference, month, &sums);
+	kept_sums_write(&c->difference, month, &sums);
 	int rc = seal(c->indicators, &sums, &sealed, f);
 	if (rc == 0)
 		rc = (table == COUNTER_MONTHS ? counter_month_put : counter_forgotten_put)(
@@ -293,7 +291,7 @@ static int save_changed(struct counting *c, int ms, struct fault *f)
 	do
 		rc = save_block(c, &c->changed.at[saved++], f);
 	while (rc == 0 && saved < c->changed.count && clock_mono_ms() < end);
-	while (rc == 0 && (month = kept_sums_next_month(c->difference, month)) >= 0)
+	while (rc == 0 && (month = kept_sums_next_month(&c->difference, month)) >= 0)
 		rc = save_month(c, COUNTER_MONTHS, month, f);
 	return private_end(c->db, rc, f) < 0 ? -1 : (int)(c->changed.count - saved);
 }
@@ -331,18 +329,16 @@ int own_counters_retain(struct indicators *self, struct txn *t, struct position 
 	struct counting c = { .indicators = self, .db = privatedb_write(self->privatedb, f) };
 	if (!c.db)
 		return -1;
-	c.difference = kept_sums_create();
-	int rc = c.difference ? kept_sums_add_stated(c.difference, ledger_figures(self->ledger), t,
-						     &rules, at, f)
-			      : no_memory(f);
+	int rc = kept_sums_add_stated(&c.difference, ledger_figures(self->ledger), t, &rules, at,
+				      f);
 	if (reader.fault.code) {
 		*f = reader.fault;
 		rc = -1;
 	}
-	const int month = rc == 0 ? kept_sums_next_month(c.difference, -1) : -1;
+	const int month = rc == 0 ? kept_sums_next_month(&c.difference, -1) : -1;
 	if (month >= 0)
 		rc = save_month(&c, COUNTER_FORGOTTEN, month, f);
-	kept_sums_destroy(c.difference);
+	tally_clear(&c.difference);
 	return rc;
 }
 
@@ -404,7 +400,7 @@ struct txn *own_counters_begin(struct indicators *self, const struct figures_que
 		rc = sum_up(&c, q->from_month, to_month, f);
 	txn_abort(c.txn);
 	c.txn = NULL;
-	if (rc == 0 && kept_sums_select(c.difference, q->from_month, to_month, changes, f) == 0)
+	if (rc == 0 && kept_sums_select(&c.difference, q->from_month, to_month, changes, f) == 0)
 		t = txn_begin(self->store, false, f);
 	counting_end(&c);
 	return t;

@@ -17,8 +17,7 @@
 #include "proto/base/hashtable.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
-#include "store/derived/cells.h"
-#include "store/derived/coverage.h"
+#include "store/counters/counters.h"
 #include "store/private/facts.h"
 
 /* --- counting --- */
@@ -29,14 +28,18 @@ struct gathering {
 	struct hashtable known;    /* of row */
 	unsigned count, room, now; /* now: the present month */
 	struct backlog backlog;
+	uint64_t large;
 	bool failed;
 };
 
-/* The numbers of a month and a département. NULL: that month is none, or no memory. */
-static uint32_t *numbers_of(struct gathering *g, unsigned month, const char *department)
+/* Returns the numbers of a group such as "2026-03|31", or NULL if memory runs out. */
+static uint32_t *numbers_of(struct gathering *g, const char group[GROUP_NAME_SIZE])
 {
+	const unsigned month =
+		(unsigned)(strtoul(group, NULL, 10) * 12 + strtoul(group + 5, NULL, 10) - 1);
+	const char *department = group + strlen("2026-03|");
 	uint32_t code = 0;
-	if (g->failed || month < HOUSEHOLDS_FIRST || month > g->now)
+	if (g->failed)
 		return NULL;
 	memcpy(&code, department, 3);
 	const uint64_t hash = hash_number((uint64_t)month << 32 | code);
@@ -52,50 +55,53 @@ static uint32_t *numbers_of(struct gathering *g, unsigned month, const char *dep
 	return r->number;
 }
 
-static void take_cell(void *ctx, const struct contribution *c)
+/* Adds the indicators that are counted by one kind of place. */
+static int gather_by(const struct counters_source *s, Trac__GroupBy place, struct gathering *g,
+		     struct fault *f)
 {
-	static const struct {
-		enum facts_number to;
-		enum measure from;
-	} number[] = {
-		{ FACTS_GIVEN, MEASURE_FNE },
-		{ FACTS_ERASED, MEASURE_FNE_ERASED },
-		{ FACTS_SURE, MEASURE_FNE_CONFIRMED },
-		{ FACTS_OUT, MEASURE_DISTRIBUTED },
-		{ FACTS_MADE, MEASURE_REFURBISHED },
-		{ FACTS_COLLECTED, MEASURE_COLLECTED },
-		{ FACTS_MADE_SURE, MEASURE_REFURBISHED_CONFIRMED },
-		{ FACTS_WASTE, MEASURE_WEEE },
+	static const enum published_number shown[FACTS_NUMBERS] = {
+		[FACTS_GIVEN] = PUBLISHED_HOUSEHOLDS,    [FACTS_ERASED] = PUBLISHED_ERASED,
+		[FACTS_SURE] = PUBLISHED_SURE,           [FACTS_OUT] = PUBLISHED_GIVEN,
+		[FACTS_MADE] = PUBLISHED_MADE,           [FACTS_COLLECTED] = PUBLISHED_COLLECTED,
+		[FACTS_MADE_SURE] = PUBLISHED_MADE_SURE, [FACTS_WASTE] = PUBLISHED_WASTE,
 	};
-	uint64_t measure[MEASURE_COUNT] = { 0 };
-	const bool is_hand_over = c->counter == COUNT_DISTRIBUTED || c->counter == COUNT_FURTHER
-				  || c->counter == COUNT_STATED;
-	uint32_t *to = numbers_of(ctx, c->month, is_hand_over ? c->destination : c->department);
-	measure_cell(c, -1, measure);
-	for (unsigned i = 0; to && i < sizeof number / sizeof *number; i++)
-		to[number[i].to] += (uint32_t)measure[number[i].from];
+	struct indicator_query q = { .cells = { .from_month = PUBLIC_FIRST_MONTH,
+						.to_month = (uint16_t)g->now },
+				     .by_count = 2,
+				     .by = { TRAC__GROUP_BY__BY_MONTH, place } };
+	unsigned column[FACTS_NUMBERS] = { 0 };
+	struct evaluation e;
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
+		if (published_figure[shown[i]].by_household
+		    == (place == TRAC__GROUP_BY__BY_DESTINATION)) {
+			column[q.figure_count] = i;
+			q.figure[q.figure_count++] = figure_find(published_figure[shown[i]].id);
+		}
+	}
+	const int rc = counters_evaluate(s, &q, &e, f);
+	for (unsigned i = 0; rc == 0 && i < e.group_count; i++) {
+		const struct figure_group *from = &e.group[i];
+		for (unsigned k = 0; k < q.figure_count; k++) {
+			const uint64_t number = from->measure[q.figure[k]->numerator];
+			uint32_t *to = number ? numbers_of(g, from->name) : NULL;
+			if (to)
+				to[column[k]] = (uint32_t)number;
+		}
+	}
+	backlog_clear(&g->backlog);
+	g->backlog = e.backlog;
+	g->large = e.large;
+	e.backlog = (struct backlog){ 0 };
+	evaluation_clear(&e);
+	return rc;
 }
 
 /* Free g->row, g->known and g->backlog in any case. */
-static int gather(struct txn *t, struct gathering *g, struct fault *f)
+static int gather(const struct counters_source *s, struct gathering *g, struct fault *f)
 {
-	static const enum counter counter[] = {
-		COUNT_DISTRIBUTED, COUNT_STATED, COUNT_REFURBISHED,
-		COUNT_COLLECTED,   COUNT_WEEE,   COUNT_FURTHER,
-	};
-	for (unsigned i = 0; i < sizeof counter / sizeof *counter; i++) {
-		if (cells_visit(t, NULL, counter[i], take_cell, g))
-			return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
-	}
-	if (coverage_read_hand_overs(t, &(struct figures_query){ 0 }, &g->backlog, f) < 0)
+	if (gather_by(s, TRAC__GROUP_BY__BY_DESTINATION, g, f) < 0
+	    || gather_by(s, TRAC__GROUP_BY__BY_DEPARTMENT, g, f) < 0)
 		return -1;
-	backlog_drop_reported(&g->backlog);
-	/* a device came back, and its workshop has not stated that yet */
-	for (unsigned i = 0; i < g->count; i++) {
-		for (unsigned k = 0; k < FACTS_NUMBERS; k++)
-			if ((int32_t)g->row[i].number[k] < 0)
-				g->row[i].number[k] = 0;
-	}
 	return g->failed ? fault_set(f, FAULT_FULL, "not enough memory for the indicators") : 0;
 }
 
@@ -156,7 +162,8 @@ static int count_now(struct indicators *self, struct households *now, struct fau
 {
 	struct gathering g = { .now = month_of(clock_wall_ms()) };
 	struct txn *t = txn_begin(self->store, false, f);
-	const int rc = !t || cells_lack(ledger_index(self->ledger), t) > 0 ? -1 : gather(t, &g, f);
+	const struct counters_source s = { t, t, self->registry, .now_ms = clock_wall_ms() };
+	const int rc = !t || cells_lack(ledger_index(self->ledger), t) > 0 ? -1 : gather(&s, &g, f);
 	txn_abort(t);
 	if (rc == 0)
 		households_take(&g, now);
@@ -359,26 +366,24 @@ static int newest_first(const void *left, const void *right)
 	return (a->month < b->month) - (a->month > b->month);
 }
 
-static int gather_rows(const struct indicators *self, struct txn *t, struct facts_figures *to,
-		       struct fault *f)
+static int gather_rows(const struct counters_source *s, struct households *kept,
+		       struct facts_figures *to, struct fault *f)
 {
 	struct gathering g = { .now = month_of(to->made_ms) };
-	struct households now = { .count = 0 }, kept;
-	int rc = gather(t, &g, f);
+	struct households now = { .count = 0 };
+	int rc = gather(s, &g, f);
 	to->told = (uint16_t)households_last(to->made_ms);
-	if (kept_read(self, to->told, &kept, f) < 0)
-		rc = -1;
 	if (rc == 0)
 		households_take(&g, &now);
-	if (kept.count == 0)
-		households_keep(&kept, &now, to->told, to->threshold);
+	if (kept->count == 0)
+		households_keep(kept, &now, to->told, to->threshold);
 	else
-		to->told = kept.until;
+		to->told = kept->until;
 	if (rc == 0) {
-		households_tell(&kept, to->told, to->threshold, take_told, &g);
-		households_tell_late(&kept, &now, to->told, take_told, &g);
+		households_tell(kept, to->told, to->threshold, take_told, &g);
+		households_tell_late(kept, &now, to->told, take_told, &g);
 	}
-	if (rc == 0 && (g.failed || now.failed || kept.failed))
+	if (rc == 0 && (g.failed || now.failed || kept->failed))
 		rc = fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	/* leaves out what the pages do not show, and the oldest years if there is too much */
 	if (g.count > 1)
@@ -389,12 +394,12 @@ static int gather_rows(const struct indicators *self, struct txn *t, struct fact
 	       && (g.row[g.count - 1].month < FIRST_MONTH
 		   || g.row[g.count - 1].month < to->since * 12))
 		g.count--;
+	to->omits_devices = g.large > 0;
 	to->row = g.row;
 	to->count = g.count;
 	to->backlog = g.backlog;
 	hashtable_clear(&g.known);
 	households_clear(&now);
-	households_clear(&kept);
 	return rc;
 }
 
@@ -415,7 +420,7 @@ static int take_workshops(const struct indicators *self, struct txn *t, struct f
 		to->workshops++;
 		w->last_ms = coverage_last_recorded(t, m, NULL);
 		commune_department(m->commune, w->department);
-		backlog_add_workshop(&to->backlog, m->name, w->department, w->last_ms, to->made_ms);
+
 		to->reporting += w->last_ms > 0 || m->epoch > 1;
 		if (w->last_ms <= to->made_ms - FACTS_SILENT_MS)
 			snprintf(w->title, sizeof w->title, "%s", *m->title ? m->title : m->name);
@@ -423,33 +428,34 @@ static int take_workshops(const struct indicators *self, struct txn *t, struct f
 		if (w->last_ms > to->newest_ms && w->last_ms <= to->made_ms)
 			to->newest_ms = w->last_ms;
 	}
-	return to->backlog.failed ? fault_set(f, FAULT_FULL, "not enough memory for the workshops")
-				  : 0;
+	return 0;
 }
 
-int indicators_write_public_facts(struct indicators *self, struct buffer *out, struct fault *f)
+int public_facts_prepare(struct indicator_task *task)
 {
+	return kept_read(task->indicators, households_last(task->source.now_ms), &task->published,
+			 &task->result.fault);
+}
+
+int public_facts_write(struct indicator_task *task, struct ledger *ledger)
+{
+	const struct counters_source *s = &task->source;
+	const struct member *me = registry_by_name(s->registry, ledger_settings(ledger)->member);
+	const uint64_t lack = cells_lack(ledger_index(ledger), s->logs);
+	struct fault *f = &task->result.fault;
 	struct facts_figures g = {
-		.made_ms = clock_wall_ms(),
-		.own = self->own->keeps_own_scope,
-		.threshold = (uint16_t)self->settings->publish_threshold,
+		.made_ms = s->now_ms,
+		.own = ledger_own_log(ledger)->keeps_own_scope,
+		.threshold = (uint16_t)ledger_settings(ledger)->publish_threshold,
+		.waiting = lack > UINT32_MAX ? UINT32_MAX : (uint32_t)lack,
 	};
-	/* No number is exact while an entry waits to be counted, so count a few now. */
-	ledger_count_now(self->ledger, &(struct fault){ 0 });
-	const struct member *me = registry_by_name(self->registry, self->settings->member);
 	if (me && *me->region)
 		snprintf(g.region, sizeof g.region, "R%s", me->region);
-	struct txn *t = txn_begin(self->store, false, f);
-	if (!t)
-		return -1;
-	const uint64_t lack = cells_lack(ledger_index(self->ledger), t);
-	g.waiting = lack > UINT32_MAX ? UINT32_MAX : (uint32_t)lack;
-	int rc = gather_rows(self, t, &g, f);
+	const int rc = gather_rows(s, &task->published, &g, f) < 0
+			       ? -1
+			       : take_workshops(task->indicators, s->logs, &g, f);
 	if (rc == 0)
-		rc = take_workshops(self, t, &g, f);
-	txn_abort(t);
-	if (rc == 0)
-		facts_figures_write(&g, out);
+		facts_figures_write(&g, &task->result.bytes);
 	facts_figures_clear(&g);
 	return rc;
 }

@@ -1,6 +1,6 @@
 /*
  * Counts hand-overs with what only this node knows of them (recipients.h): in answers to its own
- * people, and once a month for hubs, as sums without devices (proto/figure/stated.h).
+ * people, and once a month for hubs, as sums without devices (proto/counting/counting.h).
  *
  * A month is stated on the 3rd of the next one, or when the node runs again, and then stands. When
  * a device has come back since, or other hubs have to read it, it is stated anew on a 3rd, and the
@@ -23,11 +23,11 @@
 #include "daemon/common/log.h"
 #include "daemon/indicators/internal.h"
 #include "proto/base/keyed_hash.h"
-#include "proto/figure/stated.h"
+#include "proto/counting/counting.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
 #include "store/log/emptied.h"
+#include "store/log/entries.h"
 #include "store/private/facts.h"
 
 /* Devices recorded late on the last of a month are in its first statement. */

@@ -1,7 +1,7 @@
 /*
- * The figures of an earlier horizon (proto/figure/horizon.h), for trac indicators --at and for
- * publications. A node has those of one horizon at a time. Each request computes a slice of them,
- * so that the node goes on with its other work.
+ * The figures of an earlier horizon (proto/publication/publication.h), for trac indicators --at and
+ * for publications. A node has those of one horizon at a time. Each request computes a slice of
+ * them, so that the node goes on with its other work.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,13 +12,12 @@
 #include "proto/base/array.h"
 #include "proto/base/hashtable.h"
 #include "proto/event/event.h"
-#include "proto/figure/horizon.h"
-#include "proto/figure/households.h"
+#include "proto/publication/publication.h"
 #include "proto/wire/deriving.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
-#include "store/derived/past.h"
-#include "store/derived/standing.h"
+#include "store/derived/derived.h"
+#include "store/log/entries.h"
+#include "store/lookup/lookup.h"
 
 /* Entries folded in one transaction, and how long one request may take. */
 #define SLICE 1024
@@ -39,9 +38,10 @@ struct snapshot {
 	struct hash id; /* of the text */
 	struct horizon_text text;
 	struct registry *registry; /* the members as they were; owned */
-	struct past *past;         /* owned */
-	bool lists;                /* also what each device counts for */
-	int64_t left;              /* entries to fold; -1: it failed */
+	struct standing standing;
+	struct past *past; /* owned */
+	bool lists;        /* also what each device counts for */
+	int64_t left;      /* entries to fold; -1: it failed */
 	int64_t counted_ms, asked_ms;
 };
 
@@ -63,29 +63,15 @@ static void snapshot_free(struct snapshot *h)
 	free(h);
 }
 
-static bool author(void *ctx, const char *origin, uint64_t index, char *name)
-{
-	const struct snapshot *h = ctx;
-	return standing_author(h->registry, "", origin, index, name);
-}
-
-static bool is_hub(void *ctx, const char *member)
-{
-	const struct snapshot *h = ctx;
-	return standing_is_hub(h->registry, member);
-}
-
 /* The rules by which entries counted then; valid as long as h. */
 static struct figures_rules snapshot_rules(struct indicators *self, struct snapshot *h)
 {
-	struct figures_rules rules = ledger_counting_rules(self->ledger);
-	return (struct figures_rules){
-		.author = author,
-		.ctx = h,
-		.whole = rules.whole,
-		.whole_ctx = rules.whole_ctx,
-		.is_hub = is_hub,
-	};
+	const struct figures_rules now = ledger_counting_rules(self->ledger);
+	h->standing = (struct standing){ h->registry, "" };
+	struct figures_rules rules = standing_rules(&h->standing);
+	rules.whole = now.whole;
+	rules.whole_ctx = now.whole_ctx;
+	return rules;
 }
 
 /* Other rules would give other figures without a word. */
@@ -99,14 +85,14 @@ static int check_rules(const struct indicators *self, const struct snapshot *h, 
 				 "to the network %s, but this node belongs to the "
 				 "network %s",
 				 h->text.network, self->settings->network);
-	if (h->text.rules != figures_version())
+	if (h->text.rules != FOLD_RULES)
 		return fault_set(f, FAULT_UNPROVED,
 				 "the indicators of this snapshot were computed "
 				 "with version %u of the counting rules, on %s. "
 				 "This tracd uses version %u and may get other "
 				 "results. Use a node that runs the version of "
 				 "tracd that was in use on that date",
-				 h->text.rules, h->text.counted, figures_version());
+				 h->text.rules, h->text.counted, FOLD_RULES);
 	if (!hash_equal(&tables, &h->text.tables))
 		return fault_set(f, FAULT_UNPROVED,
 				 "the indicators computed on %s cannot be "
@@ -151,7 +137,7 @@ static int bounds_set(struct indicators *self, struct snapshot *h, enum snapshot
 	char dir[sizeof self->settings->home + 16];
 	snprintf(dir, sizeof dir, "%s/hindsight", self->settings->home);
 	h->past = past_create(self->store, ledger_index(self->ledger),
-			      how == SNAPSHOT_BARE ? NULL : dir, f);
+			      how == SNAPSHOT_BARE ? NULL : dir, how == SNAPSHOT_LIST, f);
 	if (!h->past)
 		return -1;
 	for (unsigned i = 0; i < h->text.count; i++) {
@@ -187,8 +173,6 @@ static struct snapshot *snapshot_open(struct indicators *self, struct span text,
 	    || (how == SNAPSHOT_NOW && past_copy(h->past, t, f) < 0))
 		goto out;
 	h->lists = how == SNAPSHOT_LIST;
-	if (h->lists)
-		past_list(h->past);
 	h->left = h->lists || how == SNAPSHOT_FOLD ? (int64_t)past_entries(h->past) : 0;
 	good = true;
 out:
@@ -209,14 +193,16 @@ void snapshot_destroy(struct indicators *self)
 
 void snapshot_expire(struct indicators *self)
 {
-	if (self->snapshot && clock_mono_ms() - self->snapshot->asked_ms > FORGET_MS)
+	if (self->snapshot && !self->snapshot_readers
+	    && clock_mono_ms() - self->snapshot->asked_ms > FORGET_MS)
 		snapshot_destroy(self);
 }
 
 /* Refuses while somebody else uses the present one. */
 static int make_way(const struct indicators *self, struct fault *f)
 {
-	if (!self->snapshot || clock_mono_ms() - self->snapshot->asked_ms > KEEP_MS)
+	if (!self->snapshot
+	    || (!self->snapshot_readers && clock_mono_ms() - self->snapshot->asked_ms > KEEP_MS))
 		return 0;
 	return fault_set(f, FAULT_BUSY,
 			 "tracd is busy computing indicators for another snapshot "
@@ -268,7 +254,7 @@ static int add_log(void *ctx, uint32_t log, const char *origin, const struct log
 static int write_now(struct indicators *self, struct buffer *text, struct fault *f)
 {
 	const struct figures_rules rules = ledger_counting_rules(self->ledger);
-	struct horizon_text now = { .rules = figures_version() };
+	struct horizon_text now = { .rules = FOLD_RULES };
 	struct txn *t = txn_begin(self->store, false, f);
 	char when[30];
 	int rc = t ? past_now(t, &rules, add_log, &now, f) : -1;
@@ -335,21 +321,11 @@ int64_t snapshot_ms(const struct snapshot *h)
 	return h->counted_ms;
 }
 
-void snapshot_frame(const struct snapshot *h, struct figure_frame *out)
+void snapshot_describe(const struct snapshot *h, struct counters_source *out)
 {
-	*out = (struct figure_frame){ .today = h->counted_ms / (24 * 3600 * 1000) };
-	for (unsigned i = 0; i < registry_count(h->registry); i++) {
-		const struct member *m = registry_member(h->registry, i);
-		if (m->role != TRAC__ROLE__WORKSHOP)
-			continue;
-		out->workshops++;
-		out->reporting += m->epoch > 1 || horizon_find(&h->text, m->origin);
-	}
-}
-
-int snapshot_silent(const struct snapshot *h, struct txn *t, struct backlog *b, struct fault *f)
-{
-	return coverage_read_silent(t, h->registry, "", &h->text, h->counted_ms, b, f);
+	out->registry = h->registry;
+	out->now_ms = h->counted_ms;
+	out->snapshot = &h->text;
 }
 
 unsigned snapshot_read(const struct snapshot *h, struct horizon *row, unsigned room)
@@ -371,76 +347,53 @@ unsigned snapshot_read(const struct snapshot *h, struct horizon *row, unsigned r
 
 /* --- how many workshops report from each département --- */
 
-/* Those of which something is counted in a period, and "FR" for all of them. */
+/* The workshops that were active in a period: a row for each département, and one for France. */
 struct reporting {
-	const struct registry *registry; /* borrowed */
-	struct hashtable known;          /* of the pairs below */
-	unsigned count, room;
-	struct workshop_at {
-		char department[4];
-		char structure[MEMBER_NAME_MAX + 1];
-	} *at; /* owned */
-	bool failed;
-	unsigned row_count;              /* for the answer: one for each département */
-	Trac__Reporting *row, **pointer; /* owned */
+	unsigned row_count;
+	struct place_count {
+		Trac__Reporting row;
+		char place[4];
+	} *row;
+	Trac__Reporting **pointer;
 };
 
-static void add_at(struct reporting *r, const struct contribution *cell)
+static void count_workshop(struct reporting *r, const char *place, size_t size)
 {
-	const uint64_t hash = hash_text(cell->structure) ^ hash_text(cell->department) >> 1;
-	uint32_t i = hashtable_find(&r->known, hash);
-	while (i != HASHTABLE_END
-	       && (strcmp(r->at[i].structure, cell->structure)
-		   || strcmp(r->at[i].department, cell->department)))
-		i = hashtable_next(&r->known, i);
-	if (r->failed || i != HASHTABLE_END)
-		return;
-	if (!ARRAY_MORE(r->at, r->count, r->room) || hashtable_add(&r->known, hash) < 0) {
-		r->failed = true;
-		return;
+	struct place_count *to = &r->row[r->row_count];
+	memcpy(to->place, place, size);
+	to->place[size] = '\0';
+	if (r->row_count == 0 || strcmp(to->place, to[-1].place) != 0) {
+		trac__reporting__init(&to->row);
+		to->row.department = to->place;
+		to->row.has_workshops = true;
+		r->pointer[r->row_count++] = &to->row;
 	}
-	struct workshop_at *to = &r->at[r->count++];
-	snprintf(to->department, sizeof to->department, "%s", cell->department);
-	snprintf(to->structure, sizeof to->structure, "%s", cell->structure);
+	r->row[r->row_count - 1].row.workshops++;
 }
 
-/* A workshop counts in each département where it did something, and once in France. */
-static void reporting_add(void *ctx, const struct contribution *cell)
+/* The groups are ordered by département. */
+static int count_workshops(struct reporting *r, const struct evaluation *e,
+			   const struct registry *members, struct fault *f)
 {
-	struct reporting *r = ctx;
-	const struct member *m = registry_by_name(r->registry, cell->structure);
-	struct contribution all = *cell;
-	if (!m || m->role != TRAC__ROLE__WORKSHOP)
-		return;
-	add_at(r, cell);
-	snprintf(all.department, sizeof all.department, "FR");
-	add_at(r, &all);
-}
-
-static int at_compare(const void *left, const void *right)
-{
-	const struct workshop_at *a = left, *b = right;
-	return strcmp(a->department, b->department);
-}
-
-static int rows_fill(struct reporting *r)
-{
-	r->row = calloc(r->count + 1, sizeof *r->row);
-	r->pointer = calloc(r->count + 1, sizeof *r->pointer);
+	bool is_active[MEMBERS_MAX] = { false };
+	r->row = calloc(e->group_count + 2, sizeof *r->row);
+	r->pointer = (Trac__Reporting **)calloc(e->group_count + 2, sizeof(void *));
 	if (!r->row || !r->pointer)
-		return -1;
-	if (r->count > 1)
-		qsort(r->at, r->count, sizeof *r->at, at_compare);
-	Trac__Reporting *last = NULL;
-	for (unsigned i = 0; i < r->count; i++) {
-		if (!last || strcmp(last->department, r->at[i].department)) {
-			last = r->pointer[r->row_count] = &r->row[r->row_count];
-			r->row_count++;
-			trac__reporting__init(last);
-			last->department = r->at[i].department;
-			last->has_workshops = true;
+		return fault_set(
+			f, FAULT_FULL,
+			"not enough memory to list the workshops that reported during the period");
+	for (const struct figure_group *g = e->group; g < e->group + e->group_count; g++) {
+		const char *end = strchr(g->name, GROUP_SEPARATOR);
+		const struct member *m = end && g->has_activity ? registry_by_name(members, end + 1)
+								: NULL;
+		if (m && m->role == TRAC__ROLE__WORKSHOP) {
+			count_workshop(r, g->name, (size_t)(end - g->name));
+			is_active[m - registry_member(members, 0)] = true;
 		}
-		last->workshops++;
+	}
+	for (unsigned i = 0; i < registry_count(members); i++) {
+		if (is_active[i])
+			count_workshop(r, AREA_COUNTRY, strlen(AREA_COUNTRY));
 	}
 	return 0;
 }
@@ -455,22 +408,27 @@ static bool month_read(const char *text, uint16_t *out)
 }
 
 /* from and to: YYYY-MM, included. Free what r owns also after a failure. */
-static int reporting_read(struct reporting *r, struct past *p, const struct registry *members,
-			  const char *from, const char *to, struct fault *f)
+static int reporting_read(struct reporting *r, const struct indicators *self, const char *from,
+			  const char *to, struct fault *f)
 {
-	uint16_t first, last;
-	r->registry = members;
-	if (!month_read(from, &first) || !month_read(to, &last))
+	struct indicator_query q = {
+		.by_count = 2, .by = { TRAC__GROUP_BY__BY_DEPARTMENT, TRAC__GROUP_BY__BY_STRUCTURE }
+	};
+	struct evaluation e = { 0 };
+	if (!month_read(from, &q.cells.from_month) || !month_read(to, &q.cells.to_month))
 		return fault_set(f, FAULT_INPUT,
 				 "the first and last month of the requested period "
 				 "must be written as YYYY-MM, for example 2026-03");
-	if (past_places(p, first, last, reporting_add, r, f) < 0)
-		return -1;
-	if (r->failed || rows_fill(r) < 0)
-		return fault_set(f, FAULT_FULL,
-				 "not enough memory to list the workshops that "
-				 "reported during the period");
-	return 0;
+	struct counters_source s = { .counters = snapshot_begin(self->snapshot, f),
+				     .logs = txn_begin(self->store, false, f) };
+	snapshot_describe(self->snapshot, &s);
+	const int rc = s.counters && s.logs && counters_evaluate(&s, &q, &e, f) == 0
+			       ? count_workshops(r, &e, s.registry, f)
+			       : -1;
+	evaluation_clear(&e);
+	txn_abort(s.counters);
+	txn_abort(s.logs);
+	return rc;
 }
 
 void answer_horizon(struct indicators *self, const Trac__Request *request, struct buffer *b)
@@ -489,7 +447,7 @@ void answer_horizon(struct indicators *self, const Trac__Request *request, struc
 	if (rc == 0)
 		horizon_write(&h->text, &text);
 	if (rc == 0 && h->left == 0 && q->from && q->to)
-		rc = reporting_read(&who, h->past, h->registry, q->from, q->to, &f);
+		rc = reporting_read(&who, self, q->from, q->to, &f);
 	if (rc == 0)
 		rc = page_households_read(self, &households, &f);
 	if (rc == 0) {
@@ -506,10 +464,8 @@ void answer_horizon(struct indicators *self, const Trac__Request *request, struc
 	} else {
 		reply_refusal(&f, b);
 	}
-	free(who.at);
 	free(who.row);
 	free(who.pointer);
-	hashtable_clear(&who.known);
 	buffer_clear(&households);
 	buffer_clear(&text);
 }

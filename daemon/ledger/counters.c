@@ -5,9 +5,9 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/ledger/internal.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 #include "proto/wire/deriving.h"
-#include "store/derived/catalog.h"
+#include "store/index/index.h"
 
 /* Devices in a slice of figures. This takes about 20 ms at a hub, which nobody notices, and 5 ms at
  * a workshop, where people wait for each event. All nodes compute all devices, so that every node
@@ -34,8 +34,7 @@
  * entries change most of them again. */
 #define BUSY_MS 1000
 
-/* True for a hub, and for an authority that others connect to. */
-static bool is_server(const struct ledger *self)
+bool derive_is_server(const struct ledger *self)
 {
 	return self->settings->role == TRAC__ROLE__HUB
 	       || (self->settings->role == TRAC__ROLE__AUTHORITY && *self->settings->listen);
@@ -46,7 +45,7 @@ static bool is_server(const struct ledger *self)
 static bool is_busy(const struct ledger *self)
 {
 	const struct derive *d = self->derive;
-	if (is_server(self))
+	if (derive_is_server(self))
 		return d->uncounted > MANY && clock_mono_ms() - d->recorded_ms < IDLE_MS;
 	return clock_mono_ms() - d->grown_ms < IDLE_MS;
 }
@@ -127,7 +126,7 @@ void derive_on_slice(void *ctx)
 	ledger_settle(self);
 	if (runtime_is_stopping(self->runtime))
 		return;
-	left = count(self, is_server(self) ? SLICE_HUB : SLICE_BENCH);
+	left = count(self, derive_is_server(self) ? SLICE_HUB : SLICE_BENCH);
 	if (runtime_is_stopping(self->runtime))
 		return;
 	derive_merge(self);

@@ -73,7 +73,10 @@ bool ledger_flush_index_early(struct ledger *self)
 static void on_flush(void *ctx)
 {
 	struct ledger *self = ctx;
-	if (!self->derive->flush_soon && clock_mono_ms() - self->derive->grown_ms < IDLE_MS) {
+	/* A server may never have a quiet second, and tracd-sql waits for the counters. */
+	const bool may_wait = !derive_is_server(self) && !*self->settings->sql;
+	if (may_wait && !self->derive->flush_soon
+	    && clock_mono_ms() - self->derive->grown_ms < IDLE_MS) {
 		job_schedule(&self->derive->flush, IDLE_MS);
 		return;
 	}

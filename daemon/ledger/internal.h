@@ -112,6 +112,8 @@ void derive_merge(struct ledger *self);
 
 /* Has figures computed when the loop is idle. */
 void derive_ask(struct ledger *self);
+/* Returns true for a hub, and for an authority that others connect to. */
+bool derive_is_server(const struct ledger *self);
 /* The callback for that. */
 void derive_on_slice(void *ctx);
 /* Stores the results of the second thread if it has finished. This must not wait for an idle

@@ -26,10 +26,10 @@
 #include "proto/members/registry.h"
 #include "proto/note/fence.h"
 #include "proto/wire/gossip.h"
-#include "store/derived/figures.h"
-#include "store/derived/index.h"
-#include "store/derived/standing.h"
+#include "store/derived/derived.h"
+#include "store/index/index.h"
 #include "store/log/heads.h"
+#include "store/lookup/lookup.h"
 
 struct ledger;
 
@@ -309,6 +309,7 @@ int watermark_directory(const struct ledger *self);
  * copies of the settings and of struct own_log, and an index that matches the transaction. work()
  * must not write, raise an alert, or log anything but a bug. */
 struct read_task {
+	void (*begin)(void *ctx); /* It may write before the snapshot is taken, and may be NULL. */
 	void (*prepare)(void *ctx, struct txn *t); /* It runs in the loop, and may be NULL. */
 	void (*work)(void *ctx, struct ledger *snapshot, struct txn *t);
 	void (*done)(void *ctx, const struct fault *failure); /* It runs in the loop. */

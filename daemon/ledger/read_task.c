@@ -66,7 +66,12 @@ static void on_turn(evutil_socket_t fd, short what, void *ctx)
 	const struct read_task *task = w->queue;
 	(void)fd;
 	if (task && !w->has_started) {
-		start_task(self);
+		if (task->begin)
+			task->begin(task->ctx);
+		if (w->queue == task) /* A commit may have closed the task's client. */
+			start_task(self);
+		else
+			event_active(w->turn, EV_TIMEOUT, 0);
 	} else if (task && what & EV_READ) {
 		ledger_cancel_read(self, task);
 		task->done(task->ctx, w->failure.code ? &w->failure : NULL);

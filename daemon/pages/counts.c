@@ -50,7 +50,7 @@ static bool is_of(const struct facts_row *r, const char *territory, bool by_quar
 {
 	if (r->months)
 		return !strcmp(r->place, territory) && (r->months == 3) == by_quarter;
-	return !strcmp(territory, HOUSEHOLDS_EVERYWHERE) || place_holds(territory, r->place);
+	return !strcmp(territory, AREA_COUNTRY) || place_holds(territory, r->place);
 }
 
 static void add_times(struct counts *out, const struct facts_row *r)
@@ -142,7 +142,7 @@ static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned
 				 i == FACTS_OUT ? BASIS_RECIPIENT : BASIS_WORKSHOP,
 			.from = from, .to = to, .place = place, .counted = t->never ? 0 : t->is,
 			.is_partial = g->waiting || from < g->since * 12u || t->never ||
-				      (of_households && s->late),
+				      g->omits_devices || (of_households && s->late),
 			.is_secret = t->secret && !t->never,
 		};
 		const struct qualified q = public_number_qualify(&number, &g->backlog, g->told);
@@ -155,7 +155,7 @@ static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned
 static void qualify_all(const struct facts_figures *g, const char *where, struct counts *out)
 {
 	const unsigned first = out->first, last = first + (out->months ? out->months - 1 : 0);
-	qualify_sums(g, &out->programme, FIRST_MONTH, out->now, HOUSEHOLDS_EVERYWHERE);
+	qualify_sums(g, &out->programme, FIRST_MONTH, out->now, AREA_COUNTRY);
 	qualify_sums(g, &out->chosen, first, last, where);
 	qualify_sums(g, &out->elsewhere, first, last, "");
 	for (unsigned i = 0; i < out->months; i++)
@@ -169,13 +169,13 @@ static void qualify_all(const struct facts_figures *g, const char *where, struct
 
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out)
 {
-	const char *where = *c->department ? c->department : HOUSEHOLDS_EVERYWHERE;
+	const char *where = *c->department ? c->department : AREA_COUNTRY;
 	memset(out, 0, sizeof *out);
 	set_period(g, c, out);
 	for (uint32_t i = 0; i < g->count; i++) {
 		const struct facts_row *r = &g->row[i];
 		const unsigned last = r->month + (r->months == 3 ? 2 : 0);
-		if (is_of(r, HOUSEHOLDS_EVERYWHERE, false))
+		if (is_of(r, AREA_COUNTRY, false))
 			sums_add(&out->programme, r);
 		const bool here = is_of(r, where, out->by_quarter);
 		if (here)

@@ -11,7 +11,7 @@
 #include "daemon/pages/facts.h"
 #include "daemon/pages/html.h"
 #include "daemon/pages/places.h"
-#include "proto/figure/status.h"
+#include "proto/indicators/indicators.h"
 
 /* From 2023 on, until 2049. A later month is that of a wrong clock and is left out. */
 #define COUNTED_MONTHS_MAX (27 * 12)

@@ -440,8 +440,8 @@ static void write_download(const struct dashboard *d, const char *kind, const ch
 		   "download=\"%s-%s-%s.%s\"" ICON("download") ">%s</a>\n",
 		   kind, p->root, name, type, c->period, c->department,
 		   p->french ? "&amp;lang=fr" : "", name,
-		   *c->department ? c->department : HOUSEHOLDS_EVERYWHERE,
-		   *c->period ? c->period : "2023", type, text);
+		   *c->department ? c->department : AREA_COUNTRY, *c->period ? c->period : "2023",
+		   type, text);
 }
 
 static void write_downloads(const struct dashboard *d)

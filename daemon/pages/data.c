@@ -6,7 +6,7 @@
 
 #include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
-#include "proto/figure/published.h"
+#include "proto/publication/publication.h"
 
 #define LICENCE "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"
 
@@ -63,9 +63,11 @@ static void write_publication(const struct page *p, const struct facts_open *d)
 	sscanf(d->made, "%*4u-%*2u-%2u", &day);
 	html_write(p, "<p>");
 	html_text(p, d->signer);
-	html_write(p, say(p, ", le %u%s %s. Chiffres par mois, trimestre et territoire\u00a0: %s – %s. ",
-			  ", on %u%s %s. Figures by month, quarter and territory: %s – %s. "), day,
-		   p->french && day == 1 ? "er" : "", month_said(p, d->made, month),
+	html_write(p,
+		   say(p,
+		       ", le %u%s %s. Chiffres par mois, trimestre et territoire\u00a0: %s – %s. ",
+		       ", on %u%s %s. Figures by month, quarter and territory: %s – %s. "),
+		   day, p->french && day == 1 ? "er" : "", month_said(p, d->made, month),
 		   month_said(p, d->from, from), month_said(p, d->to, to));
 	if (p->groups & GROUP_VERIFY)
 		html_write(p, "<a href=\"%sverify%s\">%s</a>", p->root, page_lang(p, lang),
@@ -98,7 +100,8 @@ static void write_licence(const struct page *p, const struct facts_open *d)
 	if (*d->made && p->french)
 		snprintf(day, sizeof day, "%.2s/%.2s/%.4s", d->made + 8, d->made + 5, d->made);
 	else
-		snprintf(day, sizeof day, "%.10s", *d->made ? d->made : say(p, "JJ/MM/AAAA", "YYYY-MM-DD"));
+		snprintf(day, sizeof day, "%.10s",
+			 *d->made ? d->made : say(p, "JJ/MM/AAAA", "YYYY-MM-DD"));
 	html_card(p, say(p, "Licence et citation", "Licence and citation"));
 	html_write(p, "<p><a href=\"" LICENCE "\">Licence Ouverte 2.0</a>. %s</p>\n<p class=\"paste\">",
 		   say(p, "Pour citer ces chiffres\u00a0:", "To cite these figures:"));

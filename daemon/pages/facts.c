@@ -7,7 +7,7 @@
 #include "daemon/pages/html.h"
 
 /* The first byte says what follows, so that a changed form is refused and not misread. */
-#define FORM_FIGURES 6
+#define FORM_FIGURES 7
 #define FORM_DEVICE 6
 #define FORM_DATA 1
 #define FORM_DIRECTORY 1
@@ -59,6 +59,7 @@ void facts_figures_write(const struct facts_figures *g, struct buffer *out)
 	write_u32(out, g->waiting);
 	write_u32(out, g->reporting);
 	write_u8(out, g->own);
+	write_u8(out, g->omits_devices);
 	write_u16(out, g->since);
 	write_u16(out, g->threshold);
 	write_u16(out, g->told);
@@ -95,6 +96,7 @@ int facts_figures_read(struct span bytes, struct facts_figures *g)
 	g->waiting = read_u32(&in);
 	g->reporting = read_u32(&in);
 	g->own = read_u8(&in) != 0;
+	g->omits_devices = read_u8(&in) != 0;
 	g->since = read_u16(&in);
 	g->threshold = read_u16(&in);
 	g->told = read_u16(&in);

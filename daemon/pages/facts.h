@@ -11,7 +11,7 @@
 
 #include "proto/base/bytes.h"
 #include "proto/base/limits.h"
-#include "proto/figure/households.h"
+#include "proto/publication/publication.h"
 
 /* What tracd-http asks for: these words as the path of IPC_HTTP_ASK, which no URL begins with. */
 #define FACTS_FIGURES "figures"
@@ -39,7 +39,8 @@ enum facts_number {
 };
 
 /* What was counted in a month and a département, but for households; or what is told of these
- * (proto/figure/households.h), also in a region or everywhere. All numbers are 0 without a row. */
+ * (proto/publication/publication.h), also in a region or everywhere. All numbers are 0 without a
+ * row. */
 struct facts_row {
 	uint16_t month;                /* year * 12 + month - 1 */
 	uint8_t months;                /* of households: so many from that one on; 0: of others */
@@ -57,6 +58,7 @@ struct facts_workshop {
 
 struct facts_figures {
 	int64_t made_ms;               /* when this was collected */
+	bool omits_devices;            /* some have too many events to be counted */
 	int64_t newest_ms;             /* the newest last_ms of all workshops; 0: there is none */
 	uint32_t waiting;              /* entries that the figures lack so far */
 	uint32_t reporting;            /* workshops of which an event is held */

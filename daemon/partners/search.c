@@ -22,8 +22,8 @@
 #include "proto/members/member.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/authors.h"
-#include "store/derived/named.h"
+#include "store/derived/derived.h"
+#include "store/log/entries.h"
 #include "store/log/followed.h"
 
 /* Events of a few seconds are asked about together. */

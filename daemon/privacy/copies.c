@@ -11,7 +11,7 @@
 #include "proto/event/erases.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 
 /* Own entries that are looked at in one turn. */
 #define TURN 1024

@@ -11,7 +11,7 @@
 #include "proto/event/name.h"
 #include "proto/event/serial_code.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/private/mentions.h"
 
 /* --- the word of a hub --- */

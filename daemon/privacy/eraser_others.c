@@ -17,11 +17,10 @@
 #include "proto/event/name.h"
 #include "proto/note/gap.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/catalog.h"
-#include "store/derived/key.h"
-#include "store/derived/named.h"
+#include "store/index/index.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
+#include "store/log/entries.h"
 #include "store/log/tree_row.h"
 
 /* Members that are named. A name that more of them have recorded is none of a person. */

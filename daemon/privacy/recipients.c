@@ -9,7 +9,7 @@
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/private/copies.h"
 #include "store/private/wal.h"
 

@@ -14,7 +14,7 @@
 #include "daemon/privacy/internal.h"
 #include "proto/base/array.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/log/followed.h"
 
 /* Entries that are read in one turn: about 10 ms. */

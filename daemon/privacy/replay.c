@@ -15,7 +15,7 @@
 #include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/private/copies.h"
 #include "store/private/mentions.h"
 #include "store/private/removals.h"

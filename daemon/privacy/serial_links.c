@@ -18,7 +18,7 @@
 #include "proto/event/keys.h"
 #include "proto/event/serial_code.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/private/texts.h"
 
 /* These limit the work of one turn. */

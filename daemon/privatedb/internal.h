@@ -6,7 +6,7 @@
 #include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/note/secret.h"
-#include "store/derived/index.h"
+#include "store/index/index.h"
 #include "store/private/db.h"
 #include "store/private/journal_rows.h"
 

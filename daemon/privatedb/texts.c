@@ -15,7 +15,7 @@
 #include "proto/ident/ident.h"
 #include "proto/members/member.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/private/people.h"
 #include "store/private/texts.h"
 

@@ -9,8 +9,7 @@
 #include "proto/bundle/attestation.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/index.h"
-#include "store/derived/key.h"
+#include "store/index/index.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 

@@ -1,6 +1,6 @@
 /*
  * The list of this workshop's devices and departures, for trac stock, the API and the web app. It
- * comes from the indexes of store/derived/held_index.h, each of which is read only as far as it can
+ * comes from the indexes of store/stock/stock.h, each of which is read only as far as it can
  * contribute to the reply.
  */
 #include <stdlib.h>
@@ -14,11 +14,11 @@
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/held_index.h"
-#include "store/derived/named.h"
-#include "store/derived/tail.h"
+#include "store/index/index.h"
+#include "store/log/entries.h"
 #include "store/private/placements.h"
 #include "store/private/texts.h"
+#include "store/stock/stock.h"
 
 #define VIEW(name) TRAC__DEVICE_VIEW__VIEW_##name
 #define ORDER(name) TRAC__DEVICE_ORDER__ORDER_##name
@@ -90,7 +90,7 @@ static void read_serial(const struct list *w, const struct held *h, char out[TEX
 {
 	const struct position at[] = { h->named, h->since };
 	memcpy(out, h->serial, sizeof h->serial);
-	for (unsigned i = 0, found = 0; h->has_code && i < 2 && !found; i++) {
+	for (unsigned i = 0, found = 0; h->class.has_code && i < 2 && !found; i++) {
 		Trac__Event *e = at[i].log ? event_stored(w->txn, at[i]) : NULL;
 		found = e && event_device(e);
 		if (found) {
@@ -123,7 +123,7 @@ static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 {
 	Trac__Event *typed = NULL;
 	bool is_leaving = false;
-	if (h->state != STATE_DISTRIBUTED || w->asked->codes || w->fault.code)
+	if (h->class.state != STATE_DISTRIBUTED || w->asked->codes || w->fault.code)
 		return NULL;
 	if (++w->decrypted > DECRYPTED_MAX) {
 		fault_set(
@@ -145,7 +145,7 @@ static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 static struct held complete_way(struct list *w, const struct held *h)
 {
 	struct held whole = *h;
-	Trac__Event *typed = h->way == WAY(UNKNOWN) ? read_hand_over(w, h) : NULL;
+	Trac__Event *typed = h->class.way == WAY(UNKNOWN) ? read_hand_over(w, h) : NULL;
 	if (typed)
 		held_set_way(&whole, typed);
 	unpack_free(typed);
@@ -156,16 +156,16 @@ static struct held complete_way(struct list *w, const struct held *h)
 
 static unsigned step_of(const struct held *h)
 {
-	const Trac__DeviceType type = h->type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
-							   : (Trac__DeviceType)h->type;
+	const Trac__DeviceType type = h->class.type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
+								 : (Trac__DeviceType)h->class.type;
 	return step_awaited((struct readiness){
 		.type = type,
-		.data = h->data,
-		.is_below_level = h->is_below_level,
-		.in_repair = h->in_repair,
-		.is_broken = h->is_broken,
-		.is_locked = h->is_locked,
-		.is_declared = h->is_declared,
+		.data = h->class.data,
+		.is_below_level = h->class.is_below_level,
+		.in_repair = h->class.in_repair,
+		.is_broken = h->class.is_broken,
+		.is_locked = h->class.is_locked,
+		.is_declared = h->class.is_declared,
 	});
 }
 
@@ -178,11 +178,11 @@ static unsigned views_of(const struct held *h)
 		[STEP_REPAIR] = VIEW(REPAIR),
 		[STEP_READY] = VIEW(READY),
 	};
-	if (h->way)
-		return 1U << VIEW(LEFT) | (h->way == WAY(LENT) ? 1U << VIEW(LENT) : 0)
-		       | (h->with_partner ? 1U << VIEW(PARTNER) : 0);
+	if (h->class.way)
+		return 1U << VIEW(LEFT) | (h->class.way == WAY(LENT) ? 1U << VIEW(LENT) : 0)
+		       | (h->class.with_partner ? 1U << VIEW(PARTNER) : 0);
 	return 1U << VIEW(HERE) | 1U << of_step[step_of(h)]
-	       | (h->state == STATE_RESERVED ? 1U << VIEW(RESERVED) : 0);
+	       | (h->class.state == STATE_RESERVED ? 1U << VIEW(RESERVED) : 0);
 }
 
 static Trac__DiskFilter disk_class(unsigned type)
@@ -200,14 +200,14 @@ static Trac__DiskFilter disk_class(unsigned type)
 static bool class_matches(const struct list *w, const struct held *h)
 {
 	const Trac__StockRequest *q = w->asked;
-	return (h->type == HELD_DISK) == q->disks && views_of(h) >> q->view & 1
-	       && (!q->has_state || q->state == h->state)
-	       && (!q->with_data || (data_is_left(h->data) && !h->in_repair))
-	       && (!q->device_type || q->device_type == h->type)
-	       && h->memory_mb / 1000 >= q->memory_gb
-	       && (!q->disk || q->disk == disk_class(h->disk_type))
-	       && (!q->way || q->way == h->way || (h->way == WAY(UNKNOWN) && !q->codes))
-	       && (!q->shelf || !h->way);
+	return (h->class.type == HELD_DISK) == q->disks && views_of(h) >> q->view & 1
+	       && (!q->has_state || q->state == h->class.state)
+	       && (!q->with_data || (data_is_left(h->class.data) && !h->class.in_repair))
+	       && (!q->device_type || q->device_type == h->class.type)
+	       && h->class.memory_mb / 1000 >= q->memory_gb
+	       && (!q->disk || q->disk == disk_class(h->class.disk_type))
+	       && (!q->way || q->way == h->class.way || (h->class.way == WAY(UNKNOWN) && !q->codes))
+	       && (!q->shelf || !h->class.way);
 }
 
 static bool is_in_period(const Trac__StockRequest *q, const struct held *h)
@@ -274,18 +274,19 @@ static struct held_key key_of(struct list *w, const struct held *h)
 {
 	const Trac__DeviceOrder order = w->asked->order;
 	struct held_key k = held_key_of(index_of(order), h);
-	if (order == ORDER(STEP) && h->way) {
-		put_u32(k.value, h->way << 8 | h->state);
+	if (order == ORDER(STEP) && h->class.way) {
+		put_u32(k.value, h->class.way << 8 | h->class.state);
 	} else if (order == ORDER(STEP)) {
-		put_u32(k.value, h->data == DATA_FAILED ? 0 : (step_of(h) + 1) << 8 | h->state);
+		put_u32(k.value,
+			h->class.data == DATA_FAILED ? 0 : (step_of(h) + 1) << 8 | h->class.state);
 	} else if (order == ORDER(MEMORY)) {
-		put_u32(k.value, h->memory_mb);
-		k.lacks_value = !h->memory_mb;
-	} else if (order == ORDER(SERIAL) && h->has_code && !w->asked->codes) {
+		put_u32(k.value, h->class.memory_mb);
+		k.lacks_value = !h->class.memory_mb;
+	} else if (order == ORDER(SERIAL) && h->class.has_code && !w->asked->codes) {
 		struct held typed = *h;
 		read_serial(w, h, typed.serial);
 		k = held_key_of(HELD_BY_SERIAL, &typed);
-	} else if (order == ORDER(SHELF) && h->way) {
+	} else if (order == ORDER(SHELF) && h->class.way) {
 		Trac__Event *e = read_hand_over(w, h);
 		set_text(&k, e && recipient_name(e) ? recipient_name(e) : "");
 		unpack_free(e);
@@ -333,7 +334,7 @@ static void fail_memory(struct list *w)
 static bool offer(void *ctx, const struct held *h)
 {
 	struct list *w = ctx;
-	struct group *g = &w->group[w->asked->by_step && h->data == DATA_FAILED];
+	struct group *g = &w->group[w->asked->by_step && h->class.data == DATA_FAILED];
 	struct candidate c = { .key = key_of(w, h) };
 	if (w->asked->has_after && compare_keys(&c.key, &w->after, w) <= 0)
 		return true;
@@ -358,11 +359,12 @@ static void add_totals(struct list *w, const struct held *class, uint64_t count,
 		return;
 	r->found += count;
 	w->at_step[step_of(class)] += count;
-	r->failed += class->data == DATA_FAILED ? count : 0;
-	r->unreceived += class->unreceived ? count : 0;
-	r->sold += class->way == WAY(SOLD) ? count : 0;
+	r->failed += class->class.data == DATA_FAILED ? count : 0;
+	r->unreceived += class->class.unreceived ? count : 0;
+	r->sold += class->class.way == WAY(SOLD) ? count : 0;
 	r->price_cents += cents;
-	if (class->way == WAY(UNKNOWN) || (class->way == WAY(SOLD) && !class->has_price))
+	if (class->class.way == WAY(UNKNOWN)
+	    || (class->class.way == WAY(SOLD) && !class->class.has_price))
 		r->unpriced += count;
 }
 
@@ -377,21 +379,21 @@ static bool note_oldest(void *ctx, const struct held *h)
 static void count_class(void *ctx, const struct held *class, uint64_t count, uint64_t cents)
 {
 	struct list *w = ctx;
-	Trac__Stage *s = &w->stage[class->state * (DATA_FAILED + 1) + class->data];
+	Trac__Stage *s = &w->stage[class->class.state * (DATA_FAILED + 1) + class->class.data];
 	(void)cents;
 	w->total += count;
 	w->wanted += class_matches(w, class) ? count : 0;
-	if (w->listed || (class->type == HELD_DISK) != w->asked->disks)
+	if (w->listed || (class->class.type == HELD_DISK) != w->asked->disks)
 		return;
 	for (unsigned i = 0; i < VIEWS; i++)
 		w->in_view[i] += views_of(class) >> i & 1 ? count : 0;
-	if (class->way)
+	if (class->class.way)
 		return;
 	held_walk(w->txn, &(struct held_range){ .like = class }, note_oldest, s);
-	SET(s, state, class->state);
-	SET(s, data, class->data);
+	SET(s, state, class->class.state);
+	SET(s, data, class->class.data);
 	SET(s, count, s->count + count);
-	SET(s, in_repair, s->in_repair + (class->in_repair ? count : 0));
+	SET(s, in_repair, s->in_repair + (class->class.in_repair ? count : 0));
 }
 
 /* --- choosing the devices --- */
@@ -405,7 +407,7 @@ static bool take_device(void *ctx, const struct held *h)
 		return !w->fault.code;
 	const bool needs_way = w->asked->way || (!w->listed && w->decrypted < DECRYPTED_MAX / 2);
 	const struct held whole = needs_way ? complete_way(w, h) : *h;
-	if (!w->asked->way || w->asked->way == whole.way) {
+	if (!w->asked->way || w->asked->way == whole.class.way) {
 		add_totals(w, &whole, 1, whole.price_cents);
 		offer(w, h);
 	}
@@ -464,15 +466,15 @@ static bool needs_identifier(const Trac__StockRequest *q)
 static bool needs_scan(const struct list *w, const struct held *class)
 {
 	const Trac__StockRequest *q = w->asked;
-	if (class->way == WAY(UNKNOWN) && !q->codes)
+	if (class->class.way == WAY(UNKNOWN) && !q->codes)
 		return true;
 	if (has_period(q))
-		return q->order != ORDER(SINCE) || q->descending || q->has_from_ms || class->way
-		       || q->shelf;
+		return q->order != ORDER(SINCE) || q->descending || q->has_from_ms
+		       || class->class.way || q->shelf;
 	return needs_identifier(q)
-	       && (class->has_code || w->wanted * w->wanted <= w->keep * w->total
+	       && (class->class.has_code || w->wanted * w->wanted <= w->keep * w->total
 		   || (!q->shelf && q->order >= ORDER(SHELF)
-		       && (class->way || q->order == ORDER(DUE))));
+		       && (class->class.way || q->order == ORDER(DUE))));
 }
 
 static bool offer_until_end(void *ctx, const struct held *h)
@@ -619,22 +621,22 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	o->since = read_event(w, h->since);
 	o->named = read_event(w, h->named);
 	o->lot = read_event(w, h->lot);
-	o->donor = h->way ? read_event(w, h->donor) : NULL;
+	o->donor = h->class.way ? read_event(w, h->donor) : NULL;
 	reference_write(w->txn, h->since, o->reference);
 	r->reference = o->reference;
-	SET(r, state, h->state);
-	SET(r, data, h->data);
-	if (h->type != HELD_DISK)
-		SET(r, device_type, h->type);
+	SET(r, state, h->class.state);
+	SET(r, data, h->class.data);
+	if (h->class.type != HELD_DISK)
+		SET(r, device_type, h->class.type);
 	SET(r, time_ms, o->since ? o->since->time_ms : h->since_ms);
-	SET(r, unreceived, h->unreceived);
-	SET(r, in_repair, h->in_repair);
-	SET(r, locked, h->is_locked);
-	SET(r, broken, h->is_broken);
-	SET(r, declared, h->is_declared);
-	SET(r, below_level, h->is_below_level);
-	SET(r, way, h->way);
-	if (h->has_price)
+	SET(r, unreceived, h->class.unreceived);
+	SET(r, in_repair, h->class.in_repair);
+	SET(r, locked, h->class.is_locked);
+	SET(r, broken, h->class.is_broken);
+	SET(r, declared, h->class.is_declared);
+	SET(r, below_level, h->class.is_below_level);
+	SET(r, way, h->class.way);
+	if (h->class.has_price)
 		SET(r, price_cents, h->price_cents);
 	if (o->since)
 		SET(r, zone_minutes, event_zone(o->since));

@@ -1,13 +1,14 @@
-/* Signs proofs for donors (proto/note/attest.h), and publications (proto/figure/publication.h). */
+/* Signs proofs for donors (proto/note/attest.h), and publications
+ * (proto/publication/publication.h). */
 #include <stdio.h>
 #include <string.h>
 
 #include "daemon/common/clock.h"
 #include "daemon/query/internal.h"
 #include "proto/event/event.h"
-#include "proto/figure/publication.h"
 #include "proto/note/attest.h"
 #include "proto/note/note.h"
+#include "proto/publication/publication.h"
 
 /* Writes the time at which it is signed. */
 static int sign_begin(const struct queries *self, char made[21], struct fault *f)

@@ -6,9 +6,9 @@
 #include "proto/note/gap.h"
 #include "proto/wire/cursor.h"
 #include "store/db/row.h"
-#include "store/derived/named.h"
-#include "store/derived/period.h"
+#include "store/index/index.h"
 #include "store/log/branch.h"
+#include "store/log/entries.h"
 
 struct page {
 	const struct queries *queries;

@@ -5,7 +5,7 @@
 
 #include "daemon/query/internal.h"
 #include "proto/event/serial_code.h"
-#include "store/derived/tail.h"
+#include "store/index/index.h"
 
 /* Part of a wide bundle that is reserved for the member log and other data: a registry of 4,096
  * members takes 2 MiB. */

@@ -8,8 +8,8 @@
 #include "proto/base/limits.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/control.pb-c.h"
-#include "store/derived/figures.h"
-#include "store/derived/index.h"
+#include "store/derived/derived.h"
+#include "store/index/index.h"
 
 struct queries {
 	struct runtime *runtime;

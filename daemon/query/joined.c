@@ -13,10 +13,10 @@
 #include "proto/bundle/bundle_join.h"
 #include "proto/bundle/compact.h"
 #include "proto/device/device.h"
-#include "proto/figure/publication.h"
 #include "proto/ident/ident.h"
+#include "proto/publication/publication.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/tally.h"
+#include "store/counters/counters.h"
 
 /* Devices in one question: a hub works for a hundredth of a second, and others do not wait long. */
 #define DEVICES_ASKED 128

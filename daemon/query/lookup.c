@@ -12,8 +12,8 @@
 #include "proto/base/arena.h"
 #include "proto/tree/nearby.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/tail.h"
 #include "store/files/huge_pages.h"
+#include "store/index/index.h"
 #include "store/log/branch.h"
 
 /* The message under construction. Entries and notes are borrowed from the transaction. Everything
@@ -318,16 +318,16 @@ static void add_forks(const struct queries *self, struct bundling *b, const stru
 	}
 }
 
-unsigned query_read_log_sizes(const struct queries *self, struct txn *t, struct horizon *row,
+unsigned query_read_log_sizes(struct ledger *ledger, struct txn *t, struct horizon *row,
 			      unsigned room)
 {
 	unsigned count = 0;
-	for (uint32_t log = 1; log <= log_last(t); log++) {
+	for (uint32_t log = 1, last = log_last(t); log <= last; log++) {
 		struct log_state s;
 		struct horizon h;
 
 		log_state(t, log, &s);
-		if (log == ledger_member_log(self->ledger) || log == self->own->holding_log
+		if (log == ledger_member_log(ledger) || log == ledger_own_log(ledger)->holding_log
 		    || branch_is(t, log) || !log_origin(t, log, h.origin)
 		    || (s.held == 0 && s.head[HEAD_SEEN] == 0))
 			continue;
@@ -340,33 +340,36 @@ unsigned query_read_log_sizes(const struct queries *self, struct txn *t, struct 
 	return count;
 }
 
-/* Adds heads whose entries are not all held, to show what the answer may lack. */
+static void add_if_incomplete(struct bundling *b, uint32_t log)
+{
+	struct log_state s;
+	log_state(b->txn, log, &s);
+	Trac__KnownHead *k = s.head[HEAD_SEEN] > s.held ? get(b, sizeof *k + ORIGIN_MAX + 1) : NULL;
+	if (!k || !log_origin(b->txn, log, (char *)(k + 1)))
+		return;
+	trac__known_head__init(k);
+	k->origin = (char *)(k + 1);
+	k->has_size = k->has_held = true;
+	k->size = s.head[HEAD_SEEN];
+	k->held = s.held;
+	b->bundle.known[b->bundle.n_known++] = k;
+}
+
+/* Adds heads whose entries are not all held, to show what the answer may lack. The core knows
+ * which logs these are, so the others are not read. */
 static void add_known(const struct queries *self, struct bundling *b)
 {
-	const unsigned most = log_last(b->txn);
-	struct horizon *h = get(b, (most + 1) * sizeof *h);
-	b->bundle.known = get(b, (most + 1) * sizeof *b->bundle.known);
-	if (b->failed)
-		return;
-	const unsigned count = query_read_log_sizes(self, b->txn, h, most);
-	for (unsigned i = 0; i < count; i++) {
-		Trac__KnownHead *k;
-		struct log_id id;
-
-		if (h[i].seen <= h[i].held)
-			continue;
-		log_id_of(h[i].origin, &id);
-		if (!core_wants(replication_core(self->replication), &id))
-			continue;
-		k = get(b, sizeof *k);
-		if (!k)
-			return;
-		trac__known_head__init(k);
-		k->origin = h[i].origin;
-		k->has_size = k->has_held = true;
-		k->size = h[i].seen;
-		k->held = h[i].held;
-		b->bundle.known[b->bundle.n_known++] = k;
+	const struct log_id *id;
+	b->bundle.known = get(b, (log_last(b->txn) + 1) * sizeof *b->bundle.known);
+	if (!b->failed && self->own->number)
+		add_if_incomplete(b, self->own->number);
+	for (uint32_t at = 0;
+	     !b->failed && (id = core_next_incomplete(replication_core(self->replication), &at));) {
+		const struct closed_log *closed;
+		const struct member *m = registry_author(self->registry, id, &closed);
+		const uint32_t log = m ? log_find(b->txn, closed ? closed->origin : m->origin) : 0;
+		if (log && log != self->own->number)
+			add_if_incomplete(b, log);
 	}
 }
 

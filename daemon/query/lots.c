@@ -6,9 +6,8 @@
 #include "proto/event/commune.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/catalog.h"
-#include "store/derived/named.h"
-#include "store/derived/tail.h"
+#include "store/index/index.h"
+#include "store/log/entries.h"
 #include "store/private/texts.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))

@@ -77,7 +77,7 @@ struct horizon {
 	uint64_t seen, held;
 };
 /* Fills at most `capacity` rows, which may be NULL, and returns the number of logs. */
-unsigned query_read_log_sizes(const struct queries *self, struct txn *t, struct horizon *row,
+unsigned query_read_log_sizes(struct ledger *ledger, struct txn *t, struct horizon *row,
 			      unsigned capacity);
 
 /* --- answers that hubs complete --- */

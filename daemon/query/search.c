@@ -9,7 +9,7 @@
 #include "proto/event/name.h"
 #include "proto/event/serial_code.h"
 #include "proto/ident/ident.h"
-#include "store/derived/names.h"
+#include "store/index/index.h"
 #include "store/private/text_search.h"
 
 static bool is_identifier(struct queries *self, struct txn *t, const char *code)

@@ -8,10 +8,8 @@
 #include "proto/event/erases.h"
 #include "proto/event/name.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/catalog.h"
-#include "store/derived/grams.h"
-#include "store/derived/named.h"
-#include "store/derived/tail.h"
+#include "store/index/index.h"
+#include "store/log/entries.h"
 #include "store/private/text_search.h"
 #include "store/private/texts.h"
 

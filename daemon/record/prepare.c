@@ -14,7 +14,7 @@
 #include "proto/ident/ident.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
+#include "store/log/entries.h"
 #include "store/private/requests.h"
 #include "store/private/texts.h"
 

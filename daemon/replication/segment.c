@@ -12,11 +12,11 @@
 #include "daemon/common/random.h"
 #include "daemon/replication/internal.h"
 #include "proto/base/keyed_hash.h"
-#include "proto/figure/stated.h"
+#include "proto/counting/counting.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
 #include "store/log/emptied.h"
+#include "store/log/entries.h"
 #include "store/private/facts.h"
 
 #define MAGIC "TRS1"

@@ -137,7 +137,7 @@ static int rewrite_log(struct replication *self, struct txn *t, const uint64_t *
 	if (rc == 0 && tail.failed)
 		rc = fault_set(f, FAULT_FULL, "not enough memory to erase a name");
 	if (rc == 0) {
-		index_forget(self->store, t, self->own->number, index[0]);
+		derived_forget(self->store, t, self->own->number, index[0]);
 		log_cut(t, self->own->number, index[0]);
 		head_drop_all(t, self->own->number);
 		emptied_soil(t);

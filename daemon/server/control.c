@@ -28,13 +28,14 @@
 
 struct client {
 	struct server *server;
-	struct channel *channel;     /* NULL: the slot is free */
-	unsigned waiting;            /* requests that are answered after the next flush */
-	pid_t process;               /* 0: unknown */
-	struct paced *paced;         /* the batch that is recorded in parts; NULL: none */
-	struct joining *joining;     /* the request that hubs are asked for; NULL: none */
-	struct large_lookup *lookup; /* the request that the worker answers; NULL: none */
-	Trac__Request *held;         /* the request that waits for the clock; NULL: none */
+	struct channel *channel;           /* NULL: the slot is free */
+	unsigned waiting;                  /* requests that are answered after the next flush */
+	pid_t process;                     /* 0: unknown */
+	struct paced *paced;               /* the batch that is recorded in parts; NULL: none */
+	struct joining *joining;           /* the request that hubs are asked for; NULL: none */
+	struct large_lookup *lookup;       /* the request that the worker answers; NULL: none */
+	struct indicator_task *evaluation; /* the same for indicators */
+	Trac__Request *held;               /* the request that waits for the clock; NULL: none */
 	int64_t held_ms;
 	struct job resume;
 };
@@ -63,6 +64,8 @@ static void client_close(struct client *c)
 	c->joining = NULL;
 	query_end_large(c->lookup);
 	c->lookup = NULL;
+	indicators_end(c->evaluation);
+	c->evaluation = NULL;
 	channel_destroy(c->channel);
 	c->channel = NULL;
 	c->server->control->count--;
@@ -160,6 +163,8 @@ static void on_answered(void *ctx, struct buffer *reply)
 	c->joining = NULL;
 	query_end_large(c->lookup);
 	c->lookup = NULL;
+	indicators_end(c->evaluation);
+	c->evaluation = NULL;
 	if (is_sent)
 		channel_pause(c->channel, false);
 	else
@@ -179,17 +184,39 @@ static void do_large_lookup(struct client *c, Trac__Request **q, struct buffer *
 	channel_pause(c->channel, true);
 }
 
+static void on_evaluated(void *ctx, struct indicator_result *r)
+{
+	struct client *c = ctx;
+	const Trac__Request request = { .body_case = TRAC__REQUEST__BODY_INDICATORS };
+	if (r->fault.code)
+		reply_refusal(&r->fault, &r->bytes);
+	query_append_contact(c->server->queries, &request, &r->bytes);
+	on_answered(c, &r->bytes);
+}
+
+static void do_indicators(struct client *c, const Trac__IndicatorRequest *q, struct buffer *b)
+{
+	struct fault f = { 0 };
+	c->evaluation = indicators_begin(c->server->indicators, q, NULL, on_evaluated, c, &f);
+	if (c->evaluation)
+		channel_pause(c->channel, true);
+	else
+		reply_refusal(&f, b);
+}
+
 /* Reports on the request that the same process is waiting for on another connection. */
 static void do_progress(const struct client *asker, struct buffer *b)
 {
 	Trac__Progress progress = TRAC__PROGRESS__INIT;
 	for (unsigned i = 0; i < CONTROL_CLIENTS_MAX; i++) {
 		const struct client *c = &asker->server->control->client[i];
-		if (!c->channel || c->process != asker->process || (!c->joining && !c->lookup))
+		if (!c->channel || c->process != asker->process
+		    || (!c->joining && !c->lookup && !c->evaluation))
 			continue;
 		progress.has_is_pending = progress.is_pending = true;
-		query_read_progress(c->joining ? c->joining : query_joining_of(c->lookup),
-				    &progress);
+		if (!c->evaluation)
+			query_read_progress(c->joining ? c->joining : query_joining_of(c->lookup),
+					    &progress);
 	}
 	reply_body(TRAC__REPLY__BODY_PROGRESS, &progress, b);
 }
@@ -244,6 +271,11 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 	self->control->asked.ms = clock_mono_ms();
 	if (query_is_large(q)) {
 		do_large_lookup(c, request, b);
+		return;
+	}
+	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS
+	    && indicators_use_worker(self->indicators)) {
+		do_indicators(c, q->indicators, b);
 		return;
 	}
 	requests_answer(self, q, b);

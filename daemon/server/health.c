@@ -11,7 +11,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 #include "store/home/saved.h"
 
 #define HOUR_MS (3600000)

@@ -2,7 +2,8 @@
  * Questions of other nodes to this hub: devices by their identifiers, values, figures. Nothing that
  * is asked is logged or stored. A member gets at most 5 % of the event loop's time, so that a
  * script at one workshop keeps nobody else waiting. Large lookups and attestations are made in the
- * worker thread, of which a member has another 5 %.
+ * worker thread, of which a member has another 5 %. Indicators are evaluated there too, but have
+ * their own share, so that they never cause a lookup to be refused.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -51,7 +52,8 @@ struct answer {
 	Trac__Request *request; /* owned; NULL: it is malformed */
 	Trac__HubReply reply;   /* It owns signed_size. */
 	struct buffer bytes;
-	int64_t until_ms; /* 0: the answer is still being made */
+	struct indicator_task *evaluation; /* owned */
+	int64_t until_ms;                  /* 0: the answer is still being made */
 	/* The worker thread uses the following fields. */
 	struct read_task task;
 	struct bundling *bundling; /* owned */
@@ -62,7 +64,8 @@ struct answer {
 
 struct hub_work {
 	struct share loop[MEMBERS_MAX], worker[MEMBERS_MAX]; /* by place in the registry */
-	struct answer *first;                                /* The newest comes first. */
+	struct share indicators[MEMBERS_MAX];
+	struct answer *first; /* The newest comes first. */
 	struct job expiry;
 	uint64_t signed_size[MEMBERS_MAX];
 	uint64_t sizes_members; /* The size of the member log when they were read. */
@@ -76,6 +79,7 @@ static void answer_destroy(struct answer *a)
 		at = &(*at)->next;
 	*at = a->next;
 	ledger_cancel_read(a->server->ledger, &a->task);
+	indicators_end(a->evaluation);
 	query_end_bundle(a->bundling);
 	attestation_clear(&a->attesting.attestation);
 	unpack_free(a->request);
@@ -108,8 +112,16 @@ static bool has_time(struct share *s, int64_t most_us)
 	return s->left_us > 0;
 }
 
+static bool is_evaluation(const struct answer *a)
+{
+	const Trac__Request *q = a->request;
+	return q && q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute
+	       && !q->indicators->has_at && !q->indicators->agreement;
+}
+
 /* Returns true if an answer may be kept. A member over its limits loses the answer that it has
- * neglected longest, which is usually that of an interrupted command. */
+ * neglected longest, which is usually that of an interrupted command. Indicators never take the
+ * room of another answer. */
 static bool make_room(const struct answer *wanted)
 {
 	for (;;) {
@@ -117,13 +129,16 @@ static bool make_room(const struct answer *wanted)
 		size_t bytes = 0, own_bytes = 0;
 		struct answer *oldest = NULL;
 		for (struct answer *a = wanted->server->hub_work->first; a; a = a->next) {
+			if (is_evaluation(a) && !is_evaluation(wanted))
+				continue;
 			const size_t size = a->until_ms || a == wanted ? a->bytes.used : 0;
 			const bool is_own = a->member == wanted->member;
 			count++;
 			bytes += size;
 			own_count += is_own;
 			own_bytes += is_own ? size : 0;
-			if (is_own && a->until_ms && (!oldest || a->until_ms < oldest->until_ms))
+			if (is_own && a->until_ms && is_evaluation(a) == is_evaluation(wanted)
+			    && (!oldest || a->until_ms < oldest->until_ms))
 				oldest = a;
 		}
 		if (own_count <= MEMBER_ANSWERS_MAX && own_bytes <= MEMBER_KEPT_BYTES_MAX)
@@ -252,9 +267,7 @@ static void answer_like_trac(struct answer *a, const struct member *asker)
 	const Trac__Request *q = a->request;
 	struct buffer b;
 	buffer_init(&b, a->bytes.max);
-	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS)
-		indicators_answer_member(self->indicators, q->indicators, asker, &b);
-	else if (q->body_case == TRAC__REQUEST__BODY_HORIZON)
+	if (q->body_case == TRAC__REQUEST__BODY_HORIZON)
 		indicators_answer_households(self->indicators, &b);
 	else if (q->body_case == TRAC__REQUEST__BODY_LISTINGS)
 		partners_exchange_listings(self->partners, q->listings, asker, &b);
@@ -283,9 +296,7 @@ static void answer_in_loop(struct answer *a, const struct member *asker)
 	    || q->body_case == TRAC__REQUEST__BODY_PARTNERS
 	    || q->body_case == TRAC__REQUEST__BODY_LISTINGS
 	    || (q->body_case == TRAC__REQUEST__BODY_HORIZON && q->horizon->households
-		&& asker->role != TRAC__ROLE__WORKSHOP)
-	    || (q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute
-		&& !q->indicators->has_at && !q->indicators->agreement))
+		&& asker->role != TRAC__ROLE__WORKSHOP))
 		answer_like_trac(a, asker);
 	else if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !is_of_devices(q->lookup))
 		fault_set(&a->fault, FAULT_REFUSED,
@@ -442,6 +453,32 @@ static void queue_answer(struct answer *a)
 	ledger_queue_read(a->server->ledger, &a->task);
 }
 
+static void on_evaluated(void *ctx, struct indicator_result *r)
+{
+	struct answer *a = ctx;
+	struct share *share = &a->server->hub_work->indicators[a->member];
+	const int64_t began_us = clock_work_us() - r->work_us;
+	a->fault = r->fault;
+	a->reply.members_size = r->members_size;
+	if (!a->fault.code)
+		wrap_reply(a, &r->bytes);
+	send_first(a);
+	share->left_us -= clock_work_us() - began_us;
+}
+
+static void queue_evaluation(struct answer *a, const struct member *asker)
+{
+	struct server *self = a->server;
+	if (!has_time(&self->hub_work->indicators[a->member], WORKER_SHARE_US) || !make_room(a)) {
+		give_up(a);
+		return;
+	}
+	a->evaluation = indicators_begin(self->indicators, a->request->indicators, asker,
+					 on_evaluated, a, &a->fault);
+	if (!a->evaluation)
+		send_first(a);
+}
+
 /* --- questions --- */
 
 static void begin_answer(struct server *self, const struct core_link *l, const struct gossip *ask)
@@ -470,6 +507,10 @@ static void begin_answer(struct server *self, const struct core_link *l, const s
 	a->reply.your_size = core_seen(replication_core(self->replication), &l->member->log);
 	if (a->request && a->request->body_case == TRAC__REQUEST__BODY_LOOKUP && a->knows_compact)
 		add_signed_sizes(a);
+	if (is_evaluation(a)) {
+		queue_evaluation(a, l->member);
+		return;
+	}
 	if (a->request && needs_worker(a)) {
 		queue_answer(a);
 		return;

@@ -6,8 +6,8 @@
 #include "daemon/server/internal.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/coverage.h"
-#include "store/derived/named.h"
+#include "store/counters/counters.h"
+#include "store/log/entries.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 

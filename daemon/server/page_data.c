@@ -12,9 +12,9 @@
 #include "daemon/pages/html.h"
 #include "daemon/server/internal.h"
 #include "proto/event/commune.h"
-#include "proto/figure/publication.h"
 #include "proto/note/note.h"
-#include "store/derived/coverage.h"
+#include "proto/publication/publication.h"
+#include "store/counters/counters.h"
 #include "store/files/folder.h"
 
 /*

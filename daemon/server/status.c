@@ -9,11 +9,11 @@
 #include "daemon/common/log.h"
 #include "daemon/server/internal.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/named.h"
-#include "store/derived/watch.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
+#include "store/log/entries.h"
 #include "store/log/evidence.h"
+#include "store/watchlist/watchlist.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 

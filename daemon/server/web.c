@@ -21,6 +21,8 @@ struct web {
 	struct buffer out;
 	struct web_answer answer; /* its buffer is reused */
 	unsigned port, public_port;
+	struct indicator_task *figures;
+	struct buffer waiting; /* the numbers of the requests for its result */
 };
 
 /* Splits "127.0.0.1:7480", which the settings have checked. Returns the port. */
@@ -89,6 +91,7 @@ static void on_started(void *ctx)
 	struct web *w = self->web;
 	char address[ADDRESS_MAX + 1];
 	unsigned port = split_port(self->settings->http, address, sizeof address);
+	buffer_reset(&w->waiting); /* Those requests came from the previous process. */
 	send_pages(self);
 	send_imprint(self);
 	if (*self->settings->http_metrics)
@@ -154,8 +157,6 @@ static bool answer_page(struct server *self, const char *path, uint32_t from, st
 		page_data_file(self, path + data, from, a);
 	else if (!strcmp(path, FACTS_DATA))
 		page_data_facts(self, &a->body);
-	else if (!strcmp(path, FACTS_FIGURES))
-		rc = indicators_write_public_facts(self->indicators, &a->body, &f);
 	else if (!strcmp(path, FACTS_DIRECTORY))
 		rc = page_directory_facts(self, &a->body, &f);
 	else if (!strncmp(path, FACTS_DEVICE, device))
@@ -196,6 +197,36 @@ static void answer(struct server *self, const char *path, uint32_t from, struct 
 	}
 }
 
+static void on_figures(void *ctx, struct indicator_result *r)
+{
+	struct web *w = ctx;
+	struct web_answer *a = &w->answer;
+	answer_begin(a);
+	write_bytes(&a->body, r->bytes.data, r->bytes.used);
+	if (r->fault.code || r->bytes.failed || a->body.failed) {
+		buffer_reset(&a->body);
+		write_format(&a->body, "%s\n", r->fault.text);
+		a->status = 503;
+	}
+	indicators_end(w->figures);
+	w->figures = NULL;
+	for (size_t at = 0; at < w->waiting.used; at += sizeof(uint32_t))
+		send_answer(w, get_u32(w->waiting.data + at), a);
+	buffer_reset(&w->waiting);
+}
+
+static void ask_figures(struct server *self, uint32_t request)
+{
+	struct web *w = self->web;
+	struct indicator_result refused = { 0 };
+	write_u32(&w->waiting, request);
+	if (!w->figures)
+		w->figures = indicators_begin_public(self->indicators, on_figures, w,
+						     &refused.fault);
+	if (!w->figures)
+		on_figures(w, &refused);
+}
+
 static void on_message(void *ctx, struct span bytes)
 {
 	struct server *self = ctx;
@@ -220,6 +251,10 @@ static void on_message(void *ctx, struct span bytes)
 		from = read_u32(&r);
 		if (!reader_done(&r))
 			break;
+		if (!strcmp(path, FACTS_FIGURES)) {
+			ask_figures(self, request);
+			break;
+		}
 		answer(self, path, from, &w->answer);
 		send_answer(w, request, &w->answer);
 		break;
@@ -246,6 +281,7 @@ int web_create(struct server *self, struct fault *f)
 		return fault_set(f, FAULT_FULL, "not enough memory for HTTP");
 	self->web = w;
 	buffer_init(&w->out, IPC_BYTES_MAX);
+	buffer_init(&w->waiting, IPC_BYTES_MAX);
 	_Static_assert(WEB_PIECE_MAX + HEADER_ROOM <= IPC_BYTES_MAX, "an answer is one message");
 	buffer_init(&w->answer.body, WEB_PIECE_MAX);
 	child_init(&w->child, self->runtime, SPAWN_HTTP, "tracd-http", &calls, self);
@@ -263,6 +299,8 @@ void web_destroy(struct server *self)
 {
 	if (!self->web)
 		return;
+	indicators_end(self->web->figures);
+	buffer_clear(&self->web->waiting);
 	child_destroy(&self->web->child);
 	buffer_clear(&self->web->out);
 	buffer_clear(&self->web->answer.body);

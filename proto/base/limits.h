@@ -120,14 +120,12 @@
 #define EXPLAIN_EVENTS_MAX 256
 /* Lots that one donor announced: one a month for twenty years. */
 #define DONOR_LOTS_MAX 256
-/* Rows of one answer about figures: 400 structures or donors with a dozen figures each, or one
- * figure by month and département for 6 years. */
-#define FIGURE_ROWS_MAX 8192
-/* Groups of one answer: 800 bytes each, at most 7 MB. The values kept while medians and distinct
- * parties are computed: a dozen donors of each workshop in each month of four years, 40 bytes
- * each, and 80 for each name, at most 32 MB. */
-#define FIGURE_GROUPS_MAX FIGURE_ROWS_MAX
-#define FIGURE_POINTS_MAX 262144
+/* Rows of one answer about indicators: all of them by month and département for four years. */
+#define FIGURE_ROWS_MAX 262144
+/* Groups of one answer, of 1 kB each: every département in every month of fifty years. */
+#define FIGURE_GROUPS_MAX 65536
+/* The durations, parties and workshops in all groups of one answer, of 40 bytes each. */
+#define FIGURE_POINTS_MAX 1048576
 /* Values returned by one search. */
 #define SEARCH_VALUES_MAX 100
 

@@ -68,7 +68,7 @@ static bool is_of(const struct fork_evidence *e, uint64_t size, const struct has
 }
 
 /* True if a contested entry counts: it leads to the end at which the member log closed its log, by
- * the same rule as in store/derived/contest.h, or it is pending and will be part of the log that
+ * the same rule as in store/lookup/lookup.h, or it is pending and will be part of the log that
  * continues. */
 static bool is_settled(const struct proved_entry *e)
 {

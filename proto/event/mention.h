@@ -1,6 +1,6 @@
 /*
  * The identifiers by which an event belongs to devices. Both proto/grouping and the lookup of
- * a node (store/derived/closure.h) ask here, so that they agree on which events are about one
+ * a node (store/lookup/lookup.h) ask here, so that they agree on which events are about one
  * device.
  */
 #ifndef TRAC_EVENT_MENTION_H

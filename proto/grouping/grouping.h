@@ -25,7 +25,7 @@
  * Invariants:
  * - Only events that count connect identifiers. A correction belongs to the device of its target.
  * - An event can be about no device, or about several, like the announcement of a lot.
- * - store/derived/closure.h must find all events that these rules would connect.
+ * - store/lookup/lookup.h must find all events that these rules would connect.
  *
  * Threads: the module has no I/O and no static state.
  */

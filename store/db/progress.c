@@ -89,3 +89,9 @@ void progress_drop(struct txn *t)
 	progress_drop_figures(t);
 	progress_drop_index(t);
 }
+
+bool table_is_derived(enum table table)
+{
+	return table == TABLE_DEVICES || table == TABLE_COUNTERS || table == TABLE_WATCH
+	       || table == TABLE_INDEX || table == TABLE_NAMES || table == TABLE_SORTED;
+}

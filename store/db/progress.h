@@ -35,4 +35,7 @@ bool progress_index_is_outdated(struct txn *t);
 /* Makes older versions rebuild this index after a downgrade, instead of adding to it. */
 void progress_mark_index(struct txn *t);
 
+/* Whether the table is one of those that progress_drop() empties. */
+bool table_is_derived(enum table table);
+
 #endif

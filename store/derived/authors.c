@@ -1,8 +1,7 @@
 /* Notes which logs have events about the same devices. */
-#include "store/derived/authors.h"
-
 #include "store/db/guard.h"
 #include "store/db/row.h"
+#include "store/derived/internal.h"
 
 #define PAIR_SIZE 7
 #define INDEX_SIZE 5
@@ -18,7 +17,7 @@ struct authors {
 	} author[AUTHORS_MAX];
 };
 
-static void add(struct authors *a, const struct tied *d)
+static void add(struct authors *a, const struct closure_event *d)
 {
 	const bool named = d->event->n_device > 0;
 	unsigned i = 0;
@@ -33,7 +32,7 @@ static void add(struct authors *a, const struct tied *d)
 void authors_note(struct txn *t, const struct closure *c)
 {
 	struct authors a = { 0 };
-	uint8_t key[PAIR_SIZE] = { 'a' }, value[INDEX_SIZE + GUARD_SIZE];
+	uint8_t key[PAIR_SIZE] = { ROW_AUTHORS }, value[INDEX_SIZE + GUARD_SIZE];
 	const struct span k = { key, sizeof key };
 	struct span v;
 	for (unsigned i = 0; i < c->count; i++)
@@ -60,7 +59,7 @@ void authors_of(struct txn *t, uint32_t log, authors_visit *visit, void *ctx)
 	uint8_t prefix[4];
 	struct span key, value;
 	struct walk w;
-	walk_begin(&w, t, TABLE_DEVICES, log_key(prefix, 'a', log));
+	walk_begin(&w, t, TABLE_DEVICES, log_key(prefix, ROW_AUTHORS, log));
 	while (walk_next(&w, &key, &value)) {
 		if (authors_are_whole(key, value))
 			visit(ctx, get_u24(key.data + 4), get_u40(value.data));

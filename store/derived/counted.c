@@ -1,12 +1,8 @@
 /* Reads the contributions of devices one by one. */
-#include "store/derived/counted.h"
-
 #include <string.h>
 
 #include "proto/wire/unpack.h"
-#include "store/derived/figures_count.h"
-#include "store/derived/named.h"
-#include "store/derived/tally.h"
+#include "store/derived/internal.h"
 
 /* Folding a device takes about as long as telling so many contributions. */
 #define WORK_OF_FOLD 16
@@ -63,7 +59,7 @@ static int tell_device(struct counting *w, struct span row)
 		told = WORK_OF_FOLD;
 	}
 	for (unsigned i = 0; i < w->tally.count; i++) {
-		const struct change *one = &w->tally.change[i];
+		const struct cell_change *one = &w->tally.change[i];
 		if (!change_read(one, &c))
 			return -1;
 		if (!figures_asked(w->query, &c) ||
@@ -87,7 +83,8 @@ int figures_counted(struct txn *t, const struct figures_query *q, const struct f
 {
 	struct counting w = { .txn = t, .query = q, .figure = g, .today = today, .to = to };
 	const struct counted_place start = *from;
-	const struct span devices = { (const uint8_t *)"d", 1 }, after = { start.key, start.size };
+	const struct span devices = ROW_PREFIX(ROW_CONTRIBUTIONS),
+			  after = { start.key, start.size };
 	struct span key, row;
 	struct walk walk;
 	unsigned work = 0;
@@ -122,7 +119,7 @@ int figures_counted_at(struct txn *t, const struct figures_query *q, const struc
 	uint64_t value;
 	const int rc = count_device_of(to->figures, t, to->whole, at, &tally, f);
 	for (unsigned i = 0; rc > 0 && i < tally.count; i++) {
-		const struct change *one = &tally.change[i];
+		const struct cell_change *one = &tally.change[i];
 		if (one->at.log == at.log && one->at.index == at.index && change_read(one, &c) &&
 		    figures_asked(q, &c) && figure_counts(g, &c, today, &value))
 			to->tell(to->ctx, &c, at, value);

@@ -1,12 +1,11 @@
 /* Decides whether an entry may be emptied, and does all that follows from it. */
-#include "store/derived/emptying.h"
+#include "store/derived/internal.h"
 
 #include <string.h>
 
 #include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/catalog.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 #include "store/log/tree_row.h"

@@ -3,13 +3,10 @@
  * folded entries of each log is in TABLE_META ('g' log) and changes in the same transaction as the
  * counters.
  */
-#include "store/derived/figures.h"
-
 #include <stdlib.h>
 
 #include "store/db/progress.h"
-#include "store/derived/figures_count.h"
-#include "store/derived/tally.h"
+#include "store/derived/internal.h"
 
 struct figures *figures_create(struct store *s, struct index *x, struct figures_rules rules)
 {
@@ -95,14 +92,21 @@ int figures_drop(struct figures *g, struct fault *f)
 	return txn_commit(t, f);
 }
 
-unsigned figures_version(void)
-{
-	return FOLD_RULES;
-}
-
 bool figures_were_lenient(struct txn *t, uint32_t log)
 {
 	/* The oldest version stored no number for its rules. */
 	return progress_get(t, PROGRESS_FOLDED, log) > 0
 	       && (progress_get(t, PROGRESS_CONTEST, 1) & 0xffff) < FOLD_RULES_EVIDENCE;
+}
+
+uint64_t cells_lack(const struct index *x, struct txn *t)
+{
+	uint64_t lack = 0;
+	for (uint32_t log = 1, last = log_last(t); log <= last; log++) {
+		const uint64_t told = index_told(x, log);
+		const uint64_t folded = progress_get(t, PROGRESS_FOLDED, log);
+
+		lack += told > folded ? told - folded : 0;
+	}
+	return lack;
 }

@@ -6,8 +6,7 @@
  */
 #include "store/db/changes.h"
 #include "store/db/progress.h"
-#include "store/derived/cells.h"
-#include "store/derived/figures_count.h"
+#include "store/derived/internal.h"
 
 /* What the thread cannot count, the caller has to wait for: each call counts this part of max. */
 #define FIRST_HERE 16

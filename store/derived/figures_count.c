@@ -1,5 +1,5 @@
 /* Counts what is new: each entry is folded with all events of its device. */
-#include "store/derived/figures_count.h"
+#include "store/derived/internal.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -10,9 +10,6 @@
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
-#include "store/derived/device.h"
-#include "store/derived/device_fold.h"
-#include "store/derived/emptying.h"
 #include "store/log/checked.h"
 #include "store/log/emptied.h"
 
@@ -99,7 +96,7 @@ static void close_device(struct figures *g, struct txn *t)
 static int mark_done(struct figures *g, struct txn *t, struct fault *f)
 {
 	for (unsigned i = 0; i < closure_own(&g->closure); i++) {
-		const struct tied *d = &g->closure.tied[i];
+		const struct closure_event *d = &g->closure.tied[i];
 		/* count_listed() must see each correction. */
 		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && terms_exist(t))
 			continue;
@@ -165,7 +162,7 @@ static int divide_phones(struct figures *g, struct txn *t, struct fault *f)
 	if (rc < 0)
 		fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	if (rc == 0 && old.phones.count <= SHARED_PHONES_MAX) {
-		rc = device_forget_value(g->from, t, serial, f);
+		rc = device_forget_value(g->from, t, serial, &g->summaries, f);
 		g->fresh = g->done.count;
 	} else {
 		old.count = 0;
@@ -174,7 +171,8 @@ static int divide_phones(struct figures *g, struct txn *t, struct fault *f)
 		if (is_fresh(g, old.at[i]) || !take_stored(g, t, old.at[i]))
 			continue;
 		close_device(g, t);
-		rc = device_count(&g->closure, g->from, t, &g->rules, f) ? -1 : mark_done(g, t, f);
+		rc = device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f)
+			     ? -1 : mark_done(g, t, f);
 	}
 	g->closure.shared.is_divided = strcmp(g->closure.shared.value, serial) == 0;
 	free(old.at);
@@ -193,7 +191,7 @@ static int count_closure(struct figures *g, struct txn *t, struct fault *f)
 	}
 	if (!g->closure.cut && !has_events(&g->closure))
 		return 0;
-	return device_count(&g->closure, g->from, t, &g->rules, f);
+	return device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f);
 }
 
 /* --- devices that have had the same disks, whose watches may change with the new events --- */
@@ -460,6 +458,9 @@ int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fau
 		rest = count_log(g, t, log, &budget, f);
 		left += rest;
 	}
+	summaries_write(&g->summaries, t);
+	if (rest == 0 && left == 0)
+		counters_mark_complete(t);
 	return rest < 0 ? -1 : left;
 }
 

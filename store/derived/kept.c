@@ -1,16 +1,12 @@
 /* Stamps the blocks with events that lack details, and computes what these details add. */
-#include "store/derived/kept.h"
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/base/array.h"
-#include "proto/figure/stated.h"
+#include "proto/counting/counting.h"
 #include "proto/wire/unpack.h"
 #include "store/db/guard.h"
-#include "store/derived/device.h"
-#include "store/derived/figures_count.h"
-#include "store/derived/named.h"
+#include "store/derived/internal.h"
 #include "store/log/emptied.h"
 
 #define BLOCK_SHIFT 8
@@ -29,7 +25,7 @@ uint64_t kept_block_of(struct position at)
  * such as a restored one, has other stamps. */
 static void restamp(struct txn *t, struct position at, struct span cause, bool creates)
 {
-	uint8_t room[DEVICE_KEY] = { 'k' }, state[STAMP_SIZE + 4 + GUARD_SIZE] = { 0 };
+	uint8_t room[DEVICE_KEY] = { ROW_KEPT }, state[STAMP_SIZE + 4 + GUARD_SIZE] = { 0 };
 	const struct span key = { room, sizeof room };
 	struct span old;
 	entry_key(room + 1, at.log, at.index >> BLOCK_SHIFT << BLOCK_SHIFT);
@@ -50,7 +46,7 @@ void kept_note_device(struct txn *t, const struct closure *c, struct span row)
 	if (row.size >= GUARD_SIZE)
 		memcpy(bytes + EVENT_ID_SIZE + 4, row.data + row.size - GUARD_SIZE, GUARD_SIZE);
 	for (unsigned i = 0; i < closure_own(c); i++) {
-		const struct tied *d = &c->tied[i];
+		const struct closure_event *d = &c->tied[i];
 		if (d->shown || !d->event->has_kept)
 			continue;
 		memcpy(bytes, d->id, EVENT_ID_SIZE);
@@ -63,7 +59,7 @@ void kept_note_device(struct txn *t, const struct closure *c, struct span row)
 void kept_note_removed(struct txn *t, const struct tally *removed)
 {
 	for (unsigned i = 0; i < removed->count; i++) {
-		const struct change *c = &removed->change[i];
+		const struct cell_change *c = &removed->change[i];
 		restamp(t, c->at, (struct span){ c->key, c->size }, false);
 	}
 }
@@ -73,7 +69,7 @@ void kept_blocks(struct txn *t, uint32_t log, kept_visit *visit, void *ctx)
 	uint8_t prefix[4];
 	struct span key, stamp;
 	struct walk w;
-	walk_begin(&w, t, TABLE_DEVICES, log_key(prefix, 'k', log));
+	walk_begin(&w, t, TABLE_DEVICES, log_key(prefix, ROW_KEPT, log));
 	while (walk_next(&w, &key, &stamp)) {
 		if (key.size != DEVICE_KEY || stamp.size != STAMP_SIZE)
 			continue;
@@ -85,28 +81,12 @@ void kept_blocks(struct txn *t, uint32_t log, kept_visit *visit, void *ctx)
 
 /* --- sums --- */
 
-struct kept_sums {
-	struct tally tally;
-};
-
-struct kept_sums *kept_sums_create(void)
-{
-	return calloc(1, sizeof(struct kept_sums));
-}
-
-void kept_sums_destroy(struct kept_sums *d)
-{
-	if (d)
-		tally_clear(&d->tally);
-	free(d);
-}
-
 static int no_memory(struct fault *f)
 {
 	return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
 }
 
-static void append(struct tally *a, const struct change *c)
+static void append(struct tally *a, const struct cell_change *c)
 {
 	if (ARRAY_MORE(a->change, a->count, a->room))
 		a->change[a->count++] = *c;
@@ -115,7 +95,7 @@ static void append(struct tally *a, const struct change *c)
 }
 
 /* Details change only what their own event counts for, as in the sums that hubs receive. */
-static int add_event(struct kept_sums *d, struct figures *g, struct txn *t,
+static int add_event(struct tally *d, struct figures *g, struct txn *t,
 		     const struct figures_rules *whole, struct position at, struct fault *f)
 {
 	struct tally device = { 0 };
@@ -124,14 +104,14 @@ static int add_event(struct kept_sums *d, struct figures *g, struct txn *t,
 		rc = device_subtract_stored(&g->closure, g->index, t, &device, f);
 	for (unsigned i = 0; rc == 0 && i < device.count; i++) {
 		if (device.change[i].at.log == at.log && device.change[i].at.index == at.index)
-			append(&d->tally, &device.change[i]);
+			append(d, &device.change[i]);
 	}
-	d->tally.failed |= device.failed;
+	d->failed |= device.failed;
 	tally_clear(&device);
 	return rc;
 }
 
-int kept_sums_add_block(struct kept_sums *d, struct figures *g, struct txn *t,
+int kept_sums_add_block(struct tally *d, struct figures *g, struct txn *t,
 			const struct figures_rules *whole, uint64_t block, struct fault *f)
 {
 	struct position at = { (uint32_t)(block >> 32), (block & UINT32_MAX) << BLOCK_SHIFT };
@@ -144,7 +124,7 @@ int kept_sums_add_block(struct kept_sums *d, struct figures *g, struct txn *t,
 	}
 	if (rc == 0 && txn_failed(t))
 		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
-	return rc == 0 && d->tally.failed ? no_memory(f) : rc;
+	return rc == 0 && d->failed ? no_memory(f) : rc;
 }
 
 static void add_stated(void *tally, const struct contribution *c)
@@ -157,38 +137,37 @@ static void state_difference(void *tally, const struct contribution *c, int sign
 	stated_convert(c, sign, &(struct contribution_sink){ .add = add_stated, .ctx = tally });
 }
 
-int kept_sums_add_stated(struct kept_sums *d, struct figures *g, struct txn *t,
+int kept_sums_add_stated(struct tally *d, struct figures *g, struct txn *t,
 			 const struct figures_rules *whole, struct position at, struct fault *f)
 {
-	const int rc = figures_compare(g, t, whole, &at, 1, state_difference, &d->tally, f);
-	return rc == 0 && d->tally.failed ? no_memory(f) : rc;
+	const int rc = figures_compare(g, t, whole, &at, 1, state_difference, d, f);
+	return rc == 0 && d->failed ? no_memory(f) : rc;
 }
 
-int kept_sums_read(struct kept_sums *d, struct span bytes, int sign, struct fault *f)
+int kept_sums_read(struct tally *d, struct span bytes, int sign, struct fault *f)
 {
 	struct reader r;
 	reader_init(&r, bytes.data, bytes.size);
 	const struct span added = read_span(&r, LIST_MAX), removed = read_span(&r, LIST_MAX);
-	if (!r.failed && tally_read(&d->tally, added, sign)
-	    && tally_read(&d->tally, removed, -sign))
+	if (!r.failed && tally_read(d, added, sign) && tally_read(d, removed, -sign))
 		return 0;
-	return d->tally.failed ? no_memory(f)
-			       : fault_set(f, FAULT_IO,
-					   "cannot read the counters of the "
-					   "indicators");
+	return d->failed ? no_memory(f)
+			 : fault_set(f, FAULT_IO,
+				     "cannot read the counters of the "
+				     "indicators");
 }
 
-static int month_of(const struct change *c)
+static int month_of(const struct cell_change *c)
 {
 	return c->key[1] << 8 | c->key[2];
 }
 
 /* Copies the changes of some months, sorted by cell. */
-static struct tally select_months(const struct kept_sums *d, int from, int to)
+static struct tally select_months(const struct tally *d, int from, int to)
 {
-	struct tally part = { .failed = d->tally.failed };
-	for (unsigned i = 0; i < d->tally.count; i++) {
-		const struct change *c = &d->tally.change[i];
+	struct tally part = { .failed = d->failed };
+	for (unsigned i = 0; i < d->count; i++) {
+		const struct cell_change *c = &d->change[i];
 		if (month_of(c) >= from && month_of(c) <= to)
 			append(&part, c);
 	}
@@ -196,7 +175,7 @@ static struct tally select_months(const struct kept_sums *d, int from, int to)
 	return part;
 }
 
-static bool is_same_cell(const struct change *a, const struct change *b)
+static bool is_same_cell(const struct cell_change *a, const struct cell_change *b)
 {
 	return a->size == b->size && !memcmp(a->key, b->key, a->size);
 }
@@ -207,10 +186,10 @@ static void write_sums(const struct tally *sorted, int sign, struct buffer *out)
 	struct tally sums = { 0 };
 	struct buffer list = { .max = LIST_MAX };
 	for (unsigned i = 0; i < sorted->count;) {
-		struct change sum = sorted->change[i];
+		struct cell_change sum = sorted->change[i];
 		int64_t number = 0, amount = 0;
 		for (; i < sorted->count && is_same_cell(&sum, &sorted->change[i]); i++) {
-			const struct change *c = &sorted->change[i];
+			const struct cell_change *c = &sorted->change[i];
 			number += c->sign == sign ? (int64_t)c->number : -(int64_t)c->number;
 			amount += c->sign == sign ? (int64_t)c->amount : -(int64_t)c->amount;
 		}
@@ -228,7 +207,7 @@ static void write_sums(const struct tally *sorted, int sign, struct buffer *out)
 	tally_clear(&sums);
 }
 
-void kept_sums_write(const struct kept_sums *d, int month, struct buffer *out)
+void kept_sums_write(const struct tally *d, int month, struct buffer *out)
 {
 	struct tally part = select_months(d, month, month < 0 ? UINT16_MAX : month);
 	write_sums(&part, 1, out);
@@ -236,18 +215,18 @@ void kept_sums_write(const struct kept_sums *d, int month, struct buffer *out)
 	tally_clear(&part);
 }
 
-int kept_sums_next_month(const struct kept_sums *d, int after)
+int kept_sums_next_month(const struct tally *d, int after)
 {
 	int next = -1;
-	for (unsigned i = 0; i < d->tally.count; i++) {
-		const int month = month_of(&d->tally.change[i]);
+	for (unsigned i = 0; i < d->count; i++) {
+		const int month = month_of(&d->change[i]);
 		if (month > after && (next < 0 || month < next))
 			next = month;
 	}
 	return next;
 }
 
-int kept_sums_select(const struct kept_sums *d, int from_month, int to_month, struct tally *out,
+int kept_sums_select(const struct tally *d, int from_month, int to_month, struct tally *out,
 		     struct fault *f)
 {
 	*out = select_months(d, from_month, to_month);

@@ -1,6 +1,4 @@
 /* Folds devices from the first entries of each log. */
-#include "store/derived/past.h"
-
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -13,10 +11,7 @@
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/db/row.h"
-#include "store/derived/contest.h"
-#include "store/derived/device.h"
-#include "store/derived/device_fold.h"
-#include "store/derived/past_fold.h"
+#include "store/derived/internal.h"
 #include "store/log/branch.h"
 #include "store/log/checked.h"
 #include "store/log/emptied.h"
@@ -25,15 +20,6 @@
 #define LIST_BYTES_MAX (4 * 1024 * 1024)
 
 /* --- how far the figures reach now --- */
-
-static const struct contested *row_of(const struct contest *c, uint32_t log)
-{
-	for (unsigned i = 0; i < c->count; i++) {
-		if (c->row[i].log == log)
-			return &c->row[i];
-	}
-	return NULL;
-}
 
 static int root_at(struct txn *t, uint32_t log, struct log_end *end, struct fault *f)
 {
@@ -53,9 +39,9 @@ int past_now(struct txn *t, const struct figures_rules *rules, past_visit *visit
 	char origin[ORIGIN_MAX + 1];
 	int rc = contest_read(&c, t, rules, f);
 	for (uint32_t log = 1; !rc && log <= log_last(t); log++) {
-		const struct contested *main = row_of(&c, log);
+		const struct contested *main = contest_row(&c, log);
 		const uint32_t branch = main ? branch_find(t, log) : 0;
-		const struct contested *other = branch ? row_of(&c, branch) : NULL;
+		const struct contested *other = branch ? contest_row(&c, branch) : NULL;
 		struct log_end end = { .size = main ? main->to : log_size(t, log) };
 		if (branch_is(t, log) || !log_origin(t, log, origin))
 			continue;
@@ -95,7 +81,8 @@ static struct store *counters_open(const char *dir, struct fault *f)
 	return s;
 }
 
-struct past *past_create(struct store *s, struct index *x, const char *dir, struct fault *f)
+struct past *past_create(struct store *s, struct index *x, const char *dir, bool lists,
+			 struct fault *f)
 {
 	struct past *p = calloc(1, sizeof *p);
 	if (!p || closure_init(&p->closure)) {
@@ -105,17 +92,13 @@ struct past *past_create(struct store *s, struct index *x, const char *dir, stru
 	}
 	p->store = s;
 	p->index = x;
+	p->lists = lists;
 	p->bound.only = true;
 	p->counters = dir ? counters_open(dir, f) : NULL;
 	if (p->counters || !dir)
 		return p;
 	past_destroy(p);
 	return NULL;
-}
-
-void past_list(struct past *p)
-{
-	p->lists = true;
 }
 
 void past_destroy(struct past *p)
@@ -211,52 +194,12 @@ uint64_t past_entries(const struct past *p)
 int past_copy(struct past *p, struct txn *t, struct fault *f)
 {
 	struct txn *to = txn_begin(p->counters, true, f);
-	struct span key, value;
-	struct fill fill;
-	struct walk w;
 	if (!to)
 		return -1;
-	fill_begin(&fill, to, TABLE_COUNTERS);
-	walk_begin(&w, t, TABLE_COUNTERS, (struct span){ NULL, 0 });
-	while (walk_next(&w, &key, &value))
-		fill_append(&fill, key, value);
-	walk_end(&w);
-	fill_end(&fill);
+	counters_copy(t, to);
 	p->folded = p->entries;
 	p->row = p->bound.count;
 	return txn_commit(to, f);
-}
-
-/* Visits the cells of one counter, whose keys are in the order of months. */
-static void counter_places(struct txn *t, uint8_t counter, uint16_t from_month, uint16_t to_month,
-			   past_place *visit, void *ctx)
-{
-	const uint8_t first[3] = { counter, (uint8_t)(from_month >> 8), (uint8_t)from_month };
-	struct contribution c;
-	struct span key, value;
-	struct walk w;
-	walk_from(&w, t, TABLE_COUNTERS, (struct span){ first, 1 }, (struct span){ first, 3 });
-	while (walk_next(&w, &key, &value)) {
-		if (!cell_read(key, value, &c))
-			continue;
-		if (c.month > to_month)
-			break;
-		visit(ctx, &c);
-	}
-	walk_end(&w);
-}
-
-int past_places(struct past *p, uint16_t from_month, uint16_t to_month, past_place *visit,
-		void *ctx,
-		struct fault *f)
-{
-	struct txn *t = past_begin(p, f);
-	if (!t)
-		return -1;
-	for (uint8_t counter = 1; counter <= COUNT_STOCK; counter++)
-		counter_places(t, counter, from_month, to_month, visit, ctx);
-	txn_abort(t);
-	return 0;
 }
 
 int past_prepare(struct past *p, struct fault *f)
@@ -327,7 +270,7 @@ static int device_list(struct txn *to, struct position at, const struct tally *a
 		       struct fault *f)
 {
 	struct tally own = { .count = all->count - first, .change = all->change + first };
-	uint8_t key[1 + ENTRY_KEY_SIZE] = { 'd' };
+	uint8_t key[1 + ENTRY_KEY_SIZE] = { ROW_CONTRIBUTIONS };
 	struct buffer row;
 	if (all->failed || !own.count)
 		return 0;
@@ -387,7 +330,9 @@ int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned ma
 	for (; !rc && max > 0 && p->row < p->bound.count; max--)
 		rc = fold_next(p, t, to, rules, &tally, f);
 	tally_sort(&tally);
-	tally_apply(&tally, to);
+	struct summaries summaries = { 0 };
+	tally_apply(&tally, to, &summaries);
+	summaries_write(&summaries, to);
 	if (!rc && tally.failed)
 		rc = fault_set(f, FAULT_FULL, "not enough memory to count devices");
 	tally_clear(&tally);

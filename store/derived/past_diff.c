@@ -5,7 +5,8 @@
 #include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/past_fold.h"
+#include "store/counters/internal.h"
+#include "store/derived/internal.h"
 #include "store/log/emptied.h"
 
 /* --- the entries that count for one horizon only --- */
@@ -136,7 +137,7 @@ static int fold(struct work *w, struct past *at_one, const struct figures_rules 
 	return 0;
 }
 
-static bool is_same_cell(const struct change *a, const struct change *b)
+static bool is_same_cell(const struct cell_change *a, const struct cell_change *b)
 {
 	return a->size == b->size && !memcmp(a->key, b->key, a->size);
 }
@@ -147,11 +148,11 @@ static int cells_find(struct work *w, struct fault *f)
 	struct past_change *c = &w->change;
 	tally_sort(&w->tally);
 	for (unsigned i = 0, end; i < w->tally.count; i = end) {
-		const struct change *first = &w->tally.change[i];
+		const struct cell_change *first = &w->tally.change[i];
 		uint64_t number = 0, amount = 0;
 		for (end = i; end < w->tally.count && is_same_cell(first,
 								   &w->tally.change[end]); end++) {
-			const struct change *one = &w->tally.change[end];
+			const struct cell_change *one = &w->tally.change[end];
 			number += one->sign > 0 ? one->number : -one->number;
 			amount += one->sign > 0 ? one->amount : -one->amount;
 		}

@@ -1,5 +1,5 @@
 /* Finds and writes the ways to a device. */
-#include "store/derived/paths.h"
+#include "store/derived/internal.h"
 
 #include <limits.h>
 #include <stdlib.h>
@@ -23,14 +23,14 @@ static struct span ident_key(uint8_t to[IDENT_KEY], const struct ident *id)
 	text[1 + value] = '\0';
 	memcpy(text + 2 + value, id->scope, scope);
 	hash_bytes(text, 2 + value + scope, &h);
-	to[0] = 'i';
+	to[0] = ROW_LARGE;
 	memcpy(to + 1, h.b, IDENT_KEY - 1);
 	return (struct span){ to, IDENT_KEY };
 }
 
 static struct span way_key(uint8_t to[DEVICE_KEY], struct position at)
 {
-	to[0] = 'p';
+	to[0] = ROW_PATH;
 	entry_key(to + 1, at.log, at.index);
 	return (struct span){ to, DEVICE_KEY };
 }
@@ -78,7 +78,7 @@ void paths_clear(struct paths *p)
 
 static int tied_compare(const void *left, const void *right)
 {
-	const struct tied *const *a = left, *const *b = right;
+	const struct closure_event *const *a = left, *const *b = right;
 	return position_compare(&(*a)->at, &(*b)->at);
 }
 
@@ -95,7 +95,7 @@ static uint64_t joining(const struct closure *c)
 int paths_of(struct paths *p, const struct closure *c)
 {
 	const unsigned own = closure_own(c);
-	const struct tied **order = calloc((size_t)own + 1, sizeof *order);
+	const struct closure_event **order = calloc((size_t)own + 1, sizeof *order);
 	uint64_t left = joining(c);
 	uint8_t key[DEVICE_KEY];
 	int rc = order ? 0 : -1;
@@ -148,7 +148,7 @@ static void look_everywhere(struct stored *w, struct index *x, const char *value
 }
 
 /* The way to a copy may still begin at the entry that was emptied. */
-static void look_behind(struct stored *w, const struct tied *d)
+static void look_behind(struct stored *w, const struct closure_event *d)
 {
 	const struct position at = d->at;
 	if (!d->event->has_erases)
@@ -165,7 +165,7 @@ static void drop_foreign(struct paths *parts, const struct paths *ways)
 	for (unsigned i = 0; i < parts->count; i++) {
 		uint8_t way[DEVICE_KEY];
 		memcpy(way, parts->key[i], DEVICE_KEY);
-		way[0] = 'p';
+		way[0] = ROW_PATH;
 		if (bsearch(way, ways->key, ways->count, DEVICE_KEY, key_compare))
 			memmove(parts->key[kept++], parts->key[i], DEVICE_KEY);
 	}

@@ -1,6 +1,6 @@
 /*
  * The other branch of a forked log. It is stored beside the branch that came first, as a log named
- * "<origin>/branch", which is fetched, proved and looked up like any log. store/derived/contest.h
+ * "<origin>/branch", which is fetched, proved and looked up like any log. store/lookup/lookup.h
  * decides which of its entries count. A log has only these two branches: the one to fetch is a head
  * of the evidence, and it does not change once entries of it are held.
  */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "proto/event/name.h"
-#include "proto/figure/households.h"
+#include "proto/publication/publication.h"
 #include "store/private/actions.h"
 #include "store/private/donors.h"
 #include "store/private/facts.h"

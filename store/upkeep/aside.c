@@ -8,6 +8,7 @@
 #include "proto/wire/unpack.h"
 #include "store/db/guard.h"
 #include "store/db/row.h"
+#include "store/derived/derived.h"
 #include "store/log/checked.h"
 
 /* Number of entries appended in one transaction. */
@@ -130,7 +131,7 @@ static int cut_step(struct store *s, uint32_t log, uint64_t size, struct fault *
 	struct txn *t = txn_begin(s, true, f);
 	if (!t)
 		return -1;
-	index_forget(s, t, log, size);
+	derived_forget(s, t, log, size);
 	log_cut(t, log, size);
 	return txn_commit(t, f);
 }

@@ -7,7 +7,7 @@
 #ifndef TRAC_UPKEEP_ASIDE_H
 #define TRAC_UPKEEP_ASIDE_H
 
-#include "store/derived/index.h"
+#include "store/index/index.h"
 
 /* Writes the origin of the log aside: "<network>/<member>/aside", without an epoch. */
 void aside_origin(const char *origin, char out[ORIGIN_MAX + 1]);

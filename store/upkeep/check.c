@@ -8,20 +8,13 @@
 #include "proto/base/template.h"
 #include "store/db/progress.h"
 #include "store/db/row.h"
-#include "store/derived/key.h"
+#include "store/derived/derived.h"
+#include "store/index/index.h"
 #include "store/log/run.h"
 #include "store/upkeep/checker.h"
 
 /* Smallest size that an entry takes in LMDB with its number and its place. */
 #define ENTRY_ROW_MIN 16
-
-void check_fault(struct fault *f, const char *fmt, va_list args)
-{
-	char text[FAULT_TEXT_MAX], parts[FAULT_PARTS_MAX];
-	const bool fits = template_write(parts, sizeof parts, fmt, args);
-	vsnprintf(text, sizeof text, fmt, args);
-	fault_take(f, FAULT_UNPROVED, text, fits ? parts : NULL);
-}
 
 void check_join(struct fault *f, const struct fault *next)
 {
@@ -31,42 +24,25 @@ void check_join(struct fault *f, const struct fault *next)
 	fault_take(f, f->code, text, strlen(parts) < FAULT_PARTS_MAX ? parts : NULL);
 }
 
-void check_tell(struct checker *c, const struct fault *f)
-{
-	c->report->bad++;
-	if (c->report->tell)
-		c->report->tell(c->report->ctx, f);
-}
-
-void check_bad(struct checker *c, const char *fmt, ...)
-{
-	struct fault f;
-	va_list args;
-	va_start(args, fmt);
-	check_fault(&f, fmt, args);
-	va_end(args);
-	check_tell(c, &f);
-}
-
 /* Checks that number and origin of a log lead to each other, and reads how far it is indexed. */
 static void check_known(struct checker *c, struct txn *t, uint32_t log)
 {
 	char origin[ORIGIN_MAX + 1];
 	if (!log_origin(t, log, origin)) {
 		if (!txn_failed(t))
-			check_bad(c, FAULT_WORDS("log %u: the log's record is missing from the "
+			check_bad(c->report, FAULT_WORDS("log %u: the log's record is missing from the "
 						 "database"), (unsigned)log);
 		return;
 	}
 	if (log_find(t, origin) != log)
-		check_bad(c, FAULT_WORDS("the database is inconsistent: log %u is named %s, but "
+		check_bad(c->report, FAULT_WORDS("the database is inconsistent: log %u is named %s, but "
 					 "the index of log names does not point to that log"),
 			  (unsigned)log,
 			  origin);
 	c->indexed[log] = progress_index_is_outdated(t) ? 0
 							: progress_get(t, PROGRESS_INDEXED, log);
 	if (c->indexed[log] > log_size(t, log)) {
-		check_bad(c, FAULT_WORDS("log %u (%s): the index lists more entries than the log "
+		check_bad(c->report, FAULT_WORDS("log %u (%s): the index lists more entries than the log "
 					 "contains"),
 					 (unsigned)log,
 			  origin);
@@ -83,12 +59,12 @@ static void check_strays(struct checker *c, struct txn *t, enum table table, con
 	put_u24(from, c->logs + 1);
 	walk_from(&w, t, table, (struct span){ NULL, 0 }, (struct span){ from, sizeof from });
 	if (c->logs < LOG_NUMBER_MAX && walk_next(&w, &key, &value))
-		check_bad(c, FAULT_WORDS("table '%s' has rows of an unknown log"), name);
+		check_bad(c->report, FAULT_WORDS("table '%s' has rows of an unknown log"), name);
 	walk_end(&w);
 	put_u24(from, 0);
 	walk_begin(&w, t, table, (struct span){ from, sizeof from });
 	if (walk_next(&w, &key, &value))
-		check_bad(c, FAULT_WORDS("table '%s' has rows that belong to no log"), name);
+		check_bad(c->report, FAULT_WORDS("table '%s' has rows that belong to no log"), name);
 	walk_end(&w);
 }
 
@@ -98,7 +74,7 @@ static void check_arrivals(struct checker *c, struct txn *t)
 	c->arrivals = txn_rows(t, TABLE_ENTRIES);
 	if (c->arrivals <= store_bytes(c->store) / ENTRY_ROW_MIN)
 		return;
-	check_bad(c, FAULT_WORDS("table 'entries' claims more rows than the database can hold"));
+	check_bad(c->report, FAULT_WORDS("table 'entries' claims more rows than the database can hold"));
 	c->arrivals = 0;
 }
 
@@ -117,7 +93,7 @@ static void check_claims(struct checker *c, struct txn *t)
 		if (c->claimed[i / 8] >> i % 8 & 1 || was_cut(t, i))
 			continue;
 		if (told++ == 0)
-			check_bad(c, FAULT_WORDS("row %llu of table 'entries' is missing or "
+			check_bad(c->report, FAULT_WORDS("row %llu of table 'entries' is missing or "
 						 "belongs to no log"), (unsigned long long)i);
 		else
 			c->report->bad++;
@@ -154,32 +130,15 @@ static int check_tables(struct checker *c, struct fault *f)
 	return txn_commit(t, f);
 }
 
-/* Checks the index, and then the names, which are compared with it, if it has no errors. */
-static int check_derived(struct checker *c, struct fault *f)
-{
-	uint64_t bad = c->report->bad;
-	int rc = check_index(c, f);
-	if (!rc && c->report->bad == bad)
-		names_judge(c);
-	if (!rc)
-		rc = check_counters(c, f);
-	return rc ? rc : check_watches(c, f);
-}
-
 int store_check(struct store *s, struct check_report *r, struct fault *f)
 {
 	struct checker c = { .store = s, .report = r };
-	int rc = 0;
 	r->logs = r->entries = r->hashes = r->heads = r->keys = r->bad = 0;
-	for (unsigned i = 0; i < 2; i++) {
-		c.part[i].set = key_set_create(s, &c.names);
-		if (!c.part[i].set)
-			rc = fault_set(f, FAULT_LIMIT, "not enough memory to check the database");
-	}
-	if (!rc)
-		rc = check_tables(&c, f);
-	if (!rc)
-		rc = names_collect(&c, f);
+	struct index_check *index = check_tables(&c, f) ? NULL
+				    : index_check_begin(s, r, c.logs, c.indexed, f);
+	int rc = index ? 0 : -1;
+	c.part[0].index = c.part[1].index = index;
+	c.part[1].thread = 1;
 	for (uint32_t log = 1; !rc && log <= c.logs; log++) {
 		rc = check_log(&c, log, f);
 		r->logs++;
@@ -193,11 +152,27 @@ int store_check(struct store *s, struct check_report *r, struct fault *f)
 	if (!rc)
 		rc = check_self(&c, f);
 	if (!rc)
-		rc = check_derived(&c, f);
-	key_set_destroy(c.part[0].set);
-	key_set_destroy(c.part[1].set);
-	free(c.names.slot);
+		rc = index_check_finish(index, f);
+	if (!rc)
+		rc = derived_check(s, r, f);
+	index_check_destroy(index);
 	free(c.claimed);
 	free(c.indexed);
+	return rc;
+}
+
+int store_rebuild(struct store *s, struct fault *f)
+{
+	struct txn *t = txn_begin(s, true, f);
+	if (!t)
+		return -1;
+	progress_drop(t);
+	if (txn_commit(t, f))
+		return -1;
+	struct index *x = index_create(s, f);
+	if (!x)
+		return -1;
+	int rc = index_flush(x, f);
+	index_destroy(x);
 	return rc;
 }

@@ -7,20 +7,14 @@
 #define TRAC_UPKEEP_CHECK_H
 
 #include "store/db/db.h"
-
-struct check_report {
-	uint64_t logs, entries, hashes, heads, keys;   /* numbers of checked items */
-	uint64_t bad;                                  /* number of differences */
-	void (*tell)(void *ctx, const struct fault *difference);
-	void (*progress)(void *ctx, uint64_t entries); /* may be NULL */
-	/* Returns 0 if the note of a head with this origin is signed, or if that cannot be decided.
-	 * NULL: signatures are not checked. check_keys.h has an implementation. */
-	int (*is_signed)(void *ctx, const char *origin, struct span note, struct fault *f);
-	void *ctx;
-};
+#include "store/db/findings.h"
 
 /* Returns 0 when the check is complete (bad is the number of differences), or -1 when it could not
  * continue. */
 int store_check(struct store *s, struct check_report *r, struct fault *f);
+
+/* Drops all derived tables and rebuilds the index. tracd must be stopped, and counts the devices at
+ * its next start. */
+int store_rebuild(struct store *s, struct fault *f);
 
 #endif

@@ -53,12 +53,12 @@ int check_each(struct checker *c, enum table table, check_row *row, struct fault
 			continue;
 		fault_set(&next, FAULT_UNPROVED, "stop tracd, then run 'trac store repair'");
 		check_join(&why, &next);
-		check_tell(c, &why);
+		check_tell(c->report, &why);
 	}
 	walk_end(&w);
 	if (!txn_failed(t))
 		return txn_commit(t, f);
 	txn_commit(t, f);
-	check_tell(c, f);
+	check_tell(c->report, f);
 	return 0;
 }

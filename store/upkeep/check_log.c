@@ -6,7 +6,7 @@
 #include "proto/note/checkpoint.h"
 #include "store/db/beside.h"
 #include "store/db/row.h"
-#include "store/derived/key.h"
+#include "store/index/index.h"
 #include "store/log/branch.h"
 #include "store/log/run.h"
 #include "store/log/tree_row.h"
@@ -44,7 +44,7 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 	k->checker->report->hashes += count;
 	if (held < count) {
 		if (!txn_failed(k->txn))
-			check_bad(k->checker,
+			check_bad(k->checker->report,
 				  FAULT_WORDS("%s: level %u of the log's hash tree is incomplete; "
 					      "hash number %llu and later hashes are missing"),
 					      k->origin, 4 * row,
@@ -57,7 +57,7 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 			continue;
 		memcpy(h->b, stored + (size_t)i * HASH_SIZE, HASH_SIZE);
 		if (row > 0)
-			check_bad(k->checker,
+			check_bad(k->checker->report,
 				  FAULT_WORDS("%s: in level %u of the log's hash tree, hash number "
 					      "%llu does not match the hashes that it is computed "
 					      "from"), k->origin, 4 * row,
@@ -65,7 +65,7 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 		else if (k->bad_entry)
 			k->checker->report->bad++;
 		else
-			check_bad(k->checker,
+			check_bad(k->checker->report,
 				  FAULT_WORDS("%s/%llu is the first bad entry: its content does "
 					      "not match its stored hash"),
 				  k->origin, ull(group * GROUP + i));
@@ -106,7 +106,7 @@ static uint64_t next_index(const struct log_check *k)
 
 static void bad_entry(struct log_check *k, const char *what)
 {
-	check_bad(k->checker, FAULT_WORDS("%s/%llu is the first bad entry: %s"), k->origin,
+	check_bad(k->checker->report, FAULT_WORDS("%s/%llu is the first bad entry: %s"), k->origin,
 		  ull(next_index(k)), what);
 }
 
@@ -126,8 +126,8 @@ static void claim(struct log_check *k, uint64_t arrival)
 static void names_lack(struct checker *c, const struct log_check *k, unsigned values)
 {
 	for (; values > 0; values--) {
-		if (c->names_missing++ < TOLD_MAX)
-			check_bad(c, FAULT_WORDS("the search index lacks a value of entry %llu of "
+		if (c->names_missing++ < FINDINGS_MAX)
+			check_bad(c->report, FAULT_WORDS("the search index lacks a value of entry %llu of "
 						 "log %u: run 'trac store check --rebuild'"),
 				  ull(next_index(k)), (unsigned)k->log);
 		else
@@ -149,7 +149,7 @@ static bool take_entry(struct log_check *k, const struct leaf *leaf)
 	}
 	claim(k, leaf->arrival);
 	if (leaf->size == 0 || leaf->size > ENTRY_SIZE_MAX)
-		check_bad(c, FAULT_WORDS("entry %s/%llu has the invalid size of %zu bytes"),
+		check_bad(c->report, FAULT_WORDS("entry %s/%llu has the invalid size of %zu bytes"),
 			  k->origin, ull(i), leaf->size);
 	names_lack(c, k, leaf->nameless);
 	k->group[0][k->count[0]++] = leaf->hash;
@@ -170,7 +170,7 @@ static void finish(struct log_check *k)
 	for (unsigned level = 0; level < 64; level++) {
 		if (k->want.size >> level & 1 &&
 		    !hash_equal(&k->want.node[level], &k->have.node[level])) {
-			check_bad(k->checker,
+			check_bad(k->checker->report,
 				  FAULT_WORDS("%s: the top of the stored Merkle tree differs from "
 					      "the hashes recomputed from the log's %llu entries"),
 					      k->origin, ull(k->want.size));
@@ -238,7 +238,7 @@ static int check_entries(struct log_check *k, struct fault *f)
 static void bad_head(struct log_check *k, const char *head, struct fault *why)
 {
 	fault_prefix(why, "%s: %s", k->origin, head);
-	check_tell(k->checker, why);
+	check_tell(k->checker->report, why);
 }
 
 /* Checks a stored head against its note, and against the tree if its entries are held. */
@@ -271,19 +271,19 @@ static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 		bad_head(k, name[kind], &f);
 	if (strcmp(told.origin, origin) != 0 || told.size != row.size ||
 	    !hash_equal(&told.root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("log %s: the database is inconsistent. The size "
+		check_bad(k->checker->report, FAULT_WORDS("log %s: the database is inconsistent. The size "
 						  "or root hash that it stores for %s differs from "
 						  "the signed value"),
 			  k->origin, name[kind]);
 	if ((kind == HEAD_PROVED || kind == HEAD_VOUCHED) && row.size > held)
-		check_bad(k->checker, FAULT_WORDS("log %s: entries are missing. The database holds "
+		check_bad(k->checker->report, FAULT_WORDS("log %s: entries are missing. The database holds "
 						  "fewer entries than the number stated in %s"),
 			  k->origin, name[kind]);
 	if (row.size > held)
 		return;
 	log_tree(&lt, &reader, k->txn, k->log);
 	if (tree_root(&reader, row.size, &root) || !hash_equal(&root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("log %s: %s of size %llu does not match the "
+		check_bad(k->checker->report, FAULT_WORDS("log %s: %s of size %llu does not match the "
 						  "stored entries"),
 			  k->origin, name[kind],
 			  ull(row.size));
@@ -300,7 +300,7 @@ static void check_runs(struct log_check *k, uint64_t held)
 	walk_from(&w, k->txn, TABLE_RUNS, (struct span){ prefix, sizeof prefix },
 		  (struct span){ from, sizeof from });
 	if (walk_next(&w, &key, &value))
-		check_bad(k->checker, FAULT_WORDS("%s: the database lists entries beyond the end "
+		check_bad(k->checker->report, FAULT_WORDS("%s: the database lists entries beyond the end "
 						  "of this log, which has %llu entries"),
 			  k->origin, ull(held));
 	walk_end(&w);

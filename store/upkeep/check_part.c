@@ -38,7 +38,7 @@ void part_read(void *ctx)
 			break;
 		leaf->size = entry.size;
 		if (at.index < p->indexed)
-			leaf->nameless = check_expect(p->set, at, entry);
+			leaf->nameless = index_check_entry(p->index, p->thread, at, entry);
 		emptied_leaf(p->txn, p->log, at.index, entry, &leaf->hash);
 	}
 	walk_end(&p->walk);

@@ -31,27 +31,27 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 	uint32_t log = get_u24(key.data + 1);
 	char origin[ORIGIN_MAX + 1];
 	if (log == 0 || log > log_last(t) || !log_origin(t, log, origin))
-		check_bad(c, FAULT_WORDS("table 'meta' has a row of an unknown log: " REPAIR));
+		check_bad(c->report, FAULT_WORDS("table 'meta' has a row of an unknown log: " REPAIR));
 	else if (key.data[0] == 'q' && !is_whole(key, value, 1))
-		check_bad(c, FAULT_WORDS("the quarantine flag of %s is damaged: " REPAIR),
+		check_bad(c->report, FAULT_WORDS("the quarantine flag of %s is damaged: " REPAIR),
 			  origin);
 	else if (key.data[0] == FOLLOWED_ROW && !is_whole(key, value, 1))
-		check_bad(c, FAULT_WORDS("the replication flag of %s is damaged: " REPAIR), origin);
+		check_bad(c->report, FAULT_WORDS("the replication flag of %s is damaged: " REPAIR), origin);
 	else if (key.data[0] == SEARCHED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("log %s has a damaged counter, which tracks the "
+		check_bad(c->report, FAULT_WORDS("log %s has a damaged counter, which tracks the "
 					 "search for partner workshops: " REPAIR),
 			  origin);
 	else if (key.data[0] == COPIED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("log %s has a damaged counter (the number of entries "
+		check_bad(c->report, FAULT_WORDS("log %s has a damaged counter (the number of entries "
 					 "cosigned by two hubs): " REPAIR), origin);
 	else if (!memchr("qfpt", key.data[0], 4) && !is_whole(key, value, 8))
-		check_bad(c, key.data[0] == PROGRESS_TREE
+		check_bad(c->report, key.data[0] == PROGRESS_TREE
 			  ? FAULT_WORDS("the indexing progress of %s is damaged: " REBUILD)
 			  : FAULT_WORDS("log %s has a damaged counter, which tracks progress in "
 					"computing the indicators: " REBUILD), origin);
 	else if (key.data[0] == PROGRESS_FOLDED &&
 		 progress_get(t, PROGRESS_FOLDED, log) > log_size(t, log))
-		check_bad(c, FAULT_WORDS("the indicators were computed from more entries than the "
+		check_bad(c->report, FAULT_WORDS("the indicators were computed from more entries than the "
 					 "log %s contains: " REBUILD), origin);
 }
 
@@ -61,28 +61,28 @@ static void check_said(struct checker *c, struct txn *t, struct span key, struct
 		return;      /* a store with another format cannot be opened */
 	if (is_named(key, "uuid") || is_named(key, "salt")) {
 		if (!is_whole(key, value, STORE_UUID_SIZE))
-			check_bad(c, key.data[0] == 'u'
+			check_bad(c->report, key.data[0] == 'u'
 				  ? FAULT_WORDS("the id of the database is damaged: " REPAIR)
 				  : FAULT_WORDS("the random value (salt) that the database uses to "
 						"hash its index keys is damaged: " REPAIR));
 	} else if (key.size == 4 && key.data[0] == PROGRESS_CONTEST && get_u24(key.data + 1) <= 1) {
 		if (!is_whole(key, value, 8))
-			check_bad(c, FAULT_WORDS("the state from which the indicators were "
+			check_bad(c->report, FAULT_WORDS("the state from which the indicators were "
 						 "computed is damaged: " REBUILD));
 	} else if (key.size == 4 && key.data[0] == CLEAN_ROW) {
 		if (!is_whole(key, value, 8))
-			check_bad(c, FAULT_WORDS("the record of the last cleanup of the database "
+			check_bad(c->report, FAULT_WORDS("the record of the last cleanup of the database "
 						 "is damaged: " REPAIR));
 	} else if (span_equal(key, (struct span){ (const uint8_t *)"journal", 7 })) {
 		if (!is_whole(key, value, 8))
-			check_bad(c, FAULT_WORDS("table 'meta' has an invalid row: " REPAIR));
+			check_bad(c->report, FAULT_WORDS("table 'meta' has an invalid row: " REPAIR));
 	} else if (key.size == 4 && memchr("igqfpst", key.data[0], 7)) {
 		check_reach(c, t, key, value);
 	} else if (key.size == EMPTIED_KEY_SIZE && key.data[0] == EMPTIED_ROW) {
 		if (!is_whole(key, value, 1))
-			check_bad(c, FAULT_WORDS("the record of a redacted entry is damaged: " REPAIR));
+			check_bad(c->report, FAULT_WORDS("the record of a redacted entry is damaged: " REPAIR));
 	} else {
-		check_bad(c, FAULT_WORDS("table 'meta' has an invalid row: " REPAIR));
+		check_bad(c->report, FAULT_WORDS("table 'meta' has an invalid row: " REPAIR));
 	}
 }
 

@@ -12,11 +12,12 @@
 
 #include "store/db/identity.h"
 #include "store/db/place.h"
-#include "store/derived/rebuild.h"
+#include "store/db/progress.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/log/followed.h"
 #include "store/upkeep/aside.h"
+#include "store/upkeep/check.h"
 #include "store/upkeep/checker.h"
 #include "store/upkeep/repair_internal.h"
 
@@ -43,10 +44,8 @@ bool repair_copies(enum table table)
 	static const bool built[TABLE_COUNT] = {
 		[TABLE_META] = true, [TABLE_LOGS] = true, [TABLE_RUNS] = true,
 		[TABLE_ENTRIES] = true, [TABLE_TREE] = true, [TABLE_HEADS] = true,
-		[TABLE_INDEX] = true, [TABLE_DEVICES] = true, [TABLE_COUNTERS] = true,
-		[TABLE_NAMES] = true, [TABLE_WATCH] = true, [TABLE_SORTED] = true,
 	};
-	return !built[table];
+	return !built[table] && !table_is_derived(table);
 }
 
 bool repair_keeps_meta(struct span key)

@@ -2,8 +2,6 @@
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
 BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg tables)
-FIGURES_STORE ?= $(BENCH)/figures.store
-FIGURES_EVENTS ?= 4000000
 
 $(BENCH)/client: $(call obj,tests/bench/client.c tests/bench/control.c) $(BENCH_COMMON) \
 		$(PROTO_A)
@@ -33,18 +31,6 @@ $(BENCH)/year: $(call obj,tests/bench/year.c) $(COUNTRY) $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L)
-$(BENCH)/figures: $(call obj,tests/bench/figures.c) $(COUNTRY) $(ALL_A)
-	@mkdir -p $(@D)
-	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(DAEMON_L)
-
-# How long the figures and the first page of a hub take; the store is made once, in some minutes
-bench-figures: $(BENCH)/figures
-	@[ -e $(FIGURES_STORE)/data.mdb ] || $< seed $(FIGURES_STORE) $(FIGURES_EVENTS)
-	@$< fold $(FIGURES_STORE)
-	@$< ask $(FIGURES_STORE)
-	@$< page $(FIGURES_STORE)
-
 # BENCH_EVENTS (200000), BENCH_ROUNDS (5), BENCH_SECONDS (1) and BENCH_WORKSHOPS (397) set its size.
 # BENCH_COUCHDB is the path of the program couchdb, which Debian does not package.
 bench: packages-bench
@@ -75,4 +61,4 @@ YEAR_EVENTS ?= 43000000
 year: all $(BENCH)/year $(BENCH)/many
 	@tests/bench/year.sh $(BUILD) $(YEAR_EVENTS)
 
-.PHONY: bench budgets bench-figures year
+.PHONY: bench budgets year

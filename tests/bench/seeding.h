@@ -2,7 +2,7 @@
 #ifndef TRAC_BENCH_SEEDING_H
 #define TRAC_BENCH_SEEDING_H
 
-#include "store/derived/index.h"
+#include "store/index/index.h"
 #include "tests/bench/country.h"
 
 struct seeding {

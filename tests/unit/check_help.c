@@ -7,7 +7,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 #include "store/log/cosigned.h"
 #include "store/log/evidence.h"
 #include "store/log/run.h"

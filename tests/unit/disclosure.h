@@ -9,7 +9,7 @@
 #ifndef TRAC_TESTS_DISCLOSURE_H
 #define TRAC_TESTS_DISCLOSURE_H
 
-#include "proto/figure/households.h"
+#include "proto/publication/publication.h"
 
 struct disclosure;
 

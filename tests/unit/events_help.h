@@ -3,7 +3,7 @@
 #define TRAC_TESTS_EVENTS_HELP_H
 
 #include "proto/history/history.h"
-#include "store/derived/index.h"
+#include "store/index/index.h"
 
 #define WORLD_LOGS 4
 #define WORLD_EVENTS 4000

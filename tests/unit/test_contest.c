@@ -1,6 +1,6 @@
 /* Tests of which entries of a forked log count: two nodes that received the branches in
  * different order must agree. */
-#include "store/derived/contest.h"
+#include "store/lookup/lookup.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -10,7 +10,11 @@
 
 #include <cmocka.h>
 
+#include "proto/counting/counting.h"
+#include "proto/indicators/indicators.h"
 #include "proto/wire/unpack.h"
+#include "store/counters/internal.h"
+#include "store/derived/derived.h"
 #include "store/log/branch.h"
 #include "tests/unit/logs.h"
 #include "tests/unit/store_help.h"
@@ -219,7 +223,7 @@ static uint64_t said(struct hub *h)
 	unsigned count;
 	struct fault f;
 
-	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, sum), 0);
+	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, NULL, sum), 0);
 	txn_abort(t);
 	uint64_t n = figure_sum_finish(sum, &count, &f)->measure[MEASURE_COLLECTED];
 	figure_sum_destroy(sum);

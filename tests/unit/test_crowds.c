@@ -1,5 +1,5 @@
 /* Events that share an id or an identifier's value cost no more to count than others. */
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

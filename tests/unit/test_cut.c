@@ -8,6 +8,7 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "store/derived/derived.h"
 #include "store/log/heads.h"
 #include "store/upkeep/check.h"
 #include "tests/unit/events_help.h"
@@ -118,7 +119,7 @@ static void move(struct store *s, uint32_t from, uint32_t to, uint64_t size)
 		assert_int_equal(log_append(t, to, &e, 1, NULL), 0);
 		buffer_clear(&copy);
 	}
-	assert_int_equal(index_forget(s, t, from, size), 0);
+	assert_int_equal(derived_forget(s, t, from, size), 0);
 	assert_int_equal(log_cut(t, from, size), 0);
 	must_commit(t);
 }

@@ -1,6 +1,6 @@
 /* Tests of what a hub's word empties: nothing that it has not signed, nothing that says more than a
  * name, and no figure changes. */
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,8 +12,7 @@
 
 #include "proto/event/erases.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/names.h"
-#include "store/derived/past.h"
+#include "store/index/names.h"
 #include "store/log/emptied.h"
 #include "store/log/tree_row.h"
 #include "store/upkeep/check.h"
@@ -247,7 +246,7 @@ static void counters_at(uint64_t size, struct buffer *out)
 	struct fault f;
 	snprintf(dir, sizeof dir, "%s/past", it.dir);
 	assert_int_equal(index_flush(it.x, &f), 0);
-	struct past *p = past_create(it.s, it.x, dir, &f);
+	struct past *p = past_create(it.s, it.x, dir, false, &f);
 	struct txn *t = must_begin(it.s, false);
 	log_tree(&lt, &reader, t, it.log);
 	assert_int_equal(tree_root(&reader, size, &end.root), 0);

@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include "proto/event/commune.h"
-#include "proto/figure/figure.h"
 #include "proto/history/history.h"
+#include "proto/indicators/indicators.h"
 #include "proto/verdict/verdict.h"
 #include "tests/unit/stories.h"
 

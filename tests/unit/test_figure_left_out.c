@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "proto/figure/figure.h"
 #include "proto/history/history.h"
+#include "proto/indicators/indicators.h"
 #include "tests/unit/stories.h"
 
 static void add(void *ctx, const struct contribution *c)

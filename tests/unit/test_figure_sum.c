@@ -1,5 +1,5 @@
 /* Tests of sums over cells: groups, exact medians, distinct parties, limits. */
-#include "proto/figure/figure_sum.h"
+#include "proto/indicators/indicators.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Tests of stored figures: they equal a fold of all events, in any order and with any slices. */
-#include "store/derived/counted.h"
+#include "store/derived/derived.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,7 +12,8 @@
 #include "proto/event/event.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/tally.h"
+#include "store/counters/counters.h"
+#include "store/counters/internal.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 #include "tests/unit/stories.h"
@@ -35,7 +36,7 @@ static bool is_asked(const struct figures_query *q, const struct contribution *c
 {
 	return (!q->from_month || c->month >= q->from_month) &&
 	       (!q->to_month || c->month <= q->to_month) &&
-	       (!*q->department || strcmp(q->department, c->department) == 0) &&
+	       (!*q->area || strcmp(q->area, c->department) == 0) &&
 	       (!*q->structure || strcmp(q->structure, c->structure) == 0);
 }
 
@@ -121,7 +122,7 @@ static char *asked(struct store *s, const struct figures_query *q, const struct 
 	struct figure_sum *sum = figure_sum_create(g->by, g->count);
 	struct txn *t = must_begin(s, false);
 
-	assert_int_equal(figures_sum(t, q, sum), 0);
+	assert_int_equal(figures_sum(t, q, NULL, sum), 0);
 	txn_abort(t);
 	return told(sum);
 }
@@ -166,12 +167,12 @@ static void lists_are_figures(struct store *s, const struct figures_query *q)
 	unsigned count;
 	struct fault f;
 
-	assert_int_equal(figures_sum(t, q, all), 0);
+	assert_int_equal(figures_sum(t, q, NULL, all), 0);
 	const uint64_t *measure = figure_sum_finish(all, &count, &f)->measure;
 	for (const struct figure *g = figures; g->id; g++) {
 		struct figure_sum *one = figure_sum_create(NULL, 0);
 		figure_sum_ask(one, g);
-		assert_int_equal(figures_sum(t, q, one), 0);
+		assert_int_equal(figures_sum(t, q, NULL, one), 0);
 		const uint64_t *alone = figure_sum_finish(one, &count, &f)->measure;
 		if (alone[g->numerator] != measure[g->numerator] ||
 		    alone[g->denominator] != measure[g->denominator])
@@ -193,11 +194,11 @@ static void check(struct store *s)
 {
 	static const struct figures_query query[] = {
 		{ 0 }, { 0 }, { 0 }, { 0 }, { 0 }, { 0 }, { 0 },
-		{ .department = "31" }, { .department = "2A" }, { .department = "974" },
+		{ .area = "31" }, { .area = "2A" }, { .area = "974" },
 		{ .structure = "w0" }, { .structure = "w3" }, { .structure = "nobody" },
 		{ .from_month = 2023 * 12 + 11 }, { .to_month = 2023 * 12 + 11 },
 		{ .from_month = 2024 * 12, .to_month = 2024 * 12, .structure = "w1",
-		  .department = "69" },
+		  .area = "69" },
 	};
 
 	static const struct grouped group[] = {
@@ -229,7 +230,7 @@ static uint64_t collected_in(struct store *s)
 	unsigned count;
 	struct fault f;
 
-	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, sum), 0);
+	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, NULL, sum), 0);
 	txn_abort(t);
 	uint64_t n = figure_sum_finish(sum, &count, &f)->measure[MEASURE_COLLECTED];
 	assert_int_equal(count, 1);
@@ -382,7 +383,9 @@ static uint64_t apply_stated(struct txn *t, int64_t number, int sign)
 
 	tally_add(&tally, &c, (struct position){ 1, 0 }, sign);
 	tally_sort(&tally);
-	tally_apply(&tally, t);
+	struct summaries summaries = { 0 };
+	tally_apply(&tally, t, &summaries);
+	summaries_write(&summaries, t);
 	tally_clear(&tally);
 	assert_false(txn_failed(t));
 	walk_begin(&walk, t, TABLE_COUNTERS, (struct span){ (const uint8_t[]){ COUNT_STATED }, 1 });

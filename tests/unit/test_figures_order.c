@@ -1,6 +1,6 @@
 /* Property tests: the counters are the same bytes however the events arrive: in another order,
  * late, several times, or folded anew. */
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

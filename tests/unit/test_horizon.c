@@ -1,5 +1,5 @@
 /* Tests of the texts of horizons and publications: read back as written, refused when changed. */
-#include "proto/figure/horizon.h"
+#include "proto/publication/publication.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -7,7 +7,6 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "proto/figure/publication.h"
 #include "proto/note/note.h"
 
 static void horizon_text(struct buffer *out)

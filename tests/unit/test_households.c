@@ -1,5 +1,5 @@
 /* Tests of the file in which a hub keeps what it has told of households. */
-#include "proto/figure/households.h"
+#include "proto/publication/publication.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -11,7 +11,8 @@
 
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/index.h"
+#include "store/index/index.h"
+#include "store/lookup/lookup.h"
 #include "tests/unit/identities.h"
 #include "tests/unit/store_help.h"
 

@@ -1,5 +1,5 @@
 /* Tests of the index: lookups in its tail and its table equal a scan of all events. */
-#include "store/derived/index.h"
+#include "store/index/index.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

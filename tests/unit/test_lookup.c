@@ -1,5 +1,5 @@
 /* Tests of lookups: the device histories equal those of a fold of all events. */
-#include "store/derived/index.h"
+#include "store/index/index.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,7 +12,8 @@
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/tail.h"
+#include "store/index/tail.h"
+#include "store/lookup/lookup.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 #include "tests/unit/stories.h"

@@ -1,6 +1,6 @@
 /* Tests of wide lookups: all devices of a lot or donor with their whole histories; the newest if
  * not all fit. */
-#include "store/derived/index.h"
+#include "store/index/index.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,6 +9,7 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "store/lookup/lookup.h"
 #include "tests/unit/events.h"
 #include "tests/unit/store_help.h"
 

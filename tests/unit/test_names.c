@@ -1,6 +1,6 @@
 /* Tests of the search for identifiers: it equals a scan of all values, in the tail and in the
  * table. */
-#include "store/derived/names.h"
+#include "store/index/names.h"
 
 #include <lmdb.h>
 #include <setjmp.h>

@@ -113,7 +113,7 @@ static struct facts_workshop workshop[] = {
 };
 
 /* The caller frees the rows. */
-static struct facts_figures figures(void)
+static struct facts_figures sample_facts(void)
 {
 	struct facts_figures g = {
 		.made_ms = today, .newest_ms = today, .threshold = 5, .workshops = 2,
@@ -129,7 +129,7 @@ static struct facts_figures figures(void)
 
 static const char *home(const char *query, bool french)
 {
-	const struct facts_figures g = figures();
+	const struct facts_figures g = sample_facts();
 	struct choice c;
 	struct fault f;
 	const struct page p = begin(french);
@@ -311,7 +311,7 @@ static void no_data_make_a_page(void **state)
 
 static void facts_survive_the_way(void **state)
 {
-	const struct facts_figures g = figures();
+	const struct facts_figures g = sample_facts();
 	struct facts_figures back;
 	(void)state;
 	begin(true);
@@ -730,7 +730,7 @@ static void keep_dashboards(void)
 {
 	struct facts_figures g = { .made_ms = today, .waiting = 1200 };
 	keep_home(&g, "", "empty");
-	g = figures();
+	g = sample_facts();
 	keep_home(&g, "", "few");
 	free(g.row);
 	g = region();

@@ -1,5 +1,5 @@
 /* Tests of figures at a horizon: they are what they were, whatever has come since. */
-#include "store/derived/past.h"
+#include "store/derived/derived.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -8,6 +8,7 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "store/counters/internal.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 
@@ -33,7 +34,7 @@ static void tell(struct txn *t, Trac__GroupBy by, struct buffer *out)
 	unsigned count = 0;
 	struct fault f;
 
-	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, sum), 0);
+	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, NULL, sum), 0);
 	group = figure_sum_finish(sum, &count, &f);
 	assert_non_null(group);
 	for (unsigned i = 0; i < count; i++) {
@@ -91,7 +92,7 @@ static struct mark mark_now(struct store *s)
 	m.text = told(must_begin(s, false));
 	struct figure_sum *sum = figure_sum_create(NULL, 0);
 	t = must_begin(s, false);
-	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, sum), 0);
+	assert_int_equal(figures_sum(t, &(struct figures_query){ 0 }, NULL, sum), 0);
 	txn_abort(t);
 	unsigned count;
 	memcpy(m.measure, figure_sum_finish(sum, &count, &f)->measure, sizeof m.measure);
@@ -106,7 +107,7 @@ static struct past *open_mark(struct store *s, struct index *x, const struct mar
 	struct txn *t = must_begin(s, false);
 
 	snprintf(dir, sizeof dir, "%s/past", scratch);
-	struct past *p = past_create(s, x, dir, &f);
+	struct past *p = past_create(s, x, dir, false, &f);
 	if (!p)
 		fail_msg("%s", f.text);
 	for (unsigned i = 0; i < m->count; i++)

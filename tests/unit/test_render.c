@@ -17,7 +17,7 @@
 #include "cli/core/wording/view_json.h"
 #include "cli/render/brief.h"
 #include "cli/terminal/verb.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 #include "proto/verdict/verdict.h"
 #include "tests/unit/events.h"
 #include "tests/unit/logs.h"

@@ -1,5 +1,5 @@
 /* Tests of what is stated of hand-overs: others count the same with it as if events said it all. */
-#include "proto/figure/stated.h"
+#include "proto/counting/counting.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,8 +12,8 @@
 #include <cmocka.h>
 
 #include "proto/event/recipient.h"
-#include "proto/figure/figure_sum.h"
 #include "proto/history/history.h"
+#include "proto/indicators/indicators.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/events.h"
 #include "tests/unit/stories.h"

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "proto/figure/breakdown.h"
-#include "proto/figure/households.h"
+#include "proto/indicators/internal.h"
+#include "proto/publication/publication.h"
 
 #define MARCH (2026 * 12 + 2)
 #define DAY_MS INT64_C(86400000)
@@ -38,7 +38,9 @@ static struct qualified in_group(const char *id, uint64_t counted, Trac__GroupBy
 {
 	const struct breakdown how = { .by_count = 1, .by = &by };
 	const struct group_backlog group = breakdown_select(&how, &backlog, name);
-	return figure_qualify(figure_find(id), counted, &group);
+	uint64_t measure[MEASURE_COUNT] = { 0 };
+	measure[figure_find(id)->numerator] = counted;
+	return figure_qualify(figure_find(id), measure, &group);
 }
 
 #define STATUS(id, counted, by, name) in_group(id, counted, TRAC__GROUP_BY__BY_##by, name).status

@@ -8,11 +8,11 @@
 #include <cmocka.h>
 
 #include "store/db/progress.h"
-#include "store/derived/rebuild.h"
 #include "store/log/checked.h"
 #include "store/log/heads.h"
 #include "store/log/run.h"
 #include "store/upkeep/aside.h"
+#include "store/upkeep/check.h"
 
 static struct span key8(uint8_t to[8], uint32_t log, uint64_t index)
 {

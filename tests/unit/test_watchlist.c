@@ -1,5 +1,5 @@
 /* Tests of the watch list: it equals a fold of all events, in any order and with any slices. */
-#include "store/derived/watch.h"
+#include "store/watchlist/watchlist.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -11,7 +11,7 @@
 #include "proto/event/event.h"
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 #include "store/upkeep/check.h"
 #include "tests/unit/events.h"
 #include "tests/unit/store_help.h"

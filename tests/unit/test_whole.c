@@ -7,7 +7,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "store/derived/figures.h"
+#include "store/derived/derived.h"
 #include "store/log/run.h"
 #include "tests/unit/check_help.h"
 #include "tests/unit/store_help.h"

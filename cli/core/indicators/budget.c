@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "proto/event/value.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 
 int budget_read(const char *text, uint64_t *cents, struct fault *f)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/core/indicators/indicators.h"
-#include "proto/figure/stated.h"
+#include "proto/counting/counting.h"
 
 struct shown shown_figure(const Trac__Figure *figure)
 {

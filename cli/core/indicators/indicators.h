@@ -16,10 +16,8 @@
 #include "cli/core/output/lang.h"
 #include "proto/base/fault.h"
 #include "proto/event/value.h"
-#include "proto/figure/figure_sum.h"
-#include "proto/figure/horizon.h"
-#include "proto/figure/publication.h"
-#include "proto/figure/status.h"
+#include "proto/indicators/indicators.h"
+#include "proto/publication/publication.h"
 #include "proto/wire/control.pb-c.h"
 
 /* --- rows --- */

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "cli/core/indicators/indicators.h"
-#include "proto/figure/stated.h"
+#include "proto/counting/counting.h"
 #include "proto/wire/unpack.h"
 
 #define DERIVED_ROWS_MAX 4

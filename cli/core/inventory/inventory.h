@@ -98,7 +98,7 @@ int stock_stage(const char *typed, struct fault *f);
  * 1. Add a field to StockRequest in proto/wire/control.proto, and a row to STOCK_FILTERS. The row
  *    generates the option, the API parameter and the app's button.
  * 2. Compare the value in daemon/query/device_list.c. If the index lacks it, add it to struct held
- *    (store/derived/held.h) and increment FOLD_ROWS.
+ *    (store/stock/stock.h) and increment FOLD_ROWS.
  * 3. Add a query to tests/net/web/one_list.py, and run make french man.
  */
 /*

@@ -32,7 +32,7 @@
 #include "cli/workshop/certificate/weights.h"
 #include "cli/workshop/documents/pdf.h"
 #include "proto/donation/donation.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 #include "proto/note/attest.h"
 
 /* Runs donor_collect() on the result of a lookup, where a label may stand for the donor. Refuses

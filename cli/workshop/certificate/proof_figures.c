@@ -6,7 +6,7 @@
 #include "cli/workshop/certificate/proof.h"
 #include "proto/device/device.h"
 #include "proto/event/law.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 
 #define WORDS_MAX 240
 

@@ -3,7 +3,7 @@
 #define TRAC_CERTIFICATE_WEIGHTS_H
 
 #include "cli/core/provenance/provenance.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 
 /* What a device of a type usually weighs. */
 struct weight {

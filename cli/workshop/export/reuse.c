@@ -9,7 +9,7 @@
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/event/event.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 
 const char *const reuse_name[REUSE_WORDS] = {
 	"quarter", "member", "siret", "department", "origin", "type", "came", "reused", "kilograms",

@@ -13,10 +13,8 @@
 
 #include "cli/core/indicators/indicators.h"
 #include "cli/terminal/verb.h"
-#include "proto/figure/figure.h"
-#include "proto/figure/publication.h"
-#include "proto/figure/published.h"
-#include "proto/figure/status.h"
+#include "proto/indicators/indicators.h"
+#include "proto/publication/publication.h"
 
 #define PUBLISH_PLACES_MAX 110
 

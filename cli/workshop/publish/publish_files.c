@@ -26,7 +26,7 @@ struct line_text {
 static const char *status_title(unsigned column, char out[STATUS_TITLE_SIZE])
 {
 	const struct figure_column *of = &figure_column[column];
-	snprintf(out, STATUS_TITLE_SIZE, "%s (statut %s)", of->title, published[of->number].id);
+	snprintf(out, STATUS_TITLE_SIZE, "%s (statut %s)", of->title, published_figure[of->number].id);
 	return out;
 }
 
@@ -154,9 +154,9 @@ static json_t *about_field(const struct about *a)
 /* Whose territory a figure is about. */
 static const char *place_text(const struct published *of)
 {
-	if (of == &published[PUBLISHED_DATA_LEFT])
+	if (of == &published_figure[PUBLISHED_DATA_LEFT])
 		return "Seulement pour la France entière.";
-	if (of < published + HOUSEHOLD_NUMBERS)
+	if (of < published_figure + HOUSEHOLD_NUMBERS)
 		return "Par région du bénéficiaire et par mois, ou par département et par trimestre ; vide : "
 		       "pas publié ainsi, ou pas encore ; secret : masqué par le secret statistique.";
 	return of->by_household ? "Par département du bénéficiaire." : "Par département de l'atelier.";
@@ -170,7 +170,7 @@ static const char *meaning(unsigned column)
 
 static json_t *figure_field(unsigned i)
 {
-	const struct published *of = &published[figure_column[i].number];
+	const struct published *of = &published_figure[figure_column[i].number];
 	const struct figure *d = figure_find(of->id);
 	char text[1024];
 	snprintf(text, sizeof text, "%s : %s %s", d->id, meaning(i), place_text(of));
@@ -338,7 +338,7 @@ static void add_columns(struct book *s)
 	};
 	book_table(s, "Colonnes", column);
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
-		const struct published *of = &published[figure_column[i].number];
+		const struct published *of = &published_figure[figure_column[i].number];
 		book_row(s, (const char *[]){
 			figure_column[i].title, of->by_household ? "du bénéficiaire" : "de l'atelier",
 			meaning(i),
@@ -474,7 +474,7 @@ void publish_readme(const struct publishing *p, struct buffer *out)
 	write_format(out, "## Ce qui est compté\n\n| colonne | indicateur | définition |\n"
 		     "| --- | --- | --- |\n");
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
-		const char *id = published[figure_column[i].number].id;
+		const char *id = published_figure[figure_column[i].number].id;
 		write_format(out, "| %s | %s | %s |\n", figure_column[i].name, id, meaning(i));
 	}
 	write_format(out, "%s", tail);

@@ -12,7 +12,7 @@
 #include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
-#include "proto/figure/figure_sum.h"
+#include "proto/indicators/indicators.h"
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30
@@ -75,7 +75,7 @@ static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, str
 		const Trac__Figure *one = r->figure[i];
 		const char *code = group_place(one, &month);
 		for (number = 0; number < PUBLISHED_COUNT; number++) {
-			if (one->id && !strcmp(published[number].id, one->id))
+			if (one->id && !strcmp(published_figure[number].id, one->id))
 				break;
 		}
 		if (!code || number == PUBLISHED_COUNT || month < p->first ||
@@ -120,8 +120,8 @@ static int numbers_ask(struct context *c, struct publishing *p, unsigned first, 
 	month_name(first, from);
 	month_name(first + 11, to);
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
-		if (published[i].by_household == by_household)
-			name[q.n_figure++] = (char *)published[i].id;
+		if (published_figure[i].by_household == by_household)
+			name[q.n_figure++] = (char *)published_figure[i].id;
 	}
 	q.figure = name;
 	q.from = from;
@@ -354,7 +354,7 @@ int64_t published_value(const struct published_line *line, unsigned column,
 	const unsigned number = figure_column[column].number;
 	struct public_number n = {
 		.basis = number < HOUSEHOLD_NUMBERS ? BASIS_HOUSEHOLDS :
-			 published[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
+			 published_figure[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
 		.from = line->from, .to = line->to,
 		.place = strcmp(line->code, "ND") ? line->code : "",
 	};

@@ -9,7 +9,7 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/text.h"
 #include "proto/event/value.h"
-#include "proto/figure/figure.h"
+#include "proto/indicators/indicators.h"
 
 #define AGREEMENTS_MAX 200
 #define TERMS_SIZE 64

@@ -201,7 +201,7 @@ struct shown counts_published(const struct report_counts *n, const struct report
 	while (figure_column[column].number != PUBLISHED_HOUSEHOLDS)
 		column++;
 	snprintf(line.code, sizeof line.code, "%s",
-		 !department   ? HOUSEHOLDS_EVERYWHERE
+		 !department   ? AREA_COUNTRY
 		 : *department ? department
 			       : "ND");
 	const int64_t value = published_value(&line, column, &s.status);

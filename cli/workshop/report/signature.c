@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/workshop/certificate/proof.h"
-#include "proto/figure/publication.h"
+#include "proto/publication/publication.h"
 
 /* The signature precedes this keyword, which is in the last bytes of a PDF. */
 #define END_KEYWORD "startxref"

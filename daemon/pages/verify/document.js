@@ -1,7 +1,7 @@
 /*
  * Files that name others by their hashes: a donor's certificate (PDF), whose bundle proves who
  * signed it (proto/note/attest.h),
- * and published figures and activity reports (proto/figure/publication.h).
+ * and published figures and activity reports (proto/publication/publication.h).
  *
  * A file is { name, bytes }.
  */

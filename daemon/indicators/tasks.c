@@ -1,0 +1,290 @@
+/* Evaluates indicators in the worker thread, and packs the reply. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/clock.h"
+#include "daemon/indicators/internal.h"
+#include "proto/base/arena.h"
+
+#define ARENA_FIRST 65536
+
+/* --- the reply --- */
+
+static uint32_t capped(uint64_t n)
+{
+	return n < UINT32_MAX ? (uint32_t)n : UINT32_MAX;
+}
+
+/* Counts the rows, and fills them if the reply has its arrays. */
+static size_t list_rows(const struct evaluation *e, Trac__Figure *room, Trac__IndicatorReply *r)
+{
+	struct indicator_row row;
+	size_t n = 0;
+	for (const struct figure *g = figures; g->id; g++) {
+		for (unsigned i = 0; i < e->group_count; i++) {
+			if (!evaluation_row(e, g, i, &row))
+				continue;
+			if (room) {
+				Trac__Figure *to = r->figure[n] = &room[n];
+				trac__figure__init(to);
+				to->id = (char *)g->id;
+				to->group = e->query->by_count ? (char *)e->group[i].name : NULL;
+				to->has_numerator = to->has_denominator = true;
+				to->numerator = row.numerator;
+				to->denominator = row.denominator;
+				r->status[n] = row.value.status;
+				r->unattributed[n] = capped(row.value.unattributed);
+				r->withdrawn[n] = capped(row.numerator - row.value.number);
+			}
+			n++;
+		}
+	}
+	return n;
+}
+
+static int add_rows(const struct evaluation *e, struct arena *memory, Trac__IndicatorReply *r,
+		    struct fault *f)
+{
+	const size_t count = list_rows(e, NULL, r);
+	if (count > FIGURE_ROWS_MAX)
+		return fault_set(
+			f, FAULT_LIMIT,
+			"the result has more than %d rows. Request one indicator, or narrow the request with --from, --to, --department or --member",
+			FIGURE_ROWS_MAX);
+	Trac__Figure *room = arena_alloc(memory, (count + 1) * sizeof *room);
+	r->figure = (Trac__Figure **)arena_alloc(memory, (count + 1) * sizeof(void *));
+	r->status = arena_alloc(memory, (3 * count + 1) * sizeof *r->status);
+	if (!room || !r->figure || !r->status)
+		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+	r->unattributed = r->status + count;
+	r->withdrawn = r->unattributed + count;
+	r->n_figure = r->n_status = r->n_unattributed = r->n_withdrawn = list_rows(e, room, r);
+	return 0;
+}
+
+static int add_logs(struct indicator_task *task, struct ledger *ledger, struct arena *memory,
+		    Trac__IndicatorReply *r)
+{
+	struct txn *t = task->source.logs;
+	const unsigned most = 1 + (task->snapshot ? task->source.snapshot->count : log_last(t));
+	struct horizon *log = arena_alloc(memory, most * sizeof *log);
+	Trac__KnownHead *row = arena_alloc(memory, most * sizeof *row);
+	r->horizon = (Trac__KnownHead **)arena_alloc(memory, most * sizeof(void *));
+	if (!log || !row || !r->horizon)
+		return -1;
+	r->n_horizon = task->snapshot ? snapshot_read(task->snapshot, log, most)
+				      : query_read_log_sizes(ledger, t, log, most);
+	for (size_t i = 0; i < r->n_horizon; i++) {
+		r->horizon[i] = &row[i];
+		trac__known_head__init(&row[i]);
+		row[i].origin = log[i].origin;
+		row[i].has_size = row[i].has_held = true;
+		row[i].size = log[i].seen;
+		row[i].held = log[i].held;
+	}
+	return 0;
+}
+
+static int write_reply(struct indicator_task *task, struct ledger *ledger)
+{
+	const struct indicator_query *q = &task->query;
+	Trac__IndicatorReply r = TRAC__INDICATOR_REPLY__INIT;
+	struct buffer backlog = { .max = HOUSEHOLDS_BYTES_MAX };
+	struct fault *f = &task->result.fault;
+	struct evaluation e;
+	struct arena *memory = arena_create(ARENA_FIRST, SIZE_MAX);
+	if (!memory)
+		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+	task->source.self = task->snapshot ? NULL : ledger_settings(ledger)->member;
+	int rc = counters_evaluate(&task->source, q, &e, f) < 0 ? -1 : add_rows(&e, memory, &r, f);
+	if (task->snapshot)
+		backlog_write(&e.backlog, UINT16_MAX, &backlog);
+	else if (q->figure_count == 1 && q->figure[0] == figure_find("I28"))
+		suppliers_list(task->indicators, task->source.logs, &r);
+	if (rc == 0 && (backlog.failed || add_logs(task, ledger, memory, &r) < 0))
+		rc = fault_set(f, FAULT_FULL, "not enough memory for the snapshot of the logs");
+	r.has_all_unattributed = r.has_any_silent = r.has_rules = r.has_computed_ms = true;
+	r.has_reporting = r.has_known = r.has_is_workshop = r.has_threshold = true;
+	r.all_unattributed = e.open.unattributed;
+	r.any_silent = e.open.is_silent;
+	r.rules = FOLD_RULES;
+	r.computed_ms = task->source.now_ms;
+	r.reporting = e.frame.reporting;
+	r.known = e.frame.workshops;
+	r.is_workshop = task->is_workshop;
+	r.threshold = ledger_settings(ledger)->publish_threshold;
+	r.has_large = e.large > 0;
+	r.large = e.large;
+	r.has_backlog = task->snapshot != NULL;
+	r.backlog = (ProtobufCBinaryData){ backlog.used, backlog.data };
+	if (rc == 0)
+		reply_body(TRAC__REPLY__BODY_INDICATORS, &r, &task->result.bytes);
+	suppliers_clear(&r);
+	buffer_clear(&backlog);
+	arena_destroy(memory);
+	evaluation_clear(&e);
+	return rc;
+}
+
+/* --- tasks --- */
+
+/* The counters must cover the logs that the reply lists. A commit may end the task, so this does
+ * not touch it. */
+static void count_entries(void *ctx)
+{
+	struct indicators *self = ((struct indicator_task *)ctx)->indicators;
+	if (ledger_count_now(self->ledger, &self->counting) == 0)
+		self->counting.code = FAULT_NONE;
+}
+
+static void prepare(void *ctx, struct txn *t)
+{
+	struct indicator_task *task = ctx;
+	const struct indicators *self = task->indicators;
+	task->source.logs = t;
+	task->result.members_size = registry_size(self->registry);
+	if (task->snapshot)
+		return;
+	task->source.counters = t;
+	task->source.registry = self->registry;
+	task->source.now_ms = clock_wall_ms();
+	if (task->work == public_facts_write) /* The pages state how many entries they lack. */
+		public_facts_prepare(task);
+	else
+		task->result.fault = self->counting;
+}
+
+static void work(void *ctx, struct ledger *ledger, struct txn *t)
+{
+	struct indicator_task *task = ctx;
+	const int64_t began_us = clock_work_us();
+	(void)t;
+	if (!task->result.fault.code)
+		task->work(task, ledger);
+	task->result.work_us = clock_work_us() - began_us;
+}
+
+static void finish(void *ctx, const struct fault *failure)
+{
+	struct indicator_task *task = ctx;
+	if (failure)
+		task->result.fault = *failure;
+	task->done(task->ctx, &task->result);
+}
+
+static struct indicator_task *task_create(struct indicators *self, indicators_done *done, void *ctx,
+					  struct fault *f)
+{
+	struct indicator_task *task = malloc(sizeof *task);
+	if (!task) {
+		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+		return NULL;
+	}
+	*task = (struct indicator_task){
+		.indicators = self,
+		.read = { count_entries, prepare, work, finish, .ctx = task },
+		.work = write_reply,
+		.done = done,
+		.ctx = ctx,
+		.is_workshop = own_counters_are_used(self),
+		.result.bytes.max = BUNDLE_WIDE_BYTES_MAX,
+	};
+	return task;
+}
+
+void indicators_end(struct indicator_task *task)
+{
+	if (!task)
+		return;
+	ledger_cancel_read(task->indicators->ledger, &task->read);
+	if (task->snapshot) {
+		txn_abort(task->source.counters);
+		task->indicators->snapshot_readers--;
+	}
+	households_clear(&task->published);
+	buffer_clear(&task->result.bytes);
+	free(task);
+}
+
+static int read_request(struct indicator_task *task, const Trac__IndicatorRequest *q,
+			struct fault *f)
+{
+	struct indicators *self = task->indicators;
+	if (asked_read(self, q, &task->query, f) < 0)
+		return -1;
+	if (q->recompute)
+		ledger_drop_counters(self->ledger);
+	if (!q->has_at)
+		return 0;
+	task->snapshot = snapshot_find(self, (struct span){ q->at.data, q->at.len }, false, f);
+	if (!task->snapshot)
+		return -1;
+	self->snapshot_readers++;
+	task->read.begin = NULL;
+	snapshot_describe(task->snapshot, &task->source);
+	task->source.counters = snapshot_begin(task->snapshot, f);
+	return task->source.counters ? 0 : -1;
+}
+
+bool indicators_use_worker(const struct indicators *self)
+{
+	return !own_counters_are_used(self) && !self->own->keeps_own_scope;
+}
+
+struct indicator_task *indicators_begin(struct indicators *self, const Trac__IndicatorRequest *q,
+					const struct member *asker, indicators_done *done,
+					void *ctx, struct fault *f)
+{
+	struct indicator_task *task = task_create(self, done, ctx, f);
+	if (!task || read_request(task, q, f) < 0) {
+		indicators_end(task);
+		return NULL;
+	}
+	task->query.omits_awaited = asker != NULL;
+	if (asker && asker->role == TRAC__ROLE__WORKSHOP
+	    && !indicator_query_is_national(&task->query)) {
+		memcpy(task->asker, asker->name, sizeof task->asker);
+		task->query.cells.stated_by = task->asker;
+	}
+	ledger_queue_read(self->ledger, &task->read);
+	return task;
+}
+
+struct indicator_task *indicators_begin_public(struct indicators *self, indicators_done *done,
+					       void *ctx, struct fault *f)
+{
+	struct indicator_task *task = task_create(self, done, ctx, f);
+	if (task) {
+		task->work = public_facts_write;
+		ledger_queue_read(self->ledger, &task->read);
+	}
+	return task;
+}
+
+/* A workshop answers in the event loop, which alone may read its private database. */
+void answer_indicators(struct indicators *self, const Trac__Request *q, struct buffer *b)
+{
+	struct tally households = { 0 };
+	struct fault f = { 0 };
+	struct txn *t = NULL;
+	struct indicator_task *task = task_create(self, NULL, NULL, &f);
+	const bool is_valid = task && read_request(task, q->indicators, &f) == 0;
+	if (is_valid && task->snapshot)
+		t = txn_begin(self->store, false, &f);
+	else if (is_valid && ledger_count_now(self->ledger, &f) == 0)
+		t = own_counters_begin(self, &task->query.cells, &households, &f);
+	if (t) {
+		prepare(task, t);
+		task->source.changes = &households;
+	}
+	if (t && write_reply(task, self->ledger) == 0) {
+		buffer_reset(b);
+		write_bytes(b, task->result.bytes.data, task->result.bytes.used);
+		b->failed |= task->result.bytes.failed;
+	} else {
+		reply_refusal(t ? &task->result.fault : &f, b);
+	}
+	txn_abort(t);
+	tally_clear(&households);
+	indicators_end(task);
+}

@@ -1,0 +1,261 @@
+/*
+ * Counting: what the history of a device contributes to the indicators. Pure.
+ *
+ * Contributions with equal dimensions add up to a cell, and cells add up to measures. A
+ * contribution depends only on the history. A node can therefore apply the difference when a
+ * history changes, and two hubs with the same logs have the same cells.
+ *
+ * Devices count once in each cycle, and costs, training and similar events count one by one.
+ * Corrected and invalid events do not count. doc/indicators.md has the definitions.
+ */
+#ifndef TRAC_PROTO_COUNTING_H
+#define TRAC_PROTO_COUNTING_H
+
+#include "proto/device/device.h"
+
+/* The version of the counting rules. Raise it when the same events give other measures; each node
+ * then counts all devices again. */
+#define FOLD_RULES 22
+/* The first version that requires positive evidence from the holder to call a device erased. */
+#define FOLD_RULES_EVIDENCE 20
+
+/* --- contributions --- */
+
+/* The kinds of contribution. By default, number is 1, and amount and detail are 0. */
+enum counter {
+	COUNT_COLLECTED = 1,    /* party: donor; detail: enum fate, FATE_ bits */
+	COUNT_REFURBISHED = 2,  /* party: donor; detail: MADE_ bits */
+	COUNT_DISTRIBUTED = 3,  /* party: prescriber; detail: DIST_ bits; amount: price */
+	COUNT_DELAY = 4,        /* a distribution; detail: days since its collection */
+	COUNT_WEEE = 5,         /* party: recipient; number: 1 for each cycle; amount: grams */
+	COUNT_COST = 6,         /* detail: enum CostItem, COST_WITH_TAX; number: minutes;
+	                            * amount: cents */
+	COUNT_TRAINING = 7,     /* detail: enum TrainingType; number: people; amount: minutes */
+	COUNT_SATISFACTION = 8, /* detail: score; number: answers; amount: score * answers */
+	COUNT_NEED = 9,         /* a household's request */
+	COUNT_HANDOVER = 10,    /* to a final user, for good; detail: 1 if the device came back
+	                            * to after-sales within a year */
+	COUNT_STOCK = 11,       /* in stock; detail: the day of the month since when */
+	COUNT_LAPSED = 12,      /* declared refurbished, but that does not hold; detail: enum
+	                            * lapse */
+	COUNT_STATED = 13,      /* a sum that its workshop has stated; party: a prescriber;
+	                            * detail: place in stated_measure; number: may be
+	                            * below 0, as a complement of two */
+	COUNT_COVERAGE = 14,    /* hand-overs that need a report, or that a report covers
+	                            *; detail: enum coverage */
+	COUNT_WEIGHED = 15,     /* a distribution of a device that was weighed; amount: grams */
+	/* This hand-over is not the one that I03t counts for its cycle. Its detail has DIST_ bits
+	 * only for what no earlier hand-over has counted. */
+	COUNT_FURTHER = 16,
+	COUNTER_LAST = COUNT_FURTHER,
+};
+
+/* A flag in the detail of a cost: its amount includes tax. */
+enum { COST_WITH_TAX = 256, COST_ITEM_MASK = 255 };
+
+enum coverage {
+	COVERAGE_KEPT,        /* a distribution whose household stays at the workshop */
+	COVERAGE_KEPT_PRICE,  /* the same, and its mode and price stay there too */
+	COVERAGE_MONTHLY,     /* number: such distributions in a monthly report */
+	COVERAGE_YEARLY,      /* the same in a yearly report */
+	COVERAGE_DESTINATION, /* number: those of a monthly report that went to destination */
+};
+
+/* The fate of a collected cycle. */
+enum fate {
+	FATE_UNDERWAY,
+	FATE_DISTRIBUTED,
+	FATE_STOCK,
+	FATE_PARTS,
+	FATE_WEEE,
+	FATE_REFUSED,
+	FATE_LOST,
+	FATE_COUNT
+};
+/* Flags in the detail of a collected cycle: how it was acquired, if that is recorded. */
+enum { FATE_GIVEN = 256, FATE_BOUGHT = 512, FATE_MASK = 255 };
+
+/* What the rules confirm of a refurbished cycle. */
+enum {
+	MADE_CONFIRMED = 1, /* it may be called refurbished */
+	MADE_ERASED = 2,    /* no data were left on it */
+	MADE_TESTED = 4,    /* all its functions were tested, and work */
+};
+
+/* The properties of a distribution, as bits. */
+enum {
+	DIST_FNE = 1,                /* counts in I03 */
+	DIST_SOLIDARITY = 2,         /* given, or sold at a solidarity price */
+	DIST_SALE = 4,               /* a solidarity distribution that was a sale */
+	DIST_COLLECTED_HERE = 8,     /* origin and workshop are in one département */
+	DIST_GIVEN_HERE = 16,        /* workshop and destination are in one département */
+	DIST_PRIORITY = 32,          /* in a priority district (QPV) */
+	DIST_NEED = 64,              /* answers a household's request */
+	DIST_COMMITTED = 128,        /* with the commitment of a beneficiary */
+	DIST_CONFIRMED = 256,        /* the rules confirm that it was refurbished */
+	DIST_ERASED = 512,           /* the rules confirm that no data were left on it */
+	DIST_DATA_LEFT = 1024,       /* a disk left not erased, or its last erasure failed */
+	DIST_OVER_CAP = 2048,        /* sold above the cap of the price */
+	DIST_ORIGIN_KNOWN = 4096,    /* the départements of origin and workshop are known */
+	DIST_GOAL_KNOWN = 8192,      /* those of workshop and destination are */
+	DIST_PRIORITY_KNOWN = 16384, /* an event says whether it is in a priority district */
+	DIST_TESTED = 32768,         /* the rules confirm that all its functions work */
+	/* All 16 bits are in use. Places matter only in COUNT_DISTRIBUTED with DIST_SOLIDARITY, so
+	 * one of their bits has another meaning elsewhere. */
+	DIST_SHORT_LOAN = DIST_COLLECTED_HERE,   /* without DIST_SOLIDARITY: it earns no CO2e */
+	DIST_EARNS_CARBON = DIST_COLLECTED_HERE, /* in COUNT_FURTHER: it follows short loans only */
+};
+
+/* Parties are a SIRET, an RNA or a short name; longer ones end with a hash. */
+#define PARTY_MAX 31
+/* A larger amount can only come from a foreign log, because kind.c refuses it. It counts
+ * nowhere. */
+#define AMOUNT_COUNTED_MAX UINT64_C(100000000000)
+
+/* The length of the hexadecimal hash by which cells identify an agreement. */
+#define AGREEMENT_KEY_MAX 12
+/* Writes that hash, which ignores case and accents. It is "" for an empty name or NULL. */
+void agreement_key(const char *name, char out[AGREEMENT_KEY_MAX + 1]);
+
+/* The fields up to agreement identify the cell. They are compared byte by byte, so zero the struct
+ * before filling it. */
+struct contribution {
+	uint8_t counter;
+	uint8_t device_type; /* 0: no device, or unknown type */
+	uint16_t month;      /* year * 12 + month - 1, in the time zone of the workshop */
+	uint16_t detail;
+	uint8_t donor_type;  /* of the cycle; 0: not recorded, or no device */
+	uint8_t public;      /* for whom it was made available; 0: not recorded, or it was not */
+	char department[4];  /* of the workshop: "31", "2A", "974"; zero-padded */
+	char origin[4];      /* where the device came from; "": not recorded, or no device */
+	char destination[4]; /* where it went; "": not recorded, or not distributed */
+	char structure[MEMBER_NAME_MAX + 1];   /* member that it is attributed to; zero-padded */
+	char party[PARTY_MAX + 1];             /* zero-padded */
+	char agreement[AGREEMENT_KEY_MAX + 1]; /* zero-padded; "": none */
+	uint64_t number, amount;               /* added to the cell */
+	const struct life_input *at; /* the event that decides; borrowed; NULL in a stored cell */
+};
+
+struct contribution_sink {
+	void (*add)(void *ctx, const struct contribution *c);
+	/* Returns true if the event belongs to the device being counted. NULL accepts all. */
+	bool (*is_here)(void *ctx, const struct life_input *input);
+	void *ctx;
+};
+
+/* Passes on the contributions of all histories, and of events that concern no device. A collection
+ * belongs to the first receiver, and everything else to the author of the event that counts. The
+ * département is that of the event's commune. An event of several histories counts in the first. */
+void lives_contribute(const struct lives *l, const struct parts *p,
+		      const struct contribution_sink *to);
+/* Returns the last recorded weight in grams, or 0. */
+unsigned life_weighed(const struct life *l);
+
+/* What the hand-overs of one cycle add to I03t and I20. */
+struct cycle_use {
+	unsigned hand_overs;
+	unsigned with_factor, without_factor; /* of those that earn CO2e */
+	uint64_t carbon_grams;
+	const char *carbon_source; /* NULL unless with_factor */
+};
+/* Adds the cycle to *total. */
+void cycle_use_add(const struct life *l, unsigned cycle, struct cycle_use *total);
+
+/* --- measures: the numerators and denominators of indicators --- */
+
+/* clang-format off */
+enum measure {
+	MEASURE_NONE,
+	MEASURE_COLLECTED, MEASURE_REFURBISHED, MEASURE_REFURBISHED_CONFIRMED,
+	MEASURE_REFURBISHED_ERASED, MEASURE_REFURBISHED_TESTED,
+	MEASURE_LAPSED_DATA, MEASURE_LAPSED_FAILED,
+	MEASURE_DISTRIBUTED, MEASURE_DATA_LEFT, MEASURE_ERASED,
+	MEASURE_FNE, MEASURE_FNE_ERASED, MEASURE_FNE_TESTED, MEASURE_FNE_CONFIRMED,
+	MEASURE_FNE_PROGRAMME,                      /* since 2023 */
+	MEASURE_OUT_PUBLIC, MEASURE_OUT_TYPE, MEASURE_OUT_MADE,   /* why it is not in I03 */
+	MEASURE_FATE,                               /* FATE_COUNT measures, one for each fate */
+	MEASURE_FATE_LAST = MEASURE_FATE + FATE_COUNT - 1,
+	MEASURE_FATE_KNOWN,                         /* neither in stock nor under way */
+	MEASURE_GIVEN, MEASURE_ACQUIRED_KNOWN, MEASURE_ACQUIRED_UNKNOWN,
+	MEASURE_SOLIDARITY, MEASURE_SOLIDARITY_MEDIAN, MEASURE_SOLIDARITY_BASE,
+	/* solidarity distributions whose places are known, and those in one département */
+	MEASURE_ORIGIN_KNOWN, MEASURE_COLLECTED_HERE, MEASURE_GOAL_KNOWN, MEASURE_GIVEN_HERE,
+	MEASURE_ALL_KNOWN, MEASURE_ALL_HERE, MEASURE_PLACE_UNKNOWN,
+	MEASURE_STRUCTURES, MEASURE_STRUCTURES_LOCAL,
+	MEASURE_PRIORITY, MEASURE_PRIORITY_KNOWN, MEASURE_PRIORITY_UNKNOWN,
+	MEASURE_NEEDS, MEASURE_NEEDS_MET, MEASURE_COMMITTED,
+	MEASURE_COST_TECHNICAL, MEASURE_COST_ALL, MEASURE_SUBSIDY,  /* cents */
+	MEASURE_COST_BEFORE_TAX, MEASURE_COST_WITH_TAX,    /* the two parts of MEASURE_COST_ALL */
+	MEASURE_WORK_MINUTES,
+	/* devices of the structures that recorded such costs */
+	MEASURE_REFURBISHED_COSTED, MEASURE_DISTRIBUTED_COSTED, MEASURE_REFURBISHED_TIMED,
+	MEASURE_DELAY_MEDIAN, MEASURE_DELAY_MEDIAN_BASE,   /* base 2: a median may end in .5 */
+	MEASURE_DELAY_P90, MEASURE_DELAY_LONGEST, MEASURE_DELAY_BASE,
+	MEASURE_PEOPLE, MEASURE_PEOPLE_MINUTES, MEASURE_STAFF,
+	MEASURE_SCORES, MEASURE_ANSWERS, MEASURE_ANSWERS_GOOD,
+	MEASURE_CARBON, MEASURE_CARBON_KNOWN,              /* grams; devices that have a factor */
+	MEASURE_WEEE, MEASURE_WEEE_GRAMS,
+	MEASURE_WEIGHED, MEASURE_WEIGHED_GRAMS,
+	MEASURE_DONORS, MEASURE_DONOR_TYPES, MEASURE_PRESCRIBERS,
+	MEASURE_PRICE, MEASURE_PRICED, MEASURE_OVER_CAP,
+	MEASURE_HANDOVERS, MEASURE_AFTER_SALES,
+	MEASURE_STOCK, MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE,
+	MEASURE_WORKSHOPS, MEASURE_WORKSHOPS_REPORTING,
+	MEASURE_KEPT,                               /* distributions that need a report */
+	MEASURE_COUNT
+};
+/* clang-format on */
+
+/* The source of the factors of conf/data/law.tsv. */
+#define CARBON_SOURCE \
+	"DINUM, Guide de bonnes pratiques numérique responsable pour les organisations, " \
+	"version 1, 2023, page 42"
+/* Returns the grams of CO2e that a device saves if it is handed over in that month, or -1 if its
+ * type has no factor. `source` may be NULL. */
+int64_t carbon_factor(unsigned device_type, unsigned month, const char **source);
+/* Adds a cell to the measures that are plain sums. `carbon` is its carbon_factor(). */
+void measure_cell(const struct contribution *cell, int64_t carbon, uint64_t measure[MEASURE_COUNT]);
+
+/*
+ * --- monthly reports ---
+ *
+ * A log does not state who received a device. Its workshop counts the device with and without the
+ * household, and reports the sum of the differences (HandOvers in event.proto). A monthly report
+ * has a row for each département, destination and public. A yearly report has rows for the type of
+ * device, the type of donor and the origin, one at a time, because a combination could identify a
+ * device. Its unnamed row subtracts what those rows add, so that the totals stay exact.
+ */
+
+/* The columns of a row. Logs contain them, so a new one must be added at the end. */
+#define STATED_COUNT 31
+extern const enum measure stated_measure[STATED_COUNT];
+/* The number of leading columns that other nodes can also count from the events. */
+#define STATED_SEEN 15
+/* The column that subtracts the hand-overs that the report covers. */
+#define STATED_KEPT 30
+
+/* The dimensions are compared as bytes, so zero a row before filling it. */
+struct stated_row {
+	char department[4], destination[4], origin[4], prescriber[PARTY_MAX + 1];
+	uint8_t public, device_type, donor_type;
+	int64_t number[STATED_COUNT];
+};
+
+struct stated {
+	bool whole_year;
+	unsigned count, room;
+	struct stated_row *row; /* owned */
+	bool failed;            /* no memory */
+};
+
+void stated_clear(struct stated *s);
+/* Adds a contribution with its household (sign 1) or without it (sign -1). */
+void stated_add(struct stated *s, const struct contribution *c, int sign);
+/* Appends the event of the report. `to` supplies all fields except the rows. */
+void stated_write(struct stated *s, const Trac__HandOvers *to, struct buffer *out);
+/* Converts a contribution to cells of COUNT_STATED, with the sign of stated_add(). */
+void stated_convert(const struct contribution *c, int sign, const struct contribution_sink *to);
+/* Writes the code that replaces the name of a prescriber in a report. */
+void prescriber_code(const char *party, char out[PARTY_MAX + 1]);
+
+#endif

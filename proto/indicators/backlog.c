@@ -1,0 +1,220 @@
+/* Compares the hand-overs in the logs with those that monthly reports cover. */
+#include "proto/indicators/indicators.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/base/array.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/indicators/internal.h"
+
+/* A summary shares one message with the rows of the public pages. A longer one omits the
+ * destinations, which only makes lower bounds lower. */
+#define SUMMARY_ITEMS_MAX 1000
+
+void backlog_clear(struct backlog *b)
+{
+	free(b->item);
+	*b = (struct backlog){ .count = 0 };
+}
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+/* --- building --- */
+
+/* Searches the items at the end of the list that have the key's month. */
+static struct backlog_counts *find(const struct backlog *b, const struct backlog_item *key)
+{
+	for (unsigned i = b->count; i-- > 0 && b->item[i].month == key->month;) {
+		struct backlog_item *at = &b->item[i];
+		if (!strcmp(at->structure, key->structure)
+		    && !strcmp(at->department, key->department)
+		    && !strcmp(at->destination, key->destination)
+		    && at->counts.is_silent == key->counts.is_silent)
+			return &at->counts;
+	}
+	return NULL;
+}
+
+/* NULL: no memory. */
+static struct backlog_counts *find_or_add(struct backlog *b, const struct backlog_item *key)
+{
+	struct backlog_counts *found = find(b, key);
+	if (found)
+		return found;
+	if (!ARRAY_MORE(b->item, b->count, b->room)) {
+		b->failed = true;
+		return NULL;
+	}
+	b->item[b->count] = *key;
+	return &b->item[b->count++].counts;
+}
+
+static void add_destination(struct backlog *b, struct backlog_item key,
+			    const struct contribution *cell)
+{
+	const struct backlog_counts *month = find(b, &key);
+	const uint64_t withdrawn = month ? least(month->withdrawn, cell->number) : 0;
+	memcpy(key.destination, cell->destination, sizeof key.destination);
+	struct backlog_counts *to = withdrawn ? find_or_add(b, &key) : NULL;
+	if (to)
+		to->withdrawn += withdrawn;
+}
+
+void backlog_add_cell(struct backlog *b, const struct contribution *cell)
+{
+	struct backlog_item key = { .month = cell->month };
+	memcpy(key.department, cell->department, sizeof key.department);
+	memcpy(key.structure, cell->structure, sizeof key.structure);
+	if (cell->detail == COVERAGE_DESTINATION) {
+		add_destination(b, key, cell);
+		return;
+	}
+	struct backlog_counts *to = find_or_add(b, &key);
+	if (!to)
+		return;
+	if (cell->detail == COVERAGE_YEARLY) {
+		to->yearly += cell->number;
+	} else if (cell->detail == COVERAGE_MONTHLY) {
+		const uint64_t covered = least(to->unattributed, cell->number);
+		to->unattributed -= covered;
+		to->withdrawn += cell->number - covered;
+	} else {
+		to->kept += cell->number;
+		to->unattributed += cell->number;
+		to->hides_prices |= cell->detail == COVERAGE_KEPT_PRICE;
+	}
+}
+
+void backlog_add_workshop(struct backlog *b, const char *structure, const char *department,
+			  int64_t last_ms, int64_t now_ms)
+{
+	struct backlog_item key = { .counts.is_silent = true };
+	struct civil last;
+	if (last_ms <= 0 || last_ms > now_ms - BACKLOG_SILENT_MS)
+		return;
+	civil_from_ms(last_ms, 0, &last);
+	key.month = (uint16_t)(last.year * 12 + last.month); /* the month after */
+	snprintf(key.department, sizeof key.department, "%s", department);
+	snprintf(key.structure, sizeof key.structure, "%s", structure);
+	find_or_add(b, &key);
+}
+
+static bool is_open(const struct backlog_counts *c)
+{
+	return c->unattributed || c->withdrawn || c->is_silent;
+}
+
+void backlog_drop_reported(struct backlog *b)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < b->count; i++) {
+		if (is_open(&b->item[i].counts))
+			b->item[count++] = b->item[i];
+	}
+	b->count = count;
+}
+
+/* --- selecting --- */
+
+static bool is_selected(const struct backlog_item *at, const struct backlog_scope *s)
+{
+	if ((s->to && at->month > s->to) || (at->month < s->from && !at->counts.is_silent))
+		return false;
+	if (s->structure && strcmp(s->structure, at->structure) != 0)
+		return false;
+	/* A silent workshop is assumed to serve its own département. */
+	const char *goes_to = at->counts.is_silent ? at->department : at->destination;
+	if (s->destination && *goes_to && !area_contains(s->destination, goes_to))
+		return false;
+	return (!s->place || area_contains(s->place, at->department))
+	       && (!s->area || area_contains(s->area, at->department));
+}
+
+static void counts_add(struct backlog_counts *to, const struct backlog_counts *c)
+{
+	to->kept += c->kept;
+	to->yearly += c->yearly;
+	to->unattributed += c->unattributed;
+	to->withdrawn += c->withdrawn;
+	to->hides_prices |= c->hides_prices;
+	to->is_silent |= c->is_silent;
+}
+
+struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope)
+{
+	struct backlog_counts all = { 0 }, at_destination = { 0 };
+	for (unsigned i = 0; i < b->count; i++) {
+		const struct backlog_item *at = &b->item[i];
+		if (is_selected(at, scope))
+			counts_add(*at->destination ? &at_destination : &all, &at->counts);
+	}
+	const char *place = scope->destination;
+	if (place && *place && strcmp(place, AREA_COUNTRY) != 0 && !b->lacks_destinations)
+		all.withdrawn = least(all.withdrawn, at_destination.withdrawn);
+	return all;
+}
+
+/* --- the summary --- */
+
+static void summarize(const struct backlog *b, unsigned last, struct backlog *out)
+{
+	for (unsigned i = 0; i < b->count; i++) {
+		const struct backlog_item *at = &b->item[i];
+		struct backlog_item key = { at->month, .counts.is_silent = at->counts.is_silent };
+		if (!is_open(&at->counts) || at->month < PUBLIC_FIRST_MONTH || at->month > last
+		    || (*at->destination && out->lacks_destinations))
+			continue;
+		memcpy(key.destination, at->destination, sizeof key.destination);
+		if (at->counts.is_silent)
+			memcpy(key.department, at->department, sizeof key.department);
+		struct backlog_counts *to = find_or_add(out, &key);
+		if (to)
+			counts_add(to, &at->counts);
+	}
+}
+
+void backlog_write(const struct backlog *b, unsigned last, struct buffer *out)
+{
+	struct backlog summary = { .lacks_destinations = b->lacks_destinations };
+	summarize(b, last, &summary);
+	if (summary.count > SUMMARY_ITEMS_MAX) {
+		summary.count = 0;
+		summary.lacks_destinations = true;
+		summarize(b, last, &summary);
+	}
+	write_u8(out, summary.lacks_destinations);
+	write_u32(out, summary.count);
+	for (unsigned i = 0; i < summary.count; i++) {
+		const struct backlog_item *at = &summary.item[i];
+		write_u16(out, at->month);
+		write_u8(out, at->counts.is_silent);
+		write_text(out, at->counts.is_silent ? at->department : at->destination);
+		write_u32(out, (uint32_t)least(at->counts.unattributed, UINT32_MAX));
+		write_u32(out, (uint32_t)least(at->counts.withdrawn, UINT32_MAX));
+	}
+	out->failed |= summary.failed;
+	backlog_clear(&summary);
+}
+
+void backlog_read(struct reader *in, struct backlog *b)
+{
+	*b = (struct backlog){ .lacks_destinations = read_u8(in) != 0 };
+	for (uint32_t left = read_u32(in); left > 0 && !in->failed; left--) {
+		struct backlog_item at = { .month = read_u16(in) };
+		at.counts.is_silent = read_u8(in) != 0;
+		read_text(in, at.counts.is_silent ? at.department : at.destination,
+			  sizeof at.department);
+		at.counts.unattributed = read_u32(in);
+		at.counts.withdrawn = read_u32(in);
+		if (ARRAY_MORE(b->item, b->count, b->room))
+			b->item[b->count++] = at;
+		else
+			in->failed = true;
+	}
+}

@@ -1,0 +1,87 @@
+/* Combines the groups of a sum with the backlog, and reads the rows of an answer. */
+#include <stdlib.h>
+
+#include "proto/indicators/internal.h"
+
+static bool is_asked(const struct evaluation *e, const struct figure *g)
+{
+	const struct indicator_query *q = e->query;
+	for (unsigned i = 0; i < q->figure_count; i++) {
+		if (q->figure[i] == g)
+			return true;
+	}
+	return q->figure_count == 0 && !(g->narrowed & (NEEDS_PEOPLE | NEEDS_NAME));
+}
+
+/* A group such as one item of costs does not show which workshops were active. */
+bool evaluation_needs_total(const struct evaluation *e)
+{
+	bool is_needed = false;
+	for (const struct figure *g = figures; g->id; g++)
+		is_needed |= figure_optional_sum(g) >= 0 && is_asked(e, g);
+	for (unsigned i = 0; i < e->query->by_count; i++)
+		is_needed &= e->query->by[i] != TRAC__GROUP_BY__BY_STRUCTURE;
+	return is_needed && !*e->query->cells.structure && !figure_sum_is_coarse(e->sum);
+}
+
+static const char *text_or_null(const char *text)
+{
+	return *text ? text : NULL;
+}
+
+int evaluation_finish(struct evaluation *e, struct fault *f)
+{
+	const struct figures_query *s = &e->query->cells;
+	const struct breakdown how = {
+		.scope = { s->from_month, s->to_month, .area = text_or_null(s->area),
+			   .structure = text_or_null(s->structure),
+			   .destination = text_or_null(s->destination) },
+		.has_origin = *s->origin != '\0',
+		.by_count = e->query->by_count,
+		.by = e->query->by,
+	};
+	const struct figure_group *total =
+		e->total ? figure_sum_finish(e->total, &(unsigned){ 0 }, f) : NULL;
+	e->group = e->total && !total ? NULL : figure_sum_finish(e->sum, &e->group_count, f);
+	if (!e->group)
+		return -1;
+	e->of_group = calloc(e->group_count, sizeof *e->of_group);
+	if (!e->of_group || e->backlog.failed)
+		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+	e->along = indicator_query_along(e->query);
+	breakdown_prepare(&how, &e->backlog);
+	e->open = backlog_select(&e->backlog, &how.scope);
+	for (unsigned i = 0; i < e->group_count; i++) {
+		const struct figure_group *g = total ? total : &e->group[i];
+		struct group_backlog *to = &e->of_group[i];
+		*to = breakdown_select(&how, &e->backlog, e->group[i].name);
+		to->counts.is_silent |= e->large > 0;
+		for (unsigned k = 0; k < OPTIONAL_SUMS; k++)
+			to->is_partial[k] = g->recording[k] > 0 && g->recording[k] < g->active;
+	}
+	return 0;
+}
+
+bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned group,
+		    struct indicator_row *out)
+{
+	const uint64_t *measure = e->group[group].measure;
+	if (e->along & ~g->narrowed || !is_asked(e, g))
+		return false;
+	out->numerator = measure[g->numerator];
+	out->denominator = g->target ? g->target : measure[g->denominator];
+	out->value = figure_qualify(g, measure, &e->of_group[group]);
+	const bool is_awaited = !e->query->omits_awaited && out->value.unattributed
+				&& measure[MEASURE_DISTRIBUTED];
+	return e->query->by_count == 0
+	       || (!g->target && (out->numerator || out->denominator || is_awaited));
+}
+
+void evaluation_clear(struct evaluation *e)
+{
+	figure_sum_destroy(e->sum);
+	figure_sum_destroy(e->total);
+	backlog_clear(&e->backlog);
+	free(e->of_group);
+	*e = (struct evaluation){ 0 };
+}

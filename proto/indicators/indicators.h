@@ -1,0 +1,302 @@
+/*
+ * Indicators: their definitions, and how cells become rows with a value and a status. Pure.
+ *
+ * An indicator, which the code calls a figure, is one measure or the ratio of two. A question
+ * selects cells and groups them. A sum computes the measures of each group exactly, including
+ * medians, and whatever the order of the cells. The backlog tells what the cells still lack, and
+ * so decides the status. counters_evaluate() carries out these steps on a store.
+ */
+#ifndef TRAC_PROTO_INDICATORS_H
+#define TRAC_PROTO_INDICATORS_H
+
+#include "proto/counting/counting.h"
+#include "proto/wire/control.pb-c.h"
+
+/* --- definitions --- */
+
+enum unit {
+	UNIT_COUNT,
+	UNIT_PERCENT,
+	UNIT_EUROS, /* numerator in cents */
+	UNIT_DAYS,
+	UNIT_MINUTES,
+	UNIT_HOURS, /* numerator in minutes */
+	UNIT_SCORE, /* a mean with two decimals */
+	UNIT_KG,    /* numerator in grams */
+	UNIT_COUNT_OF_UNITS
+};
+
+const char *unit_name(enum unit u); /* such as "percent" */
+
+/* The dimensions that an indicator has. An answer that needs another one omits it. */
+enum {
+	ALONG_TIME = 1,
+	ALONG_WORKSHOP = 2,    /* the member, its place, and all dimensions not named here */
+	ALONG_ORIGIN = 4,      /* the département of origin, and the type of donor */
+	ALONG_DESTINATION = 8, /* the département of the recipient, and the public */
+	NEEDS_PEOPLE = 16,     /* needs the file of trac indicators --population */
+	/* Answered only by name, because workshops compare full lists with those of version 1.0. */
+	NEEDS_NAME = 32,
+};
+
+/* The definition of a figure, from which help, tables, CSV and JSON are made. */
+struct figure {
+	const char *id;               /* I01 */
+	const char *label, *label_fr; /* without commas, because they are printed in CSV */
+	enum unit unit;
+	enum measure numerator;
+	enum measure denominator;         /* MEASURE_NONE: no denominator, or target */
+	uint64_t target;                  /* constant denominator: 2,000,000 for I04; 0: none */
+	unsigned narrowed;                /* ALONG_ and NEEDS_ bits */
+	const char *formula, *formula_fr; /* one sentence */
+};
+
+extern const struct figure figures[]; /* ends with a NULL id */
+/* Accepts "I03" or "i03". Returns NULL if there is no such indicator. */
+const struct figure *figure_find(const char *id);
+/* Returns true if the indicator needs the households, which only monthly reports bring to a hub. */
+bool stated_only(const struct figure *g);
+
+enum { SOURCE_STRUCTURES = 1 << 20, SOURCE_PARTIES = 1 << 21 };
+/* Returns the counters that an indicator reads, as bits, and whether it distinguishes workshops or
+ * parties. */
+unsigned figure_source(const struct figure *g);
+/* Returns true if the indicator counts the contribution. `value` receives what it adds to the
+ * numerator, or its days for a median. `today` is in days since 1970. */
+bool figure_counts(const struct figure *g, const struct contribution *c, int64_t today,
+		   uint64_t *value);
+/* Fails, with advice, unless the indicator counts devices or events that can be listed. */
+int figure_listed(const struct figure *g, struct fault *f);
+
+/* --- questions --- */
+
+#define FIGURE_DIMENSIONS_MAX 3
+#define FIGURE_NAMES_MAX 128
+
+/* An area is a comma-separated list of places, such as "R76,33". A place is a département, a
+ * region, AREA_COUNTRY, or "" if it is unknown. */
+#define AREA_COUNTRY "FR"
+#define AREA_SIZE 512
+bool area_contains(const char *area, const char *department);
+
+/* A selection of cells. Both months are included. 0, "" and NULL select all. */
+struct figures_query {
+	uint16_t from_month, to_month;
+	char area[AREA_SIZE]; /* of the workshops */
+	char origin[4], destination[4];
+	char structure[MEMBER_NAME_MAX + 1];
+	const char *stated_by; /* the only member whose monthly reports count */
+	/* Events have the name of an agreement as typed or as a code, so it has two keys. Both are
+	 * "" to select what has no agreement. */
+	bool has_agreement;
+	char agreement[2][AGREEMENT_KEY_MAX + 1];
+};
+bool figures_asked(const struct figures_query *q, const struct contribution *c);
+
+struct indicator_query {
+	struct figures_query cells;
+	unsigned by_count;
+	Trac__GroupBy by[FIGURE_DIMENSIONS_MAX];
+	unsigned figure_count; /* 0 selects all that have the dimensions */
+	const struct figure *figure[FIGURE_NAMES_MAX];
+	/* A grouped answer omits a 0, unless hand-overs may still change it. Answers to other nodes
+	 * omit that row too, because they are compared with those of older hubs. */
+	bool omits_awaited;
+};
+/* Refuses an indicator that lacks a dimension of the question. */
+int indicator_query_check(const struct indicator_query *q, const struct figure *g, struct fault *f);
+/* Returns true if the answer reveals nothing about a single place or workshop. */
+bool indicator_query_is_national(const struct indicator_query *q);
+
+/* --- the backlog: hand-overs that await a monthly report, and silent workshops --- */
+
+/* The first month that public numbers cover. */
+#define PUBLIC_FIRST_MONTH (2000 * 12)
+
+/* A workshop is silent when no person has recorded an event there for this long. */
+#define BACKLOG_SILENT_MS (INT64_C(31) * 24 * 3600 * 1000)
+
+struct backlog_counts {
+	uint64_t kept;         /* hand-overs whose details are not in a log */
+	uint64_t yearly;       /* those of them that a yearly report covers */
+	uint64_t unattributed; /* those of them that no monthly report covers */
+	uint64_t withdrawn;    /* in a report, but returned or corrected since */
+	bool hides_prices;     /* the mode and the price are not in the log either */
+	bool is_silent;
+};
+
+/* One month of a workshop. A silent item applies to all later months too. An item with a
+ * destination only limits how many of the withdrawn hand-overs can have gone there. */
+struct backlog_item {
+	uint16_t month;
+	char department[4], destination[4], structure[MEMBER_NAME_MAX + 1];
+	struct backlog_counts counts;
+};
+
+/* All zeros is an empty backlog. */
+struct backlog {
+	unsigned count, room;
+	struct backlog_item *item; /* owned */
+	bool lacks_destinations;
+	bool failed; /* no memory */
+};
+
+void backlog_clear(struct backlog *b);
+/* Adds a cell of COUNT_COVERAGE. Cells must come in the order of month, département and detail. */
+void backlog_add_cell(struct backlog *b, const struct contribution *cell);
+/* Adds a workshop if it is silent at now_ms. last_ms: its last event by a person; 0: none. */
+void backlog_add_workshop(struct backlog *b, const char *structure, const char *department,
+			  int64_t last_ms, int64_t now_ms);
+
+/* Selects a part of the backlog. Months are year * 12 + month - 1 and included. 0 and NULL
+ * select all. */
+struct backlog_scope {
+	unsigned from, to;
+	const char *area, *place, *structure; /* of the workshop; the place is that of a group */
+	const char *destination;
+};
+struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope);
+
+/* Writes a summary of the months from 2000 to `last`, without the names of workshops. */
+void backlog_write(const struct backlog *b, unsigned last, struct buffer *out);
+/* Reads a summary. Sets in->failed if it is malformed or memory is short. Clear b in any case. */
+void backlog_read(struct reader *in, struct backlog *b);
+
+/* --- statuses (doc/indicators.md explains the rule) --- */
+
+/* These values are sent between nodes and never change. */
+enum figure_status { FIGURE_EXACT, FIGURE_AT_LEAST, FIGURE_UNKNOWN, FIGURE_SECRET };
+/* "exact", "at_least", "unknown" or "secret". */
+const char *figure_status_name(enum figure_status status);
+/* The same for French spreadsheets. */
+const char *figure_status_french(enum figure_status status);
+
+struct qualified {
+	enum figure_status status;
+	uint64_t number;       /* the counted number, without hand-overs that may be withdrawn */
+	uint64_t unattributed; /* hand-overs that may belong to it once they are reported */
+};
+
+/* Why a counted number may differ from the true one. */
+struct figure_doubts {
+	uint64_t unattributed, withdrawn;
+	bool is_partial, is_secret;
+	bool is_unbounded; /* the true value may be lower, as with a share or a median */
+};
+
+struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *d);
+
+/* How the public pages and publications count a number. */
+enum public_basis {
+	BASIS_WORKSHOP,   /* counted where the workshop is */
+	BASIS_RECIPIENT,  /* counted where the device went */
+	BASIS_HOUSEHOLDS, /* the same, but published once and subject to secrecy */
+};
+
+struct public_number {
+	enum public_basis basis;
+	unsigned from, to; /* months, included */
+	const char *place; /* "FR", "R76", "31"; "": unknown */
+	uint64_t counted;
+	uint64_t withdrawn; /* hand-overs that it included, and that no longer count */
+	bool is_partial;    /* it is known to omit something */
+	bool is_secret;     /* it omits a month or quarter that is secret */
+};
+
+/* Whether files have "secret" in place of a sum. The network's total is the exception: it keeps its
+ * lower bound, so that one secret month does not hide a whole year. */
+bool public_number_is_withheld(const struct public_number *n);
+/* published: the last month for which households are published. */
+struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,
+				       unsigned published);
+
+/* --- sums --- */
+
+/* A term is what a cell adds to one measure, to one day of a histogram, or to the cells that name
+ * one party. Terms with the same key add up modulo 2^64, so a list of terms can replace any cells
+ * of one month, département and workshop. */
+struct term {
+	uint64_t key, count;
+};
+#define CELL_TERMS_MAX (MEASURE_COUNT + 2)
+/* Writes the terms of a change of a cell, and returns their number. `presence` is 1 if the change
+ * creates the cell, -1 if it removes it, and 0 otherwise. */
+unsigned cell_terms(const struct contribution *c, int presence, struct term out[CELL_TERMS_MAX]);
+
+#define GROUP_SEPARATOR '|'
+#define GROUP_NAME_SIZE (FIGURE_DIMENSIONS_MAX * (MEMBER_NAME_MAX + 1))
+/* The number of sums that a workshop may choose not to record, such as its costs. */
+#define OPTIONAL_SUMS 4
+
+struct figure_group {
+	char name[GROUP_NAME_SIZE]; /* such as "2026-03|31"; "" without dimensions */
+	uint64_t measure[MEASURE_COUNT];
+	bool has_activity; /* more than reports, weights and lapsed declarations */
+	unsigned active, recording[OPTIONAL_SUMS]; /* numbers of workshops */
+};
+
+/* The inputs of a sum that no cell has. */
+struct figure_frame {
+	int64_t today;                 /* days since 1970 */
+	unsigned workshops, reporting; /* admitted, and with at least one event */
+};
+
+/* Returns NULL if memory runs out. */
+struct figure_sum *figure_sum_create(const Trac__GroupBy *by, unsigned count);
+void figure_sum_destroy(struct figure_sum *s);
+/* Call these before the first cell. After figure_sum_ask(), other indicators may be wrong. */
+void figure_sum_ask(struct figure_sum *s, const struct figure *g);
+void figure_sum_frame(struct figure_sum *s, const struct figure_frame *frame);
+/* Returns the figure_source() of all that it computes. */
+unsigned figure_sum_source(const struct figure_sum *s);
+/* Returns true if the month, the département and the workshop decide the group of a cell. */
+bool figure_sum_is_coarse(const struct figure_sum *s);
+/* These add a cell, or terms with the dimensions of `like`. A failure is reported at the end. */
+void figure_sum_add(struct figure_sum *s, const struct contribution *cell);
+void figure_sum_add_terms(struct figure_sum *s, const struct contribution *like,
+			  const struct term *term, unsigned count);
+/* Ends a sum. Returns its groups, ordered by name; there is at least one. Returns NULL above
+ * FIGURE_GROUPS_MAX or FIGURE_POINTS_MAX, or if memory runs out. */
+const struct figure_group *figure_sum_finish(struct figure_sum *s, unsigned *count,
+					     struct fault *f);
+
+/* --- answers --- */
+
+/* A group of an answer, with all that decides its statuses. */
+struct group_backlog {
+	struct backlog_counts counts;
+	bool by_recipient; /* the group is a destination, a public or a prescriber */
+	bool is_remainder; /* of these, the one for which nothing is known */
+	bool by_party;
+	bool is_unresolved;             /* reports are not broken down in this way */
+	bool is_partial[OPTIONAL_SUMS]; /* only some of the active workshops record that sum */
+};
+
+struct evaluation {
+	const struct indicator_query *query; /* borrowed */
+	struct figure_sum *sum;
+	struct figure_sum *total; /* without groups; only if evaluation_needs_total() */
+	struct figure_frame frame;
+	struct backlog backlog;
+	uint64_t large; /* devices that have too many events to be counted */
+	/* evaluation_finish() sets the remaining members. */
+	unsigned group_count;
+	const struct figure_group *group;
+	struct group_backlog *of_group;
+	struct backlog_counts open; /* of the whole selection */
+	unsigned along;             /* the ALONG_ bits of the question */
+};
+
+struct indicator_row {
+	uint64_t numerator, denominator;
+	struct qualified value;
+};
+
+bool evaluation_needs_total(const struct evaluation *e);
+int evaluation_finish(struct evaluation *e, struct fault *f);
+/* Reads an indicator in a group. Returns false if the answer has no such row. */
+bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned group,
+		    struct indicator_row *out);
+void evaluation_clear(struct evaluation *e);
+
+#endif

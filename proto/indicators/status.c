@@ -1,0 +1,63 @@
+/* Decides the status of indicators. */
+#include "proto/indicators/indicators.h"
+
+#include <string.h>
+
+const char *figure_status_name(enum figure_status status)
+{
+	static const char *const name[] = { "exact", "at_least", "unknown", "secret" };
+	return name[status <= FIGURE_SECRET ? status : FIGURE_UNKNOWN];
+}
+
+const char *figure_status_french(enum figure_status status)
+{
+	static const char *const name[] = { "exact", "au moins", "pas encore connu", "secret" };
+	return name[status <= FIGURE_SECRET ? status : FIGURE_UNKNOWN];
+}
+
+/* --- the rule --- */
+
+struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *d)
+{
+	struct qualified q = { FIGURE_EXACT, counted, d->unattributed };
+	if (!d->unattributed && !d->withdrawn && !d->is_partial && !d->is_secret)
+		return q;
+	if (!d->is_unbounded)
+		q.number = counted > d->withdrawn ? counted - d->withdrawn : 0;
+	if (q.number > 0 && !d->is_unbounded)
+		q.status = FIGURE_AT_LEAST;
+	else
+		q.status = d->is_secret ? FIGURE_SECRET : FIGURE_UNKNOWN;
+	return q;
+}
+
+/* --- public numbers --- */
+
+bool public_number_is_withheld(const struct public_number *n)
+{
+	return n->is_secret && (!n->counted || strcmp(n->place, AREA_COUNTRY) != 0);
+}
+
+struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,
+				       unsigned published)
+{
+	const bool is_country = !strcmp(n->place, AREA_COUNTRY);
+	const bool is_department = *n->place && *n->place != 'R' && !is_country;
+	/* Silence is selected alike by the place of the workshop and by the destination. */
+	const struct backlog_scope scope = { n->from, n->to, .destination = n->place };
+	const struct backlog_counts open = backlog_select(b, &scope);
+	struct figure_doubts d = { .is_partial = n->is_partial || open.is_silent,
+				   .is_secret = n->is_secret };
+	if (n->basis == BASIS_RECIPIENT) {
+		/* France and the unknown place include the unattributed hand-overs. */
+		d.unattributed = *n->place && !is_country ? open.unattributed : 0;
+		d.withdrawn = open.withdrawn;
+	} else if (n->basis == BASIS_HOUSEHOLDS) {
+		/* A published number of households never decreases, so nothing is withdrawn. */
+		d.unattributed = open.unattributed;
+		d.is_partial |= n->to > published
+				|| (is_department && (n->from % 3 != 0 || n->to % 3 != 2));
+		d.is_secret |= is_department && n->from == n->to;
+	}
+	return figure_status_of(n->counted, &d);
+}

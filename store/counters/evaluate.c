@@ -1,0 +1,181 @@
+/* Reads the sums and the backlog that a question needs. */
+#include <stdio.h>
+#include <string.h>
+
+#include "proto/event/commune.h"
+#include "proto/members/standalone.h"
+#include "proto/wire/unpack.h"
+#include "store/counters/internal.h"
+#include "store/watchlist/watchlist.h"
+
+#define DAY_MS INT64_C(86400000)
+
+/* --- sums --- */
+
+/* Reads the next cell up to a month, or up to the end if that is 0. */
+static bool next_cell(struct cell_walk *w, unsigned to_month, struct contribution *cell)
+{
+	struct span key, value;
+	while (cell_walk_next(w, &key, &value)) {
+		if (cell_read(key, value, cell))
+			return !to_month || cell->month <= to_month;
+	}
+	return false;
+}
+
+void cells_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
+	       unsigned counters, struct figure_sum *sum)
+{
+	struct contribution cell;
+	struct cell_walk w;
+	for (unsigned counter = 1; counter <= COUNTER_LAST; counter++) {
+		if (!(counters & figure_sum_source(sum) & 1u << counter))
+			continue;
+		cell_walk_begin(&w, t, changes, (uint8_t)counter, q->from_month);
+		while (next_cell(&w, q->to_month, &cell)) {
+			if (figures_asked(q, &cell))
+				figure_sum_add(sum, &cell);
+		}
+		cell_walk_end(&w);
+	}
+}
+
+int figures_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
+		struct figure_sum *sum)
+{
+	if (figure_sum_is_coarse(sum) && !*q->origin && !*q->destination && !q->has_agreement
+	    && (!changes || changes->count == 0))
+		summaries_sum(t, q, sum);
+	else
+		cells_sum(t, q, changes, ~0u, sum);
+	return txn_failed(t) ? -1 : 0;
+}
+
+static struct figure_sum *read_sum(const struct counters_source *s, const struct evaluation *e,
+				   unsigned by_count)
+{
+	const struct indicator_query *q = e->query;
+	struct figure_sum *sum = figure_sum_create(q->by, by_count);
+	if (!sum)
+		return NULL;
+	figure_sum_frame(sum, &e->frame);
+	for (unsigned i = 0; i < q->figure_count; i++)
+		figure_sum_ask(sum, q->figure[i]);
+	figures_sum(s->counters, &q->cells, s->changes, sum);
+	return sum;
+}
+
+/* --- the backlog --- */
+
+/* Entries that are read from the end of a log. tracd writes a few each month. */
+#define SEARCH_MAX 4096
+
+/* A report that replaces an earlier one is followed by the correction of that one. */
+static bool is_by_person(struct txn *t, struct position at, const Trac__Event *e)
+{
+	if (e->body_case != TRAC__EVENT__BODY_CORRECTED || at.index == 0)
+		return e->body_case != TRAC__EVENT__BODY__NOT_SET;
+	const ProtobufCBinaryData *id = &e->corrected->replacement;
+	Trac__Event *before = event_stored(t, (struct position){ at.log, at.index - 1 });
+	const bool is_of_report = before && before->hand_overs && id->len == EVENT_ID_SIZE
+				  && before->id.len == id->len
+				  && !memcmp(before->id.data, id->data, id->len);
+	unpack_free(before);
+	return !is_of_report;
+}
+
+/* The copy of a redacted event has the time of its original, so the search continues after it. */
+static int64_t last_in_log(struct txn *t, uint32_t log, uint64_t size)
+{
+	int64_t last_ms = 0;
+	bool is_found = false;
+	for (uint64_t back = 1; back <= size && back <= SEARCH_MAX && !is_found; back++) {
+		const struct position at = { log, size - back };
+		Trac__Event *e = event_stored(t, at);
+		if (e && is_by_person(t, at, e)) {
+			const int64_t ms = e->has_recorded_ms ? e->recorded_ms : e->time_ms;
+			last_ms = ms > last_ms ? ms : last_ms;
+			is_found = !e->has_erases;
+		}
+		unpack_free(e);
+	}
+	return last_ms;
+}
+
+int64_t coverage_last_recorded(struct txn *t, const struct member *m, const struct horizon_text *at)
+{
+	char origin[ORIGIN_MAX + 16];
+	int64_t last_ms = 0;
+	snprintf(origin, sizeof origin, "%s", m->origin);
+	for (unsigned epoch = m->epoch; epoch > 0 && !last_ms; epoch--) {
+		const struct horizon_log *then = at ? horizon_find(at, origin) : NULL;
+		const uint32_t log = log_find(t, origin);
+		if (log && (!at || then))
+			last_ms = last_in_log(t, log, then ? then->size : log_size(t, log));
+		char *suffix = strrchr(origin, '/');
+		if (epoch > 2)
+			snprintf(suffix, sizeof origin - (size_t)(suffix - origin), "/%u",
+				 epoch - 1);
+		else if (epoch == 2)
+			*suffix = '\0';
+	}
+	return last_ms;
+}
+
+/* The backlog of a snapshot covers all months, because a publication asks for one year at a
+ * time. */
+static void read_hand_overs(const struct counters_source *s, const struct figures_query *q,
+			    struct backlog *out)
+{
+	struct contribution c;
+	struct cell_walk w;
+	cell_walk_begin(&w, s->counters, s->changes, COUNT_COVERAGE,
+			s->snapshot ? 0 : q->from_month);
+	while (next_cell(&w, s->snapshot ? 0 : q->to_month, &c)) {
+		if (c.detail < COVERAGE_MONTHLY || !q->stated_by
+		    || !strcmp(q->stated_by, c.structure))
+			backlog_add_cell(out, &c);
+	}
+	cell_walk_end(&w);
+}
+
+/* Counts the workshops, and adds the silent ones to the backlog. */
+static void read_workshops(const struct counters_source *s, struct evaluation *e)
+{
+	for (unsigned i = 0; i < registry_count(s->registry); i++) {
+		const struct member *m = registry_member(s->registry, i);
+		const bool is_workshop = m->role == TRAC__ROLE__WORKSHOP;
+		char department[4];
+		if (!is_workshop && (s->snapshot || !is_standalone(m->origin)))
+			continue;
+		const uint32_t log = log_find(s->logs, m->origin);
+		e->frame.workshops++;
+		e->frame.reporting += m->epoch > 1
+				      || (s->snapshot ? horizon_find(s->snapshot, m->origin) != NULL
+						      : log && log_size(s->logs, log) > 0);
+		if (!is_workshop || !member_may_link(m) || (s->self && !strcmp(m->name, s->self)))
+			continue;
+		commune_department(m->commune, department);
+		backlog_add_workshop(&e->backlog, m->name, department,
+				     coverage_last_recorded(s->logs, m, s->snapshot), s->now_ms);
+	}
+}
+
+int counters_evaluate(const struct counters_source *s, const struct indicator_query *q,
+		      struct evaluation *out, struct fault *f)
+{
+	*out = (struct evaluation){ .query = q, .frame.today = s->now_ms / DAY_MS };
+	out->large = *q->cells.structure
+			     ? watch_count_member(s->counters, WATCH_LARGE, q->cells.structure)
+			     : watch_count(s->counters, WATCH_LARGE);
+	read_hand_overs(s, &q->cells, &out->backlog);
+	read_workshops(s, out);
+	out->sum = read_sum(s, out, q->by_count);
+	const bool needs_total = out->sum && evaluation_needs_total(out);
+	out->total = needs_total ? read_sum(s, out, 0) : NULL;
+	if (!out->sum || (needs_total && !out->total))
+		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+	if (txn_failed(s->counters) || txn_failed(s->logs))
+		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
+	return evaluation_finish(out, f);
+}

@@ -1,0 +1,43 @@
+/* What the files of the counters share. */
+#ifndef TRAC_COUNTERS_INTERNAL_H
+#define TRAC_COUNTERS_INTERNAL_H
+
+#include "store/counters/counters.h"
+
+#define CELL_VALUE_MAX 16
+
+/* A walk over the cells of one counter, from a month on, as tally_apply() would leave them. */
+struct cell_walk {
+	struct walk stored;
+	const struct tally *changes;
+	unsigned next; /* the first unread change */
+	bool has_stored;
+	struct span key, value; /* of the first unread cell */
+	uint8_t first[3], room[CELL_VALUE_MAX];
+};
+
+/* The changes must be sorted, or NULL. */
+void cell_walk_begin(struct cell_walk *w, struct txn *t, const struct tally *changes,
+		     uint8_t counter, uint16_t from_month);
+/* The value is valid until the next call. */
+bool cell_walk_next(struct cell_walk *w, struct span *key, struct span *value);
+void cell_walk_end(struct cell_walk *w);
+/* Reads the sums of a cell. false: it is damaged. */
+bool cell_read(struct span key, struct span value, struct contribution *out);
+
+/* Adds the selected cells to a sum, from the summaries if they suffice. */
+int figures_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
+		struct figure_sum *sum);
+/* Adds the selected cells of the counters whose bits are set. */
+void cells_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
+	       unsigned counters, struct figure_sum *sum);
+
+/* Adds a change of a cell to its summary, with the `presence` of cell_terms(). Without a
+ * transaction, summaries begin empty. */
+void summaries_add(struct summaries *s, struct txn *t, const struct contribution *change,
+		   int presence);
+void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum);
+/* Returns true if the store has exactly these summaries. It frees them. */
+bool summaries_match(struct summaries *s, struct txn *t);
+
+#endif

@@ -1,0 +1,182 @@
+/* What the files of this module share. */
+#ifndef TRAC_DERIVED_INTERNAL_H
+#define TRAC_DERIVED_INTERNAL_H
+
+#include "store/db/beside.h"
+#include "store/derived/derived.h"
+#include "store/stock/stock.h"
+
+/* A thread that counts ahead, and what it leaves. */
+struct ahead {
+	struct beside beside;
+	struct txn *txn;         /* NULL: nothing is left to be taken over */
+	struct index *written;   /* owned; what the index has written */
+	unsigned max;
+	atomic_bool hurry;       /* somebody waits for it */
+	bool refused;            /* it has met an entry that only figures_catch_up() may count */
+	uint64_t mark;           /* of what was counted when it began */
+	int64_t lack;            /* entries that were not counted then, with those in the tail */
+	int64_t left;            /* of what it could count; -1: fault */
+	struct fault fault;
+};
+
+struct figures {
+	struct store *store;           /* borrowed */
+	struct index *index;           /* borrowed */
+	struct index *from;            /* finds events now: index or ahead.written */
+	struct figures_rules rules;
+	struct closure closure;
+	struct contest contest;        /* valid while contest_known */
+	bool contest_known;
+	struct hashtable done;         /* positions whose devices were counted */
+	uint32_t fresh;                /* of these, the first one since the last new entry */
+	uint64_t told;                 /* number of entries at that time */
+	unsigned work;           /* number of events read for the current entry */
+	bool renamed;            /* a device has lost an identifier: all are folded again */
+	struct summaries summaries;
+	struct ahead ahead;
+};
+
+/* Looks for new entries and changed forks. Call it before each transaction that counts. */
+int count_look(struct figures *g, struct fault *f);
+/* Folds at most max devices. Returns how many entries remain, or -1 on a fault. */
+int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fault *f);
+/* Adds to `out` what the device of that event counts for by other rules, and leaves its events in
+ * g->closure. Writes nothing. Returns 1, 0 if the device does not count, or -1. */
+int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		    struct position at, struct tally *out, struct fault *f);
+/* Forgets which devices were counted. */
+void count_forget(struct figures *g);
+/* The mark on which the figures rest, if they are right. */
+uint64_t count_mark(const struct figures *g);
+
+/* --- authors.c, kept.c --- */
+
+/* Whether it is one of these rows, as it was written. */
+bool authors_are_whole(struct span key, struct span row);
+void authors_note(struct txn *t, const struct closure *c);
+/* Changes the stamps for a device that was counted, and whose contributions are now `row`. */
+void kept_note_device(struct txn *t, const struct closure *c, struct span row);
+/* The same for contributions that are removed although not all events of the device are known. */
+void kept_note_removed(struct txn *t, const struct tally *removed);
+
+/*
+ * --- device.c ---
+ *
+ * A device here is a closure: all lives that depend on each other. Its key is the place
+ * of its first event (paths.c). Only devices with one of these rows have ways to them. A device
+ * that is too large to be folded never counts, but keeps its alarms and gets WATCH_LARGE. It is
+ * marked, so that it is not read again for each new event. The same holds for a disk that leads to
+ * too many devices.
+ */
+
+/* Folds the closure and applies the difference to the counters. */
+int device_count(const struct closure *c, struct index *x, struct txn *t,
+		 const struct figures_rules *rules, struct summaries *summaries, struct fault *f);
+
+/* Adds the stored contributions of the closure's device to `out`, with the sign -1. */
+int device_subtract_stored(const struct closure *c, struct index *x, struct txn *t,
+			   struct tally *out, struct fault *f);
+
+/* Removes the rows of the devices that have an identifier with this value. */
+int device_forget_value(struct index *x, struct txn *t, const char *value,
+			struct summaries *summaries, struct fault *f);
+
+/* --- device_fold.c, which writes nothing to the store --- */
+
+/* Where to add it; borrowed. */
+struct folded {
+	struct tally *tally;           /* contributions to the figures */
+	struct watches *watches;
+	struct buffer *held;           /* the row of what is held (held.h) */
+};
+/* -1: no memory. */
+int device_fold(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+		const struct folded *out);
+
+/* The contributions alone. */
+int device_contribute(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+		      struct tally *out, struct fault *f);
+/* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
+int device_watch_large(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+		       struct watches *out);
+
+/*
+ * --- paths.c ---
+ *
+ * A way begins at the first event that names one of the identifiers, and at each that names none.
+ * The first way gives the device its key. So the rows of devices whose events came together lie
+ * side by side: hashes would have each device change pages anywhere in the table.
+ */
+
+/* Keys of rows, in order and each once. */
+struct paths {
+	unsigned count, room;
+	uint8_t (*key)[DEVICE_KEY];     /* owned */
+};
+
+/* The ways that lead to a device; -1: no memory. */
+int paths_of(struct paths *p, const struct closure *c);
+/*
+ * The ways that the store has to this device or to earlier parts of it, and the keys of those
+ * parts. Of a device that was cut, they are looked for at all events with its identifiers. -1: no
+ * memory.
+ */
+int paths_stored(struct paths *ways, struct paths *parts, const struct closure *c, struct index *x,
+		 struct txn *t);
+/* The same for the ways at all events that have an identifier with this value. */
+int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
+		   const char *value);
+/* The same for all ways from that entry on, in its log. */
+int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from);
+bool paths_equal(const struct paths *a, const struct paths *b);
+void paths_clear(struct paths *p);
+
+/* True if this identifier, or the event at this position when id is NULL, leads to a device that is
+ * too large. */
+bool device_is_large(struct txn *t, const struct ident *id, struct position at);
+/* Remembers a device that was cut, so that it is not read again for each of its events. */
+void device_mark_large(const struct closure *c, struct txn *t);
+/* The same for a medium that leads to too many devices. */
+void medium_mark_large(const struct ident *id, struct txn *t);
+
+/* --- emptying.c: entries whose redaction a hub has approved --- */
+
+struct emptying {
+	struct store *store;
+	struct txn *txn;
+	const struct figures_rules *rules;
+	uint32_t log;
+	unsigned count;        /* entries that were emptied */
+	bool renamed;          /* a device may not be found by its copy: all are counted anew */
+};
+
+/* Follows gap by gap what an event of that log confirms. What may not be emptied stays. */
+void emptying_follow(struct emptying *w, const Trac__Event *confirmation);
+
+/* --- past.c --- */
+
+struct past {
+	struct store *store;           /* borrowed, like the index */
+	struct index *index;
+	struct store *counters;        /* owned; NULL: only compared */
+	bool lists;                    /* they have a row for each device */
+	struct closure closure;
+	struct contest bound;          /* a row for each log of which entries count */
+	uint64_t *first;               /* owned; of each row, its first bit in done */
+	uint8_t *done;                 /* owned; a bit for each entry */
+	uint64_t entries, folded;
+	unsigned row;                  /* the next entry to fold */
+	uint64_t at;
+};
+
+/* Call it after the last bound: orders the logs, and gives each entry a bit. */
+int past_prepare(struct past *p, struct fault *f);
+/* True if the entry counts, and its device was not folded yet. */
+bool past_is_due(const struct past *p, struct txn *t, struct position at);
+/* Folds the device of an event into p->closure and adds what it contributes to tally. Takes the
+ * event. to remembers devices that are too large; it may be NULL. */
+int past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
+		struct position at, Trac__Event *e, struct tally *tally, struct fault *f);
+
+#endif

@@ -1,0 +1,107 @@
+/*
+ * Checks the names: each indexed value has one, and there are no others. Their hashes are read into
+ * memory first, 16 to 32 bytes a name, because looking each of them up takes longer than all the
+ * rest. Rows are never removed, so this also works beside a writing daemon.
+ */
+#include "store/index/internal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/sorted/scan_all.h"
+
+#define ROOM_MIN 1024
+
+/* Where a hash is, or would be. The lowest bit of a slot says that an event has the value. */
+static uint64_t *slot_of(const struct name_set *n, uint64_t hash)
+{
+	size_t i = hash >> 1 & (n->room - 1);
+	while (n->slot[i] && (n->slot[i] | 1) != (hash | 1))
+		i = (i + 1) & (n->room - 1);
+	return &n->slot[i];
+}
+
+/* Doubles the room while more than half of it would be used. -1: no memory. */
+static int set_reserve(struct name_set *n, uint64_t count)
+{
+	struct name_set grown = { .count = n->count, .room = n->room ? n->room : ROOM_MIN };
+	if (count <= n->room / 2)
+		return 0;
+	while (count > grown.room / 2)
+		grown.room *= 2;
+	grown.slot = calloc(grown.room, sizeof *grown.slot);
+	if (!grown.slot)
+		return -1;
+	for (size_t i = 0; i < n->room; i++) {
+		if (n->slot[i])
+			*slot_of(&grown, n->slot[i]) = n->slot[i];
+	}
+	free(n->slot);
+	*n = grown;
+	return 0;
+}
+
+bool names_have(const struct name_set *n, uint64_t hash)
+{
+	return n->room > 0 && *slot_of(n, hash) != 0;
+}
+
+void names_mark(struct name_set *n, uint64_t hash)
+{
+	if (names_have(n, hash))
+		*slot_of(n, hash) |= 1;
+}
+
+/* Reports a name that belongs to nothing. */
+static void name_bad(struct index_check *c)
+{
+	if (c->names_bad++ < FINDINGS_MAX)
+		check_bad(c->report, FAULT_WORDS("the search index has a value that belongs to no event: "
+					 "run 'trac store check --rebuild'"));
+	else
+		c->report->bad++;
+}
+
+/* The value of a row that is as it should be. */
+static bool name_read(struct span key, char value[TEXT_MAX + 1])
+{
+	uint8_t again[NAME_KEY_MAX];
+	return name_value(key, value) &&
+	       name_key(again, value, strlen(value)) == key.size &&
+	       memcmp(again, key.data, key.size) == 0;
+}
+
+int names_collect(struct index_check *c, struct fault *f)
+{
+	struct name_set *n = &c->names;
+	static const uint8_t prefix = SORTED_NAME;
+	struct span key;
+	char value[TEXT_MAX + 1];
+	struct scan_all scan;
+	uint64_t hash;
+	int rc = 0;
+	scan_all_begin(&scan, c->store, (struct span){ &prefix, 1 });
+	while (!rc && scan_all_next(&scan, &key)) {
+		c->report->keys++;
+		if (!name_read(key, value)) {
+			name_bad(c);
+			continue;
+		}
+		rc = set_reserve(n, ++n->count);
+		hash = key_prefix(c->store, KEY_VALUE, value, strlen(value)) & ~UINT64_C(1);
+		if (!rc)
+			*slot_of(n, hash) = hash;
+	}
+	if (scan_all_end(&scan, f))
+		return -1;
+	return rc ? fault_set(f, FAULT_LIMIT, "not enough memory to check the database") : 0;
+}
+
+void names_judge(struct index_check *c)
+{
+	const struct name_set *n = &c->names;
+	for (size_t i = 0; i < n->room; i++) {
+		if (n->slot[i] && !(n->slot[i] & 1))
+			name_bad(c);
+	}
+}

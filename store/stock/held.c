@@ -1,0 +1,352 @@
+/* Computes, writes and reads the rows of the stock. */
+#include "store/stock/stock.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "proto/device/device.h"
+#include "proto/event/commune.h"
+#include "proto/event/erases.h"
+#include "proto/event/event.h"
+#include "proto/event/keys.h"
+#include "proto/event/name.h"
+#include "proto/history/history.h"
+#include "store/db/row.h"
+
+static void position_write(struct position at, struct buffer *out)
+{
+	uint8_t key[ENTRY_KEY_SIZE];
+	entry_key(key, at.log, at.index);
+	write_bytes(out, key, sizeof key);
+}
+
+static struct position position_read(struct reader *r)
+{
+	const uint8_t *key = read_bytes(r, ENTRY_KEY_SIZE);
+	return key ? (struct position){ get_u24(key), get_u40(key + 3) } : (struct position){ 0 };
+}
+
+uint64_t held_hash_name(const char *name)
+{
+	char scope[TEXT_MAX + 1];
+	struct hash hash;
+	ident_scope(name, scope);
+	hash_bytes(scope, strlen(scope), &hash);
+	return get_u64(hash.b);
+}
+
+uint64_t held_hash_company(const char *donor)
+{
+	char siren[SIREN_SIZE + 1] = "";
+	if (strlen(donor) != SIRET_SIZE || strspn(donor, "0123456789") != SIRET_SIZE)
+		return held_hash_name(donor);
+	memcpy(siren, donor, SIREN_SIZE);
+	return held_hash_name(siren);
+}
+
+static Trac__Way way_of(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
+		return TRAC__WAY__WAY_RECYCLED;
+	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return TRAC__WAY__WAY_OTHER;
+	const Trac__Mode mode = e->made_available->mode;
+	if (mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL)
+		return TRAC__WAY__WAY_LENT;
+	if (e->made_available->to_owner)
+		return TRAC__WAY__WAY_OTHER;
+	if (mode_is_sale(mode))
+		return TRAC__WAY__WAY_SOLD;
+	return mode == TRAC__MODE__DONATION ? TRAC__WAY__WAY_GIVEN : TRAC__WAY__WAY_UNKNOWN;
+}
+
+void held_set_way(struct held *h, const Trac__Event *e)
+{
+	h->class.way = way_of(e);
+	h->class.has_price = h->class.way == TRAC__WAY__WAY_SOLD
+			     && e->made_available->has_price_cents;
+	h->price_cents = h->class.has_price ? e->made_available->price_cents : 0;
+}
+
+bool held_knows_disk(const struct held *h)
+{
+	return h->disk_mb || h->class.disk_type == HELD_NO_DISK;
+}
+
+void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
+{
+	out[0] = (uint8_t)h->class.state;
+	out[1] = (uint8_t)(h->class.data | h->class.is_below_level << 7);
+	out[2] = (uint8_t)h->class.type;
+	out[3] = (uint8_t)(h->class.unreceived | h->class.in_repair << 1 | h->class.is_locked << 2
+			   | h->class.is_broken << 3 | h->class.has_price << 4
+			   | h->class.has_code << 5 | h->class.with_partner << 6
+			   | h->class.is_declared << 7);
+	out[4] = (uint8_t)h->class.disk_type;
+	put_u32(out + 5, h->class.memory_mb);
+	out[9] = (uint8_t)h->class.way;
+}
+
+bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
+{
+	const unsigned flags = bytes[3];
+	*out = (struct held){
+		.class.state = bytes[0],
+		.class.data = bytes[1] & 127,
+		.class.is_below_level = bytes[1] & 128,
+		.class.type = bytes[2],
+		.class.unreceived = flags & 1,
+		.class.in_repair = flags & 2,
+		.class.is_locked = flags & 4,
+		.class.is_broken = flags & 8,
+		.class.has_price = flags & 16,
+		.class.has_code = flags & 32,
+		.class.with_partner = flags & 64,
+		.class.is_declared = flags & 128,
+		.class.disk_type = bytes[4],
+		.class.memory_mb = get_u32(bytes + 5),
+		.class.way = bytes[9],
+	};
+	return out->class.state <= STATE_LOST && out->class.data <= DATA_FAILED
+	       && out->class.way <= TRAC__WAY__WAY_UNKNOWN;
+}
+
+static void text_write(const char *text, struct buffer *out)
+{
+	write_u8(out, (uint8_t)strlen(text));
+	write_bytes(out, text, strlen(text));
+}
+
+/* `out` is zeroed. */
+static void text_read(struct reader *r, char *out, size_t room)
+{
+	const size_t size = read_u8(r);
+	const uint8_t *text = read_bytes(r, size);
+	r->failed |= size >= room;
+	if (size > 0 && !r->failed)
+		memcpy(out, text, size);
+}
+
+static void held_write(const struct held *h, struct buffer *out)
+{
+	uint8_t class[HELD_CLASS_SIZE];
+	held_class_write(h, class);
+	write_bytes(out, class, sizeof class);
+	write_u32(out, h->disk_mb);
+	write_u64(out, (uint64_t)h->arrived_ms);
+	write_u64(out, (uint64_t)h->since_ms);
+	position_write(h->since, out);
+	position_write(h->named, out);
+	position_write(h->lot, out);
+	write_u64(out, h->lot_hash);
+	position_write(h->donor, out);
+	write_u64(out, h->donor_hash);
+	write_u64(out, h->company_hash);
+	write_u32(out, h->price_cents);
+	text_write(h->model, out);
+	text_write(h->serial, out);
+	text_write(h->disk, out);
+}
+
+bool held_read(struct span *row, unsigned number, struct held *out)
+{
+	struct reader r;
+	reader_init(&r, row->data, row->size);
+	const uint8_t *class = read_bytes(&r, HELD_CLASS_SIZE);
+	if (!class || !held_class_read(class, out))
+		return false;
+	out->number = number;
+	out->disk_mb = read_u32(&r);
+	out->arrived_ms = (int64_t)read_u64(&r);
+	out->since_ms = (int64_t)read_u64(&r);
+	out->since = position_read(&r);
+	out->named = position_read(&r);
+	out->lot = position_read(&r);
+	out->lot_hash = read_u64(&r);
+	out->donor = position_read(&r);
+	out->donor_hash = read_u64(&r);
+	out->company_hash = read_u64(&r);
+	out->price_cents = read_u32(&r);
+	text_read(&r, out->model, sizeof out->model);
+	text_read(&r, out->serial, sizeof out->serial);
+	text_read(&r, out->disk, sizeof out->disk);
+	*row = (struct span){ r.data, r.left };
+	return !r.failed;
+}
+
+/* The failed wipe of a device whose arrival nobody has recorded; else NULL. Whoever tried to wipe
+ * it has the device, and must not lose sight of it. */
+static const struct life_input *failure_before_arrival(const struct life *l)
+{
+	if (l->data != DATA_FAILED || (l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED))
+		return NULL;
+	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
+	return wipe && wipe->state == l->state ? wipe->input : NULL;
+}
+
+static uint32_t millions(uint64_t bytes)
+{
+	return bytes / 1000000 < UINT32_MAX ? (uint32_t)(bytes / 1000000) : UINT32_MAX;
+}
+
+static void set_specs(struct held *h, struct specs specs)
+{
+	const unsigned type = (unsigned)specs.disk_type;
+	h->class.memory_mb = millions(specs.memory_bytes);
+	h->disk_mb = millions(specs.disk_bytes);
+	h->class.disk_type = specs.has_no_disk ? HELD_NO_DISK : type < HELD_NO_DISK ? type : 0;
+}
+
+/* named: the event at h->named, or NULL. */
+static void set_names(struct held *h, const struct life *l, const Trac__Event *named,
+		      const Trac__Event *since)
+{
+	char model[TEXT_MAX + 1] = "", folded[NAME_FOLDED_SIZE];
+	const char *device = named && event_device(named) ? event_device(named)
+							  : event_device(since);
+	if (life_shared_serial(l) && life_imei(l))
+		device = life_imei(l)->value;
+	if (named)
+		event_model_name(named, model);
+	name_fold(model, folded);
+	snprintf(h->model, sizeof h->model, "%.*s", HELD_SORT_SIZE - 1, folded);
+	ident_query(device ? device : "", h->serial);
+	h->class.has_code = device && alias_is(device);
+}
+
+/* at: the event at h->lot. */
+static void set_lot(struct held *h, const struct life_input *at)
+{
+	h->lot_hash = held_hash_name(h->lot.log && at->event->lot ? at->event->lot : "");
+}
+
+/* at: the event at h->donor. */
+static void set_donor(struct held *h, const struct life_input *at)
+{
+	const char *donor = h->donor.log ? event_donor(at->event) : NULL;
+	h->donor_hash = donor ? held_hash_name(donor) : 0;
+	h->company_hash = donor ? held_hash_company(donor) : 0;
+}
+
+/* A hand-over to a household may have only a day. Departures are therefore sorted by day, and then
+ * in the order in which they were recorded. */
+static int64_t noon_of(const Trac__Event *e)
+{
+	struct civil c;
+	civil_from_ms(e->time_ms, event_zone(e), &c);
+	c.hour = 12;
+	c.minute = c.second = c.ms = 0;
+	return civil_to_ms(&c);
+}
+
+struct source {
+	const struct lives *lives;
+	const struct parts *parts;
+	const char *member;
+	struct position (*where)(const void *ctx, const struct life_input *input);
+	const void *ctx;
+	struct buffer *out;
+};
+
+/* Completes and appends a record. `life` may be the beginning of the history with that number. */
+static void write_life(const struct source *s, unsigned number, const struct life *life,
+		       const struct life_input *since, struct held *h)
+{
+	const struct life_input *named = life_identified(&s->lives->life[number]);
+	const unsigned cycle = life->line[life->line_count - 1].cycle;
+	const struct device_origin origin = life_origin(life, cycle);
+	const struct life_input *donation = origin.donor ? origin.donor_line->input : NULL;
+	const struct life_input *lot = cycle_lot(life, cycle);
+	h->since = s->where(s->ctx, since);
+	if (h->since.log == 0)
+		return;
+	h->since_ms = h->class.way ? noon_of(since->event) : since->event->time_ms;
+	h->arrived_ms = h->arrived_ms ? h->arrived_ms : h->since_ms;
+	h->class.data = life->data;
+	/* foreign events may say any number */
+	h->class.type = (unsigned)life->type < HELD_DISK ? (unsigned)life->type : 0u;
+	h->named = s->where(s->ctx, named);
+	h->lot = s->where(s->ctx, lot);
+	h->donor = s->where(s->ctx, donation);
+	set_specs(h, life_specs(s->lives, s->parts, number));
+	set_names(h, life, h->named.log ? named->event : NULL, since->event);
+	set_lot(h, lot);
+	set_donor(h, donation);
+	held_write(h, s->out);
+}
+
+static void write_if_here(const struct source *s, unsigned number)
+{
+	const struct life *life = &s->lives->life[number];
+	const struct life_input *failure = failure_before_arrival(life);
+	const char *holder = failure ? failure->author : life->holder;
+	if (!(failure || life_is_here(life)) || strcmp(holder, s->member))
+		return;
+	const struct life_input *arrival = life_arrival(life, holder);
+	struct held h = {
+		.class.state = life->state,
+		.arrived_ms = arrival ? arrival->event->time_ms : 0,
+		.class.unreceived = failure || !arrival,
+		.class.in_repair = life_holds_user_files(life),
+		.class.is_locked = life_locks(life, life->cycle_count) != 0,
+		.class.is_broken = life_is_broken(life),
+		.class.is_declared = life_is_declared(life),
+		.class.is_below_level = device_erasure(s->lives, s->parts, life).is_below_level,
+	};
+	write_life(s, number, life, failure ? failure : life_since(life), &h);
+}
+
+/* Whether the line is a hand-over to an intermediary, and the last one of a device that is away. */
+static bool is_with_partner(const struct life *life, const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	if (life->state != STATE_DISTRIBUTED || e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return false;
+	return line == life_find_last(life, ANY_CYCLE, EVENT_KIND(MADE_AVAILABLE))
+	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+}
+
+static void write_departures(const struct source *s, unsigned number)
+{
+	const struct life *life = &s->lives->life[number];
+	for (unsigned cycle = 0; cycle < life->cycle_count; cycle++) {
+		const struct life_line *line = life_departure(life, cycle, s->member);
+		if (!line)
+			continue;
+		struct held h = { .class.state = line->state,
+				  .class.with_partner = is_with_partner(life, line) };
+		struct life until = *life;
+		until.line_count = (unsigned)(line - life->line) + 1;
+		held_set_way(&h, line->input->event);
+		if (h.class.way != TRAC__WAY__WAY_LENT || life_loan(life) == line->input)
+			write_life(s, number, &until, line->input, &h);
+	}
+}
+
+void held_take(const struct lives *l, const struct parts *p, const char *member,
+	       struct position (*where)(const void *ctx, const struct life_input *input),
+	       const void *ctx, struct buffer *out)
+{
+	const struct source source = { l, p, member, where, ctx, out };
+	for (unsigned i = 0; i < l->count; i++) {
+		write_if_here(&source, i);
+		write_departures(&source, i);
+	}
+	for (unsigned i = 0; i < p->count; i++) {
+		const struct part_life *part = &p->part[i];
+		const bool is_disk = part->component == TRAC__COMPONENT__DISK && part->stay_count;
+		const struct stay *last = is_disk ? &part->stay[part->stay_count - 1] : NULL;
+		struct held h = { .class.state = STATE_RECEIVED, .class.type = HELD_DISK };
+		if (!last || last->device >= 0 || !data_is_left(last->data)
+		    || strcmp(last->holder, member))
+			continue;
+		h.since = h.lot = h.donor = where(ctx, last->from);
+		h.class.data = last->data;
+		h.since_ms = last->from->event->time_ms;
+		set_lot(&h, last->from);
+		set_donor(&h, last->from);
+		strncpy(h.disk, part->said, TEXT_MAX);
+		if (h.since.log)
+			held_write(&h, out);
+	}
+}
