@@ -10,9 +10,10 @@
 #include "proto/event/commune.h"
 
 /* The values of the two lists. A period is otherwise "2026-01/2026-09". The argument "of" is
- * empty, or a letter and a name: "a:SIEG" or "a:" for agreements, "d:31", "m:alpha". */
+ * empty, or a letter and a name: "a:SIEG" or "a:" for agreements, "r:76", "d:31,32", "m:alpha". */
 #define OTHER_PERIOD "other"
 #define NEW_AGREEMENT "new"
+#define SEVERAL "several"
 #define PAST_YEARS 3
 
 /* --- the address --- */
@@ -31,7 +32,11 @@ static const char *subject_value(const struct report_scope *s)
 		return ui_text("a:%s", s->agreement);
 	if (*s->member)
 		return ui_text("m:%s", s->member);
-	return *s->department ? ui_text("d:%s", s->department) : "";
+	char codes[AREA_SIZE];
+	const bool is_region = *s->area == 'R';
+	return *s->area ? ui_text("%c:%s", is_region ? 'r' : 'd',
+				  area_codes(s->area, is_region, codes))
+			: "";
 }
 
 const char *report_query(const struct report_scope *s)
@@ -48,7 +53,10 @@ static int read_scope(const struct visit *v, struct report_scope *s, struct faul
 			      : visit_arg(v, "from"),
 		.to = slash ? slash + 1 : visit_arg(v, "to"),
 		.agreement = strncmp(of, "a:", 2) ? NULL : of + 2,
-		.department = strncmp(of, "d:", 2) ? NULL : of + 2,
+		.region = strncmp(of, "r:", 2) ? NULL : of + 2,
+		.department = !*of                   ? visit_arg(v, "departments")
+			      : strncmp(of, "d:", 2) ? NULL
+						     : of + 2,
 		.member = strncmp(of, "m:", 2) ? NULL : of + 2,
 	};
 	return report_scope_read(s, &typed, f);
@@ -130,23 +138,42 @@ static int write_agreements(struct visit *v, const struct report *r, const char 
 	return rc;
 }
 
-static int write_territories(struct visit *v, const char *chosen, struct fault *f)
+/* Offers the regions, or the départements, that have a workshop. */
+static bool write_places(struct visit *v, json_t *members, bool of_regions, const char *chosen)
 {
-	json_t *all = verb_json(v, (const char *[]){ "members", NULL }, f), *m;
-	json_t *members = json_object_get(all, "members"), *seen = json_object();
+	json_t *seen = json_object(), *m;
+	bool is_listed = false;
 	size_t i;
-	write_option(v, "", _("The whole network"), chosen);
 	json_array_foreach(members, i, m)
 	{
 		char code[4];
 		commune_department(text_in(m, "commune"), code);
-		if (!*code || strcmp(text_in(m, "role"), "workshop") != 0
-		    || json_object_get(seen, code))
+		const char *place = of_regions ? department_region(code) : code;
+		if (!*place || strcmp(text_in(m, "role"), "workshop") != 0
+		    || json_object_get(seen, place))
 			continue;
-		json_object_set_new(seen, code, json_true());
-		write_option(v, ui_text("d:%s", code),
-			     ui_text("%s (%s)", department_name(code), code), chosen);
+		json_object_set_new(seen, place, json_true());
+		is_listed |= of_regions
+				     ? write_option(v, ui_text("r:%.2s", place), place + 3, chosen)
+				     : write_option(v, ui_text("d:%s", code),
+						    ui_text("%s (%s)", department_name(code), code),
+						    chosen);
 	}
+	json_decref(seen);
+	return is_listed;
+}
+
+static int write_territories(struct visit *v, const struct report *r, const char *chosen,
+			     struct fault *f)
+{
+	json_t *all = verb_json(v, (const char *[]){ "members", NULL }, f), *m;
+	json_t *members = json_object_get(all, "members");
+	size_t i;
+	write_option(v, "", _("The whole network"), chosen);
+	const bool is_region = write_places(v, members, true, chosen);
+	if (!write_places(v, members, false, chosen) && !is_region && *r->scope.area)
+		write_option(v, chosen, r->subject, chosen);
+	write_option(v, SEVERAL, _("Several départements…"), chosen);
 	json_array_foreach(members, i, m)
 	{
 		const char *name = text_in(m, "name"), *title = text_in(m, "title");
@@ -154,20 +181,25 @@ static int write_territories(struct visit *v, const char *chosen, struct fault *
 			write_option(v, ui_text("m:%s", name), *title ? title : name, chosen);
 	}
 	const int rc = all ? 0 : -1;
-	json_decref(seen);
 	json_decref(all);
 	return rc;
 }
 
 static int write_filter(struct visit *v, const struct report *r, struct fault *f)
 {
-	char chosen[VALUE_TEXT_SIZE + 2];
+	char chosen[AREA_SIZE + 2];
 	snprintf(chosen, sizeof chosen, "%s", subject_value(&r->scope));
 	html(v, "<form class=\"filter\" action=\"/report\" aria-label=\"%s\">\n",
 	     _("Choice of the report"));
 	write_periods(v, &r->scope);
+	if (!strcmp(visit_arg(v, "of"), SEVERAL)) {
+		html(v,
+		     "<label>%s <input name=\"departments\" required autofocus></label>\n<button>%s</button>\n</form>\n",
+		     _("Départements, such as 31, 32, 81"), _("Show"));
+		return 0;
+	}
 	html(v, "<label>%s <select name=\"of\">\n", r->is_hub ? _("Territory") : _("Agreement"));
-	const int rc = r->is_hub ? write_territories(v, chosen, f)
+	const int rc = r->is_hub ? write_territories(v, r, chosen, f)
 				 : write_agreements(v, r, chosen, f);
 	html(v, "</select></label>\n<button>%s</button>\n</form>\n", _("Show"));
 	return rc;

@@ -46,9 +46,13 @@ static void write_filter(struct buffer *out, const char *format, const char *val
 static void print_selection(struct context *c, const Trac__IndicatorRequest *q)
 {
 	struct buffer text;
-	buffer_init(&text, 1024);
+	char area[AREA_NAME_SIZE];
+	buffer_init(&text, 2048);
 	write_filter(&text, _("Workshop %s"), q->structure);
-	write_filter(&text, _("Workshops in département %s"), q->territory);
+	if (q->territory && !is_department(q->territory))
+		write_filter(&text, _("Workshops in %s"), area_name(q->territory, area));
+	else
+		write_filter(&text, _("Workshops in département %s"), q->territory);
 	if (!text.used)
 		write_format(&text, "%s", _("All workshops"));
 	write_filter(&text, _("agreement \"%s\""), q->agreement);

@@ -47,21 +47,6 @@ struct workshops {
 
 /* --- which workshops --- */
 
-/* Finds a region by its code, R76 or 76, or by its name. FAULT_USAGE. */
-static int region_find(const char *typed, const char **region, struct fault *f)
-{
-	const char *code = typed + (*typed == 'R' && strlen(typed) == 3);
-	for (unsigned i = 0; i < data_regions.count; i++) {
-		const char *one = data_row(&data_regions, i).cell[1];
-		if ((strlen(code) == 2 && !strncmp(one, code, 2)) || word_is(typed, one + 3)) {
-			*region = one;
-			return 0;
-		}
-	}
-	return fault_set(f, FAULT_USAGE, "\"%s\" is not a region. Specify a name, such as "
-					 "Occitanie, or a number, such as 76", typed);
-}
-
 /* The region in which this hub may request admissions; "": none. */
 static const char *region_here(struct context *c, const Trac__MembersReply *r)
 {

@@ -17,6 +17,7 @@ struct indicator_request indicator_options(const struct context *c, const struct
 		.month = given(a, "month"),
 		.from = given(a, "from"),
 		.to = given(a, "to"),
+		.region = given(a, "region"),
 		.department = given(a, "department"),
 		.origin = given(a, "origin"),
 		.destination = given(a, "destination"),

@@ -11,8 +11,10 @@
 	{ "month", 0, "YYYY-MM", false, N_("count only this month") }, \
 	{ "from", 0, "YYYY-MM", false, N_("the first month to include") }, \
 	{ "to", 0, "YYYY-MM", false, N_("the last month to include") }, \
-	{ "department", 0, "D", false, N_("count only workshops in this département, such as 31, " \
-					  "2A or 974") }, \
+	{ "region", 0, "R", false, N_("count only workshops in this region, such as Bretagne or " \
+				      "53") }, \
+	{ "department", 0, "D", false, N_("count only workshops in these départements, such as " \
+					  "31 or 2A,2B") }, \
 	{ "origin", 0, "D", false, N_("count only devices that came from this département") }, \
 	{ "destination", 0, "D", false, N_("count only devices that went to this département") }, \
 	{ "member", 0, "NAME", false, N_("count only the activity of this member") }, \

@@ -51,6 +51,7 @@ const struct spelling spellings[] = {
 	{ "indicators", "at", "a" },
 	{ "indicators", "department", "d" },
 	{ "indicators", "member", "m" },
+	{ "indicators", "recompute", "r" },
 	{ "indicators explain", "at", "a" },
 	{ "init", "peer", "p" },
 	{ "invite", "revoke", "r" },

@@ -36,17 +36,26 @@ static int read_department(const char *text, const char *what, char out[4], stru
 {
 	if (!text || !*text)
 		return 0;
-	if (!strcmp(text, "20"))
-		return fault_set(f, FAULT_INPUT,
-				 "%s: 20 is the former code of Corsica. Write 2A "
-				 "or 2B",
-				 what);
-	if (!is_department(text))
-		return fault_set(f, FAULT_INPUT,
-				 "%s: there is no département '%.32s'. Write a "
-				 "code such as 31, 2A or 974",
-				 what, text);
+	if (department_check(what, text, f) < 0)
+		return -1;
 	snprintf(out, 4, "%s", text);
+	return 0;
+}
+
+static int read_area(const char *text, char out[AREA_SIZE], struct fault *f)
+{
+	char list[AREA_SIZE], *rest = list;
+	if (!text || !*text)
+		return 0;
+	if (snprintf(list, sizeof list, "%s", text) >= AREA_SIZE)
+		return department_check("department", text, f);
+	snprintf(out, AREA_SIZE, "%s", list);
+	while (rest) {
+		const char *place = strsep(&rest, ",");
+		if ((*place != 'R' || strlen(place) != 3)
+		    && department_check("department", place, f) < 0)
+			return -1;
+	}
 	return 0;
 }
 
@@ -81,7 +90,7 @@ static int read_query(const struct indicators *self, const Trac__IndicatorReques
 {
 	if (read_month(q->from, "from", &out->from_month, f) < 0
 	    || read_month(q->to, "to", &out->to_month, f) < 0
-	    || read_department(q->territory, "department", out->area, f) < 0
+	    || read_area(q->territory, out->area, f) < 0
 	    || read_department(q->origin, "origin", out->origin, f) < 0
 	    || read_department(q->destination, "destination", out->destination, f) < 0)
 		return -1;

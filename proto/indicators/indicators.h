@@ -78,6 +78,8 @@ int figure_listed(const struct figure *g, struct fault *f);
 #define AREA_COUNTRY "FR"
 #define AREA_SIZE 512
 bool area_contains(const char *area, const char *department);
+/* Refuses a text that is not the code of a département. The error begins with `what`. */
+int department_check(const char *what, const char *text, struct fault *f);
 
 /* A selection of cells. Both months are included. 0, "" and NULL select all. */
 struct figures_query {

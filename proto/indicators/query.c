@@ -4,6 +4,21 @@
 #include "proto/event/commune.h"
 #include "proto/indicators/internal.h"
 
+int department_check(const char *what, const char *text, struct fault *f)
+{
+	if (!strcmp(text, "20"))
+		return fault_set(f, FAULT_INPUT,
+				 "%s: 20 is the former code of Corsica. Write 2A "
+				 "or 2B",
+				 what);
+	if (!is_department(text))
+		return fault_set(f, FAULT_INPUT,
+				 "%s: there is no département '%.32s'. Write a "
+				 "code such as 31, 2A or 974",
+				 what, text);
+	return 0;
+}
+
 bool area_contains(const char *area, const char *department)
 {
 	if (!strcmp(area, AREA_COUNTRY))

@@ -51,6 +51,20 @@ const char *shown_plain(const struct shown *s, char out[NUMBER_TEXT]);
 /* "numerator / denominator" of a value; "" for plain sums and for medians. */
 const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_TEXT]);
 
+/* --- areas: lists of regions and départements, such as "R76,33" --- */
+
+#define AREA_NAME_SIZE 1024
+/* Finds a region, such as "76 Occitanie", by its name or its code. FAULT_USAGE. */
+int region_find(const char *typed, const char **region, struct fault *f);
+/* Reads two comma-separated lists, which may be NULL. No place of the result contains another. */
+int area_read(const char *regions, const char *departments, char out[AREA_SIZE], struct fault *f);
+/* Removes the first place from a list. Returns false if there is none. */
+bool area_next(const char **area, char place[VALUE_TEXT_SIZE]);
+/* Lists the INSEE codes of either the regions or the départements. */
+const char *area_codes(const char *area, bool of_regions, char out[AREA_SIZE]);
+/* Names an area for people. A long list keeps the codes of its départements. */
+const char *area_name(const char *area, char out[AREA_NAME_SIZE]);
+
 /* --- the question --- */
 
 /* Each text is as the user typed it, or NULL. All are borrowed. */
@@ -59,7 +73,8 @@ struct indicator_request {
 	char **names; /* the indicators; none selects all */
 	unsigned name_count;
 	const char *month, *from, *to;
-	const char *department, *origin, *destination;
+	const char *region, *department; /* comma-separated lists; a workshop may be in either */
+	const char *origin, *destination;
 	const char *member, *agreement;
 	const char *by; /* up to three dimensions, such as "month,department" */
 	const char *at; /* the path of a snapshot or of a publication */
@@ -82,7 +97,7 @@ extern const struct dimension dimensions[];
 /* The storage that a message for tracd points to. */
 struct asked_room {
 	char from[MONTH_SIZE], to[MONTH_SIZE];
-	char department[VALUE_TEXT_SIZE], origin[VALUE_TEXT_SIZE], destination[VALUE_TEXT_SIZE];
+	char area[AREA_SIZE], origin[VALUE_TEXT_SIZE], destination[VALUE_TEXT_SIZE];
 	char member[MEMBER_NAME_MAX + 1], agreement[VALUE_TEXT_SIZE];
 	unsigned dimension_count; /* 0: not grouped */
 	const struct dimension *dimension[FIGURE_DIMENSIONS_MAX];

@@ -182,11 +182,9 @@ int asked_fill(Trac__IndicatorRequest *q, const struct indicator_request *a,
 	}
 	q->n_figure = a->name_count;
 	q->figure = a->names;
-	return place_read(a->department, "department", room->department, &q->territory, f) < 0
-			       || place_read(a->origin, "origin", room->origin, &q->origin, f) < 0
-			       || place_read(a->destination, "destination", room->destination,
-					     &q->destination, f)
-					  < 0
-		       ? -1
-		       : 0;
+	if (area_read(a->region, a->department, room->area, f) < 0
+	    || place_read(a->origin, "origin", room->origin, &q->origin, f) < 0)
+		return -1;
+	q->territory = *room->area ? room->area : NULL;
+	return place_read(a->destination, "destination", room->destination, &q->destination, f);
 }

@@ -55,7 +55,8 @@ static void folder_clear(struct folder *w)
 
 static int options_check(const struct arguments *a, struct fault *f)
 {
-	static const char *const other[] = { "by", "department", "origin", "destination", "member",
+	static const char *const other[] = { "by", "region", "department", "origin", "destination",
+					     "member",
 					     "agreement", "budget", "target", "recompute", "csv" };
 	for (size_t i = 0; i < sizeof other / sizeof *other; i++) {
 		if (given(a, other[i]))

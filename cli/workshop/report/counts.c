@@ -15,7 +15,7 @@ static Trac__IndicatorRequest select_scope(const struct report_scope *s)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	q.structure = *s->member ? (char *)s->member : NULL;
-	q.territory = *s->department ? (char *)s->department : NULL;
+	q.territory = *s->area ? (char *)s->area : NULL;
 	q.agreement = s->has_agreement ? (char *)s->agreement : NULL;
 	return q;
 }
@@ -61,9 +61,9 @@ static int ask_role(struct context *c, struct report *r, struct report_scope *s,
 				 "report at the workshop, or select a département or a member");
 	if (r->is_hub)
 		return 0;
-	if (*s->department || (*s->member && strcmp(s->member, own.member) != 0))
+	if (*s->area || (*s->member && strcmp(s->member, own.member) != 0))
 		return fault_set(f, FAULT_USAGE,
-				 "a workshop reports only its own activity. For a département or "
+				 "a workshop reports only its own activity. For an area or "
 				 "another member, make the report on a hub");
 	memcpy(s->member, own.member, sizeof s->member);
 	return 0;
@@ -186,25 +186,44 @@ bool counts_have_begun(const struct report_counts *n, const char *id, unsigned m
 	return false;
 }
 
-struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,
-			      unsigned from, unsigned to, const char *department)
+static struct shown published_in(const struct report_counts *n, unsigned from, unsigned to,
+				 const char *place)
 {
 	struct published_line line = { .all = n->published,
 				       .from = from,
 				       .to = to,
-				       .level = department && *department ? "departement" : "" };
+				       .level = is_department(place) ? "departement" : "" };
 	struct shown s = { .status = FIGURE_SECRET };
 	unsigned column = 0;
-	/* No publication has this number by workshop, or by the workshop's département. */
-	if (*scope->member || *scope->department)
-		return s;
 	while (figure_column[column].number != PUBLISHED_HOUSEHOLDS)
 		column++;
-	snprintf(line.code, sizeof line.code, "%s",
-		 !department   ? AREA_COUNTRY
-		 : *department ? department
-			       : "ND");
+	snprintf(line.code, sizeof line.code, "%.3s", *place ? place : "ND");
 	const int64_t value = published_value(&line, column, &s.status);
 	s.numerator = value > 0 ? (uint64_t)value : 0;
 	return s;
+}
+
+struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,
+			      unsigned from, unsigned to, const char *department)
+{
+	/* No publication has this number by workshop, or by the workshop's place. Its difference
+	 * from a published one could be small. */
+	if (*scope->member || *scope->area)
+		return (struct shown){ .status = FIGURE_SECRET };
+	return published_in(n, from, to, department ? department : AREA_COUNTRY);
+}
+
+struct shown counts_residents(const struct report_counts *n, const char *area, unsigned from,
+			      unsigned to)
+{
+	char place[VALUE_TEXT_SIZE];
+	struct figure_doubts doubts = { 0 };
+	uint64_t sum = 0;
+	while (area_next(&area, place)) {
+		const struct shown s = published_in(n, from, to, place);
+		sum += s.numerator;
+		doubts.is_partial |= s.status != FIGURE_EXACT;
+		doubts.is_secret |= s.status == FIGURE_SECRET;
+	}
+	return (struct shown){ .numerator = sum, .status = figure_status_of(sum, &doubts).status };
 }

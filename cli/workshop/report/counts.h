@@ -35,4 +35,9 @@ bool counts_have_begun(const struct report_counts *n, const char *id, unsigned m
 struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,
 			      unsigned from, unsigned to, const char *department);
 
+/* The same for the households that live in an area, from any workshop. It is a sum of published
+ * numbers, so neither it nor a difference between two areas reveals anything new. */
+struct shown counts_residents(const struct report_counts *n, const char *area, unsigned from,
+			      unsigned to);
+
 #endif

@@ -80,11 +80,8 @@ int report_scope_read(struct report_scope *s, const struct report_choice *typed,
 				 "there is no member '%.64s'. Run trac members to list the members",
 				 typed->member);
 	snprintf(s->member, sizeof s->member, "%s", typed->member ? typed->member : "");
-	if (typed->department && *typed->department) {
-		snprintf(s->department, sizeof s->department, "%s", typed->department);
-		if (value_department("department", typed->department, s->department, f) < 0)
-			return -1;
-	}
+	if (area_read(typed->region, typed->department, s->area, f) < 0)
+		return -1;
 	return typed->agreement ? asked_agreement(typed->agreement, s->agreement, f) : 0;
 }
 
@@ -110,12 +107,14 @@ static json_t *table_json(const struct report_table *t)
 json_t *report_json(const struct report *r)
 {
 	const struct report_scope *s = &r->scope;
-	char from[MONTH_SIZE], to[MONTH_SIZE];
+	char from[MONTH_SIZE], to[MONTH_SIZE], codes[AREA_SIZE];
 	month_name(s->from, from);
 	month_name(s->to, to);
 	json_t *j = json_pack("{s:s, s:s, s:s?, s:o, s:o}", "from", from, "to", to, "agreement",
 			      s->has_agreement ? s->agreement : NULL, "department",
-			      json_text(s->department), "member", json_text(s->member));
+			      json_text(area_codes(s->area, false, codes)), "member",
+			      json_text(s->member));
+	json_object_set_new(j, "region", json_text(area_codes(s->area, true, codes)));
 	for (unsigned i = 0; i < REPORT_TABLES; i++)
 		json_object_set_new(j, r->table[i].id, table_json(&r->table[i]));
 	return j;
@@ -203,9 +202,9 @@ static int save_terms(struct context *c, const struct arguments *a, const struct
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	const struct report_choice typed = { given(a, "from"), given(a, "to"),
+	const struct report_choice typed = { given(a, "from"),      given(a, "to"),
 					     given(a, "agreement"), given(a, "department"),
-					     given(a, "member") };
+					     given(a, "member"),    given(a, "region") };
 	const char *pdf = given(a, "pdf"), *book = given(a, "workbook");
 	struct report_scope scope;
 	if (report_scope_read(&scope, &typed, f) < 0 || save_terms(c, a, &scope, f) < 0)
@@ -228,7 +227,8 @@ static const struct option_row option[] = {
 	{ "agreement", 0, "NAME", false,
 	  N_("at a workshop: count only its activity under this agreement, or under none if NAME "
 	     "is empty") },
-	{ "department", 0, "D", false, N_("on a hub: count only workshops in this département") },
+	{ "region", 0, "R", false, N_("on a hub: count only workshops in this region") },
+	{ "department", 0, "D", false, N_("on a hub: count only workshops in these départements") },
 	{ "member", 0, "NAME", false, N_("on a hub: count only the activity of this member") },
 	{ "pdf", 0, "FILE", false, N_("write the report as a signed PDF") },
 	{ "workbook", 0, "FILE", false, N_("write the report as a workbook (.xlsx)") },
@@ -253,7 +253,7 @@ const struct verb verb_report = {
 		"tax and costs with tax are never added up or converted.\n\n"
 		"Example:\n"
 		"  trac report --to 2026-09 --agreement SIEG --pdf report.pdf"),
-	.json = "{\"from\", \"to\", \"agreement\", \"department\", \"member\": string or null,\n"
+	.json = "{\"from\", \"to\", \"agreement\", \"region\", \"department\", \"member\": string or null,\n"
 		" \"figures\", \"balance\": [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
 		" \"costs\": [{\"id\", \"unit\", \"before_tax\": VALUE, \"with_tax\": VALUE}],\n"
 		" \"months\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"

@@ -23,13 +23,13 @@ struct report_scope {
 	unsigned from, to; /* year * 12 + month - 1, included */
 	bool has_agreement;
 	char agreement[VALUE_TEXT_SIZE]; /* "": the activity without an agreement */
-	char department[VALUE_TEXT_SIZE], member[MEMBER_NAME_MAX + 1]; /* at a hub; "": all */
+	char area[AREA_SIZE], member[MEMBER_NAME_MAX + 1]; /* at a hub; "": all */
 	bool is_for_others; /* a hub then hides what its publications hide */
 };
 
 /* The same as a person types it. NULL selects the default, and so does "" except for agreement. */
 struct report_choice {
-	const char *from, *to, *agreement, *department, *member;
+	const char *from, *to, *agreement, *department, *member, *region;
 };
 /* The default period runs from January to the last complete month. FAULT_USAGE. */
 int report_scope_read(struct report_scope *s, const struct report_choice *typed, struct fault *f);
@@ -85,7 +85,8 @@ struct report {
 	int64_t made_ms;
 	unsigned threshold;
 	char period[REPORT_LABEL_SIZE], comparison[REPORT_LABEL_SIZE];
-	char subject[2 * VALUE_TEXT_SIZE]; /* the agreement or the territory; typed by a person */
+	char subject[VALUE_TEXT_SIZE
+		     + AREA_NAME_SIZE]; /* the agreement or the territory; typed by a person */
 	struct report_table table[REPORT_TABLES];
 	struct buffer gaps, method; /* owned; sentences, each followed by a NUL */
 };

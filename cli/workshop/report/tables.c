@@ -773,11 +773,31 @@ static void add_method(struct report *r, const struct report_counts *n)
 
 /* --- the report --- */
 
+/* The files about an area must hide what its workshops gave to low-income households. The published
+ * number for its residents takes that headline. */
+static void add_residents(struct report *r, const struct report_counts *n)
+{
+	const struct report_scope *s = &r->scope;
+	struct report_table *t = &r->table[REPORT_FIGURES];
+	struct report_row *row = add_row(t, "low_income_residents", _("To low-income residents"),
+					 UNIT_COUNT);
+	for (unsigned i = NOW; i < t->columns && n->total[i]; i++)
+		set_cell(r, &row->cell[i],
+			 counts_residents(n, s->area, s->from - 12 * i, s->to - 12 * i));
+	const struct report_row residents = *row;
+	*row = t->row[LOW_INCOME];
+	row->is_detail = true;
+	t->row[LOW_INCOME] = residents;
+	add_sentence(
+		&r->method, "%s",
+		_("The number for low-income residents counts the devices that households of the area received from any workshop. All other numbers count the activity of the area's workshops."));
+}
+
 static void describe_scope(struct report *r)
 {
 	const struct report_scope *s = &r->scope;
-	const char *place = *s->department ? department_name(s->department) : "";
-	char years[YEARS_SIZE];
+	char years[YEARS_SIZE], place[AREA_NAME_SIZE];
+	area_name(s->area, place);
 	report_period(s->from, s->to, r->french, r->period);
 	if (r->is_compared)
 		snprintf(r->comparison, sizeof r->comparison,
@@ -814,6 +834,8 @@ struct report *report_make(struct context *c, const struct report_scope *scope, 
 		add_prescribers(r, &n.households);
 		add_gaps(r, &n);
 		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, c->home, f);
+		if (n.published && *scope->area && !*scope->member)
+			add_residents(r, &n);
 		add_method(r, &n);
 	}
 	counts_clear(&n);
