@@ -919,7 +919,7 @@ void brief_print(const struct brief *b)
 /* The width of the longest author, but at most a quarter of the line. */
 static unsigned author_columns(const struct brief *b, const struct life_line *line, unsigned count)
 {
-	size_t widest = 0, most = wrap_columns(b->out) / 4;
+	size_t widest = 0, most = b->sink ? 0 : wrap_columns(b->out) / 4;
 	for (unsigned i = 0; i < count; i++) {
 		const char *title = member_title(b->view, line[i].input->author);
 		size_t width = text_width(title, strlen(title));

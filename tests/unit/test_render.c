@@ -173,7 +173,6 @@ static void test_short(void **state)
 		"not recorded)\n"
 		"Disk WD-12345: erased on 2026-02-03\n"
 		"May be called \"refurbished\": not yet (its test is not recorded)\n"
-		"Next: test it. Then scan the device and choose \"tested\".\n"
 		"\n"
 		"2026-02-04  Atelier emmaus-lyon       put in stock (not signed yet)\n"
 		"2026-02-03  Atelier emmaus-lyon       data erased, verified according to the "
