@@ -1,7 +1,7 @@
 # The benchmarks. doc/speed.md describes them.
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
-BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg tables)
+BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg tables year)
 
 $(BENCH)/client: $(call obj,tests/bench/client.c tests/bench/control.c) $(BENCH_COMMON) \
 		$(PROTO_A)
@@ -32,6 +32,7 @@ $(BENCH)/year: $(call obj,tests/bench/year.c) $(COUNTRY) $(STORE_A)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L)
 # BENCH_EVENTS (200000), BENCH_ROUNDS (5), BENCH_SECONDS (1) and BENCH_WORKSHOPS (397) set its size.
+# BENCH_HUB_EVENTS (five times BENCH_EVENTS) is that of the hub, which needs all 397 workshops.
 # BENCH_COUCHDB is the path of the program couchdb, which Debian does not package.
 bench: packages-bench
 	@$(MAKE) $(JOBS) all $(BENCH_PROGRAMS)

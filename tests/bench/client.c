@@ -24,6 +24,7 @@ static const char usage[] =
 	"       client import HOME SEED COUNT BATCH       two requests on their way\n"
 	"       client lookup HOME SEED COUNT SECONDS     devices among COUNT events\n"
 	"       client idle HOME SEED COUNT SECONDS       lookups with pauses of 2 ms\n"
+	"       client indicators HOME SEED SECONDS       all of them, each time after an event\n"
 	"       client start HOME ENTRIES OUT COMMAND...  becomes the daemon; time to its first\n"
 	"                                                 answer, and to so many entries\n"
 	"       client process SEED COUNT ROUNDS COMMAND...   whole processes, serial last\n"
@@ -217,6 +218,44 @@ static int do_idle(char **arg)
 	return 0;
 }
 
+/* --- indicators --- */
+
+static void await_indicators(struct control *c)
+{
+	Trac__Request q = TRAC__REQUEST__INIT;
+	Trac__IndicatorRequest all = TRAC__INDICATOR_REQUEST__INIT;
+	q.body_case = TRAC__REQUEST__BODY_INDICATORS;
+	q.indicators = &all;
+	control_ask(c, &q);
+	control_receive(c, true);
+	Trac__Reply *r = control_reply(c);
+	if (r->body_case != TRAC__REPLY__BODY_INDICATORS || r->indicators->n_figure == 0
+	    || r->indicators->figure[0]->numerator == 0)
+		die("the indicators count nothing");
+	trac__reply__free_unpacked(r, NULL);
+}
+
+/* With the seed 0, no event precedes a question. */
+static int do_indicators(char **arg)
+{
+	static struct loop l = { .lanes = 1 };
+	struct samples s = { 0 };
+	l.seed = number_of(arg[1]);
+	open_or_die(&l.lane[0], arg[0]);
+	const int64_t end = now_ns() + (int64_t)(strtod(arg[2], NULL) * 1e9);
+	do {
+		if (l.seed) {
+			ask_record(&l, 0);
+			lane_answered(&l, 0);
+		}
+		const int64_t begin = now_ns();
+		await_indicators(&l.lane[0]);
+		samples_add(&s, now_ns() - begin);
+	} while (now_ns() < end);
+	samples_tell(&s);
+	return 0;
+}
+
 /* --- import --- */
 
 /* Makes the next batch while tracd works on the last ones. */
@@ -396,7 +435,7 @@ int main(int argc, char **argv)
 		int (*run)(char **arg);
 	} verbs[] = {
 		{ "record", 4, do_record }, { "hand-over", 4, do_hand_over },
-		{ "import", 4, do_import },
+		{ "import", 4, do_import }, { "indicators", 3, do_indicators },
 		{ "lookup", 4, do_lookup }, { "idle", 4, do_idle },
 		{ "start", 4, do_start }, { "process", 4, do_process },
 		{ "once", 2, do_once }, { "events", 2, do_events },

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Temporary PostgreSQL clusters with the default settings, on Unix sockets only. Sourced by run.sh.
+# Temporary PostgreSQL clusters on Unix sockets, with the default settings except for wal_level.
 
 PG_BIN=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 declare -A PG_PID=()

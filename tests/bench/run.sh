@@ -8,14 +8,14 @@ cd "$(dirname "$0")/../.."
 # /tmp may be in memory, but flushes must reach a disk.
 export TMPDIR=${TMPDIR:-/var/tmp}
 . tests/net/lib.sh
-need_built bench/{client,crowd,many,peer_pg,tables}
+need_built bench/{client,crowd,many,peer_pg,tables,year}
 . tests/bench/members.sh
 . tests/bench/postgres.sh
 
 EVENTS=${BENCH_EVENTS:-200000} ROUNDS=${BENCH_ROUNDS:-5} DURATION=${BENCH_SECONDS:-1}
-WORKSHOPS=${BENCH_WORKSHOPS:-397}
+WORKSHOPS=${BENCH_WORKSHOPS:-397} HUB_EVENTS=${BENCH_HUB_EVENTS:-$((EVENTS * 5))}
 # Unless BENCH_ROUNDS is set, no round begins that would end after this time.
-SECONDS_MAX=540
+SECONDS_MAX=420
 BATCH=1000 WORKBOOK_ROWS=$((EVENTS / 4))
 # Hypercore, ssb-db2 and CouchDB are much slower than the others, so they get fewer events.
 NPM_EVENTS=$((EVENTS / 10))
@@ -115,7 +115,12 @@ make_nodes() {
 
 # --- measurements ---
 
-import_tracd() { take tracd.import "$BENCH/client" import "$home" "$round" "$EVENTS" $BATCH; }
+import_tracd() {
+	local began=${EPOCHREALTIME/[.,]/}
+	take tracd.import "$BENCH/client" import "$home" "$round" "$EVENTS" $BATCH
+	trac "$workshop" indicators --quiet --member "$workshop" >/dev/null
+	put tracd.counted.per_s $((EVENTS * 1000000 / (${EPOCHREALTIME/[.,]/} - began)))
+}
 import_pg() {
 	take pg.import "$BENCH/peer_pg" copy "$PG" "$round" "$EVENTS" event
 	pg_settle source
@@ -229,6 +234,50 @@ run_round() {
 	rm -r "$home"{,.fence}
 }
 
+# --- a hub with the logs of all workshops ---
+
+indicators_tracd() { take tracd.indicators "$BENCH/client" indicators "$home" $((round + 500)) "$DURATION"; }
+indicators_pg() {
+	put pg.indicators.p50_us "$(pg_sql national 'set max_parallel_workers_per_gather = 0;
+		\timing on
+		select id, sum(value) from tracd.devices_counted group by id \g /dev/null' |
+		awk '$1 == "Time:" { print $2 * 1000 }')"
+}
+
+measure_hub_lookups() {
+	local questions lookups=("$home" 1 "$EVENTS")
+	take tracd.hub_lookup "$BENCH/client" lookup "${lookups[@]}" "$DURATION"
+	take tracd.hub_idle "$BENCH/client" idle "${lookups[@]}" $((DURATION * 3))
+	"$BENCH/client" indicators "$home" 0 3600 >/dev/null &
+	questions=$!
+	PIDS+=("$questions")
+	take tracd.hub_asked "$BENCH/client" idle "${lookups[@]}" $((DURATION * 3))
+	end "$questions"
+}
+
+# The hub also imports the events of the first round, so that its lookups are those of a workshop.
+measure_hub() {
+	local workshop=national home=$WORK/national rounds=$1 round=1
+	start authority
+	make_node hub national
+	start national
+	"$BENCH/client" import "$home" 1 "$EVENTS" $BATCH >/dev/null
+	wait_for 90 "the events are signed" field_is national unsigned 0
+	end "$(pid_of authority)"
+	end "$(pid_of national)"
+	"$BENCH/year" seed "$NETWORK" "$home" "$WORK/crowd" $((HUB_EVENTS - EVENTS))
+	trac national store check --rebuild >/dev/null
+	pg_start national
+	echo "sql = \"$(pg_address national)\"" >>"$home/tracd.conf"
+	start national
+	take tracd.recount "$BENCH/client" once "$HUB_EVENTS" "$BIN/trac" --home "$home" indicators --quiet
+	"$BIN/tracd-sql" --home "$home" --once
+	pg_settle national
+	for ((round = 1; round <= rounds; round++)); do
+		in_turn indicators_tracd indicators_pg measure_hub_lookups
+	done
+}
+
 ((EVENTS >= 10000)) || fail "BENCH_EVENTS must be at least 10000, so that devices have all events"
 # Later versions of fs-native-extensions crash Node.js 20.
 [ -d "$NPM/node_modules/ssb-db2" ] ||
@@ -250,5 +299,8 @@ for ((round = 1; round <= ROUNDS; round++)); do
 	say "bench: round $round has ended after $SECONDS s" >&2
 	[ "${BENCH_ROUNDS:-}" ] || ((2 * SECONDS - began <= SECONDS_MAX)) || break
 done
+((WORKSHOPS < 397)) || measure_hub "$ROUNDS"
+say "bench: $(sed -n '0,/^model name/s/^model name.*: //p' /proc/cpuinfo)," \
+	"$(grep -qwE 'sha_ni|sha2' /proc/cpuinfo && echo with || echo without) SHA instructions" >&2
 say "bench: $EVENTS events, $WORKSHOPS workshops, $("$PG_BIN/postgres" -V)" >&2
 python3 tests/bench/table.py <"$RAW"
