@@ -352,6 +352,7 @@ static void take_told(void *ctx, const struct household_told *t)
 		.months = t->months,
 		.secret = t->secret,
 		.late = t->late,
+		.withdrawn = t->withdrawn,
 	};
 	memcpy(r.place, t->place, sizeof r.place);
 	memcpy(r.number, t->of, sizeof t->of);

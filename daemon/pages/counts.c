@@ -24,6 +24,7 @@ static void sums_add(struct sums *to, const struct facts_row *r)
 		to->of[i].is += r->number[i];
 		to->of[i].secret = to->of[i].secret || (r->secret && i < FACTS_HOUSEHOLDS);
 	}
+	to->withdrawn += r->withdrawn;
 	to->late = to->late || r->late;
 }
 
@@ -143,6 +144,7 @@ static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned
 			.from = from, .to = to, .place = place, .counted = t->never ? 0 : t->is,
 			.is_partial = g->waiting || from < g->since * 12u || t->never ||
 				      g->omits_devices || (of_households && s->late),
+			.withdrawn = s->withdrawn,
 			.is_secret = t->secret && !t->never,
 		};
 		const struct qualified q = public_number_qualify(&number, &g->backlog, g->told);

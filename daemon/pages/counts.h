@@ -28,6 +28,7 @@ struct sums {
 	/* Hand-overs of this period, in the whole network, whose place and household are not yet
 	 * reported. Any of them may belong to this territory. */
 	uint64_t unattributed;
+	uint64_t withdrawn;
 	bool late;                     /* as in struct facts_row */
 };
 

@@ -21,9 +21,11 @@ static void write_row(struct buffer *out, const struct facts_row *r)
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
 		some |= (r->number[i] > 0) << i;
 	write_u16(out, r->month);
-	write_u8(out, (uint8_t)(r->months | r->late << 6 | r->secret << 7));
+	write_u8(out, (uint8_t)(r->months | !!r->withdrawn << 5 | r->late << 6 | r->secret << 7));
 	write_bytes(out, r->place, 3);
 	write_u8(out, (uint8_t)some);
+	if (r->withdrawn)
+		write_u32(out, r->withdrawn);
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
 		uint32_t n = r->number[i];
 		for (; n > 127; n >>= 7)
@@ -37,7 +39,8 @@ static void read_row(struct reader *in, struct facts_row *r)
 {
 	r->month = read_u16(in);
 	const uint8_t months = read_u8(in), *place = read_bytes(in, 3), some = read_u8(in);
-	r->months = months & 63;
+	r->months = months & 31;
+	r->withdrawn = months & 32 ? read_u32(in) : 0;
 	r->late = months & 64;
 	r->secret = months > 127;
 	if (place)

@@ -48,6 +48,7 @@ struct facts_row {
 	bool late;                     /* of households: more were given than were counted */
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];
+	uint32_t withdrawn;            /* of households: hand-overs that no longer count */
 };
 
 struct facts_workshop {

@@ -181,10 +181,10 @@ static void count_entries(struct server *self, Trac__StatusReply *s)
 			missing += st.head[HEAD_SEEN] - st.held;
 	}
 	SET(s, clean_ms, emptied_clean_ms(t));
-	SET(s, alarms, watch_count(t, WATCH_ALARM));
-	SET(s, own_alarms, watch_count_member(t, WATCH_ALARM, self->settings->member));
-	SET(s, own_disputes, watch_count_member(t, WATCH_DISPUTE, self->settings->member));
-	SET(s, limbo, watch_count(t, WATCH_LIMBO));
+	SET(s, alarms, watch_count(t, WATCH_ALARM, ""));
+	SET(s, own_alarms, watch_count(t, WATCH_ALARM, self->settings->member));
+	SET(s, own_disputes, watch_count(t, WATCH_DISPUTE, self->settings->member));
+	SET(s, limbo, watch_count(t, WATCH_LIMBO, ""));
 	txn_abort(t);
 	SET(s, entries, entries);
 	SET(s, logs, logs);
@@ -437,8 +437,9 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 	}
 	if (t) {
 		gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
-		      watch_count_member(t, WATCH_ALARM, self->settings->member));
-		gauge(b, "tracd_alarms", "Alarms in all stored logs.", watch_count(t, WATCH_ALARM));
+		      watch_count(t, WATCH_ALARM, self->settings->member));
+		gauge(b, "tracd_alarms", "Alarms in all stored logs.",
+		      watch_count(t, WATCH_ALARM, ""));
 	}
 	txn_abort(t);
 	core_counts(replication_core(self->replication), &c);

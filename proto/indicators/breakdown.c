@@ -131,6 +131,18 @@ static bool needs_reports(const struct figure *g, const struct group_backlog *gr
 	       && figure_source(g) & (1u << COUNT_DISTRIBUTED | 1u << COUNT_DELAY);
 }
 
+/* Whether a sum omits workshops or devices for which its fact was not recorded. */
+static bool is_partly_recorded(const struct figure *g, const uint64_t m[MEASURE_COUNT],
+			       const struct group_backlog *group)
+{
+	const int optional = figure_optional_sum(g);
+	if (optional >= 0)
+		return group->is_partial[optional];
+	if (g->numerator == MEASURE_WEIGHED_GRAMS)
+		return m[MEASURE_WEIGHED] < m[MEASURE_DISTRIBUTED];
+	return g->numerator == MEASURE_CARBON && !m[MEASURE_CARBON_KNOWN] && m[MEASURE_DISTRIBUTED];
+}
+
 struct qualified figure_qualify(const struct figure *g, const uint64_t measure[MEASURE_COUNT],
 				const struct group_backlog *group)
 {
@@ -138,7 +150,9 @@ struct qualified figure_qualify(const struct figure *g, const uint64_t measure[M
 	const uint64_t numerator = measure[g->numerator];
 	const bool is_ratio = g->denominator != MEASURE_NONE;
 	/* A ratio describes the devices that were recorded, whoever is silent. */
-	struct figure_doubts d = { .is_partial = open->is_silent && !is_ratio,
+	struct figure_doubts d = { .is_partial = !is_ratio
+						 && (open->is_silent
+						     || is_partly_recorded(g, measure, group)),
 				   .is_unbounded = is_ratio };
 	if (!needs_reports(g, group))
 		return figure_status_of(numerator, &d);

@@ -53,7 +53,8 @@ struct qualified public_number_qualify(const struct public_number *n, const stru
 		d.unattributed = *n->place && !is_country ? open.unattributed : 0;
 		d.withdrawn = open.withdrawn;
 	} else if (n->basis == BASIS_HOUSEHOLDS) {
-		/* A published number of households never decreases, so nothing is withdrawn. */
+		/* The count is frozen. Any withdrawn hand-over may have been part of it. */
+		d.withdrawn = open.withdrawn + n->withdrawn;
 		d.unattributed = open.unattributed;
 		d.is_partial |= n->to > published
 				|| (is_department && (n->from % 3 != 0 || n->to % 3 != 2));

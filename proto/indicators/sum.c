@@ -95,6 +95,13 @@ void figure_sum_ask(struct figure_sum *s, const struct figure *g)
 {
 	s->asked = true;
 	s->source |= figure_source(g);
+	/* These statuses depend on other measures. */
+	if (g->numerator == MEASURE_WEIGHED_GRAMS)
+		s->source |= 1u << COUNT_DISTRIBUTED | 1u << COUNT_STATED;
+	if (figure_optional_sum(g) >= 0)
+		s->source |= SOURCE_STRUCTURES | 1u << COUNT_COLLECTED | 1u << COUNT_REFURBISHED
+			     | 1u << COUNT_DISTRIBUTED | 1u << COUNT_STATED | 1u << COUNT_COST
+			     | 1u << COUNT_TRAINING;
 }
 
 unsigned figure_sum_source(const struct figure_sum *s)

@@ -344,24 +344,28 @@ void households_tell(const struct households *h, unsigned last, unsigned thresho
 	}
 }
 
-/* Passes on the regions of a month that have grown, or the départements of a region in a quarter.
- * Returns whether there are any. */
-static bool tell_grown(const struct telling *w, const struct households *now, unsigned first,
-		       const char *region)
+/* Visits the regions of a month, or the départements of a region in a quarter, whose number of
+ * hand-overs has changed. Returns the sum of the changes. */
+static struct household_told tell_changed(const struct telling *w, const struct households *now,
+					  unsigned first, const char *region)
 {
-	struct household_told t = { (uint16_t)first, region ? 3 : 1, .late = true };
+	struct household_told all = { (uint16_t)first, region ? 3 : 1, .place = AREA_COUNTRY };
 	struct cells was, is;
-	bool any = false;
-	cells_fill(&was, w->h, first, first + t.months - 1, region, !region);
-	cells_fill(&is, now, first, first + t.months - 1, region, !region);
+	cells_fill(&was, w->h, first, first + all.months - 1, region, !region);
+	cells_fill(&is, now, first, first + all.months - 1, region, !region);
+	for (unsigned i = 0; i < was.count; i++)
+		cell_of(&is, was.cell[i].place);
 	for (unsigned i = 0; i < is.count; i++) {
-		if (is.cell[i].given <= cell_of(&was, is.cell[i].place)->given)
-			continue;
+		const int64_t lost = cell_of(&was, is.cell[i].place)->given - is.cell[i].given;
+		struct household_told t = { all.month, all.months, .late = lost < 0,
+					    .withdrawn = lost > 0 ? (uint32_t)lost : 0 };
 		memcpy(t.place, is.cell[i].place, sizeof t.place);
-		w->tell(w->ctx, &t);
-		any = true;
+		if (lost)
+			w->tell(w->ctx, &t);
+		all.late |= t.late;
+		all.withdrawn += t.withdrawn;
 	}
-	return any;
+	return all;
 }
 
 void households_tell_late(const struct households *kept, const struct households *now,
@@ -369,19 +373,21 @@ void households_tell_late(const struct households *kept, const struct households
 			  void *ctx)
 {
 	const struct telling w = { .h = kept, .tell = tell, .ctx = ctx };
-	struct cells regions;
-	for (unsigned month = first_month(now, last); month <= last; month++) {
-		const struct household_told country = {
-			(uint16_t)month, 1, AREA_COUNTRY, .late = true,
-		};
-		if (tell_grown(&w, now, month, NULL))
+	struct cells regions, frozen;
+	for (unsigned month = first_month(now, first_month(kept, last) - 1); month <= last;
+	     month++) {
+		const struct household_told country = tell_changed(&w, now, month, NULL);
+		if (country.late || country.withdrawn)
 			tell(ctx, &country);
 		if (month % 3 != 2)
 			continue;
 		cells_fill(&regions, now, month - 2, month, NULL, false);
+		cells_fill(&frozen, kept, month - 2, month, NULL, false);
+		for (unsigned i = 0; i < frozen.count; i++)
+			cell_of(&regions, frozen.cell[i].place);
 		for (unsigned i = 0; i < regions.count; i++) {
 			if (*regions.cell[i].place)
-				tell_grown(&w, now, month - 2, regions.cell[i].place);
+				tell_changed(&w, now, month - 2, regions.cell[i].place);
 		}
 	}
 }

@@ -165,9 +165,7 @@ int counters_evaluate(const struct counters_source *s, const struct indicator_qu
 		      struct evaluation *out, struct fault *f)
 {
 	*out = (struct evaluation){ .query = q, .frame.today = s->now_ms / DAY_MS };
-	out->large = *q->cells.structure
-			     ? watch_count_member(s->counters, WATCH_LARGE, q->cells.structure)
-			     : watch_count(s->counters, WATCH_LARGE);
+	out->large = watch_count(s->counters, WATCH_LARGE, q->cells.structure);
 	read_hand_overs(s, &q->cells, &out->backlog);
 	read_workshops(s, out);
 	out->sum = read_sum(s, out, q->by_count);

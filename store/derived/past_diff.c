@@ -5,7 +5,6 @@
 #include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
-#include "store/counters/internal.h"
 #include "store/derived/internal.h"
 #include "store/log/emptied.h"
 
@@ -159,14 +158,13 @@ static int cells_find(struct work *w, struct fault *f)
 		if (!number && !amount)
 			continue;
 		const bool gone = (int64_t)number < 0 || (!number && (int64_t)amount < 0);
-		uint8_t value[16];
-		put_u64(value, gone ? -number : number);
-		put_u64(value + 8, gone ? -amount : amount);
+		struct cell_change sum = *first;
+		sum.number = gone ? -number : number;
+		sum.amount = gone ? -amount : amount;
 		if (!ARRAY_MORE(c->cell, c->cells, w->cell_room))
 			return fault_set(f, FAULT_FULL, "not enough memory to compare a device");
 		c->cell[c->cells].gone = gone;
-		c->cells += cell_read((struct span){ first->key, first->size },
-				      (struct span){ value, 16 }, &c->cell[c->cells].cell);
+		c->cells += change_read(&sum, &c->cell[c->cells].cell);
 	}
 	return w->tally.failed ? fault_set(f, FAULT_FULL, "not enough memory to compare a device") : 0;
 }

@@ -76,7 +76,7 @@ const char *watchlist_check(struct txn *t)
 	check_rows(t, &s);
 	for (int k = 1; k < WATCH_KINDS; k++) {
 		rows += s.rows[k];
-		if (s.rows[k] != watch_count(t, (enum watch_kind)k))
+		if (s.rows[k] != watch_count(t, (enum watch_kind)k, ""))
 			bad(&s, FAULT_WORDS("the stored count of a watchlist (a list of devices "
 					       "that need attention) does not match its rows"));
 	}

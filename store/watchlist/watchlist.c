@@ -157,15 +157,11 @@ static uint64_t count_get(struct txn *t, const uint8_t *row)
 		get_u64(v.data) : 0;
 }
 
-uint64_t watch_count(struct txn *t, enum watch_kind kind)
+uint64_t watch_count(struct txn *t, enum watch_kind kind, const char *member)
 {
-	return count_get(t, (const uint8_t[WATCH_KEY_SIZE]){ (uint8_t)kind });
-}
-
-uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *member)
-{
-	uint8_t row[WATCH_KEY_SIZE];
-	member_key_write(row, kind, member, (struct position){ 0, 0 });
+	uint8_t row[WATCH_KEY_SIZE] = { (uint8_t)kind };
+	if (*member)
+		member_key_write(row, kind, member, (struct position){ 0, 0 });
 	return count_get(t, row);
 }
 
@@ -212,7 +208,7 @@ void watches_replace(struct txn *t, const struct watches *old, const struct watc
 unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room,
 		     struct watch_seed **out, bool *cut, bool *failed)
 {
-	uint64_t all = watch_count(t, kind), skip = all > room ? all - room : 0;
+	uint64_t all = watch_count(t, kind, ""), skip = all > room ? all - room : 0;
 	const uint8_t prefix = (uint8_t)kind;
 	enum watch_kind is;
 	unsigned count = 0, most = (unsigned)(all - skip);

@@ -13,10 +13,8 @@
 #include "proto/device/device.h"
 #include "store/log/entries.h"
 
-/* Number of devices under this kind of watch. */
-uint64_t watch_count(struct txn *t, enum watch_kind kind);
-/* Returns the number of alarms or disputes that concern that member. It reads one row. */
-uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *member);
+/* Returns the number of watches that concern a member, or of all for "". It reads one row. */
+uint64_t watch_count(struct txn *t, enum watch_kind kind, const char *member);
 
 struct watch_seed {
 	struct position at;

@@ -395,6 +395,21 @@ static uint64_t apply_stated(struct txn *t, int64_t number, int sign)
 	return sum;
 }
 
+static void the_longest_cell_fits_its_key(void **state)
+{
+	struct contribution c = { .counter = COUNT_DISTRIBUTED, .public = 1, .origin = "971",
+				  .destination = "974", .number = 1 }, read;
+	struct tally tally = { 0 };
+	(void)state;
+	memset(c.structure, 'w', MEMBER_NAME_MAX);
+	memset(c.party, 'p', PARTY_MAX);
+	agreement_key("SIEG", c.agreement);
+	tally_add(&tally, &c, (struct position){ 1, 0 }, 1);
+	assert_true(change_read(tally.change, &read));
+	assert_string_equal(read.agreement, c.agreement);
+	tally_clear(&tally);
+}
+
 static void a_stated_sum_may_take_back(void **state)
 {
 	const char *dir = scratch_create();
@@ -415,6 +430,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_stated_sum_may_take_back),
+		cmocka_unit_test(the_longest_cell_fits_its_key),
 		cmocka_unit_test(figures_equal_one_fold),
 		cmocka_unit_test(too_large_counts_nothing),
 	};

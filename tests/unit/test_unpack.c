@@ -276,8 +276,8 @@ static void heads_of_every_member_fit(void **state)
 static void figures_of_every_group_fit(void **state)
 {
 	(void)state;
-	static Trac__Figure row[FIGURE_ROWS_MAX];
-	static Trac__Figure *figure[FIGURE_ROWS_MAX];
+	Trac__Figure *row = calloc(FIGURE_ROWS_MAX, sizeof *row);
+	Trac__Figure **figure = calloc(FIGURE_ROWS_MAX, sizeof *figure);
 	static Trac__KnownHead head[400];
 	static Trac__KnownHead *known[400];
 	static char *const names[] = {
@@ -308,7 +308,7 @@ static void figures_of_every_group_fit(void **state)
 		reply.body_case = TRAC__REPLY__BODY_INDICATORS;
 		reply.indicators = &answer;
 		struct buffer b;
-		buffer_init(&b, CONTROL_BYTES_MAX);
+		buffer_init(&b, ANSWER_BYTES_MAX);
 		pack(&reply, &b);
 		assert_false(b.failed);
 		void *m = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
@@ -318,6 +318,8 @@ static void figures_of_every_group_fit(void **state)
 		unpack_free(m);
 		buffer_clear(&b);
 	}
+	free(row);
+	free(figure);
 }
 
 static void bytes_are_borrowed_only_on_request(void **state)

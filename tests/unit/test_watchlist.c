@@ -127,7 +127,7 @@ static char *stored(void)
 		struct watch_seed *seed;
 		unsigned count = watch_seeds(t, (enum watch_kind)k, 1000, &seed, &cut, &failed);
 		assert_false(cut || failed);
-		assert_int_equal(count, watch_count(t, (enum watch_kind)k));
+		assert_int_equal(count, watch_count(t, (enum watch_kind)k, ""));
 		for (unsigned i = 0; i < count; i++)
 			write_format(&b, "%s %u/%u\n", watch_name((enum watch_kind)k),
 				     (unsigned)seed[i].at.log, (unsigned)seed[i].at.index);

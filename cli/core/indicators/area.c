@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "cli/core/indicators/indicators.h"
+#include "proto/event/commune.h"
+#include "proto/event/reflect.h"
+#include "proto/ident/data.h"
 
 int region_find(const char *typed, const char **region, struct fault *f)
 {

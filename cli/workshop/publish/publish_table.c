@@ -322,6 +322,7 @@ static void household_sum(const struct published_line *line, unsigned number,
 			continue;
 		out->is_secret |= t->secret;
 		out->is_partial |= t->late;
+		out->withdrawn += t->withdrawn;
 		out->counted += t->of[number];
 	}
 	if (public_number_is_withheld(out))

@@ -7,6 +7,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/terminal/verb.h"
+#include "proto/event/commune.h"
 #include "proto/wire/unpack.h"
 
 #define UNGROUPED 0

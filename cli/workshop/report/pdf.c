@@ -294,7 +294,7 @@ static int write_pages(const struct report *r, const struct author *s, const str
 	put_wide_table(pdf, &r->table[REPORT_PLACES], false);
 	put_wide_table(pdf, &r->table[REPORT_PRESCRIBERS], false);
 	put_sentences(pdf, _("How the numbers are counted"), &r->method);
-	snprintf(foot, sizeof foot, "%s · %s", r->subject, r->period);
+	snprintf(foot, sizeof foot, "%.200s · %s", r->subject, r->period);
 	const int rc = pdf_finish(pdf, foot, out, f);
 	pdf_destroy(pdf);
 	qr_clear(&code);

@@ -220,11 +220,12 @@ static uint64_t sum_of(const Trac__Reply *total, const char *id)
 	return counts_find(total, id, "").numerator;
 }
 
-/* Returns true if a hub has this sum from only some of its active workshops. */
-static bool is_partly_reported(const struct report_counts *n, unsigned period, const char *id)
+/* I03 counts the recorded target groups. The report speaks of households, so it adds I03xp as a
+ * doubt. */
+static struct shown low_income_in(const Trac__Reply *reply, const char *group)
 {
-	const struct workshop_coverage c = counts_coverage(n, period, id);
-	return c.reporting > 0 && c.reporting < c.active;
+	return partial(counts_find(reply, "I03", group),
+		       counts_find(reply, "I03xp", group).numerator > 0);
 }
 
 static struct shown value_of(const struct report *r, const struct report_counts *n, enum line which,
@@ -242,17 +243,11 @@ static struct shown value_of(const struct report *r, const struct report_counts 
 		return (struct shown){ .status = FIGURE_SECRET };
 	if (line[which].part != VALUE)
 		return part_of(total, which);
-	const struct shown s = counts_find(total, line[which].figure, "");
-	if (which == TRAINED || which == HOURS || which == COSTS || which == SUBSIDIES)
-		return partial(s, is_partly_reported(n, period, line[which].kind));
 	if (which == LOW_INCOME && n->published)
 		return counts_published(n, &r->scope, r->scope.from - 12 * period,
 					r->scope.to - 12 * period, NULL);
-	if (which == LOW_INCOME)
-		return partial(s, sum_of(total, "I03xp") > 0);
-	if (which == WEIGHT)
-		return partial(s, sum_of(total, "I31c") < sum_of(total, "I03t"));
-	return partial(s, which == CARBON && !s.numerator && sum_of(total, "I03t") > 0);
+	return which == LOW_INCOME ? low_income_in(total, "")
+				   : counts_find(total, line[which].figure, "");
 }
 
 static void explain_figures(struct report_row *row, unsigned i)
@@ -316,8 +311,8 @@ static void add_cost_row(struct report *r, const struct report_counts *n, unsign
 {
 	const Trac__Reply *reply = *group ? n->costs : n->total[period];
 	const struct shown s[] = {
-		partial(counts_find(reply, "I30", group), is_partly_reported(n, period, "I30")),
-		partial(counts_find(reply, "I30t", group), is_partly_reported(n, period, "I30t")),
+		counts_find(reply, "I30", group),
+		counts_find(reply, "I30t", group),
 	};
 	if (!s[0].numerator && !s[1].numerator)
 		return;
@@ -437,12 +432,6 @@ static void add_given_columns(const struct report *r, struct report_table *t)
 	snprintf(title, sizeof title, _("Handed over in %s"), years_of(r, EARLIER, years));
 	if (r->is_compared)
 		add_column(t, "given_earlier", title);
-}
-
-static struct shown low_income_in(const Trac__Reply *reply, const char *group)
-{
-	return partial(counts_find(reply, "I03", group),
-		       counts_find(reply, "I03xp", group).numerator > 0);
 }
 
 static void add_months(struct report *r, const struct report_counts *n)
@@ -703,7 +692,7 @@ static void add_coverage_gaps(struct report *r, const struct report_counts *n)
 	};
 	for (size_t i = 0; i < sizeof sum / sizeof *sum; i++) {
 		const struct workshop_coverage c = counts_coverage(n, NOW, sum[i][0]);
-		if (is_partly_reported(n, NOW, sum[i][0]))
+		if (c.reporting > 0 && c.reporting < c.active)
 			add_sentence(&r->gaps, _(sum[i][1]), c.reporting, c.active);
 	}
 }

@@ -311,6 +311,20 @@ wait_for 30 "the device is there" is_there
 [ "$(told "t::text ~* 'ccas|low_income|\"46\"'")" = 0 ] || fail "it says for whom the device was"
 check "after that"
 
+say "the indicators follow while the hub never has a quiet second"
+collected() { sql "select numerator from tracd.figures where id = 'I01'"; }
+has_grown() { [ "$(collected)" -ge "$1" ]; }
+unchanged="select min(xmin::text::bigint) from tracd_data.figure"
+before=$(collected) oldest=$(sql "$unchanged")
+for ((i = 0; i < 2000; i++)); do
+	trac hub record -q received "5CGFLOW$i" maker=HP donor_type=company commune=31555 2>/dev/null
+	sleep 0.05
+done &
+PIDS+=($!)
+wait_for 60 "PostgreSQL counts the new devices" has_grown $((before + 30))
+killed "${PIDS[-1]}"
+[ "$(sql "$unchanged")" = "$oldest" ] || fail "all indicators were written again"
+
 say "the database is a copy, which may be dropped"
 # The first round may still meet a change of the hub. The second has no new event to wait for.
 for _ in 1 2; do

@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# A hub with the logs of 397 workshops: large tables, and the cost of lookups and indicators.
+# area: speed
+# cost: heavy
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+need_built bench/{client,many,year} callgrind/tracd
+# shellcheck source=tests/bench/members.sh
+. tests/bench/members.sh
+client=$BUILD/bench/client counted_bin=$(realpath "$BUILD/callgrind")
+
+under_callgrind() {
+	exec valgrind --quiet --tool=callgrind --vgdb=no --toggle-collect=on_readable \
+		--callgrind-out-file="$WORK/callgrind.%p" "$counted_bin/tracd" "${@:2}"
+}
+# measure COMMAND...: sets COST to the instructions that the event loop needs for its requests
+measure() {
+	start authority under_callgrind
+	"$@" >/dev/null
+	stop authority
+	COST=$(sed -n 's/^totals: //p' "$WORK/callgrind.$(pid_of authority)")
+}
+look_up() { "$client" process 1 10000 100 "$BIN/trac" --home "$WORK/authority" show; }
+settle() {
+	wait_for 120 "the hub has counted all" field_is authority catching_up false
+	look_up >/dev/null
+	stop authority
+}
+
+make_authority
+admit_workshops 397
+"$client" import "$WORK/authority" 1 10000 1000 >/dev/null
+settle
+measure look_up
+with_one_log=$COST
+
+"$BUILD/bench/year" seed "$NETWORK" "$WORK/authority" "$WORK/crowd" 100000
+exits 0 trac authority store check --rebuild
+start authority
+
+say "all indicators can be grouped, and summaries give the same totals as cells"
+for by in month,department structure month,type; do
+	trac authority indicators --by $by --csv >"$WORK/$by"
+	awk -F, '$1 ~ /^I0(1|2|3|3t)$/ { n[$1] += $4 } END { for (id in n) print id, n[id] }' \
+		"$WORK/$by" | sort >"$WORK/$by.sums"
+	cmp "$WORK/month,department.sums" "$WORK/$by.sums" || fail "the totals by $by differ"
+done
+grep -qx 'I01 11000' "$WORK/structure.sums" || fail "not all devices: $(<"$WORK/structure.sums")"
+[ "$(wc -l <"$WORK/structure")" -gt 8192 ] || fail "the table is too small for this test"
+exits 0 trac authority store check
+settle
+
+say "a lookup does not read the other logs, and the event loop evaluates no indicator"
+measure look_up
+say "100 lookups take $COST instructions, and $with_one_log with one log"
+((COST * 2 < with_one_log * 3)) || fail "the lookups cost much more"
+measure trac authority indicators --by type
+((COST * 3 < with_one_log)) || fail "one question costs the loop $COST instructions"
