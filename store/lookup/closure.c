@@ -339,11 +339,12 @@ static unsigned find_named(struct closure *c, struct index *x, struct txn *t, co
 	candidates_begin_some(&found, x, t, KEY_VALUE,
 			      key_prefix(index_store(x), KEY_VALUE, value, size), 0, tail_most);
 	while (count <= most && c->looks > 0 && candidates_next(&found, &at)) {
-		Trac__Event *e = closure_read(c, t, at);
+		const struct closure_event *d = tied_at(c, at);
+		Trac__Event *e = is_left_out(c, t, at) ? NULL : d ? d->event : event_at(t, at);
 		c->looks--;
 		if (e && event_has_key(e, KEY_VALUE, value, size))
 			named[count++] = at;
-		unpack_free(e);
+		drop_event(d, e);
 	}
 	const bool may_miss = count <= most && found.tail_count == (long)tail_most;
 	candidates_end(&found);
@@ -357,7 +358,7 @@ void closure_show_value(struct closure *c, struct index *x, struct txn *t, const
 	const unsigned count = named ? find_named(c, x, t, value, 2 * most, named, most) : 0;
 	c->failed = c->failed || !named;
 	for (unsigned i = 0; count <= most && i < count; i++) {
-		Trac__Event *e = event_at(t, named[i]);
+		Trac__Event *e = tied_at(c, named[i]) ? NULL : event_at(t, named[i]);
 
 		if (e)
 			closure_show(c, named[i], e);

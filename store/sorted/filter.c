@@ -53,13 +53,14 @@ static void places_set(uint8_t *line, uint64_t places)
 		line[places % 512 / 8] |= (uint8_t)(1 << places % 8);
 }
 
+/* An early exit would be mispredicted, and the lines of several runs could not load together. */
 static bool places_are_set(const uint8_t *line, uint64_t places)
 {
-	for (unsigned i = 0; i < BITS; i++, places >>= 9) {
-		if (!(line[places % 512 / 8] >> places % 8 & 1))
-			return false;
-	}
-	return true;
+	unsigned all = 1;
+#pragma GCC unroll 7
+	for (unsigned i = 0; i < BITS; i++, places >>= 9)
+		all &= (unsigned)line[places % 512 / 8] >> places % 8;
+	return all;
 }
 
 void filter_set(uint8_t page[FILTER_PAGE], const struct filter_key *k)
