@@ -6,9 +6,9 @@
 #ifndef TRAC_COUNTING_INTERNAL_H
 #define TRAC_COUNTING_INTERNAL_H
 
+#include "proto/counting/counting.h"
 #include "proto/device/device.h"
 #include "proto/event/event.h"
-#include "proto/counting/counting.h"
 
 struct counting {
 	const struct lives *lives;

@@ -5,7 +5,6 @@
 
 #include "proto/event/event.h"
 #include "proto/event/law.h"
-#include "proto/counting/counting.h"
 #include "proto/verdict/verdict.h"
 
 /* The programme began on 1 January 2023. */

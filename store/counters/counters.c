@@ -1,4 +1,6 @@
 /* Stores the contributions of devices with the checksums of their blocks, and checks all levels. */
+#include "store/counters/counters.h"
+
 #include <string.h>
 
 #include "store/counters/internal.h"

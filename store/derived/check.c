@@ -14,7 +14,7 @@ static bool has_path(struct txn *t, struct span device)
 static const char *check_row(struct txn *t, struct span key, struct span value)
 {
 	const char *invalid = FAULT_WORDS("the table of devices has an invalid row");
-	switch ((enum row_prefix)(key.size ? key.data[0] : 0)) {
+	switch ((enum row_prefix)key.data[0]) {
 	case ROW_AUTHORS:
 		return authors_are_whole(key, value)
 			       ? NULL

@@ -10,11 +10,10 @@
 #ifndef TRAC_STORE_INDEX_H
 #define TRAC_STORE_INDEX_H
 
+#include "proto/event/keys.h"
 #include "store/db/findings.h"
 #include "store/log/entries.h"
-#include "proto/event/keys.h"
 #include "store/sorted/sorted.h"
-#include "proto/event/keys.h"
 
 /* The most events in the tail, which then takes 16 MiB. With fewer, the same pages are written more
  * often; with more, a lookup waits longer for a write. */

@@ -262,7 +262,7 @@ measure_hub() {
 	make_node hub national
 	start national
 	"$BENCH/client" import "$home" 1 "$EVENTS" $BATCH >/dev/null
-	wait_for 90 "the events are signed" field_is national unsigned 0
+	wait_for 90 "the events are signed" knows_all authority national
 	end "$(pid_of authority)"
 	end "$(pid_of national)"
 	"$BENCH/year" seed "$NETWORK" "$home" "$WORK/crowd" $((HUB_EVENTS - EVENTS))

@@ -33,6 +33,7 @@ for layer in wire log life core; do
 	libraries+=("$library")
 done
 
+GLOBIGNORE=libtrac.a # It is a part of libcli.a.
 while read -r symbol; do
 	tell "$root" "$symbol is defined in more than one library: name one of them after its module"
 done < <(nm -g --defined-only lib*.a 2>/dev/null |

@@ -36,7 +36,7 @@ static void add_euros(struct indicator_table *a, const char *id, const char *lab
 static struct shown shown_of(const struct indicator_table *a, const char *id)
 {
 	for (unsigned i = 0; i < a->count; i++) {
-		if (!strcmp(a->shown[i].id, id))
+		if (a->shown[i].id && !strcmp(a->shown[i].id, id))
 			return a->shown[i];
 	}
 	return (struct shown){ .id = id };
