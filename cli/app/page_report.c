@@ -194,7 +194,8 @@ static int write_filter(struct visit *v, const struct report *r, struct fault *f
 	write_periods(v, &r->scope);
 	if (!strcmp(visit_arg(v, "of"), SEVERAL)) {
 		html(v,
-		     "<label>%s <input name=\"departments\" required autofocus></label>\n<button>%s</button>\n</form>\n",
+		     "<label>%s <input name=\"departments\" required autofocus></label>\n"
+		     "<button>%s</button>\n</form>\n",
 		     _("Départements, such as 31, 32, 81"), _("Show"));
 		return 0;
 	}

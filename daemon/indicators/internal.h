@@ -22,7 +22,6 @@ struct indicators {
 	struct snapshot *snapshot; /* These two are NULL until they are requested. */
 	struct difference *difference;
 	struct fault counting;       /* why entries were not counted before the current task */
-	unsigned snapshot_readers;   /* the tasks for which the snapshot must stay */
 	struct reporting *reporting; /* This is NULL unless reports are being written. */
 	unsigned next_month;         /* This month is reported next. It is 0 if none is due. */
 	bool has_moved_households;   /* Entries may have been emptied since the last reports. */
@@ -79,6 +78,8 @@ struct snapshot *snapshot_find(struct indicators *self, struct span text, bool l
 struct txn *snapshot_begin(struct snapshot *h, struct fault *f);
 /* Sets all of a source except its transactions. */
 void snapshot_describe(const struct snapshot *h, struct counters_source *out);
+/* Adds 1 or -1 to the number of tasks for which the snapshot must stay. */
+void snapshot_pin(struct snapshot *h, int change);
 int64_t snapshot_ms(const struct snapshot *h);
 unsigned snapshot_read(const struct snapshot *h, struct horizon *row, unsigned room);
 /* Gives back the room of figures that nobody asked for during the last ten minutes. */

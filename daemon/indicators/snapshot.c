@@ -43,6 +43,7 @@ struct snapshot {
 	bool lists;        /* also what each device counts for */
 	int64_t left;      /* entries to fold; -1: it failed */
 	int64_t counted_ms, asked_ms;
+	int pins;
 };
 
 enum snapshot_how {
@@ -193,7 +194,7 @@ void snapshot_destroy(struct indicators *self)
 
 void snapshot_expire(struct indicators *self)
 {
-	if (self->snapshot && !self->snapshot_readers
+	if (self->snapshot && !self->snapshot->pins
 	    && clock_mono_ms() - self->snapshot->asked_ms > FORGET_MS)
 		snapshot_destroy(self);
 }
@@ -202,7 +203,7 @@ void snapshot_expire(struct indicators *self)
 static int make_way(const struct indicators *self, struct fault *f)
 {
 	if (!self->snapshot
-	    || (!self->snapshot_readers && clock_mono_ms() - self->snapshot->asked_ms > KEEP_MS))
+	    || (!self->snapshot->pins && clock_mono_ms() - self->snapshot->asked_ms > KEEP_MS))
 		return 0;
 	return fault_set(f, FAULT_BUSY,
 			 "tracd is busy computing indicators for another snapshot "
@@ -314,6 +315,11 @@ struct snapshot *snapshot_find(struct indicators *self, struct span text, bool l
 struct txn *snapshot_begin(struct snapshot *h, struct fault *f)
 {
 	return past_begin(h->past, f);
+}
+
+void snapshot_pin(struct snapshot *h, int change)
+{
+	h->pins += change;
 }
 
 int64_t snapshot_ms(const struct snapshot *h)

@@ -49,7 +49,8 @@ static int add_rows(const struct evaluation *e, struct arena *memory, Trac__Indi
 	if (count > FIGURE_ROWS_MAX)
 		return fault_set(
 			f, FAULT_LIMIT,
-			"the result has more than %d rows. Request one indicator, or narrow the request with --from, --to, --department or --member",
+			"the result has more than %d rows. Request one indicator, or narrow "
+			"the request with --from, --to, --department or --member",
 			FIGURE_ROWS_MAX);
 	Trac__Figure *room = arena_alloc(memory, (count + 1) * sizeof *room);
 	r->figure = (Trac__Figure **)arena_alloc(memory, (count + 1) * sizeof(void *));
@@ -199,7 +200,7 @@ void indicators_end(struct indicator_task *task)
 	ledger_cancel_read(task->indicators->ledger, &task->read);
 	if (task->snapshot) {
 		txn_abort(task->source.counters);
-		task->indicators->snapshot_readers--;
+		snapshot_pin(task->snapshot, -1);
 	}
 	households_clear(&task->published);
 	buffer_clear(&task->result.bytes);
@@ -219,7 +220,7 @@ static int read_request(struct indicator_task *task, const Trac__IndicatorReques
 	task->snapshot = snapshot_find(self, (struct span){ q->at.data, q->at.len }, false, f);
 	if (!task->snapshot)
 		return -1;
-	self->snapshot_readers++;
+	snapshot_pin(task->snapshot, 1);
 	task->read.begin = NULL;
 	snapshot_describe(task->snapshot, &task->source);
 	task->source.counters = snapshot_begin(task->snapshot, f);

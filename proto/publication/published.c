@@ -30,42 +30,40 @@ const struct figure_column figure_column[PUBLISHED_COUNT] = {
 
 const struct published_text published_text[PUBLISHED_COUNT] = {
 	[PUBLISHED_COLLECTED] = { { "Appareils collectés", "Devices collected" },
-				  { "Appareils venus de l'extérieur du réseau, comptés dans le département du premier atelier.",
-				    "Devices that came from outside the network, counted in the first workshop's département." } },
+		{ "Appareils venus de l'extérieur du réseau, comptés dans le département du premier atelier.",
+		  "Devices that came from outside the network, counted in the first workshop's département." } },
 	[PUBLISHED_MADE] = { { "Déclarés reconditionnés", "Declared refurbished" },
-			     { "Appareils de tous types, écrans compris, qu'un atelier a déclarés prêts à être remis.",
-			       "Devices of all types, including screens, that a workshop declared ready to be given." } },
-	[PUBLISHED_MADE_SURE] = { { "Reconditionnés, testés et effacés",
-				    "Refurbished, tested and erased" },
-				  { "Appareils déclarés reconditionnés dont les tests et l'effacement sont enregistrés "
-				    "(décret n°\u00a02022-190).",
-				    "Devices declared refurbished whose tests and erasure are recorded (décret n° 2022-190)." } },
+		{ "Appareils de tous types, écrans compris, qu'un atelier a déclarés prêts à être remis.",
+		  "Devices of all types, including screens, that a workshop declared ready to be given." } },
+	[PUBLISHED_MADE_SURE] = { { "Reconditionnés, testés et effacés", "Refurbished, tested and erased" },
+		{ "Appareils déclarés reconditionnés dont les tests et l'effacement sont enregistrés "
+		  "(décret n°\u00a02022-190).",
+		  "Devices declared refurbished whose tests and erasure are recorded (décret n° 2022-190)." } },
 	[PUBLISHED_GIVEN] = { { "Remis à des bénéficiaires", "Given to recipients" },
-			      { "Appareils remis à une personne, quels que soient ses revenus, comptés là où elle habite.",
-				"Devices given to a person, whatever their income, counted where that person lives." } },
-	[PUBLISHED_HOUSEHOLDS] = { { "Remis à des ménages modestes",
-				     "Given to low-income households" },
-				   { "Ordinateurs, tablettes et téléphones reconditionnés donnés, prêtés, loués ou vendus à prix "
-				     "solidaire à un ménage que l'atelier a noté modeste ou précaire.",
-				     "Refurbished computers, tablets and phones given, lent, rented or sold at a solidarity price "
-				     "to a household that the workshop recorded as low-income or precarious." } },
+		{ "Appareils remis à une personne, quels que soient ses revenus, comptés là où elle habite.",
+		  "Devices given to a person, whatever their income, counted where that person lives." } },
+	[PUBLISHED_HOUSEHOLDS] = { { "Remis à des ménages modestes", "Given to low-income households" },
+		{ "Ordinateurs, tablettes et téléphones reconditionnés donnés, prêtés, loués ou vendus à prix "
+		  "solidaire à un ménage que l'atelier a noté modeste ou précaire.",
+		  "Refurbished computers, tablets and phones given, lent, rented or sold at a solidarity price "
+		  "to a household that the workshop recorded as low-income or precarious." } },
 	[PUBLISHED_SURE] = { { "Ménages modestes\u00a0: testés et effacés",
 			       "Low-income households: tested and erased" },
-			     { "Appareils remis à des ménages modestes dont les tests et l'effacement sont enregistrés.",
-			       "Devices given to low-income households whose tests and erasure are recorded." } },
+		{ "Appareils remis à des ménages modestes dont les tests et l'effacement sont enregistrés.",
+		  "Devices given to low-income households whose tests and erasure are recorded." } },
 	[PUBLISHED_ERASED] = { { "Ménages modestes\u00a0: effacement enregistré",
 				 "Low-income households: erasure recorded" },
-			       { "Appareils remis à des ménages modestes dont chaque disque est effacé ou détruit, "
-				 "ou qui n'en ont pas.",
-				 "Devices given to low-income households whose disks are all erased or destroyed, "
-				 "or that have none." } },
+		{ "Appareils remis à des ménages modestes dont chaque disque est effacé ou détruit, "
+		  "ou qui n'en ont pas.",
+		  "Devices given to low-income households whose disks are all erased or destroyed, "
+		  "or that have none." } },
 	[PUBLISHED_DATA_LEFT] = { { "Partis avec des données", "Left with data" },
-				  { "Appareils remis avec un disque non effacé, ou dont le dernier effacement a échoué.",
-				    "Devices given with a disk that was not erased, or whose last erasure failed." } },
+		{ "Appareils remis avec un disque non effacé, ou dont le dernier effacement a échoué.",
+		  "Devices given with a disk that was not erased, or whose last erasure failed." } },
 	[PUBLISHED_PEOPLE] = { { "Personnes accompagnées", "People supported" },
-			       { "Personnes présentes aux accompagnements des ateliers, hors professionnels.",
-				 "People who attended a workshop's support sessions, excluding professionals." } },
+		{ "Personnes présentes aux accompagnements des ateliers, hors professionnels.",
+		  "People who attended a workshop's support sessions, excluding professionals." } },
 	[PUBLISHED_WASTE] = { { "Remis à la filière des déchets", "Handed over as waste" },
-			      { "Appareils remis à la filière des déchets électriques et électroniques (DEEE).",
-				"Devices handed over as waste electrical and electronic equipment (WEEE)." } },
+		{ "Appareils remis à la filière des déchets électriques et électroniques (DEEE).",
+		  "Devices handed over as waste electrical and electronic equipment (WEEE)." } },
 };

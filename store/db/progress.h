@@ -17,7 +17,7 @@
 #define PROGRESS_OLD_KINDS 'k'
 #define PROGRESS_OLD_IDS 'l'
 #define PROGRESS_FOLDED 'g'
-/* What the current figures rest on. For log 0: their mark (contest.h), mixed with the rules by
+/* What the current figures rest on. For log 0: their mark (lookup.h), mixed with the rules by
  * which they were folded; for log 1: these rules (FOLD_RULES). */
 #define PROGRESS_CONTEST 'c'
 

@@ -2,7 +2,7 @@
  * Counts in a second thread. It reads the store as it was when it began, finds events by what the
  * index had written then, and keeps the rows that change to itself (txn_draft()). The first thread
  * writes them when it has time. Nobody else changes these rows meanwhile: each function of
- * figures.h ends the thread before.
+ * derived.h ends the thread before.
  */
 #include "store/db/changes.h"
 #include "store/db/progress.h"

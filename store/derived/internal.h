@@ -64,7 +64,7 @@ void kept_note_removed(struct txn *t, const struct tally *removed);
  * --- device.c ---
  *
  * A device here is a closure: all lives that depend on each other. Its key is the place
- * of its first event (paths.c). Only devices with one of these rows have ways to them. A device
+ * of its first event (paths.c). Only devices with a row have ways to them. A device
  * that is too large to be folded never counts, but keeps its alarms and gets WATCH_LARGE. It is
  * marked, so that it is not read again for each new event. The same holds for a disk that leads to
  * too many devices.
@@ -88,7 +88,7 @@ int device_forget_value(struct index *x, struct txn *t, const char *value,
 struct folded {
 	struct tally *tally;           /* contributions to the figures */
 	struct watches *watches;
-	struct buffer *held;           /* the row of what is held (held.h) */
+	struct buffer *held;           /* the row of what is held (stock.h) */
 };
 /* -1: no memory. */
 int device_fold(const struct closure *c, struct txn *t, const struct figures_rules *rules,

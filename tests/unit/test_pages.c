@@ -77,6 +77,7 @@ static void take_told(void *ctx, const struct household_told *t)
 	struct facts_row r = { .month = t->month, .months = t->months, .secret = t->secret };
 	memcpy(r.place, t->place, sizeof r.place);
 	memcpy(r.number, t->of, sizeof t->of);
+	r.withdrawn = t->withdrawn;
 	row_add(ctx, r);
 }
 
@@ -138,6 +139,41 @@ static const char *home(const char *query, bool french)
 	page_home(&p, &g, &c);
 	free(g.row);
 	return written();
+}
+
+/* The workshop has reported the corrections, so only the frozen table still has those devices. */
+static void withdrawn_hand_overs_leave_a_published_count(void **state)
+{
+	(void)state;
+	for (unsigned left = 0; left <= 30; left += 15) {
+		struct facts_figures g = { .made_ms = today, .told = MONTH(2026, 11) }, sent;
+		struct households then = { 0 }, kept = { 0 }, now = { 0 };
+		struct buffer bytes = { .max = 4096 };
+		struct choice c;
+		households_add(&then,
+			       &(struct household_row){ MONTH(2026, 3), 0, "31", 30, { 20 } });
+		households_keep(&kept, &then, g.told, 5);
+		if (left)
+			count(&g, &now, MONTH(2026, 3), "31", left - 10, 10, 0);
+		households_tell(&kept, g.told, 5, take_told, &g);
+		households_tell_late(&kept, &now, g.told, take_told, &g);
+		facts_figures_write(&g, &bytes);
+		assert_int_equal(facts_figures_read((struct span){ bytes.data, bytes.used }, &sent),
+				 0);
+		assert_int_equal(choice_read("period=2026", NULL, &c, &(struct fault){ 0 }), 0);
+		counts_make(&sent, &c, &counts);
+		const struct told *march = &counts.month[2].of[FACTS_GIVEN];
+		assert_int_equal(march->is, left ? left - 10 : 0);
+		assert_int_equal(march->status, left == 30 ? FIGURE_EXACT
+						: left     ? FIGURE_AT_LEAST
+							   : FIGURE_UNKNOWN);
+		households_clear(&then);
+		households_clear(&kept);
+		households_clear(&now);
+		facts_figures_clear(&g);
+		facts_figures_clear(&sent);
+		buffer_clear(&bytes);
+	}
 }
 
 static void foreign_text_is_escaped(void **state)
@@ -807,6 +843,7 @@ int main(void)
 		cmocka_unit_test(growth_is_shown_only_over_a_fully_recorded_period),
 		cmocka_unit_test(a_small_network_keeps_its_headline),
 		cmocka_unit_test(every_territory_has_a_map),
+		cmocka_unit_test(withdrawn_hand_overs_leave_a_published_count),
 		cmocka_unit_test(a_partly_tested_device_is_not_said_to_work),
 		cmocka_unit_test(a_device_says_what_is_proved),
 		cmocka_unit_test(a_device_is_where_it_is),

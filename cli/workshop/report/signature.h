@@ -1,5 +1,5 @@
 /*
- * The signature inside the PDF of a report. It consists of a signed note (proto/figure/
+ * The signature inside the PDF of a report. It consists of a signed note (proto/publication/
  * publication.h), a NUL, and a bundle with the member log. It is stored like the bundle of a
  * certificate, and the note has the hash of all other bytes of the file.
  */

@@ -770,6 +770,7 @@ static void add_residents(struct report *r, const struct report_counts *n)
 	struct report_table *t = &r->table[REPORT_FIGURES];
 	struct report_row *row = add_row(t, "low_income_residents", _("To low-income residents"),
 					 UNIT_COUNT);
+	set_missing(&row->cell[EARLIER], _("not known"));
 	for (unsigned i = NOW; i < t->columns && n->total[i]; i++)
 		set_cell(r, &row->cell[i],
 			 counts_residents(n, s->area, s->from - 12 * i, s->to - 12 * i));
@@ -777,9 +778,10 @@ static void add_residents(struct report *r, const struct report_counts *n)
 	*row = t->row[LOW_INCOME];
 	row->is_detail = true;
 	t->row[LOW_INCOME] = residents;
-	add_sentence(
-		&r->method, "%s",
-		_("The number for low-income residents counts the devices that households of the area received from any workshop. All other numbers count the activity of the area's workshops."));
+	add_sentence(&r->method, "%s",
+		     _("The number for low-income residents counts the devices that households of "
+		       "the area received from any workshop. All other numbers count the "
+		       "activity of the area's workshops."));
 }
 
 static void describe_scope(struct report *r)

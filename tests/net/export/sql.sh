@@ -317,7 +317,7 @@ has_grown() { [ "$(collected)" -ge "$1" ]; }
 unchanged="select min(xmin::text::bigint) from tracd_data.figure"
 before=$(collected) oldest=$(sql "$unchanged")
 for ((i = 0; i < 2000; i++)); do
-	trac hub record -q received "5CGFLOW$i" maker=HP donor_type=company commune=31555 2>/dev/null
+	trac hub record -q received "5CGFLOW$i" maker=HP donor_type=company commune=31555
 	sleep 0.05
 done &
 PIDS+=($!)

@@ -14,13 +14,12 @@ march=(--from "$YEAR-03" --to "$YEAR-03")
 # gifts NODE FIRST LAST PUBLIC: gives those devices to households of Haute-Garonne
 gifts() {
 	local i device to='"mode": "donation", "recipient_type": "final_user", "department": "31"'
+	local from='"donor_type": "company", "device_type": "laptop"'
 	for i in $(seq "$2" "$3"); do
 		device="\"serial\": \"5CG83${i}XYZ\", \"maker\": \"HP\", \"date\": \"$YEAR-03"
-		cat <<-END
-			{"kind": "received", $device-02", "donor_type": "company", "device_type": "laptop"}
-			{"kind": "refurbished_declared", $device-03"}
-			{"kind": "made_available", $device-04", "id": "gift-$i", "public": "$4", $to}
-		END
+		printf '{"kind": "%s", %s}\n' \
+			received "$device-02\", $from" refurbished_declared "$device-03\"" \
+			made_available "$device-04\", \"id\": \"gift-$i\", \"public\": \"$4\", $to"
 	done | trac "$1" record -q - 2>/dev/null
 }
 # counts NODE NUMBER OPTION...
@@ -58,6 +57,14 @@ curl_answers 200 GET '/indicators?id=I01&region=Bretagne' --oauth2-bearer "$toke
 [ "$(jq '.figures[0].numerator' "$WORK/out")" = 2 ] || fail "the API: $(<"$WORK/out")"
 curl_answers 400 GET '/indicators?region=Atlantide' --oauth2-bearer "$token"
 
+say "the application offers regions, and takes a list of départements"
+enter_web hub
+page() { curl -sf -b "$WORK/jar" -H 'Accept-Language: en' "$site/report?period=$YEAR-03/$YEAR-03&$1"; }
+says 'value="r:53">Bretagne' page of=
+says 'Devices collected <strong>2<' page of=r:53
+says 'name="departments"' page of=several
+says 'selected>Haute-Garonne, Ille-et-Vilaine' page departments=31,+35
+
 say "the report and the indicators agree on each status"
 for area in --region={76,53} --department=31,35; do
 	trac hub report "$area" "${march[@]}" --json >"$WORK/report"
@@ -88,7 +95,8 @@ say "a signed report names its area, and no difference reveals the two household
 signed() { trac hub report "$@" "${march[@]}" --pdf "$WORK/report.pdf" --json; }
 assert_json '.region == "76"
 	and [.figures[] | select(.id | test("^low_income")).period.value] == ["22", null]
-	and all((.months[], .departments[]).low_income; .status == "secret")' signed --region Occitanie
+	and all((.months[], .departments[]).low_income; .status == "secret")' \
+	signed --region Occitanie
 says 'Occitanie' pdftotext "$WORK/report.pdf" -
 exits 0 trac hub verify "$WORK/report.pdf"
 
@@ -96,4 +104,5 @@ say "a published count loses its withdrawn hand-overs"
 printf '{"kind": "corrected", "target": "gift-%s", "reason": "did_not_occur"}\n' {10..24} |
 	trac south record -q -
 wait_for 60 "the count is a lower bound" prints '^7 at_least' published
-assert_json '.figures[] | select(.id == "low_income").period == {value: "7", status: "at_least"}' signed
+assert_json '.figures[] | select(.id == "low_income").period == {value: "7", status: "at_least"}' \
+	signed

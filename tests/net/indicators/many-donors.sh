@@ -12,7 +12,8 @@ for i in {1000..5199}; do
 	printf '{"kind": "received", "id": "%s", "serial": "5CG83%sX", "maker": "HP", %s}\n' "$i" "$i" \
 		"\"donor\": \"W31300$i\", \"donor_type\": \"association\", \"date\": \"2026-03-02\""
 done | trac shop record -q -
-trac shop record -q received 5CG8309999 maker=HP donor=W313009999 donor_type=association date=2026-04-02
+trac shop record -q received 5CG8309999 maker=HP donor=W313009999 donor_type=association \
+	date=2026-04-02
 
 # counts DEVICES: each device has its own donor
 counts() {

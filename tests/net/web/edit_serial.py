@@ -128,9 +128,20 @@ def changes_an_agreement(shop):
     assert collected('SIEG', 'FEDER') == [0, 1]
 
 
+def keeps_a_colleagues_change(shop):
+    arrive(shop, '5CG3041AAA')
+    edit(shop, '5CG3041AAA', model='ProBook 640')
+    stale = shop.get('/device/5CG3041AAA?act=edited')
+    edit(shop, '5CG3041AAA', model='ProBook 650')
+    refused = press(shop, stale, {'model': 'ProBook 640', 'agreement': 'FSE'})
+    values = dict(re.findall(r'<input[^>]* name="a\.(\w+)"[^>]* value="([^"]*)"', refused))
+    assert (values['model'], values['agreement']) == ('ProBook 650', 'FSE'), values
+
+
 if len(sys.argv) > 3:
     new, old = sys.argv.pop(), sys.argv.pop()
     run(lambda shop: edit(shop, old, serial=new))
 else:
     run(moves_everything, leaves_what_is_ticked, keeps_an_undone_wipe_undone,
-        restores_nothing_to_the_old_number, links_a_mainboard, frees_a_maker, changes_an_agreement)
+        restores_nothing_to_the_old_number, links_a_mainboard, frees_a_maker, changes_an_agreement,
+        keeps_a_colleagues_change)
