@@ -178,8 +178,13 @@ static void find_troubles(const struct donation *p, struct donor_device *d)
 	const bool is_disputed = j.life->cycle[d->cycle].is_disputed;
 	struct media_facts media;
 	media_find(&j, &media);
+	const unsigned alarms = find_alarm_troubles(p, d, &media);
+	/* A device that was refused and sent back returned as it came, unless it had left
+	 * before. */
+	if (cycle_is_sent_back(j.life, d->cycle) && !(alarms & (TROUBLE_LEFT | TROUBLE_UNKNOWN)))
+		return;
 	judge_disks(p, &media, d);
-	d->trouble |= find_alarm_troubles(p, d, &media);
+	d->trouble |= alarms;
 	d->trouble |= d->fate == DONOR_LOST ? TROUBLE_LOST : 0;
 	d->trouble |= d->fate == DONOR_IN_TRANSIT ? TROUBLE_ON_WAY : 0;
 	d->trouble |= is_disputed ? TROUBLE_DISPUTED : 0;
@@ -208,9 +213,7 @@ void erasure_evaluate(const struct donation *p, struct donor_device *d)
 		d->outcome = OUTCOME_ABSENT;
 		return;
 	}
-	/* A device that was refused and sent back returned as it came. */
-	if (!cycle_is_sent_back(&p->lives->life[d->life], d->cycle))
-		find_troubles(p, d);
+	find_troubles(p, d);
 	d->outcome = find_outcome(p, d);
 	if (d->outcome != OUTCOME_ERASED)
 		d->caveats &= 1u << CAVEAT_PARTLY;

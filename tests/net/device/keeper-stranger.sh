@@ -106,7 +106,7 @@ trac beta record -q corrected reason=did_not_occur target="$(trac beta show "$(s
 	jq -r 'first(.devices[].events[] | select(.author == "beta")).reference')"
 # The wipe after a wrong arrival is listed when that arrival has been undone.
 for _ in arrivals wipes; do
-	trac beta disputes | sed -n 's/^  trac undo //p' | while read -ra correction; do
+	trac beta disputes | sed -n 's/^  trac undo //p' | sort -u | while read -ra correction; do
 		trac beta undo -q "${correction[@]}"
 	done
 	settle

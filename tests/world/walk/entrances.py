@@ -154,7 +154,8 @@ def undo(node, entrance, recorded, day):
         page = node.send('/undo', what | {'back': '/acts', 'sure': '1'})
         node.errors[:] = errors
         return text(page.split('<main')[-1])
-    if entrance == 'api':
+    # A batch keeps the events before a refused one, and a restore may be refused for one device.
+    if entrance == 'api' and (first == last or read_entry(node, first)['kind'] != 'corrected'):
         return node.call_api('POST', '/events', corrections).get('detail', '')
     # A list has independent rows, and the dialogue offers single recent events.
     if entrance == 'import' and first == last:

@@ -104,6 +104,11 @@ def announced_as(name, arrival):
     return {name, arrival.answers.get('typo', name)}
 
 
+def is_back_unused(thing):
+    """A certificate lists a refused device as sent back, also after a shipment."""
+    return thing.place == 'given_back' and not thing.cycle.hand_overs
+
+
 def is_traceable(disk, thing):
     """No later event can be about a removed disk that has no serial number, so its alarm may end
     when the device is erased."""

@@ -178,7 +178,7 @@ def laws_of_certificate(observer, world, donor, proof):
     named = observer.short(name for names in proof.values() if isinstance(names, list)
                            for name in names)
     yield ('safety: the certificate names each departure with data',
-           {t.name for t, cycle in gifts if len(t.cycles) == 1
+           {t.name for t, cycle in gifts if len(t.cycles) == 1 and not exemptions.is_back_unused(t)
             and any(cycle in world.disks[disk].data for disk in t.leaks)} - named, set())
     yield ('safety: a loose disk with data is not certified',
            bool(proof['disks_erased'] and world.things[LOOSE].cycle in world.disks[LOOSE].data),
