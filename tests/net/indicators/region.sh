@@ -94,7 +94,7 @@ if [ "$pictures" ]; then
 		node tests/net/public_body.mjs
 fi
 
-say "the 10th has passed: what is told stays, whatever is returned"
+say "the 10th has passed: a return lowers a published count by one, whoever had the device"
 for name in occitanie authority shop0; do stop $name; done
 days=$(((($(date -d "$(date +%Y-%m-11) +2 months" +%s) - $(date +%s)) / 86400) + 1))
 export LATE_S=$((days * 86400))
@@ -103,7 +103,10 @@ wait_for 20 "HTTP is up again" addresses
 published() { private_sql "$1" "SELECT value FROM facts WHERE name = 'households-published'"; }
 wait_for 30 "the households are kept" prints ' R\?[0-9AB]* ' published occitanie
 fetch 'months.csv?department=R76' kept
-given=$(grep -m 3 '"made_available".*"low_income"' "$WORK/seed/0" | sed 's/.*"serial": "\([^"]*\)".*/\1/')
+given=$({
+	grep -m 3 '"made_available".*"low_income"' "$WORK/seed/0"
+	awk '/"made_available"/ && !/"low_income"/ && n++ < 2' "$WORK/seed/0"
+} | sed 's/.*"serial": "\([^"]*\)".*/\1/')
 for serial in $given; do
 	LD_PRELOAD=${LATE##*:} trac shop0 record --quiet returned serial="$serial" maker=HP \
 		reason=delivery_error
@@ -111,7 +114,8 @@ done
 same() { cmp -s <(cut -d, -f"$1" "$WORK/out/kept") <(cut -d, -f"$1" "$WORK/out/now"); }
 moved() { fetch 'months.csv?department=R76' now && ! same 11; }
 wait_for 60 "the devices given are fewer" moved
-same 1-3 || fail "a return moved what is told of households"
+others() { awk -F, '$2 + 0 > 0 { print $1, $11 - $2 }' "$WORK/out/$1"; }
+cmp <(others kept) <(others now) || fail "a return reveals the situation of its household"
 fetch '?department=R76' page
 says "Ateliers sans nouvelles depuis plus de 31 jours"
 

@@ -14,6 +14,9 @@ need_released
 old=${release[1.1.0]}
 make_authority
 make_node workshop alpha --commune 31555
+start alpha
+joined alpha
+stop alpha
 start_holding alpha
 give alpha 5CG1000001 "Nadia Benali"
 trac alpha backup "$WORK/backup" >/dev/null

@@ -55,7 +55,7 @@ def can_scan(step, event):
     unasked = {'person', 'to_owner', 'discrepancy', 'cancelled', 'sensitivity'}
     unasked |= {'made_available': {'need', 'warranty_months', 'priority_district',
                                    'charter_signed'},
-                'upgraded': {'part'}}.get(event['kind'], set())
+                'upgraded': {'part'}, 'repaired': {'part'}}.get(event['kind'], set())
     return not (unasked & set(event) or step.thing == 'L' or 'maker' in step.answers)
 
 

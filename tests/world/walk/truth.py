@@ -261,6 +261,9 @@ class World:
             return why.UNTRUE
         if act == 'confirmed':
             return unless((step.shop, thing.name) in self.unconfirmed, why.UNTRUE)
+        if act == 'edited' and 'sensitivity' in step.answers and any(
+                name == thing.name for _, name in self.unconfirmed):
+            return why.MISTAKE_FIRST
         if thing.is_mistyped() and (act in ('sent', 'imported') or step.shop != 'alpha'):
             return why.MISTAKE_FIRST
         if act in ('received', 'arrived', 'returned', 'typed_as_gift'):
