@@ -874,7 +874,8 @@ enum talk_act talk_enter(struct talk *s, const char *typed, bool is_known_device
 {
 	char room[CODE_MAX + 1];
 	/* The underscores in weee_handed_over resemble digits from another keyboard layout. */
-	const char *line = talk_kind_named(typed) ? typed : code_serial(typed, room);
+	const bool is_word = !typed[strspn(typed, "abcdefghijklmnopqrstuvwxyz_")];
+	const char *line = is_word || talk_kind_named(typed) ? typed : code_serial(typed, room);
 	const enum talk_command command = talk_command(line);
 	const bool is_early = s->want != WANT_FIELD && s->want != WANT_MORE;
 	/* no device or name is written as "trac stock", which is for the shell */
