@@ -51,9 +51,8 @@ static bool fills_output(const struct arguments *a)
  * installed, and -1 if it cannot be started. */
 static int become_all(const struct context *c, char **argv, struct fault *f)
 {
-	static const char *const place[] = { "trac-all", "../libexec/tracd/trac-all", NULL };
 	char path[PATH_MAX];
-	if (c->all || !beside_find(place, path))
+	if (c->all || !beside_program("trac-all", path))
 		return 0;
 	execv(path, argv);
 	return fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));

@@ -299,8 +299,7 @@ static int run_elevated(const char *operation, const char *const *value, FILE *o
 {
 	char helper[PATH_MAX];
 	struct buffer input, output;
-	if (access(PKEXEC, X_OK) < 0
-	    || !beside_find((const char *const[]){ "tracd-admin", NULL }, helper))
+	if (access(PKEXEC, X_OK) < 0 || !beside_program("tracd-admin", helper))
 		return fault_set(
 			f, FAULT_CONFIG,
 			"the application cannot ask for an administrator's password. Ask "

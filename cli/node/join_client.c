@@ -66,11 +66,10 @@ static _Noreturn void exec_transport(const char *path, int fd)
 /* Returns the process id, or -1. */
 static pid_t start_transport(int *fd, struct fault *f)
 {
-	static const char *const place[] = { "tracd-net", NULL };
 	const struct timeval silence = { SILENCE_S, 0 };
 	char path[PATH_MAX];
 	int pair[2];
-	if (!beside_find(place, path))
+	if (!beside_program("tracd-net", path))
 		return fault_set(f, FAULT_CONFIG,
 				 "this machine cannot run a node: install the package tracd");
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair) < 0)

@@ -48,9 +48,8 @@ static void add_caller(const struct context *c)
 
 static int start_without_systemd(const struct context *c)
 {
-	static const char *const place[] = { "../../sbin/tracd-run", "tracd-run", NULL };
 	char program[PATH_MAX], command[COMMAND_MAX];
-	if (!beside_find(place, program) || setenv("TRAC_HOME", c->home, 1) < 0
+	if (!beside_program("tracd-run", program) || setenv("TRAC_HOME", c->home, 1) < 0
 	    || !succeeds((const char *const[]){ program, "--background", NULL }))
 		return 0;
 	wrap_format(c->out,

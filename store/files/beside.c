@@ -29,3 +29,16 @@ bool beside_shared(const char *tree, const char *name, char out[PATH_MAX])
 		snprintf(place[i + 1], PATH_MAX, "%s/%s", installed[i], name);
 	return beside_find((const char *const[]){ place[0], place[1], place[2], NULL }, out);
 }
+
+bool beside_program(const char *name, char out[PATH_MAX])
+{
+	static const char *const directory[] = { "", "../libexec/tracd/", "../sbin/",
+						 "../../sbin/" };
+	char place[PATH_MAX];
+	for (size_t i = 0; i < sizeof directory / sizeof *directory; i++) {
+		snprintf(place, sizeof place, "%s%s", directory[i], name);
+		if (beside_find((const char *const[]){ place, NULL }, out))
+			return true;
+	}
+	return false;
+}

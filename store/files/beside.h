@@ -15,4 +15,7 @@ bool beside_find(const char *const place[], char out[PATH_MAX]);
  * the sources until it is installed. */
 bool beside_shared(const char *tree, const char *name, char out[PATH_MAX]);
 
+/* The same for another program of tracd, whether this one is in bin, sbin or libexec/tracd. */
+bool beside_program(const char *name, char out[PATH_MAX]);
+
 #endif

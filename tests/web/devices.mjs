@@ -69,7 +69,8 @@ await p.look("device-proofs")
 
 // one laptop was entered twice: the person who sees it joins both, and parts them again
 const rowsOfLife = (count, wrong) => p.page.waitForFunction(count =>
-	document.querySelector(".timeline")?.textContent.split("reçu d'une collectivité").length - 1 === 2 * count, count)
+	[...document.querySelectorAll(".timeline li")].filter(row => row.textContent.includes("reçu d'une collectivité"))
+		.length === count, count)
 	.catch(() => check(false, wrong))
 await p.go("/device/5CG40D1A01?same=1")
 await p.page.getByLabel("Scannez ou tapez le numéro du doublon").fill("5CG40D1A02")

@@ -535,13 +535,12 @@ static void read_refusal(char *said, struct fault *why)
 
 enum seen home_judge(const char *home, struct fault *why)
 {
-	static const char *const place[] = { "tracd", "../sbin/tracd", "../../sbin/tracd", NULL };
 	char path[PATH_MAX], inside[PATH_MAX];
 	struct buffer said;
 	struct owner was;
 	struct stat s;
 	if (!home_path(home, "tracd.conf", inside) || stat(home, &s) < 0 ||
-	    (geteuid() != 0 && geteuid() != s.st_uid) || !beside_find(place, path))
+	    (geteuid() != 0 && geteuid() != s.st_uid) || !beside_program("tracd", path))
 		return SEEN_NOT;
 	char *const argv[] = { path,         (char *)"-n", (char *)"--parts", (char *)"--home",
 			       (char *)home, NULL };

@@ -7,8 +7,9 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-mkdir -p "$WORK/core/bin"
-cp "$BIN"/{trac,tracd,tracd-net,tracd-http} "$WORK/core/bin"
+mkdir -p "$WORK"/core/{bin,libexec/tracd}
+cp "$BIN"/{trac,tracd} "$WORK/core/bin"
+cp "$BIN"/tracd-{net,http} "$WORK/core/libexec/tracd"
 BIN=$WORK/core/bin
 
 make_authority
