@@ -301,6 +301,12 @@ static int check_effect(struct check *k, const struct effect *effect, struct fau
 		&& event_set_fold(&q->events, effect->device, EVENT_SET_ALL, &after, f) == 0
 		&& requests_check_restored(k->batch, &before, &after, f) == 0
 		&& (!effect->restores || check_not_moved(k, effect, &after, f) == 0);
+	const struct life_line *own =
+		is_allowed ? known_event(&after.lives, batch_id(k->batch, k->position)) : NULL;
+	if (effect->restores && own && own->notes & NOTE_OUT_OF_ORDER)
+		warn(k, WARNING_ALREADY_UNDONE,
+		     N_("the event stays undone, because this correction is dated before the undo. "
+			"Record it without a date"));
 	history_clear(&before);
 	history_clear(&after);
 	return is_allowed ? 0 : -1;

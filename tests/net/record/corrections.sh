@@ -69,4 +69,12 @@ withdraw gift id=undo-gift
 give PF3333CCCC 11 "need=$code" --strict
 refused 65 "has met the same request" withdraw undo-gift
 counts I03n 1
+
+say "a restore that is dated before its undo has no effect, and says so"
+arrive 5CG8399XYZ 1 -q
+wipe 5CG8399XYZ 2 id=early-wipe -q
+withdraw early-wipe id=early-undo
+warns already_undone withdraw early-undo "date=$(day 3)"
+exits 0 withdraw early-undo --strict
+assert_json '.devices[0].data == "erased"' trac shop show 5CG8399XYZ --json
 check_all

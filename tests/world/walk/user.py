@@ -6,6 +6,7 @@ import os
 import re
 import sqlite3
 import sys
+import time
 from collections import Counter
 
 import entrances
@@ -311,6 +312,8 @@ class Story:
             return None
         node = self.go_to(target.shop)
         start = log_size(node)
+        if undo and via(step) == 'import':  # A row has whole seconds, and must follow the undo.
+            time.sleep(1 - time.time() % 1)
         refusal = entrances.undo(node, via(step), undo or action, now())
         requests = Counter(one.answers.get('request') for one in self.steps(flipped=rank))
         is_edited = any(one.act == 'edited' and things_of(one) & things_of(target)
