@@ -78,7 +78,8 @@ const struct form_disk *form_disk_meant(const struct form *form)
 	const char *serial = fields_value(&form->event, "medium.serial");
 	if (serial)
 		return form_disk_named((struct form_known *)&form->known, serial);
-	return form->known.disks == 1 ? form->known.disk : NULL;
+	const bool is_new_disk = form->kind->tag == TRAC__EVENT__BODY_UPGRADED;
+	return form->known.disks == 1 && !is_new_disk ? form->known.disk : NULL;
 }
 
 const char *form_known_answer(const struct form *form, const struct form_step *step)
