@@ -120,6 +120,7 @@ class Cycle:
         self.disks = {}  # Each disk with the donor's data, and the number of its earlier wipes.
         self.hand_overs = []
         self.declaration = None  # The step of the declaration that holds.
+        self.returned_with = None  # The declaration that held at the last return.
         self.counted = None  # The step of the first declaration that lasted.
         self.needs_declaration = True
         self.defects, self.locks = set(), set()
@@ -429,6 +430,8 @@ class World:
             for disk in self.disks_after_use(thing):
                 disk.data.add('anyone' if reason == 'found' else 'user')
         thing.place, thing.cycle.needs_declaration = 'here', True
+        if reason != 'found':
+            thing.cycle.returned_with = thing.cycle.declaration
         if reason != 'after_sales':
             thing.owner, thing.is_lent = None, False
             thing.cycle.departures.pop(step.shop, None)
@@ -578,7 +581,7 @@ class World:
         _, terms = thing.cycle.departures.get(step.shop, (None, {}))
         if not terms or is_loan(terms):  # A loan is listed from its last departure.
             thing.cycle.departures[step.shop] = (step, {'mode': 'loan' if thing.is_lent else ''})
-        thing.place = thing.owner
+        thing.place, thing.cycle.declaration = thing.owner, thing.cycle.returned_with
 
     def on_sent(self, step, thing):
         self.leave(step, thing, 'sent')
