@@ -225,8 +225,13 @@ void ledger_drop_counters(struct ledger *self)
 	ledger_settle(self);
 	if (runtime_is_stopping(self->runtime))
 		return;
-	if (figures_drop(self->figures, &f) < 0)
+	if (figures_drop(self->figures, &f) < 0) {
 		runtime_fail(self->runtime, &f);
+		return;
+	}
+	/* A first slice measures the backlog, so that a large one goes to the second thread. */
+	self->derive->news = true;
+	count(self, SLICE_BENCH);
 	log_line(LOG_NOTE, "the indicators were discarded and will be recomputed");
 	derive_ask(self);
 }
