@@ -103,40 +103,9 @@ void batch_close(struct batch *b)
 	b->queue = NULL;
 }
 
-/* Returns the offset of the waiting event at that position. */
-static size_t start_of(const struct batch *b, unsigned position)
-{
-	return position ? b->queue->event[position - 1].end : 0;
-}
-
-const uint8_t *batch_id(const struct batch *b, unsigned position)
-{
-	return b->queue->id[position];
-}
-
-const struct made_id *batch_made_id(const struct batch *b, unsigned position)
-{
-	return &b->queue->made[position];
-}
-
-void batch_truncate(struct batch *b, unsigned count)
-{
-	b->count = count;
-	if (count)
-		b->queue->bytes.used = start_of(b, count);
-	else if (b->queue)
-		buffer_reset(&b->queue->bytes);
-}
-
 int batch_check_space(const struct batch *b, struct fault *f)
 {
 	return b->options.is_dry_run ? 0 : room_require(b->client.home, ROOM_RESERVE, f);
-}
-
-struct span batch_event(const struct batch *b, unsigned position)
-{
-	const size_t start = start_of(b, position);
-	return (struct span){ b->queue->bytes.data + start, b->queue->event[position].end - start };
 }
 
 static void note_entry(struct batch *b, uint64_t index)
@@ -303,7 +272,7 @@ static int send_all(struct batch *b, unsigned *accepted, struct fault *f)
 static void drop(struct batch *b, unsigned first, unsigned last)
 {
 	struct batch_queue *q = b->queue;
-	const size_t start = start_of(b, first), end = start_of(b, last);
+	const size_t start = batch_offset(b, first), end = batch_offset(b, last);
 	const unsigned rest = b->count - last;
 	memmove(q->bytes.data + start, q->bytes.data + end, q->bytes.used - end);
 	memmove(q->event + first, q->event + last, rest * sizeof *q->event);
@@ -332,7 +301,7 @@ static int derive_ids(struct batch *b, struct fault *f)
 	if (made_ids_ask(&b->client, b->queue->made, b->count, b->queue->id, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < b->count; i++) {
-		uint8_t *event = b->queue->bytes.data + start_of(b, i);
+		uint8_t *event = b->queue->bytes.data + batch_offset(b, i);
 		assert(event[0] == (1 << 3 | 2) && event[1] == EVENT_ID_SIZE);
 		memcpy(event + 2, b->queue->id[i], EVENT_ID_SIZE);
 	}
@@ -428,7 +397,7 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 		      struct fault *f)
 {
 	const struct coder coder = { code_person, b };
-	const size_t start = start_of(b, b->count);
+	const size_t start = batch_offset(b, b->count);
 	struct defaults own = *d;
 	own.coder = NULL;
 	if (fields_event(l, &own, &b->queue->bytes, b->queue->id[b->count], f) < 0)
@@ -442,7 +411,7 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 		names_somebody |= who_is_named(l, &l->at[i]);
 	if (!hides && !names_somebody)
 		return 0;
-	b->queue->bytes.used = start_of(b, b->count);
+	b->queue->bytes.used = batch_offset(b, b->count);
 	own.coder = b->options.is_dry_run ? NULL : &coder;
 	return fields_event(l, &own, &b->queue->bytes, b->queue->id[b->count], f);
 }
@@ -515,7 +484,7 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	       const struct made_id *made, unsigned line, struct fault *f)
 {
 	if (build(b, l, d, f) < 0) {
-		b->queue->bytes.used = start_of(b, b->count);
+		b->queue->bytes.used = batch_offset(b, b->count);
 		if (line)
 			fault_prefix(f, "line %u", line);
 		return -1;
@@ -523,7 +492,7 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	/* Only lists need dates. People write those, and may mix cents with euros. */
 	if (line && d->date_needed && !b->options.amounts_checked) {
 		const size_t end = b->queue->bytes.used;
-		b->queue->bytes.used = start_of(b, b->count);
+		b->queue->bytes.used = batch_offset(b, b->count);
 		if (check_amounts(b, l, line, f) < 0)
 			return -1;
 		b->queue->bytes.used = end;
@@ -536,7 +505,7 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 
 int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
 {
-	const size_t start = start_of(b, b->count);
+	const size_t start = batch_offset(b, b->count);
 	pack(e, &b->queue->bytes);
 	if (b->queue->bytes.failed)
 		return fault_set(f, FAULT_IO, "no memory");

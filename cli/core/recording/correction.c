@@ -40,41 +40,6 @@ const uint8_t *correction_copy(const Trac__Event *e)
 		       : NULL;
 }
 
-Trac__Corrected *batch_correction(const struct batch *b, unsigned position)
-{
-	const Trac__Event *e = b->queue->event[position].opened;
-	return e && e->body_case == TRAC__EVENT__BODY_CORRECTED ? e->corrected : NULL;
-}
-
-static bool has_correction(const struct batch *b, const uint8_t id[EVENT_ID_SIZE], bool may_replace)
-{
-	for (unsigned i = 0; i < b->count; i++) {
-		const Trac__Corrected *c = batch_correction(b, i);
-		if (c && !memcmp(c->target.data, id, EVENT_ID_SIZE)
-		    && (may_replace || !c->has_replacement))
-			return true;
-	}
-	return false;
-}
-
-bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE])
-{
-	return has_correction(b, id, true);
-}
-
-bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE])
-{
-	return has_correction(b, id, false);
-}
-
-unsigned batch_find(const struct batch *b, const uint8_t id[EVENT_ID_SIZE])
-{
-	unsigned position = 0;
-	while (position < b->count && memcmp(batch_id(b, position), id, EVENT_ID_SIZE) != 0)
-		position++;
-	return position;
-}
-
 int batch_cite(struct batch *b, const struct life_input *entry, struct fault *f)
 {
 	char reference[REFERENCE_MAX];

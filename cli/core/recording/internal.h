@@ -34,6 +34,19 @@ struct batch_queue {
 	unsigned sends;
 };
 
+/* --- queue.c --- */
+
+/* Returns the offset of a waiting event in the bytes of the queue. */
+size_t batch_offset(const struct batch *b, unsigned position);
+/* Returns the position of a waiting event, or b->count. */
+unsigned batch_find(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+/* Returns the body of a waiting correction, or NULL for another event. */
+Trac__Corrected *batch_correction(const struct batch *b, unsigned position);
+/* Returns true if a waiting correction has that target. */
+bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+/* The same for a correction without a replacement. */
+bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+
 /* --- admit.c --- */
 
 struct refusal {
@@ -51,16 +64,6 @@ int batch_admit(struct batch *b, struct refusal *out, struct fault *f);
 int identifiers_clean(struct batch *b, const struct fields *l, struct fields *out, struct fault *f);
 
 /* --- correction.c --- */
-
-/* Returns the body of a waiting correction, or NULL for another event. */
-Trac__Corrected *batch_correction(const struct batch *b, unsigned position);
-/* Returns true if a waiting correction has that target. */
-bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
-
-/* The same for a correction without a replacement. */
-bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
-/* Returns the position of a waiting event, or b->count. */
-unsigned batch_find(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
 
 /* The most replacements, or corrections of corrections, that are followed from one event. */
 #define CHAIN_MAX 200
