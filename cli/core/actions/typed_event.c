@@ -63,6 +63,10 @@ static int add_implied(struct typed_event *t, struct fault *f)
 	const ProtobufCFieldDescriptor *d = form_field(t->kind, action->field);
 	const char *typed = fields_value(&t->typed, action->field);
 	const bool is_word = d->type == PROTOBUF_C_TYPE_ENUM;
+	/* A partner can also pass a device on to a school, as in the form. */
+	if (typed && act_passes_on(action)
+	    && word_value(d->descriptor, typed) == TRAC__RECIPIENT_TYPE__PUBLIC_BODY)
+		return 0;
 	if (typed
 	    && (!is_word
 		|| word_value(d->descriptor, typed) != word_value(d->descriptor, action->word)))
@@ -198,13 +202,17 @@ static int add_facts(struct typed_event *t, struct fault *f)
 	return add_absent(&form->event, "lot", form->known.lot, f);
 }
 
-/* A device that is reserved for a request serves that request, unless another one is typed. */
+/* A device that is reserved for a request serves that request, unless another one is typed. An
+ * empty "need=" means no request. */
 static int add_request(struct typed_event *t, const struct act_kind *action, struct fault *f)
 {
 	static const char *const from_request[] = { "mode", "public", ACT_PERSON };
 	struct act_said said = { .kind = action, .answers = &t->form.event };
 	struct fields answers = { 0 };
-	if (fields_value(&t->typed, "need"))
+	const char *need = fields_value(&t->typed, "need");
+	if (need && !*need)
+		fields_drop(&t->form.event, "need");
+	if (need)
 		return 0;
 	memcpy(said.id, act_now().id, sizeof said.id);
 	int rc = act_request_complete(&t->act, 0, &said, &answers, f);

@@ -126,7 +126,7 @@ class Cycle:
         self.defects, self.locks = set(), set()
         self.end = None  # The device's place when its next cycle began.
         self.departures = {}  # By workshop, the step by which the device is gone, and its terms.
-        self.was_lost = False
+        self.was_lost = self.was_lost_below_level = False
         self.waste = None  # The step that recycled the device.
 
     def count_declaration(self):
@@ -603,6 +603,8 @@ class World:
         thing.lost_at = thing.place
         self.leave(step, thing, 'lost')
         thing.cycle.was_lost = True
+        thing.cycle.was_lost_below_level |= not thing.cycle.hand_overs and not all(
+            disk.meets(thing.cycle.sensitivity) for disk in self.disks_in(thing))
         thing.owner, thing.is_lent = None, False
 
     @staticmethod
@@ -659,7 +661,8 @@ class World:
         else:
             must = not cycle.end and all(disk.meets(cycle.sensitivity)
                                          for disk in [*cycle.disks, *self.disks_in(thing)])
-        return must and may and not (cycle.was_lost and thing.leaks), may
+        was_exposed = cycle.was_lost_below_level or (cycle.was_lost and thing.leaks)
+        return must and may and not was_exposed, may
 
     def counts_of(self, thing, cycle, shop):
         """Yields each indicator that a cycle adds to, the step that dates it, and the amount."""

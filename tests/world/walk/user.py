@@ -241,6 +241,8 @@ class Story:
             codes = [one['request'] for one in node.trac('requests')['requests']
                      if one.get('device') in {serial, imei} - {''}]
             private['need'] = (codes + ['n-0000abcd'])[0]
+        elif entrance == 'record' and 'request' in step.answers and 'need' not in event:
+            private['need'] = ''  # The user has chosen "no request", whatever is reserved.
         node.errors += filter(None, [entrances.undo(node, entrance, recorded, now())])
         start = log_size(node)
         said = entrances.record(node, entrance, action_of(step, event), self.real(number),
