@@ -90,7 +90,7 @@ static void close_device(struct figures *g, struct txn *t)
 		closure_add_disks(&g->closure, g->from, t);
 	if (!g->closure.cut)
 		closure_add_media(&g->closure, g->from, t);
-	g->work += CLOSURE_LOOKS_MAX - g->closure.looks;
+	g->work += 1 + CLOSURE_LOOKS_MAX - g->closure.looks;
 }
 
 static int mark_done(struct figures *g, struct txn *t, struct fault *f)
