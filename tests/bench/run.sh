@@ -269,8 +269,10 @@ measure_hub() {
 	trac national store check --rebuild >/dev/null
 	pg_start national
 	echo "sql = \"$(pg_address national)\"" >>"$home/tracd.conf"
+	local began=${EPOCHREALTIME/[.,]/}
 	start national
-	take tracd.recount "$BENCH/client" once "$HUB_EVENTS" "$BIN/trac" --home "$home" indicators --quiet
+	trac national indicators --quiet >/dev/null
+	put tracd.recount.per_s $((HUB_EVENTS * 1000000 / (${EPOCHREALTIME/[.,]/} - began)))
 	"$BIN/tracd-sql" --home "$home" --once
 	pg_settle national
 	for ((round = 1; round <= rounds; round++)); do
