@@ -13,6 +13,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/zone.h"
 #include "cli/terminal/complete.h"
+#include "cli/terminal/question.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/bytes.h"
@@ -96,7 +97,7 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		client_commit_journal(c->home, &(struct fault){ 0 });
 	if (!v->serves)
 		client_begin_operation();
-	const struct observer outer = observer_set(terminal_observer(c->err));
+	const struct observer outer = observer_set(terminal_observer(c, v->serves));
 	const int rc = client_end_operation(v->run(c, &a, f), f);
 	observer_set(outer);
 	if (rc < 0)

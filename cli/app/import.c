@@ -238,6 +238,7 @@ static void ask_missing(struct visit *v, const char *field, const json_t *list)
 			"<option value=\"\"></option>\n", _(s.ask));
 		write_option(v, "received", _("yes"), false);
 		write_option(v, "donation_announced", _("no, only announced"), false);
+		write_option(v, KIND_REGISTER, _("this is our own list, with wipes and exits"), false);
 		if (may_be_resets)
 			write_option(v, "data_erased", _("they were here already, and we reset them"), false);
 		html(v, "</select></label>\n");
@@ -245,10 +246,11 @@ static void ask_missing(struct visit *v, const char *field, const json_t *list)
 	if (!strcmp(field, "kind") || !strcmp(field, "donor_type")) {
 		form_step_about("list", "donor_type", &(struct fields){ 0 }, &s);
 		html(v, "<label>%s <select name=\"donor_type\"%s>\n"
-			"<option value=\"\"></option>\n", _(s.ask), may_be_resets ? "" : " required");
+			"<option value=\"\"></option>\n", _(s.ask), strcmp(field, "kind") ? " required" : "");
 		write_words(v, &trac__donor_type__descriptor, donor_type);
 	} else if (form_step_about("list", field, &(struct fields){ 0 }, &s)) {
-		html(v, "<label>%s <input type=\"date\" name=\"date\" required></label>\n", _(s.ask));
+		html(v, "<label>%s <input type=\"date\" name=\"date\"%s></label>\n", _(s.ask),
+		     json_array_size(json_object_get(list, "missing")) == 1 ? " required" : "");
 	} else {
 		html(v, "<label>%s <input name=\"%s\" required></label>\n", import_label(v, field),
 			field);
@@ -316,7 +318,8 @@ static void show_column(struct visit *v, size_t number, const json_t *column)
 	static const char *const choice[] = {
 		"serial", "maker", "model", "device_type", "imei", "asset_tag", "date", "lot",
 		"donor_type", "origin_commune", "grade", "cpu", "memory_bytes", "price_cents",
-		"in_service_on", "retired_on",
+		"in_service_on", "retired_on", "donor_name", "wiped_on", "wipe_result",
+		"refurbished_on", "status", "left_on", "recipient", "public", "price",
 	};
 	const char *title = text_in(column, "column"), *field = text_in(column, "field");
 	char date[TIME_TEXT];
@@ -335,7 +338,7 @@ static void show_column(struct visit *v, size_t number, const json_t *column)
 	html(v, "</select></td><td>");
 	json_array_foreach(json_object_get(column, "values"), k, value) {
 		const char *text = json_string_value(value) ? json_string_value(value) : "";
-		const bool is_date = !strcmp(field, "date");
+		const bool is_date = !strcmp(field, "date") || strstr(field, "_on");
 		html(v, "%s%s", k ? ", " : "",
 			foreign(listing_value(field, is_date, text, v->who->french, date)));
 	}
@@ -417,7 +420,7 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	char n[NUMBER_TEXT];
 	if (good)
 		record_begin(v, d->id);
-	import_total(v, bad, dngettext(
+	import_total(v, json_object_get(list, "history") ? 0 : bad, dngettext(
 		"tracd", "%s row has a problem, and will not be recorded until you review it",
 		"%s rows have a problem, and will not be recorded until you review them", bad));
 	if (!good)
@@ -426,7 +429,8 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	ask_names(v, list);
 	ask_siret(v, d, list);
 	ask_donor_name(v, list);
-	ask_agreement(v, list);
+	if (!json_object_get(list, "history"))
+		ask_agreement(v, list);
 	ui_record_begin(v, _("The rows of this list will be imported with the column mapping shown "
 			     "below."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
@@ -460,8 +464,12 @@ static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 		frame_note(v, "warn", said_in(v, one, "text"));
 	json_array_foreach(json_object_get(list, "columns"), k, one)
 		doubts += is_doubtful(one);
+	const json_t *history = json_object_get(list, "history");
+	register_write_outcome(v, history);
 	if (doubts) {
 		ask_all(v, d, list);
+	} else if (json_array_size(json_object_get(history, "questions"))) {
+		register_write_questions(v, d, json_object_get(history, "questions"));
 	} else if (why->code != FAULT_NONE && !bad) {
 		frame_note(v, "warn", visit_fault(v, why));
 	} else {
@@ -474,7 +482,7 @@ static int take_answers(struct visit *v, const struct drop *d, struct fault *f)
 {
 	struct map said = { 0 };
 	char name[20];
-	int rc = 0;
+	int rc = register_read_answers(v, &said.values, f);
 	for (unsigned k = 0; k < CSV_COLUMNS_MAX && rc == 0; k++) {
 		snprintf(name, sizeof name, "t%u", k);
 		const char *title = visit_arg(v, name);
@@ -814,8 +822,11 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	size_t k;
 	const int asked = ask_recorded(v, j, &q, &f);
 	/* it was cut off, and has not only left something to decide */
-	if (t->state == TASK_REFUSED && t->fault.code != FAULT_INPUT)
+	if (t->state == TASK_REFUSED
+	    && (t->fault.code != FAULT_INPUT || json_object_get(j, "history")))
 		task_refusal(v, t);
+	if (t->state == TASK_DONE)
+		register_write_outcome(v, json_object_get(j, "history"));
 	show_unwiped(v, j);
 	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
 	ui_card_begin(v, _("Result"), "");

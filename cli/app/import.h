@@ -71,4 +71,9 @@ int import_decide(struct visit *v, struct fault *f);
  * answers them together. Writes either the folders with failed wipes, or the others. */
 void import_questions_write(struct visit *v, bool with_failures);
 
+/* These take parts of REGISTER_JSON. The answers become the values of a mapping. */
+void register_write_questions(struct visit *v, const struct drop *d, const json_t *questions);
+int register_read_answers(const struct visit *v, struct fields *values, struct fault *f);
+void register_write_outcome(struct visit *v, const json_t *history);
+
 #endif

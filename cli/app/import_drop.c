@@ -308,10 +308,13 @@ int drop_answer(const struct drop *d, const struct map *said, struct fault *f)
 	struct buffer text;
 	drop_file(d, "map", path);
 	int rc = access(path, F_OK) < 0 ? 0 : map_read(&before, path, f);
-	if (rc == 0 && (add_new(&all.column, &before.column, &said->column, f) < 0 ||
-			add_new(&all.column, &said->column, NULL, f) < 0 ||
-			add_new(&all.fixed, &before.fixed, &said->fixed, f) < 0 ||
-			add_new(&all.fixed, &said->fixed, NULL, f) < 0))
+	if (rc == 0
+	    && (add_new(&all.column, &before.column, &said->column, f) < 0
+		|| add_new(&all.column, &said->column, NULL, f) < 0
+		|| add_new(&all.fixed, &before.fixed, &said->fixed, f) < 0
+		|| add_new(&all.fixed, &said->fixed, NULL, f) < 0
+		|| add_new(&all.fixed, &before.values, &said->values, f) < 0
+		|| add_new(&all.fixed, &said->values, NULL, f) < 0))
 		rc = -1;
 	buffer_init(&text, MAP_BYTES_MAX);
 	for (unsigned k = 0; k < all.column.count; k++)

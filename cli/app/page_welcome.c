@@ -119,6 +119,8 @@ void welcome_write_later(struct visit *v)
 {
 	ui_card_begin(v, _("Whenever you like"), "");
 	html(v, "<ul class=\"rows\">\n");
+	write_row(v, ICON("upload"), "/import", _("Bring your spreadsheet"),
+		  _("Import your stock and your history from the list that you have kept so far."));
 	if (home_is_standalone(v->web->c->home))
 		write_row(v, ICON("people"), "/network", _("Join a network"),
 			  _("Paste the invitation of a hub. You first see what will be shared."));

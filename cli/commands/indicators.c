@@ -11,10 +11,10 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/render/completeness.h"
 #include "cli/render/indicator_options.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/publish/publish.h"
@@ -103,7 +103,7 @@ static bool is_single(const struct indicator_table *a)
 	       a->shown[0].id == a->shown[a->count - 1].id;
 }
 
-static void table_columns(struct table *t, const struct indicator_table *a, bool single)
+static void table_columns(struct text_table *t, const struct indicator_table *a, bool single)
 {
 	if (!single)
 		table_column(t, _("ID"), COLUMN_LEFT);
@@ -128,8 +128,8 @@ static const char *out_of(const struct indicator_table *a, const struct shown *s
 	return out;
 }
 
-static void table_figure(struct table *t, const struct indicator_table *a, const struct shown *s,
-			 bool single, bool french)
+static void table_figure(struct text_table *t, const struct indicator_table *a,
+			 const struct shown *s, bool single, bool french)
 {
 	char value[NUMBER_TEXT], parts[2 * NUMBER_TEXT], name[MEMBER_NAME_MAX + 1];
 	table_line(t);
@@ -148,7 +148,7 @@ static void table_figure(struct table *t, const struct indicator_table *a, const
 static int indicators_table(struct context *c, const struct indicator_table *a, struct fault *f)
 {
 	const bool single = is_single(a);
-	struct table t;
+	struct text_table t;
 	if (single)
 		fprintf(c->out, "%s  %s\n\n", a->shown->id,
 			c->french ? a->shown->label_fr : a->shown->label);

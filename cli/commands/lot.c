@@ -11,10 +11,11 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/name.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/wire/unpack.h"
@@ -153,7 +154,7 @@ static int print_json(struct context *c, const struct lot_report *r, struct faul
 		f);
 }
 
-static void events_cell(struct table *t, const struct view *v, const struct lot_row *row)
+static void events_cell(struct text_table *t, const struct view *v, const struct lot_row *row)
 {
 	const struct life_input *const at[] = { row->announcement, row->reception };
 	char text[2][REFERENCE_MAX] = { "", "" };
@@ -168,7 +169,7 @@ static void events_cell(struct table *t, const struct view *v, const struct lot_
 static int print_rows(struct context *c, const struct lot_report *r, const struct arguments *a,
 		      struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	char name[2][NAME_TEXT];
 	const unsigned arrived = r->lot.number[LOT_ARRIVED];
 	const unsigned count = given(a, "all") ? r->lot.count : r->lot.count - arrived;
@@ -195,7 +196,7 @@ static int print_rows(struct context *c, const struct lot_report *r, const struc
 
 static int print_types(struct context *c, const struct lot_report *r, struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	char number[NUMBER_TEXT];
 	table_start(&t);
 	table_column(&t, _("TYPE"), COLUMN_LEFT);
@@ -244,7 +245,7 @@ static int print_text(struct context *c, const struct lot_report *r, const struc
 /* The lots, or the donors who have announced devices. */
 static int print_some(struct context *c, const struct lot_names *l, bool donors, struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	char day[TIME_TEXT], known[DONOR_NAME_SIZE];
 	table_start(&t);
 	table_column(&t, donors ? _("DONOR") : _("LOT"), COLUMN_LEFT);

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/screen.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/event/commune.h"
@@ -71,7 +71,7 @@ int summary_print(struct context *c, const Trac__IndicatorRequest *request,
 		  const struct shown *rows, unsigned count, struct fault *f)
 {
 	char value[NUMBER_TEXT];
-	struct table t;
+	struct text_table t;
 	print_selection(c, request);
 	table_start(&t);
 	table_column(&t, _("INDICATOR"), COLUMN_WRAP);

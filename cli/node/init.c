@@ -361,7 +361,7 @@ static int plan_keys(struct plan *p, const char *folder, struct fault *f)
 
 /* --- what the options leave out is asked in a terminal, and checked like them --- */
 
-struct question {
+struct setup_question {
 	const char *option;        /* option that the answer stands for; NULL: the role */
 	const char *text;          /* N_() */
 	unsigned roles;            /* bit mask of the roles that need it */
@@ -405,7 +405,7 @@ static void propose_name(const struct plan *p, char out[ANSWER_MAX])
 		out[0] = '\0';
 }
 
-static const struct question questions[] = {
+static const struct setup_question questions[] = {
 	{ NULL, N_("Type of node: standalone, or in a network: workshop, hub or authority"), TO_ALL,
 	  true, propose_role },
 	{ "name", N_("The name of your workshop, for example Envie Strasbourg"), TO_STANDALONE, true,
@@ -441,7 +441,8 @@ static int ask_take(struct plan *p, const char *option, const char *text, struct
 	return part->take(p, text, f);
 }
 
-static int ask_ask(struct plan *p, struct context *c, const struct question *q, struct fault *f)
+static int ask_ask(struct plan *p, struct context *c, const struct setup_question *q,
+		   struct fault *f)
 {
 	char proposal[ANSWER_MAX] = "", answer[ANSWER_MAX];
 	if (q->propose)
@@ -468,7 +469,7 @@ static int ask_ask(struct plan *p, struct context *c, const struct question *q, 
 static int plan_ask(struct plan *p, struct context *c, const struct arguments *a, struct fault *f)
 {
 	for (unsigned i = 0; i < sizeof questions / sizeof *questions; i++) {
-		const struct question *q = &questions[i];
+		const struct setup_question *q = &questions[i];
 		const bool known = q->option ? given(a, q->option) != NULL : p->home.self.role != 0;
 		const unsigned role = p->standalone ? TO_STANDALONE : 1u << p->home.self.role;
 		if (known || (q->option && !(q->roles & role)))

@@ -19,12 +19,13 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/core/review/waiting.h"
 #include "cli/node/statement.h"
 #include "cli/terminal/person.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/commune.h"
 #include "proto/event/kind.h"
 #include "proto/members/request.h"
@@ -297,7 +298,7 @@ static int requests_confirm(struct context *c, const struct arguments *a, const 
 {
 	char question[ANSWER_MAX];
 	char path[PATH_MAX];
-	struct table t;
+	struct text_table t;
 	if (given(a, "yes"))
 		return 0;
 	if (!r->has_folder)

@@ -6,9 +6,10 @@
 
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/table.h"
 #include "cli/core/wording/example.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/base/limits.h"
 #include "proto/event/value.h"
 #include "proto/wire/event.pb-c.h"
@@ -199,7 +200,7 @@ static void print_title(struct context *c, const struct kind *k)
 static int print_kind(struct context *c, const struct kind *k, struct fault *f)
 {
 	char accepted[WORDS_ROOM], french[FIELD_NAME_SIZE];
-	struct table t;
+	struct text_table t;
 	print_title(c, k);
 	table_start(&t);
 	table_column(&t, _("FIELD"), COLUMN_LEFT);
@@ -229,7 +230,7 @@ static int print_kind(struct context *c, const struct kind *k, struct fault *f)
 
 static int print_kinds(struct context *c, struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	table_start(&t);
 	table_column(&t, _("KIND"), COLUMN_LEFT);
 	table_column(&t, c->french ? _("IN ENGLISH") : _("IN FRENCH"), COLUMN_LEFT);

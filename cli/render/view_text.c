@@ -12,12 +12,12 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/zone.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/name.h"
 #include "cli/render/brief.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/bundle/bundle.h"
@@ -251,7 +251,7 @@ static const char *device_text(const struct view *v, int device)
 static int print_stays(const struct view *v, const struct part_life *p, bool french, FILE *out,
 		       struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	struct buffer text;
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	write_part(p, french, &text);

@@ -5,10 +5,9 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "cli/core/output/observer.h"
 #include "proto/base/fault.h"
 
-/* The longest answer, an authority's key. */
-#define ANSWER_MAX 512
 
 /* Whether a person is at both ends, who can be asked. */
 bool person_is_there(const FILE *out);

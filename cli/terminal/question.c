@@ -1,6 +1,8 @@
 /* Asks the person at the terminal, who can always have a question explained, and leave. */
 #include "cli/terminal/question.h"
 
+#include <unistd.h>
+
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
@@ -57,15 +59,43 @@ void question_refuse(const struct context *c, const struct fault *why)
 	said_print(c->out, "  ", safe_sentence(lang_fault(why, words)));
 }
 
-bool answer_is_unknown(const char *answer)
+static void print_notice(void *context, const char *text)
 {
-	static const char *const word[] = {
-		"0", "-", "unknown", "not known", "i do not know", "inconnu", "je ne sais pas",
-		"on ne sait pas", "none", "aucun",
+	wrap_format(((struct context *)context)->err, "%s", text);
+}
+
+static void print_status(void *context, const char *text)
+{
+	(void)context;
+	fprintf(stderr, "\r%s\033[K", text);
+}
+
+static void print_explanation(void *context, const char *text)
+{
+	wrap_format(((struct context *)context)->out, "%s", text);
+}
+
+static int print_table(void *context, struct text_table *t, struct fault *f)
+{
+	return table_print(t, ((struct context *)context)->out, f);
+}
+
+static int ask(void *context, struct question *q, char answer[ANSWER_MAX], struct fault *f)
+{
+	const int rc = question_ask(context, q, answer, f);
+	q->is_at_end = feof(stdin);
+	return rc;
+}
+
+struct observer terminal_observer(struct context *c, bool is_server)
+{
+	const bool is_read = !c->json && !c->quiet && !is_server;
+	return (struct observer){
+		.notice = print_notice,
+		.status = isatty(STDERR_FILENO) ? print_status : NULL,
+		.explain = is_read ? print_explanation : NULL,
+		.show_table = is_read ? print_table : NULL,
+		.ask = is_read && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? ask : NULL,
+		.context = c,
 	};
-	for (size_t k = 0; k < sizeof word / sizeof *word; k++) {
-		if (fold_is_same(answer, word[k]))
-			return true;
-	}
-	return false;
 }

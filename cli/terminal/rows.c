@@ -10,6 +10,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/zone.h"
+#include "cli/terminal/wrap.h"
 
 void rows_start(struct rows *r, const struct context *c, const struct arguments *a)
 {

@@ -17,7 +17,7 @@
 
 #include <jansson.h>
 
-#include "cli/terminal/table.h"
+#include "cli/core/output/table.h"
 #include "cli/terminal/verb.h"
 
 enum rows_as { ROWS_TEXT, ROWS_JSON, ROWS_CSV };
@@ -27,7 +27,7 @@ struct rows {
 	bool french, detail;       /* detail: --detail was given */
 	unsigned count;
 	const char *keys;          /* the first line of a CSV without rows; may be NULL */
-	struct table table;        /* for people */
+	struct text_table table;        /* for people */
 	json_t *list;              /* for programs; owned */
 };
 

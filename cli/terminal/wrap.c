@@ -98,19 +98,3 @@ void said_print(FILE *out, const char *label, const char *text)
 	else
 		fprintf(out, "%s\n", text);
 }
-
-static void print_notice(void *out, const char *text)
-{
-	wrap_format(out, "%s", text);
-}
-
-static void print_status(void *out, const char *text)
-{
-	(void)out;
-	fprintf(stderr, "\r%s\033[K", text);
-}
-
-struct observer terminal_observer(FILE *out)
-{
-	return (struct observer){ print_notice, isatty(STDERR_FILENO) ? print_status : NULL, out };
-}

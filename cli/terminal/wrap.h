@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "cli/core/output/observer.h"
+#include "cli/core/output/table.h"
 
 /* The columns of the terminal that out goes to, at most 100; 100 if it is none. */
 unsigned wrap_columns(FILE *out);
@@ -23,7 +24,7 @@ void said_more(FILE *out, const char *where);
 /* Prints label and text; wrapped lines are indented to the start of text. */
 void said_print(FILE *out, const char *label, const char *text);
 
-/* Returns an observer that prints notices to `out`, and progress if there is a terminal. */
-struct observer terminal_observer(FILE *out);
+/* Prints the table, or nothing if it has no line, and frees it, also after a failure. */
+int table_print(struct text_table *t, FILE *out, struct fault *f);
 
 #endif

@@ -200,17 +200,6 @@ json_t *verb_json(const struct visit *v, const char *const *argv, struct fault *
 	return j;
 }
 
-const char *text_in(const json_t *o, const char *key)
-{
-	const char *text = json_string_value(json_object_get(o, key));
-	return text ? text : "";
-}
-
-uint64_t number_in(const json_t *o, const char *key)
-{
-	return (uint64_t)json_integer_value(json_object_get(o, key));
-}
-
 int verb_text(const struct visit *v, const char *const *argv, struct buffer *out, struct fault *f)
 {
 	char *text = NULL;

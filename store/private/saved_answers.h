@@ -9,6 +9,10 @@
 #define SAVED_MAP "map"
 /* The key is a hash of the kind of file; the value is that of --date-order. */
 #define SAVED_DATES "dates"
+/* The key is a hash of a field and of a cell in a workshop's register; the value is its meaning. */
+#define SAVED_MEANING "meaning"
+/* The key is a hash of the titles of a register; the value has hashes of its rows. */
+#define SAVED_REGISTER "register"
 /* The key is empty; the value is the number of labels on a sheet and the next free one: "24 5". */
 #define SAVED_LABEL_SHEET "label-sheet"
 /* By the number of a donor: the name that a user chose, and its enum DonorType (donors.h). */

@@ -137,12 +137,12 @@ static void test_limits(void **state)
 	ends(&o);
 	/* only empty cells may be too many */
 	memset(text, ',', size);
-	memcpy(text + 400, "\n", 1);
-	memcpy(text + 800, "x\n", 2);
-	o = open_bytes(text, 802, ',');
+	memcpy(text + 600, "\n", 1);
+	memcpy(text + 1200, "x\n", 2);
+	o = open_bytes(text, 1202, ',');
 	assert_int_equal(csv_next(&o.csv, &o.fault), 1);
 	assert_int_equal(o.csv.cells, CSV_COLUMNS_MAX);
-	refused(&o, 2, "128 columns");
+	refused(&o, 2, "512 columns");
 	ends(&o);
 	free(text);
 }

@@ -1,5 +1,5 @@
 /* Tables of text, as they stand in a file and on terminals of several widths. */
-#include "cli/terminal/table.h"
+#include "cli/core/output/table.h"
 
 #include <pty.h>
 #include <setjmp.h>
@@ -12,7 +12,7 @@
 
 #define PRINTED_MAX 4096
 
-static void fill(struct table *t)
+static void fill(struct text_table *t)
 {
 	table_start(t);
 	table_column(t, "LOT", COLUMN_LEFT);
@@ -37,7 +37,7 @@ static void printed(unsigned columns, char out[PRINTED_MAX])
 {
 	struct winsize size = { .ws_row = 24, .ws_col = (unsigned short)columns };
 	struct fault f = { 0 };
-	struct table t;
+	struct text_table t;
 	int near, far;
 	size_t used;
 
@@ -95,7 +95,7 @@ static void a_terminal_breaks_the_wide_column(void **state)
 static void nothing_is_printed_without_a_row(void **state)
 {
 	struct fault f = { 0 };
-	struct table t;
+	struct text_table t;
 	char out[PRINTED_MAX];
 
 	(void)state;

@@ -51,7 +51,7 @@ static int end_cell(struct csv *c, unsigned *begin, struct fault *f)
 		return csv_refuse(c, f, "the row is longer than the limit of 65,535 bytes: is a "
 					"closing quote missing?");
 	if (!fits && c->used > *begin)
-		return csv_refuse(c, f, "the row has more than the limit of 128 columns");
+		return csv_refuse(c, f, "the row has more than the limit of 512 columns");
 	if (!fits)
 		return 0;
 	keep(c, '\0');

@@ -18,8 +18,8 @@
 #include "proto/base/csv_write.h"
 #include "proto/base/fault.h"
 
-/* The widest export that workshops use, of Snipe-IT, has about 60 columns. */
-#define CSV_COLUMNS_MAX 128
+/* The widest export that workshops use, of DeviceHub, has 231 columns. */
+#define CSV_COLUMNS_MAX 512
 /* An event has at most 65,535 bytes, so a longer row is refused. */
 #define CSV_ROW_MAX 65535
 

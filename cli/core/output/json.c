@@ -55,3 +55,14 @@ json_t *json_path(const char *path)
 	json_t *j = json_string(path);
 	return j ? j : json_string(safe(path));
 }
+
+const char *text_in(const json_t *o, const char *key)
+{
+	const char *text = json_string_value(json_object_get(o, key));
+	return text ? text : "";
+}
+
+uint64_t number_in(const json_t *o, const char *key)
+{
+	return (uint64_t)json_integer_value(json_object_get(o, key));
+}

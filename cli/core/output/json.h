@@ -22,4 +22,8 @@ json_t *json_text(const char *text);
 /* The text as it is; if it is not valid UTF-8, in its escaped form for people. */
 json_t *json_path(const char *path);
 
+/* These return a member of an object, or "" and 0 if it has none of that type. */
+const char *text_in(const json_t *o, const char *key);
+uint64_t number_in(const json_t *o, const char *key);
+
 #endif

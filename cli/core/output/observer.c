@@ -1,8 +1,13 @@
 /* Formats the messages of modules, and passes them to the observer. */
 #include "cli/core/output/observer.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
+
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "proto/ident/fold.h"
 
 #define MESSAGE_BYTES_MAX 8192
 
@@ -49,4 +54,63 @@ void observer_clear_status(void)
 {
 	if (current.status)
 		current.status(current.context, "");
+}
+
+bool observer_explains(void)
+{
+	return current.explain != NULL;
+}
+
+void observer_explain(const char *format, ...)
+{
+	va_list arguments;
+	va_start(arguments, format);
+	deliver(current.explain, format, arguments);
+	va_end(arguments);
+}
+
+int observer_show_table(struct text_table *t, struct fault *f)
+{
+	if (current.show_table)
+		return current.show_table(current.context, t, f);
+	buffer_clear(&t->text);
+	return 0;
+}
+
+bool observer_can_ask(void)
+{
+	return current.ask != NULL;
+}
+
+int observer_ask(struct question *q, char answer[ANSWER_MAX], struct fault *f)
+{
+	assert(current.ask);
+	return current.ask(current.context, q, answer, f);
+}
+
+void observer_refuse_answer(const struct fault *why)
+{
+	char words[FAULT_TEXT_MAX];
+	observer_explain("  %s\n", safe_sentence(lang_fault(why, words)));
+}
+
+bool answer_is_unknown(const char *answer)
+{
+	static const char *const word[] = {
+		"0",
+		"-",
+		"unknown",
+		"not known",
+		"i do not know",
+		"inconnu",
+		"je ne sais pas",
+		"on ne sait pas",
+		"none",
+		"aucun",
+	};
+	for (size_t k = 0; k < sizeof word / sizeof *word; k++) {
+		if (fold_is_same(answer, word[k]))
+			return true;
+	}
+	return false;
 }

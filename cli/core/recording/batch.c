@@ -334,6 +334,23 @@ static void refuse_with_replacement(struct batch *b, const struct refusal *r)
 	batch_refuse(b, first, &r->why);
 }
 
+/* A list in which a date or a price was corrected would otherwise sell its device twice. */
+static void refuse_second_exits(struct batch *b)
+{
+	struct fault why;
+	fault_set(&why, FAULT_INPUT,
+		  "the device has already left. To correct its departure, edit that "
+		  "event, and dismiss this row. If it left twice, accept the row");
+	for (unsigned i = b->count; i-- > 0;) {
+		const struct queued_event *one = &b->queue->event[i];
+		if (!one->is_retry && !one->given && one->kind
+		    && kind_movement(one->kind) == MOVEMENT_DEPARTURE
+		    && (one->warnings.text[WARNING_ALREADY_GONE]
+			|| one->warnings.text[WARNING_LEAVES_AGAIN]))
+			batch_refuse(b, i, &why);
+	}
+}
+
 static int admit_and_send(struct batch *b, struct fault *f)
 {
 	struct refusal r;
@@ -343,6 +360,10 @@ static int admit_and_send(struct batch *b, struct fault *f)
 		refuse_with_replacement(b, &r);
 		if (batch_admit(b, &r, f) < 0)
 			return -1;
+	}
+	if (b->options.refuses_second_exit && b->listener.refused) {
+		refuse_second_exits(b);
+		return send_admitted(b, f);
 	}
 	const unsigned count = b->count;
 	b->count = r.allowed;

@@ -111,7 +111,9 @@ struct batch_options {
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
 	bool amounts_checked;  /* The caller checks that cents and euros are not mixed. */
-	unsigned no_names;     /* the field of AppendRequest */
+	/* The listener is given each departure of a device that has left, as a refusal. */
+	bool refuses_second_exit;
+	unsigned no_names; /* the field of AppendRequest */
 };
 
 /* Each callback may be NULL. */

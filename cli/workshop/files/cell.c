@@ -256,14 +256,12 @@ enum cell_answer cell_answer(const char *question, const char *text)
 	return yes ? ANSWER_YES : ANSWER_NO;
 }
 
-/* Returns the result of a reset, or "" if there was none. */
-static const char *reset_result(const char *text)
+const char *cell_result(const char *text)
 {
-	static const char *const failed[] = { "KO", "échec", "échoué", "raté", "failed", NULL };
 	const enum cell_answer answer = cell_answer("is_reset", text);
 	if (answer != ANSWER_UNCLEAR)
 		return answer == ANSWER_YES ? "success" : "";
-	return is_any(text, failed) ? "failure" : text;
+	return cell_word("wipe_result", text);
 }
 
 static bool is_type(const char *text)
@@ -360,8 +358,8 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 		return check_identifier(c, text, f) < 0 ? NULL : text;
 	if (c->is.how == HOW_EUROS)
 		return euros(text, room);
-	if (c->is.how == HOW_RESET)
-		return reset_result(text);
+	if (c->is.how == HOW_RESET || c->is.how == HOW_RESULT)
+		return cell_result(text);
 	if (c->is.how == HOW_GIB)
 		return memory(c, text, room);
 	if (c->is.how == HOW_NUMBER)

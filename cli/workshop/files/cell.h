@@ -45,4 +45,7 @@ bool cell_identifies(const struct column *c, const char *text);
 /* Notes what the cells of the column hold, for the first reading. */
 void cell_see(struct column *c, const char *text, unsigned line);
 
+/* Returns the result of a wipe or of a reset, "" if there was none, or `text` if it is unclear. */
+const char *cell_result(const char *text);
+
 #endif

@@ -29,6 +29,12 @@ const char *cell_date(const struct column *c, const char *text, char room[CELL_V
 	/* Windows puts marks of direction into the dates that it shows */
 	if (strlen(text) < CELL_VALUE_SIZE && ident_visible(text, visible))
 		text = memcpy(room, visible, strlen(visible) + 1);
+	/* DeviceHub writes "Fri Apr 21 15:58:08 2023". */
+	char month[4], day[3], year[5];
+	if (sscanf(text, "%*3[A-Za-z] %3[A-Za-z] %2[0-9] %*8[0-9:] %4[0-9]", month, day, year) == 3) {
+		snprintf(room, CELL_VALUE_SIZE, "%s %s %s", day, month, year);
+		text = room;
+	}
 	if (strcmp(c->is.field, "date") != 0)
 		text = cut_time(text, room);
 	const char *date = date_normalise(text, c->date_order, ordered);

@@ -191,6 +191,8 @@ int header_refuse(struct csv *c, char separator, struct fault *f)
 			got = csv_next(c, f);
 			if (got > 0)
 				take_sight(c, &one);
+			else if (got < 0 && c->cells == CSV_COLUMNS_MAX)
+				return fault_prefix(f, "line %u", c->row_line);
 			else if (got < 0 && !one.bad.code) {
 				one.bad = *f;
 				fault_prefix(&one.bad, "line %u", c->row_line);

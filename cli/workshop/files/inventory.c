@@ -248,6 +248,20 @@ static int lshw_walk(struct report *out, const json_t *node, bool usb, unsigned 
 	return rc < 0 ? -1 : 0;
 }
 
+/* Some firmware gives sizes only to the banks. Its own flash chip is a bank, too. */
+static uint64_t lshw_sum_banks(const json_t *node)
+{
+	const json_t *child;
+	uint64_t bytes = 0;
+	if (strcasestr(tree_text(node, "description"), "flash") || lshw_is_storage(node))
+		return 0;
+	if (is_class(node, "memory") && is_id(node, "bank"))
+		return tree_number(node, "size");
+	for (size_t i = 0; (child = json_array_get(tree_at(node, "children"), i)); i++)
+		bytes += lshw_sum_banks(child);
+	return bytes;
+}
+
 int lshw_read(json_t *j, struct report *out, struct fault *f)
 {
 	/* newer versions write a list of one element */
@@ -269,7 +283,11 @@ int lshw_read(json_t *j, struct report *out, struct fault *f)
 	found_model(d, product, tree_text(root, "version"));
 	const char *chassis = tree_text(root, "configuration.chassis");
 	d->type = found_type(*chassis ? chassis : tree_text(root, "description"), d->model);
-	return lshw_walk(out, root, false, 0, f);
+	if (lshw_walk(out, root, false, 0, f) < 0)
+		return -1;
+	if (!d->memory_bytes)
+		d->memory_bytes = lshw_sum_banks(root);
+	return 0;
 }
 
 /* --- agents of GLPI: sizes are in megabytes, of 1000 for disks, of 1024 for memory --- */
@@ -394,6 +412,11 @@ int glpi_json_read(json_t *request, struct report *out, struct fault *f)
 		if (!strcasecmp(tree_text(request, "itemtype"), items[i].item))
 			d->type = items[i].type;
 	}
+	/* Older agents for Android report no chassis. */
+	if (!d->type && (strcasestr(tree_text(content, "versionclient"), "android")
+			 || strcasestr(tree_text(content, "operatingsystem.name"), "android")
+			 || strcasestr(tree_text(content, "hardware.osname"), "android")))
+		d->type = TRAC__DEVICE_TYPE__SMARTPHONE;
 	/* Android tells no program the serial any more: a phone is known by its IMEIs. That of a
 	 * laptop is of a card, which can be moved. */
 	const bool is_phone = d->type == TRAC__DEVICE_TYPE__SMARTPHONE

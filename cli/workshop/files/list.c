@@ -70,6 +70,11 @@ static void prefer_numbers(struct list *l)
 	}
 }
 
+bool column_has_donor_names(const struct column *c)
+{
+	return c->passed == PASSED_TWICE && !strcmp(c->is.field, "donor") && !c->names_donor;
+}
+
 /* "Ordinateur portable" is the type of the device, and no model. */
 static void take_types(struct list *l, struct column *c)
 {
@@ -166,7 +171,31 @@ static enum passed list_judge(const struct list *l, const struct column *c, bool
 	if (!c->is.field[0])
 		return mapped ? PASSED_MAP : c->is.how == HOW_NOTE ? PASSED_NOTE
 			: c->is.how == HOW_LOCK ? PASSED_LOCK : PASSED_REMARK;
+	if (c->is.how == HOW_DISK)
+		return PASSED_DISK;
 	return !may_repeat(c->is.field) && is_here(l, c->is.field) ? PASSED_TWICE : PASSED_NOT;
+}
+
+static void pass_over_guesses(struct list *l, const char *field)
+{
+	for (struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (!c->passed && !c->is.is_mapped && l->place[c - l->column] != NOWHERE
+		    && !may_repeat(field) && !strcmp(c->is.field, field)) {
+			c->passed = PASSED_TWICE;
+			c->is.how = HOW_PLAIN;
+		}
+	}
+}
+
+void list_assign(struct list *l, struct column *c, const char *field)
+{
+	pass_over_guesses(l, field);
+	c->is = (struct meaning){ .is_mapped = true };
+	snprintf(c->is.field, sizeof c->is.field, "%s", field);
+	c->holds = cell_holds(field);
+	c->passed = PASSED_NOT;
+	c->optional_in = NULL;
+	c->may_be_empty = true;
 }
 
 /* Adds a column for the title. */
@@ -175,7 +204,7 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 	struct column *c = &l->column[l->columns];
 	if (l->columns == CSV_COLUMNS_MAX)
 		return fault_set(f, FAULT_IO, "line %u: the tables in this list exceed the limit "
-					      "of 128 columns. Save each table as a separate list",
+					      "of 512 columns. Save each table as a separate list",
 					      h->line);
 	const bool known = header_title(h, l->map, cell, &c->is);
 	c->title = strdup(h->title[cell]);
@@ -184,7 +213,9 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 	c->holds = cell_holds(c->is.field);
 	c->optional_in = c->is.exact || l->map->subject ? NULL : cell_optional_in(c->is.field);
 	c->in_workbook = l->source.workbook != NULL;
-	c->passed = list_judge(l, c, known, fields_value(&l->map->column, c->title) != NULL);
+	if (c->is.is_mapped)
+		pass_over_guesses(l, c->is.field);
+	c->passed = list_judge(l, c, known, c->is.is_mapped);
 	l->is_renamed |= c->is.exact && strcmp(c->title, c->is.field);
 	l->place[l->columns++] = cell;
 	return 0;
@@ -349,7 +380,8 @@ int list_check_serials(const struct list *l, struct fault *f)
 {
 	for (unsigned i = 0; i < l->columns; i++) {
 		const struct column *c = &l->column[i];
-		if (c->passed == PASSED_TWICE && c->other_line)
+		if (c->passed == PASSED_TWICE && c->other_line
+		    && (c->is.is_mapped || !list_column(l, "serial")->is.is_mapped))
 			return fault_set(f, FAULT_INPUT,
 				"line %u has two serial numbers, and the column title \"%.60s\" "
 				"does not show which is the computer's. If one belongs to a "
@@ -396,6 +428,12 @@ void list_settle(struct list *l)
 			c->optional_in = NULL;
 			c->unread = 0;
 		}
+	}
+	/* Disks are listed only for devices that are here. */
+	for (struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (c->passed == PASSED_DISK && (!k || (k->tag != TRAC__EVENT__BODY_RECEIVED
+							&& k->tag != TRAC__EVENT__BODY_IDENTIFIED)))
+			c->passed = PASSED_KIND;
 	}
 	list_find_owner(l);
 	/* lists that say the kind come from programs, and are taken as they are */

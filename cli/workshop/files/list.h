@@ -32,6 +32,7 @@ enum passed {
 	PASSED_REMARK, /* no field of any event: remarks, names, places */
 	PASSED_NOTE,   /* a note on the device: see cli/core/inventory/inventory.h */
 	PASSED_LOCK,   /* It gives an event of its own: see cli/workshop/import/listing_phone.c. */
+	PASSED_DISK,         /* It gives an event of its own, like a lock. */
 	PASSED_TWICE,  /* another column is that field */
 	PASSED_KIND,   /* events of this kind have no such field */
 	PASSED_SCOPE,  /* the number of an inventory, but not whose */
@@ -72,6 +73,7 @@ struct column {
 	struct quote name;
 	bool keeps_zeros;          /* a serial begins with 0: none was lost */
 	bool in_workbook;
+	bool may_be_empty;   /* An empty cell is not taken for a merged one. */
 	unsigned other_line;       /* the first row that has another serial here, too; 0: none */
 	enum date_order date_order;
 	struct quote ambiguous;    /* the first date that can be read both ways; "": none */
@@ -90,6 +92,7 @@ struct list_subject {
 
 struct map {                       /* what a person said of the list; see map.h */
 	const struct list_subject *subject;
+	struct fields values;        /* the meanings of cells, with names such as "status:Parti" */
 	struct fields column;      /* title and field, "-": pass over */
 	struct fields fixed;       /* fields of every row */
 };
@@ -117,6 +120,7 @@ struct list {
 	const struct map *map;     /* borrowed; for the titles of further tables */
 	bool is_renamed;           /* an exact title has capitals: see list_name() */
 	struct fields fixed;       /* fields of every row */
+	bool omits_fixed;            /* list_next() does not add those fields. */
 	const struct column *loose;    /* older versions read it as a model; or NULL */
 	bool donor_owns;           /* numbers of inventories are those of the donor of the row */
 	const struct column *maker_in;   /* models that begin with their maker; NULL: not needed */
@@ -164,5 +168,11 @@ void list_find_owner(struct list *l);
 const char *list_order_dates(struct list *l, enum date_order answer);
 /* Passes over the columns that events of the fixed kind do not have. */
 void list_settle(struct list *l);
+
+/* Reads a column as that field from now on, in place of any other column. */
+void list_assign(struct list *l, struct column *c, const char *field);
+
+/* Returns true for the names of donors whose numbers are in another column. */
+bool column_has_donor_names(const struct column *c);
 
 #endif

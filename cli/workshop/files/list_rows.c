@@ -165,7 +165,8 @@ static int check_width(struct list *l, struct fault *f)
 	/* Excel leaves out empty cells at the end of a row, so these may be missing when nothing is
 	 * recorded of them; any other may stand in the wrong column */
 	for (unsigned i = 0; !l->source.workbook && i < l->columns; i++) {
-		if (l->place[i] != NOWHERE && l->place[i] >= l->csv.cells && !l->column[i].passed)
+		if (l->place[i] != NOWHERE && l->place[i] >= l->csv.cells && !l->column[i].passed
+		    && !l->column[i].may_be_empty)
 			return refuse_width(l, f);
 	}
 	if (!l->source.workbook && l->csv.cells < l->width && is_shifted(l))
@@ -210,7 +211,7 @@ static bool is_needed(const struct column *c)
 static bool lacks_needed(const struct list *l)
 {
 	for (unsigned i = 0; i < l->columns; i++) {
-		if (is_empty(l, i) && is_needed(&l->column[i]))
+		if (is_empty(l, i) && is_needed(&l->column[i]) && !l->column[i].may_be_empty)
 			return true;
 	}
 	return false;
@@ -379,7 +380,13 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 	}
 	if (out && l->maker_in && take_maker(l, out, &why) < 0)
 		return fault_take(f, why.code, why.text, why.parts);
-	for (unsigned i = 0; out && i < l->fixed.count; i++) {
+	for (unsigned i = 0; out && !l->omits_fixed && i < l->fixed.count; i++) {
+		/* One answer for all rows never overrides what a row states about a wipe. */
+		const struct column *own = list_column(l, l->fixed.at[i].name);
+		if (own
+		    && (!strcmp(own->is.field, "result")
+			|| (own->may_be_empty && own->holds == HOLDS_DATE)))
+			continue;
 		if (fields_add(out, l->fixed.at[i].name, l->fixed.at[i].value, &why) < 0)
 			return fault_take(f, why.code, why.text, why.parts);
 	}

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/typed_event.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
@@ -11,6 +13,7 @@
 
 void map_clear(struct map *m)
 {
+	fields_clear(&m->values);
 	fields_clear(&m->column);
 	fields_clear(&m->fixed);
 }
@@ -36,6 +39,13 @@ static int take_line(struct map *m, char *line, struct fault *f)
 	line = trim(line);
 	if (!*line || *line == '#')
 		return 0;
+	/* The text of a cell may contain both marks. */
+	const size_t prefix = strspn(line, "abcdefghijklmnopqrstuvwxyz_");
+	if (!m->subject && line[prefix] == ':' && equals) {
+		equals = strrchr(line, '=');
+		*equals = '\0';
+		return fields_add(&m->values, trim(line), trim(equals + 1), f);
+	}
 	char *mark = arrow ? arrow : equals;
 	if (!mark)
 		return fault_set(f, FAULT_INPUT, "\"%.60s\" is not a valid mapping. Write TITLE -> "
@@ -49,6 +59,13 @@ static int take_line(struct map *m, char *line, struct fault *f)
 		return arrow ? map_add_column(m, line, value, f)
 			     : fields_add(&m->fixed, line, value, f);
 	const char *typed = arrow ? value : line;
+	if (arrow && title_in_register(value, true))
+		return fields_add(&m->column, line, value, f);
+	const struct act_kind *action = NULL;
+	if (!arrow && !strcmp(line, "kind") && !kind_by_name(value)
+	    && typed_event_kind(value, &action, &(struct fault){ 0 }) && action)
+		return fields_add(&m->fixed, "kind", action->kind, f) < 0 ? -1
+		       : action->field ? fields_add(&m->fixed, action->field, action->word, f) : 0;
 	const char *said = fields_value(&m->fixed, "kind");
 	const struct kind *k = said ? kind_by_name(said) : NULL;
 	char field[FIELD_NAME_SIZE] = "";
@@ -66,7 +83,8 @@ static int take_lines(struct map *m, struct buffer *text, const char *source, st
 	char *rest, *line;
 	unsigned number = 1;
 	write_u8(text, 0);
-	for (rest = (char *)text->data; (line = strsep(&rest, "\n")); number++) {
+	const size_t mark = strncmp((char *)text->data, "\xef\xbb\xbf", 3) ? 0 : 3;
+	for (rest = (char *)text->data + mark; (line = strsep(&rest, "\n")); number++) {
 		if (take_line(m, line, f) < 0)
 			return fault_prefix(f, "%s: line %u", source, number);
 	}
@@ -82,7 +100,7 @@ int map_read(struct map *m, const char *path, struct fault *f)
 	return rc;
 }
 
-static const char *hash_titles(const struct list *l, char hex[17])
+const char *list_hash_titles(const struct list *l, char hex[17])
 {
 	struct buffer b;
 	struct hash h;
@@ -100,7 +118,7 @@ int map_recall(struct map *m, const struct list *l, const char *home, struct fau
 	char key[17];
 	struct buffer b;
 	buffer_init(&b, MAP_BYTES_MAX + 1);
-	int rc = answer_recall(home, SAVED_MAP, hash_titles(l, key), &b, f);
+	int rc = answer_recall(home, SAVED_MAP, list_hash_titles(l, key), &b, f);
 	if (rc == 0)
 		rc = take_lines(m, &b, PRIVATE_PATH, f);
 	buffer_clear(&b);
@@ -125,7 +143,7 @@ int map_keep(const struct list *l, const char *home, struct fault *f)
 	const int rc = b.failed ? fault_set(f, FAULT_INPUT,
 		"cannot remember your answers for the next import of such a list, because its "
 		"column titles are too long")
-		: answer_save(home, SAVED_MAP, hash_titles(l, key), text_end(&b), f);
+		: answer_save(home, SAVED_MAP, list_hash_titles(l, key), text_end(&b), f);
 	buffer_clear(&b);
 	return rc;
 }

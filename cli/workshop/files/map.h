@@ -23,4 +23,7 @@ int map_recall(struct map *m, const struct list *l, const char *home, struct fau
 /* Saves the fixed fields of the list as these answers. */
 int map_keep(const struct list *l, const char *home, struct fault *f);
 
+/* Writes and returns the key under which answers about such lists are saved. */
+const char *list_hash_titles(const struct list *l, char hex[17]);
+
 #endif

@@ -20,6 +20,7 @@
 struct nwipe_disk {
 	struct report_disk is;        /* its name as in /dev/sda and in the tables */
 	struct report_wipe wipe;
+	struct report_wipe sanitize;     /* its last sanitize command, if the line is not 0 */
 	bool listed, started, skipped; /* found; wiping began; verification was skipped */
 	uint32_t passes, rounds;       /* planned */
 	uint32_t made;                 /* passes that ended */
@@ -270,6 +271,17 @@ static void nwipe_complete(const struct nwipe_run *r, struct nwipe_disk *d)
 	nwipe_judge(r, d);
 }
 
+static int add_sanitize(struct report *out, const struct report_disk *disk,
+			const struct report_wipe *sanitize, struct fault *f)
+{
+	struct report_wipe *e = disk ? report_add_wipe(out, disk, f) : NULL;
+	if (!e)
+		return -1;
+	*e = *sanitize;
+	e->disk = (unsigned)(disk - out->disk);
+	return 0;
+}
+
 /* Ends the run: adds its disks, and the result of each wipe, and resets the state. */
 static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 {
@@ -293,9 +305,11 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 			d->is.capacity_bytes = d->listed_bytes;
 			d->is.capacity_rough = true;
 		}
-		e->is_finding = !is_wiped && e->hidden == TRAC__HIDDEN_AREAS__HIDDEN_LEFT
+		e->is_finding = !is_wiped && !d->sanitize.result
+				&& e->hidden == TRAC__HIDDEN_AREAS__HIDDEN_LEFT
 				&& (storage_is_part(&d->is) || d->is.serial[0]);
 		if (!(m = report_add_disk(out, &d->is, f))
+		    || (d->sanitize.line && add_sanitize(out, m, &d->sanitize, f) < 0)
 		    || ((is_wiped || e->is_finding) && !(to = report_add_wipe(out, m, f))))
 			return -1;
 		if (!to)
@@ -481,6 +495,8 @@ static void nwipe_found(struct nwipe_run *r, const char *text)
 		 * the log had not given its version yet */
 		d->is.type = TRAC__MEDIUM_TYPE__HDD;
 	}
+	if (after(bus, "ATA"))
+		strcpy(d->is.kind, "ATA");
 	d->is.by_usb = after(bus, "USB");
 	r->solid = r->turning = false;
 	take_serial(d->is.serial, serial + 4);
@@ -688,30 +704,55 @@ static void take_complaint(struct nwipe_run *r, const struct nwipe_disk *named, 
 	}
 }
 
-/* The menu of nwipe can tell a disk to erase itself. The log has no table of that, and the last
- * word on each action counts: "/dev/nvme0: SANITIZE action 'Crypto Erase' was successful." */
+/* Parses "'Crypto Erase' was successful.". An unknown action or result is left to a person. */
+static void read_sanitize(const char *text, struct report_wipe *e)
+{
+	e->technique = after(text, "'Block Erase'") ? TRAC__ERASURE_TECHNIQUE__BLOCK_ERASE
+		       : after(text, "'Crypto ")    ? TRAC__ERASURE_TECHNIQUE__CRYPTO_ERASE
+		       : after(text, "'Overwrite'") ? TRAC__ERASURE_TECHNIQUE__OVERWRITE : 0;
+	if (strstr(text, "' has failed")) {
+		e->result = TRAC__OUTCOME__FAILURE;
+		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the log says"));
+		memcpy(e->said, e->method, sizeof e->said);
+	} else if (e->technique && strstr(text, "' was successful")) {
+		e->result = TRAC__OUTCOME__SUCCESS;
+	}
+	e->by_hand = !e->result;
+}
+
+/* The menu of nwipe can tell a disk to erase itself. The log has no table for that, but one line:
+ * "/dev/nvme0: SANITIZE action 'Crypto Erase' was successful." It covers all namespaces. */
 static int take_sanitize(struct nwipe_run *r, const char *m, unsigned line, struct fault *f)
 {
-	const char *v = after(m, "/dev/"), *action = strstr(m, ": SANITIZE action ");
-	struct report_disk disk = { .capacity_bytes = 0 };
-	if (!v || !action)
+	static const char marker[] = ": SANITIZE action ";
+	const char *v = after(m, "/dev/"), *action = strstr(m, marker);
+	if (!v || !action || strstr(action, "'Exit Failure Mode' was successful"))
 		return 0;
-	snprintf(disk.name, sizeof disk.name, "%.*s", (int)name_size(v), v);
-	for (unsigned i = 0; i < r->count; i++) {
-		const struct report_disk *one = &r->disk[i].is;
-		if (one->serial[0] && after(one->name, disk.name))
-			memcpy(disk.serial, one->serial, sizeof disk.serial);
+	struct report_wipe e = { .tool = "nwipe", .is_erasure = true, .is_untimed = true,
+				 .verification = TRAC__VERIFICATION_TYPE__NO_VERIFICATION,
+				 .line = line, .ended = r->now };
+	struct report_disk unlisted = { 0 };
+	struct digest lines = r->lines;
+	bool is_listed = false;
+	snprintf(unlisted.name, sizeof unlisted.name, "%.*s", (int)name_size(v), v);
+	memcpy(e.version, r->version, sizeof e.version);
+	found_text(e.method, action + 2, strlen(action + 2));
+	digest_add(&lines, m, strlen(m));
+	digest_end(&lines, &e.run);
+	read_sanitize(action + strlen(marker), &e);
+	for (struct nwipe_disk *d = r->disk; d < r->disk + r->count; d++) {
+		const char *rest = after(d->is.name, unlisted.name);
+		if (!d->listed || !rest || (*rest && found_controller(d->is.name) != name_size(v)))
+			continue;
+		is_listed = true;
+		if (e.result || d->sanitize.result != TRAC__OUTCOME__FAILURE)
+			d->sanitize = e;
 	}
-	const struct report_disk *own = report_add_disk(r->out, &disk, f);
-	struct report_wipe *e = own ? report_add_wipe(r->out, own, f) : NULL;
-	if (!e)
-		return -1;
-	snprintf(e->tool, sizeof e->tool, "nwipe");
-	found_text(e->method, action + 2, strlen(action + 2));
-	e->is_erasure = e->by_hand = true;
-	e->line = line;
-	e->ended = r->now;
-	return 0;
+	if (is_listed)
+		return 0;
+	e.by_hand = e.result != TRAC__OUTCOME__FAILURE;
+	e.result = e.by_hand ? 0 : e.result;
+	return add_sanitize(r->out, report_add_disk(r->out, &unlisted, f), &e, f);
 }
 
 static int take_message(struct nwipe_run *r, const char *m, unsigned line, struct fault *f)

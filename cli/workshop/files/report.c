@@ -109,6 +109,7 @@ void found_words(char to[FOUND_TEXT], const char *from, size_t size)
 		"System Product Name", "System Version", "System manufacturer", "Not Applicable",
 		"Chassis Version", "Not Provided", "N/A", "NO DIMM", "OEM", "O.E.M.", "INVALID",
 		"Empty", "All Series", "*", "null", "(null)", "0000", "Undefined",
+		"[REMOVED]",
 	};
 	found_text(to, from, size);
 	for (size_t i = 0; i < sizeof none / sizeof *none; i++) {
@@ -205,6 +206,9 @@ struct typed_word {
 static const struct typed_word chassis_words[] = {
 	{ "Desktop", TRAC__DEVICE_TYPE__DESKTOP }, { "Tower", TRAC__DEVICE_TYPE__DESKTOP },
 	{ "LowProfileDesktop", TRAC__DEVICE_TYPE__DESKTOP },
+	{ "LowProfile", TRAC__DEVICE_TYPE__DESKTOP }, { "Sealed", TRAC__DEVICE_TYPE__DESKTOP },
+	{ "SealedCasePC", TRAC__DEVICE_TYPE__DESKTOP }, { "Mini", TRAC__DEVICE_TYPE__DESKTOP },
+	{ "Stick", TRAC__DEVICE_TYPE__DESKTOP }, { "RackMount", TRAC__DEVICE_TYPE__SERVER },
 	{ "PizzaBox", TRAC__DEVICE_TYPE__DESKTOP }, { "MiniTower", TRAC__DEVICE_TYPE__DESKTOP },
 	{ "AllInOne", TRAC__DEVICE_TYPE__DESKTOP }, { "SpaceSaving", TRAC__DEVICE_TYPE__DESKTOP },
 	{ "LunchBox", TRAC__DEVICE_TYPE__DESKTOP }, { "MiniPC", TRAC__DEVICE_TYPE__DESKTOP },

@@ -2,7 +2,11 @@
 #include "cli/workshop/files/shredos.h"
 
 #include <fnmatch.h>
+#include <stdio.h>
 #include <string.h>
+
+/* The kernel finds its disks within the first few thousand lines. */
+#define KERNEL_LINES_MAX 20000
 
 bool shredos_is_own_file(const char *path)
 {
@@ -34,4 +38,18 @@ bool shredos_is_own_file(const char *path)
 		}
 	}
 	return false;
+}
+
+bool shredos_reports_hidden_disk(const char *path)
+{
+	char line[512];
+	bool is_found = false;
+	const char *name = strrchr(path, '/');
+	FILE *in = name && fnmatch("/dmesg*", name, FNM_CASEFOLD) == 0 ? fopen(path, "re") : NULL;
+	if (!in)
+		return false;
+	for (unsigned i = 0; !is_found && i < KERNEL_LINES_MAX && fgets(line, sizeof line, in); i++)
+		is_found = strstr(line, " remapped NVMe devices") != NULL;
+	fclose(in);
+	return is_found;
 }

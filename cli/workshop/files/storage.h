@@ -17,6 +17,7 @@ enum exclusion {
 	EXCLUDED_CARD,
 	EXCLUDED_EMPTY,
 	EXCLUDED_VOLUME,
+	EXCLUDED_RAID_MODE, /* seen only by the kernel */
 	EXCLUDED_BENCH, /* The import decides this one, because it depends on recorded events. */
 };
 

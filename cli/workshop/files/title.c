@@ -11,7 +11,7 @@
 #include "proto/ident/data.h"
 
 /* columns: title, field or "-", how, whose */
-extern const struct data_table data_columns;
+extern const struct data_table data_columns, data_register_columns;
 enum { CELL_TITLE, CELL_FIELD, CELL_HOW };
 
 /* Titles that differ in more letters are not taken for misspelt. */
@@ -87,7 +87,9 @@ static bool is_listed(const char *title, struct meaning *out)
 		out->how = !strcmp(how, "euros") ? HOW_EUROS : !strcmp(how, "number") ? HOW_NUMBER
 			: !strcmp(how, "gib") ? HOW_GIB : !strcmp(how, "loose") ? HOW_LOOSE
 			: !strcmp(how, "label") ? HOW_LABEL
-			: !strcmp(how, "note") ? HOW_NOTE : !strcmp(how, "reset") ? HOW_RESET
+			: !strcmp(how, "note") ? HOW_NOTE : !strcmp(how, "disk") ? HOW_DISK
+			   : !strcmp(how, "added") ? HOW_ADDED
+			   : !strcmp(how, "reset") ? HOW_RESET
 			: out->lock > 0 ? HOW_LOCK : HOW_PLAIN;
 		snprintf(out->field, sizeof out->field, "%s",
 			 strcmp(cell[CELL_FIELD], "-") ? cell[CELL_FIELD] : "");
@@ -246,8 +248,22 @@ const char *title_like(const char *title)
 	for (unsigned i = 0; i < data_columns.count; i++) {
 		const struct data_row row = data_row(&data_columns, i);
 		const char *const *cell = row.cell;
-		if (strcmp(cell[CELL_FIELD], "-") && is_like(title, cell[CELL_TITLE]))
+		if (strcmp(cell[CELL_FIELD], "-") && strcmp(cell[CELL_HOW], "disk")
+		    && strcmp(cell[CELL_HOW], "added") && is_like(title, cell[CELL_TITLE]))
 			return cell[CELL_TITLE];
+	}
+	return NULL;
+}
+
+const char *title_in_register(const char *title, bool is_field)
+{
+	char bare[TEXT_MAX + 1];
+	snprintf(bare, sizeof bare, "%.*s", (int)strcspn(title, "("), title);
+	for (unsigned i = 0; i < data_register_columns.count; i++) {
+		const struct data_row row = data_row(&data_register_columns, i);
+		if (!strcmp(title, row.cell[CELL_FIELD])
+		    || (!is_field && title_equal(bare, row.cell[CELL_TITLE])))
+			return row.cell[CELL_FIELD];
 	}
 	return NULL;
 }

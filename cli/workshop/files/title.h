@@ -16,6 +16,9 @@ enum how {
 	HOW_LABEL,        /* free labels, which are types of devices only if some cell is one */
 	HOW_NOTE,         /* kept at the workshop, and in no event */
 	HOW_RESET,        /* Its cells state whether a phone was reset. */
+	HOW_RESULT,          /* Its cells state whether a wipe succeeded. */
+	HOW_DISK,            /* Its cells describe a disk, as "disk2.type" does. */
+	HOW_ADDED,           /* Version 1.2.0 did not read it, so older ids lack its field. */
 	HOW_LOCK,         /* Its cells state whether a device has a lock. */
 };
 
@@ -47,5 +50,9 @@ bool title_is_french(const char *title);
 unsigned title_distance(const char *a, const char *b);
 /* The title or field that this one may be a misspelling of; NULL: none. */
 const char *title_like(const char *title);
+
+/* Returns the field that a title stands for in conf/data/register_columns.tsv, or NULL. With
+ * `is_field`, the title must be the name of that field. */
+const char *title_in_register(const char *title, bool is_field);
 
 #endif

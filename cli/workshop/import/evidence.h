@@ -88,6 +88,8 @@ void unwiped_print(const struct import *i);
 /* Adds the storage to i->left_out, unless the reason is EXCLUDED_NOT. */
 void left_out_add(struct import *i, const struct import_file *file, const struct report_disk *disk,
 		  enum exclusion reason);
+/* Warns of each disk that RAID mode hides, and adds it to the wipe log of its machine. */
+int hidden_disks_add(struct import *i, struct fault *f);
 /* Adds all storage of the import's files that storage_exclusion() excludes. */
 void left_out_find(struct import *i);
 /* The translated sentence for an element of i->left_out, with %s for the name of the storage. */

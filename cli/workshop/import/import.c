@@ -21,10 +21,10 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/progress.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/files/markup.h"
 #include "cli/workshop/files/shredos.h"
@@ -225,6 +225,8 @@ static int walk(struct files *l, const char *path, unsigned folder, unsigned dep
 	int why = errno;
 	if (rc == 0 && S_ISDIR(s.st_mode))
 		return walk_folder(l, path, depth, f);
+	if (rc == 0 && S_ISREG(s.st_mode) && shredos_reports_hidden_disk(path))
+		return fields_add(&l->raid_logs, "", path, f);
 	if (rc == 0 && depth && S_ISREG(s.st_mode)
 	    && (shredos_is_own_file(path) || drive_is_own_file(path, depth) || is_photo(path))) {
 		l->photos++;
@@ -349,7 +351,7 @@ int files_group(struct import *i, struct fault *f)
 		if (is_other)
 			fault_set(&copy->fault, FAULT_INPUT, MESSAGE_MAY_BE_COPY, first->path);
 	}
-	return machines_find(l, &i->machines, f);
+	return hidden_disks_add(i, f) < 0 ? -1 : machines_find(l, &i->machines, f);
 }
 
 /* Reads all files that were given, and groups them by machine. */
@@ -361,7 +363,7 @@ static int import_read(struct import *i, const struct arguments *a, struct fault
 		if (files_add(l, a->operand[k], f) < 0)
 			return -1;
 	}
-	if (!l->count && !l->photos)
+	if (!l->count && !l->photos && !l->raid_logs.count)
 		return fault_set(f, FAULT_INPUT, "%s contains no files", a->operand[0]);
 	return files_group(i, f);
 }
@@ -494,7 +496,7 @@ static bool needs_look(const struct import_file *file)
 /* Only what a person has to look at. */
 static int print_table(const struct import *i, struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	char name[FILE_NAME_SHORT], why[FAULT_TEXT_MAX];
 	table_start(&t);
 	table_column(&t, _("To check"), COLUMN_LEFT);
@@ -665,7 +667,7 @@ static int print_seen(const struct import *i, const struct sums *n, struct fault
 	char name[FILE_NAME_SHORT], why[FAULT_TEXT_MAX];
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], d[NUMBER_TEXT];
 	const bool french = i->c->french;
-	struct table t;
+	struct text_table t;
 	if (i->c->quiet)
 		return 0;
 	table_start(&t);
@@ -965,7 +967,7 @@ static const struct option_row option[] = {
 	     "Other members then see these numbers unmasked") },
 	{ "map", 0, "FILE", false,
 	  N_("file that maps column titles to fields (lines TITLE -> FIELD) and sets missing "
-	     "fields (lines FIELD=VALUE)") },
+	     "fields (lines FIELD=VALUE). A line such as status:Parti=given explains a value") },
 	{ "sheet", 0, "NAME", false, N_("sheet to import, if a workbook contains several lists") },
 	{ "dry-run", 'n', NULL, false, N_("show how the files would be imported, and record "
 					"nothing") },
@@ -995,6 +997,8 @@ const struct verb verb_import = {
 		     "itself in a terminal, you are asked once for any missing values. Identical "
 		     "rows count as\n"
 		     "one event unless they have different ids.\n"
+		     "A workshop's own list also gives wipes and exits. You see the outcome first, and a later\n"
+		     "import corrects the events whose cells have changed.\n"
 		     "Files in the same directory are matched by their serial numbers. Files and "
 		     "rows that\n"
 		     "cannot be recorded are kept for trac review. Importing a file again records "
@@ -1024,7 +1028,8 @@ const struct verb verb_import = {
 		"\"doubts\": [{\"text\"}], \"sheets\": [NAME]; for report files: \"devices\": N, "
 		"\"erasures\": N,\n \"failed\": N (failed wipes), \"own_disks\": N (wipes that --own-disks assigns);\n"
 		" for lists and reports: \"ambiguous_date\": an example or null,\n"
-		" \"date_order\": the order used to read that date, or null",
+		" \"date_order\": the order used to read that date, or null\n"
+		"for a workshop's own list also\n" REGISTER_JSON,
 	.option = option, .least = 0, .most = OPERANDS_ANY, .run = run,
 	.records = true,
 };

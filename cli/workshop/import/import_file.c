@@ -76,6 +76,7 @@ void files_clear(struct files *l)
 {
 	for (unsigned i = 0; i < l->count; i++)
 		import_file_clear(&l->at[i]);
+	fields_clear(&l->raid_logs);
 	free(l->at);
 	*l = (struct files){ 0 };
 }

@@ -20,6 +20,9 @@ static const struct {
 	[EXCLUDED_CARD] = { "card", N_("Left out (memory card): %s\n") },
 	[EXCLUDED_EMPTY] = { "empty", N_("Left out (drive without a medium): %s\n") },
 	[EXCLUDED_VOLUME] = { "volume", N_("Left out (RAID volume whose disks are listed): %s\n") },
+	[EXCLUDED_RAID_MODE] = { "raid_mode",
+				 N_("NOT WIPED: the BIOS is in RAID mode, and hides an NVMe disk. Set the "
+				    "storage mode to AHCI, and wipe again: %s\n") },
 	[EXCLUDED_BENCH] = { "bench",
 			     N_("Left out (not wiped, and in a computer that is not recorded): %s\n") },
 };
@@ -34,6 +37,47 @@ void left_out_add(struct import *i, const struct import_file *file, const struct
 		json_pack("{s:o, s:o, s:o, s:s}", "file", json_path(file->path), "disk",
 			  json_text(*disk->serial ? disk->serial : disk->name), "model",
 			  json_text(disk->model), "reason", reasons[reason].code));
+}
+
+static bool has_nvme_disk(const struct report *r)
+{
+	for (unsigned k = 0; k < r->disk_count; k++) {
+		if (r->disk[k].type == TRAC__MEDIUM_TYPE__NVME)
+			return true;
+	}
+	return false;
+}
+
+/* Returns the wipe log of the machine that the path names, preferably one with an NVMe disk. */
+static struct report *find_wipe_log(const struct files *l, const char *path)
+{
+	struct report *found = NULL;
+	for (unsigned k = 0; k < l->count; k++) {
+		struct report *r = &l->at[k].found;
+		if (r->is_wipe_log && *r->device.uuid && strcasestr(path, r->device.uuid)
+		    && (!found || has_nvme_disk(r)))
+			found = r;
+	}
+	return found;
+}
+
+int hidden_disks_add(struct import *i, struct fault *f)
+{
+	for (unsigned k = 0; k < i->files.raid_logs.count; k++) {
+		const struct import_file kernel_log = { .path = i->files.raid_logs.at[k].value };
+		struct report *log = find_wipe_log(&i->files, kernel_log.path);
+		struct report_disk disk = { .name = "NVMe", .is_excluded = true };
+		if (log && has_nvme_disk(log))
+			continue;
+		found_wire(&disk, "nvme");
+		if (log && !report_add_disk(log, &disk, f))
+			return -1;
+		snprintf(disk.model, sizeof disk.model, "%s",
+			 log && *log->device.serial ? log->device.serial
+						    : strrchr(kernel_log.path, '/') + 1);
+		left_out_add(i, &kernel_log, &disk, EXCLUDED_RAID_MODE);
+	}
+	return 0;
 }
 
 void left_out_find(struct import *i)

@@ -187,6 +187,27 @@ static int add_loose(const struct listing *i, const struct fields *l, struct mad
 	return rc;
 }
 
+/* Adds the id of the row without the columns that version 1.2.0 did not read, if it has any. */
+static int add_released(const struct listing *i, const struct fields *l, struct made_id *id,
+			struct fault *f)
+{
+	struct fields old = { 0 };
+	int rc = 0;
+	for (const struct column *c = i->list.column; c < i->list.column + i->list.columns; c++) {
+		if (c->is.how != HOW_ADDED || c->passed || rc < 0)
+			continue;
+		rc = old.count ? 0 : fields_copy(&old, l, f);
+		fields_drop(&old, c->is.field);
+		if (!fields_value(&old, "asset_tag") && i->list.donor_owns)
+			fields_drop(&old, "scope");
+	}
+	drop_errors(&old);
+	if (rc == 0 && old.count)
+		rc = row_id_add(i->import->batch.id_name, NULL, &old, id, f);
+	fields_clear(&old);
+	return rc;
+}
+
 /*
  * Makes the id of a row, which is the same whether its title is "serial" or "SERIAL", and takes off
  * what makes no difference. The first release made ids of titles and cells as they stood, and later
@@ -199,7 +220,7 @@ int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id
 	if ((i->list.is_renamed || !is_plain(l)) && row_id_add(member, &i->list, l, id, f) < 0)
 		return -1;
 	take_off(l);
-	if (i->list.loose && add_loose(i, l, id, f) < 0)
+	if ((i->list.loose ? add_loose : add_released)(i, l, id, f) < 0)
 		return -1;
 	if (row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
@@ -208,6 +229,9 @@ int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id
 	if (drop_errors(l) && row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
 	id->released = released;
+	const struct kind *k = listing_kind(&i->list);
+	if (k && cell_rule(k, "device_type") && row_take_type(l, f) < 0)
+		return -1;
 	return row_take_imeis(&i->list, l, f);
 }
 
@@ -236,6 +260,13 @@ static int bad_row_take(struct listing *i, const struct fields *l, const struct 
 		 maker && serial ? " " : "", serial ? serial : "");
 	hash_bytes(i->list.csv.text, i->list.csv.used, &row->hash);
 	return row->why && row->why_parts && row->row ? 0 : fault_set(f, FAULT_IO, "no memory");
+}
+
+int listing_refuse_row(struct listing *i, const struct fields *l, const struct fault *why,
+		       struct fault *f)
+{
+	listing_tell_bad(i, i->bad + 1, why);
+	return bad_row_take(i, l, why, f);
 }
 
 static unsigned noted(const struct listing *i)
@@ -327,7 +358,7 @@ static int whole_list_done(struct listing *i, struct fault *f)
 /* --- remarks: "Observations" may say anything, so no event has it --- */
 
 /* Takes what the row remarks on its device, shortened to what a note takes. */
-static void listing_remark(struct listing *i, const struct fields *l)
+void listing_remark(struct listing *i, const struct fields *l)
 {
 	static const char *const names[] = { "serial", "imei", "label", "asset_tag" };
 	struct ident is = { .junk = true };
@@ -460,14 +491,13 @@ static int take_row(struct listing *i, struct fields *l, struct fault *f)
 		i->good++;
 		i->nameless += i->import->dry && row_lacks_donor(l);
 		old_rows_see(i, l);
-		return 0;
+		return listing_save_row_donor(i, l, f);
 	}
 	/* tracd or the connection failed, and not this row */
 	if (!i->import->dry && (b->client.fd < 0 || b->count != waiting || i->lacks_notes))
 		return fault_take(f, why.code, why.text, why.parts);
 	fault_unprefix(&why, "line %u");
-	listing_tell_bad(i, i->bad + 1, &why);
-	return bad_row_take(i, l, &why, f);
+	return listing_refuse_row(i, l, &why, f);
 }
 
 static int read_rows(struct listing *i, struct fault *f)
@@ -548,7 +578,7 @@ static void clear_notes(struct listing *i)
 }
 
 /* Stores the notes of the rows that were read so far. */
-static int store_notes(struct listing *i, struct fault *f)
+int listing_store_notes(struct listing *i, struct fault *f)
 {
 	if (i->notes && remarks_add(i->c->home, i->note, i->notes, f) < 0)
 		return -1;
@@ -562,7 +592,7 @@ static int prepare_send(void *ctx, struct fault *f)
 	struct listing *i = ctx;
 	if (!i->announces && !i->corrects && listing_check_alike(i, f) < 0)
 		return -1;
-	i->lacks_notes = store_notes(i, f) < 0;
+	i->lacks_notes = listing_store_notes(i, f) < 0;
 	return i->lacks_notes ? -1 : 0;
 }
 
@@ -574,17 +604,18 @@ static int listing_record(struct listing *i, struct fault *f)
 	b->listener.check = prepare_send;
 	b->listener.ctx = i;
 	b->options.amounts_checked = true;
+	b->options.refuses_second_exit = listing_kind(&i->list) && !i->import->again;
 	i->next = b->result.next;
 	if (!i->import->dry)
 		old_rows_read(i);
 	int rc = read_rows(i, f);
 	if (rc == 0)
-		rc = store_notes(i, f);
+		rc = listing_store_notes(i, f);
 	clear_notes(i);
 	b->listener.refused = NULL;
 	b->listener.check = NULL;
-	b->options.amounts_checked = false;
-	return rc < 0 || take_refused(i, f) < 0 ? -1 : listing_record_locks(i, f);
+	b->options.amounts_checked = b->options.refuses_second_exit = false;
+	return rc < 0 || take_refused(i, f) < 0 ? -1 : listing_record_details(i, f);
 }
 
 /* --- a list is read twice: first to find out what is in doubt --- */
@@ -629,7 +660,9 @@ static int open_list(struct listing *i, struct fault *f)
 	    || listing_take_date(i, f) < 0)
 		return -1;
 	int refused = read_cells(i, false, f);
-	if (refused >= 0 && dates_decide_list(i->import, i->path, &i->list, f) < 0)
+	i->rows = i->list.rows;
+	if (refused >= 0 && (listing_survey(i, f) < 0
+			     || dates_decide_list(i->import, i->path, &i->list, f) < 0))
 		return -1;
 	/* cells in doubt beside others of their column, which may have come later */
 	bool is_mixed = false;
@@ -638,12 +671,11 @@ static int open_list(struct listing *i, struct fault *f)
 		is_mixed |= !c->passed && ((c->date_order & DATES_MONTH_FIRST)
 					   || (c->has_cents && c->has_whole));
 	}
-	i->rows = i->list.rows;
 	list_find_model(&i->list);
 	list_find_owner(&i->list);
 	if (refused >= 0 && listing_check_identifiers(i, f) < 0)
 		return -1;
-	if (refused > 0 || (refused == 0 && is_mixed))
+	if (!i->is_register && (refused > 0 || (refused == 0 && is_mixed)))
 		refused = list_again(&i->list, f) < 0 ? -1 : read_cells(i, true, f);
 	i->spoilt = refused > 0 ? (unsigned)refused : 0;
 	return refused < 0 ? -1 : listing_complete(i, f);
@@ -669,6 +701,9 @@ static void listing_free(struct listing *i)
 		free(i->wait[k].why_parts);
 		free(i->wait[k].row);
 	}
+	json_decref(i->history);
+	fields_clear(&i->donors);
+	clear_notes(i);
 	old_rows_clear(i);
 	listing_compare_end(i);
 	list_close(&i->list);
@@ -705,6 +740,16 @@ static int record(struct listing *i, struct fault *f)
 	return rc;
 }
 
+static int record_register(struct listing *i, struct fault *f)
+{
+	struct fault ignored;
+	if (register_import(i, f) == 0 && (i->import->dry || whole_list_done(i, f) == 0))
+		return listing_report(i, f);
+	if (i->c->json || i->import->batch.result.recorded)
+		listing_report(i, &ignored);
+	return -1;
+}
+
 int listing_import(struct import *import, const char *path, struct fault *f)
 {
 	const struct context *c = import->c;
@@ -728,7 +773,7 @@ int listing_import(struct import *import, const char *path, struct fault *f)
 	if (rc == 0 && i->is_recorded)
 		rc = !import->dry && whole_list_done(i, f) < 0 ? -1 : listing_report(i, f);
 	else if (rc == 0)
-		rc = record(i, f);
+		rc = i->is_register ? record_register(i, f) : record(i, f);
 	listing_free(i);
 	return rc;
 }

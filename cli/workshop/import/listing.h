@@ -44,6 +44,11 @@ struct listing {
 	struct list list;
 	struct map map;
 	bool among;                 /* found in a folder: told briefly, and never asked */
+	bool is_register;            /* see register.h */
+	json_t *history;             /* owned; the questions and the outcome of a register */
+	const struct column *unread_results; /* the column that may state results of wipes */
+	struct fields donors;        /* the numbers of the donors whose names are stored */
+	unsigned described;          /* the new events that list disks */
 	bool asks;                  /* a person is there to answer */
 	bool was_asked, was_shown, was_warned, was_told, was_named;
 	unsigned rows;              /* of the first reading */
@@ -167,6 +172,34 @@ void old_rows_see(struct listing *i, const struct fields *l);
 int old_rows_done(struct listing *i, struct fault *f);
 void old_rows_clear(struct listing *i);
 
+/* --- registers and lists of wipes --- */
+
+/* The answer "kind=history" declares that a list is a register. */
+#define KIND_REGISTER "history"
+/* Assigns the columns about wipes and exits, after a first reading, and sets is_register. */
+int listing_survey(struct listing *i, struct fault *f);
+int register_import(struct listing *i, struct fault *f);
+/* Returns true if a register uses that field. */
+bool register_reads(const char *field);
+/* Returns the meaning of a usual status, such as "sold" for « Vendu », or NULL. */
+const char *register_known_status(const char *cell);
+#define REGISTER_JSON \
+	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\", \"proposal\", \"asks_siret\"}],\n" \
+	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N, \"recycled\": N, \"alarms\": N, ...},\n" \
+	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\"}],\n" \
+	"  \"unsupported\": [{\"indicators\", \"why\"}]}"
+/* Converts that object to tables for people: the counts, the corrections and the indicators. */
+#define REGISTER_TABLES 3
+void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES]);
+
+/* --- disks --- */
+
+#define LIST_DISKS_MAX 4
+/* Adds the cells of the current row that describe disks, as "disk1.type" and so on. */
+int row_take_disks(const struct list *l, struct fields *row, struct fault *f);
+/* Adds one of those disks to an event, if the row has it. They are numbered from 0. */
+int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f);
+
 /* --- phones --- */
 
 /* Gives each IMEI of the row a field of its own, also one in the column of serial numbers, and
@@ -178,8 +211,8 @@ bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, con
 int listing_imply_reset(struct list *l, struct fault *f);
 /* True if a list of resets states that this phone is still to be reset. */
 bool row_is_not_reset(const struct list *l, const struct fields *row);
-/* Records the locks that the list states, after its rows. */
-int listing_record_locks(struct listing *i, struct fault *f);
+/* Records the disks and the locks that the list states, after its rows. */
+int listing_record_details(struct listing *i, struct fault *f);
 
 /* --- rows --- */
 
@@ -190,6 +223,17 @@ void row_make_plain(struct fields *l);
 /* The key that older versions gave to the row, of its good cells alone: rows that they refused for
  * different cells shared it. */
 void bad_row_old_hash(const struct listing *i, const struct bad_row *row, struct hash *out);
+
+/* Gives a row without a type that of its model's family, if there is one. */
+int row_take_type(struct fields *row, struct fault *f);
+/* Reports and counts the current row as one that cannot be recorded. */
+int listing_refuse_row(struct listing *i, const struct fields *l, const struct fault *why,
+		       struct fault *f);
+/* The first collects the notes of the current row, and the second stores all of them. */
+void listing_remark(struct listing *i, const struct fields *l);
+int listing_store_notes(struct listing *i, struct fault *f);
+/* Stores the name that the current row has beside its donor's number. */
+int listing_save_row_donor(struct listing *i, const struct fields *row, struct fault *f);
 
 /* --- what is told --- */
 

@@ -16,6 +16,7 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/listing_dates.h"
 #include "proto/event/value.h"
 #include "proto/ident/fold.h"
 
@@ -105,6 +106,8 @@ static int take_event(struct list *l, char *text, struct fault *f)
 		*rest++ = '\0';
 	else
 		rest = NULL;
+	if (fold_is_same(text, KIND_REGISTER) || fold_is_same(text, "historique"))
+		return listing_fix(l, "kind", KIND_REGISTER, f);
 	bool is_word = value_yes("", text, &yes, &ignored) == 0;
 	for (size_t k = 0; k < sizeof announced / sizeof *announced; k++)
 		is_word = is_word || fold_is_same(text, announced[k]);
@@ -136,24 +139,33 @@ static struct form_step step_of(const struct listing *i, const char *field)
 	return s;
 }
 
+/* The meaning of some columns depends on the kind of event. */
+static int survey_again(struct listing *i, struct fault *f)
+{
+	return listing_survey(i, f) < 0 ? -1 : dates_decide_list(i->import, i->path, &i->list, f);
+}
+
 /* Asks whether the devices have come. Nothing is proposed: who just says yes would record what
  * never happened. */
 static int listing_ask_kind(struct listing *i, struct fault *f)
 {
 	const struct form_step s = step_of(i, "kind");
-	char above[400], answer[ANSWER_MAX], n[NUMBER_TEXT];
+	char above[700], answer[ANSWER_MAX], n[NUMBER_TEXT];
 	struct question q = { .above = above, .ask = ": ", .help = _(s.help) };
-	snprintf(above, sizeof above, "\n%s (%s)\n%s\n%s\n", _(s.ask),
+	snprintf(above, sizeof above, "\n%s (%s)\n%s\n%s\n%s\n", _(s.ask),
 		 number_text(i->rows, i->c->french, n),
 			_("Type yes if the devices have arrived, or no if the donor has only "
 			  "announced them."),
+		 _("Type history if this is your workshop's own list, with its wipes and exits."),
 		 _("To record another kind of event, type its name and fields, such as: stocked "
 		   "place=shop"));
 	for (;;) {
 		if (question_ask(i->c, &q, answer, f) < 0)
 			return -1;
 		if (take_event(&i->list, answer, f) == 0)
-			return 0;
+			return listing_kind(&i->list) == kind_by_name("received")
+				       ? 0
+				       : survey_again(i, f);
 		question_refuse(i->c, f);
 	}
 }
@@ -437,16 +449,24 @@ static int listing_take_donor(struct listing *i, struct fault *f)
 	return fields_add(&i->list.fixed, "donor", number, f);
 }
 
-/* The name in a column that was passed over because another one has the number. */
-static const char *listed_name(const struct list *l)
+int listing_save_row_donor(struct listing *i, const struct fields *row, struct fault *f)
 {
-	for (unsigned k = 0; k < l->columns; k++) {
-		const struct column *c = &l->column[k];
-		if (c->passed == PASSED_TWICE && !strcmp(c->is.field, "donor") && !c->names_donor
-		    && !c->differs && c->first)
-			return c->first;
-	}
-	return "";
+	const char *number = fields_value(row, "donor"), *type = fields_value(row, "donor_type");
+	const struct column *c = i->list.column, *end = c + i->list.columns;
+	struct donor d;
+	while (number && c < end && !(column_has_donor_names(c) && *c->last))
+		c++;
+	if (!number || c == end || i->import->dry || who_is_private(row)
+	    || fields_value(&i->donors, number) || donor_find(i->c->home, number, &d, f) < 0)
+		return 0;
+	if (!*d.name)
+		found_text(d.name, c->last, strlen(c->last));
+	d.type = type ? donor_type(type) : 0;
+	if (donor_save(i->c->home, &d, false, f) < 0 && f->code != FAULT_INPUT)
+		return -1;
+	if (i->donors.count == FIELDS_MAX)
+		fields_clear(&i->donors);
+	return fields_add(&i->donors, number, "", f);
 }
 
 /* Stores the name and type of the donor, if all rows have the same number. */
@@ -460,8 +480,6 @@ static int listing_save_donor(struct listing *i, struct fault *f)
 		return !given ? 0 : fault_set(f, FAULT_INPUT, MESSAGE_NAME_WITHOUT_SIRET);
 	if (given && donor_find_both(i->c->home, given, number, &d, f) < 0)
 		return -1;
-	if (!*d.name && strlen(listed_name(&i->list)) <= TEXT_MAX)
-		snprintf(d.name, sizeof d.name, "%s", listed_name(&i->list));
 	d.type = type ? donor_type(cell_word("donor_type", type)) : 0;
 	if (i->import->dry || d.type == TRAC__DONOR_TYPE__INDIVIDUAL)
 		return 0;
@@ -706,12 +724,14 @@ static int complete(struct listing *i, struct fault *f)
 	int rc = map_recall(&before, &i->list, i->c->home, f);
 	if (rc == 0 && !i->asks)
 		rc = take_answers(i, &before, f);
+	if (rc == 0 && listing_kind(&i->list) == kind_by_name("data_erased"))
+		rc = survey_again(i, f);
 	list_find_owner(&i->list);
 	if (rc == 0 && !i->among && (i->asks || listing_missing(&i->list)))
 		rc = listing_show(i, f);
 	if (rc == 0)
 		listing_warn(i);
-	while (rc == 0 && i->asks && (field = listing_missing(&i->list))) {
+	while (rc == 0 && i->asks && !i->is_register && (field = listing_missing(&i->list))) {
 		rc = !strcmp(field, "kind") ? listing_ask_kind(i, f)
 			: !strcmp(field, "donor_type") ? listing_ask_donor(i, &before, f)
 			: listing_ask_field(i, field, f);
@@ -719,7 +739,7 @@ static int complete(struct listing *i, struct fault *f)
 			rc = add_implied(i, f);
 		i->was_asked |= rc == 0;
 	}
-	if (rc == 0 && (i->missing = listing_missing(&i->list))) {
+	if (rc == 0 && !i->is_register && (i->missing = listing_missing(&i->list))) {
 		i->donor_type = listing_propose(i, &before);
 		rc = need_refuse(i, i->missing, f);
 	}
@@ -759,9 +779,23 @@ static int check_doubts(struct listing *i, struct fault *f)
 				 "and you can correct the list and import it again."), f);
 }
 
+/* A register needs only the date of arrival here, and asks its own questions later. */
+static int complete_register(struct listing *i, struct fault *f)
+{
+	if (i->among)
+		return fault_set(f, FAULT_INPUT, "this list has the history of its devices. Import it "
+						 "by itself, to see the outcome first");
+	if (listing_has(&i->list, "arrived_on") || listing_has(&i->list, "date"))
+		return 0;
+	i->missing = "date";
+	return i->asks ? listing_ask_field(i, "date", f) : need_refuse(i, "date", f);
+}
+
 int listing_complete(struct listing *i, struct fault *f)
 {
 	struct fault unkept;
+	if (i->is_register)
+		return complete_register(i, f);
 	if (add_implied(i, f) < 0)
 		return -1;
 	if (listing_missing(&i->list)) {
@@ -770,6 +804,8 @@ int listing_complete(struct listing *i, struct fault *f)
 			return was < 0 ? -1 : 0;
 		if (complete(i, f) < 0)
 			return -1;
+		if (i->is_register)
+			return complete_register(i, f);
 		/* answers that cannot be kept are asked again; the next list with these titles may
 		 * be of devices that have come, or whose donor is known */
 		if (i->was_asked && !i->announces && !i->is_unsure && !i->import->dry)

@@ -3,10 +3,10 @@
  * and this file what follows. tracd is asked once for each row, and what the logs say of its device
  * decides:
  *
- *  *	nothing                        the row is recorded
- *  *	the same, of another donor     that is corrected: it came once, from the one named now
- *  *	the same, taken back           nothing, unless somebody says --again
- *  *	here since another day         nothing, unless somebody says --again
+ *	nothing                        the row is recorded
+ *	the same, of another donor     that is corrected: it came once, from the one named now
+ *	the same, taken back           nothing, unless somebody says --again
+ *	here since another day         nothing, unless somebody says --again
  */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -370,7 +370,7 @@ void listing_tell_known(const struct listing *i)
 		wrap_format(i->c->out, _("devices recorded as locked: %s\n"),
 			    number_text(i->locks, i->c->french, n));
 	if (i->not_reset)
-		wrap_format(i->c->out, _("rows skipped because the device is not reset yet: %s\n"),
+		wrap_format(i->c->out, _("rows skipped because the device is not wiped or reset yet: %s\n"),
 			    number_text(i->not_reset, i->c->french, n));
 	if (i->back)
 		wrap_format(i->c->out, _("rows skipped because their events were undone: %s (to "

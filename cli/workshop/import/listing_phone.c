@@ -1,4 +1,4 @@
-/* What lists state about phones: their IMEIs, their locks and their resets. */
+/* What lists state about phones: their IMEIs, locks and resets; and about disks. */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,6 +7,7 @@
 #include "cli/core/wording/lock.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/listing.h"
+#include "proto/event/value.h"
 #include "proto/event/words.h"
 #include "proto/history/history.h"
 
@@ -37,10 +38,33 @@ bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, con
 }
 
 /* In French, « portable » is a mobile phone as well as a laptop. */
-static bool is_called_portable(const struct list *list)
+static bool is_called_portable(const struct list *list, const struct fields *row)
 {
 	const struct column *c = list_column(list, "device_type");
-	return c && (title_equal(c->last, "portable") || title_equal(c->last, "portables"));
+	const char *model = fields_value(row, "model");
+	return c && (title_equal(c->last, "portable") || title_equal(c->last, "portables"))
+	       && !(model && found_type("", model));
+}
+
+/* A laptop with a modem has an IMEI too, so the maker or the model must be that of a phone. */
+static bool names_phone(const struct fields *row)
+{
+	const char *maker = fields_value(row, "maker"), *model = fields_value(row, "model");
+	if (model && strcasestr(model, "book"))
+		return false;
+	if (model && (strcasestr(model, "phone") || strcasestr(model, "fone")))
+		return true;
+	return maker ? cell_answer("is_phone_maker", maker) == ANSWER_YES
+		     : !model && !fields_value(row, "serial");
+}
+
+int row_take_type(struct fields *row, struct fault *f)
+{
+	const char *model = fields_value(row, "model");
+	const int type = model && !fields_value(row, "device_type") ? (int)found_type("", model)
+								    : 0;
+	const char *word = type ? word_of(&trac__device_type__descriptor, type, false) : NULL;
+	return fields_say(row, f, "device_type", word, NULL);
 }
 
 /* One in ten serial numbers of 15 digits has a valid check digit by chance. */
@@ -49,7 +73,7 @@ static bool may_be_phone(const struct list *list, const struct fields *row)
 	const char *word = fields_value(row, "device_type");
 	const int type = word ? word_value(&trac__device_type__descriptor, word) : 0;
 	return type <= 0 || type == TRAC__DEVICE_TYPE__DEVICE_OTHER
-	       || type_is_phone((Trac__DeviceType)type) || is_called_portable(list);
+	       || type_is_phone((Trac__DeviceType)type) || is_called_portable(list, row);
 }
 
 int row_take_imeis(const struct list *list, struct fields *row, struct fault *f)
@@ -72,7 +96,9 @@ int row_take_imeis(const struct list *list, struct fields *row, struct fault *f)
 		return 0;
 	if (recording_ignores_serial(row))
 		fields_drop(row, "serial");
-	return is_called_portable(list) ? fields_set(row, "device_type", "smartphone", f) : 0;
+	return is_called_portable(list, row) && names_phone(row)
+		       ? fields_set(row, "device_type", "smartphone", f)
+		       : 0;
 }
 
 /* --- resets --- */
@@ -111,7 +137,68 @@ int listing_imply_reset(struct list *l, struct fault *f)
 
 bool row_is_not_reset(const struct list *l, const struct fields *row)
 {
-	return !fields_value(row, "result") && find_reset_column(l);
+	const struct column *results = list_column(l, "result"), *dates = list_column(l, "date");
+	const char *result = fields_value(row, "result");
+	if (!result)
+		return find_reset_column(l)
+		       || (results && results->is.how == HOW_RESULT && listing_kind(l));
+	/* A failure without a date must wait in review. */
+	return dates && dates->may_be_empty && !fields_value(row, "date")
+	       && word_value(&trac__outcome__descriptor, result) == TRAC__OUTCOME__SUCCESS;
+}
+
+/* --- disks --- */
+
+int row_take_disks(const struct list *l, struct fields *row, struct fault *f)
+{
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (c->passed == PASSED_DISK && *c->last && !cell_is_unknown(c->last)
+		    && cell_answer("is_locked", c->last) != ANSWER_NO
+		    && fields_add(row, c->is.field, c->last, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static const char *disk_cell(const struct fields *row, unsigned disk, const char *part)
+{
+	char name[FIELD_NAME_SIZE];
+	snprintf(name, sizeof name, "disk%u.%s", disk + 1, part);
+	return fields_value(row, name);
+}
+
+int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f)
+{
+	const char *serial = disk_cell(row, disk, "serial"), *size = disk_cell(row, disk, "size");
+	const char *type = disk_cell(row, disk, "type");
+	struct fault ignored;
+	uint64_t bytes = 0;
+	if (!serial && !type && !size)
+		return 0;
+	type = !type                      ? "other"
+	       : strcasestr(type, "nvme") ? "nvme"
+	       : strcasestr(type, "ssd")  ? "ssd"
+	       : strcasestr(type, "hdd")  ? "hdd"
+					  : "other";
+	if (size)
+		value_number("capacity_bytes", size, &bytes, &ignored);
+	/* A number without a unit is not in bytes. */
+	return fields_say(event, f, "medium.type", type, "medium.serial", serial,
+			  "medium.capacity_bytes", bytes >> 29 ? size : NULL, NULL);
+}
+
+/* Fills the event that lists the disks of the current row, if it has any. */
+static int describe_disks(const struct list *l, struct fields *row, struct fields *event,
+			  struct fault *f)
+{
+	int rc = row_take_disks(l, row, f);
+	for (unsigned disk = 0; rc == 0 && disk < LIST_DISKS_MAX; disk++)
+		rc = row_add_disk(row, disk, event, f);
+	if (rc < 0 || !event->count || row_take_type(row, f) < 0)
+		return event->count ? -1 : rc;
+	const char *type = fields_value(row, "device_type");
+	return fields_say(event, f, "kind", "identified", "device_type", type ? type : "other",
+			  NULL);
 }
 
 /* --- locks --- */
@@ -142,59 +229,68 @@ static int identify_device(const struct fields *row, struct fields *event, struc
 
 /* The id leaves out a date that is not in the list, so that an import on another day does not
  * restore a lock that was released since. */
-static int add_lock(struct listing *i, const struct fields *row, unsigned locks, struct fault *f)
+static int add_event(struct listing *i, const struct fields *row, struct fields *event,
+		     struct fault *f)
 {
 	struct batch *b = &i->import->batch;
 	struct defaults d = { .commune = i->import->commune, .now_ms = clock_now_ms() };
 	const bool is_dated = list_column(&i->list, "date") || i->import->again;
-	const char *date = fields_value(row, "date");
-	struct fields event = { 0 };
+	const char *date = fields_value(row, i->is_register ? "arrived_on" : "date");
 	struct made_id id = { 0 };
 	struct fault refusal; /* A row with a bad identifier or date waits in review already. */
-	int rc = 0;
-	if (locks_add_fields(locks, &event, f) < 0 || identify_device(row, &event, f) < 0
-	    || fields_say(&event, f, "date", is_dated ? date : NULL, NULL) < 0
-	    || row_id_add(b->id_name, NULL, &event, &id, f) < 0
-	    || fields_say(&event, f, "date", is_dated ? NULL : date, NULL) < 0)
-		rc = -1;
-	else if (batch_add_made(b, &event, &d, &id, i->list.line, &refusal) < 0 && b->client.fd < 0)
-		rc = fault_take(f, refusal.code, refusal.text, refusal.parts);
-	fields_clear(&event);
-	return rc;
+	if (identify_device(row, event, f) < 0
+	    || fields_say(event, f, "date", is_dated ? date : NULL, NULL) < 0
+	    || row_id_add(b->id_name, NULL, event, &id, f) < 0
+	    || fields_say(event, f, "date", is_dated ? NULL : date, NULL) < 0)
+		return -1;
+	if (batch_add_made(b, event, &d, &id, i->list.line, &refusal) < 0 && b->client.fd < 0)
+		return fault_take(f, refusal.code, refusal.text, refusal.parts);
+	return 0;
 }
 
-static int add_locks(struct listing *i, struct fault *f)
+static int add_events(struct listing *i, enum passed columns, struct fault *f)
 {
 	int rc = list_again(&i->list, f);
 	for (int got = 1; rc == 0 && got != 0;) {
-		struct fields row = { 0 };
+		struct fields row = { 0 }, event = { 0 };
 		got = list_next(&i->list, &row, f);
 		row_make_plain(&row);
-		const unsigned locks = got > 0 || row.count ? read_locks(&i->list) : 0;
+		const unsigned locks = row.count ? read_locks(&i->list) : 0;
 		if (got < 0 && f->code != FAULT_INPUT)
 			rc = -1;
-		else if (locks)
+		else if (columns == PASSED_DISK && got > 0)
+			rc = describe_disks(&i->list, &row, &event, f);
+		else if (columns == PASSED_LOCK && locks)
+			rc = locks_add_fields(locks, &event, f);
+		if (rc == 0 && event.count)
 			rc = row_take_imeis(&i->list, &row, f) < 0 ? -1
-								   : add_lock(i, &row, locks, f);
+								   : add_event(i, &row, &event, f);
 		fields_clear(&row);
+		fields_clear(&event);
 	}
 	return rc < 0 ? -1 : batch_send(&i->import->batch, f);
 }
 
-int listing_record_locks(struct listing *i, struct fault *f)
+/* The summary counts rows, so these events are counted apart. */
+static int record_columns(struct listing *i, enum passed columns, unsigned *count, struct fault *f)
 {
-	struct batch *b = &i->import->batch;
-	const uint64_t recorded = b->result.recorded, known = b->result.known_before,
-		       repeated = b->result.repeated;
-	bool has_locks = false;
+	struct batch_result *r = &i->import->batch.result;
+	const uint64_t recorded = r->recorded, known = r->known_before, repeated = r->repeated;
+	bool is_filled = false;
 	for (unsigned k = 0; k < i->list.columns; k++)
-		has_locks |= i->list.column[k].passed == PASSED_LOCK && i->list.column[k].filled;
-	if (!has_locks || i->import->dry)
+		is_filled |= i->list.column[k].passed == columns && i->list.column[k].filled;
+	if (!is_filled || i->import->dry)
 		return 0;
-	const int rc = add_locks(i, f);
-	/* The summary counts rows, so it has the locks apart. */
-	i->locks = (unsigned)(b->result.recorded - recorded);
-	b->result.known_before = known;
-	b->result.repeated = repeated;
+	const int rc = add_events(i, columns, f);
+	*count = (unsigned)(r->recorded - recorded);
+	r->known_before = known;
+	r->repeated = repeated;
 	return rc;
+}
+
+int listing_record_details(struct listing *i, struct fault *f)
+{
+	if (!i->is_register && record_columns(i, PASSED_DISK, &i->described, f) < 0)
+		return -1;
+	return record_columns(i, PASSED_LOCK, &i->locks, f);
 }

@@ -5,8 +5,8 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/import/listing.h"
 
@@ -60,6 +60,7 @@ static const char *const passed_text[] = {
 	[PASSED_REMARK] = N_("not recorded"),
 	[PASSED_NOTE] = N_("a private note"),
 	[PASSED_LOCK] = N_("a lock, where the cell states one"),
+	[PASSED_DISK] = N_("a disk of the device"),
 	[PASSED_TWICE] = N_("not recorded: this column duplicates another column"),
 	[PASSED_KIND] = N_("not recorded: this column does not apply to this kind of event"),
 	[PASSED_SCOPE] = N_("not recorded: the donor who assigned these inventory numbers is "
@@ -70,6 +71,16 @@ static const char *const passed_text[] = {
 const char *listing_label(const char *field, bool french)
 {
 	const ProtobufCEnumDescriptor *e = &trac__identifier_kind__descriptor;
+	static const char *const of_register[][2] = {
+		{ "arrived_on", N_("date of arrival") }, { "wiped_on", N_("date of the wipe") },
+		{ "wipe_result", N_("result of the wipe") }, { "status", N_("status") },
+		{ "refurbished_on", N_("date of refurbishment") }, { "left_on", N_("date of exit") },
+		{ "donor_name", N_("name of the donor") }, { "donor_number", N_("SIRET of the donor") },
+	};
+	for (size_t k = 0; k < sizeof of_register / sizeof *of_register; k++) {
+		if (!strcmp(field, of_register[k][0]))
+			return _(of_register[k][1]);
+	}
 	const int kind = word_value(e, field);
 	return kind > 0 ? word_label(e, kind, french) : field_label(field, french);
 }
@@ -88,6 +99,8 @@ static void column_passed(const struct list *l, const struct column *c, struct f
 		 && (k ? k->tag == TRAC__EVENT__BODY_RECEIVED : !list_column(l, "kind")))
 		fault_set(out, FAULT_INPUT, "not recorded unless you give the SIRET of the donor "
 					    "who assigned these inventory numbers");
+	else if (column_has_donor_names(c))
+		fault_set(out, FAULT_INPUT, "the name of the donor, which stays at this workshop");
 	else
 		fault_words(out, FAULT_INPUT, passed_text[c->passed]);
 }
@@ -105,7 +118,7 @@ const char *listing_value(const char *field, bool is_date, const char *value, bo
 
 int listing_show(struct listing *i, struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	struct fault why;
 	char words[FAULT_TEXT_MAX], field[100], date[TIME_TEXT];
 	struct buffer values;
@@ -157,6 +170,7 @@ static void tell_columns(struct listing *i, enum passed why, const char *label)
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
 		if (!c->passed || !c->filled || c->passed == PASSED_NOTE || c->passed == PASSED_LOCK
+		    || c->passed == PASSED_DISK || column_has_donor_names(c)
 		    || (c->passed == PASSED_KIND) != (why == PASSED_KIND))
 			continue;
 		write_format(&titles, "%s%s", titles.used ? ", " : "",
@@ -278,17 +292,18 @@ void listing_tell(struct listing *i)
 static int report_json(struct listing *i, struct fault *f)
 {
 	const struct batch *b = &i->import->batch;
-	json_t *j = json_pack("{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I}",
-			      "file", json_path(i->path), "entries", import_entries(i->import),
-			      "rows", (json_int_t)(i->good + i->bad), "recorded",
-			      (json_int_t)(b->result.recorded - i->mended - i->locks),
-			      "known_before", (json_int_t)b->result.known_before, "repeated",
-			      (json_int_t)b->result.repeated, "waiting", (json_int_t)i->waiting,
-			      "without_donor", (json_int_t)i->nameless, "without_sensitivity",
-			      (json_int_t)i->unsaid, "here_already", (json_int_t)i->here,
-			      "taken_back", (json_int_t)i->back, "maybe_names",
-			      (json_int_t)i->named);
+	json_t *j =
+		json_pack("{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "file",
+			  json_path(i->path), "entries", import_entries(i->import), "rows",
+			  (json_int_t)(i->good + i->bad), "recorded",
+			  (json_int_t)(b->result.recorded - i->mended - i->locks - i->described),
+			  "known_before", (json_int_t)b->result.known_before, "repeated",
+			  (json_int_t)b->result.repeated, "waiting", (json_int_t)i->waiting,
+			  "without_donor", (json_int_t)i->nameless, "without_sensitivity",
+			  (json_int_t)i->unsaid, "here_already", (json_int_t)i->here, "taken_back",
+			  (json_int_t)i->back, "maybe_names", (json_int_t)i->named);
 	json_object_set_new(j, "locked", json_integer(i->locks));
+	json_object_set(j, "history", i->history);
 	json_object_set(j, "warnings", b->result.warnings);
 	return json_print(i->c->out, j, f);
 }
@@ -304,9 +319,12 @@ static void report_people(const struct listing *i)
 			    number_text(i->good, french, n[1]));
 		return;
 	}
-	wrap_format(i->c->out, _("%s: rows read: %s, recorded: %s, recorded before: %s\n"),
-				 listing_name(i), number_text(i->good + i->bad, french, n[0]),
-		    number_text(b->result.recorded - i->mended - i->locks, french, n[1]),
+	wrap_format(i->c->out,
+		    i->is_register ? _("%s: rows read: %s, events recorded: %s, unchanged: %s\n")
+				   : _("%s: rows read: %s, recorded: %s, recorded before: %s\n"),
+		    listing_name(i), number_text(i->good + i->bad, french, n[0]),
+		    number_text(b->result.recorded - i->mended - i->locks - i->described, french,
+				n[1]),
 		    number_text(b->result.known_before, french, n[2]));
 	if (b->result.repeated) {
 		wrap_format(i->c->out, _("duplicate rows, counted once: %s (if they are different "
@@ -314,7 +332,7 @@ static void report_people(const struct listing *i)
 					 "\"id\")\n"),
 			    number_text(b->result.repeated, french, n[3]));
 	}
-	if (i->bad > i->waiting)
+	if (i->bad > i->waiting && !i->is_register)
 		wrap_format(i->c->out, _("rows already decided in a review: %s (trac review --all "
 					 "lists them)\n"),
 			    number_text(i->bad - i->waiting, french, n[3]));
@@ -348,6 +366,11 @@ int listing_report(struct listing *i, struct fault *f)
 		fault_take(f, FAULT_INPUT, i->first.text, i->first.parts);
 		fault_prefix(f, "rows that cannot be recorded: %u of %lu", i->bad, rows);
 		return fault_prefix(f, "%s", i->path);
+	}
+	if (i->is_register && i->bad) {
+		*f = i->first;
+		return fault_prefix(f, "rows that are not recorded: %u of %lu. Correct them, and import "
+				       "the list again. The first error is", i->bad, rows);
 	}
 	if (!i->waiting)
 		return 0;
@@ -389,10 +412,12 @@ int listing_look(const struct listing *i, struct fault *f)
 				  json_text(c->title), "field",
 				  json_text(c->passed ? NULL : c->is.field), "why",
 				  json_text(why.text), "why_parts", json_text(why.parts), "like",
-				  json_text(c->passed == PASSED_UNKNOWN ? title_like(c->title)
-									: NULL),
-				  "may_name", json_text(c->names ? c->name.text : NULL),
-				  "filled", (json_int_t)c->filled, "values", values));
+				  json_text(c == i->unread_results ? "wipe_result"
+					    : c->passed == PASSED_UNKNOWN && !i->is_register
+						    ? title_like(c->title)
+						    : NULL),
+				  "may_name", json_text(c->names ? c->name.text : NULL), "filled",
+				  (json_int_t)c->filled, "values", values));
 	}
 	/* a person answers them at once, so the date is named beside what is asked before it */
 	if (i->missing)
@@ -416,7 +441,7 @@ int listing_look(const struct listing *i, struct fault *f)
 	return json_print(
 		i->c->out,
 		json_pack(
-			"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s?}",
+			"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s?, s:O*}",
 			"file", json_path(i->path), "recorded_before", listing_before_json(i),
 			"rows", (json_int_t)(rows ? rows : i->rows), "recorded", (json_int_t)0,
 			"known_before", (json_int_t)0, "repeated", (json_int_t)0, "waiting",
@@ -424,6 +449,6 @@ int listing_look(const struct listing *i, struct fault *f)
 			"without_sensitivity", (json_int_t)i->unsaid, "columns", columns, "missing",
 			missing, "donor_type", json_text(donor), "refused", refused, "doubts",
 			doubts, "sheets", sheets, "ambiguous_date", json_text(i->import->ambiguous),
-			"date_order", i->import->ambiguous_read),
+			"date_order", i->import->ambiguous_read, "history", i->history),
 		f);
 }

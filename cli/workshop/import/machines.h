@@ -6,6 +6,7 @@
 #ifndef TRAC_IMPORT_MACHINES_H
 #define TRAC_IMPORT_MACHINES_H
 
+#include "cli/core/output/fields.h"
 #include "cli/core/output/files.h"
 #include "cli/workshop/files/storage.h"
 #include "proto/ident/ident.h"
@@ -67,6 +68,7 @@ struct import_file {
 struct files {
 	unsigned count, room, folders;
 	struct import *import;      /* is asked about ambiguous dates; may be NULL */
+	struct fields raid_logs;    /* the paths of the kernel logs that report a hidden disk */
 	unsigned photos;            /* passed over in folders */
 	struct import_file *at;      /* owned */
 };

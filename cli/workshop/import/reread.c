@@ -10,9 +10,9 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/progress.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/import/evidence.h"
 #include "proto/base/array.h"
@@ -231,7 +231,7 @@ static int reread_attachments(struct reread *r)
 
 static int print_added(const struct context *c, const json_t *added, struct fault *f)
 {
-	struct table t;
+	struct text_table t;
 	table_start(&t);
 	table_column(&t, _("Device"), COLUMN_LEFT);
 	table_column(&t, _("Event"), COLUMN_LEFT);

@@ -11,9 +11,9 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/question.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/import/inbox.h"
@@ -104,7 +104,7 @@ static bool is_like(const struct waiting_item *a, const struct waiting_item *b)
 static int list_people(struct context *c, const struct waiting *r, bool all, struct fault *f)
 {
 	char file[REVIEW_FILE_SIZE], what[FAULT_TEXT_MAX], why[FAULT_TEXT_MAX];
-	struct table t;
+	struct text_table t;
 	if (!waiting_count(r) && !all) {
 		wrap_format(c->out, _("nothing to review\n"));
 		return 0;

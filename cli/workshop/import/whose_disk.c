@@ -258,7 +258,8 @@ bool disk_is_own(const struct report *log, const struct report_disk *disk)
 	if (disk->is_of_phone)
 		return device_is_named(&log->device);
 	return log->is_wipe_log && log->device.type == TRAC__DEVICE_TYPE__LAPTOP
-	       && storage_is_part(disk) && has_room(log) && (disk->interface || disk->type)
+	       && storage_is_part(disk) && has_room(log)
+	       && (!log->is_selective || disk->interface || disk->type || *disk->kind)
 	       && device_is_named(&log->device);
 }
 

@@ -10,10 +10,11 @@
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/said.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/render/indicator_options.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/publish/publish.h"
 #include "proto/event/commune.h"
@@ -301,7 +302,7 @@ static int print_table(struct context *c, const struct territories *t, struct fa
 {
 	const struct figure *d = figure_find(FIGURE);
 	char n[5][NUMBER_TEXT];
-	struct table table;
+	struct text_table table;
 	fprintf(c->out, "%s  %s\n\n", d->id, c->french ? d->label_fr : d->label);
 	table_start(&table);
 	table_column(&table, _("DEPARTMENT"), COLUMN_LEFT);

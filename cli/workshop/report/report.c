@@ -8,8 +8,8 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
+#include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/table.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/documents/pdf.h"
@@ -123,7 +123,7 @@ json_t *report_json(const struct report *r)
 static int print_table(struct context *c, const struct report_table *from, struct fault *f)
 {
 	char text[REPORT_CELL_SIZE];
-	struct table t;
+	struct text_table t;
 	if (from->rows == 0)
 		return 0;
 	fprintf(c->out, "\n%s\n", from->title);

@@ -1,77 +1,16 @@
-/* Tables of text. */
-#include "cli/terminal/table.h"
-
-#include <stdarg.h>
+/* Prints a table so that it fits the terminal. */
 #include <string.h>
 
 #include "cli/core/output/text.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/wrap.h"
-#include "proto/base/limits.h"
 
-#define CELL_ROOM 2048
 /* Minimum column width; narrower ones would hold one word per line. */
 #define COLUMN_LEAST 14
 
-void table_start(struct table *t)
-{
-	*t = (struct table){ 0 };
-	buffer_init(&t->text, BUNDLE_WIDE_BYTES_MAX);   /* what tracd may answer at most */
-}
-
-static void measure(struct table_column *c, const char *text)
-{
-	size_t width = text_width(text, strlen(text)), size;
-	if (width > c->width)
-		c->width = width;
-	for (const char *word = text; *word; word += size + (word[size] == ' ')) {
-		size = strcspn(word, " ");
-		width = text_width(word, size);
-		if (width > c->word)
-			c->word = width;
-	}
-}
-
-void table_column(struct table *t, const char *title, int flags)
-{
-	if (t->columns == TABLE_COLUMNS_MAX) {
-		t->text.failed = true;
-		return;
-	}
-	t->column[t->columns] = (struct table_column){ .title = title, .flags = flags };
-	measure(&t->column[t->columns++], title);
-}
-
-static void cell_add(struct table *t, const char *text)
-{
-	if (t->filled >= t->columns) {
-		t->text.failed = true;
-		return;
-	}
-	measure(&t->column[t->filled++], text);
-	write_bytes(&t->text, text, strlen(text) + 1);
-}
-
-void table_line(struct table *t)
-{
-	while (t->filled && t->filled < t->columns)
-		cell_add(t, "");
-	t->filled = 0;
-}
-
-void table_cell(struct table *t, const char *fmt, ...)
-{
-	char text[CELL_ROOM];
-	va_list args;
-	va_start(args, fmt);
-	vsnprintf(text, sizeof text, fmt, args);
-	va_end(args);
-	cell_add(t, text);
-}
-
 /* Narrows the widest column that may wrap, again and again, until the table fits. A word is never
  * broken: a serial or a path must stay one. */
-static void fit(struct table *t, size_t terminal)
+static void fit(struct text_table *t, size_t terminal)
 {
 	size_t sum = 0;
 	for (unsigned i = 0; i < t->columns; i++)
@@ -118,7 +57,7 @@ static size_t print_words(const struct table_column *c, struct span words, size_
 }
 
 /* Prints a row, in as many lines as its longest cell needs. */
-static void print_row(const struct table *t, const char *cell[TABLE_COLUMNS_MAX], FILE *out)
+static void print_row(const struct text_table *t, const char *cell[TABLE_COLUMNS_MAX], FILE *out)
 {
 	bool more;
 	do {
@@ -133,27 +72,13 @@ static void print_row(const struct table *t, const char *cell[TABLE_COLUMNS_MAX]
 	} while (more);
 }
 
-const char *table_next(struct table *t, const char *at, const char *cell[TABLE_COLUMNS_MAX])
-{
-	if (!at)
-		table_line(t);
-	at = at ? at : (const char *)t->text.data;
-	if (t->text.failed || at == (const char *)t->text.data + t->text.used)
-		return NULL;
-	for (unsigned i = 0; i < t->columns; i++) {
-		cell[i] = at;
-		at += strlen(at) + 1;
-	}
-	return at;
-}
-
 /* Prints the titles and the rows; nothing if there are only titles. */
-static void print_rows(struct table *t, FILE *out)
+static void print_rows(struct text_table *t, FILE *out)
 {
 	const char *cell[TABLE_COLUMNS_MAX], *at = NULL;
 	struct buffer title[TABLE_COLUMNS_MAX];
 	for (unsigned i = 0; i < t->columns; i++) {
-		buffer_init(&title[i], CELL_ROOM);
+		buffer_init(&title[i], TABLE_CELL_MAX);
 		text_capitals(&title[i], t->column[i].title);
 		cell[i] = text_end(&title[i]);
 	}
@@ -165,7 +90,7 @@ static void print_rows(struct table *t, FILE *out)
 		print_row(t, cell, out);
 }
 
-int table_print(struct table *t, FILE *out, struct fault *f)
+int table_print(struct text_table *t, FILE *out, struct fault *f)
 {
 	const size_t terminal = screen_columns(out);
 	table_line(t);

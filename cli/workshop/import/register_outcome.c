@@ -1,0 +1,191 @@
+/* Predicts what the import of a register leads to, by the rules of proto/history. */
+#include <string.h>
+
+#include "cli/core/output/json.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/import/register.h"
+#include "proto/event/keys.h"
+
+/* More corrections than this are only counted. */
+#define CORRECTIONS_MAX 50
+
+static const struct {
+	const char *key, *label;
+} counted[REGISTER_COUNTS] = {
+	[COUNT_STOCK] = { "in_stock", N_("Devices in stock") },
+	[COUNT_SOLD] = { "sold", N_("Devices sold") },
+	[COUNT_GIVEN] = { "given", N_("Devices given") },
+	[COUNT_LENT] = { "lent", N_("Devices lent or rented") },
+	[COUNT_RECYCLED] = { "recycled", N_("Devices recycled") },
+	[COUNT_OTHER_EXITS] = { "other_exits", N_("Devices dismantled, lost or transferred") },
+	[COUNT_ALARMS] = { "alarms", N_("Alarms: devices that left without a successful wipe") },
+	[COUNT_UNDATED_WIPES] = { "undated_wipes",
+				  N_("Wipes that are not recorded, because they have no date") },
+	[COUNT_REFUSED] = { "refused", N_("Rows with an error, which are not recorded") },
+	[COUNT_UNDONE] = { "undone",
+			   N_("Rows or events that are skipped, because you undid them") },
+	[COUNT_MISSING] = { "missing",
+			    N_("Devices that are no longer in the list, and stay recorded") },
+	[COUNT_NEW] = { "new", N_("New events") },
+	[COUNT_CORRECTED] = { "corrected", N_("Corrected events") },
+	[COUNT_WITHDRAWN] = { "withdrawn", N_("Withdrawn events") },
+	[COUNT_UNCHANGED] = { "unchanged", N_("Unchanged events") },
+	[COUNT_KEPT] = { "kept",
+			 N_("Events that were recorded in another way, and stay as they are") },
+};
+
+/* Each group of indicators needs a cell in some row that has that step. */
+static const struct {
+	unsigned step;
+	const char *cell, *indicators, *reason;
+} needs[] = {
+	{ ROW_DECLARATION, "refurbished_on", "I02, I03, I06, I28",
+	  N_("the list has no date of refurbishment") },
+	{ ROW_ARRIVAL, "", "I02c, I03c", N_("the list has no tests") },
+	{ ROW_EXIT, "public", "I03, I04",
+	  N_("the list does not state which recipients have a low income") },
+	{ ROW_ARRIVAL, "device_type", "I03, I20", N_("the list has no types of devices") },
+	{ ROW_WIPE, "wiped_on", "I02e, I19", N_("the list has no dates of wipes") },
+	{ ROW_EXIT, "department", "I09", N_("all recipients count in the workshop's département") },
+	{ ROW_ARRIVAL, "", "I03n, I11, I12, I16, I30",
+	  N_("the list has no requests, costs or training") },
+};
+
+static bool is_corrected(const struct row_plan *p, const struct life_line *line)
+{
+	for (unsigned k = 0; k < ROW_STEPS; k++) {
+		if (p->step[k].old == line)
+			return true;
+	}
+	return false;
+}
+
+/* Computes the history of the row's stay, as it will be. */
+static int compute_history(const struct register_import *r, const struct row_plan *p,
+			   struct history *h, struct fault *f)
+{
+	int rc = 0;
+	for (unsigned k = p->begin; rc == 0 && k < p->end; k++) {
+		const struct life_line *line = &p->life->line[k];
+		if (line_stands(line) && !is_corrected(p, line))
+			rc = history_add(h, line->input);
+	}
+	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++) {
+		if (!p->step[k].is_new)
+			continue;
+		Trac__Event *e = row_step_try(r, &p->step[k], f);
+		if (!e)
+			return -1;
+		rc = history_own(h, e) < 0 ? -1 : history_add_pending(h, e, r->batch->member, k);
+	}
+	return rc < 0 || history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
+}
+
+static enum register_count fate_of(const struct life *l, const char *member)
+{
+	const struct life_line *line = life_departure(l, l->cycle_count - 1, member);
+	if (!line)
+		return COUNT_STOCK;
+	const Trac__Event *e = line->input->event;
+	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER ? COUNT_RECYCLED
+									  : COUNT_OTHER_EXITS;
+	return mode_is_sale(e->made_available->mode)             ? COUNT_SOLD
+	       : e->made_available->mode == TRAC__MODE__DONATION ? COUNT_GIVEN
+								 : COUNT_LENT;
+}
+
+static void count_step(struct register_import *r, const struct row_plan *p,
+		       const struct row_step *s)
+{
+	if (s->is_new || s->old)
+		r->count[!s->old ? COUNT_NEW : s->is_new ? COUNT_CORRECTED : COUNT_WITHDRAWN]++;
+	if (!s->old || json_array_size(r->corrections) == CORRECTIONS_MAX)
+		return;
+	const Trac__Event *e = s->old->input->event;
+	json_array_append_new(r->corrections,
+			      json_pack("{s:I, s:o, s:s, s:b}", "line", (json_int_t)p->row->line,
+					"device", json_text(event_device(e)), "kind",
+					kind_by_tag(e->body_case)->name, "withdrawn", !s->is_new));
+}
+
+int register_predict(struct register_import *r, const struct row_plan *p, struct fault *f)
+{
+	struct history h = { 0 };
+	bool has_alarm = false;
+	const int rc = compute_history(r, p, &h, f);
+	if (rc == 0 && h.lives.count)
+		r->count[fate_of(h.lives.life, r->batch->member)]++;
+	for (unsigned k = 0; k < h.parts.alarm_count; k++)
+		has_alarm |= !h.parts.alarm[k].healed;
+	r->count[COUNT_ALARMS] += has_alarm;
+	history_clear(&h);
+	for (unsigned k = 0; k < ROW_STEPS; k++)
+		count_step(r, p, &p->step[k]);
+	for (size_t k = 0; k < sizeof needs / sizeof *needs; k++) {
+		if (p->step[needs[k].step].event.count
+		    && fields_value(&p->row->cells, needs[k].cell))
+			r->supported |= 1u << k;
+	}
+	return rc;
+}
+
+json_t *register_outcome(const struct register_import *r)
+{
+	json_t *counts = json_object(), *unsupported = json_array();
+	for (unsigned k = 0; k < REGISTER_COUNTS; k++)
+		json_object_set_new(counts, counted[k].key, json_integer(r->count[k]));
+	for (size_t k = 0; k < sizeof needs / sizeof *needs; k++) {
+		if (!(r->supported & 1u << k))
+			json_array_append_new(unsupported, json_pack("{s:s, s:s}", "indicators",
+								     needs[k].indicators, "why",
+								     needs[k].reason));
+	}
+	return json_pack("{s:o, s:o, s:O}", "counts", counts, "unsupported", unsupported,
+			 "corrections", r->corrections);
+}
+
+static void tabulate_counts(const json_t *counts, bool french, struct text_table *t)
+{
+	char number[NUMBER_TEXT];
+	table_column(t, _("After this import"), COLUMN_WRAP);
+	table_column(t, _("Number"), COLUMN_RIGHT);
+	for (unsigned k = 0; k < REGISTER_COUNTS; k++) {
+		const uint64_t count = number_in(counts, counted[k].key);
+		if (!count && k > COUNT_RECYCLED && k != COUNT_ALARMS && k != COUNT_NEW)
+			continue;
+		table_line(t);
+		table_cell(t, "%s", _(counted[k].label));
+		table_cell(t, "%s", number_text(count, french, number));
+	}
+}
+
+void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES])
+{
+	const json_t *one;
+	for (unsigned k = 0; k < REGISTER_TABLES; k++)
+		table_start(&t[k]);
+	tabulate_counts(json_object_get(outcome, "counts"), french, t++);
+	table_column(t, _("Correction"), COLUMN_WRAP);
+	table_column(t, _("Device"), COLUMN_LEFT);
+	table_column(t, _("Line"), COLUMN_RIGHT);
+	for (size_t k = 0; (one = json_array_get(json_object_get(outcome, "corrections"), k));
+	     k++) {
+		const struct kind *kind = kind_by_name(text_in(one, "kind"));
+		table_line(t);
+		table_cell(t,
+			   json_is_true(json_object_get(one, "withdrawn")) ? _("withdraws: %s")
+									   : _("replaces: %s"),
+			   french ? kind->label_fr : kind->label);
+		table_cell(t, "%s", safe(text_in(one, "device")));
+		table_cell(t, "%u", (unsigned)number_in(one, "line"));
+	}
+	table_column(++t, _("Unsupported indicators"), COLUMN_LEFT);
+	table_column(t, _("Why"), COLUMN_WRAP);
+	for (size_t k = 0; (one = json_array_get(json_object_get(outcome, "unsupported"), k));
+	     k++) {
+		table_line(t);
+		table_cell(t, "%s", text_in(one, "indicators"));
+		table_cell(t, "%s", _(text_in(one, "why")));
+	}
+}
