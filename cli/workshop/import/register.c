@@ -175,7 +175,7 @@ static int visit_chunk(struct register_import *r, struct chunk *c, plan_visit *v
 	const struct row_plan *last = NULL;
 	for (const struct row_plan *p = c->plan; p < c->plan + c->count; p++) {
 		c->name[q.count++] = p->row->key;
-		if (p->row->former)
+		if (*p->row->former)
 			c->name[q.count++] = p->row->former;
 	}
 	int rc = row_plans_identify(r, c->plan, c->count, f) < 0 ? -1 : query_run(&c->query, &q, f);
@@ -277,10 +277,8 @@ int register_import(struct listing *i, struct fault *f)
 	int rc = import_connect(i->import, true, f) < 0 ? -1 : preview(&r, f);
 	if (rc == 0 && !i->import->dry)
 		rc = record(&r, f);
-	for (unsigned k = 0; k < r.row_count; k++) {
+	for (unsigned k = 0; k < r.row_count; k++)
 		fields_clear(&r.row[k].cells);
-		free(r.row[k].former);
-	}
 	free(r.row);
 	json_decref(r.meanings);
 	json_decref(r.questions);

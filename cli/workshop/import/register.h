@@ -51,7 +51,7 @@ struct register_row {
 	struct fields cells;
 	char key[TEXT_MAX + 1];         /* the normalised identifier of its device */
 	uint8_t arrival[EVENT_ID_SIZE]; /* the id of its arrival, or zeros */
-	char *former;                   /* owned: the reference of its arrival under another key */
+	char former[TEXT_MAX + 1];      /* its key before a correction, or "" */
 	bool is_refused;
 };
 

@@ -8,6 +8,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/register.h"
+#include "proto/event/keys.h"
 #include "proto/tree/digest.h"
 
 struct saved_row {
@@ -70,13 +71,25 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 	return is_full ? fault_set(f, FAULT_IO, "no memory") : rc;
 }
 
+static int read_device(const char *home, const char *reference, char out[TEXT_MAX + 1],
+		       struct fault *f)
+{
+	struct query q;
+	const int rc = query_ask(&q, home, reference, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	const struct life_line *line = rc == 0 ? known_entry(&q.view, reference) : NULL;
+	if (line && line_stands(line) && event_device(line->input->event))
+		ident_query(event_device(line->input->event), out);
+	query_clear(&q);
+	return rc;
+}
+
 /* Pairs a row that has disappeared with a new one that has the same content. */
 static int pair(struct register_import *r, const struct comparison *c, const struct saved_row *s,
 		struct fault *f)
 {
 	char id[2 * EVENT_ID_SIZE + 1], reference[REFERENCE_MAX];
 	uint32_t k = hashtable_find(&c->new_contents, get_u64(s->content));
-	while (k != HASHTABLE_END && r->row[k].former)
+	while (k != HASHTABLE_END && *r->row[k].former)
 		k = hashtable_next(&c->new_contents, k);
 	hex_write(id, s->arrival, EVENT_ID_SIZE);
 	const int is_found = k == HASHTABLE_END ? 0 : given_id_find(r->batch, id, reference, f);
@@ -84,8 +97,7 @@ static int pair(struct register_import *r, const struct comparison *c, const str
 	if (is_found <= 0)
 		return is_found;
 	memcpy(r->row[k].arrival, s->arrival, EVENT_ID_SIZE);
-	r->row[k].former = strdup(reference);
-	return r->row[k].former ? 0 : fault_set(f, FAULT_IO, "no memory");
+	return read_device(r->home, reference, r->row[k].former, f);
 }
 
 int register_find_former(struct register_import *r, struct fault *f)
@@ -114,7 +126,7 @@ int register_save_rows(const struct register_import *r, struct fault *f)
 	for (const struct register_row *row = r->row; row < r->row + r->row_count; row++) {
 		struct saved_row s = describe(row);
 		/* A correction that was refused must be found again. */
-		s.key[0] ^= row->is_refused && row->former;
+		s.key[0] ^= row->is_refused && *row->former;
 		hex_write(hex, (const uint8_t *)&s, sizeof s);
 		if (get_u64(row->arrival))
 			write_bytes(&text, hex, SAVED_ROW_TEXT);

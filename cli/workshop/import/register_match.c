@@ -263,14 +263,27 @@ static void match_step(struct register_import *r, struct row_plan *p, unsigned k
 	}
 }
 
+/* Returns the only device with that identifier whose events are not all withdrawn, or NULL. */
+static const struct life *find_only(const struct lives *all, const char *key)
+{
+	const struct life *found = NULL;
+	for (const struct life *l = all->life; *key && l < all->life + all->count; l++) {
+		if (!life_is_meant(l, key) || life_is_void(l))
+			continue;
+		if (found)
+			return NULL;
+		found = l;
+	}
+	return found;
+}
+
+/* A row may have corrected the maker or the number of its device. */
 static const struct life *find_life(const struct register_row *row, const struct view *v)
 {
 	const struct life *l = life_of_fields(&v->lives, &row->cells, row->key);
-	for (unsigned k = 0; (!l || life_is_void(l)) && row->former && k < v->lives.count; k++) {
-		if (life_find_entry(&v->lives.life[k], row->former))
-			return &v->lives.life[k];
-	}
-	return l ? l : life_meant(&v->lives, row->key);
+	if (!l || life_is_void(l))
+		l = find_only(&v->lives, row->key);
+	return l ? l : find_only(&v->lives, row->former);
 }
 
 /* Returns true if the row gives its device another number or maker than its arrival has. */

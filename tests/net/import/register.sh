@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# A workshop's own list asks once, invents nothing, and leaves other records as they are.
+# area: import
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/record/shop.bash
+. tests/net/record/shop.bash
+export COLUMNS=100
+
+list() { printf '%s\n' "$@" >"$WORK/list.csv"; }
+map() { printf '%s\n' "$@" >"$WORK/map"; }
+import() { trac shop import --map "$WORK/map" "$WORK/list.csv" "$@" </dev/null; }
+outcome() { assert_json ".history.counts | $1" import --json "${@:2}"; }
+change() { sed -i "$1" "$WORK/list.csv"; }
+talk() {
+	printf '%s\n' "$@" | script -qec "$BIN/trac --home $WORK/shop import $WORK/list.csv" /dev/null >"$WORK/out"
+}
+TITLES="Date d'entrée;Donateur;Marque;N° de série;Date d'effacement;Effacement;Statut;Date de sortie;Client;Prix"
+
+say "a person answers once for each donor and unknown value, and sees the outcome first"
+list "$TITLES" \
+	'15/01/2024;Mairie de Labège;HP;5CG8301AAA;19/01/2024;OK;Vendu;20/02/2024;Awa Diallo;80' \
+	'15/01/2024;MAIRIE DE LABEGE;HP;5CG8302BBB;;OK;Parti;20/02/2024;;' \
+	'16/01/2024;Particulier;HP;5CG8303CCC;19/01/2024;OK;Prêté;21/02/2024;Paul Rivière;' \
+	'16/01/2024;Particulier;HP;5CG8304DDD;19/01/2024;Échec;En stock;;;'
+map
+refused 65 'donor:Mairie de Labège=local_authority' import
+if talk '' 21310395500018 3 no; then fail "the answer no is ignored"; fi
+grep -q 'without a successful wipe  *1' "$WORK/out" || fail "no preview: $(cat "$WORK/out")"
+grep -q 'I06.*no date of refurbishment' "$WORK/out" || fail "no indicator is named"
+field_is shop own_size 0 || fail "events were signed before the confirmation"
+talk '' 21310395500018 3 yes || fail "$(cat "$WORK/out")"
+outcome '[.in_stock, .sold, .given, .lent, .undated_wipes, .new] == [1, 1, 1, 1, 1, 0]'
+erased 5CG8302BBB false
+erased 5CG8304DDD false
+assert_json 'tostring | contains("Awa Diallo")' trac shop show 5CG8301AAA --json
+
+say "an undone import is repeated only on request"
+trac shop undo "shop/0-$(($(field shop own_size) - 1))" >/dev/null
+outcome '[.undone, .new] == [4, 0]'
+outcome '[.in_stock, .sold, .new] == [1, 1, 10]' --again
+
+say "an edit stays until its cell changes, and a sale is never signed twice"
+trac shop edit 5CG8301AAA price=90 >/dev/null
+outcome '.new + .corrected == 0'
+counts I25 9000
+change 's/;80$/;70/'
+outcome '[.new, .corrected] == [0, 1]'
+counts I25 7000
+rec sold 5CG8304DDD 1 price=10 "${HOUSEHOLD[@]}" &>/dev/null
+change "s|En stock;;;|Vendu;$(day 2);;15|"
+outcome '[.sold, .new, .kept] == [2, 0, 1]'
+
+say "the end of a loan does not withdraw it"
+change 's|Prêté;21/02/2024;Paul Rivière|En stock;;|'
+refused 65 'Record its return first' import
+rec returned 5CG8303CCC 1 reason=loan_ended -q
+outcome '[.in_stock, .withdrawn] == [1, 0]'
+erased 5CG8303CCC false
+
+say "a corrected number of a device with other records needs an edit"
+change s/5CG8304DDD/5CG8384DDD/
+for _ in 1 2; do refused 65 'edit the device first' import; done
+trac shop edit 5CG8304DDD serial=5CG8384DDD >/dev/null
+outcome '[.sold, .new] == [2, 0]'
+counts I01 4
+
+say "a row with an error records nothing, and a device may come twice"
+list "$TITLES" \
+	'15/01/2024;Particulier;HP;5CG8305EEE;19/01/2024;OK;Donné;20/02/2024;;' \
+	'15/06/2024;Particulier;HP;5CG8305EEE;;;En stock;;;' \
+	'15/07/2024;Particulier;HP;5CG8305EEE;;;En stock;;;' \
+	'15/01/2024;Particulier;HP;5CG8306FFF;19/01/2024;OK;Vendu;;;80' \
+	'15/01/2024;Particulier;HP;5CG8307GGG;19/03/2024;OK;Donné;20/02/2024;;' \
+	'15/01/2024;Particulier;HP;5CG8308HHH;19/01/2024;OK;Vendu;20/02/2024;;'
+for reason in 'line 3 has the same device' 'no exit date' 'after the exit' 'no price'; do
+	refused 65 "$reason" import
+done
+counts I01 6
+erased 5CG8305EEE false
+
+say "a donor's own wipes and exits are no history"
+map kind=received donor_type=company
+list "Date de collecte;Marque;S/N;Date d'effacement;Statut;Date de sortie" \
+	'15/03/2024;HP;5CG8309JJJ;19/01/2024;Donné;15/03/2024'
+assert_json '.history == null and .recorded == 1' import --json
+
+say "Snipe-IT"
+map kind=history donor:Acme=company 'status:Ready to Deploy (deployed)=lent'
+list 'Asset Tag,Model,Category,Manufacturer,Serial,Supplier,Checked Out,Type,Status,Checkout Date,Created At' \
+	'00017,Latitude 5490,Laptops,Dell,7TST901,Acme,Sam Okoro,user,Ready to Deploy (deployed),2024-05-02 10:00:00,2024-03-01 09:12:00' \
+	'00018,Latitude 5490,Laptops,Dell,,Acme,,,Ready to Deploy (deployable),,2024-03-01 09:13:00'
+outcome '[.in_stock, .lent] == [1, 1]'
+
+say "DeviceHub, with two disks of which one is wiped"
+map kind=history donor_type=company
+disk() { echo "DataStorage $1 Serial Number;Erasure DataStorage $1 Result;Erasure DataStorage $1 Date"; }
+list "Type;Device Type;Device Serial Number;Device Manufacturer;Registered in;$(disk 1);$(disk 2);$(seq -s';' -f 'Part %g' 220)" \
+	"Snapshot;Laptop;b8tst048281;asus;Fri Apr 21 15:58:08 2023;e20tst1;Success;2023-04-21 15:58:08.084215+02:00;;;;$(seq -s';' 220)" \
+	"Snapshot;Laptop;b8tst048282;asus;Tue Aug  2 12:57:43 2022;e20tst2;Success;2023-04-21 15:58:08.084215+02:00;e20tst3;;;$(seq -s';' 220)"
+outcome '.in_stock == 2'
+erased B8TST048281 true
+erased B8TST048282 false
+list 'ID,type,manufacturer,model,cpu_model,current_state,gpu_model,serial,last_updated' \
+	'A1B2C3,Laptop,Dell,Latitude 5490,Intel Core i5,REPAIR,UHD 620,7TST902,2024-05-02 10:00:00'
+refused 65 'the date is missing' import
+outcome '.in_stock == 1' --date 2024-05-01
+list "\"serial\";$(seq -s';' -f '"Part %g"' 600)"
+refused 65 'limit of 512 columns' import
