@@ -5,7 +5,7 @@
 
 #include "cli/core/client/client.h"
 #include "cli/workshop/files/agent.h"
-#include "cli/workshop/import/inbox.h"
+#include "cli/workshop/import/import.h"
 
 extern const char api_shredos_script[]; /* shredos.sh; see api.mk */
 
@@ -30,7 +30,7 @@ static int store(struct api_call *call, const struct agent_request *request, str
 	struct upload upload;
 	int added = -1;
 	if (upload_parse(request->content, &upload, f) == 0)
-		added = inbox_add(call->context, call->token.name, name ? name : "", &upload,
+		added = inbox_add(&(struct import_caller){ call->context->home, call->context->french, true }, call->token.name, name ? name : "", &upload,
 				  &report, f);
 	buffer_clear(&upload.body);
 	if (added < 0)

@@ -12,6 +12,7 @@
 #include "cli/app/page_report.h"
 #include "cli/core/actions/acts.h"
 #include "cli/core/actions/form_steps.h"
+#include "cli/core/actions/history.h"
 #include "cli/core/attachments/attachments.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/indicators/indicators.h"
@@ -22,9 +23,7 @@
 #include "cli/core/wording/erasure_text.h"
 #include "cli/render/brief.h"
 #include "cli/web/ui.h"
-#include "cli/workshop/import/evidence.h"
-#include "cli/workshop/import/listing.h"
-#include "cli/workshop/import/listing_dates.h"
+#include "cli/workshop/import/import.h"
 #include "proto/device/device.h"
 
 /* A list of 10,000 rows, which takes a second. */
@@ -52,6 +51,12 @@ const char *said_in(const struct visit *v, const json_t *o, const char *key)
 	fault_take(&words, FAULT_INPUT, text_in(o, key),
 		   json_string_value(json_object_get(o, parts)));
 	return visit_fault(v, &words);
+}
+
+struct import_caller import_caller_of(const struct visit *v)
+{
+	history_set_worker(visit_who(v));
+	return (struct import_caller){ v->web->c->home, v->who->french, true };
 }
 
 void import_total(struct visit *v, uint64_t count, const char *text)
@@ -1041,10 +1046,9 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 
 static int show_drop(struct visit *v, const struct drop *d)
 {
-	const char *argv[12] = { "import", "--json", "--dry-run" };
 	struct fault why = { .code = FAULT_NONE };
 	struct drop_words target;
-	struct buffer text;
+	json_t *j = NULL;
 	struct stat s;
 	const bool is_chosen = drop_words(d, &target, &why) == 0;
 	const bool is_long = is_chosen && stat(target.target, &s) == 0 && S_ISREG(s.st_mode)
@@ -1058,16 +1062,14 @@ static int show_drop(struct visit *v, const struct drop *d)
 		frame_end(v);
 		return 0;
 	}
-	buffer_init(&text, WEB_PAGE_MAX);
 	if (is_chosen) {                       /* it may refuse, and tell why in the JSON */
-		memcpy(argv + 3, target.word, sizeof target.word);
-		if (verb_text(v, argv, &text, &why) == 0)
+		target.request.caller = import_caller_of(v);
+		target.request.is_dry_run = true;
+		if (import_run(&target.request, &j, &why) == 0)
 			why.code = FAULT_NONE;
 		else
 			fault_unprefix(&why, "%s");    /* the path, which is ours */
 	}
-	json_t *j = text.used ? json_loadb((const char *)text.data, text.used, 0, NULL) : NULL;
-	buffer_clear(&text);
 	frame_begin(v, _("Import"));
 	const json_t *sheets = json_object_get(j, "sheets");
 	if (!j || (sheets && !json_array_size(json_object_get(j, "columns")))) {
@@ -1108,17 +1110,20 @@ static int web_import(struct visit *v, struct fault *f)
 
 /* --- recording it --- */
 
+static int run_import(void *request, FILE *out, struct fault *f)
+{
+	struct fault later;
+	json_t *result;
+	const int rc = import_run(request, &result, f);
+	return result && json_print(out, result, rc < 0 ? &later : f) < 0 ? -1 : rc;
+}
+
 static int record_drop(struct visit *v, struct fault *f)
 {
-	static const struct { const char *arg, *word, *value; } choice[] = {
-		{ "again", "--again", NULL }, { "no-names", "--no-names", NULL },
-		{ "mtime", "--date", "mtime" },
-	};
-	const char *argv[24] = { "import" }, *typed = visit_arg(v, "donor");
+	const char *typed = visit_arg(v, "donor");
 	char donor[SIRET_SIZE + 1];
 	struct drop_words words;
 	struct drop d;
-	unsigned n = 1;
 	if (!v->is_post)
 		return visit_go(v, "/import");
 	if (drop_find(v->web, visit_arg(v, "drop"), &d, f) < 0)
@@ -1134,27 +1139,15 @@ static int record_drop(struct visit *v, struct fault *f)
 		return f->code == FAULT_INPUT ? visit_go(v, "%s", d.page) : -1;
 	if (take_agreement(v, &d, f) < 0 || drop_words(&d, &words, f) < 0)
 		return -1;
-	if (*typed) {
-		argv[n++] = "--donor";
-		argv[n++] = donor;
-	}
-	if (*visit_arg(v, "donor-name")) {
-		argv[n++] = "--donor-name";
-		argv[n++] = visit_arg(v, "donor-name");
-	}
-	if (*visit_arg(v, "sensitivity")) {
-		argv[n++] = "--sensitivity";
-		argv[n++] = visit_arg(v, "sensitivity");
-	}
-	for (unsigned i = 0; i < sizeof choice / sizeof *choice; i++) {
-		if (!*visit_arg(v, choice[i].arg))
-			continue;
-		argv[n++] = choice[i].word;
-		if (choice[i].value)
-			argv[n++] = choice[i].value;
-	}
-	memcpy(argv + n, words.word, sizeof words.word);
-	return task_start(v, N_("Import"), argv, d.folder, d.page, show_done, f);
+	struct import_request *q = &words.request;
+	q->caller = import_caller_of(v);
+	q->donor = *typed ? donor : NULL;
+	q->donor_name = *visit_arg(v, "donor-name") ? visit_arg(v, "donor-name") : NULL;
+	q->sensitivity = *visit_arg(v, "sensitivity") ? visit_arg(v, "sensitivity") : NULL;
+	q->date = *visit_arg(v, "mtime") ? "mtime" : NULL;
+	q->again = *visit_arg(v, "again");
+	q->no_names = *visit_arg(v, "no-names");
+	return task_start_work(v, N_("Import"), run_import, q, d.folder, d.page, show_done, f);
 }
 
 const struct web_page pages_import[] = {

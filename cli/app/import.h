@@ -17,6 +17,7 @@
 
 #include "cli/web/web.h"
 #include "cli/workshop/files/map.h"
+#include "cli/workshop/import/import.h"
 
 #define DROP_ID 16
 /* A stick of wipe logs has some MB, a list of a million devices 100 MB; the folder may lie in
@@ -43,10 +44,11 @@ int drop_add(const struct drop *d, const char *name, uint64_t at, struct span pi
 void drop_date(const struct drop *d, const char *name, uint64_t ms);
 /* Takes a path as people write or paste it. */
 int drop_type(const struct drop *d, const char *path, struct fault *f);
-/* What trac import is called with: the answers, and the only file or the folder. */
+/* The request for an import: the answers, and the only file or the folder. */
 struct drop_words {
 	char map[PATH_MAX], sheet[200], dates[16], target[PATH_MAX];
-	const char *word[8];           /* of the above; ends with NULL */
+	char *path;
+	struct import_request request; /* It points to the members above, and lacks its caller. */
 };
 int drop_words(const struct drop *d, struct drop_words *out, struct fault *f);
 
@@ -75,5 +77,8 @@ void import_questions_write(struct visit *v, bool with_failures);
 void register_write_questions(struct visit *v, const struct drop *d, const json_t *questions);
 int register_read_answers(const struct visit *v, struct fields *values, struct fault *f);
 void register_write_outcome(struct visit *v, const json_t *history);
+
+/* Returns the caller for the module import, and names the visitor in the history. */
+struct import_caller import_caller_of(const struct visit *v);
 
 #endif

@@ -8,7 +8,7 @@
 #include "cli/core/wording/example.h"
 #include "cli/web/ui.h"
 #include "cli/workshop/files/title.h"
-#include "cli/workshop/import/review.h"
+#include "cli/workshop/import/import.h"
 
 /* Further ones follow when these are decided. */
 #define SHOWN_MAX 20
@@ -188,11 +188,14 @@ static void offer_own_disks(struct visit *v)
 /* refused: the number of an item whose answer was refused; 0: none. */
 static int show_all(struct visit *v, unsigned refused, const struct fault *why, struct fault *f)
 {
-	json_t *j = verb_json(v, (const char *const[]){ "review", NULL }, f), *item;
+	struct waiting r;
 	size_t k;
+	const bool is_read = waiting_open(&r, v->web->c->home, false, f) == 0;
+	json_t *j = is_read ? review_list(&r, false) : NULL, *item;
+	waiting_close(&r);
 	if (!j)
 		return -1;
-	const uint64_t waiting = number_in(j, "waiting");
+	const uint64_t waiting = json_array_size(j);
 	frame_begin(v, _("To decide"));
 	ui_head(v, _("To decide"), "", ui_link("", ICON("upload"), "/import", _("Import more")));
 	if (!waiting) {
@@ -205,7 +208,7 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 		import_total(v, waiting, _("%s questions about imported items are waiting. Each "
 					   "item is kept, but not recorded, until you answer."));
 	offer_own_disks(v);
-	json_array_foreach(json_object_get(j, "items"), k, item) {
+	json_array_foreach(j, k, item) {
 		const bool is_refused = number_in(item, "number") == refused;
 		if (k < SHOWN_MAX)
 			show_item(v, item, is_refused ? why : NULL, refused ? is_refused : k == 0);
@@ -217,18 +220,19 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 
 /* --- the decision --- */
 
-static int decide(const struct visit *v, const char *const *argv, struct fault *f)
+static int accept_item(const struct visit *v, const char *number, char *const *field, int count,
+		       struct fault *f)
 {
-	json_t *j = verb_json(v, argv, f);
-	json_decref(j);
-	return j ? 0 : -1;
+	const struct review_request q = { .caller = import_caller_of(v), .items = number,
+					  .field = field, .count = count };
+	return review_decide(&q, f);
 }
 
 static int record(const struct visit *v, const char *number, struct fault *f)
 {
-	const char *argv[SAID_MAX + 4] = { "review", "--accept", number };
+	char *field[SAID_MAX];
 	struct buffer words;
-	unsigned n = 3;
+	int n = 0;
 	buffer_init(&words, WEB_BODY_MAX);
 	for (unsigned k = 0; k < v->args.count; k++) {
 		const struct field *one = &v->args.at[k];
@@ -240,11 +244,11 @@ static int record(const struct visit *v, const char *number, struct fault *f)
 			     && *visit_arg(v, "other") ? "none" : one->value);
 		write_u8(&words, 0);
 	}
-	for (size_t at = 0; at < words.used && n < SAID_MAX + 3; n++) {
-		argv[n] = (const char *)words.data + at;
-		at += strlen(argv[n]) + 1;
+	for (size_t at = 0; at < words.used && n < SAID_MAX; n++) {
+		field[n] = (char *)words.data + at;
+		at += strlen(field[n]) + 1;
 	}
-	const int rc = decide(v, argv, f);
+	const int rc = accept_item(v, number, field, n, f);
 	buffer_clear(&words);
 	return rc;
 }
@@ -326,8 +330,7 @@ static int record_likely(const struct visit *v, const char *number, const char *
 			continue;
 		snprintf(which, sizeof which, "%u", one->number);
 		snprintf(device, sizeof device, "device=%s", one->likely ? one->likely : "");
-		rc |= decide(v, (const char *const[]){ "review", "--accept", which,
-						       one->likely ? device : NULL, NULL }, f);
+		rc |= accept_item(v, which, (char *[]){ device }, one->likely != NULL, f);
 	}
 	waiting_close(&r);
 	return rc;
@@ -336,14 +339,15 @@ static int record_likely(const struct visit *v, const char *number, const char *
 int import_decide(struct visit *v, struct fault *f)
 {
 	const char *number = visit_arg(v, "which"), *leave = visit_arg(v, "leave");
-	const char *const left_out[] = { "review", "--dismiss", number, "--reason", leave, NULL };
+	const struct review_request left_out = { .caller = import_caller_of(v), .items = number,
+						 .dismisses = true, .reason = leave };
 	struct fault why;
 	if (!v->is_post)
 		return show_all(v, 0, NULL, f);
 	if (*visit_arg(v, "likely"))
 		return record_likely(v, number, visit_arg(v, "likely"), f) < 0 ? -1
 			: visit_go(v, "%s", *visit_arg(v, "everywhere") ? "/import/decide" : "/");
-	if ((*leave ? decide(v, left_out, &why) : record(v, number, &why)) == 0)
+	if ((*leave ? review_decide(&left_out, &why) : record(v, number, &why)) == 0)
 		return visit_go(v, "/import/decide");
 	return show_all(v, (unsigned)strtoul(number, NULL, 10), &why, f);
 }

@@ -16,7 +16,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/import/machines.h"
+#include "cli/workshop/import/import.h"
 
 #define PREFIX "drop-"
 #define DAY_S 86400
@@ -249,7 +249,7 @@ int drop_type(const struct drop *d, const char *path, struct fault *f)
 int drop_words(const struct drop *d, struct drop_words *out, struct fault *f)
 {
 	struct dirent *e;
-	unsigned n = 0, count = 0;
+	unsigned count = 0;
 	drop_read(d, "path", out->target, PATH_MAX);
 	if (!*out->target) {                   /* the only file, or the folder */
 		char only[NAME_MAX + 1] = "";
@@ -268,22 +268,16 @@ int drop_words(const struct drop *d, struct drop_words *out, struct fault *f)
 			snprintf(out->target + used, PATH_MAX - used, "/%s", only);
 	}
 	drop_file(d, "map", out->map);
-	if (access(out->map, F_OK) == 0) {
-		out->word[n++] = "--map";
-		out->word[n++] = out->map;
-	}
 	drop_read(d, "sheet", out->sheet, sizeof out->sheet);
-	if (*out->sheet) {
-		out->word[n++] = "--sheet";
-		out->word[n++] = out->sheet;
-	}
 	drop_read(d, "dates", out->dates, sizeof out->dates);
-	if (*out->dates) {
-		out->word[n++] = "--date-order";
-		out->word[n++] = out->dates;
-	}
-	out->word[n++] = out->target;
-	out->word[n] = NULL;
+	out->path = out->target;
+	out->request = (struct import_request){
+		.path = &out->path,
+		.count = 1,
+		.map = access(out->map, F_OK) == 0 ? out->map : NULL,
+		.sheet = *out->sheet ? out->sheet : NULL,
+		.date_order = *out->dates ? out->dates : NULL,
+	};
 	return 0;
 }
 

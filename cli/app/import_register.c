@@ -3,7 +3,8 @@
 
 #include "cli/app/import.h"
 #include "cli/web/ui.h"
-#include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/import.h"
+#include "proto/ident/ident.h"
 
 /* Further questions follow on the next page. */
 #define QUESTIONS_MAX 30

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "cli/app/import.h"
 #include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 
@@ -143,9 +144,8 @@ static int discard(struct visit *v, struct fault *f)
 {
 	const int64_t number = strtoll(visit_arg(v, "discard"), NULL, 10);
 	const struct inbox_selection which = { .first = number, .last = number };
-	struct context c = *v->web->c;
+	const struct import_caller c = import_caller_of(v);
 	struct inbox_result r;
-	c.quiet = true;
 	return number > 0 && inbox_discard(&c, &which, &r, f) < 0 ? -1 : visit_go(v, "/inbox");
 }
 
@@ -153,9 +153,8 @@ static int record(struct visit *v, struct fault *f)
 {
 	const struct inbox_selection which = { .bench = visit_arg(v, "bench"),
 					       .last = strtoll(visit_arg(v, "last"), NULL, 10) };
-	struct context c = *v->web->c;
+	const struct import_caller c = import_caller_of(v);
 	struct inbox_result r;
-	c.quiet = true;
 	if (inbox_record(&c, &which, false, &r, f) < 0)
 		return -1;
 	return visit_go(v, "/inbox?recorded=%llu&questions=%u", (unsigned long long)r.recorded,

@@ -3,7 +3,7 @@
 #define TRAC_APP_PAGE_INBOX_H
 
 #include "cli/web/web.h"
-#include "cli/workshop/import/inbox.h"
+#include "cli/workshop/import/import.h"
 
 extern const struct web_page pages_inbox[];
 

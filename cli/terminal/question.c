@@ -1,11 +1,13 @@
 /* Asks the person at the terminal, who can always have a question explained, and leave. */
 #include "cli/terminal/question.h"
 
+#include <string.h>
 #include <unistd.h>
 
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
+#include "cli/terminal/screen.h"
 #include "cli/terminal/talk_command.h"
 #include "cli/terminal/wrap.h"
 #include "proto/ident/fold.h"
@@ -17,13 +19,6 @@ static void tell_ways_out(const struct context *c)
 	if (!is_told)
 		said_more(c->out, _("Type ? for help with a question, or quit to leave."));
 	is_told = true;
-}
-
-void question_about(const struct context *c, const char *what)
-{
-	tell_ways_out(c);
-	fputc('\n', c->out);
-	wrap_print(c->out, what, 0, 2);
 }
 
 int question_ask(const struct context *c, struct question *q, char answer[ANSWER_MAX],
@@ -75,6 +70,20 @@ static void print_explanation(void *context, const char *text)
 	wrap_format(((struct context *)context)->out, "%s", text);
 }
 
+static void print_command(void *context, const char *command)
+{
+	FILE *out = ((struct context *)context)->out;
+	const unsigned columns = screen_columns(out);
+	const bool is_long = columns && text_width(command, strlen(command)) > columns;
+	for (; *command; command++) {
+		if (*command == '\n')
+			fputs(is_long ? " \\\n    " : " ", out);
+		else
+			fputc(*command, out);
+	}
+	fputc('\n', out);
+}
+
 static int print_table(void *context, struct text_table *t, struct fault *f)
 {
 	return table_print(t, ((struct context *)context)->out, f);
@@ -94,6 +103,7 @@ struct observer terminal_observer(struct context *c, bool is_server)
 		.notice = print_notice,
 		.status = isatty(STDERR_FILENO) ? print_status : NULL,
 		.explain = is_read ? print_explanation : NULL,
+		.suggest = is_read ? print_command : NULL,
 		.show_table = is_read ? print_table : NULL,
 		.ask = is_read && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO) ? ask : NULL,
 		.context = c,

@@ -13,8 +13,6 @@
  * says what is not recorded. */
 int question_ask(const struct context *c, struct question *q, char answer[ANSWER_MAX],
 		 struct fault *f);
-/* Names what the next questions are about, in a line above them. */
-void question_about(const struct context *c, const char *what);
 /* Says why an answer is not taken, before the question is asked again, or what goes on waiting. */
 void question_refuse(const struct context *c, const struct fault *why);
 

@@ -212,11 +212,27 @@ int verb_text(const struct visit *v, const char *const *argv, struct buffer *out
 
 /* --- tasks --- */
 
-/* What the child needs. */
 struct order {
 	const struct visit *visit;
 	const char *const *argv;
 };
+
+struct job {
+	const struct visit *visit;
+	task_work *work;
+	void *arg;
+};
+
+/* A task may wait for tracd as long as a command does. */
+static int run_job(void *arg, FILE *out, struct fault *f)
+{
+	const struct job *job = arg;
+	history_set_worker(visit_who(job->visit));
+	client_await_derived(CLIENT_DERIVE_COMMAND_MS, false);
+	client_commit_journal(job->visit->web->c->home, &(struct fault){ 0 });
+	client_begin_operation();
+	return client_end_operation(job->work(job->arg, out, f), f);
+}
 
 static int do_order(void *arg, FILE *out, struct fault *f)
 {
@@ -317,8 +333,8 @@ int task_start_work(struct visit *v, const char *title, task_work *work, void *a
 	snprintf(t->folder, sizeof t->folder, "%s", folder);
 	snprintf(t->again, sizeof t->again, "%s", again);
 	buffer_init(&t->out, WEB_PAGE_MAX);
-	const struct worker_watch watch = { work, on_progress, on_end, t };
-	t->worker = worker_start(w->base, &watch, arg, f);
+	const struct worker_watch watch = { run_job, on_progress, on_end, t };
+	t->worker = worker_start(w->base, &watch, &(struct job){ v, work, arg }, f);
 	if (!t->worker) {
 		task_free(t);
 		return -1;

@@ -1,4 +1,4 @@
-/* The table of reports that benches have delivered; see cli/workshop/import/inbox.h. */
+/* The table of reports that benches have delivered; see cli/workshop/import/import.h. */
 #ifndef TRAC_PRIVATE_INBOX_REPORTS_H
 #define TRAC_PRIVATE_INBOX_REPORTS_H
 

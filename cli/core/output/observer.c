@@ -69,6 +69,12 @@ void observer_explain(const char *format, ...)
 	va_end(arguments);
 }
 
+void observer_suggest(const char *command)
+{
+	if (current.suggest)
+		current.suggest(current.context, command);
+}
+
 int observer_show_table(struct text_table *t, struct fault *f)
 {
 	if (current.show_table)

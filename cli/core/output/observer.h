@@ -13,7 +13,6 @@
 
 /* All texts of a question are translated. */
 struct question {
-	const char *about; /* a heading for this question and the following ones, or NULL */
 	const char *above; /* the lines before the prompt, or NULL */
 	const char *ask;   /* the prompt, which ends in ": " or "? " */
 	const char *help;  /* the explanation for a user who types "?" */
@@ -27,9 +26,10 @@ struct observer {
 	void (*notice)(void *context, const char *text);
 	/* Replaces the line of progress; "" removes it. It is NULL if nobody would see the line. */
 	void (*status)(void *context, const char *text);
-	/* These receive the text and the tables that explain an operation while it runs. They are
+	/* These receive the text, the commands and the tables that explain an operation while it runs. They are
 	 * NULL if the user wants only its result. */
 	void (*explain)(void *context, const char *text);
+	void (*suggest)(void *context, const char *command);
 	int (*show_table)(void *context, struct text_table *t, struct fault *f);
 	/* Fails if the user quits or the input ends. It is NULL if nobody can answer. */
 	int (*ask)(void *context, struct question *q, char answer[ANSWER_MAX], struct fault *f);
@@ -46,6 +46,8 @@ void observer_clear_status(void);
 
 bool observer_explains(void);
 void observer_explain(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Shows a command that the user can copy. It is broken only where it has a newline for a space. */
+void observer_suggest(const char *command);
 /* Frees the table in any case. */
 int observer_show_table(struct text_table *t, struct fault *f);
 

@@ -210,7 +210,7 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 	c->title = strdup(h->title[cell]);
 	if (!c->title)
 		return fault_set(f, FAULT_IO, "no memory");
-	c->holds = cell_holds(c->is.field);
+	c->holds = c->is.how == HOW_DISK ? HOLDS_TEXT : cell_holds(c->is.field);
 	c->optional_in = c->is.exact || l->map->subject ? NULL : cell_optional_in(c->is.field);
 	c->in_workbook = l->source.workbook != NULL;
 	if (c->is.is_mapped)

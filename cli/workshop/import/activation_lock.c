@@ -6,7 +6,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/lock.h"
-#include "cli/terminal/wrap.h"
 
 /* Earlier versions recorded no lock. If such a report is imported again after its device was
  * refurbished, the lock has been released since. */
@@ -22,13 +21,12 @@ static bool is_outdated(struct import *i, const struct import_file *file)
 	return is_finished;
 }
 
-static void print_locks(const struct context *c, const struct found_device *d)
+static void print_locks(const struct import_caller *c, const struct found_device *d)
 {
 	struct buffer names;
 	buffer_init(&names, TEXT_MAX);
 	locks_write(d->locks, c->french, &names);
-	wrap_format(c->err,
-		    _("%s is locked (%s). The device cannot be reused until its donor removes the "
+	observer_notice(_("%s is locked (%s). The device cannot be reused until its donor removes the "
 		      "lock.\n"),
 		    safe(*d->serial ? d->serial : d->imei), text_end(&names));
 	buffer_clear(&names);
@@ -53,7 +51,7 @@ static int record_lock(struct import *i, struct import_file *file, struct fault 
 		|| import_send(i, file, &l, id, f) < 0))
 		rc = -1;
 	fields_clear(&l);
-	if (file->recorded > before && !i->c->json && !i->c->quiet)
+	if (file->recorded > before && observer_explains())
 		print_locks(i->c, &r->device);
 	return rc;
 }

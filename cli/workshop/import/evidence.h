@@ -92,14 +92,9 @@ void left_out_add(struct import *i, const struct import_file *file, const struct
 int hidden_disks_add(struct import *i, struct fault *f);
 /* Adds all storage of the import's files that storage_exclusion() excludes. */
 void left_out_find(struct import *i);
-/* The translated sentence for an element of i->left_out, with %s for the name of the storage. */
-const char *left_out_format(const json_t *one);
 void left_out_print(const struct import *i);
 /* Names the logs that may not list all disks of their computer. */
 void selective_logs_print(const struct import *i);
-/* Formats an element of i->left_out or i->unwiped: "WL1A2B3C (ST1000LM035)". */
-#define DISK_WORDS_SIZE (2 * FOUND_TEXT + 4)
-void disk_words(const json_t *one, char out[DISK_WORDS_SIZE]);
 
 /* --- reread.c --- */
 

@@ -25,7 +25,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/markup.h"
 #include "cli/workshop/files/shredos.h"
 #include "cli/workshop/import/activation_lock.h"
@@ -33,6 +32,7 @@
 #include "cli/workshop/import/evidence.h"
 #include "cli/workshop/import/listing.h"
 #include "cli/workshop/import/listing_dates.h"
+#include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/base/array.h"
 #include "proto/event/commune.h"
@@ -355,16 +355,16 @@ int files_group(struct import *i, struct fault *f)
 }
 
 /* Reads all files that were given, and groups them by machine. */
-static int import_read(struct import *i, const struct arguments *a, struct fault *f)
+static int import_read(struct import *i, const struct import_request *a, struct fault *f)
 {
 	struct files *l = &i->files;
 	l->import = i;
 	for (int k = 0; k < a->count; k++) {
-		if (files_add(l, a->operand[k], f) < 0)
+		if (files_add(l, a->path[k], f) < 0)
 			return -1;
 	}
 	if (!l->count && !l->photos && !l->raid_logs.count)
-		return fault_set(f, FAULT_INPUT, "%s contains no files", a->operand[0]);
+		return fault_set(f, FAULT_INPUT, "%s contains no files", a->path[0]);
 	return files_group(i, f);
 }
 
@@ -444,7 +444,7 @@ struct counts {
 	unsigned reports;          /* of those passed over: logs that have nothing to record */
 };
 
-static int print_json(const struct import *i, const struct counts *n, struct fault *f)
+static int make_result(struct import *i, const struct counts *n, struct fault *f)
 {
 	struct known_file known[KNOWN_TOLD_MAX];
 	const unsigned count = import_known(i, known);
@@ -471,8 +471,7 @@ static int print_json(const struct import *i, const struct counts *n, struct fau
 			json_array_append_new(pdf,
 					      json_hex((struct span){ file->kept.b, HASH_SIZE }));
 	}
-	return json_print(
-		i->c->out,
+	return import_set_result(i,
 		json_pack("{s:o, s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:O, s:O, s:O?}",
 			  "files", list, "entries", import_entries(i), "before", before,
 			  "files_before", (json_int_t)n->before, "recorded",
@@ -519,7 +518,7 @@ static int print_table(const struct import *i, struct fault *f)
 		else
 			table_cell(&t, "%s", safe_sentence(lang_fault(&file->fault, why)));
 	}
-	return table_print(&t, i->c->out, f);
+	return observer_show_table(&t, f);
 }
 
 static int print_people(const struct import *i, const struct counts *n, struct fault *f)
@@ -528,34 +527,34 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 	char day[TIME_TEXT], hex[2 * HASH_SIZE + 1];
 	struct known_file known[KNOWN_TOLD_MAX];
 	const bool french = i->c->french;
-	if (i->c->quiet)
+	if (!observer_explains())
 		return 0;
-	wrap_format(i->c->out, _("events: %s newly recorded, %s already recorded; files: %s read, "
+	observer_explain(_("events: %s newly recorded, %s already recorded; files: %s read, "
 				 "%s needing your attention\n"),
 		    number_text(i->batch.result.recorded, french, a),
 		    number_text(i->batch.result.known_before + i->batch.result.repeated, french, b),
 		    number_text(i->files.count, french, d),
 		    number_text(n->waiting + n->refused, french, e));
 	if (n->before)
-		wrap_format(i->c->out, _("files already imported, with nothing new: %s (trac stock "
+		observer_explain(_("files already imported, with nothing new: %s (trac stock "
 					 "lists the devices; trac review --all lists your earlier "
 					 "decisions)\n"),
 			    number_text(n->before, french, a));
 	const unsigned count = n->before ? import_known(i, known) : 0;
 	for (unsigned k = 0; k < count; k++)
-		fprintf(i->c->out, _("  recorded on %s: trac show %s\n"),
+		observer_explain(_("  recorded on %s: trac show %s\n"),
 			date_text(known[k].at_ms, known[k].zone_minutes, french, day),
 			safe(known[k].name));
 	if (i->taken_up)
-		wrap_format(i->c->out, _("some wipes imported earlier could not be recorded, "
+		observer_explain(_("some wipes imported earlier could not be recorded, "
 					 "because their devices were unknown. Those devices are "
 					 "now identified. Wipes now recorded: %s\n"
 					 ), number_text(i->taken_up, french, a));
 	if (n->reports)
-		wrap_format(i->c->out, _("wipe reports that show no wipe, and no disk of a recorded "
+		observer_explain(_("wipe reports that show no wipe, and no disk of a recorded "
 					 "device: %s\n"), number_text(n->reports, french, a));
 	if (n->passed > n->reports)
-		wrap_format(i->c->out, _("files skipped (photos, music, programs, backups, "
+		observer_explain(_("files skipped (photos, music, programs, backups, "
 					 "empty files): %s\n"),
 				       number_text(n->passed - n->reports, french, a));
 	/* nothing can be cut out of a PDF (cli/workshop/files/cut.c): who owns the names in it
@@ -566,7 +565,7 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 		pdf++;
 	if (pdf < i->files.count) {
 		hex_write(hex, i->files.at[pdf].kept.b, HASH_SIZE);
-		wrap_format(i->c->out, _("%s and any other PDF files are stored unchanged. If one "
+		observer_explain(_("%s and any other PDF files are stored unchanged. If one "
 					 "contains personal data, you can delete it: trac attach "
 					 "--delete %s\n"),
 			    safe(i->files.at[pdf].path), hex);
@@ -576,7 +575,7 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 	unwiped_print(i);
 	if (!n->waiting && !n->refused)
 		return 0;
-	fprintf(i->c->out, "\n");
+	observer_explain("\n");
 	if (print_table(i, f) < 0)
 		return -1;
 	for (unsigned k = 0; k < i->files.count; k++) {
@@ -584,7 +583,7 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 		const struct waiting_item *item = file->state != FILE_WAITS ? NULL
 			: waiting_find((struct waiting *)&i->review, &file->hash, 0);
 		if (item)
-			review_tell_list(i->c, &i->review, item);
+			review_tell_list(&i->review, item);
 	}
 	return 0;
 }
@@ -601,7 +600,7 @@ static int import_report(struct import *i, struct fault *f)
 		n.before += i->files.at[k].state == FILE_KNOWN
 			    || i->files.at[k].state == FILE_SETTLED;
 	}
-	int rc = i->c->json ? print_json(i, &n, f) : print_people(i, &n, f);
+	int rc = i->c->wants_result ? make_result(i, &n, f) : print_people(i, &n, f);
 	if (rc < 0)
 		return -1;
 	for (unsigned k = 0; k < i->files.count; k++) {
@@ -668,7 +667,7 @@ static int print_seen(const struct import *i, const struct sums *n, struct fault
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], d[NUMBER_TEXT];
 	const bool french = i->c->french;
 	struct text_table t;
-	if (i->c->quiet)
+	if (!observer_explains())
 		return 0;
 	table_start(&t);
 	table_column(&t, _("File"), COLUMN_LEFT);
@@ -684,18 +683,18 @@ static int print_seen(const struct import *i, const struct sums *n, struct fault
 		table_cell(&t, "%s", file->fault.text[0]
 			   ? safe_sentence(lang_fault(&file->fault, why)) : "");
 	}
-	if (table_print(&t, i->c->out, f) < 0)
+	if (observer_show_table(&t, f) < 0)
 		return -1;
 	if (n->failed)
-		wrap_format(i->c->out, _("\nwipes that FAILED: %s\n"), number_text(n->failed, french, a));
-	wrap_format(i->c->out, _("\ndevices in inventories: %s, wipes: %s, rows of lists: %s; nothing was recorded\n"),
+		observer_explain(_("\nwipes that FAILED: %s\n"), number_text(n->failed, french, a));
+	observer_explain(_("\ndevices in inventories: %s, wipes: %s, rows of lists: %s; nothing was recorded\n"),
 				 number_text(i->machines.count, french, a),
 		    number_text(n->erasures, french, b), number_text(i->rows, french, d));
 	return 0;
 }
 
 /* Runs trac import --dry-run PATH... for anything but a single list. */
-static int import_dry(struct import *i, const struct arguments *a, struct fault *f)
+static int import_dry(struct import *i, const struct import_request *a, struct fault *f)
 {
 	struct sums n = { 0 };
 	json_t *list = json_array();
@@ -717,9 +716,8 @@ static int import_dry(struct import *i, const struct arguments *a, struct fault 
 					(json_int_t)file->wipes, "why", json_text(file->fault.text),
 					"why_parts", json_text(file->fault.parts)));
 	}
-	if (rc == 0 && i->c->json)
-		return json_print(
-			i->c->out,
+	if (rc == 0 && i->c->wants_result)
+		return import_set_result(i,
 			json_pack("{s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:s?}", "files",
 				  list, "devices", (json_int_t)i->machines.count, "erasures",
 				  (json_int_t)n.erasures, "failed", (json_int_t)n.failed,
@@ -755,7 +753,7 @@ static int record_all(struct import *i, struct fault *f)
 {
 	struct files *l = &i->files;
 	struct progress p;
-	progress_start(&p, _("importing"), !i->c->quiet && !i->c->json);
+	progress_start(&p, _("importing"), observer_explains());
 	int rc = eui_match_all(i, f) < 0 ? -1 : shared_record(i, f);
 	if (rc == 0)
 		rc = machines_record(i, &p, f);
@@ -804,7 +802,7 @@ int import_record(struct import *i, struct fault *f)
 	return rc;
 }
 
-struct import *import_create(struct context *c, struct fault *f)
+struct import *import_create(const struct import_caller *c, struct fault *f)
 {
 	struct import *i = calloc(1, sizeof *i);
 	if (!i) {
@@ -834,12 +832,12 @@ void import_destroy(struct import *i)
 }
 
 /* Runs trac import PATH... for anything but a single list. */
-static int import_reports(struct import *i, const struct arguments *a, struct fault *f)
+static int import_reports(struct import *i, const struct import_request *a, struct fault *f)
 {
 	struct fault later = { 0 };
 	int rc = import_connect(i, true, f);
 	i->batch.options.no_names = i->no_names;
-	i->batch.options.reports_names = !i->c->quiet && !i->c->json;
+	i->batch.options.reports_names = observer_explains();
 	if (rc == 0)
 		rc = waiting_open(&i->review, i->c->home, true, f);
 	if (rc == 0)
@@ -848,20 +846,20 @@ static int import_reports(struct import *i, const struct arguments *a, struct fa
 		return -1;
 	rc = import_record(i, f);
 	/* what was recorded before a failure stays */
-	if (rc < 0 && i->c->json)
+	if (rc < 0 && i->c->wants_result)
 		import_report(i, &later);
 	return rc < 0 ? -1 : import_report(i, f);
 }
 
-/* --- the verb --- */
+/* --- a request --- */
 
 /* A single file that no tool wrote is treated as a list, even if it is invalid. */
-static bool is_single_list(const struct arguments *a)
+static bool is_single_list(const struct import_request *a)
 {
 	struct stat s;
 	if (a->count != 1)
 		return false;
-	const char *path = a->operand[0];
+	const char *path = a->path[0];
 	if (!strcmp(path, "-") || stat(path, &s) < 0)
 		return true;
 	if (S_ISDIR(s.st_mode))
@@ -885,151 +883,51 @@ static bool is_single_list(const struct arguments *a)
 	return format == REPORT_CSV || format == REPORT_EMPTY || (format == REPORT_UNKNOWN && rows);
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+static int take_request(struct import *i, const struct import_request *q, bool is_list,
+			struct fault *f)
 {
-	const bool single = is_single_list(a);
-	const char *date = given(a, "date"), *donor = given(a, "donor");
-	const char *sensitivity = given(a, "sensitivity");
 	struct civil day;
-	if (!a->count && !given(a, "again"))
-		return fault_set(f, FAULT_USAGE, "PATH is missing: trac import PATH... (trac import --help "
-				 "explains it)");
-	if (!a->count && (date || given(a, "own-disks") || given(a, "map")))
-		return fault_set(f, FAULT_USAGE, "--date, --own-disks and --map work only when you "
-				 "specify files to import. Specify the files, or use --again "
-				 "without these options");
-	if (!single && given(a, "sheet"))
+	i->date = q->date;
+	i->map = q->map;
+	i->sheet = q->sheet;
+	i->dry = q->is_dry_run;
+	i->own_disks = q->own_disks;
+	i->again = q->again;
+	i->no_names = q->no_names;
+	i->donor_name = q->donor_name;
+	i->path = q->count ? q->path[0] : NULL;
+	if (!is_list && q->sheet)
 		return fault_set(f, FAULT_USAGE, "--sheet applies to a single list of devices. "
 						 "Import that file by itself");
-	if (!single && (donor || sensitivity || given(a, "donor-name")))
+	if (!is_list && (q->donor || q->sensitivity || q->donor_name))
 		return fault_set(f, FAULT_USAGE, "--donor and --sensitivity apply to a single list "
 						 "of devices. Import that file by itself");
-	if (date && strcmp(date, "mtime") && civil_read("--date", date, &day, f) < 0) {
-		f->code = FAULT_USAGE;
+	if (q->date && strcmp(q->date, "mtime") && civil_read("--date", q->date, &day, f) < 0)
 		return fault_prefix(f, "--date must be a date, or mtime for the file's "
 				       "modification time");
-	}
-	struct import *i = import_create(c, f);
+	if (q->donor && donor_typed(i->c->home, q->donor, i->donor, f) < 0)
+		return fault_prefix(f, "--donor");
+	if (q->sensitivity && value_word("--sensitivity", &trac__sensitivity__descriptor,
+					 q->sensitivity, &i->sensitivity, f) < 0)
+		return -1;
+	return dates_parse_option(q->date_order, &i->dates, f);
+}
+
+int import_run(const struct import_request *q, json_t **result, struct fault *f)
+{
+	const bool is_list = is_single_list(q);
+	struct import *i = import_create(&q->caller, f);
+	*result = NULL;
 	if (!i)
 		return -1;
-	i->date = date;
-	i->map = given(a, "map");
-	i->sheet = given(a, "sheet");
-	i->dry = given(a, "dry-run") != NULL;
-	i->own_disks = given(a, "own-disks") != NULL;
-	i->again = given(a, "again") != NULL;
-	i->no_names = given(a, "no-names") != NULL;
-	i->donor_name = given(a, "donor-name");
-	i->path = a->count ? a->operand[0] : NULL;
-	int rc = donor ? donor_typed(c->home, donor, i->donor, f) : 0;
-	if (rc < 0) {
+	int rc = take_request(i, q, is_list, f);
+	if (rc < 0)
 		f->code = FAULT_USAGE;
-		fault_prefix(f, "--donor");
-	} else if (sensitivity
-		   && value_word("--sensitivity", &trac__sensitivity__descriptor, sensitivity,
-				 &i->sensitivity, f) < 0) {
-		rc = -1;
-		f->code = FAULT_USAGE;
-	} else if ((rc = dates_parse_option(given(a, "date-order"), &i->dates, f)) == 0) {
-		rc = !a->count ? reread_run(i, f)
-			: single ? listing_import(i, a->operand[0], f) : 1;
-		if (rc > 0)
-			rc = i->dry ? import_dry(i, a, f) : import_reports(i, a, f);
-	}
+	else
+		rc = !q->count ? reread_run(i, f) : is_list ? listing_import(i, q->path[0], f) : 1;
+	if (rc > 0)
+		rc = i->dry ? import_dry(i, q, f) : import_reports(i, q, f);
+	*result = i->result;
 	import_destroy(i);
 	return rc;
 }
-
-static const struct option_row option[] = {
-	{ "date", 0, "DATE", false,
-	  N_("date to use for files without a date; mtime uses each file's modification time") },
-	{ "date-order", 0, "ORDER", false,
-	  N_("day-first or month-first, for a file whose dates can be read both ways, such as "
-	     "03/04/2026") },
-	{ "donor", 0, "SIRET", false,
-	  N_("donor of the devices, if the list does not name one; required for certificates") },
-	{ "donor-name", 0, "NAME", false,
-	  N_("the donor's name; afterwards you can use this name with --donor and in the web "
-	     "application") },
-	{ "sensitivity", 0, "WORD", false,
-	  N_("sensitivity of the data on the listed devices: standard, personal_data, restricted "
-	     "or classified") },
-	{ "own-disks", 0, NULL, false,
-	  N_("assume that each unknown disk belongs to the computer on which the wipe ran, except "
-	     "USB and removable disks") },
-	{ "again", 0, NULL, false,
-	  N_("repeat an earlier import. With a list of devices, this option records a new arrival "
-	     "for each device that was already received on another date. It also restores the rows "
-	     "that you undid. With no file, the option rereads the stored reports, and adds any "
-	     "disks and failed wipes that were missed") },
-	{ "no-names", 0, NULL, false,
-	  N_("declare that the inventory numbers (such as LABEGE-1) contain no person's name. "
-	     "Other members then see these numbers unmasked") },
-	{ "map", 0, "FILE", false,
-	  N_("file that maps column titles to fields (lines TITLE -> FIELD) and sets missing "
-	     "fields (lines FIELD=VALUE). A line such as status:Parti=given explains a value") },
-	{ "sheet", 0, "NAME", false, N_("sheet to import, if a workbook contains several lists") },
-	{ "dry-run", 'n', NULL, false, N_("show how the files would be imported, and record "
-					"nothing") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_import = {
-	.name = "import", .operands = "PATH...",
-	.summary = N_("import wipe logs, hardware inventories and lists of devices"),
-	.manual = N_("Each PATH is a file or a directory. The format is detected from the "
-		     "content.\n"
-		     "Wipe reports: nwipe logs, certificates from Blancco (XML, CSV) and KillDisk "
-		     "(XML), and\n"
-		     "reports from the eReuse eraser.\n"
-		     "Inventories: lshw -json, dmidecode, GLPI (JSON, XML), eReuse Workbench, "
-		     "ideviceinfo,\n"
-		     "system_profiler (text, -json), smartctl -j, hdparm -I and -i, nvme list -o "
-		     "json and\n"
-		     "lsblk -J -O.\n"
-		     "Events: JSON lines, as for trac record.\n"
-		     "Lists: CSV, .xlsx or .ods with one row per device, such as a donor's list or "
-		     "an export\n"
-		     "from GLPI, Snipe-IT or Google Admin. Column titles can be everyday words "
-		     "(Marque, Date de\n"
-		     "collecte) or the field names from trac record --help KIND. If you import a "
-		     "list by\n"
-		     "itself in a terminal, you are asked once for any missing values. Identical "
-		     "rows count as\n"
-		     "one event unless they have different ids.\n"
-		     "A workshop's own list also gives wipes and exits. You see the outcome first, and a later\n"
-		     "import corrects the events whose cells have changed.\n"
-		     "Files in the same directory are matched by their serial numbers. Files and "
-		     "rows that\n"
-		     "cannot be recorded are kept for trac review. Importing a file again records "
-		     "nothing twice.\n\n"
-		     "Examples:\n"
-		     "  trac import /media/usb/logs\n"
-		     "  trac import --donor 21310395500018 donation.xlsx"),
-	.json = "{\"files\": [{\"file\", \"sha256\", \"format\", \"state\", \"recorded\": N, "
-		"\"known\": N,\n  \"why\"}], \"recorded\": N, \"known_before\": N, \"waiting\": N, "
-		"\"passed_over\": N,\n \"taken_up\": N, \"kept_pdf\": [sha256],\n"
-		" \"entries\": [{\"first\": EVENT, \"count\": N}],\n"
-		" \"files_before\": N, \"before\": [{\"device\", \"time\"}] of them,\n"
-		" \"not_wiped\": [{\"device\", \"disk\", \"model\", \"failed\": bool, \"why\"}],\n"
-		" \"left_out\": [{\"file\", \"disk\", \"model\", \"reason\"}],\n "
-		WARNINGS_JSON " (also for a list)}\n"
-		"with --again and no path:\n{\"reports\": N, \"recorded\": N, \"entries\",\n"
-		" \"added\": [{\"kind\", \"device\", \"disks\": [serial]}]}\n"
-		"when only a list is imported:\n{\"file\", \"rows\": N, "
-		"\"recorded\": N, \"known_before\": N, \"repeated\": N,\n \"waiting\": N, "
-		"\"without_donor\": N (on no certificate),\n \"without_sensitivity\": N (sensitivity "
-		"not stated),\n \"here_already\": N (no new "
-		"arrival recorded),\n \"taken_back\": N (undone earlier, not recorded "
-		"again)}\nwith --dry-run also \"recorded_before\": {\"reference\", "
-		"\"rows\": N, \"time\"}\n or null, \"columns\": [{\"column\", "
-		"\"field\", \"why\",\n \"like\", \"may_name\", \"filled\": N, \"values\": []}], \"missing\": "
-		"[FIELD], \"donor_type\",\n \"refused\": [{\"line\": N, \"what\", \"why\"}],\n "
-		"\"doubts\": [{\"text\"}], \"sheets\": [NAME]; for report files: \"devices\": N, "
-		"\"erasures\": N,\n \"failed\": N (failed wipes), \"own_disks\": N (wipes that --own-disks assigns);\n"
-		" for lists and reports: \"ambiguous_date\": an example or null,\n"
-		" \"date_order\": the order used to read that date, or null\n"
-		"for a workshop's own list also\n" REGISTER_JSON,
-	.option = option, .least = 0, .most = OPERANDS_ANY, .run = run,
-	.records = true,
-};

@@ -1,22 +1,192 @@
-/* trac import: finds the files, and hands each to those who can read it. */
-#ifndef TRAC_IMPORT_IMPORT_H
-#define TRAC_IMPORT_IMPORT_H
+/*
+ * Import turns the reports of tools and the lists that people keep into events.
+ *
+ * cli/workshop/files parses the files. This module decides which device they are about, records
+ * them through a batch, and puts every doubtful item into the review list. doc/spec/import.md has
+ * the rules.
+ *
+ * Invariants:
+ * - Event ids are derived from the content, so a repeated import records nothing twice.
+ * - A failed wipe counts at once, even while a question about it waits.
+ * - Nothing that a bench sends makes a device count as erased without a person.
+ *
+ * An import may need a dialogue. Its explanations and questions go to the observer. If the observer
+ * cannot ask, an import that lacks an answer fails, and its result lists what is missing.
+ */
+#ifndef TRAC_CLI_IMPORT_H
+#define TRAC_CLI_IMPORT_H
 
-#include "cli/workshop/import/machine_import.h"
+#include <jansson.h>
 
-/* Reads and recognises the file at path, or all files below a folder. A file that cannot be read
- * is added with a fault. -1: no memory, or too many files. */
-int files_add(struct files *l, const char *path, struct fault *f);
-/* The same for a PDF or a text in UTF-8 that is in memory, and is copied. `path` only names it. */
-int files_add_bytes(struct files *l, const char *path, unsigned folder, struct span bytes,
-		    int64_t mtime_ms, struct fault *f);
+#include "cli/core/output/lang.h"
+#include "cli/core/output/table.h"
+#include "cli/core/review/waiting.h"
+#include "cli/workshop/files/list.h"
+#include "cli/workshop/files/report.h"
+#include "cli/workshop/files/upload.h"
+#include "proto/ident/ident.h"
+#include "store/private/inbox_reports.h"
 
-/* An import without files or options. The caller opens its batch and its review list. */
-struct import *import_create(struct context *c, struct fault *f);
-void import_destroy(struct import *i);
-/* Finds duplicates and machines among the files that were added. Call it before import_record(). */
-int files_group(struct import *i, struct fault *f);
-/* Records the files, and saves the questions that they raise in the review list. */
-int import_record(struct import *i, struct fault *f);
+/* The most files in one import, and the deepest nesting of its directories. */
+#define IMPORT_FILES_MAX 4096
+#define IMPORT_DEPTH_MAX 16
+
+struct import_caller {
+	const char *home;
+	bool french;
+	bool wants_result; /* The caller presents the result, and its errors, by itself. */
+};
+
+/* --- importing --- */
+
+/* The texts are as the user typed them, or NULL. */
+struct import_request {
+	struct import_caller caller;
+	char *const *path; /* files or directories; without any, the stored reports are read again */
+	int count;
+	const char *date; /* for the files without one: a date, or "mtime" */
+	const char *date_order;
+	const char *map; /* the path of a mapping */
+	const char *sheet, *donor, *donor_name, *sensitivity; /* only for a single list */
+	bool is_dry_run;
+	bool again;     /* Devices that are here have arrived again, and undone rows count again. */
+	bool own_disks; /* Each computer has wiped its own disks. */
+	bool no_names;  /* The inventory numbers contain no names. */
+};
+
+/* Sets *result to the object that trac help import describes, or to NULL. The caller frees it, also
+ * after a failure. It is JSON because the app imports in a child process. */
+int import_run(const struct import_request *q, json_t **result, struct fault *f);
+
+/* --- presenting a result --- */
+
+/* These return the name of a field, and one of its values, as people read them. */
+const char *listing_label(const char *field, bool french);
+const char *listing_value(const char *field, bool is_date, const char *value, bool french, char date[TIME_TEXT]);
+/* Names an element of "left_out" or "not_wiped", as in "WL1A2B3C (ST1000LM035)". */
+#define DISK_WORDS_SIZE (2 * FOUND_TEXT + 4)
+void disk_words(const json_t *one, char out[DISK_WORDS_SIZE]);
+/* Returns the translated sentence for an element of "left_out", with %s for its name. */
+const char *left_out_format(const json_t *one);
+
+/* The answer "kind=history" declares that a list is a workshop's own register. */
+#define KIND_REGISTER "history"
+#define REGISTER_JSON \
+	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\", \"proposal\", \"asks_siret\"}],\n" \
+	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N, \"recycled\": N, \"alarms\": N, ...},\n" \
+	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\"}],\n" \
+	"  \"unsupported\": [{\"indicators\", \"why\"}]}"
+/* Converts that object to tables for people: the counts, the corrections and the indicators. */
+#define REGISTER_TABLES 3
+void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES]);
+
+/* --- answers, and the rules that lists of requests share --- */
+
+/* Converts a typed number or name to the SIRET or RNA of a donor. */
+int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], struct fault *f);
+/* Parses "day-first" or "month-first". NULL leaves the order undecided. */
+int dates_parse_option(const char *value, enum date_order *out, struct fault *f);
+/* Decides the order of day and month in a list, after its first reading. */
+int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path, struct list *l, bool *is_ambiguous, struct fault *f);
+/* Gives each IMEI of a row its own field, and removes a placeholder serial number beside them. */
+int row_take_imeis(const struct list *list, struct fields *row, struct fault *f);
+
+#define DOUBTS_MAX 8
+struct doubts {
+	unsigned count;
+	struct fault at[DOUBTS_MAX];
+};
+/* Finds what a person should check before a list is recorded. */
+void list_doubts(const struct list *l, struct doubts *out);
+
+/* --- deciding the items of the review list --- */
+
+/* The reasons for a dismissal are fixed words, so that they contain no personal data. */
+struct review_reason {
+	const char *word, *french;
+	const char *text; /* an untranslated sentence */
+};
+#define REVIEW_REASONS 5
+extern const struct review_reason review_reason[REVIEW_REASONS];
+
+struct review_request {
+	struct import_caller caller;
+	const char *items; /* a number, or a list such as "2-6,8" */
+	bool dismisses;
+	const char *reason; /* for a dismissal; the observer is asked if it is NULL */
+	char *const *field; /* for an acceptance: "FIELD=VALUE" */
+	int count;
+	const char *date;   /* for the items without a valid one, or NULL */
+	json_t *decided;    /* an array that receives the decided items, or NULL */
+};
+/* Accepts or dismisses the items, until one is refused. */
+int review_decide(const struct review_request *q, struct fault *f);
+bool review_is_numbers(const char *word);
+
+/* These describe the items that wait, or all of them. */
+json_t *review_list(const struct waiting *r, bool all);
+void review_tabulate(const struct waiting *r, bool all, struct text_table *t);
+/* Suggests the command that imports a list which waits as a whole. */
+void review_tell_list(const struct waiting *r, const struct waiting_item *i);
+struct waiting_item *review_find_number(struct waiting *r, const char *number, struct fault *f);
+/* Guesses the device of a wiped disk: "own" for the computer that wiped it, "none", or "". */
+const char *review_likely(const struct waiting_item *i);
+
+/* --- the inbox: the reports that benches have delivered, and that wait for a person --- */
+
+/* One import must be able to take the whole inbox. Each bench may use half of it. */
+#define INBOX_PARTS_MAX 4000
+#define INBOX_BYTES_MAX (128 * 1024 * 1024)
+
+/* Stores a report durably, and then tries to record its failed wipes; tracd need not run. Returns
+ * 1, 0 if the same content was delivered before, or -1. FAULT_FULL: there is no space. */
+int inbox_add(const struct import_caller *c, const char *bench, const char *name, const struct upload *upload,
+	      struct inbox_report *out, struct fault *f);
+/* Records the failed wipes that could not be recorded on arrival. */
+int inbox_record_failures(const struct import_caller *c, struct fault *f);
+
+/* The waiting reports of one bench. */
+struct inbox_bench {
+	const char *name;
+	const struct inbox_report *report; /* the oldest first */
+	unsigned count, wipes, failures;
+	unsigned urgent; /* reports in the state INBOX_URGENT */
+	int64_t last_ms;
+};
+
+struct inbox {
+	struct inbox_reports reports;
+	unsigned bench_count;
+	struct inbox_bench *bench; /* by name */
+	int64_t last_number;
+};
+
+/* inbox_clear() must follow, also after a failure. */
+int inbox_load(struct inbox *out, const char *home, struct fault *f);
+void inbox_clear(struct inbox *in);
+
+/* A zeroed struct selects all waiting reports. */
+struct inbox_selection {
+	const char *bench;   /* NULL or "": all */
+	int64_t first, last; /* numbers; last 0: no limit */
+};
+
+struct inbox_result {
+	unsigned reports;         /* that have left the inbox */
+	unsigned failures;        /* in these reports */
+	uint64_t recorded, known; /* events: new, and recorded before */
+	unsigned questions;       /* all items that now wait in trac review */
+};
+
+/* Imports the reports, as trac import would. own_disks: as its option --own-disks. */
+int inbox_record(const struct import_caller *c, const struct inbox_selection *which, bool own_disks,
+		 struct inbox_result *out, struct fault *f);
+/* Deletes the reports. Their failed wipes are recorded first, and remain valid. */
+int inbox_discard(const struct import_caller *c, const struct inbox_selection *which, struct inbox_result *out,
+		  struct fault *f);
+
+/* Takes the files of DIRECTORY/BENCH/ into the inbox, and calls inbox_record_failures(). Repeats
+ * both every second, unless `once` is set. Errors go to the observer. */
+int inbox_watch(const struct import_caller *c, const char *directory, bool once, bool logs_reports, struct fault *f);
 
 #endif

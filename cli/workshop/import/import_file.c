@@ -108,6 +108,13 @@ int import_attach(struct import *i, struct import_file *file, struct fault *f)
 	return rc;
 }
 
+int import_set_result(struct import *i, json_t *result, struct fault *f)
+{
+	json_decref(i->result);
+	i->result = result;
+	return result ? 0 : fault_set(f, FAULT_IO, "no memory");
+}
+
 const char *import_path(const struct import *i)
 {
 	const char *path = i->files.count ? i->files.at[0].path : i->path;
@@ -125,7 +132,7 @@ int import_connect(struct import *i, bool waits, struct fault *f)
 	const int rc = (waits ? batch_open : batch_try)(&i->batch, i->c->home, f);
 	i->batch.listener.stage = stage;
 	i->batch.listener.owner = i;
-	i->batch.options.reports_warnings = !i->c->quiet && !i->c->json;
+	i->batch.options.reports_warnings = observer_explains();
 	return rc;
 }
 

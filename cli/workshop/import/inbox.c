@@ -1,5 +1,5 @@
 /* Adds reports to the inbox, lists them, and imports or discards them. */
-#include "cli/workshop/import/inbox.h"
+#include "cli/workshop/import/import.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -7,12 +7,12 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/workshop/import/evidence.h"
-#include "cli/workshop/import/import.h"
+#include "cli/workshop/import/machine_import.h"
 
 /* --- reports as the files of an import --- */
 
 /* A report without a date of its own has that of its arrival. import_destroy() frees it. */
-static struct import *open_import(struct context *c, bool write, struct fault *f)
+static struct import *open_import(const struct import_caller *c, bool write, struct fault *f)
 {
 	struct import *i = import_create(c, f);
 	if (!i)
@@ -57,7 +57,7 @@ static int record_file_failures(struct import *i, struct import_file *file, stru
 }
 
 /* Does not lock the review list, so a person who answers questions delays nothing. */
-static int record_failures(struct context *c, struct private_db *db, struct inbox_report *r,
+static int record_failures(const struct import_caller *c, struct private_db *db, struct inbox_report *r,
 			   struct fault *f)
 {
 	if (r->state != INBOX_URGENT)
@@ -93,7 +93,7 @@ static struct private_db *open_reports(const char *home, enum private_mode mode,
 	return NULL;
 }
 
-int inbox_record_failures(struct context *c, struct fault *f)
+int inbox_record_failures(const struct import_caller *c, struct fault *f)
 {
 	struct inbox_reports all;
 	struct private_db *db = open_reports(c->home, PRIVATE_WRITE, &all, f);
@@ -156,7 +156,7 @@ static int store_report(struct private_db *db, struct span body, struct inbox_re
 	return private_end(db, rc, f);
 }
 
-int inbox_add(struct context *c, const char *bench, const char *name, const struct upload *upload,
+int inbox_add(const struct import_caller *c, const char *bench, const char *name, const struct upload *upload,
 	      struct inbox_report *out, struct fault *f)
 {
 	struct fault ignored; /* the report stays urgent, and inbox_record_failures() tries again */
@@ -279,7 +279,7 @@ static int attach_waiting(struct import *i, struct fault *f)
 	return 0;
 }
 
-static int import_reports(struct context *c, struct private_db *db, const struct inbox_reports *all,
+static int import_reports(const struct import_caller *c, struct private_db *db, const struct inbox_reports *all,
 			  bool own_disks, struct inbox_result *out, struct fault *f)
 {
 	struct import *i = open_import(c, true, f);
@@ -297,7 +297,7 @@ static int import_reports(struct context *c, struct private_db *db, const struct
 	return rc;
 }
 
-int inbox_record(struct context *c, const struct inbox_selection *which, bool own_disks,
+int inbox_record(const struct import_caller *c, const struct inbox_selection *which, bool own_disks,
 		 struct inbox_result *out, struct fault *f)
 {
 	struct inbox_reports all;
@@ -310,7 +310,7 @@ int inbox_record(struct context *c, const struct inbox_selection *which, bool ow
 	return rc;
 }
 
-int inbox_discard(struct context *c, const struct inbox_selection *which, struct inbox_result *out,
+int inbox_discard(const struct import_caller *c, const struct inbox_selection *which, struct inbox_result *out,
 		  struct fault *f)
 {
 	struct inbox_reports all;

@@ -16,8 +16,9 @@
 #include "cli/core/client/client.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/import/inbox.h"
+#include "cli/workshop/import/import.h"
 
 /* How long a file must be unchanged: if it looks complete, if it does not, and to be deleted. */
 #define COMPLETE_MS 2000
@@ -32,7 +33,8 @@
 enum { FILE_STORED = -1, FILE_REJECTED = -2 };
 
 struct spool {
-	struct context *c;
+	const struct import_caller *c;
+	bool logs_reports;
 	json_t *before,
 		*now; /* those values, by inode and time; of the last scan and of this one */
 	char last_error[FAULT_TEXT_MAX];
@@ -42,7 +44,7 @@ static void log_error(struct spool *s, const struct fault *f)
 {
 	char text[FAULT_TEXT_MAX];
 	if (strcmp(s->last_error, f->text) != 0)
-		fprintf(s->c->err, "%s\n", safe_sentence(lang_fault(f, text)));
+		observer_notice("%s\n", safe_sentence(lang_fault(f, text)));
 	snprintf(s->last_error, sizeof s->last_error, "%s", f->text);
 }
 
@@ -93,8 +95,8 @@ static int64_t take_file(struct spool *s, int directory, const char *bench, cons
 		result = f.code == FAULT_INPUT ? FILE_REJECTED : now_ms + RETRY_MS;
 		fault_prefix(&f, "%s/%s", bench, name);
 		log_error(s, &f);
-	} else if (rc > 0 && !s->c->quiet) {
-		fprintf(s->c->err, _("%s: report %lld is in the inbox\n"), safe(report.bench),
+	} else if (rc > 0 && s->logs_reports) {
+		observer_notice(_("%s: report %lld is in the inbox\n"), safe(report.bench),
 			(long long)report.number);
 	}
 	buffer_clear(&upload.body);
@@ -151,15 +153,15 @@ static int scan(struct spool *s, int parent, const char *path, const char *bench
 	return 0;
 }
 
-static int record_failures(struct context *c, struct fault *f)
+static int record_failures(const struct import_caller *c, struct fault *f)
 {
 	client_begin_operation();
 	return client_end_operation(inbox_record_failures(c, f), f);
 }
 
-int inbox_watch(struct context *c, const char *directory, bool once, struct fault *f)
+int inbox_watch(const struct import_caller *c, const char *directory, bool once, bool logs_reports, struct fault *f)
 {
-	struct spool s = { .c = c };
+	struct spool s = { .c = c, .logs_reports = logs_reports };
 	int rc = 0;
 	for (unsigned round = 0; rc == 0; round++) {
 		s.now = json_object();

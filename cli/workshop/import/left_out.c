@@ -4,7 +4,6 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/import/evidence.h"
 
 /* People see this many different drives for each reason. The JSON output has all of them. */
@@ -132,7 +131,7 @@ static void print_reason(const struct import *i, enum exclusion reason)
 	if (json_object_size(seen) > NAMES_MAX)
 		write_format(&names, ", ... (+%zu)", json_object_size(seen) - NAMES_MAX);
 	if (names.used)
-		wrap_format(i->c->out, _(reasons[reason].words), text_end(&names));
+		observer_explain(_(reasons[reason].words), text_end(&names));
 	buffer_clear(&names);
 	json_decref(seen);
 }
@@ -160,9 +159,7 @@ void selective_logs_print(const struct import *i)
 		const struct report *r = &file->found;
 		const bool is_own = i->own_disks || r->device.type == TRAC__DEVICE_TYPE__LAPTOP;
 		if (r->is_selective && is_own && file->recorded)
-			wrap_format(
-				i->c->out,
-				_("%s lists only the disks that were named on nwipe's command line. If "
+			observer_explain(_("%s lists only the disks that were named on nwipe's command line. If "
 				  "the computer has other disks, import an inventory of it.\n"),
 				safe(files_name(&i->files, file->path, 1, name)));
 	}

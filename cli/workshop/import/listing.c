@@ -18,7 +18,6 @@
 #include "cli/core/output/progress.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/letters.h"
 #include "cli/workshop/files/map.h"
@@ -246,7 +245,7 @@ static int bad_row_take(struct listing *i, const struct fields *l, const struct 
 		i->first = *why;
 		listing_place(i, &i->first);
 	}
-	if (i->bad > ROWS_WAIT_MAX || (i->import->dry && !i->c->json))
+	if (i->bad > ROWS_WAIT_MAX || (i->import->dry && !i->c->wants_result))
 		return 0;
 	struct bad_row *row = &i->wait[i->bad - 1];
 	*row = (struct bad_row){ .line = i->list.line, .why = strdup(why->text),
@@ -505,7 +504,7 @@ static int read_rows(struct listing *i, struct fault *f)
 	struct progress p;
 	struct batch *b = &i->import->batch;
 	int rc = list_again(&i->list, f);
-	progress_start(&p, _("importing"), !i->among && !i->c->quiet && !i->c->json);
+	progress_start(&p, _("importing"), !i->among && observer_explains());
 	while (rc == 0) {
 		struct fields l = { 0 };
 		const int got = list_next(&i->list, &l, f);
@@ -721,7 +720,7 @@ static int record(struct listing *i, struct fault *f)
 		     || listing_check_recorded(i, f) < 0 || listing_ask_names(i, f) < 0))
 		return -1;
 	i->import->batch.options.no_names = i->import->no_names;
-	i->import->batch.options.reports_names = !i->c->quiet && !i->c->json;
+	i->import->batch.options.reports_names = observer_explains();
 	int rc = listing_record(i, f);
 	if (rc < 0)
 		fault_prefix(f, "%s", i->path);
@@ -745,20 +744,19 @@ static int record_register(struct listing *i, struct fault *f)
 	struct fault ignored;
 	if (register_import(i, f) == 0 && (i->import->dry || whole_list_done(i, f) == 0))
 		return listing_report(i, f);
-	if (i->c->json || i->import->batch.result.recorded)
+	if (i->c->wants_result || i->import->batch.result.recorded)
 		listing_report(i, &ignored);
 	return -1;
 }
 
 int listing_import(struct import *import, const char *path, struct fault *f)
 {
-	const struct context *c = import->c;
+	const struct import_caller *c = import->c;
 	struct listing *i = listing_new(import, path, f);
 	struct fault unsaid;
 	if (!i)
 		return -1;
-	i->asks = !c->json && !c->quiet && strcmp(path, "-") && isatty(STDIN_FILENO)
-		&& isatty(STDOUT_FILENO);
+	i->asks = observer_can_ask() && strcmp(path, "-");
 	int rc = import->map ? map_read(&i->map, import->map, f) : 0;
 	if (rc == 0 && open_list(i, f) < 0) {
 		if (i->list.is_report && strcmp(path, "-")) {
@@ -766,7 +764,7 @@ int listing_import(struct import *import, const char *path, struct fault *f)
 			return 1;
 		}
 		rc = fault_prefix(f, "%s", path);
-		if (import->dry && c->json && (i->list.columns || i->list.source.sheets > 1))
+		if (import->dry && c->wants_result && (i->list.columns || i->list.source.sheets > 1))
 			listing_look(i, &unsaid);
 	}
 	/* a list that is recorded may have waited as a whole since it was found in a folder */
@@ -871,13 +869,13 @@ struct reading {
 static void tell_line(struct reading *r, unsigned line, const struct fault *f)
 {
 	char words[FAULT_TEXT_MAX];
-	struct context *c = r->i->c;
+	const struct import_caller *c = r->i->c;
 	struct fault placed = *f;
 	fault_prefix(&placed, "line %u", line);
 	if (r->bad++ == 0)
 		r->file->fault = placed;
-	if (r->bad <= LINES_TOLD_MAX && !c->json)
-		fprintf(c->err, "%s%s%s\n", safe(r->file->path), _(": "),
+	if (r->bad <= LINES_TOLD_MAX && !c->wants_result)
+		observer_notice("%s%s%s\n", safe(r->file->path), _(": "),
 			safe_sentence(lang_fault(&placed, words)));
 }
 

@@ -14,7 +14,6 @@
 #define TRAC_IMPORT_LISTING_H
 
 #include "cli/core/output/lang.h"
-#include "cli/terminal/question.h"
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/import/machine_import.h"
 #include "proto/base/hashtable.h"
@@ -39,7 +38,7 @@ struct refused_row {
 
 struct listing {
 	struct import *import;      /* its batch, review list and options are used */
-	struct context *c;
+	const struct import_caller *c;
 	const char *path;
 	struct list list;
 	struct map map;
@@ -93,9 +92,6 @@ int listing_import(struct import *i, const char *path, struct fault *f);
 /* Imports a list found among other files. Its bad rows wait one by one; a list that does not say
  * what happened waits as a whole. */
 int listing_file(struct import *i, struct import_file *file, struct fault *f);
-/* Reads the number by which events name a donor: a SIRET, or the RNA of an association. */
-int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1],
-		struct fault *f);
 /* Whether a file is a list of devices: its titles name an identifier and something more. */
 bool listing_is_list(const char *path);
 /*
@@ -119,7 +115,7 @@ const struct kind *listing_kind(const struct list *l);
 /* Whether the rows have the field, or a part of it: medium.serial. */
 bool listing_has(const struct list *l, const char *field);
 /* Asks until the answer is yes or no. help explains the question. */
-int listing_ask_either(struct listing *i, const char *question, const char *help, bool *yes,
+int listing_ask_either(const char *question, const char *help, bool *yes,
 		       struct fault *f);
 /* The same; -1: no, and nothing is recorded. */
 int listing_ask_yes(struct listing *i, const char *question, const char *help, struct fault *f);
@@ -174,8 +170,6 @@ void old_rows_clear(struct listing *i);
 
 /* --- registers and lists of wipes --- */
 
-/* The answer "kind=history" declares that a list is a register. */
-#define KIND_REGISTER "history"
 /* Assigns the columns about wipes and exits, after a first reading, and sets is_register. */
 int listing_survey(struct listing *i, struct fault *f);
 int register_import(struct listing *i, struct fault *f);
@@ -183,15 +177,6 @@ int register_import(struct listing *i, struct fault *f);
 bool register_reads(const char *field);
 /* Returns the meaning of a usual status, such as "sold" for « Vendu », or NULL. */
 const char *register_known_status(const char *cell);
-#define REGISTER_JSON \
-	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\", \"proposal\", \"asks_siret\"}],\n" \
-	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N, \"recycled\": N, \"alarms\": N, ...},\n" \
-	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\"}],\n" \
-	"  \"unsupported\": [{\"indicators\", \"why\"}]}"
-/* Converts that object to tables for people: the counts, the corrections and the indicators. */
-#define REGISTER_TABLES 3
-void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES]);
-
 /* --- disks --- */
 
 #define LIST_DISKS_MAX 4
@@ -202,9 +187,6 @@ int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, 
 
 /* --- phones --- */
 
-/* Gives each IMEI of the row a field of its own, also one in the column of serial numbers, and
- * drops a serial number beside them that is a placeholder. */
-int row_take_imeis(const struct list *list, struct fields *row, struct fault *f);
 bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
 			const char *maker);
 /* Adds the kind and the technique that follow from a column or a field about factory resets. */
@@ -239,13 +221,6 @@ int listing_save_row_donor(struct listing *i, const struct fields *row, struct f
 
 /* Shows each column, the field that it is, and its first values. */
 int listing_show(struct listing *i, struct fault *f);
-/* A person should check these before the list is recorded. Further ones replace the last. */
-#define DOUBTS_MAX 8
-struct doubts {
-	unsigned count;
-	struct fault at[DOUBTS_MAX];
-};
-void list_doubts(const struct list *l, struct doubts *out);
 /* Names serials that may have lost zeros in front, and other doubts; once. */
 void listing_warn(struct listing *i);
 /* Tells what was passed over, and warns; once. */
@@ -259,11 +234,6 @@ void listing_tell_bad(const struct listing *i, unsigned number, const struct fau
 void listing_place(const struct listing *i, struct fault *why);
 /* Prints how the list was understood, and what is missing or refused, as JSON. */
 int listing_look(const struct listing *i, struct fault *f);
-/* What people call a field: "serial number". */
-const char *listing_label(const char *field, bool french);
-/* A value of that field as people write it; date: room for one. */
-const char *listing_value(const char *field, bool is_date, const char *value, bool french,
-			  char date[TIME_TEXT]);
 /* Prints what became of the rows. -1: some wait, or the output failed. */
 int listing_report(struct listing *i, struct fault *f);
 

@@ -11,8 +11,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/erasure_text.h"
-#include "cli/terminal/screen.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/listing.h"
@@ -160,13 +158,13 @@ static int listing_ask_kind(struct listing *i, struct fault *f)
 		 _("To record another kind of event, type its name and fields, such as: stocked "
 		   "place=shop"));
 	for (;;) {
-		if (question_ask(i->c, &q, answer, f) < 0)
+		if (observer_ask(&q, answer, f) < 0)
 			return -1;
 		if (take_event(&i->list, answer, f) == 0)
 			return listing_kind(&i->list) == kind_by_name("received")
 				       ? 0
 				       : survey_again(i, f);
-		question_refuse(i->c, f);
+		observer_refuse_answer(f);
 	}
 }
 
@@ -210,7 +208,7 @@ static int take_donor(struct listing *i, const char *answer, int proposal, struc
 		/* a reception names the kind of its donor, and nobody shall invent one: that the
 		 * devices are here, and what they are, is known all the same */
 		i->is_unsure = true;
-		said_print(i->c->out, "  ", _("Without a donor, the devices are recorded as "
+		observer_explain("  %s\n", _("Without a donor, the devices are recorded as "
 					      "\"identified\" (described), not as \"received\". "
 					      "When you know the donor, import the list again."));
 		return fields_set(&i->list.fixed, "kind", "identified", f);
@@ -221,7 +219,7 @@ static int take_donor(struct listing *i, const char *answer, int proposal, struc
 	else
 		fault_set(f, FAULT_INPUT, "answer with a number or a word from the list. If you do "
 					  "not know yet, type quit and import the list later");
-	question_refuse(i->c, f);
+	observer_refuse_answer(f);
 	return 1;
 }
 
@@ -248,7 +246,7 @@ static int listing_ask_donor(struct listing *i, const struct map *before, struct
 					    i->c->french));
 	struct question q = { .above = text_end(&above), .ask = ask, .help = _(s.help) };
 	do {
-		rc = question_ask(i->c, &q, answer, f);
+		rc = observer_ask(&q, answer, f);
 		rc = rc < 0 ? rc : take_donor(i, answer, proposal, f);
 	} while (rc > 0);
 	buffer_clear(&above);
@@ -272,7 +270,7 @@ static int listing_ask_field(struct listing *i, const char *field, struct fault 
 		char room[CELL_VALUE_SIZE];
 		snprintf(c.is.field, sizeof c.is.field, "%s", field);
 		c.holds = cell_holds(field);
-		if (question_ask(i->c, &q, answer, f) < 0)
+		if (observer_ask(&q, answer, f) < 0)
 			return -1;
 		const char *value = *answer ? cell_value(&c, answer, room, f) : NULL;
 		if (value && is_accepted(listing_kind(&i->list), field, value, f))
@@ -280,7 +278,7 @@ static int listing_ask_field(struct listing *i, const char *field, struct fault 
 		if (!*answer)
 			fault_set(f, FAULT_INPUT, "this question needs an answer. Type ? for help, "
 						  "or quit to leave");
-		question_refuse(i->c, f);
+		observer_refuse_answer(f);
 	}
 }
 
@@ -305,29 +303,29 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 					    "the certificate: "), n);
 	for (bool warned = false;; warned = true) {
 		/* the end of the input is no answer, either: the list says enough to be recorded */
-		if (question_ask(i->c, &q, answer, f) < 0)
-			return feof(stdin) ? 0 : -1;
+		if (observer_ask(&q, answer, f) < 0)
+			return q.is_at_end ? 0 : -1;
 		if (answer_is_unknown(answer) || (warned && !*answer))
 			return 0;
 		if (*answer && donor_typed(i->c->home, answer, out, f) == 0)
 			return 0;
 		if (*answer)
-			question_refuse(i->c, f);
+			observer_refuse_answer(f);
 		q.ask = _("Type the 14 digits of the SIRET, or press Enter to continue without it "
 			  "(no donor certificate): ");
 	}
 }
 
-int listing_ask_either(struct listing *i, const char *question, const char *help, bool *yes,
+int listing_ask_either(const char *question, const char *help, bool *yes,
 		       struct fault *f)
 {
 	char answer[ANSWER_MAX];
 	struct question q = { .ask = question, .help = help };
-	while (question_ask(i->c, &q, answer, f) == 0) {
+	while (observer_ask(&q, answer, f) == 0) {
 		if (value_yes("", answer, yes, f) == 0)
 			return 0;
 		fault_set(f, FAULT_INPUT, "answer yes or no");
-		question_refuse(i->c, f);
+		observer_refuse_answer(f);
 	}
 	return -1;
 }
@@ -335,7 +333,7 @@ int listing_ask_either(struct listing *i, const char *question, const char *help
 int listing_ask_yes(struct listing *i, const char *question, const char *help, struct fault *f)
 {
 	bool yes = false;
-	if (listing_ask_either(i, question, help, &yes, f) < 0)
+	if (listing_ask_either(question, help, &yes, f) < 0)
 		return -1;
 	return yes ? 0 : fault_set(f, FAULT_USAGE, "%s: nothing was recorded", i->path);
 }
@@ -356,7 +354,7 @@ int listing_ask_names(struct listing *i, struct fault *f)
 	snprintf(question, sizeof question,
 		 _("\nThe column \"%s\" has words such as %s.\nAre they names of people? yes or no: "),
 		 safe(c->title), safe(c->name.text));
-	if (listing_ask_either(i, question, _("Answer yes if this column contains people's names. "
+	if (listing_ask_either(question, _("Answer yes if this column contains people's names. "
 					      "Other members will then see a code instead of each "
 					      "name. If you answer no, they will see the values as "
 					      "written, and can use them to search for the "
@@ -509,8 +507,8 @@ static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 				 word_label(e, k, i->c->french), word_of(e, k + 1, false) ? "," : "\n");
 	for (;;) {
 		/* the end of the input is no answer, either */
-		if (question_ask(i->c, &q, answer, f) < 0)
-			return feof(stdin) ? 0 : -1;
+		if (observer_ask(&q, answer, f) < 0)
+			return q.is_at_end ? 0 : -1;
 		char *end;
 		const long number = strtol(answer, &end, 10);
 		const int is = *end ? word_value(e, answer) : (int)number;
@@ -522,7 +520,7 @@ static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 		}
 		fault_set(f, FAULT_INPUT, "answer with a number or a word from the list, or press "
 					  "Enter");
-		question_refuse(i->c, f);
+		observer_refuse_answer(f);
 	}
 }
 
@@ -556,43 +554,32 @@ void listing_tell_donor(const struct listing *i)
 	const struct { const char *option, *value; } given[] = {
 		{ "--date ", date }, { "--map ", m->map }, { "--sheet ", m->sheet }, { "", i->path },
 	};
-	const unsigned columns = screen_columns(i->c->out);
 	char n[NUMBER_TEXT];
 	struct buffer b;
-	if (!i->nameless || m->dry || i->c->quiet || i->c->json)
+	if (!i->nameless || m->dry || !observer_explains())
 		return;
 	number_text(i->nameless, i->c->french, n);
 	if (donors_of(&i->list) != DONORS_ONE) {
-		wrap_format(i->c->out, _("devices without a donor's SIRET, which no certificate "
+		observer_explain(_("devices without a donor's SIRET, which no certificate "
 					 "will list: %s\n"
 					 "  Add a SIRET column to the list, fill in each row, and "
 					 "import it again.\n"), n);
 		return;
 	}
-	wrap_format(i->c->out, _("devices without a donor's SIRET, which no certificate will list: "
+	observer_explain(_("devices without a donor's SIRET, which no certificate will list: "
 				 "%s. To add the SIRET, run:\n"),
 				 n);
 	/* the same import with the SIRET. The date is the one that was answered: with another one,
 	 * the devices would come a second time */
 	buffer_init(&b, 4 * PATH_MAX);
-	write_format(&b, "trac import --donor SIRET");
+	write_format(&b, "  trac import --donor SIRET");
 	for (size_t k = 0; k < sizeof given / sizeof *given; k++) {
 		if (!given[k].value)
 			continue;
 		write_format(&b, "%c%s", GAP, given[k].option);
 		text_word(&b, given[k].value);
 	}
-	/* a command is copied: it has its own line, and one for each option if that is too long */
-	const char *command = text_end(&b);
-	const bool is_long = columns && text_width(command, strlen(command)) + 2 > columns;
-	fputs("  ", i->c->out);
-	for (; *command; command++) {
-		if (*command == GAP)
-			fputs(is_long ? " \\\n    " : " ", i->c->out);
-		else
-			fputc(*command, i->c->out);
-	}
-	fputc('\n', i->c->out);
+	observer_suggest(text_end(&b));
 	buffer_clear(&b);
 }
 
@@ -698,7 +685,7 @@ static int need_refuse(const struct listing *i, const char *field, struct fault 
  * nobody reads that, nothing is taken. */
 static int take_answers(struct listing *i, const struct map *before, struct fault *f)
 {
-	if (i->c->quiet || i->c->json || !before->fixed.count)
+	if (!observer_explains() || !before->fixed.count)
 		return 0;
 	struct buffer answers;
 	buffer_init(&answers, 4000);
@@ -710,7 +697,7 @@ static int take_answers(struct listing *i, const struct map *before, struct faul
 		write_format(&answers, " %s=%s", safe(one->name), safe(one->value));
 		rc = fields_add(&i->list.fixed, one->name, one->value, f);
 	}
-	wrap_format(i->c->out, "%s%s%s%s\n", i->among ? safe(i->path) : "", i->among ? _(": ") : "",
+	observer_explain("%s%s%s%s\n", i->among ? safe(i->path) : "", i->among ? _(": ") : "",
 		    _("using your earlier answers for lists with these columns:"),
 		    text_end(&answers));
 	buffer_clear(&answers);
@@ -772,7 +759,7 @@ static int check_doubts(struct listing *i, struct fault *f)
 	if (!i->asks || (titles == 0 && !i->spoilt && !i->list.hidden && !has_lost_zeros))
 		return titles;
 	if (titles < 0)
-		wrap_format(i->c->out, "%s\n", safe_sentence(lang_fault(f, words)));
+		observer_explain("%s\n", safe_sentence(lang_fault(f, words)));
 	listing_tell(i);
 	return listing_ask_yes(i, _("Record the list as shown? yes or no: "),
 			       _("Check the warnings above. If you answer no, nothing is recorded, "

@@ -8,7 +8,6 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/wrap.h"
 
 #define SOURCE_KEY_SIZE 17
 
@@ -51,7 +50,7 @@ static enum date_order recall_order(const char *home, const char *key)
 	return order;
 }
 
-static enum date_order ask_person(const struct context *c, const char *file, const char *example)
+static enum date_order ask_person(const char *file, const char *example)
 {
 	char above[PATH_MAX + 400], answer[ANSWER_MAX];
 	struct fault f;
@@ -69,11 +68,11 @@ static enum date_order ask_person(const struct context *c, const char *file, con
 		   "%s has dates such as %s. Which comes first, the day or "
 		   "the month?\n"),
 		 safe(file), safe(example));
-	while (question_ask(c, &q, answer, &f) == 0 && !answer_is_unknown(answer)) {
+	while (observer_ask(&q, answer, &f) == 0 && !answer_is_unknown(answer)) {
 		if (strcmp(answer, "1") == 0 || strcmp(answer, "2") == 0)
 			return *answer == '1' ? DATES_DAY_FIRST : DATES_MONTH_FIRST;
 		fault_set(&f, FAULT_INPUT, "answer 1 or 2");
-		question_refuse(c, &f);
+		observer_refuse_answer(&f);
 	}
 	return DATES_UNDECIDED;
 }
@@ -81,20 +80,17 @@ static enum date_order ask_person(const struct context *c, const char *file, con
 static enum date_order get_answer(struct import *i, const char *file, struct span source,
 				  const char *example)
 {
-	const struct context *c = i->c;
-	const bool is_read = !c->json && !c->quiet;
+	const struct import_caller *c = i->c;
 	char key[SOURCE_KEY_SIZE];
 	struct fault ignored; /* an answer that cannot be stored is asked for again */
 	hash_source(source, key);
 	const enum date_order before = recall_order(c->home, key);
 	enum date_order order = i->dates ? i->dates : before;
-	if (order && !i->dates && is_read && !i->dates_told)
-		wrap_format(c->out,
-			    _("%s: dates are read with --date-order %s, as answered before\n"),
+	if (order && !i->dates && !i->dates_told)
+		observer_explain(_("%s: dates are read with --date-order %s, as answered before\n"),
 			    safe(file), words[order]);
-	if (!order && is_read && !i->dates_unknown && isatty(STDIN_FILENO)
-	    && isatty(STDOUT_FILENO)) {
-		order = ask_person(c, file, example);
+	if (!order && !i->dates_unknown && observer_can_ask()) {
+		order = ask_person(file, example);
 		i->dates_unknown = !order;
 		/* A dry run stores nothing, so it keeps the answer in memory. */
 		if (i->dry)
@@ -126,6 +122,14 @@ int dates_decide_list(struct import *i, const char *path, struct list *l, struct
 		return fault_set(f, FAULT_INPUT, MESSAGE_AMBIGUOUS_DATES, example);
 	list_order_dates(l, order);
 	return 0;
+}
+
+int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path, struct list *l, bool *is_ambiguous, struct fault *f)
+{
+	struct import i = { .c = &(struct import_caller){ .home = home }, .dates = answer, .dry = is_dry_run };
+	const int rc = dates_decide_list(&i, path, l, f);
+	*is_ambiguous = *i.ambiguous;
+	return rc;
 }
 
 enum date_order dates_decide_table(struct import *i, const struct import_file *file,

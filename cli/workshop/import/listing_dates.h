@@ -4,8 +4,6 @@
 
 #include "cli/workshop/import/listing.h"
 
-/* Parses the value of --date-order. */
-int dates_parse_option(const char *value, enum date_order *out, struct fault *f);
 /* Decides the order for the columns of a list, after its first reading. Refuses the list if the
  * order is ambiguous and nobody gives it. */
 int dates_decide_list(struct import *i, const char *path, struct list *l, struct fault *f);

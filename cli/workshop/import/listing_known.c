@@ -19,7 +19,6 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/listing.h"
 #include "proto/base/array.h"
@@ -359,21 +358,20 @@ int listing_add(struct listing *i, struct fields *l, struct defaults *d, const s
 void listing_tell_known(const struct listing *i)
 {
 	char n[NUMBER_TEXT];
-	if (i->c->quiet || i->c->json)
+	if (!observer_explains())
 		return;
 	if (i->here)
-		wrap_format(i->c->out,
-			    _("devices already received on another day, so no new arrival is "
+		observer_explain(_("devices already received on another day, so no new arrival is "
 			      "recorded: %s (if they did arrive again, use --again)\n"),
 			    number_text(i->here, i->c->french, n));
 	if (i->locks)
-		wrap_format(i->c->out, _("devices recorded as locked: %s\n"),
+		observer_explain(_("devices recorded as locked: %s\n"),
 			    number_text(i->locks, i->c->french, n));
 	if (i->not_reset)
-		wrap_format(i->c->out, _("rows skipped because the device is not wiped or reset yet: %s\n"),
+		observer_explain(_("rows skipped because the device is not wiped or reset yet: %s\n"),
 			    number_text(i->not_reset, i->c->french, n));
 	if (i->back)
-		wrap_format(i->c->out, _("rows skipped because their events were undone: %s (to "
+		observer_explain(_("rows skipped because their events were undone: %s (to "
 					 "record them again, use --again)\n"),
 			    number_text(i->back, i->c->french, n));
 }
@@ -733,7 +731,7 @@ int listing_was_recorded(struct listing *i, struct fault *f)
 	/* a person may have something new to say of the same devices */
 	if (i->before.rows && i->asks) {
 		listing_tell_before(i);
-		if (listing_ask_either(i, _("Is there anything new to record or correct for these "
+		if (listing_ask_either(_("Is there anything new to record or correct for these "
 					    "devices? yes or no: "),
 				       _("Answer yes to go through the questions about the list "
 					 "again, for example to record a new arrival or another "
@@ -743,9 +741,9 @@ int listing_was_recorded(struct listing *i, struct fault *f)
 	}
 	/* earlier answers fill what a list with dates does not say, and programs are told what is
 	 * missing */
-	const bool would_wait = i->among || !i->c->json;
+	const bool would_wait = i->among || !i->c->wants_result;
 	i->is_recorded = i->before.rows && !is_new && would_wait
-		&& (i->asks || i->c->json || !listing_has(&i->list, "date"));
+		&& (i->asks || i->c->wants_result || !listing_has(&i->list, "date"));
 	return i->is_recorded;
 }
 
@@ -786,13 +784,13 @@ void listing_tell_before(const struct listing *i)
 {
 	const struct recorded_before *b = &i->before;
 	char n[NUMBER_TEXT], day[TIME_TEXT];
-	if (i->c->quiet || i->c->json)
+	if (!observer_explains())
 		return;
-	wrap_format(i->c->out, _("%s: already recorded on %s (rows: %s); nothing is recorded "
+	observer_explain(_("%s: already recorded on %s (rows: %s); nothing is recorded "
 				 "twice\n"),
 		    listing_name(i), date_text(b->at_ms, b->zone_minutes, i->c->french, day),
 		    number_text(b->rows, i->c->french, n));
-	wrap_format(i->c->out, _("To see the first event from the earlier import of this list: "
+	observer_explain(_("To see the first event from the earlier import of this list: "
 				 "trac show %s\n"
 				 "If the same devices have arrived a second time, import the list "
 				 "with --again.\n"),

@@ -7,7 +7,6 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/import/listing.h"
 
 /* More refused rows than this are only counted. */
@@ -26,15 +25,14 @@ void listing_tell_bad(const struct listing *i, unsigned number, const struct fau
 {
 	char words[FAULT_TEXT_MAX], line[2 * FAULT_TEXT_MAX];
 	struct fault placed = *why;
-	if (number > TOLD_MAX || i->c->json || i->among)
+	if (number > TOLD_MAX || i->c->wants_result || i->among)
 		return;
 	listing_place(i, &placed);
 	snprintf(line, sizeof line, "%s%s%s", listing_name(i), _(": "),
 		 safe_sentence(lang_fault(&placed, words)));
 	/* on a terminal a bar of progress may stand there */
-	if (isatty(fileno(i->c->err)))
-		fputs("\r\033[K", i->c->err);
-	wrap_format(i->c->err, "%s\n", line);
+	observer_clear_status();
+	observer_notice("%s\n", line);
 }
 
 void listing_place(const struct listing *i, struct fault *why)
@@ -45,13 +43,19 @@ void listing_place(const struct listing *i, struct fault *why)
 		fault_prefix(why, "line %u", i->list.line);
 }
 
-/* Where something is told of the list. The first line of it names a list of a folder. */
-static FILE *told(struct listing *i)
+/* Explains something about the list. The first line names a list of a folder. */
+static void explain(struct listing *i, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void explain(struct listing *i, const char *format, ...)
 {
+	char text[8000];
+	va_list arguments;
+	va_start(arguments, format);
+	vsnprintf(text, sizeof text, format, arguments);
+	va_end(arguments);
 	if (i->among && !i->was_named)
-		wrap_format(i->c->out, _("%s:\n"), listing_name(i));
+		observer_explain(_("%s:\n"), listing_name(i));
 	i->was_named = true;
-	return i->c->out;
+	observer_explain("%s", text);
 }
 
 static const char *const passed_text[] = {
@@ -123,7 +127,7 @@ int listing_show(struct listing *i, struct fault *f)
 	char words[FAULT_TEXT_MAX], field[100], date[TIME_TEXT];
 	struct buffer values;
 	const bool french = i->c->french;
-	if (i->c->quiet || i->c->json)
+	if (!observer_explains())
 		return 0;
 	buffer_init(&values, SAMPLES * 1024);
 	table_start(&t);
@@ -159,7 +163,7 @@ int listing_show(struct listing *i, struct fault *f)
 	}
 	buffer_clear(&values);
 	i->was_shown = true;
-	return table_print(&t, i->c->out, f);
+	return observer_show_table(&t, f);
 }
 
 /* Names the columns that are passed over for that reason; PASSED_NOT: for any but the kind. */
@@ -177,7 +181,7 @@ static void tell_columns(struct listing *i, enum passed why, const char *label)
 			     *c->title ? safe(c->title) : _("an untitled column"));
 	}
 	if (titles.used)
-		wrap_format(told(i), "%s%s\n", label, text_end(&titles));
+		explain(i, "%s%s\n", label, text_end(&titles));
 	buffer_clear(&titles);
 }
 
@@ -245,12 +249,12 @@ void listing_warn(struct listing *i)
 {
 	struct doubts d;
 	char words[FAULT_TEXT_MAX];
-	if (i->was_warned || i->c->quiet || i->c->json)
+	if (i->was_warned || !observer_explains())
 		return;
 	i->was_warned = true;
 	list_doubts(&i->list, &d);
 	for (unsigned k = 0; k < d.count; k++)
-		wrap_format(i->c->err, "%s%s%s\n", listing_name(i), _(": "),
+		observer_notice("%s%s%s\n", listing_name(i), _(": "),
 			    safe_sentence(lang_fault(&d.at[k], words)));
 }
 
@@ -259,7 +263,7 @@ void listing_tell(struct listing *i)
 	const struct list *l = &i->list;
 	const bool french = i->c->french;
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], d[NUMBER_TEXT];
-	if (i->was_told || i->c->quiet || i->c->json)
+	if (i->was_told || !observer_explains())
 		return;
 	i->was_told = true;
 	if (!i->was_shown)
@@ -272,18 +276,18 @@ void listing_tell(struct listing *i)
 			 "To record them, import the list again and choose the kind that they "
 			 "belong to, such as a device's identification. Columns not recorded: "));
 	if (l->maker_in)
-		wrap_format(told(i), _("each device's maker is taken from the first words of its "
+		explain(i, _("each device's maker is taken from the first words of its "
 				       "cell in the column %s\n"),
 				       safe(l->maker_in->title));
 	if (l->above[0])
-		wrap_format(told(i), _("text above the header row: %s\n"), safe(l->above));
+		explain(i, _("text above the header row: %s\n"), safe(l->above));
 	if (l->empty || l->totals || l->titles)
-		wrap_format(told(i), _("rows skipped: empty: %s, totals: %s, repeated headers: %s\n"
+		explain(i, _("rows skipped: empty: %s, totals: %s, repeated headers: %s\n"
 				       ),
 			    number_text(l->empty, french, a), number_text(l->totals, french, b),
 			    number_text(l->titles, french, d));
 	if (l->source.letters)
-		wrap_format(told(i), _("character encoding: %s\n"), l->source.letters);
+		explain(i, _("character encoding: %s\n"), l->source.letters);
 	listing_warn(i);
 }
 
@@ -305,7 +309,7 @@ static int report_json(struct listing *i, struct fault *f)
 	json_object_set_new(j, "locked", json_integer(i->locks));
 	json_object_set(j, "history", i->history);
 	json_object_set(j, "warnings", b->result.warnings);
-	return json_print(i->c->out, j, f);
+	return import_set_result(i->import, j, f);
 }
 
 static void report_people(const struct listing *i)
@@ -314,39 +318,38 @@ static void report_people(const struct listing *i)
 	const bool french = i->c->french;
 	char n[4][NUMBER_TEXT];
 	if (i->import->dry) {
-		wrap_format(i->c->out, _("%s: rows read: %s, can be recorded: %s; nothing was recorded\n"),
+		observer_explain(_("%s: rows read: %s, can be recorded: %s; nothing was recorded\n"),
 			    listing_name(i), number_text(i->good + i->bad, french, n[0]),
 			    number_text(i->good, french, n[1]));
 		return;
 	}
-	wrap_format(i->c->out,
-		    i->is_register ? _("%s: rows read: %s, events recorded: %s, unchanged: %s\n")
+	observer_explain(i->is_register ? _("%s: rows read: %s, events recorded: %s, unchanged: %s\n")
 				   : _("%s: rows read: %s, recorded: %s, recorded before: %s\n"),
 		    listing_name(i), number_text(i->good + i->bad, french, n[0]),
 		    number_text(b->result.recorded - i->mended - i->locks - i->described, french,
 				n[1]),
 		    number_text(b->result.known_before, french, n[2]));
 	if (b->result.repeated) {
-		wrap_format(i->c->out, _("duplicate rows, counted once: %s (if they are different "
+		observer_explain(_("duplicate rows, counted once: %s (if they are different "
 					 "events, give each row its own value in a column "
 					 "\"id\")\n"),
 			    number_text(b->result.repeated, french, n[3]));
 	}
 	if (i->bad > i->waiting && !i->is_register)
-		wrap_format(i->c->out, _("rows already decided in a review: %s (trac review --all "
+		observer_explain(_("rows already decided in a review: %s (trac review --all "
 					 "lists them)\n"),
 			    number_text(i->bad - i->waiting, french, n[3]));
 	listing_tell_known(i);
 	if (i->mended)
-		wrap_format(i->c->out, _("rows corrected, because they had been recorded earlier "
+		observer_explain(_("rows corrected, because they had been recorded earlier "
 					 "with another donor or with no donor: %s\n"),
 					 number_text(i->mended, french, n[3]));
 	if (i->settled)
-		wrap_format(i->c->out, _("rows that an earlier import had kept for review, and "
+		observer_explain(_("rows that an earlier import had kept for review, and "
 					 "that are now recorded: %s\n"),
 			    number_text(i->settled, french, n[3]));
 	if (i->announces && i->good)
-		wrap_format(i->c->out, "%s\n",
+		observer_explain("%s\n",
 			    _("The devices are recorded as announced: they are not here yet. When "
 			      "they arrive, scan each one, or import the list of those that "
 			      "arrived." ));
@@ -358,9 +361,9 @@ int listing_report(struct listing *i, struct fault *f)
 	const unsigned long rows = (unsigned long)(i->good + i->bad);
 	if (i->is_recorded && !i->asks)
 		listing_tell_before(i);
-	if (i->c->json && (i->import->dry ? listing_look(i, f) : report_json(i, f)) < 0)
+	if (i->c->wants_result && (i->import->dry ? listing_look(i, f) : report_json(i, f)) < 0)
 		return -1;
-	if (!i->c->json && !i->c->quiet && !i->is_recorded)
+	if (observer_explains() && !i->is_recorded)
 		report_people(i);
 	if (i->import->dry && i->bad) {
 		fault_take(f, FAULT_INPUT, i->first.text, i->first.parts);
@@ -374,12 +377,12 @@ int listing_report(struct listing *i, struct fault *f)
 	}
 	if (!i->waiting)
 		return 0;
-	if (i->waiting == 1 && !i->c->json)
+	if (i->waiting == 1 && !i->c->wants_result)
 		return fault_set(f, FAULT_INPUT, "%s: one row needs a decision. Run trac review to "
 						 "see it",
 				 i->path);
 	/* people have read the reasons already */
-	if (!i->c->json)
+	if (!i->c->wants_result)
 		return fault_set(f, FAULT_INPUT, "%s: %u of %lu rows need a decision. Run trac "
 						 "review to list them",
 				 i->path, i->waiting, rows);
@@ -438,8 +441,7 @@ int listing_look(const struct listing *i, struct fault *f)
 	/* those of a workbook, for --sheet */
 	for (unsigned k = 0; k < i->list.source.sheets; k++)
 		json_array_append_new(sheets, json_text(i->list.source.sheet[k].name));
-	return json_print(
-		i->c->out,
+	return import_set_result(i->import,
 		json_pack(
 			"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s?, s:O*}",
 			"file", json_path(i->path), "recorded_before", listing_before_json(i),

@@ -15,9 +15,9 @@
 
 #include <jansson.h>
 
+#include "cli/core/output/observer.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/review/waiting.h"
-#include "cli/terminal/verb.h"
 #include "cli/workshop/import/machines.h"
 
 /* Two disks of one machine with one serial. */
@@ -26,7 +26,7 @@ struct shared {
 };
 
 struct import {
-	struct context *c;
+	const struct import_caller *c;
 	struct batch batch;
 	struct files files;
 	struct machines machines;
@@ -51,6 +51,7 @@ struct import {
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
 	unsigned taken_up;          /* recorded of files that waited for an inventory */
+	json_t *result;                /* for the caller of import_run() */
 	json_t *unwiped;            /* owned; disks that were seen and still hold data */
 	json_t *left_out;           /* owned; storage that was seen and is not recorded */
 	json_t *added;              /* owned by reread_run(); the events that it adds, by id */
@@ -168,6 +169,23 @@ int fields_join(struct fields *l, const struct fields *from, struct fault *f);
 char *fields_row(const struct fields *l);
 /* "HP EliteBook 840 G3 5CG7TEST0V". */
 void device_words(const struct found_device *d, char out[200]);
+
+/* Reads and recognises the file at path, or all files below a folder. A file that cannot be read
+ * is added with a fault. -1: no memory, or too many files. */
+int files_add(struct files *l, const char *path, struct fault *f);
+/* The same for a PDF or a text in UTF-8 that is in memory, and is copied. `path` only names it. */
+int files_add_bytes(struct files *l, const char *path, unsigned folder, struct span bytes,
+		    int64_t mtime_ms, struct fault *f);
+
+/* An import without files or options. The caller opens its batch and its review list. */
+struct import *import_create(const struct import_caller *c, struct fault *f);
+void import_destroy(struct import *i);
+/* Finds duplicates and machines among the files that were added. Call it before import_record(). */
+int files_group(struct import *i, struct fault *f);
+/* Records the files, and saves the questions that they raise in the review list. */
+int import_record(struct import *i, struct fault *f);
+/* Takes the result for the caller. Fails if it is NULL, for lack of memory. */
+int import_set_result(struct import *i, json_t *result, struct fault *f);
 
 /* --- what becomes of a file --- */
 

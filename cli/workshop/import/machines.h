@@ -9,13 +9,10 @@
 #include "cli/core/output/fields.h"
 #include "cli/core/output/files.h"
 #include "cli/workshop/files/storage.h"
+#include "cli/workshop/import/import.h"
 #include "proto/ident/ident.h"
 #include "proto/members/registry.h"
 
-/* Files per import: a large workshop produces a few hundred a day. What 4,096 files
- * say takes less than 100 MB. */
-#define IMPORT_FILES_MAX 4096
-#define IMPORT_DEPTH_MAX 16
 /* The maximum size of an attachment. */
 #define IMPORT_BYTES_MAX ATTACHMENT_BYTES_MAX
 

@@ -13,7 +13,6 @@
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/import/evidence.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
@@ -212,12 +211,12 @@ static void note_attachment(void *ctx, const Trac__HeldFile *file)
 
 static int reread_attachments(struct reread *r)
 {
-	const struct context *c = r->i->c;
+	const struct import_caller *c = r->i->c;
 	struct progress p;
 	int rc = attach_each(c->home, note_attachment, r, r->f);
 	if (rc == 0 && r->is_full)
 		rc = fault_set(r->f, FAULT_IO, "no memory");
-	progress_start(&p, _("importing"), !c->quiet && !c->json);
+	progress_start(&p, _("importing"), observer_explains());
 	for (unsigned k = 0; rc == 0 && k < r->count; k++) {
 		hex_write(r->name, r->kept[k].b, HASH_SIZE);
 		rc = defer_refusal(r, reread_attachment(r, &r->kept[k]), r->name);
@@ -229,7 +228,7 @@ static int reread_attachments(struct reread *r)
 
 /* --- the result --- */
 
-static int print_added(const struct context *c, const json_t *added, struct fault *f)
+static int print_added(const json_t *added, struct fault *f)
 {
 	struct text_table t;
 	table_start(&t);
@@ -253,42 +252,41 @@ static int print_added(const struct context *c, const json_t *added, struct faul
 		table_cell(&t, "%s", names.used ? safe(text_end(&names)) : "-");
 		buffer_clear(&names);
 	}
-	return table_print(&t, c->out, f);
+	return observer_show_table(&t, f);
 }
 
 static int print_people(const struct reread *r, const json_t *added)
 {
-	const struct context *c = r->i->c;
+	const struct import_caller *c = r->i->c;
 	const size_t count = json_array_size(added);
 	char reports[NUMBER_TEXT], events[NUMBER_TEXT];
-	if (count && print_added(c, added, r->f) < 0)
+	if (count && print_added(added, r->f) < 0)
 		return -1;
-	wrap_format(c->out,
-		    r->i->dry ? _("Reports read: %s. Missing events: %s. Nothing was recorded.\n")
+	observer_explain(r->i->dry ? _("Reports read: %s. Missing events: %s. Nothing was recorded.\n")
 			      : _("Reports read: %s. Events added: %s.\n"),
 		    number_text(r->reports, c->french, reports),
 		    number_text(count, c->french, events));
 	if (count && !r->i->dry)
-		fprintf(c->out, "%s\n  trac reassess\n",
+		observer_explain("%s\n  trac reassess\n",
 			_("To list the devices that no longer count as erased, and their donors, run:"));
 	return 0;
 }
 
 static int print_result(const struct reread *r)
 {
-	const struct context *c = r->i->c;
+	const struct import_caller *c = r->i->c;
 	json_t *added = json_array();
 	for (void *at = json_object_iter(r->i->added); at;
 	     at = json_object_iter_next(r->i->added, at))
 		json_array_append(added, json_object_iter_value(at));
 	int rc = 0;
-	if (c->json)
-		rc = json_print(c->out,
+	if (c->wants_result)
+		rc = import_set_result(r->i,
 				json_pack("{s:I, s:I, s:O, s:o}", "reports", (json_int_t)r->reports,
 					  "recorded", (json_int_t)r->i->batch.result.recorded,
 					  "added", added, "entries", import_entries(r->i)),
 				r->f);
-	else if (!c->quiet)
+	else if (observer_explains())
 		rc = print_people(r, added);
 	json_decref(added);
 	return rc;

@@ -13,10 +13,7 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/question.h"
-#include "cli/terminal/verb.h"
-#include "cli/terminal/wrap.h"
-#include "cli/workshop/import/inbox.h"
+#include "cli/workshop/import/import.h"
 #include "proto/base/template.h"
 #include "proto/event/reflect.h"
 
@@ -101,19 +98,14 @@ static bool is_like(const struct waiting_item *a, const struct waiting_item *b)
 	}
 }
 
-static int list_people(struct context *c, const struct waiting *r, bool all, struct fault *f)
+void review_tabulate(const struct waiting *r, bool all, struct text_table *t)
 {
 	char file[REVIEW_FILE_SIZE], what[FAULT_TEXT_MAX], why[FAULT_TEXT_MAX];
-	struct text_table t;
-	if (!waiting_count(r) && !all) {
-		wrap_format(c->out, _("nothing to review\n"));
-		return 0;
-	}
-	table_start(&t);
-	table_column(&t, _("No."), COLUMN_RIGHT);
-	table_column(&t, _("File"), COLUMN_WRAP);
-	table_column(&t, _("What"), COLUMN_WRAP);
-	table_column(&t, _("Why"), COLUMN_WRAP);
+	table_start(t);
+	table_column(t, _("No."), COLUMN_RIGHT);
+	table_column(t, _("File"), COLUMN_WRAP);
+	table_column(t, _("What"), COLUMN_WRAP);
+	table_column(t, _("Why"), COLUMN_WRAP);
 	for (unsigned n = 0; n < r->count; n++) {
 		const struct waiting_item *i = &r->item[n];
 		/* the first of the items above that waits for the same reason */
@@ -122,57 +114,30 @@ static int list_people(struct context *c, const struct waiting *r, bool all, str
 			continue;
 		review_file(r, i, file);
 		review_words(i->what, i->what_parts, what);
-		table_line(&t);
-		table_cell(&t, "%u", i->number);
-		table_cell(&t, "%s", safe(file));
-		table_cell(&t, "%s", safe(*i->what ? what : _(i->format)));
+		table_line(t);
+		table_cell(t, "%u", i->number);
+		table_cell(t, "%s", safe(file));
+		table_cell(t, "%s", safe(*i->what ? what : _(i->format)));
 		while (first < i && (first->state != ITEM_WAITS || !is_like(first, i)))
 			first++;
 		if (i->state != ITEM_WAITS)
-			table_cell(&t, "%s", _(i->reason ? i->reason : item_state_name(i->state)));
+			table_cell(t, "%s", _(i->reason ? i->reason : item_state_name(i->state)));
 		else if (first != i)
-			table_cell(&t, _("as No. %u"), first->number);
+			table_cell(t, _("as No. %u"), first->number);
 		else
-			table_cell(&t, "%s",
+			table_cell(t, "%s",
 				   safe_sentence(review_words(i->why, i->why_parts, why)));
 	}
-	if (table_print(&t, c->out, f) < 0)
-		return -1;
-	for (unsigned i = 0; i < r->count; i++)
-		review_tell_list(c, r, &r->item[i]);
-	if (waiting_count(r))
-		wrap_format(c->out, "\n%s\n", _("To record an item: trac review --accept N\n"
-						"To dismiss an item: trac review --dismiss N"));
-	return 0;
 }
 
-static int list(struct context *c, bool all, struct fault *f)
+json_t *review_list(const struct waiting *r, bool all)
 {
-	struct waiting r;
-	struct inbox in = { 0 };
 	json_t *items = json_array();
-	int rc = waiting_open(&r, c->home, false, f);
-	for (unsigned i = 0; rc == 0 && c->json && i < r.count; i++) {
-		if (all || r.item[i].state == ITEM_WAITS)
-			json_array_append_new(items, review_json(&r.item[i]));
+	for (unsigned i = 0; i < r->count; i++) {
+		if (all || r->item[i].state == ITEM_WAITS)
+			json_array_append_new(items, review_json(&r->item[i]));
 	}
-	if (rc == 0)
-		rc = inbox_load(&in, c->home, f);
-	const bool has_items = all || waiting_count(&r) > 0;
-	if (rc == 0 && c->json)
-		rc = json_print(c->out, json_pack("{s:O, s:I, s:o}", "items", items, "waiting",
-						  (json_int_t)waiting_count(&r), "inbox",
-						  inbox_benches_json(&in)), f);
-	if (rc == 0 && !c->json && (has_items || !in.bench_count))
-		rc = list_people(c, &r, all, f);
-	if (rc == 0 && !c->json && in.bench_count) {
-		fputs(has_items ? "\n" : "", c->out);
-		rc = inbox_print_benches(c, &in, f);
-	}
-	inbox_clear(&in);
-	json_decref(items);
-	waiting_close(&r);
-	return rc;
+	return items;
 }
 
 struct waiting_item *review_find_number(struct waiting *r, const char *number, struct fault *f)
@@ -204,7 +169,7 @@ static const char *reason_typed(const char *typed, struct fault *f)
 	return NULL;
 }
 
-static int leave_out(struct context *c, struct waiting *r, struct waiting_item *i,
+static int leave_out(const struct import_caller *c, struct waiting *r, struct waiting_item *i,
 		     const char *reason, struct fault *f)
 {
 	const bool has_copy = !review_is_list(i) && !i->row;
@@ -221,13 +186,12 @@ static int leave_out(struct context *c, struct waiting *r, struct waiting_item *
 	return 0;
 }
 
-static int dismiss(struct context *c, const struct arguments *a, const char *number,
-		   struct day_said *before, struct fault *f)
+static int dismiss(const struct review_request *q, const char *number, struct fault *f)
 {
-	(void)before;
+	const struct import_caller *c = &q->caller;
 	struct waiting r;
-	const char *typed = given(a, "reason");
-	const bool asks = !typed && review_can_ask(c);
+	const char *typed = q->reason;
+	const bool asks = !typed && observer_can_ask();
 	const char *reason = asks ? NULL : reason_typed(typed, f);
 	if (!asks && !reason)
 		return -1;
@@ -240,16 +204,16 @@ static int dismiss(struct context *c, const struct arguments *a, const char *num
 	const bool is_failure = i && i->line && !i->row
 		&& (strstr(i->what, "): failure") || strstr(i->what, "): partial"));
 	if (i && asks)
-		reason = review_ask_reason(c, &r, i, f);
+		reason = review_ask_reason(&r, i, f);
 	rc = i && reason ? leave_out(c, &r, i, reason, f) : -1;
-	if (rc == 0 && !c->quiet && !c->json)
-		wrap_format(c->out, _("dismissed: %s\n"), safe(i->file));
-	if (rc == 0 && !c->quiet && !c->json && is_failure)
-		wrap_format(c->out, _("Any failed wipe that was already recorded from a report "
+	if (rc == 0)
+		observer_explain(_("dismissed: %s\n"), safe(i->file));
+	if (rc == 0 && is_failure)
+		observer_explain(_("Any failed wipe that was already recorded from a report "
 				      "stays on record. That disk does not count as erased until "
 				      "it is wiped again.\n"));
-	if (rc == 0 && c->json)
-		rc = json_print(c->out, review_json(i), f);
+	if (rc == 0)
+		json_array_append_new(q->decided, review_json(i));
 	waiting_close(&r);
 	return rc;
 }
@@ -259,15 +223,13 @@ static int dismiss(struct context *c, const struct arguments *a, const char *num
 #define NUMBERS "0123456789,-"
 
 struct several {
-	struct context *c;
-	struct arguments rest;         /* without the numbers among the operands */
-	review_decide *decide;
+	const struct review_request *request;
 	struct waiting before;          /* what waited at the start */
 	struct day_said day;
 	unsigned done, left;           /* left: they go on waiting */
 };
 
-static bool is_numbers(const char *word)
+bool review_is_numbers(const char *word)
 {
 	return *word >= '0' && *word <= '9' && !word[strspn(word, NUMBERS)];
 }
@@ -297,6 +259,12 @@ static int several_check(const char *word, struct fault *f)
 	return 0;
 }
 
+static int decide_item(struct several *s, const char *number, struct fault *f)
+{
+	return s->request->dismisses ? dismiss(s->request, number, f)
+				     : review_accept(s->request, number, &s->day, f);
+}
+
 static int decide_one(struct several *s, unsigned number, struct fault *f)
 {
 	const struct waiting_item *was = waiting_number(&s->before, number);
@@ -305,24 +273,23 @@ static int decide_one(struct several *s, unsigned number, struct fault *f)
 	char text[16];
 	int rc = 0;
 	/* decided so before: the same command goes on where somebody left it */
-	if (was && was->state == (s->decide == review_accept ? ITEM_ACCEPTED : ITEM_DISMISSED)) {
+	if (was && was->state == (s->request->dismisses ? ITEM_DISMISSED : ITEM_ACCEPTED)) {
 		review_decided(was, &why);
-		if (!s->c->json && !s->c->quiet)
-			question_refuse(s->c, &why);
+		observer_refuse_answer(&why);
 		return 0;
 	}
 	/* an inventory that was accepted just now settles the wipes that waited for it */
 	if (s->done && waited) {
 		struct waiting now;
-		rc = waiting_open(&now, s->c->home, false, f);
+		rc = waiting_open(&now, s->request->caller.home, false, f);
 		const struct waiting_item *is = rc == 0 ? waiting_number(&now, number) : NULL;
 		if (rc == 0)
 			rc = !is || is->state != ITEM_WAITS;
 		waiting_close(&now);
 	}
 	snprintf(text, sizeof text, "%u", number);
-	if (rc == 0 && (rc = s->decide(s->c, &s->rest, text, &s->day, f)) > 0) {
-		question_refuse(s->c, f);
+	if (rc == 0 && (rc = decide_item(s, text, f)) > 0) {
+		observer_refuse_answer(f);
 		s->left++;
 		return 0;
 	}
@@ -343,34 +310,17 @@ static int decide_word(struct several *s, const char *word, struct fault *f)
 	return rc;
 }
 
-/* How many operands are numbers of items; they stand before any FIELD=VALUE. */
-static int review_numbers(const struct arguments *a)
+int review_decide(const struct review_request *q, struct fault *f)
 {
-	int count = 0;
-	while (count < a->count && is_numbers(a->operand[count]))
-		count++;
-	return count;
-}
-
-/* Decides the items that first names, as "4", "2-6" or "2,3,5", and those operands. The first
- * refusal ends it, and says how many are done; what goes on waiting does not. */
-static int review_several(struct context *c, const struct arguments *a, const char *first,
-		   review_decide *decide, struct fault *f)
-{
-	const int more = review_numbers(a);
-	struct several s = { .c = c, .rest = *a, .decide = decide };
-	if (!more && (!is_numbers(first) || !strpbrk(first, ",-")))
-		return decide(c, a, first, &s.day, f) ? -1 : 0;
-	s.day.has_several = true;
-	s.rest.operand += more;
-	s.rest.count -= more;
-	int rc = several_check(first, f);
-	for (int k = 0; rc == 0 && k < more; k++)
-		rc = several_check(a->operand[k], f);
-	/* what names a device or a disk is said of one item: else several would become one */
+	struct several s = { .request = q };
 	struct fields said = { 0 };
+	if (!review_is_numbers(q->items) || !strpbrk(q->items, ",-"))
+		return decide_item(&s, q->items, f) ? -1 : 0;
+	s.day.has_several = true;
+	/* what names a device or a disk is said of one item: else several would become one */
+	int rc = several_check(q->items, f);
 	if (rc == 0)
-		rc = fields_add_words(&said, NULL, s.rest.operand, s.rest.count, f);
+		rc = fields_add_words(&said, NULL, q->field, q->count, f);
 	if (rc == 0 && (device_said(&said) || fields_value(&said, "device")
 			|| fields_value(&said, "medium.serial")))
 		rc = fault_set(f, FAULT_USAGE, "a serial number applies to only one device. Accept "
@@ -378,16 +328,13 @@ static int review_several(struct context *c, const struct arguments *a, const ch
 	fields_clear(&said);
 	if (rc < 0)
 		return -1;
-	rc = waiting_open(&s.before, c->home, false, f);
+	rc = waiting_open(&s.before, q->caller.home, false, f);
 	if (rc == 0)
-		rc = decide_word(&s, first, f);
-	for (int k = 0; rc == 0 && k < more; k++)
-		rc = decide_word(&s, a->operand[k], f);
+		rc = decide_word(&s, q->items, f);
 	waiting_close(&s.before);
 	if (rc == 0 && s.left)
 		rc = fault_set(f, FAULT_USAGE, "items recorded: %u; items that still need an "
-					       "answer: %u",
-			       s.done, s.left);
+					       "answer: %u", s.done, s.left);
 	return rc;
 }
 
@@ -399,84 +346,22 @@ bool review_is_list(const struct waiting_item *i)
 	       && access(i->file, R_OK) == 0;
 }
 
-void review_tell_list(const struct context *c, const struct waiting *r,
+void review_tell_list(const struct waiting *r,
 		      const struct waiting_item *i)
 {
 	char name[REVIEW_FILE_SIZE];
 	struct buffer path;
-	if (c->json || c->quiet || !review_is_list(i))
+	if (!observer_explains() || !review_is_list(i))
 		return;
 	review_file(r, i, name);
 	/* the command has a line of its own: it is copied, and must not be wrapped */
-	wrap_format(c->out, _("\n"
+	observer_explain(_("\n"
 			      "To record the list %s, run this command and answer its "
 			      "questions:\n"),
 		    safe(name));
 	buffer_init(&path, 4 * PATH_MAX);
+	write_format(&path, "trac import ");
 	text_word(&path, i->file);
-	fprintf(c->out, "trac import %s\n", text_end(&path));
+	observer_suggest(text_end(&path));
 	buffer_clear(&path);
 }
-
-static int run(struct context *c, const struct arguments *a, struct fault *f)
-{
-	bool takes = given(a, "accept") != NULL, drops = given(a, "dismiss") != NULL;
-	if (takes && drops)
-		return fault_set(f, FAULT_USAGE, "--accept and --dismiss cannot be used together");
-	const bool says = a->count > (drops ? review_numbers(a) : 0);
-	if ((says || given(a, "date")) && !takes)
-		return fault_set(f, FAULT_USAGE, says ? "FIELD=VALUE can be used only with "
-							"--accept N"
-				 : FAULT_WORDS("--date can be used only with --accept N"));
-	if (takes)
-		return review_several(c, a, given(a, "accept"), review_accept, f);
-	return drops ? review_several(c, a, given(a, "dismiss"), dismiss, f)
-		     : list(c, given(a, "all") != NULL, f);
-}
-
-static const struct option_row option[] = {
-	{ "accept", 0, "N", false,
-	  N_("record item N, or several items (2-6 or 2,3,5); FIELD=VALUE applies to each item") },
-	{ "dismiss", 0, "N", false,
-	  N_("dismiss item N, or several items (2-6 or 2,3,5), without recording them") },
-	{ "date", 0, "DATE", false,
-	  N_("the date of items whose own date is missing or rejected; also corrects the date of "
-	     "a report that you accept alone. mtime uses the file's modification time") },
-	{ "reason", 0, "WORD", false,
-	  N_("reason for --dismiss: duplicate, not_ours, test, unusable or other") },
-	{ "all", 'a', NULL, false, N_("also list accepted and dismissed items") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_review = {
-	.name = "review", .operands = "[FIELD=VALUE...]",
-	.summary = N_("accept or dismiss the items that an import could not record"),
-	.manual = N_("An import keeps every file or row that identifies no device, or is in doubt, "
-		     "as a numbered\n"
-		     "item. Without options, this command lists the items.\n"
-		     "--accept records the item. In a terminal, you are asked for any missing "
-		     "values. You can\n"
-		     "also specify them as FIELD=VALUE, which overrides the values in a row of a "
-		     "list.\n"
-		     "device= accepts any identifier of a known device. A wipe is recorded for the "
-		     "device that\n"
-		     "contains the disk, if that device is known.\n\n"
-		     "Examples:\n"
-		     "  trac review --accept 3 serial=5CD1234XYZ maker=HP\n"
-		     "  trac review --accept 3 device=5CD1234XYZ\n"
-		     "  trac review --accept 4 kind=data_erased serial=5CD1234XYZ maker=HP ...\n"
-		     "  trac review --dismiss 5 --reason duplicate"),
-	.json = "{\"items\": [ITEM], \"waiting\": N, \"inbox\": the benches of trac inbox};\n"
-		"with --accept and --dismiss: ITEM, one after the other for several\n"
-		"ITEM: {\"number\": N, \"state\": \"waits\", \"accepted\" or \"dismissed\", \"file\",\n"
-		" \"sha256\", \"format\", \"line\": N, \"what\", \"why\", \"reason\", \"at\": time,\n"
-		" \"what_parts\", \"why_parts\": the templates of \"what\" and \"why\",\n"
-		" \"row\": the fields of the imported row,\n"
-		" \"event\": the reference of its event (if undone, the item waits again),\n"
-		" \"likely\": the serial of the device that is probably meant,\n"
-		" \"may_be_other\": true if another device has its serial, so serial=none is accepted,\n"
-		" \"questions\": the values to ask for, [{\"field\", \"ask\", \"help\", \"value\",\n"
-		" \"needed\", \"choices\": [[word, in English, in French]]}]}",
-	.option = option, .most = OPERANDS_ANY, .run = run,
-	.records = true,
-};

@@ -10,26 +10,11 @@
 
 #include <jansson.h>
 
-#include "cli/terminal/person.h"
 #include "cli/workshop/import/machine_import.h"
 
-/* Why something is left out: a fixed set of words, which can be counted and contain no personal
- * data. */
-struct review_reason {
-	const char *word, *french;         /* as it is typed */
-	const char *text;                  /* N_(), as a person would say it */
-};
-#define REVIEW_REASONS 5
-extern const struct review_reason review_reason[REVIEW_REASONS];
-
-/* The item with that number; NULL with a fault. */
-struct waiting_item *review_find_number(struct waiting *r, const char *number, struct fault *f);
 /* Refuses an item that does not wait any more. */
 int review_decided(const struct waiting_item *i, struct fault *f);
 json_t *review_json(const struct waiting_item *i);
-/* What is most likely of a wipe whose device is not known: "own", the computer that wiped the disk
- * has it; "none", no device, as with the disks that a bench wipes; "": nothing is. */
-const char *review_likely(const struct waiting_item *i);
 /* A text of an item in the language of the reader; an older version kept no parts. */
 const char *review_words(const char *text, const char *parts, char out[FAULT_TEXT_MAX]);
 
@@ -41,9 +26,6 @@ void review_name(const struct waiting *r, const struct waiting_item *i, char out
 
 /* Whether a list waits as a whole, and stands where it was. */
 bool review_is_list(const struct waiting_item *i);
-/* Prints the command that records such a list; nothing for other items. */
-void review_tell_list(const struct context *c, const struct waiting *r,
-		      const struct waiting_item *i);
 
 /* --- questions --- */
 
@@ -66,10 +48,6 @@ struct day_said {
 	char folder[PATH_MAX];
 	bool has_several;                  /* the command decides several items */
 };
-/* Returns 1 if the item goes on waiting, as the person does not know enough yet; *f says so. */
-typedef int review_decide(struct context *c, const struct arguments *a, const char *number,
-			  struct day_said *before, struct fault *f);
-
 /* --- accepting --- */
 
 struct acceptance {
@@ -89,8 +67,9 @@ struct acceptance {
 	unsigned last;                     /* by review_others(): the last item before them */
 };
 
-/* trac review --accept N FIELD=VALUE... */
-review_decide review_accept;
+/* Returns 1 if the item goes on waiting, as the person does not know enough yet; *f says so. */
+int review_accept(const struct review_request *args, const char *number, struct day_said *before,
+		  struct fault *f);
 /* Asks tracd which device has the disk of the wipe. */
 int accept_look(struct acceptance *a, struct fault *f);
 /* Forgets the device that a provisional failure has assumed: the disk is in none. */
@@ -98,8 +77,6 @@ void accept_without_holder(struct acceptance *a);
 
 /* --- questions --- */
 
-/* Whether a person is at the terminal who wants to be asked. */
-bool review_can_ask(const struct context *c);
 /* Whether an answer says that there is none: "0", "none", "aucun". Who says nothing knows
  * nothing. */
 bool answer_is_none(const char *answer);
@@ -113,7 +90,7 @@ void review_keep_day(const struct acceptance *a);
  * it is about no field, or nobody answers. */
 bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *f);
 /* Asks why an item is left out. NULL with a fault: no answer. */
-const char *review_ask_reason(struct context *c, const struct waiting *r,
+const char *review_ask_reason(const struct waiting *r,
 			      const struct waiting_item *i, struct fault *f);
 
 #endif

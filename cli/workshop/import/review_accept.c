@@ -12,7 +12,6 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/eui.h"
 #include "cli/workshop/import/evidence.h"
@@ -492,7 +491,7 @@ static int record_item(struct acceptance *a, const char *date, struct fault *f)
 	if (!date || fields_value(&a->said, "date"))
 		return rc;
 	if (rc == 0)
-		wrap_format(a->i->c->err, _("Item %u keeps its own date, so --date has no effect "
+		observer_notice(_("Item %u keeps its own date, so --date has no effect "
 					    "on it. To replace a valid date, use date=DATE.\n"),
 			    a->item->number);
 	if (rc == 0 || !fault_field(f, field, sizeof field) || strcmp(field, "date"))
@@ -502,17 +501,17 @@ static int record_item(struct acceptance *a, const char *date, struct fault *f)
 
 /* --- the verb --- */
 
-static int accept_one(struct acceptance *a, struct waiting_item *item, const struct arguments *args,
+static int accept_one(struct acceptance *a, struct waiting_item *item, const struct review_request *args,
 		      struct fault *f)
 {
-	const char *date = given(args, "date");
+	const char *date = args->date;
 	if (review_is_list(item)) {
-		review_tell_list(a->i->c, &a->i->review, item);
+		review_tell_list(&a->i->review, item);
 		return fault_set(f, FAULT_USAGE, "nothing was recorded, because review item %u is "
 						 "a whole file of devices, not a single row. "
 						 "Import that file with trac import", item->number);
 	}
-	int rc = fields_add_words(&a->said, review_kind(item), args->operand, args->count, f);
+	int rc = fields_add_words(&a->said, review_kind(item), args->field, args->count, f);
 	const char *serial = fields_value(&a->said, "serial");
 	a->is_other = item->row && serial && answer_is_none(serial);
 	if (a->is_other)
@@ -557,49 +556,44 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 	return waiting_save(r, f) < 0 ? -1 : rc;
 }
 
-static int accept_tell(const struct acceptance *a, struct fault *f)
+static void accept_tell(const struct acceptance *a)
 {
-	const struct context *c = a->i->c;
+	const struct import_caller *c = a->i->c;
 	const struct waiting_item *item = a->item;
 	const struct waiting *r = &a->i->review;
 	char what[FAULT_TEXT_MAX], n[NUMBER_TEXT];
 	/* what names the device of the wipe; NULL: it is of the disk alone */
 	const char *device = device_said(&a->said);
 	device = device ? device : device_said(&a->asked.identity);
-	if (c->json)
-		return json_print(c->out, review_json(item), f);
-	if (c->quiet)
-		return 0;
-	wrap_format(c->out, _("recorded: %s\n"), safe(*item->what
+	observer_explain(_("recorded: %s\n"), safe(*item->what
 		    ? review_words(item->what, item->what_parts, what) : item->file));
 	if (a->wipe && device)
-		wrap_format(c->out, _("  in the device %s\n"), safe(device));
+		observer_explain(_("  in the device %s\n"), safe(device));
 	if (a->i->taken_up)
-		wrap_format(c->out, _("some wipes imported earlier could not be recorded, because "
+		observer_explain(_("some wipes imported earlier could not be recorded, because "
 				      "their devices were unknown. Those devices are now "
 				      "identified. Wipes now recorded: %s\n"),
 			    number_text(a->i->taken_up, c->french, n));
 	for (unsigned k = 0; k < r->count; k++) {
 		const struct waiting_item *i = &r->item[k];
 		if (i->number > a->last)
-			wrap_format(c->out, _("  The same cell of the list has another serial "
+			observer_explain(_("  The same cell of the list has another serial "
 					      "number: %s. If this number belongs to a second "
 					      "device, accept it. Otherwise, dismiss it:\n"
 					      "    trac review --accept %u\n"
 					      "    trac review --dismiss %u\n"),
 				    safe(i->what), i->number, i->number);
 	}
-	return 0;
 }
 
-int review_accept(struct context *c, const struct arguments *args, const char *number,
+int review_accept(const struct review_request *args, const char *number,
 		  struct day_said *before, struct fault *f)
 {
 	struct import *i = calloc(1, sizeof *i);
 	if (!i)
 		return fault_set(f, FAULT_IO, "no memory");
 	struct acceptance a = { .i = i, .before = before };
-	i->c = c;
+	const struct import_caller *c = i->c = &args->caller;
 	i->batch.client.fd = -1;
 	i->review.lock = -1;
 	home_commune(c->home, i->commune);
@@ -609,12 +603,13 @@ int review_accept(struct context *c, const struct arguments *args, const char *n
 	snprintf(path, sizeof path, "%s", item ? item->file : "");
 	a.item = item;
 	rc = item ? batch_open(&i->batch, c->home, f) : -1;
-	i->batch.options.reports_names = !c->quiet && !c->json;
+	i->batch.options.reports_names = observer_explains();
 	if (rc == 0)
 		rc = accept_one(&a, item, args, f);
 	if (rc == 0) {
 		review_keep_day(&a);
-		rc = accept_tell(&a, f);
+		accept_tell(&a);
+		json_array_append_new(args->decided, review_json(a.item));
 	}
 	history_add_batch(&i->batch, ACT_ANSWER, path, false);
 	import_file_clear(&a.file);

@@ -8,7 +8,6 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/question.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/listing.h"
 #include "cli/workshop/import/review.h"
@@ -111,11 +110,6 @@ json_t *review_questions(const struct waiting_item *i, const json_t *row)
 
 /* --- to the person at the terminal --- */
 
-bool review_can_ask(const struct context *c)
-{
-	return !c->json && !c->quiet && person_is_there(c->out);
-}
-
 /* Nobody knows enough yet: the item goes on waiting. */
 static int leave(struct acceptance *a, struct fault *f)
 {
@@ -130,7 +124,7 @@ static void name_item(struct acceptance *a)
 	char name[REVIEW_NAME_SIZE];
 	review_name(&a->i->review, a->item, name);
 	if (!a->is_named)
-		question_about(a->i->c, name);
+		observer_explain("\n%s\n", name);
 	a->is_named = true;
 }
 
@@ -148,7 +142,7 @@ static struct question question_of(const struct acceptance *a, const struct form
 
 static int ask_disk(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
-	const struct context *c = a->i->c;
+	const struct import_caller *c = a->i->c;
 	const struct report_disk *m = a->disk;
 	char above[400], line[300], answer[ANSWER_MAX], size[NUMBER_TEXT];
 	struct question q = question_of(a, s, _("Enter: not known"), line);
@@ -160,7 +154,7 @@ static int ask_disk(struct acceptance *a, const struct form_step *s, struct faul
 		 m->model[0] ? m->model : "?", size_text(m->capacity_bytes, c->french, size));
 	q.above = above;
 	name_item(a);
-	if (question_ask(c, &q, answer, f) < 0)
+	if (observer_ask(&q, answer, f) < 0)
 		return -1;
 	if (!*answer || answer_is_unknown(answer))
 		return 0;
@@ -204,7 +198,7 @@ static void say_neighbours(const struct acceptance *a)
 		fields_clear(&other.identity);
 	}
 	if (*one && !several)
-		fprintf(a->i->c->out, _("This wipe report also lists other disks, which are in the "
+		observer_explain(_("This wipe report also lists other disks, which are in the "
 					"device %s.\n"),
 				      safe(one));
 }
@@ -234,7 +228,7 @@ static int ask_device(struct acceptance *a, const struct form_step *s, struct fa
 	if (a->wipe && !a->disk->serial[0])
 		say_neighbours(a);
 	for (;;) {
-		if (question_ask(a->i->c, &q, answer, f) < 0)
+		if (observer_ask(&q, answer, f) < 0)
 			return -1;
 		if (is_free && answer_is_none(answer)) {
 			accept_without_holder(a);
@@ -244,7 +238,7 @@ static int ask_device(struct acceptance *a, const struct form_step *s, struct fa
 			return leave(a, f);
 		if (review_take_device(a, likely && !strcmp(answer, "1") ? likely : answer, f) == 0)
 			return 0;
-		question_refuse(a->i->c, f);
+		observer_refuse_answer(f);
 	}
 }
 
@@ -259,17 +253,17 @@ int review_ask_other(struct acceptance *a, struct fault *f)
 		.item = a->item->number,
 	};
 	if (!review_may_be_other(a->item) || fields_value(&a->said, "serial") || a->is_other
-	    || !review_can_ask(a->i->c))
+	    || !observer_can_ask())
 		return 0;
 	name_item(a);
-	while (question_ask(a->i->c, &q, answer, f) == 0) {
+	while (observer_ask(&q, answer, f) == 0) {
 		if (!*answer || answer_is_unknown(answer))
 			return leave(a, f);
 		a->is_other = !strcmp(answer, "2");
 		if (a->is_other || !strcmp(answer, "1"))
 			return 0;
 		fault_set(f, FAULT_INPUT, "answer with a number from 1 to %d", 2);
-		question_refuse(a->i->c, f);
+		observer_refuse_answer(f);
 	}
 	return -1;
 }
@@ -308,7 +302,7 @@ void review_keep_day(const struct acceptance *a)
 
 static int ask_date(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
-	const struct context *c = a->i->c;
+	const struct import_caller *c = a->i->c;
 	const struct found_time *t = a->wipe ? &a->wipe->ended : &a->file.found.time;
 	const int zone = clock_zone(a->file.mtime_ms);
 	const char *before = day_before(a);
@@ -324,14 +318,14 @@ static int ask_date(struct acceptance *a, const struct form_step *s, struct faul
 	struct question q = question_of(a, s, by, line);
 	name_item(a);
 	for (;;) {
-		if (question_ask(c, &q, answer, f) < 0)
+		if (observer_ask(&q, answer, f) < 0)
 			return -1;
 		if (answer_is_unknown(answer))
 			return leave(a, f);
 		if (*answer && civil_read("date", answer, &read, f) >= 0)
 			return take_date(a, answer, f);
 		if (*answer) {
-			question_refuse(c, f);
+			observer_refuse_answer(f);
 			continue;
 		}
 		if (before)
@@ -391,7 +385,7 @@ static int ask_certified(struct acceptance *a, const struct form_step *s, struct
 	struct question q = { .above = above.used ? text_end(&above) : NULL, .ask = line,
 			      .help = _(s->help), .item = a->item->number };
 	int rc;
-	while ((rc = question_ask(a->i->c, &q, answer, f)) == 0) {
+	while ((rc = observer_ask(&q, answer, f)) == 0) {
 		const bool unknown = answer_is_unknown(answer);
 		if ((!*answer || unknown) && s->optional)
 			break;
@@ -401,7 +395,7 @@ static int ask_certified(struct acceptance *a, const struct form_step *s, struct
 		}
 		if (take_answer(a, s, *answer ? answer : s->value, f) == 0)
 			break;
-		question_refuse(a->i->c, f);
+		observer_refuse_answer(f);
 	}
 	buffer_clear(&above);
 	buffer_clear(&by);
@@ -424,7 +418,7 @@ static int ask_one(struct acceptance *a, const struct form_step *s, struct fault
 	if (fields_value(&a->said, s->field))
 		return 0;
 	name_item(a);
-	if (question_ask(a->i->c, &q, answer, f) < 0)
+	if (observer_ask(&q, answer, f) < 0)
 		return -1;
 	if (*answer && !answer_is_unknown(answer))
 		return fields_add(&a->said, s->field, answer, f);
@@ -450,7 +444,7 @@ int review_ask(struct acceptance *a, struct fault *f)
 		    && fields_add(&a->said, implied[k][0], implied[k][1], f) < 0)
 			return -1;
 	}
-	if (!review_can_ask(a->i->c))
+	if (!observer_can_ask())
 		return accept_look(a, f);
 	if (is_certificate) {
 		name_item(a);
@@ -473,10 +467,10 @@ int review_ask(struct acceptance *a, struct fault *f)
 
 bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *f)
 {
-	const struct context *c = a->i->c;
+	const struct import_caller *c = a->i->c;
 	char name[FIELD_NAME_SIZE], by[100], line[300], answer[ANSWER_MAX];
 	struct form_step s;
-	if (!review_can_ask(c) || a->i->batch.client.fd < 0 || !review_refused(f, k, name))
+	if (!observer_can_ask() || a->i->batch.client.fd < 0 || !review_refused(f, k, name))
 		return false;
 	if (!form_step_about("row", name, &a->said, &s)) {
 		form_step_of("row", 0, &s);                    /* its help holds for any field */
@@ -487,8 +481,8 @@ bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *
 		 : _("Enter: not known yet"), before ? safe(before) : "");
 	struct question q = question_of(a, &s, by, line);
 	name_item(a);
-	question_refuse(c, f);
-	if (question_ask(c, &q, answer, f) < 0)
+	observer_refuse_answer(f);
+	if (observer_ask(&q, answer, f) < 0)
 		return false;
 	if ((!*answer && !before) || answer_is_unknown(answer)) {
 		leave(a, f);
@@ -501,7 +495,7 @@ bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *
 
 /* --- why not --- */
 
-const char *review_ask_reason(struct context *c, const struct waiting *r,
+const char *review_ask_reason(const struct waiting *r,
 			      const struct waiting_item *i, struct fault *f)
 {
 	char name[REVIEW_NAME_SIZE], answer[ANSWER_MAX], above[400] = "";
@@ -514,13 +508,13 @@ const char *review_ask_reason(struct context *c, const struct waiting *r,
 		snprintf(above + strlen(above), sizeof above - strlen(above), "%u %s\n", k + 1,
 			 _(review_reason[k].text));
 	review_name(r, i, name);
-	question_about(c, name);
-	while (question_ask(c, &q, answer, f) == 0) {
+	observer_explain("\n%s\n", name);
+	while (observer_ask(&q, answer, f) == 0) {
 		const unsigned number = (unsigned)(answer[0] - '1');
 		if (number < REVIEW_REASONS && !answer[1])
 			return review_reason[number].word;
 		fault_set(f, FAULT_INPUT, "answer with a number from 1 to %d", REVIEW_REASONS);
-		question_refuse(c, f);
+		observer_refuse_answer(f);
 	}
 	return NULL;
 }

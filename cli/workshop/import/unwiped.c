@@ -4,7 +4,6 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/import/evidence.h"
 
 /* The last run on that disk; NULL if the tool did not work on it. */
@@ -93,7 +92,7 @@ int unwiped_find(struct import *i, struct fault *f)
 	return 0;
 }
 
-static void print_reason(const struct import *i, const json_t *disk)
+static void print_reason(const json_t *disk)
 {
 	const char *text = json_string_value(json_object_get(disk, "why"));
 	char words[FAULT_TEXT_MAX];
@@ -101,7 +100,7 @@ static void print_reason(const struct import *i, const json_t *disk)
 	if (!text)
 		return;
 	fault_take(&why, FAULT_INPUT, text, json_string_value(json_object_get(disk, "why_parts")));
-	wrap_format(i->c->out, _("    Reason: %s\n"), safe_sentence(lang_fault(&why, words)));
+	observer_explain(_("    Reason: %s\n"), safe_sentence(lang_fault(&why, words)));
 }
 
 void unwiped_print(const struct import *i)
@@ -113,13 +112,11 @@ void unwiped_print(const struct import *i)
 		char name[DISK_WORDS_SIZE];
 		disk_words(one, name);
 		if (device && (!k || strcmp(device, above)))
-			fprintf(i->c->out, _("%s is NOT ERASED:\n"), safe(device));
+			observer_explain(_("%s is NOT ERASED:\n"), safe(device));
 		else if (!device && (!k || *above))
-			fprintf(i->c->out, "%s\n", _("NOT ERASED, and not in any known device:"));
+			observer_explain("%s\n", _("NOT ERASED, and not in any known device:"));
 		above = device ? device : "";
-		wrap_format(
-			i->c->out,
-			json_is_true(json_object_get(one, "phone"))
+		observer_explain(json_is_true(json_object_get(one, "phone"))
 				? _("  Its built-in storage may still hold data. Reset the device again.\n")
 			: json_is_true(json_object_get(one, "failed"))
 				? _("  The wipe of disk %s did not succeed. Wipe it again, or remove it.\n")
@@ -127,6 +124,6 @@ void unwiped_print(const struct import *i)
 				? _("  Disk %s does not count as erased. Wipe it, or remove it.\n")
 				: _("  Disk %s was seen but not wiped. Wipe it, or remove it.\n"),
 			safe(name));
-		print_reason(i, one);
+		print_reason(one);
 	}
 }

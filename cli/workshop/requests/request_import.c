@@ -345,16 +345,7 @@ static int choose_column(struct request_import *im, struct column *rival[2], str
 
 static int decide_dates(struct request_import *im, const char *path, struct fault *f)
 {
-	struct import *i = calloc(1, sizeof *i);
-	if (!i)
-		return fault_set(f, FAULT_IO, "no memory");
-	i->c = im->context;
-	i->dates = im->dates;
-	i->dry = im->is_dry_run;
-	const int rc = dates_decide_list(i, path, &im->list->list, f);
-	im->has_ambiguous_dates = *i->ambiguous;
-	free(i);
-	return rc;
+	return import_order_dates(im->context->home, im->dates, im->is_dry_run, path, &im->list->list, &im->has_ambiguous_dates, f);
 }
 
 static int open_list(struct request_import *im, const char *path, struct fault *f)
