@@ -193,7 +193,7 @@ void ledger_recount(struct ledger *self)
 /* Has the second thread count for as long as a client may wait. */
 static int64_t count_written(struct ledger *self, struct fault *f)
 {
-	const int64_t end = clock_mono_ms() + ASKED_MS;
+	const int64_t end = clock_mono_ms() + (derive_is_server(self) ? 0 : ASKED_MS);
 	int64_t left;
 	derive_flush(self);
 	do {
@@ -204,6 +204,7 @@ static int64_t count_written(struct ledger *self, struct fault *f)
 	return left;
 }
 
+/* A hub does not wait for its second thread, because the lookups of its members would wait too. */
 int ledger_count_now(struct ledger *self, struct fault *f)
 {
 	int64_t left = 0;

@@ -1,5 +1,6 @@
 /* Combines the groups of a sum with the backlog, and reads the rows of an answer. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "proto/indicators/internal.h"
 
@@ -13,9 +14,21 @@ static bool is_asked(const struct evaluation *e, const struct figure *g)
 	return q->figure_count == 0 && !(g->narrowed & (NEEDS_PEOPLE | NEEDS_NAME));
 }
 
-/* A group such as one item of costs does not show which workshops were active. */
-bool evaluation_needs_total(const struct evaluation *e)
+static bool is_time_or_place(Trac__GroupBy by)
 {
+	return by == TRAC__GROUP_BY__BY_YEAR || by == TRAC__GROUP_BY__BY_MONTH
+	       || by == TRAC__GROUP_BY__BY_REGION || by == TRAC__GROUP_BY__BY_DEPARTMENT;
+}
+
+/* A group such as one item of costs does not show which workshops were active. */
+bool evaluation_needs_total(const struct evaluation *e, struct indicator_query *total)
+{
+	*total = *e->query;
+	total->by_count = 0;
+	for (unsigned i = 0; i < e->query->by_count; i++) {
+		if (is_time_or_place(e->query->by[i]))
+			total->by[total->by_count++] = e->query->by[i];
+	}
 	bool is_needed = false;
 	for (const struct figure *g = figures; g->id; g++)
 		is_needed |= figure_optional_sum(g) >= 0 && is_asked(e, g);
@@ -29,6 +42,31 @@ static const char *text_or_null(const char *text)
 	return *text ? text : NULL;
 }
 
+/* Returns the total for the period and the place of a group, or else that group. */
+static const struct figure_group *find_total(const struct indicator_query *q,
+					     const struct figure_group *g,
+					     const struct figure_group *total, unsigned count)
+{
+	char name[sizeof g->name] = "";
+	const char *part = g->name;
+	size_t used = 0;
+	for (unsigned i = 0; count && i < q->by_count; i++) {
+		const char *end = strchr(part, GROUP_SEPARATOR);
+		const size_t size = end ? (size_t)(end - part) : strlen(part);
+		if (is_time_or_place(q->by[i])) {
+			const size_t separator = used && part[-1] == GROUP_SEPARATOR;
+			memcpy(name + used, part - separator, size + separator);
+			used += size + separator;
+		}
+		part += size + (end != NULL);
+	}
+	for (unsigned i = 0; i < count; i++) {
+		if (!strcmp(total[i].name, name))
+			return &total[i];
+	}
+	return g;
+}
+
 int evaluation_finish(struct evaluation *e, struct fault *f)
 {
 	const struct figures_query *s = &e->query->cells;
@@ -40,8 +78,9 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 		.by_count = e->query->by_count,
 		.by = e->query->by,
 	};
-	const struct figure_group *total =
-		e->total ? figure_sum_finish(e->total, &(unsigned){ 0 }, f) : NULL;
+	unsigned totals = 0;
+	const struct figure_group *total = e->total ? figure_sum_finish(e->total, &totals, f)
+						    : NULL;
 	e->group = e->total && !total ? NULL : figure_sum_finish(e->sum, &e->group_count, f);
 	if (!e->group)
 		return -1;
@@ -52,7 +91,7 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 	breakdown_prepare(&how, &e->backlog);
 	e->open = backlog_select(&e->backlog, &how.scope);
 	for (unsigned i = 0; i < e->group_count; i++) {
-		const struct figure_group *g = total ? total : &e->group[i];
+		const struct figure_group *g = find_total(e->query, &e->group[i], total, totals);
 		struct group_backlog *to = &e->of_group[i];
 		*to = breakdown_select(&how, &e->backlog, e->group[i].name);
 		to->counts.is_silent |= e->large > 0;

@@ -277,7 +277,7 @@ struct group_backlog {
 struct evaluation {
 	const struct indicator_query *query; /* borrowed */
 	struct figure_sum *sum;
-	struct figure_sum *total; /* without groups; only if evaluation_needs_total() */
+	struct figure_sum *total; /* by time and place; only if evaluation_needs_total() */
 	struct figure_frame frame;
 	struct backlog backlog;
 	uint64_t large; /* devices that have too many events to be counted */
@@ -294,7 +294,7 @@ struct indicator_row {
 	struct qualified value;
 };
 
-bool evaluation_needs_total(const struct evaluation *e);
+bool evaluation_needs_total(const struct evaluation *e, struct indicator_query *total);
 int evaluation_finish(struct evaluation *e, struct fault *f);
 /* Reads an indicator in a group. Returns false if the answer has no such row. */
 bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned group,

@@ -103,21 +103,25 @@ void counters_mark_complete(struct txn *t)
 			(struct span){ (const uint8_t *)"", 0 });
 }
 
+/* A larger backlog is not the traffic of the last seconds, but an import or a first replication. */
+#define NEW_ENTRIES_MAX 4096
+
 enum counting_state counters_state(struct txn *t, uint64_t *mark)
 {
 	char origin[ORIGIN_MAX + 1];
-	bool is_done = true;
+	uint64_t uncounted = 0;
 	*mark = hash_number(progress_get(t, PROGRESS_CONTEST, 0));
 	for (uint32_t log = 1, last = log_last(t); log <= last; log++) {
 		const uint64_t size = log_size(t, log),
 			       counted = progress_get(t, PROGRESS_FOLDED, log);
 		*mark = hash_number(hash_number(*mark ^ size) ^ counted);
-		is_done &= counted == size || !log_origin(t, log, origin)
-			   || origin_is_members(origin);
+		if (counted != size && log_origin(t, log, origin) && !origin_is_members(origin))
+			uncounted += counted < size ? size - counted : 1;
 	}
-	if (progress_get(t, PROGRESS_CONTEST, 1) != FOLD_ROWS || (!is_done && !is_complete(t)))
+	if (progress_get(t, PROGRESS_CONTEST, 1) != FOLD_ROWS || uncounted > NEW_ENTRIES_MAX
+	    || (uncounted && !is_complete(t)))
 		return COUNTING_AGAIN;
-	return is_done ? COUNTING_DONE : COUNTING_NEW_ENTRIES;
+	return uncounted ? COUNTING_NEW_ENTRIES : COUNTING_DONE;
 }
 
 static void copy_rows(struct txn *from, struct txn *to, enum table table, struct span prefix)
@@ -137,6 +141,7 @@ void counters_copy(struct txn *from, struct txn *to)
 {
 	copy_rows(from, to, TABLE_COUNTERS, (struct span){ NULL, 0 });
 	copy_rows(from, to, TABLE_DEVICES, ROW_PREFIX(ROW_SUMMARY));
+	copy_rows(from, to, TABLE_WATCH, (struct span){ NULL, 0 });
 }
 
 /* --- the check --- */

@@ -52,10 +52,9 @@ int figures_sum(struct txn *t, const struct figures_query *q, const struct tally
 }
 
 static struct figure_sum *read_sum(const struct counters_source *s, const struct evaluation *e,
-				   unsigned by_count)
+				   const struct indicator_query *q)
 {
-	const struct indicator_query *q = e->query;
-	struct figure_sum *sum = figure_sum_create(q->by, by_count);
+	struct figure_sum *sum = figure_sum_create(q->by, q->by_count);
 	if (!sum)
 		return NULL;
 	figure_sum_frame(sum, &e->frame);
@@ -168,9 +167,10 @@ int counters_evaluate(const struct counters_source *s, const struct indicator_qu
 	out->large = watch_count(s->counters, WATCH_LARGE, q->cells.structure);
 	read_hand_overs(s, &q->cells, &out->backlog);
 	read_workshops(s, out);
-	out->sum = read_sum(s, out, q->by_count);
-	const bool needs_total = out->sum && evaluation_needs_total(out);
-	out->total = needs_total ? read_sum(s, out, 0) : NULL;
+	out->sum = read_sum(s, out, q);
+	struct indicator_query total;
+	const bool needs_total = out->sum && evaluation_needs_total(out, &total);
+	out->total = needs_total ? read_sum(s, out, &total) : NULL;
 	if (!out->sum || (needs_total && !out->total))
 		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	if (txn_failed(s->counters) || txn_failed(s->logs))

@@ -239,6 +239,18 @@ static bool stop_at_large(void *ctx, const struct ident *id, struct position at)
 	return device_is_large(ctx, id, at);
 }
 
+/* The indicators of a snapshot are lower bounds if a device is too large to count. */
+static int note_large(struct closure *c, struct txn *t, struct txn *to,
+		      const struct figures_rules *rules, struct fault *f)
+{
+	struct watches large = { 0 };
+	const int rc = c->is_stopped ? 0 : device_watch_large(c, t, rules, &large);
+	device_mark_large(c, to);
+	watches_replace(to, &(struct watches){ 0 }, &large);
+	watches_clear(&large);
+	return rc ? fault_set(f, FAULT_FULL, "not enough memory to count devices") : 0;
+}
+
 int past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
 		struct position at, Trac__Event *e, struct tally *tally, struct fault *f)
 {
@@ -252,10 +264,8 @@ int past_device(struct past *p, struct txn *t, struct txn *to, const struct figu
 	closure_run(c, p->index, t);
 	if (!c->cut)
 		closure_add_terms(c, p->index, t, true);
-	if (c->cut && to)
-		device_mark_large(c, to);
 	if (c->cut)
-		return 0;
+		return to ? note_large(c, t, to, rules, f) : 0;
 	closure_add_disks(c, p->index, t);
 	for (unsigned i = 0; i < closure_own(c); i++) {
 		const uint64_t bit = bit_of(p, t, c->tied[i].at);

@@ -75,7 +75,8 @@ for area in --region={76,53} --department=31,35; do
 	done
 done
 assert_json '.costs | length > 1 and all(.before_tax.status == "at_least")' cat "$WORK/report"
-for pair in '--by=month at_least' '--by=type at_least' '--by=region exact' '--region=76 exact'; do
+for pair in '--by=month at_least' '--by=type at_least' '--by=region exact' \
+	'--by=region,type exact' '--by=type,month at_least' '--region=76 exact'; do
 	assert_json ".figures[0].status == \"${pair#* }\"" \
 		trac hub indicators I30 "${pair% *}" "${march[@]}" --json
 done
