@@ -285,7 +285,8 @@ static enum life_state next_state(const struct fold *f, const struct entry *e,
 		return s;         /* the device is on its way back, so it stays in transfer */
 	if (entry_is_from_network(e)) {
 		if (s == STATE_IN_TRANSFER || (e->is_reception && s == STATE_DISTRIBUTED))
-			return f->before_transfer;
+			return f->before_transfer > STATE_ANNOUNCED ? f->before_transfer
+								    : STATE_RECEIVED;
 		return is_arrived(s) ? s : STATE_RECEIVED;
 	}
 	if (entry_tag(e) == TRAC__EVENT__BODY_RESERVED && e->input->event->reserved->cancelled)
