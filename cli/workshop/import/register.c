@@ -50,6 +50,9 @@ static int clean_row(struct register_import *r, struct register_row *row, struct
 	row_make_plain(cells);
 	for (unsigned k = cells->count; k-- > 0;) {
 		const struct field *c = &cells->at[k];
+		/* Another decimal sign is no correction. */
+		if (!strcmp(c->name, "price_cents") && strchr(c->value, '.'))
+			*strchr(c->value, '.') = ',';
 		if (!*c->value
 		    || (cell_is_unknown(c->value)
 			&& (strcmp(c->name, "status") != 0 || *c->value == '-')))

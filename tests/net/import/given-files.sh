@@ -115,8 +115,8 @@ for folder in "$cases"/*/; do
 		if grep -qi BC0000E60002 "$WORK/show"; then fail "one device of two"; fi
 		;;
 	nwipe-sanitize)
-		import 65 --own-disks nwipe_log.txt
-		says "SANITIZE action 'Crypto Erase' was successful"
+		import 0 --own-disks nwipe_log.txt
+		says 'events: 1 newly recorded'
 		;;
 	nwipe-verify-died)
 		import 0 --own-disks nwipe.log

@@ -51,7 +51,7 @@ trac alpha record -q unlocked "imei=$(imei 5)" date=2025-03-04
 	echo 'IMEI;Réinitialisé;Date'
 	printf '%s;%s;05/03/2025\n' "$(imei 1)" oui "$(imei 2)" non "$(imei 4)" échec "$(imei 5)" x
 } >"$WORK/resets.csv"
-says "not reset yet: 1" trac alpha import "$WORK/resets.csv" </dev/null
+says "not wiped or reset yet: 1" trac alpha import "$WORK/resets.csv" </dev/null
 DAY=2025-03-08 says "already received on another day" receive --donor 21310395500018 "$WORK/list.csv"
 data_is alpha "$(imei 1)" erased
 data_is alpha "$(imei 2)" unknown

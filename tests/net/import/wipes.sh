@@ -84,7 +84,7 @@ say "an erasure in other words is told, and recorded by a person"
 mkdir "$WORK/menu"
 printf '[2026/11/15 14:00:00] %s\n' "   info: nwipe 0.43" \
 	" notice: Found /dev/nvme0n1,  NVME, SAMSUNG MZVLB256, 256 GB, S/N=S41GTST04123" \
-	"   info: /dev/nvme0: SANITIZE action 'Crypto Erase' was successful." >"$WORK/menu/log"
+	"   info: /dev/nvme0: SANITIZE action 'Crypto Erase' has completed." >"$WORK/menu/log"
 imported 'wipe of the disk S41GTST04123 (method: ' "$WORK/menu"
 
 say "a disk that left with its laptop is not empty in another one"
