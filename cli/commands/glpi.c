@@ -18,7 +18,7 @@
 #include "cli/core/output/text.h"
 #include "cli/terminal/verb.h"
 #include "cli/verify/verify.h"
-#include "cli/workshop/certificate/glpi_line.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "proto/ident/ident.h"
 
 #define TOKEN_SIZE 256

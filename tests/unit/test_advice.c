@@ -11,7 +11,7 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/workshop/certificate/certificate.h"
 
 static void assert_shown(const struct fault *f, const char *expected)
 {

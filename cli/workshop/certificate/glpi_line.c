@@ -1,5 +1,5 @@
 /* One device for the GLPI of its donor. */
-#include "cli/workshop/certificate/glpi_line.h"
+#include "cli/workshop/certificate/proof.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* trac proof: writes the proof for one donor and year. */
+/* Looks up the devices of a certificate, has it signed, and writes its files. */
 #include "cli/workshop/certificate/proof.h"
 
 #include <errno.h>
@@ -19,12 +19,10 @@
 #include "cli/core/wording/attested_text.h"
 #include "cli/workshop/certificate/proof_summary.h"
 #include "cli/workshop/certificate/proof_work.h"
-#include "cli/workshop/documents/book.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
-#include "store/files/huge_pages.h"
 #include "store/private/texts.h"
 
 #define STOCK_MAX 100000000
@@ -32,7 +30,7 @@
 /* Asks tracd for the name of this member, which signs. */
 static int ask_member(struct proof_work *w, struct fault *f)
 {
-	Trac__Reply *r = client_ask_plain(w->c->home, TRAC__REQUEST__BODY_STATUS,
+	Trac__Reply *r = client_ask_plain(w->home, TRAC__REQUEST__BODY_STATUS,
 					  TRAC__REPLY__BODY_STATUS, f);
 	if (!r)
 		return -1;
@@ -42,7 +40,7 @@ static int ask_member(struct proof_work *w, struct fault *f)
 	w->frame.network = w->network;
 	w->frame.member = w->member;
 	w->frame.authority = w->authority.key;
-	return home_authority(w->c->home, &w->authority, w->network, f);
+	return home_authority(w->home, &w->authority, w->network, f);
 }
 
 static const char *title_of(const struct proof_work *w)
@@ -87,7 +85,7 @@ static int read_logo(struct proof_work *w, const char *path, struct fault *f)
 	char own[PATH_MAX];
 	struct buffer png;
 	if (!path) {
-		if (!home_path(w->c->home, "logo.png", own) || access(own, F_OK) < 0)
+		if (!home_path(w->home, "logo.png", own) || access(own, F_OK) < 0)
 			return 0;
 		path = own;
 	}
@@ -105,11 +103,11 @@ static bool is_name(const char *text)
 }
 
 /* A device may have gone on to others, whose events are not here. */
-static int check_reach(struct proof_work *w, const struct arguments *a, struct fault *f)
+static int check_reach(struct proof_work *w, struct fault *f)
 {
 	const struct reach *reach = &w->query.view.reach;
 	proof_take_reach(&w->frame, reach);
-	if (!w->frame.here || given(a, "here"))
+	if (!w->frame.here || w->request->accepts_no_hub)
 		return 0;
 	if (reach->shortfall == TRAC__SHORTFALL__SHORTFALL_TOO_LARGE)
 		return fault_set(f, FAULT_LIMIT, "these devices have too many events for the hubs "
@@ -122,16 +120,16 @@ static int check_reach(struct proof_work *w, const struct arguments *a, struct f
 	return fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB);
 }
 
-static int read_frame(struct proof_work *w, const struct arguments *a, struct fault *f)
+static int read_frame(struct proof_work *w, struct fault *f)
 {
-	const char *stock = given(a, "stock");
-	const char *name = given(a, "name"), *known = w->choice.name;
+	const char *stock = w->request->stock;
+	const char *name = w->request->name, *known = w->choice.name;
 	struct proof_frame *by = &w->frame;
 	if (name && !is_name(name))
 		return fault_set(f, FAULT_USAGE, MESSAGE_DONOR_NAME_LENGTH, PROOF_NAME_MAX);
 	by->name = name ? name : known && is_name(known) ? known : NULL;
-	by->annex = given(a, "annex") != NULL;
-	by->french = w->c->french;
+	by->annex = w->request->with_annex;
+	by->french = w->request->french;
 	by->unicode = pdf_has_unicode_font();
 	by->made_ms = clock_now_ms();
 	by->made_ms += clock_zone(by->made_ms) * INT64_C(60000);
@@ -139,11 +137,11 @@ static int read_frame(struct proof_work *w, const struct arguments *a, struct fa
 		return -1;
 	/* the weights that hold at the end of the year */
 	const uint16_t month = (uint16_t)(w->choice.choice.year * 12 + 11);
-	if (public_address_read(w->c->home, w->pages, f) < 0
-	    || weights_at(w->c->home, month, by->usual, f) < 0)
+	if (public_address_read(w->home, w->pages, f) < 0
+	    || weights_at(w->home, month, by->usual, f) < 0)
 		return -1;
 	by->pages = *w->pages ? w->pages : NULL;
-	return read_logo(w, given(a, "logo"), f);
+	return read_logo(w, w->request->logo, f);
 }
 
 /* Has tracd sign the hashes of both files and appends the note to the PDF. */
@@ -162,7 +160,7 @@ static int sign(struct proof_work *w, struct fault *f)
 	proof.year = w->proof.choice.year;
 	request.body_case = TRAC__REQUEST__BODY_SIGN_PROOF;
 	request.sign_proof = &proof;
-	Trac__Reply *r = client_ask_once(w->c->home, &request, TRAC__REPLY__BODY_SIGN_PROOF, f);
+	Trac__Reply *r = client_ask_once(w->home, &request, TRAC__REPLY__BODY_SIGN_PROOF, f);
 	if (!r)
 		return -1;
 	write_bytes(&w->note, r->sign_proof->note.data, r->sign_proof->note.len);
@@ -190,7 +188,7 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 }
 
 /* Refuses a proof that would contain anything the donor cannot verify. */
-static int check_proved(const struct proof_work *w, const struct arguments *a, struct fault *f)
+static int check_proved(const struct proof_work *w, struct fault *f)
 {
 	const struct view *v = &w->query.view;
 	if (v->bundle.message->cut)
@@ -202,7 +200,7 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 		return refuse_empty(w, f);
 	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
 		return -1;
-	if (v->pending && !given(a, "pending"))
+	if (v->pending && !w->request->accepts_unsigned)
 		return fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, v->pending, v->count);
 	return 0;
 }
@@ -308,7 +306,7 @@ static int take_typed(struct proof_work *w, struct fault *f)
 	w->query.view.asks_all = true;
 	if (view_decode(&w->query.view, f) < 0)
 		return -1;
-	struct texts *all = typed_open(w->c->home), **to = &w->frame.typed;
+	struct texts *all = typed_open(w->home), **to = &w->frame.typed;
 	if (all)
 		texts_load(all, w->query.view.bundle.count);
 	int rc = all && choice->lot ? typed_pick_text(all, choice->lot, to) : 0;
@@ -326,7 +324,7 @@ static int take_typed(struct proof_work *w, struct fault *f)
 static int fill_glpi(struct proof_work *w, struct fault *f)
 {
 	struct glpi_states states;
-	if (glpi_states_read(&states, w->c->home, NULL, f) < 0)
+	if (glpi_states_read(&states, w->home, NULL, f) < 0)
 		return -1;
 	const int rc = glpi_files(&w->query.view, &w->proof, &states, w->frame.french, w->glpi,
 				  &w->glpi_left);
@@ -334,7 +332,7 @@ static int fill_glpi(struct proof_work *w, struct fault *f)
 }
 
 /* Makes the files in memory. */
-static int proof_fill(struct proof_work *w, const struct arguments *a, struct fault *f)
+static int proof_fill(struct proof_work *w, struct fault *f)
 {
 	const struct span bundle = { w->query.bytes.data, w->query.bytes.used };
 	w->frame.title = title_of(w);
@@ -345,9 +343,9 @@ static int proof_fill(struct proof_work *w, const struct arguments *a, struct fa
 		w->frame.embedded = bundle;
 	hash_bytes(bundle.data, bundle.size, &w->frame.bundle);
 	if (proof_find_waiting(w, f) < 0 || proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
-	    || (given(a, "glpi") && fill_glpi(w, f) < 0))
+	    || (w->request->with_glpi && fill_glpi(w, f) < 0))
 		return -1;
-	return given(a, "xlsx") ? proof_book(&w->proof, &w->frame, &w->book, f) : 0;
+	return w->request->with_workbook ? proof_book(&w->proof, &w->frame, &w->book, f) : 0;
 }
 
 static int write_file(const char *path, const struct buffer *b, struct fault *f)
@@ -382,7 +380,7 @@ static int fetch_devices(struct proof_work *w, struct fault *f)
 {
 	donor_clear(&w->proof);
 	query_clear(&w->query);
-	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0)
+	if (choice_fetch(&w->choice, w->home, &w->query, f) < 0)
 		return -1;
 	return select_devices(w, f);
 }
@@ -401,7 +399,7 @@ static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
 	w->query = (struct query){ .bytes = *bundle };
 	const int rc = view_verify(&w->query.view, (struct span){ bundle->data, bundle->used },
 				   w->authority.key, &ignored);
-	w->query.view.home = w->c->home;
+	w->query.view.home = w->home;
 	w->query.view.reach = reach;
 	if (rc == 0 && select_devices(w, &ignored) == 0)
 		proof_summary_write(&w->proof, w->proof.total.announced, &after);
@@ -427,12 +425,12 @@ int proof_look_up(struct proof_work *w, struct fault *f)
 }
 
 /* tracd signs an event a moment after it has acknowledged it, and a script may be faster. */
-static int await_signature(struct proof_work *w, const struct arguments *a, struct fault *f)
+static int await_signature(struct proof_work *w, struct fault *f)
 {
 	struct fault ignored;                  /* attest() reports it */
 	for (unsigned pause_ms = 100; pause_ms <= 400; pause_ms *= 2) {
-		if (!w->query.view.pending || given(a, "pending")
-		    || check_reach(w, a, &ignored) < 0)
+		if (!w->query.view.pending || w->request->accepts_unsigned
+		    || check_reach(w, &ignored) < 0)
 			break;
 		usleep(pause_ms * 1000);
 		if (proof_look_up(w, f) < 0)
@@ -442,11 +440,11 @@ static int await_signature(struct proof_work *w, const struct arguments *a, stru
 }
 
 /* Checks the result of the lookup, and adds the attestations of hubs to its bundle. */
-static int attest(struct proof_work *w, const struct arguments *a, struct fault *f)
+static int attest(struct proof_work *w, struct fault *f)
 {
 	for (unsigned attempt = 1;; attempt++) {
 		struct claim claim;
-		if (check_reach(w, a, f) < 0 || check_proved(w, a, f) < 0)
+		if (check_reach(w, f) < 0 || check_proved(w, f) < 0)
 			return -1;
 		int rc = claim_of_certificate(&claim, &w->query.view, &w->proof, &w->choice.choice,
 					      f);
@@ -464,136 +462,23 @@ static int attest(struct proof_work *w, const struct arguments *a, struct fault 
 	}
 }
 
-static int make(struct proof_work *w, const struct arguments *a, struct fault *f)
+int proof_make(struct proof_work *w, struct fault *f)
 {
-	const char *out = given(a, "output"), *home = w->c->home;
-	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
-	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, a, f) < 0
-	    || proof_ask_pairs(w, f) < 0 || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
-	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0
+	const char *out = w->request->directory;
+	if (choice_read(&w->choice, &w->request->devices, w->home, f) < 0 || read_frame(w, f) < 0
+	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, f) < 0
+	    || proof_ask_pairs(w, f) < 0 || attest(w, f) < 0 || proof_fill(w, f) < 0
+	    || (out && make_paths(w, out, f) < 0) || sign(w, f) < 0
 	    || client_check_operation(f) < 0)
 		return -1;
+	if (!out)
+		return 0;
 	w->replaces = access(w->pdf_path, F_OK) == 0 || access(w->bundle_path, F_OK) == 0;
 	/* write the bundle first, so that the PDF never exists without the file that it names */
 	if (write_file(w->bundle_path, &w->query.bytes, f) < 0
 	    || (w->book.used && write_file(w->book_path, &w->book, f) < 0)
-	    || (given(a, "glpi") && write_glpi(w, f) < 0)
-	    || (given(a, "reports") && proof_write_reports(w, f) < 0))
+	    || (w->request->with_glpi && write_glpi(w, f) < 0)
+	    || (w->request->with_reports && proof_write_reports(w, f) < 0))
 		return -1;
 	return write_file(w->pdf_path, &w->pdf, f);
 }
-
-/* Who writes the name of a donor once need not know his number by heart the next time. */
-static void learn_name(const struct proof_work *w, const struct arguments *a)
-{
-	const char *name = given(a, "name"), *donor = w->choice.choice.donor;
-	if (name && given(a, "donor") && !w->choice.name
-	    && strspn(donor, "0123456789") == SIRET_SIZE)
-		donors_keep(w->c->home, name, donor, &(struct fault){ 0 });
-}
-
-static int run(struct context *c, const struct arguments *a, struct fault *f)
-{
-	huge_pages_for_heap();
-	struct proof_work *w = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_IO, "not enough memory");
-	w->c = c;
-	w->is_this_year = !given(a, "year") && !given(a, "lot") && !given(a, "devices")
-			  && !given(a, "act");
-	buffer_init(&w->pdf, PDF_BYTES_MAX);
-	buffer_init(&w->note, NOTE_BYTES_MAX);
-	buffer_init(&w->book, BOOK_BYTES_MAX);
-	for (unsigned i = 0; i < GLPI_FILES; i++)
-		buffer_init(&w->glpi[i], BOOK_BYTES_MAX);
-	proof_print_waiting(c);
-	int rc = make(w, a, f);
-	if (rc == 0) {
-		learn_name(w, a);
-		rc = proof_print(w, f);
-	}
-	donor_clear(&w->proof);
-	query_clear(&w->query);
-	buffer_clear(&w->pdf);
-	buffer_clear(&w->note);
-	buffer_clear(&w->book);
-	for (unsigned i = 0; i < GLPI_FILES; i++)
-		buffer_clear(&w->glpi[i]);
-	completeness_clear(&w->frame.attested);
-	picture_clear(&w->frame.logo);
-	typed_close(w->frame.typed);
-	choice_clear(&w->choice);
-	free(w);
-	return rc;
-}
-
-static const struct option_row option[] = {
-	{ "donor", 'd', "SIRET", false, N_("the donor's SIRET, SIREN, RNA or name") },
-	{ "year", 'y', "YEAR", false, N_("the year to certify (default: this year). The "
-					 "certificate covers the devices that were retired or "
-					 "assigned to reuse in that year. If a device has no "
-					 "retirement date, its arrival date is used") },
-	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a year. Add "
-				       "--donor if several lots have this name") },
-	{ "devices", 0, "FILE", false,
-	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("select the devices of one action, such as a hand-over. ID is "
-				    "the action's identifier in the web application. If the action "
-				    "is a donation, the donor's other donations are included "
-				    "too") },
-	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
-	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
-				       "directory)") },
-	{ "annex", 0, NULL, false, N_("add an annex with the wipes of each device, and the list of "
-				      "signed logs used") },
-	{ "xlsx", 0, NULL, false, N_("also write the totals and the devices as a workbook") },
-	{ "glpi", 0, NULL, false, N_("also write CSV files that the donor can import into GLPI") },
-	{ "reports", 0, NULL, false, N_("also write the wipe reports that contain no personal "
-					"names, into a directory") },
-	{ "stock", 0, "B", false, N_("the number of retired devices that the donor had in stock on "
-				     "1 January, to compute the reuse rate") },
-	{ "output", 'o', "DIR", false, N_("the output directory (default: the current one)") },
-	{ "here", 0, NULL, false, N_("continue if no hub answers; the certificate then warns that "
-				     "events may be missing") },
-	{ "pending", 0, NULL, false, N_("include entries that are not signed yet, and so cannot be "
-					"verified") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_certificate = {
-	.name = "certificate", .alias = "proof", .operands = "",
-	.summary = N_("write a donor's signed certificate of erasure and reuse"),
-	.manual = N_("Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
-		     "member. It also\n"
-		     "writes proof-DONOR-YEAR.bundle, a file with the signed events that prove "
-		     "every line.\n"
-		     "The first page states how many devices were announced, arrived, erased and "
-		     "reused. It\n"
-		     "lists problems by serial and inventory number. For a public donor's year, it "
-		     "gives the\n"
-		     "reuse rate of décret n° 2023-266 if you add --stock.\n"
-		     "A line for each device follows. For a device given to a household, the line\n"
-		     "shows the month and the type of hand-over, such as a donation.\n\n"
-		     "Example:\n"
-		     "  trac certificate --donor \"Mairie de Muret\" --year 2026"),
-	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
-		" \"reused\": N (A), \"stock\": N (B; 0 if --stock was not given), \"public_donor\": bool,\n"
-		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"
-		" \"workbook\", \"glpi\", \"glpi_no_number\", \"glpi_comment\",\n"
-		" \"glpi_by_number\", \"glpi_by_number_comment\",\n"
-		" \"reports\": {\"folder\", \"written\": N, \"left\": N}, if asked for,\n"
-		" \"announced\": N, \"arrived\": N, \"with_disk\": N, \"erased\": N,\n"
-		" \"left_with_data\": [serial], \"left_unknown\": [serial],\n"
-		" \"erasure_failed\": [serial], \"erasure_doubtful\": [serial],\n"
-		" \"erasure_too_low\": [serial] (less than the donor's data ask), \"lost\": [serial],\n"
-		" \"never_arrived\": [serial], \"never_arrived_unnamed\": N,\n"
-		" \"other_serial\": [serial] (than announced),\n"
-		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
-		" \"disputed\": [serial], \"handed_over\": N (as in the indicator I03t),\n"
-		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
-		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
-		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
-		"devices),\n"
-		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",
-	.option = option, .run = run,
-};

@@ -1,44 +1,18 @@
-/*
- * Proofs for donors: what became of the devices of one donor in one year, of a lot or of a list, as
- * a PDF signed by a member and a bundle with which it can be verified offline.
- *
- *	proof.c          trac proof: looks up, writes and has the files signed
- *	proof_print.c    its answer
- *	proof_pairs.c    devices that seem to have come under another serial, asked before
- *	proof_choice.c   which devices it is about, from the options or a list
- *	proof_narrow.c   removes other lots of the same name from its bundle
- *	proof_waiting.c  rows of the donor's lists that are not recorded yet
- *	proof_page.c     the document: the order of its parts, the table of devices, the annex
- *	proof_front.c    its first page: who made it for whom, and how to verify it
- *	proof_figures.c  its figures, and the rate of the décret
- *	proof_limits.c   what a reader must know of them
- *	proof_year.c     which devices lack a year for that rate, and how to add it
- *	proof_fate.c     what became of the devices
- *	proof_trouble.c  what went wrong
- *	proof_line.c     one device in one line, for the table and the workbook
- *	proof_book.c     the same lines as a workbook
- *	proof_reports.c  the reports of erasures, as files beside it
- *	proof_shape.c    what shaped the document, in comments at its end
- *	proof_note.c     the signature behind them
- *	delivery.c       trac delivery: what goes with devices, from the same lines
- *	proof_compare.c  makes the document again from the events, and compares
- */
+/* The private interface of the module: the parts of a certificate. */
 #ifndef TRAC_CERTIFICATE_PROOF_H
 #define TRAC_CERTIFICATE_PROOF_H
 
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/verb.h"
-#include "cli/workshop/certificate/weights.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/documents/pdf.h"
 #include "proto/donation/donation.h"
 #include "proto/indicators/indicators.h"
 #include "proto/note/attest.h"
 
-/* Runs donor_collect() on the result of a lookup, where a label may stand for the donor. Refuses
- * a name that denotes several lots. Call donor_clear() also after a failure. */
-int proof_collect(const struct query *query, const struct donor_choice *choice,
-		  struct donation *out, struct fault *f);
+#define WEIGHED_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
+/* Reads what holds in that month, by type; grams 0: nobody says it. */
+int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES], struct fault *f);
 
 /* Data of the document that is not in the events. */
 struct proof_frame {
@@ -97,38 +71,13 @@ int proof_put_head(struct pdf *pdf, const struct donation *p, const struct proof
 		   struct fault *f);
 /* Writes who answers for the document, and how to verify it. */
 void proof_put_verify(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
-/* Returns the sentence that says whom to ask for the key, with %s for that member. */
-const char *proof_key_advice(const char *network);
 
 /* --- proof_line.c --- */
 
-/* The cells of a device. */
-enum proof_cell {
-	CELL_INVENTORY, CELL_SERIAL, CELL_MODEL, CELL_DISKS, CELL_FATE, PROOF_CELLS
-};
-#define CELL_ROOM 2000
-struct proof_line {
-	char cell[PROOF_CELLS][CELL_ROOM];
-	char serial[TEXT_MAX + 1], imeis[CELL_ROOM]; /* CELL_SERIAL has both. */
-};
-void proof_line(const struct donation *p, const struct donor_device *d, bool french,
-		struct proof_line *out);
-/* The serial under which it came, or what else names it best; and the same as the donor has it in
- * his list. */
-const char *proof_name(const struct donation *p, const struct donor_device *d);
-const char *proof_listed(const struct donation *p, const struct donor_device *d);
-/* Its numbers in the inventory of the donor, as they were recorded: mostly one. l: its life. */
-#define NUMBERS_MAX 8                  /* what more have is no serial */
-unsigned proof_numbers(const struct donor_device *d, const struct life *l,
-		       const char *number[NUMBERS_MAX]);
-/* Its first identifier of that kind, as it was recorded; NULL: none. */
-const char *proof_ident(const struct life *l, Trac__IdentifierKind kind);
-/* The same for another one, counted from 0. */
+/* Like proof_ident(), for any identifier of that kind, counted from 0. */
 const char *proof_ident_at(const struct life *l, Trac__IdentifierKind kind, unsigned number);
-/* The text in b, cut if it exceeds the maximum size. */
-const char *proof_text(struct buffer *b);
 
-/* --- proof_figures.c, proof_limits.c, proof_year.c, proof_fate.c --- */
+/* --- proof_figures.c, proof_limits.c, proof_fate.c --- */
 
 /* The hand-overs and the CO2e of the devices, by the rules of the indicators I03t and I20. */
 struct cycle_use proof_use(const struct donation *p);
@@ -139,8 +88,6 @@ void proof_put_weights(struct pdf *pdf, const struct donation *p, const struct p
 void proof_add_limits(const struct donation *p, const struct proof_frame *by, struct buffer *out);
 /* Writes the reuse rate, and beside it the weights and CO2e. */
 void proof_put_rate(struct pdf *pdf, const struct donation *p, const struct proof_frame *by);
-/* Prints which devices do not count for want of a year, and how to add it; nothing if none does. */
-void proof_print_lacking(const struct donation *p, bool french, FILE *out);
 /* Writes how many devices have which fate. */
 void proof_put_fates(struct pdf *pdf, const struct donation *p, bool french);
 /* "donation, April 2026". Of a household it adds only the département, if the event has it. */
@@ -173,13 +120,6 @@ const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARN
 
 /* What is no fault of anybody: the line of such a device is printed as any other. */
 #define PROOF_PLAIN (TROUBLE_ON_WAY | TROUBLE_BACK | TROUBLE_WAITING | TROUBLE_SERIAL)
-/* Number of devices with this trouble, also those that were announced without a serial. */
-unsigned trouble_count(const struct donation *p, enum donor_trouble t);
-/* "3 devices left with data on a disk". */
-void trouble_title(const struct donation *p, enum donor_trouble t, bool french,
-		   struct buffer *out);
-/* Prints each trouble with its number of devices. */
-void trouble_print(const struct donation *p, bool french, FILE *out);
 /* What the line of a device says of it: "LEFT WITH DATA". */
 const char *trouble_mark(enum donor_trouble t);
 /* Writes all of it with a few devices of each, and what limits the figures. Returns how many
@@ -219,24 +159,27 @@ void proof_note_add(struct buffer *pdf, struct span note);
 /* Splits a file of any version into the signed bytes and the note, and appends them. */
 int proof_note_find(struct span file, struct buffer *document, struct buffer *note,
 		    struct fault *f);
-/* Inserts the bundle into a finished PDF as comment lines, unless the file would become too large
- * for the verifiers. */
-void proof_embed_bundle(struct buffer *pdf, struct span bundle);
 /* A larger bundle would not fit in the PDF, and stays a separate file. */
 #define PROOF_EMBEDDED_MAX ((size_t)32 << 20)
-/* Appends the embedded bundle to out. Returns false if there is none, or if it is malformed. */
-bool proof_extract_bundle(struct span document, struct buffer *out);
 
 /* --- proof_compare.c --- */
 
-enum proof_match {
-	MATCH_ALL,         /* every byte is as these events make it */
-	MATCH_TEXT,        /* every word; another version of libharu drew the pages */
-	MATCH_UNKNOWN,     /* another version of trac wrote it in other words */
-};
 /* Makes the document again and compares. A word that differs is refused, unless another version of
  * trac wrote it. *p and by are those of the bundle. */
 int proof_compare(const struct donation *p, const struct proof_shape *s, struct span document,
 		  enum proof_match *out, struct fault *f);
+
+/* --- proof_choice.c, glpi_line.c --- */
+
+/* The steps of choice_ask() before and after the fold. */
+int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f);
+int choice_check_found(const struct proof_choice *p, const struct view *v, struct fault *f);
+/* What stands for the donor of a lot or a list: "lot L-9", "12 devices". "": it has a donor. */
+void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1]);
+
+/* Appends each device to its file. The first has titles at least, the others are empty if no
+ * device is in them. left: devices that nothing names. */
+int glpi_files(const struct view *v, const struct donation *p, const struct glpi_states *states,
+	       bool french, struct buffer out[GLPI_FILES], unsigned *left);
 
 #endif

@@ -1,5 +1,5 @@
 /* Which devices a proof is about. */
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/workshop/certificate/proof.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -39,7 +39,7 @@ void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1])
 		snprintf(out, TEXT_MAX + 1, "lot %.*s", TEXT_MAX - 4, c->lot);
 }
 
-int choice_add(struct proof_choice *p, const char *text, struct fault *f)
+static int choice_add(struct proof_choice *p, const char *text, struct fault *f)
 {
 	if (strlen(text) > TEXT_MAX || !text_is_clean(text, strlen(text)))
 		return fault_set(f, FAULT_INPUT, "a serial number must have at most %d bytes, and "
@@ -164,7 +164,7 @@ static int read_untitled(struct proof_choice *p, const char *path, const char *h
 	return rc;
 }
 
-int choice_list(struct proof_choice *p, const char *path, const char *home, struct fault *f)
+static int choice_list(struct proof_choice *p, const char *path, const char *home, struct fault *f)
 {
 	int rc = read_titled(p, path, f);
 	if (rc == 1)
@@ -175,8 +175,8 @@ int choice_list(struct proof_choice *p, const char *path, const char *home, stru
 	return rc < 0 ? fault_prefix(f, "%s", path) : 0;
 }
 
-int choice_act(struct proof_choice *p, const char *home, const char *id, char name[TEXT_MAX + 1],
-	       struct fault *f)
+static int choice_act(struct proof_choice *p, const char *home, const char *id,
+		      char name[TEXT_MAX + 1], struct fault *f)
 {
 	struct buffer list;
 	char *at, *line;
@@ -194,7 +194,7 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 	return rc;
 }
 
-/* --- options --- */
+/* --- the request --- */
 
 /* The name of the file without its folder and its ending. */
 static void take_name(const char *path, char out[TEXT_MAX + 1])
@@ -206,11 +206,11 @@ static void take_name(const char *path, char out[TEXT_MAX + 1])
 		*dot = '\0';
 }
 
-static int check_options(const struct arguments *a, struct fault *f)
+static int check_request(const struct choice_request *r, struct fault *f)
 {
-	if (!!given(a, "lot") + !!given(a, "devices") + !!given(a, "act") > 1)
+	if (!!r->lot + !!r->list + !!r->act > 1)
 		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
-	if (!given(a, "lot") && !given(a, "devices") && !given(a, "act") && !given(a, "donor"))
+	if (!r->lot && !r->list && !r->act && !r->donor && !r->device_count)
 		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
 						 "SIRET (add --year YYYY for an earlier year), or "
 						 "select the devices with --lot or --devices");
@@ -268,21 +268,26 @@ static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
 }
 
-int proof_choice_read(struct proof_choice *p, const struct arguments *a, const char *home,
-		      int64_t now_ms, struct fault *f)
+int choice_read(struct proof_choice *p, const struct choice_request *r, const char *home,
+		struct fault *f)
 {
+	const int64_t now_ms = clock_now_ms();
 	struct donor_choice *c = &p->choice;
 	struct civil now;
 	uint64_t year;
-	*p = (struct proof_choice){ .choice = { .donor = given(a, "donor") } };
-	p->choice.lot = typed_lot(home, given(a, "lot"), p->lot);
+	*p = (struct proof_choice){ .choice = { .donor = r->donor } };
+	p->choice.lot = typed_lot(home, r->lot, p->lot);
 	civil_from_ms(now_ms, clock_zone(now_ms), &now);
 	year = (uint64_t)now.year;
-	if (check_options(a, f) < 0
-	    || (given(a, "year") && choice_number("year", given(a, "year"), 2000, 2999, &year, f) < 0)
-	    || (given(a, "devices") && choice_list(p, given(a, "devices"), home, f) < 0)
-	    || (given(a, "act") && choice_act(p, home, given(a, "act"), p->known, f) < 0))
+	if (check_request(r, f) < 0
+	    || (r->year && choice_number("year", r->year, 2000, 2999, &year, f) < 0)
+	    || (r->list && choice_list(p, r->list, home, f) < 0)
+	    || (r->act && choice_act(p, home, r->act, p->known, f) < 0))
 		return -1;
+	for (unsigned i = 0; i < r->device_count; i++) {
+		if (choice_add(p, r->device[i], f) < 0)
+			return -1;
+	}
 	p->name = *p->known ? p->known : NULL;
 	c->year = (unsigned)year;
 	c->device = p->device;
@@ -291,8 +296,8 @@ int proof_choice_read(struct proof_choice *p, const struct arguments *a, const c
 		return -1;
 	if (!c->donor)
 		c->donor = p->label;
-	if (given(a, "devices"))
-		take_name(given(a, "devices"), p->file);
+	if (r->list)
+		take_name(r->list, p->file);
 	else
 		snprintf(p->file, sizeof p->file, "%s", c->lot ? c->lot : c->donor);
 	return 0;

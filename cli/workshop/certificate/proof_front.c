@@ -55,6 +55,11 @@ float proof_put_logo(struct pdf *pdf, const struct proof_frame *by)
 	return 30;
 }
 
+float certificate_put_emblem(struct pdf *pdf)
+{
+	return proof_put_logo(pdf, &(struct proof_frame){ 0 });
+}
+
 static void put_maker(struct pdf *pdf, const struct proof_frame *by)
 {
 	const struct member *m = registry_by_name(by->proved->registry, by->member);

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/core/output/lang.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/workshop/certificate/proof.h"
 #include "proto/event/commune.h"
 
 #define FRAME_HEIGHT_MM 28
@@ -396,4 +396,11 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 		proof_embed_bundle(out, by->embedded);
 	pdf_destroy(pdf);
 	return rc;
+}
+
+void certificate_put_reach(struct pdf *pdf, const char *title, const struct reach *r)
+{
+	struct proof_frame by = { .title = title };
+	proof_take_reach(&by, r);
+	proof_put_reach(pdf, &by);
 }

@@ -9,8 +9,8 @@
 
 #include "cli/core/actions/same.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/question.h"
 #include "cli/workshop/certificate/proof_work.h"
 #include "proto/event/value.h"
 
@@ -20,8 +20,7 @@
 #define SIGNED_TRIES 50
 #define SIGNED_PAUSE_US 200000
 
-/* Whether nobody has said yet that both are one device. */
-static bool is_guess(const struct donation *p, const struct donor_device *d)
+bool certificate_assumes_pair(const struct donation *p, const struct donor_device *d)
 {
 	return d->listed_life && d->listed_life != &p->lives->life[d->life];
 }
@@ -60,15 +59,15 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 		bool yes = false;
 		f->code = FAULT_NONE;
 		/* the end of the input leaves it open, too */
-		if (question_ask(w->c, &q, answer, f) < 0) {
-			f->code = feof(stdin) ? FAULT_NONE : f->code;
+		if (observer_ask(&q, answer, f) < 0) {
+			f->code = q.is_at_end ? FAULT_NONE : f->code;
 			return -1;
 		}
 		if (!*answer || answer_is_unknown(answer))
 			return -1;
 		if (value_yes("", answer, &yes, f) == 0)
 			return yes;
-		question_refuse(w->c, f);
+		observer_refuse_answer(f);
 	}
 }
 
@@ -93,13 +92,13 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 {
 	const struct donation *p = &w->proof;
 	unsigned asked = 0, said = 0;
-	if (w->c->json || w->c->quiet || !person_is_there(w->c->out))
+	if (!observer_can_ask())
 		return 0;
 	struct batch *b = NULL;
 	int rc = 0;
 	for (unsigned i = 0; i < p->count && rc == 0 && asked < PAIRS_TOLD; i++) {
 		const struct donor_device *d = &p->device[i];
-		if (!is_guess(p, d))
+		if (!certificate_assumes_pair(p, d))
 			continue;
 		asked++;
 		const int one = ask_pair(w, d, f);
@@ -108,7 +107,7 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 			continue;
 		if (!b) {
 			b = calloc(1, sizeof *b);
-			rc = b ? batch_open(b, w->c->home, f) : fault_set(f, FAULT_IO,
+			rc = b ? batch_open(b, w->home, f) : fault_set(f, FAULT_IO,
 				"not enough memory");
 		}
 		if (rc == 0)
@@ -124,56 +123,4 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 		batch_close(b);
 	free(b);
 	return rc == 0 && said ? look_again(w, f) : rc;
-}
-
-/* Whether two serials differ only by two neighbouring characters that changed places. */
-static bool is_swapped(const char *a, const char *b)
-{
-	size_t at = 0;
-	while (a[at] && a[at] == b[at])
-		at++;
-	return a[at] && b[at] && a[at] == b[at + 1] && a[at + 1] == b[at]
-	       && !strcmp(a + at + 2, b + at + 2);
-}
-
-/* Serials of one batch often differ in this way, so such a pair is proposed and never assumed. */
-static void print_swapped(const struct donation *p, FILE *out)
-{
-	unsigned told = 0;
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct donor_device *came = &p->device[i], *absent = p->device + p->count;
-		if (came->announcement || came->listed_life)
-			continue;
-		for (unsigned k = 0; k < p->absent && told < PAIRS_TOLD; k++) {
-			if (!is_swapped(came->name, absent[k].name))
-				continue;
-			fprintf(out, _("    a serial number in the donor's list may have two "
-				       "characters swapped.\n"
-				       "    If the list is right, run: trac edit %s serial=%s\n"
-				       "    If the list is wrong, run: trac merge %s %s\n"),
-				safe(proof_name(p, came)), safe(proof_name(p, &absent[k])),
-				safe(proof_name(p, came)), safe(proof_name(p, &absent[k])));
-			told++;
-		}
-	}
-}
-
-void proof_print_pairs(const struct donation *p, FILE *out)
-{
-	unsigned told = 0;
-	for (unsigned i = 0; i < p->count && told < PAIRS_TOLD; i++) {
-		const struct donor_device *d = &p->device[i];
-		if (!is_guess(p, d))
-			continue;
-		const char *came = safe(proof_name(p, d)), *said = safe(proof_listed(p, d));
-		fprintf(out, _("    the device %s is assumed to be the one that the donor listed "
-			       "as %s.\n"
-			       "    If they are different devices, run: trac merge --not %s %s\n"),
-			     came, said, came, said);
-		told++;
-	}
-	if (told)
-		fprintf(out, "    %s\n", _("To confirm that both serial numbers belong to one "
-					   "device, run trac merge without --not."));
-	print_swapped(p, out);
 }

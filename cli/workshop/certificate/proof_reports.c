@@ -72,7 +72,7 @@ int proof_write_reports(struct proof_work *w, struct fault *f)
 	if (mkdir(w->reports_path, 0755) < 0 && errno != EEXIST)
 		return fault_set(f, FAULT_IO, "cannot create %s: %s",
 					      w->reports_path, strerror(errno));
-	int rc = client_open(&c, w->c->home, f);
+	int rc = client_open(&c, w->home, f);
 	for (unsigned i = 0; i < p->count && rc == 0; i++) {
 		const struct life *l = &p->lives->life[p->device[i].life];
 		const struct life_line *at = NULL;

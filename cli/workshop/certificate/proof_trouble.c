@@ -293,20 +293,6 @@ const char *trouble_mark(enum donor_trouble t)
 	return "";
 }
 
-void trouble_print(const struct donation *p, bool french, FILE *out)
-{
-	struct buffer title;
-	buffer_init(&title, 512);
-	for (unsigned i = 0; i < TROUBLES; i++) {
-		if (!trouble_count(p, 1u << i))
-			continue;
-		trouble_title(p, 1u << i, french, &title);
-		fprintf(out, "  %s\n", proof_text(&title));
-		buffer_reset(&title);
-	}
-	buffer_clear(&title);
-}
-
 /* --- on the pages --- */
 
 /* Writes a row: the number on black, what it counts, and the names. */

@@ -1,13 +1,14 @@
-/* What trac proof holds while it makes the files, and its answer. */
+/* The state of certificate_make(). */
 #ifndef TRAC_CERTIFICATE_PROOF_WORK_H
 #define TRAC_CERTIFICATE_PROOF_WORK_H
 
-#include "cli/workshop/certificate/glpi_line.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/workshop/certificate/proof.h"
 #include "proto/ident/code.h"
 
 struct proof_work {
-	struct context *c;
+	const struct certificate_request *request;
+	const char *home;
+	char subject[2 * TEXT_MAX];
 	struct proof_choice choice;
 	struct query query;
 	struct donation proof;
@@ -16,7 +17,6 @@ struct proof_work {
 	char pages[PUBLIC_URL_MAX + 1];      /* of a hub, or of this node; "": none */
 	char network[NETWORK_MAX + 1], member[MEMBER_NAME_MAX + 1];
 	char pdf_path[4096], bundle_path[4096], book_path[4096], glpi_path[GLPI_FILES][4096];
-	bool is_this_year;                   /* as no other was given, nor which devices */
 	bool keeps_other_lots;               /* in the bundle: proof_narrow() is not used */
 	bool replaces;                       /* files that were made before */
 	struct buffer pdf, note;
@@ -28,6 +28,8 @@ struct proof_work {
 	unsigned reports, reports_left;
 };
 
+/* Makes and signs the certificate, and writes its files. */
+int proof_make(struct proof_work *w, struct fault *f);
 /* Fills the query, with only the typed texts that the donor may read, and the proof. */
 int proof_look_up(struct proof_work *w, struct fault *f);
 /* Appends the view's bundle without the events of other lots that have the same name, after which
@@ -36,15 +38,9 @@ bool proof_narrow(struct view *v, const struct donation *p, struct buffer *out);
 /* Asks the person who is there of devices that seem to have come under another serial than they
  * were announced, records the answers, and looks the devices up again. */
 int proof_ask_pairs(struct proof_work *w, struct fault *f);
-/* Prints those that nobody has decided about, with what decides it. */
-void proof_print_pairs(const struct donation *p, FILE *out);
 /* Finds the rows of the donor's lists that wait in trac review, for the frame. */
 int proof_find_waiting(struct proof_work *w, struct fault *f);
 /* Writes the reports of erasures into a folder beside the certificate (proof_reports.c). */
 int proof_write_reports(struct proof_work *w, struct fault *f);
-/* Prints what the files say, where they are, and what to do with them. */
-int proof_print(const struct proof_work *w, struct fault *f);
-/* Warns on standard error of what waits in trac scan, and so is in no document. */
-void proof_print_waiting(const struct context *c);
 
 #endif

@@ -3,7 +3,7 @@
  * columns, type, grams, since, source. That of the home, export/usual-weights.csv, replaces the one
  * that comes with trac.
  */
-#include "cli/workshop/certificate/weights.h"
+#include "cli/workshop/certificate/proof.h"
 
 #include <stdio.h>
 #include <stdlib.h>

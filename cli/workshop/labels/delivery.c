@@ -13,7 +13,8 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/render/completeness.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/terminal/verb.h"
+#include "cli/workshop/certificate/proof.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -224,19 +225,14 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 	if (!!c->lot + !!list + !!act + (a->count > 0) > 1)
 		return fault_set(f, FAULT_USAGE, "the devices were specified in two ways. Use only "
 						 "one of: serial numbers, --lot, --devices");
+	const struct choice_request r = { .lot = given(a, "lot"), .list = list, .act = act,
+		.device = (const char *const *)a->operand, .device_count = (unsigned)a->count };
 	if ((months && choice_number("warranty", months, 1, WARRANTY_MAX, &d->warranty, f) < 0)
-	    || (list && choice_list(&d->choice, list, d->c->home, f) < 0)
-	    || (act && choice_act(&d->choice, d->c->home, act, d->name, f) < 0))
+	    || choice_read(&d->choice, &r, d->c->home, f) < 0)
 		return -1;
-	for (int k = 0; k < a->count; k++) {
-		if (choice_add(&d->choice, a->operand[k], f) < 0)
-			return -1;
-	}
-	c->device = d->choice.device;
+	c->year = 0;
 	c->for_next = true;
-	choice_label(c, d->choice.label);
-	c->donor = d->choice.label;
-	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->name;
+	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->choice.known;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
 		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
 	return 0;
