@@ -153,7 +153,7 @@ static void write_notices(struct visit *v)
 	     _("The application does not answer. If it was closed, open \"Workshop (trac)\" from "
 	       "the menu of the workshop's computer. This page then continues automatically, and "
 	       "nothing is lost."));
-	act_last_write(v);
+	v->web->app->write_last(v);
 	html(v, "</div>\n");
 }
 

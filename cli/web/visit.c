@@ -138,7 +138,7 @@ int visit_read(struct visit *v, struct evhttp_request *r, const struct evhttp_ur
 const struct web_page *visit_page(struct visit *v, const char *path)
 {
 	const struct web_page *page;
-	for (unsigned i = 0; (page = web_page_at(i)); i++) {
+	for (unsigned i = 0; (page = v->web->app->page_at(i)); i++) {
 		const size_t size = strlen(page->path);
 		if (strncmp(path, page->path, size))
 			continue;

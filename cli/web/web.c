@@ -158,11 +158,13 @@ void web_read_node(struct web *w)
 	snprintf(w->title, sizeof w->title, "%s", self.title);
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+int web_run(const struct web_app *app, struct context *c, const struct arguments *a,
+	    struct fault *f)
 {
 	struct web *w = calloc(1, sizeof *w);
 	if (!w)
 		return fault_set(f, FAULT_IO, "no memory");
+	w->app = app;
 	w->c = c;
 	web_read_node(w);
 	signal(SIGPIPE, SIG_IGN);
@@ -185,28 +187,3 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	free(w);
 	return rc;
 }
-
-static const struct option_row options[] = {
-	{ "port", 0, "N", false, N_("the local port (default: the previous one, or any free "
-				    "port)") },
-	{ "listen", 0, "ADDRESS", false, N_("let phones and tablets connect to this address of the "
-					    "computer (TLS)") },
-	{ "proxy", 0, "ADDRESS", false, N_("allow phones and tablets through a proxy at this "
-					   "https:// address") },
-	{ "no-browser", 0, NULL, false, N_("print the address instead of opening a browser") },
-	{ 0 },
-};
-
-const struct verb verb_web = {
-	.name = "web", .operands = "",
-	.summary = N_("open the workshop application in a browser"),
-	.manual = N_("Opens the workshop application in this computer's browser: scan, import, "
-		     "search and print.\n"
-		     "The sign-in address that trac web prints works only once, and only for the "
-		     "current user.\n"
-		     "Run the command again to open another window.\n\n"
-		     "Examples:\n"
-		     "  trac web\n"
-		     "  trac web --listen 192.168.1.10"),
-	.json = "{\"address\"}", .option = options, .serves = true, .run = run,
-};
