@@ -1,117 +1,52 @@
 /*
- * POST /certificates, /delivery-notes and /labels: the files of trac proof, trac delivery and trac
- * label. The command writes into a temporary directory, and tracd signs what must be signed.
+ * POST /certificates, /delivery-notes and /labels. Each response is a file that is made in memory.
  *
  * The options are in the body, because proxies log URLs and an option may be a name.
  */
-#include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/api/command.h"
 #include "cli/api/route.h"
-#include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
-#include "store/files/folder.h"
+#include "cli/workshop/certificate/certificate.h"
+#include "cli/workshop/labels/labels.h"
 
 #define BODY_MAX (256 * 1024)
 
 #define LANGUAGE_MEMBER "language", API_TEXT, .description = "fr (the default) or en."
 
-struct document {
-	const struct verb *verb;
-	const char *path_option; /* the option that specifies where the command writes */
-	const char *path_key;    /* the key of its output that has the path of the file */
-	const char *content_type;
-};
+/* Appends a document to call->out. */
+typedef int document_make(struct api_call *call, const struct choice_request *devices, bool french,
+			  struct fault *f);
 
-/* --- the arguments --- */
-
-static bool has_option(const struct verb *v, const char *name)
-{
-	const struct option_row *row = v->option;
-	while (row->name && strcmp(row->name, name))
-		row++;
-	return row->name;
-}
-
-/* A member becomes the option of the same name, and the items of a list become the operands. The
- * arguments borrow from call->members. Free a->operand also after a failure. */
-static int read_arguments(struct api_call *call, const struct verb *v, struct arguments *a,
-			  struct fault *f)
-{
-	const json_t *devices = json_object_get(call->members, "devices");
-	a->operand = calloc(json_array_size(devices) + 1, sizeof *a->operand);
-	if (!a->operand)
-		return fault_set(f, FAULT_IO, "out of memory");
-	for (size_t i = 0; i < json_array_size(devices); i++)
-		a->operand[a->count++] = (char *)json_string_value(json_array_get(devices, i));
-	for (const struct api_parameter *p = call->route->member; p->name; p++) {
-		const char *value = api_member(call, p->name);
-		if (value && has_option(v, p->name))
-			api_add_option(a, p->name, value);
-	}
-	/* trac label makes new labels only with this operand. */
-	if (given(a, "count"))
-		a->operand[a->count++] = "new";
-	return 0;
-}
-
-/* --- the file --- */
-
-static int remove_file(void *folder, const char *name)
-{
-	unlinkat(*(const int *)folder, name, 0);
-	return 0;
-}
-
-static void remove_directory(const char *path)
-{
-	int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (folder >= 0) {
-		folder_each(folder, remove_file, &folder);
-		close(folder);
-	}
-	rmdir(path);
-}
-
-/* Runs the command in the language of the document, and responds with the file. */
-static int respond_file(struct api_call *call, const struct document *d, const struct arguments *a,
-			struct fault *f)
+/* Makes a document in its own language, and responds with it. */
+static int respond_document(struct api_call *call, document_make *make, struct fault *f)
 {
 	const char *language = api_member(call, "language");
-	struct context c = *call->context;
-	if (language && strcmp(language, "fr") && strcmp(language, "en"))
+	const bool french = !language || !strcmp(language, "fr");
+	const json_t *list = json_object_get(call->members, "devices");
+	if (!french && strcmp(language, "en"))
 		return api_reject(call, 400, "language", "language must be fr or en.");
-	c.french = !language || !strcmp(language, "fr");
-	if (!lang_use(c.french))
-		return fault_set(f, FAULT_CONFIG, "the French messages of trac are not installed");
-	json_t *output = api_run_command(&c, d->verb, a, f);
-	lang_english();
-	const char *path = json_string_value(json_object_get(output, d->path_key));
-	const int rc = output ? file_read(path, &call->out, f) : -1;
-	json_decref(output);
+	const char **device = calloc(json_array_size(list) + 1, sizeof *device);
+	if (!device)
+		return fault_set(f, FAULT_IO, "out of memory");
+	const struct choice_request devices = {
+		.donor = api_member(call, "donor"),
+		.year = api_member(call, "year"),
+		.lot = api_member(call, "lot"),
+		.device = device,
+		.device_count = (unsigned)json_array_size(list),
+	};
+	for (unsigned i = 0; i < devices.device_count; i++)
+		device[i] = json_string_value(json_array_get(list, i));
 	call->status = 200;
-	call->content_type = d->content_type;
-	return rc;
-}
-
-static int respond_document(struct api_call *call, const struct document *d, struct fault *f)
-{
-	const char *temporary = getenv("TMPDIR");
-	char directory[PATH_MAX], file[PATH_MAX + 16];
-	struct arguments a = { 0 };
-	snprintf(directory, sizeof directory, "%s/trac-api-XXXXXX",
-		 temporary && *temporary ? temporary : "/tmp");
-	if (!mkdtemp(directory))
-		return fault_set(f, FAULT_IO, "cannot create %s: %s", directory, strerror(errno));
-	snprintf(file, sizeof file, "%s/document", directory);
-	api_add_option(&a, d->path_option, d->verb == &verb_certificate ? directory : file);
-	const int rc = read_arguments(call, d->verb, &a, f) < 0 ? -1 : respond_file(call, d, &a, f);
-	free(a.operand);
-	remove_directory(directory);
+	call->content_type = "application/pdf";
+	const int rc = lang_use(french)
+			       ? make(call, &devices, french, f)
+			       : fault_set(f, FAULT_CONFIG,
+					   "the French messages of trac are not installed");
+	lang_english();
+	free(device);
 	return rc;
 }
 
@@ -122,13 +57,31 @@ static bool has_devices(const struct api_call *call)
 
 /* --- certificates --- */
 
+static int make_certificate(struct api_call *call, const struct choice_request *devices,
+			    bool french, struct fault *f)
+{
+	const struct certificate_request r = {
+		.home = call->context->home,
+		.devices = *devices,
+		.french = french,
+		.name = api_member(call, "name"),
+		.stock = api_member(call, "stock"),
+		.with_annex = api_member(call, "annex"),
+		.accepts_no_hub = api_member(call, "here"),
+	};
+	struct certificate made;
+	int rc = certificate_make(&r, &made, f);
+	if (rc == 0)
+		rc = api_respond(call, 200, "application/pdf", made.pdf, f);
+	certificate_clear(&made);
+	return rc;
+}
+
 static int handle_certificate(struct api_call *call, struct fault *f)
 {
-	static const struct document d = { &verb_certificate, "output", "document",
-					   "application/pdf" };
 	if (!api_member(call, "donor") && !api_member(call, "lot"))
 		return api_reject(call, 400, "donor", "Give a donor or a lot.");
-	return respond_document(call, &d, f);
+	return respond_document(call, make_certificate, f);
 }
 
 static const struct api_parameter certificate_member[] = {
@@ -159,12 +112,26 @@ const struct api_route api_route_certificate = {
 
 /* --- delivery notes --- */
 
+static int make_delivery(struct api_call *call, const struct choice_request *devices, bool french,
+			 struct fault *f)
+{
+	const struct delivery_request r = {
+		.home = call->context->home,
+		.devices = *devices,
+		.french = french,
+		.out = &call->out,
+		.to = api_member(call, "to"),
+		.warranty = api_member(call, "warranty"),
+	};
+	struct delivery_note note;
+	return delivery_make(&r, &note, f);
+}
+
 static int handle_delivery(struct api_call *call, struct fault *f)
 {
-	static const struct document d = { &verb_delivery, "pdf", "pdf", "application/pdf" };
 	if (has_devices(call) == (api_member(call, "lot") != NULL))
 		return api_reject(call, 400, "devices", "Give either devices or a lot.");
-	return respond_document(call, &d, f);
+	return respond_document(call, make_delivery, f);
 }
 
 static const struct api_parameter delivery_member[] = {
@@ -187,16 +154,42 @@ const struct api_route api_route_delivery = {
 
 /* --- labels --- */
 
+static int make_labels(struct api_call *call, const struct choice_request *devices, bool french,
+		       struct fault *f)
+{
+	const char *format = api_member(call, "format");
+	const bool is_zpl = format && !strcmp(format, "zpl");
+	const struct labels_request r = {
+		.home = call->context->home,
+		.device = devices->device,
+		.device_count = devices->device_count,
+		.adds_new = api_member(call, "count"),
+		.count = api_member(call, "count"),
+		.sheet = api_member(call, "sheet"),
+		.from = api_member(call, "from"),
+		.roll = api_member(call, "roll"),
+		.dpi = api_member(call, "dpi"),
+		.pdf = is_zpl ? NULL : "",
+		.zpl = is_zpl ? "" : NULL,
+		.out = &call->out,
+	};
+	struct labels made;
+	(void)french;
+	if (is_zpl)
+		call->content_type = "text/plain";
+	const int rc = labels_make(&r, &made, f);
+	labels_clear(&made);
+	return rc;
+}
+
 static int handle_labels(struct api_call *call, struct fault *f)
 {
-	static const struct document pdf = { &verb_label, "pdf", "pdf", "application/pdf" };
-	static const struct document zpl = { &verb_label, "zpl", "zpl", "text/plain" };
 	const char *format = api_member(call, "format");
 	if (!has_devices(call) && !api_member(call, "count"))
 		return api_reject(call, 400, "devices", "Give devices, or a count of new labels.");
 	if (format && strcmp(format, "pdf") && strcmp(format, "zpl"))
 		return api_reject(call, 400, "format", "format must be pdf or zpl.");
-	return respond_document(call, format && !strcmp(format, "zpl") ? &zpl : &pdf, f);
+	return respond_document(call, make_labels, f);
 }
 
 static const struct api_parameter label_member[] = {

@@ -10,8 +10,8 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
 #include "cli/web/ui.h"
-#include "cli/workshop/certificate/proof.h"
-#include "cli/workshop/labels/label.h"
+#include "cli/workshop/certificate/certificate.h"
+#include "cli/workshop/labels/labels.h"
 #include "store/private/certificates.h"
 
 #define PDF "application/pdf"
@@ -42,20 +42,10 @@ static void ask_devices(struct visit *v, const char *label)
 		label);
 }
 
-/* Adds an option for each field that was filled in: its name, or that and the value. */
-static unsigned add_given(const struct visit *v, const char **argv, unsigned n,
-			  const char *const *name)
+/* Returns the text of a field, or NULL if it is empty. */
+static const char *filled(const struct visit *v, const char *name)
 {
-	static char word[12][20];
-	for (unsigned i = 0; name[i]; i++) {
-		if (!*visit_arg(v, name[i]))
-			continue;
-		snprintf(word[i], sizeof *word, "--%s", name[i]);
-		argv[n++] = word[i];
-		if (!strstr("annex xlsx pending", name[i]))
-			argv[n++] = visit_arg(v, name[i]);
-	}
-	return n;
+	return *visit_arg(v, name) ? visit_arg(v, name) : NULL;
 }
 
 static bool has_devices(const struct visit *v)
@@ -64,7 +54,7 @@ static bool has_devices(const struct visit *v)
 	return devices[strspn(devices, " \r\n\t")];
 }
 
-/* A folder for what a task writes, with the devices that were typed, for verbs that read a list. */
+/* A folder for what a task writes, with the devices that were typed as a list. */
 static int make_folder(const struct visit *v, char folder[PATH_MAX], char list[PATH_MAX],
 		       struct fault *f)
 {
@@ -211,6 +201,16 @@ static void show_labels(struct visit *v, const struct task *t, const json_t *j)
 	result_end(v);
 }
 
+static int write_labels(void *request, FILE *out, struct fault *f)
+{
+	struct labels made;
+	int rc = labels_make(request, &made, f);
+	if (rc == 0)
+		rc = json_print(out, labels_json(&made), f) < 0 ? -1 : labels_check_rows(&made, f);
+	labels_clear(&made);
+	return rc;
+}
+
 static int make_labels(struct visit *v, struct fault *f)
 {
 	char folder[PATH_MAX], file[PATH_MAX + 20], list[PATH_MAX];
@@ -218,30 +218,21 @@ static int make_labels(struct visit *v, struct fault *f)
 		return visit_go(v, "/print");
 	const char *paper = chosen(v, "sheet", papers), *printer = chosen(v, "printer", printers);
 	const bool is_roll = strchr(paper, 'x'), is_zpl = is_roll && printer != printers->value;
-	const char *argv[12] = { "label", is_zpl ? "--zpl" : "--pdf", file };
-	unsigned n = 3;
+	/* The button on a device's page sends no paper, and gets one label on a page. */
+	const char *sheet = is_roll ? NULL : filled(v, "sheet");
+	struct labels_request r = {
+		.home = v->web->c->home,
+		.list = has_devices(v) ? list : NULL,
+		.adds_new = !has_devices(v),
+		.count = has_devices(v) ? NULL : visit_arg(v, "count"),
+		.sheet = sheet, .from = sheet ? filled(v, "from") : NULL,
+		.roll = is_roll ? paper : NULL, .dpi = is_zpl ? printer : NULL,
+		.pdf = is_zpl ? NULL : file, .zpl = is_zpl ? file : NULL,
+	};
 	if (make_folder(v, folder, list, f) < 0)
 		return -1;
 	snprintf(file, sizeof file, "%s/labels.%s", folder, is_zpl ? "zpl" : "pdf");
-	if (is_roll) {
-		argv[n++] = "--roll";
-		argv[n++] = paper;
-	} else if (*visit_arg(v, "sheet")) {   /* not from the page of a device */
-		n = add_given(v, argv, n, (const char *const[]){ "sheet", "from", NULL });
-	}
-	if (is_zpl) {
-		argv[n++] = "--dpi";
-		argv[n++] = printer;
-	}
-	if (has_devices(v)) {
-		argv[n++] = "--devices";
-		argv[n++] = list;
-	} else {
-		argv[n++] = "new";
-		argv[n++] = "--count";
-		argv[n++] = visit_arg(v, "count");
-	}
-	return task_start(v, N_("Labels"), argv, folder, "", show_labels, f);
+	return task_start_work(v, N_("Labels"), write_labels, &r, folder, "", show_labels, f);
 }
 
 static void ask_labels(struct visit *v)
@@ -274,10 +265,15 @@ static void show_delivery(struct visit *v, const struct task *t, const json_t *j
 	result_end(v);
 }
 
+static int write_delivery(void *request, FILE *out, struct fault *f)
+{
+	struct delivery_note note;
+	return delivery_make(request, &note, f) < 0 ? -1 : json_print(out, delivery_json(&note), f);
+}
+
 static int make_delivery(struct visit *v, struct fault *f)
 {
 	char folder[PATH_MAX], pdf[PATH_MAX + 20], list[PATH_MAX];
-	const char *argv[12] = { "delivery", "--pdf", pdf, "--to", visit_arg(v, "to") };
 	const bool has_list = has_devices(v), has_lot = *visit_arg(v, "lot");
 	if (!v->is_post)
 		return visit_go(v, "/print");
@@ -290,13 +286,14 @@ static int make_delivery(struct visit *v, struct fault *f)
 	if (make_folder(v, folder, list, f) < 0)
 		return -1;
 	snprintf(pdf, sizeof pdf, "%s/delivery.pdf", folder);
-	const unsigned n = add_given(v, argv, 5, (const char *const[]){
-		"warranty", "act", "lot", NULL });
-	if (has_list) {
-		argv[n] = "--devices";
-		argv[n + 1] = list;
-	}
-	return task_start(v, N_("Delivery note"), argv, folder, "", show_delivery, f);
+	struct delivery_request r = {
+		.home = v->web->c->home, .path = pdf, .french = v->who->french,
+		.devices = { .lot = filled(v, "lot"), .act = filled(v, "act"),
+			     .list = has_list ? list : NULL },
+		.to = filled(v, "to"), .warranty = filled(v, "warranty"),
+	};
+	return task_start_work(v, N_("Delivery note"), write_delivery, &r, folder, "",
+			       show_delivery, f);
 }
 
 static void ask_delivery(struct visit *v)
@@ -309,7 +306,7 @@ static void ask_delivery(struct visit *v)
 	form_finish(v, "", _("Create the delivery note"));
 }
 
-/* --- the certificate of a donor: the options of trac proof are the form --- */
+/* --- the certificate of a donor --- */
 
 /* For the page of the donor. The certificate is valid even if this fails. */
 static void note_certificate(const struct visit *v, const char *donor, const json_t *j)
@@ -371,30 +368,43 @@ static int write_logo(const char *base64, const char *path, struct fault *f)
 	return rc;
 }
 
+static int write_proof(void *request, FILE *out, struct fault *f)
+{
+	struct certificate made;
+	int rc = certificate_make(request, &made, f);
+	if (rc == 0)
+		rc = json_print(out, certificate_json(&made), f);
+	certificate_clear(&made);
+	return rc;
+}
+
 static int make_proof(struct visit *v, struct fault *f)
 {
 	char folder[PATH_MAX], list[PATH_MAX], logo[PATH_MAX + 20];
-	const char *argv[24] = { "proof", "--out", folder };
 	if (!v->is_post)
 		return visit_go(v, "/print");
 	if (!*visit_arg(v, "lot") && !*visit_arg(v, "act")
 	    && (!*visit_arg(v, "donor") || !*visit_arg(v, "year")))
 		return fault_set(f, FAULT_USAGE, "enter the donor and the year, or the name of a "
 						 "lot");
-	const unsigned n = add_given(v, argv, 3, (const char *const[]){
-		"donor", "lot", "year", "name", "act", "stock", "annex", "xlsx", "pending", NULL });
+	struct certificate_request r = {
+		.home = v->web->c->home, .directory = folder, .french = v->who->french,
+		.devices = { .donor = filled(v, "donor"), .year = filled(v, "year"),
+			     .lot = filled(v, "lot"), .act = filled(v, "act") },
+		.name = filled(v, "name"), .stock = filled(v, "stock"),
+		.logo = filled(v, "logo") ? logo : NULL,
+		.with_annex = filled(v, "annex"), .with_workbook = filled(v, "xlsx"),
+		.accepts_unsigned = filled(v, "pending"),
+	};
 	if (make_folder(v, folder, list, f) < 0)
 		return -1;
 	snprintf(logo, sizeof logo, "%s/logo.png", folder);
-	if (*visit_arg(v, "logo")) {
-		argv[n] = "--logo";
-		argv[n + 1] = logo;
-	}
-	if (argv[n] && write_logo(visit_arg(v, "logo"), logo, f) < 0) {
+	if (r.logo && write_logo(visit_arg(v, "logo"), logo, f) < 0) {
 		folder_remove(folder);
 		return -1;
 	}
-	if (task_start(v, N_("Donor's certificate"), argv, folder, "", show_proof, f) < 0)
+	if (task_start_work(v, N_("Donor's certificate"), write_proof, &r, folder, "",
+			    show_proof, f) < 0)
 		return -1;
 	struct donor d;
 	if (!*visit_arg(v, "lot") && !*visit_arg(v, "act")

@@ -110,12 +110,6 @@ void proof_take_reach(struct proof_frame *by, const struct reach *r);
 /* This many digits of its hash name the file of a report. */
 #define REPORT_DIGITS 16
 
-/* --- delivery.c --- */
-
-/* What must be known before these devices leave. Returns out. */
-#define DELIVERY_WARNING 200
-const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARNING]);
-
 /* --- proof_trouble.c --- */
 
 /* What is no fault of anybody: the line of such a device is printed as any other. */

@@ -1,4 +1,4 @@
-/* trac delivery: a delivery note, which goes with devices to a buyer or another workshop. */
+/* A delivery note, which goes with devices to a buyer or another workshop. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -12,9 +12,7 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/render/completeness.h"
-#include "cli/terminal/verb.h"
-#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/labels/labels.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -27,12 +25,11 @@
 #define WARRANTY_MAX 120
 
 struct delivery {
-	struct context *c;
+	const struct delivery_request *request;
 	struct proof_choice choice;
 	struct query query;
 	struct donation all;
 	const char *to;                    /* borrowed; "": left to be written */
-	char name[TEXT_MAX + 1];           /* of who got the devices of an act */
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
 	unsigned unclean;                  /* devices on whose disks data may be left */
 	char (*price)[NUMBER_TEXT];        /* Each device has one text. */
@@ -90,12 +87,12 @@ static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_T
 	if (!e || e != departure_of(l))
 		return 0;
 	/* With keep_prices, the log does not even show that the device was sold. */
-	if (!e->made_available->has_mode && ownership_details(d->c->home, e, &details, f) < 0)
+	if (!e->made_available->has_mode && ownership_details(d->request->home, e, &details, f) < 0)
 		return -1;
 	const Trac__MadeAvailable *b = (details ? details : e)->made_available;
 	if (mode_is_sale(b->mode)) {
 		if (b->has_price_cents)
-			euros_text(b->price_cents, d->c->french, out);
+			euros_text(b->price_cents, d->request->french, out);
 		else
 			snprintf(out, NUMBER_TEXT, "%s", _("unknown"));
 		d->has_sale = true;
@@ -134,7 +131,7 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	for (unsigned k = 0; k < d->all.count; k++) {
 		const struct donor_device *at = &d->all.device[k];
 		struct buffer warranty;
-		proof_line(&d->all, at, d->c->french, line);
+		proof_line(&d->all, at, d->request->french, line);
 		buffer_init(&warranty, 80);
 		put_warranty(d, at, &warranty);
 		const char *const cell[] = {
@@ -149,7 +146,7 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	pdf_table_end(pdf);
 	if (is_sale && !d->unpriced) {
 		pdf_size(pdf, TEXT_SIZE);
-		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->c->french, price));
+		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->request->french, price));
 	}
 	free(line);
 	return 0;
@@ -170,34 +167,33 @@ static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
 		}
 		last = last && last->time_ms > e->time_ms ? last : e;
 	}
-	return last ? date_text(last->time_ms, event_zone(last), d->c->french, out)
-		    : date_text(now, clock_zone(now), d->c->french, out);
+	return last ? date_text(last->time_ms, event_zone(last), d->request->french, out)
+		    : date_text(now, clock_zone(now), d->request->french, out);
 }
 
 static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
-	struct pdf *pdf = pdf_create(_("Delivery note"), d->c->french);
+	struct pdf *pdf = pdf_create(_("Delivery note"), d->request->french);
 	if (!pdf)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
-	home_member(d->c->home, member);
+	home_member(d->request->home, member);
 	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
-	struct proof_frame by = { .title = m && *m->title ? m->title : member };
-	proof_take_reach(&by, &d->query.view.reach);
+	const char *from = m && *m->title ? m->title : member;
 	pdf_title(pdf, _("Delivery note"));
 	pdf_size(pdf, TEXT_SIZE);
-	pdf_text(pdf, _("From: %s"), by.title);
+	pdf_text(pdf, _("From: %s"), from);
 	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
 	pdf_text(pdf, _("Date: %s"), delivery_day(d, date));
 	if (d->choice.choice.lot) {
-		struct texts *typed = typed_open(d->c->home);
+		struct texts *typed = typed_open(d->request->home);
 		char lot[TYPED_LOT_SIZE];
 		typed_say_lot(typed, d->choice.choice.lot, lot);
 		pdf_text(pdf, _("Lot: %s"), lot);
 		typed_close(typed);
 	}
-	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->c->french, count));
-	proof_put_reach(pdf, &by);
+	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->request->french, count));
+	certificate_put_reach(pdf, from, &d->query.view.reach);
 	pdf_space(pdf);
 	pdf_size(pdf, TABLE_SIZE);
 	int rc = put_devices(d, pdf, f);
@@ -213,26 +209,24 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 
 /* --- which devices --- */
 
-static int choose(struct delivery *d, const struct arguments *a, struct fault *f)
+static int choose(struct delivery *d, struct fault *f)
 {
 	struct donor_choice *c = &d->choice.choice;
-	const char *list = given(a, "devices"), *months = given(a, "warranty"),
-		   *act = given(a, "act");
-	c->lot = typed_lot(d->c->home, given(a, "lot"), d->choice.lot);
-	if (!c->lot && !list && !act && a->count == 0)
+	const struct choice_request *r = &d->request->devices;
+	const char *months = d->request->warranty, *to = d->request->to;
+	const int ways = !!r->lot + !!r->list + !!r->act + (r->device_count > 0);
+	if (!ways)
 		return fault_set(f, FAULT_USAGE, "no devices were specified. Run trac delivery "
 						 "SERIAL..., or use --lot LOT or --devices FILE");
-	if (!!c->lot + !!list + !!act + (a->count > 0) > 1)
+	if (ways > 1)
 		return fault_set(f, FAULT_USAGE, "the devices were specified in two ways. Use only "
 						 "one of: serial numbers, --lot, --devices");
-	const struct choice_request r = { .lot = given(a, "lot"), .list = list, .act = act,
-		.device = (const char *const *)a->operand, .device_count = (unsigned)a->count };
 	if ((months && choice_number("warranty", months, 1, WARRANTY_MAX, &d->warranty, f) < 0)
-	    || choice_read(&d->choice, &r, d->c->home, f) < 0)
+	    || choice_read(&d->choice, r, d->request->home, f) < 0)
 		return -1;
 	c->year = 0;
 	c->for_next = true;
-	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->choice.known;
+	d->to = to && *to ? to : d->choice.known;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
 		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
 	return 0;
@@ -240,7 +234,7 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 
 static int delivery_find(struct delivery *d, struct fault *f)
 {
-	if (choice_ask(&d->choice, d->c->home, &d->query, f) < 0
+	if (choice_ask(&d->choice, d->request->home, &d->query, f) < 0
 	    || view_find_missing_reports(&d->query.view, f) < 0
 	    || proof_collect(&d->query, &d->choice.choice, &d->all, f) < 0)
 		return -1;
@@ -265,46 +259,34 @@ const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARN
 	return out;
 }
 
-static int delivery_tell(const struct delivery *d, const char *path, struct fault *f)
+json_t *delivery_json(const struct delivery_note *note)
 {
-	struct context *c = d->c;
-	char n[NUMBER_TEXT], words[DELIVERY_WARNING];
-	if (c->json) {
-		json_t *all = json_pack("{s:o, s:i, s:i}", "pdf", json_path(path), "devices",
-					(int)d->all.count, "not_erased", (int)d->unclean);
-		reach_json(&d->query.view.reach, all);
-		return json_print(c->out, all, f);
-	}
-	if (c->quiet)
-		return 0;
-	fprintf(c->out, dngettext("trac", "%s: %s device\n", "%s: %s devices\n", d->all.count), safe(path),
-		number_text(d->all.count, c->french, n));
-	reach_print(&d->query.view.reach, c->out);
-	if (d->unclean)
-		fprintf(c->out, "%s\n", delivery_warning(d->unclean, c->french, words));
-	return 0;
+	json_t *all = json_pack("{s:o, s:i, s:i}", "pdf", json_path(note->path), "devices",
+				(int)note->devices, "not_erased", (int)note->not_erased);
+	reach_json(&note->reach, all);
+	return all;
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+int delivery_make(const struct delivery_request *r, struct delivery_note *out, struct fault *f)
 {
-	const char *path = given(a, "pdf") ? given(a, "pdf") : "delivery.pdf";
 	struct delivery *d = calloc(1, sizeof *d);
 	struct buffer pdf;
 	if (!d)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	d->c = c;
+	d->request = r;
 	buffer_init(&pdf, PDF_BYTES_MAX);
-	int rc = choose(d, a, f);
+	int rc = choose(d, f);
 	if (rc == 0)
 		rc = delivery_find(d, f);
 	if (rc == 0)
 		rc = read_prices(d, f);
 	if (rc == 0)
-		rc = draw(d, &pdf, f);
-	if (rc == 0)
-		rc = file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f);
-	if (rc == 0)
-		rc = delivery_tell(d, path, f);
+		rc = draw(d, r->out ? r->out : &pdf, f);
+	if (rc == 0 && !r->out)
+		rc = file_write(r->path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE,
+				f);
+	*out = (struct delivery_note){ .path = r->path, .devices = d->all.count,
+				       .not_erased = d->unclean, .reach = d->query.view.reach };
 	buffer_clear(&pdf);
 	donor_clear(&d->all);
 	query_clear(&d->query);
@@ -313,32 +295,3 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	free(d);
 	return rc;
 }
-
-static const struct option_row option[] = {
-	{ "lot", 'l', "LOT", false, N_("the devices of this lot") },
-	{ "devices", 'd', "FILE", false,
-	  N_("the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("the devices of one action in the web application, such as a "
-				    "hand-over") },
-	{ "to", 't', "TEXT", false, N_("the recipient's name (default: the recipient of --act, or "
-				       "a blank line to fill in)") },
-	{ "warranty", 'w', "MONTHS", false, N_("the warranty to print for devices that have no "
-					       "recorded warranty") },
-	{ "pdf", 'o', "FILE", false, N_("the file to write (default: delivery.pdf)") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_delivery = {
-	.name = "delivery", .operands = "[SERIAL...]",
-	.summary = N_("write a delivery note for devices"),
-	.manual = N_("Writes a delivery note as a PDF, for a buyer or another workshop. The note "
-		     "lists each\n"
-		     "device with its serial number, label, warranty, and when and how its disks "
-		     "were wiped.\n"
-		     "For a sale, it also shows the price. It has space for two signatures. This\n"
-		     "command records no event.\n\n"
-		     "Example:\n"
-		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
-	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",
-	.option = option, .most = OPERANDS_ANY, .run = run,
-};

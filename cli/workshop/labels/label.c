@@ -1,7 +1,5 @@
-/* trac label: labels with QR codes, of an identifier or new, on the terminal, as SVG and as PDF.
+/* Labels with QR codes, of an identifier or new, as SVG and as PDF.
  * label_roll.c draws those for label printers. */
-#include "cli/workshop/labels/label.h"
-
 #include <hpdf.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,13 +14,14 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/verb.h"
 #include "cli/workshop/documents/pdf.h"
 #include "cli/workshop/documents/qr.h"
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/labels/label_roll.h"
+#include "cli/workshop/labels/labels.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
@@ -33,7 +32,6 @@
 
 /* Large enough for phone cameras, small enough for the back of a phone. */
 #define SIDE_MM 30
-#define SVG_BYTES_MAX (1024 * 1024)
 #define NAMES_MAX 1000
 /* 5,000 labels take 10 MB of PDF. */
 #define LABELS_MAX 5000
@@ -46,19 +44,6 @@
 /* One more line must make the letters so much larger. */
 #define WORTH_A_LINE 1.3f
 #define TEXT_LINES_MAX 4
-
-struct labels {
-	char url[PUBLIC_URL_MAX + 1];  /* for the codes; "": none */
-	bool is_url_learned;           /* it comes from a hub, not from the settings */
-	char workshop[TITLE_MAX + MEMBER_NAME_MAX + 1];    /* This is its title or its name. */
-	unsigned count, room;
-	struct label *at;              /* owned */
-	unsigned drawn;                /* new ones, of no device yet */
-	unsigned tied;                 /* new ones, tied to their devices */
-	unsigned unknown;              /* of devices that tracd does not know */
-	/* rows of a list that name no device, and the first of them */
-	unsigned nameless, nameless_line;
-};
 
 /* --- one label --- */
 
@@ -280,7 +265,7 @@ static int tie_life(struct batch *b, struct labels *l, struct label *at, const s
  * address has a drawn label, and an event says whose it is. Labels of devices that tracd does not
  * know stay as they are. Without an address nothing is asked or recorded.
  */
-static int labels_tie(struct context *c, struct labels *l, struct fault *f)
+static int labels_tie(const char *home, struct labels *l, struct fault *f)
 {
 	unsigned i = 0;
 	while (i < l->count && !is_to_tie(&l->at[i]))
@@ -290,7 +275,7 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 	struct batch *b = calloc(1, sizeof *b);
 	if (!b)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	int rc = batch_open(b, c->home, f);
+	int rc = batch_open(b, home, f);
 	const bool is_optional = rc < 0 && l->is_url_learned;
 	for (; rc == 0 && i < l->count; i++) {
 		struct label *at = &l->at[i];
@@ -314,27 +299,27 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 	free(b);
 	if (!is_optional)
 		return rc;
-	fputs(_("tracd does not answer, so the QR codes of serial numbers and IMEIs will not open "
-		"a device page. Start tracd, then print the labels again.\n"), c->err);
+	observer_notice(_("tracd does not answer, so the QR codes of serial numbers and IMEIs will not open "
+		"a device page. Start tracd, then print the labels again.\n"));
 	*f = (struct fault){ 0 };
 	return 0;
 }
 
 /* Fills in the workshop, and the models that this node knows. Labels are printed without the models
  * if tracd is stopped. */
-static void labels_describe(const struct context *c, struct labels *l)
+static void labels_describe(const char *home, struct labels *l)
 {
 	struct client client;
 	struct member self;
 	struct fault f;
 	/* A node that is not admitted yet has no title. */
-	if (home_member_read(c->home, &self, &f) == 0 && *self.title)
+	if (home_member_read(home, &self, &f) == 0 && *self.title)
 		snprintf(l->workshop, sizeof l->workshop, "%s", self.title);
 	else
-		home_member(c->home, l->workshop);
+		home_member(home, l->workshop);
 	if (l->drawn == l->count)
 		return;
-	int rc = client_open(&client, c->home, &f);
+	int rc = client_open(&client, home, &f);
 	for (unsigned i = 0; rc == 0 && i < l->count; i++) {
 		struct label *at = &l->at[i];
 		const char *device = *at->device ? at->device : at->value;
@@ -352,8 +337,7 @@ static void labels_describe(const struct context *c, struct labels *l)
 	}
 	client_close(&client);
 	if (rc < 0)
-		fputs(_("The labels may lack the device model, because tracd does not answer.\n"),
-		      c->err);
+		observer_notice(_("The labels may lack the device model, because tracd does not answer.\n"));
 }
 
 /* --- on paper --- */
@@ -593,51 +577,19 @@ static json_t *label_json(const struct label *l)
 			 "device", *l->device ? l->device : NULL);
 }
 
-static json_t *labels_json(const struct labels *l)
+json_t *labels_json(const struct labels *l)
 {
+	if (!l->path && l->count == 1)
+		return label_json(l->at);
 	json_t *list = json_array();
 	for (unsigned i = 0; i < l->count; i++)
 		json_array_append_new(list, label_json(&l->at[i]));
-	return list;
-}
-
-/* Whether the locale of the terminal is UTF-8; the output of trac always is. */
-static bool is_utf8(void)
-{
-	static const char *const name[] = { "LC_ALL", "LC_CTYPE", "LANG" };
-	for (unsigned i = 0; i < sizeof name / sizeof *name; i++) {
-		const char *value = getenv(name[i]);
-		if (value && *value)
-			return strcasestr(value, "utf-8") || strcasestr(value, "utf8");
-	}
-	return false;
-}
-
-static int label_print(struct context *c, const struct arguments *a, const struct label *l,
-		       struct fault *f)
-{
-	const char *path = given(a, "svg");
-	struct buffer svg;
-	struct qr q;
-	int rc = 0;
-	if (qr_make(&q, l->code, f) < 0)
-		return -1;
-	if (path) {
-		buffer_init(&svg, SVG_BYTES_MAX);
-		qr_svg(&q, SIDE_MM, l->shown, &svg);
-		rc = svg.failed ? fault_set(f, FAULT_IO, "not enough memory for a label") :
-		     file_write(path, (struct span){ svg.data, svg.used }, 0644, FILE_REPLACE, f);
-		buffer_clear(&svg);
-	} else if (!c->json) {
-		qr_print(&q, given(a, "ascii") || !is_utf8() ? QR_ASCII :
-			 isatty(fileno(c->out)) ? QR_COLOUR : QR_BLOCKS, c->out);
-	}
-	qr_clear(&q);
-	if (rc == 0 && c->json)
-		return json_print(c->out, label_json(l), f);
-	if (rc == 0)
-		fprintf(c->out, "%s%s%s\n", safe(l->shown), *l->device ? "  " : "", safe(l->device));
-	return rc;
+	if (!l->path)
+		return json_pack("{s:o}", "labels", list);
+	return json_pack("{s:o, s:o, s:i, s:i, s:o*}", "labels", list,
+			 l->request->zpl ? "zpl" : "pdf", json_path(l->path),
+			 "pages", (int)l->pages, "next", (int)l->next, "without_bars",
+			 l->request->roll ? json_integer(l->without_bars) : NULL);
 }
 
 struct label_sheet label_sheet_begun(const char *home)
@@ -661,33 +613,6 @@ static void keep_begun(const char *home, unsigned labels, unsigned next)
 	answer_save(home, SAVED_LABEL_SHEET, "", text, &ignored);
 }
 
-static int sheet_tell(struct context *c, const struct labels *l, const char *path,
-		      const struct label_paper *paper, unsigned first, struct fault *f)
-{
-	const unsigned sheet = paper->columns * paper->rows, end = first + l->count;
-	const unsigned pages = (end + sheet - 1) / sheet, next = end % sheet + 1;
-	if (sheet > 1)
-		keep_begun(c->home, sheet, next);
-	if (c->json)
-		return json_print(c->out,
-				  json_pack("{s:o, s:o, s:i, s:i}", "labels", labels_json(l), "pdf",
-					    json_path(path), "pages", (int)pages, "next",
-					    (int)next),
-				  f);
-	if (c->quiet)
-		return 0;
-	fprintf(c->out, dngettext("trac", "%s: %u label\n", "%s: %u labels\n", l->count), safe(path),
-		l->count);
-	if (sheet == 1)
-		return 0;
-	fputs(_("Print the file at actual size (100 %), not fitted to the page.\n"), c->out);
-	if (next > 1)
-		fprintf(c->out, _("The last sheet is blank from label position %u on. To use the "
-				  "rest next time, add --from %u\n"),
-			next, next);
-	return 0;
-}
-
 /* Writes labels.pdf, or labels-2.pdf and so on if that file exists. Returns out. */
 static const char *unused_name(char out[32])
 {
@@ -698,107 +623,56 @@ static const char *unused_name(char out[32])
 }
 
 /* Reads --sheet and --from. *from is the position of the first label, from 1. */
-static int sheet_given(const struct arguments *a, unsigned *from, struct fault *f)
+static int read_sheet(const struct labels_request *r, uint64_t *from, struct fault *f)
 {
-	const char *sheet = given(a, "sheet");
+	const char *sheet = r->sheet;
 	const struct label_paper *paper = label_paper(sheet);
 	*from = 1;
 	if (!paper || (sheet && paper->columns == 1))
 		return fault_set(f, FAULT_USAGE, "--sheet \"%s\" is not supported. Use 24 (labels "
 						 "of 70 x 37 mm) or 65 (38.1 x 21.2 mm)", sheet);
-	if (given(a, "from") && !sheet)
+	if (r->from && !sheet)
 		return fault_set(f, FAULT_USAGE, "--from sets the first position to print on a "
 						 "sheet of labels, so it needs --sheet. Add "
 						 "--sheet 24 or --sheet 65 (the number of labels "
 						 "per sheet)");
-	return given_number(a, "from", 1, paper->columns * paper->rows, from, f);
-}
-
-/* Writes the labels as --pdf, --sheet and --from say, and tells where they are. */
-static int labels_write(struct context *c, const struct arguments *a, struct labels *l,
-			struct fault *f)
-{
-	const char *path = given(a, "pdf");
-	const struct label_paper *paper = label_paper(given(a, "sheet"));
-	char name[32];
-	unsigned from;
-	struct buffer pdf;
-	if (sheet_given(a, &from, f) < 0)
-		return -1;
-	path = path ? path : unused_name(name);
-	labels_describe(c, l);
-	buffer_init(&pdf, PDF_BYTES_MAX);
-	int rc = labels_draw(l, paper, from - 1, &pdf, f);
-	if (rc == 0)
-		rc = file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f);
-	buffer_clear(&pdf);
-	return rc < 0 ? -1 : sheet_tell(c, l, path, paper, from - 1, f);
+	const unsigned places = paper->columns * paper->rows;
+	return r->from ? choice_number("from", r->from, 1, places, from, f) : 0;
 }
 
 /* Reads --roll, --zpl and --dpi. The width remains 0 without them. */
-static int roll_given(const struct arguments *a, struct label_roll *roll, struct fault *f)
+static int read_roll(const struct labels_request *r, struct label_roll *roll, struct fault *f)
 {
-	const char *size = given(a, "roll");
-	roll->is_zpl = given(a, "zpl");
-	if (!size && (roll->is_zpl || given(a, "dpi")))
+	const char *size = r->roll;
+	roll->is_zpl = r->zpl;
+	if (!size && (roll->is_zpl || r->dpi))
 		return fault_set(f, FAULT_USAGE, "the size of the labels is missing: add --roll 62x29, "
 				 "--roll 89x36 or another size");
-	if (size && (given(a, "sheet") || given(a, "from") || given(a, "svg")
-		     || (roll->is_zpl && given(a, "pdf"))))
+	if (size && (r->sheet || r->from || r->svg
+		     || (roll->is_zpl && r->pdf)))
 		return fault_set(f, FAULT_USAGE, "--roll writes one file: use it with either --pdf or "
 				 "--zpl, and without --sheet, --from and --svg");
-	return size ? label_roll_parse(roll, size, given(a, "dpi"), f) : 0;
+	return size ? label_roll_parse(roll, size, r->dpi, f) : 0;
 }
 
-static int roll_write(struct context *c, const struct arguments *a, struct labels *l,
-		      struct label_roll roll, struct fault *f)
-{
-	const char *format = roll.is_zpl ? "zpl" : "pdf";
-	char name[32];
-	const char *path = given(a, format) ? given(a, format) : unused_name(name);
-	struct buffer file;
-	labels_describe(c, l);
-	roll.workshop = l->workshop;
-	buffer_init(&file, PDF_BYTES_MAX);
-	const int without_bars = label_roll_write(&roll, l->at, l->count, &file, f);
-	const int rc = without_bars < 0 ? -1
-		: file_write(path, (struct span){ file.data, file.used }, 0644, FILE_REPLACE, f);
-	buffer_clear(&file);
-	if (rc < 0)
-		return -1;
-	if (c->json)
-		return json_print(c->out,
-				  json_pack("{s:o, s:o, s:i, s:i, s:i}", "labels", labels_json(l),
-					    format, json_path(path), "pages", (int)l->count, "next",
-					    1, "without_bars", without_bars),
-				  f);
-	if (without_bars)
-		fprintf(c->err, _("Labels with only a QR code: %d. Their identifiers do not fit into a bar "
-				  "code.\n"), without_bars);
-	if (!c->quiet && file_descriptor(path) < 0)
-		fprintf(c->out, dngettext("trac", "%s: %u label\n", "%s: %u labels\n", l->count),
-			safe(path), l->count);
-	return 0;
-}
-
-/* --- the verb --- */
+/* --- the request --- */
 
 /* Adds labels for what was asked for. */
-static int collect(const struct arguments *a, struct labels *l, struct fault *f)
+static int collect(const struct labels_request *r, struct labels *l, struct fault *f)
 {
-	const char *list = given(a, "devices");
-	unsigned count = 1;
-	if (!a->count && !list)
+	const char *list = r->list;
+	uint64_t count = 1;
+	if (!r->device_count && !r->adds_new && !list)
 		return fault_set(f, FAULT_USAGE, "no device was specified. Run trac label IDENT, "
 						 "trac label new, or trac label --devices FILE");
-	if (given_number(a, "count", 1, LABELS_MAX, &count, f) < 0
+	if ((r->count && choice_number("count", r->count, 1, LABELS_MAX, &count, f) < 0)
 	    || (list && labels_of_list(l, list, f) < 0))
 		return -1;
-	for (int i = 0; i < a->count; i++) {
-		const bool is_word = given(a, "as-is") != NULL;
-		const bool is_new = !is_word && says_new(a->operand[i]);
+	for (unsigned i = 0; i < r->device_count + r->adds_new; i++) {
+		const bool is_word = r->is_verbatim;
+		const bool is_new = i == r->device_count || (!is_word && says_new(r->device[i]));
 		char drawn[LABEL_SIZE + 1];
-		if (!is_new && (is_word ? label_of_text : label_of)(l, a->operand[i], f) < 0)
+		if (!is_new && (is_word ? label_of_text : label_of)(l, r->device[i], f) < 0)
 			return -1;
 		for (unsigned n = 0; is_new && n < count; n++) {
 			struct label *new = label_add(l, f);
@@ -810,16 +684,11 @@ static int collect(const struct arguments *a, struct labels *l, struct fault *f)
 			l->drawn++;
 		}
 	}
-	if (given(a, "count") && !l->drawn)
+	if (r->count && !l->drawn)
 		return fault_set(f, FAULT_USAGE, "--count only applies to new labels. Run trac "
 						 "label new --count %u",
-				 count);
+				 (unsigned)count);
 	return l->count || l->nameless ? 0 : fault_set(f, FAULT_INPUT, "%s lists no device", list);
-}
-
-static bool writes_pdf(const struct arguments *a)
-{
-	return given(a, "pdf") || given(a, "sheet") || given(a, "from");
 }
 
 /* Checks that a file can be created. A pipe is not opened, because closing it ends its reader. */
@@ -835,134 +704,85 @@ static int check_path(const char *path, struct fault *f)
 	return 0;
 }
 
-/* Rejects what would prevent the output, before any label is recorded. */
-static int check_output(const struct arguments *a, const struct labels *l, struct fault *f)
+/* Chooses the file, and rejects what would prevent the output before any label is recorded. */
+static int prepare_output(struct labels *l, uint64_t *from, struct fault *f)
 {
-	const char *path = given(a, "zpl") ? given(a, "zpl") : given(a, "pdf");
-	char name[32];
-	unsigned from;
-	if (writes_pdf(a) || given(a, "roll"))
-		return sheet_given(a, &from, f) < 0 ? -1
-			: check_path(path ? path : unused_name(name), f);
-	if (l->count > 1 && given(a, "svg"))
+	const struct labels_request *r = l->request;
+	if (r->pdf || r->sheet || r->from || r->roll) {
+		l->path = r->zpl ? r->zpl : r->pdf ? r->pdf : unused_name(l->default_path);
+		return read_sheet(r, from, f) < 0 ? -1 : r->out ? 0 : check_path(l->path, f);
+	}
+	if (l->count > 1 && r->svg)
 		return fault_set(f, FAULT_USAGE, "--svg writes only one label, but there are %u. "
 						 "Use --pdf FILE or --sheet 24", l->count);
-	return given(a, "svg") ? check_path(given(a, "svg"), f) : 0;
+	return r->svg && !r->out ? check_path(r->svg, f) : 0;
 }
 
-static int show(struct context *c, const struct arguments *a, struct labels *l,
-		struct fault *f)
+static int draw_svg(const struct label *l, struct buffer *out, struct fault *f)
 {
-	int rc = 0;
-	if (!l->count)
-		return 0;
-	if (writes_pdf(a))
-		return labels_write(c, a, l, f);
-	if (l->count > 1 && c->json)
-		return json_print(c->out, json_pack("{s:o}", "labels", labels_json(l)), f);
-	for (unsigned i = 0; rc == 0 && i < l->count; i++)
-		rc = label_print(c, a, &l->at[i], f);
-	return rc;
+	struct qr q;
+	if (qr_make(&q, l->code, f) < 0)
+		return -1;
+	qr_svg(&q, SIDE_MM, l->shown, out);
+	qr_clear(&q);
+	return out->failed ? fault_set(f, FAULT_IO, "not enough memory for a label") : 0;
 }
 
-/* What to do with new labels, and which codes open no page. */
-static void advise(const struct context *c, const struct labels *l)
+/* `first` is the position of the first label on its sheet, from 0. */
+static int write_output(struct labels *l, const struct label_roll *roll, unsigned first,
+			struct fault *f)
 {
-	if (l->unknown)
-		fprintf(c->err, _("Devices not recorded on this node: %u. Their QR codes will not "
-				  "open a device page.\n"
-				  "Record or import these devices, then print the labels again.\n"),
-				l->unknown);
-	if (c->quiet || c->json)
-		return;
-	if (l->drawn)
-		fputs(l->drawn > 1 ? _("Stick the labels on the devices, then scan each one with "
-				       "trac scan.\n")
-		      : _("Stick this new label on the device, then scan it with trac scan.\n"),
-			c->out);
-	if (l->tied)
-		fprintf(c->out, _("New labels recorded: %u. Stick each label on the device that it "
-				  "was made for.\n"),
-			l->tied);
-}
-
-static int read_address(const struct context *c, struct labels *l, struct fault *f)
-{
-	const int rc = public_address_read(c->home, l->url, f);
-	l->is_url_learned = rc > 0;
+	const struct labels_request *r = l->request;
+	const struct label_paper *paper = label_paper(r->sheet);
+	const unsigned places = paper->columns * paper->rows, end = first + l->count;
+	struct buffer file, *out = r->out ? r->out : &file;
+	buffer_init(&file, PDF_BYTES_MAX);
+	int rc = r->roll   ? label_roll_write(roll, l->at, l->count, out, f)
+		 : l->path ? labels_draw(l, paper, first, out, f)
+			   : draw_svg(l->at, out, f);
+	l->without_bars = rc > 0 ? (unsigned)rc : 0;
+	l->pages = (end + places - 1) / places;
+	l->next = end % places + 1;
+	if (rc >= 0 && !r->out)
+		rc = file_write(l->path ? l->path : r->svg, (struct span){ file.data, file.used },
+				0644, FILE_REPLACE, f);
+	buffer_clear(&file);
+	if (rc >= 0 && places > 1)
+		keep_begun(r->home, places, l->next);
 	return rc < 0 ? -1 : 0;
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+int labels_make(const struct labels_request *r, struct labels *l, struct fault *f)
 {
-	struct labels l = { .count = 0 };
-	struct label_roll roll = { 0 };
-	int rc = roll_given(a, &roll, f);
-	if (rc == 0)
-		rc = read_address(c, &l, f);
-	if (rc == 0)
-		rc = collect(a, &l, f);
-	if (rc == 0 && l.count)
-		rc = check_output(a, &l, f);
-	if (rc == 0)
-		rc = labels_tie(c, &l, f);
-	if (rc == 0)
-		rc = roll.width_mm && l.count ? roll_write(c, a, &l, roll, f) : show(c, a, &l, f);
-	if (rc == 0)
-		advise(c, &l);
-	if (rc == 0 && l.nameless)
-		rc = fault_set(f, FAULT_INPUT, "%s: no label was made for rows without an "
-					       "identifier (%u in all, the first is row %u)",
-					       given(a, "devices"), l.nameless, l.nameless_line);
-	free(l.at);
-	return rc;
+	struct label_roll roll = { .workshop = l->workshop };
+	uint64_t from = 1;
+	*l = (struct labels){ .request = r };
+	if (read_roll(r, &roll, f) < 0)
+		return -1;
+	const int learned = public_address_read(r->home, l->url, f);
+	l->is_url_learned = learned > 0;
+	if (learned < 0 || collect(r, l, f) < 0)
+		return -1;
+	if (!l->count)
+		return labels_check_rows(l, f);
+	if (prepare_output(l, &from, f) < 0 || labels_tie(r->home, l, f) < 0)
+		return -1;
+	if (l->path)
+		labels_describe(r->home, l);
+	return l->path || r->svg ? write_output(l, &roll, (unsigned)from - 1, f) : 0;
 }
 
-static const struct option_row option[] = {
-	{ "sheet", 0, "24|65", false, N_("write a PDF for A4 sheets of 24 or 65 labels") },
-	{ "from", 0, "N", false, N_("on a partly used sheet, start at this label position") },
-	{ "pdf", 'o', "FILE", false, N_("write a PDF; without --sheet, one label per page") },
-	{ "roll", 0, "WxH", false, N_("the label size of a label printer, in mm: 62x29 (Brother), "
-				      "89x36 (Dymo)") },
-	{ "zpl", 0, "FILE", false, N_("with --roll: write ZPL for a Zebra printer, not a PDF") },
-	{ "dpi", 0, "203|300", false, N_("the printer's resolution in dpi (default: 300, or 203 "
-					 "with --zpl)") },
-	{ "count", 'n', "N", false, N_("the number of new labels") },
-	{ "devices", 'd', "FILE", false, N_("print a label for each device in this list") },
-	{ "svg", 's', "FILE", false, N_("write the label as an image (SVG, 30 mm wide)") },
-	{ "ascii", 0, NULL, false, N_("draw the QR code with ## instead of blocks, for terminals "
-				      "without UTF-8") },
-	{ "as-is", 0, NULL, false, N_("make a QR code of the text as typed (for commands such as "
-				      "TRAC-UNDO)") },
-	{ NULL, 0, NULL, false, NULL },
-};
+int labels_check_rows(const struct labels *l, struct fault *f)
+{
+	if (!l->nameless)
+		return 0;
+	return fault_set(f, FAULT_INPUT, "%s: no label was made for rows without an identifier "
+					 "(%u in all, the first is row %u)",
+			 l->request->list, l->nameless, l->nameless_line);
+}
 
-const struct verb verb_label = {
-	.name = "label", .operands = "[IDENT... | new]",
-	.summary = N_("print labels with a QR code and a short identifier"),
-	.manual = N_("Prints labels that trac scan and trac show can read. IDENT is the device's\n"
-		     "serial number or IMEI.\n\n"
-		     "If the device has neither, use \"new\" to generate a random identifier. "
-		     "Stick\n"
-		     "the label on the device, then register it by scanning it with trac scan. "
-		     "You\n"
-		     "can also use trac record, with label=IDENTIFIER and scope=MEMBER. The scope\n"
-		     "says whose label it is: give your workshop's member name.\n\n"
-		     "Each printed identifier ends with a check character, after the last - or /.\n"
-		     "It lets trac scan detect typing errors.\n\n"
-		     "If a hub has public pages, the QR code holds the address of the device's\n"
-		     "page there. The setting public_url overrides the hub's address. The address\n"
-		     "contains a random code, so that it is hard to guess. If the device has no\n"
-		     "such code yet, the command creates and records one. A serial number or IMEI\n"
-		     "gets an address only if tracd is running and knows the device.\n"
-		     "\n"
-		     "Example:\n"
-		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),
-	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"
-		" \"device\": the requested identifier if the label differs, or null}\n"
-		"For several labels: {\"labels\": [the object above]}\n"
-		"With --pdf or --sheet, even for one label:\n"
-		"{\"labels\": [the object above], \"pdf\", \"pages\": N, \"next\": N}\n"
-		"With --roll also \"without_bars\": N labels; with --zpl, \"zpl\" replaces \"pdf\"",
-	.option = option, .most = OPERANDS_ANY, .run = run,
-};
+void labels_clear(struct labels *l)
+{
+	free(l->at);
+	l->at = NULL;
+}

@@ -5,7 +5,7 @@
 #ifndef TRAC_LABELS_LABEL_ROLL_H
 #define TRAC_LABELS_LABEL_ROLL_H
 
-#include "cli/workshop/labels/label.h"
+#include "cli/workshop/labels/labels.h"
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 
