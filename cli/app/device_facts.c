@@ -8,6 +8,7 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/name.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
@@ -117,7 +118,7 @@ static const char *disk_line(const struct visit *v, const struct device_page *p,
 		return doubt_label((enum doubt)(d->by->doubts & -d->by->doubts), v->page.french);
 	if (e && e->body_case == TRAC__EVENT__BODY_DATA_ERASED && e->data_erased->tool)
 		return ui_text(_("On %s, tool: %s"), device_event_day(d->by->input),
-			       foreign(e->data_erased->tool));
+			       foreign(erasure_tool_text(e->data_erased->tool)));
 	if (d->outdated)
 		return ui_text(
 			p->life && p->life->came_back_at >= 0

@@ -140,7 +140,8 @@ static void print_lacking(const struct donation *p, bool fr, FILE *out)
 	said_print(out, "  ",
 		   _("Ask the donor in which year each device was put in service, "
 		     "record the year as follows, and make the certificate again:"));
-	print_command(p, first, fr, out);
+	if (first)
+		print_command(p, first, fr, out);
 	if (p->total.lack_year > 1)
 		said_print(out, "  ",
 			   _("To record the year for all devices at once, import a list "

@@ -1,6 +1,8 @@
 /* The names of the methods of erasure, and the advice for each. */
 #include "cli/core/wording/erasure_text.h"
 
+#include <string.h>
+
 static const struct {
 	const char *name, *advice;
 } method_text[] = {
@@ -27,4 +29,9 @@ const char *erasure_method_name(enum erasure_method method)
 const char *erasure_method_advice(enum erasure_method method)
 {
 	return method_text[method].advice;
+}
+
+const char *erasure_tool_text(const char *tool)
+{
+	return strcmp(tool, "settings") == 0 ? _("device settings") : tool;
 }

@@ -17,4 +17,7 @@ const char *erasure_method_name(enum erasure_method method);
 /* Returns an untranslated clause that tells the workshop what to do. */
 const char *erasure_method_advice(enum erasure_method method);
 
+/* Returns the name of a tool for display. Only the default tool of a reset is translated. */
+const char *erasure_tool_text(const char *tool);
+
 #endif

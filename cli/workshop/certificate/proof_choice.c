@@ -1,4 +1,6 @@
 /* Which devices a proof is about. */
+#include "cli/workshop/certificate/proof_choice.h"
+
 #include "cli/workshop/certificate/proof.h"
 
 #include <errno.h>
@@ -9,6 +11,7 @@
 #include "cli/core/actions/donations.h"
 #include "cli/core/client/client.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/list.h"
@@ -298,6 +301,10 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 		c->donor = p->label;
 	if (r->list)
 		take_name(r->list, p->file);
+	else if (c->device_count && c->donor == p->label)     /* The label is always English. */
+		snprintf(p->file, sizeof p->file,
+			 dngettext("trac", "%u device", "%u devices", c->device_count),
+			 c->device_count);
 	else
 		snprintf(p->file, sizeof p->file, "%s", c->lot ? c->lot : c->donor);
 	return 0;

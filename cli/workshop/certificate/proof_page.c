@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/core/output/lang.h"
+#include "cli/core/wording/erasure_text.h"
 #include "cli/workshop/certificate/proof.h"
 #include "proto/event/commune.h"
 
@@ -237,7 +238,7 @@ static void put_erasure(struct pdf *pdf, const struct life_line *line, bool fr)
 	const Trac__DataErased *d = e->data_erased;
 	snprintf(how, sizeof how, "%s, %s", word(&trac__erasure_level__descriptor, d->level, fr),
 		 word(&trac__erasure_technique__descriptor, d->technique, fr));
-	snprintf(tool, sizeof tool, "%s %s%s%s", d->tool ? d->tool : "-",
+	snprintf(tool, sizeof tool, "%s %s%s%s", d->tool ? erasure_tool_text(d->tool) : "-",
 		 d->tool_version ? d->tool_version : "", e->operator_ ? _("\nby ") : "",
 		 e->operator_ ? e->operator_ : "");
 	snprintf(check, sizeof check, "%s%s%s",

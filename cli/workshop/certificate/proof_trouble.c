@@ -2,19 +2,32 @@
 #include <string.h>
 
 #include "cli/core/output/lang.h"
+#include "cli/core/wording/lock.h"
 #include "cli/workshop/certificate/proof.h"
+#include "proto/device/device.h"
 
 /* of one device */
 #define DISKS_NAMED 3
 /* Listed like a trouble: the donor's lists give one serial several inventory numbers. */
 #define SEVERAL_NUMBERS (1u << TROUBLES)
+/* Also listed like a trouble: the device has a lock that only its donor can release. */
+#define STILL_LOCKED (SEVERAL_NUMBERS << 1)
 /* Bytes of a paragraph (pdf.h). */
 #define NAMES_ROOM 2000
 
-/* t: one trouble, several, or SEVERAL_NUMBERS. */
+static unsigned locks_of(const struct donation *p, const struct donor_device *d)
+{
+	const struct life *l = &p->lives->life[d->life];
+	const bool is_current = d->cycle + 1 == l->cycle_count && !state_is_final(l->state);
+	return is_current && d->outcome != OUTCOME_ABSENT ? life_locks(l, l->cycle_count) : 0;
+}
+
+/* t: one trouble, several, SEVERAL_NUMBERS or STILL_LOCKED. */
 static bool has_trouble(const struct donation *p, const struct donor_device *d, unsigned t)
 {
 	const char *number[NUMBERS_MAX];
+	if (t & STILL_LOCKED && locks_of(p, d))
+		return true;
 	return d->trouble & t
 	       || (t & SEVERAL_NUMBERS && p->repeats
 		   && proof_numbers(d, &p->lives->life[d->life], number) > 1);
@@ -183,6 +196,9 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 	case TROUBLE_DISPUTED:
 		return dngettext("trac", "in dispute between two workshops",
 				 "in dispute between two workshops", n);
+	case STILL_LOCKED:
+		return dngettext("trac", "locked, which only the donor can release",
+				 "locked, which only the donor can release", n);
 	default:
 		return dngettext("trac", "with several inventory numbers", "with several inventory numbers",
 				 n);
@@ -239,6 +255,10 @@ static void put_name(const struct donation *p, const struct donor_device *d, uns
 		write_format(&details, _(", announced as %s"), proof_listed(p, d));
 	if (t == TROUBLE_LEVEL && d->truth[RULE_DONOR_ERASURE] == FALSE_)
 		put_level_reason(p, d, fr, reason, &details);
+	if (t == STILL_LOCKED) {
+		write_format(&details, ", ");
+		locks_write(locks_of(p, d), fr, &details);
+	}
 	if (t == TROUBLE_FAILED)
 		put_failed(p, d, &details);
 	write_format(out, "%s", name);
@@ -404,7 +424,7 @@ unsigned trouble_put(struct pdf *pdf, const struct donation *p, const struct pro
 			     "What went wrong with %s devices", devices)
 		 : _("What went wrong"), number_text(devices, by->french, n));
 	pdf_heading(pdf, heading);
-	for (unsigned t = 1; t <= SEVERAL_NUMBERS; t <<= 1)
+	for (unsigned t = 1; t <= STILL_LOCKED; t <<= 1)
 		left += put_trouble(pdf, p, t, by->french);
 	put_disks(pdf, p, by->french);
 	if (by->waiting)
@@ -439,7 +459,7 @@ void trouble_put_all(struct pdf *pdf, const struct donation *p, bool fr)
 	struct buffer ignored;
 	buffer_init(&ignored, NAMES_ROOM);
 	pdf_heading(pdf, _("Full list of devices for which something went wrong"));
-	for (unsigned t = 1; t <= SEVERAL_NUMBERS; t <<= 1) {
+	for (unsigned t = 1; t <= STILL_LOCKED; t <<= 1) {
 		if (put_first_names(p, t, fr, &ignored))
 			put_all_names(pdf, p, t, fr);
 		buffer_reset(&ignored);

@@ -68,7 +68,7 @@ agrees() {
 	assert_json "[.figures[].numerator] | add == $1" trac alpha indicators I03t --json
 	assert_json ".figures[0].numerator / 1000 | round == $2" trac alpha indicators I20 --json
 	certifies ".handed_over == $1"
-	has "CO2e avoided: $2 kg" text
+	has "About $2 kg of CO2e avoided" text
 	has "replaces a new purchase" text
 }
 say "a loan of three days is a hand-over, but earns no CO2e"
@@ -85,3 +85,18 @@ event returned 5CG4444DDD 06-05 reason=loan_ended
 agrees 2 110
 event made_available 5CG4444DDD 07-01 mode=donation "${TO[@]}"
 agrees 2 110
+
+say "a phone is listed as locked until its donor releases it"
+event received F2LX5555EEE 07-02 donor="$DONOR" donor_type=local_authority device_type=smartphone
+event reset F2LX5555EEE 07-03 result=success
+event locked F2LX5555EEE 07-04 lock=mdm
+certifies '.arrived == 5'
+has "1 locked, which only the donor can release F2LX5555EEE" text
+assert_json '.pages == "same"' trac alpha verify "$WORK"/proof/*.pdf --json
+event unlocked F2LX5555EEE 07-05 lock=mdm
+certifies '.arrived == 5'
+! grep -q locked "$WORK/text" || fail "the phone is still listed as locked"
+
+say "the tool of its reset is a message, and not the stored word"
+curl -sf -b "$WORK/jar" -H 'Accept-Language: en' "$site/device/F2LX5555EEE" >"$WORK/page"
+has "tool: device settings" page
