@@ -369,6 +369,23 @@ static void write_after_sales(struct visit *v, uint64_t count)
 	ui_row_end(v);
 }
 
+/* The list of loans reports errors, so that the other priorities stay visible. */
+static void write_late_loans(struct visit *v, const struct stock *s)
+{
+	if (!s->in_view[TRAC__DEVICE_VIEW__VIEW_LENT])
+		return;
+	const int count = stock_count_late_loans(v->web->c->home, &(struct fault){ 0 });
+	if (count <= 0)
+		return;
+	ui_row_begin(v, ui_tile(UI_WARN, ""), "/devices?step=lent",
+		     ui_text(dngettext("trac", "%s loan is overdue", "%s loans are overdue",
+				       (unsigned)count),
+			     with_count(v, count == LATE_LOANS_MAX ? "≥\u00a0%s" : "%s",
+					(unsigned)count)),
+		     _("Contact the borrower, then record the return or extend the loan."));
+	ui_row_end(v);
+}
+
 static void write_unreceived(struct visit *v, uint64_t count)
 {
 	if (!count)
@@ -418,6 +435,7 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 	import_questions_write(v, false);
 	write_deliveries(v, &o->deliveries, true);
 	write_after_sales(v, o->devices.in_repair);
+	write_late_loans(v, &o->devices);
 	write_unreceived(v, o->devices.unreceived);
 	if (trays_open(&trays, v->web->c->home, false, &ignored) == 0)
 		trays_write(v, &trays);

@@ -259,6 +259,8 @@ static void show_delivery(struct visit *v, const struct task *t, const json_t *j
 		"devices on the delivery note", count));
 	if (left)
 		frame_note(v, "warn", delivery_warning(left, v->who->french, words));
+	if (json_is_true(json_object_get(j, "name_omitted")))
+		frame_note(v, "warn", delivery_name_advice());
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "pdf", _("Open and print"));
 	html(v, "</div>\n");

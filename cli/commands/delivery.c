@@ -1,6 +1,7 @@
 /* trac delivery: writes a delivery note. */
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/render/completeness.h"
 #include "cli/terminal/verb.h"
@@ -26,6 +27,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return -1;
 	if (c->json)
 		return json_print(c->out, delivery_json(&note), f);
+	if (note.omits_name)
+		observer_notice("%s\n", delivery_name_advice());
 	if (c->quiet)
 		return 0;
 	fprintf(c->out, dngettext("trac", "%s: %s device\n", "%s: %s devices\n", note.devices),
@@ -65,7 +68,8 @@ const struct verb verb_delivery = {
 		     "command records no event.\n\n"
 		     "Example:\n"
 		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
-	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",
+	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N, \"name_omitted\": bool,\n " REACH_JSON
+		"}",
 	.option = option,
 	.most = OPERANDS_ANY,
 	.run = run,

@@ -28,12 +28,11 @@ static const struct life *life_of(const struct form *s)
 	return s->known.life ? life_meant(&s->known.life->view.lives, s->typed) : NULL;
 }
 
-int act_placement_read(const char *home, const struct form *s, struct placement *out,
-		       struct fault *f)
+int act_placement_find(const char *home, const struct life *l, const char *typed,
+		       struct placement *out, struct fault *f)
 {
-	const struct life *l = life_of(s);
 	const int best = l ? life_ident(l) : -1;
-	const char *name = best < 0 ? s->query : l->ident[best].value;
+	const char *name = best < 0 ? typed : l->ident[best].value;
 	*out = (struct placement){ .device = "" };
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
 	int found = db ? placements_get(db, name, out, f) : -1;
@@ -45,6 +44,12 @@ int act_placement_read(const char *home, const struct form *s, struct placement 
 	private_close(db);
 	snprintf(out->device, sizeof out->device, "%s", name);
 	return found < 0 ? -1 : 0;
+}
+
+int act_placement_read(const char *home, const struct form *s, struct placement *out,
+		       struct fault *f)
+{
+	return act_placement_find(home, life_of(s), s->query, out, f);
 }
 
 static const char *answer(const struct act_kind *k, const struct fields *answers, const char *name)

@@ -19,6 +19,9 @@ int act_check_due(const char *due, const char *lent_on, struct fault *f);
 /* Reads the current placement of a device that was looked up. */
 int act_placement_read(const char *home, const struct form *s, struct placement *out,
 		       struct fault *f);
+/* The same for a history, or for the typed identifier if the history is NULL. */
+int act_placement_find(const char *home, const struct life *l, const char *typed,
+		       struct placement *out, struct fault *f);
 /* Computes the placement after the action. out->device is "" if the action does not change it. */
 int act_placement_after(const char *home, const struct form *s, const struct act_kind *k,
 			const struct fields *answers, struct placement *out, struct fault *f);

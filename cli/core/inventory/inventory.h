@@ -85,6 +85,9 @@ struct stock {
 
 int stock_ask(struct stock *s, const char *home, const struct stock_query *q, struct fault *f);
 void stock_clear(struct stock *s);
+#define LATE_LOANS_MAX 100
+/* Returns the number of loans that were due before today, up to LATE_LOANS_MAX, or -1. */
+int stock_count_late_loans(const char *home, struct fault *f);
 enum device_step device_step(const struct stock_row *r);
 /* Returns the number of calendar days since that time. */
 unsigned stock_age(const struct stock *s, int64_t since_ms);

@@ -6,6 +6,7 @@
 #include "cli/core/output/clock.h"
 #include "proto/base/array.h"
 #include "proto/wire/unpack.h"
+#include "store/private/placements.h"
 
 #define DAY_MS INT64_C(86400000)
 
@@ -242,4 +243,28 @@ int stock_stage(const char *typed, struct fault *f)
 			 "identified, audited, in_work, refurbished, stocked, "
 			 "reserved, returned or refused",
 			 typed);
+}
+
+int stock_count_late_loans(const char *home, struct fault *f)
+{
+	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
+	const struct stock_query query = { .filters = &filters, .most = LATE_LOANS_MAX };
+	struct stock s = { 0 };
+	struct placement p;
+	char today[TIME_TEXT];
+	filters.has_view = filters.has_order = true;
+	filters.view = TRAC__DEVICE_VIEW__VIEW_LENT;
+	filters.order = TRAC__DEVICE_ORDER__ORDER_DUE;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int late = db ? stock_ask(&s, home, &query, f) : -1;
+	date_text(s.now_ms, clock_zone(s.now_ms), false, today);
+	for (unsigned i = 0; late >= 0 && i < s.count; i++) {
+		if (placements_get(db, s.row[i].device, &p, f) < 0)
+			late = -1;
+		else
+			late += *p.due && strcmp(p.due, today) < 0;
+	}
+	private_close(db);
+	stock_clear(&s);
+	return late;
 }

@@ -28,6 +28,8 @@ struct pdf *pdf_create(const char *title, bool french);
  * beyond WinAnsi are written as they are; they are visible only if pdf_has_unicode_font(). */
 struct pdf *pdf_create_readable(const char *title, bool french, bool unicode);
 bool pdf_has_unicode_font(void);
+/* Returns false if a document would show a character of the text as its code point. */
+bool pdf_can_print(const char *text, bool unicode);
 void pdf_destroy(struct pdf *p);   /* p may be NULL */
 
 void pdf_title(struct pdf *p, const char *text);

@@ -180,6 +180,18 @@ size_t pdf_letters(const char *text, enum pdf_alphabet alphabet, uint16_t *out, 
 	return used;
 }
 
+bool pdf_can_print(const char *text, bool unicode)
+{
+	for (unsigned size; *text; text += size) {
+		const uint32_t c = character_at(text, &size);
+		char spelling[SPELLING_SIZE];
+		spell(c, PDF_LATIN_SHORT, spelling);
+		if (*spelling == '?' && !byte_of(c) && !is_accent(c) && !(unicode && is_wide(c)))
+			return false;
+	}
+	return true;
+}
+
 void pdf_encode(const char *text, char *out, size_t room)
 {
 	enum { LETTERS_MAX = 2048 };

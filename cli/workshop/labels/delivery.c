@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/core/actions/act_placement.h"
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
@@ -17,6 +18,7 @@
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
+#include "store/private/placements.h"
 
 #define TEXT_SIZE 10
 #define TABLE_SIZE 9
@@ -33,6 +35,8 @@ struct delivery {
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
 	unsigned unclean;                  /* devices on whose disks data may be left */
 	char (*price)[NUMBER_TEXT];        /* Each device has one text. */
+	unsigned loans;                /* These devices are lent or rented out. */
+	bool omits_name;               /* The fonts cannot print the recipient's name. */
 	bool has_sale;
 	uint64_t price_cents;              /* This is the sum of the known prices. */
 	unsigned unpriced;                 /* These sales have no known price. */
@@ -46,11 +50,32 @@ static void put_warranty(const struct delivery *d, const struct donor_device *at
 {
 	const uint64_t recorded = warranty_months(&d->all.lives->life[at->life], at->cycle);
 	const uint64_t months = recorded ? recorded : d->warranty;
+	if (d->loans && months)
+		write_format(out, "%s%s", _("Warranty"), _(": "));
 	if (months)
 		write_format(out, dngettext("trac", "%u month", "%u months", months),
 			     (unsigned)months);
 	else
 		write_format(out, "-");
+}
+
+/* Appends the kind and the end of a loan. An unknown end is left to be written by hand. */
+static int put_loan(const struct delivery *d, const struct life *l, struct buffer *out,
+		    struct fault *f)
+{
+	const Trac__Event *e = life_loan(l)->event;
+	char lent_on[TIME_TEXT], end[TIME_TEXT] = "..................";
+	struct placement p;
+	struct civil due;
+	if (act_placement_find(d->request->home, l, "", &p, f) < 0)
+		return -1;
+	/* A loan from the command line has no placement, so this may be that of an earlier one. */
+	date_text(e->time_ms, event_zone(e), false, lent_on);
+	if (strcmp(p.due, lent_on) >= 0 && civil_parse(p.due, 0, &due) == 0)
+		date_text(civil_to_ms(&due), 0, d->request->french, end);
+	write_format(out, e->made_available->mode == TRAC__MODE__RENTAL ? _("Rental until %s")
+									: _("Loan until %s"), end);
+	return 0;
 }
 
 /* The label that a workshop has stuck on it. */
@@ -120,20 +145,24 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	const bool is_sale = d->has_sale;
 	const struct pdf_column column[] = {
 		{ _("Device"), is_sale ? 36 : 46 }, { _("Serial"), 28 }, { _("Label"), 24 },
-		{ _("Disks"), is_sale ? 42 : 52 }, { _("Warranty"), 20 },
+		{ _("Disks"), is_sale ? 42 : 52 }, { d->loans ? _("Terms") : _("Warranty"), 20 },
 		{ is_sale ? _("Price") : NULL, 20 }, { NULL, 0 },
 	};
 	char price[NUMBER_TEXT];
 	struct proof_line *line = malloc(sizeof *line);
 	if (!line)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
+	int rc = 0;
 	pdf_table(pdf, column);
-	for (unsigned k = 0; k < d->all.count; k++) {
+	for (unsigned k = 0; rc == 0 && k < d->all.count; k++) {
 		const struct donor_device *at = &d->all.device[k];
 		struct buffer warranty;
 		proof_line(&d->all, at, d->request->french, line);
 		buffer_init(&warranty, 80);
-		put_warranty(d, at, &warranty);
+		if (life_loan(&d->all.lives->life[at->life]))
+			rc = put_loan(d, &d->all.lives->life[at->life], &warranty, f);
+		else
+			put_warranty(d, at, &warranty);
 		const char *const cell[] = {
 			line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
 			label_of(&d->all.lives->life[at->life]), line->cell[CELL_DISKS],
@@ -148,8 +177,12 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 		pdf_size(pdf, TEXT_SIZE);
 		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->request->french, price));
 	}
+	if (d->loans) {
+		pdf_size(pdf, TEXT_SIZE);
+		pdf_text(pdf, "%s", _("Lent or rented devices must be returned by the date shown."));
+	}
 	free(line);
-	return 0;
+	return rc;
 }
 
 /* --- the page --- */
@@ -171,16 +204,29 @@ static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
 		    : date_text(now, clock_zone(now), d->request->french, out);
 }
 
+/* Counts the loans and rentals. Returns true if every device is lent. */
+static bool read_loans(struct delivery *d)
+{
+	unsigned lent = 0;
+	for (unsigned k = 0; k < d->all.count; k++) {
+		const struct life_input *at = life_loan(&d->all.lives->life[d->all.device[k].life]);
+		d->loans += at != NULL;
+		lent += at && at->event->made_available->mode == TRAC__MODE__LOAN;
+	}
+	return lent == d->all.count;
+}
+
 static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
-	struct pdf *pdf = pdf_create(_("Delivery note"), d->request->french);
+	const char *title = read_loans(d) ? _("Loan note") : _("Delivery note");
+	struct pdf *pdf = pdf_create(title, d->request->french);
 	if (!pdf)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	home_member(d->request->home, member);
 	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
 	const char *from = m && *m->title ? m->title : member;
-	pdf_title(pdf, _("Delivery note"));
+	pdf_title(pdf, title);
 	pdf_size(pdf, TEXT_SIZE);
 	pdf_text(pdf, _("From: %s"), from);
 	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
@@ -202,7 +248,7 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 						 _("Received by: name, date, signature"), NULL },
 		   FRAME_HEIGHT_MM);
 	if (rc == 0)
-		rc = pdf_finish(pdf, _("Delivery note"), out, f);
+		rc = pdf_finish(pdf, title, out, f);
 	pdf_destroy(pdf);
 	return rc;
 }
@@ -229,6 +275,9 @@ static int choose(struct delivery *d, struct fault *f)
 	d->to = to && *to ? to : d->choice.known;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
 		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
+	d->omits_name = !pdf_can_print(d->to, pdf_has_unicode_font());
+	if (d->omits_name)
+		d->to = "";
 	return 0;
 }
 
@@ -259,10 +308,17 @@ const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARN
 	return out;
 }
 
+const char *delivery_name_advice(void)
+{
+	return _("The recipient's name has characters that cannot be printed. Write it on the "
+		 "note by hand.");
+}
+
 json_t *delivery_json(const struct delivery_note *note)
 {
 	json_t *all = json_pack("{s:o, s:i, s:i}", "pdf", json_path(note->path), "devices",
 				(int)note->devices, "not_erased", (int)note->not_erased);
+	json_object_set_new(all, "name_omitted", json_boolean(note->omits_name));
 	reach_json(&note->reach, all);
 	return all;
 }
@@ -286,7 +342,8 @@ int delivery_make(const struct delivery_request *r, struct delivery_note *out, s
 		rc = file_write(r->path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE,
 				f);
 	*out = (struct delivery_note){ .path = r->path, .devices = d->all.count,
-				       .not_erased = d->unclean, .reach = d->query.view.reach };
+				       .not_erased = d->unclean, .omits_name = d->omits_name,
+				       .reach = d->query.view.reach };
 	buffer_clear(&pdf);
 	donor_clear(&d->all);
 	query_clear(&d->query);

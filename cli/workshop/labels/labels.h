@@ -91,6 +91,7 @@ struct delivery_request {
 struct delivery_note {
 	const char *path;
 	unsigned devices, not_erased;
+	bool omits_name; /* The fonts cannot print the recipient's name, so its line is blank. */
 	struct reach reach;
 };
 
@@ -100,5 +101,8 @@ json_t *delivery_json(const struct delivery_note *note);
 #define DELIVERY_WARNING 200
 /* Writes and returns the warning about that number of devices that are not erased. */
 const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARNING]);
+
+/* Returns the advice for a note that omits the name. */
+const char *delivery_name_advice(void);
 
 #endif
