@@ -3,7 +3,8 @@
 #include <string.h>
 
 #include "cli/core/output/lang.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/core/wording/erasure_text.h"
+#include "cli/workshop/certificate/proof.h"
 #include "proto/event/commune.h"
 
 #define FRAME_HEIGHT_MM 28
@@ -237,7 +238,7 @@ static void put_erasure(struct pdf *pdf, const struct life_line *line, bool fr)
 	const Trac__DataErased *d = e->data_erased;
 	snprintf(how, sizeof how, "%s, %s", word(&trac__erasure_level__descriptor, d->level, fr),
 		 word(&trac__erasure_technique__descriptor, d->technique, fr));
-	snprintf(tool, sizeof tool, "%s %s%s%s", d->tool ? d->tool : "-",
+	snprintf(tool, sizeof tool, "%s %s%s%s", d->tool ? erasure_tool_text(d->tool) : "-",
 		 d->tool_version ? d->tool_version : "", e->operator_ ? _("\nby ") : "",
 		 e->operator_ ? e->operator_ : "");
 	snprintf(check, sizeof check, "%s%s%s",
@@ -396,4 +397,11 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 		proof_embed_bundle(out, by->embedded);
 	pdf_destroy(pdf);
 	return rc;
+}
+
+void certificate_put_reach(struct pdf *pdf, const char *title, const struct reach *r)
+{
+	struct proof_frame by = { .title = title };
+	proof_take_reach(&by, r);
+	proof_put_reach(pdf, &by);
 }

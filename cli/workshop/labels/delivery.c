@@ -1,8 +1,9 @@
-/* trac delivery: a delivery note, which goes with devices to a buyer or another workshop. */
+/* A delivery note, which goes with devices to a buyer or another workshop. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/core/actions/act_placement.h"
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
@@ -12,12 +13,12 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/render/completeness.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/workshop/labels/labels.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
+#include "store/private/placements.h"
 
 #define TEXT_SIZE 10
 #define TABLE_SIZE 9
@@ -26,15 +27,16 @@
 #define WARRANTY_MAX 120
 
 struct delivery {
-	struct context *c;
+	const struct delivery_request *request;
 	struct proof_choice choice;
 	struct query query;
 	struct donation all;
 	const char *to;                    /* borrowed; "": left to be written */
-	char name[TEXT_MAX + 1];           /* of who got the devices of an act */
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
 	unsigned unclean;                  /* devices on whose disks data may be left */
 	char (*price)[NUMBER_TEXT];        /* Each device has one text. */
+	unsigned loans;                /* These devices are lent or rented out. */
+	bool omits_name;               /* The fonts cannot print the recipient's name. */
 	bool has_sale;
 	uint64_t price_cents;              /* This is the sum of the known prices. */
 	unsigned unpriced;                 /* These sales have no known price. */
@@ -48,11 +50,32 @@ static void put_warranty(const struct delivery *d, const struct donor_device *at
 {
 	const uint64_t recorded = warranty_months(&d->all.lives->life[at->life], at->cycle);
 	const uint64_t months = recorded ? recorded : d->warranty;
+	if (d->loans && months)
+		write_format(out, "%s%s", _("Warranty"), _(": "));
 	if (months)
 		write_format(out, dngettext("trac", "%u month", "%u months", months),
 			     (unsigned)months);
 	else
 		write_format(out, "-");
+}
+
+/* Appends the kind and the end of a loan. An unknown end is left to be written by hand. */
+static int put_loan(const struct delivery *d, const struct life *l, struct buffer *out,
+		    struct fault *f)
+{
+	const Trac__Event *e = life_loan(l)->event;
+	char lent_on[TIME_TEXT], end[TIME_TEXT] = "..................";
+	struct placement p;
+	struct civil due;
+	if (act_placement_find(d->request->home, l, "", &p, f) < 0)
+		return -1;
+	/* A loan from the command line has no placement, so this may be that of an earlier one. */
+	date_text(e->time_ms, event_zone(e), false, lent_on);
+	if (strcmp(p.due, lent_on) >= 0 && civil_parse(p.due, 0, &due) == 0)
+		date_text(civil_to_ms(&due), 0, d->request->french, end);
+	write_format(out, e->made_available->mode == TRAC__MODE__RENTAL ? _("Rental until %s")
+									: _("Loan until %s"), end);
+	return 0;
 }
 
 /* The label that a workshop has stuck on it. */
@@ -89,12 +112,12 @@ static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_T
 	if (!e || e != departure_of(l))
 		return 0;
 	/* With keep_prices, the log does not even show that the device was sold. */
-	if (!e->made_available->has_mode && ownership_details(d->c->home, e, &details, f) < 0)
+	if (!e->made_available->has_mode && ownership_details(d->request->home, e, &details, f) < 0)
 		return -1;
 	const Trac__MadeAvailable *b = (details ? details : e)->made_available;
 	if (mode_is_sale(b->mode)) {
 		if (b->has_price_cents)
-			euros_text(b->price_cents, d->c->french, out);
+			euros_text(b->price_cents, d->request->french, out);
 		else
 			snprintf(out, NUMBER_TEXT, "%s", _("unknown"));
 		d->has_sale = true;
@@ -122,20 +145,24 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	const bool is_sale = d->has_sale;
 	const struct pdf_column column[] = {
 		{ _("Device"), is_sale ? 36 : 46 }, { _("Serial"), 28 }, { _("Label"), 24 },
-		{ _("Disks"), is_sale ? 42 : 52 }, { _("Warranty"), 20 },
+		{ _("Disks"), is_sale ? 42 : 52 }, { d->loans ? _("Terms") : _("Warranty"), 20 },
 		{ is_sale ? _("Price") : NULL, 20 }, { NULL, 0 },
 	};
 	char price[NUMBER_TEXT];
 	struct proof_line *line = malloc(sizeof *line);
 	if (!line)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
+	int rc = 0;
 	pdf_table(pdf, column);
-	for (unsigned k = 0; k < d->all.count; k++) {
+	for (unsigned k = 0; rc == 0 && k < d->all.count; k++) {
 		const struct donor_device *at = &d->all.device[k];
 		struct buffer warranty;
-		proof_line(&d->all, at, d->c->french, line);
+		proof_line(&d->all, at, d->request->french, line);
 		buffer_init(&warranty, 80);
-		put_warranty(d, at, &warranty);
+		if (life_loan(&d->all.lives->life[at->life]))
+			rc = put_loan(d, &d->all.lives->life[at->life], &warranty, f);
+		else
+			put_warranty(d, at, &warranty);
 		const char *const cell[] = {
 			line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
 			label_of(&d->all.lives->life[at->life]), line->cell[CELL_DISKS],
@@ -148,10 +175,14 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	pdf_table_end(pdf);
 	if (is_sale && !d->unpriced) {
 		pdf_size(pdf, TEXT_SIZE);
-		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->c->french, price));
+		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->request->french, price));
+	}
+	if (d->loans) {
+		pdf_size(pdf, TEXT_SIZE);
+		pdf_text(pdf, "%s", _("Lent or rented devices must be returned by the date shown."));
 	}
 	free(line);
-	return 0;
+	return rc;
 }
 
 /* --- the page --- */
@@ -169,34 +200,46 @@ static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
 		}
 		last = last && last->time_ms > e->time_ms ? last : e;
 	}
-	return last ? date_text(last->time_ms, event_zone(last), d->c->french, out)
-		    : date_text(now, clock_zone(now), d->c->french, out);
+	return last ? date_text(last->time_ms, event_zone(last), d->request->french, out)
+		    : date_text(now, clock_zone(now), d->request->french, out);
+}
+
+/* Counts the loans and rentals. Returns true if every device is lent. */
+static bool read_loans(struct delivery *d)
+{
+	unsigned lent = 0;
+	for (unsigned k = 0; k < d->all.count; k++) {
+		const struct life_input *at = life_loan(&d->all.lives->life[d->all.device[k].life]);
+		d->loans += at != NULL;
+		lent += at && at->event->made_available->mode == TRAC__MODE__LOAN;
+	}
+	return lent == d->all.count;
 }
 
 static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
-	struct pdf *pdf = pdf_create(_("Delivery note"), d->c->french);
+	const char *title = read_loans(d) ? _("Loan note") : _("Delivery note");
+	struct pdf *pdf = pdf_create(title, d->request->french);
 	if (!pdf)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
-	home_member(d->c->home, member);
+	home_member(d->request->home, member);
 	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
-	struct proof_frame by = { .title = m && *m->title ? m->title : member };
-	proof_take_reach(&by, &d->query.view.reach);
-	pdf_title(pdf, _("Delivery note"));
+	const char *from = m && *m->title ? m->title : member;
+	pdf_title(pdf, title);
 	pdf_size(pdf, TEXT_SIZE);
-	pdf_text(pdf, _("From: %s"), by.title);
+	pdf_text(pdf, _("From: %s"), from);
 	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
 	pdf_text(pdf, _("Date: %s"), delivery_day(d, date));
 	if (d->choice.choice.lot) {
-		struct texts *typed = typed_open(d->c->home);
+		struct texts *typed = typed_open(d->request->home);
 		char lot[TYPED_LOT_SIZE];
 		typed_say_lot(typed, d->choice.choice.lot, lot);
 		pdf_text(pdf, _("Lot: %s"), lot);
 		typed_close(typed);
 	}
-	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->c->french, count));
-	proof_put_reach(pdf, &by);
+	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->request->french, count));
+	certificate_put_reach(pdf, from, &d->query.view.reach);
 	pdf_space(pdf);
 	pdf_size(pdf, TABLE_SIZE);
 	int rc = put_devices(d, pdf, f);
@@ -205,46 +248,42 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 						 _("Received by: name, date, signature"), NULL },
 		   FRAME_HEIGHT_MM);
 	if (rc == 0)
-		rc = pdf_finish(pdf, _("Delivery note"), out, f);
+		rc = pdf_finish(pdf, title, out, f);
 	pdf_destroy(pdf);
 	return rc;
 }
 
 /* --- which devices --- */
 
-static int choose(struct delivery *d, const struct arguments *a, struct fault *f)
+static int choose(struct delivery *d, struct fault *f)
 {
 	struct donor_choice *c = &d->choice.choice;
-	const char *list = given(a, "devices"), *months = given(a, "warranty"),
-		   *act = given(a, "act");
-	c->lot = typed_lot(d->c->home, given(a, "lot"), d->choice.lot);
-	if (!c->lot && !list && !act && a->count == 0)
+	const struct choice_request *r = &d->request->devices;
+	const char *months = d->request->warranty, *to = d->request->to;
+	const int ways = !!r->lot + !!r->list + !!r->act + (r->device_count > 0);
+	if (!ways)
 		return fault_set(f, FAULT_USAGE, "no devices were specified. Run trac delivery "
 						 "SERIAL..., or use --lot LOT or --devices FILE");
-	if (!!c->lot + !!list + !!act + (a->count > 0) > 1)
+	if (ways > 1)
 		return fault_set(f, FAULT_USAGE, "the devices were specified in two ways. Use only "
 						 "one of: serial numbers, --lot, --devices");
 	if ((months && choice_number("warranty", months, 1, WARRANTY_MAX, &d->warranty, f) < 0)
-	    || (list && choice_list(&d->choice, list, d->c->home, f) < 0)
-	    || (act && choice_act(&d->choice, d->c->home, act, d->name, f) < 0))
+	    || choice_read(&d->choice, r, d->request->home, f) < 0)
 		return -1;
-	for (int k = 0; k < a->count; k++) {
-		if (choice_add(&d->choice, a->operand[k], f) < 0)
-			return -1;
-	}
-	c->device = d->choice.device;
+	c->year = 0;
 	c->for_next = true;
-	choice_label(c, d->choice.label);
-	c->donor = d->choice.label;
-	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->name;
+	d->to = to && *to ? to : d->choice.known;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
 		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
+	d->omits_name = !pdf_can_print(d->to, pdf_has_unicode_font());
+	if (d->omits_name)
+		d->to = "";
 	return 0;
 }
 
 static int delivery_find(struct delivery *d, struct fault *f)
 {
-	if (choice_ask(&d->choice, d->c->home, &d->query, f) < 0
+	if (choice_ask(&d->choice, d->request->home, &d->query, f) < 0
 	    || view_find_missing_reports(&d->query.view, f) < 0
 	    || proof_collect(&d->query, &d->choice.choice, &d->all, f) < 0)
 		return -1;
@@ -269,46 +308,42 @@ const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARN
 	return out;
 }
 
-static int delivery_tell(const struct delivery *d, const char *path, struct fault *f)
+const char *delivery_name_advice(void)
 {
-	struct context *c = d->c;
-	char n[NUMBER_TEXT], words[DELIVERY_WARNING];
-	if (c->json) {
-		json_t *all = json_pack("{s:o, s:i, s:i}", "pdf", json_path(path), "devices",
-					(int)d->all.count, "not_erased", (int)d->unclean);
-		reach_json(&d->query.view.reach, all);
-		return json_print(c->out, all, f);
-	}
-	if (c->quiet)
-		return 0;
-	fprintf(c->out, dngettext("trac", "%s: %s device\n", "%s: %s devices\n", d->all.count), safe(path),
-		number_text(d->all.count, c->french, n));
-	reach_print(&d->query.view.reach, c->out);
-	if (d->unclean)
-		fprintf(c->out, "%s\n", delivery_warning(d->unclean, c->french, words));
-	return 0;
+	return _("The recipient's name has characters that cannot be printed. Write it on the "
+		 "note by hand.");
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+json_t *delivery_json(const struct delivery_note *note)
 {
-	const char *path = given(a, "pdf") ? given(a, "pdf") : "delivery.pdf";
+	json_t *all = json_pack("{s:o, s:i, s:i}", "pdf", json_path(note->path), "devices",
+				(int)note->devices, "not_erased", (int)note->not_erased);
+	json_object_set_new(all, "name_omitted", json_boolean(note->omits_name));
+	reach_json(&note->reach, all);
+	return all;
+}
+
+int delivery_make(const struct delivery_request *r, struct delivery_note *out, struct fault *f)
+{
 	struct delivery *d = calloc(1, sizeof *d);
 	struct buffer pdf;
 	if (!d)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	d->c = c;
+	d->request = r;
 	buffer_init(&pdf, PDF_BYTES_MAX);
-	int rc = choose(d, a, f);
+	int rc = choose(d, f);
 	if (rc == 0)
 		rc = delivery_find(d, f);
 	if (rc == 0)
 		rc = read_prices(d, f);
 	if (rc == 0)
-		rc = draw(d, &pdf, f);
-	if (rc == 0)
-		rc = file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f);
-	if (rc == 0)
-		rc = delivery_tell(d, path, f);
+		rc = draw(d, r->out ? r->out : &pdf, f);
+	if (rc == 0 && !r->out)
+		rc = file_write(r->path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE,
+				f);
+	*out = (struct delivery_note){ .path = r->path, .devices = d->all.count,
+				       .not_erased = d->unclean, .omits_name = d->omits_name,
+				       .reach = d->query.view.reach };
 	buffer_clear(&pdf);
 	donor_clear(&d->all);
 	query_clear(&d->query);
@@ -317,32 +352,3 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	free(d);
 	return rc;
 }
-
-static const struct option_row option[] = {
-	{ "lot", 'l', "LOT", false, N_("the devices of this lot") },
-	{ "devices", 'd', "FILE", false,
-	  N_("the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("the devices of one action in the web application, such as a "
-				    "hand-over") },
-	{ "to", 't', "TEXT", false, N_("the recipient's name (default: the recipient of --act, or "
-				       "a blank line to fill in)") },
-	{ "warranty", 'w', "MONTHS", false, N_("the warranty to print for devices that have no "
-					       "recorded warranty") },
-	{ "pdf", 'o', "FILE", false, N_("the file to write (default: delivery.pdf)") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_delivery = {
-	.name = "delivery", .operands = "[SERIAL...]",
-	.summary = N_("write a delivery note for devices"),
-	.manual = N_("Writes a delivery note as a PDF, for a buyer or another workshop. The note "
-		     "lists each\n"
-		     "device with its serial number, label, warranty, and when and how its disks "
-		     "were wiped.\n"
-		     "For a sale, it also shows the price. It has space for two signatures. This\n"
-		     "command records no event.\n\n"
-		     "Example:\n"
-		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
-	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",
-	.option = option, .most = OPERANDS_ANY, .run = run,
-};
