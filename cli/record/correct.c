@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "cli/core/actions/history.h"
+#include "cli/core/actions/problems.h"
+#include "cli/core/actions/typed_event.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
@@ -37,6 +39,8 @@ static void command_begin(struct command *k, struct context *c, const struct arg
 		.changes = &k->changes,
 		.merges = given(a, "merge"),
 		.is_dry_run = given(a, "dry-run"),
+		.is_strict = given(a, "strict"),
+		.no_names = given(a, "no-names"),
 	};
 }
 
@@ -264,9 +268,34 @@ static bool corrects_fields(const struct fields *all)
 	return has_other && fields_value(all, "target") && !fields_value(all, "replacement");
 }
 
+/* Corrects the maker, unless trac record will refuse another field of the event. */
+static int edit_maker_first(struct command *k, const struct arguments *a, struct fault *f)
+{
+	struct field maker = { "maker", (char *)fields_value(&k->changes, "maker") };
+	struct correction_request q = k->request;
+	struct problems *problems = calloc(1, sizeof *problems);
+	struct typed_event t;
+	if (!problems)
+		return fault_set(f, FAULT_IO, "no memory");
+	int rc = typed_event_read(&t, &q.by, ACT_EDIT, a->operand, a->count, f) < 0
+			 ? -1
+			 : typed_event_complete(&t, f);
+	if (rc == 0)
+		problems_find(&t, problems);
+	q.changes = &(struct fields){ .count = 1, .at = &maker };
+	q.no_names = false;
+	if (rc == 0 && problems->count == problems->missing)
+		rc = correction_edit(&q, &k->result, f);
+	if (k->result.recorded && !k->c->quiet)
+		wrap_format(k->c->err, _("The maker of %s was corrected.\n"), safe(q.target));
+	typed_event_clear(&t);
+	free(problems);
+	return rc;
+}
+
 /* Released versions recorded an "identified" event for any device, and with any of its fields. That
  * remains so where an edit is impossible, but a maker is corrected first. Returns 1 for an edit. */
-static int prepare_edited(struct command *k, struct fault *f)
+static int prepare_edited(struct command *k, const struct arguments *words, struct fault *f)
 {
 	struct correction_request q = k->request;
 	struct act a;
@@ -279,11 +308,8 @@ static int prepare_edited(struct command *k, struct fault *f)
 		return rc < 0 ? -1 : fields_value(&k->changes, "serial") != NULL;
 	for (unsigned i = 0; i < k->changes.count; i++)
 		is_edit &= correction_is_device_field(k->changes.at[i].name);
-	struct field maker = { "maker", (char *)fields_value(&k->changes, "maker") };
-	if (is_edit || !maker.value)
-		return is_edit;
-	q.changes = &(struct fields){ .count = 1, .at = &maker };
-	return correction_edit(&q, &k->result, f);
+	return is_edit || !fields_value(&k->changes, "maker") ? is_edit
+							      : edit_maker_first(k, words, f);
 }
 
 int record_as_edit(struct context *c, const char *kind, const struct arguments *a, struct fault *f)
@@ -309,7 +335,7 @@ int record_as_edit(struct context *c, const char *kind, const struct arguments *
 	} else if (rc == 0) {
 		if (!has_device)
 			take_target(&k, "serial", target);
-		rc = *k.request.target ? prepare_edited(&k, f) : 0;
+		rc = *k.request.target ? prepare_edited(&k, a, f) : 0;
 	}
 	if (rc > 0) {
 		json_t *more = json_pack("{s:i, s:[]}", "repeated", 0, "beneficiaries");

@@ -8,6 +8,7 @@
 
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
+#include "proto/event/id.h"
 #include "proto/history/passes.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -20,6 +21,7 @@
 /* An event of one device, and the time at which it is placed. */
 struct slot {
 	struct life_input *input;
+	const struct life_input *original; /* the version of the event that was logged first */
 	enum movement movement;
 	int64_t ms;
 };
@@ -77,7 +79,7 @@ static bool has_same_author(const struct slot *a, const struct slot *b)
 
 static bool is_logged_before(const struct slot *a, const struct slot *b)
 {
-	return has_same_author(a, b) && order_compare_positions(a->input, b->input) < 0;
+	return has_same_author(a, b) && order_compare_positions(a->original, b->original) < 0;
 }
 
 static bool is_kind(const struct slot *s, Trac__Event__BodyCase tag)
@@ -224,6 +226,24 @@ static void place_all(struct slot *slot, size_t count)
 	}
 }
 
+/* An edit logs a copy of an old event, so the position of a copy says nothing about its time. */
+static const struct life_input *find_original(const struct entry *all,
+					      const struct group_member *member, size_t count,
+					      size_t at)
+{
+	const struct life_input *first = all[member[at].entry].input;
+	const ProtobufCBinaryData *id = &first->event->id;
+	if (id->len != EVENT_ID_SIZE || !event_id_is_of_copy(id->data))
+		return first;
+	for (size_t i = at < WINDOW ? 0 : at - WINDOW; i < count && i < at + WINDOW; i++) {
+		const struct entry *other = &all[member[i].entry];
+		if (entry_is_version_of(other, id) && !strcmp(other->input->author, first->author)
+		    && order_compare_positions(other->input, first) < 0)
+			first = other->input;
+	}
+	return first;
+}
+
 int day_order_settle(const struct entry *all, const struct group_member *member, size_t count)
 {
 	size_t i = 0, used = 0;
@@ -243,8 +263,9 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 			has_moved = true;
 		}
 		if (e->counted && movement != MOVEMENT_NONE && has_plausible_time(e->input->event))
-			slot[used++] = (struct slot){ e->input, movement,
-						      e->input->event->time_ms };
+			slot[used++] = (struct slot){ e->input,
+						      find_original(all, member, count, i),
+						      movement, e->input->event->time_ms };
 	}
 	place_all(slot, used);
 	for (i = 0; i < used; i++) {

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "proto/event/erases.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/history/passes.h"
 
@@ -76,4 +77,15 @@ bool shipment_is_for(const struct life_input *shipment, const char *member)
 	const char *recipient = shipment->event->transfer_sent->recipient;
 	bool name = recipient && recipient[0] >= 'a' && recipient[0] <= 'z' && !alias_is(recipient);
 	return !name || strcmp(member, recipient) == 0;
+}
+
+bool entry_is_version_of(const struct entry *e, const ProtobufCBinaryData *id)
+{
+	const ProtobufCBinaryData *own = &e->input->event->id;
+	if (!id->len || own->len != id->len)
+		return false;
+	return !memcmp(own->data, id->data, id->len)
+	       || (id->len == EVENT_ID_SIZE
+		   && (event_id_is_copy(own->data, id->data)
+		       || event_id_is_copy(id->data, own->data)));
 }

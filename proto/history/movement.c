@@ -37,9 +37,8 @@ static bool is_recipient(const struct entry *e, const struct life_input *shipmen
 
 static bool is_shipment(const struct entry *e, const ProtobufCBinaryData *id)
 {
-	const Trac__Event *event = e->input->event;
-	return e->counted && entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_SENT && id->len > 0
-	       && event->id.len == id->len && memcmp(event->id.data, id->data, id->len) == 0;
+	return e->counted && entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_SENT
+	       && entry_is_version_of(e, id);
 }
 
 /* Finds the shipment of this device with the event id. The search includes later lines, because the

@@ -299,12 +299,29 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 
 /* --- wrong clocks --- */
 
+/* Returns the entry that the first of these members cites, or NULL. A shipment that was edited
+ * stands for its current version, if that follows closely. */
+static const struct entry *find_named(const struct entry *all, const struct group_member *m,
+				      size_t count)
+{
+	const struct entry *e = &all[m->entry];
+	if (e->shipment == NO_ENTRY)
+		return e->target == NO_ENTRY ? NULL : &all[e->target];
+	const struct entry *named = &all[e->shipment];
+	for (size_t i = 1; !named->counted && i < count && i < SETTLED_MAX; i++) {
+		const struct entry *other = &all[m[i].entry];
+		if (other->counted && other->kind == named->kind
+		    && !strcmp(other->input->author, named->input->author)
+		    && entry_is_version_of(other, &named->input->event->id))
+			return other;
+	}
+	return named;
+}
+
 /* The entry that this one names although it is dated later; NULL: none. Only who was to get a
  * device tells that it was sent before, and only an author that he corrected himself before. */
-static const struct entry *named_too_late(const struct entry *all, const struct entry *e)
+static const struct entry *named_too_late(const struct entry *named, const struct entry *e)
 {
-	const uint32_t at = is_correction(e) ? e->target : e->shipment;
-	const struct entry *named = at == NO_ENTRY ? NULL : &all[at];
 	if (!named || order_compare(named->input, e->input) <= 0)
 		return NULL;
 	if (is_correction(e))
@@ -341,7 +358,8 @@ static bool settle_device(const struct entry *all, const struct group_member *m,
 		more = false;
 		for (size_t i = 0; i < count && moves < SETTLED_MAX; i++) {
 			const struct entry *e = &all[m[i].entry];
-			const struct entry *named = named_too_late(all, e);
+			const struct entry *named =
+				named_too_late(find_named(all, m + i, count - i), e);
 			if (named && put_before(all, m, count, named, e)) {
 				moves++;
 				more = true;

@@ -43,6 +43,8 @@ bool entry_is_refused(const struct entry *e);
 bool entry_is_departure(const struct entry *e);
 /* Returns true if this member may confirm that the shipment arrived. */
 bool shipment_is_for(const struct life_input *shipment, const char *member);
+/* Returns true if the entry has that event id, or if an edit has copied one from the other. */
+bool entry_is_version_of(const struct entry *e, const ProtobufCBinaryData *id);
 
 /* --- order.c --- */
 

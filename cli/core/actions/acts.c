@@ -489,6 +489,7 @@ struct undoing {
 	struct batch batch;
 	struct act_commit commit;
 	char id[2 * EVENT_ID_SIZE + 1];
+	const char *entries;           /* all that are undone */
 	bool is_of_act;                /* which then describes the undo */
 	struct buffer devices;
 	struct buffer corrected;       /* for act_placements_correct() */
@@ -561,12 +562,30 @@ static int correct_versions(struct undoing *u, struct fault *f)
 	return rc;
 }
 
+/* Returns 1 for a correction whose target is undone with it: to withdraw it would revive that
+ * target. A copy cannot come back, because all its versions are withdrawn. */
+static int corrects_within(struct undoing *u, const Trac__Event *e, struct fault *f)
+{
+	const struct acts undone = { .count = 1,
+				     .at = &(struct act_done){ .entries = u->entries } };
+	char id[2 * EVENT_ID_SIZE + 1], entry[REFERENCE_MAX];
+	if (e->body_case != TRAC__EVENT__BODY_CORRECTED || e->corrected->target.len != EVENT_ID_SIZE
+	    || (correction_copy(e) && event_id_is_of_copy(e->corrected->target.data)))
+		return 0;
+	hex_write(id, e->corrected->target.data, EVENT_ID_SIZE);
+	const int found = given_id_find(&u->batch, id, entry, f);
+	return found <= 0 ? found : acts_have(&undone, entry);
+}
+
 static int correct(void *ctx, const struct life *of, const struct life_line *line, struct fault *f)
 {
 	struct undoing *u = ctx;
 	const ProtobufCBinaryData *target = &line->input->event->id;
-	if (target->len != EVENT_ID_SIZE)
+	if (target->len != EVENT_ID_SIZE || !kind_by_tag(line->input->event->body_case))
 		return 0;
+	const int is_kept = corrects_within(u, line->input->event, f);
+	if (is_kept)
+		return is_kept < 0 ? -1 : 0;
 	if (u->versions.used && !event_id_is_copy(target->data, u->versions.data)
 	    && correct_versions(u, f) < 0)
 		return -1;
@@ -601,6 +620,7 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 		rc = fault_set(f, FAULT_UNAVAILABLE, "tracd did not report what this action has "
 			       "recorded, so nothing was undone. Try again");
 	const struct act_done *undone = u->is_of_act ? found.at : &entries;
+	u->entries = undone->entries;
 	u->batch.options.is_atomic = true;
 	act_commit_begin(&u->commit, &u->batch);
 	if (rc == 0)

@@ -12,6 +12,7 @@
 #include "cli/core/output/clock.h"
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
+#include "proto/event/law.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "proto/history/history.h"
@@ -118,17 +119,25 @@ static int merge_fields(const Trac__Event *e, const struct fields *changes, stru
 	return 0;
 }
 
-static int code_names(struct fields *all, const struct fields *changes, struct people *book,
-		      struct fault *f)
+/* Replaces the names of people with their codes. Unless names are stored, only a code that the
+ * event has already is used, so that the same person is no change. */
+static int code_names(const Trac__Event *e, struct fields *all, const struct fields *changes,
+		      struct people *book, bool stores_names, struct fault *f)
 {
-	for (const struct field *c = changes->at; c < changes->at + changes->count; c++) {
+	struct fields present = { 0 };
+	int rc = amend_read_fields(e, &present, f);
+	for (const struct field *c = changes->at; rc == 0 && c < changes->at + changes->count;
+	     c++) {
 		if (!who_is_named(all, c))
 			continue;
-		const char *code = people_code(book, c->value, f);
-		if (!code || fields_set(all, c->name, code, f) < 0)
-			return -1;
+		const struct people_row *known = people_find(book, c->value);
+		const char *code = fields_value(&present, c->name);
+		if (!known || !code || strcmp(known->code, code) != 0)
+			code = stores_names ? people_code(book, c->value, f) : c->value;
+		rc = code ? fields_set(all, c->name, code, f) : -1;
 	}
-	return 0;
+	fields_clear(&present);
+	return rc;
 }
 
 /* Returns the event in a buffer, which it frees, or NULL. */
@@ -168,14 +177,23 @@ static void copy_field(ProtobufCMessage *to, const ProtobufCMessage *from,
 		       is_list ? sizeof(size_t) : sizeof(protobuf_c_boolean));
 }
 
-static int take_change(Trac__Event *to, const Trac__Event *draft, const char *typed,
+/* A date is compared as precisely as it was typed. */
+static bool is_same_date(const Trac__Event *e, const Trac__Event *draft, const char *typed)
+{
+	return strchr(typed, ':') ? e->time_ms / 1000 == draft->time_ms / 1000
+				  : event_day(e) == event_day(draft);
+}
+
+static int take_change(Trac__Event *to, const Trac__Event *draft, const struct field *change,
 		       struct fault *f)
 {
 	const struct kind *kind;
 	char room[FIELD_NAME_SIZE];
-	const char *name = stored_name(typed, room);
+	const char *name = stored_name(change->name, room);
 	ProtobufCMessage *body = (ProtobufCMessage *)event_body(to, &kind);
 	if (!strcmp(name, "date")) {
+		if (is_same_date(to, draft, change->value))
+			return 0;
 		to->time_ms = draft->time_ms;
 		to->zone_minutes = draft->zone_minutes;
 		to->recorded_ms = to->time_ms > to->recorded_ms ? to->time_ms : to->recorded_ms;
@@ -188,7 +206,7 @@ static int take_change(Trac__Event *to, const Trac__Event *draft, const char *ty
 			f, FAULT_INPUT,
 			"%1s cannot be changed in this event alone. Edit the device, or undo "
 			"the event and record it again",
-			typed);
+			change->name);
 	}
 	return 0;
 }
@@ -208,7 +226,7 @@ static Trac__Event *take_changes(const Trac__Event *e, const Trac__Event *draft,
 	copy.received = memcpy(own_body, body, body->descriptor->sizeof_message);
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < changes->count; i++)
-		rc = take_change(&copy, draft, changes->at[i].name, f);
+		rc = take_change(&copy, draft, &changes->at[i], f);
 	Trac__Event *result = rc < 0 ? NULL : duplicate(&copy, f);
 	free(own_body);
 	return result;
@@ -222,7 +240,7 @@ Trac__Event *amend_event(const Trac__Event *e, const struct fields *changes, str
 				 && fields_copy(&wanted, changes, f) == 0
 				 && complete_changes(e, book->home, &wanted, f) == 0
 				 && merge_fields(e, &wanted, &all, f) == 0
-				 && (!stores_names || code_names(&all, &wanted, book, f) == 0);
+				 && code_names(e, &all, &wanted, book, stores_names, f) == 0;
 	Trac__Event *draft = is_complete ? make_draft(e, &all, f) : NULL;
 	Trac__Event *result = draft ? take_changes(e, draft, &wanted, f) : NULL;
 	unpack_free(draft);

@@ -15,6 +15,7 @@
 #include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/event/value.h"
 #include "proto/history/history.h"
@@ -837,6 +838,50 @@ static const Trac__Event *find_announcement(const struct life *l)
 	return last ? last->input->event : NULL;
 }
 
+/* A line of a history, and the position at which its first version was logged. */
+struct logged {
+	const struct life_line *line;
+	unsigned epoch;
+	uint64_t index;
+};
+
+static struct logged logged_at(const struct life_line *line, const struct life_input *at)
+{
+	return (struct logged){ line, at->epoch,
+				at->event->has_erases ? at->event->erases : at->index };
+}
+
+static int compare_logged(const void *left, const void *right)
+{
+	const struct logged *a = left, *b = right;
+	return a->epoch != b->epoch ? (a->epoch > b->epoch) - (a->epoch < b->epoch)
+				    : (a->index > b->index) - (a->index < b->index);
+}
+
+/* The order of the log places the events of one day, so copies under another number must keep it.
+ * The caller frees the result. */
+static struct logged *sort_as_logged(const struct life *l)
+{
+	struct logged *all = calloc(l->line_count, sizeof *all);
+	if (!all)
+		return NULL;
+	for (unsigned i = 0; i < l->line_count; i++) {
+		const ProtobufCBinaryData *id = &l->line[i].input->event->id;
+		all[i] = logged_at(&l->line[i], l->line[i].input);
+		for (unsigned k = 0; id->len == EVENT_ID_SIZE && k < l->line_count; k++) {
+			const struct life_input *other = l->line[k].input;
+			const struct logged at = logged_at(&l->line[i], other);
+			if (other->event->id.len == EVENT_ID_SIZE
+			    && event_id_is_copy(id->data, other->event->id.data)
+			    && !strcmp(other->author, at.line->input->author)
+			    && compare_logged(&at, &all[i]) < 0)
+				all[i] = at;
+		}
+	}
+	qsort(all, l->line_count, sizeof *all, compare_logged);
+	return all;
+}
+
 static int send_copies(const struct edit *e, const struct form *s,
 		       const struct edit_values *present, struct sending *to, struct fault *f)
 {
@@ -860,8 +905,11 @@ static int send_copies(const struct edit *e, const struct form *s,
 	int rc = is_changed(e, s, present, EDIT_YEAR) ? find_listed_year(s, &listed, f) : 0;
 	act_event_id(s, to->act, ID_IDENTIFIED, to->copies.edit);
 	to->copies.count = 0;
-	for (const struct life_line *line = l->line; rc == 0 && line < l->line + l->line_count;
-	     line++) {
+	struct logged *order = sort_as_logged(l);
+	if (!order)
+		return fault_set(f, FAULT_IO, "no memory");
+	for (unsigned i = 0; rc == 0 && i < l->line_count; i++) {
+		const struct life_line *line = order[i].line;
 		struct amendment a = same;
 		if (moves && !move_includes(&m, line))
 			continue;
@@ -879,6 +927,7 @@ static int send_copies(const struct edit *e, const struct form *s,
 			rc = copies_add(&to->copies, line->input->event, &a, f);
 		fields_clear(&changes);
 	}
+	free(order);
 	return rc;
 }
 
@@ -966,6 +1015,8 @@ static int send_all(struct edit *e, struct placement *placed, struct sending *to
 	to->copies = (struct copies){ .batch = &to->batch, .corrected.max = ACT_BYTES_MAX };
 	for (unsigned i = 0; rc == 0 && i < a->count; i++)
 		rc = send_device(e, &a->device[i], &placed[i], to, f);
+	e->no_names &= !to->copies.corrected.used;
+	to->batch.options.no_names = e->no_names ? 2 : 0;
 	if (rc == 0)
 		rc = act_send(a, placed, &to->batch, f);
 	const struct span corrected = { to->copies.corrected.data, to->copies.corrected.used };
@@ -1000,6 +1051,7 @@ int edit_record(struct edit *e, const struct act_said *said, struct fault *f)
 	to->act = said->id;
 	rc = batch_try(&to->batch, a->by.home, f);
 	to->batch.options.is_atomic = true;
+	to->batch.options.is_strict = e->is_strict;
 	act_commit_begin(&note.commit, &to->batch);
 	if (rc == 0)
 		rc = send_all(e, placed, to, f);

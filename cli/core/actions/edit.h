@@ -62,6 +62,9 @@ struct edit {
 	unsigned changed[EDIT_FIELDS]; /* the number of devices for which each field changes */
 	struct act other;              /* owned; the lookup of the new serial number */
 	bool joins;                    /* that number belongs to another device */
+	/* The caller may set these options of the batch. edit_record() clears `no_names` if it
+	 * copies events, because their other texts may be private. */
+	bool is_strict, no_names;
 };
 
 /* Returns the name of the answer, or the translated label. */

@@ -199,7 +199,11 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 	}
 	event_id_of_copy(original->id.data, all->edit, c->id);
 	make_copy(c, whole ? whole : original, a);
-	int rc = batch_add_event(all->batch, &c->event, f);
+	int rc = c->event.time_ms != original->time_ms
+			 ? household_hide_copy(all->batch, &c->event, f)
+			 : 0;
+	if (rc == 0)
+		rc = batch_add_event(all->batch, &c->event, f);
 	unpack_free(whole);
 	struct private_db *db = rc == 0 ? private_open(home, PRIVATE_WRITE, f) : NULL;
 	rc = db ? private_begin(db, f) : -1;

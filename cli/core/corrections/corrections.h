@@ -24,7 +24,8 @@ struct correction_request {
 		*changes; /* the fields of an edit, with the names that the user typed */
 	bool only_events; /* The target is never a device. */
 	bool merges;      /* A new serial number may be that of another device. */
-	bool is_dry_run;
+	bool is_dry_run, is_strict;
+	bool no_names; /* No text is a name. Copies ignore this, because they have earlier texts too. */
 };
 
 #define CORRECTION_TEXT_MAX 2000

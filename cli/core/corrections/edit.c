@@ -8,12 +8,19 @@
 #include "cli/core/output/body.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/example.h"
 #include "proto/event/check.h"
 #include "proto/event/value.h"
 #include "proto/ident/fold.h"
 #include "proto/wire/unpack.h"
+
+static void report_private_texts(void)
+{
+	observer_notice(
+		_("This edit copies earlier events, so texts that may be names stay private.\n"));
+}
 
 /* --- a device --- */
 
@@ -108,11 +115,15 @@ static int record_device_edit(struct edit *e, const struct correction_request *q
 		return -1;
 	if (q->is_dry_run)
 		return edit_check(e, answers, f);
+	e->is_strict = q->is_strict;
+	e->no_names = q->no_names;
 	random_event_id(clock_now_ms(), said.id);
 	hex_write(id, said.id, EVENT_ID_SIZE);
 	if (snapshot_take(&before, q->by.home, q->by.member, f) < 0 || edit_record(e, &said, f) < 0
 	    || result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) < 0)
 		return -1;
+	if (q->no_names && !e->no_names)
+		report_private_texts();
 	before.device[0] = r->current;
 	return result_add_effects(r, &before, &q->by, f);
 }
@@ -268,12 +279,15 @@ static int record_event_edit(struct target *t, const struct correction_request *
 					.kind = ACT_EDIT,
 					.subject = subject,
 					.answers = text_end(&answers) };
+	t->batch.options.is_strict = q->is_strict;
 	const bool is_done = snapshot_take(&before, q->by.home, q->by.member, f) == 0
 			     && send_copy(t, changes, row, id, f) == 0
 			     && result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) == 0;
 	buffer_clear(&answers);
 	if (!is_done)
 		return -1;
+	if (q->no_names)
+		report_private_texts();
 	member_reference(t->batch.member, t->batch.epoch, t->batch.result.run->first, r->current);
 	json_array_extend(r->warnings, t->batch.result.warnings);
 	return result_add_effects(r, &before, &q->by, f);

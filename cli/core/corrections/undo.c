@@ -234,13 +234,30 @@ static bool is_range(const struct batch *b, const char *text)
 	return !strcmp(text, expected) && from <= to && to < b->result.next;
 }
 
+/* `first` points to the index at which the range begins. */
+static int refuse_older(void *first, const struct life *of, const struct life_line *line,
+			struct fault *f)
+{
+	const struct life_input *at = line->input;
+	char name[REFERENCE_MAX];
+	(void)of;
+	if (!at->event->has_erases || at->event->erases >= *(const uint64_t *)first)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "nothing was undone, because %s is an older event that a redaction has "
+			 "logged again. Choose a range without it",
+			 member_reference(at->author, at->epoch, at->index, name));
+}
+
 static int find(struct target *t, const struct correction_request *q, struct correction_result *r,
 		struct fault *f)
 {
 	if (q->target && is_range(&t->batch, q->target)) {
 		snprintf(r->action, sizeof r->action, "%s", q->target);
 		snprintf(r->subject, sizeof r->subject, "%s", q->target);
-		return 0;
+		uint64_t first = strtoull(strrchr(q->target, '/') + 1, NULL, 10);
+		return act_each_event(q->by.home, &(struct act_done){ .entries = q->target },
+				      refuse_older, &first, f);
 	}
 	const int is_named = q->target ? target_find(t, q, f) : look_up_last_entries(t, f);
 	if (is_named < 0 || (!is_named && choose_newest(t, q->target, f) < 0))

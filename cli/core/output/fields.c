@@ -562,6 +562,9 @@ static int add_list(struct fields *l, const struct kind *k, const char *name, js
 	size_t i;
 	json_t *j;
 	const ProtobufCMessageDescriptor *type = list_type(k, name);
+	/* An edit names no kind. Lists of the same name have the same type in all kinds. */
+	for (unsigned n = 0; !k && !type && n < KIND_COUNT; n++)
+		type = list_type(kind_at(n), name);
 	json_array_foreach(list, i, j) {
 		int rc = !json_is_object(j) ? add_scalar(l, name, j, f)
 			: type ? add_element(l, name, j, type, f)

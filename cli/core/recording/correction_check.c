@@ -22,6 +22,8 @@ struct effect {
 	char device[TEXT_MAX + 1];    /* "" if there is nothing to check */
 	bool restores;                /* An event of that device counts again. */
 	struct life_input withdrawal; /* the position of the correction that had withdrawn it */
+	bool undoes_edit; /* The correction that had replaced `original` with `copy` is withdrawn. */
+	uint8_t original[EVENT_ID_SIZE], copy[EVENT_ID_SIZE];
 };
 
 struct check {
@@ -156,6 +158,10 @@ static bool is_corrected_since(const struct check *k, const struct version *v)
 /* To withdraw a replacement restores the original, which is wrong if the fact has changed since. */
 static int check_undone_replacement(struct check *k, const Trac__Event *e, struct fault *f)
 {
+	struct effect *effect = &k->effect[k->position];
+	effect->undoes_edit = correction_copy(e) != NULL;
+	memcpy(effect->original, e->corrected->target.data, EVENT_ID_SIZE);
+	memcpy(effect->copy, e->corrected->replacement.data, EVENT_ID_SIZE);
 	if (read_recorded(k, e->corrected->replacement.data, &k->other, f) < 0)
 		return -1;
 	if (!is_corrected_since(k, &k->other)
@@ -312,6 +318,25 @@ static int check_effect(struct check *k, const struct effect *effect, struct fau
 	return is_allowed ? 0 : -1;
 }
 
+/* An undo that fills its batch may withdraw the copy in the next one. */
+static int check_one_version(struct check *k, const struct effect *effect, struct fault *f)
+{
+	char original[REFERENCE_MAX], copy[REFERENCE_MAX];
+	struct batch *b = k->batch;
+	if (b->count == BATCH_EVENTS && b->options.is_atomic)
+		return 0;
+	if (version_read(b, effect->original, EVENT_SET_ALL, &k->target, f) < 0
+	    || version_read(b, effect->copy, EVENT_SET_ALL, &k->other, f) < 0)
+		return -1;
+	if (!k->target.line || !line_stands(k->target.line) || !k->other.line
+	    || !line_stands(k->other.line))
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "nothing was changed, because %s and its edited copy %s would both count. "
+			 "Undo the whole edit with trac undo, or edit the event again",
+			 version_name(k->target.line, original), version_name(k->other.line, copy));
+}
+
 static int look_up_devices(struct check *k, struct fault *f)
 {
 	char *device[BATCH_EVENTS];
@@ -324,11 +349,19 @@ static int look_up_devices(struct check *k, struct fault *f)
 				 f);
 }
 
+static void warn_unchecked(const struct check *k)
+{
+	warn(k, WARNING_NOT_CHECKED,
+	     N_("the device's history could not be read, so nothing was checked"));
+}
+
 /* Handles the failure of a check. Returns -1 if it ends the batch. */
 static int handle_failure(const struct check *k, struct refusal *out, const struct fault *f)
 {
 	if (f->code == FAULT_INPUT)
 		*out = (struct refusal){ .position = k->position, .why = *f };
+	else
+		warn_unchecked(k);
 	return lookup_is_unavailable(k->batch, f) ? 0 : -1;
 }
 
@@ -340,6 +373,8 @@ static int check_all(struct check *k, struct refusal *out, struct fault *f)
 		return -1;
 	for (k->position = 0; k->position < b->count; k->position++) {
 		const Trac__Corrected *c = batch_correction(b, k->position);
+		if (c && !is_readable)
+			warn_unchecked(k);
 		if (c && is_readable && k->position < out->position && check_correction(k, c, f) < 0
 		    && handle_failure(k, out, f) < 0)
 			return -1;
@@ -352,8 +387,9 @@ static int check_all(struct check *k, struct refusal *out, struct fault *f)
 		return -1;
 	for (k->position = 0; k->position < out->position; k->position++) {
 		const struct effect *effect = &k->effect[k->position];
-		if (*effect->device && check_effect(k, effect, f) < 0
-		    && handle_failure(k, out, f) < 0)
+		const bool has_failed = (effect->undoes_edit && check_one_version(k, effect, f) < 0)
+					|| (*effect->device && check_effect(k, effect, f) < 0);
+		if (has_failed && handle_failure(k, out, f) < 0)
 			return -1;
 	}
 	return 0;

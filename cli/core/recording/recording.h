@@ -269,6 +269,8 @@ int recording_find_indexes(struct client *client, struct span events, struct buf
 
 /* Reduces the time in a new id to its day, if the event may be about a household. */
 void household_id(const struct fields *l, uint8_t id[EVENT_ID_SIZE]);
+/* Hides the time of day in a copy that an edit has dated anew, if it is about a household. */
+int household_hide_copy(struct batch *b, Trac__Event *copy, struct fault *f);
 /* Returns true if the fields hand a repaired device back to its user. */
 bool is_hand_back(const struct fields *event);
 /* Adds the required fields that are absent, as far as the history of the device provides them. */
