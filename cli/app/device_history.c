@@ -108,7 +108,7 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 		html(v, " · %s", foreign(source.donor));
 	if (disk && disk->serial && p->life)
 		html(v, " · <code>%s</code>", foreign(disk->serial));
-	html(v, "%s%s", *who ? " · " : "", foreign(who));
+	html(v, "%s%s", *who ? " · " : "", foreign(ui_worker(who)));
 	if (line->notes & NOTE_NOT_KEEPER)
 		html(v, " · %s", _("not counted"));
 	html(v, "%s%s</small></p>", counts ? "" : " · ",

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/app/device_page.h"
+#include "cli/app/look.h"
 #include "cli/commands/stock.h"
 #include "cli/core/actions/act.h"
 #include "cli/core/actions/tray.h"
@@ -464,7 +465,14 @@ int device_card_write(struct visit *v, const struct device_table *t, struct faul
 int devices_put_on_tray(struct visit *v, char *const *device, unsigned count, struct fault *f)
 {
 	const int64_t now_ms = clock_now_ms();
+	const struct query_request q = {
+		.home = v->web->c->home, .list = device, .count = count, .is_local = true
+	};
+	struct query k = { 0 };
+	struct fault ignored; /* The devices then keep the numbers that were typed. */
 	struct trays all;
+	if (count && count <= LOOKUP_LIST_MAX)
+		query_run(&k, &q, &ignored);
 	int rc = trays_open_own(&all, v->web->c->home, visit_who(v), true, f);
 	struct tray *mine = rc == 0 ? tray_for(&all, visit_who(v)) : NULL;
 	if (rc == 0 && !mine)
@@ -475,8 +483,15 @@ int devices_put_on_tray(struct visit *v, char *const *device, unsigned count, st
 			       "a tray (list of scanned devices) holds at most %d devices: finish "
 			       "with the devices on the tray, then empty it",
 			       LOOKUP_LIST_MAX);
-	for (unsigned i = 0; rc == 0 && i < count; i++)
-		rc = tray_put(mine, device[i], place, now_ms, f);
+	for (unsigned i = 0; rc == 0 && i < count; i++) {
+		const bool is_unlisted = tray_count(mine, TRAY_DUE)
+					 && !tray_find(mine, device[i], true);
+		const char *due = is_unlisted
+					  ? look_due_as(mine, life_meant(&k.view.lives, device[i]))
+					  : NULL;
+		rc = tray_put(mine, due ? ui_text("%s", due) : device[i], place, now_ms, f);
+	}
+	query_clear(&k);
 	if (rc == 0)
 		rc = trays_save(&all, f);
 	trays_close(&all);

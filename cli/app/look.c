@@ -26,12 +26,10 @@ bool look_is_device(const char *code)
 
 /* --- what was scanned --- */
 
-/* The number by which the tray expects what was scanned, also by another; NULL: it does not. */
-static const char *due_as(const struct tray *t, const struct query *k)
+const char *look_due_as(const struct tray *t, const struct life *l)
 {
-	const struct lives *l = &k->view.lives;
-	for (unsigned i = 0; l->count == 1 && i < t->count; i++) {
-		if (t->item[i].place == TRAY_DUE && life_is_meant(l->life, t->item[i].code))
+	for (unsigned i = 0; l && i < t->count; i++) {
+		if (t->item[i].place == TRAY_DUE && life_is_meant(l, t->item[i].code))
 			return t->item[i].code;
 	}
 	return NULL;
@@ -53,7 +51,8 @@ static int look_put(struct visit *v, const char *code, bool on_tray, struct faul
 			  &ignored);
 	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
 	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
-	const char *due = mine ? due_as(mine, &k) : NULL;
+	const char *due = mine && k.view.lives.count == 1 ? look_due_as(mine, k.view.lives.life)
+							  : NULL;
 	if (due)
 		snprintf(plain, sizeof plain, "%s", due);
 	query_clear(&k);

@@ -2,11 +2,16 @@
 #ifndef TRAC_APP_LOOK_H
 #define TRAC_APP_LOOK_H
 
+#include "cli/core/actions/tray.h"
 #include "cli/web/web.h"
+#include "proto/history/history.h"
 
 /* Whether a scanned code is one of our labels, or may be the number of a device. */
 bool look_is_device(const char *code);
 /* Puts the device on the user's tray, and keeps the answers that the tray has. */
 int look_put_on_tray(const struct visit *v, const char *code, struct fault *f);
+
+/* Returns the number by which the tray expects this device, or NULL. `l` may be NULL. */
+const char *look_due_as(const struct tray *t, const struct life *l);
 
 #endif

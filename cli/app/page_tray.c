@@ -31,6 +31,8 @@ struct load {
 	unsigned goes;                 /* so many of the devices go along */
 	bool is_repeat;                /* some are left out because it is already recorded */
 	char reserved_for[TEXT_MAX + 1];   /* if all are reserved for the same person; else "" */
+	unsigned found, lacking_count; /* the expected devices that were scanned, and the others */
+	struct tray_item **lacking;    /* owned */
 	struct row {
 		const struct tray_item *item;
 		enum against how;
@@ -123,7 +125,8 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		? tray_with(&l->all, item->code, l->mine->who) : NULL;
 	if (!other || !*other->who)
 		return how;
-	write_format(why, _("%s has also scanned this device onto their tray"), other->who);
+	write_format(why, _("%s has also scanned this device onto their tray"),
+		     ui_worker(other->who));
 	return AGAINST_LITTLE;
 }
 
@@ -408,16 +411,65 @@ static void write_panel(struct visit *v, struct load *l)
 
 /* --- what is expected --- */
 
+static void clear_arrived(const struct life *l, const char *member, struct tray_item **due,
+			  unsigned count)
+{
+	const struct life_input *at = life_arrival(l, member);
+	for (unsigned i = 0; at && i < count; i++) {
+		if (due[i] && at->event->recorded_ms >= due[i]->ms
+		    && life_is_meant(l, due[i]->code))
+			due[i] = NULL;
+	}
+}
+
+/* Removes the expected devices that this workshop has received since the tray listed them. */
+static int drop_arrived(struct visit *v, struct load *l, struct fault *f)
+{
+	const unsigned all = l->lacking_count;
+	char *code[LOOKUP_LIST_MAX];
+	int rc = 0;
+	l->lacking_count = 0;
+	for (unsigned first = 0; rc == 0 && first < all; first += LOOKUP_LIST_MAX) {
+		struct query_request q = { .home = v->web->c->home, .list = code,
+					   .is_local = true };
+		struct query k = { 0 };
+		for (; q.count < LOOKUP_LIST_MAX && first + q.count < all; q.count++)
+			code[q.count] = l->lacking[first + q.count]->code;
+		rc = query_run(&k, &q, f);
+		for (unsigned i = 0; rc == 0 && i < k.view.lives.count; i++)
+			clear_arrived(&k.view.lives.life[i], v->web->member, l->lacking + first,
+				      q.count);
+		query_clear(&k);
+	}
+	for (unsigned i = 0; i < all; i++) {
+		if (l->lacking[i])
+			l->lacking[l->lacking_count++] = l->lacking[i];
+	}
+	return rc;
+}
+
+static int find_lacking(struct visit *v, struct load *l, struct fault *f)
+{
+	const unsigned count = l->mine ? l->mine->count : 0;
+	l->lacking = calloc(count + 1, sizeof *l->lacking);
+	if (!l->lacking)
+		return fault_set(f, FAULT_IO, "no memory");
+	for (unsigned i = 0; i < count; i++) {
+		struct tray_item *at = &l->mine->item[i];
+		if (at->place == TRAY_DUE && tray_find(l->mine, at->code, false))
+			l->found++;
+		else if (at->place == TRAY_DUE)
+			l->lacking[l->lacking_count++] = at;
+	}
+	return l->kind && act_is_gift(l->kind) ? drop_arrived(v, l, f) : 0;
+}
+
 static void write_due(struct visit *v, const struct load *l)
 {
-	const unsigned due = tray_count(l->mine, TRAY_DUE);
+	const unsigned here = l->found, due = here + l->lacking_count;
 	const bool is_stock = !l->kind;
-	unsigned here = 0, shown = 0;
 	if (!due)
 		return;
-	for (unsigned i = 0; i < l->mine->count; i++)
-		here += l->mine->item[i].place == TRAY_DUE
-			&& tray_find(l->mine, l->mine->item[i].code, false);
 	html(v, "<section class=\"card due\"><p><strong>");
 	html(v, _("%u of %u"), here, due);
 	html(v, "</strong>");
@@ -431,11 +483,8 @@ static void write_due(struct visit *v, const struct load *l)
 		html(v, "<details%s><summary>", is_stock && here ? " open" : "");
 		html(v, _("Not scanned yet: %u"), due - here);
 		html(v, "</summary>\n<p>");
-		for (unsigned i = 0; i < l->mine->count && shown < LACKING_MAX; i++) {
-			const struct tray_item *at = &l->mine->item[i];
-			if (at->place == TRAY_DUE && !tray_find(l->mine, at->code, false))
-				html(v, "%s%s", shown++ ? ", " : "", device_link(at->code, ""));
-		}
+		for (unsigned i = 0; i < l->lacking_count && i < LACKING_MAX; i++)
+			html(v, "%s%s", i ? ", " : "", device_link(l->lacking[i]->code, ""));
 		html(v, "</p>\n");
 		if (is_stock && here)
 			tray_button(v, "lacking", "",
@@ -465,7 +514,7 @@ void trays_write(struct visit *v, const struct trays *all)
 			   : is_left ? _("A tray of scanned devices was put aside")
 			   : _("A tray is waiting:"));
 		if (!is_left && !is_mine)
-			html(v, "%s, ", foreign(t->who));
+			html(v, "%s, ", foreign(ui_worker(t->who)));
 		html(v, dngettext("trac", "%u device", "%u devices", load), load);
 		todo_buttons(v);
 		if (!is_mine)
@@ -553,7 +602,7 @@ static void write_first(struct visit *v, const struct trays *all)
 int tray_show(struct visit *v, const char *why, struct fault *f)
 {
 	struct load l;
-	const int rc = load_open(&l, v, f);
+	const int rc = load_open(&l, v, f) < 0 ? -1 : find_lacking(v, &l, f);
 	if (rc == 0) {
 		frame_begin(v, _("Tray"));
 		if (*why)
@@ -566,6 +615,7 @@ int tray_show(struct visit *v, const char *why, struct fault *f)
 	}
 	act_close(&l.a);
 	free(l.row);
+	free(l.lacking);
 	trays_close(&l.all);
 	return rc;
 }

@@ -149,3 +149,11 @@ void ui_record_end(struct visit *v)
 {
 	html(v, "</div></div>\n");
 }
+
+const char *ui_worker(const char *name)
+{
+	const size_t size = strlen("Station ");
+	const char *number = strncmp(name, "Station ", size) ? "" : name + size;
+	return *number && !number[strspn(number, "0123456789")] ? ui_text(_("Station %s"), number)
+								: name;
+}

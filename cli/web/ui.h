@@ -23,6 +23,8 @@
 
 /* Formats like printf(). */
 const char *ui_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Returns a name of visit_who() as plain text. That of an unnamed station is translated. */
+const char *ui_worker(const char *name);
 /* "6 Oct", with the year unless it is the current one. */
 const char *ui_day(int64_t ms, int zone_minutes);
 /* In the time zone of this computer: "6 Oct", "14:05", and "6 Oct, 14:05". */

@@ -144,7 +144,7 @@ static void a_sale_needs_its_price(void **state)
 	(void)state;
 	open_form(&t, "made_available", 0);
 	assert_int_equal(fill(&t, "mode=solidarity_sale|public=everyone"), -1);
-	assert_has(&t.errors, "price_cents", "Price in euros");
+	assert_has(&t.errors, "price_cents", "Unit price in euros");
 	assert_int_equal(fill(&t, "mode=solidarity_sale|public=everyone|price_cents=120"), 0);
 	assert_has(&t.form.event, "price_cents", "120,00");
 	assert_has(&t.form.event, "department", "31");

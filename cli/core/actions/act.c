@@ -1011,6 +1011,10 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 {
 	const ProtobufCFieldDescriptor *d = form_field(kind_by_name(k->kind), field);
 	char day[TIME_TEXT];
+	/* The name of a reset already states its technique and its success. */
+	if (act_is_reset(k) && (!strcmp(field, "technique")
+				|| (!strcmp(field, "result") && !strcmp(value, "success"))))
+		return;
 	if (act_is_edit(k)) {
 		edit_say_answer(field, value, french, out);
 	} else if (!strcmp(field, "weight_grams")) {
@@ -1045,7 +1049,28 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 	}
 }
 
-static void say_answers(const struct act_done *one, const struct act_kind *k,
+/* Returns the number of devices in a text of act_write_what(). */
+static unsigned count_what(const char *what)
+{
+	unsigned count = 0;
+	if (strchr(what, '='))
+		return 1;
+	while ((what = strchr(what, ':')) != NULL)
+		count += (unsigned)strtoul(++what, NULL, 10);
+	return count;
+}
+
+/* A price is that of each device, whereas a weight is that of all. */
+static void say_total(const char *price, unsigned count, bool french, struct buffer *out)
+{
+	char total[NUMBER_TEXT];
+	struct fault ignored;
+	uint64_t cents;
+	if (count > 1 && value_number("price_cents", price, &cents, &ignored) == 0)
+		write_format(out, _(" each, %s in all"), euros_text(cents * count, french, total));
+}
+
+static void say_answers(const struct act_done *one, const struct act_kind *k, unsigned count,
 			struct people *book, bool french, struct buffer *out)
 {
 	const char *person = act_person(one, book), *name = person ? person : _("somebody");
@@ -1065,6 +1090,8 @@ static void say_answers(const struct act_done *one, const struct act_kind *k,
 			write_format(out, ", %s", _("school, town hall"));
 		else if (value)
 			act_say_answer(k, answer, value, french, out);
+		if (value && !strcmp(answer, "price_cents"))
+			say_total(value, count, french, out);
 	}
 	if (!strcmp(k->name, "recycled") && !strstr(one->answers, "weight_grams="))
 		write_format(out, "%s", _(", not weighed"));
@@ -1077,7 +1104,7 @@ void act_say_again(const struct act_done *one, struct people *book, bool french,
 	const char *is = strstr(one->answers, "device_type=");
 	char word[40];
 	write_format(out, "%s", lang_plural(k->one, k->many, 1));
-	say_answers(one, k, book, french, out);
+	say_answers(one, k, 1, book, french, out);
 	snprintf(word, sizeof word, "%.*s", is ? (int)strcspn(is + 12, "\t") : 0, is ? is + 12 : "");
 	if (*word && !act_is_edit(k))
 		write_format(out, ", %s", act_type_name(word));
@@ -1094,8 +1121,8 @@ void act_say_open(struct act *a, const struct fields *event, struct buffer *out)
 	write_answers(a, k, &answers);
 	act_write_what(a, &what);
 	act_say_head(text_end(&what), k, out);
-	say_answers(&(struct act_done){ .person = "", .answers = text_end(&answers) }, k, NULL,
-		    a->by.french, out);
+	say_answers(&(struct act_done){ .person = "", .answers = text_end(&answers) }, k, a->count,
+		    NULL, a->by.french, out);
 	a->device->event = own;
 	buffer_clear(&what);
 	buffer_clear(&answers);
@@ -1125,7 +1152,7 @@ int act_preview(struct act *a, const struct act_said *said, struct buffer *out, 
 	say_answers(&(struct act_done){ .person = person ? person : "",
 					.kept = "",
 					.answers = text_end(&answers) },
-		    said->kind, NULL, a->by.french, out);
+		    said->kind, a->count, NULL, a->by.french, out);
 	buffer_clear(&what);
 	buffer_clear(&answers);
 	return 0;
@@ -1137,7 +1164,7 @@ void act_say(const struct acts *a, const struct act_done *one, struct people *bo
 	const struct act_kind *k = act_kind_named(one->kind);
 	if (k) {
 		act_say_head(one->what, k, out);
-		say_answers(one, k, book, french, out);
+		say_answers(one, k, count_what(one->what), book, french, out);
 		partly_undone_say(a, one, out);
 		return;
 	}

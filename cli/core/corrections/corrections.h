@@ -25,7 +25,7 @@ struct correction_request {
 	bool only_events; /* The target is never a device. */
 	bool merges;      /* A new serial number may be that of another device. */
 	bool is_dry_run, is_strict;
-	bool no_names; /* No text is a name. Copies ignore this, because they have earlier texts too. */
+	bool no_names; /* No text is a name. Copies ignore this, as they have older texts. */
 };
 
 #define CORRECTION_TEXT_MAX 2000

@@ -22,7 +22,7 @@ struct effect {
 	char device[TEXT_MAX + 1];    /* "" if there is nothing to check */
 	bool restores;                /* An event of that device counts again. */
 	struct life_input withdrawal; /* the position of the correction that had withdrawn it */
-	bool undoes_edit; /* The correction that had replaced `original` with `copy` is withdrawn. */
+	bool undoes_edit;             /* It withdraws the replacement of `original` with `copy`. */
 	uint8_t original[EVENT_ID_SIZE], copy[EVENT_ID_SIZE];
 };
 

@@ -16,6 +16,7 @@ cost() { first trac shop record cost_recorded item=labour tax_included=no "amoun
 # at TIME COMMAND...: the event has that time of day
 at() (
 	time=$1
+	# shellcheck disable=SC2317  # rec() calls it
 	day() { date -d "$((180 - $1)) days ago" "+%FT$time:00+01:00"; }
 	"${@:2}"
 )
