@@ -7,9 +7,9 @@
 
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
+#include "cli/workshop/documents/signature.h"
 #include "cli/workshop/publish/publish.h"
 #include "cli/workshop/report/report.h"
-#include "cli/workshop/report/signature.h"
 #include "proto/bundle/bundle.h"
 #include "proto/members/standalone.h"
 #include "proto/note/note.h"
@@ -332,8 +332,8 @@ int report_pdf(struct context *c, const struct report *r, struct buffer *out, st
 	hash_bytes(out->data, out->used, &p.file[0].hash);
 	if (publish_sign(c, &p, &note, f) < 0)
 		goto out;
-	report_signature_add(out, (struct span){ note.data, note.used },
-			     (struct span){ s.bundle.data, s.bundle.used });
+	pdf_signature_add(out, (struct span){ note.data, note.used },
+			  (struct span){ s.bundle.data, s.bundle.used });
 	rc = out->failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 out:
 	bundle_clear(&s.members);

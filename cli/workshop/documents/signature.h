@@ -1,0 +1,34 @@
+/*
+ * Signatures and bundles inside a PDF. They are stored as comment lines in base64 before the last
+ * "startxref", so that no object moves and PDF readers still find that keyword near the end.
+ *
+ * A signature consists of a signed note, a NUL, and a bundle with the member log. The note has the
+ * hash of all other bytes of the file.
+ */
+#ifndef TRAC_DOCUMENTS_SIGNATURE_H
+#define TRAC_DOCUMENTS_SIGNATURE_H
+
+#include "proto/base/bytes.h"
+#include "proto/tree/tree.h"
+
+/* Adds a bundle to a finished PDF. Sets pdf->failed if memory is short. */
+void pdf_embed_bundle(struct buffer *pdf, struct span bundle);
+/* Appends the embedded bundle to out. Returns false if it is missing or malformed. */
+bool pdf_extract_bundle(struct span document, struct buffer *out);
+
+/* Sets pdf->failed if memory is short. */
+void pdf_signature_add(struct buffer *pdf, struct span note, struct span members);
+/* Whether a PDF has a signature, valid or not, whose note begins with first_line. That line names
+ * the kind of document, and includes its line end. */
+bool pdf_is_signed(struct span file, const char *first_line);
+
+struct report_signature {
+	struct buffer bytes;       /* owned */
+	struct span note, members; /* in bytes; empty if they are missing */
+	struct hash pages;         /* of the file without its signature; zeros if it is malformed */
+};
+/* Accepts any bytes. pdf_signature_clear() is due. */
+void pdf_signature_read(struct report_signature *s, struct span file);
+void pdf_signature_clear(struct report_signature *s);
+
+#endif
