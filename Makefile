@@ -114,8 +114,10 @@ daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(core_SRC) $
 sql_SRC = $(call rooms,cli/sql)
 cli_SRC = $(filter-out cli/main%.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
 # the part of libcli.a that trac itself links
+WORKSHOP_COMMANDS = certificate delivery export glpi import inbox label libcurl publish reassess \
+	receipt report requests review
 trac_SRC = $(filter-out $(addprefix cli/,workshop/% app/% web/% api/% verbs_all.c \
-	verify/verify_proof.c commands/glpi.c commands/libcurl.c commands/reassess.c),$(cli_SRC))
+	verify/verify_proof.c $(patsubst %,commands/%%,$(WORKSHOP_COMMANDS))),$(cli_SRC))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 
 # each library may use those to its right

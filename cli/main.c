@@ -1,11 +1,11 @@
 /* trac: the commands of the core. */
+#include "cli/commands/publish.h"
 #include "cli/terminal/verb.h"
 #include "cli/verify/verify.h"
-#include "cli/workshop/publish/publish.h"
 
 /* The next four functions replace those of trac-all. They run only if it is not installed. */
 
-int publish(struct context *c, const struct arguments *a, struct fault *f)
+int indicators_publish(struct context *c, const struct arguments *a, struct fault *f)
 {
 	(void)c, (void)a;
 	return trac_refuse_workshop(f);

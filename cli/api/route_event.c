@@ -8,7 +8,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
-#include "cli/workshop/export/feed.h"
+#include "cli/workshop/export/export.h"
 
 /* Writes the reference that the identifier stands for, and looks it up without asking a hub. */
 static int look_up(struct batch *b, const char *identifier, char *reference, struct query *q,

@@ -1,7 +1,7 @@
 /* GET /events: one page of the feed, for which the client may wait. */
 #include "cli/api/route.h"
 #include "cli/core/output/clock.h"
-#include "cli/workshop/export/feed.h"
+#include "cli/workshop/export/export.h"
 #include "proto/wire/cursor.h"
 
 #define WAIT_S_MAX 300

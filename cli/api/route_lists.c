@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/api/command.h"
 #include "cli/api/route.h"
 #include "cli/commands/alarms.h"
 #include "cli/commands/stock.h"
+#include "cli/core/indicators/indicators.h"
 #include "cli/core/output/json.h"
 #include "proto/event/event.h"
 #include "proto/history/history.h"
@@ -280,50 +280,48 @@ const struct api_route api_route_alarms = {
 
 /* --- indicators --- */
 
-/* Runs trac indicators with these parameters: id lists its operands, the others are options. */
-static json_t *run_indicators(const struct api_call *call, const struct http_field *parameter,
-			      unsigned count, struct fault *f)
+/* Splits `ids`, which is NULL or a comma-separated list, in place. */
+static json_t *query_indicators(struct api_call *call, char *ids, struct fault *f)
 {
-	char *operand[FIGURES_MAX + 1], *ids = NULL;
-	struct arguments a = { .operand = operand };
-	for (const struct http_field *p = parameter; p < parameter + count; p++) {
-		if (strcmp(p->name, "id")) {
-			api_add_option(&a, p->name, p->value);
-		} else if (!ids && !(ids = strdup(p->value))) {
-			fault_set(f, FAULT_IO, "out of memory");
-			return NULL;
-		}
-	}
-	for (char *rest = ids; rest; a.count++)
-		operand[a.count] = strsep(&rest, a.count < FIGURES_MAX ? "," : "");
-	json_t *document = api_run_command(call->context, &verb_indicators, &a, f);
-	free(ids);
+	char *names[FIGURES_MAX + 1];
+	struct indicator_request q = {
+		.home = call->context->home,
+		.names = names,
+		.month = api_text(call, "month"),
+		.from = api_text(call, "from"),
+		.to = api_text(call, "to"),
+		.region = api_text(call, "region"),
+		.department = api_text(call, "department"),
+		.origin = api_text(call, "origin"),
+		.destination = api_text(call, "destination"),
+		.member = api_text(call, "member"),
+		.by = api_text(call, "by"),
+	};
+	struct indicator_table t;
+	for (; ids; q.name_count++)
+		names[q.name_count] = strsep(&ids, q.name_count < FIGURES_MAX ? "," : "");
+	const int rc = indicators_prepare(&t, &q, f) < 0 ? -1 : indicators_query(&t, f);
+	json_t *document = rc == 0 ? indicators_json(&t) : NULL;
+	const char *refused = t.asked.refused;
+	if (refused)
+		api_reject(call, 400, strcmp(refused, "names") ? refused : "id", "%s", f->text);
+	else if (rc == 0 && !document)
+		fault_set(f, FAULT_IO, "out of memory");
+	indicators_clear(&t);
 	return document;
-}
-
-/* The error does not name its parameter, so they are added one by one until it occurs. */
-static int reject_indicators(struct api_call *call, const struct fault *f)
-{
-	const struct http_request *r = call->request;
-	struct fault again;
-	unsigned count = 1;
-	if (r->parameter_count == 0 || (f->code != FAULT_USAGE && f->code != FAULT_INPUT))
-		return -1;
-	for (json_t *document; count < r->parameter_count
-			       && (document = run_indicators(call, r->parameter, count, &again));
-	     count++)
-		json_decref(document);
-	return api_reject(call, 400, r->parameter[count - 1].name, "%s",
-			  count < r->parameter_count ? again.text : f->text);
 }
 
 static int handle_indicators(struct api_call *call, struct fault *f)
 {
-	const struct http_request *r = call->request;
+	const char *id = api_text(call, "id");
+	char *ids = id ? strdup(id) : NULL;
 	struct page p;
-	json_t *document = run_indicators(call, r->parameter, r->parameter_count, f);
+	if (id && !ids)
+		return fault_set(f, FAULT_IO, "out of memory");
+	json_t *document = query_indicators(call, ids, f);
+	free(ids);
 	if (!document)
-		return reject_indicators(call, f);
+		return -1;
 	const size_t count = json_array_size(json_object_get(document, "figures"));
 	int rc = page_begin(&p, call, count, f);
 	for (size_t i = 0; rc == 0 && i < count; i++)

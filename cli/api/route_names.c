@@ -1,10 +1,9 @@
 /* The routes that read and erase the names of donors and recipients. */
-#include "cli/api/command.h"
 #include "cli/api/route_event.h"
 #include "cli/core/actions/donations.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/json.h"
-#include "cli/core/privacy/erase.h"
+#include "cli/core/privacy/privacy.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/event/erases.h"
 #include "proto/event/recipient.h"
@@ -79,41 +78,26 @@ const struct api_route api_route_forget = {
 
 /* --- erasing a name everywhere --- */
 
-/* Returns the output of a command, JSON's null if the command did not find the name, or NULL. */
-static json_t *remove_name(const struct api_call *call, const struct verb *v, const char *option,
-			   struct fault *f)
-{
-	struct arguments a = { 0 };
-	api_add_option(&a, option, api_member(call, "name"));
-	api_add_option(&a, "yes", "");
-	json_t *output = api_run_command(call->context, v, &a, f);
-	/* trac erase also fails with FAULT_ABSENT if the name remains in a closed log. */
-	const bool is_absent = !output && f->code == FAULT_ABSENT
-			       && (v != &verb_privacy_erase
-				   || fault_is(f, "no event of this node contains \"%s\""));
-	return is_absent ? json_null() : output;
-}
-
-/* trac erase leaves the address book to trac people, where the names of private donors are. */
+/* The names of private donors are in the address book. */
 static int erase_everywhere(struct api_call *call, struct fault *f)
 {
-	json_t *erased = remove_name(call, &verb_privacy_erase, "name", f);
-	if (!erased && (f->code == FAULT_REFUSED || f->code == FAULT_ABSENT))
-		return api_reject(call, 409, NULL, "%s", f->text);
-	if (!erased)
+	const struct erase_request q = { .home = call->context->home,
+					 .name = api_member(call, "name") };
+	json_t *erased = erase_name(&q, f);
+	if (!erased && !erase_found_nothing(f))
+		return f->code == FAULT_REFUSED || f->code == FAULT_ABSENT
+			       ? api_reject(call, 409, NULL, "%s", f->text)
+			       : -1;
+	const bool is_removed = erase_from_address_book(q.home, q.name, f) == 0;
+	if (!is_removed && f->code != FAULT_ABSENT) {
+		json_decref(erased);
 		return -1;
-	json_t *removed = remove_name(call, &verb_people, "remove", f);
-	int rc = -1;
-	if (json_is_null(erased) && json_is_null(removed))
-		api_reject(call, 404, "name", "This node does not have the name.");
-	else if (removed)
-		rc = api_respond_json(call, 200,
-				      json_pack("{s:O, s:b}", "erased", erased, "address_book",
-						!json_is_null(removed)),
-				      f);
-	json_decref(removed);
-	json_decref(erased);
-	return rc;
+	}
+	if (!erased && !is_removed)
+		return api_reject(call, 404, "name", "This node does not have the name.");
+	return api_respond_json(
+		call, 200, json_pack("{s:o?, s:b}", "erased", erased, "address_book", is_removed),
+		f);
 }
 
 static bool is_confirmed(const struct api_call *call, const json_t *text)
@@ -166,7 +150,7 @@ static int handle_erase(struct api_call *call, struct fault *f)
 {
 	if (!api_member(call, "name"))
 		return api_reject(call, 400, "name", "Give the name to erase.");
-	json_t *preview = erase_preview(call->context, api_member(call, "name"), f);
+	json_t *preview = erase_preview(call->context->home, api_member(call, "name"), f);
 	int rc = -1;
 	if (!preview && f->code == FAULT_REFUSED)
 		api_reject(call, 409, NULL, "%s", f->text);

@@ -1,4 +1,6 @@
 /* trac token add, list and revoke. */
+#include "cli/api/token.h"
+
 #include <string.h>
 
 #include "cli/api/token_usage.h"
@@ -18,6 +20,28 @@ static struct private_db *open_tokens(const char *home, enum private_mode mode, 
 		return private_open(home, mode, f);
 	home_refuse(home, state, f);
 	return NULL;
+}
+
+int token_create(const char *home, const char *name, unsigned scopes,
+		 char secret[TOKEN_SECRET_SIZE], struct fault *f)
+{
+	uint8_t random[TOKEN_RANDOM_SIZE];
+	random_bytes(random, sizeof random);
+	struct private_db *db = open_tokens(home, PRIVATE_WRITE, f);
+	const int rc = db ? tokens_add(db, name, scopes, clock_now_ms(), random, secret, f) : -1;
+	private_close(db);
+	return rc;
+}
+
+int token_revoke(const char *home, const char *name, struct fault *f)
+{
+	struct private_db *db = open_tokens(home, PRIVATE_WRITE, f);
+	const int rc = db ? tokens_revoke(db, name, f) : -1;
+	private_close(db);
+	if (rc < 0)
+		return -1;
+	client_log_removals(home);
+	return 0;
 }
 
 static json_t *scopes_json(unsigned scopes)
@@ -46,7 +70,6 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 {
 	const char *name = a->operand[0], *scope = given(a, "scope");
 	char secret[TOKEN_SECRET_SIZE];
-	uint8_t random[TOKEN_RANDOM_SIZE];
 	unsigned scopes;
 	if (!scope)
 		return fault_set(f, FAULT_USAGE,
@@ -54,11 +77,7 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 				 "--scope upload for a bench (wipe or test station)");
 	if (token_scopes_parse(scope, &scopes, f) < 0)
 		return -1;
-	random_bytes(random, sizeof random);
-	struct private_db *db = open_tokens(c->home, PRIVATE_WRITE, f);
-	const int rc = db ? tokens_add(db, name, scopes, clock_now_ms(), random, secret, f) : -1;
-	private_close(db);
-	if (rc < 0)
+	if (token_create(c->home, name, scopes, secret, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out,
@@ -155,12 +174,8 @@ const struct verb verb_token_list = {
 static int run_revoke(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *name = a->operand[0];
-	struct private_db *db = open_tokens(c->home, PRIVATE_WRITE, f);
-	const int rc = db ? tokens_revoke(db, name, f) : -1;
-	private_close(db);
-	if (rc < 0)
+	if (token_revoke(c->home, name, f) < 0)
 		return -1;
-	client_log_removals(c->home);
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "revoked", name), f);
 	if (!c->quiet)

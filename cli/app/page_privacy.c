@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/core/inventory/inventory.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/privacy.h"
 #include "cli/web/ui.h"
@@ -15,16 +16,34 @@ static void begin_page(struct visit *v, const char *title)
 	ui_head(v, title, "", ui_link("", ICON("arrow-left"), "/privacy", _("Data protection")));
 }
 
+static void collect_text(void *buffer, const char *text)
+{
+	write_bytes(buffer, text, strlen(text));
+}
+
+static int await_button(struct fault *f)
+{
+	return fault_set(f, FAULT_USAGE, "not confirmed: nothing was changed");
+}
+
 static void erase(struct visit *v, const char *name)
 {
 	const bool yes = *visit_arg(v, "yes");
-	const char *const argv[] = { "erase", "--name", name, yes ? "--yes" : NULL, NULL };
+	const struct erase_request q = {
+		.home = v->web->c->home, .name = name, .confirm = yes ? NULL : await_button,
+	};
 	struct buffer *text = text_new();
 	struct fault f;
-	const int rc = verb_text(v, argv, text, &f);
+	client_commit_journal(q.home, &f);
+	const struct observer outer =
+		observer_set((struct observer){ .explain = collect_text, .context = text });
+	json_t *result = erase_name(&q, &f);
+	const int rc = client_end_operation(result ? 0 : -1, &f);
+	json_decref(result);
+	observer_set(outer);
 	html(v, "<div class=\"card prose\">\n");
 	frame_lines(v, (char *)text_end(text));
-	if (rc < 0 && !yes && f.code == FAULT_USAGE) {     /* it wants to be told --yes */
+	if (rc < 0 && !yes && f.code == FAULT_USAGE) {
 		form_about(v, "/privacy/erase", "", "name", name);
 		html(v, "<button class=\"primary\" data-records name=\"yes\" value=\"1\">%s</button>\n</form>\n",
 			_("Remove the name everywhere (cannot be undone)"));
@@ -58,39 +77,39 @@ static int web_erase(struct visit *v, struct fault *f)
 
 /* --- what is kept about somebody --- */
 
-/* The answer has blocks that begin with a heading; the items of a block are indented. */
-static void write_answer(struct visit *v, char *text)
+static void write_answer(struct visit *v, const struct personal_data *d)
 {
 	bool is_list = false;
-	html(v, "<article class=\"card prose\">\n<h2>");
-	html_text(&v->page, strsep(&text, "\n"));
-	html(v, "</h2>\n");
-	for (const char *line; (line = strsep(&text, "\n"));) {
-		const bool is_item = !strncmp(line, "  ", 2);
+	html(v, "<article class=\"card prose\">\n");
+	for (const struct personal_line *line = d->line; line < d->line + d->count; line++) {
+		const bool is_item = line->style == PERSONAL_ITEM;
+		const char *tag = is_item ? "li" : line->style == PERSONAL_TITLE ? "h2" : "p";
 		if (is_item != is_list)
 			html(v, is_item ? "<ul>\n" : "</ul>\n");
 		is_list = is_item;
-		if (!*line)
-			continue;
-		html(v, is_item ? "<li>" : "<p>");
-		html_text(&v->page, line + (is_item ? 2 : 0));
-		html(v, is_item ? "</li>\n" : "</p>\n");
+		html(v, "<%s>", tag);
+		html_text(&v->page, line->text);
+		html(v, "</%s>\n", tag);
 	}
-	html(v, "</article>\n");
+	html(v, "%s</article>\n", is_list ? "</ul>\n" : "");
 }
 
 static void answer_person(struct visit *v, const char *name)
 {
 	const bool wants_others = *visit_arg(v, "others");
-	const char *const argv[] = { "privacy", "person", wants_others ? "--others" : "--quiet", "--",
-				     name, NULL };
-	struct buffer *text = text_new();
+	const struct personal_request q = {
+		.home = v->web->c->home, .name = name, .french = v->who->french,
+		.form = wants_others ? PERSONAL_OTHERS : PERSONAL_PAGE,
+	};
+	struct personal_data d;
 	struct fault f;
-	const int rc = verb_text(v, argv, text, &f);
+	client_commit_journal(q.home, &f);
+	const int rc = personal_data_find(&q, &d, &f);
 	if (rc < 0)
 		frame_fault(v, &f);
 	else
-		write_answer(v, (char *)text_end(text));
+		write_answer(v, &d);
+	personal_data_clear(&d);
 	if (wants_others || (rc < 0 && f.code != FAULT_INPUT))
 		return;
 	form_about(v, "/privacy/person", "", "name", name);

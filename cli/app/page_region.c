@@ -5,12 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/commands/workshops.h"
+#include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/node/invite.h"
 #include "cli/web/ui.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/indicators/indicators.h"
+#include "proto/wire/unpack.h"
 
 #define MONTHS 14                      /* from the last complete month a year ago, until now */
 #define LAST (MONTHS - 2)              /* the last complete month */
@@ -80,24 +84,23 @@ static void add_workshop(struct region *r, json_t *row)
 	r->silent += w->is_silent;
 }
 
-static void add_figure(struct region *r, const json_t *one)
+static void add_figure(struct region *r, const struct shown *one)
 {
-	const json_t *groups = json_object_get(one, "groups");
+	char member[MEMBER_NAME_MAX + 1], value[NUMBER_TEXT];
 	unsigned year, month, k = 0, i = 0;
-	while (k < NUMBERS && strcmp(text_in(one, "id"), figure[k]))
+	group_part(one->group, 1, member);
+	while (k < NUMBERS && strcmp(one->id, figure[k]))
 		k++;
-	while (i < r->count
-	       && strcmp(text_in(groups, "structure"), text_in(r->workshop[i].row, "name")))
+	while (i < r->count && strcmp(member, text_in(r->workshop[i].row, "name")))
 		i++;
-	if (sscanf(text_in(groups, "month"), "%4u-%2u", &year, &month) != 2)
+	if (sscanf(one->group, "%4u-%2u", &year, &month) != 2)
 		return;
 	const unsigned at = year * 12 + month - 1 - r->first;
 	if (k == NUMBERS || i == r->count || at >= MONTHS)
 		return;
 	/* Unlike the numerator, the value omits hand-overs that may have been withdrawn. */
 	r->workshop[i].month[at][k] = (struct sum){
-		strtoull(text_in(one, "value"), NULL, 10),
-		strcmp(text_in(one, "status"), figure_status_name(FIGURE_EXACT)) != 0,
+		strtoull(shown_plain(one, value), NULL, 10), one->status != FIGURE_EXACT,
 	};
 }
 
@@ -119,14 +122,17 @@ static int region_load(const struct visit *v, json_t *list, struct region *r, st
 	}
 	if (*v->rest && !r->count)
 		return fault_set(f, FAULT_ABSENT, "this region has no workshop \"%s\"", v->rest);
-	snprintf(from, sizeof from, "%04u-%02u", r->first / 12 % 10000, r->first % 12 + 1);
-	json_t *j = verb_json(v, (const char *const[]){
-		"indicators", figure[0], figure[1], figure[2], figure[3], figure[4],
-		"--by", "month,structure", "--from", from, NULL }, f);
-	json_array_foreach(json_object_get(j, "figures"), i, one)
-		add_figure(r, one);
-	json_decref(j);
-	return j ? 0 : -1;
+	month_name(r->first, from);
+	const struct indicator_request q = {
+		.home = v->web->c->home, .names = (char **)figure, .name_count = NUMBERS,
+		.by = "month,structure", .from = from,
+	};
+	struct indicator_table t;
+	const int rc = indicators_prepare(&t, &q, f) < 0 ? -1 : indicators_query(&t, f);
+	for (unsigned k = 0; k < t.count; k++)
+		add_figure(r, &t.shown[k]);
+	indicators_clear(&t);
+	return rc;
 }
 
 static void sum_add(struct sum *to, struct sum term)
@@ -517,8 +523,19 @@ static int export_csv(struct visit *v, struct fault *f)
 	snprintf(to, sizeof to, "%04u-12", year);
 	snprintf(v->type, sizeof v->type, "text/csv; charset=utf-8");
 	snprintf(v->file, sizeof v->file, "workshops-%u.csv", year);
-	return verb_text(v, (const char *const[]){ "workshops", "--csv", "--from", from, "--to", to,
-						   NULL }, &v->out, f);
+	const struct workshops_request q = { .home = v->web->c->home, .from = from, .to = to };
+	struct rows rows = { .as = ROWS_CSV, .french = v->who->french, .list = json_array() };
+	char *text = NULL;
+	size_t size = 0;
+	if (workshops_list(&q, &rows, f) < 0)
+		return -1;
+	FILE *out = open_memstream(&text, &size);
+	int rc = out ? rows_print(&rows, out, f) : -1;
+	if (!out || fclose(out) != 0)
+		rc = fault_set(f, FAULT_IO, "no memory");
+	write_bytes(&v->out, text, size);
+	free(text);
+	return rc;
 }
 
 static int show_region(struct visit *v, struct fault *f)
@@ -526,8 +543,11 @@ static int show_region(struct visit *v, struct fault *f)
 	struct region r = { .count = 0 };
 	if (*visit_arg(v, "csv"))
 		return export_csv(v, f);
-	json_t *j = verb_json(v, (const char *const[]){ "workshops", NULL }, f);
-	const int rc = j ? region_load(v, json_object_get(j, "workshops"), &r, f) : -1;
+	struct rows rows = { .as = ROWS_JSON, .list = json_array() };
+	if (workshops_list(&(struct workshops_request){ .home = v->web->c->home }, &rows, f) < 0)
+		return -1;
+	json_t *j = rows_json(&rows);
+	const int rc = region_load(v, j, &r, f);
 	if (rc == 0) {
 		write_region(v, &r);
 		frame_end(v);
@@ -559,23 +579,20 @@ static void write_invite_form(struct visit *v)
 static int show_invite(struct visit *v, struct fault *f)
 {
 	struct fault refusal = { 0 };
-	json_t *j = !v->is_post
-			    ? NULL
-			    : verb_json(v,
-					(const char *const[]){ "invite", "--title",
-							       visit_arg(v, "title"), "--commune",
-							       visit_arg(v, "commune"), "--",
-							       visit_arg(v, "name"), NULL },
-					&refusal);
+	const struct invite_request q = {
+		.home = v->web->c->home, .name = visit_arg(v, "name"),
+		.title = visit_arg(v, "title"), .commune = visit_arg(v, "commune"),
+	};
+	Trac__Reply *made = v->is_post ? invite_create(&q, &refusal) : NULL;
 	(void)f;
 	frame_titled(v, _("Invite a workshop"));
-	if (j) {
+	if (made) {
 		ui_card_begin(v, _("Send this invitation to the workshop"), "");
 		html(v, "<p>%s</p>\n<p class=\"paste\"><code>%s</code></p>\n"
 			"<div class=\"actions\">%s</div>\n",
 		     _("The workshop needs this invitation to join. The invitation is secret, "
 		       "works once, expires after seven days, and is not shown again."),
-		     foreign(text_in(j, "invitation")), link_back());
+		     foreign(made->invite->line), link_back());
 		ui_card_end(v);
 	} else {
 		if (v->is_post)
@@ -585,7 +602,7 @@ static int show_invite(struct visit *v, struct fault *f)
 		html(v, "</div>\n");
 	}
 	frame_end(v);
-	json_decref(j);
+	unpack_free(made);
 	return 0;
 }
 

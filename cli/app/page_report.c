@@ -5,9 +5,9 @@
 
 #include "cli/core/output/text.h"
 #include "cli/web/ui.h"
-#include "cli/workshop/report/agreement.h"
 #include "cli/workshop/report/report.h"
 #include "proto/event/commune.h"
+#include "proto/wire/unpack.h"
 
 /* The values of the two lists. A period is otherwise "2026-01/2026-09". The argument "of" is
  * empty, or a letter and a name: "a:SIEG" or "a:" for agreements, "r:76", "d:31,32", "m:alpha". */
@@ -139,18 +139,19 @@ static int write_agreements(struct visit *v, const struct report *r, const char 
 }
 
 /* Offers the regions, or the départements, that have a workshop. */
-static bool write_places(struct visit *v, json_t *members, bool of_regions, const char *chosen)
+static bool write_places(struct visit *v, const Trac__MembersReply *members, bool of_regions,
+			 const char *chosen)
 {
-	json_t *seen = json_object(), *m;
+	json_t *seen = json_object();
 	bool is_listed = false;
-	size_t i;
-	json_array_foreach(members, i, m)
-	{
+	for (size_t i = 0; i < members->n_member; i++) {
+		const Trac__Member *m = members->member[i]->member;
 		char code[4];
-		commune_department(text_in(m, "commune"), code);
+		if (!m || m->role != TRAC__ROLE__WORKSHOP)
+			continue;
+		commune_department(m->commune ? m->commune : "", code);
 		const char *place = of_regions ? department_region(code) : code;
-		if (!*place || strcmp(text_in(m, "role"), "workshop") != 0
-		    || json_object_get(seen, place))
+		if (!*place || json_object_get(seen, place))
 			continue;
 		json_object_set_new(seen, place, json_true());
 		is_listed |= of_regions
@@ -166,23 +167,24 @@ static bool write_places(struct visit *v, json_t *members, bool of_regions, cons
 static int write_territories(struct visit *v, const struct report *r, const char *chosen,
 			     struct fault *f)
 {
-	json_t *all = verb_json(v, (const char *[]){ "members", NULL }, f), *m;
-	json_t *members = json_object_get(all, "members");
-	size_t i;
+	Trac__Reply *reply = client_ask_plain(v->web->c->home, TRAC__REQUEST__BODY_MEMBERS,
+					      TRAC__REPLY__BODY_MEMBERS, f);
+	if (!reply)
+		return -1;
+	const Trac__MembersReply *members = reply->members;
 	write_option(v, "", _("The whole network"), chosen);
 	const bool is_region = write_places(v, members, true, chosen);
 	if (!write_places(v, members, false, chosen) && !is_region && *r->scope.area)
 		write_option(v, chosen, r->subject, chosen);
 	write_option(v, SEVERAL, _("Several départements…"), chosen);
-	json_array_foreach(members, i, m)
-	{
-		const char *name = text_in(m, "name"), *title = text_in(m, "title");
-		if (!strcmp(text_in(m, "role"), "workshop"))
-			write_option(v, ui_text("m:%s", name), *title ? title : name, chosen);
+	for (size_t i = 0; i < members->n_member; i++) {
+		const Trac__Member *m = members->member[i]->member;
+		if (m && m->role == TRAC__ROLE__WORKSHOP)
+			write_option(v, ui_text("m:%s", m->name),
+				     m->title && *m->title ? m->title : m->name, chosen);
 	}
-	const int rc = all ? 0 : -1;
-	json_decref(all);
-	return rc;
+	unpack_free(reply);
+	return 0;
 }
 
 static int write_filter(struct visit *v, const struct report *r, struct fault *f)
@@ -370,11 +372,11 @@ static int write_page(struct visit *v, const struct report *r, struct fault *f)
 	return 0;
 }
 
-static int write_file(struct visit *v, struct context *c, const struct report *r, struct fault *f)
+static int write_file(struct visit *v, const struct report *r, struct fault *f)
 {
 	const bool is_pdf = !strcmp(v->rest, "pdf");
 	char from[MONTH_SIZE], to[MONTH_SIZE];
-	if ((is_pdf ? report_pdf(c, r, &v->out, f) : report_book(r, &v->out, f)) < 0)
+	if ((is_pdf ? report_pdf(v->web->c->home, r, &v->out, f) : report_book(r, &v->out, f)) < 0)
 		return -1;
 	month_name(r->scope.from, from);
 	month_name(r->scope.to, to);
@@ -388,9 +390,7 @@ static int write_file(struct visit *v, struct context *c, const struct report *r
 
 static int web_report(struct visit *v, struct fault *f)
 {
-	struct context c = *v->web->c;
 	struct report_scope scope;
-	c.french = v->page.french;
 	if (read_scope(v, &scope, f) < 0)
 		return -1;
 	if (!strcmp(v->rest, "agreement") || !strcmp(visit_arg(v, "of"), NEW_AGREEMENT))
@@ -399,11 +399,11 @@ static int web_report(struct visit *v, struct fault *f)
 	scope.is_for_others = !strcmp(v->rest, "pdf") || !strcmp(v->rest, "workbook");
 	if (*v->rest && !is_adding && !scope.is_for_others)
 		return fault_set(f, FAULT_ABSENT, "there is no page at this address");
-	struct report *r = report_make(&c, &scope, f);
+	struct report *r = report_make(v->web->c->home, &scope, v->page.french, f);
 	if (!r)
 		return -1;
 	const int rc = is_adding             ? report_show_add(v, &scope, &r->gaps, f)
-		       : scope.is_for_others ? write_file(v, &c, r, f)
+		       : scope.is_for_others ? write_file(v, r, f)
 					     : write_page(v, r, f);
 	report_destroy(r);
 	return rc;

@@ -3,7 +3,7 @@
 #define TRAC_APP_PAGE_REQUESTS_H
 
 #include "cli/web/ui.h"
-#include "cli/workshop/requests/board.h"
+#include "cli/workshop/requests/requests.h"
 
 extern const struct web_page pages_requests[];
 

@@ -177,11 +177,24 @@ static void show_done(struct visit *v, const struct task *t, const json_t *done)
 	html(v, "<p>%s</p>\n", ui_link("", "", "/stick", _("Exchange again")));
 }
 
+static int run_exchange(void *request, FILE *out, struct fault *f)
+{
+	const struct sync_request *q = request;
+	static struct sync_told told;
+	client_commit_journal(q->home, &(struct fault){ 0 });
+	client_begin_operation();
+	if (client_end_operation(sync_exchange(q, &told, f), f) < 0)
+		return -1;
+	return json_print(out, sync_json(&told), f);
+}
+
 static int exchange(struct visit *v, struct fault *f)
 {
 	/* node: typed to confirm that this machine alone runs it; NULL: nobody was asked */
 	const char *folder = visit_arg(v, "folder"), *node = fields_value(&v->args, "node");
-	const char *const argv[] = { "sync", folder, node ? "--sign" : NULL, "--yes", NULL };
+	struct sync_request q = { .home = v->web->c->home,
+				  .directory = folder,
+				  .signs = node != NULL };
 	if (!v->is_post)
 		return visit_go(v, "/stick");
 	/* two would write one file; who clicked twice sees the first */
@@ -196,7 +209,7 @@ static int exchange(struct visit *v, struct fault *f)
 				 "at the workshop's computer. Open this page on that computer");
 	if (node && strcmp(node, v->web->member) != 0)
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
-	return task_start(v, N_("USB drive"), argv, "", "/stick", show_done, f);
+	return task_start_work(v, N_("USB drive"), run_exchange, &q, "", "/stick", show_done, f);
 }
 
 /* /stick, and /stick/count for the script. */

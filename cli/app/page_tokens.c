@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cli/api/token.h"
 #include "cli/api/token_usage.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
@@ -148,9 +149,8 @@ static int create(struct visit *v, struct fault *f)
 	unsigned scopes;
 	if (token_scopes_parse(scope, &scopes, f) < 0)
 		return -1;
-	json_t *made = verb_json(
-		v, (const char *const[]){ "token", "add", "--scope", scope, "--", name, NULL }, f);
-	if (!made)
+	char secret[TOKEN_SECRET_SIZE];
+	if (token_create(v->web->c->home, name, scopes, secret, f) < 0)
 		return write_page(v, visit_fault(v, f), f);
 	frame_begin(v, _("New token"));
 	ui_head(v, _("New token"), foreign(name),
@@ -159,14 +159,13 @@ static int create(struct visit *v, struct fault *f)
 	     "<section class=\"card next\">\n<h2>%s</h2>\n"
 	     "<pre id=\"token\" class=\"paste\">%s</pre>\n"
 	     "<p>%s</p>\n</section>\n",
-	     _("Copy the token now: it is shown only this once"), text_in(made, "token"),
+	     _("Copy the token now: it is shown only this once"), secret,
 	     _("Keep the token as secret as a password. If you lose it, revoke it and create "
 	       "another."));
 	ui_card_begin(v, _("Lines to paste"), "");
-	token_usage_each(v->web->c->home, text_in(made, "token"), scopes, write_usage, v);
+	token_usage_each(v->web->c->home, secret, scopes, write_usage, v);
 	ui_card_end(v);
 	frame_end(v);
-	json_decref(made);
 	return 0;
 }
 
@@ -182,11 +181,7 @@ static int show_tokens(struct visit *v, struct fault *f)
 			"this page there");
 	if (!*revoked)
 		return create(v, f);
-	json_t *done = verb_json(v, (const char *const[]){ "token", "revoke", "--", revoked, NULL },
-				 f);
-	const int rc = done ? visit_go(v, "/tokens") : -1;
-	json_decref(done);
-	return rc;
+	return token_revoke(v->web->c->home, revoked, f) < 0 ? -1 : visit_go(v, "/tokens");
 }
 
 const struct web_page pages_tokens[] = {

@@ -11,7 +11,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/web/ui.h"
-#include "cli/workshop/report/agreement.h"
 #include "cli/workshop/report/report.h"
 
 #define QUESTIONS_MAX 4

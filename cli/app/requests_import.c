@@ -9,7 +9,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/listing_dates.h"
-#include "cli/workshop/requests/request_import.h"
+#include "cli/workshop/requests/requests.h"
 
 #define REFUSED_SHOWN 100
 
@@ -187,14 +187,11 @@ static void write_form(struct visit *v, const struct fields *defaults,
 int requests_show_import(struct visit *v, struct fault *f)
 {
 	struct fields defaults = { 0 };
-	struct context silent = *v->web->c;
-	struct request_import im = { .context = &silent,
-				     .by = act_by(v),
+	struct request_import im = { .by = act_by(v),
 				     .who = visit_who(v),
 				     .map.subject = &request_subject,
 				     .is_dry_run = !*visit_arg(v, "record") };
 	im.by.thing = "device";
-	silent.quiet = true;
 	int rc = form_answers(v, &defaults, f);
 	if (rc == 0 && v->is_post)
 		rc = fields_copy(&im.map.fixed, &defaults, f) < 0 || read_answers(v, &im, f) < 0

@@ -9,7 +9,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/text.h"
 #include "cli/web/listing.h"
-#include "cli/workshop/requests/nearby.h"
+#include "cli/workshop/requests/requests.h"
 #include "proto/event/commune.h"
 
 struct waiting {
@@ -177,7 +177,7 @@ static int write_rows(struct visit *v, struct waiting *w, struct fault *f)
 int requests_write_waiting(struct visit *v, struct fault *f)
 {
 	const char *home = v->web->c->home;
-	struct waiting w = { .nearby.context = v->web->c };
+	struct waiting w = { .nearby.home = v->web->c->home };
 	unsigned kept = 0;
 	int rc = requests_begin_card(v, f);
 	if (rc == 0 && (rc = act_requests_list(home, &w.all, f)) == 0)

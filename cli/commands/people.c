@@ -6,6 +6,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/privacy/privacy.h"
 #include "cli/terminal/verb.h"
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
@@ -59,16 +60,10 @@ static int add(struct context *c, struct people *p, const char *name, const char
 	return 0;
 }
 
-static int take_out(struct context *c, struct people *p, const char *text, struct fault *f)
+static int take_out(struct context *c, const char *text, struct fault *f)
 {
-	if (migrate_check_done(c->home, f) < 0)
+	if (erase_from_address_book(c->home, text, f) < 0)
 		return -1;
-	/* the copy goes first, so that a failure can be repeated */
-	if (people_find(p, text) && copies_remove_before(c->home, f) < 0)
-		return -1;
-	if (people_remove(p, text, f) < 0)
-		return -1;
-	client_log_removals(c->home);
 	if (!c->quiet && copies_has_damaged(c->home))
 		fprintf(c->err, _("The damaged files in %s/%s may still contain the name. Delete them "
 				  "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
@@ -98,7 +93,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return fault_set(f, FAULT_USAGE, "--code needs --add NAME");
 	people_open(&p, c->home);
 	const int rc = name ? add(c, &p, name, given(a, "code"), f)
-		: gone ? take_out(c, &p, gone, f)
+		: gone ? take_out(c, gone, f)
 		: role ? add_role(c, &p, role, f)
 		: list(c, &p, a->count ? a->operand[0] : NULL, f);
 	people_close(&p);

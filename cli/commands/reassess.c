@@ -178,14 +178,16 @@ static void discard_rows(struct rows *r)
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1];
-	const struct export_choice choice = { .given = a, .member = member };
+	const struct export_choice choice = { .home = c->home,
+					      .is_quiet = c->quiet,
+					      .member = member };
 	struct listing list = { .home = c->home };
 	home_member(c->home, member);
 	rows_start(&list.rows, c, a);
 	rows_start(&list.edits, c, a);
 	rows_start(&list.phones, c, a);
 	list.rows.keys = "device,donor,donor_name,donor_type,lot,arrived,state,cause";
-	int rc = export_each(c, &choice, false, take_device, &list, f);
+	int rc = export_each(&choice, take_device, &list, f);
 	/* FAULT_ABSENT only means that the workshop has no devices. */
 	if (rc < 0 && f->code != FAULT_ABSENT) {
 		discard_rows(&list.rows);

@@ -1,4 +1,6 @@
 /* trac workshops: what each workshop of a region recorded, when last, and what its figures lack. */
+#include "cli/commands/workshops.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -48,12 +50,12 @@ struct workshops {
 /* --- which workshops --- */
 
 /* The region in which this hub may request admissions; "": none. */
-static const char *region_here(struct context *c, const Trac__MembersReply *r)
+static const char *region_here(const char *home, const Trac__MembersReply *r)
 {
 	char name[MEMBER_NAME_MAX + 1];
 	const char *region = "";
 	struct fault ignored;
-	home_member(c->home, name);
+	home_member(home, name);
 	for (size_t i = 0; i < r->n_member; i++) {
 		const Trac__MemberRow *row = r->member[i];
 		if (row->region && row->member && !strcmp(row->member->name, name))
@@ -121,7 +123,7 @@ static void head_take(const struct workshops *w, const Trac__KnownHead *k)
 		at->held = k->held;
 }
 
-static int numbers_ask(struct context *c, const struct workshops *w, const char *from,
+static int numbers_ask(const char *home, const struct workshops *w, const char *from,
 		       const char *to, struct fault *f)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
@@ -137,7 +139,7 @@ static int numbers_ask(struct context *c, const struct workshops *w, const char 
 	q.figure = id;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const struct shown one = shown_row(r->indicators, i);
 		figure_take(w, &one);
@@ -157,19 +159,19 @@ static void unspecified_take(struct workshop *at)
 }
 
 /* Asks first for the months whose reports are due, because only those can be late. */
-static int period_ask(struct context *c, const struct workshops *w, struct fault *f)
+static int period_ask(const char *home, const struct workshops *w, struct fault *f)
 {
 	const unsigned last = households_last(clock_now_ms());
 	char due[MONTH_SIZE];
 	snprintf(due, sizeof due, "%04u-%02u", last / 12 % 10000, last % 12 + 1);
 	const char *to = *w->to && strcmp(w->to, due) < 0 ? w->to : due;
-	if (strcmp(w->from, to) <= 0 && numbers_ask(c, w, w->from, to, f) < 0)
+	if (strcmp(w->from, to) <= 0 && numbers_ask(home, w, w->from, to, f) < 0)
 		return -1;
 	for (struct workshop *at = w->at; at < w->at + w->count; at++) {
 		unspecified_take(at);
 		at->overdue = at->unattributed;
 	}
-	if (to == due && numbers_ask(c, w, w->from, w->to, f) < 0)
+	if (to == due && numbers_ask(home, w, w->from, w->to, f) < 0)
 		return -1;
 	for (struct workshop *at = w->at; at < w->at + w->count; at++)
 		unspecified_take(at);
@@ -177,7 +179,7 @@ static int period_ask(struct context *c, const struct workshops *w, struct fault
 }
 
 /* What is ready to be given, by type of device. */
-static int stock_ask(struct context *c, const struct workshops *w, struct fault *f)
+static int stock_ask(const char *home, const struct workshops *w, struct fault *f)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
@@ -190,7 +192,7 @@ static int stock_ask(struct context *c, const struct workshops *w, struct fault 
 	q.figure = &id;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const Trac__Figure *one = r->indicators->figure[i];
 		const char *word = one->group ? strchr(one->group, GROUP_SEPARATOR) : NULL;
@@ -274,73 +276,83 @@ static const char *title_of(const struct workshop *w)
 	return m->title && *m->title ? m->title : m->name;
 }
 
-static int print(struct context *c, const struct arguments *a, const struct workshops *w,
-		 struct fault *f)
+static void write_rows(struct rows *r, const struct workshops *w)
 {
 	struct buffer room;
-	struct rows r;
-	rows_start(&r, c, a);
-	r.keys = "name,title,department,region,collected,refurbished,given,last_record,missing,"
+	r->keys = "name,title,department,region,collected,refurbished,given,last_record,missing,"
 		 "ready,from,to";
 	buffer_init(&room, 4096);
 	for (unsigned i = 0; i < w->count; i++) {
 		const struct workshop *at = &w->at[i];
 		const char *region = department_region(at->department);
 		const int64_t last = at->row->recorded_ms;
-		row_next(&r);
-		row_name(&r, "name", NULL, at->row->member->name);
-		row_text(&r, "title", _("WORKSHOP"), title_of(at));
-		row_name(&r, "department", _("DEPARTMENT"),
-			 r.list || *at->department ? at->department : "-");
-		row_name(&r, "region", NULL, region + (r.as == ROWS_CSV && *region ? 3 : 0));
-		row_count(&r, "collected", _("COLLECTED"), at->number[COLLECTED]);
-		row_count(&r, "refurbished", _("REFURBISHED"), at->number[MADE]);
-		row_count(&r, "given", _("GIVEN"), at->number[GIVEN]);
-		row_day(&r, r.as == ROWS_CSV ? "last_record" : "recorded", _("LAST RECORD"), last, ZONE_HERE);
-		row_text(&r, "missing", _("MISSING"),
-			 lacks_text(at, r.as != ROWS_JSON && c->french, &room));
-		row_count(&r, "ready", NULL, at->ready);
-		if (r.as == ROWS_CSV) {
-			row_name(&r, "from", NULL, w->from);
-			row_name(&r, "to", NULL, w->to);
+		row_next(r);
+		row_name(r, "name", NULL, at->row->member->name);
+		row_text(r, "title", _("WORKSHOP"), title_of(at));
+		row_name(r, "department", _("DEPARTMENT"),
+			 r->list || *at->department ? at->department : "-");
+		row_name(r, "region", NULL, region + (r->as == ROWS_CSV && *region ? 3 : 0));
+		row_count(r, "collected", _("COLLECTED"), at->number[COLLECTED]);
+		row_count(r, "refurbished", _("REFURBISHED"), at->number[MADE]);
+		row_count(r, "given", _("GIVEN"), at->number[GIVEN]);
+		row_day(r, r->as == ROWS_CSV ? "last_record" : "recorded", _("LAST RECORD"), last, ZONE_HERE);
+		row_text(r, "missing", _("MISSING"),
+			 lacks_text(at, r->as != ROWS_JSON && r->french, &room));
+		row_count(r, "ready", NULL, at->ready);
+		if (r->as == ROWS_CSV) {
+			row_name(r, "from", NULL, w->from);
+			row_name(r, "to", NULL, w->to);
 		}
-		if (r.as != ROWS_JSON)
+		if (r->as != ROWS_JSON)
 			continue;
-		row_json(&r, "stock", at->stock ? json_incref(at->stock) : json_object());
-		row_json(&r, "left_with_data", json_integer((json_int_t)at->number[LEFT]));
+		row_json(r, "stock", at->stock ? json_incref(at->stock) : json_object());
+		row_json(r, "left_with_data", json_integer((json_int_t)at->number[LEFT]));
 	}
 	buffer_clear(&room);
-	return c->json ? json_print(c->out, json_pack("{s:o}", "workshops", rows_json(&r)), f)
-		: rows_print(&r, c->out, f);
+}
+
+int workshops_list(const struct workshops_request *q, struct rows *rows, struct fault *f)
+{
+	struct workshops w = { .count = 0 };
+	const char *region = "";
+	const bool all = q->region && (word_is(q->region, "all") || word_is(q->region, "toutes"));
+	Trac__Reply *r = NULL;
+	int rc = -1;
+	if ((q->region && !all && region_find(q->region, &region, f) < 0)
+	    || (q->from && asked_month("from", q->from, w.from, f) < 0)
+	    || (q->to && asked_month("to", q->to, w.to, f) < 0))
+		goto out;
+	r = client_ask_plain(q->home, TRAC__REQUEST__BODY_MEMBERS, TRAC__REPLY__BODY_MEMBERS, f);
+	if (r && !q->region)
+		region = region_here(q->home, r->members);
+	if (!r || workshops_take(&w, r->members, region, f) < 0 || period_ask(q->home, &w, f) < 0
+	    || (rows->as != ROWS_TEXT && stock_ask(q->home, &w, f) < 0))
+		goto out;
+	write_rows(rows, &w);
+	rc = 0;
+out:
+	if (rc < 0)
+		json_decref(rows_json(rows));
+	for (unsigned i = 0; i < w.count; i++)
+		json_decref(w.at[i].stock);
+	free(w.at);
+	unpack_free(r);
+	return rc;
 }
 
 /* --- the verb --- */
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	struct workshops w = { .count = 0 };
-	const char *from = given(a, "from"), *to = given(a, "to"), *region = "";
-	const bool all = a->count && (word_is(a->operand[0], "all") || word_is(a->operand[0], "toutes"));
-	if ((a->count && !all && region_find(a->operand[0], &region, f) < 0) ||
-	    (from && asked_month("from", from, w.from, f) < 0) ||
-	    (to && asked_month("to", to, w.to, f) < 0))
+	const struct workshops_request q = {
+		c->home, a->count ? a->operand[0] : NULL, given(a, "from"), given(a, "to"),
+	};
+	struct rows r;
+	rows_start(&r, c, a);
+	if (workshops_list(&q, &r, f) < 0)
 		return -1;
-	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_MEMBERS,
-					  TRAC__REPLY__BODY_MEMBERS, f);
-	if (r && !a->count)
-		region = region_here(c, r->members);
-	int rc = r ? workshops_take(&w, r->members, region, f) : -1;
-	if (rc == 0)
-		rc = period_ask(c, &w, f);
-	if (rc == 0 && (c->json || given(a, "csv")))
-		rc = stock_ask(c, &w, f);
-	if (rc == 0)
-		rc = print(c, a, &w, f);
-	for (unsigned i = 0; i < w.count; i++)
-		json_decref(w.at[i].stock);
-	free(w.at);
-	unpack_free(r);
-	return rc;
+	return c->json ? json_print(c->out, json_pack("{s:o}", "workshops", rows_json(&r)), f)
+		       : rows_print(&r, c->out, f);
 }
 
 static const struct option_row option[] = {

@@ -1,4 +1,6 @@
 /* trac invite: creates, lists and revokes invitations. */
+#include "cli/node/invite.h"
+
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
@@ -23,6 +25,41 @@ static const char *const states[][2] = {
 	[TRAC__INVITATION__STATE__REVOKED] = { "revoked", N_("invitation revoked") },
 	[TRAC__INVITATION__STATE__OBSOLETE] = { "obsolete", N_("the name is taken") },
 };
+
+static Trac__Reply *ask(const char *home, Trac__InviteRequest *q, struct fault *f)
+{
+	Trac__Request request = TRAC__REQUEST__INIT;
+	if (standalone_state(home) == STANDALONE_ALONE) {
+		fault_set(f, FAULT_REFUSED,
+			  "a standalone workshop cannot invite others. To found a network, "
+			  "run on its server: sudo trac init authority");
+		return NULL;
+	}
+	if (q->create && q->create->commune && commune_check(q->create->commune, f) < 0)
+		return NULL;
+	request.body_case = TRAC__REQUEST__BODY_INVITE;
+	request.invite = q;
+	return client_ask_once(home, &request, TRAC__REPLY__BODY_INVITE, f);
+}
+
+Trac__Reply *invite_create(const struct invite_request *q, struct fault *f)
+{
+	Trac__Invitation terms = TRAC__INVITATION__INIT;
+	Trac__InviteRequest message = TRAC__INVITE_REQUEST__INIT;
+	terms.name = (char *)q->name;
+	terms.has_role = true;
+	terms.role = q->is_hub ? TRAC__ROLE__HUB : TRAC__ROLE__WORKSHOP;
+	terms.title = (char *)q->title;
+	terms.commune = (char *)q->commune;
+	message.create = &terms;
+	message.has_rejoin = message.rejoin = q->rejoins;
+	Trac__Reply *r = ask(q->home, &message, f);
+	if (!r || (r->invite->n_invitation == 1 && r->invite->line))
+		return r;
+	unpack_free(r);
+	fault_set(f, FAULT_PROTOCOL, "tracd returned no invitation");
+	return NULL;
+}
 
 static void add_row(struct rows *r, const Trac__Invitation *in)
 {
@@ -75,8 +112,6 @@ static int print_revoked(struct context *c, const char *name, const Trac__Invite
 /* Only the line goes to standard output, so that a script can capture it. */
 static int print_created(struct context *c, const Trac__InviteReply *reply, struct fault *f)
 {
-	if (reply->n_invitation != 1 || !reply->line)
-		return fault_set(f, FAULT_PROTOCOL, "tracd returned no invitation");
 	const Trac__Invitation *in = reply->invitation[0];
 	struct commune_named commune;
 	if (c->json)
@@ -117,7 +152,7 @@ static int print_created(struct context *c, const Trac__InviteReply *reply, stru
 	return 0;
 }
 
-static int check_usage(const struct context *c, const struct arguments *a, struct fault *f)
+static int check_usage(const struct arguments *a, struct fault *f)
 {
 	const bool has_terms = given(a, "hub") || given(a, "title") || given(a, "commune")
 			       || given(a, "rejoin");
@@ -126,36 +161,27 @@ static int check_usage(const struct context *c, const struct arguments *a, struc
 		return fault_set(f, FAULT_USAGE,
 				 "use one of: trac invite NAME, trac invite --list, "
 				 "trac invite --revoke NAME");
-	if (standalone_state(c->home) == STANDALONE_ALONE)
-		return fault_set(f, FAULT_REFUSED,
-				 "a standalone workshop cannot invite others. To found a network, "
-				 "run on its server: sudo trac init authority");
-	return given(a, "commune") ? commune_check(given(a, "commune"), f) : 0;
+	return 0;
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	Trac__Invitation terms = TRAC__INVITATION__INIT;
+	const struct invite_request terms = {
+		.home = c->home,
+		.name = a->count ? a->operand[0] : NULL,
+		.title = given(a, "title"),
+		.commune = given(a, "commune"),
+		.is_hub = given(a, "hub") != NULL,
+		.rejoins = given(a, "rejoin") != NULL,
+	};
 	Trac__InviteRequest q = TRAC__INVITE_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
-	if (check_usage(c, a, f) < 0)
+	if (check_usage(a, f) < 0)
 		return -1;
-	if (a->count > 0) {
-		terms.name = a->operand[0];
-		terms.has_role = true;
-		terms.role = given(a, "hub") ? TRAC__ROLE__HUB : TRAC__ROLE__WORKSHOP;
-		terms.title = (char *)given(a, "title");
-		terms.commune = (char *)given(a, "commune");
-		q.create = &terms;
-		q.has_rejoin = q.rejoin = given(a, "rejoin") != NULL;
-	}
 	q.revoke = (char *)given(a, "revoke");
-	request.body_case = TRAC__REQUEST__BODY_INVITE;
-	request.invite = &q;
-	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INVITE, f);
+	Trac__Reply *r = terms.name ? invite_create(&terms, f) : ask(c->home, &q, f);
 	if (!r)
 		return -1;
-	const int rc = q.create   ? print_created(c, r->invite, f)
+	const int rc = terms.name ? print_created(c, r->invite, f)
 		       : q.revoke ? print_revoked(c, q.revoke, r->invite, f)
 				  : print_list(c, r->invite, f);
 	unpack_free(r);

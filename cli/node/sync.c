@@ -145,8 +145,7 @@ static json_t *newcomers_json(const struct sync_told *t)
 	return list;
 }
 
-/* The JSON of trac sync, and back: -1 if it is none. */
-static json_t *sync_json(const struct sync_told *t)
+json_t *sync_json(const struct sync_told *t)
 {
 	return json_pack("{s:I, s:I, s:i, s:i, s:I, s:i, s:b, s:b, s:b, s:b, s:b, s:b, s:o, s:o}",
 			 "taken", (json_int_t)t->taken, "given", (json_int_t)t->given, "files",
@@ -497,36 +496,55 @@ static int wait_for_peers(struct sync *s)
 	return rc;
 }
 
-static int sync_all(struct sync *s, const struct context *c)
+static int sync_all(struct sync *s, const char *home)
 {
-	if (client_open(&s->client, c->home, s->fault) < 0)
+	if (client_open(&s->client, home, s->fault) < 0)
 		return -1;
 	s->client.repeats = true;
 	return sync_first(s, NULL) < 0 || wait_for_peers(s) < 0 || take_all(s) < 0 ||
 	       sync_give(s) < 0 ? -1 : 0;
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+int sync_exchange(const struct sync_request *q, struct sync_told *out, struct fault *f)
 {
-	const bool sign = given(a, "sign");
-	if (home_refuse_standalone(c->home, f) < 0)
-		return -1;
-	if (sign && home_confirm(c->home, given(a, "yes"), _(SYNC_QUESTION), f) < 0)
+	if (home_refuse_standalone(q->home, f) < 0)
 		return -1;
 	struct sync *s = calloc(1, sizeof *s);
 	if (!s)
 		return fault_set(f, FAULT_IO, "out of memory");
 	s->client.fd = -1;
 	s->fault = f;
-	s->sign = sign;
-	s->shown = !c->quiet && !c->json;
-	s->folder = sheets_open(a->operand[0], f);
-	int rc = s->folder < 0 ? -1 : sync_all(s, c);
+	s->sign = q->signs;
+	s->shown = q->shows_progress;
+	s->folder = sheets_open(q->directory, f);
+	int rc = s->folder < 0 ? -1 : sync_all(s, q->home);
+	*out = s->result;
+	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
+		free((void *)s->lacks[i].data);
+		free((void *)s->word[i].data);
+	}
+	client_close(&s->client);
+	if (s->folder >= 0)
+		close(s->folder);
+	free(s);
+	return rc;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	const bool sign = given(a, "sign");
+	if (sign && home_refuse_standalone(c->home, f) < 0)
+		return -1;
+	if (sign && home_confirm(c->home, given(a, "yes"), _(SYNC_QUESTION), f) < 0)
+		return -1;
+	const struct sync_request q = { c->home, a->operand[0], sign, !c->quiet && !c->json };
+	static struct sync_told told;
+	int rc = sync_exchange(&q, &told, f);
 	if (rc == 0 && c->json)
-		rc = json_print(c->out, sync_json(&s->result), f);
+		rc = json_print(c->out, sync_json(&told), f);
 	else if (rc == 0 && !c->quiet)
-		sync_say(&s->result, c->french, c->out);
-	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&s->result))
+		sync_say(&told, c->french, c->out);
+	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&told))
 		fputs(_("Events must be signed before they are shared. Before it signs, a "
 			"workshop\n"
 			"needs confirmation that its log is up to date, which normally comes over "
@@ -538,14 +556,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			"from a hub.\n"
 			"To allow this, run trac sync --sign followed by the path of the USB "
 			"drive.\n"), c->out);
-	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
-		free((void *)s->lacks[i].data);
-		free((void *)s->word[i].data);
-	}
-	client_close(&s->client);
-	if (s->folder >= 0)
-		close(s->folder);
-	free(s);
 	return rc;
 }
 

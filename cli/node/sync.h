@@ -88,6 +88,15 @@ void sync_say(const struct sync_told *t, bool french, FILE *out);
 bool sync_may_ask(const struct sync_told *t);
 
 /* The JSON of trac sync, and back: -1 if it is none. */
+json_t *sync_json(const struct sync_told *t);
 int sync_read(const json_t *j, struct sync_told *t);
+
+struct sync_request {
+	const char *home, *directory;
+	bool signs;                    /* The user has confirmed SYNC_QUESTION. */
+	bool shows_progress;
+};
+/* Exchanges events with the USB drive that is mounted at the directory. */
+int sync_exchange(const struct sync_request *q, struct sync_told *out, struct fault *f);
 
 #endif

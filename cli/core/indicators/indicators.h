@@ -102,6 +102,8 @@ struct asked_room {
 	unsigned dimension_count; /* 0: not grouped */
 	const struct dimension *dimension[FIGURE_DIMENSIONS_MAX];
 	Trac__GroupBy then_by[FIGURE_DIMENSIONS_MAX];
+	/* After a refusal, the member of the request that caused it, such as "from"; or NULL. */
+	const char *refused;
 };
 
 /* Convert between year * 12 + month - 1 and a valid "2026-03". */
@@ -144,6 +146,11 @@ int indicators_prepare(struct indicator_table *t, const struct indicator_request
 /* Fills a prepared table. Call indicators_clear() also after a failure. */
 int indicators_query(struct indicator_table *t, struct fault *f);
 void indicators_clear(struct indicator_table *t);
+/* Returns the document of trac indicators --json, or NULL if memory runs out. */
+json_t *indicators_json(const struct indicator_table *a);
+/* These write the name of a row's group in dimension i, and in all, as "2026-03 / 31". */
+const char *group_part(const char *group, unsigned i, char out[MEMBER_NAME_MAX + 1]);
+const char *group_joined(const char *group, char out[2 * GROUP_NAME_SIZE]);
 
 /* These return a reply that unpack_free() frees, or NULL. The second has tracd count all events
  * again before it answers the table's question. */

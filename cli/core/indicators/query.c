@@ -136,13 +136,28 @@ Trac__Reply *indicators_ask(const char *home, Trac__IndicatorRequest *message, s
 	return client_ask_once(home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 }
 
+/* Of a prepared request, tracd can still refuse the member, or an indicator that is unknown or does
+ * not allow the selection. */
+static const char *find_refused(const struct indicator_request *q, const struct fault *f)
+{
+	if (f->code != FAULT_INPUT)
+		return NULL;
+	if (q->member
+	    && (!q->name_count
+		|| fault_is(f, "there is no member '%.64s'. Run trac members to list the members")))
+		return "member";
+	return q->name_count ? "names" : NULL;
+}
+
 int indicators_query(struct indicator_table *t, struct fault *f)
 {
 	if (horizon_ask(&t->request, false, &t->message, &t->horizon, f) < 0)
 		return -1;
 	t->envelope = indicators_ask(t->request.home, &t->message, f);
-	if (!t->envelope)
+	if (!t->envelope) {
+		t->asked.refused = find_refused(&t->request, f);
 		return -1;
+	}
 	const Trac__IndicatorReply *r = t->reply = t->envelope->indicators;
 	t->reach = reach_of_reply(t->envelope);
 	t->shown = calloc(r->n_figure + DERIVED_ROWS_MAX, sizeof *t->shown);

@@ -117,20 +117,32 @@ int asked_month(const char *option, const char *text, char out[MONTH_SIZE], stru
 	return 0;
 }
 
+static int refuse(struct asked_room *room, const char *member)
+{
+	room->refused = member;
+	return -1;
+}
+
 static int months_read(const struct indicator_request *a, Trac__IndicatorRequest *q,
 		       struct asked_room *room, struct fault *f)
 {
 	const char *month = a->month, *from = a->from, *to = a->to;
-	if (month && (from || to))
-		return fault_set(f, FAULT_USAGE, "--month cannot be combined with --from or --to");
-	if ((month && asked_month("month", month, room->from, f) < 0) ||
-	    (from && asked_month("from", from, room->from, f) < 0) ||
-	    (to && asked_month("to", to, room->to, f) < 0))
-		return -1;
+	if (month && (from || to)) {
+		fault_set(f, FAULT_USAGE, "--month cannot be combined with --from or --to");
+		return refuse(room, from ? "from" : "to");
+	}
+	if (month && asked_month("month", month, room->from, f) < 0)
+		return refuse(room, "month");
+	if (from && asked_month("from", from, room->from, f) < 0)
+		return refuse(room, "from");
+	if (to && asked_month("to", to, room->to, f) < 0)
+		return refuse(room, "to");
 	if (month)
 		memcpy(room->to, room->from, MONTH_SIZE);
-	if (from && to && strcmp(room->from, room->to) > 0)
-		return fault_set(f, FAULT_USAGE, "--from %s is after --to %s", from, to);
+	if (from && to && strcmp(room->from, room->to) > 0) {
+		fault_set(f, FAULT_USAGE, "--from %s is after --to %s", from, to);
+		return refuse(room, "to");
+	}
 	q->from = month || from ? room->from : NULL;
 	q->to = month || to ? room->to : NULL;
 	return 0;
@@ -144,7 +156,9 @@ static int place_read(const char *text, const char *option, char room[VALUE_TEXT
 		return 0;
 	snprintf(room, VALUE_TEXT_SIZE, "%s", text);
 	*out = room;
-	return value_department(option, text, room, f) < 0 ? -1 : 0;
+	if (value_department(option, text, room, f) < 0)
+		return -1;
+	return *room ? department_check(option, room, f) : 0;
 }
 
 int asked_agreement(const char *text, char out[VALUE_TEXT_SIZE], struct fault *f)
@@ -169,22 +183,29 @@ int asked_fill(Trac__IndicatorRequest *q, const struct indicator_request *a,
 {
 	const char *by = a->by, *agreement = a->agreement;
 	*room = (struct asked_room){ .dimension_count = 0 };
-	if (months_read(a, q, room, f) < 0 || (by && by_read(by, room, f) < 0))
+	if (months_read(a, q, room, f) < 0)
 		return -1;
+	if (by && by_read(by, room, f) < 0)
+		return refuse(room, "by");
 	by_fill(q, room);
 	q->structure = (char *)a->member;
 	if (agreement) {
 		if (asked_agreement(agreement, room->agreement, f) < 0)
-			return -1;
+			return refuse(room, "agreement");
 		home_member(a->home, room->member);
 		q->agreement = room->agreement;
 		q->structure = q->structure ? q->structure : room->member;
 	}
 	q->n_figure = a->name_count;
 	q->figure = a->names;
-	if (area_read(a->region, a->department, room->area, f) < 0
-	    || place_read(a->origin, "origin", room->origin, &q->origin, f) < 0)
-		return -1;
+	if (area_read(a->region, NULL, room->area, f) < 0)
+		return refuse(room, "region");
+	if (area_read(a->region, a->department, room->area, f) < 0)
+		return refuse(room, "department");
+	if (place_read(a->origin, "origin", room->origin, &q->origin, f) < 0)
+		return refuse(room, "origin");
+	if (place_read(a->destination, "destination", room->destination, &q->destination, f) < 0)
+		return refuse(room, "destination");
 	q->territory = *room->area ? room->area : NULL;
-	return place_read(a->destination, "destination", room->destination, &q->destination, f);
+	return 0;
 }

@@ -1,21 +1,10 @@
-/*
- * trac erase: takes the name of a person out of what a workshop has recorded and kept.
- *
- *	erase.c         the verb: events, which tracd records again without the name
- *	erase_files.c   files that events cite, and the private database
- *	erase_copies.c  the backup of the migration, and damaged files that were kept
- *	erase_also.c    other members that had recorded the same name
- *	erase_preview.c what would change, for the API
- *	erase_say.c     what is told
- */
+/* The steps of an erasure. Used only in this directory. */
 #ifndef TRAC_PRIVACY_ERASE_H
 #define TRAC_PRIVACY_ERASE_H
 
 #include <jansson.h>
 
 #include "cli/core/client/client.h"
-#include "cli/terminal/person.h"
-#include "cli/terminal/verb.h"
 #include "proto/tree/tree.h"
 
 /* --- files --- */
@@ -58,12 +47,7 @@ bool erase_copies_has_backup(const char *home);
 /* Removes the backup of the migration, and overwrites the name in damaged files where it can. */
 int erase_copies(const char *home, const char *name, struct fault *f);
 
-/* Returns {"matches": [{"place", "text", "longer"}], "recipients"}, and changes nothing. */
-json_t *erase_preview(struct context *c, const char *name, struct fault *f);
 json_t *erase_preview_json(const Trac__EraseReply *events, const struct erase_files *e);
-
-/* Asks for a name. Typed here, it is in no history of a shell, and in no list of processes. */
-int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f);
 
 /* --- other members --- */
 
@@ -86,13 +70,12 @@ int erase_also_left(const char *home, void (*tell)(void *ctx, const char *refere
 
 /* --- what is told --- */
 
-void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct erase_files *e);
+void erase_say_plan(const Trac__EraseReply *r, const struct erase_files *e);
 /* What a person has to do: files that only go as a whole, the address book, other members. */
-void erase_say_left(struct context *c, const struct erase_files *e, const struct erase_also *a);
-void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
+void erase_say_left(const struct erase_files *e, const struct erase_also *a);
+void erase_say_done(const Trac__EraseReply *r, const struct erase_files *e,
 		    const struct erase_also *a);
-int erase_json(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
-	       const struct erase_also *a, struct fault *f);
-int erase_say_status(struct context *c, const Trac__EraseReply *r, struct fault *f);
+json_t *erase_json(const Trac__EraseReply *r, const struct erase_files *e,
+	       const struct erase_also *a);
 
 #endif

@@ -1,4 +1,4 @@
-/* What trac erase tells of its work, and who may still have a name. */
+/* Explains an erasure to the observer, and describes it as JSON. */
 #include <stdarg.h>
 #include <string.h>
 
@@ -6,16 +6,16 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/erase.h"
-#include "cli/terminal/wrap.h"
 #include "proto/event/name.h"
 #include "store/home/settings.h"
 #include "store/private/copies.h"
 
 /* --- before --- */
 
-/* How often this text goes; 0: it was counted before. */
+/* Counts the occurrences of a text. Returns 0 for all but the first. */
 static unsigned count_text(const Trac__EraseReply *r, size_t at)
 {
 	unsigned count = 0;
@@ -29,153 +29,164 @@ static unsigned count_text(const Trac__EraseReply *r, size_t at)
 	return count;
 }
 
-static void say_texts(struct context *c, const struct erase_files *e)
+static void say_texts(const struct erase_files *e)
 {
 	const char *place;
 	json_t *texts;
 	if (json_object_size(e->texts) > 0)
-		wrap_format(c->out, "%s\n", _("The name will be erased from these texts, which only "
-					      "this workshop has:"));
-	json_object_foreach(e->texts, place, texts) {
+		observer_explain("%s\n", _("The name will be erased from these texts, which only "
+					   "this workshop has:"));
+	json_object_foreach(e->texts, place, texts)
+	{
 		for (void *at = json_object_iter(texts); at; at = json_object_iter_next(texts, at))
-			wrap_format(c->out, "  %s%s%s\n", _(place), _(": "),
-				    safe_sentence(json_object_iter_key(at)));
+			observer_explain("  %s%s%s\n", _(place), _(": "),
+					 safe_sentence(json_object_iter_key(at)));
 	}
-	wrap_format(c->out, "%s\n", _("Only whole words are erased. If a longer word, such as a login, "
-				      "contains the name, erase that word too."));
+	observer_explain("%s\n",
+			 _("Only whole words are erased. If a longer word, such as a login, "
+			   "contains the name, erase that word too."));
 }
 
-void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct erase_files *e)
+void erase_say_plan(const Trac__EraseReply *r, const struct erase_files *e)
 {
 	for (size_t i = 0; i < r->n_text; i++) {
 		const unsigned count = count_text(r, i);
 
 		if (count > 0)
-			fprintf(c->out, _("\"%s\" will be replaced by %s; occurrences: %u, the "
-					  "first in the event %s\n"),
-				safe(r->text[i]->text), safe(r->text[i]->alias), count,
-				safe(r->text[i]->reference));
+			observer_explain(_("\"%s\" will be replaced by %s; occurrences: %u, the "
+					   "first in the event %s\n"),
+					 safe(r->text[i]->text), safe(r->text[i]->alias), count,
+					 safe(r->text[i]->reference));
 	}
-	say_texts(c, e);
-	if (erase_copies_has_backup(c->home))
-		wrap_format(c->out, _("The backup %s/%s, made before tracd was upgraded, will be "
-				      "deleted because it may contain the name.\n"),
-			    safe(c->home), COPIES_BEFORE);
+	say_texts(e);
+	if (erase_copies_has_backup(e->home))
+		observer_explain(_("The backup %s/%s, made before tracd was upgraded, will be "
+				   "deleted because it may contain the name.\n"),
+				 safe(e->home), COPIES_BEFORE);
 	if (r->n_old_member > 0)
-		fputs(_("The following members may run a version of tracd that cannot erase names. "
-			"Until they upgrade, they keep the name and receive no new events from "
-			"this node:"),
-		      c->out);
+		observer_explain(
+			"%s",
+			_("The following members may run a version of tracd that cannot erase names. "
+			  "Until they upgrade, they keep the name and receive no new events from "
+			  "this node:"));
 	for (size_t i = 0; i < r->n_old_member; i++)
-		fprintf(c->out, " %s%s", safe(r->old_member[i]), i + 1 < r->n_old_member ? "" : "\n");
+		observer_explain(" %s%s", safe(r->old_member[i]),
+				 i + 1 < r->n_old_member ? "" : "\n");
 	if (r->guessable > 0)
-		wrap_format(c->out, _("Someone could still find the erased name by trial and "
-				      "error, in events recorded before version 0.3.0 (%u in "
-				      "total). The log keeps the hash of each original event. "
-				      "Anyone who knows the rest of the event can try names until "
-				      "one gives that hash.\n"),
-			    r->guessable);
+		observer_explain(_("Someone could still find the erased name by trial and "
+				   "error, in events recorded before version 0.3.0 (%u in "
+				   "total). The log keeps the hash of each original event. "
+				   "Anyone who knows the rest of the event can try names until "
+				   "one gives that hash.\n"),
+				 r->guessable);
 }
 
 /* --- afterwards --- */
 
-static void say_files(struct context *c, const struct erase_files *e)
+static void say_files(const struct erase_files *e)
 {
 	char hex[2 * HASH_SIZE + 1];
 	for (unsigned i = 0; i < e->count; i++) {
 		hex_write(hex, e->kept[i].hash.b, HASH_SIZE);
 		if (!e->kept[i].may_cut)
-			wrap_format(c->out, _("An attached PDF contains the name and cannot be "
-					      "edited. To delete it, run: trac attach --delete "
-					      "%s\n"), hex);
+			observer_explain(_("An attached PDF contains the name and cannot be "
+					   "edited. To delete it, run: trac attach --delete "
+					   "%s\n"),
+					 hex);
 	}
 	if (e->readers.used > 0)
-		wrap_format(c->out, _("Attached files that contain the name were shared with other "
-				      "members. Ask these members to run trac privacy erase too:%.*s\n"),
-				    (int)e->readers.used,
-			    (const char *)e->readers.data);
+		observer_explain(
+			_("Attached files that contain the name were shared with other "
+			  "members. Ask these members to run trac privacy erase too:%.*s\n"),
+			(int)e->readers.used, (const char *)e->readers.data);
 	hex_write(hex, e->one_closed.b, HASH_SIZE);
 	if (e->closed > 0)
-		wrap_format(c->out, _("Attached files that cannot be searched, such as pictures: "
-				      "%u. Check them for the name yourself, starting with: trac "
-				      "attach --get %s FILE\n"), e->closed, hex);
+		observer_explain(_("Attached files that cannot be searched, such as pictures: "
+				   "%u. Check them for the name yourself, starting with: trac "
+				   "attach --get %s FILE\n"),
+				 e->closed, hex);
 }
 
-static void say_people(struct context *c, const struct erase_files *e)
+static void say_people(const struct erase_files *e)
 {
 	struct people p;
 	struct fault ignored;
-	people_open(&p, c->home);
+	people_open(&p, e->home);
 	people_list(&p, e->name, &ignored);
 	for (unsigned i = 0; i < p.count; i++) {
 		if (strcmp(p.at[i].code, PEOPLE_NOBODY) && name_occurs(p.at[i].name, e->name))
-			wrap_format(c->out, _("The address book of this workshop still contains "
-					      "%s. To remove the entry, run: trac people --remove "
-					      "%s\n"), safe(p.at[i].name), p.at[i].code);
+			observer_explain(_("The address book of this workshop still contains "
+					   "%s. To remove the entry, run: trac people --remove "
+					   "%s\n"),
+					 safe(p.at[i].name), p.at[i].code);
 	}
 	people_close(&p);
 }
 
-/* What is said of the member itself. */
-static void say_member(struct context *c, const struct erase_files *e)
+/* Reports the name in this node's settings. */
+static void say_member(const struct erase_files *e)
 {
 	static struct settings set;
 	struct fault ignored;
-	if (settings_load(&set, c->home, &ignored) < 0)
+	if (settings_load(&set, e->home, &ignored) < 0)
 		return;
 	if (name_occurs(set.contact, e->name))
-		wrap_format(c->out, _("The name also appears in the setting \"contact\" in "
-				      "%s/tracd.conf. Change that line, then run trac reload. "
-				      "Pages and new certificates use the new contact at once, and "
-				      "other nodes receive it with this node's next event.\n"),
-				    safe(c->home));
+		observer_explain(_("The name also appears in the setting \"contact\" in "
+				   "%s/tracd.conf. Change that line, then run trac reload. "
+				   "Pages and new certificates use the new contact at once, and "
+				   "other nodes receive it with this node's next event.\n"),
+				 safe(e->home));
 	if (name_occurs(set.title, e->name))
-		wrap_format(c->out, "%s\n", _("The person's name is also part of this node's "
-					      "display name in the network's list of members. It "
-					      "cannot be erased there, because every proof depends "
-					      "on the full history of that list."));
+		observer_explain("%s\n", _("The person's name is also part of this node's "
+					   "display name in the network's list of members. It "
+					   "cannot be erased there, because every proof depends "
+					   "on the full history of that list."));
 }
 
-static void print_list(struct context *c, const char *words, const json_t *list)
+static void print_list(const char *words, const json_t *list)
 {
 	const json_t *one;
 	size_t i;
 	if (json_array_size(list) == 0)
 		return;
-	fputs(words, c->out);
-	json_array_foreach(list, i, one)
-		fprintf(c->out, " %s", safe(json_string_value(one)));
-	fputc('\n', c->out);
+	observer_explain("%s", words);
+	json_array_foreach(list, i, one) observer_explain(" %s", safe(json_string_value(one)));
+	observer_explain("\n");
 }
 
-void erase_say_left(struct context *c, const struct erase_files *e, const struct erase_also *a)
+void erase_say_left(const struct erase_files *e, const struct erase_also *a)
 {
-	say_files(c, e);
-	say_people(c, e);
-	say_member(c, e);
-	if (copies_has_damaged(c->home))
-		wrap_format(c->out, _("The damaged files in %s/%s may still contain the name. Delete them "
-				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
-	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
-			"Ask the authors of these events to run trac privacy erase too:"), a->also);
-	print_list(c, _("The name cannot be erased from the following events. They are in logs "
-			"that are now read-only, because the log was closed or its author was "
-			"revoked:"), a->gone);
+	say_files(e);
+	say_people(e);
+	say_member(e);
+	if (copies_has_damaged(e->home))
+		observer_explain(
+			_("The damaged files in %s/%s may still contain the name. Delete them "
+			  "when you no longer need them.\n"),
+			safe(e->home), COPIES_DAMAGED);
+	print_list(_("Other members have recorded the same name, and only they can erase it. "
+		     "Ask the authors of these events to run trac privacy erase too:"),
+		   a->also);
+	print_list(_("The name cannot be erased from the following events. They are in logs "
+		     "that are now read-only, because the log was closed or its author was "
+		     "revoked:"),
+		   a->gone);
 }
 
-void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
+void erase_say_done(const Trac__EraseReply *r, const struct erase_files *e,
 		    const struct erase_also *a)
 {
-	if (r->recorded && home_is_standalone(c->home))
-		wrap_format(c->out, "%s\n", _("The events no longer contain the name. Older backups still "
-					      "do: trac doctor lists them."));
+	if (r->recorded && home_is_standalone(e->home))
+		observer_explain("%s\n",
+				 _("The events no longer contain the name. Older backups still "
+				   "do: trac doctor lists them."));
 	else if (r->recorded)
-		wrap_format(c->out, "%s\n", _("The name has been erased from the events. Connected "
-					      "nodes stop showing it within seconds, and delete it "
-					      "from their disks within a day. Older backups still "
-					      "contain the name. To list them, run trac doctor "
-					      "tomorrow, when this cleanup is done."));
-	erase_say_left(c, e, a);
+		observer_explain("%s\n", _("The name has been erased from the events. Connected "
+					   "nodes stop showing it within seconds, and delete it "
+					   "from their disks within a day. Older backups still "
+					   "contain the name. To list them, run trac doctor "
+					   "tomorrow, when this cleanup is done."));
+	erase_say_left(e, a);
 }
 
 static json_t *list_json(char *const *text, size_t count)
@@ -201,8 +212,8 @@ json_t *erase_files_json(const struct erase_files *e)
 	return list;
 }
 
-int erase_json(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
-	       const struct erase_also *a, struct fault *f)
+json_t *erase_json(const Trac__EraseReply *r, const struct erase_files *e,
+		   const struct erase_also *a)
 {
 	json_t *text = json_array();
 	for (size_t i = 0; i < r->n_text; i++)
@@ -210,82 +221,9 @@ int erase_json(struct context *c, const Trac__EraseReply *r, const struct erase_
 						      json_text(r->text[i]->reference), "text",
 						      json_text(r->text[i]->text), "alias",
 						      json_text(r->text[i]->alias)));
-	return json_print(c->out,
-			  json_pack("{s:b, s:o, s:o, s:O, s:O, s:i, s:o, s:i, s:i}", "recorded",
-				    (int)r->recorded, "texts", text, "old",
-				    list_json(r->old_member, r->n_old_member), "also", a->also,
-				    "gone", a->gone, "guessable", (int)r->guessable, "files",
-				    erase_files_json(e), "closed", (int)e->closed, "places",
-				    (int)e->places),
-			  f);
-}
-
-/* --- who still has it --- */
-
-static json_t *holders_json(const Trac__EraseReply *r, json_t *also)
-{
-	json_t *list = json_array();
-	for (size_t i = 0; i < r->n_holder; i++) {
-		const Trac__Holder *h = r->holder[i];
-
-		json_array_append_new(list, json_pack(
-			"{s:o, s:o}", "member", json_text(h->member), "last",
-			h->has_last_ms ? json_time(h->last_ms, 0) : json_null()));
-	}
-	return json_pack("{s:I, s:I, s:o, s:o}", "erased", (json_int_t)r->erased, "waiting",
-			 (json_int_t)r->waits_for_hub, "holders", list, "also", also);
-}
-
-static void print_holders(struct context *c, const Trac__EraseReply *r)
-{
-	char day[TIME_TEXT];
-	if (r->waits_for_hub > 0)
-		fprintf(c->out, _("Events waiting for a hub to confirm the erasure of personal "
-				  "data: %u\n"),
-				r->waits_for_hub);
-	if (r->erased == 0) {
-		fputs(_("No name has been erased from this node's events.\n"), c->out);
-		return;
-	}
-	fprintf(c->out, _("Redacted events: %u\n"), r->erased);
-	if (r->n_holder == 0)
-		fputs(_("All members have confirmed that the erased data are gone from their "
-			"files.\n"), c->out);
-	else
-		fputs(_("These members have not yet confirmed that the erased data are gone from "
-			"their files:\n"), c->out);
-	for (size_t i = 0; i < r->n_holder; i++) {
-		const Trac__Holder *h = r->holder[i];
-
-		if (h->has_last_ms)
-			fprintf(c->out, _("  %s (this member was last seen on %s)\n"),
-					safe(h->member),
-				date_text(h->last_ms, 0, c->french, day));
-		else
-			fprintf(c->out, _("  %s (this member has recorded nothing yet)\n"),
-					safe(h->member));
-	}
-}
-
-static void note_left(void *ctx, const char *reference)
-{
-	json_array_append_new(ctx, json_text(reference));
-}
-
-int erase_say_status(struct context *c, const Trac__EraseReply *r, struct fault *f)
-{
-	json_t *also = json_array();
-	if (erase_also_left(c->home, note_left, also, f) < 0) {
-		json_decref(also);
-		return -1;
-	}
-	if (c->json)
-		return json_print(c->out, holders_json(r, also), f);
-	print_holders(c, r);
-	for (size_t i = 0; i < json_array_size(also); i++)
-		fprintf(c->out, _("The event %s still contains a name that was erased here. Ask "
-				  "its author to run trac privacy erase.\n"),
-			safe(json_string_value(json_array_get(also, i))));
-	json_decref(also);
-	return 0;
+	return json_pack("{s:b, s:o, s:o, s:O, s:O, s:i, s:o, s:i, s:i}", "recorded",
+			 (int)r->recorded, "texts", text, "old",
+			 list_json(r->old_member, r->n_old_member), "also", a->also, "gone",
+			 a->gone, "guessable", (int)r->guessable, "files", erase_files_json(e),
+			 "closed", (int)e->closed, "places", (int)e->places);
 }

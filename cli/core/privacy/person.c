@@ -1,4 +1,4 @@
-/* trac privacy person: collects the records that match a name, and sorts out whose they are. */
+/* Collects the records that match a name, and sorts out whose they are. */
 #include "cli/core/privacy/person.h"
 
 #include <limits.h>
@@ -15,8 +15,6 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/erase.h"
-#include "cli/terminal/screen.h"
-#include "cli/terminal/wrap.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"
@@ -32,7 +30,7 @@ static const char *const json_key[SECTION_COUNT] = {
 };
 
 struct search {
-	struct context *c;
+	const struct personal_request *q;
 	struct subject who;
 	struct person_lines own, others;
 	unsigned unsearched; /* attached files that are not text */
@@ -91,7 +89,7 @@ static void add_people(struct search *s)
 /* Writes a stored day, "2026-11-12", as other dates are written. */
 static const char *day_text(const struct search *s, const char *day, char out[TIME_TEXT])
 {
-	if (!s->c->french || strlen(day) != strlen("2026-11-12"))
+	if (!s->q->french || strlen(day) != strlen("2026-11-12"))
 		return safe(day);
 	snprintf(out, TIME_TEXT, "%.2s/%.2s/%.4s", day + 8, day + 5, day);
 	return safe(out);
@@ -161,7 +159,7 @@ static bool add_request(struct search *s, const struct mention *m, bool is_own)
 	struct buffer line;
 	if (strncmp(m->about, topic, strlen(topic)) != 0)
 		return false;
-	struct private_db *db = private_open(s->c->home, PRIVATE_READ, &ignored);
+	struct private_db *db = private_open(s->q->home, PRIVATE_READ, &ignored);
 	const bool is_found = db && requests_get(db, m->about + strlen(topic), &r, &ignored) > 0;
 	private_close(db);
 	if (!is_found)
@@ -169,7 +167,7 @@ static bool add_request(struct search *s, const struct mention *m, bool is_own)
 	char day[TIME_TEXT], shown[TIME_TEXT];
 	date_text(r.first.time_ms, r.first.zone_minutes, false, day);
 	buffer_init(&line, FORM_LINE_MAX);
-	request_describe(&r, s->c->french, &line);
+	request_describe(&r, s->q->french, &line);
 	add(s, SECTION_OTHER, is_own,
 	    json_pack("{s:s, s:o, s:s}", "date", day, "text", json_text(text_end(&line)), "request",
 		      r.code),
@@ -204,7 +202,7 @@ static void add_mention(struct search *s, enum mention_source source, const stru
 /* Skips the texts that an earlier search, for `done`, has found. */
 static int find_mentions(struct search *s, const char *name, const char *done, struct fault *f)
 {
-	struct private_db *db = private_open(s->c->home, PRIVATE_READ, f);
+	struct private_db *db = private_open(s->q->home, PRIVATE_READ, f);
 	int rc = db ? 0 : -1;
 	for (int source = MENTION_PERSON; rc == 0 && source < MENTION_SOURCES_END; source++) {
 		struct mentions all;
@@ -230,7 +228,7 @@ static void add_gift(struct search *s, int64_t ms, const char *device)
 	char day[TIME_TEXT];
 	json_t *all = json_object_get(s->json, json_key[SECTION_GAVE]);
 	const size_t lines = json_object_size(s->own.section[SECTION_GAVE]);
-	add(s, SECTION_GAVE, true, NULL, "%s  %s", date_text(ms, clock_zone(ms), s->c->french, day),
+	add(s, SECTION_GAVE, true, NULL, "%s  %s", date_text(ms, clock_zone(ms), s->q->french, day),
 	    safe(device));
 	if (json_object_size(s->own.section[SECTION_GAVE]) > lines)
 		json_array_append_new(all,
@@ -240,14 +238,14 @@ static void add_gift(struct search *s, int64_t ms, const char *device)
 
 static int find_gifts(struct search *s, const char *code, struct fault *f)
 {
-	struct acts all = { .home = s->c->home };
+	struct acts all = { .home = s->q->home };
 	struct buffer devices;
 	buffer_init(&devices, CONTROL_BYTES_MAX);
 	int rc = acts_find(&all, ACTIONS_OF_PERSON, code, UINT_MAX, f);
 	for (unsigned i = all.count; rc >= 0 && i-- > 0;) {
 		buffer_reset(&devices);
 		if (!all.at[i].undone_by)
-			rc = act_write_devices(s->c->home, &all.at[i], &devices, f);
+			rc = act_write_devices(s->q->home, &all.at[i], &devices, f);
 		char *rest = (char *)text_end(&devices);
 		for (const char *device; (device = strsep(&rest, "\n")) && *device;)
 			add_gift(s, all.at[i].ms, device);
@@ -297,15 +295,15 @@ static void add_event(struct search *s, enum section section, Trac__Event *e, st
 	buffer_init(&words, ENTRY_SIZE_MAX);
 	e->has_erases = false; /* erases_texts() has set it */
 	if (is_recipient)
-		body_words(e, s->c->french, &words);
+		body_words(e, s->q->french, &words);
 	else if (k)
-		write_format(&words, "%s%s", s->c->french ? k->label_fr : k->label,
+		write_format(&words, "%s%s", s->q->french ? k->label_fr : k->label,
 			     text_end(&h->clear));
 	add(s, section, is_recipient || (h->is_own && !h->is_doubtful),
 	    json_pack("{s:o, s:o, s:o, s:O}", "date", json_time(e->time_ms, e->zone_minutes),
 		      "kind", json_text(k ? k->name : NULL), "device", json_text(device), "texts",
 		      h->texts),
-	    "%s  %s  %s", date_text(e->time_ms, e->zone_minutes, s->c->french, day),
+	    "%s  %s  %s", date_text(e->time_ms, e->zone_minutes, s->q->french, day),
 	    safe(device ? device : "-"), text_end(&words));
 	buffer_clear(&words);
 	const bool is_gift = e->body_case == TRAC__EVENT__BODY_RECEIVED
@@ -345,7 +343,7 @@ static int find_hand_overs(struct search *s, struct fault *f)
 	int rc = 0;
 	for (size_t i = 0; rc == 0 && i <= json_array_size(s->who.codes); i++) {
 		q.name = i == 0 ? s->who.query : (char *)code_at(s, i - 1);
-		Trac__Reply *r = client_recipients(s->c->home, &q, f);
+		Trac__Reply *r = client_recipients(s->q->home, &q, f);
 
 		rc = r ? 0 : -1;
 		if (r)
@@ -383,7 +381,7 @@ static int find_events(struct search *s, struct fault *f)
 	char word[NAME_FOLDED_SIZE], *code[SAYERS_CODES_MAX];
 	Trac__SayersRequest q = TRAC__SAYERS_REQUEST__INIT;
 	struct client client;
-	if (client_open(&client, s->c->home, f) < 0)
+	if (client_open(&client, s->q->home, f) < 0)
 		return -1;
 	name_longest_word(s->who.query, word);
 	q.name = strlen(word) <= TEXT_MAX ? word : s->who.name;
@@ -407,9 +405,7 @@ static int find_events(struct search *s, struct fault *f)
 
 static int find_elsewhere(struct search *s, const char *name, struct fault *f)
 {
-	struct erase_files e = { .home = s->c->home,
-				 .name = name,
-				 .shows = !s->c->quiet && !s->c->json };
+	struct erase_files e = { .home = s->q->home, .name = name, .shows = s->q->shows_progress };
 	struct erase_also also = { NULL, NULL };
 	char hex[2 * HASH_SIZE + 1];
 	const bool is_own = subject_owns(&s->who, name);
@@ -438,7 +434,7 @@ static int find_elsewhere(struct search *s, const char *name, struct fault *f)
 	return rc;
 }
 
-/* --- the command --- */
+/* --- the whole search --- */
 
 static int find_all(struct search *s, struct fault *f)
 {
@@ -456,38 +452,24 @@ static int find_all(struct search *s, struct fault *f)
 	return find_elsewhere(s, strlen(who->query) <= TEXT_MAX ? who->query : who->name, f);
 }
 
-static int print_answer(struct search *s, bool wants_others, struct fault *f)
+static int make_answer(struct search *s, struct personal_data *out, struct fault *f)
 {
-	struct context *c = s->c;
-	const size_t others = person_line_count(&s->others);
-	if (c->json) {
-		json_object_set_new(s->json, "name", json_text(s->who.name));
-		json_object_set_new(s->json, "code", json_text(code_at(s, 0)));
-		json_object_set_new(s->json, "matches", json_integer(s->who.matches));
-		return json_print(c->out, json_incref(s->json), f);
-	}
-	if (wants_others) {
-		person_print_others(c, &s->others);
-		return 0;
-	}
-	if (!c->quiet)
-		wrap_format(
-			c->err, "%s\n",
-			_("Before you hand this page over, check the person's identity and read "
-			  "the page. People with the same name cannot be told apart, and a note "
-			  "can mention other people."));
-	if (!c->quiet && others > 0)
-		wrap_format(
-			c->err,
-			_("Records with a similar name that were left out of the page: %zu. Add "
-			  "--others to list them.\n"),
-			others);
-	return person_print_page(c, &s->who, &s->own, others > 0, s->unsearched, f);
+	json_object_set_new(s->json, "name", json_text(s->who.name));
+	json_object_set_new(s->json, "code", json_text(code_at(s, 0)));
+	json_object_set_new(s->json, "matches", json_integer(s->who.matches));
+	out->records = json_incref(s->json);
+	out->omitted = person_line_count(&s->others);
+	if (s->q->form == PERSONAL_OTHERS)
+		person_write_others(out, &s->others);
+	if (s->q->form == PERSONAL_PAGE
+	    && person_write_page(out, s->q, s->who.name, &s->own, s->unsearched, f) < 0)
+		return -1;
+	return out->lacks_memory ? fault_set(f, FAULT_IO, "out of memory") : 0;
 }
 
-static void search_init(struct search *s, struct context *c)
+static void search_init(struct search *s, const struct personal_request *q)
 {
-	*s = (struct search){ .c = c,
+	*s = (struct search){ .q = q,
 			      .json = json_pack("{s:n, s:n}", "name", "code"),
 			      .codes = json_object() };
 	for (int i = 0; i < SECTION_COUNT; i++) {
@@ -509,63 +491,27 @@ static void search_clear(struct search *s)
 	subject_clear(&s->who);
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+int personal_data_find(const struct personal_request *q, struct personal_data *out, struct fault *f)
 {
-	char typed[ANSWER_MAX];
 	struct search s;
-	const bool wants_others = given(a, "others") != NULL;
-	if (a->count == 0 && erase_which(c, typed, f) < 0)
-		return -1;
-	/* The pager takes the keyboard, so it starts after the question. */
-	if (!c->json)
-		pager_start();
-	search_init(&s, c);
-	int rc = subject_find(&s.who, c->home, a->count ? a->operand[0] : typed, f);
-	if (rc == 0 && s.who.is_ambiguous && !c->json && !wants_others)
+	*out = (struct personal_data){ 0 };
+	search_init(&s, q);
+	int rc = subject_find(&s.who, q->home, q->name, f);
+	if (rc == 0 && s.who.is_ambiguous && q->form == PERSONAL_PAGE)
 		rc = fault_set(f, FAULT_INPUT,
 			       "%u people match \"%s\", but a personal data page must concern only "
 			       "one person. Enter the whole name, or the person's code",
 			       s.who.matches, s.who.name);
 	if (rc == 0)
-		rc = find_all(&s, f) < 0 ? -1 : print_answer(&s, wants_others, f);
+		rc = find_all(&s, f) < 0 ? -1 : make_answer(&s, out, f);
 	search_clear(&s);
 	return rc;
 }
 
-static const struct option_row option[] = {
-	{ "others", 0, NULL, false,
-	  N_("list the records with a similar name, which the answer leaves out") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_privacy_person = {
-	.name = "privacy person",
-	.operands = "[NAME]",
-	.summary = N_("print the data that this node holds about a person, at their request"),
-	.manual = N_(
-		"Prints a page of the personal data held about a worker, volunteer, donor or "
-		"recipient, to\n"
-		"hand to that person. NAME is a name, a part of one, or a code such as p-482193. "
-		"If you omit\n"
-		"NAME, the command asks for it, which keeps it out of the shell history. If "
-		"several people\n"
-		"match, give the whole name. Records that may concern somebody else are left out "
-		"of the page.\n"
-		"The output of --others and --json includes those records, so do not hand that "
-		"output over.\n"
-		"To remove a name, run trac privacy erase.\n\n"
-		"Example:\n"
-		"  trac privacy person p-482193"),
-	.json = "{\"name\", \"code\": string or null, \"matches\": N,\n"
-		" \"gave\": [{\"date\", \"device\"}],\n"
-		" \"events\": [{\"date\", \"kind\", \"device\", \"texts\"}],\n"
-		" \"typed\": [{\"code\", \"text\"}],\n"
-		" \"recipients\": [{\"date\", \"kind\", \"device\", \"texts\"}],\n"
-		" \"notes\": [{\"date\", \"device\", \"text\"}],\n"
-		" \"rows\": [{\"number\", \"file\", \"text\"}],\n"
-		" \"other\": [{\"date\": string or null, \"text\"}],\n"
-		" \"files\": [{\"sha256\", \"now\"}], \"also\": [reference]}",
-	.option = option,
-	.most = 1,
-	.run = run,
-};
+void personal_data_clear(struct personal_data *d)
+{
+	for (unsigned i = 0; i < d->count; i++)
+		free(d->line[i].text);
+	free(d->line);
+	json_decref(d->records);
+}

@@ -1,16 +1,10 @@
-/*
- * trac privacy person: answers somebody who asks "what do you have about me?"
- *
- *	person.c        the command, and the search for records
- *	person_who.c    who is meant by a name, and whether a text is certainly about that person
- *	person_page.c   the page for the person, and the list for the workshop
- */
+/* The steps of the search for a person. Used only in this directory. */
 #ifndef TRAC_PRIVACY_PERSON_H
 #define TRAC_PRIVACY_PERSON_H
 
 #include <jansson.h>
 
-#include "cli/terminal/verb.h"
+#include "cli/core/privacy/privacy.h"
 #include "proto/event/name.h"
 
 /* --- who is meant --- */
@@ -57,11 +51,11 @@ struct person_lines {
 	json_t *section[SECTION_COUNT];
 };
 
-/* Prints the page for the person. has_others: similar records were left out. */
-int person_print_page(struct context *c, const struct subject *s, const struct person_lines *own,
-		      bool has_others, unsigned unsearched_files, struct fault *f);
-/* Prints the records that were left out of the page. */
-void person_print_others(struct context *c, const struct person_lines *others);
 size_t person_line_count(const struct person_lines *lines);
+
+/* These append the lines of PERSONAL_PAGE and PERSONAL_OTHERS. */
+int person_write_page(struct personal_data *out, const struct personal_request *q, const char *name,
+		      const struct person_lines *own, unsigned unsearched_files, struct fault *f);
+void person_write_others(struct personal_data *out, const struct person_lines *others);
 
 #endif

@@ -1,11 +1,11 @@
-/* Prints the answer to a person. The page addresses that person, so it names no command. */
+/* Writes the answer to a person. The page addresses that person, so it names no command. */
 #include <string.h>
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/person.h"
-#include "cli/terminal/wrap.h"
+#include "proto/base/array.h"
 #include "store/home/settings.h"
 
 static const struct {
@@ -44,73 +44,85 @@ size_t person_line_count(const struct person_lines *lines)
 	return count;
 }
 
-static void print_sections(FILE *out, const struct person_lines *lines, bool for_person)
+__attribute__((format(printf, 3, 4))) static void add_line(struct personal_data *d,
+							   enum personal_style style,
+							   const char *format, ...)
+{
+	char *text;
+	va_list args;
+	va_start(args, format);
+	if (ARRAY_MORE(d->line, d->count, d->capacity) && vasprintf(&text, format, args) >= 0)
+		d->line[d->count++] = (struct personal_line){ style, text };
+	else
+		d->lacks_memory = true;
+	va_end(args);
+}
+
+static void write_sections(struct personal_data *out, const struct person_lines *lines,
+			   bool for_person)
 {
 	for (int i = 0; i < SECTION_COUNT; i++) {
 		json_t *section = lines->section[i];
 
 		if (json_object_size(section) > 0)
-			wrap_format(out, "\n%s\n",
-				    _(for_person ? heading[i].for_person
-						 : heading[i].for_workshop));
+			add_line(out, PERSONAL_PARAGRAPH, "%s",
+				 _(for_person ? heading[i].for_person : heading[i].for_workshop));
 		for (void *at = json_object_iter(section); at;
 		     at = json_object_iter_next(section, at))
-			wrap_format(out, "  %s\n", json_object_iter_key(at));
+			add_line(out, PERSONAL_ITEM, "%s", json_object_iter_key(at));
 	}
 }
 
-static void print_rights(FILE *out, const struct settings *set)
+static void write_rights(struct personal_data *out, const struct settings *set)
 {
-	wrap_format(
-		out, "\n%s\n",
-		_("We keep these data to trace refurbished devices, and to report totals to those "
-		  "who fund the work. We keep the details of a hand-over until the end of the "
-		  "third year after it. Entries in the log are permanent. We keep the other data "
-		  "until we delete them. This page does not cover backups, paper documents, or "
-		  "hand-overs that were recorded without a name."));
-	wrap_format(
-		out, "\n%s\n",
+	add_line(out, PERSONAL_PARAGRAPH, "%s",
+		 _("We keep these data to trace refurbished devices, and to report totals to those "
+		   "who fund the work. We keep the details of a hand-over until the end of the "
+		   "third year after it. Entries in the log are permanent. We keep the other data "
+		   "until we delete them. This page does not cover backups, paper documents, or "
+		   "hand-overs that were recorded without a name."));
+	add_line(
+		out, PERSONAL_PARAGRAPH, "%s",
 		_("You can ask us to correct or erase your data, or to restrict their use, and you "
 		  "can object to their use. You can also complain to the CNIL (www.cnil.fr)."));
 	if (*set->contact)
-		wrap_format(out, _("Contact: %s\n"), safe(set->contact));
+		add_line(out, PERSONAL_CONTINUATION, _("Contact: %s"), safe(set->contact));
 }
 
-int person_print_page(struct context *c, const struct subject *s, const struct person_lines *own,
-		      bool has_others, unsigned unsearched_files, struct fault *f)
+int person_write_page(struct personal_data *out, const struct personal_request *q, const char *name,
+		      const struct person_lines *own, unsigned unsearched_files, struct fault *f)
 {
 	static struct settings set;
 	char day[TIME_TEXT];
 	const int64_t now_ms = clock_now_ms();
-	if (settings_load(&set, c->home, f) < 0)
+	if (settings_load(&set, q->home, f) < 0)
 		return -1;
-	wrap_format(c->out, _("Personal data about %s\n"), safe(s->name));
-	wrap_format(c->out, _("Held by %s on %s\n"), safe(*set.title ? set.title : set.member),
-		    date_text(now_ms, clock_zone(now_ms), c->french, day));
-	print_sections(c->out, own, true);
-	if (has_others)
-		wrap_format(
-			c->out, "\n%s\n",
-			_("Some records have a similar name, but may concern somebody else. They "
-			  "are not on this page. Ask us to check them with you."));
+	add_line(out, PERSONAL_TITLE, _("Personal data about %s"), safe(name));
+	add_line(out, PERSONAL_CONTINUATION, _("Held by %s on %s"),
+		 safe(*set.title ? set.title : set.member),
+		 date_text(now_ms, clock_zone(now_ms), q->french, day));
+	write_sections(out, own, true);
+	if (out->omitted > 0)
+		add_line(out, PERSONAL_PARAGRAPH, "%s",
+			 _("Some records have a similar name, but may concern somebody else. They "
+			   "are not on this page. Ask us to check them with you."));
 	else if (person_line_count(own) == 0)
-		wrap_format(
-			c->out, "\n%s\n",
+		add_line(
+			out, PERSONAL_PARAGRAPH, "%s",
 			_("No event, note, list or attached file of this workshop contains this name."));
 	if (unsearched_files > 0)
-		wrap_format(
-			c->out,
-			_("\nAttached files that could not be searched, such as pictures: %u\n"),
-			unsearched_files);
-	print_rights(c->out, &set);
+		add_line(out, PERSONAL_PARAGRAPH,
+			 _("Attached files that could not be searched, such as pictures: %u"),
+			 unsearched_files);
+	write_rights(out, &set);
 	return 0;
 }
 
-void person_print_others(struct context *c, const struct person_lines *others)
+void person_write_others(struct personal_data *out, const struct person_lines *others)
 {
-	wrap_format(c->out, "%s\n",
-		    person_line_count(others)
-			    ? _("For the workshop only. These records may concern other people.")
-			    : _("The search found no other records with a similar name."));
-	print_sections(c->out, others, false);
+	add_line(out, PERSONAL_TITLE, "%s",
+		 person_line_count(others)
+			 ? _("For the workshop only. These records may concern other people.")
+			 : _("The search found no other records with a similar name."));
+	write_sections(out, others, false);
 }

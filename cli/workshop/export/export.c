@@ -1,27 +1,22 @@
-/* trac export: writes many devices or events for the systems of others. */
+/* Selects the devices of an export, removes personal fields, and writes the rows. */
 #include "cli/workshop/export/export.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json_line.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/progress.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/view_json.h"
-#include "cli/render/completeness.h"
-#include "cli/render/indicator_options.h"
-#include "cli/terminal/complete.h"
 #include "cli/workshop/certificate/proof_choice.h"
 #include "cli/workshop/export/epcis.h"
-#include "cli/workshop/export/export_period.h"
-#include "cli/workshop/export/feed.h"
+#include "cli/workshop/export/internal.h"
 #include "cli/workshop/export/reuse.h"
 #include "cli/workshop/export/template.h"
 #include "proto/device/device.h"
@@ -89,7 +84,6 @@ void personal_leave_out(json_t *event)
 /* --- which devices: those of a donor or a lot come in one answer, others part by part --- */
 
 struct asking {
-	struct context *c;
 	const struct export_choice *choice;
 	export_take *take;
 	void *ctx;
@@ -191,9 +185,13 @@ static int ask_named(struct asking *a, struct fault *f)
 {
 	struct query q = { .bytes = { 0 } };
 	struct proof_choice named;
-	int rc = proof_choice_read(&named, a->choice->given, a->c->home, clock_now_ms(), f);
+	const struct arguments options = {
+		.given_count = 2,
+		.given = { { "donor", a->choice->donor }, { "lot", a->choice->lot } },
+	};
+	int rc = proof_choice_read(&named, &options, a->choice->home, clock_now_ms(), f);
 	if (rc == 0)
-		rc = choice_ask(&named, a->c->home, &q, f);
+		rc = choice_ask(&named, a->choice->home, &q, f);
 	reach_add(&a->reach, &q.view.reach);
 	if (rc == 0)
 		rc = take_answer(a, &q, named.choice, f);
@@ -217,16 +215,24 @@ static int take_listed(void *ctx, const struct view *v, const struct life *l, st
 	return take_life(a, v, l, f);
 }
 
-int export_each(struct context *c, const struct export_choice *choice, bool progress,
-		export_take *take, void *ctx, struct fault *f)
+static void notify_reach(const struct reach *r)
 {
-	struct asking a = { .c = c, .choice = choice, .take = take, .ctx = ctx };
-	const bool named = given(choice->given, "donor") || given(choice->given, "lot");
-	progress_start(&a.progress, _("exported"), progress);
-	int rc = named ? ask_named(&a, f) : export_period(c, choice, take_listed, &a, &a.reach, f);
+	struct buffer text = { .max = SAID_ROOM };
+	reach_write(r, &text);
+	if (text.used)
+		observer_notice("%s\n", text_end(&text));
+	buffer_clear(&text);
+}
+
+int export_each(const struct export_choice *choice, export_take *take, void *ctx, struct fault *f)
+{
+	struct asking a = { .choice = choice, .take = take, .ctx = ctx };
+	const bool named = choice->donor || choice->lot;
+	progress_start(&a.progress, _("exported"), choice->shows_progress);
+	int rc = named ? ask_named(&a, f) : export_period(choice, take_listed, &a, &a.reach, f);
 	progress_end(&a.progress);
-	if (rc == 0 && (!c->quiet || (reach_is_here(&a.reach) && !a.reach.kept)))
-		reach_print(&a.reach, c->err);
+	if (rc == 0 && (!choice->is_quiet || (reach_is_here(&a.reach) && !a.reach.kept)))
+		notify_reach(&a.reach);
 	if (rc == 0 && !a.taken)
 		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches. Check "
 						  "the lot (trac lot), the member (trac members) "
@@ -236,25 +242,8 @@ int export_each(struct context *c, const struct export_choice *choice, bool prog
 
 /* --- JSON lines --- */
 
-struct exporting {
-	struct context *c;
-	struct export_choice choice;
-	const char *as, *path;             /* path NULL: standard output */
-	struct file_new file;              /* of path */
-	FILE *out;
-	uint64_t rows;
-	char own[MEMBER_NAME_MAX + 1];     /* choice.member may point to it. */
-};
-
-static bool ends_in(const char *text, const char *end)
+static int lines_row(void *out, const struct export_row *row, struct fault *f)
 {
-	const size_t size = strlen(text), tail = strlen(end);
-	return size >= tail && !strcasecmp(text + size - tail, end);
-}
-
-static int lines_row(void *ctx, const struct export_row *row, struct fault *f)
-{
-	const struct exporting *e = ctx;
 	size_t i;
 	if (json_scratch_begin() < 0)
 		return fault_set(f, FAULT_IO, "not enough memory");
@@ -267,34 +256,34 @@ static int lines_row(void *ctx, const struct export_row *row, struct fault *f)
 	}
 	json_array_foreach(json_object_get(j, "events"), i, event)
 		personal_leave_out(event);
-	const int rc = json_line_write(j, e->out);
+	const int rc = json_line_write(j, out);
 	json_scratch_end();
-	fputc('\n', e->out);
+	fputc('\n', out);
 	return rc < 0 ? fault_set(f, FAULT_IO, "cannot write the JSON output") : 0;
 }
 
 /* --- tables --- */
 
-static const char *template_of(const struct exporting *e)
+static const char *template_of(const struct export_choice *c, const struct export_format *as)
 {
-	if (strcmp(e->as, "csv") && strcmp(e->as, "xlsx"))
-		return e->as;
-	if (e->choice.reuse)
+	if (strcmp(as->name, "csv") && strcmp(as->name, "xlsx"))
+		return as->name;
+	if (c->reuse)
 		return "eco-organisme";
-	if (e->choice.events)
-		return e->c->french ? "evenements" : "events";
-	return e->c->french ? "appareils" : "devices";
+	if (c->events)
+		return as->french ? "evenements" : "events";
+	return as->french ? "appareils" : "devices";
 }
 
 /* Adds all devices up before the first row is written. */
-static int write_reuse(struct exporting *e, struct template *t, bool progress, struct fault *f)
+static int write_reuse(const struct export_choice *c, struct template *t, struct fault *f)
 {
-	struct reuse *r = reuse_begin(&e->choice, e->c->home, f);
-	const int rc = !r || export_each(e->c, &e->choice, progress, reuse_device, r, f) < 0
+	struct reuse *r = reuse_begin(c, c->home, f);
+	const int rc = !r || export_each(c, reuse_device, r, f) < 0
 		       ? -1 : reuse_rows(r, template_row, t, f);
 	const char *lacks = rc == 0 ? reuse_without_siret(r) : NULL;
-	if (lacks && !e->c->quiet)
-		fprintf(e->c->err, _("the workshop %s has no SIRET in the member log. To add the "
+	if (lacks && !c->is_quiet)
+		observer_notice(_("the workshop %s has no SIRET in the member log. To add the "
 				     "number to the export, edit a copy of the template "
 				     "eco-organisme.csv (see man trac). In the cell below the "
 				     "title \"siret\", write an equals sign (which marks a fixed "
@@ -303,17 +292,17 @@ static int write_reuse(struct exporting *e, struct template *t, bool progress, s
 	return rc;
 }
 
-static int write_table(struct exporting *e, bool progress, struct fault *f)
+static int write_table(const struct export_choice *c, const struct export_format *as,
+		       struct fault *f)
 {
 	struct template *t = malloc(sizeof *t);
-	const bool book = !strcmp(e->as, "xlsx") || (e->path && ends_in(e->path, ".xlsx"));
 	if (!t)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	int rc = template_open(t, e->c->home, template_of(e), book, e->out, f);
-	if (rc == 0 && e->choice.reuse)
-		rc = write_reuse(e, t, progress, f);
+	int rc = template_open(t, c->home, template_of(c, as), as->is_workbook, c->out, f);
+	if (rc == 0 && c->reuse)
+		rc = write_reuse(c, t, f);
 	else if (rc == 0)
-		rc = export_each(e->c, &e->choice, progress, template_row, t, f);
+		rc = export_each(c, template_row, t, f);
 	if (rc == 0)
 		rc = template_finish(t, f);
 	template_close(t);
@@ -323,163 +312,25 @@ static int write_table(struct exporting *e, bool progress, struct fault *f)
 
 /* --- EPCIS --- */
 
-static int write_epcis(struct exporting *e, bool progress, struct fault *f)
+static int write_epcis(const struct export_choice *c, struct fault *f)
 {
 	struct epcis document;
-	if (!e->choice.events)
+	if (!c->events)
 		return fault_set(f, FAULT_USAGE, "EPCIS describes events, not devices. Run trac "
 						 "export events --as epcis");
-	if (epcis_begin(&document, e->out, e->c->home, f) < 0
-	    || export_each(e->c, &e->choice, progress, epcis_row, &document, f) < 0)
+	if (epcis_begin(&document, c->out, c->home, f) < 0
+	    || export_each(c, epcis_row, &document, f) < 0)
 		return -1;
 	epcis_finish(&document);
 	return 0;
 }
 
-/* --- where it goes --- */
-
-static int open_out(struct exporting *e, struct fault *f)
+int export_write(const struct export_choice *choice, const struct export_format *format,
+		 struct fault *f)
 {
-	e->out = e->c->out;
-	if (!e->path && !strcmp(e->as, "xlsx") && isatty(fileno(e->out)))
-		return fault_set(f, FAULT_USAGE, "a workbook cannot be printed to the terminal. "
-						 "Specify a file with -o FILE.xlsx");
-	if (!e->path)
-		return 0;
-	const mode_t hidden = umask(022);
-	umask(hidden);
-	if (file_begin(&e->file, e->path, 0666 & ~hidden, FILE_REPLACE, f) < 0)
-		return -1;
-	const int fd = fcntl(e->file.fd, F_DUPFD_CLOEXEC, 0);
-	e->out = fd < 0 ? NULL : fdopen(fd, "w");
-	if (e->out)
-		return 0;
-	fault_set(f, FAULT_IO, "%s: cannot be written: %s", e->path, strerror(errno));
-	file_drop(&e->file);
-	return -1;
+	if (!strcmp(format->name, "json"))
+		return export_each(choice, lines_row, choice->out, f);
+	if (!strcmp(format->name, "epcis"))
+		return write_epcis(choice, f);
+	return write_table(choice, format, f);
 }
-
-static int close_out(struct exporting *e, int rc, struct fault *f)
-{
-	const bool bad = ferror(e->out) || fflush(e->out) != 0;
-	if (rc == 0 && bad)
-		rc = fault_set(f, FAULT_IO, "%s could not be written: is the disk full?",
-			       e->path ? e->path : "the output");
-	if (!e->path)
-		return rc;
-	fclose(e->out);
-	if (rc == 0)
-		return file_end(&e->file, f);
-	file_drop(&e->file);
-	return -1;
-}
-
-static int read_choice(struct exporting *e, const struct arguments *a, struct fault *f)
-{
-	const char *of = a->operand[0], *from = given(a, "from"), *to = given(a, "to");
-	struct export_choice *c = &e->choice;
-	const bool devices = !strcmp(of, "devices") || !strcmp(of, "appareils");
-	c->events = !strcmp(of, "events") || !strcmp(of, "événements") || !strcmp(of, "evenements");
-	c->reuse = !strcmp(of, "reuse") || !strcmp(of, "réemploi") || !strcmp(of, "reemploi");
-	c->given = a;
-	c->member = given(a, "member");
-	if (!devices && !c->events && !c->reuse)
-		return fault_set(f, FAULT_USAGE, "cannot export \"%s\". Choose devices, events or "
-						 "reuse",
-				 quote_text(of).text);
-	if ((from && asked_month("from", from, c->from, f) < 0)
-	    || (to && asked_month("to", to, c->to, f) < 0))
-		return -1;
-	return !from || !to || strcmp(c->from, c->to) <= 0 ? 0
-		: fault_set(f, FAULT_USAGE, "--from %s is after --to %s", from, to);
-}
-
-static int run(struct context *c, const struct arguments *a, struct fault *f)
-{
-	struct exporting e = { .c = c, .as = given(a, "as"), .path = given(a, "output") };
-	if (given(a, "after") || given(a, "wait"))
-		return feed_export(c, a, f);
-	huge_pages_for_heap();
-	if (!e.as)
-		e.as = e.path && ends_in(e.path, ".xlsx") ? "xlsx"
-			: e.path && ends_in(e.path, ".csv") ? "csv" : "json";
-	if (read_choice(&e, a, f) < 0)
-		return -1;
-	if (e.choice.reuse && !given(a, "as") && !strcmp(e.as, "json"))
-		e.as = "csv";
-	if (e.choice.reuse && (!strcmp(e.as, "json") || !strcmp(e.as, "epcis")))
-		return fault_set(f, FAULT_USAGE, "trac export reuse cannot write JSON or EPCIS. "
-						 "Set --as to csv, xlsx, or the name of a table "
-						 "template");
-	if (e.choice.reuse && !e.choice.member && !given(a, "donor") && !given(a, "lot"))
-		e.choice.member = asked_default_member(c, e.own);
-	if (open_out(&e, f) < 0)
-		return -1;
-	e.choice.out = e.out;
-	const bool progress = !c->quiet && !c->json && (e.path || !isatty(fileno(e.out)));
-	int rc = !strcmp(e.as, "json") ? export_each(c, &e.choice, progress, lines_row, &e, f)
-		: !strcmp(e.as, "epcis") ? write_epcis(&e, progress, f)
-		: write_table(&e, progress, f);
-	rc = close_out(&e, rc, f);
-	if (rc == 0 && e.path && !c->quiet)
-		fprintf(c->out, _("%s: written\n"), safe(e.path));
-	return rc;
-}
-
-static void complete(const struct completion *request)
-{
-	static const char *const formats[] = { "json", "csv", "xlsx", "epcis" };
-	if (!complete_is_option(request, "as"))
-		return;
-	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
-		complete_offer(request, formats[i]);
-}
-
-static const struct option_row option[] = {
-	{ "as", 'a', "FORMAT", false,
-	  N_("json (one object per line), csv, xlsx, epcis, or a partner's template") },
-	{ "donor", 'd', "SIRET", false, N_("only devices of this donor: its SIRET, SIREN, RNA or name") },
-	{ "lot", 'l', "LOT", false, N_("only devices of this lot") },
-	{ "from", 0, "YYYY-MM", false, N_("the first month to include") },
-	{ "to", 0, "YYYY-MM", false, N_("the last month to include") },
-	{ "member", 0, "NAME", false, N_("only the devices or events that this member recorded") },
-	{ "output", 'o', "FILE", false, N_("write to this file; its extension sets the default "
-					   "format") },
-	{ "after", 0, "CURSOR", false,
-	  N_("export only events stored after this cursor, which the previous export printed; the "
-	     "first time, use \"start\" or \"now\"") },
-	{ "wait", 0, NULL, false, N_("with --after: wait until there is an event") },
-	{ NULL, 0, NULL, false, NULL },
-};
-
-const struct verb verb_export = {
-	.name = "export", .operands = "devices|events|reuse", .least = 1, .most = 1,
-	.summary = N_("export devices or events for other software"),
-	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS (events only).\n"
-		     "Personal fields are never exported. Texts typed at this workshop, such as "
-		     "lot\n"
-		     "names, may be exported in full: check them for names.\n\n"
-		     "--from and --to give a range of months, and select the devices that have an\n"
-		     "event in it. --member selects those with an event recorded by that member.\n"
-		     "\n"
-		     "A template (CSV or a workbook) defines the table that a partner expects.\n"
-		     "Line 1 has the column titles. Line 2 has the field for each column, such as\n"
-		     "serial, model or graded.grade. An optional line 3 translates values:\n"
-		     "reuse=Réemploi|weee=DEEE. Store CSV templates in the subdirectory export of\n"
-		     "the data directory.\n\n"
-		     "\"trac export reuse\" writes the quarterly report for an éco-organisme (a "
-		     "French\n"
-		     "body that organises reuse and recycling). The report's columns, equipment\n"
-		     "categories and default weights are only proposals, which that body must\n"
-		     "accept. To change them, copy eco-organisme.csv and usual-weights.csv from\n"
-		     "/usr/share/tracd/export to your export subdirectory, and edit the copies in "
-		     "a\n"
-		     "spreadsheet.\n\n"
-		     "Example:\n"
-		     "  trac export devices --from 2026-01 -o devices.xlsx"),
-	.json = "One object per line: a device as in trac show --json, or an EVENT\n"
-		"with the \"identifiers\" of its device.\n"
-		"With --after: one EVENT per line, as in GET /events, then {\"cursor\"},\n"
-		"with \"restarted\" after a restore",
-	.option = option, .run = run, .complete = complete,
-};

@@ -1,13 +1,13 @@
-/* Lists the events of a period, and looks up each of their devices once. */
-#include "cli/workshop/export/export_period.h"
+/* Finds the devices that have an event in a range of months. tracd lists those events, and their
+ * devices are looked up in small batches, so that tracd can record between two requests. */
+#include "cli/workshop/export/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
-#include "cli/terminal/verb.h"
-#include "cli/terminal/wrap.h"
+#include "cli/core/output/observer.h"
 #include "proto/base/array.h"
 #include "proto/wire/unpack.h"
 
@@ -23,7 +23,7 @@ struct exported_log {
 };
 
 struct period {
-	struct context *c;
+	const char *home;
 	export_device *take;
 	void *ctx;
 	struct reach *reach;
@@ -125,7 +125,7 @@ static int take_batch(struct period *p, struct fault *f)
 		return 0;
 	qsort(p->event, p->event_count, sizeof *p->event, compare_references);
 	int rc = query_run(&q,
-			   &(struct query_request){ .home = p->c->home,
+			   &(struct query_request){ .home = p->home,
 						    .list = p->device,
 						    .count = p->device_count,
 						    .only_verifies = true },
@@ -171,10 +171,10 @@ static int take_page(struct period *p, const Trac__ExplainReply *page, struct fa
 }
 
 /* Sums for other members would lack what they recorded in logs that this node does not hold. */
-static bool needs_all_logs(const struct context *c, const struct export_choice *choice)
+static bool needs_all_logs(const struct export_choice *choice)
 {
 	char own[MEMBER_NAME_MAX + 1] = "";
-	home_member(c->home, own);
+	home_member(choice->home, own);
 	return choice->reuse && !(choice->member && !strcmp(choice->member, own));
 }
 
@@ -189,11 +189,11 @@ static int take_pages(struct period *p, const struct export_choice *choice, stru
 	asked.to = *choice->to ? (char *)choice->to : NULL;
 	asked.structure = (char *)choice->member;
 	q.asked = &asked;
-	q.has_here = q.here = !needs_all_logs(p->c, choice);
+	q.has_here = q.here = !needs_all_logs(choice);
 	request.body_case = TRAC__REQUEST__BODY_EXPLAIN;
 	request.explain = &q;
 	do {
-		Trac__Reply *next = client_ask_once(p->c->home, &request, TRAC__REPLY__BODY_EXPLAIN,
+		Trac__Reply *next = client_ask_once(p->home, &request, TRAC__REPLY__BODY_EXPLAIN,
 						    f);
 		unpack_free(page);
 		page = next;
@@ -207,16 +207,15 @@ static int take_pages(struct period *p, const struct export_choice *choice, stru
 	return rc;
 }
 
-int export_period(struct context *c, const struct export_choice *choice, export_device *take,
-		  void *ctx, struct reach *reach, struct fault *f)
+int export_period(const struct export_choice *choice, export_device *take, void *ctx,
+		  struct reach *reach, struct fault *f)
 {
-	struct period p = { .c = c, .take = take, .ctx = ctx, .reach = reach };
-	p.typed = typed_open(c->home);
+	struct period p = { .home = choice->home, .take = take, .ctx = ctx, .reach = reach };
+	p.typed = typed_open(choice->home);
 	const int rc = take_pages(&p, choice, f);
 	typed_close(p.typed);
 	if (rc == 0 && p.is_cut)
-		wrap_format(
-			c->err,
+		observer_notice(
 			_("Warning: this export is incomplete. A serial number or other identifier "
 			  "appears in more events than one query can return. Any device that has "
 			  "this identifier is missing from the export, or lacks some events.\n"));

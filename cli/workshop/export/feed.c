@@ -1,5 +1,5 @@
 /* Verifies a page of the feed and converts it to JSON. Typed texts remain codes. */
-#include "cli/workshop/export/feed.h"
+#include "cli/workshop/export/export.h"
 
 #include <poll.h>
 #include <string.h>
@@ -9,7 +9,6 @@
 #include "cli/core/output/json_line.h"
 #include "cli/core/wording/name.h"
 #include "cli/core/wording/view_json.h"
-#include "cli/workshop/export/export.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/cursor.h"
 #include "proto/wire/unpack.h"
@@ -132,20 +131,7 @@ json_t *feed_read(struct client *c, const char *after, unsigned most, struct fau
 	return page;
 }
 
-/* --- the command --- */
-
-static int check_options(const struct arguments *a, struct fault *f)
-{
-	bool is_valid = !strcmp(a->operand[0], "events") && given(a, "after");
-	for (unsigned i = 0; i < a->given_count; i++)
-		is_valid &= !strcmp(a->given[i].name, "after") || !strcmp(a->given[i].name, "wait");
-	return is_valid ? 0
-			: fault_set(f, FAULT_USAGE,
-				    "--after can only be used like this: trac export events "
-				    "--after CURSOR [--wait]. CURSOR is the position that the "
-				    "previous export printed; the first time, use \"start\" or "
-				    "\"now\"");
-}
+/* --- the feed as a file --- */
 
 static void print_line(FILE *out, const json_t *json)
 {
@@ -153,19 +139,18 @@ static void print_line(FILE *out, const json_t *json)
 	fputc('\n', out);
 }
 
-int feed_export(struct context *c, const struct arguments *a, struct fault *f)
+int feed_write(const char *home, const char *after, bool waits, FILE *out, struct fault *f)
 {
 	struct client client;
-	if (check_options(a, f) < 0 || client_open(&client, c->home, f) < 0)
+	if (client_open(&client, home, f) < 0)
 		return -1;
 	client.repeats = true; /* a restart of tracd does not end the wait */
-	bool waits = given(a, "wait");
 	json_t *restarted = json_array();
-	json_t *page = read_page(&client, given(a, "after"), FEED_EVENTS_MAX, f);
+	json_t *page = read_page(&client, after, FEED_EVENTS_MAX, f);
 	for (; page; page = read_next(&client, page, FEED_EVENTS_MAX, f)) {
 		const json_t *events = json_object_get(page, "events");
 		for (size_t i = 0; i < json_array_size(events); i++)
-			print_line(c->out, json_array_get(events, i));
+			print_line(out, json_array_get(events, i));
 		waits &= feed_is_empty(page);
 		json_array_extend(restarted, json_object_get(page, "restarted"));
 		if (!has_more(page) && !waits)
@@ -183,7 +168,7 @@ int feed_export(struct context *c, const struct arguments *a, struct fault *f)
 		return -1;
 	json_object_del(page, "events");
 	json_object_del(page, "more");
-	print_line(c->out, page);
+	print_line(out, page);
 	json_decref(page);
 	return 0;
 }

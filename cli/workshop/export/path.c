@@ -7,6 +7,7 @@
 #include "cli/core/output/body.h"
 #include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/export/export.h"
+#include "cli/workshop/export/internal.h"
 #include "cli/workshop/export/reuse.h"
 #include "cli/workshop/files/title.h"
 #include "proto/device/device.h"

@@ -12,9 +12,6 @@
 #include "cli/core/output/said.h"
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
-#include "cli/render/indicator_options.h"
-#include "cli/terminal/verb.h"
-#include "cli/terminal/wrap.h"
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/publish/publish.h"
 #include "proto/event/commune.h"
@@ -23,29 +20,10 @@
 
 /* The index from which a département without a workshop is marked: 6.0. */
 #define FRAGILE 600
-#define FIGURE "I23"
 /* Rows among which the titles are looked for. */
 #define TITLE_ROWS 20
 #define POPULATION_MAX 100000000
 #define FRAGILITY_MAX 1000
-
-/* More than there are départements and territories overseas. */
-#define TERRITORIES_MAX 128
-
-struct territory {
-	char code[4];
-	uint64_t population;           /* 0: not said */
-	unsigned fragility;            /* hundredths; 0: not said */
-	uint64_t given;                /* devices for low-income households (I03) */
-	enum figure_status status;     /* of given */
-	unsigned workshops;
-};
-
-struct territories {
-	unsigned count;
-	struct territory at[TERRITORIES_MAX];
-	struct figure_doubts doubts;   /* about a département to which nothing is attributed */
-};
 
 /* The one with this code, which is added if it is missing. NULL: there are too many. */
 static struct territory *territory_of(struct territories *t, const char *code)
@@ -188,9 +166,7 @@ static int rows_read(struct territories *t, struct csv *c, struct fault *f)
 	return rc < 0 ? fault_prefix(f, "line %u", c->row_line) : 0;
 }
 
-/* Adds what a file says: CSV or a workbook with a column of départements, and one of inhabitants or
- * of the index, or both. */
-static int territories_read(struct territories *t, const char *path, struct fault *f)
+int territories_read(struct territories *t, const char *path, struct fault *f)
 {
 	struct source source;
 	struct csv csv = { .in = NULL };
@@ -209,17 +185,16 @@ static int territories_read(struct territories *t, const char *path, struct faul
 /* --- what the network says --- */
 
 /* Asks for I03 by destination, narrowed down as the options say. */
-static int given_ask(struct context *c, const struct arguments *a, struct territories *t,
+static int given_ask(const struct indicator_request *selected, struct territories *t,
 		     struct fault *f)
 {
 	static char id[] = "I03";
 	char *figure[] = { id };
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
-	const struct indicator_request selected = indicator_options(c, a);
 	struct asked_room room;
 	int rc = 0;
-	if (asked_fill(&q, &selected, &room, f) < 0)
+	if (asked_fill(&q, selected, &room, f) < 0)
 		return -1;
 	q.has_by = true;
 	q.by = TRAC__GROUP_BY__BY_DESTINATION;
@@ -227,7 +202,7 @@ static int given_ask(struct context *c, const struct arguments *a, struct territ
 	q.figure = figure;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *r = client_ask_once(selected->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const Trac__Figure *one = r->indicators->figure[i];
 		struct territory *at = one->group ? territory_of(t, one->group) : NULL;
@@ -249,14 +224,14 @@ static int given_ask(struct context *c, const struct arguments *a, struct territ
 	return r ? rc : -1;
 }
 
-static int workshops_ask(struct context *c, struct territories *t, struct fault *f)
+static int workshops_ask(const char *home, struct territories *t, struct fault *f)
 {
 	Trac__Request request = TRAC__REQUEST__INIT;
 	Trac__Empty nothing = TRAC__EMPTY__INIT;
 	char code[4];
 	request.body_case = TRAC__REQUEST__BODY_MEMBERS;
 	request.members = &nothing;
-	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_MEMBERS, f);
+	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_MEMBERS, f);
 	for (size_t i = 0; r && i < r->members->n_member; i++) {
 		const Trac__MemberRow *m = r->members->member[i];
 		if (m->revoked || !m->member || m->member->role != TRAC__ROLE__WORKSHOP)
@@ -270,7 +245,7 @@ static int workshops_ask(struct context *c, struct territories *t, struct fault 
 	return r ? 0 : -1;
 }
 
-/* --- output --- */
+/* --- the result --- */
 
 /* The most fragile first, then by code. */
 static int territory_compare(const void *left, const void *right)
@@ -281,118 +256,26 @@ static int territory_compare(const void *left, const void *right)
 	return strcmp(a->code, b->code);
 }
 
-static bool is_left_alone(const struct territory *t)
+bool territory_is_unserved(const struct territory *t)
 {
 	return t->fragility >= FRAGILE && t->workshops == 0;
 }
 
-/* Devices for 10,000 inhabitants; "-" if that is not known. */
-static const char *rate_text(const struct territory *t, bool french, char out[NUMBER_TEXT])
+const char *territory_rate(const struct territory *t, bool french, char out[NUMBER_TEXT])
 {
 	const uint64_t people = t->status == FIGURE_UNKNOWN ? 0 : t->population;
 	return ratio_text(t->given * 10000, people, 2, french, out);
 }
 
-static const char *fragility_text(const struct territory *t, bool french, char out[NUMBER_TEXT])
+int territories_count(struct territories *t, const struct indicator_request *selected,
+		      struct fault *f)
 {
-	return ratio_text(t->fragility, t->fragility ? 100 : 0, 1, french, out);
-}
-
-static int print_table(struct context *c, const struct territories *t, struct fault *f)
-{
-	const struct figure *d = figure_find(FIGURE);
-	char n[5][NUMBER_TEXT];
-	struct text_table table;
-	fprintf(c->out, "%s  %s\n\n", d->id, c->french ? d->label_fr : d->label);
-	table_start(&table);
-	table_column(&table, _("DEPARTMENT"), COLUMN_LEFT);
-	table_column(&table, _("IFN"), COLUMN_RIGHT);
-	table_column(&table, _("WORKSHOPS"), COLUMN_RIGHT);
-	table_column(&table, _("DEVICES"), COLUMN_RIGHT);
-	table_column(&table, _("INHABITANTS"), COLUMN_RIGHT);
-	table_column(&table, _("PER 10,000"), COLUMN_RIGHT);
-	table_column(&table, "", COLUMN_LEFT);
-	for (unsigned i = 0; i < t->count; i++) {
-		const struct territory *one = &t->at[i];
-		table_line(&table);
-		table_cell(&table, "%s %s", *one->code ? one->code : "-", department_name(one->code));
-		table_cell(&table, "%s", fragility_text(one, c->french, n[0]));
-		table_cell(&table, "%u", one->workshops);
-		table_cell(&table, "%s", status_text(one->status,
-			   number_text(one->given, c->french, n[1]), n[4]));
-		table_cell(&table, "%s", one->population ?
-			   number_text(one->population, c->french, n[2]) : "-");
-		table_cell(&table, "%s", rate_text(one, c->french, n[3]));
-		table_cell(&table, "%s", is_left_alone(one) ? _("fragile, no workshop") : "");
-	}
-	return table_print(&table, c->out, f);
-}
-
-static json_t *known(const char *text)
-{
-	return strcmp(text, "-") ? json_text(text) : json_null();
-}
-
-static int print_json(struct context *c, const struct territories *t, struct fault *f)
-{
-	char n[2][NUMBER_TEXT];
-	json_t *list = json_array();
-	for (unsigned i = 0; i < t->count; i++) {
-		const struct territory *one = &t->at[i];
-		json_array_append_new(list, json_pack(
-			"{s:o, s:o, s:I, s:o, s:o, s:o, s:i, s:b, s:s}",
-			"department", json_text(one->code),
-			"name", json_text(department_name(one->code)),
-			"devices", (json_int_t)one->given, "population",
-			one->population ? json_integer((json_int_t)one->population) : json_null(),
-			"per_10000", known(rate_text(one, false, n[0])),
-			"ifn", known(fragility_text(one, false, n[1])),
-			"workshops", (int)one->workshops, "left_alone", is_left_alone(one),
-			"status", figure_status_name(one->status)));
-	}
-	return json_print(c->out, json_pack("{s:s, s:o}", "id", FIGURE, "departments", list), f);
-}
-
-static int print_csv(struct context *c, const struct territories *t)
-{
-	char n[2][NUMBER_TEXT];
-	fputs("department,name,devices,population,per_10000,ifn,workshops,left_alone,status\r\n",
-	      c->out);
-	for (unsigned i = 0; i < t->count; i++) {
-		const struct territory *one = &t->at[i];
-		const char *rate = rate_text(one, false, n[0]);
-		const char *ifn = fragility_text(one, false, n[1]);
-		fprintf(c->out, "%s,\"%s\",%llu,", one->code, department_name(one->code),
-			(unsigned long long)one->given);
-		if (one->population)
-			fprintf(c->out, "%llu", (unsigned long long)one->population);
-		fprintf(c->out, ",%s,%s,%u,%s,%s\r\n", strcmp(rate, "-") ? rate : "",
-			strcmp(ifn, "-") ? ifn : "", one->workshops,
-			is_left_alone(one) ? "true" : "false", figure_status_name(one->status));
-	}
-	return 0;
-}
-
-int indicators_fragile(struct context *c, const struct arguments *a, struct fault *f)
-{
-	struct territories t = { .count = 0 };
-	if (given(a, "by") || given(a, "recompute") || given(a, "budget") || given(a, "target") ||
-	    a->count > 1 || (a->count == 1 && figure_find(a->operand[0]) != figure_find(FIGURE)))
-		return fault_set(f, FAULT_USAGE, "--population always computes the indicator I23 "
-						 "by département. You cannot combine it with "
-						 "another indicator, or with --by, --budget, "
-						 "--target or --recompute");
-	for (unsigned i = 0; given_at(a, "population", i); i++) {
-		if (territories_read(&t, given_at(a, "population", i), f) < 0)
-			return -1;
-	}
-	if (given_ask(c, a, &t, f) < 0 || workshops_ask(c, &t, f) < 0)
+	if (given_ask(selected, t, f) < 0 || workshops_ask(selected->home, t, f) < 0)
 		return -1;
-	for (unsigned i = 0; i < t.count; i++) {
-		if (!t.at[i].given && t.at[i].status == FIGURE_EXACT)
-			t.at[i].status = figure_status_of(0, &t.doubts).status;
+	for (unsigned i = 0; i < t->count; i++) {
+		if (!t->at[i].given && t->at[i].status == FIGURE_EXACT)
+			t->at[i].status = figure_status_of(0, &t->doubts).status;
 	}
-	qsort(t.at, t.count, sizeof *t.at, territory_compare);
-	return c->json ? print_json(c, &t, f) :
-	       given(a, "csv") ? print_csv(c, &t) : print_table(c, &t, f);
+	qsort(t->at, t->count, sizeof *t->at, territory_compare);
+	return 0;
 }

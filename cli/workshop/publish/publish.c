@@ -11,7 +11,8 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/terminal/verb.h"
+#include "cli/workshop/publish/internal.h"
+#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
 #include "proto/note/note.h"
@@ -53,20 +54,6 @@ static void folder_clear(struct folder *w)
 
 /* --- what is asked --- */
 
-static int options_check(const struct arguments *a, struct fault *f)
-{
-	static const char *const other[] = { "by", "region", "department", "origin", "destination",
-					     "member",
-					     "agreement", "budget", "target", "recompute", "csv" };
-	for (size_t i = 0; i < sizeof other / sizeof *other; i++) {
-		if (given(a, other[i]))
-			return fault_set(f, FAULT_USAGE,
-				"--publish writes all départements and months, and cannot be "
-				"combined with --%s", other[i]);
-	}
-	return 0;
-}
-
 /* Takes the slashes at the end off. */
 static void cut_slashes(char *path)
 {
@@ -93,9 +80,9 @@ static int path_read(struct folder *w, const char *dir, struct fault *f)
 }
 
 /* The months and the threshold: as given, else those of the publication that --at names. */
-static int period_read(struct folder *w, const struct arguments *a, struct fault *f)
+static int period_read(struct folder *w, const struct publish_request *q, struct fault *f)
 {
-	const char *from = given(a, "from"), *to = given(a, "to"), *least = given(a, "threshold");
+	const char *from = q->from, *to = q->to, *least = q->threshold;
 	uint64_t number;
 	snprintf(w->p.from, sizeof w->p.from, "%s", w->was.from);
 	snprintf(w->p.to, sizeof w->p.to, "%s", w->was.to);
@@ -128,10 +115,12 @@ static int households_at(struct publishing *p, const Trac__HorizonReply *r, stru
 	return 0;
 }
 
-int publish_horizon(struct context *c, struct publishing *p, struct fault *f)
+/* Has tracd compute p->horizon, which is the present snapshot if it is empty. */
+static int publish_horizon(const char *home, bool shows_progress, struct publishing *p,
+			   struct fault *f)
 {
 	struct horizon_text text;
-	Trac__Reply *r = horizon_compute(c->home, !c->quiet && !c->json, &p->horizon, NULL, NULL,
+	Trac__Reply *r = horizon_compute(home, shows_progress, &p->horizon, NULL, NULL,
 					 f);
 	if (!r)
 		return -1;
@@ -147,17 +136,17 @@ int publish_horizon(struct context *c, struct publishing *p, struct fault *f)
 }
 
 /* Has tracd compute the horizon; one of now unless --at names another. */
-static int horizon_take(struct context *c, struct folder *w, const struct arguments *a,
+static int horizon_take(struct folder *w, const struct publish_request *q,
 			struct fault *f)
 {
-	const char *at = given(a, "at");
+	const char *at = q->at;
 	if (at && horizon_file_read(at, &w->p.horizon, &w->p.note, f) < 0)
 		return -1;
 	if (w->p.note.used && publication_claim((struct span){ w->p.note.data, w->p.note.used },
 						&w->was,
 						f) < 0)
 		return fault_prefix(f, "%s/" PUBLICATION_FILE, at);
-	return publish_horizon(c, &w->p, f);
+	return publish_horizon(q->home, q->shows_progress, &w->p, f);
 }
 
 /* --- the files --- */
@@ -181,11 +170,11 @@ static int files_make(struct folder *w, struct fault *f)
 	return 0;
 }
 
-int publish_members(struct context *c, struct buffer *out, struct fault *f)
+int publish_members(const char *home, struct buffer *out, struct fault *f)
 {
 	struct client client;
 	int rc;
-	if (client_open(&client, c->home, f) < 0)
+	if (client_open(&client, home, f) < 0)
 		return -1;
 	rc = client_lookup(&client, "tracd-publication", TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, out,
 			   NULL, f);
@@ -193,7 +182,7 @@ int publish_members(struct context *c, struct buffer *out, struct fault *f)
 	return rc;
 }
 
-int publish_sign(struct context *c, const struct publication *p, struct buffer *note,
+int publish_sign(const char *home, const struct publication *p, struct buffer *note,
 		 struct fault *f)
 {
 	Trac__PublicationRequest q = TRAC__PUBLICATION_REQUEST__INIT;
@@ -215,7 +204,7 @@ int publish_sign(struct context *c, const struct publication *p, struct buffer *
 	q.file = pointer;
 	request.body_case = TRAC__REQUEST__BODY_SIGN_PUBLICATION;
 	request.sign_publication = &q;
-	r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_SIGN_PUBLICATION, f);
+	r = client_ask_once(home, &request, TRAC__REPLY__BODY_SIGN_PUBLICATION, f);
 	if (!r)
 		return -1;
 	write_bytes(note, r->sign_publication->note.data, r->sign_publication->note.len);
@@ -223,7 +212,7 @@ int publish_sign(struct context *c, const struct publication *p, struct buffer *
 	return 0;
 }
 
-static int sign(struct context *c, struct folder *w, struct fault *f)
+static int sign(const char *home, struct folder *w, struct fault *f)
 {
 	struct publication p = { .threshold = w->p.threshold, .count = SIGNED };
 	memcpy(p.from, w->p.from, sizeof p.from);
@@ -232,9 +221,9 @@ static int sign(struct context *c, struct folder *w, struct fault *f)
 		snprintf(p.file[i].name, sizeof p.file[i].name, "%s", w->file[i].name);
 		hash_bytes(w->file[i].bytes.data, w->file[i].bytes.used, &p.file[i].hash);
 	}
-	if (publish_sign(c, &p, &w->file[NOTE].bytes, f) < 0)
+	if (publish_sign(home, &p, &w->file[NOTE].bytes, f) < 0)
 		return -1;
-	return publish_members(c, &w->file[MEMBERS].bytes, f);
+	return publish_members(home, &w->file[MEMBERS].bytes, f);
 }
 
 /* --- the same again --- */
@@ -290,51 +279,71 @@ static int carry(struct folder *w, const char *at, struct fault *f)
 
 /* --- all --- */
 
-static int publish_print(struct context *c, const struct folder *w, bool again, struct fault *f)
+static int make(struct folder *w, const struct publish_request *q, struct fault *f)
 {
-	if (c->json)
-		return json_print(c->out,
-				  json_pack("{s:o, s:s, s:s, s:i, s:b}", "folder",
-					    json_path(w->path), "from", w->p.from, "to", w->p.to,
-					    "threshold", (int)w->p.threshold, "again", (int)again),
-				  f);
-	if (c->quiet)
-		return 0;
-	fprintf(c->out, _("%s: the indicators from %s to %s, for an open-data portal\n"),
-			safe(w->path),
-		w->p.from, w->p.to);
-	if (again)
-		fprintf(c->out, _("the files were recomputed from this node's logs, and are "
-				  "identical to the published ones\n"));
-	else
-		fprintf(c->out, _("the publication is signed; anyone can verify it with: trac "
-				  "verify %s\n"),
-				safe(w->path));
-	return 0;
+	if (path_read(w, q->directory, f) < 0 || horizon_take(w, q, f) < 0
+	    || period_read(w, q, f) < 0 || publish_table(q->home, q->shows_progress, &w->p, f) < 0
+	    || publish_folder_check(w->path, w->p.from, w->p.to, f) < 0 || files_make(w, f) < 0
+	    || (is_again(w) ? carry(w, q->at, f) : sign(q->home, w, f)) < 0)
+		return -1;
+	return publish_folder_write(w->path, w->file, FILES, f);
 }
 
-static int make(struct context *c, struct folder *w, const struct arguments *a, struct fault *f)
-{
-	if (options_check(a, f) < 0 || path_read(w, given(a, "publish"), f) < 0 ||
-	    horizon_take(c, w, a, f) < 0 || period_read(w, a, f) < 0 ||
-	    publish_table(c, &w->p, f) < 0 || publish_folder_check(w->path, w->p.from, w->p.to,
-								   f) < 0 ||
-	    files_make(w, f) < 0)
-		return -1;
-	const bool again = is_again(w);
-	if ((again ? carry(w, given(a, "at"), f) : sign(c, w, f)) < 0 ||
-	    publish_folder_write(w->path, w->file, FILES, f) < 0)
-		return -1;
-	return publish_print(c, w, again, f);
-}
-
-int publish(struct context *c, const struct arguments *a, struct fault *f)
+int publish_write(const struct publish_request *q, struct publish_result *out, struct fault *f)
 {
 	struct folder *w = calloc(1, sizeof *w);
 	if (!w)
 		return fault_set(f, FAULT_IO, "not enough memory");
 	folder_init(w);
-	int rc = make(c, w, a, f);
+	const int rc = make(w, q, f);
+	*out = (struct publish_result){ .threshold = w->p.threshold, .is_reproduced = is_again(w) };
+	memcpy(out->path, w->path, sizeof out->path);
+	memcpy(out->from, w->p.from, sizeof out->from);
+	memcpy(out->to, w->p.to, sizeof out->to);
 	folder_clear(w);
 	return rc;
+}
+
+/* --- for other documents --- */
+
+struct publishing *publish_compute(const char *home, unsigned from, unsigned to, struct fault *f)
+{
+	struct publishing *p = calloc(1, sizeof *p);
+	if (!p) {
+		fault_set(f, FAULT_IO, "not enough memory");
+		return NULL;
+	}
+	buffer_init(&p->horizon, HORIZON_BYTES_MAX);
+	month_name(from, p->from);
+	month_name(to, p->to);
+	if (publish_horizon(home, false, p, f) == 0 && publish_table(home, false, p, f) == 0)
+		return p;
+	publish_destroy(p);
+	return NULL;
+}
+
+void publish_destroy(struct publishing *p)
+{
+	if (!p)
+		return;
+	buffer_clear(&p->horizon);
+	publish_clear(p);
+	free(p);
+}
+
+struct shown publish_households(const struct publishing *p, unsigned from, unsigned to,
+				 const char *place)
+{
+	struct published_line line = { .all = p,
+				       .from = from,
+				       .to = to,
+				       .level = is_department(place) ? "departement" : "" };
+	struct shown s = { .status = FIGURE_SECRET };
+	unsigned column = 0;
+	while (figure_column[column].number != PUBLISHED_HOUSEHOLDS)
+		column++;
+	snprintf(line.code, sizeof line.code, "%.3s", *place ? place : "ND");
+	const int64_t value = published_value(&line, column, &s.status);
+	s.numerator = value > 0 ? (uint64_t)value : 0;
+	return s;
 }

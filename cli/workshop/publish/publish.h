@@ -1,104 +1,78 @@
 /*
- * What trac indicators --publish writes: a folder for an open-data portal.
- *
- *	publish.c         asks tracd, has the folder signed
- *	publish_table.c   the figures by month and département, and what is hidden of them
- *	publish_files.c   its files: for programs, for people, and a README
- *	publish_folder.c  the folder, written whole or not at all
- *
- * It is in French whoever makes it, and the same figures give the same bytes.
+ * Publishes the indicators of a hub as a signed directory for an open-data portal. Small counts of
+ * households are hidden. The files are always in French, and the same indicators give the same
+ * bytes, so that another hub can reproduce a publication.
  */
-#ifndef TRAC_PUBLISH_PUBLISH_H
-#define TRAC_PUBLISH_PUBLISH_H
+#ifndef TRAC_CLI_PUBLISH_H
+#define TRAC_CLI_PUBLISH_H
+
+#include <limits.h>
 
 #include "cli/core/indicators/indicators.h"
-#include "cli/terminal/verb.h"
-#include "proto/indicators/indicators.h"
 #include "proto/publication/publication.h"
 
-#define PUBLISH_PLACES_MAX 110
+/* Each text is as the user typed it. NULL selects the default. */
+struct publish_request {
+	const char *home, *directory;
+	const char *at; /* an earlier publication or its snapshot; default: the present data */
+	const char *from, *to, *threshold; /* default: those of that publication, if any */
+	bool shows_progress;
+};
 
-struct publishing {
-	char from[8], to[8];                        /* YYYY-MM, included */
+struct publish_result {
+	char path[PATH_MAX], from[MONTH_SIZE], to[MONTH_SIZE];
 	unsigned threshold;
-	char network[NETWORK_MAX + 1], counted[HORIZON_TIME];
-	struct buffer horizon, note;                /* the text, and the note of an earlier one */
-	/* months are year * 12 + month - 1: those of all years that are published in part */
-	unsigned first, months;
-	unsigned places;
-	char place[PUBLISH_PLACES_MAX][4];          /* "": not known */
-	uint8_t order[PUBLISH_PLACES_MAX];          /* of place, by their codes */
-	uint64_t *value;                            /* owned; of a number, month and place */
-	struct backlog backlog;                     /* owned */
-	struct households households;               /* up to the month told */
-	unsigned told, told_count, told_room, reporting_count, reporting_room;
-	struct household_told *household;           /* owned, like the next */
-	struct reporting_in {
-		uint16_t first, last;
-		char place[4];
-		uint32_t workshops;
-	} *reporting;
+	bool is_reproduced; /* The files are identical to those of `at`, and keep their signature. */
 };
 
-/* A line of the tables: one period in one place. */
-struct published_line {
-	const struct publishing *all;
-	unsigned from, to;                          /* months, included */
-	char period[16], first[11], last[11];       /* "2026-03", "2026-T1", "2026" or "2026-01/2026-06" */
-	const char *level, *name;                   /* of the place */
-	char code[4];                               /* "31", "R76", "FR", "ND" */
-	const char *region;                         /* "76 Occitanie"; "": none */
-	int64_t reporting;                          /* workshops; or as published_value() */
-};
-/* Calls visit for each line, in their order. */
-void publish_lines(const struct publishing *p,
-		   void (*visit)(void *ctx, const struct published_line *line), void *ctx);
-/* The number in this column, or one of these. */
-#define PUBLISHED_SECRET (-1)
-#define PUBLISHED_NEVER (-2)                        /* it is not told of such a line, or not yet */
-int64_t published_value(const struct published_line *line, unsigned column,
-			enum figure_status *status);
-/* The hand-overs of the line's period, in the whole network, that are not yet attributed. */
-uint64_t published_unattributed(const struct published_line *line);
-/* What stands instead of a negative one. */
-const char *published_word(int64_t value);
+/* Writes the whole directory or nothing. It replaces only an earlier publication. */
+int publish_write(const struct publish_request *q, struct publish_result *out, struct fault *f);
 
-/* Has tracd compute p->horizon, which is that of now if it is empty. Call it first. */
-int publish_horizon(struct context *c, struct publishing *p, struct fault *f);
-/* Fills the table from tracd. publish_clear() frees it. */
-int publish_table(struct context *c, struct publishing *p, struct fault *f);
-void publish_clear(struct publishing *p);
-
-#define PUBLISH_BYTES_MAX (64 * 1024 * 1024)
-#define PUBLISH_SOURCE "tracd, réseau %s, état du %.10s"
-#define PUBLISH_LICENCE "Licence Ouverte 2.0"
-void publish_csv(const struct publishing *p, struct buffer *out);
-int publish_schema(const struct publishing *p, struct buffer *out, struct fault *f);
-void publish_readme(const struct publishing *p, struct buffer *out);
-void publish_french_csv(const struct publishing *p, struct buffer *out);
-int publish_book(const struct publishing *p, struct buffer *out, struct fault *f);
-
-struct publish_file {
-	const char *name;
-	struct buffer bytes;
-};
-/* Refuses a folder that holds anything but an earlier publication, all of whose months are in this
- * one. */
-int publish_folder_check(const char *dir, const char *from, const char *to, struct fault *f);
-/* Writes the folder, in place of the earlier one if there is one. */
-int publish_folder_write(const char *dir, const struct publish_file *file, unsigned count,
-			 struct fault *f);
+/* --- for other documents --- */
 
 /* Has tracd sign the months, the threshold and the files of p, and appends the note. */
-int publish_sign(struct context *c, const struct publication *p, struct buffer *note,
+int publish_sign(const char *home, const struct publication *p, struct buffer *note,
 		 struct fault *f);
 /* Appends a bundle with only the member log, which proves who signed. */
-int publish_members(struct context *c, struct buffer *out, struct fault *f);
+int publish_members(const char *home, struct buffer *out, struct fault *f);
 
-/* trac indicators --publish DIR */
-int publish(struct context *c, const struct arguments *a, struct fault *f);
+/* Returns the numbers that a publication would now contain, or NULL. A month is year * 12 + month -
+ * 1. */
+struct publishing *publish_compute(const char *home, unsigned from, unsigned to, struct fault *f);
+void publish_destroy(struct publishing *p); /* p may be NULL */
+/* Returns the published number of devices for the low-income households of a place: "31", "R76",
+ * AREA_COUNTRY, or "" for an unknown one. */
+struct shown publish_households(const struct publishing *p, unsigned from, unsigned to,
+				const char *place);
 
-/* trac indicators --population FILE (fragile.c) */
-int indicators_fragile(struct context *c, const struct arguments *a, struct fault *f);
+/* --- indicator I23: devices for low-income households, compared with the population --- */
+
+/* More than there are départements and overseas territories. */
+#define TERRITORIES_MAX 128
+
+struct territory {
+	char code[4];
+	uint64_t population; /* 0: not known */
+	unsigned fragility;  /* the digital fragility index (IFN), in hundredths; 0: not known */
+	uint64_t given;      /* indicator I03 */
+	enum figure_status status; /* of `given` */
+	unsigned workshops;
+};
+
+struct territories {
+	unsigned count;
+	struct territory at[TERRITORIES_MAX];
+	struct figure_doubts doubts; /* about a département to which nothing is attributed */
+};
+
+/* Adds the populations or indexes in a CSV file or workbook. Zero `t` before the first call. */
+int territories_read(struct territories *t, const char *path, struct fault *f);
+/* Adds the selected devices and the workshops, and puts the most fragile départements first. */
+int territories_count(struct territories *t, const struct indicator_request *selected,
+		      struct fault *f);
+/* Returns true for a fragile département without a workshop. */
+bool territory_is_unserved(const struct territory *t);
+/* Writes the devices per 10,000 inhabitants, or "-" if that is not known. Returns out. */
+const char *territory_rate(const struct territory *t, bool french, char out[NUMBER_TEXT]);
 
 #endif

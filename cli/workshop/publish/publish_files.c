@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "cli/workshop/documents/book.h"
-#include "cli/workshop/publish/publish.h"
+#include "cli/workshop/publish/internal.h"
 #include "proto/event/event.h"
 
 /* --- lines --- */

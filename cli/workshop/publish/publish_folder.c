@@ -10,7 +10,7 @@
 
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/publish/publish.h"
+#include "cli/workshop/publish/internal.h"
 #include "proto/note/note.h"
 
 /* A folder that holds more was not written by us. */

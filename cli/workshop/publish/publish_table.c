@@ -1,5 +1,5 @@
 /* The figures by month and territory, and what is told of households. */
-#include "cli/workshop/publish/publish.h"
+#include "cli/workshop/publish/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,6 @@
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/progress.h"
-#include "cli/terminal/verb.h"
 #include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -29,7 +28,7 @@ void publish_clear(struct publishing *p)
 /* --- asking --- */
 
 /* Asks for the figures at the horizon; none: for all of them. */
-static Trac__Reply *figures_take(struct context *c, const struct publishing *p,
+static Trac__Reply *figures_take(const char *home, const struct publishing *p,
 				 Trac__IndicatorRequest *q, struct fault *f)
 {
 	Trac__Request request = TRAC__REQUEST__INIT;
@@ -37,7 +36,7 @@ static Trac__Reply *figures_take(struct context *c, const struct publishing *p,
 	request.indicators = q;
 	q->has_by = q->has_at = true;
 	q->at = (ProtobufCBinaryData){ p->horizon.used, p->horizon.data };
-	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	return client_ask_once(home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 }
 
 /* --- places and numbers --- */
@@ -110,7 +109,7 @@ static int backlog_take(struct publishing *p, const Trac__IndicatorReply *r, str
 }
 
 /* Asks for a year, by the places of households or of workshops. */
-static int numbers_ask(struct context *c, struct publishing *p, unsigned first, bool by_household,
+static int numbers_ask(const char *home, struct publishing *p, unsigned first, bool by_household,
 		       struct fault *f)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
@@ -129,7 +128,7 @@ static int numbers_ask(struct context *c, struct publishing *p, unsigned first, 
 	q.by = TRAC__GROUP_BY__BY_MONTH;
 	q.n_then_by = 1;
 	q.then_by = &place;
-	Trac__Reply *r = figures_take(c, p, &q, f);
+	Trac__Reply *r = figures_take(home, p, &q, f);
 	const int rc = r && backlog_take(p, r->indicators, f) == 0 ?
 		numbers_take(p, r->indicators, f) : -1;
 	unpack_free(r);
@@ -201,7 +200,7 @@ static int periods_visit(const struct publishing *p, each_period *visit, void *c
 }
 
 struct asking {
-	struct context silent;
+	const char *home;
 	struct publishing *p;
 	struct progress bar;
 	unsigned done;
@@ -217,7 +216,7 @@ static int reporting_ask(void *ctx, unsigned first, unsigned last, bool quarter)
 	(void)quarter;
 	month_name(first, from);
 	month_name(last, to);
-	Trac__Reply *reply = horizon_compute(w->silent.home, false, &p->horizon, from, to, w->f);
+	Trac__Reply *reply = horizon_compute(w->home, false, &p->horizon, from, to, w->f);
 	if (!reply)
 		return -1;
 	const Trac__HorizonReply *r = reply->horizon;
@@ -238,12 +237,12 @@ static int reporting_ask(void *ctx, unsigned first, unsigned last, bool quarter)
 
 /* Without --from and --to: all years in which something was counted, up to the month of the
  * horizon. */
-static int period_find(struct context *c, struct publishing *p, struct fault *f)
+static int period_find(const char *home, struct publishing *p, struct fault *f)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	q.by = TRAC__GROUP_BY__BY_YEAR;
 	if (!*p->from) {
-		Trac__Reply *reply = figures_take(c, p, &q, f);
+		Trac__Reply *reply = figures_take(home, p, &q, f);
 		if (!reply)
 			return -1;
 		const Trac__IndicatorReply *r = reply->indicators;
@@ -265,10 +264,10 @@ static int period_find(struct context *c, struct publishing *p, struct fault *f)
 	return 0;
 }
 
-static int numbers_read(struct context *c, struct publishing *p, struct fault *f)
+static int numbers_read(const char *home, struct publishing *p, struct fault *f)
 {
 	for (unsigned i = 0; i < p->months / 12 * 2; i++) {
-		if (numbers_ask(c, p, p->first + i / 2 * 12, i % 2, f) < 0)
+		if (numbers_ask(home, p, p->first + i / 2 * 12, i % 2, f) < 0)
 			return -1;
 	}
 	for (unsigned i = 0; i < p->places; i++) {
@@ -280,10 +279,10 @@ static int numbers_read(struct context *c, struct publishing *p, struct fault *f
 	return 0;
 }
 
-int publish_table(struct context *c, struct publishing *p, struct fault *f)
+int publish_table(const char *home, bool shows_progress, struct publishing *p, struct fault *f)
 {
-	struct asking w = { .silent = *c, .p = p, .f = f };
-	if (period_find(c, p, f) < 0)
+	struct asking w = { .home = home, .p = p, .f = f };
+	if (period_find(home, p, f) < 0)
 		return -1;
 	p->first = month_read(p->from) / 12 * 12;
 	p->months = month_read(p->to) / 12 * 12 + 12 - p->first;
@@ -294,10 +293,9 @@ int publish_table(struct context *c, struct publishing *p, struct fault *f)
 			  sizeof *p->value);
 	if (!p->value)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	if (numbers_read(c, p, f) < 0 || households_find(p, f) < 0)
+	if (numbers_read(home, p, f) < 0 || households_find(p, f) < 0)
 		return -1;
-	w.silent.quiet = true;
-	progress_start(&w.bar, _("months"), !c->quiet && !c->json);
+	progress_start(&w.bar, _("months"), shows_progress);
 	const int rc = periods_visit(p, reporting_ask, &w);
 	progress_end(&w.bar);
 	return rc;

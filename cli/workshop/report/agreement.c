@@ -1,6 +1,6 @@
 /* Stores agreements as saved answers. Their keys are hashes, because an erasure searches only the
  * values. */
-#include "cli/workshop/report/agreement.h"
+#include "cli/workshop/report/report.h"
 
 #include <inttypes.h>
 #include <stdio.h>

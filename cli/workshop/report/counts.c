@@ -6,7 +6,6 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
-#include "cli/terminal/verb.h"
 #include "proto/event/commune.h"
 #include "proto/wire/unpack.h"
 
@@ -22,7 +21,7 @@ static Trac__IndicatorRequest select_scope(const struct report_scope *s)
 }
 
 /* by is a Trac__GroupBy or UNGROUPED, and figure ends with NULL. from 0 selects all months. */
-static Trac__Reply *ask(struct context *c, const struct report_scope *s, unsigned from, unsigned to,
+static Trac__Reply *ask(const char *home, const struct report_scope *s, unsigned from, unsigned to,
 			int by, const char *const *figure, struct fault *f)
 {
 	Trac__IndicatorRequest q = select_scope(s);
@@ -40,16 +39,16 @@ static Trac__Reply *ask(struct context *c, const struct report_scope *s, unsigne
 		q.n_figure++;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	return client_ask_once(home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 }
 
 /* Learns the role of the node. A workshop reports only its own activity. */
-static int ask_role(struct context *c, struct report *r, struct report_scope *s, struct fault *f)
+static int ask_role(const char *home, struct report *r, struct report_scope *s, struct fault *f)
 {
 	static const char *const any[] = { "I30t", NULL };
 	struct report_scope own = { .from = 0 };
-	home_member(c->home, own.member);
-	Trac__Reply *reply = ask(c, &own, s->to, s->to, UNGROUPED, any, f);
+	home_member(home, own.member);
+	Trac__Reply *reply = ask(home, &own, s->to, s->to, UNGROUPED, any, f);
 	if (!reply)
 		return -1;
 	r->is_hub = !reply->indicators->is_workshop;
@@ -70,21 +69,7 @@ static int ask_role(struct context *c, struct report *r, struct report_scope *s,
 	return 0;
 }
 
-static int ask_published(struct report_counts *n, struct context *c, const struct report_scope *s,
-			 struct fault *f)
-{
-	struct context silent = *c;
-	struct publishing *p = n->published = calloc(1, sizeof *p);
-	if (!p)
-		return fault_set(f, FAULT_IO, "not enough memory");
-	silent.quiet = true;
-	buffer_init(&p->horizon, HORIZON_BYTES_MAX);
-	month_name(s->from - 12, p->from);
-	month_name(s->to, p->to);
-	return publish_horizon(&silent, p, f) < 0 ? -1 : publish_table(&silent, p, f);
-}
-
-int counts_ask(struct report_counts *n, struct context *c, struct report *r, struct fault *f)
+int counts_ask(struct report_counts *n, const char *home, struct report *r, struct fault *f)
 {
 	static const char *const all[] = { "I01",  "I02",  "I03t", "I03",  "I03xp", "I03n", "I13",
 					   "I16",  "I16h", "I18",  "I20",  "I20c",  "I25",  "I30",
@@ -98,30 +83,34 @@ int counts_ask(struct report_counts *n, struct context *c, struct report *r, str
 	static const char *const costs[] = { "I30", "I30t", NULL };
 	struct report_scope s = r->scope;
 	*n = (struct report_counts){ .months = NULL };
-	if (ask_role(c, r, &s, f) < 0)
+	if (ask_role(home, r, &s, f) < 0)
 		return -1;
-	n->months = ask(c, &s, 0, s.to, TRAC__GROUP_BY__BY_MONTH, monthly, f);
-	n->costs = n->months ? ask(c, &s, s.from, s.to, TRAC__GROUP_BY__BY_COST_ITEM, costs, f)
+	n->months = ask(home, &s, 0, s.to, TRAC__GROUP_BY__BY_MONTH, monthly, f);
+	n->costs = n->months ? ask(home, &s, s.from, s.to, TRAC__GROUP_BY__BY_COST_ITEM, costs, f)
 			     : NULL;
 	if (!n->costs)
 		return -1;
 	const bool has_earlier = r->is_compared && counts_have_begun(n, NULL, s.from - 12);
 	for (unsigned i = NOW; i <= (has_earlier ? EARLIER : NOW); i++) {
 		const unsigned from = s.from - 12 * i, to = s.to - 12 * i;
-		n->total[i] = ask(c, &s, from, to, UNGROUPED, all, f);
+		n->total[i] = ask(home, &s, from, to, UNGROUPED, all, f);
 		if (n->total[i])
-			n->places[i] = ask(c, &s, from, to, TRAC__GROUP_BY__BY_DESTINATION, given,
-					   f);
+			n->places[i] = ask(home, &s, from, to, TRAC__GROUP_BY__BY_DESTINATION,
+					   given, f);
 		if (n->places[i] && r->is_hub)
-			n->workshops[i] = ask(c, &s, from, to, TRAC__GROUP_BY__BY_STRUCTURE,
+			n->workshops[i] = ask(home, &s, from, to, TRAC__GROUP_BY__BY_STRUCTURE,
 					      optional, f);
 		if (!n->places[i] || (r->is_hub && !n->workshops[i]))
 			return -1;
 	}
+	if (r->is_hub && s.is_for_others) {
+		n->published = publish_compute(home, s.from - 12, s.to, f);
+		return n->published ? 0 : -1;
+	}
 	if (r->is_hub)
-		return s.is_for_others ? ask_published(n, c, &s, f) : 0;
+		return 0;
 	const Trac__IndicatorRequest selection = select_scope(&s);
-	return households_ask(&n->households, c, &selection, &s, has_earlier ? PERIODS : 1, f);
+	return households_ask(&n->households, home, &selection, &s, has_earlier ? PERIODS : 1, f);
 }
 
 void counts_clear(struct report_counts *n)
@@ -135,11 +124,7 @@ void counts_clear(struct report_counts *n)
 		unpack_free(n->places[i]);
 		unpack_free(n->workshops[i]);
 	}
-	if (n->published) {
-		buffer_clear(&n->published->horizon);
-		publish_clear(n->published);
-	}
-	free(n->published);
+	publish_destroy(n->published);
 }
 
 struct shown counts_find(const Trac__Reply *reply, const char *id, const char *group)
@@ -187,23 +172,6 @@ bool counts_have_begun(const struct report_counts *n, const char *id, unsigned m
 	return false;
 }
 
-static struct shown published_in(const struct report_counts *n, unsigned from, unsigned to,
-				 const char *place)
-{
-	struct published_line line = { .all = n->published,
-				       .from = from,
-				       .to = to,
-				       .level = is_department(place) ? "departement" : "" };
-	struct shown s = { .status = FIGURE_SECRET };
-	unsigned column = 0;
-	while (figure_column[column].number != PUBLISHED_HOUSEHOLDS)
-		column++;
-	snprintf(line.code, sizeof line.code, "%.3s", *place ? place : "ND");
-	const int64_t value = published_value(&line, column, &s.status);
-	s.numerator = value > 0 ? (uint64_t)value : 0;
-	return s;
-}
-
 struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,
 			      unsigned from, unsigned to, const char *department)
 {
@@ -211,7 +179,7 @@ struct shown counts_published(const struct report_counts *n, const struct report
 	 * from a published one could be small. */
 	if (*scope->member || *scope->area)
 		return (struct shown){ .status = FIGURE_SECRET };
-	return published_in(n, from, to, department ? department : AREA_COUNTRY);
+	return publish_households(n->published, from, to, department ? department : AREA_COUNTRY);
 }
 
 struct shown counts_residents(const struct report_counts *n, const char *area, unsigned from,
@@ -221,7 +189,7 @@ struct shown counts_residents(const struct report_counts *n, const char *area, u
 	struct figure_doubts doubts = { 0 };
 	uint64_t sum = 0;
 	while (area_next(&area, place)) {
-		const struct shown s = published_in(n, from, to, place);
+		const struct shown s = publish_households(n->published, from, to, place);
 		sum += s.numerator;
 		doubts.is_partial |= s.status != FIGURE_EXACT;
 		doubts.is_secret |= s.status == FIGURE_SECRET;

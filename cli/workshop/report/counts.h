@@ -2,7 +2,6 @@
 #ifndef TRAC_REPORT_COUNTS_H
 #define TRAC_REPORT_COUNTS_H
 
-#include "cli/terminal/verb.h"
 #include "cli/workshop/publish/publish.h"
 #include "cli/workshop/report/households.h"
 
@@ -17,7 +16,7 @@ struct report_counts {
 };
 
 /* Also sets is_hub, made_ms and threshold of r. counts_clear() is due even after a fault. */
-int counts_ask(struct report_counts *n, struct context *c, struct report *r, struct fault *f);
+int counts_ask(struct report_counts *n, const char *home, struct report *r, struct fault *f);
 void counts_clear(struct report_counts *n);
 
 /* An indicator in a group, or in total if the group is "". Without a reply it is unknown. */

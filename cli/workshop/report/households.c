@@ -7,7 +7,6 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
-#include "cli/terminal/verb.h"
 #include "proto/base/array.h"
 #include "proto/wire/unpack.h"
 
@@ -86,7 +85,7 @@ static int read_hand_overs(const char *home, unsigned from, unsigned to, struct 
 }
 
 /* Marks the hand-overs that the indicator of `asked` counts. */
-static int ask_counted(struct context *c, Trac__IndicatorRequest *asked, struct hand_overs *l,
+static int ask_counted(const char *home, Trac__IndicatorRequest *asked, struct hand_overs *l,
 		       unsigned period, unsigned indicator, struct fault *f)
 {
 	ProtobufCBinaryData event[EXPLAIN_EVENTS_MAX];
@@ -105,7 +104,7 @@ static int ask_counted(struct context *c, Trac__IndicatorRequest *asked, struct 
 		}
 		if (q.n_event == 0)
 			break;
-		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_EXPLAIN, f);
+		Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_EXPLAIN, f);
 		if (!r)
 			return -1;
 		for (size_t i = 0; i < r->explain->n_counted; i++) {
@@ -121,7 +120,7 @@ static int ask_counted(struct context *c, Trac__IndicatorRequest *asked, struct 
 	return 0;
 }
 
-static int ask_period(struct context *c, Trac__IndicatorRequest asked,
+static int ask_period(const char *home, Trac__IndicatorRequest asked,
 		      const struct report_scope *scope, unsigned period, struct hand_overs *l,
 		      struct fault *f)
 {
@@ -133,7 +132,7 @@ static int ask_period(struct context *c, Trac__IndicatorRequest asked,
 	asked.n_figure = 1;
 	for (unsigned i = GIVEN; i < (period == NOW ? INDICATORS : LOW_INCOME); i++) {
 		asked.figure = &id[i];
-		if (ask_counted(c, &asked, l, period, i, f) < 0)
+		if (ask_counted(home, &asked, l, period, i, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -207,16 +206,15 @@ static int sum_prescribers(const struct requests *closed, const struct hand_over
 	return 0;
 }
 
-int households_ask(struct report_households *out, struct context *c,
+int households_ask(struct report_households *out, const char *home,
 		   const Trac__IndicatorRequest *selection, const struct report_scope *scope,
 		   unsigned periods, struct fault *f)
 {
 	struct requests closed = { 0 };
 	struct hand_overs l = { 0 };
-	int rc = read_hand_overs(c->home, scope->from - 12 * (periods - 1), scope->to, &closed, &l,
-				 f);
+	int rc = read_hand_overs(home, scope->from - 12 * (periods - 1), scope->to, &closed, &l, f);
 	for (unsigned i = NOW; rc == 0 && i < periods; i++)
-		rc = ask_period(c, *selection, scope, i, &l, f);
+		rc = ask_period(home, *selection, scope, i, &l, f);
 	if (rc == 0)
 		keep_counted(&closed, &l);
 	for (unsigned i = NOW; rc == 0 && i < periods; i++)

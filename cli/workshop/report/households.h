@@ -5,9 +5,8 @@
 #ifndef TRAC_REPORT_HOUSEHOLDS_H
 #define TRAC_REPORT_HOUSEHOLDS_H
 
-#include "cli/terminal/verb.h"
 #include "cli/workshop/report/report.h"
-#include "cli/workshop/requests/board.h"
+#include "cli/workshop/requests/requests.h"
 #include "proto/wire/control.pb-c.h"
 
 #define COMMUNE_CODE_SIZE 6
@@ -34,7 +33,7 @@ struct report_households {
 };
 
 /* `selection` is the request for the indicators of the period NOW. */
-int households_ask(struct report_households *out, struct context *c,
+int households_ask(struct report_households *out, const char *home,
 		   const Trac__IndicatorRequest *selection, const struct report_scope *scope,
 		   unsigned periods, struct fault *f);
 

@@ -39,18 +39,18 @@ static const char *title_of(const struct member *m)
 	return *m->title ? m->title : m->name;
 }
 
-static int find_author(struct context *c, struct author *s, struct fault *f)
+static int find_author(const char *home, struct author *s, struct fault *f)
 {
 	char name[MEMBER_NAME_MAX + 1];
 	struct verifier authority;
-	if (home_authority(c->home, &authority, s->network, f) < 0
-	    || publish_members(c, &s->bundle, f) < 0
+	if (home_authority(home, &authority, s->network, f) < 0
+	    || publish_members(home, &s->bundle, f) < 0
 	    || bundle_open(&s->members, (struct span){ s->bundle.data, s->bundle.used },
 			   authority.key, f)
 		       < 0)
 		return -1;
 	verifier_format(&authority, s->key);
-	home_member(c->home, name);
+	home_member(home, name);
 	s->member = registry_by_name(s->members.registry, name);
 	return s->member
 		       ? 0
@@ -315,7 +315,7 @@ static int hash_numbers(const struct report *r, struct hash *out, struct fault *
 	return 0;
 }
 
-int report_pdf(struct context *c, const struct report *r, struct buffer *out, struct fault *f)
+int report_pdf(const char *home, const struct report *r, struct buffer *out, struct fault *f)
 {
 	struct author s = { .bundle.max = BUNDLE_WIDE_BYTES_MAX };
 	struct publication p = { .threshold = r->threshold,
@@ -326,11 +326,11 @@ int report_pdf(struct context *c, const struct report *r, struct buffer *out, st
 	int rc = -1;
 	month_name(r->scope.from, p.from);
 	month_name(r->scope.to, p.to);
-	if (find_author(c, &s, f) < 0 || hash_numbers(r, &p.file[1].hash, f) < 0
+	if (find_author(home, &s, f) < 0 || hash_numbers(r, &p.file[1].hash, f) < 0
 	    || write_pages(r, &s, &p.file[1].hash, out, f) < 0)
 		goto out;
 	hash_bytes(out->data, out->used, &p.file[0].hash);
-	if (publish_sign(c, &p, &note, f) < 0)
+	if (publish_sign(home, &p, &note, f) < 0)
 		goto out;
 	pdf_signature_add(out, (struct span){ note.data, note.used },
 			  (struct span){ s.bundle.data, s.bundle.used });

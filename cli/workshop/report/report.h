@@ -8,7 +8,6 @@
 #include <jansson.h>
 
 #include "cli/core/indicators/indicators.h"
-#include "cli/terminal/verb.h"
 
 #define REPORT_MONTHS_MAX 120
 /* Enough for those months, or for all départements. */
@@ -92,7 +91,8 @@ struct report {
 };
 
 /* Returns NULL on a fault. */
-struct report *report_make(struct context *c, const struct report_scope *scope, struct fault *f);
+struct report *report_make(const char *home, const struct report_scope *scope, bool french,
+			   struct fault *f);
 void report_destroy(struct report *r); /* r may be NULL */
 
 /* Returns the sentence after `at`, or the first one if that is NULL; NULL after the last. */
@@ -104,6 +104,24 @@ const char *report_cell_text(const struct report_cell *cell, char out[REPORT_CEL
 json_t *report_json(const struct report *r);
 /* These append a file to out. */
 int report_book(const struct report *r, struct buffer *out, struct fault *f);
-int report_pdf(struct context *c, const struct report *r, struct buffer *out, struct fault *f);
+int report_pdf(const char *home, const struct report *r, struct buffer *out, struct fault *f);
+
+/* --- a workshop's agreements with its funders, and their budgets, in its private database --- */
+
+/* Appends the names in alphabetical order, each followed by a NUL. */
+int agreements_list(const char *home, struct buffer *out, struct fault *f);
+/* Returns 1 if the agreement has a budget for that year, 0 if not, or -1. */
+int agreement_budget(const char *home, const char *name, unsigned year, struct budget *out,
+		     struct fault *f);
+
+/* The terms of an agreement as a person types them. NULL or "" selects the default. */
+struct agreement_terms {
+	const char *euros;           /* default: no budget */
+	const char *advance_percent; /* default: ADVANCE_PERCENT */
+	bool has_tax;
+};
+/* Declares an agreement, and replaces its terms for that year. */
+int agreement_save(const char *home, const char *name, unsigned year,
+		   const struct agreement_terms *terms, struct fault *f);
 
 #endif

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/terminal/verb.h"
-#include "cli/workshop/report/agreement.h"
+#include "cli/workshop/publish/internal.h"
 #include "cli/workshop/report/counts.h"
+#include "cli/workshop/report/report.h"
 #include "daemon/pages/communes.h"
 #include "daemon/pages/html.h"
 #include "proto/event/commune.h"
@@ -804,7 +804,8 @@ static void describe_scope(struct report *r)
 			 r->is_hub ? _("The whole network") : _("All activity"));
 }
 
-struct report *report_make(struct context *c, const struct report_scope *scope, struct fault *f)
+struct report *report_make(const char *home, const struct report_scope *scope, bool french,
+			   struct fault *f)
 {
 	struct report *r = calloc(1, sizeof *r);
 	struct report_counts n;
@@ -813,10 +814,10 @@ struct report *report_make(struct context *c, const struct report_scope *scope, 
 		return NULL;
 	}
 	r->scope = *scope;
-	r->french = c->french;
+	r->french = french;
 	r->is_compared = scope->to - scope->from < 12;
 	r->gaps.max = r->method.max = SENTENCES_BYTES_MAX;
-	int rc = counts_ask(&n, c, r, f);
+	int rc = counts_ask(&n, home, r, f);
 	if (rc == 0) {
 		describe_scope(r);
 		add_figures(r, &n);
@@ -824,7 +825,7 @@ struct report *report_make(struct context *c, const struct report_scope *scope, 
 		add_months(r, &n);
 		add_prescribers(r, &n.households);
 		add_gaps(r, &n);
-		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, c->home, f);
+		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, home, f);
 		if (n.published && *scope->area && !*scope->member)
 			add_residents(r, &n);
 		add_method(r, &n);

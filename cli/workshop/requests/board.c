@@ -1,5 +1,5 @@
 /* Matches requests with the device list, and measures their waits. */
-#include "cli/workshop/requests/board.h"
+#include "cli/workshop/requests/requests.h"
 
 #include <stdio.h>
 #include <stdlib.h>

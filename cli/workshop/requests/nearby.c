@@ -1,5 +1,5 @@
 /* Asks for the stock of the network, and orders the workshops by their distance. */
-#include "cli/workshop/requests/nearby.h"
+#include "cli/workshop/requests/requests.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -36,10 +36,9 @@ static void ask_network(struct nearby *n)
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
 	n->was_asked = true;
-	n->stock = client_ask_once(n->context->home, &request, TRAC__REPLY__BODY_INDICATORS,
-				   &ignored);
+	n->stock = client_ask_once(n->home, &request, TRAC__REPLY__BODY_INDICATORS, &ignored);
 	if (n->stock)
-		n->members = client_ask_plain(n->context->home, TRAC__REQUEST__BODY_MEMBERS,
+		n->members = client_ask_plain(n->home, TRAC__REQUEST__BODY_MEMBERS,
 					      TRAC__REPLY__BODY_MEMBERS, &ignored);
 }
 
@@ -86,8 +85,8 @@ int nearby_find(struct nearby *n, int device_type, struct supplier out[NEARBY_MA
 		ask_network(n);
 	if (!n->members)
 		return -1;
-	home_member(n->context->home, self);
-	home_commune(n->context->home, commune);
+	home_member(n->home, self);
+	home_commune(n->home, commune);
 	commune_department(commune, here);
 	distances_measure(here, &distances);
 	for (size_t i = 0; i < n->members->members->n_member; i++) {
@@ -103,7 +102,7 @@ int nearby_find(struct nearby *n, int device_type, struct supplier out[NEARBY_MA
 		count = s.count ? insert(out, count, &s) : count;
 	}
 	/* A node that keeps all logs counts by itself, but its copies may be old. */
-	return count || !is_offline(n->context->home) ? count : -1;
+	return count || !is_offline(n->home) ? count : -1;
 }
 
 void nearby_clear(struct nearby *n)

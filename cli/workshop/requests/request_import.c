@@ -1,20 +1,20 @@
 /* Turns each row of a list into a request, or into the action "passed_on". */
-#include "cli/workshop/requests/request_import.h"
+#include "cli/workshop/requests/requests.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/progress.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/terminal/question.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/listing_dates.h"
+#include "cli/workshop/requests/request_list.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
@@ -314,11 +314,6 @@ static int pass_on(struct work *w, struct fields *row, struct fault *f)
 
 /* --- the list --- */
 
-static bool is_read_by_person(const struct request_import *im)
-{
-	return !im->context->json && !im->context->quiet;
-}
-
 static int choose_column(struct request_import *im, struct column *rival[2], struct fault *f)
 {
 	char above[600], answer[ANSWER_MAX] = "";
@@ -326,7 +321,7 @@ static int choose_column(struct request_import *im, struct column *rival[2], str
 	struct question q = { .above = above,
 			      .ask = _("Type 1 or 2: "),
 			      .help = _("The other column is not read.") };
-	if (!is_read_by_person(im) || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO))
+	if (!observer_can_ask())
 		return fault_set(f, FAULT_INPUT, MESSAGE_RIVAL_COLUMNS, rival[0]->title,
 				 rival[1]->title, field);
 	snprintf(above, sizeof above,
@@ -335,7 +330,7 @@ static int choose_column(struct request_import *im, struct column *rival[2], str
 		 safe(rival[0]->sample[0].text), safe(quote_text(rival[1]->title).text),
 		 safe(rival[1]->sample[0].text));
 	while (strcmp(answer, "1") != 0 && strcmp(answer, "2") != 0) {
-		if (question_ask(im->context, &q, answer, f) < 0)
+		if (observer_ask(&q, answer, f) < 0)
 			return -1;
 	}
 	rival[*answer == '2']->passed = PASSED_NOT;
@@ -348,7 +343,11 @@ static int decide_dates(struct request_import *im, const char *path, struct faul
 	struct import *i = calloc(1, sizeof *i);
 	if (!i)
 		return fault_set(f, FAULT_IO, "no memory");
-	i->c = im->context;
+	i->c = &(struct context){ .home = im->by.home,
+				  .french = im->by.french,
+				  .quiet = !observer_explains(),
+				  .out = stdout,
+				  .err = stderr };
 	i->dates = im->dates;
 	i->dry = im->is_dry_run;
 	const int rc = dates_decide_list(i, path, &im->list->list, f);
@@ -411,7 +410,7 @@ static int record_rows(struct work *w, struct fault *f)
 	struct request_import *im = w->im;
 	struct progress p;
 	int rc = 0;
-	progress_start(&p, _("importing"), is_read_by_person(im));
+	progress_start(&p, _("importing"), observer_explains());
 	for (unsigned i = 0; rc == 0 && i < w->count; i++) {
 		struct row *row = &w->row[i];
 		const int result = row->refusal            ? -1

@@ -4,19 +4,9 @@
 #define TRAC_REQUESTS_REQUEST_LIST_H
 
 #include "cli/workshop/files/list.h"
+#include "cli/workshop/requests/requests.h"
 
 #define REQUEST_ROWS_MAX 5000
-
-extern const struct list_subject request_subject;
-/* The fields to which a column can be mapped, ended by NULL. */
-extern const char *const request_columns[];
-
-struct request_list {
-	struct list list;
-	bool has_devices; /* It identifies devices, so its rows are hand-overs. */
-	/* These count the rows that were read so far. */
-	unsigned settled, computers;
-};
 
 /* Opens the list, and reads all cells once. The subject of the map must be request_subject. Call
  * list_close() also after a failure. */

@@ -1,11 +1,127 @@
-/* The columns of a request that trac requests and the API share. */
-#ifndef TRAC_REQUESTS_REQUESTS_H
-#define TRAC_REQUESTS_REQUESTS_H
+/*
+ * Requests for equipment: their lists, the devices that are offered to them here or nearby, the
+ * devices that partners hold, and the import of lists. One request is recorded with the functions
+ * of cli/core/actions. The details of a household stay in the workshop's private database.
+ */
+#ifndef TRAC_CLI_REQUESTS_H
+#define TRAC_CLI_REQUESTS_H
 
-#include "cli/terminal/rows.h"
-#include "store/private/requests.h"
+#include <jansson.h>
 
-/* Starts a row with the columns that say nothing about the household. */
-void request_write_row(struct rows *rows, const struct request *r);
+#include "cli/core/actions/request.h"
+#include "cli/core/client/client.h"
+#include "cli/core/inventory/inventory.h"
+#include "cli/workshop/files/list.h"
+
+/* --- lists --- */
+
+/* Reads the closed requests, the latest closure first. */
+int board_list_closed(const char *home, struct requests *out, struct fault *f);
+/* Whether the text is the code or reference of the request, or names its household or prescriber.
+ * "" matches all. */
+bool board_matches(const struct request *r, const char *text);
+/* Sets `device` of each waiting request to the ready device of its type that has waited longest,
+ * and that no earlier request has. */
+int board_offer(const char *home, struct requests *open, struct fault *f);
+
+/* The calendar days from the request to its closure, or to today if it is open. */
+unsigned board_wait_days(const struct request *r);
+/* The month of the closure, as year * 12 + month - 1. */
+int board_closed_month(const struct request *r);
+
+struct board_waits {
+	unsigned met, unmet;
+	unsigned median_days, long_days; /* of the met requests; 9 in 10 waited at most long_days */
+};
+/* Counts the requests that were closed in these months, as board_closed_month() numbers them. */
+int board_count_waits(const struct requests *closed, int first_month, int last_month,
+		      struct board_waits *out, struct fault *f);
+
+struct entrusted {
+	char partner[TEXT_MAX + 1]; /* "": not named */
+	struct request request;     /* its code is "" if the device has none */
+};
+
+struct partners {
+	struct stock stock;
+	struct entrusted *at; /* owned; one for each row of the stock */
+};
+/* Lists the devices that partners have, by partner. `most` is at most LOOKUP_LIST_MAX. Call
+ * partners_clear() also after a failure. */
+int partners_list(struct partners *out, const char *home, unsigned skip, unsigned most,
+		  struct fault *f);
+void partners_clear(struct partners *p);
+
+/* --- the nearest workshops that have a ready device, from indicator I28 at the hubs --- */
+
+#define NEARBY_MAX 3
+
+/* Set `home` and zero the rest. The network is asked once, when it is first needed. */
+struct nearby {
+	const char *home;
+	bool was_asked;
+	Trac__Reply *stock, *members; /* owned */
+};
+
+/* The texts are borrowed from the struct nearby. */
+struct supplier {
+	const char *member, *title;
+	const char *contact; /* "": not known */
+	char department[4];
+	unsigned distance; /* the number of départements to cross */
+	uint64_t count;
+	int64_t counted_ms; /* 0: not known */
+};
+
+/* Returns the number of suppliers, the nearest first, or -1 if no hub has answered. */
+int nearby_find(struct nearby *n, int device_type, struct supplier out[NEARBY_MAX]);
+void nearby_clear(struct nearby *n);
+
+/* --- a prescriber's list of requests, or a partner's list of hand-overs --- */
+
+/* The titles of such lists, for the `subject` of a map. */
+extern const struct list_subject request_subject;
+/* The fields to which a column can be mapped, ended by NULL. */
+extern const char *const request_columns[];
+
+struct request_list {
+	struct list list;
+	bool has_devices; /* It identifies devices, so its rows are hand-overs. */
+	/* These count the rows that were read so far. */
+	unsigned settled, computers;
+};
+
+/* What became of a row that is not refused. */
+enum row_result {
+	ROW_REPEATED,
+	ROW_RECORDED,
+	ROW_UPDATED,
+	ROW_CLOSED,  /* It differs from its request, which is closed. */
+	ROW_UNDATED, /* The partner has not passed the device on yet. */
+	ROW_RESULTS,
+};
+
+struct request_import {
+	/* The caller sets these members, and zeroes the rest. */
+	struct act_by by;
+	const char *who;
+	struct map map; /* owned; its fixed fields are for the rows that lack them */
+	const char *sheet;
+	enum date_order dates;
+	bool is_dry_run;
+
+	struct request_list *list; /* owned; NULL only without memory */
+	struct fields defaults;    /* owned; the fixed fields of the map */
+	bool has_ambiguous_dates;
+	unsigned count[ROW_RESULTS];
+	json_t *refused; /* owned; [{"line", "reason"}], with translated reasons */
+};
+
+/* Questions go to the observer. A row that is refused does not stop the others. Call
+ * request_import_clear() also after a failure. */
+int request_import_run(struct request_import *im, const char *path, struct fault *f);
+/* Appends the result, a sentence on each line, without the refused rows. */
+void request_import_describe(const struct request_import *im, struct buffer *out);
+void request_import_clear(struct request_import *im);
 
 #endif

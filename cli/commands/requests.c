@@ -1,5 +1,5 @@
 /* trac requests: lists, adds, closes and imports requests for equipment. */
-#include "cli/workshop/requests/requests.h"
+#include "cli/commands/requests.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,9 +10,7 @@
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/listing_dates.h"
-#include "cli/workshop/requests/board.h"
-#include "cli/workshop/requests/nearby.h"
-#include "cli/workshop/requests/request_import.h"
+#include "cli/workshop/requests/requests.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 
@@ -79,9 +77,9 @@ static void write_supplier(struct rows *rows, const struct supplier *s)
 }
 
 /* Prints the suppliers of a type of device, or adds them to `json`. */
-static int print_nearby(struct nearby *n, int type, json_t *json, struct fault *f)
+static int print_nearby(const struct context *c, struct nearby *n, int type, json_t *json,
+			struct fault *f)
 {
-	const struct context *c = n->context;
 	struct supplier supplier[NEARBY_MAX];
 	const int count = nearby_find(n, type, supplier);
 	struct rows rows;
@@ -109,7 +107,7 @@ static int print_nearby(struct nearby *n, int type, json_t *json, struct fault *
 static int print_requests(struct context *c, const struct arguments *a, const struct requests *all,
 			  struct fault *f)
 {
-	struct nearby nearby = { .context = c };
+	struct nearby nearby = { .home = c->home };
 	uint32_t lacking = 0; /* bits by type of device */
 	struct rows rows;
 	rows_start(&rows, c, a);
@@ -128,7 +126,7 @@ static int print_requests(struct context *c, const struct arguments *a, const st
 	int rc = c->json ? 0 : rows_print(&rows, c->out, f);
 	for (int type = 1; rc == 0 && type < 32 && !home_is_standalone(c->home); type++) {
 		if (lacking >> type & 1)
-			rc = print_nearby(&nearby, type, suppliers, f);
+			rc = print_nearby(c, &nearby, type, suppliers, f);
 	}
 	if (c->json)
 		rc = json_print(c->out,
@@ -319,8 +317,7 @@ static int print_import(struct context *c, const struct request_import *im, stru
 static int run_import(struct context *c, const struct arguments *a, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1];
-	struct request_import im = { .context = c,
-				     .by = act_by_terminal(c, member),
+	struct request_import im = { .by = act_by_terminal(c, member),
 				     .who = "",
 				     .map.subject = &request_subject,
 				     .sheet = given(a, "sheet"),
