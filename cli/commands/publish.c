@@ -112,7 +112,7 @@ static int print_table(struct context *c, const struct territories *t, struct fa
 
 static json_t *known(const char *text)
 {
-	return strcmp(text, "-") ? json_text(text) : json_null();
+	return strcmp(text, "-") != 0 ? json_text(text) : json_null();
 }
 
 static int print_json(struct context *c, const struct territories *t, struct fault *f)
@@ -150,8 +150,8 @@ static int print_csv(struct context *c, const struct territories *t)
 			(unsigned long long)one->given);
 		if (one->population)
 			fprintf(c->out, "%llu", (unsigned long long)one->population);
-		fprintf(c->out, ",%s,%s,%u,%s,%s\r\n", strcmp(rate, "-") ? rate : "",
-			strcmp(ifn, "-") ? ifn : "", one->workshops,
+		fprintf(c->out, ",%s,%s,%u,%s,%s\r\n", strcmp(rate, "-") != 0 ? rate : "",
+			strcmp(ifn, "-") != 0 ? ifn : "", one->workshops,
 			territory_is_unserved(one) ? "true" : "false",
 			figure_status_name(one->status));
 	}

@@ -145,12 +145,11 @@ static void say_member(const struct erase_files *e)
 
 static void print_list(const char *words, const json_t *list)
 {
-	const json_t *one;
-	size_t i;
 	if (json_array_size(list) == 0)
 		return;
 	observer_explain("%s", words);
-	json_array_foreach(list, i, one) observer_explain(" %s", safe(json_string_value(one)));
+	for (size_t i = 0; i < json_array_size(list); i++)
+		observer_explain(" %s", safe(json_string_value(json_array_get(list, i))));
 	observer_explain("\n");
 }
 

@@ -18,7 +18,7 @@
 /* --- the data about one person --- */
 
 enum personal_form {
-	PERSONAL_PAGE, /* the page for the person, with only the records that are certainly theirs */
+	PERSONAL_PAGE,    /* the page for the person, with the records that are surely theirs */
 	PERSONAL_OTHERS,  /* the page for the workshop, with the records that the first one omits */
 	PERSONAL_RECORDS, /* no page */
 };

@@ -284,10 +284,10 @@ static int write_reuse(const struct export_choice *c, struct template *t, struct
 	const char *lacks = rc == 0 ? reuse_without_siret(r) : NULL;
 	if (lacks && !c->is_quiet)
 		observer_notice(_("the workshop %s has no SIRET in the member log. To add the "
-				     "number to the export, edit a copy of the template "
-				     "eco-organisme.csv (see man trac). In the cell below the "
-				     "title \"siret\", write an equals sign (which marks a fixed "
-				     "value) and the number, as in =73282932000074\n"), lacks);
+				  "number to the export, edit a copy of the template "
+				  "eco-organisme.csv (see man trac). In the cell below the "
+				  "title \"siret\", write an equals sign (which marks a fixed "
+				  "value) and the number, as in =73282932000074\n"), lacks);
 	reuse_end(r);
 	return rc;
 }

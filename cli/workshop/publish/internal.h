@@ -1,13 +1,4 @@
-/*
- * What trac indicators --publish writes: a folder for an open-data portal.
- *
- *	publish.c         asks tracd, has the folder signed
- *	publish_table.c   the figures by month and département, and what is hidden of them
- *	publish_files.c   its files: for programs, for people, and a README
- *	publish_folder.c  the folder, written whole or not at all
- *
- * It is in French whoever makes it, and the same figures give the same bytes.
- */
+/* The table of a publication, its files and its directory. Used only in this module. */
 #ifndef TRAC_PUBLISH_INTERNAL_H
 #define TRAC_PUBLISH_INTERNAL_H
 
@@ -30,7 +21,7 @@ struct publishing {
 	uint8_t order[PUBLISH_PLACES_MAX]; /* of place, by their codes */
 	uint64_t *value;                   /* owned; of a number, month and place */
 	struct backlog backlog;            /* owned */
-	struct households households;      /* up to the month told */
+	struct households households;      /* up to the month `told` */
 	unsigned told, told_count, told_room, reporting_count, reporting_room;
 	struct household_told *household; /* owned, like the next */
 	struct reporting_in {
@@ -44,8 +35,8 @@ struct publishing {
 struct published_line {
 	const struct publishing *all;
 	unsigned from, to; /* months, included */
-	char period[16], first[11],
-		last[11];         /* "2026-03", "2026-T1", "2026" or "2026-01/2026-06" */
+	char first[11], last[11];
+	char period[16];          /* "2026-03", "2026-T1", "2026" or "2026-01/2026-06" */
 	const char *level, *name; /* of the place */
 	char code[4];             /* "31", "R76", "FR", "ND" */
 	const char *region;       /* "76 Occitanie"; "": none */
@@ -56,19 +47,19 @@ void publish_lines(const struct publishing *p,
 		   void (*visit)(void *ctx, const struct published_line *line), void *ctx);
 /* The number in this column, or one of these. */
 #define PUBLISHED_SECRET (-1)
-#define PUBLISHED_NEVER (-2) /* it is not told of such a line, or not yet */
+#define PUBLISHED_NEVER (-2) /* The number is not published for this line, or not yet. */
 int64_t published_value(const struct published_line *line, unsigned column,
 			enum figure_status *status);
 /* The hand-overs of the line's period, in the whole network, that are not yet attributed. */
 uint64_t published_unattributed(const struct published_line *line);
-/* What stands instead of a negative one. */
+/* Returns the word that replaces a negative value. */
 const char *published_word(int64_t value);
 
 /* Fills the table from tracd. publish_clear() frees it. */
 int publish_table(const char *home, bool shows_progress, struct publishing *p, struct fault *f);
 void publish_clear(struct publishing *p);
 
-#define PUBLISH_BYTES_MAX (64 * 1024 * 1024)
+#define PUBLISH_BYTES_MAX ((size_t)64 * 1024 * 1024)
 #define PUBLISH_SOURCE "tracd, réseau %s, état du %.10s"
 #define PUBLISH_LICENCE "Licence Ouverte 2.0"
 void publish_csv(const struct publishing *p, struct buffer *out);

@@ -22,7 +22,7 @@ struct publish_request {
 struct publish_result {
 	char path[PATH_MAX], from[MONTH_SIZE], to[MONTH_SIZE];
 	unsigned threshold;
-	bool is_reproduced; /* The files are identical to those of `at`, and keep their signature. */
+	bool is_reproduced; /* The files equal those of `at`, and keep their signature. */
 };
 
 /* Writes the whole directory or nothing. It replaces only an earlier publication. */

@@ -113,6 +113,8 @@ for path, name, value in [
         ("/indicators", "publish", work), ("/events", "after", "c1"), ("/events", "wait", "-1")]:
     other = {"member": "alpha"} if path == "/indicators" else {}
     assert api.get(path, 400, **other, **{name: value})["field"] == name, api.raw
+for name in "month", "to", "region", "department", "origin", "destination", "member":
+    assert api.get("/indicators", 400, id="I01", **{name: "99"})["field"] == name, api.raw
 
 print("an event of each kind fits its schemas, both as it is stored and as it is sent")
 cursor = api.get("/events", after="now")["cursor"]
