@@ -59,7 +59,9 @@ static int read_scope(const struct visit *v, struct report_scope *s, struct faul
 						     : of + 2,
 		.member = strncmp(of, "m:", 2) ? NULL : of + 2,
 	};
-	return report_scope_read(s, &typed, f);
+	const int rc = report_scope_read(s, &typed, f);
+	s->avoids_empty_period = !*v->rest && !*typed.from && !*typed.to;
+	return rc;
 }
 
 /* --- the choice of a report --- */

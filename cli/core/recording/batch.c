@@ -9,9 +9,12 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/household.h"
 #include "cli/core/recording/internal.h"
+#include "proto/counting/counting.h"
+#include "proto/event/erases.h"
 #include "proto/wire/unpack.h"
 #include "store/files/room.h"
 #include "store/private/db.h"
+#include "store/private/saved_answers.h"
 
 #define BATCH_BYTES (CONTROL_BYTES_MAX / 2)
 
@@ -121,6 +124,26 @@ static void note_entry(struct batch *b, uint64_t index)
 		b->result.runs = BATCH_RUNS_MAX + 1;
 }
 
+/* Adds the agreement of a recorded event to those that menus offer. A failure is ignored, because
+ * the event is recorded, and the name can still be typed. */
+static void remember_agreement(struct batch *b, unsigned position)
+{
+	char key[AGREEMENT_KEY_MAX + 1];
+	struct fault ignored;
+	Trac__Event *e = event_open(batch_event(b, position), &ignored);
+	const char *name = e ? e->agreement : NULL;
+	if (name && !alias_is(name) && strcmp(name, b->queue->agreement) != 0) {
+		struct buffer known = { .max = TEXT_MAX + 1 };
+		snprintf(b->queue->agreement, sizeof b->queue->agreement, "%s", name);
+		agreement_key(name, key);
+		answer_recall(b->client.home, SAVED_AGREEMENT, key, &known, &ignored);
+		if (!known.used)
+			answer_save(b->client.home, SAVED_AGREEMENT, key, name, &ignored);
+		buffer_clear(&known);
+	}
+	unpack_free(e);
+}
+
 /*
  * Updates the totals from the indexes that tracd acknowledged. New entries have
  * rising indexes; an index that is not above all before it belongs to an event
@@ -139,6 +162,8 @@ static int acknowledge(struct batch *b, const Trac__AppendReply *r, bool again)
 			b->result.next = r->index[i] + 1;
 			note_entry(b, r->index[i]);
 		}
+		if (is_new && b->queue->event[i].has_agreement)
+			remember_agreement(b, (unsigned)i);
 		fresh += is_new;
 		known += r->index[i] < b->queue->size_before;
 		if (b->listener.acknowledged)
@@ -489,12 +514,10 @@ static int build(struct batch *b, const struct fields *l, const struct defaults 
 }
 
 /* Adds the event whose bytes were written last. */
-static int append(struct batch *b, const struct kind *kind, unsigned given, unsigned line,
-		  struct fault *f)
+static int append(struct batch *b, struct queued_event *event, struct fault *f)
 {
-	b->queue->event[b->count++] = (struct queued_event){
-		.end = b->queue->bytes.used, .line = line, .given = (uint8_t)given, .kind = kind
-	};
+	event->end = b->queue->bytes.used;
+	b->queue->event[b->count++] = *event;
 	if (b->count < BATCH_EVENTS && b->queue->bytes.used < BATCH_BYTES)
 		return 0;
 	return batch_send(b, f);
@@ -521,7 +544,13 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	b->queue->made[b->count].count = 0;
 	if (made)
 		b->queue->made[b->count] = *made;
-	return append(b, kind_by_name(fields_value(l, "kind")), d->given, line, f);
+	struct queued_event event = {
+		.line = line,
+		.given = (uint8_t)d->given,
+		.has_agreement = fields_value(l, "agreement") != NULL,
+		.kind = kind_by_name(fields_value(l, "kind")),
+	};
+	return append(b, &event, f);
 }
 
 int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
@@ -538,7 +567,11 @@ int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
 	}
 	memcpy(b->queue->id[b->count], e->id.data, EVENT_ID_SIZE);
 	b->queue->made[b->count].count = 0;
-	return append(b, kind_by_tag(e->body_case), 0, 0, f);
+	struct queued_event event = {
+		.has_agreement = e->agreement != NULL,
+		.kind = kind_by_tag(e->body_case),
+	};
+	return append(b, &event, f);
 }
 
 int batch_add(struct batch *b, const struct fields *l, const struct defaults *d, unsigned line,

@@ -10,6 +10,7 @@ struct queued_event {
 	size_t end;    /* its end in the bytes of the queue */
 	unsigned line; /* its position in the input, or 0 */
 	uint8_t given; /* the field of AppendRequest */
+	bool has_agreement;
 	const struct kind *kind;
 	Trac__Event *opened; /* during batch_admit(), if the event needs a history */
 	bool is_retry;       /* An earlier event has its id. */
@@ -30,6 +31,7 @@ struct batch_queue {
 	struct fields cited;               /* the references of batch_cite() */
 	bool has_id_secret;
 	uint8_t id_secret[EVENT_ID_SIZE];
+	char agreement[TEXT_MAX + 1]; /* the last one that was added to the menus */
 	struct amounts amounts;
 	unsigned sends;
 };

@@ -23,6 +23,9 @@
 
 #define HALF_WIDTH ((PDF_WIDTH - 2 * PADDING) / 2)
 #define ROW_HEIGHT 17.0f
+/* A table of up to two years of months stays on one page. */
+#define UNSPLIT_ROWS_MAX 24
+
 #define LINE_SIZE 1024
 
 static const struct pdf_style secondary = { .size = 9, .grey = PDF_GREY };
@@ -220,11 +223,12 @@ static void put_wide_table(struct pdf *pdf, const struct report_table *t, bool i
 	};
 	if (t->rows == 0)
 		return;
-	pdf_section(pdf, 4 * ROW_HEIGHT);
+	const bool stays_whole = !is_main && t->rows <= UNSPLIT_ROWS_MAX;
+	pdf_section(pdf, (float)(stays_whole ? t->rows + 2 : 4) * ROW_HEIGHT);
 	put_table(pdf, t, &l);
 }
 
-/* The costs and the balance are side by side, and on one page. */
+/* The costs and the balance are side by side, and on one page. Either alone has the full width. */
 static void put_money(struct pdf *pdf, const struct report_table *costs,
 		      const struct report_table *balance)
 {
@@ -241,7 +245,10 @@ static void put_money(struct pdf *pdf, const struct report_table *costs,
 		put_table(pdf, costs, &l);
 	const float bottom = pdf_y(pdf);
 	pdf_move(pdf, top);
-	l.x = PDF_MARGIN + PDF_WIDTH - HALF_WIDTH;
+	if (costs->rows)
+		l.x = PDF_MARGIN + PDF_WIDTH - HALF_WIDTH;
+	else
+		l = (struct table_layout){ PDF_MARGIN, PDF_WIDTH, 150, .has_rules = true };
 	put_table(pdf, balance, &l);
 	pdf_write(pdf, &(struct pdf_style){ .size = 8.5f, .grey = PDF_GREY }, l.x, l.width,
 		  balance->heading);

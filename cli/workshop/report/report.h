@@ -24,6 +24,8 @@ struct report_scope {
 	char agreement[VALUE_TEXT_SIZE]; /* "": the activity without an agreement */
 	char area[AREA_SIZE], member[MEMBER_NAME_MAX + 1]; /* at a hub; "": all */
 	bool is_for_others; /* a hub then hides what its publications hide */
+	/* If nothing was counted until `to`, the period becomes the current year so far. */
+	bool avoids_empty_period;
 };
 
 /* The same as a person types it. NULL selects the default, and so does "" except for agreement. */

@@ -818,6 +818,12 @@ struct report *report_make(const char *home, const struct report_scope *scope, b
 	r->is_compared = scope->to - scope->from < 12;
 	r->gaps.max = r->method.max = SENTENCES_BYTES_MAX;
 	int rc = counts_ask(&n, home, r, f);
+	if (rc == 0 && scope->avoids_empty_period && !counts_have_begun(&n, NULL, scope->to)) {
+		r->scope.to = report_this_month();
+		r->scope.from = r->scope.to / 12 * 12;
+		counts_clear(&n);
+		rc = counts_ask(&n, home, r, f);
+	}
 	if (rc == 0) {
 		describe_scope(r);
 		add_figures(r, &n);
