@@ -7,8 +7,6 @@
 #include "proto/indicators/indicators.h"
 #include "proto/publication/publication.h"
 
-#define PUBLISH_PLACES_MAX 110
-
 struct publishing {
 	char from[8], to[8]; /* YYYY-MM, included */
 	unsigned threshold;

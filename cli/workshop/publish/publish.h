@@ -11,6 +11,9 @@
 #include "cli/core/indicators/indicators.h"
 #include "proto/publication/publication.h"
 
+/* The most places in a table: all départements, and an unknown one. */
+#define PUBLISH_PLACES_MAX 110
+
 /* Each text is as the user typed it. NULL selects the default. */
 struct publish_request {
 	const char *home, *directory;

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/workshop/publish/internal.h"
 #include "cli/workshop/report/counts.h"
 #include "cli/workshop/report/report.h"
 #include "daemon/pages/communes.h"
