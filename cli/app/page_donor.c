@@ -259,8 +259,9 @@ static void write_number(struct visit *v, const char *class, bool is_known, unsi
 	html(v, is_known ? "<td class=\"%s\">%u</td>" : "<td class=\"%s\">–</td>", class, number);
 }
 
+/* `arrival` is the last one of the lot, or NULL. */
 static void write_lot(struct visit *v, const struct donor_row *newest,
-		      const struct donor_summary *s)
+		      const struct donor_row *arrival, const struct donor_summary *s)
 {
 	char iso[NUMBER_ROOM];
 	html(v, "<tr><th scope=\"row\"><a href=\"%s\">%s</a> <small>",
@@ -276,7 +277,13 @@ static void write_lot(struct visit *v, const struct donor_row *newest,
 	write_number(v, "num wide", s->with_disk + s->loose, s->clean + s->loose_clean);
 	html(v, "<td class=\"wide\">");
 	write_progress(v, s);
-	html(v, "</td><td>%s</td></tr>\n", lot_badge(s));
+	html(v, "</td><td>%s", lot_badge(s));
+	if (arrival)
+		html(v, " <a class=\"button quiet\" href=\"/receipt?donor=%s&amp;%s=%s\">%s</a>",
+		     coded(v->rest), *arrival->lot ? "lot" : "day",
+		     *arrival->lot ? coded(arrival->lot) : html_iso_day(arrival->day_ms, iso),
+		     _("Receipt…"));
+	html(v, "</td></tr>\n");
 }
 
 static void write_lots_head(struct visit *v)
@@ -313,6 +320,7 @@ static int write_lots(struct visit *v, const struct donations *d, struct fault *
 	write_lots_head(v);
 	for (unsigned i = 0; i < d->count; i++) {
 		struct donor_summary s = { 0 };
+		const struct donor_row *arrival = NULL;
 		/* The lots of earlier years are shown as long as the table is short. */
 		if (is_done[i] || (lots >= LOTS_SHOWN && !d->at[i].is_in_year))
 			continue;
@@ -320,9 +328,10 @@ static int write_lots(struct visit *v, const struct donations *d, struct fault *
 			if (is_done[k] || !is_same_lot(&d->at[i], &d->at[k]))
 				continue;
 			donor_summary_add(&s, &d->at[k].summary);
+			arrival = !arrival && d->at[k].has_arrived ? &d->at[k] : arrival;
 			is_done[k] = true;
 		}
-		write_lot(v, &d->at[i], &s);
+		write_lot(v, &d->at[i], arrival, &s);
 		lots++;
 	}
 	list_table_end(v);

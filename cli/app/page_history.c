@@ -39,19 +39,19 @@ void undo_button(struct visit *v, const char *name, const char *value, const cha
 	html(v, "<button class=\"quiet\" data-records>%s</button></form>\n", text);
 }
 
-/* The certificate for who gave the devices, or the delivery note for who received them. */
+/* The receipt for who gave the devices, or the delivery note for who received them. */
 static void write_paper(struct visit *v, const struct act_done *one)
 {
 	const struct act_kind *k = act_kind_named(one->kind);
-	if (!k || act_hands_back(k) || !v->who->is_here)
+	if (k && act_is_gift(k) && !strstr(one->answers, "acquired=purchase"))
+		html(v, "%s",
+		     ui_link("quiet", "", ui_text("/receipt?act=%s", coded(one->id)),
+			     _("Receipt…")));
+	if (!k || act_hands_back(k) || !v->who->is_here
+	    || (strcmp(k->kind, "made_available") != 0 && strcmp(k->kind, "transfer_sent") != 0))
 		return;
-	const bool is_gift = act_is_gift(k);
-	if (!is_gift && strcmp(k->kind, "made_available") != 0
-	    && strcmp(k->kind, "transfer_sent") != 0)
-		return;
-	form_about(v, is_gift ? "/print/proof" : "/print/delivery", FORM_ONE, "act", one->id);
-	html(v, "<button class=\"quiet\">%s</button></form>\n",
-	     is_gift ? _("Certificate") : _("Delivery note"));
+	form_about(v, "/print/delivery", FORM_ONE, "act", one->id);
+	html(v, "<button class=\"quiet\">%s</button></form>\n", _("Delivery note"));
 }
 
 static void write_buttons(struct visit *v, const struct act_done *one)

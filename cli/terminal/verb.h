@@ -114,6 +114,7 @@ bool spelling_is_abbreviation(const struct spelling *s);
 	X(merge, CORE, WORK) \
 	X(label, WORKSHOP, DOCUMENTS) \
 	X(delivery, WORKSHOP, DOCUMENTS) \
+	X(receipt, WORKSHOP, DOCUMENTS) \
 	X(certificate, WORKSHOP, DOCUMENTS) \
 	X(reassess, WORKSHOP, DOCUMENTS) \
 	X(verify, CORE, DOCUMENTS) \

@@ -80,4 +80,8 @@ struct report_signature;
 int verify_report(struct context *c, const char *path, const struct report_signature *s,
 		  const struct verifier *authority, struct fault *f);
 
+/* The same for trac receipt. */
+int verify_receipt(struct context *c, const char *path, const struct report_signature *s,
+		   const struct verifier *authority, struct fault *f);
+
 #endif

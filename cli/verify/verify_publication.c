@@ -1,5 +1,5 @@
-/* Verifies a folder of published figures, or an activity report, with the authority's public key:
- * whether they are as they were signed, and by whom. */
+/* Verifies a folder of published figures, an activity report or a receipt, with the authority's
+ * public key: whether they are as they were signed, and by whom. */
 #include <fcntl.h>
 #include <limits.h>
 #include <string.h>
@@ -19,6 +19,7 @@
 #include "proto/bundle/bundle_said.h"
 #include "proto/note/keys.h"
 #include "proto/note/note.h"
+#include "proto/note/receipt.h"
 #include "proto/publication/publication.h"
 
 #define FILE_BYTES_MAX (64 * 1024 * 1024)
@@ -213,6 +214,52 @@ int verify_report(struct context *c, const char *path, const struct report_signa
 	struct checked k = { .author = NULL };
 	const int rc = check_report(&k, s, authority, f) < 0 ? fault_prefix(f, "%s", path)
 							      : report_print(c, &k, f);
+	bundle_clear(&k.members);
+	return rc;
+}
+
+/* --- receipts --- */
+
+static int check_receipt(struct checked *k, struct receipt_note *note,
+			 const struct report_signature *s, const struct verifier *authority,
+			 struct fault *f)
+{
+	if (receipt_note_parse(s->note, note, f) < 0
+	    || bundle_open(&k->members, s->members, authority->key, f) < 0)
+		return -1;
+	k->author = verify_author(k->members.registry, note->origin, s->note, receipt_note_check,
+				  f);
+	if (!k->author)
+		return -1;
+	if (k->author->revoked_from != REVOKED_NEVER)
+		return fault_set(f, FAULT_UNPROVED, "this receipt cannot be trusted: the authority has "
+				 "revoked its signer \"%s\"", k->author->name);
+	if (!hash_equal(&note->document, &s->pages))
+		return fault_set(f, FAULT_UNPROVED, "this receipt was changed after it was signed. Ask "
+				 "the workshop for the original file");
+	return 0;
+}
+
+int verify_receipt(struct context *c, const char *path, const struct report_signature *s,
+		   const struct verifier *authority, struct fault *f)
+{
+	struct checked k = { .author = NULL };
+	struct receipt_note note;
+	int rc = check_receipt(&k, &note, s, authority, f);
+	if (rc < 0) {
+		fault_prefix(f, "%s", path);
+	} else if (c->json) {
+		rc = json_print(c->out, json_pack("{s:b, s:s, s:s, s:s}", "receipt", 1, "signed_by",
+						  note.origin, "made", note.made, "network",
+						  registry_network(k.members.registry)), f);
+	} else if (!c->quiet) {
+		wrap_format(c->out, _("signed: %s (%s) signed this receipt on %.10s\n"),
+			    safe(*k.author->title ? k.author->title : k.author->name),
+			    safe(note.origin), safe(note.made));
+		wrap_format(c->out, _("unchanged: the file has not been modified since it was signed\n"));
+		wrap_format(c->out, _("not proved: that any data was erased, or that the workshop has not "
+				      "cancelled the receipt since\n"));
+	}
 	bundle_clear(&k.members);
 	return rc;
 }

@@ -441,14 +441,11 @@ static void offer(struct visit *v)
 	freeifaddrs(all);
 }
 
-static void write_qr(struct visit *v, const struct tablets *room)
+void tablets_write_code(struct visit *v, const char *address)
 {
-	char address[sizeof room->host + WEB_SECRET + 32];
 	struct fault ignored;
 	struct qr code;
 	int run;
-	snprintf(address, sizeof address, "https://%s/camera?join=%s", room->host,
-		 room->shown.secret);
 	if (qr_make(&code, address, &ignored) < 0)
 		return;
 	const unsigned side = code.size + 2 * QR_MARGIN;
@@ -461,6 +458,14 @@ static void write_qr(struct visit *v, const struct tablets *room)
 	}
 	html(v, "\"/></svg>\n");
 	qr_clear(&code);
+}
+
+static void write_qr(struct visit *v, const struct tablets *room)
+{
+	char address[sizeof room->host + WEB_SECRET + 32];
+	snprintf(address, sizeof address, "https://%s/camera?join=%s", room->host,
+		 room->shown.secret);
+	tablets_write_code(v, address);
 }
 
 /* join.js replaces this element when the codes have changed. */

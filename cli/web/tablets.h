@@ -28,4 +28,7 @@ int tablets_call(const struct web *w, const char *listen, const char *proxy, str
 /* Answers that. */
 void tablets_called(struct web *w, struct evhttp_request *r);
 
+/* Writes the QR code of an address, for the camera of a phone. */
+void tablets_write_code(struct visit *v, const char *address);
+
 #endif

@@ -154,6 +154,20 @@ void show_device(const struct http *h, struct evhttp_request *r, const char *cod
 	buffer_clear(&out);
 }
 
+void show_gift(const struct http *h, struct evhttp_request *r, const struct facts_gift *g,
+	       const struct facts_figures *figures)
+{
+	struct buffer out = { .max = PAGE_BYTES_MAX };
+	struct fault ignored;
+	struct choice c;
+	int rc;
+	const struct page p = page_of(h, r, &out, &c, &ignored, &rc);
+	page_gift(&p, g, figures);
+	evhttp_add_header(evhttp_request_get_output_headers(r), "X-Robots-Tag", "noindex");
+	send_page(r, g->state == GIFT_UNKNOWN ? 404 : 200, HTML, IPC_CACHE_NEVER, &out);
+	buffer_clear(&out);
+}
+
 void show_data(const struct http *h, struct evhttp_request *r, struct span bytes)
 {
 	struct facts_open d;

@@ -15,6 +15,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/http/http.h"
 #include "daemon/pages/directory.h"
+#include "daemon/pages/gift.h"
 #include "daemon/pages/pages.h"
 
 #define VISITS_MAX 64
@@ -35,6 +36,16 @@ struct waiting {
 	char ask[ASK_MAX];             /* as facts.h has it */
 };
 
+/* The facts of a gift are kept FRESH_TIMES as long as they took to compute, up to this limit. */
+#define GIFT_KEPT_MS 60000
+#define GIFTS_KEPT 16
+
+struct kept_gift {
+	char ask[ASK_MAX];
+	int64_t until_ms;
+	struct facts_gift facts;
+};
+
 struct visits {
 	struct http *http;             /* borrowed */
 	struct waiting waiting[VISITS_MAX];
@@ -46,6 +57,7 @@ struct visits {
 	int64_t asked_ms;
 	struct event *rest;            /* pending: tracd is left alone */
 	struct event *renew;           /* of the figures; pending: they were asked for once */
+	struct kept_gift gift[GIFTS_KEPT];
 	struct facts_figures figures;
 	int64_t figures_ms;            /* when they came; 0: there are none */
 	int64_t fresh_ms;              /* for how long they are */
@@ -187,6 +199,26 @@ static void take_figures(struct visits *v, const struct answer *a)
 		v->fresh_ms = FRESH_MS;
 }
 
+static const struct facts_figures *current_figures(const struct visits *v)
+{
+	return v->figures_ms && clock_mono_ms() - v->figures_ms <= STALE_MS ? &v->figures : NULL;
+}
+
+static void serve_gift(struct visits *v, struct evhttp_request *r, struct span bytes)
+{
+	const int64_t now_ms = clock_mono_ms(), kept_ms = (now_ms - v->asked_ms) * FRESH_TIMES;
+	struct kept_gift new;
+	if (facts_gift_read(bytes, &new.facts) < 0) {
+		refuse_busy(v, r);
+		return;
+	}
+	memcpy(new.ask, v->ask, sizeof new.ask);
+	new.until_ms = now_ms + (kept_ms < GIFT_KEPT_MS ? kept_ms : GIFT_KEPT_MS);
+	if (new.facts.state != GIFT_UNKNOWN)
+		v->gift[hash_text(v->ask + strlen(FACTS_GIFT)) % GIFTS_KEPT] = new;
+	show_gift(v->http, r, &new.facts, current_figures(v));
+}
+
 static void serve(struct visits *v, struct evhttp_request *r, const struct answer *a)
 {
 	const bool is_figures = !strcmp(v->ask, FACTS_FIGURES);
@@ -198,6 +230,8 @@ static void serve(struct visits *v, struct evhttp_request *r, const struct answe
 		show_data(v->http, r, a->body);
 	else if (!strcmp(v->ask, FACTS_DIRECTORY))
 		show_directory(v->http, r, a->body);
+	else if (!strncmp(v->ask, FACTS_GIFT, strlen(FACTS_GIFT)))
+		serve_gift(v, r, a->body);
 	else
 		show_device(v->http, r, v->ask + sizeof FACTS_DEVICE - 1, a->body);
 }
@@ -276,6 +310,27 @@ static void visit_device(struct door *d, struct evhttp_request *r, const char *p
 	free(code);
 }
 
+/* `path` is "MEMBER/CODE". Only the public listener limits attempts and uses the kept facts. */
+static void visit_gift(struct door *d, struct evhttp_request *r, const char *path)
+{
+	struct visits *v = d->http->visits;
+	const struct kept_gift *kept = &v->gift[hash_text(path) % GIFTS_KEPT];
+	const unsigned wait_s = d->is_public ? guess_wait_s(r, path) : 0;
+	if (wait_s) {
+		refuse_guess(d->http, r, wait_s);
+	} else if (strlen(path) > TEXT_MAX || !text_is_clean(path, strlen(path))) {
+		show_gift(d->http, r, &(struct facts_gift){ .state = GIFT_UNKNOWN }, NULL);
+	} else if (d->is_public && clock_mono_ms() < kept->until_ms
+		   && !strcmp(kept->ask + strlen(FACTS_GIFT), path)) {
+		show_gift(d->http, r, &kept->facts, current_figures(v));
+	} else {
+		/* The figures are asked for once, and then renew themselves. */
+		if (!v->figures_ms && d->http->groups & GROUP_FIGURES)
+			visits_ask(v, FACTS_FIGURES);
+		wait_for(v, r, FACTS_GIFT, path);
+	}
+}
+
 static bool is_of_figures(const char *path)
 {
 	static const char *const paths[] = {
@@ -293,6 +348,7 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 	const struct http *h = d->http;
 	const bool is_figures = h->groups & GROUP_FIGURES && is_of_figures(path);
 	const bool device = h->groups & GROUP_DEVICES && !strncmp(path, "/d/", 3);
+	const bool gift = h->groups & GROUP_DEVICES && !strncmp(path, GIFT_PATH, strlen(GIFT_PATH));
 	const bool verify = h->groups & GROUP_VERIFY && !strcmp(path, "/verify");
 	const bool data = h->groups & GROUP_FIGURES && !strcmp(path, DATA_PATH);
 	const bool legal = !strcmp(path, "/legal"), access = !strcmp(path, "/accessibility");
@@ -301,8 +357,9 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 			       (h->groups & GROUP_WORKSHOPS && !strcmp(path, DIRECTORY_PATH));
 	const bool blank = h->groups & GROUP_WORKSHOPS &&
 			   (!strcmp(path, DONATION_CSV_PATH) || !strcmp(path, REQUEST_CSV_PATH));
-	if (!h->visits ||
-	    !(is_figures || device || verify || data || legal || access || directory || blank))
+	if (!h->visits
+	    || !(is_figures || device || gift || verify || data || legal || access || directory
+		 || blank))
 		return false;
 	/* programs of other sites may read these; the local door is for this machine alone */
 	if (d->is_public && (list || (is_figures && path[1])))
@@ -314,6 +371,8 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 		visit_figures(h->visits, r);
 	else if (device)
 		visit_device(d, r, path + 3);
+	else if (gift)
+		visit_gift(d, r, path + strlen(GIFT_PATH));
 	else if (verify)
 		show_verify(h, r);
 	else if (data)

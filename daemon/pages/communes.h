@@ -7,4 +7,8 @@
 /* Returns the name for an INSEE code, or "" if no commune has that code. */
 const char *commune_title(const char *code, char out[COMMUNE_TITLE_SIZE]);
 
+/* Writes the INSEE code of the commune with that name. Returns false if there is none, or if
+ * several communes have the name. */
+bool commune_search(const char *name, char code[6]);
+
 #endif

@@ -465,6 +465,18 @@ static void write_downloads(const struct dashboard *d)
 
 /* --- the page --- */
 
+static void write_invitation(const struct page *p)
+{
+	char lang[16];
+	html_write(p, "<div class=\"note unprinted\"%s><p><b>%s</b> %s</p>", ICON("gift"),
+		   say(p, "Un appareil dort chez vous\u00a0?", "Do you have an unused device?"),
+		   say(p, "Un atelier peut effacer vos données et lui donner une seconde vie.",
+		       "A workshop can erase your data and give the device a second life."));
+	html_write(p, "<a class=\"button\" href=\"%s%s%s\">%s</a></div>\n", p->root,
+		   &DIRECTORY_PATH[1], page_lang(p, lang),
+		   say(p, "Faire un don", "Donate a device"));
+}
+
 static void write_content(const struct dashboard *d)
 {
 	const struct page *p = d->page;
@@ -492,6 +504,8 @@ static void write_content(const struct dashboard *d)
 		dashboard_chart(d);
 		dashboard_places(d);
 	}
+	if (p->groups & GROUP_WORKSHOPS)
+		write_invitation(p);
 	write_silent(d);
 	write_downloads(d);
 	html_write(p, "<div class=\"cols\">\n");
@@ -520,5 +534,32 @@ void page_home(const struct page *p, const struct facts_figures *g, const struct
 	page_begin(p, title, TAB_FIGURES);
 	write_content(d);
 	page_end(p, c->is_default ? "" : arguments);
+	free(d);
+}
+
+void dashboard_write_share(const struct page *p, const struct facts_figures *g)
+{
+	struct dashboard *d = calloc(1, sizeof *d);
+	char place[64];
+	if (!d)
+		return;
+	d->page = p;
+	d->facts = g;
+	d->choice.is_default = true;
+	count(d);
+	const struct told *part = &d->counts.chosen.of[FACTS_GIVEN];
+	const struct told *all = &d->counts.chosen.of[FACTS_OUT];
+	/* In a period without an end, households are reported later than hand-overs. */
+	if (d->choice.to && told_is_exact(part) && told_is_exact(all) && all->is
+	    && part->is <= all->is) {
+		html_write(p, "<li><span class=\"tile\"%s></span> <p><strong>", ICON("people"));
+		html_write(p,
+			   say(p, "%u\u00a0%% des appareils remis vont à des ménages modestes",
+			       "%u%% of the devices handed over go to low-income households"),
+			   (unsigned)(part->is * 100 / all->is));
+		html_write(p, "</strong> <small>%s, %s, %s.</small></p></li>\n",
+			   territory_name(&d->choice, place),
+			   say(p, "tous dons confondus", "all gifts together"), d->period);
+	}
 	free(d);
 }

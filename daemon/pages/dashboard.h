@@ -14,6 +14,9 @@ struct dashboard {
 	struct counts counts;
 };
 
+/* Writes a row with the share of low-income households, if the dashboard shows both its numbers. */
+void dashboard_write_share(const struct page *p, const struct facts_figures *g);
+
 /* --- dashboard_text.c --- */
 
 bool told_is_exact(const struct told *t);

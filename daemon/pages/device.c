@@ -167,12 +167,14 @@ static void write_disk(const struct page *p, const struct facts_disk *k)
 	write_bytes_of(p, " ", k->capacity_bytes, 1000);
 	html_write(p, "%s", say(p, "\u00a0: ", ": "));
 	if (k->data == DISK_ERASED)
-		html_write(p, "%s %s%s%s.%s", say(p, "effacé le", "erased on"), html_day(p, k->day_ms, day),
-			   WORD(p, techniques, k->technique), k->verified ?
-			   say(p, ", puis relu pour contrôle", ", then read back to check") :
-			   say(p, ", sans relecture de contrôle", ", not read back"), !k->doubted ? "" :
-			   say(p, " <strong>Cet effacement est douteux.</strong>",
-			       " <strong>This erasure is in doubt.</strong>"));
+		html_write(p, "%s %s%s%s.%s", say(p, "effacé le", "erased on"),
+			   html_day(p, k->day_ms, day), WORD(p, techniques, k->technique),
+			   k->verified ? say(p, ", puis relu pour contrôle",
+					     ", then read back to check")
+				       : say(p, ", sans relecture de contrôle", ", not read back"),
+			   !k->doubted ? ""
+				       : say(p, " <strong>Cet effacement est douteux.</strong>",
+					     " <strong>This erasure is in doubt.</strong>"));
 	else if (k->data == DISK_DESTROYED)
 		html_write(p, "%s", say(p, "détruit.", "destroyed."));
 	else
@@ -211,10 +213,13 @@ static void write_tests(const struct page *p, const struct facts_device *d)
 	}
 	const bool works = !d->broken && d->works == FACTS_YES;
 	snprintf(title, sizeof title,
-		 works ? say(p, "Testé\u00a0: tout marche", "Tested: everything works") :
-		 d->broken ? say(p, "Testé, fonctions en panne\u00a0: %u", "Tested, faults found: %u") :
-		 d->works == FACTS_NO ? say(p, "Testé, mais une panne reste", "Tested, but a fault remains") :
-		 say(p, "Testé en partie", "Partly tested"), d->broken);
+		 works ? say(p, "Testé\u00a0: tout marche", "Tested: everything works")
+		 : d->broken
+			 ? say(p, "Testé, fonctions en panne\u00a0: %u", "Tested, faults found: %u")
+		 : d->works == FACTS_NO
+			 ? say(p, "Testé, mais une panne reste", "Tested, but a fault remains")
+			 : say(p, "Testé en partie", "Partly tested"),
+		 d->broken);
 	answer_begin(p, works ? "ok" : "warn", works ? ICON("clipboard-check-fill") : "", title);
 	html_write(p, d->tested == 1 ? say(p, "%u fonction testée le %s.", "%u function tested on %s.") :
 		   say(p, "%u fonctions testées le %s.", "%u functions tested on %s."), d->tested,
@@ -383,26 +388,34 @@ static void write_unproved(const struct page *p, uint32_t count, const char *why
 		html_write(p, "<br>\n%s%s%u.", why, say(p, "\u00a0: ", ": "), count);
 }
 
+bool page_write_unproved(const struct page *p, const char *lead, uint32_t pending, uint32_t void_,
+			 uint32_t doubted)
+{
+	if (!pending && !void_ && !doubted)
+		return false;
+	html_write(p, "<div class=\"note warn\"><p><b>%s</b>", lead);
+	write_unproved(p, pending, say(p, "Pas encore signés", "Not signed yet"));
+	write_unproved(p, void_, say(p, "D'un auteur qui n'est plus membre, ou d'un journal fermé",
+				     "By an author who is no longer a member, or in a closed log"));
+	write_unproved(p, doubted,
+		       say(p, "Douteux, car leur auteur a signé deux versions de son journal",
+			   "In doubt, because their author signed two versions of the log"));
+	html_write(p, "</p></div>\n");
+	return true;
+}
+
 static void write_proof(const struct page *p, const struct facts_device *d)
 {
-	if (d->pending || d->void_ || d->doubted) {
-		html_write(p, "<div class=\"note warn\"><p><b>%s</b>",
-			   say(p, "Certains enregistrements de cet appareil ne sont pas prouvés.",
-			       "Some records of this device are not proved."));
-		write_unproved(p, d->pending, say(p, "Pas encore signés", "Not signed yet"));
-		write_unproved(p, d->void_, say(p, "D'un auteur qui n'est plus membre, ou d'un journal fermé",
-						"By an author who is no longer a member, or in a closed log"));
-		write_unproved(p, d->doubted, say(p, "Douteux, car leur auteur a signé deux versions de son journal",
-						  "In doubt, because their author signed two versions of the log"));
-		html_write(p, "</p></div>\n");
+	const char *lead = say(p, "Certains enregistrements de cet appareil ne sont pas prouvés.",
+			       "Some records of this device are not proved.");
+	if (page_write_unproved(p, lead, d->pending, d->void_, d->doubted))
 		return;
-	}
 	html_write(p, "<div class=\"note\"" ICON("patch-check") "><p>");
 	html_write(p, say(p, "Tous les enregistrements de cet appareil (%u) sont signés",
 			  "All records of this device (%u) are signed"), d->proved);
 	if (d->hubs)
-		html_write(p, say(p, ", et confirmés par %u hub%s", ", and confirmed by %u hub%s"), d->hubs,
-			   d->hubs > 1 ? "s" : "");
+		html_write(p, say(p, ", et confirmés par %u hub%s", ", and confirmed by %u hub%s"),
+			   d->hubs, d->hubs > 1 ? "s" : "");
 	html_write(p, ". %s</p></div>\n", say(p, "Cette page ne dit pas qui vous êtes.",
 					      "This page does not show who you are."));
 }

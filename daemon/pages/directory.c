@@ -367,7 +367,8 @@ static void write_hero(const struct page *p, const char *title, const char *quer
 	html_write(p,
 		   "<section><form class=\"filter\" role=\"search\"><label>%s "
 		   "<input name=\"q\" maxlength=\"%d\" value=\"",
-		   say(p, "Code postal ou département", "Postal code or département"),
+		   say(p, "Commune, code postal ou département",
+		       "Town, postal code or département"),
 		   DIRECTORY_QUERY_MAX);
 	html_text(p, query);
 	html_write(p, "\"></label>\n");
@@ -376,9 +377,19 @@ static void write_hero(const struct page *p, const char *title, const char *quer
 	html_write(p, "<button>%s</button></form></section></div>\n", say(p, "Chercher", "Search"));
 }
 
+static int search_place(const char *query)
+{
+	char code[6];
+	const int place = place_search(query);
+	if (place >= 0 || !commune_search(query, code))
+		return place;
+	code[strncmp(code, "97", 2) == 0 ? 3 : 2] = '\0';
+	return place_find(code);
+}
+
 void page_directory(const struct page *p, struct facts_directory *facts, const char *query)
 {
-	struct directory d = { p, facts, query, .chosen = place_search(query) };
+	struct directory d = { p, facts, query, .chosen = search_place(query) };
 	const char *name = say(p, "Les ateliers", "Workshops");
 	char title[128], place[64] = "", arguments[16] = "";
 	qsort(facts->entry, facts->count, sizeof *facts->entry, compare_entries);

@@ -35,6 +35,9 @@ void page_json(const struct page *p, const struct facts_figures *g, const struct
 
 /* code: as it was asked for; foreign. */
 void page_device(const struct page *p, const char *code, const struct facts_device *d);
+/* Warns of records that are not proved. Returns false if there are none. */
+bool page_write_unproved(const struct page *p, const char *lead, uint32_t pending, uint32_t void_,
+			 uint32_t doubted);
 /* A page that asks for the code of a label. */
 void page_label(const struct page *p);
 

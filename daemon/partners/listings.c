@@ -143,7 +143,7 @@ static int rank_hub(const struct member *hub, const struct member *me)
 	return strcmp(department_region(there), region) != 0 ? 1 : 2;
 }
 
-static const char *choose_address(const struct partners *self)
+static const char *choose_address(const struct partners *self, bool for_gifts)
 {
 	const struct member *me = self_of(self);
 	const char *url = "";
@@ -151,8 +151,8 @@ static const char *choose_address(const struct partners *self)
 	for (unsigned i = 0; me && i < registry_count(self->registry); i++) {
 		const struct member *m = registry_member(self->registry, i);
 		const Trac__Listing *l = partners_find_listing(self, m);
-		if (l && *l->public_url && is_hub(m) && member_may_link(m)
-		    && rank_hub(m, me) > best) {
+		if (l && *l->public_url && (l->follows_gifts || !for_gifts) && is_hub(m)
+		    && member_may_link(m) && rank_hub(m, me) > best) {
 			best = rank_hub(m, me);
 			url = l->public_url;
 		}
@@ -202,18 +202,18 @@ static int save_listing(struct partners *self, const struct member *m, struct fa
 }
 
 /* The address is stored where trac finds it even while tracd is stopped. */
-static int save_address(struct partners *self, struct fault *f)
+static int save_address(struct partners *self, bool for_gifts, struct fault *f)
 {
-	const char *url = choose_address(self);
+	const char *url = choose_address(self, for_gifts);
+	const char *fact = for_gifts ? FACT_GIFT_URL : FACT_PUBLIC_URL;
 	char stored[PUBLIC_URL_MAX + 1];
 	struct private_db *db = privatedb_read(self->privatedb, f);
-	if (!db || fact_get_string(db, FACT_PUBLIC_URL, stored, sizeof stored, f) < 0)
+	if (!db || fact_get_string(db, fact, stored, sizeof stored, f) < 0)
 		return -1;
 	if (!strcmp(stored, url))
 		return 0;
 	const struct span text = { (const uint8_t *)url, strlen(url) };
-	return privatedb_write(self->privatedb, f) ? fact_set_text(db, FACT_PUBLIC_URL, text, f)
-						   : -1;
+	return privatedb_write(self->privatedb, f) ? fact_set_text(db, fact, text, f) : -1;
 }
 
 /* Writes run from a timer, because the recorder may have a transaction open during an exchange. */
@@ -223,7 +223,8 @@ static void on_save(void *ctx)
 	struct listings *all = self->listings;
 	struct fault f = { 0 };
 	privatedb_settle(self->privatedb);
-	int rc = load(self) ? save_address(self, &f) : -1;
+	int rc = load(self) && save_address(self, false, &f) == 0 ? save_address(self, true, &f)
+								  : -1;
 	for (unsigned i = 0; rc == 0 && i < all->loaded; i++) {
 		if (all->slot[i].is_unsaved)
 			rc = save_listing(self, registry_member(self->registry, i), &f);
@@ -278,6 +279,7 @@ static void describe_self(struct partners *self, Trac__Listing *l)
 	if (s->role != TRAC__ROLE__WORKSHOP) {
 		if (*s->http && (settings_pages(s) & needed) == needed)
 			l->public_url = (char *)s->public_url;
+		l->has_follows_gifts = l->follows_gifts = *l->public_url != '\0';
 		return;
 	}
 	l->has_accepts = true;
@@ -291,7 +293,8 @@ static void describe_self(struct partners *self, Trac__Listing *l)
 static bool is_same(const Trac__Listing *a, const Trac__Listing *b)
 {
 	return !strcmp(a->public_url, b->public_url) && !strcmp(a->contact, b->contact)
-	       && !strcmp(a->hours, b->hours) && a->accepts == b->accepts;
+	       && !strcmp(a->hours, b->hours) && a->accepts == b->accepts
+	       && a->follows_gifts == b->follows_gifts;
 }
 
 /* Signs a new listing if the settings or the keys have changed. Returns this node's member, or NULL

@@ -1,4 +1,4 @@
-/* Signs proofs for donors (proto/note/attest.h), and publications
+/* Signs receipts, proofs for donors (proto/note/attest.h), and publications
  * (proto/publication/publication.h). */
 #include <stdio.h>
 #include <string.h>
@@ -6,9 +6,12 @@
 #include "daemon/common/clock.h"
 #include "daemon/query/internal.h"
 #include "proto/event/event.h"
+#include "proto/event/id.h"
 #include "proto/note/attest.h"
 #include "proto/note/note.h"
+#include "proto/note/receipt.h"
 #include "proto/publication/publication.h"
+#include "proto/wire/unpack.h"
 
 /* Writes the time at which it is signed. */
 static int sign_begin(const struct queries *self, char made[21], struct fault *f)
@@ -129,4 +132,106 @@ void answer_sign_publication(struct queries *self, const Trac__Request *request,
 	else
 		answer_signed(self, &text, TRAC__REPLY__BODY_SIGN_PUBLICATION, b);
 	buffer_clear(&text);
+}
+
+/* --- receipts --- */
+
+/* An edit keeps both ends of an id, so this also recognises the copies of a cited event. */
+static bool is_among(const ProtobufCBinaryData *line, const ProtobufCBinaryData *ids)
+{
+	for (size_t at = 0; line->len >= EVENT_ID_SIZE && at + EVENT_ID_SIZE <= ids->len;
+	     at += EVENT_ID_SIZE) {
+		if (!memcmp(ids->data + at, line->data, EVENT_ID_SIZE)
+		    || event_id_is_copy(ids->data + at, line->data))
+			return true;
+	}
+	return false;
+}
+
+static bool cites_any(const Trac__ReceiptIssued *r, const ProtobufCBinaryData *ids)
+{
+	size_t i = 0;
+	while (i < r->n_receipt_line && !is_among(&r->receipt_line[i], ids))
+		i++;
+	return i < r->n_receipt_line;
+}
+
+/* Receipts have no index. Most entries lack the two bytes of their tag, and are not decoded. */
+static void scan_receipts(struct queries *self, struct txn *t, unsigned epoch,
+			  const Trac__ReceiptRequest *q, struct values *out)
+{
+	const unsigned key = TRAC__EVENT__BODY_RECEIPT_ISSUED << 3
+			     | PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED;
+	const uint8_t tag[] = { (uint8_t)(key | 0x80), (uint8_t)(key >> 7) };
+	const char *member = self->settings->member;
+	struct position at = { .log = query_find_log(self, t, member, epoch) };
+	char reference[REFERENCE_MAX];
+	struct span entry;
+	at.index = at.log == self->own->number ? q->from_index : 0;
+	for (; at.log && log_entry(t, at.log, at.index, &entry); at.index++) {
+		Trac__Event *e = memmem(entry.data, entry.size, tag, sizeof tag) ? event_at(t, at)
+										 : NULL;
+		if (e && e->body_case == TRAC__EVENT__BODY_RECEIPT_ISSUED
+		    && cites_any(e->receipt_issued, &q->cited))
+			values_add(out, member_reference(member, epoch, at.index, reference));
+		unpack_free(e);
+	}
+}
+
+static int list_receipts(struct queries *self, const Trac__ReceiptRequest *q, struct values *out,
+			 struct fault *f)
+{
+	const struct member *me = registry_by_name(self->registry, self->settings->member);
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
+		return -1;
+	for (unsigned epoch = 1; me && epoch <= me->epoch; epoch++)
+		scan_receipts(self, t, epoch, q, out);
+	txn_abort(t);
+	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : 0;
+}
+
+static int sign_receipt(const struct queries *self, const Trac__ReceiptRequest *q,
+			struct receipt_note *r, struct buffer *note, struct fault *f)
+{
+	struct buffer text = { .max = NOTE_BYTES_MAX };
+	if (take_hash("document_sha256", true, &q->document_sha256, &r->document, f) < 0)
+		return -1;
+	snprintf(r->origin, sizeof r->origin, "%s", self->own->origin);
+	receipt_note_write(r, &text);
+	const int rc = note_sign(note, (struct span){ text.data, text.used },
+				 keys_signer(self->keys), f);
+	buffer_clear(&text);
+	return rc;
+}
+
+void answer_receipt(struct queries *self, const Trac__Request *request, struct buffer *b)
+{
+	const Trac__ReceiptRequest *q = request->receipt;
+	Trac__ReceiptReply reply = TRAC__RECEIPT_REPLY__INIT;
+	struct buffer note = { .max = NOTE_BYTES_MAX };
+	struct values found = { 0 };
+	struct receipt_note text;
+	uint8_t secret[HMAC_SIZE];
+	char code[RECEIPT_CODE_SIZE];
+	struct fault f;
+	if (q->nonce.len == HASH_KEY_INPUT_SIZE) {
+		hash_key_compute(keys_hash_key(self->keys), 'g', q->nonce.data, secret);
+		receipt_format_code(secret, code);
+		reply.code = code;
+	}
+	/* A node that cannot sign refuses every step, so that no receipt is recorded in vain. */
+	if (sign_begin(self, text.made, &f) < 0
+	    || (q->has_cited && list_receipts(self, q, &found, &f) < 0)
+	    || (q->has_document_sha256 && sign_receipt(self, q, &text, &note, &f) < 0)) {
+		reply_refusal(&f, b);
+	} else {
+		reply.has_note = note.used > 0;
+		reply.note = (ProtobufCBinaryData){ note.used, note.data };
+		reply.n_reference = found.count;
+		reply.reference = found.value;
+		reply_body(TRAC__REPLY__BODY_RECEIPT, &reply, b);
+	}
+	values_clear(&found);
+	buffer_clear(&note);
 }

@@ -4,7 +4,10 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
+#include "proto/donation/donation.h"
 #include "proto/event/serial_code.h"
+#include "proto/members/member.h"
+#include "proto/wire/unpack.h"
 #include "store/index/index.h"
 
 /* Part of a wide bundle that is reserved for the member log and other data: a registry of 4,096
@@ -152,6 +155,116 @@ static int find_list(struct queries *self, struct txn *t, const Trac__LookupRequ
 	return rc;
 }
 
+/* --- receipts --- */
+
+/* The most versions of one cited event that are looked up. */
+#define VERSIONS_MAX 32
+
+uint32_t query_find_log(const struct queries *self, struct txn *t, const char *member,
+			unsigned epoch)
+{
+	char origin[ORIGIN_MAX + 1];
+	epoch_origin(self->settings->network, member, epoch, origin);
+	return log_find(t, origin);
+}
+
+/* Returns the epoch in which a member has recorded an id, or 0. */
+static unsigned find_id(struct queries *self, struct txn *t, const struct member *m,
+			const uint8_t *id, struct position *at)
+{
+	for (unsigned epoch = m ? m->epoch : 0; epoch > 0; epoch--) {
+		at->log = query_find_log(self, t, m->name, epoch);
+		if (at->log && index_event(ledger_index(self->ledger), t, at->log, id, &at->index))
+			return epoch;
+	}
+	return 0;
+}
+
+int query_find_reference(struct queries *self, const char *member, const uint8_t id[EVENT_ID_SIZE],
+			 char out[REFERENCE_MAX], struct fault *f)
+{
+	struct position at;
+	struct txn *t = txn_begin(self->store, false, f);
+	if (!t)
+		return -1;
+	const unsigned epoch = find_id(self, t, registry_by_name(self->registry, member), id, &at);
+	txn_abort(t);
+	if (epoch)
+		member_reference(member, epoch, at.index, out);
+	return epoch > 0;
+}
+
+/* Appends the ids by which the author has replaced an event, even if that was undone. */
+static void list_replacements(struct queries *self, struct txn *t, const struct member *author,
+			      const uint8_t *id, struct buffer *ids)
+{
+	struct position at[VERSIONS_MAX];
+	const unsigned count = index_find(ledger_index(self->ledger), t, KEY_TARGET, id,
+					  EVENT_ID_SIZE, at, VERSIONS_MAX);
+	ids->failed |= count > VERSIONS_MAX;
+	for (unsigned i = 0; !ids->failed && i < count; i++) {
+		Trac__Event *e = event_at(t, at[i]);
+		if (e && log_author(self->registry, t, at[i].log) == author
+		    && e->corrected->replacement.len == EVENT_ID_SIZE)
+			write_bytes(ids, e->corrected->replacement.data, EVENT_ID_SIZE);
+		unpack_free(e);
+	}
+}
+
+/* Adds the device of each version of the event that a line cites. */
+static int add_cited(struct queries *self, struct txn *t, const struct member *author,
+		     const ProtobufCBinaryData *line, struct found *found, struct fault *f)
+{
+	struct index *index = ledger_index(self->ledger);
+	struct buffer ids = { .max = (size_t)VERSIONS_MAX * EVENT_ID_SIZE };
+	struct position at;
+	int rc = 0;
+	if (line->len >= EVENT_ID_SIZE)
+		write_bytes(&ids, line->data, EVENT_ID_SIZE);
+	for (size_t next = 0; rc == 0 && next < ids.used; next += EVENT_ID_SIZE) {
+		struct found one = { 0 };
+		Trac__Event *e = find_id(self, t, author, ids.data + next, &at) ? event_at(t, at)
+										: NULL;
+		if (!e)
+			continue;
+		const Trac__Identifier *listed = receipt_find_listed(line, e);
+		rc = listed && listed->value ? index_lookup(index, t, listed->value, &one, f)
+					     : index_lookup_entry(index, t, at, &one, f);
+		if (rc == 0)
+			rc = add_one(found, &one, f);
+		list_replacements(self, t, author, e->id.data, &ids);
+		free(one.at);
+		unpack_free(e);
+	}
+	found->cut |= ids.failed;
+	buffer_clear(&ids);
+	return rc;
+}
+
+/* Finds nothing unless the reference is that of a receipt. */
+static int find_receipt(struct queries *self, struct txn *t, const char *reference,
+			struct found *found, struct fault *f)
+{
+	int rc = find_one(self, t, reference, found, f);
+	bool has_receipt = false;
+	for (unsigned i = 0; rc == 0 && !has_receipt && i < found->count; i++) {
+		const struct member *author = log_author(self->registry, t, found->at[i].log);
+		Trac__Event *e = event_at(t, found->at[i]);
+		has_receipt = e && e->body_case == TRAC__EVENT__BODY_RECEIPT_ISSUED;
+		const size_t lines = has_receipt ? e->receipt_issued->n_receipt_line : 0;
+		for (size_t k = 0; rc == 0 && !found->cut && k < lines && k < EVENT_LIST_MAX; k++)
+			rc = add_cited(self, t, author, &e->receipt_issued->receipt_line[k], found,
+				       f);
+		unpack_free(e);
+	}
+	if (!has_receipt)
+		found->count = 0;
+	sort_once(found);
+	return rc;
+}
+
+/* --- any lookup --- */
+
 static int find_asked(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
 		      const char *query, struct found *found, struct fault *f)
 {
@@ -170,6 +283,8 @@ static int find_asked(struct queries *self, struct txn *t, const Trac__LookupReq
 		return find_watched(self, t, q, query, found, f);
 	case TRAC__LOOKUP_SCOPE__LOOKUP_LIST:
 		return find_list(self, t, q, found, f);
+	case TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT:
+		return find_receipt(self, t, query, found, f);
 	case _TRAC__LOOKUP_SCOPE_IS_INT_SIZE:
 		break;
 	}

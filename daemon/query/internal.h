@@ -91,6 +91,12 @@ int bundler_make_of(struct queries *self, struct found *found, bundler_take *tak
 . */
 request_handler answer_lookup;
 
+/* --- finder.c --- */
+
+/* Returns the number of a member's log, or 0 if it is not stored. */
+uint32_t query_find_log(const struct queries *self, struct txn *t, const char *member,
+			unsigned epoch);
+
 /* --- feed.c --- */
 
 request_handler answer_feed;
@@ -127,5 +133,7 @@ request_handler answer_attest;
  * texts itself, so that clients cannot have anything else signed. */
 request_handler answer_sign_proof;
 request_handler answer_sign_publication;
+/* Computes the code of a receipt, signs its PDF, or lists the receipts that cite some events. */
+request_handler answer_receipt;
 
 #endif

@@ -66,6 +66,7 @@ bool query_answer(struct queries *self, const Trac__Request *q, struct buffer *b
 		[TRAC__REQUEST__BODY_WORDS] = answer_words,
 		[TRAC__REQUEST__BODY_SIGN_PUBLICATION] = answer_sign_publication,
 		[TRAC__REQUEST__BODY_SIGN_PROOF] = answer_sign_proof,
+		[TRAC__REQUEST__BODY_RECEIPT] = answer_receipt,
 		[TRAC__REQUEST__BODY_ATTEST] = answer_attest,
 	};
 	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
@@ -214,8 +215,8 @@ int lookup_values(const Trac__LookupRequest *q, const Trac__Bundle *held, struct
 	if (scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE)
 		add_typed(out, q->query ? q->query : "");
 	/* what may not be asked for is not asked for under another name */
-	if (out->count > 0 || scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT
-	    || scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR)
+	if (out->count > 0 || scope == TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT
+	    || scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT || scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR)
 		add_held(out, held);
 	keep_once(out);
 	return out->failed ? -1 : 0;

@@ -70,6 +70,10 @@ void query_end_bundle(struct bundling *b);
 /* Finds the events of a lookup. The caller owns found->at, also after a failure. */
 int query_find_events(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
 		      const char *query, struct found *found, struct fault *f);
+/* Writes the reference of the event that a member has recorded with that id. Returns 1, 0 if there
+ * is none, or -1. */
+int query_find_reference(struct queries *self, const char *member, const uint8_t id[EVENT_ID_SIZE],
+			 char out[REFERENCE_MAX], struct fault *f);
 
 /* This is what is known and stored of one log. */
 struct horizon {

@@ -288,6 +288,7 @@ bool record_awaits_clock(struct record *self, const Trac__Request *q, int64_t wa
 {
 	struct clock_watch *w = self->clock;
 	const bool signs = q->body_case == TRAC__REQUEST__BODY_SIGN_PROOF
+			   || q->body_case == TRAC__REQUEST__BODY_RECEIPT
 			   || q->body_case == TRAC__REQUEST__BODY_SIGN_PUBLICATION;
 	if (!signs && q->body_case != TRAC__REQUEST__BODY_APPEND)
 		return false;

@@ -97,6 +97,8 @@ void page_data_file(const struct server *self, const char *name, uint32_t from,
 /* --- page_device.c --- */
 
 int page_device_facts(struct server *self, const char *code, struct buffer *out, struct fault *f);
+/* `path` is "MEMBER/CODE". An unknown code is not an error. */
+int page_gift_facts(struct server *self, const char *path, struct buffer *out, struct fault *f);
 
 /* --- tiles.c --- */
 

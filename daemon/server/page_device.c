@@ -1,7 +1,7 @@
 /*
- * What the public page of a device may say. The bundle that trac show would get is opened here,
- * with the same checks, and all that stays inside tracd: the page gets a few facts without
- * identifiers, people, donors and prices.
+ * What the public page of a device or of a gift may say. The bundle that trac show would get is
+ * opened here, with the same checks, and all that stays inside tracd: the page gets a few facts
+ * without identifiers, people, donors and prices.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -9,14 +9,17 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/pages/facts.h"
+#include "daemon/pages/gift.h"
 #include "daemon/server/internal.h"
 #include "proto/bundle/bundle_said.h"
+#include "proto/counting/counting.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/ident/label.h"
 #include "proto/members/policy.h"
+#include "proto/note/receipt.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 
@@ -46,11 +49,14 @@ static void pack_bundle(void *ctx, Trac__Bundle *bundle)
 }
 
 /* Sets the bundle that trac show would get, with the same checks. */
-static int device_ask(struct server *self, const char *code, struct folded *d, struct fault *f)
+static int device_ask(struct server *self, const char *code, Trac__LookupScope scope,
+		      struct folded *d, struct fault *f)
 {
 	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
 	struct buffer bundle;
-	buffer_init(&bundle, BUNDLE_BYTES_MAX);
+	buffer_init(&bundle, BUNDLE_WIDE_BYTES_MAX);
+	lookup.has_scope = true;
+	lookup.scope = scope;
 	lookup.query = (char *)code;
 	int rc = query_make_bundle(self->queries, &lookup, pack_bundle, &bundle, f);
 	if (rc < 0)
@@ -368,7 +374,7 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 
 	/* serials and "member/12", an event of that log, could be gone through one by one */
 	if (label_typed(code, value) != TYPED_WRONG && label_read(value, label)) {
-		rc = device_ask(self, label, &d, f);
+		rc = device_ask(self, label, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &d, f);
 		if (rc == 0)
 			rc = fold(&d, f);
 		const struct lives *all = &d.history.lives;
@@ -379,5 +385,99 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 	}
 	if (rc == 0)
 		facts_device_write(&facts, out);
+	return rc;
+}
+
+/* --- the gift of a receipt --- */
+
+static void move_fate(struct donor_summary *s, enum donor_fate from, enum donor_fate to)
+{
+	s->fate[to] += s->fate[from];
+	s->fate[from] = 0;
+}
+
+static void describe_gift(const struct server *self, const struct donation *p,
+			  struct facts_gift *out)
+{
+	struct cycle_use use = { 0 };
+	out->total = p->total;
+	out->withdrawn = p->withdrawn;
+	donor_arrival_period(p, &out->first_ms, &out->last_ms);
+	out->sensitivity = p->count ? p->device->sensitivity : 0;
+	for (unsigned i = 0; i < p->count + p->absent; i++) {
+		const struct donor_device *d = &p->device[i];
+		if (d->trouble & TROUBLE_ABSENT) {
+			out->line[d->receipt_line - 1] = GIFT_MISSING;
+			continue;
+		}
+		out->line[d->receipt_line - 1] = d->locks ? GIFT_LOCKED : 0;
+		if (d->sensitivity != out->sensitivity)
+			out->sensitivity = 0;
+		cycle_use_add(&p->lives->life[d->life], d->cycle, &use);
+	}
+	/* The page must not show who got a device or returned it, nor date one of a few
+	 * hand-overs. */
+	move_fate(&out->total, DONOR_WITH_ORGANISATION, DONOR_WITH_USER);
+	move_fate(&out->total, DONOR_RETURNED, DONOR_IN_WORK);
+	out->is_small = p->total.used < self->settings->publish_threshold;
+	if (out->is_small) {
+		move_fate(&out->total, DONOR_WITH_USER, DONOR_READY);
+		out->total.distributed = 0;
+	} else if (use.with_factor) {
+		out->carbon_grams = donor_round_estimate(use.carbon_grams);
+		out->carbon_devices = use.with_factor;
+		snprintf(out->carbon_source, sizeof out->carbon_source, "%s", use.carbon_source);
+	}
+}
+
+static int evaluate_gift(struct server *self, const char *member, const char *reference,
+			 struct facts_gift *out, struct fault *f)
+{
+	const struct donor_choice choice = { .receipt = reference };
+	struct facts_device shared = { 0 };
+	struct donation gift = { 0 };
+	struct folded d = { 0 };
+	int rc = device_ask(self, reference, TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, &d, f) < 0
+			 ? -1
+			 : fold(&d, f);
+	if (rc == 0 && donor_collect(&d.history.lives, &d.history.parts, &choice, &gift) < 0)
+		rc = fault_set(f, FAULT_FULL, "not enough memory");
+	if (rc < 0 || !gift.receipt)
+		goto out;
+	take_workshop(&d.bundle, member, &shared);
+	take_proof(self, &d.bundle, &shared);
+	memcpy(out->workshop, shared.workshop, sizeof out->workshop);
+	memcpy(out->contact, shared.contact, sizeof out->contact);
+	out->pending = shared.pending;
+	out->void_ = shared.void_;
+	out->doubted = shared.doubted;
+	out->state = gift.receipt->notes & NOTE_CORRECTED ? GIFT_CLOSED : GIFT_UNCOUNTED;
+	if (line_stands(gift.receipt) && !d.bundle.message->cut
+	    && !ledger_own_log(self->ledger)->keeps_own_scope) {
+		out->state = GIFT_OPEN;
+		describe_gift(self, &gift, out);
+	}
+out:
+	donor_clear(&gift);
+	folded_clear(&d);
+	return rc;
+}
+
+int page_gift_facts(struct server *self, const char *path, struct buffer *out, struct fault *f)
+{
+	char member[MEMBER_NAME_MAX + 1], reference[REFERENCE_MAX];
+	const char *slash = strchr(path, '/');
+	uint8_t id[EVENT_ID_SIZE];
+	struct facts_gift facts;
+	int rc = 0;
+	memset(&facts, 0, sizeof facts); /* Its padding is sent too. */
+	/* A wrong code costs one hash and a search of the index. */
+	if (slash && slash - path <= MEMBER_NAME_MAX && receipt_derive_id(slash + 1, id)) {
+		snprintf(member, sizeof member, "%.*s", (int)(slash - path), path);
+		rc = query_find_reference(self->queries, member, id, reference, f);
+	}
+	if (rc > 0)
+		rc = evaluate_gift(self, member, reference, &facts, f);
+	write_bytes(out, &facts, sizeof facts);
 	return rc;
 }

@@ -159,6 +159,8 @@ static bool answer_page(struct server *self, const char *path, uint32_t from, st
 		page_data_facts(self, &a->body);
 	else if (!strcmp(path, FACTS_DIRECTORY))
 		rc = page_directory_facts(self, &a->body, &f);
+	else if (!strncmp(path, FACTS_GIFT, strlen(FACTS_GIFT)))
+		rc = page_gift_facts(self, path + strlen(FACTS_GIFT), &a->body, &f);
 	else if (!strncmp(path, FACTS_DEVICE, device))
 		rc = page_device_facts(self, path + device, &a->body, &f);
 	else

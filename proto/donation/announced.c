@@ -35,6 +35,8 @@ static bool is_of_choice(const struct donation *p, const struct life *l,
 	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED || !line_counts(line)
 	    || p->choice.device_count)
 		return false;
+	if (p->receipt)
+		return strcmp(line->input->author, p->receipt->input->author) == 0;
 	return p->choice.lot ? lot_scope_has(p->lots, l, line)
 			     : is_same_donor(event_donor(e), p->choice.donor);
 }

@@ -29,13 +29,14 @@
 
 /* --- The choice --- */
 
-/* Chooses the listed devices if there are any, or else a lot, or else a year of a donor. */
+/* Chooses the first that is set of a receipt, the listed devices, a lot, and a year of a donor. */
 struct donor_choice {
 	const char *donor; /* a SIREN, SIRET, RNA or name; optional with a lot, which it narrows */
 	/* The year in which the devices were retired, or else arrived, or 0 for all years. A year
 	 * also has the earlier devices that were reused in it, as décret n° 2023-266 requires. */
 	unsigned year;
 	const char *lot;
+	const char *receipt; /* the reference of its event */
 	char *const *device; /* identifiers as typed or scanned */
 	unsigned device_count;
 	const char *workshop; /* the member whose own lot the name denotes, or NULL */
@@ -137,7 +138,9 @@ struct donor_device {
 
 	enum truth truth[RULE_COUNT];  /* the results of the legal rules */
 	const struct life_line *reuse; /* the event that proves its reuse in the year, or NULL */
-	bool lacks_year; /* Only its first year of service is missing for the reuse rate. */
+	bool lacks_year;       /* Only its first year of service is missing for the reuse rate. */
+	unsigned locks;        /* those that the donor has yet to release */
+	unsigned receipt_line; /* from 1, if the choice is a receipt */
 };
 
 /* A disk that was donated without a device. */
@@ -149,9 +152,12 @@ struct donor_loose {
 	bool clean;       /* erased or destroyed, without doubt */
 	unsigned trouble; /* TROUBLE_FAILED, TROUBLE_DOUBT, TROUBLE_WAITING or 0 */
 	bool is_in_year;
+	unsigned receipt_line;
 };
 
 /* --- The numbers --- */
+
+#define LOT_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
 
 /* Numbers of devices. All members are unsigned, so that summaries can be added. */
 struct donor_summary {
@@ -160,13 +166,15 @@ struct donor_summary {
 	unsigned extra;   /* arrived without being announced */
 	unsigned arrived_in_year;
 	unsigned earlier;
+	unsigned type[LOT_TYPES]; /* of those that arrived */
 	unsigned fate[DONOR_FATES];
 	unsigned trouble[TROUBLES]; /* indexed by the position of the bit */
 	unsigned worst[TROUBLES];   /* the same, where each device or loose disk counts once */
 
 	unsigned with_disk;
-	unsigned clean; /* with OUTCOME_ERASED */
-	unsigned wipes; /* successful wipes, of which a device can have several */
+	unsigned clean;         /* with OUTCOME_ERASED */
+	unsigned wipes;         /* successful wipes, of which a device can have several */
+	unsigned left_unproved; /* gone from the workshops without a proved erasure */
 	unsigned caveat[CAVEATS];
 	unsigned loose, loose_clean; /* loose disks, which do not count as devices */
 
@@ -199,6 +207,8 @@ struct donation {
 	unsigned reassigned; /* the listed devices that arrived, but not as this donor's */
 	struct donor_loose *loose; /* owned, in the order of their arrival */
 	unsigned loose_count, loose_room;
+	const struct life_line *receipt; /* that of the choice, even if it is undone; or NULL */
+	unsigned withdrawn;              /* its lines that no longer denote a device */
 	struct donor_summary total;
 };
 
@@ -230,6 +240,8 @@ struct donor_summary donor_loose_summary(const struct donor_loose *disk);
 void donor_summary_add(struct donor_summary *total, const struct donor_summary *part);
 /* Adds up the entries of a summary's `trouble` or `worst` for a set of troubles. */
 unsigned donor_count_troubles(const unsigned count[TROUBLES], unsigned troubles);
+/* Rounds an estimate, such as that of the avoided CO2e, to two significant digits. */
+uint64_t donor_round_estimate(uint64_t value);
 /* Returns true for the fates that make up "reused or ready". */
 bool donor_fate_is_reuse(enum donor_fate fate);
 /* Returns true if the device counts in the reuse rate of the year. */
@@ -239,6 +251,16 @@ void donor_verdicts(const struct donation *p, const struct donor_device *d,
 		    struct verdict out[RULE_COUNT]);
 /* Lists the first `most` members that have worked on the devices, and returns their number. */
 unsigned donor_workshops(const struct donation *p, const char **member, unsigned most);
+
+/* --- Receipts (receipt.c) --- */
+
+#define RECEIPT_LINE_MAX (EVENT_ID_SIZE + 2)
+/* Writes the line by which a receipt cites that event of a device, and returns its size. */
+size_t receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIPT_LINE_MAX]);
+/* Returns the entry that a line denotes in the list of the cited event, or NULL. */
+const Trac__Identifier *receipt_find_listed(const ProtobufCBinaryData *line, const Trac__Event *e);
+/* Writes the civil times of the first and the last arrival, or 0 if nothing has arrived. */
+void donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms);
 
 /* --- Disks (erasure.c) --- */
 
@@ -275,8 +297,6 @@ const char *donor_spell_ident(const struct life *l, const struct ident *id);
 const char *donor_spell_maker(const struct life *l);
 
 /* --- Announcements compared with arrivals (announced.c) --- */
-
-#define LOT_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
 
 enum lot_match {
 	LOT_ARRIVED,    /* listed, and arrived */

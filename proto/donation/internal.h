@@ -42,6 +42,15 @@ unsigned announcements_count(const struct donation *p, const struct life *l, uns
  * device, and unlisted. Returns -1 for lack of memory. */
 int announcements_fill(struct donation *p);
 
+/* --- Receipts (receipt.c) --- */
+
+/* Returns the receipt with that reference, or NULL. */
+const struct life_line *receipt_find_event(const struct lives *lives, const char *reference);
+/* Returns the current version of the event that a line of p->receipt cites, or NULL if it was
+ * undone. Sets *life to the index of its history, or to lives->count if it is about no device. */
+const struct life_line *receipt_resolve(const struct donation *p, const ProtobufCBinaryData *cited,
+					unsigned *life);
+
 /* --- Serial numbers (serial.c) --- */
 
 /* Merges each announced device that is missing into the device that arrived under a similar serial

@@ -1,4 +1,4 @@
-/* Selects the devices and the loose disks of a donor, a lot or a list. */
+/* Selects the devices and the loose disks of a donor, a lot, a list or a receipt. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -76,7 +76,7 @@ bool device_is_given_in(const struct donation *p, const struct donor_device *d, 
 
 bool choice_has_year(const struct donor_choice *c)
 {
-	return c->year && !c->lot && !c->device_count;
+	return c->year && !c->lot && !c->device_count && !c->receipt;
 }
 
 /* A year has the devices that were given in it, and the earlier ones that were reused in it. */
@@ -415,7 +415,65 @@ static int add_disks(struct donation *p)
 	return rc;
 }
 
+/* --- A receipt --- */
+
+static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsigned number)
+{
+	unsigned life;
+	const struct life_line *line = receipt_resolve(p, cited, &life);
+	const struct part_life *part = line ? find_received_disk(p->parts, line) : NULL;
+	if (part && add_disk(p, part, line) < 0)
+		return -1;
+	if (part)
+		p->loose[p->loose_count - 1].receipt_line = number;
+	if (part || !line || life == p->lives->count || !p->lives->life[life].cycle_count)
+		return 0;
+	const struct life *l = &p->lives->life[life];
+	const unsigned cycle = life_line_cycle(l, (unsigned)(line - l->line));
+	struct donor_device d = { .life = life,
+				  .cycle = l->cycle_count - 1,
+				  .state = STATE_ANNOUNCED,
+				  .announcement = line };
+	if (cycle < l->cycle_count)
+		d = describe_cycle(p, life, cycle);
+	d.receipt_line = number;
+	/* Two lines denote one device once a user has merged them. */
+	for (unsigned i = 0; i < p->count; i++) {
+		if (p->device[i].life == life && p->device[i].cycle == d.cycle
+		    && p->device[i].state == d.state)
+			return 0;
+	}
+	return add_device(p, &d);
+}
+
+static int add_receipt(struct donation *p)
+{
+	p->receipt = receipt_find_event(p->lives, p->choice.receipt);
+	if (!p->receipt || !line_stands(p->receipt))
+		return 0;
+	const Trac__ReceiptIssued *r = p->receipt->input->event->receipt_issued;
+	for (unsigned i = 0; i < r->n_receipt_line; i++) {
+		if (add_cited(p, &r->receipt_line[i], i + 1) < 0)
+			return -1;
+	}
+	if (serials_resolve(p) < 0)
+		return -1;
+	for (unsigned i = 0; i < p->count; i++)
+		p->device[i].is_expected = p->device[i].announcement != NULL;
+	p->withdrawn = (unsigned)r->n_receipt_line - p->count - p->loose_count;
+	return 0;
+}
+
 /* --- The result --- */
+
+static int add_chosen(struct donation *p)
+{
+	if (p->choice.receipt)
+		return add_receipt(p);
+	if (add_devices(p) < 0 || serials_resolve(p) < 0 || announcements_fill(p) < 0)
+		return -1;
+	return add_disks(p);
+}
 
 int donor_collect(const struct lives *lives, const struct parts *parts,
 		  const struct donor_choice *choice, struct donation *out)
@@ -424,8 +482,7 @@ int donor_collect(const struct lives *lives, const struct parts *parts,
 	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
 	out->lots = lot_scope_create(choice, lives);
 	out->choice.workshop = NULL;
-	if (!out->lots || add_devices(out) < 0 || serials_resolve(out) < 0
-	    || announcements_fill(out) < 0 || add_disks(out) < 0)
+	if (!out->lots || add_chosen(out) < 0)
 		return -1;
 	keep_year(out);
 	compare_donors(out);

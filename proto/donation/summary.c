@@ -73,8 +73,11 @@ static const struct life_line *find_decision(const struct life *l, const struct 
 
 void device_evaluate(const struct donation *p, struct donor_device *d)
 {
+	const struct life *l = &p->lives->life[d->life];
 	d->fate = find_fate(p, d);
-	d->decided = find_decision(&p->lives->life[d->life], d);
+	d->decided = find_decision(l, d);
+	if (d->cycle + 1 == l->cycle_count && !state_is_final(l->state))
+		d->locks = life_locks(l, l->cycle_count);
 	if (d->fate != DONOR_NOT_ARRIVED || !d->announcement)
 		apply_legal_rules(p, d);
 	erasure_evaluate(p, d);
@@ -147,6 +150,14 @@ unsigned donor_count_troubles(const unsigned count[TROUBLES], unsigned troubles)
 	return sum;
 }
 
+uint64_t donor_round_estimate(uint64_t value)
+{
+	uint64_t unit = 1;
+	while (value / unit >= 100)
+		unit *= 10;
+	return (value + unit / 2) / unit * unit;
+}
+
 static void add_trouble(unsigned count[TROUBLES], unsigned troubles, unsigned devices)
 {
 	for (unsigned i = 0; i < TROUBLES; i++)
@@ -190,7 +201,11 @@ static void summarise_arrival(const struct donation *p, const struct donor_devic
 {
 	const struct life *l = &p->lives->life[d->life];
 	const bool is_unproved = d->outcome == OUTCOME_LEFT || d->outcome == OUTCOME_UNPROVED;
+	const bool has_left = d->fate == DONOR_WITH_USER || d->fate == DONOR_WITH_ORGANISATION
+			      || d->fate == DONOR_WASTE || d->fate == DONOR_LOST;
 	s->arrived = 1;
+	s->type[(unsigned)l->type < LOT_TYPES ? l->type : 0] = 1;
+	s->left_unproved = d->outcome == OUTCOME_LEFT || (is_unproved && has_left);
 	s->extra = !d->is_expected;
 	s->arrived_in_year = has_arrived_in_year(p, d);
 	s->earlier = d->is_earlier;

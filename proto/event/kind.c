@@ -162,6 +162,10 @@ static const struct field_rule locked_fields[] = {
 static const struct field_rule unlocked_fields[] = {
 	LIST(lock), END
 };
+static const struct field_rule receipt_issued_fields[] = {
+	NEED_IN(receipt_nonce, EVENT_ID_SIZE, EVENT_ID_SIZE),
+	NEED_IN(receipt_line, EVENT_ID_SIZE, EVENT_ID_SIZE + 2), END
+};
 
 /* Rules of messages inside a body or the envelope. */
 static const struct field_rule identifier_fields[] = {
@@ -240,6 +244,7 @@ static const struct kind kinds[KIND_COUNT] = {
 	     "disque reçu", FREE),
 	KIND(132, locked, "verrouillage", "found locked", "verrouillé", DEVICE),
 	KIND(133, unlocked, "deverrouillage", "unlocked", "déverrouillé", DEVICE),
+	KIND(134, receipt_issued, "recepisse", "receipt issued", "récépissé établi", FREE),
 };
 
 static const struct {

@@ -34,7 +34,7 @@ struct kind {
 	const struct field_rule *field;
 };
 
-#define KIND_COUNT 33
+#define KIND_COUNT 34
 
 const struct kind *kind_at(unsigned i);                /* 0 to KIND_COUNT - 1 */
 const struct kind *kind_by_tag(unsigned tag);          /* NULL: unknown */

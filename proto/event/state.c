@@ -90,6 +90,7 @@ static const struct {
 	/* Released nodes do not know these kinds, and must compute the same states and cycles. */
 	{ TRAC__EVENT__BODY_LOCKED, { ANY, 0, STAYS, NONE } },
 	{ TRAC__EVENT__BODY_UNLOCKED, { ANY, 0, STAYS, NONE } },
+	{ TRAC__EVENT__BODY_RECEIPT_ISSUED, { ANY, 0, STAYS, NONE } },
 };
 
 static const struct step nothing = { ANY, 0, STAYS, NONE };

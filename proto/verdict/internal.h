@@ -27,8 +27,6 @@ void verdict_and(struct verdict *v, const struct verdict *part);
 
 /* --- origin.c --- */
 
-bool donor_is_public(Trac__DonorType t);
-
 /* Each function judge_RULE() below fills `v`, whose rule and source the caller has set. */
 
 /* --- erasure.c --- */

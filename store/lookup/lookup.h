@@ -25,6 +25,9 @@ struct found {
  * corrections. The result has at most LOOKUP_EVENTS_MAX events. */
 int index_lookup(struct index *x, struct txn *t, const char *query, struct found *out,
 		 struct fault *f);
+/* The same for the device of an entry. Free out->at also after a failure. */
+int index_lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out,
+		       struct fault *f);
 
 /*
  * Finds the events of all devices of a lot, of a donor or under a watch, each device as

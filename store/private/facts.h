@@ -19,6 +19,8 @@
 #define FACT_LISTING "listing "
 /* The address of the public pages that tracd has learned from the listings of the hubs. */
 #define FACT_PUBLIC_URL "public-url"
+/* The same, among the hubs that serve the pages of receipts. */
+#define FACT_GIFT_URL "gift-url"
 /* Not 0 from a deletion until its old pages have left the files (wal.h). */
 #define FACT_PURGE_DUE "purge-due"
 /* The time, in ms since 1970, from which tracd may turn the WAL on. */

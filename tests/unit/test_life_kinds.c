@@ -48,6 +48,7 @@ static const struct { enum life_state state; unsigned notes; } after[KIND_COUNT]
 	{ STATE_AUDITED, NOTE_NONE },             /* medium_received: not about a device */
 	{ STATE_AUDITED, NOTE_NONE },             /* locked: no effect */
 	{ STATE_AUDITED, NOTE_NONE },             /* unlocked: no effect */
+	{ STATE_AUDITED, NOTE_NONE },             /* receipt_issued: no effect */
 };
 
 static void every_kind_is_recorded_and_folded(void **state)

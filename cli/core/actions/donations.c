@@ -22,7 +22,6 @@
 struct gifts {
 	const char *home;
 	const struct donor *donor;
-	bool only_unnumbered; /* skip the events that name a donor */
 	/* The unlinked number by which the events of this action name the donor, or "". An edit may
 	 * have given some of them another. */
 	char number[TEXT_MAX + 1];
@@ -54,8 +53,7 @@ static int visit_gift(void *ctx, const char *device, const struct life_line *lin
 {
 	const struct gifts *g = ctx;
 	const char *named = event_donor(line->input->event);
-	if (named && strcmp(named, g->number) != 0
-	    && (g->only_unnumbered || !donor_matches(g->home, g->donor, named)))
+	if (named && strcmp(named, g->number) != 0)
 		return 0;
 	return g->visit(g->ctx, device, line, f);
 }
@@ -72,7 +70,7 @@ static int visit_action(struct gifts *g, const struct act_done *one, struct faul
 				     && donor_find(g->home, common, &named, &ignored) == 0
 				     && !*named.name;
 	snprintf(g->number, sizeof g->number, "%s", is_whole_action ? common : "");
-	if (*common && g->only_unnumbered && !is_whole_action)
+	if (*common && !is_whole_action)
 		return 0;
 	return act_each_device(g->home, one, visit_gift, g, f);
 }
@@ -96,29 +94,6 @@ static int each_gift(struct gifts *g, const char *name, struct fault *f)
 	return rc;
 }
 
-static int write_device(void *out, const char *device, const struct life_line *line,
-			struct fault *f)
-{
-	(void)line;
-	(void)f;
-	write_format(out, "%s\n", device);
-	return 0;
-}
-
-static int write_gifts(const char *home, const struct act_done *one, const char *name,
-		       struct buffer *out, struct fault *f)
-{
-	char common[TEXT_MAX + 1];
-	struct donor donor;
-	struct gifts g = { .home = home, .donor = &donor, .visit = write_device, .ctx = out };
-	read_common_donor(one, common);
-	/* The number distinguishes two donors of one name. */
-	if (donor_find(home, name, &donor, f) < 0
-	    && (!*common || donor_find(home, common, &donor, f) < 0))
-		return -1;
-	return each_gift(&g, name, f);
-}
-
 int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
 		struct fault *f)
 {
@@ -134,8 +109,6 @@ int act_devices(const char *home, const char *id, struct buffer *out, char name[
 			       "the hand-over or other action that you selected is too old, so the "
 			       "list of its devices is no longer available. Specify the devices "
 			       "yourself");
-	else if (rc == 0 && person && is_gift(one))
-		rc = write_gifts(home, one, person, out, f);
 	else if (rc == 0 && !one->undone_by)
 		rc = act_write_devices(home, one, out, f);
 	people_close(&book);
@@ -184,6 +157,7 @@ static int add_row(struct collection *c, struct donor_row *row, const struct lif
 			return 0;
 		row->is_in_year = year_of(first) == d->year;
 	}
+	memcpy(row->entry, entry, sizeof entry);
 	row->day_ms = civil_ms(first);
 	if (!row->listed_ms)
 		row->listed_ms = row->day_ms;
@@ -226,13 +200,12 @@ static int add_device(struct collection *c, const struct donation *year,
 	struct donor_row row = {
 		.summary = donor_summary(year, d),
 		.trouble = d->trouble,
+		.locks = d->locks,
 		.has_arrived = d->fate != DONOR_NOT_ARRIVED,
 		.is_given_up = life_is_given_up(l),
 		.is_in_year = d->is_in_year,
 		.is_current = d->cycle + 1 == l->cycle_count,
 	};
-	if (row.is_current && !state_is_final(l->state))
-		row.locks = life_locks(l, l->cycle_count);
 	if (named)
 		event_model(named->event, &brand, &model);
 	snprintf(row.device, sizeof row.device, "%s", d->name);
@@ -362,7 +335,7 @@ int donations_ask(struct donations *d, const char *home, const struct donor *don
 	struct collection c = { d, home, 0, json_object(), json_object(), json_object() };
 	struct gifts g = { .home = home,
 			   .donor = donor,
-			   .only_unnumbered = true,
+
 			   .visit = note_arrival,
 			   .ctx = &c };
 	struct donor_names names;

@@ -13,8 +13,9 @@
 /* A device or a loose disk that was announced or has arrived. */
 struct donor_row {
 	char device[TEXT_MAX + 1], lot[TEXT_MAX + 1], model[TEXT_MAX + 1];
-	int64_t day_ms;    /* civil time of its arrival, or else of its announcement */
-	int64_t listed_ms; /* of its announcement, or else of its arrival */
+	char entry[REFERENCE_MAX]; /* its arrival, or else its announcement */
+	int64_t day_ms;            /* civil time of its arrival, or else of its announcement */
+	int64_t listed_ms;         /* of its announcement, or else of its arrival */
 	struct donor_summary summary;
 	unsigned trouble; /* enum donor_trouble */
 	unsigned locks;
@@ -48,7 +49,7 @@ int donation_find_name(const char *home, const struct life_line *line, char out[
 		       struct fault *f);
 
 /* For documents: appends the devices of an action, one on each line, and writes the name of who
- * received or gave them, or "". An arrival includes the other arrivals from the same donor. */
+ * received or gave them, or "". */
 int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
 		struct fault *f);
 

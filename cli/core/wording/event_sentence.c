@@ -339,6 +339,7 @@ static const struct {
 	{ .words = N_("dismantled for parts") }, { .words = N_("handed over as waste (WEEE)") },
 	{ .say = say_lost }, { .say = say_linked }, { .say = say_corrected }, { .say = say_cost },
 	{ .say = say_disk_received }, { .say = say_locked }, { .say = say_unlocked },
+	{ .words = N_("receipt issued") },
 };
 
 void event_sentence(const Trac__Event *e, const char *other, bool french, struct buffer *out)

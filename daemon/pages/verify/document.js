@@ -38,6 +38,7 @@ const TIME = "([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z)";
 const HASH = "sha256:([0-9a-f]{64})";
 
 const MARK = "tracd proof of reuse v1\n", BUNDLE_MARK = "% tracd bundle v1\n";
+const RECEIPT_MARK = "tracd receipt v1\n";
 const TRAILER = /\nstartxref\n[0-9]{0,46}\n%%EOF\n$/;
 
 function joinBytes(...parts) {
@@ -114,24 +115,37 @@ function parsePublication(bytes) {
 	return { note, origin, made, from, to, list };
 }
 
-/* The signature of an activity report is a note, a NUL and a bundle (cli/workshop/report/signature.h). */
-async function openReport(file, { bytes, start, end }, authority, progress) {
+function parseReport(bytes) {
+	const said = parsePublication(bytes);
+	const [, hash, numbers] = said.list.match(`^${HASH} report\\.pdf\n${HASH} report\\.json\n$`) ?? [];
+	return { ...said, kind: "report", hash, numbers };
+}
+
+function parseReceipt(bytes) {
+	const note = parseNote(bytes, "PDF");
+	const [, origin, made, hash] = note.words.match(`^${RECEIPT_MARK}(.+)\nmade ${TIME}\ndocument ${HASH}\n$`) ?? [];
+	return { kind: "receipt", note, origin, made, hash };
+}
+
+/* The signature of a report or a receipt is a note, a NUL and a bundle (cli/workshop/documents/signature.h). */
+async function openSigned(file, { bytes, start, end }, parse, authority, progress) {
 	const separator = bytes.indexOf(0);
 	if (separator < 0)
 		throw damaged("PDF");
-	const { note, origin, made, from, to, list } = parsePublication(bytes.subarray(0, separator));
-	const [, hash, numbers] = list.match(`^${HASH} report\\.pdf\n${HASH} report\\.json\n$`) ?? [];
+	const { kind, note, origin, made, from, to, hash, numbers } = parse(bytes.subarray(0, separator));
 	const trailer = file.bytes.subarray(end);
 	if (trailer.length > 64 || hex(await sha256(joinBytes(file.bytes.subarray(0, start), trailer))) !== hash)
 		throw forged("PDF");
 	const opened = await openBundle(bytes.subarray(separator + 1), authority, progress);
 	const signer = await findSigner(opened.registry, note, origin);
-	return { ...opened, kind: "report", signer, from, to, made: Date.parse(made), numbers };
+	return { ...opened, kind, signer, from, to, made: Date.parse(made), numbers };
 }
 
 function openPdf(file, files, authority, progress) {
 	const [embedded] = embeddedFiles(file.bytes);
-	return embedded && isPublication(embedded) ? openReport(file, embedded, authority, progress) :
+	if (embedded && startsWith(embedded.bytes, RECEIPT_MARK))
+		return openSigned(file, embedded, parseReceipt, authority, progress);
+	return embedded && isPublication(embedded) ? openSigned(file, embedded, parseReport, authority, progress) :
 		openCertificate(file, files, authority, progress);
 }
 

@@ -29,7 +29,7 @@ const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending && !
 function word(a) {
 	if (a.refusal)
 		return "no";
-	const isWhole = a.kind === "publication" || a.kind === "report" || (a.kind === "bundle" && a.all > 0);
+	const isWhole = ["publication", "report", "receipt"].includes(a.kind) || (a.kind === "bundle" && a.all > 0);
 	return isSure(a) && isWhole ? "yes" : "partly";
 }
 
@@ -54,6 +54,8 @@ function doubts(a) {
 }
 
 function proved(a) {
+	if (a.kind === "receipt")
+		return say(words.unchanged(day(a.made)));
 	if (a.kind === "report")
 		return say(words.reported(day(a.made), a.from, a.to, a.numbers));
 	if (a.kind === "publication")
@@ -65,6 +67,8 @@ function proved(a) {
 }
 
 function unproved(a) {
+	if (a.kind === "receipt")
+		return words.unerased;
 	if (a.kind === "bundle")
 		return a.isPartial ? words.partial : words.open;
 	if (a.kind === "certificate")

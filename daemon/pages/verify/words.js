@@ -54,6 +54,7 @@ const words = {
 		`This certificate was signed by ${who}.`],
 	publication: (who) => [`Ces chiffres ont bien été publiés par ${who}.`,
 		`These figures were published by ${who}.`],
+	receipt: (who) => [`Ce récépissé a bien été signé par ${who}.`, `This receipt was signed by ${who}.`],
 	report: (who) => [`Ce bilan d'activité a bien été signé par ${who}.`,
 		`This activity report was signed by ${who}.`],
 
@@ -85,6 +86,9 @@ const words = {
 		`no file has changed since ${day} (figures from ${from} to ${to})`],
 	reported: (day, from, to, hash) => [`le PDF (période de ${from} à ${to}) n'a pas été modifié depuis le ${day}. Empreinte du bilan : ${hash.match(/.{16}/g).join(" ")}`,
 		`the PDF (period from ${from} to ${to}) has not changed since ${day}. Hash of the report: ${hash.match(/.{16}/g).join(" ")}`],
+	unchanged: (day) => [`le PDF n'a pas été modifié depuis le ${day}`, `the PDF has not changed since ${day}`],
+	unerased: ["que des données ont été effacées, ni que l'atelier n'a pas annulé ce récépissé depuis",
+		"that any data was erased, or that the workshop has not cancelled the receipt since"],
 	unaudited: ["que l'activité et les coûts enregistrés sont exacts",
 		"that the recorded activity and costs are true"],
 	uncounted: ["que les chiffres du PDF correspondent à ces événements. Seule la commande « trac verify » les recalcule",
