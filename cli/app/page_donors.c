@@ -21,17 +21,19 @@ struct roster {
 	struct entry {
 		struct donor donor;
 		int64_t last_ms;
-	} *at;         /* owned */
-	json_t *seen;  /* keys: the texts that were looked up */
-	json_t *index; /* for each donor, the number of its entry */
+	} *at;           /* owned */
+	json_t *actions; /* [person, type, time] for the first entry of each arrival */
+	json_t *seen;    /* for each text that was looked up, its latest time */
+	json_t *index;   /* for each donor, the number of its entry */
 };
 
 static int add_donor(struct roster *r, const char *text, int type, int64_t ms, struct fault *f)
 {
 	struct donor d;
-	if (!*text || json_object_get(r->seen, text))
+	const json_t *seen = json_object_get(r->seen, text);
+	if (!*text || (seen && json_integer_value(seen) >= ms))
 		return 0;
-	json_object_set_nocheck(r->seen, text, json_true());
+	json_object_set_new_nocheck(r->seen, text, json_integer(ms));
 	/* A name that several donors share is listed under each of their numbers. */
 	if (donor_find(r->home, text, &d, f) < 0)
 		return f->code == FAULT_USAGE ? 0 : -1;
@@ -71,8 +73,45 @@ static int add_from_action(void *roster, const struct action_row *row, struct fa
 	if (answer)
 		sscanf(answer + sizeof field - 1, "%39[a-z_]", type);
 	const int value = word_value(&trac__donor_type__descriptor, type);
-	return *row->entries ? add_donor(roster, row->person, value > 0 ? value : 0, row->ms, f)
-			     : 0;
+	const struct roster *r = roster;
+	char first[REFERENCE_MAX];
+	(void)f;
+	/* The entries are ranges, such as "lac/12-14,lac/20". */
+	const size_t name = strcspn(row->entries, "/");
+	snprintf(first, sizeof first, "%.*s",
+		 (int)(name + strspn(row->entries + name, "/0123456789")), row->entries);
+	if (*first && *row->person)
+		json_object_set_new(r->actions, first,
+				    json_pack("[s, i, I]", row->person, value > 0 ? value : 0,
+					      (json_int_t)row->ms));
+	return 0;
+}
+
+/* An action has the time at which it was typed. Only its events have the day of the gift. */
+static int date_actions(struct roster *r, void **next, struct fault *f)
+{
+	char *entry[LOOKUP_LIST_MAX];
+	struct query_request q = { .home = r->home, .list = entry, .is_local = true };
+	struct query k;
+	for (; *next && q.count < LOOKUP_LIST_MAX; *next = json_object_iter_next(r->actions, *next))
+		entry[q.count++] = (char *)json_object_iter_key(*next);
+	int rc = query_run(&k, &q, f) == 0 || query_awaits_admission(&k, f) ? 0 : -1;
+	for (unsigned i = 0; i < k.view.count; i++) {
+		char reference[REFERENCE_MAX];
+		json_array_set_new(json_object_get(r->actions,
+						   bundle_reference(k.view.entry[i], reference)),
+				   2, json_integer(k.view.event[i]->time_ms));
+	}
+	for (unsigned i = 0; rc == 0 && i < q.count; i++) {
+		const char *person = "";
+		json_int_t ms = 0;
+		int type = 0;
+		json_unpack(json_object_get(r->actions, entry[i]), "[s, i, I]", &person, &type,
+			    &ms);
+		rc = add_donor(r, person, type, ms, f);
+	}
+	query_clear(&k);
+	return rc;
 }
 
 static int add_from_actions(struct roster *r, unsigned most, struct fault *f)
@@ -80,12 +119,16 @@ static int add_from_actions(struct roster *r, unsigned most, struct fault *f)
 	struct private_db *db = private_open(r->home, PRIVATE_READ, f);
 	const struct act_kind *k;
 	int rc = db ? 0 : -1;
+	r->actions = json_object();
 	for (unsigned i = 0; rc == 0 && (k = act_kind_at(i)) != NULL; i++) {
 		const struct action_query q = { .filter = ACTIONS_OF_KIND, .value = k->name };
 		if (act_is_gift(k))
 			rc = actions_select(db, &q, most, add_from_action, r, f);
 	}
 	private_close(db);
+	for (void *next = json_object_iter(r->actions); rc == 0 && next;)
+		rc = date_actions(r, &next, f);
+	json_decref(r->actions);
 	return rc;
 }
 

@@ -1,7 +1,12 @@
 /* /receipt proposes and records a receipt, and /receipt/REFERENCE shows it with its QR code. */
 #include "cli/app/page_receipt.h"
 
+#include <string.h>
+
+#include "cli/app/devices.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/web/tablets.h"
 #include "cli/web/ui.h"
 #include "cli/workshop/documents/pdf.h"
 #include "cli/workshop/receipt/receipt.h"
@@ -101,6 +106,8 @@ static void write_receipt(struct visit *v, const struct receipt *r)
 	     _("Download"));
 	if (v->who->is_here) {
 		form_about(v, "/print/proof", FORM_ONE, "receipt", r->reference);
+		form_hidden(v, "donor", r->donor.number);
+		form_hidden(v, "name", r->donor.name);
 		html(v, "<button>%s</button></form>", _("Certificate"));
 	}
 	undo_button(v, "entries", r->reference, _("Cancel the receipt"));

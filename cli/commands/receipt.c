@@ -1,8 +1,13 @@
 /* trac receipt: records a donor's receipt, or finds an earlier one, and writes its PDF. */
 #include "cli/workshop/receipt/receipt.h"
 
+#include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
+#include "cli/workshop/documents/pdf.h"
 
 static int print(struct context *c, const struct receipt *r, const struct receipt_proposal *p,
 		 const char *path, struct fault *f)

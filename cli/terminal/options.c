@@ -44,6 +44,7 @@ const struct spelling spellings[] = {
 	{ "certificate", "annex", "a" },
 	{ "certificate", "donor", "d" },
 	{ "certificate", "help", "he" },
+	{ "certificate", "reports", "r" },
 	{ "export", "as", "a" },
 	{ "import", "date", "d" },
 	{ "import", "donor", "do" },

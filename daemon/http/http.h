@@ -144,9 +144,9 @@ void show_figures(const struct http *h, struct evhttp_request *r, const struct f
 /* Sends the page of a device. bytes: its facts, as tracd sent them. */
 void show_device(const struct http *h, struct evhttp_request *r, const char *code,
 		 struct span bytes);
-/* Sends the page of a gift. `figures` may be NULL. */
+/* Sends the page of a gift. `region` may be NULL. */
 void show_gift(const struct http *h, struct evhttp_request *r, const struct facts_gift *g,
-	       const struct facts_figures *figures);
+	       const struct facts_figures *region);
 /* Sends the page of open data; bytes as above. */
 void show_data(const struct http *h, struct evhttp_request *r, struct span bytes);
 /* Sends the directory of workshops, as a page or as CSV; bytes as above. */

@@ -8,6 +8,7 @@
 
 #include "daemon/http/http.h"
 #include "daemon/pages/directory.h"
+#include "daemon/pages/gift.h"
 #include "daemon/pages/pages.h"
 #include "daemon/pages/verify_page.h"
 
@@ -155,14 +156,14 @@ void show_device(const struct http *h, struct evhttp_request *r, const char *cod
 }
 
 void show_gift(const struct http *h, struct evhttp_request *r, const struct facts_gift *g,
-	       const struct facts_figures *figures)
+	       const struct facts_figures *region)
 {
 	struct buffer out = { .max = PAGE_BYTES_MAX };
 	struct fault ignored;
 	struct choice c;
 	int rc;
 	const struct page p = page_of(h, r, &out, &c, &ignored, &rc);
-	page_gift(&p, g, figures);
+	page_gift(&p, g, region);
 	evhttp_add_header(evhttp_request_get_output_headers(r), "X-Robots-Tag", "noindex");
 	send_page(r, g->state == GIFT_UNKNOWN ? 404 : 200, HTML, IPC_CACHE_NEVER, &out);
 	buffer_clear(&out);

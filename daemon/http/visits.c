@@ -17,6 +17,7 @@
 #include "daemon/pages/directory.h"
 #include "daemon/pages/gift.h"
 #include "daemon/pages/pages.h"
+#include "proto/base/hashtable.h"
 
 #define VISITS_MAX 64
 #define ASK_MAX (sizeof FACTS_DEVICE + TEXT_MAX)

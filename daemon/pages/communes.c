@@ -1,9 +1,11 @@
 /* Finds a commune in the table that communes.awk makes. */
 #include "daemon/pages/communes.h"
 
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/event/name.h"
 #include "proto/ident/data.h"
 
 extern const struct data_table data_communes;

@@ -2,6 +2,8 @@
 #ifndef TRAC_PAGES_COMMUNES_H
 #define TRAC_PAGES_COMMUNES_H
 
+#include <stdbool.h>
+
 #define COMMUNE_TITLE_SIZE 80
 
 /* Returns the name for an INSEE code, or "" if no commune has that code. */

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "daemon/pages/assets.h"
+#include "daemon/pages/directory.h"
 
 /* The goal of France Numérique Ensemble from 2023 to 2027: doc/indicators.md. */
 #define GOAL 2000000

@@ -195,20 +195,16 @@ static void write_thanks(const struct page *p, const struct facts_gift *g)
 {
 	const unsigned all = g->total.arrived + g->total.loose;
 	char first[NUMBER_ROOM], last[NUMBER_ROOM];
-	html_write(p, "%s",
-		   INFLECT(p, all, "Merci pour votre ", "Merci pour votre don de ",
-			   "Thank you for your ", "Thank you for your gift of "));
+	html_write(p, "%s", say(p, "Merci pour votre don (", "Thank you for your gift ("));
 	for (unsigned i = 0, done = 0; i <= LOT_TYPES; i++) {
 		const unsigned count = i < LOT_TYPES ? g->total.type[i] : g->total.loose;
 		if (count && done)
 			html_write(p, "%s", done + count < all ? ", " : say(p, " et ", " and "));
-		if (count && all > 1)
-			html_write(p, "%u ", count);
 		if (count)
-			html_write(p, "%s", gift_name_type(p, i, count));
+			html_write(p, "%u %s", count, gift_name_type(p, i, count));
 		done += count;
 	}
-	html_write(p, "%s", say(p, ". Don reçu par ", ". Received by "));
+	html_write(p, "%s", say(p, "), reçu par ", "), received by "));
 	html_text(p, g->workshop);
 	if (strcmp(html_day(p, g->first_ms, first), html_day(p, g->last_ms, last)) != 0)
 		html_write(p, say(p, " du %s au %s", " from %s to %s"), first, last);
@@ -281,7 +277,8 @@ static void write_erasure_step(const struct page *p, const struct donor_summary 
 			   say(p, "L'atelier n'a aucun disque à effacer.",
 			       "The workshop has no disk to erase."));
 	else
-		write_step(p, "", "risk", "",
+		write_step(p, s->trouble[__builtin_ctz(TROUBLE_WAITING)] ? "not_erased_yet" : "",
+			   "risk", "",
 			   s->left_unproved ? say(p, "Effacement non prouvé", "Erasure not proved")
 					    : say(p, "Pas encore effacé", "Not erased yet"),
 			   say(p, "Vos données sont peut-être encore lisibles.",
@@ -456,20 +453,20 @@ static void write_carbon(const struct page *p, const struct facts_gift *g)
 }
 
 static void write_effects(const struct page *p, const struct facts_gift *g,
-			  const struct facts_figures *figures)
+			  const struct facts_figures *region)
 {
 	char lang[16];
 	const size_t start = p->out->used;
 	html_card(p, say(p, "À quoi sert un don", "What a gift achieves"));
 	html_write(p, "<ul class=\"rows\">\n");
 	const size_t empty = p->out->used;
-	if (figures)
-		dashboard_write_share(p, figures);
+	if (region)
+		dashboard_write_share(p, region);
 	if (g->carbon_grams)
 		write_carbon(p, g);
 	if (p->groups & GROUP_WORKSHOPS) {
-		begin_row(p, "", ICON("geo-alt"));
-		html_write(p, "<a href=\"%s%s%s\">%s</a></strong> <small>%s" ROW_END, p->root,
+		html_write(p, "<li><span class=\"tile\"%s></span> <p>", ICON("geo-alt"));
+		html_write(p, "<a href=\"%s%s%s\">%s</a> <small>%s" ROW_END, p->root,
 			   &DIRECTORY_PATH[1], page_lang(p, lang),
 			   say(p, "Un autre appareil dort chez vous\u00a0?",
 			       "Do you have another unused device?"),
@@ -517,7 +514,7 @@ static void write_doubts(const struct page *p, const struct facts_gift *g)
 }
 
 static void write_progress(const struct page *p, const struct facts_gift *g,
-			   const struct facts_figures *figures)
+			   const struct facts_figures *region)
 {
 	const struct donor_summary *s = &g->total;
 	const bool is_single = s->arrived == 1 && !s->loose && !s->fate[DONOR_NOT_ARRIVED];
@@ -541,10 +538,10 @@ static void write_progress(const struct page *p, const struct facts_gift *g,
 	if (has_fates)
 		write_fates(p, g);
 	else
-		write_effects(p, g, figures);
+		write_effects(p, g, region);
 	html_write(p, "</div><div class=\"stack\">\n");
 	if (has_fates)
-		write_effects(p, g, figures);
+		write_effects(p, g, region);
 	write_certificate(p, g);
 	html_write(p, "</div></div>\n<div class=\"note\"%s><p>%s</p></div>\n", ICON("patch-check"),
 		   say(p,
@@ -579,12 +576,11 @@ static void write_absence(const struct page *p, const struct facts_gift *g)
 	write_doubts(p, g);
 }
 
-void page_gift(const struct page *p, const struct facts_gift *g,
-	       const struct facts_figures *figures)
+void page_gift(const struct page *p, const struct facts_gift *g, const struct facts_figures *region)
 {
 	page_begin(p, say(p, "Votre don", "Your gift"), TAB_NONE);
 	if (g->state == GIFT_OPEN)
-		write_progress(p, g, figures);
+		write_progress(p, g, region);
 	else
 		write_absence(p, g);
 	page_end(p, "");

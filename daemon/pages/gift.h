@@ -31,9 +31,9 @@ struct facts_gift {
 
 /* Returns -1 if the bytes come from another version of tracd. */
 int facts_gift_read(struct span bytes, struct facts_gift *out);
-/* `figures` is NULL if the hub publishes none. */
+/* `region` is NULL if the hub publishes no indicators. */
 void page_gift(const struct page *p, const struct facts_gift *g,
-	       const struct facts_figures *figures);
+	       const struct facts_figures *region);
 
 /* Returns "laptop" or "laptops". The type LOT_TYPES stands for a loose disk. */
 const char *gift_name_type(const struct page *p, unsigned type, unsigned count);

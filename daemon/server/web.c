@@ -8,6 +8,7 @@
 #include "daemon/common/ipc.h"
 #include "daemon/common/log.h"
 #include "daemon/pages/facts.h"
+#include "daemon/pages/gift.h"
 #include "daemon/server/internal.h"
 
 #define PATH_MAX_BYTES 1024

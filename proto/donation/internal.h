@@ -47,15 +47,18 @@ int announcements_fill(struct donation *p);
 /* Returns the receipt with that reference, or NULL. */
 const struct life_line *receipt_find_event(const struct lives *lives, const char *reference);
 /* Returns the current version of the event that a line of p->receipt cites, or NULL if it was
- * undone. Sets *life to the index of its history, or to lives->count if it is about no device. */
+ * undone. Sets *life to the index of its history, or to lives->count if it is about no device.
+ * Sets *first_life likewise for the cited version, which may have another serial number. */
 const struct life_line *receipt_resolve(const struct donation *p, const ProtobufCBinaryData *cited,
-					unsigned *life);
+					unsigned *life, unsigned *first_life);
 
 /* --- Serial numbers (serial.c) --- */
 
 /* Merges each announced device that is missing into the device that arrived under a similar serial
  * number or the same inventory number. Then names all devices. Returns -1 for lack of memory. */
 int serials_resolve(struct donation *p);
+/* Records that the device was announced with the serial number of another history. */
+void serials_note_mismatch(struct donor_device *d, const struct life *listed);
 
 /* --- Erasure (erasure.c) --- */
 

@@ -96,11 +96,13 @@ static const struct life_line *find_cited(const struct donation *p,
 }
 
 const struct life_line *receipt_resolve(const struct donation *p, const ProtobufCBinaryData *cited,
-					unsigned *life)
+					unsigned *life, unsigned *first_life)
 {
 	const uint8_t *id = cited->data;
 	for (unsigned i = 0; cited->len >= EVENT_ID_SIZE && i < REPLACEMENTS_MAX; i++) {
 		const struct life_line *line = find_cited(p, cited, id, life);
+		if (i == 0)
+			*first_life = *life;
 		if (!line || line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
 			return line;
 		id = line->input->event->corrected->replacement.data;

@@ -419,8 +419,8 @@ static int add_disks(struct donation *p)
 
 static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsigned number)
 {
-	unsigned life;
-	const struct life_line *line = receipt_resolve(p, cited, &life);
+	unsigned life, first_life;
+	const struct life_line *line = receipt_resolve(p, cited, &life, &first_life);
 	const struct part_life *part = line ? find_received_disk(p->parts, line) : NULL;
 	if (part && add_disk(p, part, line) < 0)
 		return -1;
@@ -437,6 +437,11 @@ static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsig
 	if (cycle < l->cycle_count)
 		d = describe_cycle(p, life, cycle);
 	d.receipt_line = number;
+	/* A corrected serial number leaves its announcement behind, which the donor must learn. */
+	const struct life *listed = &p->lives->life[first_life];
+	if (!d.announcement && first_life < p->lives->count && listed->state == STATE_ANNOUNCED
+	    && announcements_count(p, listed, 0, &d.announcement))
+		serials_note_mismatch(&d, listed);
 	/* Two lines denote one device once a user has merged them. */
 	for (unsigned i = 0; i < p->count; i++) {
 		if (p->device[i].life == life && p->device[i].cycle == d.cycle

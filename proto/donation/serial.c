@@ -140,6 +140,13 @@ static bool is_unannounced(const struct donor_device *d)
 	return !d->announcement && d->state > STATE_COLLECTED;
 }
 
+void serials_note_mismatch(struct donor_device *d, const struct life *listed)
+{
+	d->listed_life = listed;
+	d->listed_serial = next_serial(listed, NULL);
+	d->trouble |= TROUBLE_SERIAL;
+}
+
 static void try_to_merge(const struct donation *p, enum clue clue, struct donor_device *missing,
 			 struct donor_device *arrived)
 {
@@ -157,9 +164,7 @@ static void try_to_merge(const struct donation *p, enum clue clue, struct donor_
 		return;
 	arrived->announcement = missing->announcement;
 	arrived->listings = missing->listings;
-	arrived->listed_life = a;
-	arrived->listed_serial = next_serial(a, NULL);
-	arrived->trouble |= TROUBLE_SERIAL;
+	serials_note_mismatch(arrived, a);
 	missing->life = MERGED;
 }
 

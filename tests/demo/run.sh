@@ -188,6 +188,15 @@ write_certificate() {
 	say "   It verifies offline with the authority's public key. An altered proof is rejected."
 }
 
+write_receipt() {
+	exits 0 trac exempleville receipt --donor "$(sed 's/\t.*//; q' "$WORK/input/donors.tsv")" \
+		-o "$WORK/receipt.pdf" --json
+	GIFT=$(jq -r .link "$WORK/out")
+	exits 0 trac nobody verify --authority "$VKEY" "$WORK/receipt.pdf"
+	wait_for 60 "the receipt opens its page" visit --fail "$GIFT"
+	say "   Its last delivery has a signed receipt, whose QR code opens the gift's progress at a hub."
+}
+
 serve_requests() {
 	local add=(trac exempleville requests add device_type=laptop public=low_income)
 	exits 0 "${add[@]}" person='Sacha Fictif' prescriber="CCAS d'Exempleville" \
@@ -250,6 +259,8 @@ open_services() {
 		  Public dashboard      http://$DASHBOARD/
 		  Directory             http://$DASHBOARD/workshops
 		  A label's QR code     $label
+		  A donor's receipt     $WORK/receipt.pdf
+		  Its QR code           $GIFT
 		  Hub coordinator       $launcher/occitanie
 		  Certificate           $WORK/certificate.pdf
 		  Verify it             $trac verify $WORK/certificate.pdf \\
@@ -278,6 +289,7 @@ record_recent
 compare_indicators
 show_laptop
 write_certificate
+write_receipt
 serve_requests
 write_report
 connect_peers

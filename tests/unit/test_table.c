@@ -1,5 +1,6 @@
 /* Tables of text, as they stand in a file and on terminals of several widths. */
 #include "cli/core/output/table.h"
+#include "cli/terminal/wrap.h"
 
 #include <pty.h>
 #include <setjmp.h>

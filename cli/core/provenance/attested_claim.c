@@ -53,7 +53,7 @@ int claim_of_certificate(struct claim *out, const struct view *v, const struct d
 {
 	if (claim_begin(out, v, f) < 0)
 		return -1;
-	if (!choice->lot && choice->device_count == 0)
+	if (!choice->lot && !choice->receipt && choice->device_count == 0)
 		donor_number(choice->donor, out->donor);
 	for (unsigned i = 0; i < p->count + p->absent; i++)
 		add_life(out, v, &v->lives.life[p->device[i].life]);

@@ -5,10 +5,15 @@
 #include <string.h>
 
 #include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/documents/pdf.h"
 #include "cli/workshop/documents/signature.h"
 #include "cli/workshop/receipt/internal.h"
 #include "daemon/pages/gift.h"
+#include "proto/bundle/bundle_said.h"
+#include "proto/members/standalone.h"
+#include "proto/wire/unpack.h"
 
 /* Up to this many devices are listed on the first page. */
 #define LISTED_MAX 5

@@ -7,10 +7,17 @@
 
 #include "cli/core/actions/acts.h"
 #include "cli/core/actions/donations.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/recording/recording.h"
 #include "cli/workshop/receipt/internal.h"
 #include "daemon/pages/gift.h"
+#include "proto/base/array.h"
+#include "proto/event/commune.h"
+#include "proto/event/id.h"
+#include "proto/event/keys.h"
 #include "proto/note/receipt.h"
+#include "proto/wire/unpack.h"
 #include "store/private/facts.h"
 
 #define DAY_MS INT64_C(86400000)

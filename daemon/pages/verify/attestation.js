@@ -99,7 +99,7 @@ function donorNumber(typed) {
 function claimedDonor(document, donor) {
 	const tail = latin(document.subarray(-1024 * 1024));
 	const at = tail.lastIndexOf("\n% tracd shape v1\n");
-	return at >= 0 && /\n% (lot|device) /.test(tail.slice(at)) ? "" : donorNumber(donor);
+	return at >= 0 && /\n% (lot|device|receipt) /.test(tail.slice(at)) ? "" : donorNumber(donor);
 }
 
 /* How many of the entries by which the attestation names devices are in the bundle. */

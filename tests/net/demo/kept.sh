@@ -64,6 +64,7 @@ says "Recyclerie de Fictiville" page /region
 says "Haute-Garonne" visit --fail "$(printed 'Public dashboard')"
 says atelier@demo.example visit --fail "$(printed Directory)"
 says "Atelier d" visit --fail "$(printed "A label's QR code")"
+says "Merci pour votre" visit --fail "$(printed "Its QR code")"
 address=$(pdftotext "$(printed Certificate)" - | grep -o 'http://[^ ]*/verify')
 exits 0 visit --fail "$address"
 assert_json '.devices[0].data == "erased"' bash -c "$(printed 'HTTP API')"

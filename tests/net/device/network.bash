@@ -3,11 +3,26 @@
 export TZ=Europe/Paris
 DONOR=21310555400017 OTHER_DONOR=35600000000048
 
-# network WORKSHOP...: starts an authority, the hub "hub" and these workshops
+# start_public_hub NAME: starts a hub that publishes its pages at $PAGES. The listener at
+# $PUBLIC_PAGES also limits attempts.
+start_public_hub() {
+	next_port && PAGES=http://127.0.0.1:$PORT
+	next_port
+	make_node hub "$1" --title 'Hub Exemple' --commune 31555 --http "${PAGES#*//}" \
+		--listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
+	next_port && PUBLIC_PAGES=http://127.0.0.1:$PORT
+	say "http_public = \"${PUBLIC_PAGES#*//}\"" >>"$WORK/$1/tracd.conf"
+	say "public_url = \"$PAGES\"" >>"$WORK/$1/tracd.conf"
+	start "$1"
+}
+knows_pages() { json_matches '.code | startswith("http")' trac "$1" label new --json; }
+
+# network WORKSHOP...: starts an authority, the hub "hub" and these workshops. START_HUB may name
+# the function that starts the hub.
 network() {
 	local name
 	make_authority
-	start_hubs hub
+	"${START_HUB:-start_hubs}" hub
 	for name; do make_node workshop "$name" --commune 31555; start "$name"; done
 	WORKSHOPS=("$@")
 }

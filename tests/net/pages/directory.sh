@@ -53,7 +53,7 @@ says 'Atelier;Code INSEE;' page 'workshops.csv?lang=fr'
 says 'href="mailto:alpha@garonne.example?subject=Donner%20du%20mat' page workshops
 says 'href="mailto:hub@hub.example?subject=' page workshops
 ! grep -e '<Garonne>' -e '<b>' -e '<i>' -e '<script' "$WORK/out" || fail "text has become markup"
-for query in 31 31000 haute+garonne; do
+for query in 31 31000 haute+garonne Toulouse labege; do
 	says 'Atelier &#60;Garonne&#62;,Atelier Tarn' titles "$query"
 done
 says 'Aucun atelier dans ce département' page 'workshops?q=Ari%C3%A8ge'
@@ -61,6 +61,7 @@ for query in %00%ff '%22%3E%3Cscript%3E' "$(printf 'x%.0s' {1..200})" '&&=&'; do
 	says 'Atelier Rennes' page "workshops?q=$query"
 	! grep '<script' "$WORK/out" || fail "the query has become markup"
 done
+says 'workshops">Faire un don' page ''
 says 'Nom;Prescripteur' page 'request.csv?lang=fr'
 
 say "trac import reads the donor's template"

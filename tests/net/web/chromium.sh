@@ -69,7 +69,16 @@ BROWSER=$(cat "$WORK/browser")
 late_clock && export LATE
 make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
+if [ "$task" = receipt ]; then
+	# shellcheck source=tests/net/device/network.bash
+	. tests/net/device/network.bash
+	say 'contact = "atelier@example.org"' >>"$WORK/alpha/tracd.conf"
+	start_public_hub hub
+	make_node workshop beta --commune 31555
+	start beta
+fi
 start alpha
+[ "$task" != receipt ] || wait_for 60 "alpha has the address of the pages" knows_pages alpha
 HOME_DIR=$WORK/alpha PID=$(pid_of alpha)
 if [ "$task" != stick ] && [ "$task" != settings ]; then
 	open_web alpha

@@ -102,6 +102,25 @@ def check_name_and_number(shop):
     expect('Odile Vasseur individual', text(shop.main('/donors')))
 
 
+def check_day_of_gift(shop):
+    assert not shop.act('PF7700NP7', 'received', person='Yves Morel', donor_type='individual',
+                        date='2025-12-22', **LAPTOP)
+    expect('Yves Morel individual – 22 Dec', text(shop.main('/donors')))
+
+
+def check_nameless_receipt(shop):
+    for serial in 'PF8800QR8', 'PF9900ST9':
+        assert not shop.act(serial, 'received', donor_type='individual', **LAPTOP)
+    action = re.search(r'/receipt\?act=(\w+)', shop.main('/acts'))[1]
+    page = text(shop.main('/receipt?act=' + action))
+    assert 'PF9900ST9' in page and 'PF8800QR8' not in page, page
+    sizes = set()
+    for _ in range(2):
+        assert shop.post('/receipt', {'act': action}), shop.last_reply
+        sizes.add(json.loads(shop.trac('status', '--json'))['own_size'])
+    assert len(sizes) == 1, 'a second click has recorded another receipt'
+
+
 def check_locks(shop):
     shop.record({'kind': 'locked', 'serial': 'PF1100AB1', 'maker': 'HP', 'lock': 'autopilot'})
     expect('1 device is locked', text(shop.main('/donors/' + SCHOOL)))
@@ -112,4 +131,4 @@ def check_locks(shop):
     assert len(listed(shop.main(f'/donors/{SCHOOL}?day=' + time.strftime('%F')))) == 5
 
 
-run(check_tray, check_name_and_number, check_locks)
+run(check_tray, check_name_and_number, check_day_of_gift, check_nameless_receipt, check_locks)

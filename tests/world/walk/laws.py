@@ -7,7 +7,7 @@ import subprocess
 from collections import Counter
 
 import exemptions
-from network import text
+from network import TIMEOUT_S, WITHOUT_PROXY, text
 from truth import DONOR_TYPES, LOOSE, PHONES, SHOPS, THINGS, cents, disk_type, month_of
 from user import AGREEMENT, LOT, YEAR, name_of, other_shop
 
@@ -21,6 +21,9 @@ DONOR_PAGE = {'arrived': r'Arrivals for \d+ (\d+)', 'announced': r'for \d+ \d+ (
               'erased': r'erased (\d+)', 'with_disk': r'(\d+) with storage',
               'used': r'or ready (\d+)'}
 VOLATILE = ('document_sha256', 'bundle_sha256', 'replaces', 'hubs', 'attestation')
+GIFT_PAGE = ('arrived erased used disks disks_erased left_with_data left_unknown erasure_failed '
+             'erasure_doubtful erasure_too_low lost never_arrived on_the_way given_back '
+             'not_erased_yet other_serial disputed').split()
 CLEAN = ('erased', 'destroyed', 'no_medium')
 
 
@@ -71,6 +74,7 @@ class Observer:
         self.met_before = read_requests_met(self.nodes['alpha'])
         self.documents = {}  # The certificates and requests, by the steps that stood.
         self.last_documents = {}
+        self.receipt = {}
 
     def read_agreed(self):
         return total(read_figures(self.nodes['alpha'], '--agreement', AGREEMENT, ids=['I01']),
@@ -156,6 +160,39 @@ def law_of_past(month, before, seen):
     then, now = ({key: number for key, number in said['figures'].items()
                   if key[0] in FLOWS and key[1] < month} for said in (before, seen))
     yield 'past: earlier months keep their numbers', now, then
+
+
+def read_counts(page):
+    """The page of a single device has steps in place of numbers."""
+    steps = dict.fromkeys(re.findall(r'data-step="(\w+)"', page), 1)
+    return Counter(steps | {key: int(n) for key, n in re.findall(r'data-count="(\w+)">(\d+)', page)})
+
+
+def laws_of_receipt(observer, step):
+    """The first arrival gets a receipt, which also has the other devices of its donor's list."""
+    alpha = observer.nodes['alpha']
+    if not observer.receipt and step.act == 'received' and step.shop == 'alpha':
+        observer.receipt = alpha.trac('receipt', '-o', alpha.work + '/receipt.pdf', '--donor',
+                                      observer.story.real(THINGS[step.thing][0]), may_fail=True)
+    receipt = observer.receipt
+    if not receipt:
+        return
+    observer.network.settle()
+    with WITHOUT_PROXY.open(receipt['link'], timeout=TIMEOUT_S) as response:
+        markup = response.read().decode()
+    page, app = read_counts(markup), read_counts(alpha.page('/receipt/' + receipt['receipt']))
+    lines = receipt['arrived'] + receipt['disks'] + receipt['missing']
+    yield ('conservation: each line of the receipt is on its page',
+           sum(page[key] for key in ('arrived', 'disks', 'never_arrived', 'withdrawn')), lines)
+    yield "agreement: the gift's page and the application", {key: page[key] for key in app}, app
+    yield ("safety: the gift's page names no device or donor",
+           [name for name in [*THINGS, *DONOR_TYPES] if observer.story.real(name) in markup], [])
+    if page['withdrawn'] == lines:
+        return
+    proof = alpha.trac('proof', '--receipt', receipt['receipt'], '-o', alpha.work + '/proof')
+    for key in GIFT_PAGE if proof else ():
+        yield (f"agreement: {key} on the gift's page and on the certificate", page[key],
+               len(proof[key]) if isinstance(proof[key], list) else proof[key])
 
 
 # --- after each month, when the nodes have the same events ---

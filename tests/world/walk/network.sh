@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-network alpha beta >&2
+START_HUB=start_public_hub network alpha beta >&2
 apis=()
 for shop in alpha beta; do
 	next_port
@@ -16,6 +16,7 @@ for shop in alpha beta; do
 	PIDS+=($!)
 	wait_for 20 "the API answers" curl -sf "http://127.0.0.1:$PORT/api/v1/openapi.json"
 done
+wait_for 60 "alpha has the address of the pages" knows_pages alpha
 echo "$BIN $WORK ${apis[*]}"
 read -r || exit 0
 

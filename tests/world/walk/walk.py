@@ -117,6 +117,7 @@ class Walk:
         world = self.story.world()
         if step.act not in (END_OF_MONTH, 'stranger'):
             yield from self.check_step(step, world)
+            yield from laws.laws_of_receipt(self.observer, step)
         elif step.act == END_OF_MONTH and not corrections(world, step.day):
             yield from laws.laws_of_network(self.observer, world)
         elif not corrections(world, step.day):
