@@ -8,6 +8,7 @@
 #include "daemon/common/ipc.h"
 #include "daemon/common/log.h"
 #include "daemon/pages/facts.h"
+#include "daemon/pages/gift.h"
 #include "daemon/server/internal.h"
 
 #define PATH_MAX_BYTES 1024
@@ -159,6 +160,8 @@ static bool answer_page(struct server *self, const char *path, uint32_t from, st
 		page_data_facts(self, &a->body);
 	else if (!strcmp(path, FACTS_DIRECTORY))
 		rc = page_directory_facts(self, &a->body, &f);
+	else if (!strncmp(path, FACTS_GIFT, strlen(FACTS_GIFT)))
+		rc = page_gift_facts(self, path + strlen(FACTS_GIFT), &a->body, &f);
 	else if (!strncmp(path, FACTS_DEVICE, device))
 		rc = page_device_facts(self, path + device, &a->body, &f);
 	else
