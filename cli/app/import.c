@@ -19,7 +19,7 @@
 #include "cli/core/output/body.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/render/brief.h"
 #include "cli/web/ui.h"

@@ -92,7 +92,8 @@ static void write_row(struct visit *v, const struct acts *all, struct people *bo
 	html(v, "<li data-action%s>%s<p>", one->undone_by ? " class=\"undone\"" : "",
 	     ui_tile("wide", icon_of(one)));
 	html(v, one->undone_by ? "<s>%s</s>" : "<span>%s</span>", sentence(v, all, book, one));
-	html(v, " <small>%s · %s", when, *one->who ? foreign(one->who) : _("command line"));
+	html(v, " <small>%s · %s", when,
+	     *one->who ? foreign(ui_worker(one->who)) : _("command line"));
 	if (one->undone_by)
 		html(v, " · %s", _("undone"));
 	html(v, "</small></p><div class=\"actions\">");

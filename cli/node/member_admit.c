@@ -21,7 +21,7 @@
 #include "cli/core/output/said.h"
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "cli/node/statement.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"

@@ -24,7 +24,7 @@
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/zone.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "cli/node/doctor.h"
 #include "cli/node/peers.h"
 #include "cli/terminal/screen.h"

@@ -12,32 +12,41 @@
 #define LOGO "<img src=\"/logo.svg\" alt=\"\" width=\"40\" height=\"40\">"
 #define CURRENT " aria-current=\"page\""
 
-/* The group WORK is at the top of the menu, and REST at its bottom. DOCK entries belong to WORK,
- * and are also in the bottom bar of phones. HUB entries are shown only on a hub. */
-enum place { DOCK, WORK, HUB, REST };
+/* The group REST is at the bottom of the menu. Only a hub has HUB entries, and it lists the BENCH
+ * entries only on the page "More". */
+enum place { HUB, WORK, BENCH, REST };
 
-enum { TODO, TRAY, DEVICES, REQUESTS };
+enum { WORKSHOPS, TODO, TRAY, DEVICES, REQUESTS, DONORS, REPORT };
 static const struct entry {
 	const char *path, *name, *icon;
 	enum place place;
 	const char *also; /* other pages for which this entry is the current one */
 } menu[] = {
-	[TODO] = { "/", N_("To do"), ICON("check2-square"), DOCK, "" },
-	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), DOCK, "" },
-	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), DOCK, "/device " },
-	[REQUESTS] = { "/requests", N_("Requests"), ICON("person-hearts"), WORK,
+	[WORKSHOPS] = { "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },
+	[TODO] = { "/", N_("To do"), ICON("check2-square"), WORK, "" },
+	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), BENCH, "" },
+	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), BENCH, "/device " },
+	[REQUESTS] = { "/requests", N_("Requests"), ICON("person-hearts"), BENCH,
 		       "/requests/import " },
-	{ "/donors", N_("Donors"), ICON("building"), WORK, "/donors /lots " },
-	{ "/report", N_("Activity report"), ICON("bar-chart-line"), WORK, "" },
-	{ "/import", N_("Import"), ICON("upload"), WORK, "/import/decide /inbox " },
+	[DONORS] = { "/donors", N_("Donors"), ICON("building"), BENCH, "/donors /lots " },
+	[REPORT] = { "/report", N_("Activity report"), ICON("bar-chart-line"), WORK, "" },
+	{ "/import", N_("Import"), ICON("upload"), BENCH, "/import/decide /inbox " },
 	{ "/print", N_("Print"), ICON("printer"), WORK, "" },
-	{ "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },
 	{ "/acts", N_("History"), ICON("clock-history"), REST, "" },
 	{ "/backup", N_("Settings"), ICON("gear"), REST,
 	  "/network /directory /node /stick /tokens /privacy /privacy/erase /privacy/person " },
 	{ "/help", N_("Help"), ICON("question-circle"), REST, "" },
 };
 #define MENU_END (menu + sizeof menu / sizeof *menu)
+
+static const struct entry more = { "/more", N_("More"), ICON("three-dots"), REST, "" };
+
+/* Returns one of the three entries in the bottom bar of phones. */
+static const struct entry *dock_entry(const struct visit *v, unsigned n)
+{
+	static const int docked[][3] = { { TODO, TRAY, DEVICES }, { WORKSHOPS, TODO, REPORT } };
+	return &menu[docked[v->web->is_hub][n]];
+}
 
 static bool is_shown(const struct visit *v, const struct entry *e)
 {
@@ -99,10 +108,15 @@ static void write_menu(struct visit *v, const char *site)
 	for (const struct entry *e = menu; e < MENU_END; e++) {
 		if (e->place == REST && e[-1].place != REST)
 			html(v, "</ul>\n<ul>\n");
-		if (!is_shown(v, e))
+		if (!is_shown(v, e) || (e->place == BENCH && v->web->is_hub))
 			continue;
 		html(v, "<li>");
 		write_link(v, e);
+		html(v, "</li>\n");
+	}
+	if (v->web->is_hub) {
+		html(v, "<li>");
+		write_link(v, &more);
 		html(v, "</li>\n");
 	}
 	html(v, "</ul>\n</nav>\n");
@@ -111,13 +125,13 @@ static void write_menu(struct visit *v, const char *site)
 static void write_dock(struct visit *v)
 {
 	html(v, "<nav id=\"dock\" class=\"dock\" aria-label=\"%s\">", _("Menu for phones"));
-	write_link(v, &menu[TODO]);
-	write_link(v, &menu[TRAY]);
+	write_link(v, dock_entry(v, 0));
+	write_link(v, dock_entry(v, 1));
 	html(v, "<a href=\"/camera\"%s>%s%s</a>", strcmp(v->path, "/camera") ? "" : CURRENT,
 	     ui_tile(UI_PLAIN, ICON("camera-fill")), _("Scan"));
-	write_link(v, &menu[DEVICES]);
-	html(v, "<a href=\"/more\"" ICON("three-dots") "%s>%s</a></nav>\n",
-	     strcmp(v->path, "/more") ? "" : CURRENT, _("More"));
+	write_link(v, dock_entry(v, 2));
+	write_link(v, &more);
+	html(v, "</nav>\n");
 }
 
 /* The scan field is not replaced while the window is open, so it receives every scan
@@ -138,7 +152,7 @@ static void write_top(struct visit *v, const char *site)
 	     _("Camera"));
 	html(v, "<a id=\"sending\" href=\"/network\"" ICON("cloud") ">%s</a>\n", _("Checking…"));
 	html(v, "<a id=\"who\" href=\"/who\"" ICON("person-circle") ">%s</a>\n</header>\n",
-	     foreign(visit_who(v)));
+	     foreign(ui_worker(visit_who(v))));
 }
 
 static void write_notices(struct visit *v)
@@ -289,13 +303,14 @@ static int show_more(struct visit *v, struct fault *f)
 	frame_titled(v, _("More"));
 	html(v, "<div class=\"card\"><ul class=\"rows\">\n");
 	for (const struct entry *e = menu; e < MENU_END; e++) {
-		if (e->place == DOCK || !is_shown(v, e))
+		if (e == dock_entry(v, 0) || e == dock_entry(v, 1) || e == dock_entry(v, 2)
+		    || !is_shown(v, e))
 			continue;
 		ui_row_begin(v, ui_tile(UI_PLAIN, e->icon), e->path, _(e->name), "");
 		ui_row_end(v);
 	}
-	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who", foreign(visit_who(v)),
-		     _("Name and language"));
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who",
+		     foreign(ui_worker(visit_who(v))), _("Name and language"));
 	ui_row_end(v);
 	html(v, "</ul></div>\n");
 	frame_end(v);

@@ -1,4 +1,4 @@
-/* Work of other processes: a page, or a verb that runs on its own while people go on working, with
+/* Work of other processes: a page, or a task that runs on its own while people go on working, with
  * the page that shows how far it is. */
 #include "cli/web/web.h"
 
@@ -161,61 +161,7 @@ void worker_stop(struct worker *w)
 	worker_free(w);
 }
 
-/* --- running a verb --- */
-
-/* Words of a command line. */
-#define WORDS_MAX 64
-
-/* Runs it with what it prints going to out, and closes that. */
-static int verb_run(const struct visit *v, bool json, const char *const *argv, FILE *out,
-		    struct fault *f)
-{
-	char *word[WORDS_MAX + 2] = { "trac" };
-	struct context c = *v->web->c;
-	int count = 1;
-	if (!out)
-		return fault_set(f, FAULT_IO, "no memory");
-	for (; *argv && count <= WORDS_MAX; argv++)
-		word[count++] = (char *)*argv;
-	history_set_worker(visit_who(v));
-	c.out = out;
-	c.json = json;
-	c.french = v->who->french;
-	const int rc = trac_run(&c, count, word, f);
-	return out != stdout && fclose(out) && rc == 0 ? fault_set(f, FAULT_IO, "no memory") : rc;
-}
-
-json_t *verb_json(const struct visit *v, const char *const *argv, struct fault *f)
-{
-	char *text = NULL;
-	size_t size = 0;
-	json_t *j = NULL;
-	if (verb_run(v, true, argv, open_memstream(&text, &size), f) == 0) {
-		j = json_loadb(text, size, 0, NULL);
-		if (!j)
-			fault_set(f, FAULT_BUG, "trac %s returned no result. Please report this "
-						"bug", argv[0]);
-	}
-	free(text);
-	return j;
-}
-
-int verb_text(const struct visit *v, const char *const *argv, struct buffer *out, struct fault *f)
-{
-	char *text = NULL;
-	size_t size = 0;
-	int rc = verb_run(v, false, argv, open_memstream(&text, &size), f);
-	write_bytes(out, text, size);
-	free(text);
-	return rc;
-}
-
 /* --- tasks --- */
-
-struct order {
-	const struct visit *visit;
-	const char *const *argv;
-};
 
 struct job {
 	const struct visit *visit;
@@ -232,12 +178,6 @@ static int run_job(void *arg, FILE *out, struct fault *f)
 	client_commit_journal(job->visit->web->c->home, &(struct fault){ 0 });
 	client_begin_operation();
 	return client_end_operation(job->work(job->arg, out, f), f);
-}
-
-static int do_order(void *arg, FILE *out, struct fault *f)
-{
-	const struct order *o = arg;
-	return verb_run(o->visit, true, o->argv, out, f);
 }
 
 static void on_progress(void *ctx, uint64_t done, uint64_t total, uint64_t count)
@@ -304,13 +244,6 @@ const struct task *task_running(const struct web *w, task_show *show)
 			return w->task[i];
 	}
 	return NULL;
-}
-
-int task_start(struct visit *v, const char *title, const char *const *argv, const char *folder,
-	       const char *again, task_show *show, struct fault *f)
-{
-	return task_start_work(v, title, do_order, &(struct order){ v, argv }, folder, again, show,
-			       f);
 }
 
 int task_start_work(struct visit *v, const char *title, task_work *work, void *arg,

@@ -81,6 +81,8 @@ void device_evaluate(const struct donation *p, struct donor_device *d)
 	if (d->fate != DONOR_NOT_ARRIVED || !d->announcement)
 		apply_legal_rules(p, d);
 	erasure_evaluate(p, d);
+	if (d->outcome == OUTCOME_ABSENT)
+		d->locks = 0;
 }
 
 bool donor_fate_is_reuse(enum donor_fate fate)

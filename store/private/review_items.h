@@ -5,7 +5,7 @@
 #include "proto/tree/tree.h"
 #include "store/private/db.h"
 
-/* The fields are those of struct waiting_item (cli/core/review/waiting.h). */
+/* The fields are those of struct waiting_item (cli/core/review/review.h). */
 struct review_row {
 	int64_t number;
 	const char *state; /* "waits", "accepted" or "dismissed" */

@@ -1,4 +1,4 @@
-# The checks of the source read files only. check-style takes seconds.
+# The checks of the source read files only, except check-modules. check-style takes seconds.
 check-style:
 	@tests/check/includes.sh
 	@tests/check/subsystems.sh
@@ -20,7 +20,9 @@ check-selections:
 		xargs grep -LE '"daemon/(core|net|http|pages)/' | wc -l)" -ge 8 || \
 		{ echo "fewer than 8 subsystems have a unit test" >&2; exit 1; }
 	@grep -rq '<czmq\.h>' daemon/net || { echo "tracd-net must use czmq" >&2; exit 1; }
-check-source: check-style check-shell check-self check-selections
+check-modules: all
+	@tests/check/modules.py $(BUILD)
+check-source: check-modules check-style check-shell check-self check-selections
 
 # Linters, for the files that tests/check/lint-exempt.txt does not list. clang-tidy needs the
 # generated headers.
@@ -31,7 +33,6 @@ lint: $(GEN_H)
 # vocabulary page, the indicators, the verbs of trac.1, and an installed tree that systemd accepts.
 check-tree: all
 	@tests/check/pure.sh $(BUILD)
-	@tests/check/modules.py $(BUILD)
 	@$(BUILD)/bin/tracd --print-sample | diff -u conf/tracd.conf.sample -
 	@LC_ALL=C $(BUILD)/bin/trac record --help all | diff -u doc/vocabulary.md - || \
 		{ echo "doc/vocabulary.md is old: run make vocabulary" >&2; exit 1; }
@@ -51,4 +52,4 @@ check-installed:
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)
 
 .PHONY: check-source check-style check-shell check-self check-tree check-installed \
-	check-selections lint
+	check-selections check-modules lint

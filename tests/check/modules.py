@@ -1,54 +1,98 @@
 #!/usr/bin/env python3
-"""Checks the structure of trac on the symbols of its object files.
+"""Checks the modules that doc/HACKING.md lists, on their includes and on their symbols.
 
-- A directory refers only to directories below it in doc/HACKING.md.
-- Nothing below cli/terminal uses the terminal or the command line.
+- A directory refers only to directories below it in that list.
+- Of a module, others include only NAME/NAME.h, and use only the symbols that it declares. Libraries
+  and the front ends of cli/ may have several headers.
+- Nothing in cli/ uses a subsystem of tracd, and no page or route runs a command.
+- Nothing in cli/core and cli/workshop uses the terminal or the command line.
 - Only batch.c of the module `recording` can build the request that appends events.
 
-usage: modules.py BUILD
+usage: modules.py BUILD    (in the root of the source tree)
 """
+import functools
 import glob
-import os
 import re
 import subprocess
 import sys
+from os.path import basename, dirname, exists
 
 TERMINAL = {'stdout', 'stderr', 'isatty', 'getopt_long', 'printf', '__printf_chk', 'puts'}
 SENDER = 'cli/core/recording/batch.c'
-# The server of the application calls its pages, and runs commands for them.
-CALLS_UP = {'cli/web'}
+PAGES = ('cli/app/', 'cli/web/', 'cli/api/')
+
+
+@functools.cache
+def read(path):
+    with open(path, encoding='utf-8') as file:
+        return file.read()
+
+
+PURPOSE = dict(re.findall(r'^((?:cli|daemon|store|proto)[a-z/]*)/ +(.*)', read('doc/HACKING.md'),
+                          re.M))
+RANK = {directory: i for i, directory in enumerate(PURPOSE)}
+FILES = sorted(path for top in ('cli', 'daemon', 'store', 'proto')
+               for path in glob.glob(f'{top}/**/*.[ch]', recursive=True))
+
+
+def public_header(directory):
+    """Returns the only header that others may include, or None if there is no such limit."""
+    if PURPOSE[directory].startswith('a library') or 'cli' in (directory, dirname(directory)):
+        return None
+    return f'{directory}/{basename(directory)}.h'
 
 
 def read_symbols(build):
-    """Returns the file that defines each symbol, and each use as a file and a symbol."""
-    sources = {f'{build}/obj/{path[:-1]}o': path
-               for path in glob.glob('cli/**/*.c', recursive=True)}
-    owner, uses = {}, []
-    listing = subprocess.check_output(['nm', '-A', *filter(os.path.exists, sources)], text=True)
-    for line in listing.splitlines():
+    """Returns the directories that define each symbol, and each use as a file and a symbol."""
+    sources = {f'{build}/obj/{path[:-1]}o': path for path in FILES if path.endswith('.c')}
+    owners, uses = {}, []
+    for line in subprocess.check_output(['nm', '-A', *sources], text=True).splitlines():
         source, (letter, symbol) = sources[line.split(':')[0]], line.split()[-2:]
         if letter == 'U':
             uses.append((source, symbol))
-        elif letter in 'TDRB' and not source.startswith('cli/main'):
-            owner[symbol] = source
-    return owner, uses
+        elif letter in 'TDRB' and symbol != 'pthread_sigmask':  # The sandbox wraps that of libc.
+            owners.setdefault(symbol, set()).add(dirname(source))
+    return owners, uses
 
 
-def find_errors(owner, uses):
-    with open('doc/HACKING.md', encoding='utf-8') as page:
-        order = re.findall(r'^(cli[a-z/]*)/ ', page.read(), re.M)
+def check_includes():
+    for path in FILES:
+        for header in filter(exists, re.findall(r'^#include "(.*)"', read(path), re.M)):
+            other = dirname(header)
+            if RANK[other] < RANK[dirname(path)]:
+                yield f'{path}: {header} belongs to a higher directory'
+            elif other != dirname(path) and public_header(other) not in (None, header):
+                yield f'{path}: of another module, include only {public_header(other)}'
+
+
+def check_use(source, symbol, other):
+    header = public_header(other)
+    if RANK[other] < RANK[dirname(source)]:
+        yield f'{source}: {symbol} belongs to a higher directory'
+    elif header and source.startswith('cli/') and other.startswith('daemon'):
+        yield f'{source}: trac must not depend on the main process, which has {symbol}'
+    elif header and not re.search(rf'\b{symbol}\b', read(header)):
+        yield f'{source}: {symbol} is private, since {header} does not declare it'
+
+
+def check_symbols(owners, uses):
+    commands = {name for path in FILES
+                for name in re.findall(r'^const struct verb (\w+) =', read(path), re.M)}
     for source, symbol in uses:
-        directory = os.path.dirname(source)
-        rank = order.index(directory)
-        if (order.index(os.path.dirname(owner.get(symbol, source))) < rank
-                and directory not in CALLS_UP):
-            yield f'{source}: {symbol} belongs to a higher directory'
-        if symbol in TERMINAL and rank > order.index('cli/terminal'):
+        if symbol in owners and dirname(source) not in owners[symbol]:
+            yield from check_use(source, symbol, max(owners[symbol], key=RANK.get))
+        if symbol in TERMINAL and source.startswith(('cli/core/', 'cli/workshop/')):
             yield f'{source}: a module must not use {symbol}; tell the observer instead'
-    senders = {source for source, symbol in uses if symbol.startswith('trac__append_request__')}
+        if symbol in commands and source.startswith(PAGES):
+            yield f'{source}: call a module instead of the command {symbol}'
+    senders = {source for source, symbol in uses
+               if source.startswith('cli/') and symbol.startswith('trac__append_request__')}
     if senders != {SENDER} or (SENDER, 'batch_admit') not in uses:
         yield f'only {SENDER} may send events, after batch_admit(); found {sorted(senders)}'
 
 
 if __name__ == '__main__':
-    sys.exit('\n'.join(find_errors(*read_symbols(sys.argv[1]))) or 0)
+    unlisted = sorted({dirname(path) for path in FILES} - set(RANK))
+    if unlisted:
+        sys.exit(f'doc/HACKING.md does not list {", ".join(unlisted)}')
+    sys.exit('\n'.join([*check_includes(), *check_symbols(*read_symbols(sys.argv[1]))]) or 0)

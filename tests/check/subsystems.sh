@@ -1,5 +1,5 @@
 #!/bin/bash
-# Checks the rules for the subsystems of tracd. includes.sh checks their order.
+# Checks the rules for the subsystems of tracd. modules.py checks their order and headers.
 # usage: subsystems.sh [ROOT]
 . "$(dirname "$0")/lib.sh"
 
@@ -23,24 +23,6 @@ forbid 'hooks->' "declare an observer in the header of the subsystem" "${process
 mapfile -t untimed < <(printf '%s\n' "${process[@]}" | grep -v '/job\.c$')
 forbid 'evtimer_(new|assign)|event_base_once|event_(new|assign)\(.*, -1,' \
 	"use a job (daemon/runtime/runtime.h) instead of a timer" "${untimed[@]}"
-mapfile -t cli < <(files_named '*.c' '*.h' | grep '^cli/')
-for name in $(printf '%s\n' "${subsystems[@]}" | cut -d / -f 2 | uniq); do
-	forbid "^#include \"daemon/$name/" "trac must not depend on the main process" "${cli[@]}"
-	while IFS=: read -r file line _; do
-		tell "$file:$line" "of another subsystem, include only daemon/$name/$name.h"
-	done < <(grep -Hn "^#include \"daemon/$name/" "${process[@]}" |
-		grep -v -e "^daemon/$name/" -e "/$name\.h\"")
-done
-mapfile -t product < <(files_named '*.c' '*.h' | grep -v '^tests/')
-for module in proto/{grouping,history,device,verdict,donation} cli/core/{client,logs,provenance} \
-	cli/core/{attachments,contacts,inventory,recording,indicators,corrections}; do
-	while IFS=: read -r file line _; do
-		tell "$file:$line" "of another module, include only $module/${module##*/}.h"
-	done < <(grep -Hn "^#include \"$module/" "${product[@]}" |
-		grep -v -e "^$module/" -e "/${module##*/}\.h\"")
-done
-forbid '^(CLI_A|.\(BUILD\)/bin/(trac|tracd-(net|http|admin|sql))\b).*(libdaemon|ALL_A)' \
-	"only tracd may link libdaemon.a" Makefile
 [ "$(grep -c '^#include "daemon/.*/' daemon/main.c)" -le 4 ] ||
 	tell daemon/main.c "main.c includes more than 4 modules: move that work to a subsystem"
 

@@ -1,6 +1,6 @@
 /* Fuzz target for the bundle in a certificate and the signature in a report: the result is always
  * smaller than the PDF. */
-#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/report/signature.h"
 #include "tests/fuzz/fuzz.h"
 
@@ -8,7 +8,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct buffer bundle;
 	buffer_init(&bundle, PDF_BYTES_MAX);
-	if (size > 0 && proof_extract_bundle((struct span){ data, size }, &bundle))
+	if (size > 0 && pdf_extract_bundle((struct span){ data, size }, &bundle))
 		REQUIRE(bundle.used > 0 && bundle.used < size);
 	buffer_clear(&bundle);
 	if (size == 0)

@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "store/upkeep/aside.h"
 #include "tests/unit/check_help.h"
 #include "tests/unit/repair_help.h"

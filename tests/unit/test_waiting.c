@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "cli/core/output/files.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "tests/unit/store_help.h"
 
 static const char *home;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli/core/output/text.h"
-#include "cli/terminal/wrap.h"
 #include "proto/base/limits.h"
 
 void table_start(struct text_table *t)

@@ -7,7 +7,7 @@
 #include "cli/core/output/program.h"
 #include "cli/core/output/progress.h"
 #include "cli/core/privacy/erase.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "proto/base/array.h"
 #include "proto/event/erases.h"
 #include "proto/event/name.h"

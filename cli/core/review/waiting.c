@@ -1,5 +1,5 @@
 /* Reads and writes the review list. What was accepted and taken back since waits again. */
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -198,11 +198,6 @@ float certificate_put_emblem(struct pdf *pdf);
 void certificate_put_reach(struct pdf *pdf, const char *title, const struct reach *r);
 /* Returns the sentence that states whom to ask for the key, with %s for that member. */
 const char *proof_key_advice(const char *network);
-/* Inserts the bundle into a finished PDF as comment lines, unless the file would become too large
- * for the verifiers. */
-void proof_embed_bundle(struct buffer *pdf, struct span bundle);
-/* Appends the embedded bundle to out. Returns false if there is none, or if it is malformed. */
-bool proof_extract_bundle(struct span document, struct buffer *out);
 
 /* --- A device in the donor's GLPI (glpi_line.c) --- */
 

@@ -394,7 +394,7 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 	if (rc == 0)
 		rc = pdf_finish(pdf, foot, out, f);
 	if (rc == 0)
-		proof_embed_bundle(out, by->embedded);
+		pdf_embed_bundle(out, by->embedded);
 	pdf_destroy(pdf);
 	return rc;
 }

@@ -15,18 +15,11 @@
 /* Bytes of a paragraph (pdf.h). */
 #define NAMES_ROOM 2000
 
-static unsigned locks_of(const struct donation *p, const struct donor_device *d)
-{
-	const struct life *l = &p->lives->life[d->life];
-	const bool is_current = d->cycle + 1 == l->cycle_count && !state_is_final(l->state);
-	return is_current && d->outcome != OUTCOME_ABSENT ? life_locks(l, l->cycle_count) : 0;
-}
-
 /* t: one trouble, several, SEVERAL_NUMBERS or STILL_LOCKED. */
 static bool has_trouble(const struct donation *p, const struct donor_device *d, unsigned t)
 {
 	const char *number[NUMBERS_MAX];
-	if (t & STILL_LOCKED && locks_of(p, d))
+	if (t & STILL_LOCKED && d->locks)
 		return true;
 	return d->trouble & t
 	       || (t & SEVERAL_NUMBERS && p->repeats
@@ -257,7 +250,7 @@ static void put_name(const struct donation *p, const struct donor_device *d, uns
 		put_level_reason(p, d, fr, reason, &details);
 	if (t == STILL_LOCKED) {
 		write_format(&details, ", ");
-		locks_write(locks_of(p, d), fr, &details);
+		locks_write(d->locks, fr, &details);
 	}
 	if (t == TROUBLE_FAILED)
 		put_failed(p, d, &details);

@@ -5,7 +5,7 @@
 
 #include "cli/core/output/fields.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "cli/workshop/certificate/proof_work.h"
 #include "proto/device/device.h"
 

@@ -139,7 +139,7 @@ static int check_network(const struct attest *a, const struct verifier *authorit
 static int read_bundle(struct verification *k, const struct attest *a, struct fault *f)
 {
 	struct fault ignored;
-	k->is_embedded = proof_extract_bundle(span_of(&k->document), &k->bundle_bytes)
+	k->is_embedded = pdf_extract_bundle(span_of(&k->document), &k->bundle_bytes)
 			 && check_bundle(k->files.pdf, k->files.pdf, span_of(&k->bundle_bytes), a,
 					 &ignored)
 				    == 0;

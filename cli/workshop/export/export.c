@@ -14,7 +14,7 @@
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/view_json.h"
-#include "cli/workshop/certificate/proof_choice.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/export/epcis.h"
 #include "cli/workshop/export/internal.h"
 #include "cli/workshop/export/reuse.h"
@@ -185,11 +185,8 @@ static int ask_named(struct asking *a, struct fault *f)
 {
 	struct query q = { .bytes = { 0 } };
 	struct proof_choice named;
-	const struct arguments options = {
-		.given_count = 2,
-		.given = { { "donor", a->choice->donor }, { "lot", a->choice->lot } },
-	};
-	int rc = proof_choice_read(&named, &options, a->choice->home, clock_now_ms(), f);
+	const struct choice_request request = { .donor = a->choice->donor, .lot = a->choice->lot };
+	int rc = choice_read(&named, &request, a->choice->home, f);
 	if (rc == 0)
 		rc = choice_ask(&named, a->choice->home, &q, f);
 	reach_add(&a->reach, &q.view.reach);

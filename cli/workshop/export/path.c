@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cli/core/output/body.h"
-#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/export/export.h"
 #include "cli/workshop/export/internal.h"
 #include "cli/workshop/export/reuse.h"

@@ -6,7 +6,7 @@
 #ifndef TRAC_EXPORT_REUSE_H
 #define TRAC_EXPORT_REUSE_H
 
-#include "cli/workshop/certificate/weights.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/export/export.h"
 
 enum reuse_word {

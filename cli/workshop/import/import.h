@@ -20,7 +20,7 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/core/output/table.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/files/upload.h"
@@ -42,11 +42,12 @@ struct import_caller {
 /* The texts are as the user typed them, or NULL. */
 struct import_request {
 	struct import_caller caller;
-	char *const *path; /* files or directories; without any, the stored reports are read again */
+	char *const
+		*path; /* files or directories; without any, the stored reports are read again */
 	int count;
 	const char *date; /* for the files without one: a date, or "mtime" */
 	const char *date_order;
-	const char *map; /* the path of a mapping */
+	const char *map;                                      /* the path of a mapping */
 	const char *sheet, *donor, *donor_name, *sensitivity; /* only for a single list */
 	bool is_dry_run;
 	bool again;     /* Devices that are here have arrived again, and undone rows count again. */
@@ -62,7 +63,8 @@ int import_run(const struct import_request *q, json_t **result, struct fault *f)
 
 /* These return the name of a field, and one of its values, as people read them. */
 const char *listing_label(const char *field, bool french);
-const char *listing_value(const char *field, bool is_date, const char *value, bool french, char date[TIME_TEXT]);
+const char *listing_value(const char *field, bool is_date, const char *value, bool french,
+			  char date[TIME_TEXT]);
 /* Names an element of "left_out" or "not_wiped", as in "WL1A2B3C (ST1000LM035)". */
 #define DISK_WORDS_SIZE (2 * FOUND_TEXT + 4)
 void disk_words(const json_t *one, char out[DISK_WORDS_SIZE]);
@@ -87,7 +89,8 @@ int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], s
 /* Parses "day-first" or "month-first". NULL leaves the order undecided. */
 int dates_parse_option(const char *value, enum date_order *out, struct fault *f);
 /* Decides the order of day and month in a list, after its first reading. */
-int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path, struct list *l, bool *is_ambiguous, struct fault *f);
+int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path,
+		       struct list *l, bool *is_ambiguous, struct fault *f);
 /* Gives each IMEI of a row its own field, and removes a placeholder serial number beside them. */
 int row_take_imeis(const struct list *list, struct fields *row, struct fault *f);
 
@@ -116,8 +119,8 @@ struct review_request {
 	const char *reason; /* for a dismissal; the observer is asked if it is NULL */
 	char *const *field; /* for an acceptance: "FIELD=VALUE" */
 	int count;
-	const char *date;   /* for the items without a valid one, or NULL */
-	json_t *decided;    /* an array that receives the decided items, or NULL */
+	const char *date; /* for the items without a valid one, or NULL */
+	json_t *decided;  /* an array that receives the decided items, or NULL */
 };
 /* Accepts or dismisses the items, until one is refused. */
 int review_decide(const struct review_request *q, struct fault *f);
@@ -140,8 +143,8 @@ const char *review_likely(const struct waiting_item *i);
 
 /* Stores a report durably, and then tries to record its failed wipes; tracd need not run. Returns
  * 1, 0 if the same content was delivered before, or -1. FAULT_FULL: there is no space. */
-int inbox_add(const struct import_caller *c, const char *bench, const char *name, const struct upload *upload,
-	      struct inbox_report *out, struct fault *f);
+int inbox_add(const struct import_caller *c, const char *bench, const char *name,
+	      const struct upload *upload, struct inbox_report *out, struct fault *f);
 /* Records the failed wipes that could not be recorded on arrival. */
 int inbox_record_failures(const struct import_caller *c, struct fault *f);
 
@@ -182,11 +185,12 @@ struct inbox_result {
 int inbox_record(const struct import_caller *c, const struct inbox_selection *which, bool own_disks,
 		 struct inbox_result *out, struct fault *f);
 /* Deletes the reports. Their failed wipes are recorded first, and remain valid. */
-int inbox_discard(const struct import_caller *c, const struct inbox_selection *which, struct inbox_result *out,
-		  struct fault *f);
+int inbox_discard(const struct import_caller *c, const struct inbox_selection *which,
+		  struct inbox_result *out, struct fault *f);
 
 /* Takes the files of DIRECTORY/BENCH/ into the inbox, and calls inbox_record_failures(). Repeats
  * both every second, unless `once` is set. Errors go to the observer. */
-int inbox_watch(const struct import_caller *c, const char *directory, bool once, bool logs_reports, struct fault *f);
+int inbox_watch(const struct import_caller *c, const char *directory, bool once, bool logs_reports,
+		struct fault *f);
 
 #endif

@@ -17,7 +17,7 @@
 
 #include "cli/core/output/observer.h"
 #include "cli/core/recording/recording.h"
-#include "cli/core/review/waiting.h"
+#include "cli/core/review/review.h"
 #include "cli/workshop/import/machines.h"
 
 /* Two disks of one machine with one serial. */

@@ -218,7 +218,7 @@ static int given_ask(const struct indicator_request *selected, struct territorie
 	}
 	if (r) {
 		t->doubts.unattributed = r->indicators->all_unattributed;
-		t->doubts.is_partial = r->indicators->any_silent;
+		t->doubts.is_partial = r->indicators->any_silent || r->indicators->large > 0;
 	}
 	unpack_free(r);
 	return r ? rc : -1;

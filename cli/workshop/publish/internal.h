@@ -19,6 +19,7 @@ struct publishing {
 	uint8_t order[PUBLISH_PLACES_MAX]; /* of place, by their codes */
 	uint64_t *value;                   /* owned; of a number, month and place */
 	struct backlog backlog;            /* owned */
+	bool omits_devices;                /* some have too many events to be counted */
 	struct households households;      /* up to the month `told` */
 	unsigned told, told_count, told_room, reporting_count, reporting_room;
 	struct household_told *household; /* owned, like the next */

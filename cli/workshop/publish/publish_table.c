@@ -101,6 +101,7 @@ static int backlog_take(struct publishing *p, const Trac__IndicatorReply *r, str
 	reader_init(&in, r->backlog.data, r->backlog.len);
 	backlog_clear(&p->backlog);
 	backlog_read(&in, &p->backlog);
+	p->omits_devices = r->large > 0;
 	if (reader_done(&in))
 		return 0;
 	return fault_set(f, FAULT_UNAVAILABLE, "cannot publish: the running tracd is older than "
@@ -354,7 +355,7 @@ int64_t published_value(const struct published_line *line, unsigned column,
 	struct public_number n = {
 		.basis = number < HOUSEHOLD_NUMBERS ? BASIS_HOUSEHOLDS :
 			 published_figure[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
-		.from = line->from, .to = line->to,
+		.from = line->from, .to = line->to, .is_partial = line->all->omits_devices,
 		.place = strcmp(line->code, "ND") ? line->code : "",
 	};
 	/* whoever wants data knows where to look for them otherwise */

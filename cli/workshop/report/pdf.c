@@ -1,5 +1,5 @@
 /* Writes a report as a PDF, and has tracd sign it. */
-#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/documents/pdf.h"
 
 #include <stdlib.h>
@@ -76,7 +76,7 @@ static void put_head(struct pdf *pdf, const struct author *s, const struct qr *c
 	snprintf(line, sizeof line, "%s%s%s", s->member->structure,
 		 *s->member->structure ? " · " : "", network);
 	pdf_move(pdf, HEAD_TOP);
-	const float indent = proof_put_logo(pdf, &(struct proof_frame){ 0 }) + PADDING;
+	const float indent = certificate_put_emblem(pdf) + PADDING;
 	pdf_write(pdf, &(struct pdf_style){ .size = 11, .is_bold = true }, PDF_MARGIN + indent,
 		  width - indent, title_of(s->member));
 	pdf_write(pdf, &secondary, PDF_MARGIN + indent, width - indent, line);

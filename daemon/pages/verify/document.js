@@ -63,7 +63,7 @@ function splitCertificate(bytes) {
 	return { document, note: parseNote(fromLatin(note), "PDF") };
 }
 
-/* Returns the bundle in the PDF (cli/workshop/certificate/proof_embed.c) as a list of no or one file. */
+/* Returns the bundle in the PDF (cli/workshop/documents/signature.h) as a list of no or one file. */
 function embeddedFiles(document) {
 	const text = new TextDecoder("latin1").decode(document);
 	const start = text.indexOf(BUNDLE_MARK + "% "), end = text.indexOf("\nstartxref", start);

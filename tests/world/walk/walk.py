@@ -33,9 +33,13 @@ ENDS = ['not_coming', 'recycled', 'dismantled', 'lost', 'refused']
 END_OF_MONTH = 'check'
 
 
+def things_and_disks_of(step):
+    return things_of(step) | {step.answers.get(key) for key in ('at', 'medium.serial')} - {None}
+
+
 def on_a_free_day(story, step):
     """Returns the step, on the next day if the order of that day would be unclear."""
-    if any(one.day == step.day and things_of(one) & things_of(step)
+    if any(one.day == step.day and things_and_disks_of(one) & things_and_disks_of(step)
            and exemptions.needs_another_day(step, one) for one, _, _ in story.taken):
         return step._replace(day=day_after(step.day))
     return step

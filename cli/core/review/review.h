@@ -1,0 +1,72 @@
+/*
+ * The review list: files, and parts of files, that need a decision by a person. It is read from the
+ * private database (store/private/review_items.h), changed in memory, and saved. Accepted and
+ * dismissed items are kept for a while, so that the same file is not listed again.
+ */
+#ifndef TRAC_CLI_REVIEW_H
+#define TRAC_CLI_REVIEW_H
+
+#include "proto/base/fault.h"
+#include "proto/tree/tree.h"
+
+/* The number of accepted and dismissed items that are kept: some years of decisions. */
+#define WAITING_DECIDED_KEPT 4096
+
+enum item_state { ITEM_WAITS, ITEM_ACCEPTED, ITEM_DISMISSED };
+
+struct waiting_item {
+	unsigned number; /* shown to users; rises, and is never reused */
+	enum item_state state;
+	struct hash hash;                 /* of the file */
+	struct hash kept;                 /* of its copy in tracd, without personal data */
+	unsigned line;                    /* of the part to review; 0: the whole file */
+	char *file, *format, *what, *why; /* owned */
+	char *what_parts, *why_parts;     /* owned; of a fault, to show them in French, or NULL */
+	char *reason;                     /* owned; reason for a dismissal, or NULL */
+	char *likely;  /* owned; serial of the device that is probably meant, or NULL */
+	char *row;     /* owned; the fields of a row of a list as JSON, or NULL */
+	char *event;   /* owned; reference of the event that it became, or NULL */
+	int64_t at_ms; /* when it was added */
+	bool changed;  /* since it was read or saved */
+};
+
+struct waiting {
+	int lock;         /* -1: opened read-only */
+	const char *home; /* borrowed */
+	unsigned count, room, last;
+	struct waiting_item *item; /* owned; sorted by number */
+};
+
+/* Reads the list. An item whose event was withdrawn is pending again, if tracd answers. With
+ * `write`, other imports and reviews are excluded until waiting_close(), and FAULT_BUSY means that
+ * one is running. Call waiting_close() also after a failure. */
+int waiting_open(struct waiting *r, const char *home, bool write, struct fault *f);
+/* Stores the items that have changed, in one transaction. */
+int waiting_save(struct waiting *r, struct fault *f);
+void waiting_close(struct waiting *r);
+
+/* Both return NULL if the item is not in the list. */
+struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line);
+struct waiting_item *waiting_number(struct waiting *r, unsigned number);
+/* Adds a copy of an item. If the file and line are already listed and open, updates their path
+ * and reason. NULL: no memory. */
+struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like,
+				 struct fault *f);
+/* Marks the item as accepted, because it was imported after all. An item whose event was withdrawn
+ * stays pending, since importing the same file again records nothing. */
+void waiting_done(struct waiting *r, const struct hash *hash, unsigned line);
+/* Marks the item as accepted; event: the reference of what it became, or NULL. */
+void waiting_became(struct waiting_item *i, const char *event);
+/* Marks the item as dismissed, and drops its text. Only its hash stays, so that the same file is
+ * not listed again. */
+int waiting_dismiss(struct waiting_item *i, const char *reason, struct fault *f);
+/* Whether all items of the file were dismissed, so that its copy in tracd is not needed. */
+bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i);
+/* True if no earlier item of the same file waits. */
+bool waiting_is_first(const struct waiting *r, const struct waiting_item *i);
+/* Whether the item is pending because its event was withdrawn. */
+bool waiting_is_back(const struct waiting_item *i);
+const char *item_state_name(enum item_state s);
+unsigned waiting_count(const struct waiting *r);
+
+#endif
