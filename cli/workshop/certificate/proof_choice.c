@@ -1,6 +1,4 @@
 /* Which devices a proof is about. */
-#include "cli/workshop/certificate/proof_choice.h"
-
 #include "cli/workshop/certificate/proof.h"
 
 #include <errno.h>

@@ -5,6 +5,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/documents/signature.h"
 #include "proto/event/commune.h"
 
 #define FRAME_HEIGHT_MM 28

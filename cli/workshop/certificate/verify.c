@@ -6,6 +6,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/documents/signature.h"
 #include "proto/members/standalone.h"
 #include "proto/note/note.h"
 
