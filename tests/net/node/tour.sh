@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The commands of doc/tour.md work, and the French page has the same ones.
+# The tutorial works when it is pasted into a terminal, and prints what it shows, in both languages.
 # area: node
 # cost: light
 set -euo pipefail
@@ -7,28 +7,44 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-# Prints each command on one line, without the first block, which builds the programs.
-commands() {
-	awk '/^```sh$/ { inside = ++block; next } /^```$/ { inside = 0 } inside > 1' "$1" |
-		sed -e ':more' -e '/\\$/ { N; s/\\\n//; b more }'
-}
-diff <(commands doc/tour.md) <(commands doc/fr/tour.md) || fail "the two pages differ"
-next_port
-mapfile -t steps < <(commands doc/tour.md | sed "s/:7501/:$PORT/")
-((${#steps[@]} > 15)) || fail "only ${#steps[@]} commands were found"
+# Prints the commands, without the first block, which builds the programs.
+commands() { awk '/^```sh$/ { inside = ++block; next } /^```$/ { inside = 0 } inside > 1' "$1"; }
+results() { awk '/^```/ { shown = !open && $0 == "```"; open = !open; next } shown' "$1"; }
+without_dates() { sed -E 's/\x1b(\[[0-9;?]*[a-zA-Z]|[=>])|\r|[0-9]{2,4}[-/][0-9]{2}[-/][0-9]+//g'; }
 
-unset -f trac
-cd "$WORK"
-PATH=$BIN:$PATH
-for step in "${steps[@]}"; do
-	# a reader needs a moment before the next command
-	if [[ $step =~ ^tracd\ --home\ ([^ ]*)\ \&$ ]]; then
-		eval "$step"
-		PIDS+=($!)
-		wait_for 30 "$step" trac --home "${BASH_REMATCH[1]}" status
-	elif [[ $step = *'pont show'* ]]; then
-		wait_for 30 "$step" eval "$step"
-	else
-		eval "$step" </dev/null >"$WORK/out" 2>&1 || fail "$step: $(cat "$WORK/out")"
-	fi
+# The shell stops at the first failure. Its sleep waits until all nodes have the same entries.
+cat >"$WORK/bashrc" <<'END'
+set -e
+PS1='$ '
+trap 'for home in nodes/*/keys; do trac --home "${home%/*}" stop || true; done &>/dev/null' EXIT
+sleep() {
+	local home
+	until for home in nodes/*/keys; do trac --home "${home%/*}" status --json; done |
+		jq -se 'all(.admitted and .unpublished == 0 and .missing == 0)
+			and (map([.entries, .members_size]) | unique | length == 1)' >/dev/null; do
+		command sleep 0.1
+	done
+}
+END
+
+for language in en fr; do
+	page=doc/${language#en}/tour.md out=$WORK/$language.out ports=
+	mkdir "$WORK/$language"
+	for port in 7501 7502 7503; do
+		next_port
+		ports+="s/:$port/:$PORT/;"
+	done
+	# All lines are typed ahead, so that a question or a pager would swallow some of them.
+	{ commands "$page" | sed "$ports" && echo exit; } |
+		env -C "$WORK/$language" -u LC_ALL -u TRAC_HOME PATH="$BIN:$PATH" TERM=xterm \
+			LANG=C.UTF-8 LANGUAGE=$language HISTFILE= timeout 150 script -qec \
+			"stty cols 100 rows 24; bash --rcfile $WORK/bashrc -i" /dev/null |
+		without_dates >"$out" || fail "$(<"$out")"
+	[ "$(grep -c '^\$ ' "$out")" -gt "$(commands "$page" | grep -c '^[a-z]')" ] ||
+		fail "a command was swallowed: $(<"$out")"
+	! grep -iE '^(warning|avertissement|attention)' "$out" || fail "a warning: $(<"$out")"
+	while read -r line; do
+		grep -qF -- "$line" "$out" || fail "$page shows '$line', but: $(<"$out")"
+	done < <(results "$page" | without_dates | grep -vxF ...)
+	compgen -G "$WORK/$language/nodes/*.pdf" >/dev/null || fail "no certificate was written"
 done
