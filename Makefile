@@ -112,7 +112,7 @@ http_SRC = $(call rooms,daemon/http)
 daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(core_SRC) $(net_SRC) \
 	$(http_SRC),$(call rooms,daemon daemon/*))
 sql_SRC = $(call rooms,cli/sql)
-cli_SRC = $(filter-out cli/main%.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
+cli_SRC = $(filter-out cli/main%.c %/no_publish.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
 # the part of libcli.a that trac itself links
 WORKSHOP_COMMANDS = certificate delivery export glpi import inbox label libcurl publish reassess \
 	receipt report requests review
@@ -228,7 +228,8 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(SHARED_A) $(BUILD)/liblife.a 
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
 		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c libutf8proc)
 # trac starts fast because it loads few libraries
-$(BUILD)/bin/trac: $(call obj,cli/main.c) $(BUILD)/libtrac.a $(SHARED_A) $(STORE_A)
+$(BUILD)/bin/trac: $(call obj,cli/main.c cli/commands/no_publish.c) $(BUILD)/libtrac.a \
+		$(SHARED_A) $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(call libs,jansson libconfuse)

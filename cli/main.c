@@ -1,21 +1,8 @@
 /* trac: the commands of the core. */
-#include "cli/commands/publish.h"
 #include "cli/terminal/verb.h"
 #include "cli/verify/verify.h"
 
-/* The next four functions replace those of trac-all. They run only if it is not installed. */
-
-int indicators_publish(struct context *c, const struct arguments *a, struct fault *f)
-{
-	(void)c, (void)a;
-	return trac_refuse_workshop(f);
-}
-
-int indicators_fragile(struct context *c, const struct arguments *a, struct fault *f)
-{
-	(void)c, (void)a;
-	return trac_refuse_workshop(f);
-}
+/* The next two functions replace those of trac-all. They run only if it is not installed. */
 
 int verify_pdf(struct context *c, const struct arguments *a, struct span file,
 	       const struct verifier *authority, struct fault *f)

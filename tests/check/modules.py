@@ -65,14 +65,26 @@ def check_includes():
                 yield f'{path}: of another module, include only {public_header(other)}'
 
 
+@functools.cache
+def read_interface(header):
+    """Returns the text of a header, and of the headers of its directory that it includes."""
+    parts = re.findall(rf'#include "({dirname(header)}/.*)"', read(header))
+    return ''.join(map(read, [header, *parts]))
+
+
 def check_use(source, symbol, other):
     header = public_header(other)
     if RANK[other] < RANK[dirname(source)]:
         yield f'{source}: {symbol} belongs to a higher directory'
     elif header and source.startswith('cli/') and other.startswith('daemon'):
         yield f'{source}: trac must not depend on the main process, which has {symbol}'
-    elif header and not re.search(rf'\b{symbol}\b', read(header)):
+    elif header and not re.search(rf'\b{symbol}\b', read_interface(header)):
         yield f'{source}: {symbol} is private, since {header} does not declare it'
+
+
+def find_owner(source, directories):
+    """Two programs may define the same symbol. The nearest definition below the user counts."""
+    return min(directories, key=lambda other: (RANK[other] - RANK[dirname(source)]) % len(RANK))
 
 
 def check_symbols(owners, uses):
@@ -80,7 +92,7 @@ def check_symbols(owners, uses):
                 for name in re.findall(r'^const struct verb (\w+) =', read(path), re.M)}
     for source, symbol in uses:
         if symbol in owners and dirname(source) not in owners[symbol]:
-            yield from check_use(source, symbol, max(owners[symbol], key=RANK.get))
+            yield from check_use(source, symbol, find_owner(source, owners[symbol]))
         if symbol in TERMINAL and source.startswith(('cli/core/', 'cli/workshop/')):
             yield f'{source}: a module must not use {symbol}; tell the observer instead'
         if symbol in commands and source.startswith(PAGES):

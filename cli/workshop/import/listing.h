@@ -198,6 +198,9 @@ int listing_record_details(struct listing *i, struct fault *f);
 
 /* --- rows --- */
 
+int listing_record(struct listing *i, struct fault *f);
+int bad_rows_keep(struct listing *i, struct fault *f);
+void listing_free(struct listing *i);
 /* Makes the id of a row, and then removes what makes no difference to its event. */
 int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id, struct fault *f);
 /* Takes off blanks around values, and writes kinds as the program does. */
