@@ -3,17 +3,34 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cli/core/output/clock.h"
 #include "proto/event/event.h"
 #include "proto/ident/ident.h"
+
+static bool is_time(const char *text)
+{
+	static const char *const words[] = { "h",   "am",   "pm", "z", "utc", "gmt",
+					     "cet", "cest", "at", "à", NULL };
+	static const char signs[] = "0123456789 :.,+-";
+	const char *const *word = words;
+	for (const char *at = text; *word && *(at += strspn(at, signs)); at += strcspn(at, signs)) {
+		word = words;
+		while (*word
+		       && (strlen(*word) != strcspn(at, signs)
+			   || strncasecmp(at, *word, strlen(*word))))
+			word++;
+	}
+	return *word && strpbrk(text, ":h");
+}
 
 /* Returns the day of "2026/10/03 3:49:23 PM UTC+2", whatever form its time has. */
 static const char *cut_time(const char *text, char room[CELL_VALUE_SIZE])
 {
 	const size_t size = strspn(text, "0123456789/.-");
 	if (size < strlen("1/1/26") || size > strlen("2026/10/03") || !text[size]
-	    || !strchr(" ,", text[size]) || !strpbrk(text + size, ":h"))
+	    || !strchr(" ,", text[size]) || !is_time(text + size))
 		return text;
 	memmove(room, text, size);
 	room[size] = '\0';

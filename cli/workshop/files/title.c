@@ -261,8 +261,11 @@ const char *title_in_register(const char *title, bool is_field)
 	snprintf(bare, sizeof bare, "%.*s", (int)strcspn(title, "("), title);
 	for (unsigned i = 0; i < data_register_columns.count; i++) {
 		const struct data_row row = data_row(&data_register_columns, i);
+		/* Brackets may hold a format, but also say that a wipe is only planned. */
+		const bool is_strict = !strcmp(row.cell[CELL_FIELD], "wiped_on")
+				       && !strpbrk(title + strlen(bare), "/-");
 		if (!strcmp(title, row.cell[CELL_FIELD])
-		    || (!is_field && title_equal(bare, row.cell[CELL_TITLE])))
+		    || (!is_field && title_equal(is_strict ? title : bare, row.cell[CELL_TITLE])))
 			return row.cell[CELL_FIELD];
 	}
 	return NULL;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/workshop/files/cell.h"
+#include "cli/workshop/files/map.h"
 #include "cli/workshop/import/listing_dates.h"
 
 /* --- a list that waits as a whole --- */

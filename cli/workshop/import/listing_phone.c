@@ -50,7 +50,9 @@ static bool is_called_portable(const struct list *list, const struct fields *row
 static bool names_phone(const struct fields *row)
 {
 	const char *maker = fields_value(row, "maker"), *model = fields_value(row, "model");
-	if (model && strcasestr(model, "book"))
+	if (model
+	    && (strcasestr(model, "book") || strcasestr(model, "vaio") || strcasestr(model, "gram")
+		|| !strncmp(model, "NP", 2)))
 		return false;
 	if (model && (strcasestr(model, "phone") || strcasestr(model, "fone")))
 		return true;

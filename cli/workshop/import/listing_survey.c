@@ -8,10 +8,14 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/listing.h"
 
+#define STEP_DATES " wiped_on refurbished_on left_on sold_on given_on lent_on recycled_on "
+
 /* The contents of one column. */
 struct survey {
 	const char *field; /* in a register, or NULL */
-	unsigned dates, results, failures, exits, in_stock, types;
+	unsigned dates, results, failures, denials, exits, sales, in_stock, types;
+	const char *status;      /* the last known one */
+	bool has_statuses;       /* It has different ones. */
 	unsigned later, earlier; /* the dates after and before the arrival of their row */
 	struct column as_date;
 };
@@ -21,6 +25,14 @@ static bool is_among(const char *word, const char *words)
 	const char *at = word && *word ? strstr(words, word) : NULL;
 	return at && at > words && at[-1] == ' ' && at[strlen(word)] == ' ';
 }
+
+static bool contains_any(const char *text, const char *const *parts)
+{
+	while (*parts && !strcasestr(text, *parts))
+		parts++;
+	return *parts != NULL;
+}
+#define CONTAINS(text, ...) contains_any(text, (const char *const[]){ __VA_ARGS__, NULL })
 
 static const char *find_field(const struct column *c)
 {
@@ -56,20 +68,30 @@ static void survey_cell(const struct list *l, struct survey *all, unsigned k)
 		cell_see(&s->as_date, text, l->line);
 		s->dates += read_day(l, all, k) != 0;
 	}
-	if ((!s->field && c->passed != PASSED_UNKNOWN)
-	    || (strlen(text) > 1 && strpbrk(text, "0123456789")))
+	if (!s->field && c->passed != PASSED_UNKNOWN)
+		return;
+	s->denials += CONTAINS(text, "chec", "chou", "fail", "erreur", "error");
+	if (strlen(text) > 1 && strpbrk(text, "0123456789"))
 		return;
 	const char *result = cell_result(text), *status = register_known_status(text);
 	s->results += result != text;
 	s->failures += !strcmp(result, "failure");
-	s->in_stock += status && !strcmp(status, "stock");
-	s->exits += status && strcmp(status, "stock") != 0;
+	s->denials += result != text && strcmp(result, "success") != 0;
+	if (!status)
+		return;
+	s->in_stock += !strcmp(status, "stock");
+	s->exits += strcmp(status, "stock") != 0;
+	s->sales += !strcmp(status, "sold");
+	s->has_statuses |= s->status && s->status != status;
+	s->status = status;
 }
 
 /* Returns the column of the arrival's date, or -1. */
 static int find_arrival(const struct list *l, const struct survey *all, const char *fields)
 {
 	const struct column *date = list_column(l, "date");
+	if (date && is_among(all[date - l->column].field, " given_on "))
+		date = NULL;
 	for (unsigned k = 0; k < l->columns; k++) {
 		if (is_among(all[k].field, fields) && all[k].dates
 		    && (!date || l->column[k].is.is_mapped))
@@ -100,6 +122,40 @@ static int visit_cells(struct list *l, struct survey *all,
 	return got;
 }
 
+/* Finds the statuses under an unknown title. A lone « Don » may be the origin of a device. */
+static void guess_status(const struct list *l, struct survey *all)
+{
+	for (const struct survey *s = all; s < all + l->columns; s++) {
+		if (is_among(s->field, " status ") && s->status)
+			return;
+	}
+	for (unsigned k = 0; k < l->columns; k++) {
+		if (!all[k].field && all[k].exits
+		    && (all[k].has_statuses || CONTAINS(l->column[k].title, "stat")))
+			all[k].field = "status";
+	}
+}
+
+/* « Date du don » is an exit in a list that has other steps, and a fuller column of arrivals. */
+static void guess_gift_date(const struct list *l, struct survey *all)
+{
+	struct survey *gift = NULL, *arrival = NULL;
+	bool has_steps = false;
+	for (unsigned k = 0; k < l->columns; k++) {
+		const struct column *c = &l->column[k];
+		const bool is_date = !all[k].field && !strcmp(c->is.field, "date");
+		has_steps |= is_among(all[k].field, STEP_DATES "status ");
+		if (is_date && !c->is.is_mapped && CONTAINS(c->title, "don"))
+			gift = &all[k];
+		else if (!arrival && (is_date || is_among(all[k].field, " arrived_on ")))
+			arrival = &all[k];
+	}
+	if (has_steps && gift && arrival && gift->dates < arrival->dates) {
+		gift->field = "given_on";
+		arrival->field = "arrived_on";
+	}
+}
+
 static int survey_columns(struct listing *i, struct survey *all, struct fault *f)
 {
 	struct list *l = &i->list;
@@ -121,6 +177,8 @@ static int survey_columns(struct listing *i, struct survey *all, struct fault *f
 				   : is_among(s->field, " status ")    ? "left_on"
 								       : s->field;
 	}
+	guess_status(l, all);
+	guess_gift_date(l, all);
 	return visit_cells(l, all, compare_cell, f);
 }
 
@@ -157,15 +215,28 @@ static void assign(struct list *l, const struct survey *all, struct column *c, c
 	c->holds = c->holds == HOLDS_WORD ? HOLDS_TEXT : c->holds;
 }
 
+/* `results` is the column of results that is read, or NULL. */
+static bool may_state_results(const struct column *c, const struct survey *s,
+			      const struct column *results)
+{
+	const bool names_wipe = CONTAINS(c->title, "effac", "wip", "eras");
+	const bool names_result = CONTAINS(c->title, "sultat", "result", "ussi", "succ")
+				  && !CONTAINS(c->title, "test");
+	if (results)
+		return s->denials && (names_wipe || (names_result && !results->is.is_mapped));
+	return s->failures || (names_wipe && s->results + s->denials)
+	       || (names_result && c->filled);
+}
+
 /* Refuses a list in which an unread column may contradict the success of its wipes. */
-static int check_unread_results(struct listing *i, const struct survey *all, struct fault *f)
+static int check_unread_results(struct listing *i, const struct survey *all,
+				const struct column *results, struct fault *f)
 {
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
-		const bool names_wipe = strcasestr(c->title, "effac") || strcasestr(c->title, "wip")
-					|| strcasestr(c->title, "eras");
-		if (c->passed && c->passed != PASSED_MAP
-		    && (all[k].failures || (names_wipe && all[k].results))) {
+		const bool is_unread = c->passed ? c->passed != PASSED_MAP
+						 : !strcmp(c->is.field, "result");
+		if (c != results && is_unread && may_state_results(c, &all[k], results)) {
 			i->unread_results = c;
 			return fault_set(
 				f, FAULT_INPUT,
@@ -191,30 +262,31 @@ static int assign_wipes(struct listing *i, const struct survey *all, struct faul
 	struct column *date = (struct column *)list_column(l, "date"),
 		      *results = find_results(l, all);
 	assign(l, all, date && date->is.is_mapped ? date : find_best(l, all, "wiped_on"), "date");
-	if (!results)
-		return check_unread_results(i, all, f);
-	if (results->is.how != HOW_RESET && !(results->is.exact && !results->passed)) {
+	if (results && results->is.how != HOW_RESET && !(results->is.exact && !results->passed)) {
 		assign(l, all, results, "result");
 		results->is.how = HOW_RESULT;
 	}
-	return 0;
+	return check_unread_results(i, all, results, f);
 }
 
 /* --- a register --- */
-
-#define STEP_DATES " wiped_on refurbished_on left_on sold_on given_on lent_on recycled_on "
 
 static bool is_register(const struct listing *i, const struct survey *all)
 {
 	const struct list *l = &i->list;
 	const char *kind = list_fixed(l, "kind");
 	unsigned later = 0, earlier = 0;
-	bool is_mapped = i->map.values.count > 0, has_fates = false;
+	bool is_mapped = i->map.values.count > 0, has_fates = false, has_exits = false;
+	for (unsigned k = 0; k < l->columns; k++)
+		has_exits |= is_among(all[k].field, " status ") && all[k].exits;
 	for (unsigned k = 0; k < l->columns; k++) {
 		const struct survey *s = &all[k];
 		is_mapped |= l->column[k].is.is_mapped && s->field && !is_field(s->field);
-		has_fates |= is_among(s->field, " status ") && s->exits && s->in_stock;
-		if (is_among(s->field, STEP_DATES)) {
+		has_fates |= is_among(s->field, " status ")
+			     && (s->sales || (!kind && s->exits && s->in_stock));
+		/* A donor's delivery follows the collection too. */
+		if (is_among(s->field, STEP_DATES)
+		    && (has_exits || !CONTAINS(l->column[k].title, "livr", "deliver"))) {
 			later += s->later;
 			earlier += s->earlier;
 		}
@@ -267,8 +339,8 @@ static int assign_register(struct listing *i, const struct survey *all, struct f
 		}
 		c->may_be_empty = true;
 	}
-	return list_column(l, "wiped_on") && !list_column(l, "wipe_result")
-		       ? check_unread_results(i, all, f)
+	return list_column(l, "wiped_on")
+		       ? check_unread_results(i, all, list_column(l, "wipe_result"), f)
 		       : 0;
 }
 
@@ -280,7 +352,9 @@ int listing_survey(struct listing *i, struct fault *f)
 				 : list_column(l, "kind") && list_fixed(l, "result");
 	bool is_candidate = !k && list_fixed(l, "kind");
 	for (unsigned n = 0; n < l->columns; n++)
-		is_candidate |= l->column[n].filled && find_field(&l->column[n]);
+		is_candidate |= l->column[n].filled
+				&& (find_field(&l->column[n])
+				    || CONTAINS(l->column[n].title, "stat"));
 	if (!has_wipes
 	    && (!is_candidate || list_column(l, "kind")
 		|| (k && k->tag != TRAC__EVENT__BODY_RECEIVED)))

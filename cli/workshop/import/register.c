@@ -189,6 +189,8 @@ static int visit_chunk(struct register_import *r, struct chunk *c, plan_visit *v
 			       c->name[0]);
 	for (struct row_plan *p = c->plan; rc == 0 && p < c->plan + c->count; p++) {
 		last = last && !strcmp(last->row->key, p->row->key) ? last : NULL;
+		if (p + 1 < c->plan + c->count && !strcmp(p[1].row->key, p->row->key))
+			p->later = p + 1;
 		if (row_plan_match(r, p, last, &c->query.view, f) < 0) {
 			rc = refuse_row(r, p->row, f, f);
 			continue;

@@ -67,8 +67,9 @@ struct row_plan {
 	struct register_row *row;
 	struct row_step step[ROW_STEPS];
 	enum register_count fate;
-	const struct life *life; /* its device as it is recorded, or NULL */
-	unsigned begin, end;     /* the lines of the row's stay in that history */
+	const struct life *life;      /* its device as it is recorded, or NULL */
+	unsigned begin, end;          /* the lines of the row's stay in that history */
+	const struct row_plan *later; /* the next row with the same key, or NULL */
 	bool is_undone;
 };
 
@@ -82,6 +83,7 @@ struct register_import {
 	json_t *questions;        /* the open ones, as REGISTER_JSON describes them */
 	json_t *corrections;
 	unsigned count[REGISTER_COUNTS];
+	bool is_repeated;   /* Half of the rows of the last import are still there. */
 	unsigned supported; /* a bit for each group of indicators that some row supports */
 };
 

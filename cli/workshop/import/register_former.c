@@ -14,12 +14,15 @@
 struct saved_row {
 	uint8_t key[8], content[8], arrival[EVENT_ID_SIZE];
 };
+#define LAST_REGISTER "last"
 #define SAVED_ROW_TEXT (2 * sizeof(struct saved_row))
 
 static struct saved_row describe(const struct register_row *row)
 {
-	static const char *const compared[] = { "arrived_on", "device_type", "model", "asset_tag",
-						"wiped_on" };
+	static const char *const compared[] = {
+		"arrived_on", "device_type", "model",   "asset_tag",
+		"wiped_on",   "left_on",     "sold_on", "given_on"
+	};
 	struct saved_row s;
 	struct digest d;
 	struct hash h;
@@ -49,6 +52,9 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 	struct buffer text = { .max = SIZE_MAX };
 	int rc = answer_recall(r->home, SAVED_REGISTER, list_hash_titles(&r->listing->list, titles),
 			       &text, f);
+	/* The list may have gained a column. */
+	if (rc == 0 && !text.used)
+		rc = answer_recall(r->home, SAVED_REGISTER, LAST_REGISTER, &text, f);
 	c->saved = calloc(text.used / SAVED_ROW_TEXT + 1, sizeof *c->saved);
 	bool is_full = !c->saved;
 	for (size_t at = 0; !is_full && at + SAVED_ROW_TEXT <= text.used; at += SAVED_ROW_TEXT) {
@@ -108,7 +114,8 @@ int register_find_former(struct register_import *r, struct fault *f)
 	for (unsigned k = 0; k < c.count; k++)
 		present += hashtable_find(&c.keys, get_u64(c.saved[k].key)) != HASHTABLE_END;
 	/* A list with mostly other devices is another register with the same titles. */
-	for (unsigned k = 0; rc == 0 && 2 * present >= c.count && k < c.count; k++) {
+	r->is_repeated = 2 * present >= c.count;
+	for (unsigned k = 0; rc == 0 && r->is_repeated && k < c.count; k++) {
 		if (hashtable_find(&c.keys, get_u64(c.saved[k].key)) == HASHTABLE_END)
 			rc = pair(r, &c, &c.saved[k], f);
 	}
@@ -131,8 +138,11 @@ int register_save_rows(const struct register_import *r, struct fault *f)
 		if (get_u64(row->arrival))
 			write_bytes(&text, hex, SAVED_ROW_TEXT);
 	}
-	const int rc = answer_save(r->home, SAVED_REGISTER,
-				   list_hash_titles(&r->listing->list, titles), text_end(&text), f);
+	const char *rows = text_end(&text);
+	int rc = answer_save(r->home, SAVED_REGISTER, list_hash_titles(&r->listing->list, titles),
+			     rows, f);
+	if (rc == 0)
+		rc = answer_save(r->home, SAVED_REGISTER, LAST_REGISTER, rows, f);
 	buffer_clear(&text);
 	return rc;
 }

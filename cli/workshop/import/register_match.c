@@ -111,6 +111,7 @@ static void note_line(const struct row_plan *p, const struct life_line *line, st
 {
 	const unsigned kind = step_of(line->input->event);
 	const unsigned end = kind == ROW_WIPE ? ROW_DECLARATION : kind + (kind < ROW_STEPS);
+	const bool is_first = !s->from;
 	s->from = s->from ? s->from : day_of(line);
 	s->until = kind == ROW_EXIT ? day_of(line) : s->until;
 	for (unsigned k = kind; k < end; k++) {
@@ -124,12 +125,24 @@ static void note_line(const struct row_plan *p, const struct life_line *line, st
 		s->other[k] = line;
 	if (line->input->event->body_case != TRAC__EVENT__BODY_RETURNED)
 		return;
+	if (is_first)
+		s->other[ROW_ARRIVAL] = line;
 	/* After a return, people reuse the cells of a row for the next wipe and exit. */
 	s->until = 0;
 	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
 		if (!p->step[k].day || p->step[k].day >= day_of(line))
 			s->own[k] = s->other[k] = NULL;
 	}
+}
+
+/* A return begins a stay if it has a row of its own: this row, or the next one. */
+static bool begins_stay(const struct row_plan *p, const struct life_line *line,
+			const struct logged_stay *s)
+{
+	if (line->input->event->body_case != TRAC__EVENT__BODY_RETURNED)
+		return step_of(line->input->event) == ROW_ARRIVAL;
+	return (p->step->day >= s->until && p->step->day > s->from)
+	       || (p->later && p->step[ROW_EXIT].day <= day_of(line));
 }
 
 /* Reads the stay that begins at line p->end, and advances p->end past it. */
@@ -142,7 +155,7 @@ static struct logged_stay read_stay(const char *member, struct row_plan *p)
 		if (!line_stands(line) || strcmp(line->input->author, member) != 0
 		    || !kind_by_tag(e->body_case) || e->body_case == TRAC__EVENT__BODY_CORRECTED)
 			continue;
-		if (s.until && step_of(e) == ROW_ARRIVAL)
+		if (s.until && begins_stay(p, line, &s))
 			break;
 		note_line(p, line, &s);
 	}
@@ -248,7 +261,7 @@ static void match_step(struct register_import *r, struct row_plan *p, unsigned k
 	if (other && day_of(other) < s->day
 	    && (result ? strcmp(result, "success") != 0 : is_loan(other) && p->fate != COUNT_LENT))
 		other = NULL;
-	if (is_loan(own) && day_of(own) < s->day && p->fate != COUNT_LENT)
+	if (is_loan(own) && (other || day_of(own) < s->day) && p->fate != COUNT_LENT)
 		own = NULL;
 	if (state == STEP_RECORDED && !(own && follows_new_step(p, s))) {
 		r->count[COUNT_UNCHANGED]++;
@@ -301,21 +314,45 @@ static bool is_renamed(const struct row_plan *p, const struct life_line *arrival
 	return false;
 }
 
+static bool overlaps(const struct row_plan *first, const struct row_plan *second)
+{
+	const int64_t until = first->step[ROW_EXIT].day;
+	return !until || until > second->step->day || first->step->day == second->step->day;
+}
+
+/* Returns the row because of which this one is refused, or NULL. Of two rows for the same time, the
+ * first is recorded, unless the second denies its wipe. */
+static const struct row_plan *find_conflict(const struct row_plan *p,
+					    const struct row_plan *earlier)
+{
+	if (earlier && overlaps(earlier, p))
+		return earlier;
+	const char *result = p->later ? fields_value(&p->later->step[ROW_WIPE].event, "result")
+				      : NULL;
+	return result && strcmp(result, "success") != 0 && overlaps(p, p->later) ? p->later : NULL;
+}
+
 int row_plan_match(struct register_import *r, struct row_plan *p, const struct row_plan *earlier,
 		   const struct view *v, struct fault *f)
 {
-	if (earlier
-	    && (!earlier->step[ROW_EXIT].day || earlier->step[ROW_EXIT].day > p->step->day
-		|| earlier->step->day == p->step->day))
+	const struct row_plan *conflict = find_conflict(p, earlier);
+	if (conflict)
 		return fault_set(f, FAULT_INPUT,
 				 "line %u has the same device at the same time. Check both serial "
 				 "numbers, or delete one row",
-				 earlier->row->line);
+				 conflict->row->line);
 	p->life = find_life(p->row, v);
 	p->end = earlier && earlier->life == p->life ? earlier->end : 0;
 	const struct logged_stay stay = find_stay(r->batch->member, p);
 	const struct life_line *arrival = stay.own[ROW_ARRIVAL] ? stay.own[ROW_ARRIVAL]
 								: stay.other[ROW_ARRIVAL];
+	const struct life_line *saved = known_event(&v->lives, p->row->arrival);
+	if (r->is_repeated && !stay.from && !earlier && !p->later && saved && line_stands(saved))
+		return fault_set(
+			f, FAULT_INPUT,
+			"the last import recorded this device with other dates. If it came back, "
+			"keep a row for each stay. Otherwise, first import a row with the earlier arrival "
+			"and the later exit");
 	if (arrival && stay.has_other && is_renamed(p, arrival))
 		return fault_set(f, FAULT_INPUT,
 				 "the device %s is recorded with another number or maker. Correct "

@@ -160,6 +160,11 @@ static int make_wipe(struct register_import *r, struct row_plan *p, unsigned dis
 	r->count[COUNT_UNDATED_WIPES] += !date && !strcmp(result, "success");
 	if (!date || !strcmp(result, "none") || !strcmp(result, "no_disk"))
 		return 0;
+	if (!strcmp(result, "success")
+	    && !strcmp(cell_word("pending_step", row_status(&p->row->cells)), "wipe"))
+		return fault_set(
+			f, FAULT_INPUT,
+			"the row has a wipe, but its status says that the device is yet to be wiped");
 	if (begin_step(p, ROW_WIPE + disk, "data_erased", date, f) < 0
 	    || copy_cells(p, of_wipe, event, f) < 0
 	    || row_add_disk(&p->row->cells, disk, event, f) < 0

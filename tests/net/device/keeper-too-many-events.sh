@@ -33,6 +33,9 @@ flood 4200
 for node in alpha hub; do check $node; done
 assert_json '.large_devices == []' trac beta status --json
 assert_json '.figures[0].status == "exact"' trac hub indicators I01 --member beta --json
+trac hub indicators --publish "$WORK/publication" >/dev/null
+grep -q ',FR,.*,at_least,' "$WORK/publication/indicateurs.csv" || fail "no count is a lower bound"
+! grep ,exact, "$WORK/publication/indicateurs.csv" || fail "a published count is called exact"
 
 say "the same holds after further events, and after everything is counted again"
 flood 10

@@ -91,3 +91,25 @@ trac shop import -q --date "$(day 1)" "$WORK/pc.json" "$WORK/phone.xml"
 assert_json '.devices[0].events[0].body | .device_type == "desktop" and .memory_bytes == 4294967296
 	and (tostring | contains("REMOVED") | not)' trac shop show CZC0TST826 --json
 assert_json '.devices[0].events[0].body.device_type == "smartphone"' trac shop show R58TST827 --json
+
+say "nothing in its row may contradict the date of a wipe"
+map donor_type=company
+row() { list "Date d'entrée;S/N;Marque;Statut;$1" "13/01/2025;5CG8311AAA;HP;$2"; }
+for cells in 'Effacement;Résultat=Oui;Échec' 'Résultat;Effacement réussi=OK;Non' 'Réussi ?=Non' \
+	'Effacement (disque 1);Effacement (disque 2)=OK;Échec' 'Résultat nwipe=Échec (12 secteurs)'; do
+	row "Effacé le;${cells%=*}" "Stock;15/01/2025;${cells#*=}"
+	refused 65 'may state the results' import
+done
+row 'Effacé le' 'À effacer;15/01/2025'
+refused 65 'yet to be wiped' import
+row 'Effacé le;Effacement' 'Stock;15/01/2025;OK'
+echo '13/01/2025;5CG8311AAA;HP;Stock;16/01/2025;Échec' >>"$WORK/list.csv"
+refused 65 'line 3 has the same device' import
+map kind=history donor_type=company
+for cell in '15/01/2025 échec' '15/01/2025 10:30 FAILED'; do
+	row 'Effacé le' "Stock;$cell"
+	refused 65 date import
+done
+row "Date d'effacement (prévue)" 'Stock;15/01/2025'
+import -q
+erased 5CG8311AAA false

@@ -88,6 +88,43 @@ list "Date de collecte;Marque;S/N;Date d'effacement;Statut;Date de sortie" \
 	'15/03/2024;HP;5CG8309JJJ;19/01/2024;Donné;15/03/2024'
 assert_json '.history == null and .recorded == 1' import --json
 
+list 'Date de collecte;Marque;S/N;Date de livraison;Statut' \
+	'15/03/2024;HP;5CG8310JJJ;18/03/2024;En stock'
+assert_json '.history == null and .recorded == 1' import --json
+
+say "exits under other titles do not become stock"
+list "Date d'entrée;Marque;S/N;Statut actuel" '15/03/2024;HP;5CG8311KKK;Vendu'
+refused 65 'no exit date' import
+for title in Entrée 'Reçu le'; do
+	list "$title;Marque;S/N;Effacé le;Date du don" '15/03/2024;HP;5CG8311KKK;16/03/2024;20/03/2024' \
+		'15/03/2024;HP;5CG8312LLL;;'
+	outcome '[.in_stock, .given] == [1, 1]'
+done
+
+say "no change of a list repeats or withdraws a sale"
+map
+list "$TITLES" '15/01/2024;Particulier;HP;5CG83'{13MMM,14NNN}';19/01/2024;OK;Prêté;20/02/2024;;' \
+	'16/01/2024;Particulier;HP;5CG8315PPP;19/01/2024;OK;Vendu;20/02/2024;;1'
+import -q
+trac shop record -q returned 5CG8313MMM date=2024-05-01 reason=loan_ended
+echo '01/05/2024;Particulier;HP;5CG8313MMM;15/05/2024;OK;Vendu;20/05/2024;;3' >>"$WORK/list.csv"
+outcome '[.in_stock, .sold, .alarms, .new] == [0, 2, 0, 2]'
+rec sold 5CG8314NNN 1 price=4 "${HOUSEHOLD[@]}" &>/dev/null
+change 's/;3$/;2/; /14NNN/s/Prêté\(.*\)/Vendu\14/'
+outcome '[.new, .corrected] == [0, 1]'
+change '1s/$/;Remarques/; 2,$s/$/;/; s/15PPP/15QQQ/'
+outcome '[.new, .corrected] == [0, 3]'
+change '/15QQQ/s/2024/2025/g'
+refused 65 'with other dates' import
+change '/15QQQ/s/2025/2024/'
+import -q
+change '/15QQQ/s/2024/2025/'
+import -q
+counts I25 8700
+change '/15QQQ/s/Vendu.*/Stock;;;;/; s/15QQQ/16RRR/'
+outcome '[.missing, .withdrawn] == [1, 0]'
+counts I25 8700
+
 say "Snipe-IT"
 map kind=history donor:Acme=company 'status:Ready to Deploy (deployed)=lent'
 list 'Asset Tag,Model,Category,Manufacturer,Serial,Supplier,Checked Out,Type,Status,Checkout Date,Created At' \
