@@ -42,7 +42,7 @@ static int add_donor(struct roster *r, const char *text, int type, int64_t ms, s
 		return 0;
 	const char *key = *d.number ? d.number : d.name;
 	const json_t *known = json_object_get(r->index, key);
-	if (known) {
+	if (known && r->count) {
 		struct entry *e = &r->at[json_integer_value(known)];
 		e->last_ms = ms > e->last_ms ? ms : e->last_ms;
 		return 0;

@@ -100,7 +100,8 @@ static void write_receipt(struct visit *v, const struct receipt *r)
 		     _("This receipt has no link, because no hub publishes a page for it."));
 	}
 	html(v,
-	     "<div class=\"actions\"><a class=\"button primary\"%s href=\"?pdf=1\" target=\"_blank\">%s</a>",
+	     "<div class=\"actions\">"
+	     "<a class=\"button primary\"%s href=\"?pdf=1\" target=\"_blank\">%s</a>",
 	     ICON("printer"), _("Open and print"));
 	html(v, "<a class=\"button\"%s href=\"?pdf=save\" download>%s</a>", ICON("download"),
 	     _("Download"));

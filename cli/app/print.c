@@ -385,14 +385,14 @@ static int make_proof(struct visit *v, struct fault *f)
 	char folder[PATH_MAX], list[PATH_MAX], logo[PATH_MAX + 20];
 	if (!v->is_post)
 		return visit_go(v, "/print");
-	if (!*visit_arg(v, "lot") && !*visit_arg(v, "act")
+	if (!*visit_arg(v, "lot") && !*visit_arg(v, "receipt")
 	    && (!*visit_arg(v, "donor") || !*visit_arg(v, "year")))
 		return fault_set(f, FAULT_USAGE, "enter the donor and the year, or the name of a "
 						 "lot");
 	struct certificate_request r = {
 		.home = v->web->c->home, .directory = folder, .french = v->who->french,
 		.devices = { .donor = filled(v, "donor"), .year = filled(v, "year"),
-			     .lot = filled(v, "lot"), .act = filled(v, "act") },
+			     .lot = filled(v, "lot"), .receipt = filled(v, "receipt") },
 		.name = filled(v, "name"), .stock = filled(v, "stock"),
 		.logo = filled(v, "logo") ? logo : NULL,
 		.with_annex = filled(v, "annex"), .with_workbook = filled(v, "xlsx"),
@@ -409,7 +409,7 @@ static int make_proof(struct visit *v, struct fault *f)
 			    show_proof, f) < 0)
 		return -1;
 	struct donor d;
-	if (!*visit_arg(v, "lot") && !*visit_arg(v, "act")
+	if (!*visit_arg(v, "lot") && !*visit_arg(v, "receipt")
 	    && donor_find(v->web->c->home, visit_arg(v, "donor"), &d, &(struct fault){ 0 }) == 0)
 		task_set_about(v->web, d.number);
 	return 0;

@@ -429,7 +429,9 @@ static int print_result(const struct context *c, const struct choice_request *as
 	if (c->json)
 		return json_print(c->out, certificate_json(made), f);
 	if (!c->quiet) {
-		print_findings(c, made, !asked->year && !asked->lot && !asked->list && !asked->act);
+		print_findings(c, made,
+			       !asked->year && !asked->lot && !asked->list && !asked->act
+				       && !asked->receipt);
 		print_files(c, made);
 	}
 	return 0;
@@ -443,6 +445,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			     .year = given(a, "year"),
 			     .lot = given(a, "lot"),
 			     .list = given(a, "devices"),
+			     .receipt = given(a, "receipt"),
 			     .act = given(a, "act") },
 		.name = given(a, "name"),
 		.stock = given(a, "stock"),
@@ -478,9 +481,8 @@ static const struct option_row option[] = {
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
 	{ "act", 0, "ID", false,
 	  N_("select the devices of one action, such as a hand-over. ID is "
-	     "the action's identifier in the web application. If the action "
-	     "is a donation, the donor's other donations are included "
-	     "too") },
+	     "the action's identifier in the web application") },
+	{ "receipt", 0, "REFERENCE", false, N_("select the devices of this receipt") },
 	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
 	{ "logo", 0, "FILE", false,
 	  N_("a PNG logo for page 1 (default: logo.png in the data "

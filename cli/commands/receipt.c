@@ -24,10 +24,10 @@ static int print(struct context *c, const struct receipt *r, const struct receip
 					    (int)r->gift.withdrawn, "left", (int)p->left),
 				  f);
 	if (p->left)
-		wrap_format(
-			c->err,
-			_("The receipt is full. For the other devices (%u), run the command again with another file.\n"),
-			p->left);
+		wrap_format(c->err,
+			    _("The receipt is full. For the other devices (%u), "
+			      "run the command again with another file.\n"),
+			    p->left);
 	if (c->quiet)
 		return 0;
 	wrap_format(c->out,

@@ -26,6 +26,7 @@
 #include "proto/members/standalone.h"
 #include "proto/note/keys.h"
 #include "proto/note/note.h"
+#include "proto/note/receipt.h"
 
 static int attest_check(struct span note, const struct verifier *key, struct fault *f)
 {
@@ -241,10 +242,12 @@ int verify_pdf(struct context *c, const struct arguments *a, struct span file,
 	       const struct verifier *authority, struct fault *f)
 {
 	struct report_signature s;
-	if (!report_is_signed(file))
+	const bool is_receipt = pdf_is_signed(file, RECEIPT_FIRST_LINE);
+	if (!is_receipt && !report_is_signed(file))
 		return verify_pages(c, a, file, authority, f);
 	report_signature_read(&s, file);
-	const int rc = verify_report(c, a->operand[0], &s, authority, f);
+	const int rc = is_receipt ? verify_receipt(c, a->operand[0], &s, authority, f)
+				  : verify_report(c, a->operand[0], &s, authority, f);
 	report_signature_clear(&s);
 	return rc;
 }

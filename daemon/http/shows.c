@@ -31,7 +31,7 @@ static struct page page_of(const struct http *h, struct evhttp_request *r, struc
 	const struct evhttp_uri *uri = evhttp_request_get_evhttp_uri(r);
 	const char *accept = evhttp_find_header(evhttp_request_get_input_headers(r),
 						"Accept-Language");
-	*rc = choice_read(uri ? evhttp_uri_get_query(uri) : NULL, accept, c, f);
+	*rc = choice_parse(uri ? evhttp_uri_get_query(uri) : NULL, accept, c, f);
 	return (struct page){
 		out, c->french, h->title, root_of(server_path(r)), c->lang, h->groups,
 		&h->imprint,
@@ -164,7 +164,6 @@ void show_gift(const struct http *h, struct evhttp_request *r, const struct fact
 	int rc;
 	const struct page p = page_of(h, r, &out, &c, &ignored, &rc);
 	page_gift(&p, g, region);
-	evhttp_add_header(evhttp_request_get_output_headers(r), "X-Robots-Tag", "noindex");
 	send_page(r, g->state == GIFT_UNKNOWN ? 404 : 200, HTML, IPC_CACHE_NEVER, &out);
 	buffer_clear(&out);
 }

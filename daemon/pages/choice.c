@@ -112,7 +112,7 @@ static void argument(const char *query, const char *name, char out[ARGUMENT_ROOM
 	}
 }
 
-int choice_read(const char *query, const char *accept, struct choice *c, struct fault *f)
+int choice_parse(const char *query, const char *accept, struct choice *c, struct fault *f)
 {
 	char value[ARGUMENT_ROOM], to[ARGUMENT_ROOM], both[2 * sizeof value];
 	*c = (struct choice){ .is_default = !query || (!strstr(query, "period=") &&

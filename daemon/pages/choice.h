@@ -27,6 +27,6 @@ struct choice {
 /* Reads the part of an address behind "?", which may be NULL, and the header Accept-Language, which
  * may be, too. FAULT_INPUT: it names a period or a département that there is not; the language is
  * set all the same. Arguments that this version does not know are ignored. */
-int choice_read(const char *query, const char *accept, struct choice *c, struct fault *f);
+int choice_parse(const char *query, const char *accept, struct choice *c, struct fault *f);
 
 #endif

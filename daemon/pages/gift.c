@@ -489,11 +489,11 @@ static void write_certificate(const struct page *p, const struct facts_gift *g)
 		    "Le justificatif signé donne le numéro de série et l'effacement de chaque appareil.",
 		    "The signed certificate shows the serial number and the erasure of each device."));
 	if (contact_find_mail(g->contact, address)) {
-		html_write(
-			p,
-			"<div class=\"actions\"><a class=\"button primary\" href=\"mailto:%s\"%s>%s</a></div>",
-			address, ICON("envelope"),
-			say(p, "Demander le justificatif", "Ask for the certificate"));
+		html_write(p,
+			   "<div class=\"actions\">"
+			   "<a class=\"button primary\" href=\"mailto:%s\"%s>%s</a></div>",
+			   address, ICON("envelope"),
+			   say(p, "Demander le justificatif", "Ask for the certificate"));
 	} else {
 		html_write(p, "<p>%s ",
 			   say(p, "Demandez-le à l'atelier.", "Ask the workshop for it."));

@@ -254,9 +254,9 @@ unsigned donor_workshops(const struct donation *p, const char **member, unsigned
 
 /* --- Receipts (receipt.c) --- */
 
-#define RECEIPT_LINE_MAX (EVENT_ID_SIZE + 2)
-/* Writes the line by which a receipt cites that event of a device, and returns its size. */
-size_t receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIPT_LINE_MAX]);
+#define RECEIPT_LINE_SIZE (EVENT_ID_SIZE + 2)
+/* Writes the line by which a receipt cites that event of a device. */
+void receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIPT_LINE_SIZE]);
 /* Returns the entry that a line denotes in the list of the cited event, or NULL. */
 const Trac__Identifier *receipt_find_listed(const ProtobufCBinaryData *line, const Trac__Event *e);
 /* Writes the civil times of the first and the last arrival, or 0 if nothing has arrived. */

@@ -26,28 +26,24 @@ static size_t count_listed(const Trac__Event *e)
 		       : 0;
 }
 
-size_t receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIPT_LINE_MAX])
+void receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIPT_LINE_SIZE])
 {
+	size_t position = count_listed(e) > 1 ? count_listed(e) : 0;
+	while (position && !has_listed(l, e->donation_announced->announced[position - 1]))
+		position--;
 	memcpy(out, e->id.data, EVENT_ID_SIZE);
-	for (size_t i = 0; count_listed(e) > 1 && i < count_listed(e); i++) {
-		if (has_listed(l, e->donation_announced->announced[i])) {
-			out[EVENT_ID_SIZE] = (uint8_t)(i >> 8);
-			out[EVENT_ID_SIZE + 1] = (uint8_t)i;
-			return RECEIPT_LINE_MAX;
-		}
-	}
-	return EVENT_ID_SIZE;
+	out[EVENT_ID_SIZE] = (uint8_t)(position >> 8);
+	out[EVENT_ID_SIZE + 1] = (uint8_t)position;
 }
 
 const Trac__Identifier *receipt_find_listed(const ProtobufCBinaryData *line, const Trac__Event *e)
 {
-	const bool has_position = line->len == RECEIPT_LINE_MAX;
-	const size_t at = has_position ? (size_t)line->data[EVENT_ID_SIZE] << 8
-						 | line->data[EVENT_ID_SIZE + 1]
-				       : 0;
-	return at < count_listed(e) && (has_position || !e->n_device)
-		       ? e->donation_announced->announced[at]
-		       : NULL;
+	if (line->len != RECEIPT_LINE_SIZE)
+		return NULL;
+	size_t at = (size_t)line->data[EVENT_ID_SIZE] << 8 | line->data[EVENT_ID_SIZE + 1];
+	if (!at && !e->n_device)
+		at = 1;
+	return at && at <= count_listed(e) ? e->donation_announced->announced[at - 1] : NULL;
 }
 
 const struct life_line *receipt_find_event(const struct lives *lives, const char *reference)

@@ -164,7 +164,7 @@ static const struct field_rule unlocked_fields[] = {
 };
 static const struct field_rule receipt_issued_fields[] = {
 	NEED_IN(receipt_nonce, EVENT_ID_SIZE, EVENT_ID_SIZE),
-	NEED_IN(receipt_line, EVENT_ID_SIZE, EVENT_ID_SIZE + 2), END
+	NEED_IN(receipt_line, EVENT_ID_SIZE + 2, EVENT_ID_SIZE + 2), END
 };
 
 /* Rules of messages inside a body or the envelope. */

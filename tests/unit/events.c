@@ -62,7 +62,7 @@ static const char *const samples[KIND_COUNT] = {
 	"medium.serial=WX12A3456789 medium.type=hdd donor_type=company",
 	"lock=autopilot",
 	"lock=mdm",
-	"receipt_nonce=" ID " receipt_line=" ID,
+	"receipt_nonce=" ID " receipt_line=" ID "0000",
 };
 
 const char *event_sample_pairs(unsigned i)

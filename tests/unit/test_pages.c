@@ -134,7 +134,7 @@ static const char *home(const char *query, bool french)
 	struct choice c;
 	struct fault f;
 	const struct page p = begin(french);
-	assert_int_equal(choice_read(query, NULL, &c, &f), 0);
+	assert_int_equal(choice_parse(query, NULL, &c, &f), 0);
 	counts_make(&g, &c, &counts);
 	page_home(&p, &g, &c);
 	free(g.row);
@@ -160,7 +160,7 @@ static void withdrawn_hand_overs_leave_a_published_count(void **state)
 		facts_figures_write(&g, &bytes);
 		assert_int_equal(facts_figures_read((struct span){ bytes.data, bytes.used }, &sent),
 				 0);
-		assert_int_equal(choice_read("period=2026", NULL, &c, &(struct fault){ 0 }), 0);
+		assert_int_equal(choice_parse("period=2026", NULL, &c, &(struct fault){ 0 }), 0);
 		counts_make(&sent, &c, &counts);
 		const struct told *march = &counts.month[2].of[FACTS_GIVEN];
 		assert_int_equal(march->is, left ? left - 10 : 0);
@@ -217,25 +217,25 @@ static void a_choice_is_read_or_refused(void **state)
 	struct choice c;
 	struct fault f;
 	(void)state;
-	assert_int_equal(choice_read("department=2A&period=2026-03&x=y&lang=en", "fr", &c, &f), 0);
+	assert_int_equal(choice_parse("department=2A&period=2026-03&x=y&lang=en", "fr", &c, &f), 0);
 	assert_string_equal(c.department, "2A");
 	assert_int_equal(c.from, MONTH(2026, 3));
 	assert_int_equal(c.to, MONTH(2026, 3));
 	assert_false(c.french);
-	assert_int_equal(choice_read("period=&department=", "de, en-GB;q=0.8, fr", &c, &f), 0);
+	assert_int_equal(choice_parse("period=&department=", "de, en-GB;q=0.8, fr", &c, &f), 0);
 	assert_false(c.french);
-	assert_int_equal(choice_read(NULL, NULL, &c, &f), 0);
+	assert_int_equal(choice_parse(NULL, NULL, &c, &f), 0);
 	assert_true(c.french);
-	assert_int_equal(choice_read("from=2026-10&to=2027-T1", NULL, &c, &f), 0);
+	assert_int_equal(choice_parse("from=2026-10&to=2027-T1", NULL, &c, &f), 0);
 	assert_int_equal(c.from, MONTH(2026, 10));
 	assert_int_equal(c.to, MONTH(2027, 3));
-	assert_int_equal(choice_read("period=2026-10%2F", NULL, &c, &f), 0);
+	assert_int_equal(choice_parse("period=2026-10%2F", NULL, &c, &f), 0);
 	assert_string_equal(c.period, "2026-10/");
 	assert_int_equal(c.to, 0);
-	assert_int_equal(choice_read("from=newsletter", NULL, &c, &f), 0);
+	assert_int_equal(choice_parse("from=newsletter", NULL, &c, &f), 0);
 	assert_int_equal(c.from, 0);
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
-		assert_int_equal(choice_read(bad[i], NULL, &c, &f), -1);
+		assert_int_equal(choice_parse(bad[i], NULL, &c, &f), -1);
 }
 
 static void is_told(const struct sums *s, enum facts_number n, uint64_t number)
@@ -297,7 +297,7 @@ static void few_households_are_not_told(void **state)
 	const struct facts_figures g = { .made_ms = today };
 	struct choice chosen;
 	struct fault f;
-	assert_int_equal(choice_read("period=2026-T1&department=R76", NULL, &chosen, &f), 0);
+	assert_int_equal(choice_parse("period=2026-T1&department=R76", NULL, &chosen, &f), 0);
 	struct page p = begin(true);
 	page_places_csv(&p, &g, &chosen, &counts);
 	assert_non_null(strstr(written(), "\r\n82,Tarn-et-Garonne,secret,secret,0,0,secret,2026-T1,"
@@ -338,7 +338,7 @@ static void no_data_make_a_page(void **state)
 	struct fault f;
 	struct page p = begin(false);
 	(void)state;
-	assert_int_equal(choice_read("period=2026-12", NULL, &c, &f), 0);
+	assert_int_equal(choice_parse("period=2026-12", NULL, &c, &f), 0);
 	counts_make(&g, &c, &counts);
 	page_home(&p, &g, &c);
 	assert_null(strstr(written(), "nan"));
@@ -420,7 +420,7 @@ static const char *dashboard(const struct facts_figures *g, const char *query)
 {
 	struct choice c;
 	struct fault f;
-	assert_int_equal(choice_read(query, NULL, &c, &f), 0);
+	assert_int_equal(choice_parse(query, NULL, &c, &f), 0);
 	const struct page p = begin(c.french);
 	page_home(&p, g, &c);
 	return written();

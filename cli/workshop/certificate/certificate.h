@@ -34,6 +34,7 @@ struct choice_request {
 	const char *lot;
 	const char *list;          /* the path of a file that lists devices */
 	const char *act;           /* the id of an action in the history */
+	const char *receipt;       /* the reference of a receipt */
 	const char *const *device; /* identifiers */
 	unsigned device_count;
 };

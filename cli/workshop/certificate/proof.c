@@ -173,6 +173,9 @@ static int sign(struct proof_work *w, struct fault *f)
 static int refuse_empty(const struct proof_work *w, struct fault *f)
 {
 	const struct donor_choice *c = &w->choice.choice;
+	if (c->receipt)
+		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a receipt, is cancelled, or has no device "
+				 "left. Use the reference at the foot of a valid receipt", c->receipt);
 	if (c->lot || c->device_count)
 		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches your "
 						  "selection (%s). Check the selection with trac "

@@ -24,7 +24,7 @@ static void put_head(struct book *b, const struct donation *p, const struct proo
 	char subject[2 * TEXT_MAX], day[DAY_ROOM];
 	proof_subject(p, by, subject);
 	book_row(b, (const char *const []){ _("donor"), subject });
-	if (!by->choice.lot && !by->choice.device_count)
+	if (!by->choice.lot && !by->choice.device_count && !by->choice.receipt)
 		book_figure(b, _("year"), p->choice.year);
 	book_date(b, _("made on"), day_of(by->made_ms, 0, day));
 }

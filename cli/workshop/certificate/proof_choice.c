@@ -38,6 +38,8 @@ void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1])
 	out[0] = '\0';
 	if (c->device_count)
 		snprintf(out, TEXT_MAX + 1, "%u devices", c->device_count);
+	else if (c->receipt)
+		snprintf(out, TEXT_MAX + 1, "%s", c->receipt);
 	else if (c->lot)
 		snprintf(out, TEXT_MAX + 1, "lot %.*s", TEXT_MAX - 4, c->lot);
 }
@@ -213,7 +215,9 @@ static int check_request(const struct choice_request *r, struct fault *f)
 {
 	if (!!r->lot + !!r->list + !!r->act > 1)
 		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
-	if (!r->lot && !r->list && !r->act && !r->donor && !r->device_count)
+	if (r->receipt && (r->lot || r->list || r->act))
+		return fault_set(f, FAULT_USAGE, "--receipt selects the devices. Remove the other selection");
+	if (!r->receipt && !r->lot && !r->list && !r->act && !r->donor && !r->device_count)
 		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
 						 "SIRET (add --year YYYY for an earlier year), or "
 						 "select the devices with --lot or --devices");
@@ -268,6 +272,8 @@ static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 		return -1;
 	p->choice.donor = p->donor;
 	p->name = found > 0 ? typed : donors_name(home, p->donor, p->known) ? p->known : NULL;
+	if (p->choice.receipt)
+		return 0;
 	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
 }
 
@@ -278,7 +284,7 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 	struct donor_choice *c = &p->choice;
 	struct civil now;
 	uint64_t year;
-	*p = (struct proof_choice){ .choice = { .donor = r->donor } };
+	*p = (struct proof_choice){ .choice = { .donor = r->donor, .receipt = r->receipt } };
 	p->choice.lot = typed_lot(home, r->lot, p->lot);
 	civil_from_ms(now_ms, clock_zone(now_ms), &now);
 	year = (uint64_t)now.year;
@@ -305,6 +311,8 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 		snprintf(p->file, sizeof p->file,
 			 dngettext("trac", "%u device", "%u devices", c->device_count),
 			 c->device_count);
+	else if (c->receipt)
+		snprintf(p->file, sizeof p->file, "%s", c->receipt);
 	else
 		snprintf(p->file, sizeof p->file, "%s", c->lot ? c->lot : c->donor);
 	return 0;
@@ -390,6 +398,11 @@ int choice_check_complete(const struct proof_choice *p, const struct donation *a
 int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
 {
 	const struct donor_choice *c = &p->choice;
+	const struct query_request receipt = { .home = home, .text = c->receipt,
+					       .scope = TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT,
+					       .only_verifies = true };
+	if (c->receipt)
+		return query_run(q, &receipt, f);
 	if (c->device_count)
 		return query_run(q,
 				 &(struct query_request){ .home = home,

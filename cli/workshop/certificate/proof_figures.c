@@ -12,15 +12,6 @@
 
 /* --- weight and CO2e --- */
 
-/* The factors are estimates, so the result has at most two significant digits. */
-static uint64_t round_carbon_kg(uint64_t grams)
-{
-	uint64_t unit = 1000;
-	while (grams / unit >= 100)
-		unit *= 10;
-	return (grams + unit / 2) / unit * (unit / 1000);
-}
-
 /* A newer version may know more types; of those, and of unknown ones, grams are 0. */
 static const struct weight *usual_of(const struct proof_frame *by, const struct life *l)
 {
@@ -104,7 +95,7 @@ static void describe_impact(const struct donation *p, const struct proof_frame *
 		"purchase (%s).",
 		"About %s kg of CO2e avoided by %s devices handed over, if each replaces a new "
 		"purchase (%s).", use.with_factor),
-		     number_text(round_carbon_kg(use.carbon_grams), fr, carbon),
+		     number_text(donor_round_estimate(use.carbon_grams) / 1000, fr, carbon),
 		     number_text(use.with_factor, fr, n), use.carbon_source);
 	if (use.without_factor)
 		write_format(&out->rest, dngettext("trac",
@@ -305,7 +296,8 @@ static void describe_rate(const struct donation *p, const struct proof_frame *by
 	const int64_t target = law_value("reuse_target", (int)p->choice.year * 10000 + 1231,
 					 &source);
 	char n[NUMBER_TEXT];
-	if (!p->total.under_decree || by->choice.lot || by->choice.device_count)
+	if (!p->total.under_decree || by->choice.lot || by->choice.device_count
+	    || by->choice.receipt)
 		return;
 	out->heading = _("Reuse under the décret");
 	/* a rate of 0 would say that nothing was reused */

@@ -150,6 +150,9 @@ static void describe_scope(const struct donation *p, const struct proof_frame *b
 		snprintf(out->note, LINE_SIZE, "%s",
 			 strlen(lot) > strlen(by->choice.lot) ? lot + strlen(by->choice.lot) + 1
 							      : "");
+	} else if (by->choice.receipt) {
+		out->label = _("Receipt");
+		snprintf(out->value, LINE_SIZE, "%s", by->choice.receipt);
 	} else if (listed) {
 		out->label = _("Selection");
 		snprintf(out->value, LINE_SIZE,

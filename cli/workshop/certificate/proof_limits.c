@@ -89,6 +89,9 @@ void proof_add_limits(const struct donation *p, const struct proof_frame *by, st
 			"%u devices were donated or retired in earlier years, and also appear in "
 			"those years' certificates.",
 			p->total.earlier), p->total.earlier);
+	if (p->withdrawn)
+		add_sentence(out, _("Devices that the workshop has removed from the receipt: %u."),
+			     p->withdrawn);
 	if (!p->total.announced && !p->reassigned && !by->choice.device_count)
 		add_sentence(out, "%s", _("No list of the donated devices was recorded: compare "
 					  "the number that arrived with the number that you "

@@ -17,6 +17,7 @@
  *	% weight laptop 1650 médiane de 407 modèles, Boavizta 2023-02
  *	% name Mairie de Blagnac
  *	% lot L-9
+ *	% receipt lac/12
  *	% device 5CG8123ABC
  *	% typed x-gqmrhmpgnrnf PC-LABEGE-12
  *	% unreported 17
@@ -82,6 +83,8 @@ void proof_shape_add(struct buffer *pdf, const struct proof_frame *by)
 	}
 	if (by->name)
 		write_format(&lines, "%% name %s\n", by->name);
+	if (by->choice.receipt)
+		write_format(&lines, "%% receipt %s\n", by->choice.receipt);
 	if (by->choice.lot)
 		write_format(&lines, "%% lot %s\n", by->choice.lot);
 	for (unsigned i = 0; i < by->choice.device_count; i++)
@@ -193,6 +196,8 @@ static int read_line(struct proof_shape *s, char *line, struct span document)
 		by->name = value;
 	else if ((value = value_of(line, "lot ")))
 		by->choice.lot = value;
+	else if ((value = value_of(line, "receipt ")))
+		by->choice.receipt = value;
 	else if ((value = value_of(line, "device ")) && by->choice.device_count < LOOKUP_LIST_MAX)
 		s->device[by->choice.device_count++] = value;
 	else if ((value = value_of(line, "typed ")))

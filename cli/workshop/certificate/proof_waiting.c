@@ -26,7 +26,7 @@ static bool is_of_certificate(const struct proof_work *w, const struct fields *r
 	if (choice->lot)
 		return lot_is(fields_value(row, "lot"), choice->lot)
 		       && (!donor || !owner || is_same_donor(donor, owner));
-	if (choice->device_count)
+	if (choice->device_count || choice->receipt)
 		return serial && is_same_donor(donor, w->proof.only_donor)
 		       && donor_list(w->proof.lives, serial, NULL) > 0;
 	return is_same_donor(donor, choice->donor)

@@ -120,7 +120,7 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 		.stock = w->frame.stock,
 		.has_name = w->frame.name,
 		.has_rate = w->frame.stock && w->proof.total.under_decree && !choice->lot
-			    && !choice->device_count,
+			    && !choice->device_count && !choice->receipt,
 		.embeds_bundle = w->frame.embedded.size,
 		.lacks_reuse_section = lacks_reuse_section(w),
 		.replaces = w->replaces,

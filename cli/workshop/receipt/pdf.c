@@ -6,7 +6,7 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/documents/pdf.h"
 #include "cli/workshop/documents/signature.h"
 #include "cli/workshop/receipt/internal.h"
@@ -19,7 +19,7 @@
 #define LISTED_MAX 5
 #define SECOND_X 298.0f
 #define RIGHT_X (PDF_MARGIN + PDF_WIDTH)
-#define CELL_SIZE (3 * TEXT_MAX)
+#define CELL_SIZE ((size_t)3 * TEXT_MAX)
 
 /* The groups of lines that follow the types of devices, and the loose disks. */
 enum { MISSING = LOT_TYPES + 1, WITHDRAWN, GROUPS };
@@ -200,14 +200,9 @@ static void put_list(const struct sheet *s)
 static const char *format_number(const char *id, char out[CELL_SIZE])
 {
 	if (strlen(id) == SIRET_SIZE)
-		snprintf(out, (size_t)CELL_SIZE, "SIRET %.3s %.3s %.3s %s", id, id + 3, id + 6,
-			 id + 9);
+		snprintf(out, CELL_SIZE, "SIRET %.3s %.3s %.3s %s", id, id + 3, id + 6, id + 9);
 	else
-		snprintf(out, (size_t)CELL_SIZE, "%s%s",
-			 !*id         ? ""
-			 : *id == 'W' ? "RNA "
-				      : "SIREN ",
-			 id);
+		snprintf(out, CELL_SIZE, "%s%s", !*id ? "" : *id == 'W' ? "RNA " : "SIREN ", id);
 	return out;
 }
 
@@ -220,7 +215,7 @@ static void put_head(const struct sheet *s)
 	char number[CELL_SIZE], membership[CELL_SIZE];
 	snprintf(membership, sizeof membership, _("member of the network %s"), network);
 	pdf_move(s->pdf, 42);
-	const float x = PDF_MARGIN + proof_put_logo(s->pdf, &(struct proof_frame){ 0 }) + 10;
+	const float x = PDF_MARGIN + certificate_put_emblem(s->pdf) + 10;
 	put(s, &(struct pdf_style){ .size = 11, .is_bold = true }, x, RIGHT_X, "%s",
 	    *m->title ? m->title : m->name);
 	put(s, &secondary, x, RIGHT_X, "%s%s%s%s%s", format_number(m->structure, number),

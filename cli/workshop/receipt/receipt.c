@@ -356,7 +356,7 @@ static int add_item(struct selection *s, const struct view *v, const struct dono
 	*item = (struct receipt_item){ .type = is_disk ? LOT_TYPES : l->type,
 				       .is_missing = !row->has_arrived };
 	memcpy(item->name, row->device, sizeof item->name);
-	item->line_size = receipt_cite(l, line->input->event, item->line);
+	receipt_cite(l, line->input->event, item->line);
 	p->missing += item->is_missing;
 	return 0;
 }
@@ -474,14 +474,14 @@ int receipt_issue(const char *home, const struct receipt_proposal *p, char refer
 {
 	Trac__ReceiptIssued body = TRAC__RECEIPT_ISSUED__INIT;
 	ProtobufCBinaryData line[EVENT_LIST_MAX];
-	uint8_t content[EVENT_LIST_MAX + 1][RECEIPT_LINE_MAX] = { 0 };
+	uint8_t content[EVENT_LIST_MAX + 1][RECEIPT_LINE_SIZE] = { 0 };
 	struct hash nonce;
 	if (!p->count) {
 		snprintf(reference, REFERENCE_MAX, "%s", find_last_earlier(p));
 		return 0;
 	}
 	for (unsigned i = 0; i < p->count; i++) {
-		line[i] = (ProtobufCBinaryData){ p->item[i].line_size, p->item[i].line };
+		line[i] = (ProtobufCBinaryData){ RECEIPT_LINE_SIZE, p->item[i].line };
 		memcpy(content[i], line[i].data, line[i].len);
 	}
 	/* Two benches get the same event, but the successor of a cancelled receipt gets a new

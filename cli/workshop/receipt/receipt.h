@@ -30,8 +30,7 @@ struct receipt_item {
 	char name[TEXT_MAX + 1];
 	unsigned type; /* enum DeviceType, or LOT_TYPES for a loose disk */
 	bool is_missing;
-	uint8_t line[RECEIPT_LINE_MAX];
-	size_t line_size;
+	uint8_t line[RECEIPT_LINE_SIZE];
 };
 
 struct receipt_proposal {

@@ -34,8 +34,8 @@ refused 64 "is not a day" trac solo receipt --donor $DONOR --date soon -o "$pdf"
 say "a late arrival stays on its receipt, and a large gift gets two"
 arrive solo 5CG7777ZZZ 03
 assert_json '(.new | not) and .arrived == 2 and .missing == 0' receipt solo --donor $DONOR
-printf '{"kind": "received", "serial": "5CG9%s", "maker": "HP", "donor_type": "company", "donor": "'$OTHER_DONOR'"}\n' \
-	{1001..1514}XY | trac solo record --quiet -
+jq -nc --arg donor $OTHER_DONOR 'range(1001; 1515) | {kind: "received", serial: "5CG9\(.)XY",
+	maker: "HP", donor_type: "company", $donor}' | trac solo record --quiet -
 assert_json '.arrived == 512 and .left == 2' receipt solo --donor $OTHER_DONOR
 valid_pdf "$pdf"
 assert_json '.new and .arrived == 2 and .left == 0' receipt solo --donor $OTHER_DONOR
@@ -43,7 +43,7 @@ assert_json '.new and .arrived == 2 and .left == 0' receipt solo --donor $OTHER_
 say "a workshop with a hub"
 START_HUB=start_public_hub network alpha
 wait_for 60 "alpha has the address" knows_pages alpha
-for serial in 5CG1000AAA 5CG2000BBB; do arrive alpha $serial 02; done
+for serial in 5CG4000DDD 5CG2000BBB; do arrive alpha $serial 02; done
 exits 0 trac alpha record medium_received medium.serial=WDX3000CCC medium.type=hdd donor=$DONOR \
 	donor_type=local_authority date=2026-03-02
 assert_json '.arrived == 2 and .disks == 1' receipt alpha --donor $DONOR
@@ -54,21 +54,33 @@ assert_json ".link == \"$link\"" receipt alpha "$reference"
 says "Merci" visit --fail "$PUBLIC_PAGES/don/alpha/${code,,}"
 
 say "bad news"
-give alpha 5CG1000AAA 04
+give alpha 5CG4000DDD 04
 follows "1 device left without a proved erasure"
 exits 0 trac alpha undo alpha/1
 follows "1 device was removed from this receipt"
-assert_json '.arrived == 1 and .disks == 1' trac alpha certificate --receipt "$reference" -o "$WORK/proof" --json
-assert_json '.pages == "same" and .attestation.state != "none"' trac hub verify "$WORK"/proof/*.pdf --json
+assert_json '.arrived == 1 and .disks == 1' \
+	trac alpha certificate --receipt "$reference" -o "$WORK/proof" --json
+assert_json '.pages == "same" and .attestation.state != "none"' \
+	trac hub verify "$WORK"/proof/*.pdf --json
 exits 0 trac alpha undo "$reference"
 follows "has closed this page"
 assert_json ".new and .link != \"$link\"" receipt alpha --donor $DONOR
+
+say "after joining, a reprint has the link"
+exits 0 trac solo init workshop --authority "$VKEY" --peer "$JOIN" --name lac --yes
+exits 0 trac solo member request -o "$WORK/request"
+exits 0 trac authority member admit "$WORK/request"
+wait_for 60 "it has the address" knows_pages solo
+assert_json '.new | not' receipt solo --donor $DONOR
+link=$(jq -r .link "$WORK/out")
+follows "2 announced"
 
 say "wrong codes get one answer, and are limited"
 for path in "hub/$code" alpha/0000-0000-0000-0000 alpha/x%00 ''; do
 	says "pas encore disponible" visit "$PAGES/don/$path"
 done
-says 429 curl -s -o /dev/null -w '%{http_code}\n' "$PUBLIC_PAGES/don/alpha/0000-0000-0000-[1000-1200]"
+says 429 curl -s -o /dev/null -w '%{http_code}\n' \
+	"$PUBLIC_PAGES/don/alpha/0000-0000-0000-[1000-1200]"
 check_all
 
 say "an older hub relays the event, but gets no link"

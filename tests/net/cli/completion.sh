@@ -23,7 +23,7 @@ offers admit help member ad
 offers 'authority hub standalone workshop' init ''
 offers '' reassess --ag
 offers --dry-run record --kind received --dr
-offers 'received recycled' record rec
+offers 'receipt_issued received recycled' record rec
 offers received record --kind rece
 offers --kind=received record --kind=rece
 offers 'donor= donor_type=' record received 5CG8123ABC don

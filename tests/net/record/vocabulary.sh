@@ -27,8 +27,8 @@ while read -r kind example; do
 	trac alpha record --help "$kind" --json >"$WORK/help.json"
 	grep -q '"fields"' "$WORK/help.json" || fail "$kind: no fields in JSON"
 done <conf/data/examples.tsv
-[ "$count" = 33 ] || fail "$count examples for 33 kinds"
-field_is alpha own_size 33 || fail "own size $(field alpha own_size)"
+[ "$count" = 34 ] || fail "$count examples for 34 kinds"
+field_is alpha own_size 34 || fail "own size $(field alpha own_size)"
 
 say "and so is each that the French help gives"
 LANGUAGE=fr trac alpha record --help all >"$WORK/page"
@@ -41,7 +41,7 @@ while read -r _ _ kind example; do
 	LANGUAGE=fr trac alpha record --help "$kind" >"$WORK/help"
 	grep -qF "trac record $kind $example" "$WORK/help" || fail "$kind: no example in its help"
 done < <(grep '^    trac record ' "$WORK/page")
-[ "$count" = 33 ] || fail "$count French examples for 33 kinds"
+[ "$count" = 34 ] || fail "$count French examples for 34 kinds"
 grep -q 'trac record reçu numéro_de_série=.* type_de_donateur=collectivité' "$WORK/page" ||
 	fail "the French examples are not in French"
 trac alpha show --detail 5CG8301XYZ --json | tr -d ' \n' >"$WORK/out"
@@ -55,6 +55,7 @@ LC_MESSAGES=fr_FR.UTF-8 LC_ALL="" trac alpha show --detail 5CG8301XYZ >"$WORK/fr
 # these kinds are about no device or about a lot, or correct an event that does
 # not exist, so trac show does not print them
 others=" collected need_requested training_given satisfaction_recorded corrected cost_recorded medium_received "
+others+="receipt_issued "
 while IFS='|' read -r kind english french; do
 	[[ $others == *" $kind "* ]] && continue
 	grep -q "$english" "$WORK/en" || fail "show in English has no \"$english\" ($kind)"

@@ -104,7 +104,7 @@ def check_name_and_number(shop):
 
 def check_day_of_gift(shop):
     assert not shop.act('PF7700NP7', 'received', person='Yves Morel', donor_type='individual',
-                        date='2025-12-22', **LAPTOP)
+                        day='2025-12-22', **LAPTOP)
     expect('Yves Morel individual – 22 Dec', text(shop.main('/donors')))
 
 

@@ -165,7 +165,8 @@ def law_of_past(month, before, seen):
 def read_counts(page):
     """The page of a single device has steps in place of numbers."""
     steps = dict.fromkeys(re.findall(r'data-step="(\w+)"', page), 1)
-    return Counter(steps | {key: int(n) for key, n in re.findall(r'data-count="(\w+)">(\d+)', page)})
+    counts = re.findall(r'data-count="(\w+)">(\d+)', page)
+    return Counter(steps | {key: int(n) for key, n in counts})
 
 
 def laws_of_receipt(observer, step):
