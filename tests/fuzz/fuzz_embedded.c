@@ -1,7 +1,7 @@
 /* Fuzz target for the bundle in a certificate and the signature in a report: the result is always
  * smaller than the PDF. */
-#include "cli/workshop/documents/pdf.h"
-#include "cli/workshop/documents/signature.h"
+#include "cli/workshop/certificate/certificate.h"
+#include "cli/workshop/report/signature.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -14,8 +14,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (size == 0)
 		return 0;
 	struct report_signature s;
-	pdf_signature_read(&s, (struct span){ data, size });
+	report_signature_read(&s, (struct span){ data, size });
 	REQUIRE(s.note.size + s.members.size < size);
-	pdf_signature_clear(&s);
+	report_signature_clear(&s);
 	return 0;
 }

@@ -5,6 +5,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/documents/signature.h"
 #include "proto/event/commune.h"
 
 #define FRAME_HEIGHT_MM 28
@@ -394,7 +395,7 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 	if (rc == 0)
 		rc = pdf_finish(pdf, foot, out, f);
 	if (rc == 0)
-		proof_embed_bundle(out, by->embedded);
+		pdf_embed_bundle(out, by->embedded);
 	pdf_destroy(pdf);
 	return rc;
 }

@@ -1,5 +1,5 @@
 /* Writes a report as a PDF, and has tracd sign it. */
-#include "cli/workshop/certificate/proof.h"
+#include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/documents/pdf.h"
 
 #include <stdlib.h>
@@ -23,6 +23,9 @@
 
 #define HALF_WIDTH ((PDF_WIDTH - 2 * PADDING) / 2)
 #define ROW_HEIGHT 17.0f
+/* A table of up to two years of months stays on one page. */
+#define UNSPLIT_ROWS_MAX 24
+
 #define LINE_SIZE 1024
 
 static const struct pdf_style secondary = { .size = 9, .grey = PDF_GREY };
@@ -39,18 +42,18 @@ static const char *title_of(const struct member *m)
 	return *m->title ? m->title : m->name;
 }
 
-static int find_author(struct context *c, struct author *s, struct fault *f)
+static int find_author(const char *home, struct author *s, struct fault *f)
 {
 	char name[MEMBER_NAME_MAX + 1];
 	struct verifier authority;
-	if (home_authority(c->home, &authority, s->network, f) < 0
-	    || publish_members(c, &s->bundle, f) < 0
+	if (home_authority(home, &authority, s->network, f) < 0
+	    || publish_members(home, &s->bundle, f) < 0
 	    || bundle_open(&s->members, (struct span){ s->bundle.data, s->bundle.used },
 			   authority.key, f)
 		       < 0)
 		return -1;
 	verifier_format(&authority, s->key);
-	home_member(c->home, name);
+	home_member(home, name);
 	s->member = registry_by_name(s->members.registry, name);
 	return s->member
 		       ? 0
@@ -73,7 +76,7 @@ static void put_head(struct pdf *pdf, const struct author *s, const struct qr *c
 	snprintf(line, sizeof line, "%s%s%s", s->member->structure,
 		 *s->member->structure ? " · " : "", network);
 	pdf_move(pdf, HEAD_TOP);
-	const float indent = proof_put_logo(pdf, &(struct proof_frame){ 0 }) + PADDING;
+	const float indent = certificate_put_emblem(pdf) + PADDING;
 	pdf_write(pdf, &(struct pdf_style){ .size = 11, .is_bold = true }, PDF_MARGIN + indent,
 		  width - indent, title_of(s->member));
 	pdf_write(pdf, &secondary, PDF_MARGIN + indent, width - indent, line);
@@ -220,11 +223,12 @@ static void put_wide_table(struct pdf *pdf, const struct report_table *t, bool i
 	};
 	if (t->rows == 0)
 		return;
-	pdf_section(pdf, 4 * ROW_HEIGHT);
+	const bool stays_whole = !is_main && t->rows <= UNSPLIT_ROWS_MAX;
+	pdf_section(pdf, (float)(stays_whole ? t->rows + 2 : 4) * ROW_HEIGHT);
 	put_table(pdf, t, &l);
 }
 
-/* The costs and the balance are side by side, and on one page. */
+/* The costs and the balance are side by side, and on one page. Either alone has the full width. */
 static void put_money(struct pdf *pdf, const struct report_table *costs,
 		      const struct report_table *balance)
 {
@@ -241,7 +245,10 @@ static void put_money(struct pdf *pdf, const struct report_table *costs,
 		put_table(pdf, costs, &l);
 	const float bottom = pdf_y(pdf);
 	pdf_move(pdf, top);
-	l.x = PDF_MARGIN + PDF_WIDTH - HALF_WIDTH;
+	if (costs->rows)
+		l.x = PDF_MARGIN + PDF_WIDTH - HALF_WIDTH;
+	else
+		l = (struct table_layout){ PDF_MARGIN, PDF_WIDTH, 150, .has_rules = true };
 	put_table(pdf, balance, &l);
 	pdf_write(pdf, &(struct pdf_style){ .size = 8.5f, .grey = PDF_GREY }, l.x, l.width,
 		  balance->heading);
@@ -315,7 +322,7 @@ static int hash_numbers(const struct report *r, struct hash *out, struct fault *
 	return 0;
 }
 
-int report_pdf(struct context *c, const struct report *r, struct buffer *out, struct fault *f)
+int report_pdf(const char *home, const struct report *r, struct buffer *out, struct fault *f)
 {
 	struct author s = { .bundle.max = BUNDLE_WIDE_BYTES_MAX };
 	struct publication p = { .threshold = r->threshold,
@@ -326,11 +333,11 @@ int report_pdf(struct context *c, const struct report *r, struct buffer *out, st
 	int rc = -1;
 	month_name(r->scope.from, p.from);
 	month_name(r->scope.to, p.to);
-	if (find_author(c, &s, f) < 0 || hash_numbers(r, &p.file[1].hash, f) < 0
+	if (find_author(home, &s, f) < 0 || hash_numbers(r, &p.file[1].hash, f) < 0
 	    || write_pages(r, &s, &p.file[1].hash, out, f) < 0)
 		goto out;
 	hash_bytes(out->data, out->used, &p.file[0].hash);
-	if (publish_sign(c, &p, &note, f) < 0)
+	if (publish_sign(home, &p, &note, f) < 0)
 		goto out;
 	pdf_signature_add(out, (struct span){ note.data, note.used },
 			  (struct span){ s.bundle.data, s.bundle.used });
