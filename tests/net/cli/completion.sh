@@ -24,8 +24,8 @@ offers 'authority hub standalone workshop' init ''
 offers '' reassess --ag
 offers --dry-run record --kind received --dr
 offers 'receipt_issued received recycled' record rec
-offers received record --kind rece
-offers --kind=received record --kind=rece
+offers received record --kind receiv
+offers --kind=received record --kind=receiv
 offers 'donor= donor_type=' record received 5CG8123ABC don
 offers 'medium.type=' record wiped 5CG8123ABC medium.t
 offers 'recipient_type=final_user' record given 5CG8123ABC recipient_type=f
