@@ -296,7 +296,8 @@ static void describe_rate(const struct donation *p, const struct proof_frame *by
 	const int64_t target = law_value("reuse_target", (int)p->choice.year * 10000 + 1231,
 					 &source);
 	char n[NUMBER_TEXT];
-	if (!p->total.under_decree || by->choice.lot || by->choice.device_count)
+	if (!p->total.under_decree || by->choice.lot || by->choice.device_count
+	    || by->choice.receipt)
 		return;
 	out->heading = _("Reuse under the décret");
 	/* a rate of 0 would say that nothing was reused */

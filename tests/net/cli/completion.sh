@@ -23,9 +23,9 @@ offers admit help member ad
 offers 'authority hub standalone workshop' init ''
 offers '' reassess --ag
 offers --dry-run record --kind received --dr
-offers 'received recycled' record rec
-offers received record --kind rece
-offers --kind=received record --kind=rece
+offers 'receipt_issued received recycled' record rec
+offers received record --kind receiv
+offers --kind=received record --kind=receiv
 offers 'donor= donor_type=' record received 5CG8123ABC don
 offers 'medium.type=' record wiped 5CG8123ABC medium.t
 offers 'recipient_type=final_user' record given 5CG8123ABC recipient_type=f
