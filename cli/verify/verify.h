@@ -75,13 +75,13 @@ int verify_publication(struct context *c, const char *path, const struct verifie
 /* Writes FILE.pdf for FILE.bundle, and returns true if that file can be read. */
 bool verify_pdf_beside(const char *bundle, char out[PATH_MAX]);
 
-struct report_signature;
+struct pdf_signature;
 /* Verifies the PDF of trac report, whose signature is in the file. */
-int verify_report(struct context *c, const char *path, const struct report_signature *s,
+int verify_report(struct context *c, const char *path, const struct pdf_signature *s,
 		  const struct verifier *authority, struct fault *f);
 
 /* The same for trac receipt. */
-int verify_receipt(struct context *c, const char *path, const struct report_signature *s,
+int verify_receipt(struct context *c, const char *path, const struct pdf_signature *s,
 		   const struct verifier *authority, struct fault *f);
 
 #endif

@@ -21,7 +21,7 @@
 #include "cli/terminal/wrap.h"
 #include "cli/verify/verify.h"
 #include "cli/workshop/certificate/certificate.h"
-#include "cli/workshop/report/signature.h"
+#include "cli/workshop/documents/signature.h"
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "proto/note/keys.h"
@@ -241,13 +241,13 @@ static int verify_pages(struct context *c, const struct arguments *a, struct spa
 int verify_pdf(struct context *c, const struct arguments *a, struct span file,
 	       const struct verifier *authority, struct fault *f)
 {
-	struct report_signature s;
+	struct pdf_signature s;
 	const bool is_receipt = pdf_is_signed(file, RECEIPT_FIRST_LINE);
-	if (!is_receipt && !report_is_signed(file))
+	if (!is_receipt && !pdf_is_signed(file, "tracd publication v1\n"))
 		return verify_pages(c, a, file, authority, f);
-	report_signature_read(&s, file);
+	pdf_signature_read(&s, file);
 	const int rc = is_receipt ? verify_receipt(c, a->operand[0], &s, authority, f)
 				  : verify_report(c, a->operand[0], &s, authority, f);
-	report_signature_clear(&s);
+	pdf_signature_clear(&s);
 	return rc;
 }

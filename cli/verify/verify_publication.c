@@ -14,7 +14,7 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/verify/verify.h"
-#include "cli/workshop/report/signature.h"
+#include "cli/workshop/documents/signature.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/note/keys.h"
@@ -170,7 +170,7 @@ int verify_publication(struct context *c, const char *path, const struct verifie
 
 /* --- activity reports --- */
 
-static int check_report(struct checked *k, const struct report_signature *s,
+static int check_report(struct checked *k, const struct pdf_signature *s,
 			const struct verifier *authority, struct fault *f)
 {
 	if (publication_claim(s->note, &k->said, f) < 0 ||
@@ -208,7 +208,7 @@ static int report_print(struct context *c, const struct checked *k, struct fault
 	return 0;
 }
 
-int verify_report(struct context *c, const char *path, const struct report_signature *s,
+int verify_report(struct context *c, const char *path, const struct pdf_signature *s,
 		  const struct verifier *authority, struct fault *f)
 {
 	struct checked k = { .author = NULL };
@@ -221,7 +221,7 @@ int verify_report(struct context *c, const char *path, const struct report_signa
 /* --- receipts --- */
 
 static int check_receipt(struct checked *k, struct receipt_note *note,
-			 const struct report_signature *s, const struct verifier *authority,
+			 const struct pdf_signature *s, const struct verifier *authority,
 			 struct fault *f)
 {
 	if (receipt_note_parse(s->note, note, f) < 0
@@ -240,7 +240,7 @@ static int check_receipt(struct checked *k, struct receipt_note *note,
 	return 0;
 }
 
-int verify_receipt(struct context *c, const char *path, const struct report_signature *s,
+int verify_receipt(struct context *c, const char *path, const struct pdf_signature *s,
 		   const struct verifier *authority, struct fault *f)
 {
 	struct checked k = { .author = NULL };

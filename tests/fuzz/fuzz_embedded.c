@@ -1,7 +1,7 @@
 /* Fuzz target for the bundle in a certificate and the signature in a report: the result is always
  * smaller than the PDF. */
 #include "cli/workshop/certificate/certificate.h"
-#include "cli/workshop/report/signature.h"
+#include "cli/workshop/documents/signature.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -13,9 +13,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	buffer_clear(&bundle);
 	if (size == 0)
 		return 0;
-	struct report_signature s;
-	report_signature_read(&s, (struct span){ data, size });
+	struct pdf_signature s;
+	pdf_signature_read(&s, (struct span){ data, size });
 	REQUIRE(s.note.size + s.members.size < size);
-	report_signature_clear(&s);
+	pdf_signature_clear(&s);
 	return 0;
 }

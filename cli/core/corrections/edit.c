@@ -164,6 +164,7 @@ bool correction_can_edit(const Trac__Event *e)
 	return k && e->id.len == EVENT_ID_SIZE && k->tag != TRAC__EVENT__BODY_CORRECTED
 	       && k->tag != TRAC__EVENT__BODY_IDENTITY_LINKED
 	       && k->tag != TRAC__EVENT__BODY_NEED_REQUESTED
+	       && k->tag != TRAC__EVENT__BODY_RECEIPT_ISSUED
 	       && !(form_is_wipe(k) && event_cited_report(e));
 }
 

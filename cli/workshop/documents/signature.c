@@ -102,9 +102,9 @@ static void hash_pages(struct span file, struct span signature, struct hash *out
 	buffer_clear(&b);
 }
 
-void pdf_signature_read(struct report_signature *s, struct span file)
+void pdf_signature_read(struct pdf_signature *s, struct span file)
 {
-	*s = (struct report_signature){ .bytes.max = PDF_BYTES_MAX };
+	*s = (struct pdf_signature){ .bytes.max = PDF_BYTES_MAX };
 	pdf_extract_bundle(file, &s->bytes);
 	const uint8_t *separator = s->bytes.used ? memchr(s->bytes.data, 0, s->bytes.used) : NULL;
 	if (!separator)
@@ -114,7 +114,7 @@ void pdf_signature_read(struct report_signature *s, struct span file)
 	hash_pages(file, span_of(&s->bytes), &s->pages);
 }
 
-void pdf_signature_clear(struct report_signature *s)
+void pdf_signature_clear(struct pdf_signature *s)
 {
 	buffer_clear(&s->bytes);
 }

@@ -22,13 +22,13 @@ void pdf_signature_add(struct buffer *pdf, struct span note, struct span members
  * the kind of document, and includes its line end. */
 bool pdf_is_signed(struct span file, const char *first_line);
 
-struct report_signature {
+struct pdf_signature {
 	struct buffer bytes;       /* owned */
 	struct span note, members; /* in bytes; empty if they are missing */
 	struct hash pages;         /* of the file without its signature; zeros if it is malformed */
 };
 /* Accepts any bytes. pdf_signature_clear() is due. */
-void pdf_signature_read(struct report_signature *s, struct span file);
-void pdf_signature_clear(struct report_signature *s);
+void pdf_signature_read(struct pdf_signature *s, struct span file);
+void pdf_signature_clear(struct pdf_signature *s);
 
 #endif
