@@ -8,20 +8,32 @@
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const struct import_request q = {
-		.caller = { c->home, c->french, c->json }, .path = a->operand, .count = a->count,
-		.date = given(a, "date"), .date_order = given(a, "date-order"), .map = given(a, "map"), .sheet = given(a, "sheet"),
-		.donor = given(a, "donor"), .donor_name = given(a, "donor-name"), .sensitivity = given(a, "sensitivity"),
-		.is_dry_run = given(a, "dry-run"), .again = given(a, "again"), .own_disks = given(a, "own-disks"), .no_names = given(a, "no-names"),
+		.caller = { c->home, c->french, c->json },
+		.path = a->operand,
+		.count = a->count,
+		.date = given(a, "date"),
+		.date_order = given(a, "date-order"),
+		.map = given(a, "map"),
+		.sheet = given(a, "sheet"),
+		.donor = given(a, "donor"),
+		.donor_name = given(a, "donor-name"),
+		.sensitivity = given(a, "sensitivity"),
+		.is_dry_run = given(a, "dry-run"),
+		.again = given(a, "again"),
+		.own_disks = given(a, "own-disks"),
+		.no_names = given(a, "no-names"),
 	};
 	struct fault later;
 	json_t *result;
 	if (!q.count && !q.again)
-		return fault_set(f, FAULT_USAGE, "PATH is missing: trac import PATH... (trac import --help "
+		return fault_set(f, FAULT_USAGE,
+				 "PATH is missing: trac import PATH... (trac import --help "
 				 "explains it)");
 	if (!q.count && (q.date || q.own_disks || q.map))
-		return fault_set(f, FAULT_USAGE, "--date, --own-disks and --map work only when you "
-			"specify files to import. Specify the files, or use --again "
-			"without these options");
+		return fault_set(f, FAULT_USAGE,
+				 "--date, --own-disks and --map work only when you "
+				 "specify files to import. Specify the files, or use --again "
+				 "without these options");
 	const int rc = import_run(&q, &result, f);
 	return result && json_print(c->out, result, rc < 0 ? &later : f) < 0 ? -1 : rc;
 }
@@ -55,51 +67,54 @@ static const struct option_row option[] = {
 	  N_("file that maps column titles to fields (lines TITLE -> FIELD) and sets missing "
 	     "fields (lines FIELD=VALUE). A line such as status:Parti=given explains a value") },
 	{ "sheet", 0, "NAME", false, N_("sheet to import, if a workbook contains several lists") },
-	{ "dry-run", 'n', NULL, false, N_("show how the files would be imported, and record "
-					"nothing") },
+	{ "dry-run", 'n', NULL, false,
+	  N_("show how the files would be imported, and record "
+	     "nothing") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_import = {
-	.name = "import", .operands = "PATH...",
+	.name = "import",
+	.operands = "PATH...",
 	.summary = N_("import wipe logs, hardware inventories and lists of devices"),
-	.manual = N_("Each PATH is a file or a directory. The format is detected from the "
-		     "content.\n"
-		     "Wipe reports: nwipe logs, certificates from Blancco (XML, CSV) and KillDisk "
-		     "(XML), and\n"
-		     "reports from the eReuse eraser.\n"
-		     "Inventories: lshw -json, dmidecode, GLPI (JSON, XML), eReuse Workbench, "
-		     "ideviceinfo,\n"
-		     "system_profiler (text, -json), smartctl -j, hdparm -I and -i, nvme list -o "
-		     "json and\n"
-		     "lsblk -J -O.\n"
-		     "Events: JSON lines, as for trac record.\n"
-		     "Lists: CSV, .xlsx or .ods with one row per device, such as a donor's list or "
-		     "an export\n"
-		     "from GLPI, Snipe-IT or Google Admin. Column titles can be everyday words "
-		     "(Marque, Date de\n"
-		     "collecte) or the field names from trac record --help KIND. If you import a "
-		     "list by\n"
-		     "itself in a terminal, you are asked once for any missing values. Identical "
-		     "rows count as\n"
-		     "one event unless they have different ids.\n"
-		     "A workshop's own list also gives wipes and exits. You see the outcome first, and a later\n"
-		     "import corrects the events whose cells have changed.\n"
-		     "Files in the same directory are matched by their serial numbers. Files and "
-		     "rows that\n"
-		     "cannot be recorded are kept for trac review. Importing a file again records "
-		     "nothing twice.\n\n"
-		     "Examples:\n"
-		     "  trac import /media/usb/logs\n"
-		     "  trac import --donor 21310395500018 donation.xlsx"),
+	.manual = N_(
+		"Each PATH is a file or a directory. The format is detected from the "
+		"content.\n"
+		"Wipe reports: nwipe logs, certificates from Blancco (XML, CSV) and KillDisk "
+		"(XML), and\n"
+		"reports from the eReuse eraser.\n"
+		"Inventories: lshw -json, dmidecode, GLPI (JSON, XML), eReuse Workbench, "
+		"ideviceinfo,\n"
+		"system_profiler (text, -json), smartctl -j, hdparm -I and -i, nvme list -o "
+		"json and\n"
+		"lsblk -J -O.\n"
+		"Events: JSON lines, as for trac record.\n"
+		"Lists: CSV, .xlsx or .ods with one row per device, such as a donor's list or "
+		"an export\n"
+		"from GLPI, Snipe-IT or Google Admin. Column titles can be everyday words "
+		"(Marque, Date de\n"
+		"collecte) or the field names from trac record --help KIND. If you import a "
+		"list by\n"
+		"itself in a terminal, you are asked once for any missing values. Identical "
+		"rows count as\n"
+		"one event unless they have different ids.\n"
+		"A workshop's own list also gives wipes and exits. You see the outcome first, and a later\n"
+		"import corrects the events whose cells have changed.\n"
+		"Files in the same directory are matched by their serial numbers. Files and "
+		"rows that\n"
+		"cannot be recorded are kept for trac review. Importing a file again records "
+		"nothing twice.\n\n"
+		"Examples:\n"
+		"  trac import /media/usb/logs\n"
+		"  trac import --donor 21310395500018 donation.xlsx"),
 	.json = "{\"files\": [{\"file\", \"sha256\", \"format\", \"state\", \"recorded\": N, "
 		"\"known\": N,\n  \"why\"}], \"recorded\": N, \"known_before\": N, \"waiting\": N, "
 		"\"passed_over\": N,\n \"taken_up\": N, \"kept_pdf\": [sha256],\n"
 		" \"entries\": [{\"first\": EVENT, \"count\": N}],\n"
 		" \"files_before\": N, \"before\": [{\"device\", \"time\"}] of them,\n"
 		" \"not_wiped\": [{\"device\", \"disk\", \"model\", \"failed\": bool, \"why\"}],\n"
-		" \"left_out\": [{\"file\", \"disk\", \"model\", \"reason\"}],\n "
-		WARNINGS_JSON " (also for a list)}\n"
+		" \"left_out\": [{\"file\", \"disk\", \"model\", \"reason\"}],\n " WARNINGS_JSON
+		" (also for a list)}\n"
 		"with --again and no path:\n{\"reports\": N, \"recorded\": N, \"entries\",\n"
 		" \"added\": [{\"kind\", \"device\", \"disks\": [serial]}]}\n"
 		"when only a list is imported:\n{\"file\", \"rows\": N, "
@@ -116,6 +131,9 @@ const struct verb verb_import = {
 		" for lists and reports: \"ambiguous_date\": an example or null,\n"
 		" \"date_order\": the order used to read that date, or null\n"
 		"for a workshop's own list also\n" REGISTER_JSON,
-	.option = option, .least = 0, .most = OPERANDS_ANY, .run = run,
+	.option = option,
+	.least = 0,
+	.most = OPERANDS_ANY,
+	.run = run,
 	.records = true,
 };

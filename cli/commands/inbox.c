@@ -1,4 +1,6 @@
 /* trac inbox, and its subcommands record, discard and watch. */
+#include "cli/commands/inbox.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +10,6 @@
 #include "cli/core/output/lang.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
-#include "cli/commands/inbox.h"
 
 static int check_home(const struct context *c, struct fault *f)
 {
@@ -163,7 +164,9 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 	struct inbox_selection which;
 	struct inbox_result r;
 	if (check_home(c, f) < 0 || parse_selection(a, &which, f) < 0
-	    || inbox_record(&(struct import_caller){ c->home, c->french, c->json }, &which, given(a, "own-disks"), &r, f) < 0)
+	    || inbox_record(&(struct import_caller){ c->home, c->french, c->json }, &which,
+			    given(a, "own-disks"), &r, f)
+		       < 0)
 		return -1;
 	if (!r.reports && (which.bench || which.first))
 		return refuse_selection(f);
@@ -221,7 +224,8 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 			f, FAULT_USAGE,
 			"specify the reports to discard: a number, a range such as 2-6, or "
 			"--bench NAME");
-	if (inbox_discard(&(struct import_caller){ c->home, c->french, c->json }, &which, &r, f) < 0)
+	if (inbox_discard(&(struct import_caller){ c->home, c->french, c->json }, &which, &r, f)
+	    < 0)
 		return -1;
 	if (!r.reports)
 		return refuse_selection(f);
@@ -263,7 +267,10 @@ const struct verb verb_inbox_discard = {
 
 static int run_watch(struct context *c, const struct arguments *a, struct fault *f)
 {
-	return check_home(c, f) < 0 ? -1 : inbox_watch(&(struct import_caller){ c->home, c->french, c->json }, a->operand[0], given(a, "once"), !c->quiet, f);
+	return check_home(c, f) < 0
+		       ? -1
+		       : inbox_watch(&(struct import_caller){ c->home, c->french, c->json },
+				     a->operand[0], given(a, "once"), !c->quiet, f);
 }
 
 static const struct option_row watch_option[] = {

@@ -20,8 +20,9 @@ static int print_items(const struct context *c, const struct waiting *r, bool al
 	for (unsigned i = 0; i < r->count; i++)
 		review_tell_list(r, &r->item[i]);
 	if (waiting_count(r))
-		wrap_format(c->out, "\n%s\n", _("To record an item: trac review --accept N\n"
-						"To dismiss an item: trac review --dismiss N"));
+		wrap_format(c->out, "\n%s\n",
+			    _("To record an item: trac review --accept N\n"
+			      "To dismiss an item: trac review --dismiss N"));
 	return 0;
 }
 
@@ -32,7 +33,11 @@ static int list(struct context *c, bool all, struct fault *f)
 	int rc = waiting_open(&r, c->home, false, f) < 0 ? -1 : inbox_load(&in, c->home, f);
 	const bool has_items = all || waiting_count(&r) > 0;
 	if (rc == 0 && c->json)
-		rc = json_print(c->out, json_pack("{s:o, s:I, s:o}", "items", review_list(&r, all), "waiting", (json_int_t)waiting_count(&r), "inbox", inbox_benches_json(&in)), f);
+		rc = json_print(c->out,
+				json_pack("{s:o, s:I, s:o}", "items", review_list(&r, all),
+					  "waiting", (json_int_t)waiting_count(&r), "inbox",
+					  inbox_benches_json(&in)),
+				f);
 	if (rc == 0 && !c->json && (has_items || !in.bench_count))
 		rc = print_items(c, &r, all, f);
 	if (rc == 0 && !c->json && in.bench_count) {
@@ -50,7 +55,8 @@ static int decide(const struct context *c, struct review_request *q, struct faul
 	q->decided = c->json ? json_array() : NULL;
 	int rc = review_decide(q, f);
 	for (size_t k = 0; k < json_array_size(q->decided); k++)
-		rc |= json_print(c->out, json_incref(json_array_get(q->decided, k)), rc < 0 ? &later : f);
+		rc |= json_print(c->out, json_incref(json_array_get(q->decided, k)),
+				 rc < 0 ? &later : f);
 	json_decref(q->decided);
 	return rc;
 }
@@ -58,8 +64,12 @@ static int decide(const struct context *c, struct review_request *q, struct faul
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *accepted = given(a, "accept"), *dismissed = given(a, "dismiss");
-	struct review_request q = { .caller = { c->home, c->french, c->json }, .dismisses = dismissed, .field = a->operand, .count = a->count,
-		.date = given(a, "date"), .reason = given(a, "reason") };
+	struct review_request q = { .caller = { c->home, c->french, c->json },
+				    .dismisses = dismissed,
+				    .field = a->operand,
+				    .count = a->count,
+				    .date = given(a, "date"),
+				    .reason = given(a, "reason") };
 	struct buffer items = { .max = SIZE_MAX };
 	if (accepted && dismissed)
 		return fault_set(f, FAULT_USAGE, "--accept and --dismiss cannot be used together");
@@ -74,7 +84,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return list(c, given(a, "all") != NULL, f);
 	write_format(&items, "%s", accepted ? accepted : dismissed);
 	for (char *const *word = a->operand; word < q.field; word++)
-		write_format(&items, "%s%s", items.used && items.data[items.used - 1] == ',' ? "" : ",", *word);
+		write_format(&items, "%s%s",
+			     items.used && items.data[items.used - 1] == ',' ? "" : ",", *word);
 	q.items = text_end(&items);
 	const int rc = decide(c, &q, f);
 	buffer_clear(&items);
@@ -96,7 +107,8 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_review = {
-	.name = "review", .operands = "[FIELD=VALUE...]",
+	.name = "review",
+	.operands = "[FIELD=VALUE...]",
 	.summary = N_("accept or dismiss the items that an import could not record"),
 	.manual = N_("An import keeps every file or row that identifies no device, or is in doubt, "
 		     "as a numbered\n"
@@ -124,6 +136,8 @@ const struct verb verb_review = {
 		" \"may_be_other\": true if another device has its serial, so serial=none is accepted,\n"
 		" \"questions\": the values to ask for, [{\"field\", \"ask\", \"help\", \"value\",\n"
 		" \"needed\", \"choices\": [[word, in English, in French]]}]}",
-	.option = option, .most = OPERANDS_ANY, .run = run,
+	.option = option,
+	.most = OPERANDS_ANY,
+	.run = run,
 	.records = true,
 };

@@ -735,11 +735,11 @@ static void write_reply(struct list *w, struct buffer *b)
 static void add_name(const struct list *w, struct names *n, const char *text)
 {
 	struct alias code;
-	n->company[n->count] = held_hash_company(text);
-	n->hash[n->count++] = held_hash_name(text);
+	held_hash(text, &n->hash[n->count], &n->company[n->count]);
+	n->count++;
 	if (!privatedb_find_code(w->queries->privatedb, text, &code))
 		return;
-	n->company[n->count] = n->hash[n->count] = held_hash_name(code.text);
+	held_hash(code.text, &n->hash[n->count], &n->company[n->count]);
 	n->count++;
 }
 

@@ -26,7 +26,7 @@ static struct position position_read(struct reader *r)
 	return key ? (struct position){ get_u24(key), get_u40(key + 3) } : (struct position){ 0 };
 }
 
-uint64_t held_hash_name(const char *name)
+static uint64_t held_hash_name(const char *name)
 {
 	char scope[TEXT_MAX + 1];
 	struct hash hash;
@@ -35,13 +35,19 @@ uint64_t held_hash_name(const char *name)
 	return get_u64(hash.b);
 }
 
-uint64_t held_hash_company(const char *donor)
+static uint64_t held_hash_company(const char *donor)
 {
 	char siren[SIREN_SIZE + 1] = "";
 	if (strlen(donor) != SIRET_SIZE || strspn(donor, "0123456789") != SIRET_SIZE)
 		return held_hash_name(donor);
 	memcpy(siren, donor, SIREN_SIZE);
 	return held_hash_name(siren);
+}
+
+void held_hash(const char *text, uint64_t *name, uint64_t *company)
+{
+	*name = held_hash_name(text);
+	*company = held_hash_company(text);
 }
 
 static Trac__Way way_of(const Trac__Event *e)

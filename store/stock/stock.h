@@ -49,17 +49,17 @@ struct held {
 	struct position since;      /* that event */
 	struct position named, lot; /* events that name its model, and its lot; log 0: none */
 	struct position donor;      /* the event that names its donor */
-	uint64_t lot_hash;          /* held_hash_name() */
-	uint64_t donor_hash;        /* held_hash_name() */
-	uint64_t company_hash;      /* held_hash_company() */
+	uint64_t lot_hash;          /* held_hash() */
+	uint64_t donor_hash;        /* held_hash() */
+	uint64_t company_hash;      /* held_hash() */
 	char model[HELD_SORT_SIZE]; /* folded */
 	char serial[TEXT_MAX + 1];  /* normalised; or another identifier */
 	char disk[TEXT_MAX + 1];    /* its serial as first read; "": it is a device */
 };
 
-uint64_t held_hash_name(const char *name);
-/* Hashes a donor. All establishments (SIRET) of a company have the hash of its SIREN. */
-uint64_t held_hash_company(const char *donor);
+/* Hashes a lot or a donor. As a company, all establishments (SIRET) have the hash of their
+ * SIREN. */
+void held_hash(const char *text, uint64_t *name, uint64_t *company);
 /* Sets the way and the price from the event of a departure. */
 void held_set_way(struct held *h, const Trac__Event *e);
 /* Whether the size of its disk is known, or that it has none. */

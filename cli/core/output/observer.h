@@ -26,8 +26,8 @@ struct observer {
 	void (*notice)(void *context, const char *text);
 	/* Replaces the line of progress; "" removes it. It is NULL if nobody would see the line. */
 	void (*status)(void *context, const char *text);
-	/* These receive the text, the commands and the tables that explain an operation while it runs. They are
-	 * NULL if the user wants only its result. */
+	/* These receive the text, the commands and the tables that explain an operation while it
+	 * runs. They are NULL if the user wants only its result. */
 	void (*explain)(void *context, const char *text);
 	void (*suggest)(void *context, const char *command);
 	int (*show_table)(void *context, struct text_table *t, struct fault *f);

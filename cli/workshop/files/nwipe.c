@@ -496,7 +496,7 @@ static void nwipe_found(struct nwipe_run *r, const char *text)
 		d->is.type = TRAC__MEDIUM_TYPE__HDD;
 	}
 	if (after(bus, "ATA"))
-		strcpy(d->is.kind, "ATA");
+		snprintf(d->is.kind, sizeof d->is.kind, "ATA");
 	d->is.by_usb = after(bus, "USB");
 	r->solid = r->turning = false;
 	take_serial(d->is.serial, serial + 4);

@@ -26,9 +26,10 @@ static void print_locks(const struct import_caller *c, const struct found_device
 	struct buffer names;
 	buffer_init(&names, TEXT_MAX);
 	locks_write(d->locks, c->french, &names);
-	observer_notice(_("%s is locked (%s). The device cannot be reused until its donor removes the "
-		      "lock.\n"),
-		    safe(*d->serial ? d->serial : d->imei), text_end(&names));
+	observer_notice(
+		_("%s is locked (%s). The device cannot be reused until its donor removes the "
+		  "lock.\n"),
+		safe(*d->serial ? d->serial : d->imei), text_end(&names));
 	buffer_clear(&names);
 }
 

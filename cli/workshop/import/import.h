@@ -74,8 +74,10 @@ const char *left_out_format(const json_t *one);
 /* The answer "kind=history" declares that a list is a workshop's own register. */
 #define KIND_REGISTER "history"
 #define REGISTER_JSON \
-	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\", \"proposal\", \"asks_siret\"}],\n" \
-	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N, \"recycled\": N, \"alarms\": N, ...},\n" \
+	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\",\n" \
+	"   \"proposal\", \"asks_siret\"}],\n" \
+	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N,\n" \
+	"   \"recycled\": N, \"alarms\": N, ...},\n" \
 	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\"}],\n" \
 	"  \"unsupported\": [{\"indicators\", \"why\"}]}"
 /* Converts that object to tables for people: the counts, the corrections and the indicators. */

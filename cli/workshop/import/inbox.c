@@ -57,8 +57,8 @@ static int record_file_failures(struct import *i, struct import_file *file, stru
 }
 
 /* Does not lock the review list, so a person who answers questions delays nothing. */
-static int record_failures(const struct import_caller *c, struct private_db *db, struct inbox_report *r,
-			   struct fault *f)
+static int record_failures(const struct import_caller *c, struct private_db *db,
+			   struct inbox_report *r, struct fault *f)
 {
 	if (r->state != INBOX_URGENT)
 		return 0;
@@ -156,8 +156,8 @@ static int store_report(struct private_db *db, struct span body, struct inbox_re
 	return private_end(db, rc, f);
 }
 
-int inbox_add(const struct import_caller *c, const char *bench, const char *name, const struct upload *upload,
-	      struct inbox_report *out, struct fault *f)
+int inbox_add(const struct import_caller *c, const char *bench, const char *name,
+	      const struct upload *upload, struct inbox_report *out, struct fault *f)
 {
 	struct fault ignored; /* the report stays urgent, and inbox_record_failures() tries again */
 	*out = (struct inbox_report){ .state = upload->failures ? INBOX_URGENT : INBOX_WAITING,
@@ -279,8 +279,9 @@ static int attach_waiting(struct import *i, struct fault *f)
 	return 0;
 }
 
-static int import_reports(const struct import_caller *c, struct private_db *db, const struct inbox_reports *all,
-			  bool own_disks, struct inbox_result *out, struct fault *f)
+static int import_reports(const struct import_caller *c, struct private_db *db,
+			  const struct inbox_reports *all, bool own_disks, struct inbox_result *out,
+			  struct fault *f)
 {
 	struct import *i = open_import(c, true, f);
 	if (!i)
@@ -310,8 +311,8 @@ int inbox_record(const struct import_caller *c, const struct inbox_selection *wh
 	return rc;
 }
 
-int inbox_discard(const struct import_caller *c, const struct inbox_selection *which, struct inbox_result *out,
-		  struct fault *f)
+int inbox_discard(const struct import_caller *c, const struct inbox_selection *which,
+		  struct inbox_result *out, struct fault *f)
 {
 	struct inbox_reports all;
 	struct private_db *db = open_reports(c->home, PRIVATE_WRITE, &all, f);

@@ -97,7 +97,7 @@ static int64_t take_file(struct spool *s, int directory, const char *bench, cons
 		log_error(s, &f);
 	} else if (rc > 0 && s->logs_reports) {
 		observer_notice(_("%s: report %lld is in the inbox\n"), safe(report.bench),
-			(long long)report.number);
+				(long long)report.number);
 	}
 	buffer_clear(&upload.body);
 	buffer_clear(&bytes);
@@ -159,7 +159,8 @@ static int record_failures(const struct import_caller *c, struct fault *f)
 	return client_end_operation(inbox_record_failures(c, f), f);
 }
 
-int inbox_watch(const struct import_caller *c, const char *directory, bool once, bool logs_reports, struct fault *f)
+int inbox_watch(const struct import_caller *c, const char *directory, bool once, bool logs_reports,
+		struct fault *f)
 {
 	struct spool s = { .c = c, .logs_reports = logs_reports };
 	int rc = 0;

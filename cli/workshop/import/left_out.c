@@ -159,7 +159,8 @@ void selective_logs_print(const struct import *i)
 		const struct report *r = &file->found;
 		const bool is_own = i->own_disks || r->device.type == TRAC__DEVICE_TYPE__LAPTOP;
 		if (r->is_selective && is_own && file->recorded)
-			observer_explain(_("%s lists only the disks that were named on nwipe's command line. If "
+			observer_explain(
+				_("%s lists only the disks that were named on nwipe's command line. If "
 				  "the computer has other disks, import an inventory of it.\n"),
 				safe(files_name(&i->files, file->path, 1, name)));
 	}

@@ -88,7 +88,7 @@ static enum date_order get_answer(struct import *i, const char *file, struct spa
 	enum date_order order = i->dates ? i->dates : before;
 	if (order && !i->dates && !i->dates_told)
 		observer_explain(_("%s: dates are read with --date-order %s, as answered before\n"),
-			    safe(file), words[order]);
+				 safe(file), words[order]);
 	if (!order && !i->dates_unknown && observer_can_ask()) {
 		order = ask_person(file, example);
 		i->dates_unknown = !order;
@@ -124,9 +124,12 @@ int dates_decide_list(struct import *i, const char *path, struct list *l, struct
 	return 0;
 }
 
-int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path, struct list *l, bool *is_ambiguous, struct fault *f)
+int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path,
+		       struct list *l, bool *is_ambiguous, struct fault *f)
 {
-	struct import i = { .c = &(struct import_caller){ .home = home }, .dates = answer, .dry = is_dry_run };
+	struct import i = { .c = &(struct import_caller){ .home = home },
+			    .dates = answer,
+			    .dry = is_dry_run };
 	const int rc = dates_decide_list(&i, path, l, f);
 	*is_ambiguous = *i.ambiguous;
 	return rc;

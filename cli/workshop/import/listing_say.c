@@ -44,7 +44,8 @@ void listing_place(const struct listing *i, struct fault *why)
 }
 
 /* Explains something about the list. The first line names a list of a folder. */
-static void explain(struct listing *i, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void explain(struct listing *i, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 static void explain(struct listing *i, const char *format, ...)
 {
 	char text[8000];
@@ -441,7 +442,8 @@ int listing_look(const struct listing *i, struct fault *f)
 	/* those of a workbook, for --sheet */
 	for (unsigned k = 0; k < i->list.source.sheets; k++)
 		json_array_append_new(sheets, json_text(i->list.source.sheet[k].name));
-	return import_set_result(i->import,
+	return import_set_result(
+		i->import,
 		json_pack(
 			"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s?, s:O*}",
 			"file", json_path(i->path), "recorded_before", listing_before_json(i),

@@ -17,6 +17,7 @@ struct survey {
 	const char *status;      /* the last known one */
 	bool has_statuses;       /* It has different ones. */
 	unsigned later, earlier; /* the dates after and before the arrival of their row */
+	bool is_mapped;          /* by the user, not by this file */
 	struct column as_date;
 };
 
@@ -162,6 +163,7 @@ static int survey_columns(struct listing *i, struct survey *all, struct fault *f
 	enum date_order order = DATES_UNDECIDED;
 	for (unsigned k = 0; k < l->columns; k++) {
 		all[k].field = find_field(&l->column[k]);
+		all[k].is_mapped = l->column[k].is.is_mapped;
 		all[k].as_date = (struct column){ .is.field = "dated_on", .holds = HOLDS_DATE };
 	}
 	if (visit_cells(l, all, survey_cell, f) < 0)
@@ -217,13 +219,13 @@ static void assign(struct list *l, const struct survey *all, struct column *c, c
 
 /* `results` is the column of results that is read, or NULL. */
 static bool may_state_results(const struct column *c, const struct survey *s,
-			      const struct column *results)
+			      const struct survey *results)
 {
 	const bool names_wipe = CONTAINS(c->title, "effac", "wip", "eras");
 	const bool names_result = CONTAINS(c->title, "sultat", "result", "ussi", "succ")
 				  && !CONTAINS(c->title, "test");
 	if (results)
-		return s->denials && (names_wipe || (names_result && !results->is.is_mapped));
+		return s->denials && (names_wipe || (names_result && !results->is_mapped));
 	return s->failures || (names_wipe && s->results + s->denials)
 	       || (names_result && c->filled);
 }
@@ -236,7 +238,9 @@ static int check_unread_results(struct listing *i, const struct survey *all,
 		const struct column *c = &i->list.column[k];
 		const bool is_unread = c->passed ? c->passed != PASSED_MAP
 						 : !strcmp(c->is.field, "result");
-		if (c != results && is_unread && may_state_results(c, &all[k], results)) {
+		if (c != results && is_unread
+		    && may_state_results(c, &all[k],
+					 results ? &all[results - i->list.column] : NULL)) {
 			i->unread_results = c;
 			return fault_set(
 				f, FAULT_INPUT,

@@ -3,13 +3,13 @@
  * gives several events, called its steps. The list reader reads the cells, and a batch records the
  * events. doc/spec/import.md has the rules.
  *
- *  *	listing_survey.c    recognises a register, and assigns its columns
- *  *	register_values.c   the meanings of statuses, results and donors, and the questions about them
- *  *	register_row.c      converts a row to its steps
- *  *	register_match.c    compares the steps with the log, and records the differences
- *  *	register_former.c   finds the rows whose serial number was corrected
- *  *	register_outcome.c  predicts the stock and the alarms
- *  *	register.c          runs these in order
+ *   listing_survey.c    recognises a register, and assigns its columns
+ *   register_values.c   the meanings of statuses, results and donors, and the questions
+ *   register_row.c      converts a row to its steps
+ *   register_match.c    compares the steps with the log, and records the differences
+ *   register_former.c   finds the rows whose serial number was corrected
+ *   register_outcome.c  predicts the stock and the alarms
+ *   register.c          runs these in order
  */
 #ifndef TRAC_IMPORT_REGISTER_H
 #define TRAC_IMPORT_REGISTER_H

@@ -262,12 +262,13 @@ static int print_people(const struct reread *r, const json_t *added)
 	char reports[NUMBER_TEXT], events[NUMBER_TEXT];
 	if (count && print_added(added, r->f) < 0)
 		return -1;
-	observer_explain(r->i->dry ? _("Reports read: %s. Missing events: %s. Nothing was recorded.\n")
-			      : _("Reports read: %s. Events added: %s.\n"),
-		    number_text(r->reports, c->french, reports),
-		    number_text(count, c->french, events));
+	observer_explain(
+		r->i->dry ? _("Reports read: %s. Missing events: %s. Nothing was recorded.\n")
+			  : _("Reports read: %s. Events added: %s.\n"),
+		number_text(r->reports, c->french, reports), number_text(count, c->french, events));
 	if (count && !r->i->dry)
-		observer_explain("%s\n  trac reassess\n",
+		observer_explain(
+			"%s\n  trac reassess\n",
 			_("To list the devices that no longer count as erased, and their donors, run:"));
 	return 0;
 }
@@ -282,10 +283,11 @@ static int print_result(const struct reread *r)
 	int rc = 0;
 	if (c->wants_result)
 		rc = import_set_result(r->i,
-				json_pack("{s:I, s:I, s:O, s:o}", "reports", (json_int_t)r->reports,
-					  "recorded", (json_int_t)r->i->batch.result.recorded,
-					  "added", added, "entries", import_entries(r->i)),
-				r->f);
+				       json_pack("{s:I, s:I, s:O, s:o}", "reports",
+						 (json_int_t)r->reports, "recorded",
+						 (json_int_t)r->i->batch.result.recorded, "added",
+						 added, "entries", import_entries(r->i)),
+				       r->f);
 	else if (observer_explains())
 		rc = print_people(r, added);
 	json_decref(added);

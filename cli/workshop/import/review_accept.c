@@ -501,8 +501,8 @@ static int record_item(struct acceptance *a, const char *date, struct fault *f)
 
 /* --- the verb --- */
 
-static int accept_one(struct acceptance *a, struct waiting_item *item, const struct review_request *args,
-		      struct fault *f)
+static int accept_one(struct acceptance *a, struct waiting_item *item,
+		      const struct review_request *args, struct fault *f)
 {
 	const char *date = args->date;
 	if (review_is_list(item)) {

@@ -116,7 +116,8 @@ void unwiped_print(const struct import *i)
 		else if (!device && (!k || *above))
 			observer_explain("%s\n", _("NOT ERASED, and not in any known device:"));
 		above = device ? device : "";
-		observer_explain(json_is_true(json_object_get(one, "phone"))
+		observer_explain(
+			json_is_true(json_object_get(one, "phone"))
 				? _("  Its built-in storage may still hold data. Reset the device again.\n")
 			: json_is_true(json_object_get(one, "failed"))
 				? _("  The wipe of disk %s did not succeed. Wipe it again, or remove it.\n")

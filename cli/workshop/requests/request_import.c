@@ -351,7 +351,9 @@ static int open_list(struct request_import *im, const char *path, struct fault *
 			return -1;
 	}
 	if (request_list_check_dates(im->list, &im->defaults, f) < 0
-	    || import_order_dates(im->by.home, im->dates, im->is_dry_run, path, &im->list->list, &im->has_ambiguous_dates, f) < 0)
+	    || import_order_dates(im->by.home, im->dates, im->is_dry_run, path, &im->list->list,
+				  &im->has_ambiguous_dates, f)
+		       < 0)
 		return -1;
 	return list_again(&im->list->list, f);
 }

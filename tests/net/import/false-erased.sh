@@ -12,7 +12,8 @@ cd "$(dirname "$0")/../../.."
 list() { printf '%s\n' "$@" >"$WORK/list.csv"; }
 map() { printf '%s\n' "$@" >"$WORK/map"; }
 import() { trac shop import --map "$WORK/map" "$WORK/list.csv" "$@" </dev/null; }
-WIPE=(kind=wiped medium.type=hdd technique=overwrite tool=nwipe verification=no_verification result=success)
+WIPE=(kind=wiped medium.type=hdd technique=overwrite tool=nwipe verification=no_verification
+	result=success)
 for n in {1..9}; do arrive "5CG830${n}AAA" 1 -q; done
 
 say "lists of wipes"
@@ -42,7 +43,8 @@ done
 # log SERIAL DAY LINE...: imports the log of a laptop, with the other files of its drive
 mkdir "$WORK/usb"
 log() {
-	printf "[$(day "$2" | tr - /) 10:00:00]  notice: %s\n" 'nwipe 0.33' "${@:3}" 'Automatically enumerated 2 devices.' \
+	printf "[$(day "$2" | tr - /) 10:00:00]  notice: %s\n" 'nwipe 0.33' "${@:3}" \
+	'Automatically enumerated 2 devices.' \
 		"system-serial-number = $1" "system-uuid = 4c4c4544-0054-5310-8054-b7c04f38${1:3:4}" \
 		'system-manufacturer = HP' 'chassis-type = Notebook' >"$WORK/usb/nwipe_log.txt"
 	trac shop import "$WORK/usb"
@@ -72,21 +74,28 @@ erased 5CG8308AAA true
 
 say "types, donors and disks in a list of arrivals"
 map kind=received donor_type=company "date=$(day 1)"
-list 'Donateur;SIRET;Numéro Lot;Type;Marque;Modèle;S/N;IMEI;Type disque 1;taille disque 1;Type disque 2' \
-	'Acme;21310395500018;L-7;Portable;Lenovo;T480;PF1TST820;356938035700179;HDD;320 GB;SATA SSD' \
+disks='Type disque 1;taille disque 1;Type disque 2'
+list "Donateur;SIRET;Numéro Lot;Type;Marque;Modèle;S/N;IMEI;$disks" \
+	'Acme;21310395500018;L-7;Portable;Lenovo;T480;PF1T820;356938035700179;HDD;320 GB;SATA SSD' \
 	"Ville;$DONOR;L-7;;Apple;MacBook Air;C02TST821;;;;"
 assert_json '.recorded == 2' import --json
-for device in PF1TST820 C02TST821; do
-	assert_json '.devices[0].events[0] | .body.device_type == "laptop" and .lot == "L-7"' trac shop show $device --json
+for device in PF1T820 C02TST821; do
+	assert_json '.devices[0].events[0] | .body.device_type == "laptop" and .lot == "L-7"' \
+	trac shop show $device --json
 done
-assert_json '[.devices[0].events[1].body.medium[].type] == ["hdd", "ssd"]' trac shop show PF1TST820 --json
+assert_json '[.devices[0].events[1].body.medium[].type] == ["hdd", "ssd"]' \
+	trac shop show PF1T820 --json
 assert_json '.arrived == 1' trac shop certificate --donor Acme --lot L-7 -o "$WORK/c" --json
 
 say "inventories"
-echo '{"id":"pc","class":"system","vendor":"HP","serial":"CZC0TST826","configuration":{"chassis":"low-profile"},
-	"children":[{"id":"bank:0","class":"memory","size":4294967296,"serial":"[REMOVED]"}]}' >"$WORK/pc.json"
-echo '<REQUEST><QUERY>INVENTORY</QUERY><CONTENT><VERSIONCLIENT>FusionInventory-Agent-Android_v1.0</VERSIONCLIENT>
-	<BIOS><SSN>R58TST827</SSN><SMANUFACTURER>samsung</SMANUFACTURER></BIOS></CONTENT></REQUEST>' >"$WORK/phone.xml"
+echo '{"id":"pc","class":"system","vendor":"HP","serial":"CZC0TST826",
+	"configuration":{"chassis":"low-profile"},
+	"children":[{"id":"bank:0","class":"memory","size":4294967296,"serial":"[REMOVED]"}]}' \
+	>"$WORK/pc.json"
+echo '<REQUEST><QUERY>INVENTORY</QUERY><CONTENT>
+	<VERSIONCLIENT>FusionInventory-Agent-Android_v1.0</VERSIONCLIENT>
+	<BIOS><SSN>R58TST827</SSN><SMANUFACTURER>samsung</SMANUFACTURER></BIOS>
+	</CONTENT></REQUEST>' >"$WORK/phone.xml"
 trac shop import -q --date "$(day 1)" "$WORK/pc.json" "$WORK/phone.xml"
 assert_json '.devices[0].events[0].body | .device_type == "desktop" and .memory_bytes == 4294967296
 	and (tostring | contains("REMOVED") | not)' trac shop show CZC0TST826 --json
@@ -96,7 +105,8 @@ say "nothing in its row may contradict the date of a wipe"
 map donor_type=company
 row() { list "Date d'entrée;S/N;Marque;Statut;$1" "13/01/2025;5CG8311AAA;HP;$2"; }
 for cells in 'Effacement;Résultat=Oui;Échec' 'Résultat;Effacement réussi=OK;Non' 'Réussi ?=Non' \
-	'Effacement (disque 1);Effacement (disque 2)=OK;Échec' 'Résultat nwipe=Échec (12 secteurs)'; do
+	'Effacement (disque 1);Effacement (disque 2)=OK;Échec' \
+	'Résultat nwipe=Échec (12 secteurs)'; do
 	row "Effacé le;${cells%=*}" "Stock;15/01/2025;${cells#*=}"
 	refused 65 'may state the results' import
 done

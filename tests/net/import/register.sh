@@ -127,17 +127,22 @@ counts I25 8700
 
 say "Snipe-IT"
 map kind=history donor:Acme=company 'status:Ready to Deploy (deployed)=lent'
-list 'Asset Tag,Model,Category,Manufacturer,Serial,Supplier,Checked Out,Type,Status,Checkout Date,Created At' \
-	'00017,Latitude 5490,Laptops,Dell,7TST901,Acme,Sam Okoro,user,Ready to Deploy (deployed),2024-05-02 10:00:00,2024-03-01 09:12:00' \
+list "Asset Tag,Model,Category,Manufacturer,Serial,Supplier,Checked Out,\
+Type,Status,Checkout Date,Created At" \
+	"00017,Latitude 5490,Laptops,Dell,7TST901,Acme,Sam Okoro,user,\
+Ready to Deploy (deployed),2024-05-02 10:00:00,2024-03-01 09:12:00" \
 	'00018,Latitude 5490,Laptops,Dell,,Acme,,,Ready to Deploy (deployable),,2024-03-01 09:13:00'
 outcome '[.in_stock, .lent] == [1, 1]'
 
 say "DeviceHub, with two disks of which one is wiped"
 map kind=history donor_type=company
 disk() { echo "DataStorage $1 Serial Number;Erasure DataStorage $1 Result;Erasure DataStorage $1 Date"; }
-list "Type;Device Type;Device Serial Number;Device Manufacturer;Registered in;$(disk 1);$(disk 2);$(seq -s';' -f 'Part %g' 220)" \
-	"Snapshot;Laptop;b8tst048281;asus;Fri Apr 21 15:58:08 2023;e20tst1;Success;2023-04-21 15:58:08.084215+02:00;;;;$(seq -s';' 220)" \
-	"Snapshot;Laptop;b8tst048282;asus;Tue Aug  2 12:57:43 2022;e20tst2;Success;2023-04-21 15:58:08.084215+02:00;e20tst3;;;$(seq -s';' 220)"
+list "Type;Device Type;Device Serial Number;Device Manufacturer;Registered in;\
+$(disk 1);$(disk 2);$(seq -s';' -f 'Part %g' 220)" \
+	"Snapshot;Laptop;b8tst048281;asus;Fri Apr 21 15:58:08 2023;e20tst1;\
+Success;2023-04-21 15:58:08.084215+02:00;;;;$(seq -s';' 220)" \
+	"Snapshot;Laptop;b8tst048282;asus;Tue Aug  2 12:57:43 2022;e20tst2;\
+Success;2023-04-21 15:58:08.084215+02:00;e20tst3;;;$(seq -s';' 220)"
 outcome '.in_stock == 2'
 erased B8TST048281 true
 erased B8TST048282 false

@@ -37,7 +37,8 @@ wait_for 30 "the server has counted all" \
 
 enter_web authority
 page() { curl -sf -b "$WORK/jar" "$site$1"; }
-menu=$(page '/region?lang=en' | sed -n '/<nav id="menu"/,/<.nav>/s/^<li><a href="\([^"]*\).*/\1/p' | xargs)
+menu=$(page '/region?lang=en' |
+	sed -n '/<nav id="menu"/,/<.nav>/s/^<li><a href="\([^"]*\).*/\1/p' | xargs)
 [[ $menu = "/region / /report "*/more && $menu != */tray* ]] || fail "the menu of a hub: $menu"
 says 'href="/tray"' page /more
 # rows QUERY: the text of the table of workshops, one line for each row

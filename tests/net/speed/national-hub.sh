@@ -12,7 +12,8 @@ need_built bench/{client,many,year} callgrind/tracd
 client=$BUILD/bench/client counted_bin=$(realpath "$BUILD/callgrind")
 
 under_callgrind() {
-	exec valgrind --quiet --tool=callgrind --vgdb=no --toggle-collect=on_readable --toggle-collect=on_turn \
+	exec valgrind --quiet --tool=callgrind --vgdb=no \
+		--toggle-collect=on_readable --toggle-collect=on_turn \
 		--callgrind-out-file="$WORK/callgrind.%p" "$counted_bin/tracd" "${@:2}"
 }
 # measure COMMAND...: sets COST to the instructions that the event loop needs for its requests
