@@ -57,7 +57,7 @@ static void questions_follow_from_answers(void **state)
 	lines(&t, "PF0S0001|Lenovo|received|network");
 	expect_prompt(&t, "2 laptop");
 	lines(&t, "laptop|PF0S0002||made_available|solidarity_sale");
-	expect_prompt(&t, "Price");
+	expect_prompt(&t, "Unit price");
 	line(&t, "-1");
 	expect_said(&t, "not an amount");
 	assert_int_equal(t.talk.want, WANT_FIELD);
