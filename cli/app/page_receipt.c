@@ -36,7 +36,7 @@ static void write_form(struct visit *v, const struct receipt_proposal *p)
 			ui_text(_("The receipt is full. Make another one for the other devices (%u)."),
 				p->left));
 	ui_record_begin(v, ui_text(_("Received: %u. Missing: %u."), p->count - p->missing,
-				   p->missing));
+				   p->missing + p->shortfall));
 	html(v, "<button class=\"primary\">%s</button>", _("Record"));
 	ui_record_end(v);
 	html(v, "</form>\n");
@@ -56,6 +56,11 @@ static void write_proposal(struct visit *v, const struct receipt_proposal *p)
 			     ui_link("", "", ui_text("/receipt/%s", coded(reference)),
 				     ui_text("%s %s", _("Receipt"), foreign(reference))));
 	}
+	if (p->may_join_namesakes)
+		ui_note(v, UI_WARN, "",
+			_("These devices were selected by a name, which several people may have. "
+			  "If they are not from one person, do not hand over a common receipt: "
+			  "undo it, and make one for each arrival in the application's history."));
 	if (p->count)
 		write_form(v, p);
 	frame_end(v);
@@ -115,6 +120,9 @@ static void write_receipt(struct visit *v, const struct receipt *r)
 	html(v, "</div></section>\n<ul class=\"figures\">\n");
 	write_count(v, "arrived", _("Devices arrived"), s->arrived);
 	write_count(v, "never_arrived", _("Not arrived"), s->fate[DONOR_NOT_ARRIVED]);
+	if (r->gift.shortfall)
+		write_count(v, "shortfall", _("Missing when the receipt was made"),
+			    r->gift.shortfall);
 	write_count(v, "erased", _("Data erased"), s->clean);
 	write_count(v, "used", _("Devices reused or ready"), s->used);
 	html(v, "</ul>\n");

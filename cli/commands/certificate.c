@@ -446,6 +446,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			     .lot = given(a, "lot"),
 			     .list = given(a, "devices"),
 			     .receipt = given(a, "receipt"),
+			     .with_missing = true,
 			     .act = given(a, "act") },
 		.name = given(a, "name"),
 		.stock = given(a, "stock"),
@@ -481,7 +482,8 @@ static const struct option_row option[] = {
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
 	{ "act", 0, "ID", false,
 	  N_("select the devices of one action, such as a hand-over. ID is "
-	     "the action's identifier in the web application") },
+	     "the action's identifier in the web application. "
+	     "An organisation's donation also selects its other donations and its missing devices") },
 	{ "receipt", 0, "REFERENCE", false, N_("select the devices of this receipt") },
 	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
 	{ "logo", 0, "FILE", false,

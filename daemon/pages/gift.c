@@ -180,8 +180,9 @@ static void write_title(const struct page *p, const struct facts_gift *g)
 				   "de vos appareils ont une seconde vie",
 				   "of your devices has a second life",
 				   "of your devices have a second life"));
-	/* Nothing is known about the data of a device that was removed from the receipt. */
-	else if (erased && erased == s->with_disk + s->loose && !g->withdrawn)
+	/* Nothing is known about the data of a device that is missing or was removed. */
+	else if (erased && erased == s->with_disk + s->loose && !g->withdrawn && !g->shortfall
+		 && !s->fate[DONOR_NOT_ARRIVED])
 		html_write(p, "%s", say(p, "Vos données sont effacées", "Your data is erased"));
 	else if (s->arrived + s->loose)
 		html_write(p, "%s", say(p, "Votre don est arrivé", "Your gift has arrived"));
@@ -318,6 +319,18 @@ static void write_notes(const struct page *p, const struct facts_gift *g)
 			   say(p, " de ce récépissé par l'atelier. Demandez-lui pourquoi.",
 			       " from this receipt by the workshop. Ask the workshop why."));
 	}
+	if (g->shortfall) {
+		html_write(p, "<div class=\"note warn\"><p>");
+		write_count(p, "shortfall", g->shortfall,
+			    INFLECT(p, g->shortfall, "autre appareil annoncé manquait",
+				    "autres appareils annoncés manquaient",
+				    "more announced device was missing",
+				    "more announced devices were missing"));
+		html_write(
+			p, "%s</p></div>\n",
+			say(p, " à la création du récépissé. Cette page ne suit pas ce matériel.",
+			    " when the receipt was made. This page does not follow that equipment."));
+	}
 	if (!memchr(g->line, GIFT_LOCKED, sizeof g->line))
 		return;
 	html_write(p, "<div class=\"note warn\"><p><b>%s</b> ",
@@ -378,6 +391,21 @@ static bool needs_data_card(const struct donor_summary *s, bool is_single)
 	return is_needed;
 }
 
+static void write_disks(const struct page *p, const struct facts_gift *g, enum gift_mark mark,
+			enum donor_trouble trouble)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < EVENT_LIST_MAX; i++)
+		count += g->line[i] == mark;
+	if (!count)
+		return;
+	begin_row(p, "risk", "");
+	html_write(p, "%u %s %s</strong> <small>", count, gift_name_type(p, LOT_TYPES, count),
+		   inflect(p, count, troubles[__builtin_ctz(trouble)].text));
+	write_lines(p, g, mark);
+	html_write(p, ROW_END);
+}
+
 static void write_data(const struct page *p, const struct facts_gift *g)
 {
 	const struct donor_summary *s = &g->total;
@@ -392,6 +420,8 @@ static void write_data(const struct page *p, const struct facts_gift *g)
 		html_write(p, "%s" ROW_END,
 			   say(p, "Disques donnés seuls qui sont effacés ou détruits.",
 			       "Loose disks that are erased or destroyed."));
+		write_disks(p, g, GIFT_DISK_FAILED, TROUBLE_FAILED);
+		write_disks(p, g, GIFT_DISK_DOUBTED, TROUBLE_DOUBT);
 	}
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		if (!s->trouble[i])
@@ -401,9 +431,13 @@ static void write_data(const struct page *p, const struct facts_gift *g)
 		html_write(p, " %s</strong> <small>", inflect(p, s->trouble[i], troubles[i].text));
 		if (1u << i == TROUBLE_ABSENT) {
 			write_lines(p, g, GIFT_MISSING);
-			html_write(p, "%s",
-				   say(p, "Ce matériel est-il resté chez vous\u00a0?",
-				       "Do you still have this equipment?"));
+			html_write(
+				p, "%s",
+				say(p,
+				    "Ce matériel est-il resté chez vous, ou arrivé sous un autre numéro\u00a0? "
+				    "Voyez avec l'atelier.",
+				    "Do you still have this equipment, or did it arrive under another number? "
+				    "Check with the workshop."));
 		}
 		html_write(p, ROW_END);
 	}

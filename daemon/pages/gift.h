@@ -11,7 +11,7 @@
 #define FACTS_GIFT "gift "
 
 enum gift_state { GIFT_UNKNOWN, GIFT_OPEN, GIFT_CLOSED, GIFT_UNCOUNTED };
-enum gift_mark { GIFT_LOCKED = 1, GIFT_MISSING = 2 };
+enum gift_mark { GIFT_LOCKED = 1, GIFT_MISSING = 2, GIFT_DISK_FAILED = 4, GIFT_DISK_DOUBTED = 8 };
 
 /* tracd sends this struct unchanged to tracd-http. It names no donor, device or recipient. */
 struct facts_gift {
@@ -19,7 +19,7 @@ struct facts_gift {
 	char workshop[TITLE_MAX + 1], contact[NOTICE_MAX + 1];
 	int64_t first_ms, last_ms; /* the civil times of the arrivals */
 	struct donor_summary total;
-	unsigned withdrawn;
+	unsigned withdrawn, shortfall; /* as in struct donation */
 	uint8_t line[EVENT_LIST_MAX];  /* bits of enum gift_mark for each line of the receipt */
 	uint8_t is_small;              /* The devices that were handed over are counted as ready. */
 	Trac__Sensitivity sensitivity; /* that of all devices, or 0 */

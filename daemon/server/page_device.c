@@ -402,6 +402,14 @@ static void describe_gift(const struct server *self, const struct donation *p,
 	struct cycle_use use = { 0 };
 	out->total = p->total;
 	out->withdrawn = p->withdrawn;
+	out->shortfall = p->shortfall;
+	for (unsigned i = 0; i < p->loose_count; i++) {
+		const struct donor_loose *disk = &p->loose[i];
+		if (disk->trouble & (TROUBLE_FAILED | TROUBLE_DOUBT))
+			out->line[disk->receipt_line - 1] = disk->trouble & TROUBLE_FAILED
+								    ? GIFT_DISK_FAILED
+								    : GIFT_DISK_DOUBTED;
+	}
 	donor_arrival_period(p, &out->first_ms, &out->last_ms);
 	out->sensitivity = p->count ? p->device->sensitivity : 0;
 	for (unsigned i = 0; i < p->count + p->absent; i++) {

@@ -14,12 +14,6 @@
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 
-struct announcement {
-	const struct life_line *line;
-	unsigned listed;   /* the number of devices that it lists */
-	unsigned unfilled; /* the rest of its number, less the devices that were matched with it */
-};
-
 struct announcements {
 	struct announcement *at;
 	unsigned count, room;
@@ -137,7 +131,8 @@ int announcements_fill(struct donation *p)
 		if (!choice_has_year(&p->choice) || line_donation_year(a->line) == p->choice.year)
 			p->unlisted += a->unfilled;
 	}
-	free(all.at);
+	p->list = all.at;
+	p->list_count = all.count;
 	return rc;
 }
 
@@ -225,16 +220,14 @@ int lot_reconcile(const struct lives *lives, const struct parts *parts,
 	const struct donor_choice wanted = { .donor = choice->donor,
 					     .lot = choice->lot,
 					     .workshop = choice->workshop };
-	struct announcements all = { 0 };
 	struct donation p;
 	*out = (struct lot){ 0 };
 	const bool has_failed = donor_collect(lives, parts, &wanted, &p) < 0
-				|| find_announcements(&p, &all) < 0 || add_rows(&p, out) < 0;
-	for (unsigned i = 0; i < all.count; i++)
-		count_unlisted(all.at[i].line->input->event, out);
+				|| add_rows(&p, out) < 0;
+	for (unsigned i = 0; i < p.list_count; i++)
+		count_unlisted(p.list[i].line->input->event, out);
 	out->promised = p.total.announced;
 	out->clash = p.clash;
-	free(all.at);
 	donor_clear(&p);
 	return has_failed ? -1 : 0;
 }

@@ -190,6 +190,12 @@ struct donor_summary {
 
 /* --- The selection (select.c, lot_scope.c) --- */
 
+struct announcement {
+	const struct life_line *line;
+	unsigned listed;   /* the number of devices that it lists */
+	unsigned unfilled; /* the rest of its number, less the devices that were matched with it */
+};
+
 struct donation {
 	const struct lives *lives;
 	const struct parts *parts;
@@ -209,6 +215,9 @@ struct donation {
 	unsigned loose_count, loose_room;
 	const struct life_line *receipt; /* that of the choice, even if it is undone; or NULL */
 	unsigned withdrawn;              /* its lines that no longer denote a device */
+	unsigned shortfall; /* the devices without a line that were missing when it was made */
+	struct announcement *list; /* owned; those of a donor or a lot */
+	unsigned list_count;
 	struct donor_summary total;
 };
 
@@ -259,6 +268,8 @@ unsigned donor_workshops(const struct donation *p, const char **member, unsigned
 void receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIPT_LINE_SIZE]);
 /* Returns the entry that a line denotes in the list of the cited event, or NULL. */
 const Trac__Identifier *receipt_find_listed(const ProtobufCBinaryData *line, const Trac__Event *e);
+/* Returns the event that names the donor of a receipt's devices, or else their type, or NULL. */
+const struct life_line *receipt_find_donor(const struct donation *p);
 /* Writes the civil times of the first and the last arrival, or 0 if nothing has arrived. */
 void donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms);
 

@@ -46,9 +46,12 @@ int announcements_fill(struct donation *p);
 
 /* Returns the receipt with that reference, or NULL. */
 const struct life_line *receipt_find_event(const struct lives *lives, const char *reference);
+/* Returns the number in the last entry of a receipt if that cites no event, and otherwise 0. */
+unsigned receipt_read_shortfall(const Trac__ReceiptIssued *r);
 /* Returns the current version of the event that a line of p->receipt cites, or NULL if it was
- * undone. Sets *life to the index of its history, or to lives->count if it is about no device.
- * Sets *first_life likewise for the cited version, which may have another serial number. */
+ * undone or given another donor. Sets *life to the index of its history, or to lives->count if it
+ * is about no device. Sets *first_life likewise for the cited version, which may have another
+ * serial number. */
 const struct life_line *receipt_resolve(const struct donation *p, const ProtobufCBinaryData *cited,
 					unsigned *life, unsigned *first_life);
 

@@ -3,6 +3,7 @@
 
 #include "proto/donation/internal.h"
 #include "proto/event/commune.h"
+#include "proto/event/keys.h"
 #include "proto/members/registry.h"
 
 /* Limits a chain of replacements, which may be circular. */
@@ -91,6 +92,33 @@ static const struct life_line *find_cited(const struct donation *p,
 	return find_version(p->lives->other, p->lives->other_count, author, id);
 }
 
+/* Returns the cited version of an event, even if it no longer stands, or NULL. */
+static const Trac__Event *find_original(const struct donation *p, unsigned life, const uint8_t *id)
+{
+	const struct life *l = life < p->lives->count ? &p->lives->life[life] : NULL;
+	for (unsigned i = 0; i < (l ? l->line_count : p->lives->other_count); i++) {
+		const struct life_input *at = l ? l->line[i].input : p->lives->other[i].input;
+		if (at->event->id.len == EVENT_ID_SIZE
+		    && !memcmp(at->event->id.data, id, EVENT_ID_SIZE)
+		    && !strcmp(at->author, p->receipt->input->author))
+			return at->event;
+	}
+	return NULL;
+}
+
+/* A version that names no donor has that of the device's announcement. */
+static bool keeps_donor(const struct donation *p, const Trac__Event *original, unsigned life,
+			const struct life_line *line)
+{
+	const struct life_line *list =
+		life < p->lives->count
+			? life_origin(&p->lives->life[life], line->cycle).announcement
+			: NULL;
+	const char *listed = list && list != line ? event_donor(list->input->event) : NULL;
+	const char *then = event_donor(original), *now = event_donor(line->input->event);
+	return then == now || donors_agree(then ? then : listed, now ? now : listed);
+}
+
 const struct life_line *receipt_resolve(const struct donation *p, const ProtobufCBinaryData *cited,
 					unsigned *life, unsigned *first_life)
 {
@@ -99,11 +127,41 @@ const struct life_line *receipt_resolve(const struct donation *p, const Protobuf
 		const struct life_line *line = find_cited(p, cited, id, life);
 		if (i == 0)
 			*first_life = *life;
-		if (!line || line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
-			return line;
+		if (!line)
+			return NULL;
+		if (line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED) {
+			const Trac__Event *original = find_original(p, *first_life, cited->data);
+			return !original || keeps_donor(p, original, *life, line) ? line : NULL;
+		}
 		id = line->input->event->corrected->replacement.data;
 	}
 	return NULL;
+}
+
+unsigned receipt_read_shortfall(const Trac__ReceiptIssued *r)
+{
+	static const uint8_t no_event[EVENT_ID_SIZE];
+	const ProtobufCBinaryData *last = r->n_receipt_line
+						  ? &r->receipt_line[r->n_receipt_line - 1]
+						  : NULL;
+	if (!last || last->len != RECEIPT_LINE_SIZE
+	    || memcmp(last->data, no_event, EVENT_ID_SIZE) != 0)
+		return 0;
+	return (unsigned)last->data[EVENT_ID_SIZE] << 8 | last->data[EVENT_ID_SIZE + 1];
+}
+
+const struct life_line *receipt_find_donor(const struct donation *p)
+{
+	const struct life_line *found = p->loose_count ? p->loose->arrival : NULL;
+	for (unsigned i = 0; i < p->count + p->absent; i++) {
+		const struct donor_device *d = &p->device[i];
+		const struct life_line *line =
+			i < p->count ? life_origin(&p->lives->life[d->life], d->cycle).donor_line
+				     : d->announcement;
+		if (line && (!found || !event_donor(found->input->event)))
+			found = line;
+	}
+	return found;
 }
 
 void donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms)

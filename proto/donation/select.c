@@ -434,7 +434,12 @@ static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsig
 				  .cycle = l->cycle_count - 1,
 				  .state = STATE_ANNOUNCED,
 				  .announcement = line };
-	if (cycle < l->cycle_count)
+	/* A device that another donor has brought is still missing from this donor's list. */
+	const char *donor = event_donor(line->input->event), *actual = life_origin(l, cycle).donor;
+	const bool is_foreign = donor && actual && !donors_agree(donor, actual);
+	if (is_foreign && line->input->event->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+		return 0;
+	if (cycle < l->cycle_count && !is_foreign)
 		d = describe_cycle(p, life, cycle);
 	d.receipt_line = number;
 	/* A corrected serial number leaves its announcement behind, which the donor must learn. */
@@ -457,7 +462,9 @@ static int add_receipt(struct donation *p)
 	if (!p->receipt || !line_stands(p->receipt))
 		return 0;
 	const Trac__ReceiptIssued *r = p->receipt->input->event->receipt_issued;
-	for (unsigned i = 0; i < r->n_receipt_line; i++) {
+	p->shortfall = receipt_read_shortfall(r);
+	const unsigned lines = (unsigned)r->n_receipt_line - (p->shortfall > 0);
+	for (unsigned i = 0; i < lines; i++) {
 		if (add_cited(p, &r->receipt_line[i], i + 1) < 0)
 			return -1;
 	}
@@ -465,7 +472,7 @@ static int add_receipt(struct donation *p)
 		return -1;
 	for (unsigned i = 0; i < p->count; i++)
 		p->device[i].is_expected = p->device[i].announcement != NULL;
-	p->withdrawn = (unsigned)r->n_receipt_line - p->count - p->loose_count;
+	p->withdrawn = lines - p->count - p->loose_count;
 	return 0;
 }
 
@@ -500,6 +507,7 @@ void donor_clear(struct donation *p)
 	lot_scope_destroy(p->lots);
 	free(p->device);
 	free(p->loose);
+	free(p->list);
 	*p = (struct donation){ 0 };
 }
 

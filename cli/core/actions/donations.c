@@ -22,6 +22,7 @@
 struct gifts {
 	const char *home;
 	const struct donor *donor;
+	bool only_unnumbered; /* skip the events that name a donor */
 	/* The unlinked number by which the events of this action name the donor, or "". An edit may
 	 * have given some of them another. */
 	char number[TEXT_MAX + 1];
@@ -53,7 +54,8 @@ static int visit_gift(void *ctx, const char *device, const struct life_line *lin
 {
 	const struct gifts *g = ctx;
 	const char *named = event_donor(line->input->event);
-	if (named && strcmp(named, g->number) != 0)
+	if (named && strcmp(named, g->number) != 0
+	    && (g->only_unnumbered || !donor_matches(g->home, g->donor, named)))
 		return 0;
 	return g->visit(g->ctx, device, line, f);
 }
@@ -70,7 +72,7 @@ static int visit_action(struct gifts *g, const struct act_done *one, struct faul
 				     && donor_find(g->home, common, &named, &ignored) == 0
 				     && !*named.name;
 	snprintf(g->number, sizeof g->number, "%s", is_whole_action ? common : "");
-	if (*common && !is_whole_action)
+	if (*common && g->only_unnumbered && !is_whole_action)
 		return 0;
 	return act_each_device(g->home, one, visit_gift, g, f);
 }
@@ -94,8 +96,46 @@ static int each_gift(struct gifts *g, const char *name, struct fault *f)
 	return rc;
 }
 
-int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
-		struct fault *f)
+static int write_device(void *out, const char *device, const struct life_line *line,
+			struct fault *f)
+{
+	(void)line;
+	(void)f;
+	write_format(out, "%s\n", device);
+	return 0;
+}
+
+/* Nothing distinguishes two private donors of one name, so their actions are never joined. */
+static int write_gifts(const char *home, const struct act_done *one, const char *name,
+		       bool with_missing, struct buffer *out, struct fault *f)
+{
+	char common[TEXT_MAX + 1];
+	struct donor donor;
+	struct donations all;
+	struct gifts g = { .home = home, .donor = &donor, .visit = write_device, .ctx = out };
+	read_common_donor(one, common);
+	/* The number distinguishes two donors of one name. */
+	if (donor_find(home, *name ? name : common, &donor, f) < 0
+	    && (!*common || donor_find(home, common, &donor, f) < 0))
+		return -1;
+	int rc = donations_ask(&all, home, &donor, 0, f);
+	const bool is_private = all.donor.type == TRAC__DONOR_TYPE__INDIVIDUAL
+				|| strstr(one->answers, "donor_type=individual");
+	if (rc == 0 && *name && !is_private)
+		rc = each_gift(&g, name, f);
+	else if (rc == 0 && !one->undone_by)
+		rc = act_write_devices(home, one, out, f);
+	for (unsigned i = 0; with_missing && !is_private && out->used && i < all.count; i++) {
+		/* A list would select the earlier cycle of a device that is expected again. */
+		if (!all.at[i].has_arrived && !all.at[i].is_expected_again)
+			write_format(out, "%s\n", all.at[i].device);
+	}
+	donations_clear(&all);
+	return rc;
+}
+
+int act_devices(const char *home, const char *id, bool with_missing, struct buffer *out,
+		char name[TEXT_MAX + 1], struct fault *f)
 {
 	struct acts found = { .home = home, .with_recipients = true };
 	struct people book;
@@ -109,6 +149,8 @@ int act_devices(const char *home, const char *id, struct buffer *out, char name[
 			       "the hand-over or other action that you selected is too old, so the "
 			       "list of its devices is no longer available. Specify the devices "
 			       "yourself");
+	else if (rc == 0 && is_gift(one))
+		rc = write_gifts(home, one, name, with_missing, out, f);
 	else if (rc == 0 && !one->undone_by)
 		rc = act_write_devices(home, one, out, f);
 	people_close(&book);
@@ -180,8 +222,9 @@ static const struct life_line *read_origin(const struct life *l, const struct do
 			     && l->cycle[d->cycle].fate > STATE_COLLECTED;
 	const struct device_origin o = life_origin(l, d->cycle + is_next);
 	const struct life_line *received = life_find_first(l, d->cycle, EVENT_KIND(RECEIVED));
-	if (o.announcement)
-		row->listed_ms = civil_ms(o.announcement);
+	row->is_expected_again = is_next;
+	if (o.announcement || d->announcement)
+		row->listed_ms = civil_ms(o.announcement ? o.announcement : d->announcement);
 	snprintf(row->lot, sizeof row->lot, "%s", o.lot ? o.lot : "");
 	if (!*type && o.donor)
 		*type = (int)o.donor_type;
@@ -229,6 +272,19 @@ static int add_disk(struct collection *c, const struct donor_loose *disk, struct
 	return add_row(c, &row, disk->arrival, f);
 }
 
+static int add_list(struct donations *d, const struct announcement *a, struct fault *f)
+{
+	const char *lot = a->line->input->event->lot;
+	if (!ARRAY_MORE(d->list, d->list_count, d->list_room))
+		return fault_set(f, FAULT_IO, "no memory");
+	struct donor_row *row = &d->list[d->list_count++];
+	*row = (struct donor_row){ .listed_ms = civil_ms(a->line),
+				   .summary.announced = a->unfilled };
+	snprintf(row->lot, sizeof row->lot, "%s", lot ? lot : "");
+	entry_name(a->line, row->entry);
+	return 0;
+}
+
 static int add_view(struct collection *c, const struct view *v, struct donor_choice choice,
 		    struct fault *f)
 {
@@ -242,6 +298,8 @@ static int add_view(struct collection *c, const struct view *v, struct donor_cho
 		rc = add_device(c, &all, &all.device[i], f);
 	for (unsigned i = 0; rc == 0 && i < all.loose_count; i++)
 		rc = add_disk(c, &all.loose[i], f);
+	for (unsigned i = 0; rc == 0 && i < all.list_count; i++)
+		rc = all.list[i].unfilled ? add_list(c->out, &all.list[i], f) : 0;
 	const struct donor_summary unlisted = donor_summary(&all, NULL);
 	donor_summary_add(&c->out->unlisted, &unlisted);
 	c->out->is_cut |= v->bundle.message->cut;
@@ -335,7 +393,7 @@ int donations_ask(struct donations *d, const char *home, const struct donor *don
 	struct collection c = { d, home, 0, json_object(), json_object(), json_object() };
 	struct gifts g = { .home = home,
 			   .donor = donor,
-
+			   .only_unnumbered = true,
 			   .visit = note_arrival,
 			   .ctx = &c };
 	struct donor_names names;
@@ -357,6 +415,7 @@ int donations_ask(struct donations *d, const char *home, const struct donor *don
 void donations_clear(struct donations *d)
 {
 	free(d->at);
+	free(d->list);
 	*d = (struct donations){ 0 };
 }
 

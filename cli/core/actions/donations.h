@@ -20,10 +20,11 @@ struct donor_row {
 	unsigned trouble; /* enum donor_trouble */
 	unsigned locks;
 	bool has_arrived;
-	bool is_given_up; /* it was announced, and will not come */
-	bool is_in_year;  /* it belongs on the certificate of the year */
-	bool is_current;  /* nobody has given it again since */
-	unsigned source;  /* the sources are numbered in the order above */
+	bool is_given_up;       /* it was announced, and will not come */
+	bool is_expected_again; /* It is missing, but the network has had it before. */
+	bool is_in_year;        /* it belongs on the certificate of the year */
+	bool is_current;        /* nobody has given it again since */
+	unsigned source;        /* the sources are numbered in the order above */
 };
 
 struct donations {
@@ -32,6 +33,9 @@ struct donations {
 	unsigned count, room;
 	struct donor_row *at;          /* owned */
 	struct donor_summary unlisted; /* announced without a serial number, and not received */
+	struct donor_row
+		*list; /* owned; their announcements, with the number in summary.announced */
+	unsigned list_count, list_room;
 	bool is_cut;        /* an answer of tracd was too large, so devices are missing */
 	struct reach reach; /* of all answers of tracd */
 	/* The donor field by which events alone yield all devices of the year, or "". */
@@ -49,8 +53,9 @@ int donation_find_name(const char *home, const struct life_line *line, char out[
 		       struct fault *f);
 
 /* For documents: appends the devices of an action, one on each line, and writes the name of who
- * received or gave them, or "". */
-int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
-		struct fault *f);
+ * received or gave them, or "". An organisation's gift also has its other gifts, and on request its
+ * missing devices. */
+int act_devices(const char *home, const char *id, bool with_missing, struct buffer *out,
+		char name[TEXT_MAX + 1], struct fault *f);
 
 #endif

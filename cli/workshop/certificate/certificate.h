@@ -37,6 +37,7 @@ struct choice_request {
 	const char *receipt;       /* the reference of a receipt */
 	const char *const *device; /* identifiers */
 	unsigned device_count;
+	bool with_missing; /* An arrival also selects its donor's missing devices. */
 };
 
 /* A validated request. It points into itself, so it cannot be copied. */

@@ -144,6 +144,18 @@ static int read_frame(struct proof_work *w, struct fault *f)
 	return read_logo(w, w->request->logo, f);
 }
 
+/* Versions up to 1.2.0 know no receipts, and verify such a certificate as that of a list. */
+static void list_receipt(const struct donation *p, struct buffer *pdf)
+{
+	for (unsigned i = 0; i < p->count; i++)
+		write_format(pdf, "%% device %s\n", p->device[i].name);
+	for (unsigned i = 0; i < p->loose_count; i++)
+		write_format(pdf, "%% device %s\n", p->loose[i].part->said);
+	/* Without any entry, they would select the donor's year. */
+	if (!p->count && !p->loose_count)
+		write_format(pdf, "%% device -\n");
+}
+
 /* Has tracd sign the hashes of both files and appends the note to the PDF. */
 static int sign(struct proof_work *w, struct fault *f)
 {
@@ -151,6 +163,8 @@ static int sign(struct proof_work *w, struct fault *f)
 	Trac__ProofRequest proof = TRAC__PROOF_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	proof_shape_add(&w->pdf, &w->frame);
+	if (w->proof.receipt)
+		list_receipt(&w->proof, &w->pdf);
 	proof_summary_write(&w->proof, w->frame.attested.device_count, &w->pdf);
 	hash_bytes(w->pdf.data, w->pdf.used, &document);
 	proof.has_document_sha256 = proof.has_bundle_sha256 = proof.has_year = true;

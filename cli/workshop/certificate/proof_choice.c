@@ -16,6 +16,7 @@
 #include "proto/device/device.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
+#include "proto/event/keys.h"
 #include "proto/event/value.h"
 
 int choice_number(const char *name, const char *text, uint64_t least, uint64_t most,
@@ -178,13 +179,13 @@ static int choice_list(struct proof_choice *p, const char *path, const char *hom
 	return rc < 0 ? fault_prefix(f, "%s", path) : 0;
 }
 
-static int choice_act(struct proof_choice *p, const char *home, const char *id,
+static int choice_act(struct proof_choice *p, const char *home, const struct choice_request *r,
 		      char name[TEXT_MAX + 1], struct fault *f)
 {
 	struct buffer list;
 	char *at, *line;
 	buffer_init(&list, LOOKUP_LIST_MAX * (TEXT_MAX + 1));
-	int rc = act_devices(home, id, &list, name, f);
+	int rc = act_devices(home, r->act, r->with_missing, &list, name, f);
 	write_u8(&list, 0);
 	at = (char *)list.data;
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
@@ -270,9 +271,34 @@ static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 		return -1;
 	p->choice.donor = p->donor;
 	p->name = found > 0 ? typed : donors_name(home, p->donor, p->known) ? p->known : NULL;
-	if (p->choice.receipt)
-		return 0;
 	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
+}
+
+/* A receipt determines its donor, so a typed one is only checked. */
+static int take_receipt_donor(struct proof_choice *p, const char *home, struct fault *f)
+{
+	const char *typed = p->choice.donor;
+	struct donation gift = { 0 };
+	struct donor donor;
+	struct query q;
+	int rc = choice_ask(p, home, &q, f) < 0 ? -1 : proof_collect(&q, &p->choice, &gift, f);
+	const struct life_line *line = rc == 0 ? receipt_find_donor(&gift) : NULL;
+	const char *named = line ? event_donor(line->input->event) : NULL;
+	snprintf(p->donor, sizeof p->donor, "%s", named ? named : "");
+	if (line)
+		rc = donation_find_name(home, line, p->known, f);
+	p->choice.donor = named ? p->donor : NULL;
+	p->name = *p->known && strcmp(p->known, p->donor) != 0 ? p->known : NULL;
+	donor_clear(&gift);
+	query_clear(&q);
+	if (rc < 0 || !line || !typed || is_same_donor(p->donor, typed))
+		return rc;
+	if (donor_find(home, typed, &donor, f) < 0)
+		return -1;
+	if (donor_matches(home, &donor, named ? p->donor : p->known))
+		return 0;
+	return fault_set(f, FAULT_USAGE, "receipt %s is not for the donor \"%s\". Check the "
+			 "reference, or omit --donor", p->choice.receipt, typed);
 }
 
 int choice_read(struct proof_choice *p, const struct choice_request *r, const char *home,
@@ -289,7 +315,7 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 	if (check_request(r, f) < 0
 	    || (r->year && choice_number("year", r->year, 2000, 2999, &year, f) < 0)
 	    || (r->list && choice_list(p, r->list, home, f) < 0)
-	    || (r->act && choice_act(p, home, r->act, p->known, f) < 0))
+	    || (r->act && choice_act(p, home, r, p->known, f) < 0))
 		return -1;
 	for (unsigned i = 0; i < r->device_count; i++) {
 		if (choice_add(p, r->device[i], f) < 0)
@@ -299,7 +325,8 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 	c->year = (unsigned)year;
 	c->device = p->device;
 	choice_label(c, p->label);
-	if (c->donor && take_donor(p, home, f) < 0)
+	if (c->receipt ? take_receipt_donor(p, home, f) < 0
+		       : c->donor && take_donor(p, home, f) < 0)
 		return -1;
 	if (!c->donor)
 		c->donor = p->label;

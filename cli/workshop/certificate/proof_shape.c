@@ -232,6 +232,9 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 				"the data stored after the last page of the PDF is damaged. Ask "
 				"the sender for the file again");
 	}
+	/* The list of a receipt's devices is only for older versions. */
+	if (s->frame.choice.receipt)
+		s->frame.choice.device_count = 0;
 	const char *words = strstr(s->version, " words ");
 	s->frame.choice.uses_old_rules = !words
 		|| strtoul(words + strlen(" words "), NULL, 10) < WORDS_OF_RULES;

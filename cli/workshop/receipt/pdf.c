@@ -27,6 +27,7 @@ enum { MISSING = LOT_TYPES + 1, WITHDRAWN, GROUPS };
 struct sheet {
 	struct pdf *pdf;
 	const struct receipt *receipt;
+	struct donor donor; /* without a name that the font lacks */
 	struct page words;
 	char contact[NOTICE_MAX + 1];
 	unsigned count;
@@ -89,7 +90,7 @@ static void describe_device(struct sheet *s, const struct donor_device *d)
 static void describe_lines(struct sheet *s)
 {
 	const struct donation *p = &s->receipt->gift;
-	s->count = (unsigned)p->receipt->input->event->receipt_issued->n_receipt_line;
+	s->count = p->count + p->absent + p->loose_count + p->withdrawn;
 	for (unsigned i = 0; i < s->count; i++)
 		s->row[i].group = WITHDRAWN;
 	for (unsigned i = 0; i < p->count + p->absent; i++)
@@ -172,6 +173,11 @@ static void put_devices(const struct sheet *s)
 	}
 	for (unsigned group = s->count <= LISTED_MAX ? MISSING : 0; group < GROUPS; group++)
 		put_group(s, group);
+	if (s->receipt->gift.shortfall)
+		put_row(s, MISSING, s->receipt->gift.shortfall,
+			dngettext("trac", "announced without a serial number",
+				  "announced without a serial number", s->receipt->gift.shortfall),
+			_("Missing when the receipt was made"));
 }
 
 static void put_list(const struct sheet *s)
@@ -231,7 +237,7 @@ static void put_head(const struct sheet *s)
 static void put_facts(const struct sheet *s)
 {
 	const struct pdf_style value = { .size = 13, .is_bold = true };
-	const struct donor *donor = &s->receipt->donor;
+	const struct donor *donor = &s->donor;
 	const struct donor_summary *t = &s->receipt->gift.total;
 	const float top = pdf_y(s->pdf), third = 423;
 	char number[CELL_SIZE], first[NUMBER_ROOM], last[NUMBER_ROOM];
@@ -239,9 +245,10 @@ static void put_facts(const struct sheet *s)
 	format_number(donor->number, number);
 	put(s, &secondary, PDF_MARGIN, SECOND_X, "%s", _("Donor"));
 	put(s, &value, PDF_MARGIN, SECOND_X - 10, "%s",
-	    *donor->name ? donor->name
-	    : *number    ? number
-			 : "–");
+	    *donor->name              ? donor->name
+	    : *number                 ? number
+	    : *s->receipt->donor.name ? "........................................"
+				      : "–");
 	const char *type = word_label(&trac__donor_type__descriptor, donor->type, s->words.french);
 	put(s, &secondary, PDF_MARGIN, SECOND_X, "%s",
 	    *donor->name && *number ? number
@@ -254,7 +261,7 @@ static void put_facts(const struct sheet *s)
 	if (t->loose)
 		put(s, &value, SECOND_X, third, "%u %s", t->loose,
 		    name_group(s, LOT_TYPES, t->loose));
-	if (t->announced)
+	if (t->announced && !s->receipt->gift.shortfall)
 		put(s, &secondary, SECOND_X, third,
 		    dngettext("trac", "%u announced", "%u announced", t->announced), t->announced);
 	bottom = end_column(s, top, bottom);
@@ -386,7 +393,7 @@ static int lay_out(struct sheet *s, struct buffer *out, struct fault *f)
 	if (s->count > LISTED_MAX)
 		put_list(s);
 	snprintf(foot, sizeof foot, "%s %s%s%s", _("Receipt"), r->reference,
-		 *donor_title(&r->donor) ? " · " : "", donor_title(&r->donor));
+		 *donor_title(&s->donor) ? " · " : "", donor_title(&s->donor));
 	return pdf_finish(s->pdf, foot, out, f);
 }
 
@@ -422,6 +429,9 @@ int receipt_write_pdf(const struct receipt *r, bool french, struct buffer *out, 
 		return fault_set(f, FAULT_IO, "not enough memory");
 	s->pdf = pdf_create(_("Donation receipt"), french);
 	s->receipt = r;
+	s->donor = r->donor;
+	if (!pdf_can_print(s->donor.name, pdf_has_unicode_font()))
+		*s->donor.name = '\0';
 	s->words.french = french;
 	const int rc = s->pdf ? lay_out(s, out, f) : fault_set(f, FAULT_IO, "not enough memory");
 	pdf_destroy(s->pdf);

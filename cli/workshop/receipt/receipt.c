@@ -106,13 +106,9 @@ static int load(struct receipt *r, const char *home, const char *reference, stru
 
 int receipt_open(struct receipt *r, const char *home, const char *reference, struct fault *f)
 {
-	const struct donation *p = &r->gift;
 	if (load(r, home, reference, f) < 0)
 		return -1;
-	const struct life_line *line = p->loose_count ? p->loose->arrival : NULL;
-	for (unsigned i = 0; !line && i < p->count + p->absent; i++)
-		line = life_origin(&p->lives->life[p->device[i].life], p->device[i].cycle)
-			       .donor_line;
+	const struct life_line *line = receipt_find_donor(&r->gift);
 	if (line && find_donor(home, line, &r->donor, f) < 0)
 		return -1;
 	return r->is_cancelled ? 0 : find_link(r, home, f);
@@ -186,14 +182,18 @@ static bool is_own(const struct selection *s, const struct donor_row *row)
 	return !strncmp(row->entry, s->member, size) && row->entry[size] == '/';
 }
 
-/* A missing device belongs to this gift unless it is of another lot, or of an abandoned list. */
+/* Missing devices belong to this gift if they share a lot or a list with an arrival. A list is the
+ * announcements of one day. A bare number applies to the arrivals of the following year. */
 static bool is_expected_with(const struct donor_row *missing, const struct donor_row *arrival,
 			     unsigned count)
 {
 	for (const struct donor_row *end = arrival + count; arrival < end; arrival++) {
-		if ((!*missing->lot || lot_is(arrival->lot, missing->lot))
-		    && (!missing->is_given_up
-			|| missing->listed_ms / DAY_MS == arrival->listed_ms / DAY_MS))
+		const int64_t days = arrival->listed_ms / DAY_MS - missing->listed_ms / DAY_MS;
+		const bool shares_list = arrival->summary.announced && days >= 0
+					 && days <= (*missing->device ? 0 : 365);
+		if (*missing->lot
+			    ? lot_is(arrival->lot, missing->lot) && (!missing->is_given_up || !days)
+			    : shares_list)
 			return true;
 	}
 	return false;
@@ -231,6 +231,11 @@ static int select_rows(struct selection *s, const char *lot, struct fault *f)
 		arrivals += row.has_arrived;
 	}
 	d->count = kept;
+	for (unsigned i = 0; i < d->list_count; i++) {
+		if (is_own(s, &d->list[i]) && is_expected_with(&d->list[i], d->at, arrivals))
+			s->out->shortfall += d->list[i].summary.announced;
+	}
+	s->out->may_join_namesakes = d->donor.type == TRAC__DONOR_TYPE__INDIVIDUAL && kept > 1;
 	return 0;
 }
 
@@ -392,11 +397,12 @@ static void limit_items(struct receipt_proposal *p)
 		return;
 	}
 	qsort(p->item, p->count, sizeof *p->item, compare_items);
-	if (p->count <= EVENT_LIST_MAX)
+	const unsigned most = EVENT_LIST_MAX - (p->shortfall > 0);
+	if (p->count <= most)
 		return;
-	p->left = p->count - EVENT_LIST_MAX;
-	p->count = EVENT_LIST_MAX;
-	p->missing = p->missing < EVENT_LIST_MAX ? p->missing : EVENT_LIST_MAX - 1;
+	p->left = p->count - most;
+	p->count = most;
+	p->missing = p->missing < most ? p->missing : most - 1;
 	memmove(p->item + p->count - p->missing, p->item + arrivals, p->missing * sizeof *p->item);
 }
 
@@ -419,7 +425,7 @@ int receipt_propose(const struct receipt_request *q, struct receipt_proposal *ou
 	home_member(q->home, s.member);
 	int rc = read_request(&s, q, f);
 	snprintf(out->donor, sizeof out->donor, "%s", donor_title(&s.donor));
-	if (rc == 0 && *out->donor)
+	if (rc == 0 && *out->donor && !(q->action && s.donor.type == TRAC__DONOR_TYPE__INDIVIDUAL))
 		rc = select_rows(&s, typed_lot(q->home, q->lot, lot), f);
 	for (unsigned i = 0; rc == 0 && i < s.rows.count; i += LOOKUP_LIST_MAX)
 		rc = add_items(&s, i, f);
@@ -491,6 +497,11 @@ int receipt_issue(const char *home, const struct receipt_proposal *p, char refer
 	body.has_receipt_nonce = true;
 	body.receipt_nonce = (ProtobufCBinaryData){ EVENT_ID_SIZE, nonce.b };
 	body.n_receipt_line = p->count;
+	const unsigned number = p->shortfall < UINT16_MAX ? p->shortfall : UINT16_MAX;
+	uint8_t shortfall[RECEIPT_LINE_SIZE] = { [EVENT_ID_SIZE] = (uint8_t)(number >> 8),
+						 (uint8_t)number };
+	if (number)
+		line[body.n_receipt_line++] = (ProtobufCBinaryData){ sizeof shortfall, shortfall };
 	body.receipt_line = line;
 	return send_event(home, &body, reference, f);
 }

@@ -39,7 +39,9 @@ struct receipt_proposal {
 	 * are already on a receipt. */
 	struct receipt_item *item;
 	unsigned count, room, missing;
-	unsigned left; /* the devices that need a further receipt */
+	unsigned shortfall;      /* the missing devices that were announced only by their number */
+	bool may_join_namesakes; /* Several devices were selected by a private person's name. */
+	unsigned left;           /* the devices that need a further receipt */
 	/* The receipts that cite these devices: true for the reference of each that has one of the
 	 * arrivals, and false for the others, such as cancelled ones. */
 	json_t *earlier;
