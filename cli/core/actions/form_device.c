@@ -229,7 +229,12 @@ bool form_may_be_disk(const struct form *form, const struct kind *k)
 {
 	const struct form_known *known = &form->known;
 	const char *maker = fields_value(&known->ident, "maker");
-	return known->is_new && !known->is_device && fields_value(&known->ident, "serial")
+	/* A serial number of nine characters may have the check character of a label by chance. */
+	const bool is_serial = fields_value(&known->ident, "serial")
+			       || (k && k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED
+				   && !*form->typed_kind && fields_value(&known->ident, "label")
+				   && !strchr(form->typed, '-'));
+	return known->is_new && !known->is_device && is_serial
 	       && ((k && form_is_of_disk(k))
 		   || ident_is_disk_like(form->typed, maker ? maker : ""));
 }

@@ -187,7 +187,7 @@ static int open_event(const struct target *t, const struct correction_request *q
 	if (!correction_can_edit(e))
 		return fault_set(
 			f, FAULT_INPUT,
-			"%s cannot be edited, because it is a correction, a merge, or a wipe "
+			"%s cannot be edited, because it is a correction, a merge, a receipt, or a wipe "
 			"with a report. Undo it, and record what is right",
 			t->reference);
 	return copies_read_whole(q->by.home, e, whole, f);

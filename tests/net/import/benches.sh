@@ -161,7 +161,7 @@ case_ocs_windows_disk_model() {
 case_intune_category() {
 	import --map r.map --date 2026-12-01 devices.csv
 	imported '.recorded == 2 and .waiting == 0'
-	device 5CG8INTUN7 '.type == null'
+	device 5CG8INTUN7 '.type == "laptop"' # by its model
 }
 case_mac_since_m2() {
 	import --date 2026-12-01 mac.txt

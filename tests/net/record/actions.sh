@@ -35,6 +35,9 @@ succeeds_after_one_error() {
 	[ "$(field alpha own_size)" -gt "$size" ] || fail "record $*: nothing was recorded"
 }
 
+say "the serial number of a disk may look like a label"
+succeeds_after_one_error medium_received WX12A1129
+
 say "every action and kind is recorded after at most one error, in both languages"
 mapfile -t words < <("$BIN/trac" --complete record '')
 [ ${#words[@]} -gt 55 ] || fail "too few kinds and actions: ${words[*]}"
@@ -51,7 +54,7 @@ for language in en fr; do
 			wait_for 30 "alpha knows of the shipment" shows alpha "$serial" transfer_sent
 			set -- "$serial"
 			;;
-		disk_received | medium_received) set -- "WX12A$((++n))" ;;
+		disk_received | medium_received) set -- "WX12AB$((++n))" ;;
 		handed_back)
 			succeeds_after_one_error given "$serial"
 			succeeds_after_one_error returned "$serial"
