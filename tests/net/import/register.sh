@@ -112,7 +112,7 @@ outcome '[.in_stock, .sold, .alarms, .new] == [0, 2, 0, 2]'
 rec sold 5CG8314NNN 1 price=4 "${HOUSEHOLD[@]}" &>/dev/null
 change 's/;3$/;2/; /14NNN/s/Prêté\(.*\)/Vendu\14/'
 outcome '[.new, .corrected] == [0, 1]'
-change '1s/$/;Remarques/; 2,$s/$/;/; s/15PPP/15QQQ/'
+change '1s/$/;Remarques/; 2,9s/$/;/; s/15PPP/15QQQ/'
 outcome '[.new, .corrected] == [0, 3]'
 change '/15QQQ/s/2024/2025/g'
 refused 65 'with other dates' import
