@@ -54,7 +54,7 @@ def check_tray(shop):
 
     assert shop.post('/act', dict(form, device=devices)), shop.last_reply
     assert donor_of(shop, 'PF7000XY7') == TOWN
-    assert certified(shop, '--act', form['id']) == 2
+    assert certified(shop, '--act', form['id']) == 4, 'two have arrived, and two are missing'
     assert certified(shop, '--donor', 'mairie de labege') == 2
     page = text(shop.main('/donors/' + TOWN))
     expect('Mairie de Labège local authority · SIRET 213 103 955 00018', page)
