@@ -222,27 +222,6 @@ static int check_proved(const struct proof_work *w, struct fault *f)
 	return 0;
 }
 
-int proof_collect(const struct query *query, const struct donor_choice *choice,
-		  struct donation *out, struct fault *f)
-{
-	char label[TEXT_MAX + 1], member[MEMBER_NAME_MAX + 1] = "";
-	struct donor_choice c = *choice;
-	choice_label(choice, label);
-	if (c.donor && !strcmp(c.donor, label))
-		c.donor = NULL;
-	if (!c.issuer && query->view.home)
-		home_member(query->view.home, member);
-	c.workshop = c.issuer ? c.issuer : member;
-	if (donor_collect(&query->view.lives, &query->view.parts, &c, out) < 0)
-		return fault_set(f, FAULT_IO, "not enough memory for the devices of a certificate");
-	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
-	if (out->clash == CLASH_WORKSHOPS)
-		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, c.lot);
-	if (out->clash == CLASH_DONORS && !c.for_next)
-		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_DONORS, c.lot);
-	return 0;
-}
-
 /* Says which disks a device had, what became of them, or who took the device as waste. */
 static bool is_printed(const Trac__Event *e)
 {

@@ -8,6 +8,7 @@
 #include "cli/core/actions/act.h"
 #include "cli/core/actions/donations.h"
 #include "cli/core/client/client.h"
+#include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
@@ -272,6 +273,27 @@ static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 	p->choice.donor = p->donor;
 	p->name = found > 0 ? typed : donors_name(home, p->donor, p->known) ? p->known : NULL;
 	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
+}
+
+int proof_collect(const struct query *query, const struct donor_choice *choice,
+		  struct donation *out, struct fault *f)
+{
+	char label[TEXT_MAX + 1], member[MEMBER_NAME_MAX + 1] = "";
+	struct donor_choice c = *choice;
+	choice_label(choice, label);
+	if (c.donor && !strcmp(c.donor, label))
+		c.donor = NULL;
+	if (!c.issuer && query->view.home)
+		home_member(query->view.home, member);
+	c.workshop = c.issuer ? c.issuer : member;
+	if (donor_collect(&query->view.lives, &query->view.parts, &c, out) < 0)
+		return fault_set(f, FAULT_IO, "not enough memory for the devices of a certificate");
+	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
+	if (out->clash == CLASH_WORKSHOPS)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, c.lot);
+	if (out->clash == CLASH_DONORS && !c.for_next)
+		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_DONORS, c.lot);
+	return 0;
 }
 
 /* A receipt determines its donor, so a typed one is only checked. */
