@@ -313,11 +313,23 @@ static bool has_disks(const struct life *l)
 		   || l->type == TRAC__DEVICE_TYPE__DEVICE_OTHER);
 }
 
-/* Says how a device was erased whose storage nobody named. */
-static void print_nameless(const struct brief *b, const struct life *l)
+/* Returns a wipe or destruction that counts for a device's unnamed storage, preferably a doubtful
+ * one, or NULL. In a dispute, it may belong to the other version of the history. */
+static const struct life_line *find_unnamed_erasure(const struct parts *p, unsigned life)
 {
-	const uint64_t wipes = EVENT_KIND(DATA_ERASED) | EVENT_KIND(MEDIUM_DESTROYED);
-	const struct life_line *by = life_find_last(l, ANY_CYCLE, wipes);
+	const struct life_line *by = NULL;
+	for (unsigned i = 0; i < p->unnamed_count && !(by && by->doubts); i++) {
+		if (p->unnamed[i].device == life && p->unnamed[i].by)
+			by = p->unnamed[i].by;
+	}
+	return by;
+}
+
+/* Says how a device was erased whose storage nobody named. */
+static void print_nameless(const struct brief *b, unsigned life)
+{
+	const struct life *l = &b->view->lives.life[life];
+	const struct life_line *by = find_unnamed_erasure(&b->view->parts, life);
 	const bool erased = by && by->input->event->body_case == TRAC__EVENT__BODY_DATA_ERASED;
 	struct buffer data;
 	buffer_init(&data, BRIEF_TEXT_MAX / 2);
@@ -459,7 +471,7 @@ void brief_disks(const struct brief *b, unsigned life)
 		else if (!all && l->data == DATA_NO_MEDIUM)
 			say(b, INK_PLAIN, _("Disks: %s"), _("none installed"));
 		else if (!all && l->data != DATA_UNKNOWN)
-			print_nameless(b, l);
+			print_nameless(b, life);
 	}
 	/* where no line names the storage, what to do about it stands below that of the device */
 	for (unsigned i = 0; i < p->unnamed_count && !has_disks(l); i++) {

@@ -69,4 +69,12 @@ assert_json '.erased == 3 and .distributed == 1 and .disputed == []' \
 	certificate alpha $one $two $three
 indicator_is hub I01 4
 indicator_is beta I03t 2
+
+say "a disputed version cites the sender's wipe of a disk without a serial number"
+arrive alpha 5CG8205AAA 02
+tell alpha 5CG8205AAA 03 data_erased medium.type=hdd level=clear technique=overwrite tool=nwipe \
+	verification=no_verification result=success
+tell beta 5CG8205AAA 05 received origin=network
+settle
+says "Storage: erased on 2026-03-03, not verified" trac beta show 5CG8205AAA
 check_all
