@@ -140,6 +140,8 @@ static bool is_partly_recorded(const struct figure *g, const uint64_t m[MEASURE_
 		return group->is_partial[optional];
 	if (g->numerator == MEASURE_WEIGHED_GRAMS)
 		return m[MEASURE_WEIGHED] < m[MEASURE_DISTRIBUTED];
+	if (g->numerator == MEASURE_WEEE_GRAMS)
+		return m[MEASURE_WEEE] && !m[MEASURE_WEEE_GRAMS];
 	return g->numerator == MEASURE_CARBON && !m[MEASURE_CARBON_KNOWN] && m[MEASURE_DISTRIBUTED];
 }
 
