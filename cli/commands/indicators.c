@@ -71,7 +71,7 @@ static void print_horizon(struct context *c, const struct indicator_table *a)
 		wrap_format(c->out, _("hand-overs for which this node lacks the recipient's "
 				      "département and category: %s\n"
 				      "  (workshops send these details only to hubs, on the 3rd of "
-				      "the month after the hand-over)\n"),
+				      "each month, for past months)\n"),
 			    number_text(r->all_unattributed, c->french, n[2]));
 	if (r->any_silent)
 		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "

@@ -184,8 +184,8 @@ const char *dispute_advice(const struct dispute *d, const char *member)
 			"device or the disk, record its arrival with a date before this event.");
 	return kind == DISPUTE_DEVICE
 		       ? _("Check the serial number, and undo the event if it is wrong. If it is "
-			   "right, ask the other workshop to confirm the shipment. Your own work "
-			   "counts meanwhile.")
+			   "right, ask the other workshop to go online, and to confirm the shipment if "
+			   "it has recorded none. Your own work counts meanwhile.")
 		       : _("Check the serial number of the disk, and undo the event if it is wrong. "
 			   "If it is right, ask the other workshop to record the removal of the disk.");
 }

@@ -118,6 +118,11 @@ const char *listing_value(const char *field, bool is_date, const char *value, bo
 	const int type = strcmp(field, "device_type") ? 0 : word_value(types, value);
 	if (is_date && civil_parse(value, 0, &day) == 0)
 		return date_text(civil_to_ms(&day), day.zone_minutes, french, date);
+	/* A price with a decimal sign is in euros. */
+	const char *cents = strcmp(field, "price_cents") ? NULL : strpbrk(value, ",.");
+	if (cents && snprintf(date, TIME_TEXT, french ? "%.*s,%s €" : "%.*s.%s EUR",
+			      (int)(cents - value), value, cents + 1) < TIME_TEXT)
+		return date;
 	return type > 0 ? word_label(types, type, french) : value;
 }
 

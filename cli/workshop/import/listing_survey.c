@@ -71,7 +71,8 @@ static void survey_cell(const struct list *l, struct survey *all, unsigned k)
 	}
 	if (!s->field && c->passed != PASSED_UNKNOWN)
 		return;
-	s->denials += CONTAINS(text, "chec", "chou", "fail", "erreur", "error");
+	s->denials += CONTAINS(text, "échec", "Échec", "echec", "e\u0301chec", "chou", "fail",
+			       "erreur", "error");
 	if (strlen(text) > 1 && strpbrk(text, "0123456789"))
 		return;
 	const char *result = cell_result(text), *status = register_known_status(text);

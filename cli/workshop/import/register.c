@@ -74,7 +74,8 @@ static int clean_row(struct register_import *r, struct register_row *row, struct
 	}
 	return *row->key ? recording_keep_maker(cells, f)
 			 : fault_set(f, FAULT_INPUT,
-				     "the row does not identify a device. Add its serial number");
+				     "the row does not identify a device. Add its serial number, "
+				     "or a column of inventory numbers");
 }
 
 /* Returns 1, 0 at the end of the list, or -1. */

@@ -191,6 +191,23 @@ static const struct life_line *find_correction(const struct view *v, const struc
 	return found;
 }
 
+/* Returns true if an edit has moved the event with this id to another serial number. */
+static bool is_moved(const struct view *v, const uint8_t id[EVENT_ID_SIZE])
+{
+	const struct life_line *first = known_event(&v->lives, id), *line = first;
+	for (unsigned k = 0; k < v->count && line && !line_stands(line); k++) {
+		const struct life_line *correction = find_correction(v, line);
+		const Trac__Corrected *c = correction ? correction->input->event->corrected : NULL;
+		if (!c || c->replacement.len != EVENT_ID_SIZE
+		    || has_mark(correction, ROW_CORRECTION))
+			return false;
+		line = known_event(&v->lives, c->replacement.data);
+	}
+	const char *from = first ? event_device(first->input->event) : NULL;
+	const char *to = line ? event_device(line->input->event) : NULL;
+	return from && (!to || strcmp(from, to) != 0);
+}
+
 /* Finds what became of an event with this content, and advances the step's id to an unused one. */
 static enum step_state find_state(const struct view *v, struct row_step *s, unsigned kind,
 				  const struct life_line *own)
@@ -204,7 +221,8 @@ static enum step_state find_state(const struct view *v, struct row_step *s, unsi
 		if (state == STEP_RECORDED || line_stands(line)
 		    || (own && event_id_is_copy(id_of(own), s->id)))
 			state = STEP_RECORDED;
-		else if (own || (correction && has_mark(correction, ROW_CORRECTION)))
+		else if (own || (correction && has_mark(correction, ROW_CORRECTION))
+			 || is_moved(v, s->id))
 			state = STEP_UNKNOWN;
 		else
 			state = view_is_replaced(v, line->input) ? STEP_EDITED : STEP_UNDONE;
@@ -353,6 +371,12 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 			"the last import recorded this device with other dates. If it came back, "
 			"keep a row for each stay. Otherwise, first import a row with the earlier arrival "
 			"and the later exit");
+	if (!stay.from && (is_moved(v, p->step->id) || is_moved(v, p->row->arrival)))
+		return fault_set(
+			f, FAULT_INPUT,
+			"the number %s was corrected after an earlier import. Write the new number "
+			"in the row. If the row is another device, record its arrival first",
+			p->row->key);
 	if (arrival && stay.has_other && is_renamed(p, arrival))
 		return fault_set(f, FAULT_INPUT,
 				 "the device %s is recorded with another number or maker. Correct "

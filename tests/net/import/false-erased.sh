@@ -110,6 +110,8 @@ for cells in 'Effacement;Résultat=Oui;Échec' 'Résultat;Effacement réussi=OK;
 	row "Effacé le;${cells%=*}" "Stock;15/01/2025;${cells#*=}"
 	refused 65 'may state the results' import
 done
+row 'Effacé le;Effacement;Wipe log' 'Stock;15/01/2025;OK;checked by Sam'
+import --dry-run -q
 row 'Effacé le' 'À effacer;15/01/2025'
 refused 65 'yet to be wiped' import
 row 'Effacé le;Effacement' 'Stock;15/01/2025;OK'

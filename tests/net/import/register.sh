@@ -125,6 +125,28 @@ change '/15QQQ/s/Vendu.*/Stock;;;;/; s/15QQQ/16RRR/'
 outcome '[.missing, .withdrawn] == [1, 0]'
 counts I25 8700
 
+say "a row that keeps the number from before an edit neither loses its sale nor adds a device"
+list "$TITLES" '15/01/2024;Particulier;HP;5CG8317SSS;19/01/2024;OK;En stock;;;'
+import -q
+trac shop edit 5CG8317SSS serial=5CG8317TTT >/dev/null
+for cells in 's|En stock;;;|Vendu;20/02/2024;;5|' 's|^15/01|16/01|'; do
+	change "$cells"
+	refused 65 'Write the new number' import
+done
+change 's/17SSS/17TTT/'
+outcome '[.sold, .new, .missing] == [1, 1, 0]'
+counts I25 9200
+echo '15/01/2024;Particulier;HP;5CG8317SSS;19/01/2024;OK;Vendu;20/02/2024;;7' >>"$WORK/list.csv"
+refused 65 'record its arrival first' import
+trac shop record -q received 5CG8317SSS maker=HP donor_type=individual date=2024-01-15
+says '5.00 EUR, 7.00 EUR' import --dry-run
+outcome '[.sold, .new, .alarms] == [2, 2, 0]'
+
+say "waste that nobody has weighed has no weight"
+list "$TITLES" '15/01/2024;Particulier;HP;5CG8318UUU;19/01/2024;OK;Recyclé;20/02/2024;;'
+import -q
+assert_json '.figures[0].status == "unknown"' trac shop indicators I21k --json
+
 say "Snipe-IT"
 map kind=history donor:Acme=company 'status:Ready to Deploy (deployed)=lent'
 list "Asset Tag,Model,Category,Manufacturer,Serial,Supplier,Checked Out,\
