@@ -15,6 +15,12 @@ struct cosigned_times {
 	} hub[COSIGNERS_MAX];
 };
 
+struct deliveries {
+	struct job job;
+	unsigned count, capacity;
+	int64_t *next; /* the first unread entry of each log, from log 1 on */
+};
+
 struct record {
 	struct runtime *runtime;
 	struct keys *keys;
@@ -29,6 +35,7 @@ struct record {
 	struct recorder *recorder;
 	struct clock_watch *clock;
 	struct cosigned_times cosigned;
+	struct deliveries deliveries;
 };
 
 /* A handler writes one packed Reply. */
@@ -69,6 +76,11 @@ int retry_check(struct record *self, Trac__Event *sent, unsigned given, struct s
 
 /* --- prepare.c --- */
 
+/* Adds stored events to a history. Returns -1 if memory runs out. */
+int add_found_events(struct record *self, struct txn *t, const struct found *found,
+		     struct history *h);
+/* Returns true if the event can change which hand-overs were delivery errors. */
+bool may_change_delivery(const Trac__Event *e);
 /* Returns true if the event could pass an agreement on, or could inherit one. */
 bool agreement_is_announced(const Trac__Event *e);
 bool agreement_is_awaited(const Trac__Event *e);
@@ -90,6 +102,13 @@ int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, 
  */
 int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsigned no_names,
 		  bool *changed, struct fault *f);
+
+/* --- deliveries.c --- */
+
+void deliveries_start(struct record *self);
+void deliveries_stop(struct record *self);
+/* Has the new entries of other members read. Call it after each commit. */
+void deliveries_schedule(struct record *self);
 
 /* --- clock_watch.c --- */
 

@@ -82,7 +82,16 @@ static int add_stored(struct record *self, struct txn *t, struct position at, st
 	return history_own(h, e) < 0 ? -1 : standing_add_event(h, &rules, origin, at.index, e);
 }
 
-static bool may_change_delivery(const Trac__Event *e)
+int add_found_events(struct record *self, struct txn *t, const struct found *found,
+		     struct history *h)
+{
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < found->count; i++)
+		rc = add_stored(self, t, found->at[i], h);
+	return rc;
+}
+
+bool may_change_delivery(const Trac__Event *e)
 {
 	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
 	       || e->body_case == TRAC__EVENT__BODY_RETURNED
@@ -157,14 +166,12 @@ static int recorded_history_fold(struct record *self, struct txn *t, const Trac_
 	const char *value = imei ? imei : event_device(named);
 	struct history *h = &out->history;
 	struct found found;
-	int rc = 0;
 	*out = (struct recorded_history){ 0 };
 	if (!value)
 		return 0;
 	if (index_lookup(ledger_index(self->ledger), t, value, &found, f) < 0)
 		return -1;
-	for (unsigned i = 0; rc == 0 && i < found.count; i++)
-		rc = add_stored(self, t, found.at[i], h);
+	const int rc = add_found_events(self, t, &found, h);
 	free(found.at);
 	if (rc < 0 || add_waiting(self, value, h) < 0
 	    || history_add_pending(h, e, self->settings->member, recorder_count(self)) < 0

@@ -20,6 +20,7 @@ static int save_rows(void *ctx, struct span rows, struct fault *f)
 static void on_committed(void *ctx, uint32_t log)
 {
 	struct record *self = ctx;
+	deliveries_schedule(self);
 	struct txn *t = txn_begin(self->store, false, &(struct fault){ 0 });
 	if (!t)
 		return;
@@ -62,6 +63,7 @@ struct record *record_create(const struct record_dependencies *d, struct fault *
 		.registry = ledger_registry(d->ledger),
 		.own = ledger_own_log(d->ledger),
 	};
+	deliveries_start(self);
 	if (recorder_create(self, f) < 0 || read_times(self, f) < 0) {
 		record_destroy(self);
 		return NULL;
@@ -75,6 +77,7 @@ void record_destroy(struct record *self)
 {
 	if (!self)
 		return;
+	deliveries_stop(self);
 	clock_watch_destroy(self);
 	recorder_destroy(self);
 	free(self);

@@ -27,6 +27,8 @@
 #define FACT_WAL_FROM "wal-from"
 /* A position in this node's log (store/upkeep/lost_recipients.h). */
 #define FACT_RECIPIENTS_UNTIL "recipients-until"
+/* Followed by a log's origin: the number of its entries whose delivery errors are applied. */
+#define FACT_DELIVERIES_READ "deliveries-read "
 /* In a backup: rows that were still in the journal (journal_rows.h). */
 #define FACT_JOURNAL_ROWS "journal-rows"
 /* The check value of the key that encrypts this database's rows (key_check.h). */

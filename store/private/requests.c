@@ -245,6 +245,14 @@ int requests_search(struct private_db *db, const char *text, unsigned most, stru
 			     out, f);
 }
 
+int requests_exist(struct private_db *db, struct fault *f)
+{
+	int64_t exists;
+	return sql_number(db, "SELECT EXISTS (" CODES_OF_STEPS ")", NULL, &exists, f) < 0
+		       ? -1
+		       : exists != 0;
+}
+
 int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f)
 {
 	const int rc = sql_number(db, "SELECT count(*) FROM facts WHERE " IS_OPEN " AND value < ?",

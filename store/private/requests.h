@@ -80,6 +80,8 @@ int requests_list_closed_between(struct private_db *db, int64_t from_ms, int64_t
  * contains the longest word of the text. */
 int requests_search(struct private_db *db, const char *text, unsigned most, struct requests *out,
 		    struct fault *f);
+/* Returns 1 if a request was ever recorded, 0 if not, or -1. */
+int requests_exist(struct private_db *db, struct fault *f);
 /* Counts the open requests whose device has not left. */
 int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f);
 /* Visits each prescriber once, the most recent first. */
