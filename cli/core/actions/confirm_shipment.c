@@ -17,6 +17,14 @@
 
 #define SECOND_MS 1000
 
+/* Returns the time a second before an event, but on the same day. */
+static int64_t time_before(const Trac__Event *e)
+{
+	struct civil c;
+	civil_from_ms(e->time_ms, event_zone(e), &c);
+	return e->time_ms - (c.hour || c.minute || c.second ? SECOND_MS : e->time_ms % SECOND_MS);
+}
+
 /* The shipment follows the sender's own work, and otherwise precedes all that the recipient has
  * recorded. Nodes of version 1.0.0 then also read it as an ordinary transfer. */
 static int64_t choose_time(const struct dispute *d)
@@ -24,13 +32,13 @@ static int64_t choose_time(const struct dispute *d)
 	const struct life *theirs = d->life;
 	const struct life_input *last = dispute_last_work(d)->input;
 	const bool is_claim = dispute_kind(d) == DISPUTE_DEVICE;
-	int64_t ms = d->line->input->event->time_ms - SECOND_MS;
+	int64_t ms = time_before(d->line->input->event);
 	for (const struct life_line *l = theirs->line; l < theirs->line + theirs->line_count; l++) {
 		const bool is_theirs = is_claim ? line_counts(l)
 						: (l->notes & NOTE_NOT_KEEPER)
 							  && order_compare(l->input, last) > 0;
-		if (is_theirs && l->input->event->time_ms - SECOND_MS < ms)
-			ms = l->input->event->time_ms - SECOND_MS;
+		if (is_theirs && time_before(l->input->event) < ms)
+			ms = time_before(l->input->event);
 	}
 	return ms > last->event->time_ms ? ms : last->event->time_ms;
 }
