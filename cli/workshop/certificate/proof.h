@@ -63,6 +63,8 @@ const char *proof_subject(const struct donation *p, const struct proof_frame *by
 
 /* Whether a lot or a list stands for the donor. */
 bool proof_is_nameless(const struct donation *p, const struct proof_frame *by);
+/* Returns true if the first page names the donor, and does not only give its number. */
+bool proof_shows_name(const struct donation *p, const struct proof_frame *by);
 
 /* --- proof_front.c --- */
 

@@ -105,6 +105,13 @@ struct fact_column {
 	char value[LINE_SIZE], note[LINE_SIZE];
 };
 
+bool proof_shows_name(const struct donation *p, const struct proof_frame *by)
+{
+	const char *id = proof_is_nameless(p, by) ? p->only_donor : p->donor;
+	char number[LINE_SIZE];
+	return by->name || (id && *id && !format_structure(id, number) && !alias_is(id));
+}
+
 static void describe_donor(const struct donation *p, const struct proof_frame *by,
 			   struct fact_column *out)
 {

@@ -118,7 +118,7 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 		.attested = &w->frame.attested,
 		.subject = w->proof.donor,
 		.stock = w->frame.stock,
-		.has_name = w->frame.name,
+		.has_name = proof_shows_name(&w->proof, &w->frame),
 		.has_rate = w->frame.stock && w->proof.total.under_decree && !choice->lot
 			    && !choice->device_count && !choice->receipt,
 		.embeds_bundle = w->frame.embedded.size,

@@ -155,6 +155,9 @@ Type,Status,Checkout Date,Created At" \
 Ready to Deploy (deployed),2024-05-02 10:00:00,2024-03-01 09:12:00" \
 	'00018,Latitude 5490,Laptops,Dell,,Acme,,,Ready to Deploy (deployable),,2024-03-01 09:13:00'
 outcome '[.in_stock, .lent] == [1, 1]'
+trac shop certificate --donor Acme --year 2024 -o "$WORK/proof" >"$WORK/said"
+says Acme pdftotext "$WORK"/proof/*.pdf -
+! grep "does not show the donor's name" "$WORK/said" || fail "the certificate shows the name"
 
 say "DeviceHub, with two disks of which one is wiped"
 map kind=history donor_type=company
