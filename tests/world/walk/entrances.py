@@ -71,7 +71,7 @@ def import_row(node, event):
     said = run(node, 'import', out.name)
     for item in [] if said.get('recorded') else node.trac('review')['items']:
         said['detail'] = json.dumps(item)
-        node.trac('review', '--dismiss', str(item['number']))
+        node.trac('review', '--dismiss', str(item['number']), '--reason', 'other')
     return said
 
 

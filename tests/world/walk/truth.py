@@ -526,9 +526,9 @@ class World:
     def on_unlocked(step, thing):
         thing.cycle.locks -= {step.answers['lock']} if 'lock' in step.answers else thing.cycle.locks
 
-    @staticmethod
-    def on_edited(step, thing):
-        thing.cycle.donor = step.answers.get('donor', thing.cycle.donor)
+    def on_edited(self, step, thing):
+        if not self.is_unconfirmed(thing):  # The recipient edits only its own, mistaken arrival.
+            thing.cycle.donor = step.answers.get('donor', thing.cycle.donor)
         thing.cycle.sensitivity = step.answers.get('sensitivity', thing.cycle.sensitivity)
 
     def on_cost(self, step, thing):
