@@ -295,8 +295,9 @@ static int take_type(struct acceptance *a, struct fault *f)
 	if (a->wipe || found->has_device || !value)
 		return 0;
 	const int rc = known_look(&a->i->batch.client, value, &v, f);
-	if (rc == 0 && v.lives.count == 1)
-		found->device.type = v.lives.life[0].type;
+	const struct life *l = rc == 0 ? life_meant(&v.lives, value) : NULL;
+	if (l)
+		found->device.type = l->type;
 	view_clear(&v);
 	return rc;
 }

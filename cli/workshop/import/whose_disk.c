@@ -81,6 +81,9 @@ static int holder_find(const struct view *v, const struct report_disk *disk,
 		found_text(known.model, p->model ? p->model : "", p->model ? strlen(p->model) : 0);
 		if (strcmp(p->ident.value, is.value))
 			continue;
+		/* In a dispute, each version of the device has a copy of the disk. */
+		if (last && last->device >= 0 && v->lives.life[last->device].is_shadowed)
+			continue;
 		if (medium_compare(&known, disk) == MEDIUM_CLASH) {
 			out->clash = true;
 			out->other = known;
