@@ -442,6 +442,7 @@ static int record_row(struct acceptance *a, struct fault *f)
 	if (rc == 0)
 		rc = add_unsaid(&l, &from, &a->said, f) < 0 || fields_join(&l, &a->said, f) < 0
 			|| row_id_add(a->i->batch.id_name, NULL, &l, &made, f) < 0
+			|| given_id_resolve(&a->i->batch, &l, &(struct defaults){ 0 }, f) < 0
 			|| made_id_ask(&a->i->batch.client, &made, id, f) < 0
 			|| accept_send(a, &l, id, f) < 0 ? -1 : 0;
 	fields_clear(&from);
