@@ -97,14 +97,22 @@ static size_t window_end(const struct slot *slot, size_t count, size_t at)
 	return end;
 }
 
-/* Returns the arrival or departure before that slot, if it has the same author, or NULL. */
+/* Returns the arrival or departure before that slot, if it has the same author, or NULL. Another
+ * member's shipment may be dated after the arrival that answers it. */
 static const struct slot *find_own_movement(const struct slot *slot, size_t at)
 {
-	size_t i = at;
-	while (i > 0 && slot[i - 1].movement != MOVEMENT_ARRIVAL
-	       && slot[i - 1].movement != MOVEMENT_DEPARTURE)
-		i--;
-	return i > 0 && has_same_author(&slot[i - 1], &slot[at]) ? &slot[i - 1] : NULL;
+	bool is_shipped = false;
+	for (size_t i = at; i-- > 0;) {
+		const struct slot *s = &slot[i];
+		if (s->movement != MOVEMENT_ARRIVAL && s->movement != MOVEMENT_DEPARTURE)
+			continue;
+		if (has_same_author(s, &slot[at]))
+			return !is_shipped || s->movement == MOVEMENT_ARRIVAL ? s : NULL;
+		if (is_shipped || !is_kind(s, TRAC__EVENT__BODY_TRANSFER_SENT))
+			return NULL;
+		is_shipped = true;
+	}
+	return NULL;
 }
 
 /* Returns true if the author had the device just before that slot. */
