@@ -201,6 +201,7 @@ struct neighbours {
 	struct neighbour {
 		struct position at;
 		bool counted;
+		bool is_deferred; /* a wipe or a correction without a device */
 	} *event;                  /* owned; sorted */
 };
 
@@ -214,8 +215,13 @@ static int neighbours_find(struct neighbours *n, const struct closure *c)
 	if (!n->event)
 		return -1;
 	for (unsigned i = own; i < c->count; i++) {
-		if (!c->tied[i].shown)
-			n->event[n->count++].at = c->tied[i].at;
+		const Trac__Event *e = c->tied[i].event;
+		if (c->tied[i].shown)
+			continue;
+		n->event[n->count].at = c->tied[i].at;
+		n->event[n->count++].is_deferred =
+			!e->n_device && (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+					 || e->body_case == TRAC__EVENT__BODY_CORRECTED);
 	}
 	qsort(n->event, n->count, sizeof *n->event, position_compare);
 	return 0;
@@ -231,13 +237,18 @@ static void neighbours_mark(struct neighbours *n, const struct closure *c)
 	}
 }
 
+/* Each event of a loose disk is a neighbour. Its wipes come in a second pass, so that they cannot
+ * crowd out the arrival that puts the disk in the stock. */
 static int neighbours_count(struct figures *g, struct txn *t, struct neighbours *n,
 			    struct fault *f)
 {
 	unsigned left = NEIGHBOURS_MAX;
 	int rc = 0;
-	for (unsigned i = 0; !rc && i < n->count && left > 0; i++) {
+	for (unsigned k = 0; !rc && k < 2 * n->count && left > 0; k++) {
+		const unsigned i = k % n->count;
 		Trac__Event *e;
+		if (n->event[i].is_deferred != (k >= n->count))
+			continue;
 		if (n->event[i].counted || is_fresh(g, n->event[i].at))
 			continue;
 		left--;
