@@ -162,6 +162,7 @@ class Thing:
         self.sent_on = self.lost_at = None
         self.is_expected = name in ANNOUNCED
         self.is_lent = self.has_left_unwiped = False
+        self.has_left_unseen = False  # It left with no known disk, and was not erased since.
         self.leaks = set()  # These disks had data when they left with it.
 
     @property
@@ -189,6 +190,8 @@ class World:
             self.is_possible = self.is_possible and not self.objection(step)
             if self.is_possible:
                 self.apply(step)
+            for thing in self.devices():
+                thing.has_left_unseen = thing.has_left_unseen and self.holds_data(thing)
 
     def devices(self):
         return [self.things[name] for name in LAPTOPS + PHONES]
@@ -275,6 +278,8 @@ class World:
             return unless(thing.place == 'intermediary', why.UNTRUE)
         if thing.place in ('here', 'refused'):
             return self.objection_to_work(step, thing)
+        if act in HAND_OVERS and thing.place == 'final_user' and is_loan(step.answers):
+            return why.ABSENT  # A second loan implies a return.
         if act in HAND_OVERS:
             return unless(recipient_of(step.answers) == 'final_user' and (
                 thing.is_lent and thing.place == 'final_user' or thing.place == 'intermediary'),
@@ -555,6 +560,7 @@ class World:
             if disk.data - harmless:
                 disk.leaked_by.add(thing.shop)
                 thing.leaks.add(name)
+                thing.has_left_unseen |= not disk.is_known
 
     def hand_over(self, step, thing, terms):
         cycle = thing.cycle
@@ -624,7 +630,7 @@ class World:
                                             for disk in self.disks_in(thing)))
 
     def may_have_alarm(self, thing):
-        return any(self.disks[name].leaked_by for name in thing.leaks)
+        return thing.has_left_unseen or any(self.disks[name].leaked_by for name in thing.leaks)
 
     def must_have_alarm(self, thing, shop):
         return any(shop in self.disks[name].leaked_by for name in thing.leaks
