@@ -579,6 +579,7 @@ class World:
         replaced = old.cycle.hand_overs[-1]
         self.hand_over(step, new, replaced.terms | step.answers)
         replaced.is_exchanged = True
+        old.cycle.needs_declaration = True  # The exchange records a return.
         old.owner, old.is_lent = None, False
         old.cycle.departures.pop(step.shop, None)
 
