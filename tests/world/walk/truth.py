@@ -291,6 +291,9 @@ class World:
     def objection_before_arrival(self, step, thing):
         if any(other.number == thing.name for other in self.mistyped()):
             return why.MISTAKE_FIRST
+        announcer = THINGS[thing.name][0]
+        if thing.name in ANNOUNCED and step.answers.get('donor', announcer) != announcer:
+            return why.UNTRUE
         if step.act == 'not_coming':
             return unless(thing.is_expected and step.shop == 'alpha', why.UNTRUE)
         return unless(step.act in ('received', 'disk_received', 'refused')
@@ -664,6 +667,7 @@ class World:
             first = cycle.hand_overs[0]
             must = not first.is_cancelled and not first.has_data and all(
                 first.wipes.get(disk, -1) >= disk.required(cycle.sensitivity)
+                and not (disk.shop and 'failed' in disk.data)  # A failure on a shelf counts.
                 for disk in {*cycle.disks, *first.wipes})
         else:
             must = not cycle.end and all(disk.meets(cycle.sensitivity)
