@@ -288,7 +288,8 @@ static uint32_t fit_in_list(const struct shelf *s, uint32_t first, bool alone,
 	unsigned most = 0;
 	for (uint32_t at = first; at != NO_ITEM; at = s->item[at].next) {
 		const struct item *i = &s->item[at];
-		const bool is_gone = i->state == DATA_DESTROYED && f->kind == FACT_SEEN;
+		const bool is_gone = i->obsolete
+				     || (i->state == DATA_DESTROYED && f->kind == FACT_SEEN);
 		const unsigned fit = is_gone ? 0 : looks_fit(&i->looks, i->state, f, named, alone);
 		if (fit > most) {
 			most = fit;
@@ -305,7 +306,10 @@ static uint32_t fit_in_list(const struct shelf *s, uint32_t first, bool alone,
 static uint32_t best_fit(const struct shelf *s, uint32_t life, const struct fact *f, bool named)
 {
 	const struct rack *r = &s->rack[life];
-	const uint32_t inside = fit_in_list(s, r->first, r->count == 1, f, named);
+	unsigned present = 0;
+	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
+		present += !s->item[at].obsolete;
+	const uint32_t inside = fit_in_list(s, r->first, present == 1, f, named);
 	if (inside != NO_ITEM || f->kind == FACT_SEEN || (f->kind == FACT_TAKEN && named))
 		return inside;
 	return fit_in_list(s, r->taken, r->taken_count == 1, f, named);

@@ -86,9 +86,10 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 {
 	const struct form_known *known = &form->known;
 	const struct form_disk *disk = form_disk_meant(form);
-	/* An inventory that lists a destroyed disk would void its destruction. */
-	if (is_about(step, "medium.serial") && form->kind->tag == TRAC__EVENT__BODY_IDENTIFIED
-	    && disk && disk->data == DATA_DESTROYED)
+	/* An inventory or a wipe that names a destroyed disk would void its destruction. */
+	if (is_about(step, "medium.serial") && disk && disk->data == DATA_DESTROYED
+	    && (form->kind->tag == TRAC__EVENT__BODY_IDENTIFIED
+		|| form->kind->tag == TRAC__EVENT__BODY_DATA_ERASED))
 		return NULL;
 	/* The disk of an upgrade is a new one. */
 	if (is_about(step, "medium.serial") && form->kind->tag != TRAC__EVENT__BODY_UPGRADED)
