@@ -10,8 +10,8 @@ cd "$(dirname "$0")/../../.."
 . tests/net/record/shop.bash
 
 arrive 5CG8301AAA 1 -q
-printf 'kind;serial;target;reason;date\ncorrected;5CG8301AAA;shop/99;did_not_occur;%s\n' "$(day 2)" \
-	>"$WORK/list.csv"
+printf 'kind;serial;target;reason;date\ncorrected;5CG8301AAA;shop/99;did_not_occur;%s\n' \
+	"$(day 2)" >"$WORK/list.csv"
 exits 65 trac shop import "$WORK/list.csv"
 exits 0 trac shop review --accept 1 target=shop/0
 assert_json '.held == 0' trac shop stock --json
