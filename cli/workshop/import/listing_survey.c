@@ -71,8 +71,9 @@ static void survey_cell(const struct list *l, struct survey *all, unsigned k)
 	}
 	if (!s->field && c->passed != PASSED_UNKNOWN)
 		return;
-	s->denials += CONTAINS(text, "échec", "Échec", "echec", "e\u0301chec", "chou", "fail",
-			       "erreur", "error");
+	/* The first letter of « échec » may be in any encoding. */
+	s->denials += CONTAINS(text, "échec", "Échec", "echec", "chou", "fail", "erreur", "error")
+		      || (CONTAINS(text, "chec") && !CONTAINS(text, "check"));
 	if (strlen(text) > 1 && strpbrk(text, "0123456789"))
 		return;
 	const char *result = cell_result(text), *status = register_known_status(text);

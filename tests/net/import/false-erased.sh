@@ -106,7 +106,7 @@ map donor_type=company
 row() { list "Date d'entrée;S/N;Marque;Statut;$1" "13/01/2025;5CG8311AAA;HP;$2"; }
 for cells in 'Effacement;Résultat=Oui;Échec' 'Résultat;Effacement réussi=OK;Non' 'Réussi ?=Non' \
 	'Effacement (disque 1);Effacement (disque 2)=OK;Échec' \
-	'Résultat nwipe=Échec (12 secteurs)'; do
+	'Résultat nwipe=Échec (12 secteurs)' 'Effacement;Wipe log=OK;?chec'; do
 	row "Effacé le;${cells%=*}" "Stock;15/01/2025;${cells#*=}"
 	refused 65 'may state the results' import
 done
