@@ -24,8 +24,18 @@ expect '1 passed, 0 failed, 1 skipped' true server/http.sh 'echo "missing: promt
 expect '1 passed, 1 failed, 0 skipped' true server/http.sh 'printf "missing: %s\n" promtool curl'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: promtool"'
 
+# A test's folder must outlast a detached process that still writes to it.
+mkdir -p "$work/build/bin"
+late=$(BUILD=$work/build TMPDIR=$work bash 2>&1 <<'END'
+. tests/net/lib.sh
+setsid -f sh -c "sleep 0.5; echo stopped >$WORK/log && echo $WORK"
+END
+)
+[[ $late = "$work"/trac-* && ! -e $late ]] ||
+	tell tests/net/lib.sh "removes a folder too early, or never: $late"
+
 # In these two, git and make are the test's own: first without a history, then without a build.
-mkdir -p "$work"/{bin,build/bin}
+mkdir "$work/bin"
 ln -s /bin/false "$work/bin/make"
 ln -s /bin/false "$work/bin/git"
 released="export PATH=$work/bin:\$PATH XDG_CACHE_HOME=$work TMPDIR=$work BUILD=$work/build

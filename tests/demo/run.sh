@@ -23,7 +23,7 @@ LAPTOP=DEMO8301XYZ hubs=(occitanie bretagne) workshops=()
 # A kept demo has one directory for each user, which its processes keep locked.
 claim_directory() {
 	local directory=${TMPDIR:-/tmp}/tracd-demo-$UID lock
-	rmdir "$WORK"
+	rm -r "$WORK"
 	trap - EXIT
 	if [ -O "$directory" ] && ! flock -n "$directory" true; then
 		[ -e "$directory/addresses" ] ||

@@ -11,6 +11,9 @@ BUILD=${BUILD:-build}
 BIN=$(cd "$BUILD/bin" && pwd)
 TODAY=$BIN
 WORK=$(mktemp -d "${TMPDIR:-/tmp}/trac-XXXXXX")
+# The test's processes inherit this lock, including detached ones, for which the shell cannot wait.
+exec {IN_USE}>"$WORK/.in-use"
+flock "$IN_USE"
 KEEP=${KEEP:-}
 NETWORK=${NETWORK:-fne.example}
 PIDS=()
@@ -52,7 +55,10 @@ cleanup() {
 	fi
 	for pid in "${PIDS[@]}"; do ! is_ours "$pid" || kill "$pid" 2>/dev/null || true; done
 	for pid in "${PIDS[@]}"; do wait "$pid" 2>/dev/null || true; done
-	case $status in 0 | 130) rm -rf "$WORK" ;; esac   # after a failure the folder is kept
+	[[ $status = 0 || $status = 130 ]] || return 0   # after a failure the folder is kept
+	exec {IN_USE}>&-
+	flock -w 30 "$WORK/.in-use" true || say "note: a process of this test is still running"
+	rm -rf "$WORK"
 	return 0
 }
 trap cleanup EXIT
