@@ -334,6 +334,12 @@ late_clock() {
 	# shellcheck disable=SC2034
 	LATE=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/late.so
 }
+# set_date DATE: sets the clock of all programs that the test starts from now on
+set_date() {
+	late_clock || exit 0
+	export LATE_S=$(($(date -d "$1" +%s) - EPOCHSECONDS)) LD_PRELOAD=${LATE##*:}
+	ASAN_OPTIONS+=:verify_asan_link_order=0
+}
 
 # A workshop reports households on the first 3rd of a month after it has recorded them. A test that
 # needs them at a hub starts the workshop with start_before_report, records, and calls
@@ -341,6 +347,8 @@ late_clock() {
 
 # Prints the month that workshops reported on the latest 3rd.
 reported_month() { date -u -d "$(date -u -d '2 days ago' +%Y-%m-01) -1 day" +%Y-%m; }
+# Prints the last year that hubs publish in full. They count December on 10 January.
+published_year() { say $(($(date -u -d '10 days ago' +%Y) - 1)); }
 # start_before_report NAME: starts that workshop with its clock on the day before the latest 3rd
 start_before_report() {
 	local offset

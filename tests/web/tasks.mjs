@@ -4,6 +4,7 @@ import { execFileSync, spawn } from "node:child_process"
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { day } from "./helpers/actions.mjs"
 import { check, person, record, rooms } from "./lib.mjs"
 
 const { TRAC, HOME_DIR } = process.env
@@ -128,9 +129,10 @@ try {
 	})
 	check(life("TSK0LAPTOP1").state === "distributed", "it is not sold")
 
-	const list = join(folder, "dons.csv")
+	// On 1 January, yesterday's list belongs to last year's certificate.
+	const list = join(folder, "dons.csv"), isNewYear = day(0).endsWith("-01-01")
 	writeFileSync(list, ["N° de série;Marque;Modèle;Date de collecte;Donateur", ...Array.from({ length: 200 }, (_, n) =>
-		`TSK0L${1000 + n};HP;EliteBook 840 G5;12/03/2026;Mairie de Muret`), ""].join("\n"))
+		`TSK0L${1000 + n};HP;EliteBook 840 G5;${day(-1).split("-").reverse().join("/")};Mairie de Muret`), ""].join("\n"))
 	await task("import a list of 200", [4, 15, 0], async () => {
 		await open("Importer", "import")
 		now.clicks++
@@ -160,7 +162,8 @@ try {
 		await type("Mairie de Muret")
 		await press("Enter")
 		await page.waitForURL(`**/donors/${MAIRIE}`)
-		await p.sees(/signalera\s: 202 à effacer/)                 // and none that left with data
+		const unwiped = isNewYear ? 2 : 202
+		await p.sees(new RegExp(`signalera\\s: ${unwiped} à effacer`)) // and none that left with data
 		await click(part("Lots").locator("tbody a").first())      // the newest
 		await page.getByRole("row", { name: "TSK0LAPTOP3" }).getByRole("link").waitFor()
 	})
@@ -204,6 +207,8 @@ try {
 
 	await task("make the certificate of a donor", [2, 15, 0], async () => {
 		await open("Imprimer", "print")
+		if (isNewYear)
+			await part("Justificatif").locator("[name=year]").fill(day(-1).slice(0, 4))
 		await click(part("Justificatif").getByLabel("SIRET"))
 		await type(MAIRIE)
 		await press("Enter")

@@ -34,7 +34,8 @@ answers() {
 		trac alpha $command 2>&1 || say "exit status $?"
 	done
 	trac alpha indicators --csv | sed -E 's/,20[0-9-]{8}T[^,]*//' # without the time
-	exits 0 trac alpha proof --donor "Mairie de Labège" --here --pending --json -o "$WORK/proof"
+	exits 0 trac alpha proof --donor "Mairie de Labège" --year 2026 --here --pending --json \
+		-o "$WORK/proof"
 	rm -r "$WORK/proof"*
 	for path in /acts /devices /lots /donors /tray /import /print /device/5CG900000{1,2,7}; do
 		say "--- $path"

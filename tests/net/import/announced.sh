@@ -8,6 +8,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC COLUMNS=100
+# The clock dates a scanned arrival, which must be in the year of the other events.
+set_date 2026-12-01
 
 LABEGE=21310555400017 MURET=21310395000019
 WRONG=21310069600011 RIGHT=35600000000048

@@ -39,7 +39,7 @@ restart_at 0 alpha
 hand_over alpha 5CG0000002
 
 say "1.2.0 reports a year in advance, and is then upgraded"
-BIN=$OLD restart_at "$YEAR" beta
+BIN=$OLD restart_at $((YEAR + 3 * DAY)) beta # The twelfth report is due on a 3rd.
 wait_for 60 "beta has signed reports" has_recorded beta $((size + 13))
 wait_for 60 "the hub has them" knows_all lille beta
 restart_at 0 beta

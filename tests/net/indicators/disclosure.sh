@@ -16,7 +16,7 @@ make_node workshop alpha --commune 31555
 start_before_report alpha
 wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 url=http://127.0.0.1:$(field occitanie http_port)
-last=$(($(date +%Y) - 1))
+last=$(published_year)
 places='31 82 09 65 34'
 
 say "some devices a month, in five départements"

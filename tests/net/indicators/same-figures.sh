@@ -21,7 +21,7 @@ make_node workshop alpha --commune 31555 --title 'Atelier Garonne'
 start_before_report alpha
 wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 url=http://127.0.0.1:$(field occitanie http_port)
-year=$(($(date +%Y) - 1))
+year=$(published_year)
 
 # 20 came: 18 of 21 announced, and 2 others. 16 were erased, 14 refurbished, 12 given to households
 # of Tarn-et-Garonne.

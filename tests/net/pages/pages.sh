@@ -46,7 +46,7 @@ is 200 -H 'Accept-Language: en-GB,fr;q=0.5' "$url/"
 says 'lang="en"'
 
 say "a laptop is refurbished, and given to a household"
-year=$(($(date +%Y) - 1))
+year=$(published_year)
 pc=(serial=5CG8123ABC maker=HP)
 label=$(trac alpha label new --json | sed -n 's/.*"value": "\([^"]*\)".*/\1/p')
 rec() { # KIND FIELD=VALUE...

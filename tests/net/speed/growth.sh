@@ -11,8 +11,8 @@ need_built callgrind/tracd
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 export TZ=UTC
-late_clock || exit 0
 YEAR=$(($(date +%Y) + 1))
+set_date "$YEAR-01-02" # After a long jump, the workshop would doubt its clock and sign no report.
 declare -A FIRST_COUNT=()
 # The instructions that each added device may cost. Reading its events takes more than 50,000. The
 # reports scan a private table that has no index by month.

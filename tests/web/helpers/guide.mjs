@@ -274,7 +274,9 @@ const steps = {
 		await v.page.locator("main").getByRole("link", { name: TOWN.name }).click()
 		await v.press("Create the certificate for %s")
 		const text = await v.read("Open the certificate")
-		check(named(text, [...VAN, ...STOCK, "PF0WRONG1"]) === VAN.join() && /Mairie d.Exempleville/.test(text),
+		// On 1 January, the laptop that was announced yesterday and has not arrived belongs to last year.
+		const listed = day(0).endsWith("-01-01") ? VAN.slice(0, -1) : VAN
+		check(named(text, [...VAN, ...STOCK, "PF0WRONG1"]) === listed.join() && /Mairie d.Exempleville/.test(text),
 			`the certificate says: ${text}`)
 	},
 }
