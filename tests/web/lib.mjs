@@ -100,11 +100,14 @@ export async function person({ address = ADDRESS, home = "/", lang = "fr", phone
 		menu: async name => {
 			const link = where => page.locator(where).getByRole("link", { name })
 			await stays()
-			if (await link("#menu ul, #dock").count())
-				return link("#menu ul, #dock").click()
-			await page.locator("#dock a[href='/more']").click()
-			await page.waitForURL("**/more")
-			await link("main").click()
+			if (await link("#menu ul, #dock").count()) {
+				await link("#menu ul, #dock").click()
+			} else {
+				await page.locator("#dock a[href='/more']").click()
+				await page.waitForURL("**/more")
+				await link("main").click()
+			}
+			await stays() // An earlier scan would apply to the previous page.
 		},
 		// Waits until the page says so, and has been drawn: only then does a field get the cursor.
 		sees: async words => {
