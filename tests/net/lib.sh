@@ -334,7 +334,7 @@ late_clock() {
 	# shellcheck disable=SC2034
 	LATE=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/late.so
 }
-# set_date DATE: sets the clock of all programs that the test starts from now on
+# set_date DATE: shifts clock_gettime() to that date in the programs that the test starts later
 set_date() {
 	late_clock || exit 0
 	export LATE_S=$(($(date -d "$1" +%s) - EPOCHSECONDS)) LD_PRELOAD=${LATE##*:}

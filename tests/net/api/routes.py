@@ -1,4 +1,5 @@
 """The steps of routes.sh. usage: routes.py WORK VKEY"""
+import datetime
 import json
 import re
 import shlex
@@ -120,6 +121,8 @@ print("an event of each kind fits its schemas, both as it is stored and as it is
 cursor = api.get("/events", after="now")["cursor"]
 with open("conf/data/examples.tsv") as file:
     for kind, words in (line.split("\t") for line in file if line[0] != "#"):
+        if kind == "reserved":
+            words += f" expires_on={datetime.date.today() + datetime.timedelta(days=14)}"
         trac("record", kind, *shlex.split(words))
 events, _ = api.follow(cursor)
 kinds = document["components"]["schemas"]["NewEvent"]["discriminator"]["mapping"]

@@ -86,6 +86,7 @@ say "each kind of event keeps its body when another field is edited"
 body() { trac shop show "$1" --json | jq -c --arg r "$1" '.. | select(.reference? == $r) | .body // empty'; }
 while IFS=$'\t' read -r kind words _; do
 	[[ $kind != @(\#*|corrected|identity_linked|need_requested|receipt_issued) ]] || continue
+	[ "$kind" != reserved ] || words+=" expires_on=$(date -d '14 days' +%F)"
 	first=$(xargs "$BIN/trac" --home "$WORK/shop" record --json "$kind" <<<"$words" |
 		jq -r '.events[0].reference')
 	second=$(trac shop edit "$first" "agreement=FNE-${first#*/}" --json | jq -r .current)
