@@ -53,7 +53,7 @@ start_server() {
 	mkdir "$WORK/$1"
 	setsid "${@:3}" &>"$WORK/$1/log" &
 	say $! >"$WORK/$1/pid"
-	wait_for 20 "$1 listens" curl -s --noproxy '*' "http://127.0.0.1:$2/none"
+	wait_for 20 "$1 listens" curl -s "http://127.0.0.1:$2/none"
 }
 
 summary() { jq -r "$1" "$WORK/input/summary.json"; }
@@ -250,7 +250,7 @@ open_services() {
 	token=$(trac exempleville token add erp --scope read,write --quiet)
 	bench=$(trac exempleville token add bench-1 --scope upload --quiet)
 	for report in "$WORK"/input/inbox/*; do
-		exits 0 curl -fsS --noproxy '*' --oauth2-bearer "$bench" -T "$report" "$api/reports"
+		exits 0 curl -fsS --oauth2-bearer "$bench" -T "$report" "$api/reports"
 	done
 	cat >"$WORK/addresses.new" <<-END
 

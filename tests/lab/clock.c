@@ -6,9 +6,10 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "tests/fixed_clock.h"
 
 static const volatile int64_t *ahead_s;
 
@@ -25,7 +26,7 @@ __attribute__((constructor)) static void map_offset(void)
 
 int clock_gettime(clockid_t id, struct timespec *t)
 {
-	const int rc = (int)syscall(SYS_clock_gettime, id, t);
+	const int rc = fixed_clock_read(id, t);
 	if (ahead_s && (id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE))
 		t->tv_sec += *ahead_s;
 	return rc;

@@ -2,9 +2,9 @@
  * For tests, preloaded: the clock is LATE_S seconds ahead, and runs LATE_X times as fast.
  */
 #include <stdlib.h>
-#include <sys/syscall.h>
 #include <time.h>
-#include <unistd.h>
+
+#include "tests/fixed_clock.h"
 
 int clock_gettime(clockid_t id, struct timespec *t)
 {
@@ -14,8 +14,7 @@ int clock_gettime(clockid_t id, struct timespec *t)
 	long long ns;
 	int rc;
 
-	/* not through dlsym(), which allocates: the allocator of ASan reads the clock */
-	rc = (int)syscall(SYS_clock_gettime, id, t);
+	rc = fixed_clock_read(id, t);
 	if (rc || (id != CLOCK_REALTIME && id != CLOCK_MONOTONIC))
 		return rc;
 	struct timespec *from = &first[id == CLOCK_MONOTONIC];

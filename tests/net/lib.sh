@@ -7,6 +7,9 @@
 # To find a place where a test fails to wait, suspend its daemons for a second or two at random
 # moments (kill -STOP, then kill -CONT). A correct test still passes.
 
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
+
 BUILD=${BUILD:-build}
 BIN=$(cd "$BUILD/bin" && pwd)
 TODAY=$BIN
@@ -75,7 +78,7 @@ need_built() {
 	*/san) options=(SANITIZE=address) remedy="make sanitized" ;;
 	*/coverage) remedy="make coverage" ;;
 	esac
-	env -u MAKEFLAGS make -rq BUILD="$BUILD" "${options[@]}" "${@/#/$BUILD/}" ||
+	with_real_clock env -u MAKEFLAGS make -rq BUILD="$BUILD" "${options[@]}" "${@/#/$BUILD/}" ||
 		fail "missing or outdated in $BUILD: $*. Run: $remedy"
 }
 case $BUILD in */san | */coverage) need_built bin/{tracd,tracd-net,tracd-http} ;; esac
@@ -115,7 +118,7 @@ claim_ports() {
 # the history, and fails it if a version does not build.
 need_released() {
 	local list version programs status=0
-	list=$(tests/net/released.sh) || status=$?
+	list=$(with_real_clock tests/net/released.sh) || status=$?
 	[ "$status" != 1 ] || { say "missing: the released commits are not in this clone"; exit 0; }
 	[ "$status" = 0 ] || fail "a released version does not build"
 	released=()
@@ -209,13 +212,16 @@ start() {
 	"${@:2}" "$BIN/tracd" --home "$WORK/$1" 2>>"$WORK/$1/tracd.log" &
 	PIDS+=($!)
 	printf '%s\n' $! >"$WORK/$1/pid"
-	wait_for 20 "$1 answers" trac "$1" status
+	local has_ended=
+	wait_for 20 "$1 answers" answers_or_has_ended "$1" $!
+	[ -z "$has_ended" ] || fail "$1 has ended: $(tail -n 1 "$WORK/$1/tracd.log")"
 	local BIN=$TODAY   # a released trac may not understand the authority
 	if [[ ${IS_NEW[$1]:-} && ${2:-} != unshare ]] && trac authority status &>/dev/null; then
 		joined "$1"
 	fi
 	unset "IS_NEW[$1]"
 }
+answers_or_has_ended() { trac "$1" status || { ! kill -0 "$2" && has_ended=1; }; }
 # joined NAME: waits until that node has the member log, without which it proves nothing
 joined() {
 	wait_for 20 "$1 knows the members" field_is "$1" members_size "$(field authority members_size)"
@@ -295,7 +301,7 @@ can_browse() {
 	installed chromium node npm ||
 		{ say "missing: chromium, node or npm, so no page was tested"; return 1; }
 	NPM=$(realpath "$BUILD")/npm
-	tests/web/install.sh "$NPM" >/dev/null 2>&1 ||
+	with_real_clock tests/web/install.sh "$NPM" >/dev/null 2>&1 ||
 		{ say "missing: playwright-core, which npm installs, so no page was tested"; return 1; }
 }
 # open_programs: copies the programs to where each user of the machine may run them: others may not
@@ -326,7 +332,7 @@ start_hubs() {
 # late_clock: builds late.c, and sets $LATE, which is preloaded to set clocks ahead; false: it
 # cannot
 late_clock() {
-	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/late.so" tests/net/late.c; then
+	if ! build_preload "$WORK/late.so" tests/net/late.c; then
 		say "not possible: no compiler to build the clock with"
 		return 1
 	fi

@@ -20,7 +20,7 @@ Trac = Callable[..., dict[str, Any]]
 @contextmanager
 def node(binaries: Path, home: Path) -> Iterator[Trac]:
     """Runs a network of one node without a port. Yields trac, which returns its JSON or fault."""
-    env = {"LC_ALL": "C.UTF-8", "TZ": "UTC"}
+    env = {"LC_ALL": "C.UTF-8", "TZ": "UTC", "LD_PRELOAD": os.environ.get("LD_PRELOAD", "")}
 
     def trac(*words: str) -> dict[str, Any]:
         done = subprocess.run([binaries / "trac", "--home", home, "--json", *words], env=env,

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/admission/invitations.bash
 . tests/net/admission/invitations.bash
 
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
+build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 make_authority
 
 say "trac join is killed"

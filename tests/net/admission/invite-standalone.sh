@@ -58,7 +58,7 @@ exits 0 trac donor verify "$WORK/alone1.pdf" --authority "$WORK/alone.vkey"
 says "is now a member" trac alpha join "$line" --yes
 
 say "trac join is killed at every other write, and repeated"
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
+build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 for ((at = 1; ; at += 2)); do
 	make_standalone "s$at"
 	receive "s$at" "5CG9000AB$at"

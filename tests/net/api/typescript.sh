@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 
 tools=$(realpath "$BUILD")/npm-typescript
 if ! installed node npm || { [ ! -x "$tools/node_modules/.bin/tsc" ] &&
-	! npm install --silent --no-save --no-audit --no-fund --prefix "$tools" \
+	! with_real_clock npm install --silent --no-save --no-audit --no-fund --prefix "$tools" \
 		openapi-typescript@7.13.0 typescript@5.9.3; }; then
 	say "missing: openapi-typescript, which npm installs, so no client was generated"
 	exit 0

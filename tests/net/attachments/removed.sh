@@ -8,9 +8,6 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-# a time zone in which it is noon, so that the date does not change during the test
-TZ=NOON$((10#$(date -u +%H) - 12))
-export TZ
 make_authority
 make_node workshop alpha --commune 31555
 start alpha

@@ -50,9 +50,6 @@ $(command -v sftp) -oUserKnownHostsFile=$SSH/known -oIdentityFile=$SSH/key \
 END
 chmod 755 "$WORK/bin/sftp"
 PATH=$WORK/bin:$PATH
-# a time zone in which it is noon, so that the date does not change during the test
-TZ=NOON$((10#$(date -u +%H) - 12))
-export TZ
 
 copies_to() {
 	sed -i /backup_copy/d "$WORK/alpha/tracd.conf"

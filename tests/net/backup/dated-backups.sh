@@ -14,9 +14,6 @@ record() {
 		date=2025-03-05T10:00:00Z commune=31555
 }
 SAVED=$WORK/saved
-# a time zone in which it is noon, so that the date does not change during the test
-TZ=NOON$((10#$(date -u +%H) - 12))
-export TZ
 back_up() { trac alpha backup "$SAVED" --keep "$1" "${@:2}" >"$WORK/out" || fail "$(cat "$WORK/out")"; }
 # refused WORDS COMMAND...: the command must fail and print the words
 refused() {

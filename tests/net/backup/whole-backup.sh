@@ -10,9 +10,6 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 
 SAVED=$WORK/saved
-# a time zone in which it is noon, so that the date does not change during the test
-TZ=NOON$((10#$(date -u +%H) - 12))
-export TZ
 WORDS=$WORK/words
 printf 'four words for one test\n' >"$WORDS"
 printf 'four words of another one\n' >"$WORK/other-words"

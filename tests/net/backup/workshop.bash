@@ -1,9 +1,6 @@
 # shellcheck shell=bash
 # Shared by the tests of backups: the workshop alpha, and private data for it.
 
-# a time zone in which it is noon, so that the date does not change during a test
-TZ=NOON$((10#$(date -u +%H) - 12))
-export TZ
 echo 'four words for one test' >"$WORK/words"
 # shellcheck disable=SC2034
 PASSPHRASE=(--passphrase-file "$WORK/words")

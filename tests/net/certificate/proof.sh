@@ -160,7 +160,8 @@ esac
 
 say "anyone verifies it, without a node"
 mkdir "$WORK/empty"
-verify() { (cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 HOME="$WORK/empty" "$BIN/trac" verify "$@" \
+verify() { (cd "$WORK/empty" && env -i LD_PRELOAD="${LD_PRELOAD:-}" \
+	LC_ALL=C.UTF-8 HOME="$WORK/empty" "$BIN/trac" verify "$@" \
 	--authority "$VKEY") >"$WORK/said" 2>&1; }
 said() { grep -q -- "$1" "$WORK/said" || fail "not said: $1; but: $(cat "$WORK/said")"; }
 # refused CODE WORDS ARGUMENT...: trac verify must exit with that code and print the words

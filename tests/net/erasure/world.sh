@@ -4,6 +4,8 @@
 # cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 tests/world/world.py "${BUILD:-build}/bin" --seeds 0:18
 # With --first 24, these seeds keep their stories when mishaps are added.
 # A loan and its return on the day when summer time begins.

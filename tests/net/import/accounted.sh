@@ -4,6 +4,8 @@
 # cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 samples=(tests/vectors/bench tests/vectors/benches)
 for format in apple certificate glpi glpi_xml hdparm lsblk lshw nvme nwipe smartctl workbench; do
 	samples+=("tests/fuzz/corpus/$format")

@@ -69,20 +69,18 @@ has DN0TEST002 local_authority
 
 say "what tracd alone refuses waits with its line, and ends nothing"
 cat >"$WORK/clock.c" <<'END'
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
+#include "tests/fixed_clock.h"
 
 int clock_gettime(clockid_t id, struct timespec *t)
 {
-	int rc = (int)syscall(SYS_clock_gettime, id, t);
+	int rc = fixed_clock_read(id, t);
 
 	if (id == CLOCK_REALTIME)
 		t->tv_sec += 20 * 3600;
 	return rc;
 }
 END
-cc -D_GNU_SOURCE -shared -fPIC -o "$WORK/clock.so" "$WORK/clock.c"
+build_preload "$WORK/clock.so" "$WORK/clock.c"
 later=$(date -u -d '+30 hours' +%Y-%m-%dT%H:%M:%SZ)
 mkdir "$WORK/late"
 list late/list.csv kind,date,serial,maker,place stocked,2026-03-12,LT0TEST001,HP,shop \

@@ -5,4 +5,6 @@
 # cost: waiting
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 exec tests/lab/run.sh tests/net/lab/nemesis.py "${1:-1}" "${2:-100}" "${3:-2}"

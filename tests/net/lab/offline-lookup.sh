@@ -4,4 +4,6 @@
 # cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 exec tests/lab/run.sh tests/net/lab/offline_lookup.py

@@ -5,6 +5,8 @@
 # cost: waiting split
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 parts=(directions interrupted causes released)
 [ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit 0; }
 [ $# = 0 ] || parts=("$@")

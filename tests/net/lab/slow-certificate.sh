@@ -4,4 +4,6 @@
 # cost: waiting
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 exec tests/lab/run.sh tests/net/lab/slow_certificate.py

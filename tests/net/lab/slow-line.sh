@@ -5,6 +5,8 @@
 # cost: waiting split
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 parts=(upload long-message outages mtu-down mtu-up mtu-both dual-stack)
 [ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit 0; }
 [ $# = 0 ] || parts=("$@")

@@ -42,8 +42,7 @@ unlock() {
 
 # build_obstacles: builds obstacles.c, and sets $PRELOAD. A sanitizer's library must come first.
 build_obstacles() {
-	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/obstacles.so" \
-		tests/net/ledger/obstacles.c -ldl; then
+	if ! build_preload "$WORK/obstacles.so" tests/net/ledger/obstacles.c; then
 		say "not possible: no compiler to build obstacles.c with"
 		exit 0
 	fi

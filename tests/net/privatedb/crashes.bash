@@ -7,8 +7,7 @@ export PYTHONDONTWRITEBYTECODE=1
 # stopped afterwards, so that no peer can give back an event that a crash has lost.
 prepare_crashes() {
 	local name
-	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/crash_points.so" \
-		tests/net/privatedb/crash_points.c -ldl; then
+	if ! build_preload "$WORK/crash_points.so" tests/net/privatedb/crash_points.c; then
 		say "not possible: no compiler to build crash_points.c with"
 		exit 0
 	fi

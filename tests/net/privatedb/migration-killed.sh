@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/privatedb/old_home.bash
 step=${1:-5}
 need_released
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
+build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 preload=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/kill_at.so
 home=$WORK/alpha
 

@@ -11,7 +11,7 @@ if [ "$(id -u)" != 0 ] || ! setpriv --reuid 61001 true 2>/dev/null; then
 	exit 0
 fi
 open_programs
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
+build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 chmod 755 "$WORK/kill_at.so"
 home=$WORK/alpha daemon=61000 alice=61001 bob=61002
 # as UID COMMAND...: each user has their own primary group, and is in that of the node

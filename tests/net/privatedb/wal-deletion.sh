@@ -40,7 +40,7 @@ is_gone Kerbrat || fail "the removed name remains"
 wait_for 30 "the alert ends" has_no_alert
 
 say "trac is killed between the commit and the purge"
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
+build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 kill -STOP "$(pid_of shop)"
 # The first flush is that of the commit.
 ASAN_OPTIONS=verify_asan_link_order=0 KILL_AT=2 LD_PRELOAD=$WORK/kill_at.so \

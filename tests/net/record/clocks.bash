@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Shared by the tests of wrong clocks: each node has a clock that can be set while it runs.
 
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/clock.so" tests/lab/clock.c ||
+build_preload "$WORK/clock.so" tests/lab/clock.c ||
 	{ say "not possible: no compiler to build the clock with"; exit 0; }
 export ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0
 # shellcheck disable=SC2034

@@ -16,7 +16,7 @@ for address in $SERVER $VISITOR $PROXY; do ip address add "$address/32" dev lo; 
 conf=$WORK/authority/tracd.conf
 # get FROM PATH CURL-ARGUMENT...: prints the status of each answer
 get() {
-	visit --noproxy '*' --interface "$1" -o "$WORK/page" -w '%{http_code}\n' "${@:3}" \
+	visit --interface "$1" -o "$WORK/page" -w '%{http_code}\n' "${@:3}" \
 		"http://$SERVER:7481$2"
 }
 

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../../.."
 
 DONOR=21310395500018 DEVICES=1000
 export GATE=$WORK/alpha/gate
-"${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -o "$WORK/gate.so" tests/net/gate.c -ldl
+build_preload "$WORK/gate.so" tests/net/gate.c
 preload=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/gate.so
 
 has_ended() { ! kill -0 "$1"; }

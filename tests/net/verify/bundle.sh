@@ -17,7 +17,8 @@ record() { # NODE SERIAL
 mkdir "$WORK/empty"
 detail=(--detail)
 verify() { # [OPTION...] BUNDLE
-	(cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 HOME="$WORK/empty" "$BIN/trac" verify "$@" \
+	(cd "$WORK/empty" && env -i LD_PRELOAD="${LD_PRELOAD:-}" \
+	LC_ALL=C.UTF-8 HOME="$WORK/empty" "$BIN/trac" verify "$@" \
 		"${detail[@]}" --authority "$VKEY") >"$WORK/said" 2>&1
 }
 # is CODE [OPTION...] BUNDLE: trac verify must exit with that code
@@ -52,7 +53,8 @@ said '^  alpha: there is no hub that can cosign this log; NOT ENOUGH cosignature
 said 'that the events are true. A signature'
 said 'that the events. authors are still members'
 said 'result of the search for "5CG7XK2" made on 20'
-(cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 LANGUAGE=fr HOME="$WORK/empty" "$BIN/trac" verify \
+(cd "$WORK/empty" && env -i LD_PRELOAD="${LD_PRELOAD:-}" \
+	LC_ALL=C.UTF-8 LANGUAGE=fr HOME="$WORK/empty" "$BIN/trac" verify \
 	--detail "$WORK/first" --authority "$VKEY") |
 	grep "^prouvé.: le journal de alpha (entrées.: 1)" >/dev/null || fail "not in French"
 
