@@ -109,7 +109,7 @@ struct figures_rules own_counters_rules(struct indicators *self, struct recipien
 int own_counters_catch_up(struct indicators *self, struct fault *f);
 /* The same, but it leaves no changed block unsaved. */
 int own_counters_save_all(struct indicators *self, struct fault *f);
-/* Appends bytes that change whenever a block with households of these months is saved. */
+/* Appends bytes that change whenever sums of households of these months are saved. */
 int own_counters_write_version(struct indicators *self, int first_month, int last_month,
 			       struct buffer *out, struct fault *f);
 /* Whether the saved sums still include a row of recipients that was changed or deleted. */
@@ -117,7 +117,13 @@ bool own_counters_are_outdated(struct indicators *self);
 /* Call this before the recipient of that event is deleted, so that its month keeps its totals. It
  * needs ledger_count_now() before, and privatedb_commit() afterwards. */
 int own_counters_retain(struct indicators *self, struct txn *t, struct position at,
-			struct fault *f);
+			const struct recipient *row, struct fault *f);
+/* Adds the totals of the deleted rows of these months to a report. Returns 1, 0 if no row of these
+ * months was deleted, or -1. */
+int own_counters_add_retained(struct indicators *self, int first_month, int last_month,
+			      struct stated *sums, struct fault *f);
+/* Finds the first month with such totals, or UINT_MAX. */
+int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f);
 
 /* --- reports.c --- */
 

@@ -31,6 +31,8 @@
 #define SLICE_MS 8
 /* Events with one id: an event and its copies, in the logs of several epochs. */
 #define COPIES_MAX 32
+/* Other hand-overs and requests of one device. */
+#define SIBLINGS_MAX 256
 
 struct block {
 	uint64_t number;
@@ -53,6 +55,7 @@ struct counting {
 	struct tally difference;
 	int sign;        /* with which add_sealed() adds */
 	bool is_derived; /* The table that add_sealed() reads can be computed again. */
+	bool has_read;   /* add_sealed() has decrypted a row */
 	bool is_unreadable;
 };
 
@@ -102,6 +105,7 @@ static int add_sealed(void *ctx, struct span sealed, struct fault *f)
 	if (hash_key_decrypt(keys_hash_key(c->indicators->keys), KEY_OF_SUMS, sealed, plain)) {
 		const struct span sums = { plain, sealed.size - HASH_KEY_OVERHEAD };
 		rc = kept_sums_read(&c->difference, sums, c->sign, f);
+		c->has_read = true;
 	} else if (c->is_derived) {
 		c->is_unreadable = true;
 		rc = fault_set(f, FAULT_BUSY, "cannot read the counters of the indicators");
@@ -322,24 +326,101 @@ int own_counters_save_all(struct indicators *self, struct fault *f)
 	return left > 0 ? 1 : left;
 }
 
-int own_counters_retain(struct indicators *self, struct txn *t, struct position at, struct fault *f)
+/* Reads the rows of recipients as if one of them were already deleted. */
+struct reader_without {
+	struct recipients_reader *reader;
+	const uint8_t *id;
+};
+
+static Trac__Event *complete_other_event(void *ctx, const Trac__Event *e)
+{
+	const struct reader_without *r = ctx;
+	const bool is_deleted = e->id.len == EVENT_ID_SIZE && !memcmp(e->id.data, r->id, e->id.len);
+	return is_deleted ? NULL : recipients_complete_event(r->reader, e);
+}
+
+/* Adds what the other hand-overs of a device lose with the row of this event. For example, a gift
+ * after a loan counts in I03 only while the loan is known not to count. */
+static int add_lost_by_siblings(struct counting *c, const struct figures_rules *rules,
+				struct position at, const uint8_t id[EVENT_ID_SIZE],
+				struct fault *f)
+{
+	struct figures *g = ledger_figures(c->indicators->ledger);
+	struct reader_without reader = { rules->whole_ctx, id };
+	struct figures_rules without = *rules;
+	struct position sibling[SIBLINGS_MAX];
+	const unsigned count = kept_siblings(g, c->txn, at, sibling, SIBLINGS_MAX);
+	without.whole = complete_other_event;
+	without.whole_ctx = &reader;
+	for (unsigned i = 0; i < count; i++) {
+		if (kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1, f) < 0
+		    || kept_sums_add_stated(&c->difference, g, c->txn, &without, sibling[i], -1, f)
+			       < 0
+		    || counter_block_expire(c->db, kept_block_of(sibling[i]), f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static bool has_sums(const struct tally *difference, int month)
+{
+	struct buffer sums = { .max = ROW_MAX }, none = { .max = ROW_MAX };
+	kept_sums_write(difference, month, &sums);
+	kept_sums_write(&(struct tally){ 0 }, month, &none);
+	const bool has = sums.failed || sums.used != none.used;
+	buffer_clear(&sums);
+	buffer_clear(&none);
+	return has;
+}
+
+int own_counters_retain(struct indicators *self, struct txn *t, struct position at,
+			const struct recipient *row, struct fault *f)
 {
 	struct recipients_reader reader = { .privatedb = self->privatedb };
 	const struct figures_rules rules = own_counters_rules(self, &reader);
-	struct counting c = { .indicators = self, .db = privatedb_write(self->privatedb, f) };
+	struct counting c = { .indicators = self,
+			      .db = privatedb_write(self->privatedb, f),
+			      .txn = t };
 	if (!c.db)
 		return -1;
-	int rc = kept_sums_add_stated(&c.difference, ledger_figures(self->ledger), t, &rules, at,
+	int rc = kept_sums_add_stated(&c.difference, ledger_figures(self->ledger), t, &rules, at, 1,
 				      f);
+	if (rc == 0)
+		rc = add_lost_by_siblings(&c, &rules, at, row->id, f);
 	if (reader.fault.code) {
 		*f = reader.fault;
 		rc = -1;
 	}
-	const int month = rc == 0 ? kept_sums_next_month(&c.difference, -1) : -1;
-	if (month >= 0)
-		rc = save_month(&c, COUNTER_FORGOTTEN, month, f);
+	for (int month = -1;
+	     rc == 0 && (month = kept_sums_next_month(&c.difference, month)) >= 0;) {
+		if (month != row->month && has_sums(&c.difference, month))
+			rc = save_month(&c, COUNTER_FORGOTTEN, month, f);
+	}
+	/* Empty totals are saved too, because they show that the row was deleted and not lost. */
+	if (rc == 0)
+		rc = save_month(&c, COUNTER_FORGOTTEN, row->month, f);
 	tally_clear(&c.difference);
 	return rc;
+}
+
+int own_counters_add_retained(struct indicators *self, int first_month, int last_month,
+			      struct stated *sums, struct fault *f)
+{
+	struct counting c = { .indicators = self, .db = privatedb_read(self->privatedb, f) };
+	struct contribution cell;
+	const int rc = c.db ? add_saved(&c, COUNTER_FORGOTTEN, first_month, last_month, 1, f) : -1;
+	for (unsigned i = 0; rc == 0 && i < c.difference.count; i++) {
+		if (change_read(&c.difference.change[i], &cell))
+			stated_add(sums, &cell, c.difference.change[i].sign);
+	}
+	tally_clear(&c.difference);
+	return rc < 0 ? -1 : c.has_read;
+}
+
+int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f)
+{
+	struct private_db *db = privatedb_read(self->privatedb, f);
+	return db ? counter_forgotten_first(db, month, f) : -1;
 }
 
 /* Each save of a month has a new nonce, also if its sums are the same. */
@@ -355,10 +436,13 @@ int own_counters_write_version(struct indicators *self, int first_month, int las
 			       struct buffer *out, struct fault *f)
 {
 	struct private_db *db = privatedb_read(self->privatedb, f);
-	if (!db)
-		return -1;
-	return counter_sums_select(db, COUNTER_MONTHS, first_month, last_month, write_nonce, out,
-				   f);
+	int rc = db ? counter_sums_select(db, COUNTER_MONTHS, first_month, last_month, write_nonce,
+					  out, f)
+		    : -1;
+	if (rc == 0)
+		rc = counter_sums_select(db, COUNTER_FORGOTTEN, first_month, last_month,
+					 write_nonce, out, f);
+	return rc;
 }
 
 /* --- answering --- */

@@ -12,8 +12,9 @@
  * Nothing is reported or deleted unless the clock is trusted. A report that is dated in the future
  * came from a wrong clock, and is replaced when its period is due.
  *
- * Lines may be lost, or forgotten. What was stated with them stands, and later ones of that month
- * are stated beside it.
+ * A deleted row leaves totals (own_counters.c), which later reports of its period include. A lost
+ * row leaves nothing: the reports that covered it stay valid, and later rows are reported
+ * beside them.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -179,6 +180,9 @@ struct statement {
 	uint8_t mark[EVENT_ID_SIZE];      /* of that one */
 	bool has_first;                   /* lines before first are in statements that stand */
 	struct position first;
+	uint64_t last_found;   /* the rows of the last statement that still exist */
+	uint64_t deleted_rows; /* a lower bound of the deleted rows whose totals are in `sums` */
+	bool replaces_all;     /* `sums` is the whole period, so no earlier statement stays valid */
 	bool has_source;
 	struct hash source; /* of all that the sums depend on, before they are counted */
 	Trac__HandOvers said;
@@ -199,9 +203,10 @@ struct lines {
 struct reporting {
 	struct job next_step;
 	int64_t step_end_ms;
-	bool only_moved;     /* states only periods whose households have left the log */
-	bool are_sums_saved; /* the saved sums show which months have changed */
-	unsigned last;       /* month */
+	bool only_moved;         /* states only periods whose households have left the log */
+	bool are_sums_saved;     /* the saved sums show which months have changed */
+	unsigned last;           /* month */
+	unsigned first_retained; /* the first month with totals of deleted rows, or UINT_MAX */
 	struct recipient_list list;
 	enum phase {
 		PHASE_LIST,   /* until the list is complete for the first time */
@@ -386,9 +391,13 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 static void begin_sum(struct reporting *r)
 {
 	struct statement *s = &r->statement;
-	s->replaces = s->replaces && r->lines.found >= s->last_events;
+	stated_clear(&s->sums);
+	s->sums.whole_year = s->period.whole_year;
+	s->deleted_rows = 0;
+	s->replaces_all = false;
+	s->replaces = s->replaces && s->last_found >= s->last_events;
 	if (s->number && !s->replaces) {
-		/* lines were lost or forgotten */
+		/* lines were lost */
 		s->said.standing = s->number;
 		s->has_first = true;
 		s->first = s->last;
@@ -396,39 +405,112 @@ static void begin_sum(struct reporting *r)
 	begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, NULL);
 }
 
+/* If rows of the period were deleted, begins to add all remaining rows to their totals. */
+static int begin_sum_with_totals(struct indicators *self, struct reporting *r, struct fault *f)
+{
+	struct statement *s = &r->statement;
+	const int has_totals = own_counters_add_retained(self, (int)first_month_of(s->period),
+							 (int)s->period.month, &s->sums, f);
+	s->last_found = r->lines.found;
+	if (has_totals <= 0) {
+		begin_sum(r);
+		return has_totals;
+	}
+	const uint64_t hand_overs = stated_hand_overs(&s->sums);
+	s->deleted_rows = hand_overs > 0 ? hand_overs : 1;
+	s->replaces_all = true;
+	begin_phase(r, PHASE_SUM, NULL, NULL);
+	return 0;
+}
+
+/* True if the totals and the remaining rows cover the earlier statements, or else every hand-over
+ * that the log has in the period. Otherwise rows were lost, and only those statements have them. */
+static bool may_replace_all(const struct indicators *self, struct txn *t, const struct statement *s)
+{
+	if (s->number > 0 && !s->replaces)
+		return false; /* The last statement is unreadable, so it cannot be corrected. */
+	if (s->said.standing == 0 && s->last_found + s->deleted_rows >= s->last_events)
+		return true;
+	return stated_hand_overs(&s->sums) >= coverage_private_hand_overs(t, self->settings->member,
+									  first_month_of(s->period),
+									  s->period.month);
+}
+
 /* --- stating --- */
 
-/* Records it, and takes back the one that it replaces, in one commit. */
-static int record(struct indicators *self, struct statement *s, struct fault *f)
+/* Returns how many statements were made up to the newest one that stays valid beside this one. */
+static unsigned standing_before(struct indicators *self, struct txn *t, struct period p,
+				unsigned number)
 {
-	Trac__Event e[2] = { TRAC__EVENT__INIT, TRAC__EVENT__INIT };
+	uint8_t id[EVENT_ID_SIZE];
+	struct position at;
+	statement_id(self, p, number, id);
+	Trac__Event *e = recipients_find_event(self->privatedb, t, id, &at) ? event_stored(t, at)
+									    : NULL;
+	const unsigned standing = e && e->hand_overs ? e->hand_overs->standing : 0;
+	unpack_free(e);
+	return standing <= number ? standing : 0;
+}
+
+/* Packs the correction by which the new statement replaces the one with that number. */
+static int pack_correction(struct indicators *self, const struct statement *s, unsigned number,
+			   struct buffer *out, struct fault *f)
+{
+	Trac__Event e = TRAC__EVENT__INIT;
 	Trac__Corrected wrong = TRAC__CORRECTED__INIT;
-	uint8_t id[EVENT_ID_SIZE], was[EVENT_ID_SIZE];
-	struct buffer b[2];
-	struct span entry[2];
-	const unsigned entries = s->replaces ? 2 : 1;
-	int rc = 0;
+	uint8_t id[EVENT_ID_SIZE], target[EVENT_ID_SIZE];
 	statement_id(self, s->period, s->number, id);
-	statement_id(self, s->period, s->number - 1, was);
-	e[0].has_id = true;
-	e[0].id = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
-	e[0].hand_overs = &s->said;
-	wrong.has_target = wrong.has_reason = wrong.has_replacement = true;
-	wrong.target = (ProtobufCBinaryData){ EVENT_ID_SIZE, was };
+	statement_id(self, s->period, number, target);
+	wrong.has_target = wrong.has_reason = true;
+	wrong.has_replacement = number + 1 == s->number;
+	wrong.target = (ProtobufCBinaryData){ EVENT_ID_SIZE, target };
 	wrong.replacement = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
 	wrong.reason = TRAC__CORRECTION_REASON__INCORRECT_DATA;
-	e[1].body_case = TRAC__EVENT__BODY_CORRECTED;
-	e[1].corrected = &wrong;
-	for (unsigned i = 0; i < entries; i++) {
-		buffer_init(&b[i], ENTRY_SIZE_MAX);
-		if (rc == 0)
-			rc = record_pack_own_event(self->record, &e[i], &b[i], f);
-		entry[i] = (struct span){ b[i].data, b[i].used };
+	e.body_case = TRAC__EVENT__BODY_CORRECTED;
+	e.corrected = &wrong;
+	buffer_init(out, ENTRY_SIZE_MAX);
+	return record_pack_own_event(self->record, &e, out, f);
+}
+
+/* Packs the statement and its corrections into at most s->number + 1 buffers. */
+static int pack_entries(struct indicators *self, struct statement *s, struct buffer *out,
+			unsigned *count, struct fault *f)
+{
+	Trac__Event e = TRAC__EVENT__INIT;
+	uint8_t id[EVENT_ID_SIZE];
+	statement_id(self, s->period, s->number, id);
+	e.has_id = true;
+	e.id = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
+	e.hand_overs = &s->said;
+	buffer_init(out, ENTRY_SIZE_MAX);
+	*count = 1;
+	struct txn *t = txn_begin(self->store, false, f);
+	int rc = t ? record_pack_own_event(self->record, &e, out, f) : -1;
+	for (unsigned end = s->replaces ? s->number : 0; rc == 0 && end > 0;) {
+		rc = pack_correction(self, s, end - 1, &out[(*count)++], f);
+		end = s->replaces_all ? standing_before(self, t, s->period, end - 1) : 0;
 	}
+	txn_abort(t);
+	return rc;
+}
+
+/* Records the statement and the corrections of those that it replaces, in one commit. */
+static int record(struct indicators *self, struct statement *s, struct fault *f)
+{
+	struct buffer *packed = calloc(s->number + 1, sizeof *packed);
+	struct span *entry = calloc(s->number + 1, sizeof *entry);
+	unsigned count = 0;
+	int rc = packed && entry
+			 ? pack_entries(self, s, packed, &count, f)
+			 : fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
+	for (unsigned i = 0; i < count; i++)
+		entry[i] = (struct span){ packed[i].data, packed[i].used };
 	if (rc == 0)
-		rc = record_own_entries(self->record, entry, entries, f);
-	for (unsigned i = 0; i < entries; i++)
-		buffer_clear(&b[i]);
+		rc = record_own_entries(self->record, entry, count, f);
+	for (unsigned i = 0; i < count; i++)
+		buffer_clear(&packed[i]);
+	free(packed);
+	free(entry);
 	return rc;
 }
 
@@ -476,23 +558,27 @@ static int state_period(struct indicators *self, struct reporting *r, struct fau
 	struct statement *s = &r->statement;
 	s->said.has_month = s->said.has_events = true;
 	s->said.month = s->period.month;
-	s->said.events = r->lines.found;
+	s->said.events = r->lines.found + (uint32_t)s->deleted_rows;
 	s->said.has_whole_year = s->said.whole_year = s->period.whole_year;
-	s->said.has_standing = s->said.standing > 0;
-	s->said.has_moved = r->lines.moved > 0;
 	s->said.moved = r->lines.moved;
+	if (s->replaces_all) {
+		s->said.standing = 0;
+		s->said.moved = s->last_moved > s->said.moved ? s->last_moved : s->said.moved;
+	}
+	s->said.has_standing = s->said.standing > 0;
+	s->said.has_moved = s->said.moved > 0;
 	if (state(self, s, f) < 0)
 		return -1;
 	note_reported(self, s);
 	return 0;
 }
 
-static unsigned first_month(const struct recipient_list *list, unsigned last)
+static unsigned first_month(const struct reporting *r)
 {
-	unsigned first = last;
-	for (unsigned i = 0; i < list->count; i++) {
-		if (list->one[i].month < first)
-			first = list->one[i].month;
+	unsigned first = r->first_retained < r->last ? r->first_retained : r->last;
+	for (unsigned i = 0; i < r->list.count; i++) {
+		if (r->list.one[i].month < first)
+			first = r->list.one[i].month;
 	}
 	return first;
 }
@@ -504,7 +590,8 @@ static int delete_row(struct indicators *self, struct txn *t, const struct recip
 	const bool is_logged = recipients_find_event(self->privatedb, t, one->id, &at);
 	if (is_logged && event_is_copied(ledger_index(self->ledger), t, at))
 		return 0;
-	if (is_logged && own_counters_are_used(self) && own_counters_retain(self, t, at, f) < 0)
+	if (is_logged && (own_counters_are_used(self) || is_reporting(self))
+	    && own_counters_retain(self, t, at, one, f) < 0)
 		return -1;
 	return recipients_delete(self->privatedb, one->id, f);
 }
@@ -546,8 +633,7 @@ static void begin_month(struct indicators *self, struct txn *t, struct reporting
 static unsigned first_to_state(const struct indicators *self, const struct reporting *r)
 {
 	/* While events say all, there is nothing to state. */
-	const unsigned first = r->only_moved || is_reporting(self) ? first_month(&r->list, r->last)
-								   : r->last + 1;
+	const unsigned first = r->only_moved || is_reporting(self) ? first_month(r) : r->last + 1;
 	/* The months that an only member skipped are reported once it has admitted others. */
 	return r->only_moved || self->next_month < first || self->next_month > r->last
 		       ? first
@@ -572,13 +658,17 @@ static int count(struct indicators *self, struct txn *t, struct reporting *r, st
 {
 	const struct statement *s = &r->statement;
 	if (r->phase == PHASE_STATED && !s->replaces)
-		begin_sum(r);
+		return begin_sum_with_totals(self, r, f);
 	privatedb_hold(self->privatedb);
 	const int rc = continue_pass(self, t, r, f);
 	privatedb_release(self->privatedb);
-	if (rc <= 0 || r->phase == PHASE_SUM)
+	if (rc <= 0)
 		return rc;
 	if (r->phase == PHASE_STATED)
+		return begin_sum_with_totals(self, r, f);
+	if (r->phase == PHASE_SUM && (!s->replaces_all || may_replace_all(self, t, s)))
+		return 1;
+	if (r->phase == PHASE_SUM)
 		begin_sum(r);
 	else if (r->lines.moved > s->last_moved)
 		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
@@ -634,6 +724,8 @@ static int step(struct indicators *self, struct reporting *r, struct fault *f)
 		return is_listed;
 	if (r->phase == PHASE_LIST && !save_sums(self, r))
 		return 0;
+	if (r->phase == PHASE_LIST && own_counters_first_retained(self, &r->first_retained, f) < 0)
+		return -1;
 	do {
 		if (advance(self, r, f) < 0) {
 			/* a later step repeats the whole month, or the whole sweep */

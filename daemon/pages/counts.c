@@ -158,6 +158,7 @@ static void qualify_all(const struct facts_figures *g, const char *where, struct
 {
 	const unsigned first = out->first, last = first + (out->months ? out->months - 1 : 0);
 	qualify_sums(g, &out->programme, FIRST_MONTH, out->now, AREA_COUNTRY);
+	qualify_sums(g, &out->goal, FIRST_MONTH, least(out->now, FNE_LAST_MONTH), AREA_COUNTRY);
 	qualify_sums(g, &out->chosen, first, last, where);
 	qualify_sums(g, &out->elsewhere, first, last, "");
 	for (unsigned i = 0; i < out->months; i++)
@@ -179,6 +180,8 @@ void counts_make(const struct facts_figures *g, const struct choice *c, struct c
 		const unsigned last = r->month + (r->months == 3 ? 2 : 0);
 		if (is_of(r, AREA_COUNTRY, false))
 			sums_add(&out->programme, r);
+		if (is_of(r, AREA_COUNTRY, false) && last <= FNE_LAST_MONTH)
+			sums_add(&out->goal, r);
 		const bool here = is_of(r, where, out->by_quarter);
 		if (here)
 			add_times(out, r);

@@ -34,6 +34,7 @@ struct sums {
 
 struct counts {
 	struct sums programme;         /* since 2023, everywhere */
+	struct sums goal;              /* the part of programme that ends with FNE_LAST_MONTH */
 	struct sums chosen;            /* the period and the territory that were chosen */
 	unsigned now;                  /* the present month */
 	unsigned first, months;        /* the months of the period, up to the present one */

@@ -91,7 +91,7 @@ static const char *territory_name(const struct choice *c, char out[64])
 static void write_goal(const struct dashboard *d)
 {
 	const struct page *p = d->page;
-	const struct told *t = &d->counts.programme.of[FACTS_GIVEN];
+	const struct told *t = &d->counts.goal.of[FACTS_GIVEN];
 	char text[NUMBER_ROOM], share[NUMBER_ROOM];
 	html_write(p, "<section><h2>%s</h2>\n<p>",
 		   say(p, "Objectif national, de 2023 à 2027", "National goal, from 2023 to 2027"));

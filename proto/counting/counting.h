@@ -15,7 +15,7 @@
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */
-#define FOLD_RULES 22
+#define FOLD_RULES 23
 /* The first version that requires positive evidence from the holder to call a device erased. */
 #define FOLD_RULES_EVIDENCE 20
 
@@ -171,7 +171,7 @@ enum measure {
 	MEASURE_LAPSED_DATA, MEASURE_LAPSED_FAILED,
 	MEASURE_DISTRIBUTED, MEASURE_DATA_LEFT, MEASURE_ERASED,
 	MEASURE_FNE, MEASURE_FNE_ERASED, MEASURE_FNE_TESTED, MEASURE_FNE_CONFIRMED,
-	MEASURE_FNE_PROGRAMME,                      /* since 2023 */
+	MEASURE_FNE_PROGRAMME,                      /* from FNE_FIRST_MONTH to FNE_LAST_MONTH */
 	MEASURE_OUT_PUBLIC, MEASURE_OUT_TYPE, MEASURE_OUT_MADE,   /* why it is not in I03 */
 	MEASURE_FATE,                               /* FATE_COUNT measures, one for each fate */
 	MEASURE_FATE_LAST = MEASURE_FATE + FATE_COUNT - 1,
@@ -205,6 +205,10 @@ enum measure {
 	MEASURE_COUNT
 };
 /* clang-format on */
+
+/* The period of the programme's national goal, from January 2023 to December 2027. */
+#define FNE_FIRST_MONTH (2023 * 12)
+#define FNE_LAST_MONTH (2027 * 12 + 11)
 
 /* The source of the factors of conf/data/law.tsv. */
 #define CARBON_SOURCE \
@@ -249,8 +253,11 @@ struct stated {
 };
 
 void stated_clear(struct stated *s);
-/* Adds a contribution with its household (sign 1) or without it (sign -1). */
+/* Adds a contribution with its household (sign 1) or without it (sign -1), or a cell that
+ * stated_convert() has made. */
 void stated_add(struct stated *s, const struct contribution *c, int sign);
+/* Returns the number of hand-overs that the report covers. */
+uint64_t stated_hand_overs(const struct stated *s);
 /* Appends the event of the report. `to` supplies all fields except the rows. */
 void stated_write(struct stated *s, const Trac__HandOvers *to, struct buffer *out);
 /* Converts a contribution to cells of COUNT_STATED, with the sign of stated_add(). */

@@ -7,10 +7,12 @@
 #include "proto/event/law.h"
 #include "proto/verdict/verdict.h"
 
-/* The programme began on 1 January 2023. */
-#define FNE_FIRST_MONTH (2023 * 12)
-
 /* --- cells --- */
+
+static bool is_in_programme(const struct contribution *c)
+{
+	return c->month >= FNE_FIRST_MONTH && c->month <= FNE_LAST_MONTH;
+}
 
 static void measure_collected(const struct contribution *c, uint64_t *m)
 {
@@ -84,7 +86,7 @@ static void measure_hand_over(const struct contribution *c, uint64_t *m)
 		{ DIST_DATA_LEFT, MEASURE_DATA_LEFT },
 	};
 	measure_rows(c, row, sizeof row / sizeof *row, m);
-	if ((c->detail & DIST_FNE) && c->month >= FNE_FIRST_MONTH)
+	if ((c->detail & DIST_FNE) && is_in_programme(c))
 		m[MEASURE_FNE_PROGRAMME] += c->number;
 	if (c->detail & DIST_SALE)
 		m[MEASURE_PRICE] += c->amount;
@@ -207,7 +209,9 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 			c->number;
 		return;
 	case COUNT_STATED:
-		if (c->detail < STATED_COUNT)
+		/* Workshops up to version 1.3.0 also report later months for the programme. */
+		if (c->detail < STATED_COUNT
+		    && (stated_measure[c->detail] != MEASURE_FNE_PROGRAMME || is_in_programme(c)))
 			m[stated_measure[c->detail]] += c->number;
 		return;
 	case COUNT_COVERAGE:

@@ -97,11 +97,19 @@ void stated_add(struct stated *s, const struct contribution *c, int sign)
 	memcpy(place.department, c->department, sizeof place.department);
 	memcpy(place.destination, c->destination, sizeof place.destination);
 	row_add(s, &place, measure, sign);
-	if (c->counter != COUNT_DISTRIBUTED || sign < 0 || !*c->party)
+	if (sign < 0 || !*c->party || (int64_t)measure[MEASURE_DISTRIBUTED] <= 0)
 		return;
 	memcpy(prescriber.department, c->department, sizeof prescriber.department);
 	prescriber_code(c->party, prescriber.prescriber);
 	row_of(s, &prescriber);
+}
+
+uint64_t stated_hand_overs(const struct stated *s)
+{
+	int64_t kept = 0;
+	for (unsigned i = 0; i < s->count; i++)
+		kept += s->row[i].number[STATED_KEPT];
+	return kept < 0 ? (uint64_t)-kept : 0;
 }
 
 void stated_convert(const struct contribution *c, int sign, const struct contribution_sink *to)
@@ -111,6 +119,7 @@ void stated_convert(const struct contribution *c, int sign, const struct contrib
 	sum.amount = 0;
 	if (c->counter == COUNT_COVERAGE) {
 		sum.detail = COVERAGE_MONTHLY;
+		sum.number *= (uint64_t)-sign;
 		to->add(to->ctx, &sum);
 		return;
 	}

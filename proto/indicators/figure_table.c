@@ -120,8 +120,8 @@ const struct figure figures[] = {
 	/* 2 million over 2023-2027, about 400,000 a year */
 	{ "I04", "Progress towards the FNE target", "Avancement FNE", UNIT_PERCENT,
 	  MEASURE_FNE_PROGRAMME, 0, 2000000, EVERYWHERE,
-	  "I03 since 1 January 2023, as a share of the programme's target of 2 million devices.",
-	  "I03 depuis le 1er janvier 2023, sur les 2 millions d'appareils du programme." },
+	  "I03 from 2023 to 2027, as a share of the programme's target of 2 million devices.",
+	  "I03 de 2023 à 2027, sur les 2 millions d'appareils du programme." },
 	{ "I05", "Solidarity rate", "Taux solidaire", UNIT_PERCENT,
 	  MEASURE_SOLIDARITY, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
 	  "Gifts and sales at a solidarity price, as a share of I03t.",

@@ -121,6 +121,21 @@ int64_t coverage_last_recorded(struct txn *t, const struct member *m, const stru
 	return last_ms;
 }
 
+uint64_t coverage_private_hand_overs(struct txn *t, const char *member, unsigned first_month,
+				     unsigned last_month)
+{
+	struct contribution c;
+	struct cell_walk w;
+	uint64_t count = 0;
+	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, first_month);
+	while (next_cell(&w, last_month, &c)) {
+		if (c.detail < COVERAGE_MONTHLY && !strcmp(c.structure, member))
+			count += c.number;
+	}
+	cell_walk_end(&w);
+	return count;
+}
+
 /* The backlog of a snapshot covers all months, because a publication asks for one year at a
  * time. */
 static void read_hand_overs(const struct counters_source *s, const struct figures_query *q,

@@ -103,9 +103,15 @@ uint64_t kept_block_of(struct position at);
  * counts for them. The second thread must not be counting. */
 int kept_sums_add_block(struct tally *d, struct figures *g, struct txn *t,
 			const struct figures_rules *whole, uint64_t block, struct fault *f);
-/* The same for one event, as sums that stay valid after its details are deleted. */
+/* Adds (sign 1) or subtracts (-1) the same for one event, as sums that stay valid after its details
+ * are deleted. */
 int kept_sums_add_stated(struct tally *d, struct figures *g, struct txn *t,
-			 const struct figures_rules *whole, struct position at, struct fault *f);
+			 const struct figures_rules *whole, struct position at, int sign,
+			 struct fault *f);
+/* Lists at most `max` other events of that event's device whose details are private.
+ * Returns their number. */
+unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, struct position *out,
+		       unsigned max);
 /* Adds or subtracts what kept_sums_write() has written. Bytes after that are ignored. */
 int kept_sums_read(struct tally *d, struct span bytes, int sign, struct fault *f);
 /* Appends the sums of one month, or of all months if it is negative. */

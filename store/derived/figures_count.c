@@ -401,6 +401,23 @@ static int tell_event(struct figures *g, struct txn *t, const struct figures_rul
 	return rc;
 }
 
+unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, struct position *out,
+		       unsigned max)
+{
+	unsigned count = 0;
+	g->closure.shared = (struct shared_serial){ 0 };
+	if (!take_stored(g, t, at))
+		return 0;
+	close_device(g, t);
+	for (unsigned i = 0; i < closure_own(&g->closure) && count < max; i++) {
+		const struct closure_event *e = &g->closure.tied[i];
+		if (!e->shown && e->event->has_kept && position_compare(&e->at, &at) != 0)
+			out[count++] = e->at;
+	}
+	g->work = 0;
+	return count;
+}
+
 int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
 		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,
 		    struct fault *f)

@@ -127,20 +127,28 @@ int kept_sums_add_block(struct tally *d, struct figures *g, struct txn *t,
 	return rc == 0 && d->failed ? no_memory(f) : rc;
 }
 
-static void add_stated(void *tally, const struct contribution *c)
+struct conversion {
+	struct tally *to;
+	int sign;
+};
+
+static void add_stated(void *ctx, const struct contribution *c)
 {
-	tally_add(tally, c, (struct position){ 0, 0 }, 1);
+	const struct conversion *v = ctx;
+	tally_add(v->to, c, (struct position){ 0, 0 }, v->sign);
 }
 
-static void state_difference(void *tally, const struct contribution *c, int sign)
+static void state_difference(void *ctx, const struct contribution *c, int sign)
 {
-	stated_convert(c, sign, &(struct contribution_sink){ .add = add_stated, .ctx = tally });
+	stated_convert(c, sign, &(struct contribution_sink){ .add = add_stated, .ctx = ctx });
 }
 
 int kept_sums_add_stated(struct tally *d, struct figures *g, struct txn *t,
-			 const struct figures_rules *whole, struct position at, struct fault *f)
+			 const struct figures_rules *whole, struct position at, int sign,
+			 struct fault *f)
 {
-	const int rc = figures_compare(g, t, whole, &at, 1, state_difference, d, f);
+	struct conversion v = { d, sign };
+	const int rc = figures_compare(g, t, whole, &at, 1, state_difference, &v, f);
 	return rc == 0 && d->failed ? no_memory(f) : rc;
 }
 

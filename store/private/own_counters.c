@@ -1,6 +1,7 @@
 /* Reads and writes the encrypted sums of households. */
 #include "store/private/own_counters.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "store/private/sql.h"
@@ -66,6 +67,17 @@ int counter_forgotten_put(struct private_db *db, int month, struct span sealed, 
 {
 	return run(db, "INSERT OR REPLACE INTO facts VALUES ('forgotten/' || ?, ?)",
 		   SQL_ARGS(sql_int(month), sql_blob(sealed.data, sealed.size)), f);
+}
+
+int counter_forgotten_first(struct private_db *db, unsigned *month, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db,
+		   "SELECT CAST(substr(name, 11) AS INTEGER) FROM facts WHERE " IS_FORGOTTEN
+		   " ORDER BY 1 LIMIT 1",
+		   NULL);
+	*month = sql_next(&r) ? (unsigned)sql_column_int(&r, 0) : UINT_MAX;
+	return sql_finish(&r, f);
 }
 
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f)

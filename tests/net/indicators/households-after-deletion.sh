@@ -1,0 +1,174 @@
+#!/usr/bin/env bash
+# Hubs count a workshop's households after it has deleted their rows, whenever they were admitted,
+# and whichever version deleted the rows.
+# usage: households-after-deletion.sh [--list | PART]
+# area: indicators
+# cost: waiting split
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+parts=(four-years deleted-by-1.3.0 joins-later next-year lost-rows)
+[ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit; }
+[ $# -gt 0 ] || { for part in "${parts[@]}"; do "$0" "$part"; done; exit; }
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+set_date 2027-02-15
+declare -A programs=()
+nodes=()
+# Only the second loan of this device counts in I03.
+LENT_TWICE=5CG0000052
+
+# go_to DAY: restarts all nodes on that day
+go_to() {
+	local node
+	for node in "${nodes[@]}"; do stop "$node"; done
+	set_date "$1"
+	for node in "${nodes[@]}"; do BIN=${programs[$node]:-$TODAY} start "$node"; done
+}
+add_hub() { start_hubs "$1" && nodes+=("$1"); }
+lac() { BIN=${programs[lac]:-$TODAY} trac lac "$@"; }
+# record_year YEAR [SED-COMMAND]: 60 devices of every kind and fate, from September to November
+record_year() {
+	tests/net/hand_overs.py lives 60 | sed "s/\"2026-/\"$1-/; ${2:-}" >"$WORK/events"
+	lac record -q - <"$WORK/events" >/dev/null
+	households=$(tests/net/hand_overs.py counted "$WORK/events" | wc -l) year=$1
+}
+has_rows() { [ "$(private_sql lac 'SELECT count(*) FROM recipients')" "$1" "$2" ]; }
+# counts NODE NUMBER STATUS: I03 of that year
+counts() {
+	json_matches ".figures[0] | .numerator == $2 and .status == \"$3\"" \
+		trac "$1" indicators I03 --from "$year-01" --to "$year-12" --json
+}
+# indicators NODE GROUP: all indicators of that year, except the medians and those of today's stock
+indicators() {
+	trac "$1" indicators --member lac --from "$year-01" --to "$year-12" --by "$2" --json |
+		jq -c '.figures[] | select(.id | test("^I(13|28|29)") | not)
+			| select(.numerator > 0) | [.id, .group, .numerator, .denominator, .status]'
+}
+all_indicators() {
+	for by in month destination public type donor_type; do indicators "$1" $by; done
+}
+has_indicators() { all_indicators "$1" | diff "$WORK/expected" - >"$WORK/difference"; }
+join_network() {
+	make_authority
+	nodes+=(authority)
+	add_hub old
+	BIN=${programs[lac]:-$TODAY} make_node workshop lac --commune 31555
+	BIN=${programs[lac]:-$TODAY} start lac
+	nodes+=(lac)
+}
+# new_hub_agrees DAY: a hub is admitted, and has the indicators of the old hub on that day
+new_hub_agrees() {
+	all_indicators old >"$WORK/expected"
+	[ "$(wc -l <"$WORK/expected")" -gt 100 ] || fail "too few indicators: $(cat "$WORK/expected")"
+	add_hub new
+	joined lac
+	go_to "$1"
+	wait_for 60 "the new hub counts $households households" counts new "$households" exact
+	wait_for 60 "the new hub has all indicators" has_indicators new
+	wait_for 60 "the old hub has the new reports" knows_all old lac
+	has_indicators old || fail "the old hub's indicators have changed: $(cat "$WORK/difference")"
+	has_rows -eq 0 || fail "personal rows were kept"
+}
+forget_one() {
+	local rows
+	rows=$(private_sql lac 'SELECT count(*) FROM recipients')
+	lac household --forget "$(tests/net/hand_overs.py given "$WORK/events" serial 0)" >/dev/null
+	go_to "$1"
+	wait_for 60 "the forgotten row is deleted" has_rows -lt "$rows"
+}
+
+case $1 in
+four-years)
+	join_network
+	record_year 2026
+	go_to 2027-03-15
+	wait_for 60 "the old hub counts the households" counts old "$households" exact
+	say "a hub that is admitted after a person was forgotten counts them too"
+	forget_one 2027-04-15
+	add_hub second
+	joined lac
+	go_to 2027-05-15
+	wait_for 60 "the second hub counts the households" counts second "$households" exact
+	say "four years pass, then a hub is admitted"
+	go_to 2030-02-15
+	wait_for 60 "the rows have expired" has_rows -eq 0
+	new_hub_agrees 2030-03-15
+	;;
+deleted-by-1.3.0)
+	need_released
+	programs[lac]=${release[1.3.0]} programs[old]=${release[1.3.0]}
+	join_network
+	# The totals of 1.3.0 lack the second loan of this device.
+	record_year 2024 /$LENT_TWICE/d
+	go_to 2027-03-15
+	wait_for 60 "the old hub counts the households" counts old "$households" exact
+	say "1.3.0 leaves two reports that stand for the month of a forgotten person"
+	forget_one 2027-04-15
+	go_to 2028-02-15
+	wait_for 60 "the rows have expired" has_rows -eq 0
+	wait_for 60 "the old hub has the reports" knows_all old lac
+	unset 'programs[lac]'
+	go_to 2028-02-16
+	new_hub_agrees 2028-03-15
+	;;
+joins-later)
+	trac lac init standalone --name lac --commune 31555 >/dev/null
+	start lac
+	nodes=(lac)
+	record_year 2023
+	go_to 2027-03-15
+	wait_for 60 "the rows have expired" has_rows -eq 0
+	counts lac "$households" exact || fail "the workshop does not count its households"
+	make_authority
+	nodes=(authority lac)
+	add_hub hub
+	exits 0 trac lac join --yes --quiet "$(trac authority invite lac --commune 31555 --quiet)"
+	wait_for 60 "the hub has the log" shows hub 5CG0000059 made_available
+	go_to 2027-04-15
+	wait_for 60 "the hub counts the households" counts hub "$households" exact
+	;;
+next-year)
+	say "a loan of 2024 keeps its count when the row of the device's earlier loan expires"
+	join_network
+	record_year 2023 "/$LENT_TWICE/s/2023-09-27/2024-01-27/"
+	year=2024
+	go_to 2027-03-15
+	wait_for 60 "the rows of 2023 have expired" has_rows -eq 1
+	counts lac 1 exact || fail "the workshop has lost the loan"
+	add_hub new
+	joined lac
+	go_to 2027-04-15
+	wait_for 60 "the new hub counts the loan" counts new 1 exact
+	go_to 2028-02-15
+	wait_for 60 "the last row has expired" has_rows -eq 0
+	counts lac 1 exact || fail "the workshop does not count the loan once"
+	;;
+lost-rows)
+	say "totals that cover only a part of a report neither replace it nor count twice"
+	join_network
+	# The last device is alone in its month, and its row stays intact.
+	record_year 2024 '/5CG0000059/s/2024-[0-9]*-/2024-03-/'
+	go_to 2027-03-15
+	wait_for 60 "the old hub counts the households" counts old "$households" exact
+	stop lac
+	zero_page_of lac recipients 1
+	trac lac store repair --yes >/dev/null
+	start lac
+	go_to 2028-02-15
+	wait_for 60 "the rows have expired" has_rows -eq 0
+	add_hub new
+	joined lac
+	size=$(field lac own_size)
+	go_to 2028-03-15
+	has_reported() {
+		[ "$(field lac own_size)" -gt $((size + 80)) ] && knows_all old lac &&
+			json_matches '.figures[0].status == "exact"' \
+				trac new indicators I03 --from 2024-03 --to 2024-03 --json
+	}
+	wait_for 60 "the intact month is reported again" has_reported
+	counts old "$households" exact || fail "the old hub's count has changed"
+	assert_json ".figures[0] | .numerator < $households and .status != \"exact\"" \
+		trac new indicators I03 --to 2024-12 --json
+	;;
+esac
+check_all
