@@ -91,9 +91,9 @@ static int settle_problems(struct context *c, const struct arguments *a, struct 
 		return fault_set(f, FAULT_IO, "no memory");
 	problems_find(t, problems);
 	int rc = 0;
-	/* The origin to propose depends on whether the device is on its way to this workshop. */
+	/* An arrival needs other fields if the device is on its way to this workshop. */
 	if (problems->missing && t->kind->tag == TRAC__EVENT__BODY_RECEIVED && !t->form.is_open) {
-		struct fault ignored; /* the example then has the usual origin */
+		struct fault ignored; /* the usual fields are then listed */
 		if (typed_event_open_form(t, &ignored) > 0)
 			problems_find(t, problems);
 	}

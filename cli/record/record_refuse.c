@@ -1,4 +1,4 @@
-/* Describes the problems of an event, and writes a command line that has none. */
+/* Describes the problems of an event, and writes the command with a placeholder for each. */
 #include "cli/record/record_refuse.h"
 
 #include <stdlib.h>
@@ -58,7 +58,7 @@ static void write_problems(const struct context *c, const struct typed_event *t,
 	}
 }
 
-/* --- the corrected command --- */
+/* --- the command to complete --- */
 
 static void write_word(struct buffer *out, const char *word)
 {
@@ -66,15 +66,31 @@ static void write_word(struct buffer *out, const char *word)
 	write_format(out, " %s", safe(shell_word(word, quoted)));
 }
 
-static void write_field(const struct context *c, const struct kind *k, const struct problem *p,
-			struct buffer *out)
+static void write_field(const struct context *c, const struct problem *p, struct buffer *out)
 {
-	char name[FIELD_NAME_SIZE], value[FIELD_NAME_SIZE], quoted[SHELL_WORD_MAX];
-	const char *field = p->example_field;
-	write_format(out, " %s=%s", c->french ? field_name_french(field, name) : field,
-		     safe(shell_word(c->french ? value_french(k, field, p->example, value)
-					       : p->example,
-				     quoted)));
+	char room[FIELD_NAME_SIZE], placeholder[FIELD_NAME_SIZE], quoted[SHELL_WORD_MAX];
+	const char *name = c->french ? field_name_french(p->example_field, room) : p->example_field;
+	const char *value = p->has_typed_value ? p->example : typed_placeholder(name, placeholder);
+	write_format(out, " %s=%s", safe(name), safe(shell_word(value, quoted)));
+}
+
+/* False if the command would have to omit a field that the user typed. */
+static bool has_command(const struct problems *all)
+{
+	for (unsigned i = 0; i < all->count; i++) {
+		if (all->at[i].is_unknown)
+			return false;
+	}
+	return all->is_example_valid;
+}
+
+static bool has_placeholder(const struct problems *all)
+{
+	for (unsigned i = 0; i < all->count; i++) {
+		if (!all->at[i].has_typed_value)
+			return true;
+	}
+	return false;
 }
 
 static bool is_invalid(const struct problems *all, const char *field)
@@ -102,7 +118,9 @@ static void write_command(const struct context *c, const struct arguments *a,
 			  struct buffer *out)
 {
 	const char *home = getenv("TRAC_HOME");
-	write_format(out, "%s trac", _("For example:"));
+	write_format(out, "%s\n  trac",
+		     has_placeholder(all) ? _("Replace the words in capitals, and run:")
+					  : _("If you meant that, run:"));
 	if (home && *home ? strcmp(c->home, home) != 0 : !home_is_service(c->home)) {
 		write_format(out, " --home");
 		write_word(out, c->home);
@@ -115,10 +133,8 @@ static void write_command(const struct context *c, const struct arguments *a,
 		if (!is_invalid(all, t->typed.at[i].name))
 			write_word(out, a->operand[i + (t->device != NULL)]);
 	}
-	for (const struct problem *p = all->at; p < all->at + all->count; p++) {
-		if (*p->example)
-			write_field(c, t->kind, p, out);
-	}
+	for (const struct problem *p = all->at; p < all->at + all->count; p++)
+		write_field(c, p, out);
 	write_options(a, out);
 	write_u8(out, '\n');
 }
@@ -161,7 +177,7 @@ int record_refuse(struct context *c, const struct arguments *a, const struct typ
 	} else if (*first->suggestion) {
 		write_format(&details, _("Did you mean \"%s\"?\n"), first->suggestion);
 	}
-	if (problems->is_example_valid)
+	if (has_command(problems))
 		write_command(c, a, t, problems, &details);
 	c->details = strdup(text_end(&details));
 	buffer_clear(&details);

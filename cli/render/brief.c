@@ -301,8 +301,8 @@ static void print_late_entry(const struct brief *b, const struct life *l,
 			    "before %s, correct its arrival date so that the earlier wipe counts. "
 			    "To do that, first undo the recorded arrival:"), day);
 	say_correction(b, came);
-	say(b, INK_PLAIN, _("Then scan the device, type its arrival date, such as date=%s, and "
-			    "choose \"received\"."), day);
+	say(b, INK_PLAIN, _("Then scan the device, type its true arrival date as date=YYYY-MM-DD, "
+			    "and choose \"received\"."));
 }
 
 /* Whether people call what holds its data a disk. */

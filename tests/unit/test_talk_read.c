@@ -96,7 +96,7 @@ static void a_weak_battery_is_no_defect(void **state)
 {
 	struct session t;
 	(void)state;
-	refuses("audited", "defect", "batterie faible", "for example battery=60");
+	refuses("audited", "defect", "batterie faible", "battery=PERCENT");
 	reads("audited", NULL, "defect", "batterie", "battery");
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop||||PF0S0001|tested|clavier, batterie 60 %");

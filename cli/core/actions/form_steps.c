@@ -508,11 +508,11 @@ static int refuse_weak_battery(const ProtobufCEnumDescriptor *e, const char *fie
 		return 0;
 	if (!strcmp(field, "defect"))
 		return fault_set(f, FAULT_INPUT, "a weak battery is not a defect. To record its "
-						 "remaining capacity in percent, type for example "
-						 "battery=60");
+						 "remaining capacity in percent, type "
+						 "battery=PERCENT");
 	return fault_set(f, FAULT_INPUT, "a weak battery still works, so do not list it as a "
 					 "failed function. To record its remaining capacity in "
-					 "percent, type for example battery=60 when you record the "
+					 "percent, type battery=PERCENT when you record the "
 					 "\"audited\" event");
 }
 

@@ -1,4 +1,4 @@
-/* Lists the missing and invalid fields of a typed event, each with a valid example. */
+/* Lists the missing and invalid fields of a typed event. */
 #include "cli/core/actions/problems.h"
 
 #include <string.h>
@@ -27,6 +27,8 @@ static const char *find_example(const struct typed_event *t, const char *field,
 	}
 	if (d && d->type == PROTOBUF_C_TYPE_ENUM)
 		return word_of(d->descriptor, 1, false);
+	if (!strcmp(field, "price"))
+		return "40";
 	if (example_value(t->kind, field, room))
 		return room;
 	return strcmp(field, "commune") ? NULL : "31555";
@@ -74,14 +76,16 @@ static int check_alone(const struct kind *k, const char *name, const char *value
 static void repair(const struct typed_event *t, struct problem *p, const char *value)
 {
 	char field[FIELD_NAME_SIZE], meant[FIELD_NAME_SIZE], room[EXAMPLE_ROOM];
-	struct fault ignored;
+	struct fault why;
 	snprintf(field, sizeof field, "%s", p->field);
 	if (fault_is(&p->why, draft_mistyped_field) && field_near(t->kind, p->field, meant))
-		field_typed(t->kind, meant, field, &ignored);
-	if (check_alone(t->kind, field, value, &ignored) == 0) {
+		field_typed(t->kind, meant, field, &why);
+	if (check_alone(t->kind, field, value, &why) == 0) {
 		set_example(p, field, value);
+		p->has_typed_value = true;
 		return;
 	}
+	p->is_unknown = fault_is(&why, draft_unknown_field) || fault_is(&why, draft_mistyped_field);
 	suggest_value(t->kind, p, field, value);
 	set_example(p, field, *p->suggestion ? p->suggestion : find_example(t, field, room));
 }
@@ -143,10 +147,8 @@ static bool supply(const struct typed_event *t, struct problem *p, struct fields
 	char room[EXAMPLE_ROOM];
 	struct fault ignored;
 	const char *field = strcmp(p->field, PROBLEM_DEVICE) ? p->field : "serial";
-	if (!strcmp(field, "price_cents"))
-		set_example(p, "price", "40");
-	else
-		set_example(p, field, find_example(t, field, room));
+	field = strcmp(field, "price_cents") ? field : "price";
+	set_example(p, field, find_example(t, field, room));
 	return *p->example && fields_add(event, p->example_field, p->example, &ignored) == 0;
 }
 

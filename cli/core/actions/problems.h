@@ -1,7 +1,7 @@
 /*
  * Finds everything that prevents a typed event from being recorded. The rules are those of
  * event_check(), which reports one problem at a time: each problem is repaired with an example
- * value, and the event is checked again.
+ * value, and the event is checked again. An example is invented, so never show or record it.
  */
 #ifndef TRAC_ACTIONS_PROBLEMS_H
 #define TRAC_ACTIONS_PROBLEMS_H
@@ -15,6 +15,8 @@
 struct problem {
 	char field[FIELD_NAME_SIZE]; /* It is empty if the problem involves several fields. */
 	bool is_missing;
+	bool is_unknown;      /* The kind of event has no such field. */
+	bool has_typed_value; /* Only the name was mistyped, so `example` is the user's value. */
 	struct fault why;
 	char suggestion[FIELD_NAME_SIZE]; /* The user may have meant this value. */
 	char example[FORM_LINE_MAX + 1];  /* The field would be valid with this value. */

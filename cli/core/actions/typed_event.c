@@ -77,6 +77,39 @@ static int add_implied(struct typed_event *t, struct fault *f)
 	return add_absent(&t->event, action->field, action->word, f);
 }
 
+const char *typed_placeholder(const char *field, char out[FIELD_NAME_SIZE])
+{
+	const char *dot = strrchr(field, '.');
+	snprintf(out, FIELD_NAME_SIZE, "%s", dot ? dot + 1 : field);
+	for (char *c = out; *c; c++) {
+		/* In UTF-8, the letters from à to ü are C3 A0 to C3 BC. */
+		const bool is_accented = c > out && (uint8_t)c[-1] == 0xc3 && (uint8_t)*c >= 0xa0;
+		if ((*c >= 'a' && *c <= 'z') || is_accented)
+			*c = (char)(*c - ('a' - 'A'));
+	}
+	return out;
+}
+
+/* Refuses a command that was pasted from an error or from the help, and not completed. */
+static int check_placeholders(char *const *words, int count, struct fault *f)
+{
+	char field[FIELD_NAME_SIZE], placeholder[FIELD_NAME_SIZE];
+	for (int i = 0; i < count; i++) {
+		const char *equals = strchr(words[i], '=');
+		const char *value = equals ? equals + 1 : words[i];
+		snprintf(field, sizeof field, "%.*s", equals ? (int)(equals - words[i]) : 0,
+			 words[i]);
+		const bool is_placeholder =
+			equals ? *value && !strcmp(value, typed_placeholder(field, placeholder))
+			       : !strcmp(value, "DEVICE") || !strcmp(value, _("DEVICE"));
+		if (is_placeholder)
+			return fault_set(f, FAULT_INPUT,
+					 "\"%s\" is a placeholder. Replace it with the true value",
+					 quote_text(value).text);
+	}
+	return 0;
+}
+
 int typed_event_read(struct typed_event *t, const struct act_by *by, const char *word,
 		     char *const *words, int count, struct fault *f)
 {
@@ -94,7 +127,8 @@ int typed_event_read(struct typed_event *t, const struct act_by *by, const char 
 	t->form.kind = t->kind;
 	const bool has_device = count > 0 && !strchr(words[0], '=');
 	t->device = has_device ? words[0] : NULL;
-	if (fields_add_words(&t->typed, t->kind, words + has_device, count - has_device, f) < 0)
+	if (check_placeholders(words, count, f) < 0
+	    || fields_add_words(&t->typed, t->kind, words + has_device, count - has_device, f) < 0)
 		return -1;
 	/* Two serial numbers would merge two devices. */
 	if (has_device && fields_value(&t->typed, "serial"))
@@ -260,8 +294,7 @@ static int add_test(struct typed_event *t, struct fault *f)
 	if (form_lacks_type(&t->form, t->kind))
 		return fault_set(f, FAULT_INPUT,
 				 "a test depends on the type of device, which is unknown. First "
-				 "record it, for example with: trac record described %s "
-				 "device_type=laptop",
+				 "record it with: trac record described %s device_type=TYPE",
 				 t->form.typed);
 	fields_drop(&t->form.event, TYPED_FAILED);
 	return failed ? form_set_test(&t->form, failed, functions, f) : 0;

@@ -32,6 +32,10 @@ struct typed_event {
 const struct kind *typed_event_kind(const char *word, const struct act_kind **action,
 				    struct fault *f);
 
+/* Writes the word that stands for a field's value in a proposed command: RESULT for result. Returns
+ * `out`. typed_event_read() refuses that word. */
+const char *typed_placeholder(const char *field, char out[FIELD_NAME_SIZE]);
+
 /* Parses the words, which are borrowed, and makes the event without any lookup.
  * typed_event_clear() is due also after a failure. */
 int typed_event_read(struct typed_event *t, const struct act_by *by, const char *word,

@@ -663,9 +663,9 @@ static int need_refuse(const struct listing *i, const char *field, struct fault 
 	if (!strcmp(field, "kind"))
 		fault_set(f, FAULT_INPUT, "the list does not state what happened to the devices, "
 					  "or what type of donor gave them. Write both in a text "
-					  "file, one per line, for example kind=received and "
-					  "donor_type=company. Then import the list again with "
-					  "--map FILE");
+					  "file, one per line, as kind=KIND and donor_type=TYPE. "
+					  "Then import the list again with --map FILE. To list the "
+					  "kinds and the types, run trac record --help all");
 	else if (!strcmp(field, "date"))
 		fault_set(f, FAULT_INPUT, "the date is missing. Specify it with --date YYYY-MM-DD. "
 					  "If you use a --map file, you can add the line "

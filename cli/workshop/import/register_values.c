@@ -372,7 +372,7 @@ static int refuse_unanswered(const struct register_import *r, struct fault *f)
 				observer_explain("%s %s%s", n ? "" : "#", choice_text(q, n, 0),
 						 choice_text(q, n + 1, 0) ? "" : "\n");
 			observer_explain("%s:%s=%s\n", s->field, safe(text_in(q, "cell")),
-					 text_in(q, "proposal"));
+					 _("ANSWER"));
 			lines++;
 		}
 	}
@@ -381,7 +381,7 @@ static int refuse_unanswered(const struct register_import *r, struct fault *f)
 			 "the list has unknown values or donors (%zu). Import it in a terminal, or "
 			 "answer in a file for --map, with lines such as %s:%.60s=%s",
 			 json_array_size(r->questions), text_in(q, "field"), text_in(q, "cell"),
-			 *text_in(q, "proposal") ? text_in(q, "proposal") : choice_text(q, 0, 0));
+			 _("ANSWER"));
 }
 
 int register_ask(struct register_import *r, struct fault *f)

@@ -146,7 +146,7 @@ says 'really arrived on or before 2026-03-11, correct its arrival date'
 says 'first undo the recorded arrival'
 show alpha PF0ENTERED
 says 'The wipe on 2026-03-11 does not count'
-says 'type its arrival date, such as date=2026-03-11, and choose "received".'
+says 'type its true arrival date as date=YYYY-MM-DD, and choose "received".'
 line=$(sed -n 's/^  trac undo //p' "$WORK/show")
 exits 0 trac alpha undo "$line"
 printf '%s\n' PF0ENTERED date=2026-03-11 received external company '' laptop '' |

@@ -23,14 +23,16 @@ arrives() {
 	exits 0 "${record[@]}" received "$serial" maker=HP donor_type=company device_type=laptop "$@"
 }
 last_event() { trac alpha show "$1" --json | jq '.devices[0].events | max_by(.time)'; }
-# succeeds_after_one_error WORD...: the command succeeds, or else the example in its error does
+# succeeds_after_one_error WORD...: the command succeeds, or else its error has a command that is
+# refused when it is pasted, and succeeds when it is completed
 succeeds_after_one_error() {
-	local size example
+	local size completed
 	size=$(field alpha own_size)
-	if ! "${record[@]}" "$@" >"$WORK/out" 2>"$WORK/err"; then
-		example=$(sed -En 's/^(For example|Par exemple.): //p' "$WORK/err")
-		[ "$example" ] || fail "record $*: no example in: $(cat "$WORK/err")"
-		exits 0 sh -c "$example"
+	if ! "${record[@]}" "$@" >"$WORK/out" 2>"$WORK/error"; then
+		completed=$(tests/net/record/complete.py "$WORK/error")
+		exits 65 sh -c "$(grep '^  trac ' "$WORK/error")"
+		field_is alpha own_size "$size" || fail "record $*: the pasted command was recorded"
+		exits 0 sh -c "$completed"
 	fi
 	[ "$(field alpha own_size)" -gt "$size" ] || fail "record $*: nothing was recorded"
 }
@@ -90,6 +92,22 @@ refused 64 'not FIELD=VALUE' "${record[@]}" described "$serial" model=EliteBook 
 succeeds_after_one_error sold "$serial" recipient_type=finaluser publik=everyone "person=Marie d'Arc"
 assert_json '.body.mode == "solidarity_sale"' last_event "$serial"
 says "Marie d'Arc" trac alpha household "$serial"
+
+say "an invalid value is neither replaced nor dropped, and no message has a fact in its command"
+for field in donor=21310555400018 date=31/02/2026 sensitivity=secret origin_commune=0; do
+	size=$(field alpha own_size)
+	refused 65 "${field%=*}=$(tr '[:lower:]' '[:upper:]' <<<"${field%=*}")" "${record[@]}" received \
+		5CG8PASTE1 maker=HP donor_type=company "$field"
+	refused 65 'is a placeholder' sh -c "$(grep '^  trac ' "$WORK/err")"
+	field_is alpha own_size "$size" || fail "the command for $field was recorded"
+done
+refused 65 'is a placeholder' "${record[@]}" lost nature=loss serial=SERIAL maker=MAKER
+refused 65 'is a placeholder' "${record[@]}" stored DEVICE place=shop
+refused 65 'has no field' "${record[@]}" stored "$serial" place=shop colour=red
+! grep '^  trac ' "$WORK/err" || fail "the command omits a field that was typed"
+# The one exception follows "If it came from another workshop".
+! msgcat --no-wrap cli/fr.po | grep -E 'trac (record|edit) [^\\]*%s[^\\]*=[a-z0-9]' |
+	grep -v ' origin=network"$' || fail "these messages propose a value for the user's device"
 
 say "a plain device is the known one, unless another maker is typed"
 arrives
