@@ -118,7 +118,6 @@ void stock_say(struct rows *r, const struct stock *s)
 			 : left ? _("TO BE ERASED")
 			 : d->is_below_level ? _("WIPE TOO WEAK")
 			 : data_state_label(d->data, r->french));
-		row_json(r, "below_level", json_boolean(d->is_below_level));
 		row_json(r, "in_repair", json_boolean(d->in_repair));
 		row_json(r, "locked", json_boolean(d->is_locked));
 		row_name(r, "device", NULL, d->device);
@@ -131,6 +130,7 @@ void stock_say(struct rows *r, const struct stock *s)
 		row_name(r, "reference", NULL, d->reference);
 		if (s->is_away)
 			add_departure(r, d);
+		row_json(r, "below_level", json_boolean(d->is_below_level));
 	}
 	buffer_clear(&kind);
 }

@@ -45,7 +45,8 @@ struct donor_choice {
 	/* True for a delivery note: the disks are judged as they are now. For a donor, the data
 	 * that a later user left on a disk is irrelevant. */
 	bool for_next;
-	bool keeps_other_years; /* The result lists their devices too, but the total omits them. */
+	bool accepts_any_donors; /* A lot may have the devices of several donors. */
+	bool keeps_other_years;  /* The result lists their devices too, but the total omits them. */
 	/* True to verify a certificate of version 1.2.0 or earlier. A lot was then its name alone,
 	 * and most announced devices were omitted if their arrival was not recorded. */
 	bool uses_old_rules;

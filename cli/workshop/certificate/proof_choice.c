@@ -291,7 +291,7 @@ int proof_collect(const struct query *query, const struct donor_choice *choice,
 	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
 	if (out->clash == CLASH_WORKSHOPS)
 		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, c.lot);
-	if (out->clash == CLASH_DONORS && !c.for_next)
+	if (out->clash == CLASH_DONORS && !c.for_next && !c.accepts_any_donors)
 		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_DONORS, c.lot);
 	return 0;
 }

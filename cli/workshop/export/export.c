@@ -175,6 +175,7 @@ static int take_answer(struct asking *a, const struct query *q, struct donor_cho
 		return fault_set(f, FAULT_LIMIT, "there are too many events for one export. Export "
 						 "one lot at a time, with --lot");
 	named.year = 0;
+	named.accepts_any_donors = true;
 	named.issuer = a->choice->member;
 	const int rc = proof_collect(q, &named, &of, f) < 0 ? -1 : take_named(a, &q->view, &of, f);
 	donor_clear(&of);
@@ -284,7 +285,7 @@ static int write_reuse(const struct export_choice *c, struct template *t, struct
 				  "number to the export, edit a copy of the template "
 				  "eco-organisme.csv (see man trac). In the cell below the "
 				  "title \"siret\", write an equals sign (which marks a fixed "
-				  "value) and the number, as in =73282932000074\n"), lacks);
+				  "value) and the number\n"), lacks);
 	reuse_end(r);
 	return rc;
 }

@@ -289,7 +289,7 @@ static bool is_register(const struct listing *i, const struct survey *all)
 		const struct survey *s = &all[k];
 		is_mapped |= l->column[k].is.is_mapped && s->field && !is_field(s->field);
 		has_fates |= is_among(s->field, " status ")
-			     && (s->sales || (!kind && s->exits && s->in_stock));
+			     && (s->sales || (s->exits && s->in_stock));
 		/* A donor's delivery follows the collection too. */
 		if (is_among(s->field, STEP_DATES)
 		    && (has_exits || !CONTAINS(l->column[k].title, "livr", "deliver"))) {
@@ -299,10 +299,8 @@ static bool is_register(const struct listing *i, const struct survey *all)
 	}
 	if (is_mapped || (kind && !strcmp(kind, KIND_REGISTER)))
 		return true;
-	if (find_arrival(l, all, " arrived_on ") >= 0)
-		return later + has_fates > earlier;
-	/* Donors use asset managers too, but their lists need the date of the collection. */
-	return kind && !list_fixed(l, "date") && find_arrival(l, all, " created_on ") >= 0;
+	/* A stated kind wins over the guess from dates and statuses. */
+	return !kind && find_arrival(l, all, " arrived_on ") >= 0 && later + has_fates > earlier;
 }
 
 static void assign_donors(struct list *l, const struct survey *all)

@@ -97,11 +97,12 @@ assert_json '.devices[0].holder == "alpha"' trac alpha show $OF_B --json
 settle 7
 certifies $OF_B alpha --lot $LOT --donor $B
 
-say "a workshop that uses the name for several donors must choose one"
+say "a workshop that uses the name for several donors must choose one for a certificate"
 arrive alpha $OF_C donor=$C
 settle 8
 refused 64 "Add --donor" trac alpha certificate --lot $LOT -o "$WORK/proof"
-refused 64 "Add --donor" trac alpha export devices --lot $LOT
+says $OF_C trac alpha export devices --lot $LOT
+grep -q $OF_A "$WORK/out" || fail "the export of the lot lacks its first donor's device"
 certifies $OF_C alpha --lot $LOT --donor $C
 prints_only $OF_C alpha export devices --lot $LOT --donor $C
 prints_only $OF_C alpha stock --lot $LOT --donor $C
