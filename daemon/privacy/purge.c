@@ -1,7 +1,8 @@
 /*
  * After entries were emptied (store/log/emptied.h), the file of the store may still have their
  * bytes. It is replaced by a copy without them: at once while that takes a second, else in the
- * night. Then the node records that it has them no more, for trac erase --status of their author.
+ * night, or after a night in which tracd did not run. Then the node records that it has them no
+ * more, for trac erase --status of their author.
  */
 #include <stdio.h>
 #include <string.h>
@@ -12,14 +13,17 @@
 #include "daemon/common/log.h"
 #include "daemon/common/notify.h"
 #include "daemon/privacy/internal.h"
+#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 #include "store/private/copies.h"
+#include "store/private/facts.h"
 
 /* A disk copies it within a second or two. */
 #define AT_ONCE_BYTES ((uint64_t)256 << 20)
+#define HOUR_MS INT64_C(3600000)
 #define NIGHT_FROM 2
 #define NIGHT_TO 5
 /* An hour, in microseconds. */
@@ -31,14 +35,48 @@
 
 /* --- the file --- */
 
-static bool is_time(const struct privacy *self)
+bool purge_is_due(int64_t since_ms, int64_t now_ms, int zone_minutes)
 {
-	const time_t now = (time_t)(clock_wall_ms() / 1000);
+	const int64_t local_ms = now_ms + zone_minutes * INT64_C(60000);
+	const int64_t since_night_ms = (local_ms - NIGHT_FROM * HOUR_MS) % (24 * HOUR_MS);
+	const int64_t night_end_ms = now_ms - since_night_ms + (NIGHT_TO - NIGHT_FROM) * HOUR_MS;
+	return now_ms < night_end_ms || since_ms < night_end_ms;
+}
+
+/* Stores since when the purge waits, or 0. After a failure, the purge waits for a night. */
+static void save_waiting_since(struct privacy *self, int64_t ms)
+{
+	struct fault ignored;
+	struct private_db *db = privatedb_write(self->privatedb, &ignored);
+	if (db)
+		privatedb_commit(self->privatedb,
+				 fact_note_number(db, FACT_STORE_PURGE_SINCE, ms, &ignored),
+				 &ignored);
+}
+
+static int64_t waiting_since(struct privacy *self)
+{
+	struct fault ignored;
+	struct private_db *db = privatedb_read(self->privatedb, &ignored);
+	int64_t ms = 0;
+	return db && fact_get_number(db, FACT_STORE_PURGE_SINCE, &ms, &ignored) > 0 ? ms : 0;
+}
+
+static bool is_time(struct privacy *self)
+{
+	const int64_t now_ms = clock_wall_ms();
+	const time_t now = (time_t)(now_ms / 1000);
 	struct tm at;
 	if (clock_mono_ms() < self->clear_again_ms)
 		return false;
-	return store_bytes(self->store) <= AT_ONCE_BYTES
-	       || (localtime_r(&now, &at) && at.tm_hour >= NIGHT_FROM && at.tm_hour < NIGHT_TO);
+	if (store_bytes(self->store) <= AT_ONCE_BYTES)
+		return true;
+	const int64_t since_ms = waiting_since(self);
+	if (!since_ms)
+		save_waiting_since(self, now_ms);
+	const int machine_zone = localtime_r(&now, &at) ? (int)(at.tm_gmtoff / 60) : 0;
+	return purge_is_due(since_ms ? since_ms : now_ms, now_ms,
+			    commune_zone(self->settings->commune, now_ms, machine_zone));
 }
 
 /* What trac store repair and trac scope own have put aside is for people to remove. */
@@ -84,6 +122,8 @@ static void renew(struct privacy *self)
 	if (t)
 		emptied_clean(t, clock_wall_ms());
 	ledger_settle(self->ledger);
+	if (t && waiting_since(self))
+		save_waiting_since(self, 0);
 	if (t)
 		report_old_file(self);
 }
