@@ -1,7 +1,11 @@
 /* What trac and trac-all do alike: language, one verb, its fault and exit code. */
+#include <errno.h>
+#include <signal.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
@@ -31,6 +35,32 @@ static int start_refuse(const struct context *c, const struct fault *f)
 	return fault_exit(f->code);
 }
 
+static pid_t command_pid;
+
+static void forward_signal(int number)
+{
+	kill(command_pid, number);
+}
+
+/* LMDB locks by process id, and tracd may be process 1 of another container with the same volume.
+ * Process 1 therefore only waits for a child, in which this function returns. */
+static void leave_process_one(void)
+{
+	int status;
+	if (getpid() != 1 || (command_pid = fork()) <= 0)
+		return;
+	signal(SIGTERM, forward_signal);
+	signal(SIGINT, forward_signal);
+	signal(SIGHUP, forward_signal);
+	for (;;) {
+		const pid_t ended = wait(&status);
+		if (ended == command_pid)
+			_exit(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+		if (ended < 0 && errno != EINTR)
+			_exit(fault_exit(FAULT_IO));
+	}
+}
+
 int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 {
 	struct context c = {
@@ -38,6 +68,7 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 		.verbs = verbs, .all = all,
 	};
 	struct fault f = { 0 };
+	leave_process_one();
 	if (!c.home || !*c.home)
 		c.home = SERVICE_HOME;
 	c.french = lang_start();

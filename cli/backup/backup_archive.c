@@ -86,6 +86,26 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 	return names->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 0;
 }
 
+/* Fails if a program is missing, which says nothing about the archive. */
+static int check_programs(struct fault *f)
+{
+	static const char *const names[] = { "tar", "gzip" };
+	int rc = 0;
+	for (size_t i = 0; rc == 0 && i < sizeof names / sizeof *names; i++) {
+		const char *const argv[] = { names[i], "--version", NULL };
+		struct buffer output = { .max = OUTPUT_BYTES_MAX };
+		if (program_run(&(struct program){ .argv = (char *const *)argv }, &output)
+		    == PROGRAM_ABSENT)
+			rc = fault_set(
+				f, FAULT_CONFIG,
+				"backups need the program %s, which is not installed. Install "
+				"it (on Debian: sudo apt install %s), then repeat the command",
+				names[i], names[i]);
+		buffer_clear(&output);
+	}
+	return rc;
+}
+
 /* Runs tar on an archive. Exit code 1 only reports that a file changed while it was read. */
 static int run_tar(const struct program *tar, const char *archive, struct fault *f)
 {
@@ -94,7 +114,7 @@ static int run_tar(const struct program *tar, const char *archive, struct fault 
 	const int code = program_run(tar, &output);
 	const char *text = output.data ? (char *)output.data : "";
 	text += strspn(text, "\n");
-	if (code != 0 && code != 1)
+	if (code != 0 && code != 1 && check_programs(f) == 0)
 		fault_set(f, FAULT_IO, "%.300s: tar failed with exit code %d: %.*s", archive, code,
 			  (int)strcspn(text, "\n"), text);
 	buffer_clear(&output);
@@ -159,7 +179,9 @@ int archive_check(const char *folder, struct fault *f)
 	char path[PATH_MAX];
 	if (made_path(folder, ARCHIVE_FILE, path, f) < 0)
 		return -1;
-	return access(path, F_OK) < 0 ? 0 : check_file(path, f);
+	if (access(path, F_OK) < 0)
+		return 0;
+	return check_programs(f) < 0 ? -1 : check_file(path, f);
 }
 
 int archive_read_node(const char *folder, struct home *out, struct fault *f)

@@ -15,7 +15,8 @@ typedef void archive_left_out(void *ctx, const char *path);
 /* Writes the archive to the folder of a backup, and verifies it. */
 int archive_save(const char *home, const char *folder, struct made *made,
 		 archive_left_out *left_out, void *ctx, struct fault *f);
-/* Verifies the archive of a backup. Backups of older versions have none. */
+/* Verifies the archive of a backup. Backups of older versions have none. FAULT_CONFIG: tar or gzip
+ * is missing, so the archive may be sound. */
 int archive_check(const char *folder, struct fault *f);
 /* Reads the node that a backup belongs to, with the network that it had as a standalone
  * workshop. */

@@ -189,7 +189,7 @@ static bool is_readable(const char *folder)
 	       && home_read_keyless(folder, &node, &ignored) == 0
 	       && store_backup_look(&b, store, &ignored) == 0
 	       && private_verify(folder, &counts, &ignored) == 0
-	       && archive_check(folder, &ignored) == 0;
+	       && (archive_check(folder, &ignored) == 0 || ignored.code == FAULT_CONFIG);
 }
 
 static void describe(struct found_backup *b, const char *path, const struct home *node)

@@ -23,6 +23,7 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <linux/landlock.h>
@@ -307,6 +308,22 @@ static int close_calls(enum sandbox_role role, struct fault *f)
 	return 0;
 }
 
+int sandbox_check_kernel(struct fault *f)
+{
+	int status = 0;
+	const pid_t pid = fork();
+	if (pid == 0) {
+		scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
+		_exit(filter && seccomp_load(filter) < 0);
+	}
+	/* Any other failure is reported when the real filter is loaded. */
+	if (pid < 0 || waitpid(pid, &status, 0) < 0 || status == 0)
+		return 0;
+	return fault_set(f, FAULT_CONFIG, "this system does not provide seccomp, which the sandbox of "
+			 "tracd needs. Use a Linux kernel with CONFIG_SECCOMP_FILTER, and no "
+			 "emulated container such as qemu-user");
+}
+
 /* --- Landlock --- */
 
 #ifndef LANDLOCK_ACCESS_FS_REFER
@@ -429,6 +446,12 @@ static int close_rest(enum sandbox_role role, const char *home, const char *fenc
 	(void)home;
 	(void)fence;
 	(void)memory_bytes;
+	(void)f;
+	return 0;
+}
+
+int sandbox_check_kernel(struct fault *f)
+{
 	(void)f;
 	return 0;
 }

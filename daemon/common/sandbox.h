@@ -23,6 +23,9 @@ enum sandbox_role {
 	                  * children need until they enter their own sandbox; writes no file */
 };
 
+/* Tries a system call filter in a child process. FAULT_CONFIG: the kernel has no seccomp. */
+int sandbox_check_kernel(struct fault *f);
+
 /* memory_bytes: RLIMIT_DATA; 0: no limit. home and fence (daemon/ledger/watermark.c) are the only
  * folders in which SANDBOX_STORE may write; NULL for other roles. */
 int sandbox_enter(enum sandbox_role role, const char *home, const char *fence, size_t memory_bytes,

@@ -109,6 +109,17 @@ static int content_open(struct store *s, bool write, struct fault *f)
 	return txn_commit(t, f);
 }
 
+int store_check_library(struct fault *f)
+{
+	int major, minor, patch;
+	mdb_version(&major, &minor, &patch);
+	if (LMDB_HAS_KNOWN_FORMAT(major, minor, patch))
+		return 0;
+	return fault_set(f, FAULT_CONFIG, "this machine has LMDB %d.%d.%d, whose file format tracd "
+			 "cannot check or back up. Nothing was changed. Install LMDB 0.9 (on "
+			 "Debian: liblmdb0)", major, minor, patch);
+}
+
 static int env_open(struct store *s, bool write, struct fault *f)
 {
 	/* A daemon looks up what lies anywhere. With read-ahead the disk would bring megabytes for
@@ -141,6 +152,8 @@ static struct store *open_here(const char *dir, enum store_open mode, struct fau
 {
 	bool write = mode == STORE_WRITE || mode == STORE_COPY;
 	bool doubted = !write && mode >= STORE_DOUBTED;
+	if (store_check_library(f) < 0)
+		return NULL;
 	struct store *s = calloc(1, sizeof *s);
 	if (!s)
 		fault_set(f, FAULT_LIMIT, "database %s: not enough memory", dir);

@@ -4,6 +4,12 @@
  */
 #include "daemon/common/sandbox.h"
 
+int sandbox_check_kernel(struct fault *f)
+{
+	(void)f;
+	return 0;
+}
+
 int sandbox_enter(enum sandbox_role role, const char *home, const char *fence, size_t memory_bytes,
 		  struct fault *f)
 {
