@@ -9,6 +9,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/group.h"
 #include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/zone.h"
@@ -19,6 +20,7 @@
 #include "proto/base/bytes.h"
 #include "proto/base/near.h"
 #include "proto/ident/fold.h"
+#include "store/db/library.h"
 #include "store/files/beside.h"
 
 /* Names the first operand that was not given: "REGION" of "HUB REGION". */
@@ -81,17 +83,20 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 						 "quotes around a value that contains spaces, or "
 						 "see trac %s --help",
 				 a.operand[v->most], v->name);
+	/* trac verify opens no database, and must work on a donor's machine. */
+	if (v != &verb_verify && store_check_library(f) < 0)
+		return -1;
 	if (fills_output(&a))
 		c->out = c->err;               /* the file stands alone there */
 	else if (v->paged && !c->json)
 		pager_start();
 	client_await_derived(v->serves ? CLIENT_DERIVE_SERVING_MS : CLIENT_DERIVE_COMMAND_MS,
 			     !v->serves && !c->quiet && !c->json);
-	if (given(&a, "detail")) {
-		char commune[COMMUNE_SIZE + 1];
-		home_commune(c->home, commune);
+	char commune[COMMUNE_SIZE + 1];
+	home_commune(c->home, commune);
+	clock_set_commune(commune);
+	if (given(&a, "detail"))
 		zone_select(commune);
-	}
 	/* A script then finds what it has just recorded signed, if tracd can sign it. */
 	if (!v->serves && !v->records)
 		client_commit_journal(c->home, &(struct fault){ 0 });

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/clock.h"
@@ -417,10 +416,12 @@ static int make_proof(struct visit *v, struct fault *f)
 
 static void ask_proof(struct visit *v)
 {
-	const time_t now = (time_t)(clock_now_ms() / 1000);
+	const int64_t now_ms = clock_now_ms();
+	struct civil now;
 	char year[60];
+	civil_from_ms(now_ms, clock_zone(now_ms), &now);
 	snprintf(year, sizeof year, " type=\"number\" min=\"2000\" max=\"2100\" value=\"%d\"",
-		 gmtime(&now)->tm_year + 1900);
+		 now.year);
 	form_part(v, _("Donor's certificate"), "/print/proof");
 	ask(v, "donor", _("SIRET, RNA or name of the donor"), " list=\"" DONORS_LIST "\"");
 	html(v, "<div class=\"even\">\n");

@@ -152,6 +152,7 @@ void web_read_node(struct web *w)
 	struct fault ignored;
 	if (home_member_read(w->c->home, &self, &ignored) < 0)
 		return;
+	clock_set_commune(self.commune);
 	w->is_hub = self.role == TRAC__ROLE__HUB ||
 		    (self.role == TRAC__ROLE__AUTHORITY && self.address_count > 0);
 	snprintf(w->member, sizeof w->member, "%s", self.name);

@@ -39,7 +39,7 @@ static const struct source {
 	[MENTION_NOTE] = { "notes", { "text", "device" }, "day", .about = "device" },
 	[MENTION_ACTION] = { "actions",
 			     { "worker", "subject", "person", "answers" },
-			     "date(time_ms / 1000, 'unixepoch', 'localtime')",
+			     "time_ms",
 			     "kind",
 			     .has_fields = true },
 	[MENTION_TRAY] = { "trays", { "worker", "answers" }, "''", "''", .has_fields = true },
@@ -60,7 +60,7 @@ static const struct source {
 				.about = "device" },
 	[MENTION_REPORT] = { "inbox_reports",
 			     { "name", "device", "body" },
-			     "date(time_ms / 1000, 'unixepoch', 'localtime')",
+			     "time_ms",
 			     "bench",
 			     .has_files = true },
 };
@@ -212,9 +212,14 @@ static bool add_column(const struct sql_rows *r, const struct source *s, int col
 		return true;
 	if (!ARRAY_MORE(out->at, out->count, out->room))
 		return false;
+	const bool has_time = !strcmp(s->day, "time_ms");
 	struct mention *m = &out->at[out->count++];
-	*m = (struct mention){ sql_column_int(r, 0), s->column[column], strdup(text),
-			       strdup(sql_column_text(r, 1)), strdup(sql_column_text(r, 2)) };
+	*m = (struct mention){ sql_column_int(r, 0),
+			       s->column[column],
+			       strdup(text),
+			       strdup(has_time ? "" : sql_column_text(r, 1)),
+			       strdup(sql_column_text(r, 2)),
+			       has_time ? sql_column_int(r, 1) : 0 };
 	return m->text && m->day && m->about;
 }
 

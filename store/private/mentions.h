@@ -14,14 +14,14 @@ enum mention_source {
 	MENTION_PERSON = 1, /* about: the code, or "" for a role */
 	MENTION_TEXT,       /* about: the codes and event ids of the text, separated by spaces */
 	MENTION_NOTE,       /* day; about: the device */
-	MENTION_ACTION,     /* day; about: the kind */
+	MENTION_ACTION,     /* time; about: the kind */
 	MENTION_TRAY,
 	MENTION_TRAY_ITEM,
 	MENTION_DONOR,        /* about: the SIRET or RNA */
 	MENTION_SAVED_ANSWER, /* about: the topic, a space, and the key */
 	MENTION_REVIEW_ITEM,  /* about: the file */
 	MENTION_PLACEMENT,    /* about: the device */
-	MENTION_REPORT,       /* day; about: the bench; the text of a file is an excerpt */
+	MENTION_REPORT,       /* time; about: the bench; the text of a file is an excerpt */
 	MENTION_SOURCES_END,
 };
 
@@ -30,6 +30,7 @@ struct mention {
 	int64_t row;
 	const char *column;
 	char *text, *day, *about; /* owned */
+	int64_t time_ms;          /* the time of a row that has no day, or 0 */
 };
 
 struct mentions {

@@ -1,8 +1,14 @@
-/* Clock, time zone and random numbers of the machine. */
+/* The clock and the random numbers of the machine, and the time zone of the node. */
 #include "cli/core/output/clock.h"
 
+#include <limits.h>
 #include <sodium.h>
+#include <stdio.h>
 #include <time.h>
+
+#include "proto/event/commune.h"
+
+static char node_commune[COMMUNE_SIZE + 1];
 
 static int64_t clock_ms(clockid_t id)
 {
@@ -21,7 +27,23 @@ int64_t clock_steady_ms(void)
 	return clock_ms(CLOCK_MONOTONIC);
 }
 
+void clock_set_commune(const char *commune)
+{
+	snprintf(node_commune, sizeof node_commune, "%s", commune);
+}
+
 int clock_zone(int64_t ms)
+{
+	const int zone = commune_zone(node_commune, ms, INT_MAX);
+	return zone != INT_MAX ? zone : clock_machine_zone(ms);
+}
+
+int clock_zone_of_local(int64_t local_ms)
+{
+	return clock_zone(local_ms - clock_zone(local_ms) * INT64_C(60000));
+}
+
+int clock_machine_zone(int64_t ms)
 {
 	time_t seconds = (time_t)(ms / 1000);
 	struct tm local;

@@ -1,4 +1,4 @@
-/* The time zone in which a command prints all its times. The default is that of this machine. */
+/* The time zone in which a command prints all its times. The default is that of the node. */
 #ifndef TRAC_OUTPUT_ZONE_H
 #define TRAC_OUTPUT_ZONE_H
 

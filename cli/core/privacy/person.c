@@ -137,16 +137,19 @@ static void add_row(struct search *s, const struct mention *m, bool is_own)
 /* Adds the matching values of a text that may have the form FIELD=VALUE, separated by tabs. */
 static void add_other(struct search *s, const struct mention *m, const char *name)
 {
-	char day[TIME_TEXT];
+	char day[TIME_TEXT], of_time[TIME_TEXT];
+	const char *date = m->time_ms
+				   ? date_text(m->time_ms, clock_zone(m->time_ms), false, of_time)
+				   : m->day;
 	for (char *rest = m->text; rest;) {
 		const char *value = strsep(&rest, "\t"), *equals = strchr(value, '=');
 
 		value = equals ? equals + 1 : value;
 		if (matches(value, name))
 			add(s, SECTION_OTHER, subject_owns(&s->who, value),
-			    json_pack("{s:o, s:o}", "date", json_text(*m->day ? m->day : NULL),
-				      "text", json_text(value)),
-			    "%s%s%s", day_text(s, m->day, day), *m->day ? "  " : "", safe(value));
+			    json_pack("{s:o, s:o}", "date", json_text(*date ? date : NULL), "text",
+				      json_text(value)),
+			    "%s%s%s", day_text(s, date, day), *date ? "  " : "", safe(value));
 	}
 }
 

@@ -68,7 +68,7 @@ const char *cell_date(const struct column *c, const char *text, char room[CELL_V
 	if (strcmp(c->is.field, "date") || (t.hour == 12 && t.minute == 0 && t.second == 0))
 		return room;
 	const int64_t ms = civil_to_ms(&t);
-	const int zone = clock_zone(ms);
+	const int zone = clock_zone_of_local(ms);
 	civil_format(ms - zone * 60000ll, zone, room);
 	return room;
 }

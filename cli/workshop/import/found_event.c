@@ -35,8 +35,7 @@ void found_date(const struct found_time *t, char out[30])
 	int64_t ms = civil_to_ms(&t->at);
 	int zone = t->at.zone_minutes;
 	if (!t->zoned) {
-		/* find the zone offset for the approximate time, then for the exact time */
-		zone = clock_zone(ms - (int64_t)clock_zone(ms) * 60000);
+		zone = clock_zone_of_local(ms);
 		ms -= (int64_t)zone * 60000;
 	}
 	civil_format(ms, zone, out);

@@ -74,6 +74,26 @@ int row_id_add(const char *member, const struct list *list, const struct fields 
 	return 0;
 }
 
+int list_row_id_add(const char *member, const struct list *list, const struct fields *l,
+		    struct made_id *id, struct fault *f)
+{
+	const char *date = fields_value(l, "date");
+	struct fields old = { 0 };
+	struct civil c;
+	char text[30];
+	if (!date || !strchr(date, 'T') || civil_parse(date, 0, &c) < 0)
+		return row_id_add(member, list, l, id, f);
+	const int64_t local_ms = civil_to_ms(&c) + c.zone_minutes * INT64_C(60000);
+	const int zone = clock_machine_zone(local_ms);
+	if (zone == c.zone_minutes || c.zone_minutes != clock_zone_of_local(local_ms))
+		return row_id_add(member, list, l, id, f);
+	civil_format(local_ms - zone * INT64_C(60000), zone, text);
+	const bool failed = fields_copy(&old, l, f) < 0 || fields_set(&old, "date", text, f) < 0
+			    || row_id_add(member, list, &old, id, f) < 0;
+	fields_clear(&old);
+	return failed ? -1 : row_id_add(member, list, l, id, f);
+}
+
 /* --- however a list is written --- */
 
 /* What comes with a text that is copied from a page. */
@@ -181,7 +201,7 @@ static int add_loose(const struct listing *i, const struct fields *l, struct mad
 	}
 	take_off(&old);
 	if (rc == 0)
-		rc = row_id_add(i->import->batch.id_name, NULL, &old, id, f);
+		rc = list_row_id_add(i->import->batch.id_name, NULL, &old, id, f);
 	fields_clear(&old);
 	return rc;
 }
@@ -202,7 +222,7 @@ static int add_released(const struct listing *i, const struct fields *l, struct 
 	}
 	drop_errors(&old);
 	if (rc == 0 && old.count)
-		rc = row_id_add(i->import->batch.id_name, NULL, &old, id, f);
+		rc = list_row_id_add(i->import->batch.id_name, NULL, &old, id, f);
 	fields_clear(&old);
 	return rc;
 }
@@ -216,16 +236,17 @@ int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id
 {
 	const char *member = i->import->batch.id_name;
 	id->count = 0;
-	if ((i->list.is_renamed || !is_plain(l)) && row_id_add(member, &i->list, l, id, f) < 0)
+	if ((i->list.is_renamed || !is_plain(l))
+	    && list_row_id_add(member, &i->list, l, id, f) < 0)
 		return -1;
 	take_off(l);
 	if ((i->list.loose ? add_loose : add_released)(i, l, id, f) < 0)
 		return -1;
-	if (row_id_add(member, NULL, l, id, f) < 0)
+	if (list_row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
 	/* earlier versions recorded the errors of formulas and "n.c.", too */
 	const unsigned released = id->released;
-	if (drop_errors(l) && row_id_add(member, NULL, l, id, f) < 0)
+	if (drop_errors(l) && list_row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
 	id->released = released;
 	const struct kind *k = listing_kind(&i->list);
@@ -597,7 +618,8 @@ int listing_take_date(struct listing *i, struct fault *f)
 		return fault_set(f, FAULT_USAGE, "--date mtime cannot be used with standard input. "
 						 "Specify a date instead");
 	const int64_t ms = s.st_mtime * 1000ll;
-	civil_format(ms, clock_zone(ms), text);
+	/* The offset does not change the moment, but is part of the ids of the rows. */
+	civil_format(ms, clock_machine_zone(ms), text);
 	return fields_add(&i->list.fixed, "date", text, f);
 }
 

@@ -100,6 +100,10 @@ bool listing_is_list(const char *path);
  */
 int row_id_add(const char *member, const struct list *list, const struct fields *l,
 	       struct made_id *id, struct fault *f);
+/* The same for a row of a list. If the row has a time of day, this first adds the id that versions
+ * up to 1.3.0 made, which read that time in the zone of the machine. */
+int list_row_id_add(const char *member, const struct list *list, const struct fields *l,
+		    struct made_id *id, struct fault *f);
 /* Imports JSON lines found among other files: invalid lines are reported, the others recorded. */
 int json_lines_record(struct import *i, struct import_file *file, struct fault *f);
 

@@ -242,7 +242,7 @@ static int add_event(struct listing *i, const struct fields *row, struct fields 
 	struct fault refusal; /* A row with a bad identifier or date waits in review already. */
 	if (identify_device(row, event, f) < 0
 	    || fields_say(event, f, "date", is_dated ? date : NULL, NULL) < 0
-	    || row_id_add(b->id_name, NULL, event, &id, f) < 0
+	    || list_row_id_add(b->id_name, NULL, event, &id, f) < 0
 	    || fields_say(event, f, "date", is_dated ? NULL : date, NULL) < 0)
 		return -1;
 	if (batch_add_made(b, event, &d, &id, i->list.line, &refusal) < 0 && b->client.fd < 0)

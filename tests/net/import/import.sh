@@ -90,7 +90,7 @@ shown 5CG7TEST0V
 [ "$(grep -c '"kind": "data_erased"' "$WORK/show")" = 5 ] || fail "not five erasures: $(cat "$WORK/show")"
 [ "$(grep -c '"result": "failure"' "$WORK/show")" = 1 ] || fail "the bad disk is no failure"
 [ "$(grep -c '"result": "success"' "$WORK/show")" = 4 ] || fail "not four successes"
-has '"date\|"time": "2026-11-22T23:53:17+01:00"'
+has '"date\|"time": "2026-11-22T22:53:17+01:00"'
 hasnt PC0TEST7
 imported 65 "$WORK/wipe"
 is recorded 0

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../../.."
 AGENTS=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/agents
 unpack_agents() (
 	mkdir -p "$AGENTS.$$" && cd "$AGENTS.$$" && trap 'rm -rf "$AGENTS.$$"' EXIT &&
-		apt-get -q download fusioninventory-agent ocsinventory-agent &&
+		with_real_clock apt-get -q download fusioninventory-agent ocsinventory-agent &&
 		for package in *.deb; do dpkg -x "$package" tree; done && mv -T tree "$AGENTS"
 )
 # The tools run in a network namespace, in which they can reach only this test's servers.

@@ -1,0 +1,78 @@
+#!/usr/bin/env bash
+# A node reads and writes local times in the zone of its commune, whatever the zone of the machine.
+# Files that a released version imported in the zone of its machine still count as recorded.
+# area: node
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+sed 's,2026/11/22 22:,2026/07/22 09:,; s/Sun Nov 22 22:\(.*\) UTC/Wed Jul 22 09:\1 CEST/' \
+	tests/vectors/bench/erasure/nwipe033-sda-dodshort.log >"$WORK/wipe.log"
+# The second time is just before the change to summer time.
+printf '%s\n' kind,date,serial,maker,place 'stocked,22/07/2026 10:30,5CG8ZONE01,HP,shop' \
+	'stocked,29/03/2026 01:30,5CG8ZONE02,HP,shop' >"$WORK/times.csv"
+printf '%s\n' kind,serial,maker,place stocked,5CG8ZONE03,HP,shop >"$WORK/undated.csv"
+touch -d 2026-07-23T08:00Z "$WORK/undated.csv"
+
+# workshop NAME COMMUNE
+workshop() {
+	trac "$1" init standalone --name "$1" --commune "$2" >/dev/null
+	start "$1"
+	exits 0 trac "$1" record received PC0TEST7 maker=Lenovo donor=21310555400017 \
+		donor_type=company date=2026-07-20
+}
+import_all() {
+	exits 0 trac "$1" import --own-disks "$WORK/wipe.log" "${@:2}"
+	exits 0 trac "$1" import "$WORK/times.csv" --date-order day-first </dev/null
+	exits 0 trac "$1" import "$WORK/undated.csv" --date mtime </dev/null
+}
+# has_time NODE DEVICE KIND TIME
+has_time() {
+	local time
+	time=$(trac "$1" show "$2" --json | jq -r "first(.devices[0].events[] | select(.kind == \"$3\")).time")
+	[ "$(date -d "$time" +%s)" = "$(date -d "$4" +%s)" ] || fail "with TZ=$TZ, $3 of $2 is at $time"
+}
+
+for TZ in UTC Europe/Paris Pacific/Tahiti Pacific/Noumea; do
+	export TZ
+	node=${TZ##*/} node=${node,,}
+	workshop "$node" 31555
+	import_all "$node"
+	has_time "$node" PC0TEST7 data_erased 2026-07-22T09:51:16+02:00
+	has_time "$node" 5CG8ZONE01 stocked 2026-07-22T10:30+02:00
+	has_time "$node" 5CG8ZONE02 stocked 2026-03-29T01:30+01:00
+	has_time "$node" 5CG8ZONE03 stocked 2026-07-23T08:00Z
+	assert_json '.devices[0].data == "erased"' trac "$node" show PC0TEST7 --json
+	exits 0 trac "$node" record wiped PC0TEST7 medium.serial=S21HNXAG512345X medium.type=ssd \
+		technique=overwrite tool=nwipe verification=no_verification result=failure \
+		date=2026-07-22T11:00
+	assert_json '.devices[0].data != "erased"' trac "$node" show PC0TEST7 --json
+	stop "$node"
+done
+
+say "a certificate has the day of the workshop, at Tahiti on the last afternoon of a year"
+export TZ=UTC
+set_date 2028-01-01T01:00Z
+workshop papeete 98735
+wait_for 20 "the arrival is signed" field_is papeete unpublished 0
+exits 0 trac papeete certificate --donor 21310555400017 --year 2026 -o "$WORK/proof"
+says '31 December 2027' pdftotext "$WORK"/proof/*.pdf -
+stop papeete
+set_date now
+
+say "what 1.3.0 imported on a server in UTC is not recorded again"
+need_released
+BIN=${release[1.3.0]}
+workshop old 31555
+import_all old
+size=$(field old own_size)
+stop old
+BIN=$TODAY
+start old
+import_all old
+exits 0 trac old import --again
+field_is old own_size "$size" || fail "$size events became $(field old own_size)"
+assert_json '.items == []' trac old review --json
+check_all
