@@ -78,7 +78,10 @@ LIBRARY_FLAGS := $(patsubst -I%,-isystem %,$(shell \
 WARNINGS = -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 	-Wswitch-enum -Wformat=2 -Wvla -Wundef -Wno-format-nonliteral $(WERROR)
 STRICT = -Wconversion -Wno-sign-conversion
-OPTIMIZE = -O2 -D_FORTIFY_SOURCE=2
+# The caller's flags, or the compiler itself, may already ask for a higher level.
+FORTIFY := $(if $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -O2 -dM -E - </dev/null 2>/dev/null | \
+	grep -w _FORTIFY_SOURCE),,-D_FORTIFY_SOURCE=2)
+OPTIMIZE = -O2 $(FORTIFY)
 ifdef SANITIZE
 OPTIMIZE = -O1 -g1 -fno-omit-frame-pointer -fsanitize=$(SANITIZE) -fno-sanitize-recover=all
 LDFLAGS += -fsanitize=$(SANITIZE)
@@ -88,7 +91,7 @@ OPTIMIZE = -O0 --coverage -fprofile-update=atomic -DSANDBOX_SANITIZED
 LDFLAGS += --coverage
 endif
 # reproducible builds: the output must not depend on the build folder
-CPPFLAGS += -ffile-prefix-map=$(CURDIR)=. -D_GNU_SOURCE -I. -I$(BUILD)/gen $(LIBRARY_FLAGS) \
+CPPFLAGS += -ffile-prefix-map="$$PWD"=. -D_GNU_SOURCE -I. -I$(BUILD)/gen $(LIBRARY_FLAGS) \
 	-DTRAC_VERSION='"$(VERSION)"'
 CFLAGS += -std=c11 -g $(OPTIMIZE) -fstack-protector-strong -fPIE -pthread
 LDFLAGS += -pie -Wl,-z,relro,-z,now -pthread
@@ -183,7 +186,7 @@ $(BUILD)/obj/proto/%.o $(BUILD)/obj/daemon/core/%.o $(BUILD)/obj/daemon/pages/%.
 $(BUILD)/obj/%.o: %.c | $(GEN_H)
 	@mkdir -p $(@D)
 	$(call tell,CC,$<)
-	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) $(WARNINGS) -MD -MP -c -o $@ $<
+	$(Q)$(CC) $(FIRST_INCLUDES) $(CPPFLAGS) $(CFLAGS) $(WARNINGS) -MD -MP -c -o $@ $<
 
 $(BUILD)/obj/cli/workshop/documents/pdf.o check-clang lint: CPPFLAGS += \
 	-DLIBERATION_FONTS='"$(LIBERATION_FONTS)"' -DDEJAVU_FONTS='"$(DEJAVU_FONTS)"'
@@ -335,20 +338,20 @@ define laid_for_workshop
 	$(call put,644,$(dir $(POLICY)),conf/desktop/$(notdir $(POLICY)))
 endef
 
-install: put = install -D -m $(1) -t $(DESTDIR)$(2) $(3)
+install: put = install -D -m $(1) -t "$(DESTDIR)"$(2) $(3)
 install: all
 	$(laid)
-	sed -i 's,=/usr/\(s*bin/trac\|libexec/tracd/\),=$(PREFIX)/\1,' \
-		$(UNITS:systemd/%=$(DESTDIR)/usr/lib/systemd/system/%)
+	cd "$(DESTDIR)/usr/lib/systemd/system" && \
+		sed -i 's,=/usr/\(s*bin/trac\|libexec/tracd/\),=$(PREFIX)/\1,' $(notdir $(UNITS))
 ifndef CORE
-	sed -i 's,>/usr/libexec/,>$(PREFIX)/libexec/,' $(DESTDIR)$(POLICY)
+	sed -i 's,>/usr/libexec/,>$(PREFIX)/libexec/,' "$(DESTDIR)"$(POLICY)
 endif
 
-uninstall: put = rm -f $(addprefix $(DESTDIR)$(2)/,$(notdir $(3)))
+uninstall: put = rm -f $(addprefix "$(DESTDIR)"$(2)/,$(notdir $(3)))
 uninstall:
 	$(laid)
 	-rmdir --ignore-fail-on-non-empty \
-		$(addprefix $(DESTDIR)$(PREFIX)/,libexec/tracd share/tracd/export share/tracd \
+		$(addprefix "$(DESTDIR)"$(PREFIX)/,libexec/tracd share/tracd/export share/tracd \
 			$(addprefix share/doc/tracd/,$(MANUAL) examples) share/doc/tracd)
 
 # The time of the commit, so that apt takes packages of a newer commit for newer. Those of a version
@@ -366,14 +369,15 @@ deb: packages-deb
 	@cp -rp Makefile LICENSE README.md cli conf daemon doc proto store systemd tests $(DEB)
 	@cp -r conf/debian $(DEB)
 	@sed -i '1s/) [A-Za-z]*/$(STAMP)$(FOR)) unstable/' $(DEB)/debian/changelog
-	@cd $(DEB) && env -u MAKEFLAGS -u BUILD BUILT=$(abspath $(BUILD)) \
+	@ln -s ../.. $(DEB)/build
+	@cd $(DEB) && env -u MAKEFLAGS -u BUILD \
 		DEB_BUILD_OPTIONS=noautodbgsym dpkg-buildpackage --build=binary --no-sign \
-		$(ARCH:%=--host-arch=%) \
+		--no-pre-clean $(ARCH:%=--host-arch=%) \
 		$(if $(filter-out file,$(origin ICONS) $(origin FONT)),--no-check-builddeps)
 	@rm -r $(DEB)
 	@ls $(BUILD)/deb/*.deb
 install-deb: deb
-	@$(PACKAGES) $(RUNTIME_PACKAGES) $(abspath $(BUILD))/deb/*.deb
+	@$(PACKAGES) $(RUNTIME_PACKAGES) "$$(realpath $(BUILD))"/deb/*.deb
 	@echo "tracd is installed. To set up a workshop, run: sudo trac init"
 
 dist: deb

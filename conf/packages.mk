@@ -26,8 +26,8 @@ RELEASED_PACKAGES = libsmartcols-dev
 DEB_PACKAGES = build-essential debhelper
 DIST_PACKAGES = patchelf xz-utils libzbar0
 # The packages only suggest libzbar0, because its own recommendations include ImageMagick.
-# make install-deb installs it without them.
-RUNTIME_PACKAGES = fonts-dejavu-core fonts-liberation less libzbar0 pkexec
+# make install-deb installs it without them. After Debian 13, util-linux-extra has the program sg.
+RUNTIME_PACKAGES = fonts-dejavu-core fonts-liberation less libzbar0 pkexec util-linux-extra
 # make deb ARCH=arm64 compiles for another architecture than that of the machine
 ifdef ARCH
 BUILD_PACKAGES := $(patsubst %-dev,%-dev:$(ARCH),$(BUILD_PACKAGES)) pkgconf:$(ARCH)

@@ -98,6 +98,21 @@ install_packages() {
 	return "$result"
 }
 
+# refuse REASON PACKAGE...: prints the command that an administrator must run, and fails
+refuse() {
+	echo "Debian packages are missing. $1 Run this as root, then repeat your command:" >&2
+	shift
+	printf '  apt-get update && apt-get install --no-install-recommends' >&2
+	for package; do
+		case $package in
+		*.deb) printf ' "%s"' "$package" ;;
+		*) printf ' %s' "$package" ;;
+		esac
+	done >&2
+	echo >&2
+	exit 1
+}
+
 # The tests start their own servers, so the services of these packages stay stopped and disabled.
 # A package that the machine already has is left as it is.
 absent_servers() {
@@ -132,12 +147,13 @@ if [ -n "${V:-}" ] || [ $# -eq 1 ]; then
 else
 	title="Installing $# Debian packages"
 fi
-echo "$title"
 as_root='' offline=''
 if [ "$(id -u)" -ne 0 ]; then
-	has sudo || { echo "Install these packages as root, or install sudo." >&2; exit 1; }
+	has sudo || refuse "This machine has no sudo." "$@"
+	sudo true || refuse "You may not use sudo on this machine." "$@"
 	as_root=sudo
 fi
+echo "$title"
 update_lists
 case " $* " in *" openssh-server "* | *" postgresql "* | *" podman "*) offline=1 ;; esac
 servers=$(absent_servers) status=0

@@ -13,6 +13,8 @@ $(BUILD)/obj/tests/main_%.o: tests/main.c $(BUILD)/gen/tests/%.h
 	@mkdir -p $(@D)
 	$(call tell,CC,$<)
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) $(WARNINGS) -include $(BUILD)/gen/tests/$*.h -c -o $@ $<
+# tests/include adapts the headers of libraries, so it comes before all other directories.
+$(BUILD)/obj/tests/%.o: FIRST_INCLUDES = -Itests/include
 # compiling them takes longer than running them
 $(BUILD)/obj/tests/unit/%.o: WARNINGS += -O0 -U_FORTIFY_SOURCE
 $(BUILD)/obj/tests/unit/test_%.o $(BUILD)/obj/tests/sim/test_%.o: \
@@ -69,7 +71,7 @@ $(BUILD)/liar/tracd: $(call obj,tests/net/liar.c tests/net/ledger/held.c daemon/
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) $(LIAR_WRAPS:%=-Wl,--wrap=%) -o $@ $^ $(DAEMON_L)
-	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac trac-all)) $(@D)
+	@ln -sfr $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac trac-all) $(@D)
 
 # removes the links of tests that are no more
 tests: $(UNIT) $(SIM) $(FUZZ) $(BUILD)/liar/tracd $(BUILD)/loops/loop
@@ -97,7 +99,7 @@ loops: all $(BUILD)/loops/loop
 SANITIZED = $(BUILD)/san
 sanitized: all
 	@$(MAKE) BUILD=$(SANITIZED) SANITIZE=address,undefined tests $(SANITIZED)/bin/tracd
-	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,trac trac-all)) $(SANITIZED)/bin
+	@ln -sfr $(addprefix $(BUILD)/bin/,trac trac-all) $(SANITIZED)/bin
 
 ifdef SANITIZE
 WITH_STORE = $(BUILD)/bin/tracd $(BUILD)/liar/tracd $(BUILD)/unit/all
@@ -157,7 +159,7 @@ COUNTED = $(BUILD)/coverage
 coverage: packages-check-all
 	@$(PACKAGES) $(COVERAGE_PACKAGES)
 	@$(MAKE) $(JOBS) BUILD=$(COUNTED) COVERAGE=1 all tests
-	@ln -sfn $(abspath conf) $(BUILD)/conf
+	@ln -sfnr conf $(BUILD)/conf
 	@tests/coverage.sh $(COUNTED) '$(value TESTS)'
 
 .PHONY: fuzz coverage

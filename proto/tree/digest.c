@@ -6,6 +6,7 @@
 
 #include <assert.h>
 #include <nettle/sha2.h>
+#include <nettle/version.h>
 
 static_assert(sizeof(struct sha256_ctx) <= sizeof(struct digest), "the state fits");
 
@@ -21,5 +22,9 @@ void digest_add(struct digest *d, const void *data, size_t size)
 
 void digest_end(struct digest *d, struct hash *out)
 {
+#if NETTLE_VERSION_MAJOR >= 4
+	sha256_digest((void *)d->state, out->b);
+#else
 	sha256_digest((void *)d->state, HASH_SIZE, out->b);
+#endif
 }

@@ -21,7 +21,7 @@ unpack_debian() {
 	# shellcheck disable=SC2016  # make's variable
 	names=$(make -s -f conf/packages.mk \
 		--eval 'names:; @echo $(filter %-dev,$(BUILD_PACKAGES)) libcmocka-dev' names)
-	names+=" busybox linux-image-arm64 linux-image-arm64-16k"
+	names+=" busybox jq linux-image-arm64 linux-image-arm64-16k"
 	rm -rf "$new"
 	mkdir -p "$new"
 	debootstrap --foreign --arch=arm64 --variant=minbase --include="${names// /,}" trixie "$new"
@@ -58,7 +58,8 @@ boot() {
 conf/packages.sh cpio debootstrap gcc-aarch64-linux-gnu qemu-system-arm
 if [ ! -d "$DEBIAN" ]; then unpack_debian; fi
 make all
-make BUILD="$ARM" CC="aarch64-linux-gnu-gcc --sysroot=$PWD/$DEBIAN" all "${UNIT[@]}"
+PKG_CONFIG_LIBDIR=$DEBIAN/usr/lib/aarch64-linux-gnu/pkgconfig PKG_CONFIG_SYSROOT_DIR=$DEBIAN \
+	make BUILD="$ARM" CC="aarch64-linux-gnu-gcc --sysroot=$DEBIAN" all "${UNIT[@]}"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -43,7 +43,7 @@ $(BUILD)/callgrind/tracd: $(call obj,tests/bench/unconfined.c daemon/main.c) $(A
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(DAEMON_L)
-	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http)) $(@D)
+	@ln -sfr $(addprefix $(BUILD)/bin/,tracd-net tracd-http) $(@D)
 	@echo $(lastword $(CC)) $$($(CC) -dumpversion) $$($(CC) -dumpmachine) $(OPTIMIZE) \
 		>$(@D)/compiler
 ifndef SANITIZE

@@ -12,6 +12,8 @@ check-self:
 	@tests/check/self-test.sh
 	@tests/check/packages.sh
 	@tests/check/runner.sh
+check-portability:
+	@tests/check/portability.sh
 # These are minimum counts, which a move of files could lower without any other error.
 check-selections:
 	@test "$$(grep -lE '^# cost:.* sanitized' tests/net/*/*.sh | wc -l)" -ge 81 || \
@@ -22,7 +24,7 @@ check-selections:
 	@grep -rq '<czmq\.h>' daemon/net || { echo "tracd-net must use czmq" >&2; exit 1; }
 check-modules: all
 	@tests/check/modules.py $(BUILD)
-check-source: check-modules check-style check-shell check-self check-selections
+check-source: check-modules check-style check-shell check-self check-selections check-portability
 
 # Linters, for the files that tests/check/lint-exempt.txt does not list. clang-tidy needs the
 # generated headers.
@@ -52,4 +54,4 @@ check-installed:
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)
 
 .PHONY: check-source check-style check-shell check-self check-tree check-installed \
-	check-selections check-modules lint
+	check-selections check-modules check-portability lint

@@ -44,6 +44,18 @@ find /usr/bin/ -mindepth 1 ! -name 'apt*' ! -name 'dpkg*' -exec ln -s -t "$work/
 without_apt() { env -u MAKEFLAGS PATH="$work/no-apt" make -s BUILD="$work/build" "$@" 2>&1; }
 without_apt packages-check "$work/build/machine" >"$work/said" ||
 	tell conf/packages.sh "fails without apt, although nothing is missing: $(cat "$work/said")"
+
+mkdir "$work/no-sudo"
+ln -s -t "$work/no-sudo" /usr/bin/{apt-get,awk,dirname,dpkg-query,grep}
+printf '#!/bin/sh\necho 1000\n' >"$work/no-sudo/id"
+printf '#!/bin/sh\nexit 1\n' >"$work/sudo"
+chmod +x "$work/no-sudo/id" "$work/sudo"
+for path in "$work/no-sudo" "$work/no-sudo:$work"; do
+	PATH=$path conf/packages.sh no-such-package nor-this >"$work/said" 2>&1
+	grep -q 'apt-get install .* no-such-package nor-this$' "$work/said" ||
+		tell conf/packages.sh "prints no command for a user without sudo: $(cat "$work/said")"
+done
+
 rm -r "$work/no-apt/msgfmt" "$work/build"
 for target in all demo check; do
 	PKG_CONFIG_LIBDIR=$work without_apt $target ICONS=/no/icons >"$work/said" &&
