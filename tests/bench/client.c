@@ -24,7 +24,7 @@ static const char usage[] =
 	"       client import HOME SEED COUNT BATCH       two requests on their way\n"
 	"       client lookup HOME SEED COUNT SECONDS     devices among COUNT events\n"
 	"       client idle HOME SEED COUNT SECONDS       lookups with pauses of 2 ms\n"
-	"       client indicators HOME SEED SECONDS       all of them, each time after an event\n"
+	"       client indicators HOME SEED SECONDS [ID...]   these or all, each time after an event\n"
 	"       client start HOME ENTRIES OUT COMMAND...  becomes the daemon; time to its first\n"
 	"                                                 answer, and to so many entries\n"
 	"       client process SEED COUNT ROUNDS COMMAND...   whole processes, serial last\n"
@@ -220,12 +220,14 @@ static int do_idle(char **arg)
 
 /* --- indicators --- */
 
-static void await_indicators(struct control *c)
+static void await_indicators(struct control *c, char **ids)
 {
 	Trac__Request q = TRAC__REQUEST__INIT;
 	Trac__IndicatorRequest all = TRAC__INDICATOR_REQUEST__INIT;
 	q.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	q.indicators = &all;
+	for (all.figure = ids; ids[all.n_figure];)
+		all.n_figure++;
 	control_ask(c, &q);
 	control_receive(c, true);
 	Trac__Reply *r = control_reply(c);
@@ -249,7 +251,7 @@ static int do_indicators(char **arg)
 			lane_answered(&l, 0);
 		}
 		const int64_t begin = now_ns();
-		await_indicators(&l.lane[0]);
+		await_indicators(&l.lane[0], arg + 3);
 		samples_add(&s, now_ns() - begin);
 	} while (now_ns() < end);
 	samples_tell(&s);

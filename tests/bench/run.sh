@@ -237,11 +237,33 @@ run_round() {
 # --- a hub with the logs of all workshops ---
 
 indicators_tracd() { take tracd.indicators "$BENCH/client" indicators "$home" $((round + 500)) "$DURATION"; }
-indicators_pg() {
-	put pg.indicators.p50_us "$(pg_sql national 'set max_parallel_workers_per_gather = 0;
-		\timing on
-		select id, sum(value) from tracd.devices_counted group by id \g /dev/null' |
-		awk '$1 == "Time:" { print $2 * 1000 }')"
+sums_tracd() {
+	take tracd.sums "$BENCH/client" indicators "$home" $((round + 600)) "$DURATION" "${SUMS[@]}"
+}
+sums_pg() {
+	put pg.sums.p50_us "$(pg_sql national "\\timing on
+		$(for _ in {1..101}; do echo "$SUMS_QUERY \\g /dev/null"; done)" |
+		awk '$1 == "Time:" { print $2 * 1000 }' | sort -n | sed -n 51p)"
+}
+
+# Gives PostgreSQL what tracd keeps: a row for each month, département and workshop, with all sums.
+# Sets SUMS to the indicators that are plain sums, and SUMS_QUERY to the query for their totals.
+make_summaries() {
+	local id columns='' totals=''
+	mapfile -t SUMS < <(pg_sql national \
+		'select distinct id from tracd.devices_counted order by 1')
+	for id in "${SUMS[@]}"; do
+		columns+=", sum(value) filter (where id = '$id')::bigint as \"$id\""
+		totals+="${totals:+, }sum(\"$id\")"
+	done
+	pg_sql national "create table summary as select month, department, member $columns
+		from tracd.devices_counted group by 1, 2, 3"
+	SUMS_QUERY="select $totals from summary"
+	totals=$(pg_sql national "$SUMS_QUERY" | tr '|' ,)
+	assert_json "[.figures | sort_by(.id)[].numerator] == [$totals]" \
+		trac national indicators "${SUMS[@]}" --json
+	say "bench: both systems have the same totals for ${#SUMS[@]} indicators, from" \
+		"$(pg_sql national 'select count(*) from summary') monthly summaries" >&2
 }
 
 measure_hub_lookups() {
@@ -274,9 +296,10 @@ measure_hub() {
 	trac national indicators --quiet >/dev/null
 	put tracd.recount.per_s $((HUB_EVENTS * 1000000 / (${EPOCHREALTIME/[.,]/} - began)))
 	"$BIN/tracd-sql" --home "$home" --once
+	make_summaries
 	pg_settle national
 	for ((round = 1; round <= rounds; round++)); do
-		in_turn indicators_tracd indicators_pg measure_hub_lookups
+		in_turn sums_tracd sums_pg indicators_tracd measure_hub_lookups
 	done
 }
 

@@ -26,7 +26,8 @@ ROWS = {
     'hub_asked.p99_us': 'The same during questions on indicators',
     'busy.p99_us': 'Lookup during an import, 99th percentile',
     'show.p50_us': '`trac show`, whole process',
-    'indicators.p50_us': 'All indicators, after a new event',
+    'sums.p50_us': 'Indicators that are sums, from monthly summaries',
+    'indicators.p50_us': 'All indicators, with medians and shares',
     'recount.per_s': 'Recount after an upgrade',
     'killed.first_ms': 'Start after `kill -9`',
     'disk.bytes': 'Disk space for an event',
@@ -48,11 +49,13 @@ def median_text(key, values):
     return rounded(statistics.median(values) / divisor, 3) + unit
 
 
-def ratio_text(ours, theirs):
-    """Returns the median and the range of the rounds' ratios."""
+def ratio_text(key, ours, theirs):
+    """Returns tracd's cost divided by PostgreSQL's, for the medians and as the rounds' range."""
+    if key.endswith('per_s'):  # The cost of an event is the inverse of a rate.
+        ours, theirs = theirs, ours
     ratios = [a / b for a, b in zip(ours, theirs, strict=True)]
-    return '%s (%s to %s)' % tuple(rounded(pick(ratios), 2)
-                                   for pick in (statistics.median, min, max))
+    of_medians = statistics.median(ours) / statistics.median(theirs)
+    return '%s (%s to %s)' % tuple(rounded(r, 2) for r in (of_medians, min(ratios), max(ratios)))
 
 
 def main():
@@ -60,14 +63,14 @@ def main():
     for line in sys.stdin:
         _, key, value = line.split()
         results[key].append(float(value))
-    print('| Measurement | tracd | PostgreSQL | Ratio to it (range) | CouchDB | Others |')
+    print('| Measurement | tracd | PostgreSQL | Cost ratio (range) | CouchDB | Others |')
     print('| --- | ---: | ---: | --- | ---: | --- |')
     for key, title in ROWS.items():
         ours, pg, couchdb = (results[f'{system}.{key}'] for system in ('tracd', 'pg', 'couchdb'))
         others = '; '.join(f'{name}: {median_text(key, results[system + "." + key])}'
                            for system, name in OTHERS.items() if results[f'{system}.{key}'])
-        cells = (title, median_text(key, ours), median_text(key, pg), pg and ratio_text(ours, pg),
-                 median_text(key, couchdb), others)
+        cells = (title, median_text(key, ours), median_text(key, pg),
+                 pg and ratio_text(key, ours, pg), median_text(key, couchdb), others)
         print('|' + ''.join(' %s |' % cell if cell else ' |' for cell in cells))
 
 
