@@ -6,6 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/short.h"
+
+bool is_short_run;
+
 #define DECLARE(name, parameters, arguments) int name##_main parameters;
 TESTS(DECLARE)
 
@@ -13,7 +17,12 @@ int main(int argc, char **argv)
 {
 	const char *slash = strrchr(argv[0], '/');
 	const char *called = slash ? slash + 1 : argv[0];
-	(void)argc;
+	is_short_run = argc > 1 && !strcmp(argv[1], "--short");
+	if (is_short_run) {
+		argv[1] = argv[0];
+		argv++;
+		argc--;
+	}
 #define RUN(name, parameters, arguments) \
 	if (!strcmp(called, #name)) \
 		return name##_main arguments;

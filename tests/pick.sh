@@ -47,13 +47,16 @@ emit_network() {
 	for part in $parts; do emit "$2" "$1" "$2" "$part"; done
 }
 
-# emit_programs BUILD [COST]: the unit, simulation and fuzz tests, except those with that cost
+# emit_programs BUILD [COST]: the unit, simulation and fuzz tests, except those with that cost.
+# If $short is set, it is the argument of the programs that have a short run.
 emit_programs() {
 	local program source
 	find "$1"/unit "$1"/sim "$1"/fuzz -name '*_*' | sort | while read -r program; do
 		source=tests/${program#"$1"/}.c
 		if [[ $program = */fuzz/replay_* ]]; then
 			emit "$source" "$1" "$program" "tests/fuzz/corpus/${program##*/replay_}"
+		elif [ "${short:-}" ] && has_cost "$source" short; then
+			emit "$source" "$1" "$program" "$short"
 		elif [ $# -eq 1 ] || ! has_cost "$source" "$2"; then
 			emit "$source" "$1" "$program"
 		fi
@@ -63,23 +66,34 @@ emit_programs() {
 emit_quick_network() {
 	for t in "${network[@]}"; do
 		if has_cost "$t" quick; then emit_network "$plain" "$t"; fi
+		if has_cost "$t" short; then emit "$t" "$plain" "$t" --short; fi
 	done
 }
 
+emit_loops() { for t; do emit_heavy "$plain" tests/loops/loop.sh "$plain" "$t"; done; }
+
+# The first loop is the smallest.
+loops=(tests/loops/*.loop)
+
 quick() {
-	emit_programs "$plain"
-	for t in tests/loops/*.loop; do emit_heavy "$plain" tests/loops/loop.sh "$plain" "$t"; done
+	short=--short emit_programs "$plain"
+	emit_loops "${loops[0]}"
 	emit_quick_network
 }
 
 rest() {
-	local sanitized=$1
+	local sanitized=$1 program
 	for t in "${network[@]}"; do
 		if has_cost "$t" sanitized; then
 			emit_network "$sanitized" "$t"
 		elif ! has_cost "$t" quick; then
 			emit_network "$plain" "$t"
 		fi
+	done
+	emit_loops "${loops[@]:1}"
+	for t in tests/{unit,sim}/test_*.c; do
+		program=${t#tests/}
+		if has_cost "$t" short; then emit "$t" "$plain" "$plain/${program%.c}"; fi
 	done
 	emit_heavy "$plain" tests/bench/year.sh "$plain" 430000
 	emit_heavy "$plain" tests/country/country.py "$plain/bin" 12

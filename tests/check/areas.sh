@@ -9,8 +9,8 @@ table=tests/areas.tsv
 areas=$(grep -v '^#' $table | cut -f 1)
 # The only scripts below tests/net that are not tests
 helpers='^tests/net/(lib|api_lib|released|same)\.sh$'
-network_cost='^(light|heavy|waiting)( quick)?( sanitized)?( split)?$'
-program_cost='^/\* cost: (light|heavy|waiting)( unsanitized)? \*/$'
+network_cost='^(light|heavy|waiting)( quick| short)?( sanitized)?( split)?$'
+program_cost='^/\* cost: (light|heavy|waiting)( short)?( unsanitized)? \*/$'
 
 # header KEY TEST: prints the value of that line, if it is unique and in the opening comment
 header() {

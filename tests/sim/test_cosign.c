@@ -7,7 +7,7 @@
  *
  *	test_cosign [--count N]      number of seeds for each fork test
  */
-/* cost: light unsanitized */
+/* cost: light short unsanitized */
 #include <getopt.h>
 #include <inttypes.h>
 #include <setjmp.h>
@@ -18,6 +18,7 @@
 
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/sim/world.h"
 
 /* New cosignatures have crossed three links by then. */
@@ -278,6 +279,7 @@ int main(int argc, char **argv)
 	};
 	int o;
 
+	seeds = is_short_run ? 20 : seeds;
 	while ((o = getopt_long(argc, argv, "", options, NULL)) != -1) {
 		if (o != 'n' || sscanf(optarg, "%u", &seeds) != 1)
 			return 64;

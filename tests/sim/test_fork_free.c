@@ -10,13 +10,14 @@
  *
  *	test_fork_free [--seed S] [--count N]
  */
-/* cost: heavy unsanitized */
+/* cost: heavy short unsanitized */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "daemon/core/state.h"
+#include "tests/short.h"
 #include "tests/sim/seeds.h"
 #include "tests/sim/world.h"
 
@@ -305,7 +306,7 @@ static bool run(uint64_t seed, bool loud)
 }
 
 /* `make sim-long` runs thousands. */
-#define SEEDS 300
+#define SEEDS (is_short_run ? 15 : 300)
 
 int main(int argc, char **argv)
 {

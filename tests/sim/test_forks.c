@@ -10,12 +10,13 @@
  *
  *	test_forks [--seed S] [--count N]
  */
-/* cost: heavy unsanitized */
+/* cost: heavy short unsanitized */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/short.h"
 #include "tests/sim/seeds.h"
 #include "tests/sim/world.h"
 
@@ -367,7 +368,7 @@ static bool run(uint64_t seed, bool loud)
 
 int main(int argc, char **argv)
 {
-	uint64_t count = 300;
+	uint64_t count = is_short_run ? 20 : 300;
 	const int rc = seeds_run(argc, argv, &count, run);
 
 	printf("%" PRIu64 " forks, %" PRIu64 " of them at equal sizes, %" PRIu64 " beside a liar\n",

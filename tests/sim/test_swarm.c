@@ -8,13 +8,14 @@
  * F is the number of faults per minute. Without --seed a few seeds are run, the
  * first one twice.
  */
-/* cost: heavy unsanitized */
+/* cost: heavy short unsanitized */
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/short.h"
 #include "tests/sim/world.h"
 
 #define FAKE_ABOVE 100         /* nodes; real signatures would take minutes */
@@ -260,6 +261,8 @@ int main(int argc, char **argv)
 			"[--faults F]\n");
 		return 64;
 	}
+	if (is_short_run)
+		p = (struct plan){ .nodes = 20, .minutes = 12, .faults = 6, .seed = 1 };
 	if (p.seed)
 		return run(&p) ? 0 : 1;
 	p.seed = 1;

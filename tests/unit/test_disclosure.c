@@ -4,7 +4,7 @@
  * income. With DISCLOSURE=DIR it reads the tables that tests/net/indicators/disclosure.sh
  * fetched there.
  */
-/* cost: heavy unsanitized */
+/* cost: heavy short unsanitized */
 #include "tests/unit/disclosure.h"
 
 #include <dirent.h>
@@ -18,6 +18,7 @@
 #include <cmocka.h>
 
 #include "proto/event/commune.h"
+#include "tests/short.h"
 #include "tests/unit/store_help.h"
 
 #define THRESHOLD 5
@@ -253,7 +254,8 @@ static void nothing_follows_in_a_network_of_one_to_three_workshops(void **state)
 	};
 	static const unsigned most[] = { 3, 12, 40 }, poor[] = { 10, 60, 90, 100 };
 	(void)state;
-	for (unsigned i = 0; i < sizeof network / sizeof *network * 12; i++) {
+	const unsigned step = is_short_run ? 11 : 1;
+	for (unsigned i = 0; i < sizeof network / sizeof *network * 12; i += step) {
 		const char *only = network[i / 12];
 		dice_seed(76 + i);
 		check(&(struct density){ only, 1, most[i % 3], poor[i / 3 % 4], only });

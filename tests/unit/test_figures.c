@@ -1,4 +1,5 @@
 /* Tests of stored figures: they equal a fold of all events, in any order and with any slices. */
+/* cost: light short */
 #include "store/derived/derived.h"
 
 #include <setjmp.h>
@@ -14,6 +15,7 @@
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
 #include "store/counters/internal.h"
+#include "tests/short.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 #include "tests/unit/stories.h"
@@ -274,7 +276,7 @@ static void figures_equal_one_fold(void **state)
 	struct fault f;
 	(void)state;
 
-	for (unsigned seed = 0; seed < 8; seed++) {
+	for (unsigned seed = 0; seed < (is_short_run ? 2 : 8); seed++) {
 		char path[4200];
 		snprintf(path, sizeof path, "%s/%u", dir, seed);
 		assert_int_equal(mkdir(path, 0700), 0);
@@ -314,7 +316,7 @@ static void figures_equal_one_fold(void **state)
 		store_close(s);
 	}
 	printf("%d counted\n", (int)total);
-	assert_true(total > 500);
+	assert_true(total > (is_short_run ? 125 : 500));
 	scratch_remove(dir);
 }
 

@@ -1,5 +1,6 @@
 /* Property tests: the counters are the same bytes however the events arrive: in another order,
  * late, several times, or folded anew. */
+/* cost: light short */
 #include "store/derived/derived.h"
 
 #include <setjmp.h>
@@ -10,10 +11,11 @@
 #include <sys/stat.h>
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 
-#define SEEDS 12
+#define SEEDS (is_short_run ? 2u : 12u)
 
 static bool author(void *ctx, const char *origin, uint64_t index, char *name)
 {

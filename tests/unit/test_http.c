@@ -1,6 +1,6 @@
 /* Tests of a real tracd-http process. The test plays tracd over the socket pair, and HTTP
  * clients over TCP. */
-/* cost: waiting */
+/* cost: waiting short */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -22,6 +22,7 @@
 
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/unit/http_help.h"
 
 static int64_t now_ms(void)
@@ -252,5 +253,8 @@ int main(void)
 		HTTP_TEST(silent_clients_do_not_lock_others_out),
 		cmocka_unit_test(only_this_machine_is_served),
 	};
+	/* This case waits for the longest time limit. */
+	if (is_short_run)
+		cmocka_set_skip_filter("a_dripping_client_is_cut_after_its_life");
 	return cmocka_run_group_tests_name("http", tests, http_find_program, NULL);
 }

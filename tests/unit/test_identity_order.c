@@ -1,4 +1,5 @@
 /* Tests that any order of events gives the same devices, and that look-alikes stay separate. */
+/* cost: light short */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,9 +9,10 @@
 
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/unit/identities.h"
 
-#define SEEDS 400
+#define SEEDS (is_short_run ? 100u : 400u)
 #define ORDERS 5
 
 static void shuffle(struct life_input *input, unsigned count, uint32_t *seed)

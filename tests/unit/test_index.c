@@ -1,4 +1,5 @@
 /* Tests of the index: lookups in its tail and its table equal a scan of all events. */
+/* cost: light short */
 #include "store/index/index.h"
 
 #include <setjmp.h>
@@ -12,6 +13,7 @@
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
+#include "tests/short.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 
@@ -147,7 +149,7 @@ static void the_index_equals_a_search(void **state)
 	dice_seed(11);
 	world_begin(&w, s, 60);
 	struct index *x = must_index(s);
-	for (int round = 0; round < 8; round++) {
+	for (int round = 0; round < (is_short_run ? 3 : 8); round++) {
 		world_grow(&w, x, 150);
 		check_all(x, s);
 		if (round == 2 || round == 5) {

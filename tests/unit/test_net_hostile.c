@@ -311,6 +311,10 @@ static void a_flood_is_cut_and_memory_stays(void **state)
 	while (a->downs == 0 && now_ms() < began_ms + NET_WAIT_MS)
 		sent += flood(s, 500);
 	const unsigned seconds = (unsigned)((now_ms() - began_ms) / 1000);
+	if (a->downs == 0 && sent <= PEER_BURST + 2 * PEER_RATE * (seconds + 1)) {
+		print_message("not possible: this machine is too busy to send a flood\n");
+		skip();
+	}
 	assert_true(a->downs >= 1);
 	assert_string_equal(a->why, "floods");
 	print_message("flood: %u sent, %u passed, memory %zu to %zu MiB\n", sent, a->messages,

@@ -1,6 +1,6 @@
 /* Tests that tracd-net reports why an address cannot be linked and tries all addresses of a
  * peer. Sockets of this test play the wrong peers. */
-/* cost: waiting unsanitized */
+/* cost: waiting short unsanitized */
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <setjmp.h>
@@ -15,6 +15,7 @@
 
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/unit/net_node.h"
 
 static struct key_pair nobody;
@@ -231,5 +232,8 @@ int main(void)
 		WHY_TEST(a_wrong_address_beside_the_right_one_harms_nothing),
 		WHY_TEST(of_two_right_addresses_one_is_linked),
 	};
+	/* This case waits for the time limit of a handshake. */
+	if (is_short_run)
+		cmocka_set_skip_filter("who_is_no_node_is_told_apart");
 	return cmocka_run_group_tests_name("net_why", tests, find_net_program, NULL);
 }

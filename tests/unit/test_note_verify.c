@@ -1,5 +1,6 @@
 /* Tests of trac verify --vkey: third-party notes, checkpoints and proofs are accepted, copies
  * with a flipped bit or missing end are refused. */
+/* cost: light short */
 #include "cli/terminal/verb.h"
 
 #include <limits.h>
@@ -12,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/unit/files_help.h"
 #include "tests/unit/vectors.h"
 
@@ -46,17 +48,18 @@ static bool is_refusal(void)
 static void damage(const char *path, const char *key, const char *option, const char *value,
 		   const char *file)
 {
+	const size_t step = is_short_run ? 23 : 1;
 	struct buffer b;
 	buffer_init(&b, 1000000);
 	files_get(path, &b);
-	for (size_t bit = 0; bit < 8 * b.used; bit++) {
+	for (size_t bit = 0; bit < 8 * b.used; bit += step) {
 		b.data[bit / 8] ^= (uint8_t)(1 << bit % 8);
 		files_put(path, (struct span){ b.data, b.used });
 		if (verify("-k", key, option, value, file, NULL) == 0 || !is_refusal())
 			fail_msg("bit %zu of %s may change", bit, path);
 		b.data[bit / 8] ^= (uint8_t)(1 << bit % 8);
 	}
-	for (size_t size = 0; size < b.used; size++) {
+	for (size_t size = 0; size < b.used; size += step) {
 		files_put(path, (struct span){ b.data, size });
 		if (verify("-k", key, option, value, file, NULL) == 0 || !is_refusal())
 			fail_msg("%s may be cut at %zu", path, size);

@@ -1,4 +1,5 @@
 /* Tests that the sorted runs of the index are the set of what was written, whatever was merged. */
+/* cost: light short */
 #include "store/sorted/sorted.h"
 
 #include <setjmp.h>
@@ -9,6 +10,7 @@
 #include <cmocka.h>
 
 #include "store/sorted/run.h"
+#include "tests/short.h"
 #include "tests/unit/store_help.h"
 
 #define STRINGS_MAX 60000
@@ -189,7 +191,7 @@ static void what_was_written_is_there(void **state)
 	struct fault f;
 	(void)state;
 	dice_seed(7);
-	for (unsigned round = 0; round < 140; round++) {
+	for (unsigned round = 0; round < (is_short_run ? 40 : 140); round++) {
 		write_some();
 		for (unsigned i = dice(4); i > 0; i--)
 			assert_true(merge_step(&it.merge, it.s, MERGE_STEP_PAGES, &f) >= 0);

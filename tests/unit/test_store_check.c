@@ -1,4 +1,5 @@
 /* Tests that the store check finds damage, with flipped bits and next to a running writer. */
+/* cost: light short */
 #include "store/upkeep/check.h"
 
 #include <fcntl.h>
@@ -14,10 +15,11 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/short.h"
 #include "tests/unit/check_help.h"
 #include "tests/unit/store_help.h"
 
-#define FLIPS 100
+#define FLIPS (is_short_run ? 30 : 100)
 #define OPENED 300
 /* limit for the writer, in case the test fails without stopping it */
 #define HURRIED_MAX 1000000
@@ -341,7 +343,7 @@ static void harm_of_any_size_is_found_or_harmless(void **state)
 	flips_begin(&g, scratch);
 	uint8_t *was = malloc(g.size);
 	memcpy(was, g.data, g.size);
-	for (unsigned i = 0; i < FLIPS; i++) {
+	for (int i = 0; i < FLIPS; i++) {
 		harm[i % (sizeof harm / sizeof *harm)](&g);
 		memcpy(g.data, was, g.size);
 	}

@@ -1,4 +1,5 @@
 /* Tests of the repair of files that LMDB cannot read: what is good in their pages is kept. */
+/* cost: light short */
 #include <fcntl.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -13,11 +14,12 @@
 
 #include "cli/core/review/review.h"
 #include "store/upkeep/aside.h"
+#include "tests/short.h"
 #include "tests/unit/check_help.h"
 #include "tests/unit/repair_help.h"
 #include "tests/unit/store_help.h"
 
-#define FLIPS 40
+#define FLIPS (is_short_run ? 12 : 40)
 #define HANG_SECONDS 60
 
 /* Damages a row, so that the store can only be salvaged. */

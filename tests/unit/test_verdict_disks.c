@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -93,6 +94,42 @@ static void all_agree_about_the_level(void **state)
 	}
 }
 
+/* The table of "Levels" in doc/erasure.md, for every type of medium and every sensitivity. */
+static void each_medium_needs_the_level_of_its_sensitivity(void **state)
+{
+	static const char *const sensitivity[] = { "standard", "personal_data", "restricted",
+						   "classified" };
+	static const struct {
+		const char *type;
+		enum erasure_method for_personal_data;
+	} medium[] = {
+		{ "hdd", METHOD_VERIFIED_WIPE }, { "ssd", METHOD_PURGE },
+		{ "nvme", METHOD_PURGE },        { "emmc", METHOD_PURGE },
+		{ "flash", METHOD_PURGE },       { "other", METHOD_VERIFIED_WIPE },
+	};
+	const size_t media = sizeof medium / sizeof *medium;
+	(void)state;
+	assert_int_equal(media + 1, trac__medium_type__descriptor.n_values);
+	assert_int_equal(sizeof sensitivity / sizeof *sensitivity + 1,
+			 trac__sensitivity__descriptor.n_values);
+	for (size_t i = 0; i < 4 * media; i++) {
+		const enum erasure_method method[] = { METHOD_ANY, medium[i / 4].for_personal_data,
+						       METHOD_DESTRUCTION, METHOD_DESTRUCTION };
+		char tale[512];
+		snprintf(tale, sizeof tale,
+			 OF("%s") "identified device_type=laptop\n" OVERWRITE("S3Z9NB0K:%s",
+									      "no_verification")
+				 DECLARED,
+			 sensitivity[i % 4], medium[i / 4].type);
+		struct story *s = story_begin();
+		const struct judged j = judge_last_cycle(s, tale);
+		if (device_erasure(j.lives, j.parts, j.life).method != method[i % 4]
+		    || life_is_ready(j.lives, j.parts, j.life) != (i % 4 == 0))
+			fail_msg("%s with %s", medium[i / 4].type, sensitivity[i % 4]);
+		tale_end(s);
+	}
+}
+
 static void a_lot_states_the_sensitivity_of_its_own_devices(void **state)
 {
 	struct origin origin;
@@ -125,6 +162,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_agree_about_the_level),
+		cmocka_unit_test(each_medium_needs_the_level_of_its_sensitivity),
 		cmocka_unit_test(a_lot_states_the_sensitivity_of_its_own_devices),
 		cmocka_unit_test(a_late_failure_loses_the_erasure),
 	};

@@ -1,7 +1,11 @@
 #!/usr/bin/env bash
 # Stories with ordinary mistakes have the same, true outcome through every entrance.
 # area: record
-# cost: light quick
+# cost: light short
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-tests/world/parity.py "${BUILD:-build}/bin" --seeds 0:9
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
+seeds=0:9
+[ "${1:-}" != --short ] || seeds=0:2
+tests/world/parity.py "${BUILD:-build}/bin" --seeds $seeds

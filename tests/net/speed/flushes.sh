@@ -2,7 +2,7 @@
 # A sale in the application waits for 2 disk flushes, and an event with a recipient for 1, at a
 # workshop that has a peer.
 # area: speed
-# cost: light sanitized
+# cost: light quick sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,0 +1,9 @@
+/* The short run of a long test, which make check selects with the first argument --short. */
+#ifndef TRAC_TESTS_SHORT_H
+#define TRAC_TESTS_SHORT_H
+
+#include <stdbool.h>
+
+extern bool is_short_run;
+
+#endif
