@@ -167,6 +167,23 @@ static bool has_name(const struct report *listed, const char *name)
 	return false;
 }
 
+/* Versions up to 1.3.0 read a time without a zone in the zone of the machine. Returns how much later
+ * they would have dated a report whose first run is recorded, or 0 for any other report. */
+static int64_t released_shift_ms(const struct import *i, const struct report *report, int64_t ms)
+{
+	const int minutes = clock_zone(ms) - clock_machine_zone(ms);
+	struct wipe_ids ids;
+	struct fault ignored;
+	if (!minutes || !report->wipe_count || report->time.zoned
+	    || wipe_ids_ask(i, wiped_disk(report, report->wipe), report->wipe, &ids, &ignored) < 0)
+		return 0;
+	for (unsigned k = 0; k < WIPE_IDS; k++) {
+		if (ids.is_recorded[k])
+			return minutes * INT64_C(60000);
+	}
+	return 0;
+}
+
 /*
  * True if an identified event with these disks would add something to the recorded events. A report
  * without a run always does, because nothing else shows that the device was in the workshop. So
@@ -184,9 +201,13 @@ static bool is_news(const struct import *i, const struct import_file *file, cons
 			return true;
 		any_run |= report_has_run(report, k);
 	}
+	const int64_t last_ms = end_ms > ms ? end_ms : ms;
+	const int64_t shift_ms = released_shift_ms(i, report, ms);
 	for (unsigned k = 0; k < listed->disk_count; k++) {
 		const struct part_life *p = host_find_disk(h, &listed->disk[k]);
-		if (!p || !host_holds(h, p, end_ms > ms ? end_ms : ms, ms))
+		if (!p
+		    || (!host_holds(h, p, last_ms, ms)
+			&& !host_holds(h, p, last_ms + shift_ms, ms + shift_ms)))
 			return true;
 	}
 	return !any_run || host_lost_disk(h, ms);
