@@ -21,8 +21,18 @@
 
 #define WEAK __attribute__((weak))
 
+/* The C library reads the monotonic clock without a system call, and browsers read it often. */
+static __typeof__(clock_gettime) *library_clock;
+
+__attribute__((constructor)) static void find_library_clock(void)
+{
+	library_clock = (__typeof__(clock_gettime) *)dlsym(RTLD_NEXT, "clock_gettime");
+}
+
 int fixed_clock_read(clockid_t id, struct timespec *t)
 {
+	if (id == CLOCK_MONOTONIC && library_clock)
+		return library_clock(id, t);
 	const int rc = (int)syscall(SYS_clock_gettime, id, t);
 	if (rc == 0 && (id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE))
 		t->tv_sec += OFFSET_S;

@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # Shared by the tests of backups: the workshop alpha, and private data for it.
 
+# The zone of the commune, also for a restore, which has no node yet.
+export TZ=Europe/Paris
+
 echo 'four words for one test' >"$WORK/words"
 # shellcheck disable=SC2034
 PASSPHRASE=(--passphrase-file "$WORK/words")

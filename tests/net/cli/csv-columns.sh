@@ -28,7 +28,9 @@ fill() {
 	trac "$1" record --quiet --kind made_available serial=5CG8CSV003 maker=HP price_cents=8000 \
 		mode=solidarity_sale recipient_type=final_user public=low_income department=31 \
 		date=2025-04-01T10:00:00Z
-	trac "$1" requests add device_type=laptop public=low_income || true
+	trac "$1" requests add device_type=laptop public=low_income || return 0
+	trac "$1" requests close "$(trac "$1" requests add device_type=tablet public=low_income |
+		grep -om 1 'n-[0-9a-f]*')" withdrawn
 } &>/dev/null
 # shellcheck disable=SC2086  # a command has several words
 header() {
@@ -57,6 +59,8 @@ for version in "${!release[@]}"; do
 		1.3.0:stock*) old=${old/,below_level/},below_level ;;
 		# 1.2.0 inserted two columns, and scripts for later versions rely on that.
 		1.1.0:requests*) old=${old/,device,/,contact,note,device,} ;;
+		# 1.0.0 did the same.
+		0.*:stock*) old=${old/,device,/,in_repair,locked,device,} ;;
 		esac
 		now=$(header "$node" "$command")
 		[[ $now = "$old" || $now = "$old",* ]] ||

@@ -22,7 +22,8 @@ done
 settle
 
 say "a script is not asked for a donor"
-refused 65 "serial=$proposed origin=network" trac beta record received serial=$proposed
+refused 65 "needs one more field" trac beta record received serial=$proposed
+grep -q " origin=ORIGIN$" "$WORK/err" || fail "not the origin: $(cat "$WORK/err")"
 trac beta record --quiet --strict received $proposed date=2026-03-07
 
 say "the addressee records donations"

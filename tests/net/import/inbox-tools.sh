@@ -5,6 +5,8 @@
 # cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
 
 # The agents' packages enable services when they are installed, so they are only unpacked.
 AGENTS=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/agents

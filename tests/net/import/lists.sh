@@ -41,7 +41,7 @@ say "a list in French: refused without a person, recorded with two answers"
 list dons.csv 'Dons de mars, salle 2;;;;' 'N° de série;Marque;Modèle;Date de collecte;Donateur' \
 	'FR0TEST001;HP;EliteBook;12/03/2026;Mairie de Labège' ';;;;' \
 	'FR0TEST002;Lenovo;ThinkPad;13/03/2026;Mairie de Labège' 'Total : 2;;;;'
-imported 65 'kind=received' "$WORK/dons.csv"
+imported 65 'kind=KIND' "$WORK/dons.csv"
 imported 65 'N° de série      serial' "$WORK/dons.csv"
 size 0
 typed 'yes\n3' "$WORK/dons.csv"
@@ -57,7 +57,7 @@ typed 'yes\n' "$WORK/dons.csv"
 size 4
 has FR1TEST001 local_authority
 imported 0 'donor_type=local_authority' "$WORK/dons.csv"
-imported 65 'kind=received' --quiet "$WORK/dons.csv"
+imported 65 'kind=KIND' --quiet "$WORK/dons.csv"
 size 4
 
 say "a program is told what is missing, and how files are understood"

@@ -27,7 +27,10 @@ list "$TITLES" \
 	'16/01/2024;Particulier;HP;5CG8303CCC;19/01/2024;OK;Prêté;21/02/2024;Paul Rivière;' \
 	'16/01/2024;Particulier;HP;5CG8304DDD;19/01/2024;Échec;En stock;;;'
 map
-refused 65 'donor:Mairie de Labège=local_authority' import
+refused 65 'donor:Mairie de Labège=ANSWER' import
+map 'donor:Mairie de Labège=ANSWER'
+refused 65 '"ANSWER" is not a valid answer' import
+map
 if talk '' 21310395500018 3 no; then fail "the answer no is ignored"; fi
 grep -q 'without a successful wipe  *1' "$WORK/out" || fail "no preview: $(cat "$WORK/out")"
 grep -q 'I06.*no date of refurbishment' "$WORK/out" || fail "no indicator is named"
@@ -93,6 +96,7 @@ list 'Date de collecte;Marque;S/N;Date de livraison;Statut' \
 assert_json '.history == null and .recorded == 1' import --json
 
 say "exits under other titles do not become stock"
+map donor_type=company
 list "Date d'entrée;Marque;S/N;Statut actuel" '15/03/2024;HP;5CG8311KKK;Vendu'
 refused 65 'no exit date' import
 for title in Entrée 'Reçu le'; do

@@ -142,7 +142,7 @@ person 2026-11-02 '' 2026-11-04 '' -- review --accept "$one-$((one + 3))"
 for line in "^No. $one, one.txt: HP EliteBook 840 G3 5CGDAYone" \
 	'Enter to use 2026-11-02, as for the previous' \
 	"^No. $((one + 1)), two.txt: HP EliteBook" \
-	'Enter to use 2026-11-20 10:00, the file.s modification time'; do
+	'Enter to use 2026-11-20 11:00, the file.s modification time'; do
 	said "$line"
 done
 shown_on() { [[ $(trac alpha show "$1") = *"$2 "* ]] || fail "not of $2: $(trac alpha show "$1")"; }
@@ -228,7 +228,7 @@ touch -d 2026-11-20T10:00:00Z "$WORK/disk.txt"
 import "$WORK/disk.txt"
 person NOTKNOWN1 PF2LOOSE yesterday '' -- review --accept "$(item WX71A5512999)"
 said 'no known device has the identifier NOTKNOWN1'
-said 'Enter to use 2026-11-20 10:00'
+said 'Enter to use 2026-11-20 11:00'
 trac alpha show PF2LOOSE --json >"$WORK/show"
 grep -q WX71A5512999 "$WORK/show" || fail "the disk is not in it: $(cat "$WORK/show")"
 [ "$(trac alpha show PF2LOOSE | head -n 1 | cut -d' ' -f1)" = LAPTOP ] ||
