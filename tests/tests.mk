@@ -35,7 +35,8 @@ $(BUILD)/sim/all: $(call obj,$(wildcard tests/sim/*.c)) $(BUILD)/obj/tests/main_
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,cmocka) $(PROTO_L) \
-		-Wl,--wrap=crypto_sign_detached,--wrap=crypto_sign_verify_detached
+		-Wl,--wrap=crypto_sign_detached,--wrap=crypto_sign_verify_detached \
+		-Wl,--wrap=core_step,--wrap=gossip_pack
 
 # Without libFuzzer, all targets are linked into one program that replays their corpus.
 ifeq ($(findstring fuzzer,$(SANITIZE)),)
