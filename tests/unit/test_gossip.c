@@ -293,57 +293,58 @@ static void every_bound_is_checked(void **state)
 	(void)state;
 	struct gossip g = greeting();
 	g.greeting.scope = 4;
-	assert_refused(g, "scope 4");
+	assert_refused(g, "scope is 4, and this version knows values up to 3");
 	g = greeting();
 	memset(g.greeting.network, 'a', sizeof g.greeting.network);
-	assert_refused(g, "network");
+	assert_refused(g, "network has the length");
 	g = greeting();
 	strcpy(g.greeting.member, "a\x1b");
-	assert_refused(g, "member");
+	assert_refused(g, "member contains invalid");
 
-	assert_refused(summary(LOGS_MAX + 1), "limit");
+	assert_refused(summary(LOGS_MAX + 1), "log has the length");
 	g = summary(3);
 	sizes[2].log = sizes[1].log;
 	assert_refused(g, "ascending");
 	g = summary(3);
 	sizes[2].seen = sizes[2].held - 1;
-	assert_refused(g, "more entries");
+	assert_refused(g, "held is");
 	g = summary(3);
 	g.summary.item = NULL;
-	assert_refused(g, "lists none");
+	assert_refused(g, "log has the length 3, and the limit is 0");
 
-	assert_refused(head(0), "checkpoint is missing");
-	assert_refused(head(CHECKPOINT_BYTES_MAX + 1), "4097");
-	assert_refused(want(6, 6, 6), "of its request");
-	assert_refused(want(5, 7, 6), "of its request");
-	assert_refused(evidence(0), "versions) that has 0 bytes");
-	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "evidence of a fork");
-	assert_refused(prove(0, 6), "request for a proof");
-	assert_refused(prove(7, 6), "request for a proof");
-	assert_refused(proof(0, 6, 0, 0), "proof");
-	assert_refused(proof(7, 6, 0, 0), "proof");
+	assert_refused(head(0), "checkpoint has the length 0, and the minimum is 1");
+	assert_refused(head(CHECKPOINT_BYTES_MAX + 1), "length 4097, and the limit is 4096");
+	assert_refused(want(6, 6, 6), "start is 6, and the limit is 5");
+	assert_refused(want(5, 7, 6), "end is 7, and the limit is 6");
+	assert_refused(evidence(0), "evidence has the length 0");
+	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "and the limit is");
+	assert_refused(prove(0, 6), "from is 0, and the minimum is 1");
+	assert_refused(prove(7, 6), "from is 7, and the limit is 6");
+	assert_refused(proof(0, 6, 0, 0), "from is 0");
+	assert_refused(proof(7, 6, 0, 0), "from is 7");
 	assert_refused(proof(1, 6, CHECKPOINT_BYTES_MAX + 1, 0), "4097");
-	assert_refused(proof(1, 6, 0, PROOF_HASHES_MAX + 1), "129 hashes");
+	assert_refused(proof(1, 6, 0, PROOF_HASHES_MAX + 1), "proof has the length 129");
 
-	assert_refused(frame(0, 1, 0), "0 entries");
-	assert_refused(frame(FRAME_ENTRIES_MAX + 1, 1, 0), "257 entries");
+	assert_refused(frame(0, 1, 0), "entry has the length 0");
+	assert_refused(frame(FRAME_ENTRIES_MAX + 1, 1, 0), "entry has the length 257");
 	assert_refused(frame(1, ENTRY_SIZE_MAX + 1, 0), "65536");
 	assert_refused(frame(FRAME_ENTRIES_MAX, 1025, 0), "limit is 262144");
-	assert_refused(frame(1, 1, PROOF_HASHES_MAX + 1), "129 hashes");
+	assert_refused(frame(1, 1, PROOF_HASHES_MAX + 1), "proof has the length 129");
 	g = frame(2, 1, 0);
 	g.frame.start = UINT64_MAX;
 	g.frame.tree_size = UINT64_MAX;
-	assert_refused(g, "beyond the end");
+	assert_refused(g, "start is 184467440737095516");
 	g.frame.start = UINT64_MAX - 1;
-	assert_refused(g, "beyond the end");
+	assert_refused(g, "start is 184467440737095516");
 
 	g = bye();
 	g.bye.text[FAULT_TEXT_MAX - 1] = 'x';
-	assert_refused(g, "reason for closing");
+	assert_refused(g, "text has the length");
 	g.type = (enum gossip_type)0;
-	assert_refused(g, "unknown kind");
-	g.type = (enum gossip_type)9;
-	assert_refused(g, "unknown kind");
+	assert_refused(g, "type is 0");
+	g.type = (enum gossip_type)15;
+	assert_refused(g, "type is 15, and this version knows values up to 14");
+	assert_refused((struct gossip){ .type = GOSSIP_LETTER }, "kind is 0");
 }
 
 /* Truncated messages and messages with an extra byte are refused. */
