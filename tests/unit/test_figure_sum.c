@@ -1,4 +1,5 @@
 /* Tests of sums over cells: groups, exact medians, distinct parties, limits. */
+/* cost: light short */
 #include "proto/indicators/indicators.h"
 
 #include <setjmp.h>
@@ -11,6 +12,7 @@
 #include <cmocka.h>
 
 #include "proto/base/limits.h"
+#include "tests/short.h"
 
 static struct contribution cell(enum counter counter, const char *structure, const char *party,
 				unsigned detail, uint64_t number)
@@ -365,5 +367,7 @@ int main(void)
 		cmocka_unit_test(stock_has_an_age),
 		cmocka_unit_test(progress_begins_in_2023),
 	};
+	if (is_short_run)
+		cmocka_set_skip_filter("too_much_is_refused");
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,5 @@
 /* Tests that each kind of damage to a row is reported, and that a rebuild restores derived data. */
+/* cost: light short */
 #include "tests/unit/index_harm.h"
 
 #include <setjmp.h>
@@ -13,6 +14,7 @@
 #include "store/log/run.h"
 #include "store/upkeep/aside.h"
 #include "store/upkeep/check.h"
+#include "tests/short.h"
 
 static struct span key8(uint8_t to[8], uint32_t log, uint64_t index)
 {
@@ -386,5 +388,7 @@ int main(void)
 		TEST(each_byte_of_what_stands_alone_counts),
 		TEST(a_rebuild_heals_what_is_derived),
 	};
+	if (is_short_run)
+		cmocka_set_skip_filter("each_byte_of_what_stands_alone_counts");
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,5 @@
 /* Tests of sealed secrets: the right passphrase returns all of them, or the file is refused. */
+/* cost: light short */
 #include "store/files/sealed.h"
 
 #include <setjmp.h>
@@ -6,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <cmocka.h>
+
+#include "tests/short.h"
 
 #define WORDS "four words for one test"
 
@@ -125,5 +128,8 @@ int main(void)
 		cmocka_unit_test(test_no_such_file),
 	};
 
+	/* Each case derives a key from the passphrase, which is slow on purpose. */
+	if (is_short_run)
+		cmocka_set_test_filter("test_all_come_back");
 	return cmocka_run_group_tests(tests, seal, forget);
 }

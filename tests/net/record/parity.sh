@@ -7,5 +7,5 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
 seeds=0:9
-[ "${1:-}" != --short ] || seeds=0:2
+[ "${1:-}" != --short ] || seeds=0:1
 tests/world/parity.py "${BUILD:-build}/bin" --seeds $seeds
