@@ -194,43 +194,43 @@ static void bounds_are_held(void **state)
 
 	(void)state;
 	refused(part(LETTER_BYTES_MAX + 1), "the limit");
-	refused(part(0), "has a body of");
-	refused(petition(PETITION_BYTES_MAX + 1), "its kind is 4096");
-	refused(petition(0), "has a body of");
+	refused(part(0), "body has the length");
+	refused(petition(PETITION_BYTES_MAX + 1), "the limit is 4096");
+	refused(petition(0), "body has the length");
 	g = petition(2);
 	g.letter.kind = LETTER_ANSWER;
 	g.letter.body.data = (const uint8_t *)"a\033";
 	refused(g, "invalid characters");
 	g = petition(FAULT_TEXT_MAX);
 	g.letter.kind = LETTER_ANSWER;
-	refused(g, "its kind is 511");
+	refused(g, "the limit is 511");
 	g = request();
 	g.letter.body.size = 1;
-	refused(g, "has a body of");
+	refused(g, "body has the length");
 	g = part(5);
 	g.letter.kind = LETTER_ANSWER + 1;
-	refused(g, "unknown kind");
+	refused(g, "kind is 6");
 	g = part(5);
 	g.letter.kind = 0;
-	refused(g, "unknown kind");
+	refused(g, "kind is 0");
 	g = part(5);
 	g.letter.total++;
-	refused(g, "largest attachment");
+	refused(g, "and the limit is");
 	g = part(5);
 	g.letter.offset = g.letter.total;
-	refused(g, "largest attachment");
+	refused(g, "and the minimum is");
 	g = request();
 	g.letter.offset = ATTACHMENT_BYTES_MAX + 1;
-	refused(g, "largest attachment");
+	refused(g, "offset is");
 	g = part(5);
 	g.letter.to[0] = '\0';
-	refused(g, "is missing or invalid");
+	refused(g, "to has the length 0");
 	g = part(5);
 	memset(g.letter.from, 'a', sizeof g.letter.from);
-	refused(g, "is missing or invalid");
+	refused(g, "from has the length");
 	g = part(5);
 	g.letter.from[0] = '\n';
-	refused(g, "is missing or invalid");
+	refused(g, "from contains invalid");
 }
 
 #define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
