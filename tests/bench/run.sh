@@ -247,11 +247,12 @@ sums_pg() {
 }
 
 # Gives PostgreSQL what tracd keeps: a row for each month, département and workshop, with all sums.
-# Sets SUMS to the indicators that are plain sums, and SUMS_QUERY to the query for their totals.
+# Sets SUMS to the indicators that are plain counts, and SUMS_QUERY to the query for their totals.
+# I23 is left out, because it is divided by the population.
 make_summaries() {
 	local id columns='' totals=''
-	mapfile -t SUMS < <(pg_sql national \
-		'select distinct id from tracd.devices_counted order by 1')
+	mapfile -t SUMS < <(pg_sql national "select id from tracd.indicators where unit = 'count'
+		and id <> 'I23' and id in (select id from tracd.devices_counted) order by 1")
 	for id in "${SUMS[@]}"; do
 		columns+=", sum(value) filter (where id = '$id')::bigint as \"$id\""
 		totals+="${totals:+, }sum(\"$id\")"

@@ -26,7 +26,7 @@ ROWS = {
     'hub_asked.p99_us': 'The same during questions on indicators',
     'busy.p99_us': 'Lookup during an import, 99th percentile',
     'show.p50_us': '`trac show`, whole process',
-    'sums.p50_us': 'Indicators that are sums, from monthly summaries',
+    'sums.p50_us': 'Indicators that count devices, from monthly summaries',
     'indicators.p50_us': 'All indicators, with medians and shares',
     'recount.per_s': 'Recount after an upgrade',
     'killed.first_ms': 'Start after `kill -9`',
