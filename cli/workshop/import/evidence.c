@@ -167,8 +167,8 @@ static bool has_name(const struct report *listed, const char *name)
 	return false;
 }
 
-/* Versions up to 1.3.0 read a time without a zone in the zone of the machine. Returns how much later
- * they would have dated a report whose first run is recorded, or 0 for any other report. */
+/* Versions up to 1.3.0 read a time without a zone in the zone of the machine. Returns how much
+ * later they would have dated a report whose first run is recorded, or 0 for any other report. */
 static int64_t released_shift_ms(const struct import *i, const struct report *report, int64_t ms)
 {
 	const int minutes = clock_zone(ms) - clock_machine_zone(ms);

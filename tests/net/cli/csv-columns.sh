@@ -46,13 +46,13 @@ for version in "${!release[@]}"; do
 	BIN=${release[$version]}
 	start "$node"
 	fill "$node"
-	declare -A then=()
-	for command in "${commands[@]}"; do then[$command]=$(header "$node" "$command"); done
+	declare -A before=()
+	for command in "${commands[@]}"; do before[$command]=$(header "$node" "$command"); done
 	stop "$node"
 	BIN=$TODAY
 	start "$node"
 	for command in "${commands[@]}"; do
-		old=${then[$command]}
+		old=${before[$command]}
 		[[ $old = *,* ]] || continue
 		case $version:$command in
 		# This column moved to the end, which restored the positions of 1.2.0.

@@ -32,7 +32,7 @@ record_year() {
 	lac record -q - <"$WORK/events" >/dev/null
 	households=$(tests/net/hand_overs.py counted "$WORK/events" | wc -l) year=$1
 }
-has_rows() { [ "$(private_sql lac 'SELECT count(*) FROM recipients')" "$1" "$2" ]; }
+has_rows() { test "$(private_sql lac 'SELECT count(*) FROM recipients')" "$1" "$2"; }
 # counts NODE NUMBER STATUS: I03 of that year
 counts() {
 	json_matches ".figures[0] | .numerator == $2 and .status == \"$3\"" \

@@ -61,7 +61,7 @@ refused 1 'lac has ended' starts
 
 for program in gzip tar; do
 	say "a machine without $program"
-	rm -rf "$WORK/bin" && mkdir "$WORK/bin"
+	rm -rf "${WORK:?}/bin" && mkdir "$WORK/bin"
 	for other in gzip tar; do [ $other = $program ] || ln -s "$(type -P $other)" "$WORK/bin"; done
 	lacks() { refused 78 "sudo apt install $program" env PATH="$WORK/bin" "$BIN/trac" --home "$@"; }
 	lacks "$WORK/lac" backup "$WORK/without-$program"
