@@ -12,8 +12,13 @@
 
 BUILD=${BUILD:-build}
 BIN=$(cd "$BUILD/bin" && pwd)
-TODAY=$BIN
 WORK=$(mktemp -d "${TMPDIR:-/tmp}/trac-XXXXXX")
+# Tests write $BIN into command lines without quotes, so a link replaces a path that needs them.
+if [[ $BIN = *[!A-Za-z0-9/._-]* ]]; then
+	ln -s "${BIN%/bin}" "$WORK/.build"
+	BIN=$WORK/.build/bin
+fi
+TODAY=$BIN
 # The test's processes inherit this lock, including detached ones, for which the shell cannot wait.
 exec {IN_USE}>"$WORK/.in-use"
 flock "$IN_USE"
