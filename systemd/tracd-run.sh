@@ -41,9 +41,15 @@ start_in_background() {
 	done
 }
 
+# A backup is named after the day in the node's commune, which may not be that of this machine.
+has_backup_of_today() {
+	grep -lsx end "$backups"/*/manifest | xargs -rd '\n' sed -n 's/^made //p' | date -f - +%F |
+		grep -qx "$(date +%F)"
+}
+
 back_up() {
 	local for_drive=()
-	! grep -qsx end "$backups/$(date +%F)"*/manifest || return 0
+	! has_backup_of_today || return 0
 	if [ ${#as_owner[@]} -gt 0 ] && grep -Eq "^ *backup_copy *= *.?(/run)?/media/" "$home/tracd.conf"
 	then
 		for_drive=(--securebits +no_setuid_fixup --{inh,ambient}-caps=+dac_override)

@@ -60,6 +60,16 @@ wait_for 20 "the arrival is signed" field_is papeete unpublished 0
 exits 0 trac papeete certificate --donor 21310555400017 --year 2026 -o "$WORK/proof"
 says '31 December 2027' pdftotext "$WORK"/proof/*.pdf -
 stop papeete
+
+say "tracd-run makes one backup on that day, although the machine has another date"
+for _ in 1 2; do
+	TRAC_HOME=$WORK/papeete setsid "$BIN/tracd-run" &>>"$WORK/papeete/tracd.log" &
+	PIDS+=($!)
+	say $! >"$WORK/papeete/pid"
+	wait_for 60 "the jobs are done" pgrep --session $! tail
+	stop papeete
+done
+[ "$(ls "$WORK/papeete.backups")" = 2027-12-31 ] || fail "backups: $(ls "$WORK/papeete.backups")"
 set_date now
 
 say "what 1.3.0 imported on a server in UTC is not recorded again"
