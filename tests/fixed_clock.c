@@ -79,7 +79,8 @@ static const struct timespec *to_real(const struct timespec *times, struct times
 {
 	for (int i = 0; times && i < 2; i++) {
 		out[i] = times[i];
-		out[i].tv_sec -= is_during_test(times[i].tv_sec - OFFSET_S) ? OFFSET_S : 0;
+		if (is_during_test(times[i].tv_sec - OFFSET_S))
+			out[i].tv_sec -= OFFSET_S;
 	}
 	return times ? out : NULL;
 }

@@ -202,7 +202,7 @@ static int check_summary(const struct gossip *g, struct fault *f)
 	const uint32_t count = g->summary.count;
 	if (check_length("log", count, 0, g->summary.item ? LOGS_MAX : 0, f) < 0)
 		return -1;
-	for (uint32_t i = 0; i < count; i++) {
+	for (uint32_t i = 0; g->summary.item && i < count; i++) {
 		const struct log_size *item = &g->summary.item[i];
 		if (check_value("held", item->held, 0, item->seen, f) < 0)
 			return -1;
