@@ -149,7 +149,9 @@ bool scope_is_narrow(const struct core *c, const struct link *l)
  * that is told which it has listed. */
 void scope_summary(struct core *c, struct link *l, struct gossip *g)
 {
-	struct log_size *few = realloc(l->few, (c->logs.count + 1) * sizeof *few);
+	/* An earlier summary of this step may point to the list, so it moves only to grow. */
+	const unsigned room = c->logs.count + 1;
+	struct log_size *few = room > l->few_room ? realloc(l->few, room * sizeof *few) : l->few;
 	unsigned n = 0;
 	g->summary.count = 0;
 	if (!few) {
@@ -157,6 +159,7 @@ void scope_summary(struct core *c, struct link *l, struct gossip *g)
 		return;
 	}
 	l->few = few;
+	l->few_room = room > l->few_room ? room : l->few_room;
 	for (unsigned i = 0; i < c->logs.count && n < LOGS_MAX; i++) {
 		const uint32_t row = c->logs.sorted[i];
 		const bool heard = c->logs.own_scope && log_is_heard(&c->logs, row);

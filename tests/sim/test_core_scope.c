@@ -102,6 +102,34 @@ static void it_lists_what_it_wants(void **state)
 	lone_end(b);
 }
 
+/* A new partner and the anti-entropy timer each cause a summary. The sanitized build reports if the
+ * second one frees the list of the first. */
+static void two_summaries_of_one_step_stay_valid(void **state)
+{
+	struct lone *b = begin(true, false);
+	const struct gossip pong = { .type = GOSSIP_PONG };
+	unsigned most = 0;
+
+	(void)state;
+	greet_new(b, 1, 2, false);
+	for (int64_t end = b->now + CALM_ENTROPY_MS + 10000; b->now < end;) {
+		unsigned summaries = 0;
+
+		hear(b, 1, &pong);
+		b->core->links.item[0]->greeting_due = true;
+		b->now += 10000;
+		step(b, (struct core_event){ .type = EV_TICK });
+		for (unsigned i = 0; i < b->fx.count; i++) {
+			const struct gossip *g = b->fx.item[i].message;
+
+			summaries += g && g->type == GOSSIP_SUMMARY && listed(g, 1);
+		}
+		most = summaries > most ? summaries : most;
+	}
+	assert_int_equal(2, most);
+	lone_end(b);
+}
+
 static void it_fetches_only_partners(void **state)
 {
 	struct lone *b = begin(true, false);
@@ -188,6 +216,7 @@ int main(void)
 		cmocka_unit_test(it_begins_with_the_second_hub),
 		cmocka_unit_test(until_then_a_new_one_waits),
 		cmocka_unit_test(it_lists_what_it_wants),
+		cmocka_unit_test(two_summaries_of_one_step_stay_valid),
 		cmocka_unit_test(it_fetches_only_partners),
 		cmocka_unit_test(it_signs_only_before_who_hears_it),
 		cmocka_unit_test(others_are_told_what_they_list),
