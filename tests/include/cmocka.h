@@ -3,6 +3,7 @@
 #define TRAC_INCLUDE_CMOCKA_H
 #pragma GCC system_header
 #define CMOCKA_DISABLE_DEPRECATION_WARNINGS
+#define CMOCKA_DISABLE_DEPRECTATION_WARNINGS /* the spelling of cmocka 2.0.1 */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
