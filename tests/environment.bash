@@ -5,8 +5,8 @@
 export no_proxy=localhost,127.0.0.1,127.0.0.0/8,::1${no_proxy:+,$no_proxy}
 export NO_PROXY=$no_proxy
 
-# Every test begins at this time, so that its fixed dates never expire. The day is the same in all
-# zones from UTC-11 to UTC+12. Some tests go back five weeks, but not before CLOCK_RELEASED_MS.
+# Network tests and loops begin at this time, so that their fixed dates never expire. The day is the
+# same from UTC-11 to UTC+12. Some tests go back five weeks, but not before CLOCK_RELEASED_MS.
 FIXED_TIME=2027-01-15T11:00:00Z
 
 # build_preload FILE SOURCE...: builds a library for LD_PRELOAD, which includes the test's clock

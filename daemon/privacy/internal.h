@@ -95,7 +95,7 @@ void serial_links_continue(struct privacy *self);
 
 /* --- purge.c --- */
 
-/* True during the night at that offset from UTC, and if a night has passed since `since_ms`. */
+/* True during the night at that offset from UTC, or if a night has ended since `since_ms`. */
 bool purge_is_due(int64_t since_ms, int64_t now_ms, int zone_minutes);
 /* Does the next step. No transaction may be open. */
 void purge_continue(struct privacy *self);
