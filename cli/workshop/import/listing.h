@@ -44,6 +44,7 @@ struct listing {
 	struct map map;
 	bool among;                 /* found in a folder: told briefly, and never asked */
 	bool is_register;            /* see register.h */
+	bool has_register_columns;   /* A register may have recorded its rows. */
 	json_t *history;             /* owned; the questions and the outcome of a register */
 	const struct column *unread_results; /* the column that may state results of wipes */
 	struct fields donors;        /* the numbers of the donors whose names are stored */
@@ -65,7 +66,7 @@ struct listing {
 	unsigned nameless;          /* rows for which row_lacks_donor(), and nobody added him */
 	unsigned unsaid;            /* rows of donors whose data nobody called sensitive or not */
 	unsigned asked, known_rows; /* rows that were looked up, and of which something is known */
-	struct hashtable known_names;  /* with --donor: of rows of which something may be known */
+	struct hashtable known_names;  /* rows of which something may be known; see find_known() */
 	struct hashtable recorded_names;   /* These are the same for rows that are recorded. */
 	unsigned locks, not_reset;     /* These count the new locks, and the phones not reset. */
 	unsigned mended, here, back;   /* what became of these */

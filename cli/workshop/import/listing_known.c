@@ -20,7 +20,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/files/cell.h"
-#include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/register.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
@@ -156,6 +156,27 @@ static bool is_here(const struct listing *i, const struct fields *l, const struc
 	return true;
 }
 
+/* Finds the arrival of a row among those that this workshop's register has recorded, which have
+ * other ids. Version 1.3.0 read some lists of arrivals as registers. */
+static const Trac__Event *find_register_arrival(const struct listing *i, const struct fields *l,
+						const struct view *v)
+{
+	const char *kind = fields_value(l, "kind");
+	const struct kind *of_row = kind ? kind_by_name(kind) : NULL;
+	const struct life_line *line;
+	if (!of_row || of_row->tag != TRAC__EVENT__BODY_RECEIVED)
+		return NULL;
+	for (unsigned k = 0, n = 0; (line = lives_next(&v->lives, &k, &n)) && k < v->lives.count;) {
+		const struct life *life = &v->lives.life[k];
+		if (line_stands(line) && !strcmp(line->input->author, i->import->batch.member)
+		    && register_recorded_arrival(life, line) && !life_is_other_phone(life, l)
+		    && (life_imei(life) || !life_shared_serial(life))
+		    && row_is_of_day(l, line->input->event))
+			return line->input->event;
+	}
+	return NULL;
+}
+
 /* --- what becomes of the row --- */
 
 /* A phone may be known by any of three identifiers. */
@@ -208,6 +229,14 @@ static int ask_rows(struct listing *i, struct asked_rows *a, struct fault *f)
 	return is_full ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
+/* Whether find_known() checks every row, because the first rows may be the only new ones. */
+static bool checks_all_rows(const struct listing *i)
+{
+	const struct kind *k = listing_kind(&i->list);
+	return *i->import->donor
+	       || (i->has_register_columns && k && k->tag == TRAC__EVENT__BODY_RECEIVED);
+}
+
 /* Notes which rows are recorded, and of which others something may be known, by hundreds at once:
  * with --donor a list is often imported again, and a lookup for each row takes too long. */
 static int find_known(struct listing *i, struct fault *f)
@@ -235,11 +264,12 @@ static int find_known(struct listing *i, struct fault *f)
 static bool needs_lookup(const struct listing *i, const char *name)
 {
 	const bool is_sampled = i->known_rows || i->asked < ROWS_ASKED_MAX;
+	if (hashtable_find(&i->known_names, hash_text(name)) != HASHTABLE_END)
+		return true;
 	if (!*i->import->donor)
 		return is_sampled;
-	return hashtable_find(&i->known_names, hash_text(name)) != HASHTABLE_END
-	       || ((is_sampled || i->import->again)
-		   && hashtable_find(&i->recorded_names, hash_text(name)) != HASHTABLE_END);
+	return (is_sampled || i->import->again)
+	       && hashtable_find(&i->recorded_names, hash_text(name)) != HASHTABLE_END;
 }
 
 /* Looks up what the row names. Empty: nothing is known, or the first rows were not either. */
@@ -332,6 +362,13 @@ static int add_row(struct listing *i, struct fields *l, struct defaults *d,
 	i->back += is_back;
 	if (is_back)
 		return 0;
+	const Trac__Event *arrival = find_register_arrival(i, l, v);
+	if (arrival) {
+		/* With the id of that event, the row counts as recorded before. */
+		memcpy(d->id, arrival->id.data, EVENT_ID_SIZE);
+		i->known_rows++;
+		return batch_add(b, l, d, i->list.line, f);
+	}
 	const bool here = !i->import->again && is_here(i, l, v, since);
 	i->here += here;
 	i->known_rows += here;
@@ -420,7 +457,7 @@ static int check_row(struct listing *i, const struct fields *l, struct fault *f)
 
 int listing_check_recorded(struct listing *i, struct fault *f)
 {
-	int rc = *i->import->donor ? find_known(i, f) : 0;
+	int rc = checks_all_rows(i) ? find_known(i, f) : 0;
 	if (rc == 0)
 		rc = list_again(&i->list, f);
 	for (unsigned n = 0; rc == 0 && !i->corrects && n < ROWS_ASKED_MAX; n++) {

@@ -367,6 +367,9 @@ int listing_survey(struct listing *i, struct fault *f)
 	if (!all)
 		return fault_set(f, FAULT_IO, "no memory");
 	int rc = survey_columns(i, all, f);
+	for (unsigned n = 0; n < l->columns; n++)
+		i->has_register_columns |= is_among(all[n].field, STEP_DATES)
+					   || is_among(all[n].field, " status created_on ");
 	if (rc == 0 && has_wipes)
 		rc = assign_wipes(i, all, f);
 	else if (rc == 0 && is_register(i, all))

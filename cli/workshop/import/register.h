@@ -118,6 +118,9 @@ Trac__Event *row_step_try(const struct register_import *r, const struct row_step
 /* --- register_match.c --- */
 
 #define PLANS_MAX (BATCH_EVENTS / ROW_STEPS)
+
+/* Returns true if this line is an arrival from a register, or an edited copy of one. */
+bool register_recorded_arrival(const struct life *l, const struct life_line *line);
 /* Gives ids to the steps of at most PLANS_MAX rows. */
 int row_plans_identify(struct register_import *r, struct row_plan *p, unsigned count,
 		       struct fault *f);

@@ -51,6 +51,11 @@ static bool is_of_register(const struct life *l, const struct life_line *line, u
 	return false;
 }
 
+bool register_recorded_arrival(const struct life *l, const struct life_line *line)
+{
+	return is_of_register(l, line, ROW_ARRIVAL);
+}
+
 int row_plans_identify(struct register_import *r, struct row_plan *p, unsigned count,
 		       struct fault *f)
 {
