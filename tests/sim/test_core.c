@@ -321,10 +321,15 @@ static void members_are(struct lone *b, const struct log_id *log, uint64_t held,
 			   .seen_mark = seen, .target_mark = seen, .forked = forked } });
 }
 
+/* Returns the digest in the hello message to a new peer. */
 static struct hash told_by(struct lone *b)
 {
-	logs_refresh(&b->core->logs);
-	return b->core->logs.digest;
+	static uint32_t link = 100;
+	struct hash digest;
+
+	link_up(b, link++, 2, false);
+	memcpy(digest.b, sent(b, GOSSIP_GREETING)->greeting.digest, sizeof digest.b);
+	return digest;
 }
 
 /* After the authority's key was replaced, a fork of the member log is settled and forgotten. */
@@ -350,7 +355,6 @@ static void a_fork_that_is_settled_is_forgotten(void **state)
 	members_are(b, log, 5, 5, 0);
 	after = told_by(b);
 	assert_true(hash_equal(&before, &after));
-	assert_int_equal(b->core->forks, 0);
 	/* another fork is reported again */
 	members_are(b, log, 5, 5, 1);
 	assert_non_null(effect(b, FX_SEND_EVIDENCE));

@@ -70,7 +70,7 @@ static void a_claim_delays_once_a_link(void **state)
 static void a_member_that_claims_is_soon_ignored(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
-	int64_t held_up_ms = 0;
+	int64_t held_up_ms = 0, signed_ms = 0;
 	uint64_t size = 3;
 
 	(void)state;
@@ -85,8 +85,9 @@ static void a_member_that_claims_is_soon_ignored(void **state)
 		hear(b, 1000, &ping);
 		for (; b->now < until; b->now += 50) {
 			step(b, tick);
-			if (count(b, FX_SIGN) == 0 && b->core->sign_after_ms > b->now)
+			if (count(b, FX_SIGN) == 0 && b->now > signed_ms + SIGN_MS)
 				held_up_ms += 50;
+			signed_ms = count(b, FX_SIGN) ? b->now : signed_ms;
 		}
 		step(b, (struct core_event){ .type = EV_LINK_DOWN, .link = link });
 		size++;
@@ -102,14 +103,13 @@ static void nothing_is_signed_while_a_head_of_ours_is_verified(void **state)
 	(void)state;
 	greet(b, 1, 3);
 	greet(b, 2, 2);
-	log_is(b, 1, 3, 3, 3, 3);
+	log_is(b, 1, 5, 3, 3, 3);
 	hear_head(b, 1, 1, 3);
 	assert_int_equal(0, count(b, FX_TAKE_HEAD));   /* equal to what we signed */
 	hear_head(b, 1, 1, 9);
 	assert_int_equal(1, count(b, FX_TAKE_HEAD));
 	hear_head(b, 2, 1, 8);
 	b->now += SIGN_FIRST_MS;
-	b->core->logs.row[ROW_OWN].held = 5;
 	step(b, tick);
 	assert_int_equal(0, count(b, FX_SIGN));
 	/* one head is forged, the other is not verified yet */
@@ -124,7 +124,9 @@ static void nothing_is_signed_while_a_head_of_ours_is_verified(void **state)
 	claim(b, 4, 3, 20);
 	hear_head(b, 4, 1, 20);
 	assert_int_equal(0, count(b, FX_TAKE_HEAD));
-	assert_true(b->core->sign_after_ms <= b->now);
+	b->now += SIGN_MS;
+	step(b, tick);
+	assert_int_equal(1, count(b, FX_SIGN));
 	lone_end(b);
 }
 

@@ -102,21 +102,23 @@ static void it_lists_what_it_wants(void **state)
 	lone_end(b);
 }
 
-/* A new partner and the anti-entropy timer each cause a summary. The sanitized build reports if the
+/* A changed peer and the anti-entropy timer each cause a summary. The sanitized build reports if the
  * second one frees the list of the first. */
 static void two_summaries_of_one_step_stay_valid(void **state)
 {
 	struct lone *b = begin(true, false);
 	const struct gossip pong = { .type = GOSSIP_PONG };
-	unsigned most = 0;
+	uint8_t key[1][LINK_KEY_SIZE];
+	unsigned most = 0, turn = 1;
 
 	(void)state;
+	key_of(5, key[0], 9);
 	greet_new(b, 1, 2, false);
 	for (int64_t end = b->now + CALM_ENTROPY_MS + 10000; b->now < end;) {
 		unsigned summaries = 0;
 
 		hear(b, 1, &pong);
-		b->core->links.item[0]->greeting_due = true;
+		core_set_dials(b->core, key, turn++ % 2);
 		b->now += 10000;
 		step(b, (struct core_event){ .type = EV_TICK });
 		for (unsigned i = 0; i < b->fx.count; i++) {

@@ -23,9 +23,16 @@ static void doubt_without_dials_ends_by_time(void **state)
 	log_is(b, 1, 2, 2, 2, 2);
 	step(b, (struct core_event){ .type = EV_START });
 	log_is(b, 1, 2, 2, 2, 2);
-	assert_int_equal(quarantine_settle(b->core), NEVER_MS);     /* nobody was there yet */
+	b->now += 2 * TWO_HUBS_MS;
+	step(b, (struct core_event){ .type = EV_TICK });
+	assert_int_equal(0, count(b, FX_RESUME));     /* nobody was there yet */
 	greet(b, 1, 3);
-	assert_in_range(quarantine_settle(b->core), b->now + 1, b->now + TWO_HUBS_MS);
+	b->now += TWO_HUBS_MS - 1;
+	hear(b, 1, &(struct gossip){ .type = GOSSIP_PING });
+	assert_int_equal(0, count(b, FX_RESUME));
+	b->now++;
+	step(b, (struct core_event){ .type = EV_TICK });
+	assert_int_equal(1, count(b, FX_RESUME));
 	lone_end(b);
 }
 
