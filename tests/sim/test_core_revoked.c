@@ -77,6 +77,31 @@ static void it_does_not_stay_by_asking_nothing(void **state)
 	lone_end(b);
 }
 
+static void a_revoked_hub_cannot_end_a_quarantine(void **state)
+{
+	const struct core_config config = { .member = "us", .network = NET,
+					    .scope = 3, .doubt = true };
+	struct lone *b = lone_begin(6, 3);
+	struct buffer out;
+	struct fault f;
+
+	(void)state;
+	core_destroy(b->core);
+	b->core = core_create(&config, b->registry);
+	step(b, (struct core_event){ .type = EV_START });
+	log_is(b, 1, 0, 0, 0, 0);
+	greet(b, 1, 3);
+	buffer_init(&out, ENTRY_SIZE_MAX);
+	assert_int_equal(0, revoke_write(&out, "m3", 0, TRAC__REVOKE_REASON__MISBEHAVED, 1, &f));
+	apply(b, &out);
+	step(b, (struct core_event){ .type = EV_MEMBERS });
+	greet(b, 2, 2);
+	assert_int_equal(0, count(b, FX_RESUME));
+	greet(b, 3, 4);
+	assert_int_equal(1, count(b, FX_RESUME));
+	lone_end(b);
+}
+
 /* An older version closes the link at once, with this message. */
 static void a_peer_is_believed_until_another_greets(void **state)
 {
@@ -103,6 +128,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_reads_the_member_log_and_is_dropped),
 		cmocka_unit_test(it_does_not_stay_by_asking_nothing),
+		cmocka_unit_test(a_revoked_hub_cannot_end_a_quarantine),
 		cmocka_unit_test(a_peer_is_believed_until_another_greets),
 	};
 
