@@ -100,7 +100,7 @@ LDFLAGS += -pie -Wl,-z,relro,-z,now -pthread
 PROTOS = $(wildcard proto/wire/*.proto)
 GEN = $(PROTOS:%.proto=$(BUILD)/gen/%.pb-c.c)
 GEN_H = $(GEN:.c=.h)
-LAYERS = wire log life store common pages core daemon cli
+LAYERS = wire log life store common pages gossip daemon cli
 rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/base proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
@@ -109,10 +109,10 @@ life_SRC = $(call rooms,$(addprefix proto/,ident event bundle grouping history d
 store_SRC = $(call rooms,store/*)
 common_SRC = $(call rooms,daemon/common)
 pages_SRC = $(call rooms,daemon/pages)
-core_SRC = $(call rooms,daemon/core)
+gossip_SRC = $(call rooms,daemon/gossip)
 net_SRC = $(call rooms,daemon/net)
 http_SRC = $(call rooms,daemon/http)
-daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(core_SRC) $(net_SRC) \
+daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(gossip_SRC) $(net_SRC) \
 	$(http_SRC),$(call rooms,daemon daemon/*))
 sql_SRC = $(call rooms,cli/sql)
 cli_SRC = $(filter-out cli/main%.c %/no_publish.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
@@ -128,7 +128,7 @@ PROTO_A = $(BUILD)/liblife.a $(BUILD)/liblog.a $(BUILD)/libwire.a
 STORE_A = $(BUILD)/libstore.a $(PROTO_A)
 SHARED_A = $(BUILD)/libpages.a $(BUILD)/libcommon.a
 CLI_A = $(BUILD)/libcli.a $(SHARED_A) $(STORE_A)
-ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(SHARED_A) $(STORE_A)
+ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libgossip.a $(SHARED_A) $(STORE_A)
 PROTO_L = $(call libs,libsodium nettle libprotobuf-c libutf8proc)
 STORE_L = $(call libs,lmdb sqlite3) $(PROTO_L)
 DAEMON_L = $(STORE_L) $(call libs,libevent_core libconfuse libseccomp)
@@ -181,7 +181,7 @@ $(BUILD)/obj/gen/%.o: $(BUILD)/gen/%.c | $(GEN_H)
 	$(call tell,CC,$<)
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -c -o $@ $<
 
-$(BUILD)/obj/proto/%.o $(BUILD)/obj/daemon/core/%.o $(BUILD)/obj/daemon/pages/%.o: \
+$(BUILD)/obj/proto/%.o $(BUILD)/obj/daemon/gossip/%.o $(BUILD)/obj/daemon/pages/%.o: \
 	WARNINGS += $(STRICT)
 $(BUILD)/obj/%.o: %.c | $(GEN_H)
 	@mkdir -p $(@D)
@@ -204,7 +204,7 @@ $(eval $(call library,wire,$(PROTOS:%.proto=$(BUILD)/obj/gen/%.pb-c.o)))
 $(eval $(call library,life,$(DATA:%.tsv=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,pages,$(PAGES:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,store,$(BUILD)/obj/gen/store/private/schema.o))
-$(foreach l,log common core daemon cli trac,$(eval $(call library,$(l))))
+$(foreach l,log common gossip daemon cli trac,$(eval $(call library,$(l))))
 
 include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk

@@ -31,12 +31,12 @@ $(BUILD)/unit/all: $(call obj,$(wildcard tests/unit/*.c)) $(BUILD)/obj/tests/mai
 # The simulator links only proto/ and the core, so calls to LMDB, ZeroMQ or
 # libevent cannot be linked.
 $(BUILD)/sim/all: $(call obj,$(wildcard tests/sim/*.c)) $(BUILD)/obj/tests/main_sim.o \
-		$(BUILD)/libcore.a $(PROTO_A)
+		$(BUILD)/libgossip.a $(PROTO_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,cmocka) $(PROTO_L) \
 		-Wl,--wrap=crypto_sign_detached,--wrap=crypto_sign_verify_detached \
-		-Wl,--wrap=core_step,--wrap=gossip_pack
+		-Wl,--wrap=gossip_step,--wrap=gossip_pack
 
 # Without libFuzzer, all targets are linked into one program that replays their corpus.
 ifeq ($(findstring fuzzer,$(SANITIZE)),)

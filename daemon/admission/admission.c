@@ -9,8 +9,8 @@
 #include "daemon/admission/internal.h"
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
-#include "daemon/core/heard.h"
 #include "proto/event/check.h"
+#include "proto/wire/reason.h"
 
 static void on_relayed(void *ctx, uint32_t link, const struct gossip *g, const struct member *from)
 {
@@ -124,13 +124,9 @@ int authority_check_ready(const struct admission *self, struct fault *f)
 {
 	/* The guardians sign a succession for the next index: no other statement may come first. */
 	if (keys_are_rotating(self->keys))
-		return fault_set(f, FAULT_BUSY,
-				 "the authority's key is being replaced, and no "
-				 "member can be admitted until that is done");
+		return reason_set(f, REFUSAL_SUCCESSION);
 	if (self->own->is_suspect)
-		return fault_set(f, FAULT_BUSY,
-				 "the authority's node is in quarantine. Its "
-				 "administrator must run trac recover");
+		return reason_set(f, REFUSAL_QUARANTINE);
 	return 0;
 }
 
@@ -185,7 +181,7 @@ static void answer(struct admission *self, const struct come *c, int rc, const s
 						|| f->code == FAULT_IO
 					? LETTER_BUSY
 					: LETTER_REFUSED;
-		heard_text_to_send(f, text);
+		reason_encode(f, text);
 		g.letter.body = (struct span){ (const uint8_t *)text, strlen(text) };
 	}
 	relay_send(self->replication, c->link, &g);

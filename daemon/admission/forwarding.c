@@ -16,7 +16,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
-#include "daemon/core/heard.h"
+#include "proto/wire/reason.h"
 #include "proto/wire/unpack.h"
 #include "store/files/folder.h"
 
@@ -138,8 +138,8 @@ static void send_it(struct admission *self, struct asked *a, struct span note)
 	const struct member *authority = registry_member(self->registry, 0);
 	struct gossip g;
 	uint32_t route[ROUTES_MAX];
-	const unsigned routes = core_routes(replication_core(self->replication), authority->name,
-					    route, ROUTES_MAX);
+	const unsigned routes = gossip_list_routes(replication_gossip(self->replication),
+						   authority->name, route, ROUTES_MAX);
 	if (routes == 0) {
 		waits_text(self, a,
 			   FAULT_WORDS("this node is connected neither to the authority nor "
@@ -234,7 +234,7 @@ static void take_answer(struct admission *self, const struct gossip *g)
 	snprintf(text, sizeof text, "%.*s", (int)g->letter.body.size,
 		 g->letter.body.data ? (const char *)g->letter.body.data : "");
 	if (text[0])
-		heard_fault(&why, FAULT_REFUSED, text);
+		reason_decode(&why, FAULT_REFUSED, text);
 	if (g->letter.code == LETTER_BUSY)
 		a->due_ms = clock_mono_ms() + LATER_MS;
 	if (g->letter.code == LETTER_REFUSED)

@@ -3,7 +3,7 @@
  * messages signed with its log key. The owner sends each piece, sealed to the link key of the
  * member, if it has allowed the member to read that file. Otherwise it refuses. It keeps no state
  * between pieces. Relayed messages use a direct link or one hub, which cannot read the file
- * (daemon/core/letters.c).
+ * (daemon/gossip/router.c).
  *
  * The requester sends a probe over every route, and fetches over the route that answers first. A
  * probe requests an offset beyond the end of any file, so every version answers it with a short
@@ -85,7 +85,8 @@ static bool is_running(const struct fetch *f)
 static unsigned list_routes(struct attachments *self, const struct fetch *f,
 			    uint32_t route[ROUTES_MAX])
 {
-	return core_routes(replication_core(self->replication), f->member, route, ROUTES_MAX);
+	return gossip_list_routes(replication_gossip(self->replication), f->member, route,
+				  ROUTES_MAX);
 }
 
 static bool is_among(uint32_t link, const uint32_t *list, unsigned count)

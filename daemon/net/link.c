@@ -53,7 +53,7 @@ struct link *link_by_fd(const struct net *n, int fd)
 }
 
 /* Inbound links with one key that may be up at once. There may be a half-dead one beside its
- * successor, or two nodes with the same key; tracd must see both to report them (daemon/core). */
+ * successor, or two nodes with the same key; tracd must see both to report them (daemon/gossip). */
 #define UP_PER_KEY 2
 
 /* Returns the oldest other inbound link with the same key and this is_up. NULL: there are fewer

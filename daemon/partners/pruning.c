@@ -21,8 +21,8 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
-#include "daemon/core/spare.h"
 #include "daemon/partners/internal.h"
+#include "proto/members/spare.h"
 #include "store/db/beside.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
@@ -439,7 +439,7 @@ static bool is_idle(const struct partners *self, struct txn *t, uint32_t log, st
 	out->size = s.held;
 	const struct member *m = registry_by_log(self->registry, &id);
 	return m && s.held > 0 && s.held == s.head[HEAD_PROVED]
-	       && (!core_wants(replication_core(self->replication), &id)
+	       && (!gossip_wants_log(replication_gossip(self->replication), &id)
 		   || scope_is_lent(self->replication, t, m));
 }
 
@@ -852,7 +852,8 @@ void pruned_check(struct partners *self)
 	if (!l || runtime_is_stopping(self->runtime))
 		return;
 	if (l->name[0] || clock_mono_ms() < l->next_ms
-	    || core_hubs(replication_core(self->replication), hub, LINKS_MAX) < HUBS_ASKED
+	    || gossip_list_servers(replication_gossip(self->replication), hub, LINKS_MAX)
+		       < HUBS_ASKED
 	    || !choose_file(l))
 		return;
 	if (beside_begin(&l->opening, open_file, l) < 0)

@@ -227,7 +227,7 @@ static void take_names(struct partners *self, const Trac__PartnersReply *r, stru
 		const unsigned place = m ? (unsigned)(m - registry_member(self->registry, 0)) : 0;
 
 		if (!m || self->search->vain[place]
-		    || core_follows(replication_core(self->replication), place))
+		    || gossip_is_partner(replication_gossip(self->replication), place))
 			continue;
 		self->search->vain[place] = true;
 		add_named(self, t, r->about[i], v);
@@ -259,7 +259,8 @@ static void ask_names(struct partners *self)
 	char *known[MEMBERS_MAX];
 	const int64_t now_ms = clock_mono_ms();
 	uint32_t hub[LINKS_MAX];
-	const unsigned count = core_hubs(replication_core(self->replication), hub, LINKS_MAX);
+	const unsigned count = gossip_list_servers(replication_gossip(self->replication), hub,
+						   LINKS_MAX);
 	const uint32_t last = count ? hub[count - 1] : 0;
 	look_in(self, NAMES_S);
 	/* of what was recorded while no hub was linked, none has told */
@@ -274,7 +275,7 @@ static void ask_names(struct partners *self)
 		p->vain_ms = now_ms + VAIN_MS;
 	}
 	for (unsigned i = 0; i < registry_count(self->registry); i++) {
-		if (p->vain[i] || core_follows(replication_core(self->replication), i))
+		if (p->vain[i] || gossip_is_partner(replication_gossip(self->replication), i))
 			known[body.n_known++] = (char *)registry_member(self->registry, i)->name;
 	}
 	body.asker = (char *)self->settings->member;
@@ -376,7 +377,7 @@ static void report_news(struct partners *self)
 {
 	const struct gossip g = { .type = GOSSIP_ANSWER };
 	bool more[MEMBERS_MAX] = { false };
-	struct core_link l;
+	struct gossip_connection l;
 	struct fault f;
 	struct txn *t = txn_begin(self->store, false, &f);
 	for (unsigned i = 0; t && i < registry_count(self->registry); i++) {
@@ -389,12 +390,13 @@ static void report_news(struct partners *self)
 		self->search->authors[i] = count;
 	}
 	txn_abort(t);
-	for (unsigned i = 0; core_link(replication_core(self->replication), i, &l); i++) {
-		const struct member *m = l.greeted && l.level > 0 ? l.member : NULL;
+	for (unsigned i = 0; gossip_read_connection(replication_gossip(self->replication), i, &l);
+	     i++) {
+		const struct member *m = l.is_ready && l.level > 0 ? l.member : NULL;
 
 		if (m && m->role == TRAC__ROLE__WORKSHOP
 		    && more[m - registry_member(self->registry, 0)])
-			replication_send(self->replication, l.link, &g);
+			replication_send(self->replication, l.id, &g);
 	}
 }
 

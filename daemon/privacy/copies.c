@@ -251,7 +251,7 @@ static void on_due(void *ctx)
 	body.at = c->copy;
 	request.body_case = TRAC__REQUEST__BODY_CONFIRM;
 	request.confirm = &body;
-	c->asking = core_published(replication_core(self->replication)) >= c->at
+	c->asking = gossip_signed_size(replication_gossip(self->replication)) >= c->at
 		    && replication_ask(self->replication, &request, 1, on_answers, c);
 	if (!c->asking) {
 		c->tried++;

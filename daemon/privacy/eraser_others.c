@@ -451,9 +451,10 @@ static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *o
 /* false: it is not linked here. */
 static bool level_linked(const struct privacy *self, const struct member *m, unsigned *level)
 {
-	struct core_link l;
-	for (unsigned i = 0; core_link(replication_core(self->replication), i, &l); i++) {
-		if (l.member != m || !l.greeted)
+	struct gossip_connection l;
+	for (unsigned i = 0; gossip_read_connection(replication_gossip(self->replication), i, &l);
+	     i++) {
+		if (l.member != m || !l.is_ready)
 			continue;
 		*level = l.level;
 		return true;
@@ -640,7 +641,7 @@ static void write_holders(struct privacy *self, struct txn *t, const Trac__Holde
 		Trac__Holder *h = &row[body.n_holder];
 
 		if (cleared[i] || !member_may_link(m)
-		    || !core_may_hold(replication_core(self->replication), m, &log))
+		    || !gossip_peer_may_hold(replication_gossip(self->replication), m, &log))
 			continue;
 		Trac__Event *last = event_newest(t, log_find(t, m->origin));
 		trac__holder__init(h);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "daemon/common/clock.h"
-#include "daemon/core/core.h"
+#include "daemon/gossip/gossip.h"
 #include "daemon/query/internal.h"
 #include "proto/bundle/attestation.h"
 #include "proto/event/recipient.h"
@@ -144,13 +144,14 @@ static bool is_cut_off(const struct queries *self)
 		has_other_hub |= m->role == TRAC__ROLE__HUB && member_may_link(m)
 				 && strcmp(m->name, self->settings->member) != 0;
 	}
-	return has_other_hub && core_hubs(replication_core(self->replication), &link, 1) == 0;
+	return has_other_hub
+	       && gossip_list_servers(replication_gossip(self->replication), &link, 1) == 0;
 }
 
 static bool is_catching_up(const struct queries *self)
 {
-	struct core_counts counts;
-	core_counts(replication_core(self->replication), &counts);
+	struct gossip_status counts;
+	gossip_read_status(replication_gossip(self->replication), &counts);
 	return counts.missing > 0;
 }
 

@@ -21,10 +21,11 @@ struct contact query_assess_contact(const struct queries *self)
 	const struct member *first = NULL;
 	unsigned servers = 0, others = 0, connections = 0;
 	struct contact contact = { .is_short = false };
-	struct core_link l;
-	for (unsigned i = 0; core_link(replication_core(self->replication), i, &l); i++) {
-		connections += l.greeted;
-		if (!l.greeted || !is_server(l.member) || l.member == us)
+	struct gossip_connection l;
+	for (unsigned i = 0; gossip_read_connection(replication_gossip(self->replication), i, &l);
+	     i++) {
+		connections += l.is_ready;
+		if (!l.is_ready || !is_server(l.member) || l.member == us)
 			continue;
 		if (is_server(us) || (first && first != l.member))
 			return contact;
@@ -60,7 +61,8 @@ void query_append_contact(const struct queries *self, const Trac__Request *q, st
 	if (!self->own->keeps_own_scope)
 		contact = query_assess_contact(self);
 	else if (is_search)
-		contact.is_short = core_hubs(replication_core(self->replication), &hub, 1) == 0;
+		contact.is_short =
+			gossip_list_servers(replication_gossip(self->replication), &hub, 1) == 0;
 	if (!contact.is_short)
 		return;
 	asked.has_has_all_logs = asked.has_all_logs = !self->own->keeps_own_scope;

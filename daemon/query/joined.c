@@ -276,8 +276,8 @@ static void joined_attestations(const struct joining *j, const struct hub_answer
 	uint32_t link[ATTESTATIONS_MAX];
 	all.attestation = text;
 	all.has_later = true;
-	all.later = count + j->refusals
-		    < core_hubs(replication_core(self->replication), link, ATTESTATIONS_MAX);
+	all.later = count + j->refusals < gossip_list_servers(replication_gossip(self->replication),
+							      link, ATTESTATIONS_MAX);
 	for (unsigned i = 0; i < count; i++) {
 		const Trac__AttestReply *r = told[i].reply->reply->attest;
 
@@ -1022,7 +1022,7 @@ bool joined_is_possible(const struct queries *self, const Trac__Request *q)
 {
 	uint32_t hub;
 	return (self->own->keeps_own_scope || q->body_case == TRAC__REQUEST__BODY_ATTEST)
-	       && core_hubs(replication_core(self->replication), &hub, 1) > 0;
+	       && gossip_list_servers(replication_gossip(self->replication), &hub, 1) > 0;
 }
 
 static bool has_root(const Trac__ProvedLog *log, const ProtobufCBinaryData *root)

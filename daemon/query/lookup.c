@@ -364,7 +364,8 @@ static void add_known(const struct queries *self, struct bundling *b)
 	if (!b->failed && self->own->number)
 		add_if_incomplete(b, self->own->number);
 	for (uint32_t at = 0;
-	     !b->failed && (id = core_next_incomplete(replication_core(self->replication), &at));) {
+	     !b->failed
+	     && (id = gossip_next_incomplete(replication_gossip(self->replication), &at));) {
 		const struct closed_log *closed;
 		const struct member *m = registry_author(self->registry, id, &closed);
 		const uint32_t log = m ? log_find(b->txn, closed ? closed->origin : m->origin) : 0;
@@ -578,7 +579,8 @@ static bool names_own_event(const struct queries *self, const char *query)
 	const size_t size = strlen(self->settings->member);
 	const struct member *us = registry_by_name(self->registry, self->settings->member);
 	return query && !strncmp(query, self->settings->member, size) && query[size] == '/' && us
-	       && core_seen(replication_core(self->replication), &us->log) <= self->own->size;
+	       && gossip_seen_size(replication_gossip(self->replication), &us->log)
+			  <= self->own->size;
 }
 
 /* Reads what only the event loop may read. t must stay open for lookup_write(). */
@@ -588,7 +590,7 @@ static void lookup_prepare(struct lookup *l, const struct queries *self, struct 
 	l->bundling.txn = t;
 	add_known(self, &l->bundling);
 	l->names_own_event = names_own_event(self, l->request.query);
-	l->has_hub = core_hubs(replication_core(self->replication), &hub, 1) > 0;
+	l->has_hub = gossip_list_servers(replication_gossip(self->replication), &hub, 1) > 0;
 	if (!self->own->keeps_own_scope)
 		l->contact = query_assess_contact(self);
 }

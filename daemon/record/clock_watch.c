@@ -70,11 +70,13 @@ static void note_reading(struct readings *r, const char *name, int64_t offset_ms
 
 static void drop_disconnected(const struct record *self, struct readings *r)
 {
-	struct core_link l;
+	struct gossip_connection l;
 	for (unsigned i = r->count; i-- > 0;) {
 		bool is_connected = false;
 		for (unsigned k = 0;
-		     !is_connected && core_link(replication_core(self->replication), k, &l); k++)
+		     !is_connected
+		     && gossip_read_connection(replication_gossip(self->replication), k, &l);
+		     k++)
 			is_connected = l.member && strcmp(l.member->name, r->item[i].name) == 0;
 		if (!is_connected)
 			r->item[i] = r->item[--r->count];
@@ -143,13 +145,13 @@ static void on_question(void *ctx, uint32_t link, const struct gossip *g)
 	struct record *self = ctx;
 	const size_t prefix = strlen(QUERY_PREFIX);
 	const struct span body = g->ask.body;
-	struct core_link l = { 0 };
+	struct gossip_connection l = { 0 };
 	struct fault f;
 	if (body.size < prefix || body.size > QUERY_BYTES_MAX
 	    || !memmem(body.data, body.size, QUERY_PREFIX, prefix))
 		return;
-	for (unsigned i = 0; l.link != link; i++) {
-		if (!core_link(replication_core(self->replication), i, &l))
+	for (unsigned i = 0; l.id != link; i++) {
+		if (!gossip_read_connection(replication_gossip(self->replication), i, &l))
 			return;
 	}
 	Trac__Request *q = unpack(&trac__request__descriptor, body, UNPACK_STRICT, &f);
@@ -182,7 +184,9 @@ static void follow_changes(struct record *self, int64_t now_ms, int64_t mono_ms)
 	uint32_t link[LINKS_MAX];
 	uint64_t links = 0;
 	const bool has_jumped = llabs(now_ms - mono_ms - w->offset_ms) >= CLOCK_NOTICED_MS;
-	for (unsigned i = core_hubs(replication_core(self->replication), link, LINKS_MAX); i-- > 0;)
+	for (unsigned i =
+		     gossip_list_servers(replication_gossip(self->replication), link, LINKS_MAX);
+	     i-- > 0;)
 		links += hash_number(link[i]);
 	w->offset_ms = now_ms - mono_ms;
 	if (has_jumped) {

@@ -90,7 +90,7 @@ int cosigner_merge(struct replication *self, struct txn *t, uint32_t log, const 
 
 /* By the lines on that head, the earliest first: two hubs held it when the last but one signed. */
 static void take_copies(const struct replication *self, struct txn *t, enum head_kind kind,
-			struct core_copies *one, struct core_copies *two)
+			struct gossip_copies *one, struct gossip_copies *two)
 {
 	struct checkpoint c;
 	struct span bytes;
@@ -101,15 +101,15 @@ static void take_copies(const struct replication *self, struct txn *t, enum head
 	    || cosign_read(&v, &note, self->registry, &f))
 		return;
 	if (v.count > 0 && c.size > one->held)
-		*one = (struct core_copies){ c.size, 1000 * v.vouch[v.count - 1].time_s };
+		*one = (struct gossip_copies){ c.size, 1000 * v.vouch[v.count - 1].time_s };
 	if (v.count > 1 && c.size > two->held)
-		*two = (struct core_copies){ c.size, 1000 * v.vouch[v.count - 2].time_s };
+		*two = (struct gossip_copies){ c.size, 1000 * v.vouch[v.count - 2].time_s };
 }
 
-void replication_find_copies(const struct replication *self, struct txn *t, struct core_copies *one,
-			     struct core_copies *two)
+void replication_find_copies(const struct replication *self, struct txn *t,
+			     struct gossip_copies *one, struct gossip_copies *two)
 {
-	*one = *two = (struct core_copies){ .held = 0 };
+	*one = *two = (struct gossip_copies){ .held = 0 };
 	take_copies(self, t, HEAD_PROVED, one, two);
 	take_copies(self, t, HEAD_VOUCHED, one, two);
 }
@@ -204,7 +204,9 @@ static void accuse(struct replication *self, struct txn *t, uint32_t log, const 
 	if (cosigned_find(t, &key, &row, &f) > 0 && head_parse(&h, row.note, &f) == 0
 	    && ledger_verify_head(self->ledger, id, &h, &v, &f) > 0)
 		forks_head(self, t, log,
-			   &(struct core_effect){ .type = FX_TAKE_HEAD, .log = *id, .head = &h });
+			   &(struct gossip_effect){ .type = GOSSIP_DO_STORE_CHECKPOINT,
+						    .log = *id,
+						    .checkpoint = &h });
 }
 
 static int sign(struct replication *self, struct txn *t, uint32_t log, const struct log_id *id,

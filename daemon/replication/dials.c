@@ -95,7 +95,7 @@ static void check_address(struct replication *self)
 void dials_update(struct replication *self, struct dials *all)
 {
 	const struct member *hub[DIALS_MAX];
-	const unsigned hubs = core_dials(self->core, hub, DIALS_MAX);
+	const unsigned hubs = gossip_list_dials(self->gossip, hub, DIALS_MAX);
 	for (unsigned i = 0; i < all->count; i++)
 		all->dial[i].wanted = false;
 	for (unsigned i = 0; i < self->settings->peer_count; i++)

@@ -1,8 +1,9 @@
 /*
- * Performs the effects of daemon/core in order. Their results are queued as events and passed to
+ * Performs the effects of daemon/gossip in order. Their results are queued as events and passed to
  * the core after all effects of the current step, so that the core never sees its effects half
  * performed.
  */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,9 +16,9 @@
 #define QUEUE_MAX 4096
 
 struct engine {
-	struct core_effects effects;
-	struct core_event queue[QUEUE_MAX];
-	struct fault fault; /* for queued EV_REJECTED; the latest is enough */
+	struct gossip_effects effects;
+	struct gossip_event queue[QUEUE_MAX];
+	struct fault fault; /* for queued GOSSIP_ON_INVALID; the latest is enough */
 	unsigned first, count;
 	bool stepping;
 	struct job wake;
@@ -39,12 +40,12 @@ void engine_destroy(struct replication *self)
 	if (!self->engine)
 		return;
 	job_cancel(&self->engine->wake);
-	core_effects_clear(&self->engine->effects);
+	gossip_effects_clear(&self->engine->effects);
 	free(self->engine);
 	self->engine = NULL;
 }
 
-static void push(struct engine *e, const struct core_event *ev)
+static void push(struct engine *e, const struct gossip_event *ev)
 {
 	if (e->count == QUEUE_MAX) {
 		log_line(LOG_BUG, "engine: more than %u results in one step", QUEUE_MAX);
@@ -53,8 +54,8 @@ static void push(struct engine *e, const struct core_event *ev)
 	e->queue[(e->first + e->count++) % QUEUE_MAX] = *ev;
 }
 
-/* Makes an EV_LOG with the stored state of a log. false: the log is unknown. */
-static bool log_event(struct replication *self, const struct log_id *log, struct core_event *ev)
+/* Makes an GOSSIP_ON_LOG with the stored state of a log. false: the log is unknown. */
+static bool log_event(struct replication *self, const struct log_id *log, struct gossip_event *ev)
 {
 	struct log_state s = { 0 };
 	struct known_log l;
@@ -62,12 +63,12 @@ static bool log_event(struct replication *self, const struct log_id *log, struct
 		return false;
 	if (l.number)
 		log_state(l.txn, l.number, &s);
-	*ev = (struct core_event){ .type = EV_LOG, .log = *log };
+	*ev = (struct gossip_event){ .type = GOSSIP_ON_LOG, .log = *log };
 	ev->state.held = s.held;
 	ev->state.proved = s.head[HEAD_PROVED];
 	ev->state.target = s.head[HEAD_TARGET];
 	ev->state.seen = s.head[HEAD_SEEN];
-	replication_find_cosigners(self, &l, &ev->state.vouched, &ev->state.cosigned);
+	replication_find_cosigners(self, &l, &ev->state.cosigners, &ev->state.cosigned);
 	if (l.number)
 		forks_state(self, &l, ev);
 	ledger_close_log(&l);
@@ -75,60 +76,62 @@ static bool log_event(struct replication *self, const struct log_id *log, struct
 }
 
 /* Reports a fork if its last common entry can be searched with the help of that link. */
-static void push_forked(struct replication *self, const struct core_event *from)
+static void push_forked(struct replication *self, const struct gossip_event *from)
 {
-	struct core_event ev = { .type = EV_FORKED, .link = from->link, .log = from->log };
-	if (forks_parted(self, &ev.log, &ev.fork.from, &ev.fork.to))
+	struct gossip_event ev = { .type = GOSSIP_ON_FORK,
+				   .connection = from->connection,
+				   .log = from->log };
+	if (forks_parted(self, &ev.log, &ev.prefix.size, &ev.prefix.tree_size))
 		push(self->engine, &ev);
 }
 
 /* Reports the result of taking data from a peer. */
-static void push_taken(struct replication *self, const struct core_effect *fx, enum intake_result r,
-		       const struct fault *f)
+static void push_taken(struct replication *self, const struct gossip_effect *fx,
+		       enum intake_result r, const struct fault *f)
 {
-	struct core_event ev = { .link = fx->link, .log = fx->log };
+	struct gossip_event ev = { .connection = fx->connection, .log = fx->log };
 	switch (r) {
 	case INTAKE_TAKEN:
 		alert_update(self->runtime, TOPIC_TAKE, NULL);
-		return; /* EV_LOG follows after the commit */
+		return; /* GOSSIP_ON_LOG follows after the commit */
 	case INTAKE_STALE:
-		ev.type = EV_STALE;
+		ev.type = GOSSIP_ON_UNUSED;
 		break;
 	case INTAKE_EARLY:
-		ev.type = EV_STALE;
-		ev.early = true;
+		ev.type = GOSSIP_ON_UNUSED;
+		ev.unused.cause = GOSSIP_UNUSED_UNKNOWN_KEY;
 		break;
 	case INTAKE_FORKED:
 	case INTAKE_PARTED:
 		if (r == INTAKE_FORKED)
 			push_forked(self, &ev);
-		ev.type = EV_STALE;
-		ev.forked = true;
-		ev.has_tail = store_has_tail(self->store);
+		ev.type = GOSSIP_ON_UNUSED;
+		ev.unused.cause = GOSSIP_UNUSED_CONFLICT;
+		ev.unused.has_uncommitted = store_has_tail(self->store);
 		break;
 	case INTAKE_REJECTED:
-		ev.type = EV_REJECTED;
+		ev.type = GOSSIP_ON_INVALID;
 		self->engine->fault = *f;
-		ev.fault = &self->engine->fault;
+		ev.error = &self->engine->fault;
 		break;
 	case INTAKE_FAILED:
 		if (f->code == FAULT_IO)
 			runtime_fail(self->runtime, f);
 		else
 			alert_update(self->runtime, TOPIC_TAKE, f);
-		ev.type = EV_STALE;
+		ev.type = GOSSIP_ON_UNUSED;
 		break;
 	}
 	push(self->engine, &ev);
 }
 
-static enum intake_result engine_take(struct replication *self, const struct core_effect *fx)
+static enum intake_result engine_take(struct replication *self, const struct gossip_effect *fx)
 {
 	struct fault f = { 0 };
 	enum intake_result r;
-	if (fx->type == FX_TAKE_HEAD)
+	if (fx->type == GOSSIP_DO_STORE_CHECKPOINT)
 		r = intake_head(self, fx, &f);
-	else if (fx->type == FX_TAKE_FRAME)
+	else if (fx->type == GOSSIP_DO_STORE_ENTRIES)
 		r = intake_frame(self, fx, &f);
 	else
 		r = forks_take_evidence(self, fx, &f);
@@ -136,24 +139,26 @@ static enum intake_result engine_take(struct replication *self, const struct cor
 	return r;
 }
 
-static void take_proof(struct replication *self, const struct core_effect *fx)
+static void take_proof(struct replication *self, const struct gossip_effect *fx)
 {
-	struct core_event ev = { .type = EV_COMPARED, .link = fx->link, .log = fx->log };
+	struct gossip_event ev = { .type = GOSSIP_ON_COMPARED,
+				   .connection = fx->connection,
+				   .log = fx->log };
 	struct fault f = { 0 };
-	enum intake_result r = forks_take_proof(self, fx, &ev.fork.same, &f);
-	ev.fork.from = fx->message->proof.from;
+	enum intake_result r = forks_take_proof(self, fx, &ev.prefix.is_common, &f);
+	ev.prefix.size = fx->message->proof.from;
 	if (r == INTAKE_TAKEN)
 		push(self->engine, &ev);
 	else
 		push_taken(self, fx, r, &f);
 }
 
-static void push_undone(struct replication *self, const struct core_effect *fx)
+static void push_undone(struct replication *self, const struct gossip_effect *fx)
 {
-	push(self->engine, &(struct core_event){ .type = EV_UNDONE, .undone = fx->type });
+	push(self->engine, &(struct gossip_event){ .type = GOSSIP_ON_FAILED, .failed = fx->type });
 }
 
-static void sign(struct replication *self, const struct core_effect *fx)
+static void sign(struct replication *self, const struct gossip_effect *fx)
 {
 	struct fault f = { 0 };
 	if (replication_sign(self, &f) == 0) {
@@ -167,7 +172,7 @@ static void sign(struct replication *self, const struct core_effect *fx)
 	push_undone(self, fx);
 }
 
-static void cosign(struct replication *self, const struct core_effect *fx)
+static void cosign(struct replication *self, const struct gossip_effect *fx)
 {
 	struct fault f = { 0 };
 	if (cosigner_sign(self, &fx->log, &f) == 0)
@@ -180,10 +185,10 @@ static void cosign(struct replication *self, const struct core_effect *fx)
 
 /* If the disk is full, the core repeats the effect later. Until then entries may be in both logs,
  * and a new one would get a wrong number, so nothing is recorded. */
-static void recover(struct replication *self, const struct core_effect *fx)
+static void recover(struct replication *self, const struct gossip_effect *fx)
 {
 	struct fault f = { 0 };
-	int rc = fx->type == FX_ASIDE ? quarantine_begin(self, &f) : quarantine_end(self, &f);
+	int rc = fx->type == GOSSIP_DO_HOLD ? quarantine_begin(self, &f) : quarantine_end(self, &f);
 	if (rc == 0 && quarantine_holds_signed(self))
 		rc = quarantine_restore_signed(self, &f);
 	if (rc < 0
@@ -206,12 +211,12 @@ static void recover(struct replication *self, const struct core_effect *fx)
 }
 
 /* A checkpoint of this node's log may cover entries that only the holding log has. */
-static void take_head(struct replication *self, const struct core_effect *fx)
+static void take_head(struct replication *self, const struct gossip_effect *fx)
 {
 	if (engine_take(self, fx) == INTAKE_TAKEN
 	    && !memcmp(&fx->log, &self->own->id, sizeof self->own->id)
 	    && quarantine_holds_signed(self))
-		recover(self, &(struct core_effect){ .type = FX_ASIDE });
+		recover(self, &(struct gossip_effect){ .type = GOSSIP_DO_HOLD });
 }
 
 static void wake_at(struct replication *self, int64_t at_ms)
@@ -220,73 +225,73 @@ static void wake_at(struct replication *self, int64_t at_ms)
 	job_schedule(&self->engine->wake, in_ms);
 }
 
-static void perform(struct replication *self, const struct core_effect *fx)
+static void perform(struct replication *self, const struct gossip_effect *fx)
 {
 	switch (fx->type) {
-	case FX_SEND:
-		replication_send(self, fx->link, fx->message);
+	case GOSSIP_DO_SEND:
+		replication_send(self, fx->connection, fx->message);
 		break;
-	case FX_SEND_HEAD:
-		intake_send_head(self, fx->link, &fx->log);
+	case GOSSIP_DO_SEND_CHECKPOINT:
+		intake_send_head(self, fx->connection, &fx->log);
 		break;
-	case FX_SERVE:
+	case GOSSIP_DO_SEND_ENTRIES:
 		intake_serve(self, fx);
 		break;
-	case FX_TAKE_HEAD:
+	case GOSSIP_DO_STORE_CHECKPOINT:
 		take_head(self, fx);
 		break;
-	case FX_TAKE_FRAME:
-	case FX_TAKE_EVIDENCE:
+	case GOSSIP_DO_STORE_ENTRIES:
+	case GOSSIP_DO_STORE_EVIDENCE:
 		engine_take(self, fx);
 		break;
-	case FX_TAKE_PROOF:
+	case GOSSIP_DO_CHECK_PROOF:
 		take_proof(self, fx);
 		break;
-	case FX_SEND_EVIDENCE:
+	case GOSSIP_DO_SEND_EVIDENCE:
 		forks_send(self, fx);
 		break;
-	case FX_PROVE:
+	case GOSSIP_DO_SEND_PROOF:
 		forks_prove(self, fx);
 		break;
-	case FX_SIGN:
+	case GOSSIP_DO_SIGN:
 		sign(self, fx);
 		break;
-	case FX_COSIGN:
+	case GOSSIP_DO_COSIGN:
 		cosign(self, fx);
 		break;
-	case FX_ASIDE:
-	case FX_RESUME:
+	case GOSSIP_DO_HOLD:
+	case GOSSIP_DO_RESUME:
 		recover(self, fx);
 		break;
-	case FX_SCOPE:
-		scope_changed(self);
+	case GOSSIP_DO_STORE_SCOPE:
+		scope_changed(self, fx->is_limited);
 		break;
-	case FX_DIAL_ALLOWED:
+	case GOSSIP_DO_UPDATE_DIALS:
 		transport_update(self);
 		break;
-	case FX_DROP:
-		transport_drop(self, fx->link, &fx->fault);
+	case GOSSIP_DO_CLOSE:
+		transport_drop(self, fx->connection, fx->error);
 		break;
-	case FX_LETTER:
-		relay_receive(self, fx->link, fx->message);
+	case GOSSIP_DO_DELIVER_RELAYED:
+		relay_receive(self, fx->connection, fx->message);
 		break;
-	case FX_ASKED:
-		replication_deliver(self, fx->link, fx->message);
+	case GOSSIP_DO_DELIVER_QUERY:
+		replication_deliver(self, fx->connection, fx->message);
 		break;
-	case FX_TELL:
-		alert_raise(self->runtime, fx->topic, &fx->fault);
+	case GOSSIP_DO_RAISE_ALERT:
+		alert_raise(self->runtime, fx->topic, fx->error);
 		break;
-	case FX_ALERT_CLEAR:
+	case GOSSIP_DO_CLEAR_ALERT:
 		alert_clear(self->runtime, fx->topic);
 		break;
-	case FX_WAKE:
+	case GOSSIP_DO_WAKE:
 		wake_at(self, fx->at_ms);
 		break;
 	}
 }
 
 /* Passes this event and all events that result from it to the core. */
-static void step(struct replication *self, const struct core_event *ev)
+static void step(struct replication *self, const struct gossip_event *ev)
 {
 	struct engine *e = self->engine;
 	push(e, ev);
@@ -294,12 +299,12 @@ static void step(struct replication *self, const struct core_event *ev)
 		return;
 	e->stepping = true;
 	while (e->count > 0 && !runtime_is_stopping(self->runtime)) {
-		struct core_event next = e->queue[e->first];
+		struct gossip_event next = e->queue[e->first];
 
 		e->first = (e->first + 1) % QUEUE_MAX;
 		e->count--;
 		next.now_ms = clock_mono_ms();
-		core_step(self->core, &next, &e->effects);
+		gossip_step(self->gossip, &next, &e->effects);
 		for (unsigned i = 0; i < e->effects.count && !runtime_is_stopping(self->runtime);
 		     i++)
 			perform(self, &e->effects.item[i]);
@@ -309,7 +314,7 @@ static void step(struct replication *self, const struct core_event *ev)
 
 static void on_wake(void *ctx)
 {
-	step(ctx, &(struct core_event){ .type = EV_TICK });
+	step(ctx, &(struct gossip_event){ .type = GOSSIP_ON_TICK });
 }
 
 void replication_start(struct replication *self)
@@ -324,17 +329,17 @@ void replication_start(struct replication *self)
 	for (unsigned i = 0; i < registry_closed_count(r); i++)
 		replication_notify_log(self, &registry_closed(r, i)->log);
 	scope_start(self);
-	step(self, &(struct core_event){ .type = EV_START });
+	step(self, &(struct gossip_event){ .type = GOSSIP_ON_START });
 }
 
 void replication_notify_log(struct replication *self, const struct log_id *log)
 {
-	struct core_event ev;
+	struct gossip_event ev;
 	struct log_id branch;
 	bool forked;
 	if (!log_event(self, log, &ev))
 		return;
-	forked = ev.state.forked > 0;
+	forked = ev.state.fork_level > 0;
 	step(self, &ev);
 	/* The core has learned from the first event that there is another branch, whose state may
 	 * have changed too. */
@@ -345,7 +350,7 @@ void replication_notify_log(struct replication *self, const struct log_id *log)
 
 void engine_members_changed(struct replication *self)
 {
-	step(self, &(struct core_event){ .type = EV_MEMBERS });
+	step(self, &(struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
 	ledger_drop_replaced_evidence(self->ledger);
 	epoch_follow(self);
 	rekey_follow(self);
@@ -354,31 +359,36 @@ void engine_members_changed(struct replication *self)
 void engine_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
 		    bool inbound)
 {
-	struct core_event ev = { .type = EV_LINK_UP, .link = link };
-	memcpy(ev.up.key, key, LINK_KEY_SIZE);
-	ev.up.inbound = inbound;
+	struct gossip_event ev = { .type = GOSSIP_ON_CONNECT, .connection = link };
+	memcpy(ev.peer.key, key, LINK_KEY_SIZE);
+	ev.peer.is_inbound = inbound;
 	step(self, &ev);
 }
 
 void engine_link_down(struct replication *self, uint32_t link)
 {
-	step(self, &(struct core_event){ .type = EV_LINK_DOWN, .link = link });
+	step(self, &(struct gossip_event){ .type = GOSSIP_ON_DISCONNECT, .connection = link });
 }
 
-void engine_link_watched(struct replication *self, uint32_t link, enum core_event_type type)
+void engine_link_watched(struct replication *self, uint32_t link, enum gossip_event_type type)
 {
-	step(self, &(struct core_event){ .type = type, .link = link });
+	step(self, &(struct gossip_event){ .type = type, .connection = link });
 }
 
 void engine_message(struct replication *self, uint32_t link, const struct gossip *g)
 {
-	step(self, &(struct core_event){ .type = EV_MESSAGE, .link = link, .message = g });
+	step(self,
+	     &(struct gossip_event){ .type = GOSSIP_ON_MESSAGE, .connection = link, .message = g });
 }
 
 bool replication_import_head(struct replication *self, const struct log_id *log,
 			     const struct head *h)
 {
-	const struct core_effect fx = { .type = FX_TAKE_HEAD, .log = *log, .head = h };
+	const struct gossip_effect fx = { .type = GOSSIP_DO_STORE_CHECKPOINT,
+					  .log = *log,
+					  .checkpoint = h };
+	if (!memcmp(log, &self->own->id, sizeof *log))
+		engine_set(self, (struct gossip_event){ GOSSIP_SET_VERIFYING, .size = h->c.size });
 	const enum intake_result r = engine_take(self, &fx);
 	engine_tick(self);
 	return r == INTAKE_TAKEN;
@@ -386,9 +396,9 @@ bool replication_import_head(struct replication *self, const struct log_id *log,
 
 bool replication_import_frame(struct replication *self, const struct gossip *frame)
 {
-	const struct core_effect fx = { .type = FX_TAKE_FRAME,
-					.log = frame->frame.log,
-					.message = frame };
+	const struct gossip_effect fx = { .type = GOSSIP_DO_STORE_ENTRIES,
+					  .log = frame->frame.log,
+					  .message = frame };
 	const enum intake_result r = engine_take(self, &fx);
 	engine_tick(self);
 	return r == INTAKE_TAKEN;
@@ -396,19 +406,27 @@ bool replication_import_frame(struct replication *self, const struct gossip *fra
 
 void replication_import_evidence(struct replication *self, const struct gossip *evidence)
 {
-	const struct core_effect fx = { .type = FX_TAKE_EVIDENCE,
-					.log = evidence->evidence.log,
-					.message = evidence };
+	const struct gossip_effect fx = { .type = GOSSIP_DO_STORE_EVIDENCE,
+					  .log = evidence->evidence.log,
+					  .message = evidence };
 	engine_take(self, &fx);
 	engine_tick(self);
 }
 
+void engine_set(struct replication *self, struct gossip_event event)
+{
+	struct gossip_effects none = { 0 };
+	event.now_ms = clock_mono_ms();
+	gossip_step(self->gossip, &event, &none);
+	assert(none.count == 0);
+}
+
 void engine_tick(struct replication *self)
 {
-	step(self, &(struct core_event){ .type = EV_TICK });
+	step(self, &(struct gossip_event){ .type = GOSSIP_ON_TICK });
 }
 
 void replication_consent(struct replication *self)
 {
-	step(self, &(struct core_event){ .type = EV_CONSENT });
+	step(self, &(struct gossip_event){ .type = GOSSIP_ON_CONSENT });
 }

@@ -10,6 +10,7 @@
 #include "daemon/common/log.h"
 #include "daemon/replication/internal.h"
 #include "proto/note/secret.h"
+#include "proto/wire/reason.h"
 #include "store/files/keyfile.h"
 
 /* Interval in seconds for retries while the disk is full. */
@@ -59,14 +60,12 @@ int epoch_open(struct replication *self, struct fault *f)
  * link again. */
 static void drop_links(struct replication *self)
 {
-	struct core_link l;
+	struct gossip_connection l;
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE,
-		  "reconnecting, because this node starts a new log (epoch "
-		  "%u)",
-		  registry_by_name(self->registry, self->settings->member)->epoch);
-	while (!runtime_is_stopping(self->runtime) && core_link(self->core, 0, &l))
-		transport_drop(self, l.link, &f);
+	reason_set(&f, CLOSE_NEW_EPOCH,
+		   registry_by_name(self->registry, self->settings->member)->epoch);
+	while (!runtime_is_stopping(self->runtime) && gossip_read_connection(self->gossip, 0, &l))
+		transport_drop(self, l.id, &f);
 }
 
 static int change(struct replication *self, struct fault *f)
@@ -78,12 +77,12 @@ static int change(struct replication *self, struct fault *f)
 	drop_links(self);
 	if (runtime_is_stopping(self->runtime))
 		return 0;
-	core_destroy(self->core);
-	self->core = NULL;
+	gossip_destroy(self->gossip);
+	self->gossip = NULL;
 	if (ledger_adopt_log(self->ledger,
 			     registry_by_name(self->registry, self->settings->member)->origin, f)
 		    < 0
-	    || replication_create_core(self, f) < 0)
+	    || replication_create_gossip(self, f) < 0)
 		return -1;
 	/* the new core knows nothing of what the old one has told */
 	for (enum topic t = TOPIC_OWN_LOG; t <= TOPIC_CLAIM; t++)
@@ -121,7 +120,7 @@ static void on_rest(void *ctx)
 	if (change(self, &f) == 0)
 		return;
 	/* the core exists as long as nothing was changed */
-	if (f.code == FAULT_FULL && self->core && ledger_index(self->ledger)
+	if (f.code == FAULT_FULL && self->gossip && ledger_index(self->ledger)
 	    && ledger_figures(self->ledger))
 		wait_for_room(self, &f);
 	else

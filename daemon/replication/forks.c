@@ -47,14 +47,14 @@ static uint64_t mark_of(const struct checkpoint *c)
 	return c->size > 0 ? root_mark(c->root.b) : 0;
 }
 
-void forks_state(struct replication *self, const struct known_log *l, struct core_event *ev)
+void forks_state(struct replication *self, const struct known_log *l, struct gossip_event *ev)
 {
 	struct held_view h;
 	read_held(self, l->txn, l->number, &h);
 	ev->state.target_mark = mark_of(&h.view.head[FORK_TARGET].head);
 	ev->state.seen_mark = mark_of(&h.view.head[FORK_SEEN].head);
-	ev->state.forked = fork_level(l->txn, l->number);
-	fork_is_parted(&h.view, &ev->state.split_from, &ev->state.split_to);
+	ev->state.fork_level = fork_level(l->txn, l->number);
+	fork_is_parted(&h.view, &ev->state.conflict_size, &ev->state.other_size);
 }
 
 /* --- storing evidence --- */
@@ -70,17 +70,17 @@ static void turn(struct replication *self, struct txn *t, const struct log_id *i
 
 static void peer_name(struct replication *self, uint32_t link, char name[MEMBER_NAME_MAX + 1])
 {
-	struct core_link l;
+	struct gossip_connection l;
 	name[0] = '\0';
-	for (unsigned i = 0; core_link(self->core, i, &l); i++) {
-		if (l.link == link && l.member)
+	for (unsigned i = 0; gossip_read_connection(self->gossip, i, &l); i++) {
+		if (l.id == link && l.member)
 			snprintf(name, MEMBER_NAME_MAX + 1, "%s", l.member->name);
 	}
 }
 
 /* Stores evidence. false: it does not accuse the author, or cannot be written. */
 static bool keep(struct replication *self, struct txn *t, uint32_t log,
-		 const struct core_effect *fx, const struct fork_evidence *e)
+		 const struct gossip_effect *fx, const struct fork_evidence *e)
 {
 	struct fork_row row = { .found_ms = clock_wall_ms() }, before;
 	const bool first = !fork_get(t, log, &before);
@@ -96,7 +96,7 @@ static bool keep(struct replication *self, struct txn *t, uint32_t log,
 	}
 	row.bytes = (struct span){ bytes.data, bytes.used };
 	if (first)
-		peer_name(self, fx->link, row.from);
+		peer_name(self, fx->connection, row.from);
 	else
 		snprintf(row.from, sizeof row.from, "%s", before.from);
 	if (first)
@@ -119,7 +119,7 @@ out:
 
 /* Acts on a decision and returns the result for the sender. e: the evidence, if any. */
 static enum intake_result settle(struct replication *self, struct txn *t, uint32_t log,
-				 const struct core_effect *fx, enum fork_word word,
+				 const struct gossip_effect *fx, enum fork_word word,
 				 const struct fork_evidence *e)
 {
 	switch (word) {
@@ -148,21 +148,21 @@ static enum intake_result settle(struct replication *self, struct txn *t, uint32
 /* --- finding forks --- */
 
 enum intake_result forks_head(struct replication *self, struct txn *t, uint32_t log,
-			      const struct core_effect *fx)
+			      const struct gossip_effect *fx)
 {
-	const struct checkpoint *c = &fx->head->c;
-	const struct evidence_branch theirs = { *c, fx->head->bytes };
+	const struct checkpoint *c = &fx->checkpoint->c;
+	const struct evidence_branch theirs = { *c, fx->checkpoint->bytes };
 	struct fork_evidence e;
 	struct held_view h;
 	read_held(self, t, log, &h);
 	if (c->size <= h.view.held && c->size > h.view.head[FORK_PROVED].head.size
-	    && ledger_holds_replaced_entries(self->ledger, t, log, fx->head))
+	    && ledger_holds_replaced_entries(self->ledger, t, log, fx->checkpoint))
 		return INTAKE_STALE;
 	return settle(self, t, log, fx, fork_judge_head(&h.view, &theirs, &e), &e);
 }
 
 enum intake_result forks_frame(struct replication *self, struct txn *t, uint32_t log,
-			       const struct core_effect *fx, const struct range_taken *r)
+			       const struct gossip_effect *fx, const struct range_taken *r)
 {
 	struct fork_evidence e;
 	struct head target;
@@ -226,7 +226,7 @@ static enum intake_result prove_evidence(const struct replication *self, const s
 		       : INTAKE_REJECTED;
 }
 
-enum intake_result forks_take_evidence(struct replication *self, const struct core_effect *fx,
+enum intake_result forks_take_evidence(struct replication *self, const struct gossip_effect *fx,
 				       struct fault *f)
 {
 	struct fork_evidence e;
@@ -253,7 +253,7 @@ enum intake_result forks_take_evidence(struct replication *self, const struct co
 
 /* Handles the proof of a peer that has another tree of the requested size. */
 static enum intake_result take_refutation(struct replication *self, struct txn *t, uint32_t log,
-					  const struct core_effect *fx, struct fault *f)
+					  const struct gossip_effect *fx, struct fault *f)
 {
 	struct evidence_branch theirs = { .note = fx->message->proof.checkpoint };
 	struct fork_evidence e;
@@ -275,7 +275,7 @@ static enum intake_result take_refutation(struct replication *self, struct txn *
 
 /* Handles an answer to the question how the other branch begins. */
 static enum intake_result take_answer(struct replication *self, struct txn *t, uint32_t log,
-				      const struct core_effect *fx, bool *same)
+				      const struct gossip_effect *fx, bool *same)
 {
 	struct fork_evidence e;
 	enum fork_word word;
@@ -283,12 +283,12 @@ static enum intake_result take_answer(struct replication *self, struct txn *t, u
 	struct held_view h;
 	fork_proof_read(fx->message, &p);
 	read_held(self, t, log, &h);
-	word = fork_judge_answer(&h.view, &p, fx->keep, &e);
+	word = fork_judge_answer(&h.view, &p, fx->is_final, &e);
 	*same = word != FORK_OTHER;
 	return settle(self, t, log, fx, word, &e);
 }
 
-enum intake_result forks_take_proof(struct replication *self, const struct core_effect *fx,
+enum intake_result forks_take_proof(struct replication *self, const struct gossip_effect *fx,
 				    bool *same, struct fault *f)
 {
 	struct known_log l;
@@ -302,7 +302,7 @@ enum intake_result forks_take_proof(struct replication *self, const struct core_
 
 /* --- answering peers --- */
 
-void forks_send(struct replication *self, const struct core_effect *fx)
+void forks_send(struct replication *self, const struct gossip_effect *fx)
 {
 	struct gossip g = { .type = GOSSIP_EVIDENCE };
 	struct fork_row row;
@@ -312,13 +312,13 @@ void forks_send(struct replication *self, const struct core_effect *fx)
 	if (l.number && fork_get(l.txn, l.number, &row)) {
 		g.evidence.log = fx->log;
 		g.evidence.bytes = row.bytes;
-		replication_send(self, fx->link, &g);
+		replication_send(self, fx->connection, &g);
 	}
 	ledger_close_log(&l);
 }
 
 /* head: this replaces a frame, and includes our signed head. */
-static void send_proof(struct replication *self, const struct core_effect *fx,
+static void send_proof(struct replication *self, const struct gossip_effect *fx,
 		       const struct fork_view *v, uint64_t from, uint64_t to, bool head)
 {
 	struct gossip g = { .type = GOSSIP_PROOF };
@@ -329,10 +329,10 @@ static void send_proof(struct replication *self, const struct core_effect *fx,
 	if (head)
 		g.proof.checkpoint = v->head[FORK_PROVED].note;
 	fork_proof_write(&p, &g);
-	replication_send(self, fx->link, &g);
+	replication_send(self, fx->connection, &g);
 }
 
-void forks_prove(struct replication *self, const struct core_effect *fx)
+void forks_prove(struct replication *self, const struct gossip_effect *fx)
 {
 	struct known_log l;
 	struct held_view h;
@@ -347,7 +347,7 @@ void forks_prove(struct replication *self, const struct core_effect *fx)
 }
 
 /* True if that log has the requested tree. refutes: it has another one, with a signed head. */
-static bool serves(struct txn *t, uint32_t log, const struct core_effect *fx, struct held_view *h,
+static bool serves(struct txn *t, uint32_t log, const struct gossip_effect *fx, struct held_view *h,
 		   bool *refutes)
 {
 	*refutes = false;
@@ -359,7 +359,7 @@ static bool serves(struct txn *t, uint32_t log, const struct core_effect *fx, st
 }
 
 uint32_t forks_serves(struct replication *self, struct txn *t, uint32_t log,
-		      const struct core_effect *fx)
+		      const struct gossip_effect *fx)
 {
 	const uint32_t main = branch_is(t, log) ? branch_beside(t, log) : log;
 	const uint32_t branch = branch_find(t, main);

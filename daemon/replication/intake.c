@@ -14,11 +14,11 @@
 
 /* Handles a valid head that contradicts the held entries. The sender is not at fault. */
 static enum intake_result judge_other(struct replication *self, struct txn *t, uint32_t log,
-				      const struct core_effect *fx)
+				      const struct gossip_effect *fx)
 {
 	/* A replaced key may have signed anything: its heads neither accuse nor delay. */
 	if (log == ledger_member_log(self->ledger)
-	    && ledger_find_log_key(self->ledger, &fx->log, fx->head->c.size)
+	    && ledger_find_log_key(self->ledger, &fx->log, fx->checkpoint->c.size)
 		       != registry_verifier(self->registry))
 		return INTAKE_EARLY;
 	former_name_contradicted(self, t, log);
@@ -27,10 +27,10 @@ static enum intake_result judge_other(struct replication *self, struct txn *t, u
 
 /* Stores a verified head. kept: the note to store, signed by v. */
 static enum intake_result take_head(struct replication *self, struct txn *t, uint32_t log,
-				    const struct core_effect *fx, const struct verifier *v,
+				    const struct gossip_effect *fx, const struct verifier *v,
 				    struct span kept, struct fault *f)
 {
-	const struct head *h = fx->head;
+	const struct head *h = fx->checkpoint;
 
 	/* the branches of a forked log are fixed by the evidence */
 	if (fork_level(t, log) && !ledger_fork_is_ended_by(self->ledger, t, log, h, v, kept))
@@ -48,7 +48,7 @@ static enum intake_result take_head(struct replication *self, struct txn *t, uin
 	return INTAKE_TAKEN;
 }
 
-enum intake_result intake_head(struct replication *self, const struct core_effect *fx,
+enum intake_result intake_head(struct replication *self, const struct gossip_effect *fx,
 			       struct fault *f)
 {
 	enum intake_result r;
@@ -56,9 +56,9 @@ enum intake_result intake_head(struct replication *self, const struct core_effec
 	struct verifier v;
 	struct buffer kept;
 	int rc;
-	if (!ledger_find_log_key(self->ledger, &fx->log, fx->head->c.size))
+	if (!ledger_find_log_key(self->ledger, &fx->log, fx->checkpoint->c.size))
 		return INTAKE_STALE;
-	rc = ledger_verify_head(self->ledger, &fx->log, fx->head, &v, f);
+	rc = ledger_verify_head(self->ledger, &fx->log, fx->checkpoint, &v, f);
 	if (rc <= 0)
 		return rc == 0 ? INTAKE_EARLY : INTAKE_REJECTED;
 	rc = ledger_write_log(self->ledger, &fx->log, &l, f);
@@ -66,7 +66,7 @@ enum intake_result intake_head(struct replication *self, const struct core_effec
 		return rc == 0 ? INTAKE_STALE : INTAKE_FAILED;
 	buffer_init(&kept, NOTE_BYTES_MAX);
 	/* before all other writes, because it may refuse the head */
-	if (cosigner_merge(self, l.txn, l.number, fx->head, &v, &kept, f) < 0)
+	if (cosigner_merge(self, l.txn, l.number, fx->checkpoint, &v, &kept, f) < 0)
 		r = f->code == FAULT_FULL ? INTAKE_FAILED : INTAKE_REJECTED;
 	else
 		r = take_head(self, l.txn, l.number, fx, &v, (struct span){ kept.data, kept.used },
@@ -77,7 +77,7 @@ enum intake_result intake_head(struct replication *self, const struct core_effec
 
 /* Verifies the frame against the target checkpoint and the held entries. */
 static enum intake_result prove_frame(struct replication *self, struct txn *t, uint32_t log,
-				      const struct core_effect *fx, struct frame_hashes *hashes,
+				      const struct gossip_effect *fx, struct frame_hashes *hashes,
 				      struct fault *f)
 {
 	struct frame_receiver receiver;
@@ -101,7 +101,7 @@ static enum intake_result prove_frame(struct replication *self, struct txn *t, u
 	return INTAKE_REJECTED;
 }
 
-enum intake_result intake_frame(struct replication *self, const struct core_effect *fx,
+enum intake_result intake_frame(struct replication *self, const struct gossip_effect *fx,
 				struct fault *f)
 {
 	const struct gossip *g = fx->message;
@@ -232,9 +232,9 @@ void intake_send_head(struct replication *self, uint32_t link, const struct log_
  * so they get the log up to there. */
 static bool knows_gaps(const struct replication *self, uint32_t link)
 {
-	struct core_link l;
-	for (unsigned i = 0; core_link(self->core, i, &l); i++) {
-		if (l.link == link)
+	struct gossip_connection l;
+	for (unsigned i = 0; gossip_read_connection(self->gossip, i, &l); i++) {
+		if (l.id == link)
 			return l.level >= LEVEL_GAPS;
 	}
 	return false;
@@ -242,7 +242,7 @@ static bool knows_gaps(const struct replication *self, uint32_t link)
 
 /* Reads the entries of a frame, as many as fit and are undamaged. Returns their number. */
 static uint32_t read_entries(struct replication *self, struct txn *t, uint32_t log,
-			     const struct core_effect *fx, bool gaps,
+			     const struct gossip_effect *fx, bool gaps,
 			     struct span entry[FRAME_ENTRIES_MAX])
 {
 	uint32_t count = 0;
@@ -265,7 +265,7 @@ static uint32_t read_entries(struct replication *self, struct txn *t, uint32_t l
 }
 
 bool replication_make_frame(struct replication *self, const struct known_log *l, uint32_t log,
-			    const struct core_effect *fx, bool gaps, struct made_frame *out)
+			    const struct gossip_effect *fx, bool gaps, struct made_frame *out)
 {
 	struct gossip *g = &out->message;
 	struct tree_reader reader;
@@ -294,7 +294,7 @@ bool replication_make_frame(struct replication *self, const struct known_log *l,
 	return true;
 }
 
-void intake_serve(struct replication *self, const struct core_effect *fx)
+void intake_serve(struct replication *self, const struct gossip_effect *fx)
 {
 	struct made_frame frame;
 	struct known_log l;
@@ -302,7 +302,8 @@ void intake_serve(struct replication *self, const struct core_effect *fx)
 	if (!ledger_read_log(self->ledger, &fx->log, &l))
 		return;
 	log = forks_serves(self, l.txn, l.number, fx);
-	if (log && replication_make_frame(self, &l, log, fx, knows_gaps(self, fx->link), &frame))
-		replication_send(self, fx->link, &frame.message);
+	if (log
+	    && replication_make_frame(self, &l, log, fx, knows_gaps(self, fx->connection), &frame))
+		replication_send(self, fx->connection, &frame.message);
 	ledger_close_log(&l);
 }

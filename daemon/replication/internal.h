@@ -22,7 +22,7 @@ struct replication {
 	struct registry *registry;
 	const struct own_log *own;
 
-	struct core *core;
+	struct gossip_node *gossip;
 	struct engine *engine;
 	struct transport *transport;
 	struct asker *asker;
@@ -49,7 +49,7 @@ struct net_links {
 #define NET_LINK_UP INT64_MAX
 
 enum intake_result {
-	INTAKE_TAKEN,    /* valid, in the open transaction; EV_LOG follows the commit */
+	INTAKE_TAKEN,    /* valid, in the open transaction; GOSSIP_ON_LOG follows the commit */
 	INTAKE_STALE,    /* does not fit the held entries; nobody's fault */
 	INTAKE_EARLY,    /* the same; the local member log does not have its key yet */
 	INTAKE_FORKED,   /* valid but contradicts the held entries; evidence is stored */
@@ -61,9 +61,11 @@ enum intake_result {
 /* --- replication.c --- */
 
 /* Creates the core from the settings and the state of the ledger. */
-int replication_create_core(struct replication *self, struct fault *f);
+int replication_create_gossip(struct replication *self, struct fault *f);
 /* Passes the present addresses and keys of the peers to the core and to tracd-net. */
 void replication_update_dials(struct replication *self);
+/* Suspends signing while this node's keys may not continue its log. */
+void replication_update_keys(struct replication *self);
 void replication_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
 			 bool inbound);
 /* Passes a question or an answer to whoever waits for it. */
@@ -109,25 +111,27 @@ int engine_create(struct replication *self, struct fault *f);
 void engine_destroy(struct replication *self);
 /* Reports that the registry has grown. */
 void engine_members_changed(struct replication *self);
+/* Passes a GOSSIP_SET_* event at once, even while effects are being executed. */
+void engine_set(struct replication *self, struct gossip_event event);
 /* Lets the core do what has become due. */
 void engine_tick(struct replication *self);
 /* Reports of the transport. */
 void engine_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
 		    bool inbound);
 void engine_link_down(struct replication *self, uint32_t link);
-/* type: EV_LINK_BUSY or EV_LINK_BLOCKED. */
-void engine_link_watched(struct replication *self, uint32_t link, enum core_event_type type);
+/* type: GOSSIP_ON_TRAFFIC or GOSSIP_ON_BLOCKAGE. */
+void engine_link_watched(struct replication *self, uint32_t link, enum gossip_event_type type);
 void engine_message(struct replication *self, uint32_t link, const struct gossip *g);
 
 /* --- intake.c --- */
 
 /* Verify and store the head or frame of that effect. */
-enum intake_result intake_head(struct replication *self, const struct core_effect *fx,
+enum intake_result intake_head(struct replication *self, const struct gossip_effect *fx,
 			       struct fault *f);
-enum intake_result intake_frame(struct replication *self, const struct core_effect *fx,
+enum intake_result intake_frame(struct replication *self, const struct gossip_effect *fx,
 				struct fault *f);
 void intake_send_head(struct replication *self, uint32_t link, const struct log_id *log);
-void intake_serve(struct replication *self, const struct core_effect *fx);
+void intake_serve(struct replication *self, const struct gossip_effect *fx);
 
 /* --- cosigner.c --- */
 
@@ -143,31 +147,31 @@ int cosigner_sign(struct replication *self, const struct log_id *id, struct faul
 
 /* --- forks.c --- */
 
-/* Sets the marks of the heads of a log and the state of its fork in ev, an EV_LOG. */
-void forks_state(struct replication *self, const struct known_log *l, struct core_event *ev);
+/* Sets the marks of the heads of a log and the state of its fork in ev, an GOSSIP_ON_LOG. */
+void forks_state(struct replication *self, const struct known_log *l, struct gossip_event *ev);
 /*
  * Handle, in the open transaction, a verified head that does not fit the held entries, and a frame
  * that is valid for the target head but does not continue them. Return FORKED (evidence is stored),
  * PARTED or STALE. fx is the effect that brought the data.
  */
 enum intake_result forks_head(struct replication *self, struct txn *t, uint32_t log,
-			      const struct core_effect *fx);
+			      const struct gossip_effect *fx);
 enum intake_result forks_frame(struct replication *self, struct txn *t, uint32_t log,
-			       const struct core_effect *fx, const struct range_taken *r);
+			       const struct gossip_effect *fx, const struct range_taken *r);
 /* True if the stored evidence shows that the first from entries of a branch held here differ from
  * those in the other branch, in its tree of `to` entries. */
 bool forks_parted(struct replication *self, const struct log_id *log, uint64_t *from, uint64_t *to);
-enum intake_result forks_take_evidence(struct replication *self, const struct core_effect *fx,
+enum intake_result forks_take_evidence(struct replication *self, const struct gossip_effect *fx,
 				       struct fault *f);
 /* same: for an answer to our question (no checkpoint), whether it agrees with the held entries. */
-enum intake_result forks_take_proof(struct replication *self, const struct core_effect *fx,
+enum intake_result forks_take_proof(struct replication *self, const struct gossip_effect *fx,
 				    bool *same, struct fault *f);
-void forks_send(struct replication *self, const struct core_effect *fx);
-void forks_prove(struct replication *self, const struct core_effect *fx);
+void forks_send(struct replication *self, const struct gossip_effect *fx);
+void forks_prove(struct replication *self, const struct gossip_effect *fx);
 /* Returns the number of the log that has the requested tree, which may be either branch of a forked
  * log. 0: neither has it; the peer was sent a proof with our head, if possible. */
 uint32_t forks_serves(struct replication *self, struct txn *t, uint32_t log,
-		      const struct core_effect *fx);
+		      const struct gossip_effect *fx);
 
 /* --- scope.c --- */
 
@@ -176,7 +180,7 @@ int scope_open(struct replication *self, struct fault *f);
 /* Tells the core which members are followed. Call it after the core was created. */
 void scope_start(struct replication *self);
 /* The core has begun, or ended, to keep only what concerns this node. */
-void scope_changed(struct replication *self);
+void scope_changed(struct replication *self, bool is_limited);
 /* The settings were read again. */
 void scope_reload(struct replication *self);
 

@@ -204,7 +204,7 @@ bool membership_follow(struct replication *self)
 	txn_abort(t);
 	if (before == 0 && registry_size(self->registry) > 0)
 		alert_clear(self->runtime, TOPIC_MEMBERS);
-	if (self->core && !was_member && registry_by_name(self->registry, self->settings->member))
+	if (self->gossip && !was_member && registry_by_name(self->registry, self->settings->member))
 		log_line(LOG_NOTE, "%s is admitted to the network %s", self->settings->member,
 			 self->settings->network);
 	if (revoked && before > 0)
@@ -342,5 +342,5 @@ int replication_add_statement(struct replication *self, struct span statement, s
 bool replication_is_revoked(const struct replication *self)
 {
 	const struct member *m = registry_by_name(self->registry, self->settings->member);
-	return m && (!member_may_link(m) || core_is_revoked(self->core));
+	return m && (!member_may_link(m) || gossip_is_revoked(self->gossip));
 }

@@ -1,8 +1,8 @@
 /*
- * Performs FX_ASIDE and FX_RESUME of daemon/core on the store, for the quarantine of this node's
- * log. In quarantine, events are recorded in the holding log (store/upkeep/aside.h), and the own
- * log has exactly the signed entries. Clients are told positions behind this node's log; they
- * become valid when quarantine ends.
+ * Performs GOSSIP_DO_HOLD and GOSSIP_DO_RESUME of daemon/gossip on the store, for the quarantine of
+ * this node's log. In quarantine, events are recorded in the holding log (store/upkeep/aside.h),
+ * and the own log has exactly the signed entries. Clients are told positions behind this node's
+ * log; they become valid when quarantine ends.
  */
 #include <string.h>
 

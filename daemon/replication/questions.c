@@ -13,7 +13,6 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
-#include "daemon/core/asks.h"
 #include "daemon/replication/internal.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
@@ -107,11 +106,18 @@ static struct probe *find_probe(const struct replication *self, uint32_t link)
 	return NULL;
 }
 
+/* Returns -1 if the connection is closed. */
+static int64_t last_alive_ms(const struct replication *self, uint32_t link)
+{
+	struct gossip_connection c;
+	return gossip_find_connection(self->gossip, link, &c) ? c.alive_ms : -1;
+}
+
 /* Closes a probe if a message has arrived. Any message counts, so the time may be too short, and
  * the estimate falls only by half. */
 static void update_probe(const struct replication *self, struct probe *p)
 {
-	const int64_t taken_ms = core_heard_ms(self->core, p->link) - p->sent_ms;
+	const int64_t taken_ms = last_alive_ms(self, p->link) - p->sent_ms;
 	if (!p->is_open || taken_ms < 0)
 		return;
 	p->is_open = false;
@@ -138,7 +144,7 @@ static void probe_hub(struct replication *self, uint32_t link)
 {
 	struct probe *p = find_probe(self, link);
 	for (unsigned i = 0; !p && i < COSIGNERS_MAX; i++) {
-		if (core_heard_ms(self->core, self->asker->probe[i].link) >= 0)
+		if (last_alive_ms(self, self->asker->probe[i].link) >= 0)
 			continue;
 		p = &self->asker->probe[i];
 		*p = (struct probe){ .link = link, .round_trip_ms = LONG_SILENCE_MS };
@@ -266,7 +272,7 @@ static int64_t first_answer_ms(const struct question *q)
 
 static bool has_shown_life(const struct question *q, const struct hub_asked *a)
 {
-	return core_heard_ms(q->replication->core, a->link) >= a->asked_ms;
+	return last_alive_ms(q->replication, a->link) >= a->asked_ms;
 }
 
 /* An answer that is no longer awaited is still accepted until the question ends. */
@@ -275,7 +281,7 @@ static bool is_awaited(const struct question *q, const struct hub_asked *a)
 	const int64_t now_ms = clock_mono_ms(), first_ms = first_answer_ms(q);
 	if (!a->waits || a->question)
 		return a->waits;
-	if (core_heard_ms(q->replication->core, a->link) < 0 || now_ms - a->progress_ms >= STALL_MS
+	if (last_alive_ms(q->replication, a->link) < 0 || now_ms - a->progress_ms >= STALL_MS
 	    || now_ms - a->asked_ms >= QUESTION_MS_MAX)
 		return false;
 	if (!has_shown_life(q, a))
@@ -302,21 +308,17 @@ static bool was_tried(const struct question *q, uint32_t link)
 	return false;
 }
 
-static bool find_link(const struct replication *self, uint32_t link, struct core_link *l)
+static bool find_link(const struct replication *self, uint32_t link, struct gossip_connection *l)
 {
-	for (unsigned i = 0; core_link(self->core, i, l); i++) {
-		if (l->link == link)
-			return l->member != NULL;
-	}
-	return false;
+	return gossip_find_connection(self->gossip, link, l) && l->member;
 }
 
 /* Finds the next hub for this question. A doubtful hub is chosen only if there is no other. */
-static bool next_hub(struct question *q, struct core_link *l)
+static bool next_hub(struct question *q, struct gossip_connection *l)
 {
 	const struct replication *self = q->replication;
 	uint32_t hub[LINKS_MAX];
-	const unsigned count = core_hubs(self->core, hub, LINKS_MAX);
+	const unsigned count = gossip_list_servers(self->gossip, hub, LINKS_MAX);
 	for (unsigned i = 0; i < 2 * count; i++) {
 		const uint32_t link = hub[(q->turn % count + i) % count];
 		const bool is_doubtful = is_silent(self, link, true) || is_late(self, link);
@@ -348,22 +350,22 @@ static bool ask_next(struct question *q)
 	struct replication *self = q->replication;
 	struct gossip g = { .type = GOSSIP_ASK };
 	struct hub_asked *a = &q->hub[q->tried];
-	struct core_link l;
+	struct gossip_connection l;
 	if (q->tried == HUBS_TRIED_MAX || !next_hub(q, &l))
 		return false;
 	a->form = choose_form(q, l.level);
 	q->tried++;
 	a->waits = true;
-	a->link = l.link;
+	a->link = l.id;
 	a->asked_ms = a->progress_ms = clock_mono_ms();
 	a->members_size = l.members_size;
-	a->own_size = l.own_size;
+	a->own_size = l.claimed_size;
 	a->nonce = g.ask.nonce = ++self->asker->nonce;
 	snprintf(a->told.hub, sizeof a->told.hub, "%s", l.member->name);
 	buffer_init(&a->got, ANSWER_BYTES_MAX);
 	g.ask.body = (struct span){ q->text[a->form].data, q->text[a->form].used };
-	probe_hub(self, l.link);
-	replication_send(self, l.link, &g);
+	probe_hub(self, l.id);
+	replication_send(self, l.id, &g);
 	return true;
 }
 
@@ -622,7 +624,7 @@ bool replication_ask_as(struct replication *self, const struct hub_question *que
 	const Trac__Request *request[] = { question->request, question->compact,
 					   question->outline };
 	uint32_t hub[LINKS_MAX];
-	const unsigned count = core_hubs(self->core, hub, LINKS_MAX);
+	const unsigned count = gossip_list_servers(self->gossip, hub, LINKS_MAX);
 	struct question *q = count ? calloc(1, sizeof *q) : NULL;
 	bool fits = true;
 	if (!q)

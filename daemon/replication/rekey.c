@@ -235,7 +235,7 @@ static void on_rest(void *ctx)
 		return;
 	}
 	weigh_keys(self);
-	core_hold(self->core, !ledger_may_sign(self->ledger));
+	replication_update_keys(self);
 	replication_notify_log(self, &self->own->id);
 }
 

@@ -1,6 +1,6 @@
 /*
  * Relayed messages between members, signed with the log key of the sender. They travel over a
- * direct link or over one hub (daemon/core/letters.c). Their content is described in
+ * direct link or over one hub (daemon/gossip/router.c). Their content is described in
  * daemon/attachments/transfer.c and daemon/admission/forwarding.c.
  */
 #include <stdio.h>
@@ -24,7 +24,7 @@ void relay_send(struct replication *self, uint32_t link, struct gossip *g)
 {
 	if (!relay_sign(self, g))
 		return;
-	core_letter_sent(self->core, link);
+	engine_set(self, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = link });
 	replication_send(self, link, g);
 }
 
@@ -50,12 +50,9 @@ void relay_refuse(struct replication *self, uint32_t link, const struct gossip *
 /* True if from is the member at the other end of the link. */
 static bool is_of_peer(const struct replication *self, uint32_t link, const char *from)
 {
-	struct core_link l;
-	for (unsigned i = 0; core_link(self->core, i, &l); i++) {
-		if (l.link == link)
-			return l.member && !strcmp(l.member->name, from);
-	}
-	return false;
+	struct gossip_connection l;
+	return gossip_find_connection(self->gossip, link, &l) && l.member
+	       && !strcmp(l.member->name, from);
 }
 
 /* Verifies a relayed message. Only a hub's refusal for lack of a route is unsigned; it must come

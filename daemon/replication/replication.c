@@ -72,7 +72,7 @@ void replication_destroy(struct replication *self)
 	asker_destroy(self);
 	transport_destroy(self);
 	engine_destroy(self);
-	core_destroy(self->core);
+	gossip_destroy(self->gossip);
 	free(self);
 }
 
@@ -90,44 +90,49 @@ void replication_update_dials(struct replication *self)
 {
 	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
 	read_dial_keys(self, key);
-	core_set_dials(self->core, key, self->settings->peer_count);
+	engine_set(self, (struct gossip_event){ GOSSIP_SET_PEERS,
+						.peers = { key, self->settings->peer_count } });
 	transport_update(self);
 }
 
-int replication_create_core(struct replication *self, struct fault *f)
+void replication_update_keys(struct replication *self)
+{
+	engine_set(self, (struct gossip_event){ GOSSIP_SET_SUSPENDED,
+						.is_set = !ledger_may_sign(self->ledger) });
+}
+
+int replication_create_gossip(struct replication *self, struct fault *f)
 {
 	const struct settings *s = self->settings;
 	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
-	const struct core_config c = {
+	const struct gossip_config c = {
 		.member = s->member,
 		.network = s->network,
-		.scope = 3,
-		.dial_count = s->peer_count,
-		.dial_key = key,
-		.dial_members = s->hubs_to_dial,
-		.doubt = self->own->is_suspect,
-		.fence_size = watermark_own_size(self->ledger),
-		.fence_members = watermark_members_size(self->ledger),
-		.authority = keys_member_signer(self->keys) != NULL,
-		.cosigns = keys_cosigner(self->keys) != NULL,
-		.own = self->own->keeps_own_scope,
-		.standalone = ledger_is_standalone(self->ledger),
-		.own_soon = scope_is_wanted(self) && !self->own->keeps_own_scope,
+		.peers = { key, s->peer_count },
+		.hubs_to_dial = s->hubs_to_dial,
+		.starts_in_quarantine = self->own->is_suspect,
+		.own_watermark = watermark_own_size(self->ledger),
+		.members_watermark = watermark_members_size(self->ledger),
+		.is_authority = keys_member_signer(self->keys) != NULL,
+		.is_cosigner = keys_cosigner(self->keys) != NULL,
+		.has_limited_scope = self->own->keeps_own_scope,
+		.is_standalone = ledger_is_standalone(self->ledger),
+		.wants_limited_scope = scope_is_wanted(self) && !self->own->keeps_own_scope,
 		/* The seed only decides such things as whom to greet, so it need not be secret. */
 		.seed = (uint64_t)clock_wall_ms()
 			^ get_u64(signer_verifier(keys_signer(self->keys))->key),
 	};
 	read_dial_keys(self, key);
-	self->core = core_create(&c, self->registry);
-	if (!self->core)
+	self->gossip = gossip_create(&c, self->registry);
+	if (!self->gossip)
 		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
-	core_hold(self->core, !ledger_may_sign(self->ledger));
+	replication_update_keys(self);
 	return 0;
 }
 
-struct core *replication_core(const struct replication *self)
+struct gossip_node *replication_gossip(const struct replication *self)
 {
-	return self->core;
+	return self->gossip;
 }
 
 static bool on_members_stored(void *ctx)
@@ -152,7 +157,7 @@ int replication_prepare(struct replication *self, struct fault *f)
 		.log_changed = on_log_changed,
 		.members_changed = on_members_changed,
 	};
-	if (replication_create_core(self, f) < 0 || engine_create(self, f) < 0
+	if (replication_create_gossip(self, f) < 0 || engine_create(self, f) < 0
 	    || asker_create(self, f) < 0)
 		return -1;
 	ledger_observe(self->ledger, &observer, self);
@@ -163,7 +168,7 @@ int replication_prepare(struct replication *self, struct fault *f)
 void replication_reload(struct replication *self)
 {
 	rekey_check(self);
-	core_hold(self->core, !ledger_may_sign(self->ledger));
+	replication_update_keys(self);
 	transport_reload(self);
 	replication_update_dials(self);
 	scope_reload(self);

@@ -1,9 +1,9 @@
 /*
  * Replication: exchanges logs with other nodes, and keeps this node a member in good standing.
  *
- * It owns the state machine of daemon/core and executes its effects. It also owns the connection to
- * tracd-net, the loading of the member log, quarantine, epochs, key rotation, the choice of logs to
- * keep, and this node's questions to hubs.
+ * It owns the state machine of daemon/gossip and executes its effects. It also owns the connection
+ * to tracd-net, the loading of the member log, quarantine, epochs, key rotation, the choice of logs
+ * to keep, and this node's questions to hubs.
  *
  * Invariants:
  * - Nothing from a peer is stored before its signature or proof is verified.
@@ -17,7 +17,7 @@
 
 #include "daemon/common/seal.h"
 #include "daemon/common/why.h"
-#include "daemon/core/core.h"
+#include "daemon/gossip/gossip.h"
 #include "daemon/keys/keys.h"
 #include "daemon/ledger/ledger.h"
 #include "daemon/runtime/runtime.h"
@@ -65,7 +65,7 @@ void replication_observe(struct replication *self, const struct replication_obse
 
 /* --- state --- */
 
-struct core *replication_core(const struct replication *self);
+struct gossip_node *replication_gossip(const struct replication *self);
 /* Returns true if the member log or a peer states that this node is revoked. */
 bool replication_is_revoked(const struct replication *self);
 /* Passes on the administrator's consent to end a quarantine (trac recover). */
@@ -76,8 +76,8 @@ unsigned replication_count_undersigned(struct replication *self);
 /* Fails unless the member log has this hub's cosigning key. */
 int replication_check_cosigner(const struct replication *self, struct fault *f);
 /* Finds how much of this node's log one hub, and two hubs, have cosigned. */
-void replication_find_copies(const struct replication *self, struct txn *t, struct core_copies *one,
-			     struct core_copies *two);
+void replication_find_copies(const struct replication *self, struct txn *t,
+			     struct gossip_copies *one, struct gossip_copies *two);
 /* Finds the hubs that cosigned the latest checkpoint of a log, and the size that this node
  * cosigned. */
 void replication_find_cosigners(const struct replication *self, const struct known_log *l,
@@ -143,10 +143,10 @@ bool replication_import_frame(struct replication *self, const struct gossip *fra
 void replication_import_evidence(struct replication *self, const struct gossip *evidence);
 /* Passes on the answer of a hub that a USB drive has brought. */
 void replication_import_answer(struct replication *self, const struct gossip *g);
-/* Makes the frame for an FX_SERVE. `gaps` is true if the receiver understands tombstones.
- * Returns false if there is nothing to send. */
+/* Makes the frame for an GOSSIP_DO_SEND_ENTRIES. `gaps` is true if the receiver understands
+ * tombstones. Returns false if there is nothing to send. */
 bool replication_make_frame(struct replication *self, const struct known_log *l, uint32_t log,
-			    const struct core_effect *fx, bool gaps, struct made_frame *out);
+			    const struct gossip_effect *fx, bool gaps, struct made_frame *out);
 /* Signs this node's log at its present size. */
 int replication_sign(struct replication *self, struct fault *f);
 /* Reports a change that did not go through the ledger's shared transaction. */

@@ -46,7 +46,7 @@ void scope_start(struct replication *self)
 	struct txn *t = scope_is_wanted(self) ? txn_begin(self->store, false, &f) : NULL;
 	for (unsigned i = 0; t && i < registry_count(self->registry); i++) {
 		if (has_followed(self, t, registry_member(self->registry, i)->name))
-			core_follow(self->core, i);
+			engine_set(self, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = i });
 	}
 	txn_abort(t);
 }
@@ -69,9 +69,9 @@ static void remember(struct replication *self, const char *member, enum keeping 
 	ledger_commit_soon(self->ledger);
 }
 
-void scope_changed(struct replication *self)
+void scope_changed(struct replication *self, bool is_limited)
 {
-	ledger_set_own_scope(self->ledger, core_is_own(self->core));
+	ledger_set_own_scope(self->ledger, is_limited);
 	remember(self, self->settings->member, self->own->keeps_own_scope ? KEEP : KEEP_NOT);
 	log_line(
 		LOG_NOTE,
@@ -83,7 +83,8 @@ void scope_changed(struct replication *self)
 
 void scope_reload(struct replication *self)
 {
-	core_set_scope(self->core, scope_is_wanted(self));
+	engine_set(self,
+		   (struct gossip_event){ GOSSIP_SET_SCOPE, .is_set = scope_is_wanted(self) });
 	engine_tick(self);
 }
 
@@ -91,7 +92,7 @@ void scope_begin_offline(struct replication *self)
 {
 	if (!scope_is_wanted(self) || self->own->keeps_own_scope)
 		return;
-	core_own_apart(self->core);
+	engine_set(self, (struct gossip_event){ .type = GOSSIP_SET_OFFLINE });
 	engine_tick(self);
 }
 
@@ -128,7 +129,7 @@ static unsigned place_of(const struct replication *self, const struct member *m)
 
 static void keep(struct replication *self, const struct member *m, enum keeping how)
 {
-	core_follow(self->core, place_of(self, m));
+	engine_set(self, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = place_of(self, m) });
 	remember(self, m->name, how);
 	keep_log(self, m->origin);
 	engine_tick(self);
@@ -137,7 +138,7 @@ static void keep(struct replication *self, const struct member *m, enum keeping 
 void scope_add_partner(struct replication *self, const struct member *m)
 {
 	if (!scope_is_wanted(self) || !strcmp(m->name, self->settings->member)
-	    || (core_follows(self->core, place_of(self, m)) && !is_lent(self, m)))
+	    || (gossip_is_partner(self->gossip, place_of(self, m)) && !is_lent(self, m)))
 		return;
 	keep(self, m, KEEP);
 	log_line(LOG_NOTE, "scope own: %s is now a partner, so its log is kept here", m->name);
@@ -145,7 +146,7 @@ void scope_add_partner(struct replication *self, const struct member *m)
 
 void scope_lend(struct replication *self, const struct member *m)
 {
-	if (!scope_is_wanted(self) || core_follows(self->core, place_of(self, m)))
+	if (!scope_is_wanted(self) || gossip_is_partner(self->gossip, place_of(self, m)))
 		return;
 	keep(self, m, KEEP_LENT);
 	log_line(LOG_NOTE,

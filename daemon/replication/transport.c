@@ -9,9 +9,9 @@
 #include "daemon/common/ipc.h"
 #include "daemon/common/log.h"
 #include "daemon/common/seal.h"
-#include "daemon/core/heard.h"
 #include "daemon/replication/internal.h"
 #include "proto/note/secret.h"
+#include "proto/wire/reason.h"
 #include "proto/wire/unpack.h"
 
 /* The links of tracd-net, as tracd knows them: those that are up, and when others ended. */
@@ -94,7 +94,7 @@ static bool is_own_key(const struct transport *t, const uint8_t *key)
 static void send_open(struct replication *self)
 {
 	struct buffer *b = transport_begin(self->transport, IPC_NET_OPEN);
-	write_u8(b, core_is_open(self->core));
+	write_u8(b, gossip_accepts_any_key(self->gossip));
 	child_send(&self->transport->child, b);
 }
 
@@ -108,7 +108,7 @@ static void send_allowed(struct replication *self)
 	for (unsigned i = 0; i < registry_count(self->registry); i++) {
 		const struct member *m = registry_member(self->registry, i);
 
-		if (!core_may_link(self->core, m) || is_own_key(t, m->link_key))
+		if (!gossip_may_connect(self->gossip, m) || is_own_key(t, m->link_key))
 			continue;
 		/* A member that has not learned of its own key change yet uses the previous key. */
 		if (member_had_link_key(m) && !is_own_key(t, m->last_link_key)) {
@@ -118,7 +118,8 @@ static void send_allowed(struct replication *self)
 		write_bytes(b, m->link_key, LINK_KEY_SIZE);
 		count++;
 	}
-	for (unsigned i = 0; i < self->settings->peer_count && core_knows_nobody(self->core); i++) {
+	for (unsigned i = 0;
+	     i < self->settings->peer_count && gossip_accepts_configured_keys(self->gossip); i++) {
 		write_bytes(b, self->settings->peer[i].key, LINK_KEY_SIZE);
 		count++;
 	}
@@ -323,10 +324,10 @@ static void on_message(void *ctx, struct span bytes)
 		link_message(self, &r);
 		break;
 	case IPC_NET_BUSY:
-		engine_link_watched(self, read_u32(&r), EV_LINK_BUSY);
+		engine_link_watched(self, read_u32(&r), GOSSIP_ON_TRAFFIC);
 		break;
 	case IPC_NET_BLOCKED:
-		engine_link_watched(self, read_u32(&r), EV_LINK_BLOCKED);
+		engine_link_watched(self, read_u32(&r), GOSSIP_ON_BLOCKAGE);
 		break;
 	case IPC_NET_JOIN:
 		join_message(self, &r);
@@ -483,7 +484,7 @@ void transport_drop(struct replication *self, uint32_t link, const struct fault 
 	log_line(LOG_NOTE, "connection %u (%s) dropped: %s", link,
 		 replication_link_address(self, link), why->text);
 	g.bye.code = why->code;
-	heard_text_to_send(why, g.bye.text);
+	reason_encode(why, g.bye.text);
 	if (net_links_find(&t->links, link))
 		replication_send(self, link, &g);
 	cut(self, link);

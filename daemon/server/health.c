@@ -127,8 +127,8 @@ static int check_hubs(struct server *self, struct fault *f)
 	const struct member *hub[DIALS_MAX];
 	const int64_t now_ms = clock_wall_ms();
 	char gone[8 * (MEMBER_NAME_MAX + 2)] = "";
-	struct core_counts c;
-	core_counts(replication_core(self->replication), &c);
+	struct gossip_status c;
+	gossip_read_status(replication_gossip(self->replication), &c);
 	const bool is_new = now_ms - runtime_started_ms(self->runtime) < SETTLED_MS;
 	if (keys_member_signer(self->keys) && registry_count(self->registry) == 0)
 		return fault_set(f, FAULT_UNAVAILABLE,
@@ -137,7 +137,7 @@ static int check_hubs(struct server *self, struct fault *f)
 				 "it refuses their connections. To get the log back, add a hub to "
 				 "the \"peers\" setting");
 	/* nobody is known but those in the settings */
-	if (c.links == 0 && registry_count(self->registry) == 0
+	if (c.connections == 0 && registry_count(self->registry) == 0
 	    && !replication_listen_address(self->replication)[0]) {
 		if (self->settings->peer_count == 0)
 			return fault_set(f, FAULT_UNAVAILABLE, "tracd.conf lists no other node");
@@ -149,8 +149,8 @@ static int check_hubs(struct server *self, struct fault *f)
 					   "none of the nodes listed in tracd.conf "
 					   "can be reached");
 	}
-	const unsigned count = core_dials(replication_core(self->replication), hub,
-					  self->settings->hubs_to_dial);
+	const unsigned count = gossip_list_dials(replication_gossip(self->replication), hub,
+						 self->settings->hubs_to_dial);
 	for (unsigned i = 0; i < count && !is_new; i++) {
 		const int64_t heard_ms =
 			later(replication_last_connected_ms(self->replication, hub[i]->link_key),
@@ -171,9 +171,9 @@ static int check_hubs(struct server *self, struct fault *f)
 static int check_vouched(struct server *self, struct fault *f)
 {
 	const int64_t now_ms = clock_wall_ms();
-	struct core_counts c;
-	core_counts(replication_core(self->replication), &c);
-	const unsigned few = c.hubless_ms || !registry_cosigners(self->registry)
+	struct gossip_status c;
+	gossip_read_status(replication_gossip(self->replication), &c);
+	const unsigned few = c.serverless_since_ms || !registry_cosigners(self->registry)
 				     ? 0
 				     : replication_count_undersigned(self->replication);
 	if (!few)

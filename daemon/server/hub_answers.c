@@ -481,17 +481,18 @@ static void queue_evaluation(struct answer *a, const struct member *asker)
 
 /* --- questions --- */
 
-static void begin_answer(struct server *self, const struct core_link *l, const struct gossip *ask)
+static void begin_answer(struct server *self, const struct gossip_connection *l,
+			 const struct gossip *ask)
 {
 	struct answer *a = malloc(sizeof *a);
 	if (!a) {
-		send_busy(self, l->link, ask->ask.nonce);
+		send_busy(self, l->id, ask->ask.nonce);
 		return;
 	}
 	*a = (struct answer){
 		.next = self->hub_work->first,
 		.server = self,
-		.link = l->link,
+		.link = l->id,
 		.nonce = ask->ask.nonce,
 		.member = (unsigned)(l->member - registry_member(self->registry, 0)),
 		.knows_compact = l->level >= LEVEL_COMPACT,
@@ -504,7 +505,8 @@ static void begin_answer(struct server *self, const struct core_link *l, const s
 	a->request = unpack(&trac__request__descriptor, ask->ask.body, UNPACK_STRICT, &a->fault);
 	a->reply.has_members_size = a->reply.has_your_size = true;
 	a->reply.members_size = registry_size(self->registry);
-	a->reply.your_size = core_seen(replication_core(self->replication), &l->member->log);
+	a->reply.your_size = gossip_seen_size(replication_gossip(self->replication),
+					      &l->member->log);
 	if (a->request && a->request->body_case == TRAC__REQUEST__BODY_LOOKUP && a->knows_compact)
 		add_signed_sizes(a);
 	if (is_evaluation(a)) {
@@ -522,11 +524,11 @@ static void begin_answer(struct server *self, const struct core_link *l, const s
 
 void hub_answers_take(struct server *self, uint32_t link, const struct gossip *ask)
 {
-	const struct member *asker = NULL;
 	const int64_t began_us = clock_work_us();
-	struct core_link l;
-	for (unsigned i = 0; !asker && core_link(replication_core(self->replication), i, &l); i++)
-		asker = l.link == link ? l.member : NULL;
+	struct gossip_connection l;
+	const bool is_open = gossip_find_connection(replication_gossip(self->replication), link,
+						    &l);
+	const struct member *asker = is_open ? l.member : NULL;
 	if (!self->hub_work && (self->hub_work = calloc(1, sizeof *self->hub_work)))
 		job_init(&self->hub_work->expiry, self->runtime, "drop unfetched answers", expire,
 			 self->hub_work);

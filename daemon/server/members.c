@@ -119,10 +119,12 @@ out:
 }
 
 /* Finds a connection with that member whose hello message has arrived. */
-static bool find_link(const struct server *self, const struct member *m, struct core_link *out)
+static bool find_link(const struct server *self, const struct member *m,
+		      struct gossip_connection *out)
 {
-	for (unsigned i = 0; m && core_link(replication_core(self->replication), i, out); i++) {
-		if (out->greeted && out->member == m)
+	for (unsigned i = 0;
+	     m && gossip_read_connection(replication_gossip(self->replication), i, out); i++) {
+		if (out->is_ready && out->member == m)
 			return true;
 	}
 	return false;
@@ -131,8 +133,8 @@ static bool find_link(const struct server *self, const struct member *m, struct 
 /* A connection to a workshop is of no use unless that workshop follows this node's log. */
 static void check_followed(const struct server *self, const struct member *m, Trac__Dial *out)
 {
-	struct core_link l;
-	if (find_link(self, m, &l) && !l.follows_us)
+	struct gossip_connection l;
+	if (find_link(self, m, &l) && !l.follows_own_log)
 		out->why = (char *)FAULT_WORDS(
 			"that workshop is connected, but has not made this one its peer. Ask it to "
 			"run trac join --peer with the name of this workshop");
@@ -145,7 +147,7 @@ static bool fill_incoming(const struct server *self, unsigned item, Trac__Dial *
 	static char key[DIALS_MAX][2 * LINK_KEY_SIZE + 1];
 	const struct peer_address *p = &self->settings->peer[item];
 	const struct member *m = registry_by_link_key(self->registry, p->key);
-	struct core_link l;
+	struct gossip_connection l;
 	if (*p->address || !m || !member_may_link(m) || m->role != TRAC__ROLE__WORKSHOP
 	    || self->settings->role != TRAC__ROLE__WORKSHOP)
 		return false;
@@ -155,7 +157,7 @@ static bool fill_incoming(const struct server *self, unsigned item, Trac__Dial *
 	out->member = (char *)m->name;
 	SET(out, linked, find_link(self, m, &l));
 	if (out->linked)
-		SET(out, since_ms, clock_wall_ms() - (clock_mono_ms() - l.since_ms));
+		SET(out, since_ms, clock_wall_ms() - (clock_mono_ms() - l.opened_ms));
 	else
 		out->why = (char *)FAULT_WORDS(
 			"that workshop has not connected. Check that it runs, that it has added the "
@@ -201,22 +203,23 @@ void answer_peers(struct server *self, const Trac__Request *request, struct buff
 	Trac__PeersReply p = TRAC__PEERS_REPLY__INIT;
 	int64_t wall = clock_wall_ms(), mono = clock_mono_ms();
 	Trac__Dial dial[DIALS_ROOM], *dials[DIALS_ROOM];
-	struct core_link l;
+	struct gossip_connection l;
 	(void)request;
-	for (unsigned i = 0; i < LINKS_MAX && core_link(replication_core(self->replication), i, &l);
+	for (unsigned i = 0;
+	     i < LINKS_MAX && gossip_read_connection(replication_gossip(self->replication), i, &l);
 	     i++) {
 		Trac__Peer *q = pointer[p.n_peer++] = &row[i];
 
 		trac__peer__init(q);
-		q->address = (char *)replication_link_address(self->replication, l.link);
+		q->address = (char *)replication_link_address(self->replication, l.id);
 		q->member = l.member ? (char *)l.member->name : NULL;
-		q->state = l.greeted ? (char *)"greeted" : (char *)"connecting";
-		SET(q, inbound, l.inbound);
-		SET(q, since_ms, wall - (mono - l.since_ms));
-		SET(q, frames_in, l.frames_in);
-		SET(q, frames_out, l.frames_out);
-		SET(q, faults, l.faults);
-		fault[i] = l.last_fault;
+		q->state = l.is_ready ? (char *)"greeted" : (char *)"connecting";
+		SET(q, inbound, l.is_inbound);
+		SET(q, since_ms, wall - (mono - l.opened_ms));
+		SET(q, frames_in, l.traffic.frames_in);
+		SET(q, frames_out, l.traffic.frames_out);
+		SET(q, faults, l.traffic.errors);
+		fault[i] = l.traffic.last_error;
 		q->last_fault = fault[i].text;
 		SET(q, last_fault_parts, reply_parts(&fault[i]));
 	}

@@ -106,14 +106,14 @@ void answer_evidence(struct server *self, const Trac__Request *request, struct b
 static void recovery_fill(struct server *self, Trac__Recovery *out, struct checkpoint *head)
 {
 	const struct member *m = registry_by_name(self->registry, self->settings->member);
-	struct core_counts c;
+	struct gossip_status c;
 	struct fault f;
-	core_counts(replication_core(self->replication), &c);
-	SET(out, quarantine, c.quarantine || ledger_own_log(self->ledger)->is_suspect);
-	SET(out, forked, c.forked);
+	gossip_read_status(replication_gossip(self->replication), &c);
+	SET(out, quarantine, c.is_quarantined || ledger_own_log(self->ledger)->is_suspect);
+	SET(out, forked, c.is_forked);
 	SET(out, waiting, ledger_count_held(self->ledger));
-	SET(out, answers, c.answers);
-	SET(out, answers_due, c.answers_due);
+	SET(out, answers, c.reported);
+	SET(out, answers_due, c.configured);
 	SET(out, known, c.own_known);
 	SET(out, epoch, m ? m->epoch : 1);
 	SET(out, keys_wait, !ledger_may_sign(self->ledger));
@@ -156,7 +156,7 @@ static bool log_is_due(const struct server *self, struct txn *t, uint32_t log)
 	if (!ledger_own_log(self->ledger)->keeps_own_scope || !log_origin(t, log, origin))
 		return true;
 	log_id_of(origin, &id);
-	return core_wants(replication_core(self->replication), &id);
+	return gossip_wants_log(replication_gossip(self->replication), &id);
 }
 
 static void count_entries(struct server *self, Trac__StatusReply *s)
@@ -231,19 +231,20 @@ static void name_large(struct server *self, struct large_devices *out, Trac__Sta
 
 /* What was said on a link, unless hubs have signed that they held more. Both times are since
  * 1970. */
-static struct core_copies best_copies(struct core_copies linked, const struct core_copies *signed_)
+static struct gossip_copies best_copies(struct gossip_copies linked,
+					const struct gossip_copies *signed_)
 {
-	if (linked.said_ms)
-		linked.said_ms += clock_wall_ms() - clock_mono_ms();
+	if (linked.reported_ms)
+		linked.reported_ms += clock_wall_ms() - clock_mono_ms();
 	return signed_->held > linked.held ? *signed_ : linked;
 }
 
 /* Own entries that others hold: by what they said on links, and by the lines of hubs, which come on
  * a USB drive, too, and stay in the store. */
-static void count_copies(const struct server *self, const struct core_counts *counts,
+static void count_copies(const struct server *self, const struct gossip_status *counts,
 			 Trac__StatusReply *s)
 {
-	struct core_copies one, two;
+	struct gossip_copies one, two;
 	struct fault f;
 	struct txn *t = txn_begin(ledger_store(self->ledger), false, &f);
 	if (!t)
@@ -252,24 +253,25 @@ static void count_copies(const struct server *self, const struct core_counts *co
 	if (head_copied(t, ledger_own_log(self->ledger)->number) > two.held) {
 		two.held = head_copied(t, ledger_own_log(self->ledger)->number);
 		/* or later */
-		two.said_ms = answer_recorded_ms(t, ledger_own_log(self->ledger)->number, two.held);
+		two.reported_ms = answer_recorded_ms(t, ledger_own_log(self->ledger)->number,
+						     two.held);
 	}
-	one = best_copies(counts->delivered, &one);
+	one = best_copies(counts->at_one_member, &one);
 	two = best_copies(counts->at_two_hubs, &two);
-	if (counts->met || one.held)
+	if (counts->has_met_peer || one.held)
 		SET(s, delivered, one.held);
-	SET(s, delivered_said_ms, one.said_ms);
-	s->has_delivered_said_ms = one.held > 0 && one.said_ms > 0;
+	SET(s, delivered_said_ms, one.reported_ms);
+	s->has_delivered_said_ms = one.held > 0 && one.reported_ms > 0;
 	SET(s, at_two_hubs, two.held);
-	SET(s, two_hubs_said_ms, two.said_ms);
-	s->has_two_hubs_said_ms = two.held > 0 && two.said_ms > 0;
+	SET(s, two_hubs_said_ms, two.reported_ms);
+	s->has_two_hubs_said_ms = two.held > 0 && two.reported_ms > 0;
 	SET(s, two_hubs_ms, answer_recorded_ms(t, ledger_own_log(self->ledger)->number, two.held));
 	s->has_two_hubs_ms = s->two_hubs_ms > 0;
 	txn_abort(t);
-	SET(s, sent, counts->sent);
-	SET(s, nodes, counts->nodes);
-	SET(s, no_hub_ms, counts->hubless_ms + clock_wall_ms() - clock_mono_ms());
-	s->has_no_hub_ms = counts->hubless_ms > 0;
+	SET(s, sent, counts->own_sent);
+	SET(s, nodes, counts->peers);
+	SET(s, no_hub_ms, counts->serverless_since_ms + clock_wall_ms() - clock_mono_ms());
+	s->has_no_hub_ms = counts->serverless_since_ms > 0;
 }
 
 void answer_status(struct server *self, const Trac__Request *request, struct buffer *b)
@@ -283,23 +285,23 @@ void answer_status(struct server *self, const Trac__Request *request, struct buf
 	uint8_t key[LINK_KEY_SIZE];
 	Trac__Recovery recovery = TRAC__RECOVERY__INIT;
 	struct large_devices large;
-	struct core_counts counts;
+	struct gossip_status counts;
 	struct checkpoint head;
 	struct fault f;
 	(void)request;
 	server_check_health(self); /* who has just made a copy looks whether all is well */
-	core_counts(replication_core(self->replication), &counts);
+	gossip_read_status(replication_gossip(self->replication), &counts);
 	s.network = (char *)self->settings->network;
 	s.member = (char *)self->settings->member;
 	SET(&s, role, self->settings->role);
 	s.version = (char *)TRAC_VERSION;
 	SET(&s, own_size, ledger_own_log(self->ledger)->size);
-	SET(&s, published_size, core_published(replication_core(self->replication)));
+	SET(&s, published_size, gossip_signed_size(replication_gossip(self->replication)));
 	count_copies(self, &counts, &s);
 	SET(&s, own_scope, ledger_own_log(self->ledger)->keeps_own_scope);
 	count_entries(self, &s);
 	name_large(self, &large, &s);
-	SET(&s, links, counts.links);
+	SET(&s, links, counts.connections);
 	SET(&s, members_size, registry_size(self->registry));
 	SET(&s, revoked, replication_is_revoked(self->replication));
 	SET(&s, admitted, ledger_is_admitted(self->ledger) && !s.revoked);
@@ -380,7 +382,7 @@ static void machine(struct server *self, struct buffer *b)
 }
 
 static void write_counters(struct server *self, struct buffer *b, bool openmetrics,
-			   const struct core_counts *c)
+			   const struct gossip_status *c)
 {
 	const char *end = openmetrics ? "" : "_total";
 	const struct {
@@ -389,15 +391,16 @@ static void write_counters(struct server *self, struct buffer *b, bool openmetri
 	} counter[] = {
 		{ "tracd_net_restarts", "Restarts of the transport process.",
 		  replication_count_restarts(self->replication) },
-		{ "tracd_messages_in", "Gossip messages received.", c->messages_in },
-		{ "tracd_messages_out", "Gossip messages sent.", c->messages_out },
+		{ "tracd_messages_in", "Gossip messages received.", c->counters.messages_in },
+		{ "tracd_messages_out", "Gossip messages sent.", c->counters.messages_out },
 		{ "tracd_frames_taken", "Batches of entries received, verified and stored.",
-		  c->frames_taken },
-		{ "tracd_frames_served", "Batches of entries sent to peers.", c->frames_served },
+		  c->counters.frames_in },
+		{ "tracd_frames_served", "Batches of entries sent to peers.",
+		  c->counters.frames_out },
 		{ "tracd_heads_taken", "Checkpoints received, verified and stored.",
-		  c->heads_taken },
+		  c->counters.checkpoints_in },
 		{ "tracd_rejected", "Checkpoints and batches of entries that failed verification.",
-		  c->rejected },
+		  c->counters.invalid },
 		{ "tracd_cosigned", "Checkpoints of other logs cosigned.",
 		  ledger_cosignatures(self->ledger) },
 	};
@@ -425,7 +428,7 @@ static void write_alerts_by_cause(const struct alerts *a, struct buffer *b)
 
 void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 {
-	struct core_counts c;
+	struct gossip_status c;
 	uint64_t entries = 0, forked = 0;
 	struct fault f;
 	struct txn *t = txn_begin(ledger_store(self->ledger), false, &f);
@@ -442,26 +445,26 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 		      watch_count(t, WATCH_ALARM, ""));
 	}
 	txn_abort(t);
-	core_counts(replication_core(self->replication), &c);
+	gossip_read_status(replication_gossip(self->replication), &c);
 	server_check_health(self);
 	gauge(b, "tracd_own_entries", "Entries in the log of this node.",
 	      ledger_own_log(self->ledger)->size);
 	gauge(b, "tracd_published_entries", "Entries in the log of this node that are signed.",
-	      core_published(replication_core(self->replication)));
+	      gossip_signed_size(replication_gossip(self->replication)));
 	gauge(b, "tracd_entries", "Entries stored, in all logs.", entries);
 	gauge(b, "tracd_missing_entries",
 	      "Entries that signed checkpoints announce but this node "
 	      "has not received.",
 	      c.missing);
 	gauge(b, "tracd_members", "Members of the network.", registry_count(self->registry));
-	gauge(b, "tracd_links", "Open connections to peers.", c.links);
+	gauge(b, "tracd_links", "Open connections to peers.", c.connections);
 	gauge(b, "tracd_alerts", "Alerts that need action from the administrator.",
 	      runtime_alerts(self->runtime)->count);
 	write_alerts_by_cause(runtime_alerts(self->runtime), b);
 	gauge(b, "tracd_quarantine",
 	      "1 while this node is in quarantine and signs nothing, "
 	      "otherwise 0.",
-	      ledger_own_log(self->ledger)->is_suspect || c.quarantine);
+	      ledger_own_log(self->ledger)->is_suspect || c.is_quarantined);
 	gauge(b, "tracd_waiting_entries",
 	      "Recorded entries that wait for the end of the "
 	      "quarantine.",

@@ -112,7 +112,7 @@ static void sync_begin(struct server *self, const Trac__SyncRequest *q, struct b
 		reply_refusal(&f, b);
 		return;
 	}
-	published = core_published(replication_core(self->replication));
+	published = gossip_signed_size(replication_gossip(self->replication));
 	usb_name_file(self->usb, name);
 	body.name = name;
 	SET(&body, sheet, data_of((struct span){ segment->data, segment->used }));
@@ -125,7 +125,8 @@ static void sync_begin(struct server *self, const Trac__SyncRequest *q, struct b
 	SET(&body, stick, drive);
 	SET(&body, quarantine, usb_must_keep_file(self->usb));
 	SET(&body, confirmed, drive != 0);
-	SET(&body, cosigns, core_may_cosign(replication_core(self->replication), clock_mono_ms()));
+	SET(&body, cosigns,
+	    gossip_may_cosign(replication_gossip(self->replication), clock_mono_ms()));
 	SET(&body, alone, keys_cosigner(self->keys) && !body.cosigns && !body.quarantine);
 	reply_body(TRAC__REPLY__BODY_SYNC, &body, b);
 }

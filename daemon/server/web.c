@@ -134,17 +134,18 @@ static void answer_begin(struct web_answer *a)
 static unsigned write_ready(struct server *self, struct buffer *b)
 {
 	struct fault why;
-	struct core_counts c;
+	struct gossip_status c;
 	if (ledger_is_standalone(self->ledger)) {
 		write_format(b, "ok: this workshop is standalone, and needs no connection\n");
 		return 200;
 	}
-	core_counts(replication_core(self->replication), &c);
-	if (c.links == 0 && replication_explain_isolation(self->replication, &why)) {
+	gossip_read_status(replication_gossip(self->replication), &c);
+	if (c.connections == 0 && replication_explain_isolation(self->replication, &why)) {
 		write_format(b, "no connection: %s\n", why.text);
 		return 503;
 	}
-	write_format(b, c.links ? "ok\n" : "ok: no connection yet, others connect to this node\n");
+	write_format(b, c.connections ? "ok\n"
+				      : "ok: no connection yet, others connect to this node\n");
 	return 200;
 }
 

@@ -173,7 +173,7 @@ static unsigned is_sure(const struct server *self, struct fault *f)
 	if (replication_check_cosigner(self->replication, f) < 0)
 		return 503;
 	if (!ledger_own_log(self->ledger)->is_suspect
-	    && core_may_cosign(replication_core(self->replication), clock_mono_ms()))
+	    && gossip_may_cosign(replication_gossip(self->replication), clock_mono_ms()))
 		return 200;
 	fault_set(f, FAULT_UNAVAILABLE,
 		  "this hub cannot add its signature to other logs yet. Its "

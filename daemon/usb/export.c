@@ -20,7 +20,7 @@ static bool has_room(struct giving *g)
 static void give_frames(struct giving *g, struct known_log *l, const struct log_size *theirs,
 			uint64_t size)
 {
-	struct core_effect fx = { .type = FX_SERVE, .log = theirs->log };
+	struct gossip_effect fx = { .type = GOSSIP_DO_SEND_ENTRIES, .log = theirs->log };
 	struct made_frame frame;
 	while (g->at.start < size && has_room(g)) {
 		/* first what lacks of the head that they have */

@@ -9,7 +9,7 @@ static bool read_state(struct usb *self, const struct log_id *id, struct known_l
 		       struct log_state *s)
 {
 	struct fault f;
-	if (!core_wants(replication_core(self->replication), id)
+	if (!gossip_wants_log(replication_gossip(self->replication), id)
 	    || ledger_write_log(self->ledger, id, l, &f) <= 0)
 		return false;
 	log_state(l->txn, l->number, s);
@@ -64,8 +64,6 @@ static void take_head(struct usb *self, const struct log_id *log, struct span no
 	}
 	if (!read_state(self, log, &l, &s) || !is_news(self, &l, &s, &h))
 		return;
-	if (same_log(log, &self->own->id))
-		core_weigh(replication_core(self->replication), h.c.size);
 	out->again |= !replication_import_head(self->replication, log, &h);
 }
 
@@ -122,7 +120,7 @@ static void take_message(struct usb *self, const struct buffer *body, struct spa
 	else if (box.msg.type == GOSSIP_FRAME)
 		take_frame(self, &box.msg, out);
 	else if (box.msg.type == GOSSIP_EVIDENCE
-		 && core_wants(replication_core(self->replication), &box.msg.evidence.log))
+		 && gossip_wants_log(replication_gossip(self->replication), &box.msg.evidence.log))
 		replication_import_evidence(self->replication, &box.msg);
 	else if (box.msg.type == GOSSIP_LETTER)
 		take_relay(self, &box.msg);

@@ -8,7 +8,7 @@
  *  2. The node's summary segment asks hubs with that number what they know of its log. A hub
  *     answers with a signed note (proto/note/seen.h).
  *  3. The node signs once if the USB drive still has the number, and a hub has answered it and
- *     knows exactly what this node signed last (daemon/core/apart.h). trac takes the number off the
+ *     knows exactly what this node signed last (proto/note/apart.h). trac takes the number off the
  *     USB drive before, and leaves another one after.
  *
  * So a home put back from an image of the whole machine finds another number on the USB drive, or
@@ -24,8 +24,8 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
-#include "daemon/core/apart.h"
 #include "daemon/usb/internal.h"
+#include "proto/note/apart.h"
 #include "proto/note/seen.h"
 #include "store/files/folder.h"
 #include "store/log/evidence.h"
@@ -146,7 +146,7 @@ static bool may_answer(const struct registry *r, const struct member *m)
 static bool is_up_to_date(const struct usb *self)
 {
 	if (!keys_member_signer(self->keys))
-		return core_may_cosign(replication_core(self->replication), clock_mono_ms());
+		return gossip_may_cosign(replication_gossip(self->replication), clock_mono_ms());
 	return !self->own->is_suspect
 	       && may_answer(self->registry,
 			     registry_by_name(self->registry, self->settings->member));
@@ -240,7 +240,9 @@ int usb_sign(struct usb *self, uint64_t *drive, const struct span *word, unsigne
 	if (a.stick != a.number)
 		*drive = 0;
 	ledger_settle(self->ledger);
-	a.settled = is_sound(self) && core_may_sign_apart(replication_core(self->replication));
+	struct gossip_decision decision;
+	gossip_decide_signing(replication_gossip(self->replication), &decision);
+	a.settled = is_sound(self) && decision.verdict == GOSSIP_SIGN_OFFLINE_ONLY;
 	a.fence = signed_last(self, &a.head, NULL);
 	const enum apart_word why = apart_judge(&a);
 	if (why == APART_OTHER)

@@ -20,9 +20,9 @@
 
 bool usb_must_keep_file(const struct usb *self)
 {
-	struct core_counts c;
-	core_counts(replication_core(self->replication), &c);
-	return self->own->is_suspect || c.quarantine;
+	struct gossip_status c;
+	gossip_read_status(replication_gossip(self->replication), &c);
+	return self->own->is_suspect || c.is_quarantined;
 }
 
 bool drive_may_list(const struct usb *self, const struct log_id *id)
@@ -61,8 +61,8 @@ static bool read_size(struct usb *self, const struct log_id *id, struct log_size
 	struct log_state s = { 0 };
 	struct known_log l;
 	uint64_t cosigned;
-	if (!core_wants(replication_core(self->replication), id) || !drive_may_list(self, id)
-	    || !ledger_read_log(self->ledger, id, &l))
+	if (!gossip_wants_log(replication_gossip(self->replication), id)
+	    || !drive_may_list(self, id) || !ledger_read_log(self->ledger, id, &l))
 		return false;
 	*out = (struct log_size){ .log = *id };
 	if (l.number) {

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 struct chunk;
 
@@ -47,6 +48,13 @@ static inline void *arena_alloc(struct arena *a, size_t size)
 	a->at += size;
 	a->left -= size;
 	return at;
+}
+
+/* The same, filled with zeros. */
+static inline void *arena_calloc(struct arena *a, size_t size)
+{
+	void *at = arena_alloc(a, size);
+	return at ? memset(at, 0, size) : NULL;
 }
 
 #endif

@@ -22,3 +22,16 @@ bool array_grow(void *array, unsigned *room, size_t item_size)
 	*room = more;
 	return true;
 }
+
+bool array_extend(void *array, unsigned *count, unsigned new_count, size_t item_size)
+{
+	char *items;
+	memcpy(&items, array, sizeof items);
+	items = reallocarray(items, new_count, item_size);
+	if (!items)
+		return false;
+	memset(items + *count * item_size, 0, (new_count - *count) * item_size);
+	memcpy(array, &items, sizeof items);
+	*count = new_count;
+	return true;
+}

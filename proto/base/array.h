@@ -13,4 +13,11 @@
 /* Doubles the room. array: the address of the pointer. */
 bool array_grow(void *array, unsigned *room, size_t item_size);
 
+/* Extends an array of `count` items to `new_count` items, unless it is that long already. The new
+ * items are zero. Returns false, and changes nothing, if memory is short. */
+#define ARRAY_EXTEND(array, count, new_count) \
+	((new_count) <= (count) || array_extend(&(array), &(count), new_count, sizeof *(array)))
+
+bool array_extend(void *array, unsigned *count, unsigned new_count, size_t item_size);
+
 #endif

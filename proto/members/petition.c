@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "proto/members/request.h"
+#include "proto/wire/reason.h"
 
 #define DAY_MS (INT64_C(24) * 3600 * 1000)
 
@@ -35,10 +36,7 @@ static int judge(const struct registry *r, const struct petition *p, int64_t now
 	    registry_check(r, (struct span){ statement->data, statement->used }, f))
 		return -1;
 	if (admitted_lately(r, p->hub, now_ms) >= PETITIONS_A_DAY)
-		return fault_set(f, FAULT_BUSY, "hub \"%s\" has reached its limit of %d admissions "
-				 "in 24 hours. The hub will retry later, or the authority's "
-				 "administrator can admit the workshop from its request", p->hub,
-				 PETITIONS_A_DAY);
+		return reason_set(f, REFUSAL_HUB_LIMIT, p->hub, PETITIONS_A_DAY);
 	return 0;
 }
 

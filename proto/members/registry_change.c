@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "proto/members/member.h"
+#include "proto/wire/reason.h"
 #include "proto/wire/unpack.h"
 
 /* Finds the owner of a cosigning key. Two hubs must not share one, because it would count twice. */
@@ -29,9 +30,7 @@ static int check_new(const struct registry *r, const struct member *m, struct fa
 		return fault_set(f, FAULT_LIMIT, "the network has %d members, which is the limit, "
 				 "so \"%s\" cannot be admitted", MEMBERS_MAX, m->name);
 	if (registry_find(r, BY_NAME, m->name))
-		return fault_set(f, FAULT_INPUT, "there is already a member named \"%s\". Choose "
-				 "another name (member in tracd.conf). If you are reinstalling "
-				 "that member, restore its keys with trac restore", m->name);
+		return reason_set(f, REFUSAL_NAME_TAKEN, m->name);
 	if (check_keys_free(r, m, f))
 		return -1;
 	other = m->cosigns ? find_cosign_key(r, m->cosign_key) : NULL;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/members/request.h"
+#include "proto/wire/reason.h"
 
 /* Compares prefixes: only overseas départements have three digits. */
 static bool is_in(const char *commune, const char *department)
@@ -85,10 +86,8 @@ int check_petition(const struct registry *r, const Trac__Admit *admit, struct ch
 		return fault_set(f, FAULT_REFUSED, "hub \"%s\" cannot admit \"%s\", which is not a "
 				 "workshop. Only the authority can", hub->name, m->name);
 	if (!member_may_admit(hub, m->commune))
-		return fault_set(f, FAULT_REFUSED, "hub \"%s\" cannot admit \"%s\": commune %s is "
-				 "outside the regions delegated to that hub. Send the request to "
-				 "the authority",
-				 hub->name, m->name, m->commune[0] ? m->commune : "unknown");
+		return reason_set(f, REFUSAL_REGION, hub->name, m->name,
+				  m->commune[0] ? m->commune : "unknown");
 	if (admit->signature.len != SIGNATURE_SIZE ||
 	    petition_check(r->network, hub, m, admit->signature.data, f))
 		return fault_set(f, FAULT_UNPROVED, "the admission request for \"%s\" is not "

@@ -10,7 +10,7 @@
  *	store <32 hex digits of the store's id>
  *
  * A snapshot of a virtual machine also restores an old fence. Only the greeting of a peer reveals
- * that (daemon/core/quarantine.c).
+ * that (daemon/gossip/own_log.h).
  */
 #ifndef TRAC_NOTE_FENCE_H
 #define TRAC_NOTE_FENCE_H

@@ -1,5 +1,5 @@
 /*
- * What a node in quarantine (daemon/core/core.h) keeps of its own log: the log aside,
+ * What a node in quarantine (daemon/gossip/own_log.h) keeps of its own log: the log aside,
  * "<network>/<member>/aside", which is never signed or sent, and a mark that the own log is in
  * doubt. Entries are moved there and back in slices. After a crash some may be in both logs; the
  * next move recognises them by their event id and does not repeat them.

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The pure layers (proto/ and daemon/core/) use no clock, files, network or random
+# The pure layers (proto/ and daemon/gossip/) use no clock, files, network or random
 # numbers: undefined symbols in their libraries must be in the list below. Also,
 # no symbol may be defined in two libraries, because the linker would silently
 # take the first.
@@ -27,7 +27,7 @@ crypto_(shorthash|auth_hmacsha256)
 crypto_sign_(detached|verify_detached|seed_keypair|ed25519_(detached|verify_detached|seed_keypair))
 '
 libraries=()
-for layer in wire log life core; do
+for layer in wire log life gossip; do
 	library=lib$layer.a
 	[ -f "$library" ] || { tell "$root/$library" "not there: build it first"; exit 1; }
 	libraries+=("$library")

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 
 mapfile -t process < <(files_named '*.c' '*.h' | grep '^daemon/' |
-	grep -vE '^daemon/(core|net|http|pages|common)/')
+	grep -vE '^daemon/(gossip|replica|net|http|pages|common)/')
 mapfile -t subsystems < <(printf '%s\n' "${process[@]}" | grep '^daemon/.*/')
 mapfile -t headers < <(printf '%s\n' "${process[@]}" | grep '\.h$')
 [ ${#subsystems[@]} -gt 0 ] || { tell daemon "no subsystem was found"; exit 1; }

@@ -70,7 +70,7 @@ bool aside_sign(struct node *n, const struct checkpoint *c)
 	return !dies(n);
 }
 
-/* --- the effects FX_ASIDE and FX_RESUME --- */
+/* --- the effects GOSSIP_DO_HOLD and GOSSIP_DO_RESUME --- */
 
 static bool move(struct node *n, struct ram_log *to, const struct ram_log *from, uint64_t first)
 {

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "daemon/core/state.h"
 #include "tests/sim/world.h"
 
 /* --- what each author has published --- */
@@ -123,54 +122,12 @@ static void check_heads(struct node *n, unsigned log)
 			   world_log_name(n->world, log));
 }
 
-/* --- tables of the core --- */
-
-static void check_links(struct node *n, uint32_t *live)
-{
-	const struct core *c = n->core;
-
-	for (unsigned i = 0; i < c->links.count; i++) {
-		const struct link *l = c->links.item[i];
-		unsigned owed = 0;
-
-		if (l->rows > c->logs.count)
-			world_fail(n->world, n, "a link knows more logs than there are");
-		for (uint32_t row = 0; row < l->rows; row++)
-			owed += l->owed[row];
-		if (owed != l->owed_count)
-			world_fail(n->world, n, "heads owed are counted wrongly");
-		for (unsigned k = 0; k < WANTS_MAX; k++) {
-			if (l->slot[k].used && l->slot[k].live)
-				live[l->slot[k].row]++;
-		}
-	}
-}
-
-static void check_core(struct node *n)
-{
-	const struct core *c = n->core;
-	uint32_t live[4096] = { 0 };
-
-	if (c->links.count > LINKS_MAX || c->logs.count > 2 * (registry_count(n->registry) + 2))
-		world_fail(n->world, n, "a table is over its bound");
-	if (c->logs.count > sizeof live / sizeof *live)
-		return;
-	check_links(n, live);
-	for (uint32_t row = 0; row < c->logs.count; row++) {
-		const struct log_row *g = &c->logs.row[row];
-
-		if (g->live != live[row])
-			world_fail(n->world, n, "frames in flight are counted wrongly");
-		if (g->next > g->target && g->next > g->held)
-			world_fail(n->world, n, "asks for entries behind its target");
-		if (g->span < 1 || g->span > FRAME_ENTRIES_MAX)
-			world_fail(n->world, n, "asks for frames of %" PRIu32 " entries", g->span);
-	}
-}
-
 void check_node(struct node *n)
 {
-	check_core(n);
+	const char *defect = gossip_find_defect(n->core);
+
+	if (defect)
+		world_fail(n->world, n, "%s", defect);
 	/* a step changes few logs: check those each time, and all logs every 64 steps */
 	if (n->pending_count == 0 && n->world->steps % 64 != 0)
 		return;
@@ -219,7 +176,7 @@ bool check_equal(struct world *w, char *why, size_t room)
 		if (!is_correct(n))
 			continue;
 		for (unsigned log = 1; log <= w->count; log++) {
-			if (core_wants(n->core, &w->log_id[log]) &&
+			if (gossip_wants_log(n->core, &w->log_id[log]) &&
 			    !check_log(w, n, log, why, room))
 				return false;
 		}

@@ -111,14 +111,14 @@ void cosign_taken(struct node *n, unsigned log, const struct checkpoint *c, stru
 	set_lines(&n->log[log], c, kept);
 }
 
-void cosign_state(const struct node *n, unsigned log, struct core_event *ev)
+void cosign_state(const struct node *n, unsigned log, struct gossip_event *ev)
 {
 	const struct ram_log *l = &n->log[log];
 	struct note note;
 	struct fault f;
 
 	if (l->head[RAM_SEEN].note && note_parse(&note, note_of(&l->head[RAM_SEEN]), &f) == 0)
-		ev->state.vouched = cosign_marks(&note, n->registry);
+		ev->state.cosigners = cosign_marks(&note, n->registry);
 	ev->state.cosigned = l->cosigned.size;
 }
 
@@ -147,7 +147,7 @@ static void put_line(struct node *n, unsigned log, const struct checkpoint *c, i
 	buffer_clear(&kept);
 }
 
-void cosign_perform(struct node *n, const struct core_effect *x)
+void cosign_perform(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
 	struct ram_log *l = &n->log[log];
@@ -175,7 +175,7 @@ void cosign_perform(struct node *n, const struct core_effect *x)
 	}
 	world_say(n->world, n, "cosigns %s at %" PRIu64, world_log_name(n->world, log), c.size);
 	put_line(n, log, &c, time_s);
-	node_result(n, EV_LOG, 0, log, NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, log, NULL);
 }
 
 uint64_t cosign_sum(const struct node *n)

@@ -36,7 +36,7 @@ static bool keep(struct node *n, unsigned log, const struct fork_evidence *e)
 	buffer_clear(&b);
 	world_say(n->world, n, "knows that %s is forked below %" PRIu64 ", %" PRIu64 " are common",
 		  world_log_name(n->world, log), e->small.head.size, e->common);
-	node_result(n, EV_LOG, 0, log, NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, log, NULL);
 	fork_follow(n, log);
 	return true;
 }
@@ -61,7 +61,7 @@ void fork_follow(struct node *n, unsigned log)
 		return;
 	ram_head_set(branch, RAM_TARGET, &other->head, other->note);
 	ram_head_set(branch, RAM_SEEN, &other->head, other->note);
-	node_result(n, EV_LOG, 0, world_branch(n->world, log), NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, world_branch(n->world, log), NULL);
 }
 
 /* What is stored of a log, for the rules. Its pointers are valid until the log changes. */
@@ -94,7 +94,7 @@ static void read_held(const struct node *n, unsigned log, struct held *h)
 
 static void stale(struct node *n, uint32_t link, unsigned log, bool contradicts)
 {
-	node_result(n, EV_STALE, link, log, NULL);
+	node_result(n, GOSSIP_ON_UNUSED, link, log, NULL);
 	n->pending[n->pending_count - 1].forked = contradicts;
 }
 
@@ -107,7 +107,7 @@ static void tell_found(struct node *n, uint32_t link, unsigned log)
 
 	read_held(n, log, &h);
 	if (fork_is_parted(&h.view, &from, &to)) {
-		node_result(n, EV_FORKED, link, log, NULL);
+		node_result(n, GOSSIP_ON_FORK, link, log, NULL);
 		n->pending[n->pending_count - 1].from = from;
 		n->pending[n->pending_count - 1].to = to;
 	}
@@ -119,31 +119,31 @@ static void turn(struct node *n, unsigned log, bool again)
 	const struct hash tried = n->log[log].head[RAM_TARGET].root;
 
 	ram_look_for(&n->log[log], &tried, again);
-	node_result(n, EV_LOG, 0, log, NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, log, NULL);
 	fork_follow(n, log);
 }
 
 /* Tells the core the result, like daemon/replication/forks.c and engine.c. */
-static void settle(struct node *n, const struct core_effect *x, unsigned log, enum fork_word word,
+static void settle(struct node *n, const struct gossip_effect *x, unsigned log, enum fork_word word,
 		   const struct fork_evidence *e, const struct fault *f)
 {
 	switch (word) {
 	case FORK_NOTHING:
-		stale(n, x->link, log, false);
+		stale(n, x->connection, log, false);
 		return;
 	case FORK_OWN:
-		stale(n, x->link, log, true);
+		stale(n, x->connection, log, true);
 		return;
 	case FORK_TURN:
 	case FORK_TURN_AGAIN:
 		turn(n, log, word == FORK_TURN_AGAIN);
-		stale(n, x->link, log, false);
+		stale(n, x->connection, log, false);
 		return;
 	case FORK_FOUND:
 		if (keep(n, log, e))
-			tell_found(n, x->link, log);
+			tell_found(n, x->connection, log);
 		else
-			stale(n, x->link, log, false);
+			stale(n, x->connection, log, false);
 		return;
 	case FORK_SHARED:
 		keep(n, log, e);
@@ -152,15 +152,15 @@ static void settle(struct node *n, const struct core_effect *x, unsigned log, en
 	case FORK_OTHER:
 		break;
 	case FORK_UNPROVED:
-		node_result(n, EV_REJECTED, x->link, log, f);
+		node_result(n, GOSSIP_ON_INVALID, x->connection, log, f);
 		return;
 	}
-	node_result(n, EV_COMPARED, x->link, log, NULL);
+	node_result(n, GOSSIP_ON_COMPARED, x->connection, log, NULL);
 	n->pending[n->pending_count - 1].from = x->message->proof.from;
 	n->pending[n->pending_count - 1].same = word != FORK_OTHER;
 }
 
-void fork_of_head(struct node *n, const struct core_effect *x, unsigned log,
+void fork_of_head(struct node *n, const struct gossip_effect *x, unsigned log,
 		  const struct checkpoint *c)
 {
 	const struct evidence_branch theirs = { *c, x->message->head.checkpoint };
@@ -171,7 +171,7 @@ void fork_of_head(struct node *n, const struct core_effect *x, unsigned log,
 	settle(n, x, log, fork_judge_head(&h.view, &theirs, &e), &e, NULL);
 }
 
-void fork_of_frame(struct node *n, const struct core_effect *x, unsigned log,
+void fork_of_frame(struct node *n, const struct gossip_effect *x, unsigned log,
 		   const struct range_taken *r)
 {
 	struct fork_evidence e;
@@ -181,17 +181,17 @@ void fork_of_frame(struct node *n, const struct core_effect *x, unsigned log,
 	settle(n, x, log, fork_judge_frame(&h.view, r, &e), &e, NULL);
 }
 
-void fork_split(const struct node *n, unsigned log, struct core_event *ev)
+void fork_split(const struct node *n, unsigned log, struct gossip_event *ev)
 {
 	struct held h;
 
 	read_held(n, log, &h);
-	fork_is_parted(&h.view, &ev->state.split_from, &ev->state.split_to);
+	fork_is_parted(&h.view, &ev->state.conflict_size, &ev->state.other_size);
 }
 
 /* --- effects --- */
 
-void do_send_evidence(struct node *n, const struct core_effect *x)
+void do_send_evidence(struct node *n, const struct gossip_effect *x)
 {
 	const struct ram_log *l = &n->log[world_log(n->world, &x->log)];
 	struct gossip g = { .type = GOSSIP_EVIDENCE };
@@ -199,12 +199,12 @@ void do_send_evidence(struct node *n, const struct core_effect *x)
 	g.evidence.log = x->log;
 	g.evidence.bytes = l->evidence;
 	if (l->evidence.data)
-		net_send(n, x->link, &g);
+		net_send(n, x->connection, &g);
 	else
 		world_fail(n->world, n, "is to send evidence that it has not");
 }
 
-void do_take_evidence(struct node *n, const struct core_effect *x)
+void do_take_evidence(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
 	struct fork_evidence e;
@@ -213,15 +213,15 @@ void do_take_evidence(struct node *n, const struct core_effect *x)
 
 	if (evidence_parse(&e, x->message->evidence.bytes, &f) ||
 	    evidence_check(&e, node_verifier(n, log), &f)) {
-		node_result(n, EV_REJECTED, x->link, log, &f);
+		node_result(n, GOSSIP_ON_INVALID, x->connection, log, &f);
 		return;
 	}
 	read_held(n, log, &h);
 	if (!fork_adds(&h.view, &e) || !keep(n, log, &e))
-		stale(n, x->link, log, false);
+		stale(n, x->connection, log, false);
 }
 
-static void send_proof(struct node *n, const struct core_effect *x, const struct fork_view *v,
+static void send_proof(struct node *n, const struct gossip_effect *x, const struct fork_view *v,
 		       uint64_t from, uint64_t to, bool head)
 {
 	struct gossip g = { .type = GOSSIP_PROOF };
@@ -233,10 +233,10 @@ static void send_proof(struct node *n, const struct core_effect *x, const struct
 	if (head)
 		g.proof.checkpoint = v->head[FORK_PROVED].note;
 	fork_proof_write(&p, &g);
-	net_send(n, x->link, &g);
+	net_send(n, x->connection, &g);
 }
 
-void do_prove(struct node *n, const struct core_effect *x)
+void do_prove(struct node *n, const struct gossip_effect *x)
 {
 	struct held h;
 
@@ -247,7 +247,7 @@ void do_prove(struct node *n, const struct core_effect *x)
 		send_proof(n, x, &h.view, x->start, x->tree_size, false);
 }
 
-bool fork_serves(struct node *n, const struct core_effect *x, unsigned *log)
+bool fork_serves(struct node *n, const struct gossip_effect *x, unsigned *log)
 {
 	const unsigned main = world_main(n->world, world_log(n->world, &x->log));
 	struct held h[2];
@@ -270,7 +270,7 @@ bool fork_serves(struct node *n, const struct core_effect *x, unsigned *log)
 	return false;
 }
 
-static void take_refutation(struct node *n, const struct core_effect *x, unsigned log)
+static void take_refutation(struct node *n, const struct gossip_effect *x, unsigned log)
 {
 	struct evidence_branch theirs = { .note = x->message->proof.checkpoint };
 	struct fork_evidence e;
@@ -279,7 +279,7 @@ static void take_refutation(struct node *n, const struct core_effect *x, unsigne
 	struct held h;
 
 	if (node_open_head(n, log, &theirs.head, theirs.note, &f)) {
-		node_result(n, EV_REJECTED, x->link, log, &f);
+		node_result(n, GOSSIP_ON_INVALID, x->connection, log, &f);
 		return;
 	}
 	fork_proof_read(x->message, &p);
@@ -287,7 +287,7 @@ static void take_refutation(struct node *n, const struct core_effect *x, unsigne
 	settle(n, x, log, fork_judge_refutation(&h.view, &theirs, &p, &e, &f), &e, &f);
 }
 
-static void take_answer(struct node *n, const struct core_effect *x, unsigned log)
+static void take_answer(struct node *n, const struct gossip_effect *x, unsigned log)
 {
 	struct fork_evidence e;
 	struct fork_proof p;
@@ -295,10 +295,10 @@ static void take_answer(struct node *n, const struct core_effect *x, unsigned lo
 
 	fork_proof_read(x->message, &p);
 	read_held(n, log, &h);
-	settle(n, x, log, fork_judge_answer(&h.view, &p, x->keep, &e), &e, NULL);
+	settle(n, x, log, fork_judge_answer(&h.view, &p, x->is_final, &e), &e, NULL);
 }
 
-void do_take_proof(struct node *n, const struct core_effect *x)
+void do_take_proof(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
 

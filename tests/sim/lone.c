@@ -73,37 +73,55 @@ void add_member(struct lone *b, unsigned i, bool hub)
 	apply(b, &out);
 }
 
-void step(struct lone *b, struct core_event ev)
+void step(struct lone *b, struct gossip_event ev)
 {
 	ev.now_ms = b->now;
-	core_step(b->core, &ev, &b->fx);
+	gossip_step(b->core, &ev, &b->fx);
+}
+
+void set(struct lone *b, struct gossip_event ev)
+{
+	struct gossip_effects none = { 0 };
+
+	ev.now_ms = b->now;
+	gossip_step(b->core, &ev, &none);
+	assert_int_equal(0, none.count);
+}
+
+struct gossip_status status(const struct lone *b)
+{
+	struct gossip_status s;
+
+	gossip_read_status(b->core, &s);
+	return s;
 }
 
 struct lone *lone_begin(unsigned members, unsigned hubs)
 {
-	const struct core_config config = { .member = "us", .network = NET, .scope = 3,
-					    .dial_members = 2, .seed = 7 };
+	const struct gossip_config config = {
+		.member = "us", .network = NET, .hubs_to_dial = 2, .seed = 7
+	};
 	struct lone *b = calloc(1, sizeof *b);
 
 	key_of(0, b->authority, 1);
 	b->registry = registry_create(NET, b->authority);
 	for (unsigned i = 0; i < members; i++)
 		add_member(b, i, i > 1 && i < 2 + hubs);
-	b->core = core_create(&config, b->registry);
+	b->core = gossip_create(&config, b->registry);
 	b->now = 1000;
-	step(b, (struct core_event){ .type = EV_START });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_START });
 	return b;
 }
 
 void lone_end(struct lone *b)
 {
-	core_destroy(b->core);
+	gossip_destroy(b->core);
 	registry_destroy(b->registry);
-	core_effects_clear(&b->fx);
+	gossip_effects_clear(&b->fx);
 	free(b);
 }
 
-unsigned count(const struct lone *b, enum core_effect_type type)
+unsigned count(const struct lone *b, enum gossip_effect_type type)
 {
 	unsigned n = 0;
 
@@ -115,15 +133,15 @@ unsigned count(const struct lone *b, enum core_effect_type type)
 const struct gossip *sent(const struct lone *b, enum gossip_type type)
 {
 	for (unsigned i = 0; i < b->fx.count; i++) {
-		const struct core_effect *x = &b->fx.item[i];
+		const struct gossip_effect *x = &b->fx.item[i];
 
-		if (x->type == FX_SEND && x->message->type == type)
+		if (x->type == GOSSIP_DO_SEND && x->message->type == type)
 			return x->message;
 	}
 	return NULL;
 }
 
-const struct core_effect *effect(const struct lone *b, enum core_effect_type type)
+const struct gossip_effect *effect(const struct lone *b, enum gossip_effect_type type)
 {
 	for (unsigned i = 0; i < b->fx.count; i++) {
 		if (b->fx.item[i].type == type)
@@ -134,16 +152,17 @@ const struct core_effect *effect(const struct lone *b, enum core_effect_type typ
 
 void link_up(struct lone *b, uint32_t link, unsigned member, bool inbound)
 {
-	struct core_event ev = { .type = EV_LINK_UP, .link = link };
+	struct gossip_event ev = { .type = GOSSIP_ON_CONNECT, .connection = link };
 
-	ev.up.inbound = inbound;
-	key_of(member, ev.up.key, 9);
+	ev.peer.is_inbound = inbound;
+	key_of(member, ev.peer.key, 9);
 	step(b, ev);
 }
 
 void hear(struct lone *b, uint32_t link, const struct gossip *g)
 {
-	step(b, (struct core_event){ .type = EV_MESSAGE, .link = link, .message = g });
+	step(b,
+	     (struct gossip_event){ .type = GOSSIP_ON_MESSAGE, .connection = link, .message = g });
 }
 
 struct gossip greeting_of(unsigned member)
@@ -168,7 +187,7 @@ void greet(struct lone *b, uint32_t link, unsigned member)
 void log_is(struct lone *b, unsigned member, uint64_t held, uint64_t proved,
 		   uint64_t target, uint64_t seen)
 {
-	step(b, (struct core_event){ .type = EV_LOG, .log = log_of(member),
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_LOG, .log = log_of(member),
 		.state = { .held = held, .proved = proved, .target = target, .seen = seen } });
 }
 

@@ -49,13 +49,13 @@ static void link_up(struct world *w, struct sim_event *e)
 	const unsigned side = e->b;
 	const struct conn *c = &w->conn[e->c];
 	struct node *n = &w->node[c->node[side]];
-	struct core_event ev = { .type = EV_LINK_UP, .now_ms = w->now };
+	struct gossip_event ev = { .type = GOSSIP_ON_CONNECT, .now_ms = w->now };
 
 	if (!c->open || !n->up)
 		return;
-	ev.link = link_of(e->c, side);
-	ev.up.inbound = side == 1;
-	memcpy(ev.up.key, w->node[c->node[1 - side]].link_key, LINK_KEY_SIZE);
+	ev.connection = link_of(e->c, side);
+	ev.peer.is_inbound = side == 1;
+	memcpy(ev.peer.key, w->node[c->node[1 - side]].link_key, LINK_KEY_SIZE);
 	world_say(w, n, "link %s %s", side ? "from" : "to", w->node[c->node[1 - side]].name);
 	node_step(n, &ev);
 }
@@ -85,7 +85,7 @@ static void connect(struct world *w, unsigned from, unsigned to)
 static bool still_dials(const struct node *n, unsigned to)
 {
 	const struct member *m[DIALS_MAX];
-	const unsigned count = core_dials(n->core, m, DIALS_MAX);
+	const unsigned count = gossip_list_dials(n->core, m, DIALS_MAX);
 
 	for (unsigned i = 0; i < n->dial_count; i++) {
 		if (n->dial[i] == to)
@@ -145,7 +145,9 @@ static void deliver(struct world *w, struct sim_event *e)
 	unsigned side;
 	const struct conn *c = conn_of(w, e->a, &side);
 	struct node *n = &w->node[c->node[side]];
-	struct core_event ev = { .type = EV_MESSAGE, .now_ms = w->now, .link = e->a };
+	struct gossip_event ev = { .type = GOSSIP_ON_MESSAGE,
+				   .now_ms = w->now,
+				   .connection = e->a };
 	struct gossip_box box;
 	struct fault f;
 
@@ -165,7 +167,9 @@ static void report_busy(struct world *w, struct sim_event *e)
 	unsigned side;
 	const struct conn *c = conn_of(w, e->a, &side);
 	struct node *n = &w->node[c->node[side]];
-	const struct core_event ev = { .type = EV_LINK_BUSY, .now_ms = w->now, .link = e->a };
+	const struct gossip_event ev = { .type = GOSSIP_ON_TRAFFIC,
+					 .now_ms = w->now,
+					 .connection = e->a };
 
 	if (c->open && !c->hung && n->up)
 		node_step(n, &ev);
@@ -238,7 +242,9 @@ static void link_down(struct world *w, struct sim_event *e)
 	unsigned side;
 	const struct conn *c = conn_of(w, e->a, &side);
 	struct node *n = &w->node[c->node[side]];
-	const struct core_event ev = { .type = EV_LINK_DOWN, .now_ms = w->now, .link = e->a };
+	const struct gossip_event ev = { .type = GOSSIP_ON_DISCONNECT,
+					 .now_ms = w->now,
+					 .connection = e->a };
 
 	if (n->up) {
 		world_say(w, n, "link with %s is down", w->node[c->node[1 - side]].name);

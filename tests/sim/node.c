@@ -11,13 +11,13 @@
 
 /* --- steps --- */
 
-static void step(struct node *n, const struct core_event *ev)
+static void step(struct node *n, const struct gossip_event *ev)
 {
 	struct world *w = n->world;
 
 	w->steps++;
 	world_mix(w, (uint64_t)w->now << 20 ^ (uint64_t)n->id << 5 ^ ev->type);
-	core_step(n->core, ev, &n->effects);
+	gossip_step(n->core, ev, &n->effects);
 	perform(n);
 	if (n->up)
 		check_node(n);
@@ -26,27 +26,27 @@ static void step(struct node *n, const struct core_event *ev)
 static void step_pending(struct node *n)
 {
 	const struct pending p = n->pending[0];
-	struct core_event ev = { .type = p.type, .now_ms = n->world->now, .link = p.link };
+	struct gossip_event ev = { .type = p.type, .now_ms = n->world->now, .connection = p.link };
 
 	memmove(n->pending, n->pending + 1, --n->pending_count * sizeof *n->pending);
-	if (p.type == EV_LOG) {
+	if (p.type == GOSSIP_ON_LOG) {
 		ev = node_log_event(n, p.log);
-	} else if (p.type == EV_STALE) {
+	} else if (p.type == GOSSIP_ON_UNUSED) {
 		ev.log = n->world->log_id[p.log];
-		ev.forked = p.forked;
-	} else if (p.type == EV_FORKED || p.type == EV_COMPARED) {
+		ev.unused.cause = p.forked ? GOSSIP_UNUSED_CONFLICT : GOSSIP_UNUSED_STALE;
+	} else if (p.type == GOSSIP_ON_FORK || p.type == GOSSIP_ON_COMPARED) {
 		ev.log = n->world->log_id[p.log];
-		ev.fork.from = p.from;
-		ev.fork.to = p.to;
-		ev.fork.same = p.same;
+		ev.prefix.size = p.from;
+		ev.prefix.tree_size = p.to;
+		ev.prefix.is_common = p.same;
 	} else {
 		ev.log = n->world->log_id[p.log];
-		ev.fault = &p.fault;
+		ev.error = &p.fault;
 	}
 	step(n, &ev);
 }
 
-void node_step(struct node *n, const struct core_event *ev)
+void node_step(struct node *n, const struct gossip_event *ev)
 {
 	if (!n->up)
 		return;
@@ -55,17 +55,33 @@ void node_step(struct node *n, const struct core_event *ev)
 		step_pending(n);
 }
 
+void node_set(const struct node *n, struct gossip_event ev)
+{
+	struct gossip_effects none = { 0 };
+
+	ev.now_ms = n->world->now;
+	gossip_step(n->core, &ev, &none);
+}
+
+struct gossip_status node_status(const struct node *n)
+{
+	struct gossip_status s;
+
+	gossip_read_status(n->core, &s);
+	return s;
+}
+
 static uint64_t mark_of(const struct ram_head *h)
 {
 	return h->note ? root_mark(h->root.b) : 0;
 }
 
-struct core_event node_log_event(const struct node *n, unsigned log)
+struct gossip_event node_log_event(const struct node *n, unsigned log)
 {
 	const struct ram_log *l = &n->log[log];
 
-	struct core_event ev = {
-		.type = EV_LOG,
+	struct gossip_event ev = {
+		.type = GOSSIP_ON_LOG,
 		.now_ms = n->world->now,
 		.log = n->world->log_id[log],
 		.state = {
@@ -75,7 +91,7 @@ struct core_event node_log_event(const struct node *n, unsigned log)
 			.seen = l->head[RAM_SEEN].size,
 			.target_mark = mark_of(&l->head[RAM_TARGET]),
 			.seen_mark = mark_of(&l->head[RAM_SEEN]),
-			.forked = fork_level(l),
+			.fork_level = fork_level(l),
 		},
 	};
 
@@ -107,7 +123,7 @@ void node_follow(struct node *n)
 {
 	for (unsigned i = 0; n->own_soon && n->core && i < registry_count(n->registry); i++) {
 		if ((i + n->id) % 4 == 0)
-			core_follow(n->core, i);
+			node_set(n, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = i });
 	}
 }
 
@@ -115,7 +131,7 @@ bool node_admits(const struct node *n, unsigned id)
 {
 	const struct member *m = registry_by_link_key(n->registry, n->world->node[id].link_key);
 
-	if (core_is_open(n->core))
+	if (gossip_accepts_any_key(n->core))
 		return true;
 	if (registry_count(n->registry) > 0)
 		return m && member_may_link(m);
@@ -133,7 +149,7 @@ static void state(struct world *w, struct buffer *b)
 	struct ram_log *l = &n->log[MEMBERS_LOG];
 	struct buffer note;
 	struct checkpoint c = { .origin = NETWORK "/members" };
-	struct core_event ev;
+	struct gossip_event ev;
 	struct fault f;
 
 	ram_append(l, (struct span){ b->data, b->used });
@@ -152,7 +168,7 @@ static void state(struct world *w, struct buffer *b)
 	node_members(n);
 	ev = node_log_event(n, MEMBERS_LOG);
 	node_step(n, &ev);
-	ev = (struct core_event){ .type = EV_MEMBERS, .now_ms = w->now };
+	ev = (struct gossip_event){ .type = GOSSIP_ON_MEMBERS, .now_ms = w->now };
 	node_step(n, &ev);
 }
 
@@ -204,39 +220,37 @@ void node_revoke(struct world *w, unsigned id)
 
 /* --- start and stop --- */
 
-static struct core *make_core(struct node *n)
+static struct gossip_node *make_core(struct node *n)
 {
 	const enum fence_word word = node_fence(n);
 	uint8_t key[DIALS_ROOM][LINK_KEY_SIZE];
-	const struct core_config config = {
+	const struct gossip_config config = {
 		.member = n->name,
 		.network = NETWORK,
-		.scope = 3,
-		.dial_count = n->dial_count,
-		.dial_key = key,
-		.dial_members = n->dial_members,
+		.peers = { key, n->dial_count },
+		.hubs_to_dial = n->dial_members,
 		.seed = rng_next(&n->world->rng),
-		.doubt = n->doubt || (word != FENCE_FRESH && word != FENCE_GOOD) ||
+		.starts_in_quarantine = n->doubt || (word != FENCE_FRESH && word != FENCE_GOOD) ||
 			cosign_sum(n) < n->fence.cosigned,
 		/* the entries that the fence proves are here, perhaps in quarantine */
-		.fence_size = word == FENCE_GOOD ? 0 : n->fence.size,
-		.authority = n->id == AUTHORITY,
-		.cosigns = n->cosigner != NULL,
-		.own = n->own_scope,
-		.own_soon = n->own_soon && !n->own_scope,
+		.own_watermark = word == FENCE_GOOD ? 0 : n->fence.size,
+		.is_authority = n->id == AUTHORITY,
+		.is_cosigner = n->cosigner != NULL,
+		.has_limited_scope = n->own_scope,
+		.wants_limited_scope = n->own_soon && !n->own_scope,
 	};
 
 	for (unsigned i = 0; i < n->dial_count; i++)
 		memcpy(key[i], n->world->node[n->dial[i]].link_key, LINK_KEY_SIZE);
-	n->in_aside = config.doubt;
+	n->in_aside = config.starts_in_quarantine;
 
-	return core_create(&config, n->registry);
+	return gossip_create(&config, n->registry);
 }
 
 void node_start(struct world *w, unsigned id)
 {
 	struct node *n = &w->node[id];
-	struct core_event ev;
+	struct gossip_event ev;
 
 	if (n->up)
 		return;
@@ -253,7 +267,7 @@ void node_start(struct world *w, unsigned id)
 		if (ev.state.held > 0 || ev.state.seen > 0)
 			node_step(n, &ev);
 	}
-	ev = (struct core_event){ .type = EV_START, .now_ms = w->now };
+	ev = (struct gossip_event){ .type = GOSSIP_ON_START, .now_ms = w->now };
 	node_step(n, &ev);
 	net_dial_all(w, id);
 }
@@ -269,7 +283,7 @@ void node_stop(struct world *w, unsigned id)
 	n->crash_in = 0;
 	n->pending_count = 0;
 	n->wake++;
-	core_destroy(n->core);
+	gossip_destroy(n->core);
 	n->core = NULL;
 	registry_destroy(n->registry);
 	n->registry = NULL;
@@ -289,7 +303,7 @@ void node_record(struct world *w, unsigned id, unsigned count)
 {
 	struct node *n = &w->node[id];
 	struct ram_log *l = n->in_aside ? &n->aside : &n->log[n->own];
-	struct core_event ev;
+	struct gossip_event ev;
 
 	if (!n->up)
 		return;
@@ -310,7 +324,7 @@ void node_record(struct world *w, unsigned id, unsigned count)
 
 void node_consent(struct world *w, unsigned id)
 {
-	const struct core_event ev = { .type = EV_CONSENT, .now_ms = w->now };
+	const struct gossip_event ev = { .type = GOSSIP_ON_CONSENT, .now_ms = w->now };
 
 	world_say(w, &w->node[id], "has the operator's consent");
 	node_step(&w->node[id], &ev);

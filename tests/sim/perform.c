@@ -8,7 +8,7 @@
 
 #include "proto/fork/frame.h"
 
-void node_result(struct node *n, enum core_event_type type, uint32_t link, unsigned log,
+void node_result(struct node *n, enum gossip_event_type type, uint32_t link, unsigned log,
 		   const struct fault *f)
 {
 	if (!n->up)
@@ -53,7 +53,7 @@ int node_open_head(struct node *n, unsigned log, struct checkpoint *c, struct sp
 
 /* --- effects --- */
 
-static void do_sign(struct node *n, const struct core_effect *x)
+static void do_sign(struct node *n, const struct gossip_effect *x)
 {
 	struct ram_log *l = &n->log[n->own];
 	struct checkpoint c = { .size = l->count };
@@ -79,10 +79,10 @@ static void do_sign(struct node *n, const struct core_effect *x)
 		ram_head_set(l, kind, &c, (struct span){ note.data, note.used });
 	buffer_clear(&note);
 	world_say(n->world, n, "signs %" PRIu64, c.size);
-	node_result(n, EV_LOG, 0, n->own, NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, n->own, NULL);
 }
 
-static void do_send_head(struct node *n, const struct core_effect *x)
+static void do_send_head(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
 	const struct ram_log *l = &n->log[log];
@@ -97,10 +97,10 @@ static void do_send_head(struct node *n, const struct core_effect *x)
 	g.head.held = log == n->own ? l->head[RAM_PROVED].size :
 		l->count < h->size ? l->count : h->size;
 	g.head.checkpoint = (struct span){ h->note, h->note_size };
-	net_send(n, x->link, &g);
+	net_send(n, x->connection, &g);
 }
 
-static void do_serve(struct node *n, const struct core_effect *x)
+static void do_serve(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned most = n->world->frame_entries;
 	struct gossip g = { .type = GOSSIP_FRAME };
@@ -131,10 +131,10 @@ static void do_serve(struct node *n, const struct core_effect *x)
 	g.frame.entry = l->entry + x->start;
 	g.frame.proof_count = proof.count;
 	g.frame.proof = proof.hash[0].b;
-	net_send(n, x->link, &g);
+	net_send(n, x->connection, &g);
 }
 
-static void take_head(struct node *n, const struct core_effect *x, const struct checkpoint *c,
+static void take_head(struct node *n, const struct gossip_effect *x, const struct checkpoint *c,
 		      struct span note)
 {
 	const unsigned log = world_log(n->world, &x->log);
@@ -144,7 +144,7 @@ static void take_head(struct node *n, const struct core_effect *x, const struct 
 	if (log != n->own)
 		check_shown(n, log, c);
 	if (fork_level(l)) {
-		node_result(n, EV_STALE, x->link, log, NULL);
+		node_result(n, GOSSIP_ON_UNUSED, x->connection, log, NULL);
 		return;
 	}
 	if (ram_head_take(l, c, note)) {
@@ -157,10 +157,10 @@ static void take_head(struct node *n, const struct core_effect *x, const struct 
 			  world_log_name(n->world, log), seen, c->size,
 			  c->size > l->count ? c->size - l->count : 0);
 	cosign_taken(n, log, c, note);
-	node_result(n, EV_LOG, 0, log, NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, log, NULL);
 }
 
-static void do_take_head(struct node *n, const struct core_effect *x)
+static void do_take_head(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
 	struct checkpoint c;
@@ -170,7 +170,7 @@ static void do_take_head(struct node *n, const struct core_effect *x)
 	buffer_init(&kept, NOTE_BYTES_MAX);
 	if (node_open_head(n, log, &c, x->message->head.checkpoint, &f) ||
 	    (!n->world->fake && cosign_kept(n, log, &c, x->message->head.checkpoint, &kept, &f)))
-		node_result(n, EV_REJECTED, x->link, log, &f);
+		node_result(n, GOSSIP_ON_INVALID, x->connection, log, &f);
 	else if (n->world->fake)
 		take_head(n, x, &c, x->message->head.checkpoint);
 	else
@@ -189,15 +189,15 @@ static void store_frame(struct node *n, unsigned log, const struct gossip *g)
 		  world_log_name(n->world, log), g->frame.start, l->count, l->count,
 		  l->head[RAM_SEEN].size);
 	ram_head_advance(l);
-	node_result(n, EV_LOG, 0, log, NULL);
+	node_result(n, GOSSIP_ON_LOG, 0, log, NULL);
 	fork_follow(n, log);
 	if (log == MEMBERS_LOG && node_members(n)) {
 		world_say(n->world, n, "knows %u members", registry_count(n->registry));
-		node_result(n, EV_MEMBERS, 0, log, NULL);
+		node_result(n, GOSSIP_ON_MEMBERS, 0, log, NULL);
 	}
 }
 
-static void do_take_frame(struct node *n, const struct core_effect *x)
+static void do_take_frame(struct node *n, const struct gossip_effect *x)
 {
 	const unsigned log = world_log(n->world, &x->log);
 	const struct ram_log *l = &n->log[log];
@@ -216,14 +216,14 @@ static void do_take_frame(struct node *n, const struct core_effect *x)
 		return;
 	case FRAME_STALE:
 		world_say(n->world, n, "a frame of %s does not fit", world_log_name(n->world, log));
-		node_result(n, EV_STALE, x->link, log, NULL);
+		node_result(n, GOSSIP_ON_UNUSED, x->connection, log, NULL);
 		return;
 	case FRAME_DIVERGES:
 		world_say(n->world, n, "a frame of %s does not fit", world_log_name(n->world, log));
 		fork_of_frame(n, x, log, &hashes.range);
 		return;
 	case FRAME_FORGED:
-		node_result(n, EV_REJECTED, x->link, log, &f);
+		node_result(n, GOSSIP_ON_INVALID, x->connection, log, &f);
 		return;
 	}
 }
@@ -231,7 +231,7 @@ static void do_take_frame(struct node *n, const struct core_effect *x)
 static void do_dials(struct node *n)
 {
 	const struct member *m[DIALS_MAX];
-	const unsigned count = core_dials(n->core, m, DIALS_MAX);
+	const unsigned count = gossip_list_dials(n->core, m, DIALS_MAX);
 
 	for (unsigned i = 0; i < count; i++) {
 		const unsigned log = world_log(n->world, &m[i]->log);
@@ -244,79 +244,79 @@ static void do_dials(struct node *n)
 static void ring(struct world *w, struct sim_event *e)
 {
 	struct node *n = &w->node[e->a];
-	const struct core_event ev = { .type = EV_TICK, .now_ms = w->now };
+	const struct gossip_event ev = { .type = GOSSIP_ON_TICK, .now_ms = w->now };
 
 	if (n->up && n->wake == e->c)
 		node_step(n, &ev);
 }
 
-static void perform_one(struct node *n, const struct core_effect *x)
+static void perform_one(struct node *n, const struct gossip_effect *x)
 {
 	struct world *w = n->world;
 
 	switch (x->type) {
-	case FX_SEND:
-		net_send(n, x->link, x->message);
+	case GOSSIP_DO_SEND:
+		net_send(n, x->connection, x->message);
 		return;
-	case FX_SEND_HEAD:
+	case GOSSIP_DO_SEND_CHECKPOINT:
 		do_send_head(n, x);
 		return;
-	case FX_SERVE:
+	case GOSSIP_DO_SEND_ENTRIES:
 		do_serve(n, x);
 		return;
-	case FX_TAKE_HEAD:
+	case GOSSIP_DO_STORE_CHECKPOINT:
 		do_take_head(n, x);
 		return;
-	case FX_TAKE_FRAME:
+	case GOSSIP_DO_STORE_ENTRIES:
 		do_take_frame(n, x);
 		return;
-	case FX_SIGN:
+	case GOSSIP_DO_SIGN:
 		do_sign(n, x);
 		return;
-	case FX_ASIDE:
-	case FX_RESUME:
-		if (x->type == FX_ASIDE ? aside_begin(n) : aside_end(n))
-			node_result(n, EV_LOG, 0, n->own, NULL);
+	case GOSSIP_DO_HOLD:
+	case GOSSIP_DO_RESUME:
+		if (x->type == GOSSIP_DO_HOLD ? aside_begin(n) : aside_end(n))
+			node_result(n, GOSSIP_ON_LOG, 0, n->own, NULL);
 		return;
-	case FX_COSIGN:
+	case GOSSIP_DO_COSIGN:
 		cosign_perform(n, x);
 		return;
-	case FX_SEND_EVIDENCE:
+	case GOSSIP_DO_SEND_EVIDENCE:
 		do_send_evidence(n, x);
 		return;
-	case FX_TAKE_EVIDENCE:
+	case GOSSIP_DO_STORE_EVIDENCE:
 		do_take_evidence(n, x);
 		return;
-	case FX_PROVE:
+	case GOSSIP_DO_SEND_PROOF:
 		do_prove(n, x);
 		return;
-	case FX_TAKE_PROOF:
+	case GOSSIP_DO_CHECK_PROOF:
 		do_take_proof(n, x);
 		return;
-	case FX_DIAL_ALLOWED:
+	case GOSSIP_DO_UPDATE_DIALS:
 		do_dials(n);
 		return;
-	case FX_DROP:
-		world_say(w, n, "drops %s: %s", w->node[net_other(w, x->link)].name, x->fault.text);
-		net_drop(n, x->link, &x->fault);
+	case GOSSIP_DO_CLOSE:
+		world_say(w, n, "drops %s: %s", w->node[net_other(w, x->connection)].name, x->error->text);
+		net_drop(n, x->connection, x->error);
 		return;
-	case FX_LETTER:
+	case GOSSIP_DO_DELIVER_RELAYED:
 		world_say(w, n, "takes a letter of %s", x->message->letter.from);
 		return;
-	case FX_SCOPE:
-		n->own_scope = core_is_own(n->core);
+	case GOSSIP_DO_STORE_SCOPE:
+		n->own_scope = x->is_limited;
 		world_say(w, n, "keeps %s", n->own_scope ? "only what concerns it" : "all");
 		return;
-	case FX_ASKED:
+	case GOSSIP_DO_DELIVER_QUERY:
 		world_say(w, n, "takes %s", gossip_name(x->message->type));
 		return;
-	case FX_TELL:
-		world_say(w, n, "tells: %s", x->fault.text);
+	case GOSSIP_DO_RAISE_ALERT:
+		world_say(w, n, "tells: %s", x->error->text);
 		return;
-	case FX_ALERT_CLEAR:
+	case GOSSIP_DO_CLEAR_ALERT:
 		world_say(w, n, "takes back alert %u", (unsigned)(x->topic & UINT8_MAX));
 		return;
-	case FX_WAKE:
+	case GOSSIP_DO_WAKE:
 		world_at(w, x->at_ms, ring, n->id, 0, ++n->wake, (struct span){ NULL, 0 });
 		return;
 	}
@@ -325,13 +325,13 @@ static void perform_one(struct node *n, const struct core_effect *x)
 void perform(struct node *n)
 {
 	for (unsigned i = 0; i < n->effects.count; i++) {
-		const struct core_effect *x = &n->effects.item[i];
+		const struct gossip_effect *x = &n->effects.item[i];
 
 		if (n->crash_in > 0 && --n->crash_in == 0) {
 			node_stop(n->world, n->id);
 			return;
 		}
-		world_mix(n->world, (uint64_t)x->type << 40 ^ (uint64_t)x->link << 8
+		world_mix(n->world, (uint64_t)x->type << 40 ^ (uint64_t)x->connection << 8
 			  ^ get_u64(x->log.b) ^ x->start << 16 ^ x->end);
 		perform_one(n, x);
 		if (!n->up)
@@ -339,9 +339,9 @@ void perform(struct node *n)
 	}
 }
 
-void node_perform(struct node *n, const struct core_effect *x)
+void node_perform(struct node *n, const struct gossip_effect *x)
 {
-	const struct core_event ev = { .type = EV_TICK, .now_ms = n->world->now };
+	const struct gossip_event ev = { .type = GOSSIP_ON_TICK, .now_ms = n->world->now };
 
 	perform_one(n, x);
 	node_step(n, &ev);

@@ -13,10 +13,10 @@ static struct stick_file *file_of(struct stick *s, const struct node *n)
 
 static bool is_kept(const struct node *n)
 {
-	struct core_counts c;
+	struct gossip_status c;
 
-	core_counts(n->core, &c);
-	return n->doubt || c.quarantine;
+	gossip_read_status(n->core, &c);
+	return n->doubt || c.is_quarantined;
 }
 
 /* --- taking in --- */
@@ -28,8 +28,9 @@ static void take_entries(struct node *n, unsigned log, const struct ram_log *fro
 	const struct ram_head *target = &l->head[RAM_TARGET];
 	const struct tree_reader reader = ram_reader(from);
 	struct gossip g = { .type = GOSSIP_FRAME };
-	const struct core_effect x = { .type = FX_TAKE_FRAME, .log = n->world->log_id[log],
-				       .message = &g };
+	const struct gossip_effect x = { .type = GOSSIP_DO_STORE_ENTRIES,
+					 .log = n->world->log_id[log],
+					 .message = &g };
 	uint64_t start = UINT64_MAX;
 	struct proof proof;
 
@@ -55,17 +56,18 @@ static void take_log(struct node *n, unsigned log, const struct ram_log *from)
 {
 	const struct ram_head *h = &from->head[RAM_PROVED];
 	struct gossip g = { .type = GOSSIP_HEAD };
-	const struct core_effect x = { .type = FX_TAKE_HEAD, .log = n->world->log_id[log],
-				       .message = &g };
+	const struct gossip_effect x = { .type = GOSSIP_DO_STORE_CHECKPOINT,
+					 .log = n->world->log_id[log],
+					 .message = &g };
 
-	if (!n->up || !h->note || !core_wants(n->core, &x.log) || !node_verifier(n, log) ||
+	if (!n->up || !h->note || !gossip_wants_log(n->core, &x.log) || !node_verifier(n, log) ||
 	    fork_level(&n->log[log]))
 		return;
 	g.head.log = x.log;
 	g.head.held = h->size;
 	g.head.checkpoint = (struct span){ h->note, h->note_size };
 	if (log == n->own)
-		core_weigh(n->core, h->size);
+		node_set(n, (struct gossip_event){ GOSSIP_SET_VERIFYING, .size = h->size });
 	node_perform(n, &x);
 	/* entries of the own log come back over links only */
 	if (log != n->own)
@@ -105,15 +107,23 @@ static unsigned words_of(const struct node *n, const struct stick *s, struct see
 	return count;
 }
 
+static bool may_sign_offline(const struct node *n)
+{
+	struct gossip_decision d;
+
+	gossip_decide_signing(n->core, &d);
+	return d.verdict == GOSSIP_SIGN_OFFLINE_ONLY;
+}
+
 /* Like usb_sign(). Returns the number to leave on the stick. */
 static uint64_t sign(struct node *n, struct stick *s, const struct stick_visit *v)
 {
 	const struct ram_head *h = &n->log[n->own].head[RAM_PROVED];
-	const struct core_effect x = { .type = FX_SIGN, .log = n->world->log_id[n->own] };
+	const struct gossip_effect x = { .type = GOSSIP_DO_SIGN, .log = n->world->log_id[n->own] };
 	struct stick_file *own = file_of(s, n);
 	struct seen word[STICK_FILES * STICK_FILES];
 	struct apart a = {
-		.settled = core_may_sign_apart(n->core) && !is_kept(n), .fence = node_fence(n),
+		.settled = may_sign_offline(n) && !is_kept(n), .fence = node_fence(n),
 		.head = { .size = h->size, .root = h->root }, .stick = own->number,
 		.now_s = v->now_s, .word = word, .count = words_of(n, s, word),
 	};

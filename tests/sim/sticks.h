@@ -1,11 +1,11 @@
 /*
  * Sticks in the simulator: what trac sync and tracd do (cli/node/sync.c, daemon/usb/usb.c), on
- * logs in memory. Whether a node signs is decided by the rule of the daemon, daemon/core/apart.h.
+ * logs in memory. Whether a node signs is decided by the rule of the daemon, proto/note/apart.h.
  */
 #ifndef TRAC_SIM_STICKS_H
 #define TRAC_SIM_STICKS_H
 
-#include "daemon/core/apart.h"
+#include "proto/note/apart.h"
 #include "tests/sim/world.h"
 
 #define STICK_FILES 8          /* more than there are nodes in such a world */

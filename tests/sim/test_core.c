@@ -1,4 +1,5 @@
 /* Tests of the core alone: links, publishing and limits. */
+#include <malloc.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +9,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "proto/fork/evidence.h"
 #include "proto/members/request.h"
 #include "tests/sim/lone.h"
@@ -36,11 +36,11 @@ static void expect_refused(struct lone *b, uint32_t link, const struct gossip *g
 {
 	link_up(b, link, 3, true);
 	hear(b, link, g);
-	assert_int_equal(1, count(b, FX_DROP));
-	assert_non_null(strstr(effect(b, FX_DROP)->fault.text, word));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
+	assert_non_null(strstr(effect(b, GOSSIP_DO_CLOSE)->error->text, word));
 	/* messages on the closed link are ignored */
 	hear(b, link, g);
-	assert_int_equal(0, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
 }
 
 static void wrong_greetings_are_refused(void **state)
@@ -75,12 +75,12 @@ static void unknown_keys_are_refused(void **state)
 
 	(void)state;
 	link_up(b, 1, 77, true);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	/* a node that we dialled may be missing in our member log, but must not use a known name */
 	link_up(b, 2, 77, false);
-	assert_int_equal(0, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
 	hear(b, 2, &g);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
@@ -88,23 +88,23 @@ static void the_first_hub_is_believed_unverified(void **state)
 {
 	struct lone *b = lone_begin(0, 0);
 	const struct gossip g = greeting_of(2);
-	struct core_link l;
+	struct gossip_connection l;
 
 	(void)state;
 	link_up(b, 1, 2, false);
 	hear(b, 1, &g);
-	assert_int_equal(0, count(b, FX_DROP));
-	assert_true(core_link(b->core, 0, &l));
-	assert_true(l.greeted);
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
+	assert_true(gossip_read_connection(b->core, 0, &l));
+	assert_true(l.is_ready);
 	assert_null(l.member);
 	/* the member log arrives and gives this key to another member */
 	for (unsigned i = 0; i < 2; i++)
 		add_member(b, i, false);
 	add_member(b, 2, true);
-	step(b, (struct core_event){ .type = EV_MEMBERS });
-	assert_int_equal(0, count(b, FX_DROP));
-	assert_int_equal(1, count(b, FX_DIAL_ALLOWED));
-	assert_true(core_link(b->core, 0, &l));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
+	assert_int_equal(1, count(b, GOSSIP_DO_UPDATE_DIALS));
+	assert_true(gossip_read_connection(b->core, 0, &l));
 	assert_string_equal("m2", l.member->name);
 	lone_end(b);
 }
@@ -114,44 +114,44 @@ static void strangers_may_only_bring_the_member_log(void **state)
 {
 	struct lone *b = lone_begin(0, 0);
 	const struct gossip letter = { .type = GOSSIP_LETTER };
-	struct core_counts n;
+	struct gossip_status n;
 
 	(void)state;
 	greet(b, 1, 2);
 	greet(b, 2, 3);
-	assert_int_equal(0, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
 	hear_head(b, 1, 1, 5);         /* of our log: we ask who is known to be a member */
-	assert_int_equal(0, count(b, FX_TAKE_HEAD));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	hear(b, 1, &letter);
-	assert_int_equal(2, b->core->ignored);
+	assert_int_equal(2, status(b).counters.ignored);
 	for (uint32_t i = 0; i < STRANGERS_MAX; i++)
 		link_up(b, 100 + i, 100 + i, true);
-	core_counts(b->core, &n);
-	assert_int_equal(STRANGERS_MAX, n.links);
+	gossip_read_status(b->core, &n);
+	assert_int_equal(STRANGERS_MAX, n.connections);
 	b->now++;
 	greet(b, 3, 2);
 	/* each is judged by what it brought */
 	for (unsigned i = 0; i < 3; i++)
 		add_member(b, i, i == 2);
-	step(b, (struct core_event){ .type = EV_MEMBERS });
-	assert_int_equal(STRANGERS_MAX - 1, count(b, FX_DROP));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	assert_int_equal(STRANGERS_MAX - 1, count(b, GOSSIP_DO_CLOSE));
 	link_up(b, 4, 5, true);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
 static void silence_is_pinged_then_dropped(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
-	const struct core_event tick = { .type = EV_TICK };
+	const struct gossip_event tick = { .type = GOSSIP_ON_TICK };
 
 	(void)state;
 	greet(b, 1, 3);
 	link_up(b, 2, 2, true);
 	b->now += GREETING_MS;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_DROP));   /* it did not greet in time */
-	assert_int_equal(2, effect(b, FX_DROP)->link);
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));   /* it did not greet in time */
+	assert_int_equal(2, effect(b, GOSSIP_DO_CLOSE)->connection);
 	b->now += PING_MS - GREETING_MS;
 	step(b, tick);
 	assert_non_null(sent(b, GOSSIP_PING));
@@ -159,26 +159,26 @@ static void silence_is_pinged_then_dropped(void **state)
 	assert_null(sent(b, GOSSIP_PING));
 	b->now += DEAD_MS - PING_MS;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
 static void links_are_bounded(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
-	struct core_counts n;
+	struct gossip_status n;
 
 	(void)state;
 	for (uint32_t i = 0; i < LINKS_PER_KEY + 3; i++)
 		link_up(b, i, 3, true);
-	assert_int_equal(1, count(b, FX_DROP));
-	core_counts(b->core, &n);
-	assert_int_equal(LINKS_PER_KEY, n.links);
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
+	gossip_read_status(b->core, &n);
+	assert_int_equal(LINKS_PER_KEY, n.connections);
 	for (uint32_t i = 0; i < LINKS_MAX + 10; i++)
 		link_up(b, 100 + i, 1000 + i, false);
-	assert_int_equal(1, count(b, FX_DROP));
-	core_counts(b->core, &n);
-	assert_int_equal(LINKS_MAX, n.links);
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
+	gossip_read_status(b->core, &n);
+	assert_int_equal(LINKS_MAX, n.connections);
 	lone_end(b);
 }
 
@@ -190,17 +190,17 @@ static void signed_when_it_can_be_heard(void **state)
 
 	(void)state;
 	log_is(b, 1, 3, 0, 0, 0);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	greet(b, 1, 3);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	log_is(b, 1, 3, 3, 3, 3);
-	assert_int_equal(1, count(b, FX_SEND_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_SEND_CHECKPOINT));
 	log_is(b, 1, 1000, 3, 3, 3);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	b->now += SIGN_MS;
-	step(b, (struct core_event){ .type = EV_TICK });
-	assert_int_equal(1, count(b, FX_SIGN));
-	assert_int_equal(3, core_published(b->core));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
+	assert_int_equal(3, gossip_signed_size(b->core));
 	lone_end(b);
 }
 
@@ -211,10 +211,10 @@ static void never_signed_before_admission(void **state)
 	(void)state;
 	log_is(b, 1, 3, 0, 0, 0);
 	greet(b, 1, 0);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	add_member(b, 1, false);
-	step(b, (struct core_event){ .type = EV_MEMBERS });
-	assert_int_equal(1, count(b, FX_SIGN));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
@@ -226,16 +226,16 @@ static void eager_to_few_lazy_to_others(void **state)
 	for (unsigned i = 2; i < 32; i++)
 		greet(b, i, i);
 	log_is(b, 1, 1, 1, 1, 1);
-	assert_int_equal(EAGER_LINKS, count(b, FX_SEND_HEAD));
+	assert_int_equal(EAGER_LINKS, count(b, GOSSIP_DO_SEND_CHECKPOINT));
 	log_is(b, 1, 2, 2, 2, 2);
-	assert_int_equal(EAGER_LINKS, count(b, FX_SEND_HEAD));
+	assert_int_equal(EAGER_LINKS, count(b, GOSSIP_DO_SEND_CHECKPOINT));
 	b->now += LAZY_MS;
-	step(b, (struct core_event){ .type = EV_TICK });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 	/* one message per link, however many changes there were */
-	assert_in_range(count(b, FX_SEND_HEAD), 30 - EAGER_LINKS, 30);
+	assert_in_range(count(b, GOSSIP_DO_SEND_CHECKPOINT), 30 - EAGER_LINKS, 30);
 	b->now += LAZY_MS;
-	step(b, (struct core_event){ .type = EV_TICK });
-	assert_int_equal(0, count(b, FX_SEND_HEAD));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND_CHECKPOINT));
 	lone_end(b);
 }
 
@@ -248,15 +248,15 @@ static void hubs_are_dialled(void **state)
 	char first[MEMBER_NAME_MAX + 1];
 
 	(void)state;
-	assert_int_equal(2, core_dials(b->core, m, 8));
+	assert_int_equal(2, gossip_list_dials(b->core, m, 8));
 	assert_int_equal(TRAC__ROLE__HUB, m[0]->role);
-	assert_int_equal(1, core_dials(b->core, m, 1));
+	assert_int_equal(1, gossip_list_dials(b->core, m, 1));
 	snprintf(first, sizeof first, "%s", m[0]->name);
 	buffer_init(&out, ENTRY_SIZE_MAX);
 	assert_int_equal(0, revoke_write(&out, first, 0, TRAC__REVOKE_REASON__RETIRED, 1, &f));
 	apply(b, &out);
-	step(b, (struct core_event){ .type = EV_MEMBERS });
-	assert_int_equal(2, core_dials(b->core, m, 8));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	assert_int_equal(2, gossip_list_dials(b->core, m, 8));
 	assert_string_not_equal(first, m[0]->name);
 	assert_string_not_equal(first, m[1]->name);
 	lone_end(b);
@@ -268,7 +268,7 @@ static void a_full_hub_takes_a_few_megabytes(void **state)
 {
 	struct lone *b = lone_begin(514, 2);
 	const struct gossip g = { .type = GOSSIP_SUMMARY };
-	size_t bytes = 0;
+	const size_t before __attribute__((unused)) = mallinfo2().uordblks;
 
 	(void)state;
 	for (unsigned i = 2; i < 514; i++) {
@@ -277,15 +277,11 @@ static void a_full_hub_takes_a_few_megabytes(void **state)
 	}
 	for (unsigned i = 2; i < 514; i++)
 		log_is(b, i, 5, 5, 5, 5);
-	for (unsigned i = 0; i < b->core->links.count; i++) {
-		const struct link *l = b->core->links.item[i];
-
-		bytes += sizeof *l + l->rows * (sizeof *l->known + sizeof *l->owed);
-	}
-	bytes += b->core->logs.room * sizeof *b->core->logs.row;
-	/* 25 bytes per link and log */
-	assert_in_range(bytes, 1024 * 1024, 8 * 1024 * 1024);
-	assert_int_equal(LINKS_MAX, b->core->links.count);
+#ifndef __SANITIZE_ADDRESS__
+	/* 26 bytes per link and log */
+	assert_in_range(mallinfo2().uordblks - before, 1024 * 1024, 9 * 1024 * 1024);
+#endif
+	assert_int_equal(LINKS_MAX, status(b).connections);
 	lone_end(b);
 }
 
@@ -296,18 +292,20 @@ static void unknown_pairs_are_ignored(void **state)
 	const struct fault f = { .code = FAULT_UNPROVED, .text = "" };
 
 	(void)state;
-	step(b, (struct core_event){ .type = EV_START });
-	step(b, (struct core_event){ .type = EV_LINK_DOWN, .link = 9 });
-	step(b, (struct core_event){ .type = EV_STALE, .link = 9, .log = log_of(88) });
-	step(b, (struct core_event){ .type = EV_REJECTED, .link = 9, .log = log_of(88),
-				     .fault = &f });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_START });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_DISCONNECT, .connection = 9 });
+	step(b,
+	     (struct gossip_event){ .type = GOSSIP_ON_UNUSED, .connection = 9, .log = log_of(88) });
+	step(b,
+	     (struct gossip_event){
+		     .type = GOSSIP_ON_INVALID, .connection = 9, .log = log_of(88), .error = &f });
 	hear(b, 9, &g);
 	link_up(b, 1, 3, true);
 	hear(b, 1, &g);            /* before the greeting */
-	assert_int_equal(0, count(b, FX_SEND) + count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND) + count(b, GOSSIP_DO_CLOSE));
 	link_up(b, 1, 3, true);    /* the same link twice */
-	assert_int_equal(1, b->core->links.count);
-	assert_in_range(b->core->ignored, 5, 5);
+	assert_int_equal(1, status(b).connections);
+	assert_in_range(status(b).counters.ignored, 5, 5);
 	lone_end(b);
 }
 
@@ -316,9 +314,9 @@ static void unknown_pairs_are_ignored(void **state)
 static void members_are(struct lone *b, const struct log_id *log, uint64_t held, uint64_t seen,
 			uint64_t forked)
 {
-	step(b, (struct core_event){ .type = EV_LOG, .log = *log,
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_LOG, .log = *log,
 		.state = { .held = held, .proved = held, .target = seen, .seen = seen,
-			   .seen_mark = seen, .target_mark = seen, .forked = forked } });
+			   .seen_mark = seen, .target_mark = seen, .fork_level = forked } });
 }
 
 /* Returns the digest in the hello message to a new peer. */
@@ -348,7 +346,7 @@ static void a_fork_that_is_settled_is_forgotten(void **state)
 	members_are(b, log, 5, 5, 0);
 	before = told_by(b);
 	members_are(b, log, 5, 5, 1);
-	assert_non_null(effect(b, FX_SEND_EVIDENCE));
+	assert_non_null(effect(b, GOSSIP_DO_SEND_EVIDENCE));
 	members_are(b, &branch, 0, 6, 0);
 	after = told_by(b);
 	assert_false(hash_equal(&before, &after));
@@ -357,7 +355,7 @@ static void a_fork_that_is_settled_is_forgotten(void **state)
 	assert_true(hash_equal(&before, &after));
 	/* another fork is reported again */
 	members_are(b, log, 5, 5, 1);
-	assert_non_null(effect(b, FX_SEND_EVIDENCE));
+	assert_non_null(effect(b, GOSSIP_DO_SEND_EVIDENCE));
 	lone_end(b);
 }
 

@@ -8,7 +8,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "tests/sim/lone.h"
 
 /* Member 1 is this node, member 2 the first other hub. */
@@ -48,11 +47,11 @@ static void a_letter_to_us_is_taken(void **state)
 
 	(void)state;
 	hear(b, 1, &g);
-	assert_int_equal(1, count(b, FX_LETTER));
-	assert_ptr_equal(&g, effect(b, FX_LETTER)->message);
+	assert_int_equal(1, count(b, GOSSIP_DO_DELIVER_RELAYED));
+	assert_ptr_equal(&g, effect(b, GOSSIP_DO_DELIVER_RELAYED)->message);
 	/* forwarded by another member; the signature, not the link, shows the author */
 	hear(b, 2, &g);
-	assert_int_equal(1, count(b, FX_LETTER));
+	assert_int_equal(1, count(b, GOSSIP_DO_DELIVER_RELAYED));
 	lone_end(b);
 }
 
@@ -63,16 +62,16 @@ static void a_hub_passes_on_once(void **state)
 
 	(void)state;
 	hear(b, 1, &g);
-	assert_int_equal(1, count(b, FX_SEND));
-	assert_int_equal(2, effect(b, FX_SEND)->link);
+	assert_int_equal(1, count(b, GOSSIP_DO_SEND));
+	assert_int_equal(2, effect(b, GOSSIP_DO_SEND)->connection);
 	assert_ptr_equal(&g, sent(b, GOSSIP_LETTER));
-	assert_int_equal(0, count(b, FX_LETTER));
+	assert_int_equal(0, count(b, GOSSIP_DO_DELIVER_RELAYED));
 	/* it did not come from its sender's link, so it was forwarded once already */
 	hear(b, 2, &g);
-	assert_int_equal(0, count(b, FX_SEND));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND));
 	g = letter(b, 5, 4);
 	hear(b, 1, &g);
-	assert_int_equal(0, count(b, FX_SEND));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND));
 	/* it would go back to its sender */
 	g = letter(b, 3, 3);
 	hear(b, 1, &g);
@@ -87,7 +86,7 @@ static void who_is_no_hub_passes_nothing_on(void **state)
 
 	(void)state;
 	hear(b, 1, &g);
-	assert_int_equal(0, count(b, FX_SEND) + count(b, FX_LETTER));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND) + count(b, GOSSIP_DO_DELIVER_RELAYED));
 	lone_end(b);
 }
 
@@ -99,7 +98,7 @@ static void the_absent_are_told_of_at_once(void **state)
 
 	(void)state;
 	hear(b, 1, &g);
-	assert_int_equal(1, effect(b, FX_SEND)->link);
+	assert_int_equal(1, effect(b, GOSSIP_DO_SEND)->connection);
 	no = sent(b, GOSSIP_LETTER);
 	assert_int_equal(LETTER_REFUSAL, no->letter.kind);
 	assert_int_equal(LETTER_NO_ROUTE, no->letter.code);
@@ -109,7 +108,7 @@ static void the_absent_are_told_of_at_once(void **state)
 	/* a part without a route is dropped; the recipient asks for it again */
 	g.letter.kind = LETTER_PART;
 	hear(b, 1, &g);
-	assert_int_equal(0, count(b, FX_SEND));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND));
 	lone_end(b);
 }
 
@@ -127,13 +126,13 @@ static void who_knows_no_letters_gets_few(void **state)
 	}
 	hear(b, 1, &g);
 	assert_int_equal(LETTER_NO_ROUTE, sent(b, GOSSIP_LETTER)->letter.code);
-	assert_int_equal(0, core_routes(b->core, name_of(b, 4), link, 4));
+	assert_int_equal(0, gossip_list_routes(b->core, name_of(b, 4), link, 4));
 	/* its answer shows that it supports letters */
 	answer = letter(b, 4, 3);
 	hear(b, 2, &answer);
 	hear(b, 1, &g);
 	assert_ptr_equal(&g, sent(b, GOSSIP_LETTER));
-	assert_int_equal(1, core_routes(b->core, name_of(b, 4), link, 4));
+	assert_int_equal(1, gossip_list_routes(b->core, name_of(b, 4), link, 4));
 	lone_end(b);
 }
 
@@ -143,19 +142,19 @@ static void routes_are_direct_then_hubs(void **state)
 	uint32_t link[4];
 
 	(void)state;
-	assert_int_equal(0, core_routes(b->core, name_of(b, 5), link, 4));
+	assert_int_equal(0, gossip_list_routes(b->core, name_of(b, 5), link, 4));
 	greet(b, 1, 2);
 	greet(b, 2, 3);
 	greet(b, 3, 4);
-	assert_int_equal(2, core_routes(b->core, name_of(b, 5), link, 4));
+	assert_int_equal(2, gossip_list_routes(b->core, name_of(b, 5), link, 4));
 	greet(b, 4, 5);
-	assert_int_equal(3, core_routes(b->core, name_of(b, 5), link, 4));
+	assert_int_equal(3, gossip_list_routes(b->core, name_of(b, 5), link, 4));
 	assert_int_equal(4, link[0]);
-	assert_int_equal(1, core_routes(b->core, name_of(b, 5), link, 1));
-	core_letter_sent(b->core, 4);
-	core_letter_sent(b->core, 4);
-	core_letter_sent(b->core, 99);
-	assert_int_equal(2, core_routes(b->core, name_of(b, 5), link, 4));
+	assert_int_equal(1, gossip_list_routes(b->core, name_of(b, 5), link, 1));
+	set(b, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = 4 });
+	set(b, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = 4 });
+	set(b, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = 99 });
+	assert_int_equal(2, gossip_list_routes(b->core, name_of(b, 5), link, 4));
 	lone_end(b);
 }
 
@@ -168,13 +167,13 @@ static void a_flood_is_dropped(void **state)
 	(void)state;
 	for (unsigned i = 0; i < 2 * LETTERS_RATE; i++) {
 		hear(b, 1, &g);
-		taken += count(b, FX_LETTER);
+		taken += count(b, GOSSIP_DO_DELIVER_RELAYED);
 	}
 	assert_in_range(taken, LETTERS_RATE, LETTERS_RATE + 50);
 	/* other senders are not affected by the limit */
 	g = letter(b, 4, 1);
 	hear(b, 2, &g);
-	assert_int_equal(1, count(b, FX_LETTER));
+	assert_int_equal(1, count(b, GOSSIP_DO_DELIVER_RELAYED));
 	lone_end(b);
 }
 

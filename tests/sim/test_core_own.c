@@ -7,10 +7,9 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "tests/sim/lone.h"
 
-static const struct core_event tick = { .type = EV_TICK };
+static const struct gossip_event tick = { .type = GOSSIP_ON_TICK };
 
 /* Member m links and claims to have that many entries of our log. */
 static void claim(struct lone *b, uint32_t link, unsigned member, uint64_t size)
@@ -35,18 +34,20 @@ static void claim_again(struct lone *b, uint32_t link, uint64_t size)
 
 static bool in_quarantine(const struct lone *b)
 {
-	struct core_counts n;
+	struct gossip_status n;
 
-	core_counts(b->core, &n);
-	return n.quarantine;
+	gossip_read_status(b->core, &n);
+	return n.is_quarantined;
 }
 
 static void rejected(struct lone *b, uint32_t link)
 {
 	const struct fault f = { .code = FAULT_UNPROVED, .text = "it does not prove" };
 
-	step(b, (struct core_event){ .type = EV_REJECTED, .link = link, .log = log_of(1),
-				     .fault = &f });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_INVALID,
+				       .connection = link,
+				       .log = log_of(1),
+				       .error = &f });
 }
 
 static void a_claim_delays_once_a_link(void **state)
@@ -56,13 +57,13 @@ static void a_claim_delays_once_a_link(void **state)
 	(void)state;
 	log_is(b, 1, 3, 0, 0, 0);
 	claim(b, 1, 3, 9);
-	assert_int_equal(0, count(b, FX_SIGN) + count(b, FX_TELL));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN) + count(b, GOSSIP_DO_RAISE_ALERT));
 	b->now += PROVE_MS - 1;
 	claim_again(b, 1, 12);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	b->now++;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	assert_false(in_quarantine(b));
 	lone_end(b);
 }
@@ -85,11 +86,11 @@ static void a_member_that_claims_is_soon_ignored(void **state)
 		hear(b, 1000, &ping);
 		for (; b->now < until; b->now += 50) {
 			step(b, tick);
-			if (count(b, FX_SIGN) == 0 && b->now > signed_ms + SIGN_MS)
+			if (count(b, GOSSIP_DO_SIGN) == 0 && b->now > signed_ms + SIGN_MS)
 				held_up_ms += 50;
-			signed_ms = count(b, FX_SIGN) ? b->now : signed_ms;
+			signed_ms = count(b, GOSSIP_DO_SIGN) ? b->now : signed_ms;
 		}
-		step(b, (struct core_event){ .type = EV_LINK_DOWN, .link = link });
+		step(b, (struct gossip_event){ .type = GOSSIP_ON_DISCONNECT, .connection = link });
 		size++;
 	}
 	assert_in_range(held_up_ms, 1000, 70000);
@@ -105,39 +106,36 @@ static void nothing_is_signed_while_a_head_of_ours_is_verified(void **state)
 	greet(b, 2, 2);
 	log_is(b, 1, 5, 3, 3, 3);
 	hear_head(b, 1, 1, 3);
-	assert_int_equal(0, count(b, FX_TAKE_HEAD));   /* equal to what we signed */
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_CHECKPOINT));   /* equal to what we signed */
 	hear_head(b, 1, 1, 9);
-	assert_int_equal(1, count(b, FX_TAKE_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	hear_head(b, 2, 1, 8);
 	b->now += SIGN_FIRST_MS;
 	step(b, tick);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	/* one head is forged, the other is not verified yet */
 	rejected(b, 2);
-	assert_int_equal(1, count(b, FX_DROP));
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	rejected(b, 1);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	greet(b, 3, 0);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	/* a peer that lied is ignored and not waited for */
 	claim(b, 4, 3, 20);
 	hear_head(b, 4, 1, 20);
-	assert_int_equal(0, count(b, FX_TAKE_HEAD));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	b->now += SIGN_MS;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
-static const struct core_event contradicted = { .type = EV_STALE, .link = 1, .forked = true };
-
 static void stale(struct lone *b, bool forked)
 {
-	struct core_event ev = contradicted;
+	struct gossip_event ev = { GOSSIP_ON_UNUSED, .connection = 1, .log = log_of(1) };
 
-	ev.log = log_of(1);
-	ev.forked = forked;
+	ev.unused.cause = forked ? GOSSIP_UNUSED_CONFLICT : GOSSIP_UNUSED_STALE;
 	step(b, ev);
 }
 
@@ -150,12 +148,12 @@ static void a_stored_head_is_a_proof(void **state)
 	hear_head(b, 1, 1, 9);
 	log_is(b, 1, 3, 2, 9, 9);
 	assert_true(in_quarantine(b));
-	assert_int_equal(1, count(b, FX_TELL));
-	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "hold 9 signed entries"));
-	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "has signed only 2."));
-	assert_int_equal(1, count(b, FX_ASIDE));
-	assert_int_equal(0, count(b, FX_SEND));
-	assert_int_equal(2, core_published(b->core));
+	assert_int_equal(1, count(b, GOSSIP_DO_RAISE_ALERT));
+	assert_non_null(strstr(effect(b, GOSSIP_DO_RAISE_ALERT)->error->text, "hold 9 signed entries"));
+	assert_non_null(strstr(effect(b, GOSSIP_DO_RAISE_ALERT)->error->text, "has signed only 2."));
+	assert_int_equal(1, count(b, GOSSIP_DO_HOLD));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND));
+	assert_int_equal(2, gossip_signed_size(b->core));
 	/* unsigned entries are in quarantine: fetch the log, and greet again the peer with more
 	 * entries */
 	log_is(b, 1, 2, 2, 9, 9);
@@ -163,26 +161,26 @@ static void a_stored_head_is_a_proof(void **state)
 	assert_int_equal(9, sent(b, GOSSIP_WANT)->want.end);
 	assert_non_null(sent(b, GOSSIP_GREETING));
 	log_is(b, 1, 5, 2, 9, 9);
-	assert_int_equal(0, count(b, FX_SIGN) + count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN) + count(b, GOSSIP_DO_RESUME));
 	/* all entries are here, but other peers may still claim more */
 	log_is(b, 1, 9, 9, 9, 9);
-	assert_int_equal(0, count(b, FX_SIGN) + count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN) + count(b, GOSSIP_DO_RESUME));
 	b->now += ANSWER_MS;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_RESUME));
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	assert_false(in_quarantine(b));
 	log_is(b, 1, 10, 9, 9, 9);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
 static bool second_is_told(const struct lone *b)
 {
 	for (unsigned i = 0; i < b->fx.count; i++) {
-		const struct core_effect *x = &b->fx.item[i];
+		const struct gossip_effect *x = &b->fx.item[i];
 
-		if (x->type == FX_TELL && !strncmp(x->fault.text, "a second node", 13))
+		if (x->type == GOSSIP_DO_RAISE_ALERT && !strncmp(x->error->text, "a second node", 13))
 			return true;
 	}
 	return false;
@@ -207,7 +205,7 @@ static void who_signs_behind_us_is_a_second_node(void **state)
 	greet(b, 1, 3);
 	b->now += SIGN_FIRST_MS;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	log_is(b, 1, 1, 1, 1, 1);
 	hear_head(b, 1, 1, 2);
 	log_is(b, 1, 1, 1, 2, 2);
@@ -223,47 +221,47 @@ static void a_head_that_contradicts_the_tail_comes_again(void **state)
 	(void)state;
 	greet(b, 1, 2);
 	log_is(b, 1, 12, 4, 4, 4);
-	assert_int_equal(1, count(b, FX_SIGN));   /* in an open transaction, not yet on disk */
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));   /* not yet committed */
 	hear_head(b, 1, 1, 9);
 	stale(b, false);
 	assert_false(in_quarantine(b));
 	hear_head(b, 1, 1, 9);
 	stale(b, true);
 	assert_true(in_quarantine(b));
-	assert_int_equal(0, count(b, FX_DROP));
-	assert_int_equal(1, count(b, FX_ASIDE));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
+	assert_int_equal(1, count(b, GOSSIP_DO_HOLD));
 	hear_head(b, 1, 1, 9);
-	assert_int_equal(0, count(b, FX_TAKE_HEAD));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	log_is(b, 1, 4, 4, 4, 4);
 	assert_non_null(sent(b, GOSSIP_GREETING));
 	b->now += 2 * ANSWER_MS;
 	step(b, tick);
-	assert_int_equal(0, count(b, FX_RESUME));   /* the log has 9 entries, as was proved */
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));   /* 9 entries were proved */
 	hear_head(b, 1, 1, 9);
-	assert_int_equal(1, count(b, FX_TAKE_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	log_is(b, 1, 9, 9, 9, 9);
-	assert_int_equal(1, count(b, FX_RESUME));
+	assert_int_equal(1, count(b, GOSSIP_DO_RESUME));
 	lone_end(b);
 }
 
 static void two_signed_histories_end_the_log(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
-	struct core_counts n;
+	struct gossip_status n;
 
 	(void)state;
 	greet(b, 1, 3);
 	log_is(b, 1, 4, 4, 4, 4);
 	hear_head(b, 1, 1, 9);
 	stale(b, true);
-	assert_int_equal(1, count(b, FX_ASIDE));
-	core_counts(b->core, &n);
-	assert_true(n.quarantine && n.forked);
+	assert_int_equal(1, count(b, GOSSIP_DO_HOLD));
+	gossip_read_status(b->core, &n);
+	assert_true(n.is_quarantined && n.is_forked);
 	log_is(b, 1, 4, 4, 4, 4);
-	step(b, (struct core_event){ .type = EV_CONSENT });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_CONSENT });
 	b->now += 10 * ANSWER_MS;
 	step(b, tick);
-	assert_int_equal(0, count(b, FX_RESUME) + count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME) + count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
@@ -275,7 +273,7 @@ static void dials(struct lone *b, unsigned first, unsigned count)
 
 	for (unsigned i = 0; i < count; i++)
 		key_of(first + i, key[i], 9);
-	core_set_dials(b->core, key, count);
+	set(b, (struct gossip_event){ GOSSIP_SET_PEERS, .peers = { key, count } });
 }
 
 static void a_configured_address_is_waited_for(void **state)
@@ -289,13 +287,13 @@ static void a_configured_address_is_waited_for(void **state)
 	for (unsigned i = 0; i < 20; i++) {
 		b->now += PROVE_MS / 2;
 		claim_again(b, 1, 9);
-		assert_int_equal(0, count(b, FX_SIGN));
+		assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 		/* the operator is told which peer does not prove its claim */
-		assert_int_equal(i == 1, count(b, FX_TELL));
+		assert_int_equal(i == 1, count(b, GOSSIP_DO_RAISE_ALERT));
 	}
 	/* the peer withdraws its claim */
 	claim_again(b, 1, 2);
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
@@ -303,31 +301,33 @@ static void a_peer_answers_once_and_we_never(void **state)
 {
 	struct lone *b = lone_begin(5, 2);
 	uint8_t key[3][LINK_KEY_SIZE];
-	struct core_counts n;
+	struct gossip_status n;
 
 	(void)state;
 	key_of(3, key[0], 9);
 	key_of(3, key[1], 9);
 	key_of(1, key[2], 9);
-	core_set_dials(b->core, key, 3);
+	set(b, (struct gossip_event){ GOSSIP_SET_PEERS, .peers = { key, 3 } });
 	claim(b, 1, 3, 0);
-	core_counts(b->core, &n);
-	assert_int_equal(1, n.answers);
-	assert_int_equal(1, n.answers_due);
+	gossip_read_status(b->core, &n);
+	assert_int_equal(1, n.reported);
+	assert_int_equal(1, n.configured);
 	lone_end(b);
 }
 
 static void in_doubt(struct lone *b, uint64_t fence_size)
 {
-	const struct core_config config = { .member = "us", .network = NET, .scope = 3,
-					    .doubt = true, .fence_size = fence_size };
+	const struct gossip_config config = { .member = "us",
+					      .network = NET,
+					      .starts_in_quarantine = true,
+					      .own_watermark = fence_size };
 
-	core_destroy(b->core);
-	b->core = core_create(&config, b->registry);
+	gossip_destroy(b->core);
+	b->core = gossip_create(&config, b->registry);
 	dials(b, 3, 2);
 	log_is(b, 1, 2, 2, 2, 2);
-	step(b, (struct core_event){ .type = EV_START });
-	assert_int_equal(1, count(b, FX_ASIDE));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_START });
+	assert_int_equal(1, count(b, GOSSIP_DO_HOLD));
 	log_is(b, 1, 2, 2, 2, 2);
 }
 
@@ -341,33 +341,33 @@ static void doubt_ends_when_all_have_answered(void **state)
 	claim(b, 2, 2, 2);       /* not a peer from the settings */
 	b->now += 10 * ANSWER_MS;
 	claim_again(b, 1, 2);
-	assert_int_equal(0, count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
 	claim(b, 3, 4, 5);
-	assert_int_equal(0, count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
 	claim_again(b, 3, 1);
 	/* a size alone is no answer: the entries may belong to another history */
-	assert_int_equal(0, count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
 	hear_head(b, 1, 1, 2);
-	assert_int_equal(1, count(b, FX_TAKE_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	log_is(b, 1, 2, 2, 2, 2);
-	assert_int_equal(0, count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
 	hear_head(b, 3, 1, 1);
 	log_is(b, 1, 2, 2, 2, 2);
-	assert_int_equal(1, count(b, FX_RESUME));
+	assert_int_equal(1, count(b, GOSSIP_DO_RESUME));
 	lone_end(b);
 }
 
 static void consent_stands_for_those_who_are_silent(void **state)
 {
-	const struct core_event consent = { .type = EV_CONSENT };
+	const struct gossip_event consent = { .type = GOSSIP_ON_CONSENT };
 	struct lone *b = lone_begin(6, 3);
 
 	(void)state;
 	in_doubt(b, 2);
 	step(b, consent);
-	assert_int_equal(0, count(b, FX_RESUME));   /* consent is not enough if no peer answered */
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));   /* no peer has answered yet */
 	claim(b, 1, 3, 2);
-	assert_int_equal(1, count(b, FX_RESUME));
+	assert_int_equal(1, count(b, GOSSIP_DO_RESUME));
 	lone_end(b);
 	/* consent does not replace entries that the fence proves */
 	b = lone_begin(6, 3);
@@ -375,7 +375,7 @@ static void consent_stands_for_those_who_are_silent(void **state)
 	claim(b, 1, 3, 2);
 	claim(b, 2, 4, 2);
 	step(b, consent);
-	assert_int_equal(0, count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
 	lone_end(b);
 }
 
@@ -402,21 +402,21 @@ static void a_second_instance_is_told(void **state)
 	link_up(b, 2, 3, true);
 	hear(b, 2, &one);
 	assert_int_equal(TWIN_NONE, sent(b, GOSSIP_GREETING)->greeting.twin);
-	step(b, (struct core_event){ .type = EV_LINK_DOWN, .link = 2 });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_DISCONNECT, .connection = 2 });
 	b->now += 10;
 	link_up(b, 3, 3, true);
 	hear(b, 3, &two);
-	assert_int_equal(2 + 1 /* ping */, count(b, FX_SEND) - !!sent(b, GOSSIP_SUMMARY));
+	assert_int_equal(2 + 1 /* ping */, count(b, GOSSIP_DO_SEND) - !!sent(b, GOSSIP_SUMMARY));
 	for (unsigned i = 0; i < b->fx.count; i++) {
-		const struct core_effect *x = &b->fx.item[i];
+		const struct gossip_effect *x = &b->fx.item[i];
 
-		if (x->type == FX_SEND && x->message->type == GOSSIP_GREETING)
-			assert_int_equal(x->link == 3 ? TWIN_BEFORE : TWIN_AFTER,
+		if (x->type == GOSSIP_DO_SEND && x->message->type == GOSSIP_GREETING)
+			assert_int_equal(x->connection == 3 ? TWIN_BEFORE : TWIN_AFTER,
 					 x->message->greeting.twin);
 	}
 	/* the first instance is gone, and the second is told */
-	step(b, (struct core_event){ .type = EV_LINK_DOWN, .link = 1 });
-	assert_int_equal(3, effect(b, FX_SEND)->link);
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_DISCONNECT, .connection = 1 });
+	assert_int_equal(3, effect(b, GOSSIP_DO_SEND)->connection);
 	assert_int_equal(TWIN_NONE, sent(b, GOSSIP_GREETING)->greeting.twin);
 	lone_end(b);
 }
@@ -432,33 +432,33 @@ static void who_came_second_signs_nothing(void **state)
 	link_up(b, 1, 3, false);
 	g.greeting.twin = TWIN_BEFORE;
 	hear(b, 1, &g);
-	assert_int_equal(1, count(b, FX_TELL));
+	assert_int_equal(1, count(b, GOSSIP_DO_RAISE_ALERT));
 	b->now += 2 * PROVE_MS;
 	step(b, tick);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	g.greeting.twin = TWIN_AFTER;
 	hear(b, 1, &g);
-	assert_int_equal(1, count(b, FX_TELL));
-	assert_int_equal(1, count(b, FX_SIGN));
+	assert_int_equal(1, count(b, GOSSIP_DO_RAISE_ALERT));
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
 static void a_stored_proof_holds_from_the_start(void **state)
 {
-	const struct core_config config = { .member = "us", .network = NET, .scope = 3 };
+	const struct gossip_config config = { .member = "us", .network = NET };
 	struct lone *b = lone_begin(4, 1);
 
 	(void)state;
-	core_destroy(b->core);
-	b->core = core_create(&config, b->registry);
+	gossip_destroy(b->core);
+	b->core = gossip_create(&config, b->registry);
 	log_is(b, 1, 20, 4, 9, 9);
-	assert_int_equal(1, count(b, FX_TELL));
+	assert_int_equal(1, count(b, GOSSIP_DO_RAISE_ALERT));
 	assert_true(in_quarantine(b));
-	step(b, (struct core_event){ .type = EV_START });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_START });
 	greet(b, 1, 3);
 	b->now += 2 * SIGN_FIRST_MS;
 	step(b, tick);
-	assert_int_equal(0, count(b, FX_SIGN));
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
@@ -473,8 +473,9 @@ static void a_members_own_head_is_told_first(void **state)
 		log_is(b, i, 5, 5, 5, 5);
 	claim(b, 1, 1150, 0);
 	hear(b, 1, &nothing);
-	assert_int_equal(HEADS_BURST, count(b, FX_SEND_HEAD));
-	assert_memory_equal(log_of(1150).b, effect(b, FX_SEND_HEAD)->log.b, LOG_ID_SIZE);
+	assert_int_equal(HEADS_BURST, count(b, GOSSIP_DO_SEND_CHECKPOINT));
+	assert_memory_equal(log_of(1150).b, effect(b, GOSSIP_DO_SEND_CHECKPOINT)->log.b,
+			    LOG_ID_SIZE);
 	lone_end(b);
 }
 

@@ -8,7 +8,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "proto/members/request.h"
 #include "tests/sim/lone.h"
 
@@ -23,11 +22,11 @@ static struct lone *revoked_begin(void)
 	buffer_init(&out, ENTRY_SIZE_MAX);
 	assert_int_equal(0, revoke_write(&out, "m3", 0, TRAC__REVOKE_REASON__MISBEHAVED, 1, &f));
 	apply(b, &out);
-	step(b, (struct core_event){ .type = EV_LOG, .log = *registry_log(b->registry),
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_LOG, .log = *registry_log(b->registry),
 		.state = { .held = 5, .proved = 5, .target = 5, .seen = 5 } });
-	step(b, (struct core_event){ .type = EV_MEMBERS });
-	assert_int_equal(0, count(b, FX_DROP));
-	assert_true(core_may_link(b->core, registry_by_name(b->registry, "m3")));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
+	assert_true(gossip_may_connect(b->core, registry_by_name(b->registry, "m3")));
 	return b;
 }
 
@@ -48,57 +47,57 @@ static void it_reads_the_member_log_and_is_dropped(void **state)
 	(void)state;
 	log_is(b, 2, 5, 5, 5, 5);
 	hear(b, 1, &ping);
-	assert_int_equal(0, count(b, FX_SEND));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND));
 	ask(b, &other);
-	assert_int_equal(0, count(b, FX_SERVE));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND_ENTRIES));
 	ask(b, registry_log(b->registry));
-	assert_int_equal(1, count(b, FX_SERVE));
-	assert_int_equal(1, count(b, FX_DROP));
-	assert_int_equal(1, count(b, FX_DIAL_ALLOWED));
-	assert_false(core_may_link(b->core, registry_by_name(b->registry, "m3")));
+	assert_int_equal(1, count(b, GOSSIP_DO_SEND_ENTRIES));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
+	assert_int_equal(1, count(b, GOSSIP_DO_UPDATE_DIALS));
+	assert_false(gossip_may_connect(b->core, registry_by_name(b->registry, "m3")));
 	lone_end(b);
 }
 
 static void it_does_not_stay_by_asking_nothing(void **state)
 {
 	struct lone *b = revoked_begin();
-	const struct core_event tick = { .type = EV_TICK };
+	const struct gossip_event tick = { .type = GOSSIP_ON_TICK };
 
 	(void)state;
 	b->now += FAREWELL_MS - 1;
 	step(b, tick);
-	assert_int_equal(0, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
 	b->now++;
 	step(b, tick);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	/* the revoked member cannot link again */
 	link_up(b, 2, 3, true);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
 static void a_revoked_hub_cannot_end_a_quarantine(void **state)
 {
-	const struct core_config config = { .member = "us", .network = NET,
-					    .scope = 3, .doubt = true };
+	const struct gossip_config config = { .member = "us", .network = NET,
+					    .starts_in_quarantine = true };
 	struct lone *b = lone_begin(6, 3);
 	struct buffer out;
 	struct fault f;
 
 	(void)state;
-	core_destroy(b->core);
-	b->core = core_create(&config, b->registry);
-	step(b, (struct core_event){ .type = EV_START });
+	gossip_destroy(b->core);
+	b->core = gossip_create(&config, b->registry);
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_START });
 	log_is(b, 1, 0, 0, 0, 0);
 	greet(b, 1, 3);
 	buffer_init(&out, ENTRY_SIZE_MAX);
 	assert_int_equal(0, revoke_write(&out, "m3", 0, TRAC__REVOKE_REASON__MISBEHAVED, 1, &f));
 	apply(b, &out);
-	step(b, (struct core_event){ .type = EV_MEMBERS });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
 	greet(b, 2, 2);
-	assert_int_equal(0, count(b, FX_RESUME));
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
 	greet(b, 3, 4);
-	assert_int_equal(1, count(b, FX_RESUME));
+	assert_int_equal(1, count(b, GOSSIP_DO_RESUME));
 	lone_end(b);
 }
 
@@ -113,13 +112,13 @@ static void a_peer_is_believed_until_another_greets(void **state)
 	snprintf(bye.bye.text, sizeof bye.bye.text, "link: \"m2\" has been revoked by the authority "
 		 "of " NET ": ask it why");
 	hear(b, 1, &bye);
-	assert_false(core_is_revoked(b->core));
+	assert_false(gossip_is_revoked(b->core));
 	snprintf(bye.bye.text, sizeof bye.bye.text, "link: \"us\" has been revoked by the authority "
 		 "of " NET ": ask it why");
 	hear(b, 1, &bye);
-	assert_true(core_is_revoked(b->core));
+	assert_true(gossip_is_revoked(b->core));
 	greet(b, 2, 2);
-	assert_false(core_is_revoked(b->core));
+	assert_false(gossip_is_revoked(b->core));
 	lone_end(b);
 }
 

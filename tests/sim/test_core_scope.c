@@ -8,7 +8,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "tests/sim/lone.h"
 
 /* Members: the authority, us, hubs 2 and 3, workshops 4 to 7. */
@@ -17,14 +16,17 @@
 
 static struct lone *begin(bool own, bool soon)
 {
-	const struct core_config config = { .member = "us", .network = NET, .scope = 3,
-					    .dial_members = 2, .seed = 7, .own = own,
-					    .own_soon = soon };
+	const struct gossip_config config = { .member = "us",
+					      .network = NET,
+					      .hubs_to_dial = 2,
+					      .seed = 7,
+					      .has_limited_scope = own,
+					      .wants_limited_scope = soon };
 	struct lone *b = lone_begin(MEMBERS, HUBS);
 
-	core_destroy(b->core);
-	b->core = core_create(&config, b->registry);
-	step(b, (struct core_event){ .type = EV_START });
+	gossip_destroy(b->core);
+	b->core = gossip_create(&config, b->registry);
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_START });
 	return b;
 }
 
@@ -57,16 +59,16 @@ static void it_begins_with_the_second_hub(void **state)
 	greet(b, 1, 2);                /* a hub of the first releases answers no questions */
 	greet_new(b, 2, 3, false);
 	greet_new(b, 3, 4, false);     /* nor does a workshop */
-	assert_int_equal(0, count(b, FX_SCOPE));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_SCOPE));
 	greet_new(b, 4, 0, false);     /* and the authority may be off for days */
-	assert_int_equal(0, count(b, FX_SCOPE));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_SCOPE));
 	greet_new(b, 5, 2, false);     /* that hub was updated */
-	assert_int_equal(1, count(b, FX_SCOPE));
-	assert_int_equal(5, count(b, FX_DROP));
-	core_set_scope(b->core, false);
-	step(b, (struct core_event){ .type = EV_TICK });
-	assert_int_equal(1, count(b, FX_SCOPE));
-	assert_false(core_is_own(b->core));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_SCOPE));
+	assert_int_equal(5, count(b, GOSSIP_DO_CLOSE));
+	set(b, (struct gossip_event){ GOSSIP_SET_SCOPE, .is_set = false });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_SCOPE));
+	assert_false(effect(b, GOSSIP_DO_STORE_SCOPE)->is_limited);
 	lone_end(b);
 }
 
@@ -91,7 +93,7 @@ static void it_lists_what_it_wants(void **state)
 	const struct gossip *told;
 
 	(void)state;
-	core_follow(b->core, 5);
+	set(b, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = 5 });
 	greet_new(b, 1, 2, false);
 	told = sent(b, GOSSIP_SUMMARY);
 	assert_non_null(told);
@@ -102,8 +104,8 @@ static void it_lists_what_it_wants(void **state)
 	lone_end(b);
 }
 
-/* A changed peer and the anti-entropy timer each cause a summary. The sanitized build reports if the
- * second one frees the list of the first. */
+/* A changed peer and the anti-entropy timer each cause a summary. The sanitized build reports if
+ * the second one frees the list of the first. */
 static void two_summaries_of_one_step_stay_valid(void **state)
 {
 	struct lone *b = begin(true, false);
@@ -118,9 +120,9 @@ static void two_summaries_of_one_step_stay_valid(void **state)
 		unsigned summaries = 0;
 
 		hear(b, 1, &pong);
-		core_set_dials(b->core, key, turn++ % 2);
+		set(b, (struct gossip_event){ GOSSIP_SET_PEERS, .peers = { key, turn++ % 2 } });
 		b->now += 10000;
-		step(b, (struct core_event){ .type = EV_TICK });
+		step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 		for (unsigned i = 0; i < b->fx.count; i++) {
 			const struct gossip *g = b->fx.item[i].message;
 
@@ -137,7 +139,7 @@ static void it_fetches_only_partners(void **state)
 	struct lone *b = begin(true, false);
 
 	(void)state;
-	core_follow(b->core, 5);
+	set(b, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = 5 });
 	greet_new(b, 1, 2, false);
 	log_is(b, 4, 0, 0, 5, 5);
 	hear_head(b, 1, 4, 5);
@@ -158,12 +160,12 @@ static void it_signs_only_before_who_hears_it(void **state)
 	greet_new(b, 1, 4, true);
 	log_is(b, 1, 1, 0, 0, 0);
 	b->now += SIGN_FIRST_MS + 1;
-	step(b, (struct core_event){ .type = EV_TICK });
-	assert_int_equal(0, count(b, FX_SIGN));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
 	greet_new(b, 2, 2, false);
 	b->now += SIGN_FIRST_MS + 1;
-	step(b, (struct core_event){ .type = EV_TICK });
-	assert_int_equal(1, count(b, FX_SIGN));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
 	lone_end(b);
 }
 
@@ -181,12 +183,12 @@ static void others_are_told_what_they_list(void **state)
 	assert_null(sent(b, GOSSIP_SUMMARY));      /* it says first what it wants */
 	hear(b, 1, &wants);
 	assert_int_equal(1, sent(b, GOSSIP_SUMMARY)->summary.count);
-	assert_int_equal(1, count(b, FX_SEND_HEAD));
-	assert_memory_equal(log_of(5).b, effect(b, FX_SEND_HEAD)->log.b, LOG_ID_SIZE);
+	assert_int_equal(1, count(b, GOSSIP_DO_SEND_CHECKPOINT));
+	assert_memory_equal(log_of(5).b, effect(b, GOSSIP_DO_SEND_CHECKPOINT)->log.b, LOG_ID_SIZE);
 	log_is(b, 4, 4, 4, 4, 4);
-	assert_int_equal(0, count(b, FX_SEND_HEAD));
+	assert_int_equal(0, count(b, GOSSIP_DO_SEND_CHECKPOINT));
 	log_is(b, 5, 3, 3, 3, 3);
-	assert_int_equal(1, count(b, FX_SEND_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_SEND_CHECKPOINT));
 	lone_end(b);
 }
 
@@ -202,13 +204,13 @@ static void only_hubs_are_asked(void **state)
 	greet_new(b, 2, 2, false);
 	greet_new(b, 3, 2, false);     /* a second link to the same hub */
 	greet(b, 4, 3);                /* a hub of the first releases */
-	assert_int_equal(1, core_hubs(b->core, hub, 4));
+	assert_int_equal(1, gossip_list_servers(b->core, hub, 4));
 	hear(b, 2, &ask);              /* this node is no hub */
-	assert_int_equal(0, count(b, FX_ASKED));
+	assert_int_equal(0, count(b, GOSSIP_DO_DELIVER_QUERY));
 	hear(b, 1, &answer);           /* nor is that one */
-	assert_int_equal(0, count(b, FX_ASKED));
+	assert_int_equal(0, count(b, GOSSIP_DO_DELIVER_QUERY));
 	hear(b, 2, &answer);
-	assert_int_equal(1, count(b, FX_ASKED));
+	assert_int_equal(1, count(b, GOSSIP_DO_DELIVER_QUERY));
 	lone_end(b);
 }
 

@@ -8,8 +8,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/links.h"
-#include "daemon/core/logs.h"
 #include "tests/sim/lone.h"
 
 /* --- exchange --- */
@@ -28,7 +26,7 @@ static void summaries_are_rationed(void **state)
 	}
 	assert_in_range(n, 1, SUMMARY_BURST);
 	b->now += SUMMARY_MS;
-	step(b, (struct core_event){ .type = EV_TICK });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 	assert_non_null(sent(b, GOSSIP_SUMMARY));
 	lone_end(b);
 }
@@ -46,11 +44,11 @@ static void one_link_is_greeted_again(void **state)
 	hear(b, 1, &pong);
 	hear(b, 2, &pong);
 	b->now += ANTI_ENTROPY_MS - PING_MS + 1;
-	step(b, (struct core_event){ .type = EV_TICK });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 	for (unsigned i = 0; i < b->fx.count; i++) {
-		const struct core_effect *x = &b->fx.item[i];
+		const struct gossip_effect *x = &b->fx.item[i];
 
-		n += x->type == FX_SEND && x->message->type == GOSSIP_GREETING;
+		n += x->type == GOSSIP_DO_SEND && x->message->type == GOSSIP_GREETING;
 	}
 	assert_int_equal(1, n);
 	lone_end(b);
@@ -64,16 +62,16 @@ static void only_larger_heads_are_taken(void **state)
 	(void)state;
 	greet(b, 1, 3);
 	hear_head(b, 1, 3, 10);
-	assert_int_equal(1, count(b, FX_TAKE_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	log_is(b, 3, 10, 10, 10, 10);
 	hear_head(b, 1, 3, 10);
-	assert_int_equal(0, count(b, FX_TAKE_HEAD));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	hear_head(b, 1, 50, 10);   /* of no member */
 	assert_int_equal(0, b->fx.count);
 	junk.head.log = log_of(3);
 	junk.head.checkpoint = (struct span){ (const uint8_t *)"junk", 4 };
 	hear(b, 1, &junk);
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
@@ -88,16 +86,16 @@ static void wants_are_bounded(void **state)
 	greet(b, 1, 3);
 	hear_head(b, 1, 3, 5000);
 	log_is(b, 3, 0, 0, 5000, 5000);
-	assert_int_equal(WANTS_MAX, count(b, FX_SEND));
+	assert_int_equal(WANTS_MAX, count(b, GOSSIP_DO_SEND));
 	g = frame_of(3, 0, FRAME_ENTRIES_MAX, 5000);
 	hear(b, 1, &g);
-	assert_int_equal(1, count(b, FX_TAKE_FRAME));
-	assert_int_equal(1, count(b, FX_SEND));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_ENTRIES));
+	assert_int_equal(1, count(b, GOSSIP_DO_SEND));
 	assert_int_equal(WANTS_MAX * FRAME_ENTRIES_MAX, sent(b, GOSSIP_WANT)->want.start);
 	/* the same frame again, which was not requested */
 	hear(b, 1, &g);
-	assert_int_equal(0, count(b, FX_TAKE_FRAME));
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_ENTRIES));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
@@ -105,10 +103,10 @@ static void wants_are_bounded(void **state)
 static uint32_t asked_of(const struct lone *b)
 {
 	for (unsigned i = 0; i < b->fx.count; i++) {
-		const struct core_effect *x = &b->fx.item[i];
+		const struct gossip_effect *x = &b->fx.item[i];
 
-		if (x->type == FX_SEND && x->message->type == GOSSIP_WANT)
-			return x->link;
+		if (x->type == GOSSIP_DO_SEND && x->message->type == GOSSIP_WANT)
+			return x->connection;
 	}
 	return 0;
 }
@@ -127,21 +125,23 @@ static void what_is_late_is_asked_elsewhere(void **state)
 	hear_head(b, 2, 3, 10);
 	assert_null(sent(b, GOSSIP_WANT));
 	b->now += WANT_MS;
-	step(b, (struct core_event){ .type = EV_TICK });
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 	assert_int_equal(2, asked_of(b));
 	/* the late frame is not an error */
 	g = frame_of(3, 0, 10, 10);
 	hear(b, 1, &g);
-	assert_int_equal(0, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
 	hear(b, 2, &g);
-	assert_int_equal(1, count(b, FX_TAKE_FRAME));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_ENTRIES));
 	lone_end(b);
 }
 
 static void what_does_not_fit_is_asked_ever_later(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
-	const struct core_event stale = { .type = EV_STALE, .link = 1, .log = log_of(3) };
+	const struct gossip_event stale = { .type = GOSSIP_ON_UNUSED,
+					    .connection = 1,
+					    .log = log_of(3) };
 	unsigned asked = 0;
 
 	(void)state;
@@ -160,7 +160,7 @@ static void what_does_not_fit_is_asked_ever_later(void **state)
 			continue;
 		}
 		b->now += 100;
-		step(b, (struct core_event){ .type = EV_TICK });
+		step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 		if (sent(b, GOSSIP_PING)) {
 			const struct gossip pong = { .type = GOSSIP_PONG };
 
@@ -180,16 +180,16 @@ static void who_lies_is_shunned(void **state)
 	greet(b, 1, 3);
 	hear_head(b, 1, 3, 10);
 	log_is(b, 3, 0, 0, 10, 10);
-	step(b, (struct core_event){ .type = EV_REJECTED, .link = 1, .log = log_of(3),
-				     .fault = &f });
-	assert_int_equal(1, count(b, FX_DROP));
-	assert_int_equal(1, count(b, FX_TELL));
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_INVALID, .connection = 1, .log = log_of(3),
+				     .error = &f });
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
+	assert_int_equal(1, count(b, GOSSIP_DO_RAISE_ALERT));
 	greet(b, 2, 3);
 	hear_head(b, 2, 3, 12);
-	assert_int_equal(0, count(b, FX_TAKE_HEAD));
+	assert_int_equal(0, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	b->now += SHUN_MIN_MS;
 	hear_head(b, 2, 3, 12);
-	assert_int_equal(1, count(b, FX_TAKE_HEAD));
+	assert_int_equal(1, count(b, GOSSIP_DO_STORE_CHECKPOINT));
 	lone_end(b);
 }
 
@@ -205,7 +205,7 @@ static unsigned served(struct lone *b, unsigned member, uint64_t start, uint64_t
 	g.want.end = stop;
 	g.want.tree_size = size;
 	hear(b, 1, &g);
-	return count(b, FX_SERVE);
+	return count(b, GOSSIP_DO_SEND_ENTRIES);
 }
 
 static void only_what_was_told_is_served(void **state)
@@ -227,7 +227,7 @@ static void only_what_was_told_is_served(void **state)
 	for (unsigned i = 0; i < SERVES_RATE + 100; i++)
 		n += served(b, 2, 0, 8, 8);
 	assert_in_range(n, SERVES_RATE - 10, SERVES_RATE);
-	assert_int_equal(0, count(b, FX_DROP));
+	assert_int_equal(0, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 

@@ -16,7 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/core/state.h"
 #include "tests/short.h"
 #include "tests/sim/seeds.h"
 #include "tests/sim/world.h"
@@ -210,7 +209,7 @@ static bool is_stuck_rightly(const struct world *w, const struct node *n)
 	const uint64_t need = seen > n->fence.size ? seen : n->fence.size;
 
 	/* or its copy has a signature for another history that was never published */
-	if (n->core && n->core->forked)
+	if (n->core && node_status(n).is_forked)
 		return true;
 	for (unsigned i = 0; i < w->count; i++) {
 		/* a liar does not return the entries */

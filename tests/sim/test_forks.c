@@ -219,13 +219,13 @@ static bool all_hold_both(struct world *w)
  * not be. */
 static bool blames(const struct world *w)
 {
-	struct core_counts counts;
+	struct gossip_status counts;
 
 	for (unsigned id = 0; id < NODES; id++) {
 		if (!is_honest(&w->node[id]))
 			continue;
-		core_counts(w->node[id].core, &counts);
-		if (counts.rejected > 0)
+		gossip_read_status(w->node[id].core, &counts);
+		if (counts.counters.invalid > 0)
 			return true;
 	}
 	return false;

@@ -7,7 +7,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "tests/sim/lone.h"
 #include "tests/sim/story.h"
 
@@ -90,8 +89,8 @@ static void a_long_message_does_not_end_the_connection(void **state)
 static void pass_second(struct lone *b, uint32_t busy_link)
 {
 	b->now += 1000;
-	step(b,
-	     (struct core_event){ .type = busy_link ? EV_LINK_BUSY : EV_TICK, .link = busy_link });
+	step(b, (struct gossip_event){ .type = busy_link ? GOSSIP_ON_TRAFFIC : GOSSIP_ON_TICK,
+				       .connection = busy_link });
 }
 
 /* Ten entries of member 3 are requested over link 1. */
@@ -109,12 +108,12 @@ static void silence_repeats_no_request_and_ends_the_connection(void **state)
 {
 	struct lone *b = begin_fetch();
 	(void)state;
-	for (unsigned i = 0; i < CALM_DEAD_MS / 1000 && !count(b, FX_DROP); i++) {
+	for (unsigned i = 0; i < CALM_DEAD_MS / 1000 && !count(b, GOSSIP_DO_CLOSE); i++) {
 		pass_second(b, 0);
 		assert_null(sent(b, GOSSIP_WANT));
-		assert_int_equal(0, count(b, FX_TELL));
+		assert_int_equal(0, count(b, GOSSIP_DO_RAISE_ALERT));
 	}
-	assert_int_equal(1, count(b, FX_DROP));
+	assert_int_equal(1, count(b, GOSSIP_DO_CLOSE));
 	lone_end(b);
 }
 
@@ -138,10 +137,11 @@ static void a_peer_that_never_answers_pings_is_reported(void **state)
 {
 	struct lone *b = begin_fetch();
 	(void)state;
-	for (unsigned i = 0; i < SILENT_MAX * WANT_LOST_MS / 1000 && !count(b, FX_TELL); i++)
+	for (unsigned i = 0;
+	     i < SILENT_MAX * WANT_LOST_MS / 1000 && !count(b, GOSSIP_DO_RAISE_ALERT); i++)
 		pass_second(b, 1);
-	assert_int_equal(1, count(b, FX_TELL));
-	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "did not send them"));
+	assert_int_equal(1, count(b, GOSSIP_DO_RAISE_ALERT));
+	assert_non_null(strstr(effect(b, GOSSIP_DO_RAISE_ALERT)->error->text, "did not send them"));
 	lone_end(b);
 }
 

@@ -2,7 +2,7 @@
  * Tests that making room loses nothing, on thousands of small networks. Workshops record, and their
  * machines are lost for good. Hubs burn down, alone or together, and come back empty or from old
  * copies. Meanwhile one workshop that holds all makes room, keeps all again, and looks at what it
- * has put aside; it decides as tracd does (daemon/core/spare.h). The authority is linked for
+ * has put aside; it decides as tracd does (proto/members/spare.h). The authority is linked for
  * moments only, and no copy of it counts.
  *
  * An acknowledged event is only lost with the last disk that has it, and in the end two hubs have
@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/core/spare.h"
+#include "proto/members/spare.h"
 #include "tests/sim/seeds.h"
 #include "tests/sim/world.h"
 
@@ -127,7 +127,8 @@ static void follow_lent(struct world *w)
 		for (unsigned id = AUTHORS; id < NODES; id++) {
 			if (lent[id] && !strcmp(registry_member(n->registry, i)->name,
 						w->node[id].name))
-				core_follow(n->core, i);
+				node_set(n,
+					 (struct gossip_event){ GOSSIP_SET_PARTNER, .member = i });
 		}
 	}
 }
@@ -192,7 +193,7 @@ static void make_room(struct world *w)
 		const struct ram_log *l = &n->log[log];
 
 		if (l->count == 0 || l->count != l->head[RAM_PROVED].size ||
-		    (core_wants(n->core, &w->log_id[log]) && !lent[log - 1]))
+		    (gossip_wants_log(n->core, &w->log_id[log]) && !lent[log - 1]))
 			continue;
 		const enum spare_fate fate = judge(w, l, log, -1);
 		any |= spare[log] = fate == SPARE_GOES;
@@ -213,7 +214,7 @@ static void bring_back(struct world *w, const struct ram_log *from, unsigned log
 {
 	struct node *n = &w->node[SHOP];
 	const struct ram_head *h = &from->head[RAM_PROVED];
-	struct core_event ev;
+	struct gossip_event ev;
 
 	lent[log - 1] = true;
 	follow_lent(w);

@@ -47,8 +47,8 @@ static void the_log_of_a_partner_comes_at_once(void **state)
 	(void)state;
 	assert_int_equal(6, beta->log[ALPHA + 1].head[RAM_SEEN].size);
 	assert_int_equal(0, beta->log[ALPHA + 1].count);
-	core_follow(beta->core, ALPHA);
-	node_step(beta, &(struct core_event){ .type = EV_TICK, .now_ms = s->w->now });
+	node_set(beta, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = ALPHA });
+	node_step(beta, &(struct gossip_event){ .type = GOSSIP_ON_TICK, .now_ms = s->w->now });
 	story_run(s, 500);
 	assert_int_equal(6, beta->log[ALPHA + 1].count);
 	story_expect_equal(s);
@@ -93,7 +93,7 @@ static const char *const four[] = { "authority", "lille", "metz", "nancy", "bres
 static unsigned dialled(const struct node *n)
 {
 	const struct member *m[DIALS_MAX];
-	const unsigned count = core_dials(n->core, m, DIALS_MAX);
+	const unsigned count = gossip_list_dials(n->core, m, DIALS_MAX);
 	unsigned set = 0;
 
 	for (unsigned i = 0; i < count; i++)
@@ -103,11 +103,11 @@ static unsigned dialled(const struct node *n)
 
 static unsigned linked(const struct node *n)
 {
-	struct core_link l;
+	struct gossip_connection l;
 	unsigned set = 0;
 
-	for (unsigned i = 0; core_link(n->core, i, &l); i++) {
-		if (l.greeted && l.member)
+	for (unsigned i = 0; gossip_read_connection(n->core, i, &l); i++) {
+		if (l.is_ready && l.member)
 			set |= 1u << (world_log(n->world, &l.member->log) - 1);
 	}
 	return set;

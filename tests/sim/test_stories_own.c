@@ -6,7 +6,6 @@
 
 #include <cmocka.h>
 
-#include "daemon/core/state.h"
 #include "tests/sim/story.h"
 
 #define TELLS(known, signed) \

@@ -8,11 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/core/core.h"
+#include "daemon/gossip/gossip.h"
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker's names */
-void __real_core_step(struct core *c, const struct core_event *event, struct core_effects *out);
-void __wrap_core_step(struct core *c, const struct core_event *event, struct core_effects *out);
+void __real_gossip_step(struct gossip_node *c, const struct gossip_event *event,
+			struct gossip_effects *out);
+void __wrap_gossip_step(struct gossip_node *c, const struct gossip_event *event,
+			struct gossip_effects *out);
 int __real_gossip_pack(const struct gossip *g, struct buffer *b, struct fault *f);
 int __wrap_gossip_pack(const struct gossip *g, struct buffer *b, struct fault *f);
 
@@ -41,25 +43,27 @@ static void add_message(const struct gossip *g)
 	message_count++;
 }
 
-static void add_effect(const struct core_effect *e)
+static void add_effect(const struct gossip_effect *e)
 {
-	const uint64_t numbers[] = { e->type, e->link,      e->start,
-				     e->end,  e->tree_size, e->mark,
-				     e->keep, e->topic,     (uint64_t)e->at_ms };
+	const uint64_t numbers[] = { e->type,     e->connection, e->start,
+				     e->end,      e->tree_size,  e->mark,
+				     e->is_final, e->topic,      (uint64_t)e->at_ms };
 	add_bytes(numbers, sizeof numbers);
 	add_bytes(e->log.b, sizeof e->log.b);
 	if (e->message)
 		add_message(e->message);
-	if (e->type == FX_DROP || e->type == FX_TELL) {
-		add_number(e->fault.code);
-		add_bytes(e->fault.text, strlen(e->fault.text));
+	if (e->type == GOSSIP_DO_CLOSE || e->type == GOSSIP_DO_RAISE_ALERT) {
+		add_number(e->error->code);
+		add_bytes(e->error->text, strlen(e->error->text));
 	}
 }
 
-void __wrap_core_step(struct core *c, const struct core_event *event, struct core_effects *out)
+void __wrap_gossip_step(struct gossip_node *c, const struct gossip_event *event,
+			struct gossip_effects *out)
 {
-	__real_core_step(c, event, out);
-	if (!is_enabled)
+	__real_gossip_step(c, event, out);
+	/* The GOSSIP_SET_* events have no effects. Their consequences appear in later steps. */
+	if (!is_enabled || (event->type >= GOSSIP_SET_PEERS && out->count == 0))
 		return;
 	step_count++;
 	add_number(event->type);

@@ -241,12 +241,12 @@ struct world *world_create(uint64_t seed, unsigned count, unsigned hubs,
 
 static void destroy_node(struct world *w, struct node *n)
 {
-	core_destroy(n->core);
+	gossip_destroy(n->core);
 	registry_destroy(n->registry);
 	signer_destroy(n->signer);
 	signer_destroy(n->members_signer);
 	cosign_clear(n);
-	core_effects_clear(&n->effects);
+	gossip_effects_clear(&n->effects);
 	for (unsigned i = 0; i < world_logs(w); i++)
 		ram_clear(&n->log[i]);
 	ram_clear(&n->aside);

@@ -10,11 +10,12 @@
 #ifndef TRAC_SIM_WORLD_H
 #define TRAC_SIM_WORLD_H
 
-#include "daemon/core/core.h"
-#include "daemon/core/rng.h"
+#include "daemon/gossip/gossip.h"
+#include "proto/base/rng.h"
 #include "proto/note/fence.h"
 #include "proto/note/keys.h"
 #include "tests/sim/disk.h"
+#include "tests/sim/spec.h"
 
 #define NETWORK "fne.example"
 #define DIALS_ROOM 16
@@ -32,10 +33,10 @@ enum lie {
 };
 
 struct pending {               /* an event for the core, not delivered yet */
-	enum core_event_type type;
+	enum gossip_event_type type;
 	uint32_t link;
 	unsigned log;
-	bool forked, same;             /* for EV_STALE; for EV_COMPARED */
+	bool forked, same;             /* for GOSSIP_ON_UNUSED; for GOSSIP_ON_COMPARED */
 	uint64_t from, to;             /* FORKED, COMPARED */
 	struct fault fault;
 };
@@ -66,8 +67,8 @@ struct node {
 	uint64_t vouch_count, vouch_room;
 	uint8_t link_key[LINK_KEY_SIZE];
 	struct registry *registry;     /* in memory; rebuilt at each start */
-	struct core *core;
-	struct core_effects effects;
+	struct gossip_node *core;
+	struct gossip_effects effects;
 	struct ram_log *log;           /* persistent; for all logs */
 	struct ram_log aside;          /* persistent; entries in quarantine */
 	bool doubt;                    /* persistent; it died in quarantine */
@@ -76,7 +77,7 @@ struct node {
 	bool own_soon, own_scope;      /* persistent; it keeps only the logs that concern it */
 	bool in_aside;                 /* new entries go to quarantine */
 	uint64_t *checked;             /* number of entries in each log seen by check.c */
-	uint64_t wake;                 /* number of the last FX_WAKE */
+	uint64_t wake;                 /* number of the last GOSSIP_DO_WAKE */
 	unsigned crash_in;             /* dies before that effect from now; 0: never */
 	unsigned pending_count;
 	struct pending *pending;
@@ -86,7 +87,7 @@ struct node {
 	int64_t line_free_ms;          /* when its last message will have left */
 	uint64_t sent_bytes;
 	uint64_t store;                /* id of the store */
-	unsigned stepping;             /* within core_step() or performing effects */
+	unsigned stepping;             /* within gossip_step() or performing effects */
 };
 
 struct conn {
@@ -165,11 +166,14 @@ void node_record(struct world *w, unsigned id, unsigned count);
 void node_consent(struct world *w, unsigned id);
 void node_admit(struct world *w, unsigned id);    /* by the authority */
 void node_revoke(struct world *w, unsigned id);
-void node_step(struct node *n, const struct core_event *ev);
+void node_step(struct node *n, const struct gossip_event *ev);
+/* Passes a GOSSIP_SET_* event. */
+void node_set(const struct node *n, struct gossip_event ev);
+struct gossip_status node_status(const struct node *n);
 /* Loads the registry from the member log; returns whether it grew. */
 bool node_members(struct node *n);
 void node_follow(struct node *n);
-struct core_event node_log_event(const struct node *n, unsigned log);
+struct gossip_event node_log_event(const struct node *n, unsigned log);
 /* Whether this node accepts links to that one: it is a member, or the registry is still empty. */
 bool node_admits(const struct node *n, unsigned id);
 /* Compares the fence with the store. */
@@ -178,9 +182,9 @@ enum fence_word node_fence(const struct node *n);
 /* --- perform.c --- */
 void perform(struct node *n);
 /* Performs an effect that did not come from a step of the core, and its results. */
-void node_perform(struct node *n, const struct core_effect *x);
+void node_perform(struct node *n, const struct gossip_effect *x);
 /* Queues an event that the core gets after this step. */
-void node_result(struct node *n, enum core_event_type type, uint32_t link, unsigned log,
+void node_result(struct node *n, enum gossip_event_type type, uint32_t link, unsigned log,
 		 const struct fault *f);
 const struct verifier *node_verifier(const struct node *n, unsigned log);
 int node_open_head(struct node *n, unsigned log, struct checkpoint *c, struct span bytes,
@@ -190,27 +194,27 @@ int node_open_head(struct node *n, unsigned log, struct checkpoint *c, struct sp
 uint64_t fork_level(const struct ram_log *l);
 /* Handle a head or range that came with effect x and contradicts the stored log, and tell the
  * core the result. */
-void fork_of_head(struct node *n, const struct core_effect *x, unsigned log,
+void fork_of_head(struct node *n, const struct gossip_effect *x, unsigned log,
 		  const struct checkpoint *c);
-void fork_of_frame(struct node *n, const struct core_effect *x, unsigned log,
+void fork_of_frame(struct node *n, const struct gossip_effect *x, unsigned log,
 		   const struct range_taken *r);
 /* Like branch_follow() of store/log/evidence.h, after a log has changed; tells the core. */
 void fork_follow(struct node *n, unsigned log);
-/* Sets the range to compare in an EV_LOG event. */
-void fork_split(const struct node *n, unsigned log, struct core_event *ev);
-void do_send_evidence(struct node *n, const struct core_effect *x);
-void do_take_evidence(struct node *n, const struct core_effect *x);
-void do_prove(struct node *n, const struct core_effect *x);
+/* Sets the range to compare in an GOSSIP_ON_LOG event. */
+void fork_split(const struct node *n, unsigned log, struct gossip_event *ev);
+void do_send_evidence(struct node *n, const struct gossip_effect *x);
+void do_take_evidence(struct node *n, const struct gossip_effect *x);
+void do_prove(struct node *n, const struct gossip_effect *x);
 /* Finds the branch of a log that has the requested tree. False: none has it; if the requested
  * tree contradicts a signed one, the peer was told. */
-bool fork_serves(struct node *n, const struct core_effect *x, unsigned *log);
-void do_take_proof(struct node *n, const struct core_effect *x);
+bool fork_serves(struct node *n, const struct gossip_effect *x, unsigned *log);
+void do_take_proof(struct node *n, const struct gossip_effect *x);
 
 /* --- aside.c --- */
 /* Return false if the node died. */
 bool aside_sign(struct node *n, const struct checkpoint *c);   /* writes the fence before signing */
-bool aside_begin(struct node *n);     /* FX_ASIDE */
-bool aside_end(struct node *n);       /* FX_RESUME */
+bool aside_begin(struct node *n);     /* GOSSIP_DO_HOLD */
+bool aside_end(struct node *n);       /* GOSSIP_DO_RESUME */
 
 struct disk_copy {
 	unsigned logs;
@@ -243,8 +247,8 @@ void node_cosign_key(const struct node *n, struct member *m);
 int cosign_kept(struct node *n, unsigned log, const struct checkpoint *c, struct span bytes,
 		struct buffer *kept, struct fault *f);
 void cosign_taken(struct node *n, unsigned log, const struct checkpoint *c, struct span kept);
-void cosign_state(const struct node *n, unsigned log, struct core_event *ev);
-void cosign_perform(struct node *n, const struct core_effect *x);
+void cosign_state(const struct node *n, unsigned log, struct gossip_event *ev);
+void cosign_perform(struct node *n, const struct gossip_effect *x);
 /* Like cosigned_sum() of store/log/cosigned.h. */
 uint64_t cosign_sum(const struct node *n);
 void cosign_clear(struct node *n);

@@ -1,5 +1,5 @@
 /* Tests of the rule for signing without a link: each condition alone forbids it. */
-#include "daemon/core/apart.h"
+#include "proto/note/apart.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
