@@ -109,7 +109,7 @@ life_SRC = $(call rooms,$(addprefix proto/,ident event bundle grouping history d
 store_SRC = $(call rooms,store/*)
 common_SRC = $(call rooms,daemon/common)
 pages_SRC = $(call rooms,daemon/pages)
-gossip_SRC = $(call rooms,daemon/gossip)
+gossip_SRC = $(call rooms,daemon/gossip daemon/replica)
 net_SRC = $(call rooms,daemon/net)
 http_SRC = $(call rooms,daemon/http)
 daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(gossip_SRC) $(net_SRC) \
@@ -181,7 +181,7 @@ $(BUILD)/obj/gen/%.o: $(BUILD)/gen/%.c | $(GEN_H)
 	$(call tell,CC,$<)
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -c -o $@ $<
 
-$(BUILD)/obj/proto/%.o $(BUILD)/obj/daemon/gossip/%.o $(BUILD)/obj/daemon/pages/%.o: \
+$(BUILD)/obj/proto/%.o $(foreach d,gossip replica pages,$(BUILD)/obj/daemon/$(d)/%.o): \
 	WARNINGS += $(STRICT)
 $(BUILD)/obj/%.o: %.c | $(GEN_H)
 	@mkdir -p $(@D)

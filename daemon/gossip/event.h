@@ -34,7 +34,7 @@ enum gossip_event_type {
 	GOSSIP_SET_SCOPE,     /* is_set: the settings ask for a limited scope */
 	GOSSIP_SET_OFFLINE,   /* Hubs answer by USB drive, so the next tick may limit the scope. */
 	GOSSIP_SET_PARTNER,   /* member: a limited scope includes the logs of this member */
-	GOSSIP_SET_VERIFYING, /* size: a checkpoint of the own log has come from a USB drive */
+	GOSSIP_SET_VERIFYING, /* size: a checkpoint of the own log has come without a connection */
 	GOSSIP_SET_RELAYED,   /* connection: the host has sent a relayed message */
 };
 

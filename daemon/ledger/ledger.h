@@ -226,12 +226,6 @@ void ledger_close_log(struct known_log *l);
 /* Opens or creates a log in the write transaction. Returns 1, 0 if it is unknown, or -1. */
 int ledger_write_log(struct ledger *self, const struct log_id *id, struct known_log *l,
 		     struct fault *f);
-/* Returns the key that signs the log at that size, or NULL. */
-const struct verifier *ledger_find_log_key(const struct ledger *self, const struct log_id *id,
-					   uint64_t size);
-/* Verifies a checkpoint, and sets its key. Returns 1, 0 if the member log lacks the key, or -1. */
-int ledger_verify_head(const struct ledger *self, const struct log_id *id, const struct head *h,
-		       struct verifier *v, struct fault *f);
 
 /* --- cosignatures --- */
 
@@ -248,23 +242,6 @@ uint64_t ledger_cosignatures(const struct ledger *self);
 
 /* --- forks of a log whose key was replaced --- */
 
-/* Returns false if a key that the guardians have replaced signed a checkpoint of the evidence. */
-bool ledger_fork_blames_author(struct ledger *self, struct txn *t, uint32_t log,
-			       const struct fork_evidence *e);
-/* Returns true if this valid checkpoint ends the fork. It then becomes the target. */
-bool ledger_fork_is_ended_by(struct ledger *self, struct txn *t, uint32_t log, const struct head *h,
-			     const struct verifier *v, struct span kept);
-/* Makes the checkpoint the target if it proves a later key than those whose entries are missing. */
-void ledger_prefer_later_key(struct ledger *self, struct txn *t, uint32_t log, const struct head *h,
-			     struct span kept);
-bool ledger_head_is_superseded(struct ledger *self, struct txn *t, uint32_t log,
-			       const struct head *h);
-/* Returns true, and raises an alert, if a replaced key signed the entries that a checkpoint
- * contradicts. */
-bool ledger_holds_replaced_entries(struct ledger *self, struct txn *t, uint32_t log,
-				   const struct head *h);
-/* Call this when the registry has grown. */
-void ledger_drop_replaced_evidence(struct ledger *self);
 /* Returns true if others can verify the evidence of that log's fork. */
 bool ledger_fork_is_provable(const struct ledger *self, struct txn *t, uint32_t log);
 

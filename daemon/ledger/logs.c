@@ -16,6 +16,7 @@
 #include "store/files/keyfile.h"
 #include "store/log/branch.h"
 #include "store/log/cosigned.h"
+#include "store/log/evidence.h"
 
 static bool is_own(const struct ledger *self, const struct log_id *id)
 {
@@ -74,44 +75,6 @@ int ledger_write_log(struct ledger *self, const struct log_id *id, struct known_
 	return l->number ? 1 : -1;
 }
 
-/* Returns the id of the log whose key signs this one: for the other branch of a forked log, that is
- * the log itself. */
-static const struct log_id *main_of(const struct ledger *self, const struct log_id *id,
-				    struct log_id *room)
-{
-	evidence_branch_id(id, room);
-	return !find_origin(self, id) && find_origin(self, room) ? room : id;
-}
-
-const struct verifier *ledger_find_log_key(const struct ledger *self, const struct log_id *id,
-					   uint64_t size)
-{
-	struct log_id room;
-	const struct log_id *main = main_of(self, id, &room);
-	const struct verifier *v = registry_key(self->registry, main, size);
-
-	/* a node knows its own log before the member log lists it */
-	return v || !is_own(self, main) ? v : signer_verifier(keys_signer(self->keys));
-}
-
-int ledger_verify_head(const struct ledger *self, const struct log_id *id, const struct head *h,
-		       struct verifier *v, struct fault *f)
-{
-	struct log_id room;
-	const struct log_id *main = main_of(self, id, &room);
-	const struct verifier *key = ledger_find_log_key(self, main, h->c.size);
-	int rc;
-	if (key && !registry_key(self->registry, main, 0)) {
-		*v = *key;
-		rc = head_check(h, key, f);
-	} else {
-		rc = registry_check_head(self->registry, main, h, v, f);
-	}
-	if (rc == 0)
-		return 1;
-	return key && head_is_of_other_key(h, key) ? 0 : -1;
-}
-
 /* Returns the number of hubs that cosigned that head. */
 static unsigned count_lines(const struct ledger *self, struct txn *t, uint32_t log,
 			    enum head_kind kind, struct checkpoint *c, struct span *bytes)
@@ -161,4 +124,19 @@ bool ledger_lacks_cosignatures(const struct ledger *self, struct txn *t, uint32_
 	       && proved.size > 0
 	       && count_lines(self, t, log, HEAD_PROVED, &proved, &ignored) < need
 	       && count_lines(self, t, log, HEAD_VOUCHED, &older, &ignored) < need;
+}
+
+bool ledger_fork_is_provable(const struct ledger *self, struct txn *t, uint32_t log)
+{
+	char origin[ORIGIN_MAX + 1];
+	struct fork_evidence e;
+	struct fork_row row;
+	struct log_id id;
+	struct fault f;
+	if (!log_origin(t, log, origin))
+		return false;
+	log_id_of(origin, &id);
+	return !registry_past_key(self->registry, &id, 0) || !fork_get(t, log, &row)
+	       || (evidence_parse(&e, row.bytes, &f) == 0
+		   && evidence_check_in(&e, self->registry, &f) == 0);
 }

@@ -72,7 +72,7 @@ static int change(struct replication *self, struct fault *f)
 {
 	ledger_settle(self->ledger);
 	/* unsigned entries belong to the next epoch */
-	if (quarantine_begin(self, f) < 0)
+	if (replica_hold_unsigned(replication_replica(self), f) < 0)
 		return -1;
 	drop_links(self);
 	if (runtime_is_stopping(self->runtime))

@@ -5,7 +5,6 @@
 #include "daemon/common/seal.h"
 #include "daemon/common/why.h"
 #include "daemon/replication/replication.h"
-#include "proto/fork/fork.h"
 #include "proto/members/registry.h"
 #include "proto/tree/tree.h"
 #include "proto/wire/control.pb-c.h"
@@ -23,6 +22,7 @@ struct replication {
 	const struct own_log *own;
 
 	struct gossip_node *gossip;
+	struct replica replica; /* see replication_replica() */
 	struct engine *engine;
 	struct transport *transport;
 	struct asker *asker;
@@ -48,16 +48,6 @@ struct net_links {
 };
 #define NET_LINK_UP INT64_MAX
 
-enum intake_result {
-	INTAKE_TAKEN,    /* valid, in the open transaction; GOSSIP_ON_LOG follows the commit */
-	INTAKE_STALE,    /* does not fit the held entries; nobody's fault */
-	INTAKE_EARLY,    /* the same; the local member log does not have its key yet */
-	INTAKE_FORKED,   /* valid but contradicts the held entries; evidence is stored */
-	INTAKE_PARTED,   /* valid but contradicts the held entries of this node's log */
-	INTAKE_REJECTED, /* invalid: the sender's fault */
-	INTAKE_FAILED,   /* the own store failed */
-};
-
 /* --- replication.c --- */
 
 /* Creates the core from the settings and the state of the ledger. */
@@ -66,6 +56,8 @@ int replication_create_gossip(struct replication *self, struct fault *f);
 void replication_update_dials(struct replication *self);
 /* Suspends signing while this node's keys may not continue its log. */
 void replication_update_keys(struct replication *self);
+/* Returns true if this hub's cosigning key and its clock allow a cosignature. */
+bool replication_may_cosign(struct replication *self);
 void replication_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
 			 bool inbound);
 /* Passes a question or an answer to whoever waits for it. */
@@ -109,6 +101,9 @@ Trac__Event *segment_open_report(void *indicators, const Trac__Event *e);
 
 int engine_create(struct replication *self, struct fault *f);
 void engine_destroy(struct replication *self);
+/* Passes an event to the state machine, and then all events that result from it. */
+void engine_report(struct replication *self, const struct gossip_event *ev);
+void engine_wake_at(struct replication *self, int64_t at_ms);
 /* Reports that the registry has grown. */
 void engine_members_changed(struct replication *self);
 /* Passes a GOSSIP_SET_* event at once, even while effects are being executed. */
@@ -122,56 +117,6 @@ void engine_link_down(struct replication *self, uint32_t link);
 /* type: GOSSIP_ON_TRAFFIC or GOSSIP_ON_BLOCKAGE. */
 void engine_link_watched(struct replication *self, uint32_t link, enum gossip_event_type type);
 void engine_message(struct replication *self, uint32_t link, const struct gossip *g);
-
-/* --- intake.c --- */
-
-/* Verify and store the head or frame of that effect. */
-enum intake_result intake_head(struct replication *self, const struct gossip_effect *fx,
-			       struct fault *f);
-enum intake_result intake_frame(struct replication *self, const struct gossip_effect *fx,
-				struct fault *f);
-void intake_send_head(struct replication *self, uint32_t link, const struct log_id *log);
-void intake_serve(struct replication *self, const struct gossip_effect *fx);
-
-/* --- cosigner.c --- */
-
-/* Writes the note to be stored for a received head to kept: the line of its log, verified by v, and
- * the valid lines of hubs that count, merged with those stored before. If the head has a
- * cosignature of this hub that the store does not know, because an old copy of it is running, that
- * is remembered. FAULT_UNPROVED: the line of a hub is invalid. */
-int cosigner_merge(struct replication *self, struct txn *t, uint32_t log, const struct head *h,
-		   const struct verifier *v, struct buffer *kept, struct fault *f);
-/* Cosigns the proved head of that log in the open transaction, unless that would contradict the
- * last cosigned one. -1: the store failed, or the key is wrong. */
-int cosigner_sign(struct replication *self, const struct log_id *id, struct fault *f);
-
-/* --- forks.c --- */
-
-/* Sets the marks of the heads of a log and the state of its fork in ev, an GOSSIP_ON_LOG. */
-void forks_state(struct replication *self, const struct known_log *l, struct gossip_event *ev);
-/*
- * Handle, in the open transaction, a verified head that does not fit the held entries, and a frame
- * that is valid for the target head but does not continue them. Return FORKED (evidence is stored),
- * PARTED or STALE. fx is the effect that brought the data.
- */
-enum intake_result forks_head(struct replication *self, struct txn *t, uint32_t log,
-			      const struct gossip_effect *fx);
-enum intake_result forks_frame(struct replication *self, struct txn *t, uint32_t log,
-			       const struct gossip_effect *fx, const struct range_taken *r);
-/* True if the stored evidence shows that the first from entries of a branch held here differ from
- * those in the other branch, in its tree of `to` entries. */
-bool forks_parted(struct replication *self, const struct log_id *log, uint64_t *from, uint64_t *to);
-enum intake_result forks_take_evidence(struct replication *self, const struct gossip_effect *fx,
-				       struct fault *f);
-/* same: for an answer to our question (no checkpoint), whether it agrees with the held entries. */
-enum intake_result forks_take_proof(struct replication *self, const struct gossip_effect *fx,
-				    bool *same, struct fault *f);
-void forks_send(struct replication *self, const struct gossip_effect *fx);
-void forks_prove(struct replication *self, const struct gossip_effect *fx);
-/* Returns the number of the log that has the requested tree, which may be either branch of a forked
- * log. 0: neither has it; the peer was sent a proof with our head, if possible. */
-uint32_t forks_serves(struct replication *self, struct txn *t, uint32_t log,
-		      const struct gossip_effect *fx);
 
 /* --- scope.c --- */
 
@@ -225,12 +170,6 @@ struct signer *rekey_next(const struct replication *self, const char *name, stru
  * full. Index and figures are open again, unless they are NULL. */
 int quarantine_begin(struct replication *self, struct fault *f);
 int quarantine_end(struct replication *self, struct fault *f);
-/* True if entries of the holding log reproduce the root of the checkpoint that is being fetched for
- * this node's log. They are then the signed history. Commits the open transaction first. */
-bool quarantine_holds_signed(struct replication *self);
-/* Returns those entries to this node's log; later ones stay in the holding log. Fails like
- * quarantine_begin(), which also completes an interrupted call. */
-int quarantine_restore_signed(struct replication *self, struct fault *f);
 
 /* --- former_name.c --- */
 

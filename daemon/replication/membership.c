@@ -32,8 +32,8 @@ static int take_own(struct replication *self, struct txn *t, struct span note, s
 	struct head h;
 	if (head_parse(&h, note, f) < 0)
 		return -1;
-	ledger_prefer_later_key(self->ledger, t, ledger_member_log(self->ledger), &h, note);
-	if (head_take(t, ledger_member_log(self->ledger), &h.c, note, f) == 0)
+	const struct log_copy *members = STORED_LOG(t, ledger_member_log(self->ledger));
+	if (replica_store_member_checkpoint(replication_replica(self), members, &h, f) == 0)
 		return 0;
 	if (f->code != FAULT_UNPROVED)
 		return -1;

@@ -1,14 +1,13 @@
 /*
- * Performs GOSSIP_DO_HOLD and GOSSIP_DO_RESUME of daemon/gossip on the store, for the quarantine of
- * this node's log. In quarantine, events are recorded in the holding log (store/upkeep/aside.h),
- * and the own log has exactly the signed entries. Clients are told positions behind this node's
- * log; they become valid when quarantine ends.
+ * Moves entries in the store for the quarantine of this node's log. In quarantine, events are
+ * recorded in the holding log (store/upkeep/aside.h), and the own log has exactly the signed
+ * entries. Clients are told positions behind this node's log; they become valid when quarantine
+ * ends.
  */
 #include <string.h>
 
 #include "daemon/common/log.h"
 #include "daemon/replication/internal.h"
-#include "store/log/evidence.h"
 #include "store/log/heads.h"
 #include "store/upkeep/aside.h"
 
@@ -41,27 +40,15 @@ static int recovery_begin(struct replication *self, struct fault *f)
 	return 0;
 }
 
-/* A target that was covered by the removed tail must be fetched again. */
-static int settle_heads(struct replication *self, struct fault *f)
-{
-	struct txn *t = txn_begin(self->store, true, f);
-	if (!t)
-		return -1;
-	head_advance(t, self->own->number);
-	return txn_commit(t, f);
-}
-
 static int hold_unsigned(struct replication *self, struct fault *f)
 {
 	uint64_t proved = 0;
 	if (recovery_begin(self, f) < 0 || read_sizes(self, &proved, f) < 0)
 		return -1;
-	if (self->own->size > proved
-	    && ledger_move_entries(self->ledger, self->own->number, proved, self->own->holding_log,
-				   f)
-		       < 0)
-		return -1;
-	return settle_heads(self, f);
+	if (self->own->size <= proved)
+		return 0;
+	return ledger_move_entries(self->ledger, self->own->number, proved, self->own->holding_log,
+				   f);
 }
 
 int quarantine_begin(struct replication *self, struct fault *f)
@@ -70,6 +57,8 @@ int quarantine_begin(struct replication *self, struct fault *f)
 	uint64_t held, aside, proved;
 	struct fault ignored;
 	int rc;
+	if (!ledger_index(self->ledger) || !ledger_figures(self->ledger))
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	ledger_settle(self->ledger);
 	if (runtime_is_stopping(self->runtime))
 		return 0;
@@ -131,47 +120,4 @@ int quarantine_end(struct replication *self, struct fault *f)
 		 "signed",
 		 (unsigned long long)self->own->size, (unsigned long long)proved);
 	return 0;
-}
-
-/*
- * Entries that this node signed but never sent. A peer may hold their checkpoint without them.
- * After a restore, no peer can return such entries, but the backup may hold them as unsigned
- * entries, which quarantine has moved to the holding log (quarantine.c).
- */
-
-bool quarantine_holds_signed(struct replication *self)
-{
-	struct checkpoint target;
-	struct fault ignored;
-	struct hash root;
-	if (!self->own->holding_log || self->own->holding_size == 0)
-		return false;
-	ledger_settle(self->ledger);
-	struct txn *t = runtime_is_stopping(self->runtime)
-				? NULL
-				: txn_begin(self->store, false, &ignored);
-	const bool is = t && !fork_level(t, self->own->number)
-			&& head_get(t, self->own->number, HEAD_TARGET, &target, NULL)
-			&& target.size > log_size(t, self->own->number)
-			&& aside_root(ledger_index(self->ledger), t, self->own->number,
-				      self->own->holding_log, target.size, &root)
-				   == 0
-			&& hash_equal(&root, &target.root);
-	txn_abort(t);
-	return is;
-}
-
-int quarantine_restore_signed(struct replication *self, struct fault *f)
-{
-	struct fault ignored;
-	log_line(LOG_NOTE,
-		 "the entries set aside by the quarantine include some that were signed but never "
-		 "sent");
-	int rc = ledger_move_entries(self->ledger, self->own->holding_log, 0, self->own->number, f);
-	if (rc == 0)
-		rc = settle_heads(self, f);
-	if (!ledger_index(self->ledger) || !ledger_figures(self->ledger))
-		return -1;
-	/* The entries that the checkpoint does not cover return to the holding log. */
-	return quarantine_begin(self, rc < 0 ? &ignored : f) < 0 ? -1 : rc;
 }

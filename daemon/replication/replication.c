@@ -207,3 +207,85 @@ void replication_import_answer(struct replication *self, const struct gossip *g)
 {
 	replication_deliver(self, 0, g);
 }
+
+/* --- cosignatures --- */
+
+/* By the lines on that head, the earliest first: two hubs held it when the last but one signed. */
+static void take_copies(const struct replication *self, struct txn *t, enum head_kind kind,
+			struct gossip_copies *one, struct gossip_copies *two)
+{
+	struct checkpoint c;
+	struct span bytes;
+	struct vouches v;
+	struct note note;
+	struct fault f;
+	if (!head_get(t, self->own->number, kind, &c, &bytes) || note_parse(&note, bytes, &f)
+	    || cosign_read(&v, &note, self->registry, &f))
+		return;
+	if (v.count > 0 && c.size > one->held)
+		*one = (struct gossip_copies){ c.size, 1000 * v.vouch[v.count - 1].time_s };
+	if (v.count > 1 && c.size > two->held)
+		*two = (struct gossip_copies){ c.size, 1000 * v.vouch[v.count - 2].time_s };
+}
+
+void replication_find_copies(const struct replication *self, struct txn *t,
+			     struct gossip_copies *one, struct gossip_copies *two)
+{
+	*one = *two = (struct gossip_copies){ .held = 0 };
+	take_copies(self, t, HEAD_PROVED, one, two);
+	take_copies(self, t, HEAD_VOUCHED, one, two);
+}
+
+unsigned replication_count_undersigned(struct replication *self)
+{
+	const int64_t start_ms = clock_mono_ms();
+	struct fault f;
+	struct txn *t;
+
+	/* Anyone who may read the metrics triggers this: spend at most 1 % of the time. */
+	if (start_ms < self->few.due_ms && self->few.policy == self->settings->witness_policy)
+		return self->few.logs;
+	t = txn_begin(self->store, false, &f);
+	self->few.logs = 0;
+	for (uint32_t log = 1; t && log <= log_last(t); log++)
+		self->few.logs += ledger_lacks_cosignatures(self->ledger, t, log);
+	txn_abort(t);
+	self->few.policy = self->settings->witness_policy;
+	self->few.due_ms = start_ms + 100 * (clock_mono_ms() - start_ms);
+	return self->few.logs;
+}
+
+int replication_check_cosigner(const struct replication *self, struct fault *f)
+{
+	const struct member *me = registry_by_name(self->registry, self->settings->member);
+	if (me && me->cosigns
+	    && !memcmp(me->cosign_key, signer_verifier(keys_cosigner(self->keys))->key, KEY_SIZE))
+		return 0;
+	return fault_set(f, FAULT_CONFIG,
+			 "nothing is cosigned: keys/cosign.key is not the key "
+			 "that the member log lists for this hub. Restore the correct file");
+}
+
+bool replication_may_cosign(struct replication *self)
+{
+	struct fault f;
+	if (!keys_cosigner(self->keys))
+		return false;
+	if (replication_check_cosigner(self, &f) < 0) {
+		alert_incident(self->runtime, &f);
+		return false;
+	}
+	/* A cosignature is dated. */
+	return runtime_check_clock(self->runtime, &f) == 0 || f.code == FAULT_BUSY;
+}
+
+uint64_t replication_find_cosigners(struct replication *self, const struct known_log *l)
+{
+	struct span bytes;
+	struct note note;
+	struct fault f;
+	if (!l->number || !head_get(l->txn, l->number, HEAD_SEEN, NULL, &bytes)
+	    || note_parse(&note, bytes, &f) < 0)
+		return 0;
+	return cosign_marks(&note, self->registry);
+}

@@ -20,6 +20,7 @@
 #include "daemon/gossip/gossip.h"
 #include "daemon/keys/keys.h"
 #include "daemon/ledger/ledger.h"
+#include "daemon/replica/replica.h"
 #include "daemon/runtime/runtime.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/gossip.h"
@@ -66,6 +67,8 @@ void replication_observe(struct replication *self, const struct replication_obse
 /* --- state --- */
 
 struct gossip_node *replication_gossip(const struct replication *self);
+/* Returns the replica with the present keys and log. Do not keep the pointer. */
+const struct replica *replication_replica(struct replication *self);
 /* Returns true if the member log or a peer states that this node is revoked. */
 bool replication_is_revoked(const struct replication *self);
 /* Passes on the administrator's consent to end a quarantine (trac recover). */
@@ -78,10 +81,8 @@ int replication_check_cosigner(const struct replication *self, struct fault *f);
 /* Finds how much of this node's log one hub, and two hubs, have cosigned. */
 void replication_find_copies(const struct replication *self, struct txn *t,
 			     struct gossip_copies *one, struct gossip_copies *two);
-/* Finds the hubs that cosigned the latest checkpoint of a log, and the size that this node
- * cosigned. */
-void replication_find_cosigners(const struct replication *self, const struct known_log *l,
-				uint64_t *vouched, uint64_t *cosigned);
+/* Returns the hubs that cosigned the latest checkpoint of a log. */
+uint64_t replication_find_cosigners(struct replication *self, const struct known_log *l);
 
 /* --- connections --- */
 
@@ -128,27 +129,11 @@ void replication_reply_to_join(struct replication *self, uint32_t link,
 
 /* --- data that arrives without a connection --- */
 
-/* The entries of a frame point into its transaction. Do not copy this struct. */
-struct made_frame {
-	struct gossip message;
-	struct span entry[FRAME_ENTRIES_MAX];
-	struct proof proof;
-};
-
-/* These three treat their data like that of an unknown peer. The first two return true if it was
- * stored. */
-bool replication_import_head(struct replication *self, const struct log_id *log,
-			     const struct head *h);
-bool replication_import_frame(struct replication *self, const struct gossip *frame);
-void replication_import_evidence(struct replication *self, const struct gossip *evidence);
+/* Executes GOSSIP_DO_STORE_CHECKPOINT, _ENTRIES or _EVIDENCE as for an unknown peer. Returns true
+ * if the data was stored. */
+bool replication_import(struct replication *self, const struct gossip_effect *effect);
 /* Passes on the answer of a hub that a USB drive has brought. */
 void replication_import_answer(struct replication *self, const struct gossip *g);
-/* Makes the frame for an GOSSIP_DO_SEND_ENTRIES. `gaps` is true if the receiver understands
- * tombstones. Returns false if there is nothing to send. */
-bool replication_make_frame(struct replication *self, const struct known_log *l, uint32_t log,
-			    const struct gossip_effect *fx, bool gaps, struct made_frame *out);
-/* Signs this node's log at its present size. */
-int replication_sign(struct replication *self, struct fault *f);
 /* Reports a change that did not go through the ledger's shared transaction. */
 void replication_notify_log(struct replication *self, const struct log_id *log);
 

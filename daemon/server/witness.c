@@ -104,7 +104,8 @@ static const struct verifier *trusted(const struct server *self, const char *ori
 			return &self->settings->witness_log[i];
 	}
 	*of_network = is_of_network(self, origin, id);
-	return *of_network ? ledger_find_log_key(self->ledger, id, size) : NULL;
+	return *of_network ? replica_find_key(replication_replica(self->replication), id, size)
+			   : NULL;
 }
 
 /* True if the held entries have another root at that size. */
@@ -228,7 +229,9 @@ static void show_fork(struct server *self, const struct witness_request *q, cons
 			note_line_write(&q->note.line[i], &note);
 	}
 	if (!note.failed && head_parse(&h, (struct span){ note.data, note.used }, &f) == 0)
-		replication_import_head(self->replication, id, &h);
+		replication_import(self->replication,
+				   &(struct gossip_effect){ GOSSIP_DO_STORE_CHECKPOINT, .log = *id,
+							    .checkpoint = &h });
 	buffer_clear(&note);
 }
 

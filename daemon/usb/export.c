@@ -21,13 +21,14 @@ static void give_frames(struct giving *g, struct known_log *l, const struct log_
 			uint64_t size)
 {
 	struct gossip_effect fx = { .type = GOSSIP_DO_SEND_ENTRIES, .log = theirs->log };
-	struct made_frame frame;
+	struct replica_frame frame;
 	while (g->at.start < size && has_room(g)) {
 		/* first what lacks of the head that they have */
 		fx.tree_size = g->at.start < theirs->seen ? theirs->seen : size;
 		fx.start = g->at.start;
 		fx.end = fx.tree_size;
-		if (!replication_make_frame(g->usb->replication, l, l->number, &fx, true, &frame))
+		if (!replica_make_frame(replication_replica(g->usb->replication),
+					STORED_LOG(l->txn, l->number), &fx, true, &frame))
 			return;
 		usb_put_message(&g->body, &frame.message);
 		g->at.start += frame.message.frame.count;
@@ -39,11 +40,9 @@ static void give_frames(struct giving *g, struct known_log *l, const struct log_
 static bool is_lacking(const struct usb *self, const struct known_log *l,
 		       const struct log_size *theirs, uint64_t size)
 {
-	uint64_t vouched, cosigned;
 	if (size != theirs->seen || theirs->held < size)
 		return size >= theirs->seen;
-	replication_find_cosigners(self->replication, l, &vouched, &cosigned);
-	return vouched & ~theirs->vouched;
+	return replication_find_cosigners(self->replication, l) & ~theirs->vouched;
 }
 
 static void give_evidence(struct giving *g, const struct known_log *l,

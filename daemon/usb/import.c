@@ -36,7 +36,6 @@ static bool root_here(const struct known_log *l, uint64_t size, struct hash *roo
 static bool is_news(const struct usb *self, const struct known_log *l, const struct log_state *s,
 		    const struct head *h)
 {
-	uint64_t vouched = 0, cosigned;
 	struct hash root;
 	if (h->c.size > s->head[HEAD_SEEN])
 		return true;
@@ -44,7 +43,7 @@ static bool is_news(const struct usb *self, const struct known_log *l, const str
 		return false;
 	if (!hash_equal(&root, &h->c.root))
 		return true;
-	replication_find_cosigners(self->replication, l, &vouched, &cosigned);
+	const uint64_t vouched = replication_find_cosigners(self->replication, l);
 	return h->c.size == s->head[HEAD_SEEN]
 	       && (cosign_marks(&h->note, self->registry) & ~vouched);
 }
@@ -58,13 +57,15 @@ static void take_head(struct usb *self, const struct log_id *log, struct span no
 	struct fault f;
 	if (head_parse(&h, note, &f) < 0)
 		return;
-	if (!ledger_find_log_key(self->ledger, log, h.c.size)) {
+	if (!replica_find_key(replication_replica(self->replication), log, h.c.size)) {
 		out->again = true;
 		return;
 	}
 	if (!read_state(self, log, &l, &s) || !is_news(self, &l, &s, &h))
 		return;
-	out->again |= !replication_import_head(self->replication, log, &h);
+	out->again |= !replication_import(self->replication,
+					  &(struct gossip_effect){ GOSSIP_DO_STORE_CHECKPOINT,
+								   .log = *log, .checkpoint = &h });
 }
 
 /* Entries of this node's log come back over links only, where quarantine asks for them. */
@@ -76,7 +77,9 @@ static void take_frame(struct usb *self, const struct gossip *g, struct usb_impo
 		return;
 	if (g->frame.start != s.held || g->frame.tree_size != s.head[HEAD_TARGET])
 		return;
-	if (replication_import_frame(self->replication, g))
+	if (replication_import(self->replication,
+			       &(struct gossip_effect){ GOSSIP_DO_STORE_ENTRIES,
+							.log = g->frame.log, .message = g }))
 		out->entries += g->frame.count;
 	/* the keys of what follows may be among them */
 	if (same_log(&g->frame.log, registry_log(self->registry)))
@@ -121,7 +124,10 @@ static void take_message(struct usb *self, const struct buffer *body, struct spa
 		take_frame(self, &box.msg, out);
 	else if (box.msg.type == GOSSIP_EVIDENCE
 		 && gossip_wants_log(replication_gossip(self->replication), &box.msg.evidence.log))
-		replication_import_evidence(self->replication, &box.msg);
+		replication_import(self->replication,
+				   &(struct gossip_effect){ GOSSIP_DO_STORE_EVIDENCE,
+							    .log = box.msg.evidence.log,
+							    .message = &box.msg });
 	else if (box.msg.type == GOSSIP_LETTER)
 		take_relay(self, &box.msg);
 	else if (box.msg.type == GOSSIP_ANSWER && drive_concerns(self, &box.msg))

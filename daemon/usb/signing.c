@@ -250,7 +250,8 @@ int usb_sign(struct usb *self, uint64_t *drive, const struct span *word, unsigne
 				    "different or longer history of this node's log");
 	if (why != APART_YES)
 		return 0;
-	if (number_renew(self, drive, f) < 0 || replication_sign(self->replication, f) < 0)
+	if (number_renew(self, drive, f) < 0
+	    || replica_sign(replication_replica(self->replication), f) < 0)
 		return -1;
 	ledger_settle(self->ledger);
 	log_line(LOG_NOTE, "signed this node's log offline, based on a hub's confirmation on the "

@@ -60,7 +60,6 @@ static bool read_size(struct usb *self, const struct log_id *id, struct log_size
 {
 	struct log_state s = { 0 };
 	struct known_log l;
-	uint64_t cosigned;
 	if (!gossip_wants_log(replication_gossip(self->replication), id)
 	    || !drive_may_list(self, id) || !ledger_read_log(self->ledger, id, &l))
 		return false;
@@ -72,7 +71,7 @@ static bool read_size(struct usb *self, const struct log_id *id, struct log_size
 		out->held = s.held < out->seen ? s.held : out->seen;
 	}
 	if (l.number && out->seen == s.head[HEAD_SEEN])
-		replication_find_cosigners(self->replication, &l, &out->vouched, &cosigned);
+		out->vouched = replication_find_cosigners(self->replication, &l);
 	ledger_close_log(&l);
 	return true;
 }

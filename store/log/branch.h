@@ -9,12 +9,6 @@
 
 #include "store/log/evidence.h"
 
-/* Writes the name of the other branch of a log. */
-void branch_origin(const char *origin, char out[ORIGIN_MAX + 1]);
-/* Copies the origin of the log to which this one is the other branch. false: it is not a branch;
- * out is then the origin itself. */
-bool branch_main(const char *origin, char out[ORIGIN_MAX + 1]);
-
 /* True if this log is the other branch of one. */
 bool branch_is(struct txn *t, uint32_t log);
 /* The other branch of a log, and the log of a branch; 0: none. */
@@ -23,12 +17,5 @@ uint32_t branch_beside(struct txn *t, uint32_t branch);
 /* True if both branches have the same entry at this index, so that the branch adds nothing
  * there. */
 bool branch_repeats(struct txn *t, uint32_t branch, uint64_t index);
-
-/*
- * Call this after the evidence of a fork or the held entries of a forked log have changed. Once it
- * is known which branch is held, the other one is set as the target. Returns its log if that is
- * new, else 0.
- */
-uint32_t branch_follow(struct txn *t, uint32_t log);
 
 #endif

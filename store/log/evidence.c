@@ -74,37 +74,12 @@ uint64_t fork_level(struct txn *t, uint32_t log)
 	return rc < 0 ? 1 : rc > 0 ? level : 0;
 }
 
-/* Chooses the head of the evidence to fetch, if no entries beyond a proved head are held. */
-static void look_for(struct txn *t, uint32_t log, const struct fork_evidence *e,
-		     const struct hash *tried, bool again)
-{
-	const struct evidence_branch *next;
-	struct checkpoint proved = { .size = 0 };
-	struct tree_reader tree;
-	struct log_tree lt;
-	head_get(t, log, HEAD_PROVED, &proved, NULL);
-	if (log_size(t, log) > proved.size)
-		return;
-	log_tree(&lt, &tree, t, log);
-	next = evidence_next(e, proved.size, &tree, tried, again);
-	if (next)
-		head_set_target(t, log, &next->head, next->note);
-	else
-		head_freeze(t, log);
-}
-
-void fork_put(struct txn *t, uint32_t log, const struct fork_row *row)
+void fork_put(struct txn *t, uint32_t log, uint64_t level, const struct fork_row *row)
 {
 	uint8_t key[3], value[FIXED + MEMBER_NAME_MAX + EVIDENCE_BYTES_MAX + GUARD_SIZE];
 	const size_t name = strlen(row->from);
-	struct fork_evidence e;
-	struct fault f;
 	assert(name <= MEMBER_NAME_MAX && row->bytes.size <= EVIDENCE_BYTES_MAX);
-	if (evidence_parse(&e, row->bytes, &f)) {
-		txn_fail(t, &f);
-		return;
-	}
-	put_u64(value, e.common + 1);
+	put_u64(value, level);
 	put_u64(value + 8, (uint64_t)row->found_ms);
 	value[16] = (uint8_t)name;
 	memcpy(value + FIXED, row->from, name);
@@ -112,28 +87,10 @@ void fork_put(struct txn *t, uint32_t log, const struct fork_row *row)
 	memcpy(value + FIXED + name, row->bytes.data, row->bytes.size);
 	txn_put(t, TABLE_EVIDENCE, fork_key(key, log),
 		guard_put(fork_key(key, log), value, FIXED + name + row->bytes.size));
-	head_freeze(t, log);
-	look_for(t, log, &e, NULL, true);
 }
 
 void fork_clear(struct txn *t, uint32_t log)
 {
 	uint8_t key[3];
 	txn_delete(t, TABLE_EVIDENCE, fork_key(key, log));
-}
-
-void fork_turn(struct txn *t, uint32_t log, bool again)
-{
-	uint8_t copy[EVIDENCE_BYTES_MAX];
-	struct fork_evidence e;
-	struct checkpoint tried;
-	struct fork_row row;
-	struct fault f;
-	if (!fork_get(t, log, &row) || row.bytes.size > sizeof copy ||
-	    !head_get(t, log, HEAD_TARGET, &tried, NULL))
-		return;
-	/* copy it, because the heads are written while it is read */
-	memcpy(copy, row.bytes.data, row.bytes.size);
-	if (!evidence_parse(&e, (struct span){ copy, row.bytes.size }, &f))
-		look_for(t, log, &e, &tried.root, again);
 }

@@ -118,7 +118,7 @@ static void accuse_and_vouch(void)
 	buffer_init(&file, EVIDENCE_BYTES_MAX);
 	assert_int_equal(evidence_write(&e, &file, &f), 0);
 	row.bytes = bytes_of(&file);
-	fork_put(t, log_open(t, origin), &row);
+	log_copy_store_evidence(STORED_LOG(t, log_open(t, origin)), &row);
 	must_commit(t);
 	for (unsigned i = 0; i < 3; i++)
 		buffer_clear(&note[i]);

@@ -176,7 +176,7 @@ static void accuse(struct scene *s, struct hub *h, bool common)
 	}
 	assert_int_equal(evidence_write(&e, &s->evidence, &f), 0);
 	row.bytes = (struct span){ s->evidence.data, s->evidence.used };
-	fork_put(t, log_open(t, ORIGIN), &row);
+	log_copy_store_evidence(STORED_LOG(t, log_open(t, ORIGIN)), &row);
 	must_commit(t);
 	figures_contest_changed(h->figures);
 }

@@ -130,16 +130,17 @@ static void lines_go_onto_the_same_head(void **state)
 
 	(void)state;
 	assert_int_equal(head_take(t, log, &c, text_span("text\n\n\u2014 a AAAA\n"), &f), 0);
-	assert_true(head_lines(t, log, &c, text_span("text\n\n\u2014 a AAAA\n\u2014 hub BBBB\n")));
+	assert_true(log_copy_update_signatures(
+		STORED_LOG(t, log), &c, text_span("text\n\n\u2014 a AAAA\n\u2014 hub BBBB\n")));
 	assert_true(head_get(t, log, HEAD_SEEN, &there, &note));
 	assert_int_equal(note.size, strlen("text\n\n\u2014 a AAAA\n\u2014 hub BBBB\n"));
 	assert_true(head_get(t, log, HEAD_TARGET, &there, &note));
 	assert_int_equal(note.size, strlen("text\n\n\u2014 a AAAA\n\u2014 hub BBBB\n"));
-	assert_false(head_lines(t, log, &c, text_span("other\n\n\u2014 a AAAA\n")));
+	assert_false(log_copy_update_signatures(STORED_LOG(t, log), &c, text_span("other\n\n\u2014 a AAAA\n")));
 	c.root.b[0] ^= 1;
-	assert_false(head_lines(t, log, &c, text_span("text\n\n\u2014 a AAAA\n")));
+	assert_false(log_copy_update_signatures(STORED_LOG(t, log), &c, text_span("text\n\n\u2014 a AAAA\n")));
 	c = head("fne.example/a", 8, 4);
-	assert_false(head_lines(t, log, &c, text_span("text\n\n\u2014 a AAAA\n")));
+	assert_false(log_copy_update_signatures(STORED_LOG(t, log), &c, text_span("text\n\n\u2014 a AAAA\n")));
 	txn_abort(t);
 }
 

@@ -104,7 +104,7 @@ static void put(struct scene *s, struct txn *t, uint32_t log)
 	struct fork_row row = { .found_ms = 77, .bytes = SPAN(s->file) };
 
 	snprintf(row.from, sizeof row.from, "lille");
-	fork_put(t, log, &row);
+	log_copy_store_evidence(STORED_LOG(t, log), &row);
 	assert_false(txn_failed(t));
 }
 
@@ -202,14 +202,14 @@ static void who_holds_neither_looks_for_one_and_then_the_other(void **state)
 	accuse(s, false);
 	put(s, t, log);
 	assert_int_equal(target(t, log, &s->left), 8);
-	fork_turn(t, log, true);
+	log_copy_switch_branch(STORED_LOG(t, log), true);
 	assert_int_equal(target(t, log, &s->right), 10);
-	fork_turn(t, log, true);
+	log_copy_switch_branch(STORED_LOG(t, log), true);
 	assert_int_equal(target(t, log, &s->left), 8);
 	/* neither branch fits: nothing more can be fetched */
-	fork_turn(t, log, false);
+	log_copy_switch_branch(STORED_LOG(t, log), false);
 	assert_int_equal(target(t, log, &s->right), 10);
-	fork_turn(t, log, false);
+	log_copy_switch_branch(STORED_LOG(t, log), false);
 	log_state(t, log, &st);
 	assert_int_equal(st.head[HEAD_SEEN], 4);
 	assert_int_equal(target(t, log, &s->left), 4);
@@ -236,10 +236,10 @@ static void the_other_branch_is_looked_for_beside_it(void **state)
 	uint32_t log = begin(s, &t), branch;
 
 	hold(s, t, log, &s->left, 8);
-	assert_int_equal(branch_follow(t, log), 0);
+	assert_int_equal(log_copy_follow_branch(STORED_LOG(t, log)), 0);
 	accuse(s, false);
 	put(s, t, log);
-	branch = branch_follow(t, log);
+	branch = log_copy_follow_branch(STORED_LOG(t, log));
 	assert_int_not_equal(branch, 0);
 	assert_int_not_equal(branch, log);
 	assert_true(branch_is(t, branch));
@@ -247,7 +247,7 @@ static void the_other_branch_is_looked_for_beside_it(void **state)
 	assert_int_equal(branch_find(t, log), branch);
 	assert_int_equal(branch_beside(t, branch), log);
 	assert_int_equal(target(t, branch, &s->right), 10);
-	assert_int_equal(branch_follow(t, log), 0);
+	assert_int_equal(log_copy_follow_branch(STORED_LOG(t, log)), 0);
 	assert_int_equal(log_append(t, branch, s->right.entry, 10, NULL), 0);
 	head_advance(t, branch);
 	log_state(t, branch, &st);
@@ -257,7 +257,7 @@ static void the_other_branch_is_looked_for_beside_it(void **state)
 	/* existing entries stay, whatever evidence arrives */
 	accuse(s, true);
 	put(s, t, log);
-	assert_int_equal(branch_follow(t, log), 0);
+	assert_int_equal(log_copy_follow_branch(STORED_LOG(t, log)), 0);
 	assert_int_equal(target(t, branch, &s->right), 10);
 	txn_abort(t);
 }
@@ -271,10 +271,10 @@ static void no_branch_is_chosen_before_it_is_known_which_is_held(void **state)
 	hold(s, t, log, &s->left, 4);
 	accuse(s, false);
 	put(s, t, log);
-	assert_int_equal(branch_follow(t, log), 0);
+	assert_int_equal(log_copy_follow_branch(STORED_LOG(t, log)), 0);
 	assert_int_equal(log_append(t, log, s->left.entry + 4, 4, NULL), 0);
 	head_advance(t, log);
-	assert_int_equal(target(t, branch_follow(t, log), &s->right), 10);
+	assert_int_equal(target(t, log_copy_follow_branch(STORED_LOG(t, log)), &s->right), 10);
 	txn_abort(t);
 }
 
