@@ -21,7 +21,7 @@ static bool dies(struct node *n)
 
 /* --- the fence --- */
 
-static int root_of(void *ctx, uint64_t size, struct hash *out)
+int aside_root(void *ctx, uint64_t size, struct hash *out)
 {
 	const struct node *n = ctx;
 	const struct ram_log *own = &n->log[n->own];
@@ -44,8 +44,8 @@ enum fence_word node_fence(const struct node *n)
 	struct fence fence = { .size = n->fence.size, .root = n->fence.root };
 	struct fence_store store = {
 		.origin = signer_verifier(n->signer)->name,
-		.signed_size = own->head[RAM_PROVED].size,
-		.held = own->count, .root = root_of, .ctx = (void *)n,
+		.signed_size = own->head[HEAD_PROVED].size,
+		.held = own->count, .root = aside_root, .ctx = (void *)n,
 	};
 
 	put_u64(fence.store, n->fence.store);
@@ -56,7 +56,7 @@ enum fence_word node_fence(const struct node *n)
 
 static void keep_fence(struct node *n)
 {
-	const struct ram_head *h = &n->log[n->own].head[RAM_PROVED];
+	const struct ram_head *h = &n->log[n->own].head[HEAD_PROVED];
 
 	if (h->size > n->fence.size || n->fence.store != n->store)
 		n->fence = (struct sim_fence){ h->size, n->store, h->root, n->fence.cosigned };
@@ -89,11 +89,18 @@ bool aside_begin(struct node *n)
 
 	n->doubt = true;
 	n->in_aside = true;
-	if (dies(n) || !move(n, &n->aside, own, own->head[RAM_PROVED].size))
+	if (dies(n) || !move(n, &n->aside, own, own->head[HEAD_PROVED].size))
 		return false;
-	ram_cut(own, own->head[RAM_PROVED].size);
-	ram_head_advance(own);
+	ram_cut(own, own->head[HEAD_PROVED].size);
 	world_say(n->world, n, "is in quarantine, %" PRIu64 " aside", n->aside.count);
+	return true;
+}
+
+bool aside_return(struct node *n)
+{
+	if (dies(n) || !move(n, &n->log[n->own], &n->aside, 0) || dies(n))
+		return false;
+	ram_clear(&n->aside);
 	return true;
 }
 
@@ -103,10 +110,7 @@ bool aside_end(struct node *n)
 
 	keep_fence(n);
 	n->fence.cosigned = cosign_sum(n);
-	if (dies(n) || !move(n, own, &n->aside, 0) || dies(n))
-		return false;
-	ram_clear(&n->aside);
-	if (dies(n))
+	if (!aside_return(n) || dies(n))
 		return false;
 	n->doubt = n->in_aside = false;
 	world_say(n->world, n, "leaves quarantine, holds %" PRIu64, own->count);

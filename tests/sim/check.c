@@ -110,14 +110,14 @@ static void check_heads(struct node *n, unsigned log)
 	const struct ram_log *l = &n->log[log];
 	const struct ram_head *h = l->head;
 
-	if (h[RAM_PROVED].size > h[RAM_TARGET].size || h[RAM_TARGET].size > h[RAM_SEEN].size)
+	if (h[HEAD_PROVED].size > h[HEAD_TARGET].size || h[HEAD_TARGET].size > h[HEAD_SEEN].size)
 		world_fail(n->world, n, "heads of %s are out of order", world_log_name(n->world, log));
 	/* a copy of the own log may contain a signature that no other node ever saw */
-	if (log != n->own && h[RAM_SEEN].size > n->world->truth[log].count &&
+	if (log != n->own && h[HEAD_SEEN].size > n->world->truth[log].count &&
 	    !log_forks(n->world, log))
 		world_fail(n->world, n, "keeps a head of %s that was never signed",
 			   world_log_name(n->world, log));
-	if (h[RAM_PROVED].size > l->count)
+	if (h[HEAD_PROVED].size > l->count)
 		world_fail(n->world, n, "has a proved head of %s without its entries",
 			   world_log_name(n->world, log));
 }
@@ -129,7 +129,7 @@ void check_node(struct node *n)
 	if (defect)
 		world_fail(n->world, n, "%s", defect);
 	/* a step changes few logs: check those each time, and all logs every 64 steps */
-	if (n->pending_count == 0 && n->world->steps % 64 != 0)
+	if (n->pending_count + n->change_count == 0 && n->world->steps % 64 != 0)
 		return;
 	for (unsigned log = 0; log <= n->world->count; log++) {
 		check_entries(n, log);
@@ -154,13 +154,13 @@ static bool check_log(struct world *w, const struct node *n, unsigned log, char 
 	if (!is_correct(author) || !registry_by_name(n->registry, author->name) ||
 	    (log != MEMBERS_LOG && author->in_aside))
 		return true;
-	if (l->count == all && l->head[RAM_PROVED].size == all)
+	if (l->count == all && l->head[HEAD_PROVED].size == all)
 		return true;
 	snprintf(why, room, "%s holds %" PRIu64 " entries of %s (proved %" PRIu64 ", target %" PRIu64
 		 ", seen %" PRIu64 "), which recorded %" PRIu64 " (published %" PRIu64 ")", n->name,
-		 l->count, world_log_name(w, log), l->head[RAM_PROVED].size,
-		 l->head[RAM_TARGET].size, l->head[RAM_SEEN].size, all,
-		 author->log[log].head[RAM_PROVED].size);
+		 l->count, world_log_name(w, log), l->head[HEAD_PROVED].size,
+		 l->head[HEAD_TARGET].size, l->head[HEAD_SEEN].size, all,
+		 author->log[log].head[HEAD_PROVED].size);
 	return false;
 }
 

@@ -31,6 +31,14 @@ static uint8_t *copy_of(struct span s)
 	return copy;
 }
 
+void ram_replace(struct span *owned, struct span bytes)
+{
+	const struct span copy = { bytes.data ? copy_of(bytes) : NULL, bytes.size };
+
+	free((void *)owned->data);
+	*owned = copy;
+}
+
 static void keep_node(void *ctx, unsigned level, uint64_t index, const struct hash *hash)
 {
 	struct ram_level *v = &((struct ram_log *)ctx)->level[level];
@@ -59,9 +67,10 @@ void ram_clear(struct ram_log *l)
 	free(l->entry);
 	for (unsigned i = 0; i < RAM_LEVELS; i++)
 		free(l->level[i].hash);
-	for (unsigned i = 0; i < RAM_HEADS; i++)
+	for (unsigned i = 0; i < HEAD_KINDS; i++)
 		free(l->head[i].note);
 	free((void *)l->evidence.data);
+	free((void *)l->cosigned_note.data);
 	memset(l, 0, sizeof *l);
 }
 
@@ -98,15 +107,16 @@ void ram_copy(struct ram_log *to, const struct ram_log *from)
 	ram_clear(to);
 	for (uint64_t i = 0; i < from->count; i++)
 		ram_append(to, from->entry[i]);
-	for (unsigned i = 0; i < RAM_HEADS; i++) {
+	for (unsigned i = 0; i < HEAD_KINDS; i++) {
 		to->head[i] = from->head[i];
 		if (from->head[i].note)
 			to->head[i].note = copy_of((struct span){ from->head[i].note,
 								  from->head[i].note_size });
 	}
 	to->cosigned = from->cosigned;
-	if (from->evidence.data)
-		to->evidence = (struct span){ copy_of(from->evidence), from->evidence.size };
+	to->fork_level = from->fork_level;
+	ram_replace(&to->cosigned_note, from->cosigned_note);
+	ram_replace(&to->evidence, from->evidence);
 }
 
 static int read_node(void *ctx, unsigned level, uint64_t index, struct hash *out)
@@ -124,95 +134,13 @@ struct tree_reader ram_reader(const struct ram_log *l)
 	return (struct tree_reader){ .node = read_node, .ctx = (void *)l };
 }
 
-void ram_head_set(struct ram_log *l, enum ram_head_kind kind, const struct checkpoint *c,
+void ram_head_set(struct ram_log *l, enum head_kind kind, const struct checkpoint *c,
 		  struct span note)
 {
 	struct ram_head *h = &l->head[kind];
-	uint8_t *copy = copy_of(note);
+	uint8_t *old = h->note;
 
-	free(h->note);
-	*h = (struct ram_head){ c->size, c->root, copy, note.size };
-}
-
-static void move_head(struct ram_log *l, enum ram_head_kind to, enum ram_head_kind from)
-{
-	const struct ram_head *h = &l->head[from];
-	const struct checkpoint c = { .size = h->size, .root = h->root };
-
-	if (to != from && h->note)
-		ram_head_set(l, to, &c, (struct span){ h->note, h->note_size });
-}
-
-int ram_head_take(struct ram_log *l, const struct checkpoint *c, struct span note)
-{
-	const struct tree_reader reader = ram_reader(l);
-	struct hash root;
-
-	if (c->size <= l->count && c->size > 0
-	    && (tree_root(&reader, c->size, &root) || !hash_equal(&root, &c->root)))
-		return -1;
-	for (unsigned kind = 0; kind < RAM_HEADS; kind++) {
-		if (l->head[kind].note && l->head[kind].size == c->size &&
-		    !hash_equal(&l->head[kind].root, &c->root))
-			return -1;
-	}
-	if (c->size <= l->head[RAM_SEEN].size)
-		return 0;
-	ram_head_set(l, RAM_SEEN, c, note);
-	if (l->head[RAM_TARGET].size <= l->count)
-		ram_head_set(l, RAM_TARGET, c, note);
-	if (c->size <= l->count && c->size > l->head[RAM_PROVED].size)
-		ram_head_set(l, RAM_PROVED, c, note);
-	return 0;
-}
-
-void ram_freeze(struct ram_log *l)
-{
-	const struct ram_head *h = l->head;
-
-	if (h[RAM_TARGET].size > h[RAM_PROVED].size && l->count > h[RAM_PROVED].size) {
-		move_head(l, RAM_SEEN, RAM_TARGET);
-		return;
-	}
-	for (unsigned kind = RAM_TARGET; kind < RAM_HEADS; kind++) {
-		free(l->head[kind].note);
-		l->head[kind] = (struct ram_head){ .note = NULL };
-		move_head(l, (enum ram_head_kind)kind, RAM_PROVED);
-	}
-}
-
-void ram_look_for(struct ram_log *l, const struct hash *tried, bool again)
-{
-	const struct tree_reader tree = ram_reader(l);
-	const struct evidence_branch *next;
-	struct fork_evidence e;
-	struct fault f;
-
-	if (l->count > l->head[RAM_PROVED].size || evidence_parse(&e, l->evidence, &f))
-		return;
-	next = evidence_next(&e, l->count, &tree, tried, again);
-	if (!next) {
-		ram_freeze(l);
-		return;
-	}
-	ram_head_set(l, RAM_TARGET, &next->head, next->note);
-	ram_head_set(l, RAM_SEEN, &next->head, next->note);
-}
-
-void ram_accuse(struct ram_log *l, struct span evidence)
-{
-	const struct span copy = { copy_of(evidence), evidence.size };
-
-	free((void *)l->evidence.data);
-	l->evidence = copy;
-	ram_freeze(l);
-	ram_look_for(l, NULL, true);
-}
-
-void ram_head_advance(struct ram_log *l)
-{
-	if (l->count < l->head[RAM_TARGET].size)
-		return;
-	move_head(l, RAM_PROVED, RAM_TARGET);
-	move_head(l, RAM_TARGET, RAM_SEEN);
+	*h = c ? (struct ram_head){ c->size, c->root, copy_of(note), note.size } :
+		(struct ram_head){ 0 };
+	free(old);
 }

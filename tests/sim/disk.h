@@ -1,12 +1,9 @@
-/* The persistent state of one log in the simulation: entries, tree and heads in memory, with the
- * rules of store/log/log.h and store/log/heads.h. It survives a crash of its node. */
+/* The persistent state of one log in the simulation: entries, tree and heads in memory. It
+ * survives a crash of its node. */
 #ifndef TRAC_SIM_DISK_H
 #define TRAC_SIM_DISK_H
 
-#include "proto/fork/evidence.h"
-#include "proto/members/cosign.h"
-
-enum ram_head_kind { RAM_PROVED, RAM_TARGET, RAM_SEEN, RAM_HEADS };
+#include "proto/fork/log_copy.h"
 
 #define RAM_LEVELS 40
 
@@ -27,8 +24,10 @@ struct ram_log {
 	struct span *entry;            /* owned, with the bytes */
 	struct ram_level level[RAM_LEVELS];
 	struct frontier frontier;
-	struct ram_head head[RAM_HEADS];
+	struct ram_head head[HEAD_KINDS];
 	struct cosigned cosigned;      /* what this node cosigned last */
+	struct span cosigned_note;     /* owned */
+	uint64_t fork_level;
 	struct span evidence;          /* owned; evidence of a fork; empty: none */
 };
 
@@ -42,17 +41,11 @@ bool ram_has(const struct ram_log *l, struct span entry);
 /* Makes a deep copy, for backups. */
 void ram_copy(struct ram_log *to, const struct ram_log *from);
 struct tree_reader ram_reader(const struct ram_log *l);
-void ram_head_set(struct ram_log *l, enum ram_head_kind kind, const struct checkpoint *c,
+/* A NULL checkpoint removes the head. */
+void ram_head_set(struct ram_log *l, enum head_kind kind, const struct checkpoint *c,
 		  struct span note);
-/* Like head_take() of store/log/heads.h. Returns 0, or -1 for a fork. */
-int ram_head_take(struct ram_log *l, const struct checkpoint *c, struct span note);
-/* Like fork_put() of store/log/evidence.h and head_freeze() of store/log/heads.h. */
-void ram_accuse(struct ram_log *l, struct span evidence);
-void ram_freeze(struct ram_log *l);
-/* Like fork_turn() of store/log/evidence.h; tried is NULL at the first call. */
-void ram_look_for(struct ram_log *l, const struct hash *tried, bool again);
-/* Like head_advance() of store/log/heads.h. */
-void ram_head_advance(struct ram_log *l);
+/* Frees an owned span, and sets it to a copy of the bytes, which may lie in it. */
+void ram_replace(struct span *owned, struct span bytes);
 void *ram_grow(void *old, uint64_t count, uint64_t *room, size_t size);
 
 #endif

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/wire/reason.h"
+
 #define REDIAL_MS 1000
 
 /* The link number at one side of a connection; side 0 dialled, side 1 accepted. */
@@ -275,7 +277,7 @@ void net_drop(struct node *n, uint32_t link, const struct fault *f)
 	struct conn *c = conn_of(n->world, link, &side);
 
 	g.bye.code = f->code;
-	memcpy(g.bye.text, f->text, sizeof g.bye.text);
+	reason_encode(f, g.bye.text);
 	net_send(n, link, &g);
 	world_at(n->world, arrival(n->world, c, 1 - side), hang_up,
 		 link_of((link - 1) / 2, 1 - side), 0, 0, (struct span){ NULL, 0 });

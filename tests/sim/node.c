@@ -9,6 +9,8 @@
 #include "proto/members/member.h"
 #include "proto/members/request.h"
 
+#define JOURNAL_MS 200
+
 /* --- steps --- */
 
 static void step(struct node *n, const struct gossip_event *ev)
@@ -18,41 +20,106 @@ static void step(struct node *n, const struct gossip_event *ev)
 	w->steps++;
 	world_mix(w, (uint64_t)w->now << 20 ^ (uint64_t)n->id << 5 ^ ev->type);
 	gossip_step(n->core, ev, &n->effects);
-	perform(n);
+	for (unsigned i = 0; n->up && i < n->effects.count; i++) {
+		const struct gossip_effect *x = &n->effects.item[i];
+
+		if (n->crash_in > 0 && --n->crash_in == 0) {
+			node_stop(w, n->id);
+			return;
+		}
+		world_mix(w, (uint64_t)x->type << 40 ^ (uint64_t)x->connection << 8
+			  ^ get_u64(x->log.b) ^ x->start << 16 ^ x->end);
+		host_execute(n, x);
+	}
 	if (n->up)
 		check_node(n);
 }
 
-static void step_pending(struct node *n)
+void node_queue(struct node *n, const struct gossip_event *ev)
 {
-	const struct pending p = n->pending[0];
-	struct gossip_event ev = { .type = p.type, .now_ms = n->world->now, .connection = p.link };
+	if (!n->up)
+		return;   /* the node died during an effect */
+	n->pending = ram_grow(n->pending, n->pending_count, &n->pending_room, sizeof *n->pending);
+	n->pending[n->pending_count].event = *ev;
+	if (ev->type == GOSSIP_ON_INVALID)
+		n->pending[n->pending_count].fault = *ev->error;
+	n->pending_count++;
+}
 
-	memmove(n->pending, n->pending + 1, --n->pending_count * sizeof *n->pending);
-	if (p.type == GOSSIP_ON_LOG) {
-		ev = node_log_event(n, p.log);
-	} else if (p.type == GOSSIP_ON_UNUSED) {
-		ev.log = n->world->log_id[p.log];
-		ev.unused.cause = p.forked ? GOSSIP_UNUSED_CONFLICT : GOSSIP_UNUSED_STALE;
-	} else if (p.type == GOSSIP_ON_FORK || p.type == GOSSIP_ON_COMPARED) {
-		ev.log = n->world->log_id[p.log];
-		ev.prefix.size = p.from;
-		ev.prefix.tree_size = p.to;
-		ev.prefix.is_common = p.same;
-	} else {
-		ev.log = n->world->log_id[p.log];
-		ev.error = &p.fault;
+/* Like tracd, a node commits when it has handled all events. */
+static void run_queue(struct node *n)
+{
+	while (n->up && (n->pending_count > 0 || n->change_count > 0) && !n->world->failure[0]) {
+		if (n->pending_count == 0) {
+			node_commit(n);
+			continue;
+		}
+		struct pending p = n->pending[0];
+
+		memmove(n->pending, n->pending + 1, --n->pending_count * sizeof *n->pending);
+		p.event.now_ms = n->world->now;
+		if (p.event.type == GOSSIP_ON_INVALID)
+			p.event.error = &p.fault;
+		step(n, &p.event);
 	}
-	step(n, &ev);
 }
 
 void node_step(struct node *n, const struct gossip_event *ev)
 {
+	node_queue(n, ev);
+	run_queue(n);
+}
+
+void node_note_change(struct node *n, unsigned log)
+{
+	for (unsigned i = 0; i < n->change_count; i++) {
+		if (n->changed[i] == log)
+			return;
+	}
+	n->changed = ram_grow(n->changed, n->change_count, &n->change_room, sizeof *n->changed);
+	n->changed[n->change_count++] = log;
+}
+
+void node_commit(struct node *n)
+{
+	const struct replica r = host_replica(n);
+
 	if (!n->up)
 		return;
-	step(n, ev);
-	while (n->up && n->pending_count > 0 && !n->world->failure[0])
-		step_pending(n);
+	if (n->has_journal)
+		node_note_change(n, n->own);
+	n->has_journal = false;
+	const bool has_grown = n->log[MEMBERS_LOG].count > registry_size(n->registry)
+			       && node_members(n);
+	for (unsigned i = 0; i < n->change_count; i++)
+		replica_report_log(&r, &n->world->log_id[n->changed[i]]);
+	n->change_count = 0;
+	if (!has_grown)
+		return;
+	world_say(n->world, n, "knows %u members", registry_count(n->registry));
+	node_queue(n, &(struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	replica_discard_replaced(&r);
+}
+
+void node_commit_journal(struct node *n)
+{
+	if (n->has_journal)
+		node_commit(n);
+}
+
+void node_report_log(struct node *n, unsigned log)
+{
+	const struct replica r = host_replica(n);
+
+	if (n->up)
+		replica_report_log(&r, &n->world->log_id[log]);
+	run_queue(n);
+}
+
+void node_perform(struct node *n, const struct gossip_effect *x)
+{
+	host_execute(n, x);
+	node_step(n, &(struct gossip_event){ .type = GOSSIP_ON_TICK });
 }
 
 void node_set(const struct node *n, struct gossip_event ev)
@@ -69,35 +136,6 @@ struct gossip_status node_status(const struct node *n)
 
 	gossip_read_status(n->core, &s);
 	return s;
-}
-
-static uint64_t mark_of(const struct ram_head *h)
-{
-	return h->note ? root_mark(h->root.b) : 0;
-}
-
-struct gossip_event node_log_event(const struct node *n, unsigned log)
-{
-	const struct ram_log *l = &n->log[log];
-
-	struct gossip_event ev = {
-		.type = GOSSIP_ON_LOG,
-		.now_ms = n->world->now,
-		.log = n->world->log_id[log],
-		.state = {
-			.held = l->count,
-			.proved = l->head[RAM_PROVED].size,
-			.target = l->head[RAM_TARGET].size,
-			.seen = l->head[RAM_SEEN].size,
-			.target_mark = mark_of(&l->head[RAM_TARGET]),
-			.seen_mark = mark_of(&l->head[RAM_SEEN]),
-			.fork_level = fork_level(l),
-		},
-	};
-
-	cosign_state(n, log, &ev);
-	fork_split(n, log, &ev);
-	return ev;
 }
 
 /* --- members --- */
@@ -149,7 +187,6 @@ static void state(struct world *w, struct buffer *b)
 	struct ram_log *l = &n->log[MEMBERS_LOG];
 	struct buffer note;
 	struct checkpoint c = { .origin = NETWORK "/members" };
-	struct gossip_event ev;
 	struct fault f;
 
 	ram_append(l, (struct span){ b->data, b->used });
@@ -160,16 +197,14 @@ static void state(struct world *w, struct buffer *b)
 	buffer_init(&note, CHECKPOINT_BYTES_MAX);
 	if (checkpoint_sign(&c, n->members_signer, &note, &f))
 		world_fail(w, n, "%.100s", f.text);
-	for (int kind = RAM_PROVED; kind < RAM_HEADS; kind++)
+	for (int kind = HEAD_PROVED; kind <= HEAD_SEEN; kind++)
 		ram_head_set(l, kind, &c, (struct span){ note.data, note.used });
 	buffer_clear(&note);
 	if (!n->up)
 		return;
 	node_members(n);
-	ev = node_log_event(n, MEMBERS_LOG);
-	node_step(n, &ev);
-	ev = (struct gossip_event){ .type = GOSSIP_ON_MEMBERS, .now_ms = w->now };
-	node_step(n, &ev);
+	node_report_log(n, MEMBERS_LOG);
+	node_step(n, &(struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
 }
 
 void node_admit(struct world *w, unsigned id)
@@ -250,7 +285,6 @@ static struct gossip_node *make_core(struct node *n)
 void node_start(struct world *w, unsigned id)
 {
 	struct node *n = &w->node[id];
-	struct gossip_event ev;
 
 	if (n->up)
 		return;
@@ -262,13 +296,12 @@ void node_start(struct world *w, unsigned id)
 	n->up = true;
 	world_say(w, n, n->born ? "starts again" : "starts");
 	n->born = true;
-	for (unsigned log = 0; log < world_logs(w); log++) {
-		ev = node_log_event(n, log);
-		if (ev.state.held > 0 || ev.state.seen > 0)
-			node_step(n, &ev);
+	for (unsigned log = 0; log <= w->count; log++) {
+		if (n->log[log].count > 0 || n->log[log].head[HEAD_SEEN].note
+		    || n->log[log].fork_level)
+			node_report_log(n, log);
 	}
-	ev = (struct gossip_event){ .type = GOSSIP_ON_START, .now_ms = w->now };
-	node_step(n, &ev);
+	node_step(n, &(struct gossip_event){ .type = GOSSIP_ON_START });
 	net_dial_all(w, id);
 }
 
@@ -281,7 +314,8 @@ void node_stop(struct world *w, unsigned id)
 	world_say(w, n, "dies");
 	n->up = false;
 	n->crash_in = 0;
-	n->pending_count = 0;
+	n->pending_count = n->change_count = 0;
+	n->has_journal = false;
 	n->wake++;
 	gossip_destroy(n->core);
 	n->core = NULL;
@@ -299,11 +333,10 @@ void node_dials(struct world *w, unsigned id, unsigned to)
 		n->dial[n->dial_count++] = to;
 }
 
-void node_record(struct world *w, unsigned id, unsigned count)
+static void append_entries(struct world *w, unsigned id, unsigned count)
 {
 	struct node *n = &w->node[id];
 	struct ram_log *l = n->in_aside ? &n->aside : &n->log[n->own];
-	struct gossip_event ev;
 
 	if (!n->up)
 		return;
@@ -318,8 +351,26 @@ void node_record(struct world *w, unsigned id, unsigned count)
 	n->recorded += count;
 	world_say(w, n, "records %u, holds %" PRIu64 "%s", count, l->count,
 		  n->in_aside ? " aside" : "");
-	ev = node_log_event(n, n->own);
-	node_step(n, &ev);
+}
+
+void node_record(struct world *w, unsigned id, unsigned count)
+{
+	append_entries(w, id, count);
+	w->node[id].has_journal = false;
+	node_report_log(&w->node[id], w->node[id].own);
+}
+
+static void commit_journal(struct world *w, struct sim_event *e)
+{
+	node_commit_journal(&w->node[e->a]);
+	run_queue(&w->node[e->a]);
+}
+
+void node_journal(struct world *w, unsigned id, unsigned count)
+{
+	append_entries(w, id, count);
+	w->node[id].has_journal = w->node[id].up;
+	world_at(w, w->now + JOURNAL_MS, commit_journal, id, 0, 0, (struct span){ NULL, 0 });
 }
 
 void node_consent(struct world *w, unsigned id)

@@ -19,13 +19,20 @@ static bool is_kept(const struct node *n)
 	return n->doubt || c.is_quarantined;
 }
 
+static const struct verifier *node_verifier(const struct node *n, unsigned log)
+{
+	const struct replica r = host_replica(n);
+
+	return replica_find_key(&r, &n->world->log_id[log], n->log[log].head[HEAD_SEEN].size);
+}
+
 /* --- taking in --- */
 
 /* Frames prove against the head that is being fetched, which may come from a link. */
 static void take_entries(struct node *n, unsigned log, const struct ram_log *from)
 {
 	const struct ram_log *l = &n->log[log];
-	const struct ram_head *target = &l->head[RAM_TARGET];
+	const struct ram_head *target = &l->head[HEAD_TARGET];
 	const struct tree_reader reader = ram_reader(from);
 	struct gossip g = { .type = GOSSIP_FRAME };
 	const struct gossip_effect x = { .type = GOSSIP_DO_STORE_ENTRIES,
@@ -54,18 +61,18 @@ static void take_entries(struct node *n, unsigned log, const struct ram_log *fro
 
 static void take_log(struct node *n, unsigned log, const struct ram_log *from)
 {
-	const struct ram_head *h = &from->head[RAM_PROVED];
-	struct gossip g = { .type = GOSSIP_HEAD };
+	const struct ram_head *h = &from->head[HEAD_PROVED];
+	struct head checkpoint;
+	struct fault f;
 	const struct gossip_effect x = { .type = GOSSIP_DO_STORE_CHECKPOINT,
 					 .log = n->world->log_id[log],
-					 .message = &g };
+					 .checkpoint = &checkpoint };
 
 	if (!n->up || !h->note || !gossip_wants_log(n->core, &x.log) || !node_verifier(n, log) ||
-	    fork_level(&n->log[log]))
+	    n->log[log].fork_level)
 		return;
-	g.head.log = x.log;
-	g.head.held = h->size;
-	g.head.checkpoint = (struct span){ h->note, h->note_size };
+	if (head_parse(&checkpoint, (struct span){ h->note, h->note_size }, &f))
+		abort();
 	if (log == n->own)
 		node_set(n, (struct gossip_event){ GOSSIP_SET_VERIFYING, .size = h->size });
 	node_perform(n, &x);
@@ -118,7 +125,7 @@ static bool may_sign_offline(const struct node *n)
 /* Like usb_sign(). Returns the number to leave on the stick. */
 static uint64_t sign(struct node *n, struct stick *s, const struct stick_visit *v)
 {
-	const struct ram_head *h = &n->log[n->own].head[RAM_PROVED];
+	const struct ram_head *h = &n->log[n->own].head[HEAD_PROVED];
 	const struct gossip_effect x = { .type = GOSSIP_DO_SIGN, .log = n->world->log_id[n->own] };
 	struct stick_file *own = file_of(s, n);
 	struct seen word[STICK_FILES * STICK_FILES];
@@ -159,12 +166,12 @@ static void answer(const struct node *n, const struct stick *s, struct stick_fil
 		struct seen *e = &own->answer[own->answers];
 
 		if (!f->used || !f->asks || i == n->own || !node_verifier(n, i) ||
-		    fork_level(&n->log[i]))
+		    n->log[i].fork_level)
 			continue;
 		*e = (struct seen){ .nonce = f->number, .made_s = now_s };
 		snprintf(e->head.origin, sizeof e->head.origin, "%s", node_verifier(n, i)->name);
-		e->head.size = n->log[i].head[RAM_SEEN].size;
-		e->head.root = n->log[i].head[RAM_SEEN].root;
+		e->head.size = n->log[i].head[HEAD_SEEN].size;
+		e->head.root = n->log[i].head[HEAD_SEEN].root;
 		own->answers++;
 	}
 }
@@ -179,10 +186,10 @@ static void leave(const struct node *n, struct stick *s, uint64_t number, uint64
 	own->asks = number != 0;
 	own->log = calloc(s->logs, sizeof *own->log);
 	for (unsigned log = 0; log < s->logs; log++) {
-		if (fork_level(&n->log[log]) || !n->log[log].head[RAM_PROVED].note)
+		if (n->log[log].fork_level || !n->log[log].head[HEAD_PROVED].note)
 			continue;
 		ram_copy(&own->log[log], &n->log[log]);
-		ram_cut(&own->log[log], n->log[log].head[RAM_PROVED].size);
+		ram_cut(&own->log[log], n->log[log].head[HEAD_PROVED].size);
 	}
 	if (n->role == TRAC__ROLE__HUB)
 		answer(n, s, own, now_s);
@@ -202,8 +209,8 @@ bool stick_visit(struct node *n, struct stick *s, const struct stick_visit *v)
 		return false;
 	leave(n, s, number, v->now_s);
 	world_say(n->world, n, "leaves %" PRIu64 " of its log on the stick, number %" PRIx64,
-		  n->log[n->own].head[RAM_PROVED].size, number);
-	return !number && n->log[n->own].count > n->log[n->own].head[RAM_PROVED].size;
+		  n->log[n->own].head[HEAD_PROVED].size, number);
+	return !number && n->log[n->own].count > n->log[n->own].head[HEAD_PROVED].size;
 }
 
 void stick_clear(struct stick *s)

@@ -205,7 +205,7 @@ static struct world *make(uint64_t seed)
  * no other node received before its disk was lost. Only a new epoch can end this. */
 static bool is_stuck_rightly(const struct world *w, const struct node *n)
 {
-	const uint64_t seen = n->log[n->own].head[RAM_SEEN].size;
+	const uint64_t seen = n->log[n->own].head[HEAD_SEEN].size;
 	const uint64_t need = seen > n->fence.size ? seen : n->fence.size;
 
 	/* or its copy has a signature for another history that was never published */
@@ -247,8 +247,8 @@ static bool keeps_its_word(const struct world *w, const struct node *n, char *wh
 		return true;
 	snprintf(why, room, "%s is in quarantine for ever: holds %" PRIu64 ", signed %" PRIu64
 		 ", seen %" PRIu64 ", fence %" PRIu64 ", shown %" PRIu64, n->name,
-		 n->log[n->own].count, n->log[n->own].head[RAM_PROVED].size,
-		 n->log[n->own].head[RAM_SEEN].size, n->fence.size, w->shown[n->own]);
+		 n->log[n->own].count, n->log[n->own].head[HEAD_PROVED].size,
+		 n->log[n->own].head[HEAD_SEEN].size, n->fence.size, w->shown[n->own]);
 	return false;
 }
 

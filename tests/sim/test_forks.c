@@ -171,7 +171,7 @@ static unsigned known_by(const struct world *w, uint64_t least)
 	unsigned n = 0;
 
 	for (unsigned id = 0; id < NODES; id++)
-		n += is_honest(&w->node[id]) && fork_level(&w->node[id].log[LOG]) >= least;
+		n += is_honest(&w->node[id]) && w->node[id].log[LOG].fork_level >= least;
 	return n;
 }
 
@@ -189,8 +189,8 @@ static bool holds_a_branch(const struct node *n)
 {
 	const struct ram_log *l = &n->log[LOG];
 
-	return l->head[RAM_PROVED].size > 0 && l->head[RAM_PROVED].size == l->head[RAM_SEEN].size &&
-	       l->count == l->head[RAM_PROVED].size;
+	return l->head[HEAD_PROVED].size > 0 && l->head[HEAD_PROVED].size == l->head[HEAD_SEEN].size
+	       && l->count == l->head[HEAD_PROVED].size;
 }
 
 /* Whether the node also has the other branch, and it differs. */
@@ -200,8 +200,8 @@ static bool holds_both(const struct world *w, const struct node *n)
 	const struct ram_head *h = b->head;
 	const uint64_t least = a->count < b->count ? a->count : b->count;
 
-	return holds_a_branch(n) && h[RAM_PROVED].size > 0 && b->count == h[RAM_PROVED].size &&
-	       h[RAM_SEEN].size == b->count && a->count > base && b->count > base &&
+	return holds_a_branch(n) && h[HEAD_PROVED].size > 0 && b->count == h[HEAD_PROVED].size &&
+	       h[HEAD_SEEN].size == b->count && a->count > base && b->count > base &&
 	       memcmp(&a->level[0].hash[base], &b->level[0].hash[base],
 		      (least - base) * sizeof(struct hash)) != 0;
 }
@@ -257,7 +257,7 @@ static bool late_is_well(struct world *w)
 {
 	const struct node *n = &w->node[LATE];
 
-	return fork_level(&n->log[LOG]) > 0 && holds_a_branch(n);
+	return n->log[LOG].fork_level > 0 && holds_a_branch(n);
 }
 
 static bool others_go_on(struct world *w)
@@ -277,7 +277,7 @@ static bool keeps_what_it_had(struct world *w)
 	for (unsigned id = 0; id < LATE; id++) {
 		if (is_honest(&w->node[id]) && !holds_both(w, &w->node[id]))
 			return fails(w, "a branch that a node had is not readable any more");
-		if (fork_level(&w->node[id].log[LOG]) > base + 1)
+		if (w->node[id].log[LOG].fork_level > base + 1)
 			return fails(w, "more is called common than the branches share");
 	}
 	return true;
@@ -299,7 +299,7 @@ static bool tells_the_story(struct world *w, bool quiet)
 	if (liar)
 		w->node[LIAR].lies = rng_below(&w->rng, 2) ? LIE_SILENCE : LIE_FRAMES | LIE_CLAIM;
 	seen_liars += liar;
-	base = w->node[SHOP].log[LOG].head[RAM_PROVED].size;
+	base = w->node[SHOP].log[LOG].head[HEAD_PROVED].size;
 	clone(w);
 	part(w);
 	if (bridged)

@@ -192,7 +192,7 @@ static void make_room(struct world *w)
 	for (unsigned log = AUTHORS + 1; n->own_scope && log <= NODES; log++) {
 		const struct ram_log *l = &n->log[log];
 
-		if (l->count == 0 || l->count != l->head[RAM_PROVED].size ||
+		if (l->count == 0 || l->count != l->head[HEAD_PROVED].size ||
 		    (gossip_wants_log(n->core, &w->log_id[log]) && !lent[log - 1]))
 			continue;
 		const enum spare_fate fate = judge(w, l, log, -1);
@@ -213,20 +213,20 @@ static void make_room(struct world *w)
 static void bring_back(struct world *w, const struct ram_log *from, unsigned log)
 {
 	struct node *n = &w->node[SHOP];
-	const struct ram_head *h = &from->head[RAM_PROVED];
-	struct gossip_event ev;
+	const struct ram_head *h = &from->head[HEAD_PROVED];
+	const struct log_copy stored = ram_log_copy(n, log);
+	struct fault f;
 
 	lent[log - 1] = true;
 	follow_lent(w);
 	for (uint64_t i = n->log[log].count; i < from->count; i++)
 		ram_append(&n->log[log], from->entry[i]);
-	if (h->size > n->log[log].head[RAM_PROVED].size) {
+	if (h->size > n->log[log].head[HEAD_PROVED].size) {
 		const struct checkpoint c = { .size = h->size, .root = h->root };
 
-		ram_head_take(&n->log[log], &c, (struct span){ h->note, h->note_size });
+		log_copy_accept(&stored, &c, (struct span){ h->note, h->note_size }, &f);
 	}
-	ev = node_log_event(n, log);
-	node_step(n, &ev);
+	node_report_log(n, log);
 	seen_back++;
 }
 
@@ -366,8 +366,8 @@ static bool is_cut(const struct world *w, unsigned log)
 	for (unsigned id = 1; id < NODES; id++) {
 		const struct ram_log *l = &w->node[id].log[log];
 
-		if (id <= HUBS && l->head[RAM_SEEN].size > known)
-			known = l->head[RAM_SEEN].size;
+		if (id <= HUBS && l->head[HEAD_SEEN].size > known)
+			known = l->head[HEAD_SEEN].size;
 		held = l->count > held ? l->count : held;
 	}
 	return known > held;

@@ -73,20 +73,20 @@ static void check_found(struct world *w, const struct node *hub, const struct st
 	const struct tree_reader reader = ram_reader(l);
 	struct hash root;
 
-	if (!s->file[LOG].used || fork_level(l) || l->count < l->head[RAM_TARGET].size)
+	if (!s->file[LOG].used || l->fork_level || l->count < l->head[HEAD_TARGET].size)
 		return;
 	shown = &s->file[LOG].log[LOG];
 	if (shown->count > l->count)
 		world_fail(w, hub, "does not take a longer log");
 	else if (shown->count > 0 && (tree_root(&reader, shown->count, &root) ||
-				      !hash_equal(&root, &shown->head[RAM_PROVED].root)))
+				      !hash_equal(&root, &shown->head[HEAD_PROVED].root)))
 		world_fail(w, hub, "was shown two histories and does not say so");
 }
 
 static void visit(struct world *w, unsigned id, struct stick *s, enum stick_pull pull)
 {
 	struct node *n = &w->node[id];
-	const uint64_t before = n->log[n->own].head[RAM_PROVED].size;
+	const uint64_t before = n->log[n->own].head[HEAD_PROVED].size;
 	const struct stick_visit v = { .pull = pull, .confirm = confirms(w, id),
 				       .now_s = day * DAY_S };
 
@@ -94,7 +94,7 @@ static void visit(struct world *w, unsigned id, struct stick *s, enum stick_pull
 		return;
 	asked[id] = stick_visit(n, s, &v);
 	seen_signed += n->role == TRAC__ROLE__WORKSHOP &&
-		       n->log[n->own].head[RAM_PROVED].size > before;
+		       n->log[n->own].head[HEAD_PROVED].size > before;
 	if (n->role == TRAC__ROLE__HUB && n->up)
 		check_found(w, n, s);
 }
@@ -217,13 +217,13 @@ static void race(struct world *w)
 /* Whether the hub does not know yet what the first workshop has signed for a stick. */
 static bool is_on_its_way(const struct world *w)
 {
-	const uint64_t known = w->node[1].log[LOG].head[RAM_SEEN].size;
-	bool more = w->node[OTHER].log[LOG].head[RAM_SEEN].size > known;
+	const uint64_t known = w->node[1].log[LOG].head[HEAD_SEEN].size;
+	bool more = w->node[OTHER].log[LOG].head[HEAD_SEEN].size > known;
 
 	for (unsigned i = 0; i < STICKS; i++) {
 		for (unsigned k = 0; k < STICK_FILES; k++)
 			more = more || (stick[i].file[k].used &&
-					stick[i].file[k].log[LOG].head[RAM_PROVED].size > known);
+					stick[i].file[k].log[LOG].head[HEAD_PROVED].size > known);
 	}
 	return more;
 }
@@ -300,7 +300,7 @@ static bool has_all(const struct world *w, unsigned id)
 {
 	const struct ram_log *own = &w->node[id].log[id + 1], *hub = &w->node[1].log[id + 1];
 
-	return hub->count == own->count && hub->head[RAM_PROVED].size == own->count;
+	return hub->count == own->count && hub->head[HEAD_PROVED].size == own->count;
 }
 
 /* A new stick goes to and fro until the hub has all. */
@@ -345,7 +345,7 @@ static void finish(struct world *w)
 	if (tale == ONE)
 		deliver(w, SHOP);
 	deliver(w, OTHER);
-	seen_forks += fork_level(&w->node[1].log[LOG]) || fork_level(&w->node[2].log[LOG]);
+	seen_forks += w->node[1].log[LOG].fork_level || w->node[2].log[LOG].fork_level;
 }
 
 static void tell(struct world *w, const char *line)

@@ -45,7 +45,7 @@ static void the_log_of_a_partner_comes_at_once(void **state)
 	struct node *beta = &s->w->node[BETA];
 
 	(void)state;
-	assert_int_equal(6, beta->log[ALPHA + 1].head[RAM_SEEN].size);
+	assert_int_equal(6, beta->log[ALPHA + 1].head[HEAD_SEEN].size);
 	assert_int_equal(0, beta->log[ALPHA + 1].count);
 	node_set(beta, (struct gossip_event){ GOSSIP_SET_PARTNER, .member = ALPHA });
 	node_step(beta, &(struct gossip_event){ .type = GOSSIP_ON_TICK, .now_ms = s->w->now });

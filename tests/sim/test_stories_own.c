@@ -79,8 +79,8 @@ static void a_snapshot_is_found_out_by_a_greeting(void **state)
 
 	(void)state;
 	ram_copy(&a->log[3], &backup);
-	a->fence.size = backup.head[RAM_PROVED].size;
-	a->fence.root = backup.head[RAM_PROVED].root;
+	a->fence.size = backup.head[HEAD_PROVED].size;
+	a->fence.root = backup.head[HEAD_PROVED].root;
 	node_start(s->w, 2);
 	node_record(s->w, 2, 20);
 	story_run(s, 1500);
@@ -160,19 +160,19 @@ static void a_copied_folder_runs_beside_the_first(void **state)
 	story_forget(s);
 	story_run(s, 20000);
 	assert_true(w->node[3].in_aside);
-	assert_int_equal(5, w->node[2].log[3].head[RAM_PROVED].size);
+	assert_int_equal(5, w->node[2].log[3].head[HEAD_PROVED].size);
 	/* the first node is stopped for good: the second continues its log */
 	node_stop(w, 2);
 	story_run(s, 30000);
 	assert_false(w->node[3].in_aside);
-	assert_int_equal(7, w->node[3].log[3].head[RAM_PROVED].size);
+	assert_int_equal(7, w->node[3].log[3].head[HEAD_PROVED].size);
 	assert_int_equal(7, w->node[1].log[3].count);
 	/* the first returns with its older store and is the second node this time */
 	node_record(w, 3, 1);
 	node_start(w, 2);
 	node_record(w, 2, 1);
 	story_run(s, 20000);
-	assert_int_equal(8, w->node[1].log[3].head[RAM_PROVED].size);
+	assert_int_equal(8, w->node[1].log[3].head[HEAD_PROVED].size);
 	assert_string_equal(w->failure, "");
 	story_end(s);
 }
@@ -203,10 +203,10 @@ static void a_month_offline(void **state)
 		story_forget(s);
 	}
 	assert_int_equal(123, w->node[2].log[3].count);
-	assert_int_equal(3, w->node[2].log[3].head[RAM_PROVED].size);
+	assert_int_equal(3, w->node[2].log[3].head[HEAD_PROVED].size);
 	w->node[2].group = 0;
 	story_run(s, 60000);
-	assert_int_equal(123, w->node[1].log[3].head[RAM_PROVED].size);
+	assert_int_equal(123, w->node[1].log[3].head[HEAD_PROVED].size);
 	story_expect_equal(s);
 	story_end(s);
 }
@@ -219,7 +219,7 @@ static void a_lost_signature_comes_back(void **state)
 	struct ram_log *own = &s->w->node[2].log[3];
 
 	(void)state;
-	for (int kind = RAM_PROVED; kind < RAM_HEADS; kind++) {
+	for (int kind = HEAD_PROVED; kind <= HEAD_SEEN; kind++) {
 		const struct ram_head *h = &backup.head[kind];
 		const struct checkpoint c = { .size = h->size, .root = h->root };
 
@@ -262,7 +262,7 @@ static void a_fence_without_its_signature_is_not_waited_for(void **state)
 	story_run(s, 100);
 	assert_false(a->up);
 	assert_int_equal(5, a->fence.size);
-	assert_int_equal(4, a->log[3].head[RAM_PROVED].size);
+	assert_int_equal(4, a->log[3].head[HEAD_PROVED].size);
 	/* warned of a twin, it enters quarantine and is stopped before any peer answers */
 	a->doubt = true;
 	a->group = 1;
@@ -276,7 +276,7 @@ static void a_fence_without_its_signature_is_not_waited_for(void **state)
 	node_start(s->w, 2);
 	story_run(s, 20000);
 	assert_false(a->in_aside);
-	assert_int_equal(5, s->w->node[1].log[3].head[RAM_PROVED].size);
+	assert_int_equal(5, s->w->node[1].log[3].head[HEAD_PROVED].size);
 	story_expect_equal(s);
 	story_end(s);
 }
@@ -388,7 +388,7 @@ static struct story *story_of_a_restore(void)
 	node_stop(s->w, AUTHORITY);
 	node_record(s->w, 3, 6);
 	story_run(s, 1000);
-	assert_int_equal(a->log[4].head[RAM_PROVED].size, 10);
+	assert_int_equal(a->log[4].head[HEAD_PROVED].size, 10);
 	node_stop(s->w, 3);
 	disk_restore(a, &copy, FENCE_LOST);
 	disk_clear(&copy);
@@ -399,7 +399,7 @@ static void expect_published(struct story *s, uint64_t size)
 {
 	assert_string_equal(s->w->failure, "");
 	assert_false(s->w->node[3].in_aside);
-	assert_int_equal(s->w->node[3].log[4].head[RAM_PROVED].size, size);
+	assert_int_equal(s->w->node[3].log[4].head[HEAD_PROVED].size, size);
 }
 
 static void two_hubs_are_enough(void **state)

@@ -253,6 +253,7 @@ static void destroy_node(struct world *w, struct node *n)
 	free(n->log);
 	free(n->checked);
 	free(n->pending);
+	free(n->changed);
 }
 
 void world_destroy(struct world *w)

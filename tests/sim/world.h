@@ -4,13 +4,13 @@
  * ordered by (time, sequence), so the same seed gives the same run and the same
  * trace.
  *
- * Nodes perform effects (perform.c) with the real code of proto/, on logs in memory
- * (disk.c). Invariants are checked after every step (check.c).
+ * The daemon's replica executes their effects (host.c), on logs in memory
+ * (storage.c). Invariants are checked after every step (check.c).
  */
 #ifndef TRAC_SIM_WORLD_H
 #define TRAC_SIM_WORLD_H
 
-#include "daemon/gossip/gossip.h"
+#include "daemon/replica/replica.h"
 #include "proto/base/rng.h"
 #include "proto/note/fence.h"
 #include "proto/note/keys.h"
@@ -33,11 +33,7 @@ enum lie {
 };
 
 struct pending {               /* an event for the core, not delivered yet */
-	enum gossip_event_type type;
-	uint32_t link;
-	unsigned log;
-	bool forked, same;             /* for GOSSIP_ON_UNUSED; for GOSSIP_ON_COMPARED */
-	uint64_t from, to;             /* FORKED, COMPARED */
+	struct gossip_event event;
 	struct fault fault;
 };
 
@@ -87,7 +83,10 @@ struct node {
 	int64_t line_free_ms;          /* when its last message will have left */
 	uint64_t sent_bytes;
 	uint64_t store;                /* id of the store */
-	unsigned stepping;             /* within gossip_step() or performing effects */
+	bool has_journal;              /* its own log has entries that no commit has reported */
+	unsigned change_count;         /* logs changed since the last commit */
+	unsigned *changed;
+	uint64_t change_room;
 };
 
 struct conn {
@@ -173,48 +172,37 @@ struct gossip_status node_status(const struct node *n);
 /* Loads the registry from the member log; returns whether it grew. */
 bool node_members(struct node *n);
 void node_follow(struct node *n);
-struct gossip_event node_log_event(const struct node *n, unsigned log);
+/* Records entries that the gossip state machine learns of only at a later commit. */
+void node_journal(struct world *w, unsigned id, unsigned count);
+/* Queues an event that the state machine gets after this step. */
+void node_queue(struct node *n, const struct gossip_event *ev);
+/* Notes that a log has changed. node_commit() queues the reports of all such logs, and
+ * node_commit_journal() does so if the journal has entries. */
+void node_note_change(struct node *n, unsigned log);
+void node_commit(struct node *n);
+void node_commit_journal(struct node *n);
+/* Reports a log that the test has changed. */
+void node_report_log(struct node *n, unsigned log);
+/* Executes an effect that did not come from a step, and its results. */
+void node_perform(struct node *n, const struct gossip_effect *x);
 /* Whether this node accepts links to that one: it is a member, or the registry is still empty. */
 bool node_admits(const struct node *n, unsigned id);
 /* Compares the fence with the store. */
 enum fence_word node_fence(const struct node *n);
 
-/* --- perform.c --- */
-void perform(struct node *n);
-/* Performs an effect that did not come from a step of the core, and its results. */
-void node_perform(struct node *n, const struct gossip_effect *x);
-/* Queues an event that the core gets after this step. */
-void node_result(struct node *n, enum gossip_event_type type, uint32_t link, unsigned log,
-		 const struct fault *f);
-const struct verifier *node_verifier(const struct node *n, unsigned log);
-int node_open_head(struct node *n, unsigned log, struct checkpoint *c, struct span bytes,
-		   struct fault *f);
-
-/* --- forks.c: like store/log/evidence.h and daemon/replication/forks.c --- */
-uint64_t fork_level(const struct ram_log *l);
-/* Handle a head or range that came with effect x and contradicts the stored log, and tell the
- * core the result. */
-void fork_of_head(struct node *n, const struct gossip_effect *x, unsigned log,
-		  const struct checkpoint *c);
-void fork_of_frame(struct node *n, const struct gossip_effect *x, unsigned log,
-		   const struct range_taken *r);
-/* Like branch_follow() of store/log/evidence.h, after a log has changed; tells the core. */
-void fork_follow(struct node *n, unsigned log);
-/* Sets the range to compare in an GOSSIP_ON_LOG event. */
-void fork_split(const struct node *n, unsigned log, struct gossip_event *ev);
-void do_send_evidence(struct node *n, const struct gossip_effect *x);
-void do_take_evidence(struct node *n, const struct gossip_effect *x);
-void do_prove(struct node *n, const struct gossip_effect *x);
-/* Finds the branch of a log that has the requested tree. False: none has it; if the requested
- * tree contradicts a signed one, the peer was told. */
-bool fork_serves(struct node *n, const struct gossip_effect *x, unsigned *log);
-void do_take_proof(struct node *n, const struct gossip_effect *x);
+/* --- host.c and storage.c --- */
+struct replica host_replica(const struct node *n);
+void host_execute(struct node *n, const struct gossip_effect *effect);
+struct log_copy ram_log_copy(struct node *n, unsigned log);
 
 /* --- aside.c --- */
 /* Return false if the node died. */
 bool aside_sign(struct node *n, const struct checkpoint *c);   /* writes the fence before signing */
 bool aside_begin(struct node *n);     /* GOSSIP_DO_HOLD */
+bool aside_return(struct node *n);
 bool aside_end(struct node *n);       /* GOSSIP_DO_RESUME */
+/* Computes the root of the own log, continued by the entries in quarantine. */
+int aside_root(void *node, uint64_t size, struct hash *out);
 
 struct disk_copy {
 	unsigned logs;
@@ -242,13 +230,8 @@ void node_twin(struct world *w, unsigned id, unsigned of);
 /* Gives the hub a key for cosignatures; to be called before it is admitted. */
 void node_cosigns(struct world *w, unsigned id);
 void node_cosign_key(const struct node *n, struct member *m);
-/* cosign_kept() merges the cosignatures of a verified head for storage, like cosigner_merge();
- * cosign_taken() is called after it was stored. */
-int cosign_kept(struct node *n, unsigned log, const struct checkpoint *c, struct span bytes,
-		struct buffer *kept, struct fault *f);
-void cosign_taken(struct node *n, unsigned log, const struct checkpoint *c, struct span kept);
-void cosign_state(const struct node *n, unsigned log, struct gossip_event *ev);
-void cosign_perform(struct node *n, const struct gossip_effect *x);
+/* Checks and records the cosignature that the hub has just stored. */
+void cosign_record(struct node *n, unsigned log);
 /* Like cosigned_sum() of store/log/cosigned.h. */
 uint64_t cosign_sum(const struct node *n);
 void cosign_clear(struct node *n);
