@@ -61,7 +61,7 @@ static void work(struct world *w, struct sim_event *e)
 {
 	if (w->now > END_MS)
 		return;
-	node_record(w, e->a, 1 + (unsigned)rng_below(&w->rng, 4));
+	node_journal(w, e->a, 1 + (unsigned)rng_below(&w->rng, 4));
 	at(w, soon(w, 8000), work, e->a);
 }
 

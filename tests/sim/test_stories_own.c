@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -99,6 +100,30 @@ static void a_snapshot_is_found_out_by_a_greeting(void **state)
 	       "[ 4350] hub: a [10, 30) is proved, holds 30 of 30\n"
 	       "[ 4360] authority: head of a grew 10 -> 30, wants 20\n"
 	       "[ 4380] authority: a [10, 30) is proved, holds 30 of 30\n");
+	story_expect_equal(s);
+	ram_clear(&backup);
+	story_end(s);
+}
+
+/* The entry is still in the journal when the hub's checkpoint arrives, so the state machine knows
+ * of no unsigned entry that the checkpoint could contradict. */
+static void an_entry_in_the_journal_is_no_fork(void **state)
+{
+	struct ram_log backup = { .count = 0 };
+	struct story *s = story_of_a_backup(&backup);
+	struct node *a = &s->w->node[2];
+
+	(void)state;
+	ram_copy(&a->log[3], &backup);
+	a->fence.size = backup.head[HEAD_PROVED].size;
+	a->fence.root = backup.head[HEAD_PROVED].root;
+	node_start(s->w, 2);
+	story_run(s, 950);
+	node_journal(s->w, 2, 20);
+	story_run(s, 1000);
+	assert_non_null(strstr(s->text, "a: a has forked"));
+	assert_false(node_status(a).is_forked);
+	assert_int_equal(30, s->w->node[1].log[3].count);
 	story_expect_equal(s);
 	ram_clear(&backup);
 	story_end(s);
@@ -438,6 +463,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_old_backup_comes_back_whole),
 		cmocka_unit_test(a_snapshot_is_found_out_by_a_greeting),
+		cmocka_unit_test(an_entry_in_the_journal_is_no_fork),
 		cmocka_unit_test(only_the_keys_are_left),
 		cmocka_unit_test(a_copied_folder_runs_beside_the_first),
 		cmocka_unit_test(a_month_offline),
