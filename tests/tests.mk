@@ -28,7 +28,7 @@ $(BUILD)/unit/all: $(call obj,$(wildcard tests/unit/*.c)) $(BUILD)/obj/tests/mai
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lglpk $(STORE_L) $(CLI_L) \
 		$(call libs,cmocka libseccomp libzmq)
-# The simulator links only proto/ and the core, so calls to LMDB, ZeroMQ or
+# The simulator links only the pure layers, so calls to LMDB, ZeroMQ or
 # libevent cannot be linked.
 $(BUILD)/sim/all: $(call obj,$(wildcard tests/sim/*.c)) $(BUILD)/obj/tests/main_sim.o \
 		$(BUILD)/libgossip.a $(PROTO_A)

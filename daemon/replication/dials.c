@@ -185,3 +185,9 @@ bool replication_explain_isolation(const struct replication *self, struct fault 
 	}
 	return d || !replication_listen_address(self)[0];
 }
+
+bool replication_is_revoked(const struct replication *self)
+{
+	const struct member *m = registry_by_name(self->registry, self->settings->member);
+	return m && (!member_may_link(m) || gossip_is_revoked(self->gossip));
+}

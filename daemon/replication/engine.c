@@ -29,7 +29,7 @@ int engine_create(struct replication *self, struct fault *f)
 	self->engine = calloc(1, sizeof *self->engine);
 	if (!self->engine)
 		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
-	job_init(&self->engine->wake, self->runtime, "wake the core", on_wake, self);
+	job_init(&self->engine->wake, self->runtime, "wake the state machine", on_wake, self);
 	return 0;
 }
 
@@ -43,10 +43,35 @@ void engine_destroy(struct replication *self)
 	self->engine = NULL;
 }
 
+int replication_check_cosigner(const struct replication *self, struct fault *f)
+{
+	const struct member *me = registry_by_name(self->registry, self->settings->member);
+	if (me && me->cosigns
+	    && !memcmp(me->cosign_key, signer_verifier(keys_cosigner(self->keys))->key, KEY_SIZE))
+		return 0;
+	return fault_set(f, FAULT_CONFIG,
+			 "nothing is cosigned: keys/cosign.key is not the key "
+			 "that the member log lists for this hub. Restore the correct file");
+}
+
+/* Returns true if this hub's cosigning key and its clock allow a cosignature. */
+static bool may_cosign(struct replication *self)
+{
+	struct fault f;
+	if (!keys_cosigner(self->keys))
+		return false;
+	if (replication_check_cosigner(self, &f) < 0) {
+		alert_incident(self->runtime, &f);
+		return false;
+	}
+	/* A cosignature is dated. */
+	return runtime_check_clock(self->runtime, &f) == 0 || f.code == FAULT_BUSY;
+}
+
 /* The state machine repeats a cosignature that is skipped here. */
 static bool execute(struct replication *self, const struct gossip_effect *effect)
 {
-	if (effect->type == GOSSIP_DO_COSIGN && !replication_may_cosign(self))
+	if (effect->type == GOSSIP_DO_COSIGN && !may_cosign(self))
 		return false;
 	if (effect->type == GOSSIP_DO_STORE_ENTRIES) {
 		const struct gossip *m = effect->message;
@@ -97,58 +122,9 @@ static void on_wake(void *ctx)
 	engine_report(ctx, &(struct gossip_event){ .type = GOSSIP_ON_TICK });
 }
 
-void replication_start(struct replication *self)
-{
-	const struct registry *r = self->registry;
-	former_name_gather(self);
-	replica_discard_replaced(replication_replica(self));
-	replication_notify_log(self, registry_log(r));
-	replication_notify_log(self, &self->own->id);
-	for (unsigned i = 0; i < registry_count(r); i++)
-		replication_notify_log(self, &registry_member(r, i)->log);
-	for (unsigned i = 0; i < registry_closed_count(r); i++)
-		replication_notify_log(self, &registry_closed(r, i)->log);
-	scope_start(self);
-	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_START });
-}
-
 void replication_notify_log(struct replication *self, const struct log_id *log)
 {
 	replica_report_log(replication_replica(self), log);
-}
-
-void engine_members_changed(struct replication *self)
-{
-	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
-	replica_discard_replaced(replication_replica(self));
-	epoch_follow(self);
-	rekey_follow(self);
-}
-
-void engine_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
-		    bool inbound)
-{
-	struct gossip_event ev = { .type = GOSSIP_ON_CONNECT, .connection = link };
-	memcpy(ev.peer.key, key, LINK_KEY_SIZE);
-	ev.peer.is_inbound = inbound;
-	engine_report(self, &ev);
-}
-
-void engine_link_down(struct replication *self, uint32_t link)
-{
-	engine_report(self,
-		      &(struct gossip_event){ .type = GOSSIP_ON_DISCONNECT, .connection = link });
-}
-
-void engine_link_watched(struct replication *self, uint32_t link, enum gossip_event_type type)
-{
-	engine_report(self, &(struct gossip_event){ .type = type, .connection = link });
-}
-
-void engine_message(struct replication *self, uint32_t link, const struct gossip *g)
-{
-	engine_report(self, &(struct gossip_event){
-				    .type = GOSSIP_ON_MESSAGE, .connection = link, .message = g });
 }
 
 bool replication_import(struct replication *self, const struct gossip_effect *effect)
@@ -177,4 +153,58 @@ void engine_tick(struct replication *self)
 void replication_consent(struct replication *self)
 {
 	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_CONSENT });
+}
+
+/* The member log may have a newer link key for a peer than the settings. */
+static void read_dial_keys(const struct replication *self, uint8_t key[DIALS_MAX][LINK_KEY_SIZE])
+{
+	for (unsigned i = 0; i < self->settings->peer_count; i++) {
+		const uint8_t *named = self->settings->peer[i].key;
+		const struct member *m = registry_by_link_key(self->registry, named);
+		memcpy(key[i], m ? m->link_key : named, LINK_KEY_SIZE);
+	}
+}
+
+void replication_update_dials(struct replication *self)
+{
+	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
+	read_dial_keys(self, key);
+	engine_set(self, (struct gossip_event){ GOSSIP_SET_PEERS,
+						.peers = { key, self->settings->peer_count } });
+	transport_update(self);
+}
+
+void replication_update_keys(struct replication *self)
+{
+	engine_set(self, (struct gossip_event){ GOSSIP_SET_SUSPENDED,
+						.is_set = !ledger_may_sign(self->ledger) });
+}
+
+int replication_create_gossip(struct replication *self, struct fault *f)
+{
+	const struct settings *s = self->settings;
+	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
+	const struct gossip_config c = {
+		.member = s->member,
+		.network = s->network,
+		.peers = { key, s->peer_count },
+		.hubs_to_dial = s->hubs_to_dial,
+		.starts_in_quarantine = self->own->is_suspect,
+		.own_watermark = watermark_own_size(self->ledger),
+		.members_watermark = watermark_members_size(self->ledger),
+		.is_authority = keys_member_signer(self->keys) != NULL,
+		.is_cosigner = keys_cosigner(self->keys) != NULL,
+		.has_limited_scope = self->own->keeps_own_scope,
+		.is_standalone = ledger_is_standalone(self->ledger),
+		.wants_limited_scope = scope_is_wanted(self) && !self->own->keeps_own_scope,
+		/* The seed only decides such things as whom to greet, so it need not be secret. */
+		.seed = (uint64_t)clock_wall_ms()
+			^ get_u64(signer_verifier(keys_signer(self->keys))->key),
+	};
+	read_dial_keys(self, key);
+	self->gossip = gossip_create(&c, self->registry);
+	if (!self->gossip)
+		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
+	replication_update_keys(self);
+	return 0;
 }

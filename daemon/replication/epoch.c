@@ -1,8 +1,8 @@
 /*
  * Follows the epoch of this node's log, whose origin is given by the member log. When the authority
- * starts a new epoch, the node continues under the new origin: the core is created again, and the
- * entries in the holding log go to the new log (quarantine.c). The old log remains as one of the
- * logs of others.
+ * starts a new epoch, the node continues under the new origin: the state machine is created again,
+ * and the entries in the holding log go to the new log (quarantine.c). The old log remains as one
+ * of the logs of others.
  */
 #include <stdio.h>
 #include <string.h>
@@ -56,8 +56,23 @@ int epoch_open(struct replication *self, struct fault *f)
 				f);
 }
 
-/* Closes all links. The new core knows nothing about the peers; they say what they know when they
- * link again. */
+void replication_start(struct replication *self)
+{
+	const struct registry *r = self->registry;
+	former_name_gather(self);
+	replica_discard_replaced(replication_replica(self));
+	replication_notify_log(self, registry_log(r));
+	replication_notify_log(self, &self->own->id);
+	for (unsigned i = 0; i < registry_count(r); i++)
+		replication_notify_log(self, &registry_member(r, i)->log);
+	for (unsigned i = 0; i < registry_closed_count(r); i++)
+		replication_notify_log(self, &registry_closed(r, i)->log);
+	scope_start(self);
+	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_START });
+}
+
+/* Closes all links. The new state machine knows nothing about the peers; they say what they know
+ * when they link again. */
 static void drop_links(struct replication *self)
 {
 	struct gossip_connection l;
@@ -84,7 +99,7 @@ static int change(struct replication *self, struct fault *f)
 		    < 0
 	    || replication_create_gossip(self, f) < 0)
 		return -1;
-	/* the new core knows nothing of what the old one has told */
+	/* the new state machine knows nothing of what the old one has told */
 	for (enum topic t = TOPIC_OWN_LOG; t <= TOPIC_CLAIM; t++)
 		alert_clear(self->runtime, t);
 	alert_clear(self->runtime, TOPIC_LINE);
@@ -119,7 +134,7 @@ static void on_rest(void *ctx)
 		return;
 	if (change(self, &f) == 0)
 		return;
-	/* the core exists as long as nothing was changed */
+	/* the state machine exists as long as nothing was changed */
 	if (f.code == FAULT_FULL && self->gossip && ledger_index(self->ledger)
 	    && ledger_figures(self->ledger))
 		wait_for_room(self, &f);
@@ -131,7 +146,7 @@ void epoch_follow(struct replication *self)
 {
 	const struct member *m = registry_by_name(self->registry, self->settings->member);
 
-	/* not directly: this may be called from a step of the core, which is destroyed */
+	/* not directly: this may be called from a step of the state machine, which is destroyed */
 	if (m && strcmp(m->origin, self->own->origin))
 		soon(self, 0);
 }

@@ -48,25 +48,13 @@ struct net_links {
 };
 #define NET_LINK_UP INT64_MAX
 
-/* --- replication.c --- */
-
-/* Creates the core from the settings and the state of the ledger. */
-int replication_create_gossip(struct replication *self, struct fault *f);
-/* Passes the present addresses and keys of the peers to the core and to tracd-net. */
-void replication_update_dials(struct replication *self);
-/* Suspends signing while this node's keys may not continue its log. */
-void replication_update_keys(struct replication *self);
-/* Returns true if this hub's cosigning key and its clock allow a cosignature. */
-bool replication_may_cosign(struct replication *self);
-void replication_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
-			 bool inbound);
-/* Passes a question or an answer to whoever waits for it. */
-void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g);
-
 /* --- transport.c --- */
 
+/* Receives the events of connections. */
+typedef void transport_observer(struct replication *self, const struct gossip_event *event);
 /* Copies the CURVE secret key into locked memory. transport_destroy() wipes it. */
-int transport_create(struct replication *self, const uint8_t secret[32], struct fault *f);
+int transport_create(struct replication *self, const uint8_t secret[32], transport_observer *report,
+		     struct fault *f);
 /* Changes the link key, which restarts tracd-net. */
 int transport_rekey(struct replication *self, const uint8_t secret[32], struct fault *f);
 /* Restarts tracd-net if the setting listen has changed. */
@@ -101,30 +89,28 @@ Trac__Event *segment_open_report(void *indicators, const Trac__Event *e);
 
 int engine_create(struct replication *self, struct fault *f);
 void engine_destroy(struct replication *self);
+/* Creates the state machine from the settings and the state of the ledger. */
+int replication_create_gossip(struct replication *self, struct fault *f);
+/* Passes the present addresses and keys of the peers to the state machine and to tracd-net. */
+void replication_update_dials(struct replication *self);
+/* Suspends signing while this node's keys may not continue its log. */
+void replication_update_keys(struct replication *self);
 /* Passes an event to the state machine, and then all events that result from it. */
 void engine_report(struct replication *self, const struct gossip_event *ev);
 void engine_wake_at(struct replication *self, int64_t at_ms);
-/* Reports that the registry has grown. */
-void engine_members_changed(struct replication *self);
 /* Passes a GOSSIP_SET_* event at once, even while effects are being executed. */
 void engine_set(struct replication *self, struct gossip_event event);
-/* Lets the core do what has become due. */
+/* Lets the state machine do what has become due. */
 void engine_tick(struct replication *self);
-/* Reports of the transport. */
-void engine_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
-		    bool inbound);
-void engine_link_down(struct replication *self, uint32_t link);
-/* type: GOSSIP_ON_TRAFFIC or GOSSIP_ON_BLOCKAGE. */
-void engine_link_watched(struct replication *self, uint32_t link, enum gossip_event_type type);
-void engine_message(struct replication *self, uint32_t link, const struct gossip *g);
 
 /* --- scope.c --- */
 
-/* Reads whether the scope has begun. Call it before the core is created. */
+/* Reads whether the scope has begun. Call it before the state machine is created. */
 int scope_open(struct replication *self, struct fault *f);
-/* Tells the core which members are followed. Call it after the core was created. */
+/* Tells the state machine which members are followed. Call it after the state machine was
+ * created. */
 void scope_start(struct replication *self);
-/* The core has begun, or ended, to keep only what concerns this node. */
+/* The state machine has begun, or ended, to keep only what concerns this node. */
 void scope_changed(struct replication *self, bool is_limited);
 /* The settings were read again. */
 void scope_reload(struct replication *self);
@@ -173,8 +159,8 @@ int quarantine_end(struct replication *self, struct fault *f);
 
 /* --- former_name.c --- */
 
-/* Call it at the start, before the core is told about any log. If the disk is full, the entries
- * stay where they are until the next start, and the administrator is informed. */
+/* Call it at the start, before the state machine is told about any log. If the disk is full, the
+ * entries stay where they are until the next start, and the administrator is informed. */
 void former_name_gather(struct replication *self);
 /*
  * Call it when data signed by the author of that log contradicts the held entries. If those were
@@ -201,7 +187,7 @@ bool membership_follow(struct replication *self);
 
 int asker_create(struct replication *self, struct fault *f);
 void asker_destroy(struct replication *self);
-/* A hub has answered. */
-void asker_answer(struct replication *self, uint32_t link, const struct gossip *g);
+/* Passes a question or an answer to whoever waits for it. */
+void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g);
 
 #endif

@@ -338,9 +338,3 @@ int replication_add_statement(struct replication *self, struct span statement, s
 	ledger_announce_members(self->ledger);
 	return 0;
 }
-
-bool replication_is_revoked(const struct replication *self)
-{
-	const struct member *m = registry_by_name(self->registry, self->settings->member);
-	return m && (!member_may_link(m) || gossip_is_revoked(self->gossip));
-}

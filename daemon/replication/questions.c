@@ -603,7 +603,7 @@ static void take_piece(struct question *q, struct hub_asked *a, const struct gos
 		ledger_read_here(q->replication->ledger, &a->task);
 }
 
-void asker_answer(struct replication *self, uint32_t link, const struct gossip *g)
+static void asker_answer(struct replication *self, uint32_t link, const struct gossip *g)
 {
 	for (struct question *q = self->asker->first; q; q = q->next) {
 		for (unsigned i = 0; i < q->tried; i++) {
@@ -668,4 +668,19 @@ bool replication_ask(struct replication *self, const Trac__Request *request, uns
 		.turn = self->asker->turn++,
 	};
 	return replication_ask_as(self, &question, done, ctx);
+}
+
+void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g)
+{
+	if (g->type == GOSSIP_ASK)
+		OBSERVERS_CALL(self->observers, question, link, g);
+	else if (link == 0 || g->answer.nonce == 0)
+		OBSERVERS_CALL(self->observers, notice, link, g);
+	else
+		asker_answer(self, link, g);
+}
+
+void replication_import_answer(struct replication *self, const struct gossip *g)
+{
+	replication_deliver(self, 0, g);
 }

@@ -242,8 +242,8 @@ static void on_rest(void *ctx)
 void rekey_follow(struct replication *self)
 {
 
-	/* not directly, because this may be called from a step of the core, and it closes links
-	 * before their last messages are sent */
+	/* not directly, because this may be called from a step of the state machine, and it closes
+	 * links before their last messages are sent */
 	job_schedule(&self->rekey_due, 0);
 }
 

@@ -15,7 +15,7 @@ static int open_transport(struct replication *self, struct fault *f)
 	uint8_t secret[KEY_SEED_SIZE];
 	const int rc = keys_read(self->keys, "link.key", secret, f) < 0
 			       ? -1
-			       : transport_create(self, secret, f);
+			       : transport_create(self, secret, engine_report, f);
 	secret_wipe(secret, sizeof secret);
 	return rc;
 }
@@ -76,60 +76,6 @@ void replication_destroy(struct replication *self)
 	free(self);
 }
 
-/* The member log may have a newer link key for a peer than the settings. */
-static void read_dial_keys(const struct replication *self, uint8_t key[DIALS_MAX][LINK_KEY_SIZE])
-{
-	for (unsigned i = 0; i < self->settings->peer_count; i++) {
-		const uint8_t *named = self->settings->peer[i].key;
-		const struct member *m = registry_by_link_key(self->registry, named);
-		memcpy(key[i], m ? m->link_key : named, LINK_KEY_SIZE);
-	}
-}
-
-void replication_update_dials(struct replication *self)
-{
-	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
-	read_dial_keys(self, key);
-	engine_set(self, (struct gossip_event){ GOSSIP_SET_PEERS,
-						.peers = { key, self->settings->peer_count } });
-	transport_update(self);
-}
-
-void replication_update_keys(struct replication *self)
-{
-	engine_set(self, (struct gossip_event){ GOSSIP_SET_SUSPENDED,
-						.is_set = !ledger_may_sign(self->ledger) });
-}
-
-int replication_create_gossip(struct replication *self, struct fault *f)
-{
-	const struct settings *s = self->settings;
-	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
-	const struct gossip_config c = {
-		.member = s->member,
-		.network = s->network,
-		.peers = { key, s->peer_count },
-		.hubs_to_dial = s->hubs_to_dial,
-		.starts_in_quarantine = self->own->is_suspect,
-		.own_watermark = watermark_own_size(self->ledger),
-		.members_watermark = watermark_members_size(self->ledger),
-		.is_authority = keys_member_signer(self->keys) != NULL,
-		.is_cosigner = keys_cosigner(self->keys) != NULL,
-		.has_limited_scope = self->own->keeps_own_scope,
-		.is_standalone = ledger_is_standalone(self->ledger),
-		.wants_limited_scope = scope_is_wanted(self) && !self->own->keeps_own_scope,
-		/* The seed only decides such things as whom to greet, so it need not be secret. */
-		.seed = (uint64_t)clock_wall_ms()
-			^ get_u64(signer_verifier(keys_signer(self->keys))->key),
-	};
-	read_dial_keys(self, key);
-	self->gossip = gossip_create(&c, self->registry);
-	if (!self->gossip)
-		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
-	replication_update_keys(self);
-	return 0;
-}
-
 struct gossip_node *replication_gossip(const struct replication *self)
 {
 	return self->gossip;
@@ -147,7 +93,11 @@ static void on_log_changed(void *ctx, const struct log_id *log)
 
 static void on_members_changed(void *ctx)
 {
-	engine_members_changed(ctx);
+	struct replication *self = ctx;
+	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	replica_discard_replaced(replication_replica(self));
+	epoch_follow(self);
+	rekey_follow(self);
 }
 
 int replication_prepare(struct replication *self, struct fault *f)
@@ -180,32 +130,6 @@ void replication_observe(struct replication *self, const struct replication_obse
 			 void *ctx)
 {
 	OBSERVERS_ADD(self->observers, observer, ctx);
-}
-
-void replication_link_up(struct replication *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
-			 bool inbound)
-{
-	const struct member *peer = registry_by_link_key(self->registry, key);
-	if (peer || !inbound)
-		log_line(LOG_NOTE, "connected to %s",
-			 peer ? peer->name : replication_link_address(self, link));
-	OBSERVERS_CALL(self->observers, link_up, peer);
-	engine_link_up(self, link, key, inbound);
-}
-
-void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g)
-{
-	if (g->type == GOSSIP_ASK)
-		OBSERVERS_CALL(self->observers, question, link, g);
-	else if (link == 0 || g->answer.nonce == 0)
-		OBSERVERS_CALL(self->observers, notice, link, g);
-	else
-		asker_answer(self, link, g);
-}
-
-void replication_import_answer(struct replication *self, const struct gossip *g)
-{
-	replication_deliver(self, 0, g);
 }
 
 /* --- cosignatures --- */
@@ -253,30 +177,6 @@ unsigned replication_count_undersigned(struct replication *self)
 	self->few.policy = self->settings->witness_policy;
 	self->few.due_ms = start_ms + 100 * (clock_mono_ms() - start_ms);
 	return self->few.logs;
-}
-
-int replication_check_cosigner(const struct replication *self, struct fault *f)
-{
-	const struct member *me = registry_by_name(self->registry, self->settings->member);
-	if (me && me->cosigns
-	    && !memcmp(me->cosign_key, signer_verifier(keys_cosigner(self->keys))->key, KEY_SIZE))
-		return 0;
-	return fault_set(f, FAULT_CONFIG,
-			 "nothing is cosigned: keys/cosign.key is not the key "
-			 "that the member log lists for this hub. Restore the correct file");
-}
-
-bool replication_may_cosign(struct replication *self)
-{
-	struct fault f;
-	if (!keys_cosigner(self->keys))
-		return false;
-	if (replication_check_cosigner(self, &f) < 0) {
-		alert_incident(self->runtime, &f);
-		return false;
-	}
-	/* A cosignature is dated. */
-	return runtime_check_clock(self->runtime, &f) == 0 || f.code == FAULT_BUSY;
 }
 
 uint64_t replication_find_cosigners(struct replication *self, const struct known_log *l)

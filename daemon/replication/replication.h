@@ -5,10 +5,9 @@
  * to tracd-net, the loading of the member log, quarantine, epochs, key rotation, the choice of logs
  * to keep, and this node's questions to hubs.
  *
- * Invariants:
- * - Nothing from a peer is stored before its signature or proof is verified.
- * - A step of the core never changes the member log or destroys the core. Such work is a job.
- * - The core is replaced in a new epoch, so never keep a pointer to it.
+ * Invariants: - Nothing from a peer is stored before its signature or proof is verified. - A step
+ * of the state machine never changes the member log or destroys the state machine. Such work is a
+ * job. - The state machine is replaced in a new epoch, so never keep a pointer to it.
  *
  * Threads: only the event loop may call these functions. The counting thread decrypts segments.
  */
@@ -38,11 +37,11 @@ struct replication_dependencies {
  * started. */
 struct replication *replication_create(const struct replication_dependencies *d, struct fault *f);
 void replication_destroy(struct replication *self);
-/* Creates the core. The ledger must be started. */
+/* Creates the state machine. The ledger must be started. */
 int replication_prepare(struct replication *self, struct fault *f);
 /* Starts tracd-net. */
 int replication_spawn_network(struct replication *self, struct fault *f);
-/* Gives the core the state of every stored log, and lets it begin. */
+/* Gives the state machine the state of every stored log, and lets it begin. */
 void replication_start(struct replication *self);
 /* Applies new settings, and examines the key files again. */
 void replication_reload(struct replication *self);

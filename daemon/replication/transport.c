@@ -66,6 +66,7 @@ static int64_t net_links_heard_ms(const struct net_links *l, const uint8_t key[L
 }
 
 struct transport {
+	transport_observer *report;
 	struct child child;
 	struct buffer out;     /* buffer for outgoing messages */
 	struct buffer invited; /* the last IPC_NET_INVITED; empty: none */
@@ -76,6 +77,11 @@ struct transport {
 	struct dials dials;
 	struct net_links links;
 };
+
+static void report_link(struct replication *self, uint32_t link, enum gossip_event_type type)
+{
+	self->transport->report(self, &(struct gossip_event){ .type = type, .connection = link });
+}
 
 static struct buffer *transport_begin(struct transport *t, enum ipc_type type)
 {
@@ -219,7 +225,16 @@ static void link_up(struct replication *self, struct reader *r)
 	memcpy(l->key, key, LINK_KEY_SIZE);
 	if (l->dial)
 		dials_linked(&t->dials, l->dial);
-	replication_link_up(self, id, key, inbound);
+
+	const struct member *peer = registry_by_link_key(self->registry, key);
+	struct gossip_event connect = { GOSSIP_ON_CONNECT, .connection = id,
+					.peer = { .is_inbound = inbound } };
+	memcpy(connect.peer.key, key, LINK_KEY_SIZE);
+	if (peer || !inbound)
+		log_line(LOG_NOTE, "connected to %s",
+			 peer ? peer->name : replication_link_address(self, id));
+	OBSERVERS_CALL(self->observers, link_up, peer);
+	t->report(self, &connect);
 }
 
 static void link_down(struct replication *self, struct reader *r)
@@ -233,7 +248,7 @@ static void link_down(struct replication *self, struct reader *r)
 		return;
 	log_line(LOG_TRACE, "connection %u closed (%s)", id, why);
 	net_link_end(l);
-	engine_link_down(self, id);
+	report_link(self, id, GOSSIP_ON_DISCONNECT);
 }
 
 static void dial_tried(struct replication *self, struct reader *r)
@@ -257,7 +272,8 @@ static void link_message(struct replication *self, struct reader *r)
 		log_line(LOG_BUG, "tracd-net: %s", f.text);
 		return;
 	}
-	engine_message(self, id, &box.msg);
+	self->transport->report(self, &(struct gossip_event){ GOSSIP_ON_MESSAGE, .connection = id,
+							      .message = &box.msg });
 	gossip_box_clear(&box);
 }
 
@@ -324,10 +340,10 @@ static void on_message(void *ctx, struct span bytes)
 		link_message(self, &r);
 		break;
 	case IPC_NET_BUSY:
-		engine_link_watched(self, read_u32(&r), GOSSIP_ON_TRAFFIC);
+		report_link(self, read_u32(&r), GOSSIP_ON_TRAFFIC);
 		break;
 	case IPC_NET_BLOCKED:
-		engine_link_watched(self, read_u32(&r), GOSSIP_ON_BLOCKAGE);
+		report_link(self, read_u32(&r), GOSSIP_ON_BLOCKAGE);
 		break;
 	case IPC_NET_JOIN:
 		join_message(self, &r);
@@ -355,19 +371,21 @@ static void on_ended(void *ctx, const char *why)
 		if (!id)
 			continue;
 		net_link_end(&t->links.item[i]);
-		engine_link_down(self, id);
+		report_link(self, id, GOSSIP_ON_DISCONNECT);
 	}
 }
 
 /* --- interface for the rest of tracd --- */
 
-int transport_create(struct replication *self, const uint8_t secret[32], struct fault *f)
+int transport_create(struct replication *self, const uint8_t secret[32], transport_observer *report,
+		     struct fault *f)
 {
 	static const struct child_calls calls = { on_started, on_message, on_ended };
 	struct transport *t = calloc(1, sizeof *t);
 	if (!t)
 		return fault_set(f, FAULT_FULL, "not enough memory for network connections");
 	self->transport = t;
+	t->report = report;
 	buffer_init(&t->out, IPC_BYTES_MAX);
 	buffer_init(&t->invited, IPC_BYTES_MAX);
 	t->secret = secret_copy(secret, LINK_KEY_SIZE);
@@ -460,7 +478,7 @@ static void cut(struct replication *self, uint32_t id)
 	if (!l)
 		return;
 	net_link_end(l);
-	engine_link_down(self, id);
+	report_link(self, id, GOSSIP_ON_DISCONNECT);
 }
 
 void replication_send(struct replication *self, uint32_t link, const struct gossip *g)

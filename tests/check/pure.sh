@@ -1,5 +1,5 @@
 #!/bin/bash
-# The pure layers (proto/ and daemon/gossip/) use no clock, files, network or random
+# The pure layers (proto/, daemon/gossip/, daemon/replica/) use no clock, files, network or random
 # numbers: undefined symbols in their libraries must be in the list below. Also,
 # no symbol may be defined in two libraries, because the linker would silently
 # take the first.

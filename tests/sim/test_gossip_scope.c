@@ -1,5 +1,5 @@
-/* Tests of the core alone: a workshop that keeps only the logs that concern it, and what hubs tell
- * it. */
+/* Tests of the state machine alone: a workshop that keeps only the logs that concern it, and what
+ * hubs tell it. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
-/* Tests of the core alone: a member that is revoked while linked learns of it and gets nothing
- * else. */
+/* Tests of the state machine alone: a member that is revoked while linked learns of it and gets
+ * nothing else. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

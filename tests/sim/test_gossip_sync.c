@@ -1,4 +1,4 @@
-/* Tests of the core alone: exchange of heads, and fetching and serving of entries. */
+/* Tests of the state machine alone: exchange of heads, and fetching and serving of entries. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

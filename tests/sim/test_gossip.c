@@ -1,4 +1,4 @@
-/* Tests of the core alone: links, publishing and limits. */
+/* Tests of the state machine alone: links, publishing and limits. */
 #include <malloc.h>
 #include <setjmp.h>
 #include <stdarg.h>

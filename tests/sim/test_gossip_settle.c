@@ -1,4 +1,5 @@
-/* Tests of the core alone: how long a node in doubt about its own log waits for answers. */
+/* Tests of the state machine alone: how long a node in doubt about its own log waits for
+ * answers. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,5 @@
-/* Tests of the core alone: which letters a node accepts, and which a hub forwards to whom. */
+/* Tests of the state machine alone: which letters a node accepts, and which a hub forwards to
+ * whom. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

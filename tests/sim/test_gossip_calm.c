@@ -1,4 +1,4 @@
-/* Tests of the core alone: alerts that end, and effects that are requested again. */
+/* Tests of the state machine alone: alerts that end, and effects that are requested again. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

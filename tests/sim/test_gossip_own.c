@@ -1,4 +1,4 @@
-/* Tests of the core alone: what others know, or claim to know, of this node's log. */
+/* Tests of the state machine alone: what others know, or claim to know, of this node's log. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
