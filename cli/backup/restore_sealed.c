@@ -115,9 +115,7 @@ static int restored_print(struct context *c, const struct restoring_keys *k, con
 			home_trac_command(c->home, command), safe(backup));
 	if (is_authority(c->home))
 		wrap_format(c->out, _("This node is the network's authority, but its list of "
-				      "members was not restored. It will refuse connections until "
-				      "it has that list. Start the node, then follow these steps: "
-				      "%s\n"),
+				      "members was not restored. Start the node, then %s\n"),
 				    status_regain_members(c->home, advice));
 	return 0;
 }

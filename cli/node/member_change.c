@@ -20,6 +20,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/node/retire.h"
 #include "cli/node/statement.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
@@ -166,8 +167,9 @@ static int reason_parse(const char *word, unsigned *reason, struct fault *f)
 	return 0;
 }
 
-/* The size of the member's log as known to the authority's node; all those entries stay valid. */
-static int head_size(const char *home, const char *name, uint64_t *size, struct fault *f)
+/* Reads the size of a member's log, and whether the member is a workshop that is not revoked. */
+static int read_member(const char *home, const char *name, uint64_t *size, bool *is_workshop,
+		       struct fault *f)
 {
 	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_MEMBERS,
 					  TRAC__REPLY__BODY_MEMBERS, f);
@@ -178,6 +180,7 @@ static int head_size(const char *home, const char *name, uint64_t *size, struct 
 		const Trac__MemberRow *row = r->members->member[i];
 		if (row->member && row->member->name && !strcmp(row->member->name, name)) {
 			*size = row->head_size;
+			*is_workshop = row->member->role == TRAC__ROLE__WORKSHOP && !row->revoked;
 			rc = 0;
 		}
 	}
@@ -186,18 +189,26 @@ static int head_size(const char *home, const char *name, uint64_t *size, struct 
 						   "members for the list", name) : 0;
 }
 
-static int from_index(const struct context *c, const struct arguments *a, uint64_t *from,
-		      struct fault *f)
+static int find_first_void(struct context *c, const struct arguments *a, unsigned reason,
+			   uint64_t *from, struct fault *f)
 {
-	const char *text = given(a, "from");
-	if (!text)
-		return head_size(c->home, a->operand[0], from, f);
+	const char *name = a->operand[0], *text = given(a, "from");
+	bool is_workshop = false;
 	char *end;
-	errno = 0;
-	*from = strtoull(text, &end, 10);
-	if (errno || *end || *text < '0' || *text > '9')
-		return fault_set(f, FAULT_USAGE, "--from \"%s\" is not a valid entry number", text);
-	return 0;
+	if (text) {
+		errno = 0;
+		*from = strtoull(text, &end, 10);
+		if (errno || *end || *text < '0' || *text > '9')
+			return fault_set(f, FAULT_USAGE, "--from \"%s\" is not a valid entry number",
+					 text);
+		return 0;
+	}
+	if (read_member(c->home, name, from, &is_workshop, f) < 0)
+		return -1;
+	if (!is_workshop || reason != TRAC__REVOKE_REASON__RETIRED)
+		return 0;
+	return retire_review(c, name, given(a, "yes"), f) < 0 ? -1
+							      : retire_find_end(c, name, from, f);
 }
 
 static int run_revoke(struct context *c, const struct arguments *a, struct fault *f)
@@ -205,7 +216,8 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 	const char *name = a->operand[0];
 	unsigned reason = 0;
 	uint64_t from = 0;
-	if (reason_parse(given(a, "reason"), &reason, f) < 0 || from_index(c, a, &from, f) < 0)
+	if (reason_parse(given(a, "reason"), &reason, f) < 0
+	    || find_first_void(c, a, reason, &from, f) < 0)
 		return -1;
 	struct buffer statement;
 	buffer_init(&statement, ENTRY_SIZE_MAX);
@@ -230,6 +242,7 @@ static const struct option_row revoke_option[] = {
 	{ "from", 0, "N", false, N_("ignore the member's log entries from this entry number on "
 				    "(default: the first entry that this node does not know of)") },
 	{ "reason", 0, "REASON", false, N_("retired, key_compromised or misbehaved") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -239,6 +252,8 @@ const struct verb verb_member_revoke = {
 	.manual = N_("Removes a member from the network. Other nodes no longer accept connections "
 		     "with it.\n"
 		     "The member's entries before the number given by --from remain valid.\n\n"
+		     "For a workshop that has retired, the command first lists its stock, and asks its\n"
+		     "node for a last monthly report. Without --from, it refuses to void any event.\n\n"
 		     "Example:\n"
 		     "  trac member revoke envie-strasbourg --reason retired"),
 	.json = "{\"revoked\": NAME, \"from\": N}",

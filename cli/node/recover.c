@@ -9,6 +9,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/statement.h"
 #include "cli/node/status.h"
@@ -48,6 +49,38 @@ static const char *when_answered(bool consented)
 		 "If they will never answer, run: trac recover --consent\n");
 }
 
+static void print_names(struct context *c, const char *label, char **name, size_t count)
+{
+	char list[SAID_ROOM] = "";
+	for (size_t i = 0; i < count; i++) {
+		const size_t used = strlen(list);
+		snprintf(list + used, sizeof list - used, "%s%s", i > 0 ? ", " : "", safe(name[i]));
+	}
+	if (count > 0)
+		wrap_format(c->out, "%s %s.\n", label, list);
+}
+
+static json_t *names_json(char **name, size_t count)
+{
+	json_t *list = json_array();
+	for (size_t i = 0; i < count; i++)
+		json_array_append_new(list, json_string(name[i]));
+	return list;
+}
+
+static void print_unconfirmed(struct context *c, const Trac__Recovery *r)
+{
+	if (r->n_unconfirmed == 0)
+		return;
+	print_names(c, _("Members that have not confirmed this authority's list of members:"),
+		    r->unconfirmed, r->n_unconfirmed);
+	wrap_format(
+		c->out, "%s\n",
+		_("One of them may hold a newer list, so no member can be admitted, changed or "
+		  "revoked yet. If the list was not changed after the backup, or if a node that "
+		  "has seen the last change has answered, run: trac recover --consent"));
+}
+
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
 {
 	if (!r->quarantine && r->keys_wait) {
@@ -75,6 +108,7 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 		r->waiting);
 	fprintf(c->out, _("%u of %u configured peers have answered since tracd started.\n"),
 		r->answers, r->answers_due);
+	print_names(c, _("This node is waiting for:"), r->awaited, r->n_awaited);
 	if (r->forked)
 		fputs(_("The log has forked (two different versions were signed) and cannot be "
 			"continued.\n"
@@ -105,22 +139,25 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 {
 	char advice[SAID_ROOM];
 	if (c->json) {
-		return json_print(c->out,
-				  json_pack("{s:b, s:b, s:b, s:I, s:I, s:I, s:i, s:i, s:i}",
-					    "quarantine", (int)r->quarantine, "keys_wait",
-					    (int)r->keys_wait, "forked", (int)r->forked,
-					    "signed_size", (json_int_t)r->signed_size, "known",
-					    (json_int_t)r->known, "waiting", (json_int_t)r->waiting,
-					    "answers", (int)r->answers, "answers_due",
-					    (int)r->answers_due, "epoch", (int)r->epoch),
-				  f);
+		return json_print(
+			c->out,
+			json_pack("{s:b, s:b, s:b, s:I, s:I, s:I, s:i, s:i, s:i, s:o, s:o}",
+				  "quarantine", (int)r->quarantine, "keys_wait", (int)r->keys_wait,
+				  "forked", (int)r->forked, "signed_size",
+				  (json_int_t)r->signed_size, "known", (json_int_t)r->known,
+				  "waiting", (json_int_t)r->waiting, "answers", (int)r->answers,
+				  "answers_due", (int)r->answers_due, "epoch", (int)r->epoch,
+				  "awaited", names_json(r->awaited, r->n_awaited), "unconfirmed",
+				  names_json(r->unconfirmed, r->n_unconfirmed)),
+			f);
 	}
 	if (!c->quiet && r->quarantine && lacks_member_log(c->home))
-		wrap_format(c->out, _("This authority has lost its list of members, so it refuses "
-				      "their connections. What to do: %s\n"),
+		wrap_format(c->out, _("This authority has lost its list of members. What to do: %s\n"),
 				    status_regain_members(c->home, advice));
 	else if (!c->quiet)
 		print_text(c, r, consented);
+	if (!c->quiet)
+		print_unconfirmed(c, r);
 	return 0;
 }
 
@@ -257,11 +294,13 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	if (given(a, "consent")) {
-		if (home_confirm(c->home, given(a, "yes"),
-			_("This node will stop waiting for the peers that have not answered. If "
-			  "one of them holds newer entries of this node's log, the log will fork: "
-			  "two conflicting versions will exist."),
-			f) < 0)
+		if (home_confirm(
+			    c->home, given(a, "yes"),
+			    _("This node will stop waiting for the peers that have not answered. If "
+			      "one of them holds newer entries of a log that this node signs, that "
+			      "log will fork: two conflicting versions will exist."),
+			    f)
+		    < 0)
 			return -1;
 		Trac__Reply *r = recover_ask(c->home, true, f);
 		int rc = r ? recover_print(c, r->recover, true, f) : -1;
@@ -308,7 +347,8 @@ const struct verb verb_recover = {
 		     "Example:\n"
 		     "  trac recover"),
 	.json = "{\"quarantine\", \"keys_wait\", \"forked\": bool, \"signed_size\", \"known\",\n"
-		" \"waiting\", \"answers\", \"answers_due\", \"epoch\": N};\n"
+		" \"waiting\", \"answers\", \"answers_due\", \"epoch\": N,\n"
+		" \"awaited\", \"unconfirmed\": [NAME] (at most 16 each)};\n"
 		"with --new-epoch: {\"file\", \"note\"}; with --from: {\"peer\"}",
 	.option = option, .run = run,
 };

@@ -61,12 +61,13 @@ const char *status_regain_members(const char *home, char out[SAID_ROOM])
 {
 	char trac[COMMAND_MAX];
 	home_trac_command(home, trac);
-	snprintf(out, SAID_ROOM, _("get the list of members back from a hub. On the hub, run trac "
-				   "join to print its key and address on one line. Copy that line, "
-				   "and run on this machine: %sjoin LINE. If the network has no "
-				   "hub, run trac status --detail at a workshop. Copy its \"link "
-				   "key\", and run on this machine: %srecover --from "
-				   "KEY"), trac, trac);
+	snprintf(
+		out, SAID_ROOM,
+		_("wait for a member to connect, which brings the list back. If this machine's "
+		  "address has changed, run trac join on a hub to print its key and address on one "
+		  "line. Copy that line, and run on this machine: %sjoin LINE. If the network has "
+		  "no hub, run trac join here, and trac join LINE at a workshop"),
+		trac);
 	return out;
 }
 

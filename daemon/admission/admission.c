@@ -14,8 +14,9 @@
 
 static void on_relayed(void *ctx, uint32_t link, const struct gossip *g, const struct member *from)
 {
-	(void)from;
-	forwarding_receive(ctx, link, g);
+	/* The authority's own requests are for daemon/indicators/retirement.c. */
+	if (g->letter.kind != LETTER_PETITION || from->role != TRAC__ROLE__AUTHORITY)
+		forwarding_receive(ctx, link, g);
 }
 
 static void on_join_request(void *ctx, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
@@ -125,9 +126,9 @@ int authority_check_ready(const struct admission *self, struct fault *f)
 	/* The guardians sign a succession for the next index: no other statement may come first. */
 	if (keys_are_rotating(self->keys))
 		return reason_set(f, REFUSAL_SUCCESSION);
-	if (self->own->is_suspect)
+	if (self->own->is_suspect || replication_check_awaited(self->replication, f) < 0)
 		return reason_set(f, REFUSAL_QUARANTINE);
-	return 0;
+	return replication_check_member_log(self->replication, f);
 }
 
 static int authority_judge(struct admission *self, const struct come *c, struct buffer *statement,

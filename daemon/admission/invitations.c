@@ -241,6 +241,8 @@ static int check_inviter(const struct admission *self, const Trac__Invitation *i
 {
 	const struct member *me = registry_by_name(self->registry, self->settings->member);
 	const char *name = self->settings->member;
+	if (replication_check_member_log(self->replication, f) < 0)
+		return -1;
 	if (keys_member_signer(self->keys))
 		return 0;
 	if (!me || !member_may_link(me))

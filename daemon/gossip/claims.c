@@ -61,6 +61,8 @@ const struct claim *claims_of(const struct connection *c)
 
 bool claims_tracks_own_log(const struct context *ctx, const struct connection *c)
 {
+	if (connection_is_bootstrap(c))
+		return false;
 	/* Even a limited scope includes the checkpoints of all servers. */
 	const uint32_t self = log_table_row(ctx->logs, ROW_OWN)->author;
 	return !connection_has_limited_scope(c)
@@ -144,11 +146,18 @@ void claims_receive(struct claims *cl, struct connection *c, uint64_t size, bool
 	}
 }
 
+/* Other workshops are not believed, because any of them could then silence this node for ever. */
+bool claims_reports_earlier_instance(const struct claims *cl, const struct connection *c)
+{
+	return c->hello.second_instance == TWIN_BEFORE && connection_is_ready(c)
+	       && (claims_is_configured(cl, c->key) || is_server(connection_member(cl->ctx, c)));
+}
+
 static void raise_instance_alert(struct claims *cl, const struct connection *c)
 {
 	const char *name = connection_name(cl->ctx, c);
 	struct fault f;
-	if (c->hello.second_instance == TWIN_BEFORE)
+	if (claims_reports_earlier_instance(cl, c))
 		fault_set(
 			&f, FAULT_REFUSED,
 			"publishing is paused: the peer %s sees this node connected twice. If this node has "
@@ -158,11 +167,26 @@ static void raise_instance_alert(struct claims *cl, const struct connection *c)
 	else
 		fault_set(
 			&f, FAULT_REFUSED,
-			"this node is connected twice: %s has accepted a newer connection with this node's "
+			"this node is connected twice: %s has a second connection with this node's "
 			"name and key. Another node uses the same keys: stop one of the two nodes",
 			name);
 	output_raise_alert(cl->ctx, c->id, TOPIC_TWIN, &f);
 	cl->has_instance_alert = true;
+}
+
+void claims_count_report(struct claims *cl, const struct connection *c)
+{
+	const struct context *ctx = cl->ctx;
+	const struct member *m = connection_member(ctx, c);
+	/* A new member's copy may be empty, which is a report too. */
+	if (m)
+		cl->facts.members_size[context_index_of(ctx, m)] = c->hello.members_size > 0
+									   ? c->hello.members_size
+									   : 1;
+	if (m || claims_is_configured(cl, c->key))
+		cl->facts.first_report_ms = earlier(cl->facts.first_report_ms, ctx->now_ms);
+	if (claims_tracks_own_log(ctx, c))
+		cl->facts.first_receiver_ms = earlier(cl->facts.first_receiver_ms, ctx->now_ms);
 }
 
 void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size,
@@ -176,10 +200,7 @@ void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size
 		p->has_reported = true;
 		p->members_size = c->hello.members_size;
 	}
-	if (p || connection_member(ctx, c))
-		cl->facts.first_report_ms = earlier(cl->facts.first_report_ms, ctx->now_ms);
-	if (claims_tracks_own_log(ctx, c))
-		cl->facts.first_receiver_ms = earlier(cl->facts.first_receiver_ms, ctx->now_ms);
+	claims_count_report(cl, c);
 
 	/* A peer that does not know the current epoch reports the size of the closed log. */
 	const struct member *self = context_self(ctx);

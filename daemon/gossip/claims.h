@@ -31,6 +31,9 @@ struct claims_facts {
 	int64_t first_receiver_ms; /* the first hello message for which claims_tracks_own_log() */
 	int64_t enough_reports_ms; /* see claims_mark_enough() */
 	int64_t proof_deadline_ms; /* the end of the wait for other members' proofs, or 0 */
+	/* The size of each member's copy of the member log, by index in the registry. It is 0 until
+	 * the member has reported. */
+	uint64_t members_size[MEMBERS_MAX];
 };
 
 struct claims *claims_create(struct context *ctx);
@@ -43,12 +46,17 @@ bool claims_is_configured(const struct claims *cl, const uint8_t key[LINK_KEY_SI
  * reliably report that this node has lost entries. */
 bool claims_tracks_own_log(const struct context *ctx, const struct connection *c);
 
+/* Returns true if the peer is connected to an earlier instance of this node, and is believed. */
+bool claims_reports_earlier_instance(const struct claims *cl, const struct connection *c);
+
 /* Replaces the configured peers. This node, revoked members and repeated keys are skipped. */
 void claims_configure(struct claims *cl, struct gossip_keys peers);
 
 /* Records the reports of a hello message, which the connection has stored. */
 void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size,
 			  bool is_quarantined);
+/* Counts the stored hello message as a report, if the peer is a member. */
+void claims_count_report(struct claims *cl, const struct connection *c);
 void claims_receive(struct claims *cl, struct connection *c, uint64_t size, bool is_quarantined);
 
 /* Records that the peer's checkpoint of this size is being verified. 0 cancels that. */

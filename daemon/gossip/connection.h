@@ -23,7 +23,7 @@ enum connection_state {
 enum connection_input {
 	CONNECTION_HELLO,        /* A valid hello message has arrived. */
 	CONNECTION_KEY_ACCEPTED, /* The peer is a member, is configured, or was dialled. */
-	CONNECTION_KEY_UNKNOWN,  /* This node lacks the member log, and does not know the peer. */
+	CONNECTION_KEY_UNKNOWN,  /* The peer is not in a member log that may be incomplete. */
 	CONNECTION_KEY_REVOKED,
 	CONNECTION_CLOSE,
 };

@@ -36,6 +36,7 @@ enum gossip_event_type {
 	GOSSIP_SET_PARTNER,   /* member: a limited scope includes the logs of this member */
 	GOSSIP_SET_VERIFYING, /* size: a checkpoint of the own log has come without a connection */
 	GOSSIP_SET_RELAYED,   /* connection: the host has sent a relayed message */
+	GOSSIP_SET_STATED,    /* The authority has added a statement to the member log. */
 };
 
 /* The stored copy of a log. A node keeps up to three signed checkpoints of it, whose sizes are

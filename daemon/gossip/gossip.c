@@ -125,6 +125,9 @@ static void handle_own_change(struct gossip_node *n)
 	if (!own_log_handle_change(n->own))
 		return;
 	claims_forget_proofs(n->claims);
+	/* The transport of an authority in quarantine accepts any key. */
+	if (n->ctx.is_authority)
+		dialer_request_update(n->dialer);
 	fetch_restart(n->fetcher, ROW_OWN);
 	fetch_note_offer(n->fetcher, ROW_OWN);
 	for (struct connection *c = connection_first(&n->ctx); c; c = c->next) {
@@ -299,6 +302,12 @@ static void set_relayed(struct gossip_node *n, const struct input *in)
 	router_count_sent(in->connection);
 }
 
+static void set_stated(struct gossip_node *n, const struct input *in)
+{
+	(void)in;
+	own_log_note_statement(n->own);
+}
+
 /* The conditions of an event. If one does not hold, the event is counted and ignored. */
 enum {
 	NOT_STARTED = 1,
@@ -334,6 +343,7 @@ static const struct handler {
 	[GOSSIP_SET_PARTNER] = { set_partner, 0 },
 	[GOSSIP_SET_VERIFYING] = { set_verifying, 0 },
 	[GOSSIP_SET_RELAYED] = { set_relayed, KNOWN_CONNECTION },
+	[GOSSIP_SET_STATED] = { set_stated, 0 },
 };
 
 static void dispatch(struct gossip_node *n, const struct gossip_event *event)

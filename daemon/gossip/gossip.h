@@ -40,6 +40,7 @@ struct gossip_config {
 	bool wants_limited_scope; /* The scope becomes limited once two hubs answer queries. */
 
 	bool starts_in_quarantine; /* The database may be an old copy. */
+	bool doubts_member_log;    /* The authority has signed no statement since a quarantine. */
 	/* The signed sizes according to the high-water marks, of the own log and, at the authority,
 	 * of the member log. A quarantine does not end below these sizes. */
 	uint64_t own_watermark, members_watermark;

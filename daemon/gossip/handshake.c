@@ -38,8 +38,7 @@ struct handshake *handshake_create(struct context *ctx, uint64_t seed,
 		return NULL;
 	*h = (struct handshake){ ctx, scope, claims, own, .anti_entropy_ms = NEVER };
 	h->instance = instance_of(rng_mix(seed), log_scope_is_limited(scope));
-	/* The authority would extend an outdated copy from an unknown peer, and so fork the log. */
-	h->lacks_member_log = !ctx->is_authority && registry_count(ctx->registry) == 0;
+	h->lacks_member_log = registry_count(ctx->registry) == 0;
 	return h;
 }
 
@@ -53,14 +52,16 @@ bool handshake_attach(struct connection *c)
 
 bool handshake_accepts_any_key(const struct handshake *h)
 {
-	return h->lacks_member_log;
+	return h->lacks_member_log || own_log_facts(h->own)->doubts_member_log;
 }
 
-bool handshake_accepts_configured_keys(const struct handshake *h)
+int handshake_check_bootstrap(const struct handshake *h, const struct connection *c,
+			      struct fault *f)
 {
-	const unsigned members = registry_count(h->ctx->registry);
-	return members == 0
-	       || (members == 1 && h->ctx->is_authority && own_log_is_quarantined(h->own));
+	if (c->state != CONNECTION_BOOTSTRAP || h->lacks_member_log
+	    || c->hello.members_size > registry_size(h->ctx->registry))
+		return 0;
+	return reason_set(f, CLOSE_UNKNOWN_KEY, h->ctx->network);
 }
 
 void handshake_update_members(struct handshake *h)
@@ -75,7 +76,7 @@ static int validate_key(const struct handshake *h, const struct connection *c, s
 	const struct member *m = connection_member(h->ctx, c);
 	if (m && !member_may_link(m))
 		return reason_set(f, CLOSE_REVOKED, m->name, h->ctx->network);
-	if (!m && c->is_inbound && !h->lacks_member_log && !handshake_accepts_configured_keys(h))
+	if (!m && c->is_inbound && !handshake_accepts_any_key(h))
 		return reason_set(f, CLOSE_UNKNOWN_KEY, h->ctx->network);
 	return 0;
 }
@@ -88,10 +89,9 @@ int handshake_check_key(struct handshake *h, struct connection *c, struct fault 
 			connection_step(h->ctx, c, CONNECTION_KEY_REVOKED);
 		return c->state == CONNECTION_DRAINING && h->ctx->now_ms < c->deadline_ms ? 0 : -1;
 	}
-	const bool is_unknown = h->lacks_member_log && c->is_inbound && !m
-				&& !claims_is_configured(h->claims, c->key);
+	const bool is_unknown = c->is_inbound && !m && !claims_is_configured(h->claims, c->key);
 	connection_step(h->ctx, c, is_unknown ? CONNECTION_KEY_UNKNOWN : CONNECTION_KEY_ACCEPTED);
-	return 0;
+	return handshake_check_bootstrap(h, c, f);
 }
 
 struct connection *handshake_find_excess_bootstrap(const struct handshake *h)
@@ -215,7 +215,8 @@ void handshake_send_hello(struct handshake *h, struct connection *c)
 	memcpy(hello.greeting.network, ctx->network, sizeof hello.greeting.network);
 	memcpy(hello.greeting.member, ctx->member, sizeof hello.greeting.member);
 	hello.greeting.scope = HELLO_SCOPE;
-	memcpy(hello.greeting.digest, log_table_summarise(ctx->logs)->digest.b, HASH_SIZE);
+	if (!connection_is_bootstrap(c))
+		memcpy(hello.greeting.digest, log_table_summarise(ctx->logs)->digest.b, HASH_SIZE);
 	hello.greeting.your_size = peer_row == NO_ROW ? 0
 						      : log_table_state(ctx->logs, peer_row)->seen;
 	hello.greeting.members_size = log_table_state(ctx->logs, ROW_MEMBERS)->held;

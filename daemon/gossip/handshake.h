@@ -29,9 +29,11 @@ int handshake_check_key(struct handshake *h, struct connection *c, struct fault 
 struct connection *handshake_find_excess_bootstrap(const struct handshake *h);
 /* Call it when the registry has grown. */
 void handshake_update_members(struct handshake *h);
-/* These implement gossip_accepts_any_key() and gossip_accepts_configured_keys(). */
+/* Implements gossip_accepts_any_key(). */
 bool handshake_accepts_any_key(const struct handshake *h);
-bool handshake_accepts_configured_keys(const struct handshake *h);
+/* Refuses an unknown peer whose copy of the member log cannot add to this node's. */
+int handshake_check_bootstrap(const struct handshake *h, const struct connection *c,
+			      struct fault *f);
 
 /* Records that a peer has closed its connection because this node is revoked. */
 void handshake_note_revocation(struct handshake *h);

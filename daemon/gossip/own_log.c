@@ -56,6 +56,9 @@ struct own_log_machine *own_log_create(struct context *ctx, const struct gossip_
 	if (!config->is_standalone) {
 		o->facts.known_size = config->own_watermark;
 		o->facts.known_members_size = config->members_watermark;
+		o->facts.doubts_member_log = config->is_authority
+					     && (config->doubts_member_log
+						 || config->starts_in_quarantine);
 	}
 	log_table_hide_own(ctx->logs, config->starts_in_quarantine);
 	return o;
@@ -101,7 +104,8 @@ static bool request_move(struct own_log_machine *o)
 
 static void begin_quarantine(struct own_log_machine *o)
 {
-	o->facts.has_consent = false;
+	o->facts.has_consent = o->facts.has_statement_consent = false;
+	o->facts.doubts_member_log = o->ctx->is_authority && !o->ctx->is_standalone;
 	request_move(o);
 }
 
@@ -119,7 +123,13 @@ void own_log_suspend(struct own_log_machine *o, bool is_suspended)
 void own_log_consent(struct own_log_machine *o)
 {
 	o->facts.has_consent = own_log_is_quarantined(o);
+	o->facts.has_statement_consent = true;
 	o->facts.retry_ms = 0;
+}
+
+void own_log_note_statement(struct own_log_machine *o)
+{
+	o->facts.doubts_member_log = false;
 }
 
 /* --- checkpoints of the own log that come from peers --- */

@@ -23,8 +23,12 @@ enum own_log_state {
 /* The facts on which signing.h bases its decision. */
 struct own_log_facts {
 	enum own_log_state state;
-	bool is_suspended;           /* see GOSSIP_SET_SUSPENDED */
-	bool has_consent;            /* The administrator has consented during this quarantine. */
+	bool is_suspended; /* see GOSSIP_SET_SUSPENDED */
+	bool has_consent;  /* The administrator has consented during this quarantine. */
+	/* The authority's member log may be incomplete, from a quarantine until its next
+	 * statement. */
+	bool doubts_member_log;
+	bool has_statement_consent;  /* The administrator has consented to that statement. */
 	unsigned verifying;          /* checkpoints of the own log whose result is outstanding */
 	uint64_t known_size;         /* the largest size that is known to have been signed */
 	uint64_t known_members_size; /* the same for the member log, at the authority */
@@ -41,6 +45,7 @@ bool own_log_is_forked(const struct own_log_machine *o);
 void own_log_start(struct own_log_machine *o);
 void own_log_suspend(struct own_log_machine *o, bool is_suspended);
 void own_log_consent(struct own_log_machine *o);
+void own_log_note_statement(struct own_log_machine *o);
 
 /* Returns true if a checkpoint of the own log with this size must be verified. */
 bool own_log_needs_checkpoint(const struct own_log_machine *o, uint64_t size);

@@ -155,6 +155,8 @@ struct peer_log peer_view_get(const struct connection *c, uint32_t row)
 
 bool peer_view_follows(const struct connection *c, uint32_t row)
 {
+	if (connection_is_bootstrap(c))
+		return false;
 	return !connection_has_limited_scope(c)
 	       || (row < c->view->listed_count && c->view->is_listed[row]);
 }
@@ -168,7 +170,8 @@ bool peer_view_lacks_cosignatures(const struct connection *c, uint32_t row,
 
 bool peer_view_lacks_evidence(const struct connection *c, uint32_t row, uint64_t level)
 {
-	return c->view->has_compared && fork_level_of(c, row) < level;
+	return c->view->has_compared && !connection_is_bootstrap(c)
+	       && fork_level_of(c, row) < level;
 }
 
 struct gossip_copies peer_view_copies(const struct peer_views *v, uint32_t member)

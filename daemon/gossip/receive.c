@@ -19,6 +19,12 @@ static bool is_distrusted(const struct gossip_node *n, const struct connection *
 	return connection_distrusted_until(&n->ctx, c) > n->ctx.now_ms;
 }
 
+/* On a bootstrap connection, only the member log exists. */
+static bool is_unknown_log(const struct connection *c, uint32_t row)
+{
+	return row == NO_ROW || (connection_is_bootstrap(c) && row != ROW_MEMBERS);
+}
+
 /* --- Greeting, Summary and Bye --- */
 
 static void compare_digest(struct gossip_node *n, struct connection *c, const uint8_t *digest)
@@ -46,6 +52,10 @@ static void receive_hello(struct gossip_node *n, struct connection *c, const str
 		session_fail(n, c, &reason);
 		return;
 	}
+	if (handshake_check_bootstrap(n->handshake, c, &reason) < 0) {
+		session_close(n, c, &reason);
+		return;
+	}
 	claims_receive_hello(n->claims, c, m->greeting.your_size, own_log_is_quarantined(n->own));
 	handshake_reply(n->handshake, c, is_first);
 	if (is_first)
@@ -61,7 +71,7 @@ static void receive_summary(struct gossip_node *n, struct connection *c, const s
 	for (uint32_t i = 0; i < m->summary.count; i++) {
 		const struct log_size *item = &m->summary.item[i];
 		const uint32_t row = log_table_find(n->ctx.logs, &item->log);
-		if (row == NO_ROW) {
+		if (is_unknown_log(c, row)) {
 			summary_note_unknown(c);
 			continue;
 		}
@@ -161,7 +171,7 @@ static void receive_checkpoint(struct gossip_node *n, struct connection *c, cons
 {
 	struct context *ctx = &n->ctx;
 	const uint32_t row = log_table_find(ctx->logs, &m->head.log);
-	const bool is_unknown = row == NO_ROW || (connection_is_bootstrap(c) && row != ROW_MEMBERS);
+	const bool is_unknown = is_unknown_log(c, row);
 	struct head checkpoint;
 	struct fault reason;
 	if (is_unknown)

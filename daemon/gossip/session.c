@@ -80,9 +80,14 @@ void session_remove_all(struct gossip_node *n)
 
 void session_check_key(struct gossip_node *n, struct connection *c)
 {
+	const bool was_unknown = c->state == CONNECTION_BOOTSTRAP;
 	struct fault reason;
-	if (handshake_check_key(n->handshake, c, &reason) < 0)
+	if (handshake_check_key(n->handshake, c, &reason) < 0) {
 		session_close(n, c, &reason);
+	} else if (was_unknown && c->state != CONNECTION_BOOTSTRAP) {
+		claims_count_report(n->claims, c);
+		handshake_resync(n->handshake, c);
+	}
 }
 
 static void limit_bootstraps(struct gossip_node *n)

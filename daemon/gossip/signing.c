@@ -1,5 +1,5 @@
-/* Decides whether the node may sign, why not, and whom it awaits. signing_decide() is at the
- * end. */
+/* Decides whether the node may sign, why not, and whom it awaits. The two entry points
+ * are at the end. */
 #include "daemon/gossip/signing.h"
 
 #include "daemon/gossip/log_table.h"
@@ -274,13 +274,6 @@ static void decide_when_restored(const struct signing_inputs *in, struct gossip_
 
 /* --- whom the node awaits --- */
 
-/* Only configured peers count, because any other member could report a second instance for ever. */
-static bool reports_earlier_instance(const struct signing_inputs *in, const struct connection *c)
-{
-	return c->hello.second_instance == TWIN_BEFORE && connection_is_ready(c)
-	       && claims_is_configured(in->claims, c->key);
-}
-
 static void await_claimants(const struct signing_inputs *in, struct gossip_decision *d)
 {
 	const struct claims_facts *facts = claims_facts(in->claims);
@@ -343,7 +336,7 @@ static void list_awaited(const struct signing_inputs *in, struct gossip_decision
 		break;
 	case GOSSIP_SECOND_INSTANCE:
 		for (const struct connection *c = connection_first(in->ctx); c; c = c->next) {
-			if (reports_earlier_instance(in, c))
+			if (claims_reports_earlier_instance(in->claims, c))
 				await(d, connection_member(in->ctx, c));
 		}
 		break;
@@ -383,7 +376,7 @@ static enum gossip_obstacle find_obstacle(const struct signing_inputs *in)
 	if (state == OWN_LOG_ACTIVE && !is_admitted(in))
 		return GOSSIP_NOT_ADMITTED;
 	for (const struct connection *c = connection_first(in->ctx); c; c = c->next) {
-		if (reports_earlier_instance(in, c))
+		if (claims_reports_earlier_instance(in->claims, c))
 			return GOSSIP_SECOND_INSTANCE;
 	}
 	if (state == OWN_LOG_ACTIVE && has_configured_claim(in))
@@ -402,4 +395,23 @@ void signing_decide(const struct signing_inputs *in, struct gossip_decision *out
 	else
 		decide_when_restored(in, out);
 	list_awaited(in, out);
+}
+
+/* Any member may be the only one that received the authority's last statements. */
+void signing_decide_statement(const struct signing_inputs *in, struct gossip_decision *out)
+{
+	const struct gossip_log_state *members = stored(in, ROW_MEMBERS);
+	const uint64_t *reported = claims_facts(in->claims)->members_size;
+	*out = (struct gossip_decision){ .verdict = GOSSIP_SIGN_NOW, .until_ms = in->ctx->now_ms };
+	if (!in->own->doubts_member_log || in->own->has_statement_consent)
+		return;
+	for (unsigned i = AUTHORITY_INDEX + 1; i < registry_count(in->ctx->registry); i++) {
+		const struct member *m = registry_member(in->ctx->registry, i);
+		if (member_may_link(m) && (reported[i] == 0 || reported[i] > members->proved))
+			await(out, m);
+	}
+	if (out->awaited_count > 0)
+		forbid(out, GOSSIP_MISSING_REPORTS);
+	else if (members->seen > members->proved)
+		forbid(out, GOSSIP_LOG_INCOMPLETE);
 }

@@ -1,6 +1,7 @@
 /*
  * The only rule for whether this node may sign its log (doc/spec/protocol.md, "When a node signs
- * its log" and "When a quarantine ends"). The rule has no state, and changes nothing.
+ * its log" and "When a quarantine ends"), and the authority its member log. The rule has no state,
+ * and changes nothing.
  */
 #ifndef TRAC_GOSSIP_SIGNING_H
 #define TRAC_GOSSIP_SIGNING_H
@@ -17,5 +18,7 @@ struct signing_inputs {
 };
 
 void signing_decide(const struct signing_inputs *in, struct gossip_decision *out);
+/* Implements gossip_decide_statement(). */
+void signing_decide_statement(const struct signing_inputs *in, struct gossip_decision *out);
 
 #endif

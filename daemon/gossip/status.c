@@ -103,6 +103,7 @@ void gossip_read_status(const struct gossip_node *n, struct gossip_status *out)
 		.missing = count_missing(n),
 		.is_quarantined = own_log_is_quarantined(n->own),
 		.is_forked = own_log_is_forked(n->own),
+		.is_member_log_forked = log_table_state(ctx->logs, ROW_MEMBERS)->fork_level > 0,
 		.configured = claims->peer_count,
 		.own_known = known > seen ? known : seen,
 	};
@@ -131,6 +132,12 @@ void gossip_decide_signing(const struct gossip_node *n, struct gossip_decision *
 {
 	const struct signing_inputs in = { &n->ctx, own_log_facts(n->own), n->claims, n->scope };
 	signing_decide(&in, out);
+}
+
+void gossip_decide_statement(const struct gossip_node *n, struct gossip_decision *out)
+{
+	const struct signing_inputs in = { &n->ctx, own_log_facts(n->own), n->claims, n->scope };
+	signing_decide_statement(&in, out);
 }
 
 bool gossip_may_cosign(const struct gossip_node *n, int64_t now_ms)
@@ -186,11 +193,6 @@ bool gossip_may_connect(const struct gossip_node *n, const struct member *m)
 bool gossip_accepts_any_key(const struct gossip_node *n)
 {
 	return handshake_accepts_any_key(n->handshake);
-}
-
-bool gossip_accepts_configured_keys(const struct gossip_node *n)
-{
-	return handshake_accepts_configured_keys(n->handshake);
 }
 
 unsigned gossip_list_dials(const struct gossip_node *n, const struct member **out, unsigned max)

@@ -32,7 +32,8 @@ struct gossip_status {
 	uint64_t missing;            /* wanted entries that checkpoints cover, but are not stored */
 
 	bool is_quarantined;
-	bool is_forked;                /* The own log can only continue in a new epoch. */
+	bool is_forked; /* The own log can only continue in a new epoch. */
+	bool is_member_log_forked;
 	unsigned configured, reported; /* configured peers, and those that have reported */
 	uint64_t own_known;            /* entries of the own log that are known to be signed */
 	uint64_t own_sent;             /* entries that were sent on an open connection */
@@ -86,6 +87,8 @@ struct gossip_decision {
 
 /* Decides whether the node may sign its own log, at the time of the last event. */
 void gossip_decide_signing(const struct gossip_node *n, struct gossip_decision *out);
+/* Decides whether an authority that is not in quarantine may extend the member log. */
+void gossip_decide_statement(const struct gossip_node *n, struct gossip_decision *out);
 /* Returns true if this node is a hub that may cosign the logs of others. */
 bool gossip_may_cosign(const struct gossip_node *n, int64_t now_ms);
 
@@ -120,11 +123,8 @@ bool gossip_find_connection(const struct gossip_node *n, uint32_t id,
 /* Returns true if the transport must accept the member's key. A member that is revoked while it is
  * connected stays accepted for a moment, so that it can fetch its revocation. */
 bool gossip_may_connect(const struct gossip_node *n, const struct member *m);
-/* Returns true if the transport must accept any key, because the node lacks the member log. */
+/* Returns true if the transport must accept any key, because the member log may be incomplete. */
 bool gossip_accepts_any_key(const struct gossip_node *n);
-/* Returns true if the transport must accept the configured peers, because the member log lists
- * nobody who could supply the rest of it. */
-bool gossip_accepts_configured_keys(const struct gossip_node *n);
 
 /* The next three functions write at most `max` items, and return their number. */
 

@@ -24,7 +24,7 @@ void summary_begin_exchange(struct connection *c)
 
 bool summary_is_partial(const struct log_scope *scope, const struct connection *c)
 {
-	return connection_has_limited_scope(c)
+	return connection_has_limited_scope(c) || connection_is_bootstrap(c)
 	       || (log_scope_is_limited(scope) && connection_level(c) > 0);
 }
 
@@ -32,6 +32,8 @@ bool summary_is_partial(const struct log_scope *scope, const struct connection *
 static bool is_listed(const struct context *ctx, const struct log_scope *scope,
 		      const struct connection *c, uint32_t row)
 {
+	if (connection_is_bootstrap(c))
+		return row == ROW_MEMBERS;
 	if (log_table_row(ctx->logs, row)->is_second_branch)
 		return false;
 	return (log_scope_is_limited(scope) && log_scope_wants_checkpoints(scope, row))

@@ -37,6 +37,7 @@ static void report(void *ctx)
 {
 	struct indicators *self = ctx;
 	indicators_report_due_months(self);
+	revoked_reports_update(self);
 	page_households_update(self);
 }
 
@@ -62,6 +63,11 @@ struct indicators *indicators_create(const struct indicators_dependencies *d, st
 		.registry = ledger_registry(d->ledger),
 		.own = ledger_own_log(d->ledger),
 	};
+	if (retirement_create(self, f) < 0) {
+		free(self);
+		return NULL;
+	}
+	revoked_reports_init(self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_HOUSEHOLD_SUMS, check_sums, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_SNAPSHOTS, expire_snapshot, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_REPORTS, report, self);
@@ -76,6 +82,8 @@ void indicators_destroy(struct indicators *self)
 	snapshot_destroy(self);
 	difference_destroy(self);
 	hand_overs_cancel(self);
+	retirement_destroy(self);
+	job_cancel(&self->revoked.step);
 	free(self);
 }
 
@@ -87,6 +95,7 @@ bool indicators_answer(struct indicators *self, const Trac__Request *q, struct b
 		[TRAC__REQUEST__BODY_HORIZON] = answer_horizon,
 		[TRAC__REQUEST__BODY_DIFFERENCE] = answer_difference,
 		[TRAC__REQUEST__BODY_EXPOSURE] = answer_exposure,
+		[TRAC__REQUEST__BODY_RETIRE] = answer_retire,
 	};
 	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
 		return false;

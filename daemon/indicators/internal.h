@@ -6,6 +6,13 @@
 #include "proto/wire/control.pb-c.h"
 #include "store/counters/counters.h"
 
+/* The authority's progress in passing on the keys of revoked workshops' reports. */
+struct revoked_reports {
+	struct job step;
+	uint64_t state;       /* a hash of the hubs and of the revoked logs, or 0 */
+	unsigned next_member; /* the index in the registry */
+};
+
 struct indicators {
 	struct runtime *runtime;
 	struct keys *keys;
@@ -28,6 +35,8 @@ struct indicators {
 	unsigned households_until;   /* The public pages have the households up to this month. */
 	unsigned households_asked;   /* Other hubs are being asked for this month. */
 	int64_t households_asked_ms;
+	struct retirement *retirement;
+	struct revoked_reports revoked;
 };
 
 /* A handler writes one packed Reply. */
@@ -131,6 +140,24 @@ int own_counters_first_retained(struct indicators *self, unsigned *month, struct
 void hand_overs_restart(struct indicators *self);
 /* Ends those steps. */
 void hand_overs_cancel(struct indicators *self);
+
+/* Hashes the keys of the members that read new reports. */
+void reports_hash_readers(const struct indicators *self, struct hash *out);
+/* Reports all months up to the current one, for a retirement. Returns 0 if that is done, 1 if the
+ * caller must ask again, and -1 if the node cannot report. */
+int reports_write_last(struct indicators *self);
+
+/* --- retirement.c --- */
+
+int retirement_create(struct indicators *self, struct fault *f);
+void retirement_destroy(struct indicators *self);
+request_handler answer_retire;
+
+/* --- revoked_reports.c --- */
+
+void revoked_reports_init(struct indicators *self);
+/* Begins to pass on the keys, if this node is the authority and something has changed. */
+void revoked_reports_update(struct indicators *self);
 
 /* --- public_figures.c --- */
 

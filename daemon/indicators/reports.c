@@ -136,8 +136,7 @@ static unsigned statements(struct indicators *self, struct txn *t, struct period
 	}
 }
 
-/* A hash of who reads the segments now. */
-static void readers_hash(const struct indicators *self, struct hash *out)
+void reports_hash_readers(const struct indicators *self, struct hash *out)
 {
 	struct buffer b;
 	buffer_init(&b, MEMBERS_MAX * LINK_KEY_SIZE);
@@ -150,10 +149,20 @@ static void readers_hash(const struct indicators *self, struct hash *out)
 	buffer_clear(&b);
 }
 
-/* The tolerance keeps a small correction of the clock from repeating a report. */
+static unsigned month_at(int64_t time_ms)
+{
+	struct civil day;
+	civil_from_ms(time_ms, 0, &day);
+	return (unsigned)(day.year * 12 + day.month - 1);
+}
+
+/* Returns true for a report from a wrong clock, with a tolerance for small corrections. A last
+ * report is premature too once its month is due, because the workshop has not retired after all. */
 static bool is_premature(const Trac__Event *report)
 {
-	return report->recorded_ms > clock_wall_ms() + DAY_MS / 24;
+	const unsigned month = report->hand_overs->month;
+	return report->recorded_ms > clock_wall_ms() + DAY_MS / 24
+	       || (month_at(report->recorded_ms) <= month && month <= indicators_last_due_month());
 }
 
 static bool is_stated(struct indicators *self, struct txn *t, struct period p)
@@ -161,7 +170,7 @@ static bool is_stated(struct indicators *self, struct txn *t, struct period p)
 	struct position last;
 	struct hash now;
 	Trac__Event *e = statements(self, t, p, &last) ? event_stored(t, last) : NULL;
-	readers_hash(self, &now);
+	reports_hash_readers(self, &now);
 	const ProtobufCBinaryData *then = e && e->hand_overs ? &e->hand_overs->readers : NULL;
 	const bool is = then && then->len == HASH_SIZE && !memcmp(then->data, now.b, HASH_SIZE)
 			&& !is_premature(e);
@@ -309,7 +318,7 @@ static bool hash_source(struct indicators *self, const struct reporting *r, stru
 		return false;
 	for (unsigned i = 0; i < r->list.count; i++)
 		rows += is_in_period(p, r->list.one[i].month);
-	readers_hash(self, &readers);
+	reports_hash_readers(self, &readers);
 	write_format(&b, "%s %u ", TRAC_VERSION, rows);
 	write_bytes(&b, readers.b, HASH_SIZE);
 	const int rc = own_counters_write_version(self, (int)first_month_of(p), (int)p.month, &b,
@@ -523,7 +532,7 @@ static int state(struct indicators *self, struct statement *s, struct fault *f)
 	int rc = 0;
 	buffer_init(&body, SEGMENT_BODY_MAX);
 	buffer_init(&segment, SEGMENT_BYTES_MAX);
-	readers_hash(self, &readers);
+	reports_hash_readers(self, &readers);
 	s->said.has_readers = true;
 	s->said.readers = (ProtobufCBinaryData){ HASH_SIZE, readers.b };
 	write_u32(&body, 0);
@@ -627,7 +636,10 @@ static void begin_month(struct indicators *self, struct txn *t, struct reporting
 	if (month <= r->last)
 		begin_period(self, t, r, (struct period){ month, month % 12 == 11 });
 	else
-		begin_phase(r, r->only_moved ? PHASE_END : PHASE_SWEEP, NULL, NULL);
+		begin_phase(r,
+			    r->only_moved || r->last > indicators_last_due_month() ? PHASE_END
+										   : PHASE_SWEEP,
+			    NULL, NULL);
 }
 
 static unsigned first_to_state(const struct indicators *self, const struct reporting *r)
@@ -763,7 +775,7 @@ static void log_failure(const struct fault *f)
 		log_line(LOG_NOTE, "cannot publish the totals of hand-overs yet: %s", f->text);
 }
 
-static void begin_round(struct indicators *self, bool only_moved);
+static void begin_round(struct indicators *self, unsigned last, bool only_moved);
 
 static void on_step(void *ctx)
 {
@@ -779,19 +791,19 @@ static void on_step(void *ctx)
 	if (!may_go_on)
 		log_failure(&f);
 	else if (self->has_moved_households && runtime_check_clock(self->runtime, &f) == 0)
-		begin_round(self, true);
+		begin_round(self, indicators_last_due_month(), true);
 }
 
 /* A hub no longer counts households once it has emptied their entries. With only_moved, their
  * months are therefore stated now, without waiting for a 3rd. */
-static void begin_round(struct indicators *self, bool only_moved)
+static void begin_round(struct indicators *self, unsigned last, bool only_moved)
 {
 	struct reporting *r = self->reporting = calloc(1, sizeof *r);
 	if (!r)
 		return;
 	r->only_moved = only_moved;
 	self->has_moved_households &= !only_moved;
-	r->last = indicators_last_due_month();
+	r->last = last;
 	job_init(&r->next_step, self->runtime, "write monthly reports", on_step, self);
 	job_set_idle(&r->next_step);
 	on_step(self);
@@ -840,10 +852,35 @@ void indicators_report_due_months(struct indicators *self)
 	if (self->reporting || runtime_check_clock(self->runtime, &f) < 0)
 		return;
 	if (is_due(self, last, &f))
-		begin_round(self, false);
+		begin_round(self, last, false);
 	else if (self->has_moved_households)
-		begin_round(self, true);
+		begin_round(self, last, true);
 	log_failure(&f);
+}
+
+/* A month is reported early only once. The difference of two such reports could describe a single
+ * household. */
+int reports_write_last(struct indicators *self)
+{
+	const unsigned month = month_at(clock_wall_ms());
+	struct position last;
+	struct fault f;
+	if (!ledger_may_append(self->ledger) || runtime_check_clock(self->runtime, &f) < 0)
+		return -1;
+	if (!is_reporting(self) || self->reporting)
+		return self->reporting != NULL;
+	struct txn *t = txn_begin(self->store, false, &f);
+	if (!t)
+		return -1;
+	const bool is_done = statements(self, t, (struct period){ month, false }, &last) > 0;
+	txn_abort(t);
+	if (is_done)
+		return 0;
+	log_line(LOG_NOTE,
+		 "the authority is retiring this workshop, so this month is reported now");
+	self->next_month = 0;
+	begin_round(self, month, false);
+	return 1;
 }
 
 void indicators_note_moved_households(struct indicators *self)

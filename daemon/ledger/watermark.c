@@ -521,19 +521,18 @@ uint64_t watermark_members_size(const struct ledger *self)
 	return keys_member_signer(self->keys) ? size_of(self, WATERMARK_MEMBERS) : 0;
 }
 
-/* An authority that is the only member admits no link, so no peer could bring back later
- * statements. Tells the administrator what to do. */
+/* An authority that is the only member may have nobody to end its quarantine. */
 static void report_alone(struct ledger *self)
 {
 	if (self->own.is_suspect && keys_member_signer(self->keys)
 	    && registry_count(self->registry) == 1 && self->settings->peer_count == 0)
-		alert_raise_text(self->runtime, TOPIC_OWN_LOG,
-				 "this node is alone in its member list, which "
-				 "may be incomplete. If other members exist, add "
-				 "a hub to the \"peers\" setting to fetch the "
-				 "full list. If this node has always been the "
-				 "only member, confirm it with trac recover "
-				 "--consent");
+		alert_raise_text(
+			self->runtime, TOPIC_OWN_LOG,
+			"this node is alone in its member list, which "
+			"may be incomplete. If other members exist, the first that connects brings "
+			"the full list. If this node has always been the "
+			"only member, confirm it with trac recover "
+			"--consent");
 }
 
 int watermark_check_store(struct ledger *self, bool is_founding, bool is_misnamed, struct fault *f)

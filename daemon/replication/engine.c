@@ -190,6 +190,7 @@ int replication_create_gossip(struct replication *self, struct fault *f)
 		.peers = { key, s->peer_count },
 		.hubs_to_dial = s->hubs_to_dial,
 		.starts_in_quarantine = self->own->is_suspect,
+		.doubts_member_log = membership_is_in_doubt(self),
 		.own_watermark = watermark_own_size(self->ledger),
 		.members_watermark = watermark_members_size(self->ledger),
 		.is_authority = keys_member_signer(self->keys) != NULL,

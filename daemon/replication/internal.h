@@ -26,6 +26,7 @@ struct replication {
 	struct engine *engine;
 	struct transport *transport;
 	struct asker *asker;
+	struct report_keys *report_keys; /* only at a hub */
 	bool founded;        /* This run has founded the network, so there is no mark yet. */
 	uint32_t former_log; /* This log has entries that were recorded under a former name. */
 	struct job epoch_due, rekey_due, former_due;
@@ -82,8 +83,20 @@ struct dial *dials_find(struct dials *d, uint32_t id);
 
 /* --- segment.c --- */
 
-/* For struct figures_rules: opens the sums of another member. NULL: the event has none for us. */
-Trac__Event *segment_open_report(void *indicators, const Trac__Event *e);
+/* These are the two steps of segment_open(). The first returns false if no box is for this node. */
+bool segment_find_key(const struct replication *self, struct span segment,
+		      uint8_t key[LOCK_KEY_SIZE]);
+int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, struct buffer *body);
+
+/* --- report_keys.c --- */
+
+/* Call it when the registry is loaded, and before entries are counted. */
+int report_keys_create(struct replication *self, struct fault *f);
+void report_keys_destroy(struct replication *self);
+/* Call it when a log has changed. */
+void report_keys_follow(struct replication *self, const struct log_id *log);
+/* Implements the ledger's report_reader. Returns NULL if the event has no readable totals. */
+Trac__Event *report_keys_open(void *replication, const Trac__Event *e);
 
 /* --- engine.c --- */
 
@@ -182,6 +195,8 @@ int membership_open(struct replication *self, struct fault *f);
 /* Applies stored statements that are not applied yet. Returns true if the registry has grown. It
  * stops with an alert at a statement that this version does not understand. */
 bool membership_follow(struct replication *self);
+/* Returns true if the authority has added no statement since its last quarantine. */
+bool membership_is_in_doubt(const struct replication *self);
 
 /* --- questions.c --- */
 

@@ -9,6 +9,7 @@
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/checked.h"
+#include "store/upkeep/aside.h"
 
 int replication_describe_self(const struct replication *self, struct member *m, struct fault *f)
 {
@@ -85,6 +86,7 @@ static int append_statement(struct replication *self, struct span statement, con
 		return -1;
 	}
 	log_append(t, ledger_member_log(self->ledger), &statement, 1, NULL);
+	aside_set_doubt(t, ledger_member_log(self->ledger), false);
 	if (!txn_failed(t) && sign_members(self, t, s, f) < 0) {
 		txn_abort(t);
 		return -1;
@@ -143,12 +145,12 @@ static void await(struct replication *self)
 {
 	struct fault f;
 	ledger_suspect(self->ledger);
-	fault_set(&f, FAULT_UNPROVED,
-		  "this authority has lost its member log and cannot make "
-		  "membership changes. To get the log back, add a node that "
-		  "has it to the \"peers\" setting. To start a new network "
-		  "instead, delete the directory where the old node recorded "
-		  "what it signed (see the \"fence\" setting)");
+	fault_set(
+		&f, FAULT_UNPROVED,
+		"this authority has lost its member log and cannot make "
+		"membership changes. The first member that connects brings the log back. To start a new network "
+		"instead, delete the directory where the old node recorded "
+		"what it signed (see the \"fence\" setting)");
 	alert_raise(self->runtime, TOPIC_MEMBERS, &f);
 }
 
@@ -281,11 +283,60 @@ static int check_rotation(struct replication *self, const Trac__Rotate *rotate, 
 			 (unsigned long long)known);
 }
 
+bool membership_is_in_doubt(const struct replication *self)
+{
+	struct fault ignored;
+	struct txn *t = txn_begin(self->store, false, &ignored);
+	const bool is_in_doubt = !t || aside_doubt(t, ledger_member_log(self->ledger));
+	txn_abort(t);
+	return is_in_doubt;
+}
+
+int replication_check_member_log(const struct replication *self, struct fault *f)
+{
+	struct gossip_status status;
+	gossip_read_status(self->gossip, &status);
+	if (!status.is_member_log_forked)
+		return 0;
+	return fault_set(
+		f, FAULT_REFUSED,
+		"the list of members exists in two conflicting versions, so no node would accept a "
+		"change. The authority must first replace its key: see trac member succession");
+}
+
+int replication_check_awaited(const struct replication *self, struct fault *f)
+{
+	enum { NAMED_MAX = 5 };
+	char names[NAMED_MAX * (MEMBER_NAME_MAX + 2) + 8] = "";
+	struct gossip_decision d;
+	gossip_decide_statement(self->gossip, &d);
+	if (d.verdict == GOSSIP_SIGN_NOW)
+		return 0;
+	if (d.awaited_count == 0)
+		return fault_set(
+			f, FAULT_BUSY,
+			"this authority is still fetching a newer list of members. Try again in a "
+			"minute. If the list never arrives, run trac recover --consent");
+	for (unsigned i = 0; i < d.awaited_count && i <= NAMED_MAX; i++) {
+		const size_t used = strlen(names);
+		snprintf(names + used, sizeof names - used, "%s%s", i > 0 ? ", " : "",
+			 i < NAMED_MAX ? d.awaited[i]->name : "...");
+	}
+	return fault_set(
+		f, FAULT_REFUSED,
+		"this authority was restored, and changes no member until all members have "
+		"confirmed its list. It awaits: %s. Let them connect. If no member was changed "
+		"after the backup, run trac recover --consent",
+		names);
+}
+
 /* Checks, appends and signs it. */
 static int append(struct replication *self, struct span statement, struct fault *f)
 {
 	Trac__Statement *s = unpack(&trac__statement__descriptor, statement, UNPACK_STRICT, f);
 	int rc = s ? registry_check(self->registry, statement, f) : -1;
+	if (rc == 0 && s->body_case != TRAC__STATEMENT__BODY_SUCCEED)
+		rc = replication_check_member_log(self, f);
 	if (rc == 0 && s->body_case == TRAC__STATEMENT__BODY_ROTATE)
 		rc = check_rotation(self, s->rotate, f);
 	if (rc == 0)
@@ -319,6 +370,8 @@ int replication_add_statement(struct replication *self, struct span statement, s
 				 "log may be incomplete, so a change could "
 				 "conflict with one that was already published. "
 				 "Run trac recover");
+	if (replication_check_awaited(self, f) < 0)
+		return -1;
 	ledger_settle(self->ledger);
 	if (append(self, statement, f) < 0) {
 		if (f->code == FAULT_IO)
@@ -333,6 +386,7 @@ int replication_add_statement(struct replication *self, struct span statement, s
 		else
 			alert_incident(self->runtime, &late);
 	}
+	engine_set(self, (struct gossip_event){ .type = GOSSIP_SET_STATED });
 	membership_follow(self);
 	replication_notify_log(self, registry_log(self->registry));
 	ledger_announce_members(self->ledger);

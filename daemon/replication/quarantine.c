@@ -34,6 +34,8 @@ static int recovery_begin(struct replication *self, struct fault *f)
 		return -1;
 	aside = aside_open(t, self->own->origin);
 	aside_set_doubt(t, aside, true);
+	if (keys_member_signer(self->keys) && !ledger_is_standalone(self->ledger))
+		aside_set_doubt(t, ledger_member_log(self->ledger), true);
 	if (txn_commit(t, f) < 0)
 		return -1;
 	ledger_begin_holding(self->ledger, aside);

@@ -22,11 +22,11 @@ static int open_transport(struct replication *self, struct fault *f)
 
 static int open_parts(struct replication *self, struct fault *f)
 {
-	ledger_set_report_reader(self->ledger, segment_open_report, self);
+	ledger_set_report_reader(self->ledger, report_keys_open, self);
 	if (standalone_open(self, f) < 0 || open_transport(self, f) < 0
 	    || watermark_begin(self->ledger, f) < 0 || membership_open(self, f) < 0
 	    || epoch_open(self, f) < 0 || rekey_open(self, f) < 0 || scope_open(self, f) < 0
-	    || watermark_open(self->ledger, f) < 0)
+	    || watermark_open(self->ledger, f) < 0 || report_keys_create(self, f) < 0)
 		return -1;
 	if (ledger_is_standalone(self->ledger))
 		return watermark_check_standalone(self->ledger, f);
@@ -69,6 +69,7 @@ void replication_destroy(struct replication *self)
 	job_cancel(&self->epoch_due);
 	job_cancel(&self->rekey_due);
 	job_cancel(&self->former_due);
+	report_keys_destroy(self);
 	asker_destroy(self);
 	transport_destroy(self);
 	engine_destroy(self);
@@ -89,6 +90,7 @@ static bool on_members_stored(void *ctx)
 static void on_log_changed(void *ctx, const struct log_id *log)
 {
 	replication_notify_log(ctx, log);
+	report_keys_follow(ctx, log);
 }
 
 static void on_members_changed(void *ctx)

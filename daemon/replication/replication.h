@@ -167,6 +167,11 @@ int segment_seal(const struct replication *self, enum segment_readers readers, s
 /* Fails if the segment is damaged, or was not made for this node. */
 int segment_open(const struct replication *self, struct span segment, struct buffer *body);
 
+/* Appends the key of a monthly report to a list for other hubs. Returns false if the event is no
+ * report that this node can read. */
+bool replication_write_report_key(const struct replication *self, const struct log_id *log,
+				  uint64_t index, const Trac__Event *e, struct buffer *out);
+
 /* --- questions to hubs --- */
 
 /* Two hubs are asked, because one alone could omit something. */
@@ -219,6 +224,11 @@ void replication_release_answers(struct replication *self, const void *ctx);
 /* Checks, signs and applies a statement. Only the authority may, and never from a step of the
  * core. */
 int replication_add_statement(struct replication *self, struct span statement, struct fault *f);
+/* Fails if the member log is forked. */
+int replication_check_member_log(const struct replication *self, struct fault *f);
+/* Fails, and names the members, while a restored authority awaits their copies of the member
+ * log. */
+int replication_check_awaited(const struct replication *self, struct fault *f);
 /* Describes this node from its settings, as a request for admission does. */
 int replication_describe_self(const struct replication *self, struct member *m, struct fault *f);
 

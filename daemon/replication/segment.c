@@ -7,17 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/common/clock.h"
-#include "daemon/common/log.h"
 #include "daemon/common/random.h"
 #include "daemon/replication/internal.h"
-#include "proto/base/keyed_hash.h"
-#include "proto/counting/counting.h"
-#include "proto/wire/gossip.h"
-#include "proto/wire/unpack.h"
-#include "store/log/emptied.h"
-#include "store/log/entries.h"
-#include "store/private/facts.h"
 
 #define MAGIC "TRS1"
 #define BOX (LOCK_KEY_SIZE + SEAL_BYTES)
@@ -75,62 +66,52 @@ int segment_seal(const struct replication *self, enum segment_readers readers, s
 				 size);
 	return rc;
 }
-
-/* Finds the box that is for this node. */
-static bool find_key(const struct replication *self, struct reader *r, uint8_t key[LOCK_KEY_SIZE])
+/* Returns the number of boxes, and leaves the reader at the first. */
+static uint32_t read_header(struct reader *r, struct span segment)
 {
+	reader_init(r, segment.data, segment.size);
 	const uint8_t *magic = read_bytes(r, strlen(MAGIC));
 	const uint32_t count = read_u32(r);
-	bool found = false;
-	if (r->failed || memcmp(magic, MAGIC, strlen(MAGIC)) != 0 || count > MEMBERS_MAX)
-		return false;
-	for (uint32_t i = 0; i < count; i++) {
-		const uint8_t *box = read_bytes(r, BOX);
-
-		found = found || (box && relay_decrypt(self, (struct span){ box, BOX }, key) == 0);
-	}
-	return found && !r->failed;
+	r->failed |= !magic || memcmp(magic, MAGIC, strlen(MAGIC)) != 0 || count > MEMBERS_MAX;
+	return r->failed ? 0 : count;
 }
 
-int segment_open(const struct replication *self, struct span segment, struct buffer *body)
+bool segment_find_key(const struct replication *self, struct span segment,
+		      uint8_t key[LOCK_KEY_SIZE])
 {
 	struct reader r;
-	uint8_t key[LOCK_KEY_SIZE], *open;
+	for (uint32_t count = read_header(&r, segment); count > 0; count--) {
+		const uint8_t *box = read_bytes(&r, BOX);
+		if (box && relay_decrypt(self, (struct span){ box, BOX }, key) == 0)
+			return true;
+	}
+	return false;
+}
+
+int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, struct buffer *body)
+{
+	struct reader r;
 	int rc = -1;
 	buffer_reset(body);
-	reader_init(&r, segment.data, segment.size);
-	if (!find_key(self, &r, key) || r.left < LOCK_BYTES)
+	const size_t boxes = (size_t)read_header(&r, segment) * BOX;
+	read_bytes(&r, boxes);
+	if (r.failed || r.left < LOCK_BYTES)
 		return -1;
-	open = malloc(r.left);
+	uint8_t *open = malloc(r.left);
 	if (open && lock_open(key, (struct span){ r.data, r.left }, open) == 0) {
 		write_bytes(body, open, r.left - LOCK_BYTES);
 		rc = body->failed ? -1 : 0;
 	}
-	explicit_bzero(key, sizeof key);
 	free(open);
 	return rc;
 }
 
-Trac__Event *segment_open_report(void *replication, const Trac__Event *e)
+int segment_open(const struct replication *self, struct span segment, struct buffer *body)
 {
-	const struct replication *self = replication;
-	const Trac__HandOvers *b = e->hand_overs;
-	struct buffer body;
-	struct reader r;
-	struct fault ignored;
-	Trac__Event *whole = NULL;
-	if (!b || !b->has_sheet)
-		return NULL;
-	buffer_init(&body, SEGMENT_BODY_MAX);
-	if (segment_open(self, (struct span){ b->sheet.data, b->sheet.len }, &body) == 0) {
-		reader_init(&r, body.data, body.used);
-		whole = event_open(read_span(&r, ENTRY_SIZE_MAX), &ignored);
-	}
-	buffer_clear(&body);
-	if (whole) {
-		Trac__HandOvers *rows = whole->hand_overs;
-		*whole = *e; /* borrowed: it is folded beside e */
-		whole->hand_overs = rows;
-	}
-	return whole;
+	uint8_t key[LOCK_KEY_SIZE];
+	buffer_reset(body);
+	const int rc = segment_find_key(self, segment, key) ? segment_open_with(key, segment, body)
+							    : -1;
+	explicit_bzero(key, sizeof key);
+	return rc;
 }

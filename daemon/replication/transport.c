@@ -124,8 +124,9 @@ static void send_allowed(struct replication *self)
 		write_bytes(b, m->link_key, LINK_KEY_SIZE);
 		count++;
 	}
-	for (unsigned i = 0;
-	     i < self->settings->peer_count && gossip_accepts_configured_keys(self->gossip); i++) {
+	/* A dialled peer may be missing from an incomplete member log. */
+	for (unsigned i = 0; i < self->settings->peer_count && gossip_accepts_any_key(self->gossip);
+	     i++) {
 		write_bytes(b, self->settings->peer[i].key, LINK_KEY_SIZE);
 		count++;
 	}

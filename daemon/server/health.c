@@ -131,11 +131,10 @@ static int check_hubs(struct server *self, struct fault *f)
 	gossip_read_status(replication_gossip(self->replication), &c);
 	const bool is_new = now_ms - runtime_started_ms(self->runtime) < SETTLED_MS;
 	if (keys_member_signer(self->keys) && registry_count(self->registry) == 0)
-		return fault_set(f, FAULT_UNAVAILABLE,
-				 "this node is the network's authority but "
-				 "has lost the member log. It no longer recognises the members, so "
-				 "it refuses their connections. To get the log back, add a hub to "
-				 "the \"peers\" setting");
+		return fault_set(
+			f, FAULT_UNAVAILABLE,
+			"this node is the network's authority but "
+			"has lost the member log. The first member that connects brings it back");
 	/* nobody is known but those in the settings */
 	if (c.connections == 0 && registry_count(self->registry) == 0
 	    && !replication_listen_address(self->replication)[0]) {

@@ -130,10 +130,19 @@ static void recovery_fill(struct server *self, Trac__Recovery *out, struct check
 	out->signed_root = (ProtobufCBinaryData){ HASH_SIZE, head->root.b };
 }
 
+static size_t list_names(const struct gossip_decision *d, char *name[GOSSIP_AWAITED_MAX])
+{
+	for (unsigned i = 0; i < d->awaited_count; i++)
+		name[i] = (char *)d->awaited[i]->name;
+	return d->awaited_count;
+}
+
 void answer_recover(struct server *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__RecoverRequest *q = request->recover;
 	Trac__Recovery out = TRAC__RECOVERY__INIT;
+	char *awaited[GOSSIP_AWAITED_MAX], *unconfirmed[GOSSIP_AWAITED_MAX];
+	struct gossip_decision decision;
 	struct checkpoint head;
 	if (q->consent) {
 		log_line(LOG_ALERT, "quarantine: the administrator has agreed to rely on the peers "
@@ -143,6 +152,12 @@ void answer_recover(struct server *self, const Trac__Request *request, struct bu
 	if (q->clock)
 		record_confirm_clock(self->record);
 	recovery_fill(self, &out, &head);
+	gossip_decide_signing(replication_gossip(self->replication), &decision);
+	out.awaited = awaited;
+	out.n_awaited = out.quarantine ? list_names(&decision, awaited) : 0;
+	gossip_decide_statement(replication_gossip(self->replication), &decision);
+	out.unconfirmed = unconfirmed;
+	out.n_unconfirmed = list_names(&decision, unconfirmed);
 	reply_body(TRAC__REPLY__BODY_RECOVER, &out, b);
 }
 

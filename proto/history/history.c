@@ -261,6 +261,7 @@ int history_add_bundle(struct history *h, const struct opened_bundle *b,
 			.index = entry->index,
 			.valid = entry->counts,
 			.is_by_hub = entry->author->role != TRAC__ROLE__WORKSHOP,
+			.is_revoked = !member_may_link(entry->author),
 		};
 	}
 	return 0;

@@ -35,6 +35,7 @@ struct life_input {
 	uint64_t index;     /* in that log */
 	bool valid;         /* false if the event is only shown, as after a revocation */
 	bool is_by_hub;     /* for an identity link: The author is a hub or the authority. */
+	bool is_revoked;    /* The author has since left the network. */
 	bool lacks_report;  /* The author does not have the report that the event cites. */
 	bool has_lot_code; /* The log has a code for its lot, which the reader may have replaced. */
 	int64_t shift_ms;  /* moves an event without a time of day within its day */

@@ -25,10 +25,14 @@ struct version {
 	enum phase phase;
 	const struct life_input *shipment; /* in PHASE_SHIPPED */
 	bool is_fetched;                   /* the addressee has collected the shipment */
+	bool is_abandoned; /* The keeper is revoked, and has recorded nothing further. */
 };
 
 struct walk {
 	const char *receiver; /* the member whose arrival from outside comes first, or NULL */
+	const struct entry *all;
+	const struct group_member *group;
+	size_t group_size;
 	int count;
 	struct version version[VERSIONS_MAX];
 };
@@ -105,7 +109,11 @@ static void walk_begin(struct walk *w, const struct entry *all, const struct gro
 	const struct entry *first = i < count ? &all[m[i].entry] : NULL;
 	const bool is_from_donor = first && entry_is_from_outside(first)
 				   && !event_is_from_workshop(first->input->event);
-	*w = (struct walk){ .receiver = is_from_donor ? first->input->author : NULL, .count = 1 };
+	*w = (struct walk){ .receiver = is_from_donor ? first->input->author : NULL,
+			    .all = all,
+			    .group = m,
+			    .group_size = count,
+			    .count = 1 };
 }
 
 static bool is_awaited(const struct version *v, const struct entry *e)
@@ -126,7 +134,7 @@ static bool is_free(const struct version *v, const struct entry *e)
 		return states_custody(e) && !is_delivery_error(e);
 	if (v->phase == PHASE_LEFT)
 		return is_arrival(e) && !entry_is_from_network(e);
-	return false;
+	return v->is_abandoned && is_arrival(e);
 }
 
 static int find_last(const struct walk *w, const struct entry *e,
@@ -174,7 +182,20 @@ static bool is_reception(const struct version *v, const struct entry *e)
 	if (v->phase == PHASE_SHIPPED && is_shipped_by_name(v->shipment, e->input->author))
 		return true;
 	return event_is_from_workshop(e->input->event)
-	       && (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY);
+	       && (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY
+		   || (v->phase == PHASE_KEPT && v->is_abandoned));
+}
+
+/* Returns true if no later entry of the same author counts only from a keeper. */
+static bool is_last_of_author(const struct walk *w, const struct entry *e)
+{
+	for (size_t i = w->group_size; i-- > 0 && &w->all[w->group[i].entry] != e;) {
+		const struct entry *later = &w->all[w->group[i].entry];
+		if (later->counted && needs_keeper(later) && !is_failure(later)
+		    && strcmp(later->input->author, e->input->author) == 0)
+			return false;
+	}
+	return true;
 }
 
 static struct ruling step(struct walk *w, const struct entry *e)
@@ -187,11 +208,15 @@ static struct ruling step(struct walk *w, const struct entry *e)
 	r.is_claim = r.version == NO_VERSION && is_arrival(e) && w->count < VERSIONS_MAX;
 	if (r.is_claim)
 		r.version = w->count++;
-	if (r.version == NO_VERSION || !states_custody(e))
+	if (r.version == NO_VERSION)
 		return r;
 	struct version *v = &w->version[r.version];
+	r.is_reception = states_custody(e) && is_reception(v, e);
+	if (states_custody(e) || is_own(v, e))
+		v->is_abandoned = e->input->is_revoked && is_last_of_author(w, e);
+	if (!states_custody(e))
+		return r;
 	r.is_by_keeper = true;
-	r.is_reception = is_reception(v, e);
 	v->phase = next_phase(v, e);
 	v->is_fetched = r.is_reception && v->phase == PHASE_COLLECTED;
 	v->keeper = e->input->author;

@@ -4,6 +4,7 @@
  * The keeper of a device is the member that has it, or had it last. Good news counts only from the
  * keeper, and bad news from anyone. Another member becomes the keeper by receiving a shipment, by
  * taking over from a collector or an intermediary, or by an arrival after the device has left.
+ * A revoked member can record no shipment, so any arrival after its last event takes over too.
  *
  * Any other arrival is a claim. It begins a second version of the device's history, in which the
  * claimant's work counts, and which leaves the first version as it is. The versions become one when

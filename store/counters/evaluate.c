@@ -136,6 +136,26 @@ uint64_t coverage_private_hand_overs(struct txn *t, const char *member, unsigned
 	return count;
 }
 
+uint64_t coverage_unreported(struct txn *t, const char *member)
+{
+	struct contribution c;
+	struct cell_walk w;
+	uint64_t total = 0;
+	int64_t balance = 0; /* A report covers only the hand-overs of its own month. */
+	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, 0);
+	for (unsigned month = 0; next_cell(&w, 0, &c); month = c.month) {
+		if (c.month != month) {
+			total += balance > 0 ? (uint64_t)balance : 0;
+			balance = 0;
+		}
+		if (c.detail <= COVERAGE_MONTHLY && !strcmp(c.structure, member))
+			balance += c.detail == COVERAGE_MONTHLY ? -(int64_t)c.number
+								: (int64_t)c.number;
+	}
+	cell_walk_end(&w);
+	return total + (balance > 0 ? (uint64_t)balance : 0);
+}
+
 /* The backlog of a snapshot covers all months, because a publication asks for one year at a
  * time. */
 static void read_hand_overs(const struct counters_source *s, const struct figures_query *q,

@@ -41,6 +41,13 @@ static bool is_hub(void *ctx, const char *member)
 	return m && m->role != TRAC__ROLE__WORKSHOP;
 }
 
+static bool is_revoked(void *ctx, const char *member)
+{
+	const struct standing *s = ctx;
+	const struct member *m = registry_by_name(s->registry, member);
+	return m && !member_may_link(m);
+}
+
 static bool closed(void *ctx, const char *origin, struct log_end *end)
 {
 	const struct standing *s = ctx;
@@ -63,7 +70,7 @@ struct figures_rules standing_rules(struct standing *s)
 {
 	return (struct figures_rules){
 		.author = author, .ctx = s, .closed = closed, .confirmed = confirmed,
-		.is_hub = is_hub, .self = s->self,
+		.is_hub = is_hub, .is_revoked = is_revoked, .self = s->self,
 	};
 }
 
@@ -92,6 +99,7 @@ int standing_add_event(struct history *h, const struct figures_rules *rules, con
 		.index = index,
 		.valid = is_valid,
 		.is_by_hub = is_link && rules->is_hub && rules->is_hub(rules->ctx, name),
+		.is_revoked = rules->is_revoked && rules->is_revoked(rules->ctx, name),
 	};
 	return history_add(h, &input);
 }

@@ -171,13 +171,7 @@ bool node_admits(const struct node *n, unsigned id)
 
 	if (gossip_accepts_any_key(n->core))
 		return true;
-	if (registry_count(n->registry) > 0)
-		return m && member_may_link(m);
-	for (unsigned i = 0; i < n->dial_count; i++) {
-		if (n->dial[i] == id)
-			return true;
-	}
-	return id == AUTHORITY;
+	return m && member_may_link(m);
 }
 
 /* The authority appends a statement and signs the member log. */

@@ -26,17 +26,22 @@ static struct lone *begin(struct gossip_config config, const char *configured)
 	return b;
 }
 
+static void expect_names(const struct gossip_decision *d, const char *awaited)
+{
+	char names[200] = "";
+	for (unsigned i = 0; i < d->awaited_count; i++)
+		snprintf(names + strlen(names), 20, "%s%.9s", i ? " " : "", d->awaited[i]->name);
+	assert_string_equal(names, awaited);
+}
+
 static void expect(const struct lone *b, enum gossip_verdict verdict, enum gossip_obstacle reason,
 		   const char *awaited)
 {
 	struct gossip_decision d;
-	char names[200] = "";
 	gossip_decide_signing(b->core, &d);
-	for (unsigned i = 0; i < d.awaited_count; i++)
-		snprintf(names + strlen(names), 20, "%s%.9s", i ? " " : "", d.awaited[i]->name);
 	assert_int_equal(d.verdict, verdict);
 	assert_int_equal(d.reason, reason);
-	assert_string_equal(names, awaited);
+	expect_names(&d, awaited);
 }
 
 static void connect_with_claim(struct lone *b, unsigned member, uint64_t size)
@@ -110,12 +115,109 @@ static void a_quarantine_names_the_missing_reports(void **state)
 	lone_end(b);
 }
 
+static void every_server_is_believed_about_a_second_instance(void **state)
+{
+	struct lone *b = begin((struct gossip_config){ 0 }, "");
+	struct gossip hello = greeting_of(5);
+	(void)state;
+	hello.greeting.twin = TWIN_BEFORE;
+	link_up(b, 5, 5, true);
+	hear(b, 5, &hello);
+	expect(b, GOSSIP_SIGN_NOW, GOSSIP_NO_OBSTACLE, "");
+	assert_null(strstr(effect(b, GOSSIP_DO_RAISE_ALERT)->error->text, "paused"));
+	hello = greeting_of(2);
+	hello.greeting.twin = TWIN_BEFORE;
+	link_up(b, 2, 2, true);
+	hear(b, 2, &hello);
+	expect(b, GOSSIP_SIGN_NO, GOSSIP_SECOND_INSTANCE, "m2");
+	assert_non_null(strstr(effect(b, GOSSIP_DO_RAISE_ALERT)->error->text, "paused"));
+	lone_end(b);
+}
+
+static struct lone *begin_restored_authority(void)
+{
+	struct lone *b = begin((struct gossip_config){ .member = "m0",
+						       .is_authority = true,
+						       .doubts_member_log = true },
+			       "");
+	step(b, (struct gossip_event){ GOSSIP_ON_LOG, .log = *registry_log(b->registry),
+				       .state = { 6, 6, 6, 6 } });
+	return b;
+}
+
+static void connect_with_members(struct lone *b, unsigned member, uint64_t members_size)
+{
+	struct gossip hello = greeting_of(member);
+	hello.greeting.members_size = members_size;
+	link_up(b, member, member, true);
+	hear(b, member, &hello);
+}
+
+static void expect_statement(const struct lone *b, enum gossip_verdict verdict, const char *awaited)
+{
+	struct gossip_decision d;
+	gossip_decide_statement(b->core, &d);
+	assert_int_equal(d.verdict, verdict);
+	expect_names(&d, awaited);
+}
+
+static void a_restored_authority_awaits_every_member_or_consent(void **state)
+{
+	struct lone *b = begin_restored_authority();
+	(void)state;
+	expect_statement(b, GOSSIP_SIGN_NO, "us m2 m3 m4 m5");
+	connect_with_members(b, 2, 6);
+	connect_with_members(b, 3, 0);
+	connect_with_members(b, 4, 7);
+	expect_statement(b, GOSSIP_SIGN_NO, "us m4 m5");
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_CONSENT });
+	expect_statement(b, GOSSIP_SIGN_NOW, "");
+	assert_true(gossip_accepts_any_key(b->core));
+	set(b, (struct gossip_event){ .type = GOSSIP_SET_STATED });
+	assert_false(gossip_accepts_any_key(b->core));
+	lone_end(b);
+}
+
+static void an_unknown_peer_may_only_deliver_a_longer_member_log(void **state)
+{
+	struct lone *b = begin_restored_authority();
+	const struct log_size offer = { .log = log_of(4), .seen = 9, .held = 9 };
+	const uint8_t no_digest[HASH_SIZE] = { 0 };
+	(void)state;
+	log_is(b, 4, 3, 3, 9, 9);
+	connect_with_members(b, 7, 6);
+	assert_int_equal(count(b, GOSSIP_DO_CLOSE), 1);
+	assert_int_equal(count(b, GOSSIP_DO_SEND), 0);
+
+	connect_with_members(b, 8, 7);
+	assert_int_equal(count(b, GOSSIP_DO_CLOSE), 0);
+	assert_memory_equal(sent(b, GOSSIP_GREETING)->greeting.digest, no_digest, HASH_SIZE);
+	assert_int_equal(sent(b, GOSSIP_SUMMARY)->summary.count, 1);
+	assert_memory_equal(&sent(b, GOSSIP_SUMMARY)->summary.item[0].log,
+			    registry_log(b->registry), sizeof offer.log);
+	hear(b, 8, &(struct gossip){ GOSSIP_SUMMARY, .summary = { .item = &offer, .count = 1 } });
+	assert_null(sent(b, GOSSIP_WANT));
+	assert_int_equal(count(b, GOSSIP_DO_SEND_CHECKPOINT), 0);
+	log_is(b, 5, 2, 2, 2, 2);
+	assert_int_equal(count(b, GOSSIP_DO_SEND_CHECKPOINT), 0);
+	hear(b, 8,
+	     &(struct gossip){ GOSSIP_WANT,
+			       .want = { .log = log_of(5), .end = 2, .tree_size = 2 } });
+	assert_int_equal(count(b, GOSSIP_DO_SEND_ENTRIES), 0);
+	log_is(b, 0, 1, 0, 0, 0);
+	assert_int_equal(count(b, GOSSIP_DO_SIGN), 0);
+	lone_end(b);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_active_node_awaits_a_receiver_and_its_configured_peers),
 		cmocka_unit_test(a_claim_names_its_member),
 		cmocka_unit_test(a_quarantine_names_the_missing_reports),
+		cmocka_unit_test(every_server_is_believed_about_a_second_instance),
+		cmocka_unit_test(a_restored_authority_awaits_every_member_or_consent),
+		cmocka_unit_test(an_unknown_peer_may_only_deliver_a_longer_member_log),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

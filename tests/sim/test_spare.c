@@ -440,7 +440,7 @@ static bool run(uint64_t seed, bool loud)
 }
 
 /* `make sim-long` runs thousands. */
-#define SEEDS 60
+#define SEEDS 150
 
 int main(int argc, char **argv)
 {

@@ -114,6 +114,10 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 		w->text[WARNING_LEAVES_AGAIN] =
 			N_("a later departure is already recorded: check the date");
 	warnings_add_disputes(w, notes);
+	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient
+	    && fields_value(&b->queue->events.revoked, e->transfer_sent->recipient))
+		w->text[WARNING_REVOKED_RECIPIENT] =
+			N_("the addressee has left the network, and cannot record the arrival");
 	const Trac__Medium *disk = brief_medium(e);
 	const struct part_life *part = l && disk && disk->serial
 					       ? parts_find(&h.parts, disk->serial)

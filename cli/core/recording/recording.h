@@ -67,6 +67,7 @@ enum warning {
 	WARNING_UNRELATED_REPLACEMENT,
 	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */
 	WARNING_DISPUTED,
+	WARNING_REVOKED_RECIPIENT,
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
 	WARNING_COUNT,
 };

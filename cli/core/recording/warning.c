@@ -25,6 +25,7 @@ const char *warning_code(enum warning w)
 		[WARNING_UNRELATED_REPLACEMENT] = "unrelated_replacement",
 		[WARNING_NOT_COUNTED] = "not_counted",
 		[WARNING_DISPUTED] = "disputed",
+		[WARNING_REVOKED_RECIPIENT] = "revoked_recipient",
 		[WARNING_NOT_CHECKED] = "not_checked",
 	};
 	return code[w];

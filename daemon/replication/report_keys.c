@@ -1,0 +1,205 @@
+/*
+ * The keys of the monthly reports of revoked workshops (doc/spec/privacy.md).
+ *
+ * A workshop encrypts each report for the hubs of that time. After its revocation it cannot repeat
+ * the reports for a new hub, so the authority records their keys, encrypted for the present hubs.
+ * A hub keeps the keys that it needs in memory, and reads them from that log at each start.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/common/log.h"
+#include "daemon/replication/internal.h"
+#include "proto/base/array.h"
+#include "proto/wire/unpack.h"
+#include "store/db/progress.h"
+#include "store/log/entries.h"
+
+/* 400 workshops write about 50,000 reports in ten years. */
+#define KEYS_MAX 200000
+
+struct report_key {
+	uint8_t report[EVENT_ID_SIZE];
+	uint8_t key[LOCK_KEY_SIZE];
+};
+
+struct report_keys {
+	struct job update;
+	uint32_t log;  /* the authority's log, or 0 */
+	uint64_t next; /* the first entry of that log that has not been examined */
+	struct report_key *item;
+	unsigned count, room;
+};
+
+static struct span sheet_of(const Trac__Event *e)
+{
+	const Trac__HandOvers *report = e && e->id.len == EVENT_ID_SIZE ? e->hand_overs : NULL;
+	return report ? (struct span){ report->sheet.data, report->sheet.len } : (struct span){ 0 };
+}
+
+bool replication_write_report_key(const struct replication *self, const struct log_id *log,
+				  uint64_t index, const Trac__Event *e, struct buffer *out)
+{
+	uint8_t key[LOCK_KEY_SIZE];
+	if (sheet_of(e).size == 0 || !segment_find_key(self, sheet_of(e), key))
+		return false;
+	write_bytes(out, log, sizeof *log);
+	write_u64(out, index);
+	write_bytes(out, e->id.data, EVENT_ID_SIZE);
+	write_bytes(out, key, sizeof key);
+	explicit_bzero(key, sizeof key);
+	return true;
+}
+
+/* Decrypts a report with this node's link key, or else with a key from the authority. */
+static int open_sheet(const struct replication *self, const Trac__Event *e, struct buffer *body)
+{
+	const struct report_keys *keys = self->report_keys;
+	if (sheet_of(e).size == 0)
+		return -1;
+	int rc = segment_open(self, sheet_of(e), body);
+	for (unsigned i = 0; rc < 0 && keys && i < keys->count; i++) {
+		if (memcmp(keys->item[i].report, e->id.data, EVENT_ID_SIZE) == 0)
+			rc = segment_open_with(keys->item[i].key, sheet_of(e), body);
+	}
+	return rc;
+}
+
+Trac__Event *report_keys_open(void *replication, const Trac__Event *e)
+{
+	struct buffer body = { .max = SEGMENT_BODY_MAX };
+	struct reader r;
+	struct fault ignored;
+	Trac__Event *whole = NULL;
+	if (open_sheet(replication, e, &body) == 0) {
+		reader_init(&r, body.data, body.used);
+		whole = event_open(read_span(&r, ENTRY_SIZE_MAX), &ignored);
+	}
+	buffer_clear(&body);
+	if (whole) {
+		Trac__HandOvers *rows = whole->hand_overs;
+		*whole = *e; /* borrowed: it is folded beside e */
+		whole->hand_overs = rows;
+	}
+	return whole;
+}
+
+static Trac__Event *find_report(const struct replication *self, struct txn *t,
+				const struct log_id *id, uint64_t index)
+{
+	const struct closed_log *closed;
+	const struct member *author = registry_author(self->registry, id, &closed);
+	const uint32_t log = author ? log_find(t, closed ? closed->origin : author->origin) : 0;
+	return log && index < log_size(t, log) ? event_stored(t, (struct position){ log, index })
+					       : NULL;
+}
+
+/* Keeps the next key of a list, unless its report is readable. Returns true if that report is
+ * stored, and may therefore have been counted without its totals. */
+static bool add_key(struct replication *self, struct txn *t, struct reader *r)
+{
+	struct report_keys *keys = self->report_keys;
+	struct buffer body = { .max = SEGMENT_BODY_MAX };
+	const uint8_t *log = read_bytes(r, sizeof(struct log_id));
+	const uint64_t index = read_u64(r);
+	const uint8_t *key = read_bytes(r, sizeof(struct report_key));
+	struct log_id id;
+	if (r->failed)
+		return false;
+	memcpy(&id, log, sizeof id);
+	Trac__Event *report = find_report(self, t, &id, index);
+	const bool is_stored = report != NULL, is_needed = open_sheet(self, report, &body) < 0;
+	unpack_free(report);
+	buffer_clear(&body);
+	if (!is_needed || keys->count == KEYS_MAX
+	    || !ARRAY_MORE(keys->item, keys->count, keys->room))
+		return false;
+	memcpy(&keys->item[keys->count++], key, sizeof(struct report_key));
+	return is_stored;
+}
+
+static bool add_keys(struct replication *self, struct txn *t, const Trac__Event *e)
+{
+	const ProtobufCBinaryData *sealed = &e->hand_overs->keys;
+	struct buffer list = { .max = ENTRY_SIZE_MAX };
+	struct reader r;
+	bool must_recount = false;
+	if (segment_open(self, (struct span){ sealed->data, sealed->len }, &list) == 0) {
+		/* The counting thread reads the keys. */
+		ledger_pause(self->ledger);
+		reader_init(&r, list.data, list.used);
+		while (r.left > 0 && !r.failed)
+			must_recount |= add_key(self, t, &r);
+	}
+	buffer_clear(&list);
+	return must_recount;
+}
+
+/* Examines the new entries of the authority's log, or only those that are counted already. Returns
+ * true if a stored report has become readable. */
+static bool examine(struct replication *self, bool only_counted)
+{
+	struct report_keys *keys = self->report_keys;
+	struct fault ignored;
+	bool must_recount = false;
+	struct txn *t = registry_count(self->registry) > 0 ? txn_begin(self->store, false, &ignored)
+							   : NULL;
+	const uint32_t log = t ? log_find(t, registry_member(self->registry, 0)->origin) : 0;
+	if (log && log != keys->log) {
+		keys->log = log;
+		keys->next = 0;
+	}
+	const uint64_t end = !log           ? 0
+			     : only_counted ? progress_get(t, PROGRESS_FOLDED, log)
+					    : log_size(t, log);
+	for (; keys->next < end; keys->next++) {
+		Trac__Event *e = event_stored(t, (struct position){ log, keys->next });
+		if (e && e->hand_overs && e->hand_overs->has_keys)
+			must_recount |= add_keys(self, t, e);
+		unpack_free(e);
+	}
+	txn_abort(t);
+	return must_recount;
+}
+
+static void on_update(void *ctx)
+{
+	struct replication *self = ctx;
+	if (!examine(self, false))
+		return;
+	log_line(LOG_NOTE, "received the monthly totals of a revoked workshop");
+	ledger_drop_counters(self->ledger);
+}
+
+int report_keys_create(struct replication *self, struct fault *f)
+{
+	if (self->settings->role != TRAC__ROLE__HUB)
+		return 0;
+	self->report_keys = calloc(1, sizeof *self->report_keys);
+	if (!self->report_keys)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	job_init(&self->report_keys->update, self->runtime, "read the keys of reports", on_update,
+		 self);
+	examine(self, true);
+	job_schedule(&self->report_keys->update, 0);
+	return 0;
+}
+
+void report_keys_follow(struct replication *self, const struct log_id *log)
+{
+	const struct member *author = self->report_keys ? registry_by_log(self->registry, log)
+							: NULL;
+	if (author && author->role == TRAC__ROLE__AUTHORITY)
+		job_schedule(&self->report_keys->update, 0);
+}
+
+void report_keys_destroy(struct replication *self)
+{
+	if (!self->report_keys)
+		return;
+	job_cancel(&self->report_keys->update);
+	ledger_pause(self->ledger);
+	free(self->report_keys->item);
+	free(self->report_keys);
+	self->report_keys = NULL;
+}
