@@ -505,8 +505,7 @@ static const struct option_row option[] = {
 	  N_("continue if no hub answers; the certificate then warns that "
 	     "events may be missing") },
 	{ "pending", 0, NULL, false,
-	  N_("include entries that are not signed yet, and so cannot be "
-	     "verified") },
+	  N_("include entries that are unsigned, void or in doubt; trac verify then rejects the certificate") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -789,10 +789,12 @@ static unsigned judge_alerts(const struct doctor_facts *d, size_t k, struct doct
 static unsigned judge_forks(const Trac__StatusReply *s, struct doctor_line *line, unsigned room)
 {
 	unsigned count = 0;
-	for (; s && count < s->n_fork && count < room; count++) {
-		const char *origin = s->fork[count]->origin;
+	for (size_t i = 0; s && i < s->n_fork && count < room; i++) {
+		const char *origin = s->fork[i]->origin;
+		if (s->fork[i]->settled)
+			continue;
 		line[count] = (struct doctor_line){ N_("alerts"), .topic = hash_text(origin) };
-		judge_say(&line[count], FAULT_IO, _("the log %s has forked (two different versions "
+		judge_say(&line[count++], FAULT_IO, _("the log %s has forked (two different versions "
 						    "were signed), so its new entries are refused. "
 						    "Run trac evidence for details"), safe(origin));
 	}

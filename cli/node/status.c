@@ -672,13 +672,14 @@ static json_t *forks_json(const Trac__StatusReply *s)
 {
 	json_t *fork = json_array();
 	for (size_t i = 0; i < s->n_fork; i++)
-		json_array_append_new(fork, json_pack("{s:o, s:I, s:I, s:I, s:I, s:o}", "log",
+		json_array_append_new(fork, json_pack("{s:o, s:I, s:I, s:I, s:I, s:o, s:b}", "log",
 						      json_text(s->fork[i]->origin), "small",
 						      (json_int_t)s->fork[i]->small, "large",
 						      (json_int_t)s->fork[i]->large, "common",
 						      (json_int_t)s->fork[i]->common, "held",
 						      (json_int_t)s->fork[i]->held, "shown_by",
-						      json_text(s->fork[i]->from)));
+						      json_text(s->fork[i]->from), "settled",
+						      (int)s->fork[i]->settled));
 	return fork;
 }
 
@@ -843,7 +844,8 @@ const struct verb verb_status = {
 		" \"own_disputes\": N, \"large_devices\": [{\"device\", \"author\"}],\n"
 		" \"catching_up\": bool or null, while the index and the indicators are being updated,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
-		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\"}],\n"
+		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\",\n"
+		"   \"settled\": bool}],\n"
 		" \"alerts\": [string], \"alerts_since\": [time], \"revoked\": bool, \"unpublished\": N,\n"
 		" \"scope\": \"own\" or \"all\", \"at_two_hubs\": N, \"two_hubs_until\": time or null,\n"
 		" \"delivered_known\", \"at_two_hubs_known\": time, or null if current,\n"

@@ -35,21 +35,13 @@ static const char *when_text(const struct life_input *at, bool french, char out[
 
 /* --- events: when, by whom, under which reference and how proved; then all that they say --- */
 
-/* Contested entries do not count while the fork is open; then the member log decides. */
+/* Of the entries of an open fork, only failures count. */
 static const char *doubt_text(const struct proved_entry *e)
 {
-	if (e->counts && !(e->closed && e->proof == LINE_PROVED))
+	if (e->counts)
 		return _("IN DOUBT: this event comes from a log that exists in two conflicting "
 			 "versions. As a precaution, the failed wipe that it reports is taken into "
 			 "account");
-	if (e->counts)
-		return _("IN DOUBT: the author's log exists in two conflicting versions. This "
-			 "event still counts in the device's history, because it is in the version "
-			 "that the network's authority chose");
-	if (e->closed)
-		return _("IN DOUBT, not counted: this event comes from a log that exists in two "
-			 "conflicting versions. The network's authority chose the version without "
-			 "this event");
 	return e->branch ? _("IN DOUBT: this event is only in the second of two conflicting "
 			     "versions of its author's log") :
 		_("IN DOUBT: this event comes from a log that exists in two conflicting versions");
@@ -60,6 +52,11 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 	char size[NUMBER_TEXT];
 	if (e->contested && e->proof != LINE_PENDING) {
 		write_format(out, "%s", doubt_text(e));
+		return;
+	}
+	if (entry_is_discarded(e)) {
+		write_format(out, "%s", _("signed, but not in the version of the log that the "
+					  "authority chose"));
 		return;
 	}
 	switch (e->proof) {

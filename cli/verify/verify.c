@@ -119,11 +119,13 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		    const struct proved_log *l)
 {
 	unsigned count[4] = { 0 }, contested = 0, counted = 0, nowhere = 0, in_log = 0;
+	unsigned discarded = 0;
 	const char *name = safe_log(l->origin);
 	char index[NUMBER_TEXT], from[NUMBER_TEXT], day[TIME_TEXT];
 	struct said said;
 	for (unsigned i = l->first; i < l->first + l->count; i++) {
-		count[b->entry[i].proof]++;
+		discarded += entry_is_discarded(&b->entry[i]);
+		count[b->entry[i].proof] += !entry_is_discarded(&b->entry[i]);
 		contested += b->entry[i].contested;
 		nowhere += b->entry[i].contested && !b->entry[i].counts;
 		counted += b->entry[i].contested && b->entry[i].counts &&
@@ -153,6 +155,10 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 				  "valid. The results omit %u of the disputed entries, because "
 				  "nothing proves that they are in the valid history\n"),
 				name, nowhere);
+	if (discarded)
+		fprintf(c->out, _("discarded entries: the log of %s had two conflicting histories, "
+				  "and the authority chose one. Entries that are not proved to be "
+				  "in it: %u. Of these, only failed wipes count\n"), name, discarded);
 	if (count[LINE_ORPHAN])
 		fprintf(c->out, _("orphan entries: the log %s has been closed and replaced by a "
 				  "new log. This file has signed entries from the old log (%u), "

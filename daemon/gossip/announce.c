@@ -189,6 +189,9 @@ static bool is_owed_after_summary(const struct announcer *a, const struct connec
 	const struct peer_log theirs = peer_view_get(c, row);
 	if (theirs.seen < ours.seen || peer_view_lacks_cosignatures(c, row, &ours))
 		return true;
+	/* The peer may have a longer branch, and yet lack the one that the authority has chosen. */
+	if (log_table_holds_final(a->ctx->logs, row))
+		return true;
 	/* A larger member log may be signed with a replaced key. This checkpoint then supersedes
 	 * it. */
 	if (row == ROW_MEMBERS && theirs.seen > ours.seen

@@ -40,6 +40,7 @@ enum gossip_effect_type {
 	/* connection, log, message, is_final: compare a Proof with the stored log. The final proof
 	 * of a search for the common prefix is added to the evidence. */
 	GOSSIP_DO_CHECK_PROOF,
+	GOSSIP_DO_COMPARE_BRANCHES, /* log: add the common prefix of both copies to the evidence */
 
 	GOSSIP_DO_STORE_SCOPE,     /* is_limited: the scope of this node has changed */
 	GOSSIP_DO_UPDATE_DIALS,    /* gossip_list_dials() or gossip_may_connect() has changed */

@@ -16,11 +16,13 @@ struct search {
 	uint64_t common, different; /* the largest and smallest prefixes known to be so */
 	uint64_t asked;             /* the prefix of the last Prove */
 	int64_t asked_ms;
+	uint64_t compared; /* the sum of both branches' sizes when they were last compared here */
 };
 
 struct fork_search {
 	struct context *ctx;
 	struct search *search; /* by row */
+	bool has_changed;      /* A forked log has changed since fork_search_run(). */
 };
 
 struct fork_search *fork_search_create(struct context *ctx)
@@ -35,6 +37,7 @@ void fork_search_handle_change(struct fork_search *s, uint32_t row,
 			       const struct gossip_log_state *before)
 {
 	const uint64_t level = log_table_state(s->ctx->logs, row)->fork_level;
+	s->has_changed |= log_table_row(s->ctx->logs, row)->other_branch != NO_ROW;
 	if (level > before->fork_level)
 		s->search[row].evidence_count++;
 	else if (level < before->fork_level)
@@ -132,4 +135,22 @@ void fork_search_retry(struct fork_search *s, const struct connection *c)
 		if (log->fork_level == 1 && log->conflict_size > 0 && !is_awaited)
 			start(s, row, c->id, log->conflict_size, log->other_size);
 	}
+}
+
+void fork_search_run(struct fork_search *s)
+{
+	const struct log_table *logs = s->ctx->logs;
+	for (uint32_t row = 0; s->has_changed && row < log_table_count(logs); row++) {
+		const struct log_row *log = log_table_row(logs, row);
+		if (row == ROW_OWN || log->is_second_branch || log->state.fork_level == 0
+		    || log->other_branch == NO_ROW)
+			continue;
+		const uint64_t first = log->state.proved,
+			       second = log_table_state(logs, log->other_branch)->proved;
+		if (first > 0 && second > 0 && first + second != s->search[row].compared
+		    && output_add(s->ctx, (struct gossip_effect){ GOSSIP_DO_COMPARE_BRANCHES,
+								  .log = log->id }))
+			s->search[row].compared = first + second;
+	}
+	s->has_changed = false;
 }

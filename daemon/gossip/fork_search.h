@@ -25,5 +25,7 @@ void fork_search_receive_proof(struct fork_search *s, const struct connection *c
 			       const struct gossip *proof);
 /* Asks this peer about every fork whose common prefix is still unknown. */
 void fork_search_retry(struct fork_search *s, const struct connection *c);
+/* Has the host compare the branches of each log of which both are now stored. */
+void fork_search_run(struct fork_search *s);
 
 #endif

@@ -395,6 +395,7 @@ static void run_due_work(struct gossip_node *n)
 	next_ms = earlier(next_ms, claims_update_alerts(n->claims, own_log_is_quarantined(n->own)));
 	next_ms = earlier(next_ms, cosign_timer_run(n->cosigning));
 	next_ms = earlier(next_ms, fetch_plan(n->fetcher));
+	fork_search_run(n->fork_search);
 	session_remove_closed(n);
 	next_ms = earlier(next_ms, dialer_run(n->dialer));
 	next_ms = earlier(next_ms, announce_due_ms(n->announcer));

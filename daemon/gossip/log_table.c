@@ -213,6 +213,25 @@ uint32_t log_table_sorted(const struct log_table *t, unsigned position)
 	return t->sorted[position];
 }
 
+const struct closed_log *log_table_final(const struct log_table *t, uint32_t row)
+{
+	const struct log_row *log = &t->row[row];
+	const struct closed_log *closed = NULL;
+	if (log->other_branch != NO_ROW)
+		registry_author(t->registry,
+				&t->row[log->is_second_branch ? log->other_branch : row].id,
+				&closed);
+	return closed;
+}
+
+bool log_table_holds_final(const struct log_table *t, uint32_t row)
+{
+	const struct closed_log *final = log_table_final(t, row);
+	const struct gossip_log_state *s = &t->row[row].state;
+	return final && s->proved == final->size && s->seen == final->size
+	       && s->seen_mark == root_mark(final->root.b);
+}
+
 struct log_size log_table_advertise(const struct log_table *t, uint32_t row)
 {
 	const struct log_row *log = &t->row[row];

@@ -52,6 +52,12 @@ uint32_t log_table_find(const struct log_table *t, const struct log_id *id);
 /* Returns the row with this position in the order of log ids. */
 uint32_t log_table_sorted(const struct log_table *t, unsigned position);
 
+/* Returns the end of a forked log that the authority has closed, or NULL. Either row may be
+ * given. */
+const struct closed_log *log_table_final(const struct log_table *t, uint32_t row);
+/* Returns true if the row has all entries of that end, and no more. */
+bool log_table_holds_final(const struct log_table *t, uint32_t row);
+
 /* Returns what peers may know of a log. Unsigned entries are not advertised. */
 struct log_size log_table_advertise(const struct log_table *t, uint32_t row);
 /* Returns the set of hubs whose cosignatures count, as in cosign_marks(). */

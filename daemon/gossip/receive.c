@@ -126,6 +126,15 @@ static int parse_checkpoint(const struct context *ctx, uint32_t row, struct span
 		       : reason_set(f, CLOSE_WRONG_LOG, out->c.origin);
 }
 
+static bool is_missing_final(const struct log_table *logs, uint32_t row, const struct checkpoint *c)
+{
+	const struct closed_log *final = log_table_final(logs, row);
+	const bool is_own = row == ROW_OWN || log_table_row(logs, row)->other_branch == ROW_OWN;
+	return final && !is_own && final->size == c->size && hash_equal(&final->root, &c->root)
+	       && !log_table_holds_final(logs, row)
+	       && !log_table_holds_final(logs, log_table_row(logs, row)->other_branch);
+}
+
 /* Returns true if the checkpoint would add to what is stored, provided that it is valid. */
 static bool is_worth_verifying(const struct gossip_node *n, uint32_t row,
 			       const struct head *checkpoint, uint64_t cosigners)
@@ -140,7 +149,7 @@ static bool is_worth_verifying(const struct gossip_node *n, uint32_t row,
 	    && registry_is_succeeded(n->ctx.registry, checkpoint))
 		return true;
 	if (log->is_second_branch || ours->fork_level)
-		return false;
+		return is_missing_final(n->ctx.logs, row, &checkpoint->c);
 	const struct log_size advertised = log_table_advertise(n->ctx.logs, row);
 	if (conflicts || (size > 0 && size == advertised.seen && (cosigners & ~advertised.vouched)))
 		return true;
@@ -148,20 +157,23 @@ static bool is_worth_verifying(const struct gossip_node *n, uint32_t row,
 }
 
 static void store_checkpoint(struct gossip_node *n, struct connection *c, const struct gossip *m,
-			     const struct head *parsed, bool is_own)
+			     const struct head *parsed, uint32_t row)
 {
+	const struct log_row *log = log_table_row(n->ctx.logs, row);
+	if (log->is_second_branch)
+		log = log_table_row(n->ctx.logs, log->other_branch);
 	struct head *checkpoint = output_allocate(&n->ctx, sizeof *checkpoint);
 	if (!checkpoint)
 		return;
 	*checkpoint = *parsed;
 	if (!output_add(&n->ctx, (struct gossip_effect){ .type = GOSSIP_DO_STORE_CHECKPOINT,
 							 .connection = c->id,
-							 .log = m->head.log,
+							 .log = log->id,
 							 .message = m,
 							 .checkpoint = checkpoint }))
 		return;
 	n->ctx.counters.checkpoints_in++;
-	if (!is_own)
+	if (row != ROW_OWN)
 		return;
 	own_log_begin_verification(n->own, parsed->c.size);
 	claims_expect_proof(c, parsed->c.size);
@@ -193,7 +205,7 @@ static void receive_checkpoint(struct gossip_node *n, struct connection *c, cons
 	fetch_note_offer(n->fetcher, row);
 	fetch_note_branch(n->fetcher, c, row, theirs.held);
 	if (is_worth_verifying(n, row, &checkpoint, theirs.cosigners))
-		store_checkpoint(n, c, m, &checkpoint, row == ROW_OWN);
+		store_checkpoint(n, c, m, &checkpoint, row);
 }
 
 /* --- Want and Frame --- */

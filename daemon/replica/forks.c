@@ -99,6 +99,72 @@ static enum outcome apply(struct intake *in, enum fork_word decision, const stru
 	return OUTCOME_STALE;
 }
 
+/* --- both branches --- */
+
+static struct log_copy find_second_branch(const struct replica_log *log)
+{
+	char origin[ORIGIN_MAX + 1];
+	struct log_copy branch = log->copy;
+	branch_origin(log->origin, origin);
+	branch.number = branch.storage->find(&branch, origin, false);
+	return branch;
+}
+
+void forks_compare_branches(const struct replica *r, const struct gossip_effect *effect)
+{
+	struct intake in = { .r = r, .effect = effect };
+	struct fork_evidence e;
+	struct fork_view second;
+	struct view first;
+	if (access_begin_intake(&in, REPLICA_WRITE) != OUTCOME_ACCEPTED)
+		return;
+	const struct log_copy branch = find_second_branch(&in.log);
+	read_view(&in, &first);
+	access_view(r, &in.log.id, &branch, &second, NULL);
+	if (branch.number && fork_compare_branches(&first.log, &second, &e))
+		store_evidence(&in, &e);
+}
+
+static bool is_final(const struct intake *in, const struct checkpoint *c)
+{
+	char origin[ORIGIN_MAX + 1];
+	const struct closed_log *closed = NULL;
+	struct log_id id;
+	branch_main(in->log.origin, origin);
+	log_id_of(origin, &id);
+	registry_author(in->r->registry, &id, &closed);
+	return closed && closed->size == c->size && hash_equal(&closed->root, &c->root);
+}
+
+/* The author may have signed more of the chosen branch than the evidence shows. It is not known
+ * which copy that branch continues, so both try; the first frame stops the wrong one. */
+enum outcome forks_fetch_final(struct intake *in, const struct head *checkpoint, struct span note)
+{
+	const struct checkpoint *final = &checkpoint->c;
+	const struct log_copy copy[2] = { in->log.copy, find_second_branch(&in->log) };
+	bool has_begun = false;
+	if (!is_final(in, final) || access_is_own(in->r, &in->log.id))
+		return OUTCOME_STALE;
+	for (unsigned i = 0; i < 2; i++) {
+		struct fork_view view;
+		access_view(in->r, &in->log.id, &copy[i], &view, NULL);
+		if (fork_has(&view, final->size, root_mark(final->root.b)))
+			return OUTCOME_STALE;
+	}
+	for (unsigned i = 0; i < 2; i++) {
+		const uint64_t size = log_copy_size(&copy[i]);
+		if (size == 0 || size >= final->size
+		    || size != log_copy_read_size(&copy[i], HEAD_TARGET))
+			continue;
+		log_copy_set_target(&copy[i], final, note);
+		has_begun = true;
+	}
+	if (!has_begun)
+		return OUTCOME_STALE;
+	access_note(in->r, &in->log, REPLICA_TARGET, note.size);
+	return OUTCOME_ACCEPTED;
+}
+
 /* --- contradictions --- */
 
 enum outcome forks_handle_checkpoint(struct intake *in, const struct head *checkpoint)
@@ -124,6 +190,11 @@ enum outcome forks_handle_frame(struct intake *in, const struct range_taken *ran
 	if (head_parse(&target, view.log.head[FORK_TARGET].note, &ignored) == 0
 	    && succession_holds_replaced(in->r, &in->log, &target))
 		return OUTCOME_STALE;
+	if ((view.log.known || view.log.branch) && is_final(in, &view.log.head[FORK_TARGET].head)) {
+		log_copy_freeze(&in->log.copy);
+		access_note(in->r, &in->log, REPLICA_TARGET, 0);
+		return OUTCOME_STALE;
+	}
 	return apply(in, fork_judge_frame(&view.log, range, &e), &e);
 }
 

@@ -24,7 +24,7 @@ static enum outcome store_checkpoint(struct intake *in, const struct verifier *k
 	/* The evidence fixes the branches of a forked log. */
 	if (log_copy_fork_level(log)
 	    && !succession_ends_fork(in->r, &in->log, checkpoint, key, note))
-		return OUTCOME_STALE;
+		return forks_fetch_final(in, checkpoint, note);
 	if (checkpoint->c.size > log_copy_size(log)
 	    && !succession_prefer_later(in->r, &in->log, checkpoint, note))
 		return OUTCOME_UNKNOWN_KEY;

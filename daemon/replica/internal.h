@@ -76,6 +76,10 @@ enum outcome forks_handle_frame(struct intake *in, const struct range_taken *ran
 /* These execute GOSSIP_DO_STORE_EVIDENCE and GOSSIP_DO_CHECK_PROOF. */
 enum outcome forks_receive_evidence(struct intake *in);
 enum outcome forks_receive_proof(struct intake *in);
+void forks_compare_branches(const struct replica *r, const struct gossip_effect *effect);
+/* Handles a verified checkpoint of a forked log. Only the final version of a closed log is
+ * fetched. */
+enum outcome forks_fetch_final(struct intake *in, const struct head *checkpoint, struct span note);
 
 /* --- sign.c --- */
 

@@ -167,6 +167,9 @@ bool replica_execute(const struct replica *r, const struct gossip_effect *effect
 		return receive(r, effect, forks_receive_evidence);
 	case GOSSIP_DO_CHECK_PROOF:
 		return receive(r, effect, forks_receive_proof);
+	case GOSSIP_DO_COMPARE_BRANCHES:
+		forks_compare_branches(r, effect);
+		break;
 	case GOSSIP_DO_SEND_CHECKPOINT:
 	case GOSSIP_DO_SEND_ENTRIES:
 	case GOSSIP_DO_SEND_EVIDENCE:

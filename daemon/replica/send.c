@@ -22,7 +22,8 @@ static void send_evidence(const struct replica *r, const struct replica_log *log
 			  const struct gossip_effect *effect)
 {
 	struct fork_row row;
-	if (log->copy.storage->read_evidence(&log->copy, &row) == 0 || row.bytes.size == 0)
+	if (!log->copy.number || log->copy.storage->read_evidence(&log->copy, &row) == 0
+	    || row.bytes.size == 0)
 		return;
 	const struct gossip m = { GOSSIP_EVIDENCE, .evidence = { log->id, row.bytes } };
 	r->host->send(r->context, effect->connection, &m);
@@ -156,10 +157,6 @@ void send_stored(const struct replica *r, const struct gossip_effect *effect)
 	struct replica_log log;
 	if (!access_read(r, &effect->log, &log))
 		return;
-	if (!log.copy.number) {
-		access_close(r, &log);
-		return;
-	}
 	if (effect->type == GOSSIP_DO_SEND_ENTRIES)
 		answer_want(r, &log, effect);
 	else if (effect->type == GOSSIP_DO_SEND_CHECKPOINT)

@@ -13,6 +13,7 @@
 #include "store/log/emptied.h"
 #include "store/log/entries.h"
 #include "store/log/evidence.h"
+#include "store/lookup/lookup.h"
 #include "store/watchlist/watchlist.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
@@ -21,6 +22,10 @@
 
 /* Forked logs in one answer. Each has up to 26 KiB of evidence, and nobody reads more. */
 #define FORKS_TOLD_MAX 64
+
+/* Discarded events in one answer. */
+#define DISCARDED_MAX 1000
+#define DISCARDED_BYTES_MAX (1024 * 1024)
 
 struct told_fork {
 	Trac__Fork fork;
@@ -32,7 +37,60 @@ struct told_forks {
 	unsigned count;
 	struct told_fork row[FORKS_TOLD_MAX];
 	Trac__Fork *pointer[FORKS_TOLD_MAX];
+	struct standing standing;
+	struct counting_range *counted; /* by log number; NULL unless events are listed */
+	ProtobufCBinaryData event[DISCARDED_MAX];
+	size_t event_count, event_bytes;
 };
+
+static const struct closed_log *find_end(const struct registry *r, struct txn *t, uint32_t log)
+{
+	const struct closed_log *closed = NULL;
+	char origin[ORIGIN_MAX + 1];
+	struct log_id id;
+	if (log_origin(t, log, origin)) {
+		log_id_of(origin, &id);
+		registry_author(r, &id, &closed);
+	}
+	return closed;
+}
+
+/* Adds the events of one branch that do not count. Reports and other entries of tracd have no
+ * body. */
+static void list_discarded(struct told_forks *t, uint32_t log, Trac__Fork *fork)
+{
+	const uint64_t counted_end = t->counted[log].to > t->counted[log].from ? t->counted[log].to
+									       : 0;
+	for (uint64_t i = counted_end > fork->common ? counted_end : fork->common;
+	     i < log_size(t->txn, log); i++) {
+		Trac__Event *e = event_stored(t->txn, (struct position){ log, i });
+		const bool is_event = e && e->body_case != TRAC__EVENT__BODY__NOT_SET;
+		struct span bytes;
+		unpack_free(e);
+		if (!is_event || !log_entry(t->txn, log, i, &bytes))
+			continue;
+		fork->discarded++;
+		if (t->event_count == DISCARDED_MAX || t->event_bytes > DISCARDED_BYTES_MAX)
+			continue;
+		t->event[t->event_count++] = (ProtobufCBinaryData){ bytes.size,
+								    (uint8_t *)bytes.data };
+		t->event_bytes += bytes.size;
+		fork->n_discarded_event++;
+	}
+}
+
+static void fill_outcome(struct told_forks *t, uint32_t log, uint32_t branch, Trac__Fork *fork)
+{
+	const struct closed_log *end = find_end(t->standing.registry, t->txn, log);
+	SET(fork, settled, end != NULL);
+	if (!end || !t->counted || !branch || fork->branch_held < fork->branch_size
+	    || (t->counted[log].to < end->size && t->counted[branch].to < end->size))
+		return;
+	fork->has_discarded = true;
+	fork->discarded_event = t->event + t->event_count;
+	list_discarded(t, log, fork);
+	list_discarded(t, branch, fork);
+}
 
 static void answers_fill(struct told_forks *t, uint32_t log, bool proof)
 {
@@ -59,6 +117,7 @@ static void answers_fill(struct told_forks *t, uint32_t log, bool proof)
 		log_state(t->txn, branch, &s);
 	SET(&to->fork, branch_held, s.held);
 	SET(&to->fork, branch_size, s.head[HEAD_SEEN]);
+	fill_outcome(t, log, branch, &to->fork);
 	to->fork.has_evidence = proof;
 	to->fork.evidence = (ProtobufCBinaryData){ proof ? row.bytes.size : 0,
 						   proof ? (uint8_t *)row.bytes.data : NULL };
@@ -74,7 +133,10 @@ static struct told_forks *read_forks(struct server *self, bool proof)
 		return NULL;
 	t->txn = txn_begin(ledger_store(self->ledger), false, &f);
 	const uint32_t last = t->txn ? log_last(t->txn) : 0;
-
+	t->standing = (struct standing){ self->registry, self->settings->member };
+	t->counted = proof && t->txn ? calloc(last + 1, sizeof *t->counted) : NULL;
+	if (t->counted && standing_ranges(&t->standing, t->txn, t->counted, &f) < 0)
+		memset(t->counted, 0, (last + 1) * sizeof *t->counted);
 	for (uint32_t log = 1; log <= last && t->count < FORKS_TOLD_MAX; log++)
 		answers_fill(t, log, proof);
 	return t;
@@ -82,8 +144,10 @@ static struct told_forks *read_forks(struct server *self, bool proof)
 
 static void forks_free(struct told_forks *t)
 {
-	if (t)
-		txn_abort(t->txn);
+	if (!t)
+		return;
+	txn_abort(t->txn);
+	free(t->counted);
 	free(t);
 }
 
@@ -451,7 +515,7 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 		entries += log == ledger_member_log(self->ledger) || branch_is(t, log)
 				   ? 0
 				   : log_size(t, log);
-		forked += fork_level(t, log) > 0;
+		forked += fork_level(t, log) > 0 && !find_end(self->registry, t, log);
 	}
 	if (t) {
 		gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
@@ -484,7 +548,8 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 	      "Recorded entries that wait for the end of the "
 	      "quarantine.",
 	      ledger_count_held(self->ledger));
-	gauge(b, "tracd_forked_logs", "Logs known to be forked (signed in two histories).", forked);
+	gauge(b, "tracd_forked_logs",
+	      "Forked logs (signed in two histories) that no epoch has closed.", forked);
 	gauge(b, "tracd_few_hubs_logs", "Logs cosigned by fewer hubs than witness_policy requires.",
 	      replication_count_undersigned(self->replication));
 	gauge(b, "tracd_index_tail", "Entries that wait to be indexed.",

@@ -18,7 +18,7 @@ enum line_proof {
 	                    * proved unless tree_size is 0 */
 	LINE_ORPHAN,       /* proved, in a closed log, but not shown to lead to the end at which it
 	                    * was closed. It still counts, once for each event id, unless it is
-	                    * contested. */
+	                    * forked. */
 };
 
 struct proved_entry {
@@ -28,10 +28,10 @@ struct proved_entry {
 	enum line_proof proof;
 	const struct closed_log *closed;   /* its log; NULL: the author's current log */
 	bool branch;                    /* in the other branch of a forked log, which the node
-	                                 * stores beside the first one: contested */
-	bool contested;                 /* the log is forked, and the other branch is not proved to
-	                                 * have this entry */
-	bool counts;                    /* in states and figures. Void ones do not. Contested ones
+	                                 * stores beside the first one */
+	bool is_forked;                 /* The other branch is not proved to have this entry. */
+	bool contested;                 /* The same, and the authority has chosen no branch yet. */
+	bool counts;                    /* in states and figures. Void ones do not. Forked ones
 	                                 * do if the member log closed the log after them and
 	                                 * they lead to that end, or if they report a failed
 	                                 * wipe (proto/event/wipe.h). */
@@ -44,6 +44,13 @@ unsigned bundle_epoch(const struct proved_entry *e);
 const char *bundle_reference(const struct proved_entry *e, char out[REFERENCE_MAX]);
 
 /* A log of the bundle, with the hubs whose cosignatures on its checkpoint were verified. */
+/* Returns true if the authority has ended a fork, and the entry is not proved to be in its
+ * choice. */
+static inline bool entry_is_discarded(const struct proved_entry *e)
+{
+	return e->is_forked && e->proof == LINE_ORPHAN;
+}
+
 struct proved_log {
 	const char *origin;             /* borrowed from the bundle */
 	bool branch;                    /* the other branch of that log */

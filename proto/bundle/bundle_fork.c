@@ -67,7 +67,7 @@ static bool is_of(const struct fork_evidence *e, uint64_t size, const struct has
 	return is_head(&e->small.head, size, root) || is_head(&e->large.head, size, root);
 }
 
-/* True if a contested entry counts: it leads to the end at which the member log closed its log, by
+/* True if a forked entry counts: it leads to the end at which the member log closed its log, by
  * the same rule as in store/lookup/lookup.h, or it is pending and will be part of the log that
  * continues. */
 static bool is_settled(const struct proved_entry *e)
@@ -91,7 +91,8 @@ static void contest_log(struct opened_bundle *b, const struct proved_log *l,
 		struct proved_entry *e = &b->entry[i];
 
 		if (e->branch || e->index >= fork->common) {
-			e->contested = true;
+			e->is_forked = true;
+			e->contested = !e->closed;
 			/* the log itself has the common entries, and they count there */
 			e->counts = e->index >= fork->common &&
 				(is_settled(e) || counts_despite_fork(e));

@@ -132,7 +132,7 @@ static enum attestation_flaw count_hub(struct completeness *c, const struct memb
 	    || (c->hub_count > 0 && (strcmp(a->donor, c->donor) != 0 || covered != c->covered)))
 		return FLAW_QUESTION;
 	for (unsigned i = 0; i < b->count; i++) {
-		if (b->entry[i].contested)
+		if (b->entry[i].is_forked)
 			return FLAW_FORKED;
 	}
 	if (is_behind(a, b))

@@ -184,6 +184,41 @@ enum fork_word fork_judge_answer(const struct fork_view *v, const struct fork_pr
 				&e->common_small : &e->common_large) ? FORK_SAME : FORK_SHARED;
 }
 
+static bool contains(const struct fork_view *v, const struct checkpoint *c)
+{
+	struct hash root;
+	return c->size <= v->held && tree_root(&v->tree, c->size, &root) == 0
+	       && hash_equal(&root, &c->root);
+}
+
+bool fork_compare_branches(const struct fork_view *first, const struct fork_view *second,
+			   struct fork_evidence *e)
+{
+	if (!first->known)
+		return false;
+	*e = *first->known;
+	const struct fork_view *large = contains(first, &e->large.head) ? first : second;
+	const struct fork_view *small = large == first ? second : first;
+	if (!contains(large, &e->large.head) || !contains(small, &e->small.head))
+		return false;
+	for (uint64_t different = e->small.head.size; e->common + 1 < different;) {
+		const uint64_t middle = e->common + (different - e->common) / 2;
+		struct hash ours, theirs;
+		if (tree_root(&small->tree, middle, &ours)
+		    || tree_root(&large->tree, middle, &theirs))
+			return false;
+		if (hash_equal(&ours, &theirs)) {
+			e->common = middle;
+			e->common_root = ours;
+		} else {
+			different = middle;
+		}
+	}
+	return e->common > first->known->common
+	       && !tree_consistency(&small->tree, e->common, e->small.head.size, &e->common_small)
+	       && !tree_consistency(&large->tree, e->common, e->large.head.size, &e->common_large);
+}
+
 /* --- serving --- */
 
 bool fork_has(const struct fork_view *v, uint64_t size, uint64_t mark)

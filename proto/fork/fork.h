@@ -81,6 +81,11 @@ bool fork_adds(const struct fork_view *v, const struct fork_evidence *e);
  * first `from` ones. */
 bool fork_is_parted(const struct fork_view *v, uint64_t *from, uint64_t *to);
 
+/* Finds the common prefix of two stored branches. Returns true, and sets e to the evidence with
+ * that prefix, if it is longer than the known one. */
+bool fork_compare_branches(const struct fork_view *first, const struct fork_view *second,
+			   struct fork_evidence *e);
+
 /* --- serving peers --- */
 
 /* True if the tree of this size is held. mark is the mark of its root; 0 accepts any root. */

@@ -108,6 +108,16 @@ static int collect_all(struct collection *c, const struct view *v, const struct 
 	}
 }
 
+/* Hubs may store the two branches of a log in either order, so they cannot list such entries. */
+static bool has_forked_entry(const struct opened_bundle *b)
+{
+	for (unsigned i = 0; i < b->count; i++) {
+		if (b->entry[i].is_forked)
+			return true;
+	}
+	return false;
+}
+
 int attested_fetch(struct completeness *out, struct query *k, const struct claim *claim,
 		   unsigned attempt, struct fault *f)
 {
@@ -116,7 +126,7 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 	int rc = 0;
 	*out = (struct completeness){ .missing = NULL };
 	buffer_init(&c.all, attestations_room(v->bundle.message));
-	if (v->pending == 0 && v->contested == 0 && !v->bundle.message->cut
+	if (v->pending == 0 && !has_forked_entry(&v->bundle) && !v->bundle.message->cut
 	    && (claim->device_count || *claim->donor))
 		rc = collect_all(&c, v, claim, f);
 	if (rc == 0 && c.objector && attempt < ATTESTED_LOOKUPS_MAX) {

@@ -168,6 +168,10 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 				     "versions; this event still counts in the device's history")
 			: _("IN DOUBT, not counted: this event comes from a log that exists in two "
 			    "conflicting versions");
+	if (entry_is_discarded(e))
+		return e->counts ? _("from a discarded version of its author's log, but a failure "
+				     "always counts")
+			: _("not counted: this event is from a discarded version of its author's log");
 	if (e->proof == LINE_REVOKED)
 		return _("not counted: this event's author was revoked from the network");
 	if (e->proof == LINE_ORPHAN)

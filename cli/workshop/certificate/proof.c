@@ -15,6 +15,7 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/attested_text.h"
 #include "cli/workshop/certificate/proof_summary.h"
@@ -204,6 +205,56 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 			 w->proof.choice.year);
 }
 
+/* Returns the name of a device with an event that is in doubt or void. */
+static const char *name_doubtful(const struct view *v, char out[TEXT_MAX + 1])
+{
+	const struct life_line *line;
+	*out = '\0';
+	for (unsigned life = 0, n = 0; !*out && (line = lives_next(&v->lives, &life, &n));) {
+		const struct proved_entry *e = view_entry(v, line);
+		const Trac__Event *event = line->input->event;
+		if (!e->contested && e->proof != LINE_REVOKED)
+			continue;
+		if (event->n_device > 0 && event->device[0]->value)
+			snprintf(out, TEXT_MAX + 1, "%s", safe(event->device[0]->value));
+	}
+	return *out ? out : "?";
+}
+
+/* Fails in the cases in which trac verify would reject the certificate. */
+static int check_verifiable(const struct view *v, const char *issuer, struct fault *f)
+{
+	const struct member *self = registry_by_name(v->bundle.registry, issuer);
+	char device[TEXT_MAX + 1];
+	if (self && !member_may_link(self))
+		return fault_set(f, FAULT_UNPROVED, "no certificate was written: this workshop is "
+						    "revoked, so nobody could verify it. Ask "
+						    "another member of the network to issue it");
+	if (bundle_members_forked(&v->bundle))
+		return fault_set(f, FAULT_UNPROVED, "no certificate was written: the list of "
+						    "members exists in two conflicting versions, "
+						    "so nobody could verify it. Ask the authority "
+						    "to replace its key");
+	if (v->contested)
+		return fault_set(f, FAULT_UNPROVED,
+				 "no certificate was written: %u events, such "
+				 "as one about %s, are in a forked log, so the "
+				 "donor could not verify it. Run trac evidence, "
+				 "and ask that log's member to start a new epoch",
+				 v->contested, name_doubtful(v, device));
+	if (v->revoked)
+		return fault_set(f, FAULT_UNPROVED,
+				 "no certificate was written: %u events, such "
+				 "as one about %s, are void because their "
+				 "author was revoked, so the donor could not "
+				 "verify it. Select the other devices with "
+				 "--devices, or add --pending to write it anyway",
+				 v->revoked, name_doubtful(v, device));
+	return v->pending
+		       ? fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, v->pending, v->count)
+		       : 0;
+}
+
 /* Refuses a proof that would contain anything the donor cannot verify. */
 static int check_proved(const struct proof_work *w, struct fault *f)
 {
@@ -217,9 +268,7 @@ static int check_proved(const struct proof_work *w, struct fault *f)
 		return refuse_empty(w, f);
 	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
 		return -1;
-	if (v->pending && !w->request->accepts_unsigned)
-		return fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, v->pending, v->count);
-	return 0;
+	return w->request->accepts_unsigned ? 0 : check_verifiable(v, w->member, f);
 }
 
 /* Says which disks a device had, what became of them, or who took the device as waste. */

@@ -128,7 +128,7 @@ async function checkAttestations({ message: b, registry, all, count }, claim) {
 		return hub ? { a, hub, ...await compareEntries(a, b) } : { missing: [] };
 	}));
 	const result = { hubs: [], time: Infinity, listed: all, all, devices: claim.devices, isLagging: true,
-		isContested: count.contested > 0,
+		isContested: count.forked > 0,
 		missing: new Set(checked.flatMap((one) => one.missing)),
 		differs: checked.some((one) => one.differs) };
 	for (const { a, hub } of checked) {

@@ -136,7 +136,7 @@ async function openBundle(bytes, authority, progress = () => {}) {
 	checkForm(b);
 	const registry = await openMembers(b, authority), seen = new Set(), authors = new Set();
 	const forks = await openForks(registry, b);
-	const count = { proved: 0, pending: 0, void: 0, orphan: 0, contested: 0 };
+	const count = { proved: 0, pending: 0, void: 0, orphan: 0, forked: 0, contested: 0 };
 	const all = b.log.reduce((sum, log) => sum + log.entry.length, 0);
 	let done = 0;
 	for (const log of b.log) {
@@ -155,8 +155,10 @@ async function openBundle(bytes, authority, progress = () => {}) {
 			head && !closed && !forks.has(log.origin) ? head.size : 0);
 		for (const entry of log.entry) {
 			count[await judgeEntry(log, entry, head, { closed, author, leads })]++;
-			if (log.branch || entry.index >= forks.get(log.origin))
-				count.contested++;
+			if (log.branch || entry.index >= forks.get(log.origin)) {
+				count.forked++;
+				count.contested += !closed;
+			}
 			if (++done % 256 === 0)
 				progress(done, all);
 		}
