@@ -136,7 +136,8 @@ static int show(struct visit *v, struct event_form *e, struct fault *f)
 					      .worker = visit_who(v),
 					      .target = visit_arg(v, "entry"),
 					      .changes = &e->changes,
-					      .only_events = true };
+					      .only_events = true,
+					      .is_current = true };
 	struct fault refusal;
 	if (!*q.target)
 		return visit_go(v, "/");

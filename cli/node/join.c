@@ -7,6 +7,7 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
+#include "cli/core/logs/logs.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
@@ -49,6 +50,19 @@ static int print_value(struct context *c, const char *key, const char *value, st
 	return 0;
 }
 
+/* Replaces the configured address if the member log has a newer one. */
+static void follow_move(const char *home, struct member *m)
+{
+	struct fault unread;
+	struct held store;
+	if (held_open(&store, home, &unread) == 0) {
+		const char *address = member_public_address(
+			registry_by_name(store.registry, m->name), m->address[0]);
+		memmove(m->address[0], address, strlen(address) + 1);
+	}
+	held_close(&store);
+}
+
 int join_read_own_line(const char *home, char line[JOIN_MAX + 1], struct fault *f)
 {
 	struct fault unread;
@@ -63,6 +77,7 @@ int join_read_own_line(const char *home, char line[JOIN_MAX + 1], struct fault *
 				 home);
 	if (home_link_key(home, m.link_key, &unread) < 0 && ask_link_key(home, m.link_key, f) < 0)
 		return -1;
+	follow_move(home, &m);
 	join_line(&m, line);
 	return 0;
 }

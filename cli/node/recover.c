@@ -343,7 +343,8 @@ const struct verb verb_recover = {
 		     "they\n"
 		     "hold. Otherwise it could sign two conflicting versions of the log.\n\n"
 		     "If some peers will never answer, use --consent to stop waiting for them.\n"
-		     "At least one peer must have answered.\n\n"
+		     "At least one peer must have answered. On the authority, --consent also allows\n"
+		     "changes of members before all members have confirmed its list.\n\n"
 		     "Example:\n"
 		     "  trac recover"),
 	.json = "{\"quarantine\", \"keys_wait\", \"forked\": bool, \"signed_size\", \"known\",\n"

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -15,6 +16,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/device/device.h"
 #include "proto/wire/unpack.h"
+#include "store/log/branch.h"
 #include "store/log/entries.h"
 #include "store/lookup/lookup.h"
 
@@ -36,14 +38,16 @@ static Trac__Reply *ask(const char *home, const char *name, bool sends_request, 
 
 /* --- the stock --- */
 
-static int add_log(struct history *h, struct txn *t, uint32_t log, const struct member *m)
+static int add_log(struct history *h, struct txn *t, uint32_t log,
+		   const struct figures_rules *rules, struct counting_range counted)
 {
-	for (uint64_t index = 0; index < log_size(t, log); index++) {
+	char origin[ORIGIN_MAX + 1];
+	const uint64_t end = log_origin(t, log, origin) ? counted.to : 0;
+	for (uint64_t index = counted.from; index < end; index++) {
 		Trac__Event *e = event_stored(t, (struct position){ log, index });
-		const struct life_input input = {
-			.event = e, .author = m->name, .epoch = log, .index = index, .valid = true
-		};
-		if (e && (history_own(h, e) < 0 || history_add(h, &input) < 0))
+		if (e
+		    && (history_own(h, e) < 0
+			|| standing_add_event(h, rules, origin, index, e) < 0))
 			return -1;
 	}
 	return 0;
@@ -52,16 +56,24 @@ static int add_log(struct history *h, struct txn *t, uint32_t log, const struct 
 static int read_history(struct held *store, const char *name, struct history *h, struct fault *f)
 {
 	const struct member *m = registry_by_name(store->registry, name);
+	struct standing standing = { store->registry, "" };
+	const struct figures_rules rules = standing_rules(&standing);
 	struct txn *t = txn_begin(store->store, false, f);
-	int rc = 0;
 	if (!t)
 		return -1;
-	for (uint32_t log = 1; m && rc == 0 && log <= log_last(t); log++) {
-		if (log_author(store->registry, t, log) == m)
-			rc = add_log(h, t, log, m);
+	struct counting_range *counted = calloc(log_last(t) + 1, sizeof *counted);
+	bool has_memory = counted != NULL;
+	const int rc = counted ? standing_ranges(&standing, t, counted, f) : 0;
+	for (uint32_t log = 1; m && rc == 0 && has_memory && log <= log_last(t); log++) {
+		if (log_author(store->registry, t, branch_is(t, log) ? branch_beside(t, log) : log)
+		    == m)
+			has_memory = add_log(h, t, log, &rules, counted[log]) == 0;
 	}
+	free(counted);
 	txn_abort(t);
-	return rc < 0 || history_compute(h) < 0 ? fault_set(f, FAULT_FULL, "not enough memory") : 0;
+	return rc == 0 && (!has_memory || history_compute(h) < 0)
+		       ? fault_set(f, FAULT_FULL, "not enough memory")
+		       : rc;
 }
 
 static void print_stock(struct context *c, const char *name, const struct lives *lives)

@@ -335,9 +335,7 @@ static int bind_to_member(const struct admission *self, Trac__Invitation *in, st
 static int find_address(const struct admission *self, char out[ADDRESS_MAX + 1], struct fault *f)
 {
 	const struct member *me = registry_by_name(self->registry, self->settings->member);
-	const char *address = self->settings->address;
-	if (!*address && me && me->address_count > 0)
-		address = me->address[0];
+	const char *address = member_public_address(me, self->settings->address);
 	if (!*self->settings->listen || strncmp(address, "tcp://", 6) != 0)
 		return fault_set(f, FAULT_CONFIG,
 				 "an invited node would be unable to connect to this node. Set "

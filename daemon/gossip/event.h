@@ -10,6 +10,7 @@ enum gossip_event_type {
 	 * GOSSIP_ON_MEMBERS and the GOSSIP_SET_* events are accepted. */
 	GOSSIP_ON_START,
 	GOSSIP_ON_TICK,    /* The time of GOSSIP_DO_WAKE has come. An extra tick is harmless. */
+	GOSSIP_ON_RESUME,  /* The machine has slept, which the monotonic clock does not show. */
 	GOSSIP_ON_LOG,     /* log, state: a change of the log has been committed */
 	GOSSIP_ON_MEMBERS, /* The registry has grown. */
 

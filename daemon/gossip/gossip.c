@@ -119,6 +119,15 @@ static void on_tick(struct gossip_node *n, const struct input *in)
 	fetch_tick(n->fetcher);
 }
 
+static void on_resume(struct gossip_node *n, const struct input *in)
+{
+	(void)in;
+	for (struct connection *c = connection_first(&n->ctx); c; c = c->next) {
+		if (connection_is_ready(c))
+			keepalive_challenge(&n->ctx, c);
+	}
+}
+
 static void handle_own_change(struct gossip_node *n)
 {
 	claims_accept_proofs(n->claims);
@@ -323,6 +332,7 @@ static const struct handler {
 } handlers[] = {
 	[GOSSIP_ON_START] = { on_start, NOT_STARTED },
 	[GOSSIP_ON_TICK] = { on_tick, STARTED },
+	[GOSSIP_ON_RESUME] = { on_resume, STARTED },
 	[GOSSIP_ON_LOG] = { on_log, KNOWN_LOG },
 	[GOSSIP_ON_MEMBERS] = { on_members, 0 },
 	[GOSSIP_ON_CONNECT] = { on_connect, STARTED },

@@ -170,6 +170,11 @@ void keepalive_challenge(struct context *ctx, struct connection *c)
 	c->keepalive->challenge_ms = ctx->now_ms + KEEPALIVE_CHALLENGE_MS;
 }
 
+bool keepalive_is_challenged(const struct connection *c)
+{
+	return c->keepalive->challenge_ms != 0;
+}
+
 int64_t keepalive_timeout_ms(const struct connection *c)
 {
 	const struct keepalive_peer *p = c->keepalive;

@@ -30,6 +30,7 @@ void keepalive_note_blockage(const struct context *ctx, struct connection *c);
 void keepalive_ping(struct context *ctx, struct connection *c);
 /* Pings a connection whose peer may have restarted, and closes it soon unless it replies. */
 void keepalive_challenge(struct context *ctx, struct connection *c);
+bool keepalive_is_challenged(const struct connection *c);
 
 /* Returns when a silent connection must be closed, and when it is pinged. Either may be NEVER. */
 int64_t keepalive_timeout_ms(const struct connection *c);

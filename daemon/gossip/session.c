@@ -84,10 +84,14 @@ void session_check_key(struct gossip_node *n, struct connection *c)
 	struct fault reason;
 	if (handshake_check_key(n->handshake, c, &reason) < 0) {
 		session_close(n, c, &reason);
-	} else if (was_unknown && c->state != CONNECTION_BOOTSTRAP) {
-		claims_count_report(n->claims, c);
-		handshake_resync(n->handshake, c);
+		return;
 	}
+	if (c->state != CONNECTION_ESTABLISHED)
+		return;
+	/* The peer may have sent its hello message before the member log listed it. */
+	claims_count_report(n->claims, c);
+	if (was_unknown)
+		handshake_resync(n->handshake, c);
 }
 
 static void limit_bootstraps(struct gossip_node *n)

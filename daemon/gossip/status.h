@@ -105,6 +105,7 @@ struct gossip_connection {
 	uint32_t id;
 	bool is_inbound;
 	bool is_ready;               /* The peer's hello message has been accepted. */
+	bool is_doubtful;            /* The connection may be dead, and a ping is testing it. */
 	const struct member *member; /* NULL if the registry lacks the peer's key */
 	int64_t opened_ms, alive_ms; /* alive_ms: the last message, or the last moving bytes */
 	unsigned level;              /* the peer's feature level */

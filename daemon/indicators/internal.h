@@ -32,9 +32,11 @@ struct indicators {
 	struct reporting *reporting; /* This is NULL unless reports are being written. */
 	unsigned next_month;         /* This month is reported next. It is 0 if none is due. */
 	bool has_moved_households;   /* Entries may have been emptied since the last reports. */
-	unsigned households_until;   /* The public pages have the households up to this month. */
-	unsigned households_asked;   /* Other hubs are being asked for this month. */
-	int64_t households_asked_ms;
+	struct {
+		unsigned until; /* The public pages have the households up to this month. */
+		unsigned asked; /* Other hubs are being asked for this month. */
+		int64_t asked_ms;
+	} households;
 	struct retirement *retirement;
 	struct revoked_reports revoked;
 };

@@ -295,7 +295,7 @@ static void on_tables(void *indicators, const struct hub_answer *told, unsigned 
 	}
 	if (!must_wait && kept_read(self, UINT16_MAX, &kept, &f) == 0
 	    && keep(self, &kept, last, &f) == 0 && is_compared)
-		self->households_until = last;
+		self->households.until = last;
 	if (*f.text)
 		log_line(LOG_NOTE, "%s", f.text);
 	households_clear(&kept);
@@ -317,26 +317,26 @@ void page_households_update(struct indicators *self)
 	const int64_t now_ms = clock_mono_ms();
 	struct households kept;
 	struct fault f = { 0 };
-	if (self->households_until >= last || runtime_is_stopping(self->runtime)
+	if (self->households.until >= last || runtime_is_stopping(self->runtime)
 	    || runtime_check_clock(self->runtime, &f) < 0)
 		return;
 	int rc = kept_read(self, UINT16_MAX, &kept, &f);
-	if (self->households_asked != last
-	    || (kept.until >= last && now_ms - self->households_asked_ms > ASK_AGAIN_MS)) {
-		self->households_asked = last;
-		self->households_asked_ms = now_ms;
+	if (self->households.asked != last
+	    || (kept.until >= last && now_ms - self->households.asked_ms > ASK_AGAIN_MS)) {
+		self->households.asked = last;
+		self->households.asked_ms = now_ms;
 	}
 	/* after its own count, a hub asks until it has compared the tables */
 	const bool has_counted = kept.until >= last && kept.count > 0;
 	const bool asks = has_other_hubs(self)
-			  && (has_counted || now_ms - self->households_asked_ms < PATIENCE_MS);
+			  && (has_counted || now_ms - self->households.asked_ms < PATIENCE_MS);
 	if (rc == 0 && (!asks || !kept.until))
 		rc = keep(self, &kept, last, &f);
 	if (rc == 0 && asks)
 		ask_hubs(self);
 	else if (rc == 0 && !has_other_hubs(self)
 		 && (kept.count > 0 || self->settings->role == TRAC__ROLE__WORKSHOP))
-		self->households_until = last;
+		self->households.until = last;
 	if (*f.text)
 		log_line(LOG_NOTE, "%s", f.text);
 	households_clear(&kept);

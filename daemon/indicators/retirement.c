@@ -148,18 +148,14 @@ static const struct member *find_workshop(const struct indicators *self, const c
 					  struct fault *f)
 {
 	const struct member *m = registry_by_name(self->registry, name ? name : "");
-	if (!keys_member_signer(self->keys))
-		fault_set(
-			f, FAULT_REFUSED,
-			"only the authority can change the members of %s. Run this command on the authority's node",
-			self->settings->network);
-	else if (!m)
+	if (replication_check_authority(self->replication, f) < 0
+	    || replication_check_member_log(self->replication, f) < 0)
+		return NULL;
+	if (!m)
 		fault_set(f, FAULT_ABSENT,
 			  "there is no member named \"%s\". Run trac members for the list",
 			  name ? name : "");
-	else if (replication_check_awaited(self->replication, f) == 0)
-		return m;
-	return NULL;
+	return m;
 }
 
 void answer_retire(struct indicators *self, const Trac__Request *request, struct buffer *b)

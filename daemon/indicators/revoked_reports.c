@@ -5,6 +5,7 @@
 
 #include "daemon/indicators/internal.h"
 #include "proto/wire/unpack.h"
+#include "store/log/branch.h"
 #include "store/log/entries.h"
 
 /* This leaves space in an entry for the boxes of 500 hubs. */
@@ -73,7 +74,8 @@ static bool collect(struct passing *p, struct txn *t, struct position *at)
 {
 	char origin[ORIGIN_MAX + 1];
 	struct log_id id;
-	if (log_author(p->indicators->registry, t, at->log) != p->workshop
+	const uint32_t first_branch = branch_is(t, at->log) ? branch_beside(t, at->log) : at->log;
+	if (log_author(p->indicators->registry, t, first_branch) != p->workshop
 	    || !log_origin(t, at->log, origin))
 		return false;
 	log_id_of(origin, &id);

@@ -68,6 +68,9 @@ extern const char *const watermark_name[WATERMARKS];
 
 /* --- ledger.c --- */
 
+/* Saves the numbers of the waiting events, before they change (store/home/held_numbers.h). */
+void ledger_save_held_numbers(struct ledger *self);
+
 /* Returns the number of a log and sets its size, or returns 0 on failure. Only the creation of a
  * missing log writes, because any write must commit the tail, which fails on a full disk. */
 uint32_t ledger_open_log(struct ledger *self, const char *origin, uint64_t *size, struct fault *f);

@@ -24,6 +24,7 @@
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/derived.h"
+#include "store/home/held_numbers.h"
 #include "store/home/saved.h"
 #include "store/log/entries.h"
 #include "store/private/people.h"
@@ -82,6 +83,28 @@ bool ledger_find_held(const struct ledger *self, const char *reference, uint64_t
 	return at >= self->own.size && *index < self->own.holding_size;
 }
 
+void ledger_save_held_numbers(struct ledger *self)
+{
+	const struct own_log *own = &self->own;
+	const struct member *m = registry_by_log(self->registry, &own->id);
+	struct buffer list = { .max = SIZE_MAX / 2 };
+	struct fault f = { 0 };
+	if (ledger_count_held(self) == 0)
+		return;
+	struct txn *t = txn_begin(self->store, false, &f);
+	for (uint64_t i = 0; t && i < own->holding_size; i++) {
+		Trac__Event *e = event_stored(t, (struct position){ own->holding_log, i });
+		if (e && e->id.len == EVENT_ID_SIZE)
+			held_numbers_add(&list, m ? m->epoch : 1, own->size + i, e->id.data);
+		unpack_free(e);
+	}
+	txn_abort(t);
+	if (!t || held_numbers_save(self->settings->home, &list, &f) < 0)
+		alert_incident(self->runtime, &f);
+	buffer_clear(&list);
+	self->own.numbered_size = own->holding_size;
+}
+
 int ledger_move_entries(struct ledger *self, uint32_t from, uint64_t first, uint32_t to,
 			struct fault *f)
 {
@@ -90,6 +113,9 @@ int ledger_move_entries(struct ledger *self, uint32_t from, uint64_t first, uint
 	ledger_settle(self);
 	if (runtime_is_stopping(self->runtime) || index_flush(self->index, f) < 0)
 		return -1;
+	if (from == self->own.holding_log)
+		ledger_save_held_numbers(self);
+	self->own.numbered_size = 0;
 	ledger_pause(self);
 	rc = aside_move(self->store, self->index, from, first, to, f);
 	ledger_close_derived(self);

@@ -60,10 +60,12 @@ struct own_log {
 	uint64_t size;        /* This counts the durable entries. */
 	uint32_t holding_log; /* In quarantine, new entries go to this log. Otherwise it is 0. */
 	uint64_t holding_size;
-	bool awaits_restore;  /* The node was restored, and its log has not come back yet. */
-	bool is_suspect;      /* The store may be an old copy, so the node is in quarantine. */
-	bool is_blocked;      /* A move of entries has failed, so nothing can be recorded. */
-	bool keeps_own_scope; /* The node keeps only the logs that concern it. */
+	uint64_t
+		numbered_size; /* the holding size when the numbers of its events were last saved */
+	bool awaits_restore;   /* The node was restored, and its log has not come back yet. */
+	bool is_suspect;       /* The store may be an old copy, so the node is in quarantine. */
+	bool is_blocked;       /* A move of entries has failed, so nothing can be recorded. */
+	bool keeps_own_scope;  /* The node keeps only the logs that concern it. */
 };
 
 /* Only the functions of the ledger change the result. */

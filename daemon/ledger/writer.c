@@ -126,10 +126,13 @@ void ledger_note_change(struct ledger *self, const struct log_id *log, uint32_t 
 
 static void follow_size(struct ledger *self, const struct change *c)
 {
-	if (c->number == self->own.number && c->end > self->own.size)
+	if (c->number == self->own.number && c->end > self->own.size) {
+		if (self->own.numbered_size != ledger_count_held(self))
+			ledger_save_held_numbers(self);
 		self->own.size = c->end;
-	else if (c->number == self->own.holding_log && c->end > self->own.holding_size)
+	} else if (c->number == self->own.holding_log && c->end > self->own.holding_size) {
 		self->own.holding_size = c->end;
+	}
 }
 
 static bool apply_members(struct ledger *self)

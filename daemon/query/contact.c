@@ -22,10 +22,12 @@ struct contact query_assess_contact(const struct queries *self)
 	unsigned servers = 0, others = 0, connections = 0;
 	struct contact contact = { .is_short = false };
 	struct gossip_connection l;
+	replication_check_sleep(self->replication);
 	for (unsigned i = 0; gossip_read_connection(replication_gossip(self->replication), i, &l);
 	     i++) {
-		connections += l.is_ready;
-		if (!l.is_ready || !is_server(l.member) || l.member == us)
+		const bool is_alive = l.is_ready && !l.is_doubtful && l.member;
+		connections += is_alive;
+		if (!is_alive || !is_server(l.member) || l.member == us)
 			continue;
 		if (is_server(us) || (first && first != l.member))
 			return contact;

@@ -137,7 +137,8 @@ static bool is_final(const struct intake *in, const struct checkpoint *c)
 }
 
 /* The author may have signed more of the chosen branch than the evidence shows. It is not known
- * which copy that branch continues, so both try; the first frame stops the wrong one. */
+ * which copy that branch continues, so both try; the first frame stops the wrong one. The
+ * first copy may be empty, if it was the own log of a restored node when the evidence came. */
 enum outcome forks_fetch_final(struct intake *in, const struct head *checkpoint, struct span note)
 {
 	const struct checkpoint *final = &checkpoint->c;
@@ -153,7 +154,7 @@ enum outcome forks_fetch_final(struct intake *in, const struct head *checkpoint,
 	}
 	for (unsigned i = 0; i < 2; i++) {
 		const uint64_t size = log_copy_size(&copy[i]);
-		if (size == 0 || size >= final->size
+		if ((size == 0 && i > 0) || size >= final->size
 		    || size != log_copy_read_size(&copy[i], HEAD_TARGET))
 			continue;
 		log_copy_set_target(&copy[i], final, note);

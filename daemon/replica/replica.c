@@ -137,11 +137,11 @@ static bool receive(const struct replica *r, const struct gossip_effect *effect,
 	const enum outcome outcome = handle(&in);
 	if (outcome == OUTCOME_CONFLICT && in.conflict_size > 0)
 		r->host->report(r->context,
-				&(struct gossip_event){
-					.type = GOSSIP_ON_FORK,
-					.connection = effect->connection,
-					.log = effect->log,
-					.prefix = { in.conflict_size, in.other_size } });
+				&(struct gossip_event){ .type = GOSSIP_ON_FORK,
+							.connection = effect->connection,
+							.log = effect->log,
+							.prefix = { .size = in.conflict_size,
+								    .tree_size = in.other_size } });
 	report_outcome(&in, outcome);
 	return outcome == OUTCOME_ACCEPTED;
 }

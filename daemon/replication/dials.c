@@ -84,11 +84,19 @@ static void check_address(struct replication *self)
 		alert_clear(self->runtime, TOPIC_ADDRESS);
 		return;
 	}
-	fault_set(&f, FAULT_CONFIG,
-		  "tracd.conf gives this node's address as %s, but the member "
-		  "log lists %s. If the node has moved, ask the authority to run: trac member move "
-		  "%s %s",
-		  own, *known ? known : FAULT_WORDS("no address"), m->name, own);
+	if (member_public_address(m, own) != own)
+		fault_set(&f, FAULT_CONFIG,
+			  "the authority has moved this node to %s, but tracd.conf still gives %s. "
+			  "If the new address is wrong, ask the authority to correct it. Otherwise "
+			  "run: sudo trac config set address %s",
+			  known, own, known);
+	else
+		fault_set(
+			&f, FAULT_CONFIG,
+			"tracd.conf gives this node's address as %s, but the member "
+			"log lists %s. If the node has moved, ask the authority to run: trac member move "
+			"%s %s",
+			own, *known ? known : FAULT_WORDS("no address"), m->name, own);
 	alert_warn(self->runtime, TOPIC_ADDRESS, &f);
 }
 

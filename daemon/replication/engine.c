@@ -12,6 +12,8 @@
 
 /* Queued results: at most one for each effect of a step, and a few from outside. */
 #define QUEUE_MAX 4096
+/* Peers close a silent connection after 45 s at the earliest. */
+#define SLEEP_MS 45000
 
 struct engine {
 	struct gossip_effects effects;
@@ -20,6 +22,7 @@ struct engine {
 	unsigned first, count;
 	bool stepping;
 	struct job wake;
+	int64_t clock_offset_ms; /* the wall clock minus the monotonic one, at the last check */
 };
 
 static void on_wake(void *ctx);
@@ -30,6 +33,7 @@ int engine_create(struct replication *self, struct fault *f)
 	if (!self->engine)
 		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
 	job_init(&self->engine->wake, self->runtime, "wake the state machine", on_wake, self);
+	self->engine->clock_offset_ms = clock_wall_ms() - clock_mono_ms();
 	return 0;
 }
 
@@ -117,8 +121,18 @@ void engine_report(struct replication *self, const struct gossip_event *ev)
 	e->stepping = false;
 }
 
+void replication_check_sleep(struct replication *self)
+{
+	const int64_t offset_ms = clock_wall_ms() - clock_mono_ms();
+	const bool has_slept = offset_ms - self->engine->clock_offset_ms >= SLEEP_MS;
+	self->engine->clock_offset_ms = offset_ms;
+	if (has_slept)
+		engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_RESUME });
+}
+
 static void on_wake(void *ctx)
 {
+	replication_check_sleep(ctx);
 	engine_report(ctx, &(struct gossip_event){ .type = GOSSIP_ON_TICK });
 }
 
@@ -190,7 +204,7 @@ int replication_create_gossip(struct replication *self, struct fault *f)
 		.peers = { key, s->peer_count },
 		.hubs_to_dial = s->hubs_to_dial,
 		.starts_in_quarantine = self->own->is_suspect,
-		.doubts_member_log = membership_is_in_doubt(self),
+		.doubts_member_log = membership_may_be_outdated(self),
 		.own_watermark = watermark_own_size(self->ledger),
 		.members_watermark = watermark_members_size(self->ledger),
 		.is_authority = keys_member_signer(self->keys) != NULL,

@@ -196,7 +196,7 @@ int membership_open(struct replication *self, struct fault *f);
  * stops with an alert at a statement that this version does not understand. */
 bool membership_follow(struct replication *self);
 /* Returns true if the authority has added no statement since its last quarantine. */
-bool membership_is_in_doubt(const struct replication *self);
+bool membership_may_be_outdated(const struct replication *self);
 
 /* --- questions.c --- */
 

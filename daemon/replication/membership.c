@@ -283,7 +283,7 @@ static int check_rotation(struct replication *self, const Trac__Rotate *rotate, 
 			 (unsigned long long)known);
 }
 
-bool membership_is_in_doubt(const struct replication *self)
+bool membership_may_be_outdated(const struct replication *self)
 {
 	struct fault ignored;
 	struct txn *t = txn_begin(self->store, false, &ignored);
@@ -349,9 +349,8 @@ static int append(struct replication *self, struct span statement, struct fault 
 	return rc;
 }
 
-int replication_add_statement(struct replication *self, struct span statement, struct fault *f)
+int replication_check_authority(const struct replication *self, struct fault *f)
 {
-	struct fault late = { 0 };
 	if (ledger_is_standalone(self->ledger))
 		return fault_set(f, FAULT_REFUSED,
 				 "a standalone workshop has no members. To found "
@@ -370,7 +369,13 @@ int replication_add_statement(struct replication *self, struct span statement, s
 				 "log may be incomplete, so a change could "
 				 "conflict with one that was already published. "
 				 "Run trac recover");
-	if (replication_check_awaited(self, f) < 0)
+	return replication_check_awaited(self, f);
+}
+
+int replication_add_statement(struct replication *self, struct span statement, struct fault *f)
+{
+	struct fault late = { 0 };
+	if (replication_check_authority(self, f) < 0)
 		return -1;
 	ledger_settle(self->ledger);
 	if (append(self, statement, f) < 0) {

@@ -33,8 +33,9 @@ static int open_parts(struct replication *self, struct fault *f)
 	return watermark_check_store(self->ledger, self->founded, rekey_is_misnamed(self), f);
 }
 
-static void check_identity(void *ctx)
+static void maintain(void *ctx)
 {
+	replication_check_sleep(ctx);
 	replication_reopen_if_renamed(ctx);
 }
 
@@ -58,7 +59,7 @@ struct replication *replication_create(const struct replication_dependencies *d,
 		replication_destroy(self);
 		return NULL;
 	}
-	runtime_set_maintenance(self->runtime, MAINTAIN_IDENTITY, check_identity, self);
+	runtime_set_maintenance(self->runtime, MAINTAIN_IDENTITY, maintain, self);
 	return self;
 }
 

@@ -105,6 +105,8 @@ struct dials {
 };
 
 struct dials *replication_dials(const struct replication *self);
+/* Tests all connections if the wall clock has jumped ahead, as it does after a machine's sleep. */
+void replication_check_sleep(struct replication *self);
 /* Returns why an address is not connected. */
 enum why replication_explain_dial(const struct replication *self, const struct dial *d);
 /* Writes why the node has no connection. Returns false if it only waits for others to connect. */
@@ -224,6 +226,8 @@ void replication_release_answers(struct replication *self, const void *ctx);
 /* Checks, signs and applies a statement. Only the authority may, and never from a step of the
  * core. */
 int replication_add_statement(struct replication *self, struct span statement, struct fault *f);
+/* Fails unless this node is an authority whose member log is known to be complete. */
+int replication_check_authority(const struct replication *self, struct fault *f);
 /* Fails if the member log is forked. */
 int replication_check_member_log(const struct replication *self, struct fault *f);
 /* Fails, and names the members, while a restored authority awaits their copies of the member

@@ -31,9 +31,10 @@ struct report_keys {
 	unsigned count, room;
 };
 
+/* The result is empty if the event is no report. */
 static struct span sheet_of(const Trac__Event *e)
 {
-	const Trac__HandOvers *report = e && e->id.len == EVENT_ID_SIZE ? e->hand_overs : NULL;
+	const Trac__HandOvers *report = e->hand_overs;
 	return report ? (struct span){ report->sheet.data, report->sheet.len } : (struct span){ 0 };
 }
 
@@ -41,7 +42,8 @@ bool replication_write_report_key(const struct replication *self, const struct l
 				  uint64_t index, const Trac__Event *e, struct buffer *out)
 {
 	uint8_t key[LOCK_KEY_SIZE];
-	if (sheet_of(e).size == 0 || !segment_find_key(self, sheet_of(e), key))
+	if (e->id.len != EVENT_ID_SIZE || sheet_of(e).size == 0
+	    || !segment_find_key(self, sheet_of(e), key))
 		return false;
 	write_bytes(out, log, sizeof *log);
 	write_u64(out, index);
@@ -58,7 +60,9 @@ static int open_sheet(const struct replication *self, const Trac__Event *e, stru
 	if (sheet_of(e).size == 0)
 		return -1;
 	int rc = segment_open(self, sheet_of(e), body);
-	for (unsigned i = 0; rc < 0 && keys && i < keys->count; i++) {
+	if (!keys || e->id.len != EVENT_ID_SIZE)
+		return rc;
+	for (unsigned i = 0; rc < 0 && i < keys->count; i++) {
 		if (memcmp(keys->item[i].report, e->id.data, EVENT_ID_SIZE) == 0)
 			rc = segment_open_with(keys->item[i].key, sheet_of(e), body);
 	}
@@ -103,12 +107,16 @@ static bool add_key(struct replication *self, struct txn *t, struct reader *r)
 	const uint8_t *log = read_bytes(r, sizeof(struct log_id));
 	const uint64_t index = read_u64(r);
 	const uint8_t *key = read_bytes(r, sizeof(struct report_key));
+	const struct closed_log *closed;
 	struct log_id id;
 	if (r->failed)
 		return false;
 	memcpy(&id, log, sizeof id);
 	Trac__Event *report = find_report(self, t, &id, index);
-	const bool is_stored = report != NULL, is_needed = open_sheet(self, report, &body) < 0;
+	/* The second branch of a forked log has no author here, and may be stored under either
+	 * id. */
+	const bool is_stored = report || !registry_author(self->registry, &id, &closed);
+	const bool is_needed = !report || open_sheet(self, report, &body) < 0;
 	unpack_free(report);
 	buffer_clear(&body);
 	if (!is_needed || keys->count == KEYS_MAX

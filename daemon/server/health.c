@@ -28,6 +28,11 @@
 #define AUTHORITY_AWAY_DAYS 30
 /* The modification time of this file is the last day on which the authority was connected. */
 #define AUTHORITY_REACHED "last-authority"
+/* A workshop may close for two weeks, and a server be repaired in that time. */
+#define SERVER_AWAY_DAYS 14
+/* The same kind of file, for any server. */
+#define SERVER_REACHED "last-server"
+#define CONNECTED_MS 60000
 /* After a start, networks and links need a while. */
 #define SETTLED_MS (10 * 60000)
 /* Somebody sits before a node that knows nobody yet. */
@@ -87,11 +92,11 @@ static const struct member *find_dialled_authority(const struct server *self)
 	return NULL;
 }
 
-static void note_authority_reached(const struct server *self, int64_t at_ms)
+static void note_reached(const struct server *self, const char *name, int64_t at_ms)
 {
 	const struct timespec times[2] = { { .tv_sec = at_ms / 1000 }, { .tv_sec = at_ms / 1000 } };
 	char path[sizeof self->settings->home + 32];
-	snprintf(path, sizeof path, "%s/" AUTHORITY_REACHED, self->settings->home);
+	snprintf(path, sizeof path, "%s/%s", self->settings->home, name);
 	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0640);
 	if (fd < 0)
 		return;
@@ -99,21 +104,59 @@ static void note_authority_reached(const struct server *self, int64_t at_ms)
 	close(fd);
 }
 
-/* Without a plausible note, the absence is counted from now. */
+/* Returns the time since the last contact, which is `reached_ms` or the time of a file. Without a
+ * plausible time, the absence is counted from now. */
+static int64_t measure_absence(const struct server *self, const char *file, int64_t reached_ms)
+{
+	const int64_t noted_ms = written_ms(self, file), now_ms = clock_wall_ms();
+	reached_ms = later(reached_ms, noted_ms);
+	if (!reached_ms || reached_ms > now_ms)
+		reached_ms = now_ms;
+	if (reached_ms < noted_ms || reached_ms - noted_ms > DAY_MS)
+		note_reached(self, file, reached_ms);
+	return now_ms - reached_ms;
+}
+
+void health_note_server(struct server *self)
+{
+	measure_absence(self, SERVER_REACHED, clock_wall_ms());
+}
+
+/* A peer workshop cannot replace the servers, which alone count the events and answer others. */
+static int check_servers(struct server *self, struct fault *f)
+{
+	int64_t reached_ms = 0;
+	if (self->settings->role != TRAC__ROLE__WORKSHOP || ledger_is_standalone(self->ledger)
+	    || !ledger_is_admitted(self->ledger))
+		return 0;
+	for (unsigned i = 0; i < registry_count(self->registry); i++) {
+		const struct member *m = registry_member(self->registry, i);
+		if (m->role != TRAC__ROLE__WORKSHOP && member_may_link(m))
+			reached_ms = later(reached_ms,
+					   later(replication_last_connected_ms(self->replication,
+									       m->link_key),
+						 record_last_cosigned_ms(self->record, m)));
+	}
+	const int64_t days = measure_absence(self, SERVER_REACHED, reached_ms) / DAY_MS;
+	if (days < SERVER_AWAY_DAYS
+	    || clock_wall_ms() - runtime_started_ms(self->runtime) < CONNECTED_MS)
+		return 0;
+	return fault_set(
+		f, FAULT_UNAVAILABLE,
+		"no server of the network was reached for %lld days, so recent events may be known "
+		"only here and at peer workshops. Run trac peers to see why",
+		(long long)days);
+}
+
 static int check_authority(struct server *self, bool is_new, struct fault *f)
 {
 	const struct member *authority = find_dialled_authority(self);
 	if (!authority)
 		return 0;
-	const int64_t noted_ms = written_ms(self, AUTHORITY_REACHED);
-	int64_t reached_ms = replication_last_connected_ms(self->replication, authority->link_key);
-	const int64_t now_ms = clock_wall_ms();
-	reached_ms = later(reached_ms, noted_ms);
-	if (!reached_ms || reached_ms > now_ms)
-		reached_ms = now_ms;
-	if (reached_ms < noted_ms || reached_ms - noted_ms > DAY_MS)
-		note_authority_reached(self, reached_ms);
-	if (is_new || now_ms - reached_ms <= AUTHORITY_AWAY_DAYS * DAY_MS)
+	const int64_t reached_ms = replication_last_connected_ms(self->replication,
+								 authority->link_key);
+	if (measure_absence(self, AUTHORITY_REACHED, reached_ms) <= AUTHORITY_AWAY_DAYS * DAY_MS
+	    || is_new)
 		return 0;
 	return fault_set(f, FAULT_UNAVAILABLE,
 			 "the authority (%s) was not reached for more than %d days. No member can "
@@ -160,7 +203,7 @@ static int check_hubs(struct server *self, struct fault *f)
 			snprintf(gone + used, sizeof gone - used, "%s%s", used ? ", " : "",
 				 hub[i]->name);
 	}
-	const int rc = check_authority(self, is_new, f);
+	const int rc = check_servers(self, f) < 0 ? -1 : check_authority(self, is_new, f);
 	return !*gone ? rc
 		      : fault_set(f, FAULT_UNAVAILABLE,
 				  "these hubs were not reached for a week or longer: %s", gone);

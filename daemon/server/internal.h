@@ -138,5 +138,7 @@ int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held);
 
 /* The part of it that is cheap enough to precede each status. */
 void health_check_damage(struct server *self);
+/* Records that a server has answered, by a USB drive. */
+void health_note_server(struct server *self);
 
 #endif

@@ -515,7 +515,7 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 		entries += log == ledger_member_log(self->ledger) || branch_is(t, log)
 				   ? 0
 				   : log_size(t, log);
-		forked += fork_level(t, log) > 0 && !find_end(self->registry, t, log);
+		forked += fork_level(t, log) > 0;
 	}
 	if (t) {
 		gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
@@ -548,8 +548,7 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 	      "Recorded entries that wait for the end of the "
 	      "quarantine.",
 	      ledger_count_held(self->ledger));
-	gauge(b, "tracd_forked_logs",
-	      "Forked logs (signed in two histories) that no epoch has closed.", forked);
+	gauge(b, "tracd_forked_logs", "Logs known to be forked (signed in two histories).", forked);
 	gauge(b, "tracd_few_hubs_logs", "Logs cosigned by fewer hubs than witness_policy requires.",
 	      replication_count_undersigned(self->replication));
 	gauge(b, "tracd_index_tail", "Entries that wait to be indexed.",

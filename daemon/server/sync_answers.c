@@ -112,6 +112,8 @@ static void sync_begin(struct server *self, const Trac__SyncRequest *q, struct b
 		reply_refusal(&f, b);
 		return;
 	}
+	if (drive != 0)
+		health_note_server(self);
 	published = gossip_signed_size(replication_gossip(self->replication));
 	usb_name_file(self->usb, name);
 	body.name = name;

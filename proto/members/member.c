@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/hashtable.h"
 #include "proto/ident/ident.h"
 
 static const char lower[] = "abcdefghijklmnopqrstuvwxyz0123456789";
@@ -142,6 +143,18 @@ int member_text(char *to, size_t room, const char *text, const char *what, struc
 	if (length > 0)
 		memcpy(to, text, length);
 	return 0;
+}
+
+const char *member_public_address(const struct member *m, const char *configured)
+{
+	bool is_replaced = !*configured;
+	if (!m || m->address_count == 0)
+		return configured;
+	for (size_t i = 0; i < sizeof m->former_address / sizeof *m->former_address; i++)
+		is_replaced |= m->former_address[i] == hash_text(configured);
+	for (unsigned i = 0; i < m->address_count; i++)
+		is_replaced &= strcmp(m->address[i], configured) != 0;
+	return is_replaced ? m->address[0] : configured;
 }
 
 bool member_is_named(const struct member *m, const char *recipient)

@@ -29,6 +29,7 @@ struct member {
 	uint8_t cosign_key[KEY_SIZE];       /* see member_cosigner(); zero when it has none */
 	unsigned address_count;
 	char address[MEMBER_ADDRESSES_MAX][ADDRESS_MAX + 1];
+	uint64_t former_address[4];         /* hash_text() of the latest replaced addresses */
 	char structure[TEXT_MAX + 1];
 	char commune[COMMUNE_SIZE + 1];
 	char title[TITLE_MAX + 1];
@@ -146,6 +147,9 @@ const struct member *registry_cosigner(const struct registry *r, unsigned i);
 
 /* False for revoked members, which may not link. */
 bool member_may_link(const struct member *m);
+/* Returns the address to give to other nodes: `configured`, unless it is empty or the authority has
+ * replaced it. The member may be NULL. */
+const char *member_public_address(const struct member *m, const char *configured);
 /* True if it has an earlier link key that may still link. */
 bool member_had_link_key(const struct member *m);
 /* True if this hub may request the admission of a workshop in this commune. */

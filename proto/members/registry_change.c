@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/base/hashtable.h"
 #include "proto/members/member.h"
 #include "proto/wire/reason.h"
 #include "proto/wire/unpack.h"
@@ -123,6 +124,11 @@ static int from_move(const struct registry *r, const Trac__Statement *s,
 	if (!member_may_link(c->target))
 		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its address cannot be "
 				 "changed", c->target->name);
+	uint64_t *former = c->member.former_address;
+	for (unsigned i = c->target->address_count; i-- > 0;) {
+		memmove(former + 1, former, sizeof c->member.former_address - sizeof *former);
+		former[0] = hash_text(c->target->address[i]);
+	}
 	return member_addresses(&c->member, s->move->n_address, s->move->address, f);
 }
 

@@ -93,7 +93,7 @@ static void a_claim_names_its_member(void **state)
 	log_is(b, 1, 0, 0, 9, 9);
 	expect(b, GOSSIP_SIGN_NO, GOSSIP_LOG_INCOMPLETE, "m5");
 	step(b, (struct gossip_event){ GOSSIP_ON_UNUSED, .log = log_of(1),
-				       .unused = { GOSSIP_UNUSED_CONFLICT } });
+				       .unused = { .cause = GOSSIP_UNUSED_CONFLICT } });
 	expect(b, GOSSIP_SIGN_NO, GOSSIP_LOG_FORKED, "m0");
 	lone_end(b);
 }
@@ -140,8 +140,9 @@ static struct lone *begin_restored_authority(void)
 						       .is_authority = true,
 						       .doubts_member_log = true },
 			       "");
-	step(b, (struct gossip_event){ GOSSIP_ON_LOG, .log = *registry_log(b->registry),
-				       .state = { 6, 6, 6, 6 } });
+	step(b,
+	     (struct gossip_event){ GOSSIP_ON_LOG, .log = *registry_log(b->registry),
+				    .state = { .held = 6, .proved = 6, .target = 6, .seen = 6 } });
 	return b;
 }
 

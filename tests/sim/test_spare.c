@@ -440,7 +440,7 @@ static bool run(uint64_t seed, bool loud)
 }
 
 /* `make sim-long` runs thousands. */
-#define SEEDS 150
+#define SEEDS 300
 
 int main(int argc, char **argv)
 {

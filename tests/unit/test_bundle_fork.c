@@ -375,7 +375,8 @@ static void assert_counted(struct net *t, unsigned ours, unsigned other)
 	for (unsigned i = 0; i < b.count; i++) {
 		const struct proved_entry *e = &b.entry[i];
 
-		assert_int_equal(e->contested, e->branch || e->index >= 4);
+		assert_int_equal(e->is_forked, e->branch || e->index >= 4);
+		assert_int_equal(e->contested, e->is_forked && !e->closed);
 		if (e->proof != LINE_PENDING)
 			assert_int_equal(e->counts, e->branch ? e->index >= 4 && e->index < other :
 					 e->index < ours);

@@ -23,6 +23,7 @@ struct correction_request {
 	const struct fields
 		*changes; /* the fields of an edit, with the names that the user typed */
 	bool only_events; /* The target is never a device. */
+	bool is_current;  /* The reference comes from a lookup of this moment. */
 	bool merges;      /* A new serial number may be that of another device. */
 	bool is_dry_run, is_strict;
 	bool no_names; /* No text is a name. Copies ignore this, as they have older texts. */

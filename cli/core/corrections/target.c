@@ -46,6 +46,8 @@ int target_find(struct target *t, const struct correction_request *q, struct fau
 	const bool is_reference = t->query.view.count && view_is_of_event(&t->query.view);
 	if (t->query.view.count && !is_reference && !q->only_events)
 		return 0;
+	if (is_reference && !q->is_current && stale_reference_check(&t->batch, q->target, f) < 0)
+		return -1;
 	if (is_reference)
 		snprintf(t->reference, sizeof t->reference, "%s", q->target);
 	else if (!is_id)

@@ -253,6 +253,8 @@ static int find(struct target *t, const struct correction_request *q, struct cor
 		struct fault *f)
 {
 	if (q->target && is_range(&t->batch, q->target)) {
+		if (stale_reference_check(&t->batch, q->target, f) < 0)
+			return -1;
 		snprintf(r->action, sizeof r->action, "%s", q->target);
 		snprintf(r->subject, sizeof r->subject, "%s", q->target);
 		uint64_t first = strtoull(strrchr(q->target, '/') + 1, NULL, 10);

@@ -92,7 +92,8 @@ static int resolve_citation(struct batch *b, const char *field, const char *text
 	uint8_t id[EVENT_ID_SIZE];
 	bool is_found = hex_read(id, sizeof id, text) == 0 || find_own_id(b, text, id);
 	if (!is_found && strchr(text, '/')) {
-		if (given_id_of_reference(b, field, text, id, f) < 0)
+		if (stale_reference_check(b, text, f) < 0
+		    || given_id_of_reference(b, field, text, id, f) < 0)
 			return -1;
 		is_found = true;
 	}

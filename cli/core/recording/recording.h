@@ -261,6 +261,9 @@ int given_id_validate(struct fields *l, struct fault *f);
  * is none, or -1. */
 int given_id_find(struct batch *b, const char *text, char reference[REFERENCE_MAX],
 		  struct fault *f);
+/* Fails if the text is a reference to this node's log, or a range, with a number that was given to
+ * another event during a quarantine. */
+int stale_reference_check(struct batch *b, const char *text, struct fault *f);
 /* Appends the indexes, as uint64_t, of those ids that are recorded. There are at most
  * BATCH_EVENTS. */
 int recording_find_indexes(struct client *client, struct span events, struct buffer *indexes,

@@ -73,7 +73,8 @@ json_t *view_event_json(const struct view *v, const struct life_line *line)
 			 "agreement", json_text(e->agreement), "body", body ? body : json_null(),
 			 "attachments", attachments_json(e),
 			 "proof", proof_word(p->proof), "tree_size", (json_int_t)p->tree_size,
-			 "contested", (int)p->contested, "branch", (int)p->branch,
+			 "contested", (int)(p->contested || entry_is_discarded(p)),
+			 "branch", (int)p->branch,
 			 "counted", p->counts && !(line->notes & NOTE_NOT_KEEPER),
 			 "notes", notes_json(line->notes),
 			 "state", life_state_name(line->state), "cycle", (int)line->cycle);

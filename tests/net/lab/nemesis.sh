@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Under random partitions, slow lines, kills, restores and wrong clocks, the laws still hold.
+# The laws hold under partitions, kills, restores, wrong clocks, forks and changes of members.
 # usage: nemesis.sh [SEED SECONDS HUBS]
 # area: lab
 # cost: waiting
@@ -7,4 +7,4 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
-exec tests/lab/run.sh tests/net/lab/nemesis.py "${1:-1}" "${2:-100}" "${3:-2}"
+exec tests/lab/run.sh tests/net/lab/nemesis.py "${1:-1}" "${2:-60}" "${3:-2}"

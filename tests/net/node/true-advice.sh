@@ -33,21 +33,24 @@ assert_json "$(check member '.todo | test("member request")')" doctor beta
 stop beta
 start beta
 
-say "a restored authority says that it refuses its members, and how to end that"
+say "a restored authority says that it lacks its members, and how they come back"
+key=$(field alpha link_key)
 stop authority
+stop alpha
 rm -r "$WORK/authority" "$WORK/authority.fence"
-says 'will refuse connections until it has that list' \
+says 'list of members was not restored' \
 	trac authority restore --keys "$WORK/stick/keys.sealed" --passphrase-file "$WORK/words"
 start authority
-wait_for 30 "the alert" json_matches "$(check links '.says | test("refuses")')" doctor authority
-assert_json "$(check links '.todo | test("--from KEY")')" doctor authority
+wait_for 30 "the alert" json_matches "$(check links '.says | test("brings it back")')" doctor authority
+assert_json "$(check links '.todo | test("join LINE")')" doctor authority
 says 'has lost its list of members' trac authority recover
 exits 0 trac authority status
 if grep -q 'next member' "$WORK/out"; then fail "status promises that a member will connect"; fi
 refused 64 'link key' trac authority recover --from 1234
-refused 77 'cannot use --from' trac alpha recover --from "$(field alpha link_key)"
+refused 77 'cannot use --from' trac beta recover --from "$key"
 
-exits 0 trac authority recover --from "$(field alpha link_key)"
+exits 0 trac authority recover --from "$key"
+start alpha
 wait_for 60 "the events are back" shows authority 5CG8123ABC received
 wait_for 60 "the quarantine ends" json_matches '.quarantine | not' trac authority recover --json
 trac beta member request -o "$WORK/request" >/dev/null

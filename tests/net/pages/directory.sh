@@ -105,6 +105,6 @@ label_has alpha "$site/d/" || fail "the address is lost"
 assert_json '.code == "TRAC:5CG8123ABC"' trac alpha label 5CG8123ABC --json
 
 say "a revoked workshop leaves the directory"
-exits 0 trac authority member revoke tarn --reason retired
+exits 0 trac authority member revoke tarn --reason retired --from 0
 wait_for 30 "the workshop is gone" omits 'Atelier Tarn'
 check_all

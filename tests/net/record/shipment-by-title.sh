@@ -28,7 +28,7 @@ for i in 1 2 3; do wait_for 30 "beta expects shipment $i" is_sent_to "5CG7SENT0$
 
 say "a title of two members is refused, until one of them is revoked"
 refused 65 'albi-1 and albi-2' send 5CG7SENT04 "Atelier d'Albi"
-trac authority member revoke albi-1 --reason retired >/dev/null
+trac authority member revoke albi-1 --reason retired --from 0 >/dev/null
 joined alpha
 send 5CG7SENT04 "Atelier d'Albi"
 wait_for 30 "the shipment goes to albi-2" is_sent_to 5CG7SENT04 albi-2

@@ -59,7 +59,7 @@ cp -a "$WORK/alpha" "$WORK/spare"
 rm "$WORK/spare/tracd.sock"
 start spare
 wait_for 20 "the second is told" warned spare 'paused: .* sees this node connected twice'
-wait_for 20 "the first is told" warned alpha 'connected twice: .* a newer connection'
+wait_for 20 "the first is told" warned alpha 'connected twice: .* a second connection'
 record spare SERIAL0005
 record alpha SERIAL0006
 wait_for 20 "the first goes on" field_is authority entries 5
@@ -75,7 +75,7 @@ say "the first comes back, older than what was signed under its name"
 start alpha
 record alpha SERIAL0007
 wait_for 20 "it is the second now" warned alpha 'paused: .* sees this node connected twice'
-wait_for 20 "the other is told" warned spare 'connected twice: .* a newer connection'
+wait_for 20 "the other is told" warned spare 'connected twice: .* a second connection'
 stop spare
 wait_for 60 "it takes over again" field_is authority entries 7
 shows alpha SERIAL0005 || fail "the first does not hold what the copy signed"
@@ -91,7 +91,7 @@ rm -rf "$WORK/spare" "$WORK/spare.fence"
 cp -a "$WORK/alpha" "$WORK/spare"
 rm "$WORK/spare/tracd.sock"
 start spare
-wait_for 20 "the first is told again" warned alpha 'connected twice: .* a newer connection'
+wait_for 20 "the first is told again" warned alpha 'connected twice: .* a second connection'
 stop spare
 wait_for 20 "the warning is taken back" alone
 if told authority 'fork:'; then fail "somebody forked"; fi

@@ -278,7 +278,8 @@ wait_for 60 "what was recorded meanwhile is proved" json_has lyon SERIAL0006 '"p
 for node in lille lyon authority beta gamma alpha; do
 	[ "$(trac "$node" evidence --json | grep -c '"log"')" = 1 ] ||
 		fail "$node accuses another log: $(trac "$node" evidence)"
-	for serial in SERIAL0003 SERIAL0004 SERIAL0005; do
+	wait_for 20 "$node ends the doubt" json_has "$node" SERIAL0003 '"contested":false'
+	for serial in SERIAL0004 SERIAL0005; do
 		wait_for 20 "$node shows $serial" json_has "$node" $serial '"contested":true'
 	done
 done
@@ -296,16 +297,13 @@ for node in lille lyon authority beta gamma alpha; do
 	done
 done
 for node in lille lyon; do
-	trac "$node" show --detail SERIAL0003 | grep 'This event still counts' >/dev/null ||
-		fail "$node does not say that it counts"
-	trac "$node" show --detail SERIAL0004 | grep 'IN DOUBT, not counted' >/dev/null ||
-		fail "$node does not say that it does not"
-	trac "$node" show SERIAL0003 --proof "$WORK/$node.closed" >/dev/null
-	refused 'of a forked log' "$WORK/$node.closed"
-	"$BIN/trac" verify --detail --authority "$VKEY" "$WORK/$node.closed" >"$WORK/said" \
-		2>/dev/null || true
-	grep 'in doubt, but counted: .* alpha .* include 1 of the' "$WORK/said" >/dev/null ||
-		fail "the bundle of $node says otherwise: $(cat "$WORK/said")"
+	says 'not in the version of the log' trac "$node" show --detail SERIAL0004
+	for serial in SERIAL0003 SERIAL0004; do
+		trac "$node" show $serial --proof "$WORK/$node.$serial" >/dev/null
+		exits 0 "$BIN/trac" verify --detail --authority "$VKEY" "$WORK/$node.$serial"
+	done
+	grep -q 'discarded entries: .* alpha' "$WORK/out" ||
+		fail "the bundle of $node says otherwise: $(cat "$WORK/out")"
 done
 
 say "evidence that rots stops the figures of that node, and nothing else"

@@ -114,7 +114,7 @@ assert_json '[.devices[0].events[] | select(.contested) | .counted] == [false, f
 says "precaution" trac metz show --detail 5CG8LAG003
 printf '%s\n' 5CG8LAG003 5CG8LAG004 >"$WORK/list"
 assert_json '.devices == 2 and .erased == 1' \
-	trac lille proof --devices "$WORK/list" --out "$WORK/disputed" --json
+	trac lille proof --devices "$WORK/list" --out "$WORK/disputed" --pending --json
 start clone
 wait_for 60 "the stock of the other copy has the failure" json_matches \
 	'any(.devices[]; .device == "5CG8LAG003" and .data == "failed")' trac clone stock --json

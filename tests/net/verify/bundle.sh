@@ -173,10 +173,10 @@ wait_for 60 "the authority holds both" closed authority
 bundle lille lille.bundle
 bundle authority authority.bundle
 for name in lille authority; do
-	is 2 "$WORK/$name.bundle"
-	# entries of the history that the member log did not choose are orphans,
+	is 2 "$WORK/$name.bundle" # for the void entry of beta
+	# entries of the history that the member log did not choose are discarded,
 	# common ones are not
-	said 'orphan entries: the log alpha has been closed.* old log (2)'
+	said 'discarded entries: the log of alpha .* in it: 2'
 	said 'alpha/0  *proved'
 	said 'alpha/2  *proved'
 done

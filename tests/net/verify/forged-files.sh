@@ -73,7 +73,7 @@ attested '.state == "none"' "$WORK/forged"
 
 say "a certificate that a revoked member has signed"
 stop alpha
-trac authority member revoke alpha --reason retired >/dev/null
+trac authority member revoke alpha --reason misbehaved >/dev/null
 exits 0 trac authority show 5CG8ATT001 --proof "$WORK/revoked.bundle"
 # A node that knows of its revocation would not sign.
 stop authority
