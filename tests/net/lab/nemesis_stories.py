@@ -110,7 +110,8 @@ class Stories:
         reconnect = self.faults.isolate(authority, mont)
         mont.start()
         authority.restore()
-        yield from until(lambda: not authority.status('quarantine'), 'the quarantine ends')
+        # The quarantine lasts if the authority has entries that only the hubs can return.
+        yield from within(20, lambda: not authority.status('quarantine'))
         examine('innocent', move_authority().returncode, 'an outdated member log is extended')
         reconnect()
         is_back = yield from within(120, lambda: authority.status('members_size') >= size)
