@@ -32,7 +32,7 @@ say "a typing error: a script is warned, and nobody is cut off"
 trac authority member move lille "127.0.0.1:$wrong" 2>"$WORK/err" </dev/null
 grep -q "Cannot connect to tcp://127.0.0.1:$wrong" "$WORK/err" || fail "no warning: $(cat "$WORK/err")"
 wait_for 20 "alpha has heard" knows_all alpha
-told() { grep -q 'the authority has moved this node to tcp://127.0.0.1:' <(trac lille status --json); }
+told() { grep -q 'has moved this node to tcp://127.0.0.1:' <(trac lille status --json); }
 wait_for 20 "lille is told that others look elsewhere" told
 stop alpha
 start alpha
