@@ -10,8 +10,8 @@ static uint64_t mark_of(const struct evidence_branch *checkpoint)
 	return checkpoint->head.size > 0 ? root_mark(checkpoint->head.root.b) : 0;
 }
 
-void replica_read_state(const struct replica *r, const struct replica_log *log,
-			struct gossip_log_state *out)
+static void read_state(const struct replica *r, const struct replica_log *log,
+		       struct gossip_log_state *out)
 {
 	struct fork_evidence known;
 	struct fork_view view;
@@ -44,7 +44,7 @@ static bool report_state(const struct replica *r, const struct log_id *id)
 	struct replica_log log;
 	if (!access_read(r, id, &log))
 		return false;
-	replica_read_state(r, &log, &event.state);
+	read_state(r, &log, &event.state);
 	access_close(r, &log);
 	r->host->report(r->context, &event);
 	return event.state.fork_level > 0;

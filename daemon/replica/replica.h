@@ -31,8 +31,6 @@ bool replica_execute(const struct replica *r, const struct gossip_effect *effect
 /* Reports GOSSIP_ON_LOG for a log and for its second branch. Call it after each committed
  * change. */
 void replica_report_log(const struct replica *r, const struct log_id *id);
-void replica_read_state(const struct replica *r, const struct replica_log *log,
-			struct gossip_log_state *out);
 /* Discards what a replaced key of the member log has signed. Call it at the start, and whenever the
  * registry has grown. */
 void replica_discard_replaced(const struct replica *r);

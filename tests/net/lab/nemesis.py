@@ -16,7 +16,7 @@ The laws, each of which must have examined at least one case:
              After the repair, every workshop can record without any command.
   progress   Connected peers exchange events while no server is in reach, and a restored authority
              gets its member log back.
-  converge   After the repair, every server holds all logs, and no node is in quarantine.
+  converge   After the repair, every node of full scope holds all logs, and none is in quarantine.
   durable    Every node shows each acknowledged event, as exactly one entry of a log.
   agree      All nodes give each device the same state, and all servers have the same indicators
              and alarms.
@@ -133,6 +133,7 @@ class Workload:
             self.shown_by[one].add(node)
             if len(self.shown_by[one]) >= len(servers) - 1:
                 self.published_at.setdefault(one, now())
+        cases['complete lookups'] += node.name != OLD and reply['complete']
         if node.name != OLD and any(self.published_at.get(one, asked_at) < asked_at - PUBLISHED_S
                                     for one in self.acknowledged[serial] - ids):
             examine('lookup', not reply['complete'], f'{node.name}, {serial}, {reply["hubs"]}')
@@ -141,8 +142,8 @@ class Workload:
 def check_convergence():
     def has_converged():
         states = [node.json('status') for node in everyone]
-        held = [{m['name']: m['held'] for m in server.json('members')['members']}
-                for server in servers]
+        held = [{m['name']: m['held'] for m in node.json('members')['members']}
+                for node, s in zip(everyone, states) if s['scope'] == 'all']
         return all(not s['quarantine'] and not s['unpublished'] and not s['missing']
                    and s['links'] > min(HUBS, 2) and s['members_size'] == states[0]['members_size']
                    and all(logs.get(s['member']) == s['own_size'] for logs in held)
@@ -232,6 +233,7 @@ def main():
     for shop in [one for one in shops if one.name != OLD]:
         serial = f'END{shop.number}00001'
         examine('record', wait(lambda s=shop, n=serial: not s.receive(n).returncode), shop.name)
+    expect(cases['complete lookups'], 'some lookups were complete')
     for law in LAWS:
         expect(cases[law] and not violations[law], f'{law} ({cases[law]} cases)',
                '\n    '.join(violations[law][:5]))
