@@ -15,7 +15,9 @@
 #define TURN_MESSAGES 64         /* taken from one socket in one turn of the loop */
 #define FRAME_HWM 16             /* up to 4 MiB of frames may wait to be read */
 #define SEND_HWM 64
-#define DEAD_MS 30000            /* for data that the peer's kernel does not acknowledge */
+/* The timeout for data that the peer's kernel does not acknowledge. It exceeds STUCK_MS of
+ * daemon/gossip/keepalive.c, so that a peer that receives nothing can still report that. */
+#define DEAD_MS 40000
 #define BACKLOG 256
 /* A message has at most GOSSIP_BYTES_MAX bytes; CURVE and ZMTP add less than 64. */
 #define MESSAGE_BYTES_MAX (GOSSIP_BYTES_MAX + 1024)
