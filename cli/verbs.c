@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/client/client.h"
 #include "cli/core/home/group.h"
 #include "cli/core/home/home.h"

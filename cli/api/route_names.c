@@ -1,7 +1,7 @@
 /* The routes that read and erase the names of donors and recipients. */
 #include "cli/api/route_event.h"
-#include "cli/core/actions/donations.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/donations/donations.h"
 #include "cli/core/output/json.h"
 #include "cli/core/privacy/privacy.h"
 #include "cli/core/provenance/provenance.h"

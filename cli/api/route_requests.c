@@ -40,7 +40,7 @@ static int handle_list(struct api_call *call, struct fault *f)
 {
 	struct requests all = { 0 };
 	int rc = api_boolean(call, "closed") ? board_list_closed(call->context->home, &all, f)
-					     : act_requests_list(call->context->home, &all, f);
+					     : request_load_open(call->context->home, &all, f);
 	if (rc == 0)
 		rc = respond_page(call, &all, f);
 	free(all.at);

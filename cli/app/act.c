@@ -6,34 +6,37 @@
 #include "cli/app/disputes.h"
 #include "cli/app/form.h"
 #include "cli/app/form_edit.h"
-#include "cli/core/actions/act_donor.h"
-#include "cli/core/actions/edit.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 
-static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct fields *answers,
-		  struct fault *f)
+static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
+		  struct fields *answers, struct fault *f)
 {
 	const bool is_tray = *visit_arg(v, "tray");
-	struct act_said said = { .kind = act_kind_named(visit_arg(v, "act")), .answers = answers,
-				 .who = visit_who(v) };
+	struct action_request said = { .action = action_named(visit_arg(v, "act")),
+				       .answers = answers,
+				       .worker = visit_who(v) };
 	bool is_other = false;
-	if (!said.kind || hex_read(said.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0 || !a->count)
+	if (!said.action || hex_read(said.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0 || !a->count)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	/* recorded since they were shown, and not by this act itself */
 	for (unsigned i = 0; i < a->count; i++)
-		is_other |= a->device[i].known.mark != mark[i] && !act_is_recorded(a, i, said.id);
+		is_other |= a->device[i].known.mark != mark[i]
+			    && !action_find_recorded(a, i, said.id);
 	if (is_other) {
-		write_format(&a->said, "%s\n", _("Somebody else has just recorded something about "
+		write_format(&a->notes, "%s\n", _("Somebody else has just recorded something about "
 						 "this device, so your action was not recorded. "
 						 "Check the current state below, then try again."));
 	} else {
 		form_take_disk(a->device, answers);
 		if (is_tray && tray_sending(v, f) < 0)
 			return -1;
-		const int rc = act_is_edit(said.kind) ? edit_submit(v, a, &said, f)
-						      : act_donor_record(a, &said, answers, f);
+		const int rc = said.action->id == ACTION_EDITED
+				       ? edit_submit(v, a, &said, f)
+				       : action_record_with_donor(a, &said, answers, f);
 		if (rc == 0) {
 			/* A form that is sent again confirms what it recorded the first time. */
 			v->sent_ms = 1;
@@ -42,20 +45,21 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 				return visit_go(v, "/requests?show=%s",
 						coded(visit_arg(v, "requests")));
 			const char *serial = fields_value(answers, edit_name(EDIT_SERIAL));
-			if (!act_is_edit(said.kind) || !serial || !serial[strspn(serial, " ")])
+			if (said.action->id != ACTION_EDITED || !serial
+			    || !serial[strspn(serial, " ")])
 				serial = a->device->typed;
 			return is_tray ? 0 : visit_go(v, "/device/%s", coded(serial));
 		}
 		if (rc < 0 && f->code != FAULT_INPUT)
 			return -1;
 		if (rc < 0)
-			write_format(&a->said, "%s\n", visit_fault(v, f));
+			write_format(&a->notes, "%s\n", visit_fault(v, f));
 	}
 	if (is_tray)
-		return tray_show(v, text_end(&a->said), f);
+		return tray_show(v, text_end(&a->notes), f);
 	if (!a->device->is_open)
-		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->said));
-	device_write(v, a, said.kind, answers);
+		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->notes));
+	device_write(v, a, said.action, answers);
 	return 0;
 }
 
@@ -80,24 +84,26 @@ void form_answer_preview_with(struct visit *v, const char *sentence, const char 
 }
 
 /* Answers with the sentence of what would be recorded, or with the reason for a refusal. */
-static int do_preview(struct visit *v, struct act *a, struct fields *answers, struct fault *f)
+static int do_preview(struct visit *v, struct selection *a, struct fields *answers, struct fault *f)
 {
-	const struct act_said said = { .kind = act_kind_named(visit_arg(v, "act")),
-				       .answers = answers, .who = "" };
+	const struct action_request said = { .action = action_named(visit_arg(v, "act")),
+				       .answers = answers, .worker = "" };
 	struct buffer *text = text_new();
-	if (!said.kind || !a->count)
+	if (!said.action || !a->count)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
-	if (act_is_edit(said.kind))
+	if (said.action->id == ACTION_EDITED)
 		return edit_answer_preview(v, a, answers, f);
 	form_take_disk(a->device, answers);
-	buffer_reset(&a->said);
+	buffer_reset(&a->notes);
 	struct donor donor;
-	const int rc = act_is_gift(said.kind) && act_donor_complete(a, answers, &donor, f) < 0
-		? -1 : act_preview(a, &said, text, f);
+	const int rc = said.action->is_gift && action_complete_donor(a, answers, &donor, f) < 0
+		? -1 : action_preview(a, &said, text, f);
 	if (rc < 0 && f->code != FAULT_INPUT)
 		return -1;
 	form_answer_preview(v, rc == 0 ? text_end(text) : NULL,
-			    rc == 0 ? NULL : a->said.used ? text_end(&a->said) : visit_fault(v, f));
+			    rc == 0         ? NULL
+			    : a->notes.used ? text_end(&a->notes)
+					    : visit_fault(v, f));
 	f->code = FAULT_NONE;
 	return 0;
 }
@@ -106,12 +112,12 @@ static int do_preview(struct visit *v, struct act *a, struct fields *answers, st
  * mark. */
 static int web_act(struct visit *v, struct fault *f)
 {
-	const struct act_by by = act_by(v);
+	const struct action_context by = act_by(v);
 	const bool is_preview = !strcmp(v->path, "/preview");
 	char **device = calloc(v->args.count + 1, sizeof *device);
 	uint32_t *mark = calloc(v->args.count + 1, sizeof *mark);
 	struct fields answers = { 0 };
-	struct act a = { 0 };
+	struct selection a = { 0 };
 	unsigned count = 0;
 	int rc = device && mark ? form_answers(v, &answers, f)
 				: fault_set(f, FAULT_IO, "no memory");
@@ -125,12 +131,12 @@ static int web_act(struct visit *v, struct fault *f)
 	}
 	if (rc == 0 && !v->is_post)
 		visit_go(v, "/");
-	else if (rc == 0 && (rc = act_open(&a, &by, device, count, f)) == 0)
+	else if (rc == 0 && (rc = action_select(&a, &by, device, count, f)) == 0)
 		rc = is_preview ? do_preview(v, &a, &answers, f) : do_act(v, &a, mark, &answers, f);
 	if (rc < 0 && f->code == FAULT_UNAVAILABLE && count == 1 && !*visit_arg(v, "tray")
-	    && !is_preview && strcmp(visit_arg(v, "act"), ACT_EDIT) != 0)
+	    && !is_preview && activity_parse_name(visit_arg(v, "act")) != ACTION_EDITED)
 		tray_press(v, *device, &answers);      /* a tray keeps its own */
-	act_close(&a);
+	action_clear(&a);
 	fields_clear(&answers);
 	free(device);
 	free(mark);

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cli/core/actions/edit.h"
-#include "cli/core/actions/form_say.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/corrections/corrections.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/erasure_text.h"
@@ -216,8 +216,8 @@ static void write_donor(struct visit *v, const struct life *l)
 			   "");
 		return;
 	}
-	const struct act_by by = act_by(v);
-	event_source_find(&by, origin.donor_line->input, &source);
+	const struct action_context by = act_by(v);
+	action_find_source(&by, origin.donor_line->input, &source);
 	people_open(&book, v->web->c->home);
 	const struct people_row *person = donor ? people_find(&book, donor) : NULL;
 	if (donor && donors_name(v->web->c->home, donor, name))
@@ -279,7 +279,7 @@ static void write_user(struct visit *v, const struct device_page *p)
 	if (is_lent && civil_parse(p->placement.due, 0, &due) == 0)
 		write_fact(v, _("Due back"),
 			   ui_text("%s %s", ui_day(civil_to_ms(&due), 0),
-				   strcmp(p->placement.due, act_today(p->form, today)) < 0
+				   strcmp(p->placement.due, action_today(p->form, today)) < 0
 					   ? ui_badge(UI_WARN, "", _("Overdue"))
 					   : ""),
 			   "");
@@ -355,14 +355,14 @@ void device_write_origin(struct visit *v, const struct device_page *p)
 	if (p->hand_over)
 		write_user(v, p);
 	write_place(v, p);
-	if (k->is_reserved && is_here)
+	if (k->place.is_reserved && is_here)
 		write_fact(v, _("Reserved for"),
 			   *p->placement.reserved_for ? foreign(p->placement.reserved_for) : "–",
 			   "");
 	write_warranty(v, p);
 	if (k->status.broken && is_here) {
 		struct buffer *broken = text_new();
-		form_say_functions(k->status.broken, v->page.french, broken);
+		form_append_functions(k->status.broken, v->page.french, broken);
 		write_fact(v, _("Defects"), text_end(broken), "");
 	}
 	if (k->status.in_repair)

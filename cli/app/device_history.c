@@ -22,7 +22,7 @@ const char *device_hand_over_name(const Trac__MadeAvailable *b)
 	};
 	if (b->mode <= 0 || (size_t)b->mode >= sizeof action / sizeof *action)
 		return _("Handed over");
-	const struct act_kind *k = act_kind_named(action[b->mode]);
+	const struct action *k = action_named(action[b->mode]);
 	return lang_plural(k->one, k->many, 1);
 }
 
@@ -87,7 +87,7 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	struct buffer *text = text_new();
 	struct event_source source;
 	char entry[REFERENCE_MAX];
-	event_source_find(&p->act->by, at, &source);
+	action_find_source(&p->act->context, at, &source);
 	/* One line stands for all events of an edit, and its button undoes them together. */
 	const bool is_link = at->event->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED;
 	if (*source.edit && is_link && counts)

@@ -4,36 +4,36 @@
 #include <string.h>
 
 #include "cli/app/form.h"
-#include "cli/core/actions/edit.h"
-#include "cli/core/actions/form.h"
+#include "cli/core/corrections/corrections.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 
 /* For how long the last arrival is offered again: unloading a van may go on after lunch. */
 #define AGAIN_MS (INT64_C(4) * 3600 * 1000)
 
-static bool applies_to_any(const struct act *a, const struct act_kind *k)
+static bool applies_to_any(const struct selection *a, const struct action *k)
 {
 	for (unsigned i = 0; i < a->count; i++) {
-		if (act_applies(&a->device[i], k))
+		if (action_check(&a->device[i], k->id).is_offered)
 			return true;
 	}
-	return a->count == 0 && k->group != ACT_GROUPS;
+	return a->count == 0 && k->group != GROUP_NONE;
 }
 
-void device_write_actions(struct visit *v, const struct act *a, const char *path)
+void device_write_actions(struct visit *v, const struct selection *a, const char *path)
 {
-	static const char *const title[ACT_GROUPS] = {
+	static const char *const title[GROUP_NONE] = {
 		N_("Arrival"),   N_("At the bench"), N_("Disks and data"),
 		N_("Departure"), N_("Other"),
 	};
 	const bool is_lent = a->count == 1 && edit_loan(a->device)
-			     && !act_is_with_partner(&a->device->known);
-	const struct act_kind *k;
+			     && !action_is_with_partner(&a->device->known);
+	const struct action *k;
 	html(v, "<div class=\"groups\">\n");
-	for (unsigned group = 0; group < ACT_GROUPS; group++) {
+	for (unsigned group = 0; group < GROUP_NONE; group++) {
 		unsigned count = 0;
-		for (unsigned i = 0; (k = act_kind_at(i)); i++) {
+		for (unsigned i = 0; (k = action_get(i)); i++) {
 			if (k->group != group || !applies_to_any(a, k))
 				continue;
 			if (count++ == 0)
@@ -41,54 +41,51 @@ void device_write_actions(struct visit *v, const struct act *a, const char *path
 				     group == GROUP_DEPARTURE && is_lent
 					     ? _("Leave it to its borrower")
 					     : _(title[group]));
-			html(v, "<a class=\"button quiet\" href=\"%s%s\">%s…</a>\n", path, k->name,
-			     _(k->verb));
+			html(v, "<a class=\"button quiet\" href=\"%s%s\">%s…</a>\n", path,
+			     activity_name(k->id), _(k->verb));
 		}
 		html(v, "%s", count ? "</div>\n" : "");
 	}
 	html(v, "</div>\n");
 }
 
-static const char *next_title(const struct device_page *p, const struct act_kind *k)
+static const char *next_title(const struct device_page *p, const struct action *k)
 {
-	static const char *const title[][2] = {
-		{ "received", N_("Next step: record its arrival") },
-		{ "arrived", N_("Next step: record its arrival") },
-		{ "disk_received", N_("Next step: record its arrival") },
-		{ "wiped", N_("Next step: wipe it") },
-		{ "reset", N_("Next step: reset it") },
-		{ "disk_destroyed", N_("Next step: destroy it") },
-		{ ACT_EDIT, N_("Next step: describe it") },
-		{ "tested", N_("Next step: test it") },
-		{ "repaired", N_("Next step: repair it") },
-		{ "unlocked", N_("Next step: have its donor unlock it") },
-		{ "ready", N_("Next step: declare it refurbished") },
-		{ "recycled", N_("Next step: recycle it") },
-		{ "sold", N_("Next step: hand it over") },
-		{ "handed_back", N_("Next step: hand it back to its user") },
-		{ "passed_on", N_("Has the household received it?") },
-		{ "returned", N_("Has it come back?") },
+	static const char *const title[ACTIONS_WITH_FORM] = {
+		[ACTION_RECEIVED] = N_("Next step: record its arrival"),
+		[ACTION_ARRIVED] = N_("Next step: record its arrival"),
+		[ACTION_DISK_RECEIVED] = N_("Next step: record its arrival"),
+		[ACTION_WIPED] = N_("Next step: wipe it"),
+		[ACTION_RESET] = N_("Next step: reset it"),
+		[ACTION_DISK_DESTROYED] = N_("Next step: destroy it"),
+		[ACTION_EDITED] = N_("Next step: describe it"),
+		[ACTION_TESTED] = N_("Next step: test it"),
+		[ACTION_REPAIRED] = N_("Next step: repair it"),
+		[ACTION_UNLOCKED] = N_("Next step: have its donor unlock it"),
+		[ACTION_READY] = N_("Next step: declare it refurbished"),
+		[ACTION_RECYCLED] = N_("Next step: recycle it"),
+		[ACTION_SOLD] = N_("Next step: hand it over"),
+		[ACTION_HANDED_BACK] = N_("Next step: hand it back to its user"),
+		[ACTION_PASSED_ON] = N_("Has the household received it?"),
+		[ACTION_RETURNED] = N_("Has it come back?"),
 	};
-	const char *reserved_for = p->form->known.is_reserved ? p->placement.reserved_for : "";
-	if (act_hands_back(k) && p->owner)
+	const char *reserved_for = p->form->known.place.is_reserved ? p->placement.reserved_for
+								    : "";
+	if (k->id == ACTION_HANDED_BACK && p->owner)
 		return ui_text(_("Next step: hand it back to %s"), foreign(p->owner));
-	if (act_hands_over(k) && *reserved_for)
+	if (k->hands_over && *reserved_for)
 		return ui_text(_("Next step: hand it over to %s"), foreign(reserved_for));
 	if (p->form->known.is_loose && !p->form->known.is_new
 	    && !status_holds_data(&p->form->known.status))
 		return _("Nothing is left to do");
-	if (!p->form->known.is_loose && !strcmp(k->name, "disk_destroyed"))
+	if (!p->form->known.is_loose && k->id == ACTION_DISK_DESTROYED)
 		return _("Next step: destroy its storage");
-	for (size_t i = 0; i < sizeof title / sizeof *title; i++) {
-		if (!strcmp(title[i][0], k->name))
-			return _(title[i][1]);
-	}
-	return _("Next step");
+	return title[k->id] ? _(title[k->id]) : _("Next step");
 }
 
 /* --- actions that are recorded with one press --- */
 
-static void begin_record(struct visit *v, const struct act *a, const struct act_kind *k,
+static void begin_record(struct visit *v, const struct selection *a, const struct action *k,
 			 const char *head, const char *rest)
 {
 	ui_record_begin(v, ui_text("<strong>%s</strong>%s", head, rest));
@@ -100,43 +97,49 @@ static void end_form(struct visit *v, const char *text)
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button></form>\n", text);
 }
 
-/* Offers the worker's last arrival for a new device. Returns false if there is none. */
-static bool write_again(struct visit *v, const struct act *a)
+static bool has_one_type(const struct activity_devices *d)
 {
-	struct acts all = { .home = v->web->c->home };
+	unsigned types = 0;
+	for (unsigned type = 0; type < ACTIVITY_DEVICE_TYPES; type++)
+		types += d->of_type[type] > 0;
+	return types == 1;
+}
+
+/* Offers the worker's last arrival for a new device. Returns false if there is none. */
+static bool write_again(struct visit *v, const struct selection *a)
+{
+	struct activity all = { .home = v->web->c->home };
 	struct fault ignored; /* the frame shows it */
 	if (!a->device->known.is_new || a->device->known.is_loose)
 		return false;
-	acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &ignored);
-	const struct act_done *last = all.count ? all.at : NULL;
-	const bool is_offered = last && !strcmp(last->kind, "received") && !strchr(last->what, ' ')
-				&& strstr(last->answers, "donor_type=")
+	activity_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &ignored);
+	const struct activity_entry *last = all.count ? all.at : NULL;
+	const bool is_offered = last && last->action == ACTION_RECEIVED
+				&& has_one_type(&last->devices)
+				&& fields_value(&last->answers, "donor_type")
 				&& clock_now_ms() - last->ms < AGAIN_MS;
 	if (is_offered) {
-		char copy[FORM_LINE_MAX + 1], *rest = copy, *answer;
 		struct buffer *text = text_new();
 		struct people book;
 		people_open(&book, v->web->c->home);
-		act_say_again(last, &book, v->page.french, text);
+		action_describe_again(last, &book, v->page.french, text);
 		people_close(&book);
-		begin_record(v, a, act_kind_named(last->kind), foreign(text_end(text)), "");
-		snprintf(copy, sizeof copy, "%s", last->answers);
-		while ((answer = strsep(&rest, "\t")) != NULL) {
-			const char *name = ui_text(ANSWER "%s", strsep(&answer, "="));
-			form_hidden(v, name, answer ? answer : "");
-		}
-		form_hidden(v, ANSWER ACT_PERSON, last->person);
+		begin_record(v, a, action_get(last->action), foreign(text_end(text)), "");
+		for (unsigned i = 0; i < last->answers.count; i++)
+			form_hidden(v, ui_text(ANSWER "%s", last->answers.at[i].name),
+				    last->answers.at[i].value);
+		form_hidden(v, ANSWER ANSWER_PERSON, last->person);
 		end_form(v, _("Record the same as for the previous device"));
 	}
-	acts_clear(&all);
+	activity_clear(&all);
 	return is_offered;
 }
 
 /* Returns false if the history of the device lacks something that a hand-back requires. */
-static bool write_hand_back(struct visit *v, const struct device_page *p, const struct act_kind *k)
+static bool write_hand_back(struct visit *v, const struct device_page *p, const struct action *k)
 {
 	struct form_question question[FORM_QUESTIONS_MAX];
-	act_choose(p->act, p->form, k);
+	action_choose(p->act, p->form, k);
 	if (form_questions(p->form, &(const struct fields){ 0 }, question) > 0)
 		return false;
 	begin_record(v, p->act, k,
@@ -149,16 +152,17 @@ static bool write_hand_back(struct visit *v, const struct device_page *p, const 
 }
 
 /* Starts the block of a one-press action, if the offer is one. */
-static bool write_one_press(struct visit *v, const struct device_page *p, const struct act_offer *o)
+static bool write_one_press(struct visit *v, const struct device_page *p,
+			    const struct action_offer *o)
 {
-	const struct act_kind *k = o->kind;
+	const struct action *k = action_get(o->id);
 	struct buffer *text = text_new();
-	if (act_hands_back(k))
+	if (k->id == ACTION_HANDED_BACK)
 		return write_hand_back(v, p, k);
 	if (!o->field)
 		return false;
-	act_say_answer(k, strcmp(o->field, "failed") ? o->field : "results", o->value,
-		       v->page.french, text);
+	action_describe_answer(k, strcmp(o->field, "failed") ? o->field : "results", o->value,
+			       v->page.french, text);
 	begin_record(v, p->act, k, lang_plural(k->one, k->many, 1), text_end(text));
 	form_hidden(v, ui_text(ANSWER "%s", o->field), o->value);
 	end_form(v, _("Record"));
@@ -183,28 +187,28 @@ static void write_gather(struct visit *v)
 
 void device_write_next(struct visit *v, const struct device_page *p)
 {
-	struct act_offer offer[ACT_OFFERS_MAX];
-	const unsigned count = act_offers(p->form, offer);
+	struct action_offer offer[ACTION_OFFERS_MAX];
+	const unsigned count = action_find_offers(p->form, offer);
 	char path[TEXT_MAX + 40];
 	snprintf(path, sizeof path, "?%s%sact=",
-		 !strcmp(p->act->by.thing, "disk") ? "thing=disk&amp;"
-		 : *p->act->by.thing               ? "thing=device&amp;"
-						   : "",
+		 !strcmp(p->act->context.thing, "disk") ? "thing=disk&amp;"
+		 : *p->act->context.thing               ? "thing=device&amp;"
+							: "",
 		 *visit_arg(v, "new") ? "new=1&amp;" : "");
 	html(v, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n",
-	     next_title(p, offer->kind));
+	     next_title(p, action_get(offer->id)));
 	const bool is_again = write_again(v, p->act);
 	const bool records = is_again || write_one_press(v, p, offer);
 	if (!records)
 		html(v, "<div class=\"actions\">\n");
 	for (unsigned i = 0; i < count; i++) {
-		const struct act_kind *k = offer[i].kind;
-		if (i > 0 && k == offer->kind)
+		const struct action *k = action_get(offer[i].id);
+		if (i > 0 && k->id == offer->id)
 			continue;
 		html(v, "<a class=\"button%s\" href=\"%s%s\">%s…</a>\n",
-		     i == 0 && !records ? " primary" : "", path, k->name,
+		     i == 0 && !records ? " primary" : "", path, activity_name(k->id),
 		     i > 0 || !records || is_again ? _(k->verb)
-		     : act_hands_back(k)           ? _("Another date")
+		     : k->id == ACTION_HANDED_BACK ? _("Another date")
 						   : _("Other answers"));
 	}
 	if (p->form->known.status.in_repair)

@@ -4,11 +4,11 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/core/actions/event_source.h"
+#include "cli/core/actions/actions.h"
 #include "cli/web/ui.h"
 
 struct device_page {
-	struct act *act;
+	struct selection *act;
 	struct form *form;       /* of its one device */
 	const struct view *view; /* NULL: nothing was looked up */
 	const struct life *life; /* NULL: a new device, or a loose disk */
@@ -22,7 +22,7 @@ struct device_page {
 /* --- page_device.c --- */
 
 /* Gathers the data of the one device of `a`. device_page_close() is due also after a failure. */
-int device_page_open(struct device_page *p, struct act *a, struct fault *f);
+int device_page_open(struct device_page *p, struct selection *a, struct fault *f);
 void device_page_close(struct device_page *p);
 
 /* --- device_status.c --- */
@@ -61,7 +61,7 @@ void device_write_history(struct visit *v, const struct device_page *p);
 void device_write_next(struct visit *v, const struct device_page *p);
 /* Links to the forms of the actions that apply to any of the devices, by group. path: of the page,
  * up to the action's name. */
-void device_write_actions(struct visit *v, const struct act *a, const char *path);
+void device_write_actions(struct visit *v, const struct selection *a, const char *path);
 
 /* --- device_replace.c --- */
 

@@ -41,7 +41,7 @@ static int take_terms(const struct device_page *p, struct fields *out, struct fa
 	const bool is_body = b->recipient_type == TRAC__RECIPIENT_TYPE__PUBLIC_BODY;
 	const unsigned months = months_left(p);
 	const char *const term[][2] = {
-		{ ACT_PERSON, p->owner },
+		{ ANSWER_PERSON, p->owner },
 		{ "mode", word_of(&trac__mode__descriptor, b->mode, false) },
 		{ "recipient_type",
 		  word_of(&trac__recipient_type__descriptor, b->recipient_type, false) },
@@ -51,7 +51,7 @@ static int take_terms(const struct device_page *p, struct fields *out, struct fa
 		{ "price_cents", b->has_price_cents ? ui_text("%u,%02u", b->price_cents / 100,
 							      b->price_cents % 100)
 						    : NULL },
-		{ ACT_WARRANTY, months ? ui_text("%u", months) : NULL },
+		{ ANSWER_WARRANTY, months ? ui_text("%u", months) : NULL },
 	};
 	for (size_t i = 0; i < sizeof term / sizeof *term; i++) {
 		if (term[i][1] && fields_add(out, term[i][0], term[i][1], f) < 0)
@@ -63,17 +63,17 @@ static int take_terms(const struct device_page *p, struct fields *out, struct fa
 int device_replacement_answers(struct visit *v, const char *replaced, struct fields *out,
 			       struct fault *f)
 {
-	const struct act_by by = act_by(v);
+	const struct action_context by = act_by(v);
 	struct device_page p = { 0 };
-	struct act a;
-	int rc = act_open(&a, &by, (char *const[]){ (char *)replaced }, 1, f);
+	struct selection a;
+	int rc = action_select(&a, &by, (char *const[]){ (char *)replaced }, 1, f);
 	if (rc == 0)
 		rc = device_page_open(&p, &a, f);
 	if (rc == 0)
-		rc = fields_add(out, ACT_REPLACES, replaced, f);
+		rc = fields_add(out, ANSWER_REPLACES, replaced, f);
 	if (rc == 0 && p.hand_over)
 		rc = take_terms(&p, out, f);
 	device_page_close(&p);
-	act_close(&a);
+	action_clear(&a);
 	return rc;
 }

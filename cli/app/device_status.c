@@ -5,10 +5,11 @@
 #include <string.h>
 
 #include "cli/app/disputes.h"
-#include "cli/core/actions/form_say.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/lock.h"
 #include "proto/device/device.h"
@@ -44,7 +45,7 @@ const char *device_name(const struct form *s)
 	if (!brand)
 		brand = fields_value(&s->known.ident, "maker");
 	if (!model) {
-		const char *kind = type ? act_type_name(type) : _("device");
+		const char *kind = type ? device_type_name(type) : _("device");
 		const bool is_accented = !strncmp(kind, "é", 2);
 		write_format(name, is_accented ? "É" : "%c", toupper((unsigned char)*kind));
 		write_format(name, "%s%s", kind + 1 + is_accented, brand ? " " : "");
@@ -93,7 +94,7 @@ static bool must_be_wiped(const struct form *s)
 {
 	const struct form_known *k = &s->known;
 	return !k->is_new && !device_has_left(s) && k->status.state != STATE_ANNOUNCED
-	       && act_needs_wipe(k) && !status_holds_user_files(&k->status);
+	       && action_needs_wipe(k) && !status_holds_user_files(&k->status);
 }
 
 static const char *stage_badge(const struct form *s)
@@ -107,12 +108,12 @@ static const char *stage_badge(const struct form *s)
 		return "";
 	if (k->status.state == STATE_ANNOUNCED)
 		return ui_badge(UI_PLAIN, ICON("truck"),
-				k->is_given_up ? _("Will not come") : _("Expected"));
+				k->place.is_given_up ? _("Will not come") : _("Expected"));
 	if (form_is_elsewhere(s))
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
 	if (!k->status.has_arrived)
 		return ui_badge(UI_WARN, "", _("Not received"));
-	if (k->status.in_repair || k->status.locks || k->status.broken || act_needs_wipe(k)
+	if (k->status.in_repair || k->status.locks || k->status.broken || action_needs_wipe(k)
 	    || k->status.doubts)
 		return "";
 	if (k->status.is_ready)
@@ -125,7 +126,8 @@ const char *device_badges(const struct form *s, unsigned most)
 	const struct form_known *k = &s->known;
 	const bool is_here = !device_has_left(s), has_failed = k->status.data == DATA_FAILED;
 	const bool is_doubted = k->status.data == DATA_DOUBTED || k->status.doubts;
-	const bool is_clean = is_here && !is_doubted && !k->status.in_repair && !act_needs_wipe(k);
+	const bool is_clean = is_here && !is_doubted && !k->status.in_repair
+			      && !action_needs_wipe(k);
 	const char *const badge[] = {
 		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
 		k->status.in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
@@ -134,7 +136,7 @@ const char *device_badges(const struct form *s, unsigned most)
 							       : "",
 		is_doubted && !has_failed ? ui_badge(UI_RISK, "", _("Wipe in doubt")) : "",
 		k->status.broken && is_here ? ui_badge(UI_WARN, "", _("To repair")) : "",
-		k->is_reserved && is_here
+		k->place.is_reserved && is_here
 			? ui_badge(UI_OWNED, "", lang_plural("Reserved", "Reserved", 1))
 			: "",
 		stage_badge(s),
@@ -172,7 +174,7 @@ static const struct life_input *last_of(const struct life *l, const struct life_
 
 static const char *participle(const char *action)
 {
-	const struct act_kind *k = act_kind_named(action);
+	const struct action *k = action_named(action);
 	return lang_plural(k->one, k->many, 1);
 }
 
@@ -208,7 +210,7 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
 	const struct life_input *wiped = last_of(l, NULL, EVENT_KIND(DATA_ERASED));
-	const bool is_clean = !act_needs_wipe(k) && k->status.data != DATA_DOUBTED
+	const bool is_clean = !action_needs_wipe(k) && k->status.data != DATA_DOUBTED
 			      && !k->status.doubts;
 	const bool has_left = device_has_left(p->form),
 		   works = k->status.is_tested && !k->status.broken;
@@ -369,9 +371,9 @@ void device_write_status(struct visit *v, const struct device_page *p)
 	html(v, "<p><code>%s</code> ", foreign(device_number(s)));
 	html(v, "%s", p->life && life_is_void(p->life) ? "" : device_badges(s, UINT_MAX));
 	html(v, "%s</p></div>\n<div class=\"actions\">", warranty_badge(p));
-	if (act_can_edit(s))
+	if (action_can_edit(s))
 		html(v, "%s\n",
-		     ui_link("", "", ui_text("/device/%s?act=" ACT_EDIT, coded(s->typed)),
+		     ui_link("", "", ui_text("/device/%s?act=edited", coded(s->typed)),
 			     ui_text("%s…", _("Edit"))));
 	form_about(v, "/tray", FORM_ONE, "code", s->typed);
 	html(v, "<button name=\"do\" value=\"put\"" ICON("inbox") ">%s</button></form>\n",

@@ -5,12 +5,13 @@
 #include "cli/app/device_page.h"
 #include "cli/app/look.h"
 #include "cli/commands/stock.h"
-#include "cli/core/actions/act.h"
-#include "cli/core/actions/tray.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/web/listing.h"
+#include "cli/workshop/trays/trays.h"
 #include "proto/device/device.h"
 #include "proto/event/recipient.h"
 #include "store/private/placements.h"
@@ -120,7 +121,8 @@ static void read_specs(const struct lookup *k, const struct life *l, struct row 
 	if (named)
 		event_model_name(named->event, r->model);
 	if (!*r->model)
-		snprintf(r->model, sizeof r->model, "%s", type ? act_type_name(type) : _("device"));
+		snprintf(r->model, sizeof r->model, "%s",
+			 type ? device_type_name(type) : _("device"));
 	if (s.memory_bytes)
 		size_text(s.memory_bytes, french, r->memory);
 	if (s.disk_bytes)
@@ -240,7 +242,7 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 	const bool is_disk = part && part->component == TRAC__COMPONENT__DISK && part->stay_count;
 	const enum data_state data = is_disk ? part->stay[part->stay_count - 1].data : DATA_UNKNOWN;
 	snprintf(r->model, sizeof r->model, "%s",
-		 is_disk ? act_type_name("disk")
+		 is_disk ? device_type_name("disk")
 		 : part  ? _("Part")
 			 : "–");
 	if (is_disk)

@@ -3,11 +3,11 @@
 #define TRAC_APP_DEVICES_H
 
 #include "cli/commands/stock.h"
-#include "cli/core/actions/act.h"
-#include "cli/core/actions/tray.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/render/brief.h"
 #include "cli/web/web.h"
+#include "cli/workshop/trays/trays.h"
 
 /* --- page_devices.c --- */
 
@@ -42,7 +42,7 @@ int devices_find(struct visit *v, const char *typed, struct fault *f);
 int device_show(struct visit *v, struct fault *f);
 /* The page of the one device that was looked up, with the questions of an act; k NULL: with what
  * usually comes next. */
-void device_write(struct visit *v, struct act *a, const struct act_kind *k,
+void device_write(struct visit *v, struct selection *a, const struct action *k,
 		  const struct fields *answers);
 /* Its model, or what kind of thing it is, as foreign(). */
 const char *device_name(const struct form *s);
@@ -63,7 +63,7 @@ int tray_show(struct visit *v, const char *why, struct fault *f);
 int tray_sending(struct visit *v, struct fault *f);
 /* An act has recorded these devices: they are no longer on the tray, or among those that were
  * looked at. */
-int tray_recorded(struct visit *v, const struct act *a, bool was_tray);
+int tray_recorded(struct visit *v, const struct selection *a, bool was_tray);
 /* Keeps on a tray of its own what was pressed while tracd was away. */
 void tray_press(struct visit *v, const char *device, const struct fields *answers);
 /* A button that changes the tray. */

@@ -6,7 +6,7 @@
 
 #include "cli/app/device_page.h"
 #include "cli/app/devices.h"
-#include "cli/core/actions/confirm_shipment.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/dispute.h"
 #include "cli/web/listing.h"

@@ -5,14 +5,14 @@
 #include <string.h>
 
 #include "cli/app/page_report.h"
-#include "cli/core/actions/act_request.h"
-#include "cli/core/actions/form.h"
-#include "cli/core/actions/form_say.h"
-#include "cli/core/actions/tray.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/trays/trays.h"
 #include "proto/event/value.h"
 
 /* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
@@ -26,9 +26,9 @@
 
 /* --- what is sent --- */
 
-struct act_by act_by(const struct visit *v)
+struct action_context act_by(const struct visit *v)
 {
-	return (struct act_by){ .home = v->web->c->home, .member = v->web->member,
+	return (struct action_context){ .home = v->web->c->home, .member = v->web->member,
 				.french = v->page.french, .thing = visit_arg(v, "thing") };
 }
 
@@ -47,16 +47,16 @@ int form_answers(const struct visit *v, struct fields *out, struct fault *f)
 	return rc;
 }
 
-void act_begin(struct visit *v, const struct act *a, const struct act_kind *k, const char *more)
+void act_begin(struct visit *v, const struct selection *a, const struct action *k, const char *more)
 {
 	char id[2 * EVENT_ID_SIZE + 1], text[TEXT_MAX + 12];
 	uint8_t raw[EVENT_ID_SIZE];
 	random_event_id(clock_now_ms(), raw);
 	hex_write(id, raw, EVENT_ID_SIZE);
-	form_about(v, "/act", more, "act", k->name);
+	form_about(v, "/act", more, "act", activity_name(k->id));
 	form_hidden(v, "id", id);
-	if (*a->by.thing)
-		form_hidden(v, "thing", a->by.thing);
+	if (*a->context.thing)
+		form_hidden(v, "thing", a->context.thing);
 	if (k->field) {                        /* on which other questions depend */
 		snprintf(text, sizeof text, ANSWER "%s", k->field);
 		form_hidden(v, text, k->word);
@@ -86,8 +86,10 @@ static void write_choice(struct visit *v, const struct form_question *q,
 	snprintf(list, sizeof list, "%s", q->value);
 	while ((one = strsep(&at, ",")) != NULL)       /* "display,keyboard" */
 		chosen |= *one && word_value(e, one) == value;
-	write_chip(v, q->step.field, word, e == &trac__device_type__descriptor ? act_type_name(word)
-		   : word_label(e, value, v->who->french), is_list, chosen);
+	write_chip(v, q->step.field, word,
+		   e == &trac__device_type__descriptor ? device_type_name(word)
+						       : word_label(e, value, v->who->french),
+		   is_list, chosen);
 }
 
 /* d: the field; NULL: the functions that a test of that kind of device includes. */
@@ -147,7 +149,7 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 
 static bool has_several(const struct form *s)
 {
-	return s->known.disks > 1 && form_asks_disk(s, "medium.serial");
+	return s->known.storage.disks > 1 && form_asks_disk(s, "medium.serial");
 }
 
 /* What only the disk that is meant can say. */
@@ -166,10 +168,11 @@ static void write_disks(struct visit *v, const struct form *s, const char *value
 {
 	const bool is_other = *value && !form_disk_named((struct form_known *)&s->known, value);
 	html(v, "<legend>%s</legend>\n<div class=\"chips disks\">\n", _("Which disk?"));
-	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++) {
+	for (unsigned i = 0; i < s->known.storage.disks && i < FORM_DISKS_MAX; i++) {
 		struct buffer *text = text_new();
-		form_say_disk(&s->known.disk[i], s->french, text);
-		write_disk(v, s->known.disk[i].serial, !strcmp(value, s->known.disk[i].serial));
+		form_append_disk(&s->known.storage.disk[i], s->french, text);
+		write_disk(v, s->known.storage.disk[i].serial,
+			   !strcmp(value, s->known.storage.disk[i].serial));
 		html(v, "%s</label>\n", foreign(text_end(text)));
 	}
 	write_disk(v, OTHER, is_other);
@@ -185,7 +188,7 @@ void form_take_disk(const struct form *s, struct fields *answers)
 		   *other = fields_value(answers, "other");
 	char serial[FORM_LINE_MAX + 1];
 	struct fault ignored;                  /* then it is missing, which the form says */
-	if (!answer || s->known.disks < 2)
+	if (!answer || s->known.storage.disks < 2)
 		return;
 	snprintf(serial, sizeof serial, "%s", strcmp(answer, OTHER) ? answer : other ? other : "");
 	const struct form_disk *d = form_disk_named((struct form_known *)&s->known, serial);
@@ -204,8 +207,8 @@ static void write_when(struct visit *v, const struct form *s, const struct form_
 		       unsigned same)
 {
 	bool are_known = true;
-	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++)
-		are_known &= s->known.disk[i].type != 0;
+	for (unsigned i = 0; i < s->known.storage.disks && i < FORM_DISKS_MAX; i++)
+		are_known &= s->known.storage.disk[i].type != 0;
 	if (is_of_disk(s, q->step.field)) {    /* the type of a disk that is not known with it */
 		html(v, are_known ? " data-when=\"medium.serial=" OTHER "\"" : "");
 		return;
@@ -260,17 +263,17 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 static bool is_said(const struct act_form *f, const char *field)
 {
 	return (f->kind->field && !strcmp(field, f->kind->field)) || !strcmp(field, "date")
-	       || !strcmp(field, "need")
-	       || (f->act->count > 1 && form_is_single(field)) || act_keeps(f->act, field);
+	       || !strcmp(field, "need") || (f->act->count > 1 && form_is_single(field))
+	       || action_is_announced(f->act, field);
 }
 
 /* What is the same for most devices stands back, with its answer. */
 static bool is_aside(const struct act_form *f, const struct form_question *opened)
 {
 	const char *field = opened->step.field;
-	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.donor_type;
+	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.place.donor_type;
 	return !is_needed(f->s, opened) && !is_of_disk(f->s, field)
-	       && (!act_tells(field) || !strcmp(field, "lot") || !strcmp(field, "sensitivity")
+	       && (!action_describes_field(field) || !strcmp(field, "lot") || !strcmp(field, "sensitivity")
 		   || is_announced);
 }
 
@@ -310,14 +313,14 @@ static void write_aside(struct visit *v, const struct act_form *f,
 		if (!q->is_asked || !*q->value || !strcmp(field, "recipient_type"))
 			continue;
 		write_format(text, " (");
-		form_say_value(form_field(f->s->kind, field), q->value, v->page.french, text);
+		form_append_value(form_field(f->s->kind, field), q->value, v->page.french, text);
 		write_format(text, ")");
 	}
-	const bool has_household = act_takes_request(f->kind) && act_hands_over(f->kind);
-	const char *request = fields_value(f->answers, ACT_REQUEST);
+	const bool has_household = f->kind->takes_request && f->kind->hands_over;
+	const char *request = fields_value(f->answers, ANSWER_REQUEST);
 	if (has_household)
 		write_format(text, "%s%s…", text->used ? ", " : "",
-			     field_label(ACT_PRESCRIBER, v->page.french));
+			     field_label(ANSWER_PRESCRIBER, v->page.french));
 	if (!text->used)
 		return;
 	html(v, "<details class=\"settled\"%s><summary><span>%s <span>%s</span></span></summary>\n"
@@ -326,7 +329,7 @@ static void write_aside(struct visit *v, const struct act_form *f,
 	write_some(v, f, opened, true);
 	if (has_household) {
 		form_write_prescriber(v, f->answers, _("Prescriber"));
-		form_write_household(v, f->answers, ACT_HOUSEHOLD_COMMUNE);
+		form_write_household(v, f->answers, ANSWER_HOUSEHOLD_COMMUNE);
 	}
 	html(v, "</div></details>\n");
 }
@@ -334,14 +337,14 @@ static void write_aside(struct visit *v, const struct act_form *f,
 /* --- names --- */
 
 /* Each name once, with what was said of it last. */
-static bool is_offered(const struct acts *all, unsigned at)
+static bool is_offered(const struct activity *all, unsigned at)
 {
 	const char *person = all->at[at].person;
 	for (unsigned later = at; *person && later-- > 0;) {
 		if (!strcmp(all->at[later].person, person))
 			return false;
 	}
-	return *person && *all->at[at].entries;
+	return *person && *all->at[at].references;
 }
 
 /* A donor that has a number is offered with it, and with its type. */
@@ -359,38 +362,43 @@ static void write_known_donor(void *ctx, const char *number, const char *name)
 /* Says of each name what was answered with it: who is known is not asked about again. */
 static void write_person(struct visit *v, const struct act_form *f)
 {
-	const bool gives = act_is_gift(f->kind);
-	const char *typed = fields_value(f->answers, ACT_PERSON);
+	const bool gives = f->kind->is_gift;
+	const char *typed = fields_value(f->answers, ANSWER_PERSON);
 	struct people book;
 	struct fault ignored;
-	struct acts all = { .home = v->web->c->home, .with_recipients = !gives };
-	const struct act_kind *k;
-	if (!gives && !act_hands_over(f->kind))
+	struct activity all = { .home = v->web->c->home, .with_recipients = !gives };
+	const struct action *k;
+	if (!gives && !f->kind->hands_over)
 		return;
 	if (!typed && !gives)
 		typed = f->recipient;
 	html(v, "<div class=\"question\"><label><span>%s</span> <small>%s</small>"
-		"<input name=\"" ANSWER ACT_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"
+		"<input name=\"" ANSWER ANSWER_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"
 		"</label></div>\n<datalist id=\"names\">\n", gives ? _("From whom?") : _("To whom?"),
 		_("This name is not shared outside the workshop."), foreign(typed ? typed : ""));
 	people_open(&book, v->web->c->home);
-	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
-		if (!strcmp(k->kind, f->kind->kind))
-			acts_find(&all, ACTIONS_OF_KIND, k->name,
+	for (unsigned i = 0; (k = action_get(i)); i++) {
+		if (k->tag == f->kind->tag)
+			activity_find(&all, ACTIONS_OF_KIND, activity_name(k->id),
 				  gives ? DONOR_ACTS : RECIPIENT_ACTS, &ignored);
 	}
 	for (unsigned i = 0, n = 0; i < all.count && n < NAMES_MAX; i++) {
-		const char *person = is_offered(&all, i) ? act_person(&all.at[i], &book) : NULL;
+		const char *person = is_offered(&all, i) ? activity_person(&all.at[i], &book)
+							 : NULL;
 		if (!person)
 			continue;
 		n++;
-		html(v, "<option value=\"%s\" data-said=\"%s\">\n", foreign(person),
-			foreign(all.at[i].answers));
+		html(v, "<option value=\"%s\" data-said=\"", foreign(person));
+		const struct fields *answers = &all.at[i].answers;
+		for (unsigned a = 0; a < answers->count; a++)
+			html(v, "%s%s=%s", a ? "\t" : "", foreign(answers->at[a].name),
+				foreign(answers->at[a].value));
+		html(v, "\">\n");
 	}
 	if (gives)
 		donors_each(v->web->c->home, write_known_donor, v);
 	html(v, "</datalist>\n");
-	acts_clear(&all);
+	activity_clear(&all);
 	people_close(&book);
 }
 
@@ -413,7 +421,7 @@ void donors_offer(struct visit *v)
 static void write_confirmation(struct visit *v, const struct act_form *f)
 {
 	const struct warnings w = warnings_first(&f->act->unconfirmed) != WARNING_COUNT
-		? f->act->unconfirmed : act_warnings(f->s, f->kind);
+		? f->act->unconfirmed : action_check(f->s, f->kind->id).warnings;
 	struct buffer *codes = text_new(), *risk = text_new();
 	if (warnings_first(&w) == WARNING_COUNT)
 		return;
@@ -421,7 +429,7 @@ static void write_confirmation(struct visit *v, const struct act_form *f)
 	warnings_describe(&w, risk);
 	html(v, "<fieldset class=\"question\" data-needed><legend>%s</legend>\n<div class=\"chips\">\n",
 	     _("Record it despite the warning?"));
-	write_chip(v, ACT_CONFIRMED, text_end(codes),
+	write_chip(v, ANSWER_CONFIRMED, text_end(codes),
 		   ui_text(_("Yes, I accept the risk: %s"), foreign(text_end(risk))), true, false);
 	html(v, "</div></fieldset>\n");
 }
@@ -444,9 +452,8 @@ void form_begin_sentence(struct visit *v, const char *head)
 
 static void write_record(struct visit *v, const struct act_form *f)
 {
-	struct buffer *what = text_new(), *head = text_new();
-	act_write_what(f->act, what);
-	act_say_head(text_end(what), f->kind, head);
+	struct buffer *head = text_new();
+	action_describe_subject(f->act, f->kind, head);
 	form_begin_sentence(v, foreign(text_end(head)));
 	if (f->left_out)
 		html(v, " <small>%s</small>",
@@ -467,7 +474,9 @@ static void write_form(struct visit *v, const struct act_form *f)
 	struct form_question opened[FORM_QUESTIONS_MAX];
 	/* A partner passes a device on as it has received it, so that question stands back. */
 	struct field mode = { "mode", "donation" };
-	form_questions(f->s, &(const struct fields){ .count = act_passes_on(f->kind), .at = &mode },
+	form_questions(f->s,
+		       &(const struct fields){ .count = f->kind->id == ACTION_PASSED_ON,
+					       .at = &mode },
 		       opened);
 	act_begin(v, f->act, f->kind, " class=\"card next act\" aria-labelledby=\"act\"");
 	if (f->is_tray)
@@ -475,7 +484,7 @@ static void write_form(struct visit *v, const struct act_form *f)
 	if (f->requests)
 		form_hidden(v, "requests", f->requests);
 	if (*f->s->doubted)
-		form_hidden(v, ANSWER ACT_SURE, f->s->doubted);
+		form_hidden(v, ANSWER ANSWER_SURE, f->s->doubted);
 	html(v, "%s<h2 id=\"act\"%s>%s</h2>\n<div class=\"stack\">\n", f->tabs ? f->tabs : "",
 		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
 	form_write_request(v, f);
@@ -492,7 +501,7 @@ static void write_form(struct visit *v, const struct act_form *f)
 	html(v, "</div>\n");
 	write_record(v, f);
 	html(v, "</form>\n");
-	if (act_is_gift(f->kind))
+	if (f->kind->is_gift)
 		donors_offer(v);
 }
 
@@ -503,8 +512,8 @@ void form_write(struct visit *v, const struct act_form *f)
 	struct fault why;
 	/* A tray keeps its answers for the next devices, so none may come from a request. */
 	if (fields_copy(&answers, f->answers, &why) < 0
-	    || act_propose_mode(f->act, f->s, f->kind, &answers, &why) < 0
-	    || (!f->is_tray && act_request_propose(f->act, f->kind, &answers, &why) < 0))
+	    || action_propose_mode(f->act, f->s, f->kind, &answers, &why) < 0
+	    || (!f->is_tray && action_propose_request(f->act, f->kind, &answers, &why) < 0))
 		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &why)));
 	proposed.answers = &answers;
 	write_form(v, &proposed);

@@ -5,16 +5,16 @@
 #ifndef TRAC_APP_FORM_H
 #define TRAC_APP_FORM_H
 
-#include "cli/core/actions/act.h"
+#include "cli/core/actions/actions.h"
 #include "cli/web/web.h"
 
 /* Answers are sent under this and the name of their field. */
 #define ANSWER "a."
 
 struct act_form {
-	const struct act *act;         /* the devices that it will be recorded of */
+	const struct selection *act;         /* the devices that it will be recorded of */
 	const struct form *s;          /* the one whose questions are asked */
-	const struct act_kind *kind;
+	const struct action *kind;
 	const struct fields *answers;  /* that were given before */
 	const char *close;             /* the page without the form */
 	bool is_tray;                  /* they lie on a tray, which keeps the answers */
@@ -46,9 +46,10 @@ int form_answers(const struct visit *v, struct fields *out, struct fault *f);
 /* Puts the serial of the disk that was chosen into the answers. */
 void form_take_disk(const struct form *s, struct fields *answers);
 /* For whom devices are looked up. */
-struct act_by act_by(const struct visit *v);
+struct action_context act_by(const struct visit *v);
 /* Begins what is sent to /act: the act, its id, and each device by name, with what it was when it
  * was shown. End it with "</form>". */
-void act_begin(struct visit *v, const struct act *a, const struct act_kind *k, const char *more);
+void act_begin(struct visit *v, const struct selection *a, const struct action *k,
+	       const char *more);
 
 #endif

@@ -25,37 +25,37 @@ static void write_input(struct visit *v, const char *label, const char *name,
 
 static void write_day(struct visit *v, const struct act_form *f)
 {
-	const char *typed = fields_value(f->answers, ACT_DAY),
+	const char *typed = fields_value(f->answers, ANSWER_DAY),
 		   *written = fields_value(f->answers, WRITTEN_ON);
 	const enum life_state state = f->s->known.status.state;
 	const char *hint = "";
 	char today[TIME_TEXT];
-	act_today(f->s, today);
+	action_today(f->s, today);
 	/* Whether it was wiped before or after it left matters to its donor. */
-	const bool is_needed = !strcmp(f->kind->kind, "data_erased")
+	const bool is_needed = f->kind->tag == TRAC__EVENT__BODY_DATA_ERASED
 			       && (state == STATE_IN_TRANSFER || state == STATE_DISTRIBUTED
 				   || state >= STATE_WEEE);
 	/* An arrival dated today would void an erasure of an earlier day. */
 	for (unsigned i = 0; i < f->act->count; i++) {
-		if (!strcmp(f->act->device[i].known.early_by, v->web->member)
-		    && strstr(f->kind->kind, "received"))
+		if (!strcmp(f->act->device[i].known.place.early_by, v->web->member)
+		    && (f->kind->is_gift || f->kind->id == ACTION_ARRIVED))
 			hint = _("If you leave this date empty, the arrival gets the date of the "
 				 "earliest work recorded on the device.");
 	}
 	if (!typed || (written && !strcmp(typed, written) && !is_needed && !*hint))
 		typed = is_needed || *hint ? "" : today;
 	form_hidden(v, ANSWER WRITTEN_ON, today);
-	write_input(v, ui_text("<span>%s</span> <small>%s</small>", _("Date"), hint), ACT_DAY,
+	write_input(v, ui_text("<span>%s</span> <small>%s</small>", _("Date"), hint), ANSWER_DAY,
 		    ui_text("type=\"date\" max=\"%s\"", today), foreign(typed), is_needed);
 }
 
 static void write_warranty(struct visit *v, const struct act_form *f)
 {
 	static const char *const usual[] = { "6", "12", "24" };
-	const char *chosen = answer(f, ACT_WARRANTY, "");
+	const char *chosen = answer(f, ANSWER_WARRANTY, "");
 	bool is_listed = !*chosen || !strcmp(chosen, "0");
 	html(v,
-	     "<div class=\"question\"><label><span>%s</span><select name=\"" ANSWER ACT_WARRANTY
+	     "<div class=\"question\"><label><span>%s</span><select name=\"" ANSWER ANSWER_WARRANTY
 	     "\">\n"
 	     "<option value=\"\">%s</option>\n",
 	     _("Warranty"), _("As declared"));
@@ -74,26 +74,26 @@ static void write_warranty(struct visit *v, const struct act_form *f)
 
 void form_write_details(struct visit *v, const struct act_form *f)
 {
-	const struct act_kind *k = f->kind;
-	const char *replaced = fields_value(f->answers, ACT_REPLACES);
+	const struct action *k = f->kind;
+	const char *replaced = fields_value(f->answers, ANSWER_REPLACES);
 	if (replaced)
-		form_hidden(v, ANSWER ACT_REPLACES, replaced);
-	if (act_takes_placement(k, ACT_RESERVED_FOR))
+		form_hidden(v, ANSWER ANSWER_REPLACES, replaced);
+	if (k->id == ACTION_RESERVED)
 		write_input(v,
 			    ui_text("<span>%s</span> <small>%s</small>", _("For whom?"),
 				    _("This name is not shared outside the workshop.")),
-			    ACT_RESERVED_FOR, "autocomplete=\"off\" maxlength=\"100\"",
-			    answer(f, ACT_RESERVED_FOR, ""), true);
+			    ANSWER_RESERVED_FOR, "autocomplete=\"off\" maxlength=\"100\"",
+			    answer(f, ANSWER_RESERVED_FOR, ""), true);
 	html(v, "<div class=\"even\">\n");
-	if (act_takes_placement(k, ACT_SHELF))
-		write_input(v, ui_text("<span>%s</span>", _("Shelf")), ACT_SHELF,
-			    "autocomplete=\"off\" maxlength=\"30\"", answer(f, ACT_SHELF, f->shelf),
-			    false);
+	if (k->takes_shelf)
+		write_input(v, ui_text("<span>%s</span>", _("Shelf")), ANSWER_SHELF,
+			    "autocomplete=\"off\" maxlength=\"30\"",
+			    answer(f, ANSWER_SHELF, f->shelf), false);
 	write_day(v, f);
-	if (act_takes_placement(k, ACT_DUE))
-		write_input(v, ui_text("<span>%s</span>", _("Due back")), ACT_DUE, "type=\"date\"",
-			    answer(f, ACT_DUE, ""), false);
-	else if (act_hands_over(k))
+	if (k->takes_due)
+		write_input(v, ui_text("<span>%s</span>", _("Due back")), ANSWER_DUE,
+			    "type=\"date\"", answer(f, ANSWER_DUE, ""), false);
+	else if (k->hands_over)
 		write_warranty(v, f);
 	html(v, "</div>\n");
 }

@@ -6,8 +6,9 @@
 #include <string.h>
 
 #include "cli/app/device_page.h"
-#include "cli/core/actions/edit.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/render/brief.h"
 #include "proto/base/hashtable.h"
@@ -53,7 +54,7 @@ static void close_edit(struct shown_edit *e)
 	fields_clear(&e->answers);
 }
 
-static void open_edit(struct shown_edit *e, struct act *a, const struct fields *answers,
+static void open_edit(struct shown_edit *e, struct selection *a, const struct fields *answers,
 		      bool is_tray)
 {
 	uint64_t hash = 0;
@@ -88,7 +89,7 @@ static void write_types(struct visit *v, const char *present, const char *chosen
 	for (int type = 1; (word = word_of(&trac__device_type__descriptor, type, false)); type++) {
 		if (type != TRAC__DEVICE_TYPE__DEVICE_OTHER || !*present || !strcmp(present, word))
 			html(v, "<option value=\"%s\"%s>%s</option>\n", word,
-			     strcmp(word, chosen) ? "" : " selected", act_type_name(word));
+			     strcmp(word, chosen) ? "" : " selected", device_type_name(word));
 	}
 }
 
@@ -173,7 +174,7 @@ static void write_terms(struct visit *v, const struct shown_edit *e)
 static const char *value_text(const struct visit *v, enum edit_field field, const char *value)
 {
 	struct buffer *text = text_new();
-	edit_say_value(field, value, v->page.french, text);
+	edit_write_value(field, value, v->page.french, text);
 	return ui_text(field == EDIT_SERIAL ? "<code>%s</code>" : "%s", foreign(text_end(text)));
 }
 
@@ -299,7 +300,7 @@ static void write_notes(struct visit *v, const struct shown_edit *e)
 		write_twin(v, e->edit.act->device);
 		write_twin(v, e->edit.other.device);
 		html(v, "</ul>\n");
-		write_box(v, ACT_CONFIRMED, e->edit.wanted.of[EDIT_SERIAL],
+		write_box(v, ANSWER_CONFIRMED, e->edit.wanted.of[EDIT_SERIAL],
 			  !e->is_preview && !e->refusal.code,
 			  _("Both are the same device: merge their histories"));
 		ui_card_end(v);
@@ -350,13 +351,13 @@ static void write_record(struct visit *v, const struct shown_edit *e, const char
 
 static void begin_form(struct visit *v, const struct shown_edit *e, const char *classes)
 {
-	act_begin(v, e->edit.act, act_kind_named(ACT_EDIT),
+	act_begin(v, e->edit.act, action_get(ACTION_EDITED),
 		  ui_text(" class=\"%s act\" aria-labelledby=\"act\" data-preview=\"/preview\"",
 			  classes));
 	form_hidden(v, SHOWN, e->digest);
 }
 
-static void write_head(struct visit *v, struct act *a)
+static void write_head(struct visit *v, struct selection *a)
 {
 	struct device_page p;
 	struct fault ignored; /* the form reports an error of the same database */
@@ -410,13 +411,13 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 	html(v, "</section></div>\n");
 }
 
-void edit_write_page(struct visit *v, struct act *a, const struct fields *answers)
+void edit_write_page(struct visit *v, struct selection *a, const struct fields *answers)
 {
 	struct shown_edit e;
 	open_edit(&e, a, answers, false);
 	frame_begin(v, _("Edit the device"));
-	if (a->said.used && v->is_post)
-		ui_note(v, UI_WARN, "", foreign(text_end(&a->said)));
+	if (a->notes.used && v->is_post)
+		ui_note(v, UI_WARN, "", foreign(text_end(&a->notes)));
 	write_head(v, a);
 	begin_form(v, &e, "cols");
 	write_columns(v, &e);
@@ -425,7 +426,8 @@ void edit_write_page(struct visit *v, struct act *a, const struct fields *answer
 	close_edit(&e);
 }
 
-void edit_write_card(struct visit *v, struct act *a, const struct fields *answers, const char *tabs)
+void edit_write_card(struct visit *v, struct selection *a, const struct fields *answers,
+		     const char *tabs)
 {
 	struct shown_edit e;
 	bool has_loan = false;
@@ -458,7 +460,7 @@ static json_t *take_html(struct visit *v)
 	return text;
 }
 
-int edit_answer_preview(struct visit *v, struct act *a, const struct fields *answers,
+int edit_answer_preview(struct visit *v, struct selection *a, const struct fields *answers,
 			struct fault *f)
 {
 	struct shown_edit e;
@@ -482,11 +484,12 @@ int edit_answer_preview(struct visit *v, struct act *a, const struct fields *ans
 	return has_failed ? -1 : 0;
 }
 
-int edit_submit(struct visit *v, struct act *a, const struct act_said *said, struct fault *f)
+int edit_submit(struct visit *v, struct selection *a, const struct action_request *said,
+		struct fault *f)
 {
 	struct shown_edit e;
 	for (unsigned i = 0; i < a->count; i++) {
-		if (act_is_recorded(a, i, said->id))
+		if (action_find_recorded(a, i, said->id))
 			return 0;
 	}
 	open_edit(&e, a, said->answers, *visit_arg(v, "tray"));

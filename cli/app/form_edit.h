@@ -1,20 +1,21 @@
-/* The form that corrects a device, or the devices on a tray (cli/core/actions/edit.h). */
+/* The form that corrects a device, or the devices on a tray (cli/core/corrections/device.h). */
 #ifndef TRAC_APP_FORM_EDIT_H
 #define TRAC_APP_FORM_EDIT_H
 
 #include "cli/app/form.h"
 
 /* Writes the whole page for the one device of `a`. */
-void edit_write_page(struct visit *v, struct act *a, const struct fields *answers);
+void edit_write_page(struct visit *v, struct selection *a, const struct fields *answers);
 /* Writes the card of a tray. `tabs` is HTML. */
-void edit_write_card(struct visit *v, struct act *a, const struct fields *answers,
+void edit_write_card(struct visit *v, struct selection *a, const struct fields *answers,
 		     const char *tabs);
 /* Answers a preview with the changes, for edit.js, and with the sentence, for form.js. */
-int edit_answer_preview(struct visit *v, struct act *a, const struct fields *answers,
+int edit_answer_preview(struct visit *v, struct selection *a, const struct fields *answers,
 			struct fault *f);
 /* Records the form. Returns 1 and records nothing if the user has not seen these changes yet, or
  * if the form will show why they are refused. */
-int edit_submit(struct visit *v, struct act *a, const struct act_said *said, struct fault *f);
+int edit_submit(struct visit *v, struct selection *a, const struct action_request *said,
+		struct fault *f);
 
 /* Writes the options of a list of words. It has an empty one only if `present` is empty. */
 void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, const char *present,

@@ -4,8 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/act_request.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/web/ui.h"
 
 #define REQUESTS_OFFERED 500
@@ -24,14 +25,14 @@ static void write_option(struct visit *v, const struct act_form *f, const struct
 	const char *person = r->text[REQUEST_PERSON], *prescriber = r->text[REQUEST_PRESCRIBER];
 	struct fields answers = { 0 };
 	struct fault ignored; /* the server fills in what the form lacks */
-	act_request_answer(r, f->kind, &answers, &ignored);
+	action_answer_request(r, f->kind, &answers, &ignored);
 	html(v, "<option value=\"%s\"%s data-answers=\"", r->code,
-	     strcmp(r->code, answer(f->answers, ACT_REQUEST)) ? "" : " selected");
+	     strcmp(r->code, answer(f->answers, ANSWER_REQUEST)) ? "" : " selected");
 	for (unsigned i = 0; i < answers.count; i++)
 		html(v, "%s%s=%s", i ? "&amp;" : "", answers.at[i].name,
 		     coded(answers.at[i].value));
 	html(v, "\">%s · %s%s%s%s</option>\n", *person ? foreign(person) : r->code,
-	     act_type_name(type), *prescriber ? " · " : "", foreign(prescriber),
+	     device_type_name(type), *prescriber ? " · " : "", foreign(prescriber),
 	     r->first.is_urgent ? ui_text(" · %s", _("Urgent")) : "");
 	fields_clear(&answers);
 }
@@ -39,7 +40,7 @@ static void write_option(struct visit *v, const struct act_form *f, const struct
 /* The device's own request comes first, then those for its type. 3: it is not offered. */
 static int rank_of(const struct act_form *f, const struct request *r)
 {
-	if (!strcmp(r->code, answer(f->answers, ACT_REQUEST)))
+	if (!strcmp(r->code, answer(f->answers, ANSWER_REQUEST)))
 		return 0;
 	if (r->last.state != REQUEST_WAITING)
 		return 3;
@@ -51,9 +52,9 @@ static void write_choice(struct visit *v, const struct act_form *f, const struct
 	const size_t start = v->out.used;
 	unsigned count = 0;
 	html(v,
-	     "<div class=\"question\"><label><span>%s</span><select name=\"" ANSWER ACT_REQUEST
-	     "\" data-fills=\"" ACT_PERSON " " ACT_RESERVED_FOR " public " ACT_PRESCRIBER
-	     " " ACT_HOUSEHOLD_COMMUNE " " ACT_DISTRICT " " ACT_CHARTER
+	     "<div class=\"question\"><label><span>%s</span><select name=\"" ANSWER ANSWER_REQUEST
+	     "\" data-fills=\"" ANSWER_PERSON " " ANSWER_RESERVED_FOR " public " ANSWER_PRESCRIBER
+	     " " ANSWER_HOUSEHOLD_COMMUNE " " ANSWER_DISTRICT " " ANSWER_CHARTER
 	     "\">\n<option value=\"\">%s</option>\n",
 	     _("For which request?"), _("No request"));
 	for (int rank = 0; rank < 3; rank++) {
@@ -73,13 +74,13 @@ void form_write_request(struct visit *v, const struct act_form *f)
 {
 	struct requests all = { 0 };
 	struct fault why;
-	if (!act_takes_request(f->kind))
+	if (!f->kind->takes_request)
 		return;
-	if (act_requests_list(v->web->c->home, &all, &why) < 0)
+	if (request_load_open(v->web->c->home, &all, &why) < 0)
 		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &why)));
 	else if (!f->is_tray)
 		write_choice(v, f, &all);
-	else if (all.count && act_hands_over(f->kind))
+	else if (all.count && f->kind->hands_over)
 		html(v, "<small>%s</small>\n",
 		     _("A device that has a request takes the name and target group from it."));
 	free(all.at);
@@ -95,10 +96,10 @@ void form_write_prescriber(struct visit *v, const struct fields *answers, const 
 {
 	struct fault ignored; /* the name can still be typed */
 	html(v,
-	     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER ACT_PRESCRIBER
+	     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER ANSWER_PRESCRIBER
 	     "\" list=\"prescribers\" autocomplete=\"off\" maxlength=\"100\" value=\"%s\"></label>"
 	     "</div>\n<datalist id=\"prescribers\">\n",
-	     label, foreign(answer(answers, ACT_PRESCRIBER)));
+	     label, foreign(answer(answers, ANSWER_PRESCRIBER)));
 	struct private_db *db = private_open(v->web->c->home, PRIVATE_READ, &ignored);
 	if (db)
 		requests_each_prescriber(db, PRESCRIBERS_OFFERED, write_prescriber_option, v,
@@ -126,7 +127,7 @@ void form_write_household(struct visit *v, const struct fields *answers, const c
 	     "%s\" autocomplete=\"off\" maxlength=\"100\" value=\"%s\"></label></div>\n"
 	     "<div class=\"even\">\n",
 	     _("Household's commune"), commune_name, foreign(answer(answers, commune_name)));
-	write_flag(v, answers, ACT_DISTRICT, _("Priority district"));
-	write_flag(v, answers, ACT_CHARTER, _("Charter signed"));
+	write_flag(v, answers, ANSWER_DISTRICT, _("Priority district"));
+	write_flag(v, answers, ANSWER_CHARTER, _("Charter signed"));
 	html(v, "</div>\n");
 }

@@ -10,11 +10,10 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/page_report.h"
-#include "cli/core/actions/acts.h"
-#include "cli/core/actions/form_steps.h"
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/attachments/attachments.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/body.h"
 #include "cli/core/output/text.h"
@@ -55,7 +54,7 @@ const char *said_in(const struct visit *v, const json_t *o, const char *key)
 
 struct import_caller import_caller_of(const struct visit *v)
 {
-	history_set_worker(visit_who(v));
+	activity_set_worker(visit_who(v));
 	return (struct import_caller){ v->web->c->home, v->who->french, true };
 }
 

@@ -8,8 +8,8 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/core/actions/act_kind.h"
-#include "cli/core/actions/form_steps.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/talk_command.h"
@@ -85,12 +85,12 @@ static int web_look(struct visit *v, struct fault *f)
 		typed++;
 	const char *code = code_serial(typed, room);
 	const struct kind *card = strncmp(code, "TRAC-", 5) ? NULL : talk_kind_named(code);
-	const struct act_kind *act = card ? act_kind_named(card->name) : NULL;
-	if (act && !strcmp(act->kind, "identified"))
-		act = act_kind_named(ACT_EDIT);
+	const struct action *act = card ? action_named(card->name) : NULL;
+	if (act && act->tag == TRAC__EVENT__BODY_IDENTIFIED)
+		act = action_get(ACTION_EDITED);
 	/* printed cards choose an act for what is in front */
 	if (act && (on_tray || !strncmp(at, "/device/", 8)))
-		return visit_go(v, "%.*s?act=%s", (int)strcspn(at, "?"), at, act->name);
+		return visit_go(v, "%.*s?act=%s", (int)strcspn(at, "?"), at, activity_name(act->id));
 	/* a card that recorded in earlier versions does not do it any more */
 	if (!*code || card || talk_command(code) != COMMAND_NONE)
 		return visit_go(v, "%s", is_here ? at : "/");

@@ -2,8 +2,8 @@
 #ifndef TRAC_APP_LOOK_H
 #define TRAC_APP_LOOK_H
 
-#include "cli/core/actions/tray.h"
 #include "cli/web/web.h"
+#include "cli/workshop/trays/trays.h"
 #include "proto/history/history.h"
 
 /* Whether a scanned code is one of our labels, or may be the number of a device. */

@@ -73,7 +73,7 @@ static void write_newest(struct visit *v, const struct form *s, const struct tra
 	ui_card_end(v);
 }
 
-static void write_earlier(struct visit *v, const struct act *a)
+static void write_earlier(struct visit *v, const struct selection *a)
 {
 	ui_card_begin(v, _("Scanned just before"), "");
 	html(v, "<ul class=\"rows\">\n");
@@ -88,8 +88,8 @@ static void write_earlier(struct visit *v, const struct act *a)
 
 static int write_seen(struct visit *v, struct seen *seen, bool is_foreign, struct fault *f)
 {
-	const struct act_by by = act_by(v);
-	struct act a = { 0 };
+	const struct action_context by = act_by(v);
+	struct selection a = { 0 };
 	struct trays trays = { 0 };
 	char *code[SEEN_MAX];
 	html(v, "<div id=\"seen\" class=\"stack\" data-codes=\"");
@@ -102,7 +102,7 @@ static int write_seen(struct visit *v, struct seen *seen, bool is_foreign, struc
 		ui_note(v, UI_WARN, "",
 			_("This code does not identify a device. Aim at its label or its serial "
 			  "number."));
-	int rc = seen->count ? act_open(&a, &by, code, seen->count, f) : 0;
+	int rc = seen->count ? action_select(&a, &by, code, seen->count, f) : 0;
 	if (rc == 0 && seen->count)
 		rc = trays_open_own(&trays, v->web->c->home, visit_who(v), false, f);
 	if (rc == 0 && seen->count)
@@ -113,7 +113,7 @@ static int write_seen(struct visit *v, struct seen *seen, bool is_foreign, struc
 	html(v, "</div>\n");
 	trays_close(&trays);
 	if (seen->count)
-		act_close(&a);
+		action_clear(&a);
 	return rc;
 }
 

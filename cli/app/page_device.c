@@ -9,7 +9,7 @@
 #include "cli/app/form_edit.h"
 #include "cli/app/page_photos.h"
 #include "cli/commands/note.h"
-#include "cli/core/actions/same.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
@@ -17,7 +17,7 @@
 #include "proto/ident/code.h"
 #include "proto/wire/unpack.h"
 
-int device_page_open(struct device_page *p, struct act *a, struct fault *f)
+int device_page_open(struct device_page *p, struct selection *a, struct fault *f)
 {
 	struct form *s = a->device;
 	*p = (struct device_page){ .act = a, .form = s, .life = device_life(s),
@@ -26,11 +26,11 @@ int device_page_open(struct device_page *p, struct act *a, struct fault *f)
 		return -1;
 	if (p->life && (p->life->in_repair || p->life->state == STATE_DISTRIBUTED))
 		p->hand_over = life_hand_over(p->life, p->life->cycle_count - 1);
-	if (p->hand_over && !strcmp(p->hand_over->input->author, a->by.member)
-	    && ownership_details(a->by.home, p->hand_over->input->event, &p->details, f) < 0)
+	if (p->hand_over && !strcmp(p->hand_over->input->author, a->context.member)
+	    && ownership_details(a->context.home, p->hand_over->input->event, &p->details, f) < 0)
 		return -1;
 	p->owner = p->details ? recipient_name(p->details) : NULL;
-	return act_placement_read(a->by.home, s, &p->placement, f);
+	return action_read_placement(a->context.home, s, &p->placement, f);
 }
 
 void device_page_close(struct device_page *p)
@@ -150,15 +150,16 @@ static void write_same(struct visit *v, const struct form *s)
 
 /* --- the page --- */
 
-static void write_form(struct visit *v, const struct device_page *p, const struct act_kind *k,
+static void write_form(struct visit *v, const struct device_page *p, const struct action *k,
 		       const struct fields *answers)
 {
-	const char *reserved_for = p->form->known.is_reserved ? p->placement.reserved_for : "";
-	struct buffer *why = text_new();
+	const char *reserved_for = p->form->known.place.is_reserved ? p->placement.reserved_for
+								    : "";
+	const struct action_advice advice = action_check(p->form, k->id);
 	char close[3 * TEXT_MAX + 40];
-	if (act_against(p->form, k, why) != AGAINST_NOTHING)
-		ui_note(v, UI_WARN, _("Check first:"), foreign(text_end(why)));
-	if (p->form->known.is_reserved && act_takes_away(k))
+	if (advice.severity != ADVICE_NONE)
+		ui_note(v, UI_WARN, _("Check first:"), foreign(advice.reason));
+	if (p->form->known.place.is_reserved && action_takes_away(k))
 		ui_note(v, UI_OWNED, "",
 			*reserved_for ? ui_text(_("This device is reserved for %s."),
 						foreign(reserved_for))
@@ -174,14 +175,14 @@ static void write_form(struct visit *v, const struct device_page *p, const struc
 									    : p->placement.shelf });
 }
 
-static void write_task(struct visit *v, const struct device_page *p, const struct act_kind *k,
+static void write_task(struct visit *v, const struct device_page *p, const struct action *k,
 		       const struct fields *answers)
 {
-	if (write_doubt(v, p->form) || !act_is_open(p->form))
+	if (write_doubt(v, p->form) || !form_is_ready(p->form))
 		return;
 	if (*visit_arg(v, "same"))
 		write_same(v, p->form);
-	else if (k && !strcmp(k->name, "replaced"))
+	else if (k && k->id == ACTION_REPLACED)
 		device_write_replace(v, p);
 	else if (k && p->form->kind)
 		write_form(v, p, k, answers);
@@ -189,7 +190,7 @@ static void write_task(struct visit *v, const struct device_page *p, const struc
 		device_write_next(v, p);
 }
 
-static void write_columns(struct visit *v, const struct device_page *p, const struct act_kind *k,
+static void write_columns(struct visit *v, const struct device_page *p, const struct action *k,
 			  const struct fields *answers)
 {
 	const bool is_known = p->view && !p->form->known.is_new;
@@ -217,26 +218,28 @@ static const char *describe_gaps(const struct visit *v, const struct view *view)
 	return foreign(text_end(gaps));
 }
 
-void device_write(struct visit *v, struct act *a, const struct act_kind *k,
+void device_write(struct visit *v, struct selection *a, const struct action *k,
 		  const struct fields *answers)
 {
 	struct device_page p;
 	struct fault f;
-	if (k && act_is_edit(k) && act_can_edit(a->device)) {
+	if (k && k->id == ACTION_EDITED && action_can_edit(a->device)) {
 		edit_write_page(v, a, answers);
 		return;
 	}
-	if (k && (act_is_edit(k) || act_gives_up(k))
-	    && act_against(a->device, k, &a->said) == AGAINST_MUCH)
-		k = NULL;
+	if (k && (k->id == ACTION_EDITED || k->id == ACTION_NOT_COMING)) {
+		const struct action_advice advice = action_check(a->device, k->id);
+		write_format(&a->notes, "%s", advice.reason);
+		k = advice.severity == ADVICE_WARNING ? NULL : k;
+	}
 	if (k)                                 /* it may ask whether a new thing is a disk */
-		act_choose(a, a->device, k);
+		action_choose(a, a->device, k);
 	const int rc = device_page_open(&p, a, &f);
 	frame_begin(v, a->device->typed);
 	if (rc < 0)
 		frame_note(v, "warn", visit_fault(v, &f));
-	if (a->said.used)
-		ui_note(v, UI_WARN, "", foreign(text_end(&a->said)));
+	if (a->notes.used)
+		ui_note(v, UI_WARN, "", foreign(text_end(&a->notes)));
 	const bool is_cut_off = p.view && reach_is_here(&p.view->reach) && !p.view->reach.kept;
 	if (is_cut_off)
 		ui_note(v, UI_PLAIN, "", describe_gaps(v, p.view));
@@ -253,7 +256,7 @@ void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 }
 
 /* Several devices, a part in one of them, an event: as trac show says it. */
-static int show_other(struct visit *v, struct act *a, struct fault *f)
+static int show_other(struct visit *v, struct selection *a, struct fault *f)
 {
 	struct query k;
 	struct answer_lines lines = { .visit = v };
@@ -267,7 +270,7 @@ static int show_other(struct visit *v, struct act *a, struct fault *f)
 	if (rc == 0) {
 		frame_begin(v, v->rest);
 		if (!k.view.count)                 /* no number: "inconnu" */
-			frame_note(v, "warn", text_end(&a->said));
+			frame_note(v, "warn", text_end(&a->notes));
 		else
 			brief_print(&b);
 		answer_end(&lines);
@@ -283,17 +286,17 @@ static int show_other(struct visit *v, struct act *a, struct fault *f)
 
 int device_show(struct visit *v, struct fault *f)
 {
-	const struct act_by by = act_by(v);
-	const char *with = visit_arg(v, "with"), *replaced = visit_arg(v, ACT_REPLACES);
+	const struct action_context by = act_by(v);
+	const char *with = visit_arg(v, "with"), *replaced = visit_arg(v, ANSWER_REPLACES);
 	char room[CODE_MAX + 1];
 	struct fields answers = { 0 };
-	struct act a;
+	struct selection a;
 	if (!*v->rest)
 		return visit_go(v, "/devices");
 	if (*with)
-		return visit_go(v, "/device/%s?act=replacement&" ACT_REPLACES "=%s",
+		return visit_go(v, "/device/%s?act=replacement&" ANSWER_REPLACES "=%s",
 				coded(code_serial(with, room)), coded(v->rest));
-	int rc = act_open(&a, &by, (char *const[]){ (char *)v->rest }, 1, f);
+	int rc = action_select(&a, &by, (char *const[]){ (char *)v->rest }, 1, f);
 	const struct form *s = a.device;
 	const size_t size = strlen(v->web->member);    /* alpha/1 is an entry */
 	const bool is_entry = !strncmp(v->rest, v->web->member, size) && v->rest[size] == '/';
@@ -303,9 +306,9 @@ int device_show(struct visit *v, struct fault *f)
 	if (rc == 0 && (!is_open || view_is_of_event(&s->known.life->view)))
 		rc = show_other(v, &a, f);
 	else if (rc == 0)
-		device_write(v, &a, act_kind_named(visit_arg(v, "act")), &answers);
+		device_write(v, &a, action_named(visit_arg(v, "act")), &answers);
 	fields_clear(&answers);
-	act_close(&a);
+	action_clear(&a);
 	return rc;
 }
 

@@ -4,7 +4,7 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/donor_page.h"
-#include "cli/core/actions/donations.h"
+#include "cli/core/donations/donations.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/lock.h"

@@ -4,8 +4,8 @@
 
 #include "cli/app/donor_page.h"
 #include "cli/commands/lot.h"
-#include "cli/core/actions/act_kind.h"
-#include "cli/core/actions/acts.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
@@ -65,26 +65,15 @@ static int add_from_events(struct roster *r, unsigned most, struct fault *f)
 	return rc;
 }
 
-static int add_from_action(void *roster, const struct action_row *row, struct fault *f)
+static void add_from_action(const struct roster *r, const struct activity_entry *e)
 {
-	static const char field[] = "donor_type=";
-	const char *answer = strstr(row->answers, field);
-	char type[40] = "";
-	if (answer)
-		sscanf(answer + sizeof field - 1, "%39[a-z_]", type);
-	const int value = word_value(&trac__donor_type__descriptor, type);
-	const struct roster *r = roster;
+	const char *type = fields_value(&e->answers, "donor_type");
+	const int value = type ? word_value(&trac__donor_type__descriptor, type) : 0;
 	char first[REFERENCE_MAX];
-	(void)f;
-	/* The entries are ranges, such as "lac/12-14,lac/20". */
-	const size_t name = strcspn(row->entries, "/");
-	snprintf(first, sizeof first, "%.*s",
-		 (int)(name + strspn(row->entries + name, "/0123456789")), row->entries);
-	if (*first && *row->person)
+	if (*e->person && activity_first_reference(e, first))
 		json_object_set_new(r->actions, first,
-				    json_pack("[s, i, I]", row->person, value > 0 ? value : 0,
-					      (json_int_t)row->ms));
-	return 0;
+				    json_pack("[s, i, I]", e->person, value > 0 ? value : 0,
+					      (json_int_t)e->ms));
 }
 
 /* An action has the time at which it was typed. Only its events have the day of the gift. */
@@ -116,16 +105,16 @@ static int date_actions(struct roster *r, void **next, struct fault *f)
 
 static int add_from_actions(struct roster *r, unsigned most, struct fault *f)
 {
-	struct private_db *db = private_open(r->home, PRIVATE_READ, f);
-	const struct act_kind *k;
-	int rc = db ? 0 : -1;
+	struct activity all = { r->home, .is_offline = true, .ignores_undos = true };
+	const struct action *k;
+	int rc = 0;
 	r->actions = json_object();
-	for (unsigned i = 0; rc == 0 && (k = act_kind_at(i)) != NULL; i++) {
-		const struct action_query q = { .filter = ACTIONS_OF_KIND, .value = k->name };
-		if (act_is_gift(k))
-			rc = actions_select(db, &q, most, add_from_action, r, f);
-	}
-	private_close(db);
+	for (enum action_id id = 0; rc == 0 && (k = action_get(id)); id++)
+		rc = k->is_gift ? activity_find(&all, ACTIONS_OF_KIND, activity_name(id), most, f)
+				: 0;
+	for (unsigned i = 0; i < all.count; i++)
+		add_from_action(r, &all.at[i]);
+	activity_clear(&all);
 	for (void *next = json_object_iter(r->actions); rc == 0 && next;)
 		rc = date_actions(r, &next, f);
 	json_decref(r->actions);

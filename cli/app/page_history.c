@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "cli/app/device_page.h"
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/web/listing.h"
@@ -20,9 +21,9 @@ static const char *day_text(const struct visit *v, int64_t ms, char out[NUMBER_R
 	return html_day(&v->page, ms + clock_zone(ms) * INT64_C(60000), out);
 }
 
-static bool is_undo(const struct act_done *one)
+static bool is_undo(const struct activity_entry *one)
 {
-	return strcmp(one->kind, ACT_UNDO) == 0;
+	return one->action == ACTION_UNDO;
 }
 
 /* --- one action --- */
@@ -40,21 +41,21 @@ void undo_button(struct visit *v, const char *name, const char *value, const cha
 }
 
 /* The receipt for who gave the devices, or the delivery note for who received them. */
-static void write_paper(struct visit *v, const struct act_done *one)
+static void write_paper(struct visit *v, const struct activity_entry *one)
 {
-	const struct act_kind *k = act_kind_named(one->kind);
-	if (k && act_is_gift(k) && !strstr(one->answers, "acquired=purchase"))
+	const struct action *k = action_get(one->action);
+	const char *acquired = fields_value(&one->answers, "acquired");
+	if (k && k->is_gift && !(acquired && !strcmp(acquired, "purchase")))
 		html(v, "%s",
 		     ui_link("quiet", "", ui_text("/receipt?act=%s", coded(one->id)),
 			     _("Receipt…")));
-	if (!k || act_hands_back(k) || !v->who->is_here
-	    || (strcmp(k->kind, "made_available") != 0 && strcmp(k->kind, "transfer_sent") != 0))
+	if (!k || !v->who->is_here || (!k->hands_over && k->id != ACTION_SENT))
 		return;
 	form_about(v, "/print/delivery", FORM_ONE, "act", one->id);
 	html(v, "<button class=\"quiet\">%s</button></form>\n", _("Delivery note"));
 }
 
-static void write_buttons(struct visit *v, const struct act_done *one)
+static void write_buttons(struct visit *v, const struct activity_entry *one)
 {
 	if (one->undone_by) {
 		undo_button(v, "act", one->undone_by, _("Restore"));
@@ -64,41 +65,41 @@ static void write_buttons(struct visit *v, const struct act_done *one)
 	undo_button(v, "act", one->id, _("Undo"));
 }
 
-static const char *sentence(const struct visit *v, const struct acts *all, struct people *book,
-			    const struct act_done *one)
+static const char *sentence(const struct visit *v, const struct activity *all, struct people *book,
+			    const struct activity_entry *one)
 {
 	struct buffer *text = text_new();
-	act_say(all, one, book, v->page.french, text);
+	action_describe(all, one, book, v->page.french, text);
 	return foreign(text_end(text));
 }
 
-static const char *icon_of(const struct act_done *one)
+static const char *icon_of(const struct activity_entry *one)
 {
-	const struct act_kind *k = act_kind_named(one->kind);
+	const struct action *k = action_get(one->action);
 	if (one->undone_by)
 		return ICON("arrow-counterclockwise");
 	if (!k)
 		return ICON("upload");
-	if (act_is_gift(k))
+	if (k->is_gift)
 		return ICON("box-arrow-in-down");
-	return strcmp(k->kind, "made_available") == 0 ? ICON("box-arrow-right") : ICON("tools");
+	return k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE ? ICON("box-arrow-right") : ICON("tools");
 }
 
 /* `when` is the time or the date. */
-static void write_row(struct visit *v, const struct acts *all, struct people *book,
-		      const struct act_done *one, const char *when)
+static void write_row(struct visit *v, const struct activity *all, struct people *book,
+		      const struct activity_entry *one, const char *when)
 {
-	const char *device = act_is_import(one) ? NULL : strchr(one->what, '=');
+	const char *device = one->devices.number;
 	html(v, "<li data-action%s>%s<p>", one->undone_by ? " class=\"undone\"" : "",
 	     ui_tile("wide", icon_of(one)));
 	html(v, one->undone_by ? "<s>%s</s>" : "<span>%s</span>", sentence(v, all, book, one));
 	html(v, " <small>%s · %s", when,
-	     *one->who ? foreign(ui_worker(one->who)) : _("command line"));
+	     *one->worker ? foreign(ui_worker(one->worker)) : _("command line"));
 	if (one->undone_by)
 		html(v, " · %s", _("undone"));
 	html(v, "</small></p><div class=\"actions\">");
 	if (device)
-		html(v, "<a class=\"button quiet\" href=\"/device/%s\">%s</a>", coded(device + 1),
+		html(v, "<a class=\"button quiet\" href=\"/device/%s\">%s</a>", coded(device),
 		     _("View"));
 	write_buttons(v, one);
 	html(v, "</div></li>\n");
@@ -109,44 +110,44 @@ static void write_row(struct visit *v, const struct acts *all, struct people *bo
 unsigned acts_write(struct visit *v, const char *asked, bool today)
 {
 	const unsigned most = today ? TODAY_ACTIONS : FOUND_ACTIONS;
-	struct acts all = { .home = v->web->c->home, .with_recipients = true };
+	struct activity all = { .home = v->web->c->home, .with_recipients = true };
 	char now[NUMBER_ROOM], day[NUMBER_ROOM];
 	struct people book;
 	struct fault f;
 	unsigned shown = 0;
 	day_text(v, clock_now_ms(), now);
 	people_open(&book, all.home);
-	const int rc = *asked ? acts_find_by_name(&all, &book, asked, most, &f)
-			      : acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, most, &f);
+	const int rc = *asked ? activity_find_by_name(&all, &book, asked, most, &f)
+			      : activity_find(&all, ACTIONS_EXCEPT_UNDO, NULL, most, &f);
 	if (rc < 0)
 		frame_fault(v, &f);
 	html(v, "<ul class=\"rows history\">\n");
 	for (unsigned i = 0; i < all.count && shown < most; i++) {
-		const struct act_done *one = &all.at[i];
-		const char *person = act_person(one, &book);
+		const struct activity_entry *one = &all.at[i];
+		const char *person = activity_person(one, &book);
 		day_text(v, one->ms, day);
 		if (today && strcmp(day, now) != 0)
 			break;
-		if (!*one->entries || (*asked && !(person && people_is_meant(person, asked))))
+		if (!*one->references || (*asked && !(person && people_is_meant(person, asked))))
 			continue;
 		shown++;
 		write_row(v, &all, &book, one, today ? ui_clock(one->ms) : ui_local_day(one->ms));
 	}
 	html(v, "</ul>\n");
 	people_close(&book);
-	acts_clear(&all);
+	activity_clear(&all);
 	return shown + (rc < 0);
 }
 
-static void write_days(struct visit *v, const struct acts *all, unsigned count)
+static void write_days(struct visit *v, const struct activity *all, unsigned count)
 {
 	char today[NUMBER_ROOM], open[NUMBER_ROOM] = "", day[NUMBER_ROOM];
 	struct people book;
 	people_open(&book, all->home);
 	day_text(v, clock_now_ms(), today);
 	for (unsigned i = 0; i < count; i++) {
-		const struct act_done *one = &all->at[i];
-		if (!*one->entries)
+		const struct activity_entry *one = &all->at[i];
+		if (!*one->references)
 			continue;
 		if (strcmp(day_text(v, one->ms, day), open) != 0) {
 			html(v, "%s", *open ? "</ul>\n</section>\n" : "");
@@ -164,10 +165,10 @@ static void write_days(struct visit *v, const struct acts *all, unsigned count)
 int history_show(struct visit *v, struct fault *f)
 {
 	const int64_t before = strtoll(visit_arg(v, "before"), NULL, 10);
-	struct acts all = { .home = v->web->c->home,
-			    .with_recipients = true,
-			    .query = { .filter = ACTIONS_EXCEPT_UNDO, .before = before } };
-	const int rc = acts_find_more(&all, PAGE_ACTIONS + 1, f);
+	struct activity all = { .home = v->web->c->home,
+				.with_recipients = true,
+				.query = { .filter = ACTIONS_EXCEPT_UNDO, .before = before } };
+	const int rc = activity_find_more(&all, PAGE_ACTIONS + 1, f);
 	const unsigned count = all.count < PAGE_ACTIONS ? all.count : PAGE_ACTIONS;
 	frame_titled(v, _("History"));
 	write_days(v, &all, count);
@@ -187,18 +188,19 @@ int history_show(struct visit *v, struct fault *f)
 		html(v, "</nav>\n");
 	}
 	frame_end(v);
-	acts_clear(&all);
+	activity_clear(&all);
 	return rc;
 }
 
 /* --- the bar --- */
 
-static void write_bar(struct visit *v, const struct acts *all, const struct act_done *last)
+static void write_bar(struct visit *v, const struct activity *all,
+		      const struct activity_entry *last)
 {
-	struct acts origin = { .home = all->home, .is_offline = all->is_offline };
+	struct activity origin = { .home = all->home, .is_offline = all->is_offline };
 	struct people book;
-	const bool is_restored = is_undo(last) && history_find_origin(last, &origin);
-	const struct act_done *one = origin.count ? origin.at : last;
+	const bool is_restored = is_undo(last) && activity_find_origin(&origin, last);
+	const struct activity_entry *one = origin.count ? origin.at : last;
 	/* Somebody else may have changed the action since. An undo of entries is its own origin. */
 	const bool counts = is_undo(one) == (one->undone_by != NULL);
 	people_open(&book, all->home);
@@ -214,31 +216,31 @@ static void write_bar(struct visit *v, const struct acts *all, const struct act_
 	if (!is_undo(one))
 		write_buttons(v, one);
 	else if (counts)
-		undo_button(v, "entries", one->what, _("Undo"));
+		undo_button(v, "entries", one->subject, _("Undo"));
 	else
 		undo_button(v, "act", one->id, _("Restore"));
 	html(v, "</div>");
 	people_close(&book);
-	acts_clear(&origin);
+	activity_clear(&origin);
 }
 
 void act_last_write(struct visit *v)
 {
-	struct acts all = { .home = v->web->c->home,
-			    .with_recipients = true,
-			    .is_offline = !v->may_wait };
+	struct activity all = { .home = v->web->c->home,
+				.with_recipients = true,
+				.is_offline = !v->may_wait };
 	struct fault f;
 	v->has_frame = true;
-	const int rc = acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
+	const int rc = activity_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
 	html(v, "<div id=\"said\" role=\"status\" data-last=\"%" PRId64 "\">",
 	     all.count ? all.at->seq : 0);
 	if (rc < 0)
 		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &f)));
 	/* While the last action is in doubt, the one before must not be offered instead. */
-	if (all.count && *all.at->entries && v->sent_ms && all.at->ms >= v->sent_ms)
+	if (all.count && *all.at->references && v->sent_ms && all.at->ms >= v->sent_ms)
 		write_bar(v, &all, all.at);
 	html(v, "</div>\n");
-	acts_clear(&all);
+	activity_clear(&all);
 }
 
 /* --- undo --- */
@@ -267,15 +269,15 @@ static void add_dependent(void *ctx, const struct view *view, const char *device
 
 static void write_subject(struct visit *v, const char *what)
 {
-	struct acts found = { .home = v->web->c->home, .with_recipients = true };
+	struct activity found = { .home = v->web->c->home, .with_recipients = true };
 	struct people book;
 	struct fault ignored; /* the later events name the devices anyway */
-	acts_find(&found, ACTIONS_WITH_ID, what, 1, &ignored);
+	activity_find(&found, ACTIONS_WITH_ID, what, 1, &ignored);
 	people_open(&book, found.home);
 	ui_head(v, _("Undo this action?"), found.count ? sentence(v, &found, &book, found.at) : "",
 		"");
 	people_close(&book);
-	acts_clear(&found);
+	activity_clear(&found);
 }
 
 static void ask_undo(struct visit *v, const char *what, const char *back, struct dependents *d)
@@ -323,14 +325,15 @@ int history_undo(struct visit *v, struct fault *f)
 		return visit_go(v, "/");
 	if (*back != '/' || back[1] == '/' || back[1] == '\\')
 		back = "/";
-	if (!*visit_arg(v, "act") && history_find_import(home, what, import))
+	if (!*visit_arg(v, "act") && activity_find_import(home, what, import))
 		what = import;
 	buffer_init(&d.rows, WEB_PAGE_MAX);
-	int rc = *visit_arg(v, "sure") ? 0 : history_each_later(home, what, add_dependent, &d, f);
+	int rc = *visit_arg(v, "sure") ? 0 : activity_each_later(home, what, add_dependent, &d, f);
 	if (rc == 0 && d.count)
 		ask_undo(v, what, back, &d);
 	else if (rc == 0)
-		rc = undo_act(home, visit_who(v), what, f) < 0 ? -1 : visit_go(v, "%s", back);
+		rc = correction_withdraw(home, visit_who(v), what, f) < 0 ? -1
+									  : visit_go(v, "%s", back);
 	buffer_clear(&d.rows);
 	return rc;
 }

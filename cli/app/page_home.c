@@ -12,12 +12,12 @@
 #include "cli/app/page_settings.h"
 #include "cli/app/page_welcome.h"
 #include "cli/commands/alarms.h"
-#include "cli/core/actions/form_say.h"
-#include "cli/core/actions/scan_keep.h"
 #include "cli/core/client/client.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/unsent/unsent.h"
 #include "proto/device/device.h"
 #include "proto/wire/unpack.h"
 
@@ -231,7 +231,7 @@ static void write_left(struct visit *v)
 			todo_begin(v, false,
 				   _("These actions were still unconfirmed when the software was "
 				     "updated. Record or discard them"));
-		form_say_event(&event[i], v->page.french, text);
+		form_append_event(&event[i], v->page.french, text);
 		html(v, "%s%s", i ? "<br>" : "", foreign(text_end(text)));
 	}
 	if (count) {

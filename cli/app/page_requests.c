@@ -9,6 +9,7 @@
 #include "cli/app/form.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 
 #define FOUND_MAX 50
 
@@ -16,7 +17,7 @@
 
 static const char *type_name(int type)
 {
-	const char *name = act_type_name(word_of(&trac__device_type__descriptor, type, false));
+	const char *name = device_type_name(word_of(&trac__device_type__descriptor, type, false));
 	if (!strncmp(name, "é", strlen("é")))
 		return ui_text("É%s", name + strlen("é"));
 	return ui_text("%c%s", toupper((unsigned char)*name), name + 1);
@@ -64,7 +65,7 @@ int requests_write_found(const struct visit *v, const char *typed, struct buffer
 	int rc = db ? requests_search(db, typed, FOUND_MAX, &found, f) : -1;
 	private_close(db);
 	if (rc == 0)
-		rc = act_requests_verify(v->web->c->home, found.at, found.count, f);
+		rc = request_verify_devices(v->web->c->home, found.at, found.count, f);
 	for (unsigned i = 0; rc == 0 && i < found.count; i++) {
 		const struct request *r = &found.at[i];
 		if (!board_matches(r, typed))
@@ -170,7 +171,7 @@ static void write_question(struct visit *v, const struct fields *answers, const 
 static void write_form(struct visit *v, const struct fields *answers, const char *problem)
 {
 	const bool is_edit = *visit_arg(v, "edit");
-	const char *person = fields_value(answers, ACT_PERSON),
+	const char *person = fields_value(answers, ANSWER_PERSON),
 		   *date = fields_value(answers, "date");
 	uint8_t key[EVENT_ID_SIZE];
 	char hex[2 * EVENT_ID_SIZE + 1];
@@ -189,7 +190,7 @@ static void write_form(struct visit *v, const struct fields *answers, const char
 	form_write_prescriber(v, answers, _("Who makes it?"));
 	html(v,
 	     "<div class=\"question\" data-needed><label><span>%s</span> <small>%s</small>"
-	     "<input name=\"" ANSWER ACT_PERSON "\" autocomplete=\"off\" maxlength=\"100\" "
+	     "<input name=\"" ANSWER ANSWER_PERSON "\" autocomplete=\"off\" maxlength=\"100\" "
 	     "value=\"%s\"></label></div>\n",
 	     _("For whom?"), _("This name is not shared outside the workshop."),
 	     foreign(person ? person : ""));
@@ -281,7 +282,7 @@ static int show_waiting(struct visit *v, const struct fields *answers, const cha
 	const char *closing = visit_arg(v, *visit_arg(v, "reason") ? "request" : "close"),
 		   *code = *closing ? closing : visit_arg(v, "added");
 	struct request r = { 0 };
-	if (*code && act_request_read(v->web->c->home, code, &r, f) < 0 && f->code != FAULT_ABSENT)
+	if (*code && request_load(v->web->c->home, code, &r, f) < 0 && f->code != FAULT_ABSENT)
 		return -1;
 	f->code = FAULT_NONE;
 	frame_begin(v, _("Requests"));
@@ -309,7 +310,7 @@ static int show_waiting(struct visit *v, const struct fields *answers, const cha
 
 static int close_request(struct visit *v, struct fault *f)
 {
-	const struct act_by by = act_by(v);
+	const struct action_context by = act_by(v);
 	const char *code = visit_arg(v, "request"), *reason = visit_arg(v, "reason");
 	char problem[FAULT_TEXT_MAX];
 	if (!v->is_post)
@@ -329,7 +330,7 @@ static int show_edit(struct visit *v, struct fault *f)
 {
 	struct fields answers = { 0 };
 	struct request r;
-	const int rc = act_request_read(v->web->c->home, visit_arg(v, "edit"), &r, f) < 0
+	const int rc = request_load(v->web->c->home, visit_arg(v, "edit"), &r, f) < 0
 				       || request_write_fields(&r, &answers, f) < 0
 			       ? -1
 			       : show_waiting(v, &answers, NULL, f);
@@ -347,7 +348,7 @@ static int take_request(struct visit *v, const struct fields *answers, struct bu
 		return fault_set(f, FAULT_IO, "no memory");
 	int rc = recording_open(r, v->web->c->home, &(struct recording_options){ 0 }, f);
 	if (rc == 0 && !sentence && *visit_arg(v, "edit"))
-		rc = act_request_read(v->web->c->home, visit_arg(v, "edit"), &request, f) < 0
+		rc = request_load(v->web->c->home, visit_arg(v, "edit"), &request, f) < 0
 			     ? -1
 			     : request_edit(r, &request, answers, f);
 	else if (rc == 0 && !sentence)

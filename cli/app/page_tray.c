@@ -5,8 +5,8 @@
 
 #include "cli/app/device_page.h"
 #include "cli/app/form_edit.h"
-#include "cli/core/actions/act_donor.h"
-#include "cli/core/actions/form.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 
@@ -24,8 +24,8 @@ struct load {
 	struct trays all;
 	struct tray *mine;             /* NULL: none */
 	const struct tray_item *last;  /* the newest */
-	struct act a;
-	const struct act_kind *kind;   /* what happened to them; NULL: not said yet */
+	struct selection a;
+	const struct action *kind;   /* what happened to them; NULL: not said yet */
 	struct donor donor;            /* of an arrival */
 	bool has_donor;
 	unsigned goes;                 /* so many of the devices go along */
@@ -35,7 +35,7 @@ struct load {
 	struct tray_item **lacking;    /* owned */
 	struct row {
 		const struct tray_item *item;
-		enum against how;
+		enum advice_severity how;
 		bool may_include;      /* it is left out unless the user insists */
 		char why[WHY_MAX];     /* what speaks against it */
 		char reserved_for[TEXT_MAX + 1];
@@ -45,7 +45,7 @@ struct load {
 /* --- who goes along --- */
 
 /* The same device was scanned by another of its numbers. */
-static bool is_again(const struct act *a, unsigned device)
+static bool is_again(const struct selection *a, unsigned device)
 {
 	const struct form_known *is = &a->device[device].known;
 	for (unsigned i = 0; i < device && is->candidates; i++) {
@@ -62,9 +62,10 @@ static bool is_recorded(const struct load *l, unsigned device)
 	const struct fields *answers = &l->mine->answers;
 	uint8_t id[EVENT_ID_SIZE];
 	for (unsigned i = 0; i < answers->count; i++) {
-		const char *sent = tray_sent_id(&answers->at[i], l->kind->name);
-		if (sent && hex_read(id, sizeof id, sent) == 0
-		    && act_is_in_force(&l->a, device, id))
+		const char *sent = tray_sent_id(&answers->at[i], activity_name(l->kind->id));
+		const struct life_line *line = sent && hex_read(id, sizeof id, sent) == 0
+			? action_find_recorded(&l->a, device, id) : NULL;
+		if (line && line_stands(line))
 			return true;
 	}
 	return false;
@@ -73,30 +74,30 @@ static bool is_recorded(const struct load *l, unsigned device)
 /* True if the action would take away a device that is promised to somebody else. */
 static bool is_promised(const struct load *l, unsigned device)
 {
-	return l->kind && act_takes_away(l->kind) && l->a.device[device].known.is_reserved
+	return l->kind && action_takes_away(l->kind) && l->a.device[device].known.place.is_reserved
 	       && l->row[device].item->place != TRAY_SURE
-	       && !(*l->reserved_for && act_hands_over(l->kind));
+	       && !(*l->reserved_for && l->kind->hands_over);
 }
 
-static enum against judge(struct load *l, unsigned device, struct buffer *why)
+static enum advice_severity judge(struct load *l, unsigned device, struct buffer *why)
 {
-	const struct act_kind *k = l->kind;
+	const struct action *k = l->kind;
 	const bool is_repeat = k && is_recorded(l, device);
 	const struct form *s = &l->a.device[device];
 	const struct tray_item *item = l->row[device].item;
 	const bool is_doubtful = s->known.is_new && item->place != TRAY_SURE;
-	const char *against = !act_is_open(s) ? _("this number does not identify one specific "
+	const char *against = !form_is_ready(s) ? _("this number does not identify one specific "
 		"device: use another identifier")
 		: is_doubtful && device_is_ean(item->code) ? _("this code identifies the model, "
 							       "not the device")
 		: is_repeat ? _("this action is already recorded")
 		: is_again(&l->a, device) ? _("this device was already scanned, under another of "
 					      "its identifiers")
-		: k && !strcmp(k->name, "disk_received") && !s->known.is_loose ? _("not a loose disk")
-		: k && !form_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
+		: k && k->id == ACTION_DISK_RECEIVED && !s->known.is_loose ? _("not a loose disk")
+		: k && !form_kind_fits(s, action_kind(k)) ? _("this action does not apply "
 								     "to a loose disk (a disk "
 								     "outside any device)")
-		: k && s->known.disks > 1 && strstr("data_erased medium_destroyed medium_removed", k->kind)
+		: k && s->known.storage.disks > 1 && k->group == GROUP_DISKS
 		? _("this device has several disks: choose one on the device's page") : NULL;
 	l->is_repeat |= is_repeat;
 	if (is_doubtful && *s->known.alike)
@@ -104,30 +105,33 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 	else if (against)
 		write_format(why, "%s", against);
 	if (why->used)
-		return AGAINST_MUCH;
-	const enum against how = k ? act_against(s, k, why) : AGAINST_NOTHING;
-	if (how != AGAINST_MUCH && l->has_donor
-	    && act_donor_excludes(&l->a, device, &l->donor, why))
-		return AGAINST_MUCH;
-	if (how != AGAINST_MUCH && is_promised(l, device)) {
+		return ADVICE_WARNING;
+	const struct action_advice advice = k ? action_check(s, k->id)
+					      : (struct action_advice){ 0 };
+	const enum advice_severity how = advice.severity;
+	write_format(why, "%s", advice.reason);
+	if (how != ADVICE_WARNING && l->has_donor
+	    && action_has_other_donor(&l->a, device, &l->donor, why))
+		return ADVICE_WARNING;
+	if (how != ADVICE_WARNING && is_promised(l, device)) {
 		const char *name = l->row[device].reserved_for;
 		buffer_reset(why);
 		write_format(why, *name ? _("Reserved for %s") : _("This device is reserved."), name);
 		l->row[device].may_include = true;
-		return AGAINST_MUCH;
+		return ADVICE_WARNING;
 	}
-	if (how == AGAINST_LITTLE && s->known.status.broken && act_hands_over(k)
+	if (how == ADVICE_NOTICE && s->known.status.broken && k->hands_over
 	    && item->place != TRAY_SURE) {
 		l->row[device].may_include = true;
-		return AGAINST_MUCH;
+		return ADVICE_WARNING;
 	}
-	const struct tray *other = how == AGAINST_NOTHING
+	const struct tray *other = how == ADVICE_NONE
 		? tray_with(&l->all, item->code, l->mine->who) : NULL;
 	if (!other || !*other->who)
 		return how;
 	write_format(why, _("%s has also scanned this device onto their tray"),
 		     ui_worker(other->who));
-	return AGAINST_LITTLE;
+	return ADVICE_NOTICE;
 }
 
 static int read_reservations(struct load *l, struct fault *f)
@@ -135,8 +139,8 @@ static int read_reservations(struct load *l, struct fault *f)
 	bool is_same = true;
 	for (unsigned i = 0; i < l->a.count; i++) {
 		struct placement placed = { .device = "" };
-		if (l->a.device[i].known.is_reserved
-		    && act_placement_read(l->a.by.home, &l->a.device[i], &placed, f) < 0)
+		if (l->a.device[i].known.place.is_reserved
+		    && action_read_placement(l->a.context.home, &l->a.device[i], &placed, f) < 0)
 			return -1;
 		memcpy(l->row[i].reserved_for, placed.reserved_for, sizeof placed.reserved_for);
 		is_same &= !strcmp(placed.reserved_for, l->row->reserved_for);
@@ -159,7 +163,7 @@ static int sort_load(struct load *l, struct fault *f)
 	}
 	for (unsigned pass = 0, n = 0; pass < 2; pass++) {
 		for (unsigned i = 0; i < count; i++) {
-			if ((l->row[i].how == AGAINST_MUCH) != pass)
+			if ((l->row[i].how == ADVICE_WARNING) != pass)
 				continue;
 			device[n] = l->a.device[i];
 			row[n++] = l->row[i];
@@ -191,19 +195,19 @@ static int choose(struct visit *v, const char *act, struct fault *f)
 static int load_open(struct load *l, struct visit *v, struct fault *f)
 {
 	const char *act = fields_value(&v->args, "act");
-	struct act_by by = act_by(v);
+	struct action_context by = act_by(v);
 	char **code;
 	unsigned count = 0;
 	*l = (struct load){ .goes = 0 };
 	if ((act
-	     && (!*act || (act_kind_named(act) && act_kind_named(act)->group != ACT_GROUPS))
+	     && (!*act || (action_named(act) && action_named(act)->group != GROUP_NONE))
 	     && choose(v, act, f) < 0)
 	    || trays_open(&l->all, v->web->c->home, false, f) < 0)
 		return -1;
 	l->mine = tray_of(&l->all, visit_who(v));
 	const unsigned most = l->mine ? l->mine->count : 0;
-	l->kind = l->mine && *l->mine->act ? act_kind_named(l->mine->act) : NULL;
-	by.thing = l->kind && !strcmp(l->kind->name, "disk_received") ? "disk" : "guess";
+	l->kind = l->mine && *l->mine->act ? action_named(l->mine->act) : NULL;
+	by.thing = l->kind && l->kind->id == ACTION_DISK_RECEIVED ? "disk" : "guess";
 	l->row = calloc(most + 1, sizeof *l->row);
 	code = calloc(most + 1, sizeof *code);
 	for (unsigned i = most; l->row && code && i-- > 0;) {
@@ -213,15 +217,15 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 		l->last = count ? l->last : l->row->item;
 		code[count++] = l->mine->item[i].code;
 	}
-	int rc = l->row && code ? act_open(&l->a, &by, code, count, f)
+	int rc = l->row && code ? action_select(&l->a, &by, code, count, f)
 				: fault_set(f, FAULT_IO, "no memory");
 	free(code);
 	/* If the answers contradict each other, the form shows that. */
-	l->has_donor = rc == 0 && l->kind && act_is_gift(l->kind)
-		       && act_donor_find(&l->a, &l->mine->answers, &l->donor,
+	l->has_donor = rc == 0 && l->kind && l->kind->is_gift
+		       && action_find_donor(&l->a, &l->mine->answers, &l->donor,
 					 &(struct fault){ 0 }) == 0;
 	if (l->has_donor)
-		rc = act_donor_answer(&l->donor, &l->mine->answers, f);
+		rc = action_propose_donor(&l->donor, &l->mine->answers, f);
 	if (rc == 0)
 		rc = read_reservations(l, f);
 	for (unsigned i = 0; rc == 0 && i < count; i++) {
@@ -248,11 +252,11 @@ static void write_row(struct visit *v, const struct load *l, unsigned i)
 	const struct form *s = &l->a.device[i];
 	const char *code = r->item->code;
 	html(v, "<li class=\"%s%s\"><p><strong>%s</strong> <code>%s</code>",
-		r->item == l->last ? "last" : "", r->how == AGAINST_MUCH ? " stay" : "",
+		r->item == l->last ? "last" : "", r->how == ADVICE_WARNING ? " stay" : "",
 		device_name(s), device_link(code, ""));
 	if (*r->why)
 		html(v, " <small>%s</small>", foreign(r->why));
-	html(v, "</p>%s\n", act_is_open(s) ? device_badges(s, 1) : "");
+	html(v, "</p>%s\n", form_is_ready(s) ? device_badges(s, 1) : "");
 	if (s->known.is_new && r->item->place != TRAY_SURE && *s->known.alike) {
 		tray_button(v, "same", ui_text("%s=%s", code, s->known.alike), _("Yes"));
 		tray_button(v, "sure", code, _("No"));
@@ -285,18 +289,18 @@ static void write_rows(struct visit *v, const struct load *l, unsigned from, uns
 /* --- the action --- */
 
 /* The actions that come next for most devices, the likeliest first. Returns their number. */
-static unsigned find_likely(const struct load *l, const struct act_kind *out[LIKELY_MAX])
+static unsigned find_likely(const struct load *l, const struct action *out[LIKELY_MAX])
 {
 	unsigned wanted[KINDS_MAX] = { 0 }, count = 0;
 	for (unsigned i = 0; i < l->a.count; i++) {
 		const struct form *s = &l->a.device[i];
-		struct act_offer o[ACT_OFFERS_MAX];
-		const unsigned offers = act_is_open(s) ? act_offers(s, o) : 0;
+		struct action_offer o[ACTION_OFFERS_MAX];
+		const unsigned offers = form_is_ready(s) ? action_find_offers(s, o) : 0;
 		for (unsigned at = 0; at < offers; at++)
-			wanted[o[at].kind - act_kind_at(0)] += ACT_OFFERS_MAX - at;
+			wanted[o[at].id] += ACTION_OFFERS_MAX - at;
 		/* few serial numbers show by their form that they are of a disk */
 		if (s->known.is_new && !s->known.is_loose)
-			wanted[act_kind_named("disk_received") - act_kind_at(0)] |= 1;
+			wanted[ACTION_DISK_RECEIVED] |= 1;
 	}
 	for (; count < LIKELY_MAX; count++) {
 		unsigned best = 0;
@@ -304,7 +308,7 @@ static unsigned find_likely(const struct load *l, const struct act_kind *out[LIK
 			best = wanted[n] > wanted[best] ? n : best;
 		if (!wanted[best])
 			break;
-		out[count] = act_kind_at(best);
+		out[count] = action_get(best);
 		wanted[best] = 0;
 	}
 	return count;
@@ -313,14 +317,14 @@ static unsigned find_likely(const struct load *l, const struct act_kind *out[LIK
 /* Asks which action it is. */
 static void write_choice(struct visit *v, const struct load *l)
 {
-	const struct act_kind *likely[LIKELY_MAX];
+	const struct action *likely[LIKELY_MAX];
 	const unsigned count = find_likely(l, likely);
 	html(v, "<section class=\"card next\"><h2 id=\"act\">%s</h2>\n<div class=\"actions\">\n",
 		l->a.count > 1 ? _("What happened to all these devices?")
 			       : _("What happened to it?"));
 	for (unsigned i = 0; i < count; i++)
 		html(v, "<a class=\"button%s\" href=\"/tray?act=%s\">%s…</a>\n", i ? "" : " primary",
-			likely[i]->name, _(likely[i]->verb));
+			activity_name(likely[i]->id), _(likely[i]->verb));
 	html(v, "<details%s><summary>%s</summary>\n", *visit_arg(v, "all") ? " open" : "",
 		_("Other actions"));
 	device_write_actions(v, &l->a, "/tray?act=");
@@ -330,22 +334,23 @@ static void write_choice(struct visit *v, const struct load *l)
 /* The chosen action and the likely ones with a short name, in the order of work. */
 static void write_tabs(const struct load *l, struct buffer *out)
 {
-	const struct act_kind *likely[LIKELY_MAX], *k;
+	const struct action *likely[LIKELY_MAX], *k;
 	unsigned count = find_likely(l, likely);
 	bool is_tab[KINDS_MAX] = { false };
 	size_t room = TAB_BYTES;
 	for (unsigned i = 0; i <= count; i++) {
 		k = i ? likely[i - 1] : l->kind;
 		const size_t size = strlen(_(k->verb)) + 3;
-		if (is_tab[k - act_kind_at(0)] || (i && size > room))
+		if (is_tab[k->id] || (i && size > room))
 			continue;
-		is_tab[k - act_kind_at(0)] = true;
+		is_tab[k->id] = true;
 		room -= size < room ? size : room;
 	}
 	write_format(out, "<nav class=\"tabs\" aria-label=\"%s\">", _("Action for the tray"));
-	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
+	for (unsigned i = 0; (k = action_get(i)); i++) {
 		if (is_tab[i])
-			write_format(out, "<a href=\"/tray?act=%s\"%s>%s</a>\n", k->name,
+			write_format(out, "<a href=\"/tray?act=%s\"%s>%s</a>\n",
+				     activity_name(k->id),
 				     k == l->kind ? " aria-current=\"true\"" : "", _(k->verb));
 	}
 	write_format(out, "<a href=\"/tray?act=&amp;all=1\">%s…</a></nav>\n", _("Other"));
@@ -357,20 +362,20 @@ static void write_form(struct visit *v, struct load *l, const char *tabs)
 	while (least < l->goes && l->a.device[least].known.status.type)
 		least++;
 	struct form *asked = &l->a.device[least < l->goes ? least : 0];
-	for (unsigned i = 0; !strcmp(l->kind->kind, "data_erased") && i < l->goes; i++) {
+	for (unsigned i = 0; l->kind->tag == TRAC__EVENT__BODY_DATA_ERASED && i < l->goes; i++) {
 		if (l->a.device[i].known.status.erasure.method == METHOD_ENCRYPTED_RESET)
 			asked = &l->a.device[i];       /* it has one more question */
 	}
-	struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };
-	if (act_is_edit(l->kind)) {
+	struct selection go = { .context = l->a.context, .count = l->goes, .device = l->a.device };
+	if (l->kind->id == ACTION_EDITED) {
 		/* Without a script, the tray has not kept the answers that were just sent. */
 		if (v->is_post)
 			form_answers(v, &l->mine->answers, &(struct fault){ 0 });
 		edit_write_card(v, &go, &l->mine->answers, tabs);
 		return;
 	}
-	act_choose(&l->a, asked, l->kind);
-	act_ask_one(&go, asked);
+	action_choose(&l->a, asked, l->kind);
+	action_ask_for_all(&go, asked);
 	form_write(v, &(struct act_form){ .act = &go,
 					  .s = asked,
 					  .kind = l->kind,
@@ -461,7 +466,7 @@ static int find_lacking(struct visit *v, struct load *l, struct fault *f)
 		else if (at->place == TRAY_DUE)
 			l->lacking[l->lacking_count++] = at;
 	}
-	return l->kind && act_is_gift(l->kind) ? drop_arrived(v, l, f) : 0;
+	return l->kind && l->kind->is_gift ? drop_arrived(v, l, f) : 0;
 }
 
 static void write_due(struct visit *v, const struct load *l)
@@ -584,8 +589,9 @@ static void write_first(struct visit *v, const struct trays *all)
 		   "of them. The devices stay in the list for the next action."));
 	html(v, "<div class=\"actions centred\">\n");
 	for (unsigned i = 0; i < sizeof often / sizeof *often; i++) {
-		const struct act_kind *k = act_kind_named(often[i]);
-		html(v, "<a class=\"button\" href=\"/tray?act=%s\">%s…</a>\n", k->name, _(k->verb));
+		const struct action *k = action_named(often[i]);
+		html(v, "<a class=\"button\" href=\"/tray?act=%s\">%s…</a>\n", activity_name(k->id),
+		     _(k->verb));
 	}
 	tray_button(v, "stock", "", _("Take stock: scan every device here"));
 	html(v, "</div></section>\n");
@@ -613,7 +619,7 @@ int tray_show(struct visit *v, const char *why, struct fault *f)
 			write_first(v, &l.all);
 		frame_end(v);
 	}
-	act_close(&l.a);
+	action_clear(&l.a);
 	free(l.row);
 	free(l.lacking);
 	trays_close(&l.all);

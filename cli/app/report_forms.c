@@ -5,9 +5,9 @@
 
 #include "cli/app/form.h"
 #include "cli/app/page_report.h"
-#include "cli/core/actions/act.h"
-#include "cli/core/actions/form_say.h"
-#include "cli/core/actions/history.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/activity/activity.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/web/ui.h"
@@ -109,7 +109,7 @@ static void write_entry_form(struct visit *v, const struct report_scope *s,
 			     const struct entry_form *form)
 {
 	char id[2 * EVENT_ID_SIZE + 1], today[TIME_TEXT];
-	const struct form_now now = act_now();
+	const struct form_now now = action_now();
 	hex_write(id, now.id, EVENT_ID_SIZE);
 	date_text(now.ms, now.zone_minutes, false, today);
 	form_about(v, ui_text("/report/add?%s", foreign(report_query(s))),
@@ -149,7 +149,7 @@ static int read_entry(const struct visit *v, const struct entry_form *form, stru
 		    || fields_add(event, field, value, f) < 0)
 			return -1;
 		write_format(summary, ", %s%s", field_label(field, v->page.french), _(": "));
-		form_say_value(form_field(known.kind, field), value, v->page.french, summary);
+		form_append_value(form_field(known.kind, field), value, v->page.french, summary);
 	}
 	/* The event requires the name of a questionnaire. */
 	if (form_field(known.kind, "grid") && fields_add(event, "grid", "standard", f) < 0)
@@ -179,9 +179,9 @@ static int record_entry(const struct visit *v, struct fault *f)
 	    && (read_entry(v, form, &event, &summary, f) < 0
 		|| recording_add(r, &event, id, 0, f) < 0 || batch_send(&r->batch, f) < 0))
 		rc = -1;
-	history_set_worker(visit_who(v));
+	activity_set_worker(visit_who(v));
 	if (rc == 0)
-		history_add_batch(&r->batch, ACT_REPORT, text_end(&summary), false);
+		activity_add_batch(&r->batch, ACTION_REPORTED, text_end(&summary), false);
 	recording_close(r);
 	free(r);
 	fields_clear(&event);

@@ -6,6 +6,7 @@
 
 #include "cli/app/devices.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/web/listing.h"
 
 /* Nothing is known of these, as opposed to a count of zero. */
@@ -75,7 +76,8 @@ static int write_figures(struct visit *v, const struct closed *c, struct fault *
 
 static const char *type_of(const struct request *r)
 {
-	return act_type_name(word_of(&trac__device_type__descriptor, r->first.device_type, false));
+	return device_type_name(
+		word_of(&trac__device_type__descriptor, r->first.device_type, false));
 }
 
 static void write_row(struct visit *v, const struct request *r)

@@ -7,6 +7,7 @@
 
 #include "cli/app/form.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/import.h"
 #include "cli/workshop/requests/requests.h"
@@ -174,7 +175,7 @@ static void write_form(struct visit *v, const struct fields *defaults,
 	     _("Device, if the list does not say"), _("not known"));
 	for (int i = 1; (word = word_of(&trac__device_type__descriptor, i, false)); i++)
 		html(v, "<option value=\"%s\"%s>%s</option>", word,
-		     chosen && !strcmp(chosen, word) ? " selected" : "", act_type_name(word));
+		     chosen && !strcmp(chosen, word) ? " selected" : "", device_type_name(word));
 	html(v,
 	     "</select></label>\n<label>%s<input type=\"file\" accept=\".csv,.xlsx,.ods,.txt\">"
 	     "</label>\n",

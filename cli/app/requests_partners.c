@@ -6,6 +6,7 @@
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/web/listing.h"
 #include "proto/device/device.h"
 
@@ -42,7 +43,8 @@ static void write_row(struct visit *v, const struct partners *p, unsigned i)
 	model_name(row->brand, row->model, model);
 	html(v, "<li>%s<p><strong>%s</strong> <code>%s</code> <small>%s · %s</small></p>",
 	     ui_tile(UI_PLAIN, device_type_icon(row->type)),
-	     *row->model ? foreign(model) : act_type_name(type ? type : ""), foreign(row->device),
+	     *row->model ? foreign(model) : device_type_name(type ? type : ""),
+	     foreign(row->device),
 	     *person ? ui_text(_("For %s"), foreign(person)) : _("No request"),
 	     ui_text(_("there for %s"), request_days(stock_age(&p->stock, row->since_ms))));
 	if (!strcmp(row->device, visit_arg(v, "device")))
@@ -79,22 +81,22 @@ static int write_list(struct visit *v, struct fault *f)
 
 static int write_form(struct visit *v, char *device, struct fault *f)
 {
-	const struct act_by by = act_by(v);
-	const struct act_kind *k = act_kind_named("passed_on");
-	struct act a;
-	const int rc = act_open(&a, &by, &device, 1, f);
-	if (rc == 0 && act_is_with_partner(&a.device->known) && act_choose(&a, a.device, k))
+	const struct action_context by = act_by(v);
+	const struct action *k = action_get(ACTION_PASSED_ON);
+	struct selection a;
+	const int rc = action_select(&a, &by, &device, 1, f);
+	if (rc == 0 && action_is_with_partner(&a.device->known) && action_choose(&a, a.device, k))
 		form_write(v, &(struct act_form){ .act = &a,
 						  .s = a.device,
 						  .kind = k,
 						  .answers = &(const struct fields){ 0 },
 						  .close = "/requests?show=partners",
 						  .requests = "partners" });
-	if (rc == 0 && act_is_with_partner(&a.device->known))
+	if (rc == 0 && action_is_with_partner(&a.device->known))
 		html(v, "<p>%s</p>\n",
 		     ui_link("quiet", "", ui_text("/device/%s?act=returned", coded(device)),
 			     _("It came back…")));
-	act_close(&a);
+	action_clear(&a);
 	return rc;
 }
 

@@ -8,13 +8,14 @@
 #include "cli/app/form.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/web/listing.h"
 #include "cli/workshop/requests/requests.h"
 #include "proto/event/commune.h"
 
 struct waiting {
-	struct requests all; /* only those of this tab that match the search */
-	struct act devices;  /* of the rows of this page that have one, in their order */
+	struct requests all;      /* only those of this tab that match the search */
+	struct selection devices; /* of the rows of this page that have one, in their order */
 	struct nearby nearby;
 	uint32_t explained; /* bits by type: an earlier row has listed the suppliers */
 };
@@ -30,7 +31,7 @@ static unsigned count_lacking(const struct requests *all, int type)
 /* The e-mail has the type and the number of devices, and nothing about a household. */
 static void write_supplier(struct visit *v, const struct supplier *s, int type, unsigned wanted)
 {
-	const char *name = act_type_name(word_of(&trac__device_type__descriptor, type, false));
+	const char *name = device_type_name(word_of(&trac__device_type__descriptor, type, false));
 	const char *site = *v->web->title ? v->web->title : v->web->member;
 	char number[NUMBER_ROOM], address[NOTICE_MAX + 1];
 	html_number(&v->page, s->count, number);
@@ -92,11 +93,12 @@ static void write_lack(struct visit *v, struct waiting *w, const struct request 
 }
 
 /* /act refuses the reservation if anything was recorded of the device since it was offered. */
-static void write_reserve_button(struct visit *v, const struct request *r, const struct act *one)
+static void write_reserve_button(struct visit *v, const struct request *r,
+				 const struct selection *one)
 {
-	act_begin(v, one, act_kind_named("reserved"), FORM_ONE);
-	form_hidden(v, ANSWER ACT_REQUEST, r->code);
-	form_hidden(v, ANSWER ACT_RESERVED_FOR, r->text[REQUEST_PERSON]);
+	act_begin(v, one, action_get(ACTION_RESERVED), FORM_ONE);
+	form_hidden(v, ANSWER ANSWER_REQUEST, r->code);
+	form_hidden(v, ANSWER ANSWER_RESERVED_FOR, r->text[REQUEST_PERSON]);
 	form_hidden(v, "requests", "waiting");
 	html(v, "<button data-records>%s<span class=\"unseen\"> %s</span></button></form>",
 	     _("Reserve"), request_title(r));
@@ -108,7 +110,7 @@ static int write_device(struct visit *v, const struct waiting *w, const struct r
 	const bool is_reserved = r->last.state == REQUEST_RESERVED;
 	const char *device = ui_text("%s <code>%s</code>", device_name(s), foreign(r->device));
 	struct placement p;
-	if (act_placement_read(v->web->c->home, s, &p, f) < 0)
+	if (action_read_placement(v->web->c->home, s, &p, f) < 0)
 		return -1;
 	html(v, " <small class=\"%s\">", is_reserved ? UI_OWNED : UI_OK);
 	html(v, is_reserved ? _("Reserved: %s") : _("Ready here: %s"), device);
@@ -123,7 +125,9 @@ static int write_device(struct visit *v, const struct waiting *w, const struct r
 		     coded(r->device), _("Hand over…"), request_title(r));
 	else
 		write_reserve_button(v, r,
-				     &(struct act){ .by = w->devices.by, .count = 1, .device = s });
+				     &(struct selection){ .context = w->devices.context,
+							  .count = 1,
+							  .device = s });
 	write_links(v, r);
 	return 0;
 }
@@ -147,7 +151,7 @@ static void begin_row(struct visit *v, const struct request *r)
 
 static int write_rows(struct visit *v, struct waiting *w, struct fault *f)
 {
-	const struct act_by by = act_by(v);
+	const struct action_context by = act_by(v);
 	const unsigned first = list_skipped(v);
 	const unsigned end = first + LIST_PAGE < w->all.count ? first + LIST_PAGE : w->all.count;
 	char *device[LIST_PAGE];
@@ -156,7 +160,7 @@ static int write_rows(struct visit *v, struct waiting *w, struct fault *f)
 		if (*w->all.at[i].device)
 			device[count++] = w->all.at[i].device;
 	}
-	int rc = act_open(&w->devices, &by, device, count, f);
+	int rc = action_select(&w->devices, &by, device, count, f);
 	html(v, "<ul class=\"rows\">\n");
 	for (unsigned i = first, next = 0; rc == 0 && i < end; i++) {
 		const struct request *r = &w->all.at[i];
@@ -170,7 +174,7 @@ static int write_rows(struct visit *v, struct waiting *w, struct fault *f)
 	html(v, "</ul>\n");
 	if (w->all.count > LIST_PAGE)
 		list_pager(v, w->all.count);
-	act_close(&w->devices);
+	action_clear(&w->devices);
 	return rc;
 }
 
@@ -180,7 +184,7 @@ int requests_write_waiting(struct visit *v, struct fault *f)
 	struct waiting w = { .nearby.home = v->web->c->home };
 	unsigned kept = 0;
 	int rc = requests_begin_card(v, f);
-	if (rc == 0 && (rc = act_requests_list(home, &w.all, f)) == 0)
+	if (rc == 0 && (rc = request_load_open(home, &w.all, f)) == 0)
 		rc = board_offer(home, &w.all, f);
 	for (unsigned i = 0; i < w.all.count; i++) {
 		const struct request *r = &w.all.at[i];

@@ -7,8 +7,8 @@
 #include "cli/app/form.h"
 #include "cli/commands/lot.h"
 #include "cli/commands/stock.h"
-#include "cli/core/actions/act_donor.h"
-#include "cli/core/actions/form.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 
 /* The tray that keeps an action that was pressed while tracd was away; NULL: there is none. */
@@ -55,15 +55,15 @@ int tray_sending(struct visit *v, struct fault *f)
 	return rc;
 }
 
-int tray_recorded(struct visit *v, const struct act *a, bool was_tray)
+int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 {
 	struct trays t;
 	struct fault ignored;
 	const bool is_open = trays_open(&t, v->web->c->home, true, &ignored) == 0;
 	struct tray *mine = is_open ? tray_of(&t, visit_who(v)) : NULL;
 	struct tray *pressed = is_open ? find_pressed(&t, visit_arg(v, "id")) : NULL;
-	const struct act_kind *k = act_kind_named(visit_arg(v, "act"));
-	const bool has_left = act_takes_away(k) || act_gives_up(k);
+	const struct action *k = action_named(visit_arg(v, "act"));
+	const bool has_left = action_takes_away(k) || k->id == ACTION_NOT_COMING;
 	const bool is_finished = was_tray && tray_load(mine) == a->count;
 	for (unsigned i = 0; mine && i < a->count; i++) {
 		const struct tray_item *is = tray_find(mine, a->device[i].typed, false);
@@ -118,7 +118,7 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 				      closes ? TRAY_ON : TRAY_DUE, now_ms, f);
 	}
 	if (rc == 0 && !is_stock && !closes)
-		rc = act_donor_expect(v->web->c->home, &r.lot, &mine->answers, f);
+		rc = action_propose_lot_donor(v->web->c->home, &r.lot, &mine->answers, f);
 	lot_report_clear(&r);
 	stock_clear(&s);
 	return rc;

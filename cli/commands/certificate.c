@@ -1,12 +1,12 @@
 /* trac certificate: makes a donor's certificate, and explains its findings and its files. */
 #include <string.h>
 
-#include "cli/core/actions/scan_keep.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
+#include "cli/core/unsent/unsent.h"
 #include "cli/core/wording/attested_text.h"
 #include "cli/core/wording/example.h"
 #include "cli/render/completeness.h"

@@ -7,6 +7,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/import.h"
@@ -55,8 +56,8 @@ static void write_household(struct rows *rows, const struct request *r)
 	row_text(rows, "prescriber", _("Prescriber"), or_null(r->text[REQUEST_PRESCRIBER]));
 	row_text(rows, "public", NULL, word_of(&trac__public__descriptor, r->first.public, false));
 	row_text(rows, "commune", NULL, or_null(r->text[REQUEST_COMMUNE]));
-	row_json(rows, ACT_DISTRICT, flag_json(r->text[REQUEST_DISTRICT]));
-	row_json(rows, ACT_CHARTER, flag_json(r->text[REQUEST_CHARTER]));
+	row_json(rows, ANSWER_DISTRICT, flag_json(r->text[REQUEST_DISTRICT]));
+	row_json(rows, ANSWER_CHARTER, flag_json(r->text[REQUEST_CHARTER]));
 	row_text(rows, "reference", NULL, or_null(r->text[REQUEST_REFERENCE]));
 	row_text(rows, "contact", NULL, or_null(r->text[REQUEST_CONTACT]));
 	row_text(rows, "note", NULL, or_null(r->text[REQUEST_NOTE]));
@@ -100,7 +101,7 @@ static int print_nearby(const struct context *c, struct nearby *n, int type, jso
 		    : count ? _("%s: not enough are ready here. The nearest workshops that have "
 				"one:\n")
 			    : _("%s: not enough are ready here, and no other workshop has one.\n"),
-		    act_type_name(type_word(type)));
+		    device_type_name(type_word(type)));
 	return rows_print(&rows, c->out, f);
 }
 
@@ -185,7 +186,7 @@ static int run_list(struct context *c, const struct arguments *a, struct fault *
 		return print_partners(c, a, f);
 	if (given(a, "closed"))
 		rc = board_list_closed(c->home, &all, f);
-	else if ((rc = act_requests_list(c->home, &all, f)) == 0)
+	else if ((rc = request_load_open(c->home, &all, f)) == 0)
 		rc = board_offer(c->home, &all, f);
 	if (rc == 0)
 		rc = print_requests(c, a, &all, f);
@@ -204,7 +205,7 @@ static int read_words(char *const *word, int count, struct fields *out, struct f
 			return fault_set(f, FAULT_USAGE, "\"%s\" is not of the form FIELD=VALUE",
 					 quote_text(word[i]).text);
 		/* Elsewhere "note" is the French name of another field. */
-		if (!strncmp(word[i], "note=", strlen("note=")) || !form_field_named(word[i], name))
+		if (!strncmp(word[i], "note=", strlen("note=")) || !fields_read_name(word[i], name))
 			snprintf(name, sizeof name, "%.*s", (int)(equals - word[i]), word[i]);
 		if (fields_set(out, name, equals + 1, f) < 0)
 			return -1;
@@ -245,7 +246,7 @@ static int run_edit(struct context *c, const struct arguments *a, struct fault *
 	const bool is_done =
 		recording_open(r, c->home, &(struct recording_options){ .waits = true }, f) == 0
 		&& read_words(a->operand + 1, a->count - 1, &changes, f) == 0
-		&& act_request_read(c->home, a->operand[0], &known, f) == 0
+		&& request_load(c->home, a->operand[0], &known, f) == 0
 		&& request_edit(r, &known, &changes, f) == 0;
 	fields_clear(&changes);
 	recording_close(r);
@@ -259,16 +260,17 @@ static int run_edit(struct context *c, const struct arguments *a, struct fault *
 	return 0;
 }
 
-static struct act_by act_by_terminal(const struct context *c, char member[MEMBER_NAME_MAX + 1])
+static struct action_context act_by_terminal(const struct context *c,
+					     char member[MEMBER_NAME_MAX + 1])
 {
 	home_member(c->home, member);
-	return (struct act_by){ c->home, member, c->french, "device" };
+	return (struct action_context){ c->home, member, c->french, "device" };
 }
 
 static int run_close(struct context *c, const struct arguments *a, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1];
-	const struct act_by by = act_by_terminal(c, member);
+	const struct action_context by = act_by_terminal(c, member);
 	const bool is_served = !strcmp(a->operand[1], REQUEST_SERVED);
 	if (is_served != (a->count == 3))
 		return fault_set(

@@ -12,7 +12,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/core/actions/scan_keep.h"
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/home/sql_state.h"
@@ -25,6 +24,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/output/zone.h"
 #include "cli/core/review/review.h"
+#include "cli/core/unsent/unsent.h"
 #include "cli/node/doctor.h"
 #include "cli/node/peers.h"
 #include "cli/terminal/screen.h"

@@ -3,13 +3,12 @@
 
 #include <string.h>
 
-#include "cli/core/actions/history.h"
-#include "cli/core/actions/problems.h"
-#include "cli/core/actions/typed_event.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
+#include "cli/core/typed_event/typed_event.h"
 #include "cli/core/wording/sentences.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
@@ -112,7 +111,7 @@ static int undo(struct command *k, struct fault *f)
 		return rc == 0 && c->json ? json_print(c->out, correction_json(r), f) : rc;
 	}
 	wrap_format(c->out, "%s\n", r->subject);
-	if (history_each_later(c->home, r->action, print_later, k, f) < 0)
+	if (activity_each_later(c->home, r->action, print_later, k, f) < 0)
 		return -1;
 	if (can_ask && (!k->request.target || k->later)
 	    && person_confirm(c->out, _("Undo this action? yes or no: "), f) < 0)
@@ -277,7 +276,8 @@ static int edit_maker_first(struct command *k, const struct arguments *a, struct
 	struct typed_event t;
 	if (!problems)
 		return fault_set(f, FAULT_IO, "no memory");
-	int rc = typed_event_read(&t, &q.by, ACT_EDIT, a->operand, a->count, f) < 0
+	int rc = typed_event_read(&t, &q.by, activity_name(ACTION_EDITED), a->operand, a->count, f)
+				 < 0
 			 ? -1
 			 : typed_event_complete(&t, f);
 	if (rc == 0)
@@ -298,12 +298,12 @@ static int edit_maker_first(struct command *k, const struct arguments *a, struct
 static int prepare_edited(struct command *k, const struct arguments *words, struct fault *f)
 {
 	struct correction_request q = k->request;
-	struct act a;
-	const int rc = act_open(&a, &q.by, (char *const *)&q.target, 1, f);
+	struct selection a;
+	const int rc = action_select(&a, &q.by, (char *const *)&q.target, 1, f);
 	const bool is_editable = rc == 0 && a.device->known.candidates == 1
-				 && act_can_edit(a.device);
+				 && action_can_edit(a.device);
 	bool is_edit = k->changes.count > 0;
-	act_close(&a);
+	action_clear(&a);
 	if (!is_editable)
 		return rc < 0 ? -1 : fields_value(&k->changes, "serial") != NULL;
 	for (unsigned i = 0; i < k->changes.count; i++)
@@ -314,7 +314,7 @@ static int prepare_edited(struct command *k, const struct arguments *words, stru
 
 int record_as_edit(struct context *c, const char *kind, const struct arguments *a, struct fault *f)
 {
-	const struct act_kind *action = kind_by_name(kind) ? NULL : act_kind_typed(kind);
+	const struct action *action = kind_by_name(kind) ? NULL : action_typed(kind);
 	const bool is_correction = kind_by_name(kind) == kind_by_tag(TRAC__EVENT__BODY_CORRECTED);
 	const bool has_device = a->count && !strchr(a->operand[0], '=');
 	char target[TEXT_MAX + 2];
@@ -323,7 +323,8 @@ int record_as_edit(struct context *c, const char *kind, const struct arguments *
 		return fault_set(
 			f, FAULT_USAGE,
 			"to withdraw an event, use trac undo. To correct one of its fields, use trac edit");
-	if (!is_correction && !(action && (act_is_edit(action) || fold_is_same(kind, "edit"))))
+	if (!is_correction
+	    && !(action && (action->id == ACTION_EDITED || fold_is_same(kind, "edit"))))
 		return 0;
 	command_begin(&k, c, a);
 	int rc = read_changes(&k, a->operand + has_device, a->count - has_device, f);

@@ -1,7 +1,7 @@
 /* trac disputes: lists contradictions between workshops, and confirms forgotten shipments. */
 #include <string.h>
 
-#include "cli/core/actions/confirm_shipment.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"

@@ -1,5 +1,5 @@
 /* trac merge: joins two records of one device, or separates them. */
-#include "cli/core/actions/same.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"

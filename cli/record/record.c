@@ -103,7 +103,7 @@ static int settle_problems(struct context *c, const struct arguments *a, struct 
 	}
 	if (rc == 0 && problems->count) {
 		const bool may_ask = problems->missing == problems->count && !c->json && !c->quiet
-				     && act_kind_named(t->kind->name) && person_is_there(c->out);
+				     && action_named(t->kind->name) && person_is_there(c->out);
 		rc = may_ask ? typed_event_open_form(t, f) : 0;
 		if (rc >= 0)
 			rc = rc ? record_ask(c, t, f) : record_refuse(c, a, t, problems, f);
@@ -136,7 +136,7 @@ static int record_words(struct command *r, const char *kind, const struct argume
 {
 	struct context *c = r->c;
 	struct client *client = &r->recording.batch.client;
-	const struct act_by by = { c->home, r->recording.batch.member, c->french, "" };
+	const struct action_context by = { c->home, r->recording.batch.member, c->french, "" };
 	struct typed_event t;
 	int rc = typed_event_read(&t, &by, kind, a->operand, a->count, f);
 	if (rc == 0)
@@ -397,18 +397,18 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 static int explain_record(struct context *c, const char *topic, struct fault *f)
 {
 	const bool is_action = topic && !kind_by_name(topic);
-	const struct act_kind *action = is_action ? act_kind_typed(topic) : NULL;
+	const struct action *action = is_action ? action_typed(topic) : NULL;
 	struct buffer names;
 	if (action && action->field && !c->json)
-		fprintf(c->out, _("\"%s\" records the event below, with %s=%s.\n\n"), action->name,
+		fprintf(c->out, _("\"%s\" records the event below, with %s=%s.\n\n"), activity_name(action->id),
 			action->field, action->word);
-	const int rc = explain_kind(c, action ? action->kind : topic, f);
+	const int rc = explain_kind(c, action ? action_kind(action)->name : topic, f);
 	if (topic || rc < 0)
 		return rc;
 	buffer_init(&names, FORM_LINE_MAX);
-	for (unsigned i = 0; act_kind_at(i); i++) {
-		if (act_kind_at(i)->group != ACT_GROUPS)
-			write_format(&names, "%s%s", names.used ? ", " : "", act_kind_at(i)->name);
+	for (unsigned i = 0; action_get(i); i++) {
+		if (action_get(i)->group != GROUP_NONE)
+			write_format(&names, "%s%s", names.used ? ", " : "", activity_name(i));
 	}
 	fprintf(c->out, "\n%s\n  ", _("Actions:"));
 	wrap_print(c->out, text_end(&names), 2, 2);

@@ -42,7 +42,7 @@ static int give_fields(struct form *form, const struct fields *event, struct fau
 static int converse(struct context *c, struct talk *talk, const struct kind *kind, struct fault *f)
 {
 	char answer[ANSWER_MAX];
-	struct form_now now = act_now();
+	struct form_now now = action_now();
 	struct buffer out;
 	int rc = 0;
 	buffer_init(&out, FORM_TEXT_MAX);
@@ -52,7 +52,7 @@ static int converse(struct context *c, struct talk *talk, const struct kind *kin
 		talk_prompt(talk, &out);
 		scan_print(c->out, &out);
 		rc = person_answer(answer, f);
-		now = act_now();
+		now = action_now();
 		if (rc == 0 && text_is_clean(answer, strlen(answer)))
 			talk_line(talk, answer, &now, &out);
 	}

@@ -3,16 +3,16 @@
 
 #include <string.h>
 
-#include "cli/core/actions/typed_event.h"
+#include "cli/core/typed_event/typed_event.h"
 
 static void offer_kinds(const struct completion *request)
 {
-	const struct act_kind *action;
+	const struct action *action;
 	struct fault ignored;
-	for (unsigned i = 0; act_kind_at(i); i++) {
-		const char *name = act_kind_at(i)->name;
+	for (unsigned i = 0; action_get(i); i++) {
+		const char *name = activity_name(i);
 		if (typed_event_kind(name, &action, &ignored)
-		    && strcmp(name, act_kind_at(i)->kind) != 0)
+		    && strcmp(name, action_kind(action_get(i))->name) != 0)
 			complete_offer(request, name);
 	}
 	for (unsigned i = 0; i < KIND_COUNT; i++)
@@ -70,7 +70,7 @@ void record_complete(const struct completion *request)
 	const struct arguments *a = request->before;
 	const char *word = given(a, "kind") ? given(a, "kind") : a->count ? a->operand[0] : NULL;
 	const char *equals = strchr(request->word, '=');
-	const struct act_kind *action;
+	const struct action *action;
 	struct fault ignored;
 	const struct kind *k = word ? typed_event_kind(word, &action, &ignored) : NULL;
 	if (complete_is_option(request, "kind") || (!request->option && !word))

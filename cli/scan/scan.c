@@ -5,14 +5,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/core/actions/act.h"
-#include "cli/core/actions/scan_keep.h"
+#include "cli/core/actions/actions.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lines.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
+#include "cli/core/unsent/unsent.h"
 #include "cli/core/wording/event_sentence.h"
 #include "cli/core/wording/name.h"
 #include "cli/render/brief.h"
@@ -37,7 +38,7 @@ struct scan {
 	char kept[PATH_MAX];           /* the file that is asked about first; "": none */
 	struct fields heap;            /* at a terminal: devices scanned since the last act */
 	int64_t heap_ms;
-	struct act all;                /* one act for all of them; without devices: none is open */
+	struct selection all;          /* one act for all of them; without devices: none is open */
 	struct talk group;             /* asks about the first device of that act */
 	char person[TEXT_MAX + 1];     /* who gets what is to be recorded; "": not said */
 };
@@ -138,15 +139,15 @@ static int recall_ask(const struct scan *b, struct query *k, struct fault *f)
 }
 
 /* The next older act that counts; NULL: there is none. Earlier results become invalid. */
-static const struct act_done *act_before(struct acts *all, unsigned *at)
+static const struct activity_entry *act_before(struct activity *all, unsigned *at)
 {
 	struct fault ignored;                  /* then older acts are not offered */
 	while (all->home) {
-		if (*at == all->count && (acts_find_more(all, ACTS_AT_ONCE, &ignored) < 0
+		if (*at == all->count && (activity_find_more(all, ACTS_AT_ONCE, &ignored) < 0
 					  || *at == all->count))
 			break;
-		const struct act_done *one = &all->at[(*at)++];
-		if (*one->entries && !one->undone_by)
+		const struct activity_entry *one = &all->at[(*at)++];
+		if (*one->references && !one->undone_by)
 			return one;
 	}
 	return NULL;
@@ -162,20 +163,20 @@ static void recall(struct scan *b)
 	const struct life *of = NULL;
 	struct query k = { 0 };
 	const bool has_acts = s->is_typed && !*s->about;
-	struct acts all = { .home = has_acts ? b->c->home : NULL, .with_recipients = true };
+	struct activity all = { .home = has_acts ? b->c->home : NULL, .with_recipients = true };
 	struct people book;
 	struct fault f;
 	unsigned count = 0, left = s->older, at = 0;
 	if (recall_ask(b, &k, &f) < 0
-	    || (has_acts && acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, ACTS_AT_ONCE, &f) < 0)) {
-		form_say_fault(&f, &b->out);
-		acts_clear(&all);
+	    || (has_acts && activity_find(&all, ACTIONS_EXCEPT_UNDO, NULL, ACTS_AT_ONCE, &f) < 0)) {
+		form_append_fault(&f, &b->out);
+		activity_clear(&all);
 		query_clear(&k);
 		return;
 	}
 	people_open(&book, b->c->home);
 	const struct brief brief = { .view = &k.view, .french = s->form.french };
-	const struct act_done *act = act_before(&all, &at);
+	const struct activity_entry *act = act_before(&all, &at);
 	const struct life_line *line = own_before(b, &k.view.lives, UINT64_MAX, &of);
 	while (count < TALK_DONE_MAX && (act || line)) {
 		const bool is_act = act && (!line || act->ms >= line->input->event->recorded_ms);
@@ -185,11 +186,14 @@ static void recall(struct scan *b)
 		if (is_act) {
 			write_format(&text, "%s, ",
 				     time_text(act->ms, clock_zone(act->ms), s->form.french, time));
-			act_say(&all, act, &book, s->form.french, &text);
+			action_describe(&all, act, &book, s->form.french, &text);
 			act = act_before(&all, &at);
 		} else {
 			bundle_reference(view_entry(&k.view, line), entry);
-			if (!acts_have(&all, entry))
+			bool is_of_act = false;
+			for (unsigned i = 0; i < all.count; i++)
+				is_of_act |= activity_has_reference(&all.at[i], entry);
+			if (!is_of_act)
 				brief_entry(&brief, line, of, &text);
 			line = own_before(b, &k.view.lives, line->input->index, &of);
 		}
@@ -201,7 +205,7 @@ static void recall(struct scan *b)
 		buffer_clear(&text);
 	}
 	talk_void_found(s, done, count, &b->out);
-	acts_clear(&all);
+	activity_clear(&all);
 	people_close(&book);
 	query_clear(&k);
 }
@@ -217,9 +221,9 @@ static void take_back(struct scan *b)
 {
 	const struct talk_done *wrong = b->talk.wrong;
 	struct fault f;
-	const int count = undo_act(b->c->home, "", wrong->what, &f);
+	const int count = correction_withdraw(b->c->home, "", wrong->what, &f);
 	if (count < 0) {
-		form_say_fault(&f, &b->out);
+		form_append_fault(&f, &b->out);
 		return;
 	}
 	write_format(&b->out, "%s %s\n", _("Undone:"), wrong->text);
@@ -228,7 +232,7 @@ static void take_back(struct scan *b)
 
 /* --- recording --- */
 
-static int send_events(struct scan *b, struct act_commit *act, unsigned *sent, struct fault *f)
+static int send_events(struct scan *b, struct activity_commit *act, unsigned *sent, struct fault *f)
 {
 	const struct unsent_events events = { .event = b->talk.pending,
 					      .count = b->talk.pending_count };
@@ -245,16 +249,17 @@ static int send_act(struct scan *b, unsigned *sent, struct fault *f)
 	struct talk *s = &b->talk;
 	struct form complete = s->form;        /* borrows its contents */
 	complete.event = *s->pending;
-	const struct act a = { .by = { .home = b->c->home }, .count = 1, .device = &complete };
+	const struct selection a = { .context = { .home = b->c->home },
+				     .count = 1,
+				     .device = &complete };
 	const char *id = fields_value(s->pending, "id");
-	struct act_said said = { .kind = act_kind_of(s->pending), .answers = s->pending,
-				 .who = "" };
-	struct act_note note;
+	struct action_request said = { .action = action_of_event(s->pending), .answers = s->pending,
+				 .worker = "" };
+	char action_id[2 * EVENT_ID_SIZE + 1];
 	if (!id || hex_read(said.id, EVENT_ID_SIZE, id) < 0)
 		random_event_id(clock_now_ms(), said.id);
-	act_note_prepare(&note, &a, &said);
-	const int rc = send_events(b, &note.commit, sent, f);
-	act_note_clear(&note);
+	struct activity_commit commit = action_prepare_commit(&a, &said, action_id);
+	const int rc = send_events(b, &commit, sent, f);
 	if (*sent)
 		fields_clear(&b->heap);
 	return rc;
@@ -267,9 +272,9 @@ static void send_pending(struct scan *b)
 	unsigned sent;
 	struct fault f;
 	if (s->pending_count == 1)
-		act_name(s->pending, b->person);
+		action_set_recipient(s->pending, b->person);
 	const bool is_act = s->is_typed && s->pending_count == 1 && s->form.known.ident.count
-			    && act_kind_of(s->pending);
+			    && action_of_event(s->pending);
 	const int rc = is_act ? send_act(b, &sent, &f) : send_events(b, NULL, &sent, &f);
 	talk_sent(s, sent, rc < 0 ? lang_fault(&f, words) : NULL, &b->out);
 }
@@ -278,16 +283,16 @@ static void send_pending(struct scan *b)
  * again. */
 static void scan_look(struct scan *b)
 {
-	const struct form_now now = act_now();
+	const struct form_now now = action_now();
 	struct talk *s = &b->talk;
 	struct form_known known;
 	struct fault f;
-	if (act_look(b->c->home, s->form.typed, b->c->french, &known, &f) < 0) {
-		form_say_fault(&f, &b->out);
+	if (action_look_up(b->c->home, s->form.typed, b->c->french, &known, &f) < 0) {
+		form_append_fault(&f, &b->out);
 		return;
 	}
 	if (s->is_typed)
-		act_look_inside(b->c->home, s->form.typed, &known);
+		action_find_containing(b->c->home, s->form.typed, &known);
 	talk_looked(s, &known, &b->out);
 	talk_ask_alike(s);
 	talk_go_on(s, &now, &b->out);
@@ -318,31 +323,31 @@ static void ask_about_first(struct scan *b)
 /* Begins it with what happened, which nobody has said yet. */
 static void open_all(struct scan *b)
 {
-	const struct act_by by = { b->c->home, b->batch.member, b->c->french, "" };
+	const struct action_context by = { b->c->home, b->batch.member, b->c->french, "" };
 	char *list[LOOKUP_LIST_MAX];
 	struct fault f;
 	unsigned count = 0;
 	for (; count < b->heap.count && count < LOOKUP_LIST_MAX; count++)
 		list[count] = b->heap.at[count].value;
 	if (count < 2) {
-		form_say_line(&b->out, _("First scan several devices, one after the other."));
+		form_append_line(&b->out, _("First scan several devices, one after the other."));
 		return;
 	}
-	if (act_open(&b->all, &by, list, count, &f) < 0) {
-		form_say_fault(&f, &b->out);
-		act_close(&b->all);
+	if (action_select(&b->all, &by, list, count, &f) < 0) {
+		form_append_fault(&f, &b->out);
+		action_clear(&b->all);
 		return;
 	}
 	talk_drop_device(&b->talk);
 	for (unsigned i = 0; i < b->all.count;) {
 		const struct form *s = &b->all.device[i];
-		if (act_is_open(s)) {
+		if (form_is_ready(s)) {
 			i++;
 			continue;
 		}
 		write_format(&b->out, _("  skipped: %s, %s\n"), safe(s->typed),
 			_("scan it separately"));
-		act_drop(&b->all, i);
+		action_deselect(&b->all, i);
 	}
 	write_format(&b->out, dngettext("trac", "The next answers apply to %u device.\n",
 					"The next answers apply to all %u devices.\n",
@@ -351,35 +356,35 @@ static void open_all(struct scan *b)
 	if (b->all.count)
 		ask_about_first(b);
 	else
-		act_close(&b->all);
+		action_clear(&b->all);
 }
 
 /* Leaves those for which it cannot be, with the reason, and asks the rest of one of the others. */
 static void begin_all(struct scan *b, const struct kind *k, const struct form_now *now)
 {
-	const struct act_kind *act = act_kind_named(k->name);
+	const struct action *act = action_named(k->name);
 	struct buffer why;
 	buffer_init(&why, FORM_LINE_MAX);
 	for (unsigned i = 0; i < b->all.count;) {
 		const struct form *s = &b->all.device[i];
 		buffer_reset(&why);
-		if (!form_kind_fits(s, k))
-			write_format(&why, "%s", _("is a disk"));
-		else if (act_against(s, act, &why) != AGAINST_MUCH && ++i)
+		const struct action_advice advice = action_check(s, act->id);
+		if (form_kind_fits(s, k) && advice.severity != ADVICE_WARNING && ++i)
 			continue;
+		write_format(&why, "%s", form_kind_fits(s, k) ? advice.reason : _("is a disk"));
 		write_format(&b->out, _("  skipped: %s, %s\n"), safe(s->typed), text_end(&why));
-		act_drop(&b->all, i);
+		action_deselect(&b->all, i);
 	}
 	buffer_clear(&why);
 	if (!b->all.count) {
-		form_say_line(&b->out, _("This action applies to none of the devices, so nothing "
+		form_append_line(&b->out, _("This action applies to none of the devices, so nothing "
 					 "was recorded."));
-		act_close(&b->all);
+		action_clear(&b->all);
 		return;
 	}
 	struct talk *s = &b->group;
 	ask_about_first(b);
-	act_ask_one(&b->all, &s->form);
+	action_ask_for_all(&b->all, &s->form);
 	s->want = WANT_KIND;
 	s->warned = k->tag;                    /* what speaks against it was said */
 	talk_kind_begin(s, k, now, &b->out);
@@ -389,16 +394,16 @@ static void begin_all(struct scan *b, const struct kind *k, const struct form_no
 static void record_all(struct scan *b)
 {
 	const struct talk *s = &b->group;
-	struct act_said said = { .kind = act_kind_of(s->pending), .who = "" };
+	struct action_request said = { .action = action_of_event(s->pending), .worker = "" };
 	char *list[LOOKUP_LIST_MAX], name[128], grams[FORM_LINE_MAX + 1];
 	struct fields answers = { 0 };
 	struct form_step q;
-	struct act a;
+	struct selection a;
 	struct fault f;
 	for (unsigned i = 0; i < b->all.count; i++)
 		list[i] = b->all.device[i].typed;
 	fields_add(&answers, "commune", b->talk.form.commune, &f);
-	fields_add(&answers, ACT_PERSON, b->person, &f);
+	fields_add(&answers, ANSWER_PERSON, b->person, &f);
 	for (unsigned i = 0; form_step_of(s->form.kind->name, i, &q); i++) {
 		snprintf(name, sizeof name, "%s.%s", s->form.kind->name, q.field);
 		/* place=A3 is an answer, too, which no question remembers */
@@ -411,7 +416,7 @@ static void record_all(struct scan *b)
 	}
 	random_event_id(clock_now_ms(), said.id);
 	said.answers = &answers;
-	int rc = act_open(&a, &b->all.by, list, b->all.count, &f);
+	int rc = action_select(&a, &b->all.context, list, b->all.count, &f);
 	if (rc == 0)
 		rc = fields_copy(&a.always, &b->always, &f);
 	/* what was given as FIELD=VALUE; the time of the answer itself has a T */
@@ -423,16 +428,16 @@ static void record_all(struct scan *b)
 			rc = fields_set(&a.always, told[i], value, &f);
 	}
 	if (rc == 0)
-		rc = act_record(&a, &said, &f);
+		rc = action_record(&a, &said, &f);
 	if (rc < 0) {
-		write_format(&b->out, "%s", text_end(&a.said));
-		form_say_fault(&f, &b->out);
+		write_format(&b->out, "%s", text_end(&a.notes));
+		form_append_fault(&f, &b->out);
 	} else {
 		say_recorded(b, a.count);
 		fields_clear(&b->heap);
-		act_close(&b->all);
+		action_clear(&b->all);
 	}
-	act_close(&a);
+	action_clear(&a);
 	fields_clear(&answers);
 }
 
@@ -452,7 +457,7 @@ static enum talk_act line_all(struct scan *b, const char *line, bool is_known_de
 	if (act == TALK_SEND)
 		record_all(b);
 	else if (act != TALK_ASK || s->want == WANT_DEVICE)
-		act_close(&b->all);
+		action_clear(&b->all);
 	return act == TALK_LOOKUP ? talk_identifier(&b->talk, typed, &b->out) : TALK_ASK;
 }
 
@@ -479,8 +484,8 @@ static bool is_mixed(struct scan *b, const char *line)
 		fields_add(&said, step.field, line, &ignored);
 	}
 	const char *disk = is_answer && !strcmp(step.field, "medium.serial") ? line : NULL;
-	const bool mixed = act_mixes(b->c->home, &s->form, &said, disk, talk_tag_in(s, line),
-				     &b->out);
+	const bool mixed = action_has_foreign_number(b->c->home, &s->form, &said, disk,
+						     talk_tag_in(s, line), &b->out);
 	fields_clear(&said);
 	return mixed;
 }
@@ -501,7 +506,7 @@ static bool take_person(struct scan *b, const char *line)
 static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 {
 	char line[FORM_LINE_MAX + 1];
-	const struct form_now now = act_now();
+	const struct form_now now = action_now();
 	struct talk *s = scan_talk(b);
 	/* some scanners add spaces */
 	for (; size && strchr(" \t\r", text[0]) && text[0]; size--)
@@ -519,7 +524,7 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 	 * a SIRET has digits alone */
 	const bool is_known = s->is_typed && s->want == WANT_FIELD && strlen(line) <= TEXT_MAX
 			      && strpbrk(line, "0123456789") && line[strspn(line, "0123456789")]
-			      && !talk_tag_in(s, line) && act_names_device(b->c->home, line);
+			      && !talk_tag_in(s, line) && action_names_device(b->c->home, line);
 	if (b->all.count)
 		return line_all(b, line, is_known, &now);
 	const bool is_open = s->want != WANT_DEVICE;
@@ -579,11 +584,11 @@ static void prompt(struct scan *b)
 	else if (*b->person)
 		write_format(&b->out, _("To %s.\n"), safe(b->person));
 	else
-		form_say_line(&b->out, _("Who receives the device? Type the name before you "
+		form_append_line(&b->out, _("Who receives the device? Type the name before you "
 					 "confirm. The name never leaves this workshop."));
 	if (b->all.count && s->want == WANT_RECORD) {
 		write_format(&b->out, "%s ", _("Record:"));
-		act_say_open(&b->all, s->pending, &b->out);
+		action_describe_pending(&b->all, s->pending, &b->out);
 		write_format(&b->out, "%s", _("? (y/n): "));
 	} else {
 		talk_prompt(s, &b->out);
@@ -607,7 +612,7 @@ static enum talk_act run_line(struct scan *b, const char *text, size_t size)
 		open_all(b);
 	/* The steps above report their own errors. */
 	if (client_end_operation(0, &lost) < 0 && act == TALK_ASK)
-		form_say_fault(&lost, &b->out);
+		form_append_fault(&lost, &b->out);
 	return act;
 }
 
@@ -678,7 +683,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 					       "record them", b->talk.pending_count);
 	talk_clear(&b->talk);
 	talk_clear(&b->group);
-	act_close(&b->all);
+	action_clear(&b->all);
 	fields_clear(&b->always);
 	batch_close(&b->batch);
 	buffer_clear(&b->out);

@@ -53,7 +53,7 @@ static void leave_device(struct talk *s, struct buffer *out)
 /* Whether the line is FIELD=VALUE for an identifier, as imei= or étiquette=; writes its name. */
 static bool read_ident(const char *line, char name[FIELD_NAME_SIZE])
 {
-	return form_field_named(line, name)
+	return fields_read_name(line, name)
 	       && word_value(&trac__identifier_kind__descriptor, name) > 0;
 }
 
@@ -101,7 +101,7 @@ enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *
 		return TALK_ASK;
 	if (s->pending_count < TALK_PENDING_MAX)
 		return TALK_LOOKUP;
-	form_say_line(out, _("Too many events are pending. Press Enter to record them."));
+	form_append_line(out, _("Too many events are pending. Press Enter to record them."));
 	return TALK_ASK;
 }
 
@@ -260,8 +260,8 @@ static bool is_by_habit(const struct talk *s)
 void talk_prompt_thing(const struct talk *s, struct buffer *out)
 {
 	write_format(out, "  ");
-	form_say_choice(1, _("disk on its own"), out);
-	form_say_choice(2, _("computer or other device"), out);
+	form_append_choice(1, _("disk on its own"), out);
+	form_append_choice(2, _("computer or other device"), out);
 	write_format(out, "\n%s", _("What is it?"));
 	if (is_by_habit(s))
 		write_format(out, _(" (Enter: %s)"), _("disk on its own"));
@@ -276,7 +276,7 @@ static void line_thing(struct talk *s, const char *line, const struct form_now *
 		|| word_value(&trac__component__descriptor, line) == TRAC__COMPONENT__DISK;
 	if (!is_disk && strcmp(line, "2") != 0
 	    && word_value(&trac__device_type__descriptor, line) <= 0) {
-		form_say_line(out, _("Type 1 or 2."));
+		form_append_line(out, _("Type 1 or 2."));
 		return;
 	}
 	s->form.known.is_device = !is_disk;
@@ -294,10 +294,10 @@ void talk_prompt_disk(const struct talk *s, struct buffer *out)
 	write_format(out, "  ");
 	for (unsigned i = 0; i < DISK_KINDS; i++) {
 		const struct kind *k = kind_by_name(disk_kind[i]);
-		form_say_choice(i + 1, s->form.french ? k->label_fr : k->label, out);
+		form_append_choice(i + 1, s->form.french ? k->label_fr : k->label, out);
 	}
 	if (s->form.known.is_part)
-		form_say_choice(DISK_KINDS + 1, _("undo a mistake"), out);
+		form_append_choice(DISK_KINDS + 1, _("undo a mistake"), out);
 	write_format(out, "\n%s", s->last_kind && form_is_of_disk(s->last_kind)
 		     ? _("What happened to this disk? (Enter: nothing; =: same as the previous "
 			 "disk): ")
@@ -332,7 +332,7 @@ static void begin_new(struct talk *s, struct buffer *out)
 		talk_drop_device(s);
 		return;
 	}
-	form_say_line(out, _("New here. This workshop does not know this device. (Type < if you "
+	form_append_line(out, _("New here. This workshop does not know this device. (Type < if you "
 			     "scanned the wrong code.)"));
 	say_alike(s, out);
 	if (!s->form.owner) {
@@ -360,14 +360,14 @@ void talk_looked(struct talk *s, struct form_known *known, struct buffer *out)
 	}
 	const bool waits = known_from_pending(s);
 	if (waits)
-		form_say_line(out, _("An earlier event for this device is still waiting to be "
+		form_append_line(out, _("An earlier event for this device is still waiting to be "
 				     "recorded."));
 	if (!s->form.known.candidates && !waits) {
 		begin_new(s, out);
 		return;
 	}
-	form_say_broken(&s->form, out);
-	form_say_doubt(&s->form, out);
+	form_append_broken(&s->form, out);
+	form_append_doubt(&s->form, out);
 	talk_kind_propose(s);
 }
 
@@ -383,7 +383,7 @@ static bool take_named(struct talk *s, const char *line, struct buffer *out)
 		return false;
 	snprintf(typed, sizeof typed, "%.*s", (int)(equals - line), line);
 	if (field_typed(s->form.kind, typed, name, &f) < 0) {
-		form_say_fault(&f, out);
+		form_append_fault(&f, out);
 		return true;
 	}
 	if (s->is_typed)                                /* a program says what it means */
@@ -401,7 +401,7 @@ static bool take_named(struct talk *s, const char *line, struct buffer *out)
 		value = typed;
 	}
 	if (rc < 0 || form_set(&s->form, name, value, &f) < 0)
-		form_say_fault(&f, out);
+		form_append_fault(&f, out);
 	else if (s->is_typed && d)                      /* "Noted:" tells only what was asked */
 		write_format(out, "%s%s%s\n", field_label(name, s->form.french), _(": "), safe(value));
 	return true;
@@ -419,7 +419,7 @@ static bool is_same_device(const struct talk *s, const char *line)
 
 static void say_same_device(struct buffer *out)
 {
-	form_say_line(out, _("This device is already selected, so you need not scan it again. "
+	form_append_line(out, _("This device is already selected, so you need not scan it again. "
 			     "Answer the current question."));
 }
 
@@ -443,7 +443,7 @@ static void line_owner(struct talk *s, const char *line, bool skip, struct buffe
 {
 	struct fault f;
 	if (take_owner(s, line, skip, &f) < 0)
-		form_say_fault(&f, out);
+		form_append_fault(&f, out);
 }
 
 static void line_field(struct talk *s, const char *line, bool skip, const struct form_now *now,
@@ -465,11 +465,11 @@ static void line_field(struct talk *s, const char *line, bool skip, const struct
 	assert(there && s->answers < sizeof s->answer / sizeof *s->answer);
 	if (talk_take(s, &step, skip ? "" : line, skip, &f) < 0) {
 		fields_cut(&s->form.event, before);
-		form_say_fault(&f, out);
+		form_append_fault(&f, out);
 		return;
 	}
 	if (s->is_typed && !strcmp(step.field, "donor") && s->form.event.count == before)
-		form_say_line(out, _("Note: without the SIRET of its donor, this device cannot "
+		form_append_line(out, _("Note: without the SIRET of its donor, this device cannot "
 				     "appear on the donor's certificate."));
 	s->answer[s->answers++] = (struct talk_answer){ s->step++, before };
 	talk_advance(s, now, out);
@@ -500,7 +500,7 @@ static void line_kind(struct talk *s, const char *line, enum talk_command comman
 	else if (k)
 		talk_kind_begin(s, k, now, out);
 	else if (!*line)
-		form_say_line(out, _("There is no default answer. Type the number or name of an "
+		form_append_line(out, _("There is no default answer. Type the number or name of an "
 				     "event from the list, or type < to record nothing."));
 	else if (is_same_device(s, line))
 		say_same_device(out);
@@ -520,7 +520,7 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 	if (command == COMMAND_UNDO && s->pending_count) {
 		struct fields *last = &s->pending[--s->pending_count];
 		write_format(out, "%s ", _("Undone:"));
-		form_say_event(last, s->form.french, out);
+		form_append_event(last, s->form.french, out);
 		write_format(out, "\n");
 		fields_clear(last);
 		talk_habit_drop(s);
@@ -532,12 +532,12 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 		if (!s->pending_count)
 			return TALK_QUIT;
 		talk_say_pending(s, out);
-		form_say_line(out, _("These events are not recorded yet. Press Enter to record "
+		form_append_line(out, _("These events are not recorded yet. Press Enter to record "
 				     "them, or type < to drop the last one."));
 		return TALK_ASK;
 	}
 	if (command != COMMAND_NONE || (k && !*s->at_hand)) {
-		form_say_line(out, _("First scan a device."));
+		form_append_line(out, _("First scan a device."));
 		return TALK_ASK;
 	}
 	if (!k && s->is_typed && form_ask_kind(line, s->form.french, out))
@@ -700,7 +700,7 @@ static bool take_early(struct talk *s, const char *line, struct buffer *out)
 	char name[FIELD_NAME_SIZE];
 	struct fields event = { 0 };
 	struct fault f;
-	if (!form_field_named(line, name) || (!is_envelope(name) && !read_ident(line, name)))
+	if (!fields_read_name(line, name) || (!is_envelope(name) && !read_ident(line, name)))
 		return false;
 	const char *value = strchr(line, '=') + 1;
 	name_tag(name, value);
@@ -711,7 +711,7 @@ static bool take_early(struct talk *s, const char *line, struct buffer *out)
 	    || form_check_value(&event, name, value, &f) < 0
 	    || form_check_serial(&s->form.known, name, value, &f) < 0
 	    || fields_add(&s->form.given, name, value, &f) < 0)
-		form_say_fault(&f, out);
+		form_append_fault(&f, out);
 	else
 		write_format(out, "%s%s%s\n", kind > 0
 			     ? word_label(&trac__identifier_kind__descriptor, kind, s->form.french)
@@ -747,7 +747,7 @@ static enum talk_act line_alike(struct talk *s, const char *line, struct buffer 
 	} else if (is_next_device(s, line)) {
 		return go_on(s, line, out);
 	} else {
-		form_say_line(out, _("Answer yes or no."));
+		form_append_line(out, _("Answer yes or no."));
 	}
 	return TALK_ASK;
 }
@@ -786,7 +786,7 @@ static enum talk_act line_record(struct talk *s, const char *line, const struct 
 		return TALK_ASK;
 	}
 	if (!is_said && !is_next && command != COMMAND_QUIT) {
-		form_say_line(out, _("Answer yes or no."));
+		form_append_line(out, _("Answer yes or no."));
 		return TALK_ASK;
 	}
 	while (s->pending_count) {             /* it was not recorded, and = does not repeat it */
@@ -825,7 +825,7 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 		return;
 	}
 	if (!count) {
-		form_say_line(out, s->older ? _("There are no older events to undo.")
+		form_append_line(out, s->older ? _("There are no older events to undo.")
 			      : _("There is no recent event to undo. To correct an older one, use "
 				  "trac undo."));
 		s->want = WANT_DEVICE;
@@ -837,7 +837,7 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 	s->want = WANT_VOID;
 	if (s->wrong)
 		return;
-	form_say_line(out, _("Recently recorded, newest first:"));
+	form_append_line(out, _("Recently recorded, newest first:"));
 	for (unsigned i = 0; i < count; i++)
 		write_format(out, "  %u. %s\n", i + 1, s->done[i].text);
 }
@@ -852,7 +852,7 @@ static enum talk_act line_void(struct talk *s, const char *line, struct buffer *
 	bool yes = false;
 	if (s->wrong && *line && command == COMMAND_NONE
 	    && value_yes("", line, &yes, &ignored) < 0) {
-		form_say_line(out, _("Answer yes or no."));
+		form_append_line(out, _("Answer yes or no."));
 	} else if (!s->wrong && s->is_typed && command == COMMAND_MORE
 		   && s->done_count == TALK_DONE_MAX) {
 		s->older += s->done_count;
@@ -911,7 +911,7 @@ enum talk_act talk_enter(struct talk *s, const char *typed, bool is_known_device
 		say_same_device(out);
 	else if (is_out_of_turn(s, line)
 		 || (s->want == WANT_OWNER && (command == COMMAND_SEND || command == COMMAND_MORE)))
-		form_say_line(out, _("First answer this question."));
+		form_append_line(out, _("First answer this question."));
 	else if (!is_same_device(s, line)
 		 && (is_next_device(s, line) || (is_known_device && is_serial_like(line))))
 		return go_on(s, line, out);

@@ -8,7 +8,7 @@
  *
  * All of it is pure: it takes a line and the time and returns text and an action. scan.c reads the
  * lines, looks devices up and sends the events. The questions, their checks and the event itself
- * belong to the form (cli/core/actions/form.h).
+ * belong to the form (cli/core/forms/forms.h).
  *
  *	talk.h         a dialogue, as those see it who hold one: lines come in
  *	talk_known.h   what pending events say of the scanned device, and what comes next for it
@@ -18,8 +18,8 @@
 #ifndef TRAC_SCAN_TALK_H
 #define TRAC_SCAN_TALK_H
 
-#include "cli/core/actions/form.h"
-#include "cli/core/actions/scan_keep.h"
+#include "cli/core/forms/forms.h"
+#include "cli/core/unsent/unsent.h"
 #include "cli/scan/talk_known.h"
 #include "cli/terminal/talk_command.h"
 

@@ -157,7 +157,7 @@ static int refuse_empty(const struct talk *s, const struct form_step *step, stru
 	if (!last || !*last || !d || d->type != PROTOBUF_C_TYPE_ENUM)
 		return form_refuse_empty(&s->form, step, f);
 	buffer_init(&text, FORM_LINE_MAX);
-	form_say_value(d, last, s->form.french, &text);
+	form_append_value(d, last, s->form.french, &text);
 	fault_set(f, FAULT_INPUT, _("an answer is needed here. Type a number or a word from the "
 				    "list, or = to repeat your previous answer (%s)"),
 				  text_end(&text));
@@ -232,10 +232,10 @@ void talk_finished(struct talk *s, struct buffer *out)
 	if (!s->form.known.is_loose) {
 		const struct unsent_events unsent = { s->pending, s->pending_count, s->now_ms };
 		form_known_update(&s->form, &unsent);
-		if (s->form.known.last_tag == TRAC__EVENT__BODY_DATA_ERASED)
-			form_say_doubt(&s->form, out);        /* while the disk is still at hand */
+		if (s->form.known.place.last_tag == TRAC__EVENT__BODY_DATA_ERASED)
+			form_append_doubt(&s->form, out); /* while the disk is still at hand */
 		/* what follows for that device, when the order of work says so */
-		if (talk_kind_after(STATE_UNKNOWN, s->form.known.last_tag) != form_kind_at(0))
+		if (talk_kind_after(STATE_UNKNOWN, s->form.known.place.last_tag) != form_kind_at(0))
 			talk_say_next(s, talk_kind_next(s), out);
 	}
 	snprintf(s->at_hand, sizeof s->at_hand, "%s", s->form.typed);
@@ -248,12 +248,12 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 	struct fault f;
 	if ((s->is_typed && form_scope_tag(&s->form, &f) < 0)
 	    || form_complete(&s->form, now, &f) < 0) {
-		form_say_fault(&f, out);
+		form_append_fault(&f, out);
 		s->want = WANT_MORE;
 		return;
 	}
 	if (!s->is_typed && is_repeated(s, now->ms)) {         /* a person is asked */
-		form_say_line(out, _("The same event was entered a moment ago, so it is not "
+		form_append_line(out, _("The same event was entered a moment ago, so it is not "
 				     "recorded twice."));
 		snprintf(s->at_hand, sizeof s->at_hand, "%s", s->form.typed);
 		talk_drop_device(s);
@@ -273,7 +273,7 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 	}
 	const struct fields *event = &s->pending[s->pending_count - 1];
 	write_format(out, "%s ", _("Pending:"));
-	form_say_event(event, s->form.french, out);
+	form_append_event(event, s->form.french, out);
 	write_format(out, "\n");
 	talk_finished(s, out);
 }
@@ -348,7 +348,7 @@ void talk_kind_begin(struct talk *s, const struct kind *k, const struct form_now
 	    && (!is_unsent || fields_add(&s->form.event, "origin", "network", &f) == 0)) {
 		talk_advance(s, now, out);
 	} else {
-		form_say_line(out, _("Not enough memory. Record the pending events first."));
+		form_append_line(out, _("Not enough memory. Record the pending events first."));
 		talk_drop_device(s);
 	}
 }
@@ -386,7 +386,7 @@ void talk_kind_same(struct talk *s, const struct form_now *now, struct buffer *o
 {
 	const struct kind *k = s->last_kind;
 	if (!k) {
-		form_say_line(out, _("There is no previous answer to repeat."));
+		form_append_line(out, _("There is no previous answer to repeat."));
 		return;
 	}
 	const bool is_later = s->is_typed && form_lacks_type(&s->form, k);

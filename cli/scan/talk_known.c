@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/recording/recording.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
@@ -48,7 +48,7 @@ const struct kind *talk_kind_after(enum life_state state, unsigned last_tag)
  * a broken device is not what follows for others. */
 static void after_name(const struct form_known *k, char out[128])
 {
-	const struct kind *last = k->last_tag ? kind_by_tag(k->last_tag) : NULL;
+	const struct kind *last = k->place.last_tag ? kind_by_tag(k->place.last_tag) : NULL;
 	snprintf(out, 128, "after.%s%s", last ? last->name : "nothing", k->status.broken ? ".broken" : "");
 }
 
@@ -88,7 +88,7 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 	const unsigned end = k->decision == TRAC__AUDIT_DECISION__PARTS
 		? TRAC__EVENT__BODY_DISMANTLED : k->decision == TRAC__AUDIT_DECISION__WEEE
 		? TRAC__EVENT__BODY_WEEE_HANDED_OVER : 0;
-	if (tests && k->last_tag == TRAC__EVENT__BODY_DATA_ERASED && is_left)
+	if (tests && k->place.last_tag == TRAC__EVENT__BODY_DATA_ERASED && is_left)
 		return TRAC__EVENT__BODY_DATA_ERASED;      /* it failed, or there is another disk */
 	if ((is_for_use || tests) && end)
 		return is_left ? TRAC__EVENT__BODY_DATA_ERASED : end;
@@ -106,10 +106,10 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 /* A device that was sent here goes on where it was, but it has a new shelf. */
 static const struct kind *next_by_life(const struct form_known *k)
 {
-	const bool came = k->last_tag == TRAC__EVENT__BODY_RECEIVED
-			  || k->last_tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
+	const bool came = k->place.last_tag == TRAC__EVENT__BODY_RECEIVED
+			  || k->place.last_tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
 	if (!came || k->status.state <= STATE_RECEIVED || k->status.state >= STATE_IN_TRANSFER)
-		return talk_kind_after(k->status.state, k->last_tag);
+		return talk_kind_after(k->status.state, k->place.last_tag);
 	return talk_kind_after(k->status.state >= STATE_REFURBISHED ? STATE_REFURBISHED
 								    : k->status.state,
 			       0);
@@ -132,7 +132,7 @@ const struct kind *talk_kind_next(const struct talk *s)
 	/* a device in after-sales is repaired and tested, and goes back with its files */
 	if (s->is_typed && status_holds_user_files(&k->status))
 		return kind_by_name(k->status.broken ? "repaired" : k->status.is_tested ? "made_available"
-				    : k->last_tag == TRAC__EVENT__BODY_RETURNED ? "repaired" : "tested");
+				    : k->place.last_tag == TRAC__EVENT__BODY_RETURNED ? "repaired" : "tested");
 	after_name(k, name);
 	const char *then = talk_recall(s, name);
 	const struct kind *next = then ? kind_by_name(then) : next_by_life(k);
@@ -140,7 +140,7 @@ const struct kind *talk_kind_next(const struct talk *s)
 	if (next->tag == TRAC__EVENT__BODY_DATA_ERASED && is_wiped)
 		next = talk_kind_after(k->status.state, next->tag);
 	if (next->tag == TRAC__EVENT__BODY_TESTED && k->status.is_tested
-	    && k->last_tag == TRAC__EVENT__BODY_DATA_ERASED)
+	    && k->place.last_tag == TRAC__EVENT__BODY_DATA_ERASED)
 		next = talk_kind_after(k->status.state, next->tag); /* nor tested twice for that */
 	next = kind_by_tag(needed_first(k, next->tag));
 	if (s->is_typed && form_lacks_type(&s->form, next))
@@ -160,7 +160,7 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		warnings_find(&s->form.known.status, s->form.member, s->form.kind, &loan);
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
 		if (w.text[i]
-		    && i != WARNING_NOT_WORKING) /* form_say_broken() names the defects. */
+		    && i != WARNING_NOT_WORKING) /* form_append_broken() names the defects. */
 			write_format(out, _("CAREFUL: %s.\n"), _(w.text[i]));
 	}
 	switch ((unsigned)warnings_first(&w)) {
@@ -170,7 +170,7 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		return next_by_life(&s->form.known);
 	case WARNING_HELD_ELSEWHERE:
 	case WARNING_NEVER_RECEIVED:
-		return kind_by_name(*s->form.known.shipment ? "transfer_received" : "received");
+		return kind_by_name(*s->form.known.place.shipment ? "transfer_received" : "received");
 	case WARNING_NOT_ERASED:
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
 	case WARNING_BELOW_LEVEL:
@@ -200,19 +200,19 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 		write_format(out, _("CAREFUL: %s.\n"), _("the device would leave with its data "
 							 "still on it"));
 	if (is_for_use)
-		form_say_broken(&s->form, out);
+		form_append_broken(&s->form, out);
 	if (first && s->is_typed)
 		return first;
 	first = declares && s->is_typed ? find_lacking(s, why) : NULL;
 	if (*why && !first)
 		return NULL;
-	if (data_is_left(k->status.data) && !k->is_wipe_void_by_unsent
+	if (data_is_left(k->status.data) && !k->storage.is_wipe_void_by_unsent
 	    && (is_for_use || is_shipment || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER))
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
 	if (!declares)
 		return NULL;
 	if (!k->status.is_tested)
-		form_say_line(out, _("CAREFUL: no test is recorded since the device's arrival or "
+		form_append_line(out, _("CAREFUL: no test is recorded since the device's arrival or "
 				     "its last repair."));
 	if (k->status.broken || (s->is_typed && !k->status.is_tested))
 		return kind_by_name(k->status.broken ? "repaired" : "tested");

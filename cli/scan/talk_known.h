@@ -2,7 +2,7 @@
 #ifndef TRAC_SCAN_TALK_KNOWN_H
 #define TRAC_SCAN_TALK_KNOWN_H
 
-#include "cli/core/actions/form.h"
+#include "cli/core/forms/forms.h"
 
 struct talk;
 /* True if a person at a terminal is asked whether the device goes back to its user. */

@@ -17,7 +17,7 @@ void talk_say_kinds(bool all, bool french, struct buffer *out)
 	const struct kind *k;
 	write_format(out, "  ");
 	for (unsigned i = 0; (k = form_kind_at(i)) && (all || i < TALK_KINDS_SHOWN); i++)
-		form_say_choice(i + 1, french ? k->label_fr : k->label, out);
+		form_append_choice(i + 1, french ? k->label_fr : k->label, out);
 	if (!all)
 		write_format(out, ", %s", _("0 more"));
 	write_format(out, "\n");
@@ -26,12 +26,12 @@ void talk_say_kinds(bool all, bool french, struct buffer *out)
 void talk_ask_disk(const struct talk *s, struct buffer *out)
 {
 	const struct form_known *k = &s->form.known;
-	for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++) {
-		write_format(out, k->disks > 1 ? "  %u. " : "  ", i + 1);
-		form_say_disk(&k->disk[i], s->form.french, out);
+	for (unsigned i = 0; i < k->storage.disks && i < FORM_DISKS_MAX; i++) {
+		write_format(out, k->storage.disks > 1 ? "  %u. " : "  ", i + 1);
+		form_append_disk(&k->storage.disk[i], s->form.french, out);
 		write_format(out, "\n");
 	}
-	if (k->disks > 1)
+	if (k->storage.disks > 1)
 		write_format(out, "%s", _("Which disk? Type its number in this list, or its serial "
 					  "number: "));
 	else
@@ -49,7 +49,7 @@ void talk_say_pending(const struct talk *s, struct buffer *out)
 		write_format(out, "%s\n", _("No events are pending."));
 	for (unsigned i = 0; i < s->pending_count; i++) {
 		write_format(out, "  %2u. ", i + 1);
-		form_say_event(&s->pending[i], s->form.french, out);
+		form_append_event(&s->pending[i], s->form.french, out);
 		write_format(out, "\n");
 	}
 }
@@ -112,31 +112,32 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	/* the functions that a test of that kind of device includes; all if it is not known */
 	for (unsigned i = 0; tests && (name = form_grid_at(s->form.known.status.type, i)); i++) {
 		const int v = word_value(functions, name);
-		form_say_choice((unsigned)v, word_label(functions, v, s->form.french), out);
+		form_append_choice((unsigned)v, word_label(functions, v, s->form.french), out);
 	}
 	if (is_word || (tests && !form_grid_at(s->form.known.status.type, 0)))
-		form_say_words(tests ? functions : d->descriptor, s->form.french, out);
+		form_append_words(tests ? functions : d->descriptor, s->form.french, out);
 	for (unsigned i = 0; asks_member && form_member_at(&s->form, i); i++)
-		form_say_choice(i + 1, safe(form_member_at(&s->form, i)->value), out);
+		form_append_choice(i + 1, safe(form_member_at(&s->form, i)->value), out);
 	if (tests || is_word || asks_member)
 		write_format(out, "\n");
 	buffer_init(&text, TEXT_MAX + 1);
 	/* "solidarity_sale" is "solidarity sale", "no" is "non" */
 	if (by && (is_word || (d && d->type == PROTOBUF_C_TYPE_BOOL)))
-		form_say_value(d, by, s->form.french, &text);
+		form_append_value(d, by, s->form.french, &text);
 	else if (by)
 		write_format(&text, "%s", by);
 	const bool is_free = step.optional && !(tests && s->form.known.status.broken);
-	if (form_asks_disk(&s->form, step.field) && (s->is_typed || s->form.known.disks > 1)) {
+	if (form_asks_disk(&s->form, step.field)
+	    && (s->is_typed || s->form.known.storage.disks > 1)) {
 		talk_ask_disk(s, out);
 	} else if (!strcmp(step.field, "asset_tag")) {
 		say_question(ask, _("none"), out);
 	} else if (!strcmp(step.field, "date") && by) {
 		/* what was done here before it came, by the log, would be in doubt for ever */
-		const struct kind *k = kind_by_tag(s->form.known.early_tag);
-		write_format(out, _("  Recorded here on %s: %s.\n"), s->form.known.early_day,
+		const struct kind *k = kind_by_tag(s->form.known.place.early_tag);
+		write_format(out, _("  Recorded here on %s: %s.\n"), s->form.known.place.early_day,
 			     s->form.french ? k->label_fr : k->label);
-		say_question(ask, s->form.known.early_day, out);
+		say_question(ask, s->form.known.place.early_day, out);
 	} else if (tests && s->is_typed) {
 		write_format(out, _("%s (0: everything works): "), ask);
 	} else if (s->is_typed && !by && is_free && last && *last && !is_word) {
@@ -204,7 +205,7 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	case WANT_RECORD:
 		if (s->pending_count == 1) {
 			write_format(out, "%s ", _("Record:"));
-			form_say_event(s->pending, s->form.french, out);
+			form_append_event(s->pending, s->form.french, out);
 		} else {
 			talk_say_pending(s, out);
 			write_format(out, "%s", _("Record all these events"));
@@ -241,12 +242,12 @@ void talk_say_help(const struct talk *s, struct buffer *out)
 			write_format(out, "  %u. %s%s%s\n", i + 1, s->form.french ? k->label_fr : k->label,
 				     _(": "), _(meaning[i].means));
 		}
-		form_say_line(out, _("Type 0 for more choices, or < to record nothing."));
+		form_append_line(out, _("Type 0 for more choices, or < to record nothing."));
 	} else if (s->is_typed && s->want == WANT_FIELD
 		   && form_step_of(s->form.kind->name, s->step, &q)) {
 		if (q.help)
 			write_format(out, "%s ", _(q.help));
-		form_say_line(out, !strcmp(q.field, "failed")
+		form_append_line(out, !strcmp(q.field, "failed")
 			      ? _("Type the numbers of the functions that do not work, or 0 for "
 				  "none.")
 			      : q.optional && !talk_needs_disk(s, q.field)
@@ -254,7 +255,7 @@ void talk_say_help(const struct talk *s, struct buffer *out)
 			      : talk_default(s, &q) ? _("Press Enter to accept the default.")
 			      : _("This question needs an answer."));
 	} else {
-		form_say_line(out, _(
+		form_append_line(out, _(
 			"Scan a device, then answer each question with a number or a word. Press "
 			"Enter\n"
 			"to accept the default that the question shows. At the end, check the "

@@ -2,7 +2,7 @@
 #ifndef TRAC_SCAN_TALK_SAY_H
 #define TRAC_SCAN_TALK_SAY_H
 
-#include "cli/core/actions/form_say.h"
+#include "cli/core/forms/forms.h"
 #include "cli/scan/talk.h"
 
 /* Appends the choices, if there are any, and the question, which ends in ": ". */

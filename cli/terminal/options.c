@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/act_kind.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
@@ -362,7 +362,7 @@ static bool is_command(const char *word)
 
 static int refuse_word(const struct context *c, const char *word, struct fault *f)
 {
-	const struct act_kind *action = act_kind_typed(word);
+	const struct action *action = action_typed(word);
 	struct near meant = near_to(word);
 	char restart[COMMAND_MAX];
 	if (!c->all && is_command(in_english(word)))
@@ -372,7 +372,7 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 				 home_restart_command(c->home, restart));
 	if (action)
 		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. Run: trac record %s DEVICE",
-				 word, action->name);
+				 word, activity_name(action->id));
 	for (unsigned i = 0; c->verbs[i]; i++)
 		near_try(&meant, c->verbs[i]->name);
 	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "cli/core/actions/form_steps.h"
+#include "cli/core/forms/forms.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/code.h"
 

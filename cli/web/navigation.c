@@ -2,10 +2,10 @@
  * small pages to which only the frame leads. */
 #include <string.h>
 
-#include "cli/core/actions/tray.h"
 #include "cli/core/client/client.h"
 #include "cli/node/status.h"
 #include "cli/web/ui.h"
+#include "cli/workshop/trays/trays.h"
 #include "proto/wire/unpack.h"
 #include "store/private/requests.h"
 

@@ -14,7 +14,7 @@
 
 #include <event2/event.h>
 
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/output/progress.h"
 #include "cli/core/output/text.h"
 #include "cli/web/ui.h"
@@ -173,7 +173,7 @@ struct job {
 static int run_job(void *arg, FILE *out, struct fault *f)
 {
 	const struct job *job = arg;
-	history_set_worker(visit_who(job->visit));
+	activity_set_worker(visit_who(job->visit));
 	client_await_derived(CLIENT_DERIVE_COMMAND_MS, false);
 	client_commit_journal(job->visit->web->c->home, &(struct fault){ 0 });
 	client_begin_operation();

@@ -11,7 +11,7 @@
 #include <event2/http.h>
 #include <event2/keyvalq_struct.h>
 
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/client/client.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
@@ -237,7 +237,7 @@ static int page_work(void *arg, FILE *out, struct fault *f)
 	struct visit *v = &wait->visit;
 	/* All queries of the page share this connection to the private database. */
 	struct texts *typed = typed_open(v->web->c->home);
-	history_set_worker(visit_who(v));
+	activity_set_worker(visit_who(v));
 	client_begin_operation();
 	const int rc = client_end_operation(wait->page->show(v, f), f);
 	typed_close(typed);

@@ -1,5 +1,5 @@
-/* The table of actions: what people recorded at the bench. cli/core/actions/act_commit.h describes
- * how a row and its events become durable together. */
+/* The table of actions: what people recorded at the bench. cli/core/actions/activity_commit.h
+ * describes how a row and its events become durable together. */
 #ifndef TRAC_PRIVATE_ACTIONS_H
 #define TRAC_PRIVATE_ACTIONS_H
 

@@ -28,7 +28,7 @@ def read(path):
         return file.read()
 
 
-PURPOSE = dict(re.findall(r'^((?:cli|daemon|store|proto)[a-z/]*)/ +(.*)', read('doc/HACKING.md'),
+PURPOSE = dict(re.findall(r'^((?:cli|daemon|store|proto)[a-z_/]*)/ +(.*)', read('doc/HACKING.md'),
                           re.M))
 RANK = {directory: i for i, directory in enumerate(PURPOSE)}
 FILES = sorted(path for top in ('cli', 'daemon', 'store', 'proto')

@@ -49,7 +49,8 @@ static inline void agree(struct session *t)
 	if (t->talk.want != WANT_RECORD)
 		return;
 	write_format(&t->out, "Record: ");
-	form_say_event(&t->talk.pending[t->talk.pending_count - 1], t->talk.form.french, &t->out);
+	form_append_event(&t->talk.pending[t->talk.pending_count - 1], t->talk.form.french,
+			  &t->out);
 	write_format(&t->out, "\n");
 	talk_finished(&t->talk, &t->out);
 }

@@ -1,5 +1,5 @@
 /* A form takes all answers at once, and returns an event or the errors by field. */
-#include "cli/core/actions/form.h"
+#include "cli/core/forms/forms.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

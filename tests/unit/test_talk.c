@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "cli/core/actions/form_steps.h"
+#include "cli/core/forms/forms.h"
 #include "proto/ident/label.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/events.h"
@@ -257,8 +257,8 @@ static void a_known_device_is_shown(void **state)
 	struct session t;
 	struct form_known known = { .candidates = 1, .status.type = TRAC__DEVICE_TYPE__TABLET,
 		.status.state = STATE_IN_TRANSFER, .summary = "  serial PF0S0001: in transfer\n",
-		.shipment = "00112233445566778899aabbccddeeff", .disks = 1,
-		.disk = { { .serial = "WD1", .type = TRAC__MEDIUM_TYPE__EMMC } } };
+		.place.shipment = "00112233445566778899aabbccddeeff", .storage.disks = 1,
+		.storage.disk = { { .serial = "WD1", .type = TRAC__MEDIUM_TYPE__EMMC } } };
 	struct fault f;
 	(void)state;
 	start(&t);

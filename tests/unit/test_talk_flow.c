@@ -73,7 +73,7 @@ static void a_wipe_is_proposed_in_doubt(void **state)
 	start(&t);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		t.talk.form.known.status.state = STATE_AUDITED;
-		t.talk.form.known.last_tag = TRAC__EVENT__BODY_AUDITED;
+		t.talk.form.known.place.last_tag = TRAC__EVENT__BODY_AUDITED;
 		t.talk.form.known.status.data = cases[i].data;
 		talk_kind_propose(&t.talk);
 		assert_string_equal(t.talk.form.kind->name, cases[i].next);
@@ -114,7 +114,7 @@ static void refurbished_is_not_proposed_in_doubt(void **state)
 		t.talk.form.known = cases[i].known;
 		t.talk.form.known.status.type = TRAC__DEVICE_TYPE__LAPTOP;
 		t.talk.form.known.status.state = STATE_IN_WORK;
-		t.talk.form.known.last_tag = TRAC__EVENT__BODY_TESTED;
+		t.talk.form.known.place.last_tag = TRAC__EVENT__BODY_TESTED;
 		talk_kind_propose(&t.talk);
 		assert_string_equal(t.talk.form.kind->name, cases[i].next);
 	}

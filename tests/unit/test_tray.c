@@ -1,5 +1,5 @@
 /* Tests of trays: what lies on them outlives a process, sleeps, and belongs to one person. */
-#include "cli/core/actions/tray.h"
+#include "cli/workshop/trays/trays.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

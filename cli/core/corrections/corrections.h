@@ -11,11 +11,13 @@
 #ifndef TRAC_CLI_CORRECTIONS_H
 #define TRAC_CLI_CORRECTIONS_H
 
-#include "cli/core/actions/act.h"
+#include "cli/core/corrections/device.h"
+#include "cli/core/corrections/move.h"
+#include "cli/core/corrections/same.h"
 
 /* All pointers are borrowed. */
 struct correction_request {
-	struct act_by by;
+	struct action_context by;
 	const char *worker; /* the name for the history, or "" */
 	/* A device, the reference of an event, or the id that its author gave it. An undo also
 	 * takes a range such as lac/12-40, or NULL for the last action. */
@@ -59,6 +61,9 @@ int correction_find_undo(const struct correction_request *q, struct correction_r
 /* Withdraws what correction_find_undo() has found. */
 int correction_undo(const struct correction_request *q, struct correction_result *r,
 		    struct fault *f);
+/* Withdraws what stands of an action, given its id or its references, without a result. Returns the
+ * number of corrections, or -1. */
+int correction_withdraw(const char *home, const char *worker, const char *what, struct fault *f);
 
 /* Edits a device, or the current version of an event. It succeeds without recording anything if no
  * value differs, so a retry is harmless. */
@@ -71,5 +76,13 @@ bool correction_can_edit(const Trac__Event *e);
 /* Describes the current version of an event, and appends its kind and its fields to `fields`. */
 int correction_read_event(const struct correction_request *q, struct correction_result *out,
 			  struct fields *fields, struct fault *f);
+/* Replaces a hand-over by a copy that names this request for equipment. */
+int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
+			   struct fault *f);
+
+/* Records the shipment that this workshop forgot, after another one has recorded the arrival. If
+ * `recipient` is empty, the first such workshop is chosen, and `recipient` receives its name. */
+int shipment_confirm(const char *home, const char *device, char recipient[MEMBER_NAME_MAX + 1],
+		     struct fault *f);
 
 #endif

@@ -1,9 +1,6 @@
 /* Edits a device or one event, given fields as a user types them. */
 #include <string.h>
 
-#include "cli/core/actions/amend.h"
-#include "cli/core/actions/edit.h"
-#include "cli/core/actions/edit_copy.h"
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/body.h"
 #include "cli/core/output/clock.h"
@@ -77,8 +74,9 @@ static void describe_device_edit(const struct edit *e, struct correction_result 
 		if (!e->changed[field])
 			continue;
 		if (*e->present.of[field])
-			edit_say_value(field, e->present.of[field], e->act->by.french, &from);
-		edit_say_value(field, e->wanted.of[field], e->act->by.french, &to);
+			edit_write_value(field, e->present.of[field], e->act->context.french,
+					 &from);
+		edit_write_value(field, e->wanted.of[field], e->act->context.french, &to);
 		result_add_change(r, field == EDIT_BRAND ? "maker" : edit_name(field),
 				  edit_label(field), text_end(&from), text_end(&to));
 		buffer_clear(&from);
@@ -100,9 +98,9 @@ static void describe_device_edit(const struct edit *e, struct correction_result 
 static int record_device_edit(struct edit *e, const struct correction_request *q,
 			      struct fields *answers, struct correction_result *r, struct fault *f)
 {
-	struct act_said said = { .kind = act_kind_named(ACT_EDIT),
-				 .answers = answers,
-				 .who = q->worker };
+	struct action_request said = { .action = action_get(ACTION_EDITED),
+				       .answers = answers,
+				       .worker = q->worker };
 	struct snapshot before = { .count = 1, .device = { e->act->device->typed } };
 	char id[2 * EVENT_ID_SIZE + 1];
 	if (e->joins && !q->merges)
@@ -111,7 +109,7 @@ static int record_device_edit(struct edit *e, const struct correction_request *q
 			"another device has the serial number %s. If both are the same device, "
 			"use trac edit with --merge",
 			quote_text(r->current).text);
-	if (e->joins && fields_add(answers, ACT_CONFIRMED, e->wanted.of[EDIT_SERIAL], f) < 0)
+	if (e->joins && fields_add(answers, ANSWER_CONFIRMED, e->wanted.of[EDIT_SERIAL], f) < 0)
 		return -1;
 	if (q->is_dry_run)
 		return edit_check(e, answers, f);
@@ -133,8 +131,8 @@ static int edit_device(const struct correction_request *q, const char *device,
 {
 	struct fields answers = { 0 };
 	struct edit e = { 0 };
-	struct act a;
-	int rc = act_open(&a, &q->by, (char *const *)&device, 1, f);
+	struct selection a;
+	int rc = action_select(&a, &q->by, (char *const *)&device, 1, f);
 	if (rc == 0 && a.device->known.candidates != 1)
 		rc = fault_set(f, FAULT_INPUT, MESSAGE_NOT_ONE_DEVICE, quote_text(device).text,
 			       quote_text(device).text);
@@ -150,7 +148,7 @@ static int edit_device(const struct correction_request *q, const char *device,
 	if (rc == 0 && json_array_size(r->changes))
 		rc = record_device_edit(&e, q, &answers, r, f);
 	edit_close(&e);
-	act_close(&a);
+	action_clear(&a);
 	fields_clear(&answers);
 	return rc;
 }
@@ -239,26 +237,24 @@ static int list_changes(const Trac__Event *old, const Trac__Event *new, bool fre
 }
 
 /* Records the copy and its correction as one action, and writes the id of that. */
-static int send_copy(struct target *t, const struct fields *changes, struct action_row row,
+static int send_copy(struct target *t, const struct fields *changes, struct activity_entry entry,
 		     char id[2 * EVENT_ID_SIZE + 1], struct fault *f)
 {
-	struct copies copies = { .batch = &t->batch, .corrected.max = ACT_BYTES_MAX };
-	struct act_commit commit = { .row = row };
+	struct copies copies = { .batch = &t->batch, .corrected.max = ACTIVITY_BYTES_MAX };
+	struct activity_commit commit = { .entry = entry };
 	random_event_id(clock_now_ms(), copies.edit);
 	hex_write(id, copies.edit, EVENT_ID_SIZE);
-	commit.row.id = id;
+	commit.entry.id = id;
 	t->batch.options.is_atomic = true;
-	act_commit_begin(&commit, &t->batch);
+	activity_commit_begin(&commit, &t->batch);
 	int rc = copies_add(&copies, t->line->input->event,
 			    &(struct amendment){ .changes = changes },
 			    f) < 0
 			 ? -1
 			 : batch_send(&t->batch, f);
-	act_commit_end(&commit);
+	activity_commit_end(&commit);
 	if (rc == 0)
-		rc = act_placements_correct(
-			t->batch.client.home,
-			(struct span){ copies.corrected.data, copies.corrected.used }, f);
+		rc = copies_correct_placements(t->batch.client.home, &copies.corrected, f);
 	buffer_clear(&copies.corrected);
 	return rc;
 }
@@ -269,23 +265,19 @@ static int record_event_edit(struct target *t, const struct correction_request *
 {
 	char *device = t->life ? device_key(t->life) : NULL;
 	struct snapshot before = { .count = device != NULL, .device = { device } };
-	struct buffer answers = { .max = FORM_TEXT_MAX };
-	char subject[2 * TEXT_MAX], id[2 * EVENT_ID_SIZE + 1];
-	snprintf(subject, sizeof subject, "device=%s", device ? device : t->reference);
+	char id[2 * EVENT_ID_SIZE + 1];
+	struct activity_entry entry = { ACTION_EDITED, .worker = q->worker,
+					.devices = { 1, { 1 }, device ? device : t->reference } };
+	if (snapshot_take(&before, q->by.home, q->by.member, f) < 0)
+		return -1;
 	for (size_t i = 0; i < json_array_size(r->changes); i++)
-		write_format(&answers, "%s" EDIT_EVENT_FIELD "=%s", i ? "\t" : "",
-			     json_string_value(
-				     json_object_get(json_array_get(r->changes, i), "field")));
-	const struct action_row row = { .worker = q->worker,
-					.kind = ACT_EDIT,
-					.subject = subject,
-					.answers = text_end(&answers) };
+		fields_add(&entry.answers, EDIT_EVENT_FIELD,
+			   json_string_value(
+				   json_object_get(json_array_get(r->changes, i), "field")),
+			   f);
 	t->batch.options.is_strict = q->is_strict;
-	const bool is_done = snapshot_take(&before, q->by.home, q->by.member, f) == 0
-			     && send_copy(t, changes, row, id, f) == 0
-			     && result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) == 0;
-	buffer_clear(&answers);
-	if (!is_done)
+	if (send_copy(t, changes, entry, id, f) < 0
+	    || result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) < 0)
 		return -1;
 	if (q->no_names)
 		report_private_texts();

@@ -2,7 +2,18 @@
 #ifndef TRAC_CORRECTIONS_INTERNAL_H
 #define TRAC_CORRECTIONS_INTERNAL_H
 
+#include "cli/core/corrections/copy.h"
 #include "cli/core/corrections/corrections.h"
+
+/* --- amend.c --- */
+
+/* Appends the fields that can be changed: the date, the lot, the agreement, the operator and those
+ * of the body. */
+int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f);
+/* Returns a validated copy with the changes, which unpack_free() frees, or NULL. An empty value
+ * removes a field. Names of people become codes only with `stores_names`. */
+Trac__Event *amend_event(const Trac__Event *e, const struct fields *changes, struct people *book,
+			 bool stores_names, struct fault *f);
 
 /* --- result.c --- */
 
@@ -25,7 +36,7 @@ struct snapshot {
 int snapshot_take(struct snapshot *s, const char *home, const char *member, struct fault *f);
 /* Reads them again, and adds the differences to the result. */
 int result_add_effects(struct correction_result *r, const struct snapshot *before,
-		       const struct act_by *by, struct fault *f);
+		       const struct action_context *by, struct fault *f);
 
 /* --- target.c --- */
 

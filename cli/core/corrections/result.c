@@ -76,12 +76,12 @@ void result_add_effect(struct correction_result *r, const char *device, const ch
 int result_list_events(struct correction_result *r, const char *home, enum action_filter filter,
 		       const char *value, struct fault *f)
 {
-	struct acts found = { .home = home };
+	struct activity found = { .home = home };
 	struct buffer indexes = { .max = BATCH_EVENTS * sizeof(uint64_t) };
 	char reference[REFERENCE_MAX];
 	struct batch b;
-	int rc = batch_try(&b, home, f) < 0 ? -1 : acts_find(&found, filter, value, 1, f);
-	struct span ids = rc == 0 && found.count ? found.at->events : (struct span){ 0 };
+	int rc = batch_try(&b, home, f) < 0 ? -1 : activity_find(&found, filter, value, 1, f);
+	struct span ids = rc == 0 && found.count ? found.at->event_ids : (struct span){ 0 };
 	r->recorded = (unsigned)(ids.size / EVENT_ID_SIZE);
 	ids.size = (size_t)(r->recorded < BATCH_EVENTS ? r->recorded : BATCH_EVENTS)
 		   * EVENT_ID_SIZE;
@@ -95,7 +95,7 @@ int result_list_events(struct correction_result *r, const char *home, enum actio
 						json_hex(id), "new", 1));
 	}
 	buffer_clear(&indexes);
-	acts_clear(&found);
+	activity_clear(&found);
 	batch_close(&b);
 	return rc;
 }
@@ -146,7 +146,7 @@ int snapshot_take(struct snapshot *s, const char *home, const char *member, stru
 }
 
 int result_add_effects(struct correction_result *r, const struct snapshot *before,
-		       const struct act_by *by, struct fault *f)
+		       const struct action_context *by, struct fault *f)
 {
 	struct snapshot after = *before;
 	if (snapshot_take(&after, by->home, by->member, f) < 0)

@@ -1,19 +1,16 @@
 /* Finds the action that the user wants to undo, and undoes it. */
 #include <string.h>
 
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/sentences.h"
 #include "proto/event/check.h"
 #include "proto/event/id.h"
-#include "store/private/action_of_event.h"
 
 /* The number of entries at the end of the log among which the last action is sought. */
 #define LAST_ENTRIES 500
-#define MINUTE_MS INT64_C(60000)
-#define DAY_MS (1440 * MINUTE_MS)
 
 static bool is_correction(const Trac__Event *e)
 {
@@ -93,61 +90,23 @@ static int look_up_last_entries(struct target *t, struct fault *f)
 
 /* --- the action of an event --- */
 
-struct action_search {
-	const struct target *target;
-	char id[2 * EVENT_ID_SIZE + 1];
-	bool is_single; /* The action concerns one device. */
-	bool is_edit, is_undo;
-};
-
-static int take_action(void *ctx, const struct action_row *row, struct fault *f)
-{
-	struct action_search *s = ctx;
-	const struct acts one = { .count = 1, .at = &(struct act_done){ .entries = row->entries } };
-	(void)f;
-	if (row->events.size ? !act_has_event(row->events, s->target->line->input->event->id.data)
-			     : !acts_have(&one, s->target->reference))
-		return 0;
-	snprintf(s->id, sizeof s->id, "%s", row->id);
-	s->is_single = !act_is_import(&(struct act_done){ .kind = row->kind })
-		       && strchr(row->subject, '=');
-	s->is_edit = !strcmp(row->kind, ACT_EDIT);
-	s->is_undo = !strcmp(row->kind, ACT_UNDO);
-	return 0;
-}
-
-/* A copy has the time of recording of its original, so any later edit may have made it. */
-static int find_action(struct action_search *s, const char *home, struct fault *f)
-{
-	const Trac__Event *e = s->target->line->input->event;
-	const struct action_query edits = { .filter = ACTIONS_OF_KIND, .value = ACT_EDIT };
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	int rc = db ? actions_of_event(db, e->id.data, e->recorded_ms - MINUTE_MS,
-				       e->recorded_ms + DAY_MS, take_action, s, f)
-		    : -1;
-	if (rc == 0 && !*s->id && event_id_is_of_copy(e->id.data))
-		rc = actions_select(db, &edits, UINT_MAX, take_action, s, f);
-	private_close(db);
-	return rc;
-}
-
 static int describe_action(const struct correction_request *q, struct correction_result *r,
 			   struct fault *f)
 {
-	struct acts found = { .home = q->by.home, .with_recipients = true }, origin = found;
+	struct activity found = { .home = q->by.home, .with_recipients = true }, origin = found;
 	struct buffer text = { .max = sizeof r->subject - 4 };
 	struct people book;
-	const int rc = acts_find(&found, ACTIONS_WITH_ID, r->action, 1, f);
+	const int rc = activity_find(&found, ACTIONS_WITH_ID, r->action, 1, f);
 	people_open(&book, q->by.home);
 	if (found.count)
-		act_say(&found, found.at, &book, q->by.french, &text);
-	if (found.count && !strcmp(found.at->kind, ACT_UNDO))
-		r->restores = !history_find_origin(found.at, &origin);
+		action_describe(&found, found.at, &book, q->by.french, &text);
+	if (found.count && found.at->action == ACTION_UNDO)
+		r->restores = !activity_find_origin(&origin, found.at);
 	snprintf(r->subject, sizeof r->subject, "%s", safe_sentence(text_end(&text)));
 	people_close(&book);
 	buffer_clear(&text);
-	acts_clear(&origin);
-	acts_clear(&found);
+	activity_clear(&origin);
+	activity_clear(&found);
 	return rc;
 }
 
@@ -193,7 +152,7 @@ static int choose(struct target *t, const struct correction_request *q, bool is_
 		  struct correction_result *r, struct fault *f)
 {
 	const Trac__Event *e = t->line->input->event;
-	struct action_search s = { .target = t };
+	struct activity found = { q->by.home, .is_offline = true, .ignores_undos = true };
 	if (!kind_by_tag(e->body_case) || e->id.len != EVENT_ID_SIZE)
 		return fault_set(
 			f, FAULT_INPUT,
@@ -204,19 +163,24 @@ static int choose(struct target *t, const struct correction_request *q, bool is_
 			f, FAULT_INPUT,
 			"%s is already undone. To restore it, undo its correction: see trac show --detail %s",
 			t->reference, t->reference);
-	if (find_action(&s, q->by.home, f) < 0)
+	const int rc = activity_find_recorder(&found, t->line->input, f);
+	const enum action_id action = found.count ? found.at->action : ACTION_UNKNOWN;
+	const bool is_single = found.count && found.at->devices.number;
+	snprintf(r->action, sizeof r->action, "%s", found.count ? found.at->id : "");
+	activity_clear(&found);
+	if (rc < 0)
 		return -1;
-	const bool is_whole = is_named
-				      ? s.is_undo || (s.is_edit && !event_id_is_of_copy(e->id.data))
-				      : !q->target || s.is_single;
-	if (s.is_edit && !is_named && !is_whole)
+	const bool is_whole = is_named ? action == ACTION_UNDO
+						 || (action == ACTION_EDITED
+						     && !event_id_is_of_copy(e->id.data))
+				       : !q->target || is_single;
+	if (action == ACTION_EDITED && !is_named && !is_whole)
 		return fault_set(
 			f, FAULT_INPUT,
 			"the last action on this device has edited several devices. Edit this "
 			"one again, or undo that action in the application");
-	if (!*s.id || !is_whole)
+	if (!*r->action || !is_whole)
 		return choose_entries(t, is_named, q->by.french, r, f);
-	snprintf(r->action, sizeof r->action, "%s", s.id);
 	return describe_action(q, r, f);
 }
 
@@ -258,8 +222,10 @@ static int find(struct target *t, const struct correction_request *q, struct cor
 		snprintf(r->action, sizeof r->action, "%s", q->target);
 		snprintf(r->subject, sizeof r->subject, "%s", q->target);
 		uint64_t first = strtoull(strrchr(q->target, '/') + 1, NULL, 10);
-		return act_each_event(q->by.home, &(struct act_done){ .entries = q->target },
-				      refuse_older, &first, f);
+		return activity_each_event(q->by.home,
+					   &(struct activity_entry){ ACTION_UNKNOWN,
+								     .references = q->target },
+					   refuse_older, &first, f);
 	}
 	const int is_named = q->target ? target_find(t, q, f) : look_up_last_entries(t, f);
 	if (is_named < 0 || (!is_named && choose_newest(t, q->target, f) < 0))
@@ -295,20 +261,18 @@ int correction_undo(const struct correction_request *q, struct correction_result
 		    struct fault *f)
 {
 	const char *home = q->by.home;
-	const struct act_done entries = { .entries = r->action };
-	struct acts found = { .home = home };
+	struct activity found = { .home = home };
 	struct snapshot before = { 0 };
 	json_t *devices = json_object();
-	int rc = acts_find(&found, ACTIONS_WITH_ID, r->action, 1, f);
+	int rc = activity_open(&found, r->action, f);
 	if (rc == 0)
-		rc = act_each_event(home, found.count ? found.at : &entries, add_device, devices,
-				    f);
+		rc = activity_each_event(home, found.at, add_device, devices, f);
 	for (void *at = json_object_iter(devices); at; at = json_object_iter_next(devices, at))
 		before.device[before.count++] = (char *)json_object_iter_key(at);
 	if (rc == 0)
 		rc = snapshot_take(&before, home, q->by.member, f) < 0
 			     ? -1
-			     : undo_act(home, q->worker, r->action, f);
+			     : correction_withdraw(home, q->worker, r->action, f);
 	if (rc == 0)
 		rc = fault_set(f, FAULT_INPUT,
 			       "nothing was changed, because these events are already undone");
@@ -317,6 +281,6 @@ int correction_undo(const struct correction_request *q, struct correction_result
 			     ? -1
 			     : result_add_effects(r, &before, &q->by, f);
 	json_decref(devices);
-	acts_clear(&found);
+	activity_clear(&found);
 	return rc;
 }

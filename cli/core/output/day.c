@@ -22,3 +22,21 @@ const char *day_short(int64_t ms, int zone_minutes, char out[TIME_TEXT])
 		 (int)strcspn(month, " "), month, day.year);
 	return out;
 }
+
+const char *day_format(const char *day, char out[TIME_TEXT])
+{
+	struct civil noon;
+	if (civil_parse(day, 0, &noon) == 0)
+		return day_short(civil_to_ms(&noon), 0, out);
+	snprintf(out, TIME_TEXT, "%s", day);
+	return out;
+}
+
+int day_read(const char *typed, char out[TIME_TEXT], struct fault *f)
+{
+	struct civil day;
+	if (civil_read("date", typed, &day, f) < 0)
+		return -1;
+	date_text(civil_to_ms(&day), day.zone_minutes, false, out);
+	return 0;
+}

@@ -6,5 +6,9 @@
 
 /* Writes "6 Oct", with the year unless it is the current one, and returns out. */
 const char *day_short(int64_t ms, int zone_minutes, char out[TIME_TEXT]);
+/* The same for a day such as "2026-03-02". Any other text is copied. */
+const char *day_format(const char *day, char out[TIME_TEXT]);
+/* Reads a day as people type it, and writes it as "2026-03-02". */
+int day_read(const char *typed, char out[TIME_TEXT], struct fault *f);
 
 #endif

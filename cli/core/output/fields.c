@@ -606,3 +606,14 @@ int fields_from_json(struct fields *l, const char *text, size_t size, struct fau
 	json_decref(line);
 	return rc;
 }
+
+bool fields_read_name(const char *text, char name[FIELD_NAME_SIZE])
+{
+	char typed[FIELD_NAME_SIZE];
+	const size_t size = strcspn(text, "=");
+	struct fault ignored;
+	if (!text[size] || !size || size >= sizeof typed)
+		return false;
+	snprintf(typed, sizeof typed, "%.*s", (int)size, text);
+	return field_typed(NULL, typed, name, &ignored) == 0;
+}

@@ -33,6 +33,8 @@ void fields_drop_at(struct fields *l, unsigned place);
 /* Adds FIELD=VALUE as a person types it: the name may be the French one, see field_typed(). k: the
  * kind of the event; NULL: not known yet. */
 int fields_add_typed(struct fields *l, const struct kind *k, const char *word, struct fault *f);
+/* Reads the name in FIELD=VALUE. Returns false if the text has no known name. */
+bool fields_read_name(const char *text, char name[FIELD_NAME_SIZE]);
 /* Adds all words that a person typed for an event of kind k, or of the kind that one says. */
 int fields_add_words(struct fields *l, const struct kind *k, char *const *word, int count,
 		     struct fault *f);

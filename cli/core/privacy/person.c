@@ -6,15 +6,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/acts.h"
-#include "cli/core/actions/request.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/client/client.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/body.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/erase.h"
+#include "cli/core/requests/requests.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"
@@ -241,20 +242,20 @@ static void add_gift(struct search *s, int64_t ms, const char *device)
 
 static int find_gifts(struct search *s, const char *code, struct fault *f)
 {
-	struct acts all = { .home = s->q->home };
+	struct activity all = { .home = s->q->home };
 	struct buffer devices;
 	buffer_init(&devices, CONTROL_BYTES_MAX);
-	int rc = acts_find(&all, ACTIONS_OF_PERSON, code, UINT_MAX, f);
+	int rc = activity_find(&all, ACTIONS_OF_PERSON, code, UINT_MAX, f);
 	for (unsigned i = all.count; rc >= 0 && i-- > 0;) {
 		buffer_reset(&devices);
 		if (!all.at[i].undone_by)
-			rc = act_write_devices(s->q->home, &all.at[i], &devices, f);
+			rc = activity_write_devices(s->q->home, &all.at[i], &devices, f);
 		char *rest = (char *)text_end(&devices);
 		for (const char *device; (device = strsep(&rest, "\n")) && *device;)
 			add_gift(s, all.at[i].ms, device);
 	}
 	buffer_clear(&devices);
-	acts_clear(&all);
+	activity_clear(&all);
 	return rc < 0 ? -1 : 0;
 }
 

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/act.h"
-#include "cli/core/actions/donations.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/client/client.h"
+#include "cli/core/donations/donations.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
@@ -134,7 +134,7 @@ static int read_cells(struct proof_choice *p, struct csv *rows, const char *home
 			const char *text = trim(rows->cell[i]);
 			const bool is_certain = i == 0
 						&& (p->choice.device_count || has_digit(text));
-			if (*text && (is_certain || act_names_device(home, text))
+			if (*text && (is_certain || action_names_device(home, text))
 			    && choice_add(p, text, f) < 0)
 				return fault_prefix(f, "line %u", rows->row_line);
 		}
@@ -186,7 +186,7 @@ static int choice_act(struct proof_choice *p, const char *home, const struct cho
 	struct buffer list;
 	char *at, *line;
 	buffer_init(&list, LOOKUP_LIST_MAX * (TEXT_MAX + 1));
-	int rc = act_devices(home, r->act, r->with_missing, &list, name, f);
+	int rc = donation_write_devices(home, r->act, r->with_missing, &list, name, f);
 	write_u8(&list, 0);
 	at = (char *)list.data;
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/core/actions/same.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"

@@ -13,7 +13,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/home/drive_files.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/files.h"
@@ -820,7 +820,7 @@ struct import *import_create(const struct import_caller *c, struct fault *f)
 
 void import_destroy(struct import *i)
 {
-	history_add_batch(&i->batch, ACT_IMPORT, import_path(i), i->files.count > 1);
+	activity_add_batch(&i->batch, ACTION_IMPORTED, import_path(i), i->files.count > 1);
 	batch_close(&i->batch);
 	waiting_close(&i->review);
 	machines_clear(&i->machines);

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/attachments/attachments.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
@@ -124,7 +124,7 @@ const char *import_path(const struct import *i)
 static void stage(void *import)
 {
 	struct import *i = import;
-	history_stage_import(&i->batch, import_path(i), i->files.count > 1);
+	activity_stage_import(&i->batch, import_path(i), i->files.count > 1);
 }
 
 int import_connect(struct import *i, bool waits, struct fault *f)

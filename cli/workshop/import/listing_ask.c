@@ -3,8 +3,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/core/actions/form_steps.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/said.h"

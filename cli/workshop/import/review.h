@@ -29,7 +29,7 @@ bool review_is_list(const struct waiting_item *i);
 
 /* --- questions --- */
 
-/* What is asked about an item, as form_steps.h has it: "wipe", "certificate", "row", "file" or
+/* What is asked about an item, as forms/steps.h has it: "wipe", "certificate", "row", "file" or
  * "list". NULL: nothing can be recorded of it. */
 const char *review_form(const struct waiting_item *i);
 /* The kind of event that it is recorded as, unless a person says another. */

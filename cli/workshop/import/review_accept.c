@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/core/actions/history.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
@@ -613,7 +613,7 @@ int review_accept(const struct review_request *args, const char *number,
 		accept_tell(&a);
 		json_array_append_new(args->decided, review_json(a.item));
 	}
-	history_add_batch(&i->batch, ACT_ANSWER, path, false);
+	activity_add_batch(&i->batch, ACTION_ANSWERED, path, false);
 	import_file_clear(&a.file);
 	fields_clear(&a.said);
 	fields_clear(&a.asked.identity);

@@ -1,9 +1,7 @@
 /* What is asked about an item: the same at a terminal, on a page and in JSON. */
 #include <string.h>
 
-#include "cli/core/actions/form.h"
-#include "cli/core/actions/form_say.h"
-#include "cli/core/actions/form_steps.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
@@ -371,11 +369,11 @@ static int ask_certified(struct acceptance *a, const struct form_step *s, struct
 	buffer_init(&by, TEXT_MAX + 1);
 	if (has_words) {
 		write_format(&above, "  ");
-		form_say_words(d->descriptor, french, &above);
+		form_append_words(d->descriptor, french, &above);
 		write_format(&above, "\n");
 	}
 	if (s->value && has_words)
-		form_say_value(d, s->value, french, &by);
+		form_append_value(d, s->value, french, &by);
 	else
 		write_format(&by, "%s", s->value ? s->value : s->optional ? _("not known")
 			     : _("not known yet"));

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/core/actions/act_placement.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
@@ -67,7 +67,7 @@ static int put_loan(const struct delivery *d, const struct life *l, struct buffe
 	char lent_on[TIME_TEXT], end[TIME_TEXT] = "..................";
 	struct placement p;
 	struct civil due;
-	if (act_placement_find(d->request->home, l, "", &p, f) < 0)
+	if (action_find_placement(d->request->home, l, "", &p, f) < 0)
 		return -1;
 	/* A loan from the command line has no placement, so this may be that of an earlier one. */
 	date_text(e->time_ms, event_zone(e), false, lent_on);

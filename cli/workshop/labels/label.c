@@ -6,8 +6,8 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "cli/core/actions/same.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
 #include "cli/core/home/public_address.h"
 #include "cli/core/output/clock.h"

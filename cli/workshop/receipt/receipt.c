@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/acts.h"
-#include "cli/core/actions/donations.h"
+#include "cli/core/activity/activity.h"
+#include "cli/core/donations/donations.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/recording/recording.h"
@@ -160,7 +160,7 @@ static int add_arrival(void *selection, const char *device, const struct life_li
 
 static int read_request(struct selection *s, const struct receipt_request *q, struct fault *f)
 {
-	struct acts found = { .home = q->home };
+	struct activity found = { .home = q->home };
 	struct civil day;
 	if (!q->action) {
 		if (q->day && civil_parse(q->day, 0, &day) < 0)
@@ -169,10 +169,10 @@ static int read_request(struct selection *s, const struct receipt_request *q, st
 		s->day = q->day ? civil_to_ms(&day) / DAY_MS : 0;
 		return donor_find(q->home, q->donor ? q->donor : "", &s->donor, f);
 	}
-	int rc = acts_find(&found, ACTIONS_WITH_ID, q->action, 1, f);
+	int rc = activity_find(&found, ACTIONS_WITH_ID, q->action, 1, f);
 	if (rc == 0 && found.count)
-		rc = act_each_device(q->home, found.at, add_arrival, s, f);
-	acts_clear(&found);
+		rc = activity_each_device(q->home, found.at, add_arrival, s, f);
+	activity_clear(&found);
 	return rc;
 }
 

@@ -155,7 +155,7 @@ static int read_entrusted(const char *home, const struct life *life, struct entr
 	if (typed && recipient_name(typed))
 		snprintf(out->partner, sizeof out->partner, "%s", recipient_name(typed));
 	unpack_free(typed);
-	return act_request_of(home, life, &out->request, f) < 0 ? -1 : 0;
+	return request_find_for_device(home, life, &out->request, f) < 0 ? -1 : 0;
 }
 
 static int read_partners(struct partners *p, struct client *c, struct fault *f)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/core/output/clock.h"
+#include "cli/core/output/day.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/observer.h"
@@ -127,7 +128,7 @@ static int read_request(struct work *w, struct row *row, struct fault *f)
 {
 	const char *date = value_of(&row->fields, "date");
 	if (request_read(&w->recording, &row->fields, &row->wanted, f) < 0
-	    || (*date && act_day_read(date, row->day, f) < 0))
+	    || (*date && day_read(date, row->day, f) < 0))
 		return -1;
 	if (!*row->wanted.text[REQUEST_PERSON] && !*row->wanted.text[REQUEST_REFERENCE])
 		return fault_set(f, FAULT_INPUT,
@@ -206,24 +207,24 @@ static int add_request(struct work *w, const struct row *row, struct fault *f)
 
 /* --- hand-overs --- */
 
-static int make_answers(const struct act *a, const struct act_kind *k, const struct fields *row,
+static int make_answers(const struct selection *a, const struct action *k, const struct fields *row,
 			struct fields *out, struct fault *f)
 {
 	static const char *const name[][2] = {
-		{ "person", ACT_PERSON },
+		{ "person", ANSWER_PERSON },
 		{ "public", "public" },
-		{ "date", ACT_DAY },
-		{ "commune", ACT_HOUSEHOLD_COMMUNE },
-		{ ACT_DISTRICT, ACT_DISTRICT },
-		{ ACT_CHARTER, ACT_CHARTER },
-		{ ACT_PRESCRIBER, ACT_PRESCRIBER },
+		{ "date", ANSWER_DAY },
+		{ "commune", ANSWER_HOUSEHOLD_COMMUNE },
+		{ ANSWER_DISTRICT, ANSWER_DISTRICT },
+		{ ANSWER_CHARTER, ANSWER_CHARTER },
+		{ ANSWER_PRESCRIBER, ANSWER_PRESCRIBER },
 	};
 	for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
 		const char *value = fields_value(row, name[i][0]);
 		if (value && fields_add(out, name[i][1], value, f) < 0)
 			return -1;
 	}
-	if (act_request_propose(a, k, out, f) < 0)
+	if (action_propose_request(a, k, out, f) < 0)
 		return -1;
 	if (fields_value(out, "public"))
 		return 0;
@@ -233,19 +234,20 @@ static int make_answers(const struct act *a, const struct act_kind *k, const str
 			 "named Public");
 }
 
-static int record_hand_over(const struct request_import *im, struct act *a,
+static int record_hand_over(const struct request_import *im, struct selection *a,
 			    const struct fields *row, struct fault *f)
 {
 	struct fields answers = { 0 };
-	struct act_said said = { .kind = act_kind_named("passed_on"),
-				 .answers = &answers,
-				 .who = im->who };
+	struct action_request said = { .action = action_get(ACTION_PASSED_ON),
+				       .answers = &answers,
+				       .worker = im->who };
 	struct buffer sentence;
 	buffer_init(&sentence, FORM_TEXT_MAX);
 	random_event_id(clock_now_ms(), said.id);
-	int rc = make_answers(a, said.kind, row, &answers, f);
+	int rc = make_answers(a, said.action, row, &answers, f);
 	if (rc == 0)
-		rc = im->is_dry_run ? act_preview(a, &said, &sentence, f) : act_record(a, &said, f);
+		rc = im->is_dry_run ? action_preview(a, &said, &sentence, f)
+				    : action_record(a, &said, f);
 	if (rc < 0 && a->errors.count)
 		fault_set(f, FAULT_INPUT, "%s", a->errors.at->value);
 	buffer_clear(&sentence);
@@ -254,7 +256,7 @@ static int record_hand_over(const struct request_import *im, struct act *a,
 }
 
 /* A row about a device that a household has is only a repetition if it states the same. */
-static int compare_hand_over(const struct act *a, const struct fields *row, struct fault *f)
+static int compare_hand_over(const struct selection *a, const struct fields *row, struct fault *f)
 {
 	const struct form *s = a->device;
 	const struct life *life = life_meant(&s->known.life->view.lives, s->typed);
@@ -262,8 +264,8 @@ static int compare_hand_over(const struct act *a, const struct fields *row, stru
 	const char *person = value_of(row, "person");
 	char day[TIME_TEXT], recorded[TIME_TEXT] = "";
 	Trac__Event *typed = NULL;
-	if (act_day_read(value_of(row, "date"), day, f) < 0
-	    || (line && ownership_details(a->by.home, line->input->event, &typed, f) < 0))
+	if (day_read(value_of(row, "date"), day, f) < 0
+	    || (line && ownership_details(a->context.home, line->input->event, &typed, f) < 0))
 		return -1;
 	if (line)
 		date_text(line->input->event->time_ms, event_zone(line->input->event), false,
@@ -282,7 +284,7 @@ static int compare_hand_over(const struct act *a, const struct fields *row, stru
 
 static int pass_on(struct work *w, struct fields *row, struct fault *f)
 {
-	struct act a;
+	struct selection a;
 	if (row_take_imeis(&w->im->list->list, row, f) < 0)
 		return -1;
 	char *name = (char *)value_of(row, *value_of(row, "imei") ? "imei" : "serial");
@@ -290,14 +292,14 @@ static int pass_on(struct work *w, struct fields *row, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the row has no serial number. Add it");
 	if (!*value_of(row, "date"))
 		return ROW_UNDATED;
-	int rc = act_open(&a, &w->im->by, &name, 1, f);
+	int rc = action_select(&a, &w->im->by, &name, 1, f);
 	if (rc == 0 && !a.device->known.candidates && *value_of(row, "serial")) {
 		name = (char *)value_of(row, "serial");
-		act_close(&a);
-		rc = act_open(&a, &w->im->by, &name, 1, f);
+		action_clear(&a);
+		rc = action_select(&a, &w->im->by, &name, 1, f);
 	}
 	const struct form_known *known = rc == 0 ? &a.device->known : NULL;
-	if (known && act_is_with_partner(known))
+	if (known && action_is_with_partner(known))
 		rc = count_key(w->seen, a.device->query) == 1
 			     ? record_hand_over(w->im, &a, row, f)
 			     : fault_set(f, FAULT_INPUT,
@@ -308,7 +310,7 @@ static int pass_on(struct work *w, struct fields *row, struct fault *f)
 		rc = fault_set(f, FAULT_INPUT,
 			       "no partner has a device \"%s\". Check its serial number",
 			       quote_text(name).text);
-	act_close(&a);
+	action_clear(&a);
 	return rc;
 }
 

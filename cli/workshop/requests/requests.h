@@ -1,17 +1,32 @@
 /*
  * Requests for equipment: their lists, the devices that are offered to them here or nearby, the
  * devices that partners hold, and the import of lists. One request is recorded with the functions
- * of cli/core/actions. The details of a household stay in the workshop's private database.
+ * of cli/core/requests. The details of a household stay in the workshop's private database.
  */
 #ifndef TRAC_CLI_REQUESTS_H
 #define TRAC_CLI_REQUESTS_H
 
 #include <jansson.h>
 
-#include "cli/core/actions/request.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/client/client.h"
 #include "cli/core/inventory/inventory.h"
 #include "cli/workshop/files/list.h"
+
+/* --- closing --- */
+
+/* The reason for closing a request that should not have been recorded. */
+#define REQUEST_MISTAKE "mistake"
+/* The reason for closing a request whose hand-over did not name it. */
+#define REQUEST_SERVED "served"
+
+/* Replaces the last hand-over of the device by one that names the request. */
+int request_serve(const struct action_context *by, const char *who, const char *code,
+		  const char *device, struct fault *f);
+/* Closes a request without a hand-over, and cancels its reservation. The reason is the word of a
+ * state after REQUEST_MET, or REQUEST_MISTAKE. */
+int request_close(const struct action_context *by, const char *who, const char *code,
+		  const char *reason, struct fault *f);
 
 /* --- lists --- */
 
@@ -103,7 +118,7 @@ enum row_result {
 
 struct request_import {
 	/* The caller sets these members, and zeroes the rest. */
-	struct act_by by;
+	struct action_context by;
 	const char *who;
 	struct map map; /* owned; its fixed fields are for the rows that lack them */
 	const char *sheet;

@@ -77,7 +77,7 @@ def import_row(node, event):
 
 def read_questions():
     """Returns the kind, the field and the first words of each question of trac scan."""
-    with open(os.path.join(HERE, '../../../cli/core/actions/form_steps.c')) as source:
+    with open(os.path.join(HERE, '../../../cli/core/forms/steps.c')) as source:
         return re.findall(r'\{ "(\w+)", "([\w.]+)",\s+N_\("([^"]*)"', source.read())
 
 

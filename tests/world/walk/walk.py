@@ -8,7 +8,7 @@ Each step has a random entrance. The application records it first; for another e
 record is undone and repeated there, and must give the same event and the same warnings.
 
 It prints the offered steps that it has declined. exemptions.py lists all such limits.
-With --all-actions, it also fails if an action of act_kind.c was never reached. A new action is
+With --all-actions, it also fails if an action of table.c was never reached. A new action is
 walked without a change here. If it moves a device or a disk, add its effect to truth.py.
 """
 import argparse
@@ -206,10 +206,10 @@ def print_declined(declined):
 
 
 def unreached(reached):
-    with open(os.path.join(HERE, '../../../cli/core/actions/act_kind.c')) as source:
-        actions = set(re.findall(r'^\t\{ "(\w+)", "\w+", \w*GROUP', source.read(), re.M))
+    with open(os.path.join(HERE, '../../../cli/core/actions/table.c')) as source:
+        actions = set(re.findall(r'^\trow\((\w+),', source.read().lower(), re.M))
     # A replacement records both of its halves.
-    return sorted((actions | {'edited'}) - set(reached) - {'replaced' * ('replacement' in reached)})
+    return sorted(actions - set(reached) - {'replaced' * ('replacement' in reached)})
 
 
 def main():

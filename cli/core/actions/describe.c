@@ -1,0 +1,340 @@
+/* Turns an action into an entry of the activity, and such an entry into a sentence. */
+#include <ctype.h>
+#include <string.h>
+
+#include "cli/core/actions/internal.h"
+#include "cli/core/output/day.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
+#include "cli/core/wording/edit_field.h"
+#include "proto/event/value.h"
+
+/* --- entries --- */
+
+/* Returns true if the pending events of all devices have this value. */
+static bool is_same_of_all(const struct selection *a, const char *field, const char *value)
+{
+	for (unsigned i = 1; i < a->count; i++) {
+		const char *other = fields_value(&a->device[i].event, field);
+		if (a->device[i].event.count && (!other || strcmp(other, value) != 0))
+			return false;
+	}
+	return true;
+}
+
+/* Adds the answers that the events of all devices share. */
+static void add_common_answers(const struct selection *a, const struct action *k,
+			       struct fields *out)
+{
+	const struct fields *event = &a->device->event;
+	struct fields same = { 0 };
+	struct fault ignored; /* The sentence is then shorter. */
+	for (unsigned i = 0; i < event->count && k->id != ACTION_NOT_COMING; i++) {
+		const struct field *one = &event->at[i];
+		if (!strcmp(one->name, "results") || is_same_of_all(a, one->name, one->value))
+			fields_add(&same, one->name, one->value, &ignored);
+	}
+	activity_select_answers(action_kind(k), &same, out, &ignored);
+	fields_clear(&same);
+}
+
+/* Adds the answers that are not to questions of the event. */
+static void add_other_answers(const struct selection *a, const struct action_request *q,
+			      struct fields *out)
+{
+	static const char *const names[] = { ANSWER_RESERVED_FOR, ANSWER_REPLACES, ANSWER_WARRANTY,
+					     ANSWER_SHELF,        ANSWER_DAY,      ANSWER_DUE };
+	char today[TIME_TEXT];
+	struct fault ignored; /* The sentence is then shorter. */
+	action_today(a->device, today);
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		const char *value = fields_value(q->answers, names[i]);
+		if (value && *value && !strchr(value, '\t')
+		    && (strcmp(names[i], ANSWER_DAY) != 0 || strcmp(value, today) != 0)
+		    && (strcmp(names[i], ANSWER_WARRANTY) != 0 || q->action->hands_over))
+			fields_add(out, names[i], value, &ignored);
+	}
+}
+
+static bool has_answer(const struct fields *answers, const char *name, const char *value)
+{
+	const char *answer = fields_value(answers, name);
+	return answer && !strcmp(answer, value);
+}
+
+/* The address book needs no code for a structure, because its name is not personal data. */
+static bool is_structure(const struct fields *answers)
+{
+	if (fields_value(answers, "donor_type"))
+		return !who_is_private(answers);
+	return has_answer(answers, "public", "public_body")
+	       || has_answer(answers, "public", "association");
+}
+
+struct activity_commit action_prepare_commit(const struct selection *a,
+					     const struct action_request *q,
+					     char id[2 * EVENT_ID_SIZE + 1])
+{
+	const char *person = fields_value(&a->device->event, ANSWER_PERSON);
+	/* tracd keeps the answers of a hand-over to a named recipient or to a household. */
+	const bool is_kept = q->action->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+			     && (person
+				 || has_answer(&a->device->event, "recipient_type", "final_user"));
+	hex_write(id, q->id, EVENT_ID_SIZE);
+	struct activity_commit c = {
+		.entry = { q->action->id, id, .worker = q->worker, .devices = selection_count(a) },
+		.donor = is_kept ? NULL : fields_value(q->answers, ANSWER_PERSON),
+		.is_structure = is_structure(q->answers),
+		.is_hand_over = is_kept && (!person || is_same_of_all(a, ANSWER_PERSON, person)),
+	};
+	if (!is_kept)
+		add_common_answers(a, q->action, &c.entry.answers);
+	add_other_answers(a, q, &c.entry.answers);
+	return c;
+}
+
+/* --- the subject of a sentence --- */
+
+static void write_type(const struct activity_devices *d, unsigned type, struct buffer *out)
+{
+	const unsigned count = d->of_type[type];
+	const char *word = type == ACTIVITY_LOOSE_DISK
+				   ? "disk"
+				   : word_of(&trac__device_type__descriptor, (int)type, false);
+	const char *name = word ? device_type_plural(word, count) : NULL;
+	if (d->number)
+		write_format(out, "%s%s%s", name ? name : "", name ? " " : "", d->number);
+	else
+		write_format(out, "%u %s", count,
+			     name ? name
+				  : dngettext("trac", "other device", "other devices", count));
+}
+
+static void write_subject(const struct activity_devices *d, const struct action *k,
+			  struct buffer *out)
+{
+	unsigned written = 0;
+	for (unsigned type = 0; type < ACTIVITY_DEVICE_TYPES; type++) {
+		if (!d->of_type[type])
+			continue;
+		if (written)
+			write_format(out, "%s",
+				     written + d->of_type[type] < d->total ? ", " : _(" and "));
+		write_type(d, type, out);
+		written += d->of_type[type];
+	}
+	if (k->id == ACTION_DISK_RECEIVED) /* The disks are named already. */
+		k = action_get(ACTION_RECEIVED);
+	const char *label = lang_plural(k->one, k->many, d->total);
+	write_format(out, ", %c%s", tolower((unsigned char)*label), label + 1);
+}
+
+void action_describe_subject(const struct selection *a, const struct action *action,
+			     struct buffer *out)
+{
+	const struct activity_devices d = selection_count(a);
+	write_subject(&d, action, out);
+}
+
+/* --- answers --- */
+
+bool action_describes_field(const char *field)
+{
+	static const char *const quiet[] = {
+		"origin",      "mode",      "recipient_type", "department", "level",
+		"tool",        "asset_tag", "maker",          "scope",      "donor",
+		"device_type", "need",      "agreement",
+	};
+	for (size_t i = 0; i < sizeof quiet / sizeof *quiet; i++) {
+		if (!strcmp(quiet[i], field))
+			return false;
+	}
+	return strncmp(field, "medium.", 7) != 0;
+}
+
+void action_describe_answer(const struct action *k, const char *field, const char *value,
+			    bool french, struct buffer *out)
+{
+	const ProtobufCFieldDescriptor *d = form_field(action_kind(k), field);
+	char day[TIME_TEXT];
+	/* The name of a reset already states its technique and its success. */
+	if (k->id == ACTION_RESET
+	    && (!strcmp(field, "technique")
+		|| (!strcmp(field, "result") && !strcmp(value, "success"))))
+		return;
+	if (k->id == ACTION_EDITED) {
+		edit_write_answer(field, value, french, out);
+	} else if (!strcmp(field, "weight_grams")) {
+		write_format(out, ", ");
+		form_append_value(d, value, french, out);
+		write_format(out, "%s", _(" in all"));
+	} else if (!strcmp(field, "part") && k->id == ACTION_REPAIRED) {
+		write_format(out, "%s",
+			     strcmp(value, "new") != 0 ? _(", with a used part")
+						       : _(", with a new part"));
+	} else if (!strcmp(field, ANSWER_DAY) || !strcmp(field, ANSWER_DUE)) {
+		write_format(out, !strcmp(field, ANSWER_DUE) ? _(", due back on %s") : _(", on %s"),
+			     day_format(value, day));
+	} else if (!strcmp(field, ANSWER_SHELF)) {
+		write_format(out, _(", shelf %s"), value);
+	} else if (!strcmp(field, ANSWER_RESERVED_FOR)) {
+		write_format(out, _(" for %s"), value);
+	} else if (!strcmp(field, ANSWER_REPLACES)) {
+		write_format(out, _(", as a replacement for device %s"), value);
+	} else if (!strcmp(field, FIELD_ENCRYPTED)) {
+		write_format(out, "%s",
+			     strcmp(value, "yes") != 0 ? _(", storage not encrypted")
+						       : _(", storage encrypted"));
+	} else if (!strcmp(field, "results")) {
+		form_append_results(value, french, out);
+	} else if (!strcmp(field, "warranty_months")) {
+		write_format(out,
+			     strcmp(value, "0") != 0 ? _(", warranty of %s months")
+						     : _(", without warranty"),
+			     value);
+	} else if (d && action_describes_field(field) && *value) {
+		write_format(out, ", ");
+		if (!strcmp(field, "verification") || !strcmp(field, "waste_code"))
+			write_format(out, "%s%s", field_label(field, french), _(": "));
+		form_append_value(d, value, french, out);
+	}
+}
+
+/* A price is that of each device, whereas a weight is that of all. */
+static void write_total(const char *price, unsigned count, bool french, struct buffer *out)
+{
+	char total[NUMBER_TEXT];
+	struct fault ignored;
+	uint64_t cents;
+	if (count > 1 && value_number("price_cents", price, &cents, &ignored) == 0)
+		write_format(out, _(" each, %s in all"), euros_text(cents * count, french, total));
+}
+
+/* `person` is NULL if the action names nobody. */
+static void write_answers(const struct action *k, const struct fields *answers, const char *person,
+			  unsigned count, bool french, struct buffer *out)
+{
+	/* In UTF-8, the accented vowels begin with the byte C3. */
+	if (person && french && k->is_gift && strchr("aeiouyhAEIOUYH\xc3", *person))
+		write_format(out, " d'%s", person);
+	else if (person)
+		write_format(out, k->is_gift ? _(" from %s") : _(" to %s"), person);
+	for (unsigned i = 0; i < answers->count; i++) {
+		const struct field *one = &answers->at[i];
+		/* The form offers a public body as one of the publics. */
+		if (!strcmp(one->name, "public")
+		    && has_answer(answers, "recipient_type", "public_body"))
+			write_format(out, ", %s", _("school, town hall"));
+		else
+			action_describe_answer(k, one->name, one->value, french, out);
+		if (!strcmp(one->name, "price_cents"))
+			write_total(one->value, count, french, out);
+	}
+	if (k->id == ACTION_RECYCLED && !fields_value(answers, "weight_grams"))
+		write_format(out, "%s", _(", not weighed"));
+}
+
+/* --- whole sentences --- */
+
+static const char *person_of(const struct activity_entry *e, struct people *book)
+{
+	const char *name = activity_person(e, book);
+	return name || !*e->person ? name : _("somebody");
+}
+
+void action_describe_again(const struct activity_entry *e, struct people *book, bool french,
+			   struct buffer *out)
+{
+	const struct action *k = action_get(e->action);
+	const char *type = fields_value(&e->answers, "device_type");
+	write_format(out, "%s", lang_plural(k->one, k->many, 1));
+	write_answers(k, &e->answers, person_of(e, book), 1, french, out);
+	if (type && *type && k->id != ACTION_EDITED)
+		write_format(out, ", %s", device_type_name(type));
+}
+
+void action_describe_pending(struct selection *a, const struct fields *event, struct buffer *out)
+{
+	const struct action *k = action_of_event(event);
+	const struct fields own = a->device->event;
+	struct fields answers = { 0 };
+	a->device->event = *event; /* It is only borrowed. */
+	add_common_answers(a, k, &answers);
+	action_describe_subject(a, k, out);
+	write_answers(k, &answers, NULL, a->count, a->context.french, out);
+	a->device->event = own;
+	fields_clear(&answers);
+}
+
+void describe_request(const struct selection *a, const struct action_request *q, struct buffer *out)
+{
+	const struct action *k = q->action;
+	const char *person = fields_value(k->hands_over ? &a->device->event : q->answers,
+					  ANSWER_PERSON);
+	struct fields answers = { 0 };
+	if (person && (!*person || (k->hands_over && !is_same_of_all(a, ANSWER_PERSON, person))))
+		person = NULL;
+	add_common_answers(a, k, &answers);
+	add_other_answers(a, q, &answers);
+	action_describe_subject(a, k, out);
+	write_u8(out, '\t');
+	write_answers(k, &answers, person, a->count, a->context.french, out);
+	fields_clear(&answers);
+}
+
+static void describe_batch(const struct activity_entry *e, bool french, struct buffer *out)
+{
+	const uint64_t count = activity_count_events(e);
+	const bool is_answer = e->action == ACTION_ANSWERED;
+	char number[NUMBER_TEXT];
+	if (e->action == ACTION_REPORTED) {
+		write_format(out, _("Added to the report: %s"), e->subject);
+		return;
+	}
+	if (*e->subject)
+		write_format(out,
+			     is_answer ? _("Answer to a question about the import of %s")
+				       : _("Import of %s"),
+			     e->subject);
+	else
+		write_format(out, "%s", is_answer ? _("Answer about an import") : _("Import"));
+	write_format(out, dngettext("trac", ", %s record", ", %s records", count),
+		     number_text(count, french, number));
+}
+
+/* An undo is described by the action that it concerns. */
+static void describe_other(const struct activity *list, const struct activity_entry *e,
+			   struct people *book, bool french, struct buffer *out)
+{
+	struct activity origin = { .home = list->home,
+				   .with_recipients = list->with_recipients,
+				   .is_offline = list->is_offline };
+	if (e->action == ACTION_UNDO)
+		activity_find_origin(&origin, e);
+	const struct activity_entry *first = origin.count ? origin.at : e;
+	if (first != e && first->action != ACTION_UNDO)
+		action_describe(list, first, book, french, out);
+	else
+		write_format(out, "%s", *first->summary ? first->summary : first->subject);
+	activity_clear(&origin);
+}
+
+void action_describe(const struct activity *list, const struct activity_entry *e,
+		     struct people *book, bool french, struct buffer *out)
+{
+	const struct action *k = action_get(e->action);
+	if (activity_is_batch(e->action)) {
+		describe_batch(e, french, out);
+	} else if (!k) {
+		describe_other(list, e, book, french, out);
+	} else {
+		const unsigned undone = activity_count_undone(list, e);
+		write_subject(&e->devices, k, out);
+		write_answers(k, &e->answers, person_of(e, book), e->devices.total, french, out);
+		if (undone)
+			write_format(out,
+				     dngettext("trac", " (undone for %u device)",
+					       " (undone for %u devices)", undone),
+				     undone);
+	}
+}

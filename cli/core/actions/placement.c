@@ -1,0 +1,137 @@
+/* Derives placements from the answers to an action, and stores them. */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/actions/internal.h"
+#include "cli/core/output/day.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "proto/history/history.h"
+
+int action_find_placement(const char *home, const struct life *l, const char *typed,
+			  struct placement *out, struct fault *f)
+{
+	const int best = l ? life_ident(l) : -1;
+	const char *name = best < 0 ? typed : l->ident[best].value;
+	*out = (struct placement){ .device = "" };
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int found = db ? placements_get(db, name, out, f) : -1;
+	/* It may have been placed before its serial number was known. */
+	for (unsigned i = 0; found == 0 && l && i < l->ident_count; i++) {
+		if ((int)i != best && !ident_is_of_part(l->ident[i].kind))
+			found = placements_get(db, l->ident[i].value, out, f);
+	}
+	private_close(db);
+	snprintf(out->device, sizeof out->device, "%s", name);
+	return found < 0 ? -1 : 0;
+}
+
+int action_read_placement(const char *home, const struct form *s, struct placement *out,
+			  struct fault *f)
+{
+	return action_find_placement(home, form_life(s), s->query, out, f);
+}
+
+static const char *answer(const struct fields *answers, const char *name, bool is_asked)
+{
+	const char *value = is_asked ? fields_value(answers, name) : NULL;
+	return value ? value + strspn(value, " ") : "";
+}
+
+static int take_text(const char *text, char *out, size_t size, struct fault *f)
+{
+	if (strlen(text) >= size || !text_is_clean(text, strlen(text)))
+		return fault_set(
+			f, FAULT_INPUT,
+			_("A shelf or a name is too long, or is not one line of text. Shorten it."));
+	snprintf(out, size, "%s", text);
+	return 0;
+}
+
+int action_check_due(const char *due, const char *lent_on, struct fault *f)
+{
+	if (strcmp(due, lent_on) >= 0)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 _("The due date is before the day of the loan. Choose a later date."));
+}
+
+static int take_due(const struct form *s, const char *typed, const char *lent_on,
+		    struct placement *out, struct fault *f)
+{
+	char due[TIME_TEXT], from[TIME_TEXT];
+	action_today(s, from);
+	if (day_read(typed, due, f) < 0 || (lent_on && *lent_on && day_read(lent_on, from, f) < 0))
+		return -1;
+	if (action_check_due(due, from, f) < 0)
+		return -1;
+	return take_text(due, out->due, sizeof out->due, f);
+}
+
+int placement_after(const char *home, const struct form *s, const struct action *k,
+		    const struct fields *answers, struct placement *out, struct fault *f)
+{
+	const struct step *step = state_step(action_kind(k));
+	const char *shelf = answer(answers, ANSWER_SHELF, k->takes_shelf);
+	const char *due = answer(answers, ANSWER_DUE, k->takes_due);
+	struct placement before;
+	if (action_read_placement(home, s, &before, f) < 0)
+		return -1;
+	*out = before;
+	if (step->custody == CUSTODY_TAKE || step->next >= STATE_IN_TRANSFER)
+		out->shelf[0] = out->due[0] = out->reserved_for[0] = '\0';
+	if ((*shelf || k->id == ACTION_STORED)
+	    && take_text(shelf, out->shelf, sizeof out->shelf, f) < 0)
+		return -1;
+	if (*due && take_due(s, due, fields_value(answers, ANSWER_DAY), out, f) < 0)
+		return -1;
+	if (step->next == STATE_RESERVED
+	    && take_text(answer(answers, ANSWER_RESERVED_FOR, k->id == ACTION_RESERVED),
+			 out->reserved_for, sizeof out->reserved_for, f)
+		       < 0)
+		return -1;
+	if (!strcmp(out->shelf, before.shelf) && !strcmp(out->due, before.due)
+	    && !strcmp(out->reserved_for, before.reserved_for))
+		out->device[0] = '\0';
+	return 0;
+}
+
+static int store_one(struct private_db *db, const struct form *s, const struct placement *p,
+		     bool remove, struct fault *f)
+{
+	uint8_t event[EVENT_ID_SIZE];
+	if (!*p->device || hex_read(event, sizeof event, fields_value(&s->event, "id")) < 0)
+		return 0;
+	return remove ? placements_remove(db, event, f) : placements_add(db, event, p, f);
+}
+
+static int store_all(const char *home, const struct form *device, const struct placement *p,
+		     unsigned count, bool remove, struct fault *f)
+{
+	unsigned i = 0;
+	while (i < count && !*p[i].device)
+		i++;
+	if (i == count)
+		return 0;
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0) {
+		for (; rc == 0 && i < count; i++)
+			rc = store_one(db, &device[i], &p[i], remove, f);
+		rc = private_end(db, rc, f);
+	}
+	private_close(db);
+	return rc;
+}
+
+int action_send(const struct selection *a, const struct placement *placed, struct batch *b,
+		struct fault *f)
+{
+	struct fault ignored;
+	int rc = store_all(a->context.home, a->device, placed, a->count, false, f);
+	if (rc == 0)
+		rc = batch_send(b, f);
+	if (rc < 0 && !b->result.unsure && !b->result.recorded && !b->result.known_before)
+		store_all(a->context.home, a->device, placed, a->count, true, &ignored);
+	return rc;
+}

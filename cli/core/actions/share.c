@@ -1,0 +1,100 @@
+/* Divides a weight among devices, and a repair among its functions. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/actions/internal.h"
+#include "cli/core/output/text.h"
+#include "proto/event/value.h"
+
+int share_fill(struct form *form, struct fields *answers, const struct form_now *now,
+	       struct fields *errors)
+{
+	const ProtobufCEnumDescriptor *functions = &trac__function__descriptor;
+	uint32_t repaired = 0;
+	struct buffer list;
+	struct fault ignored; /* without memory, the question has no answer */
+	if (form->kind->tag != TRAC__EVENT__BODY_REPAIRED)
+		return form_fill(form, answers, now, errors);
+	buffer_init(&list, FORM_LINE_MAX);
+	/* The form checks the first function, and any answer that is not a function. */
+	for (unsigned i = 0; i < answers->count;) {
+		const struct field *one = &answers->at[i];
+		const int is = strcmp(one->name, "operation") ? 0
+							      : word_value(functions, one->value);
+		const bool is_further = is > 0 && repaired;
+		if (is > 0 && !(repaired >> is & 1))
+			write_format(&list, "%s%s", repaired ? "," : "",
+				     word_of(functions, is, false));
+		repaired |= is > 0 ? UINT32_C(1) << is : 0;
+		if (is_further)
+			fields_drop_at(answers, i);
+		else
+			i++;
+	}
+	int rc = form_fill(form, answers, now, errors);
+	if (rc == 0 && repaired)
+		rc = fields_set(&form->event, "operation", text_end(&list), &ignored);
+	buffer_clear(&list);
+	return rc;
+}
+
+/* Sets the field to its share of the total in `whole`. The shares add up to that total. */
+static int set_share(struct fields *event, const struct fields *whole, const char *field,
+		     unsigned number, unsigned count, struct fault *f)
+{
+	const char *text = fields_value(whole, field);
+	char share[NUMBER_TEXT];
+	uint64_t total;
+	if (!text)
+		return 0;
+	if (value_number(field, text, &total, f) < 0)
+		return -1;
+	snprintf(share, sizeof share, "%" PRIu64, total / count + (number < total % count));
+	return fields_set(event, field, share, f);
+}
+
+static int add_event(const struct fields *event, struct batch *b, struct defaults *d,
+		     struct fault *f)
+{
+	const int rc = batch_add(b, event, d, 0, f);
+	d->now_ms++; /* The time of recording preserves the order of events with one date. */
+	return rc;
+}
+
+static int add_repairs(const struct form *s, const uint8_t request[EVENT_ID_SIZE],
+		       struct fields *event, struct batch *b, struct defaults *d, struct fault *f)
+{
+	char list[FORM_LINE_MAX + 1], *rest = list, id_text[2 * EVENT_ID_SIZE + 1];
+	uint8_t id[EVENT_ID_SIZE];
+	unsigned count = 1;
+	snprintf(list, sizeof list, "%s", fields_value(&s->event, "operation"));
+	for (const char *at = list; *at; at++)
+		count += *at == ',';
+	for (unsigned i = 0; i < count; i++) {
+		action_event_id(s, request, i, id);
+		hex_write(id_text, id, sizeof id);
+		if (fields_set(event, "operation", strsep(&rest, ","), f) < 0
+		    || fields_set(event, "id", id_text, f) < 0
+		    || set_share(event, &s->event, "minutes", i, count, f) < 0
+		    || add_event(event, b, d, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+int share_add(const struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
+	      struct batch *b, struct defaults *d, struct fault *f)
+{
+	const struct form *s = &a->device[device];
+	struct fields event = { 0 };
+	int rc = fields_copy(&event, &s->event, f);
+	if (rc == 0)
+		rc = set_share(&event, &s->event, "weight_grams", device, a->count, f);
+	if (rc == 0)
+		rc = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
+			     ? add_repairs(s, request, &event, b, d, f)
+			     : add_event(&event, b, d, f);
+	fields_clear(&event);
+	return rc;
+}

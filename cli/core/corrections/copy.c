@@ -1,0 +1,299 @@
+/* Builds the copies of an edit, and copies their private data. */
+#include "cli/core/corrections/copy.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/actions/actions.h"
+#include "cli/core/corrections/internal.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
+#include "proto/event/id.h"
+#include "proto/event/keys.h"
+#include "proto/history/history.h"
+#include "proto/wire/unpack.h"
+#include "store/private/notes.h"
+#include "store/private/photos.h"
+#include "store/private/placements.h"
+#include "store/private/requests.h"
+
+/* The event borrows from its original, and from the other members. */
+struct copy {
+	Trac__Event event;
+	uint8_t id[EVENT_ID_SIZE];
+	Trac__Identifier serial, *device[EVENT_IDENTIFIERS_MAX];
+	union {
+		Trac__DonationAnnounced announced;
+		Trac__Received received;
+		Trac__Identified identified;
+		Trac__MadeAvailable hand_over;
+	} body;
+};
+
+static void set_device(struct copy *c, const struct amendment *a)
+{
+	Trac__Event *e = &c->event;
+	size_t count = 1;
+	trac__identifier__init(&c->serial);
+	c->serial.has_kind = true;
+	c->serial.kind = TRAC__IDENTIFIER_KIND__SERIAL;
+	c->serial.value = (char *)a->serial;
+	c->serial.maker = *a->maker ? (char *)a->maker : NULL;
+	c->device[0] = &c->serial;
+	for (size_t i = 0; i < e->n_device && count < EVENT_IDENTIFIERS_MAX; i++) {
+		if (e->device[i]->kind != TRAC__IDENTIFIER_KIND__SERIAL
+		    && !move_leaves_identifier(a->move, e->device[i]))
+			c->device[count++] = e->device[i];
+	}
+	e->device = c->device;
+	e->n_device = count;
+}
+
+/* Removes from the body what would tie the copy to the old number. */
+static void detach_body(struct copy *c)
+{
+	Trac__Event *e = &c->event;
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+		c->body.identified = *e->identified;
+		c->body.identified.n_seen = 0;
+		e->identified = &c->body.identified;
+	} else if (e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+		   && !e->transfer_received->refused && !event_reports_missing(e)) {
+		trac__received__init(&c->body.received);
+		c->body.received.has_origin = true;
+		c->body.received.origin = TRAC__ORIGIN__NETWORK;
+		e->body_case = TRAC__EVENT__BODY_RECEIVED;
+		e->received = &c->body.received;
+	}
+}
+
+static bool is_same(const char *a, const char *b)
+{
+	return a && b && !strcmp(a, b);
+}
+
+static void set_sensitivity(struct copy *c, Trac__Sensitivity sensitivity)
+{
+	Trac__Event *e = &c->event;
+	if (e->body_case == TRAC__EVENT__BODY_RECEIVED) {
+		c->body.received = *e->received;
+		c->body.received.has_sensitivity = true;
+		c->body.received.sensitivity = sensitivity;
+		e->received = &c->body.received;
+	} else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
+		c->body.announced = *e->donation_announced;
+		c->body.announced.has_sensitivity = true;
+		c->body.announced.sensitivity = sensitivity;
+		e->donation_announced = &c->body.announced;
+	}
+}
+
+/* tracd adds the agreement of the right announcement (daemon/record/). */
+static void change_announcement(struct copy *c, const Trac__Event *wrong, const Trac__Event *right)
+{
+	Trac__Event *e = &c->event;
+	if (is_same(e->lot, wrong->lot))
+		e->lot = right->lot;
+	if (is_same(e->agreement, wrong->agreement))
+		e->agreement = NULL;
+	if (!event_donor(right) || e->body_case != TRAC__EVENT__BODY_RECEIVED
+	    || !is_same(event_donor(e), event_donor(wrong)))
+		return;
+	c->body.received = *e->received;
+	c->body.received.donor = right->donation_announced->donor;
+	c->body.received.donor_type = right->donation_announced->donor_type;
+	e->received = &c->body.received;
+}
+
+static void set_service_date(struct copy *c, char *date)
+{
+	Trac__Event *e = &c->event;
+	if (e->body_case == TRAC__EVENT__BODY_RECEIVED) {
+		c->body.received = *e->received;
+		c->body.received.in_service_on = date;
+		e->received = &c->body.received;
+	} else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED) {
+		c->body.announced = *e->donation_announced;
+		c->body.announced.in_service_on = date;
+		e->donation_announced = &c->body.announced;
+	}
+}
+
+static void make_copy(struct copy *c, const Trac__Event *original, const struct amendment *a)
+{
+	Trac__Event *e = &c->event;
+	*e = *original;
+	e->id = (ProtobufCBinaryData){ EVENT_ID_SIZE, c->id };
+	e->has_salt = e->has_kept = e->has_moved = e->has_erases = false;
+	if (a->move && a->wrong_announcement && a->right_announcement)
+		change_announcement(c, a->wrong_announcement, a->right_announcement);
+	if (a->agreement)
+		e->agreement = (char *)a->agreement;
+	if (a->move) {
+		set_device(c, a);
+		detach_body(c);
+	} else if (kind_movement(kind_by_tag(e->body_case)) == MOVEMENT_ARRIVAL) {
+		/* The copy is logged later, but must precede the events that share its time. */
+		e->recorded_ms--;
+	}
+	if (a->need && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+		c->body.hand_over = *e->made_available;
+		c->body.hand_over.need = (char *)a->need;
+		e->made_available = &c->body.hand_over;
+	}
+	if (a->in_service_on)
+		set_service_date(c, (char *)a->in_service_on);
+	if (a->sensitivity)
+		set_sensitivity(c, a->sensitivity);
+}
+
+int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f)
+{
+	ProtobufCBinaryData id = e->id;
+	Trac__Reply *r = NULL;
+	*out = NULL;
+	if (!e->has_kept && e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return 0;
+	if (client_hand_overs(home, &id, 1, &r, f) < 0)
+		return -1;
+	const ProtobufCBinaryData *bytes = r && r->recipients->n_event ? r->recipients->event
+								       : NULL;
+	*out = bytes ? event_open((struct span){ bytes->data, bytes->len }, f) : NULL;
+	unpack_free(r);
+	if (*out || (!bytes && !e->has_kept))
+		return 0;
+	return bytes ? -1
+		     : fault_set(f, FAULT_INPUT,
+				 "the recipient of this device was forgotten, so its hand-over "
+				 "cannot be corrected. Undo the hand-over, edit the device, and "
+				 "record the hand-over again");
+}
+
+static int copy_rows(struct private_db *db, const uint8_t *original, const struct copy *c,
+		     const struct amendment *a, struct fault *f)
+{
+	struct placement p;
+	const int is_placed = placements_of_event(db, original, &p, f);
+	if (a->move)
+		snprintf(p.device, sizeof p.device, "%s", a->serial);
+	if (is_placed < 0 || (is_placed && placements_add(db, c->id, &p, f) < 0))
+		return -1;
+	return requests_copy_commune(db, original, c->id, f);
+}
+
+static int add_copy(struct copies *all, const Trac__Event *original, const struct amendment *a,
+		    struct copy *c, struct fault *f)
+{
+	const char *home = all->batch->client.home;
+	Trac__Event *whole;
+	if (copies_read_whole(home, original, &whole, f) < 0)
+		return -1;
+	if (a->changes && a->changes->count) {
+		Trac__Event *amended = amend_event(whole ? whole : original, a->changes,
+						   &all->batch->people, true, f);
+		unpack_free(whole);
+		whole = amended;
+		if (!whole)
+			return -1;
+	}
+	event_id_of_copy(original->id.data, all->edit, c->id);
+	make_copy(c, whole ? whole : original, a);
+	int rc = c->event.time_ms != original->time_ms
+			 ? household_hide_copy(all->batch, &c->event, f)
+			 : 0;
+	if (rc == 0)
+		rc = batch_add_event(all->batch, &c->event, f);
+	unpack_free(whole);
+	struct private_db *db = rc == 0 ? private_open(home, PRIVATE_WRITE, f) : NULL;
+	rc = db ? private_begin(db, f) : -1;
+	if (rc == 0)
+		rc = private_end(db, copy_rows(db, original->id.data, c, a, f), f);
+	private_close(db);
+	return rc;
+}
+
+int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
+	       struct fault *f)
+{
+	const bool is_link = original->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED;
+	uint8_t correction[EVENT_ID_SIZE];
+	struct copy copy;
+	if (!is_link && add_copy(c, original, a, &copy, f) < 0)
+		return -1;
+	/* action_find_recorded() compares the second half of an id, and so finds this correction
+	 * under the old number. The first half has room for the LOOKUP_EVENTS_MAX events of a
+	 * device. */
+	memcpy(correction, c->edit, EVENT_ID_SIZE);
+	put_u64(correction, get_u64(correction) ^ ++c->count);
+	write_bytes(&c->corrected, original->id.data, EVENT_ID_SIZE);
+	write_bytes(&c->corrected, correction, EVENT_ID_SIZE);
+	return correction_add(c->batch, correction, original->id.data, is_link ? NULL : copy.id, f);
+}
+
+int copies_correct_placements(const char *home, const struct buffer *pairs, struct fault *f)
+{
+	const size_t size = (size_t)2 * EVENT_ID_SIZE;
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0) {
+		for (size_t at = 0; rc == 0 && at + size <= pairs->used; at += size)
+			rc = placements_correct(db, pairs->data + at,
+						pairs->data + at + EVENT_ID_SIZE, f);
+		rc = private_end(db, rc, f);
+	}
+	private_close(db);
+	return rc;
+}
+
+int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
+			   struct fault *f)
+{
+	struct copies copies = { .batch = calloc(1, sizeof *copies.batch) };
+	if (!copies.batch)
+		return fault_set(f, FAULT_IO, "no memory");
+	buffer_init(&copies.corrected, (size_t)2 * EVENT_ID_SIZE);
+	random_event_id(hand_over->time_ms, copies.edit);
+	const bool is_done =
+		batch_try(copies.batch, home, f) == 0
+		&& copies_add(&copies, hand_over, &(struct amendment){ .need = code }, f) == 0
+		&& batch_send(copies.batch, f) == 0
+		&& copies_correct_placements(home, &copies.corrected, f) == 0;
+	buffer_clear(&copies.corrected);
+	batch_close(copies.batch);
+	free(copies.batch);
+	return is_done ? 0 : -1;
+}
+
+int device_move_notes(const char *home, const char *from, const char *to, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0)
+		rc = private_end(
+			db, notes_move(db, from, to, f) < 0 ? -1 : photos_move(db, from, to, f), f);
+	private_close(db);
+	return rc;
+}
+
+int notes_follow_undo(const char *home, const struct activity_entry *e, bool is_undone,
+		      struct fault *f)
+{
+	const char *pair = fields_value(&e->answers, EDIT_NOTES_MOVED);
+	const char *arrow = pair ? strstr(pair, EDIT_BECOMES) : NULL;
+	struct activity subject = { .home = home };
+	char old[TEXT_MAX + 1];
+	if (arrow) {
+		const char *now = arrow + strlen(EDIT_BECOMES);
+		snprintf(old, sizeof old, "%.*s", (int)(arrow - pair), pair);
+		return device_move_notes(home, is_undone ? now : old, is_undone ? old : now, f);
+	}
+	int rc = e->action == ACTION_UNDO
+			 ? activity_find(&subject, ACTIONS_WITH_ID, e->subject, 1, f)
+			 : 0;
+	if (rc == 0 && subject.count)
+		rc = notes_follow_undo(home, subject.at, !is_undone, f);
+	activity_clear(&subject);
+	return rc;
+}

@@ -1,0 +1,46 @@
+/* Replaces recorded events by corrected copies. A copy keeps the date, the attachments and the
+ * private details of its original. */
+#ifndef TRAC_CORRECTIONS_COPY_H
+#define TRAC_CORRECTIONS_COPY_H
+
+#include "cli/core/activity/activity.h"
+#include "cli/core/corrections/move.h"
+#include "cli/core/recording/recording.h"
+
+/* These are the differences between a copy and its original. NULL or 0 changes nothing. */
+struct amendment {
+	const struct move *move; /* With it, the copy is about `serial`. */
+	const char *serial, *maker;
+	const struct fields *changes; /* the argument of amend_event() */
+	const char *in_service_on, *agreement;
+	Trac__Sensitivity sensitivity;
+	const char *need; /* This is the request that a hand-over has met. */
+	/* An arrival was filled in from the first announcement, and belongs to the second. */
+	const Trac__Event *wrong_announcement, *right_announcement;
+};
+
+struct copies {
+	struct batch *batch;
+	uint8_t edit[EVENT_ID_SIZE]; /* This is the id of the device's first event in the edit. */
+	unsigned count;
+	struct buffer corrected; /* It is the argument for copies_correct_placements(). */
+};
+
+/* Sets *out to the event with its recipient, or to NULL if the log has all of it. */
+int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f);
+/* Adds the copy and the correction of its original to the batch. A link is only withdrawn. */
+int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
+	       struct fault *f);
+
+/* Applies recorded corrections to the placements. `pairs` has the id of each target, then that of
+ * its correction. */
+int copies_correct_placements(const char *home, const struct buffer *pairs, struct fault *f);
+
+/* Gives the notes and photos of one serial number to another. */
+int device_move_notes(const char *home, const char *from, const char *to, struct fault *f);
+
+/* Moves the notes and photos of an edit back, or forth again. `e` may be any action. */
+int notes_follow_undo(const char *home, const struct activity_entry *e, bool is_undone,
+		      struct fault *f);
+
+#endif

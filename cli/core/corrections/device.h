@@ -1,0 +1,74 @@
+/*
+ * Corrects what is recorded about devices, with events that every released version understands.
+ *
+ * - Each changed device gets an "identified" event with the new values. That event is dated just
+ *   after the one that it corrects, so a device that has left does not seem to have come back.
+ * - A new serial number says that the events were about another device. They are replaced by copies
+ *   under that number (move.h), and the old number is free again. So is a changed maker.
+ * - A first serial number, or that of a new mainboard, is linked to the old identifier instead.
+ * - A year of service from a donor's list outweighs an identification, and so does an earlier
+ *   agreement. The events that state them are replaced by corrected copies.
+ * - The sensitivity of the donor's data is corrected in the arrival, and in each event that states
+ *   a stricter one.
+ * - The donor is corrected in the arrival, and the lot in each event that names it.
+ * - The due date of a loan is a placement, which belongs to the "identified" event.
+ */
+#ifndef TRAC_CORRECTIONS_DEVICE_H
+#define TRAC_CORRECTIONS_DEVICE_H
+
+#include "cli/core/actions/actions.h"
+#include "cli/core/corrections/move.h"
+#include "cli/core/wording/edit_field.h"
+
+/* This answer says that the serial number has changed with the mainboard. */
+#define EDIT_MAINBOARD "mainboard"
+
+/* A recorded edit has these answers if events have moved to another number or maker, and if notes
+ * and photos have moved between two numbers. */
+#define EDIT_EVENTS_MOVED "events_moved"
+#define EDIT_NOTES_MOVED "notes_moved"
+
+/* Each value is written as an event's field takes it. An unknown value is "". */
+struct edit_values {
+	char of[EDIT_FIELDS][TEXT_MAX + 1];
+};
+
+struct edit {
+	struct selection *act;         /* borrowed */
+	const struct fields *answers;  /* borrowed */
+	struct edit_values wanted;     /* an empty value changes nothing */
+	struct edit_values present;    /* of a single device; empty for several */
+	unsigned changed[EDIT_FIELDS]; /* the number of devices for which each field changes */
+	struct selection other;        /* owned; the lookup of the new serial number */
+	bool joins;                    /* that number belongs to another device */
+	/* The caller may set these options of the batch. edit_record() clears `no_names` if it
+	 * copies events, because their other texts may be private. */
+	bool is_strict, no_names;
+};
+
+/* Returns the year in which a device entered service, or 0. */
+unsigned edit_service_year(const struct view *v, const struct life *l);
+/* Returns the loan of a device that is lent or rented out now, or NULL. */
+const struct life_input *edit_loan(const struct form *s);
+
+/* Compares the answers with the devices. FAULT_INPUT means that an answer is invalid; `present` is
+ * set all the same. edit_close() is due also after a failure. */
+int edit_open(struct edit *e, struct selection *a, const struct fields *answers, struct fault *f);
+void edit_close(struct edit *e);
+/* Refuses an edit without a change, and a merge of two devices unless the answer ANSWER_CONFIRMED
+ * is the new serial number. */
+int edit_check(const struct edit *e, const struct fields *answers, struct fault *f);
+/* Returns true if a recorded serial number is replaced, and if events move to the new one. */
+bool edit_replaces_serial(const struct edit *e);
+bool edit_moves_events(const struct edit *e);
+struct move edit_move(const struct edit *e, const struct form *s);
+/* Returns true if the serial number changes after a certificate was created for the donor. */
+bool edit_outdates_certificate(const struct edit *e);
+/* Records the changes as one action. Devices without a change are dropped from e->act. */
+int edit_record(struct edit *e, const struct action_request *said, struct fault *f);
+
+/* Adds the fields of the event that declares two identifiers to be of one device, or of two. */
+int edit_add_link(struct fields *l, const struct ident *a, const struct ident *b, bool is_one,
+		  struct fault *f);
+
+#endif

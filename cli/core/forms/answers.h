@@ -1,0 +1,33 @@
+/* The names of the answers that no question of the table asks for. */
+#ifndef TRAC_FORMS_ANSWERS_H
+#define TRAC_FORMS_ANSWERS_H
+
+/* The name of the donor or of the recipient, which never enters a log. */
+#define ANSWER_PERSON "person"
+/* The day of the action. If it is empty or absent, the action is recorded as of now. */
+#define ANSWER_DAY "day"
+/* A disk's number that was refused once, and that the user has entered again. */
+#define ANSWER_SURE "sure"
+/* The codes of the warnings that the user has accepted, as warnings_write_codes() lists them. */
+#define ANSWER_CONFIRMED "confirmed"
+
+/* The warranty of a hand-over, in place of the declared one. */
+#define ANSWER_WARRANTY "warranty_months"
+/* The device in after-sales that a replacement replaces. */
+#define ANSWER_REPLACES "replaces"
+
+/* The placement of a device (store/private/placements.h). */
+#define ANSWER_SHELF "shelf"
+#define ANSWER_DUE "due"
+#define ANSWER_RESERVED_FOR "reserved_for"
+
+/* The code of a request, or "" for none. Without this answer, each device takes the request for
+ * which it is reserved, or for which a partner has it. */
+#define ANSWER_REQUEST "request"
+/* The details of a household, which a request can provide. */
+#define ANSWER_PRESCRIBER "prescriber"
+#define ANSWER_DISTRICT "priority_district"
+#define ANSWER_CHARTER "charter_signed"
+#define ANSWER_HOUSEHOLD_COMMUNE "household_commune"
+
+#endif

@@ -1,0 +1,416 @@
+/* Selects the questions of a form, proposes answers, and makes the event. */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/forms/forms.h"
+#include "cli/core/output/text.h"
+#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/recording.h"
+#include "proto/device/device.h"
+#include "proto/event/value.h"
+#include "proto/history/history.h"
+
+static bool is_about(const struct form_step *step, const char *field)
+{
+	return strcmp(step->field, field) == 0;
+}
+
+/* --- which questions are asked --- */
+
+static bool is_relevant(const struct form *form, const struct form_step *step)
+{
+	const struct form_known *known = &form->known;
+	const char *type = fields_value(&form->event, "donor_type");
+	if (form->has_no_questions)
+		return false;
+	/* A private donor is never named, because the whole network would read the name. */
+	if (is_about(step, "donor"))
+		return !type
+		       || word_value(&trac__donor_type__descriptor, type)
+				  != TRAC__DONOR_TYPE__INDIVIDUAL;
+	if (is_about(step, "to_owner"))
+		return false; /* a hand-back is an action of its own */
+	if (is_hand_back(&form->given) || is_hand_back(&form->event))
+		return !is_about(step, "price_cents") && !is_about(step, "agreement")
+		       && !fields_value(&form->given, step->field);
+	if (is_about(step, "level"))
+		return false; /* it follows from the technique */
+	if (is_about(step, FIELD_ENCRYPTED))
+		return known->status.erasure.method == METHOD_ENCRYPTED_RESET;
+	if (fields_are_reset(&form->given) && !is_about(step, "result") && !is_about(step, "date"))
+		return false;
+	if (is_about(step, "sensitivity"))
+		return known->status.state != STATE_ANNOUNCED || !known->status.erasure.sensitivity;
+	if (is_about(step, "lot"))
+		return form->device_count > 1 && !fields_value(form->always, "lot");
+	if (is_about(step, "agreement"))
+		return !fields_value(form->always, "agreement");
+	if (is_about(step, "asset_tag"))
+		return !known->is_tagged && !fields_value(&form->event, "scope");
+	if (is_about(step, "date") && form->is_today)
+		return false;
+	/* The donor needs to know whether a wipe that is recorded late preceded the departure. */
+	if (is_about(step, "date") && !strcmp(step->of, "data_erased"))
+		return known->status.state == STATE_IN_TRANSFER
+		       || known->status.state == STATE_DISTRIBUTED
+		       || known->status.state == STATE_WEEE || known->status.state == STATE_LOST;
+	return !is_about(step, "date") || !strcmp(known->place.early_by, form->member);
+}
+
+bool form_is_due(const struct form *form, const struct form_step *step)
+{
+	return form_step_applies(step, &form->event) && is_relevant(form, step)
+	       && !fields_value(&form->event, is_about(step, "failed") ? "results" : step->field);
+}
+
+bool form_is_single(const char *field)
+{
+	return !strcmp(field, "medium.serial") || !strcmp(field, "asset_tag")
+	       || !strcmp(field, "date") || !strcmp(field, "to_owner");
+}
+
+/* --- which answers are proposed --- */
+
+const struct form_disk *form_disk_meant(const struct form *form)
+{
+	const char *serial = fields_value(&form->event, "medium.serial");
+	if (serial)
+		return form_disk_named((struct form_known *)&form->known, serial);
+	const bool is_new_disk = form->kind->tag == TRAC__EVENT__BODY_UPGRADED;
+	return form->known.storage.disks == 1 && !is_new_disk ? form->known.storage.disk : NULL;
+}
+
+const char *form_known_answer(const struct form *form, const struct form_step *step)
+{
+	const struct form_known *known = &form->known;
+	const struct form_disk *disk = form_disk_meant(form);
+	/* An inventory or a wipe that names a destroyed disk would void its destruction. */
+	if (is_about(step, "medium.serial") && disk && disk->data == DATA_DESTROYED
+	    && (form->kind->tag == TRAC__EVENT__BODY_IDENTIFIED
+		|| form->kind->tag == TRAC__EVENT__BODY_DATA_ERASED))
+		return NULL;
+	/* The disk of an upgrade is a new one. */
+	if (is_about(step, "medium.serial") && form->kind->tag != TRAC__EVENT__BODY_UPGRADED)
+		return known->storage.disks == 1 ? known->storage.disk[0].serial : NULL;
+	if (is_about(step, "date") && strcmp(step->of, "data_erased") != 0)
+		return known->place.early_day;
+	if (is_about(step, "donor") && *known->place.donor)
+		return known->place.donor;
+	if (is_about(step, "donor_type") && known->place.donor_type)
+		return word_of(&trac__donor_type__descriptor, (int)known->place.donor_type, false);
+	if (is_about(step, "shipment") && *known->place.shipment)
+		return known->place.shipment;
+	if (is_about(step, "origin") && (form_is_elsewhere(form) || form_is_awaited(form)))
+		return "network";
+	if (is_about(step, "operation") && known->status.broken)
+		return word_of(&trac__function__descriptor, __builtin_ctz(known->status.broken),
+			       false);
+	if (is_about(step, "medium.type") && disk)
+		return word_of(&trac__medium_type__descriptor, disk->type, false);
+	if (is_about(step, "device_type"))
+		return word_of(&trac__device_type__descriptor, known->status.type, false);
+	return NULL;
+}
+
+const char *form_usual_answer(const struct form *form, const struct form_step *step)
+{
+	if (is_about(step, "department") && *form->department)
+		return form->department;
+	if (is_about(step, "origin") && form_is_awaited(form))
+		return "network";
+	if (is_about(step, "nature") && form->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
+	    && status_holds_data(&form->known.status))
+		return "possession";
+	if (is_about(step, "tool") && step->value)
+		return _(step->value);
+	return form->known.is_loose && is_about(step, "medium.type") ? NULL : step->value;
+}
+
+static const char *propose(const struct form *form, const struct form_step *step)
+{
+	if (!step->of || is_about(step, "failed"))
+		return NULL;
+	const char *known = form_known_answer(form, step);
+	if (known || step->is_spoken)
+		return known;
+	/* "other" stands for an unknown type. The wipe of a loose disk must state the real one. */
+	if (is_about(step, "medium.type") && form_is_of_disk(form->kind)
+	    && form->known.is_loose != form_is_wipe(form->kind))
+		return "other";
+	return step->is_chosen ? NULL : form_usual_answer(form, step);
+}
+
+/* --- answers --- */
+
+int form_start_event(struct form *form, struct fault *f)
+{
+	struct fields *event = &form->event;
+	fields_clear(event);
+	if (fields_add(event, "kind", form->kind->name, f) < 0
+	    || fields_copy(event, &form->known.ident, f) < 0
+	    || fields_copy(event, &form->given, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < form->always->count; i++) {
+		const struct field *one = &form->always->at[i];
+		if (!fields_value(&form->given, one->name)
+		    && fields_add(event, one->name, one->value, f) < 0)
+			return -1;
+	}
+	if (form->kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		return fields_add(event, "shipment", form->known.place.shipment, f);
+	return 0;
+}
+
+int form_set(struct form *form, const char *field, const char *value, struct fault *f)
+{
+	if (form_check_value(&form->event, field, value, f) < 0
+	    || form_check_serial(&form->known, field, value, f) < 0)
+		return -1;
+	return fields_add(&form->event, field, value, f);
+}
+
+static bool is_in_grid(Trac__DeviceType type, const char *function)
+{
+	const char *word;
+	for (unsigned i = 0; (word = form_grid_at(type, i)); i++) {
+		if (!strcmp(word, function))
+			return true;
+	}
+	return false;
+}
+
+int form_set_test(struct form *form, const char *typed, char failed[FORM_LINE_MAX + 1],
+		  struct fault *f)
+{
+	const ProtobufCEnumDescriptor *e = &trac__function__descriptor;
+	char list[FORM_LINE_MAX + 1], results[1024] = "", count_text[12];
+	const char *word;
+	bool has_failed[64] = { false };
+	unsigned count = 0;
+	if (!typed && form->known.status.broken)
+		return fault_set(
+			f, FAULT_INPUT,
+			"the device was found broken and has not been repaired. Enter what "
+			"does not work, or - if everything works");
+	if (form_read_words(form, "results", e, typed && strcmp(typed, "0") != 0 ? typed : "",
+			    failed, FORM_LINE_MAX + 1, f)
+	    < 0)
+		return -1;
+	snprintf(list, sizeof list, "%s", failed);
+	for (char *rest = list, *one; (one = strsep(&rest, ",")) != NULL;)
+		has_failed[*one ? word_value(e, one) & 63 : 0] = true;
+	for (int v = 1; v < 64 && (word = word_of(e, v, false)); v++) {
+		const size_t used = strlen(results);
+		if (has_failed[v] || is_in_grid(form->known.status.type, word))
+			snprintf(results + used, sizeof results - used, "%s%s:%s",
+				 count++ ? "," : "", word, has_failed[v] ? "failure" : "success");
+	}
+	if (!count)
+		return fault_set(f, FAULT_INPUT,
+				 "the type of this device is unknown. First record the event "
+				 "\"identified\", which sets the type");
+	snprintf(count_text, sizeof count_text, "%u", count);
+	if (fields_add(&form->event, "grid", "standard", f) < 0
+	    || fields_add(&form->event, "grid_version", "1", f) < 0
+	    || fields_add(&form->event, "functions_expected", count_text, f) < 0)
+		return -1;
+	return fields_add(&form->event, "results", results, f);
+}
+
+int form_refuse_empty(const struct form *form, const struct form_step *step, struct fault *f)
+{
+	const ProtobufCFieldDescriptor *d = form_field(form->kind, step->field);
+	if (form_needs_disk(form, step->field))
+		return form_refuse_disk(form, f);
+	if (strstr(step->field, "_cents"))
+		return fault_set(f, FAULT_INPUT, "type a price, such as 80");
+	if (d && d->type != PROTOBUF_C_TYPE_ENUM)
+		return fault_set(f, FAULT_INPUT, "type an answer: this question has no default");
+	return fault_set(f, FAULT_INPUT, "an answer is needed here");
+}
+
+/* --- the complete event --- */
+
+int form_scope_tag(struct form *form, struct fault *f)
+{
+	const char *donor = fields_value(&form->event, "donor");
+	if (!donor || !fields_value(&form->event, "asset_tag")
+	    || fields_value(&form->event, "scope"))
+		return 0;
+	return fields_add(&form->event, "scope", donor, f);
+}
+
+/* An arrival that is entered after today's work on the device is dated before that work. */
+static int64_t find_time(const struct form *form, const struct form_now *now)
+{
+	const bool arrives = kind_movement(form->kind) == MOVEMENT_ARRIVAL
+			     || form->kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
+	if (!form->known.life || !arrives)
+		return now->ms;
+	const struct view *v = &form->known.life->view;
+	const struct part_life *disk = form->known.is_loose ? parts_find(&v->parts, form->typed)
+							    : NULL;
+	const struct life *l = life_meant(&v->lives, form->typed);
+	int64_t worked_ms = 0;
+	if (disk)
+		worked_ms = part_worked_ms(disk, form->member, now->ms, now->zone_minutes);
+	else if (l)
+		worked_ms = life_worked_ms(l, form->member, now->ms, now->zone_minutes);
+	return worked_ms ? worked_ms - 1000 : now->ms;
+}
+
+/* The date has milliseconds, so that it follows an event that a program recorded in the same
+ * second. */
+int form_add_date(struct fields *event, int64_t ms, int zone_minutes, struct fault *f)
+{
+	const int seconds_end = sizeof "2026-03-12T10:00:00" - 1;
+	char seconds[30], date[40];
+	civil_format(ms, zone_minutes, seconds);
+	snprintf(date, sizeof date, "%.*s.%03d%s", seconds_end, seconds, (int)(ms % 1000),
+		 seconds + seconds_end);
+	return fields_add(event, "date", date, f);
+}
+
+int form_complete(struct form *form, const struct form_now *now, struct fault *f)
+{
+	struct defaults d = { .commune = form->commune, .now_ms = now->ms };
+	struct fields *event = &form->event;
+	char id_text[2 * EVENT_ID_SIZE + 1];
+	uint8_t id[EVENT_ID_SIZE];
+	struct buffer bytes;
+	memcpy(d.id, now->id, sizeof d.id);
+	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);
+	const int rc = fields_event(event, &d, &bytes, d.id, f);
+	buffer_clear(&bytes);
+	if (rc < 0
+	    || (!fields_value(event, "date")
+		&& form_add_date(event, find_time(form, now), now->zone_minutes, f) < 0))
+		return -1;
+	if (*form->commune && !fields_value(event, "commune")
+	    && fields_add(event, "commune", form->commune, f) < 0)
+		return -1;
+	memcpy(id, now->id, sizeof id);
+	household_id(event, id);
+	hex_write(id_text, id, sizeof id);
+	return fields_add(event, "id", id_text, f);
+}
+
+/* --- all answers at once --- */
+
+/* Joins the answers to one question with commas. Returns false if the field is absent. */
+static bool find_answer(const struct fields *answers, const char *field,
+			char out[FORM_LINE_MAX + 1])
+{
+	bool found = false;
+	size_t used = 0;
+	out[0] = '\0';
+	for (unsigned i = 0; i < answers->count; i++) {
+		const char *value = answers->at[i].value;
+		if (strcmp(answers->at[i].name, field) != 0)
+			continue;
+		found = true;
+		if (*value && used + strlen(value) + 2 < FORM_LINE_MAX)
+			used += (size_t)snprintf(out + used, FORM_LINE_MAX + 1 - used, "%s%s",
+						 used ? "," : "", value);
+	}
+	return found;
+}
+
+static struct form_step owner_step(const struct form *form)
+{
+	return (struct form_step){ .field = form->owner,
+				   .ask = form_owner_ask(form),
+				   .optional = true };
+}
+
+unsigned form_questions(const struct form *form, const struct fields *answers,
+			struct form_question out[FORM_QUESTIONS_MAX])
+{
+	struct fields earlier = { 0 };
+	struct fault ignored; /* without memory, dependent questions are not marked as asked */
+	unsigned n = 0;
+	if (form->owner)
+		out[n++].step = owner_step(form);
+	for (unsigned i = 0;
+	     n < FORM_QUESTIONS_MAX && form_step_of(form->kind->name, i, &out[n].step); i++)
+		n += is_relevant(form, &out[n].step)
+		     && !fields_value(&form->known.ident, out[n].step.field);
+	for (struct form_question *q = out; q < out + n; q++) {
+		const char *proposed = propose(form, &q->step);
+		if (!find_answer(answers, q->step.field, q->value))
+			snprintf(q->value, sizeof q->value, "%s", proposed ? proposed : "");
+		q->is_asked = form_step_applies(&q->step, &earlier);
+		if (q->is_asked && *q->value)
+			fields_add(&earlier, q->step.field, q->value, &ignored);
+	}
+	fields_clear(&earlier);
+	return n;
+}
+
+static int take_owner(struct form *form, const struct fields *answers, struct fault *f)
+{
+	char typed[FORM_LINE_MAX + 1];
+	if (!form->owner || !find_answer(answers, form->owner, typed) || !*typed)
+		return 0;
+	const char *name = form_read_owner(form, typed, f);
+	return name ? fields_add(&form->known.ident, form->owner, name, f) : -1;
+}
+
+static int take_answer(struct form *form, const struct form_step *step,
+		       const struct fields *answers, struct fault *f)
+{
+	char typed[FORM_LINE_MAX + 1], value[FORM_LINE_MAX + 1];
+	const char *proposed = propose(form, step);
+	const bool is_given = find_answer(answers, step->field, typed);
+	form->asked = step->field;
+	if (is_about(step, "failed"))
+		return form_set_test(form, is_given ? typed : NULL, value, f);
+	if (proposed && (!is_given || (*typed && !strcmp(typed, proposed))))
+		return form_set(form, step->field, proposed, f);
+	if (!*typed)
+		return step->optional && !form_needs_disk(form, step->field)
+			       ? 0
+			       : form_refuse_empty(form, step, f);
+	return form_read(form, step->field, typed, value, f) < 0
+		       ? -1
+		       : form_set(form, step->field, value, f);
+}
+
+/* The sentence repeats its question, so that it can be read on its own. */
+static void add_error(struct fields *errors, const struct form_step *step, const struct fault *f)
+{
+	char reason[FAULT_TEXT_MAX], sentence[2 * FAULT_TEXT_MAX];
+	struct fault ignored; /* form_fill() fails all the same */
+	snprintf(sentence, sizeof sentence, "%s%s%s", step ? _(step->ask) : "", step ? " " : "",
+		 safe_sentence(lang_fault(f, reason)));
+	fields_add(errors, step ? step->field : "event", sentence, &ignored);
+}
+
+int form_fill(struct form *form, const struct fields *answers, const struct form_now *now,
+	      struct fields *errors)
+{
+	const unsigned identifiers = form->known.ident.count;
+	struct form_step step;
+	struct fault f;
+	bool is_valid = take_owner(form, answers, &f) == 0;
+	if (!is_valid) {
+		step = owner_step(form);
+		add_error(errors, &step, &f);
+	}
+	int rc = form_start_event(form, &f);
+	fields_cut(&form->known.ident, identifiers);
+	for (unsigned i = 0; rc == 0 && form_step_of(form->kind->name, i, &step); i++) {
+		if (form_is_due(form, &step) && take_answer(form, &step, answers, &f) < 0) {
+			add_error(errors, &step, &f);
+			is_valid = false;
+		}
+	}
+	if (rc == 0 && is_valid)
+		rc = form_scope_tag(form, &f) < 0 ? -1 : form_complete(form, now, &f);
+	if (rc < 0)
+		add_error(errors, NULL, &f);
+	if (rc == 0 && is_valid)
+		return 0;
+	fields_clear(&form->event);
+	return -1;
+}

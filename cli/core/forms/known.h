@@ -1,0 +1,109 @@
+/* The facts about a device on which its questions, proposed answers and warnings depend. */
+#ifndef TRAC_FORMS_KNOWN_H
+#define TRAC_FORMS_KNOWN_H
+
+#include "cli/core/output/fields.h"
+#include "cli/core/output/lang.h"
+#include "cli/core/recording/recording.h"
+#include "proto/device/device.h"
+#include "proto/history/history.h"
+#include "proto/verdict/verdict.h"
+
+/* At most this many disks are offered as choices. A server may have more. */
+#define FORM_DISKS_MAX 9
+
+struct form_disk {
+	char serial[TEXT_MAX + 1]; /* as it was first read */
+	char model[TEXT_MAX + 1];  /* empty if unknown */
+	Trac__MediumType type;
+	uint64_t capacity_bytes; /* 0 if unknown */
+	enum data_state data;
+	unsigned doubts; /* about its last wipe, as bits of enum doubt */
+};
+
+struct form_storage {
+	unsigned disks; /* may exceed FORM_DISKS_MAX */
+	struct form_disk disk[FORM_DISKS_MAX];
+	bool is_wipe_void_by_unsent; /* Only a pending event keeps its wipe from counting. */
+	bool unnamed_left;           /* data remain on a disk whose serial number is unknown */
+	Trac__MediumType unnamed;    /* the type of that disk */
+};
+
+/* Where a device is, and where it comes from. */
+struct form_place {
+	unsigned last_tag;                     /* the kind of its last event */
+	char last_holder[MEMBER_NAME_MAX + 1]; /* also after the device has left */
+	char disk_holder[MEMBER_NAME_MAX + 1]; /* This member has the loose disk. */
+	char addressee[MEMBER_NAME_MAX + 1];   /* of a device in transfer */
+	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */
+	bool is_reserved;
+	char donor[TEXT_MAX + 1]; /* who announced it, until it arrives */
+	Trac__DonorType donor_type;
+	char lot[TEXT_MAX + 1];             /* in which it was announced */
+	bool is_given_up;                   /* it was announced, and then reported as missing */
+	char early_by[MEMBER_NAME_MAX + 1]; /* who worked on it without recording its arrival */
+	char early_day[TIME_TEXT];          /* the day of that work */
+	unsigned early_tag;                 /* the kind of that work */
+};
+
+/* An empty text or a zero means that the fact is unknown or does not apply. */
+struct form_known {
+	/* These members describe the result of the lookup. */
+	unsigned candidates; /* the number of devices that have the identifier */
+	bool is_part;        /* the identifier is that of a part, such as a disk */
+	bool is_loose;       /* the part is a disk outside any device */
+	bool is_new;         /* no event mentions the identifier */
+	bool is_device;      /* the user has said that the new item is not a disk */
+	struct fields ident; /* owned; the fields that identify it in an event */
+	uint32_t mark;       /* changes with each event of the device */
+	char summary[1000];  /* a description for the user */
+	struct query *life;  /* its recorded events; owned unless is_shared */
+	bool is_shared;
+	struct fields workshops;   /* owned; the title of each member, by name */
+	char alike[TEXT_MAX + 1];  /* a known identifier that resembles the new one */
+	char inside[6 * TEXT_MAX]; /* known identifiers that contain the new one */
+
+	struct device_status status;
+	struct form_place place;
+	struct form_storage storage;
+
+	/* These members describe its condition. */
+	bool is_phone;                /* see life_is_phone() */
+	bool is_tagged;               /* it has an inventory number */
+	Trac__AuditDecision decision; /* of its last audit */
+	bool is_repaired;             /* since its last return */
+};
+
+/* Reads the place, condition and storage of a device. */
+void form_known_read(struct form_known *k, const struct lives *all, const struct parts *parts,
+		     const struct life *l);
+void form_known_clear(struct form_known *k);
+
+/* Returns true if both texts are the serial number of one disk. */
+bool form_disk_same(const char *a, const char *b);
+/* Returns the disk of the device with that serial number, or NULL. `serial` may be NULL. */
+struct form_disk *form_disk_named(struct form_known *k, const char *serial);
+void form_disk_add(struct form_known *k, const struct form_disk *d);
+/* Applies fields_check_new_serial(), unless the serial number is that of the device or its disk. */
+int form_check_serial(struct form_known *k, const char *name, const char *value, struct fault *f);
+
+/* Returns true for a wipe or a destruction. */
+bool form_is_wipe(const struct kind *k);
+/* Returns true for the kinds that can be recorded of a loose disk. */
+bool form_is_of_disk(const struct kind *k);
+
+/* These events are complete, but are not recorded yet. */
+struct unsent_events {
+	const struct fields *event;
+	unsigned count;
+	int64_t now_ms;
+};
+struct form;
+/* Reads the facts about the device again, as they will be once these events are recorded. */
+void form_known_update(struct form *form, const struct unsent_events *unsent);
+/* Returns the kind of event that the device needs before it may be called refurbished, or NULL.
+ * `why` receives the reason that trac show gives. `unsent` may be NULL. */
+const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,
+			      char why[VERDICT_REASON_MAX]);
+
+#endif

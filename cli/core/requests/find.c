@@ -1,0 +1,165 @@
+/* Reads requests, and verifies that their devices are still promised to them. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/inventory/inventory.h"
+#include "cli/core/output/text.h"
+#include "cli/core/requests/requests.h"
+#include "proto/event/check.h"
+#include "proto/event/id.h"
+#include "proto/event/keys.h"
+
+/* Further promised devices are looked up. */
+#define LISTED_MAX 5000
+
+/* Returns the id of the reservation, or of the hand-over to a partner, that is still in force. */
+static const uint8_t *find_promise(const struct life *l)
+{
+	const uint64_t kinds = EVENT_KIND(RESERVED) | EVENT_KIND(MADE_AVAILABLE)
+			       | EVENT_KIND(TRANSFER_SENT);
+	const struct life_line *last = l ? life_find_last(l, l->cycle_count - 1, kinds) : NULL;
+	const Trac__Event *e = last ? last->input->event : NULL;
+	if (!e || e->id.len != EVENT_ID_SIZE || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
+		return NULL;
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
+		return e->reserved->cancelled || state_has_left(l->state) ? NULL : e->id.data;
+	return l->state == STATE_DISTRIBUTED ? e->id.data : NULL;
+}
+
+bool request_has_device(const struct request *r)
+{
+	return r->last.state == REQUEST_RESERVED || r->last.state == REQUEST_WITH_PARTNER;
+}
+
+static bool is_promised(const struct request *r, const struct life *l)
+{
+	const uint8_t *id = find_promise(l);
+	return request_has_device(r) && id && memcmp(id, r->last.event, EVENT_ID_SIZE) == 0;
+}
+
+int request_find_for_device(const char *home, const struct life *life, struct request *out,
+			    struct fault *f)
+{
+	const uint8_t *id = find_promise(life);
+	*out = (struct request){ 0 };
+	if (!id)
+		return 0;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int found = db ? requests_of_event(db, id, out, f) : -1;
+	private_close(db);
+	if (found > 0 && is_promised(out, life))
+		return 1;
+	*out = (struct request){ 0 };
+	return found < 0 ? -1 : 0;
+}
+
+/* The lists of reserved devices and of those with partners. They are much cheaper than lookups. */
+struct promised {
+	struct stock reserved, entrusted;
+};
+
+static int list_promised(const char *home, Trac__DeviceView view, struct stock *out,
+			 struct fault *f)
+{
+	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
+	filters.has_view = true;
+	filters.view = view;
+	return stock_ask(out, home,
+			 &(struct stock_query){ .filters = &filters, .most = LISTED_MAX }, f);
+}
+
+/* True unless the device is listed with the time of the request's last step. */
+static bool needs_lookup(const struct promised *p, const struct request *r)
+{
+	const struct stock *s = r->last.state == REQUEST_RESERVED ? &p->reserved : &p->entrusted;
+	for (unsigned i = 0; request_has_device(r) && i < s->count; i++) {
+		if (s->row[i].since_ms == r->last.time_ms && !strcmp(s->row[i].device, r->device))
+			return false;
+	}
+	return request_has_device(r);
+}
+
+/* Verifies at most LOOKUP_LIST_MAX requests. */
+static int verify_some(const char *home, const struct promised *p, struct request *at,
+		       unsigned count, struct fault *f)
+{
+	char *device[LOOKUP_LIST_MAX];
+	unsigned asked = 0;
+	struct client c;
+	struct query k;
+	for (unsigned i = 0; i < count; i++) {
+		if (needs_lookup(p, &at[i]))
+			device[asked++] = at[i].device;
+	}
+	if (!asked)
+		return 0;
+	if (client_open(&c, home, f) < 0)
+		return -1;
+	const int rc =
+		query_run(&k,
+			  &(struct query_request){
+				  .client = &c, .list = device, .count = asked, .is_local = true },
+			  f);
+	for (struct request *r = at; rc == 0 && r < at + count; r++) {
+		if (needs_lookup(p, r) && !is_promised(r, life_meant(&k.view.lives, r->device))) {
+			r->last = r->first;
+			r->device[0] = '\0';
+		}
+	}
+	query_clear(&k);
+	client_close(&c);
+	return rc;
+}
+
+int request_verify_devices(const char *home, struct request *at, unsigned count, struct fault *f)
+{
+	struct promised p = { 0 };
+	int rc = 0;
+	if (count > 1
+	    && (list_promised(home, TRAC__DEVICE_VIEW__VIEW_RESERVED, &p.reserved, f) < 0
+		|| list_promised(home, TRAC__DEVICE_VIEW__VIEW_PARTNER, &p.entrusted, f) < 0))
+		rc = -1;
+	for (unsigned done = 0; rc == 0 && done < count; done += LOOKUP_LIST_MAX) {
+		const unsigned left = count - done;
+		rc = verify_some(home, &p, at + done,
+				 left < LOOKUP_LIST_MAX ? left : LOOKUP_LIST_MAX, f);
+	}
+	stock_clear(&p.reserved);
+	stock_clear(&p.entrusted);
+	return rc;
+}
+
+int request_load(const char *home, const char *code, struct request *out, struct fault *f)
+{
+	char key[REQUEST_CODE_SIZE];
+	request_code(code, key);
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int found = db ? requests_get(db, key, out, f) : -1;
+	private_close(db);
+	if (found == 0)
+		return fault_set(f, FAULT_ABSENT,
+				 "there is no request \"%s\". Choose one from the list of requests",
+				 quote_text(code).text);
+	return found < 0 ? -1 : request_verify_devices(home, out, 1, f);
+}
+
+static int compare_urgency(const void *left, const void *right)
+{
+	const struct request *a = left, *b = right;
+	if (a->first.is_urgent != b->first.is_urgent)
+		return a->first.is_urgent ? -1 : 1;
+	if (a->first.time_ms != b->first.time_ms)
+		return a->first.time_ms < b->first.time_ms ? -1 : 1;
+	return strcmp(a->code, b->code);
+}
+
+int request_load_open(const char *home, struct requests *out, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int rc = db ? requests_list(db, true, out, f) : -1;
+	private_close(db);
+	if (rc < 0 || !out->count)
+		return rc;
+	qsort(out->at, out->count, sizeof *out->at, compare_urgency);
+	return request_verify_devices(home, out->at, out->count, f);
+}

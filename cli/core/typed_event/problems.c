@@ -1,0 +1,218 @@
+/* Lists the missing and invalid fields of a typed event. */
+#include <string.h>
+
+#include "cli/core/recording/recording.h"
+#include "cli/core/typed_event/typed_event.h"
+#include "cli/core/wording/example.h"
+#include "proto/base/near.h"
+#include "proto/event/check.h"
+
+/* --- examples --- */
+
+static const char *find_example(const struct typed_event *t, const char *field,
+				char room[EXAMPLE_ROOM])
+{
+	const struct form *form = &t->form;
+	const struct field *member = form_member_at(form, 0);
+	const ProtobufCFieldDescriptor *d = form_field(t->kind, field);
+	struct form_step step;
+	if (form_needs_disk(form, field))
+		return form->known.storage.disk[0].serial;
+	if (member && form_asks_member(form, field))
+		return member->name;
+	for (unsigned i = 0; form_step_of(t->kind->name, i, &step); i++) {
+		if (!strcmp(step.field, field) && form_usual_answer(form, &step))
+			return form_usual_answer(form, &step);
+	}
+	if (d && d->type == PROTOBUF_C_TYPE_ENUM)
+		return word_of(d->descriptor, 1, false);
+	if (!strcmp(field, "price"))
+		return "40";
+	if (example_value(t->kind, field, room))
+		return room;
+	return strcmp(field, "commune") ? NULL : "31555";
+}
+
+static void set_example(struct problem *p, const char *field, const char *value)
+{
+	snprintf(p->example_field, sizeof p->example_field, "%s", field);
+	snprintf(p->example, sizeof p->example, "%s", value ? value : "");
+}
+
+static void suggest_value(const struct kind *k, struct problem *p, const char *field,
+			  const char *typed)
+{
+	const ProtobufCFieldDescriptor *d = form_field(k, field);
+	struct near meant = near_to(typed);
+	if (!d || d->type != PROTOBUF_C_TYPE_ENUM)
+		return;
+	const ProtobufCEnumDescriptor *words = d->descriptor;
+	for (unsigned i = 0; i < 2 * words->n_values; i++) {
+		const char *word = word_of(words, words->values[i / 2].value, i % 2);
+		if (word)
+			near_try(&meant, word);
+	}
+	snprintf(p->suggestion, sizeof p->suggestion, "%s", meant.best ? meant.best : "");
+}
+
+/* --- invalid fields --- */
+
+static struct problem *add_problem(struct problems *all, const char *field, const struct fault *why)
+{
+	struct problem *p = &all->at[all->count++];
+	*p = (struct problem){ .why = *why };
+	snprintf(p->field, sizeof p->field, "%s", field);
+	return p;
+}
+
+static int check_alone(const struct kind *k, const char *name, const char *value, struct fault *f)
+{
+	struct field kind = { "kind", (char *)k->name };
+	return form_check_value(&(struct fields){ .count = 1, .at = &kind }, name, value, f);
+}
+
+/* Proposes the field and the value that were probably meant. */
+static void repair(const struct typed_event *t, struct problem *p, const char *value)
+{
+	char field[FIELD_NAME_SIZE], meant[FIELD_NAME_SIZE], room[EXAMPLE_ROOM];
+	struct fault why;
+	snprintf(field, sizeof field, "%s", p->field);
+	if (fault_is(&p->why, draft_mistyped_field) && field_near(t->kind, p->field, meant))
+		field_typed(t->kind, meant, field, &why);
+	if (check_alone(t->kind, field, value, &why) == 0) {
+		set_example(p, field, value);
+		p->has_typed_value = true;
+		return;
+	}
+	p->is_unknown = fault_is(&why, draft_unknown_field) || fault_is(&why, draft_mistyped_field);
+	suggest_value(t->kind, p, field, value);
+	set_example(p, field, *p->suggestion ? p->suggestion : find_example(t, field, room));
+}
+
+/* Replaces each field that is invalid by itself with its example, or removes it. */
+static void find_invalid(const struct typed_event *t, struct fields *event, struct problems *out)
+{
+	struct fault why;
+	for (unsigned i = 0, left = event->count; left-- > 0 && out->count < PROBLEMS_MAX - 1;) {
+		const struct field *field = &event->at[i];
+		if (!strcmp(field->name, "kind")
+		    || check_alone(t->kind, field->name, field->value, &why) == 0) {
+			i++;
+			continue;
+		}
+		struct problem *p = add_problem(out, field->name, &why);
+		repair(t, p, field->value);
+		fields_drop_at(event, i);
+		if (*p->example)
+			fields_add(event, p->example_field, p->example, &why);
+	}
+}
+
+/* --- missing fields --- */
+
+/* Writes the name by which the user gives the field that the fault asks for. */
+static bool find_missing_name(const struct typed_event *t, const struct fault *why,
+			      char out[FIELD_NAME_SIZE])
+{
+	char path[2 * FIELD_NAME_SIZE], room[EXAMPLE_ROOM];
+	const size_t size = strlen(t->kind->name);
+	if (!event_missing_field(why, path, sizeof path))
+		return false;
+	const char *name = strncmp(path, t->kind->name, size) || path[size] != '.'
+				   ? path
+				   : path + size + 1;
+	const ProtobufCFieldDescriptor *d = form_field(t->kind, name);
+	const struct field_rule *part = NULL;
+	if (d && d->type == PROTOBUF_C_TYPE_MESSAGE && !example_value(t->kind, name, room))
+		part = message_rules(d->descriptor);
+	while (part && part->name && !part->required)
+		part++;
+	const char *inner = part ? part->name : NULL;
+	snprintf(out, FIELD_NAME_SIZE, "%.31s%s%.31s", name, inner ? "." : "", inner ? inner : "");
+	return true;
+}
+
+static struct problem *add_missing(struct problems *all, const char *field, const struct fault *why)
+{
+	struct problem *p = add_problem(all, field, why);
+	p->is_missing = true;
+	all->missing++;
+	return p;
+}
+
+/* Adds the example of a missing field to the event. Returns false if there is none. */
+static bool supply(const struct typed_event *t, struct problem *p, struct fields *event)
+{
+	char room[EXAMPLE_ROOM];
+	struct fault ignored;
+	const char *field = strcmp(p->field, PROBLEM_DEVICE) ? p->field : "serial";
+	field = strcmp(field, "price_cents") ? field : "price";
+	set_example(p, field, find_example(t, field, room));
+	return *p->example && fields_add(event, p->example_field, p->example, &ignored) == 0;
+}
+
+/* A form makes the four fields of a test from one answer. */
+static void supply_test(const struct typed_event *t, struct fields *event, struct problems *out)
+{
+	char functions[FORM_LINE_MAX + 1];
+	struct form form = t->form; /* The copy borrows everything but its event. */
+	struct fault why;
+	if (t->kind->tag != TRAC__EVENT__BODY_TESTED || !form.is_open
+	    || fields_value(event, "results"))
+		return;
+	form.event = *event;
+	form_set_test(&form, "0", functions, &why);
+	*event = form.event;
+	fault_set(&why, FAULT_INPUT,
+		  "list the functions that do not work, such as "
+		  "keyboard,battery, or write 0 if everything works");
+	set_example(add_missing(out, TYPED_FAILED, &why), TYPED_FAILED, "0");
+}
+
+static int validate(const struct typed_event *t, const struct fields *event, struct fault *f)
+{
+	return fields_check_typed(event, NULL, f) < 0
+		       ? -1
+		       : recording_validate(t->form.commune, event, f);
+}
+
+static void find_missing(const struct typed_event *t, struct fields *event, struct problems *out)
+{
+	char field[FIELD_NAME_SIZE];
+	struct fault why;
+	supply_test(t, event, out);
+	if (t->lacks_disk && out->count < PROBLEMS_MAX) {
+		form_refuse_disk(&t->form, &why);
+		supply(t, add_missing(out, "medium.serial", &why), event);
+	}
+	while (out->count < PROBLEMS_MAX) {
+		out->is_example_valid = validate(t, event, &why) == 0;
+		if (out->is_example_valid)
+			return;
+		if (!find_missing_name(t, &why, field)) {
+			add_problem(out, "", &why);
+			return;
+		}
+		if (!supply(t, add_missing(out, field, &why), event))
+			return;
+	}
+}
+
+void problems_find(const struct typed_event *t, struct problems *out)
+{
+	struct fields event = { 0 };
+	struct fault why;
+	out->count = out->missing = 0;
+	out->is_example_valid = false;
+	int rc = fields_copy(&event, &t->event, &why);
+	/* These two fields are checked when their file or their token is read. */
+	fields_drop(&event, "attachment");
+	fields_drop(&event, "beneficiary");
+	if (rc < 0 || given_id_validate(&event, &why) < 0) {
+		add_problem(out, "", &why);
+	} else if (t->lacks_disk || validate(t, &event, &why) < 0) {
+		find_invalid(t, &event, out);
+		find_missing(t, &event, out);
+	}
+	fields_clear(&event);
+}

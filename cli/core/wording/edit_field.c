@@ -1,0 +1,95 @@
+/* The table of these fields. */
+#include "cli/core/wording/edit_field.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/output/day.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/device_type.h"
+#include "proto/event/reflect.h"
+
+#define GIBIBYTE (UINT64_C(1) << 30)
+
+static const struct {
+	const char *name, *label;
+} field_row[EDIT_FIELDS] = {
+	[EDIT_SERIAL] = { "serial", N_("Serial no.") },
+	[EDIT_BRAND] = { "brand", N_("Maker") },
+	[EDIT_MODEL] = { "model", N_("Model") },
+	[EDIT_TYPE] = { "device_type", N_("Type") },
+	[EDIT_CPU] = { "cpu", N_("Processor") },
+	[EDIT_MEMORY] = { "memory_bytes", N_("Memory") },
+	[EDIT_YEAR] = { "year", N_("In service since") },
+	[EDIT_AGREEMENT] = { "agreement", N_("Agreement") },
+	[EDIT_SENSITIVITY] = { "sensitivity", N_("Sensitivity") },
+	[EDIT_DONOR] = { "donor", N_("Donor") },
+	[EDIT_DONOR_TYPE] = { "donor_type", N_("Type of donor") },
+	[EDIT_LOT] = { "lot", N_("Lot") },
+	[EDIT_DUE] = { "due", N_("Due back") },
+};
+
+const char *edit_name(enum edit_field field)
+{
+	return field_row[field].name;
+}
+
+const char *edit_label(enum edit_field field)
+{
+	return _(field_row[field].label);
+}
+
+const ProtobufCEnumDescriptor *edit_words(enum edit_field field)
+{
+	return field == EDIT_TYPE          ? &trac__device_type__descriptor
+	       : field == EDIT_SENSITIVITY ? &trac__sensitivity__descriptor
+	       : field == EDIT_DONOR_TYPE  ? &trac__donor_type__descriptor
+					   : NULL;
+}
+
+void edit_write_value(enum edit_field field, const char *value, bool french, struct buffer *out)
+{
+	char size[NUMBER_TEXT], day[TIME_TEXT];
+	if (field == EDIT_TYPE)
+		value = device_type_name(value);
+	else if (field == EDIT_MEMORY)
+		value = size_text(strtoull(value, NULL, 10), french, size);
+	else if (field == EDIT_DUE)
+		value = day_format(value, day);
+	else if (edit_words(field) && word_value(edit_words(field), value) > 0)
+		value = word_label(edit_words(field), word_value(edit_words(field), value), french);
+	write_format(out, "%s", value);
+}
+
+void edit_write_typed(enum edit_field field, const char *value, bool french, struct buffer *out)
+{
+	const uint64_t bytes = field == EDIT_MEMORY ? strtoull(value, NULL, 10) : 0;
+	if (!bytes)
+		write_format(out, "%s", value);
+	else if (bytes % GIBIBYTE == 0)
+		write_format(out, "%" PRIu64, bytes / GIBIBYTE);
+	else
+		edit_write_value(field, value, french, out);
+}
+
+void edit_write_answer(const char *name, const char *value, bool french, struct buffer *out)
+{
+	const char *arrow = strstr(value, EDIT_BECOMES);
+	char before[TEXT_MAX + 1];
+	enum edit_field field = 0;
+	while (field < EDIT_FIELDS && strcmp(edit_name(field), name) != 0)
+		field++;
+	if (!strcmp(name, EDIT_EVENT_FIELD))
+		write_format(out, " · %s", field_label(value, french));
+	if (field == EDIT_FIELDS)
+		return;
+	write_format(out, " · %s%s", edit_label(field), _(": "));
+	if (arrow) {
+		snprintf(before, sizeof before, "%.*s", (int)(arrow - value), value);
+		edit_write_value(field, before, french, out);
+		write_format(out, EDIT_BECOMES);
+	}
+	edit_write_value(field, arrow ? arrow + strlen(EDIT_BECOMES) : value, french, out);
+}
