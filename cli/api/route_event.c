@@ -88,7 +88,8 @@ static int handle_edit(struct api_call *call, struct fault *f)
 	char member[MEMBER_NAME_MAX + 1];
 	struct fields changes = { 0 };
 	struct correction_result r = { 0 };
-	const struct correction_request q = { .by = { call->context->home, member, false, "" },
+	const struct correction_request q = { .by = { call->context->home, member, false,
+						      .thing = "" },
 					      .worker = call->token.name,
 					      .target = call->identifier,
 					      .changes = &changes,

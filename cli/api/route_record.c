@@ -9,6 +9,7 @@
 
 #include "cli/api/objects.h"
 #include "cli/api/route.h"
+#include "cli/core/activity/activity.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
@@ -170,6 +171,9 @@ static int handle(struct api_call *call, struct fault *f)
 	r->call = call;
 	r->errors = json_array();
 	const int rc = respond(r, process(r, f), f);
+	activity_set_worker(call->token.name);
+	activity_add_command(&r->recording.batch, "API");
+	activity_set_worker("");
 	recording_close(&r->recording);
 	for (unsigned i = 0; i < r->count; i++)
 		fields_clear(&r->event[i]);

@@ -44,11 +44,9 @@ static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 			if (*visit_arg(v, "requests"))
 				return visit_go(v, "/requests?show=%s",
 						coded(visit_arg(v, "requests")));
-			const char *serial = fields_value(answers, edit_name(EDIT_SERIAL));
-			if (said.action->id != ACTION_EDITED || !serial
-			    || !serial[strspn(serial, " ")])
-				serial = a->device->typed;
-			return is_tray ? 0 : visit_go(v, "/device/%s", coded(serial));
+			return is_tray ? 0
+				       : visit_go(v, "/device/%s",
+						  coded(edit_number_after(a, &said)));
 		}
 		if (rc < 0 && f->code != FAULT_INPUT)
 			return -1;

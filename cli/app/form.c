@@ -29,7 +29,8 @@
 struct action_context act_by(const struct visit *v)
 {
 	return (struct action_context){ .home = v->web->c->home, .member = v->web->member,
-				.french = v->page.french, .thing = visit_arg(v, "thing") };
+				.french = v->page.french, .thing = visit_arg(v, "thing"),
+				.maker = *visit_arg(v, "maker") ? visit_arg(v, "maker") : NULL };
 }
 
 int form_answers(const struct visit *v, struct fields *out, struct fault *f)
@@ -57,6 +58,8 @@ void act_begin(struct visit *v, const struct selection *a, const struct action *
 	form_hidden(v, "id", id);
 	if (*a->context.thing)
 		form_hidden(v, "thing", a->context.thing);
+	if (a->context.maker)
+		form_hidden(v, "maker", a->context.maker);
 	if (k->field) {                        /* on which other questions depend */
 		snprintf(text, sizeof text, ANSWER "%s", k->field);
 		form_hidden(v, text, k->word);

@@ -20,6 +20,8 @@
 /* The prefix of the hidden answer that has the value with which a field was shown. */
 #define FORMER "former_"
 
+#define EFFECTS_SHOWN 20
+
 /* An edit as the form shows it. */
 struct shown_edit {
 	struct edit edit;
@@ -54,6 +56,14 @@ static void close_edit(struct shown_edit *e)
 	fields_clear(&e->answers);
 }
 
+/* The other fields cannot change "erased" or a document, so their previews need no dry run. */
+static bool may_have_effects(const struct edit *e)
+{
+	return e->changed[EDIT_IMEI] || e->changed[EDIT_SERIAL] || e->changed[EDIT_BRAND]
+	       || e->changed[EDIT_TYPE] || e->changed[EDIT_DONOR] || e->changed[EDIT_DONOR_TYPE]
+	       || e->changed[EDIT_SENSITIVITY];
+}
+
 static void open_edit(struct shown_edit *e, struct selection *a, const struct fields *answers,
 		      bool is_tray)
 {
@@ -61,8 +71,11 @@ static void open_edit(struct shown_edit *e, struct selection *a, const struct fi
 	*e = (struct shown_edit){ .edit.act = a, .is_tray = is_tray };
 	e->is_valid = keep_changed(answers, &e->answers, &e->refusal) == 0
 		      && edit_open(&e->edit, a, &e->answers, &e->refusal) == 0;
-	if (e->is_valid && edit_check(&e->edit, answers, &e->refusal) == 0)
+	if (e->is_valid && edit_check(&e->edit, answers, &e->refusal) == 0
+	    && (!may_have_effects(&e->edit) || edit_try(&e->edit, &e->refusal) == 0))
 		e->refusal.code = FAULT_NONE;
+	for (size_t i = 0; i < json_array_size(e->edit.effects); i++)
+		hash += effect_needs_consent(json_array_get(e->edit.effects, i));
 	for (enum edit_field field = 0; e->is_valid && field < EDIT_FIELDS; field++) {
 		e->changes += e->edit.changed[field] > 0;
 		hash = 31 * hash + hash_text(e->edit.wanted.of[field]);
@@ -87,9 +100,8 @@ static void write_types(struct visit *v, const char *present, const char *chosen
 	if (!*present)
 		html(v, "<option value=\"\">–</option>\n");
 	for (int type = 1; (word = word_of(&trac__device_type__descriptor, type, false)); type++) {
-		if (type != TRAC__DEVICE_TYPE__DEVICE_OTHER || !*present || !strcmp(present, word))
-			html(v, "<option value=\"%s\"%s>%s</option>\n", word,
-			     strcmp(word, chosen) ? "" : " selected", device_type_name(word));
+		html(v, "<option value=\"%s\"%s>%s</option>\n", word,
+		     strcmp(word, chosen) ? "" : " selected", device_type_name(word));
 	}
 }
 
@@ -108,6 +120,7 @@ void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, con
 static void write_field(struct visit *v, const struct shown_edit *e, enum edit_field field)
 {
 	static const char *const attributes[EDIT_FIELDS] = {
+		[EDIT_IMEI] = " inputmode=\"numeric\" data-scan",
 		[EDIT_SERIAL] = " spellcheck=\"false\" data-scan",
 		[EDIT_MEMORY] = " inputmode=\"decimal\"",
 		[EDIT_YEAR] = " inputmode=\"numeric\"",
@@ -175,7 +188,7 @@ static const char *value_text(const struct visit *v, enum edit_field field, cons
 {
 	struct buffer *text = text_new();
 	edit_write_value(field, value, v->page.french, text);
-	return ui_text(field == EDIT_SERIAL ? "<code>%s</code>" : "%s", foreign(text_end(text)));
+	return ui_text(field <= EDIT_SERIAL ? "<code>%s</code>" : "%s", foreign(text_end(text)));
 }
 
 static const char *change_name(const struct shown_edit *e, enum edit_field field)
@@ -203,12 +216,39 @@ static void write_change(struct visit *v, const struct shown_edit *e, enum edit_
 	     ui_badge(UI_PLAIN, "", change_name(e, field)));
 }
 
+void edit_write_effects(struct visit *v, const json_t *effects)
+{
+	struct buffer *lines = text_new();
+	unsigned count = 0;
+	for (size_t i = 0; i < json_array_size(effects); i++) {
+		const json_t *effect = json_array_get(effects, i);
+		if (!effect_needs_consent(effect)
+		    || (!json_object_get(effect, "document") && count++ >= EFFECTS_SHOWN))
+			continue;
+		struct buffer *text = text_new();
+		effect_write(effect, text);
+		write_format(lines, "<br>%s", foreign(text_end(text)));
+	}
+	if (count > EFFECTS_SHOWN) {
+		write_format(lines, "<br>");
+		write_format(lines, _("and %u more"), count - EFFECTS_SHOWN);
+	}
+	if (lines->used)
+		ui_note(v, UI_WARN, _("This correction would have these effects:"),
+			text_end(lines));
+}
+
 static void write_changes(struct visit *v, const struct shown_edit *e)
 {
 	for (enum edit_field field = 0; e->is_valid && field < EDIT_FIELDS; field++) {
 		if (e->edit.changed[field])
 			write_change(v, e, field);
 	}
+	if (!correction_needs_consent(e->edit.effects))
+		return;
+	html(v, "<li>");
+	edit_write_effects(v, e->edit.effects);
+	html(v, "</li>\n");
 }
 
 static const char *count_text(const struct shown_edit *e)
@@ -274,38 +314,35 @@ static void write_move(struct visit *v, const struct shown_edit *e)
 			html(v, "<small>%s</small>\n",
 			     _("The events of other workshops stay with the old number."));
 	}
-	write_box(v, EDIT_MAINBOARD, "yes", !e->is_preview && !edit_moves_events(&e->edit),
-		  _("The old number was right: the mainboard was replaced"));
+	if (e->edit.number == EDIT_SERIAL)
+		write_box(v, EDIT_MAINBOARD, "yes",
+			  !e->is_preview && fields_value(&e->answers, EDIT_MAINBOARD),
+			  _("The old number was right: the mainboard was replaced"));
 	html(v, "</div>\n");
 	ui_card_end(v);
 }
 
 static bool has_notes(const struct shown_edit *e)
 {
-	return e->is_valid && e->edit.changed[EDIT_SERIAL]
-	       && (e->edit.joins || edit_replaces_serial(&e->edit)
-		   || edit_outdates_certificate(&e->edit));
+	return e->is_valid && (e->edit.joins || edit_replaces_number(&e->edit));
 }
 
 static void write_notes(struct visit *v, const struct shown_edit *e)
 {
 	if (!has_notes(e))
 		return;
-	if (edit_outdates_certificate(&e->edit))
-		ui_note(v, UI_WARN, _("A signed certificate has the old number."),
-			_("Create a new one for the donor afterwards."));
 	if (e->edit.joins) {
 		ui_card_begin(v, _("Another device has this number"), "");
 		html(v, "<ul class=\"rows\">\n");
 		write_twin(v, e->edit.act->device);
 		write_twin(v, e->edit.other.device);
 		html(v, "</ul>\n");
-		write_box(v, ANSWER_CONFIRMED, e->edit.wanted.of[EDIT_SERIAL],
+		write_box(v, ANSWER_CONFIRMED, edit_new_number(&e->edit),
 			  !e->is_preview && !e->refusal.code,
 			  _("Both are the same device: merge their histories"));
 		ui_card_end(v);
 	}
-	if (edit_replaces_serial(&e->edit))
+	if (edit_replaces_number(&e->edit))
 		write_move(v, e);
 }
 
@@ -323,9 +360,12 @@ static const char *sentence_of(const struct shown_edit *e)
 	if (changed[EDIT_DUE])
 		write_format(text, "%s", _(", with the new end of the same loan"));
 	write_format(text, ". %s", _("The old values stay in the history."));
-	if (edit_moves_events(&e->edit))
+	const struct move m = edit_move(&e->edit, e->edit.act->device);
+	if (edit_moves_events(&e->edit) && !move_count(&m).left)
 		write_format(text, " %s",
 			     _("The old number is free again. Replace any label that shows it."));
+	else if (edit_moves_events(&e->edit))
+		write_format(text, " %s", _("Some events stay with the old number."));
 	else if (changed[EDIT_SERIAL])
 		write_format(text, " %s", _("The label and the old number still find the device."));
 	return text_end(text);
@@ -385,6 +425,8 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 		      ui_text("<small>%s</small>", _("What you change turns blue")));
 	html(v, "<div class=\"stack\">\n");
 	write_field(v, e, EDIT_SERIAL);
+	if (s->known.is_phone)
+		write_field(v, e, EDIT_IMEI);
 	write_description(v, e);
 	write_terms(v, e);
 	html(v, "</div>\n");
@@ -482,6 +524,22 @@ int edit_answer_preview(struct visit *v, struct selection *a, const struct field
 	}
 	close_edit(&e);
 	return has_failed ? -1 : 0;
+}
+
+const char *edit_number_after(const struct selection *a, const struct action_request *said)
+{
+	char name[FIELD_NAME_SIZE];
+	for (enum edit_field field = 0; said->action->id == ACTION_EDITED && field <= EDIT_SERIAL;
+	     field++) {
+		snprintf(name, sizeof name, FORMER "%s", edit_name(field));
+		const char *former = fields_value(said->answers, name);
+		const char *value = fields_value(said->answers, edit_name(field));
+		if (value && value[strspn(value, " ")] && !(former && !strcmp(former, value))
+		    && (field == EDIT_IMEI || !a->device->known.is_phone || !former
+			|| !strcmp(former, a->device->query)))
+			return value;
+	}
+	return a->device->typed;
 }
 
 int edit_submit(struct visit *v, struct selection *a, const struct action_request *said,

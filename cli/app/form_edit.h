@@ -16,6 +16,10 @@ int edit_answer_preview(struct visit *v, struct selection *a, const struct field
  * if the form will show why they are refused. */
 int edit_submit(struct visit *v, struct selection *a, const struct action_request *said,
 		struct fault *f);
+/* Returns the number under which the first device is found after any recorded action. */
+const char *edit_number_after(const struct selection *a, const struct action_request *said);
+/* Writes a warning with the effects that the user must see in advance, if there are any. */
+void edit_write_effects(struct visit *v, const json_t *effects);
 
 /* Writes the options of a list of words. It has an empty one only if `present` is empty. */
 void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, const char *present,

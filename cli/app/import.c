@@ -758,6 +758,9 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		  "%s rows were skipped, because their events were recorded earlier and then "
 		  "undone",
 		  undone), "again", _("Record them after all"));
+	show_left(v, t, number_in(j, "undone"),
+		  _("events skipped because they were undone: %s"), "again",
+		  _("Record them after all"));
 	import_total(v, number_in(j, "maybe_names"),
 		     _("%s of the inventory numbers may contain people's names, so they are "
 		       "hidden: other members of the network see codes instead"));

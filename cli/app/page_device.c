@@ -255,6 +255,22 @@ void device_write(struct visit *v, struct selection *a, const struct action *k,
 	device_page_close(&p);
 }
 
+/* A wrong maker makes two devices of one, and neither has a page of its own. */
+static void write_makers(struct visit *v, const struct lives *all)
+{
+	char value[TEXT_MAX + 1], maker[TEXT_MAX + 1];
+	ident_query(v->rest, value);
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		const struct ident *serial = life_serial(l, value, NULL);
+		if (!serial || !*serial->scope || life_imei(l) || !life_arrival(l, v->web->member))
+			continue;
+		model_name(serial->scope, NULL, maker);
+		html(v, "<p>%s</p>\n",
+		     ui_link("", "", ui_text("?act=edited&amp;maker=%s", coded(serial->scope)),
+			     ui_text(_("Edit the device that was received as %s…"), foreign(maker))));
+	}
+}
+
 /* Several devices, a part in one of them, an event: as trac show says it. */
 static int show_other(struct visit *v, struct selection *a, struct fault *f)
 {
@@ -274,6 +290,7 @@ static int show_other(struct visit *v, struct selection *a, struct fault *f)
 		else
 			brief_print(&b);
 		answer_end(&lines);
+		write_makers(v, &k.view.lives);
 		if (*visit_arg(v, "proofs"))
 			write_proofs(v, &k.view);
 		else if (k.view.count)

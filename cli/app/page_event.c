@@ -1,19 +1,24 @@
 /* The form that corrects the fields of one event. */
 #include <ctype.h>
+#include <inttypes.h>
 #include <string.h>
 
 #include "cli/app/form.h"
 #include "cli/app/form_edit.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/web/ui.h"
+#include "proto/base/hashtable.h"
 #include "proto/event/value.h"
 
 /* The prefix of the hidden field that has the value with which an answer was shown. */
 #define FORMER "former."
+/* The hidden field that identifies the changes whose effects the user has seen. */
+#define SHOWN "shown"
 
 struct event_form {
 	struct fields present, changes;
 	struct correction_result event;
+	json_t *effects;  /* those that the user has yet to accept, or NULL */
 	unsigned written; /* the number of fields on the page */
 };
 
@@ -36,6 +41,15 @@ static int read_changes(const struct visit *v, struct fields *changes, struct fa
 			fields_drop_at(changes, i);
 	}
 	return rc;
+}
+
+static const char *digest(const struct fields *changes)
+{
+	uint64_t hash = 0;
+	for (unsigned i = 0; i < changes->count; i++)
+		hash = 31 * hash
+		       + (hash_text(changes->at[i].name) ^ hash_text(changes->at[i].value));
+	return ui_text("%" PRIx64, hash);
 }
 
 static void write_choice(struct visit *v, const ProtobufCFieldDescriptor *field,
@@ -113,10 +127,13 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 {
 	frame_begin(v, _("Correct an event"));
 	ui_head(v, _("Correct an event"), foreign(e->event.subject), "");
+	edit_write_effects(v, e->effects);
 	if (refusal)
 		ui_note(v, UI_WARN, "", foreign(visit_fault(v, refusal)));
 	form_about(v, "/event", " class=\"card\"", "entry", e->event.current);
 	form_hidden(v, "device", visit_arg(v, "device"));
+	if (e->effects)
+		form_hidden(v, SHOWN, digest(&e->changes));
 	html(v, "<div class=\"stack\">\n");
 	write_field(v, e, "date", field_label("date", v->page.french), NULL);
 	write_message(v, e, kind_body_type(kind_by_name(fields_value(&e->present, "kind"))), NULL);
@@ -127,6 +144,24 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 	ui_record_end(v);
 	html(v, "</form>\n");
 	frame_end(v);
+}
+
+/* Returns 1 and records nothing if the user has not seen the effects yet. */
+static int submit(const struct visit *v, struct event_form *e, struct correction_request q,
+		  struct fault *f)
+{
+	q.is_dry_run = strcmp(visit_arg(v, SHOWN), digest(&e->changes)) != 0;
+	int rc = correction_edit(&q, &e->event, f);
+	if (rc == 0 && q.is_dry_run && correction_needs_consent(e->event.effects)) {
+		e->effects = json_incref(e->event.effects);
+		rc = 1;
+	} else if (rc == 0 && q.is_dry_run) {
+		q.is_dry_run = false;
+		correction_clear(&e->event);
+		rc = correction_edit(&q, &e->event, f);
+	}
+	correction_clear(&e->event);
+	return rc;
 }
 
 static int show(struct visit *v, struct event_form *e, struct fault *f)
@@ -144,13 +179,12 @@ static int show(struct visit *v, struct event_form *e, struct fault *f)
 	if (v->is_post) {
 		if (read_changes(v, &e->changes, f) < 0)
 			return -1;
-		if (correction_edit(&q, &e->event, &refusal) == 0)
+		if (submit(v, e, q, &refusal) == 0)
 			return visit_go(v, "%s", back);
-		correction_clear(&e->event);
 	}
 	if (correction_read_event(&q, &e->event, &e->present, f) < 0)
 		return -1;
-	write_page(v, e, back, v->is_post ? &refusal : NULL);
+	write_page(v, e, back, v->is_post && !e->effects ? &refusal : NULL);
 	return 0;
 }
 
@@ -159,6 +193,7 @@ int event_edit_show(struct visit *v, struct fault *f)
 	struct event_form e = { 0 };
 	const int rc = show(v, &e, f);
 	correction_clear(&e.event);
+	json_decref(e.effects);
 	fields_clear(&e.present);
 	fields_clear(&e.changes);
 	return rc;

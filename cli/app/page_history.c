@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/app/device_page.h"
+#include "cli/app/form_edit.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/output/clock.h"
@@ -249,6 +250,7 @@ struct dependents {
 	struct visit *visit;
 	unsigned count;
 	struct buffer rows;
+	json_t *documents; /* the effects on certificates and receipts */
 };
 
 static void add_dependent(void *ctx, const struct view *view, const char *device,
@@ -293,19 +295,23 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 		     d->count);
 	frame_begin(v, _("Undo this action?"));
 	write_subject(v, what);
-	ui_note(v, UI_WARN, text_end(lead),
-		_("Nothing is undone yet. If you undo this action, the records made after it stay "
-		  "valid. If those records are wrong too, undo them first."));
+	edit_write_effects(v, d->documents);
+	if (d->count)
+		ui_note(v, UI_WARN, text_end(lead),
+			_("Nothing is undone yet. If you undo this action, the records made after it stay "
+			  "valid. If those records are wrong too, undo them first."));
 	form_about(v, "/undo", " class=\"card\"", "act", what);
 	form_hidden(v, "back", back);
 	form_hidden(v, "sure", "1");
-	html(v, "<h2>%s</h2>\n<ul class=\"rows\">\n%s", _("Recorded since"), text_end(&d->rows));
+	if (d->count)
+		html(v, "<h2>%s</h2>\n<ul class=\"rows\">\n%s", _("Recorded since"),
+		     text_end(&d->rows));
 	if (d->count > LATER_SHOWN) {
 		html(v, "<li><p>");
 		html(v, _("and %u more"), d->count - LATER_SHOWN);
 		html(v, "</p></li>\n");
 	}
-	html(v, "</ul>\n");
+	html(v, "%s", d->count ? "</ul>\n" : "");
 	ui_record_begin(v, _("The action will be marked as undone. You can restore it from the "
 			     "History page."));
 	html(v, "%s<button>%s</button>",
@@ -313,6 +319,19 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 	ui_record_end(v);
 	html(v, "</form>\n");
 	frame_end(v);
+}
+
+static int find_dependents(const char *home, const char *what, struct dependents *d,
+			   struct fault *f)
+{
+	if (activity_each_later(home, what, add_dependent, d, f) < 0
+	    || correction_withdraw(home, "", what, true, d->documents, f) < 0)
+		return -1;
+	for (size_t i = json_array_size(d->documents); i-- > 0;) {
+		if (!json_object_get(json_array_get(d->documents, i), "document"))
+			json_array_remove(d->documents, i);
+	}
+	return 0;
 }
 
 int history_undo(struct visit *v, struct fault *f)
@@ -328,12 +347,15 @@ int history_undo(struct visit *v, struct fault *f)
 	if (!*visit_arg(v, "act") && activity_find_import(home, what, import))
 		what = import;
 	buffer_init(&d.rows, WEB_PAGE_MAX);
-	int rc = *visit_arg(v, "sure") ? 0 : activity_each_later(home, what, add_dependent, &d, f);
-	if (rc == 0 && d.count)
+	d.documents = json_array();
+	int rc = *visit_arg(v, "sure") ? 0 : find_dependents(home, what, &d, f);
+	if (rc == 0 && (d.count || json_array_size(d.documents)))
 		ask_undo(v, what, back, &d);
 	else if (rc == 0)
-		rc = correction_withdraw(home, visit_who(v), what, f) < 0 ? -1
-									  : visit_go(v, "%s", back);
+		rc = correction_withdraw(home, visit_who(v), what, false, d.documents, f) < 0
+			     ? -1
+			     : visit_go(v, "%s", back);
 	buffer_clear(&d.rows);
+	json_decref(d.documents);
 	return rc;
 }

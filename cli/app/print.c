@@ -11,7 +11,6 @@
 #include "cli/web/ui.h"
 #include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/labels/labels.h"
-#include "store/private/certificates.h"
 
 #define PDF "application/pdf"
 
@@ -309,23 +308,9 @@ static void ask_delivery(struct visit *v)
 
 /* --- the certificate of a donor --- */
 
-/* For the page of the donor. The certificate is valid even if this fails. */
-static void note_certificate(const struct visit *v, const char *donor, const json_t *j)
-{
-	const struct certificate_row row = { (unsigned)number_in(j, "year"),
-					     (unsigned)number_in(j, "devices"), clock_now_ms() };
-	struct fault ignored;
-	struct private_db *db = private_open(v->web->c->home, PRIVATE_WRITE, &ignored);
-	if (db)
-		certificates_put(db, donor, &row, &ignored);
-	private_close(db);
-}
-
 static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 {
 	const size_t others = json_array_size(json_object_get(j, "other_serial"));
-	if (*t->about)
-		note_certificate(v, t->about, j);
 	result_begin(v, number_in(j, "devices"), _("devices"));
 	html(v, "<p>");
 	html(v, _("%u of these devices had their data erased"), (unsigned)number_in(j, "erased"));
@@ -404,14 +389,8 @@ static int make_proof(struct visit *v, struct fault *f)
 		folder_remove(folder);
 		return -1;
 	}
-	if (task_start_work(v, N_("Donor's certificate"), write_proof, &r, folder, "",
-			    show_proof, f) < 0)
-		return -1;
-	struct donor d;
-	if (!*visit_arg(v, "lot") && !*visit_arg(v, "receipt")
-	    && donor_find(v->web->c->home, visit_arg(v, "donor"), &d, &(struct fault){ 0 }) == 0)
-		task_set_about(v->web, d.number);
-	return 0;
+	return task_start_work(v, N_("Donor's certificate"), write_proof, &r, folder, "",
+			       show_proof, f);
 }
 
 static void ask_proof(struct visit *v)

@@ -58,7 +58,7 @@ static const struct option_row option[] = {
 	{ "again", 0, NULL, false,
 	  N_("repeat an earlier import. With a list of devices, this option records a new arrival "
 	     "for each device that was already received on another date. It also restores the rows "
-	     "that you undid. With no file, the option rereads the stored reports, and adds any "
+	     "and reports that you undid. With no file, the option rereads the stored reports, and adds any "
 	     "disks and failed wipes that were missed") },
 	{ "no-names", 0, NULL, false,
 	  N_("declare that the inventory numbers (such as LABEGE-1) contain no person's name. "
@@ -109,7 +109,7 @@ const struct verb verb_import = {
 		"  trac import --donor 21310395500018 donation.xlsx"),
 	.json = "{\"files\": [{\"file\", \"sha256\", \"format\", \"state\", \"recorded\": N, "
 		"\"known\": N,\n  \"why\"}], \"recorded\": N, \"known_before\": N, \"waiting\": N, "
-		"\"passed_over\": N,\n \"taken_up\": N, \"kept_pdf\": [sha256],\n"
+		"\"passed_over\": N,\n \"taken_up\": N, \"undone\": N, \"kept_pdf\": [sha256],\n"
 		" \"entries\": [{\"first\": EVENT, \"count\": N}],\n"
 		" \"files_before\": N, \"before\": [{\"device\", \"time\"}] of them,\n"
 		" \"not_wiped\": [{\"device\", \"disk\", \"model\", \"failed\": bool, \"why\"}],\n"

@@ -264,7 +264,7 @@ static struct action_context act_by_terminal(const struct context *c,
 					     char member[MEMBER_NAME_MAX + 1])
 {
 	home_member(c->home, member);
-	return (struct action_context){ c->home, member, c->french, "device" };
+	return (struct action_context){ c->home, member, c->french, .thing = "device" };
 }
 
 static int run_close(struct context *c, const struct arguments *a, struct fault *f)

@@ -6,10 +6,11 @@
 #include "cli/core/activity/activity.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
-#include "cli/core/typed_event/typed_event.h"
 #include "cli/core/wording/sentences.h"
+#include "cli/record/typed_event.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
@@ -32,7 +33,7 @@ static void command_begin(struct command *k, struct context *c, const struct arg
 	*k = (struct command){ .c = c };
 	home_member(c->home, k->member);
 	k->request = (struct correction_request){
-		.by = { c->home, k->member, c->french, "" },
+		.by = { c->home, k->member, c->french, .thing = "" },
 		.worker = "",
 		.target = a->count ? a->operand[0] : NULL,
 		.changes = &k->changes,
@@ -56,15 +57,41 @@ static const char *text_at(json_t *list, size_t i, const char *key)
 	return text ? text : "";
 }
 
+/* A list is cut after LINES_MAX effects, but never hides a document. */
+static void print_list(const struct command *k, bool is_preview)
+{
+	struct buffer text = { .max = BRIEF_TEXT_MAX };
+	unsigned count = 0;
+	for (size_t i = 0; i < json_array_size(k->result.effects); i++) {
+		const json_t *effect = json_array_get(k->result.effects, i);
+		if ((is_preview && !effect_needs_consent(effect))
+		    || (!json_object_get(effect, "document") && count++ >= LINES_MAX))
+			continue;
+		buffer_reset(&text);
+		effect_write(effect, &text);
+		wrap_format(k->c->out, "%s%s\n", is_preview ? "  " : "", text_end(&text));
+	}
+	if (count > LINES_MAX)
+		fprintf(k->c->out, "%s\n",
+			is_preview
+				? "  ..."
+				: _("Other devices have changed too: see trac stock and trac alarms."));
+	buffer_clear(&text);
+}
+
+/* Prints the effects of a dry run that the user must see in advance. */
+static void print_preview(const struct command *k)
+{
+	if (!correction_needs_consent(k->result.effects))
+		return;
+	fprintf(k->c->out, "%s\n", _("This correction would have these effects:"));
+	print_list(k, true);
+}
+
 static void print_effects(const struct command *k)
 {
-	json_t *effects = k->result.effects, *warnings = k->result.warnings;
-	for (size_t i = 0; i < json_array_size(effects) && i < LINES_MAX; i++)
-		wrap_format(k->c->out, "%s%s%s\n", safe(text_at(effects, i, "device")), _(": "),
-			    _(text_at(effects, i, "detail")));
-	if (json_array_size(effects) > LINES_MAX)
-		fprintf(k->c->out, "%s\n",
-			_("Other devices have changed too: see trac stock and trac alarms."));
+	json_t *warnings = k->result.warnings;
+	print_list(k, false);
 	for (size_t i = 0; i < json_array_size(warnings); i++)
 		wrap_format(k->c->err, _("warning: %s: %s\n"), safe(text_at(warnings, i, "device")),
 			    _(text_at(warnings, i, "detail")));
@@ -95,6 +122,30 @@ static void print_later(void *command, const struct view *v, const char *device,
 	buffer_clear(&text);
 }
 
+static void print_origin(const struct command *k)
+{
+	const struct correction_result *r = &k->result;
+	const int zone = clock_zone(r->recorded_ms);
+	char when[TIME_TEXT];
+	if (!r->recorded_ms)
+		return;
+	(r->has_only_day ? date_text : time_text)(r->recorded_ms, zone, k->c->french, when);
+	if (*r->worker)
+		wrap_format(k->c->out, _("Recorded on %s by %s.\n"), when, safe(r->worker));
+	else
+		wrap_format(k->c->out, _("Recorded on %s by a command or a program.\n"), when);
+}
+
+static int confirm_undo(struct command *k, struct fault *f)
+{
+	struct correction_request dry = k->request;
+	dry.is_dry_run = true;
+	if (correction_undo(&dry, &k->result, f) < 0)
+		return -1;
+	print_preview(k);
+	return person_confirm(k->c->out, _("Undo this action? yes or no: "), f);
+}
+
 static int undo(struct command *k, struct fault *f)
 {
 	const struct context *c = k->c;
@@ -111,10 +162,12 @@ static int undo(struct command *k, struct fault *f)
 		return rc == 0 && c->json ? json_print(c->out, correction_json(r), f) : rc;
 	}
 	wrap_format(c->out, "%s\n", r->subject);
+	if (can_ask)
+		print_origin(k);
 	if (activity_each_later(c->home, r->action, print_later, k, f) < 0)
 		return -1;
-	if (can_ask && (!k->request.target || k->later)
-	    && person_confirm(c->out, _("Undo this action? yes or no: "), f) < 0)
+	if (can_ask && (!k->request.target || k->later || person_typed_command(c->out))
+	    && confirm_undo(k, f) < 0)
 		return -1;
 	if (correction_undo(&k->request, r, f) < 0)
 		return -1;
@@ -135,9 +188,9 @@ const struct verb verb_undo = {
 	.operands = "[DEVICE | REFERENCE]",
 	.summary = N_("undo an action that was recorded by mistake"),
 	.manual = N_(
-		"Without an argument, shows the last action of this workshop, and asks whether to\n"
-		"undo it. With a DEVICE, undoes the last action on that device. A REFERENCE names\n"
-		"one event (lac/12), a range (lac/12-40), or the id that you gave the event.\n"
+		"Undoes the last action or command of this workshop, or the last one on a DEVICE.\n"
+		"A REFERENCE names one event (lac/12), a range (lac/12-40), or the id that you gave\n"
+		"the event. At a terminal, it first says who recorded that and when, and asks.\n"
 		"The events stay in the log, but no longer count. An undo can itself be undone.\n\n"
 		"Example:\n"
 		"  trac undo 5CD1234XYZ"),
@@ -164,7 +217,7 @@ static int read_changes(struct command *k, char *const *word, int count, struct 
 	return 0;
 }
 
-static void print_edit(const struct command *k)
+static void print_changes(const struct command *k)
 {
 	json_t *changes = k->result.changes;
 	wrap_format(k->c->out, "%s\n", k->result.subject);
@@ -173,19 +226,44 @@ static void print_edit(const struct command *k)
 		wrap_format(k->c->out, "  %s%s%s -> %s\n", text_at(changes, i, "label"), _(": "),
 			    *from ? safe(from) : "-", *to ? safe(to) : "-");
 	}
-	if (k->result.recorded)
-		print_effects(k);
-	else
+}
+
+static void print_outcome(const struct command *k)
+{
+	print_effects(k);
+	if (!k->result.recorded)
 		fprintf(k->c->out, "%s\n",
-			json_array_size(changes)
+			json_array_size(k->result.changes)
 				? _("Nothing was recorded in this dry run.")
 				: _("Nothing was recorded, because no value differs."));
+}
+
+/* Returns 1 if the user was shown the changes and has accepted their effects, 0 if they need no
+ * question, or -1. */
+static int confirm_edit(struct command *k, struct fault *f)
+{
+	struct correction_request dry = k->request;
+	const struct context *c = k->c;
+	if (dry.is_dry_run || c->json || c->quiet || !person_typed_command(c->out))
+		return 0;
+	dry.is_dry_run = true;
+	correction_clear(&k->result);
+	int rc = correction_edit(&dry, &k->result, f);
+	if (rc == 0 && correction_needs_consent(k->result.effects)) {
+		print_changes(k);
+		print_preview(k);
+		rc = person_confirm(c->out, _("Record the correction? yes or no: "), f) < 0 ? -1
+											    : 1;
+	}
+	return rc;
 }
 
 /* `more` has further members for the JSON, or is NULL. It is freed. */
 static int edit(struct command *k, json_t *more, struct fault *f)
 {
-	int rc = correction_edit(&k->request, &k->result, f);
+	const int is_confirmed = confirm_edit(k, f);
+	correction_clear(&k->result);
+	int rc = is_confirmed < 0 ? -1 : correction_edit(&k->request, &k->result, f);
 	if (rc == 0 && k->c->json) {
 		json_t *document = correction_json(&k->result);
 		json_object_update(document, more);
@@ -194,7 +272,9 @@ static int edit(struct command *k, json_t *more, struct fault *f)
 					    json_integer(json_array_size(k->result.changes) > 0));
 		rc = json_print(k->c->out, document, f);
 	} else if (rc == 0 && !k->c->quiet) {
-		print_edit(k);
+		if (!is_confirmed)
+			print_changes(k);
+		print_outcome(k);
 	}
 	json_decref(more);
 	return rc;
@@ -220,12 +300,13 @@ const struct verb verb_edit = {
 	.operands = "DEVICE|REFERENCE FIELD=VALUE...",
 	.summary = N_("correct a device, or a field of one event"),
 	.manual = N_(
-		"The fields of a DEVICE are serial, maker, model, device_type, cpu, memory, year,\n"
+		"The fields of a DEVICE are serial, imei, maker, model, device_type, cpu, memory, year,\n"
 		"donor, donor_type, lot, sensitivity, agreement, due, and those of its last hand-over.\n"
-		"A new serial number takes the events with it, and frees the old number. If the old\n"
+		"A new number takes the events with it, except those of lists and tools. If the old\n"
 		"one was right until the mainboard was replaced, add mainboard=yes.\n\n"
 		"A REFERENCE, which trac show --detail prints, names one event. Its fields are those\n"
-		"of trac record, and an empty value removes one. The old values stay in the log.\n\n"
+		"of trac record, and an empty value removes one. A serial number moves the event to\n"
+		"that device. The old values stay in the log.\n\n"
 		"Examples:\n"
 		"  trac edit 5CD1234XYZ maker=Dell\n"
 		"  trac edit lac/12 price=80"),

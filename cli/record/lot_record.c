@@ -307,7 +307,7 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 /* Reads the fields, and refuses what was typed twice: of one device, no field says so. */
 static int read_typed(struct lot_job *j, struct fault *f)
 {
-	const struct action_context by = { j->c->home, j->batch.member, j->c->french, "" };
+	const struct action_context by = { j->c->home, j->batch.member, j->c->french, .thing = "" };
 	if (typed_event_read(&j->typed, &by, j->kind, j->a->operand, j->a->count, f) < 0
 	    || fields_check_typed(&j->typed.event, NULL, f) < 0)
 		return -1;
@@ -386,6 +386,7 @@ int lot_record(struct context *c, const char *kind, const struct arguments *a, s
 	free(j->why);
 	typed_event_clear(&j->typed);
 	query_clear(&j->query);
+	activity_add_command(&j->batch, "trac record --lot");
 	batch_close(&j->batch);
 	free(j);
 	return rc;

@@ -136,7 +136,8 @@ static int record_words(struct command *r, const char *kind, const struct argume
 {
 	struct context *c = r->c;
 	struct client *client = &r->recording.batch.client;
-	const struct action_context by = { c->home, r->recording.batch.member, c->french, "" };
+	const struct action_context by = { c->home, r->recording.batch.member, c->french,
+					   .thing = "" };
 	struct typed_event t;
 	int rc = typed_event_read(&t, &by, kind, a->operand, a->count, f);
 	if (rc == 0)
@@ -388,6 +389,7 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 			rc = stream ? record_stream(r, STDIN_FILENO, f)
 				    : record_words(r, kind, &a, f);
 		rc = finish(r, stream, rc, f);
+		activity_add_command(&r->recording.batch, "trac record");
 		recording_close(&r->recording);
 	}
 	free(r);

@@ -2,7 +2,7 @@
 #ifndef TRAC_RECORD_RECORD_ASK_H
 #define TRAC_RECORD_RECORD_ASK_H
 
-#include "cli/core/typed_event/typed_event.h"
+#include "cli/record/typed_event.h"
 #include "cli/terminal/verb.h"
 
 /* Adds the answers to t->event. t->form must be open, and is cleared. FAULT_USAGE: the user has

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/core/typed_event/typed_event.h"
+#include "cli/record/typed_event.h"
 
 static void offer_kinds(const struct completion *request)
 {

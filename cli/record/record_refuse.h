@@ -2,7 +2,7 @@
 #ifndef TRAC_RECORD_RECORD_REFUSE_H
 #define TRAC_RECORD_RECORD_REFUSE_H
 
-#include "cli/core/typed_event/typed_event.h"
+#include "cli/record/typed_event.h"
 #include "cli/terminal/verb.h"
 
 /* Sets the fault, and c->details to a line for each problem and a corrected command. `a` holds the

@@ -21,6 +21,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
@@ -940,7 +941,7 @@ static unsigned author_columns(const struct brief *b, const struct life_line *li
 	return (unsigned)(widest < most ? widest : most);
 }
 
-void brief_events(const struct brief *b, const struct life_line *line, unsigned count)
+static void print_rows(const struct brief *b, const struct life_line *line, unsigned count)
 {
 	const unsigned columns = author_columns(b, line, count);
 	while (count > 0) {
@@ -953,4 +954,57 @@ void brief_events(const struct brief *b, const struct life_line *line, unsigned 
 			  columns, text_end(&text));
 		buffer_clear(&text);
 	}
+}
+
+static bool is_correction(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_CORRECTED || event_is_edit(e);
+}
+
+/* The events of one edit or undo have ids that begin with the same time. Copies are no such. */
+static unsigned count_corrections(const struct life_line *line, unsigned count)
+{
+	unsigned found = 0;
+	for (unsigned i = 0; i < count; i++) {
+		const Trac__Event *e = line[i].input->event;
+		bool is_new = is_correction(e) && e->id.len == EVENT_ID_SIZE
+			      && !(event_is_edit(e) && event_id_is_of_copy(e->id.data));
+		for (unsigned k = 0; is_new && k < i; k++) {
+			const Trac__Event *other = line[k].input->event;
+			is_new = !is_correction(other) || other->id.len != EVENT_ID_SIZE
+				 || memcmp(other->id.data, e->id.data, COPY_ID_HEAD) != 0;
+		}
+		found += is_new;
+	}
+	return found;
+}
+
+/* A correction without effect stays visible, and so does the event that the user has named. */
+static bool is_listed(const struct view *v, const struct life_line *line)
+{
+	char reference[REFERENCE_MAX];
+	if (view_is_of_event(v)
+	    && !strcmp(bundle_reference(view_entry(v, line), reference), v->bundle.message->query))
+		return true;
+	return is_correction(line->input->event)
+		       ? line->notes & NOTE_OUT_OF_ORDER && !event_is_edit(line->input->event)
+		       : !(line->notes & NOTE_CORRECTED);
+}
+
+void brief_events(const struct brief *b, const struct life_line *line, unsigned count)
+{
+	struct life_line *listed = calloc(count + 1, sizeof *listed);
+	unsigned n = 0;
+	for (unsigned i = 0; listed && i < count; i++) {
+		if (is_listed(b->view, &line[i]))
+			listed[n++] = line[i];
+	}
+	print_rows(b, listed ? listed : line, listed ? n : count);
+	const unsigned corrections = listed && n < count ? count_corrections(line, count) : 0;
+	if (corrections)
+		say(b, INK_PLAIN,
+		    dngettext("trac", "%u correction was made: trac show --detail lists it.",
+			      "%u corrections were made: trac show --detail lists them.", corrections),
+		    corrections);
+	free(listed);
 }

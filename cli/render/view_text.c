@@ -116,6 +116,39 @@ struct own_people {
 	struct people book;
 };
 
+/* Appends the reference of the author's event with that id. Returns false if the view lacks it. */
+static bool write_cited(const struct view *v, const char *author, const ProtobufCBinaryData *id,
+			const char *label, struct buffer *out)
+{
+	char reference[REFERENCE_MAX];
+	for (const struct life_input *at = v->input; at < v->input + v->count; at++) {
+		if (id->len && at->event->id.len == id->len && !strcmp(at->author, author)
+		    && !memcmp(at->event->id.data, id->data, id->len)) {
+			write_format(out, ", %s%s%s", label, _(": "),
+				     member_reference(at->author, at->epoch, at->index, reference));
+			return true;
+		}
+	}
+	return false;
+}
+
+/* People know events by their references, so these replace the ids wherever possible. */
+static void write_correction(const struct view *v, const struct life_input *at, bool french,
+			     struct buffer *out)
+{
+	Trac__Event event = *at->event;
+	Trac__Corrected body = *event.corrected;
+	struct buffer cited = { .max = BRIEF_TEXT_MAX };
+	event.corrected = &body;
+	body.has_target &= !write_cited(v, at->author, &body.target, field_label("target", french),
+					&cited);
+	body.has_replacement &= !write_cited(v, at->author, &body.replacement,
+					     field_label("replacement", french), &cited);
+	body_words(&event, french, out);
+	write_format(out, "%s", text_end(&cited));
+	buffer_clear(&cited);
+}
+
 static void print_event(const struct view *v, const struct life_line *line, struct own_people *own,
 			bool french, FILE *out)
 {
@@ -134,7 +167,10 @@ static void print_event(const struct view *v, const struct life_line *line, stru
 	wrap_print(out, text_end(&text), 0, 4);
 	buffer_reset(&text);
 	buffer_init(&said, BRIEF_TEXT_MAX);
-	body_words(e, french, &said);
+	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
+		write_correction(v, line->input, french, &said);
+	else
+		body_words(e, french, &said);
 	if (e->lot)
 		write_format(&said, ", %s%s%s", field_label("lot", french), _(": "), safe(e->lot));
 	if (e->agreement)

@@ -221,13 +221,21 @@ static void take_back(struct scan *b)
 {
 	const struct talk_done *wrong = b->talk.wrong;
 	struct fault f;
-	const int count = correction_withdraw(b->c->home, "", wrong->what, &f);
-	if (count < 0) {
+	json_t *effects = json_array();
+	const int count = correction_withdraw(b->c->home, "", wrong->what, false, effects, &f);
+	if (count < 0)
 		form_append_fault(&f, &b->out);
-		return;
+	else
+		write_format(&b->out, "%s %s\n", _("Undone:"), wrong->text);
+	for (size_t i = 0; i < json_array_size(effects); i++) {
+		if (!json_object_get(json_array_get(effects, i), "document"))
+			continue;
+		effect_write(json_array_get(effects, i), &b->out);
+		write_format(&b->out, "\n");
 	}
-	write_format(&b->out, "%s %s\n", _("Undone:"), wrong->text);
-	say_recorded(b, (unsigned)count);
+	json_decref(effects);
+	if (count >= 0)
+		say_recorded(b, (unsigned)count);
 }
 
 /* --- recording --- */
@@ -323,7 +331,7 @@ static void ask_about_first(struct scan *b)
 /* Begins it with what happened, which nobody has said yet. */
 static void open_all(struct scan *b)
 {
-	const struct action_context by = { b->c->home, b->batch.member, b->c->french, "" };
+	const struct action_context by = { b->c->home, b->batch.member, b->c->french, .thing = "" };
 	char *list[LOOKUP_LIST_MAX];
 	struct fault f;
 	unsigned count = 0;

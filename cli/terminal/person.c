@@ -8,6 +8,11 @@
 #include "cli/core/output/lang.h"
 #include "proto/event/value.h"
 
+bool person_typed_command(const FILE *out)
+{
+	return person_is_there(out) && getpgrp() == getpid();
+}
+
 bool person_is_there(const FILE *out)
 {
 	return isatty(STDIN_FILENO) && isatty(fileno((FILE *)out));

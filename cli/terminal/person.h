@@ -8,9 +8,11 @@
 #include "cli/core/output/observer.h"
 #include "proto/base/fault.h"
 
-
 /* Whether a person is at both ends, who can be asked. */
 bool person_is_there(const FILE *out);
+/* Returns true if that person has also typed this command. A script at a terminal has the same
+ * streams, but only an interactive shell gives each command a process group of its own. */
+bool person_typed_command(const FILE *out);
 /* Reads a line without the blanks around it. Fails with a fault at the end of the input. */
 int person_answer(char out[ANSWER_MAX], struct fault *f);
 /* Asks whether to do what may not be undone, again until the answer is a yes or a no as events take

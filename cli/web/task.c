@@ -282,14 +282,6 @@ int task_start_work(struct visit *v, const char *title, task_work *work, void *a
 	return visit_go(v, "/task/%u", t->id);
 }
 
-void task_set_about(struct web *w, const char *text)
-{
-	for (unsigned i = 0; i < TASKS_MAX; i++) {
-		if (w->task[i] && w->task[i]->id == w->tasks)
-			snprintf(w->task[i]->about, sizeof w->task[i]->about, "%s", text);
-	}
-}
-
 /* --- its page --- */
 
 const struct task *task_find(const struct web *w, const char *id)

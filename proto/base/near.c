@@ -1,6 +1,7 @@
 /* The Damerau-Levenshtein distance between two words, computed row by row. */
 #include "proto/base/near.h"
 
+#include <limits.h>
 #include <stdbool.h>
 #include <string.h>
 
@@ -29,6 +30,12 @@ static unsigned slips_between(const char *a, size_t m, const char *b, size_t n)
 		}
 	}
 	return d[m][n];
+}
+
+unsigned near_distance(const char *a, const char *b)
+{
+	const size_t m = strlen(a), n = strlen(b);
+	return m > WORD_MAX || n > WORD_MAX ? UINT_MAX : slips_between(a, m, b, n);
 }
 
 struct near near_to(const char *typed)

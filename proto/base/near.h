@@ -15,6 +15,9 @@ struct near {
 	unsigned slips;        /* edit distance between typed and best */
 };
 
+/* Returns the edit distance between two words, or UINT_MAX if one is too long to compare. */
+unsigned near_distance(const char *a, const char *b);
+
 struct near near_to(const char *typed);
 /* Makes word the best match if it is closer than all words before it. It may have one slip for
  * every three letters; a slip is a missing, extra or wrong letter, or two neighbours exchanged. */

@@ -81,10 +81,6 @@ const char *cycle_agreement(const struct life *l, unsigned cycle, const char *me
 
 /* Returns the last event by which the member got the device, from anyone, or NULL. */
 const struct life_input *life_arrival(const struct life *l, const char *member);
-/* Returns the arrival that began the member's latest stay, or the first line if there was only one
- * stay. A return continues a stay, and so does the reception that follows a collection. An arrival
- * that is only disputed begins a stay too, because its author may want to correct it. */
-const struct life_line *life_stay_start(const struct life *l, const char *member);
 /* Returns the first work on the device by a member that has recorded no arrival, or NULL. */
 const struct life_input *life_work_before_arrival(const struct life *l);
 /* If the member has worked today on a device whose arrival it has yet to record, returns the time
@@ -110,6 +106,9 @@ const struct ident *life_corrected_serial(const struct life *l);
 /* Returns the mistyped serial number that an edit of version 1.1.0 has linked to the corrected one,
  * or NULL. Another device may really have that number. */
 const struct ident *life_mistyped_serial(const struct life *l);
+/* Returns that serial number of the device, or NULL. Both texts are normalised. If `maker` is NULL,
+ * any maker matches, and an identifier that has one is preferred. */
+const struct ident *life_serial(const struct life *l, const char *value, const char *maker);
 
 /* The equipment of a device, as last recorded. A member is NULL or 0 if it is unknown. */
 struct specs {

@@ -202,25 +202,6 @@ const struct life_input *life_arrival(const struct life *l, const char *member)
 	return line ? line->input : NULL;
 }
 
-const struct life_line *life_stay_start(const struct life *l, const char *member)
-{
-	const struct life_line *start = l->line;
-	Trac__Event__BodyCase previous = TRAC__EVENT__BODY__NOT_SET;
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		const Trac__Event *e = line->input->event;
-		const bool is_reception = e->body_case == TRAC__EVENT__BODY_RECEIVED;
-		const bool is_arrival = is_reception || e->body_case == TRAC__EVENT__BODY_COLLECTED
-					|| e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
-		if (!is_arrival || event_reports_missing(e) || !line_stands(line)
-		    || strcmp(line->input->author, member) != 0)
-			continue;
-		if (previous && !(is_reception && previous == TRAC__EVENT__BODY_COLLECTED))
-			start = line;
-		previous = e->body_case;
-	}
-	return start;
-}
-
 static const struct step *step_of(const struct life_line *line)
 {
 	return state_step(kind_by_tag(line->input->event->body_case));
@@ -229,7 +210,8 @@ static const struct step *step_of(const struct life_line *line)
 static bool is_bench_work(const struct life_line *line)
 {
 	const enum life_state next = step_of(line)->next;
-	return next >= STATE_IDENTIFIED && next <= STATE_STOCKED;
+	return next >= STATE_IDENTIFIED && next <= STATE_STOCKED
+	       && !event_is_edit(line->input->event);
 }
 
 const struct life_input *life_work_before_arrival(const struct life *l)

@@ -67,15 +67,31 @@ static const struct ident *find_identifier(const struct life *l, const Trac__Ide
 const struct ident *life_corrected_serial(const struct life *l)
 {
 	const struct life_input *at = l->ident_count > 1 ? find_serial_correction(l) : NULL;
+	/* A disputed claim is about the same device, but does not contain the correction. */
+	if (!at && l->ident_count > 1 && l->first_version && l->first_version != l)
+		at = find_serial_correction(l->first_version);
 	return at ? find_identifier(l, at->event->device[0]) : NULL;
 }
 
 const struct ident *life_mistyped_serial(const struct life *l)
 {
 	const struct life_input *link = find_last(l, is_typing_correction);
-	if (!link || !life_corrected_serial(l))
-		return NULL;
-	return find_identifier(l, link->event->identity_linked->a);
+	const struct ident *right = link ? life_corrected_serial(l) : NULL;
+	const struct ident *wrong = right ? find_identifier(l, link->event->identity_linked->a)
+					  : NULL;
+	/* The link may have corrected only the maker. */
+	return wrong && strcmp(wrong->value, right->value) != 0 ? wrong : NULL;
+}
+
+const struct ident *life_serial(const struct life *l, const char *value, const char *maker)
+{
+	for (unsigned i = l->ident_count; i-- > 0;) {
+		const struct ident *id = &l->ident[i];
+		if (id->kind == TRAC__IDENTIFIER_KIND__SERIAL && !strcmp(id->value, value)
+		    && (!maker || !strcmp(id->scope, maker)))
+			return id;
+	}
+	return NULL;
 }
 
 /* --- The model --- */

@@ -55,7 +55,7 @@ static const struct field_rule received_fields[] = {
 static const struct field_rule identified_fields[] = {
 	NEED(device_type), LIST(seen), MAY(brand), MAY(model), MAY_IN(year, YEAR_MIN, YEAR_MAX),
 	MAY(cpu), MAY_IN(memory_bytes, 1, STORAGE_MAX), LIST(medium), MAY(no_medium),
-	LIST(part), MAY_IN(weight_grams, 1, GRAMS_MAX), END
+	LIST(part), MAY_IN(weight_grams, 1, GRAMS_MAX), MAY(edit), END
 };
 static const struct field_rule intake_refused_fields[] = {
 	NEED(reason), MAY(sent_back), END

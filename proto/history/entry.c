@@ -27,6 +27,53 @@ int entries_group(const struct entry *entry, unsigned count, struct groups *out)
 	return rc;
 }
 
+static bool is_statement(const struct entry *e)
+{
+	return e->kind && entry_tag(e) != TRAC__EVENT__BODY_CORRECTED
+	       && entry_tag(e) != TRAC__EVENT__BODY_IDENTITY_LINKED;
+}
+
+/* A copy is logged later than its original, so it may precede any edit. */
+static bool supports_edit(const struct entry *e, const struct entry *edit)
+{
+	const ProtobufCBinaryData *id = &e->input->event->id;
+	return e->counted && !strcmp(e->input->author, edit->input->author)
+	       && (order_compare_positions(e->input, edit->input) < 0
+		   || (id->len == EVENT_ID_SIZE && event_id_is_of_copy(id->data)));
+}
+
+/* The lookup of a single event has no other statement, and leaves the edit as it is. */
+static bool is_unfounded(const struct entry *all, const struct group_member *m, size_t count,
+			 const struct entry *edit)
+{
+	bool has_statement = false;
+	for (size_t i = 0; i < count; i++) {
+		const struct entry *e = &all[m[i].entry];
+		if (is_statement(e) && supports_edit(e, edit))
+			return false;
+		has_statement |= is_statement(e);
+	}
+	return has_statement;
+}
+
+bool entries_discount_edits(struct entry *all, const struct groups *g)
+{
+	bool is_marked = false;
+	for (size_t first = 0, end; first < g->member_count; first = end) {
+		end = group_end(g, first);
+		for (size_t i = first; i < end; i++) {
+			struct entry *e = &all[g->member[i].entry];
+			if (e->kind || !e->counted || !event_is_edit(e->input->event)
+			    || !is_unfounded(all, &g->member[first], end - first, e))
+				continue;
+			e->counted = false;
+			e->notes |= NOTE_CORRECTED;
+			is_marked = true;
+		}
+	}
+	return is_marked;
+}
+
 unsigned entry_tag(const struct entry *e)
 {
 	return e->kind ? e->kind->tag : 0;

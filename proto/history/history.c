@@ -73,6 +73,11 @@ static int discount_strangers_events(struct work *w)
 	return marked;
 }
 
+static int discount_unfounded_edits(struct work *w)
+{
+	return regroup(w, entries_discount_edits(w->entry, &w->groups));
+}
+
 static int split_claims(struct work *w)
 {
 	return keepers_split(w->entry, &w->groups, &w->claims);
@@ -120,6 +125,7 @@ static const struct pass {
 	{ move_late_shipments, true },       /* order.c: a shipment precedes its arrival */
 	{ discount_strangers_links, true },  /* keeper_link.c */
 	{ discount_strangers_events, true }, /* keeper.c */
+	{ discount_unfounded_edits, false }, /* entry.c: an edit is undone with its arrival */
 	{ split_claims, true },              /* keeper.c: a version of the life for each claim */
 	{ link_renamed_parts, false },       /* same_part.c */
 	{ create_lives, false },             /* life.c: identifiers and lines */

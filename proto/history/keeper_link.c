@@ -121,6 +121,9 @@ static int links_begin(struct links *l, const struct entry *all, unsigned count)
 		return -1;
 	for (unsigned i = 0; i < count; i++) {
 		l->entry[i] = all[i];
+		/* The edit that is the evidence of a link shows who has had the new number
+		 * first. */
+		l->entry[i].kind = kind_by_tag(all[i].input->event->body_case);
 		l->entry[i].counted &= !is_link(&all[i]) || is_redaction_link(&all[i]);
 	}
 	struct groups groups = { 0 };

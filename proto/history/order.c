@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/keys.h"
 #include "proto/history/keeper.h"
 
 /* Clocks that differ by so much are no news: tracd refuses half an hour. */
@@ -87,7 +88,7 @@ static bool clock_is_suspect(const Trac__Event *e)
 static void entry_init(struct entry *e, struct life_input *input)
 {
 	e->input = input;
-	e->kind = kind_by_tag(input->event->body_case);
+	e->kind = event_is_edit(input->event) ? NULL : kind_by_tag(input->event->body_case);
 	e->target = e->shipment = NO_ENTRY;
 	e->notes = NOTE_NONE;
 	if (!input->valid)

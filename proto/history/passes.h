@@ -8,7 +8,7 @@
  * order_compare(), and refer to each other by their index. */
 struct entry {
 	struct life_input *input;
-	const struct kind *kind; /* NULL for a kind of a newer version */
+	const struct kind *kind; /* NULL for an edit, and for a kind of a newer version */
 	uint32_t target;         /* the entry that a correction corrects, or NO_ENTRY */
 	uint32_t shipment;       /* the entry that a reception names, or NO_ENTRY */
 	unsigned notes;          /* only those that do not depend on the device */
@@ -30,7 +30,10 @@ struct claims {
 
 /* Calls groups_find() for at least one entry. */
 int entries_group(const struct entry *entry, unsigned count, struct groups *out);
-/* Returns the tag of an entry's kind, or 0 for a kind of a newer version. */
+/* Discounts each edit whose author has no earlier event about the device that still counts. Returns
+ * true if it has marked any. */
+bool entries_discount_edits(struct entry *all, const struct groups *g);
+/* Returns the tag of an entry's kind, or 0 if it has none. */
 unsigned entry_tag(const struct entry *e);
 /* These return true for the arrival of a device from outside the network, and from another member.
  * A missing or refused device has not arrived. */

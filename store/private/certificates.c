@@ -1,19 +1,83 @@
-/* Queries and changes the table of certificates. */
+/*
+ * The table `certificates` lists the yearly ones. Each certificate is also a row of `facts`, which
+ * keeps the schema that released versions open. Its name is "certificate/" and the selection. Its
+ * value has the time, the devices, the year and a flag for a lot, then the donor and the claims.
+ */
 #include "store/private/certificates.h"
+
+#include <string.h>
 
 #include "store/private/sql.h"
 
-int certificates_put(struct private_db *db, const char *donor, const struct certificate_row *row,
-		     struct fault *f)
+#define HEADER_SIZE 17
+
+int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f)
 {
-	const int rc =
-		sql_run(db,
-			"INSERT OR REPLACE INTO certificates (donor, year, time_ms, devices) "
-			"VALUES (?, ?, ?, ?)",
-			SQL_ARGS(sql_text(donor), sql_int(row->year), sql_int(row->time_ms),
-				 sql_int(row->devices)),
-			f);
+	struct buffer value = { .max = SIZE_MAX };
+	write_u64(&value, (uint64_t)row->time_ms);
+	write_u32(&value, row->devices);
+	write_u32(&value, row->year);
+	write_u8(&value, row->is_of_lot);
+	write_bytes(&value, row->donor, strlen(row->donor) + 1);
+	write_bytes(&value, row->claims.data, row->claims.size);
+	int rc = value.failed
+			 ? fault_set(f, FAULT_FULL, "not enough memory")
+			 : sql_run(db,
+				   "INSERT OR REPLACE INTO facts VALUES ('certificate/' || ?, ?)",
+				   SQL_ARGS(sql_text(row->selection),
+					    sql_blob(value.data, value.used)),
+				   f);
+	buffer_clear(&value);
+	if (rc >= 0 && *row->donor && row->year)
+		rc = sql_run(db,
+			     "INSERT OR REPLACE INTO certificates (donor, year, time_ms, devices) "
+			     "VALUES (?, ?, ?, ?)",
+			     SQL_ARGS(sql_text(row->donor), sql_int(row->year),
+				      sql_int(row->time_ms), sql_int(row->devices)),
+			     f);
 	return rc < 0 ? -1 : 0;
+}
+
+static bool parse_value(struct span value, struct issued_certificate *out)
+{
+	const uint8_t *end = value.size > HEADER_SIZE
+				     ? memchr(value.data + HEADER_SIZE, 0, value.size - HEADER_SIZE)
+				     : NULL;
+	if (!end)
+		return false;
+	out->time_ms = (int64_t)get_u64(value.data);
+	out->devices = get_u32(value.data + 8);
+	out->year = get_u32(value.data + 12);
+	out->is_of_lot = value.data[16];
+	out->donor = (const char *)value.data + HEADER_SIZE;
+	out->claims = (struct span){ end + 1, (size_t)(value.data + value.size - end - 1) };
+	return true;
+}
+
+int certificates_each(struct private_db *db, certificate_visit *visit, void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db,
+		   "SELECT substr(name, 13), value FROM facts "
+		   "WHERE name > 'certificate/' AND name < 'certificate0'",
+		   NULL);
+	while (sql_next(&r)) {
+		struct issued_certificate row = { .selection = sql_column_text(&r, 0) };
+		if (parse_value(sql_column_blob(&r, 1), &row))
+			visit(ctx, &row);
+	}
+	if (sql_finish(&r, f) < 0)
+		return -1;
+	sql_select(&r, db,
+		   "SELECT donor, year, devices, time_ms FROM certificates WHERE NOT EXISTS "
+		   "(SELECT 1 FROM facts WHERE name = 'certificate/' || donor || '/' || year)",
+		   NULL);
+	while (sql_next(&r))
+		visit(ctx, &(struct issued_certificate){ .donor = sql_column_text(&r, 0),
+							 .year = (unsigned)sql_column_int(&r, 1),
+							 .devices = (unsigned)sql_column_int(&r, 2),
+							 .time_ms = sql_column_int(&r, 3) });
+	return sql_finish(&r, f);
 }
 
 int certificates_list(struct private_db *db, const char *donor, struct certificate_row *out,

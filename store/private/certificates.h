@@ -1,18 +1,33 @@
-/* The table of certificates: when a donor's certificate for a year was last created. */
+/* The certificates that this node has created. Their files are not kept. */
 #ifndef TRAC_PRIVATE_CERTIFICATES_H
 #define TRAC_PRIVATE_CERTIFICATES_H
 
+#include "proto/base/bytes.h"
 #include "store/private/db.h"
+
+struct issued_certificate {
+	/* A key for the choice of devices, "DONOR/YEAR" for a yearly certificate. It is NULL for a
+	 * certificate of version 1.3.0. */
+	const char *selection;
+	const char *donor; /* a SIRET, SIREN or RNA, never a name; may be "" */
+	unsigned year;     /* 0 unless it covers a donor's year */
+	bool is_of_lot;
+	unsigned devices;
+	int64_t time_ms;
+	struct span claims; /* see cli/core/recording/claims.c */
+};
+
+/* Replaces the earlier certificate of the same selection. Call it in a transaction. */
+int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f);
+typedef void certificate_visit(void *ctx, const struct issued_certificate *row);
+int certificates_each(struct private_db *db, certificate_visit *visit, void *ctx, struct fault *f);
 
 struct certificate_row {
 	unsigned year, devices;
 	int64_t time_ms;
 };
-
-/* Replaces the row of that donor's number and year. */
-int certificates_put(struct private_db *db, const char *donor, const struct certificate_row *row,
-		     struct fault *f);
-/* Reads at most `most` rows, the last year first. Returns their number, or -1. */
+/* Reads at most `most` yearly certificates of a donor, the last year first. Returns their number,
+ * or -1. */
 int certificates_list(struct private_db *db, const char *donor, struct certificate_row *out,
 		      int most, struct fault *f);
 

@@ -183,7 +183,7 @@ CREATE TABLE donors (
 CREATE INDEX donors_by_number ON donors (number);
 CREATE INDEX donors_by_name ON donors (folded);
 
--- The last certificate that trac web created for a donor and a year. Its files are not kept.
+-- The last certificate that was created for a donor and a year. Its files are not kept.
 CREATE TABLE certificates (
 	id      INTEGER PRIMARY KEY,
 	donor   TEXT NOT NULL, -- SIRET, SIREN or RNA; never a name

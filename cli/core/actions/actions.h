@@ -75,7 +75,7 @@ struct action_offer {
 /* Writes the actions that usually come next, the likeliest first, and returns their number. */
 unsigned action_find_offers(const struct form *device, struct action_offer out[ACTION_OFFERS_MAX]);
 
-/* Returns true if this workshop has the device, or was the last to have it. */
+/* Returns true if this workshop has had the device in its current cycle. */
 bool action_can_edit(const struct form *device);
 bool action_is_with_partner(const struct form_known *device);
 /* Returns true if the device may hold data, or is erased less thoroughly than its donor
@@ -107,6 +107,9 @@ struct action_context {
 	/* The type of new items: "disk", "device", or "guess" to judge by the serial number. If it
 	 * is empty, the user is asked about a single item that may be a disk. */
 	const char *thing;
+	/* Among several devices with one serial number, only that of this normalised maker is
+	 * selected. It may be NULL. */
+	const char *maker;
 };
 
 struct selection {

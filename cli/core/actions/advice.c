@@ -9,7 +9,12 @@
 
 bool action_can_edit(const struct form *s)
 {
-	return !strcmp(s->known.place.last_holder, s->member);
+	const uint64_t arrivals = EVENT_KIND(COLLECTED) | EVENT_KIND(RECEIVED)
+				  | EVENT_KIND(TRANSFER_RECEIVED) | EVENT_KIND(RETURNED);
+	const struct life *l = form_life(s);
+	return !strcmp(s->known.place.last_holder, s->member)
+	       || (l && l->cycle_count
+		   && life_find_last_by(l, l->cycle_count - 1, arrivals, s->member));
 }
 
 bool action_is_with_partner(const struct form_known *k)

@@ -291,7 +291,9 @@ static void describe_batch(const struct activity_entry *e, bool french, struct b
 		write_format(out, _("Added to the report: %s"), e->subject);
 		return;
 	}
-	if (*e->subject)
+	if (e->action == ACTION_RECORDED)
+		write_format(out, "%s", e->subject);
+	else if (*e->subject)
 		write_format(out,
 			     is_answer ? _("Answer to a question about the import of %s")
 				       : _("Import of %s"),

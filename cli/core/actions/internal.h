@@ -9,6 +9,8 @@
 /* Reads what a form needs to know about a typed identifier from a lookup that includes it. */
 int lookup_read_known(const struct query *k, const char *typed, bool french,
 		      struct form_known *known, struct fault *f);
+int lookup_device(const struct action_context *context, const char *typed, struct form_known *known,
+		  struct fault *f);
 
 /* --- selection.c --- */
 

@@ -168,9 +168,22 @@ int lookup_read_known(const struct query *k, const char *typed, bool french,
 	return rc;
 }
 
-int action_look_up(const char *home, const char *typed, bool french, struct form_known *known,
-		   struct fault *f)
+/* Hides the devices that have the serial number under another maker. */
+static void select_maker(struct lives *all, const char *typed, const char *maker)
 {
+	char value[TEXT_MAX + 1];
+	ident_query(typed, value);
+	for (struct life *l = all->life; l < all->life + all->count; l++) {
+		const struct ident *serial = life_serial(l, value, NULL);
+		l->is_shadowed |= serial
+				  && (*maker ? !life_serial(l, value, maker) : *serial->scope);
+	}
+}
+
+int lookup_device(const struct action_context *context, const char *typed, struct form_known *known,
+		  struct fault *f)
+{
+	const char *home = context->home;
 	struct query k;
 	struct client c;
 	struct fault ignored;
@@ -181,8 +194,10 @@ int action_look_up(const char *home, const char *typed, bool french, struct form
 		*f = (struct fault){ 0 };
 		return 0;
 	}
+	if (rc == 0 && context->maker)
+		select_maker(&k.view.lives, typed, context->maker);
 	if (rc == 0)
-		rc = lookup_read_known(&k, typed, french, known, f);
+		rc = lookup_read_known(&k, typed, context->french, known, f);
 	if (rc == 0 && (known->life = malloc(sizeof k))) {
 		*known->life = k;
 		k = (struct query){ 0 };
@@ -194,6 +209,12 @@ int action_look_up(const char *home, const char *typed, bool french, struct form
 		client_close(&c);
 	}
 	return rc;
+}
+
+int action_look_up(const char *home, const char *typed, bool french, struct form_known *out,
+		   struct fault *f)
+{
+	return lookup_device(&(struct action_context){ home, .french = french }, typed, out, f);
 }
 
 /* The most identifiers that are listed. */

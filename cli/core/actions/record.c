@@ -248,7 +248,9 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 {
 	struct batch *b = malloc(sizeof *b);
 	struct prepared p = { 0 };
-	int rc = b ? prepare(a, q, &p, f) : fault_set(f, FAULT_IO, "no memory");
+	if (!b)
+		return fault_set(f, FAULT_IO, "no memory");
+	int rc = prepare(a, q, &p, f);
 	const char *confirmed = fields_value(q->answers, ANSWER_CONFIRMED);
 	if (rc == 0) {
 		char id[2 * EVENT_ID_SIZE + 1];

@@ -39,8 +39,10 @@ static int find_alike(struct selection *a, struct fault *f)
 	struct form *of[ALIKE_ASKED_MAX];
 	struct client c;
 	unsigned n = 0;
-	int rc = !asked ? fault_set(f, FAULT_IO, "no memory") : client_open(&c, a->context.home, f);
-	const bool is_open = asked && rc == 0;
+	if (!asked)
+		return fault_set(f, FAULT_IO, "no memory");
+	int rc = client_open(&c, a->context.home, f);
+	const bool is_open = rc == 0;
 	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
 		if (a->device[i].known.is_new) {
 			of[n] = &a->device[i];
@@ -103,9 +105,8 @@ int action_select(struct selection *a, const struct action_context *context, cha
 		struct form *s = &a->device[i];
 		if (!*s->query)
 			continue;
-		rc = count == 1
-			     ? action_look_up(context->home, s->typed, context->french, &known, f)
-			     : lookup_read_known(&a->all, s->typed, context->french, &known, f);
+		rc = count == 1 ? lookup_device(context, s->typed, &known, f)
+				: lookup_read_known(&a->all, s->typed, context->french, &known, f);
 		if (rc == 0 && count > 1) {
 			known.life = &a->all;
 			known.is_shared = true;

@@ -6,7 +6,7 @@
 #include "proto/event/reflect.h"
 
 /* xgettext extracts both forms from the calls of this macro. */
-#define ngettext(single, several) .one = single, .many = several
+#define ngettext(single, several) .one = (single), .many = (several)
 #define ROW(name, event, group, ...) \
 	[ACTION_##name] = { ACTION_##name, TRAC__EVENT__BODY_##event, GROUP_##group, __VA_ARGS__ }
 

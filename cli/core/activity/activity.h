@@ -59,6 +59,7 @@ enum action_id {
 	ACTION_IMPORTED,
 	ACTION_ANSWERED, /* the answers to the questions of an import */
 	ACTION_REPORTED, /* an event about no device, entered on the report's page */
+	ACTION_RECORDED, /* a command or a request that has recorded several events */
 	ACTION_UNDO,
 	ACTION_UNKNOWN, /* an action of a later version, or events without an action */
 };
@@ -233,5 +234,7 @@ void activity_stage_import(struct batch *b, const char *path, bool has_more);
  * are recorded anyway. */
 void activity_add_batch(const struct batch *b, enum action_id action, const char *path,
 			bool has_more);
+/* The same for a command or a request, such as "trac label". A single event needs no action. */
+void activity_add_command(const struct batch *b, const char *command);
 
 #endif

@@ -96,7 +96,7 @@ void activity_add_batch(const struct batch *b, enum action_id action, const char
 	/* If tracd did not answer, the staged row is more complete. */
 	if (*b->action ? b->result.unsure && b->listener.stage : !b->result.runs)
 		return;
-	if (!*answers_id)
+	if (!*answers_id || action != ACTION_ANSWERED)
 		make_id(answers_id);
 	const struct action_row row = { .id = *b->action ? b->action : answers_id,
 					.kind = activity_name(action),
@@ -106,4 +106,10 @@ void activity_add_batch(const struct batch *b, enum action_id action, const char
 			_("The events are recorded, but could not be added to the history of "
 			  "recent actions: %s\n"),
 			safe_sentence(lang_fault(&f, why)));
+}
+
+void activity_add_command(const struct batch *b, const char *command)
+{
+	if (b->queue && b->result.recorded > 1)
+		activity_add_batch(b, ACTION_RECORDED, command, false);
 }

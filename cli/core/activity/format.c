@@ -56,6 +56,7 @@ static const char *const names[ACTION_UNKNOWN + 1] = {
 	[ACTION_IMPORTED] = "imported",
 	[ACTION_ANSWERED] = "answered",
 	[ACTION_REPORTED] = "reported",
+	[ACTION_RECORDED] = "recorded",
 	[ACTION_UNDO] = "undo",
 	[ACTION_UNKNOWN] = "",
 };

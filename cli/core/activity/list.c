@@ -1,4 +1,5 @@
 /* Finds actions in the private database, and asks tracd for what their rows lack. */
+#include <assert.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -319,6 +320,7 @@ int activity_find_source(struct activity *list, const struct life_input *event, 
 
 bool activity_find_origin(struct activity *list, const struct activity_entry *undo)
 {
+	assert(!list->at);
 	const struct activity empty = *list;
 	struct fault ignored; /* The undo is then described by itself. */
 	unsigned undos = 0;

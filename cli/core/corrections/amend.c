@@ -45,8 +45,7 @@ static const char *stored_name(const char *name, char out[FIELD_NAME_SIZE])
 	return out;
 }
 
-/* The log has only the day of an event about a household. */
-static bool is_dated_by_day(const Trac__Event *e)
+bool event_is_dated_by_day(const Trac__Event *e)
 {
 	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
 	       || e->body_case == TRAC__EVENT__BODY_RETURNED
@@ -57,7 +56,7 @@ int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f)
 {
 	char date[30];
 	civil_format(e->time_ms, event_zone(e), date);
-	if (event_has_only_day(e) || is_dated_by_day(e))
+	if (event_has_only_day(e) || event_is_dated_by_day(e))
 		date[strlen("2026-03-02")] = '\0';
 	int rc = fields_add(out, "date", date, f);
 	for (size_t i = 0; rc == 0 && i < sizeof envelope / sizeof *envelope; i++) {
@@ -75,7 +74,7 @@ static int complete_changes(const Trac__Event *e, const char *home, struct field
 	const char *donor = fields_value(changes, "donor"), *mode = fields_value(changes, "mode");
 	const char *date = fields_value(changes, "date");
 	struct donor known = { 0 };
-	if (date && (!*date || (strchr(date, ':') && is_dated_by_day(e))))
+	if (date && (!*date || (strchr(date, ':') && event_is_dated_by_day(e))))
 		return fault_set(f, FAULT_INPUT, "%1s must be a day, such as 2026-03-02", "date");
 	if (fields_value(changes, "technique") && !fields_value(changes, "level")
 	    && fields_add(changes, "level", "", f) < 0)
@@ -201,11 +200,9 @@ static int take_change(Trac__Event *to, const Trac__Event *draft, const struct f
 	} else if (find_field(body, name)) {
 		copy_field(body, event_body(draft, &kind), find_field(body, name));
 	} else {
-		return fault_set(
-			f, FAULT_INPUT,
-			"%1s cannot be changed in this event alone. Edit the device, or undo "
-			"the event and record it again",
-			change->name);
+		return fault_set(f, FAULT_INPUT,
+				 "%1s cannot be edited. Undo the event, and record it again",
+				 change->name);
 	}
 	return 0;
 }

@@ -32,19 +32,27 @@ struct copy {
 	} body;
 };
 
+static bool is_replaced(const Trac__Identifier *recorded, const struct amendment *a)
+{
+	struct ident id;
+	ident_normalise(recorded, &id);
+	return id.kind == a->number->kind
+	       && (!a->old_imei || !strcmp(id.value, a->old_imei)
+		   || !strcmp(id.value, a->number->value));
+}
+
 static void set_device(struct copy *c, const struct amendment *a)
 {
 	Trac__Event *e = &c->event;
 	size_t count = 1;
 	trac__identifier__init(&c->serial);
 	c->serial.has_kind = true;
-	c->serial.kind = TRAC__IDENTIFIER_KIND__SERIAL;
-	c->serial.value = (char *)a->serial;
-	c->serial.maker = *a->maker ? (char *)a->maker : NULL;
+	c->serial.kind = a->number->kind;
+	c->serial.value = (char *)a->typed;
+	c->serial.maker = *a->number->scope ? (char *)a->number->scope : NULL;
 	c->device[0] = &c->serial;
 	for (size_t i = 0; i < e->n_device && count < EVENT_IDENTIFIERS_MAX; i++) {
-		if (e->device[i]->kind != TRAC__IDENTIFIER_KIND__SERIAL
-		    && !move_leaves_identifier(a->move, e->device[i]))
+		if (!is_replaced(e->device[i], a) && !move_leaves_identifier(a->move, e->device[i]))
 			c->device[count++] = e->device[i];
 	}
 	e->device = c->device;
@@ -177,7 +185,7 @@ static int copy_rows(struct private_db *db, const uint8_t *original, const struc
 	struct placement p;
 	const int is_placed = placements_of_event(db, original, &p, f);
 	if (a->move)
-		snprintf(p.device, sizeof p.device, "%s", a->serial);
+		snprintf(p.device, sizeof p.device, "%s", a->typed);
 	if (is_placed < 0 || (is_placed && placements_add(db, c->id, &p, f) < 0))
 		return -1;
 	return requests_copy_commune(db, original, c->id, f);
@@ -187,12 +195,13 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 		    struct copy *c, struct fault *f)
 {
 	const char *home = all->batch->client.home;
+	const bool is_real = !all->batch->options.is_dry_run;
 	Trac__Event *whole;
 	if (copies_read_whole(home, original, &whole, f) < 0)
 		return -1;
 	if (a->changes && a->changes->count) {
 		Trac__Event *amended = amend_event(whole ? whole : original, a->changes,
-						   &all->batch->people, true, f);
+						   &all->batch->people, is_real, f);
 		unpack_free(whole);
 		whole = amended;
 		if (!whole)
@@ -206,7 +215,9 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 	if (rc == 0)
 		rc = batch_add_event(all->batch, &c->event, f);
 	unpack_free(whole);
-	struct private_db *db = rc == 0 ? private_open(home, PRIVATE_WRITE, f) : NULL;
+	if (rc < 0 || !is_real)
+		return rc;
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
 	rc = db ? private_begin(db, f) : -1;
 	if (rc == 0)
 		rc = private_end(db, copy_rows(db, original->id.data, c, a, f), f);

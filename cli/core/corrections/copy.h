@@ -9,8 +9,10 @@
 
 /* These are the differences between a copy and its original. NULL or 0 changes nothing. */
 struct amendment {
-	const struct move *move; /* With it, the copy is about `serial`. */
-	const char *serial, *maker;
+	const struct move *move; /* With it, the copy is about `number`. */
+	const struct ident *number;
+	const char *typed;            /* that number as the user has typed it */
+	const char *old_imei;         /* the IMEI that it replaces */
 	const struct fields *changes; /* the argument of amend_event() */
 	const char *in_service_on, *agreement;
 	Trac__Sensitivity sensitivity;

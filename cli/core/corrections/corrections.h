@@ -5,8 +5,8 @@
  * copies. Either is one action in the history, so it can itself be undone. The module `recording`
  * decides whether the log permits a correction.
  *
- * A result states what has changed, and what follows from that. To find the latter, the devices are
- * looked up before and after the change.
+ * A result states what has changed, and what follows from that. A dry run gives the same result, so
+ * that the user can see the effects first.
  */
 #ifndef TRAC_CLI_CORRECTIONS_H
 #define TRAC_CLI_CORRECTIONS_H
@@ -32,16 +32,20 @@ struct correction_request {
 };
 
 #define CORRECTION_TEXT_MAX 2000
+#define CORRECTION_REFERENCES_MAX 8000
 
 /* Call correction_clear() after each function that fills a result, also after a failure. */
 struct correction_result {
 	char subject
 		[CORRECTION_TEXT_MAX]; /* a translated description of the action, event or device */
 	char current[TEXT_MAX + 1];    /* after an edit, the name of the device or of the event */
-	char action[2 * REFERENCE_MAX]; /* the id of the action that is undone, or its entries */
-	bool restores;                  /* That action is itself an undo. */
-	json_t *changes;  /* [{"field", "label", "from", "to"}], with private values */
-	json_t *effects;  /* [{"device", "code", "detail"}]; the detail is not translated */
+	char action[CORRECTION_REFERENCES_MAX]; /* the id or the references of what is undone */
+	char worker[TEXT_MAX + 1]; /* who recorded that; "" for a command or a program */
+	int64_t recorded_ms;       /* when it was recorded, or 0 for a range */
+	bool has_only_day;         /* The log hides the time of day. */
+	bool restores;             /* That action is itself an undo. */
+	json_t *changes;           /* [{"field", "label", "from", "to"}], with private values */
+	json_t *effects;           /* as in a batch */
 	json_t *events;   /* [{"reference", "id", "new"}]: the first events that were recorded */
 	json_t *warnings; /* those of an edited event, as in a batch */
 	unsigned recorded;
@@ -54,6 +58,8 @@ void correction_clear(struct correction_result *r);
 	"}"
 /* Returns that document, which has no private value. */
 json_t *correction_json(const struct correction_result *r);
+/* Returns true if the user must see one of these effects before the correction is recorded. */
+bool correction_needs_consent(const json_t *effects);
 
 /* Finds what an undo would withdraw, so that the user can confirm it. */
 int correction_find_undo(const struct correction_request *q, struct correction_result *out,
@@ -61,9 +67,10 @@ int correction_find_undo(const struct correction_request *q, struct correction_r
 /* Withdraws what correction_find_undo() has found. */
 int correction_undo(const struct correction_request *q, struct correction_result *r,
 		    struct fault *f);
-/* Withdraws what stands of an action, given its id or its references, without a result. Returns the
- * number of corrections, or -1. */
-int correction_withdraw(const char *home, const char *worker, const char *what, struct fault *f);
+/* Withdraws what stands of an action, given its id or its references, and appends the effects.
+ * Returns the number of corrections, or -1. A dry run covers only the start of a large action. */
+int correction_withdraw(const char *home, const char *worker, const char *what, bool is_dry_run,
+			json_t *effects, struct fault *f);
 
 /* Edits a device, or the current version of an event. It succeeds without recording anything if no
  * value differs, so a retry is harmless. */

@@ -1,11 +1,9 @@
 /*
  * Corrects what is recorded about devices, with events that every released version understands.
  *
- * - Each changed device gets an "identified" event with the new values. That event is dated just
- *   after the one that it corrects, so a device that has left does not seem to have come back.
- * - A new serial number says that the events were about another device. They are replaced by copies
- *   under that number (move.h), and the old number is free again. So is a changed maker.
- * - A first serial number, or that of a new mainboard, is linked to the old identifier instead.
+ * - Each changed device gets an "identified" event with the new values, which is marked as an edit.
+ *   Released versions take it for a sighting, so it is dated just after the event that it corrects.
+ * - A new number or maker moves events or links both identifiers (identity.c).
  * - A year of service from a donor's list outweighs an identification, and so does an earlier
  *   agreement. The events that state them are replaced by corrected copies.
  * - The sensitivity of the donor's data is corrected in the arrival, and in each event that states
@@ -39,8 +37,10 @@ struct edit {
 	struct edit_values wanted;     /* an empty value changes nothing */
 	struct edit_values present;    /* of a single device; empty for several */
 	unsigned changed[EDIT_FIELDS]; /* the number of devices for which each field changes */
-	struct selection other;        /* owned; the lookup of the new serial number */
-	bool joins;                    /* that number belongs to another device */
+	enum edit_field number;        /* EDIT_IMEI if that changes, and otherwise EDIT_SERIAL */
+	struct selection other;        /* owned; the lookup of the new number or maker */
+	bool joins;      /* Another device has that number, so the user must confirm. */
+	json_t *effects; /* owned; as in a batch, after edit_try() or edit_record() */
 	/* The caller may set these options of the batch. edit_record() clears `no_names` if it
 	 * copies events, because their other texts may be private. */
 	bool is_strict, no_names;
@@ -56,19 +56,19 @@ const struct life_input *edit_loan(const struct form *s);
 int edit_open(struct edit *e, struct selection *a, const struct fields *answers, struct fault *f);
 void edit_close(struct edit *e);
 /* Refuses an edit without a change, and a merge of two devices unless the answer ANSWER_CONFIRMED
- * is the new serial number. */
+ * is the number. */
 int edit_check(const struct edit *e, const struct fields *answers, struct fault *f);
-/* Returns true if a recorded serial number is replaced, and if events move to the new one. */
-bool edit_replaces_serial(const struct edit *e);
+
+/* Returns the number that the single device has after the edit. */
+const char *edit_new_number(const struct edit *e);
+/* Returns true if a recorded number is replaced, and if events move to the new one. */
+bool edit_replaces_number(const struct edit *e);
 bool edit_moves_events(const struct edit *e);
 struct move edit_move(const struct edit *e, const struct form *s);
-/* Returns true if the serial number changes after a certificate was created for the donor. */
-bool edit_outdates_certificate(const struct edit *e);
-/* Records the changes as one action. Devices without a change are dropped from e->act. */
-int edit_record(struct edit *e, const struct action_request *said, struct fault *f);
 
-/* Adds the fields of the event that declares two identifiers to be of one device, or of two. */
-int edit_add_link(struct fields *l, const struct ident *a, const struct ident *b, bool is_one,
-		  struct fault *f);
+/* Finds the effects of a checked edit, and records nothing. */
+int edit_try(struct edit *e, struct fault *f);
+/* Records the changes as one action. Devices without a change are dropped from e->act. */
+int edit_record(struct edit *e, const struct action_request *q, struct fault *f);
 
 #endif

@@ -9,9 +9,13 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/example.h"
 #include "proto/event/check.h"
+#include "proto/event/keys.h"
 #include "proto/event/value.h"
 #include "proto/ident/fold.h"
 #include "proto/wire/unpack.h"
+
+/* The most references that an error lists. */
+#define REFERENCES_LISTED 5
 
 static void report_private_texts(void)
 {
@@ -45,18 +49,59 @@ bool correction_is_device_field(const char *name)
 	return answer_name(name) != NULL;
 }
 
-static int add_answer(struct fields *answers, const struct field *change, struct fault *f)
+static bool has_field(const struct kind *k, const char *typed)
+{
+	char name[FIELD_NAME_SIZE];
+	struct fault ignored;
+	if (!k || strlen(typed) >= sizeof name || field_typed(k, typed, name, &ignored) < 0)
+		return false;
+	name[strcspn(name, ".")] = '\0';
+	return !strcmp(name, "date")
+	       || protobuf_c_message_descriptor_get_field_by_name(
+		       kind_body_type(k), value_own_field(name) ? value_own_field(name) : name);
+}
+
+/* Refuses a field that only events have, and lists the last of them. */
+static int refuse_event_field(const struct form *s, const char *name, struct fault *f)
+{
+	const struct life *l = form_life(s);
+	struct buffer list = { .max = FAULT_TEXT_MAX };
+	char reference[REFERENCE_MAX];
+	unsigned count = 0;
+	for (unsigned i = l->line_count; i-- > 0 && count < REFERENCES_LISTED;) {
+		const struct life_input *at = l->line[i].input;
+		const struct kind *k = kind_by_tag(at->event->body_case);
+		if (line_stands(&l->line[i]) && !strcmp(at->author, s->member)
+		    && !event_is_edit(at->event) && k && k->tag != TRAC__EVENT__BODY_CORRECTED
+		    && has_field(k, name))
+			write_format(&list, "%s%s (%s)", count++ ? ", " : "",
+				     member_reference(at->author, at->epoch, at->index, reference),
+				     s->french ? k->label_fr : k->label);
+	}
+	if (count)
+		fault_set(
+			f, FAULT_INPUT,
+			"\"%s\" is a field of an event. Give its reference instead of the device: %s",
+			quote_text(name).text, text_end(&list));
+	else
+		fault_set(
+			f, FAULT_INPUT,
+			"\"%s\" is not a field of a device, nor of an event that this workshop has "
+			"recorded for it. To list the fields, run trac edit --help",
+			quote_text(name).text);
+	buffer_clear(&list);
+	return -1;
+}
+
+static int add_answer(const struct form *s, struct fields *answers, const struct field *change,
+		      struct fault *f)
 {
 	const char *name = answer_name(change->name), *value = change->value;
 	bool is_wanted = true;
 	if (!name)
-		return fault_set(
-			f, FAULT_INPUT,
-			"\"%s\" is not a field of a device. To correct one event, give its "
-			"reference, which trac show --detail prints",
-			quote_text(change->name).text);
-	if (!*value
-	    || (fields_value(answers, name) && strcmp(fields_value(answers, name), value) != 0))
+		return refuse_event_field(s, change->name, f);
+	const char *earlier = fields_value(answers, name);
+	if (!value || !*value || (earlier && strcmp(earlier, value) != 0))
 		return fault_set(f, FAULT_INPUT, "%1s needs exactly one value", change->name);
 	if (!strcmp(name, EDIT_MAINBOARD) && value_yes(name, value, &is_wanted, f) < 0)
 		return -1;
@@ -65,10 +110,8 @@ static int add_answer(struct fields *answers, const struct field *change, struct
 
 static void describe_device_edit(const struct edit *e, struct correction_result *r)
 {
-	const char *device = e->act->device->typed;
-	snprintf(r->subject, sizeof r->subject, "%s", safe(device));
-	snprintf(r->current, sizeof r->current, "%s",
-		 e->changed[EDIT_SERIAL] ? e->wanted.of[EDIT_SERIAL] : device);
+	snprintf(r->subject, sizeof r->subject, "%s", safe(e->act->device->typed));
+	snprintf(r->current, sizeof r->current, "%s", edit_new_number(e));
 	for (enum edit_field field = 0; field < EDIT_FIELDS; field++) {
 		struct buffer from = { .max = FORM_LINE_MAX }, to = from;
 		if (!e->changed[field])
@@ -82,26 +125,63 @@ static void describe_device_edit(const struct edit *e, struct correction_result 
 		buffer_clear(&from);
 		buffer_clear(&to);
 	}
-	if (edit_outdates_certificate(e))
-		result_add_effect(r, r->current, "certificate",
-				  N_("a signed certificate has the old number: create a new one"));
+}
+
+/* Says what becomes of the old number. */
+static void describe_old_number(const struct edit *e, struct correction_result *r)
+{
+	const char *old = e->present.of[e->number];
 	const struct move m = edit_move(e, e->act->device);
-	if (edit_moves_events(e) && move_count(&m).left)
+	const struct move_counts count = move_count(&m);
+	if (!edit_replaces_number(e) || fields_value(e->answers, EDIT_MAINBOARD))
+		return;
+	if (!edit_moves_events(e))
 		result_add_effect(
-			r, e->present.of[EDIT_SERIAL], "number_kept",
-			N_("the events of lists, tools and other stays keep this number"));
-	else if (edit_moves_events(e))
-		result_add_effect(r, e->present.of[EDIT_SERIAL], "number_free",
+			r, old, "number_linked",
+			N_("this number still finds the device, because another workshop may have used it"));
+	else if (!count.left)
+		result_add_effect(r, old, "number_free",
 				  N_("this number is free again: replace any label that shows it"));
+	else if (m.is_ambiguous)
+		result_add_effect(
+			r, old, "number_kept",
+			N_("two devices had this number, so only the arrival has moved. To move "
+			   "another event, edit the number in that event"));
+	else if (count.foreign)
+		result_add_effect(
+			r, old, "number_kept",
+			N_("the events of other workshops keep this number. Ask each of them "
+			   "in turn to make the same edit, and to confirm the merge"));
+	else
+		result_add_effect(
+			r, old, "number_kept",
+			N_("the events of lists, tools and other stays keep this number"));
+}
+
+/* A person may have assigned a report to the wrong number, which only that person can tell. */
+static void list_kept_reports(const struct edit *e, struct correction_result *r)
+{
+	const struct move m = edit_move(e, e->act->device);
+	char reference[REFERENCE_MAX];
+	for (const struct life_line *line = m.first; edit_moves_events(e) && line < m.end; line++) {
+		const struct life_input *at = line->input;
+		if (move_choice_of(&m, line) == MOVE_NEVER || !move_cites_report(at->event))
+			continue;
+		result_add_effect(
+			r, e->present.of[e->number], "report_kept",
+			N_("an event that cites a report keeps this number. If it is about "
+			   "the corrected device, edit the number in that event"));
+		member_reference(at->author, at->epoch, at->index, reference);
+		json_object_set_new(json_array_get(r->effects, json_array_size(r->effects) - 1),
+				    "reference", json_string(reference));
+	}
 }
 
 static int record_device_edit(struct edit *e, const struct correction_request *q,
 			      struct fields *answers, struct correction_result *r, struct fault *f)
 {
-	struct action_request said = { .action = action_get(ACTION_EDITED),
-				       .answers = answers,
-				       .worker = q->worker };
-	struct snapshot before = { .count = 1, .device = { e->act->device->typed } };
+	struct action_request request = { action_get(ACTION_EDITED), .answers = answers,
+					  .worker = q->worker };
 	char id[2 * EVENT_ID_SIZE + 1];
 	if (e->joins && !q->merges)
 		return fault_set(
@@ -109,35 +189,51 @@ static int record_device_edit(struct edit *e, const struct correction_request *q
 			"another device has the serial number %s. If both are the same device, "
 			"use trac edit with --merge",
 			quote_text(r->current).text);
-	if (e->joins && fields_add(answers, ANSWER_CONFIRMED, e->wanted.of[EDIT_SERIAL], f) < 0)
+	if (e->joins && fields_add(answers, ANSWER_CONFIRMED, edit_new_number(e), f) < 0)
 		return -1;
-	if (q->is_dry_run)
-		return edit_check(e, answers, f);
 	e->is_strict = q->is_strict;
 	e->no_names = q->no_names;
-	random_event_id(clock_now_ms(), said.id);
-	hex_write(id, said.id, EVENT_ID_SIZE);
-	if (snapshot_take(&before, q->by.home, q->by.member, f) < 0 || edit_record(e, &said, f) < 0
-	    || result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) < 0)
+	random_event_id(clock_now_ms(), request.id);
+	hex_write(id, request.id, EVENT_ID_SIZE);
+	if (q->is_dry_run
+		    ? edit_check(e, answers, f) < 0 || edit_try(e, f) < 0
+		    : edit_record(e, &request, f) < 0
+			      || result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) < 0)
 		return -1;
 	if (q->no_names && !e->no_names)
 		report_private_texts();
-	before.device[0] = r->current;
-	return result_add_effects(r, &before, &q->by, f);
+	describe_old_number(e, r);
+	list_kept_reports(e, r);
+	for (size_t i = 0; i < json_array_size(e->effects); i++) {
+		json_t *effect = json_array_get(e->effects, i);
+		/* The effect on the old number already says that its events have moved. */
+		if (strcmp(json_string_value(json_object_get(effect, "code")), "void") != 0)
+			json_array_append(r->effects, effect);
+	}
+	return 0;
 }
 
-static int edit_device(const struct correction_request *q, const char *device,
-		       struct correction_result *r, struct fault *f)
+/* `maker` selects among devices with one serial number, and `arrival` among the arrivals of one.
+ * Both may be NULL. */
+static int edit_device(const struct correction_request *q, const char *device, const char *maker,
+		       const Trac__Event *arrival, struct correction_result *r, struct fault *f)
 {
+	struct action_context context = q->by;
 	struct fields answers = { 0 };
 	struct edit e = { 0 };
 	struct selection a;
-	int rc = action_select(&a, &q->by, (char *const *)&device, 1, f);
-	if (rc == 0 && a.device->known.candidates != 1)
+	char id[2 * EVENT_ID_SIZE + 1];
+	context.maker = maker;
+	int rc = action_select(&a, &context, (char *const *)&device, 1, f);
+	if (rc == 0 && (a.device->known.candidates != 1 || !form_life(a.device)))
 		rc = fault_set(f, FAULT_INPUT, MESSAGE_NOT_ONE_DEVICE, quote_text(device).text,
 			       quote_text(device).text);
 	for (unsigned i = 0; rc == 0 && i < q->changes->count; i++)
-		rc = add_answer(&answers, &q->changes->at[i], f);
+		rc = add_answer(a.device, &answers, &q->changes->at[i], f);
+	if (rc == 0 && arrival) {
+		hex_write(id, arrival->id.data, EVENT_ID_SIZE);
+		rc = fields_add(&answers, MOVE_ARRIVAL, id, f);
+	}
 	if (rc == 0)
 		rc = edit_open(&e, &a, &answers, f);
 	if (rc == 0 && *e.wanted.of[EDIT_DUE] && !edit_loan(a.device))
@@ -174,10 +270,7 @@ static int open_event(const struct target *t, const struct correction_request *q
 	target_describe(t, q->by.french, r);
 	snprintf(r->current, sizeof r->current, "%s", t->reference);
 	if (!line_stands(t->line))
-		return fault_set(
-			f, FAULT_INPUT,
-			"%s is already undone. To restore it, undo its correction: see trac show --detail %s",
-			t->reference, t->reference);
+		return target_refuse_undone(t, f);
 	if (e->body_case == TRAC__EVENT__BODY_NEED_REQUESTED)
 		return fault_set(f, FAULT_INPUT,
 				 "%s is a request. Correct it with trac requests edit",
@@ -237,53 +330,53 @@ static int list_changes(const Trac__Event *old, const Trac__Event *new, bool fre
 }
 
 /* Records the copy and its correction as one action, and writes the id of that. */
-static int send_copy(struct target *t, const struct fields *changes, struct activity_entry entry,
+static int send_copy(struct target *t, const struct amendment *a, struct activity_entry entry,
 		     char id[2 * EVENT_ID_SIZE + 1], struct fault *f)
 {
 	struct copies copies = { .batch = &t->batch, .corrected.max = ACTIVITY_BYTES_MAX };
 	struct activity_commit commit = { .entry = entry };
+	const bool is_real = !t->batch.options.is_dry_run;
 	random_event_id(clock_now_ms(), copies.edit);
 	hex_write(id, copies.edit, EVENT_ID_SIZE);
 	commit.entry.id = id;
-	t->batch.options.is_atomic = true;
-	activity_commit_begin(&commit, &t->batch);
-	int rc = copies_add(&copies, t->line->input->event,
-			    &(struct amendment){ .changes = changes },
-			    f) < 0
-			 ? -1
-			 : batch_send(&t->batch, f);
+	if (is_real)
+		activity_commit_begin(&commit, &t->batch);
+	int rc = copies_add(&copies, t->line->input->event, a, f) < 0 ? -1
+								      : batch_send(&t->batch, f);
 	activity_commit_end(&commit);
-	if (rc == 0)
+	if (rc == 0 && is_real)
 		rc = copies_correct_placements(t->batch.client.home, &copies.corrected, f);
 	buffer_clear(&copies.corrected);
 	return rc;
 }
 
 static int record_event_edit(struct target *t, const struct correction_request *q,
-			     const struct fields *changes, struct correction_result *r,
+			     const struct amendment *a, struct correction_result *r,
 			     struct fault *f)
 {
-	char *device = t->life ? device_key(t->life) : NULL;
-	struct snapshot before = { .count = device != NULL, .device = { device } };
+	const char *device = t->life ? device_key(t->life) : NULL;
 	char id[2 * EVENT_ID_SIZE + 1];
 	struct activity_entry entry = { ACTION_EDITED, .worker = q->worker,
 					.devices = { 1, { 1 }, device ? device : t->reference } };
-	if (snapshot_take(&before, q->by.home, q->by.member, f) < 0)
-		return -1;
 	for (size_t i = 0; i < json_array_size(r->changes); i++)
 		fields_add(&entry.answers, EDIT_EVENT_FIELD,
 			   json_string_value(
 				   json_object_get(json_array_get(r->changes, i), "field")),
 			   f);
-	t->batch.options.is_strict = q->is_strict;
-	if (send_copy(t, changes, entry, id, f) < 0
-	    || result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) < 0)
+	t->batch.options = (struct batch_options){ .is_strict = q->is_strict,
+						   .is_dry_run = q->is_dry_run,
+						   .is_atomic = true,
+						   .finds_effects = true };
+	if (send_copy(t, a, entry, id, f) < 0)
 		return -1;
+	json_array_extend(r->warnings, t->batch.result.warnings);
+	json_array_extend(r->effects, t->batch.result.effects);
+	if (q->is_dry_run)
+		return 0;
 	if (q->no_names)
 		report_private_texts();
 	member_reference(t->batch.member, t->batch.epoch, t->batch.result.run->first, r->current);
-	json_array_extend(r->warnings, t->batch.result.warnings);
-	return result_add_effects(r, &before, &q->by, f);
+	return result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f);
 }
 
 static int edit_event(struct target *t, const struct correction_request *q,
@@ -308,8 +401,8 @@ static int edit_event(struct target *t, const struct correction_request *q,
 		tried = amend_event(e, &changes, &t->batch.people, false, f);
 		rc = tried ? list_changes(e, tried, q->by.french, r, f) : -1;
 	}
-	if (rc == 0 && json_array_size(r->changes) && !q->is_dry_run)
-		rc = record_event_edit(t, q, &changes, r, f);
+	if (rc == 0 && json_array_size(r->changes))
+		rc = record_event_edit(t, q, &(struct amendment){ .changes = &changes }, r, f);
 	unpack_free(tried);
 	unpack_free(whole);
 	fields_clear(&changes);
@@ -333,39 +426,136 @@ int correction_read_event(const struct correction_request *q, struct correction_
 	return is_read ? 0 : -1;
 }
 
-/* --- choosing between the two --- */
+/* --- an event that was recorded for the wrong device --- */
 
-/* A wrong number or maker in an arrival is also in the events that follow it. */
-static bool renames_device(const struct target *t, const struct fields *changes)
+static int move_to(struct target *t, const struct correction_request *q, const struct form *other,
+		   struct correction_result *r, struct fault *f)
+{
+	const struct life *l = form_life(other);
+	const char *name = q->changes->at->name, *old = device_key(t->life);
+	if (life_is_meant(t->life, other->typed))
+		return 0;
+	if (other->known.candidates != 1 || !l
+	    || !(life_imei(l) || life_serial(l, other->query, NULL)))
+		return fault_set(f, FAULT_INPUT,
+				 "one event can move only to a device that is already recorded. To "
+				 "correct the number of the whole device, run: trac edit %s %1s=%s",
+				 old, name, quote_text(other->typed).text);
+	const struct ident *number = life_imei(l) ? life_imei(l)
+						  : life_serial(l, other->query, NULL);
+	const struct move m = { t->life, t->batch.member, &(const struct fields){ 0 },
+				.only = t->line };
+	result_add_change(r, answer_name(name), field_label("device", q->by.french), old,
+			  other->typed);
+	return record_event_edit(t, q, &(struct amendment){ &m, number, .typed = number->value }, r,
+				 f);
+}
+
+static int move_event(struct target *t, const struct correction_request *q,
+		      struct correction_result *r, struct fault *f)
 {
 	const Trac__Event *e = t->line->input->event;
-	if (!t->life || !device_key(t->life) || !line_stands(t->line)
-	    || kind_movement(kind_by_tag(e->body_case)) != MOVEMENT_ARRIVAL
-	    || t->line < life_stay_start(t->life, t->batch.member))
-		return false;
+	struct selection other = { 0 };
+	target_describe(t, q->by.french, r);
+	snprintf(r->current, sizeof r->current, "%s", t->reference);
+	if (q->changes->count > 1 || !e->n_device || e->body_case == TRAC__EVENT__BODY_CORRECTED)
+		return fault_set(
+			f, FAULT_INPUT,
+			"only an event about one device can move, and with no other change. "
+			"Give the number alone, or undo the event and record it again");
+	int rc = action_select(&other, &q->by, &q->changes->at->value, 1, f);
+	if (rc == 0)
+		rc = move_to(t, q, other.device, r, f);
+	action_clear(&other);
+	return rc;
+}
+
+/* --- choosing among these --- */
+
+/* Returns the new value of a field of the device, or NULL. */
+static const char *find_change(const struct fields *changes, enum edit_field field)
+{
 	for (unsigned i = 0; i < changes->count; i++) {
-		const char *name = answer_name(changes->at[i].name);
-		if (name && (name == edit_name(EDIT_SERIAL) || name == edit_name(EDIT_BRAND)))
-			return true;
+		if (answer_name(changes->at[i].name) == edit_name(field))
+			return changes->at[i].value;
 	}
-	return false;
+	return NULL;
+}
+
+static const char *maker_of(const struct life *l)
+{
+	const struct ident *name = &l->ident[life_ident(l)];
+	return name->kind == TRAC__IDENTIFIER_KIND__SERIAL ? name->scope : NULL;
+}
+
+/* A wrong number in an arrival is also in the events that follow it, and a wrong maker in all. */
+static int edit_named(struct target *t, const struct correction_request *q,
+		      struct correction_result *r, struct fault *f)
+{
+	const bool has_number = find_change(q->changes, EDIT_SERIAL)
+				|| find_change(q->changes, EDIT_IMEI);
+	if (!t->life || !device_key(t->life) || !line_stands(t->line)
+	    || !(has_number || find_change(q->changes, EDIT_BRAND)))
+		return edit_event(t, q, r, f);
+	const Trac__Event *e = t->line->input->event;
+	const bool is_arrival = move_is_arrival(t->line, t->batch.member);
+	if (has_number && !is_arrival)
+		return move_event(t, q, r, f);
+	if (!is_arrival && e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+	    && fields_value(q->changes, "brand"))
+		return edit_event(t, q, r, f);
+	return edit_device(q, device_key(t->life), maker_of(t->life), is_arrival ? e : NULL, r, f);
 }
 
 /* Selects the last hand-over of a device, if the first change is to a field that only it has. */
 static bool select_hand_over(struct target *t, const struct correction_request *q)
 {
+	const char *name = q->changes->at->name;
+	char stored[FIELD_NAME_SIZE];
 	const struct kind *k = kind_by_tag(TRAC__EVENT__BODY_MADE_AVAILABLE);
-	const char *typed = q->changes->at->name;
-	char name[FIELD_NAME_SIZE];
-	struct fault ignored;
 	t->life = life_meant(&t->query.view.lives, q->target);
 	t->line = t->life ? life_hand_over(t->life, t->life->cycle_count - 1) : NULL;
-	if (!t->line || strcmp(t->line->input->author, t->batch.member) != 0
-	    || strlen(typed) >= sizeof name || field_typed(k, typed, name, &ignored) < 0)
+	if (!t->line || strcmp(t->line->input->author, t->batch.member) != 0 || !has_field(k, name))
 		return false;
 	bundle_reference(view_entry(&t->query.view, t->line), t->reference);
-	return protobuf_c_message_descriptor_get_field_by_name(
-		kind_body_type(k), value_own_field(name) ? value_own_field(name) : name);
+	return field_typed(k, name, stored, &(struct fault){ 0 }) == 0
+	       && strcmp(stored, "date") != 0;
+}
+
+/* Among several devices with one number, a new maker can only be meant for one that lacks it. */
+static int edit_by_number(const struct target *t, const struct correction_request *q,
+			  struct correction_result *r, struct fault *f)
+{
+	const struct lives *all = &t->query.view.lives;
+	const char *brand = find_change(q->changes, EDIT_BRAND);
+	const struct ident wanted = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, q->target,
+					     brand ? brand : "");
+	struct buffer list = { .max = FAULT_TEXT_MAX };
+	char reference[REFERENCE_MAX];
+	const struct life *meant = NULL;
+	unsigned count = 0, own = 0;
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		const struct life_input *at = life_arrival(l, t->batch.member);
+		if (!life_is_meant(l, q->target) || life_is_void(l))
+			continue;
+		count++;
+		if (!at || !maker_of(l) || (brand && life_serial(l, wanted.value, wanted.scope)))
+			continue;
+		meant = l;
+		write_format(&list, "%s%s (%s)", own++ ? ", " : "",
+			     member_reference(at->author, at->epoch, at->index, reference),
+			     maker_of(l));
+	}
+	const int rc =
+		count < 2 || !own ? edit_device(q, q->target, NULL, NULL, r, f)
+		: own == 1
+			? edit_device(q, q->target, maker_of(meant), NULL, r, f)
+			: fault_set(f, FAULT_INPUT,
+				    "several devices have the number %s. Give the reference of the "
+				    "arrival instead: %s",
+				    quote_text(q->target).text, text_end(&list));
+	buffer_clear(&list);
+	return rc;
 }
 
 int correction_edit(const struct correction_request *q, struct correction_result *out,
@@ -376,12 +566,11 @@ int correction_edit(const struct correction_request *q, struct correction_result
 	if (!q->changes->count)
 		return fault_set(f, FAULT_INPUT, "no value is different yet. Change a field");
 	int rc = target_open(&t, q->by.home, f) < 0 ? -1 : target_find(&t, q, f);
-	if (rc > 0 && renames_device(&t, q->changes))
-		rc = edit_device(q, device_key(t.life), out, f);
-	else if (rc > 0 || (rc == 0 && select_hand_over(&t, q)))
-		rc = edit_event(&t, q, out, f);
+	if (rc > 0)
+		rc = edit_named(&t, q, out, f);
 	else if (rc == 0)
-		rc = edit_device(q, q->target, out, f);
+		rc = select_hand_over(&t, q) ? edit_event(&t, q, out, f)
+					     : edit_by_number(&t, q, out, f);
 	target_close(&t);
 	return rc;
 }

@@ -7,6 +7,8 @@
 
 /* --- amend.c --- */
 
+/* Returns true for an event that may be about a household, of which the log has only the day. */
+bool event_is_dated_by_day(const Trac__Event *e);
 /* Appends the fields that can be changed: the date, the lot, the agreement, the operator and those
  * of the body. */
 int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f);
@@ -14,6 +16,43 @@ int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f)
  * removes a field. Names of people become codes only with `stores_names`. */
 Trac__Event *amend_event(const Trac__Event *e, const struct fields *changes, struct people *book,
 			 bool stores_names, struct fault *f);
+
+/* --- device.c --- */
+
+/* Returns 0 for an unknown word. */
+Trac__Sensitivity edit_sensitivity_named(const char *word);
+struct origin edit_find_origin(const struct view *v, const struct life *l);
+void edit_read_names(const struct life *l, struct edit_values *out);
+int edit_read_present(const struct selection *a, const struct form *s, struct edit_values *out,
+		      struct placement *placed, struct fault *f);
+/* Returns the last arrival or description, or else the first event that the workshop held. */
+const struct life_input *edit_find_corrected(const struct life *l, const char *member);
+bool edit_is_changed(const struct edit *e, const struct form *s, const struct edit_values *present,
+		     enum edit_field field);
+bool edit_has_change(const struct edit *e, const struct form *s, const struct edit_values *present);
+/* Returns true if the event must be replaced by one that states this sensitivity. */
+bool edit_needs_sensitivity(const struct form *s, const struct life_line *line,
+			    Trac__Sensitivity wanted);
+/* Appends the changes of the donor, the lot and the type that concern this event. */
+int edit_find_event_changes(const struct edit *e, const struct form *s,
+			    const struct edit_values *present, const struct life_line *line,
+			    struct fields *out, struct fault *f);
+/* An "identified" event needs the type. Without one, only what copies can correct is edited. */
+bool edit_is_untyped(const struct edit *e, const struct edit_values *present);
+
+/* --- identity.c --- */
+
+enum identity_change { IDENTITY_KEPT, IDENTITY_MOVED, IDENTITY_LINKED };
+enum identity_change identity_change(const struct edit *e, const struct form *s);
+/* Returns the identifier that the device has after a change of its number or maker. */
+struct ident identity_new(const struct edit *e, const struct form *s);
+/* Looks up the new number or maker of a single device, and sets e->other and e->joins. */
+int identity_look_up(struct edit *e, struct fault *f);
+/* Refuses a move that is empty, or that would separate the device from its shipment. */
+int identity_check(const struct edit *e, struct fault *f);
+/* Adds the fields of the event that declares two identifiers to be of one device, or of two. */
+int identity_add_link(struct fields *l, const struct ident *a, const struct ident *b, bool is_one,
+		      struct fault *f);
 
 /* --- result.c --- */
 
@@ -25,18 +64,6 @@ void result_add_effect(struct correction_result *r, const char *device, const ch
 /* Lists the events of the newest action that matches. */
 int result_list_events(struct correction_result *r, const char *home, enum action_filter filter,
 		       const char *value, struct fault *f);
-
-/* The facts that matter to the user, for some devices. */
-struct snapshot {
-	unsigned count;
-	char *device[LOOKUP_LIST_MAX]; /* borrowed */
-	uint8_t facts[LOOKUP_LIST_MAX];
-};
-/* Reads the facts of s->device. */
-int snapshot_take(struct snapshot *s, const char *home, const char *member, struct fault *f);
-/* Reads them again, and adds the differences to the result. */
-int result_add_effects(struct correction_result *r, const struct snapshot *before,
-		       const struct action_context *by, struct fault *f);
 
 /* --- target.c --- */
 
@@ -55,9 +82,13 @@ void target_close(struct target *t);
 int target_find(struct target *t, const struct correction_request *q, struct fault *f);
 /* Reads the event that t->reference names. */
 int target_read(struct target *t, struct fault *f);
+/* Fails for an event that does not stand, and says how to restore it. */
+int target_refuse_undone(const struct target *t, struct fault *f);
 /* Sets the subject of the result to that event. */
 void target_describe(const struct target *t, bool french, struct correction_result *r);
 
+/* Finds the history that has the event with that reference, or returns NULL. */
+const struct life *target_find_life(const struct view *v, const char *reference);
 /* Returns the identifier that finds only this device, or NULL. */
 char *device_key(const struct life *l);
 

@@ -11,33 +11,62 @@ static bool is_own(const struct move *m, const struct life_line *line)
 	return line_stands(line) && !strcmp(line->input->author, m->member);
 }
 
+static bool has_id(const struct life_line *line, const char *text)
+{
+	char id[2 * EVENT_ID_SIZE + 1];
+	if (line->input->event->id.len != EVENT_ID_SIZE)
+		return false;
+	hex_write(id, line->input->event->id.data, EVENT_ID_SIZE);
+	return !strcmp(id, text);
+}
+
+bool move_is_arrival(const struct life_line *line, const char *member)
+{
+	const Trac__Event *e = line->input->event;
+	return (e->body_case == TRAC__EVENT__BODY_RECEIVED
+		|| e->body_case == TRAC__EVENT__BODY_COLLECTED
+		|| e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+	       && !event_reports_missing(e) && line_stands(line)
+	       && !strcmp(line->input->author, member);
+}
+
+/* A reception completes the collection before it, so both belong to one stay. */
+static bool begins_stay(const struct life_line *line, const struct life_line *previous)
+{
+	return previous
+	       && !(line->input->event->body_case == TRAC__EVENT__BODY_RECEIVED
+		    && previous->input->event->body_case == TRAC__EVENT__BODY_COLLECTED);
+}
+
 struct move move_begin(const struct life *l, const char *member, const struct fields *answers)
 {
-	return (struct move){
-		.life = l, .member = member, .answers = answers, .first = life_stay_start(l, member)
-	};
+	const char *named = fields_value(answers, MOVE_ARRIVAL);
+	struct move m = { l, member, answers, .first = l->line, .end = l->line + l->line_count };
+	const struct life_line *previous = NULL;
+	bool is_found = false;
+	for (const struct life_line *line = l->line; line < m.end; line++) {
+		if (!move_is_arrival(line, member))
+			continue;
+		if (begins_stay(line, previous) && is_found) {
+			m.end = line;
+		} else if (begins_stay(line, previous)) {
+			m.first = m.arrival = line;
+			m.is_ambiguous = !strcmp(line[-1].holder, member)
+					 && !state_has_left(line[-1].state);
+		}
+		m.arrival = m.arrival ? m.arrival : line;
+		is_found |= named && has_id(line, named);
+		previous = line;
+	}
+	return m;
 }
 
-static bool cites(const Trac__Event *e, const ProtobufCBinaryData *hash)
+bool move_cites_report(const Trac__Event *e)
 {
-	for (size_t i = 0; i < e->n_attachment; i++) {
-		const ProtobufCBinaryData *its = &e->attachment[i]->sha256;
-		if (its->len == hash->len && its->len && !memcmp(its->data, hash->data, its->len))
-			return true;
-	}
-	return false;
-}
-
-/* A report that identifies the device has read its number from the firmware. */
-static bool is_read_by_tool(const struct life *l, const Trac__Event *e)
-{
-	for (unsigned i = 0; e->n_attachment && i < l->line_count; i++) {
-		const Trac__Event *other = l->line[i].input->event;
-		if (other->body_case == TRAC__EVENT__BODY_IDENTIFIED
-		    && cites(other, &e->attachment[0]->sha256))
-			return true;
-	}
-	return false;
+	return event_cited_report(e)
+	       && (e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+		   || e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		   || e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED);
 }
 
 /* An edit or a label has caused such a link. Others say something about the old number itself. */
@@ -50,6 +79,8 @@ static bool is_link_of_stay(const Trac__IdentityLinked *link)
 enum move_choice move_choice_of(const struct move *m, const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;
+	if (m->only)
+		return line == m->only ? MOVE_BY_DEFAULT : MOVE_NEVER;
 	if (!is_own(m, line) || e->body_case == TRAC__EVENT__BODY_CORRECTED
 	    || !kind_by_tag(e->body_case))
 		return MOVE_NEVER;
@@ -59,18 +90,17 @@ enum move_choice move_choice_of(const struct move *m, const struct life_line *li
 	if (e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED
 	    && !is_link_of_stay(e->identity_linked))
 		return MOVE_NEVER;
-	return line < m->first || event_reports_missing(e) || is_read_by_tool(m->life, e)
-		       ? MOVE_ON_REQUEST
-		       : MOVE_BY_DEFAULT;
+	if (line < m->first || line >= m->end || event_reports_missing(e) || move_cites_report(e))
+		return MOVE_ON_REQUEST;
+	return m->is_ambiguous && !move_is_arrival(line, m->member) ? MOVE_ON_REQUEST
+								    : MOVE_BY_DEFAULT;
 }
 
 bool move_is_excepted(const struct move *m, const struct life_line *line)
 {
-	char id[2 * EVENT_ID_SIZE + 1];
-	hex_write(id, line->input->event->id.data, EVENT_ID_SIZE);
 	for (unsigned i = 0; i < m->answers->count; i++) {
 		const struct field *answer = &m->answers->at[i];
-		if (!strcmp(answer->name, MOVE_EXCEPT) && !strcmp(answer->value, id))
+		if (!strcmp(answer->name, MOVE_EXCEPT) && has_id(line, answer->value))
 			return true;
 	}
 	return false;
@@ -95,9 +125,25 @@ struct move_counts move_count(const struct move *m)
 		const struct life_line *line = &m->life->line[i];
 		n.moved += move_includes(m, line);
 		n.left += is_left(m, line);
-		n.foreign += is_left(m, line) && !is_own(m, line);
+		n.foreign += is_left(m, line) && !is_own(m, line) && line_counts(line)
+			     && (!m->arrival || line->cycle == m->arrival->cycle)
+			     && line->input->event->body_case
+					!= TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 	}
 	return n;
+}
+
+bool move_number_is_real(const struct move *m)
+{
+	const struct life *l = m->life;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		if (line_stands(line)
+		    && (move_cites_report(e)
+			|| e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED))
+			return true;
+	}
+	return l->cycle_count > 1 || m->is_ambiguous;
 }
 
 struct search {

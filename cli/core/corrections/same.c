@@ -25,7 +25,7 @@ int same_add(struct batch *b, const struct ident *a, const struct ident *other, 
 						  "to the INSEE code of the workshop's "
 						  "municipality");
 	random_event_id(d.now_ms, d.id);
-	int rc = edit_add_link(&l, a, other, one, f);
+	int rc = identity_add_link(&l, a, other, one, f);
 	if (rc == 0)
 		rc = batch_add(b, &l, &d, 0, f);
 	fields_clear(&l);
@@ -42,7 +42,13 @@ struct named {
 static int same_find(struct client *c, const char *typed, struct named *out, struct fault *f)
 {
 	int rc = query_run(&out->k, &(struct query_request){ .client = c, .text = typed }, f);
-	out->life = rc == 0 ? life_meant(&out->k.view.lives, typed) : NULL;
+	if (rc == 0 && view_is_of_event(&out->k.view))
+		rc = query_whole(&out->k, c->home, f);
+	out->life = rc == 0 ? target_find_life(&out->k.view, typed) : NULL;
+	if (rc == 0 && !out->life)
+		out->life = life_meant(&out->k.view.lives, typed);
+	if (out->life && life_ident(out->life) < 0)
+		out->life = NULL;
 	if (rc < 0)
 		return -1;
 	if (!out->life)
@@ -60,7 +66,10 @@ static int same_find(struct client *c, const char *typed, struct named *out, str
 
 static int same_check(const struct named *a, const struct named *b, bool one, struct fault *f)
 {
-	const bool are_one = life_is_meant(a->life, b->ident.value);
+	bool are_one = false;
+	for (unsigned i = 0; i < a->life->ident_count; i++)
+		are_one |= ident_same(&a->life->ident[i], &b->ident)
+			   && (*a->life->ident[i].scope || !*b->ident.scope);
 	if (ident_same(&a->ident, &b->ident))
 		return fault_set(f, FAULT_USAGE, "the two identifiers are the same: specify two "
 						 "different ones");

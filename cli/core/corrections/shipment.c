@@ -135,6 +135,7 @@ int shipment_confirm(const char *home, const char *device, char recipient[MEMBER
 	if (rc == 0)
 		rc = confirm(b, &q.view, device, recipient, f);
 	query_clear(&q);
+	activity_add_command(b, "trac disputes");
 	batch_close(b);
 	free(b);
 	return rc;

@@ -23,15 +23,22 @@ static int look_up(struct target *t, const char *text, struct fault *f)
 	return query_run(&t->query, &request, f);
 }
 
+const struct life *target_find_life(const struct view *v, const char *reference)
+{
+	const struct life_line *line = known_entry(v, reference);
+	for (unsigned i = 0; line && i < v->lives.count; i++) {
+		if (life_line_of(&v->lives.life[i], line->input))
+			return &v->lives.life[i];
+	}
+	return NULL;
+}
+
 int target_read(struct target *t, struct fault *f)
 {
 	if (look_up(t, t->reference, f) < 0 || query_whole(&t->query, t->batch.client.home, f) < 0)
 		return -1;
-	const struct lives *all = &t->query.view.lives;
-	t->life = NULL;
 	t->line = known_entry(&t->query.view, t->reference);
-	for (unsigned i = 0; t->line && !t->life && i < all->count; i++)
-		t->life = life_line_of(&all->life[i], t->line->input) ? &all->life[i] : NULL;
+	t->life = target_find_life(&t->query.view, t->reference);
 	return t->line ? 0 : query_refuse_unknown(&t->query, t->reference, f);
 }
 
@@ -56,6 +63,14 @@ int target_find(struct target *t, const struct correction_request *q, struct fau
 				 quote_text(q->target).text);
 	return correction_find_current(&t->batch, t->reference, f) < 0 || target_read(t, f) < 0 ? -1
 												: 1;
+}
+
+int target_refuse_undone(const struct target *t, struct fault *f)
+{
+	return fault_set(
+		f, FAULT_INPUT,
+		"%s is already undone. To restore it, undo its correction: see trac show --detail %s",
+		t->reference, t->reference);
 }
 
 void target_describe(const struct target *t, bool french, struct correction_result *r)

@@ -146,42 +146,89 @@ static int choose_entries(struct target *t, bool is_named, bool french, struct c
 	return 0;
 }
 
+/* Selects the events of one device among those of an action on several. */
+static int choose_part(const struct target *t, const struct activity_entry *action,
+		       const char *device, bool french, struct correction_result *r,
+		       struct fault *f)
+{
+	struct buffer references = { .max = sizeof r->action - 1 };
+	const struct lives *all = &t->query.view.lives;
+	const struct life_line *line;
+	char reference[REFERENCE_MAX];
+	unsigned count = 0;
+	for (unsigned life = 0, n = 0; (line = lives_next(all, &life, &n));) {
+		const struct life *of = life < all->count ? &all->life[life] : NULL;
+		if (is_candidate(t, line) && activity_has_event(action, line->input)
+		    && (of && life_is_meant(of, device) ? of == t->life
+							: is_about(of, line, device)))
+			write_format(&references, "%s%s", count++ ? "," : "",
+				     bundle_reference(view_entry(&t->query.view, line), reference));
+	}
+	snprintf(r->action, sizeof r->action, "%s", text_end(&references));
+	const bool has_failed = references.failed;
+	buffer_clear(&references);
+	target_describe(t, french, r);
+	const size_t used = strlen(r->subject);
+	if (count > 1)
+		snprintf(r->subject + used, sizeof r->subject - used,
+			 dngettext("trac", ", and %u more event of the same action",
+				   ", and %u more events of the same action", count - 1),
+			 count - 1);
+	return has_failed
+		       ? fault_set(
+				 f, FAULT_LIMIT,
+				 "the last action has too many events about this device. Undo the whole action")
+		       : (int)count;
+}
+
 /* A reference names one event, and a device its own part of an action. The corrections of an edit
  * or of an undo belong together. */
+static int choose_in(struct target *t, const struct correction_request *q, bool is_named,
+		     const struct activity_entry *action, struct correction_result *r,
+		     struct fault *f)
+{
+	const bool is_edit = action->action == ACTION_EDITED;
+	const bool is_whole =
+		is_named ? action->action == ACTION_UNDO
+				   || (is_edit
+				       && !event_id_is_of_copy(t->line->input->event->id.data))
+			 : !q->target || action->devices.number;
+	snprintf(r->worker, sizeof r->worker, "%s", action->worker);
+	r->recorded_ms = action->ms;
+	r->has_only_day = false;
+	if (is_whole) {
+		snprintf(r->action, sizeof r->action, "%s", action->id);
+		return describe_action(q, r, f);
+	}
+	if (is_edit && !is_named)
+		return fault_set(
+			f, FAULT_INPUT,
+			"the last action on this device has edited several devices. Edit this "
+			"one again, or undo that action in the application");
+	const int count = is_named ? 0 : choose_part(t, action, q->target, q->by.french, r, f);
+	return count > 1 ? 0 : count < 0 ? -1 : choose_entries(t, is_named, q->by.french, r, f);
+}
+
 static int choose(struct target *t, const struct correction_request *q, bool is_named,
 		  struct correction_result *r, struct fault *f)
 {
 	const Trac__Event *e = t->line->input->event;
-	struct activity found = { q->by.home, .is_offline = true, .ignores_undos = true };
+	struct activity found = { q->by.home, .ignores_undos = true };
 	if (!kind_by_tag(e->body_case) || e->id.len != EVENT_ID_SIZE)
 		return fault_set(
 			f, FAULT_INPUT,
 			"%s cannot be undone, because it is no event that a user has recorded",
 			t->reference);
 	if (!line_stands(t->line))
-		return fault_set(
-			f, FAULT_INPUT,
-			"%s is already undone. To restore it, undo its correction: see trac show --detail %s",
-			t->reference, t->reference);
-	const int rc = activity_find_recorder(&found, t->line->input, f);
-	const enum action_id action = found.count ? found.at->action : ACTION_UNKNOWN;
-	const bool is_single = found.count && found.at->devices.number;
-	snprintf(r->action, sizeof r->action, "%s", found.count ? found.at->id : "");
+		return target_refuse_undone(t, f);
+	r->recorded_ms = e->recorded_ms;
+	r->has_only_day = event_is_dated_by_day(e);
+	int rc = activity_find_recorder(&found, t->line->input, f);
+	if (rc == 0)
+		rc = found.count ? choose_in(t, q, is_named, found.at, r, f)
+				 : choose_entries(t, is_named, q->by.french, r, f);
 	activity_clear(&found);
-	if (rc < 0)
-		return -1;
-	const bool is_whole = is_named ? action == ACTION_UNDO
-						 || (action == ACTION_EDITED
-						     && !event_id_is_of_copy(e->id.data))
-				       : !q->target || is_single;
-	if (action == ACTION_EDITED && !is_named && !is_whole)
-		return fault_set(
-			f, FAULT_INPUT,
-			"the last action on this device has edited several devices. Edit this "
-			"one again, or undo that action in the application");
-	if (!*r->action || !is_whole)
-		return choose_entries(t, is_named, q->by.french, r, f);
-	return describe_action(q, r, f);
+	return rc;
 }
 
 /* Returns true for a range of this workshop's log, such as lac/12-40. */
@@ -243,44 +290,16 @@ int correction_find_undo(const struct correction_request *q, struct correction_r
 	return rc;
 }
 
-/* --- undoing --- */
-
-/* The keys of the object are the first distinct devices. */
-static int add_device(void *devices, const struct life *of, const struct life_line *line,
-		      struct fault *f)
-{
-	const Trac__Medium *disk = brief_medium(line->input->event);
-	const char *name = of ? device_key(of) : disk ? disk->serial : NULL;
-	if (name && json_object_size(devices) < LOOKUP_LIST_MAX
-	    && json_object_set_nocheck(devices, name, json_true()) < 0)
-		return fault_set(f, FAULT_IO, "no memory");
-	return 0;
-}
-
 int correction_undo(const struct correction_request *q, struct correction_result *r,
 		    struct fault *f)
 {
-	const char *home = q->by.home;
-	struct activity found = { .home = home };
-	struct snapshot before = { 0 };
-	json_t *devices = json_object();
-	int rc = activity_open(&found, r->action, f);
-	if (rc == 0)
-		rc = activity_each_event(home, found.at, add_device, devices, f);
-	for (void *at = json_object_iter(devices); at; at = json_object_iter_next(devices, at))
-		before.device[before.count++] = (char *)json_object_iter_key(at);
-	if (rc == 0)
-		rc = snapshot_take(&before, home, q->by.member, f) < 0
-			     ? -1
-			     : correction_withdraw(home, q->worker, r->action, f);
-	if (rc == 0)
-		rc = fault_set(f, FAULT_INPUT,
-			       "nothing was changed, because these events are already undone");
-	if (rc > 0)
-		rc = result_list_events(r, home, ACTIONS_UNDOING, r->action, f) < 0
-			     ? -1
-			     : result_add_effects(r, &before, &q->by, f);
-	json_decref(devices);
-	activity_clear(&found);
-	return rc;
+	json_array_clear(r->effects);
+	const int count = correction_withdraw(q->by.home, q->worker, r->action, q->is_dry_run,
+					      r->effects, f);
+	if (count < 0 || q->is_dry_run)
+		return count < 0 ? -1 : 0;
+	if (count == 0)
+		return fault_set(f, FAULT_INPUT,
+				 "nothing was changed, because these events are already undone");
+	return result_list_events(r, q->by.home, ACTIONS_UNDOING, r->action, f);
 }

@@ -91,6 +91,8 @@ static int correct(void *ctx, const struct life *of, const struct life_line *lin
 {
 	struct undoing *u = ctx;
 	const ProtobufCBinaryData *target = &line->input->event->id;
+	if (u->batch.options.is_dry_run && u->batch.result.acknowledged)
+		return -1; /* One full batch is enough for a preview. */
 	if (target->len != EVENT_ID_SIZE || !kind_by_tag(line->input->event->body_case))
 		return 0;
 	const int is_kept = corrects_within(u, line->input->event, f);
@@ -108,7 +110,12 @@ static int correct(void *ctx, const struct life *of, const struct life_line *lin
 
 static int send_corrections(struct undoing *u, const char *home, struct fault *f)
 {
-	u->batch.options.is_atomic = true;
+	if (u->batch.options.is_dry_run) {
+		const int rc = activity_each_event(home, u->undone, correct, u, f);
+		if (rc < 0 && u->batch.result.acknowledged)
+			return 0;
+		return rc < 0 || correct_versions(u, f) < 0 ? -1 : batch_send(&u->batch, f);
+	}
 	activity_commit_begin(&u->commit, &u->batch);
 	const bool is_sent = activity_each_event(home, u->undone, correct, u, f) == 0
 			     && correct_versions(u, f) == 0 && batch_send(&u->batch, f) == 0;
@@ -118,7 +125,8 @@ static int send_corrections(struct undoing *u, const char *home, struct fault *f
 	return u->batch.result.recorded ? notes_follow_undo(home, u->undone, true, f) : 0;
 }
 
-int correction_withdraw(const char *home, const char *worker, const char *what, struct fault *f)
+int correction_withdraw(const char *home, const char *worker, const char *what, bool is_dry_run,
+			json_t *effects, struct fault *f)
 {
 	struct undoing *u = calloc(1, sizeof *u);
 	struct activity found = { .home = home };
@@ -132,6 +140,9 @@ int correction_withdraw(const char *home, const char *worker, const char *what, 
 			 ? -1
 			 : activity_open(&found, what, f);
 	u->undone = found.at;
+	u->batch.options = (struct batch_options){ .is_dry_run = is_dry_run,
+						   .is_atomic = true,
+						   .finds_effects = true };
 	if (rc == 0 && found.at->is_pending)
 		rc = fault_set(f, FAULT_UNAVAILABLE,
 			       "tracd did not report what this action has "
@@ -139,6 +150,7 @@ int correction_withdraw(const char *home, const char *worker, const char *what, 
 	if (rc == 0)
 		rc = send_corrections(u, home, f);
 	const int count = rc < 0 ? -1 : (int)u->batch.result.recorded;
+	json_array_extend(effects, u->batch.result.effects);
 	buffer_clear(&u->corrected);
 	buffer_clear(&u->versions);
 	activity_clear(&found);

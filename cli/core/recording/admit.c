@@ -97,12 +97,16 @@ int batch_admit(struct batch *b, struct refusal *out, struct fault *f)
 	q->tried_bytes = q->events.bytes.used;
 	q->first_unsent = q->events.unsent_count;
 	int rc = open_events(b, f);
-	if (rc > 0 || (rc == 0 && b->options.is_dry_run))
+	const bool has_rules = rc > 0
+			       || (rc == 0 && (b->options.is_dry_run || b->options.finds_effects));
+	if (has_rules)
 		rc = apply_rules(b, out, f);
 	const Trac__Corrected *c = out->position < b->count ? batch_correction(b, out->position)
 							    : NULL;
 	out->replacement = c && c->has_replacement ? batch_find(b, c->replacement.data) : b->count;
 	out->allowed = count_allowed(b, out->position);
+	if (has_rules && rc == 0)
+		rc = effects_find(b, out->allowed, f);
 	for (unsigned i = 0; i < b->count; i++) {
 		unpack_free(q->event[i].opened);
 		q->event[i].opened = NULL;

@@ -63,9 +63,11 @@ static int open_batch(struct batch *b, const char *home, bool repeats, struct fa
 	memset(b, 0, sizeof *b);
 	b->client.fd = -1;
 	b->result.warnings = json_array();
+	b->result.effects = json_array();
 	b->queue = calloc(1, sizeof *b->queue);
 	if (!b->queue)
 		return fault_set(f, FAULT_IO, "no memory");
+	b->queue->effects = json_array();
 	buffer_init(&b->queue->bytes, BATCH_BYTES + ENTRY_SIZE_MAX + 1024);
 	if (client_open(&b->client, home, f) < 0)
 		return -1;
@@ -91,7 +93,8 @@ void batch_close(struct batch *b)
 {
 	struct batch_queue *q = b->queue;
 	json_decref(b->result.warnings);
-	b->result.warnings = NULL;
+	json_decref(b->result.effects);
+	b->result.warnings = b->result.effects = NULL;
 	if (!q)
 		return;
 	if (b->options.reports_names && b->result.recorded)
@@ -102,6 +105,7 @@ void batch_close(struct batch *b)
 	private_close(q->private_db);
 	event_set_clear(&q->events);
 	fields_clear(&q->cited);
+	json_decref(q->effects);
 	free(q);
 	b->queue = NULL;
 }
@@ -346,6 +350,7 @@ static int send_admitted(struct batch *b, struct fault *f)
 		drop(b, 0, accepted);
 		batch_refuse(b, 0, f);
 	}
+	effects_report(b);
 	return 0;
 }
 

@@ -8,13 +8,16 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/sentences.h"
+#include "proto/base/near.h"
 #include "proto/device/device.h"
+#include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 
 /* The JSON of a command lists at most this many warnings. */
 #define BATCH_WARNINGS_MAX 50000
+#define NEAREST_MAX 3
 
 /* An event whose kind can have warnings. */
 struct subject {
@@ -88,6 +91,60 @@ static bool is_unknown(const Trac__Event *e, const struct device_status *device,
 	return !device->has_arrived || (brief_medium(e) && !is_disk_known);
 }
 
+/* Lists up to three members, the most similar name first. */
+static void find_nearest(const struct batch *b, const char *name, struct queued_event *out)
+{
+	const struct fields *all = &b->queue->events.members;
+	const char *chosen[NEAREST_MAX] = { 0 };
+	for (unsigned n = 0; n < NEAREST_MAX; n++) {
+		for (const struct field *m = all->at; m < all->at + all->count; m++) {
+			bool is_free = strcmp(m->name, b->member) != 0;
+			for (unsigned k = 0; k < n; k++)
+				is_free &= chosen[k] != m->name;
+			if (is_free
+			    && (!chosen[n]
+				|| near_distance(name, m->name) < near_distance(name, chosen[n])))
+				chosen[n] = m->name;
+		}
+		const size_t used = n ? strlen(out->nearest) : 0;
+		snprintf(out->nearest + used, sizeof out->nearest - used, "%s%s",
+			 n && chosen[n] ? ", " : "", chosen[n] ? chosen[n] : "");
+	}
+}
+
+/* An organisation's number names no member. A standalone workshop knows no other member. */
+static void check_addressee(const struct batch *b, struct queued_event *one, const char *name)
+{
+	const struct event_set *s = &b->queue->events;
+	if (fields_value(&s->revoked, name)) {
+		one->warnings.text[WARNING_REVOKED_RECIPIENT] =
+			N_("the addressee has left the network, and cannot record the arrival");
+	} else if (s->members.count > 1 && !fields_value(&s->members, name) && *name >= 'a'
+		   && *name <= 'z' && !alias_is(name)) {
+		one->warnings.text[WARNING_UNKNOWN_RECIPIENT] =
+			N_("no member has the addressee's name, so nobody can record the arrival");
+		find_nearest(b, name, one);
+	}
+}
+
+/* Returns true if work is recorded under a number that another device in stock has. */
+static bool has_other_maker(const struct lives *all, const struct life *own, const Trac__Event *e,
+			    const char *member)
+{
+	struct ident id;
+	for (size_t i = 0; i < e->n_device; i++) {
+		ident_normalise(e->device[i], &id);
+		for (const struct life *l = all->life; l < all->life + all->count; l++) {
+			const struct ident *its = life_serial(l, id.value, NULL);
+			if (l != own && id.kind == TRAC__IDENTIFIER_KIND__SERIAL && *id.scope && its
+			    && *its->scope && !life_serial(l, id.value, id.scope) && life_is_here(l)
+			    && !strcmp(l->holder, member))
+				return kind_movement(kind_by_tag(e->body_case)) != MOVEMENT_ARRIVAL;
+		}
+	}
+	return false;
+}
+
 static int judge(struct batch *b, struct subject *s, uint32_t number, struct fault *f)
 {
 	const Trac__Event *e = s->event;
@@ -114,10 +171,12 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 		w->text[WARNING_LEAVES_AGAIN] =
 			N_("a later departure is already recorded: check the date");
 	warnings_add_disputes(w, notes);
-	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient
-	    && fields_value(&b->queue->events.revoked, e->transfer_sent->recipient))
-		w->text[WARNING_REVOKED_RECIPIENT] =
-			N_("the addressee has left the network, and cannot record the arrival");
+	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
+		check_addressee(b, &b->queue->event[s->position], e->transfer_sent->recipient);
+	if (!device.has_arrived && has_other_maker(&h.lives, l, e, b->member))
+		w->text[WARNING_OTHER_MAKER] = N_(
+			"this number is in stock under another maker. If that is the same "
+			"device, edit its maker");
 	const Trac__Medium *disk = brief_medium(e);
 	const struct part_life *part = l && disk && disk->serial
 					       ? parts_find(&h.parts, disk->serial)
@@ -197,6 +256,16 @@ static void name_device(const struct batch *b, unsigned position, char out[TEXT_
 	unpack_free(e);
 }
 
+static json_t *split_names(const char *list)
+{
+	json_t *names = list ? json_array() : NULL;
+	for (size_t size; list && *list; list += size + strspn(list + size, ", ")) {
+		size = strcspn(list, ",");
+		json_array_append_new(names, json_stringn(list, size));
+	}
+	return names;
+}
+
 void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 {
 	const struct warnings *w = &b->queue->event[position].warnings;
@@ -211,12 +280,18 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 		if (b->options.reports_warnings && !batch_is_confirmed(b, i))
 			observer_notice(_("warning: %s: %s\n"),
 					*device ? safe(device) : _("correction"), _(w->text[i]));
+		const char *nearest = i == WARNING_UNKNOWN_RECIPIENT
+					      ? b->queue->event[position].nearest
+					      : NULL;
+		if (b->options.reports_warnings && nearest)
+			observer_notice(_("The nearest names of members: %s\n"), nearest);
 		if (json_array_size(b->result.warnings) < BATCH_WARNINGS_MAX)
 			json_array_append_new(b->result.warnings,
-					      json_pack("{s:I, s:o, s:o, s:s, s:s}", "index",
+					      json_pack("{s:I, s:o, s:o, s:s, s:s, s:o*}", "index",
 							(json_int_t)index, "line",
 							line ? json_integer(line) : json_null(),
 							"device", json_path(device), "code",
-							warning_code(i), "detail", w->text[i]));
+							warning_code(i), "detail", w->text[i],
+							"nearest", split_names(nearest)));
 	}
 }

@@ -162,6 +162,19 @@ int correction_find_current(struct batch *b, char reference[REFERENCE_MAX], stru
 	return rc;
 }
 
+int correction_is_undone(struct batch *b, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct version v = { 0 };
+	int rc = 0;
+	for (unsigned n = 0; rc == 0 && id && n < CHAIN_MAX; n++, id = version_successor(&v))
+		rc = version_read(b, id, 0, &v, f);
+	const bool is_undone = v.correction != NULL;
+	history_clear(&v.history);
+	if (!b->options.is_dry_run)
+		event_set_clear(&b->queue->events);
+	return rc < 0 ? -1 : is_undone;
+}
+
 bool events_share_device(const Trac__Event *a, const Trac__Event *b)
 {
 	struct ident one, other;

@@ -52,6 +52,7 @@ void event_set_clear(struct event_set *s)
 	buffer_clear(&s->key_items);
 	hashtable_clear(&s->by_key);
 	fields_clear(&s->authors);
+	fields_clear(&s->members);
 	fields_clear(&s->revoked);
 	*s = (struct event_set){ 0 };
 }
@@ -170,10 +171,11 @@ struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EV
 static int add_recorded(struct event_set *s, const struct view *v, struct fault *f)
 {
 	const struct registry *members = v->bundle.registry;
-	for (unsigned i = 0; members && i < registry_count(members); i++) {
+	const bool is_first = !s->members.count;
+	for (unsigned i = 0; is_first && members && i < registry_count(members); i++) {
 		const struct member *m = registry_member(members, i);
-		if (!member_may_link(m) && !fields_value(&s->revoked, m->name)
-		    && fields_add(&s->revoked, m->name, m->name, f) < 0)
+		if (fields_add(member_may_link(m) ? &s->members : &s->revoked, m->name, m->name, f)
+		    < 0)
 			return -1;
 	}
 	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {

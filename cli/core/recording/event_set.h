@@ -18,7 +18,7 @@ struct event_set {
 	struct hashtable by_key;
 	struct buffer key_items; /* the item of each key in by_key, as uint32_t */
 	struct fields authors;   /* Histories point to these names, also while the set grows. */
-	struct fields revoked;   /* the revoked members, as far as lookups have shown them */
+	struct fields members, revoked; /* the present and former ones that lookups have shown */
 	uint32_t unsent_count;
 	uint32_t search; /* marks the items that the current search has found */
 };

@@ -15,6 +15,7 @@ struct queued_event {
 	Trac__Event *opened; /* during batch_admit(), if the event needs a history */
 	bool is_retry;       /* An earlier event has its id. */
 	struct warnings warnings;
+	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
 };
 
 struct batch_queue {
@@ -29,6 +30,7 @@ struct batch_queue {
 	unsigned texts_before;             /* the number of private texts at that time */
 	struct private_db *private_db;     /* It stays open, because opening it is slow. */
 	struct fields cited;               /* the references of batch_cite() */
+	json_t *effects;                   /* those of the waiting events */
 	bool has_id_secret;
 	uint8_t id_secret[EVENT_ID_SIZE];
 	char agreement[TEXT_MAX + 1]; /* the last one that was added to the menus */
@@ -96,6 +98,27 @@ bool events_share_device(const Trac__Event *a, const Trac__Event *b);
  * all waiting events to the queue's set. */
 int corrections_admit(struct batch *b, struct refusal *out, struct fault *f);
 
+/* --- effects.c and claims.c --- */
+
+/* Finds the effects of the first `count` waiting events, which are in the queue's set. */
+int effects_find(struct batch *b, unsigned count, struct fault *f);
+/* Moves these effects to the result, once the events are acknowledged. */
+void effects_report(struct batch *b);
+
+/* A zeroed struct is empty. */
+struct lost_claims {
+	json_t *by_hash;
+	struct buffer arrivals;    /* the ids of the arrivals that a receipt may cite */
+	uint64_t first_index;      /* No receipt before this entry cites them. */
+	char device[TEXT_MAX + 1]; /* the device of these arrivals, if there is only one */
+};
+/* Adds the claims about one device that hold only in the first history. */
+int claims_compare(struct lost_claims *lost, const char *member, const char *name,
+		   const struct history *before, const struct history *after, struct fault *f);
+/* Adds an effect for each document that has one of the claims. */
+int claims_find_documents(struct batch *b, const struct lost_claims *lost, struct fault *f);
+void claims_clear(struct lost_claims *lost);
+
 /* --- requests.c --- */
 
 /* Refuses with FAULT_INPUT if a hand-over counts only in the second history, and another device has
@@ -132,7 +155,6 @@ void warnings_add_disputes(struct warnings *w, unsigned notes);
 /* Finds the position of an event in this node's log. Returns 1, 0 if it is not recorded, or -1. */
 int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *index,
 		 struct fault *f);
-bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE]);
 /* Whether the fields, once resolved, have the id of a recorded event. */
 bool given_id_is_recorded(struct client *c, const struct fields *l);
 /* Finds the id of the event with a reference such as "member/12". An error names `field`. */

@@ -68,6 +68,8 @@ enum warning {
 	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */
 	WARNING_DISPUTED,
 	WARNING_REVOKED_RECIPIENT,
+	WARNING_UNKNOWN_RECIPIENT,
+	WARNING_OTHER_MAKER, /* The number is in stock under another maker. */
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
 	WARNING_COUNT,
 };
@@ -111,6 +113,7 @@ struct batch_options {
 	const char *confirmed;
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
+	bool finds_effects;    /* The events are an edit or an undo: see result.effects. */
 	bool amounts_checked;  /* The caller checks that cents and euros are not mixed. */
 	/* The listener is given each departure of a device that has left, as a refusal. */
 	bool refuses_second_exit;
@@ -145,7 +148,11 @@ struct batch_result {
 		uint64_t first, count;
 	} run[BATCH_RUNS_MAX];
 	unsigned runs;
-	json_t *warnings;        /* the list of WARNINGS_JSON */
+	json_t *warnings; /* the list of WARNINGS_JSON */
+	/* [{"device", "code", "detail"}]: what the acknowledged events change, also in a dry run.
+	 * An effect on a certificate or a receipt has a "document". Without finds_effects, only
+	 * those are listed, and they are warnings too. */
+	json_t *effects;
 	struct warnings refused; /* those of the event that was refused for them */
 	/* After a failure: the line of the first unacknowledged event. If `unsure` is set, that
 	 * event and later ones may be recorded, so they may be sent again only with the same
@@ -215,6 +222,19 @@ int batch_cite(struct batch *b, const struct life_input *entry, struct fault *f)
 int correction_find_current(struct batch *b, char reference[REFERENCE_MAX], struct fault *f);
 /* Returns the id of the copy with which that event replaces its target, or NULL. */
 const uint8_t *correction_copy(const Trac__Event *e);
+/* Returns 1 if the event with that id, or the version that has replaced it, is undone. Returns 0 if
+ * it stands or is unknown, or -1. */
+int correction_is_undone(struct batch *b, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+
+/* Appends an effect for people: "5CG8123ABC: no longer erased". */
+void effect_write(const json_t *one, struct buffer *out);
+/* Returns true if the user must see the effect in advance: it changes "erased", or a document. */
+bool effect_needs_consent(const json_t *one);
+struct donation;
+struct issued_certificate;
+/* Notes what a new certificate states, so that a correction can tell when it becomes false. */
+int claims_store(const char *home, const struct donation *p, const struct issued_certificate *row,
+		 struct fault *f);
 
 /* --- ids that are derived from the content, so that a repeated import records nothing --- */
 
@@ -238,6 +258,7 @@ int made_ids_ask(struct client *c, const struct made_id *of, unsigned count,
 		 uint8_t id[][EVENT_ID_SIZE], struct fault *f);
 int made_id_ask(struct client *c, const struct made_id *of, uint8_t id[EVENT_ID_SIZE],
 		struct fault *f);
+bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE]);
 /* Whether the events are recorded already; false also if tracd does not answer. */
 void made_ids_recorded(struct client *c, const struct made_id *of, unsigned count, bool out[]);
 

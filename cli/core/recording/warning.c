@@ -26,6 +26,8 @@ const char *warning_code(enum warning w)
 		[WARNING_NOT_COUNTED] = "not_counted",
 		[WARNING_DISPUTED] = "disputed",
 		[WARNING_REVOKED_RECIPIENT] = "revoked_recipient",
+		[WARNING_UNKNOWN_RECIPIENT] = "unknown_recipient",
+		[WARNING_OTHER_MAKER] = "other_maker",
 		[WARNING_NOT_CHECKED] = "not_checked",
 	};
 	return code[w];

@@ -16,6 +16,7 @@
 static const struct {
 	const char *name, *label;
 } field_row[EDIT_FIELDS] = {
+	[EDIT_IMEI] = { "imei", "IMEI" },
 	[EDIT_SERIAL] = { "serial", N_("Serial no.") },
 	[EDIT_BRAND] = { "brand", N_("Maker") },
 	[EDIT_MODEL] = { "model", N_("Model") },

@@ -11,6 +11,7 @@
 #define EDIT_EVENT_FIELD "event_field"
 
 enum edit_field {
+	EDIT_IMEI,
 	EDIT_SERIAL,
 	EDIT_BRAND,
 	EDIT_MODEL,

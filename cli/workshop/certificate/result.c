@@ -1,13 +1,20 @@
 /* The lifetime of a certificate, and its result as a struct and as JSON. */
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
+#include "cli/core/output/observer.h"
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
 #include "cli/core/wording/attested_text.h"
 #include "cli/workshop/certificate/proof_work.h"
 #include "cli/workshop/documents/book.h"
+#include "proto/base/hashtable.h"
 #include "proto/note/note.h"
 #include "store/files/huge_pages.h"
+#include "store/private/certificates.h"
 
 static json_t *lacking_json(const struct donation *p)
 {
@@ -142,6 +149,46 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 		out->subject = proof_subject(&w->proof, &w->frame, w->subject);
 }
 
+/* Returns a hash that is equal for equal choices. It reveals no name. */
+static uint64_t hash_choice(const struct donor_choice *c)
+{
+	uint64_t hash = 31 * hash_text(c->donor ? c->donor : "") + c->year;
+	hash = 31 * hash + hash_text(c->lot ? c->lot : "");
+	hash = 31 * hash + hash_text(c->receipt ? c->receipt : "");
+	for (unsigned i = 0; i < c->device_count; i++)
+		hash += hash_text(c->device[i]);
+	return hash;
+}
+
+/* The certificate is valid even if this fails, so that is only a notice. */
+static void note_issued(const struct proof_work *w)
+{
+	const struct choice_request *asked = &w->request->devices;
+	const struct donor_choice *choice = &w->choice.choice;
+	const char *named = asked->donor ? asked->donor : w->proof.only_donor;
+	char selection[TEXT_MAX + 20], why[FAULT_TEXT_MAX];
+	struct donor donor = { 0 };
+	struct fault f;
+	if (named && donor_find(w->home, named, &donor, &f) < 0)
+		*donor.number = '\0';
+	const bool is_yearly = asked->donor && !choice->lot && !choice->receipt;
+	const struct issued_certificate row = { .selection = selection,
+						.donor = donor.number,
+						.year = is_yearly ? choice->year : 0,
+						.is_of_lot = choice->lot != NULL,
+						.devices = w->proof.count,
+						.time_ms = clock_now_ms() };
+	if (*row.donor && row.year)
+		snprintf(selection, sizeof selection, "%s/%u", row.donor, row.year);
+	else
+		snprintf(selection, sizeof selection, "%016" PRIx64, hash_choice(choice));
+	if (claims_store(w->home, &w->proof, &row, &f) < 0)
+		observer_notice(
+			_("The certificate is valid, but later corrections will not mention "
+			  "it: %s\n"),
+			safe_sentence(lang_fault(&f, why)));
+}
+
 int certificate_make(const struct certificate_request *r, struct certificate *out, struct fault *f)
 {
 	huge_pages_for_heap();
@@ -159,6 +206,7 @@ int certificate_make(const struct certificate_request *r, struct certificate *ou
 	if (proof_make(w, f) < 0)
 		return -1;
 	learn_name(w);
+	note_issued(w);
 	fill_result(w, out);
 	return 0;
 }

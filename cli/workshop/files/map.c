@@ -8,7 +8,6 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
-#include "cli/core/typed_event/typed_event.h"
 #include "proto/tree/tree.h"
 
 void map_clear(struct map *m)
@@ -61,9 +60,8 @@ static int take_line(struct map *m, char *line, struct fault *f)
 	const char *typed = arrow ? value : line;
 	if (arrow && title_in_register(value, true))
 		return fields_add(&m->column, line, value, f);
-	const struct action *action = NULL;
-	if (!arrow && !strcmp(line, "kind") && !kind_by_name(value)
-	    && typed_event_kind(value, &action, &(struct fault){ 0 }) && action)
+	const struct action *action = kind_by_name(value) ? NULL : action_typed(value);
+	if (!arrow && !strcmp(line, "kind") && action && action->id != ACTION_REPLACEMENT)
 		return fields_add(&m->fixed, "kind", action_kind(action)->name, f) < 0 ? -1
 		       : action->field ? fields_add(&m->fixed, action->field, action->word, f) : 0;
 	const char *said = fields_value(&m->fixed, "kind");

@@ -4,7 +4,7 @@
  * If the device, the date or the result of such a run is open, it is recorded as a provisional
  * failure, and a question waits. The answer records the final event and retracts the provisional
  * one. An inventory that waits is treated in the same way. All ids are derived from the content of
- * the report, so that importing it again adds nothing and does not restore a retracted event.
+ * the report, so that importing it again adds nothing. Only --again records an undone event.
  */
 #include "cli/workshop/import/evidence.h"
 
@@ -233,17 +233,16 @@ static int disks_send(struct import *i, struct import_file *file, const struct h
 	struct made_id made = { 0 };
 	struct fields l = { 0 };
 	uint8_t id[EVENT_ID_SIZE];
-	bool is_recorded;
 	disks_id(i, &file->found, &h->identity, listed, &made);
-	made_ids_recorded(&i->batch.client, &made, 1, &is_recorded);
+	const int is_recorded = import_id_ask(i, &made, id, f);
+	if (is_recorded < 0)
+		return -1;
 	if (is_recorded && !file->found.wipe_count && file->found.is_wipe_log)
 		import_told(file, false);
 	if (is_recorded || !is_news(i, file, h, listed, ms))
 		return 0;
 	int rc = disks_fields(h, &file->found, listed, &l, f);
-	if (rc == 0
-	    && (made_id_ask(&i->batch.client, &made, id, f) < 0
-		|| add_event(i, file, &l, ms, id, f) < 0 || send_events(i, file, f) < 0))
+	if (rc == 0 && (add_event(i, file, &l, ms, id, f) < 0 || send_events(i, file, f) < 0))
 		rc = -1;
 	fields_clear(&l);
 	return rc;
@@ -373,7 +372,6 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 	struct report listed = { 0 };
 	struct made_id made = { 0 };
 	uint8_t id[EVENT_ID_SIZE];
-	bool is_recorded = false;
 	int rc = 0;
 	for (unsigned k = 0; rc == 0 && k < inventory->disk_count; k++) {
 		if (storage_is_part(&inventory->disk[k]))
@@ -381,12 +379,12 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 	}
 	if (rc == 0 && listed.disk_count && device_said(device)) {
 		disks_id(i, inventory, device, &listed, &made);
-		made_ids_recorded(&i->batch.client, &made, 1, &is_recorded);
+		rc = import_id_ask(i, &made, id, f);
 	}
 	report_clear(&listed);
-	if (!is_recorded)
+	if (rc <= 0)
 		return rc;
-	if (made_id_ask(&i->batch.client, &made, id, f) < 0 || retract(i, id, replacement, f) < 0)
+	if (retract(i, id, replacement, f) < 0)
 		return -1;
 	return batch_send(&i->batch, f);
 }

@@ -116,13 +116,60 @@ void files_id_add(const char *member, const char *what, const struct hash *hash,
 		made_id_add_timeless(id, &h);
 }
 
+/* The id of an undone event cannot be used again. Its successor is derived from it, so that a
+ * further import records nothing twice. The first bytes are the time. */
+static int skip_undone(struct import *i, uint8_t id[EVENT_ID_SIZE], bool *is_recorded,
+		       struct fault *f)
+{
+	const bool records_again = i->again && i->path;
+	uint8_t next[EVENT_ID_SIZE];
+	char key[2 * EVENT_ID_SIZE + 1];
+	struct hash h;
+	while (*is_recorded) {
+		const int is_undone = correction_is_undone(&i->batch, id, f);
+		if (is_undone <= 0)
+			return is_undone;
+		hash_bytes(id, EVENT_ID_SIZE, &h);
+		memcpy(next, id, 6);
+		memcpy(next + 6, h.b, EVENT_ID_SIZE - 6);
+		*is_recorded = made_id_is_recorded(&i->batch.client, next);
+		if (!*is_recorded && !records_again) {
+			hex_write(key, id, EVENT_ID_SIZE);
+			json_object_set_new(i->undone, key, json_true());
+			*is_recorded = true;
+			return 0;
+		}
+		memcpy(id, next, EVENT_ID_SIZE);
+	}
+	return 0;
+}
+
+static int import_ids_ask(const struct import *import, const struct made_id *made, unsigned count,
+		   uint8_t id[][EVENT_ID_SIZE], bool is_recorded[], struct fault *f)
+{
+	struct import *i = (struct import *)import; /* Only its connection and its notes change. */
+	made_ids_recorded(&i->batch.client, made, count, is_recorded);
+	int rc = made_ids_ask(&i->batch.client, made, count, id, f);
+	for (unsigned k = 0; rc == 0 && k < count; k++)
+		rc = skip_undone(i, id[k], &is_recorded[k], f);
+	return rc;
+}
+
+int import_id_ask(const struct import *i, const struct made_id *made, uint8_t id[EVENT_ID_SIZE],
+		  struct fault *f)
+{
+	bool is_recorded;
+	return import_ids_ask(i, made, 1, (uint8_t(*)[EVENT_ID_SIZE])id, &is_recorded, f) < 0
+		       ? -1
+		       : is_recorded;
+}
+
 int import_id(const struct import *i, const char *what, const struct hash *hash, unsigned count,
 	      const struct found_time *t, uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	struct made_id made = { 0 };
 	files_id_add(i->batch.id_name, what, hash, count, t, &made);
-	/* the connection is used, the import stays as it is */
-	return made_id_ask((struct client *)&i->batch.client, &made, id, f);
+	return import_id_ask(i, &made, id, f) < 0 ? -1 : 0;
 }
 
 int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
@@ -132,15 +179,13 @@ int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		"data_erased", "host failure", "disk failure", "undated host failure",
 		"undated disk failure",
 	};
-	struct client *c = (struct client *)&i->batch.client;
 	struct made_id made[WIPE_IDS] = { 0 };
 	char what[FOUND_TEXT + 16];
 	for (unsigned k = 0; k < WIPE_IDS; k++) {
 		snprintf(what, sizeof what, "%s %s", purpose[k], disk->name);
 		files_id_add(i->batch.id_name, what, &e->run, 1, &e->ended, &made[k]);
 	}
-	made_ids_recorded(c, made, WIPE_IDS, out->is_recorded);
-	return made_ids_ask(c, made, WIPE_IDS, out->id, f);
+	return import_ids_ask(i, made, WIPE_IDS, out->id, out->is_recorded, f);
 }
 
 const char *device_said(const struct fields *l)

@@ -472,7 +472,7 @@ static int make_result(struct import *i, const struct counts *n, struct fault *f
 					      json_hex((struct span){ file->kept.b, HASH_SIZE }));
 	}
 	return import_set_result(i,
-		json_pack("{s:o, s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:O, s:O, s:O?}",
+		json_pack("{s:o, s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:O, s:O, s:O?, s:I}",
 			  "files", list, "entries", import_entries(i), "before", before,
 			  "files_before", (json_int_t)n->before, "recorded",
 			  (json_int_t)i->batch.result.recorded, "known_before",
@@ -480,7 +480,8 @@ static int make_result(struct import *i, const struct counts *n, struct fault *f
 			  "waiting", (json_int_t)n->waiting, "passed_over", (json_int_t)n->passed,
 			  "taken_up", (json_int_t)i->taken_up, "kept_pdf", pdf, "not_wiped",
 			  i->unwiped, "left_out", i->left_out, "warnings",
-			  i->batch.result.warnings),
+			  i->batch.result.warnings, "undone",
+			  (json_int_t)json_object_size(i->undone)),
 		f);
 }
 
@@ -540,6 +541,10 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 					 "lists the devices; trac review --all lists your earlier "
 					 "decisions)\n"),
 			    number_text(n->before, french, a));
+	if (json_object_size(i->undone))
+		observer_explain(_("events skipped because they were undone: %s (to record them "
+				   "again, use --again)\n"),
+			    number_text(json_object_size(i->undone), french, a));
 	const unsigned count = n->before ? import_known(i, known) : 0;
 	for (unsigned k = 0; k < count; k++)
 		observer_explain(_("  recorded on %s: trac show %s\n"),
@@ -814,6 +819,7 @@ struct import *import_create(const struct import_caller *c, struct fault *f)
 	i->review.lock = -1;
 	i->unwiped = json_array();
 	i->left_out = json_array();
+	i->undone = json_object();
 	home_commune(c->home, i->commune);
 	return i;
 }
@@ -828,6 +834,7 @@ void import_destroy(struct import *i)
 	free(i->shared);
 	json_decref(i->unwiped);
 	json_decref(i->left_out);
+	json_decref(i->undone);
 	free(i);
 }
 

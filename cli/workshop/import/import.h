@@ -50,7 +50,7 @@ struct import_request {
 	const char *map;                                      /* the path of a mapping */
 	const char *sheet, *donor, *donor_name, *sensitivity; /* only for a single list */
 	bool is_dry_run;
-	bool again;     /* Devices that are here have arrived again, and undone rows count again. */
+	bool again; /* Devices that are here have arrived again, and undone events count again. */
 	bool own_disks; /* Each computer has wiped its own disks. */
 	bool no_names;  /* The inventory numbers contain no names. */
 };

@@ -54,6 +54,7 @@ struct import {
 	json_t *result;                /* for the caller of import_run() */
 	json_t *unwiped;            /* owned; disks that were seen and still hold data */
 	json_t *left_out;           /* owned; storage that was seen and is not recorded */
+	json_t *undone;             /* owned; the ids of the events that stay undone */
 	json_t *added;              /* owned by reread_run(); the events that it adds, by id */
 };
 
@@ -145,6 +146,10 @@ void files_id_add(const char *member, const char *what, const struct hash *hash,
 /* Asks tracd for that id. */
 int import_id(const struct import *i, const char *what, const struct hash *hash, unsigned count,
 	      const struct found_time *t, uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* Writes the id that an event of a report has, or will get. Returns 1 if it is recorded, 0 if not,
+ * or -1. With --again, an undone event gets a new id, and counts as not recorded. */
+int import_id_ask(const struct import *i, const struct made_id *made, uint8_t id[EVENT_ID_SIZE],
+		  struct fault *f);
 /* The same for an erasure, from the log lines of its run: they do not change when the log grows. */
 int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f);

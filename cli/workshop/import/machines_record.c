@@ -164,7 +164,7 @@ static int machine_fields(struct import *i, const struct machine *m, unsigned fr
 			return -1;
 	}
 	machine_id(i, m, from, &made);
-	return made_id_ask(&i->batch.client, &made, id, f);
+	return import_id_ask(i, &made, id, f) < 0 ? -1 : 0;
 }
 
 static int machine_done(struct import *i, const struct machine *m)
@@ -184,9 +184,11 @@ static int machine_wait(struct import *i, const struct machine *m, const struct 
 	struct made_id id = { 0 };
 	char name[200];
 	struct fault what;
-	bool is_known;
+	uint8_t event[EVENT_ID_SIZE];
 	machine_id(i, m, 0, &id);
-	made_ids_recorded(&i->batch.client, &id, 1, &is_known);
+	const int is_known = import_id_ask(i, &id, event, f);
+	if (is_known < 0)
+		return -1;
 	if (is_known) {
 		import_told(&i->files.at[m->file[0]], false);
 		return machine_done(i, m);
@@ -215,7 +217,7 @@ static int machine_retract(struct import *i, const struct machine *m, struct fau
 		const struct import_file *file = &i->files.at[m->file[k]];
 		const struct waiting_item *item = import_waits(i, file, 0);
 		if (item && item->state == ITEM_WAITS
-		    && (rc = made_id_ask(&i->batch.client, &made, id, f)) == 0)
+		    && (rc = import_id_ask(i, &made, id, f)) >= 0)
 			rc = evidence_retract_disks(i, &file->found, &device, id, f);
 	}
 	fields_clear(&device);

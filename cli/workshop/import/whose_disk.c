@@ -136,7 +136,8 @@ static void ask_wipe(const struct import *i, const struct view *v, const struct 
 		const bool is_mine = !strcmp(line->input->author, i->batch.member);
 		const bool is_final = is_mine && has_id(event, out->ids.id[WIPE_FINAL]);
 		const bool is_interim = is_mine && is_provisional(&out->ids, event);
-		const bool is_wipe = !is_interim && is_wipe_of(event, disk);
+		const bool is_wipe = !is_interim && is_wipe_of(event, disk)
+				     && (line_stands(line) || !i->again || !i->path);
 		/* from another file this workshop recorded it under another id */
 		const bool is_copy = is_mine && is_wipe && !is_final && ms == event->time_ms
 			&& event->data_erased->result == e->result;

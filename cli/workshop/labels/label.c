@@ -295,6 +295,7 @@ static int labels_tie(const char *home, struct labels *l, struct fault *f)
 	}
 	if (rc == 0)
 		rc = batch_send(b, f);
+	activity_add_command(b, "trac label");
 	batch_close(b);
 	free(b);
 	if (!is_optional)

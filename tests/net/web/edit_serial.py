@@ -22,9 +22,9 @@ def press(shop, page, answers):
     return shop.request('/act', urllib.parse.urlencode(fields))[1]
 
 
-def edit(shop, device, ticked=None, **answers):
+def edit(shop, device, ticked=None, query='act=edited', **answers):
     """`ticked` is the text of the event whose box is ticked."""
-    page = press(shop, shop.get(f'/device/{device}?act=edited'), answers)
+    page = press(shop, shop.get(f'/device/{device}?{query}'), answers)
     if ticked:
         answers['except'] = re.search(rf'name="a.except" value="(\w+)">[^<]*{ticked}', page)[1]
     assert not press(shop, page, answers), text(page)
@@ -138,10 +138,10 @@ def keeps_a_colleagues_change(shop):
     assert (values['model'], values['agreement']) == ('ProBook 650', 'FSE'), values
 
 
-if len(sys.argv) > 3:
+if __name__ == '__main__' and len(sys.argv) > 3:
     new, old = sys.argv.pop(), sys.argv.pop()
     run(lambda shop: edit(shop, old, serial=new))
-else:
+elif __name__ == '__main__':
     run(moves_everything, leaves_what_is_ticked, keeps_an_undone_wipe_undone,
         restores_nothing_to_the_old_number, links_a_mainboard, frees_a_maker, changes_an_agreement,
         keeps_a_colleagues_change)

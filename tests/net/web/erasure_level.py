@@ -148,7 +148,8 @@ def check_announced_lot(shop):
     assert not edit(shop, '/tray?act=edited', sensitivity='standard')
     assert all(is_ready(shop, serial) for serial in lot)
     check_counts(shop, 6)
-    assert shop.post('/undo', {'act': shop.last_id})
+    expect('certificate is no longer right', shop.submit('/undo', {'act': shop.last_id}))
+    assert shop.post('/undo', {'act': shop.last_id, 'sure': '1'})
     assert not any(is_ready(shop, serial) for serial in lot)
     check_counts(shop, 4)
 

@@ -31,10 +31,13 @@ class Shop(Workshop):
     def search(self, question):
         return self.main('/devices?q=' + urllib.parse.quote(question))
 
+    def submit_page(self, path, fields):
+        body = urllib.parse.urlencode(dict(fields, form=self.form), doseq=True)
+        return self.request(path, body)[1]
+
     def submit(self, path, fields):
         """Returns the text of the answer, or '' for a redirection."""
-        body = urllib.parse.urlencode(dict(fields, form=self.form), doseq=True)
-        return text(self.request(path, body)[1])
+        return text(self.submit_page(path, fields))
 
     def trac(self, *words):
         done = self.output(*words)

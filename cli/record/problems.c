@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "cli/core/recording/recording.h"
-#include "cli/core/typed_event/typed_event.h"
 #include "cli/core/wording/example.h"
+#include "cli/record/typed_event.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
 

@@ -1,5 +1,5 @@
 /* Turns the words of trac record into the fields of an event. */
-#include "cli/core/typed_event/typed_event.h"
+#include "cli/record/typed_event.h"
 
 #include <string.h>
 

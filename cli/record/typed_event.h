@@ -7,8 +7,8 @@
  * that the action implies, and with facts from the device's history. The usual answer to a question
  * is never assumed, because nobody would have seen it.
  */
-#ifndef TRAC_CLI_TYPED_EVENT_H
-#define TRAC_CLI_TYPED_EVENT_H
+#ifndef TRAC_RECORD_TYPED_EVENT_H
+#define TRAC_RECORD_TYPED_EVENT_H
 
 #include "cli/core/actions/actions.h"
 
