@@ -3,6 +3,7 @@
 An event is a dictionary of fields, as trac record takes them.
 """
 import csv
+import datetime
 import json
 import os
 import re
@@ -15,10 +16,14 @@ from network import HERE, TIMEOUT_S, Form, text
 
 ENTRANCES = ['app', 'record', 'scan', 'import', 'api']
 # A form does not ask to confirm these warnings.
-UNCONFIRMED = {'request_met', 'not_counted', 'disputed'}
+UNCONFIRMED = {'request_met', 'not_counted', 'disputed', 'other_maker'}
 
 # What a step has recorded: the id of its action, if it has one, and the indexes of its entries.
 Recorded = namedtuple('Recorded', 'action indexes')
+
+
+def now():
+    return datetime.datetime.now().isoformat(timespec='milliseconds')
 
 
 def log_size(node):
@@ -173,8 +178,10 @@ def edit_event(node, entrance, index, fields):
     node.pages = {}
     if entrance == 'app':
         form = Form(node.page(f'/event?entry={reference}&device=none'), '/event')
-        return text(node.send('/event', form.sent | {'a.' + name: [value]
-                                                     for name, value in fields.items()}))
+        page = node.send('/event', form.sent | {'a.' + name: [value]
+                                                for name, value in fields.items()})
+        asked = Form(page, '/event').sent  # The page shows effects before it records them.
+        return text((node.send('/event', asked) if 'shown' in asked else page).split('<main')[-1])
     if entrance == 'api':
         said = node.call_api('PATCH', '/events/' + read_entry(node, index)['id'], fields)
     elif entrance == 'record':

@@ -6,25 +6,38 @@ product that is stated as such.
 
 # --- offered steps that the walker declines; walk.py prints each with one of these reasons ---
 
+# mistakes.py records false statements, and undoes steps that later ones need. It then corrects
+# them. These three reasons concern only the steps that would stay.
 ABSENT = 'the device or disk is somewhere else, so the record would be false'
 UNTRUE = 'the answers would describe another device, disk or earlier event than the true one'
+NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
 HIDDEN_DISK = 'nobody knows of a second or replaced disk before a report has shown it'
 ONE_STORAGE = 'the storage of a phone is built in'
 NO_REPORT = 'a wipe log cannot name a disk that has no serial number'
 NOT_A_DISK = 'a device is not received as a loose disk, nor a disk as a device'
 STAYS_AWAY = 'a dismantled or recycled device does not return'
-MISTAKE_FIRST = ('an event keeps the number and the shipment that it was recorded with, so a wrong'
-                 ' number or a forgotten shipment is corrected before the device moves again')
+MISTAKE_FIRST = ('the step would name the device anew, or settle a dispute, so it is unclear which'
+                 ' records it continues')
+UNKNOWN_OWNER = ('tracd links a shipped number that nothing shows to be in use, so the real device'
+                 ' with that number would need a correction of its own')
+TWO_IN_ONE = 'two devices have one number, so the user must first say which of them is meant'
+ONE_MISTAKE = 'the walker corrects one mistake about a device before it makes the next'
+COPIES_MISTAKE = 'the step copies or corrects the wrong record, so it would need a correction too'
 PRIVATE_TERMS = 'only the workshop that served a household knows the terms of a replacement'
 OWN_TERMS = 'a replacement has recorded its own copy of the terms, which would need an edit too'
-NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
 ORDER_OF_LOG = ('the order of recording decides between the events of one day, and between two'
                 ' wipes of one disk')
+
+
+def depends_on_record(step):
+    return step.act in ('replacement', 'handed_back', 'edited', 'confirmed')
 
 
 def objection_to_flip(target, is_restore, later):
     """Returns why a step is not undone or restored, or None. The list is about its devices."""
     if is_restore and any('typo' in step.answers for step in later):
+        return MISTAKE_FIRST
+    if any(step.act == 'renumbered' for step in later):
         return MISTAKE_FIRST
     if later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'):
         return MISTAKE_FIRST
@@ -37,7 +50,8 @@ def objection_to_lateness(target, others):
     if any(one.day == target.day or {one.act, target.act} <= wipes for one in others):
         return ORDER_OF_LOG
     if 'amended' in target.answers or target.act == 'sent' or any(
-            one.act == 'edited' or 'typo' in one.answers for one in [target, *others]):
+            one.act in ('edited', 'renumbered', 'mistake') or 'typo' in one.answers
+            for one in [target, *others]):
         return MISTAKE_FIRST
     return None
 
@@ -70,19 +84,23 @@ def needs_another_day(step, earlier):
     """Returns True if nothing in the events would order two steps of one day.
 
     A report has a time of day, and a form has only a date. The manual asks for the time of both if
-    both concern the data on one device. A loose disk that moves has no shipment to order it. A
-    failed wipe overrides a success of the same day, unless both have a time. An arrival is presumed
-    to precede a refusal of the same day.
+    both concern the disks of one device, or if the device comes back. A loose disk that moves has
+    no shipment to order it. A failed wipe overrides a success of the same day, unless both have a
+    time. An arrival is presumed to precede a refusal of the same day. A device that is shipped back
+    on the day of a forgotten shipment seems to have made only the second journey.
     """
     if any(one.act == 'stranger' or (one.act == 'disk_received' and 'at' in one.answers)
            for one in (step, earlier)):
         return True
     if step.act in ORDERED and earlier.answers.get('result') in ('failure', 'partial'):
         return True
+    if step.act == 'sent' and earlier.answers.get('origin') == 'network':
+        return True
     if (earlier.act, step.act) == ('refused', 'received'):
         return True
     acts = {step.act, earlier.act}
-    return 'imported' in acts and acts <= ORDERED
+    placed = {'imported', 'received', 'arrived', 'ready'}
+    return 'imported' in acts and bool(acts & ORDERED - placed)
 
 
 # --- laws ---
@@ -90,18 +108,22 @@ def needs_another_day(step, earlier):
 def misrecorded(world):
     """Returns the devices that no list can have right before somebody corrects a mistake."""
     return ({name for thing in world.mistyped() for name in (thing.name, thing.number)}
-            | {name for _, name in world.unconfirmed})
+            | {name for _, name in world.unconfirmed} | world.mistaken()
+            | {disk for name in world.mistakes for disk in world.disks if disk[0] in (name, 'N')})
 
 
 def has_comparable_numbers(world):
-    """During a dispute, each workshop counts its own version of the history."""
-    return not world.unconfirmed
+    """During a dispute, each workshop counts its own version of the history. A wrong record counts
+    until it is corrected, and a report under the right number is then about another device."""
+    return not (world.unconfirmed or world.mistakes
+                or any(thing.is_corrected_late for thing in world.devices()))
 
 
-def announced_as(name, arrival):
-    """Returns the devices whose lot applies to a first arrival. The product copies the announced
-    lot of a mistyped number into the arrival, and its correction keeps it."""
-    return {name, arrival.answers.get('typo', name)}
+def announced_as(thing):
+    """Returns the devices whose lot may apply to a first arrival. The product copies the
+    announced lot of a mistyped number into the arrival. Its correction keeps that lot, because the
+    device may well have come in the same delivery."""
+    return {thing.name, thing.taken_for}
 
 
 def is_back_unused(thing):

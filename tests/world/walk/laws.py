@@ -234,9 +234,10 @@ def laws_of_certificate(observer, world, donor, proof):
 
 def law_of_lot(observer, world, donor):
     proof, announced = observer.certificate(donor, '--lot', LOT), world.announced(donor)
+    least, most = world.arrived_in_lot(donor)
     yield ("conservation: a lot has only its donor's devices",
            (proof.get('announced'), proof.get('arrived')),
-           (len(announced), world.arrived_in_lot(donor)))
+           (len(announced), max(least, min(most, proof.get('arrived') or 0))))
 
 
 def laws_of_document(observer, proof):

@@ -17,6 +17,7 @@ THINGS = {'A': ('town', ['A1']), 'B': ('town', ['B?']), 'C': ('firm', ['C1', 'C2
           'D': ('firm', ['D1']), 'P': ('town', ['P?']), 'Q': ('town', ['Q?']),
           'R': ('firm', ['R?']), LOOSE: ('firm', [LOOSE])}
 LAPTOPS, PHONES = 'ABCD', 'PQR'
+UNUSED = 'Z'  # No device has this number.
 # The devices that the donors have announced, with the sensitivity of their data.
 ANNOUNCED = {'A': 'personal_data', 'B': '', 'C': 'personal_data', 'P': 'personal_data', 'Q': ''}
 MAKER = 'HP'
@@ -37,6 +38,7 @@ FATES = {'refused': 'I08r', 'given_back': 'I08r', 'recycled': 'I08w', 'dismantle
 #   typo    the laptop whose number is typed instead    with   the laptop that replaces this one
 #   also    a second laptop in the tray                 at     the loose disk that is worked on
 #   log     the outcome of each disk in a wipe log      of     the step to undo or to restore
+# mistakes.py explains the steps that make and correct mistakes.
 Step = namedtuple('Step', 'day shop thing act answers')
 
 
@@ -153,6 +155,9 @@ class Thing:
     def __init__(self, name):
         self.name = self.number = name  # It is recorded under `number` and `maker`.
         self.maker = MAKER
+        self.has_travelled = False  # It was shipped under a wrong number or maker.
+        self.is_corrected_late = False  # That, a report or a twin complicates the correction.
+        self.taken_for = name  # It first arrived under the number of this awaited device.
         # This is 'awaited', 'here', 'sent', or in FATES. A 'refused' device is still kept.
         self.place = 'awaited'
         self.shop = 'alpha'  # This workshop has it, had it last, or awaits its shipment.
@@ -184,6 +189,7 @@ class World:
         self.things = {name: Thing(name) for name in THINGS}
         self.disks = {disk: Disk(disk) for _, disks in THINGS.values() for disk in disks}
         self.unconfirmed = []  # Each is a forgotten shipment: the sender and what it has sent.
+        self.mistakes = {}  # The step 'mistake' that is not corrected yet, by device.
         self.sums = Counter()  # The indicators that count events, by workshop, id and month.
         self.is_possible = True
         for step in steps:
@@ -208,6 +214,16 @@ class World:
     def mistyped(self):
         return [thing for thing in self.devices() if thing.is_mistyped()]
 
+    def has_twin(self, thing):
+        return any(one.cycles and one.number == thing.number
+                   for one in self.devices() if one != thing)
+
+    def mistaken(self):
+        return {*self.mistakes, *(one.answers.get('with') for one in self.mistakes.values())}
+
+    def is_mistaken(self, step):
+        return bool({*names_of(step), step.answers.get('with', step.thing)} & self.mistaken())
+
     def is_unconfirmed(self, thing):
         return any(name == thing.name for _, name in self.unconfirmed)
 
@@ -221,6 +237,10 @@ class World:
 
     def objection(self, step):
         """Returns the reason in exemptions.py why the step is not taken, or None."""
+        if step.act in ('mistake', 'mended', 'renumbered'):
+            return self.objection_to_mistake(step, self.things[step.thing])
+        if self.is_mistaken(step) and why.depends_on_record(step):
+            return why.COPIES_MISTAKE
         if step.act == 'delivery_closed':
             donor = step.answers['donor']
             return why.MISTAKE_FIRST if self.mistyped() else unless(
@@ -228,9 +248,19 @@ class World:
         if 'at' in step.answers:
             return self.objection_on_shelf(step, self.disks.get(step.answers['at']))
         other = step.answers.get('with') or step.answers.get('typo')
-        found = [self.objection_to_partner(step, self.things[other])] if other else []
+        found = [self.objection_to_partner(step, self.things.get(other))] if other else []
         found += [self.objection_on(step, self.things[name]) for name in names_of(step)]
         return next(filter(None, found), None)
+
+    def objection_to_mistake(self, step, thing):
+        if step.act != 'mistake':
+            return unless(thing.name in self.mistakes if step.act == 'mended' else
+                          thing.is_mistyped(), why.UNTRUE)
+        both = {thing, self.things[step.answers.get('with', thing.name)]}
+        return unless(not self.is_mistaken(step) and all(
+            one.cycles and not (one.is_mistyped() or self.has_twin(one) or self.is_unconfirmed(one))
+            for one in both),
+            why.ONE_MISTAKE)
 
     def objection_on_shelf(self, step, disk):
         if not disk or not disk.shop:
@@ -248,8 +278,11 @@ class World:
         if self.mistyped():
             return why.MISTAKE_FIRST
         if 'typo' in step.answers:
-            return unless(thing.place == other.place == 'awaited'
-                          and {thing.name, other.name} <= set(LAPTOPS), why.UNTRUE)
+            is_usable = not other or (other.name in set(LAPTOPS) - self.mistaken() and (
+                other.place == 'awaited' or (other.place, other.shop) == ('here', 'alpha')
+                and not other.owner and not self.is_unconfirmed(other)))
+            return unless(thing.place == 'awaited' and thing.name in LAPTOPS and is_usable,
+                          why.UNTRUE)
         if not (other.place == 'here' and other.shop == step.shop and not other.owner
                 and thing.is_in_repair()):
             return why.ABSENT
@@ -268,8 +301,13 @@ class World:
         if act == 'edited' and 'sensitivity' in step.answers and any(
                 name == thing.name for _, name in self.unconfirmed):
             return why.MISTAKE_FIRST
-        if thing.is_mistyped() and (act in ('sent', 'imported') or step.shop != 'alpha'):
-            return why.MISTAKE_FIRST
+        if self.has_twin(thing) and (thing.is_mistyped()
+                                     or act not in ('wiped', 'imported', 'tested')):
+            return why.TWO_IN_ONE
+        if act == 'sent' and thing.number not in (thing.name, UNUSED, *ANNOUNCED):
+            return why.UNKNOWN_OWNER
+        if act == 'edited' and 'serial' in step.answers and thing.is_corrected_late:
+            return why.UNTRUE
         if act in ('received', 'arrived', 'returned', 'typed_as_gift'):
             return self.objection_to_arrival(step, thing)
         if step.shop != thing.shop or thing.place == 'sent':
@@ -304,7 +342,7 @@ class World:
         is_reception = thing.place == 'sent' and step.shop == thing.shop
         if act == 'arrived' or (is_reception and act != 'returned'):
             return unless(is_reception, why.UNTRUE)
-        if self.is_unconfirmed(thing) or thing.is_mistyped():
+        if self.is_unconfirmed(thing) or (thing.is_mistyped() and act != 'returned'):
             return why.MISTAKE_FIRST
         if is_from_workshop(step):  # The sender has forgotten the shipment.
             return unless(thing.place == 'here' and step.shop != thing.shop and not thing.owner,
@@ -349,7 +387,11 @@ class World:
         for _, cycle in self.cycles():
             if cycle.declaration and month_of(cycle.declaration) < month_of(step):
                 cycle.count_declaration()
-        if step.act == 'delivery_closed':
+        if step.act == 'mistake':
+            self.mistakes[step.thing] = step
+        elif step.act == 'mended':
+            del self.mistakes[step.thing]
+        elif step.act == 'delivery_closed':
             for thing in self.expected(said['donor']):
                 thing.is_expected = False
         elif 'at' in said:
@@ -365,6 +407,11 @@ class World:
         thing.number = said.get('typo') or said.get('serial') or thing.number
         thing.maker = said.get('maker') or said.get('brand') or thing.maker
         thing.is_expected = False
+        if 'typo' in said and not self.has_twin(thing):
+            thing.taken_for = said['typo']
+        if thing.is_mistyped() and (step.act in ('sent', 'imported') or self.has_twin(thing)):
+            thing.has_travelled |= step.act == 'sent'
+            thing.is_corrected_late = True
         if step.act in HAND_OVERS:
             self.hand_over(step, thing, said)
         elif hasattr(self, 'on_' + step.act):
@@ -421,6 +468,11 @@ class World:
     def on_disk_received(self, step, thing):
         self.on_received(step, thing)
         self.disks[LOOSE].shop, self.disks[LOOSE].is_known = step.shop, True
+
+    @staticmethod
+    def on_renumbered(step, thing):
+        thing.number, thing.maker = thing.name, MAKER
+        thing.has_travelled = thing.is_corrected_late = False
 
     def on_confirmed(self, step, thing):
         self.unconfirmed.remove((step.shop, thing.name))
@@ -650,9 +702,11 @@ class World:
                 yield thing.name, step, terms
 
     def arrived_in_lot(self, donor):
-        return sum(thing.cycles[0].donor == donor
-                   and bool(why.announced_as(thing.name, thing.cycles[0].arrival) & set(ANNOUNCED))
-                   for thing in self.devices() if thing.cycles)
+        """Returns the least and the greatest number."""
+        given = [thing for thing in self.devices()
+                 if thing.cycles and thing.cycles[0].donor == donor]
+        return (sum(thing.name in ANNOUNCED for thing in given),
+                sum(bool(why.announced_as(thing) & set(ANNOUNCED)) for thing in given))
 
     def is_reused(self, thing, cycle):
         return thing.place_in(cycle) in AWAY or (not cycle.end and self.is_ready(thing))

@@ -11,10 +11,11 @@ from collections import Counter
 
 import entrances
 import exemptions
-from entrances import ENTRANCES, Recorded, log_size
+import mistakes
+from entrances import ENTRANCES, Recorded, log_size, now
 from network import TIMEOUT_S, Form, text
 from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, PHONES,
-                   SENSITIVITIES, SHOPS, THINGS, Step, World, disk_type)
+                   SENSITIVITIES, SHOPS, THINGS, UNUSED, Step, World, disk_type)
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'))
 import model  # noqa: E402
@@ -59,6 +60,8 @@ class Story:
         self.taken = []  # Each is a step, what it has recorded, and what its undo has, or None.
         self.checks = []  # These laws concern the last step.
         self.entrances = Counter()
+        self.remedies = {}  # The function that corrects the mistake about each device.
+        self.late_corrections = Counter()  # Those that followed another step of the device.
         self.known = (None, None)  # This is the world after some steps.
         self.last_shop, self.exchanged = 'alpha', None  # All nodes have these steps.
         self.declined = Counter()  # The offered steps, by reason, action and place of the device.
@@ -78,7 +81,7 @@ class Story:
         digits = int(hashlib.sha256(f'{self.number} {name}'.encode()).hexdigest(), 16) % 10**9
         if name in set(PHONES):
             return with_check_digit(f'35693{digits:09}')
-        return '' if '?' in name else f'{"5CG" if name in LAPTOPS else "WD-WX"}{digits:09}'
+        return '' if '?' in name else f'{"5CG" if name in LAPTOPS + UNUSED else "WD-WX"}{digits:09}'
 
     def numbers(self, name):
         """Returns the serial number and the IMEI of a device, either of which may be empty."""
@@ -105,6 +108,10 @@ class Story:
         """Phones with the same serial number wait until the user has looked at them."""
         for item in node.trac('review')['items']:
             node.trac('review', '--accept', str(item['number']))
+
+    @staticmethod
+    def name_of(step):
+        return name_of(step)
 
     def steps(self, flipped=None):
         """Returns the steps that stand, as they would if step `flipped` were undone or restored."""
@@ -161,6 +168,8 @@ class Story:
             return self.flip(step)
         if step.act in ('late', 'amended'):
             return self.revise(step)
+        if step.act in ('mistake', 'mended', 'renumbered'):
+            return self.err_or_correct(step)
         if step.act == 'stranger':
             is_here = self.world().things[step.thing].place == 'here'
             return step if is_here and step.thing != LOOSE else None
@@ -178,6 +187,33 @@ class Story:
         has_undo = step.act in ('imported', 'delivery_closed')
         self.taken.append((step, recorded_since(node, start) if has_undo else None, None))
         return step
+
+    def err_or_correct(self, step):
+        if self.world().objection(step):
+            return None
+        if step.act == 'mistake':
+            remedy = mistakes.make(self, step)
+            if not remedy:
+                return None
+            self.remedies[step.thing] = remedy
+        elif step.act == 'mended':
+            self.go_to(step.shop)
+            self.network.errors += filter(None, [self.remedies.pop(step.thing)(via(step))])
+        else:
+            mistakes.renumber(self, step)
+        self.count_if_late(step)
+        for node in self.network.nodes.values():
+            node.pages = {}
+        self.taken.append((step, None, None))
+        return step
+
+    def count_if_late(self, step):
+        own = [one for one in self.steps() if step.thing in things_of(one)]
+        if step.act == 'mended' and own[-1].act != 'mistake':
+            mistake = self.world().mistakes[step.thing].answers
+            self.late_corrections[mistake.get('field', mistake['kind'])] += 1
+        elif (step.act == 'renumbered' or 'serial' in step.answers) and len(own) > 1:
+            self.late_corrections[f'number or maker at {step.shop}'] += 1
 
     def declines(self, step, reason):
         """Counts a step that the application has offered, if there is a reason against it."""
@@ -207,6 +243,7 @@ class Story:
                 step, objection):
             return None
         start = log_size(node)
+        self.count_if_late(step)
         if step.act == 'edited' and via(step) != 'app':
             return self.edit(node, step, {name[2:]: value[0] for name, value in typed.items()})
         for _ in range(3):  # The page may ask for a confirmation.
@@ -217,6 +254,8 @@ class Story:
                 self.taken.append((step, recorded, None))
                 return step
             form = Form(page) if Form(page).sent else form
+        if self.world().is_mistaken(step):
+            return None  # A wrong record may contradict the step, and the page says so.
         if step.act != 'edited' or 'serial' in step.answers:
             node.errors.append(f'{step.act} is refused: {text(page.split("<main")[-1])[:500]}')
         return None
@@ -224,6 +263,8 @@ class Story:
     def repeat(self, node, step, entrance, recorded, warnings=None):
         """Undoes a step and records it at another entrance, with the same result."""
         thing, is_disk = self.world().things[step.thing], step.thing == LOOSE
+        if self.world().is_mistaken(step) and entrance == 'scan':
+            entrance = 'api'
         if entrance == 'app' or exemptions.needs_application(step, recorded):
             self.entrances['app'] += 1
             return recorded
@@ -251,7 +292,8 @@ class Story:
             self.checks += [(f'entrances: {entrance} records the same event',
                              entrances.read_event(node, start), event),
                             (f'entrances: {entrance} gives the same warnings', said,
-                             said if warnings is None else warnings)]
+                             said if warnings is None or self.world().is_mistaken(step)
+                             else warnings)]
         return recorded_since(node, start)
 
     def edit(self, node, step, fields):
@@ -282,7 +324,8 @@ class Story:
         """Corrects one field of an earlier step, or moves its record to the end of the log."""
         rank = self.rank_of(step)
         target, recorded, undo = (None, None, None) if rank is None else self.taken[rank]
-        if not recorded or undo or exemptions.needs_application(target, recorded):
+        if (not recorded or undo or exemptions.needs_application(target, recorded)
+                or self.world().is_mistaken(target)):
             return None
         others = [one for one, _, _ in self.taken
                   if one is not target and things_of(one) & things_of(target)]
@@ -308,7 +351,7 @@ class Story:
         """Undoes an action of any age, or restores it, if all other steps remain possible."""
         rank = self.rank_of(step)
         target, action, undo = (None, None, None) if rank is None else self.taken[rank]
-        if not action or (undo is None) != (step.act == 'undo'):
+        if not action or (undo is None) != (step.act == 'undo') or self.world().is_mistaken(target):
             return None
         if self.declines(step._replace(thing=''), self.objection_to_flip(rank)):
             return None
@@ -353,13 +396,18 @@ class Story:
         if sorted(said) != sorted(right) or node.send('/act', form.sent | {'a.day': [step.day]}):
             node.errors.append(f'the delivery is not closed: the tray has {said}, not {right}')
 
+    def time_of(self, step):
+        """Each report of a day is later than the one before it."""
+        earlier = sum((one.day, one.act) == (step.day, 'imported') for one, _, _ in self.taken)
+        return f'{step.day}T{15 + earlier}:00'
+
     def import_reset(self, node, step):
         """A list of resets has the serial number too, which does not tell P from Q."""
         is_done = 'good' in step.answers['log'].values()
         with open(node.work + '/resets.csv', 'w') as out:
             print('N° de série;IMEI;Marque;Réinitialisé;Date', file=out)
             print(*self.numbers(step.thing), MAKER, 'oui' if is_done else 'échec',
-                  step.day + 'T15:00', sep=';', file=out)
+                  self.time_of(step), sep=';', file=out)
         with open(node.work + '/map', 'w') as mapping:
             print('kind=data_erased', file=mapping)
         node.trac('import', '--map', mapping.name, out.name)
@@ -370,10 +418,13 @@ class Story:
         disks = {model.Disk(self.real(name), self.real(name), disk_type(name)): outcome
                  for name, outcome in step.answers['log'].items()}
         run = model.Run(model.Computer(self.real(step.thing), True, list(disks)), disks)
-        end = datetime.datetime.fromisoformat(step.day + 'T15:00')
+        end = datetime.datetime.fromisoformat(self.time_of(step))
         with open(node.work + '/nwipe.log', 'w') as out:
             out.write(tools.nwipe_log(run, 'nwipe 0.40', end))
-        return node.trac('import', '--own-disks', out.name, may_fail=True)
+        node.trac('import', '--own-disks', out.name, may_fail=True)
+        if self.world().is_mistaken(step) or self.world().mistyped():
+            self.accept_waiting(node)  # A disk seems to be in another device.
+        return None
 
     def scan(self, node, step):
         serial = self.real(self.world().things[step.thing].number)
@@ -407,15 +458,11 @@ def things_of(step):
 
 
 def is_unexpected_arrival(step):
-    return step.answers.get('origin') == 'network'
+    return step.answers.get('origin') == 'network' or 'typo' in step.answers
 
 
 def via(step):
     return step.answers.get('via', 'app')
-
-
-def now():
-    return datetime.datetime.now().isoformat(timespec='milliseconds')
 
 
 def action_of(step, event):
@@ -446,8 +493,11 @@ def other_shop(shop):
 
 def corrections(world, day):
     """Returns the steps that end all mistakes."""
-    steps = [Step(day, 'alpha', thing.name, 'edited', {'serial': thing.name, 'brand': MAKER})
-             for thing in world.mistyped()]
+    steps = [Step(day, one.shop, name, 'mended', {}) for name, one in world.mistakes.items()]
+    for thing in world.mistyped():
+        shop = SHOPS[int(day[8:]) % 2] if thing.has_travelled else 'alpha'
+        steps.append(Step(day, shop, thing.name, 'renumbered', {}) if thing.is_corrected_late else
+                     Step(day, shop, thing.name, 'edited', {'serial': thing.name, 'brand': MAKER}))
     for sender, name in world.unconfirmed:
         steps.append(Step(day, other_shop(world.disks[name].shop), LOOSE, 'confirmed', {'at': name})
                      if sender == 'at' else Step(day, sender, name, 'confirmed', {}))
@@ -510,6 +560,8 @@ def choose_action(story, dice, day, thing):
     offers = story.offers(Step(day, shop, thing.name, '', said))
     moves = [act for act in offers if act in HAND_OVERS | {'returned', 'handed_back', 'ready',
                                                            'replaced', 'sent', 'locked'}]
+    if thing.is_mistyped() and dice.random() < 0.3:
+        offers = moves = [act for act in offers if act in ('sent', 'arrived')] or offers
     act = dice.choice(dice.choice([offers[:1], offers[:4], offers, offers, moves, moves])
                       or ['tested'])
     peers = [one.name for one in world.devices() if thing.name not in (one.name, LOOSE)
@@ -517,8 +569,8 @@ def choose_action(story, dice, day, thing):
              and type_of(one.name) == type_of(thing.name)]
     if peers and thing.is_in_repair() and 'at' not in said and dice.random() < 0.4:
         act, said['with'] = 'replacement', dice.choice(peers)
-    elif peers and act == 'received' and thing.name in LAPTOPS and dice.random() < 0.25:
-        said['typo'] = dice.choice(peers)
+    elif act == 'received' and thing.name in LAPTOPS and dice.random() < 0.4:
+        said['typo'] = dice.choice(LAPTOPS.replace(thing.name, UNUSED))
     elif peers and act in IN_TRAY - {'received'} and dice.random() < 0.2:
         said['also'] = dice.choice(peers)
     return Step(day, shop, LOOSE if 'at' in said else thing.name, act, said)
@@ -584,10 +636,12 @@ def invent(story, dice, day, name):
     thing = story.world().things[name]
     if story.steps() and dice.random() < 0.12:
         return invent_revision(story, dice, day)
-    is_unusual = dice.random() < 0.2 and thing.place != 'awaited'
+    if thing.cycles and name != LOOSE and dice.random() < 0.15:
+        return mistakes.invent(story, dice, day, thing)
+    is_unusual = dice.random() < 0.2 + 0.1 * thing.is_mistyped() and thing.place != 'awaited'
     step = (invent_unusual if is_unusual else choose_action)(story, dice, day, thing)
     if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed',
-                    'typed_as_gift', 'delivery_closed'):
+                    'typed_as_gift', 'delivery_closed', 'mended', 'renumbered'):
         return step
     if 'serial' in step.answers or step.act == 'replaced':
         return step if 'serial' in step.answers else None

@@ -27,7 +27,7 @@ from network import HERE, Network
 from truth import HAND_OVERS, LAPTOPS, LOOSE, PHONES, THINGS, Step
 from user import YEAR, Story, at_any_entrance, corrections, invent, name_of, prepare, things_of
 
-STEPS_PER_MONTH = 9
+STEPS_PER_MONTH = 10
 WALKS_PER_NETWORK = 25  # The lists of a workshop grow with each walk.
 ENDS = ['not_coming', 'recycled', 'dismantled', 'lost', 'refused']
 END_OF_MONTH = 'check'
@@ -54,7 +54,7 @@ def regret(story, dice, day, names):
     count = len(story.taken)
     for step in (invent(story, dice, day, name) for name in names):
         if step and 'of' not in step.answers and step.act not in (
-                'stranger', 'described', 'typed_as_gift'):
+                'stranger', 'described', 'typed_as_gift', 'mistake', 'mended', 'renumbered'):
             yield step
         if len(story.taken) > count:
             yield Step(day, 'alpha', '', 'undo', {'of': name_of(step)})
@@ -65,6 +65,12 @@ def regret(story, dice, day, names):
 def wander(story, seed):
     dice = random.Random(-1 - seed)
     return (at_any_entrance(step, dice) for step in invent_months(story, seed))
+
+
+def wrongly_recorded(world):
+    """The user prefers to work on these devices, so that corrections come late."""
+    return sorted(world.mistakes) + [thing.number if world.has_twin(thing) else thing.name
+                                     for thing in world.mistyped()]
 
 
 def invent_months(story, seed):
@@ -80,6 +86,7 @@ def invent_months(story, seed):
         day, end = f'{YEAR}-{month:02}-04', len(story.taken) + STEPS_PER_MONTH
         names = dice.choices(list(THINGS), interest.values(), k=6 * STEPS_PER_MONTH)
         for name in names:
+            name = dice.choice([name, name, *wrongly_recorded(story.world())])
             count = len(story.taken)
             step = invent(story, dice, day, name) if count < end and day[8:] < '26' else None
             if step and step.act not in avoided:
@@ -184,6 +191,7 @@ def play(sources, shrinks):
                 walk.violation = ('the saved walk is still possible', 'a step was not offered')
             reached.update(step.act for step in walk.steps)
             reached.update({'via ' + name: n for name, n in walk.story.entrances.items()})
+            reached.update({'late: ' + name: n for name, n in walk.story.late_corrections.items()})
             declined.update(walk.story.declined)
             worlds.append(walk.story.world())
             if walk.violation:
@@ -229,7 +237,9 @@ def main():
     reached, declined = (sum((result[i] for result in results), Counter()) for i in (0, 1))
     failures = sum(result[2] for result in results)
     print_declined(declined)
+    late = {act[6:]: reached.pop(act) for act, _ in reached.most_common() if act[:6] == 'late: '}
     print('steps:', ', '.join(f'{act} {count}' for act, count in reached.most_common()))
+    print(f'{sum(late.values())} late corrections:', ', '.join(f'{k} {n}' for k, n in late.items()))
     print(f'{len(sources) - failures} of {len(sources)} walks broke no law')
     if options.all_actions and unreached(reached):
         sys.exit('never reached: ' + ', '.join(unreached(reached)))
