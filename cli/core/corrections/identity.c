@@ -51,14 +51,25 @@ bool edit_replaces_number(const struct edit *e)
 	return e->changed[e->number] && *e->present.of[e->number];
 }
 
-/* Returns true if one number names the device at its sender, and the other at its recipient. */
+static bool is_sent_to(const struct life *l, const char *member)
+{
+	const struct life_line *last = life_find_last(l, ANY_CYCLE, EVENT_KIND(TRANSFER_SENT));
+	return last && last->cycle + 1 == l->cycle_count
+	       && !strcmp(last->input->event->transfer_sent->recipient, member);
+}
+
+/* Returns true if one number names the device at its sender, and the other at its recipient. Work
+ * under the wrong one of the two may have followed the shipment. */
 static bool is_transfer_between(const struct form *s, const struct form *other)
 {
-	const struct life *l = form_life(s);
-	const Trac__Event *last = l->state == STATE_IN_TRANSFER ? life_since(l)->event : NULL;
+	const struct life *own = form_life(s), *theirs = form_life(other);
+	const struct life_input *arrival = life_arrival(theirs, other->known.place.last_holder);
 	return *other->known.place.shipment
-	       || (last && last->body_case == TRAC__EVENT__BODY_TRANSFER_SENT
-		   && !strcmp(last->transfer_sent->recipient, other->known.place.last_holder));
+	       || (is_sent_to(theirs, s->member) && !life_arrival(theirs, s->member))
+	       || (arrival && !life_arrival(own, arrival->author)
+		   && is_sent_to(own, arrival->author))
+	       || (own->state == STATE_IN_TRANSFER
+		   && is_sent_to(own, other->known.place.last_holder));
 }
 
 /* Returns true if another workshop has recorded the device under its old identifier. The addressee
@@ -145,6 +156,22 @@ static int look_up_number(struct edit *e, struct fault *f)
 	return 0;
 }
 
+/* Returns true if the other history has no arrival, and only work by workshops that have had this
+ * device. Their tools have then read the right number. */
+static bool is_work_of_holders(const struct life *other, const struct life *own)
+{
+	for (const struct life_line *line = other->line; line < other->line + other->line_count;
+	     line++) {
+		const char *author = line->input->author;
+		if (line_stands(line)
+		    && (life_arrival(other, author)
+			|| !(life_arrival(own, author)
+			     || life_arrival(own->first_version, author))))
+			return false;
+	}
+	return true;
+}
+
 int identity_look_up(struct edit *e, struct fault *f)
 {
 	const struct form *s = e->act->device;
@@ -169,7 +196,8 @@ int identity_look_up(struct edit *e, struct fault *f)
 	e->joins = l && l->state != STATE_ANNOUNCED && !is_own_life(e, l)
 		   && (is_renumbered || is_foreign || life_arrival(l, s->member));
 	e->changed[e->number] = 0;
-	if (!e->joins || !is_foreign || is_transfer_between(s, e->other.device))
+	if (!e->joins || !is_foreign || is_transfer_between(s, e->other.device)
+	    || is_work_of_holders(l, form_life(s)))
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "%s is the serial number of a device that another workshop has "

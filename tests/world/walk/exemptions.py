@@ -29,8 +29,11 @@ ORDER_OF_LOG = ('the order of recording decides between the events of one day, a
                 ' wipes of one disk')
 
 
-def depends_on_record(step):
-    return step.act in ('replacement', 'handed_back', 'edited', 'confirmed')
+def depends_on_record(step, mistakes):
+    """An arrival copies the agreement of an announcement that an undo has opened again."""
+    is_reopened = step.thing in mistakes and mistakes[step.thing].answers['kind'] == 'withdrawn'
+    return (step.act in ('replacement', 'handed_back', 'edited', 'confirmed')
+            or (step.act == 'received' and is_reopened))
 
 
 def objection_to_flip(target, is_restore, later):

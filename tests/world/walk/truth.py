@@ -156,6 +156,7 @@ class Thing:
         self.name = self.number = name  # It is recorded under `number` and `maker`.
         self.maker = MAKER
         self.has_travelled = False  # It was shipped under a wrong number or maker.
+        self.read_at = set()  # These workshops have typed the right number on its arrival.
         self.is_corrected_late = False  # That, a report or a twin complicates the correction.
         self.taken_for = name  # It first arrived under the number of this awaited device.
         # This is 'awaited', 'here', 'sent', or in FATES. A 'refused' device is still kept.
@@ -179,6 +180,9 @@ class Thing:
 
     def is_in_repair(self):
         return self.place == 'here' and self.owner
+
+    def number_at(self, shop):
+        return self.name if shop in self.read_at else self.number
 
     def place_in(self, cycle):
         return cycle.end or self.place
@@ -239,7 +243,7 @@ class World:
         """Returns the reason in exemptions.py why the step is not taken, or None."""
         if step.act in ('mistake', 'mended', 'renumbered'):
             return self.objection_to_mistake(step, self.things[step.thing])
-        if self.is_mistaken(step) and why.depends_on_record(step):
+        if self.is_mistaken(step) and why.depends_on_record(step, self.mistakes):
             return why.COPIES_MISTAKE
         if step.act == 'delivery_closed':
             donor = step.answers['donor']
@@ -463,7 +467,11 @@ class World:
         thing.place, thing.shop = 'here', step.shop
         thing.cycle.departures.pop(step.shop, None)
 
-    on_arrived = on_typed_as_gift = on_received
+    on_arrived = on_received
+
+    def on_typed_as_gift(self, step, thing):
+        self.on_received(step, thing)
+        thing.read_at.add(step.shop)
 
     def on_disk_received(self, step, thing):
         self.on_received(step, thing)
@@ -709,7 +717,8 @@ class World:
                 sum(bool(why.announced_as(thing) & set(ANNOUNCED)) for thing in given))
 
     def is_reused(self, thing, cycle):
-        return thing.place_in(cycle) in AWAY or (not cycle.end and self.is_ready(thing))
+        return thing.place_in(cycle) in AWAY or (not cycle.end
+                                                 and bool(thing.owner or self.is_ready(thing)))
 
     def certified(self, thing, cycle):
         """Returns whether a certificate must count the device as erased, and whether it may."""

@@ -133,9 +133,12 @@ class Story:
 
     # --- pages ---
 
+    def number_of(self, step):
+        return self.world().things[step.thing].number_at(step.shop)
+
     def path(self, step):
         said = step.answers
-        number = said.get('at') or said.get('typo') or self.world().things[step.thing].number
+        number = said.get('at') or said.get('typo') or self.number_of(step)
         return f'/device/{self.real(number)}?' + 'thing=disk&' * (number == LOOSE)
 
     def offers(self, step):
@@ -147,7 +150,8 @@ class Story:
         """Returns the form of a step, which is empty if the application does not offer it."""
         node, said, things = self.go_to(step.shop), step.answers, self.world().things
         if step.act == 'replacement':
-            old, new = (self.real(things[name].number) for name in (step.thing, said['with']))
+            old, new = (self.real(things[name].number_at(step.shop))
+                        for name in (step.thing, said['with']))
             is_offered = 'replaced' in self.offers(step)
             return Form(node.page(f'/device/{new}?act=replacement&replaces={old}') * is_offered)
         if step.act not in self.offers(step) and not is_unexpected_arrival(step):
@@ -156,7 +160,7 @@ class Story:
             return Form(node.page(f'{self.path(step)}act={step.act}'))
         node.send('/tray', {'do': 'empty'})
         for name in step.thing, said['also']:
-            node.send('/tray', {'do': 'put', 'code': self.real(things[name].number)})
+            node.send('/tray', {'do': 'put', 'code': self.real(things[name].number_at(step.shop))})
         form = Form(node.page('/tray?act=' + step.act))
         return form if len(form.sent.get('device', [])) == 2 else Form('')
 
@@ -272,7 +276,7 @@ class Story:
         if entrance == 'scan' and not exemptions.can_scan(step, event):
             entrance = 'record'
         self.entrances[entrance] += 1
-        number = step.answers.get('at') or step.answers.get('typo') or thing.number
+        number = step.answers.get('at') or step.answers.get('typo') or thing.number_at(step.shop)
         serial, imei = self.numbers(number)
         identifiers = {'serial': serial, 'imei': imei,
                        'maker': serial and step.answers.get('maker', thing.maker)}
@@ -298,7 +302,7 @@ class Story:
 
     def edit(self, node, step, fields):
         """Edits a device outside the application. The API takes a new number in the arrival."""
-        start, device = log_size(node), self.real(self.world().things[step.thing].number)
+        start, device = log_size(node), self.real(self.number_of(step))
         arrivals = [recorded for one, recorded, undo in self.taken
                     if (one.act, one.thing, undo) == ('received', step.thing, None)]
         if via(step) == 'api' and 'serial' in fields:
@@ -427,7 +431,7 @@ class Story:
         return None
 
     def scan(self, node, step):
-        serial = self.real(self.world().things[step.thing].number)
+        serial = self.real(self.number_of(step))
         said = node.command_text('scan', lines=f'{serial}\ndate={step.day}\nidentified' + '\n' * 9)
         node.errors += [said] * ('recorded: 1 event' not in said)
 
