@@ -1,39 +1,31 @@
 /* The routes that read and erase the names of donors and recipients. */
 #include "cli/api/route_event.h"
 #include "cli/core/contacts/contacts.h"
-#include "cli/core/donations/donations.h"
 #include "cli/core/output/json.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/privacy/privacy.h"
 #include "cli/core/provenance/provenance.h"
-#include "proto/event/erases.h"
-#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
 #define BODY_MAX 65536
 
 /* --- reading --- */
 
-static json_t *recipient_json(const Trac__Event *typed)
-{
-	const char *name = typed ? recipient_name(typed) : NULL;
-	/* An alias replaces a name that was erased. */
-	return json_text(name && !alias_is(name) ? name : NULL);
-}
-
 static int handle_names(struct api_call *call, struct fault *f)
 {
 	const char *home = call->context->home;
-	char donor[DONOR_NAME_SIZE];
+	struct donor donor;
 	Trac__Event *typed = NULL;
 	struct query q;
 	const struct life_line *line = api_find_event(call, &q, f);
-	int rc = line ? donation_find_name(home, line, donor, f) : -1;
-	if (rc == 0 && line->input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-		rc = ownership_details(home, line->input->event, &typed, f);
+	int rc = line ? parties_find_donor(home, line, &donor, f) : -1;
+	if (rc == 0)
+		rc = parties_read_hand_over(home, line->input->event, &typed, f);
 	if (rc == 0)
 		rc = api_respond_json(call, 200,
-				      json_pack("{s:o, s:o}", "donor", json_text(donor),
-						"recipient", recipient_json(typed)),
+				      json_pack("{s:o, s:o}", "donor", json_text(donor.name),
+						"recipient",
+						json_text(parties_recipient_name(typed))),
 				      f);
 	unpack_free(typed);
 	query_clear(&q);
@@ -58,13 +50,14 @@ static int handle_forget(struct api_call *call, struct fault *f)
 	request.n_event = 1;
 	request.event = &id;
 	request.has_forget = request.forget = true;
-	Trac__Reply *r = line ? client_recipients(call->context->home, &request, f) : NULL;
-	int rc = -1;
-	if (r && r->recipients->n_event == 0)
-		api_reject(call, 404, NULL, "This node has no recipient for the event.");
-	else if (r)
-		rc = api_respond_json(call, 200, json_pack("{s:b}", "forgotten", true), f);
-	unpack_free(r);
+	struct recipient_records found = { 0 };
+	int rc = line ? parties_ask_recipients(&found, call->context->home, &request, f) : -1;
+	if (rc == 0)
+		rc = found.total
+			     ? api_respond_json(call, 200, json_pack("{s:b}", "forgotten", true), f)
+			     : api_reject(call, 404, NULL,
+					  "This node has no recipient for the event.");
+	parties_clear_recipients(&found);
 	query_clear(&q);
 	return rc;
 }

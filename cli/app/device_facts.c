@@ -3,11 +3,13 @@
 
 #include <string.h>
 
+#include "cli/app/donor_page.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/name.h"
 #include "proto/device/device.h"
@@ -203,11 +205,9 @@ static void write_fact(struct visit *v, const char *name, const char *value, con
 
 static void write_donor(struct visit *v, const struct life *l)
 {
-	char name[DONOR_NAME_SIZE];
 	const struct device_origin origin = life_origin(l, l->cycle_count - 1);
-	const char *donor = origin.donor, *shown = NULL;
-	struct event_source source;
-	struct people book;
+	struct donor donor;
+	struct fault ignored; /* Only the type is shown then. */
 	if (!origin.donor_line) {
 		const bool is_returned = origin.arrival
 					 && origin.arrival->input->event->body_case
@@ -216,29 +216,24 @@ static void write_donor(struct visit *v, const struct life *l)
 			   "");
 		return;
 	}
-	const struct action_context by = act_by(v);
-	action_find_source(&by, origin.donor_line->input, &source);
-	people_open(&book, v->web->c->home);
-	const struct people_row *person = donor ? people_find(&book, donor) : NULL;
-	if (donor && donors_name(v->web->c->home, donor, name))
-		shown = name;
-	else
-		shown = *source.donor ? source.donor : person ? person->name : donor;
+	parties_find_donor(v->web->c->home, origin.donor_line, &donor, &ignored);
+	const char *shown = parties_donor_label(&donor);
 	const char *kind = word_label(&trac__donor_type__descriptor, origin.donor_type,
 				      v->page.french);
 	struct buffer *detail = text_new();
-	write_format(detail, "%s", shown && kind ? kind : "");
+	write_format(detail, "%s", *shown && kind ? kind : "");
 	for (unsigned i = 0; i < l->ident_count; i++) {
 		if (l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG)
 			write_format(detail, "%s%s <code>%s</code>", detail->used ? " · " : "",
 				     _("Inventory no."), foreign(l->ident[i].value));
 	}
 	write_fact(v, _("Donor"),
-		   !shown ? (kind ? kind : _("Not known yet"))
-			  : ui_text("<a href=\"%s%s\">%s</a>", donor ? "/donors/" : "/devices?q=",
-				    coded(donor ? donor : shown), foreign(shown)),
+		   *donor_title(&donor)
+			   ? ui_text("<a href=\"%s\">%s</a>", donor_path(&donor), foreign(shown))
+		   : *shown ? shown
+		   : kind   ? kind
+			    : _("Not known yet"),
 		   text_end(detail));
-	people_close(&book);
 }
 
 static void write_source(struct visit *v, const struct life *l)
@@ -271,9 +266,10 @@ static void write_user(struct visit *v, const struct device_page *p)
 	if (b->price_cents)
 		euros_text(b->price_cents, v->page.french, price);
 	write_fact(v, is_lent ? _("Borrower") : _("Owner"),
-		   p->owner ? foreign(p->owner)
-		   : type   ? type
-			    : "–",
+		   parties_recipient_label(p->details)
+			   ? foreign(parties_recipient_label(p->details))
+		   : type ? type
+			  : "–",
 		   ui_text(_("%s on %s%s%s"), device_hand_over_name(b),
 			   device_event_day(p->hand_over->input), *price ? ", " : "", price));
 	if (is_lent && civil_parse(p->placement.due, 0, &due) == 0)

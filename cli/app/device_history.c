@@ -6,11 +6,11 @@
 #include "cli/app/form_edit.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/name.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
-#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
 const char *device_hand_over_name(const Trac__MadeAvailable *b)
@@ -32,12 +32,12 @@ static void say_hand_over(const struct visit *v, const Trac__Event *logged, bool
 	Trac__Event *typed = NULL;
 	struct fault f;
 	const bool has_failed = is_ours
-				&& ownership_details(v->web->c->home, logged, &typed, &f) < 0;
+				&& parties_read_hand_over(v->web->c->home, logged, &typed, &f) < 0;
 	const Trac__Event *e = typed ? typed : logged;
 	char price[NUMBER_TEXT];
 	write_format(out, "%s", device_hand_over_name(e->made_available));
-	if (recipient_name(e))
-		write_format(out, _(" to %s"), recipient_name(e));
+	if (parties_recipient_label(e))
+		write_format(out, _(" to %s"), parties_recipient_label(e));
 	if (e->made_available->price_cents)
 		write_format(out, ", %s",
 			     euros_text(e->made_available->price_cents, v->page.french, price));
@@ -104,8 +104,11 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	const char *who = is_ours ? source.worker : member_title(p->view, at->author);
 	html(v, "<li%s><p><strong>%s</strong> <small>%s", counts ? "" : " class=\"undone\"",
 	     sentence, is_edit ? ui_local_day(at->event->recorded_ms) : device_event_day(at));
-	if (*source.donor)
-		html(v, " · %s", foreign(source.donor));
+	struct donor donor = { 0 };
+	if (is_ours && event_donor_type(at->event))
+		parties_find_donor(v->web->c->home, line, &donor, &(struct fault){ 0 });
+	if (*donor.name || *donor.code)
+		html(v, " · %s", foreign(parties_donor_label(&donor)));
 	if (disk && disk->serial && p->life)
 		html(v, " · <code>%s</code>", foreign(disk->serial));
 	html(v, "%s%s", *who ? " · " : "", foreign(ui_worker(who)));

@@ -108,27 +108,26 @@ static bool has_one_type(const struct activity_devices *d)
 /* Offers the worker's last arrival for a new device. Returns false if there is none. */
 static bool write_again(struct visit *v, const struct selection *a)
 {
-	struct activity all = { .home = v->web->c->home };
+	struct activity all = { .home = v->web->c->home, .with_recipients = true };
 	struct fault ignored; /* the frame shows it */
 	if (!a->device->known.is_new || a->device->known.is_loose)
 		return false;
 	activity_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &ignored);
 	const struct activity_entry *last = all.count ? all.at : NULL;
-	const bool is_offered = last && last->action == ACTION_RECEIVED
+	const bool is_offered = last && last->action == ACTION_RECEIVED && !last->is_corrected
 				&& has_one_type(&last->devices)
 				&& fields_value(&last->answers, "donor_type")
 				&& clock_now_ms() - last->ms < AGAIN_MS;
 	if (is_offered) {
 		struct buffer *text = text_new();
-		struct people book;
-		people_open(&book, v->web->c->home);
-		action_describe_again(last, &book, v->page.french, text);
-		people_close(&book);
+		char name[DONOR_NAME_SIZE];
+		action_describe_again(last, all.home, v->page.french, text);
 		begin_record(v, a, action_get(last->action), foreign(text_end(text)), "");
 		for (unsigned i = 0; i < last->answers.count; i++)
 			form_hidden(v, ui_text(ANSWER "%s", last->answers.at[i].name),
 				    last->answers.at[i].value);
-		form_hidden(v, ANSWER ANSWER_PERSON, last->person);
+		form_hidden(v, ANSWER ANSWER_PERSON,
+			    activity_person(last, all.home, name) ? name : "");
 		end_form(v, _("Record the same as for the previous device"));
 	}
 	activity_clear(&all);

@@ -8,12 +8,13 @@
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/device_type.h"
+#include "cli/core/wording/name.h"
 #include "cli/web/listing.h"
 #include "cli/workshop/trays/trays.h"
 #include "proto/device/device.h"
-#include "proto/event/recipient.h"
 #include "store/private/placements.h"
 
 #define CELL_SIZE (2 * TEXT_MAX + 2)
@@ -23,7 +24,8 @@ struct row {
 	char model[CELL_SIZE], memory[NUMBER_TEXT], disk[CELL_SIZE];
 	const char *status, *icon, *step;
 	char date[NUMBER_ROOM], due[NUMBER_ROOM];
-	char place[CELL_SIZE]; /* the shelf, or who has or will get the device */
+	char place[CELL_SIZE];       /* the shelf, or who has or will get the device */
+	char donor[DONOR_NAME_SIZE]; /* only for a departure */
 	bool is_late;
 };
 
@@ -32,6 +34,7 @@ struct lookup {
 	const struct device_table *table;
 	struct query query;
 	struct private_db *db;
+	bool is_export;
 };
 
 /* --- the step --- */
@@ -190,7 +193,7 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	if (is_here)
 		place = kind == TABLE_RESERVED ? p.reserved_for : p.shelf;
 	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
-		place = recipient_name(user ? user->input->event : given);
+		place = parties_recipient_label(user ? user->input->event : given);
 	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
 	read_specs(k, l, r);
 	read_date(k, l, is_here, r);
@@ -212,15 +215,33 @@ static void read_departure(const struct lookup *k, const struct life *l,
 	snprintf(r->date, sizeof r->date, "%s", device_event_day(line->input));
 	if (life_loan(l) == line->input)
 		return;
-	snprintf(r->place, sizeof r->place, "%s", recipient_name(e) ? recipient_name(e) : "");
+	const bool is_transfer = e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT;
+	const char *to = is_transfer ? e->transfer_sent->recipient : parties_recipient_label(e);
+	snprintf(r->place, sizeof r->place, "%s",
+		 !to           ? ""
+		 : is_transfer ? member_title(&k->query.view, to)
+			       : to);
 	if (l->data == DATA_FAILED || has_alarm(&k->query.view, l))
 		return;
-	if (!is_hand_over)
+	if (is_transfer && life_since(l) != line->input)
+		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
+			 dngettext("trac", "Sent to a workshop", "Sent to a workshop", 1));
+	else if (!is_hand_over)
 		set_step(r, UI_PLAIN, "", life_state_label(line->state, k->visit->page.french));
 	else
 		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
 			 e->made_available->to_owner ? _("Handed back")
 						     : device_hand_over_name(e->made_available));
+}
+
+static int read_donor(const struct lookup *k, const struct life *l, unsigned cycle, struct row *r,
+		      struct fault *f)
+{
+	const struct life_line *line = life_origin(l, cycle).donor_line;
+	struct donor donor = { 0 };
+	const int rc = line ? parties_find_donor(k->visit->web->c->home, line, &donor, f) : 0;
+	memcpy(r->donor, donor.name, sizeof r->donor);
+	return rc;
 }
 
 static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fault *f)
@@ -234,9 +255,10 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
 			continue;
 		const int rc = read_row(k, l, t->device[i], r, f);
-		if (line && t->kind == TABLE_LEFT)
-			read_departure(k, l, line, r);
-		return rc;
+		if (rc < 0 || !line || t->kind != TABLE_LEFT)
+			return rc;
+		read_departure(k, l, line, r);
+		return k->is_export ? read_donor(k, l, line->cycle, r, f) : 0;
 	}
 	const struct part_life *part = parts_find(&v->parts, t->device[i]);
 	const bool is_disk = part && part->component == TRAC__COMPONENT__DISK && part->stay_count;
@@ -262,12 +284,13 @@ static const char *name_at(const struct device_table *t, unsigned i)
 
 typedef void row_write(struct visit *v, const struct device_table *t, unsigned i,
 		       const struct row *r);
+static row_write write_csv_row;
 
 static int write_rows(struct visit *v, const struct device_table *t, row_write *write,
 		      struct fault *f)
 {
 	const char *home = v->web->c->home;
-	struct lookup k = { .visit = v, .table = t };
+	struct lookup k = { .visit = v, .table = t, .is_export = write == write_csv_row };
 	char *name[LOOKUP_LIST_MAX];
 	struct row row;
 	if (!t->count)
@@ -392,7 +415,7 @@ static void write_csv_row(struct visit *v, const struct device_table *t, unsigne
 	const char *more = left ? price : titles[t->kind].due ? r->due : NULL;
 	list_csv_row(v, (const char *const[]){ r->model, name_at(t, i), r->memory, r->disk, r->step,
 					       date, r->place, more, left ? left->donor : NULL,
-					       NULL });
+					       left ? r->donor : NULL, NULL });
 }
 
 static struct device_table part_of(const struct device_table *t, unsigned first, unsigned most)
@@ -421,7 +444,8 @@ int device_table_export(struct visit *v, const struct device_table *t, struct fa
 				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
 				       _("Stage"), _(titles[t->kind].date),
 				       _(titles[t->kind].place), more ? _(more) : NULL,
-				       t->listed ? _("Donor") : NULL, NULL });
+				       t->listed ? _("Donor") : NULL,
+				       t->listed ? _("Donor's name") : NULL, NULL });
 	/* All parts share this connection, so that the schema is read only once. */
 	struct texts *typed = typed_open(v->web->c->home);
 	int rc = 0;

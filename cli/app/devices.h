@@ -73,9 +73,9 @@ void trays_write(struct visit *v, const struct trays *all);
 
 /* --- page_history.c --- */
 
-/* Writes all acts, the newest first, or those of who is named; asked "": all. today: only those of
- * today. Returns how many; an error, which is shown in their place, counts as one. */
-unsigned acts_write(struct visit *v, const char *asked, bool today);
+/* Writes today's actions, the newest first, and returns their number. An error is shown in their
+ * place, and counts as one. */
+unsigned acts_write_today(struct visit *v);
 /* A button that takes back an act, or entries, and comes back to this page. */
 void undo_button(struct visit *v, const char *name, const char *value, const char *text);
 

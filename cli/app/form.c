@@ -8,8 +8,10 @@
 #include "cli/core/actions/actions.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/forms/forms.h"
+#include "cli/core/output/body.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/wording/device_type.h"
 #include "cli/web/ui.h"
 #include "cli/workshop/trays/trays.h"
@@ -18,9 +20,6 @@
 /* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
  * is compared with all later ones. */
 #define NAMES_MAX 200
-/* The names come from so many recent acts of each kind. Recipients have to be decrypted. */
-#define DONOR_ACTS 2000
-#define RECIPIENT_ACTS 300
 /* The answer "another one", a disk whose serial number is typed beside it. */
 #define OTHER "?"
 
@@ -339,38 +338,74 @@ static void write_aside(struct visit *v, const struct act_form *f,
 
 /* --- names --- */
 
-/* Each name once, with what was said of it last. */
-static bool is_offered(const struct activity *all, unsigned at)
-{
-	const char *person = all->at[at].person;
-	for (unsigned later = at; *person && later-- > 0;) {
-		if (!strcmp(all->at[later].person, person))
-			return false;
-	}
-	return *person && *all->at[at].references;
-}
+/* The names that the form offers. Each has the answers that were given with it last. */
+struct offers {
+	struct visit *visit;
+	json_t *names;
+};
 
-/* A donor that has a number is offered with it, and with its type. */
-static void write_known_donor(void *ctx, const char *number, const char *name)
+static void write_offer(struct offers *o, const char *name, const struct fields *answers)
 {
-	struct visit *v = ctx;
-	struct donor d;
-	if (donor_find(v->web->c->home, number, &d, &(struct fault){ 0 }) < 0)
+	if (!name || !*name || json_object_get(o->names, name))
 		return;
-	const char *type = word_of(&trac__donor_type__descriptor, d.type, false);
-	html(v, "<option value=\"%s\" data-said=\"donor_type=%s\">\n", foreign(name),
-		d.type && type ? type : "");
+	json_object_set_nocheck(o->names, name, json_true());
+	html(o->visit, "<option value=\"%s\" data-said=\"", foreign(name));
+	for (unsigned i = 0; i < answers->count; i++)
+		html(o->visit, "%s%s=%s", i ? "\t" : "", foreign(answers->at[i].name),
+		     foreign(answers->at[i].value));
+	html(o->visit, "\">\n");
 }
 
-/* Says of each name what was answered with it: who is known is not asked about again. */
+static void offer_donor(struct offers *o, const char *name, int donor_type)
+{
+	const char *word = word_of(&trac__donor_type__descriptor, donor_type, false);
+	struct field type = { "donor_type", (char *)(donor_type && word ? word : "") };
+	write_offer(o, name, &(struct fields){ .count = 1, .at = &type });
+}
+
+static void offer_numbered_donor(void *offers, const char *number, const char *name)
+{
+	struct offers *o = offers;
+	struct donor d;
+	if (donor_find(o->visit->web->c->home, number, &d, &(struct fault){ 0 }) == 0)
+		offer_donor(o, name, d.type);
+}
+
+static void offer_donors(struct offers *o)
+{
+	const char *home = o->visit->web->c->home;
+	struct donor_roster all;
+	struct fault ignored; /* The name can still be typed. */
+	parties_list_donors(&all, home, NAMES_MAX, true, &ignored);
+	for (unsigned i = 0; i < all.count; i++)
+		offer_donor(o, all.at[i].donor.name, all.at[i].donor.type);
+	free(all.at);
+	donors_each(home, offer_numbered_donor, o);
+}
+
+static void offer_recipients(struct offers *o, const struct kind *hand_over)
+{
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	struct recipient_records all;
+	struct fault ignored; /* The name can still be typed. */
+	q.has_newest = true;
+	q.newest = 2 * NAMES_MAX; /* Some rows are requests or reservations. */
+	parties_ask_recipients(&all, o->visit->web->c->home, &q, &ignored);
+	for (unsigned i = all.count; i-- > 0;) {
+		struct fields body = { 0 }, answers = { 0 };
+		if (body_fields(all.at[i].typed, &body, &ignored) == 0)
+			activity_select_answers(hand_over, &body, &answers, &ignored);
+		write_offer(o, parties_recipient_name(all.at[i].typed), &answers);
+		fields_clear(&answers);
+		fields_clear(&body);
+	}
+	parties_clear_recipients(&all);
+}
+
 static void write_person(struct visit *v, const struct act_form *f)
 {
 	const bool gives = f->kind->is_gift;
 	const char *typed = fields_value(f->answers, ANSWER_PERSON);
-	struct people book;
-	struct fault ignored;
-	struct activity all = { .home = v->web->c->home, .with_recipients = !gives };
-	const struct action *k;
 	if (!gives && !f->kind->hands_over)
 		return;
 	if (!typed && !gives)
@@ -379,30 +414,13 @@ static void write_person(struct visit *v, const struct act_form *f)
 		"<input name=\"" ANSWER ANSWER_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"
 		"</label></div>\n<datalist id=\"names\">\n", gives ? _("From whom?") : _("To whom?"),
 		_("This name is not shared outside the workshop."), foreign(typed ? typed : ""));
-	people_open(&book, v->web->c->home);
-	for (unsigned i = 0; (k = action_get(i)); i++) {
-		if (k->tag == f->kind->tag)
-			activity_find(&all, ACTIONS_OF_KIND, activity_name(k->id),
-				  gives ? DONOR_ACTS : RECIPIENT_ACTS, &ignored);
-	}
-	for (unsigned i = 0, n = 0; i < all.count && n < NAMES_MAX; i++) {
-		const char *person = is_offered(&all, i) ? activity_person(&all.at[i], &book)
-							 : NULL;
-		if (!person)
-			continue;
-		n++;
-		html(v, "<option value=\"%s\" data-said=\"", foreign(person));
-		const struct fields *answers = &all.at[i].answers;
-		for (unsigned a = 0; a < answers->count; a++)
-			html(v, "%s%s=%s", a ? "\t" : "", foreign(answers->at[a].name),
-				foreign(answers->at[a].value));
-		html(v, "\">\n");
-	}
+	struct offers o = { v, json_object() };
 	if (gives)
-		donors_each(v->web->c->home, write_known_donor, v);
+		offer_donors(&o);
+	else
+		offer_recipients(&o, action_kind(f->kind));
+	json_decref(o.names);
 	html(v, "</datalist>\n");
-	activity_clear(&all);
-	people_close(&book);
 }
 
 static void write_donor(void *ctx, const char *number, const char *name)

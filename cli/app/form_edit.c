@@ -244,6 +244,11 @@ static void write_changes(struct visit *v, const struct shown_edit *e)
 		if (e->edit.changed[field])
 			write_change(v, e, field);
 	}
+	if (e->is_valid && e->edit.changed[EDIT_DONOR] && *e->edit.present.of[EDIT_DONOR])
+		html(v,
+		     "<li><p><small>%s</small> <a href=\"/donors/%s?correct=1#donor\">%s</a></p></li>\n",
+		     _("This moves the device to another donor. Is it the same donor?"),
+		     coded(e->edit.present.of[EDIT_DONOR]), _("Correct its name or add its SIRET"));
 	if (!correction_needs_consent(e->edit.effects))
 		return;
 	html(v, "<li>");

@@ -323,7 +323,7 @@ static void show_column(struct visit *v, size_t number, const json_t *column)
 		"serial", "maker", "model", "device_type", "imei", "asset_tag", "date", "lot",
 		"donor_type", "origin_commune", "grade", "cpu", "memory_bytes", "price_cents",
 		"in_service_on", "retired_on", "donor_name", "wiped_on", "wipe_result",
-		"refurbished_on", "status", "left_on", "recipient", "public", "price",
+		"refurbished_on", "status", "left_on", "recipient", "public",
 	};
 	const char *title = text_in(column, "column"), *field = text_in(column, "field");
 	char date[TIME_TEXT];

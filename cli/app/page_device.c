@@ -11,9 +11,9 @@
 #include "cli/commands/note.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
-#include "proto/event/recipient.h"
 #include "proto/ident/code.h"
 #include "proto/wire/unpack.h"
 
@@ -27,9 +27,10 @@ int device_page_open(struct device_page *p, struct selection *a, struct fault *f
 	if (p->life && (p->life->in_repair || p->life->state == STATE_DISTRIBUTED))
 		p->hand_over = life_hand_over(p->life, p->life->cycle_count - 1);
 	if (p->hand_over && !strcmp(p->hand_over->input->author, a->context.member)
-	    && ownership_details(a->context.home, p->hand_over->input->event, &p->details, f) < 0)
+	    && parties_read_hand_over(a->context.home, p->hand_over->input->event, &p->details, f)
+		       < 0)
 		return -1;
-	p->owner = p->details ? recipient_name(p->details) : NULL;
+	p->owner = p->details ? parties_recipient_name(p->details) : NULL;
 	return action_read_placement(a->context.home, s, &p->placement, f);
 }
 

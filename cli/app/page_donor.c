@@ -4,10 +4,10 @@
 
 #include "cli/app/devices.h"
 #include "cli/app/donor_page.h"
-#include "cli/core/donations/donations.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/wording/lock.h"
+#include "cli/workshop/report/report.h"
 #include "store/private/certificates.h"
 
 #define LOTS_SHOWN 100
@@ -167,8 +167,14 @@ static void write_years(struct visit *v, const struct donations *d)
 static void write_figures(struct visit *v, const struct donations *d, const struct donor_summary *s)
 {
 	html(v, "<ul class=\"figures\">\n<li>");
-	html(v, _("Arrivals for %u"), d->year);
+	const bool has_other_years = s->arrived_in_year != s->arrived;
+	html(v, has_other_years ? _("On the certificate for %u") : _("Arrivals for %u"), d->year);
 	html(v, " <strong>%u</strong> <small>", s->arrived + s->loose);
+	if (has_other_years) {
+		html(v, _("of which %s arrived in %u"),
+		     ui_text("%u", s->arrived_in_year + s->loose), d->year);
+		html(v, "%s", s->announced || s->loose ? " · " : "");
+	}
 	if (s->announced)
 		html(v, dngettext("trac", "%u announced", "%u announced", s->announced),
 		     s->announced);
@@ -440,8 +446,8 @@ static void write_record(struct visit *v, const struct donor *d, bool is_incompl
 		ui_card_begin(v, *d->name ? _("Add the SIRET of this donor") : _("Name this donor"),
 			      "");
 	else
-		html(v, "<details><summary>%s</summary><div class=\"card\">",
-		     _("Change the name or type"));
+		html(v, "<details id=\"donor\"%s><summary>%s</summary><div class=\"card\">",
+		     *visit_arg(v, "correct") ? " open" : "", _("Change the name or type"));
 	donor_form_write(v, d);
 	html(v, "%s\n", is_incomplete ? "</section>" : "</div></details>");
 }
@@ -469,8 +475,8 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 	write_locked(v, d);
 	const int rc = d->count ? write_lots(v, d, f) : 0;
 	write_past_certificates(v, donor);
-	if (donor->type != TRAC__DONOR_TYPE__INDIVIDUAL)
-		write_record(v, donor, !*donor->name || !*donor->number);
+	const bool is_private = donor->type == TRAC__DONOR_TYPE__INDIVIDUAL;
+	write_record(v, donor, !*donor->name || !(*donor->number || is_private));
 	frame_end(v);
 	return rc;
 }
@@ -509,15 +515,13 @@ static int show_selection(struct visit *v, const struct donations *d, struct fau
 	return rc;
 }
 
-/* Without a choice, the year is the current one, or else that of the last donation. */
+/* Without a choice, the year is that of the report, or else that of the last donation. */
 static int ask_year(const struct visit *v, const struct donor *donor, struct donations *d,
 		    struct fault *f)
 {
 	const unsigned long asked = strtoul(visit_arg(v, "year"), NULL, 10);
 	const bool is_chosen = asked >= 2000 && asked < 2100;
-	const int64_t now_ms = clock_now_ms();
-	unsigned year = is_chosen ? (unsigned)asked
-				  : year_of(now_ms + clock_zone(now_ms) * 60000LL);
+	unsigned year = is_chosen ? (unsigned)asked : report_default_year();
 	if (donations_ask(d, v->web->c->home, donor, year, f) < 0)
 		return -1;
 	year = 0;

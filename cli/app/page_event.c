@@ -150,6 +150,7 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 static int submit(const struct visit *v, struct event_form *e, struct correction_request q,
 		  struct fault *f)
 {
+	q.shows_effects = true;
 	q.is_dry_run = strcmp(visit_arg(v, SHOWN), digest(&e->changes)) != 0;
 	int rc = correction_edit(&q, &e->event, f);
 	if (rc == 0 && q.is_dry_run && correction_needs_consent(e->event.effects)) {

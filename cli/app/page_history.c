@@ -66,11 +66,11 @@ static void write_buttons(struct visit *v, const struct activity_entry *one)
 	undo_button(v, "act", one->id, _("Undo"));
 }
 
-static const char *sentence(const struct visit *v, const struct activity *all, struct people *book,
+static const char *sentence(const struct visit *v, const struct activity *all,
 			    const struct activity_entry *one)
 {
 	struct buffer *text = text_new();
-	action_describe(all, one, book, v->page.french, text);
+	action_describe(all, one, v->page.french, text);
 	return foreign(text_end(text));
 }
 
@@ -87,13 +87,13 @@ static const char *icon_of(const struct activity_entry *one)
 }
 
 /* `when` is the time or the date. */
-static void write_row(struct visit *v, const struct activity *all, struct people *book,
-		      const struct activity_entry *one, const char *when)
+static void write_row(struct visit *v, const struct activity *all, const struct activity_entry *one,
+		      const char *when)
 {
 	const char *device = one->devices.number;
 	html(v, "<li data-action%s>%s<p>", one->undone_by ? " class=\"undone\"" : "",
 	     ui_tile("wide", icon_of(one)));
-	html(v, one->undone_by ? "<s>%s</s>" : "<span>%s</span>", sentence(v, all, book, one));
+	html(v, one->undone_by ? "<s>%s</s>" : "<span>%s</span>", sentence(v, all, one));
 	html(v, " <small>%s · %s", when,
 	     *one->worker ? foreign(ui_worker(one->worker)) : _("command line"));
 	if (one->undone_by)
@@ -108,34 +108,24 @@ static void write_row(struct visit *v, const struct activity *all, struct people
 
 /* --- lists --- */
 
-unsigned acts_write(struct visit *v, const char *asked, bool today)
+unsigned acts_write_today(struct visit *v)
 {
-	const unsigned most = today ? TODAY_ACTIONS : FOUND_ACTIONS;
 	struct activity all = { .home = v->web->c->home, .with_recipients = true };
-	char now[NUMBER_ROOM], day[NUMBER_ROOM];
-	struct people book;
+	char today[NUMBER_ROOM], day[NUMBER_ROOM];
 	struct fault f;
 	unsigned shown = 0;
-	day_text(v, clock_now_ms(), now);
-	people_open(&book, all.home);
-	const int rc = *asked ? activity_find_by_name(&all, &book, asked, most, &f)
-			      : activity_find(&all, ACTIONS_EXCEPT_UNDO, NULL, most, &f);
+	day_text(v, clock_now_ms(), today);
+	const int rc = activity_find(&all, ACTIONS_EXCEPT_UNDO, NULL, TODAY_ACTIONS, &f);
 	if (rc < 0)
 		frame_fault(v, &f);
 	html(v, "<ul class=\"rows history\">\n");
-	for (unsigned i = 0; i < all.count && shown < most; i++) {
-		const struct activity_entry *one = &all.at[i];
-		const char *person = activity_person(one, &book);
-		day_text(v, one->ms, day);
-		if (today && strcmp(day, now) != 0)
-			break;
-		if (!*one->references || (*asked && !(person && people_is_meant(person, asked))))
+	for (unsigned i = 0; i < all.count && !strcmp(day_text(v, all.at[i].ms, day), today); i++) {
+		if (!*all.at[i].references)
 			continue;
 		shown++;
-		write_row(v, &all, &book, one, today ? ui_clock(one->ms) : ui_local_day(one->ms));
+		write_row(v, &all, &all.at[i], ui_clock(all.at[i].ms));
 	}
 	html(v, "</ul>\n");
-	people_close(&book);
 	activity_clear(&all);
 	return shown + (rc < 0);
 }
@@ -143,8 +133,6 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 static void write_days(struct visit *v, const struct activity *all, unsigned count)
 {
 	char today[NUMBER_ROOM], open[NUMBER_ROOM] = "", day[NUMBER_ROOM];
-	struct people book;
-	people_open(&book, all->home);
 	day_text(v, clock_now_ms(), today);
 	for (unsigned i = 0; i < count; i++) {
 		const struct activity_entry *one = &all->at[i];
@@ -156,16 +144,32 @@ static void write_days(struct visit *v, const struct activity *all, unsigned cou
 			html(v, "<ul class=\"rows history\">\n");
 			memcpy(open, day, sizeof open);
 		}
-		write_row(v, all, &book, one, ui_clock(one->ms));
+		write_row(v, all, one, ui_clock(one->ms));
 	}
 	html(v, "%s", *open ? "</ul>\n</section>\n" : "");
-	people_close(&book);
+}
+
+/* Shows the actions for which a name was typed. */
+static int show_person(struct visit *v, const char *name, struct fault *f)
+{
+	struct activity all = { .home = v->web->c->home };
+	const int rc = activity_find_by_name(&all, name, FOUND_ACTIONS, f);
+	frame_begin(v, _("History"));
+	ui_head(v, _("History"), foreign(name), ui_link("quiet", "", "/acts", _("Full history")));
+	write_days(v, &all, all.count);
+	if (!all.count)
+		ui_note(v, UI_PLAIN, "", _("No action at the bench has this name."));
+	frame_end(v);
+	activity_clear(&all);
+	return rc;
 }
 
 /* An undo has no row of its own: its action is shown as undone. */
 int history_show(struct visit *v, struct fault *f)
 {
 	const int64_t before = strtoll(visit_arg(v, "before"), NULL, 10);
+	if (*visit_arg(v, "q"))
+		return show_person(v, visit_arg(v, "q"), f);
 	struct activity all = { .home = v->web->c->home,
 				.with_recipients = true,
 				.query = { .filter = ACTIONS_EXCEPT_UNDO, .before = before } };
@@ -199,12 +203,10 @@ static void write_bar(struct visit *v, const struct activity *all,
 		      const struct activity_entry *last)
 {
 	struct activity origin = { .home = all->home, .is_offline = all->is_offline };
-	struct people book;
 	const bool is_restored = is_undo(last) && activity_find_origin(&origin, last);
 	const struct activity_entry *one = origin.count ? origin.at : last;
 	/* Somebody else may have changed the action since. An undo of entries is its own origin. */
 	const bool counts = is_undo(one) == (one->undone_by != NULL);
-	people_open(&book, all->home);
 	html(v, "<div class=\"note ok\"><p><b>");
 	if (last == one)
 		html(v, counts ? _("Recorded at %s:") : _("Recorded at %s, then undone:"),
@@ -213,7 +215,7 @@ static void write_bar(struct visit *v, const struct activity *all,
 		html(v, "%s", counts ? _("Restored:") : _("Undone:"));
 	else
 		html(v, counts ? _("Restored at %s:") : _("Undone at %s:"), ui_clock(last->ms));
-	html(v, "</b> <span class=\"what\">%s</span></p>", sentence(v, all, &book, last));
+	html(v, "</b> <span class=\"what\">%s</span></p>", sentence(v, all, last));
 	if (!is_undo(one))
 		write_buttons(v, one);
 	else if (counts)
@@ -221,7 +223,6 @@ static void write_bar(struct visit *v, const struct activity *all,
 	else
 		undo_button(v, "act", one->id, _("Restore"));
 	html(v, "</div>");
-	people_close(&book);
 	activity_clear(&origin);
 }
 
@@ -272,13 +273,9 @@ static void add_dependent(void *ctx, const struct view *view, const char *device
 static void write_subject(struct visit *v, const char *what)
 {
 	struct activity found = { .home = v->web->c->home, .with_recipients = true };
-	struct people book;
 	struct fault ignored; /* the later events name the devices anyway */
 	activity_find(&found, ACTIONS_WITH_ID, what, 1, &ignored);
-	people_open(&book, found.home);
-	ui_head(v, _("Undo this action?"), found.count ? sentence(v, &found, &book, found.at) : "",
-		"");
-	people_close(&book);
+	ui_head(v, _("Undo this action?"), found.count ? sentence(v, &found, found.at) : "", "");
 	activity_clear(&found);
 }
 

@@ -513,7 +513,7 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 	inbox_write_card(v, &o->inbox);
 	write_stick(v);
 	ui_card_begin(v, _("Today"), ui_link("quiet", "", "/acts", _("Full history")));
-	if (!acts_write(v, "", true))
+	if (!acts_write_today(v))
 		html(v, "<p><small>%s</small></p>\n",
 		     _("What you record on these pages today appears here."));
 	ui_card_end(v);

@@ -30,7 +30,8 @@ static void erase(struct visit *v, const char *name)
 {
 	const bool yes = *visit_arg(v, "yes");
 	const struct erase_request q = {
-		.home = v->web->c->home, .name = name, .confirm = yes ? NULL : await_button,
+		.home = v->web->c->home, .name = name, .with_address_book = true,
+		.confirm = yes ? NULL : await_button,
 	};
 	struct buffer *text = text_new();
 	struct fault f;
@@ -64,9 +65,9 @@ static int web_erase(struct visit *v, struct fault *f)
 		erase(v, name);
 	} else {
 		form_begin(v, "/privacy/erase", " class=\"card prose\"");
-		html(v, "<p>%s</p>\n", _("If a person's name was recorded by mistake, you can "
-					 "remove it from the logs of the whole network. All proofs "
-					 "remain valid. You first see what would change."));
+		html(v, "<p>%s</p>\n", _("Remove the name of a donor, a recipient or a volunteer "
+					 "from this workshop, and from the logs of the whole network. "
+					 "All proofs remain valid. You first see what would change."));
 		html(v, "<label>%s <input name=\"name\" required minlength=\"3\" autofocus "
 			"autocomplete=\"off\"></label>\n<button class=\"primary\">%s</button>\n"
 			"</form>\n", _("The name to remove, or a part of it"), _("Find the name"));
@@ -172,7 +173,7 @@ static int show_list(struct visit *v)
 			_("A printable answer for a person who asks about their data"));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("eraser")), "/privacy/erase", _("Remove a name"),
-		     _("If a name was recorded by mistake"));
+		     _("At a person's request, or after a mistake"));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-check")), "/privacy?check=1",
 		     _("Check whether the shared log contains personal data about recipient "

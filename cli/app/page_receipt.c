@@ -17,25 +17,38 @@ static const char *optional(const struct visit *v, const char *name)
 	return *visit_arg(v, name) ? visit_arg(v, name) : NULL;
 }
 
+static void write_item(struct visit *v, const struct receipt_item *item)
+{
+	const char *name = foreign(item->name);
+	if (item->is_missing)
+		html(v, "<p><code>%s</code> %s</p>\n", name, ui_badge(UI_WARN, "", _("Missing")));
+	else
+		html(v,
+		     "<label class=\"check\"><input type=\"checkbox\" "
+		     "name=\"" RECEIPT_TICK
+		     "\" value=\"%s\" checked> <span><code>%s</code> · %s</span></label>\n",
+		     name, name, gift_name_type(&v->page, item->type, 1));
+}
+
 static void write_form(struct visit *v, const struct receipt_proposal *p)
 {
 	static const char *const kept[] = { "act", "donor", "day", "lot" };
 	form_begin(v, "/receipt", " class=\"card\"");
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
 		form_hidden(v, kept[i], visit_arg(v, kept[i]));
-	ui_table_begin(v, _("List of the devices"),
-		       (const char *const[]){ N_("Serial no."), N_("Device"), NULL });
+	form_hidden(v, "listed", "1");
+	if (p->count - p->missing > 1)
+		html(v, "<p>%s</p>\n", _("Untick the devices that are not part of this gift."));
+	html(v, "<fieldset data-ticks><legend>%s</legend>\n", _("List of the devices"));
 	for (const struct receipt_item *item = p->item; item < p->item + p->count; item++)
-		html(v, "<tr><th scope=\"row\"><code>%s</code></th><td>%s</td></tr>\n",
-		     foreign(item->name),
-		     item->is_missing ? ui_badge(UI_WARN, "", _("Missing"))
-				      : gift_name_type(&v->page, item->type, 1));
-	ui_table_end(v);
+		write_item(v, item);
+	html(v, "</fieldset>\n");
 	if (p->left)
 		ui_note(v, UI_WARN, "",
 			ui_text(_("The receipt is full. Make another one for the other devices (%u)."),
 				p->left));
-	ui_record_begin(v, ui_text(_("Received: %u. Missing: %u."), p->count - p->missing,
+	ui_record_begin(v, ui_text(_("Received: %s. Missing: %u."),
+				   ui_text("<span data-ticked>%u</span>", p->count - p->missing),
 				   p->missing + p->shortfall));
 	html(v, "<button class=\"primary\">%s</button>", _("Record"));
 	ui_record_end(v);
@@ -56,11 +69,6 @@ static void write_proposal(struct visit *v, const struct receipt_proposal *p)
 			     ui_link("", "", ui_text("/receipt/%s", coded(reference)),
 				     ui_text("%s %s", _("Receipt"), foreign(reference))));
 	}
-	if (p->may_join_namesakes)
-		ui_note(v, UI_WARN, "",
-			_("These devices were selected by a name, which several people may have. "
-			  "If they are not from one person, do not hand over a common receipt: "
-			  "undo it, and make one for each arrival in the application's history."));
 	if (p->count)
 		write_form(v, p);
 	frame_end(v);
@@ -72,7 +80,8 @@ static int propose(struct visit *v, struct fault *f)
 					   .donor = optional(v, "donor"),
 					   .action = optional(v, "act"),
 					   .day = optional(v, "day"),
-					   .lot = optional(v, "lot") };
+					   .lot = optional(v, "lot"),
+					   .ticked = optional(v, "listed") ? &v->args : NULL };
 	struct receipt_proposal p;
 	char reference[REFERENCE_MAX];
 	int rc = receipt_propose(&q, &p, f);

@@ -3,11 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/app/device_page.h"
 #include "cli/app/devices.h"
 #include "cli/app/donor_page.h"
 #include "cli/app/page_requests.h"
 #include "cli/commands/search.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "proto/ident/code.h"
 #include "proto/wire/unpack.h"
 #include "store/private/remark_search.h"
@@ -91,7 +93,8 @@ struct results {
 	Trac__Reply *like, *begin;
 	struct search_inside inside, words;
 	struct found_remarks remarks;
-	struct buffer donors, actions, requests; /* HTML */
+	struct party_matches parties;
+	struct buffer donors, requests; /* HTML */
 	const char *typed;
 	struct reach reach;
 };
@@ -104,14 +107,6 @@ static void add_donor(void *ctx, const char *number, const char *name)
 			     "<li>%s<p><a href=\"/donors/%s\">%s</a> <small>%s</small></p></li>\n",
 			     ui_tile(UI_PLAIN, ICON("building")), coded(number), foreign(name),
 			     foreign(number));
-}
-
-/* What the person gave or received. */
-static void find_actions(struct visit *v, struct results *r)
-{
-	if (acts_write(v, r->typed, false))
-		write_bytes(&r->actions, v->out.data, v->out.used);
-	buffer_reset(&v->out);
 }
 
 /* Returns 1 if the search is left to the page that the visit is redirected to. */
@@ -131,11 +126,11 @@ static int find_all(struct visit *v, struct results *r, struct fault *f)
 	const bool has_identifier = r->like->search->n_value + r->begin->search->n_value > 0;
 	if (search_is_words(r->typed))
 		donors_each(home, add_donor, r);
-	if (!strpbrk(r->typed, "0123456789"))
-		find_actions(v, r);
-	if (!r->actions.used && (!has_identifier || search_is_words(r->typed)))
+	if (!strpbrk(r->typed, "0123456789") && parties_search(&r->parties, home, r->typed, f) < 0)
+		return -1;
+	if (!r->parties.count && (!has_identifier || search_is_words(r->typed)))
 		search_words(home, r->typed, &r->words);
-	if (!r->actions.used && !has_identifier && !r->words.found.n_value)
+	if (!r->parties.count && !has_identifier && !r->words.found.n_value)
 		search_inside(home, r->typed, &r->inside);
 	return 0;
 }
@@ -174,9 +169,48 @@ static int write_remarks(struct visit *v, struct found_remarks *found, struct fa
 	return table.count ? device_card_write(v, &table, f) : 0;
 }
 
+static char *describe_match(const struct party_match *m)
+{
+	const char *day = ui_day(m->day_ms, 0);
+	char *text;
+	const int size =
+		m->is_donor
+			? asprintf(&text, _("Donated by %s on %s"), m->name, day)
+			: asprintf(&text, _("%s to %s on %s"),
+				   device_hand_over_name(&(Trac__MadeAvailable){ .mode = m->mode }),
+				   m->name, day);
+	return size < 0 ? NULL : text;
+}
+
+/* Lists the devices that the person has given or received. */
+static int write_parties(struct visit *v, const struct results *r, struct fault *f)
+{
+	const struct party_matches *found = &r->parties;
+	char **text = calloc(2 * (size_t)found->count + 1, sizeof *text);
+	if (!text)
+		return fault_set(f, FAULT_IO, "no memory");
+	struct device_table table = { .title = _("Given or received"),
+				      .device = text + found->count,
+				      .remark = text };
+	for (const struct party_match *m = found->at;
+	     table.count < found->count && (text[table.count] = describe_match(m)); m++)
+		text[found->count + table.count++] = (char *)m->device;
+	if (found->has_more)
+		ui_note(v, UI_PLAIN, "", _("There are more results. Type more characters."));
+	const int rc = table.count ? device_card_write(v, &table, f) : 0;
+	if (table.count)
+		html(v, "<p>%s</p>\n",
+		     ui_link("quiet", ICON("clock-history"), ui_text("/acts?q=%s", coded(r->typed)),
+			     _("Show this name in the history")));
+	for (unsigned i = 0; i < table.count; i++)
+		free(text[i]);
+	free(text);
+	return rc;
+}
+
 static size_t count_exact(const struct results *r)
 {
-	return r->words.found.n_value + r->remarks.count + r->donors.used + r->actions.used
+	return r->words.found.n_value + r->remarks.count + r->donors.used + r->parties.count
 	       + r->requests.used;
 }
 
@@ -204,12 +238,7 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 		html(v, "<ul class=\"rows\">\n%s</ul>\n", text_end(&r->requests));
 		ui_card_end(v);
 	}
-	if (r->actions.used) {
-		ui_card_begin(v, _("Given or received"), "");
-		html(v, "%s", text_end(&r->actions));
-		ui_card_end(v);
-	}
-	if (write_remarks(v, &r->remarks, f) < 0
+	if (write_parties(v, r, f) < 0 || write_remarks(v, &r->remarks, f) < 0
 	    || write_devices(v, _("By maker, model, donor or lot"), &r->words.found, f) < 0
 	    || write_devices(v, _("Did you mean one of these similar numbers?"), like, f) < 0
 	    || write_devices(v,
@@ -257,7 +286,6 @@ int devices_find(struct visit *v, const char *typed, struct fault *f)
 	if (rc != 0)
 		return rc < 0 ? -1 : 0;
 	buffer_init(&r.donors, WEB_PAGE_MAX);
-	buffer_init(&r.actions, WEB_PAGE_MAX);
 	buffer_init(&r.requests, WEB_PAGE_MAX);
 	rc = find_all(v, &r, f);
 	if (rc == 0)
@@ -266,7 +294,7 @@ int devices_find(struct visit *v, const char *typed, struct fault *f)
 	unpack_free(r.begin);
 	found_remarks_clear(&r.remarks);
 	buffer_clear(&r.donors);
-	buffer_clear(&r.actions);
+	free(r.parties.at);
 	buffer_clear(&r.requests);
 	return rc < 0 ? -1 : 0;
 }

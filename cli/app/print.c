@@ -11,6 +11,7 @@
 #include "cli/web/ui.h"
 #include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/labels/labels.h"
+#include "cli/workshop/report/report.h"
 
 #define PDF "application/pdf"
 
@@ -311,7 +312,9 @@ static void ask_delivery(struct visit *v)
 static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 {
 	const size_t others = json_array_size(json_object_get(j, "other_serial"));
-	result_begin(v, number_in(j, "devices"), _("devices"));
+	const uint64_t count = number_in(j, "devices");
+	result_begin(v, count, dngettext("trac", "device on the certificate",
+		"devices on the certificate", count));
 	html(v, "<p>");
 	html(v, _("%u of these devices had their data erased"), (unsigned)number_in(j, "erased"));
 	html(v, "<br>");
@@ -325,6 +328,8 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 				  "Devices arrived with serial numbers other than those that their "
 				  "donor announced. Compare the numbers",
 				  others));
+	if (json_is_true(json_object_get(j, "may_join_namesakes")))
+		ui_note(v, UI_WARN, "", certificate_namesakes_advice());
 	if (json_is_true(json_object_get(j, "lacks_reuse_section")))
 		html(v, "<p class=\"note warn\">%s</p>\n",
 		     _("The certificate lacks the section on reuse under décret n° 2023-266, "
@@ -395,12 +400,9 @@ static int make_proof(struct visit *v, struct fault *f)
 
 static void ask_proof(struct visit *v)
 {
-	const int64_t now_ms = clock_now_ms();
-	struct civil now;
 	char year[60];
-	civil_from_ms(now_ms, clock_zone(now_ms), &now);
-	snprintf(year, sizeof year, " type=\"number\" min=\"2000\" max=\"2100\" value=\"%d\"",
-		 now.year);
+	snprintf(year, sizeof year, " type=\"number\" min=\"2000\" max=\"2100\" value=\"%u\"",
+		 report_default_year());
 	form_part(v, _("Donor's certificate"), "/print/proof");
 	ask(v, "donor", _("SIRET, RNA or name of the donor"), " list=\"" DONORS_LIST "\"");
 	html(v, "<div class=\"even\">\n");

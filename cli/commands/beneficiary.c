@@ -5,6 +5,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/recording/recording.h"
 #include "cli/terminal/verb.h"
 #include "proto/wire/unpack.h"
@@ -24,30 +25,17 @@ static int run_forget(struct context *c, const struct arguments *a, struct fault
 	return 0;
 }
 
-/* What the list of who got a device has of an event; NULL: nothing. */
-static Trac__Event *kept_of(const Trac__Reply *kept, const ProtobufCBinaryData *id)
-{
-	for (size_t i = 0; kept && i < kept->recipients->n_event; i++) {
-		const ProtobufCBinaryData *bytes = &kept->recipients->event[i];
-		struct fault ignored;
-		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
-		if (e && e->id.len == id->len && !memcmp(e->id.data, id->data, id->len))
-			return e;
-		unpack_free(e);
-	}
-	return NULL;
-}
-
 static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail, struct fault *f)
 {
-	Trac__Reply *kept;
 	struct buffer said;
-	if (client_hand_overs(c->home, a->event, a->n_event, &kept, f) < 0)
-		return -1;
+	int rc = 0;
 	json_t *list = json_array();
 	buffer_init(&said, ENTRY_SIZE_MAX);
 	for (size_t i = 0; i < a->n_event && i < a->n_tied && i < a->n_reference; i++) {
-		Trac__Event *e = kept_of(kept, &a->event[i]);
+		Trac__Event *e;
+		rc = parties_read_record(c->home, a->event[i], &e, f);
+		if (rc < 0)
+			break;
 		json_t *body = e ? body_json(e) : NULL;
 		json_object_del(body, "commitment");
 		json_array_append_new(
@@ -65,16 +53,16 @@ static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail
 		write_format(&said, "\n");
 		unpack_free(e);
 	}
-	if (!c->json)
+	if (rc == 0 && !c->json)
 		fputs(said.used ? text_end(&said)
 				: _("no event is linked to this token (the "
 				    "random code that stands for a "
 				    "beneficiary)\n"),
 		      c->out);
-	const int rc = c->json ? json_print(c->out, json_pack("{s:O}", "events", list), f) : 0;
+	if (rc == 0 && c->json)
+		rc = json_print(c->out, json_pack("{s:O}", "events", list), f);
 	json_decref(list);
 	buffer_clear(&said);
-	unpack_free(kept);
 	return rc;
 }
 

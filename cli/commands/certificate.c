@@ -310,6 +310,8 @@ static void warn_without_rate(const struct context *c, const struct certificate 
 			 has_number ? p->donor : "SIRET", made->donation->choice.year);
 		said_print(c->err, "", text);
 	}
+	if (made->may_join_namesakes)
+		said_print(c->err, "", certificate_namesakes_advice());
 	if (made->stock && !made->has_rate)
 		said_print(c->err, "",
 			   _("--stock has no effect on the certificate, because a reuse rate is "
@@ -543,6 +545,7 @@ const struct verb verb_certificate = {
 		" \"disputed\": [serial], \"handed_over\": N (as in the indicator I03t),\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
+		" \"may_join_namesakes\": bool,\n"
 		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
 		"devices),\n"
 		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",

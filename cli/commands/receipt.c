@@ -14,12 +14,6 @@ static int print(struct context *c, const struct receipt *r, const struct receip
 {
 	const struct donor_summary *s = &r->gift.total;
 	const unsigned missing = s->fate[DONOR_NOT_ARRIVED] + r->gift.shortfall;
-	if (p->may_join_namesakes)
-		wrap_format(
-			c->err, "%s\n",
-			_("These devices were selected by a name, which several people may have. "
-			  "If they are not from one person, do not hand over a common receipt: "
-			  "undo it, and make one for each arrival in the application's history."));
 	if (c->json)
 		return json_print(c->out,
 				  json_pack("{s:s, s:b, s:o, s:o, s:i, s:i, s:i, s:i, s:i}",

@@ -9,6 +9,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
@@ -71,16 +72,15 @@ static const char *closing_text(bool forget, bool is_logged)
 }
 
 /* Other texts may be about a namesake, so forgetting a recipient only reports them. */
-static int report_mentions(struct context *c, const Trac__RecipientsReply *r, struct fault *f)
+static int report_mentions(struct context *c, const struct recipient_records *r, struct fault *f)
 {
 	char trac[COMMAND_MAX];
 	struct private_db *db = private_open(c->home, PRIVATE_READ, f);
 	int rows = db ? 0 : -1;
-	for (size_t i = 0; rows == 0 && i < r->n_event; i++) {
-		Trac__Event *e = event_of(&r->event[i]);
-		if (e && recipient_name(e))
-			rows = mentions_each(db, recipient_name(e), NULL, NULL, f);
-		unpack_free(e);
+	for (unsigned i = 0; rows == 0 && i < r->total; i++) {
+		const char *name = parties_recipient_name(r->at[i].typed);
+		if (name)
+			rows = mentions_each(db, name, NULL, NULL, f);
 	}
 	private_close(db);
 	if (rows > 0)
@@ -90,52 +90,53 @@ static int report_mentions(struct context *c, const Trac__RecipientsReply *r, st
 	return rows < 0 ? -1 : 0;
 }
 
-static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
+static int print(struct context *c, const struct recipient_records *r, bool forget, struct fault *f)
 {
 	json_t *all = json_array();
 	bool is_logged = false;
-	for (size_t i = 0; i < r->n_event; i++) {
-		Trac__Event *e = event_of(&r->event[i]);
-		Trac__Event *logged = i < r->n_logged ? event_of(&r->logged[i]) : NULL;
+	for (unsigned i = 0; i < r->total; i++) {
+		const Trac__Event *e = r->at[i].typed, *logged = r->at[i].logged;
 		is_logged |= logged && recipient_has_details(logged);
-		if (e && c->json) {
+		if (i < r->count && c->json) {
 			json_t *one = event_json(e);
 			json_object_set_new(one, "others_read",
 					    logged ? body_json(logged) : json_null());
 			json_array_append_new(all, one);
-		} else if (e) {
+		} else if (i < r->count) {
 			event_print(c, NULL, e);
 			if (logged)
 				event_print(c, _("Other members can read:"), logged);
 		}
-		unpack_free(logged);
-		unpack_free(e);
 	}
 	if (c->json)
 		return json_print(c->out,
-				  json_pack("{s:o, s:b, s:b}", "events", all, "forgotten",
-					    (int)forget, "details_in_log", (int)is_logged),
+				  json_pack("{s:o, s:b, s:b, s:i}", "events", all, "forgotten",
+					    (int)forget, "details_in_log", (int)is_logged,
+					    "withdrawn", (int)(r->total - r->count)),
 				  f);
 	json_decref(all);
+	if (r->total > r->count && !forget)
+		wrap_format(c->out, _("Records that were undone or replaced, and are not shown: %u\n"),
+			    r->total - r->count);
 	if (!c->quiet || (forget && is_logged))
 		wrap_format(c->out, "\n%s\n", closing_text(forget, is_logged));
 	return forget && !c->quiet ? report_mentions(c, r, f) : 0;
 }
 
-/* What is kept of a device. FAULT_ABSENT: nothing. */
-static Trac__Reply *ask_device(struct context *c, char *device, bool forget, struct fault *f)
+/* Reads the records of a device. It fails with FAULT_ABSENT if there is none. */
+static int ask_device(struct context *c, char *device, bool forget, struct recipient_records *out,
+		      struct fault *f)
 {
 	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
 	q.device = device;
 	q.has_forget = q.forget = forget;
-	Trac__Reply *r = client_recipients(c->home, &q, f);
-	if (!r || r->recipients->n_event > 0)
-		return r;
-	fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". If "
-				   "an older version of tracd recorded the hand-over, the details "
-				   "are in the shared log: see trac show", device);
-	unpack_free(r);
-	return NULL;
+	if (parties_ask_recipients(out, c->home, &q, f) < 0)
+		return -1;
+	if (out->total > 0)
+		return 0;
+	return fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". If "
+					  "an older version of tracd recorded the hand-over, the details "
+					  "are in the shared log: see trac show", device);
 }
 
 /* --- for an auditor --- */
@@ -143,25 +144,27 @@ static Trac__Reply *ask_device(struct context *c, char *device, bool forget, str
 /* Appends the hand-overs of a device that its log vouches for. */
 static int audit_add(struct context *c, char *device, struct buffer *out, struct fault *f)
 {
-	Trac__Reply *reply = ask_device(c, device, false, f);
-	const Trac__RecipientsReply *r = reply ? reply->recipients : NULL;
+	struct recipient_records r;
+	const int rc = ask_device(c, device, false, &r, f);
 	const size_t before = out->used;
 	struct buffer line;
 	buffer_init(&line, ENTRY_SIZE_MAX);
-	for (size_t i = 0; r && i < r->n_event && i < r->n_logged; i++) {
-		Trac__Event *e = event_of(&r->event[i]), *logged = event_of(&r->logged[i]);
+	const bool is_withdrawn = rc == 0 && !r.count;
+	for (unsigned i = 0; i < r.count; i++) {
+		const Trac__Event *e = r.at[i].typed, *logged = r.at[i].logged;
 		buffer_reset(&line);
-		if (e && logged && logged->has_kept &&
+		if (logged && logged->has_kept &&
 		    e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
 			recipient_audited(e, &line);
 		for (size_t k = 0; k < line.used; k++)
 			write_format(out, "%02x%s", line.data[k], k + 1 < line.used ? "" : "\n");
-		unpack_free(logged);
-		unpack_free(e);
 	}
 	buffer_clear(&line);
-	unpack_free(reply);
-	if (r && out->used == before)
+	parties_clear_recipients(&r);
+	if (is_withdrawn)
+		fault_set(f, FAULT_ABSENT, "the hand-over of \"%s\" was undone, so there is nothing "
+					   "to audit. Leave out this device", device);
+	else if (rc == 0 && out->used == before)
 		fault_set(f, FAULT_ABSENT, "the auditor needs no file for the device \"%s\". An "
 					   "audit file holds household details that only this "
 					   "workshop has. For this device, the details are in the "
@@ -276,19 +279,14 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 /* --- correcting --- */
 
 /* The newest event that says for whom a device was. */
-static Trac__Event *last_given(const Trac__RecipientsReply *r, struct fault *f)
+static Trac__Event *last_given(const struct recipient_records *r, struct fault *f)
 {
 	Trac__Event *last = NULL;
-	for (size_t i = 0; i < r->n_event; i++) {
-		Trac__Event *e = event_of(&r->event[i]);
-		const bool given = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-				   && !e->made_available->to_owner;
-		if (given && (!last || e->time_ms > last->time_ms)) {
-			unpack_free(last);
+	for (unsigned i = 0; i < r->count; i++) {
+		Trac__Event *e = r->at[i].typed;
+		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && !e->made_available->to_owner
+		    && (!last || e->time_ms > last->time_ms))
 			last = e;
-		} else {
-			unpack_free(e);
-		}
 	}
 	if (!last)
 		fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received "
@@ -352,20 +350,19 @@ static int change(struct context *c, Trac__Event *e, const struct arguments *a, 
 static int correct(struct context *c, const struct arguments *a, struct fault *f)
 {
 	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
-	Trac__Reply *was = ask_device(c, a->operand[0], false, f), *done = NULL;
-	Trac__Event *e = was ? last_given(was->recipients, f) : NULL;
+	struct recipient_records was, done = { 0 };
+	Trac__Event *e = ask_device(c, a->operand[0], false, &was, f) == 0 ? last_given(&was, f)
+									   : NULL;
 	struct buffer b;
 	buffer_init(&b, ENTRY_SIZE_MAX + 1024);
-	if (e && change(c, e, a, &b, f) == 0) {
-		q.has_changed = true;
-		q.changed = (ProtobufCBinaryData){ b.used, b.data };
-		done = client_recipients(c->home, &q, f);
-	}
-	const int rc = done ? 0 : -1;
+	int rc = e ? change(c, e, a, &b, f) : -1;
+	q.has_changed = true;
+	q.changed = (ProtobufCBinaryData){ b.used, b.data };
+	if (rc == 0)
+		rc = parties_ask_recipients(&done, c->home, &q, f);
 	buffer_clear(&b);
-	unpack_free(done);
-	unpack_free(e);
-	unpack_free(was);
+	parties_clear_recipients(&done);
+	parties_clear_recipients(&was);
 	return rc;
 }
 
@@ -384,9 +381,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return fault_set(f, FAULT_USAGE, "--forget cannot be combined with FIELD=VALUE");
 	if (a->count > 1 && correct(c, a, f) < 0)
 		return -1;
-	Trac__Reply *r = ask_device(c, a->operand[0], forget, f);
-	const int rc = r ? print(c, r->recipients, forget, f) : -1;
-	unpack_free(r);
+	struct recipient_records r;
+	const int rc = ask_device(c, a->operand[0], forget, &r, f) < 0 ? -1
+								       : print(c, &r, forget, f);
+	parties_clear_recipients(&r);
 	return rc;
 }
 
@@ -423,7 +421,7 @@ const struct verb verb_household = {
 		     "Example:\n"
 		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"
-		" \"forgotten\", \"details_in_log\": bool};\n"
+		" \"forgotten\", \"details_in_log\": bool, \"withdrawn\": N};\n"
 		"--audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

@@ -164,7 +164,6 @@ static void recall(struct scan *b)
 	struct query k = { 0 };
 	const bool has_acts = s->is_typed && !*s->about;
 	struct activity all = { .home = has_acts ? b->c->home : NULL, .with_recipients = true };
-	struct people book;
 	struct fault f;
 	unsigned count = 0, left = s->older, at = 0;
 	if (recall_ask(b, &k, &f) < 0
@@ -174,7 +173,6 @@ static void recall(struct scan *b)
 		query_clear(&k);
 		return;
 	}
-	people_open(&book, b->c->home);
 	const struct brief brief = { .view = &k.view, .french = s->form.french };
 	const struct activity_entry *act = act_before(&all, &at);
 	const struct life_line *line = own_before(b, &k.view.lives, UINT64_MAX, &of);
@@ -186,7 +184,7 @@ static void recall(struct scan *b)
 		if (is_act) {
 			write_format(&text, "%s, ",
 				     time_text(act->ms, clock_zone(act->ms), s->form.french, time));
-			action_describe(&all, act, &book, s->form.french, &text);
+			action_describe(&all, act, s->form.french, &text);
 			act = act_before(&all, &at);
 		} else {
 			bundle_reference(view_entry(&k.view, line), entry);
@@ -206,7 +204,6 @@ static void recall(struct scan *b)
 	}
 	talk_void_found(s, done, count, &b->out);
 	activity_clear(&all);
-	people_close(&book);
 	query_clear(&k);
 }
 

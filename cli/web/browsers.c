@@ -33,7 +33,7 @@ static int browsers_path(const struct web *w, char out[PATH_MAX])
 	return snprintf(out, PATH_MAX, "%s/people", w->folder) < PATH_MAX ? 0 : -1;
 }
 
-static void browsers_keep(const struct web *w)
+void browsers_keep(const struct web *w)
 {
 	char path[PATH_MAX];
 	struct fault ignored;                  /* they are let in again from the menu */
@@ -80,7 +80,7 @@ const char *visit_who(const struct visit *v)
 	if (*v->who->name)
 		return v->who->name;
 	/* French and English: trays and acts are found by it whatever language the page has */
-	snprintf(out, sizeof out, "Station %u", (unsigned)(v->who - v->web->browser) + 1);
+	snprintf(out, sizeof out, WHO_UNNAMED "%u", (unsigned)(v->who - v->web->browser) + 1);
 	return out;
 }
 

@@ -78,6 +78,7 @@ static void answer(struct web *w, struct browser *p, struct evhttp_request *r)
 	struct fault f = { 0 };
 	struct visit v;
 	web_read_node(w);
+	web_follow_erasure(w);
 	visit_begin(&v, w, p);
 	const struct web_page *page = path ? visit_page(&v, path) : NULL;
 	if (visit_read(&v, r, uri, &f) == 0) {

@@ -13,3 +13,10 @@ document.addEventListener("change", ({ target }) => {
 })
 
 document.addEventListener("click", ({ target }) => target.closest("[data-print]") && window.print())
+
+// A form with tick boxes shows how many are ticked.
+document.addEventListener("change", ({ target }) => {
+	const list = target.closest("[data-ticks]")
+	if (list)
+		list.form.querySelector("[data-ticked]").textContent = list.querySelectorAll(":checked").length
+})

@@ -229,6 +229,16 @@ void tasks_clear(struct web *w)
 	}
 }
 
+void tasks_clear_ended(struct web *w)
+{
+	for (unsigned i = 0; i < TASKS_MAX; i++) {
+		if (!w->task[i] || w->task[i]->state == TASK_RUNS)
+			continue;
+		task_free(w->task[i]);
+		w->task[i] = NULL;
+	}
+}
+
 unsigned tasks_running(const struct web *w)
 {
 	unsigned count = 0;

@@ -297,6 +297,7 @@ static void on_written(void *ctx, struct span out, const struct fault *f)
 		memcpy(v->go, left.go, sizeof v->go);
 		write_bytes(&v->out, out.data + sizeof left, out.size - sizeof left);
 	}
+	web_follow_erasure(v->web);
 	answer_send(wait->request, v, f);
 	if (v->leaves)
 		browser_leave(v->web, v->who);

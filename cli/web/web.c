@@ -68,6 +68,7 @@ static void on_minute(evutil_socket_t none, short what, void *arg)
 {
 	(void)none;
 	(void)what;
+	web_follow_erasure(arg);
 	web_end_if_alone(arg);
 }
 

@@ -22,6 +22,7 @@
 #include "store/log/emptied.h"
 #include "store/log/entries.h"
 #include "store/log/tree_row.h"
+#include "store/lookup/lookup.h"
 
 /* Members that are named. A name that more of them have recorded is none of a person. */
 #define SAYERS_MAX 64
@@ -766,6 +767,9 @@ static void read_own(struct saying *w, uint64_t *index, Trac__SayersReply *body,
 
 		if (e && erases_texts(e, *index, if_asked, w) > 0
 		    && log_entry(w->txn, at.log, at.index, &entry)) {
+			body->withdrawn[body->n_withdrawn++] =
+				index_is_withdrawn(ledger_index(w->privacy->ledger), w->txn,
+						   w->privacy->registry, at, e);
 			event[body->n_event++] = (ProtobufCBinaryData){
 				entry.size,
 				(uint8_t *)entry.data,
@@ -801,7 +805,9 @@ void answer_sayers(struct privacy *self, const Trac__Request *request, struct bu
 		add_longest_word(&w, q->code[i]);
 	if (q->own) {
 		ProtobufCBinaryData event[PART_MAX];
+		protobuf_c_boolean withdrawn[PART_MAX];
 
+		body.withdrawn = withdrawn;
 		read_own(&w, &index, &body, event);
 		reply_body(TRAC__REPLY__BODY_SAYERS, &body, b);
 		txn_abort(w.txn);

@@ -64,6 +64,9 @@ static int list_candidates(struct asked *a, struct recipient_list *list, struct 
 	int rc = privatedb_read(a->privacy->privatedb, f) ? 0 : -1;
 	if (q->name)
 		return recipients_of_name(a->privacy->privatedb, q->name, list, f);
+	if (q->newest && !q->forget && rc == 0)
+		return recipient_list_newest(privatedb_read(a->privacy->privatedb, f), q->newest,
+					     list, f);
 	for (size_t i = 0; rc == 0 && i < q->n_event + a->count; i++) {
 		const unsigned before = list->count;
 		if (i >= q->n_event)
@@ -82,7 +85,7 @@ static bool is_meant(struct asked *a, const struct recipient *one, Trac__Event *
 	const Trac__RecipientsRequest *q = a->request;
 	if (q->name)
 		return erases_name(e, 0, q->name, unchanged, NULL) > 0;
-	a->meant = false;
+	a->meant = q->newest && !q->forget;
 	for (size_t i = 0; i < q->n_event && !a->meant; i++)
 		a->meant = q->event[i].len == EVENT_ID_SIZE
 			   && !memcmp(q->event[i].data, one->id, EVENT_ID_SIZE);
@@ -108,8 +111,11 @@ static int answer_row(struct asked *a, const struct recipient *one, const Trac__
 	Trac__Event *e = recipients_event(row, f);
 	int rc = e ? 0 : -1;
 	const bool meant = e && is_meant(a, one, e);
-	if (meant)
+	if (meant) {
 		to->event[to->n_event++] = row->event;
+		to->withdrawn[to->n_withdrawn++] = recipients_is_withdrawn(a->privacy->privatedb,
+									   a->txn, e);
+	}
 	if (meant && q->device) {
 		const struct span entry = entry_of(a, one->id);
 		to->logged[to->n_logged++] = (ProtobufCBinaryData){ entry.size,
@@ -122,10 +128,10 @@ static int answer_row(struct asked *a, const struct recipient *one, const Trac__
 }
 
 /* Every trac erase asks for this, so its record also stands for the other places. */
-static int erase_name(struct privacy *self, const char *name, struct fault *f)
+static int erase_name(struct privacy *self, struct txn *t, const char *name, struct fault *f)
 {
 	const struct removal_key key = removal_key(self->privatedb);
-	return recipients_erase_name(self->privatedb, name, f) < 0
+	return recipients_erase_name(self->privatedb, t, name, f) < 0
 		       ? -1
 		       : removal_note(self->privatedb, removal_digest_of_name(&key, name), f);
 }
@@ -138,7 +144,8 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	Trac__Recipient **row = calloc(list->count + 1, sizeof *row);
 	body.event = calloc(list->count + 1, sizeof *body.event);
 	body.logged = calloc(list->count + 1, sizeof *body.logged);
-	int rc = row && body.event && body.logged ? 0 : -1;
+	body.withdrawn = calloc(list->count + 1, sizeof *body.withdrawn);
+	int rc = row && body.event && body.logged && body.withdrawn ? 0 : -1;
 	if (rc < 0)
 		fault_set(f, FAULT_FULL, "not enough memory for recipients");
 	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
@@ -149,7 +156,7 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 			rc = -1;
 	}
 	if (rc == 0 && a->request->forget && a->request->name)
-		rc = erase_name(a->privacy, a->request->name, f);
+		rc = erase_name(a->privacy, a->txn, a->request->name, f);
 	rc = privatedb_commit(a->privacy->privatedb, rc, f);
 	if (rc == 0 && a->request->forget && body.n_event > 0)
 		rc = copies_remove_before(a->privacy->settings->home, f);
@@ -163,6 +170,7 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	free(row);
 	free(body.event);
 	free(body.logged);
+	free(body.withdrawn);
 	return rc;
 }
 

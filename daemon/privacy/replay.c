@@ -202,13 +202,16 @@ static int repeat_in_database(struct privacy *self, struct replay *r, struct fau
 			 : mentions_each_text(db, try_text, r, f);
 	if (rc == 0 && r->names.failed)
 		rc = fault_set(f, FAULT_FULL, "not enough memory");
+	struct txn *t = rc == 0 ? txn_begin(self->store, false, f) : NULL;
+	rc = t ? 0 : -1;
 	for (size_t at = 0; rc == 0 && at < r->names.used;) {
 		const char *name = (const char *)r->names.data + at;
 		if (mentions_erase(db, name, f) < 0
-		    || recipients_erase_name(self->privatedb, name, f) < 0)
+		    || recipients_erase_name(self->privatedb, t, name, f) < 0)
 			rc = -1;
 		at += strlen(name) + 1;
 	}
+	txn_abort(t);
 	buffer_clear(&r->names);
 	if (privatedb_commit(self->privatedb, rc < 0 ? -1 : removals_settle(db, f), f) < 0)
 		return -1;

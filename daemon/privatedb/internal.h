@@ -85,7 +85,8 @@ int search_keys_add(const struct privatedb *self, struct private_db *db, int64_t
 /* --- requests.c --- */
 
 /* Adds the step of a new event, as it was typed, if it opens a request or names a known one. */
-int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f);
+int requests_follow(struct privatedb *self, struct private_db *db, const Trac__Event *typed,
+		    struct fault *f);
 bool requests_are_concerned(const Trac__Event *typed);
 /* Applies a new correction to requests and reservations. */
 int requests_follow_correction(struct privatedb *self, const Trac__Event *correction,
@@ -95,6 +96,12 @@ int requests_apply_link(struct privatedb *self, uint16_t tag, const uint8_t targ
 			const uint8_t event[EVENT_ID_SIZE], struct fault *f);
 /* Deletes the texts about the household of a request or of a hand-over. */
 int requests_forget_household(struct private_db *db, const Trac__Event *typed, struct fault *f);
+/* The same, if the hand-over's request has a misspelling of that name. */
+int requests_forget_spelling(struct private_db *db, const Trac__Event *typed, const char *name,
+			     struct fault *f);
+/* Removes the request from a hand-over that is about to be counted, unless it is the one that has
+ * met this request. It sets the fault only if it fails. */
+void requests_drop_unmet(struct privatedb *self, Trac__Event *typed, struct fault *f);
 /* Deletes the name of a hand-over's recipient from the reservations of its device. If it
  * names nobody, deletes all their names. */
 int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f);

@@ -106,6 +106,8 @@ unsigned recipients_month(const Trac__Event *e);
 /* Finds an event in any of this node's logs. */
 bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
 			   struct position *at);
+/* Returns true if the event of a row was undone or replaced. */
+bool recipients_is_withdrawn(struct privatedb *self, struct txn *t, const Trac__Event *typed);
 /* These three append the rows that may match to a list. Decrypt a row to be sure. */
 int recipients_of_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
 			struct recipient_list *out, struct fault *f);
@@ -141,8 +143,9 @@ int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is
 int recipients_hide(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 /* The same, with a record by which a restore repeats it. */
 int recipients_forget(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
-/* Replaces each text that contains the name with its alias, in all rows. */
-int recipients_erase_name(struct privatedb *self, const char *name, struct fault *f);
+/* Replaces each text that contains the name with its alias, in all rows. A recipient also loses the
+ * names that corrections of their hand-over have replaced. */
+int recipients_erase_name(struct privatedb *self, struct txn *t, const char *name, struct fault *f);
 int recipients_delete(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 /* Reopens the request that a hand-over had met if it was a delivery error, and otherwise takes such
  * a reopening back. `cause` is the event that is being recorded. */

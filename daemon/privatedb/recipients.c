@@ -22,6 +22,7 @@
 #include "proto/wire/unpack.h"
 #include "store/log/emptied.h"
 #include "store/log/entries.h"
+#include "store/lookup/lookup.h"
 #include "store/private/facts.h"
 #include "store/private/texts.h"
 
@@ -63,6 +64,13 @@ bool recipients_find_event(struct privatedb *self, struct txn *t, const uint8_t 
 			*at = all[i];
 	}
 	return at->log != 0;
+}
+
+bool recipients_is_withdrawn(struct privatedb *self, struct txn *t, const Trac__Event *typed)
+{
+	struct position at;
+	return typed->id.len == EVENT_ID_SIZE && recipients_find_event(self, t, typed->id.data, &at)
+	       && index_is_withdrawn(ledger_index(self->ledger), t, self->registry, at, typed);
 }
 
 /* --- search keys --- */
@@ -164,6 +172,8 @@ Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e)
 	if (e->id.len == EVENT_ID_SIZE && e->has_kept && !r->fault.code
 	    && recipients_read(r->privatedb, e->id.data, &whole, NULL, &r->fault) > 0)
 		recipient_complete(whole, e);
+	if (whole)
+		requests_drop_unmet(r->privatedb, whole, &r->fault);
 	return whole;
 }
 
@@ -324,7 +334,7 @@ static int prepare_row(struct privatedb *self, const Trac__Event *e, struct faul
 	struct private_db *db = privatedb_write(self, f);
 	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &self->since_ms, f) < 0)
 		return -1;
-	return is_named && reservations_forget(db, e, f) < 0 ? -1 : requests_follow(db, e, f);
+	return is_named && reservations_forget(db, e, f) < 0 ? -1 : requests_follow(self, db, e, f);
 }
 
 int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f)
@@ -415,22 +425,101 @@ static const char *alias_of(void *aliases, const char *text)
 	return a->alias[a->count++].text;
 }
 
-int recipients_erase_name(struct privatedb *self, const char *name, struct fault *f)
+/* Frees the event, which is that of a row. */
+static int erase_in_row(struct privatedb *self, Trac__Event *e, bool is_leaving, const char *name,
+			struct fault *f)
+{
+	struct aliases a = { .privatedb = self };
+	int rc = 0;
+	if (erases_name(e, 0, name, alias_of, &a) > 0) {
+		e->has_erases = false;
+		e->has_salt = true;
+		rc = recipients_replace(self, e, is_leaving, f);
+	}
+	unpack_free(e);
+	return rc;
+}
+
+/* The rows that may have another spelling of the name in a hand-over. */
+struct spellings {
+	struct privatedb *privatedb;
+	struct txn *txn;
+	const Trac__Event *hand_over;
+	struct recipient_list rows;
+	int rc;
+	struct fault *fault;
+};
+
+static void list_device_rows(void *spellings, const struct ident *id)
+{
+	struct spellings *s = spellings;
+	if (s->rc == 0)
+		s->rc = recipients_of_device(s->privatedb, id->value, &s->rows, s->fault);
+}
+
+/* A replaced version of a hand-over that stands loses its name, whoever that is. */
+static bool is_former_name(const struct spellings *s, const Trac__Event *other)
+{
+	const uint8_t *id = s->hand_over->id.data;
+	const char *name = recipient_name(other);
+	if (!name || alias_is(name) || !recipients_is_withdrawn(s->privatedb, s->txn, other))
+		return false;
+	return name_is_similar(name, recipient_name(s->hand_over))
+	       || (event_id_is_copy(id, other->id.data)
+		   && !recipients_is_withdrawn(s->privatedb, s->txn, s->hand_over));
+}
+
+static int erase_former_name(const struct spellings *s, const uint8_t id[EVENT_ID_SIZE])
+{
+	char name[TEXT_MAX + 1];
+	Trac__Event *e;
+	bool is_leaving;
+	int rc = recipients_read(s->privatedb, id, &e, &is_leaving, s->fault);
+	if (rc > 0 && is_former_name(s, e)) {
+		struct private_db *db = privatedb_write(s->privatedb, s->fault);
+		snprintf(name, sizeof name, "%s", recipient_name(e));
+		rc = !db || reservations_forget(db, e, s->fault) < 0
+			     ? -1
+			     : requests_forget_spelling(db, e, recipient_name(s->hand_over),
+							s->fault);
+		if (rc == 0)
+			return erase_in_row(s->privatedb, e, is_leaving, name, s->fault);
+	}
+	unpack_free(e);
+	return rc < 0 ? -1 : 0;
+}
+
+static int erase_former_names(struct privatedb *self, struct txn *t, const Trac__Event *hand_over,
+			      struct fault *f)
+{
+	struct spellings s = { self, t, hand_over, .fault = f };
+	struct private_db *db = privatedb_read(self, f);
+	s.rc = db ? recipient_list_versions(db, hand_over->id.data, &s.rows, f) : -1;
+	event_idents(hand_over, list_device_rows, &s);
+	for (unsigned i = 0; s.rc == 0 && i < s.rows.count; i++) {
+		if (memcmp(s.rows.one[i].id, hand_over->id.data, EVENT_ID_SIZE) != 0)
+			s.rc = erase_former_name(&s, s.rows.one[i].id);
+	}
+	recipient_list_clear(&s.rows);
+	return s.rc;
+}
+
+int recipients_erase_name(struct privatedb *self, struct txn *t, const char *name, struct fault *f)
 {
 	struct recipient_list list = { .count = 0 };
 	/* The journal may also have the name in a text. */
 	int rc = begin_change(self, f) ? recipients_of_name(self, name, &list, f) : -1;
 	for (unsigned i = 0; rc >= 0 && i < list.count; i++) {
-		struct aliases a = { .privatedb = self };
 		Trac__Event *e;
 		bool is_leaving;
 		rc = recipients_read(self, list.one[i].id, &e, &is_leaving, f);
-		if (rc > 0 && erases_name(e, 0, name, alias_of, &a) > 0) {
-			e->has_erases = false;
-			e->has_salt = true;
-			rc = recipients_replace(self, e, is_leaving, f);
-		}
-		unpack_free(e);
+		if (rc > 0 && recipient_name(e) && name_occurs(recipient_name(e), name)
+		    && erase_former_names(self, t, e, f) < 0)
+			rc = -1;
+		if (rc > 0)
+			rc = erase_in_row(self, e, is_leaving, name, f);
+		else
+			unpack_free(e);
 	}
 	recipient_list_clear(&list);
 	return rc < 0 ? -1 : 0;

@@ -6,6 +6,7 @@
 #include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
+#include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
 #include "store/private/placements.h"
 #include "store/private/requests.h"
@@ -43,7 +44,45 @@ bool requests_are_concerned(const Trac__Event *typed)
 	return read_step(typed, &step) != NULL;
 }
 
-int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f)
+/* Version 1.0.0 stored no steps, so its requests are known only by their events. Returns 1 if the
+ * request is one of these, 0 if not, or -1. */
+static int is_request_without_steps(struct privatedb *self, struct private_db *db, const char *need,
+				    struct fault *f)
+{
+	char code[REQUEST_CODE_SIZE];
+	struct recipient_list rows = { 0 };
+	request_code(need, code);
+	int rc = requests_have_steps(db, code, f);
+	if (rc != 0)
+		return rc < 0 ? -1 : 0;
+	rc = recipients_of_name(self, need, &rows, f);
+	for (unsigned i = 0; rc == 0 && i < rows.count; i++) {
+		Trac__Event *e;
+		rc = recipients_read(self, rows.one[i].id, &e, NULL, f);
+		if (rc > 0)
+			rc = e->body_case == TRAC__EVENT__BODY_NEED_REQUESTED
+			     && e->need_requested->need && !strcmp(e->need_requested->need, need);
+		unpack_free(e);
+	}
+	recipient_list_clear(&rows);
+	return rc;
+}
+
+/* Marks a hand-over whose request has no step here, unless the request may exist all the same. */
+static int mark_unknown(struct privatedb *self, struct private_db *db, const Trac__Event *typed,
+			struct fault *f)
+{
+	int rc = requests_are_checked(db, is_standalone(registry_network(self->registry)), f);
+	if (rc <= 0)
+		return rc;
+	rc = is_request_without_steps(self, db, typed->made_available->need, f);
+	if (rc != 0)
+		return rc < 0 ? -1 : 0;
+	return requests_mark_unknown(db, typed->id.data, f);
+}
+
+int requests_follow(struct privatedb *self, struct private_db *db, const Trac__Event *typed,
+		    struct fault *f)
 {
 	char code[REQUEST_CODE_SIZE];
 	struct request_step step;
@@ -53,6 +92,8 @@ int requests_follow(struct private_db *db, const Trac__Event *typed, struct faul
 		return 0;
 	request_code(need, code);
 	const int rc = step.device_type ? 1 : requests_get(db, code, &known, f);
+	if (rc == 0 && typed->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return mark_unknown(self, db, typed, f);
 	if (rc <= 0)
 		return rc;
 	if (step.device_type && strcmp(need, code) != 0
@@ -75,6 +116,33 @@ int requests_forget_household(struct private_db *db, const Trac__Event *typed, s
 	for (unsigned i = 0; need && rc == 0 && i < REQUEST_TEXTS; i++)
 		rc = requests_set_text(db, code, i, "", f);
 	return rc;
+}
+
+int requests_forget_spelling(struct private_db *db, const Trac__Event *typed, const char *name,
+			     struct fault *f)
+{
+	static const enum request_text personal[] = { REQUEST_PERSON, REQUEST_CONTACT,
+						      REQUEST_NOTE };
+	struct request r;
+	int rc = requests_of_event(db, typed->id.data, &r, f);
+	if (rc <= 0 || !name_is_similar(r.text[REQUEST_PERSON], name))
+		return rc < 0 ? -1 : 0;
+	for (size_t i = 0; rc >= 0 && i < sizeof personal / sizeof *personal; i++)
+		rc = requests_set_text(db, r.code, personal[i], "", f);
+	return rc;
+}
+
+void requests_drop_unmet(struct privatedb *self, Trac__Event *typed, struct fault *f)
+{
+	struct fault why;
+	if (typed->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE || !typed->made_available->need)
+		return;
+	struct private_db *db = privatedb_read(self, &why);
+	const int is_met = db ? requests_is_met_by(db, typed->id.data, &why) : -1;
+	if (is_met == 0)
+		typed->made_available->need = NULL;
+	if (is_met < 0)
+		*f = why;
 }
 
 /*

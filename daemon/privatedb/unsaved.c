@@ -144,7 +144,7 @@ static int redo_recipient(struct privatedb *self, struct private_db *db,
 		return rc;
 	rc = recipient_name(typed) ? reservations_forget(db, typed, f) : 0;
 	if (rc == 0 && !has_step)
-		rc = requests_follow(db, typed, f);
+		rc = requests_follow(self, db, typed, f);
 	unpack_free(typed);
 	return rc;
 }

@@ -8,12 +8,15 @@
 #include "proto/wire/unpack.h"
 #include "store/index/index.h"
 #include "store/log/entries.h"
+#include "store/lookup/lookup.h"
 #include "store/private/texts.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 
 /* Lots, or donors, that one reply tells; the next one goes on behind them. */
 #define LOTS_MAX 256
+/* Events that one reply about donors examines. */
+#define DONOR_EVENTS_MAX 4096
 /* Events of a lot that are searched for an announcement. A larger lot may have one. */
 #define LOT_EVENTS_MAX 1024
 /* Entries before the newest lots that are searched for announcements: those of 5,000 devices. */
@@ -22,6 +25,7 @@
 /* Names, each once. */
 struct names {
 	unsigned count;
+	bool keeps_latest; /* A row has the time of its latest event, not of the last recorded. */
 	Trac__Lot row[LOTS_MAX], *pointer[LOTS_MAX];
 	char scope[LOTS_MAX][TEXT_MAX + 1]; /* as they are compared */
 };
@@ -52,8 +56,11 @@ static bool names_take(struct names *n, char *name, const Trac__Event *e)
 	Trac__Lot *r = &n->row[n->count];
 	ident_scope(name ? name : "", scope);
 	for (unsigned i = 0; *scope && i < n->count; i++) {
-		if (!strcmp(n->scope[i], scope))
-			*scope = '\0';
+		if (strcmp(n->scope[i], scope) != 0)
+			continue;
+		*scope = '\0';
+		if (n->keeps_latest && e->time_ms > n->row[i].time_ms)
+			n->row[i].time_ms = e->time_ms;
 	}
 	if (!*scope)
 		return false;
@@ -72,7 +79,10 @@ static void lots_take(struct listing *w, struct position at)
 {
 	Trac__Event *e = event_stored(w->txn, at);
 	const bool is_promise = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
-	if (w->only_announcements && !is_promise) {
+	if ((w->only_announcements && !is_promise)
+	    || (e && w->only_donors && event_donor(e)
+		&& index_is_withdrawn(ledger_index(w->queries->ledger), w->txn,
+				      w->queries->registry, at, e))) {
 		unpack_free(e);
 		return;
 	}
@@ -138,9 +148,12 @@ static struct position list_names(struct queries *self, struct listing *w,
 	struct position at;
 	const unsigned donors = q->donors && q->donors < LOTS_MAX ? q->donors : LOTS_MAX;
 	const unsigned lots = q->lots && q->lots < LOTS_MAX ? q->lots : LOTS_MAX;
-	w->only_donors = q->donors > 0;
+	w->only_donors = w->donors.keeps_latest = q->donors > 0;
 	privatedb_hold(self->privatedb);
-	while (w->lots.count < lots && w->donors.count < donors && catalog_previous(&walk, &at))
+	for (unsigned read = 0;
+	     w->lots.count < lots && w->donors.count < donors
+	     && (!w->only_donors || read < DONOR_EVENTS_MAX) && catalog_previous(&walk, &at);
+	     read++)
 		lots_take(w, at);
 	for (unsigned i = 0; q->find_unannounced && i < w->lots.count; i++) {
 		Trac__Lot *lot = &w->lots.row[i];

@@ -31,8 +31,7 @@ static bool is_of_choice(const struct donation *p, const struct life *l,
 		return false;
 	if (p->receipt)
 		return strcmp(line->input->author, p->receipt->input->author) == 0;
-	return p->choice.lot ? lot_scope_has(p->lots, l, line)
-			     : is_same_donor(event_donor(e), p->choice.donor);
+	return p->choice.lot ? lot_scope_has(p->lots, l, line) : choice_is_named(&p->choice, line);
 }
 
 unsigned announcements_count(const struct donation *p, const struct life *l, unsigned cycle,

@@ -74,4 +74,8 @@ void erasure_evaluate(const struct donation *p, struct donor_device *d);
 void device_evaluate(const struct donation *p, struct donor_device *d);
 void totals_compute(struct donation *p);
 
+/* Returns true if an event names the chosen donor. A code of an address book is the same person
+ * only at the workshop that drew it. */
+bool choice_is_named(const struct donor_choice *c, const struct life_line *line);
+
 #endif

@@ -165,13 +165,22 @@ static enum life_state find_state(const struct life *l, unsigned cycle)
 	return state;
 }
 
+bool choice_is_named(const struct donor_choice *c, const struct life_line *line)
+{
+	const char *donor = event_donor(line->input->event);
+	const bool is_code = donor && !strncmp(donor, "p-", 2) && strspn(donor + 2, "0123456789");
+	return is_same_donor(donor, c->donor)
+	       && !(is_code && c->workshop && *c->workshop
+		    && strcmp(c->workshop, line->input->author) != 0);
+}
+
 /* An arrival that names no donor can still name a lot that the donor announced. */
 static bool is_of_donor(const struct donation *p, const struct life *l,
 			const struct life_line *arrival)
 {
-	const char *donor = life_origin(l, arrival->cycle).donor;
-	return donor ? is_same_donor(donor, p->choice.donor)
-		     : lot_scope_is_announced(p->lots, arrival);
+	const struct device_origin o = life_origin(l, arrival->cycle);
+	return o.donor ? choice_is_named(&p->choice, o.donor_line)
+		       : lot_scope_is_announced(p->lots, arrival);
 }
 
 /* A device belongs to the lot in which it was announced or arrived, and to the lot under which the
@@ -388,7 +397,7 @@ static int add_disk(struct donation *p, const struct part_life *part, const stru
 static bool is_disk_chosen(const struct donation *p, const struct life_line *line)
 {
 	return p->choice.lot ? lot_scope_has(p->lots, NULL, line)
-			     : is_same_donor(event_donor(line->input->event), p->choice.donor);
+			     : choice_is_named(&p->choice, line);
 }
 
 static int add_disks(struct donation *p)

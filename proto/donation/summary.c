@@ -52,7 +52,8 @@ static enum donor_fate find_fate(const struct donation *p, const struct donor_de
 	const struct life *l = &p->lives->life[d->life];
 	if (d->state <= STATE_COLLECTED)
 		return DONOR_NOT_ARRIVED;
-	if (d->state == STATE_DISTRIBUTED)
+	/* A device in after-sales still belongs to its user. */
+	if (d->state == STATE_DISTRIBUTED || (d->cycle + 1 == l->cycle_count && l->in_repair))
 		return l->cycle[d->cycle].distributed ? DONOR_WITH_USER : DONOR_WITH_ORGANISATION;
 	if (d->cycle + 1 == l->cycle_count && life_is_ready(p->lives, p->parts, l))
 		return DONOR_READY;

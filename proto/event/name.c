@@ -6,6 +6,8 @@
 #include <string.h>
 #include <utf8proc.h>
 
+#include "proto/base/near.h"
+
 /* A shorter name occurs by chance between the capitals of encoded data, such as base64. */
 #define LONG_NAME_MIN 5
 #define UNORDERED_WORDS_MAX 64
@@ -322,6 +324,21 @@ void name_sort_key(const char *name, char out[NAME_FOLDED_SIZE])
 	qsort((void *)word, count, sizeof *word, compare_words);
 	for (size_t i = 0; i < count; i++)
 		append_word(out, word[i]);
+}
+
+bool name_is_similar(const char *a, const char *b)
+{
+	char left[NAME_FOLDED_SIZE], right[NAME_FOLDED_SIZE];
+	name_fold_without(a, NAME_TITLES, left);
+	name_fold_without(b, NAME_TITLES, right);
+	if (name_has_words(left, right) || name_has_words(right, left))
+		return true;
+	const size_t fifth = strlen(left) / 5, most = fifth < 1 ? 1 : fifth < 3 ? fifth : 3;
+	if (near_distance(left, right) <= most)
+		return true;
+	name_sort_key(a, left);
+	name_sort_key(b, right);
+	return near_distance(left, right) <= most;
 }
 
 void name_each_word(const char *text, name_word_visit *visit, void *ctx)

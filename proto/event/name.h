@@ -32,6 +32,9 @@ unsigned name_length(const char *name);
  * "DUPONT Jean", "jean.dupont", "JeanDupont". A text without words is its own key. */
 void name_sort_key(const char *name, char out[NAME_FOLDED_SIZE]);
 
+/* Returns true if one name may be a misspelling or a part of the other. */
+bool name_is_similar(const char *a, const char *b);
+
 /* --- whole words --- */
 
 /* Visits each folded word of a text of any length, and also the parts of words such as "JeanDupont"
@@ -51,9 +54,10 @@ bool name_has_words(const char *text, const char *name);
  * name next to each other, in any order. "Jean Martin" occurs in "MARTIN, Jean" and "JeanMartin2",
  * but not in "Jean Martinez". */
 bool name_occurs(const char *text, const char *name);
-/* Returns true if the name occurs inside a longer one, as "Marie Martin" does in "Anne-Marie Martin"
- * and "Marie Martin Dubois". In a text that is not itself a name, a neighbouring word counts only if
- * it is joined by a hyphen, or is capitalised inside a sentence. Titles never count. */
+/* Returns true if the name occurs inside a longer one, as "Marie Martin" does in "Anne-Marie
+ * Martin" and "Marie Martin Dubois". In a text that is not itself a name, a neighbouring word
+ * counts only if it is joined by a hyphen, or is capitalised inside a sentence. Titles never
+ * count. */
 bool name_is_part_of_longer(const char *text, const char *name, bool is_name);
 /* Like name_occurs() for a part of a name, which may begin and end inside a word. Use it only to
  * propose. */

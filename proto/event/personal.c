@@ -112,3 +112,26 @@ bool personal_has_separate_number(const char *text)
 {
 	return has_number(text, false);
 }
+
+static void cut_addresses(char *text)
+{
+	static const char separators[] = " \t\n,;:()<>\"";
+	for (size_t size; *text; text += size + strspn(text + size, separators)) {
+		size = strcspn(text, separators);
+		if (size > 2 && memchr(text + 1, '@', size - 2))
+			memset(text, 'x', size);
+	}
+}
+
+void personal_cut_contacts(char *text)
+{
+	cut_addresses(text);
+	for (char *at = text; *at; at++) {
+		const char before = at > text ? at[-1] : ' ';
+		if (!is_digit(*at) || is_digit(before) || !begins_number(at, before == '+'))
+			continue;
+		for (char *end = at + strspn(at, "0123456789 .-/()_"); at + 1 < end; at++)
+			*at = is_digit(*at) ? 'x' : *at;
+		*at = is_digit(*at) ? 'x' : *at;
+	}
+}

@@ -91,6 +91,11 @@ struct figures_rules standing_rules(struct standing *s);
 int standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
 		       uint64_t index, const Trac__Event *e);
 
+/* Returns true if the author of the event at that position has undone or replaced it, by the rule
+ * of proto/history: a correction counts unless it is itself corrected. */
+bool index_is_withdrawn(struct index *x, struct txn *t, const struct registry *registry,
+			struct position at, const Trac__Event *e);
+
 struct counting_range {
 	uint64_t from, to;
 };

@@ -7,7 +7,7 @@
 	"id, time_ms, worker, kind, subject, person, answers, hand_over, entries, events, is_pending"
 #define SELECT_WHERE(condition) \
 	"SELECT " COLUMNS ", seq FROM actions WHERE " condition \
-	" AND seq < ?2 ORDER BY seq DESC LIMIT ?3"
+	" AND seq < ?2 AND seq > ?4 ORDER BY seq DESC LIMIT ?3"
 
 /* SQLite uses a partial index only if the query repeats its condition. */
 static const char *const queries[] = {
@@ -27,7 +27,7 @@ int actions_select(struct private_db *db, const struct action_query *q, unsigned
 	int rc = 0;
 	sql_select(&r, db, queries[q->filter],
 		   SQL_ARGS(sql_text(q->value), sql_int(q->before ? q->before : INT64_MAX),
-			    sql_int(limit)));
+			    sql_int(limit), sql_int(q->after)));
 	while (rc == 0 && sql_next(&r)) {
 		const struct action_row row = {
 			.id = sql_column_text(&r, 0),

@@ -1,4 +1,4 @@
-/* The table of actions: what people recorded at the bench. cli/core/actions/activity_commit.h
+/* The table of actions: what people recorded at the bench. cli/core/activity/activity.h
  * describes how a row and its events become durable together. */
 #ifndef TRAC_PRIVATE_ACTIONS_H
 #define TRAC_PRIVATE_ACTIONS_H
@@ -29,6 +29,7 @@ struct action_query {
 	enum action_filter filter;
 	const char *value;
 	int64_t before; /* only rows with a lower seq; 0: all */
+	int64_t after;  /* only rows with a higher seq */
 };
 
 typedef int action_visit(void *ctx, const struct action_row *row, struct fault *f);

@@ -112,3 +112,21 @@ int donors_set_type(struct private_db *db, const char *number, int type, struct 
 	snprintf(value, sizeof value, "%d", type);
 	return saved_answers_set(db, SAVED_DONOR_TYPE, number, value, f);
 }
+
+int donors_add_alias(struct private_db *db, const char *code, const char *text, struct fault *f)
+{
+	const int rc =
+		sql_run(db,
+			"INSERT INTO saved_answers (topic, key, value) "
+			"SELECT ?1, ?2 || '/' || (ifnull(max(id), 0) + 1), ?3 FROM saved_answers",
+			SQL_ARGS(sql_text(SAVED_DONOR_ALIAS), sql_text(code), sql_text(text)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+int donors_select_aliases(struct private_db *db, donor_visit *visit, void *ctx, struct fault *f)
+{
+	return visit_rows(db,
+			  "SELECT substr(key, 1, instr(key, '/') - 1), value FROM saved_answers "
+			  "WHERE topic = ? ORDER BY id",
+			  sql_text(SAVED_DONOR_ALIAS), visit, ctx, f);
+}

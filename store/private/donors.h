@@ -29,4 +29,9 @@ int donors_select_own_names(struct private_db *db, const char *number, const cha
 int donors_get_type(struct private_db *db, const char *number, int *type, struct fault *f);
 int donors_set_type(struct private_db *db, const char *number, int type, struct fault *f);
 
+/* An alias is a text by which events name a donor of the address book: its former name, or a short
+ * name. The visitor gets the donor's code instead of a number. */
+int donors_add_alias(struct private_db *db, const char *code, const char *text, struct fault *f);
+int donors_select_aliases(struct private_db *db, donor_visit *visit, void *ctx, struct fault *f);
+
 #endif

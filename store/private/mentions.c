@@ -9,6 +9,7 @@
 
 #include "proto/base/array.h"
 #include "proto/event/name.h"
+#include "proto/event/personal.h"
 #include "store/private/inbox_reports.h"
 #include "store/private/sql.h"
 
@@ -28,6 +29,7 @@ static const struct source {
 	const char *day, *about; /* SQL expressions */
 	bool has_fields;         /* the texts have the form FIELD=VALUE, separated by tabs */
 	bool is_deleted;         /* an erasure deletes the row */
+	bool has_contacts;       /* a telephone number beside the name is erased with it */
 	bool has_files;          /* the column "body" is a whole file, and nothing is indexed */
 } sources[MENTION_SOURCES_END] = {
 	[MENTION_PERSON] = { "person", { "name" }, "''", "code", .is_deleted = true },
@@ -36,7 +38,7 @@ static const struct source {
 			   "''",
 			   "(SELECT group_concat(key, ' ') FROM text_keys WHERE text = texts.id)",
 			   .is_deleted = true },
-	[MENTION_NOTE] = { "notes", { "text", "device" }, "day", .about = "device" },
+	[MENTION_NOTE] = { "notes", { "text", "device" }, "day", "device", .has_contacts = true },
 	[MENTION_ACTION] = { "actions",
 			     { "worker", "subject", "person", "answers" },
 			     "time_ms",
@@ -57,7 +59,8 @@ static const struct source {
 	[MENTION_PLACEMENT] = { "placements",
 				{ "reserved_for", "shelf", "device" },
 				"''",
-				.about = "device" },
+				"device",
+				.has_contacts = true },
 	[MENTION_REPORT] = { "inbox_reports",
 			     { "name", "device", "body" },
 			     "time_ms",
@@ -291,6 +294,8 @@ static int overwrite(struct private_db *db, const struct source *s, const struct
 	if (s->has_fields)
 		blank_fields(cut);
 	name_cut_text(name, cut, true);
+	if (s->has_contacts)
+		personal_cut_contacts(cut);
 	for (size_t i = 0; cut[i]; i++) {
 		if (cut[i] == ' ')
 			cut[i] = m->text[i];

@@ -95,6 +95,15 @@ int counters_delete_all(struct private_db *db, struct fault *f)
 	return private_end(db, failed ? -1 : 0, f);
 }
 
+int counter_change_add(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	const int rc = sql_run(db,
+			       "INSERT OR IGNORE INTO counter_changes SELECT ? "
+			       "WHERE EXISTS (SELECT 1 FROM counter_blocks)",
+			       SQL_ARGS(sql_blob(id, EVENT_ID_SIZE)), f);
+	return rc < 0 ? -1 : 0;
+}
+
 int counter_change_get(struct private_db *db, uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	struct sql_rows r;

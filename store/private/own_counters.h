@@ -31,6 +31,8 @@ int counter_forgotten_first(struct private_db *db, unsigned *month, struct fault
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f);
 int counters_delete_all(struct private_db *db, struct fault *f);
 
+/* Has an event counted again, although its row in recipients is the same. */
+int counter_change_add(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 /* Finds an event whose row in recipients has changed. Returns 1, 0 if there is none, or -1. */
 int counter_change_get(struct private_db *db, uint8_t id[EVENT_ID_SIZE], struct fault *f);
 int counter_change_delete(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct fault *f);

@@ -72,6 +72,19 @@ int person_remove(struct private_db *db, const char *text, struct fault *f)
 		       SQL_ARGS(sql_text(text), sql_text(key)), f);
 }
 
+int person_give_code(struct private_db *db, const char *role, const char *code, struct fault *f)
+{
+	const struct sql_value *args = SQL_ARGS(sql_text(role), sql_text(code));
+	if (sql_run(db, "UPDATE actions SET person = ?2 WHERE person = ?1 AND person <> ''", args,
+		    f)
+	    < 0)
+		return -1;
+	return sql_run(db, "UPDATE person SET code = ?2 WHERE name = ?1 AND code IS NULL", args, f)
+			       < 0
+		       ? -1
+		       : 0;
+}
+
 int person_forget(struct private_db *db, const char *text, struct fault *f)
 {
 	char key[NAME_FOLDED_SIZE];

@@ -21,7 +21,9 @@ int person_is_role(struct private_db *db, const char *text, struct fault *f);
 /* Removes all entries with this code, or else the one that person_find() selects. The code stays
  * reserved, because events still contain it. Returns the number of entries, or -1. */
 int person_remove(struct private_db *db, const char *text, struct fault *f);
-/* The same at the person's request: a restore does not undo it (removals.h). */
+/* Gives a code to an organisation that a released version has listed as a role. */
+int person_give_code(struct private_db *db, const char *role, const char *code, struct fault *f);
+/* Like person_remove(), at the person's request: a restore does not undo it (removals.h). */
 int person_forget(struct private_db *db, const char *text, struct fault *f);
 
 /* References such as "beta/5". Adding one twice has no effect. */

@@ -63,6 +63,14 @@ int recipient_list_more(struct private_db *db, unsigned most, struct recipient_l
 			   SQL_ARGS(sql_int(list->last_number), sql_int(most)), list, f);
 }
 
+int recipient_list_newest(struct private_db *db, unsigned most, struct recipient_list *list,
+			  struct fault *f)
+{
+	return select_rows(db,
+			   "SELECT * FROM (" SELECT_ROWS "ORDER BY id DESC LIMIT ?) ORDER BY id",
+			   SQL_ARGS(sql_int(most)), list, f);
+}
+
 int recipient_list_versions(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 			    struct recipient_list *list, struct fault *f)
 {

@@ -28,6 +28,8 @@ int recipient_list_all(struct private_db *db, struct recipient_list *list, struc
 /* At most `most` rows that follow the last one of the list. A replaced row comes a second time. */
 int recipient_list_more(struct private_db *db, unsigned most, struct recipient_list *list,
 			struct fault *f);
+int recipient_list_newest(struct private_db *db, unsigned most, struct recipient_list *list,
+			  struct fault *f);
 /* Lists the rows that may be of that event, of its original or of its copies (proto/event/id.h). */
 int recipient_list_versions(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 			    struct recipient_list *list, struct fault *f);

@@ -3,6 +3,7 @@
  *
  *	request/CODE/EVENT    a step (STEP_FORMAT), or the cancellation of one (CANCELS)
  *	request-event/EVENT   the name of the step that this event has added, undone or restored
+ *	request-unknown/EVENT an empty text, if this hand-over cites a request that did not exist
  *	request-open/CODE     the state of an open request, so that its list needs no closed one
  */
 #include "store/private/requests.h"
@@ -16,6 +17,7 @@
 #include "proto/event/name.h"
 #include "proto/tree/tree.h"
 #include "store/private/mentions.h"
+#include "store/private/own_counters.h"
 #include "store/private/saved_answers.h"
 #include "store/private/sql.h"
 
@@ -152,7 +154,8 @@ static bool read_step(const char *name, const char *value, struct request_step *
 /* This range uses the index of the names: '0' follows '/'. */
 #define OF_REQUEST "name > 'request/' || ?1 || '/' AND name < 'request/' || ?1 || '0'"
 
-/* Reads the code and the steps. Only a hand-over to the household changes a final state. */
+/* Reads the code and the steps. Only a hand-over to the household changes a final state, and of
+ * several, the earliest meets the request. */
 static int read_steps(struct private_db *db, const char *code, struct request *out, struct fault *f)
 {
 	struct request_step step;
@@ -170,7 +173,8 @@ static int read_steps(struct private_db *db, const char *code, struct request *o
 		if (step.device_type)
 			out->first = step;
 		if (out->last.state < REQUEST_MET
-		    || (out->last.state > REQUEST_MET && step.state == REQUEST_MET))
+		    || (step.state == REQUEST_MET
+			&& (out->last.state > REQUEST_MET || step.time_ms < out->last.time_ms)))
 			out->last = step.device_type && out->last.time_ms ? out->last : step;
 	}
 	return sql_finish(&r, f) < 0 ? -1 : out->first.device_type != 0;
@@ -253,6 +257,18 @@ int requests_exist(struct private_db *db, struct fault *f)
 		       : exists != 0;
 }
 
+int requests_are_checked(struct private_db *db, bool is_standalone, struct fault *f)
+{
+	return is_standalone ? 1 : requests_exist(db, f);
+}
+
+int requests_have_steps(struct private_db *db, const char *code, struct fault *f)
+{
+	int64_t ignored;
+	return sql_number(db, "SELECT 1 FROM facts WHERE " OF_REQUEST, SQL_ARGS(sql_text(code)),
+			  &ignored, f);
+}
+
 int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f)
 {
 	const int rc = sql_number(db, "SELECT count(*) FROM facts WHERE " IS_OPEN " AND value < ?",
@@ -262,10 +278,29 @@ int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f)
 
 /* --- writing --- */
 
-static int update_open(struct private_db *db, const char *code, struct fault *f)
+/* Any change may decide which hand-over meets the request, so all but a new one are counted again.
+ * `added` is the name of the new step, or "". */
+static int expire_hand_overs(struct private_db *db, const char *code, const char *added,
+			     struct fault *f)
+{
+	uint8_t event[EVENT_ID_SIZE];
+	struct sql_rows r;
+	int rc = 0;
+	sql_select(&r, db,
+		   "SELECT substr(name, -32) FROM facts WHERE " OF_REQUEST
+		   " AND name <> ?2 AND CAST(substr(value, 3) AS INTEGER) = ?3",
+		   SQL_ARGS(sql_text(code), sql_text(added), sql_int(REQUEST_MET)));
+	while (rc == 0 && sql_next(&r)) {
+		if (hex_read(event, sizeof event, sql_column_text(&r, 0)) == 0)
+			rc = counter_change_add(db, event, f);
+	}
+	return sql_finish(&r, f) < 0 ? -1 : rc;
+}
+
+static int update_open(struct private_db *db, const char *code, const char *added, struct fault *f)
 {
 	struct request r;
-	int rc = read_steps(db, code, &r, f);
+	int rc = expire_hand_overs(db, code, added, f) < 0 ? -1 : read_steps(db, code, &r, f);
 	if (rc > 0 && r.last.state < REQUEST_MET)
 		rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES ('request-open/' || ?, ?)",
 			     SQL_ARGS(sql_text(code), sql_int(r.last.state)), f);
@@ -296,7 +331,7 @@ static int add_row(struct private_db *db, const char *code, const uint8_t id[EVE
 		return is_new;
 	const int rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
 			       SQL_ARGS(sql_text(name), sql_text(value)), f);
-	return rc < 0 || update_open(db, code, f) < 0 ? -1 : 1;
+	return rc < 0 || update_open(db, code, name, f) < 0 ? -1 : 1;
 }
 
 int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
@@ -345,6 +380,33 @@ int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 	return found > 0 ? requests_get(db, cut_code(name), out, f) : found;
 }
 
+#define UNKNOWN_NAME "'request-unknown/' || lower(hex(?))"
+
+int requests_mark_unknown(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			  struct fault *f)
+{
+	const int rc = sql_run(db, "INSERT OR IGNORE INTO facts VALUES (" UNKNOWN_NAME ", '')",
+			       SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+int requests_is_met_by(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+{
+	char name[NAME_SIZE];
+	struct request r;
+	int found = find_step(db, event, name, f);
+	if (found == 0) {
+		found = sql_number(db, "SELECT 1 FROM facts WHERE name = " UNKNOWN_NAME,
+				   SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)), &(int64_t){ 0 }, f);
+		return found < 0 ? -1 : !found;
+	}
+	if (found > 0)
+		found = read_steps(db, cut_code(name), &r, f);
+	return found <= 0
+		       ? found
+		       : r.last.state == REQUEST_MET && !memcmp(r.last.event, event, EVENT_ID_SIZE);
+}
+
 int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
 			 bool is_cancelled, struct fault *f)
 {
@@ -366,7 +428,7 @@ int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE
 	else
 		rc = sql_run(db, "DELETE FROM facts WHERE " OF_REQUEST " AND value = ?2",
 			     SQL_ARGS(sql_text(code), sql_text(value)), f);
-	return rc <= 0 ? rc : update_open(db, code, f);
+	return rc <= 0 ? rc : update_open(db, code, "", f);
 }
 
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
@@ -384,5 +446,5 @@ int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		    SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE)), f)
 	    < 0)
 		return -1;
-	return update_open(db, cut_code(name), f);
+	return update_open(db, cut_code(name), "", f);
 }

@@ -71,6 +71,16 @@ int requests_get(struct private_db *db, const char *code, struct request *out, s
 /* The same for the request to which an event has added a step. */
 int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		      struct request *out, struct fault *f);
+/* Returns 1 if a request that this workshop lacks cannot exist, else 0, or -1. A member of a network
+ * that has never recorded one serves the requests of another member, which it cannot see. */
+int requests_are_checked(struct private_db *db, bool is_standalone, struct fault *f);
+/* Notes that a hand-over cites a request that does not exist. */
+int requests_mark_unknown(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			  struct fault *f);
+/* Returns 1 if a hand-over counts for the request that it cites, else 0, or -1. */
+int requests_is_met_by(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f);
+/* Returns 1 if the request has a step, even an undone one, else 0, or -1. */
+int requests_have_steps(struct private_db *db, const char *code, struct fault *f);
 /* Appends the open requests, or else the closed ones, in no particular order. */
 int requests_list(struct private_db *db, bool is_open, struct requests *out, struct fault *f);
 /* Appends the closed requests that have a step between these times. */

@@ -18,6 +18,9 @@
 /* By the number of a donor: the name that a user chose, and its enum DonorType (donors.h). */
 #define SAVED_DONOR_NAME "donor-name"
 #define SAVED_DONOR_TYPE "donor-type"
+/* The key is a code of the address book, a slash and a number. The value is another text by which
+ * events name that donor. SAVED_DONOR_TYPE also takes such a code. */
+#define SAVED_DONOR_ALIAS "donor-alias"
 /* By the key of an agreement: its name. By that key and a year: its terms (cli/report). */
 #define SAVED_AGREEMENT "agreement"
 #define SAVED_AGREEMENT_TERMS "agreement-terms"

@@ -108,7 +108,7 @@ CREATE TABLE actions (
 	worker     TEXT NOT NULL,   -- who recorded it; '' at a terminal
 	kind       TEXT NOT NULL,   -- 'received', 'sold', ..., or 'undo'
 	subject    TEXT NOT NULL,   -- 'laptop:5' or 'laptop=SERIAL'; for 'undo', an action id or entries
-	person     TEXT NOT NULL,   -- the donor's code in the address book, a structure's name, or ''
+	person     TEXT NOT NULL,   -- the donor's code or number, a structure's name, or ''
 	answers    TEXT NOT NULL,   -- FIELD=VALUE, separated by tabs
 	hand_over  TEXT NOT NULL,   -- hexadecimal id of the event in recipients, or ''
 	entries    TEXT NOT NULL,   -- 'alpha/4410-4421,alpha/4430'; '' until an event is recorded

@@ -7,6 +7,7 @@
 - Nothing in cli/ uses a subsystem of tracd, and no page or route runs a command.
 - Nothing in cli/core and cli/workshop uses the terminal or the command line.
 - Only batch.c of the module `recording` can build the request that appends events.
+- Only the module `parties` reads donors and recipients, except for the history and for corrections.
 
 usage: modules.py BUILD    (in the root of the source tree)
 """
@@ -20,6 +21,18 @@ from os.path import basename, dirname, exists
 TERMINAL = {'stdout', 'stderr', 'isatty', 'getopt_long', 'printf', '__printf_chk', 'puts'}
 SENDER = 'cli/core/recording/batch.c'
 PAGES = ('cli/app/', 'cli/web/', 'cli/api/')
+# These files show the history, repeat the last action, or undo and edit one.
+HISTORY = ('cli/core/activity/', 'cli/core/corrections/', 'cli/core/actions/describe.c',
+           'cli/core/actions/source.c', 'cli/app/page_history.c', 'cli/app/device_next.c',
+           'cli/scan/scan.c')
+READERS = [
+    # Version 1.3.0 kept some donors only in actions. An erasure asks which workers are left.
+    (r'activity_(find.*|person)', ('cli/core/parties/unnamed.c', 'cli/web/erasure.c')),
+    (r'actions_select', ()),
+    # A lookup completes the hand-overs of this workshop, for the module to read.
+    (r'client_(recipients|hand_overs)|recipient_name',
+     ('cli/core/parties/', 'cli/core/provenance/query.c')),
+]
 
 
 @functools.cache
@@ -97,6 +110,10 @@ def check_symbols(owners, uses):
             yield f'{source}: a module must not use {symbol}; tell the observer instead'
         if symbol in commands and source.startswith(PAGES):
             yield f'{source}: call a module instead of the command {symbol}'
+        if source.startswith('cli/') and any(
+                re.fullmatch(pattern, symbol) and not source.startswith(HISTORY + readers)
+                for pattern, readers in READERS):
+            yield f'{source}: get donors and recipients from cli/core/parties, not with {symbol}'
     senders = {source for source, symbol in uses
                if source.startswith('cli/') and symbol.startswith('trac__append_request__')}
     if senders != {SENDER} or (SENDER, 'batch_admit') not in uses:

@@ -73,7 +73,7 @@ static void each_refused_answer_has_its_error(void **state)
 	assert_int_equal(fill(&t, "maker=1|donor=|origin=external"), -1);
 	assert_int_equal(t.errors.count, 3);
 	assert_has(&t.errors, "maker", "is not a maker");
-	assert_has(&t.errors, "donor_type", "Who gave it? an answer is needed here");
+	assert_has(&t.errors, "donor_type", "What type of donor? an answer is needed here");
 	assert_has(&t.errors, "device_type", "What is it? an answer is needed here");
 	assert_int_equal(t.form.event.count, 0);
 

@@ -88,7 +88,7 @@ static void enter_claims_nothing(void **state)
 	t.talk.is_typed = true;
 	enter(&t, "5CG8300AAA|HP|received||", "");
 	expect_said(&t, "an answer is needed");
-	expect_prompt(&t, "Who gave it? ");
+	expect_prompt(&t, "What type of donor? ");
 	enter(&t, "school|lycee-31||laptop|5CG8300AAA|tested|", "");
 	expect_said(&t, "0 if everything works");
 	expect_prompt(&t, "(0: everything works): ");

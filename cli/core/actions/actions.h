@@ -227,10 +227,10 @@ int action_find_placement(const char *home, const struct life *l, const char *ty
 /* --- sentences, such as "5 laptops, sold to Mme Benali, 90.00 EUR" --- */
 
 /* Appends the whole sentence of an entry. A name is included if the address book still has it. */
-void action_describe(const struct activity *list, const struct activity_entry *e,
-		     struct people *book, bool french, struct buffer *out);
+void action_describe(const struct activity *list, const struct activity_entry *e, bool french,
+		     struct buffer *out);
 /* The same without the devices, for the next one: "Received from Mme Vasseur, company, laptop". */
-void action_describe_again(const struct activity_entry *e, struct people *book, bool french,
+void action_describe_again(const struct activity_entry *e, const char *home, bool french,
 			   struct buffer *out);
 /* Appends the start of the sentence: "5 laptops, sold". */
 void action_describe_subject(const struct selection *a, const struct action *action,
@@ -246,7 +246,6 @@ bool action_describes_field(const char *field);
 /* What the action that recorded an event knows, and the event does not. Unknown texts are "". */
 struct event_source {
 	char worker[TEXT_MAX + 1];
-	char donor[TEXT_MAX + 1]; /* the name that was typed for an arrival */
 	/* These members are set only if the action is an edit. */
 	char edit[FORM_LINE_MAX + 1];       /* a sentence with its changes */
 	char action[2 * EVENT_ID_SIZE + 1]; /* its id, if it concerns only this device */

@@ -62,15 +62,6 @@ static bool has_answer(const struct fields *answers, const char *name, const cha
 	return answer && !strcmp(answer, value);
 }
 
-/* The address book needs no code for a structure, because its name is not personal data. */
-static bool is_structure(const struct fields *answers)
-{
-	if (fields_value(answers, "donor_type"))
-		return !who_is_private(answers);
-	return has_answer(answers, "public", "public_body")
-	       || has_answer(answers, "public", "association");
-}
-
 struct activity_commit action_prepare_commit(const struct selection *a,
 					     const struct action_request *q,
 					     char id[2 * EVENT_ID_SIZE + 1])
@@ -83,8 +74,6 @@ struct activity_commit action_prepare_commit(const struct selection *a,
 	hex_write(id, q->id, EVENT_ID_SIZE);
 	struct activity_commit c = {
 		.entry = { q->action->id, id, .worker = q->worker, .devices = selection_count(a) },
-		.donor = is_kept ? NULL : fields_value(q->answers, ANSWER_PERSON),
-		.is_structure = is_structure(q->answers),
 		.is_hand_over = is_kept && (!person || is_same_of_all(a, ANSWER_PERSON, person)),
 	};
 	if (!is_kept)
@@ -175,10 +164,16 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 	} else if (!strcmp(field, ANSWER_DAY) || !strcmp(field, ANSWER_DUE)) {
 		write_format(out, !strcmp(field, ANSWER_DUE) ? _(", due back on %s") : _(", on %s"),
 			     day_format(value, day));
+	} else if (k->id == ACTION_SENT && !strcmp(field, "nature")) {
+		write_format(out, "%s",
+			     word_value(&trac__transfer_nature__descriptor, value)
+					     == TRAC__TRANSFER_NATURE__OWNERSHIP
+				     ? _(", as its property")
+				     : _(", in its custody"));
 	} else if (!strcmp(field, ANSWER_SHELF)) {
 		write_format(out, _(", shelf %s"), value);
 	} else if (!strcmp(field, ANSWER_RESERVED_FOR)) {
-		write_format(out, _(" for %s"), value);
+		write_format(out, *value ? _(" for %s") : "%s", value);
 	} else if (!strcmp(field, ANSWER_REPLACES)) {
 		write_format(out, _(", as a replacement for device %s"), value);
 	} else if (!strcmp(field, FIELD_ENCRYPTED)) {
@@ -236,19 +231,21 @@ static void write_answers(const struct action *k, const struct fields *answers, 
 
 /* --- whole sentences --- */
 
-static const char *person_of(const struct activity_entry *e, struct people *book)
+static const char *person_of(const struct activity_entry *e, const char *home,
+			     char out[DONOR_NAME_SIZE])
 {
-	const char *name = activity_person(e, book);
+	const char *name = activity_person(e, home, out);
 	return name || !*e->person ? name : _("somebody");
 }
 
-void action_describe_again(const struct activity_entry *e, struct people *book, bool french,
+void action_describe_again(const struct activity_entry *e, const char *home, bool french,
 			   struct buffer *out)
 {
 	const struct action *k = action_get(e->action);
 	const char *type = fields_value(&e->answers, "device_type");
 	write_format(out, "%s", lang_plural(k->one, k->many, 1));
-	write_answers(k, &e->answers, person_of(e, book), 1, french, out);
+	char name[DONOR_NAME_SIZE];
+	write_answers(k, &e->answers, person_of(e, home, name), 1, french, out);
 	if (type && *type && k->id != ACTION_EDITED)
 		write_format(out, ", %s", device_type_name(type));
 }
@@ -305,8 +302,8 @@ static void describe_batch(const struct activity_entry *e, bool french, struct b
 }
 
 /* An undo is described by the action that it concerns. */
-static void describe_other(const struct activity *list, const struct activity_entry *e,
-			   struct people *book, bool french, struct buffer *out)
+static void describe_other(const struct activity *list, const struct activity_entry *e, bool french,
+			   struct buffer *out)
 {
 	struct activity origin = { .home = list->home,
 				   .with_recipients = list->with_recipients,
@@ -315,24 +312,28 @@ static void describe_other(const struct activity *list, const struct activity_en
 		activity_find_origin(&origin, e);
 	const struct activity_entry *first = origin.count ? origin.at : e;
 	if (first != e && first->action != ACTION_UNDO)
-		action_describe(list, first, book, french, out);
+		action_describe(list, first, french, out);
 	else
 		write_format(out, "%s", *first->summary ? first->summary : first->subject);
 	activity_clear(&origin);
 }
 
-void action_describe(const struct activity *list, const struct activity_entry *e,
-		     struct people *book, bool french, struct buffer *out)
+void action_describe(const struct activity *list, const struct activity_entry *e, bool french,
+		     struct buffer *out)
 {
 	const struct action *k = action_get(e->action);
 	if (activity_is_batch(e->action)) {
 		describe_batch(e, french, out);
 	} else if (!k) {
-		describe_other(list, e, book, french, out);
+		describe_other(list, e, french, out);
 	} else {
 		const unsigned undone = activity_count_undone(list, e);
 		write_subject(&e->devices, k, out);
-		write_answers(k, &e->answers, person_of(e, book), e->devices.total, french, out);
+		char name[DONOR_NAME_SIZE];
+		write_answers(k, &e->answers, person_of(e, list->home, name), e->devices.total,
+			      french, out);
+		if (e->is_corrected)
+			write_format(out, "%s", _(" (corrected since)"));
 		if (undone)
 			write_format(out,
 				     dngettext("trac", " (undone for %u device)",

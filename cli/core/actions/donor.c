@@ -136,16 +136,56 @@ int action_complete_donor(const struct selection *a, struct fields *answers, str
 		fields_drop(answers, "donor");
 	return action_propose_donor(out, answers, f);
 }
-
 int action_record_with_donor(struct selection *a, const struct action_request *q,
 			     struct fields *answers, struct fault *f)
 {
-	struct donor d = { 0 };
-	struct fault ignored; /* the arrival is recorded, and its action has the name */
+	struct donor d;
 	if (q->action->is_gift && action_complete_donor(a, answers, &d, f) < 0)
 		return -1;
-	if (action_record(a, q, f) < 0)
+	return action_record(a, q, f);
+}
+
+/* --- recording --- */
+
+int donor_enter(struct entered_donor *d, struct selection *a, const struct action_request *q,
+		struct batch *b, struct fault *f)
+{
+	const char *name = answer_of(q->answers, ANSWER_PERSON);
+	const struct people_row *known;
+	if (!q->action->is_gift || !*name)
+		return 0;
+	if (action_find_donor(a, q->answers, &d->donor, f) < 0)
 		return -1;
-	donor_save(a->context.home, &d, false, &ignored);
+	d->key = d->donor.number;
+	if (*d->key)
+		return 0;
+	if (people_get(&b->people, d->donor.name, &known, f) < 0 || batch_check_space(b, f) < 0)
+		return -1;
+	const char *code = people_code_any(&b->people, d->donor.name, f);
+	if (!code)
+		return -1;
+	d->is_new = !known;
+	snprintf(d->donor.code, sizeof d->donor.code, "%s", code);
+	d->key = d->donor.code;
+	for (struct form *s = a->device; s < a->device + a->count; s++) {
+		if (!fields_value(&s->event, "donor") && fields_value(&s->event, "donor_type")
+		    && fields_add(&s->event, "donor", code, f) < 0)
+			return -1;
+	}
 	return 0;
+}
+
+void donor_settle(const struct entered_donor *d, const struct selection *a, struct batch *b,
+		  bool is_recorded)
+{
+	const char *home = a->context.home, *named = fields_value(&a->device->event, "donor");
+	struct fault ignored; /* The arrival is recorded, or has a fault of its own. */
+	if (!is_recorded && d->is_new && !b->result.unsure && !b->result.acknowledged)
+		people_discard(&b->people, d->donor.code, &ignored);
+	if (!is_recorded)
+		return;
+	donor_save(home, &d->donor, false, &ignored);
+	/* The event has a short name, or the text by which the device was announced. */
+	if (*d->donor.code && named)
+		donor_add_alias(home, d->donor.code, named, &ignored);
 }

@@ -55,4 +55,19 @@ int share_fill(struct form *form, struct fields *answers, const struct form_now 
 int share_add(const struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
 	      struct batch *b, struct defaults *d, struct fault *f);
 
+/* --- donor.c --- */
+
+/* The donor whose name was typed for an arrival. */
+struct entered_donor {
+	struct donor donor;
+	const char *key; /* its number or its code, or "" */
+	bool is_new;     /* The address book has got its entry for this action. */
+};
+/* Puts the donor into each event that names none, and if necessary into the address book. */
+int donor_enter(struct entered_donor *d, struct selection *a, const struct action_request *q,
+		struct batch *b, struct fault *f);
+/* Stores what the arrival has taught about the donor, or removes a new entry after a refusal. */
+void donor_settle(const struct entered_donor *d, const struct selection *a, struct batch *b,
+		  bool is_recorded);
+
 #endif

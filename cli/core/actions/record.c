@@ -255,12 +255,17 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 	if (rc == 0) {
 		char id[2 * EVENT_ID_SIZE + 1];
 		struct activity_commit commit = action_prepare_commit(a, q, id);
+		struct entered_donor donor = { .key = "" };
 		rc = batch_try(b, a->context.home, f);
 		b->options.is_atomic = true;
 		b->options.confirmed = confirmed ? confirmed : "";
 		activity_commit_begin(&commit, b);
 		if (rc == 0)
+			rc = donor_enter(&donor, a, q, b, f);
+		commit.entry.person = donor.key;
+		if (rc == 0)
 			rc = send_events(a, q, &p, b, f);
+		donor_settle(&donor, a, b, rc == 0);
 		if (warnings_first(&b->result.refused) != WARNING_COUNT)
 			ask_confirmation(a, b, f);
 		activity_commit_end(&commit);

@@ -3,8 +3,9 @@
  * answers. It serves the history and undo. The rows are in the private database
  * (store/private/actions.h), and only this module reads or writes their texts.
  *
- * An entry has the address-book code of its donor. tracd keeps the recipient of a hand-over and the
- * answers about that person (daemon/privatedb/recipients.c).
+ * An entry describes what was typed, even if it was corrected since. For the current donor or
+ * recipient of a device, ask cli/core/parties. An entry has the code or the number of its donor.
+ * tracd keeps the recipient of a hand-over and the answers about that person.
  */
 #ifndef TRAC_CLI_ACTIVITY_H
 #define TRAC_CLI_ACTIVITY_H
@@ -101,11 +102,13 @@ struct activity_entry {
 	const char *references; /* its events, such as "lac/12-14,lac/20"; "" if none is recorded */
 	struct span event_ids;  /* empty for a batch, and for an action of an old version */
 	const char *undone_by;  /* the id of the undo that is in force */
+	bool is_corrected;      /* A correction has replaced or withdrawn one of its events. */
 	bool is_pending;        /* tracd could not be asked, so references may be missing. */
 };
 
-/* Returns the name of the donor or the recipient, or NULL if none is known any more. */
-const char *activity_person(const struct activity_entry *e, struct people *book);
+/* Writes the name of the donor or the recipient. Returns `out`, or NULL if none is known now. */
+const char *activity_person(const struct activity_entry *e, const char *home,
+			    char out[DONOR_NAME_SIZE]);
 /* Returns true for the actions that activity_add_batch() stores. */
 bool activity_is_batch(enum action_id action);
 bool activity_has_reference(const struct activity_entry *e, const char *reference);
@@ -140,8 +143,7 @@ int activity_find(struct activity *list, enum action_filter filter, const char *
 /* Adds the next older entries. The value of the last activity_find() must still be valid. */
 int activity_find_more(struct activity *list, unsigned most, struct fault *f);
 /* Adds the entries of the donors and recipients that a text names, at most `most` of each. */
-int activity_find_by_name(struct activity *list, struct people *book, const char *text,
-			  unsigned most, struct fault *f);
+int activity_find_by_name(struct activity *list, const char *text, unsigned most, struct fault *f);
 
 /* The following functions need an empty list, and add at most one entry. */
 
@@ -173,9 +175,10 @@ typedef int activity_device_visit(void *ctx, const char *device, const struct li
 /* Visits the events of the action that stand, each with the name of its device or disk. */
 int activity_each_device(const char *home, const struct activity_entry *e,
 			 activity_device_visit *visit, void *ctx, struct fault *f);
-/* Appends these names, one on each line, without the device that a replacement has taken back. */
-int activity_write_devices(const char *home, const struct activity_entry *e, struct buffer *out,
-			   struct fault *f);
+/* The same for the action with that id, without the device that a replacement has taken back.
+ * Returns 1, 0 if there is no such action, or -1. */
+int activity_select_devices(const char *home, const char *id, activity_device_visit *visit,
+			    void *ctx, struct fault *f);
 /* Returns the number of devices for which an action on several devices was undone separately. */
 unsigned activity_count_undone(const struct activity *list, const struct activity_entry *e);
 
@@ -206,8 +209,6 @@ int activity_each_later(const char *home, const char *id_or_references, activity
 struct activity_commit {
 	/* The caller sets these members. The entry needs its action, id, worker and description. */
 	struct activity_entry entry;
-	const char *donor; /* a name for the address book, or NULL */
-	bool is_structure; /* The donor is not a person. */
 	bool is_hand_over; /* tracd stores the recipient. */
 
 	struct batch *batch;
@@ -215,7 +216,6 @@ struct activity_commit {
 	size_t earlier_size;   /* the part of these ids that an earlier attempt has stored */
 	struct buffer indexes; /* the indexes of the acknowledged events, as uint64_t */
 	bool is_staged;
-	bool is_new_donor; /* Staging has added the donor to the address book. */
 };
 
 /* Attaches to an open batch: all events that it sends from now on belong to the action. */

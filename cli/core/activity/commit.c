@@ -7,7 +7,6 @@
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
-#include "store/private/people.h"
 
 /* Appends "alpha/4410-4421,alpha/4430". */
 static void write_entries(const struct batch *b, const struct buffer *indexes, struct buffer *out)
@@ -52,21 +51,6 @@ static int take_earlier_events(void *ctx, const struct action_row *row, struct f
 	return 0;
 }
 
-/* Returns the donor's code, a structure's name, or "". NULL: an error. */
-static const char *register_donor(struct activity_commit *c, struct fault *f)
-{
-	struct people *book = &c->batch->people;
-	const struct people_row *known;
-	if (!c->donor || !*c->donor)
-		return "";
-	if (people_get(book, c->donor, &known, f) < 0)
-		return NULL;
-	c->is_new_donor |= !known;
-	if (c->is_structure && people_add_role(book, c->donor, f) < 0)
-		return NULL;
-	return people_code(book, c->donor, f);
-}
-
 static int stage_row(struct activity_commit *c, struct private_db *db, struct fault *f)
 {
 	const struct batch *b = c->batch;
@@ -89,13 +73,13 @@ static int stage_row(struct activity_commit *c, struct private_db *db, struct fa
 					.worker = c->entry.worker,
 					.kind = activity_name(c->entry.action),
 					.subject = text_end(&subject),
-					.person = register_donor(c, f),
+					.person = c->entry.person ? c->entry.person : "",
 					.answers = text_end(&answers),
 					.hand_over = hand_over,
 					.entries = "",
 					.events = { c->events.data, c->events.used },
 					.is_pending = true };
-	const int rc = row.person ? actions_stage(db, &row, f) : -1;
+	const int rc = actions_stage(db, &row, f);
 	buffer_clear(&subject);
 	buffer_clear(&answers);
 	return rc;
@@ -135,34 +119,6 @@ void activity_commit_begin(struct activity_commit *c, struct batch *b)
 	b->result.unsure = false;
 }
 
-static int note_use(void *is_used, const struct action_row *row, struct fault *f)
-{
-	(void)row;
-	(void)f;
-	*(bool *)is_used = true;
-	return 0;
-}
-
-/* Removes the donor of a refused action from the address book, unless another action has used the
- * entry meanwhile. */
-static void forget_donor(const struct activity_commit *c)
-{
-	struct fault ignored;
-	bool is_used = false;
-	const struct people_row *one = people_find(&c->batch->people, c->donor);
-	struct private_db *db = private_open(c->batch->client.home, PRIVATE_WRITE, &ignored);
-	if (one && db && private_begin(db, &ignored) == 0) {
-		const struct action_query theirs = { .filter = ACTIONS_OF_PERSON,
-						     .value = c->is_structure ? one->name
-									      : one->code };
-		int rc = actions_select(db, &theirs, 1, note_use, &is_used, &ignored);
-		if (rc == 0 && !is_used)
-			rc = person_remove(db, theirs.value, &ignored);
-		private_end(db, rc, &ignored);
-	}
-	private_close(db);
-}
-
 void activity_commit_end(struct activity_commit *c)
 {
 	struct batch *b = c->batch;
@@ -180,8 +136,6 @@ void activity_commit_end(struct activity_commit *c)
 	/* After a repeat, only tracd knows what the earlier attempt has recorded. */
 	if (c->is_staged && !c->earlier_size && !entries.failed && (is_complete || is_refused))
 		settle_row(b->client.home, &row);
-	if (c->is_staged && c->is_new_donor && is_refused)
-		forget_donor(c);
 	buffer_clear(&entries);
 	buffer_clear(&c->events);
 	buffer_clear(&c->indexes);

@@ -148,21 +148,37 @@ int activity_each_device(const char *home, const struct activity_entry *e,
 				   f);
 }
 
-static int write_device(void *out, const char *device, const struct life_line *line,
-			struct fault *f)
+static int visit_unless_replaced(void *visitor, const char *device, const struct life_line *line,
+				 struct fault *f)
 {
+	const struct device_visitor *to = visitor;
 	const Trac__Event *e = line->input->event;
-	(void)f;
-	if (e->body_case != TRAC__EVENT__BODY_RETURNED
-	    || e->returned->reason != TRAC__RETURN_REASON__REPLACED)
-		write_format(out, "%s\n", device);
-	return 0;
+	const bool is_replaced = e->body_case == TRAC__EVENT__BODY_RETURNED
+				 && e->returned->reason == TRAC__RETURN_REASON__REPLACED;
+	return is_replaced ? 0 : to->visit(to->ctx, device, line, f);
 }
 
-int activity_write_devices(const char *home, const struct activity_entry *e, struct buffer *out,
-			   struct fault *f)
+int activity_select_devices(const char *home, const char *id, activity_device_visit *visit,
+			    void *ctx, struct fault *f)
 {
-	return activity_each_device(home, e, write_device, out, f);
+	struct activity found = { .home = home, .ignores_undos = true };
+	int rc = activity_find(&found, ACTIONS_WITH_ID, id, 1, f);
+	const int count = (int)found.count;
+	if (rc == 0 && count)
+		rc = activity_each_device(home, found.at, visit_unless_replaced,
+					  &(struct device_visitor){ visit, ctx }, f);
+	activity_clear(&found);
+	return rc < 0 ? -1 : count;
+}
+
+static int count_down(void *count, const char *device, const struct life_line *line,
+		      struct fault *f)
+{
+	(void)device;
+	(void)line;
+	(void)f;
+	*(unsigned *)count -= *(unsigned *)count > 0;
+	return 0;
 }
 
 /* Returns true if an event between the first and the last of the action was undone by itself. */
@@ -187,16 +203,12 @@ static bool may_be_undone(const char *home, const struct activity_entry *e)
 
 unsigned activity_count_undone(const struct activity *list, const struct activity_entry *e)
 {
-	struct buffer devices = { .max = CONTROL_BYTES_MAX };
 	struct fault ignored;
 	unsigned count = e->devices.total;
 	if (e->undone_by || list->is_offline || e->devices.number || !may_be_undone(list->home, e))
 		return 0;
-	const int rc = activity_write_devices(list->home, e, &devices, &ignored);
-	for (size_t i = 0; i < devices.used && count; i++)
-		count -= devices.data[i] == '\n';
-	buffer_clear(&devices);
-	return rc == 0 ? count : 0;
+	return activity_select_devices(list->home, e->id, count_down, &count, &ignored) > 0 ? count
+											    : 0;
 }
 
 /* --- later events --- */

@@ -8,6 +8,7 @@
 #include "cli/core/output/body.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
+#include "proto/event/erases.h"
 #include "proto/event/id.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
@@ -54,8 +55,12 @@ static void ask_recipients(struct activity *list, struct activity_entry **entry,
 		const ProtobufCBinaryData *bytes = &r->recipients->event[k];
 		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
 		for (unsigned i = 0; e && e->id.len == EVENT_ID_SIZE && i < count; i++) {
-			if (!memcmp(id[i], e->id.data, EVENT_ID_SIZE))
-				take_recipient(list, entry[i], e);
+			if (memcmp(id[i], e->id.data, EVENT_ID_SIZE) != 0)
+				continue;
+			take_recipient(list, entry[i], e);
+			entry[i]->is_corrected = entry[i]->devices.number && !entry[i]->undone_by
+						 && k < r->recipients->n_withdrawn
+						 && r->recipients->withdrawn[k];
 		}
 		unpack_free(e);
 	}
@@ -76,12 +81,50 @@ static void add_recipients(struct activity *list, unsigned from)
 	}
 }
 
-const char *activity_person(const struct activity_entry *e, struct people *book)
+const char *activity_person(const struct activity_entry *e, const char *home,
+			    char out[DONOR_NAME_SIZE])
 {
-	if (e->hand_over || !*e->person)
-		return *e->person ? e->person : NULL;
-	const struct people_row *row = people_find(book, e->person);
-	return row ? row->name : NULL;
+	struct donor d = { 0 };
+	struct fault ignored; /* The action is then described without a name. */
+	if (!e->hand_over)
+		donor_find(home, e->person, &d, &ignored);
+	snprintf(out, DONOR_NAME_SIZE, "%s", e->hand_over ? e->person : d.name);
+	return *out && !alias_is(out) && !people_code_size(out) && !name_is_cut(out) ? out : NULL;
+}
+
+/* --- corrections --- */
+
+static bool has_copy(struct span edit, struct span original)
+{
+	for (size_t at = 0; at + EVENT_ID_SIZE <= edit.size; at += EVENT_ID_SIZE) {
+		for (size_t k = 0; event_id_is_of_copy(edit.data + at) && k < original.size;
+		     k += EVENT_ID_SIZE) {
+			if (event_id_is_copy(edit.data + at, original.data + k))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Only the entries that name somebody are marked, because a former name must not seem current. */
+static void mark_corrected(struct activity *list, unsigned from)
+{
+	struct activity edits = { .home = list->home, .is_offline = true };
+	struct fault ignored; /* The entries then have no mark. */
+	int64_t oldest = 0;
+	for (const struct activity_entry *e = list->at + from; e < list->at + list->count; e++)
+		oldest = *e->person ? e->seq : oldest;
+	edits.query = (struct action_query){ .filter = ACTIONS_OF_KIND,
+					     .value = activity_name(ACTION_EDITED),
+					     .after = oldest };
+	if (oldest)
+		activity_find_more(&edits, UINT_MAX, &ignored);
+	for (struct activity_entry *e = list->at + from; e < list->at + list->count; e++) {
+		for (unsigned i = 0; *e->person && i < edits.count; i++)
+			e->is_corrected |= !edits.at[i].undone_by
+					   && has_copy(edits.at[i].event_ids, e->event_ids);
+	}
+	activity_clear(&edits);
 }
 
 /* --- reading rows --- */
@@ -159,9 +202,11 @@ int activity_find_more(struct activity *list, unsigned most, struct fault *f)
 	int rows = db ? 1 : -1;
 	while (rows > 0 && list->count - from < most)
 		rows = read_rows(list, db, most - (list->count - from), f);
-	private_close(db);
 	if (list->with_recipients && !list->is_offline)
 		add_recipients(list, from);
+	if (list->with_recipients && list->count > from)
+		mark_corrected(list, from);
+	private_close(db);
 	return rows < 0 ? -1 : 0;
 }
 
@@ -202,24 +247,19 @@ static int find_donors(struct activity *list, struct people *book, const char *t
 				   strcmp(one->code, PEOPLE_NOBODY) ? one->code : one->name, most,
 				   f);
 	}
+	struct donor d;
+	if (rc == 0 && donor_find(book->home, text, &d, &(struct fault){ 0 }) == 0 && *d.number)
+		rc = activity_find(list, ACTIONS_OF_PERSON, d.number, most, f);
 	return rc;
-}
-
-/* Keeps the longest word that can be part of a name, unlike "ordinateur". */
-static void keep_longest_word(void *ctx, const char *word)
-{
-	char *longest = ctx;
-	if (strlen(word) > strlen(longest) && people_is_meant(word, word))
-		snprintf(longest, NAME_FOLDED_SIZE, "%s", word);
 }
 
 static int find_recipients(struct activity *list, const char *text, unsigned most, struct fault *f)
 {
-	char word[NAME_FOLDED_SIZE] = "", id[2 * EVENT_ID_SIZE + 1];
+	char word[NAME_FOLDED_SIZE], id[2 * EVENT_ID_SIZE + 1];
 	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
 	const unsigned before = list->count;
 	struct fault ignored;
-	name_each_word(text, keep_longest_word, word);
+	people_search_word(text, word);
 	if (!*word)
 		return 0;
 	q.name = word;
@@ -240,17 +280,21 @@ static int find_recipients(struct activity *list, const char *text, unsigned mos
 	return rc;
 }
 
-int activity_find_by_name(struct activity *list, struct people *book, const char *text,
-			  unsigned most, struct fault *f)
+int activity_find_by_name(struct activity *list, const char *text, unsigned most, struct fault *f)
 {
+	struct people book;
+	people_open(&book, list->home);
 	struct private_db *db = private_open(list->home, PRIVATE_READ,
 					     f); /* All queries share it. */
 	list->with_recipients = false;           /* tracd is asked for all of them at once. */
-	const bool is_read = db && find_donors(list, book, text, most, f) == 0
+	const bool is_read = db && find_donors(list, &book, text, most, f) == 0
 			     && find_recipients(list, text, most, f) == 0;
 	private_close(db);
+	people_close(&book);
 	list->with_recipients = true;
 	add_recipients(list, 0);
+	if (list->count)
+		mark_corrected(list, 0);
 	return is_read ? 0 : -1;
 }
 

@@ -548,6 +548,19 @@ int client_commit_journal(const char *home, struct fault *f)
 	return is_done ? 0 : -1;
 }
 
+bool client_is_running(const char *home)
+{
+	struct fault ignored;
+	struct client c;
+	const bool was_open = operation.is_open;
+	operation.is_open = false;
+	const bool is_running = client_open(&c, home, &ignored) == 0;
+	if (is_running)
+		client_close(&c);
+	operation.is_open = was_open;
+	return is_running;
+}
+
 void client_log_removals(const char *home)
 {
 	struct fault ignored;

@@ -100,6 +100,8 @@ int client_reload(const char *home, struct fault *f);
 /* Call this before reading the databases as files. It has tracd commit its journal, and fails if
  * they still lack acknowledged events, as after a crash. */
 int client_commit_journal(const char *home, struct fault *f);
+/* Returns true if tracd accepts a connection. The operation does not fail otherwise. */
+bool client_is_running(const char *home);
 /* Has tracd copy new removals (store/private/removals.h) to its log now, not within ten seconds. */
 void client_log_removals(const char *home);
 

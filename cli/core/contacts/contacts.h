@@ -1,9 +1,9 @@
 /*
  * Contacts are the names that a workshop knows, and that no event may contain.
  *
- * An event names a person by a random code such as p-482193, and an organisation by its public
- * number. This module converts between those and the names, which are in the private database and
- * leave the workshop only in its backups.
+ * An event names an organisation by its public number, and a person or a donor without a number by
+ * a random code such as p-482193. This module converts between those and the names, which are in
+ * the private database and leave the workshop only in its backups.
  */
 #ifndef TRAC_CLI_CONTACTS_H
 #define TRAC_CLI_CONTACTS_H
@@ -13,6 +13,7 @@
 
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
+#include "proto/event/name.h"
 #include "proto/ident/ident.h"
 #include "store/private/saved_answers.h"
 
@@ -20,6 +21,7 @@
 
 /* The code of an entry that is a role or an organisation. */
 #define PEOPLE_NOBODY "-"
+#define PEOPLE_CODE_SIZE sizeof "p-482193"
 
 struct people_row {
 	char *code, *name; /* valid until people_close() */
@@ -47,12 +49,18 @@ const struct people_row *people_find(const struct people *p, const char *text);
 int people_list(struct people *p, const char *text, struct fault *f);
 /* Whether a question such as "où est l'ordinateur de Mme Benali ?" names somebody of that name. */
 bool people_is_meant(const char *name, const char *question);
+/* Writes the longest word of such a question that can be part of a name, or "". */
+void people_search_word(const char *question, char out[NAME_FOLDED_SIZE]);
 /* Sets `at` to the entries for which people_is_meant() is true. */
 int people_search(struct people *p, const char *question, struct fault *f);
 
 /* Returns the code of a person, who is added if necessary, or the unchanged name of a role or an
  * organisation. `book` is a struct people; the signature is that of struct coder. */
 const char *people_code(void *book, const char *name, struct fault *f);
+/* The same, but a role or an organisation gets a code too. */
+const char *people_code_any(struct people *p, const char *name, struct fault *f);
+/* Removes an entry that was added for an event which is not recorded after all. */
+int people_discard(struct people *p, const char *code, struct fault *f);
 /* Declares that a text is a role or an organisation. */
 int people_add_role(struct people *p, const char *text, struct fault *f);
 /* Gives a code this name, in place of any other. Refuses the name of another entry. */
@@ -98,7 +106,8 @@ const char *donor_read_number(const char *text, char out[SIRET_SIZE + 2]);
 struct donor {
 	char number[SIRET_SIZE + 1]; /* a SIRET, SIREN or RNA */
 	char name[DONOR_NAME_SIZE];
-	int type; /* enum DonorType */
+	int type;                    /* enum DonorType */
+	char code[PEOPLE_CODE_SIZE]; /* its entry in the address book, unless it has a number */
 };
 
 /* Completes what a user typed or an event contains: a number, a name, or a code of the address
@@ -114,10 +123,13 @@ bool donor_matches(const char *home, const struct donor *d, const char *text);
 const char *donor_title(const struct donor *d);
 
 /* Stores the name and type of a donor that has a number. With `replace`, they replace the known
- * ones, and earlier names still find the donor. Otherwise only what is unknown is added. */
+ * ones, and earlier names still find the donor. Otherwise only what is unknown is added. Of a donor
+ * with a code, only the type is stored. */
 int donor_save(const char *home, const struct donor *d, bool replace, struct fault *f);
+/* Notes that events also name the donor with that code by this text, unless the text is known. */
+int donor_add_alias(const char *home, const char *code, const char *text, struct fault *f);
 
-/* The names that refer to a donor and to no other, including earlier ones. */
+/* The names that refer to a donor and to no other, including earlier ones and aliases. */
 struct donor_names {
 	unsigned count;
 	char name[DONORS_SAME_MAX][DONOR_NAME_SIZE];

@@ -1,9 +1,8 @@
 /* Joins the name, number and type of a donor. */
-#include "cli/core/contacts/contacts.h"
-
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/contacts/contacts.h"
 #include "proto/device/device.h"
 #include "proto/event/name.h"
 #include "proto/event/value.h"
@@ -51,33 +50,77 @@ static int read_record(const char *home, struct donor *d, struct fault *f)
 	return rc;
 }
 
-static void read_person(const char *home, const char *text, struct donor *out)
+struct alias_search {
+	char key[NAME_FOLDED_SIZE];
+	char code[PEOPLE_CODE_SIZE]; /* the result, or "" */
+};
+
+static void match_alias(void *search, const char *code, const char *text)
 {
+	struct alias_search *s = search;
+	char key[NAME_FOLDED_SIZE];
+	name_sort_key(text, key);
+	if (!strcmp(key, s->key))
+		snprintf(s->code, sizeof s->code, "%s", code);
+}
+
+/* Sets the name, the code and the type from the address book. An unknown text is its own name. */
+static int read_entry(const char *home, const char *text, struct donor *out, struct fault *f)
+{
+	const struct people_row *one = NULL;
+	struct alias_search alias = { .code = "" };
 	struct people book;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
 	people_open(&book, home);
-	const struct people_row *one = people_find(&book, text);
-	snprintf(out->name, sizeof out->name, "%s", one && *one->name ? one->name : text);
+	name_sort_key(text, alias.key);
+	int rc = db ? people_get(&book, text, &one, f) : -1;
+	if (rc == 0)
+		rc = donors_select_aliases(db, match_alias, &alias, f);
+	if (rc == 0 && *alias.code)
+		rc = people_get(&book, alias.code, &one, f);
+	snprintf(out->name, sizeof out->name, "%s", one ? one->name : text);
+	if (one && strcmp(one->code, PEOPLE_NOBODY) != 0) {
+		snprintf(out->code, sizeof out->code, "%s", one->code);
+		rc = donors_get_type(db, out->code, &out->type, f);
+	}
 	people_close(&book);
+	private_close(db);
+	return rc < 0 ? -1 : 0;
+}
+
+static int read_named(const char *home, const char *name, const char *number, struct donor *out,
+		      struct fault *f)
+{
+	*out = (struct donor){ 0 };
+	read_number(number, out->number);
+	/* An import may have given one number to two names. The user means the one they typed. */
+	if (!donors_name(home, out->number, out->name))
+		snprintf(out->name, sizeof out->name, "%s", name);
+	return read_record(home, out, f);
 }
 
 int donor_find(const char *home, const char *text, struct donor *out, struct fault *f)
 {
-	char number[TEXT_MAX + 1];
+	char number[TEXT_MAX + 1], name[DONOR_NAME_SIZE];
+	struct donor_numbers known;
 	*out = (struct donor){ 0 };
 	if (!*text)
 		return 0;
 	if (read_number(text, out->number))
 		return read_record(home, out, f);
 	const int found = donors_typed(home, text, number, f);
-	if (found <= 0) {
-		read_person(home, text, out);
-		return found;
-	}
-	read_number(number, out->number);
-	/* An import may have given one number to two names. The user means the one they typed. */
-	if (!donors_name(home, out->number, out->name))
-		snprintf(out->name, sizeof out->name, "%s", text);
-	return read_record(home, out, f);
+	if (found > 0)
+		return read_named(home, text, number, out, f);
+	struct fault ignored;
+	if (read_entry(home, text, out, found < 0 ? &ignored : f) < 0 || found < 0)
+		return -1;
+	if (!*out->code || out->type == TRAC__DONOR_TYPE__INDIVIDUAL)
+		return 0;
+	/* The donor may have got its number since its entry was made. */
+	memcpy(name, out->name, sizeof name);
+	if (donors_find(home, name, &known, f) < 0)
+		return -1;
+	return known.count == 1 ? read_named(home, name, known.number[0], out, f) : 0;
 }
 
 static bool has_number(const struct donor_numbers *all, const char *number)
@@ -89,6 +132,21 @@ static bool has_number(const struct donor_numbers *all, const char *number)
 	return false;
 }
 
+/* `out` has the result for the short name. */
+static int find_with_short_name(const char *home, const char *name, const char *short_name,
+				struct donor *out, struct fault *f)
+{
+	const struct donor known = *out;
+	if (donor_find(home, name, out, f) < 0)
+		return -1;
+	if (!*known.code || !strcmp(known.code, out->code))
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "%s is the number of the donor \"%s\", not of \"%s\". Use the "
+			 "name that belongs to this number, or correct the number",
+			 short_name, known.name, name);
+}
+
 int donor_find_both(const char *home, const char *name, const char *number, struct donor *out,
 		    struct fault *f)
 {
@@ -98,7 +156,7 @@ int donor_find_both(const char *home, const char *name, const char *number, stru
 	if (!*name || !*number)
 		return 0;
 	if (!*out->number)
-		return donor_find(home, name, out, f);
+		return find_with_short_name(home, name, number, out, f);
 	if (donors_find(home, name, &known, f) < 0)
 		return -1;
 	if (has_number(&known, out->number))
@@ -151,8 +209,34 @@ static int store(struct private_db *db, const char *home, const struct donor *d,
 	return d->type && (replace || !known.type) ? donors_set_type(db, d->number, d->type, f) : 0;
 }
 
+static int save_type(const char *home, const struct donor *d, bool replace, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int known = 0;
+	int rc = db ? donors_get_type(db, d->code, &known, f) : -1;
+	if (rc == 0 && known != d->type && (replace || !known))
+		rc = donors_set_type(db, d->code, d->type, f);
+	private_close(db);
+	return rc;
+}
+
+int donor_add_alias(const char *home, const char *code, const char *text, struct fault *f)
+{
+	struct donor known;
+	if (donor_find(home, text, &known, f) < 0)
+		return -1;
+	if (*known.number || *known.code)
+		return 0;
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	const int rc = db ? donors_add_alias(db, code, text, f) : -1;
+	private_close(db);
+	return rc;
+}
+
 int donor_save(const char *home, const struct donor *d, bool replace, struct fault *f)
 {
+	if (!*d->number && *d->code && d->type)
+		return save_type(home, d, replace, f);
 	if (!*d->number || !*d->name)
 		return 0;
 	if (strlen(d->name) > TEXT_MAX || !text_is_clean(d->name, strlen(d->name)))
@@ -175,18 +259,37 @@ static void add_name(void *ctx, const char *number, const char *name)
 	if (all->count < DONORS_SAME_MAX)
 		snprintf(all->name[all->count++], DONOR_NAME_SIZE, "%s", name);
 }
+struct alias_list {
+	const char *code;
+	struct donor_names *out;
+};
+
+static void add_alias(void *list, const char *code, const char *text)
+{
+	const struct alias_list *l = list;
+	if (!strcmp(code, l->code) && !name_is_cut(text))
+		add_name(l->out, "", text);
+}
 
 int donor_list_names(const char *home, const struct donor *d, struct donor_names *out,
 		     struct fault *f)
 {
-	out->count = 0;
-	if (!*d->number) {
-		if (*d->name)
-			add_name(out, "", d->name);
-		return 0;
-	}
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	const int rc = db ? donors_select_own_names(db, d->number, d->name, add_name, out, f) : -1;
+	struct people book;
+	int rc = db ? 0 : -1;
+	out->count = 0;
+	if (rc == 0 && *d->number)
+		rc = donors_select_own_names(db, d->number, d->name, add_name, out, f);
+	else if (*d->name)
+		add_name(out, "", d->name);
+	people_open(&book, home);
+	for (unsigned i = out->count; rc == 0 && i-- > 0;) {
+		const struct people_row *one = people_find(&book, out->name[i]);
+		if (one)
+			rc = donors_select_aliases(db, add_alias,
+						   &(struct alias_list){ one->code, out }, f);
+	}
+	people_close(&book);
 	private_close(db);
 	return rc;
 }

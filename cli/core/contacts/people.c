@@ -1,11 +1,10 @@
 /* Reads and writes the address book of the workshop. */
-#include "cli/core/contacts/contacts.h"
-
 #include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/contacts/contacts.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
@@ -15,7 +14,7 @@
 #include "store/private/mentions.h"
 #include "store/private/people.h"
 
-#define CODE_TEXT sizeof "p-482193"
+#define CODE_TEXT PEOPLE_CODE_SIZE
 /* So many draws all fail only if more than 99 % of the codes are used. */
 #define DRAWS_MAX 5000
 
@@ -174,6 +173,13 @@ bool people_is_meant(const char *name, const char *question)
 	return name_has_words(name, words);
 }
 
+void people_search_word(const char *question, char out[NAME_FOLDED_SIZE])
+{
+	char words[NAME_FOLDED_SIZE];
+	name_in_question(question, words);
+	name_longest_word(words, out);
+}
+
 int people_search(struct people *p, const char *question, struct fault *f)
 {
 	char words[NAME_FOLDED_SIZE];
@@ -245,6 +251,27 @@ const char *people_code(void *book, const char *name, struct fault *f)
 	if (rc == 0)
 		rc = add_person(book, name, &one, f);
 	return rc <= 0 ? NULL : strcmp(one->code, PEOPLE_NOBODY) ? one->code : name;
+}
+
+const char *people_code_any(struct people *p, const char *name, struct fault *f)
+{
+	char code[CODE_TEXT];
+	const struct people_row *one = NULL;
+	if (!people_code(p, name, f) || people_get(p, name, &one, f) <= 0)
+		return NULL;
+	if (strcmp(one->code, PEOPLE_NOBODY) != 0)
+		return one->code;
+	struct private_db *db = open_database(p, true, f);
+	if (!db || private_begin(db, f) < 0)
+		return NULL;
+	const int rc = draw_code(db, code, f) < 0 ? -1 : person_give_code(db, one->name, code, f);
+	return private_end(db, rc, f) < 0 || people_get(p, code, &one, f) <= 0 ? NULL : one->code;
+}
+
+int people_discard(struct people *p, const char *code, struct fault *f)
+{
+	struct private_db *db = open_database(p, true, f);
+	return !db || person_remove(db, code, f) < 0 ? -1 : 0;
 }
 
 int people_add_role(struct people *p, const char *text, struct fault *f)

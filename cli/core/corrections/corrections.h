@@ -23,10 +23,11 @@ struct correction_request {
 	 * takes a range such as lac/12-40, or NULL for the last action. */
 	const char *target;
 	const struct fields
-		*changes; /* the fields of an edit, with the names that the user typed */
-	bool only_events; /* The target is never a device. */
-	bool is_current;  /* The reference comes from a lookup of this moment. */
-	bool merges;      /* A new serial number may be that of another device. */
+		*changes;   /* the fields of an edit, with the names that the user typed */
+	bool only_events;   /* The target is never a device. */
+	bool is_current;    /* The reference comes from a lookup of this moment. */
+	bool shows_effects; /* The user sees the effects first, and confirms them. */
+	bool merges;        /* A new serial number may be that of another device. */
 	bool is_dry_run, is_strict;
 	bool no_names; /* No text is a name. Copies ignore this, as they have older texts. */
 };
@@ -83,6 +84,9 @@ bool correction_can_edit(const Trac__Event *e);
 /* Describes the current version of an event, and appends its kind and its fields to `fields`. */
 int correction_read_event(const struct correction_request *q, struct correction_result *out,
 			  struct fields *fields, struct fault *f);
+/* Corrects the donor that q->target names. A new name or number changes only the private database,
+ * so receipts keep their lines. A new type is also corrected in this workshop's events. */
+int correction_edit_donor(const struct correction_request *q, struct donor *after, struct fault *f);
 /* Replaces a hand-over by a copy that names this request for equipment. */
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
 			   struct fault *f);

@@ -11,6 +11,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/day.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
@@ -97,16 +98,11 @@ static void read_gift(const struct selection *a, const struct life *l, struct ed
 {
 	const struct device_origin origin = life_origin(l, l->cycle_count - 1);
 	const struct life_input *lot = cycle_lot(l, l->cycle_count - 1);
-	struct event_source source = { .donor = "" };
 	struct donor known = { 0 };
 	struct fault ignored; /* The donor is then shown as the event has it. */
-	if (origin.donor)
-		donor_find(a->context.home, origin.donor, &known, &ignored);
-	else if (origin.arrival && a->count == 1)
-		action_find_source(&a->context, origin.arrival->input, &source);
-	set_text(out->of[EDIT_DONOR], *donor_title(&known) ? donor_title(&known)
-				      : origin.donor       ? origin.donor
-							   : source.donor);
+	if (origin.donor_line && (origin.donor || a->count == 1))
+		parties_find_donor(a->context.home, origin.donor_line, &known, &ignored);
+	set_text(out->of[EDIT_DONOR], *donor_title(&known) ? donor_title(&known) : origin.donor);
 	set_text(out->of[EDIT_DONOR_TYPE],
 		 word_of(&trac__donor_type__descriptor, origin.donor_type, false));
 	set_text(out->of[EDIT_LOT], lot ? lot->event->lot : NULL);

@@ -16,6 +16,8 @@
 
 /* The most references that an error lists. */
 #define REFERENCES_LISTED 5
+/* This field confirms that a new name is that of another donor. */
+#define EDIT_OTHER_DONOR "other_donor"
 
 static void report_private_texts(void)
 {
@@ -558,13 +560,10 @@ static int edit_by_number(const struct target *t, const struct correction_reques
 	return rc;
 }
 
-int correction_edit(const struct correction_request *q, struct correction_result *out,
-		    struct fault *f)
+static int edit_target(const struct correction_request *q, struct correction_result *out,
+		       struct fault *f)
 {
 	struct target t;
-	result_begin(out);
-	if (!q->changes->count)
-		return fault_set(f, FAULT_INPUT, "no value is different yet. Change a field");
 	int rc = target_open(&t, q->by.home, f) < 0 ? -1 : target_find(&t, q, f);
 	if (rc > 0)
 		rc = edit_named(&t, q, out, f);
@@ -572,5 +571,55 @@ int correction_edit(const struct correction_request *q, struct correction_result
 		rc = select_hand_over(&t, q) ? edit_event(&t, q, out, f)
 					     : edit_by_number(&t, q, out, f);
 	target_close(&t);
+	return rc;
+}
+
+/* A name that nobody has yet may be a corrected spelling, which must not empty a receipt. */
+static int check_new_donor(struct correction_request q, struct fault *f)
+{
+	const char *name = find_change(q.changes, EDIT_DONOR);
+	struct correction_result tried;
+	struct donor known;
+	if (!name || donor_find(q.by.home, name, &known, f) < 0 || *known.number || *known.code)
+		return 0;
+	q.is_dry_run = true;
+	result_begin(&tried);
+	int rc = edit_target(&q, &tried, f);
+	for (size_t i = 0; rc == 0 && i < json_array_size(tried.effects); i++) {
+		const json_t *document = json_object_get(json_array_get(tried.effects, i),
+							 "document");
+		const char *receipt = json_string_value(json_object_get(document, "reference"));
+		if (receipt)
+			rc = fault_set(
+				f, FAULT_INPUT,
+				"the receipt %s would lose this device. If it is from another "
+				"donor, add %s=yes. If only the name is misspelt, correct it on "
+				"the donor's page, or with trac people --add NAME --code CODE",
+				receipt, EDIT_OTHER_DONOR);
+	}
+	correction_clear(&tried);
+	return rc;
+}
+
+int correction_edit(const struct correction_request *q, struct correction_result *out,
+		    struct fault *f)
+{
+	const char *other = fields_value(q->changes, EDIT_OTHER_DONOR);
+	struct correction_request plain = *q;
+	struct fields changes = { 0 };
+	bool is_confirmed = q->shows_effects;
+	result_begin(out);
+	plain.changes = &changes;
+	int rc = other && value_yes(EDIT_OTHER_DONOR, other, &is_confirmed, f) < 0
+			 ? -1
+			 : fields_copy(&changes, q->changes, f);
+	fields_drop(&changes, EDIT_OTHER_DONOR);
+	if (rc == 0 && !changes.count)
+		rc = fault_set(f, FAULT_INPUT, "no value is different yet. Change a field");
+	if (rc == 0 && !is_confirmed)
+		rc = check_new_donor(plain, f);
+	if (rc == 0)
+		rc = edit_target(&plain, out, f);
+	fields_clear(&changes);
 	return rc;
 }

@@ -95,15 +95,12 @@ static int describe_action(const struct correction_request *q, struct correction
 {
 	struct activity found = { .home = q->by.home, .with_recipients = true }, origin = found;
 	struct buffer text = { .max = sizeof r->subject - 4 };
-	struct people book;
 	const int rc = activity_find(&found, ACTIONS_WITH_ID, r->action, 1, f);
-	people_open(&book, q->by.home);
 	if (found.count)
-		action_describe(&found, found.at, &book, q->by.french, &text);
+		action_describe(&found, found.at, q->by.french, &text);
 	if (found.count && found.at->action == ACTION_UNDO)
 		r->restores = !activity_find_origin(&origin, found.at);
 	snprintf(r->subject, sizeof r->subject, "%s", safe_sentence(text_end(&text)));
-	people_close(&book);
 	buffer_clear(&text);
 	activity_clear(&origin);
 	activity_clear(&found);
@@ -189,10 +186,11 @@ static int choose_in(struct target *t, const struct correction_request *q, bool 
 {
 	const bool is_edit = action->action == ACTION_EDITED;
 	const bool is_whole =
-		is_named ? action->action == ACTION_UNDO
-				   || (is_edit
-				       && !event_id_is_of_copy(t->line->input->event->id.data))
-			 : !q->target || action->devices.number;
+		is_named
+			? action->action == ACTION_UNDO || !strcmp(action->references, t->reference)
+				  || (is_edit
+				      && !event_id_is_of_copy(t->line->input->event->id.data))
+			: !q->target || action->devices.number;
 	snprintf(r->worker, sizeof r->worker, "%s", action->worker);
 	r->recorded_ms = action->ms;
 	r->has_only_day = false;

@@ -47,7 +47,7 @@ static const char *const kind_name[] = {
  * is known or not. That a disk is wiped or destroyed is never proposed: a person says so. */
 static const struct form_step step[] = {
 	{ "received", "origin", N_("From a donor or from another workshop?"), .value = "external" },
-	{ "received", "donor_type", N_("Who gave it?"), .value = "company",
+	{ "received", "donor_type", N_("What type of donor?"), .value = "company",
 	  .when = "origin=external",
 	  .help = N_("The type of donor decides which rules apply to the device's data and price."),
 	  .is_spoken = true },
@@ -195,7 +195,7 @@ static const struct form_step step[] = {
 	{ "cost_recorded", "tax_included", N_("Is tax included? yes or no"), .value = "no" },
 	{ "medium_received", "medium.serial", N_("Serial number of its disk"), .optional = true },
 	{ "medium_received", "medium.type", N_("What kind of disk?"), .value = "other" },
-	{ "medium_received", "donor_type", N_("Who gave it?"), .value = "company",
+	{ "medium_received", "donor_type", N_("What type of donor?"), .value = "company",
 	  .help = N_("The type of donor decides which rules apply to the disk's data."),
 	  .is_spoken = true },
 	{ "medium_received", "donor",

@@ -86,6 +86,12 @@ void home_member(const char *folder, char out[MEMBER_NAME_MAX + 1]);
 /* Writes the path of a file that people may adapt: export/NAME in the home, else the one that comes
  * with trac. false: there is neither. */
 bool home_export(const char *home, const char *name, char out[PATH_MAX]);
+/* This file gets a new random text whenever a name is erased. */
+#define ERASURE_MARK "bench/last-erasure"
+#define ERASURE_MARK_SIZE 17
+void home_note_erasure(const char *home);
+/* Reads that file or a copy of it. The text is "" if there is none. */
+void home_read_erasure(const char *directory, const char *name, char out[ERASURE_MARK_SIZE]);
 /* The commune of the node; "" if the settings name none or cannot be read. */
 void home_commune(const char *home, char out[COMMUNE_SIZE + 1]);
 /* While the settings are unreadable, a valid event is refused because it gets no commune. Replaces

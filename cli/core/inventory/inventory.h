@@ -238,8 +238,6 @@ struct lot_names {
 int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
 /* The newest lots, each of which is searched for an announcement, and older announcements. */
 int lot_recent_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
-/* Only the donors, including those that announced nothing. */
-int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
 
 /* --- searches --- */
 

@@ -163,11 +163,3 @@ int lot_recent_ask(struct lot_names *l, const char *home, unsigned most, struct 
 	/* An older tracd refuses these fields. */
 	return f->code == FAULT_INPUT && !l->at ? lot_names_ask(l, home, most, f) : -1;
 }
-
-int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
-{
-	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
-	q.has_donors = true;
-	q.donors = most + 1;
-	return ask_names(l, home, most, q, f);
-}

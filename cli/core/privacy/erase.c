@@ -5,10 +5,12 @@
 #include <unistd.h>
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/privacy/privacy.h"
 #include "proto/wire/unpack.h"
 #include "store/private/copies.h"
@@ -103,7 +105,10 @@ static int confirm_plan(const struct erase_request *q, const Trac__EraseReply *r
 json_t *erase_name(const struct erase_request *q, struct fault *f)
 {
 	Trac__EraseRequest message = TRAC__ERASE_REQUEST__INIT;
-	struct erase_files e = { .home = q->home, .name = q->name, .shows = q->shows_progress };
+	struct erase_files e = { .home = q->home,
+				 .name = q->name,
+				 .with_address_book = q->with_address_book,
+				 .shows = q->shows_progress };
 	struct erase_also also = { NULL, NULL };
 	json_t *result = NULL;
 	message.name = (char *)q->name;
@@ -141,19 +146,46 @@ json_t *erase_preview(const char *home, const char *name, struct fault *f)
 	return preview;
 }
 
+int erase_find_spellings(const char *home, const char *code, json_t *out, struct fault *f)
+{
+	struct donor d;
+	return donor_find(home, code, &d, f) < 0 ? -1 : parties_find_spellings(home, &d, out, f);
+}
+
+/* The address book can be changed while tracd is stopped, but the spellings are in its log. */
+static int remove_spellings(struct people *book, const char *code, struct fault *f)
+{
+	json_t *spellings = json_object();
+	struct fault why;
+	int rc = 0;
+	if (client_is_running(book->home)
+	    && erase_find_spellings(book->home, code, spellings, &why) < 0)
+		rc = fault_take(f, why.code, why.text, why.parts);
+	for (void *at = json_object_iter(spellings); rc == 0 && at;
+	     at = json_object_iter_next(spellings, at))
+		rc = people_remove(book, json_object_iter_key(at), f);
+	json_decref(spellings);
+	return rc;
+}
+
 int erase_from_address_book(const char *home, const char *name, struct fault *f)
 {
 	struct people book;
 	if (migrate_check_done(home, f) < 0)
 		return -1;
 	people_open(&book, home);
-	/* The old copy is removed first, so that the call can be repeated after a failure. */
-	int rc = people_find(&book, name) ? copies_remove_before(home, f) : 0;
+	const struct people_row *one = people_find(&book, name);
+	/* The entry itself is removed last, so that the call can be repeated after a failure. */
+	int rc = one ? copies_remove_before(home, f) : 0;
+	if (rc >= 0 && one && strcmp(one->code, PEOPLE_NOBODY) != 0)
+		rc = remove_spellings(&book, one->code, f);
 	if (rc >= 0)
 		rc = people_remove(&book, name, f);
 	people_close(&book);
-	if (rc == 0)
+	if (rc == 0) {
 		client_log_removals(home);
+		home_note_erasure(home);
+	}
 	return rc;
 }
 

@@ -17,10 +17,12 @@ struct kept_file {
 
 #define PLACE_INBOX_PDF N_("PDF in the inbox (deleted)")
 #define PLACE_HAND_OVER N_("hand-over (replaced by a code)")
+#define PLACE_ADDRESS_BOOK N_("address book (deleted)")
 #define PLACE_DONOR N_("donor's name (deleted)")
 
 struct erase_files {
 	const char *home, *name;       /* borrowed */
+	bool with_address_book;
 	bool shows;                    /* a bar while files are searched */
 	unsigned count, room;
 	struct kept_file *kept;        /* owned; those that have the name */
@@ -46,6 +48,9 @@ unsigned erase_copies_count(const char *home, const char *name);
 bool erase_copies_has_backup(const char *home);
 /* Removes the backup of the migration, and overwrites the name in damaged files where it can. */
 int erase_copies(const char *home, const char *name, struct fault *f);
+
+/* Calls parties_find_spellings() for an entry of the address book. */
+int erase_find_spellings(const char *home, const char *code, json_t *out, struct fault *f);
 
 json_t *erase_preview_json(const Trac__EraseReply *events, const struct erase_files *e);
 

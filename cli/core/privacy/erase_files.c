@@ -3,15 +3,17 @@
 #include <string.h>
 
 #include "cli/core/attachments/attachments.h"
+#include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/program.h"
 #include "cli/core/output/progress.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/privacy/erase.h"
+#include "cli/core/privacy/privacy.h"
 #include "cli/core/review/review.h"
 #include "proto/base/array.h"
 #include "proto/event/erases.h"
 #include "proto/event/name.h"
-#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/inbox_reports.h"
 #include "store/private/mentions.h"
@@ -244,7 +246,7 @@ static const char *add_recipient_text(void *files, const char *text)
 static void add_recipient(struct erase_files *e, const Trac__Event *event)
 {
 	char id[2 * EVENT_ID_SIZE + 1];
-	const char *name = recipient_name(event);
+	const char *name = parties_recipient_name(event);
 	if (event->id.len != EVENT_ID_SIZE || !name || !name_occurs(name, e->name))
 		return;
 	hex_write(id, event->id.data, EVENT_ID_SIZE);
@@ -255,21 +257,45 @@ static void add_recipient(struct erase_files *e, const Trac__Event *event)
 static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 {
 	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
-	struct fault ignored;
+	struct recipient_records found;
 	body.name = (char *)e->name;
 	body.has_forget = body.forget = cut;
-	Trac__Reply *r = client_recipients(e->home, &body, f);
-	for (size_t i = 0; r && i < r->recipients->n_event; i++, e->places++) {
-		const ProtobufCBinaryData *bytes = &r->recipients->event[i];
-		Trac__Event *event = event_open((struct span){ bytes->data, bytes->len }, &ignored);
-		if (event && !cut)
-			add_recipient(e, event);
-		if (event)
-			erases_name(event, 0, e->name, add_recipient_text, e);
-		unpack_free(event);
+	const int rc = parties_ask_recipients(&found, e->home, &body, f);
+	for (unsigned i = 0; i < found.total; i++, e->places++) {
+		if (!cut)
+			add_recipient(e, found.at[i].typed);
+		erases_name(found.at[i].typed, 0, e->name, add_recipient_text, e);
 	}
-	const int rc = r ? 0 : -1;
-	unpack_free(r);
+	parties_clear_recipients(&found);
+	return rc;
+}
+
+static int look_entry(struct erase_files *e, const struct people_row *entry, struct fault *f)
+{
+	json_t *spellings = json_object();
+	const int rc = erase_find_spellings(e->home, entry->code, spellings, f);
+	add_text(e, PLACE_ADDRESS_BOOK, entry->name);
+	for (void *at = json_object_iter(spellings); at; at = json_object_iter_next(spellings, at))
+		add_text(e, PLACE_ADDRESS_BOOK, json_string_value(json_object_iter_value(at)));
+	json_decref(spellings);
+	return rc;
+}
+
+static int look_address_book(struct erase_files *e, bool cut, struct fault *f)
+{
+	struct people book;
+	people_open(&book, e->home);
+	int rc = e->with_address_book ? people_list(&book, e->name, f) : 0;
+	for (const struct people_row *one = book.at; rc == 0 && one && one < book.at + book.count;
+	     one++) {
+		if (!strcmp(one->code, PEOPLE_NOBODY) || !name_occurs(one->name, e->name))
+			continue;
+		e->places++;
+		rc = cut ? erase_from_address_book(e->home, one->code, f) : look_entry(e, one, f);
+		/* The entry has gone as the spelling of an earlier one. */
+		rc = rc < 0 && cut && f->code == FAULT_ABSENT ? 0 : rc;
+	}
+	people_close(&book);
 	return rc;
 }
 
@@ -311,6 +337,7 @@ static const struct {
 } places[] = {
 	{ "attachments/*", look_attachments },
 	{ "bench/before-database/* bench/damaged/*", look_copies },
+	{ "bench/private.db", look_address_book },
 	{ "bench/private.db", look_recipients },
 	{ "bench/private.db bench/private.db-journal bench/private.db-wal", look_database },
 	/* tracd searches and redacts the events, and erase_say_left() reports the settings. */
@@ -322,7 +349,7 @@ static const struct {
 	{ "last-* copy-failed restored* reassess-due bench/reassess-done private-created", NULL },
 	{ "newcomers/* wanted/* store-damaged bench/private.db-suspect tracd.sock", NULL },
 	{ "told-alerts.json alerts-failed sql.state publication/* bench/*.lock", NULL },
-	{ "bench/private.db-shm bench/members.cache", NULL },
+	{ "bench/private.db-shm bench/members.cache bench/last-erasure", NULL },
 };
 
 static int look_everywhere(struct erase_files *e, bool cut, struct fault *f)
@@ -347,7 +374,9 @@ int erase_files_find(struct erase_files *e, struct fault *f)
 
 int erase_files_cut(struct erase_files *e, struct fault *f)
 {
-	return look_everywhere(e, true, f);
+	const int rc = look_everywhere(e, true, f);
+	home_note_erasure(e->home);
+	return rc;
 }
 
 void erase_files_clear(struct erase_files *e)

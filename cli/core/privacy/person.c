@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/activity/activity.h"
 #include "cli/core/client/client.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/body.h"
@@ -14,11 +13,11 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/privacy/erase.h"
 #include "cli/core/requests/requests.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
-#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/mentions.h"
 #include "store/private/requests.h"
@@ -227,36 +226,26 @@ static int find_mentions(struct search *s, const char *name, const char *done, s
 
 /* --- devices that the person gave --- */
 
-static void add_gift(struct search *s, int64_t ms, const char *device)
-{
-	char day[TIME_TEXT];
-	json_t *all = json_object_get(s->json, json_key[SECTION_GAVE]);
-	const size_t lines = json_object_size(s->own.section[SECTION_GAVE]);
-	add(s, SECTION_GAVE, true, NULL, "%s  %s", date_text(ms, clock_zone(ms), s->q->french, day),
-	    safe(device));
-	if (json_object_size(s->own.section[SECTION_GAVE]) > lines)
-		json_array_append_new(all,
-				      json_pack("{s:o, s:o}", "date", json_time(ms, clock_zone(ms)),
-						"device", json_text(device)));
-}
-
 static int find_gifts(struct search *s, const char *code, struct fault *f)
 {
-	struct activity all = { .home = s->q->home };
-	struct buffer devices;
-	buffer_init(&devices, CONTROL_BYTES_MAX);
-	int rc = activity_find(&all, ACTIONS_OF_PERSON, code, UINT_MAX, f);
-	for (unsigned i = all.count; rc >= 0 && i-- > 0;) {
-		buffer_reset(&devices);
-		if (!all.at[i].undone_by)
-			rc = activity_write_devices(s->q->home, &all.at[i], &devices, f);
-		char *rest = (char *)text_end(&devices);
-		for (const char *device; (device = strsep(&rest, "\n")) && *device;)
-			add_gift(s, all.at[i].ms, device);
+	char day[TIME_TEXT];
+	struct donations all = { 0 };
+	struct donor donor;
+	int rc = donor_find(s->q->home, code, &donor, f);
+	if (rc == 0)
+		rc = donations_ask(&all, s->q->home, &donor, 0, f);
+	for (const struct donor_row *row = all.at; row && row < all.at + all.count; row++) {
+		const int zone = clock_zone(row->day_ms);
+		if (row->has_arrived || !row->summary.announced)
+			add(s, SECTION_GAVE, true,
+			    json_pack("{s:o, s:o}", "date",
+				      json_time(row->day_ms - zone * INT64_C(60000), zone),
+				      "device", json_text(row->device)),
+			    "%s  %s", date_text(row->day_ms, 0, s->q->french, day),
+			    safe(row->device));
 	}
-	buffer_clear(&devices);
-	activity_clear(&all);
-	return rc < 0 ? -1 : 0;
+	donations_clear(&all);
+	return rc;
 }
 
 /* --- events, and hand-overs as they were typed --- */
@@ -292,7 +281,7 @@ static void add_event(struct search *s, enum section section, Trac__Event *e, st
 	char day[TIME_TEXT];
 	const struct kind *k = NULL;
 	const char *device = event_device(e);
-	const char *recipient = section == SECTION_RECEIVED ? recipient_name(e) : NULL;
+	const char *recipient = section == SECTION_RECEIVED ? parties_recipient_name(e) : NULL;
 	const bool is_recipient = recipient && subject_is_named(&s->who, recipient);
 	struct buffer words;
 	event_body(e, &k);
@@ -310,34 +299,29 @@ static void add_event(struct search *s, enum section section, Trac__Event *e, st
 	    "%s  %s  %s", date_text(e->time_ms, e->zone_minutes, s->q->french, day),
 	    safe(device ? device : "-"), text_end(&words));
 	buffer_clear(&words);
-	const bool is_gift = e->body_case == TRAC__EVENT__BODY_RECEIVED
-			     || e->body_case == TRAC__EVENT__BODY_COLLECTED;
-	const char *donor = is_gift ? event_donor(e) : NULL;
-	if (donor && device && subject_has_code(&s->who, donor))
-		add_gift(s, e->time_ms, device);
 }
 
-/* `seen` has the ids of the events that were already added. */
-static void add_events(struct search *s, enum section section, const ProtobufCBinaryData *bytes,
-		       size_t count, json_t *seen)
+/* A record that was undone or replaced is about somebody else's device, so it has no details.
+ * `seen` has the ids of the events that were already added. */
+static void add_matching(struct search *s, enum section section, Trac__Event *e, bool is_withdrawn,
+			 json_t *seen)
 {
 	char id[2 * EVENT_ID_SIZE + 1];
-	struct fault ignored;
-	for (size_t i = 0; i < count; i++) {
-		Trac__Event *e = event_open((struct span){ bytes[i].data, bytes[i].len }, &ignored);
-		struct hits h = { .search = s, .texts = json_array() };
-
-		buffer_init(&h.clear, ENTRY_SIZE_MAX);
-		if (e && e->id.len == EVENT_ID_SIZE && erases_texts(e, 0, note_text, &h) > 0) {
-			hex_write(id, e->id.data, EVENT_ID_SIZE);
-			if (!json_object_get(seen, id))
-				add_event(s, section, e, &h);
-			json_object_set_new(seen, id, json_true());
-		}
-		buffer_clear(&h.clear);
-		json_decref(h.texts);
-		unpack_free(e);
+	struct hits h = { .search = s, .texts = json_array(), .clear.max = ENTRY_SIZE_MAX };
+	if (e && e->id.len == EVENT_ID_SIZE && erases_texts(e, 0, note_text, &h) > 0) {
+		const char *name = parties_recipient_name(e);
+		hex_write(id, e->id.data, EVENT_ID_SIZE);
+		if (is_withdrawn)
+			add(s, SECTION_OTHER,
+			    (name && subject_is_named(&s->who, name))
+				    || (h.is_own && !h.is_doubtful),
+			    NULL, "%s", _("a record that was undone or corrected later"));
+		else if (!json_object_get(seen, id))
+			add_event(s, section, e, &h);
+		json_object_set_new(seen, id, json_true());
 	}
+	buffer_clear(&h.clear);
+	json_decref(h.texts);
 }
 
 static int find_hand_overs(struct search *s, struct fault *f)
@@ -346,17 +330,27 @@ static int find_hand_overs(struct search *s, struct fault *f)
 	json_t *seen = json_object();
 	int rc = 0;
 	for (size_t i = 0; rc == 0 && i <= json_array_size(s->who.codes); i++) {
+		struct recipient_records found;
 		q.name = i == 0 ? s->who.query : (char *)code_at(s, i - 1);
-		Trac__Reply *r = client_recipients(s->q->home, &q, f);
-
-		rc = r ? 0 : -1;
-		if (r)
-			add_events(s, SECTION_RECEIVED, r->recipients->event,
-				   r->recipients->n_event, seen);
-		unpack_free(r);
+		rc = parties_ask_recipients(&found, s->q->home, &q, f);
+		for (unsigned k = 0; k < found.total; k++)
+			add_matching(s, SECTION_RECEIVED, found.at[k].typed, k >= found.count,
+				     seen);
+		parties_clear_recipients(&found);
 	}
 	json_decref(seen);
 	return rc;
+}
+
+static void add_logged(struct search *s, const Trac__SayersReply *r, json_t *seen)
+{
+	struct fault ignored;
+	for (size_t i = 0; i < r->n_event; i++) {
+		Trac__Event *e = event_open((struct span){ r->event[i].data, r->event[i].len },
+					    &ignored);
+		add_matching(s, SECTION_EVENTS, e, i < r->n_withdrawn && r->withdrawn[i], seen);
+		unpack_free(e);
+	}
 }
 
 /* Reads this node's log once, for the name and for the codes of the request. */
@@ -372,7 +366,7 @@ static int read_log(struct search *s, struct client *client, Trac__SayersRequest
 
 		if (!r)
 			return -1;
-		add_events(s, SECTION_EVENTS, r->sayers->event, r->sayers->n_event, seen);
+		add_logged(s, r->sayers, seen);
 		more = r->sayers->has_log;
 		q->index = r->sayers->index;
 		unpack_free(r);

@@ -6,10 +6,8 @@
 #include "cli/core/client/client.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/json.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/privacy/person.h"
-#include "proto/event/event.h"
-#include "proto/event/recipient.h"
-#include "proto/wire/unpack.h"
 
 static const char titles[] = NAME_TITLES;
 
@@ -67,7 +65,6 @@ static int find_with_word(struct subject *s, json_t *seen, struct people *book, 
 			  struct fault *f)
 {
 	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
-	struct fault ignored;
 	if (people_list(book, word, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < book->count; i++) {
@@ -75,19 +72,14 @@ static int find_with_word(struct subject *s, json_t *seen, struct people *book, 
 			add_similar(s, seen, book->at[i].name, book->at[i].code);
 	}
 	q.name = word;
-	Trac__Reply *r = client_recipients(book->home, &q, f);
-	if (!r)
-		return -1;
-	for (size_t i = 0; i < r->recipients->n_event; i++) {
-		const ProtobufCBinaryData *bytes = &r->recipients->event[i];
-		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
-
-		if (e && recipient_name(e))
-			add_similar(s, seen, recipient_name(e), NULL);
-		unpack_free(e);
+	struct recipient_records found;
+	const int rc = parties_ask_recipients(&found, book->home, &q, f);
+	for (unsigned i = 0; i < found.total; i++) {
+		if (parties_recipient_name(found.at[i].typed))
+			add_similar(s, seen, parties_recipient_name(found.at[i].typed), NULL);
 	}
-	unpack_free(r);
-	return 0;
+	parties_clear_recipients(&found);
+	return rc;
 }
 
 static int find_similar(struct subject *s, struct people *book, struct fault *f)

@@ -60,20 +60,22 @@ struct erase_request {
 	const char *home, *name;
 	char **reference; /* the events to change; none selects all that contain the name */
 	unsigned reference_count;
+	bool with_address_book; /* The entries that contain the name are removed too. */
 	bool shows_progress;
 	/* Called before the first change, unless it is NULL. Its failure cancels the erasure. */
 	int (*confirm)(struct fault *f);
 };
 
-/* Erases a name everywhere but in the address book. The observer receives the plan, the outcome,
- * and what is left for the user to do. Returns the document of trac privacy erase --json, or
- * NULL. */
+/* Erases a name everywhere, by default except in the address book. The observer receives the plan,
+ * the outcome, and what is left for the user to do. Returns the document of
+ * trac privacy erase --json, or NULL. */
 json_t *erase_name(const struct erase_request *q, struct fault *f);
 /* Returns true if erase_name() failed only because the node does not have the name. */
 bool erase_found_nothing(const struct fault *f);
 /* Returns {"matches": [{"place", "text", "longer"}], "recipients"} or NULL, and changes nothing. */
 json_t *erase_preview(const char *home, const char *name, struct fault *f);
-/* Removes a person, by name or code. Fails with FAULT_ABSENT if there is no such entry. */
+/* Removes a person, by name or code, with the misspellings that corrections have replaced. Fails
+ * with FAULT_ABSENT if there is no such entry. */
 int erase_from_address_book(const char *home, const char *name, struct fault *f);
 
 struct erase_status {

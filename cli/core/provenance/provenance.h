@@ -87,10 +87,6 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 /* Returns true if the query failed because this node does not have the member log yet. */
 bool query_awaits_admission(const struct query *k, const struct fault *f);
 void query_clear(struct query *k);
-/* Asks tracd for a hand-over as it was typed, with its recipient and price, for this workshop's
- * screens only. Free *out with unpack_free(). It is NULL if tracd keeps no more than the log. */
-int ownership_details(const char *home, const Trac__Event *logged, Trac__Event **out,
-		      struct fault *f);
 
 /* --- views --- */
 

@@ -1,6 +1,4 @@
 /* Lookup of devices and choice of their names. */
-#include "cli/core/provenance/provenance.h"
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,6 +8,7 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/provenance/internal.h"
+#include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
@@ -288,24 +287,4 @@ bool life_is_meant(const struct life *l, const char *typed)
 	for (unsigned i = 0; i < l->ident_count && !meant; i++)
 		meant = !ident_is_of_part(l->ident[i].kind) && ident_is(&l->ident[i], typed);
 	return meant;
-}
-
-int ownership_details(const char *home, const Trac__Event *logged, Trac__Event **out,
-		      struct fault *f)
-{
-	ProtobufCBinaryData id = logged->id;
-	Trac__Reply *r;
-	*out = NULL;
-	if (client_hand_overs(home, &id, 1, &r, f) < 0)
-		return -1;
-	const ProtobufCBinaryData *bytes = r && r->recipients->n_event ? r->recipients->event
-								       : NULL;
-	Trac__Event *e = bytes ? event_open((struct span){ bytes->data, bytes->len }, f) : NULL;
-	const int rc = bytes && !e ? -1 : 0;
-	unpack_free(r);
-	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-		*out = e;
-	else
-		unpack_free(e);
-	return rc;
 }

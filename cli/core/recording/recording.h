@@ -62,6 +62,7 @@ enum warning {
 	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
 	/* The following warnings need no confirmation in a form. */
 	WARNING_REQUEST_MET,
+	WARNING_UNKNOWN_REQUEST,
 	WARNING_UNKNOWN_EVENT, /* A correction cites an event that is not in the log. */
 	WARNING_ALREADY_UNDONE,
 	WARNING_UNRELATED_REPLACEMENT,

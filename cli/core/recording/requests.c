@@ -1,11 +1,13 @@
 /* One request for equipment is met by one device. */
 #include <string.h>
 
+#include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/recording/internal.h"
 #include "proto/event/check.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
+#include "proto/wire/unpack.h"
 #include "store/private/requests.h"
 
 /* Returns the request that an event meets, or NULL. */
@@ -67,14 +69,44 @@ static bool is_met(const struct batch *b, unsigned position, const char *need)
 	       && r.last.state == REQUEST_MET && is_rival(b, e, r.last.event, r.device);
 }
 
+static bool opens_request(const struct batch *b, unsigned position, const char *need)
+{
+	const struct kind *k = b->queue->event[position].kind;
+	struct fault ignored;
+	Trac__Event *e = k && k->tag == TRAC__EVENT__BODY_NEED_REQUESTED
+				 ? event_open(batch_event(b, position), &ignored)
+				 : NULL;
+	const bool opens = e && e->need_requested->need && !strcmp(e->need_requested->need, need);
+	unpack_free(e);
+	return opens;
+}
+
+static bool is_unknown(const struct batch *b, unsigned position, const char *need)
+{
+	char code[REQUEST_CODE_SIZE];
+	struct fault ignored; /* tracd reports an unreadable database. */
+	struct request r;
+	request_code(need, code);
+	struct private_db *db = b->queue->private_db;
+	if (!db || requests_get(db, code, &r, &ignored) != 0
+	    || requests_are_checked(db, home_is_standalone(b->client.home), &ignored) <= 0)
+		return false;
+	while (position > 0 && !opens_request(b, position - 1, need))
+		position--;
+	return position == 0;
+}
+
 void requests_find_warnings(struct batch *b)
 {
 	for (unsigned i = 0; i < b->count; i++) {
 		struct queued_event *one = &b->queue->event[i];
 		const char *need = met_request(one->opened);
-		if (need && is_met(b, i, need))
+		if (need && is_unknown(b, i, need))
+			one->warnings.text[WARNING_UNKNOWN_REQUEST] =
+				N_("this workshop has no such request, so none counts as met");
+		else if (need && is_met(b, i, need))
 			one->warnings.text[WARNING_REQUEST_MET] = N_(
-				"another device has already met this request, which now counts twice");
+				"another device has already met this request, which counts only once");
 	}
 }
 

@@ -20,6 +20,7 @@ const char *warning_code(enum warning w)
 		[WARNING_NOT_WORKING] = "not_working",
 		[WARNING_LEAVES_AGAIN] = "leaves_again",
 		[WARNING_REQUEST_MET] = "request_met",
+		[WARNING_UNKNOWN_REQUEST] = "unknown_request",
 		[WARNING_UNKNOWN_EVENT] = "unknown_event",
 		[WARNING_ALREADY_UNDONE] = "already_undone",
 		[WARNING_UNRELATED_REPLACEMENT] = "unrelated_replacement",

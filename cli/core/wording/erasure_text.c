@@ -33,5 +33,7 @@ const char *erasure_method_advice(enum erasure_method method)
 
 const char *erasure_tool_text(const char *tool)
 {
+	if (strcmp(tool, "unknown") == 0)
+		return _("unknown");
 	return strcmp(tool, "settings") == 0 ? _("device settings") : tool;
 }

@@ -106,6 +106,7 @@ struct certificate {
 	uint64_t stock;      /* 0 if it was not specified */
 	bool has_name, has_rate, embeds_bundle;
 	bool lacks_reuse_section;  /* A public donor's year had to be certified as a list. */
+	bool may_join_namesakes;   /* See certificate_namesakes_advice(). */
 	bool replaces;             /* Earlier files were overwritten. */
 	unsigned waiting;          /* the rows of the donor's lists that wait for review */
 	const char *waiting_names; /* the first of them */
@@ -121,6 +122,7 @@ int certificate_make(const struct certificate_request *r, struct certificate *ou
 void certificate_clear(struct certificate *c);
 /* Returns a new object with the keys of `trac certificate --json`. */
 json_t *certificate_json(const struct certificate *c);
+const char *certificate_namesakes_advice(void);
 /* Returns true if the device is only assumed to be one that was announced under another number. */
 bool certificate_assumes_pair(const struct donation *p, const struct donor_device *d);
 
@@ -196,6 +198,11 @@ void trouble_title(const struct donation *p, enum donor_trouble t, bool french, 
 
 /* Draws the default logo at the top left, and returns its width. */
 float certificate_put_emblem(struct pdf *pdf);
+/* Begins a page with that logo, the name and contact of a member, and a title. */
+void certificate_put_letterhead(struct pdf *pdf, const struct opened_bundle *b, const char *member,
+				const char *title);
+/* Writes a SIRET, SIREN or RNA after its kind, or "". Returns `out`. */
+const char *certificate_format_number(const char *id, char out[TEXT_MAX + 1]);
 /* Writes which events may be missing, unless two hubs answered the workshop with that title. */
 void certificate_put_reach(struct pdf *pdf, const char *title, const struct reach *r);
 /* Returns the sentence that states whom to ask for the key, with %s for that member. */

@@ -22,6 +22,7 @@
 #include "cli/workshop/certificate/proof_work.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
+#include "proto/event/name.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
@@ -54,16 +55,29 @@ static const char *const glpi_end[GLPI_FILES] = {
 	"", "-no-number", "-comment", "-by-number", "-by-number-comment",
 };
 
-/* Builds DIR/proof-DONOR-YEAR.pdf, with the donor's name reduced to letters, digits and '-'. */
+/* Keeps digits, '-' and Latin letters, which lose their accents. Other characters become '_'. */
+static void reduce_name(char *name)
+{
+	char *to = name;
+	for (const char *at = name; *at;) {
+		char letter[5] = { *at++ }, folded[NAME_FOLDED_SIZE];
+		for (size_t i = 1; i < 4 && (*at & 0xc0) == 0x80; i++)
+			letter[i] = *at++;
+		name_fold(letter, folded);
+		const char *plain = letter[1] ? folded : letter;
+		const size_t size = strspn(plain, "-0123456789abcdefghijklmnopqrstuvwxyz"
+						  "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+		const bool is_kept = size && size <= strlen(letter);
+		to = mempcpy(to, is_kept ? plain : "_", is_kept ? size : 1);
+	}
+	*to = '\0';
+}
+
+/* Builds DIR/proof-DONOR-YEAR.pdf. */
 static int make_paths(struct proof_work *w, const char *dir, struct fault *f)
 {
 	char *name = w->choice.file;
-	for (size_t i = 0; name[i]; i++) {
-		const char c = name[i];
-		bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')
-			     || (c >= 'A' && c <= 'Z') || c == '-';
-		name[i] = plain ? c : '_';
-	}
+	reduce_name(name);
 	const size_t room = sizeof w->pdf_path;
 	int size = snprintf(w->pdf_path, room, "%s/proof-%s-%u.pdf", dir, name,
 			    w->proof.choice.year);

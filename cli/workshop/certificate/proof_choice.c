@@ -7,12 +7,12 @@
 
 #include "cli/core/actions/actions.h"
 #include "cli/core/client/client.h"
-#include "cli/core/donations/donations.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/workshop/files/list.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
@@ -186,7 +186,7 @@ static int choice_act(struct proof_choice *p, const char *home, const struct cho
 	struct buffer list;
 	char *at, *line;
 	buffer_init(&list, LOOKUP_LIST_MAX * (TEXT_MAX + 1));
-	int rc = donation_write_devices(home, r->act, r->with_missing, &list, name, f);
+	int rc = parties_write_devices(home, r->act, r->with_missing, &list, name, f);
 	write_u8(&list, 0);
 	at = (char *)list.data;
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
@@ -296,8 +296,9 @@ int proof_collect(const struct query *query, const struct donor_choice *choice,
 	return 0;
 }
 
-/* A receipt determines its donor, so a typed one is only checked. */
-static int take_receipt_donor(struct proof_choice *p, const char *home, struct fault *f)
+/* A receipt determines its donor, so a typed one is only checked. It also has a default year. */
+static int take_receipt_donor(struct proof_choice *p, const char *home, bool has_year,
+			      struct fault *f)
 {
 	const char *typed = p->choice.donor;
 	struct donation gift = { 0 };
@@ -308,7 +309,11 @@ static int take_receipt_donor(struct proof_choice *p, const char *home, struct f
 	const char *named = line ? event_donor(line->input->event) : NULL;
 	snprintf(p->donor, sizeof p->donor, "%s", named ? named : "");
 	if (line)
-		rc = donation_find_name(home, line, p->known, f);
+		rc = parties_find_donor(home, line, &donor, f);
+	snprintf(p->known, sizeof p->known, "%s", line ? donor.name : "");
+	const struct life_line *dated = line ? line : gift.receipt;
+	if (rc == 0 && dated && !has_year)
+		line_month(dated, &p->choice.year, &(unsigned){ 0 });
 	p->choice.donor = named ? p->donor : NULL;
 	p->name = *p->known && strcmp(p->known, p->donor) != 0 ? p->known : NULL;
 	donor_clear(&gift);
@@ -347,7 +352,7 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 	c->year = (unsigned)year;
 	c->device = p->device;
 	choice_label(c, p->label);
-	if (c->receipt ? take_receipt_donor(p, home, f) < 0
+	if (c->receipt ? take_receipt_donor(p, home, r->year != NULL, f) < 0
 		       : c->donor && take_donor(p, home, f) < 0)
 		return -1;
 	if (!c->donor)

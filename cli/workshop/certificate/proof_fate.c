@@ -122,7 +122,10 @@ void proof_fate(const struct donation *p, const struct donor_device *d, bool fr,
 		return;
 	}
 	const Trac__MadeAvailable *b = e->made_available;
-	const char *mode = word_label(&trac__mode__descriptor, (int)b->mode, fr);
+	/* In French, the label of a loan also means "ready". */
+	const char *mode = b->mode == TRAC__MODE__LOAN
+				   ? _("on loan")
+				   : word_label(&trac__mode__descriptor, (int)b->mode, fr);
 	write_format(out, "%s, %s %u", mode ? mode : _("made available"), proof_month(month), year);
 	if (b->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
 		write_format(out, "%s",

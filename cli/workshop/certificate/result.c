@@ -5,6 +5,7 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
+#include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
@@ -12,6 +13,7 @@
 #include "cli/workshop/certificate/proof_work.h"
 #include "cli/workshop/documents/book.h"
 #include "proto/base/hashtable.h"
+#include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "store/files/huge_pages.h"
 #include "store/private/certificates.h"
@@ -45,6 +47,25 @@ static const char *const glpi_key[GLPI_FILES] = {
 static bool lacks_reuse_section(const struct proof_work *w)
 {
 	return w->choice.is_listed_by_name && w->proof.total.under_decree;
+}
+
+/* True if a private donor's year has gifts of several days. Only a name joins them. */
+static bool may_join_namesakes(const struct proof_work *w)
+{
+	const struct choice_request *r = &w->request->devices;
+	const struct life_line *line = receipt_find_donor(&w->proof);
+	int64_t first_ms, last_ms;
+	donor_arrival_period(&w->proof, &first_ms, &last_ms);
+	return r->donor && !r->lot && !r->receipt && !r->list && line
+	       && event_donor_type(line->input->event) == TRAC__DONOR_TYPE__INDIVIDUAL
+	       && first_ms / INT64_C(86400000) != last_ms / INT64_C(86400000);
+}
+
+const char *certificate_namesakes_advice(void)
+{
+	return _("These gifts of several days were selected by a name, which several people may "
+		 "have. Check that all are from one person. If not, create the certificate of each "
+		 "receipt instead.");
 }
 
 json_t *certificate_json(const struct certificate *c)
@@ -86,6 +107,7 @@ json_t *certificate_json(const struct certificate *c)
 	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
 	json_object_set_new(all, "lacks_reuse_section", json_boolean(lacks_reuse_section(w)));
+	json_object_set_new(all, "may_join_namesakes", json_boolean(c->may_join_namesakes));
 	reach_json(&w->query.view.reach, all);
 	json_object_set_new(all, "attestation", attested_json(&w->frame.attested));
 	json_object_update(all, more);
@@ -130,6 +152,7 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 			    && !choice->device_count && !choice->receipt,
 		.embeds_bundle = w->frame.embedded.size,
 		.lacks_reuse_section = lacks_reuse_section(w),
+		.may_join_namesakes = may_join_namesakes(w),
 		.replaces = w->replaces,
 		.waiting = w->frame.waiting,
 		.waiting_names = w->waiting_names,

@@ -81,6 +81,7 @@ const char *listing_label(const char *field, bool french)
 		{ "wipe_result", N_("result of the wipe") }, { "status", N_("status") },
 		{ "refurbished_on", N_("date of refurbishment") }, { "left_on", N_("date of exit") },
 		{ "donor_name", N_("name of the donor") }, { "donor_number", N_("SIRET of the donor") },
+		{ "price", N_("price in euros") },
 	};
 	for (size_t k = 0; k < sizeof of_register / sizeof *of_register; k++) {
 		if (!strcmp(field, of_register[k][0]))

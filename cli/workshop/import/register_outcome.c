@@ -37,17 +37,21 @@ static const struct {
 /* Each group of indicators needs a cell in some row that has that step. */
 static const struct {
 	unsigned step;
-	const char *cell, *indicators, *reason;
+	const char *cell, *indicators, *subject, *reason;
 } needs[] = {
-	{ ROW_DECLARATION, "refurbished_on", "I02, I03, I06, I28",
+	{ ROW_DECLARATION, "refurbished_on", "I02, I03, I06, I28", N_("Refurbished devices"),
 	  N_("the list has no date of refurbishment") },
-	{ ROW_ARRIVAL, "", "I02c, I03c", N_("the list has no tests") },
-	{ ROW_EXIT, "public", "I03, I04",
+	{ ROW_ARRIVAL, "", "I02c, I03c", N_("Devices both tested and erased"),
+	  N_("the list has no tests") },
+	{ ROW_EXIT, "public", "I03, I04", N_("Low-income households"),
 	  N_("the list does not state which recipients have a low income") },
-	{ ROW_ARRIVAL, "device_type", "I03, I20", N_("the list has no types of devices") },
-	{ ROW_WIPE, "wiped_on", "I02e, I19", N_("the list has no dates of wipes") },
-	{ ROW_EXIT, "department", "I09", N_("all recipients count in the workshop's département") },
-	{ ROW_ARRIVAL, "", "I03n, I11, I12, I16, I30",
+	{ ROW_ARRIVAL, "device_type", "I03, I20", N_("Types of devices and CO2e"),
+	  N_("the list has no types of devices") },
+	{ ROW_WIPE, "wiped_on", "I02e, I19", N_("Recorded wipes"),
+	  N_("the list has no dates of wipes") },
+	{ ROW_EXIT, "department", "I09", N_("Where devices went"),
+	  N_("all recipients count in the workshop's département") },
+	{ ROW_ARRIVAL, "", "I03n, I11, I12, I16, I30", N_("Requests, costs and training"),
 	  N_("the list has no requests, costs or training") },
 };
 
@@ -160,6 +164,15 @@ static void tabulate_counts(const json_t *counts, bool french, struct text_table
 	}
 }
 
+static const char *subject_of(const char *indicators)
+{
+	for (size_t k = 0; k < sizeof needs / sizeof *needs; k++) {
+		if (!strcmp(needs[k].indicators, indicators))
+			return _(needs[k].subject);
+	}
+	return "";
+}
+
 void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES])
 {
 	const json_t *one;
@@ -180,12 +193,13 @@ void register_tabulate(const json_t *outcome, bool french, struct text_table t[R
 		table_cell(t, "%s", safe(text_in(one, "device")));
 		table_cell(t, "%u", (unsigned)number_in(one, "line"));
 	}
-	table_column(++t, _("Unsupported indicators"), COLUMN_LEFT);
+	table_column(++t, _("Unsupported indicators"), COLUMN_WRAP);
 	table_column(t, _("Why"), COLUMN_WRAP);
 	for (size_t k = 0; (one = json_array_get(json_object_get(outcome, "unsupported"), k));
 	     k++) {
+		const char *codes = text_in(one, "indicators");
 		table_line(t);
-		table_cell(t, "%s", text_in(one, "indicators"));
+		table_cell(t, "%s (%s)", subject_of(codes), codes);
 		table_cell(t, "%s", _(text_in(one, "why")));
 	}
 }

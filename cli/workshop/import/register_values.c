@@ -215,7 +215,7 @@ static int learn_donor(struct register_import *r, json_t *entry, const struct fi
 		return fault_prefix(f, "%s", name);
 	if (donor_find(r->home, mapped ? mapped : listed ? listed : name, &known, &ignored) == 0)
 		json_object_set_new(entry, "number", json_string(known.number));
-	if (!known.type && !*known.number && *name && people_find(&r->batch->people, name))
+	if (!known.type && *known.code)
 		known.type = TRAC__DONOR_TYPE__INDIVIDUAL;
 	if (known.type && !*text_in(entry, "word"))
 		json_object_set_new(entry, "word",

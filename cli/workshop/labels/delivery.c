@@ -12,6 +12,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/labels/labels.h"
 #include "proto/device/device.h"
@@ -112,7 +113,8 @@ static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_T
 	if (!e || e != departure_of(l))
 		return 0;
 	/* With keep_prices, the log does not even show that the device was sold. */
-	if (!e->made_available->has_mode && ownership_details(d->request->home, e, &details, f) < 0)
+	if (!e->made_available->has_mode
+	    && parties_read_hand_over(d->request->home, e, &details, f) < 0)
 		return -1;
 	const Trac__MadeAvailable *b = (details ? details : e)->made_available;
 	if (mode_is_sale(b->mode)) {
@@ -226,7 +228,7 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 	home_member(d->request->home, member);
 	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
 	const char *from = m && *m->title ? m->title : member;
-	pdf_title(pdf, title);
+	certificate_put_letterhead(pdf, &d->query.view.bundle, member, title);
 	pdf_size(pdf, TEXT_SIZE);
 	pdf_text(pdf, _("From: %s"), from);
 	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
@@ -275,6 +277,23 @@ static int choose(struct delivery *d, struct fault *f)
 	d->to = to && *to ? to : d->choice.known;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
 		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
+	return 0;
+}
+
+/* Without a typed name, the note is made out to the person who has received all the devices. */
+static int find_recipient(struct delivery *d, struct fault *f)
+{
+	for (unsigned k = 0; (!*d->to || k) && k < d->all.count; k++) {
+		const Trac__Event *e = departure_of(&d->all.lives->life[d->all.device[k].life]);
+		Trac__Event *typed = NULL;
+		if (e && parties_read_hand_over(d->request->home, e, &typed, f) < 0)
+			return -1;
+		const char *name = parties_recipient_name(typed);
+		const bool is_same = name && (!k || !strcmp(name, d->choice.known));
+		snprintf(d->choice.known, sizeof d->choice.known, "%s", is_same ? name : "");
+		d->to = d->choice.known;
+		unpack_free(typed);
+	}
 	d->omits_name = !pdf_can_print(d->to, pdf_has_unicode_font());
 	if (d->omits_name)
 		d->to = "";
@@ -334,6 +353,8 @@ int delivery_make(const struct delivery_request *r, struct delivery_note *out, s
 	int rc = choose(d, f);
 	if (rc == 0)
 		rc = delivery_find(d, f);
+	if (rc == 0)
+		rc = find_recipient(d, f);
 	if (rc == 0)
 		rc = read_prices(d, f);
 	if (rc == 0)

@@ -203,37 +203,6 @@ static void put_list(const struct sheet *s)
 
 /* --- the rest of the first page --- */
 
-static const char *format_number(const char *id, char out[CELL_SIZE])
-{
-	if (strlen(id) == SIRET_SIZE)
-		snprintf(out, CELL_SIZE, "SIRET %.3s %.3s %.3s %s", id, id + 3, id + 6, id + 9);
-	else
-		snprintf(out, CELL_SIZE, "%s%s", !*id ? "" : *id == 'W' ? "RNA " : "SIREN ", id);
-	return out;
-}
-
-static void put_head(const struct sheet *s)
-{
-	const struct registry *registry = s->receipt->query.view.bundle.registry;
-	const struct member *m = registry_by_name(registry,
-						  s->receipt->gift.receipt->input->author);
-	const char *network = registry_network(registry);
-	char number[CELL_SIZE], membership[CELL_SIZE];
-	snprintf(membership, sizeof membership, _("member of the network %s"), network);
-	pdf_move(s->pdf, 42);
-	const float x = PDF_MARGIN + certificate_put_emblem(s->pdf) + 10;
-	put(s, &(struct pdf_style){ .size = 11, .is_bold = true }, x, RIGHT_X, "%s",
-	    *m->title ? m->title : m->name);
-	put(s, &secondary, x, RIGHT_X, "%s%s%s%s%s", format_number(m->structure, number),
-	    *m->structure ? " · " : "",
-	    is_standalone(network) ? _("workshop without a network") : membership,
-	    *s->contact ? " · " : "", s->contact);
-	skip(s, 17);
-	put(s, &(struct pdf_style){ .size = 25, .is_bold = true, .role = "H1" }, PDF_MARGIN,
-	    RIGHT_X, "%s", _("Donation receipt"));
-	skip(s, 16);
-}
-
 static void put_facts(const struct sheet *s)
 {
 	const struct pdf_style value = { .size = 13, .is_bold = true };
@@ -242,7 +211,7 @@ static void put_facts(const struct sheet *s)
 	const float top = pdf_y(s->pdf), third = 423;
 	char number[CELL_SIZE], first[NUMBER_ROOM], last[NUMBER_ROOM];
 	int64_t first_ms, last_ms;
-	format_number(donor->number, number);
+	certificate_format_number(donor->number, number);
 	put(s, &secondary, PDF_MARGIN, SECOND_X, "%s", _("Donor"));
 	put(s, &value, PDF_MARGIN, SECOND_X - 10, "%s",
 	    *donor->name              ? donor->name
@@ -383,7 +352,8 @@ static int lay_out(struct sheet *s, struct buffer *out, struct fault *f)
 	char foot[2 * CELL_SIZE];
 	bundle_contact(&r->query.view.bundle, r->gift.receipt->input->author, s->contact);
 	describe_lines(s);
-	put_head(s);
+	certificate_put_letterhead(s->pdf, &s->receipt->query.view.bundle,
+				   s->receipt->gift.receipt->input->author, _("Donation receipt"));
 	put_facts(s);
 	if (put_link(s, f) < 0)
 		return -1;

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "cli/core/activity/activity.h"
-#include "cli/core/donations/donations.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/recording/recording.h"
 #include "cli/workshop/receipt/internal.h"
 #include "daemon/pages/gift.h"
@@ -65,18 +65,6 @@ static int find_link(struct receipt *r, const char *home, struct fault *f)
 	return 0;
 }
 
-/* `line` is an event that states the donor, or their type. */
-static int find_donor(const char *home, const struct life_line *line, struct donor *out,
-		      struct fault *f)
-{
-	const char *named = event_donor(line->input->event);
-	char number[SIRET_SIZE + 2];
-	*out = (struct donor){ .type = (int)event_donor_type(line->input->event) };
-	snprintf(out->number, sizeof out->number, "%.*s", SIRET_SIZE,
-		 donor_read_number(named ? named : "", number));
-	return donation_find_name(home, line, out->name, f);
-}
-
 static int load(struct receipt *r, const char *home, const char *reference, struct fault *f)
 {
 	const struct view *v = &r->query.view;
@@ -109,7 +97,7 @@ int receipt_open(struct receipt *r, const char *home, const char *reference, str
 	if (load(r, home, reference, f) < 0)
 		return -1;
 	const struct life_line *line = receipt_find_donor(&r->gift);
-	if (line && find_donor(home, line, &r->donor, f) < 0)
+	if (line && parties_find_donor(home, line, &r->donor, f) < 0)
 		return -1;
 	return r->is_cancelled ? 0 : find_link(r, home, f);
 }
@@ -129,6 +117,7 @@ struct selection {
 	int64_t day; /* since 1970, or 0 for any day */
 	struct donations rows;
 	json_t *covered; /* maps "ENTRY DEVICE" to the receipt that has it */
+	const struct fields *ticked;
 	struct receipt_proposal *out;
 };
 
@@ -155,12 +144,11 @@ static int add_arrival(void *selection, const char *device, const struct life_li
 	if (s->day)
 		return 0;
 	s->day = (e->time_ms + event_zone(e) * INT64_C(60000)) / DAY_MS;
-	return find_donor(s->home, line, &s->donor, f);
+	return parties_find_donor(s->home, line, &s->donor, f);
 }
 
 static int read_request(struct selection *s, const struct receipt_request *q, struct fault *f)
 {
-	struct activity found = { .home = q->home };
 	struct civil day;
 	if (!q->action) {
 		if (q->day && civil_parse(q->day, 0, &day) < 0)
@@ -169,11 +157,7 @@ static int read_request(struct selection *s, const struct receipt_request *q, st
 		s->day = q->day ? civil_to_ms(&day) / DAY_MS : 0;
 		return donor_find(q->home, q->donor ? q->donor : "", &s->donor, f);
 	}
-	int rc = activity_find(&found, ACTIONS_WITH_ID, q->action, 1, f);
-	if (rc == 0 && found.count)
-		rc = activity_each_device(q->home, found.at, add_arrival, s, f);
-	activity_clear(&found);
-	return rc;
+	return activity_select_devices(q->home, q->action, add_arrival, s, f) < 0 ? -1 : 0;
 }
 
 static bool is_own(const struct selection *s, const struct donor_row *row)
@@ -235,7 +219,6 @@ static int select_rows(struct selection *s, const char *lot, struct fault *f)
 		if (is_own(s, &d->list[i]) && is_expected_with(&d->list[i], d->at, arrivals))
 			s->out->shortfall += d->list[i].summary.announced;
 	}
-	s->out->may_join_namesakes = d->donor.type == TRAC__DONOR_TYPE__INDIVIDUAL && kept > 1;
 	return 0;
 }
 
@@ -329,6 +312,16 @@ static bool is_purchase(const struct life_line *line)
 	       && e->received->acquired == TRAC__ACQUISITION__PURCHASE;
 }
 
+static bool is_ticked(const struct fields *ticked, const char *device)
+{
+	for (unsigned i = 0; ticked && i < ticked->count; i++) {
+		if (!strcmp(ticked->at[i].name, RECEIPT_TICK)
+		    && !strcmp(ticked->at[i].value, device))
+			return true;
+	}
+	return !ticked;
+}
+
 static int add_item(struct selection *s, const struct view *v, const struct donor_row *row,
 		    struct fault *f)
 {
@@ -353,7 +346,7 @@ static int add_item(struct selection *s, const struct view *v, const struct dono
 		json_string_value(json_object_get(s->covered, make_key(line, row->device, key)));
 	if (earlier && row->has_arrived)
 		json_object_set_new(p->earlier, earlier, json_true());
-	if (earlier)
+	if (earlier || (row->has_arrived && !is_ticked(s->ticked, row->device)))
 		return 0;
 	if (!ARRAY_MORE(p->item, p->count, p->room))
 		return fault_set(f, FAULT_IO, "not enough memory");
@@ -419,19 +412,24 @@ static const char *find_last_earlier(const struct receipt_proposal *p)
 
 int receipt_propose(const struct receipt_request *q, struct receipt_proposal *out, struct fault *f)
 {
-	struct selection s = { .home = q->home, .covered = json_object(), .out = out };
+	struct selection s = {
+		.home = q->home, .covered = json_object(), .ticked = q->ticked, .out = out
+	};
 	char lot[TEXT_MAX + 1];
 	*out = (struct receipt_proposal){ .earlier = json_object() };
 	home_member(q->home, s.member);
 	int rc = read_request(&s, q, f);
 	snprintf(out->donor, sizeof out->donor, "%s", donor_title(&s.donor));
-	if (rc == 0 && *out->donor && !(q->action && s.donor.type == TRAC__DONOR_TYPE__INDIVIDUAL))
+	if (rc == 0 && *out->donor)
 		rc = select_rows(&s, typed_lot(q->home, q->lot, lot), f);
 	for (unsigned i = 0; rc == 0 && i < s.rows.count; i += LOOKUP_LIST_MAX)
 		rc = add_items(&s, i, f);
 	limit_items(out);
 	donations_clear(&s.rows);
 	json_decref(s.covered);
+	if (rc == 0 && !out->count && q->ticked && !fields_value(q->ticked, RECEIPT_TICK))
+		return fault_set(f, FAULT_INPUT,
+				 "no device is ticked. Go back and tick at least one");
 	if (rc == 0 && !out->count && !find_last_earlier(out))
 		return fault_set(
 			f, FAULT_ABSENT,

@@ -24,7 +24,9 @@ struct receipt_request {
 		*action; /* the id of an arrival in the history, which implies a donor and a day */
 	const char *day; /* of the arrivals; by default, the last one */
 	const char *lot; /* selects the arrivals of this lot, by default on all days */
+	const struct fields *ticked; /* keeps only the arrivals that its fields RECEIPT_TICK name */
 };
+#define RECEIPT_TICK "device"
 
 struct receipt_item {
 	char name[TEXT_MAX + 1];
@@ -39,9 +41,8 @@ struct receipt_proposal {
 	 * are already on a receipt. */
 	struct receipt_item *item;
 	unsigned count, room, missing;
-	unsigned shortfall;      /* the missing devices that were announced only by their number */
-	bool may_join_namesakes; /* Several devices were selected by a private person's name. */
-	unsigned left;           /* the devices that need a further receipt */
+	unsigned shortfall; /* the missing devices that were announced only by their number */
+	unsigned left;      /* the devices that need a further receipt */
 	/* The receipts that cite these devices: true for the reference of each that has one of the
 	 * arrivals, and false for the others, such as cancelled ones. */
 	json_t *earlier;

@@ -30,7 +30,7 @@ static void add_table(struct book *b, const struct report_table *t, struct sheet
 {
 	s->column[0] = (struct book_column){ t->heading, 36, BOOK_TEXT };
 	s->column[1] = (struct book_column){ _("Unit"), 8, BOOK_TEXT };
-	for (unsigned i = 0; i < t->columns; i++) {
+	for (unsigned i = 0; i < t->columns + t->hidden_columns; i++) {
 		snprintf(s->status_title[i], sizeof s->status_title[i], _("%s: status"),
 			 t->column[i].title);
 		s->column[2 + 2 * i] = (struct book_column){ t->column[i].title, 18, BOOK_NUMBER };
@@ -39,7 +39,7 @@ static void add_table(struct book *b, const struct report_table *t, struct sheet
 	book_table(b, t->title, s->column);
 	for (const struct report_row *row = t->row; row < t->row + t->rows; row++) {
 		const char *cell[COLUMNS] = { row->label, unit_label(row->unit) };
-		for (unsigned i = 0; i < t->columns; i++) {
+		for (unsigned i = 0; i < t->columns + t->hidden_columns; i++) {
 			cell[2 + 2 * i] = row->cell[i].plain;
 			cell[3 + 2 * i] = status_label(&row->cell[i]);
 		}

@@ -26,6 +26,11 @@ unsigned report_this_month(void)
 	return (unsigned)(now.year * 12 + now.month - 1);
 }
 
+unsigned report_default_year(void)
+{
+	return (report_this_month() - 1) / 12;
+}
+
 const char *report_period(unsigned from, unsigned to, bool french, char out[REPORT_LABEL_SIZE])
 {
 	const struct page names = { .french = french };
@@ -90,7 +95,7 @@ static json_t *table_json(const struct report_table *t)
 		json_t *j = json_pack("{s:s, s:s}", "id", row->id, "unit", unit_name(row->unit));
 		if (t->has_names)
 			json_object_set_new(j, "name", json_text(row->label));
-		for (unsigned i = 0; i < t->columns; i++)
+		for (unsigned i = 0; i < t->columns + t->hidden_columns; i++)
 			json_object_set_new(j, t->column[i].id,
 					    json_pack("{s:o, s:s}", "value",
 						      json_text(row->cell[i].plain), "status",

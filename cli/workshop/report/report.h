@@ -35,6 +35,8 @@ struct report_choice {
 /* The default period runs from January to the last complete month. FAULT_USAGE. */
 int report_scope_read(struct report_scope *s, const struct report_choice *typed, struct fault *f);
 unsigned report_this_month(void);
+/* Returns the year that reports and certificates propose. In January, it is the past one. */
+unsigned report_default_year(void);
 /* "January to September 2026", "Year 2025" or "March 2026". Returns out. */
 const char *report_period(unsigned from, unsigned to, bool french, char out[REPORT_LABEL_SIZE]);
 
@@ -60,6 +62,8 @@ struct report_table {
 	const char *note;                 /* NULL: none */
 	bool has_names;                   /* Programs need the labels too, which people typed. */
 	unsigned columns, rows;           /* a table without rows is not shown */
+	unsigned
+		hidden_columns; /* They follow, have no number, and are only in JSON and the workbook. */
 	struct report_column {
 		const char *id;
 		char title[REPORT_LABEL_SIZE];

@@ -291,6 +291,8 @@ static void add_figures(struct report *r, const struct report_counts *n)
 		if (counts_have_begun(n, line[which].kind, r->scope.to - 12 * period))
 			set_cell(r, &row->cell[period], s);
 	}
+	t->hidden_columns = r->is_compared && !n->total[EARLIER];
+	t->columns -= t->hidden_columns;
 	for (unsigned period = NOW; period < t->columns; period++)
 		explain_figures(t->row, period);
 	for (unsigned i = SUBSIDIES; i < LINES; i++)

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "cli/core/output/clock.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
 #include "proto/event/name.h"
-#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -150,10 +150,10 @@ static int read_entrusted(const char *home, const struct life *life, struct entr
 {
 	const struct life_line *line = life ? life_hand_over(life, life->cycle_count - 1) : NULL;
 	Trac__Event *typed = NULL;
-	if (line && ownership_details(home, line->input->event, &typed, f) < 0)
+	if (line && parties_read_hand_over(home, line->input->event, &typed, f) < 0)
 		return -1;
-	if (typed && recipient_name(typed))
-		snprintf(out->partner, sizeof out->partner, "%s", recipient_name(typed));
+	if (typed && parties_recipient_name(typed))
+		snprintf(out->partner, sizeof out->partner, "%s", parties_recipient_name(typed));
 	unpack_free(typed);
 	return request_find_for_device(home, life, &out->request, f) < 0 ? -1 : 0;
 }

@@ -12,6 +12,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/progress.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/import.h"
@@ -21,7 +22,6 @@
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/name.h"
-#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 
 #define KEY_SIZE_MAX (2 * NAME_FOLDED_SIZE + TEXT_MAX + 100)
@@ -265,12 +265,12 @@ static int compare_hand_over(const struct selection *a, const struct fields *row
 	char day[TIME_TEXT], recorded[TIME_TEXT] = "";
 	Trac__Event *typed = NULL;
 	if (day_read(value_of(row, "date"), day, f) < 0
-	    || (line && ownership_details(a->context.home, line->input->event, &typed, f) < 0))
+	    || (line && parties_read_hand_over(a->context.home, line->input->event, &typed, f) < 0))
 		return -1;
 	if (line)
 		date_text(line->input->event->time_ms, event_zone(line->input->event), false,
 			  recorded);
-	const char *name = typed ? recipient_name(typed) : NULL;
+	const char *name = typed ? parties_recipient_name(typed) : NULL;
 	const bool is_same = !strcmp(day, recorded)
 			     && (!name || !*person || is_same_name(name, person));
 	unpack_free(typed);

@@ -1,12 +1,12 @@
-/* Collects the devices of a donor from events and actions. */
-#include "cli/core/donations/donations.h"
-
+/* Collects the devices of a donor. Events may name it by its number, its names or its code, and the
+ * arrivals of earlier versions not at all (unnamed.c). */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/actions.h"
+#include "cli/core/home/home.h"
+#include "cli/core/parties/internal.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
@@ -17,146 +17,14 @@
 
 #define SOURCE_ACTIONS UINT_MAX
 
-/* --- arrivals at the bench --- */
-
-struct gifts {
-	const char *home;
-	const struct donor *donor;
-	bool only_unnumbered; /* skip the events that name a donor */
-	/* The unlinked number by which the events of this action name the donor, or "". An edit may
-	 * have given some of them another. */
-	char number[TEXT_MAX + 1];
-	activity_device_visit *visit;
-	void *ctx;
-};
-
-static bool is_gift(const struct activity_entry *one)
-{
-	const struct action *k = action_get(one->action);
-	return k && k->is_gift;
-}
-
-/* Returns the value that all events of the action have, or "" if they differ or have none. */
-static const char *common_answer(const struct activity_entry *one, const char *field)
-{
-	const char *value = fields_value(&one->answers, field);
-	return value ? value : "";
-}
-
-/* Released versions let one action receive the devices of several donors. */
-static int visit_gift(void *ctx, const char *device, const struct life_line *line, struct fault *f)
-{
-	const struct gifts *g = ctx;
-	const char *named = event_donor(line->input->event);
-	if (named && strcmp(named, g->number) != 0
-	    && (g->only_unnumbered || !donor_matches(g->home, g->donor, named)))
-		return 0;
-	return g->visit(g->ctx, device, line, f);
-}
-
-static int visit_action(struct gifts *g, const struct activity_entry *one, struct fault *f)
-{
-	const char *common = common_answer(one, "donor");
-	struct donor named;
-	struct fault ignored;
-	if (!is_gift(one) || one->undone_by)
-		return 0;
-	const bool is_whole_action = *common && !*g->donor->number
-				     && donor_find(g->home, common, &named, &ignored) == 0
-				     && !*named.name;
-	snprintf(g->number, sizeof g->number, "%s", is_whole_action ? common : "");
-	if (*common && g->only_unnumbered && !is_whole_action)
-		return 0;
-	return activity_each_device(g->home, one, visit_gift, g, f);
-}
-
-/* Visits the devices of the donor that arrived under this name, the oldest first. */
-static int each_gift(struct gifts *g, const char *name, struct fault *f)
-{
-	struct activity all = { .home = g->home };
-	const struct people_row *one;
-	struct people book;
-	people_open(&book, g->home);
-	int rc = people_get(&book, name, &one, f) < 0 ? -1 : 0;
-	if (rc == 0 && one)
-		rc = activity_find(&all, ACTIONS_OF_PERSON,
-				   strcmp(one->code, PEOPLE_NOBODY) != 0 ? one->code : one->name,
-				   UINT_MAX, f);
-	for (unsigned i = all.count; rc == 0 && i-- > 0;)
-		rc = visit_action(g, &all.at[i], f);
-	activity_clear(&all);
-	people_close(&book);
-	return rc;
-}
-
-static int write_device(void *out, const char *device, const struct life_line *line,
-			struct fault *f)
-{
-	(void)line;
-	(void)f;
-	write_format(out, "%s\n", device);
-	return 0;
-}
-
-/* Nothing distinguishes two private donors of one name, so their actions are never joined. */
-static int write_gifts(const char *home, const struct activity_entry *one, const char *name,
-		       bool with_missing, struct buffer *out, struct fault *f)
-{
-	const char *common = common_answer(one, "donor");
-	struct donor donor;
-	struct donations all;
-	struct gifts g = { .home = home, .donor = &donor, .visit = write_device, .ctx = out };
-	/* The number distinguishes two donors of one name. */
-	if (donor_find(home, *name ? name : common, &donor, f) < 0
-	    && (!*common || donor_find(home, common, &donor, f) < 0))
-		return -1;
-	int rc = donations_ask(&all, home, &donor, 0, f);
-	const bool is_private = all.donor.type == TRAC__DONOR_TYPE__INDIVIDUAL
-				|| !strcmp(common_answer(one, "donor_type"), "individual");
-	if (rc == 0 && *name && !is_private)
-		rc = each_gift(&g, name, f);
-	else if (rc == 0 && !one->undone_by)
-		rc = activity_write_devices(home, one, out, f);
-	for (unsigned i = 0; with_missing && !is_private && out->used && i < all.count; i++) {
-		/* A list would select the earlier cycle of a device that is expected again. */
-		if (!all.at[i].has_arrived && !all.at[i].is_expected_again)
-			write_format(out, "%s\n", all.at[i].device);
-	}
-	donations_clear(&all);
-	return rc;
-}
-
-int donation_write_devices(const char *home, const char *id, bool with_missing, struct buffer *out,
-			   char name[TEXT_MAX + 1], struct fault *f)
-{
-	struct activity found = { .home = home, .with_recipients = true };
-	struct people book;
-	people_open(&book, home);
-	int rc = activity_find(&found, ACTIONS_WITH_ID, id, 1, f);
-	const struct activity_entry *one = found.count ? found.at : NULL;
-	const char *person = one ? activity_person(one, &book) : NULL;
-	snprintf(name, TEXT_MAX + 1, "%s", person ? person : "");
-	if (rc == 0 && !one)
-		rc = fault_set(f, FAULT_ABSENT,
-			       "the hand-over or other action that you selected is too old, so the "
-			       "list of its devices is no longer available. Specify the devices "
-			       "yourself");
-	else if (rc == 0 && is_gift(one))
-		rc = write_gifts(home, one, name, with_missing, out, f);
-	else if (rc == 0 && !one->undone_by)
-		rc = activity_write_devices(home, one, out, f);
-	people_close(&book);
-	activity_clear(&found);
-	return rc;
-}
-
-/* --- rows --- */
-
 struct collection {
 	struct donations *out;
 	const char *home;
 	unsigned source;
-	json_t *known; /* keys: the devices of earlier sources, with the entry of their arrival */
+	int64_t typed_ms; /* the time of the event from which the donor's type was read */
+	char member[MEMBER_NAME_MAX + 1];
+	json_t *known;   /* keys: the devices of earlier sources, with the entry of their arrival */
+	json_t *entries; /* keys: these entries alone */
 	json_t *arrivals; /* keys: the same for the arrivals of the actions */
 	json_t *devices;  /* keys: the devices of these arrivals */
 };
@@ -198,7 +66,12 @@ static int add_row(struct collection *c, struct donor_row *row, const struct lif
 	row->source = c->source;
 	if (json_object_get(c->known, key))
 		return 0;
+	if (event_donor_type(first->input->event) && row->day_ms >= c->typed_ms) {
+		d->donor.type = (int)event_donor_type(first->input->event);
+		c->typed_ms = row->day_ms;
+	}
 	if (json_object_set_nocheck(c->known, key, json_true()) < 0
+	    || json_object_set_nocheck(c->entries, entry, json_true()) < 0
 	    || !ARRAY_MORE(d->at, d->count, d->room))
 		return fault_set(f, FAULT_IO, "no memory");
 	d->at[d->count++] = *row;
@@ -283,6 +156,7 @@ static int add_view(struct collection *c, const struct view *v, struct donor_cho
 	struct donation all;
 	choice.year = c->out->year;
 	choice.keeps_other_years = true;
+	choice.workshop = c->member;
 	int rc = donor_collect(&v->lives, &v->parts, &choice, &all);
 	if (rc < 0)
 		fault_set(f, FAULT_IO, "no memory");
@@ -333,7 +207,9 @@ static int add_named_events(struct collection *c, const char *name, struct fault
 	struct people book;
 	people_open(&book, c->home);
 	const struct people_row *one = people_find(&book, name);
+	const unsigned before = c->out->count;
 	int rc = add_events(c, name, f);
+	c->out->is_named_by_text |= c->out->count > before && !strcmp(name, c->out->donor.name);
 	if (rc == 0 && one && strcmp(one->code, PEOPLE_NOBODY) != 0)
 		rc = add_events(c, one->code, f);
 	people_close(&book);
@@ -345,8 +221,6 @@ static int note_arrival(void *ctx, const char *device, const struct life_line *l
 {
 	struct collection *c = ctx;
 	char entry[REFERENCE_MAX];
-	if (!c->out->donor.type)
-		c->out->donor.type = (int)event_donor_type(line->input->event);
 	if (json_object_set_nocheck(c->arrivals, entry_name(line, entry), json_true()) < 0
 	    || json_object_set_nocheck(c->devices, device, json_true()) < 0)
 		return fault_set(f, FAULT_IO, "no memory");
@@ -382,23 +256,27 @@ static int add_actions(struct collection *c, struct fault *f)
 int donations_ask(struct donations *d, const char *home, const struct donor *donor, unsigned year,
 		  struct fault *f)
 {
-	struct collection c = { d, home, 0, json_object(), json_object(), json_object() };
-	struct gifts g = { .home = home,
-			   .donor = donor,
-			   .only_unnumbered = true,
-			   .visit = note_arrival,
-			   .ctx = &c };
+	struct collection c = { .out = d,
+				.home = home,
+				.known = json_object(),
+				.entries = json_object(),
+				.arrivals = json_object(),
+				.devices = json_object() };
 	struct donor_names names;
 	*d = (struct donations){ .donor = *donor, .year = year };
+	home_member(home, c.member);
 	int rc = donor_list_names(home, donor, &names, f);
 	if (rc == 0 && *donor->number)
 		rc = add_events(&c, donor->number, f);
 	for (unsigned i = 0; rc == 0 && i < names.count; i++)
-		rc = add_named_events(&c, names.name[i], f) < 0 ? -1
-								: each_gift(&g, names.name[i], f);
+		rc = add_named_events(&c, names.name[i], f) < 0
+			     ? -1
+			     : unnamed_each_arrival(home, names.name[i], c.entries, note_arrival,
+						    &c, f);
 	if (rc == 0)
 		rc = add_actions(&c, f);
 	json_decref(c.known);
+	json_decref(c.entries);
 	json_decref(c.arrivals);
 	json_decref(c.devices);
 	return rc;
@@ -409,52 +287,4 @@ void donations_clear(struct donations *d)
 	free(d->at);
 	free(d->list);
 	*d = (struct donations){ 0 };
-}
-
-/* --- the donor of one event --- */
-
-/* Writes the donor's code or name in the action that has recorded the arrival, or "". */
-static int find_typed_donor(const char *home, const struct life_input *arrival,
-			    char out[DONOR_NAME_SIZE], struct fault *f)
-{
-	struct activity all = { home, .is_offline = true, .ignores_undos = true };
-	const struct action *k;
-	int rc = 0;
-	for (enum action_id id = 0; rc == 0 && (k = action_get(id)); id++) {
-		if (k->is_gift && k->tag == arrival->event->body_case)
-			rc = activity_find(&all, ACTIONS_OF_KIND, activity_name(id), UINT_MAX, f);
-	}
-	for (unsigned i = 0; i < all.count; i++) {
-		if (activity_has_event(&all.at[i], arrival))
-			snprintf(out, DONOR_NAME_SIZE, "%s", all.at[i].person);
-	}
-	activity_clear(&all);
-	return rc;
-}
-
-/* Writes the name for a number, a name or a code. A code whose name was erased has none. */
-static int resolve_name(const char *home, const char *text, char out[DONOR_NAME_SIZE],
-			struct fault *f)
-{
-	struct donor d;
-	/* Donors that share a name are no obstacle, because only the name is wanted. */
-	if (donor_find(home, text, &d, f) < 0 && f->code != FAULT_USAGE)
-		return -1;
-	const bool is_code = alias_is(d.name) || people_code_size(d.name) == strlen(d.name);
-	snprintf(out, DONOR_NAME_SIZE, "%s", is_code ? "" : d.name);
-	return 0;
-}
-
-int donation_find_name(const char *home, const struct life_line *line, char out[DONOR_NAME_SIZE],
-		       struct fault *f)
-{
-	const char *named = event_donor(line->input->event);
-	char typed[DONOR_NAME_SIZE] = "";
-	if (resolve_name(home, named ? named : "", out, f) < 0)
-		return -1;
-	if (*out)
-		return 0;
-	return find_typed_donor(home, line->input, typed, f) < 0
-		       ? -1
-		       : resolve_name(home, typed, out, f);
 }

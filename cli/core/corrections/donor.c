@@ -1,0 +1,180 @@
+/* Corrects the name, the number and the type of a donor, for all of its devices. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/corrections/internal.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
+#include "proto/event/keys.h"
+
+/* --- the name and the number, which are only in the private database --- */
+
+/* A new name must not be that of another donor, whose devices it would then find. */
+static int check_name(const char *home, const struct donor *after, struct fault *f)
+{
+	struct donor_numbers known;
+	if (donors_find(home, after->name, &known, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < known.count; i++) {
+		if (strcmp(known.number[i], after->number) == 0)
+			return 0;
+	}
+	if (!known.count)
+		return 0;
+	return fault_set(
+		f, FAULT_INPUT,
+		"\"%s\" is already the name of the donor %s. Add a word to the name, so that the "
+		"two donors can be told apart",
+		after->name, known.number[0]);
+}
+
+static int save_numbered(const char *home, const struct donor *before, const struct donor *after,
+			 struct fault *f)
+{
+	struct donor known, former = *after;
+	if (*before->number)
+		return donor_save(home, after, true, f);
+	if (fields_check_structure("donor", after->number, f) < 0
+	    || donor_find(home, after->number, &known, f) < 0)
+		return -1;
+	/* A number that has a name can get a second one only if the user confirms the first. */
+	if (*known.name && donor_find_both(home, after->name, after->number, &known, f) < 0)
+		return -1;
+	/* Its earlier arrivals are found by the name under which they were recorded. */
+	memcpy(former.name, before->name, sizeof former.name);
+	known = *before;
+	known.type = after->type;
+	if (donor_save(home, &known, true, f) < 0 || donor_save(home, &former, true, f) < 0)
+		return -1;
+	return donor_save(home, after, true, f);
+}
+
+/* The former name is kept only if events have it as a text, as those of an imported list may. */
+static int save_named(const char *home, const struct donations *gifts, struct donor *after,
+		      struct fault *f)
+{
+	const char *former = gifts->donor.name;
+	struct people book;
+	people_open(&book, home);
+	const char *code = people_code_any(&book, former, f);
+	snprintf(after->code, sizeof after->code, "%s", code ? code : "");
+	int rc = code ? people_set_name(&book, after->code, after->name, f) : -1;
+	people_close(&book);
+	if (rc == 0 && gifts->is_named_by_text)
+		rc = donor_add_alias(home, after->code, former, f);
+	return rc < 0 ? -1 : donor_save(home, after, true, f);
+}
+
+/* --- the type, which is in the events --- */
+
+struct retyping {
+	const char *home;
+	const struct donor *donor;
+	struct batch batch;
+	struct copies copies;
+	struct fields changes;
+	json_t *done; /* Its keys are the ids of the copied events. */
+};
+
+static int retype_event(struct retyping *r, const struct life_line *line, struct fault *f)
+{
+	const Trac__Event *e = line->input->event;
+	char id[2 * EVENT_ID_SIZE + 1];
+	struct donor named;
+	if (!line_stands(line) || !event_donor_type(e) || (int)event_donor_type(e) == r->donor->type
+	    || strcmp(line->input->author, r->batch.member) != 0 || !correction_can_edit(e))
+		return 0;
+	hex_write(id, e->id.data, EVENT_ID_SIZE);
+	if (parties_find_donor(r->home, line, &named, f) < 0)
+		return -1;
+	if (json_object_get(r->done, id) || !donor_matches(r->home, r->donor, donor_title(&named)))
+		return 0;
+	json_object_set_new(r->done, id, json_true());
+	/* A copy and its correction must be sent together. */
+	if (r->batch.count + 2 >= BATCH_EVENTS && batch_send(&r->batch, f) < 0)
+		return -1;
+	return copies_add(&r->copies, e, &(struct amendment){ .changes = &r->changes }, f);
+}
+
+static int retype_devices(struct retyping *r, const struct donations *gifts, struct fault *f)
+{
+	char *device[LOOKUP_LIST_MAX];
+	struct query_request q = { .home = r->home, .list = device, .is_local = true };
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < gifts->count; i++) {
+		const struct life_line *line;
+		struct query k;
+		device[q.count++] = gifts->at[i].device;
+		if (q.count < LOOKUP_LIST_MAX && i + 1 < gifts->count)
+			continue;
+		rc = query_run(&k, &q, f);
+		for (unsigned of = 0, n = 0;
+		     rc == 0 && (line = lives_next(&k.view.lives, &of, &n));)
+			rc = retype_event(r, line, f);
+		query_clear(&k);
+		q.count = 0;
+	}
+	return rc < 0 || !r->batch.count ? rc : batch_send(&r->batch, f);
+}
+
+/* All copies form one action of the history. */
+static int retype(const struct correction_request *q, const struct donations *gifts,
+		  const struct donor *after, struct fault *f)
+{
+	char id[2 * EVENT_ID_SIZE + 1];
+	struct retyping *r = malloc(sizeof *r);
+	if (!r)
+		return fault_set(f, FAULT_IO, "no memory");
+	*r = (struct retyping){ q->by.home, after, .done = json_object(),
+				.copies = { &r->batch, .corrected.max = ACTIVITY_BYTES_MAX } };
+	random_event_id(clock_now_ms(), r->copies.edit);
+	hex_write(id, r->copies.edit, EVENT_ID_SIZE);
+	struct activity_commit commit = { .entry = {
+						  ACTION_EDITED, id, .worker = q->worker,
+						  .devices = { gifts->count, { gifts->count } } } };
+	const bool is_open =
+		batch_try(&r->batch, r->home, f) == 0
+		&& fields_add(&commit.entry.answers, EDIT_EVENT_FIELD, "donor_type", f) == 0
+		&& fields_add(&r->changes, "donor_type",
+			      word_of(&trac__donor_type__descriptor, after->type, false), f)
+			   == 0;
+	activity_commit_begin(&commit, &r->batch);
+	int rc = is_open ? retype_devices(r, gifts, f) : -1;
+	activity_commit_end(&commit);
+	if (rc == 0)
+		rc = copies_correct_placements(r->home, &r->copies.corrected, f);
+	batch_close(&r->batch);
+	buffer_clear(&r->copies.corrected);
+	fields_clear(&r->changes);
+	json_decref(r->done);
+	free(r);
+	return rc;
+}
+
+int correction_edit_donor(const struct correction_request *q, struct donor *after, struct fault *f)
+{
+	const char *home = q->by.home;
+	struct donations gifts = { 0 };
+	struct donor before;
+	if (donor_find(home, q->target, &before, f) < 0)
+		return -1;
+	if (*before.number)
+		memcpy(after->number, before.number, sizeof after->number);
+	if (!*after->name || after->type <= 0)
+		return fault_set(f, FAULT_INPUT,
+				 "a donor needs a name and a type. Go back and complete the form");
+	if (*after->number && after->type == TRAC__DONOR_TYPE__INDIVIDUAL)
+		return fault_set(
+			f, FAULT_INPUT,
+			"a private person has no SIRET or RNA. Go back and choose another type");
+	int rc = check_name(home, after, f) < 0 ? -1 : donations_ask(&gifts, home, &before, 0, f);
+	if (rc == 0)
+		rc = *after->number ? save_numbered(home, &before, after, f)
+				    : save_named(home, &gifts, after, f);
+	if (rc == 0 && gifts.count && gifts.donor.type != after->type)
+		rc = retype(q, &gifts, after, f);
+	donations_clear(&gifts);
+	return rc;
+}
