@@ -115,9 +115,9 @@ class Workshop:
         return [event for device in devices for event in device['events'] if event['kind'] == kind]
 
     def actions_of(self, name):
-        """The list items of the actions that a search for a person finds."""
+        """The list items of the actions that the history has for a person."""
         return re.findall(r'<li data-action.*?</li>',
-                          self.get('/devices?q=' + urllib.parse.quote(name)), re.S)
+                          self.get('/acts?q=' + urllib.parse.quote(name)), re.S)
 
     def offered_undo(self):
         """The id of the action that the first button of the history retracts."""

@@ -15,10 +15,15 @@ network lac pont
 
 # step NODE ACTION DEVICE DAY [FIELD=VALUE...]: sets $REF to the reference of the event
 step() {
-	REF=$(trac "$1" record "$2" "$3" "date=2026-03-$4" "${@:5}" --json | jq -er '.events[0].reference')
+	REF=$(trac "$1" record "$2" "$3" "date=2026-03-$4" "${@:5}" --json |
+		jq -er '.events[0].reference')
 }
-comes() { step lac received "$1" 02 maker="${2:-HP}" device_type=laptop donor=$DONOR donor_type=company "${@:3}"; }
-WIPE=(medium.type=hdd level=clear technique=overwrite tool=nwipe verification=no_verification result=success)
+comes() {
+	step lac received "$1" 02 maker="${2:-HP}" device_type=laptop donor=$DONOR \
+		donor_type=company "${@:3}"
+}
+WIPE=(medium.type=hdd level=clear technique=overwrite tool=nwipe verification=no_verification
+	result=success)
 wiped() { step lac wiped "$1" 03 "${WIPE[@]}" "${@:2}"; }
 # nwipe NODE DEVICE DAY good|failed: imports the log of a laptop by HP
 nwipe() {
@@ -27,7 +32,8 @@ nwipe() {
 		serial, day, outcome = sys.argv[1:]
 		disk = model.Disk('WD' + serial, 'WD' + serial, 'hdd')
 		run = model.Run(model.Computer(serial, True, [disk]), {disk: outcome})
-		print(tools.nwipe_log(run, 'nwipe 0.40', datetime.datetime(2026, 3, int(day), 15)), end='')
+		end = datetime.datetime(2026, 3, int(day), 15)
+		print(tools.nwipe_log(run, 'nwipe 0.40', end), end='')
 	END
 	trac "$1" import --own-disks "$WORK/nwipe.log" &>"$WORK/import" || [ "$4" = failed ]
 }
@@ -38,7 +44,10 @@ stock_has() {
 }
 # typed ANSWER WORD...: a person runs trac at a terminal
 typed() { tests/net/typist.py "$1" -- "$BIN/trac" --home "$WORK/lac" "${@:2}"; }
-has_effect() { json_matches "any(.effects[]; .code == \"$1\")" cat "$WORK/out" || fail "no effect $1: $(<"$WORK/out")"; }
+has_effect() {
+	json_matches "any(.effects[]; .code == \"$1\")" cat "$WORK/out" ||
+		fail "no effect $1: $(<"$WORK/out")"
+}
 
 say "a wrong maker is noticed in the log of the wipe"
 comes 5CG1001AAA Dell
@@ -48,8 +57,10 @@ exits 0 trac lac edit 5CG1001AAA maker=HP
 stock_has lac 5CG1001AAA erased
 
 say "the addressee corrects the maker and the number"
-comes 5CG1002AAA Dell && wiped 5CG1002AAA && step lac sent 5CG1002AAA 05 recipient=pont nature=ownership
-comes 5CG1003AAA && wiped 5CG1003AAA && step lac sent 5CG1003AAA 05 recipient=pont nature=ownership
+comes 5CG1002AAA Dell && comes 5CG1003AAA
+for serial in 5CG1002AAA 5CG1003AAA; do
+	wiped $serial && step lac sent $serial 05 recipient=pont nature=ownership
+done
 settle
 step pont arrived 5CG1002AAA 06 && exits 0 trac pont edit 5CG1002AAA maker=HP
 nwipe pont 5CG1002AAA 09 failed
@@ -97,7 +108,10 @@ stock_has lac 5CG1010AAA
 
 say "an undo covers a whole command, says when it ran, and asks only a person"
 for i in 1 2 3; do comes "5CG200${i}AAA" HP lot=L7; done
-erased_in_lot() { assert_json "[.devices[] | select(.data == \"erased\")] | length == $1" trac lac stock --lot L7 --json; }
+erased_in_lot() {
+	assert_json "[.devices[] | select(.data == \"erased\")] | length == $1" \
+		trac lac stock --lot L7 --json
+}
 exits 0 trac lac record wiped --lot L7 "${WIPE[@]}"
 exits 1 typed no undo 5CG2001AAA
 grep -q "Recorded on $(date +%Y).* by a command" "$WORK/out" || fail "no origin: $(<"$WORK/out")"

@@ -19,7 +19,8 @@ elif [ $# -ne 1 ]; then
 	for task in "${tasks[@]}"; do tests/net/web/chromium.sh "$task" || status=1; done
 	exit "$status"
 fi
-task=$1 pictures=${KEEP:-}
+export PICTURES=${PICTURES:-${KEEP:-}}   # lib.sh may restart this script
+task=$1
 KEEP=
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
@@ -96,7 +97,7 @@ next_port && ROOMS=127.0.0.1:$PORT   # two places at which a script may let tabl
 next_port && ROOMS+=" 127.0.0.1:$PORT"
 export ROOMS ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
 status=0
-TMPDIR=$WORK KEEP=$pictures node "tests/web/$task.mjs" >"$WORK/said" 2>&1 || status=$?
+TMPDIR=$WORK KEEP=$PICTURES node "tests/web/$task.mjs" >"$WORK/said" 2>&1 || status=$?
 # A script that kills tracd starts another one.
 [ ! -s "$HOME_DIR/pid" ] || PIDS+=("$(cat "$HOME_DIR/pid")")
 [ "$status" -eq 0 ] || fail "$task: $(cat "$WORK/said")"

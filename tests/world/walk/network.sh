@@ -11,7 +11,8 @@ START_HUB=start_public_hub network alpha beta >&2
 apis=()
 for shop in alpha beta; do
 	next_port
-	apis+=("http://127.0.0.1:$PORT/api/v1" "$(trac $shop token add walker --scope read,write --quiet)")
+	token=$(trac $shop token add walker --scope read,write,names --quiet)
+	apis+=("http://127.0.0.1:$PORT/api/v1" "$token")
 	"$BIN/trac" --home "$WORK/$shop" api --listen "127.0.0.1:$PORT" &>"$WORK/$shop/api.log" &
 	PIDS+=($!)
 	wait_for 20 "the API answers" curl -sf "http://127.0.0.1:$PORT/api/v1/openapi.json"

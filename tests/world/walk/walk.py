@@ -7,6 +7,8 @@ usage: walk.py FIRST:END [--jobs N] [--shrink]    walks with these seeds
 Each step has a random entrance. The application records it first; for another entrance, that
 record is undone and repeated there, and must give the same event and the same warnings.
 
+Each seed also makes a story about names (people.py). --only selects one of the two.
+
 It prints the offered steps that it has declined. exemptions.py lists all such limits.
 With --all-actions, it also fails if an action of table.c was never reached. A new action is
 walked without a change here. If it moves a device or a disk, add its effect to truth.py.
@@ -23,6 +25,7 @@ from collections import Counter
 
 import exemptions
 import laws
+import people
 from network import HERE, Network
 from truth import HAND_OVERS, LAPTOPS, LOOSE, PHONES, THINGS, Step
 from user import YEAR, Story, at_any_entrance, corrections, invent, name_of, prepare, things_of
@@ -178,12 +181,22 @@ def read_steps(path):
     return [Step(f'{YEAR}{day[4:]}', *rest) for day, *rest in rows]
 
 
-def play(sources, shrinks):
+def walk_people(network, number, seed):
+    """Returns the number of failures."""
+    story = people.People(network, number, seed)
+    violation = first_violation(story.walk())
+    network.errors.clear()
+    if violation:
+        print(f'{seed}: {": ".join(violation)}', *story.steps, sep='\n    ', flush=True)
+    return bool(violation)
+
+
+def play(sources, shrinks, parts):
     """Returns the reached actions, the declined ones, and the number of failures."""
     reached, declined, failures = Counter(), Counter(), 0
     numbers, worlds = iter(range(1, 10**6)), []
     with Network() as network:
-        for source in sources:
+        for source in sources * ('devices' in parts):
             walk = Walk(network, next(numbers))
             steps = read_steps(source) if isinstance(source, str) else wander(walk.story, source)
             walk.run(steps)
@@ -199,7 +212,10 @@ def play(sources, shrinks):
                 walk = shrink(network, walk, numbers) if shrinks else walk
                 print(f'{source}: {": ".join(walk.violation)}',
                       *map(json.dumps, walk.steps), sep='\n    ', flush=True)
-        violation = not failures and first_violation(laws.laws_of_households(network, worlds))
+        for seed in [one for one in sources if 'people' in parts and isinstance(one, int)]:
+            failures += walk_people(network, next(numbers), seed)
+        violation = not failures and worlds and first_violation(
+            laws.laws_of_households(network, worlds))
         if violation:
             failures += 1
             print(f'one of {sources}: {": ".join(violation)}', flush=True)
@@ -227,13 +243,15 @@ def main():
     parser.add_argument('--jobs', type=int, default=1)
     parser.add_argument('--shrink', action='store_true')
     parser.add_argument('--all-actions', action='store_true')
+    parser.add_argument('--only', choices=['devices', 'people'])
     options = parser.parse_args()
     sources = [one for word in options.sources for one in (
         range(*map(int, word.split(':'))) if re.fullmatch(r'\d+:\d+', word) else [word])]
     size = min(WALKS_PER_NETWORK, -(-len(sources) // options.jobs))
     parts = [sources[at:at + size] for at in range(0, len(sources), size)]
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
-        results = list(pool.map(play, parts, [options.shrink] * len(parts)))
+        results = list(pool.map(play, parts, [options.shrink] * len(parts),
+                                [options.only or 'devices people'] * len(parts)))
     reached, declined = (sum((result[i] for result in results), Counter()) for i in (0, 1))
     failures = sum(result[2] for result in results)
     print_declined(declined)

@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# Each existing request counts once, whichever rows cite it, and the other rows get a warning.
+# area: requests
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/requests/lib.bash
+. tests/net/requests/lib.bash
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+ready alpha laptop 5CG{1..5}000AAA
+
+say "a member without requests of its own serves those of another member"
+give alpha 5CG5000AAA final_user need=elsewhere-1 >/dev/null
+prints 1/0 indicator alpha I03n
+
+code=$(ask alpha device_type=laptop "date=$(days_ago 20)")
+ask alpha device_type=laptop "date=$(days_ago 20)" >/dev/null
+row() { say "made_available,$1,donation,final_user,low_income,31,$2,$(days_ago "$3")"; }
+{
+	say kind,serial,mode,recipient_type,public,department,need,date
+	row 5CG1000AAA "$code" 3
+	row 5CG2000AAA "$code" 2
+	row 5CG3000AAA no-such-request 1
+} >"$WORK/rows.csv"
+trac alpha import "$WORK/rows.csv" >"$WORK/said" 2>&1
+prints "has already met this request" cat "$WORK/said"
+prints "has no such request" cat "$WORK/said"
+prints 2/2 indicator alpha I03n
+refused 65 "no such request" trac alpha record --strict made_available 5CG4000AAA mode=donation \
+	recipient_type=final_user public=low_income department=31 need=no-such-request
+
+say "the second hand-over meets the request once the first is undone"
+exits 0 trac alpha undo 5CG1000AAA
+prints 2/2 indicator alpha I03n
+request_is alpha "$code" '.device == "5CG2000AAA"' --closed
+exits 0 trac alpha undo 5CG2000AAA
+prints 1/2 indicator alpha I03n
+check_all
