@@ -64,7 +64,8 @@ const char *device_number(const struct form *s)
 
 const char *device_event_day(const struct life_input *at)
 {
-	return ui_day(at->event->time_ms, event_zone(at->event));
+	const char *day = ui_day(at->event->time_ms, event_zone(at->event));
+	return at->event->estimated ? ui_text("%s%s", day, _(" (estimated)")) : day;
 }
 
 int64_t device_warranty_end_ms(const struct device_page *p)

@@ -410,8 +410,9 @@ static void write_csv_row(struct visit *v, const struct device_table *t, unsigne
 	if (left && left->price_cents >= 0)
 		snprintf(price, sizeof price, "%u%s%02u", (unsigned)(left->price_cents / 100),
 			 v->page.french ? "," : ".", (unsigned)(left->price_cents % 100));
-	const char *date = left ? date_text(left->since_ms, left->zone_minutes, v->page.french, day)
-				: r->date;
+	if (left)
+		date_text(left->since_ms, left->zone_minutes, v->page.french, day);
+	const char *date = left ? date_mark(day, left->is_estimated) : r->date;
 	const char *more = left ? price : titles[t->kind].due ? r->due : NULL;
 	list_csv_row(v, (const char *const[]){ r->model, name_at(t, i), r->memory, r->disk, r->step,
 					       date, r->place, more, left ? left->donor : NULL,

@@ -49,7 +49,7 @@ static void event_print(struct context *c, const char *words, const Trac__Event 
 	struct buffer said;
 	buffer_init(&said, 64 * 1024);
 	body_words(e, c->french, &said);
-	wrap_format(c->out, "%s  %s\n", words ? words : date_text(e->time_ms, event_zone(e), c->french, day),
+	wrap_format(c->out, "%s  %s\n", words ? words : event_day_text(e, c->french, day),
 		    text_end(&said));
 	buffer_clear(&said);
 }

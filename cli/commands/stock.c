@@ -109,7 +109,10 @@ void stock_say(struct rows *r, const struct stock *s)
 		if (*d->model)
 			write_format(&kind, " %s", safe(d->model));
 		row_next(r);
-		row_day(r, "since", _("Since"), d->since_ms, d->zone_minutes);
+		char day[TIME_TEXT];
+		date_text(d->since_ms, d->zone_minutes, r->french, day);
+		row_day(r, "since", NULL, d->since_ms, d->zone_minutes);
+		row_text(r, NULL, _("Since"), d->since_ms ? date_mark(day, d->is_estimated) : "-");
 		row_count(r, "days", s->is_away ? NULL : _("Days"), stock_age(s, d->since_ms));
 		row_word(r, "stage", s->is_away ? NULL : _("Stage"), life_state_name(d->stage),
 			 d->is_locked ? _("locked") : life_state_label(d->stage, r->french));
@@ -131,6 +134,8 @@ void stock_say(struct rows *r, const struct stock *s)
 		if (s->is_away)
 			add_departure(r, d);
 		row_json(r, "below_level", json_boolean(d->is_below_level));
+		if (d->is_estimated && r->as == ROWS_JSON)
+			row_json(r, "estimated", json_true());
 	}
 	buffer_clear(&kind);
 }

@@ -158,7 +158,8 @@ static void print_event(const struct view *v, const struct life_line *line, stru
 	struct buffer text;
 	struct buffer said;
 	buffer_init(&text, BRIEF_TEXT_MAX);
-	write_format(&text, "%s  %s", zone_time(e->time_ms, french, when),
+	zone_time(e->time_ms, french, when);
+	write_format(&text, "%s  %s", date_mark(when, e->estimated),
 		     safe(*p->author->title ? p->author->title : p->author->name));
 	if (e->commune && *e->commune)
 		write_format(&text, " (%s)", safe(e->commune));

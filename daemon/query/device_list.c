@@ -640,6 +640,8 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 		SET(r, price_cents, h->price_cents);
 	if (o->since)
 		SET(r, zone_minutes, event_zone(o->since));
+	if (o->since && o->since->estimated)
+		SET(r, estimated, true);
 	if (o->named)
 		event_model(o->named, &brand, &model);
 	r->brand = (char *)brand;

@@ -371,7 +371,8 @@ static int set_owner(struct draft *d, const char *name, const char *value, struc
 
 static int set_named(struct draft *d, const char *name, const char *value, struct fault *f)
 {
-	static const char *const texts[] = { "commune", "operator", "lot", "agreement", "id" };
+	static const char *const texts[] = { "commune", "operator", "lot", "agreement", "id",
+					     "estimated" };
 	if (strcmp(name, "date") == 0)
 		return set_date(d, value, f);
 	if (strcmp(name, "zone") == 0)

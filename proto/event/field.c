@@ -18,10 +18,10 @@ static const char *const envelope[] = {
 	"date", "zone", "commune", "maker", "scope", "operator", "lot", "agreement", "id",
 	"attachment", "beneficiary", "serial",
 	/* read as typed, but no correction of a mistyped one */
-	"kind", "device",
+	"kind", "device", "estimated",
 };
 #define ENVELOPE (sizeof envelope / sizeof *envelope)
-#define SUGGESTED (ENVELOPE - 2)
+#define SUGGESTED (ENVELOPE - 3)
 
 struct search {
 	const char *typed;

@@ -59,6 +59,8 @@ int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f)
 	if (event_has_only_day(e) || event_is_dated_by_day(e))
 		date[strlen("2026-03-02")] = '\0';
 	int rc = fields_add(out, "date", date, f);
+	if (rc == 0 && e->estimated)
+		rc = fields_add(out, FIELD_ESTIMATED, "yes", f);
 	for (size_t i = 0; rc == 0 && i < sizeof envelope / sizeof *envelope; i++) {
 		const ProtobufCFieldDescriptor *field = find_field(&e->base, envelope[i]);
 		if (field_count(&e->base, field))
@@ -76,6 +78,10 @@ static int complete_changes(const Trac__Event *e, const char *home, struct field
 	struct donor known = { 0 };
 	if (date && (!*date || (strchr(date, ':') && event_is_dated_by_day(e))))
 		return fault_set(f, FAULT_INPUT, "%1s must be a day, such as 2026-03-02", "date");
+	/* A date that somebody gives is no longer an estimate. */
+	if (date && e->estimated && !fields_value(changes, FIELD_ESTIMATED)
+	    && fields_add(changes, FIELD_ESTIMATED, "", f) < 0)
+		return -1;
 	if (fields_value(changes, "technique") && !fields_value(changes, "level")
 	    && fields_add(changes, "level", "", f) < 0)
 		return -1;
@@ -195,7 +201,7 @@ static int take_change(Trac__Event *to, const Trac__Event *draft, const struct f
 		to->time_ms = draft->time_ms;
 		to->zone_minutes = draft->zone_minutes;
 		to->recorded_ms = to->time_ms > to->recorded_ms ? to->time_ms : to->recorded_ms;
-	} else if (is_of_envelope(name)) {
+	} else if (is_of_envelope(name) || !strcmp(name, FIELD_ESTIMATED)) {
 		copy_field(&to->base, &draft->base, find_field(&to->base, name));
 	} else if (find_field(body, name)) {
 		copy_field(body, event_body(draft, &kind), find_field(body, name));

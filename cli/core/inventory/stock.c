@@ -66,6 +66,7 @@ static int add_row(struct stock *s, const Trac__Held *h, struct fault *f)
 		.type = (int)h->device_type,
 		.since_ms = h->time_ms,
 		.zone_minutes = h->zone_minutes,
+		.is_estimated = h->estimated,
 		.unreceived = h->unreceived,
 		.in_repair = h->in_repair,
 		.is_locked = h->locked,

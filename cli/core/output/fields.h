@@ -57,6 +57,8 @@ bool fields_are_reset(const struct fields *l);
 bool reset_implies(const char *field);
 /* A reset may have this field, "yes" or "no", although its event has none. */
 #define FIELD_ENCRYPTED "encrypted"
+/* Any event may have this field, "yes" if its day is an estimate. */
+#define FIELD_ESTIMATED "estimated"
 
 /* Whether a person asks for a new one: "new" or "nouveau". */
 bool says_new(const char *typed);

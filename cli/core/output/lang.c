@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/event/value.h"
@@ -299,6 +300,19 @@ const char *date_text(int64_t ms, int zone_minutes, bool french, char out[TIME_T
 	put_digits(out + (french ? 5 : 7), t.month);
 	put_digits(out + (french ? 2 : 10), t.day);
 	return out;
+}
+
+const char *date_mark(char text[TIME_TEXT], bool is_estimated)
+{
+	const size_t size = strlen(text);
+	snprintf(text + size, TIME_TEXT - size, "%s", is_estimated ? _(" (estimated)") : "");
+	return text;
+}
+
+const char *event_day_text(const Trac__Event *e, bool french, char out[TIME_TEXT])
+{
+	date_text(e->time_ms, event_zone(e), french, out);
+	return date_mark(out, e->estimated);
 }
 
 /* --- what messages quote. Each returns a text that is valid until the next call, or NULL. --- */

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "proto/base/fault.h"
+#include "proto/event/event.h"
 
 #define _(text) lang_text(text)
 #define N_(text) text
@@ -56,5 +57,9 @@ const char *size_text(uint64_t bytes, bool french, char out[NUMBER_TEXT]);
 const char *time_text(int64_t ms, int zone_minutes, bool french, char out[TIME_TEXT]);
 /* The same without the time of day. */
 const char *date_text(int64_t ms, int zone_minutes, bool french, char out[TIME_TEXT]);
+/* Appends " (estimated)" to such a text if that is so. Returns the text. */
+const char *date_mark(char text[TIME_TEXT], bool is_estimated);
+/* Writes the day of an event, with that mark. */
+const char *event_day_text(const Trac__Event *e, bool french, char out[TIME_TEXT]);
 
 #endif

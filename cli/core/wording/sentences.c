@@ -265,7 +265,7 @@ unsigned brief_last_events(const struct brief *b, const struct life_line *line, 
 
 const char *brief_day(const struct brief *b, const struct life_input *at, char out[TIME_TEXT])
 {
-	return date_text(at->event->time_ms, event_zone(at->event), b->french, out);
+	return event_day_text(at->event, b->french, out);
 }
 
 void brief_title(const struct brief *b, const struct life *l, struct buffer *out)

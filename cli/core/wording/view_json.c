@@ -62,7 +62,7 @@ json_t *view_event_json(const struct view *v, const struct life_line *line)
 	event_body(e, &k);
 	json_t *body = body_json(e);
 	return json_pack("{s:s, s:o, s:o, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s, "
-			 "s:I, s:b, s:b, s:b, s:o, s:s, s:i}",
+			 "s:I, s:b, s:b, s:b, s:o, s:s, s:i, s:o*}",
 			 "reference", bundle_reference(p, reference),
 			 "id", json_hex((struct span){ e->id.data, e->id.len }),
 			 "time", json_time(e->time_ms, event_zone(e)),
@@ -77,7 +77,8 @@ json_t *view_event_json(const struct view *v, const struct life_line *line)
 			 "branch", (int)p->branch,
 			 "counted", p->counts && !(line->notes & NOTE_NOT_KEEPER),
 			 "notes", notes_json(line->notes),
-			 "state", life_state_name(line->state), "cycle", (int)line->cycle);
+			 "state", life_state_name(line->state), "cycle", (int)line->cycle,
+			 "estimated", e->estimated ? json_true() : NULL);
 }
 
 static json_t *events_json(const struct view *v, const struct life_line *line, unsigned count)

@@ -117,6 +117,7 @@ void proof_fate(const struct donation *p, const struct donor_device *d, bool fr,
 			     cycle_is_sent_back(l, d->cycle) ? _("refused and sent back")
 							     : _(fate[d->fate]),
 			     proof_month(month), year);
+		write_format(out, "%s", e->estimated ? _(" (estimated)") : "");
 		if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
 			put_waste(e->weee_handed_over, fr, out);
 		return;
@@ -127,6 +128,7 @@ void proof_fate(const struct donation *p, const struct donor_device *d, bool fr,
 				   ? _("on loan")
 				   : word_label(&trac__mode__descriptor, (int)b->mode, fr);
 	write_format(out, "%s, %s %u", mode ? mode : _("made available"), proof_month(month), year);
+	write_format(out, "%s", e->estimated ? _(" (estimated)") : "");
 	if (b->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
 		write_format(out, "%s",
 			     _(", to an organisation that passes the device on to a "

@@ -138,7 +138,7 @@ static void say_how(const struct donor_disk *d, unsigned count, bool fr, char ou
 	const char *how = "?";
 	char day[TIME_TEXT] = "";
 	if (e)
-		date_text(e->time_ms, event_zone(e), fr, day);
+		event_day_text(e, fr, day);
 	if (e && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
 		how = word(&trac__erasure_technique__descriptor, e->data_erased->technique, fr);
 	else if (e && e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)

@@ -167,9 +167,9 @@ static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
 		char name[2 * TEXT_MAX], day[TIME_TEXT], wiped[TIME_TEXT], data[120];
 		snprintf(name, sizeof name, "%s%s%s", one->part->said, type ? ", " : "", type ? type : "");
 		snprintf(data, sizeof data, "%s%s%s", data_state_label(one->data, fr), by ? ", " : "",
-			 by ? date_text(by->time_ms, event_zone(by), fr, wiped) : "");
+			 by ? event_day_text(by, fr, wiped) : "");
 		(one->clean ? pdf_row : pdf_row_strong)(pdf, (const char *const []){
-			name, date_text(came->time_ms, event_zone(came), fr, day), data });
+			name, event_day_text(came, fr, day), data });
 	}
 	pdf_table_end(pdf);
 }
@@ -217,7 +217,7 @@ static void put_erasure(struct pdf *pdf, const struct life_line *line, bool fr)
 	struct buffer when, what;
 	buffer_init(&when, 400);
 	buffer_init(&what, 800);
-	write_format(&when, "%s", date_text(e->time_ms, event_zone(e), fr, day));
+	write_format(&when, "%s", event_day_text(e, fr, day));
 	put_hours(e, &when);
 	write_format(&when, "\n%s", member_reference(line->input->author, line->input->epoch,
 						     line->input->index, reference));

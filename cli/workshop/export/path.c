@@ -27,7 +27,7 @@ static const char *const device_word[DEVICE_WORDS] = {
 };
 static const char *const envelope[] = {
 	"time", "recorded", "commune", "lot", "agreement", "author", "title", "reference", "kind",
-	"details", NULL,
+	"details", "estimated", NULL,
 };
 
 static const struct { const char *end; enum path_form form; } ending[] = {
@@ -363,6 +363,7 @@ static const char *envelope_text(const struct export_row *row, const struct life
 		return room;
 	}
 	return !strcmp(field, "lot") ? e->lot
+	       : !strcmp(field, "estimated") ? (e->estimated ? "true" : NULL)
 	       : !strcmp(field, "commune") ? e->commune
 	       : !strcmp(field, "agreement") ? e->agreement
 	       : !strcmp(field, "author") ? entry->author->name

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/fields.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 
@@ -172,6 +173,7 @@ json_t *exported_events(const json_t *line, const struct registry *members, cons
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
 		json_object_set(event, kept[i], json_object_get(line, kept[i]));
 	json_object_set(event, "date", json_object_get(line, "time"));
+	json_object_set(event, FIELD_ESTIMATED, json_object_get(line, "estimated"));
 	json_object_set_new(event, "attachment", attachments_of(line));
 	if (!strcmp(kind, "made_available"))
 		complete_hand_over(event);

@@ -202,7 +202,7 @@ static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
 		}
 		last = last && last->time_ms > e->time_ms ? last : e;
 	}
-	return last ? date_text(last->time_ms, event_zone(last), d->request->french, out)
+	return last ? event_day_text(last, d->request->french, out)
 		    : date_text(now, clock_zone(now), d->request->french, out);
 }
 
