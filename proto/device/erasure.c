@@ -1,4 +1,6 @@
 /* The sensitivity of a donor's data, and the level of erasure that it requires. */
+#include <string.h>
+
 #include "proto/device/device.h"
 #include "proto/event/fact.h"
 #include "proto/event/keys.h"
@@ -47,7 +49,41 @@ static void read_requirement(Trac__Sensitivity sensitivity, Trac__MediumType typ
 	out->needs_verification = verified && law_value(verified, day, NULL) > 0;
 }
 
-/* A purge must be verified, except on a phone, whose storage cannot be read back. An event that
+static bool is_purge(const Trac__DataErased *wipe)
+{
+	return wipe->level == TRAC__ERASURE_LEVEL__PURGE
+	       && technique_level(wipe->technique) == TRAC__ERASURE_LEVEL__PURGE;
+}
+
+static bool has_same_disk(const Trac__DataErased *a, const Trac__DataErased *b)
+{
+	return a->medium && b->medium && a->medium->serial && b->medium->serial
+	       && !strcmp(a->medium->serial, b->medium->serial);
+}
+
+/* Returns true if the disk was purged before this wipe, with no failure or movement in between. */
+static bool follows_purge(const struct life *l, const struct life_line *last)
+{
+	unsigned i = 0;
+	while (i < l->line_count && l->line[i].input != last->input)
+		i++;
+	for (i = i < l->line_count ? i : 0; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+		if (!line_counts(&l->line[i]))
+			continue;
+		if (movement == MOVEMENT_ARRIVAL || movement == MOVEMENT_DEPARTURE)
+			return false;
+		if (e->body_case != TRAC__EVENT__BODY_DATA_ERASED
+		    || !has_same_disk(e->data_erased, last->input->event->data_erased))
+			continue;
+		if (!erasure_succeeded(e->data_erased) || is_purge(e->data_erased))
+			return erasure_succeeded(e->data_erased);
+	}
+	return false;
+}
+
+/* A purge must be verified, by itself or by the next wipe, except on a phone, whose storage cannot be read back. An event that
  * states the level "clear" is taken at its word. */
 enum wipe disk_wipe_level(const struct life *l, const struct passage_disk *disk)
 {
@@ -58,9 +94,9 @@ enum wipe disk_wipe_level(const struct life *l, const struct passage_disk *disk)
 	const Trac__DataErased *wipe = disk->by->input->event->data_erased;
 	if (phone_is_purged(l, wipe))
 		return WIPE_PURGE;
-	const bool is_purge = wipe->level == TRAC__ERASURE_LEVEL__PURGE
-			      && technique_level(wipe->technique) == TRAC__ERASURE_LEVEL__PURGE;
-	return is_purge && erasure_is_verified(wipe) ? WIPE_PURGE : WIPE_CLEAR;
+	return erasure_is_verified(wipe) && (is_purge(wipe) || follows_purge(l, disk->by))
+		       ? WIPE_PURGE
+		       : WIPE_CLEAR;
 }
 
 static bool is_returned_to_donor(const struct passage_disk *disk)

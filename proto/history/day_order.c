@@ -162,6 +162,24 @@ static int64_t follow(const struct slot *slot, size_t count, size_t at)
 	return ms;
 }
 
+static bool is_wipe(const struct slot *s, bool is_success)
+{
+	return is_kind(s, TRAC__EVENT__BODY_DATA_ERASED)
+	       && erasure_succeeded(s->input->event->data_erased) == is_success;
+}
+
+/* Nothing shows that a success without a time came after a timed failure of its day. */
+static int64_t precede_failures(const struct slot *slot, size_t at)
+{
+	int64_t ms = slot[at].ms;
+	for (size_t i = at; i-- > 0 && at - i < WINDOW;) {
+		if (slot[i].ms >= day_start(slot[at].input->event) && is_wipe(&slot[i], false)
+		    && !event_has_only_day(slot[i].input->event))
+			ms = slot[i].ms - 1;
+	}
+	return ms;
+}
+
 /* An arrival moves back over its author's work. */
 static int64_t place_arrival(const struct slot *slot, size_t at)
 {
@@ -222,6 +240,11 @@ static void place_all(struct slot *slot, size_t count)
 	for (size_t i = 0; i < count; i++) {
 		if (event_has_only_day(slot[i].input->event))
 			slot[i].ms = follow(slot, count, i);
+	}
+	qsort(slot, count, sizeof *slot, compare_slots);
+	for (size_t i = 0; i < count; i++) {
+		if (event_has_only_day(slot[i].input->event) && is_wipe(&slot[i], true))
+			slot[i].ms = precede_failures(slot, i);
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {

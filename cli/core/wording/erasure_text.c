@@ -12,7 +12,8 @@ static const struct {
 				      "the disk back") },
 	[METHOD_PURGE] = { "purge",
 			   N_("the donor's data require a verified wipe, and a purge of any SSD: use ATA "
-			      "secure erase, NVMe format, block erase or crypto erase") },
+			      "secure erase, NVMe format, block erase or crypto erase, and then verify "
+			      "or overwrite the disk with verification") },
 	[METHOD_ENCRYPTED_RESET] = { "encrypted_reset",
 				     N_("the donor's data require a purge: reset the device while its "
 					"storage is encrypted") },

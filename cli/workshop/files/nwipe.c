@@ -318,6 +318,13 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 		e->run = lines;
 		nwipe_complete(r, d);
 		*to = *e;
+		/* "Verify Zeros" after a successful sanitize command is its verification. */
+		if (d->sanitize.result == TRAC__OUTCOME__SUCCESS && d->sanitize.line < e->line
+		    && !e->is_erasure && e->result == TRAC__OUTCOME__SUCCESS
+		    && e->verified != TRAC__OUTCOME__FAILURE) {
+			to[-1].verification = TRAC__VERIFICATION_TYPE__FULL;
+			to[-1].verified = TRAC__OUTCOME__SUCCESS;
+		}
 		out->is_selective |= is_wiped && !r->has_enumerated;
 	}
 	for (unsigned i = 0; i < r->unopened; i++) {

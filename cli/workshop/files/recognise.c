@@ -304,11 +304,25 @@ enum report_format report_recognise(struct span bytes)
 
 /* --- reading it --- */
 
+/* Windows may append the namespace to the serial number of an NVMe disk: "S4EW  _00000001.". */
+static void cut_namespace(struct report_disk *m)
+{
+	char *end = strrchr(m->serial, '_');
+	if (!end || end == m->serial || strncmp(end, "_000000", 7) != 0
+	    || strspn(end + 1, "0123456789") != 8 || (end[9] && strcmp(end + 9, ".") != 0))
+		return;
+	while (end > m->serial && strchr(" _", end[-1]))
+		end--;
+	*end = '\0';
+	found_wire(m, "nvme");
+}
+
 /* Windows gives the EUI-64 or the NGUID of an NVMe disk as its serial, in four or eight groups:
  * "0025_3852_9150_1234.". Some agents drop the final dot. */
 static void take_eui(struct report_disk *m)
 {
 	char digits[FOUND_TEXT] = "";
+	cut_namespace(m);
 	const size_t size = strcspn(m->serial, ".");
 	unsigned used = 0;
 	if ((size != 19 && size != 39) || strlen(m->serial) > size + 1)
