@@ -31,8 +31,6 @@
 #define SHOWN_MAX 50
 /* Entries of an import that are looked through for them. */
 #define ASKED_MAX 500
-/* Of a SIRET as it is typed; longer text is no number. */
-#define TYPED_MAX 60
 
 /* --- what several of the pages need --- */
 
@@ -62,12 +60,6 @@ void import_total(struct visit *v, uint64_t count, const char *text)
 {
 	if (count)
 		frame_count(v, count, text);
-}
-
-const char *import_label(const struct visit *v, const char *field)
-{
-	return !strcmp(field, "date") ? _("date") : !strcmp(field, "kind") ? _("event")
-	       : !strcmp(field, "lot") ? _("lot") : listing_label(field, v->who->french);
 }
 
 #define FORM_CARD " class=\"card next\""
@@ -104,196 +96,7 @@ static void write_option(struct visit *v, const char *value, const char *text, b
 		foreign(text));
 }
 
-/* The words of an enumeration, as the rest of a question. */
-static void write_words(struct visit *v, const ProtobufCEnumDescriptor *e, const char *chosen)
-{
-	const char *word;
-	for (int k = 1; (word = word_of(e, k, false)); k++)
-		write_option(v, word, word_label(e, k, v->who->french), !strcmp(word, chosen));
-	html(v, "</select></label>\n");
-}
-
-/* --- whose devices a list has: a certificate finds them only by the SIRET of their donor --- */
-
-/* The first value of that field in the list; NULL: none. *differs: another row has another one. */
-static const char *first_value(const json_t *list, const char *field, bool *differs)
-{
-	const json_t *column, *value;
-	const char *first = NULL;
-	size_t k, n;
-	json_array_foreach(json_object_get(list, "columns"), k, column) {
-		if (strcmp(text_in(column, "field"), field) != 0)
-			continue;
-		json_array_foreach(json_object_get(column, "values"), n, value) {
-			const char *text = json_string_value(value);
-			*differs |= first && text && strcmp(first, text) != 0;
-			first = first ? first : text;
-		}
-	}
-	return first;
-}
-
-/* Asks for the SIRET of the donor, if the list is of one and does not say it. */
-static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
-{
-	const uint64_t count = number_in(list, "without_donor");
-	char typed[TYPED_MAX + 1], number[SIRET_SIZE + 1], words[FAULT_TEXT_MAX], n[NUMBER_TEXT];
-	bool differs = false;
-	struct fault why;
-	if (!count)
-		return;
-	number_text(count, v->who->french, n);
-	const char *name = first_value(list, "donor", &differs);
-	first_value(list, "donor_type", &differs);
-	if (differs) {                         /* each row needs its own */
-		snprintf(words, sizeof words, _("Devices that lack their donor's SIRET (%s in this "
-						"list) cannot appear on a certificate. Add a "
-						"column titled SIRET to the list, fill it in for "
-						"each row, and import the list again."), n);
-		frame_note(v, "warn", words);
-		return;
-	}
-	drop_read(d, "donor", typed, sizeof typed);
-	const bool is_wrong = *typed && donor_typed(v->web->c->home, typed, number, &why) < 0;
-	if (is_wrong)
-		frame_note(v, "warn", visit_fault(v, &why));
-	html(v, "<label><span>%s%s%s%s</span> <input name=\"donor\" size=\"20\" maxlength=\"%d\" "
-		"autocomplete=\"off\" list=\"" DONORS_LIST "\" aria-describedby=\"donor-why\"%s "
-		"autofocus value=\"%s\"></label>\n", _("SIRET of the donor"), name ? " (" : "",
-		foreign(name ? name : ""), name ? ")" : "", TYPED_MAX,
-		is_wrong ? " aria-invalid=\"true\"" : "", foreign(typed));
-	donors_offer(v);
-	html(v, "<p id=\"donor-why\"><small>");
-	html(v, dngettext("tracd",
-		"A SIRET has 14 digits. Without it, this device cannot appear on the donor's "
-		"certificate. You can also add the SIRET later.",
-		"A SIRET has 14 digits. Without it, these %s devices cannot appear on the donor's "
-		"certificate. You can also add the SIRET later.", count), n);
-	html(v, "</small></p>\n");
-}
-
-/* Asks for the name of the list's only donor, unless the list or the workshop has it. */
-static void ask_donor_name(struct visit *v, const json_t *list)
-{
-	bool differs = false;
-	const char *listed = first_value(list, "donor", &differs);
-	struct donor d;
-	if (differs || (!listed && !number_in(list, "without_donor"))
-	    || (listed && (donor_find(v->web->c->home, listed, &d, &(struct fault){ 0 }) < 0
-			   || *d.name)))
-		return;
-	html(v, "<label>%s <small>%s</small><input name=\"donor-name\" maxlength=\"%d\" "
-		"autocomplete=\"off\"></label>\n", _("Name of the donor"),
-		_("The donor's name is saved with the SIRET, and is not shared with the network."),
-		TEXT_MAX);
-}
-
-/* Asks once how sensitive the data of the donor are, if the list does not say it. */
-static void ask_sensitivity(struct visit *v, const json_t *list)
-{
-	if (!number_in(list, "without_sensitivity"))
-		return;
-	html(v, "<label>%s <small>%s</small><select name=\"sensitivity\">\n"
-		"<option value=\"\">%s</option>\n", _(SENSITIVITY_QUESTION), _(SENSITIVITY_HELP),
-		_("not stated by the donor"));
-	write_words(v, &trac__sensitivity__descriptor, "");
-}
-
-/* Asks for the agreement with a funder, unless the list has a column for it. */
-static void ask_agreement(struct visit *v, const json_t *list)
-{
-	if (first_value(list, "agreement", &(bool){ false }))
-		return;
-	html(v, "<label>%s <input name=\"agreement\" autocomplete=\"off\" ",
-	     _("Agreement with a funder"));
-	html(v, "list=\"" AGREEMENTS_LIST "\"></label>\n");
-	agreements_offer(v);
-}
-
-/* Gives every row the agreement that was typed, if any. */
-static int take_agreement(const struct visit *v, const struct drop *d, struct fault *f)
-{
-	char name[VALUE_TEXT_SIZE];
-	struct field agreement = { "agreement", name };
-	if (asked_agreement(visit_arg(v, "agreement"), name, f) < 0)
-		return -1;
-	return *name ? drop_answer(d, &(struct map){ .fixed = { .count = 1, .at = &agreement } }, f)
-		     : 0;
-}
-
-/* --- what the list does not say --- */
-
-/* Whether a title may be misspelt: nothing is recorded before that is decided. */
-static bool is_doubtful(const json_t *column)
-{
-	return *text_in(column, "like") && number_in(column, "filled");
-}
-
-static void ask_missing(struct visit *v, const char *field, const json_t *list)
-{
-	const char *donor_type = text_in(list, "donor_type");
-	const bool may_be_resets = !strcmp(field, "kind") && first_value(list, "result", &(bool){ false });
-	struct form_step s;
-	/* whether they came, or are only announced: nothing is proposed, as a list looks alike in
-	 * both cases. Other events are recorded with trac import */
-	if (!strcmp(field, "kind")) {
-		form_step_about("list", "kind", &(struct fields){ 0 }, &s);
-		html(v, "<label>%s <select name=\"kind\" required autofocus>\n"
-			"<option value=\"\"></option>\n", _(s.ask));
-		write_option(v, "received", _("yes"), false);
-		write_option(v, "donation_announced", _("no, only announced"), false);
-		write_option(v, KIND_REGISTER, _("this is our own list, with wipes and exits"), false);
-		if (may_be_resets)
-			write_option(v, "data_erased", _("they were here already, and we reset them"), false);
-		html(v, "</select></label>\n");
-	}
-	if (!strcmp(field, "kind") || !strcmp(field, "donor_type")) {
-		form_step_about("list", "donor_type", &(struct fields){ 0 }, &s);
-		html(v, "<label>%s <select name=\"donor_type\"%s>\n"
-			"<option value=\"\"></option>\n", _(s.ask), strcmp(field, "kind") ? " required" : "");
-		write_words(v, &trac__donor_type__descriptor, donor_type);
-	} else if (form_step_about("list", field, &(struct fields){ 0 }, &s)) {
-		html(v, "<label>%s <input type=\"date\" name=\"date\"%s></label>\n", _(s.ask),
-		     json_array_size(json_object_get(list, "missing")) == 1 ? " required" : "");
-	} else {
-		html(v, "<label>%s <input name=\"%s\" required></label>\n", import_label(v, field),
-			field);
-	}
-}
-
-static void ask_all(struct visit *v, const struct drop *d, const json_t *list)
-{
-	const json_t *one;
-	size_t k;
-	form_begin(v, d->page, FORM_CARD);
-	json_array_foreach(json_object_get(list, "missing"), k, one)
-		ask_missing(v, json_string_value(one), list);
-	json_array_foreach(json_object_get(list, "columns"), k, one) {
-		const char *title = text_in(one, "column"), *like = text_in(one, "like");
-		if (!is_doubtful(one))
-			continue;
-		html(v, "<input type=\"hidden\" name=\"t%zu\" value=\"%s\">\n"
-			"<label><span>%s %s</span> <select name=\"c%zu\">\n", k, foreign(title),
-			_("Content of the column"), foreign(title), k);
-		write_option(v, like, import_label(v, like), true);
-		write_option(v, "-", _("not recorded"), false);
-		html(v, "</select></label>\n");
-	}
-	form_end(v, "primary", _("Continue"));
-}
-
-static void ask_sheet(struct visit *v, const struct drop *d, const json_t *sheets)
-{
-	const json_t *one;
-	size_t k;
-	form_begin(v, d->page, FORM_CARD);
-	html(v, "<label>%s <select name=\"sheet\" autofocus>\n", _("Which sheet has the list?"));
-	json_array_foreach(sheets, k, one)
-		html(v, "<option>%s</option>\n",
-			foreign(json_string_value(one) ? json_string_value(one) : ""));
-	html(v, "</select></label>\n");
-	form_end(v, "primary", _("Continue"));
-}
+/* --- a list, before it is recorded --- */
 
 /* Asks whether the day or the month comes first, if the dates of a file do not show it. An earlier
  * answer is shown and can be changed. Returns true if the answer is still missing. */
@@ -314,66 +117,28 @@ static bool ask_date_order(struct visit *v, const struct drop *d, const json_t *
 	return !*order;
 }
 
-/* --- columns and rows --- */
-
-static void show_column(struct visit *v, size_t number, const json_t *column)
-{
-	/* those that lists of devices often have */
-	static const char *const choice[] = {
-		"serial", "maker", "model", "device_type", "imei", "asset_tag", "date", "lot",
-		"donor_type", "origin_commune", "grade", "cpu", "memory_bytes", "price_cents",
-		"in_service_on", "retired_on", "donor_name", "wiped_on", "wipe_result",
-		"refurbished_on", "status", "left_on", "recipient", "public",
-	};
-	const char *title = text_in(column, "column"), *field = text_in(column, "field");
-	char date[TIME_TEXT];
-	const json_t *value;
-	size_t k;
-	html(v, "<tr><td>%s</td><td><input type=\"hidden\" name=\"t%zu\" value=\"%s\">"
-		"<select name=\"c%zu\" aria-label=\"%s\">\n", foreign(title), number,
-		foreign(title), number, foreign(title));
-	write_option(v, "", *field ? import_label(v, field) : said_in(v, column, "why"), true);
-	for (size_t n = 0; n < sizeof choice / sizeof *choice; n++) {
-		if (strcmp(choice[n], field) != 0)
-			write_option(v, choice[n], import_label(v, choice[n]), false);
-	}
-	if (*field)
-		write_option(v, "-", _("not recorded"), false);
-	html(v, "</select></td><td>");
-	json_array_foreach(json_object_get(column, "values"), k, value) {
-		const char *text = json_string_value(value) ? json_string_value(value) : "";
-		const bool is_date = !strcmp(field, "date") || strstr(field, "_on");
-		html(v, "%s%s", k ? ", " : "",
-			foreign(listing_value(field, is_date, text, v->who->french, date)));
-	}
-	html(v, "</td></tr>\n");
-}
-
-/* The columns may be corrected. */
-static void show_table(struct visit *v, const struct drop *d, const json_t *list)
+static void show_refused(struct visit *v, const json_t *list)
 {
 	const json_t *refused = json_object_get(list, "refused"), *one;
 	size_t k;
-	if (json_array_size(refused)) {
-		table_begin(v, _("Rows with a problem"), (const char *const[]){
-			N_("Line"), N_("Subject"), N_("Problem"), NULL });
-		json_array_foreach(refused, k, one) {
-			html(v, "<tr><td>%u</td><td>%s</td><td>%s</td></tr>\n",
-				(unsigned)number_in(one, "line"), foreign(text_in(one, "what")),
-				foreign(said_in(v, one, "why")));
-		}
-		table_end(v);
+	if (!json_array_size(refused))
+		return;
+	table_begin(v, _("Rows with a problem"), (const char *const[]){
+		N_("Line"), N_("Subject"), N_("Problem"), NULL });
+	json_array_foreach(refused, k, one) {
+		html(v, "<tr><td>%u</td><td>%s</td><td>%s</td></tr>\n",
+			(unsigned)number_in(one, "line"), foreign(text_in(one, "what")),
+			foreign(said_in(v, one, "why")));
 	}
-	form_begin(v, d->page, " class=\"card\"");
-	html(v, "<header><h2>%s</h2></header>\n", _("Column mapping"));
-	ui_table_begin(v, _("Column mapping"), (const char *const[]){
-		N_("Column"), N_("Recorded as"), N_("First values"), NULL });
-	json_array_foreach(json_object_get(list, "columns"), k, one) {
-		if (number_in(one, "filled") && *text_in(one, "column"))
-			show_column(v, k, one);
-	}
-	ui_table_end(v);
-	form_end(v, "", _("Apply the mapping"));
+	table_end(v);
+}
+
+static void show_notes(struct visit *v, const json_t *list, const char *key)
+{
+	const json_t *one;
+	size_t k;
+	json_array_foreach(json_object_get(list, key), k, one)
+		frame_note(v, "warn", said_in(v, one, "text"));
 }
 
 /* The same list once more: nobody is asked what it does not say, unless the devices came again. */
@@ -387,30 +152,10 @@ static void show_known(struct visit *v, const struct drop *d, const json_t *befo
 		 ui_day(civil_to_ms(&at), at.zone_minutes),
 		 number_text(number_in(before, "rows"), v->who->french, n));
 	frame_note(v, "good", words);
-	html(v, "<div class=\"card\"><p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p></div>\n",
-		device_link(text_in(before, "reference"),
-			_("Show the first device of this list")), d->page,
-		_("Import the list anyway, as a new arrival or a correction"));
-}
-
-/* An inventory number may name who had the computer. Only a person can tell, once for the list. */
-static void ask_names(struct visit *v, const json_t *list)
-{
-	const json_t *column;
-	const char *number = NULL;
-	size_t k;
-	json_array_foreach(json_object_get(list, "columns"), k, column)
-		number = number ? number : json_string_value(json_object_get(column, "may_name"));
-	if (!number)
-		return;
-	html(v, "<label>");
-	html(v, _("Do inventory numbers such as %s contain people's names?"), foreign(number));
-	html(v, " <select name=\"no-names\">\n");
-	write_option(v, "", _("yes (or I am not sure): other members of the network see codes "
-			      "instead of the inventory numbers"), true);
-	write_option(v, "1", _("no: other members of the network can see and search the inventory "
-			       "numbers"), false);
-	html(v, "</select></label>\n");
+	form_about(v, d->page, " class=\"card\"", MAP_REOPEN, "yes");
+	html(v, "<p>%s</p>\n", device_link(text_in(before, "reference"),
+					   _("Show the first device of this list")));
+	form_end(v, "", _("Import the list anyway, as a new arrival or a correction"));
 }
 
 static const char *link_others(void)
@@ -429,12 +174,10 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 		"%s rows have a problem, and will not be recorded until you review them", bad));
 	if (!good)
 		return;
-	ask_sensitivity(v, list);
-	ask_names(v, list);
-	ask_siret(v, d, list);
-	ask_donor_name(v, list);
+	import_total(v, number_in(list, "successful_wipes"),
+		     _("wipes that will be recorded as successful: %s"));
 	if (!json_object_get(list, "history"))
-		ask_agreement(v, list);
+		list_write_questions(v, list, true);
 	ui_record_begin(v, _("The rows of this list will be imported with the column mapping shown "
 			     "below."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
@@ -451,67 +194,47 @@ static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 {
 	const uint64_t rows = number_in(list, "rows"), bad = number_in(list, "waiting"),
 		       good = rows - bad;
-	const json_t *before = json_object_get(list, "recorded_before"), *one;
-	size_t k, doubts = json_array_size(json_object_get(list, "missing"));
+	const json_t *history = json_object_get(list, "history");
+	const json_t *open = question_find(list, "state", "open");
+	/* The outcome of a register depends on all answers, so they precede it. */
+	const bool asks = open || (history && question_find(list, "state", "offered"));
 	char n[NUMBER_TEXT];
 	struct buffer *line = text_new();
 	write_format(line, "%s %s", number_text(rows, v->who->french, n),
 		     dngettext("tracd", "row", "rows", rows));
-	ui_head(v, foreign(name_in(list)), text_end(line), link_others());
-	if (json_is_object(before) && !*visit_arg(v, "again")) {
-		show_known(v, d, before);
+	ui_head(v, foreign(name_in(list)), rows ? text_end(line) : "", link_others());
+	if (!strcmp(text_in(open, "key"), MAP_REOPEN)) {
+		show_known(v, d, json_object_get(list, "recorded_before"));
 		return;
 	}
 	if (ask_date_order(v, d, list))
 		return;
-	json_array_foreach(json_object_get(list, "doubts"), k, one)
-		frame_note(v, "warn", said_in(v, one, "text"));
-	json_array_foreach(json_object_get(list, "columns"), k, one)
-		doubts += is_doubtful(one);
-	const json_t *history = json_object_get(list, "history");
-	register_write_outcome(v, history);
-	if (doubts) {
-		ask_all(v, d, list);
-	} else if (json_array_size(json_object_get(history, "questions"))) {
-		register_write_questions(v, d, json_object_get(history, "questions"));
+	if (json_object_get(list, "refused_answer"))
+		frame_note(v, "warn", said_in(v, json_object_get(list, "refused_answer"), "why"));
+	show_notes(v, list, "doubts");
+	show_notes(v, list, "advice");
+	if (asks) {
+		form_begin(v, d->page, " class=\"card next stack\"");
+		list_write_questions(v, list, false);
+		form_end(v, "primary", _("Continue"));
 	} else if (why->code != FAULT_NONE && !bad) {
 		frame_note(v, "warn", visit_fault(v, why));
 	} else {
+		list_write_outcome(v, history);
 		ask_record(v, d, list, good, bad);
 	}
-	show_table(v, d, list);
+	show_refused(v, list);
+	if (json_array_size(json_object_get(list, "columns")))
+		list_write_reading(v, d, list, history != NULL);
 }
 
 static int take_answers(struct visit *v, const struct drop *d, struct fault *f)
 {
-	struct map said = { 0 };
-	char name[20];
-	int rc = register_read_answers(v, &said.values, f);
-	for (unsigned k = 0; k < CSV_COLUMNS_MAX && rc == 0; k++) {
-		snprintf(name, sizeof name, "t%u", k);
-		const char *title = visit_arg(v, name);
-		*name = 'c';
-		const char *field = visit_arg(v, name);
-		if (*title && *field)
-			rc = fields_add(&said.column, title, field, f);
-	}
-	if (rc == 0 && *visit_arg(v, "donor_type") && !*visit_arg(v, "kind"))
-		rc = fields_add(&said.fixed, "kind", "received", f);
-	for (unsigned k = 0; k < v->args.count && rc == 0; k++) {
-		const struct field *one = &v->args.at[k];
-		if (is_field(one->name) && *one->value)
-			rc = fields_add(&said.fixed, one->name, one->value, f);
-	}
-	if (rc == 0)
-		rc = drop_answer(d, &said, f);
-	if (rc == 0 && *visit_arg(v, "sheet"))
-		rc = drop_write(d, "sheet", visit_arg(v, "sheet"), f);
 	const char *order = visit_arg(v, "date-order");
-	if (rc == 0 && *order)
-		rc = dates_parse_option(order, &(enum date_order){ 0 }, f) < 0 ? -1
-			: drop_write(d, "dates", order, f);
-	map_clear(&said);
-	return rc < 0 ? -1 : visit_go(v, "%s", d->page);
+	if (*order && (dates_parse_option(order, &(enum date_order){ 0 }, f) < 0
+		       || drop_write(d, "dates", order, f) < 0))
+		return -1;
+	return list_take_answers(v, d, f) < 0 ? -1 : visit_go(v, "%s", d->page);
 }
 
 /* --- what an import has recorded --- */
@@ -738,7 +461,7 @@ static void show_before(struct visit *v, const json_t *j, uint64_t count)
 static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 {
 	const uint64_t recorded = number_in(j, "recorded"), waiting = number_in(j, "waiting"),
-		before = number_in(j, "files_before"), unproved = number_in(j, "without_donor");
+		before = number_in(j, "files_before");
 	const uint64_t known = number_in(j, "known_before"), here = number_in(j, "here_already"),
 		undone = number_in(j, "taken_back");
 	frame_count(v, recorded, dngettext("tracd", "%s event recorded",
@@ -773,13 +496,9 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 	if (waiting)
 		html(v, "<form action=\"/import/decide\"><button class=\"primary\" autofocus>%s"
 			"</button></form>\n", _("Decide now"));
-	import_total(v, unproved, dngettext("tracd",
-		"%s device cannot appear on a donor's certificate, because the SIRET of its donor "
-		"is missing",
-		"%s devices cannot appear on a donor's certificate, because the SIRET of their "
-		"donor is missing",
-		unproved));
-	if (unproved && *t->again)
+	show_notes(v, j, "advice");
+	if (json_array_size(json_object_get(j, "advice")) && question_find(j, "type", "donor")
+	    && *t->again)
 		html(v, "<p>%s</p>\n", ui_link("", "", t->again, _("Add their SIRET")));
 }
 
@@ -827,13 +546,19 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	struct fault ignored, f;
 	struct query q = { 0 };
 	size_t k;
+	/* an answer in the last form has raised another question */
+	if (question_find(j, "state", "open")) {
+		frame_note(v, "warn", _("Nothing is recorded yet: the list has another question."));
+		html(v, "<p>%s</p>\n", ui_link("primary", "", t->again, _("Continue")));
+		return;
+	}
 	const int asked = ask_recorded(v, j, &q, &f);
 	/* it was cut off, and has not only left something to decide */
 	if (t->state == TASK_REFUSED
 	    && (t->fault.code != FAULT_INPUT || json_object_get(j, "history")))
 		task_refusal(v, t);
 	if (t->state == TASK_DONE)
-		register_write_outcome(v, json_object_get(j, "history"));
+		list_write_outcome(v, json_object_get(j, "history"));
 	show_unwiped(v, j);
 	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
 	ui_card_begin(v, _("Result"), "");
@@ -1046,8 +771,9 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 	table_end(v);
 }
 
-static int show_drop(struct visit *v, const struct drop *d)
+static int show_drop(struct visit *v, const struct drop *d, struct fault *f)
 {
+	struct map answers = { 0 };
 	struct fault why = { .code = FAULT_NONE };
 	struct drop_words target;
 	json_t *j = NULL;
@@ -1064,21 +790,27 @@ static int show_drop(struct visit *v, const struct drop *d)
 		frame_end(v);
 		return 0;
 	}
-	if (is_chosen) {                       /* it may refuse, and tell why in the JSON */
+	if (is_chosen && drop_read_answers(d, &answers, &why) == 0) {
 		target.request.caller = import_caller_of(v);
+		target.request.answers = &answers;
 		target.request.is_dry_run = true;
+		/* it may refuse, and tell why in the JSON */
 		if (import_run(&target.request, &j, &why) == 0)
 			why.code = FAULT_NONE;
 		else
 			fault_unprefix(&why, "%s");    /* the path, which is ours */
 	}
+	map_clear(&answers);
+	const json_t *questions = json_object_get(j, "questions");
+	if (questions && drop_write_json(d, "questions", questions, f) < 0) {
+		json_decref(j);
+		return -1;
+	}
+	json_object_set_new(j, "refused_answer", drop_read_json(d, "refused"));
 	frame_begin(v, _("Import"));
-	const json_t *sheets = json_object_get(j, "sheets");
-	if (!j || (sheets && !json_array_size(json_object_get(j, "columns")))) {
+	if (!j || (questions && !json_array_size(questions))) {
 		ui_head(v, _("The file cannot be read"), "", link_others());
 		frame_note(v, "warn", visit_fault(v, &why));
-		if (json_array_size(sheets) > 1)
-			ask_sheet(v, d, sheets);
 	} else if (json_object_get(j, "files")) {
 		show_tools(v, d, j);
 	} else {
@@ -1099,7 +831,7 @@ static int web_import(struct visit *v, struct fault *f)
 	if (*v->rest) {
 		if (drop_find(v->web, v->rest, &d, f) < 0)
 			return -1;
-		return v->is_post ? take_answers(v, &d, f) : show_drop(v, &d);
+		return v->is_post ? take_answers(v, &d, f) : show_drop(v, &d, f);
 	}
 	if (!v->who->is_here)
 		return fault_set(f, FAULT_REFUSED, "a file path can be typed only at the "
@@ -1122,8 +854,7 @@ static int run_import(void *request, FILE *out, struct fault *f)
 
 static int record_drop(struct visit *v, struct fault *f)
 {
-	const char *typed = visit_arg(v, "donor");
-	char donor[SIRET_SIZE + 1];
+	struct map answers = { 0 };
 	struct drop_words words;
 	struct drop d;
 	if (!v->is_post)
@@ -1135,21 +866,19 @@ static int record_drop(struct visit *v, struct fault *f)
 		if (t && t->state == TASK_RUNS && !strcmp(t->folder, d.folder))
 			return visit_go(v, "/task/%u", t->id);
 	}
-	/* the page of the list shows it again, and says why it is refused */
-	if (drop_write(&d, "donor", typed, f) < 0
-	    || (*typed && donor_typed(v->web->c->home, typed, donor, f) < 0))
-		return f->code == FAULT_INPUT ? visit_go(v, "%s", d.page) : -1;
-	if (take_agreement(v, &d, f) < 0 || drop_words(&d, &words, f) < 0)
-		return -1;
+	/* the page of the list shows a refused answer again, and says why */
+	int rc = list_take_answers(v, &d, f);
+	if (rc <= 0 || drop_words(&d, &words, f) < 0)
+		return rc == 0 ? visit_go(v, "%s", d.page) : -1;
 	struct import_request *q = &words.request;
 	q->caller = import_caller_of(v);
-	q->donor = *typed ? donor : NULL;
-	q->donor_name = *visit_arg(v, "donor-name") ? visit_arg(v, "donor-name") : NULL;
-	q->sensitivity = *visit_arg(v, "sensitivity") ? visit_arg(v, "sensitivity") : NULL;
+	q->answers = &answers;
 	q->date = *visit_arg(v, "mtime") ? "mtime" : NULL;
 	q->again = *visit_arg(v, "again");
-	q->no_names = *visit_arg(v, "no-names");
-	return task_start_work(v, N_("Import"), run_import, q, d.folder, d.page, show_done, f);
+	rc = drop_read_answers(&d, &answers, f) < 0 ? -1
+		: task_start_work(v, N_("Import"), run_import, q, d.folder, d.page, show_done, f);
+	map_clear(&answers);
+	return rc;
 }
 
 const struct web_page pages_import[] = {

@@ -4,10 +4,10 @@
  *
  *	drop-ID/files/   as they were dropped, with their folders
  *	drop-ID/path     the path that was typed instead
- *	drop-ID/map      what was answered about a list, for trac import --map
- *	drop-ID/sheet    the sheet of a workbook that was chosen
+ *	drop-ID/questions  those about a list, as the page has shown them
+ *	drop-ID/answers  what was answered about it
+ *	drop-ID/refused  the last answer that was not accepted
  *	drop-ID/dates    the answer for trac import --date-order
- *	drop-ID/donor    the SIRET of its donor, as it was typed
  *	drop-ID/count    how many files and bytes it has
  *
  * A drop that is imported goes with its task; one that was forgotten goes after a day.
@@ -44,16 +44,20 @@ int drop_add(const struct drop *d, const char *name, uint64_t at, struct span pi
 void drop_date(const struct drop *d, const char *name, uint64_t ms);
 /* Takes a path as people write or paste it. */
 int drop_type(const struct drop *d, const char *path, struct fault *f);
-/* The request for an import: the answers, and the only file or the folder. */
+/* The request for an import of the only file or the folder, without the answers about a list. */
 struct drop_words {
-	char map[PATH_MAX], sheet[200], dates[16], target[PATH_MAX];
+	char dates[16], target[PATH_MAX];
 	char *path;
 	struct import_request request; /* It points to the members above, and lacks its caller. */
 };
 int drop_words(const struct drop *d, struct drop_words *out, struct fault *f);
 
-/* Adds what was answered; a field or column that has an answer gets the new one. */
-int drop_answer(const struct drop *d, const struct map *said, struct fault *f);
+/* The caller clears the map, also after a failure. */
+int drop_read_answers(const struct drop *d, struct map *out, struct fault *f);
+int drop_write_answers(const struct drop *d, const struct map *answers, struct fault *f);
+/* Returns NULL if the drop has no such file. */
+json_t *drop_read_json(const struct drop *d, const char *name);
+int drop_write_json(const struct drop *d, const char *name, const json_t *j, struct fault *f);
 /* A short text of the drop; "": there is none. */
 void drop_read(const struct drop *d, const char *name, char *out, size_t size);
 int drop_write(const struct drop *d, const char *name, const char *text, struct fault *f);
@@ -64,8 +68,6 @@ const char *said_in(const struct visit *v, const json_t *o, const char *key);
 const char *name_in(const json_t *o);
 /* As frame_count(), but nothing of 0. */
 void import_total(struct visit *v, uint64_t count, const char *text);
-/* What people call a field. */
-const char *import_label(const struct visit *v, const char *field);
 
 /* What waits for a decision, as questions. */
 int import_decide(struct visit *v, struct fault *f);
@@ -73,10 +75,19 @@ int import_decide(struct visit *v, struct fault *f);
  * answers them together. Writes either the folders with failed wipes, or the others. */
 void import_questions_write(struct visit *v, bool with_failures);
 
-/* These take parts of REGISTER_JSON. The answers become the values of a mapping. */
-void register_write_questions(struct visit *v, const struct drop *d, const json_t *questions);
-int register_read_answers(const struct visit *v, struct fields *values, struct fault *f);
-void register_write_outcome(struct visit *v, const json_t *history);
+/* --- import_list.c: `list` is the result of lists_result() --- */
+
+bool question_has_state(const json_t *question, const char *state);
+/* Returns the first question in which that member has the value, or NULL. */
+const json_t *question_find(const json_t *list, const char *member, const char *value);
+/* Writes the open and the offered questions into a form. */
+void list_write_questions(struct visit *v, const json_t *list, bool with_optional);
+/* Writes the form in which the settled questions can be changed. */
+void list_write_reading(struct visit *v, const struct drop *d, const json_t *list,
+			bool with_optional);
+/* Stores the answers of these forms. Returns 1, 0 if one of them is refused, or -1. */
+int list_take_answers(const struct visit *v, const struct drop *d, struct fault *f);
+void list_write_outcome(struct visit *v, const json_t *history);
 
 /* Returns the caller for the module import, and names the visitor in the history. */
 struct import_caller import_caller_of(const struct visit *v);

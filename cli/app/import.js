@@ -83,14 +83,14 @@
 	for (const wait of document.querySelectorAll("[data-then]"))
 		location.replace(wait.dataset.then)
 
-	// A date order that was chosen but not yet sent would be ignored, so recording waits for it.
-	for (const order of document.querySelectorAll("select[name=date-order]")) {
-		const sent = order.value
-		order.addEventListener("change", () => {
+	// A choice that was not yet sent would be ignored, so recording waits for it.
+	const choices = [...document.querySelectorAll("select[name=date-order], [data-reading] :is(select, input)")]
+	const sent = choices.map(one => one.value)
+	for (const one of choices)
+		one.addEventListener("input", () => {
 			for (const button of document.querySelectorAll("form[data-once] button"))
-				button.disabled = order.value !== sent
+				button.disabled = choices.some((other, k) => other.value !== sent[k])
 		})
-	}
 
 	// A double click must not begin a task twice.
 	for (const form of document.querySelectorAll("form[data-once]"))

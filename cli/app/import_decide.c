@@ -75,7 +75,7 @@ static void write_more(struct visit *v, json_t *item, bool again)
 			value = kind_typed(k);
 		else if (k)
 			value = value_french(k, name, value, word);
-		write_line(v, name, import_label(v, name), value, false);
+		write_line(v, name, lists_label(name, v->who->french), value, false);
 	}
 	html(v, "</details>\n");
 }
@@ -99,7 +99,7 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 	decision_begin(v, " class=\"stack\"", number_in(item, "number"));
 	json_array_foreach(json_object_get(item, "questions"), k, one) {
 		const char *name = text_in(one, "field"), *words = text_in(one, "ask");
-		const char *label = *words ? _(words) : import_label(v, name);
+		const char *label = *words ? _(words) : lists_label(name, v->who->french);
 		const char *value = again ? visit_arg(v, name) : text_in(one, "value");
 		const json_t *choices = json_object_get(one, "choices");
 		if (json_array_size(choices))

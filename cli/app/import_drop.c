@@ -25,7 +25,7 @@
 
 /* --- its folder --- */
 
-/* The path of a file of the drop itself: "map". */
+/* The path of a file of the drop itself: "path". */
 static void drop_file(const struct drop *d, const char *name, char out[PATH_MAX])
 {
 	snprintf(out, PATH_MAX, "%s/%s", d->folder, name);
@@ -267,15 +267,11 @@ int drop_words(const struct drop *d, struct drop_words *out, struct fault *f)
 		if (count == 1 && used + strlen(only) + 2 < PATH_MAX)
 			snprintf(out->target + used, PATH_MAX - used, "/%s", only);
 	}
-	drop_file(d, "map", out->map);
-	drop_read(d, "sheet", out->sheet, sizeof out->sheet);
 	drop_read(d, "dates", out->dates, sizeof out->dates);
 	out->path = out->target;
 	out->request = (struct import_request){
 		.path = &out->path,
 		.count = 1,
-		.map = access(out->map, F_OK) == 0 ? out->map : NULL,
-		.sheet = *out->sheet ? out->sheet : NULL,
 		.date_order = *out->dates ? out->dates : NULL,
 	};
 	return 0;
@@ -283,45 +279,48 @@ int drop_words(const struct drop *d, struct drop_words *out, struct fault *f)
 
 /* --- answers --- */
 
-static int add_new(struct fields *to, const struct fields *from, const struct fields *said,
-		   struct fault *f)
+json_t *drop_read_json(const struct drop *d, const char *name)
 {
-	for (unsigned k = 0; k < from->count; k++) {
-		if (said && fields_value(said, from->at[k].name))
-			continue;
-		if (fields_add(to, from->at[k].name, from->at[k].value, f) < 0)
-			return -1;
-	}
-	return 0;
+	char path[PATH_MAX];
+	drop_file(d, name, path);
+	return json_load_file(path, 0, NULL);
 }
 
-int drop_answer(const struct drop *d, const struct map *said, struct fault *f)
+int drop_write_json(const struct drop *d, const char *name, const json_t *j, struct fault *f)
 {
-	struct map before = { 0 }, all = { 0 };
-	char path[PATH_MAX];
-	struct buffer text;
-	drop_file(d, "map", path);
-	int rc = access(path, F_OK) < 0 ? 0 : map_read(&before, path, f);
-	if (rc == 0
-	    && (add_new(&all.column, &before.column, &said->column, f) < 0
-		|| add_new(&all.column, &said->column, NULL, f) < 0
-		|| add_new(&all.fixed, &before.fixed, &said->fixed, f) < 0
-		|| add_new(&all.fixed, &said->fixed, NULL, f) < 0
-		|| add_new(&all.fixed, &before.values, &said->values, f) < 0
-		|| add_new(&all.fixed, &said->values, NULL, f) < 0))
-		rc = -1;
-	buffer_init(&text, MAP_BYTES_MAX);
-	for (unsigned k = 0; k < all.column.count; k++)
-		write_format(&text, "%s -> %s\n", all.column.at[k].name, all.column.at[k].value);
-	for (unsigned k = 0; k < all.fixed.count; k++)
-		write_format(&text, "%s=%s\n", all.fixed.at[k].name, all.fixed.at[k].value);
-	if (rc == 0)
-		rc = text.failed ? fault_set(f, FAULT_LIMIT,
-			"the answers in the import form are too long. Shorten them")
-			: file_write(path, (struct span){ text.data, text.used }, 0600,
-				     FILE_REPLACE, f);
-	buffer_clear(&text);
-	map_clear(&before);
-	map_clear(&all);
+	char *text = json_dumps(j, JSON_COMPACT | JSON_ENCODE_ANY);
+	const int rc = text ? drop_write(d, name, text, f) : fault_set(f, FAULT_IO, "no memory");
+	free(text);
+	return rc;
+}
+
+/* Each answer is stored as the number of its part of the map, its name and its value. */
+#define MAP_PARTS(m) { &(m)->column, &(m)->fixed, &(m)->settings, &(m)->values }
+
+int drop_read_answers(const struct drop *d, struct map *out, struct fault *f)
+{
+	struct fields *const part[] = MAP_PARTS(out);
+	json_t *all = drop_read_json(d, "answers"), *one;
+	const char *name, *value;
+	int rc = 0, at;
+	for (size_t k = 0; rc == 0 && (one = json_array_get(all, k)); k++) {
+		if (json_unpack(one, "[iss]", &at, &name, &value) == 0)
+			rc = fields_add(part[(size_t)at % (sizeof part / sizeof *part)], name, value, f);
+	}
+	json_decref(all);
+	return rc;
+}
+
+int drop_write_answers(const struct drop *d, const struct map *answers, struct fault *f)
+{
+	const struct fields *const part[] = MAP_PARTS(answers);
+	json_t *all = json_array();
+	for (size_t at = 0; at < sizeof part / sizeof *part; at++) {
+		for (unsigned k = 0; k < part[at]->count; k++)
+			json_array_append_new(all, json_pack("[iss]", (int)at, part[at]->at[k].name,
+							     part[at]->at[k].value));
+	}
+	const int rc = drop_write_json(d, "answers", all, f);
+	json_decref(all);
 	return rc;
 }

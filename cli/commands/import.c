@@ -66,7 +66,8 @@ static const struct option_row option[] = {
 	{ "map", 0, "FILE", false,
 	  N_("file that maps column titles to fields (lines TITLE -> FIELD) and sets missing "
 	     "fields (lines FIELD=VALUE). A line such as status:Parti=given explains a value") },
-	{ "sheet", 0, "NAME", false, N_("sheet to import, if a workbook contains several lists") },
+	{ "sheet", 0, "NAME", false,
+	  N_("sheet to import, if a workbook contains several lists; '*' imports all of them together") },
 	{ "dry-run", 'n', NULL, false,
 	  N_("show how the files would be imported, and record "
 	     "nothing") },
@@ -93,13 +94,11 @@ const struct verb verb_import = {
 		"an export\n"
 		"from GLPI, Snipe-IT or Google Admin. Column titles can be everyday words "
 		"(Marque, Date de\n"
-		"collecte) or the field names from trac record --help KIND. If you import a "
-		"list by\n"
-		"itself in a terminal, you are asked once for any missing values. Identical "
-		"rows count as\n"
-		"one event unless they have different ids.\n"
-		"A workshop's own list also gives wipes and exits. You see the outcome first, and a later\n"
-		"import corrects the events whose cells have changed.\n"
+		"collecte) or the field names from trac record --help KIND. Identical rows count as one\n"
+		"event unless they have different ids. A workshop's own list also gives wipes and exits,\n"
+		"and a later import changes only the fields whose cells have changed.\n"
+		"In a terminal, you see how a list is read, and can change each line before you confirm.\n"
+		"Otherwise an ambiguous list is refused, with the lines that answer it in --map.\n"
 		"Files in the same directory are matched by their serial numbers. Files and "
 		"rows that\n"
 		"cannot be recorded are kept for trac review. Importing a file again records "
@@ -130,7 +129,8 @@ const struct verb verb_import = {
 		"\"erasures\": N,\n \"failed\": N (failed wipes), \"own_disks\": N (wipes that --own-disks assigns);\n"
 		" for lists and reports: \"ambiguous_date\": an example or null,\n"
 		" \"date_order\": the order used to read that date, or null\n"
-		"for a workshop's own list also\n" REGISTER_JSON,
+		"for any list also \"successful_wipes\": N, \"advice\": [{\"text\"}],\n " LISTS_QUESTIONS_JSON
+		"\nfor a workshop's own list also\n" REGISTER_JSON,
 	.option = option,
 	.least = 0,
 	.most = OPERANDS_ANY,

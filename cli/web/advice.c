@@ -13,9 +13,6 @@
 const struct advice advice_table[] = {
 	{ MESSAGE_NOT_A_LIST,
 	  N_("this file is neither a list with columns nor the report of a known tool") },
-	{ MESSAGE_TWO_SHEETS,
-	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose the sheet to "
-	     "import") },
 	{ MESSAGE_WIPE_OUTPUT_WITHOUT_DISK,
 	  N_("the file does not identify the wiped disk. Record the wipe on the page of the "
 	     "device, then press \"Leave it out\" to skip the file") },
@@ -102,8 +99,6 @@ const struct advice advice_table[] = {
 	{ MESSAGE_SEVERAL_DONORS,
 	  N_("the list names several donors. Add a column titled SIRET, enter the donor's SIRET in "
 	     "each row, and import the list again") },
-	{ MESSAGE_NAME_WITHOUT_SIRET,
-	  N_("a donor's name needs a SIRET. Enter both, or leave the name empty") },
 	{ MESSAGE_TAG_WITHOUT_DONOR,
 	  N_("the device has only an inventory number, and its donor is unknown. Import the "
 	     "list again with the donor's SIRET") },
@@ -115,8 +110,6 @@ const struct advice advice_table[] = {
 	     "of them contains") },
 	{ MESSAGE_AMBIGUOUS_DATES,
 	  N_("dates such as %s are ambiguous. Choose whether the day or the month comes first") },
-	{ MESSAGE_COLUMN_IGNORED,
-	  N_("not recorded") },
 	{ MESSAGE_AMBIGUOUS_DONOR,
 	  N_("several donors are called \"%s\". Enter one of these numbers instead: %s") },
 	{ MESSAGE_LOT_OF_DONORS,

@@ -243,7 +243,9 @@ static void place_all(struct slot *slot, size_t count)
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {
-		if (event_has_only_day(slot[i].input->event) && is_wipe(&slot[i], true))
+		/* A tool that has measured a duration may have finished at noon. */
+		if (event_has_only_day(slot[i].input->event) && is_wipe(&slot[i], true)
+		    && !slot[i].input->event->data_erased->duration_seconds)
 			slot[i].ms = precede_failures(slot, i);
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);

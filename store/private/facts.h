@@ -31,6 +31,8 @@
 #define FACT_RECIPIENTS_UNTIL "recipients-until"
 /* Followed by a log's origin: the number of its entries whose delivery errors are applied. */
 #define FACT_DELIVERIES_READ "deliveries-read "
+/* Followed by a part of an arrival's id: keyed hashes of the cells of its row in a list. */
+#define FACT_LIST_ROW "list-row "
 /* In a backup: rows that were still in the journal (journal_rows.h). */
 #define FACT_JOURNAL_ROWS "journal-rows"
 /* The check value of the key that encrypts this database's rows (key_check.h). */

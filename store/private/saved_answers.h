@@ -7,6 +7,8 @@
 
 /* The key is a hash of the column titles; the value has the format of trac import --map. */
 #define SAVED_MAP "map"
+/* The same for the columns and settings that were confirmed. Version 1.3.0 cannot read these. */
+#define SAVED_READING "reading"
 /* The key is a hash of the kind of file; the value is that of --date-order. */
 #define SAVED_DATES "dates"
 /* The key is a hash of a field and of a cell in a workshop's register; the value is its meaning. */

@@ -71,7 +71,7 @@ await p.look("import-before")
 await page.getByRole("link", { name: "Voir le premier appareil de cette liste" }).click()
 await says("WEB0T0000")
 await page.goBack()
-await page.getByRole("link", { name: "Importer quand même : nouvelle arrivée ou correction" }).click()
+await press("Importer quand même")
 await gave("company")
 await press("Continuer")
 await press("Enregistrer 200 lignes")
@@ -182,16 +182,10 @@ async function giveAll(name, ...towns) {
 	await gave("local_authority")
 	await press("Continuer")
 }
-await giveAll("deux.csv", "Muret", "Labège")
+await giveAll("trois.csv", "Muret", "Muret", "Labège")
 await p.sees("Ajoutez une colonne SIRET")
 check(!await siret.count(), "one SIRET is asked for two donors")
-await giveAll("trois.csv", "Muret", "Muret", "Labège")
-await siret.fill(MURET)
-await page.keyboard.press("Enter")
-await p.sees("Ajoutez une colonne SIRET")
 await p.look("import-siret-several")
-await page.getByRole("link", { name: "Réessayer" }).click()
-check(await siret.inputValue() === MURET, "what was typed is lost")
 
 // a wipe that failed says so, with its device; the import was a mistake, and is taken back as one
 record({ kind: "received", serial: "PF0ABC12", maker: "HP", origin: "external", donor_type: "company",

@@ -136,14 +136,6 @@ int action_complete_donor(const struct selection *a, struct fields *answers, str
 		fields_drop(answers, "donor");
 	return action_propose_donor(out, answers, f);
 }
-int action_record_with_donor(struct selection *a, const struct action_request *q,
-			     struct fields *answers, struct fault *f)
-{
-	struct donor d;
-	if (q->action->is_gift && action_complete_donor(a, answers, &d, f) < 0)
-		return -1;
-	return action_record(a, q, f);
-}
 
 /* --- recording --- */
 

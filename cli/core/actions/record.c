@@ -286,3 +286,12 @@ int action_preview(struct selection *a, const struct action_request *q, struct b
 		describe_request(a, q, out);
 	return rc;
 }
+
+int action_record_with_donor(struct selection *a, const struct action_request *q,
+			     struct fields *answers, struct fault *f)
+{
+	struct donor d;
+	if (q->action->is_gift && action_complete_donor(a, answers, &d, f) < 0)
+		return -1;
+	return action_record(a, q, f);
+}

@@ -117,6 +117,8 @@ int donor_find(const char *home, const char *text, struct donor *out, struct fau
  * belong to different donors. */
 int donor_find_both(const char *home, const char *name, const char *number, struct donor *out,
 		    struct fault *f);
+/* Converts a typed number or name to the SIRET or RNA of a donor. */
+int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], struct fault *f);
 /* Whether the donor field of an event refers to this donor. */
 bool donor_matches(const char *home, const struct donor *d, const char *text);
 /* The name, or else the number. */

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/output/fields.h"
 #include "proto/device/device.h"
+#include "proto/event/check.h"
 #include "proto/event/name.h"
 #include "proto/event/value.h"
 #include "store/private/donors.h"
@@ -292,4 +294,22 @@ int donor_list_names(const char *home, const struct donor *d, struct donor_names
 	people_close(&book);
 	private_close(db);
 	return rc;
+}
+
+int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], struct fault *f)
+{
+	struct donor known;
+	if (donor_find(home, typed, &known, f) < 0)
+		return -1;
+	const char *number = known.number;
+	/* The certificate of an establishment finds no device by a SIREN. */
+	if (*number != 'W' && strlen(number) != SIRET_SIZE)
+		return fault_set(f, FAULT_INPUT,
+				 "\"%s\" is neither a SIRET (14 digits) nor an "
+				 "association's RNA (W and 9 digits)",
+				 quote_text(typed).text);
+	if (fields_check_structure("donor", number, f) < 0)
+		return -1;
+	snprintf(out, SIRET_SIZE + 1, "%s", number);
+	return 0;
 }

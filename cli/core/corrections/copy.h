@@ -30,6 +30,10 @@ struct copies {
 
 /* Sets *out to the event with its recipient, or to NULL if the log has all of it. */
 int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f);
+/* Returns the event as an edit would leave it, which unpack_free() frees, or NULL. Appends its old
+ * and new values to `differences`, as in struct correction_result. It stores no name. */
+Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct fields *changes,
+			    bool french, json_t *differences, struct fault *f);
 /* Adds the copy and the correction of its original to the batch. A link is only withdrawn. */
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f);

@@ -11,6 +11,7 @@
 #ifndef TRAC_CLI_CORRECTIONS_H
 #define TRAC_CLI_CORRECTIONS_H
 
+#include "cli/core/corrections/copy.h"
 #include "cli/core/corrections/device.h"
 #include "cli/core/corrections/move.h"
 #include "cli/core/corrections/same.h"

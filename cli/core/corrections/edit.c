@@ -331,6 +331,19 @@ static int list_changes(const Trac__Event *old, const Trac__Event *new, bool fre
 	return rc;
 }
 
+Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct fields *changes,
+			    bool french, json_t *differences, struct fault *f)
+{
+	Trac__Event *edited = amend_event(e, changes, &b->people, false, f);
+	if (!edited
+	    || list_changes(e, edited, french,
+			    &(struct correction_result){ .changes = differences }, f)
+		       == 0)
+		return edited;
+	unpack_free(edited);
+	return NULL;
+}
+
 /* Records the copy and its correction as one action, and writes the id of that. */
 static int send_copy(struct target *t, const struct amendment *a, struct activity_entry entry,
 		     char id[2 * EVENT_ID_SIZE + 1], struct fault *f)
@@ -400,8 +413,8 @@ static int edit_event(struct target *t, const struct correction_request *q,
 				     : fields_add(&changes, name, typed->value, f);
 	}
 	if (rc == 0) {
-		tried = amend_event(e, &changes, &t->batch.people, false, f);
-		rc = tried ? list_changes(e, tried, q->by.french, r, f) : -1;
+		tried = copies_preview(&t->batch, e, &changes, q->by.french, r->changes, f);
+		rc = tried ? 0 : -1;
 	}
 	if (rc == 0 && json_array_size(r->changes))
 		rc = record_event_edit(t, q, &(struct amendment){ .changes = &changes }, r, f);

@@ -50,9 +50,6 @@ struct ident identity_new(const struct edit *e, const struct form *s);
 int identity_look_up(struct edit *e, struct fault *f);
 /* Refuses a move that is empty, or that would separate the device from its shipment. */
 int identity_check(const struct edit *e, struct fault *f);
-/* Adds the fields of the event that declares two identifiers to be of one device, or of two. */
-int identity_add_link(struct fields *l, const struct ident *a, const struct ident *b, bool is_one,
-		      struct fault *f);
 
 /* --- result.c --- */
 

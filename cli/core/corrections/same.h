@@ -20,4 +20,8 @@ int same_record(const char *home, struct same *s, struct fault *f);
 int same_add(struct batch *b, const struct ident *a, const struct ident *other, bool one,
 	     struct fault *f);
 
+/* Adds the fields of the event that declares two identifiers to be of one device, or of two. */
+int identity_add_link(struct fields *l, const struct ident *a, const struct ident *b, bool is_one,
+		      struct fault *f);
+
 #endif

@@ -277,6 +277,7 @@ struct remark {
 	char day[11];       /* such as "2026-11-12" */
 	char *ident, *text; /* a normalised identifier, and the note; owned */
 	int64_t id;         /* It increases in the order of writing. */
+	bool is_imported;   /* It is not added if the device has it with an erased name. */
 };
 struct remarks {
 	unsigned count, room;

@@ -64,12 +64,26 @@ static int check_text(const char *text, struct fault *f)
 		: fault_set(f, FAULT_INPUT, "a note must be a single line of text");
 }
 
+/* An erasure overwrites a name with x. The rest of the note shows that a text is its original. */
+static int find_erased_form(void *note, const struct note_row *row, struct fault *f)
+{
+	const char **text = note, *erased = strstr(row->text, "xxx");
+	const char *last = strrchr(row->text, ' ');
+	(void)f;
+	if (*text && erased && !strncmp(*text, row->text, (size_t)(erased - row->text))
+	    && (!last || strstr(last, "xx") || strstr(*text, last)))
+		*text = NULL;
+	return 0;
+}
+
 static int add_all(struct private_db *db, const struct remark *more, unsigned count,
 		   struct fault *f)
 {
 	for (const struct remark *one = more; one < more + count; one++) {
-		const struct note_row row = { 0, one->day, one->ident, one->text };
-		if (check_text(one->text, f) < 0 || notes_add(db, &row, f) < 0)
+		struct note_row row = { 0, one->day, one->ident, one->text };
+		if (check_text(one->text, f) < 0
+		    || (one->is_imported && notes_select(db, one->ident, find_erased_form, &row.text, f) < 0)
+		    || (row.text && notes_add(db, &row, f) < 0))
 			return -1;
 	}
 	return 0;

@@ -192,6 +192,45 @@ const char *fields_value(const struct fields *l, const char *name)
 	return NULL;
 }
 
+int fields_say(struct fields *l, struct fault *f, ...)
+{
+	const char *name, *value;
+	va_list args;
+	int rc = 0;
+	va_start(args, f);
+	while (rc == 0 && (name = va_arg(args, const char *))) {
+		value = va_arg(args, const char *);
+		rc = value && *value ? fields_add(l, name, value, f) : 0;
+	}
+	va_end(args);
+	return rc;
+}
+
+const char *fields_device(const struct fields *l)
+{
+	static const char *const names[] = {
+		"serial", "label", "imei", "asset_tag", "uuid", "board_serial", "gs1",
+	};
+	const char *value = NULL;
+	for (size_t k = 0; !value && k < sizeof names / sizeof *names; k++)
+		value = fields_value(l, names[k]);
+	return value;
+}
+
+char *fields_row(const struct fields *l)
+{
+	json_t *row = json_object();
+	for (unsigned k = 0; k < l->count; k++) {
+		if (!json_object_get(row, l->at[k].name))
+			json_object_set_new(row, l->at[k].name, json_array());
+		json_array_append_new(json_object_get(row, l->at[k].name),
+				      json_string(l->at[k].value));
+	}
+	char *text = json_dumps(row, JSON_COMPACT);
+	json_decref(row);
+	return text;
+}
+
 /* --- people among them --- */
 
 /* A private donor is a person, all others are structures. */

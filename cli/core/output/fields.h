@@ -51,6 +51,13 @@ int fields_check_serial(const char *name, const char *value, struct fault *f);
 int fields_check_new_serial(const char *name, const char *value, struct fault *f);
 /* The first value with that name; NULL: none. */
 const char *fields_value(const struct fields *l, const char *name);
+/* Adds fields: name, value, name, value, ..., NULL; those without a value are left out. */
+int fields_say(struct fields *l, struct fault *f, ...) __attribute__((sentinel));
+/* What names a device in these fields; NULL: nothing does. */
+const char *fields_device(const struct fields *l);
+/* The fields as JSON that fields_from_json() reads; a field with several values is a list. NULL: no
+ * memory. The caller frees it. */
+char *fields_row(const struct fields *l);
 /* True for a factory reset. fields_event() gives it the fields for which reset_implies() is true,
  * unless it has them. */
 bool fields_are_reset(const struct fields *l);

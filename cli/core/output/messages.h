@@ -8,9 +8,6 @@
 #define MESSAGE_NOT_A_LIST \
 	FAULT_WORDS("this file is neither a list with columns nor the output of a known tool. " \
 		    "For the supported formats, run trac import --help")
-#define MESSAGE_TWO_SHEETS \
-	FAULT_WORDS("the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose one with " \
-		    "--sheet NAME, or save it as a separate file")
 #define MESSAGE_WIPE_OUTPUT_WITHOUT_DISK \
 	FAULT_WORDS("this file is the output of a wipe command, but contains no disk serial " \
 		    "number. Record the wipe with trac scan. Then dismiss the file in trac " \
@@ -108,10 +105,6 @@
 #define MESSAGE_SEVERAL_DONORS \
 	FAULT_WORDS("the list names several donors. Add a SIRET column with the SIRET of each " \
 		    "row, and import it without --donor")
-#define MESSAGE_NAME_WITHOUT_SIRET \
-	FAULT_WORDS("a donor's name can only be saved with a SIRET that applies to the whole " \
-		    "list. Specify the SIRET with --donor, or import the list without the " \
-		    "donor's name")
 #define MESSAGE_TAG_WITHOUT_DONOR \
 	FAULT_WORDS("the device has only an inventory number, and its donor is unknown. Import " \
 		    "the list again with --donor SIRET")

@@ -1,7 +1,9 @@
 /* Ids made from what events say. */
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/lines.h"
 #include "cli/core/recording/internal.h"
 #include "proto/wire/unpack.h"
 
@@ -25,6 +27,50 @@ void made_id_add_timeless(struct made_id *m, const struct hash *all)
 	m->released = m->count;
 	id_add(m, all);
 	memset(id_add(m, all), 0, 6);
+}
+
+/* The hash is the SHA-256 of the member's name and of "field=value" for each field, sorted by name,
+ * each followed by a NUL. */
+static int row_hash(const char *member, const struct fields *l, struct hash *out, struct fault *f)
+{
+	struct field *by = malloc((l->count + 1) * sizeof *by);   /* its texts are borrowed */
+	struct buffer b;
+	for (unsigned n = 0; by && n < l->count; n++) {
+		const char *name = l->at[n].name;
+		unsigned at = n;
+		for (; at > 0 && strcmp(by[at - 1].name, name) > 0; at--)
+			by[at] = by[at - 1];
+		by[at] = (struct field){ (char *)name, l->at[n].value };
+	}
+	buffer_init(&b, 8 * LINE_MAX_BYTES);
+	write_format(&b, "%s", member);
+	write_u8(&b, 0);
+	for (unsigned n = 0; by && n < l->count; n++) {
+		write_bytes(&b, by[n].name, strlen(by[n].name));
+		write_u8(&b, '=');
+		write_bytes(&b, by[n].value, strlen(by[n].value) + 1);
+	}
+	const bool failed = !by || b.failed;
+	if (!failed)
+		hash_bytes(b.data, b.used, out);
+	free(by);
+	buffer_clear(&b);
+	return failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+}
+
+int made_id_add_fields(const char *member, const struct fields *l, struct made_id *id,
+		       struct fault *f)
+{
+	struct hash h;
+	struct civil c;
+	const char *date = fields_value(l, "date");
+	if (row_hash(member, l, &h, f) < 0)
+		return -1;
+	if (date && civil_parse(date, 0, &c) == 0)
+		made_id_add(id, &h, civil_to_ms(&c));
+	else
+		made_id_add_timeless(id, &h);
+	return 0;
 }
 
 static int id_take(const Trac__IdsReply *r, const struct made_id *of, unsigned count,

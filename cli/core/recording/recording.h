@@ -249,6 +249,9 @@ struct made_id {
 /* Adds a hash. The time replaces its first bytes, which keeps the index of ids local. */
 void made_id_add(struct made_id *m, const struct hash *all, int64_t time_ms);
 void made_id_add_timeless(struct made_id *m, const struct hash *all);
+/* Adds the id of these fields, which does not depend on their order. */
+int made_id_add_fields(const char *member, const struct fields *l, struct made_id *id,
+		       struct fault *f);
 /* Like batch_add(), with such an id unless the fields have one. */
 int batch_add_made(struct batch *b, const struct fields *l, const struct defaults *d,
 		   const struct made_id *made, unsigned line, struct fault *f);

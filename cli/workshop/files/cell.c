@@ -8,6 +8,7 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell_date.h"
+#include "proto/base/hashtable.h"
 #include "proto/event/leaves.h"
 #include "proto/event/value.h"
 #include "proto/ident/data.h"
@@ -236,7 +237,7 @@ static const char *memory(const struct column *c, const char *text, char room[CE
 	return room;
 }
 
-const char *cell_word(const char *field, const char *text)
+static const char *find_word(const char *field, const char *text)
 {
 	for (unsigned i = 0; i < data_cells.count; i++) {
 		const struct data_row row = data_row(&data_cells, i);
@@ -244,7 +245,18 @@ const char *cell_word(const char *field, const char *text)
 		if (!strcmp(cell[0], field) && title_equal(cell[1], text))
 			return cell[2];
 	}
-	return text;
+	return NULL;
+}
+
+/* A list repeats a few words in each of its rows, so the last results are cached. */
+const char *cell_word(const char *field, const char *text)
+{
+	static struct cached_word { uint64_t key; const char *word; } cache[1024];
+	const uint64_t key = hash_number(hash_text(field)) ^ hash_text(text);
+	struct cached_word *one = &cache[key % (sizeof cache / sizeof *cache)];
+	if (one->key != key)
+		*one = (struct cached_word){ key, find_word(field, text) };
+	return one->word ? one->word : text;
 }
 
 enum cell_answer cell_answer(const char *question, const char *text)

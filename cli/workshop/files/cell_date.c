@@ -72,3 +72,26 @@ const char *cell_date(const struct column *c, const char *text, char room[CELL_V
 	civil_format(ms - zone * 60000ll, zone, room);
 	return room;
 }
+
+int cell_period(const char *text, struct civil *out)
+{
+	char day[CELL_VALUE_SIZE];
+	struct fault ignored;
+	const size_t size = strlen(text), digits = strspn(text, "0123456789");
+	const bool is_year = size == 4 && digits == 4, is_iso = size == 7 && digits == 4;
+	const bool is_numeric = digits && digits <= 2 && size == digits + 5;
+	if (is_year || is_iso)
+		snprintf(day, sizeof day, "%.4s-%.2s-01", text, is_year ? "01" : text + 5);
+	else if (is_numeric)
+		snprintf(day, sizeof day, "01/%.*s/%s", (int)digits, text, text + digits + 1);
+	else if (!digits && size < 20 && strpbrk(text, " -"))
+		snprintf(day, sizeof day, "1 %.*s %s%s", (int)strcspn(text, " -"), text,
+			 strlen(strpbrk(text, " -")) == 3 ? "20" : "", strpbrk(text, " -") + 1);
+	else
+		return 0;
+	if ((is_iso || is_numeric) && !strchr("/.-", text[digits]))
+		return 0;
+	if (civil_read("date", day, out, &ignored) < 0 || out->year < 1990 || out->year > 2099)
+		return 0;
+	return is_year ? 12 : 1;
+}

@@ -35,7 +35,10 @@ bool header_title(const struct header *h, const struct map *map, unsigned i, str
 		if (!title_equal(map->column.at[k].name, title))
 			continue;
 		*out = (struct meaning){ .how = HOW_PLAIN, .is_mapped = true };
-		snprintf(out->field, sizeof out->field, "%s", strcmp(field, "-") ? field : "");
+		if (!map->subject && !strcmp(field, MAP_NOTE))
+			out->how = HOW_NOTE;
+		else if (strcmp(field, "-") != 0)
+			snprintf(out->field, sizeof out->field, "%s", field);
 		return true;
 	}
 	if (map->subject)

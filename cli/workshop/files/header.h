@@ -29,5 +29,17 @@ bool header_title(const struct header *h, const struct map *map, unsigned i, str
 
 /* Finds the columns of these titles, and adds those that no table of the list had so far. */
 int list_take_titles(struct list *l, const struct header *h, struct fault *f);
+/* Opens the text that the source has now, and finds its titles. */
+int list_find_header(struct list *l, struct header *out, struct fault *f);
+
+/* --- tabs.c --- */
+
+/* Returns true if the current sheet is a tool's list of wipes. */
+bool tabs_is_report(const struct source *s);
+/* Sets l->tab to the visible sheets that hold a list. */
+int tabs_find(struct list *l, struct fault *f);
+/* Replaces the text of the source with that of all these sheets. */
+int tabs_join(struct list *l, struct fault *f);
+void tabs_clear(struct list *l);
 
 #endif

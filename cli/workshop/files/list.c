@@ -169,17 +169,22 @@ static enum passed list_judge(const struct list *l, const struct column *c, bool
 	if (!known)
 		return PASSED_UNKNOWN;
 	if (!c->is.field[0])
-		return mapped ? PASSED_MAP : c->is.how == HOW_NOTE ? PASSED_NOTE
+		return c->is.how == HOW_NOTE ? PASSED_NOTE : mapped ? PASSED_MAP
 			: c->is.how == HOW_LOCK ? PASSED_LOCK : PASSED_REMARK;
 	if (c->is.how == HOW_DISK)
 		return PASSED_DISK;
 	return !may_repeat(c->is.field) && is_here(l, c->is.field) ? PASSED_TWICE : PASSED_NOT;
 }
 
-static void pass_over_guesses(struct list *l, const char *field)
+static uint64_t table_bit(const struct list *l)
+{
+	return UINT64_C(1) << (l->table < 63 ? l->table : 63);
+}
+
+static void pass_over_guesses(struct list *l, const char *field, uint64_t tables)
 {
 	for (struct column *c = l->column; c < l->column + l->columns; c++) {
-		if (!c->passed && !c->is.is_mapped && l->place[c - l->column] != NOWHERE
+		if (!c->passed && !c->is.is_mapped && c->tables & tables
 		    && !may_repeat(field) && !strcmp(c->is.field, field)) {
 			c->passed = PASSED_TWICE;
 			c->is.how = HOW_PLAIN;
@@ -189,7 +194,7 @@ static void pass_over_guesses(struct list *l, const char *field)
 
 void list_assign(struct list *l, struct column *c, const char *field)
 {
-	pass_over_guesses(l, field);
+	pass_over_guesses(l, field, c->tables);
 	c->is = (struct meaning){ .is_mapped = true };
 	snprintf(c->is.field, sizeof c->is.field, "%s", field);
 	c->holds = cell_holds(field);
@@ -214,7 +219,7 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 	c->optional_in = c->is.exact || l->map->subject ? NULL : cell_optional_in(c->is.field);
 	c->in_workbook = l->source.workbook != NULL;
 	if (c->is.is_mapped)
-		pass_over_guesses(l, c->is.field);
+		pass_over_guesses(l, c->is.field, table_bit(l));
 	c->passed = list_judge(l, c, known, c->is.is_mapped);
 	l->is_renamed |= c->is.exact && strcmp(c->title, c->is.field);
 	l->place[l->columns++] = cell;
@@ -226,6 +231,7 @@ int list_take_titles(struct list *l, const struct header *h, struct fault *f)
 	for (unsigned i = 0; i < CSV_COLUMNS_MAX; i++)
 		l->place[i] = NOWHERE;
 	l->width = h->cells;
+	l->table += l->columns > 0;
 	for (unsigned cell = 0; cell < h->cells; cell++) {
 		unsigned i = 0;
 		while (i < l->columns && (l->place[i] != NOWHERE
@@ -235,6 +241,7 @@ int list_take_titles(struct list *l, const struct header *h, struct fault *f)
 			l->place[i] = cell;
 		else if (add_column(l, h, cell, f) < 0)
 			return -1;
+		l->column[i].tables |= table_bit(l);
 	}
 	return 0;
 }
@@ -255,12 +262,12 @@ static int take_header(struct list *l, struct header *h, struct fault *f)
 
 /* --- the sheets of a workbook --- */
 
-static int list_find(struct list *l, const struct map *map, struct header *h, struct fault *f)
+int list_find_header(struct list *l, struct header *h, struct fault *f)
 {
 	csv_close(&l->csv);
 	if (csv_open(&l->csv, l->source.in, ',', f) < 0)
 		return -1;
-	return header_find(&l->csv, l->source.workbook ? ',' : 0, map, h, f);
+	return header_find(&l->csv, l->source.workbook ? ',' : 0, l->map, h, f);
 }
 
 static int sheet_named(const struct source *s, const char *name, struct fault *f)
@@ -272,46 +279,35 @@ static int sheet_named(const struct source *s, const char *name, struct fault *f
 	return fault_set(f, FAULT_INPUT, "there is no sheet \"%.100s\"", name);
 }
 
-/* True if the current sheet is a list of wipes. Its titles are in its first rows. */
-static bool sheet_is_report(const struct source *s)
+static int refuse_sheets(struct list *l, struct fault *f)
 {
-	uint8_t head[CSV_ROW_MAX];
-	rewind(s->in);
-	return blancco_is_csv((struct span){ head, fread(head, 1, sizeof head, s->in) });
+	struct buffer names = { .max = FAULT_TEXT_MAX / 2 };
+	for (unsigned i = 0; i < l->tabs; i++)
+		write_format(&names, "%s%.31s", i ? ", " : "", l->tab[i].sheet->name);
+	l->needs_sheet = true;
+	fault_set(f, FAULT_INPUT, "several sheets contain a list: %s. Choose one with --sheet NAME, "
+				  "or all with --sheet '*'", text_end(&names));
+	buffer_clear(&names);
+	return -1;
 }
 
-/* Looks for the one sheet that holds a list. Returns its number. */
-static int sheet_with_list(struct list *l, const struct map *map, struct fault *f)
+static int choose_sheet(struct list *l, const char *name, struct fault *f)
 {
-	struct source *s = &l->source;
-	int found = -1;
-	for (unsigned i = 0; i < s->sheets; i++) {
-		struct header h;
-		if (s->sheet[i].hidden)
-			continue;
-		if (source_sheet(s, i, f) < 0 || list_find(l, map, &h, f) < 0)
-			return -1;
-		const bool has_list = h.known > 0 || sheet_is_report(s);
-		header_clear(&h);
-		if (has_list && found >= 0)
-			return fault_set(f, FAULT_INPUT, MESSAGE_TWO_SHEETS,
-				s->sheet[found].name, s->sheet[i].name);
-		if (has_list)
-			found = (int)i;
-	}
-	return found < 0 ? 0 : found;
-}
-
-static int choose_sheet(struct list *l, const char *name, const struct map *map, struct fault *f)
-{
-	if (!l->source.workbook && !name)
+	const bool is_all = name && !strcmp(name, ALL_SHEETS);
+	if (!l->source.workbook && (!name || is_all))
 		return 0;
-	const int number = name ? sheet_named(&l->source, name, f) : sheet_with_list(l, map, f);
+	if ((!name || is_all) && tabs_find(l, f) < 0)
+		return -1;
+	if (l->tabs > 1)
+		return is_all ? tabs_join(l, f) : refuse_sheets(l, f);
+	const int number = name && !is_all ? sheet_named(&l->source, name, f)
+		: l->tabs ? (int)(l->tab->sheet - l->source.sheet) : 0;
+	tabs_clear(l);
 	if (number < 0 || source_sheet(&l->source, (unsigned)number, f) < 0)
 		return -1;
-	l->sheet = &l->source.sheet[number];
-	l->hidden = l->sheet->hidden_rows;
-	l->is_report = sheet_is_report(&l->source);
+	l->tab[l->tabs++] = (struct tab){ .sheet = &l->source.sheet[number] };
+	l->hidden = l->tab->sheet->hidden_rows;
+	l->is_report = tabs_is_report(&l->source);
 	return l->is_report ? fault_set(f, FAULT_INPUT, "this workbook is a list of wipes, not of "
 							"devices. Save it as CSV, and import it") : 0;
 }
@@ -330,13 +326,15 @@ int list_open(struct list *l, const char *path, const char *sheet, const struct 
 {
 	struct header h = { .known = 0 };
 	*l = (struct list){ .map = map };
-	if (source_open(&l->source, path, f) < 0 || choose_sheet(l, sheet, map, f) < 0)
+	if (source_open(&l->source, path, f) < 0 || choose_sheet(l, sheet, f) < 0)
 		return -1;
-	int rc = list_find(l, map, &h, f);
-	l->separator = h.separator;
-	l->first = h.first;
-	if (rc == 0 && h.known)
-		rc = take_header(l, &h, f);
+	int rc = list_find_header(l, &h, f);
+	/* In a joined text, the titles of the second sheet may be among the first rows. */
+	struct header *first = l->tabs > 1 ? l->tab->titles : &h;
+	l->separator = first->separator;
+	l->first = first->first;
+	if (rc == 0 && first->known)
+		rc = take_header(l, first, f);
 	header_clear(&h);
 	/* of identifiers alone, a row may be refused with the separator that was tried */
 	l->is_untitled = !has_field(l) && (rc == 0 || f->code == FAULT_INPUT);
@@ -352,6 +350,7 @@ void list_close(struct list *l)
 		free(l->column[i].first);
 	}
 	l->columns = 0;
+	tabs_clear(l);
 	fields_clear(&l->fixed);
 	csv_close(&l->csv);
 	source_close(&l->source);

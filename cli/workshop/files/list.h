@@ -31,7 +31,7 @@ enum passed {
 	PASSED_UNTITLED,
 	PASSED_REMARK, /* no field of any event: remarks, names, places */
 	PASSED_NOTE,   /* a note on the device: see cli/core/inventory/inventory.h */
-	PASSED_LOCK,   /* It gives an event of its own: see cli/workshop/import/listing_phone.c. */
+	PASSED_LOCK,   /* It gives an event of its own: see cli/workshop/lists/phones.c. */
 	PASSED_DISK,         /* It gives an event of its own, like a lock. */
 	PASSED_TWICE,  /* another column is that field */
 	PASSED_KIND,   /* events of this kind have no such field */
@@ -58,6 +58,7 @@ struct column {
 	unsigned samples;
 	struct quote sample[SAMPLES];
 	unsigned rows;             /* of the tables that have the column */
+	uint64_t tables;           /* a bit for each of these tables */
 	unsigned filled;
 	unsigned types;            /* of a loose column, the cells that only say a kind of device */
 	bool has_cents, has_whole; /* amounts: 12,50 and 15 */
@@ -93,12 +94,26 @@ struct list_subject {
 struct map {                       /* what a person said of the list; see map.h */
 	const struct list_subject *subject;
 	struct fields values;        /* the meanings of cells, with names such as "status:Parti" */
+	struct fields settings;      /* answers that are no fields of events, such as "undated" */
 	struct fields column;      /* title and field, "-": pass over */
 	struct fields fixed;       /* fields of every row */
 };
 
+/* The target of a column whose cells become private notes. */
+#define MAP_NOTE "note"
+
 /* A column that only other tables of the list have. */
 #define NOWHERE CSV_COLUMNS_MAX
+
+/* The name by which --sheet selects all sheets that hold a list. */
+#define ALL_SHEETS "*"
+
+/* A sheet of a workbook that holds a list. */
+struct tab {
+	const struct sheet *sheet;
+	unsigned lines_before;     /* the lines of the earlier sheets in the joined text */
+	struct header *titles;     /* owned; may be NULL for the only sheet */
+};
 
 struct list {
 	struct source source;
@@ -110,7 +125,11 @@ struct list {
 	unsigned first, header_line;   /* the first and the last row with titles */
 	char above[128];           /* what stands above the titles, shortened; "": nothing */
 	unsigned hidden;           /* rows that a filter of the workbook hides; they are read */
-	const struct sheet *sheet; /* of the workbook; NULL: CSV */
+	unsigned tabs;             /* the sheets that are read, or among which one must choose */
+	struct tab tab[SHEETS_MAX];
+	bool needs_sheet;          /* The list is refused, because several sheets hold one. */
+	bool reads_struck;         /* list_next() does not refuse rows that are struck through. */
+	unsigned table;            /* the number of the current table, from 0 */
 	unsigned columns;          /* of all tables: further ones may follow, with own titles */
 	struct column column[CSV_COLUMNS_MAX];
 	unsigned width;            /* cells that the titles of the current table take */
@@ -141,10 +160,18 @@ bool list_read_report(const char *path, const char *sheet, struct buffer *out);
  * with FAULT_INPUT the next call goes on behind it, and out has the cells that are good. out NULL:
  * only looks at the cells. */
 int list_next(struct list *l, struct fields *out, struct fault *f);
+/* The same, but only list_text() has the cells, without their blanks. */
+int list_skip(struct list *l, struct fault *f);
 /* Begins again at the first row. */
 int list_again(struct list *l, struct fault *f);
 /* What the current row has in that column, as the list has it; "": nothing. */
 const char *list_text(const struct list *l, unsigned column);
+/* Returns the sheet that has a line of the text, or NULL for CSV. */
+const struct tab *list_tab(const struct list *l, unsigned line);
+/* Returns the number that such a line has in its sheet. */
+unsigned list_row_number(const struct list *l, unsigned line);
+/* Returns true if the current row is struck through. */
+bool list_is_struck(const struct list *l);
 /* Counts a cell of the current row that cannot be read, and without which the row is recorded. */
 void list_leave_out(const struct list *l, struct column *c, const char *text);
 /* Refuses a list in which two columns have serials that differ, after a first reading: that of a
@@ -169,7 +196,7 @@ const char *list_order_dates(struct list *l, enum date_order answer);
 /* Passes over the columns that events of the fixed kind do not have. */
 void list_settle(struct list *l);
 
-/* Reads a column as that field from now on, in place of any other column. */
+/* Reads a column as that field from now on, in place of any other column of its tables. */
 void list_assign(struct list *l, struct column *c, const char *field);
 
 /* Returns true for the names of donors whose numbers are in another column. */

@@ -339,7 +339,7 @@ static int take_cell(struct list *l, unsigned i, struct fields *out, struct faul
 		value = leave_out_unread(l, c, text, value);
 	/* the first reading does not know the order of day and month yet */
 	if (value && (!l->is_read || c->holds == HOLDS_DATE) && !failed)
-		keep_sample(c, *value ? value : text);
+		keep_sample(c, *value && strcmp(c->is.field, "status") != 0 ? value : text);
 	if (!value || c->passed)
 		return value ? 0 : -1;
 	return *value && out ? fields_add(out, c->is.field, value, f) : 0;
@@ -392,14 +392,25 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 	}
 	if (out && take_owner(l, out, &why) < 0)
 		return fault_take(f, why.code, why.text, why.parts);
-	if (rc == 0 && l->sheet && sheet_is_struck(l->sheet, l->line))
+	if (rc == 0 && !l->reads_struck && list_is_struck(l))
 		return fault_set(f, FAULT_INPUT, "the row is struck through in the workbook. "
 						 "Accept the row to record the device anyway, or "
 						 "dismiss the row");
 	return rc < 0 ? -1 : 1;
 }
 
-int list_next(struct list *l, struct fields *out, struct fault *f)
+/* Returns 1 if the row precedes the devices of a further sheet, 0 if not, or -1. */
+static int skip_sheet_head(struct list *l, struct fault *f)
+{
+	const struct tab *t = list_tab(l, l->line);
+	if (!t || t == l->tab || l->line > t->lines_before + t->titles->line)
+		return 0;
+	return l->line == t->lines_before + t->titles->line && list_take_titles(l, t->titles, f) < 0
+		? -1 : 1;
+}
+
+/* Returns 1 at the next row of a device, 0 at the end, or -1. */
+static int find_row(struct list *l, struct fault *f)
 {
 	for (;;) {
 		const int rc = csv_next(&l->csv, f);
@@ -408,6 +419,11 @@ int list_next(struct list *l, struct fields *out, struct fault *f)
 			l->is_read = true;
 		if (rc == 0 || (rc < 0 && f->code != FAULT_INPUT))
 			return rc;
+		const int is_skipped = skip_sheet_head(l, f);
+		if (is_skipped < 0)
+			return -1;
+		if (is_skipped)
+			continue;
 		if (rc > 0 && row_is_empty(l)) {
 			l->empty++;
 			continue;
@@ -422,10 +438,26 @@ int list_next(struct list *l, struct fields *out, struct fault *f)
 			return -1;
 		if (!titles) {
 			l->rows++;
-			return rc < 0 ? rc : take_row(l, out, f);
+			return rc;
 		}
 		l->titles++;
 	}
+}
+
+int list_next(struct list *l, struct fields *out, struct fault *f)
+{
+	const int rc = find_row(l, f);
+	return rc > 0 ? take_row(l, out, f) : rc;
+}
+
+int list_skip(struct list *l, struct fault *f)
+{
+	const int rc = find_row(l, f);
+	for (unsigned i = 0; rc > 0 && i < l->columns; i++) {
+		if (l->place[i] < l->csv.cells)
+			l->csv.cell[l->place[i]] = cell_text(&l->column[i], l->csv.cell[l->place[i]]);
+	}
+	return rc;
 }
 
 /* Keeps what stands above the titles, to tell it. */
@@ -439,7 +471,7 @@ static void take_above(struct list *l)
 
 int list_again(struct list *l, struct fault *f)
 {
-	l->rows = l->empty = l->totals = l->titles = l->line = 0;
+	l->rows = l->empty = l->totals = l->titles = l->line = l->table = 0;
 	l->width = l->first_width;
 	l->has_full_row = false;
 	for (unsigned i = 0; i < CSV_COLUMNS_MAX; i++)

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
-#include "cli/core/contacts/contacts.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
 #include "proto/tree/tree.h"
@@ -13,6 +12,7 @@
 void map_clear(struct map *m)
 {
 	fields_clear(&m->values);
+	fields_clear(&m->settings);
 	fields_clear(&m->column);
 	fields_clear(&m->fixed);
 }
@@ -30,6 +30,46 @@ int map_add_column(struct map *m, const char *title, const char *name, struct fa
 {
 	const char *field = strcmp(name, "-") ? m->subject->find_field(name, f) : name;
 	return field ? fields_add(&m->column, title, field, f) : -1;
+}
+
+static bool is_setting(const char *name)
+{
+	static const char *const names[] = {
+		MAP_SHEET, MAP_DATE_ORDER, MAP_UNDATED, MAP_WIPE_DATE, MAP_STRUCK, MAP_SIRET,
+		MAP_DONOR_NAME, MAP_DATA, MAP_TAG_NAMES, MAP_AGAIN, MAP_CHANGE_DONOR, MAP_REOPEN,
+	};
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		if (!strcmp(name, names[i]))
+			return true;
+	}
+	return false;
+}
+
+static int take_pair(struct map *m, const char *line, const char *value, bool arrow,
+		     struct fault *f)
+{
+	if (m->subject)
+		return arrow ? map_add_column(m, line, value, f)
+			     : fields_add(&m->fixed, line, value, f);
+	const char *typed = arrow ? value : line;
+	if (!arrow && is_setting(line))
+		return fields_set(&m->settings, line, value, f);
+	if (arrow && (title_in_register(value, true) || !strcmp(value, MAP_NOTE)))
+		return fields_add(&m->column, line, value, f);
+	const struct action *action = kind_by_name(value) ? NULL : action_typed(value);
+	if (!arrow && !strcmp(line, "kind") && action && action->id != ACTION_REPLACEMENT)
+		return fields_add(&m->fixed, "kind", action_kind(action)->name, f) < 0 ? -1
+		       : action->field ? fields_add(&m->fixed, action->field, action->word, f) : 0;
+	const char *said = fields_value(&m->fixed, "kind");
+	const struct kind *k = said ? kind_by_name(said) : NULL;
+	char field[FIELD_NAME_SIZE] = "";
+	if (strlen(typed) < sizeof field && field_typed(k, typed, field, f) < 0)
+		return -1;
+	if (!is_field(field) && strcmp(field, "-"))
+		return fault_set(f, FAULT_INPUT, "\"%.60s\" is not a field of any event. To list "
+						 "the fields, run trac record --help KIND", typed);
+	return fields_add(arrow ? &m->column : &m->fixed, arrow ? line : field,
+			  arrow ? field : value, f);
 }
 
 static int take_line(struct map *m, char *line, struct fault *f)
@@ -53,30 +93,10 @@ static int take_line(struct map *m, char *line, struct fault *f)
 				 line);
 	char *value = trim(mark + (arrow ? 2 : 1));
 	*mark = '\0';
-	line = trim(line);
-	if (m->subject)
-		return arrow ? map_add_column(m, line, value, f)
-			     : fields_add(&m->fixed, line, value, f);
-	const char *typed = arrow ? value : line;
-	if (arrow && title_in_register(value, true))
-		return fields_add(&m->column, line, value, f);
-	const struct action *action = kind_by_name(value) ? NULL : action_typed(value);
-	if (!arrow && !strcmp(line, "kind") && action && action->id != ACTION_REPLACEMENT)
-		return fields_add(&m->fixed, "kind", action_kind(action)->name, f) < 0 ? -1
-		       : action->field ? fields_add(&m->fixed, action->field, action->word, f) : 0;
-	const char *said = fields_value(&m->fixed, "kind");
-	const struct kind *k = said ? kind_by_name(said) : NULL;
-	char field[FIELD_NAME_SIZE] = "";
-	if (strlen(typed) < sizeof field && field_typed(k, typed, field, f) < 0)
-		return -1;
-	if (!is_field(field) && strcmp(field, "-"))
-		return fault_set(f, FAULT_INPUT, "\"%.60s\" is not a field of any event. To list "
-						 "the fields, run trac record --help KIND", typed);
-	return fields_add(arrow ? &m->column : &m->fixed, arrow ? line : field,
-			  arrow ? field : value, f);
+	return take_pair(m, trim(line), value, arrow, f);
 }
 
-static int take_lines(struct map *m, struct buffer *text, const char *source, struct fault *f)
+int map_parse(struct map *m, struct buffer *text, const char *source, struct fault *f)
 {
 	char *rest, *line;
 	unsigned number = 1;
@@ -93,7 +113,7 @@ int map_read(struct map *m, const char *path, struct fault *f)
 {
 	struct buffer b;
 	buffer_init(&b, MAP_BYTES_MAX);
-	const int rc = file_read(path, &b, f) < 0 ? -1 : take_lines(m, &b, path, f);
+	const int rc = file_read(path, &b, f) < 0 ? -1 : map_parse(m, &b, path, f);
 	buffer_clear(&b);
 	return rc;
 }
@@ -111,37 +131,61 @@ const char *list_hash_titles(const struct list *l, char hex[17])
 	return hex;
 }
 
-int map_recall(struct map *m, const struct list *l, const char *home, struct fault *f)
+int map_set(struct map *m, const char *key, const char *value, struct fault *f)
 {
-	char key[17];
-	struct buffer b;
-	buffer_init(&b, MAP_BYTES_MAX + 1);
-	int rc = answer_recall(home, SAVED_MAP, list_hash_titles(l, key), &b, f);
+	const bool is_column = !strncmp(key, MAP_COLUMN, strlen(MAP_COLUMN));
+	struct map one = { 0 };
+	if (strpbrk(key, "\r\n") || strpbrk(value, "\r\n"))
+		return fault_set(f, FAULT_INPUT, "an answer must fit on one line");
+	int rc = is_column ? take_pair(&one, key + strlen(MAP_COLUMN), value, true, f)
+		: strchr(key, ':') ? fields_add(&one.values, key, value, f)
+		: take_pair(&one, key, value, false, f);
 	if (rc == 0)
-		rc = take_lines(m, &b, PRIVATE_PATH, f);
-	buffer_clear(&b);
+		rc = map_complete(&one, m, f);
+	map_clear(rc == 0 ? m : &one);
+	if (rc == 0)
+		*m = one;
 	return rc;
 }
 
-int map_keep(const struct list *l, const char *home, struct fault *f)
+/* Puts the fields that `to` lacks before its own, so that their order stays that of the answers. */
+static int complete_fields(struct fields *to, const struct fields *from, struct fault *f)
 {
-	char key[17];
-	struct buffer b;
-	buffer_init(&b, MAP_BYTES_MAX);
-	write_format(&b, "# what trac import was told of lists with these titles:\n#");
-	for (unsigned i = 0; i < l->columns; i++)
-		write_format(&b, " %s;", l->column[i].title);
-	write_format(&b, "\n");
-	for (unsigned i = 0; i < l->fixed.count; i++) {
-		const struct field *one = &l->fixed.at[i];
-		/* the next list is of another day, and may be of another donor */
-		if (strcmp(one->name, "date") && strcmp(one->name, "lot") && strcmp(one->name, "donor"))
-			write_format(&b, "%s=%s\n", one->name, one->value);
-	}
-	const int rc = b.failed ? fault_set(f, FAULT_INPUT,
-		"cannot remember your answers for the next import of such a list, because its "
-		"column titles are too long")
-		: answer_save(home, SAVED_MAP, list_hash_titles(l, key), text_end(&b), f);
-	buffer_clear(&b);
+	struct fields all = { 0 };
+	int rc = 0;
+	for (const struct field *one = from->at; rc == 0 && one < from->at + from->count; one++)
+		rc = fields_value(to, one->name) ? 0 : fields_add(&all, one->name, one->value, f);
+	if (rc == 0)
+		rc = fields_copy(&all, to, f);
+	fields_clear(to);
+	*to = all;
 	return rc;
+}
+
+int map_complete(struct map *to, const struct map *from, struct fault *f)
+{
+	/* Of two lines about a column, the first one counts. */
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < from->column.count; i++) {
+		const struct field *one = &from->column.at[i];
+		if (!fields_value(&to->column, one->name))
+			rc = fields_add(&to->column, one->name, one->value, f);
+	}
+	return rc < 0 || complete_fields(&to->values, &from->values, f) < 0
+	       || complete_fields(&to->settings, &from->settings, f) < 0
+		? -1 : complete_fields(&to->fixed, &from->fixed, f);
+}
+
+static void write_fields(const struct fields *l, const char *mark, struct buffer *out)
+{
+	for (unsigned i = 0; i < l->count; i++)
+		write_format(out, "%s%s%s\n", l->at[i].name, mark, l->at[i].value);
+}
+
+void map_write(const struct map *m, struct buffer *out)
+{
+	write_fields(&m->column, " -> ", out);
+	write_fields(&m->fixed, "=", out);
+	write_fields(&m->settings, "=", out);
+	write_fields(&m->values, "=", out);
 }

@@ -11,17 +11,34 @@
 /* Some lines for each column. */
 #define MAP_BYTES_MAX 65536
 
+/* The names of the settings. doc/spec/import.md describes their values. */
+#define MAP_SHEET "sheet"
+#define MAP_DATE_ORDER "date_order"
+#define MAP_UNDATED "undated"
+#define MAP_WIPE_DATE "wipe_date"
+#define MAP_STRUCK "struck"
+#define MAP_SIRET "donor_siret"
+#define MAP_DONOR_NAME "donor_name"
+#define MAP_DATA "donor_data"
+#define MAP_TAG_NAMES "tags_have_names"
+#define MAP_AGAIN "came_again"
+#define MAP_CHANGE_DONOR "change_donor"
+#define MAP_REOPEN "anything_new"
+
 void map_clear(struct map *m);   /* a zeroed struct is an empty map */
 /* Adds what the file says. */
 int map_read(struct map *m, const char *path, struct fault *f);
+/* The same for a text, which it modifies. `source` names the text in errors. */
+int map_parse(struct map *m, struct buffer *text, const char *source, struct fault *f);
+void map_write(const struct map *m, struct buffer *out);
 
 /* Maps a title to a field of m->subject, or to "-". */
 int map_add_column(struct map *m, const char *title, const char *name, struct fault *f);
-
-/* Adds the answers that were saved for lists with the titles of this one. */
-int map_recall(struct map *m, const struct list *l, const char *home, struct fault *f);
-/* Saves the fixed fields of the list as these answers. */
-int map_keep(const struct list *l, const char *home, struct fault *f);
+/* Adds or replaces one line. The key is the text before "=", or MAP_COLUMN and a title. */
+int map_set(struct map *m, const char *key, const char *value, struct fault *f);
+#define MAP_COLUMN "column:"
+/* Adds the lines about which `to` has none. */
+int map_complete(struct map *to, const struct map *from, struct fault *f);
 
 /* Writes and returns the key under which answers about such lists are saved. */
 const char *list_hash_titles(const struct list *l, char hex[17]);

@@ -231,6 +231,11 @@ size_t found_controller(const char *name);
 /* The type of a device, by its chassis type or, if that says nothing, by its model: a "Latitude
  * 5490" is a laptop. */
 Trac__DeviceType found_type(const char *chassis, const char *model);
+/* Whether two names may be of one model: tools cut them, and write the maker before them or not. */
+bool model_agrees(const char *a, const char *b);
+/* Whether both values are given, are not junk, and name the same. */
+bool value_same(Trac__IdentifierKind kind, const char *a, const char *maker_a, const char *b,
+		const char *maker_b);
 /* Sets the model. Lenovo puts a code into the product field and the usual name into the version. */
 void found_model(struct found_device *d, const char *product, const char *version);
 /* Parses "2026/11/22 22:51:11", also with '-' and 'T'. False if it is not a valid time. */

@@ -44,12 +44,11 @@ bool is_field(const char *name)
 	return false;
 }
 
-/* words: in lower case, each between spaces. */
-static bool has_word_of(const char *title, const char *words)
+bool title_has_word(const char *title, const char *words)
 {
 	while (*title) {
 		char word[LETTERS_MAX + 3] = " ", piece[LETTERS_MAX + 1];
-		const size_t size = strcspn(title, " _-.'/");
+		const size_t size = strcspn(title, " _-.'/,;:()");
 		const char *at = piece;
 		size_t used = 1;
 		snprintf(piece, sizeof piece, "%.*s", (int)size, title);
@@ -65,13 +64,13 @@ static bool has_word_of(const char *title, const char *words)
 
 bool title_is_english(const char *title)
 {
-	return has_word_of(title, " serial number manufacturer maker make brand model name asset device "
+	return title_has_word(title, " serial number manufacturer maker make brand model name asset device "
 				  "purchase received pickup collected donor ");
 }
 
 bool title_is_french(const char *title)
 {
-	return has_word_of(title, " de du le serie numero marque modele fabricant constructeur nom "
+	return title_has_word(title, " de du le serie numero marque modele fabricant constructeur nom "
 				  "materiel inventaire donateur recu ");
 }
 
@@ -259,11 +258,12 @@ const char *title_in_register(const char *title, bool is_field)
 {
 	char bare[TEXT_MAX + 1];
 	snprintf(bare, sizeof bare, "%.*s", (int)strcspn(title, "("), title);
+	const bool is_planned = title_has_word(title + strlen(bare), TITLE_PLANS);
 	for (unsigned i = 0; i < data_register_columns.count; i++) {
 		const struct data_row row = data_row(&data_register_columns, i);
-		/* Brackets may hold a format, but also say that a wipe is only planned. */
-		const bool is_strict = !strcmp(row.cell[CELL_FIELD], "wiped_on")
-				       && !strpbrk(title + strlen(bare), "/-");
+		/* Brackets may hold a format, but also say that a step is only planned. */
+		const bool is_strict = is_planned || (!strcmp(row.cell[CELL_FIELD], "wiped_on")
+						      && !strpbrk(title + strlen(bare), "/-"));
 		if (!strcmp(title, row.cell[CELL_FIELD])
 		    || (!is_field && title_equal(is_strict ? title : bare, row.cell[CELL_TITLE])))
 			return row.cell[CELL_FIELD];

@@ -42,6 +42,9 @@ bool title_find_typed(const char *title, struct meaning *out);
 bool is_field(const char *name);
 /* Whether all kinds of events have it: date, serial, maker ... */
 bool is_field_of_all(const char *name);
+/* True if a text has one of the words, which are in lower case, without accents, between spaces. */
+bool title_has_word(const char *title, const char *words);
+#define TITLE_PLANS " prevu prevue prevus prevues previsionnelle souhaitee planned expected due "
 /* True if a title contains a word that is only English, or only French. */
 bool title_is_english(const char *title);
 bool title_is_french(const char *title);

@@ -38,7 +38,7 @@ static void note_added(struct import *i, const struct fields *l, const uint8_t i
 	hex_write(key, id, EVENT_ID_SIZE);
 	json_object_set_new(i->added, key,
 			    json_pack("{s:s, s:o, s:o}", "kind", fields_value(l, "kind"), "device",
-				      json_text(device_said(l)), "disks", disks));
+				      json_text(fields_device(l)), "disks", disks));
 }
 
 /* Adds the event to the batch, with the file attached. */
@@ -133,7 +133,7 @@ static unsigned count_runs(struct import *i, const struct import_file *file, enu
 static bool may_be_in_host(const struct import *i, const struct import_file *file,
 			   const struct host *h, const struct report_disk *disk)
 {
-	return device_said(&h->identity) && storage_is_part(disk)
+	return fields_device(&h->identity) && storage_is_part(disk)
 	       && (h->life || disk_is_own(&file->found, disk)
 		   || (i->own_disks && file->found.is_wipe_log));
 }
@@ -154,7 +154,7 @@ static void disks_id(const struct import *i, const struct report *report,
 	if (report->wipe_count)
 		h[1] = report->wipe[0].run;
 	snprintf(text, sizeof text, "disks of %s",
-		 ident_of(TRAC__IDENTIFIER_KIND__SERIAL, device_said(device), "").value);
+		 ident_of(TRAC__IDENTIFIER_KIND__SERIAL, fields_device(device), "").value);
 	files_id_add(i->batch.id_name, text, h, 2, &report->time, id);
 }
 
@@ -284,7 +284,7 @@ static int list_anonymous(const struct import *i, const struct import_file *file
 	for (unsigned k = 0; k < report->disk_count; k++)
 		count += is_anonymous(report, k);
 	/* A known disk that the report does not list is the anonymous one. */
-	if (!count || (count == 1 && host_misses_disk(h, report)) || !device_said(&h->identity)
+	if (!count || (count == 1 && host_misses_disk(h, report)) || !fields_device(&h->identity)
 	    || !(h->life || i->own_disks || report->device.type == TRAC__DEVICE_TYPE__LAPTOP))
 		return 0;
 	for (unsigned k = 0; k < report->disk_count; k++) {
@@ -377,7 +377,7 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 		if (storage_is_part(&inventory->disk[k]))
 			rc = report_add_disk(&listed, &inventory->disk[k], f) ? 0 : -1;
 	}
-	if (rc == 0 && listed.disk_count && device_said(device)) {
+	if (rc == 0 && listed.disk_count && fields_device(device)) {
 		disks_id(i, inventory, device, &listed, &made);
 		rc = import_id_ask(i, &made, id, f);
 	}

@@ -8,20 +8,6 @@
 #include "cli/core/output/messages.h"
 #include "cli/workshop/import/machine_import.h"
 
-int fields_say(struct fields *l, struct fault *f, ...)
-{
-	const char *name, *value;
-	va_list args;
-	int rc = 0;
-	va_start(args, f);
-	while (rc == 0 && (name = va_arg(args, const char *))) {
-		value = va_arg(args, const char *);
-		rc = value && *value ? fields_add(l, name, value, f) : 0;
-	}
-	va_end(args);
-	return rc;
-}
-
 int fields_join(struct fields *l, const struct fields *from, struct fault *f)
 {
 	int rc = 0;
@@ -61,7 +47,7 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 {
 	char date[40];
 	/* --date may replace the date of an inventory, but not that of a wipe */
-	const bool is_unread = *t->unread && (file->found.wipe_count || !i->date);
+	const bool is_unread = *t->unread && (file->found.wipe_count || !i->option.date);
 	if (found_check_age(t, f) < 0)
 		return -1;
 	if (t->known)
@@ -73,12 +59,12 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 						 "format. Write it as 2026-03-25, or accept the "
 						 "wipe in trac review and enter its date",
 						 t->unread);
-	else if (!i->date)
+	else if (!i->option.date)
 		return fault_set(f, FAULT_INPUT, MESSAGE_NO_DATE);
-	else if (!strcmp(i->date, "mtime"))
+	else if (!strcmp(i->option.date, "mtime"))
 		civil_format(file->mtime_ms, clock_zone(file->mtime_ms), date);
 	else
-		snprintf(date, sizeof date, "%.39s", i->date);
+		snprintf(date, sizeof date, "%.39s", i->option.date);
 	return fields_add(l, "date", date, f);
 }
 
@@ -121,7 +107,7 @@ void files_id_add(const char *member, const char *what, const struct hash *hash,
 static int skip_undone(struct import *i, uint8_t id[EVENT_ID_SIZE], bool *is_recorded,
 		       struct fault *f)
 {
-	const bool records_again = i->again && i->path;
+	const bool records_again = i->option.again && i->path;
 	uint8_t next[EVENT_ID_SIZE];
 	char key[2 * EVENT_ID_SIZE + 1];
 	struct hash h;
@@ -186,17 +172,6 @@ int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		files_id_add(i->batch.id_name, what, &e->run, 1, &e->ended, &made[k]);
 	}
 	return import_ids_ask(i, made, WIPE_IDS, out->id, out->is_recorded, f);
-}
-
-const char *device_said(const struct fields *l)
-{
-	static const char *const names[] = {
-		"serial", "label", "imei", "asset_tag", "uuid", "board_serial", "gs1",
-	};
-	const char *value = NULL;
-	for (size_t k = 0; !value && k < sizeof names / sizeof *names; k++)
-		value = fields_value(l, names[k]);
-	return value;
 }
 
 /* A number as text; "" for 0. */
@@ -339,18 +314,4 @@ int attachment_field(const struct import_file *file, struct fields *l, struct fa
 	hex_write(hex, file->kept.b, HASH_SIZE);
 	snprintf(text, sizeof text, "%s:%" PRIu64 ":%s", hex, file->size, report_media_type(file->format));
 	return fields_add(l, "attachment", text, f);
-}
-
-char *fields_row(const struct fields *l)
-{
-	json_t *row = json_object();
-	for (unsigned k = 0; k < l->count; k++) {
-		if (!json_object_get(row, l->at[k].name))
-			json_object_set_new(row, l->at[k].name, json_array());
-		json_array_append_new(json_object_get(row, l->at[k].name),
-				      json_string(l->at[k].value));
-	}
-	char *text = json_dumps(row, JSON_COMPACT);
-	json_decref(row);
-	return text;
 }

@@ -15,7 +15,7 @@
 static int look_up(const struct import *i, const struct fields *device, struct view *v,
 		   const struct life **life, struct fault *f)
 {
-	const char *name = device_said(device);
+	const char *name = fields_device(device);
 	*life = NULL;
 	if (!name)
 		return 0;
@@ -47,7 +47,7 @@ void host_close(struct host *h)
 
 bool host_is(const struct host *h, const struct fields *device)
 {
-	const char *name = device_said(device), *own = device_said(&h->identity);
+	const char *name = fields_device(device), *own = fields_device(&h->identity);
 	if (!name || !own)
 		return false;
 	return h->life ? life_is_meant(h->life, name)

@@ -28,10 +28,9 @@
 #include "cli/workshop/files/markup.h"
 #include "cli/workshop/files/shredos.h"
 #include "cli/workshop/import/activation_lock.h"
+#include "cli/workshop/import/dates.h"
 #include "cli/workshop/import/eui.h"
 #include "cli/workshop/import/evidence.h"
-#include "cli/workshop/import/listing.h"
-#include "cli/workshop/import/listing_dates.h"
 #include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/base/array.h"
@@ -108,13 +107,13 @@ static int load_table(struct load *r)
 	struct import_file *file = &r->l->at[r->first];
 	struct buffer text;
 	int rc = 0;
-	if (listing_is_list(file->path)) {
+	if (lists_recognise(file->path)) {
 		file->format = REPORT_LIST;
 		file->good = true;
 		return 0;
 	}
 	buffer_init(&text, IMPORT_BYTES_MAX);
-	if (list_read_report(file->path, r->l->import ? r->l->import->sheet : NULL, &text)) {
+	if (list_read_report(file->path, r->l->import ? r->l->import->option.sheet : NULL, &text)) {
 		file->fault = (struct fault){ .code = FAULT_NONE };
 		r->bytes = (struct span){ text.data, text.used };
 		r->is_converted = true;
@@ -644,7 +643,7 @@ static int look_at(struct import *i, struct import_file *file, unsigned *unsure,
 		return 0;
 	if (file->format == REPORT_CSV || file->format == REPORT_LIST) {
 		const uint64_t rows = i->rows;
-		const int rc = listing_file(i, file, f);
+		const int rc = import_list_among(i, file, f);
 		file->recorded = (unsigned)(i->rows - rows);
 		return rc;
 	}
@@ -779,7 +778,7 @@ static int record_all(struct import *i, struct fault *f)
 		if (is_unread && file->format == REPORT_JSON_LINES)
 			rc = json_lines_record(i, file, f);
 		else if (is_unread && (file->format == REPORT_CSV || file->format == REPORT_LIST))
-			rc = listing_file(i, file, f);
+			rc = import_list_among(i, file, f);
 		if (rc == 0 && file->state == FILE_UNREAD)
 			rc = import_rest(i, file, f);
 		if (rc == 0 && file->text)
@@ -843,7 +842,7 @@ static int import_reports(struct import *i, const struct import_request *a, stru
 {
 	struct fault later = { 0 };
 	int rc = import_connect(i, true, f);
-	i->batch.options.no_names = i->no_names;
+	i->batch.options.no_names = i->option.no_names;
 	i->batch.options.reports_names = observer_explains();
 	if (rc == 0)
 		rc = waiting_open(&i->review, i->c->home, true, f);
@@ -894,14 +893,15 @@ static int take_request(struct import *i, const struct import_request *q, bool i
 			struct fault *f)
 {
 	struct civil day;
-	i->date = q->date;
-	i->map = q->map;
-	i->sheet = q->sheet;
+	i->option.date = q->date;
+	i->option.map = q->map;
+	i->option.sheet = q->sheet;
+	i->answers = q->answers;
 	i->dry = q->is_dry_run;
 	i->own_disks = q->own_disks;
-	i->again = q->again;
-	i->no_names = q->no_names;
-	i->donor_name = q->donor_name;
+	i->option.again = q->again;
+	i->option.no_names = q->no_names;
+	i->option.donor_name = q->donor_name;
 	i->path = q->count ? q->path[0] : NULL;
 	if (!is_list && q->sheet)
 		return fault_set(f, FAULT_USAGE, "--sheet applies to a single list of devices. "
@@ -912,10 +912,10 @@ static int take_request(struct import *i, const struct import_request *q, bool i
 	if (q->date && strcmp(q->date, "mtime") && civil_read("--date", q->date, &day, f) < 0)
 		return fault_prefix(f, "--date must be a date, or mtime for the file's "
 				       "modification time");
-	if (q->donor && donor_typed(i->c->home, q->donor, i->donor, f) < 0)
+	if (q->donor && donor_typed(i->c->home, q->donor, i->option.donor, f) < 0)
 		return fault_prefix(f, "--donor");
 	if (q->sensitivity && value_word("--sensitivity", &trac__sensitivity__descriptor,
-					 q->sensitivity, &i->sensitivity, f) < 0)
+					 q->sensitivity, &i->option.sensitivity, f) < 0)
 		return -1;
 	return dates_parse_option(q->date_order, &i->dates, f);
 }
@@ -931,7 +931,7 @@ int import_run(const struct import_request *q, json_t **result, struct fault *f)
 	if (rc < 0)
 		f->code = FAULT_USAGE;
 	else
-		rc = !q->count ? reread_run(i, f) : is_list ? listing_import(i, q->path[0], f) : 1;
+		rc = !q->count ? reread_run(i, f) : is_list ? import_list(i, q->path[0], f) : 1;
 	if (rc > 0)
 		rc = i->dry ? import_dry(i, q, f) : import_reports(i, q, f);
 	*result = i->result;

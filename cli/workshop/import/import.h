@@ -1,5 +1,5 @@
 /*
- * Import turns the reports of tools and the lists that people keep into events.
+ * Import turns the reports of tools into events, and passes lists to the module `lists`.
  *
  * cli/workshop/files parses the files. This module decides which device they are about, records
  * them through a batch, and puts every doubtful item into the review list. doc/spec/import.md has
@@ -21,9 +21,9 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/table.h"
 #include "cli/core/review/review.h"
-#include "cli/workshop/files/list.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/files/upload.h"
+#include "cli/workshop/lists/lists.h"
 #include "proto/ident/ident.h"
 #include "store/private/inbox_reports.h"
 
@@ -49,6 +49,8 @@ struct import_request {
 	const char *date_order;
 	const char *map;                                      /* the path of a mapping */
 	const char *sheet, *donor, *donor_name, *sensitivity; /* only for a single list */
+	/* The answers of a person who sees the questions of a single list, or NULL. */
+	const struct map *answers;
 	bool is_dry_run;
 	bool again; /* Devices that are here have arrived again, and undone events count again. */
 	bool own_disks; /* Each computer has wiped its own disks. */
@@ -61,48 +63,19 @@ int import_run(const struct import_request *q, json_t **result, struct fault *f)
 
 /* --- presenting a result --- */
 
-/* These return the name of a field, and one of its values, as people read them. */
-const char *listing_label(const char *field, bool french);
-const char *listing_value(const char *field, bool is_date, const char *value, bool french,
-			  char date[TIME_TEXT]);
 /* Names an element of "left_out" or "not_wiped", as in "WL1A2B3C (ST1000LM035)". */
 #define DISK_WORDS_SIZE (2 * FOUND_TEXT + 4)
 void disk_words(const json_t *one, char out[DISK_WORDS_SIZE]);
 /* Returns the translated sentence for an element of "left_out", with %s for its name. */
 const char *left_out_format(const json_t *one);
 
-/* The answer "kind=history" declares that a list is a workshop's own register. */
-#define KIND_REGISTER "history"
-#define REGISTER_JSON \
-	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\",\n" \
-	"   \"proposal\", \"asks_siret\"}],\n" \
-	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N,\n" \
-	"   \"recycled\": N, \"alarms\": N, ...},\n" \
-	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\"}],\n" \
-	"  \"unsupported\": [{\"indicators\", \"why\"}]}"
-/* Converts that object to tables for people: the counts, the corrections and the indicators. */
-#define REGISTER_TABLES 3
-void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES]);
+/* --- the rules that lists of requests share --- */
 
-/* --- answers, and the rules that lists of requests share --- */
-
-/* Converts a typed number or name to the SIRET or RNA of a donor. */
-int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], struct fault *f);
 /* Parses "day-first" or "month-first". NULL leaves the order undecided. */
 int dates_parse_option(const char *value, enum date_order *out, struct fault *f);
 /* Decides the order of day and month in a list, after its first reading. */
 int import_order_dates(const char *home, enum date_order answer, bool is_dry_run, const char *path,
 		       struct list *l, bool *is_ambiguous, struct fault *f);
-/* Gives each IMEI of a row its own field, and removes a placeholder serial number beside them. */
-int row_take_imeis(const struct list *list, struct fields *row, struct fault *f);
-
-#define DOUBTS_MAX 8
-struct doubts {
-	unsigned count;
-	struct fault at[DOUBTS_MAX];
-};
-/* Finds what a person should check before a list is recorded. */
-void list_doubts(const struct list *l, struct doubts *out);
 
 /* --- deciding the items of the review list --- */
 

@@ -17,7 +17,7 @@ static struct import *open_import(const struct import_caller *c, bool write, str
 	struct import *i = import_create(c, f);
 	if (!i)
 		return NULL;
-	i->date = "mtime";
+	i->option.date = "mtime";
 	if (import_connect(i, false, f) == 0 && waiting_open(&i->review, c->home, write, f) == 0)
 		return i;
 	import_destroy(i);

@@ -33,20 +33,15 @@ struct import {
 	struct waiting review;
 	unsigned shared_count, shared_room;
 	struct shared *shared;      /* owned */
-	const char *date;           /* date if a file has none: "mtime" or a date; may be NULL */
-	const char *map, *sheet;    /* of lists: --map and --sheet; may be NULL */
-	char donor[SIRET_SIZE + 1]; /* of a list: --donor; "": not given */
-	const char *donor_name;     /* --donor-name; may be NULL */
+	struct lists_options option; /* --date, --again and --no-names also apply to reports */
+	const struct map *answers;  /* of a single list; may be NULL */
 	const char *path;           /* the first operand; may be NULL */
-	int sensitivity;            /* the same of his data: --sensitivity; 0: not given */
 	enum date_order dates;      /* --date-order */
 	bool dates_told;            /* the person has seen which order is used */
 	bool dates_unknown;         /* the person was asked and does not know it */
 	char ambiguous[FOUND_TEXT]; /* a date whose file does not show the order; may be "" */
 	const char *ambiguous_read; /* the --date-order used for that date; NULL: none yet */
 	bool dry;                   /* --dry-run: records nothing */
-	bool again;                 /* --again: devices that are here already came once more */
-	bool no_names;              /* --no-names */
 	bool own_disks;             /* disks of an erasure log belong to its machine */
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
@@ -153,8 +148,6 @@ int import_id_ask(const struct import *i, const struct made_id *made, uint8_t id
 /* The same for an erasure, from the log lines of its run: they do not change when the log grows. */
 int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f);
-/* What names a device in these fields; NULL: nothing does. */
-const char *device_said(const struct fields *l);
 /* Adds "serial" and "maker", or another identifier. */
 int device_fields(const struct found_device *d, struct fields *l, struct fault *f);
 /* Adds the fields of an identified event, without date and device. */
@@ -165,13 +158,8 @@ int erasure_fields(const struct report_wipe *e, const struct report_disk *disk,
 /* Why it is no success: "Drive Status says "-FAILED-"", or "success". */
 void erasure_doubt(const struct report_wipe *e, struct fault *out);
 int attachment_field(const struct import_file *file, struct fields *l, struct fault *f);
-/* Adds fields: name, value, name, value, ..., NULL; those without a value are left out. */
-int fields_say(struct fields *l, struct fault *f, ...) __attribute__((sentinel));
 /* Adds all fields of another list. */
 int fields_join(struct fields *l, const struct fields *from, struct fault *f);
-/* The fields as JSON that fields_from_json() reads; a field with several values is a list. NULL: no
- * memory. The caller frees it. */
-char *fields_row(const struct fields *l);
 /* "HP EliteBook 840 G3 5CG7TEST0V". */
 void device_words(const struct found_device *d, char out[200]);
 
@@ -238,5 +226,14 @@ int waiting_file_open(struct import *i, const struct waiting_item *item, struct 
  * now tell, or those that a person has just said to be in a device: learnt, or NULL. If learnt is a
  * wipe report, the items keep waiting, and only their failures are brought up to date. */
 int waiting_files_record(struct import *i, const struct report *learnt, struct fault *f);
+
+/* --- lists --- */
+
+/* Imports a single list. Returns 1 if the file is a workbook with the wipes of a tool. */
+int import_list(struct import *i, const char *path, struct fault *f);
+/* Imports a list that was found among other files. */
+int import_list_among(struct import *i, struct import_file *file, struct fault *f);
+/* Imports JSON lines found among other files: invalid lines are reported, the others recorded. */
+int json_lines_record(struct import *i, struct import_file *file, struct fault *f);
 
 #endif

@@ -22,15 +22,6 @@
 /* The serial of ATA IDENTIFY, and what nwipe keeps of a longer one. */
 #define SERIAL_CUT 20
 
-bool value_same(Trac__IdentifierKind kind, const char *a, const char *maker_a, const char *b,
-		const char *maker_b)
-{
-	if (!*a || !*b)
-		return false;
-	struct ident x = ident_of(kind, a, maker_a), y = ident_of(kind, b, maker_b);
-	return !x.junk && !y.junk && ident_same(&x, &y);
-}
-
 uint64_t medium_key(const struct report_disk *m)
 {
 	const struct ident i = m->serial[0]
@@ -52,36 +43,6 @@ static bool is_cut(const char *whole, const char *cut)
 
 /* Below this, a size was given in the wrong unit: no disk of a computer is so small. */
 #define SIZE_LEAST (UINT64_C(1) << 24)
-
-/* Keeps letters and digits, in upper case. "" for the name of a USB bridge, which says nothing of
- * the disk behind it. */
-static size_t model_squeeze(const char *model, char to[FOUND_TEXT])
-{
-	size_t used = 0;
-	for (; *model; model++) {
-		if (isalnum((unsigned char)*model))
-			to[used++] = (char)toupper((unsigned char)*model);
-	}
-	to[used] = '\0';
-	return strstr(to, "USB") || strstr(to, "GENERIC") ? 0 : used;
-}
-
-/* Compares the longest piece that both have with the shorter name. */
-bool model_agrees(const char *a, const char *b)
-{
-	char x[FOUND_TEXT], y[FOUND_TEXT];
-	size_t size_x = model_squeeze(a, x), size_y = model_squeeze(b, y);
-	size_t common = 0, shorter = size_x < size_y ? size_x : size_y;
-	for (size_t i = 0; i < size_x; i++) {
-		for (size_t k = 0; k < size_y; k++) {
-			size_t n = 0;
-			while (i + n < size_x && k + n < size_y && x[i + n] == y[k + n])
-				n++;
-			common = n > common ? n : common;
-		}
-	}
-	return 4 * common >= 3 * shorter;
-}
 
 /* Stricter than may_be_one() of proto/history/looks.c, though identifiers are read alike: tools
  * give exact sizes and whole models, and a person is asked about what clashes. */

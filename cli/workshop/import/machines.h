@@ -27,14 +27,6 @@ enum file_state {
 	FILE_REFUSED,      /* cannot be opened or is too large; not in the review list */
 };
 
-/* An earlier import of the same list. */
-struct recorded_before {
-	char event[REFERENCE_MAX];  /* the first that it recorded */
-	uint64_t rows;              /* 0: there was none */
-	int64_t at_ms;              /* when that was */
-	int zone_minutes;
-};
-
 /* A file, or one of several reports in it: each is of one machine
  * (cli/workshop/files/recognise.c). */
 struct import_file {
@@ -134,8 +126,6 @@ enum medium_match {
 	MEDIUM_SAME,
 };
 enum medium_match medium_compare(const struct report_disk *a, const struct report_disk *b);
-/* Whether two names may be of one model: tools cut them, and write the maker before them or not. */
-bool model_agrees(const char *a, const char *b);
 /* Sets the fault that tells both readings of a clash; returns -1. */
 int medium_clash(const struct report_disk *a, const struct report_disk *b, struct fault *f);
 /* A number that is equal for all readings of one disk by the same name; 0: it has none. */
@@ -145,8 +135,5 @@ int medium_by_usb(const struct report_disk *m, struct fault *f);
 /* Another disk of the machine that has the serial of number i, and no WWN to tell them apart: a
  * controller or a dock gives them its own. NULL: there is none. */
 const struct report_disk *medium_twin(const struct report *machine, unsigned i);
-/* Whether both values are given, are not junk, and name the same. */
-bool value_same(Trac__IdentifierKind kind, const char *a, const char *maker_a, const char *b,
-		const char *maker_b);
 
 #endif

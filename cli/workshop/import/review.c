@@ -321,7 +321,7 @@ int review_decide(const struct review_request *q, struct fault *f)
 	int rc = several_check(q->items, f);
 	if (rc == 0)
 		rc = fields_add_words(&said, NULL, q->field, q->count, f);
-	if (rc == 0 && (device_said(&said) || fields_value(&said, "device")
+	if (rc == 0 && (fields_device(&said) || fields_value(&said, "device")
 			|| fields_value(&said, "medium.serial")))
 		rc = fault_set(f, FAULT_USAGE, "a serial number applies to only one device. Accept "
 					       "each item separately");

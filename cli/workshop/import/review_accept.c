@@ -15,7 +15,7 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/eui.h"
 #include "cli/workshop/import/evidence.h"
-#include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
@@ -249,7 +249,7 @@ int accept_look(struct acceptance *a, struct fault *f)
 	if (a->asked.is_assumed && !strcmp(review_likely(a->item), "none"))
 		accept_without_holder(a);
 	/* the disk is in another device than the one that was said */
-	const char *said = device_said(&a->said), *known = device_said(&a->asked.identity);
+	const char *said = fields_device(&a->said), *known = fields_device(&a->asked.identity);
 	if (!serial && a->disk->by_usb && said && known && strcasecmp(said, known))
 		return medium_by_usb(a->disk, f);
 	/* the other disk with this serial would count as erased */
@@ -264,8 +264,8 @@ static int wipe_fields(const struct acceptance *a, struct fields *l, struct faul
 	struct report_disk medium = *a->disk;
 	if (a->asked.medium_type)
 		medium.type = a->asked.medium_type;
-	if (device_said(&a->said) && !fields_value(&a->said, "medium.wwn")
-	    && eui_match_disk(a->i, &a->file.found, device_said(&a->said), &medium, f) < 0)
+	if (fields_device(&a->said) && !fields_value(&a->said, "medium.wwn")
+	    && eui_match_disk(a->i, &a->file.found, fields_device(&a->said), &medium, f) < 0)
 		return -1;
 	if (erasure_fields(a->wipe, &medium, &a->file, l, f) < 0)
 		return -1;
@@ -275,7 +275,7 @@ static int wipe_fields(const struct acceptance *a, struct fields *l, struct faul
 	if (serial && !fields_value(&a->said, "maker") && !strcmp(serial, host->serial)
 	    && *host->maker)
 		return fields_add(l, "maker", host->maker, f);
-	if (device_said(&a->said))
+	if (fields_device(&a->said))
 		return 0;
 	if (a->asked.count > 1)
 		return fault_set(f, FAULT_INPUT, "the disk %s is recorded in %u devices. Specify "
@@ -289,7 +289,7 @@ static int wipe_fields(const struct acceptance *a, struct fields *l, struct faul
 /* A report about a disk does not say what the device is: it stays what it was. */
 static int take_type(struct acceptance *a, struct fault *f)
 {
-	const char *value = device_said(&a->said);
+	const char *value = fields_device(&a->said);
 	struct report *found = &a->file.found;
 	struct view v = { 0 };
 	if (a->wipe || found->has_device || !value)
@@ -319,7 +319,7 @@ static int machine_fields(const struct acceptance *a, struct fields *l, struct f
 				 "the file contains nothing that can be recorded. Enter the event "
 				 "yourself (its type as kind=..., then its fields), or dismiss the "
 				 "file");
-	if (!device_said(&a->said) && device_fields(&found->device, l, f) < 0)
+	if (!fields_device(&a->said) && device_fields(&found->device, l, f) < 0)
 		return -1;
 	return identified_fields(found, l, f);
 }
@@ -441,7 +441,7 @@ static int record_row(struct acceptance *a, struct fault *f)
 	}
 	if (rc == 0)
 		rc = add_unsaid(&l, &from, &a->said, f) < 0 || fields_join(&l, &a->said, f) < 0
-			|| row_id_add(a->i->batch.id_name, NULL, &l, &made, f) < 0
+			|| made_id_add_fields(a->i->batch.id_name, &l, &made, f) < 0
 			|| given_id_resolve(&a->i->batch, &l, &(struct defaults){ 0 }, f) < 0
 			|| made_id_ask(&a->i->batch.client, &made, id, f) < 0
 			|| accept_send(a, &l, id, f) < 0 ? -1 : 0;
@@ -462,7 +462,7 @@ static int open_file(struct acceptance *a, const char *date, struct fault *f)
 			a->wipe = &found->wipe[k];
 	}
 	a->disk = a->wipe ? wiped_disk(&a->file.found, a->wipe) : NULL;
-	if (!a->wipe && a->file.good && a->file.found.disk_count && !device_said(&a->said))
+	if (!a->wipe && a->file.good && a->file.found.disk_count && !fields_device(&a->said))
 		review_take_machine(a);
 	if (!is_dated && found_check_age(a->wipe ? &a->wipe->ended : &a->file.found.time, f) < 0)
 		return -1;
@@ -476,12 +476,12 @@ static int open_file(struct acceptance *a, const char *date, struct fault *f)
 static int record_other_disks(struct acceptance *a, struct fault *f)
 {
 	struct host h;
-	a->i->date = fields_value(&a->said, "date");
+	a->i->option.date = fields_value(&a->said, "date");
 	int rc = host_open(a->i, &a->file.found.device, &h, f);
 	if (rc == 0)
 		rc = evidence_record_disks(a->i, &a->file, &h, f);
 	host_close(&h);
-	a->i->date = NULL;
+	a->i->option.date = NULL;
 	return rc;
 }
 
@@ -565,8 +565,8 @@ static void accept_tell(const struct acceptance *a)
 	const struct waiting *r = &a->i->review;
 	char what[FAULT_TEXT_MAX], n[NUMBER_TEXT];
 	/* what names the device of the wipe; NULL: it is of the disk alone */
-	const char *device = device_said(&a->said);
-	device = device ? device : device_said(&a->asked.identity);
+	const char *device = fields_device(&a->said);
+	device = device ? device : fields_device(&a->asked.identity);
 	observer_explain(_("recorded: %s\n"), safe(*item->what
 		    ? review_words(item->what, item->what_parts, what) : item->file));
 	if (a->wipe && device)

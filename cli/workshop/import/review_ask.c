@@ -7,7 +7,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
-#include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/event/kind.h"
 #include "proto/ident/fold.h"
@@ -47,7 +47,7 @@ bool review_may_be_other(const struct waiting_item *i)
 {
 	struct fault why;
 	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
-	return i->row && (fault_is(&why, known_twice) || fault_is(&why, listed_twice));
+	return i->row && lists_is_known_twice(&why);
 }
 
 /* The wording of wiped_elsewhere in the items that version 0.3.0 stored. */
@@ -189,7 +189,7 @@ static void say_neighbours(const struct acceptance *a)
 		struct fault ignored;
 		if (m->serial[0])
 			disk_holder_ask(a->i, m, NULL, &other, &ignored);
-		const char *name = device_said(&other.identity);
+		const char *name = fields_device(&other.identity);
 		several |= name && *one && strcmp(name, one) != 0;
 		if (name)
 			snprintf(one, sizeof one, "%s", name);
@@ -220,7 +220,7 @@ static int ask_device(struct acceptance *a, const struct form_step *s, struct fa
 	const bool is_known = a->wipe ? a->asked.count == 1 && !is_open
 		: !a->file.good || (!found->has_device && !found->disk_count)
 		  || device_is_named(&found->device);
-	if (is_known || device_said(&a->said) || fields_value(&a->said, "kind"))
+	if (is_known || fields_device(&a->said) || fields_value(&a->said, "kind"))
 		return 0;
 	name_item(a);
 	if (a->wipe && !a->disk->serial[0])
@@ -449,7 +449,7 @@ int review_ask(struct acceptance *a, struct fault *f)
 		int rc = 0;
 		for (unsigned k = 0; rc == 0 && form_step_of("certificate", k, &s); k++) {
 			const bool is_device = !strcmp(s.field, "device");
-			if (!(is_device ? device_said(&a->said) : fields_value(&a->said, s.field)))
+			if (!(is_device ? fields_device(&a->said) : fields_value(&a->said, s.field)))
 				rc = ask_certified(a, &s, f);
 		}
 		return rc > 0 ? leave(a, f) : rc;

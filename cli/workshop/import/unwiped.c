@@ -45,7 +45,7 @@ static int check_disk(struct import *i, const struct report *report, const struc
 	const bool is_named = medium_key(disk) != 0;
 	int rc = is_named ? disk_holder_ask(i, disk, NULL, &asked, f)
 			  : host_open(i, &report->device, &h, f);
-	const char *device = h.life ? device_said(&h.identity) : device_said(&asked.identity);
+	const char *device = h.life ? fields_device(&h.identity) : fields_device(&asked.identity);
 	if (disk->is_of_phone && *report->device.imei)
 		device = report->device.imei;
 	const bool is_known = h.life || asked.is_known;

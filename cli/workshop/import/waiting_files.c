@@ -132,10 +132,10 @@ static bool is_wanted(const struct import *i, const struct report *learnt,
 int waiting_files_record(struct import *i, const struct report *learnt, struct fault *f)
 {
 	/* the options of this import are about its own files */
-	const char *date = i->date;
+	const char *date = i->option.date;
 	const bool own_disks = i->own_disks;
 	int rc = 0;
-	i->date = NULL;
+	i->option.date = NULL;
 	i->own_disks = false;
 	i->batch.listener.acknowledged = NULL;
 	for (unsigned n = 0; rc == 0 && (learnt || i->machines.count) && n < i->review.count; n++) {
@@ -156,7 +156,7 @@ int waiting_files_record(struct import *i, const struct report *learnt, struct f
 		}
 		import_file_clear(&file);
 	}
-	i->date = date;
+	i->option.date = date;
 	i->own_disks = own_disks;
 	return rc;
 }

@@ -137,7 +137,7 @@ static void ask_wipe(const struct import *i, const struct view *v, const struct 
 		const bool is_final = is_mine && has_id(event, out->ids.id[WIPE_FINAL]);
 		const bool is_interim = is_mine && is_provisional(&out->ids, event);
 		const bool is_wipe = !is_interim && is_wipe_of(event, disk)
-				     && (line_stands(line) || !i->again || !i->path);
+				     && (line_stands(line) || !i->option.again || !i->path);
 		/* from another file this workshop recorded it under another id */
 		const bool is_copy = is_mine && is_wipe && !is_final && ms == event->time_ms
 			&& event->data_erased->result == e->result;
@@ -330,7 +330,7 @@ static int whose_check(const struct report *log, const struct host *h,
 {
 	const struct report_disk *disk = wiped_disk(log, wipe);
 	const bool is_success = wipe->result == TRAC__OUTCOME__SUCCESS;
-	const char *holder = device_said(&out->device);
+	const char *holder = fields_device(&out->device);
 	if (is_success && disk->by_usb)
 		return fault_set(f, FAULT_INPUT, "the disk %s was wiped through USB, where an adapter may report "
 				 "its own serial number. Check the label of the disk, then accept the wipe",
@@ -347,7 +347,7 @@ static int whose_check(const struct report *log, const struct host *h,
 		return fault_set(f, FAULT_INPUT, "the report shows the disk %s in device %.60s, "
 						 "but the disk is recorded in device %.60s. "
 						 "Specify which device has it", disk->serial,
-				 device_said(&h->identity), holder);
+				 fields_device(&h->identity), holder);
 	return 0;
 }
 

@@ -285,7 +285,7 @@ static int compare_hand_over(const struct selection *a, const struct fields *row
 static int pass_on(struct work *w, struct fields *row, struct fault *f)
 {
 	struct selection a;
-	if (row_take_imeis(&w->im->list->list, row, f) < 0)
+	if (lists_take_imeis(&w->im->list->list, row, f) < 0)
 		return -1;
 	char *name = (char *)value_of(row, *value_of(row, "imei") ? "imei" : "serial");
 	if (!*name)
@@ -328,7 +328,7 @@ static int choose_column(struct request_import *im, struct column *rival[2], str
 				 rival[1]->title, field);
 	snprintf(above, sizeof above,
 		 _("Which column has the field \"%s\"?\n  1 %s (%s)\n  2 %s (%s)\n"),
-		 listing_label(field, im->by.french), safe(quote_text(rival[0]->title).text),
+		 lists_label(field, im->by.french), safe(quote_text(rival[0]->title).text),
 		 safe(rival[0]->sample[0].text), safe(quote_text(rival[1]->title).text),
 		 safe(rival[1]->sample[0].text));
 	while (strcmp(answer, "1") != 0 && strcmp(answer, "2") != 0) {
@@ -460,7 +460,7 @@ static void describe_reading(const struct list *l, struct buffer *out)
 				     *c->title ? safe(c->title) : _("an untitled column"));
 	}
 	write_format(out, "%s", count ? ".\n" : "");
-	list_doubts(l, &doubts);
+	lists_find_doubts(l, &doubts);
 	for (unsigned i = 0; i < doubts.count; i++)
 		write_format(out, _("Warning: %s.\n"),
 			     safe_sentence(lang_fault(&doubts.at[i], words)));

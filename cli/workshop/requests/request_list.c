@@ -314,7 +314,7 @@ int request_list_next(struct request_list *l, const struct fields *defaults, str
 		l->settled++;
 		fields_clear(&cells);
 	}
-	if (got < 0 && l->list.sheet && sheet_is_struck(l->list.sheet, l->list.line))
+	if (got < 0 && list_is_struck(&l->list))
 		fault_set(f, FAULT_INPUT, "the row is struck out");
 	if (got > 0)
 		got = make_row(l, &cells, defaults, row, f);

@@ -53,7 +53,7 @@ say "a person at a terminal is asked"
 write f.csv 'Serial number,Manufacturer,Date' 'DT0TEST009,HP,05/06/2025'
 printf -v command '%q ' "$BIN/trac" --home "$WORK/alpha" import --map "$WORK/map" \
 	--donor 21310555400017 --sensitivity standard "$WORK/f.csv"
-says 'Which comes first, the day or the month?' script -qec "$command" /dev/null <<<1
+says '05/06/2025, which comes first?' script -qec "$command" /dev/null <<<$'1\nyes'
 dated DT0TEST009 received 2025-06-05
 
 say "a list of certificates is decided as a whole, also for a row that is accepted later"

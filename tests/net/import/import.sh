@@ -246,7 +246,7 @@ asked 1 '?' quit
 told 'and are recorded as received'
 told 'nothing was recorded. Run the same command'
 asked 1 no '' '-' '?' quitter
-told 'type quit and import the list later'
+told 'answer with a number or a word from the list'
 told 'only the type of donor'
 asked 1 yes 3 '' '?' 12/03/2026 '?' q
 told 'this question needs an answer'
@@ -254,8 +254,8 @@ told 'certificate lists only the devices'
 field_is alpha own_size "$size" || fail "something is recorded of a list that was left"
 
 say "devices whose donor nobody knows are recorded without one, and are given one later"
-asked 0 yes 'the neighbour' 'je ne sais pas' 12/03/2026
-told '0 if you do not know yet'
+asked 0 yes 'the neighbour' 'je ne sais pas' 12/03/2026 yes
+told '11 not known yet'
 told 'recorded as "identified" (described), not as "received"'
 shown 5CGASKED01
 hasnt '"kind": "received"'
@@ -271,9 +271,9 @@ say "on a terminal lines are broken between words, and a command has its own"
 head='N° de série;Marque;Donateur;Bureau;Observations;Responsable'
 printf '%s\n' "$head" '5CGNARROW1;HP;Mairie de Muret;x;x;x' >"$WORK/narrow.csv"
 # shellcheck disable=SC2016 # for the shell on the terminal
-timeout 60 tests/net/typist.py yes 3 20/11/2026 nothing '' -- sh -c 'stty cols 60; exec "$@"' sh \
+timeout 60 tests/net/typist.py yes 3 20/11/2026 nothing '' yes -- sh -c 'stty cols 60; exec "$@"' sh \
 	"$BIN/trac" --home "$WORK/alpha" import "$WORK/narrow.csv" | tr -d '\r' >"$WORK/out"
-told 'SIRET of the donor Mairie de Muret (devices in this list: 1). SIRET: '
+told 'SIRET of the donor (Mairie de Muret)'
 grep -q '^  trac import --donor SIRET \\$' "$WORK/out" || fail "no command by itself: $(cat "$WORK/out")"
 if sed 's/.*\x1b\[K//' "$WORK/out" | grep -E '^.{61}'; then fail "cut: $(cat "$WORK/out")"; fi
 

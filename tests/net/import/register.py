@@ -134,14 +134,19 @@ def main():
     with open(WORK + '/register.map', 'w') as out:
         print(*(f'donor:{name}={kind}' for name, kind in DONORS.items()), sep='\n', file=out)
         print('siret:Mairie de Labège=21310395500018\nstatus:Parti à la benne=recycled', file=out)
+        print('undated=skip', file=out)
     check(rows, '--map', out.name)
     changed = rows[:40]
     for _ in range(ROUNDS):
+        serials = [row['serial'] for row in changed]
         for row in changed:
             DICE.choice([set_serial, set_arrival, set_wipe, set_exit, len])(row)
+        with open(out.name, 'w') as answers:
+            print(*(f'corrects:{row["serial"]}=yes' for row in changed
+                    if row['serial'] not in serials), sep='\n', file=answers)
         rows.append(new_row())
         DICE.shuffle(rows)
-        check(rows)
+        check(rows, '--map', out.name)
 
 
 main()

@@ -27,15 +27,17 @@ list "$TITLES" \
 	'16/01/2024;Particulier;HP;5CG8303CCC;19/01/2024;OK;Prêté;21/02/2024;Paul Rivière;' \
 	'16/01/2024;Particulier;HP;5CG8304DDD;19/01/2024;Échec;En stock;;;'
 map
-refused 65 'donor:Mairie de Labège=ANSWER' import
+refused 65 'status:Parti=ANSWER' import
+assert_json '[.questions[] | select(.state == "open").key] == ["status:Parti", "donor:Mairie de Labège",
+	"undated"]' eval 'import --json || true'
 map 'donor:Mairie de Labège=ANSWER'
 refused 65 '"ANSWER" is not a valid answer' import
 map
-if talk '' 21310395500018 3 no; then fail "the answer no is ignored"; fi
+if talk '' 3 2 no; then fail "the answer no is ignored"; fi
 grep -q 'without a successful wipe  *1' "$WORK/out" || fail "no preview: $(cat "$WORK/out")"
 grep -q 'I06.*no date of refurbishment' "$WORK/out" || fail "no indicator is named"
 field_is shop own_size 0 || fail "events were signed before the confirmation"
-talk '' 21310395500018 3 yes || fail "$(cat "$WORK/out")"
+talk '' 3 2 yes || fail "$(cat "$WORK/out")"
 outcome '[.in_stock, .sold, .given, .lent, .undated_wipes, .new] == [1, 1, 1, 1, 1, 0]'
 erased 5CG8302BBB false
 erased 5CG8304DDD false
@@ -64,10 +66,12 @@ rec returned 5CG8303CCC 1 reason=loan_ended -q
 outcome '[.in_stock, .withdrawn] == [1, 0]'
 erased 5CG8303CCC false
 
-say "a corrected number of a device with other records needs an edit"
+say "a new row corrects the number of a vanished one only with consent"
 change s/5CG8304DDD/5CG8384DDD/
-for _ in 1 2; do refused 65 'edit the device first' import; done
-trac shop edit 5CG8304DDD serial=5CG8384DDD >/dev/null
+for _ in 1 2; do refused 65 'corrects:5CG8384DDD=ANSWER' import; done
+map corrects:5CG8384DDD=yes
+outcome '[.sold, .new, .corrected] == [2, 0, 1]'
+map
 outcome '[.sold, .new] == [2, 0]'
 counts I01 4
 
@@ -98,7 +102,7 @@ assert_json '.history == null and .recorded == 1' import --json
 say "exits under other titles do not become stock"
 map donor_type=company
 list "Date d'entrée;Marque;S/N;Statut actuel" '15/03/2024;HP;5CG8311KKK;Vendu'
-refused 65 'no exit date' import
+refused 65 undated=ANSWER import
 for title in Entrée 'Reçu le'; do
 	list "$title;Marque;S/N;Effacé le;Date du don" '15/03/2024;HP;5CG8311KKK;16/03/2024;20/03/2024' \
 		'15/03/2024;HP;5CG8312LLL;;'
@@ -117,7 +121,8 @@ rec sold 5CG8314NNN 1 price=4 "${HOUSEHOLD[@]}" &>/dev/null
 change 's/;3$/;2/; /14NNN/s/Prêté\(.*\)/Vendu\14/'
 outcome '[.new, .corrected] == [0, 1]'
 change '1s/$/;Remarques/; 2,9s/$/;/; s/15PPP/15QQQ/'
-outcome '[.new, .corrected] == [0, 3]'
+map corrects:5CG8315QQQ=yes
+outcome '[.new, .corrected] == [0, 1]'
 change '/15QQQ/s/2024/2025/g'
 refused 65 'with other dates' import
 change '/15QQQ/s/2025/2024/'
@@ -126,6 +131,7 @@ change '/15QQQ/s/2024/2025/'
 import -q
 counts I25 8700
 change '/15QQQ/s/Vendu.*/Stock;;;;/; s/15QQQ/16RRR/'
+map corrects:5CG8316RRR=no
 outcome '[.missing, .withdrawn] == [1, 0]'
 counts I25 8700
 

@@ -6,7 +6,8 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/lock.h"
 #include "cli/workshop/files/cell.h"
-#include "cli/workshop/import/listing.h"
+#include "cli/workshop/files/report.h"
+#include "cli/workshop/lists/internal.h"
 #include "proto/event/value.h"
 #include "proto/event/words.h"
 #include "proto/history/history.h"
@@ -78,7 +79,7 @@ static bool may_be_phone(const struct list *list, const struct fields *row)
 	       || type_is_phone((Trac__DeviceType)type) || is_called_portable(list, row);
 }
 
-int row_take_imeis(const struct list *list, struct fields *row, struct fault *f)
+int lists_take_imeis(const struct list *list, struct fields *row, struct fault *f)
 {
 	char imei[2][IMEI_SIZE];
 	for (unsigned k = row->count; k-- > 0;) {
@@ -122,19 +123,26 @@ static bool has_only_resets(const struct list *l)
 		if (c->filled && !is_plain)
 			return false;
 	}
-	return find_reset_column(l) && !listing_has(l, "donor_type");
+	return find_reset_column(l) && !list_has(l, "donor_type");
 }
 
-int listing_imply_reset(struct list *l, struct fault *f)
+int list_imply_reset(struct list *l, struct fault *f)
 {
-	if (!listing_has(l, "kind") && (fields_are_reset(&l->fixed) || has_only_resets(l))
+	if (!list_has(l, "kind") && (fields_are_reset(&l->fixed) || has_only_resets(l))
 	    && fields_add(&l->fixed, "kind", "data_erased", f) < 0)
 		return -1;
-	const struct kind *k = listing_kind(l);
+	const struct kind *k = list_kind(l);
 	if (!k || k->tag != TRAC__EVENT__BODY_DATA_ERASED || !find_reset_column(l)
-	    || listing_has(l, "technique"))
+	    || list_has(l, "technique"))
 		return 0;
 	return fields_add(&l->fixed, "technique", "factory_reset", f);
+}
+
+bool row_states_wipe(const struct fields *row)
+{
+	const char *kind = fields_value(row, "kind"), *result = fields_value(row, "result");
+	return result && kind && kind_by_name(kind) == kind_by_name("data_erased")
+	       && word_value(&trac__outcome__descriptor, result) == TRAC__OUTCOME__SUCCESS;
 }
 
 bool row_is_not_reset(const struct list *l, const struct fields *row)
@@ -143,10 +151,24 @@ bool row_is_not_reset(const struct list *l, const struct fields *row)
 	const char *result = fields_value(row, "result");
 	if (!result)
 		return find_reset_column(l)
-		       || (results && results->is.how == HOW_RESULT && listing_kind(l));
+		       || (results && results->is.how == HOW_RESULT && list_kind(l));
 	/* A failure without a date must wait in review. */
 	return dates && dates->may_be_empty && !fields_value(row, "date")
 	       && word_value(&trac__outcome__descriptor, result) == TRAC__OUTCOME__SUCCESS;
+}
+
+int event_take_noon(struct fields *event, struct fault *f)
+{
+	const char *date = fields_value(event, "date");
+	char noon[30];
+	if (!date || strlen(date) != strlen("2026-03-02"))
+		return 0;
+	const int64_t now_ms = clock_now_ms();
+	civil_format(now_ms, clock_zone(now_ms), noon);
+	if (strncmp(date, noon, strlen(date)) != 0)
+		return 0;
+	snprintf(noon, sizeof noon, "%s%s", date, "T12:00:00");
+	return fields_set(event, "date", noon, f);
 }
 
 /* --- disks --- */
@@ -231,13 +253,13 @@ static int identify_device(const struct fields *row, struct fields *event, struc
 
 /* The id leaves out a date that is not in the list, so that an import on another day does not
  * restore a lock that was released since. */
-static int add_event(struct listing *i, const struct fields *row, struct fields *event,
+static int add_event(struct list_plan *i, const struct fields *row, struct fields *event,
 		     struct fault *f)
 {
-	struct batch *b = &i->import->batch;
-	struct defaults d = { .commune = i->import->commune, .now_ms = clock_now_ms() };
-	const bool is_dated = list_column(&i->list, "date") || i->import->again;
-	const char *date = fields_value(row, i->is_register ? "arrived_on" : "date");
+	struct batch *b = i->batch;
+	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms() };
+	const bool is_dated = list_column(&i->list, "date") || i->option.again;
+	const char *date = fields_value(row, i->reading.is_register ? "arrived_on" : "date");
 	struct made_id id = { 0 };
 	struct fault refusal; /* A row with a bad identifier or date waits in review already. */
 	if (identify_device(row, event, f) < 0
@@ -250,7 +272,7 @@ static int add_event(struct listing *i, const struct fields *row, struct fields 
 	return 0;
 }
 
-static int add_events(struct listing *i, enum passed columns, struct fault *f)
+static int add_events(struct list_plan *i, enum passed columns, struct fault *f)
 {
 	int rc = list_again(&i->list, f);
 	for (int got = 1; rc == 0 && got != 0;) {
@@ -265,23 +287,25 @@ static int add_events(struct listing *i, enum passed columns, struct fault *f)
 		else if (columns == PASSED_LOCK && locks)
 			rc = locks_add_fields(locks, &event, f);
 		if (rc == 0 && event.count)
-			rc = row_take_imeis(&i->list, &row, f) < 0 ? -1
-								   : add_event(i, &row, &event, f);
+			rc = lists_take_imeis(&i->list, &row, f) < 0
+				     ? -1
+				     : add_event(i, &row, &event, f);
 		fields_clear(&row);
 		fields_clear(&event);
 	}
-	return rc < 0 ? -1 : batch_send(&i->import->batch, f);
+	return rc < 0 ? -1 : batch_send(i->batch, f);
 }
 
 /* The summary counts rows, so these events are counted apart. */
-static int record_columns(struct listing *i, enum passed columns, unsigned *count, struct fault *f)
+static int record_columns(struct list_plan *i, enum passed columns, unsigned *count,
+			  struct fault *f)
 {
-	struct batch_result *r = &i->import->batch.result;
+	struct batch_result *r = &i->batch->result;
 	const uint64_t recorded = r->recorded, known = r->known_before, repeated = r->repeated;
 	bool is_filled = false;
 	for (unsigned k = 0; k < i->list.columns; k++)
 		is_filled |= i->list.column[k].passed == columns && i->list.column[k].filled;
-	if (!is_filled || i->import->dry)
+	if (!is_filled || i->request->is_dry_run)
 		return 0;
 	const int rc = add_events(i, columns, f);
 	*count = (unsigned)(r->recorded - recorded);
@@ -290,9 +314,9 @@ static int record_columns(struct listing *i, enum passed columns, unsigned *coun
 	return rc;
 }
 
-int listing_record_details(struct listing *i, struct fault *f)
+int record_details(struct list_plan *i, struct fault *f)
 {
-	if (!i->is_register && record_columns(i, PASSED_DISK, &i->described, f) < 0)
+	if (!i->reading.is_register && record_columns(i, PASSED_DISK, &i->count.described, f) < 0)
 		return -1;
-	return record_columns(i, PASSED_LOCK, &i->locks, f);
+	return record_columns(i, PASSED_LOCK, &i->count.locks, f);
 }

@@ -20,7 +20,8 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/files/cell.h"
-#include "cli/workshop/import/register.h"
+#include "cli/workshop/files/report.h"
+#include "cli/workshop/lists/register.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/event/commune.h"
@@ -93,7 +94,7 @@ static int keep_sensitivity(const Trac__Event *e, struct fields *l, struct fault
 /* Whether that line of the life says that the device of the row came from outside on that day, or
  * shall come, and names another donor than this one; NULL: any. What was announced, and has not
  * left since, is announced once, on whatever day. */
-static bool is_other_donor(const struct import *i, const struct fields *l, const char *donor,
+static bool is_other_donor(const struct list_plan *i, const struct fields *l, const char *donor,
 			   const struct life *life, const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;
@@ -101,7 +102,7 @@ static bool is_other_donor(const struct import *i, const struct fields *l, const
 	const struct kind *k = name ? kind_by_name(name) : NULL;
 	const bool is_announced = e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 	if (!k || k->tag != e->body_case || !line_counts(line)
-	    || strcmp(line->input->author, i->batch.member) || e->id.len != EVENT_ID_SIZE
+	    || strcmp(line->input->author, i->batch->member) || e->id.len != EVENT_ID_SIZE
 	    || !(is_announced || (e->body_case == TRAC__EVENT__BODY_RECEIVED
 				  && e->received->origin == TRAC__ORIGIN__EXTERNAL)))
 		return false;
@@ -113,7 +114,7 @@ static bool is_other_donor(const struct import *i, const struct fields *l, const
 	       && says_all(l, e);
 }
 
-static const Trac__Event *find_donor(const struct import *i, const struct fields *l,
+static const Trac__Event *find_donor(const struct list_plan *i, const struct fields *l,
 				     const char *donor, const struct view *v)
 {
 	const struct life_line *line;
@@ -125,18 +126,18 @@ static const Trac__Event *find_donor(const struct import *i, const struct fields
 }
 
 /* The event that the row corrects; NULL: there is none. */
-static const Trac__Event *find_wrong(const struct listing *i, const struct fields *l,
+static const Trac__Event *find_wrong(const struct list_plan *i, const struct fields *l,
 				     const struct view *v)
 {
 	char room[CELL_VALUE_SIZE];
 	const char *donor = fields_value(l, "donor");
-	return donor && *donor_read_number(donor, room) ? find_donor(i->import, l, room, v) : NULL;
+	return donor && *donor_read_number(donor, room) ? find_donor(i, l, room, v) : NULL;
 }
 
 /* --- here since another day --- */
 
 /* Writes the day since which the device of the row is here, if that is another one. */
-static bool is_here(const struct listing *i, const struct fields *l, const struct view *v,
+static bool is_here(const struct list_plan *i, const struct fields *l, const struct view *v,
 		    char since[TIME_TEXT])
 {
 	const char *kind = fields_value(l, "kind");
@@ -144,7 +145,7 @@ static bool is_here(const struct listing *i, const struct fields *l, const struc
 	const struct life_input *at = NULL;
 	for (unsigned n = 0; n < v->lives.count && !at; n++) {
 		const struct life *life = &v->lives.life[n];
-		if (life_is_here(life) && !strcmp(life->holder, i->import->batch.member)
+		if (life_is_here(life) && !strcmp(life->holder, i->batch->member)
 		    && !life_is_other_phone(life, l)
 		    && (life_imei(life) || !life_shared_serial(life)))
 			at = life_arrival(life, life->holder);
@@ -152,13 +153,13 @@ static bool is_here(const struct listing *i, const struct fields *l, const struc
 	if (!at || !name_of_row(l, false) || !k || k->tag != TRAC__EVENT__BODY_RECEIVED
 	    || row_is_of_day(l, at->event))
 		return false;
-	date_text(at->event->time_ms, event_zone(at->event), i->c->french, since);
+	date_text(at->event->time_ms, event_zone(at->event), i->request->french, since);
 	return true;
 }
 
 /* Finds the arrival of a row among those that this workshop's register has recorded, which have
  * other ids. Version 1.3.0 read some lists of arrivals as registers. */
-static const Trac__Event *find_register_arrival(const struct listing *i, const struct fields *l,
+static const Trac__Event *find_register_arrival(const struct list_plan *i, const struct fields *l,
 						const struct view *v)
 {
 	const char *kind = fields_value(l, "kind");
@@ -168,8 +169,8 @@ static const Trac__Event *find_register_arrival(const struct listing *i, const s
 		return NULL;
 	for (unsigned k = 0, n = 0; (line = lives_next(&v->lives, &k, &n)) && k < v->lives.count;) {
 		const struct life *life = &v->lives.life[k];
-		if (line_stands(line) && !strcmp(line->input->author, i->import->batch.member)
-		    && register_recorded_arrival(life, line) && !life_is_other_phone(life, l)
+		if (line_stands(line) && !strcmp(line->input->author, i->batch->member)
+		    && line_find_marked(&v->lives, line, ROW_ARRIVAL) && !life_is_other_phone(life, l)
 		    && (life_imei(life) || !life_shared_serial(life))
 		    && row_is_of_day(l, line->input->event))
 			return line->input->event;
@@ -207,14 +208,14 @@ static void add_asked(struct asked_rows *a, const struct fields *l, const char *
 	a->count += readings > 0;
 }
 
-static int ask_rows(struct listing *i, struct asked_rows *a, struct fault *f)
+static int ask_rows(struct list_plan *i, struct asked_rows *a, struct fault *f)
 {
-	struct client *c = &i->import->batch.client;
+	struct client *c = &i->batch->client;
 	bool is_recorded[ALIKE_ASKED_MAX], is_full = false;
 	unsigned kept = 0;
 	made_ids_recorded(c, a->id, a->count, is_recorded);
 	for (unsigned k = 0; k < a->count; k++)
-		is_full |= is_recorded[k] && hashtable_add(&i->recorded_names, a->name[k]) < 0;
+		is_full |= is_recorded[k] && hashtable_add(&i->known.recorded_names, a->name[k]) < 0;
 	for (unsigned k = 0; k < a->values; k++) {
 		a->value[kept] = a->value[k];
 		a->row_of[kept] = a->row_of[k];
@@ -225,21 +226,21 @@ static int ask_rows(struct listing *i, struct asked_rows *a, struct fault *f)
 		return -1;
 	for (unsigned k = 0; k < kept; k++)
 		is_full |= (a->value[k].is_known || a->value[k].has_others)
-			   && hashtable_add(&i->known_names, a->name[a->row_of[k]]) < 0;
+			   && hashtable_add(&i->known.names, a->name[a->row_of[k]]) < 0;
 	return is_full ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
 /* Whether find_known() checks every row, because the first rows may be the only new ones. */
-static bool checks_all_rows(const struct listing *i)
+static bool checks_all_rows(const struct list_plan *i)
 {
-	const struct kind *k = listing_kind(&i->list);
-	return *i->import->donor
-	       || (i->has_register_columns && k && k->tag == TRAC__EVENT__BODY_RECEIVED);
+	const struct kind *k = list_kind(&i->list);
+	return *i->option.donor
+	       || (i->reading.has_register_columns && k && k->tag == TRAC__EVENT__BODY_RECEIVED);
 }
 
 /* Notes which rows are recorded, and of which others something may be known, by hundreds at once:
  * with --donor a list is often imported again, and a lookup for each row takes too long. */
-static int find_known(struct listing *i, struct fault *f)
+static int find_known(struct list_plan *i, struct fault *f)
 {
 	struct asked_rows *a = calloc(1, sizeof *a);
 	int got = 1, rc = a ? list_again(&i->list, f) : fault_set(f, FAULT_IO, "no memory");
@@ -248,7 +249,7 @@ static int find_known(struct listing *i, struct fault *f)
 		got = list_next(&i->list, &l, f);
 		rc = got < 0 && f->code != FAULT_INPUT ? -1 : 0;
 		if (got > 0)
-			rc = listing_row_id(i, &l, &a->id[a->count], f);
+			rc = row_make_id(i, &l, &a->id[a->count], f);
 		if (rc == 0 && got > 0 && name_of_row(&l, true))
 			add_asked(a, &l, name_of_row(&l, true));
 		if (rc == 0 && a->count
@@ -261,48 +262,48 @@ static int find_known(struct listing *i, struct fault *f)
 }
 
 /* The first rows are looked up, and all others only if one of those has shown something. */
-static bool needs_lookup(const struct listing *i, const char *name)
+static bool needs_lookup(const struct list_plan *i, const char *name)
 {
-	const bool is_sampled = i->known_rows || i->asked < ROWS_ASKED_MAX;
-	if (hashtable_find(&i->known_names, hash_text(name)) != HASHTABLE_END)
+	const bool is_sampled = i->known.rows || i->known.asked < ROWS_ASKED_MAX;
+	if (hashtable_find(&i->known.names, hash_text(name)) != HASHTABLE_END)
 		return true;
-	if (!*i->import->donor)
+	if (!*i->option.donor)
 		return is_sampled;
-	return (is_sampled || i->import->again)
-	       && hashtable_find(&i->recorded_names, hash_text(name)) != HASHTABLE_END;
+	return (is_sampled || i->option.again)
+	       && hashtable_find(&i->known.recorded_names, hash_text(name)) != HASHTABLE_END;
 }
 
 /* Looks up what the row names. Empty: nothing is known, or the first rows were not either. */
-static void look(struct listing *i, const struct fields *l, bool by_tag, struct view *v)
+static void look(struct list_plan *i, const struct fields *l, bool by_tag, struct view *v)
 {
 	struct fault ignored;                  /* tracd tells again when the row is sent */
 	const char *name = name_of_row(l, by_tag);
 	if (!name || fields_value(l, "id") || !needs_lookup(i, name))
 		return;
-	i->asked++;
-	known_look_fields(&i->import->batch.client, l, name, v, &ignored);
+	i->known.asked++;
+	known_look_fields(&i->batch->client, l, name, v, &ignored);
 }
 
-static int correct(struct listing *i, const uint8_t wrong[EVENT_ID_SIZE],
+static int correct(struct list_plan *i, const uint8_t wrong[EVENT_ID_SIZE],
 		   const uint8_t right[EVENT_ID_SIZE], struct fault *f)
 {
 	char target[2 * EVENT_ID_SIZE + 1], replacement[2 * EVENT_ID_SIZE + 1];
 	struct fields l = { 0 };
 	struct made_id id = { 0 };
-	struct defaults d = { .commune = i->import->commune, .now_ms = clock_now_ms() };
+	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms() };
 	hex_write(target, wrong, EVENT_ID_SIZE);
 	hex_write(replacement, right, EVENT_ID_SIZE);
 	const int rc = fields_say(&l, f, "kind", "corrected", "target", target, "reason",
 				  "incorrect_data", "replacement", replacement, NULL) < 0
-		|| row_id_add(i->import->batch.id_name, NULL, &l, &id, f) < 0
-		|| batch_add_made(&i->import->batch, &l, &d, &id, i->list.line, f) < 0 ? -1 : 0;
+		|| made_id_add_fields(i->batch->id_name, &l, &id, f) < 0
+		|| batch_add_made(i->batch, &l, &d, &id, i->list.line, f) < 0 ? -1 : 0;
 	fields_clear(&l);
-	i->mended += rc == 0;
+	i->count.mended += rc == 0;
 	return rc;
 }
 
 /* Who wipes a device first and then records its arrival of the same day has received it before. */
-static int date_before_work(const struct listing *i, struct fields *l, const struct view *v,
+static int date_before_work(const struct list_plan *i, struct fields *l, const struct view *v,
 			    struct fault *f)
 {
 	const char *kind = fields_value(l, "kind"), *date = fields_value(l, "date");
@@ -314,16 +315,16 @@ static int date_before_work(const struct listing *i, struct fields *l, const str
 	    || strchr(date, ':'))
 		return 0;
 	for (unsigned k = 0; k < v->lives.count && !first; k++)
-		first = life_worked_ms(&v->lives.life[k], i->import->batch.member, now_ms,
+		first = life_worked_ms(&v->lives.life[k], i->batch->member, now_ms,
 				       clock_zone(now_ms));
 	civil_format(first - 1000, clock_zone(now_ms), text);
 	return first ? fields_set(l, "date", text, f) : 0;
 }
 
-static int add_row(struct listing *i, struct fields *l, struct defaults *d,
+static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 		   const struct made_id *id, const struct view *v, struct fault *f)
 {
-	struct batch *b = &i->import->batch;
+	struct batch *b = i->batch;
 	char since[TIME_TEXT], date[30];
 	struct hash h;
 	const Trac__Event *wrong = find_wrong(i, l, v);
@@ -345,7 +346,7 @@ static int add_row(struct listing *i, struct fields *l, struct defaults *d,
 		memcpy(d->id + 6, h.b, EVENT_ID_SIZE - 6);
 		at = known_event(&v->lives, d->id);
 	}
-	i->known_rows += wrong || is_back;
+	i->known.rows += wrong || is_back;
 	if (wrong) {
 		/* the device came when it was recorded: at another time of the day it would come
 		 * after what was done to it since */
@@ -357,131 +358,147 @@ static int add_row(struct listing *i, struct fields *l, struct defaults *d,
 			? -1
 			: correct(i, wrong->id.data, d->id, f);
 	}
-	if (is_back && (i->import->again || at))
+	if (is_back && (i->option.again || at))
 		return batch_add(b, l, d, i->list.line, f);
-	i->back += is_back;
+	i->count.back += is_back;
 	if (is_back)
 		return 0;
 	const Trac__Event *arrival = find_register_arrival(i, l, v);
 	if (arrival) {
 		/* With the id of that event, the row counts as recorded before. */
 		memcpy(d->id, arrival->id.data, EVENT_ID_SIZE);
-		i->known_rows++;
+		i->known.rows++;
 		return batch_add(b, l, d, i->list.line, f);
 	}
-	const bool here = !i->import->again && is_here(i, l, v, since);
-	i->here += here;
-	i->known_rows += here;
+	const bool here = !i->option.again && is_here(i, l, v, since);
+	i->count.here += here;
+	i->known.rows += here;
 	if (!here && date_before_work(i, l, v, f) < 0)
 		return -1;
 	return here ? 0 : batch_add_made(b, l, d, id, i->list.line, f);
 }
 
-int listing_add(struct listing *i, struct fields *l, struct defaults *d, const struct made_id *id,
+int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d, const struct made_id *id,
 		struct fault *f)
 {
 	struct view v = { 0 };
-	look(i, l, i->corrects || row_lacks_donor(l), &v);
+	look(i, l, i->reading.corrects || row_lacks_donor(l), &v);
 	const int rc = add_row(i, l, d, id, &v, f);
 	if (rc == 0 && row_lacks_donor(l)) {
-		const bool is_known = find_donor(i->import, l, NULL, &v) != NULL;
-		i->known_rows += is_known;
-		i->nameless += !is_known;
+		const bool is_known = find_donor(i, l, NULL, &v) != NULL;
+		i->known.rows += is_known;
+		i->count.nameless += !is_known;
 	}
 	view_clear(&v);
 	return rc;
 }
 
-void listing_tell_known(const struct listing *i)
+void known_explain_rows(const struct list_plan *i)
 {
 	char n[NUMBER_TEXT];
 	if (!observer_explains())
 		return;
-	if (i->here)
+	if (i->count.here)
 		observer_explain(_("devices already received on another day, so no new arrival is "
 			      "recorded: %s (if they did arrive again, use --again)\n"),
-			    number_text(i->here, i->c->french, n));
-	if (i->locks)
+			    number_text(i->count.here, i->request->french, n));
+	if (i->count.locks)
 		observer_explain(_("devices recorded as locked: %s\n"),
-			    number_text(i->locks, i->c->french, n));
-	if (i->not_reset)
+			    number_text(i->count.locks, i->request->french, n));
+	if (i->count.not_reset)
 		observer_explain(_("rows skipped because the device is not wiped or reset yet: %s\n"),
-			    number_text(i->not_reset, i->c->french, n));
-	if (i->back)
+			    number_text(i->count.not_reset, i->request->french, n));
+	if (i->count.back)
 		observer_explain(_("rows skipped because their events were undone: %s (to "
 					 "record them again, use --again)\n"),
-			    number_text(i->back, i->c->french, n));
+			    number_text(i->count.back, i->request->french, n));
 }
 
 /* --- before anything is recorded --- */
 
-static int check_row(struct listing *i, const struct fields *l, struct fault *f)
+static int ask_change_donor(struct list_plan *i, const struct fields *l, const char *other,
+			    struct fault *f)
+{
+	char ask[400];
+	/* A script that gives serial numbers and --donor has stated enough. */
+	const bool has_serials = name_of_row(l, false) != NULL;
+	if (!has_serials && !plan_setting(i, MAP_CHANGE_DONOR))
+		fault_set(question_refusal(i), FAULT_INPUT,
+			  "these inventory numbers are already recorded for the donor %s. To "
+			  "change the donor, import the list in a terminal and confirm", other);
+	snprintf(ask, sizeof ask, _("This list is already recorded with the donor %s. Change the "
+				    "donor to %s?"), other, fields_value(l, "donor"));
+	question_add(i, (struct list_question){
+		MAP_CHANGE_DONOR, has_serials ? NEED_PERSON : NEED_ANSWER, ask,
+		_("Answer yes to replace the recorded donor with the donor that you have just "
+		  "specified. Each device still counts as received once. If you answer no, nothing "
+		  "changes."), .choices = choices_of("yes", _("yes"), "no", _("no"), NULL) });
+	i->reading.corrects = true;
+	return plan_setting_is(i, MAP_CHANGE_DONOR, "no")
+		? fault_set(f, FAULT_USAGE, "nothing was recorded") : 0;
+}
+
+static void ask_again(struct list_plan *i, const char *since)
+{
+	char ask[400];
+	snprintf(ask, sizeof ask, _("Some devices in this list were already received on %s. Did they "
+				    "arrive again?"), since);
+	question_add(i, (struct list_question){
+		MAP_AGAIN, NEED_OFFER, ask,
+		_("Answer yes if the devices left the workshop and came back: a new arrival is "
+		  "then recorded. If you answer no, their rows are skipped."),
+		.choices = choices_of("yes", _("yes"), "no", _("no"), NULL) });
+	i->option.again = plan_setting_is(i, MAP_AGAIN, "yes");
+}
+
+/* Writes the day of an earlier arrival to `since`, unless that has one. */
+static int check_row(struct list_plan *i, const struct fields *l, char since[TIME_TEXT],
+		     struct fault *f)
 {
 	struct view v = { 0 };
-	char since[TIME_TEXT], question[400];
-	int rc = 0;
 	look(i, l, true, &v);
 	const Trac__Event *wrong = find_wrong(i, l, &v);
 	const char *other = wrong ? event_donor(wrong) : NULL;
-	if (other && i->asks) {
-		snprintf(question, sizeof question,
-			 _("\n"
-			   "This list is already recorded with the donor %s.\n"
-			   "Change the donor to %s? yes or no: "),
-			 safe(other), safe(fields_value(l, "donor")));
-		rc = listing_ask_yes(i, question, _("Answer yes to replace the recorded donor with "
-						    "the donor that you have just specified. Each "
-						    "device still counts as received once. If you "
-						    "answer no, nothing changes."), f);
-	} else if (other && !name_of_row(l, false)) {
-		/* a script that gives serials and --donor has said enough */
-		rc = fault_set(f, FAULT_INPUT,
-			       "these inventory numbers are already recorded for the donor %s. To "
-			       "change the donor, import the list in a terminal and confirm",
-			       other);
-	} else if (!other && i->asks && !i->import->again && is_here(i, l, &v, since)) {
-		snprintf(question, sizeof question,
-			_("\n"
-			  "Some devices in this list were already received on %s.\n"
-			  "Did they arrive again? yes or no: "), since);
-		rc = listing_ask_yes(i, question, _("Answer yes if the devices left the workshop "
-						    "and came back: a new arrival is then "
-						    "recorded. If you answer no, nothing is "
-						    "recorded."), f);
-		i->import->again = rc == 0;
-	}
-	i->corrects = other && rc == 0;
+	const int rc = other ? ask_change_donor(i, l, other, f) : 0;
+	if (!other && !*since && !i->option.again && is_here(i, l, &v, since))
+		ask_again(i, since);
 	view_clear(&v);
 	return rc;
 }
 
-int listing_check_recorded(struct listing *i, struct fault *f)
+int known_check_rows(struct list_plan *i, struct fault *f)
 {
+	char since[TIME_TEXT] = "";
 	int rc = checks_all_rows(i) ? find_known(i, f) : 0;
 	if (rc == 0)
 		rc = list_again(&i->list, f);
-	for (unsigned n = 0; rc == 0 && !i->corrects && n < ROWS_ASKED_MAX; n++) {
+	for (unsigned n = 0; rc == 0 && !i->reading.corrects && n < ROWS_ASKED_MAX; n++) {
 		struct fields l = { 0 };
 		const int got = list_next(&i->list, &l, f);
 		row_make_plain(&l);
 		if (got > 0)
-			rc = row_take_imeis(&i->list, &l, f) < 0 ? -1 : check_row(i, &l, f);
+			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1 : check_row(i, &l, since, f);
 		fields_clear(&l);
 		if (got == 0)
 			break;
 		if (got < 0 && f->code != FAULT_INPUT)
 			rc = -1;
 	}
-	i->asked = 0;
+	i->known.asked = 0;
 	return rc;
 }
 
 /* --- one serial, two devices --- */
 
-const char known_twice[] = FAULT_WORDS("%s is known with another inventory number: look at the label, and say whether "
+static const char known_twice[] = FAULT_WORDS("%s is known with another inventory number: look at the label, and say whether "
 				       "this is the same device");
-const char listed_twice[] = FAULT_WORDS("line %u has the serial %.60s, too, with another inventory number: look at "
+static const char listed_twice[] = FAULT_WORDS("line %u has the serial %.60s, too, with another inventory number: look at "
 					"both labels, and say whether they are one device");
+
+bool lists_is_known_twice(const struct fault *why)
+{
+	return fault_is(why, known_twice) || fault_is(why, listed_twice);
+}
 
 /* People keep no longer lists by hand; further rows are not compared. */
 #define COMPARED_MAX 100000
@@ -492,19 +509,19 @@ struct row_model {
 };
 
 /* One of both rows is false, or the maker gave one serial to several. */
-int listing_compare(struct listing *i, const struct fields *l, struct fault *f)
+int known_compare_row(struct list_plan *i, const struct fields *l, struct fault *f)
 {
 	const struct column *c = list_column(&i->list, "model");
 	const char *serial = fields_value(l, "serial"), *tag = fields_value(l, "asset_tag");
 	const char *model = c && !c->is.exact ? fields_value(l, "model") : NULL;
 	const char *imei = fields_value(l, "imei");
-	if (!serial || (!model && !tag && !imei) || i->serials.count == COMPARED_MAX)
+	if (!serial || (!model && !tag && !imei) || i->known.serials.count == COMPARED_MAX)
 		return 0;
 	const struct ident x = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial,
 					fields_value(l, "maker"));
 	const uint64_t hash = hash_text(x.value) ^ hash_text(x.scope);
-	const uint32_t at = hashtable_find(&i->serials, hash);
-	const struct row_model *first = at == HASHTABLE_END ? NULL : &i->row_model[at];
+	const uint32_t at = hashtable_find(&i->known.serials, hash);
+	const struct row_model *first = at == HASHTABLE_END ? NULL : &i->known.row_model[at];
 	if (first && imei && *first->imei
 	    && !row_has_identifier(l, TRAC__IDENTIFIER_KIND__IMEI, first->imei, ""))
 		return refuse_other_imei(serial, imei, first->imei, f);
@@ -516,35 +533,25 @@ int listing_compare(struct listing *i, const struct fields *l, struct fault *f)
 	if (first && tag && *first->tag && strncmp(first->tag, tag, sizeof first->tag - 1))
 		return fault_set(f, FAULT_INPUT, listed_twice, first->line, serial);
 	/* without memory the row is recorded as it is */
-	if (!first && ARRAY_MORE(i->row_model, i->serials.count, i->row_models)) {
-		struct row_model *row = &i->row_model[i->serials.count];
+	if (!first && ARRAY_MORE(i->known.row_model, i->known.serials.count, i->known.row_models)) {
+		struct row_model *row = &i->known.row_model[i->known.serials.count];
 		row->line = i->list.line;
 		snprintf(row->model, sizeof row->model, "%.47s", model ? model : "");
 		snprintf(row->tag, sizeof row->tag, "%.47s", tag ? tag : "");
 		snprintf(row->imei, sizeof row->imei, "%.15s",
 			 imei ? ident_of(TRAC__IDENTIFIER_KIND__IMEI, imei, "").value : "");
-		hashtable_add(&i->serials, hash);
+		hashtable_add(&i->known.serials, hash);
 	}
 	return 0;
 }
 
-void listing_compare_end(struct listing *i)
-{
-	hashtable_clear(&i->serials);
-	hashtable_clear(&i->known_names);
-	hashtable_clear(&i->recorded_names);
-	free(i->row_model);
-	i->row_model = NULL;
-	i->row_models = 0;
-}
-
 /* --- no device, or one that is known --- */
 
-int listing_check_device(const struct listing *i, const struct fields *l, struct fault *f)
+int known_check_device(const struct list_plan *i, const struct fields *l, struct fault *f)
 {
-	struct client *c = &i->import->batch.client;
+	struct client *c = &i->batch->client;
 	const char *serial = fields_value(l, "serial"), *maker = fields_value(l, "maker");
-	if (!serial || i->import->dry || i->announces || i->corrects
+	if (!serial || i->request->is_dry_run || i->reading.announces || i->reading.corrects
 	    || !ident_is_disk_like(serial, maker ? maker : "") || value_names_device(c, serial))
 		return 0;
 	return fault_set(f, FAULT_INPUT, "%s looks like a disk rather than a device. Disks are "
@@ -607,9 +614,9 @@ static void check_one(struct batch *b, struct named *n, const struct alike_asked
 	}
 }
 
-int listing_check_alike(void *ctx, struct fault *f)
+int known_check_alike(void *ctx, struct fault *f)
 {
-	struct batch *b = &((struct listing *)ctx)->import->batch;
+	struct batch *b = ((struct list_plan *)ctx)->batch;
 	struct alike_asked asked[ALIKE_ASKED_MAX];
 	struct named named[ALIKE_ASKED_MAX];
 	bool recorded[BATCH_EVENTS];
@@ -660,7 +667,7 @@ int listing_check_alike(void *ctx, struct fault *f)
  */
 
 /* The text is that of the sheet: a workbook that was saved again is the same list. */
-static void text_hash(const struct listing *i, char hex[2 * HASH_SIZE + 1])
+static void text_hash(const struct list_plan *i, char hex[2 * HASH_SIZE + 1])
 {
 	char piece[16384];
 	struct digest d;
@@ -675,9 +682,9 @@ static void text_hash(const struct listing *i, char hex[2 * HASH_SIZE + 1])
 }
 
 /* The first half of the SHA-256 of "lot=L-9". */
-#define SAID_BYTES 16
+#define ANSWER_BYTES 16
 
-static void said_hash(const char *name, const char *value, char hex[2 * SAID_BYTES + 1])
+static void answer_hash(const char *name, const char *value, char hex[2 * ANSWER_BYTES + 1])
 {
 	struct digest d;
 	struct hash h;
@@ -686,25 +693,25 @@ static void said_hash(const char *name, const char *value, char hex[2 * SAID_BYT
 	digest_add(&d, "=", 1);
 	digest_add(&d, value, strlen(value));
 	digest_end(&d, &h);
-	hex_write(hex, h.b, SAID_BYTES);
+	hex_write(hex, h.b, ANSWER_BYTES);
 }
 
-static bool was_said(const char *said, const char *name, const char *value)
+static bool was_answered(const char *said, const char *name, const char *value)
 {
-	char hex[2 * SAID_BYTES + 1];
-	said_hash(name, value, hex);
+	char hex[2 * ANSWER_BYTES + 1];
+	answer_hash(name, value, hex);
 	return strstr(said, hex) != NULL;
 }
 
 /* Asks tracd: what was taken back, or is in no log, is not recorded. */
-static bool is_recorded(const struct listing *i, struct recorded_before *before)
+static bool is_recorded(const struct list_plan *i, struct recorded_before *before)
 {
 	char *name[] = { before->event };
 	struct fault ignored;
 	struct query k = { 0 };
 	const int rc =
 		query_run(&k,
-			  &(struct query_request){ .home = i->c->home, .list = name, .count = 1 },
+			  &(struct query_request){ .home = i->request->home, .list = name, .count = 1 },
 			  &ignored);
 	const struct life_line *line = rc == 0 ? known_entry(&k.view, before->event) : NULL;
 	const bool counts = line && line_stands(line);
@@ -718,7 +725,7 @@ static bool is_recorded(const struct listing *i, struct recorded_before *before)
 
 /* Earlier imports of the list with the same answers, the newest first. */
 struct earlier_imports {
-	const struct listing *listing;
+	const struct list_plan *plan;
 	unsigned count, room;
 	struct recorded_before *at;
 };
@@ -726,12 +733,12 @@ struct earlier_imports {
 static int take_earlier(void *ctx, const struct imported_list *row, struct fault *f)
 {
 	struct earlier_imports *all = ctx;
-	const struct fields *now = &all->listing->list.fixed;
-	const char *donor = all->listing->import->donor;
+	const struct fields *now = &all->plan->list.fixed;
+	const char *donor = all->plan->option.donor;
 	/* what is said of it now was said then, too: another date is another arrival */
-	bool agrees = !*donor || was_said(row->answers, "donor", donor);
+	bool agrees = !*donor || was_answered(row->answers, "donor", donor);
 	for (unsigned k = 0; k < now->count; k++)
-		agrees &= was_said(row->answers, now->at[k].name, now->at[k].value);
+		agrees &= was_answered(row->answers, now->at[k].name, now->at[k].value);
 	if (!agrees || row->row_count <= 0)
 		return 0;
 	if (!ARRAY_MORE(all->at, all->count, all->room))
@@ -742,91 +749,92 @@ static int take_earlier(void *ctx, const struct imported_list *row, struct fault
 	return 0;
 }
 
-static int look_for(struct listing *i, struct fault *f)
+static int look_for(struct list_plan *i, struct fault *f)
 {
 	char hash[2 * HASH_SIZE + 1];
-	struct earlier_imports all = { .listing = i };
+	struct earlier_imports all = { .plan = i };
 	text_hash(i, hash);
-	struct private_db *db = private_open(i->c->home, PRIVATE_READ, f);
+	struct private_db *db = private_open(i->request->home, PRIVATE_READ, f);
 	const int rc = db ? imported_lists_select(db, hash, take_earlier, &all, f) : -1;
 	private_close(db);
-	for (unsigned k = 0; rc == 0 && k < all.count && !i->before.rows; k++) {
+	for (unsigned k = 0; rc == 0 && k < all.count && !i->known.before.rows; k++) {
 		if (is_recorded(i, &all.at[k]))
-			i->before = all.at[k];
+			i->known.before = all.at[k];
 	}
 	free(all.at);
 	return rc;
 }
 
-int listing_was_recorded(struct listing *i, struct fault *f)
+int known_find_list(struct list_plan *i, struct fault *f)
 {
-	bool is_new = false;
-	if (i->import->again)
-		return 0;
-	if (look_for(i, f) < 0)
+	const struct lists_request *q = i->request;
+	const struct recorded_before *b = &i->known.before;
+	char ask[400], n[NUMBER_TEXT], day[TIME_TEXT];
+	if (!i->option.again && look_for(i, f) < 0)
 		return -1;
-	/* a person may have something new to say of the same devices */
-	if (i->before.rows && i->asks) {
-		listing_tell_before(i);
-		if (listing_ask_either(_("Is there anything new to record or correct for these "
-					    "devices? yes or no: "),
-				       _("Answer yes to go through the questions about the list "
-					 "again, for example to record a new arrival or another "
-					 "donor. If you answer no, nothing changes."),
-				       &is_new, f) < 0)
-			return -1;
-	}
+	if (!b->rows)
+		return 0;
+	snprintf(ask, sizeof ask, _("This list was already recorded on %s (rows: %s). Is there "
+				    "anything new to record or correct for these devices?"),
+		 date_text(b->at_ms, b->zone_minutes, q->french, day),
+		 number_text(b->rows, q->french, n));
+	const char *answer = question_add(i, (struct list_question){
+		MAP_REOPEN, NEED_PERSON, ask,
+		_("Answer yes to go through the questions about the list again, for example to "
+		  "record a new arrival or another donor. If you answer no, nothing changes."),
+		.choices = choices_of("yes", _("yes"), "no", _("no"), NULL) });
 	/* earlier answers fill what a list with dates does not say, and programs are told what is
 	 * missing */
-	const bool would_wait = i->among || !i->c->wants_result;
-	i->is_recorded = i->before.rows && !is_new && would_wait
-		&& (i->asks || i->c->wants_result || !listing_has(&i->list, "date"));
-	return i->is_recorded;
+	const bool would_wait = q->name_in_folder || !q->wants_result;
+	i->reading.is_recorded = answer ? !strcmp(answer, "no")
+		: !q->is_attended && would_wait && (q->wants_result || !list_has(&i->list, "date"));
+	return i->reading.is_recorded;
 }
 
-void listing_remember(const struct listing *i)
+void known_store_list(const struct list_plan *i)
 {
 	char hash[2 * HASH_SIZE + 1], event[REFERENCE_MAX];
-	char said[2 * SAID_BYTES + 1];
+	char said[2 * ANSWER_BYTES + 1];
 	struct fault ignored;                   /* then a person is asked again */
 	struct buffer b;
 	/* the first entry that the list has made, unless too many events of others lie between */
-	const struct batch *own = &i->import->batch;
+	const struct batch *own = i->batch;
 	unsigned run = 0;
 	while (run < own->result.runs && run < BATCH_RUNS_MAX
-	       && own->result.run[run].first + own->result.run[run].count <= i->next)
+	       && own->result.run[run].first + own->result.run[run].count <= i->known.next)
 		run++;
 	/* those whose donor is not known, or that have not come, are to be imported again */
-	if (!i->good || i->is_unsure || i->announces || run == own->result.runs
+	if (!i->count.good || list_kind(&i->list) == kind_by_name("identified")
+	    || i->reading.announces || run == own->result.runs
 	    || run == BATCH_RUNS_MAX)
 		return;
-	const uint64_t first = own->result.run[run].first > i->next ? own->result.run[run].first
-								    : i->next;
+	const uint64_t first = own->result.run[run].first > i->known.next ? own->result.run[run].first
+								    : i->known.next;
 	member_reference(own->member, own->epoch, first, event);
 	text_hash(i, hash);
 	buffer_init(&b, (i->list.fixed.count + 1) * sizeof said);
 	for (unsigned k = 0; k < i->list.fixed.count; k++) {
-		said_hash(i->list.fixed.at[k].name, i->list.fixed.at[k].value, said);
+		answer_hash(i->list.fixed.at[k].name, i->list.fixed.at[k].value, said);
 		write_format(&b, "%s\t", said);
 	}
-	const struct imported_list row = { hash, event, (int64_t)i->good, text_end(&b) };
-	struct private_db *db = private_open(i->c->home, PRIVATE_WRITE, &ignored);
+	const struct imported_list row = { hash, event, (int64_t)i->count.good, text_end(&b) };
+	struct private_db *db = private_open(i->request->home, PRIVATE_WRITE, &ignored);
 	if (db)
 		imported_lists_add(db, &row, &ignored);
 	private_close(db);
 	buffer_clear(&b);
 }
 
-void listing_tell_before(const struct listing *i)
+void known_explain_list(const struct list_plan *i)
 {
-	const struct recorded_before *b = &i->before;
+	const struct recorded_before *b = &i->known.before;
 	char n[NUMBER_TEXT], day[TIME_TEXT];
 	if (!observer_explains())
 		return;
 	observer_explain(_("%s: already recorded on %s (rows: %s); nothing is recorded "
 				 "twice\n"),
-		    listing_name(i), date_text(b->at_ms, b->zone_minutes, i->c->french, day),
-		    number_text(b->rows, i->c->french, n));
+		    plan_name(i), date_text(b->at_ms, b->zone_minutes, i->request->french, day),
+		    number_text(b->rows, i->request->french, n));
 	observer_explain(_("To see the first event from the earlier import of this list: "
 				 "trac show %s\n"
 				 "If the same devices have arrived a second time, import the list "
@@ -834,9 +842,9 @@ void listing_tell_before(const struct listing *i)
 		    b->event);
 }
 
-json_t *listing_before_json(const struct listing *i)
+json_t *known_list_json(const struct list_plan *i)
 {
-	const struct recorded_before *b = &i->before;
+	const struct recorded_before *b = &i->known.before;
 	return !b->rows ? json_null() : json_pack(
 		"{s:s, s:I, s:o}", "reference", b->event, "rows", (json_int_t)b->rows,
 		"time", json_time(b->at_ms, b->zone_minutes));
@@ -885,21 +893,21 @@ static const char *name_of(const char *path)
 	return slash ? slash + 1 : path;
 }
 
-void old_rows_read(struct listing *i)
+void old_rows_read(struct list_plan *i)
 {
 	struct fault ignored;
-	struct waiting seen, *r = &i->import->review;
-	int rc = i->among ? 0 : waiting_open(r = &seen, i->c->home, false, &ignored);
-	i->known = i->import->batch.result.known_before;
-	i->old = rc == 0 ? calloc(r->count + 1, sizeof *i->old) : NULL;
-	for (unsigned k = 0; i->old && k < r->count; k++) {
+	struct waiting seen, *r = i->request->review;
+	int rc = i->request->name_in_folder ? 0 : waiting_open(r = &seen, i->request->home, false, &ignored);
+	i->known.of_others = i->batch->result.known_before;
+	i->known.old = rc == 0 ? calloc(r->count + 1, sizeof *i->known.old) : NULL;
+	for (unsigned k = 0; i->known.old && k < r->count; k++) {
 		const struct waiting_item *item = &r->item[k];
-		struct old_row *old = &i->old[i->olds];
+		struct old_row *old = &i->known.old[i->known.olds];
 		if (item->state != ITEM_WAITS || !item->row || !item->line)
 			continue;
 		*old = (struct old_row){
 			.hash = item->hash, .line = item->line,
-			.is_of_file = !strcmp(name_of(item->file), name_of(i->path)),
+			.is_of_file = !strcmp(name_of(item->file), name_of(i->request->path)),
 		};
 		if (fields_from_json(&old->said, item->row, strlen(item->row), &ignored) < 0) {
 			fields_clear(&old->said);
@@ -907,14 +915,14 @@ void old_rows_read(struct listing *i)
 		}
 		row_make_plain(&old->said);
 		old->names = names_of(&old->said, old->name);
-		i->olds++;
+		i->known.olds++;
 	}
-	if (!i->among)
+	if (!i->request->name_in_folder)
 		waiting_close(&seen);
 }
 
 /* Whether the row says all that the old one says; or at least which event it is. */
-static bool row_agrees(const struct listing *i, const struct old_row *old, const struct fields *l,
+static bool row_agrees(const struct list_plan *i, const struct old_row *old, const struct fields *l,
 		   bool in_all)
 {
 	const char *imei = fields_value(&old->said, "imei");
@@ -933,7 +941,7 @@ static bool row_agrees(const struct listing *i, const struct old_row *old, const
 			return false;
 		/* a list with other titles; a sticker that was the name of somebody may be
 		 * missing */
-		if (!now && !listing_has(&i->list, said->name)
+		if (!now && !list_has(&i->list, said->name)
 		    && strcmp(said->name, "asset_tag") && strcmp(said->name, "label")
 		    && strcmp(said->name, "scope"))
 			return false;
@@ -952,12 +960,12 @@ static bool is_named(const struct old_row *old, const uint64_t *name, unsigned n
 	return false;
 }
 
-void old_rows_see(struct listing *i, const struct fields *l)
+void old_rows_see(struct list_plan *i, const struct fields *l)
 {
 	uint64_t name[NAMES_MAX];
-	const unsigned names = i->olds ? names_of(l, name) : 0;
-	for (unsigned k = 0; k < i->olds; k++) {
-		struct old_row *old = &i->old[k];
+	const unsigned names = i->known.olds ? names_of(l, name) : 0;
+	for (unsigned k = 0; k < i->known.olds; k++) {
+		struct old_row *old = &i->known.old[k];
 		const bool is_place = !old->names && old->is_of_file && old->line == i->list.line;
 		if (!old->is_done && (is_place || is_named(old, name, names)))
 			old->is_done = row_agrees(i, old, l, is_place);
@@ -965,43 +973,47 @@ void old_rows_see(struct listing *i, const struct fields *l)
 }
 
 /* Whether the list still has the row as it was. */
-static bool is_refused_again(const struct listing *i, const struct old_row *old)
+static bool is_refused_again(const struct list_plan *i, const struct old_row *old)
 {
 	struct hash h;
-	for (unsigned k = 0; k < i->bad && k < ROWS_WAIT_MAX; k++) {
-		if (i->wait[k].line != old->line)
+	for (unsigned k = 0; k < i->count.bad && k < ROWS_WAIT_MAX; k++) {
+		if (i->reject.wait[k].line != old->line)
 			continue;
-		bad_row_old_hash(i, &i->wait[k], &h);
-		if (hash_equal(&h, &old->hash) || hash_equal(&i->wait[k].hash, &old->hash))
+		bad_row_old_hash(i, &i->reject.wait[k], &h);
+		if (hash_equal(&h, &old->hash) || hash_equal(&i->reject.wait[k].hash, &old->hash))
 			return true;
 	}
 	return false;
 }
 
-int old_rows_done(struct listing *i, struct fault *f)
+int old_rows_done(struct list_plan *i, struct fault *f)
 {
-	struct waiting *r = &i->import->review;
-	const bool is_copy = i->import->batch.result.known_before > i->known;
-	for (unsigned k = 0; k < i->olds; k++) {
-		struct old_row *old = &i->old[k];
+	struct waiting *r = i->request->review;
+	const bool is_copy = i->batch->result.known_before > i->known.of_others;
+	for (unsigned k = 0; k < i->known.olds; k++) {
+		struct old_row *old = &i->known.old[k];
 		old->is_done = old->is_done && (old->names || is_copy) && !is_refused_again(i, old);
-		i->settled += old->is_done;
+		i->count.settled += old->is_done;
 	}
-	if (!i->settled)
+	if (!i->count.settled)
 		return 0;
-	if (r->lock < 0 && waiting_open(r, i->c->home, true, f) < 0)
+	if (r->lock < 0 && waiting_open(r, i->request->home, true, f) < 0)
 		return -1;
-	for (unsigned k = 0; k < i->olds; k++) {
-		if (i->old[k].is_done)
-			waiting_done(r, &i->old[k].hash, i->old[k].line);
+	for (unsigned k = 0; k < i->known.olds; k++) {
+		if (i->known.old[k].is_done)
+			waiting_done(r, &i->known.old[k].hash, i->known.old[k].line);
 	}
 	/* the import of a folder saves it at its end */
-	return i->among ? 0 : waiting_save(r, f);
+	return i->request->name_in_folder ? 0 : waiting_save(r, f);
 }
 
-void old_rows_clear(struct listing *i)
+void known_clear(struct list_plan *i)
 {
-	for (unsigned k = 0; k < i->olds; k++)
-		fields_clear(&i->old[k].said);
-	free(i->old);
+	for (unsigned k = 0; k < i->known.olds; k++)
+		fields_clear(&i->known.old[k].said);
+	free(i->known.old);
+	free(i->known.row_model);
+	hashtable_clear(&i->known.serials);
+	hashtable_clear(&i->known.names);
+	hashtable_clear(&i->known.recorded_names);
 }

@@ -1,8 +1,8 @@
 /* Finds out whether a file writes the day or the month first, when its dates do not show it. */
-#ifndef TRAC_IMPORT_LISTING_DATES_H
-#define TRAC_IMPORT_LISTING_DATES_H
+#ifndef TRAC_IMPORT_DATES_H
+#define TRAC_IMPORT_DATES_H
 
-#include "cli/workshop/import/listing.h"
+#include "cli/workshop/import/machine_import.h"
 
 /* Decides the order for the columns of a list, after its first reading. Refuses the list if the
  * order is ambiguous and nobody gives it. */

@@ -1,13 +1,15 @@
 /* The answer comes from --date-order, from an earlier import of the same kind of file, or from the
  * person at the terminal, in that order. Answers are saved in the private database. */
-#include "cli/workshop/import/listing_dates.h"
+#include "cli/workshop/import/dates.h"
 
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
+#include "cli/workshop/import/dialogue.h"
 
 #define SOURCE_KEY_SIZE 17
 
@@ -50,31 +52,19 @@ static enum date_order recall_order(const char *home, const char *key)
 	return order;
 }
 
-static enum date_order ask_person(const char *file, const char *example)
+static enum date_order ask_person(const char *home, const char *file, const char *example)
 {
-	char above[PATH_MAX + 400], answer[ANSWER_MAX];
-	struct fault f;
-	struct question q = {
-		.above = above,
-		.ask = _("Type 1 if the day comes first (French order), 2 if the month does "
-			 "(American order): "),
-		.help = _(
-			"Every date in this file is valid with either the day or the month first. "
-			"Your answer also applies to later files of this kind. To change the "
-			"answer, import with --date-order."),
-	};
-	snprintf(above, sizeof above,
-		 _("\n"
-		   "%s has dates such as %s. Which comes first, the day or "
-		   "the month?\n"),
-		 safe(file), safe(example));
-	while (observer_ask(&q, answer, &f) == 0 && !answer_is_unknown(answer)) {
-		if (strcmp(answer, "1") == 0 || strcmp(answer, "2") == 0)
-			return *answer == '1' ? DATES_DAY_FIRST : DATES_MONTH_FIRST;
-		fault_set(&f, FAULT_INPUT, "answer 1 or 2");
-		observer_refuse_answer(&f);
-	}
-	return DATES_UNDECIDED;
+	struct map answers = { 0 };
+	json_t *question = lists_date_question(example);
+	/* A report can be recorded in part without the answer. */
+	json_object_set_new(question, "state", json_string("offered"));
+	json_object_set_new(question, "examples", json_path(file));
+	dialogue_ask(home, question, &answers, &(struct fault){ 0 });
+	const char *word = fields_value(&answers.settings, MAP_DATE_ORDER);
+	const enum date_order order = parse_word(word ? word : "");
+	map_clear(&answers);
+	json_decref(question);
+	return order;
 }
 
 static enum date_order get_answer(struct import *i, const char *file, struct span source,
@@ -90,7 +80,7 @@ static enum date_order get_answer(struct import *i, const char *file, struct spa
 		observer_explain(_("%s: dates are read with --date-order %s, as answered before\n"),
 				 safe(file), words[order]);
 	if (!order && !i->dates_unknown && observer_can_ask()) {
-		order = ask_person(file, example);
+		order = ask_person(c->home, file, example);
 		i->dates_unknown = !order;
 		/* A dry run stores nothing, so it keeps the answer in memory. */
 		if (i->dry)

@@ -1,13 +1,14 @@
 /*
- * Finds the rows of a register whose serial number was corrected, which would otherwise count as
- * further devices. The private database keeps two hashes of each row, without any name.
+ * Finds the rows of a register whose serial number may have been corrected, which would otherwise
+ * count as further devices. The private database keeps two hashes of each row, without any name.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/map.h"
-#include "cli/workshop/import/register.h"
+#include "cli/workshop/lists/register.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/tree/digest.h"
 
@@ -43,6 +44,7 @@ static struct saved_row describe(const struct register_row *row)
 struct comparison {
 	unsigned count;
 	struct saved_row *saved;
+	bool *is_paired; /* for each present row */
 	struct hashtable saved_keys, keys, new_contents;
 };
 
@@ -50,13 +52,14 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 {
 	char titles[17], hex[SAVED_ROW_TEXT + 1] = "";
 	struct buffer text = { .max = SIZE_MAX };
-	int rc = answer_recall(r->home, SAVED_REGISTER, list_hash_titles(&r->listing->list, titles),
+	int rc = answer_recall(r->home, SAVED_REGISTER, list_hash_titles(&r->plan->list, titles),
 			       &text, f);
 	/* The list may have gained a column. */
 	if (rc == 0 && !text.used)
 		rc = answer_recall(r->home, SAVED_REGISTER, LAST_REGISTER, &text, f);
 	c->saved = calloc(text.used / SAVED_ROW_TEXT + 1, sizeof *c->saved);
-	bool is_full = !c->saved;
+	c->is_paired = calloc(r->row_count + 1, sizeof *c->is_paired);
+	bool is_full = !c->saved || !c->is_paired;
 	for (size_t at = 0; !is_full && at + SAVED_ROW_TEXT <= text.used; at += SAVED_ROW_TEXT) {
 		memcpy(hex, text.data + at, SAVED_ROW_TEXT);
 		if (hex_read((uint8_t *)&c->saved[c->count], sizeof *c->saved, hex) == 0)
@@ -66,6 +69,9 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 	for (unsigned k = 0; !is_full && k < r->row_count; k++) {
 		const struct saved_row s = describe(&r->row[k]);
 		const uint32_t known = hashtable_find(&c->saved_keys, get_u64(s.key));
+		r->row[k].may_be_tagged = known == HASHTABLE_END && row_tag(&r->row[k].cells)
+					  && (fields_value(&r->row[k].cells, "serial")
+					      || fields_value(&r->row[k].cells, "imei"));
 		if (known != HASHTABLE_END)
 			memcpy(r->row[k].arrival, c->saved[known].arrival, EVENT_ID_SIZE);
 		is_full = hashtable_add(&c->keys, get_u64(s.key)) < 0
@@ -82,28 +88,74 @@ static int read_device(const char *home, const char *reference, char out[TEXT_MA
 {
 	struct query q;
 	const int rc = query_ask(&q, home, reference, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
-	const struct life_line *line = rc == 0 ? known_entry(&q.view, reference) : NULL;
-	if (line && line_stands(line) && event_device(line->input->event))
-		ident_query(event_device(line->input->event), out);
+	const struct life_line *first = rc == 0 ? known_entry(&q.view, reference) : NULL, *line;
+	/* The arrival may have been edited since. */
+	for (unsigned of = 0, n = 0; first && (line = lives_next(&q.view.lives, &of, &n));) {
+		if (line_stands(line)
+		    && (line == first || event_id_is_copy(line_id(line), line_id(first)))
+		    && event_device(line->input->event))
+			ident_query(event_device(line->input->event), out);
+	}
 	query_clear(&q);
 	return rc;
 }
 
+static bool is_tag_of(const struct register_row *row, const char *key)
+{
+	char tag[TEXT_MAX + 1] = "";
+	if (row->may_be_tagged)
+		ident_query(row_tag(&row->cells), tag);
+	return !strcmp(tag, key);
+}
+
+/* Returns true if the answer is that the row corrects the number of that device. */
+static bool ask_pair(struct register_import *r, const struct register_row *row, const char *former)
+{
+	char key[2 * TEXT_MAX], ask[6 * TEXT_MAX];
+	snprintf(key, sizeof key, "corrects:%s", row->key);
+	snprintf(
+		ask, sizeof ask,
+		_("The row of %s is gone, and the new row of %s has the same dates and model. Is this a corrected number?"),
+		former, row->key);
+	const char *answer = fields_value(&r->plan->map.values, key);
+	answer = question_add(
+		r->plan,
+		(struct list_question){
+			key, NEED_ANSWER, ask,
+			_("If so, all events of the device get the new number. If not, both devices stay recorded."),
+			.choices = choices_of("yes", _("yes, it is the same device"), "no",
+					      _("no, it is another device"), NULL),
+			.answer = answer && (!strcmp(answer, "yes") || !strcmp(answer, "no"))
+					  ? answer
+					  : NULL });
+	return answer && !strcmp(answer, "yes");
+}
+
 /* Pairs a row that has disappeared with a new one that has the same content. */
-static int pair(struct register_import *r, const struct comparison *c, const struct saved_row *s,
+static int pair(struct register_import *r, struct comparison *c, const struct saved_row *s,
 		struct fault *f)
 {
-	char id[2 * EVENT_ID_SIZE + 1], reference[REFERENCE_MAX];
+	char id[2 * EVENT_ID_SIZE + 1], reference[REFERENCE_MAX], former[TEXT_MAX + 1] = "";
 	uint32_t k = hashtable_find(&c->new_contents, get_u64(s->content));
-	while (k != HASHTABLE_END && *r->row[k].former)
+	while (k != HASHTABLE_END && c->is_paired[k])
 		k = hashtable_next(&c->new_contents, k);
 	hex_write(id, s->arrival, EVENT_ID_SIZE);
 	const int is_found = k == HASHTABLE_END ? 0 : given_id_find(r->batch, id, reference, f);
-	r->count[COUNT_MISSING] += !is_found;
-	if (is_found <= 0)
-		return is_found;
-	memcpy(r->row[k].arrival, s->arrival, EVENT_ID_SIZE);
-	return read_device(r->home, reference, r->row[k].former, f);
+	if (is_found < 0 || (is_found && read_device(r->home, reference, former, f) < 0))
+		return -1;
+	struct register_row *row = *former ? &r->row[k] : NULL;
+	if (row)
+		c->is_paired[k] = true;
+	/* An edit has given the device this number already, or it had only its inventory number. */
+	if (row && (!strcmp(former, row->key) || is_tag_of(row, former)))
+		return 0;
+	if (!row || !ask_pair(r, row, former)) {
+		r->count[COUNT_MISSING]++;
+		return 0;
+	}
+	memcpy(row->arrival, s->arrival, EVENT_ID_SIZE);
+	row->former = strdup(former);
+	return row->former ? 0 : fault_set(f, FAULT_IO, "no memory");
 }
 
 int register_find_former(struct register_import *r, struct fault *f)
@@ -120,6 +172,7 @@ int register_find_former(struct register_import *r, struct fault *f)
 			rc = pair(r, &c, &c.saved[k], f);
 	}
 	free(c.saved);
+	free(c.is_paired);
 	hashtable_clear(&c.saved_keys);
 	hashtable_clear(&c.keys);
 	hashtable_clear(&c.new_contents);
@@ -133,13 +186,13 @@ int register_save_rows(const struct register_import *r, struct fault *f)
 	for (const struct register_row *row = r->row; row < r->row + r->row_count; row++) {
 		struct saved_row s = describe(row);
 		/* A correction that was refused must be found again. */
-		s.key[0] ^= row->is_refused && *row->former;
+		s.key[0] ^= row->is_refused && row->former;
 		hex_write(hex, (const uint8_t *)&s, sizeof s);
 		if (get_u64(row->arrival))
 			write_bytes(&text, hex, SAVED_ROW_TEXT);
 	}
 	const char *rows = text_end(&text);
-	int rc = answer_save(r->home, SAVED_REGISTER, list_hash_titles(&r->listing->list, titles),
+	int rc = answer_save(r->home, SAVED_REGISTER, list_hash_titles(&r->plan->list, titles),
 			     rows, f);
 	if (rc == 0)
 		rc = answer_save(r->home, SAVED_REGISTER, LAST_REGISTER, rows, f);

@@ -3,7 +3,7 @@
 
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/import/register.h"
+#include "cli/workshop/lists/register.h"
 #include "proto/event/keys.h"
 
 /* More corrections than this are only counted. */
@@ -18,6 +18,12 @@ static const struct {
 	[COUNT_LENT] = { "lent", N_("Devices lent or rented") },
 	[COUNT_RECYCLED] = { "recycled", N_("Devices recycled") },
 	[COUNT_OTHER_EXITS] = { "other_exits", N_("Devices dismantled, lost or transferred") },
+	[COUNT_ERASED_BY_RESULT] = { "erased_by_result",
+				     N_("Devices that become erased, because a cell states a successful wipe") },
+	[COUNT_ERASED_BY_DATE] = { "erased_by_date",
+				   N_("Devices that become erased, because a cell has the date of a wipe") },
+	[COUNT_ESTIMATED] = { "estimated", N_("Dates that are estimated") },
+	[COUNT_STRUCK] = { "struck", N_("Rows that are struck through, and left out") },
 	[COUNT_ALARMS] = { "alarms", N_("Alarms: devices that left without a successful wipe") },
 	[COUNT_UNDATED_WIPES] = { "undated_wipes",
 				  N_("Wipes that are not recorded, because they have no date") },
@@ -75,6 +81,8 @@ static int compute_history(const struct register_import *r, const struct row_pla
 			rc = history_add(h, line->input);
 	}
 	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++) {
+		if (p->step[k].changes.count)
+			rc = history_add_pending(h, p->step[k].edited, r->batch->member, k);
 		if (!p->step[k].is_new)
 			continue;
 		Trac__Event *e = row_step_try(r, &p->step[k], f);
@@ -88,7 +96,7 @@ static int compute_history(const struct register_import *r, const struct row_pla
 static enum register_count fate_of(const struct life *l, const char *member)
 {
 	const struct life_line *line = life_departure(l, l->cycle_count - 1, member);
-	if (!line)
+	if (!line || (life_is_here(l) && !strcmp(l->holder, member)))
 		return COUNT_STOCK;
 	const Trac__Event *e = line->input->event;
 	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
@@ -99,18 +107,66 @@ static enum register_count fate_of(const struct life *l, const char *member)
 								 : COUNT_LENT;
 }
 
+static void list_correction(struct register_import *r, const struct row_plan *p, const char *kind,
+			    bool is_withdrawn, json_t *differences)
+{
+	if (json_array_size(r->corrections) < CORRECTIONS_MAX)
+		json_array_append_new(
+			r->corrections,
+			json_pack("{s:I, s:o, s:s, s:b, s:o}", "line",
+				  (json_int_t)list_row_number(&r->plan->list, p->row->line),
+				  "device", json_text(p->row->key), "kind", kind, "withdrawn",
+				  is_withdrawn, "changes",
+				  differences ? json_incref(differences) : json_array()));
+}
+
+/* Returns the difference between an event and one of another kind that replaces it. */
+static json_t *kind_difference(const struct kind *old, const struct row_step *s, bool french)
+{
+	const struct kind *new = kind_by_name(fields_value(&s->event, "kind"));
+	return old == new ? NULL
+			  : json_pack("[{s:s, s:s, s:s, s:s}]", "field", "kind", "label",
+				      _("event"), "from", french ? old->label_fr : old->label, "to",
+				      french ? new->label_fr : new->label);
+}
+
 static void count_step(struct register_import *r, const struct row_plan *p,
 		       const struct row_step *s)
 {
-	if (s->is_new || s->old)
-		r->count[!s->old ? COUNT_NEW : s->is_new ? COUNT_CORRECTED : COUNT_WITHDRAWN]++;
-	if (!s->old || json_array_size(r->corrections) == CORRECTIONS_MAX)
+	const bool stays = s->is_new || s->changes.count;
+	if (stays || s->old)
+		r->count[!s->old ? COUNT_NEW : stays ? COUNT_CORRECTED : COUNT_WITHDRAWN]++;
+	r->count[COUNT_ESTIMATED] +=
+		fields_value(s->is_new ? &s->event : &s->changes, FIELD_ESTIMATED) != NULL;
+	if (!s->old)
 		return;
-	const Trac__Event *e = s->old->input->event;
-	json_array_append_new(r->corrections,
-			      json_pack("{s:I, s:o, s:s, s:b}", "line", (json_int_t)p->row->line,
-					"device", json_text(event_device(e)), "kind",
-					kind_by_tag(e->body_case)->name, "withdrawn", !s->is_new));
+	const struct kind *k = kind_by_tag(s->old->input->event->body_case);
+	json_t *replaced = s->is_new ? kind_difference(k, s, r->plan->request->french) : NULL;
+	list_correction(r, p, k->name, !stays, s->is_new ? replaced : s->differences);
+	json_decref(replaced);
+}
+
+/* Counts a device that a wipe of its row makes erased, by the evidence for that wipe. */
+static void count_erasure(struct register_import *r, const struct row_plan *p,
+			  const struct life *after)
+{
+	bool has_wipe = false, has_only_date = false;
+	for (unsigned disk = 0; disk < LIST_DISKS_MAX; disk++) {
+		const struct row_step *s = &p->step[ROW_WIPE + disk];
+		has_wipe |= s->is_new || fields_value(&s->changes, "result");
+		has_only_date |= s->is_new && row_wipe(r, &p->row->cells, disk).is_implied;
+	}
+	if (has_wipe && after->data == DATA_ERASED
+	    && (p->step->is_new || !p->life || p->life->data != DATA_ERASED))
+		r->count[has_only_date ? COUNT_ERASED_BY_DATE : COUNT_ERASED_BY_RESULT]++;
+}
+
+/* Only a changed note is stored, so that one that was removed or erased does not return. */
+static void select_notes(struct register_import *r, const struct row_plan *p)
+{
+	for (unsigned i = 0; i < p->row->notes; i++)
+		r->plan->notes.at[p->row->first_note + i].id =
+			!p->is_undone && changes_has(p, ROW_ARRIVAL, "note");
 }
 
 int register_predict(struct register_import *r, const struct row_plan *p, struct fault *f)
@@ -118,14 +174,21 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	struct history h = { 0 };
 	bool has_alarm = false;
 	const int rc = compute_history(r, p, &h, f);
-	if (rc == 0 && h.lives.count)
+	if (rc == 0 && h.lives.count) {
 		r->count[fate_of(h.lives.life, r->batch->member)]++;
+		count_erasure(r, p, h.lives.life);
+	}
 	for (unsigned k = 0; k < h.parts.alarm_count; k++)
 		has_alarm |= !h.parts.alarm[k].healed;
 	r->count[COUNT_ALARMS] += has_alarm;
 	history_clear(&h);
 	for (unsigned k = 0; k < ROW_STEPS; k++)
 		count_step(r, p, &p->step[k]);
+	r->count[COUNT_NEW] += (p->links[0].count > 0) + (p->links[1].count > 0);
+	r->count[COUNT_CORRECTED] += p->renumbering != NULL;
+	if (p->renumbering)
+		list_correction(r, p, "received", false, p->renumbering);
+	select_notes(r, p);
 	for (size_t k = 0; k < sizeof needs / sizeof *needs; k++) {
 		if (p->step[needs[k].step].event.count
 		    && fields_value(&p->row->cells, needs[k].cell))
@@ -134,19 +197,21 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	return rc;
 }
 
-json_t *register_outcome(const struct register_import *r)
+json_t *register_result(const struct register_import *r)
 {
+	if (!r->corrections)
+		return json_pack("{s:O}", "questions", r->questions);
 	json_t *counts = json_object(), *unsupported = json_array();
 	for (unsigned k = 0; k < REGISTER_COUNTS; k++)
-		json_object_set_new(counts, counted[k].key, json_integer(r->count[k]));
+		json_object_set_new(counts, counted[k].key, json_integer(r->outcome[k]));
 	for (size_t k = 0; k < sizeof needs / sizeof *needs; k++) {
 		if (!(r->supported & 1u << k))
 			json_array_append_new(unsupported, json_pack("{s:s, s:s}", "indicators",
 								     needs[k].indicators, "why",
 								     needs[k].reason));
 	}
-	return json_pack("{s:o, s:o, s:O}", "counts", counts, "unsupported", unsupported,
-			 "corrections", r->corrections);
+	return json_pack("{s:O, s:o, s:o, s:O}", "questions", r->questions, "counts", counts,
+			 "unsupported", unsupported, "corrections", r->corrections);
 }
 
 static void tabulate_counts(const json_t *counts, bool french, struct text_table *t)
@@ -156,7 +221,8 @@ static void tabulate_counts(const json_t *counts, bool french, struct text_table
 	table_column(t, _("Number"), COLUMN_RIGHT);
 	for (unsigned k = 0; k < REGISTER_COUNTS; k++) {
 		const uint64_t count = number_in(counts, counted[k].key);
-		if (!count && k > COUNT_RECYCLED && k != COUNT_ALARMS && k != COUNT_NEW)
+		if (!count && k > COUNT_RECYCLED && k != COUNT_ERASED_BY_RESULT && k != COUNT_ALARMS
+		    && k != COUNT_NEW)
 			continue;
 		table_line(t);
 		table_cell(t, "%s", _(counted[k].label));
@@ -173,26 +239,42 @@ static const char *subject_of(const char *indicators)
 	return "";
 }
 
-void register_tabulate(const json_t *outcome, bool french, struct text_table t[REGISTER_TABLES])
+static void tabulate_correction(const json_t *one, bool french, struct text_table *t)
+{
+	const struct kind *kind = kind_by_name(text_in(one, "kind"));
+	const char *label = french ? kind->label_fr : kind->label;
+	struct buffer text = { .max = TABLE_CELL_MAX / 2 };
+	const json_t *change;
+	for (size_t i = 0; (change = json_array_get(json_object_get(one, "changes"), i)); i++) {
+		const char *from = text_in(change, "from"), *to = text_in(change, "to");
+		write_format(&text, "%s%s%s%s -> %s", i ? "; " : "", text_in(change, "label"),
+			     _(": "), *from ? safe(from) : "-", *to ? safe(to) : "-");
+	}
+	table_line(t);
+	if (text.used)
+		table_cell(t, "%s (%s)", label, text_end(&text));
+	else
+		table_cell(t,
+			   json_is_true(json_object_get(one, "withdrawn")) ? _("withdraws: %s")
+									   : _("replaces: %s"),
+			   label);
+	table_cell(t, "%s", safe(text_in(one, "device")));
+	table_cell(t, "%u", (unsigned)number_in(one, "line"));
+	buffer_clear(&text);
+}
+
+void lists_tabulate_outcome(const json_t *outcome, bool french,
+			    struct text_table t[LISTS_OUTCOME_TABLES])
 {
 	const json_t *one;
-	for (unsigned k = 0; k < REGISTER_TABLES; k++)
+	for (unsigned k = 0; k < LISTS_OUTCOME_TABLES; k++)
 		table_start(&t[k]);
 	tabulate_counts(json_object_get(outcome, "counts"), french, t++);
 	table_column(t, _("Correction"), COLUMN_WRAP);
 	table_column(t, _("Device"), COLUMN_LEFT);
 	table_column(t, _("Line"), COLUMN_RIGHT);
-	for (size_t k = 0; (one = json_array_get(json_object_get(outcome, "corrections"), k));
-	     k++) {
-		const struct kind *kind = kind_by_name(text_in(one, "kind"));
-		table_line(t);
-		table_cell(t,
-			   json_is_true(json_object_get(one, "withdrawn")) ? _("withdraws: %s")
-									   : _("replaces: %s"),
-			   french ? kind->label_fr : kind->label);
-		table_cell(t, "%s", safe(text_in(one, "device")));
-		table_cell(t, "%u", (unsigned)number_in(one, "line"));
-	}
+	for (size_t k = 0; (one = json_array_get(json_object_get(outcome, "corrections"), k)); k++)
+		tabulate_correction(one, french, t);
 	table_column(++t, _("Unsupported indicators"), COLUMN_WRAP);
 	table_column(t, _("Why"), COLUMN_WRAP);
 	for (size_t k = 0; (one = json_array_get(json_object_get(outcome, "unsupported"), k));

@@ -1,0 +1,108 @@
+/* Finds the sheets of a workbook that hold lists, and joins them to one text. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/workshop/files/header.h"
+#include "cli/workshop/files/report.h"
+
+bool tabs_is_report(const struct source *s)
+{
+	uint8_t head[CSV_ROW_MAX];
+	const size_t size = fseek(s->in, 0, SEEK_SET) == 0 ? fread(head, 1, sizeof head, s->in) : 0;
+	return blancco_is_csv((struct span){ head, size });
+}
+
+int tabs_find(struct list *l, struct fault *f)
+{
+	struct source *s = &l->source;
+	for (unsigned i = 0; i < s->sheets; i++) {
+		struct tab *t = &l->tab[l->tabs];
+		if (s->sheet[i].hidden)
+			continue;
+		*t = (struct tab){ .sheet = &s->sheet[i], .titles = calloc(1, sizeof *t->titles) };
+		if (!t->titles)
+			return fault_set(f, FAULT_IO, "no memory");
+		l->tabs++;
+		if (source_sheet(s, i, f) < 0 || list_find_header(l, t->titles, f) < 0)
+			return -1;
+		if (!t->titles->known && !tabs_is_report(s)) {
+			header_clear(t->titles);
+			free(l->tab[--l->tabs].titles);
+		}
+	}
+	return 0;
+}
+
+/* Adds the number of its lines to *lines. */
+static int append_text(FILE *from, FILE *to, unsigned *lines, struct fault *f)
+{
+	char block[4096];
+	bool is_written = fseek(from, 0, SEEK_SET) == 0;
+	while (is_written && !feof(from) && !ferror(from)) {
+		const size_t size = fread(block, 1, sizeof block, from);
+		for (size_t i = 0; i < size; i++)
+			*lines += block[i] == '\n';
+		is_written = fwrite(block, 1, size, to) == size;
+	}
+	++*lines;
+	if (!is_written || ferror(from) || fputc('\n', to) == EOF || fflush(to) != 0)
+		return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
+	if (ftell(to) > SOURCE_BYTES_MAX)
+		return fault_set(
+			f, FAULT_INPUT,
+			"the file is larger than the limit of %d MiB: split it into smaller files",
+			SOURCE_BYTES_MAX >> 20);
+	return 0;
+}
+
+int tabs_join(struct list *l, struct fault *f)
+{
+	struct source *s = &l->source;
+	FILE *all = tmpfile();
+	unsigned lines = 0;
+	int rc = 0;
+	if (!all)
+		return fault_set(f, FAULT_IO, "cannot create a temporary file: %s",
+				 strerror(errno));
+	for (struct tab *t = l->tab; rc == 0 && t < l->tab + l->tabs; t++) {
+		t->lines_before = lines;
+		rc = source_sheet(s, (unsigned)(t->sheet - s->sheet), f) < 0
+			     ? -1
+			     : append_text(s->in, all, &lines, f);
+		l->hidden += t->sheet->hidden_rows;
+	}
+	fclose(s->in);
+	s->in = all;
+	s->size = (uint64_t)ftell(all);
+	return rc;
+}
+
+void tabs_clear(struct list *l)
+{
+	for (struct tab *t = l->tab; t < l->tab + l->tabs; t++) {
+		if (t->titles)
+			header_clear(t->titles);
+		free(t->titles);
+	}
+	l->tabs = 0;
+}
+
+const struct tab *list_tab(const struct list *l, unsigned line)
+{
+	unsigned i = l->tabs;
+	while (i > 1 && l->tab[i - 1].lines_before >= line)
+		i--;
+	return i ? &l->tab[i - 1] : NULL;
+}
+
+unsigned list_row_number(const struct list *l, unsigned line)
+{
+	return l->tabs > 1 ? line - list_tab(l, line)->lines_before : line;
+}
+
+bool list_is_struck(const struct list *l)
+{
+	const struct tab *t = list_tab(l, l->line);
+	return t && sheet_is_struck(t->sheet, l->line - t->lines_before);
+}

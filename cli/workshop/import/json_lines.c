@@ -1,0 +1,178 @@
+/* Imports events as JSON lines. An invalid line is reported, and the file stays in the review list
+ * until it is corrected. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/logs/logs.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/lines.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/letters.h"
+#include "cli/workshop/import/exported.h"
+#include "cli/workshop/import/machine_import.h"
+
+/* More invalid lines than this are only counted. */
+#define LINES_TOLD_MAX 20
+
+struct reading {
+	struct import *i;
+	struct import_file *file;
+	unsigned good, bad;
+	json_t *linked;            /* exported_events(); NULL until the first exported event */
+	struct held members;
+};
+
+static void tell_line(struct reading *r, unsigned line, const struct fault *f)
+{
+	char words[FAULT_TEXT_MAX];
+	const struct import_caller *c = r->i->c;
+	struct fault placed = *f;
+	fault_prefix(&placed, "line %u", line);
+	if (r->bad++ == 0)
+		r->file->fault = placed;
+	if (r->bad <= LINES_TOLD_MAX && !c->wants_result)
+		observer_notice("%s%s%s\n", safe(r->file->path), _(": "),
+			safe_sentence(lang_fault(&placed, words)));
+}
+
+static void line_refused(void *ctx, unsigned line, const struct fault *why)
+{
+	struct reading *r = ctx;
+	r->good--;
+	tell_line(r, line, why);
+}
+
+/* -1: the connection to tracd is lost, or amounts of earlier lines are in doubt. */
+static int take_event(struct reading *r, const char *text, size_t size, unsigned line,
+		      struct fault *f)
+{
+	struct defaults d = { .commune = r->i->commune, .now_ms = clock_now_ms(),
+			      .date_needed = true };
+	struct batch *b = &r->i->batch;
+	const unsigned waiting = b->count;
+	struct fields l = { 0 };
+	struct made_id id = { 0 };
+	struct fault bad = { 0 };
+	int rc = fields_from_json(&l, text, size, &bad);
+	if (rc == 0)
+		rc = made_id_add_fields(b->id_name, &l, &id, &bad) < 0
+			|| given_id_resolve(b, &l, &d, &bad) < 0 ? -1
+			: batch_add_made(b, &l, &d, &id, line, &bad);
+	fields_clear(&l);
+	r->good += rc == 0;
+	if (rc == 0)
+		return 0;
+	/* unless an event was refused before it was sent, which leaves the batch unchanged */
+	if (b->client.fd < 0 || b->count != waiting) {
+		*f = bad;
+		return -1;
+	}
+	fault_unprefix(&bad, "line %u");
+	tell_line(r, line, &bad);
+	return 0;
+}
+
+static int take_exported(struct reading *r, const json_t *exported, unsigned line, struct fault *f)
+{
+	const struct batch *b = &r->i->batch;
+	const unsigned good = r->good, bad = r->bad;
+	struct fault why;
+	int rc = 0;
+	if (!r->linked && held_open(&r->members, b->client.home, f) < 0)
+		return -1;
+	if (!r->linked)
+		r->linked = json_object();
+	json_t *events = exported_events(exported, r->members.registry, b->member, r->linked,
+					 &why);
+	if (!events)
+		tell_line(r, line, &why);
+	for (size_t k = 0; rc == 0 && r->bad == bad && k < json_array_size(events); k++) {
+		char *text = json_dumps(json_array_get(events, k), JSON_COMPACT);
+		rc = text ? take_event(r, text, strlen(text), line, f)
+			: fault_set(f, FAULT_IO, "no memory");
+		free(text);
+	}
+	r->good = good + (r->bad == bad);
+	json_decref(events);
+	return rc;
+}
+
+static int take_line(struct reading *r, const char *text, size_t size, unsigned line,
+		     struct fault *f)
+{
+	/* PowerShell and editors of Windows begin a file with a byte order mark */
+	if (line == 1 && size >= 3 && !memcmp(text, "\xef\xbb\xbf", 3)) {
+		text += 3;
+		size -= 3;
+	}
+	while (size && (text[size - 1] == '\r' || text[size - 1] == ' '))
+		size--;
+	if (!size || exported_is_cursor(text, size))
+		return 0;
+	json_t *exported = exported_parse(text, size);
+	const int rc = exported ? take_exported(r, exported, line, f)
+		: take_event(r, text, size, line, f);
+	json_decref(exported);
+	return rc;
+}
+
+static int read_lines(struct reading *r, struct fault *f)
+{
+	const char *set;
+	FILE *in = fopen(r->file->path, "re");
+	struct lines l;
+	char *line;
+	size_t size;
+	int got;
+	if (!in)
+		return fault_set(f, FAULT_IO, "cannot be opened");
+	/* PowerShell writes UTF-16 with ">" */
+	FILE *text = letters_open(in, &set, f);
+	if (text)
+		rewind(text);
+	int rc = text ? lines_open(&l, fileno(text), f) : -1;
+	while (rc == 0 && (got = lines_next(&l, &line, &size, f)) != 0)
+		rc = got < 0 ? -1 : take_line(r, line, size, l.number, f);
+	if (text)
+		lines_close(&l);
+	if (text && text != in)
+		fclose(text);
+	fclose(in);
+	return rc;
+}
+
+int json_lines_record(struct import *i, struct import_file *file, struct fault *f)
+{
+	struct reading r = { .i = i, .file = file };
+	struct batch *b = &i->batch;
+	struct fault later = { 0 };
+	uint64_t recorded = b->result.recorded, known = b->result.known_before + b->result.repeated;
+	b->listener.refused = line_refused;
+	b->listener.ctx = &r;
+	int rc = read_lines(&r, f);
+	held_close(&r.members);
+	json_decref(r.linked);
+	/* record the valid lines before an invalid one */
+	if (batch_send(b, &later) < 0 && rc == 0) {
+		*f = later;
+		rc = -1;
+	}
+	b->listener.refused = NULL;
+	file->recorded += (unsigned)(b->result.recorded - recorded);
+	file->known += (unsigned)(b->result.known_before + b->result.repeated - known);
+	i->rows += r.good + r.bad;
+	if (b->client.fd < 0)
+		return -1;
+	if (rc < 0)
+		file->fault = *f;
+	else if (r.bad > 1)
+		fault_prefix(&file->fault, "the file has %u invalid lines. The first error is",
+					   r.bad);
+	if (rc == 0 && !r.bad) {
+		file->state = file->recorded ? FILE_RECORDED : FILE_KNOWN;
+		return 0;
+	}
+	fault_words(&later, FAULT_INPUT, FAULT_WORDS(
+		"the file has lines that are not valid events"));
+	return import_wait(i, file, 0, &later, f);
+}

@@ -1,0 +1,315 @@
+/*
+ * The state of a plan, and the functions that the files of this module share. A file calls only
+ * those that precede it here.
+ */
+#ifndef TRAC_LISTS_INTERNAL_H
+#define TRAC_LISTS_INTERNAL_H
+
+#include "cli/core/inventory/inventory.h"
+#include "cli/core/output/observer.h"
+#include "cli/workshop/lists/lists.h"
+#include "proto/base/hashtable.h"
+
+/* A person decides about a few rows one by one. Further ones are counted in one item. */
+#define ROWS_WAIT_MAX 200
+/* More rejected rows than this are only counted. */
+#define ROWS_SHOWN_MAX 20
+
+struct bad_row {
+	unsigned line;
+	char *why, *why_parts; /* owned */
+	char *row;             /* owned; its fields as JSON */
+	char what[100];        /* for people, such as "HP 5CG8123ABC" */
+	struct hash hash;      /* of all cells; with the line, its key in the review list */
+};
+
+struct refused_row {
+	unsigned line;
+	struct fault why;
+};
+
+/* What the columns and the answers have established about the list. */
+struct list_reading {
+	bool is_register;
+	bool may_be_register;      /* It has statuses, or dates of wipes or exits. */
+	bool has_register_columns; /* A register may have recorded its rows. */
+	bool is_surveyed;          /* Its columns were surveyed, which resets their counts. */
+	bool is_remembered;        /* A reading of these titles was confirmed before. */
+	bool announces;            /* The devices have not arrived. */
+	bool corrects;             /* The list is recorded with another donor, who is wrong. */
+	bool is_recorded;          /* The whole list is recorded, so its rows are skipped. */
+	unsigned rows;
+	const char *missing; /* the first field that the rows need and lack, or NULL */
+	int donor_type;      /* the type that is then proposed, or 0 */
+	struct column_doubt {
+		const char *ask; /* NULL unless the column needs an answer */
+		const char *proposal;
+		const char *
+			candidate; /* the field that it may have if no other column does, or NULL */
+	} doubt[CSV_COLUMNS_MAX];
+};
+
+/* What the last whole reading of the list has skipped or found doubtful. */
+struct list_findings {
+	bool is_taken;
+	unsigned empty, totals, titles; /* rows */
+	struct doubts doubts;
+};
+
+/* These count rows. */
+struct list_counts {
+	uint64_t good;
+	unsigned bad, waiting;       /* The waiting rows are the bad ones that have no decision. */
+	unsigned nameless;           /* without the number of their donor */
+	unsigned no_sensitivity;     /* of a donor who has not stated the sensitivity */
+	unsigned named;              /* with an inventory number that may be a name */
+	unsigned mended, here, back; /* with a corrected donor, already in stock, and undone */
+	unsigned locks, described;   /* with a new lock, and with new disks */
+	unsigned wipes, not_reset;   /* of a list of wipes: successful, and not wiped yet */
+	unsigned renumbering;        /* the events of the edits of numbers, which are in no batch */
+	unsigned settled;            /* that waited since an earlier import, and are recorded now */
+};
+
+struct list_rejects {
+	struct bad_row wait[ROWS_WAIT_MAX]; /* the first bad rows */
+	struct fault first;
+	unsigned spoilt; /* the rows that have an unreadable cell */
+	struct refused_row unreadable[ROWS_SHOWN_MAX];
+	unsigned refused; /* the rows that only tracd has refused */
+	struct refused_row late[ROWS_WAIT_MAX];
+};
+
+/* The state of known.c. */
+struct list_known {
+	struct hashtable serials; /* of the rows so far; the items are in row_model */
+	struct row_model *row_model;
+	unsigned row_models;
+	unsigned asked, rows;            /* the rows that were looked up, and that were found */
+	struct hashtable names;          /* of the rows of which something may be known */
+	struct hashtable recorded_names; /* of the rows that are recorded */
+	struct old_row *old;             /* the rows that wait since earlier imports */
+	unsigned olds;
+	uint64_t of_others; /* the rows of other lists of the folder that were recorded before */
+	uint64_t next;      /* New entries have at least this index. */
+	struct recorded_before before;
+};
+
+struct list_plan {
+	const struct lists_request *request;
+	struct lists_options option; /* those of the request, completed from the answers */
+	struct batch *batch;
+	char commune[COMMUNE_SIZE + 1];
+	struct map map; /* the answers, the mapping and the remembered reading */
+	struct list list;
+	struct list_reading reading;
+	struct list_findings found;
+	json_t *questions;
+	unsigned open;        /* the number of open questions */
+	struct fault refusal; /* the first of them, as an error */
+	struct list_counts count;
+	struct list_rejects reject;
+	struct list_known known;
+	struct remarks notes;            /* those that are not stored yet */
+	bool lacks_notes;                /* They cannot be stored, so no further event is sent. */
+	struct fields donors;            /* the numbers of the donors whose names are stored */
+	struct register_import *history; /* NULL unless the rows of a register were read */
+	bool has_shown_columns;
+};
+
+/* --- questions.c --- */
+
+enum question_need {
+	NEED_NOTHING, /* It is settled or optional, depending on whether it has an answer. */
+	NEED_OFFER,   /* A person is asked once. */
+	NEED_PERSON,  /* A person must answer, but a script need not. */
+	NEED_ANSWER,
+};
+
+/* The texts for people are translated. Only the key and the question are required. */
+struct list_question {
+	const char *key; /* the argument for map_set() */
+	enum question_need need;
+	const char *ask, *help;
+	const char *subject; /* a short name for a table; by default, the question */
+	const char *type;    /* "date", "donor", "agreement" or "text"; NULL for a choice */
+	json_t *choices;     /* The question takes this reference. */
+	const char *proposal;
+	const char *answer;  /* by default, the line of the mapping */
+	const char *meaning; /* by default, the label of the answer */
+	unsigned count;
+	const char *examples;
+};
+/* Adds the question, and returns its answer or NULL. */
+const char *question_add(struct list_plan *plan, struct list_question q);
+/* Returns the fault that refuses the list for the question that is added next. */
+struct fault *question_refusal(struct list_plan *plan);
+/* Makes an open question of a column. `ask` is untranslated, and the proposal may be NULL. */
+void doubt_column(struct list_plan *plan, unsigned at, const char *proposal, const char *ask);
+/* Doubts the columns that may have a field which rows lack. Returns true if any is in doubt. */
+bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *ask);
+/* The arguments are words and their translated labels, and end with NULL. */
+json_t *choices_of(const char *word, ...) __attribute__((sentinel));
+json_t *choices_of_enum(const ProtobufCEnumDescriptor *e, bool french);
+const char *plan_setting(const struct list_plan *plan, const char *name);
+bool plan_setting_is(const struct list_plan *plan, const char *name, const char *value);
+
+/* Returns the kind of event of all rows, or NULL. */
+const struct kind *list_kind(const struct list *l);
+/* Returns true if the rows have the field, or a part of it such as medium.serial. */
+bool list_has(const struct list *l, const char *field);
+
+/* --- memory.c --- */
+
+/* Adds the reading that was confirmed for these titles. Returns 1 if it maps columns, 0, or -1. */
+int memory_recall_reading(struct list_plan *plan, struct fault *f);
+/* Reads the fields that a person has given to all rows of such a list. */
+int memory_recall_fields(const struct list_plan *plan, struct map *out, struct fault *f);
+/* Stores both. After a failure, the questions are asked again. */
+void memory_store(const struct list_plan *plan);
+
+/* --- row_id.c --- */
+
+/* Makes the id of a row, and then removes what makes no difference to its event. */
+int row_make_id(const struct list_plan *i, struct fields *l, struct made_id *id, struct fault *f);
+/* Adds the id that versions up to 1.3.0 made of a time of day, and then the present one. */
+int list_row_id_add(const char *member, const struct list *list, const struct fields *l,
+		    struct made_id *id, struct fault *f);
+/* Removes blanks around values, errors of formulas, and "n.c.". */
+void row_make_plain(struct fields *l);
+
+/* --- phones.c --- */
+
+#define LIST_DISKS_MAX 4
+/* Adds the cells of the current row that describe disks, as "disk1.type" and so on. */
+int row_take_disks(const struct list *l, struct fields *row, struct fault *f);
+/* Adds one of those disks to an event, if the row has it. They are numbered from 0. */
+int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f);
+/* Gives a row without a type that of its model's family, if there is one. */
+int row_take_type(struct fields *row, struct fault *f);
+bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
+			const char *maker);
+/* Adds the kind and the technique that follow from a column or a field about factory resets. */
+int list_imply_reset(struct list *l, struct fault *f);
+/* Returns true for the event of a successful wipe. */
+bool row_states_wipe(const struct fields *row);
+/* Returns true if a list of resets states that this phone is still to be reset. */
+bool row_is_not_reset(const struct list *l, const struct fields *row);
+/* Dates an event of today at noon, which stands for an unknown time. Otherwise it would get the
+ * present time, and a successful wipe would end the failures of this morning. */
+int event_take_noon(struct fields *event, struct fault *f);
+/* Records the disks and the locks that the list states, after its rows. */
+int record_details(struct list_plan *i, struct fault *f);
+
+/* --- rejects.c --- */
+
+/* Returns the name of the list for messages. */
+const char *plan_name(const struct list_plan *i);
+/* Puts the place of a row before the reason. */
+void reject_place(const struct list_plan *i, unsigned line, struct fault *why);
+/* Tells the observer why a row is rejected. `number` counts these rows from 1. */
+void reject_show(const struct list_plan *i, unsigned number, unsigned line,
+		 const struct fault *why);
+/* Counts the current row as one that cannot be recorded. `l` has its readable cells. */
+int reject_row(struct list_plan *i, const struct fields *l, const struct fault *why,
+	       struct fault *f);
+/* Returns the key that older versions gave to the row in the review list. */
+void bad_row_old_hash(const struct list_plan *i, const struct bad_row *row, struct hash *out);
+/* Puts the rejected rows into the review list. */
+int bad_rows_keep(struct list_plan *i, struct fault *f);
+void bad_rows_clear(struct list_plan *i);
+
+/* --- donors.c --- */
+
+/* Adds the questions about the one donor of a list, and gives the answers to its rows. */
+int donors_plan(struct list_plan *plan, struct fault *f);
+/* Stores the name and the type of that donor. */
+int donors_store(struct list_plan *plan, struct fault *f);
+/* Stores the name that the current row has beside its donor's number. */
+int donors_store_row(struct list_plan *plan, const struct fields *row, struct fault *f);
+int row_take_sensitivity(struct list_plan *plan, struct fields *row, struct fault *f);
+/* Returns true if no certificate would find the device, for lack of its donor's number. */
+bool row_lacks_donor(const struct fields *row);
+/* Returns true if a result has advice about such rows. */
+bool donors_find_advice(const struct list_plan *plan, struct fault *out);
+/* Tells the observer how many such rows were recorded, and how to add the number. */
+void donors_advise(const struct list_plan *plan);
+
+/* --- known.c --- */
+
+/* Returns 1 if this very list was recorded, and nothing new is to be recorded, 0, or -1. */
+int known_find_list(struct list_plan *i, struct fault *f);
+void known_store_list(const struct list_plan *i);
+void known_explain_list(const struct list_plan *i);
+json_t *known_list_json(const struct list_plan *i);
+/* Adds the questions about rows that are recorded with another donor, or on another day. */
+int known_check_rows(struct list_plan *i, struct fault *f);
+/* Adds the row to the batch, unless the log contradicts it. */
+int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d,
+		  const struct made_id *id, struct fault *f);
+/* Tells the observer how many rows were skipped for that reason, and how to record them. */
+void known_explain_rows(const struct list_plan *i);
+/* These refuse a row that is probably no device, a serial number that resembles a known one, and a
+ * serial number that an earlier row has with another model. */
+int known_check_device(const struct list_plan *i, const struct fields *l, struct fault *f);
+int known_check_alike(void *plan, struct fault *f);
+int known_compare_row(struct list_plan *i, const struct fields *l, struct fault *f);
+/* These read the rows that wait, compare them with a recorded row, and remove the recorded ones
+ * from the review list. */
+void old_rows_read(struct list_plan *i);
+void old_rows_see(struct list_plan *i, const struct fields *l);
+int old_rows_done(struct list_plan *i, struct fault *f);
+void known_clear(struct list_plan *i);
+
+/* --- columns.c --- */
+
+/* Proposes the columns about wipes and exits, notes the doubtful ones, and sets is_register. */
+int columns_propose(struct list_plan *plan, struct fault *f);
+/* Returns true if a text may deny a wipe. A status needs no word about wipes for that. */
+bool text_denies_wipe(const char *text, bool is_status);
+
+/* --- missing.c --- */
+
+/* Returns true if the rows can name their devices. Otherwise asks for that column, or fails. */
+int missing_plan_identifier(struct list_plan *plan, struct fault *f);
+/* Adds the questions about the fields that all rows need. */
+int missing_plan_fields(struct list_plan *plan, struct fault *f);
+/* Gives all rows the date of --date, unless they have one. */
+int missing_take_date(struct list_plan *plan, struct fault *f);
+
+/* --- rows.c --- */
+
+/* Collects the notes of the current row. */
+void notes_collect(struct list_plan *i, const struct fields *l);
+int notes_store(struct list_plan *i, struct fault *f);
+/* Records all rows of a list that is no register, or only checks them in a dry run. */
+int rows_record(struct list_plan *i, struct fault *f);
+
+/* --- register.c --- */
+
+int register_plan(struct list_plan *plan, struct fault *f);
+bool register_has_changes(const struct register_import *r);
+/* Returns the object of REGISTER_JSON. */
+json_t *register_result(const struct register_import *r);
+int register_apply(struct register_import *r, struct fault *f);
+void register_free(struct register_import *r);
+
+/* --- report.c --- */
+
+/* Explains why nothing is recorded of a column. */
+void column_passed(const struct list *l, const struct column *c, struct fault *out);
+/* Returns a value as people read it, which may be written to `date`. */
+const char *value_label(const char *field, bool is_date, const char *value, bool french,
+			char date[TIME_TEXT]);
+/* These tell the observer the doubts, all that is skipped or in doubt, and a register's outcome. */
+void report_doubts(const struct list_plan *i);
+void report_reading(const struct list_plan *i);
+int report_outcome(const struct list_plan *i, struct fault *f);
+
+/* --- preview.c --- */
+
+/* Inserts a question for each filled column. */
+void preview_add_columns(struct list_plan *plan);
+/* Tells the observer the columns, the doubts, and how a mapping answers the open questions. */
+int preview_open_questions(struct list_plan *plan, struct fault *f);
+
+#endif

@@ -1,0 +1,370 @@
+/* Opens a list, runs the stages of its plan, and applies that. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/cell.h"
+#include "cli/workshop/lists/internal.h"
+
+#define EXAMPLE_ROWS 200
+
+/* The import of a folder names its files by itself. Returns -1. */
+static int name_list(const struct lists_request *q, struct fault *f)
+{
+	return q->name_in_folder ? -1 : fault_prefix(f, "%s", q->path);
+}
+
+/* --- opening --- */
+
+static void ask_sheet(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	json_t *choices = choices_of(ALL_SHEETS, _("all sheets that have a list"), NULL);
+	for (unsigned i = 0; i < (l->needs_sheet ? l->tabs : l->source.sheets); i++) {
+		const char *name = l->needs_sheet ? l->tab[i].sheet->name : l->source.sheet[i].name;
+		json_array_append_new(choices,
+				      json_pack("[o, o]", json_text(name), json_text(name)));
+	}
+	question_add(
+		plan,
+		(struct list_question){
+			MAP_SHEET, NEED_ANSWER, _("Which sheet has the list?"),
+			_("If the workbook has a sheet for each year or for each fate, import all of them together."),
+			.choices = choices, .answer = plan->option.sheet });
+}
+
+/* The titles select the remembered reading, with which the list is then opened again. */
+static int open_list(struct list_plan *plan, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	struct map file = { 0 };
+	int rc = q->options.map ? map_read(&file, q->options.map, f) : 0;
+	if (rc == 0 && q->answers)
+		rc = map_complete(&plan->map, q->answers, f);
+	if (rc == 0)
+		rc = map_complete(&plan->map, &file, f);
+	map_clear(&file);
+	if (rc < 0)
+		return -1;
+	if (plan_setting(plan, MAP_SHEET))
+		plan->option.sheet = plan_setting(plan, MAP_SHEET);
+	rc = list_open(&plan->list, q->path, plan->option.sheet, &plan->map, f);
+	if (rc == 0 && strcmp(q->path, "-") != 0 && (rc = memory_recall_reading(plan, f)) > 0) {
+		plan->option.sheet = plan_setting(plan, MAP_SHEET) ? plan_setting(plan, MAP_SHEET)
+								   : q->options.sheet;
+		list_close(&plan->list);
+		rc = list_open(&plan->list, q->path, plan->option.sheet, &plan->map, f);
+	} else if (plan_setting(plan, MAP_SHEET)) {
+		plan->option.sheet = plan_setting(plan, MAP_SHEET);
+	}
+	if (plan->list.needs_sheet)
+		*question_refusal(plan) = *f;
+	if (plan->list.needs_sheet
+	    || (rc == 0 && plan->option.sheet && plan->list.source.sheets > 1))
+		ask_sheet(plan);
+	return plan->list.needs_sheet ? 0 : rc < 0 ? name_list(q, f) : 0;
+}
+
+/* Reads all cells once, and notes the rows that have an unreadable one. */
+static int read_cells(struct list_plan *plan, struct fault *f)
+{
+	struct list_rejects *r = &plan->reject;
+	int got;
+	r->spoilt = 0;
+	while ((got = list_next(&plan->list, NULL, f)) != 0) {
+		if (got < 0 && f->code != FAULT_INPUT)
+			return -1;
+		if (got < 0 && r->spoilt++ < ROWS_SHOWN_MAX)
+			r->unreadable[r->spoilt - 1] = (struct refused_row){ plan->list.line, *f };
+	}
+	plan->reading.rows = plan->list.rows;
+	return 0;
+}
+
+/* A cell may be doubtful because of a later cell of its column. */
+static bool needs_second_reading(const struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (!c->passed
+		    && ((c->date_order & DATES_MONTH_FIRST) || (c->has_cents && c->has_whole)))
+			return true;
+	}
+	return plan->reject.spoilt > 0 || plan->reading.is_surveyed;
+}
+
+/* A later reading may end after a few rows. */
+static void take_findings(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	if (plan->found.is_taken)
+		return;
+	plan->found = (struct list_findings){ true, l->empty, l->totals, .titles = l->titles };
+	lists_find_doubts(l, &plan->found.doubts);
+}
+
+/* Until a register has read its rows, its first rows give the examples of its dates. */
+static int read_examples(struct list *l, struct fault *f)
+{
+	int got = list_again(l, f) < 0 ? -1 : 1;
+	while (l->rows < EXAMPLE_ROWS && (got > 0 || (got < 0 && f->code == FAULT_INPUT)))
+		got = list_next(l, NULL, f);
+	return got < 0 && f->code != FAULT_INPUT ? -1 : 0;
+}
+
+/* --- a list of events --- */
+
+/* The field of a misspelt title would be missing in all events, for good. */
+static void doubt_misspelt_titles(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		const char *like = c->passed == PASSED_UNKNOWN && c->filled ? title_like(c->title)
+									    : NULL;
+		if (!like || plan->reading.doubt[i].ask
+		    || (plan->request->is_dry_run && !plan->request->is_attended))
+			continue;
+		fault_set(
+			question_refusal(plan), FAULT_INPUT,
+			"unknown column \"%.60s\". If you meant \"%.60s\", rename the column. Otherwise "
+			"pass a file to --map. In that file, write %.60s -> FIELD to map the column to "
+			"a field, or %.60s -> - to ignore the column",
+			c->title, like, c->title, c->title);
+		plan->reading.doubt[i] = (struct column_doubt){
+			N_("This title may be misspelt. What does the column contain?"),
+			.proposal = like
+		};
+	}
+}
+
+static void ask_names(struct list_plan *plan, bool is_connected)
+{
+	const struct column *c = plan->list.column, *end = c + plan->list.columns;
+	char ask[400];
+	while (c < end && (c->passed || !c->names))
+		c++;
+	/* A list that is recorded already is not asked about again. */
+	if (c == end || (is_connected && identifier_is_known(&plan->batch->client, c->name.text)))
+		return;
+	snprintf(ask, sizeof ask, _("Do inventory numbers such as %s contain people's names?"),
+		 c->name.text);
+	const char *answer = question_add(
+		plan,
+		(struct list_question){
+			MAP_TAG_NAMES, NEED_OFFER, ask,
+			_("Answer yes if this column contains people's names. Other members will "
+			  "then see a code instead of each name. If you answer no, they will see "
+			  "the values as written, and can use them to search for the devices."),
+			.choices = choices_of("yes", _("yes, or I am not sure"), "no", _("no"),
+					      NULL),
+			.answer = plan->option.no_names ? "no" : NULL });
+	plan->option.no_names = answer && !strcmp(answer, "no");
+}
+
+static int count_wipes(struct list_plan *plan, struct fault *f)
+{
+	const struct kind *k = list_kind(&plan->list);
+	int got = !list_has(&plan->list, "result") || (k && k->tag != TRAC__EVENT__BODY_DATA_ERASED)
+			  ? 0
+		  : list_again(&plan->list, f) < 0 ? -1
+						   : 1;
+	while (got > 0 || (got < 0 && f->code == FAULT_INPUT)) {
+		struct fields row = { 0 };
+		got = list_next(&plan->list, &row, f);
+		plan->count.wipes += got > 0 && row_states_wipe(&row)
+				     && !row_is_not_reset(&plan->list, &row);
+		fields_clear(&row);
+	}
+	return got;
+}
+
+static int plan_events(struct list_plan *plan, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	struct list *l = &plan->list;
+	if (donors_plan(plan, f) < 0)
+		return -1;
+	list_settle(l);
+	take_findings(plan);
+	if (list_check_serials(l, f) < 0
+	    || (observer_explains() || q->is_dry_run ? count_wipes(plan, f) : 0) < 0)
+		return -1;
+	if (q->name_in_folder || plan->refusal.code)
+		return 0;
+	/* A dry run works without tracd. */
+	const bool needs_tracd = !q->is_dry_run || (q->is_attended && q->wants_result);
+	const bool is_connected = needs_tracd && q->connect(q->context, f) == 0;
+	if ((!is_connected && !q->is_dry_run) || (is_connected && known_check_rows(plan, f) < 0))
+		return -1;
+	ask_names(plan, is_connected && q->is_attended);
+	const struct kind *k = list_kind(l);
+	if (k && !list_column(l, "agreement")
+	    && (k->tag == TRAC__EVENT__BODY_RECEIVED
+		|| k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED))
+		question_add(plan, (struct list_question){ "agreement", NEED_NOTHING,
+							   _("Agreement with a funder"),
+							   .type = "agreement" });
+	return 0;
+}
+
+static int plan_list(struct list_plan *plan, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	struct list *l = &plan->list;
+	if (missing_take_date(plan, f) < 0 || read_cells(plan, f) < 0
+	    || columns_propose(plan, f) < 0
+	    || q->order_dates(q->context, l, plan_setting(plan, MAP_DATE_ORDER), f) < 0)
+		return -1;
+	list_find_model(l);
+	list_find_owner(l);
+	const int is_identified = missing_plan_identifier(plan, f);
+	if (is_identified <= 0)
+		return is_identified;
+	if (!plan->reading.is_register && needs_second_reading(plan)
+	    && (list_again(l, f) < 0 || read_cells(plan, f) < 0))
+		return -1;
+	if (missing_plan_fields(plan, f) < 0)
+		return -1;
+	if (plan->reading.is_register)
+		return plan->open || (!list_has(l, "arrived_on") && !list_has(l, "date"))
+			       ? read_examples(l, f)
+			       : register_plan(plan, f);
+	if (plan->reading.is_recorded)
+		return 0;
+	doubt_misspelt_titles(plan);
+	return plan->open ? 0 : plan_events(plan, f);
+}
+
+int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f)
+{
+	struct list_plan *plan = *out = calloc(1, sizeof *plan);
+	if (!plan)
+		return fault_set(f, FAULT_IO, "no memory");
+	plan->request = q;
+	plan->option = q->options;
+	plan->batch = q->batch;
+	plan->questions = json_array();
+	home_commune(q->home, plan->commune);
+	if (open_list(plan, f) < 0)
+		return -1;
+	const int rc = plan->open ? 0 : plan_list(plan, f);
+	take_findings(plan);
+	preview_add_columns(plan);
+	return rc < 0 && f->code != FAULT_UNAVAILABLE ? name_list(q, f) : rc;
+}
+
+void lists_free(struct list_plan *plan)
+{
+	if (!plan)
+		return;
+	register_free(plan->history);
+	bad_rows_clear(plan);
+	known_clear(plan);
+	remarks_clear(&plan->notes);
+	fields_clear(&plan->donors);
+	json_decref(plan->questions);
+	list_close(&plan->list);
+	map_clear(&plan->map);
+	free(plan);
+}
+
+/* --- applying --- */
+
+enum lists_consent lists_needs_consent(const struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	const struct map *answers = plan->request->answers;
+	bool is_proposed = false, is_doubtful = plan->reject.spoilt || l->hidden;
+	if (plan->request->is_dry_run || plan->reading.is_recorded)
+		return CONSENT_NEEDLESS;
+	if (plan->history)
+		return register_has_changes(plan->history) ? CONSENT_REQUIRED : CONSENT_OFFERED;
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		is_doubtful |= !c->passed && c->digits_only && !c->keeps_zeros;
+		is_proposed |= c->filled && !c->is.exact && !c->is.is_mapped;
+	}
+	if (is_doubtful)
+		return answers && answers->fixed.count ? CONSENT_OFFERED : CONSENT_REQUIRED;
+	return is_proposed && !plan->reading.is_remembered ? CONSENT_OFFERED : CONSENT_NEEDLESS;
+}
+
+/* Each part is done whatever became of the one before. The first fault is returned. */
+static int apply_events(struct list_plan *plan, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	struct fault later = { 0 };
+	if (!q->is_dry_run && donors_store(plan, f) < 0)
+		return -1;
+	if (!q->name_in_folder) {
+		plan->batch->options.no_names = plan->option.no_names;
+		plan->batch->options.reports_names = observer_explains();
+	}
+	int rc = rows_record(plan, f) < 0 ? -1 : old_rows_done(plan, f);
+	if (plan->count.bad && !q->is_dry_run && bad_rows_keep(plan, &later) < 0 && rc == 0)
+		rc = fault_take(f, later.code, later.text, later.parts);
+	return rc;
+}
+
+int lists_apply(struct list_plan *plan, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	if (plan->open) {
+		if (!q->name_in_folder && preview_open_questions(plan, f) < 0)
+			return -1;
+		*f = plan->refusal;
+		return name_list(q, f);
+	}
+	if (plan->reading.is_recorded)
+		return 0;
+	if (!q->is_dry_run && !q->name_in_folder)
+		memory_store(plan);
+	if (plan->history)
+		return q->is_dry_run ? 0 : register_apply(plan->history, f);
+	if (apply_events(plan, f) < 0)
+		return name_list(q, f);
+	/* A repeated import may skip a list that is remembered, so this comes last. */
+	if (!q->is_dry_run)
+		known_store_list(plan);
+	return 0;
+}
+
+struct lists_summary lists_summarise(const struct list_plan *plan)
+{
+	return (struct lists_summary){
+		.is_report = plan->list.is_report,
+		.rows = plan->count.good + plan->count.bad,
+		.rejected = plan->count.bad,
+		.waiting = plan->count.waiting,
+		.first = &plan->reject.first,
+		.before = plan->reading.is_recorded ? &plan->known.before : NULL,
+	};
+}
+
+bool lists_recognise(const char *path)
+{
+	static const struct map nothing;
+	unsigned char first[512] = "";
+	FILE *in = fopen(path, "re");
+	const size_t size = in ? fread(first, 1, sizeof first, in) : 0;
+	if (in)
+		fclose(in);
+	/* It must be a workbook, or a text of no other format. */
+	const bool is_wide = first[0] + first[1] == 0xff + 0xfe;
+	const bool may_be = size && !strchr("{[", first[0])
+			    && (is_wide || !memcmp(first, "PK\3\4", 4) || !memchr(first, 0, size));
+	struct list *l = may_be ? malloc(sizeof *l) : NULL;
+	if (!l)
+		return false;
+	unsigned known = 0, names = 0;
+	const int rc = list_open(l, path, NULL, &nothing, &(struct fault){ 0 });
+	for (const struct column *c = l->column; rc == 0 && c < l->column + l->columns; c++) {
+		known += !c->passed;
+		names += !c->passed && (c->holds == HOLDS_SERIAL || c->holds == HOLDS_IDENTIFIER);
+	}
+	list_close(l);
+	free(l);
+	return names > 0 && known > 1;
+}

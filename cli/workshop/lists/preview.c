@@ -1,0 +1,219 @@
+/* Presents the reading of a list: a question for each column, and the tables of all questions. */
+#include <string.h>
+
+#include "cli/core/output/json.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/lists/internal.h"
+
+static json_t *column_choices(const struct list_plan *plan, const char *present)
+{
+	static const char *const common[] = {
+		"serial",     "imei", "asset_tag",      "maker", "model",        "device_type",
+		"donor_type", "lot",  "origin_commune", "cpu",   "memory_bytes", "in_service_on",
+		"retired_on", NULL,
+	};
+	static const char *const of_events[] = {
+		"date",   "donor",   "grade",  "price_cents", "wiped_on", "wipe_result",
+		"status", "left_on", MAP_NOTE, "-",           NULL,
+	};
+	static const char *const of_register[] = {
+		"arrived_on", "donor_name",     "donor_number", "wiped_on",    "wipe_result",
+		"technique",  "refurbished_on", "status",       "left_on",     "sold_on",
+		"given_on",   "lent_on",        "returned_on",  "recycled_on", "recipient",
+		"price",      "public",         "shelf",        MAP_NOTE,      "-",
+		NULL,
+	};
+	const char *const *const part[] = { common,
+					    plan->reading.is_register ? of_register : of_events };
+	const bool french = plan->request->french;
+	json_t *all = json_array();
+	for (unsigned k = 0; k < 2; k++) {
+		for (const char *const *field = part[k]; *field; field++) {
+			json_array_append_new(all, json_pack("[s, s]", *field,
+							     lists_label(*field, french)));
+			present = present && !strcmp(present, *field) ? NULL : present;
+		}
+	}
+	if (present)
+		json_array_insert_new(all, 0,
+				      json_pack("[s, s]", present, lists_label(present, french)));
+	return all;
+}
+
+/* A terminal also shows the name that --map takes. */
+static void write_meaning(const struct list_plan *plan, const struct column *c, struct buffer *out)
+{
+	const char *label = lists_label(c->is.field, plan->request->french);
+	char words[FAULT_TEXT_MAX], field[200];
+	struct fault why;
+	if (c->passed) {
+		column_passed(&plan->list, c, &why);
+		write_format(out, "%s",
+			     c->passed == PASSED_MAP ? _("not recorded") : lang_fault(&why, words));
+		return;
+	}
+	if (plan->request->wants_result)
+		snprintf(field, sizeof field, "%s", label);
+	else if (plan->request->french && strcmp(label, c->is.field))
+		snprintf(field, sizeof field, "%s (%s)", label, c->is.field);
+	else
+		snprintf(field, sizeof field, "%s", c->is.field);
+	write_format(
+		out,
+		c->is.how == HOW_NUMBER && !plan->reading.is_register
+			? _("%s: only SIRET numbers are imported from this column, not donors' names")
+			: "%s",
+		field);
+}
+
+/* With `asks`, a doubt about the column is an open question. */
+static void add_column(struct list_plan *plan, const struct column *c, bool asks)
+{
+	const struct column_doubt *d = &plan->reading.doubt[c - plan->list.column];
+	const char *field = !c->passed ? c->is.field : c->passed == PASSED_NOTE ? MAP_NOTE : "-";
+	struct buffer key = { .max = CSV_ROW_MAX }, ask = key, meaning = key, values = key;
+	struct meaning like = { 0 };
+	char date[TIME_TEXT];
+	asks &= d->ask != NULL;
+	write_format(&key, MAP_COLUMN "%s", c->title);
+	write_format(&ask, "%s %s", asks ? _(d->ask) : _("What does this column contain?"),
+		     quote_text(c->title).text);
+	write_meaning(plan, c, &meaning);
+	for (unsigned n = 0; n < c->samples; n++)
+		write_format(&values, "%s%s", n ? ", " : "",
+			     value_label(c->is.field, c->holds == HOLDS_DATE, c->sample[n].text,
+					 plan->request->french, date));
+	/* The proposal for a misspelt title is another title. */
+	const char *proposal = !asks || !d->proposal ? NULL
+			       : title_in_register(d->proposal, true)
+					       || !title_find(d->proposal, &like)
+				       ? d->proposal
+			       : *like.field ? like.field
+					     : "-";
+	question_add(
+		plan,
+		(struct list_question){
+			text_end(&key), asks ? NEED_ANSWER : NEED_NOTHING, text_end(&ask),
+			_("Choose what the cells of this column state. Your answer also applies to later "
+			  "lists with the same titles."),
+			*c->title ? c->title : _("an untitled column"),
+			.choices = column_choices(plan, asks ? proposal : field),
+			.proposal = proposal, .answer = asks ? NULL : field,
+			.meaning = text_end(&meaning), .count = c->filled,
+			.examples = text_end(&values) });
+	buffer_clear(&key);
+	buffer_clear(&ask);
+	buffer_clear(&meaning);
+	buffer_clear(&values);
+}
+
+static bool is_open(const json_t *question)
+{
+	return !strcmp(text_in(question, "state"), "open");
+}
+
+void preview_add_columns(struct list_plan *plan)
+{
+	json_t *others = plan->questions;
+	const json_t *last = json_array_get(others, json_array_size(others) - 1);
+	/* The doubts about a register wait until a person has confirmed that it is one. */
+	const bool waits = plan->reading.is_register && is_open(last)
+			   && !strcmp(text_in(last, "key"), "kind");
+	plan->questions = json_array();
+	for (unsigned k = 0; !plan->list.needs_sheet && k < plan->list.columns; k++) {
+		if (plan->list.column[k].filled || !plan->list.column[k].passed)
+			add_column(plan, &plan->list.column[k], !waits);
+	}
+	json_array_extend(plan->questions, others);
+	json_decref(others);
+}
+
+static bool is_of_column(const json_t *question)
+{
+	return !strncmp(text_in(question, "key"), MAP_COLUMN, strlen(MAP_COLUMN));
+}
+
+static int show_table(const json_t *questions, bool of_columns, bool with_numbers, struct fault *f)
+{
+	struct text_table t;
+	const json_t *q;
+	table_start(&t);
+	if (with_numbers)
+		table_column(&t, _("No."), COLUMN_RIGHT);
+	table_column(&t, of_columns ? _("Column") : _("Value or question"), COLUMN_WRAP);
+	table_column(&t, of_columns ? _("Recorded as") : _("Meaning"), COLUMN_WRAP);
+	table_column(&t, of_columns ? _("First values") : _("Rows"),
+		     of_columns ? COLUMN_WRAP : COLUMN_RIGHT);
+	for (size_t k = 0; (q = json_array_get(questions, k)); k++) {
+		const char *meaning = text_in(q, "meaning");
+		if (is_of_column(q) != of_columns || (!with_numbers && !*meaning))
+			continue;
+		table_line(&t);
+		if (with_numbers)
+			table_cell(&t, "%zu", k + 1);
+		table_cell(&t, "%s", safe(text_in(q, "subject")));
+		table_cell(&t, "%s", *meaning ? safe(meaning) : "-");
+		if (of_columns)
+			table_cell(&t, "%s", safe(text_in(q, "examples")));
+		else
+			table_cell(&t, "%.0u", (unsigned)number_in(q, "count"));
+	}
+	observer_explain("%s", !of_columns && t.text.used ? "\n" : "");
+	return observer_show_table(&t, f);
+}
+
+int lists_show_reading(struct list_plan *plan, bool with_numbers, struct fault *f)
+{
+	plan->has_shown_columns = true;
+	if (show_table(plan->questions, true, with_numbers, f) < 0)
+		return -1;
+	return with_numbers || plan->history ? show_table(plan->questions, false, with_numbers, f)
+					     : 0;
+}
+
+/* Only the first questions with the same choices list them. */
+int preview_open_questions(struct list_plan *plan, struct fault *f)
+{
+	const json_t *q, *listed = NULL;
+	if (!plan->has_shown_columns && lists_show_reading(plan, false, f) < 0)
+		return -1;
+	report_doubts(plan);
+	observer_explain("\n%s\n",
+			 _("# To answer, write these lines in a file, and give it to --map."));
+	for (size_t k = 0; (q = json_array_get(plan->questions, k)); k++) {
+		const json_t *choices = json_object_get(q, "choices"), *one;
+		struct buffer words = { .max = 4000 };
+		if (!is_open(q))
+			continue;
+		for (size_t n = 0;
+		     !json_equal(choices, listed) && (one = json_array_get(choices, n)); n++)
+			write_format(&words, " %s",
+				     safe(json_string_value(json_array_get(one, 0))));
+		observer_explain("# %s\n", safe(text_in(q, "ask")));
+		if (words.used)
+			observer_explain("#%s\n", text_end(&words));
+		if (is_of_column(q))
+			observer_explain("%s -> %s\n", safe(text_in(q, "key") + strlen(MAP_COLUMN)),
+					 _("FIELD"));
+		else
+			observer_explain("%s=%s\n", safe(text_in(q, "key")), _("ANSWER"));
+		buffer_clear(&words);
+		listed = choices;
+	}
+	return 0;
+}
+
+int lists_explain(struct list_plan *plan, struct fault *f)
+{
+	const bool needs_table = plan->history
+				 || (plan->request->is_dry_run && !plan->request->name_in_folder);
+	if (plan->open || plan->reading.is_recorded)
+		return 0;
+	for (unsigned k = 0; !plan->history && k < plan->reject.spoilt && k < ROWS_SHOWN_MAX; k++)
+		reject_show(plan, k + 1, plan->reject.unreadable[k].line,
+			    &plan->reject.unreadable[k].why);
+	if (needs_table && !plan->has_shown_columns && lists_show_reading(plan, false, f) < 0)
+		return -1;
+	report_reading(plan);
+	return plan->history ? report_outcome(plan, f) : 0;
+}

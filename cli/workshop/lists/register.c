@@ -1,0 +1,421 @@
+/* Imports a register: reads all rows, finds the questions and the outcome, and records the rows. */
+#include "cli/workshop/lists/register.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/output/clock.h"
+#include "cli/core/output/progress.h"
+#include "cli/core/output/text.h"
+#include "cli/workshop/files/cell.h"
+#include "proto/base/array.h"
+
+/* The most rows of one device. They are compared with the log together. */
+#define STAYS_MAX 31
+
+static int refuse_row(struct register_import *r, struct register_row *row, const struct fault *why,
+		      struct fault *f)
+{
+	const struct fault copy = *why;
+	row->is_refused = true;
+	r->count[COUNT_REFUSED]++;
+	r->plan->list.line = row->line;
+	return reject_row(r->plan, &row->cells, &copy, f);
+}
+
+/* --- reading --- */
+
+/* A value for all rows fills the empty cells. register_learn() applies the type of donor. */
+static int add_fixed(const struct list *l, struct fields *cells, struct fault *f)
+{
+	for (unsigned k = 0; k < l->fixed.count; k++) {
+		const struct field *one = &l->fixed.at[k];
+		const char *name = strcmp(one->name, "date") ? one->name : "arrived_on";
+		const bool is_skipped = !strcmp(name, "donor_type")
+					|| (!strncmp(name, "price", 5)
+					    && (fields_value(cells, "price")
+						|| fields_value(cells, "price_cents")));
+		if (!is_skipped && !fields_value(cells, name)
+		    && fields_add(cells, name, one->value, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* A cell of dates may be a tick. An unticked one states nothing, except about a wipe. */
+static bool is_unticked(const struct field *cell)
+{
+	const size_t size = strlen(cell->name);
+	return size > 3 && !strcmp(cell->name + size - 3, "_on") && *cell->name != 'w'
+	       && !cell_has_date(cell->value) && cell_answer("is_reset", cell->value) == ANSWER_NO;
+}
+
+/* Without a status, the name of a sheet or a recipient may show that the device has left. */
+static int imply_status(const struct list *l, struct fields *cells, struct fault *f)
+{
+	const struct tab *tab = list_tab(l, l->line);
+	const char *status = row_status(cells), *name = tab ? tab->sheet->name : "";
+	const bool is_in_stock = !strcmp(status, "stock");
+	if (fields_value(cells, "status") || (*status && !is_in_stock))
+		return 0;
+	const char *known = register_known_status(name);
+	if (known ? strcmp(known, "stock") != 0 || is_in_stock
+		  : l->tabs > 1 && !strpbrk(name, "0123456789") && !list_column(l, "status"))
+		return fields_add(cells, "status", name, f);
+	return is_in_stock && (fields_value(cells, "recipient") || fields_value(cells, "person"))
+		       ? fields_add(cells, "status", STATUS_OF_RECIPIENT, f)
+		       : 0;
+}
+
+/* If a wipe has only a date, a text that may deny it becomes its result, which needs an answer. */
+static int find_denial(const struct register_import *r, struct fields *cells, struct fault *f)
+{
+	const struct list *l = &r->plan->list;
+	const struct row_wipe wipe = row_wipe(r, cells, 0);
+	char text[TEXT_MAX + 1];
+	for (unsigned i = 0; wipe.is_implied && wipe.date && i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		const bool is_status = !c->passed && !strcmp(c->is.field, "status");
+		const char *cell = list_text(l, i);
+		if ((!is_status
+		     && (!c->passed || c->passed == PASSED_MAP || r->plan->reading.doubt[i].ask))
+		    || !*cell || (is_status && register_known_status(cell))
+		    || !text_denies_wipe(cell, is_status))
+			continue;
+		snprintf(text, sizeof text, "%s: %s", quote_text(c->title).text,
+			 quote_text(cell).text);
+		return fields_add(cells, "wipe_result", text, f);
+	}
+	return 0;
+}
+
+static int clean_row(struct register_import *r, struct fields *cells, char key[TEXT_MAX + 1],
+		     struct fault *f)
+{
+	static const char *const identifier[] = { "imei", "serial", "uuid", "label", "asset_tag" };
+	const struct list *l = &r->plan->list;
+	row_make_plain(cells);
+	for (unsigned k = cells->count; k-- > 0;) {
+		const struct field *c = &cells->at[k];
+		/* Another decimal sign is no correction. */
+		if (!strcmp(c->name, "price_cents") && strchr(c->value, '.'))
+			*strchr(c->value, '.') = ',';
+		if (!*c->value || is_unticked(c)
+		    || (cell_is_unknown(c->value)
+			&& (strcmp(c->name, "status") != 0 || *c->value == '-')))
+			fields_drop_at(cells, k);
+	}
+	if (add_fixed(l, cells, f) < 0 || lists_take_imeis(l, cells, f) < 0
+	    || row_take_type(cells, f) < 0 || row_take_disks(l, cells, f) < 0
+	    || imply_status(l, cells, f) < 0 || find_denial(r, cells, f) < 0)
+		return -1;
+	/* The inventory numbers of a register are the workshop's own. */
+	if ((fields_value(cells, "asset_tag") || fields_value(cells, "label"))
+	    && !fields_value(cells, "scope")
+	    && fields_add(cells, "scope", r->batch->id_name, f) < 0)
+		return -1;
+	if (recording_ignores_serial(cells))
+		fields_drop(cells, "serial");
+	for (size_t k = 0; !*key && k < sizeof identifier / sizeof *identifier; k++) {
+		if (fields_value(cells, identifier[k]))
+			ident_query(fields_value(cells, identifier[k]), key);
+	}
+	return *key ? recording_keep_maker(cells, f)
+		    : fault_set(f, FAULT_INPUT,
+				"the row does not identify a device. Add its serial number, "
+				"or a column of inventory numbers");
+}
+
+/* Returns 1, 0 at the end of the list, or -1. */
+static int read_row(struct register_import *r, struct fault *f)
+{
+	struct list_plan *plan = r->plan;
+	char key[TEXT_MAX + 1] = "";
+	struct fault why;
+	if (!ARRAY_MORE(r->row, r->row_count, r->row_capacity))
+		return fault_set(f, FAULT_IO, "no memory");
+	struct register_row *row = memset(&r->row[r->row_count], 0, sizeof *row);
+	const int got = list_next(&plan->list, &row->cells, f);
+	const bool is_struck = got != 0 && list_is_struck(&plan->list);
+	r->count[COUNT_STRUCK] += is_struck;
+	if (got == 0 || (is_struck && !plan_setting_is(plan, MAP_STRUCK, "read"))) {
+		fields_clear(&row->cells);
+		return got != 0;
+	}
+	r->row_count++;
+	row->line = plan->list.line;
+	const bool is_good = clean_row(r, &row->cells, key, got < 0 ? &why : f) == 0 && got > 0;
+	row->key = strdup(key);
+	if (!row->key)
+		return fault_set(f, FAULT_IO, "no memory");
+	if (!is_good)
+		return f->code != FAULT_INPUT || refuse_row(r, row, f, f) < 0 ? -1 : 1;
+	row->first_note = plan->notes.count;
+	notes_collect(plan, &row->cells);
+	row->notes = plan->notes.count - row->first_note;
+	return register_learn(r, &row->cells, f) < 0 ? -1 : 1;
+}
+
+static int compare_rows(const void *left, const void *right)
+{
+	const struct register_row *a = left, *b = right;
+	const char *x = fields_value(&a->cells, "arrived_on"),
+		   *y = fields_value(&b->cells, "arrived_on");
+	const int by_key = strcmp(a->key, b->key), by_date = strcmp(x ? x : "", y ? y : "");
+	return by_key ? by_key : by_date ? by_date : (a->line > b->line) - (a->line < b->line);
+}
+
+/* A device that was in stock at the end of a year is copied to the next sheet. */
+static void find_repeated_stays(struct register_import *r)
+{
+	const struct list *l = &r->plan->list;
+	struct register_row *kept = NULL;
+	for (struct register_row *row = r->row; l->tabs > 1 && row < r->row + r->row_count; row++) {
+		const char *day = fields_value(&row->cells, "arrived_on");
+		const char *before = kept ? fields_value(&kept->cells, "arrived_on") : NULL;
+		if (day && before && !strcmp(day, before) && !strcmp(row->key, kept->key)
+		    && !row->is_refused && list_tab(l, row->line) != list_tab(l, kept->line)) {
+			if (!strcmp(register_meaning(r, "status", row_status(&kept->cells)),
+				    "stock"))
+				kept->is_repeated = true;
+			else if (!strcmp(register_meaning(r, "status", row_status(&row->cells)),
+					 "stock"))
+				row->is_repeated = true;
+		}
+		kept = row->is_repeated ? kept : row;
+	}
+}
+
+static int read_rows(struct register_import *r, struct fault *f)
+{
+	const struct lists_options *o = &r->plan->option;
+	struct list *l = &r->plan->list;
+	for (struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (!c->passed || c->passed == PASSED_SCOPE)
+			c->passed = register_reads(c->is.field) ? PASSED_NOT : PASSED_REMARK;
+	}
+	l->omits_fixed = l->reads_struck = true;
+	l->donor_owns = false;
+	if (fields_say(&l->fixed, f, "donor", o->donor, "donor_name",
+		       *o->donor ? NULL : o->donor_name, "sensitivity",
+		       word_of(&trac__sensitivity__descriptor, o->sensitivity, false), NULL)
+	    < 0)
+		return -1;
+	int rc = list_check_serials(l, f) < 0 || list_again(l, f) < 0 ? -1 : 1;
+	while (rc > 0)
+		rc = read_row(r, f);
+	if (rc == 0 && r->row_count)
+		qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
+	if (rc == 0)
+		find_repeated_stays(r);
+	return rc;
+}
+
+/* --- comparing with the log, some rows at a time --- */
+
+struct chunk {
+	unsigned count;
+	struct row_plan plan[PLANS_MAX];
+	char *name[3 * PLANS_MAX];
+	struct query query;
+};
+
+typedef int plan_visit(struct register_import *r, const struct row_plan *p, struct fault *f);
+
+static int fill_chunk(struct register_import *r, struct chunk *c, unsigned *next, struct fault *f)
+{
+	for (unsigned stays = 0; *next < r->row_count; ++*next) {
+		struct register_row *row = &r->row[*next];
+		stays = *next && !strcmp(row[-1].key, row->key) ? stays + 1 : 0;
+		if (!stays && c->count + STAYS_MAX >= PLANS_MAX)
+			break;
+		if (row->is_refused || row->is_repeated)
+			continue;
+		struct row_plan *p = &c->plan[c->count];
+		p->row = row;
+		if (stays >= STAYS_MAX)
+			fault_set(f, FAULT_INPUT,
+				  "more than %d rows have this serial number. Check the labels",
+				  STAYS_MAX);
+		if (stays < STAYS_MAX && row_plan_make(r, p, f) == 0) {
+			c->count++;
+			continue;
+		}
+		row_plan_clear(p);
+		if (f->code == FAULT_IO || refuse_row(r, row, f, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int visit_chunk(struct register_import *r, struct chunk *c, plan_visit *visit,
+		       struct fault *f)
+{
+	struct query_request q = { .client = &r->batch->client, .list = c->name, .is_local = true };
+	const struct row_plan *last = NULL;
+	for (const struct row_plan *p = c->plan; p < c->plan + c->count; p++) {
+		c->name[q.count++] = p->row->key;
+		if (p->row->former)
+			c->name[q.count++] = p->row->former;
+		if (p->row->may_be_tagged)
+			c->name[q.count++] = (char *)row_tag(&p->row->cells);
+	}
+	int rc = row_plans_identify(r, c->plan, c->count, f) < 0 ? -1 : query_run(&c->query, &q, f);
+	if (rc == 0 && c->query.view.bundle.message->cut)
+		rc = fault_set(f, FAULT_LIMIT,
+			       "a device near %s has too many events to be compared with the list. "
+			       "Remove its row: trac status names it",
+			       c->name[0]);
+	for (struct row_plan *p = c->plan; rc == 0 && p < c->plan + c->count; p++) {
+		last = last && !strcmp(last->row->key, p->row->key) ? last : NULL;
+		if (p + 1 < c->plan + c->count && !strcmp(p[1].row->key, p->row->key))
+			p->later = p + 1;
+		if (row_plan_match(r, p, last, &c->query.view, f) < 0) {
+			rc = f->code == FAULT_INPUT ? refuse_row(r, p->row, f, f) : -1;
+			continue;
+		}
+		last = p;
+		rc = visit(r, p, f);
+	}
+	return rc;
+}
+
+static int visit_rows(struct register_import *r, plan_visit *visit, const char *activity,
+		      struct fault *f)
+{
+	struct progress progress;
+	struct chunk *c = calloc(1, sizeof *c);
+	int rc = c ? 0 : fault_set(f, FAULT_IO, "no memory");
+	progress_start(&progress, activity, observer_explains());
+	for (unsigned next = 0; c && rc == 0 && next < r->row_count;) {
+		rc = fill_chunk(r, c, &next, f);
+		if (rc == 0 && c->count)
+			rc = visit_chunk(r, c, visit, f);
+		while (c->count)
+			row_plan_clear(&c->plan[--c->count]);
+		query_clear(&c->query);
+		c->query = (struct query){ 0 };
+		progress_update(&progress, next, r->row_count, next);
+	}
+	progress_end(&progress);
+	free(c);
+	return rc;
+}
+
+/* --- the plan --- */
+
+static void ask_struck(struct register_import *r)
+{
+	const bool reads = plan_setting_is(r->plan, MAP_STRUCK, "read");
+	if (r->count[COUNT_STRUCK])
+		question_add(r->plan,
+			     (struct list_question){
+				     MAP_STRUCK, NEED_NOTHING, _("Rows that are struck through"),
+				     .choices = choices_of("skip", _("left out"), "read",
+							   _("read like the others"), NULL),
+				     .answer = reads ? "read" : "skip",
+				     .count = r->count[COUNT_STRUCK] });
+	r->count[COUNT_STRUCK] *= !reads;
+}
+
+int register_plan(struct list_plan *plan, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	if (plan->reading.rows > REGISTER_ROWS_MAX)
+		return fault_set(f, FAULT_LIMIT,
+				 "a list with histories can have at most %d rows. Split it by year",
+				 REGISTER_ROWS_MAX);
+	struct register_import *r = plan->history = malloc(sizeof *r);
+	if (!r)
+		return fault_set(f, FAULT_IO, "no memory");
+	*r = (struct register_import){ plan,
+				       plan->batch,
+				       q->home,
+				       .meanings = json_object(),
+				       .questions = json_array(),
+				       .cells.unsaved.max = SIZE_MAX,
+				       .shelves.max = SIZE_MAX,
+				       .copies = { plan->batch, .corrected.max = SIZE_MAX } };
+	if (q->connect(q->context, f) < 0)
+		return -1;
+	r->db = private_open(q->home, q->is_dry_run ? PRIVATE_READ : PRIVATE_WRITE, f);
+	if (!r->db || read_rows(r, f) < 0)
+		return -1;
+	register_ask_values(r);
+	ask_struck(r);
+	if (register_ask_gaps(r, f) < 0 || register_find_former(r, f) < 0)
+		return -1;
+	if (plan->refusal.code)
+		return 0;
+	r->corrections = json_array();
+	if (changes_open(r, f) < 0 || visit_rows(r, register_predict, _("checking"), f) < 0)
+		return -1;
+	memcpy(r->outcome, r->count, sizeof r->outcome);
+	plan->count.good = r->row_count - plan->count.bad;
+	plan->count.back = r->count[COUNT_UNDONE];
+	return 0;
+}
+
+bool register_has_changes(const struct register_import *r)
+{
+	return r->outcome[COUNT_NEW] || r->outcome[COUNT_CORRECTED] || r->outcome[COUNT_WITHDRAWN];
+}
+
+/* --- recording --- */
+
+/* register_predict() has given an id to the notes that are new. */
+static int store_notes(struct register_import *r, struct fault *f)
+{
+	struct remarks *all = &r->plan->notes;
+	struct remark *chosen = calloc(all->count + 1, sizeof *chosen);
+	unsigned count = 0;
+	if (!chosen)
+		return fault_set(f, FAULT_IO, "no memory");
+	for (unsigned i = 0; i < all->count; i++) {
+		if (all->at[i].id)
+			chosen[count++] = all->at[i];
+	}
+	const int rc = count ? remarks_add(r->home, chosen, count, f) : 0;
+	free(chosen);
+	return rc;
+}
+
+int register_apply(struct register_import *r, struct fault *f)
+{
+	/* The preview has counted the alarms. */
+	r->batch->options.reports_warnings = false;
+	r->batch->options.no_names = r->plan->option.no_names;
+	random_event_id(clock_now_ms(), r->copies.edit);
+	int rc = batch_check_space(r->batch, f) < 0 ? -1 : register_save_answers(r, f);
+	for (struct register_row *row = r->row; rc == 0 && row < r->row + r->row_count; row++) {
+		rc = row->is_renumbered && !row->is_refused ? row_renumber(r, row, f) : 0;
+		row->is_renumbered = false;
+	}
+	if (rc < 0 || store_notes(r, f) < 0
+	    || ((register_has_changes(r) || r->cells.has_new_hashes)
+		&& visit_rows(r, row_plan_record, _("importing"), f) < 0)
+	    || register_flush(r, f) < 0)
+		return -1;
+	r->batch->result.known_before = r->outcome[COUNT_UNCHANGED];
+	return register_save_rows(r, f) < 0 ? -1 : record_details(r->plan, f);
+}
+
+void register_free(struct register_import *r)
+{
+	if (!r)
+		return;
+	for (struct register_row *row = r->row; row < r->row + r->row_count; row++) {
+		fields_clear(&row->cells);
+		free(row->key);
+		free(row->former);
+	}
+	private_close(r->db);
+	free(r->row);
+	json_decref(r->meanings);
+	json_decref(r->questions);
+	json_decref(r->corrections);
+	buffer_clear(&r->cells.unsaved);
+	buffer_clear(&r->shelves);
+	buffer_clear(&r->copies.corrected);
+	free(r);
+}

@@ -1,0 +1,268 @@
+/*
+ * A row of a register gives several events, called its steps. A later import changes only the
+ * fields whose cells have changed. A file calls only those that precede it here.
+ */
+#ifndef TRAC_LISTS_REGISTER_H
+#define TRAC_LISTS_REGISTER_H
+
+#include "cli/core/corrections/corrections.h"
+#include "cli/workshop/lists/internal.h"
+
+/* All rows are in memory, at about 1 kB each. */
+#define REGISTER_ROWS_MAX 300000
+
+/* The steps of a row, in the order of recording. Their numbers are part of event ids. */
+enum row_step_kind {
+	ROW_ARRIVAL,
+	ROW_DESCRIPTION,
+	ROW_WIPE, /* the first of LIST_DISKS_MAX */
+	ROW_DECLARATION = ROW_WIPE + LIST_DISKS_MAX,
+	ROW_EXIT,
+	ROW_RETURN,      /* the end of a loan, which is then ROW_EXIT */
+	ROW_SECOND_EXIT, /* the exit after that */
+	ROW_STEPS,
+};
+
+enum register_count {
+	COUNT_STOCK,
+	COUNT_SOLD,
+	COUNT_GIVEN,
+	COUNT_LENT,
+	COUNT_RECYCLED,
+	COUNT_OTHER_EXITS,
+	COUNT_ERASED_BY_RESULT,
+	COUNT_ERASED_BY_DATE,
+	COUNT_ALARMS,
+	COUNT_ESTIMATED,
+	COUNT_UNDATED_WIPES,
+	COUNT_REFUSED,
+	COUNT_STRUCK,
+	COUNT_UNDONE,
+	COUNT_MISSING,
+	COUNT_NEW,
+	COUNT_CORRECTED,
+	COUNT_WITHDRAWN,
+	COUNT_UNCHANGED,
+	COUNT_KEPT,
+	REGISTER_COUNTS,
+};
+
+struct register_row {
+	unsigned line;
+	unsigned first_note, notes; /* its notes among those of the plan */
+	struct fields cells;
+	char *key;                      /* owned; the normalised identifier of its device */
+	char *former;                   /* owned; its key before a confirmed correction, or NULL */
+	uint8_t arrival[EVENT_ID_SIZE]; /* the id of its arrival, or zeros */
+	bool is_refused;
+	bool is_repeated;   /* A later sheet continues this stay. */
+	bool is_renumbered; /* The row corrects the number or the maker of its device. */
+	bool may_be_tagged; /* Its device may be recorded with only its inventory number. */
+};
+
+/* The days between which a step has happened, each at noon in UTC. They are 0 without a date. */
+struct period {
+	int64_t from, until;
+};
+
+struct row_step {
+	struct fields event; /* empty if the row does not state this step */
+	struct period stated;
+	int64_t day; /* noon in UTC of its date, or of the estimate */
+	uint8_t id[EVENT_ID_SIZE];
+	bool is_new;                 /* The event is to be recorded. */
+	const struct life_line *old; /* the event that is edited, replaced or withdrawn, or NULL */
+	struct fields changes;       /* the edit of that event; empty for any other change */
+	Trac__Event *edited;         /* owned; the result of that edit */
+	json_t *differences;         /* owned; the old and the new values, or NULL */
+};
+
+/* The fields whose changes are detected. The cells of a whole row count as fields of its arrival. */
+#define TRACKED_MAX 64
+/* The last position has no field, but the id_family() of the event that the row has recorded. */
+#define OWN_FAMILY (TRACKED_MAX - 1)
+/* A keyed hash of each field that the cells of a row state, or 0. */
+struct row_hashes {
+	uint32_t of[ROW_STEPS][TRACKED_MAX];
+};
+
+struct row_plan {
+	struct register_row *row;
+	struct row_step step[ROW_STEPS];
+	enum register_count fate;     /* of its last exit */
+	const struct lives *lives;    /* all devices that were looked up with it */
+	const struct life *life;      /* its device as it is recorded, or NULL */
+	unsigned begin, end;          /* the lines of the row's stay in that history */
+	const struct row_plan *later; /* the next row with the same key, or NULL */
+	bool is_undone;
+	bool has_earlier; /* An earlier import has stored `earlier`. */
+	struct row_hashes hashes, earlier;
+	struct fields links[2]; /* the events that give the device the identifiers that it lacks */
+	json_t *renumbering;    /* owned; the old and the new number or maker, or NULL */
+};
+
+/* The state of register_changes.c. */
+struct cell_hashes {
+	uint64_t stated[ROW_STEPS];    /* a bit for each tracked field that has a column */
+	uint8_t secret[EVENT_ID_SIZE]; /* the key of the hashes */
+	bool has_new_hashes;           /* The hashes of some row differ from the stored ones. */
+	struct buffer unsaved;         /* the names and values of the hashes to store */
+};
+
+struct register_import {
+	struct list_plan *plan;
+	struct batch *batch;
+	const char *home;
+	struct private_db *db;
+	unsigned row_count, row_capacity;
+	struct register_row *row; /* sorted by key and by date of arrival */
+	json_t *meanings;         /* by field and folded cell */
+	json_t *questions;        /* the open ones about values, as REGISTER_JSON describes them */
+	json_t *corrections;      /* NULL until the outcome is known */
+	unsigned count[REGISTER_COUNTS];
+	unsigned outcome[REGISTER_COUNTS]; /* those counts at the end of the plan */
+	bool is_repeated;   /* Half of the rows of the last import are still there. */
+	bool has_loans;     /* A status means that a device is lent. */
+	unsigned supported; /* a bit for each group of indicators that a row supports */
+	struct cell_hashes cells;
+	struct buffer shelves; /* the id of an arrival and its placement, for each shelf to store */
+	struct copies copies;
+};
+
+/* --- register_values.c: the meanings of statuses, results and donors --- */
+
+/* The status of a row that has a recipient, but no status and no date of exit. */
+#define STATUS_OF_RECIPIENT "(recipient)"
+
+/* Returns the meaning of a usual status, such as "sold" for « Vendu », or NULL. */
+const char *register_known_status(const char *cell);
+/* Finds the meanings of a row's cells, and counts them. */
+int register_learn(struct register_import *r, const struct fields *cells, struct fault *f);
+/* Adds a question for each value. */
+void register_ask_values(struct register_import *r);
+/* Returns the meaning of a cell, or "". NULL stands for an empty cell. */
+const char *register_meaning(const struct register_import *r, const char *field, const char *cell);
+/* Returns the SIRET that the mapping gives a donor, or NULL. */
+const char *register_mapped_number(const struct register_import *r, const char *donor);
+/* Stores the answers and the donors, for the next import and for certificates. */
+int register_save_answers(const struct register_import *r, struct fault *f);
+/* Returns the name of a row's donor, or else its number, or "". */
+const char *row_donor(const struct fields *cells);
+/* Returns the inventory number of a row, or NULL. */
+const char *row_tag(const struct fields *cells);
+/* Returns true if a cell of dates has one, and not a tick or a word. */
+bool cell_has_date(const char *text);
+
+struct row_wipe {
+	const char *result, *date; /* the cells; the date may be NULL */
+	bool is_implied;           /* No cell states the result. */
+};
+struct row_wipe row_wipe(const struct register_import *r, const struct fields *cells,
+			 unsigned disk);
+/* Returns the cell with the status, or what the row's dates imply, or "" for an unexplained
+ * exit. */
+const char *row_status(const struct fields *cells);
+
+/* --- register_dates.c: the days of the steps --- */
+
+/* Parses the cell of a step. A tick or NULL leaves the period empty. */
+int period_read(const char *cell, struct period *out, struct fault *f);
+/* Returns true if a day within that period needs consent: it is no day and no month. */
+bool period_is_vague(struct period p);
+/* Gives each step its day. A step with a vague period gets an estimate, or else is removed or
+ * refuses the row. */
+int row_plan_date(struct register_import *r, struct row_plan *p, struct fault *f);
+
+/* --- register_row.c: from a row to its steps --- */
+
+/* Returns true if a register uses that field. */
+bool register_reads(const char *field);
+/* Adds the questions about dates and prices that rows lack. */
+int register_ask_gaps(struct register_import *r, struct fault *f);
+/* Fills and validates the steps. Call row_plan_clear() also after a failure. */
+int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f);
+void row_plan_clear(struct row_plan *p);
+/* Returns the event of a step, which unpack_free() frees, or NULL. It stores no name. */
+Trac__Event *row_step_try(const struct register_import *r, const struct row_step *s,
+			  struct fault *f);
+
+/* --- register_changes.c: which cells have changed --- */
+
+int changes_open(struct register_import *r, struct fault *f);
+/* Hashes the cells of a row, and reads those of the last import of the stay with that arrival. */
+int changes_read(struct register_import *r, struct row_plan *p, const uint8_t *arrival,
+		 struct fault *f);
+/* Returns true if the cell for a field differs from that of the last import. */
+bool changes_has(const struct row_plan *p, unsigned step, const char *field);
+/* Returns true if the list has a column for that step. */
+bool changes_may_withdraw(const struct register_import *r, unsigned step);
+/* Finds the edit of a step's event. Without earlier hashes, the cells are compared with `first`,
+ * the version that an import has recorded. */
+int changes_find_edit(struct register_import *r, struct row_plan *p, unsigned step,
+		      const struct life_line *current, const struct life_line *first,
+		      struct fault *f);
+/* Queues the hashes of a row. changes_store() must wait until its events are recorded. */
+void changes_queue(struct register_import *r, const struct row_plan *p);
+int changes_store(struct register_import *r, struct fault *f);
+
+/* --- register_stay.c: the events of a row in the log --- */
+
+/* The mark of the corrections that a register has made. */
+#define ROW_CORRECTION ROW_STEPS
+/* Marks an id as that of a step. Only events with such a mark are ever changed by a row. */
+void step_mark(uint8_t id[EVENT_ID_SIZE], unsigned kind);
+bool line_has_mark(const struct life_line *line, unsigned kind);
+const uint8_t *line_id(const struct life_line *line);
+/* Returns a number, never 0, that all versions of an event share. */
+uint32_t id_family(const uint8_t *id);
+/* Returns noon in UTC of the event's day. */
+int64_t line_day(const struct life_line *line);
+/* Returns the marked event of which a line is a version, or NULL. */
+const struct life_line *line_find_marked(const struct lives *all, const struct life_line *line,
+					 unsigned kind);
+
+/* The last events of this workshop from one arrival to the next, by step. */
+struct logged_stay {
+	const struct life_line *own[ROW_STEPS];   /* those of a register */
+	const struct life_line *other[ROW_STEPS]; /* all others */
+	int64_t from, until;                      /* its first day, and that of its exit or 0 */
+	bool has_other;
+};
+/* Finds the stay from p->end on whose period overlaps that of the row, and sets p->begin and
+ * p->end. */
+struct logged_stay stay_find(const char *member, struct row_plan *p);
+/* Returns the day of the exit after which the device has not come back, or 0. */
+int64_t row_plan_until(const struct row_plan *p);
+
+/* --- register_match.c: what to record --- */
+
+#define PLANS_MAX (BATCH_EVENTS / ROW_STEPS)
+
+/* Gives ids to the steps of at most PLANS_MAX rows. */
+int row_plans_identify(struct register_import *r, struct row_plan *p, unsigned count,
+		       struct fault *f);
+/* Decides what to record. `earlier` is the previous row with the same key, or NULL. */
+int row_plan_match(struct register_import *r, struct row_plan *p, const struct row_plan *earlier,
+		   const struct view *v, struct fault *f);
+
+/* --- register_record.c --- */
+
+/* Edits the number or the maker of a row's device. */
+int row_renumber(struct register_import *r, const struct register_row *row, struct fault *f);
+int row_plan_record(struct register_import *r, const struct row_plan *p, struct fault *f);
+/* Sends the waiting events, and stores what waits for them. */
+int register_flush(struct register_import *r, struct fault *f);
+
+/* --- register_former.c: rows that have vanished --- */
+
+/* Compares the rows with those of the last import, and asks whether a new one replaces a vanished
+ * one. */
+int register_find_former(struct register_import *r, struct fault *f);
+int register_save_rows(const struct register_import *r, struct fault *f);
+
+/* --- register_outcome.c: the stock and the alarms after the import --- */
+
+/* Adds the result of a row to the counts. */
+int register_predict(struct register_import *r, const struct row_plan *p, struct fault *f);
+
+#endif

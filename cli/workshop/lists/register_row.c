@@ -1,0 +1,441 @@
+/*
+ * Converts a row of a register to events. A required detail that the row lacks gets the value that
+ * claims least.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/output/clock.h"
+#include "cli/workshop/files/cell.h"
+#include "cli/workshop/lists/register.h"
+#include "proto/event/commune.h"
+#include "proto/wire/unpack.h"
+
+/* The cells that each step copies. */
+static const char *const identity[] = { "serial", "maker",     "imei",  "uuid",
+					"label",  "asset_tag", "scope", NULL };
+static const char *const of_arrival[] = { "device_type", "model",          "lot",
+					  "agreement",   "origin_commune", "in_service_on",
+					  "retired_on",  "sensitivity",    "acquired",
+					  NULL };
+static const char *const of_description[] = { "cpu", "memory_bytes", "year", "weight_grams", NULL };
+static const char *const of_wipe[] = { "tool",      "verification",  "verification_result",
+				       "encrypted", "medium.serial", "medium.type",
+				       NULL };
+static const char *const of_hand_over[] = { "department", "priority_district", "prescriber",
+					    "warranty_months", NULL };
+static const char *const of_sale[] = { "price", "price_cents", NULL };
+/* The cells that are converted. */
+static const char *const converted[] = { "donor_number", "donor_type", "recipient_type",
+					 "person",       "waste_code", NULL };
+
+static const struct exit {
+	const char *status, *kind, *field, *word;
+	enum register_count fate;
+} exits[] = {
+	{ "sold", "made_available", "mode", "solidarity_sale", COUNT_SOLD },
+	{ "sold_dear", "made_available", "mode", "market_sale", COUNT_SOLD },
+	{ "given", "made_available", "mode", "donation", COUNT_GIVEN },
+	{ "lent", "made_available", "mode", "loan", COUNT_LENT },
+	{ "rented", "made_available", "mode", "rental", COUNT_LENT },
+	{ "recycled", "weee_handed_over", "waste_code", "160214", COUNT_RECYCLED },
+	{ "dismantled", "dismantled", "part", "other", COUNT_OTHER_EXITS },
+	{ "lost", "lost", "nature", "loss", COUNT_OTHER_EXITS },
+	{ "stolen", "lost", "nature", "theft", COUNT_OTHER_EXITS },
+	{ 0 },
+};
+
+static bool is_listed(const char *name, const char *const *names)
+{
+	while (*names && strcmp(*names, name) != 0)
+		names++;
+	return *names != NULL;
+}
+
+bool register_reads(const char *field)
+{
+	static const char *const *const lists[] = { identity, of_arrival,   of_description,
+						    of_wipe,  of_hand_over, of_sale,
+						    converted };
+	for (size_t k = 0; k < sizeof lists / sizeof *lists; k++) {
+		if (is_listed(field, lists[k]))
+			return true;
+	}
+	return title_in_register(field, true) && strcmp(field, "result") != 0;
+}
+
+static int copy_cells(const struct row_plan *p, const char *const *names, struct fields *event,
+		      struct fault *f)
+{
+	const struct fields *cells = &p->row->cells;
+	for (const struct field *c = cells->at; c < cells->at + cells->count; c++) {
+		if (is_listed(c->name, names) && fields_add(event, c->name, c->value, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int add_default(struct fields *event, const char *name, const char *value, struct fault *f)
+{
+	return fields_value(event, name) ? 0 : fields_say(event, f, name, value, NULL);
+}
+
+static const char *cell_of(const struct row_plan *p, const char *field)
+{
+	return fields_value(&p->row->cells, field);
+}
+
+static const char *meaning_or(const struct register_import *r, const struct row_plan *p,
+			      const char *field, const char *otherwise)
+{
+	return cell_of(p, field) ? register_meaning(r, field, cell_of(p, field)) : otherwise;
+}
+
+/* row_plan_date() adds the date. */
+static int begin_step(struct row_plan *p, unsigned kind, const char *name, const char *date,
+		      struct fault *f)
+{
+	struct row_step *s = &p->step[kind];
+	return period_read(date, &s->stated, f) < 0 || fields_add(&s->event, "kind", name, f) < 0
+		       ? -1
+		       : copy_cells(p, identity, &s->event, f);
+}
+
+static int make_arrival(const struct register_import *r, struct row_plan *p, struct fault *f)
+{
+	struct fields *event = &p->step[ROW_ARRIVAL].event;
+	const char *name = row_donor(&p->row->cells), *listed = cell_of(p, "donor_number");
+	const char *type = meaning_or(r, p, "donor_type", register_meaning(r, "donor", name));
+	char room[SIRET_SIZE + 2];
+	const char *number = listed ? donor_read_number(listed, room)
+				    : register_meaning(r, "siret", name);
+	if (listed && !*number)
+		return fault_set(f, FAULT_INPUT,
+				 "\"%s\" is neither a SIRET (14 digits) nor an "
+				 "association's RNA (W and 9 digits)",
+				 quote_text(listed).text);
+	/* « Particulier » is a type, and no name. */
+	if (word_value(&trac__donor_type__descriptor, cell_word("donor_type", name)) > 0)
+		name = "";
+	if (begin_step(p, ROW_ARRIVAL, "received", cell_of(p, "arrived_on"), f) < 0
+	    || copy_cells(p, of_arrival, event, f) < 0)
+		return -1;
+	return fields_say(event, f, "origin", "external", "donor_type", type, "donor",
+			  *number ? number : name, NULL);
+}
+
+static int make_description(const struct register_import *r, struct row_plan *p, struct fault *f)
+{
+	struct fields *event = &p->step[ROW_DESCRIPTION].event;
+	const char *result = row_wipe(r, &p->row->cells, 0).result;
+	int rc = copy_cells(p, of_description, event, f);
+	for (unsigned disk = 0; rc == 0 && disk < LIST_DISKS_MAX; disk++)
+		rc = row_add_disk(&p->row->cells, disk, event, f);
+	if (rc == 0 && !strcmp(register_meaning(r, "wipe_result", result), "no_disk"))
+		rc = fields_add(event, "no_medium", "yes", f);
+	if (rc < 0 || !event->count)
+		return rc;
+	if (fields_say(event, f, "device_type", cell_of(p, "device_type"), NULL) < 0
+	    || add_default(event, "device_type", "other", f) < 0)
+		return -1;
+	return begin_step(p, ROW_DESCRIPTION, "identified", cell_of(p, "arrived_on"), f);
+}
+
+static int make_wipe(const struct register_import *r, struct row_plan *p, unsigned disk,
+		     struct fault *f)
+{
+	struct fields *event = &p->step[ROW_WIPE + disk].event;
+	const struct row_wipe wipe = row_wipe(r, &p->row->cells, disk);
+	const char *type = cell_of(p, "device_type"),
+		   *result = register_meaning(r, "wipe_result", wipe.result);
+	const bool is_phone = type
+			      && type_is_phone((Trac__DeviceType)word_value(
+				      &trac__device_type__descriptor, type));
+	if (!*result || !strcmp(result, "none") || !strcmp(result, "no_disk")
+	    || (wipe.is_implied && plan_setting_is(r->plan, MAP_WIPE_DATE, "unknown")))
+		return 0;
+	if (wipe.date && !strcmp(result, "success")
+	    && !strcmp(cell_word("pending_step", row_status(&p->row->cells)), "wipe"))
+		return fault_set(
+			f, FAULT_INPUT,
+			"the row has a wipe, but its status says that the device is yet to be wiped");
+	if (begin_step(p, ROW_WIPE + disk, "data_erased", wipe.date, f) < 0
+	    || copy_cells(p, of_wipe, event, f) < 0
+	    || row_add_disk(&p->row->cells, disk, event, f) < 0
+	    || fields_say(event, f, "result", result, "technique",
+			  meaning_or(r, p, "technique", is_phone ? "factory_reset" : "overwrite"),
+			  NULL)
+		       < 0)
+		return -1;
+	if (fields_are_reset(event))
+		return 0;
+	return add_default(event, "medium.type", "other", f) < 0
+			       || add_default(event, "tool", "unknown", f) < 0
+		       ? -1
+		       : add_default(event, "verification", "no_verification", f);
+}
+
+static int make_declaration(struct row_plan *p, struct fault *f)
+{
+	const char *date = cell_of(p, "refurbished_on");
+	if (!date || cell_answer("is_reset", date) == ANSWER_NO)
+		return 0;
+	return begin_step(p, ROW_DECLARATION, "refurbished_declared", date, f);
+}
+
+static int complete_hand_over(const struct register_import *r, const struct row_plan *p,
+			      const struct exit *e, struct fields *event, struct fault *f)
+{
+	char department[4];
+	commune_department(r->batch->commune, department);
+	if ((e->fate == COUNT_SOLD && copy_cells(p, of_sale, event, f) < 0)
+	    || copy_cells(p, of_hand_over, event, f) < 0
+	    || add_default(event, "department", department, f) < 0)
+		return -1;
+	return fields_say(event, f, "public", meaning_or(r, p, "public", "not_known"),
+			  "recipient_type", meaning_or(r, p, "recipient_type", "final_user"), NULL);
+}
+
+static const struct exit *find_exit(const char *status)
+{
+	const struct exit *e = exits;
+	while (e->status && strcmp(e->status, status) != 0)
+		e++;
+	return e;
+}
+
+/* Returns the first of these cells that has a date, or NULL. */
+static const char *find_exit_date(const struct row_plan *p, enum register_count fate)
+{
+	static const char *const own[REGISTER_COUNTS] = { [COUNT_SOLD] = "sold_on",
+							  [COUNT_GIVEN] = "given_on",
+							  [COUNT_LENT] = "lent_on",
+							  [COUNT_RECYCLED] = "recycled_on" };
+	/* Some workshops write every exit under « Date de vente ». */
+	const char *const field[] = { own[fate], "left_on", "sold_on", "given_on", "recycled_on" };
+	for (size_t i = 0; i < sizeof field / sizeof *field; i++) {
+		if (field[i] && cell_has_date(cell_of(p, field[i])))
+			return cell_of(p, field[i]);
+	}
+	return NULL;
+}
+
+/* The row names the recipient of its last exit. */
+static int make_exit(const struct register_import *r, struct row_plan *p, unsigned kind,
+		     const struct exit *e, const char *date, struct fault *f)
+{
+	struct fields *event = &p->step[kind].event;
+	const bool is_last = kind == ROW_SECOND_EXIT || p->fate == COUNT_STOCK
+			     || p->fate == e->fate;
+	const char *recipient = is_last ? cell_of(p, cell_of(p, "person") ? "person" : "recipient")
+					: NULL;
+	if (begin_step(p, kind, e->kind, date, f) < 0)
+		return -1;
+	if (e->fate == COUNT_RECYCLED
+	    && fields_say(event, f, "waste_code", cell_of(p, "waste_code"), "recipient",
+			  recipient ? recipient : "unknown", NULL)
+		       < 0)
+		return -1;
+	if (add_default(event, e->field, e->word, f) < 0)
+		return -1;
+	if (e->fate > COUNT_LENT)
+		return 0;
+	return complete_hand_over(r, p, e, event, f) < 0
+		       ? -1
+		       : fields_say(event, f, "person", recipient, NULL);
+}
+
+/* A date of return that is still to come, or that a lent device has, is when the loan is due. */
+static const char *find_return(const struct row_plan *p)
+{
+	const char *back = cell_of(p, "returned_on");
+	struct period day;
+	if (!back || (p->fate == COUNT_LENT && cell_of(p, "status")))
+		return NULL;
+	return period_read(back, &day, &(struct fault){ 0 }) == 0
+			       && day.from > clock_now_ms() + 12 * INT64_C(3600000)
+		       ? NULL
+		       : back;
+}
+
+static int make_exits(const struct register_import *r, struct row_plan *p, struct fault *f)
+{
+	const struct exit *e = find_exit(register_meaning(r, "status", row_status(&p->row->cells)));
+	const struct list *l = &r->plan->list;
+	p->fate = e->fate;
+	const char *back = find_return(p), *date = find_exit_date(p, e->fate),
+		   *lent = cell_of(p, "lent_on");
+	if (back && e->fate == COUNT_LENT)
+		p->fate = COUNT_STOCK;
+	/* In a list of loans, the exit of a device that is in stock was a loan. */
+	if (!lent && p->fate == COUNT_STOCK
+	    && (back || r->has_loans || list_column(l, "returned_on")))
+		lent = cell_of(p, "left_on");
+	if (!lent || (!back && p->fate != COUNT_STOCK)) {
+		if (e->status)
+			return make_exit(r, p, ROW_EXIT, e, date, f);
+		return !date ? 0
+			     : fault_set(
+				       f, FAULT_INPUT,
+				       "the device is in stock, but has an exit date. If it came back, give its return a row of its own");
+	}
+	if (make_exit(r, p, ROW_EXIT, e->fate == COUNT_LENT ? e : find_exit("lent"), lent, f) < 0
+	    || begin_step(p, ROW_RETURN, "returned", back, f) < 0
+	    || fields_add(&p->step[ROW_RETURN].event, "reason", "loan_ended", f) < 0)
+		return -1;
+	return p->fate == COUNT_STOCK ? 0 : make_exit(r, p, ROW_SECOND_EXIT, e, date, f);
+}
+
+static int make_steps(const struct register_import *r, struct row_plan *p, struct fault *f)
+{
+	int rc = make_arrival(r, p, f) < 0 || make_description(r, p, f) < 0
+				 || make_declaration(p, f) < 0
+			 ? -1
+			 : make_exits(r, p, f);
+	for (unsigned disk = 0; rc == 0 && disk < LIST_DISKS_MAX; disk++)
+		rc = make_wipe(r, p, disk, f);
+	return rc;
+}
+
+/* --- what rows lack --- */
+
+static bool lacks_price(const struct row_plan *p)
+{
+	return p->fate == COUNT_SOLD && !cell_of(p, "price") && !cell_of(p, "price_cents");
+}
+
+/* Without its date, a failed wipe or a declaration changes neither the stock nor the alarms. */
+static bool lacks_date(const struct row_plan *p)
+{
+	for (unsigned k = 0; k < ROW_STEPS; k++) {
+		const struct row_step *s = &p->step[k];
+		const char *result = fields_value(&s->event, "result");
+		if (s->event.count && period_is_vague(s->stated)
+		    && (s->stated.from
+			|| (result ? !strcmp(result, "success") : k != ROW_DECLARATION)))
+			return true;
+	}
+	return false;
+}
+
+static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned undated,
+		     unsigned unpriced)
+{
+	if (dated_wipes)
+		question_add(
+			plan,
+			(struct list_question){
+				MAP_WIPE_DATE, NEED_PERSON,
+				_("The list has dates of wipes, but no results. Does a date mean that the wipe succeeded?"),
+				_("If so, the workshop signs that these devices are erased, and their donors read it on their certificates. If another column has the results, answer no, and then assign that column."),
+				_("A wipe that has only a date"), .count = dated_wipes,
+				.choices = choices_of("success", _("yes, it succeeded"), "unknown",
+						      _("no, do not record it"), NULL) });
+	if (undated)
+		question_add(
+			plan,
+			(struct list_question){
+				MAP_UNDATED, NEED_ANSWER,
+				_("Some rows lack the day of an arrival, a wipe or an exit. May the nearest date of the row be used?"),
+				_("Such a date is shown as estimated. You can write the true one in the list later, and import it again. Otherwise the wipe, or the whole row, is not recorded."),
+				_("A missing date"), .count = undated,
+				.choices = choices_of("estimate", _("yes, as an estimate"), "skip",
+						      _("no, leave it out"), NULL) });
+	const bool may_have_prices =
+		unpriced && !list_has(&plan->list, "price") && !list_has(&plan->list, "price_cents")
+		&& doubt_lacking_field(plan, "price",
+				       N_("Does this column have the prices of the sales?"));
+	if ((unpriced && !may_have_prices) || list_fixed(&plan->list, "price"))
+		question_add(
+			plan,
+			(struct list_question){
+				"price", NEED_OFFER,
+				_("Some sales have no price. Which price in euros do they get?"),
+				_("A sale cannot be recorded without a price. If you give none, those rows are left out."),
+				_("A missing price"), "text", .count = unpriced });
+}
+
+int register_ask_gaps(struct register_import *r, struct fault *f)
+{
+	unsigned dated_wipes = 0, undated = 0, unpriced = 0;
+	struct row_plan *p = calloc(1, sizeof *p);
+	if (!p)
+		return fault_set(f, FAULT_IO, "no memory");
+	for (struct register_row *row = r->row; row < r->row + r->row_count; row++) {
+		const struct row_wipe wipe = row_wipe(r, &row->cells, 0);
+		if (row->is_refused || row->is_repeated)
+			continue;
+		p->row = row;
+		dated_wipes += wipe.is_implied && wipe.date;
+		if (make_steps(r, p, f) == 0) {
+			undated += lacks_date(p);
+			unpriced += lacks_price(p);
+		}
+		row_plan_clear(p);
+	}
+	free(p);
+	ask_gaps(r->plan, dated_wipes, undated, unpriced);
+	return 0;
+}
+
+/* --- validation --- */
+
+Trac__Event *row_step_try(const struct register_import *r, const struct row_step *s,
+			  struct fault *f)
+{
+	struct defaults d = { .commune = r->batch->commune, .now_ms = clock_now_ms() };
+	struct buffer bytes = { .max = SIZE_MAX };
+	uint8_t id[EVENT_ID_SIZE];
+	memcpy(d.id, s->id, EVENT_ID_SIZE);
+	Trac__Event *e = fields_event(&s->event, &d, &bytes, id, f) < 0
+				 ? NULL
+				 : event_open((struct span){ bytes.data, bytes.used }, f);
+	buffer_clear(&bytes);
+	return e;
+}
+
+static int check_step(const struct register_import *r, const struct row_plan *p, unsigned kind,
+		      struct fault *f)
+{
+	const struct row_step *s = &p->step[kind], *arrival = &p->step[ROW_ARRIVAL];
+	const struct row_step *left =
+		&p->step[p->step[ROW_RETURN].day ? ROW_SECOND_EXIT : ROW_EXIT];
+	const char *date = fields_value(&s->event, "date");
+	if (s->day < arrival->day)
+		return fault_set(f, FAULT_INPUT, "the date %s is before the arrival on %s", date,
+				 fields_value(&arrival->event, "date"));
+	if (left->day >= arrival->day && s->day > left->day)
+		return fault_set(f, FAULT_INPUT, "the date %s is after the exit on %s", date,
+				 fields_value(&left->event, "date"));
+	if (kind == ROW_RETURN && s->day < s[-1].day)
+		return fault_set(f, FAULT_INPUT, "the return on %s is before the loan on %s", date,
+				 fields_value(&s[-1].event, "date"));
+	Trac__Event *e = row_step_try(r, s, f);
+	const int rc = e ? 0 : -1;
+	unpack_free(e);
+	return rc;
+}
+
+int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f)
+{
+	int rc = make_steps(r, p, f) < 0 ? -1 : row_plan_date(r, p, f);
+	if (rc == 0 && lacks_price(p))
+		return fault_set(f, FAULT_INPUT, "the device is sold, but the row has no price");
+	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++)
+		rc = p->step[k].event.count ? check_step(r, p, k, f) : 0;
+	return rc;
+}
+
+void row_plan_clear(struct row_plan *p)
+{
+	for (struct row_step *s = p->step; s < p->step + ROW_STEPS; s++) {
+		fields_clear(&s->event);
+		fields_clear(&s->changes);
+		unpack_free(s->edited);
+		json_decref(s->differences);
+	}
+	fields_clear(&p->links[0]);
+	fields_clear(&p->links[1]);
+	json_decref(p->renumbering);
+	*p = (struct row_plan){ 0 };
+}
