@@ -131,9 +131,9 @@ static int retype(const struct correction_request *q, const struct donations *gi
 				.copies = { &r->batch, .corrected.max = ACTIVITY_BYTES_MAX } };
 	random_event_id(clock_now_ms(), r->copies.edit);
 	hex_write(id, r->copies.edit, EVENT_ID_SIZE);
-	struct activity_commit commit = { .entry = {
-						  ACTION_EDITED, id, .worker = q->worker,
-						  .devices = { gifts->count, { gifts->count } } } };
+	struct activity_commit commit = { .entry = { ACTION_EDITED, id, .worker = q->worker,
+						     .devices = { gifts->count,
+								  .of_type = { gifts->count } } } };
 	const bool is_open =
 		batch_try(&r->batch, r->home, f) == 0
 		&& fields_add(&commit.entry.answers, EDIT_EVENT_FIELD, "donor_type", f) == 0

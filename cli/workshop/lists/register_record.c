@@ -17,7 +17,7 @@ int row_renumber(struct register_import *r, const struct register_row *row, stru
 	struct correction_result result;
 	struct fields changes = { 0 };
 	const struct correction_request q = {
-		.by = { r->home, r->batch->member, r->plan->request->french, "device" },
+		.by = { r->home, r->batch->member, r->plan->request->french, .thing = "device" },
 		.worker = "",
 		.target = row->former ? row->former : row->key,
 		.changes = &changes,

@@ -49,7 +49,7 @@ unproved() {
 say "in a terminal the SIRET is asked once, and checked"
 list muret.csv 'Mairie de Muret' MU0TEST001 MU0TEST002
 typed "yes\n3\n213 103 950 00012\n213 103 950 00019\n" "$WORK/muret.csv"
-told 'SIRET of the donor Mairie de Muret'
+told 'SIRET of the donor (Mairie de Muret)'
 told 'is not a valid SIREN or SIRET'
 untold 'no certificate'
 proved $MURET 2
@@ -267,7 +267,7 @@ told '--name "Mairie de ..."'
 
 say "the event may be answered by its name, in the words of people, and with its fields"
 serials named.csv AN0TEST005
-typed "3\ndon annoncé\n3\n01/03/2026\n$BLAGNAC\n" "$WORK/named.csv"
+typed "7\ndon annoncé\n3\n01/03/2026\n$BLAGNAC\n" "$WORK/named.csv"
 told 'answer yes or no'
 serials word.csv AN0TEST006
 typed "annoncés\n3\n01/03/2026\n$BLAGNAC\n" "$WORK/word.csv"
