@@ -132,7 +132,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await at("#code").fill("benali")
 		await page.keyboard.press("Enter")
 		await p.sees("vendu à Mme Benali")
-		await at(".history li", { hasText: name("SALE") }).locator(`a[href="/device/${name("SALE")}"]`).waitFor()
+		await at(`main a[href="/device/${name("SALE")}"]`).waitFor()
 	})
 	await task("take back a sale", 3, async () => {
 		await click(link("Tout l'historique"))

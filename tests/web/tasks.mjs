@@ -207,8 +207,8 @@ try {
 
 	await task("make the certificate of a donor", [2, 15, 0], async () => {
 		await open("Imprimer", "print")
-		if (isNewYear)
-			await part("Justificatif").locator("[name=year]").fill(day(-1).slice(0, 4))
+		// In January, the form proposes the past year.
+		await part("Justificatif").locator("[name=year]").fill(day(-1).slice(0, 4))
 		await click(part("Justificatif").getByLabel("SIRET"))
 		await type(MAIRIE)
 		await press("Enter")

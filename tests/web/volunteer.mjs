@@ -2,6 +2,7 @@
 import { mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { day } from "./helpers/actions.mjs"
 import { check, person } from "./lib.mjs"
 
 const TAB_MAX = 25                        // from one thing to the next; nobody goes on for longer
@@ -73,6 +74,8 @@ await recorded("effacé")
 await p.go("/")
 await open("Imprimer", "Shift+Tab")
 await page.waitForURL(/print/)
+// In January, the form proposes the past year.
+await page.locator("form[action='/print/proof'] [name=year]").evaluate((e, year) => e.value = year, day(0).slice(0, 4))
 await reach("nom du donateur")
 await p.type("Mairie de Venerque")
 await press("Enter")

@@ -74,10 +74,9 @@ name='محمد علي' laptop=(a.device_type=laptop a.origin=external)
 for serial in 5CG9100JJJ 5CG9200KKK; do
 	act received $serial "a.person=$name" a.donor_type=individual "${laptop[@]}"
 done
-says "Received: 1." get "/receipt?act=$ACT"
+says "Untick the devices that are not part of this gift." get "/receipt?act=$ACT"
 assert_json '.arrived == 1' proof --act "$ACT" --pending
-trac alpha receipt --donor "$name" -o "$pdf" >"$WORK/joined" 2>&1
-says "selected by a name" cat "$WORK/joined"
+says "received: 2" trac alpha receipt --donor "$name" -o "$pdf"
 ! prints 'U+06' pdftotext "$pdf" - || fail "the receipt prints code points"
 
 say "an organisation's action has its other gifts and its missing devices"
@@ -86,7 +85,7 @@ record donation_announced count=1 announced=serial:5CG9500PPP
 for serial in 5CG9300MMM 5CG9400NNN; do
 	act received $serial 'a.person=Garage Exemple' "${from[@]/#/a.}" "${laptop[@]}"
 done
-assert_json '.arrived == 2 and .never_arrived == ["5CG9500PPP"]' proof --act "$ACT" --pending
+assert_json '.arrived == 4 and .never_arrived == ["5CG9500PPP"]' proof --act "$ACT" --pending
 
 say "version 1.2.0 verifies the certificate of a receipt"
 need_released

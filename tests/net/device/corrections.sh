@@ -16,8 +16,8 @@ rec() { # NODE KIND DAY FIELD=VALUE...: records an event of March 2026
 		fail "$kind at $node: $(cat "$WORK/out")"
 	said=$(sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
 }
-show() { # NODE IDENT: the answer is in $WORK/show, and as one line in $WORK/flat
-	trac "$1" show "$2" >"$WORK/show" 2>"$WORK/err" ||
+show() { # NODE IDENT [OPTION]: the answer is in $WORK/show, and as one line in $WORK/flat
+	trac "$1" show "${@:2}" >"$WORK/show" 2>"$WORK/err" ||
 		fail "trac show $2 at $1: $(cat "$WORK/err")"
 	[ "$(wc -L <"$WORK/show")" -le 100 ] || fail "wider than 100 columns: $(cat "$WORK/show")"
 	tr -s ' \n' ' ' <"$WORK/show" >"$WORK/flat"
@@ -35,7 +35,7 @@ make_node workshop beta --title 'Atelier Adour' --commune 64445
 start beta
 joined alpha
 
-say "the line of a correction says which event was taken back, and of which day"
+say "the history lists the events that stand, and the details list the corrections"
 pc=(serial=PF0WRONG maker=Lenovo)
 rec alpha received 10 "${pc[@]}" origin=external donor_type=company device_type=desktop
 rec alpha identified 10 "${pc[@]}" device_type=desktop medium=WDFIRST1:hdd,WDOTHER2:hdd
@@ -45,17 +45,17 @@ rec alpha data_erased 13 "${pc[@]}" medium=WDOTHER2:hdd "${wipe[@]}" result=fail
 rec alpha corrected 14 "target=$said" reason=incorrect_data
 voided=$said
 show alpha PF0WRONG
-wiped='data erased, verified according to the workshop, no report attached (disk WDFIRST1)'
-says "2026-03-12 Atelier Garonne undone: \"$wiped\" of 2026-03-11"
-says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED (disk WDOTHER2)" of 2026-03-13'
-says "$wiped (undone later)"
-says 'data remain on the disk (disk WDOTHER2) (corrected later)'
+says '2 corrections were made: trac show --detail lists them'
+silent 'ERASURE FAILED'
+show alpha PF0WRONG --detail
+says 'corrected: reason: did not occur, target: alpha/2'
+says 'corrected: reason: incorrect data, target: alpha/4'
 
-say "so does that of a correction that was itself taken back"
+say "an event stands again when its correction is taken back"
 rec alpha corrected 15 "target=$voided" reason=did_not_occur
 show alpha PF0WRONG
-says 'undone: "corrected an event" of 2026-03-14'
-says 'of 2026-03-13 (undone later)'
+says '2026-03-13 Atelier Garonne ERASURE FAILED'
+says '3 corrections were made'
 
 say "two serials recorded as one device by mistake: taken back, each is a device of its own"
 rec alpha donation_announced 10 count=2 donor_type=company \
@@ -66,13 +66,13 @@ rec alpha received 11 serial=5CG8123ABC serial=5CG8123ABD maker=HP origin=extern
 rec alpha corrected 12 "target=$said" reason=did_not_occur
 show alpha 5CG8123ABD
 begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for this item was undone'
-says 'received from a company (undone later)'
+says '1 correction was made'
 says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced as'
 silent PF0OTHER
 silent 'may still contain data'
 show alpha 5CG8123ABC
 begins 'DEVICE HP, serial 5CG8123ABC Announced as a donation from a company'
-says 'received from a company (undone later)'
+says '1 correction was made'
 silent 5CG8123ABD
 rec alpha received 13 serial=5CG8123ABD maker=HP origin=external donor_type=company
 show alpha 5CG8123ABD

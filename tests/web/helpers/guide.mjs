@@ -106,8 +106,8 @@ async function importList(v, name, serials, kind) {
 	await v.page.locator("select[name=donor_type]").selectOption("local_authority")
 	await v.page.locator("input[name=date]").fill(day(-1))
 	await v.press("Continue")
-	await v.page.locator("input[name=donor]").fill(TOWN.siret)
-	await v.page.locator("input[name=donor-name]").fill(TOWN.name)
+	await v.page.locator("input[name=donor_siret]").fill(TOWN.siret)
+	await v.page.locator("input[name=donor_name]").fill(TOWN.name)
 	await v.press("Record %s row")
 	await v.control("Import more", "main").waitFor()
 }

@@ -16,7 +16,8 @@ from network import HERE, TIMEOUT_S, Form, text
 
 ENTRANCES = ['app', 'record', 'scan', 'import', 'api']
 # A form does not ask to confirm these warnings.
-UNCONFIRMED = {'request_met', 'not_counted', 'disputed', 'other_maker'}
+UNCONFIRMED = {'not_refurbished',
+               'request_met', 'not_counted', 'disputed', 'other_maker'}
 
 # What a step has recorded: the id of its action, if it has one, and the indexes of its entries.
 Recorded = namedtuple('Recorded', 'action indexes')

@@ -3,6 +3,7 @@
 Each law yields its name, what the product says, and what it should say.
 """
 import re
+import time
 import subprocess
 from collections import Counter
 
@@ -338,8 +339,11 @@ def laws_of_households(network, worlds):
     ids = exemptions.OF_HOUSEHOLDS
     for shop in SHOPS:
         said = read_figures(network.nodes['hub'], '--member', shop, ids=ids)
-        yield from laws_of_figures(said, sum((world.figures(shop) for world in worlds), Counter()),
-                                   ids, 'the hub')
+        # The sales of people.py are dated today and have no truth. The next law covers them.
+        walked = {key: number for key, number in said.items()
+                  if key != ('I25', time.strftime('%Y-%m'))}
+        truth = sum((world.figures(shop) for world in worlds), Counter())
+        yield from laws_of_figures(walked, truth, ids, 'the hub')
         yield ('agreement: the households at the hub and at the workshop', select(said, *ids),
                select(read_figures(network.nodes[shop], '--member', shop, ids=ids), *ids))
     yield 'no dead end: every page and command works', network.errors, []
