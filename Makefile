@@ -318,7 +318,8 @@ define laid
 	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
 	$(foreach d,$(MANUAL), \
 		$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
-	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql)
+	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql \
+		conf/prometheus/tracd.rules.yml)
 	$(call put,644,$(PREFIX)/share/tracd,conf/ateliers.csv conf/communes.txt)
 	$(call put,644,$(PREFIX)/share/bash-completion/completions,conf/completion/trac.bash)
 	$(call put,644,$(PREFIX)/share/zsh/vendor-completions,conf/completion/_trac)

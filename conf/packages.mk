@@ -9,7 +9,7 @@ CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc bi
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
 	iproute2 nftables firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \
-	$(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
+	$(PROMTOOL_PACKAGE) $(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # tests/net/import/inbox-tools.sh unpacks Debian's inventory agents, which need these Perl modules
 BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
 	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \
@@ -18,6 +18,8 @@ BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-requi
 LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
 # for the browser tests; Debian's Node.js is installed only if the machine has no other
 NPM_PACKAGE = $(if $(shell command -v npm),,npm)
+# Debian 12 has promtool only in the package of the server
+PROMTOOL_PACKAGE = $(if $(shell grep -s '^12' /etc/debian_version),prometheus,promtool)
 SCREENSHOT_PACKAGES = pngquant
 FUZZ_PACKAGES = clang libclang-rt-dev
 COVERAGE_PACKAGES = gcovr

@@ -116,7 +116,7 @@ refuse() {
 # The tests start their own servers, so the services of these packages stay stopped and disabled.
 # A package that the machine already has is left as it is.
 absent_servers() {
-	for server in openssh-server postgresql-common podman; do
+	for server in openssh-server postgresql-common podman prometheus; do
 		is_installed $server || echo $server
 	done
 }
@@ -155,7 +155,7 @@ if [ "$(id -u)" -ne 0 ]; then
 fi
 echo "$title"
 update_lists
-case " $* " in *" openssh-server "* | *" postgresql "* | *" podman "*) offline=1 ;; esac
+case " $* " in *" openssh-server "* | *" postgresql "* | *" podman "* | *" prometheus "*) offline=1 ;; esac
 servers=$(absent_servers) status=0
 install_packages "$@" || status=$?
 for server in $servers; do

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/backup/manifest.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
@@ -52,6 +53,8 @@ static void add_token(void *names, const struct token *t)
 int undone_finish(struct undone_removals *u, const char *home, const char *folder, struct fault *f)
 {
 	char path[PATH_MAX];
+	int64_t made_ms;
+	u->is_unlisted = manifest_read(folder, &made_ms) == BACKUP_UNLISTED;
 	u->since_ms = backup_time(folder);
 	/* The backup of an older version has no database, and no tokens. */
 	if (!home_path(home, PRIVATE_PATH, path) || access(path, F_OK) < 0)
@@ -75,15 +78,15 @@ void undone_print(const struct undone_removals *u, const struct context *c)
 		    time_text(u->since_ms, clock_zone(u->since_ms), c->french, time));
 	wrap_format(
 		c->out, "%s\n",
-		u->is_log_kept
-			? _("tracd removes them again when it starts, unless a version before 1.1 "
-			    "had removed them. Repeat those removals yourself.")
+		u->is_log_kept ? _("tracd removes them again when it starts.")
 		: home_is_standalone(c->home)
 			? _("A standalone workshop has no other record of these removals, so "
 			    "repeat them yourself.")
 			: _("tracd removes them again once other nodes have returned its log. Repeat "
-			    "the removals that it had not sent yet, and those that a version before "
-			    "1.1 had made."));
+			    "the removals that it had not sent yet."));
+	if (u->is_unlisted && (u->is_log_kept || !home_is_standalone(c->home)))
+		wrap_format(c->out, "%s\n",
+			    _("Also repeat the removals that a version before 1.1 had made."));
 	if (json_array_size(u->tokens) > 0)
 		wrap_format(c->out,
 			    _("These tokens are valid. To revoke one, run: %stoken revoke NAME\n"),

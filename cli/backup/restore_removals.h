@@ -12,6 +12,7 @@ struct undone_removals {
 	int64_t since_ms;      /* the time of the backup; 0: the home has kept its own database */
 	json_t *tokens;        /* the names of the tokens that are valid afterwards */
 	bool is_log_kept;      /* only the private data is restored */
+	bool is_unlisted;      /* The backup is from a version that wrote no manifest. */
 };
 
 /* Call it before the home changes. A damaged database yields what is readable. */

@@ -5,6 +5,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
+#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "cli/core/unsent/unsent.h"
 #include "cli/core/wording/attested_text.h"
@@ -19,57 +20,6 @@
 
 /* The bytes of serial numbers in a message. The JSON output has all of them. */
 #define NAMES_ROOM 400
-
-/* Appends the identifier as fields of trac record: serial=5CG8123ABC maker=HP. */
-static void put_ident(const struct life *l, struct buffer *out)
-{
-	int at = life_ident(l);
-	for (unsigned i = l->ident_count; i-- > 0;) {
-		if (l->ident[i].kind == TRAC__IDENTIFIER_KIND__SERIAL && !l->ident[i].junk)
-			at = (int)i;
-	}
-	if (at < 0)
-		return;
-	const struct ident *id = &l->ident[at];
-	const char *scope = id->kind == TRAC__IDENTIFIER_KIND__SERIAL      ? "maker"
-			    : id->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG ? "scope"
-									   : NULL;
-	write_format(out, "%s=%s", word_of(&trac__identifier_kind__descriptor, id->kind, false),
-		     id->value);
-	/* The scope is untrusted, and a shell interprets these characters even in quotes. */
-	if (scope && *id->scope && !strpbrk(id->scope, "\"$`\\!"))
-		write_format(out, strpbrk(id->scope, " ;&|<>()'*?[#~") ? " %s=\"%s\"" : " %s=%s",
-			     scope, id->scope);
-}
-
-/* Appends the date of arrival. With a later date, the device would seem to have returned. */
-static void put_date(const struct life *l, unsigned cycle, struct buffer *out)
-{
-	const int at = l->cycle[cycle].collected_at;
-	struct civil c;
-	if (at < 0)
-		return;
-	const Trac__Event *e = l->line[at].input->event;
-	/* The time is rounded up to the minute, in the zone of the event. */
-	civil_from_ms(e->time_ms + 59999, e->zone_minutes, &c);
-	write_format(out, " date=%04d-%02d-%02d", c.year, c.month, c.day);
-	/* A date without a time means noon. */
-	if (c.hour != 12 || c.minute)
-		write_format(out, "T%02d:%02d", c.hour, c.minute);
-}
-
-/* Returns the type that all devices without a year have, or NULL. A guessed type would be recorded,
- * and could suppress the alarm about data. */
-static const char *type_of_all(const struct donation *p)
-{
-	int type = -1;
-	for (unsigned i = 0; i < p->count; i++) {
-		const int one = (int)p->lives->life[p->device[i].life].type;
-		if (p->device[i].lacks_year)
-			type = type < 0 || type == one ? one : 0;
-	}
-	return word_of(&trac__device_type__descriptor, type, false);
-}
 
 static void print_types(bool fr, FILE *out)
 {
@@ -86,23 +36,16 @@ static void print_command(const struct donation *p, const struct donor_device *d
 			  FILE *out)
 {
 	const struct life *l = &p->lives->life[d->life];
-	const struct kind *k = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
-	const char *type = type_of_all(p);
-	char french[EXAMPLE_ROOM];
-	struct buffer fields;
-	buffer_init(&fields, EXAMPLE_ROOM - 1);
-	put_ident(l, &fields);
-	if (type)
-		write_format(&fields, " device_type=%s", type);
-	put_date(l, d->cycle, &fields);
-	const char *typed = proof_text(&fields);
+	const int at = life_ident(l);
+	char quoted[SHELL_WORD_MAX];
+	if (at < 0)
+		return;
 	fprintf(out,
-		type ? _("    trac record %s %s year=YYYY\n")
-		     : _("    trac record %s %s device_type=TYPE year=YYYY\n"),
-		fr ? kind_typed(k) : k->name, safe(fr ? example_french(k, typed, french) : typed));
-	if (!type)
+		l->type ? _("    trac edit %s year=YYYY\n")
+			: _("    trac edit %s device_type=TYPE year=YYYY\n"),
+		safe(shell_word(l->ident[at].value, quoted)));
+	if (!l->type)
 		print_types(fr, out);
-	buffer_clear(&fields);
 }
 
 static void print_lacking(const struct donation *p, bool fr, FILE *out)
@@ -117,7 +60,10 @@ static void print_lacking(const struct donation *p, bool fr, FILE *out)
 	for (unsigned i = 0; i < p->count; i++) {
 		if (!p->device[i].lacks_year)
 			continue;
-		first = first ? first : &p->device[i];
+		/* An edit applies to the device's current cycle. */
+		if (!first
+		    && p->device[i].cycle + 1 == p->lives->life[p->device[i].life].cycle_count)
+			first = &p->device[i];
 		if (names.used > NAMES_ROOM)
 			left++;
 		else
@@ -142,7 +88,7 @@ static void print_lacking(const struct donation *p, bool fr, FILE *out)
 		     "record the year as follows, and make the certificate again:"));
 	if (first)
 		print_command(p, first, fr, out);
-	if (p->total.lack_year > 1)
+	if (p->total.lack_year > 1 || !first)
 		said_print(out, "  ",
 			   _("To record the year for all devices at once, import a list "
 			     "with the columns serial, type and year. When trac import "
@@ -362,11 +308,10 @@ static void print_files(const struct context *c, const struct certificate *made)
 {
 	char vkey[VKEY_TEXT_MAX];
 	fprintf(c->out,
-		made->embeds_bundle
-			? _("%s: the signed certificate, which contains its proof\n"
-			    "%s: the same proof, for verifiers older than version 1.1\n")
-			: _("%s: the signed certificate\n"
-			    "%s: its proof file, to send with it\n"),
+		made->embeds_bundle ? _("%s: the signed certificate, which contains its proof\n"
+					"%s: the same proof, as a separate file\n")
+				    : _("%s: the signed certificate\n"
+					"%s: its proof file, to send with it\n"),
 		made->pdf_path, made->bundle_path);
 	if (made->replaces)
 		said_print(c->out, "  ",

@@ -63,7 +63,7 @@ static void print_horizon(struct context *c, const struct indicator_table *a)
 		fprintf(c->out, _("entries not counted, because this node has not received them: "
 				  "%s\n"),
 			number_text(a->missing, c->french, n[2]));
-	if (a->unattributed)
+	if (a->unattributed > r->all_unattributed)
 		wrap_format(c->out, _("hand-overs whose recipient category this node does not know "
 				      "(missing from the indicators about households): %s\n"),
 			    number_text(a->unattributed, c->french, n[2]));
@@ -187,7 +187,7 @@ static int indicators_csv(struct context *c, const struct indicator_table *a)
 		if (s->divided)
 			snprintf(under, sizeof under, "%llu", (unsigned long long)s->denominator);
 		fprintf(c->out, "%s,\"%s\",%s,%llu,%s,%s,%llu,%llu,%llu,%u,%u,%s,", s->id,
-			s->label, shown_plain(s, value), (unsigned long long)s->numerator, under,
+			s->label, shown_plain(s, value), (unsigned long long)(s->numerator - s->withdrawn), under,
 			when, (unsigned long long)a->logs, (unsigned long long)a->entries,
 			(unsigned long long)a->missing, (unsigned)r->reporting,
 			(unsigned)r->known, unit_name(s->unit));

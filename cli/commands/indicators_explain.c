@@ -237,7 +237,7 @@ static int print_json(struct context *c, const struct explained *e, struct rows 
 		"{s:o, s:s, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o, s:o}", "id", json_text(s->id),
 		"status", figure_status_name(s->status),
 		"label", json_text(s->label), "unit", unit_name(s->unit),
-		"value", json_text(shown_plain(s, value)), "numerator", (json_int_t)s->numerator,
+		"value", json_text(shown_plain(s, value)), "numerator", (json_int_t)(s->numerator - s->withdrawn),
 		"denominator", s->divided ? json_integer((json_int_t)s->denominator) : json_null(),
 		"found", (json_int_t)e->found, "complete", !e->moved && e->found == e->count,
 		"member", json_text(e->member), "counted", rows_json(r)), f);

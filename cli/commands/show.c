@@ -4,6 +4,7 @@
 
 #include "cli/commands/note.h"
 #include "cli/commands/search.h"
+#include "cli/commands/show_many.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
@@ -90,6 +91,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	char vkey[VKEY_TEXT_MAX];
 	struct query k;
 	struct completeness attested = { .missing = NULL };
+	if (a->count > 1 || !strcmp(query, "-"))
+		return show_many(c, a, f);
 	client_await_hubs();
 	int rc = look_up(c, query, detail, &k, f);
 	if (rc == 0 && file)
@@ -126,7 +129,7 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_show = {
-	.name = "show", .operands = "IDENT",
+	.name = "show", .operands = "IDENT...",
 	.summary = N_("show the verified history of a device"),
 	.manual = N_("IDENT is an identifier of a device (serial number, IMEI, label), the serial "
 		     "number of a\n"
@@ -137,9 +140,15 @@ const struct verb verb_show = {
 		     "its author's\n"
 		     "signed log and the authority's key. The last lines report anything that is "
 		     "not verified.\n\n"
-		     "Example:\n"
-		     "  trac show 5CD1234XYZ"),
+		     "With several numbers, or with - and one number on each line of standard "
+		     "input, each\n"
+		     "gets one row with its verdict. The exit status is 1 if any of them is "
+		     "unknown.\n\n"
+		     "Examples:\n"
+		     "  trac show 5CD1234XYZ\n"
+		     "  trac show - < numbers.txt"),
 	.json = VIEW_JSON "\n\"notes\": [{\"day\", \"text\"}] of this workshop\n"
-		"When nothing is found: \"look_alikes\", \"begin_so\", \"mistyped\": [string]",
-	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
+		"When nothing is found: \"look_alikes\", \"begin_so\", \"mistyped\": [string]\n"
+		SHOW_MANY_JSON,
+	.option = option, .least = 1, .most = OPERANDS_ANY, .paged = true, .run = run,
 };

@@ -14,7 +14,6 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
-#include "cli/core/home/sql_state.h"
 #include "cli/core/inventory/inventory.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
@@ -39,6 +38,7 @@
 #include "store/files/owner.h"
 #include "store/home/saved.h"
 #include "store/home/settings.h"
+#include "store/home/sql_state.h"
 #include "store/private/inbox_reports.h"
 
 /* Own entries that were recorded but not published yet. */
@@ -306,22 +306,6 @@ static uint64_t sql_behind(const Trac__StatusReply *s, const struct sql_state *s
 	return s->entries > sql->sent ? s->entries - sql->sent : 0;
 }
 
-/* The database of the analysts gets no events. */
-static unsigned need_sql(struct context *c, const Trac__StatusReply *s)
-{
-	char why[FAULT_TEXT_MAX], number[NUMBER_TEXT];
-	struct sql_state sql;
-	if (!sql_state_read(c->home, &sql) || (sql.since_ms && !*sql.why.text))
-		return 0;
-	const uint64_t behind = sql_behind(s, &sql);
-	need(c, dngettext("trac", "%s event is waiting to be copied to PostgreSQL: %s",
-		"%s events are waiting to be copied to PostgreSQL: %s",
-			  behind), number_text(behind, c->french, number),
-	     *sql.why.text ? lang_fault(&sql.why, why)
-	     : _("tracd-sql has never run. Start it with systemctl enable --now tracd-sql"));
-	return 1;
-}
-
 /* What needs a person, whether the node works, and whether all is sent: a few lines. */
 static void status_say(struct context *c, const Trac__StatusReply *s,
 		       const struct doctor_line *line, unsigned lines)
@@ -335,7 +319,6 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	needs += need_review(c) + need_inbox(c);
 	const unsigned noted = need_dialogue(c) + need_pages(c);
 	needs += noted;
-	needs += need_sql(c, s);
 	if (needs)
 		fputc('\n', c->out);
 	const unsigned nodes = status_nodes(s);
@@ -351,9 +334,12 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 			     "peers to see why."),
 			safe(s->member));
 	say_sent(c, s, noted);
-	if (sql_state_read(c->home, &sql) && sql.since_ms && !*sql.why.text) {
+	if (sql_state_read(c->home, &sql) && sql.since_ms) {
 		const uint64_t behind = sql_behind(s, &sql);
-		if (behind)
+		if (behind && *sql.why.text)
+			say_say(c, _("Events that wait to be copied to PostgreSQL: %s."),
+				number_text(behind, c->french, number));
+		else if (behind)
 			say_say(c, dngettext("trac",
 				"%s event is waiting to be copied to PostgreSQL. PostgreSQL last "
 				"received events on %s.",
@@ -361,7 +347,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 					     "PostgreSQL last received events on %s.", behind),
 				number_text(behind, c->french, number),
 				zone_time(sql.since_ms, c->french, time));
-		else
+		else if (!*sql.why.text)
 			say_say(c, "%s", _("PostgreSQL has all events."));
 	}
 	if (s->limbo)

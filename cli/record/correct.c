@@ -10,6 +10,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/sentences.h"
+#include "cli/record/record_complete.h"
 #include "cli/record/typed_event.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
@@ -297,6 +298,7 @@ static const struct option_row edit_options[] = {
 
 const struct verb verb_edit = {
 	.name = "edit",
+	.complete = edit_complete,
 	.operands = "DEVICE|REFERENCE FIELD=VALUE...",
 	.summary = N_("correct a device, or a field of one event"),
 	.manual = N_(

@@ -223,6 +223,9 @@ static int print_kind(struct context *c, const struct kind *k, struct fault *f)
 	if (example_of(k))
 		fprintf(c->out, "\n%s\n", _("Example:"));
 	print_example(c->out, k, c->french, "  ");
+	if (k->tag == TRAC__EVENT__BODY_TESTED)
+		fprintf(c->out, "\n%s\n", _("If all functions of the standard grid work, failed=0 "
+					    "replaces these fields."));
 	fprintf(c->out, "\n%s\n", _("Every event also accepts these fields: date, commune, lot, "
 				    "operator (a role, never a name), agreement, id."));
 	return 0;

@@ -400,21 +400,18 @@ static int explain_record(struct context *c, const char *topic, struct fault *f)
 {
 	const bool is_action = topic && !kind_by_name(topic);
 	const struct action *action = is_action ? action_typed(topic) : NULL;
-	struct buffer names;
 	if (action && action->field && !c->json)
 		fprintf(c->out, _("\"%s\" records the event below, with %s=%s.\n\n"), activity_name(action->id),
 			action->field, action->word);
 	const int rc = explain_kind(c, action ? action_kind(action)->name : topic, f);
 	if (topic || rc < 0)
 		return rc;
-	buffer_init(&names, FORM_LINE_MAX);
-	for (unsigned i = 0; action_get(i); i++) {
-		if (action_get(i)->group != GROUP_NONE)
-			write_format(&names, "%s%s", names.used ? ", " : "", activity_name(i));
+	fprintf(c->out, "\n%-22s%s\n", _("ACTION"), _("WHAT HAPPENED"));
+	for (unsigned i = 0; (action = action_get(i)); i++) {
+		if (action->group != GROUP_NONE && action->id != ACTION_EDITED)
+			fprintf(c->out, "%-22s%s\n", activity_name(i),
+				lang_plural(action->one, action->many, 1));
 	}
-	fprintf(c->out, "\n%s\n  ", _("Actions:"));
-	wrap_print(c->out, text_end(&names), 2, 2);
-	buffer_clear(&names);
 	return 0;
 }
 

@@ -3,7 +3,10 @@
 
 #include <string.h>
 
+#include "cli/core/client/client.h"
+#include "cli/core/wording/edit_field.h"
 #include "cli/record/typed_event.h"
+#include "proto/wire/unpack.h"
 
 static void offer_kinds(const struct completion *request)
 {
@@ -46,6 +49,19 @@ static void offer_fields(const struct completion *request, const struct kind *k)
 	}
 }
 
+static void offer_workshops(const struct completion *request)
+{
+	struct fault ignored;
+	Trac__Reply *r = client_ask_plain(request->context->home, TRAC__REQUEST__BODY_MEMBERS,
+					  TRAC__REPLY__BODY_MEMBERS, &ignored);
+	for (size_t i = 0; r && i < r->members->n_member; i++) {
+		const Trac__Member *m = r->members->member[i]->member;
+		if (m && m->role == TRAC__ROLE__WORKSHOP)
+			complete_offer(request, m->name);
+	}
+	unpack_free(r);
+}
+
 static void offer_values(struct completion request, const struct kind *k, size_t name_size)
 {
 	char typed[FIELD_NAME_SIZE], name[FIELD_NAME_SIZE], prefix[FIELD_NAME_SIZE + 1];
@@ -57,6 +73,8 @@ static void offer_values(struct completion request, const struct kind *k, size_t
 						    : NULL;
 	request.prefix = prefix;
 	request.word += name_size + 1;
+	if (d && k->tag == TRAC__EVENT__BODY_TRANSFER_SENT && !strcmp(name, "recipient"))
+		offer_workshops(&request);
 	if (d && d->type == PROTOBUF_C_TYPE_ENUM)
 		complete_words(&request, d->descriptor);
 	if (d && d->type == PROTOBUF_C_TYPE_BOOL) {
@@ -79,4 +97,12 @@ void record_complete(const struct completion *request)
 		offer_values(*request, k, (size_t)(equals - request->word));
 	else if (k && !request->option)
 		offer_fields(request, k);
+}
+
+void edit_complete(const struct completion *request)
+{
+	if (request->option || !request->before->count)
+		return;
+	for (enum edit_field i = 0; i < EDIT_FIELDS; i++)
+		offer_field(request, "", i == EDIT_BRAND ? "maker" : edit_name(i));
 }

@@ -5,5 +5,7 @@
 #include "cli/terminal/complete.h"
 
 void record_complete(const struct completion *request);
+/* Offers the fields of a device to trac edit. */
+void edit_complete(const struct completion *request);
 
 #endif

@@ -24,6 +24,16 @@ static const char *name_of(const struct context *c, const struct problem *p,
 	return c->french ? field_name_french(field, out) : field;
 }
 
+static void write_workshops(const struct form *form, struct buffer *out)
+{
+	enum { LISTED_MAX = 8 };
+	unsigned i = 0;
+	for (const struct field *m; i < LISTED_MAX && (m = form_member_at(form, i)); i++)
+		write_format(out, "%s%s", i ? ", " : "", m->name);
+	if (form_member_at(form, i))
+		write_format(out, "%s", _(", or another that trac members lists"));
+}
+
 static void write_reason(const struct context *c, const struct typed_event *t,
 			 const struct problem *p, struct buffer *out)
 {
@@ -31,6 +41,9 @@ static void write_reason(const struct context *c, const struct typed_event *t,
 	const bool is_disk = t->lacks_disk && !strcmp(p->field, "medium.serial");
 	if (p->is_missing && !strcmp(p->field, "price_cents"))
 		write_format(out, "%s", _("an amount in euros"));
+	else if (p->is_missing && t->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
+		 && !strcmp(p->field, "recipient") && form_member_at(&t->form, 0))
+		write_workshops(&t->form, out);
 	else if (p->is_missing && !is_disk && field_accepted(t->kind, p->field, c->french, text))
 		write_format(out, "%s", text);
 	else

@@ -12,6 +12,7 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
+#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/dispute.h"
 #include "cli/core/wording/erasure_text.h"
@@ -149,13 +150,13 @@ static size_t reason_end(const char *reason, size_t from, size_t size, const cha
 }
 
 /* The work that an event records, in its order. */
-static const struct { unsigned tag; const char *work; } works[] = {
-	{ TRAC__EVENT__BODY_RECEIVED, N_("find out who donated it") },
-	{ TRAC__EVENT__BODY_IDENTIFIED, N_("check its type and model") },
-	{ TRAC__EVENT__BODY_DATA_ERASED, N_("wipe its disk") },
-	{ TRAC__EVENT__BODY_REPAIRED, N_("repair it") },
-	{ TRAC__EVENT__BODY_TESTED, N_("test it") },
-	{ TRAC__EVENT__BODY_UNLOCKED, N_("ask the donor to unlock the device") },
+static const struct { unsigned tag; const char *work, *action; } works[] = {
+	{ TRAC__EVENT__BODY_RECEIVED, N_("find out who donated it"), NULL },
+	{ TRAC__EVENT__BODY_IDENTIFIED, N_("check its type and model"), NULL },
+	{ TRAC__EVENT__BODY_DATA_ERASED, N_("wipe its disk"), "wiped" },
+	{ TRAC__EVENT__BODY_REPAIRED, N_("repair it"), "repaired" },
+	{ TRAC__EVENT__BODY_TESTED, N_("test it"), "tested" },
+	{ TRAC__EVENT__BODY_UNLOCKED, N_("ask the donor to unlock the device"), "unlocked" },
 };
 
 static bool is_at_this_workshop(const struct brief *b, const struct life *l)
@@ -170,7 +171,10 @@ static bool is_at_this_workshop(const struct brief *b, const struct life *l)
 /* Says what to do before a device may be called refurbished, and how trac scan calls it. */
 static void print_lacks(const struct brief *b, const struct life *l, const struct verdict *d)
 {
-	struct buffer work, kinds;
+	const int at = life_ident(l);
+	char quoted[SHELL_WORD_MAX];
+	const char *number = at < 0 ? NULL : shell_word(l->ident[at].value, quoted);
+	struct buffer work, kinds, commands = { .max = BRIEF_TEXT_MAX };
 	buffer_init(&work, BRIEF_TEXT_MAX / 4);
 	buffer_init(&kinds, BRIEF_TEXT_MAX / 4);
 	for (size_t i = 0; i < sizeof works / sizeof *works; i++) {
@@ -183,13 +187,24 @@ static void print_lacks(const struct brief *b, const struct life *l, const struc
 			     is_reset ? _("reset it to its factory settings") : _(works[i].work));
 		write_format(&kinds, b->french ? "%s«\u00a0%s\u00a0»" : "%s\"%s\"", between,
 			     b->french ? k->label_fr : k->label);
+		if (number && works[i].action)
+			write_format(&commands, "  trac record %s %s\n",
+				     is_reset ? "reset" : works[i].action, safe(number));
+		else if (number)
+			write_format(&commands, "  trac edit %s %s\n", safe(number),
+				     k->tag == TRAC__EVENT__BODY_RECEIVED ? "donor_type=TYPE"
+									  : "device_type=TYPE");
 	}
-	if (work.used)
+	if (commands.used && !b->sink) {
+		say(b, INK_PLAIN, _("Next: %s. Then record it:"), text_end(&work));
+		fputs(text_end(&commands), b->out);
+	} else if (work.used)
 		say(b, INK_PLAIN, _("Next: %s. Then scan the device and choose %s."),
 				  text_end(&work),
 		    text_end(&kinds));
 	buffer_clear(&work);
 	buffer_clear(&kinds);
+	buffer_clear(&commands);
 }
 
 /* Nobody asks that of a device that is lost, refused, taken apart or in after-sales. */
@@ -492,6 +507,22 @@ static void print_required_method(const struct brief *b, const struct life *l)
 		say(b, INK_STRONG, _("Not ready: %s."), _(erasure_method_advice(e.method)));
 }
 
+/* Prints one line for each obligation that the current cycle breaks. */
+static void print_breaches(const struct brief *b, unsigned life)
+{
+	const struct life *l = &b->view->lives.life[life];
+	struct verdict all[RULE_COUNT];
+	if (!l->cycle_count)
+		return;
+	verdicts_judge(&b->view->lives, &b->view->parts, life, l->cycle_count - 1, all);
+	const unsigned broken = obligations_broken(l, l->cycle_count - 1, all);
+	for (enum rule r = 0; r < RULE_COUNT; r++) {
+		if (broken >> r & 1)
+			say(b, INK_STRONG, _("RULE NOT MET, \"%s\": %s"), rule_label(r, b->french),
+			    b->french ? all[r].reason_fr : all[r].reason);
+	}
+}
+
 /* --- alarms: what happened to which disk, and what to do now --- */
 
 /* Explains an alarm that may come from an event that was not recorded, or was recorded wrongly. */
@@ -761,6 +792,7 @@ static void print_device(const struct brief *b, unsigned life)
 		print_required_method(b, l);
 		brief_verdict(b, life);
 	}
+	print_breaches(b, life);
 	brief_heading(b, "");
 	brief_events(b, l->line, l->line_count);
 	print_other_versions(b);

@@ -14,6 +14,7 @@ struct indicator_request indicator_options(const struct context *c, const struct
 		.home = c->home,
 		.names = a->operand,
 		.name_count = (unsigned)a->count,
+		.year = given(a, "year"),
 		.month = given(a, "month"),
 		.from = given(a, "from"),
 		.to = given(a, "to"),

@@ -8,6 +8,7 @@
 /* The options that select what is counted. */
 // clang-format off
 #define ASKED_OPTIONS \
+	{ "year", 0, "YYYY", false, N_("count only this year") }, \
 	{ "month", 0, "YYYY-MM", false, N_("count only this month") }, \
 	{ "from", 0, "YYYY-MM", false, N_("the first month to include") }, \
 	{ "to", 0, "YYYY-MM", false, N_("the last month to include") }, \

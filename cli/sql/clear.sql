@@ -8,6 +8,9 @@ update event set id = null, kind = null, time = null, day = null, commune = null
 delete from erasure where log in (select log from replaced_log);
 delete from contribution where (log, block) in (select log, number from replaced_block);
 delete from block where (log, number) in (select log, number from replaced_block);
-delete from position;
-delete from workshop;
+-- Of these two tables, only the rows that differ are written.
+delete from position where log in (select log from (table position except table new_position) old);
+insert into position table new_position except table position;
+delete from workshop where member in (select member from (table workshop except table new_workshop) old);
+insert into workshop table new_workshop except table workshop;
 update copied set events_at = now();

@@ -78,12 +78,24 @@ static int refused(PGconn *to, struct fault *f)
 	return fault_set(f, FAULT_UNAVAILABLE, "PostgreSQL: %.400s", text);
 }
 
+/* Like refused(), but with advice if the statement has waited in vain for a lock. */
+static int refuse_result(PGconn *to, const PGresult *r, struct fault *f)
+{
+	const char *state = PQresultErrorField(r, PG_DIAG_SQLSTATE);
+	if (!state || strcmp(state, "55P03") != 0)
+		return refused(to, f);
+	return fault_set(f, FAULT_UNAVAILABLE, "an open transaction in PostgreSQL holds a lock on a "
+					       "table of tracd. End it: pg_stat_activity lists it");
+}
+
 int database_run(PGconn *to, const char *sql, struct fault *f)
 {
 	PGresult *r = PQexec(to, sql);
 	const ExecStatusType status = PQresultStatus(r);
+	const int rc = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ? 0
+		: refuse_result(to, r, f);
 	PQclear(r);
-	return status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ? 0 : refused(to, f);
+	return rc;
 }
 
 PGresult *database_ask(PGconn *to, const char *sql, struct fault *f)
@@ -91,8 +103,8 @@ PGresult *database_ask(PGconn *to, const char *sql, struct fault *f)
 	PGresult *r = PQexec(to, sql);
 	if (PQresultStatus(r) == PGRES_TUPLES_OK)
 		return r;
+	refuse_result(to, r, f);
 	PQclear(r);
-	refused(to, f);
 	return NULL;
 }
 
@@ -119,7 +131,7 @@ int database_copy(PGconn *to, const char *table, struct copy *r, struct fault *f
 	int rc;
 	snprintf(sql, sizeof sql, "copy %s from stdin", table);
 	result = PQexec(to, sql);
-	rc = PQresultStatus(result) == PGRES_COPY_IN ? copy_bytes(to, r, f) : refused(to, f);
+	rc = PQresultStatus(result) == PGRES_COPY_IN ? copy_bytes(to, r, f) : refuse_result(to, result, f);
 	PQclear(result);
 	while ((result = PQgetResult(to)) != NULL) {
 		if (PQresultStatus(result) != PGRES_COMMAND_OK && rc == 0)
@@ -173,6 +185,7 @@ static int prepare(PGconn *to, struct fault *f)
 		return fault_set(f, FAULT_CONFIG, "PostgreSQL %d is too old: tracd-sql needs 15 or newer",
 				 PQserverVersion(to) / 10000);
 	if (check_letters(to, f) < 0 || database_run(to, "begin; " SQL_LOCK, f) < 0 ||
+	    database_run(to, "set lock_timeout = '2s'", f) < 0 ||
 	    schema_make(to, f) < 0 ||
 	    database_run(to, sql_session, f) < 0)
 		return -1;

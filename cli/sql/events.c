@@ -23,6 +23,8 @@ const char *log_name(struct txn *t, uint32_t log, char origin[ORIGIN_MAX + 1])
 static void write_body(struct copy *to, const Trac__Event *e)
 {
 	json_t *body = body_json(e);
+	if (body && e->estimated)
+		json_object_set_new(body, "estimated", json_true());
 	char *text = body ? json_dumps(body, JSON_COMPACT) : NULL;
 	copy_text(to, text);
 	free(text);

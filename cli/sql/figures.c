@@ -77,7 +77,7 @@ static void write_group(struct batch *b, const struct grouping *how, const struc
 		copy_text(to, place);
 		copy_text(to, g->id);
 		copy_text(to, *shown_plain(&shown, text) ? text : NULL);
-		copy_number(to, row.numerator);
+		copy_number(to, row.value.number);
 		if (shown.divided)
 			copy_number(to, row.denominator);
 		else

@@ -10,12 +10,12 @@
 #include <unistd.h>
 
 #include "cli/core/home/home.h"
-#include "cli/core/home/sql_state.h"
 #include "cli/core/output/clock.h"
 #include "cli/sql/batch.h"
 #include "cli/sql/texts.h"
 #include "store/counters/counters.h"
 #include "store/home/settings.h"
+#include "store/home/sql_state.h"
 
 /* Seconds between two looks at the store, and after a failure. */
 #define PAUSE 1
@@ -47,8 +47,8 @@ struct sending {
 static const char *const table[SQL_TABLES] = {
 	[SQL_REPLACED_LOG] = "replaced_log", [SQL_REPLACED_BLOCK] = "replaced_block",
 	[SQL_ERASED] = "erased", [SQL_FIGURE] = "figure", [SQL_EVENT] = "event",
-	[SQL_ERASURE] = "erasure", [SQL_POSITION] = "position", [SQL_BLOCK] = "block",
-	[SQL_CONTRIBUTION] = "contribution", [SQL_WORKSHOP] = "workshop",
+	[SQL_ERASURE] = "erasure", [SQL_POSITION] = "new_position", [SQL_BLOCK] = "block",
+	[SQL_CONTRIBUTION] = "contribution", [SQL_WORKSHOP] = "new_workshop",
 };
 
 /* Begins the transaction, and reads what the database has. */
@@ -261,6 +261,8 @@ static int run(struct sending *s, bool once)
 		const int rc = send_new(s, &f);
 		if (rc < 0)
 			tell(s, &f);
+		else
+			sql_state_note_current(s->home);
 		if (once && rc < 0)
 			return fault_exit(f.code);
 		if (once && s->mark && s->counting == COUNTING_DONE)

@@ -9,3 +9,5 @@ set search_path = tracd_data;
 create temp table replaced_log (log text) on commit delete rows;
 create temp table replaced_block (log text, number bigint) on commit delete rows;
 create temp table erased (log text, index bigint) on commit delete rows;
+create temp table new_position (like position) on commit delete rows;
+create temp table new_workshop (like workshop) on commit delete rows;

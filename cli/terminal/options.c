@@ -337,7 +337,8 @@ const struct verb *verb_find(const struct context *c, int argc, char **argv, int
 static const char *const synonyms[][2] = {
 	{ "history", "show" }, { "lookup", "show" }, { "list", "stock" }, { "find", "search" },
 	{ "settings", "config list" }, { "correct", "edit" }, { "fix", "edit" },
-	{ "cancel", "undo" }, { "delete", "undo" },
+	{ "cancel", "undo" }, { "delete", "undo" }, { "provenance", "show" }, { "query", "show" },
+	{ "trace", "show" }, { "send", "record sent" }, { "ship", "record sent" },
 };
 
 int trac_refuse_workshop(struct fault *f)
@@ -367,9 +368,12 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 	char restart[COMMAND_MAX];
 	if (!c->all && is_command(in_english(word)))
 		return trac_refuse_workshop(f);
-	if (!strcmp(word, "restart"))
-		return fault_set(f, FAULT_USAGE, "there is no command \"restart\". To restart tracd, run: %.400s",
-				 home_restart_command(c->home, restart));
+	if (!strcmp(word, "restart") || !strcmp(word, "start"))
+		return fault_set(f, FAULT_USAGE, "there is no command \"%s\". To start or restart tracd, run: %.400s",
+				 word, home_restart_command(c->home, restart));
+	if (strpbrk(word, "0123456789"))
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. To look up a device, run: trac show %s",
+				 word, word);
 	if (action)
 		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. Run: trac record %s DEVICE",
 				 word, activity_name(action->id));

@@ -8,6 +8,7 @@
 #include "proto/base/array.h"
 #include "proto/event/commune.h"
 #include "proto/publication/publication.h"
+#include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
 #include "store/derived/derived.h"
@@ -95,10 +96,7 @@ static int read_query(const struct indicators *self, const Trac__IndicatorReques
 	    || read_department(q->destination, "destination", out->destination, f) < 0)
 		return -1;
 	if (q->structure && !registry_by_name(self->registry, q->structure))
-		return fault_set(f, FAULT_INPUT,
-				 "there is no member '%.64s'. Run trac members to "
-				 "list the members",
-				 q->structure);
+		return fault_set(f, FAULT_INPUT, refusal_unknown_member, q->structure);
 	if (q->structure)
 		snprintf(out->structure, sizeof out->structure, "%s", q->structure);
 	return read_agreement(self, q, out, f);

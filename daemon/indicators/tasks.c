@@ -242,8 +242,8 @@ struct indicator_task *indicators_begin(struct indicators *self, const Trac__Ind
 		return NULL;
 	}
 	task->query.omits_awaited = asker != NULL;
-	if (asker && asker->role == TRAC__ROLE__WORKSHOP
-	    && !indicator_query_is_national(&task->query)) {
+	/* Even a national sum can be that of one other workshop, or of one household. */
+	if (asker && asker->role == TRAC__ROLE__WORKSHOP) {
 		memcpy(task->asker, asker->name, sizeof task->asker);
 		task->query.cells.stated_by = task->asker;
 	}

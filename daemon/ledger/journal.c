@@ -35,13 +35,13 @@
 struct journaling {
 	struct journal file;
 	bool is_ready;     /* The file is allocated, and the store has the format that says so. */
-	uint64_t sequence; /* This is that of the last record. A new store starts at random. */
+	uint64_t sequence; /* the number of the last record; random in a new store */
 	struct job late;
-	uint32_t log;     /* The observers have not heard of new entries in this log, or it is 0. */
-	unsigned entries; /* This counts them. */
+	uint32_t log;     /* the log with new entries that are not announced, or 0 */
+	unsigned entries; /* the number of those entries */
 	uint64_t entry_bytes;
-	struct buffer rows; /* These are the rows of all records that are not erased. */
-	size_t rows_end;    /* The last record with rows ends here. */
+	struct buffer rows; /* the rows of all records that are not erased */
+	size_t rows_end;    /* the end of the last record with rows */
 	bool has_saved_rows;
 	bool retries_rows;       /* Saving them has failed, for another reason than a lock. */
 	bool is_only_in_memory;  /* The file has lost its records, and cannot be written again. */

@@ -203,7 +203,7 @@ static void add_named(struct partners *self, struct txn *t, const char *referenc
 	struct first_ident first = { .values = &one };
 	struct found found;
 	struct fault f;
-	if (index_lookup(ledger_index(self->ledger), t, reference, &found, &f) < 0)
+	if (lookup_text(ledger_index(self->ledger), t, reference, &found, &f) < 0)
 		return;
 	for (unsigned i = 0; i < found.count && one.count == 0; i++) {
 		Trac__Event *e = event_stored(t, found.at[i]);

@@ -10,6 +10,7 @@
 #include "proto/base/array.h"
 #include "proto/event/name.h"
 #include "proto/event/serial_code.h"
+#include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 #include "store/private/mentions.h"
@@ -422,7 +423,7 @@ static int refuse_closed(struct eraser *e, struct txn *t, struct fault *f)
 					 e->now);
 		}
 	}
-	return fault_set(f, FAULT_ABSENT, "no event of this node contains \"%s\"", e->name);
+	return fault_set(f, FAULT_ABSENT, refusal_name_not_found, e->name);
 }
 
 static int copy_all(struct eraser *e, struct txn *t, struct fault *f)

@@ -120,7 +120,7 @@ static int list_entries(struct queries *self, struct txn *t, const struct found 
 		.bytes_max = BUNDLE_WIDE_BYTES_MAX,
 	};
 	struct found found;
-	int rc = index_lookup_wide(ledger_index(self->ledger), t, &q, &found, f);
+	int rc = lookup_wide(ledger_index(self->ledger), t, &q, &found, f);
 	if (rc == 0 && found.cut)
 		rc = fault_set(f, FAULT_LIMIT,
 			       "cannot attest that the history of these devices is complete: they "

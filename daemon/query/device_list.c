@@ -644,6 +644,10 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 		SET(r, estimated, true);
 	if (o->named)
 		event_model(o->named, &brand, &model);
+	const Trac__Event *naming = o->named ? o->named : o->since;
+	for (size_t i = 0; !brand && naming && h->class.type != HELD_DISK && i < naming->n_device;
+	     i++)
+		brand = naming->device[i]->maker;
 	r->brand = (char *)brand;
 	r->model = (char *)model;
 	r->lot = o->lot ? o->lot->lot : NULL;

@@ -24,7 +24,7 @@ static int find_wide(struct queries *self, struct txn *t, struct wide_query q, s
 				 "the name of the lot, donor or watchlist must "
 				 "have 1 to %d bytes",
 				 TEXT_MAX);
-	return index_lookup_wide(ledger_index(self->ledger), t, &q, found, f);
+	return lookup_wide(ledger_index(self->ledger), t, &q, found, f);
 }
 
 static int find_watched(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
@@ -92,7 +92,7 @@ static int add_coded(struct queries *self, struct txn *t, const struct alias *co
 	struct found coded = { 0 };
 	if (!ledger_has_identifier(self->ledger, t, code->text))
 		return 0;
-	int rc = index_lookup(ledger_index(self->ledger), t, code->text, &coded, f);
+	int rc = lookup_text(ledger_index(self->ledger), t, code->text, &coded, f);
 	if (rc == 0)
 		rc = add_one(found, &coded, f);
 	sort_once(found);
@@ -108,7 +108,7 @@ static int find_named(struct queries *self, struct txn *t, const char *query, st
 	char value[TEXT_MAX + 1];
 	struct serial_readings serial;
 	struct alias alias;
-	int rc = index_lookup(ledger_index(self->ledger), t, query, found, f);
+	int rc = lookup_text(ledger_index(self->ledger), t, query, found, f);
 	serial_readings(query, &serial);
 	for (unsigned i = 0; rc == 0 && i < serial.count; i++)
 		rc = add_coded(self, t, &serial.code[i], found, f);
@@ -228,8 +228,8 @@ static int add_cited(struct queries *self, struct txn *t, const struct member *a
 		if (!e)
 			continue;
 		const Trac__Identifier *listed = receipt_find_listed(line, e);
-		rc = listed && listed->value ? index_lookup(index, t, listed->value, &one, f)
-					     : index_lookup_entry(index, t, at, &one, f);
+		rc = listed && listed->value ? lookup_text(index, t, listed->value, &one, f)
+					     : lookup_entry(index, t, at, &one, f);
 		if (rc == 0)
 			rc = add_one(found, &one, f);
 		list_replacements(self, t, author, e->id.data, &ids);
@@ -277,7 +277,9 @@ static int find_asked(struct queries *self, struct txn *t, const Trac__LookupReq
 		return find_wide(self, t, (struct wide_query){ .scope = WIDE_LOT, .name = query },
 				 found, f);
 	case TRAC__LOOKUP_SCOPE__LOOKUP_DONOR:
-		return find_wide(self, t, (struct wide_query){ .scope = WIDE_DONOR, .name = query },
+		return find_wide(self, t,
+				 (struct wide_query){
+					 .scope = WIDE_DONOR, .name = query, .year = q->year },
 				 found, f);
 	case TRAC__LOOKUP_SCOPE__LOOKUP_WATCH:
 		return find_watched(self, t, q, query, found, f);

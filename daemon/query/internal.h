@@ -28,7 +28,7 @@ struct queries {
 
 /* A handler writes one packed Reply. */
 typedef void request_handler(struct queries *self, const Trac__Request *q, struct buffer *b);
-struct lookup;
+struct lookup_task;
 struct found;
 
 /* --- query.c --- */

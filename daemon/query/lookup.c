@@ -519,7 +519,7 @@ void lookup_write_entries(struct queries *self, struct txn *t, const Trac__Looku
 
 /* --- the reply to trac --- */
 
-struct lookup {
+struct lookup_task {
 	Trac__LookupRequest request; /* with codes; owns its list of devices */
 	struct bundling bundling;
 	bool names_own_event, has_hub;
@@ -536,13 +536,13 @@ static bool may_ask_hubs(const struct queries *self, const Trac__Request *reques
 }
 
 /* Borrows the request. NULL: it is refused. */
-static struct lookup *lookup_create(struct queries *self, const Trac__Request *request,
-				    struct fault *f)
+static struct lookup_task *lookup_create(struct queries *self, const Trac__Request *request,
+					 struct fault *f)
 {
 	const Trac__LookupRequest *q = request->lookup;
 	if (catch_up(self, q, f) < 0)
 		return NULL;
-	struct lookup *l = calloc(1, sizeof *l + (q->n_device + 1) * sizeof *l->code);
+	struct lookup_task *l = calloc(1, sizeof *l + (q->n_device + 1) * sizeof *l->code);
 	char **device = calloc(q->n_device + 1, sizeof *device);
 	if (!l || !device) {
 		free(l);
@@ -584,7 +584,7 @@ static bool names_own_event(const struct queries *self, const char *query)
 }
 
 /* Reads what only the event loop may read. t must stay open for lookup_write(). */
-static void lookup_prepare(struct lookup *l, const struct queries *self, struct txn *t)
+static void lookup_prepare(struct lookup_task *l, const struct queries *self, struct txn *t)
 {
 	uint32_t hub;
 	l->bundling.txn = t;
@@ -608,7 +608,7 @@ static void write_large_reply(const Trac__Reply *reply, struct buffer *out)
 }
 
 /* Writes the packed reply, which may be a refusal. n may be a snapshot. */
-static void lookup_write(struct lookup *l, struct queries *self, struct buffer *out)
+static void lookup_write(struct lookup_task *l, struct queries *self, struct buffer *out)
 {
 	Trac__Reply reply = TRAC__REPLY__INIT;
 	Trac__Asked asked = TRAC__ASKED__INIT; /* nobody but this node */
@@ -638,7 +638,7 @@ static void lookup_write(struct lookup *l, struct queries *self, struct buffer *
 	bundling_clear(&l->bundling);
 }
 
-static void lookup_destroy(struct lookup *l)
+static void lookup_destroy(struct lookup_task *l)
 {
 	if (!l)
 		return;
@@ -650,7 +650,7 @@ static void lookup_destroy(struct lookup *l)
 void answer_lookup(struct queries *self, const Trac__Request *request, struct buffer *out)
 {
 	struct fault f = { 0 };
-	struct lookup *l = lookup_create(self, request, &f);
+	struct lookup_task *l = lookup_create(self, request, &f);
 	struct txn *t = l ? txn_begin(self->store, false, &f) : NULL;
 	if (t) {
 		lookup_prepare(l, self, t);
@@ -672,8 +672,8 @@ void answer_lookup(struct queries *self, const Trac__Request *request, struct bu
 
 struct large_lookup {
 	struct queries *queries;
-	Trac__Request *request; /* owned */
-	struct lookup *lookup;  /* owned */
+	Trac__Request *request;     /* owned */
+	struct lookup_task *lookup; /* owned */
 	struct read_task task;
 	bool asks_hubs;
 	bool is_worked; /* Until then, the worker thread owns `joining`. */

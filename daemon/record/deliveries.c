@@ -51,7 +51,7 @@ static int follow_entry(struct record *self, struct private_db *db, struct txn *
 	unpack_free(e);
 	if (!is_relevant || !period_device(index, t, at, device))
 		return 0;
-	if (index_lookup(index, t, device, &found, f) < 0)
+	if (lookup_text(index, t, device, &found, f) < 0)
 		return -1;
 	struct history h = { 0 };
 	bool is_own = false;

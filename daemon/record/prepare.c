@@ -169,7 +169,7 @@ static int recorded_history_fold(struct record *self, struct txn *t, const Trac_
 	*out = (struct recorded_history){ 0 };
 	if (!value)
 		return 0;
-	if (index_lookup(ledger_index(self->ledger), t, value, &found, f) < 0)
+	if (lookup_text(ledger_index(self->ledger), t, value, &found, f) < 0)
 		return -1;
 	const int rc = add_found_events(self, t, &found, h);
 	free(found.at);
@@ -372,7 +372,7 @@ static int identifies(struct record *self, struct txn *t, const Trac__Identifier
 	event_idents(target, compare, &c);
 	if (c.is_equal || !*id.value)
 		return c.is_equal;
-	if (index_lookup(ledger_index(self->ledger), t, id.value, &all, f) < 0)
+	if (lookup_text(ledger_index(self->ledger), t, id.value, &all, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < all.count; i++)
 		c.is_equal |= all.at[i].log == at.log && all.at[i].index == at.index;

@@ -13,6 +13,7 @@
 #include "daemon/server/internal.h"
 #include "store/derived/derived.h"
 #include "store/home/saved.h"
+#include "store/home/sql_state.h"
 
 #define HOUR_MS (3600000)
 #define DAY_MS (24 * INT64_C(3600000))
@@ -32,6 +33,8 @@
 #define SERVER_AWAY_DAYS 14
 /* The same kind of file, for any server. */
 #define SERVER_REACHED "last-server"
+/* A round takes seconds, and the removal of an erased name some minutes. */
+#define SQL_OLD_MINUTES 15
 #define CONNECTED_MS 60000
 /* After a start, networks and links need a while. */
 #define SETTLED_MS (10 * 60000)
@@ -307,6 +310,33 @@ static int check_copy(struct server *self, struct fault *f)
 				       (long long)days);
 }
 
+/* --- the copy in PostgreSQL --- */
+
+/* The age also reveals a tracd-sql that has ended or hangs, and so reports nothing. */
+static int check_sql(struct server *self, struct fault *f)
+{
+	struct sql_state sql;
+	if (!*self->settings->sql)
+		return 0;
+	sql_state_load(self->settings->home, &sql);
+	const int64_t current_ms = sql_state_current_ms(self->settings->home);
+	if (*sql.why.text) {
+		*f = sql.why;
+		f->code = FAULT_UNAVAILABLE;
+		return fault_prefix(f, "the copy in PostgreSQL is not updated");
+	}
+	if (!sql.since_ms)
+		return fault_set(f, FAULT_ABSENT,
+				 "tracd-sql has never run, so PostgreSQL has no events. Start it "
+				 "with systemctl enable --now tracd-sql");
+	if (clock_wall_ms() - later(current_ms, sql.since_ms) < SQL_OLD_MINUTES * INT64_C(60000))
+		return 0;
+	return fault_set(f, FAULT_UNAVAILABLE,
+			 "the copy in PostgreSQL was not updated for more than %d minutes. Run "
+			 "systemctl restart tracd-sql",
+			 SQL_OLD_MINUTES);
+}
+
 /* --- settings --- */
 
 /* Whoever changed them may not look before the next start, which they would prevent. */
@@ -365,7 +395,7 @@ void server_check_health(struct server *self)
 		{ TOPIC_VOUCHED, check_vouched },     { TOPIC_BACKUP, check_backup },
 		{ TOPIC_SEALED, check_keys },         { TOPIC_COPY, check_copy },
 		{ TOPIC_SETTINGS, check_settings },   { TOPIC_PROGRAM, check_program },
-		{ TOPIC_REASSESS, check_reassessed },
+		{ TOPIC_REASSESS, check_reassessed }, { TOPIC_SQL, check_sql },
 	};
 	struct fault f;
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {

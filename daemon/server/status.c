@@ -9,6 +9,7 @@
 #include "daemon/common/log.h"
 #include "daemon/server/internal.h"
 #include "proto/wire/unpack.h"
+#include "store/home/sql_state.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 #include "store/log/entries.h"
@@ -450,6 +451,13 @@ static void machine(struct server *self, struct buffer *b)
 	if (stat(path, &saved) == 0 && saved.st_mtime * 1000 <= clock_wall_ms())
 		gauge(b, "tracd_backup_age_seconds", "Time since the last successful backup.",
 		      (uint64_t)(clock_wall_ms() / 1000 - saved.st_mtime));
+	const int64_t sql_ms = *self->settings->sql ? sql_state_current_ms(self->settings->home)
+						    : 0;
+	if (sql_ms && sql_ms <= clock_wall_ms())
+		gauge(b, "tracd_sql_age_seconds", "Time since the copy in PostgreSQL was complete.",
+		      (uint64_t)(clock_wall_ms() - sql_ms) / 1000);
+	gauge(b, "tracd_server", "1 for a hub or the authority, 0 for a workshop.",
+	      self->settings->role != TRAC__ROLE__WORKSHOP);
 	record_fill_clock_status(self->record, &s);
 	if (s.has_clock_ahead_ms)
 		write_format(b,

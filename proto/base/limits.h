@@ -118,8 +118,6 @@
 #define LOOKUP_LIST_MAX 1000
 /* An ExplainRequest names at most this many events, because each needs a fold of its device. */
 #define EXPLAIN_EVENTS_MAX 256
-/* Lots that one donor announced: one a month for twenty years. */
-#define DONOR_LOTS_MAX 256
 /* Rows of one answer about indicators: all of them by month and département for four years. */
 #define FIGURE_ROWS_MAX 262144
 /* Groups of one answer, of 1 kB each: every département in every month of fifty years. */

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/base/hashtable.h"
 #include "proto/donation/internal.h"
 #include "proto/event/keys.h"
 
@@ -32,6 +33,7 @@ struct lot_scope {
 	/* The normalised name of the chosen lot, or those of the lots that the donor announced. */
 	char (*name)[TEXT_MAX + 1];
 	unsigned name_count, name_room;
+	struct hashtable name_hashes;
 	struct lot_user *user;
 	unsigned user_count, user_room;
 	const char *donor; /* of the chosen lot, or NULL if it has none or several */
@@ -68,24 +70,23 @@ bool donors_agree(const char *a, const char *b)
 static unsigned find_name(const struct lot_scope *s, const char *lot)
 {
 	char name[TEXT_MAX + 1];
-	unsigned i = 0;
 	if (!lot || !s->name_count)
 		return s->name_count;
 	ident_scope(lot, name);
-	while (i < s->name_count && strcmp(s->name[i], name) != 0)
-		i++;
-	return *name ? i : s->name_count;
+	uint32_t i = hashtable_find(&s->name_hashes, hash_text(name));
+	while (i != HASHTABLE_END && strcmp(s->name[i], name) != 0)
+		i = hashtable_next(&s->name_hashes, i);
+	return *name && i != HASHTABLE_END ? i : s->name_count;
 }
 
-/* The lookup for a donor with more than DONOR_LOTS_MAX lots is marked as incomplete. */
 static int add_name(struct lot_scope *s, const char *lot)
 {
-	if (!lot || s->name_count == DONOR_LOTS_MAX || find_name(s, lot) < s->name_count)
+	if (!lot || find_name(s, lot) < s->name_count)
 		return 0;
 	if (!ARRAY_MORE(s->name, s->name_count, s->name_room))
 		return -1;
-	ident_scope(lot, s->name[s->name_count++]);
-	return 0;
+	ident_scope(lot, s->name[s->name_count]);
+	return hashtable_add(&s->name_hashes, hash_text(s->name[s->name_count++]));
 }
 
 static int add_announced_names(struct lot_scope *s, const struct life_line *line, unsigned count)
@@ -265,6 +266,7 @@ void lot_scope_destroy(struct lot_scope *s)
 	if (!s)
 		return;
 	free(s->name);
+	hashtable_clear(&s->name_hashes);
 	free(s->user);
 	free(s);
 }

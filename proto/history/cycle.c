@@ -370,12 +370,15 @@ static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 		return;           /* it only records that the device did not come */
 	const struct step *step = state_step(e->kind);
 	bool foreseen = resume_cycle(f, e) || is_foreseen(f, e, step);
+	/* The audit is optional: the usual order is to receive, wipe and test. */
+	const bool skips_audit = (l->state == STATE_RECEIVED || l->state == STATE_IDENTIFIED)
+				 && step->from & 1u << STATE_AUDITED;
 	enum life_state next = next_state(f, e, step);
 	bool moved = next != l->state && is_moved(f, foreseen, next);
 	line->notes |= custody_apply(f, e, step);
 	const unsigned notes = apply_kind(f, (int)at, e);
 	line->notes |= notes;
-	if (!foreseen && !line->handed_back)
+	if (!foreseen && !skips_audit && !line->handed_back)
 		line->notes |= NOTE_OUT_OF_ORDER;
 	if (moved)
 		move(f, at, e, next);

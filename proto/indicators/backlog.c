@@ -17,6 +17,7 @@
 void backlog_clear(struct backlog *b)
 {
 	free(b->item);
+	hashtable_clear(&b->index);
 	*b = (struct backlog){ .count = 0 };
 }
 
@@ -27,12 +28,22 @@ static uint64_t least(uint64_t a, uint64_t b)
 
 /* --- building --- */
 
-/* Searches the items at the end of the list that have the key's month. */
-static struct backlog_counts *find(const struct backlog *b, const struct backlog_item *key)
+static uint64_t hash_item(const struct backlog_item *key)
 {
-	for (unsigned i = b->count; i-- > 0 && b->item[i].month == key->month;) {
+	return hash_number(hash_number(hash_text(key->structure) + key->month)
+			   + hash_text(key->department))
+	       + hash_text(key->destination);
+}
+
+/* Indexes the items that were added since the last call, and returns the one with that key. */
+static struct backlog_counts *find(struct backlog *b, const struct backlog_item *key)
+{
+	while (!b->failed && b->index.count < b->count)
+		b->failed = hashtable_add(&b->index, hash_item(&b->item[b->index.count])) < 0;
+	for (uint32_t i = hashtable_find(&b->index, hash_item(key)); i != HASHTABLE_END;
+	     i = hashtable_next(&b->index, i)) {
 		struct backlog_item *at = &b->item[i];
-		if (!strcmp(at->structure, key->structure)
+		if (at->month == key->month && !strcmp(at->structure, key->structure)
 		    && !strcmp(at->department, key->department)
 		    && !strcmp(at->destination, key->destination)
 		    && at->counts.is_silent == key->counts.is_silent)
@@ -118,6 +129,7 @@ void backlog_drop_reported(struct backlog *b)
 			b->item[count++] = b->item[i];
 	}
 	b->count = count;
+	hashtable_clear(&b->index);
 }
 
 /* --- selecting --- */
@@ -184,7 +196,7 @@ void backlog_write(const struct backlog *b, unsigned last, struct buffer *out)
 	struct backlog summary = { .lacks_destinations = b->lacks_destinations };
 	summarize(b, last, &summary);
 	if (summary.count > SUMMARY_ITEMS_MAX) {
-		summary.count = 0;
+		backlog_clear(&summary);
 		summary.lacks_destinations = true;
 		summarize(b, last, &summary);
 	}

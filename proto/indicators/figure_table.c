@@ -98,9 +98,9 @@ const struct figure figures[] = {
 	{ "I03d", "Made available with data left on a disk",
 	  "Remis avec des données sur un disque", UNIT_COUNT,
 	  MEASURE_DATA_LEFT, 0, 0, EVERYWHERE,
-	  "Devices of I03t that left without a proved erasure: a wipe was missing, failed or in "
+	  "Devices of I03t that left without a recorded erasure: a wipe was missing, failed or in "
 	  "doubt, or no disk was recorded.",
-	  "Appareils d'I03t partis sans effacement prouvé : effacement absent, échoué ou douteux, "
+	  "Appareils d'I03t partis sans effacement enregistré : effacement absent, échoué ou douteux, "
 	  "ou aucun disque enregistré." },
 	{ "I03q", "Share in priority districts (QPV)", "Part en quartier prioritaire (QPV)",
 	  UNIT_PERCENT, MEASURE_PRIORITY, MEASURE_PRIORITY_KNOWN, 0, EVERYWHERE,

@@ -9,6 +9,7 @@
 #ifndef TRAC_PROTO_INDICATORS_H
 #define TRAC_PROTO_INDICATORS_H
 
+#include "proto/base/hashtable.h"
 #include "proto/counting/counting.h"
 #include "proto/wire/control.pb-c.h"
 
@@ -107,8 +108,6 @@ struct indicator_query {
 };
 /* Refuses an indicator that lacks a dimension of the question. */
 int indicator_query_check(const struct indicator_query *q, const struct figure *g, struct fault *f);
-/* Returns true if the answer reveals nothing about a single place or workshop. */
-bool indicator_query_is_national(const struct indicator_query *q);
 
 /* --- the backlog: hand-overs that await a monthly report, and silent workshops --- */
 
@@ -139,6 +138,7 @@ struct backlog_item {
 struct backlog {
 	unsigned count, room;
 	struct backlog_item *item; /* owned */
+	struct hashtable index;    /* of the first items */
 	bool lacks_destinations;
 	bool failed; /* no memory */
 };
@@ -205,8 +205,8 @@ struct public_number {
 	bool is_secret;     /* it omits a month or quarter that is secret */
 };
 
-/* Whether files have "secret" in place of a sum. The network's total is the exception: it keeps its
- * lower bound, so that one secret month does not hide a whole year. */
+/* Returns true if files have "secret" in place of a sum. A sum with a published part is a lower bound
+ * instead, which anybody could add up. */
 bool public_number_is_withheld(const struct public_number *n);
 /* published: the last month for which households are published. */
 struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,

@@ -115,14 +115,3 @@ int indicator_query_check(const struct indicator_query *q, const struct figure *
 				 g->id);
 	return 0;
 }
-
-bool indicator_query_is_national(const struct indicator_query *q)
-{
-	const struct figures_query *s = &q->cells;
-	bool is = !*s->area && !*s->origin && !*s->destination && !*s->structure;
-	for (unsigned i = 0; is && i < q->by_count; i++)
-		is = along_dimension(q->by[i]) == ALONG_TIME || q->by[i] == TRAC__GROUP_BY__BY_TYPE
-		     || q->by[i] == TRAC__GROUP_BY__BY_PUBLIC
-		     || q->by[i] == TRAC__GROUP_BY__BY_DONOR_TYPE;
-	return is;
-}

@@ -35,7 +35,7 @@ struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *
 
 bool public_number_is_withheld(const struct public_number *n)
 {
-	return n->is_secret && (!n->counted || strcmp(n->place, AREA_COUNTRY) != 0);
+	return n->is_secret && !n->counted;
 }
 
 struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,

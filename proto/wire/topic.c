@@ -47,6 +47,7 @@ static const char *const label[] = {
 	[TOPIC_PURGE] = "private_purge",
 	[TOPIC_JOURNAL] = "journal",
 	[TOPIC_FULL] = "disk_full",
+	[TOPIC_SQL] = "sql_copy",
 };
 _Static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
 

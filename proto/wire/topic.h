@@ -47,6 +47,7 @@ enum topic {
 	TOPIC_PURGE,          /* deleted data is still in the files of the private database */
 	TOPIC_JOURNAL,        /* Recipients cannot be moved from the journal to that database. */
 	TOPIC_FULL,           /* New events are refused for lack of space. */
+	TOPIC_SQL,            /* The copy in PostgreSQL is not up to date. */
 	TOPICS,
 };
 

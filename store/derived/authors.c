@@ -17,7 +17,7 @@ struct authors {
 	} author[AUTHORS_MAX];
 };
 
-static void add(struct authors *a, const struct closure_event *d)
+static void add(struct authors *a, const struct lookup_event *d)
 {
 	const bool named = d->event->n_device > 0;
 	unsigned i = 0;
@@ -29,14 +29,14 @@ static void add(struct authors *a, const struct closure_event *d)
 	a->count += i == a->count;
 }
 
-void authors_note(struct txn *t, const struct closure *c)
+void authors_note(struct txn *t, const struct lookup_result *c)
 {
 	struct authors a = { 0 };
 	uint8_t key[PAIR_SIZE] = { ROW_AUTHORS }, value[INDEX_SIZE + GUARD_SIZE];
 	const struct span k = { key, sizeof key };
 	struct span v;
 	for (unsigned i = 0; i < c->count; i++)
-		add(&a, &c->tied[i]);
+		add(&a, &c->event[i]);
 	for (unsigned i = 0; a.count > 1 && i < a.count; i++) {
 		put_u24(key + 1, a.author[i].at.log);
 		put_u40(value, a.author[i].at.index);

@@ -16,7 +16,8 @@ struct figures *figures_create(struct store *s, struct index *x, struct figures_
 	g->store = s;
 	g->index = g->from = x;
 	g->rules = rules;
-	if (closure_init(&g->closure)) {
+	g->lookup = lookup_open(LOOKUP_TO_COUNT, &g->contest);
+	if (!g->lookup) {
 		free(g);
 		return NULL;
 	}
@@ -29,7 +30,7 @@ void figures_destroy(struct figures *g)
 		return;
 	figures_pause(g);
 	index_destroy(g->ahead.written);
-	closure_clear(&g->closure);
+	lookup_close(g->lookup);
 	contest_clear(&g->contest);
 	hashtable_clear(&g->done);
 	free(g);

@@ -67,129 +67,94 @@ static bool stop_at_large(void *ctx, const struct ident *id, struct position at)
 	return device_is_large(ctx, id, at);
 }
 
-static bool has_events(const struct closure *c)
+static bool has_events(const struct lookup_result *c)
 {
 	for (unsigned i = 0; i < c->count; i++) {
-		if (!c->tied[i].shown)
+		if (!c->event[i].is_context)
 			return true;
 	}
 	return false;
 }
 
-/* Finds all events of the device whose event is there. */
-static void close_device(struct figures *g, struct txn *t)
+/* Finds all events of the device of that event, which it takes. */
+static int find_device(struct figures *g, struct txn *t, struct position at, Trac__Event *e,
+		       struct fault *f)
 {
-	g->closure.stop = stop_at_large;
-	g->closure.without_announced = true;
-	g->closure.contest = &g->contest;
-	g->closure.stop_ctx = t;
-	closure_run(&g->closure, g->from, t);
-	if (!g->closure.cut)
-		closure_add_terms(&g->closure, g->from, t, terms_exist(t));
-	if (!g->closure.cut)
-		closure_add_disks(&g->closure, g->from, t);
-	if (!g->closure.cut)
-		closure_add_media(&g->closure, g->from, t);
-	g->work += 1 + CLOSURE_LOOKS_MAX - g->closure.looks;
+	const struct lookup_query q = { at, e, stop_at_large, t };
+	if (lookup_run(g->lookup, g->from, t, &q, &g->closure, f) < 0)
+		return -1;
+	g->work += 1 + g->closure.reads;
+	return 0;
+}
+
+/* Returns 1, 0 if no event is there any more, or -1. */
+static int find_stored(struct figures *g, struct txn *t, struct position at, struct fault *f)
+{
+	Trac__Event *e = event_at(t, at);
+	return !e ? 0 : find_device(g, t, at, e, f) < 0 ? -1 : 1;
+}
+
+static void forget_phones(struct figures *g)
+{
+	lookup_forget(g->lookup);
+	*g->divided = '\0';
 }
 
 static int mark_done(struct figures *g, struct txn *t, struct fault *f)
 {
-	for (unsigned i = 0; i < closure_own(&g->closure); i++) {
-		const struct closure_event *d = &g->closure.tied[i];
+	for (unsigned i = 0; i < g->closure.own_count; i++) {
+		const struct lookup_event *d = &g->closure.event[i];
 		/* count_listed() must see each correction. */
-		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && terms_exist(t))
+		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && lookup_terms_exist(t))
 			continue;
 		/* a device that was cut may be complete when found from another event */
-		if (!d->shown && !g->closure.cut && done_add(g, d->at))
+		if (!d->is_context && !g->closure.limit && done_add(g, d->at))
 			return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	}
 	return 0;
 }
 
-/* false: no event is there any more. */
-static bool take_stored(struct figures *g, struct txn *t, struct position at)
-{
-	Trac__Event *e = event_at(t, at);
-	closure_reset(&g->closure);
-	if (e)
-		closure_add(&g->closure, t, at, e);
-	return e != NULL;
-}
-
 /* --- phones that share a serial number --- */
 
-struct counted_events {
-	struct phone_count phones;
-	struct position *at; /* owned */
-	unsigned count, room;
-};
-
-/* Lists the events with the serial number that were counted, until they name many phones. */
-static int find_counted(struct figures *g, struct txn *t, const char *serial,
-			struct counted_events *out)
+static bool is_counted(void *context, struct txn *t, struct position at)
 {
-	const uint64_t prefix = key_prefix(g->store, KEY_VALUE, serial, strlen(serial));
-	struct candidates found;
-	struct position at;
-	int rc = 0;
-	candidates_begin(&found, g->from, t, KEY_VALUE, prefix, 0);
-	found.left = UINT_MAX;
-	while (rc == 0 && out->phones.count <= SHARED_PHONES_MAX && candidates_next(&found, &at)) {
-		const bool is_counted = is_done(g, at)
-					|| at.index < progress_get(t, PROGRESS_FOLDED, at.log);
-		Trac__Event *e = is_counted ? closure_read(&g->closure, t, at) : NULL;
-		if (e && !event_is_mere_announcement(e)) {
-			phone_count_add(&out->phones, serial, e, t, at.log);
-			rc = ARRAY_MORE(out->at, out->count, out->room) ? 0 : -1;
-			if (rc == 0)
-				out->at[out->count++] = at;
-		}
-		unpack_free(e);
-	}
-	candidates_end(&found);
-	return rc;
+	return is_done(context, at) || at.index < progress_get(t, PROGRESS_FOLDED, at.log);
 }
 
 /* The first few phones with a serial number are stored as one device. This function removes that
  * device, and counts each phone again by itself. It overwrites the closure. */
 static int divide_phones(struct figures *g, struct txn *t, struct fault *f)
 {
-	struct counted_events old = { 0 };
-	char serial[TEXT_MAX + 1];
-	snprintf(serial, sizeof serial, "%s", closure_shared_serial(&g->closure));
-	int rc = find_counted(g, t, serial, &old);
+	struct found old;
+	snprintf(g->divided, sizeof g->divided, "%s", g->closure.identifiers.shared_serial);
+	int rc = lookup_phones(g->lookup, g->from, t, g->divided, is_counted, g, &old);
 	if (rc < 0)
 		fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
-	if (rc == 0 && old.phones.count <= SHARED_PHONES_MAX) {
-		rc = device_forget_value(g->from, t, serial, &g->summaries, f);
+	if (rc == 0) {
+		rc = device_forget_value(g->from, t, g->divided, &g->summaries, f);
 		g->fresh = g->done.count;
-	} else {
-		old.count = 0;
 	}
-	for (unsigned i = 0; rc == 0 && i < old.count; i++) {
-		if (is_fresh(g, old.at[i]) || !take_stored(g, t, old.at[i]))
-			continue;
-		close_device(g, t);
-		rc = device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f)
-			     ? -1 : mark_done(g, t, f);
+	for (unsigned i = 0; rc >= 0 && i < old.count; i++) {
+		rc = is_fresh(g, old.at[i]) ? 0 : find_stored(g, t, old.at[i], f);
+		if (rc > 0)
+			rc = device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f)
+				     ? -1 : mark_done(g, t, f);
 	}
-	g->closure.shared.is_divided = strcmp(g->closure.shared.value, serial) == 0;
 	free(old.at);
-	return rc;
+	return rc < 0 ? -1 : 0;
 }
 
-static int count_closure(struct figures *g, struct txn *t, struct fault *f)
+/* Takes the event, which may be NULL. */
+static int count_closure(struct figures *g, struct txn *t, struct position at, Trac__Event *e,
+			 struct fault *f)
 {
-	close_device(g, t);
-	if (closure_shared_serial(&g->closure) && !g->closure.shared.is_divided) {
-		const struct position at = g->closure.tied[0].at;
-		if (divide_phones(g, t, f) < 0)
-			return -1;
-		take_stored(g, t, at);
-		close_device(g, t);
-	}
-	if (!g->closure.cut && !has_events(&g->closure))
+	if (find_device(g, t, at, e, f) < 0)
+		return -1;
+	const char *shared = g->closure.identifiers.shared_serial;
+	if (shared && strcmp(shared, g->divided) != 0
+	    && (divide_phones(g, t, f) < 0 || find_device(g, t, at, event_at(t, at), f) < 0))
+		return -1;
+	if (!g->closure.limit && !has_events(&g->closure))
 		return 0;
 	return device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f);
 }
@@ -205,20 +170,20 @@ struct neighbours {
 	} *event;                  /* owned; sorted */
 };
 
-static int neighbours_find(struct neighbours *n, const struct closure *c)
+static int neighbours_find(struct neighbours *n, const struct lookup_result *c)
 {
-	unsigned own = closure_own(c);
+	unsigned own = c->own_count;
 	*n = (struct neighbours){ 0 };
-	if (c->cut || c->count == own)
+	if (c->limit || c->count == own)
 		return 0;
 	n->event = calloc(c->count - own, sizeof *n->event);
 	if (!n->event)
 		return -1;
 	for (unsigned i = own; i < c->count; i++) {
-		const Trac__Event *e = c->tied[i].event;
-		if (c->tied[i].shown)
+		const Trac__Event *e = c->event[i].event;
+		if (c->event[i].is_context)
 			continue;
-		n->event[n->count].at = c->tied[i].at;
+		n->event[n->count].at = c->event[i].at;
 		n->event[n->count++].is_deferred =
 			!e->n_device && (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
 					 || e->body_case == TRAC__EVENT__BODY_CORRECTED);
@@ -227,10 +192,10 @@ static int neighbours_find(struct neighbours *n, const struct closure *c)
 	return 0;
 }
 
-static void neighbours_mark(struct neighbours *n, const struct closure *c)
+static void neighbours_mark(struct neighbours *n, const struct lookup_result *c)
 {
-	for (unsigned i = 0; i < closure_own(c); i++) {
-		struct neighbour *e = bsearch(&c->tied[i].at, n->event, n->count,
+	for (unsigned i = 0; i < c->own_count; i++) {
+		struct neighbour *e = bsearch(&c->event[i].at, n->event, n->count,
 					      sizeof *n->event, position_compare);
 		if (e)
 			e->counted = true;
@@ -246,18 +211,14 @@ static int neighbours_count(struct figures *g, struct txn *t, struct neighbours 
 	int rc = 0;
 	for (unsigned k = 0; !rc && k < 2 * n->count && left > 0; k++) {
 		const unsigned i = k % n->count;
-		Trac__Event *e;
 		if (n->event[i].is_deferred != (k >= n->count))
 			continue;
 		if (n->event[i].counted || is_fresh(g, n->event[i].at))
 			continue;
 		left--;
-		e = event_at(t, n->event[i].at);
-		closure_reset(&g->closure);
-		if (e)
-			closure_add(&g->closure, t, n->event[i].at, e);
-		rc = count_closure(g, t, f);
-		neighbours_mark(n, &g->closure);
+		rc = count_closure(g, t, n->event[i].at, event_at(t, n->event[i].at), f);
+		if (!rc)
+			neighbours_mark(n, &g->closure);
 	}
 	return rc;
 }
@@ -267,9 +228,7 @@ static int count_device(struct figures *g, struct txn *t, struct position at, Tr
 			struct fault *f)
 {
 	struct neighbours n;
-	closure_reset(&g->closure);
-	closure_add(&g->closure, t, at, e);
-	if (count_closure(g, t, f) || mark_done(g, t, f))
+	if (count_closure(g, t, at, e, f) || mark_done(g, t, f))
 		return -1;
 	if (neighbours_find(&n, &g->closure))
 		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
@@ -288,7 +247,7 @@ static int count_listed_event(void *ctx, struct position at)
 {
 	const struct listed_count *w = ctx;
 	struct figures *g = w->figures;
-	Trac__Event *e = is_fresh(g, at) ? NULL : closure_read(&g->closure, w->txn, at);
+	Trac__Event *e = is_fresh(g, at) ? NULL : contest_read_event(&g->contest, w->txn, at);
 	if (e && !event_is_mere_announcement(e))
 		return count_device(g, w->txn, at, e, w->fault);
 	unpack_free(e);
@@ -299,13 +258,12 @@ static int count_listed_event(void *ctx, struct position at)
 static int count_listed(struct figures *g, struct txn *t, struct position at, struct fault *f)
 {
 	struct listed_count w = { g, t, f };
-	Trac__Event *list = terms_find(g->from, t, &at);
+	Trac__Event *list = lookup_terms_find(g->from, t, &at);
 	if (!list)
 		return 0;
-	if (terms_register(g->from, t, list, at))
+	if (lookup_terms_register(g->from, t, list, at))
 		g->fresh = g->done.count;
-	g->closure.contest = &g->contest;
-	const int rc = terms_visit(g->from, t, list, at.log, count_listed_event, &w);
+	const int rc = lookup_terms_visit(g->from, t, list, at.log, count_listed_event, &w);
 	unpack_free(list);
 	return rc;
 }
@@ -334,7 +292,7 @@ static int count_gaps(struct figures *g, struct txn *t, struct position at, Trac
 	};
 	index_unmerge(g->from);
 	emptying_follow(&w, said);
-	g->closure.shared = (struct shared_serial){ 0 };
+	forget_phones(g);
 	const int rc = w.count > 0 ? count_copies(g, t, at.log, said, f) : 0;
 	g->renamed = g->renamed || w.renamed;
 	unpack_free(said);
@@ -359,14 +317,14 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 	if (e->has_id && e->n_gap > 0 && !is_disputed)
 		return g->from == g->index ? count_gaps(g, t, at, e, f) : refuse(g, e);
 	if (event_is_mere_announcement(e)) {
-		const bool has_terms = list_has_terms(e);
+		const bool has_terms = lookup_is_list_with_terms(e);
 		unpack_free(e);
 		return has_terms ? count_listed(g, t, at, f) : 0;
 	}
 	const bool is_correction = e->body_case == TRAC__EVENT__BODY_CORRECTED;
 	if (count_device(g, t, at, e, f))
 		return -1;
-	return is_correction && terms_exist(t) ? count_listed(g, t, at, f) : 0;
+	return is_correction && lookup_terms_exist(t) ? count_listed(g, t, at, f) : 0;
 }
 
 /* --- what a node knows beside the logs --- */
@@ -374,13 +332,11 @@ static int count_entry(struct figures *g, struct txn *t, struct position at, str
 int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
 		    struct position at, struct tally *out, struct fault *f)
 {
-	g->closure.shared = (struct shared_serial){ 0 };
-	if (!take_stored(g, t, at))
-		return 0;
-	close_device(g, t);
+	forget_phones(g);
+	const int found = find_stored(g, t, at, f);
 	g->work = 0;
-	if (g->closure.cut)
-		return 0;
+	if (found <= 0 || g->closure.limit)
+		return found < 0 ? -1 : 0;
 	return device_contribute(&g->closure, t, rules, out, f) < 0 ? -1 : 1;
 }
 
@@ -405,13 +361,12 @@ unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, str
 		       unsigned max)
 {
 	unsigned count = 0;
-	g->closure.shared = (struct shared_serial){ 0 };
-	if (!take_stored(g, t, at))
+	forget_phones(g);
+	if (find_stored(g, t, at, &(struct fault){ 0 }) <= 0)
 		return 0;
-	close_device(g, t);
-	for (unsigned i = 0; i < closure_own(&g->closure) && count < max; i++) {
-		const struct closure_event *e = &g->closure.tied[i];
-		if (!e->shown && e->event->has_kept && position_compare(&e->at, &at) != 0)
+	for (unsigned i = 0; i < g->closure.own_count && count < max; i++) {
+		const struct lookup_event *e = &g->closure.event[i];
+		if (!e->is_context && e->event->has_kept && position_compare(&e->at, &at) != 0)
 			out[count++] = e->at;
 	}
 	g->work = 0;
@@ -423,12 +378,11 @@ int figures_compare(struct figures *g, struct txn *t, const struct figures_rules
 		    struct fault *f)
 {
 	int rc = 0;
-	g->closure.shared = (struct shared_serial){ 0 };
+	forget_phones(g);
 	for (unsigned i = 0; !rc && i < count; i++) {
-		if (!take_stored(g, t, at[i]))
-			continue;
-		close_device(g, t);
-		if (g->closure.cut)
+		const int found = find_stored(g, t, at[i], f);
+		rc = found < 0 ? -1 : 0;
+		if (found <= 0 || g->closure.limit)
 			continue;
 		rc = tell_event(g, t, whole, at[i], differ, ctx, 1, f) ||
 		     tell_event(g, t, &g->rules, at[i], differ, ctx, -1, f) ? -1 : 0;
@@ -481,7 +435,7 @@ int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fau
 {
 	unsigned budget = max * WORK_OF_ONE;
 	int64_t left = 0, rest = 0;
-	g->closure.shared = (struct shared_serial){ 0 };
+	forget_phones(g);
 	for (uint32_t log = 1, last = log_last(t); rest >= 0 && log <= last; log++) {
 		rest = count_log(g, t, log, &budget, f);
 		left += rest;

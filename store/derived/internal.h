@@ -25,7 +25,9 @@ struct figures {
 	struct index *index;           /* borrowed */
 	struct index *from;            /* finds events now: index or ahead.written */
 	struct figures_rules rules;
-	struct closure closure;
+	struct lookup *lookup;
+	struct lookup_result closure;  /* of the last device */
+	char divided[TEXT_MAX + 1];    /* a shared serial whose phones have their own rows, or "" */
 	struct contest contest;        /* valid while contest_known */
 	bool contest_known;
 	struct hashtable done;         /* positions whose devices were counted */
@@ -54,9 +56,9 @@ uint64_t count_mark(const struct figures *g);
 
 /* Whether it is one of these rows, as it was written. */
 bool authors_are_whole(struct span key, struct span row);
-void authors_note(struct txn *t, const struct closure *c);
+void authors_note(struct txn *t, const struct lookup_result *c);
 /* Changes the stamps for a device that was counted, and whose contributions are now `row`. */
-void kept_note_device(struct txn *t, const struct closure *c, struct span row);
+void kept_note_device(struct txn *t, const struct lookup_result *c, struct span row);
 /* The same for contributions that are removed although not all events of the device are known. */
 void kept_note_removed(struct txn *t, const struct tally *removed);
 
@@ -71,11 +73,11 @@ void kept_note_removed(struct txn *t, const struct tally *removed);
  */
 
 /* Folds the closure and applies the difference to the counters. */
-int device_count(const struct closure *c, struct index *x, struct txn *t,
+int device_count(const struct lookup_result *c, struct index *x, struct txn *t,
 		 const struct figures_rules *rules, struct summaries *summaries, struct fault *f);
 
 /* Adds the stored contributions of the closure's device to `out`, with the sign -1. */
-int device_subtract_stored(const struct closure *c, struct index *x, struct txn *t,
+int device_subtract_stored(const struct lookup_result *c, struct index *x, struct txn *t,
 			   struct tally *out, struct fault *f);
 
 /* Removes the rows of the devices that have an identifier with this value. */
@@ -91,14 +93,14 @@ struct folded {
 	struct buffer *held;           /* the row of what is held (stock.h) */
 };
 /* -1: no memory. */
-int device_fold(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+int device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
 		const struct folded *out);
 
 /* The contributions alone. */
-int device_contribute(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+int device_contribute(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
 		      struct tally *out, struct fault *f);
 /* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
-int device_watch_large(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+int device_watch_large(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
 		       struct watches *out);
 
 /*
@@ -116,13 +118,13 @@ struct paths {
 };
 
 /* The ways that lead to a device; -1: no memory. */
-int paths_of(struct paths *p, const struct closure *c);
+int paths_of(struct paths *p, const struct lookup_result *c);
 /*
  * The ways that the store has to this device or to earlier parts of it, and the keys of those
  * parts. Of a device that was cut, they are looked for at all events with its identifiers. -1: no
  * memory.
  */
-int paths_stored(struct paths *ways, struct paths *parts, const struct closure *c, struct index *x,
+int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c, struct index *x,
 		 struct txn *t);
 /* The same for the ways at all events that have an identifier with this value. */
 int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
@@ -136,7 +138,7 @@ void paths_clear(struct paths *p);
  * too large. */
 bool device_is_large(struct txn *t, const struct ident *id, struct position at);
 /* Remembers a device that was cut, so that it is not read again for each of its events. */
-void device_mark_large(const struct closure *c, struct txn *t);
+void device_mark_large(const struct lookup_result *c, struct txn *t);
 /* The same for a medium that leads to too many devices. */
 void medium_mark_large(const struct ident *id, struct txn *t);
 
@@ -161,7 +163,8 @@ struct past {
 	struct index *index;
 	struct store *counters;        /* owned; NULL: only compared */
 	bool lists;                    /* they have a row for each device */
-	struct closure closure;
+	struct lookup *lookup;
+	struct lookup_result closure;  /* of the last device */
 	struct contest bound;          /* a row for each log of which entries count */
 	uint64_t *first;               /* owned; of each row, its first bit in done */
 	uint8_t *done;                 /* owned; a bit for each entry */

@@ -38,18 +38,20 @@ static void restamp(struct txn *t, struct position at, struct span cause, bool c
 	txn_put(t, TABLE_DEVICES, key, (struct span){ state + STAMP_SIZE + 4, STAMP_SIZE });
 }
 
-void kept_note_device(struct txn *t, const struct closure *c, struct span row)
+void kept_note_device(struct txn *t, const struct lookup_result *c, struct span row)
 {
 	uint8_t bytes[EVENT_ID_SIZE + 4 + GUARD_SIZE] = { 0 };
 	const struct span cause = { bytes, sizeof bytes };
 	put_u32(bytes + EVENT_ID_SIZE, c->count);
 	if (row.size >= GUARD_SIZE)
 		memcpy(bytes + EVENT_ID_SIZE + 4, row.data + row.size - GUARD_SIZE, GUARD_SIZE);
-	for (unsigned i = 0; i < closure_own(c); i++) {
-		const struct closure_event *d = &c->tied[i];
-		if (d->shown || !d->event->has_kept)
+	for (unsigned i = 0; i < c->own_count; i++) {
+		const struct lookup_event *d = &c->event[i];
+		if (d->is_context || !d->event->has_kept)
 			continue;
-		memcpy(bytes, d->id, EVENT_ID_SIZE);
+		memset(bytes, 0, EVENT_ID_SIZE);
+		if (d->event->has_id && d->event->id.len == EVENT_ID_SIZE)
+			memcpy(bytes, d->event->id.data, EVENT_ID_SIZE);
 		restamp(t, d->at, cause, true);
 		if (d->event->has_erases) /* a copy counts in place of an emptied entry */
 			restamp(t, (struct position){ d->at.log, d->event->erases }, cause, false);

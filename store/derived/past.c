@@ -85,7 +85,7 @@ struct past *past_create(struct store *s, struct index *x, const char *dir, bool
 			 struct fault *f)
 {
 	struct past *p = calloc(1, sizeof *p);
-	if (!p || closure_init(&p->closure)) {
+	if (!p || !(p->lookup = lookup_open(LOOKUP_AT_SNAPSHOT, &p->bound))) {
 		free(p);
 		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 		return NULL;
@@ -105,7 +105,7 @@ void past_destroy(struct past *p)
 {
 	if (!p)
 		return;
-	closure_clear(&p->closure);
+	lookup_close(p->lookup);
 	contest_clear(&p->bound);
 	free(p->first);
 	free(p->done);
@@ -240,11 +240,11 @@ static bool stop_at_large(void *ctx, const struct ident *id, struct position at)
 }
 
 /* The indicators of a snapshot are lower bounds if a device is too large to count. */
-static int note_large(struct closure *c, struct txn *t, struct txn *to,
+static int note_large(const struct lookup_result *c, struct txn *t, struct txn *to,
 		      const struct figures_rules *rules, struct fault *f)
 {
 	struct watches large = { 0 };
-	const int rc = c->is_stopped ? 0 : device_watch_large(c, t, rules, &large);
+	const int rc = (c->limit == LOOKUP_KNOWN_LARGE) ? 0 : device_watch_large(c, t, rules, &large);
 	device_mark_large(c, to);
 	watches_replace(to, &(struct watches){ 0 }, &large);
 	watches_clear(&large);
@@ -254,22 +254,15 @@ static int note_large(struct closure *c, struct txn *t, struct txn *to,
 int past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
 		struct position at, Trac__Event *e, struct tally *tally, struct fault *f)
 {
-	struct closure *c = &p->closure;
-	closure_reset(c);
-	c->contest = &p->bound;
-	c->without_announced = true;
-	c->stop = to ? stop_at_large : NULL;
-	c->stop_ctx = to;
-	closure_add(c, t, at, e);
-	closure_run(c, p->index, t);
-	if (!c->cut)
-		closure_add_terms(c, p->index, t, true);
-	if (c->cut)
+	const struct lookup_query q = { at, e, to ? stop_at_large : NULL, to };
+	const struct lookup_result *c = &p->closure;
+	if (lookup_run(p->lookup, p->index, t, &q, &p->closure, f) < 0)
+		return -1;
+	if (c->limit)
 		return to ? note_large(c, t, to, rules, f) : 0;
-	closure_add_disks(c, p->index, t);
-	for (unsigned i = 0; i < closure_own(c); i++) {
-		const uint64_t bit = bit_of(p, t, c->tied[i].at);
-		if (!c->tied[i].shown)
+	for (unsigned i = 0; i < c->own_count; i++) {
+		const uint64_t bit = bit_of(p, t, c->event[i].at);
+		if (!c->event[i].is_context)
 			p->done[bit / 8] |= (uint8_t)(1 << bit % 8);
 	}
 	return device_contribute(c, t, rules, tally, f);

@@ -129,7 +129,7 @@ static int fold(struct work *w, struct past *at_one, const struct figures_rules 
 	for (unsigned i = first; i < w->tally.count; i++)
 		w->tally.change[i].sign = sign;
 	for (unsigned i = 0; i < at_one->closure.count; i++) {
-		if (!at_one->closure.tied[i].shown && event_add(w, at_one->closure.tied[i].at,
+		if (!at_one->closure.event[i].is_context && event_add(w, at_one->closure.event[i].at,
 								f) < 0)
 			return -1;
 	}
@@ -197,9 +197,9 @@ static int compare_entry(struct work *w, struct position at)
 	struct index *x = w->pair->a->index;
 	w->entry = at;
 	int rc = compare(w, at);
-	Trac__Event *list = rc == 0 ? terms_find(x, w->txn, &at) : NULL;
+	Trac__Event *list = rc == 0 ? lookup_terms_find(x, w->txn, &at) : NULL;
 	if (list)
-		rc = terms_visit(x, w->txn, list, at.log, compare, w);
+		rc = lookup_terms_visit(x, w->txn, list, at.log, compare, w);
 	unpack_free(list);
 	return rc;
 }

@@ -78,38 +78,28 @@ void paths_clear(struct paths *p)
 
 static int tied_compare(const void *left, const void *right)
 {
-	const struct closure_event *const *a = left, *const *b = right;
+	const struct lookup_event *const *a = left, *const *b = right;
 	return position_compare(&(*a)->at, &(*b)->at);
 }
 
-/* The identifiers that join, as bits. */
-static uint64_t joining(const struct closure *c)
+int paths_of(struct paths *p, const struct lookup_result *c)
 {
-	const unsigned count = c->own > 0 ? c->own_wanted : c->wanted_count;
-	uint64_t bits = 0;
-	for (unsigned i = 0; i < count; i++)
-		bits |= (uint64_t)c->wanted[i].joins << i;
-	return bits;
-}
-
-int paths_of(struct paths *p, const struct closure *c)
-{
-	const unsigned own = closure_own(c);
-	const struct closure_event **order = calloc((size_t)own + 1, sizeof *order);
-	uint64_t left = joining(c);
+	const unsigned own = c->own_count;
+	const struct lookup_event **order = calloc((size_t)own + 1, sizeof *order);
+	uint64_t left = c->identifiers.joining;
 	uint8_t key[DEVICE_KEY];
 	int rc = order ? 0 : -1;
 	unsigned count = 0;
 	for (unsigned i = 0; order && i < own; i++) {
-		if (!c->tied[i].shown)
-			order[count++] = &c->tied[i];
+		if (!c->event[i].is_context)
+			order[count++] = &c->event[i];
 	}
 	if (count > 1)
 		qsort(order, count, sizeof *order, tied_compare);
 	for (unsigned i = 0; i < count && rc == 0; i++) {
-		if (!order[i]->alone && !(order[i]->names & left))
+		if (!order[i]->is_unjoined && !(order[i]->identifiers & left))
 			continue;
-		left &= ~order[i]->names;
+		left &= ~order[i]->identifiers;
 		way_key(key, order[i]->at);
 		rc = paths_add(p, key);
 	}
@@ -148,7 +138,7 @@ static void look_everywhere(struct stored *w, struct index *x, const char *value
 }
 
 /* The way to a copy may still begin at the entry that was emptied. */
-static void look_behind(struct stored *w, const struct closure_event *d)
+static void look_behind(struct stored *w, const struct lookup_event *d)
 {
 	const struct position at = d->at;
 	if (!d->event->has_erases)
@@ -172,26 +162,24 @@ static void drop_foreign(struct paths *parts, const struct paths *ways)
 	parts->count = kept;
 }
 
-int paths_stored(struct paths *ways, struct paths *parts, const struct closure *c, struct index *x,
+int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c, struct index *x,
 		 struct txn *t)
 {
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
-	for (unsigned i = 0, own = closure_own(c); i < own; i++) {
-		if (c->tied[i].shown)
+	for (unsigned i = 0, own = c->own_count; i < own; i++) {
+		if (c->event[i].is_context)
 			continue;
-		look(&w, c->tied[i].at);
-		look_behind(&w, &c->tied[i]);
+		look(&w, c->event[i].at);
+		look_behind(&w, &c->event[i]);
 	}
 	/* This is done once, because the identifiers are marked then. */
-	for (unsigned i = 0; c->cut && i < c->wanted_count; i++) {
-		const struct wanted *one = &c->wanted[i];
-		if (one->joins && !one->is_shared
-		    && !device_is_large(t, &one->ident, (struct position){ 0 }))
-			look_everywhere(&w, x, one->ident.value);
+	for (unsigned i = 0; c->limit && i < c->identifiers.count; i++) {
+		if (!device_is_large(t, c->identifiers.at[i], (struct position){ 0 }))
+			look_everywhere(&w, x, c->identifiers.at[i]->value);
 	}
 	paths_sort(ways);
 	paths_sort(parts);
-	if (closure_shared_serial(c))
+	if (c->identifiers.shared_serial)
 		drop_foreign(parts, ways);
 	return w.failed ? -1 : 0;
 }
@@ -241,18 +229,15 @@ void medium_mark_large(const struct ident *id, struct txn *t)
 	txn_put(t, TABLE_DEVICES, ident_key(key, id), large);
 }
 
-void device_mark_large(const struct closure *c, struct txn *t)
+void device_mark_large(const struct lookup_result *c, struct txn *t)
 {
-	const unsigned wanted = c->own > 0 ? c->own_wanted : c->wanted_count;
 	uint8_t key[DEVICE_KEY];
-	if (*c->crowded.value)
-		medium_mark_large(&c->crowded, t);
-	for (unsigned i = 0; i < wanted; i++) {
-		if (c->wanted[i].joins && !c->wanted[i].is_shared)
-			medium_mark_large(&c->wanted[i].ident, t);
-	}
-	for (unsigned i = 0, own = closure_own(c); i < own; i++) {
-		if (c->tied[i].alone && !c->tied[i].shown)
-			txn_put(t, TABLE_DEVICES, way_key(key, c->tied[i].at), large);
+	if (c->crowded_id)
+		medium_mark_large(c->crowded_id, t);
+	for (unsigned i = 0; i < c->identifiers.count; i++)
+		medium_mark_large(c->identifiers.at[i], t);
+	for (unsigned i = 0, own = c->own_count; i < own; i++) {
+		if (c->event[i].is_unjoined && !c->event[i].is_context)
+			txn_put(t, TABLE_DEVICES, way_key(key, c->event[i].at), large);
 	}
 }

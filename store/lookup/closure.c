@@ -57,7 +57,7 @@ void closure_reset(struct closure *c)
 	c->looks = CLOSURE_LOOKS_MAX;
 }
 
-static struct closure_event *tied_at(const struct closure *c, struct position at)
+static struct closure_event *find_event(const struct closure *c, struct position at)
 {
 	const uint32_t number = hashtable_find(&c->by_position, position_hash(at));
 	return number != HASHTABLE_END ? &c->tied[number] : NULL;
@@ -193,7 +193,7 @@ static void drop_event(const struct closure_event *d, Trac__Event *e)
 
 void closure_add(struct closure *c, struct txn *t, struct position at, Trac__Event *e)
 {
-	struct closure_event *d = tied_at(c, at);
+	struct closure_event *d = find_event(c, at);
 	struct taking w = { .closure = c, .alone = true };
 	if (d)
 		drop_event(d, e);
@@ -212,7 +212,7 @@ void closure_add(struct closure *c, struct txn *t, struct position at, Trac__Eve
 
 void closure_show(struct closure *c, struct position at, Trac__Event *e)
 {
-	const struct closure_event *d = tied_at(c, at);
+	const struct closure_event *d = find_event(c, at);
 	if (d)
 		drop_event(d, e);
 	else
@@ -261,14 +261,14 @@ static void follow_one(struct closure *c, struct txn *t, struct position at, Tra
 	else if (k->tied || k->announced)
 		closure_show(c, at, e);
 	else
-		drop_event(tied_at(c, at), e);
+		drop_event(find_event(c, at), e);
 }
 
 static bool is_left_out(const struct closure *c, struct txn *t, struct position at)
 {
-	if (c->contest && !contest_counts(c->contest, t, at) && !contest_spares(c->contest, t, at))
+	if (c->rules.contest && !contest_counts(c->rules.contest, t, at) && !contest_spares(c->rules.contest, t, at))
 		return true;
-	return c->without_repeats && branch_repeats(t, at.log, at.index);
+	return c->rules.without_repeats && branch_repeats(t, at.log, at.index);
 }
 
 Trac__Event *closure_read(const struct closure *c, struct txn *t, struct position at)
@@ -286,7 +286,7 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 	while (!c->failed && c->looks > 0 && !(c->cut && c->own > 0) &&
 	       !(k->wanted_max && c->wanted_count > k->wanted_max) &&
 	       candidates_next(&found, &at)) {
-		const struct closure_event *d = tied_at(c, at);
+		const struct closure_event *d = find_event(c, at);
 		if (d && !d->shown)
 			continue;
 		c->looks--;
@@ -295,7 +295,7 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 		Trac__Event *e = d ? d->event : event_at(t, at);
 		if (!e)
 			continue;
-		if (c->without_announced && !(c->with_own_announced && e->n_device) &&
+		if (c->rules.without_announced && !(c->rules.with_own_announced && e->n_device) &&
 		    event_is_mere_announcement(e)) {
 			drop_event(d, e);
 			continue;
@@ -324,7 +324,7 @@ void closure_add_value(struct closure *c, struct index *x, struct txn *t, const 
 	k.wanted_max = 0;
 	if (c->wanted_count == LOOKUP_IDENTIFIERS_MAX)
 		follow(c, x, t, KEY_VALUE, value, strlen(value), &k);
-	if (!c->without_announced)
+	if (!c->rules.without_announced)
 		follow(c, x, t, KEY_ANNOUNCED, value, strlen(value), &k);
 }
 
@@ -339,7 +339,7 @@ static unsigned find_named(struct closure *c, struct index *x, struct txn *t, co
 	candidates_begin_some(&found, x, t, KEY_VALUE,
 			      key_prefix(index_store(x), KEY_VALUE, value, size), 0, tail_most);
 	while (count <= most && c->looks > 0 && candidates_next(&found, &at)) {
-		const struct closure_event *d = tied_at(c, at);
+		const struct closure_event *d = find_event(c, at);
 		Trac__Event *e = is_left_out(c, t, at) ? NULL : d ? d->event : event_at(t, at);
 		c->looks--;
 		if (e && event_has_key(e, KEY_VALUE, value, size))
@@ -358,7 +358,7 @@ void closure_show_value(struct closure *c, struct index *x, struct txn *t, const
 	const unsigned count = named ? find_named(c, x, t, value, 2 * most, named, most) : 0;
 	c->failed = c->failed || !named;
 	for (unsigned i = 0; count <= most && i < count; i++) {
-		Trac__Event *e = tied_at(c, named[i]) ? NULL : event_at(t, named[i]);
+		Trac__Event *e = find_event(c, named[i]) ? NULL : event_at(t, named[i]);
 
 		if (e)
 			closure_show(c, named[i], e);
@@ -458,13 +458,13 @@ static void follow_ident(struct closure *c, struct index *x, struct txn *t, unsi
 		if ((was.pairs & ~was.pairs_done) >> other & 1)
 			follow_join(c, x, t, JOIN_PAIR, k.ident, &c->wanted[other].ident, &k);
 	}
-	if (was.joins && !w->is_shared && !c->without_announced)
+	if (was.joins && !w->is_shared && !c->rules.without_announced)
 		follow(c, x, t, KEY_ANNOUNCED, k.ident->value, strlen(k.ident->value), &k);
 }
 
 static bool is_stopped(struct closure *c, const struct ident *id, struct position at)
 {
-	bool stop = c->stop && c->stop(c->stop_ctx, id, at);
+	bool stop = c->rules.stop && c->rules.stop(c->rules.stop_ctx, id, at);
 	c->cut = c->cut || stop;
 	c->is_stopped |= stop;
 	return stop;

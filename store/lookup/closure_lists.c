@@ -35,13 +35,13 @@ enum { OWNER_MEMBER = 1, OWNER_DONOR };
 
 static const uint8_t mark_key[DEVICE_KEY] = { ROW_LOT_TERMS };
 
-bool terms_exist(struct txn *t)
+bool lookup_terms_exist(struct txn *t)
 {
 	struct span value;
 	return txn_get(t, TABLE_DEVICES, (struct span){ mark_key, DEVICE_KEY }, &value);
 }
 
-bool list_has_terms(const Trac__Event *e)
+bool lookup_is_list_with_terms(const Trac__Event *e)
 {
 	return event_is_mere_announcement(e)
 	       && (event_sensitivity(e) > TRAC__SENSITIVITY__STANDARD
@@ -104,13 +104,13 @@ static bool add_to_lot_row(struct txn *t, const uint8_t key[DEVICE_KEY], struct 
 	return true;
 }
 
-bool terms_register(const struct index *x, struct txn *t, const Trac__Event *list,
-		    struct position at)
+bool lookup_terms_register(const struct index *x, struct txn *t, const Trac__Event *list,
+			   struct position at)
 {
 	uint8_t key[2][DEVICE_KEY];
 	const unsigned keys = event_announces_lot(list) ? find_lot_keys(x, t, list, at.log, key)
 							: 0;
-	bool is_new = !terms_exist(t);
+	bool is_new = !lookup_terms_exist(t);
 	if (is_new)
 		txn_put(t, TABLE_DEVICES, (struct span){ mark_key, DEVICE_KEY },
 			(struct span){ mark_key, 1 });
@@ -151,7 +151,7 @@ void closure_add_lots(struct closure *c, struct index *x, struct txn *t)
 	for (unsigned i = 0; i < count && !c->cut; i++) {
 		const Trac__Event *e = c->tied[i].event;
 		uint8_t key[2][DEVICE_KEY];
-		if (c->tied[i].shown || !is_arrival_in_lot(e) || !terms_exist(t))
+		if (c->tied[i].shown || !is_arrival_in_lot(e) || !lookup_terms_exist(t))
 			continue;
 		for (unsigned k = find_lot_keys(x, t, e, c->tied[i].at.log, key); k-- > 0;)
 			show_lot_row(c, t, key[k], e->lot);
@@ -166,7 +166,7 @@ static bool is_read_for_terms(const Trac__Event *e)
 	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED || event_announces_lot(e))
 		return false;
 	if (event_sensitivity(e) <= TRAC__SENSITIVITY__STANDARD)
-		return list_has_terms(e);
+		return lookup_is_list_with_terms(e);
 	Trac__Event standard = *e;
 	Trac__DonationAnnounced body = *e->donation_announced;
 	body.sensitivity = TRAC__SENSITIVITY__STANDARD;
@@ -207,7 +207,7 @@ static void show_lists(struct closure *c, struct index *x, struct txn *t, const 
 	while (c->looks > 0 && !c->cut && !c->failed && candidates_next(&found, &at)) {
 		Trac__Event *e = closure_read(c, t, at);
 		c->looks--;
-		if (!e || !list_has_terms(e)) {
+		if (!e || !lookup_is_list_with_terms(e)) {
 			unpack_free(e);
 			continue;
 		}
@@ -237,7 +237,7 @@ void closure_add_terms(struct closure *c, struct index *x, struct txn *t, bool w
 
 /* --- from a list to its devices --- */
 
-Trac__Event *terms_find(struct index *x, struct txn *t, struct position *at)
+Trac__Event *lookup_terms_find(struct index *x, struct txn *t, struct position *at)
 {
 	Trac__Event *e = event_at(t, *at);
 	for (unsigned i = 0; e && e->body_case == TRAC__EVENT__BODY_CORRECTED; i++) {
@@ -247,7 +247,7 @@ Trac__Event *terms_find(struct index *x, struct txn *t, struct position *at)
 		unpack_free(e);
 		e = has_target ? event_at(t, *at) : NULL;
 	}
-	if (e && list_has_terms(e))
+	if (e && lookup_is_list_with_terms(e))
 		return e;
 	unpack_free(e);
 	return NULL;
@@ -288,8 +288,8 @@ static void visit_lot(struct listed_walk *w, const char *lot)
 	candidates_end(&found);
 }
 
-int terms_visit(struct index *x, struct txn *t, const Trac__Event *list, uint32_t log,
-		listed_visit *visit, void *ctx)
+int lookup_terms_visit(struct index *x, struct txn *t, const Trac__Event *list, uint32_t log,
+		       listed_visit *visit, void *ctx)
 {
 	struct listed_walk w = { x, t, visit, ctx, 0 };
 	if (event_announces_lot(list))

@@ -82,7 +82,7 @@ void closure_add_media(struct closure *c, struct index *x, struct txn *t)
 	for (unsigned i = 0; i < m->count && !c->cut && !c->failed; i++) {
 		const unsigned from = c->count;
 
-		if (c->stop && c->stop(c->stop_ctx, &m->ident[i], none))
+		if (c->rules.stop && c->rules.stop(c->rules.stop_ctx, &m->ident[i], none))
 			continue;
 		closure_add_value(c, x, t, m->ident[i].value);
 		closure_run(c, x, t);
@@ -92,15 +92,6 @@ void closure_add_media(struct closure *c, struct index *x, struct txn *t)
 	}
 	c->cut = false;
 	free(m);
-}
-
-void closure_complete(struct closure *c, struct index *x, struct txn *t)
-{
-	closure_run(c, x, t);
-	if (!c->cut)
-		closure_add_media(c, x, t);
-	if (!c->cut)
-		closure_add_reports(c, x, t);
 }
 
 unsigned closure_own(const struct closure *c)

@@ -6,8 +6,10 @@
  * for each author (proto/grouping/shared_serial.c). Those between the log's first phone
  * and its second belong to the first. All the others of a log form one closure.
  */
+#include <limits.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/base/hashtable.h"
 #include "proto/event/join_keys.h"
 #include "proto/event/keys.h"
@@ -80,8 +82,15 @@ static void begin_search(struct candidates *found, struct index *x, struct txn *
 
 /* --- whether a serial number is shared --- */
 
-bool phone_count_add(struct phone_count *p, const char *serial, const Trac__Event *e, struct txn *t,
-		     uint32_t log)
+/* The distinct phones that events name together with one serial number. */
+struct phone_count {
+	unsigned count; /* It stops at SHARED_PHONES_MAX + 1. */
+	uint64_t hash[SHARED_PHONES_MAX + 1];
+};
+
+/* Counts the phone that an event of that log names with the serial number. True if it is new. */
+static bool phone_count_add(struct phone_count *p, const char *serial, const Trac__Event *e,
+			    struct txn *t, uint32_t log)
 {
 	const struct naming n = read_naming(serial, e, t, log);
 	const uint64_t phone = phone_of(&n);
@@ -93,6 +102,35 @@ bool phone_count_add(struct phone_count *p, const char *serial, const Trac__Even
 	}
 	p->hash[p->count++] = phone;
 	return true;
+}
+
+int lookup_phones(const struct lookup *l, struct index *x, struct txn *t, const char *serial,
+		  bool (*is_counted)(void *context, struct txn *t, struct position at),
+		  void *context, struct found *out)
+{
+	struct phone_count phones = { 0 };
+	struct candidates found;
+	struct position at;
+	unsigned room = 0;
+	bool has_room = true;
+	*out = (struct found){ 0 };
+	begin_search(&found, x, t, serial, 0);
+	found.left = UINT_MAX;
+	while (has_room && phones.count <= SHARED_PHONES_MAX && candidates_next(&found, &at)) {
+		Trac__Event *e = is_counted(context, t, at) ? closure_read(&l->closure, t, at)
+							    : NULL;
+		if (e && !event_is_mere_announcement(e)) {
+			phone_count_add(&phones, serial, e, t, at.log);
+			has_room = ARRAY_MORE(out->at, out->count, room);
+			if (has_room)
+				out->at[out->count++] = at;
+		}
+		unpack_free(e);
+	}
+	candidates_end(&found);
+	if (phones.count > SHARED_PHONES_MAX)
+		out->count = 0;
+	return has_room ? phones.count > SHARED_PHONES_MAX : -1;
 }
 
 /* Such an event raises no alarm, so it can be shown without the rest of its device. */

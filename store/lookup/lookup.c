@@ -90,18 +90,6 @@ static int lookup_reference(struct index *x, struct txn *t, struct position at, 
 	return rc;
 }
 
-/* Completes the closure of a device, copies its positions, and clears it. */
-static int lookup_finish(struct closure *c, struct index *x, struct txn *t, struct found *out,
-			 struct fault *f)
-{
-	closure_run(c, x, t);
-	closure_add_lots(c, x, t);
-	closure_complete(c, x, t);
-	const int rc = lookup_take(c, out, f);
-	closure_clear(c);
-	return rc;
-}
-
 /* Finds the events for all readings of the typed text, so that the user sees every candidate. */
 static int lookup_values(struct index *x, struct txn *t, char (*value)[TEXT_MAX + 1],
 			 unsigned values, struct found *out, struct fault *f)
@@ -111,23 +99,27 @@ static int lookup_values(struct index *x, struct txn *t, char (*value)[TEXT_MAX 
 		return no_memory(f);
 	for (unsigned i = 0; i < values; i++)
 		closure_add_value(&c, x, t, value[i]);
-	return lookup_finish(&c, x, t, out, f);
+	closure_search(&c, LOOKUP_TO_SHOW, x, t);
+	const int rc = lookup_take(&c, out, f);
+	closure_clear(&c);
+	return rc;
 }
 
-int index_lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out,
+int lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out,
 		       struct fault *f)
 {
-	struct closure c;
+	struct lookup *l = lookup_open(LOOKUP_TO_SHOW, NULL);
+	struct lookup_result result;
 	*out = (struct found){ 0 };
-	if (closure_init(&c))
+	if (!l)
 		return no_memory(f);
-	Trac__Event *e = event_at(t, at);
-	if (e)
-		closure_add(&c, t, at, e);
-	return lookup_finish(&c, x, t, out, f);
+	const int rc = lookup_run(l, x, t, &(struct lookup_query){ at, .event = event_at(t, at) },
+				  &result, f) < 0 ? -1 : lookup_take(&l->closure, out, f);
+	lookup_close(l);
+	return rc;
 }
 
-int index_lookup(struct index *x, struct txn *t, const char *query, struct found *out,
+int lookup_text(struct index *x, struct txn *t, const char *query, struct found *out,
 		 struct fault *f)
 {
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/members/member.h"
 #include "proto/wire/unpack.h"
@@ -18,6 +19,8 @@
 /* Largest number of entries read for one answer: four for each event in it. At 3 us each this takes
  * 0.8 s. */
 #define WIDE_LOOKS_MAX (4 * LOOKUP_WIDE_EVENTS_MAX)
+/* For one year of a donor, all devices are read, because an old one may be reused in that year. */
+#define YEAR_LOOKS_MAX (8 * WIDE_LOOKS_MAX)
 /* Largest number of events that name one lot or donor. A device usually has three of them. */
 #define SEEDS_MAX LOOKUP_WIDE_EVENTS_MAX
 /* Size of an entry in a bundle besides its bytes: index and lengths, and one hash for each level of
@@ -61,6 +64,7 @@ static void seed_add(struct wide *w, struct position at, int64_t time_ms)
 struct lots {
 	unsigned count, room;
 	char (*name)[TEXT_MAX + 1];  /* owned */
+	struct hashtable hashes;     /* of these names */
 	bool has_announcement;       /* among the donor's events, with or without a lot */
 };
 
@@ -73,15 +77,9 @@ static void lot_add(struct wide *w, struct lots *l, const Trac__Event *e)
 	if (!e->lot)
 		return;
 	ident_scope(e->lot, name);
-	for (unsigned i = 0; i < l->count; i++) {
-		if (!strcmp(l->name[i], name))
-			return;
-	}
-	if (l->count == DONOR_LOTS_MAX) {
-		w->out->cut = true;
+	if (hashtable_find(&l->hashes, hash_text(name)) != HASHTABLE_END)
 		return;
-	}
-	if (ARRAY_MORE(l->name, l->count, l->room))
+	if (ARRAY_MORE(l->name, l->count, l->room) && hashtable_add(&l->hashes, hash_text(name)) == 0)
 		memcpy(l->name[l->count++], name, sizeof name);
 	else
 		w->failed = true;
@@ -99,7 +97,7 @@ static void seeds_named(struct wide *w, enum event_key type, const char *called,
 	size_t size = strlen(name);
 	candidates_begin(&c, w->index, w->txn, type,
 			 key_prefix(index_store(w->index), type, name, size), 0);
-	c.left = SEEDS_MAX;
+	c.left = w->query->year ? YEAR_LOOKS_MAX : SEEDS_MAX;
 	while (!w->failed && w->looks > 0 && candidates_next(&c, &at)) {
 		w->looks--;
 		if (branch_repeats(w->txn, at.log, at.index))
@@ -189,6 +187,7 @@ static void seeds_of_donor(struct wide *w)
 	for (unsigned i = 0; i < lots.count && !w->failed; i++)
 		seeds_named(w, KEY_LOT, lots.name[i], NULL);
 	free(lots.name);
+	hashtable_clear(&lots.hashes);
 }
 
 static bool is_sent_to(const Trac__Event *e, const struct member *m)
@@ -318,16 +317,47 @@ static void device_find(struct wide *w, struct position at)
 	closure_reset(c);
 	/* events that announce a lot or name a donor are seeds themselves; another donor may have
 	 * announced the device, too */
-	c->without_announced = c->with_own_announced = c->without_repeats = true;
+	c->rules.without_announced = c->rules.with_own_announced = c->rules.without_repeats = true;
 	c->looks = c->looks < w->looks ? c->looks : w->looks;
 	unsigned looks = c->looks;
 	Trac__Event *e = event_at(w->txn, at);
 	if (e)
 		closure_add(c, w->txn, at, e);
-	closure_complete(c, w->index, w->txn);
+	closure_run(c, w->index, w->txn);
+	if (!c->cut)
+		closure_add_media(c, w->index, w->txn);
+	if (!c->cut)
+		closure_add_reports(c, w->index, w->txn);
 	w->out->cut = w->out->cut || c->cut;
 	w->looks -= looks - c->looks;
 	w->failed = w->failed || c->failed;
+}
+
+/* An announcement is matched with the arrivals of the next year too, so a certificate needs the
+ * years on both sides of its own. */
+static bool is_near_year(const Trac__Event *e, unsigned year)
+{
+	const char *retired = e->body_case == TRAC__EVENT__BODY_RECEIVED ? e->received->retired_on
+		: e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+			? e->donation_announced->retired_on : NULL;
+	struct civil day;
+	civil_from_ms(e->time_ms, event_zone(e), &day);
+	return labs(day.year - (long)year) <= 1
+	       || (retired && labs(strtol(retired, NULL, 10) - (long)year) <= 1);
+}
+
+/* Marks a device of other years as done, and returns true for it. */
+static bool skip_other_years(struct wide *w)
+{
+	const struct closure *c = &w->closure;
+	for (unsigned i = 0; i < closure_own(c); i++) {
+		if (!w->query->year || is_near_year(c->tied[i].event, w->query->year))
+			return false;
+	}
+	for (unsigned i = 0; i < closure_own(c); i++)
+		w->failed |= !c->tied[i].shown
+			     && hashtable_add(&w->done, position_hash(c->tied[i].at)) < 0;
+	return true;
 }
 
 static void devices_find(struct wide *w)
@@ -340,7 +370,7 @@ static void devices_find(struct wide *w)
 			return;
 		}
 		device_find(w, w->seed[i].at);
-		if (!device_take(w)) {
+		if (!skip_other_years(w) && !device_take(w)) {
 			w->out->cut = true;
 			return;
 		}
@@ -353,10 +383,11 @@ static int wide_init(struct wide *w)
 	return closure_init(&w->closure) || !w->out->at ? -1 : 0;
 }
 
-int index_lookup_wide(struct index *x, struct txn *t, const struct wide_query *q,
+int lookup_wide(struct index *x, struct txn *t, const struct wide_query *q,
 		      struct found *out, struct fault *f)
 {
-	struct wide w = { .index = x, .txn = t, .query = q, .looks = WIDE_LOOKS_MAX, .out = out };
+	struct wide w = { .index = x, .txn = t, .query = q, .out = out,
+			  .looks = q->year ? YEAR_LOOKS_MAX : WIDE_LOOKS_MAX };
 	int rc = 0;
 	*out = (struct found){ 0 };
 	if (wide_init(&w)) {

@@ -27,7 +27,8 @@ $(BENCH)/many: $(call obj,tests/bench/many.c) $(CLI_A)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(CLI_L)
 
 COUNTRY = $(call obj,tests/bench/country.c tests/bench/seeding.c) $(BENCH_COMMON)
-$(BENCH)/year: $(call obj,tests/bench/year.c) $(COUNTRY) $(STORE_A)
+$(BENCH)/year: $(call obj,tests/bench/year.c tests/bench/reports.c daemon/common/seal.c) \
+		$(COUNTRY) $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L)

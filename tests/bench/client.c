@@ -29,6 +29,7 @@ static const char usage[] =
 	"                                                 answer, and to so many entries\n"
 	"       client process SEED COUNT ROUNDS COMMAND...   whole processes, serial last\n"
 	"       client once COUNT COMMAND...              one process that does COUNT things\n"
+	"       client serials SEED COUNT LINES           prints serial numbers of devices\n"
 	"       client events SEED COUNT                  prints events, each after its size in\n"
 	"                                                 two bytes\n";
 
@@ -429,6 +430,17 @@ static int do_events(char **arg)
 	return fflush(stdout);
 }
 
+static int do_serials(char **arg)
+{
+	char serial[SERIAL_ROOM];
+
+	for (uint64_t i = 0; i < number_of(arg[2]); i++) {
+		serial_pick(number_of(arg[0]), number_of(arg[1]), mix(i), serial);
+		puts(serial);
+	}
+	return 0;
+}
+
 int main(int argc, char **argv)
 {
 	static const struct {
@@ -441,6 +453,7 @@ int main(int argc, char **argv)
 		{ "lookup", 4, do_lookup }, { "idle", 4, do_idle },
 		{ "start", 4, do_start }, { "process", 4, do_process },
 		{ "once", 2, do_once }, { "events", 2, do_events },
+		{ "serials", 3, do_serials },
 	};
 
 	signal(SIGPIPE, SIG_IGN);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/event/event.h"
+#include "proto/event/recipient.h"
 #include "proto/ident/data.h"
 
 #define COMPANIES 202
@@ -17,6 +18,7 @@ struct making {
 	struct course course;
 	char commune[COMMUNE_SIZE + 1], origin[COMMUNE_SIZE + 1], destination[COMMUNE_SIZE + 1];
 	char donor[24];
+	uint8_t kept[32];
 	Trac__RefurbishedDeclared declared;
 	Trac__WeeeHandedOver waste;
 };
@@ -74,21 +76,32 @@ static void change_received(struct making *m, Trac__Received *b)
 	b->device_type = m->course.type;
 }
 
+void course_destination(const struct course *c, char out[4])
+{
+	char commune[COMMUNE_SIZE + 1];
+
+	choose_commune(c->dice >> 32, c->workshop, commune);
+	commune_department(commune, out);
+}
+
+Trac__Public course_public(const struct course *c)
+{
+	if (!c->solidarity)
+		return TRAC__PUBLIC__EVERYONE;
+	return (c->dice >> 40) % 2 ? TRAC__PUBLIC__LOW_INCOME : TRAC__PUBLIC__PRECARIOUS;
+}
+
 static void change_available(struct making *m, Trac__MadeAvailable *b)
 {
 	const uint64_t dice = m->course.dice;
-	char commune[COMMUNE_SIZE + 1];
 
-	choose_commune(dice >> 32, m->course.workshop, commune);
-	commune_department(commune, m->destination);
+	course_destination(&m->course, m->destination);
 	b->department = m->destination;
-	if (m->course.solidarity) {
-		b->public_ = (dice >> 40) % 2 ? TRAC__PUBLIC__LOW_INCOME : TRAC__PUBLIC__PRECARIOUS;
+	b->public_ = course_public(&m->course);
+	if (m->course.solidarity)
 		b->mode = (dice >> 44) % 3 ? TRAC__MODE__DONATION : TRAC__MODE__SOLIDARITY_SALE;
-	} else {
-		b->public_ = TRAC__PUBLIC__EVERYONE;
+	else
 		b->mode = TRAC__MODE__MARKET_SALE;
-	}
 	b->has_prescriber_type = true;
 	b->prescriber_type = (Trac__PrescriberType)(1 + (dice >> 48) % 3);
 }
@@ -102,6 +115,11 @@ static void change_end(struct making *m, Trac__Event *e)
 		e->refurbished_declared = &m->declared;
 	} else if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && m->course.reused) {
 		change_available(m, e->made_available);
+		if (m->country->keeps_households) {
+			recipient_hide(e, STAYS_HOUSEHOLD);
+			e->has_kept = true;
+			e->kept = (ProtobufCBinaryData){ sizeof m->kept, m->kept };
+		}
 	} else if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
 		trac__weee_handed_over__init(&m->waste);
 		m->waste.recipient = (char *)"501523153";

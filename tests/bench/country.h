@@ -15,6 +15,7 @@
 /* When devices are received. */
 struct country {
 	unsigned first_day, days;      /* since 1970-01-01 */
+	bool keeps_households;         /* hand-overs omit what only monthly reports contain */
 };
 
 /* What becomes of a device. */
@@ -27,6 +28,10 @@ struct course {
 	uint64_t dice;                 /* decides the rest */
 };
 void course_of(const struct country *c, uint64_t device, struct course *out);
+/* Writes the département to which a reused device goes. */
+void course_destination(const struct course *c, char out[4]);
+/* Returns the target group of a reused device. */
+Trac__Public course_public(const struct course *c);
 /* The département of a workshop, such as "2A". */
 const char *workshop_department(unsigned workshop);
 

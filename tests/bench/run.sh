@@ -194,6 +194,14 @@ measure_sizes() {
 	put tracd.idle.mb "$(memory_mb Anonymous "$(pid_of "$workshop")")"
 }
 
+measure_many_numbers() {
+	local began
+	"$BENCH/client" serials "$round" "$EVENTS" 1000 >"$WORK/serials"
+	began=${EPOCHREALTIME/[.,]/}
+	trac "$workshop" show - <"$WORK/serials" >/dev/null
+	put tracd.show_many.p50_us $((${EPOCHREALTIME/[.,]/} - began))
+}
+
 has_no_process() { ! pgrep -f -- "--home $home( |$)"; }
 # Looks up devices during an import that is too long to finish, and then kills the workshop.
 measure_busy() {
@@ -219,6 +227,7 @@ run_round() {
 	measure_sizes
 	compare lookup lookup "$round" "$EVENTS"
 	take tracd.show "$BENCH/client" process "$round" "$EVENTS" 50 "$BIN/trac" --home "$home" show
+	measure_many_numbers
 	take tracd.sale python3 -B tests/bench/sale.py "$BIN" "$home"
 	compare record record $((round + 100)) 1
 	compare recipient hand-over $((round + 200)) 1
@@ -280,15 +289,16 @@ measure_hub_lookups() {
 
 # The hub also imports the events of the first round, so that its lookups are those of a workshop.
 measure_hub() {
-	local workshop=national home=$WORK/national rounds=$1 round=1
+	local workshop=national home=$WORK/national rounds=$1 round=1 key
 	start authority
 	make_node hub national
 	start national
 	"$BENCH/client" import "$home" 1 "$EVENTS" $BATCH >/dev/null
 	wait_for 90 "the events are signed" knows_all authority national
+	key=$(field national link_key)
 	end "$(pid_of authority)"
 	end "$(pid_of national)"
-	"$BENCH/year" seed "$NETWORK" "$home" "$WORK/crowd" $((HUB_EVENTS - EVENTS))
+	"$BENCH/year" seed "$NETWORK" "$home" "$WORK/crowd" $((HUB_EVENTS - EVENTS)) "$key"
 	trac national store check --rebuild >/dev/null
 	pg_start national
 	echo "sql = \"$(pg_address national)\"" >>"$home/tracd.conf"
@@ -296,10 +306,14 @@ measure_hub() {
 	start national
 	trac national indicators --quiet >/dev/null
 	put tracd.recount.per_s $((HUB_EVENTS * 1000000 / (${EPOCHREALTIME/[.,]/} - began)))
+	# Only the reports contain the households of the seeded workshops.
+	assert_json '.figures[0].numerator > 0' trac national indicators I03 --member w1 --json
 	"$BIN/tracd-sql" --home "$home" --once
 	make_summaries
 	pg_settle national
 	for ((round = 1; round <= rounds; round++)); do
+		# The kernel may have dropped the pages of the idle hub from its cache.
+		cat "$home/store/data.mdb" >/dev/null
 		in_turn sums_tracd sums_pg indicators_tracd measure_hub_lookups
 	done
 }

@@ -26,6 +26,7 @@ ROWS = {
     'hub_asked.p99_us': 'The same during questions on indicators',
     'busy.p99_us': 'Lookup during an import, 99th percentile',
     'show.p50_us': '`trac show`, whole process',
+    'show_many.p50_us': '`trac show -` with 1,000 numbers',
     'sums.p50_us': 'Indicators that count devices, from monthly summaries',
     'indicators.p50_us': 'All indicators, with medians and shares',
     'recount.per_s': 'Recount after an upgrade',

@@ -226,7 +226,7 @@ class Browser(Server):
     def sell(self, serial):
         return self.act(serial, 'sold', person='Zoe Le Gall', mode='solidarity_sale',
                         public='low_income', recipient_type='final_user', department='31',
-                        price_cents='80')
+                        price_cents='25')
 
 
 class Api(Server):

@@ -3,9 +3,11 @@
  * carries them to a hub.
  *
  *	year seed NETWORK HOME MEMBERS EVENTS    writes them; MEMBERS holds the homes w1 to w397
+ *	     [LINK_KEY]                          households are only in reports to this hub
  *	year truth EVENTS                        prints what the figures of the year must be:
  *	                                         figure, month, département, number
  */
+#include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -15,13 +17,13 @@
 #include "store/files/keyfile.h"
 #include "store/log/heads.h"
 #include "tests/bench/measure.h"
-#include "tests/bench/seeding.h"
+#include "tests/bench/reports.h"
 
 #define SEED 2025
 #define PATH_ROOM 4096
 #define MONTHS 16
 /* Lives that begin in 2025 end until March 2026. */
-static const struct country year = { 20089, 365 };
+static struct country year = { .first_day = 20089, .days = 365 };
 
 /* --- seed --- */
 
@@ -55,8 +57,10 @@ static void sign(const struct seeding *s, struct txn *t, unsigned workshop, cons
 	progress_put(t, PROGRESS_FOLDED, log, c.size);
 }
 
-static void seed(const char *network, const char *home, const char *members, uint64_t events)
+static void seed(const char *network, const char *home, const char *members, uint64_t events,
+ const char *hub)
 {
+	uint8_t hub_key[LINK_KEY_SIZE];
 	struct fault f = { 0 };
 	char dir[PATH_ROOM];
 
@@ -67,7 +71,12 @@ static void seed(const char *network, const char *home, const char *members, uin
 	};
 	if (!s.store)
 		die("%s", f.text);
+	if (hub && sodium_hex2bin(hub_key, sizeof hub_key, hub, strlen(hub), NULL, NULL, NULL) < 0)
+		die("%s is not a link key", hub);
+	year.keeps_households = hub != NULL;
 	seeding_run(&s, events);
+	if (hub)
+		reports_seed(&s, events, hub_key);
 	struct txn *t = txn_begin(s.store, true, &f);
 	for (unsigned w = 0; t && w < WORKSHOPS; w++)
 		sign(&s, t, w, members);
@@ -120,11 +129,11 @@ static void truth(uint64_t events)
 
 int main(int argc, char **argv)
 {
-	if (argc == 6 && !strcmp(argv[1], "seed"))
-		seed(argv[2], argv[3], argv[4], number_of(argv[5]));
+	if ((argc == 6 || argc == 7) && !strcmp(argv[1], "seed"))
+		seed(argv[2], argv[3], argv[4], number_of(argv[5]), argv[6]);
 	else if (argc == 3 && !strcmp(argv[1], "truth"))
 		truth(number_of(argv[2]));
 	else
-		die("usage: year seed NETWORK HOME MEMBERS EVENTS | year truth EVENTS");
+		die("usage: year seed NETWORK HOME MEMBERS EVENTS [LINK_KEY] | year truth EVENTS");
 	return 0;
 }

@@ -20,9 +20,9 @@ expect() {
 expect '1 passed, 0 failed, 1 skipped' '' a 'echo "missing: a browser"'
 expect '1 passed, 0 failed, 1 skipped' '' a 'echo "[  SKIPPED ] a_unit_test"'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "not possible: no namespaces"'
-expect '1 passed, 0 failed, 1 skipped' true server/http.sh 'echo "missing: promtool"'
-expect '1 passed, 1 failed, 0 skipped' true server/http.sh 'printf "missing: %s\n" promtool curl'
-expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: promtool"'
+expect '1 passed, 0 failed, 1 skipped' true replication/host-names.sh 'echo "missing: libnss-mdns"'
+expect '1 passed, 1 failed, 0 skipped' true replication/host-names.sh 'printf "missing: %s\n" libnss-mdns curl'
+expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: libnss-mdns"'
 
 # A test's folder must outlast a detached process that still writes to it.
 mkdir -p "$work/build/bin"

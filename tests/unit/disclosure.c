@@ -159,7 +159,7 @@ static void line_take(struct disclosure *d, char *const name[], char *const cell
 			n++;
 		if (n > HOUSEHOLD_NUMBERS || !*cell[i])
 			continue;
-		if (n < HOUSEHOLD_NUMBERS && is_bound && !strcmp(territory, "FR"))
+		if (n < HOUSEHOLD_NUMBERS && is_bound && strcmp(cell[i], "secret") != 0)
 			disclosure_add_bound(d, n, first, last, territory, atoll(cell[i]));
 		else if (n < HOUSEHOLD_NUMBERS)
 			disclosure_add(d, n, 0, 0, first, last, territory,

@@ -59,7 +59,7 @@ static inline void look(struct world *w)
 	test_bundle(&w->network, members, 1, &bundle);
 	query_clear(&w->looked);
 	const uint8_t *key = signer_verifier(w->network.signer)->key;
-	if (query_read(&w->looked, SPAN(bundle), key, NULL, &f) < 0)
+	if (query_read(&w->looked, SPAN(bundle), key, &(struct query_request){ 0 }, &f) < 0)
 		fail_msg("%s", f.text);
 	buffer_clear(&bundle);
 }

@@ -98,7 +98,7 @@ static unsigned expect_whole(const struct filed *d, struct index *x, struct txn 
 	struct found found;
 	struct fault f;
 	unsigned compared = 0;
-	if (index_lookup(x, t, value, &found, &f))
+	if (lookup_text(x, t, value, &found, &f))
 		fail_msg("%s", f.text);
 	assert_false(found.cut);
 	for (unsigned i = 0; i < found.count; i++)

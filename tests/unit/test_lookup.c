@@ -130,7 +130,7 @@ static unsigned check_value(struct index *x, struct txn *t, const char *value)
 	unsigned lives = 0;
 	struct fault f;
 
-	if (index_lookup(x, t, value, &found, &f))
+	if (lookup_text(x, t, value, &found, &f))
 		fail_msg("%s", f.text);
 	/* the lookup reached its limit of 64 identifiers; rare if there are many values */
 	if (found.cut) {
@@ -207,7 +207,7 @@ static void expect(struct index *x, struct txn *t, const char *query, unsigned c
 	struct found found;
 	struct fault f;
 
-	assert_int_equal(index_lookup(x, t, query, &found, &f), 0);
+	assert_int_equal(lookup_text(x, t, query, &found, &f), 0);
 	assert_int_equal(found.count, count);
 	assert_false(found.cut);
 	if (count == 1) {
@@ -239,7 +239,7 @@ static void references_lead_to_one_event(void **state)
 	struct index *x = index_create(s, &f);
 	world_grow(&w, x, 100);
 	struct txn *t = must_begin(s, false);
-	assert_int_equal(index_lookup(x, t, "w1/3", &found, &f), 0);
+	assert_int_equal(lookup_text(x, t, "w1/3", &found, &f), 0);
 	assert_true(is_in(&found, (struct position){ w.log[1], 3 }));
 	free(found.at);
 	expect(x, t, "fne.example/w1/3", 0, (struct position){ 0 });
@@ -248,9 +248,9 @@ static void references_lead_to_one_event(void **state)
 	expect(x, t, "1/1", 0, (struct position){ 0 });
 	expect(x, t, "members/0", 0, (struct position){ 0 });
 	expect(x, t, "w1/999999999999999999999", 0, (struct position){ 0 });
-	assert_int_equal(index_lookup(x, t, "", &found, &f), -1);
+	assert_int_equal(lookup_text(x, t, "", &found, &f), -1);
 	assert_int_equal(f.code, FAULT_INPUT);
-	assert_int_equal(index_lookup(x, t, " - ", &found, &f), -1);
+	assert_int_equal(lookup_text(x, t, " - ", &found, &f), -1);
 	txn_abort(t);
 	index_destroy(x);
 	world_end(&w);
@@ -333,7 +333,7 @@ static void limits_are_said(void **state)
 	must_commit(t);
 	struct index *x = index_create(s, &f);
 	t = must_begin(s, false);
-	assert_int_equal(index_lookup(x, t, "5cg1234xyz", &found, &f), 0);
+	assert_int_equal(lookup_text(x, t, "5cg1234xyz", &found, &f), 0);
 	assert_int_equal(found.count, LOOKUP_EVENTS_MAX);
 	assert_true(found.cut);
 	free(found.at);

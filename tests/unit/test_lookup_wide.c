@@ -89,7 +89,7 @@ static void must_find(const struct wide_query *q, struct found *out)
 	struct txn *t = must_begin(it.s, false);
 	struct fault f;
 
-	if (index_lookup_wide(it.x, t, q, out, &f))
+	if (lookup_wide(it.x, t, q, out, &f))
 		fail_msg("%s", f.text);
 	for (unsigned i = 1; i < out->count; i++)
 		assert_true(out->at[i - 1].log < out->at[i].log ||

@@ -271,7 +271,7 @@ static enum advice_severity against_work(const struct form *s, unsigned tag, str
 			       ? ADVICE_NONE
 			       : object(why, ADVICE_NOTICE,
 					_("the device is not declared refurbished, so it "
-					  "has no warranty"));
+					  "has no warranty and does not count in the FNE indicator"));
 	if (k->status.is_ready)
 		return object(why, ADVICE_WARNING, _("already declared ready"));
 	return form_lacks(s, NULL, reason) || !k->status.is_tested

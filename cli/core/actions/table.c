@@ -113,6 +113,8 @@ const struct action *action_named(const char *name)
 
 const struct action *action_typed(const char *word)
 {
+	if (word_is(word, "erased") || word_is(word, "shipped"))
+		return &table[word_is(word, "erased") ? ACTION_WIPED : ACTION_SENT];
 	for (const struct action *a = table; a < table + ACTIONS_WITH_FORM; a++) {
 		if (word_is(word, activity_name(a->id)) || word_is(word, a->verb)
 		    || word_is(word, _(a->verb)) || word_is(word, lang_plural(a->one, a->many, 1)))

@@ -621,6 +621,17 @@ int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,
 	return lookup_ask(c, &lookup, out, reach, f);
 }
 
+int client_lookup_year(struct client *c, const char *donor, unsigned year, struct buffer *out,
+		       struct reach *reach, struct fault *f)
+{
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	lookup.query = (char *)donor;
+	lookup.has_scope = lookup.has_year = true;
+	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
+	lookup.year = year;
+	return lookup_ask(c, &lookup, out, reach, f);
+}
+
 int client_lookup_list(struct client *c, char *const *device, unsigned count, bool asks_hubs,
 		       struct buffer *out, struct reach *reach, struct fault *f)
 {

@@ -112,6 +112,9 @@ void client_await_hubs(void);
  * be NULL. */
 int client_lookup(struct client *c, const char *query, Trac__LookupScope scope, struct buffer *out,
 		  struct reach *reach, struct fault *f);
+/* The same for the devices of a donor that have an event within a year of that one. */
+int client_lookup_year(struct client *c, const char *donor, unsigned year, struct buffer *out,
+		       struct reach *reach, struct fault *f);
 /* The same for a list of devices. */
 int client_lookup_list(struct client *c, char *const *device, unsigned count, bool asks_hubs,
 		       struct buffer *out, struct reach *reach, struct fault *f);

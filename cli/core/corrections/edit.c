@@ -157,7 +157,7 @@ static void describe_old_number(const struct edit *e, struct correction_result *
 	else
 		result_add_effect(
 			r, old, "number_kept",
-			N_("the events of lists, tools and other stays keep this number"));
+			N_("the events of lists, of tools and of earlier visits keep this number"));
 }
 
 /* A person may have assigned a report to the wrong number, which only that person can tell. */

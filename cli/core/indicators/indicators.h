@@ -72,7 +72,7 @@ struct indicator_request {
 	const char *home;
 	char **names; /* the indicators; none selects all */
 	unsigned name_count;
-	const char *month, *from, *to;
+	const char *year, *month, *from, *to;
 	const char *region, *department; /* comma-separated lists; a workshop may be in either */
 	const char *origin, *destination;
 	const char *member, *agreement;

@@ -49,7 +49,7 @@ static json_t *shown_json(const struct indicator_table *a, const struct shown *s
 			      "label", json_text(s->label), "group",
 			      grouped ? json_text(group_joined(s->group, group)) : json_null(),
 			      "unit", unit_name(s->unit), "value", json_text(shown_plain(s, text)),
-			      "numerator", (json_int_t)s->numerator, "denominator",
+			      "numerator", (json_int_t)(s->numerator - s->withdrawn), "denominator",
 			      s->divided ? json_integer((json_int_t)s->denominator) : json_null());
 	json_object_set_new(j, "status", json_string(figure_status_name(s->status)));
 	json_object_set_new(j, "unattributed", json_integer((json_int_t)s->unattributed));

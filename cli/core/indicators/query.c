@@ -3,6 +3,7 @@
 
 #include "cli/core/indicators/indicators.h"
 #include "proto/counting/counting.h"
+#include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
 
 #define DERIVED_ROWS_MAX 4
@@ -142,9 +143,7 @@ static const char *find_refused(const struct indicator_request *q, const struct 
 {
 	if (f->code != FAULT_INPUT)
 		return NULL;
-	if (q->member
-	    && (!q->name_count
-		|| fault_is(f, "there is no member '%.64s'. Run trac members to list the members")))
+	if (q->member && (!q->name_count || fault_is(f, refusal_unknown_member)))
 		return "member";
 	return q->name_count ? "names" : NULL;
 }

@@ -104,8 +104,10 @@ int asked_month(const char *option, const char *text, char out[MONTH_SIZE], stru
 	struct fault ignored;
 	const char *sign = strpbrk(text, "-/.");
 
-	/* its first day is read like any other */
-	if (sign == text + strlen("2026"))
+	/* its first day is read like any other; a year begins with January, and ends with December */
+	if (strlen(text) == 4 && !sign && (!strcmp(option, "from") || !strcmp(option, "to")))
+		snprintf(day, sizeof day, "%s-%s-01", text, strcmp(option, "to") ? "01" : "12");
+	else if (sign == text + strlen("2026"))
 		snprintf(day, sizeof day, "%.30s%c01", text, *sign);
 	else
 		snprintf(day, sizeof day, "01%c%.30s", sign ? *sign : ' ', text);
@@ -126,7 +128,11 @@ static int refuse(struct asked_room *room, const char *member)
 static int months_read(const struct indicator_request *a, Trac__IndicatorRequest *q,
 		       struct asked_room *room, struct fault *f)
 {
-	const char *month = a->month, *from = a->from, *to = a->to;
+	const char *month = a->month, *from = a->year ? a->year : a->from;
+	const char *to = a->year ? a->year : a->to;
+	if (a->year && (month || a->from || a->to || strlen(a->year) != 4))
+		return fault_set(f, FAULT_USAGE, "--year takes a year such as 2026, and cannot be "
+						 "combined with --month, --from or --to");
 	if (month && (from || to)) {
 		fault_set(f, FAULT_USAGE, "--month cannot be combined with --from or --to");
 		return refuse(room, from ? "from" : "to");

@@ -30,12 +30,10 @@ static int ask_part(struct query *k, const char *home, Trac__LookupRequest looku
 	const struct reach reach = reach_of_list(reach_of_reply(r));
 	pack(r->bundle, &bundle);
 	unpack_free(r);
-	struct texts *typed = typed_open(home);
 	const struct span bytes = { bundle.data, bundle.used };
-	const int rc = query_read(k, bytes, authority.key, typed, f);
-	typed_close(typed);
+	const int rc = query_read(k, bytes, authority.key, &(struct query_request){ .home = home },
+				  f);
 	buffer_clear(&bundle);
-	k->view.home = home;
 	k->view.reach = reach;
 	return rc;
 }

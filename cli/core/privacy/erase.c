@@ -12,6 +12,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "cli/core/privacy/privacy.h"
+#include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
@@ -128,7 +129,7 @@ json_t *erase_name(const struct erase_request *q, struct fault *f)
 /* The code is also FAULT_ABSENT if the name remains in a closed log. */
 bool erase_found_nothing(const struct fault *f)
 {
-	return f->code == FAULT_ABSENT && fault_is(f, "no event of this node contains \"%s\"");
+	return f->code == FAULT_ABSENT && fault_is(f, refusal_name_not_found);
 }
 
 json_t *erase_preview(const char *home, const char *name, struct fault *f)

@@ -37,10 +37,10 @@ struct view {
 	struct parts parts;
 	bool *asked; /* for each device, whether the query names it */
 	unsigned asked_count;
-	bool asks_all;       /* Set it before view_fold() if the query is not an identifier. */
+	bool asks_all;       /* choose_texts() sets it if the query is not an identifier. */
 	char *const *listed; /* the devices of a list lookup; borrowed */
 	unsigned listed_count;
-	bool is_decoded;                            /* true between view_decode() and view_fold() */
+	bool is_decoded;                            /* true while the texts are chosen */
 	unsigned proved, pending, revoked, orphans; /* the entries, by their proof */
 	unsigned contested; /* the entries that are on only one branch of a fork */
 	struct reach reach;
@@ -49,6 +49,10 @@ struct view {
 
 /* --- lookups --- */
 
+/* Chooses the private texts for step 3. It gets a view in which event[i] is entry i of the verified
+ * bundle, or NULL if that entry is no event. *out stays the caller's, and may stay NULL. */
+typedef int query_choose_texts(void *context, struct view *v, struct texts **out, struct fault *f);
+
 struct query_request {
 	struct client *client; /* an open connection, or NULL to connect to `home` */
 	const char *home;
@@ -56,8 +60,10 @@ struct query_request {
 	Trac__LookupScope scope; /* the meaning of `text`; by default, a device or a reference */
 	char *const *list;       /* identifiers or references, which the result borrows */
 	unsigned count;
-	bool is_local;      /* Hubs are not asked about the list. */
-	bool only_verifies; /* The view has no events until query_fold() or view_fold(). */
+	bool is_local; /* Hubs are not asked about the list. */
+	unsigned year; /* for a donor: only the devices with an event within a year of it */
+	query_choose_texts *choose_texts; /* by default, all texts of the node at `home` */
+	void *context;
 };
 
 struct query {
@@ -71,11 +77,10 @@ int query_run(struct query *k, const struct query_request *q, struct fault *f);
 /* The short form of query_run() for one text. */
 int query_ask(struct query *k, const char *home, const char *query, Trac__LookupScope scope,
 	      struct fault *f);
-/* Takes step 3 with all private texts of the node. */
-int query_fold(struct query *k, struct fault *f);
-/* Takes steps 2 and 3 with a copy of a bundle. `typed` may be NULL. */
+/* Takes steps 2 and 3 with a copy of a bundle. Of the request, only the choice of texts and `home`
+ * count, which may be NULL. */
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-	       struct texts *typed, struct fault *f);
+	       const struct query_request *q, struct fault *f);
 /* A lookup by reference returns only that event and its corrections. If it is about one device,
  * this call replaces the result with the device's whole history. */
 int query_whole(struct query *k, const char *home, struct fault *f);
@@ -93,15 +98,6 @@ void query_clear(struct query *k);
 /* Takes steps 2 and 3. `typed` may be NULL. It fails with FAULT_INPUT or FAULT_UNPROVED. */
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f);
-/* Takes step 2. The bundle must outlive the view. */
-int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-		struct fault *f);
-/* For a caller that needs the events to choose the texts for view_fold(). Until then, event[i] is
- * entry i of the bundle, without typed texts, or NULL if the entry is not an event. */
-int view_decode(struct view *v, struct fault *f);
-/* Reads and folds the events again with these texts. Unless asks_all is set, the serial numbers
- * that were asked for also replace their shared codes. The bundle stays open. */
-int view_fold(struct view *v, struct texts *typed, struct fault *f);
 void view_clear(struct view *v);
 /* Sets `lacks_report` for each wipe or destruction of this node whose report it has not stored. An
  * event cites only a hash, which anyone can invent. */
@@ -127,6 +123,25 @@ bool view_is_complete(const struct view *v);
 void view_write_gaps(const struct view *v, bool french, struct buffer *out);
 /* Adds the keys of COMPLETE_JSON, and returns `to`. */
 json_t *view_complete_json(const struct view *v, json_t *to);
+
+/* --- lists of numbers --- */
+
+/* What is known of one number. All pointers are valid only during the visit. */
+struct number_verdict {
+	const char *number;
+	unsigned matches;             /* the devices with that number; the rest is set only for 1 */
+	const struct life *device;    /* NULL for a loose part */
+	const struct part_life *part; /* NULL unless the number is that of a part */
+	enum data_state data;
+	bool is_below_level;       /* Its wipe is weaker than its donor requires. */
+	const struct alarm *alarm; /* one that is not settled, or NULL */
+	unsigned broken;           /* the result of obligations_broken() */
+	bool is_proved;            /* All its events are signed, and on no disputed branch. */
+};
+typedef void number_visit(void *context, const struct view *v, const struct number_verdict *n);
+/* Looks up any number of identifiers and references, and visits each in their order. */
+int numbers_check(const char *home, char *const *number, unsigned count, number_visit *visit,
+		  void *context, struct fault *f);
 
 /* --- attestations by hubs that a bundle is complete --- */
 

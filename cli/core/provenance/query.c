@@ -15,10 +15,14 @@
 #include "proto/members/policy.h"
 #include "proto/wire/unpack.h"
 
-int query_fold(struct query *k, struct fault *f)
+static int fold(struct view *v, const struct query_request *q, struct fault *f)
 {
-	struct texts *typed = typed_open(k->view.home);
-	const int rc = view_fold(&k->view, typed, f);
+	struct texts *typed = NULL;
+	if (q->choose_texts)
+		return view_decode(v, f) < 0 || q->choose_texts(q->context, v, &typed, f) < 0 ? -1
+			: view_fold(v, typed, f);
+	typed = v->home ? typed_open(v->home) : NULL;
+	const int rc = view_fold(v, typed, f);
 	typed_close(typed);
 	return rc;
 }
@@ -47,7 +51,8 @@ static int fetch(struct query *k, struct client *c, const struct query_request *
 				 TEXT_MAX);
 	if (home_authority(c->home, &authority, network, f) < 0)
 		return -1;
-	int rc = q->text ? client_lookup(c, q->text, scope, &k->bytes, &reach, f)
+	int rc = q->year ? client_lookup_year(c, q->text, q->year, &k->bytes, &reach, f)
+		: q->text ? client_lookup(c, q->text, scope, &k->bytes, &reach, f)
 		: client_lookup_list(c, q->list, q->count, !q->is_local, &k->bytes, &reach, f);
 	if (rc == 0)
 		rc = view_verify(&k->view, (struct span){ k->bytes.data, k->bytes.used },
@@ -69,7 +74,7 @@ int query_run(struct query *k, const struct query_request *q, struct fault *f)
 		return -1;
 	const int rc = fetch(k, q->client ? q->client : &own, q, f);
 	client_close(&own);
-	return rc < 0 || q->only_verifies ? rc : query_fold(k, f);
+	return rc < 0 ? rc : fold(&k->view, q, f);
 }
 
 int query_ask(struct query *k, const char *home, const char *query,
@@ -80,7 +85,7 @@ int query_ask(struct query *k, const char *home, const char *query,
 }
 
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-	       struct texts *typed, struct fault *f)
+	       const struct query_request *q, struct fault *f)
 {
 	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
 	write_bytes(&k->bytes, bundle.data, bundle.size);
@@ -89,7 +94,10 @@ int query_read(struct query *k, struct span bundle, const uint8_t authority_key[
 						 "the limit of %d",
 				 bundle.size, BUNDLE_WIDE_BYTES_MAX);
 	bundle = (struct span){ k->bytes.data, k->bytes.used };
-	return view_open(&k->view, bundle, authority_key, typed, f);
+	if (view_verify(&k->view, bundle, authority_key, f) < 0)
+		return -1;
+	k->view.home = q->home;
+	return fold(&k->view, q, f);
 }
 
 /* Leaves only the device asked for that has this entry. false: none has it. */

@@ -103,6 +103,28 @@ static int view_ask(struct view *v, struct fault *f)
 	return 0;
 }
 
+const struct part_life *view_select(struct view *v, const char *text)
+{
+	struct sought s;
+	const struct life_line *entry = strchr(text, '/') ? known_entry(v, text) : NULL;
+	s.count = ident_readings(text, s.value);
+	v->asked_count = 0;
+	for (unsigned i = 0; i < v->lives.count; i++) {
+		const struct life *l = &v->lives.life[i];
+		v->asked[i] = entry && life_line_of(l, entry->input);
+		for (unsigned k = 0; !entry && !l->is_shadowed && k < s.count; k++)
+			v->asked[i] |= life_bears(l, s.value[k]);
+		v->asked_count += v->asked[i];
+	}
+	for (unsigned i = 0; !v->asked_count && i < v->parts.count; i++) {
+		for (unsigned k = 0; k < s.count; k++) {
+			if (!strcmp(v->parts.part[i].ident.value, s.value[k]))
+				return &v->parts.part[i];
+		}
+	}
+	return NULL;
+}
+
 /* The settings are read only if a device has several versions. */
 static void prefer_own(struct view *v)
 {

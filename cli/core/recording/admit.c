@@ -9,7 +9,8 @@
 static bool needs_history(const struct batch *b, const struct kind *k)
 {
 	if (warnings_concern(k) || k->tag == TRAC__EVENT__BODY_RETURNED
-	    || k->tag == TRAC__EVENT__BODY_CORRECTED)
+	    || k->tag == TRAC__EVENT__BODY_CORRECTED
+	    || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
 		return true;
 	if (k->tag == TRAC__EVENT__BODY_RECEIVED && (b->options.is_strict || b->options.is_atomic))
 		return true;
@@ -48,7 +49,7 @@ static int refuse_warned(const struct batch *b, const struct queued_event *one, 
 	const enum warning first = warnings_first(&one->warnings);
 	if (first == WARNING_COUNT || one->is_retry)
 		return 0;
-	const char *device = event_lookup_key(one->opened);
+	const char *key = event_lookup_key(one->opened), *device = key ? key : one->kind->name;
 	if (!b->options.is_strict)
 		return refuse_unconfirmed(b, &one->warnings, device, f);
 	if (one->kind->tag == TRAC__EVENT__BODY_CORRECTED)

@@ -13,6 +13,7 @@
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
+#include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 
 /* The JSON of a command lists at most this many warnings. */
@@ -145,6 +146,19 @@ static bool has_other_maker(const struct lives *all, const struct life *own, con
 	return false;
 }
 
+/* Returns true if the input is a hand-over that only a missing declaration keeps out of I03. */
+static bool misses_indicator(const struct life *l, const struct life_input *input)
+{
+	for (unsigned i = 0; l && i < l->hand_over_count; i++) {
+		struct hand_over declared = l->hand_over[i];
+		if (l->line[declared.line].input != input || declared.declared_at >= 0)
+			continue;
+		declared.declared_at = 0;
+		return hand_over_is_fne(l, &declared, false);
+	}
+	return false;
+}
+
 static int judge(struct batch *b, struct subject *s, uint32_t number, struct fault *f)
 {
 	const Trac__Event *e = s->event;
@@ -157,6 +171,9 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	b->queue->event[s->position].is_retry = input && input->index != INDEX_PENDING + number;
 	const unsigned notes = input ? find_notes(&h.lives, input) : 0;
 	const bool leaves_again = l && warnings_leaves_again(l, life_line_of(l, input));
+	const unsigned broken =
+		l ? obligations_broken_by(&h.lives, &h.parts, l, life_line_of(l, input)) : 0;
+	b->queue->event[s->position].misses_indicator = misses_indicator(l, input);
 	if (first && history_rewind(&h, input) < 0)
 		rc = fault_set(f, FAULT_IO, "no memory");
 	l = rc == 0 ? find_life(&h.lives, first) : NULL;
@@ -171,6 +188,7 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 		w->text[WARNING_LEAVES_AGAIN] =
 			N_("a later departure is already recorded: check the date");
 	warnings_add_disputes(w, notes);
+	warnings_add_obligations(w, broken);
 	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
 		check_addressee(b, &b->queue->event[s->position], e->transfer_sent->recipient);
 	if (!device.has_arrived && has_other_maker(&h.lives, l, e, b->member))
@@ -236,7 +254,10 @@ int batch_find_warnings(struct batch *b, struct fault *f)
 	unsigned count = 0;
 	for (unsigned i = 0; i < b->count; i++) {
 		Trac__Event *e = b->queue->event[i].opened;
-		if (e && e->body_case != TRAC__EVENT__BODY_CORRECTED && event_lookup_key(e))
+		if (e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			warnings_add_obligations(&b->queue->event[i].warnings,
+						 obligations_broken_alone(e));
+		else if (e && e->body_case != TRAC__EVENT__BODY_CORRECTED && event_lookup_key(e))
 			subject[count++] = (struct subject){ i, e, event_lookup_key(e), false };
 	}
 	return count ? judge_subjects(b, subject, count, b->queue->first_unsent, f) : 0;
@@ -271,6 +292,11 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 	const struct warnings *w = &b->queue->event[position].warnings;
 	const unsigned line = b->queue->event[position].line;
 	char device[TEXT_MAX + 1];
+	if (b->options.reports_warnings && b->count == 1
+	    && b->queue->event[position].misses_indicator)
+		observer_notice(_(
+			"This hand-over does not count in the FNE indicator (I03), because the device is not declared\n"
+			"refurbished. If it was ready, record \"tested\" and \"ready\" with their dates.\n"));
 	if (warnings_first(w) == WARNING_COUNT)
 		return;
 	name_device(b, position, device);
@@ -279,7 +305,11 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 			continue;
 		if (b->options.reports_warnings && !batch_is_confirmed(b, i))
 			observer_notice(_("warning: %s: %s\n"),
-					*device ? safe(device) : _("correction"), _(w->text[i]));
+					*device ? safe(device)
+					: i == WARNING_OVER_VALUE_LIMIT
+						? b->queue->event[position].kind->name
+						: _("correction"),
+					_(w->text[i]));
 		const char *nearest = i == WARNING_UNKNOWN_RECIPIENT
 					      ? b->queue->event[position].nearest
 					      : NULL;

@@ -12,8 +12,9 @@ struct queued_event {
 	uint8_t given; /* the field of AppendRequest */
 	bool has_agreement;
 	const struct kind *kind;
-	Trac__Event *opened; /* during batch_admit(), if the event needs a history */
-	bool is_retry;       /* An earlier event has its id. */
+	Trac__Event *opened;   /* during batch_admit(), if the event needs a history */
+	bool is_retry;         /* An earlier event has its id. */
+	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
 	struct warnings warnings;
 	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
 };
@@ -149,6 +150,8 @@ bool warnings_leaves_again(const struct life *l, const struct life_line *line);
 bool warnings_may_dispute(const struct kind *k);
 /* Adds the warnings that follow from the notes of the new event in the history. */
 void warnings_add_disputes(struct warnings *w, unsigned notes);
+/* `broken` is the result of obligations_broken_by(). */
+void warnings_add_obligations(struct warnings *w, unsigned broken);
 
 /* --- made_id.c and given_id.c --- */
 

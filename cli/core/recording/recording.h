@@ -60,9 +60,12 @@ enum warning {
 	WARNING_LOCKED,
 	WARNING_NOT_WORKING,
 	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
+	WARNING_OVER_PRICE_CAP,
 	/* The following warnings need no confirmation in a form. */
 	WARNING_REQUEST_MET,
 	WARNING_UNKNOWN_REQUEST,
+	WARNING_NOT_REFURBISHED, /* A form names the missing steps in advance. */
+	WARNING_OVER_VALUE_LIMIT,
 	WARNING_UNKNOWN_EVENT, /* A correction cites an event that is not in the log. */
 	WARNING_ALREADY_UNDONE,
 	WARNING_UNRELATED_REPLACEMENT,
@@ -86,10 +89,10 @@ bool warnings_concern(const struct kind *k);
  * advance. `hand_over` is read only for that kind, and needs only its mode and to_owner. */
 struct warnings warnings_find(const struct device_status *device, const char *member,
 			      const struct kind *k, const Trac__MadeAvailable *hand_over);
-/* The codes of all warnings that warnings_find() can return. */
+/* The codes of all warnings that a dialogue shows in advance. */
 #define WARNINGS_OF_STATUS \
 	"already_gone,held_elsewhere,never_received,already_here,never_left,not_erased," \
-	"below_level,locked,not_working"
+	"below_level,locked,not_working,not_refurbished"
 /* Returns the first warning that applies, or WARNING_COUNT. */
 enum warning warnings_first(const struct warnings *w);
 /* Appends the translated reasons, separated by semicolons. */

@@ -5,6 +5,7 @@
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/erasure_text.h"
 #include "proto/history/history.h"
+#include "proto/verdict/verdict.h"
 
 const char *warning_code(enum warning w)
 {
@@ -19,6 +20,9 @@ const char *warning_code(enum warning w)
 		[WARNING_LOCKED] = "locked",
 		[WARNING_NOT_WORKING] = "not_working",
 		[WARNING_LEAVES_AGAIN] = "leaves_again",
+		[WARNING_OVER_PRICE_CAP] = "over_price_cap",
+		[WARNING_NOT_REFURBISHED] = "not_refurbished",
+		[WARNING_OVER_VALUE_LIMIT] = "over_value_limit",
 		[WARNING_REQUEST_MET] = "request_met",
 		[WARNING_UNKNOWN_REQUEST] = "unknown_request",
 		[WARNING_UNKNOWN_EVENT] = "unknown_event",
@@ -152,6 +156,22 @@ void warnings_add_disputes(struct warnings *w, unsigned notes)
 		w->text[WARNING_DISPUTED] = N_(
 			"another workshop has recorded this device or its disk, and no shipment: "
 			"check the serial number, then run trac disputes");
+}
+
+void warnings_add_obligations(struct warnings *w, unsigned broken)
+{
+	/* The warnings of the device's status name the cause more precisely. They also cover
+	 * RULE_DONOR_ERASURE, so that a form can show it in advance. */
+	if (broken >> RULE_REFURBISHED & 1 && warnings_first(w) == WARNING_COUNT)
+		w->text[WARNING_NOT_REFURBISHED] = N_(
+			"the records do not allow the word \"refurbished\" yet: trac show names the "
+			"missing step");
+	if (broken >> RULE_PRICE_CAP & 1)
+		w->text[WARNING_OVER_PRICE_CAP] = N_(
+			"the price is above the legal cap for a device that a public body has given");
+	if (broken >> RULE_UNIT_VALUE & 1)
+		w->text[WARNING_OVER_VALUE_LIMIT] =
+			N_("the value is above the legal limit for a donation by a public body");
 }
 
 enum warning warnings_first(const struct warnings *w)

@@ -359,12 +359,13 @@ static int pick_events(const struct proof_work *w, unsigned first, struct texts 
 }
 
 /* Of what was typed here the donor reads what concerns him: others verify the pages with it. */
-static int take_typed(struct proof_work *w, struct fault *f)
+static int take_typed(void *work, struct view *v, struct texts **out, struct fault *f)
 {
+	struct proof_work *w = work;
 	const struct donor_choice *choice = &w->choice.choice;
-	w->query.view.asks_all = true;
-	if (view_decode(&w->query.view, f) < 0)
-		return -1;
+	v->asks_all = true;
+	typed_close(w->frame.typed);
+	w->frame.typed = NULL;
 	struct texts *all = typed_open(w->home), **to = &w->frame.typed;
 	if (all)
 		texts_load(all, w->query.view.bundle.count);
@@ -377,7 +378,8 @@ static int take_typed(struct proof_work *w, struct fault *f)
 		rc = typed_pick_serials(w->choice.device, choice->device_count, w->query.view.event,
 					w->query.view.bundle.count, to);
 	typed_close(all);
-	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory") : view_fold(&w->query.view, *to, f);
+	*out = *to;
+	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 }
 
 static int fill_glpi(struct proof_work *w, struct fault *f)
@@ -426,9 +428,7 @@ static int write_glpi(const struct proof_work *w, struct fault *f)
 
 static int select_devices(struct proof_work *w, struct fault *f)
 {
-	typed_close(w->frame.typed);
-	w->frame.typed = NULL;
-	if (take_typed(w, f) < 0 || choice_check_found(&w->choice, &w->query.view, f) < 0
+	if (choice_check_found(&w->choice, &w->query.view, f) < 0
 	    || view_find_missing_reports(&w->query.view, f) < 0)
 		return -1;
 	w->choice.choice.issuer = w->member;
@@ -439,9 +439,10 @@ static int fetch_devices(struct proof_work *w, struct fault *f)
 {
 	donor_clear(&w->proof);
 	query_clear(&w->query);
-	if (choice_fetch(&w->choice, w->home, &w->query, f) < 0)
-		return -1;
-	return select_devices(w, f);
+	const struct query_request q = { .home = w->home, .choose_texts = take_typed, .context = w };
+	const int rc = choice_fetch(&w->choice, q, &w->query, f);
+	w->lacks_other_years = rc > 0;
+	return rc < 0 ? -1 : select_devices(w, f);
 }
 
 /* Replaces the bundle with that one, which it takes over. Returns true if the findings stay. */
@@ -455,10 +456,10 @@ static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
 	proof_summary_write(&w->proof, w->proof.total.announced, &before);
 	donor_clear(&w->proof);
 	query_clear(&w->query);
-	w->query = (struct query){ .bytes = *bundle };
-	const int rc = view_verify(&w->query.view, (struct span){ bundle->data, bundle->used },
-				   w->authority.key, &ignored);
-	w->query.view.home = w->home;
+	const struct query_request q = { .home = w->home, .choose_texts = take_typed, .context = w };
+	const int rc = query_read(&w->query, (struct span){ bundle->data, bundle->used },
+				  w->authority.key, &q, &ignored);
+	buffer_clear(bundle);
 	w->query.view.reach = reach;
 	if (rc == 0 && select_devices(w, &ignored) == 0)
 		proof_summary_write(&w->proof, w->proof.total.announced, &after);
@@ -509,7 +510,7 @@ static int attest(struct proof_work *w, struct fault *f)
 					      f);
 		claim.signer = w->member;
 		claim.made_ms = w->frame.made_ms;
-		if (rc == 0)
+		if (rc == 0 && !w->lacks_other_years)
 			rc = attested_fetch(&w->frame.attested, &w->query, &claim, attempt, f);
 		free(claim.device);
 		if (rc <= 0)

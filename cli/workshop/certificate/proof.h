@@ -167,8 +167,10 @@ int proof_compare(const struct donation *p, const struct proof_shape *s, struct 
 
 /* --- proof_choice.c, glpi_line.c --- */
 
-/* The steps of choice_ask() before and after the fold. */
-int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f);
+/* The two steps of choice_ask(). The request has the home and the choice of texts. The first step
+ * returns 1 if the result lacks the donor's other years, 0, or -1. */
+int choice_fetch(const struct proof_choice *p, struct query_request request, struct query *q,
+		 struct fault *f);
 int choice_check_found(const struct proof_choice *p, const struct view *v, struct fault *f);
 /* What stands for the donor of a lot or a list: "lot L-9", "12 devices". "": it has a donor. */
 void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1]);

@@ -447,39 +447,29 @@ int choice_check_complete(const struct proof_choice *p, const struct donation *a
 	return rc;
 }
 
-int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
+/* A hub can attest only all devices of a donor, so a year is asked for only if those are too many. */
+int choice_fetch(const struct proof_choice *p, struct query_request request, struct query *q,
+		 struct fault *f)
 {
 	const struct donor_choice *c = &p->choice;
-	const struct query_request receipt = { .home = home, .text = c->receipt,
-					       .scope = TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT,
-					       .only_verifies = true };
-	if (c->receipt)
-		return query_run(q, &receipt, f);
-	if (c->device_count)
-		return query_run(q,
-				 &(struct query_request){ .home = home,
-							  .list = p->device,
-							  .count = c->device_count,
-							  .only_verifies = true },
-				 f);
-	return c->lot ? query_run(q,
-				  &(struct query_request){ .home = home,
-							   .text = c->lot,
-							   .scope = TRAC__LOOKUP_SCOPE__LOOKUP_LOT,
-							   .only_verifies = true },
-				  f)
-		      : query_run(q,
-				  &(struct query_request){
-					  .home = home,
-					  .text = c->donor,
-					  .scope = TRAC__LOOKUP_SCOPE__LOOKUP_DONOR,
-					  .only_verifies = true },
-				  f);
+	request.text = c->receipt ? c->receipt : c->device_count ? NULL : c->lot ? c->lot : c->donor;
+	request.scope = c->receipt ? TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT
+		: c->device_count ? 0
+		: c->lot ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
+	request.list = request.text ? NULL : p->device;
+	request.count = request.text ? 0 : c->device_count;
+	if (query_run(q, &request, f) < 0)
+		return -1;
+	if (!q->view.bundle.message->cut || request.scope != TRAC__LOOKUP_SCOPE__LOOKUP_DONOR || !c->year)
+		return 0;
+	query_clear(q);
+	request.year = c->year;
+	return query_run(q, &request, f) < 0 ? -1 : 1;
 }
 
 int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
 {
-	if (choice_fetch(p, home, q, f) < 0 || query_fold(q, f) < 0)
+	if (choice_fetch(p, (struct query_request){ .home = home }, q, f) < 0)
 		return -1;
 	return choice_check_found(p, &q->view, f);
 }

@@ -18,6 +18,7 @@ struct proof_work {
 	char network[NETWORK_MAX + 1], member[MEMBER_NAME_MAX + 1];
 	char pdf_path[4096], bundle_path[4096], book_path[4096], glpi_path[GLPI_FILES][4096];
 	bool keeps_other_lots;               /* in the bundle: proof_narrow() is not used */
+	bool lacks_other_years;              /* of its donor, so no hub can attest the bundle */
 	bool replaces;                       /* files that were made before */
 	struct buffer pdf, note;
 	struct buffer book, glpi[GLPI_FILES]; /* empty unless asked for */

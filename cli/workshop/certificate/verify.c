@@ -21,6 +21,8 @@ struct verification {
 	const struct member *author; /* borrowed from the query */
 	struct query query;
 	struct proof_shape shape;
+	int shaped;      /* the result of proof_shape_read() */
+	bool has_bundle; /* The bundle is verified, so a later fault is about the document. */
 	struct donation proof;
 	enum proof_match match;
 };
@@ -57,20 +59,35 @@ static int check_author(struct verification *k, struct span note, struct fault *
 	return k->author ? 0 : -1;
 }
 
-/* Selects the devices as the document did. Returns as proof_shape_read() does. */
-static int select_devices(struct verification *k, struct span document, struct fault *f)
+/* The document has the texts of some codes. It is read only if a member has signed it. */
+static int read_shape(void *verification, struct view *v, struct texts **out, struct fault *f)
+{
+	struct verification *k = verification;
+	(void)v;
+	k->has_bundle = true;
+	if (check_author(k, span_of(&k->note), f) < 0)
+		return -1;
+	k->shaped = proof_shape_read(&k->shape, span_of(&k->document), f);
+	*out = k->shape.frame.typed;
+	return k->shaped < 0 ? -1 : 0;
+}
+
+static int read_query(struct verification *k, struct fault *f)
+{
+	const struct query_request q = { .choose_texts = read_shape, .context = k };
+	return query_read(&k->query, span_of(&k->bundle_bytes), k->files.authority->key, &q, f);
+}
+
+/* Selects the devices as the document did. */
+static int select_devices(struct verification *k, struct fault *f)
 {
 	struct proof_frame *by = &k->shape.frame;
-	const int shaped = proof_shape_read(&k->shape, document, f);
-	/* The document has the texts of some codes. */
-	if (shaped >= 0 && by->typed && view_fold(&k->query.view, by->typed, f) < 0)
-		return -1;
 	proof_shape_apply(&k->shape, &k->query.view);
 	by->choice.donor = k->attest.donor;
 	by->choice.year = k->attest.year;
 	by->choice.issuer = k->author->name;
 	lives_prefer(&k->query.view.lives, k->author->name);
-	return shaped < 0 || proof_collect(&k->query, &by->choice, &k->proof, f) < 0 ? -1 : shaped;
+	return proof_collect(&k->query, &by->choice, &k->proof, f);
 }
 
 static int check_attested(struct verification *k, struct fault *f)
@@ -91,7 +108,7 @@ static int check_pages(struct verification *k, struct fault *f)
 {
 	struct proof_frame *by = &k->shape.frame;
 	const struct span document = span_of(&k->document);
-	const int shaped = select_devices(k, document, f);
+	const int shaped = select_devices(k, f) < 0 ? -1 : k->shaped;
 	if (k->is_embedded)
 		by->embedded = span_of(&k->bundle_bytes);
 	by->network = registry_network(k->query.view.bundle.registry);
@@ -175,11 +192,7 @@ static int check_signed(struct verification *k, struct fault *f)
 	if (check_bundle(k->bundle, k->files.pdf, span_of(&k->bundle_bytes), &k->attest, f) < 0) {
 		/* The user may have mixed the files of two genuine certificates. */
 		struct fault ignored;
-		if (query_read(&k->query, span_of(&k->bundle_bytes), k->files.authority->key, NULL,
-			       &ignored)
-			    < 0
-		    || check_author(k, span_of(&k->note), &ignored) < 0
-		    || select_devices(k, span_of(&k->document), &ignored) < 0
+		if (read_query(k, &ignored) < 0 || select_devices(k, &ignored) < 0
 		    || !(k->proof.count + k->proof.total.announced + k->proof.loose_count))
 			return -1;
 		return fault_set(f, FAULT_UNPROVED,
@@ -188,9 +201,9 @@ static int check_signed(struct verification *k, struct fault *f)
 				 "two files that you received together",
 				 k->bundle, k->files.pdf);
 	}
-	if (query_read(&k->query, span_of(&k->bundle_bytes), k->files.authority->key, NULL, f) < 0)
-		return fault_prefix(f, "%s", k->bundle);
-	return check_author(k, span_of(&k->note), f) < 0 ? fault_prefix(f, "%s", k->files.pdf) : 0;
+	return read_query(k, f) < 0
+		       ? fault_prefix(f, "%s", k->has_bundle ? k->files.pdf : k->bundle)
+		       : 0;
 }
 
 /* Allocates out->work, and verifies everything but the pages. */
@@ -262,8 +275,7 @@ struct texts *certificate_read_texts(const struct certificate_files *files)
 	struct verified_certificate v;
 	struct fault ignored;
 	struct texts *typed = NULL;
-	if (open_signed(files, &v, &ignored) == 0
-	    && proof_shape_read(&v.work->shape, span_of(&v.work->document), &ignored) > 0) {
+	if (open_signed(files, &v, &ignored) == 0 && v.work->shaped > 0) {
 		typed = v.work->shape.frame.typed;
 		v.work->shape.frame.typed = NULL;
 	}

@@ -118,6 +118,14 @@ static int take_once(struct period *p, const struct view *v, const struct life *
 	return is_new && !is_old ? p->take(p->ctx, v, l, f) : 0;
 }
 
+static int give_texts(void *texts, struct view *v, struct texts **out, struct fault *f)
+{
+	(void)v;
+	(void)f;
+	*out = texts;
+	return 0;
+}
+
 static int take_batch(struct period *p, struct fault *f)
 {
 	struct query q;
@@ -128,10 +136,9 @@ static int take_batch(struct period *p, struct fault *f)
 			   &(struct query_request){ .home = p->home,
 						    .list = p->device,
 						    .count = p->device_count,
-						    .only_verifies = true },
+						    .choose_texts = p->typed ? give_texts : NULL,
+						    .context = p->typed },
 			   f);
-	if (rc == 0)
-		rc = p->typed ? view_fold(&q.view, p->typed, f) : query_fold(&q, f);
 	typed_release(p->typed);
 	struct reach reach = q.view.reach;
 	/* Devices that only hubs know are not listed. */

@@ -152,7 +152,6 @@ static int take_earlier_answers(struct list_plan *plan, const struct map *before
 
 static void set_refusal(struct list_plan *plan, const char *field)
 {
-	const struct list *l = &plan->list;
 	struct fault *f = question_refusal(plan);
 	if (plan->request->name_in_folder && strcmp(field, "date") != 0) {
 		fault_set(f, FAULT_INPUT, MESSAGE_LIST_WITHOUT_KIND);
@@ -181,12 +180,6 @@ static void set_refusal(struct list_plan *plan, const char *field)
 			f, FAULT_INPUT,
 			"%s is missing. Put a line %s=VALUE in a file, and pass it with --map FILE",
 			field, field);
-	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
-		if (c->passed == PASSED_UNKNOWN) {
-			fault_prefix(f, "the column \"%.100s\" is unknown", c->title);
-			return;
-		}
-	}
 }
 
 /* Returns the question that the table of forms has about a field of a list. */

@@ -13,6 +13,7 @@
 #include "proto/bundle/bundle.h"
 #include "proto/members/standalone.h"
 #include "proto/note/note.h"
+#include "proto/wire/refusals.h"
 
 /* In points. */
 #define HEAD_TOP 42.0f
@@ -55,12 +56,7 @@ static int find_author(const char *home, struct author *s, struct fault *f)
 	verifier_format(&authority, s->key);
 	home_member(home, name);
 	s->member = registry_by_name(s->members.registry, name);
-	return s->member
-		       ? 0
-		       : fault_set(
-				 f, FAULT_INPUT,
-				 "there is no member '%.64s'. Run trac members to list the members",
-				 name);
+	return s->member ? 0 : fault_set(f, FAULT_INPUT, refusal_unknown_member, name);
 }
 
 /* --- the first page --- */

@@ -12,6 +12,7 @@
 #include "cli/core/output/text.h"
 #include "daemon/pages/html.h"
 #include "proto/event/event.h"
+#include "proto/wire/refusals.h"
 
 /* The year before the period must be one that indicators can be asked for. */
 #define FIRST_MONTH (2001 * 12)
@@ -77,9 +78,7 @@ int report_scope_read(struct report_scope *s, const struct report_choice *typed,
 				 "and the last month of the period",
 				 REPORT_MONTHS_MAX);
 	if (typed->member && strlen(typed->member) > MEMBER_NAME_MAX)
-		return fault_set(f, FAULT_INPUT,
-				 "there is no member '%.64s'. Run trac members to list the members",
-				 typed->member);
+		return fault_set(f, FAULT_INPUT, refusal_unknown_member, typed->member);
 	snprintf(s->member, sizeof s->member, "%s", typed->member ? typed->member : "");
 	if (area_read(typed->region, typed->department, s->area, f) < 0)
 		return -1;

@@ -198,10 +198,10 @@ printed 'No device counts as reused yet. 2 reused devices cannot count in your r
 unprinted '0 devices'
 told 'not recorded: AG0TEST001, AG0TEST002'
 for serial in AG0TEST001 AG0TEST002; do
-	command=$(sed -n 's/^ *trac record //p' "$WORK/out" | sed 's/YYYY/2019/')
+	command=$(sed -n 's/^ *trac edit //p' "$WORK/out" | sed 's/YYYY/2019/')
 	[[ $command = *$serial* ]] || fail "no command for $serial: $(cat "$WORK/out")"
 	# shellcheck disable=SC2086 # the words as they are printed
-	trac alpha record --quiet $command
+	trac alpha edit --quiet $command
 	certified
 done
 printed '2 devices count as reused in 2026. Your rate: 2 ÷ the number of retired devices'

@@ -47,7 +47,7 @@ if trac alpha record identified serial=MA0TEST001 maker=HP device_type=TYPE >"$W
 then fail "a type that nobody filled in is recorded"; fi
 trac alpha record --quiet identified serial=MA0TEST001 maker=HP device_type=laptop date=2026-03-02
 certified
-told 'device_type=laptop date=2026-03-02 year=YYYY'
+told 'trac edit MA0TEST001 year=YYYY'
 
 say "what left is never told as kept at the workshop, whatever its type, nor is what is on its way"
 came MA0TEST003 2026-03-02

@@ -121,7 +121,7 @@ trac hub status | grep -q "tracd-sql has never run" || fail "trac status does no
 sql_start
 is_told() { trac hub status --json | grep '"why": "PostgreSQL: connection' >/dev/null; }
 wait_for 20 "trac status says that there is no database" is_told
-trac hub status | grep -q "! $first events are waiting to be copied to PostgreSQL" ||
+trac hub status | grep -q "Events that wait to be copied to PostgreSQL: $first." ||
 	fail "nobody is told how many wait"
 
 say "a database: all is there, once, and equal to the cell"

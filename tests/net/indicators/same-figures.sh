@@ -85,8 +85,8 @@ assert_json '.chosen | .given == 5 and .given_erased == 5 and .status.given == "
 	visit "$url/figures.json?period=$year"
 trac occitanie indicators --publish "$WORK/bound" --from "$year-01" --to "$year-12" >/dev/null
 cut -d, -f1,5,12,13 "$WORK/bound/indicateurs.csv" >"$WORK/said"
-same "indicateurs.csv" "$year-04,R76,12,secret $year-04,FR,12,5"
-same "indicateurs.csv" "$year,82,12,secret $year,R76,12,secret $year,FR,12,5"
+same "indicateurs.csv" "$year-04,R76,12,5 $year-04,FR,12,5"
+same "indicateurs.csv" "$year,82,12,secret $year,R76,12,5 $year,FR,12,5"
 
 say "without a threshold: the page of the hub, and its CSV"
 stop occitanie

@@ -34,7 +34,7 @@ class Flushes:
 
 def prepare_sale(shop, serial, buyer):
     page = shop.get(f'/device/{serial}?act=sold')
-    answers = dict(SALE, person=buyer, price_cents='80')
+    answers = dict(SALE, person=buyer, price_cents='25')
     form = {'a.' + name: value for name, value in answers.items()}
     form.update(act='sold', id=os.urandom(16).hex(),
                 device=re.search(r'name="device" value="([0-9a-f]+ [^"]*)"', page)[1])
@@ -44,7 +44,7 @@ def prepare_sale(shop, serial, buyer):
 def prepare_event(shop, serial, buyer):
     """The event is sent as a program does, so that no action is added to the history."""
     event = json.dumps(dict(SALE, kind='made_available', serial=serial, maker='HP', person=buyer,
-                            price='80', id=os.urandom(16).hex()))
+                            price='25', id=os.urandom(16).hex()))
     path = os.path.join(shop.work, 'event.jsonl')
     with open(path, 'w') as file:
         file.write(event + '\n')

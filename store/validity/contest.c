@@ -9,7 +9,7 @@
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 #include "store/log/evidence.h"
-#include "store/lookup/internal.h"
+#include "store/validity/validity.h"
 
 static int contested_compare(const void *left, const void *right)
 {
@@ -205,4 +205,9 @@ bool contest_spares(const struct contest *c, struct txn *t, struct position at)
 	const bool counts = e && event_counts_despite_fork(e);
 	unpack_free(e);
 	return counts;
+}
+
+Trac__Event *contest_read_event(const struct contest *c, struct txn *t, struct position at)
+{
+	return contest_counts(c, t, at) || contest_spares(c, t, at) ? event_at(t, at) : NULL;
 }

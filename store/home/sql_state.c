@@ -1,18 +1,20 @@
 /* Reads and writes the state of tracd-sql. */
-#include "cli/core/home/sql_state.h"
+#include "store/home/sql_state.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/core/home/home.h"
 #include "store/files/folder.h"
 #include "store/home/settings.h"
 
 #define STATE_FILE "sql.state"
+/* The modification time of this empty file is the last time at which the copy was complete. */
+#define CURRENT_FILE "sql.current"
 
 int sql_state_write(const char *home, const struct sql_state *s, struct fault *f)
 {
@@ -32,19 +34,45 @@ int sql_state_write(const char *home, const struct sql_state *s, struct fault *f
 	return rc;
 }
 
-bool sql_state_read(const char *home, struct sql_state *out)
+void sql_state_load(const char *home, struct sql_state *out)
 {
 	char path[PATH_MAX];
-	struct fault ignored;
-	struct settings s;
 	*out = (struct sql_state){ 0 };
-	if (settings_read(&s, home, &ignored) < 0 || !*s.sql)
-		return false;
-	FILE *from = home_path(home, STATE_FILE, path) ? fopen(path, "re") : NULL;
+	snprintf(path, sizeof path, "%s/" STATE_FILE, home);
+	FILE *from = fopen(path, "re");
 	if (from && fscanf(from, "%" SCNu64 " %" SCNd64 " %511[^\n] %1023[^\n]", &out->sent, &out->since_ms,
 			   out->why.text, out->why.parts) < 2)
 		*out = (struct sql_state){ 0 };
 	if (from)
 		fclose(from);
+}
+
+bool sql_state_read(const char *home, struct sql_state *out)
+{
+	struct fault ignored;
+	struct settings s;
+	*out = (struct sql_state){ 0 };
+	if (settings_read(&s, home, &ignored) < 0 || !*s.sql)
+		return false;
+	sql_state_load(home, out);
 	return true;
+}
+
+void sql_state_note_current(const char *home)
+{
+	char path[PATH_MAX];
+	snprintf(path, sizeof path, "%s/" CURRENT_FILE, home);
+	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0640);
+	if (fd < 0)
+		return;
+	futimens(fd, NULL);
+	close(fd);
+}
+
+int64_t sql_state_current_ms(const char *home)
+{
+	char path[PATH_MAX];
+	struct stat s;
+	snprintf(path, sizeof path, "%s/" CURRENT_FILE, home);
+	return stat(path, &s) == 0 ? (int64_t)s.st_mtime * 1000 : 0;
 }

@@ -1,6 +1,6 @@
 /* Decides from the index alone whether an event was undone or replaced. */
 #include "proto/wire/unpack.h"
-#include "store/lookup/lookup.h"
+#include "store/validity/validity.h"
 
 /* The corrections of one event that are examined, and those of all levels together. */
 #define CORRECTIONS_MAX 64

@@ -6,7 +6,7 @@
 #include "proto/members/confirmed.h"
 #include "proto/members/standalone.h"
 #include "store/log/branch.h"
-#include "store/lookup/internal.h"
+#include "store/validity/validity.h"
 
 static bool standing_author(const struct registry *r, const char *self, const char *origin,
 			    uint64_t index, char *name)

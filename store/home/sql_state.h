@@ -1,4 +1,4 @@
-/* What tracd-sql has done, in the file sql.state of the home, for trac status. */
+/* What tracd-sql has done, in the file sql.state of the home, for trac status and the alerts. */
 #ifndef TRAC_HOME_SQL_STATE_H
 #define TRAC_HOME_SQL_STATE_H
 
@@ -16,5 +16,12 @@ struct sql_state {
 int sql_state_write(const char *home, const struct sql_state *s, struct fault *f);
 /* false: the settings name no database. Nothing was sent yet: since_ms is 0. */
 bool sql_state_read(const char *home, struct sql_state *out);
+/* The same without a look at the settings. */
+void sql_state_load(const char *home, struct sql_state *out);
+
+/* Notes that the database has all that the store has now. */
+void sql_state_note_current(const char *home);
+/* Returns the time of the last such note, or 0. */
+int64_t sql_state_current_ms(const char *home);
 
 #endif
