@@ -52,23 +52,6 @@ QUIET_MAKE = +@V='$(V)' conf/build.sh $(MAKE) $(JOBS) --no-print-directory
 
 include conf/packages.mk
 
-# The defaults are Debian's paths. The icons and FONT are compiled in; PDF files use the two other
-# fonts if they are installed. The file of Inter has different names in Debian 12 and 13.
-ICONS ?= /usr/share/bootstrap-icons/svg
-# A sub-make chooses between these paths again, because its parent may have installed the font.
-DEBIAN_FONTS = $(addprefix /usr/share/fonts/truetype/inter-vf/Inter,-roman.var.ttf Variable.ttf)
-ifeq ($(filter-out $(DEBIAN_FONTS),$(FONT)),)
-FONT := $(firstword $(wildcard $(DEBIAN_FONTS)) $(lastword $(DEBIAN_FONTS)))
-endif
-LIBERATION_FONTS ?= /usr/share/fonts/truetype/liberation
-DEJAVU_FONTS ?= /usr/share/fonts/truetype/dejavu
-PKG_CONFIG ?= pkg-config
-# Recent versions of protobuf-c provide only a plugin for protoc.
-PROTOC ?= $(if $(shell command -v protoc-c),protoc-c,protoc)
-# conf/packages.sh looks for these.
-export ICONS FONT LIBERATION_FONTS PKG_CONFIG
-PACKAGES = V='$(V)' CC='$(CC)' conf/packages.sh
-
 libs = $(shell $(PKG_CONFIG) --libs $(1))
 # The headers of all libraries that are present; their warnings are not ours.
 LIBRARY_FLAGS := $(patsubst -I%,-isystem %,$(shell \
@@ -104,8 +87,8 @@ LAYERS = wire log life store common pages gossip daemon cli
 rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/base proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
-life_SRC = $(call rooms,$(addprefix proto/,ident event bundle grouping history device verdict \
-	donation counting indicators publication))
+life_SRC = $(call rooms,$(addprefix proto/,ident calendar event input redaction bundle grouping \
+	history device verdict donation counting indicators publication))
 store_SRC = $(call rooms,store/*)
 common_SRC = $(call rooms,daemon/common)
 pages_SRC = $(call rooms,daemon/pages)
@@ -249,33 +232,12 @@ $(FRENCH): cli/fr.po cli/fr-stored.po | $(BUILD)/machine
 	$(call tell,MSGFMT,$<)
 	$(Q)cat $^ | msgfmt --check -o $@ -
 
-# Adds new messages to the French catalogue, removes unused ones, and sorts it.
-french:
-	@conf/french.sh >$(BUILD)/trac.pot
-	@msgmerge --quiet --no-fuzzy-matching --no-location -o $(BUILD)/fr.po \
-		cli/fr.po $(BUILD)/trac.pot
-	@msgattrib --no-obsolete --sort-output $(BUILD)/fr.po | \
-		sed '/^"POT-Creation-Date/d; /^"Report-Msgid/d' >cli/fr.po
-	@msgfmt --check --statistics -o /dev/null cli/fr.po
-.PHONY: french
-
 -include $(shell find $(BUILD)/obj -name '*.d' 2>/dev/null)
 include tests/tests.mk
 
 # --- for users ---------------------------------------------------------------
 help:
 	@sed -En '3,/^$$/s/^# ?//p' Makefile
-
-packages:
-	@$(PACKAGES) $(BUILD_PACKAGES)
-packages-check:
-	@$(PACKAGES) $(BUILD_PACKAGES) $(CHECK_PACKAGES)
-packages-check-all:
-	@$(PACKAGES) $(BUILD_PACKAGES) $(CHECK_ALL_PACKAGES)
-packages-deb:
-	@$(PACKAGES) $(BUILD_PACKAGES) $(DEB_PACKAGES)
-packages-bench:
-	@$(PACKAGES) $(BUILD_PACKAGES) $(BENCH_PACKAGES)
 
 demo:
 	@$(PACKAGES) $(BUILD_PACKAGES) $(DEMO_PACKAGES)
@@ -288,117 +250,10 @@ screenshots: packages-check-all
 	$(QUIET_MAKE) all
 	@BUILD=$(BUILD) tests/web/screenshots.sh
 
-# doc/vocabulary.md, generated from the tables that are used to validate events
-vocabulary: all
-	@LC_ALL=C $(BUILD)/bin/trac record --help all >doc/vocabulary.md
-# the tables of indicators in the manual, generated from their definitions
-INDICATOR_PAGES = doc/indicators.md doc/fr/indicators.md
-indicators: all
-	@for page in $(INDICATOR_PAGES); do \
-		conf/indicator-table.sh $(BUILD)/bin/trac $$page >$(BUILD)/page.md && \
-		cp $(BUILD)/page.md $$page || exit; done
-# the verbs in doc/man/trac.1, from the tables by which trac reads its command line
-man: all
-	@LC_ALL=C $(BUILD)/bin/trac help --man | \
-		sed -i -e '/^\.\\" from here/r /dev/stdin' -e '/^\.\\" from/,/^\.\\" to/{//!d}' doc/man/trac.1
-
-TEMPLATES = $(wildcard conf/data/export/*)
-UNITS = $(filter-out $(if $(SQL),,%/tracd-sql.service) \
-	$(if $(CORE),$(addprefix systemd/tracd-,api.% inbox.% publish.%)), \
-	$(wildcard systemd/*.service systemd/*.timer))
-POLICY = /usr/share/polkit-1/actions/org.tracd.admin.policy
-# The directories of the manual, the deepest first. They keep their layout, so that links work.
-MANUAL = $(filter-out doc/man,$(shell find doc -depth -type d))
-# installed files and their folders; those of systemd and polkit do not depend on PREFIX
-define laid
-	$(call put,755,$(PREFIX)/bin,$(BUILD)/bin/trac)
-	$(call put,755,$(PREFIX)/sbin,$(BUILD)/bin/tracd $(BUILD)/bin/tracd-run)
-	$(call put,755,$(PREFIX)/libexec/tracd,$(HELPERS))
-	$(call put,644,$(PREFIX)/share/locale/fr/LC_MESSAGES,$(FRENCH))
-	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
-	$(foreach d,$(MANUAL), \
-		$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
-	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql \
-		conf/prometheus/tracd.rules.yml)
-	$(call put,644,$(PREFIX)/share/tracd,conf/ateliers.csv conf/communes.txt)
-	$(call put,644,$(PREFIX)/share/bash-completion/completions,conf/completion/trac.bash)
-	$(call put,644,$(PREFIX)/share/zsh/vendor-completions,conf/completion/_trac)
-	$(call put,644,$(PREFIX)/share/fish/vendor_completions.d,conf/completion/trac.fish)
-	$(call put,644,$(PREFIX)/share/man/man1,doc/man/trac.1)
-	$(call put,644,$(PREFIX)/share/man/man5,doc/man/tracd.conf.5)
-	$(call put,644,$(PREFIX)/share/man/man8,doc/man/tracd.8)
-	$(call put,644,/usr/lib/systemd/system,$(UNITS))
-	$(call put,644,/usr/lib/sysusers.d,systemd/sysusers.d/tracd.conf)
-	$(call put,644,/usr/lib/tmpfiles.d,systemd/tmpfiles.d/tracd.conf)
-	$(if $(CORE),,$(laid_for_workshop))
-endef
-define laid_for_workshop
-	$(call put,644,$(PREFIX)/share/tracd/export,$(TEMPLATES))
-	$(call put,644,$(PREFIX)/share/applications,conf/desktop/trac-web.desktop)
-	$(call put,644,$(PREFIX)/share/icons/hicolor/scalable/apps,conf/desktop/trac-web.svg)
-	$(call put,644,$(dir $(POLICY)),conf/desktop/$(notdir $(POLICY)))
-endef
-
-install: put = install -D -m $(1) -t "$(DESTDIR)"$(2) $(3)
-install: all
-	$(laid)
-	cd "$(DESTDIR)/usr/lib/systemd/system" && \
-		sed -i 's,=/usr/\(s*bin/trac\|libexec/tracd/\),=$(PREFIX)/\1,' $(notdir $(UNITS))
-ifndef CORE
-	sed -i 's,>/usr/libexec/,>$(PREFIX)/libexec/,' "$(DESTDIR)"$(POLICY)
-endif
-
-uninstall: put = rm -f $(addprefix "$(DESTDIR)"$(2)/,$(notdir $(3)))
-uninstall:
-	$(laid)
-	-rmdir --ignore-fail-on-non-empty \
-		$(addprefix "$(DESTDIR)"$(PREFIX)/,libexec/tracd share/tracd/export share/tracd \
-			$(addprefix share/doc/tracd/,$(MANUAL) examples) share/doc/tracd)
-
-# The time of the commit, so that apt takes packages of a newer commit for newer. Those of a version
-# that the changelog calls UNRELEASED sort below its release.
-EARLY := $(findstring UNRELEASED,$(shell head -n 1 conf/debian/changelog))
-STAMP = $(shell TZ=UTC git -c safe.directory='*' log -1 --format=%cd \
-	--date='format-local:$(if $(EARLY),~,+)%Y%m%d%H%M%S' 2>/dev/null)
-# the next release of Debian takes its own packages for newer
-FOR = $(shell . /etc/os-release && echo "~deb$${VERSION_ID}u1")
-# the source tree as Debian's tools expect it, with debian/ at the top; what is in BUILD already is
-# packed as it is, and the rest is compiled there with Debian's flags
-DEB = $(BUILD)/deb/tracd
-deb: packages-deb
-	@rm -rf $(BUILD)/deb && mkdir -p $(DEB)
-	@cp -rp Makefile LICENSE README.md cli conf daemon doc proto store systemd tests $(DEB)
-	@cp -r conf/debian $(DEB)
-	@sed -i '1s/) [A-Za-z]*/$(STAMP)$(FOR)) unstable/' $(DEB)/debian/changelog
-	@ln -s ../.. $(DEB)/build
-	@cd $(DEB) && env -u MAKEFLAGS -u BUILD \
-		DEB_BUILD_OPTIONS=noautodbgsym dpkg-buildpackage --build=binary --no-sign \
-		--no-pre-clean $(ARCH:%=--host-arch=%) \
-		$(if $(filter-out file,$(origin ICONS) $(origin FONT)),--no-check-builddeps)
-	@rm -r $(DEB)
-	@ls $(BUILD)/deb/*.deb
-install-deb: deb
-	@$(PACKAGES) $(RUNTIME_PACKAGES) "$$(realpath $(BUILD))"/deb/*.deb
-	@echo "tracd is installed. To set up a workshop, run: sudo trac init"
-
-dist: deb
-	@$(PACKAGES) $(DIST_PACKAGES)
-	@rm -rf $(BUILD)/dist && mkdir $(BUILD)/dist
-	@cp $(BUILD)/deb/*.deb $(BUILD)/dist
-	@conf/archive.sh $(BUILD)/dist
-	@cd $(BUILD)/dist && sha256sum * >SHA256SUMS
-	@ls -d $(BUILD)/dist/*
-
-# A release has its number alone.
-REPO ?= $(BUILD)/repo
-repo:
-	@$(PACKAGES) $(REPO_PACKAGES)
-	@VERSION='$(VERSION)' STAMP='$(if $(EARLY),$(STAMP))' \
-		conf/repo/run.sh $(BUILD) $(REPO) $(SUITE)
+include conf/texts.mk
+include conf/install.mk
 
 clean:
 	rm -rf $(BUILD)
 
-.PHONY: all packages packages-check packages-check-all packages-deb packages-bench vocabulary man
-.PHONY: help
-.PHONY: indicators demo demo-stop screenshots install uninstall deb install-deb dist repo clean
+.PHONY: all help demo demo-stop screenshots clean

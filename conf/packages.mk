@@ -39,3 +39,20 @@ REPO_PACKAGES = systemd-container mmdebstrap apt-utils gnupg
 INSTALLED_PACKAGES = $(REPO_PACKAGES) iproute2 lintian python3 curl podman buildah runc \
 	chromium chromium-headless-shell $(NPM_PACKAGE)
 BENCH_PACKAGES = postgresql iproute2 procps
+
+# The defaults are Debian's paths. The icons and FONT are compiled in; PDF files use the two other
+# fonts if they are installed. The file of Inter has different names in Debian 12 and 13.
+ICONS ?= /usr/share/bootstrap-icons/svg
+# A sub-make chooses between these paths again, because its parent may have installed the font.
+DEBIAN_FONTS = $(addprefix /usr/share/fonts/truetype/inter-vf/Inter,-roman.var.ttf Variable.ttf)
+ifeq ($(filter-out $(DEBIAN_FONTS),$(FONT)),)
+FONT := $(firstword $(wildcard $(DEBIAN_FONTS)) $(lastword $(DEBIAN_FONTS)))
+endif
+LIBERATION_FONTS ?= /usr/share/fonts/truetype/liberation
+DEJAVU_FONTS ?= /usr/share/fonts/truetype/dejavu
+PKG_CONFIG ?= pkg-config
+# Recent versions of protobuf-c provide only a plugin for protoc.
+PROTOC ?= $(if $(shell command -v protoc-c),protoc-c,protoc)
+# conf/packages.sh looks for these.
+export ICONS FONT LIBERATION_FONTS PKG_CONFIG
+PACKAGES = V='$(V)' CC='$(CC)' conf/packages.sh

@@ -20,13 +20,18 @@ esac
 
 # The areas and costs, by the path of a network test or the source file of a program.
 network=(tests/net/*/*.sh)
-declare -A area_of=() cost_of=()
+programs=(tests/unit/*/*/test_*.c tests/sim/test_*.c)
+declare -A area_of=() cost_of=() source_of=()
+for t in "${programs[@]}"; do
+	kind=${t#tests/} name=${t##*/}
+	source_of[${kind%%/*}/${name%.c}]=$t
+done
 while IFS=: read -r file key words; do
 	case $key in
 	*area) area_of[$file]=${words# } ;;
 	*cost) cost_of[$file]="$words " ;;
 	esac
-done < <(grep -HE '^(#|/\*) (area|cost): ' "${network[@]}" tests/{unit,sim}/test_*.c)
+done < <(grep -HE '^(#|/\*) (area|cost): ' "${network[@]}" "${programs[@]}")
 
 has_cost() { [[ ${cost_of[$1]:-} = *" $2 "* ]]; }
 
@@ -52,7 +57,7 @@ emit_network() {
 emit_programs() {
 	local program source
 	find "$1"/unit "$1"/sim "$1"/fuzz -name '*_*' | sort | while read -r program; do
-		source=tests/${program#"$1"/}.c
+		source=${source_of[${program#"$1"/}]:-$program}
 		if [[ $program = */fuzz/replay_* ]]; then
 			emit "$source" "$1" "$program" "tests/fuzz/corpus/${program##*/replay_}"
 		elif [ "${short:-}" ] && has_cost "$source" short; then
@@ -91,9 +96,9 @@ rest() {
 		fi
 	done
 	emit_loops "${loops[@]:1}"
-	for t in tests/{unit,sim}/test_*.c; do
-		program=${t#tests/}
-		if has_cost "$t" short; then emit "$t" "$plain" "$plain/${program%.c}"; fi
+	for program in $(printf '%s\n' "${!source_of[@]}" | sort); do
+		t=${source_of[$program]}
+		if has_cost "$t" short; then emit "$t" "$plain" "$plain/$program"; fi
 	done
 	emit_heavy "$plain" tests/bench/year.sh "$plain" 430000
 	emit_heavy "$plain" tests/country/country.py "$plain/bin" 12

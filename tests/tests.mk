@@ -1,14 +1,17 @@
 # Builds and runs the tests. Those of a kind are one program, and each test is a link to it.
 names = $(basename $(notdir $(wildcard tests/$(1)_*.c)))
-UNIT = $(addprefix $(BUILD)/unit/,$(call names,unit/test))
+UNIT_SRC = $(wildcard tests/unit/*/*/test_*.c)
+UNIT = $(addprefix $(BUILD)/unit/,$(call names,unit/*/*/test))
 SIM = $(addprefix $(BUILD)/sim/,$(call names,sim/test))
 TARGETS = $(patsubst fuzz_%,%,$(call names,fuzz/fuzz))
 FUZZ = $(TARGETS:%=$(BUILD)/fuzz/replay_%)
 ALL_TARGETS = '-DTARGETS(X)=${TARGETS:%=X(%)}'
 
+# A new or removed test changes its directory.
+$(BUILD)/gen/tests/unit.h: $(wildcard tests/unit/*/ tests/unit/*/*/)
 $(BUILD)/gen/tests/%.h: tests/main.awk tests/%
 	@mkdir -p $(@D)
-	@awk -f $< $(wildcard tests/$*/test_*.c) >$@
+	@awk -f tests/main.awk $(wildcard tests/$*/test_*.c tests/$*/*/*/test_*.c) >$@
 $(BUILD)/obj/tests/main_%.o: tests/main.c $(BUILD)/gen/tests/%.h
 	@mkdir -p $(@D)
 	$(call tell,CC,$<)
@@ -17,12 +20,12 @@ $(BUILD)/obj/tests/main_%.o: tests/main.c $(BUILD)/gen/tests/%.h
 $(BUILD)/obj/tests/%.o: FIRST_INCLUDES = -Itests/include
 # compiling them takes longer than running them
 $(BUILD)/obj/tests/unit/%.o: WARNINGS += -O0 -U_FORTIFY_SOURCE
-$(BUILD)/obj/tests/unit/test_%.o $(BUILD)/obj/tests/sim/test_%.o: \
+$(call obj,$(UNIT_SRC) $(wildcard tests/sim/test_*.c)): \
 	WARNINGS += -Dmain=$(basename $(notdir $@))_main -Wno-missing-prototypes
 
 # Unit tests link all code, and some start the real programs.
-$(BUILD)/unit/all: $(call obj,$(wildcard tests/unit/*.c)) $(BUILD)/obj/tests/main_unit.o \
-		$(BUILD)/libcli.a $(ALL_A) \
+$(BUILD)/unit/all: $(call obj,$(UNIT_SRC) $(wildcard tests/unit/*.c)) \
+		$(BUILD)/obj/tests/main_unit.o $(BUILD)/libcli.a $(ALL_A) \
 		| $(FRENCH) $(BUILD)/bin/tracd-net $(BUILD)/bin/tracd-http
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
@@ -68,7 +71,7 @@ $(UNIT) $(SIM) $(FUZZ):
 # a hub that lies, for tests/net
 LIAR_WRAPS = pack query_make_bundle replication_send replication_start gossip_pack job_schedule \
 	job_init child_init
-$(BUILD)/liar/tracd: $(call obj,tests/net/liar.c tests/net/ledger/held.c daemon/main.c) $(ALL_A)
+$(BUILD)/liar/tracd: $(call obj,tests/lib/liar.c tests/net/ledger/held.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) $(LIAR_WRAPS:%=-Wl,--wrap=%) -o $@ $^ $(DAEMON_L)
@@ -137,7 +140,7 @@ endif
 # Otherwise the first test that needs the released versions builds them within its time limit, while
 # others wait. The tests report a failure.
 released:
-	@tests/net/released.sh >/dev/null 2>&1 || true
+	@tests/lib/released.sh >/dev/null 2>&1 || true
 check-rest: packages-check-all
 	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests released
 	@tests/pick.sh rest $(BUILD) $(SANITIZED) | V=1 tests/run.sh

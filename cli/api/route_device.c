@@ -3,15 +3,15 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/view_json.h"
 #include "cli/workshop/export/export.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 
 /* query_clear() is due also after a failure. */
 static int look_up(struct api_call *call, struct query *q, struct fault *f)
 {
 	const struct view *v = &q->view;
-	if (query_ask(q, call->context->home, call->identifier, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
-		      f)
-	    < 0)
+	const int rc = query_ask(q, call->context->home, call->identifier,
+				 TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	if (rc < 0)
 		return f->code == FAULT_USAGE ? api_reject(call, 400, "identifier", "%s", f->text)
 					      : -1;
 	if (v->lives.count || v->lives.other_count)

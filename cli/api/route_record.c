@@ -16,6 +16,7 @@
 #include "cli/core/output/lines.h"
 #include "cli/core/recording/recording.h"
 #include "proto/event/id.h"
+#include "proto/input/input.h"
 
 #define BODY_MAX (8 * 1024 * 1024)
 #define EVENTS_MAX 10000

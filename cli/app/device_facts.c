@@ -12,8 +12,8 @@
 #include "cli/core/parties/parties.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/name.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/history/history.h"
 
 /* --- specifications --- */

@@ -12,8 +12,8 @@
 #include "cli/core/wording/device_type.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/lock.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 

@@ -15,7 +15,7 @@
 #include "cli/core/wording/device_type.h"
 #include "cli/web/ui.h"
 #include "cli/workshop/trays/trays.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
  * is compared with all later ones. */

@@ -6,9 +6,9 @@
 #include "cli/app/page_welcome.h"
 #include "cli/commands/admin.h"
 #include "cli/core/home/drive_files.h"
+#include "cli/core/home/drives.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
-#include "cli/node/drives.h"
 #include "cli/node/sealed_keys.h"
 #include "cli/web/ui.h"
 

@@ -9,7 +9,7 @@
 #include "cli/node/status.h"
 #include "cli/web/ui.h"
 #include "daemon/pages/directory.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
 #include "proto/wire/unpack.h"
 #include "store/home/settings.h"

@@ -8,7 +8,7 @@
 #include "cli/core/corrections/corrections.h"
 #include "cli/web/ui.h"
 #include "proto/base/hashtable.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* The prefix of the hidden field that has the value with which an answer was shown. */
 #define FORMER "former."

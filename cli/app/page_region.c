@@ -14,6 +14,7 @@
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/indicators/indicators.h"
+#include "proto/input/input.h"
 #include "proto/wire/unpack.h"
 
 #define MONTHS 14                      /* from the last complete month a year ago, until now */

@@ -6,7 +6,7 @@
 #include "cli/core/output/text.h"
 #include "cli/web/ui.h"
 #include "cli/workshop/report/report.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/wire/unpack.h"
 
 /* The values of the two lists. A period is otherwise "2026-01/2026-09". The argument "of" is

@@ -240,17 +240,19 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 	}
 	if (write_parties(v, r, f) < 0 || write_remarks(v, &r->remarks, f) < 0
 	    || write_devices(v, _("By maker, model, donor or lot"), &r->words.found, f) < 0
-	    || write_devices(v, _("Did you mean one of these similar numbers?"), like, f) < 0
-	    || write_devices(v,
-			     _("Devices with an identifier that begins with your search "
-			       "text"),
-			     begin, f)
-		       < 0
-	    || write_devices(v,
-			     _("Devices with an identifier that contains your search "
-			       "text"),
-			     &r->inside.found, f)
-		       < 0)
+	    || write_devices(v, _("Did you mean one of these similar numbers?"), like, f) < 0)
+		return -1;
+	const int rc = write_devices(v,
+				     _("Devices with an identifier that begins with your search "
+				       "text"),
+				     begin, f);
+	if (rc < 0)
+		return -1;
+	const int result = write_devices(v,
+					 _("Devices with an identifier that contains your search "
+					   "text"),
+					 &r->inside.found, f);
+	if (result < 0)
 		return -1;
 	if (search_is_number(r->typed))
 		html(v, "<p>%s</p>\n",

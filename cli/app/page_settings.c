@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "cli/core/client/client.h"
+#include "cli/core/home/drives.h"
 #include "cli/core/home/public_address.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/node/doctor.h"
-#include "cli/node/drives.h"
 #include "cli/node/status.h"
 #include "cli/node/sync.h"
 #include "cli/web/tablets.h"

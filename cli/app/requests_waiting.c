@@ -11,7 +11,7 @@
 #include "cli/core/wording/device_type.h"
 #include "cli/web/listing.h"
 #include "cli/workshop/requests/requests.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 struct waiting {
 	struct requests all;      /* only those of this tab that match the search */

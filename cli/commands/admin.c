@@ -12,11 +12,11 @@
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
+#include "cli/core/home/drives.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/program.h"
 #include "cli/core/output/progress.h"
-#include "cli/node/drives.h"
 #include "cli/node/init.h"
 #include "cli/node/standalone.h"
 #include "proto/members/invitation.h"
@@ -273,8 +273,9 @@ static int read_reply(int code, const char *output, FILE *out, struct fault *f)
 	int fault;
 	if (code == 0 && reply)
 		return json_print(out, reply, f);
-	if (json_unpack(reply, "{s:i, s:s, s:s}", "code", &fault, "text", &text, "parts", &parts)
-	    == 0)
+	const int rc = json_unpack(reply, "{s:i, s:s, s:s}", "code", &fault, "text", &text, "parts",
+				   &parts);
+	if (rc == 0)
 		fault_take(f, (unsigned)fault, text, *parts ? parts : NULL);
 	else
 		fault_set(f, FAULT_IO, "tracd-admin stopped unexpectedly. Try again");

@@ -12,8 +12,8 @@
 #include "cli/core/wording/name.h"
 #include "cli/render/brief.h"
 #include "cli/terminal/rows.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/wire/unpack.h"
 
 /* The newest first; JSON has them last. */

@@ -14,7 +14,7 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/certificate/certificate.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 
 /* --- Devices without a year of first service --- */
 

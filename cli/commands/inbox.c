@@ -163,10 +163,11 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 {
 	struct inbox_selection which;
 	struct inbox_result r;
-	if (check_home(c, f) < 0 || parse_selection(a, &which, f) < 0
-	    || inbox_record(&(struct import_caller){ c->home, c->french, c->json }, &which,
-			    given(a, "own-disks"), &r, f)
-		       < 0)
+	if (check_home(c, f) < 0 || parse_selection(a, &which, f) < 0)
+		return -1;
+	const int rc = inbox_record(&(struct import_caller){ c->home, c->french, c->json }, &which,
+				    given(a, "own-disks"), &r, f);
+	if (rc < 0)
 		return -1;
 	if (!r.reports && (which.bench || which.first))
 		return refuse_selection(f);
@@ -224,8 +225,9 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 			f, FAULT_USAGE,
 			"specify the reports to discard: a number, a range such as 2-6, or "
 			"--bench NAME");
-	if (inbox_discard(&(struct import_caller){ c->home, c->french, c->json }, &which, &r, f)
-	    < 0)
+	const int rc = inbox_discard(&(struct import_caller){ c->home, c->french, c->json }, &which,
+				     &r, f);
+	if (rc < 0)
 		return -1;
 	if (!r.reports)
 		return refuse_selection(f);

@@ -20,7 +20,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/counting/counting.h"
 #include "proto/event/event.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 #include "proto/wire/unpack.h"
 
 /* --- output --- */

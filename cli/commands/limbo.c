@@ -10,8 +10,8 @@
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 
 static const char *recipient_of(const struct life_line *line)
 {

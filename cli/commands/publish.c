@@ -9,7 +9,7 @@
 #include "cli/render/indicator_options.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/publish/publish.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 static int options_check(const struct arguments *a, struct fault *f)
 {

@@ -12,8 +12,8 @@
 #include "cli/workshop/files/map.h"
 #include "cli/workshop/import/import.h"
 #include "cli/workshop/requests/requests.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/check.h"
-#include "proto/event/commune.h"
 
 static const char *type_word(int type)
 {
@@ -276,9 +276,9 @@ static int run_close(struct context *c, const struct arguments *a, struct fault 
 		return fault_set(
 			f, FAULT_USAGE,
 			"specify a DEVICE after the reason served, and after no other reason");
-	if ((is_served ? request_serve(&by, "", a->operand[0], a->operand[2], f)
-		       : request_close(&by, "", a->operand[0], a->operand[1], f))
-	    < 0)
+	const int rc = (is_served ? request_serve(&by, "", a->operand[0], a->operand[2], f)
+				  : request_close(&by, "", a->operand[0], a->operand[1], f));
+	if (rc < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", "closed", json_text(a->operand[0])),

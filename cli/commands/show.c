@@ -16,7 +16,7 @@
 #include "cli/render/completeness.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 
 static int show_print(struct context *c, const struct query *k, bool detail, const char *query,
 		      struct fault *f)

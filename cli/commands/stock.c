@@ -15,7 +15,7 @@
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/unpack.h"

@@ -8,7 +8,7 @@
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 /* A subset is indented below its total. A row with advice is a problem unless its value is 0. */
 static const struct {

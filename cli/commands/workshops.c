@@ -11,7 +11,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/rows.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/data.h"
 #include "proto/indicators/indicators.h"

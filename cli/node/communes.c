@@ -7,9 +7,9 @@
 
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 #include "store/files/beside.h"
 
 /* Each line has a postal code, then "INSEE name" of each of its communes, with ';' between. */

@@ -128,9 +128,9 @@ static void dial_each_address(struct exchange *x)
 	for (const struct addrinfo *a = list; a && list->ai_next && x->targets < TARGETS_MAX;
 	     a = a->ai_next) {
 		const char *format = a->ai_family == AF_INET6 ? "tcp://[%s]%s" : "tcp://%s%s";
-		if (getnameinfo(a->ai_addr, a->ai_addrlen, host, sizeof host, NULL, 0,
-				NI_NUMERICHOST)
-			    == 0
+		const int error = getnameinfo(a->ai_addr, a->ai_addrlen, host, sizeof host, NULL, 0,
+					      NI_NUMERICHOST);
+		if (error == 0
 		    && snprintf(address, sizeof address, format, host, port) <= ADDRESS_MAX)
 			dial_target(x, address);
 	}

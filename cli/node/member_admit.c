@@ -26,7 +26,7 @@
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
 #include "proto/members/request.h"
 #include "proto/note/note.h"

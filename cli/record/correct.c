@@ -16,6 +16,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
 #include "proto/ident/fold.h"
+#include "proto/input/input.h"
 
 /* The most lines of one list that are printed. */
 #define LINES_MAX 10
@@ -338,9 +339,8 @@ static bool corrects_fields(const struct fields *all)
 	struct fault why;
 	bool has_other = false;
 	for (unsigned i = 0; draft && i < all->count; i++) {
-		has_other |= field_typed(kind_by_tag(TRAC__EVENT__BODY_CORRECTED), all->at[i].name,
-					 name, &why)
-				     == 0
+		const struct kind *corrected = kind_by_tag(TRAC__EVENT__BODY_CORRECTED);
+		has_other |= field_typed(corrected, all->at[i].name, name, &why) == 0
 			     && strcmp(name, "date") != 0 && strcmp(name, "id") != 0
 			     && draft_set(draft, name, all->at[i].value, &why) < 0
 			     && (fault_is(&why, draft_unknown_field)
@@ -359,8 +359,8 @@ static int edit_maker_first(struct command *k, const struct arguments *a, struct
 	struct typed_event t;
 	if (!problems)
 		return fault_set(f, FAULT_IO, "no memory");
-	int rc = typed_event_read(&t, &q.by, activity_name(ACTION_EDITED), a->operand, a->count, f)
-				 < 0
+	const char *action = activity_name(ACTION_EDITED);
+	int rc = typed_event_read(&t, &q.by, action, a->operand, a->count, f) < 0
 			 ? -1
 			 : typed_event_complete(&t, f);
 	if (rc == 0)

@@ -10,8 +10,8 @@
 #include "cli/render/brief.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 
 static json_t *dispute_json(const struct view *v, const struct dispute *d, const char *member)
 {

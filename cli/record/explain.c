@@ -11,7 +11,7 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/limits.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 #include "proto/wire/event.pb-c.h"
 
 #define WORDS_ROOM ACCEPTED_SIZE

@@ -6,6 +6,7 @@
 #include "cli/record/typed_event.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
+#include "proto/input/input.h"
 
 /* --- examples --- */
 

@@ -10,7 +10,7 @@
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
 #include "cli/terminal/person.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* A form cannot check these fields, which are resolved when the event is recorded. */
 static bool is_resolved_later(const char *name)
@@ -30,10 +30,11 @@ static int give_fields(struct form *form, const struct fields *event, struct fau
 		const bool is_converted = own && form_field(form->kind, own);
 		if (!strcmp(at->name, "kind") || is_resolved_later(at->name))
 			continue;
-		if ((is_converted && form_read(form, own, at->value, value, f) < 0)
-		    || fields_add(&form->given, is_converted ? own : at->name,
-				  is_converted ? value : at->value, f)
-			       < 0)
+		if ((is_converted && form_read(form, own, at->value, value, f) < 0))
+			return -1;
+		const int rc = fields_add(&form->given, is_converted ? own : at->name,
+					  is_converted ? value : at->value, f);
+		if (rc < 0)
 			return -1;
 	}
 	return 0;

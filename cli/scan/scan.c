@@ -22,7 +22,7 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/device/device.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* So soon after a question comes what a scanner types, and no answer. */
 #define SCANNER_MS 300

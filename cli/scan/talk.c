@@ -13,9 +13,9 @@
 #include "cli/scan/talk_say.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/ident/code.h"
 #include "proto/ident/label.h"
+#include "proto/input/value.h"
 
 void talk_start(struct talk *s)
 {

@@ -10,8 +10,8 @@
 #include "cli/scan/talk_say.h"
 #include "proto/base/hashtable.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/history/history.h"
+#include "proto/input/value.h"
 
 /* --- what is remembered from one device to the next --- */
 

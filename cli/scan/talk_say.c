@@ -8,7 +8,7 @@
 #include "cli/core/output/text.h"
 #include "cli/scan/talk_event.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* --- choices --- */
 

@@ -4,7 +4,7 @@
 
 #include "cli/core/indicators/indicators.h"
 #include "cli/sql/batch.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
 #include "store/counters/counters.h"
 

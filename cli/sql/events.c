@@ -5,7 +5,7 @@
 
 #include "cli/core/output/body.h"
 #include "cli/sql/batch.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"

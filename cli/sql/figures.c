@@ -5,7 +5,7 @@
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
 #include "cli/sql/batch.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "store/counters/counters.h"
 
 /* Each way to group figures that has a view. By months, they are summed year by year: a sum has

@@ -6,7 +6,7 @@
 
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 bool person_typed_command(const FILE *out)
 {

@@ -145,9 +145,10 @@ static int authority_judge(struct admission *self, const struct come *c, struct 
 		return -1;
 	if (statement->used == 0)
 		return 0;
-	if (replication_add_statement(self->replication,
-				      (struct span){ statement->data, statement->used }, f)
-	    < 0)
+	const int rc = replication_add_statement(self->replication,
+						 (struct span){ statement->data, statement->used },
+						 f);
+	if (rc < 0)
 		return -1;
 	log_line(LOG_NOTE, "admitted %s at the request of hub %s", p.member.name, c->from);
 	return 0;

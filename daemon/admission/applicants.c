@@ -198,10 +198,9 @@ static int applicants_keep(struct admission *self, const struct member *m, struc
 	struct fault unread;
 	struct buffer note;
 	buffer_init(&note, PETITION_BYTES_MAX);
-	const bool is_there = applicants_load(self, m->name, &note)
-			      && request_open((struct span){ note.data, note.used }, network,
-					      &known, &unread)
-					 == 0;
+	const bool is_loaded = applicants_load(self, m->name, &note);
+	const struct span saved = { note.data, note.used };
+	const bool is_there = is_loaded && request_open(saved, network, &known, &unread) == 0;
 	buffer_clear(&note);
 	if (is_there && memcmp(known.key.key, m->key.key, KEY_SIZE) != 0)
 		return fault_set(f, FAULT_REFUSED,

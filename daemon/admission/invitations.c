@@ -17,7 +17,7 @@
 #include "daemon/common/ipc.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/members/invitation.h"
 #include "proto/members/member.h"

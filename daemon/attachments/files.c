@@ -239,9 +239,8 @@ static bool was_deleted(struct attachments *self, struct txn *t, const struct ha
 	if (fstatat(self->files->folder, mark, &st, AT_SYMLINK_NOFOLLOW) == 0)
 		return false;
 	deleted_name(self, name, origin);
-	return index_find(ledger_index(self->ledger), t, KEY_CLEARED, key,
-			  cleared_key(origin, 0, key), &at, 1)
-	       > 0;
+	const size_t size = cleared_key(origin, 0, key);
+	return index_find(ledger_index(self->ledger), t, KEY_CLEARED, key, size, &at, 1) > 0;
 }
 
 void attachments_restored(struct attachments *self)

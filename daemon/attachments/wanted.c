@@ -48,9 +48,9 @@ void wanted_add(struct attachments *self, const struct hash *name, const char *m
 	hex_write(file, name->b, HASH_SIZE);
 	if (folder_each(self->transfers->wanted, count_one, &count) < 0 || count >= WANTED_MAX)
 		return;
-	if (folder_put(self->transfers->wanted, file,
-		       (struct span){ (const uint8_t *)member, strlen(member) })
-	    < 0) {
+	const int rc = folder_put(self->transfers->wanted, file,
+				  (struct span){ (const uint8_t *)member, strlen(member) });
+	if (rc < 0) {
 		folder_fault(&f, FOLDER, "cannot save the request for a file");
 		log_line(LOG_NOTE, "%s", f.text);
 	}

@@ -106,10 +106,9 @@ static bool send_query(int fd, const struct buffer *query)
 		    || (i->ifa_flags & needed) != needed)
 			continue;
 		const struct in_addr *own = &((const struct sockaddr_in *)i->ifa_addr)->sin_addr;
+		const struct sockaddr *address = (const struct sockaddr *)&to;
 		is_sent |= setsockopt(fd, IPPROTO_IP, IP_MULTICAST_IF, own, sizeof *own) == 0
-			   && sendto(fd, query->data, query->used, 0, (const struct sockaddr *)&to,
-				     sizeof to)
-				      > 0;
+			   && sendto(fd, query->data, query->used, 0, address, sizeof to) > 0;
 	}
 	freeifaddrs(all);
 	return is_sent;

@@ -6,7 +6,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/publication/publication.h"
 #include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
@@ -240,9 +240,11 @@ static int report_events(struct indicators *self, struct txn *t, const Trac__Exp
 		const unsigned count = index_find(ledger_index(self->ledger), t, KEY_EVENT,
 						  q->event[i].data, q->event[i].len, at, 4);
 		for (unsigned k = 0; k < count && k < 4; k++) {
-			if (is_in_months(t, at[k], &a->cells)
-			    && figures_counted_at(t, &a->cells, a->figure[0], today, at[k], sink, f)
-				       < 0)
+			const int rc = is_in_months(t, at[k], &a->cells)
+					       ? figures_counted_at(t, &a->cells, a->figure[0],
+								    today, at[k], sink, f)
+					       : 0;
+			if (rc < 0)
 				return -1;
 		}
 	}

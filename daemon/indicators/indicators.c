@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "daemon/indicators/internal.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
 #include "store/log/entries.h"

@@ -353,10 +353,11 @@ static int add_lost_by_siblings(struct counting *c, const struct figures_rules *
 	without.whole = complete_other_event;
 	without.whole_ctx = &reader;
 	for (unsigned i = 0; i < count; i++) {
-		if (kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1, f) < 0
-		    || kept_sums_add_stated(&c->difference, g, c->txn, &without, sibling[i], -1, f)
-			       < 0
-		    || counter_block_expire(c->db, kept_block_of(sibling[i]), f) < 0)
+		if (kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1, f) < 0)
+			return -1;
+		const int rc = kept_sums_add_stated(&c->difference, g, c->txn, &without, sibling[i],
+						    -1, f);
+		if (rc < 0 || counter_block_expire(c->db, kept_block_of(sibling[i]), f) < 0)
 			return -1;
 	}
 	return 0;

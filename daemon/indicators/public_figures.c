@@ -15,7 +15,7 @@
 #include "daemon/pages/html.h"
 #include "proto/base/array.h"
 #include "proto/base/hashtable.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "store/counters/counters.h"
 #include "store/private/facts.h"
@@ -282,10 +282,11 @@ static void on_tables(void *indicators, const struct hub_answer *told, unsigned 
 		const bool has_table = reply && reply->body_case == TRAC__REPLY__BODY_HORIZON;
 		const Trac__HorizonReply *r = has_table ? reply->horizon : NULL;
 		struct households other;
-		if (!r || r->threshold != self->settings->publish_threshold
-		    || households_read((struct span){ r->households.data, r->households.len }, last,
-				       &other)
-			       < 0)
+		if (!r || r->threshold != self->settings->publish_threshold)
+			continue;
+		const int rc = households_read(
+			(struct span){ r->households.data, r->households.len }, last, &other);
+		if (rc < 0)
 			continue;
 		other.until = (uint16_t)(other.until < last ? other.until : last);
 		is_compared &= other.until == last;

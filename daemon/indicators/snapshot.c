@@ -12,6 +12,7 @@
 #include "proto/base/array.h"
 #include "proto/base/hashtable.h"
 #include "proto/event/event.h"
+#include "proto/input/input.h"
 #include "proto/publication/publication.h"
 #include "proto/wire/deriving.h"
 #include "proto/wire/unpack.h"

@@ -9,11 +9,11 @@
 #include <unistd.h>
 
 #include "daemon/common/random.h"
-#include "proto/event/erases.h"
 #include "proto/event/words.h"
 #include "proto/members/standalone.h"
 #include "proto/note/hmac.h"
 #include "proto/note/secret.h"
+#include "proto/redaction/erases.h"
 #include "proto/tree/tree.h"
 #include "store/files/keyfile.h"
 

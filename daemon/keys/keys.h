@@ -13,10 +13,10 @@
 #ifndef TRAC_KEYS_KEYS_H
 #define TRAC_KEYS_KEYS_H
 
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/note/hmac.h"
 #include "proto/note/keys.h"
+#include "proto/redaction/erases.h"
 #include "proto/tree/tree.h"
 #include "store/files/hash_key.h"
 #include "store/home/settings.h"

@@ -134,9 +134,9 @@ static bool catch_up(struct ledger *self)
 	for (uint32_t log = 1; done && log <= log_last(t); log++) {
 		uint64_t size = log == self->members ? 0 : log_size(t, log);
 
+		const struct position newest = { log, size - 1 };
 		if (size > 0 && log_entry(t, log, size - 1, &last))
-			done = index_add(self->index, (struct position){ log, size - 1 }, last, &f)
-			       == 0;
+			done = index_add(self->index, newest, last, &f) == 0;
 	}
 	txn_abort(t);
 	return done;

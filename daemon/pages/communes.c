@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/event/name.h"
 #include "proto/ident/data.h"
+#include "proto/redaction/name.h"
 
 extern const struct data_table data_communes;
 

@@ -9,8 +9,8 @@
 #include "daemon/pages/assets.h"
 #include "daemon/pages/communes.h"
 #include "proto/base/csv_write.h"
-#include "proto/event/name.h"
-#include "proto/event/neighbours.h"
+#include "proto/calendar/neighbours.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/event.pb-c.h"
 
 /* Further workshops of the neighbouring départements are shown on request. */

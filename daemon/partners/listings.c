@@ -10,7 +10,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/partners/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
 #include "store/private/facts.h"

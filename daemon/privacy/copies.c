@@ -1,5 +1,5 @@
 /*
- * Has the copies of this node's log confirmed by a hub (proto/event/erases.h), and records its
+ * Has the copies of this node's log confirmed by a hub (proto/redaction/erases.h), and records its
  * word. Each node that gets it empties the entries, this one too. Copies from before a restart are
  * found again.
  */
@@ -8,8 +8,8 @@
 
 #include "daemon/common/log.h"
 #include "daemon/privacy/internal.h"
-#include "proto/event/erases.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 

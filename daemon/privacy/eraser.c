@@ -8,8 +8,8 @@
 
 #include "daemon/privacy/internal.h"
 #include "proto/base/array.h"
-#include "proto/event/name.h"
-#include "proto/event/serial_code.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"

@@ -12,10 +12,10 @@
 #include <string.h>
 
 #include "daemon/privacy/internal.h"
-#include "proto/event/erases.h"
 #include "proto/event/mention.h"
-#include "proto/event/name.h"
 #include "proto/note/gap.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 #include "store/index/index.h"
 #include "store/log/branch.h"

@@ -74,7 +74,7 @@ void copies_destroy(struct privacy *self);
 /* Copies were recorded. */
 void copies_soon(struct privacy *self);
 /* With the setting move_hand_overs: records copies of own events without their households
- * (proto/event/recipient.h), a run at a time. */
+ * (proto/redaction/recipient.h), a run at a time. */
 void copies_move_households(struct privacy *self);
 
 /* --- renamed.c --- */

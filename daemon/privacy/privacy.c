@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 #include "daemon/privacy/internal.h"
-#include "proto/event/erases.h"
-#include "proto/event/recipient.h"
 #include "proto/event/reflect.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/home/saved.h"
 #include "store/private/contents.h"

@@ -13,7 +13,7 @@
 #include "daemon/common/log.h"
 #include "daemon/common/notify.h"
 #include "daemon/privacy/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"

@@ -4,10 +4,10 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/privacy/internal.h"
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 #include "store/private/copies.h"

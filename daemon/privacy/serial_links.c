@@ -1,5 +1,5 @@
 /*
- * Links the shared code of a serial number (proto/event/serial_code.h) with the other forms in
+ * Links the shared code of a serial number (proto/redaction/serial_code.h) with the other forms in
  * which the logs have that number:
  *
  * - The private code that this node recorded with version 1.0 or earlier. Only this node knows the
@@ -16,7 +16,7 @@
 #include "daemon/common/log.h"
 #include "daemon/privacy/internal.h"
 #include "proto/event/keys.h"
-#include "proto/event/serial_code.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 #include "store/private/texts.h"

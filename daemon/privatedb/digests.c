@@ -3,9 +3,9 @@
 
 #include "daemon/privatedb/internal.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
-#include "proto/event/recipient.h"
 #include "proto/event/words.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/recipient.h"
 #include "store/private/recipients.h"
 #include "store/private/removals.h"
 

@@ -3,9 +3,9 @@
 #define TRAC_PRIVATEDB_INTERNAL_H
 
 #include "daemon/privatedb/privatedb.h"
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/note/secret.h"
+#include "proto/redaction/erases.h"
 #include "store/index/index.h"
 #include "store/private/db.h"
 #include "store/private/journal_rows.h"

@@ -1,5 +1,5 @@
 /*
- * Who received a device. This part of an event (proto/event/recipient.h) enters no log. The private
+ * Who received a device. This part of an event (proto/redaction/recipient.h) enters no log. The private
  * database has each such event as it was typed, encrypted with a key of this home, and durable
  * no later than the event. Nothing of it enters the store, whose copies travel.
  */
@@ -13,11 +13,11 @@
 #include "daemon/privatedb/internal.h"
 #include "proto/base/array.h"
 #include "proto/base/keyed_hash.h"
+#include "proto/calendar/commune.h"
 #include "proto/counting/counting.h"
-#include "proto/event/commune.h"
 #include "proto/event/id.h"
-#include "proto/event/name.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
 #include "store/log/emptied.h"
@@ -294,10 +294,12 @@ static int keep(struct privatedb *self, Trac__Event typed, enum row_state state,
 	struct buffer audited;
 	typed.has_salt = true;
 	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
-	if (random_salt(salt, SALT_SIZE, f) < 0
-	    || (state == ROW_NEW ? stage_row(self, &typed, f)
-				 : recipients_replace(self, &typed, state == ROW_LEAVING, f))
-		       < 0
+	if (random_salt(salt, SALT_SIZE, f) < 0)
+		return -1;
+	const int rc = (state == ROW_NEW
+				? stage_row(self, &typed, f)
+				: recipients_replace(self, &typed, state == ROW_LEAVING, f));
+	if (rc < 0
 	    || (what > STAYS_NAME && recipient_is_told(e) && recipients_note_private(self, f) < 0))
 		return -1;
 	if (what > STAYS_NAME) {

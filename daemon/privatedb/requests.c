@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "daemon/privatedb/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
-#include "proto/event/recipient.h"
 #include "proto/members/standalone.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/placements.h"
 #include "store/private/requests.h"
@@ -214,11 +214,12 @@ int requests_apply_link(struct privatedb *self, uint16_t tag, const uint8_t targ
 	struct fault ignored;
 	struct private_db *db = privatedb_read(self, &ignored);
 	if (db && requests_have_event(db, target, &ignored) > 0) {
-		if (!privatedb_write(self, f)
-		    || (tag == TAG_RETURN || tag == TAG_DELIVERY
-				? requests_cancel_step(db, target, tag == TAG_RETURN, f)
-				: requests_correct(db, target, event, f))
-			       < 0)
+		if (!privatedb_write(self, f))
+			return -1;
+		const int rc = (tag == TAG_RETURN || tag == TAG_DELIVERY
+					? requests_cancel_step(db, target, tag == TAG_RETURN, f)
+					: requests_correct(db, target, event, f));
+		if (rc < 0)
 			return -1;
 	}
 	return tag == TAG_UNDO ? reservations_undo(self, target, f) : 0;

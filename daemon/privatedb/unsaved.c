@@ -10,7 +10,7 @@
 
 #include "daemon/privatedb/internal.h"
 #include "proto/base/array.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/contents.h"
 #include "store/private/facts.h"

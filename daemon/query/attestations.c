@@ -7,7 +7,7 @@
 #include "daemon/gossip/gossip.h"
 #include "daemon/query/internal.h"
 #include "proto/bundle/attestation.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/index/index.h"
 #include "store/log/branch.h"

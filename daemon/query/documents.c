@@ -36,8 +36,9 @@ static void answer_signed(const struct queries *self, const struct buffer *text,
 	struct buffer note;
 	struct fault f;
 	buffer_init(&note, NOTE_BYTES_MAX);
-	if (note_sign(&note, (struct span){ text->data, text->used }, keys_signer(self->keys), &f)
-	    < 0) {
+	const int rc = note_sign(&note, (struct span){ text->data, text->used },
+				 keys_signer(self->keys), &f);
+	if (rc < 0) {
 		reply_refusal(&f, b);
 	} else {
 		proof.has_note = true;
@@ -64,12 +65,15 @@ static int attest_make(const struct queries *self, const Trac__ProofRequest *q, 
 {
 	const char *donor = q->donor ? q->donor : "";
 	*a = (struct attest){ .year = q->has_year ? q->year : 0 };
-	if (sign_begin(self, a->made, f) < 0
-	    || take_hash("document_sha256", q->has_document_sha256, &q->document_sha256,
-			 &a->document, f)
-		       < 0
-	    || take_hash("bundle_sha256", q->has_bundle_sha256, &q->bundle_sha256, &a->bundle, f)
-		       < 0)
+	if (sign_begin(self, a->made, f) < 0)
+		return -1;
+	const int rc = take_hash("document_sha256", q->has_document_sha256, &q->document_sha256,
+				 &a->document, f);
+	if (rc < 0)
+		return -1;
+	const int result = take_hash("bundle_sha256", q->has_bundle_sha256, &q->bundle_sha256,
+				     &a->bundle, f);
+	if (result < 0)
 		return -1;
 	if (strlen(donor) > TEXT_MAX)
 		return fault_set(f, FAULT_INPUT,

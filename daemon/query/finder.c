@@ -5,8 +5,8 @@
 
 #include "daemon/query/internal.h"
 #include "proto/donation/donation.h"
-#include "proto/event/serial_code.h"
 #include "proto/members/member.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 #include "store/index/index.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "store/index/index.h"

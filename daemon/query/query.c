@@ -9,8 +9,8 @@
 #include "proto/bundle/attestation.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/event/leaves.h"
-#include "proto/event/serial_code.h"
+#include "proto/redaction/leaves.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 
 struct queries *query_create(const struct query_dependencies *d, struct fault *f)

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
-#include "proto/event/erases.h"
-#include "proto/event/leaves.h"
-#include "proto/event/name.h"
-#include "proto/event/serial_code.h"
 #include "proto/ident/ident.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/leaves.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/serial_code.h"
 #include "store/index/index.h"
 #include "store/private/text_search.h"
 
@@ -17,8 +17,8 @@ static bool is_identifier(struct queries *self, struct txn *t, const char *code)
 	char value[TEXT_MAX + 1];
 	struct position at;
 	ident_query(code, value);
-	return index_find(ledger_index(self->ledger), t, KEY_VALUE, value, strlen(value), &at, 1)
-	       > 0;
+	const size_t size = strlen(value);
+	return index_find(ledger_index(self->ledger), t, KEY_VALUE, value, size, &at, 1) > 0;
 }
 
 static bool has_shared_code(struct queries *self, struct txn *t, const char *text)

@@ -5,8 +5,8 @@
 
 #include "daemon/query/internal.h"
 #include "proto/base/array.h"
-#include "proto/event/erases.h"
-#include "proto/event/name.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 #include "store/index/index.h"
 #include "store/log/entries.h"
@@ -145,9 +145,9 @@ static void find_typed_keys(struct words *w)
 	for (unsigned i = 0; i < w->key_count; i++) {
 		struct typed_key *key = &w->key[i];
 		w->common |= locate(w, key) ? 0 : key->word;
-		if (hashtable_add(&w->key_hash,
-				  key->at.log ? page_hash(key->at) : hash_text(key->text))
-		    < 0)
+		const int rc = hashtable_add(&w->key_hash, key->at.log ? page_hash(key->at)
+								       : hash_text(key->text));
+		if (rc < 0)
 			w->common = all_words(w);
 	}
 	if (db && w->common)

@@ -82,12 +82,13 @@ static int follow_log(struct record *self, struct private_db *db, struct txn *t,
 	while (*next < size && clock_mono_ms() < until_ms) {
 		if (follow_entry(self, db, t, (struct position){ log, (uint64_t)*next }, f) < 0)
 			return -1;
-		if (++*next % SAVE_EVERY == 0
-		    && (!privatedb_write(self->privatedb, f)
-			|| privatedb_commit(self->privatedb, fact_note_number(db, name, *next, f),
-					    f)
-				   < 0))
-			return -1;
+		if (++*next % SAVE_EVERY == 0) {
+			if (!privatedb_write(self->privatedb, f))
+				return -1;
+			const int noted = fact_note_number(db, name, *next, f);
+			if (privatedb_commit(self->privatedb, noted, f) < 0)
+				return -1;
+		}
 	}
 	return *next < size;
 }

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "daemon/record/internal.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"

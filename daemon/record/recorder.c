@@ -429,10 +429,11 @@ int record_own_entries(struct record *self, const struct span *entry, unsigned c
 				 "Run trac status for the reason");
 	if (count == 0)
 		return 0;
-	if (ledger_prepare_append(self->ledger, f) < 0
-	    || ledger_append(self->ledger, &(struct ledger_batch){ .count = count, .entry = entry },
-			     f)
-		       < 0)
+	if (ledger_prepare_append(self->ledger, f) < 0)
+		return -1;
+	const int rc = ledger_append(self->ledger,
+				     &(struct ledger_batch){ .count = count, .entry = entry }, f);
+	if (rc < 0)
 		return -1;
 	ledger_commit(self->ledger);
 	return 0;

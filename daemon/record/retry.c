@@ -10,12 +10,12 @@
 #include <strings.h>
 
 #include "daemon/record/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/id.h"
-#include "proto/event/leaves.h"
-#include "proto/event/recipient.h"
 #include "proto/event/reflect.h"
-#include "proto/event/serial_code.h"
+#include "proto/redaction/leaves.h"
+#include "proto/redaction/recipient.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 #include "store/private/people.h"
 #include "store/private/texts.h"

@@ -88,9 +88,9 @@ bool replica_make_frame(const struct replica *r, const struct log_copy *log,
 	const uint32_t count = read_entries(r, log, request, accepts_tombstones, out->entry);
 	if (count == 0)
 		return false;
-	if (tree_range(&tree, request->start, request->start + count, request->tree_size,
-		       &out->proof)
-	    < 0) {
+	const int rc = tree_range(&tree, request->start, request->start + count, request->tree_size,
+				  &out->proof);
+	if (rc < 0) {
 		char origin[ORIGIN_MAX + 1] = "";
 		struct fault f;
 		log->storage->read_origin(log, origin);

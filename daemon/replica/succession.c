@@ -132,9 +132,11 @@ static bool is_still_valid(const struct replica *r, const struct log_copy *log, 
 	struct head checkpoint;
 	struct span note;
 	struct fault ignored;
-	return !log_copy_read(log, kind, &checkpoint.c, &note)
-	       || registry_open(r->registry, registry_log(r->registry), note, &checkpoint, &ignored)
-			  == 0;
+	if (!log_copy_read(log, kind, &checkpoint.c, &note))
+		return true;
+	const int rc = registry_open(r->registry, registry_log(r->registry), note, &checkpoint,
+				     &ignored);
+	return rc == 0;
 }
 
 void replica_discard_replaced(const struct replica *r)

@@ -94,10 +94,9 @@ static int change(struct replication *self, struct fault *f)
 		return 0;
 	gossip_destroy(self->gossip);
 	self->gossip = NULL;
-	if (ledger_adopt_log(self->ledger,
-			     registry_by_name(self->registry, self->settings->member)->origin, f)
-		    < 0
-	    || replication_create_gossip(self, f) < 0)
+	const int rc = ledger_adopt_log(
+		self->ledger, registry_by_name(self->registry, self->settings->member)->origin, f);
+	if (rc < 0 || replication_create_gossip(self, f) < 0)
 		return -1;
 	/* the new state machine knows nothing of what the old one has told */
 	for (enum topic t = TOPIC_OWN_LOG; t <= TOPIC_CLAIM; t++)

@@ -95,9 +95,11 @@ static int go_back(struct replication *self, struct fault *f)
 {
 	if (watermark_renew(self->ledger, f) < 0)
 		return -1;
-	if (self->own->holding_log && self->own->holding_size > 0
-	    && ledger_move_entries(self->ledger, self->own->holding_log, 0, self->own->number, f)
-		       < 0)
+	const int rc = self->own->holding_log && self->own->holding_size > 0
+			       ? ledger_move_entries(self->ledger, self->own->holding_log, 0,
+						     self->own->number, f)
+			       : 0;
+	if (rc < 0)
 		return -1;
 	if (end(self, f) < 0)
 		return -1;

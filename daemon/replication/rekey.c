@@ -175,10 +175,11 @@ static int rekey_take(struct replication *self, struct fault *f)
 	uint8_t secret[32];
 	int rc;
 	if (take_file(self, "link.key.next", "link.key", f) < 0
-	    || take_file(self, "sign.key.next", "sign.key", f) < 0
-	    || keys_reload(self->keys, self->own->origin, registry_verifier(self->registry)->name,
-			   f)
-		       < 0)
+	    || take_file(self, "sign.key.next", "sign.key", f) < 0)
+		return -1;
+	const int result = keys_reload(self->keys, self->own->origin,
+				       registry_verifier(self->registry)->name, f);
+	if (result < 0)
 		return -1;
 	key_path(self, "link.key", path, sizeof path);
 	rc = keyfile_read(path, secret, f);

@@ -11,7 +11,7 @@
 #include "daemon/pages/facts.h"
 #include "daemon/pages/html.h"
 #include "daemon/server/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/note/note.h"
 #include "proto/publication/publication.h"
 #include "store/counters/counters.h"

@@ -79,9 +79,10 @@ static void answer_state(struct server *self, const Trac__Request *q, struct buf
 	struct fault f = { 0 };
 	buffer_init(&statement, ENTRY_SIZE_MAX);
 	pack(q->state, &statement);
-	if (replication_add_statement(self->replication,
-				      (struct span){ statement.data, statement.used }, &f)
-	    < 0)
+	const int rc = replication_add_statement(self->replication,
+						 (struct span){ statement.data, statement.used },
+						 &f);
+	if (rc < 0)
 		reply_refusal(&f, b);
 	else
 		reply_done(b);

@@ -55,9 +55,9 @@ static int number_renew(struct usb *self, uint64_t *number, struct fault *f)
 			return -1;
 	} while (*number == 0);
 	put_u64(bytes, *number);
-	if (folder_put(watermark_directory(self->ledger), FILE_NAME,
-		       (struct span){ bytes, sizeof bytes })
-	    < 0)
+	const int rc = folder_put(watermark_directory(self->ledger), FILE_NAME,
+				  (struct span){ bytes, sizeof bytes });
+	if (rc < 0)
 		return folder_fault(f, FILE_NAME,
 				    "cannot write this file in the directory named "
 				    "by the setting \"fence\", where tracd records "

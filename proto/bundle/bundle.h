@@ -112,7 +112,7 @@ int bundle_proof(struct proof *p, const ProtobufCBinaryData *hash, size_t count)
 int bundle_forks(struct opened_bundle *b, struct fault *f);
 
 /* Whether this log of the bundle has a copy that says the same as an entry without a name
- * (proto/event/erases.h). The entry may be of another bundle. */
+ * (proto/redaction/erases.h). The entry may be of another bundle. */
 bool bundle_has_copy(const struct opened_bundle *b, const struct proved_log *l,
 		     const struct proved_entry *e);
 

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "proto/bundle/bundle.h"
-#include "proto/event/erases.h"
+#include "proto/redaction/erases.h"
 #include "proto/wire/unpack.h"
 
 /* An event begins with its id, which its copy keeps. */

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 
 static const struct proved_log *find_log(const struct opened_bundle *b, const char *origin)

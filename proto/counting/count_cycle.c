@@ -2,12 +2,12 @@
  * was handed over. */
 #include <string.h>
 
+#include "proto/calendar/commune.h"
 #include "proto/counting/internal.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
-#include "proto/event/leaves.h"
-#include "proto/event/recipient.h"
 #include "proto/history/history.h"
+#include "proto/redaction/leaves.h"
+#include "proto/redaction/recipient.h"
 #include "proto/verdict/verdict.h"
 
 #define DAY_MS INT64_C(86400000)

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "proto/base/hashtable.h"
+#include "proto/calendar/commune.h"
 #include "proto/counting/internal.h"
-#include "proto/event/commune.h"
 #include "proto/ident/fold.h"
 
 /* --- places and parties --- */

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/calendar/commune.h"
 #include "proto/counting/internal.h"
-#include "proto/event/commune.h"
 #include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
 

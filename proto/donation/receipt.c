@@ -1,8 +1,8 @@
 /* Converts between the lines of a receipt and the events that they cite. */
 #include <string.h>
 
+#include "proto/calendar/commune.h"
 #include "proto/donation/internal.h"
-#include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/members/registry.h"
 

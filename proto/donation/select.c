@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/calendar/commune.h"
 #include "proto/donation/internal.h"
-#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 

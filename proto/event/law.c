@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/ident/data.h"
 

@@ -2,10 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/event/erases.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/history/passes.h"
+#include "proto/redaction/erases.h"
 
 int entries_group(const struct entry *entry, unsigned count, struct groups *out)
 {

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "proto/base/forest.h"
-#include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/history/keeper.h"
+#include "proto/redaction/erases.h"
 
 /* A device as it is without any link. */
 struct side {

@@ -9,7 +9,7 @@
 
 #include "proto/base/array.h"
 #include "proto/base/keyed_hash.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/law.h"
 

@@ -30,7 +30,7 @@ static int compare_ids(const Trac__Event *a, const Trac__Event *b)
 	return a_size ? memcmp(a->id.data, b->id.data, a_size) : 0;
 }
 
-/* A copy without a name stands where its event stood (proto/event/erases.h). */
+/* A copy without a name stands where its event stood (proto/redaction/erases.h). */
 static uint64_t place_of(const struct life_input *i)
 {
 	return i->event->has_erases ? i->event->erases : i->index;

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/indicators/internal.h"
 

@@ -1,7 +1,7 @@
 /* Selects cells, and decides which indicators a question can have. */
 #include <string.h>
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/indicators/internal.h"
 
 int department_check(const char *what, const char *text, struct fault *f)

@@ -1,4 +1,4 @@
-/* Who may confirm that an entry can be emptied (proto/event/erases.h). */
+/* Who may confirm that an entry can be emptied (proto/redaction/erases.h). */
 #ifndef TRAC_MEMBERS_CONFIRMED_H
 #define TRAC_MEMBERS_CONFIRMED_H
 

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 #define TITLE "tracd households v1\n"
 /* Regions, or the départements of one; more are those of a foreign log, and stand with the last. */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "proto/base/known_good.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/ident/data.h"
 #include "proto/verdict/internal.h"
 

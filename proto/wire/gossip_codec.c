@@ -509,11 +509,10 @@ static int decode_list(struct gossip_box *box, const struct field *field,
 	if (!lists)
 		return fault_set(f, FAULT_FULL, "not enough memory");
 	for (size_t i = 0; i < count; i++) {
+		const char *const what = FAULT_WORDS("a hash of a proof");
 		if (field->type == ENTRIES)
 			lists->entries[i] = (struct span){ item[i].data, item[i].len };
-		else if (copy_bytes(FAULT_WORDS("a hash of a proof"), item[i], lists->hashes[i],
-				    HASH_SIZE, HASH_SIZE, f)
-			 < 0)
+		else if (copy_bytes(what, item[i], lists->hashes[i], HASH_SIZE, HASH_SIZE, f) < 0)
 			return -1;
 	}
 	const void *first = field->type == ENTRIES ? (void *)lists->entries : lists->hashes;

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/internal.h"

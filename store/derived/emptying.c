@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
+#include "proto/redaction/erases.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"

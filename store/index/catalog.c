@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "proto/device/device.h"
-#include "proto/event/erases.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 #include "store/db/guard.h"
 #include "store/db/progress.h"

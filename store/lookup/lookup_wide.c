@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/keys.h"
 #include "proto/members/member.h"
 #include "proto/wire/unpack.h"

@@ -421,9 +421,8 @@ static bool is_unused(struct private_db *db)
 {
 	struct fault ignored;
 	int64_t number;
-	return db->users == 1
-	       && sql_number(db, "SELECT number FROM history LIMIT 1", NULL, &number, &ignored)
-			  == 0;
+	const char *const query = "SELECT number FROM history LIMIT 1";
+	return db->users == 1 && sql_number(db, query, NULL, &number, &ignored) == 0;
 }
 
 /* Only tracd replaces a database that has disappeared, because it also raises an alert. */

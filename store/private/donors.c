@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/private/saved_answers.h"
 #include "store/private/sql.h"
 
@@ -86,12 +86,12 @@ int donors_select_own_names(struct private_db *db, const char *number, const cha
 int donors_rename(struct private_db *db, const char *number, const char *name, struct fault *f)
 {
 	char folded[NAME_FOLDED_SIZE];
-	if (donors_add(db, number, name, f) < 0
-	    || sql_run(db, "UPDATE donors SET name = ? WHERE number = ? AND folded = ?",
-		       SQL_ARGS(sql_text(name), sql_text(number),
-				sql_text(fold_donor(name, folded))),
-		       f)
-		       < 0)
+	if (donors_add(db, number, name, f) < 0)
+		return -1;
+	const int rc = sql_run(
+		db, "UPDATE donors SET name = ? WHERE number = ? AND folded = ?",
+		SQL_ARGS(sql_text(name), sql_text(number), sql_text(fold_donor(name, folded))), f);
+	if (rc < 0)
 		return -1;
 	return saved_answers_set(db, SAVED_DONOR_NAME, number, name, f);
 }

@@ -6,7 +6,7 @@
 
 #include "proto/base/array.h"
 #include "proto/base/limits.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/private/removals.h"
 
 #define HASH_KEPT_MS INT64_C(86400000)
@@ -45,20 +45,23 @@ int inbox_reports_insert(struct private_db *db, struct inbox_report *r, const st
 			 struct span body, struct fault *f)
 {
 	const struct sql_value content = sql_blob(body.data, body.size);
-	if (sql_run(db,
-		    "DELETE FROM inbox_reports WHERE state < 2 AND bench = ? AND name = ? "
-		    "AND name <> '' AND body = substr(?, 1, length(body))",
-		    SQL_ARGS(sql_text(r->bench), sql_text(r->name), content), f)
-		    < 0
-	    || sql_run(db,
-		       "INSERT INTO inbox_reports (state, time_ms, bench, name, format, device, parts, "
-		       "wipes, failures, sha256, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-		       SQL_ARGS(sql_int(r->state), sql_int(r->received_ms), sql_text(r->bench),
-				sql_text(r->name), sql_text(r->format), sql_text(r->device),
-				sql_int(r->parts), sql_int(r->wipes), sql_int(r->failures),
-				sql_blob(sha256->b, HASH_SIZE), content),
-		       f)
-		       < 0)
+	const int rc =
+		sql_run(db,
+			"DELETE FROM inbox_reports WHERE state < 2 AND bench = ? AND name = ? "
+			"AND name <> '' AND body = substr(?, 1, length(body))",
+			SQL_ARGS(sql_text(r->bench), sql_text(r->name), content), f);
+	if (rc < 0)
+		return -1;
+	const int result = sql_run(
+		db,
+		"INSERT INTO inbox_reports (state, time_ms, bench, name, format, device, parts, "
+		"wipes, failures, sha256, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+		SQL_ARGS(sql_int(r->state), sql_int(r->received_ms), sql_text(r->bench),
+			 sql_text(r->name), sql_text(r->format), sql_text(r->device),
+			 sql_int(r->parts), sql_int(r->wipes), sql_int(r->failures),
+			 sql_blob(sha256->b, HASH_SIZE), content),
+		f);
+	if (result < 0)
 		return -1;
 	r->number = sql_last_id(db);
 	return 0;
@@ -118,9 +121,9 @@ int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fau
 
 int inbox_reports_finish(struct private_db *db, int64_t number, int64_t now_ms, struct fault *f)
 {
-	if (sql_run(db, "DELETE FROM inbox_reports WHERE state = 2 AND time_ms < ?",
-		    SQL_ARGS(sql_int(now_ms - HASH_KEPT_MS)), f)
-	    < 0)
+	const int result = sql_run(db, "DELETE FROM inbox_reports WHERE state = 2 AND time_ms < ?",
+				   SQL_ARGS(sql_int(now_ms - HASH_KEPT_MS)), f);
+	if (result < 0)
 		return -1;
 	const int rc = sql_run(db,
 			       "UPDATE inbox_reports SET state = 2, time_ms = ?, name = '', "

@@ -8,8 +8,8 @@
 #include <sqlite3.h>
 
 #include "proto/base/array.h"
-#include "proto/event/name.h"
 #include "proto/event/personal.h"
+#include "proto/redaction/name.h"
 #include "store/private/inbox_reports.h"
 #include "store/private/sql.h"
 

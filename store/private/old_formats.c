@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/event/name.h"
 #include "proto/publication/publication.h"
+#include "proto/redaction/name.h"
 #include "store/private/actions.h"
 #include "store/private/donors.h"
 #include "store/private/facts.h"
@@ -128,9 +128,9 @@ static int import_tray(struct old_import *x, char *line)
 					      cell[2] };
 		return x->tray ? stored(trays_store_item(x->db, &item, x->fault)) : 0;
 	}
-	if (sql_number(x->db, "SELECT 1 FROM trays WHERE worker = ?", SQL_ARGS(sql_text(cell[1])),
-		       &has_one, x->fault)
-	    < 0)
+	const int result = sql_number(x->db, "SELECT 1 FROM trays WHERE worker = ?",
+				      SQL_ARGS(sql_text(cell[1])), &has_one, x->fault);
+	if (result < 0)
 		return -1;
 	/* A worker has one tray, so a second one is set aside. */
 	struct tray_row tray = { 0, has_one ? "" : cell[1], cell[2], cell[3] };
@@ -156,12 +156,12 @@ static const char *text_or_null(const struct sql_rows *r, int column)
 static int store_review_item(struct old_import *x, struct review_row *row)
 {
 	int64_t is_known, last;
-	if (sql_number(x->db,
-		       "SELECT 1 FROM review_items WHERE number <= ? AND sha256 = ? AND line = ?",
-		       SQL_ARGS(sql_int(x->last_review_number), sql_blob(row->sha256.b, HASH_SIZE),
-				sql_int(row->line)),
-		       &is_known, x->fault)
-		    < 0
+	const int rc = sql_number(
+		x->db, "SELECT 1 FROM review_items WHERE number <= ? AND sha256 = ? AND line = ?",
+		SQL_ARGS(sql_int(x->last_review_number), sql_blob(row->sha256.b, HASH_SIZE),
+			 sql_int(row->line)),
+		&is_known, x->fault);
+	if (rc < 0
 	    || sql_number(x->db, "SELECT max(number) FROM review_items", NULL, &last, x->fault) < 0)
 		return -1;
 	if (row->number <= last)
@@ -206,8 +206,8 @@ static int import_review_item(struct old_import *x, char *line)
 			.event = text_or_null(&r, 14),
 			.row_json = text_or_null(&r, 15),
 		};
-		const bool has_hash = hex_read(row.sha256.b, HASH_SIZE, sql_column_text(&r, 2))
-				      == 0;
+		const char *hash = sql_column_text(&r, 2);
+		const bool has_hash = hex_read(row.sha256.b, HASH_SIZE, hash) == 0;
 		if (hex_read(row.kept.b, HASH_SIZE, sql_column_text(&r, 3)) < 0)
 			row.kept = row.sha256;
 		if (has_hash && row.number > 0 && row.number < UINT32_MAX)
@@ -239,9 +239,9 @@ int old_format_import(const struct old_format *format, struct old_import *x, str
 	struct span line;
 	if (format->file)
 		return format->file(x, content);
-	if (sql_number(x->db, "SELECT max(number) FROM review_items", NULL, &x->last_review_number,
-		       x->fault)
-	    < 0)
+	const int rc = sql_number(x->db, "SELECT max(number) FROM review_items", NULL,
+				  &x->last_review_number, x->fault);
+	if (rc < 0)
 		return -1;
 	while (span_take_line(&content, &line)) {
 		if (import_line(format, x, line) < 0)
@@ -335,11 +335,10 @@ static int import_recipients(struct old_import *x, struct span file)
 	bool is_searching = false;
 	if (!x->migration || file.size < RECORDS_START)
 		return 0;
+	const uint64_t saved_ms = get_u64(file.data);
 	if (fact_get_number(x->db, FACT_HOUSEHOLDS_SINCE, &since_ms, x->fault) < 0
 	    || (!since_ms
-		&& fact_set_number(x->db, FACT_HOUSEHOLDS_SINCE, (int64_t)get_u64(file.data),
-				   x->fault)
-			   < 0))
+		&& fact_set_number(x->db, FACT_HOUSEHOLDS_SINCE, (int64_t)saved_ms, x->fault) < 0))
 		return -1;
 	for (size_t at = RECORDS_START; at < file.size;) {
 		const long size = import_record(x, file, at, is_searching);

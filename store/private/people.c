@@ -1,7 +1,7 @@
 /* Reads and writes the tables person and erased. */
 #include "store/private/people.h"
 
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/private/removals.h"
 
 /* ?1 is a code or a name, and ?2 its key. */
@@ -75,14 +75,15 @@ int person_remove(struct private_db *db, const char *text, struct fault *f)
 int person_give_code(struct private_db *db, const char *role, const char *code, struct fault *f)
 {
 	const struct sql_value *args = SQL_ARGS(sql_text(role), sql_text(code));
-	if (sql_run(db, "UPDATE actions SET person = ?2 WHERE person = ?1 AND person <> ''", args,
-		    f)
-	    < 0)
+	const int rc = sql_run(db,
+			       "UPDATE actions SET person = ?2 WHERE person = ?1 AND person <> ''",
+			       args, f);
+	if (rc < 0)
 		return -1;
-	return sql_run(db, "UPDATE person SET code = ?2 WHERE name = ?1 AND code IS NULL", args, f)
-			       < 0
-		       ? -1
-		       : 0;
+	const int result = sql_run(db,
+				   "UPDATE person SET code = ?2 WHERE name = ?1 AND code IS NULL",
+				   args, f);
+	return result < 0 ? -1 : 0;
 }
 
 int person_forget(struct private_db *db, const char *text, struct fault *f)

@@ -120,12 +120,13 @@ int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE
 /* The action that made the reservation has the name among its answers. */
 static int drop_name(struct private_db *db, int64_t id, struct fault *f)
 {
-	if (change(db,
-		   "UPDATE actions SET answers = replace(answers, 'reserved_for=' || p.reserved_for, "
-		   "'reserved_for=') FROM placements p "
-		   "WHERE p.id = ? AND kind = 'reserved' AND instr(events, p.event)",
-		   SQL_ARGS(sql_int(id)), f)
-	    < 0)
+	const int rc = change(
+		db,
+		"UPDATE actions SET answers = replace(answers, 'reserved_for=' || p.reserved_for, "
+		"'reserved_for=') FROM placements p "
+		"WHERE p.id = ? AND kind = 'reserved' AND instr(events, p.event)",
+		SQL_ARGS(sql_int(id)), f);
+	if (rc < 0)
 		return -1;
 	return change(db, "UPDATE placements SET reserved_for = '" MOVED "' WHERE id = ?",
 		      SQL_ARGS(sql_int(id)), f);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/private/mentions.h"
 #include "store/private/sql.h"
 

@@ -14,7 +14,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "proto/tree/tree.h"
 #include "store/private/mentions.h"
 #include "store/private/own_counters.h"
@@ -440,11 +440,12 @@ int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		rc = note_event(db, correction, name, f);
 	if (rc <= 0)
 		return rc;
-	if (sql_run(db,
-		    "UPDATE facts SET value = (substr(name, -32) = lower(hex(?2)) OR value GLOB '0*') "
-		    "|| substr(value, 2) WHERE name = ?1",
-		    SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE)), f)
-	    < 0)
+	const int result = sql_run(
+		db,
+		"UPDATE facts SET value = (substr(name, -32) = lower(hex(?2)) OR value GLOB '0*') "
+		"|| substr(value, 2) WHERE name = ?1",
+		SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE)), f);
+	if (result < 0)
 		return -1;
 	return update_open(db, cut_code(name), "", f);
 }

@@ -119,10 +119,9 @@ static int copy_tables(struct copying *c, struct fault *f)
 	sql_select(&r, c->to, tables, NULL);
 	while (rc == 0 && sql_next(&r))
 		rc = copy_table(c, sql_column_text(&r, 0), sql_column_text(&r, 1), f);
-	if (sql_finish(&r, f) < 0 || rc < 0
-	    || sql_run(c->to, "DELETE FROM tray_items WHERE tray NOT IN (SELECT id FROM trays)",
-		       NULL, f)
-		       < 0
+	const char *const orphans =
+		"DELETE FROM tray_items WHERE tray NOT IN (SELECT id FROM trays)";
+	if (sql_finish(&r, f) < 0 || rc < 0 || sql_run(c->to, orphans, NULL, f) < 0
 	    || fact_set_number(c->to, FACT_MIGRATED, 0, f) < 0
 	    || fact_set_number(c->to, FACT_RECIPIENTS_UNINDEXED, 1, f) < 0)
 		rc = -1;

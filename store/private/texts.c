@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "proto/base/keyed_hash.h"
-#include "proto/event/erases.h"
-#include "proto/event/leaves.h"
-#include "proto/event/name.h"
 #include "proto/event/reflect.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/leaves.h"
+#include "proto/redaction/name.h"
 #include "store/private/sql.h"
 
 #define SELECT_ROWS "SELECT k.id, k.key, t.text FROM text_keys k JOIN texts t ON t.id = k.text "

@@ -61,8 +61,8 @@ static void advance(struct private_db *db, int64_t purged_mark)
 	int64_t generation = 0;
 	if (connection_run(db, "BEGIN IMMEDIATE", &ignored) < 0)
 		return;
-	const bool is_known = sql_number(db, "PRAGMA application_id", NULL, &generation, &ignored)
-			      > 0;
+	const int found = sql_number(db, "PRAGMA application_id", NULL, &generation, &ignored);
+	const bool is_known = found > 0;
 	snprintf(sql, sizeof sql, "PRAGMA application_id = %lld", (long long)generation + 1);
 	if (is_known)
 		sqlite3_exec(db->sqlite, sql, NULL, NULL, NULL);

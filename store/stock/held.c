@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
 #include "proto/history/history.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/name.h"
 #include "store/db/row.h"
 
 static void position_write(struct position at, struct buffer *out)

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "proto/event/event.h"
-#include "proto/event/recipient.h"
 #include "proto/ident/data.h"
+#include "proto/redaction/recipient.h"
 
 #define COMPANIES 202
 #define DONORS_EACH 12

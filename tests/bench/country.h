@@ -7,7 +7,7 @@
 #ifndef TRAC_BENCH_COUNTRY_H
 #define TRAC_BENCH_COUNTRY_H
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "tests/bench/events.h"
 
 #define WORKSHOPS 397

@@ -8,7 +8,7 @@ table=tests/areas.tsv
 [ -f $table ] || { tell $table "the list of areas is missing"; exit 1; }
 areas=$(grep -v '^#' $table | cut -f 1)
 # The only scripts below tests/net that are not tests
-helpers='^tests/net/(lib|api_lib|released|same)\.sh$'
+helpers='^tests/net/(lib|api_lib)\.sh$'
 network_cost='^(light|heavy|waiting)( quick| short)?( sanitized)?( split)?$'
 program_cost='^/\* cost: (light|heavy|waiting)( short)?( unsanitized)? \*/$'
 
@@ -38,5 +38,5 @@ done
 
 while IFS=: read -r file line text; do
 	[[ $text =~ $program_cost ]] || tell "$file:$line" "the cost must match $program_cost"
-done < <(grep -snH '^[/* ]*cost:' tests/{unit,sim}/test_*.c)
+done < <(grep -snH '^[/* ]*cost:' tests/{unit/*/*,sim}/test_*.c)
 verdict

@@ -18,7 +18,7 @@ check-portability:
 check-selections:
 	@test "$$(grep -lE '^# cost:.* sanitized' tests/net/*/*.sh | wc -l)" -ge 81 || \
 		{ echo "fewer than 81 network tests run under the sanitizers" >&2; exit 1; }
-	@test "$$(grep -lE '^#include "daemon/([a-z]+)/(\1|internal)\.h"' tests/unit/test_*.c | \
+	@test "$$(grep -lE '^#include "daemon/([a-z]+)/(\1|internal)\.h"' $(UNIT_SRC) | \
 		xargs grep -LE '"daemon/(gossip|replica|net|http|pages)/' | wc -l)" -ge 8 || \
 		{ echo "fewer than 8 subsystems have a unit test" >&2; exit 1; }
 	@grep -rq '<czmq\.h>' daemon/net || { echo "tracd-net must use czmq" >&2; exit 1; }

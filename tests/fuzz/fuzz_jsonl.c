@@ -1,5 +1,5 @@
 /* Fuzz target for JSON lines: an accepted line must give an event that tracd accepts. */
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "tests/fuzz/fuzz.h"
 
 #define NOW_MS 1772442251000

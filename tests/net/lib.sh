@@ -123,7 +123,7 @@ claim_ports() {
 # the history, and fails it if a version does not build.
 need_released() {
 	local list version programs status=0
-	list=$(with_real_clock tests/net/released.sh) || status=$?
+	list=$(with_real_clock tests/lib/released.sh) || status=$?
 	[ "$status" != 1 ] || { say "missing: the released commits are not in this clone"; exit 0; }
 	[ "$status" = 0 ] || fail "a released version does not build"
 	released=()
@@ -337,7 +337,7 @@ start_hubs() {
 # late_clock: builds late.c, and sets $LATE, which is preloaded to set clocks ahead; false: it
 # cannot
 late_clock() {
-	if ! build_preload "$WORK/late.so" tests/net/late.c; then
+	if ! build_preload "$WORK/late.so" tests/lib/late.c; then
 		say "not possible: no compiler to build the clock with"
 		return 1
 	fi

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 #define CELLS 20000
 #define CLAIMS 50000

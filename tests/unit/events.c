@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "proto/input/input.h"
+
 #define SHA "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
 #define ID "00112233445566778899aabbccddeeff"
 

@@ -312,7 +312,7 @@ await page.waitForFunction(() => document.querySelectorAll(".item").length === 1
 check(twelve.every(serial => wipesOf(serial) === `Z2A${serial} success`), "a wipe is not recorded")
 
 // a workbook of 200, with what a spreadsheet does to serials
-execFileSync("/usr/bin/python3", ["tests/net/workbook.py", place("dons.xlsx"), "200"])
+execFileSync("/usr/bin/python3", ["tests/lib/workbook.py", place("dons.xlsx"), "200"])
 await choose("dons.xlsx")
 await gave("school")
 await press("Continuer")

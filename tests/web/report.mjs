@@ -133,7 +133,7 @@ async function download(link) {
 	await file.saveAs(path)
 	return path
 }
-const book = execFileSync("tests/net/book.py", [await download("Tableur")]).toString()
+const book = execFileSync("tests/lib/book.py", [await download("Tableur")]).toString()
 check(/Solde estimé.*26000/.test(book), `the workbook: ${book}`)
 execFileSync(TRAC, ["--home", HOME_DIR, "verify", await download("Créer le PDF signé")])
 await p.close()

@@ -34,7 +34,7 @@ SEEDS_PER_NODE = 3
 USEFULNESS_LEAST = .98
 # The questions that version 0.3.0 (94e7e1c0) asks the three users, with all mishaps. Any change to
 # the stories changes them. To measure them, give the programs of that version (see
-# tests/net/released.sh) and run: world.py BIN_DIR --count-questions --seeds 0:1000
+# tests/lib/released.sh) and run: world.py BIN_DIR --count-questions --seeds 0:1000
 RELEASED_QUESTIONS = {range(0, 18): 99, range(0, 300): 1661, range(0, 1000): 5586}
 
 

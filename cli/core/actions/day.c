@@ -6,8 +6,8 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/day.h"
 #include "cli/core/provenance/provenance.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/history/history.h"
 
 #define DAY_MS INT64_C(86400000)

@@ -7,7 +7,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/device_type.h"
 #include "cli/core/wording/edit_field.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* --- entries --- */
 

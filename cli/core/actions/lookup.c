@@ -9,7 +9,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/name.h"
 #include "cli/core/wording/sentences.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 /* --- what is known of a device --- */
 

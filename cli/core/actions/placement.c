@@ -85,10 +85,12 @@ int placement_after(const char *home, const struct form *s, const struct action 
 		return -1;
 	if (*due && take_due(s, due, fields_value(answers, ANSWER_DAY), out, f) < 0)
 		return -1;
-	if (step->next == STATE_RESERVED
-	    && take_text(answer(answers, ANSWER_RESERVED_FOR, k->id == ACTION_RESERVED),
-			 out->reserved_for, sizeof out->reserved_for, f)
-		       < 0)
+	const int rc =
+		step->next == STATE_RESERVED
+			? take_text(answer(answers, ANSWER_RESERVED_FOR, k->id == ACTION_RESERVED),
+				    out->reserved_for, sizeof out->reserved_for, f)
+			: 0;
+	if (rc < 0)
 		return -1;
 	if (!strcmp(out->shelf, before.shelf) && !strcmp(out->due, before.due)
 	    && !strcmp(out->reserved_for, before.reserved_for))

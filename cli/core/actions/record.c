@@ -172,8 +172,9 @@ static int prepare_replaced(struct selection *a, const struct action_request *q,
 	struct action_request other = *q;
 	if (q->action->id != ACTION_REPLACEMENT)
 		return 0;
-	if (action_select(old, &a->context, (char *const[]){ (char *)(typed ? typed : "") }, 1, f)
-	    < 0)
+	const int result = action_select(old, &a->context,
+					 (char *const[]){ (char *)(typed ? typed : "") }, 1, f);
+	if (result < 0)
 		return -1;
 	const struct form_known *known = &old->device->known;
 	if (a->count > 1 || known->mark == a->device->known.mark

@@ -5,7 +5,7 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/text.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 int share_fill(struct form *form, struct fields *answers, const struct form_now *now,
 	       struct fields *errors)

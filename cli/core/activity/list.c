@@ -8,10 +8,10 @@
 #include "cli/core/output/body.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
-#include "proto/event/erases.h"
 #include "proto/event/id.h"
-#include "proto/event/name.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/action_of_event.h"
 

@@ -8,7 +8,7 @@
 #define TRAC_CLI_ATTACHMENTS_H
 
 #include "cli/core/client/client.h"
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 
 #define ATTACH_HASH_SIZE 32
 

@@ -215,7 +215,7 @@ bool typed_has_code(struct span entry);
 int typed_pick(struct texts *from, struct span entry, const Trac__Event *e, struct texts **to);
 int typed_pick_text(struct texts *from, const char *text, struct texts **to);
 /* Adds the serial numbers that the user gave, if the events have their shared codes
- * (proto/event/serial_code.h). An event may be NULL. */
+ * (proto/redaction/serial_code.h). An event may be NULL. */
 int typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
 		       unsigned event_count, struct texts **to);
 /* Appends a line for each text, which begins with `word`. typed_read() parses the rest of one. */

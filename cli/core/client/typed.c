@@ -10,10 +10,10 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "proto/base/keyed_hash.h"
-#include "proto/event/erases.h"
 #include "proto/event/keys.h"
-#include "proto/event/serial_code.h"
 #include "proto/ident/fold.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 

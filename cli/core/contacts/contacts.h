@@ -13,8 +13,8 @@
 
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
-#include "proto/event/name.h"
 #include "proto/ident/ident.h"
+#include "proto/redaction/name.h"
 #include "store/private/saved_answers.h"
 
 /* --- the address book (store/private/people.h) --- */

@@ -3,11 +3,11 @@
 #include <string.h>
 
 #include "cli/core/contacts/contacts.h"
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
-#include "proto/event/name.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
+#include "proto/redaction/name.h"
 #include "store/private/donors.h"
 
 const char *donor_read_number(const char *text, char out[SIRET_SIZE + 2])

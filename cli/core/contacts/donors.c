@@ -7,7 +7,7 @@
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "proto/event/check.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 #include "store/private/donors.h"
 
 static void take_number(void *ctx, const char *number, const char *name)

@@ -10,7 +10,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/private/mentions.h"
 #include "store/private/people.h"
 

@@ -9,12 +9,12 @@
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/body.h"
 #include "cli/core/output/clock.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/keys.h"
 #include "proto/event/law.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/history/history.h"
+#include "proto/input/value.h"
 #include "proto/wire/unpack.h"
 
 static const char *const envelope[] = { "lot", "agreement", "operator" };

@@ -13,13 +13,13 @@
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
-#include "proto/event/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
-#include "proto/event/value.h"
 #include "proto/history/history.h"
+#include "proto/input/value.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 
@@ -182,9 +182,9 @@ static int read_value(enum edit_field field, const char *typed, char out[TEXT_MA
 		return read_year(typed, out, f);
 	if (field == EDIT_DUE)
 		return day_read(typed, out, f);
-	if (form_check_value(&(struct fields){ .count = 1, .at = &kind }, edit_name(field), typed,
-			     f)
-	    < 0)
+	const int rc = form_check_value(&(struct fields){ .count = 1, .at = &kind },
+					edit_name(field), typed, f);
+	if (rc < 0)
 		return -1;
 	const ProtobufCEnumDescriptor *words = edit_words(field);
 	set_text(out, words ? word_of(words, word_value(words, typed), false) : typed);

@@ -134,12 +134,11 @@ static int retype(const struct correction_request *q, const struct donations *gi
 	struct activity_commit commit = { .entry = { ACTION_EDITED, id, .worker = q->worker,
 						     .devices = { gifts->count,
 								  .of_type = { gifts->count } } } };
-	const bool is_open =
-		batch_try(&r->batch, r->home, f) == 0
-		&& fields_add(&commit.entry.answers, EDIT_EVENT_FIELD, "donor_type", f) == 0
-		&& fields_add(&r->changes, "donor_type",
-			      word_of(&trac__donor_type__descriptor, after->type, false), f)
-			   == 0;
+	const char *type = word_of(&trac__donor_type__descriptor, after->type, false);
+	struct fields *answers = &commit.entry.answers;
+	const bool is_open = batch_try(&r->batch, r->home, f) == 0
+			     && fields_add(answers, EDIT_EVENT_FIELD, "donor_type", f) == 0
+			     && fields_add(&r->changes, "donor_type", type, f) == 0;
 	activity_commit_begin(&commit, &r->batch);
 	int rc = is_open ? retype_devices(r, gifts, f) : -1;
 	activity_commit_end(&commit);

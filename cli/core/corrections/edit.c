@@ -10,8 +10,8 @@
 #include "cli/core/wording/example.h"
 #include "proto/event/check.h"
 #include "proto/event/keys.h"
-#include "proto/event/value.h"
 #include "proto/ident/fold.h"
+#include "proto/input/value.h"
 #include "proto/wire/unpack.h"
 
 /* The most references that an error lists. */
@@ -335,10 +335,11 @@ Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct 
 			    bool french, json_t *differences, struct fault *f)
 {
 	Trac__Event *edited = amend_event(e, changes, &b->people, false, f);
-	if (!edited
-	    || list_changes(e, edited, french,
-			    &(struct correction_result){ .changes = differences }, f)
-		       == 0)
+	if (!edited)
+		return edited;
+	const int rc = list_changes(e, edited, french,
+				    &(struct correction_result){ .changes = differences }, f);
+	if (rc == 0)
 		return edited;
 	unpack_free(edited);
 	return NULL;
@@ -430,12 +431,12 @@ int correction_read_event(const struct correction_request *q, struct correction_
 	Trac__Event *whole = NULL;
 	struct target t;
 	result_begin(out);
+	const bool is_open = target_open(&t, q->by.home, f) == 0 && target_find(&t, q, f) > 0
+			     && open_event(&t, q, &whole, out, f) == 0;
+	const Trac__Event *logged = is_open ? t.line->input->event : NULL;
 	const bool is_read =
-		target_open(&t, q->by.home, f) == 0 && target_find(&t, q, f) > 0
-		&& open_event(&t, q, &whole, out, f) == 0
-		&& fields_add(fields, "kind", kind_by_tag(t.line->input->event->body_case)->name, f)
-			   == 0
-		&& amend_read_fields(whole ? whole : t.line->input->event, fields, f) == 0;
+		is_open && fields_add(fields, "kind", kind_by_tag(logged->body_case)->name, f) == 0
+		&& amend_read_fields(whole ? whole : logged, fields, f) == 0;
 	unpack_free(whole);
 	target_close(&t);
 	return is_read ? 0 : -1;

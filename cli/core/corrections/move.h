@@ -5,7 +5,7 @@
 #ifndef TRAC_CORRECTIONS_MOVE_H
 #define TRAC_CORRECTIONS_MOVE_H
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "proto/history/history.h"
 
 /* This repeated answer has the id of an event for which the user reverses the default. */

@@ -5,8 +5,8 @@
 
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/clock.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/check.h"
-#include "proto/event/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
 

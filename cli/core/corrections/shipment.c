@@ -9,8 +9,8 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/dispute.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/history/history.h"
 

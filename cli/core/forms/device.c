@@ -8,10 +8,10 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
-#include "proto/event/commune.h"
-#include "proto/event/value.h"
+#include "proto/calendar/commune.h"
 #include "proto/ident/code.h"
 #include "proto/ident/label.h"
+#include "proto/input/value.h"
 
 void form_start(struct form *form)
 {

@@ -7,8 +7,8 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
 #include "proto/device/device.h"
-#include "proto/event/value.h"
 #include "proto/history/history.h"
+#include "proto/input/value.h"
 
 static bool is_about(const struct form_step *step, const char *field)
 {
@@ -192,9 +192,10 @@ int form_set_test(struct form *form, const char *typed, char failed[FORM_LINE_MA
 			f, FAULT_INPUT,
 			"the device was found broken and has not been repaired. Enter what "
 			"does not work, or - if everything works");
-	if (form_read_words(form, "results", e, typed && strcmp(typed, "0") != 0 ? typed : "",
-			    failed, FORM_LINE_MAX + 1, f)
-	    < 0)
+	const int rc = form_read_words(form, "results", e,
+				       typed && strcmp(typed, "0") != 0 ? typed : "", failed,
+				       FORM_LINE_MAX + 1, f);
+	if (rc < 0)
 		return -1;
 	snprintf(list, sizeof list, "%s", failed);
 	for (char *rest = list, *one; (one = strsep(&rest, ",")) != NULL;)

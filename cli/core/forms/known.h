@@ -2,7 +2,7 @@
 #ifndef TRAC_FORMS_KNOWN_H
 #define TRAC_FORMS_KNOWN_H
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/recording/recording.h"
 #include "proto/device/device.h"

@@ -7,18 +7,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/fields/fields.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/forms/text.h"
 #include "cli/core/output/body.h"
-#include "cli/core/output/fields.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/erasure_text.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/ident/data.h"
 #include "proto/ident/fold.h"
+#include "proto/input/input.h"
+#include "proto/input/value.h"
 #include "proto/wire/unpack.h"
 
 /* In the usual order of work, without kinds that do not concern a single device. */

@@ -2,7 +2,7 @@
 #ifndef TRAC_FORMS_STEPS_H
 #define TRAC_FORMS_STEPS_H
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "proto/event/kind.h"
 
 /* Maximum length of an input line. */

@@ -10,8 +10,8 @@
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/event_sentence.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/history/history.h"
+#include "proto/input/value.h"
 #include "proto/wire/unpack.h"
 
 #define NO_BREAK "\xc2\xa0"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/core/indicators/indicators.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/data.h"
 

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/event/value.h"
 #include "proto/indicators/indicators.h"
+#include "proto/input/value.h"
 
 int budget_read(const char *text, uint64_t *cents, struct fault *f)
 {

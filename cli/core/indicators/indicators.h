@@ -15,8 +15,8 @@
 #include "cli/core/client/client.h"
 #include "cli/core/output/lang.h"
 #include "proto/base/fault.h"
-#include "proto/event/value.h"
 #include "proto/indicators/indicators.h"
+#include "proto/input/value.h"
 #include "proto/publication/publication.h"
 #include "proto/wire/control.pb-c.h"
 

@@ -10,6 +10,7 @@
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
+#include "proto/input/input.h"
 
 /* Longer words are none of these. */
 #define WORD_SIZE 40

@@ -38,9 +38,11 @@ int lot_report_ask(struct lot_report *r, const char *home, const struct lot_choi
 	const char *lot = choice->lot, *donor = choice->donor;
 	*r = (struct lot_report){ .choice = *choice };
 	lot = r->choice.lot = typed_lot(home, lot, r->name);
-	if (query_ask(&r->query, home, lot ? lot : donor,
-		      lot ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f)
-	    < 0)
+	const int rc = query_ask(&r->query, home, lot ? lot : donor,
+				 lot ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT
+				     : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR,
+				 f);
+	if (rc < 0)
 		return -1;
 	if (r->query.view.count > 0)
 		return reconcile(r, f);

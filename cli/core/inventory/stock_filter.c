@@ -9,8 +9,9 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
+#include "proto/input/input.h"
 
 #define DAY_MS INT64_C(86400000)
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 static char node_commune[COMMUNE_SIZE + 1];
 

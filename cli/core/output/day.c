@@ -6,6 +6,7 @@
 
 #include "cli/core/output/clock.h"
 #include "proto/event/event.h"
+#include "proto/input/input.h"
 
 #define NO_BREAK "\xc2\xa0"
 

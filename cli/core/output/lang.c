@@ -10,10 +10,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 #include "store/files/beside.h"
 
 /* No-break space: between thousands and before units in French */

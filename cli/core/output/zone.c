@@ -5,7 +5,7 @@
 
 #include "cli/core/output/clock.h"
 #include "proto/base/limits.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 static struct {
 	bool is_selected, is_used;

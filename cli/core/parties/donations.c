@@ -9,11 +9,11 @@
 #include "cli/core/parties/internal.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/base/array.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
-#include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
+#include "proto/redaction/erases.h"
 
 #define SOURCE_ACTIONS UINT_MAX
 

@@ -5,9 +5,9 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/parties/internal.h"
-#include "proto/event/erases.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/name.h"
 
 /* Donors that share a name are no obstacle, because only the name is wanted. */
 static int resolve(const char *home, const char *text, bool is_own, struct donor *out,

@@ -4,8 +4,8 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/parties/parties.h"
-#include "proto/event/erases.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 
 static Trac__Event *open_event(const ProtobufCBinaryData *bytes)

@@ -4,7 +4,7 @@
 
 #include "cli/core/parties/internal.h"
 #include "proto/base/array.h"
-#include "proto/event/erases.h"
+#include "proto/redaction/erases.h"
 #include "proto/wire/unpack.h"
 
 /* tracd answers in parts of some thousand events. */

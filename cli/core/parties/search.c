@@ -5,9 +5,9 @@
 
 #include "cli/core/parties/parties.h"
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 
 #define FOUND_MAX 100
 

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cli/core/privacy/erase.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/private/copies.h"
 
 /* nftw() passes no context. */

@@ -4,7 +4,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/privacy/erase.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 
 static void add_match(json_t *matches, const char *name, const char *place, const char *text)
 {

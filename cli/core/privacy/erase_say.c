@@ -9,7 +9,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/erase.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "store/home/settings.h"
 #include "store/private/copies.h"
 

@@ -5,7 +5,7 @@
 #include <jansson.h>
 
 #include "cli/core/privacy/privacy.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 
 /* --- who is meant --- */
 

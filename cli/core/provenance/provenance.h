@@ -17,7 +17,7 @@
 #include <jansson.h>
 
 #include "cli/core/client/client.h"
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/completeness.h"
 #include "proto/donation/donation.h"

@@ -10,9 +10,9 @@
 #include "cli/core/provenance/internal.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
-#include "proto/event/erases.h"
-#include "proto/event/leaves.h"
 #include "proto/members/policy.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/leaves.h"
 #include "proto/wire/unpack.h"
 
 static int fold(struct view *v, const struct query_request *q, struct fault *f)

@@ -10,11 +10,11 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/internal.h"
 #include "proto/bundle/bundle_said.h"
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/event/recipient.h"
 #include "proto/members/policy.h"
+#include "proto/redaction/erases.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 

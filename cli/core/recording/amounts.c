@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 static bool is_cents(const char *name)
 {

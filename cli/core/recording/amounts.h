@@ -6,7 +6,7 @@
 #ifndef TRAC_RECORDING_AMOUNTS_H
 #define TRAC_RECORDING_AMOUNTS_H
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 
 #define AMOUNT_COLUMNS 5               /* all fields in cents that events have */
 

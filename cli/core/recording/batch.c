@@ -10,7 +10,7 @@
 #include "cli/core/recording/household.h"
 #include "cli/core/recording/internal.h"
 #include "proto/counting/counting.h"
-#include "proto/event/erases.h"
+#include "proto/redaction/erases.h"
 #include "proto/wire/unpack.h"
 #include "store/files/room.h"
 #include "store/private/db.h"
@@ -564,9 +564,10 @@ int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
 	pack(e, &b->queue->bytes);
 	if (b->queue->bytes.failed)
 		return fault_set(f, FAULT_IO, "no memory");
-	if (event_check((struct span){ b->queue->bytes.data + start, b->queue->bytes.used - start },
-			clock_now_ms(), f)
-	    < 0) {
+	const int rc = event_check((struct span){ b->queue->bytes.data + start,
+						  b->queue->bytes.used - start },
+				   clock_now_ms(), f);
+	if (rc < 0) {
 		b->queue->bytes.used = start;
 		return -1;
 	}

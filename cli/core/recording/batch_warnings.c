@@ -10,9 +10,9 @@
 #include "cli/core/wording/sentences.h"
 #include "proto/base/near.h"
 #include "proto/device/device.h"
-#include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
+#include "proto/redaction/erases.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 

@@ -4,7 +4,7 @@
 #define TRAC_RECORDING_BENEFICIARY_H
 
 #include "cli/core/client/client.h"
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 
 #define TOKEN_TEXT 33
 

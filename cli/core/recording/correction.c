@@ -19,10 +19,10 @@ int correction_add(struct batch *b, const uint8_t id[EVENT_ID_SIZE],
 	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
 	struct fields l = { 0 };
 	memcpy(d.id, id, EVENT_ID_SIZE);
+	const char *reason = replacement ? "incorrect_data" : "did_not_occur";
 	const bool is_complete =
 		fields_add(&l, "kind", "corrected", f) == 0 && add_id(&l, "target", target, f) == 0
-		&& fields_add(&l, "reason", replacement ? "incorrect_data" : "did_not_occur", f)
-			   == 0
+		&& fields_add(&l, "reason", reason, f) == 0
 		&& (!replacement || add_id(&l, "replacement", replacement, f) == 0);
 	const int rc = is_complete ? batch_add(b, &l, &d, 0, f) : -1;
 	fields_clear(&l);

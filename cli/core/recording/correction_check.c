@@ -225,13 +225,14 @@ static int check_chain(struct check *k, struct fault *f)
 			break;
 		by = *k->target.line->input;
 		by_replacement = e->corrected->replacement.len == EVENT_ID_SIZE;
-		if (by_replacement
-		    && (is_restored ? check_restored_replacement : check_undone_replacement)(k, e,
-											     f)
-			       < 0)
+		const int rc = by_replacement ? (is_restored ? check_restored_replacement
+							     : check_undone_replacement)(k, e, f)
+					      : 0;
+		if (rc < 0)
 			return -1;
-		if (version_read(k->batch, e->corrected->target.data, EVENT_SET_ALL, &k->target, f)
-		    < 0)
+		const int result = version_read(k->batch, e->corrected->target.data, EVENT_SET_ALL,
+						&k->target, f);
+		if (result < 0)
 			return -1;
 	}
 	return 0;
@@ -378,9 +379,9 @@ static int check_all(struct check *k, struct refusal *out, struct fault *f)
 		if (c && is_readable && k->position < out->position && check_correction(k, c, f) < 0
 		    && handle_failure(k, out, f) < 0)
 			return -1;
-		if (event_set_add_unsent(&b->queue->events, batch_event(b, k->position), b->member,
-					 f)
-		    < 0)
+		const int rc = event_set_add_unsent(&b->queue->events, batch_event(b, k->position),
+						    b->member, f);
+		if (rc < 0)
 			return -1;
 	}
 	if (look_up_devices(k, f) < 0)

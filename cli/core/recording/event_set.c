@@ -174,8 +174,9 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 	const bool is_first = !s->members.count;
 	for (unsigned i = 0; is_first && members && i < registry_count(members); i++) {
 		const struct member *m = registry_member(members, i);
-		if (fields_add(member_may_link(m) ? &s->members : &s->revoked, m->name, m->name, f)
-		    < 0)
+		const int rc = fields_add(member_may_link(m) ? &s->members : &s->revoked, m->name,
+					  m->name, f);
+		if (rc < 0)
 			return -1;
 	}
 	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {

@@ -6,7 +6,7 @@
 #define TRAC_RECORDING_EVENT_SET_H
 
 #include "cli/core/client/client.h"
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "proto/base/hashtable.h"
 #include "proto/history/history.h"
 

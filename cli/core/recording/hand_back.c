@@ -2,10 +2,10 @@
 #include <stdio.h>
 
 #include "cli/core/recording/internal.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/event/event.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 static const char *const required[] = { "mode", "recipient_type", "public", "department" };
 #define REQUIRED (sizeof required / sizeof *required)

@@ -5,7 +5,7 @@
 
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 

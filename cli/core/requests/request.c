@@ -12,8 +12,8 @@
 #include "cli/core/wording/device_type.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
-#include "proto/event/name.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
+#include "proto/redaction/name.h"
 #include "proto/tree/tree.h"
 
 /* The code of a request is the end of the id of its event. */
@@ -251,10 +251,11 @@ int request_write_fields(const struct request *known, struct fields *out, struct
 	char day[TIME_TEXT];
 	if (fields_add(out, "device_type", type ? type : "", f) < 0
 	    || fields_add(out, "public", public ? public : "", f) < 0
-	    || fields_add(out, "urgent", first->is_urgent ? "yes" : "no", f) < 0
-	    || fields_add(out, "date", date_text(first->time_ms, first->zone_minutes, false, day),
-			  f)
-		       < 0)
+	    || fields_add(out, "urgent", first->is_urgent ? "yes" : "no", f) < 0)
+		return -1;
+	const int rc = fields_add(out, "date",
+				  date_text(first->time_ms, first->zone_minutes, false, day), f);
+	if (rc < 0)
 		return -1;
 	for (unsigned i = 0; i < REQUEST_TEXTS; i++) {
 		const char *text = known->text[i];
@@ -329,10 +330,10 @@ static int replace_event(struct recording *r, const struct request *known, const
 	struct fields event = { 0 };
 	random_event_id(clock_now_ms(), id);
 	random_event_id(clock_now_ms(), correction);
+	const uint8_t *earlier = known->first.event;
 	const bool is_added = make_event(&e->request, &e->fields, &event, f) == 0
 			      && recording_add(r, &event, id, 0, f) == 0
-			      && correction_add(&r->batch, correction, known->first.event, id, f)
-					 == 0;
+			      && correction_add(&r->batch, correction, earlier, id, f) == 0;
 	fields_clear(&event);
 	return is_added ? batch_send(&r->batch, f) : -1;
 }

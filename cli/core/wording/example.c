@@ -6,8 +6,8 @@
 
 #include "cli/core/output/text.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/ident/data.h"
+#include "proto/input/value.h"
 
 const char *example_of(const struct kind *k)
 {

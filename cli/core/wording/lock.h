@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "proto/history/history.h"
 
 /* Appends their names: "Windows Autopilot, firmware password". */

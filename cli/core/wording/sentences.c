@@ -8,7 +8,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/event_sentence.h"
 #include "cli/core/wording/name.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/keys.h"
 
 /* A long sentence about another event is cut at its colon, behind which details stand. */

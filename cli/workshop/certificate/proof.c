@@ -8,10 +8,10 @@
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
+#include "cli/core/fields/fields.h"
 #include "cli/core/home/home.h"
 #include "cli/core/home/public_address.h"
 #include "cli/core/output/clock.h"
-#include "cli/core/output/fields.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
@@ -22,8 +22,8 @@
 #include "cli/workshop/certificate/proof_work.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
 #include "proto/note/note.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 

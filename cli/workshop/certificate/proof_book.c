@@ -4,7 +4,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/documents/book.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 
 #define DAY_ROOM 16

@@ -18,7 +18,7 @@
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 int choice_number(const char *name, const char *text, uint64_t least, uint64_t most,
 		  uint64_t *out, struct fault *f)

@@ -3,10 +3,10 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/workshop/certificate/proof.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
-#include "proto/event/erases.h"
 #include "proto/event/event.h"
+#include "proto/redaction/erases.h"
 
 /* A donor need not know the steps of a workshop. */
 static const char *const fate[DONOR_FATES] = {

@@ -8,9 +8,9 @@
 #include "cli/workshop/documents/qr.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/device/device.h"
-#include "proto/event/erases.h"
 #include "proto/members/cosign.h"
 #include "proto/members/standalone.h"
+#include "proto/redaction/erases.h"
 
 /* Positions and sizes in points. */
 #define HEAD_TOP 42.0f

@@ -6,7 +6,7 @@
 #include "cli/core/wording/erasure_text.h"
 #include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/documents/signature.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 
 #define FRAME_HEIGHT_MM 28
 /* The note on weights above the frames. */

@@ -12,7 +12,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/certificate/proof_work.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* trac lot --donor shows all. */
 #define PAIRS_TOLD 10

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/review/review.h"
 #include "cli/workshop/certificate/proof_work.h"

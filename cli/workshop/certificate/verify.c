@@ -157,10 +157,9 @@ static int check_network(const struct attest *a, const struct verifier *authorit
 static int read_bundle(struct verification *k, const struct attest *a, struct fault *f)
 {
 	struct fault ignored;
+	const char *pdf = k->files.pdf;
 	k->is_embedded = pdf_extract_bundle(span_of(&k->document), &k->bundle_bytes)
-			 && check_bundle(k->files.pdf, k->files.pdf, span_of(&k->bundle_bytes), a,
-					 &ignored)
-				    == 0;
+			 && check_bundle(pdf, pdf, span_of(&k->bundle_bytes), a, &ignored) == 0;
 	if (k->is_embedded && !k->files.bundle) {
 		k->bundle = k->files.pdf;
 		return 0;

@@ -15,7 +15,7 @@
 #include "cli/workshop/files/source.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 enum { COLUMN_TYPE, COLUMN_GRAMS, COLUMN_SINCE, COLUMN_SOURCE, COLUMNS };
 /* A ton: more than any of these devices. */

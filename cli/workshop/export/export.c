@@ -19,9 +19,9 @@
 #include "cli/workshop/export/internal.h"
 #include "cli/workshop/export/reuse.h"
 #include "cli/workshop/export/template.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
-#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "store/files/huge_pages.h"
 

@@ -9,7 +9,7 @@
 #include "cli/core/output/json_line.h"
 #include "cli/core/wording/name.h"
 #include "cli/core/wording/view_json.h"
-#include "proto/event/recipient.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/cursor.h"
 #include "proto/wire/unpack.h"
 

@@ -9,10 +9,11 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell_date.h"
 #include "proto/base/hashtable.h"
-#include "proto/event/leaves.h"
-#include "proto/event/value.h"
 #include "proto/ident/data.h"
 #include "proto/ident/ident.h"
+#include "proto/input/input.h"
+#include "proto/input/value.h"
+#include "proto/redaction/leaves.h"
 
 static bool is_digits(const char *text)
 {

@@ -8,6 +8,7 @@
 #include "cli/core/output/clock.h"
 #include "proto/event/event.h"
 #include "proto/ident/ident.h"
+#include "proto/input/input.h"
 
 static bool is_time(const char *text)
 {

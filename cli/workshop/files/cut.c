@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/workshop/files/report.h"
-#include "proto/event/leaves.h"
+#include "proto/redaction/leaves.h"
 
 /* A piece of the file. */
 struct piece {

@@ -14,8 +14,8 @@
 #ifndef TRAC_FILES_LIST_H
 #define TRAC_FILES_LIST_H
 
+#include "cli/core/fields/fields.h"
 #include "cli/core/output/csv.h"
-#include "cli/core/output/fields.h"
 #include "cli/workshop/files/date_order.h"
 #include "cli/workshop/files/source.h"
 #include "cli/workshop/files/title.h"

@@ -9,8 +9,9 @@
 
 #include "proto/base/array.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/ident/ident.h"
+#include "proto/input/input.h"
+#include "proto/input/value.h"
 
 void report_clear(struct report *f)
 {

@@ -7,8 +7,8 @@
 #include "cli/core/output/text.h"
 #include "proto/event/kind.h"
 #include "proto/event/reflect.h"
-#include "proto/event/value.h"
 #include "proto/ident/data.h"
+#include "proto/input/value.h"
 
 /* columns: title, field or "-", how, whose */
 extern const struct data_table data_columns, data_register_columns;

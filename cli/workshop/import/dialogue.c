@@ -6,7 +6,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
 
 /* The choices of a question fill lines of about this many bytes. */
 #define LINE_BYTES 76

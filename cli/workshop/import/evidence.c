@@ -439,15 +439,17 @@ static int failure_send(struct import *i, struct import_file *file, const struct
 	if (!is_dated)
 		ms = asked->imported_ms ? asked->imported_ms : imported_ms(i, file, e->line);
 	/* The known holder comes last, so that the disk stays in it. */
-	if (for_host
-	    && failure_add(i, file, e, &h->identity, ms,
-			   asked->ids.id[is_dated ? WIPE_HOST : WIPE_HOST_UNDATED], f)
-		       < 0)
+	const int rc =
+		for_host ? failure_add(i, file, e, &h->identity, ms,
+				       asked->ids.id[is_dated ? WIPE_HOST : WIPE_HOST_UNDATED], f)
+			 : 0;
+	if (rc < 0)
 		return -1;
-	if (for_disk
-	    && failure_add(i, file, e, holder, ms,
-			   asked->ids.id[is_dated ? WIPE_DISK : WIPE_DISK_UNDATED], f)
-		       < 0)
+	const int result =
+		for_disk ? failure_add(i, file, e, holder, ms,
+				       asked->ids.id[is_dated ? WIPE_DISK : WIPE_DISK_UNDATED], f)
+			 : 0;
+	if (result < 0)
 		return -1;
 	return send_events(i, file, f);
 }

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/fields.h"
-#include "proto/event/commune.h"
+#include "cli/core/fields/fields.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 
 /* Returns "" for anything but a string. */

@@ -7,6 +7,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
 #include "cli/workshop/import/machine_import.h"
+#include "proto/input/input.h"
 
 int fields_join(struct fields *l, const struct fields *from, struct fault *f)
 {

@@ -4,8 +4,8 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/evidence.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/commune.h"
 #include "proto/event/fact.h"
 #include "proto/history/history.h"
 

@@ -34,8 +34,9 @@
 #include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
-#include "proto/event/value.h"
+#include "proto/calendar/commune.h"
+#include "proto/input/input.h"
+#include "proto/input/value.h"
 
 /* --- finding files, in folders recursively, and reading them --- */
 

@@ -6,7 +6,7 @@
 #ifndef TRAC_IMPORT_MACHINES_H
 #define TRAC_IMPORT_MACHINES_H
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "cli/core/output/files.h"
 #include "cli/workshop/files/storage.h"
 #include "cli/workshop/import/import.h"

@@ -11,6 +11,7 @@
 #include "cli/workshop/import/review.h"
 #include "proto/event/kind.h"
 #include "proto/ident/fold.h"
+#include "proto/input/input.h"
 
 const char *review_form(const struct waiting_item *i)
 {

@@ -142,10 +142,9 @@ static void count_cell(struct survey *s, struct contents *c, const char *text)
 {
 	const struct column *column = column_of(s, c);
 	c->cells++;
+	const ProtobufCEnumDescriptor *types = &trac__device_type__descriptor;
 	if (!strcmp(column->is.field, "device_type"))
-		c->types += word_value(&trac__device_type__descriptor,
-				       cell_word("device_type", text))
-			    > 0;
+		c->types += word_value(types, cell_word("device_type", text)) > 0;
 	if (!c->field && column->passed != PASSED_UNKNOWN)
 		return;
 	if ((c->field || c->dates || c->cells <= UNDATED_CELLS_MAX)

@@ -8,9 +8,9 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/internal.h"
-#include "proto/event/value.h"
 #include "proto/event/words.h"
 #include "proto/history/history.h"
+#include "proto/input/value.h"
 
 /* --- identifiers --- */
 

@@ -7,8 +7,9 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
-#include "proto/event/value.h"
 #include "proto/ident/fold.h"
+#include "proto/input/input.h"
+#include "proto/input/value.h"
 
 /* --- what the list and the answers state --- */
 

@@ -196,10 +196,11 @@ static int read_rows(struct register_import *r, struct fault *f)
 	}
 	l->omits_fixed = l->reads_struck = true;
 	l->donor_owns = false;
-	if (fields_say(&l->fixed, f, "donor", o->donor, "donor_name",
-		       *o->donor ? NULL : o->donor_name, "sensitivity",
-		       word_of(&trac__sensitivity__descriptor, o->sensitivity, false), NULL)
-	    < 0)
+	const int result =
+		fields_say(&l->fixed, f, "donor", o->donor, "donor_name",
+			   *o->donor ? NULL : o->donor_name, "sensitivity",
+			   word_of(&trac__sensitivity__descriptor, o->sensitivity, false), NULL);
+	if (result < 0)
 		return -1;
 	int rc = list_check_serials(l, f) < 0 || list_again(l, f) < 0 ? -1 : 1;
 	while (rc > 0)

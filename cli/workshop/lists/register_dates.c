@@ -5,6 +5,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell_date.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/input/input.h"
 
 #define DAY_MS INT64_C(86400000)
 /* No event can be older. */

@@ -62,9 +62,10 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 	bool is_full = !c->saved || !c->is_paired;
 	for (size_t at = 0; !is_full && at + SAVED_ROW_TEXT <= text.used; at += SAVED_ROW_TEXT) {
 		memcpy(hex, text.data + at, SAVED_ROW_TEXT);
-		if (hex_read((uint8_t *)&c->saved[c->count], sizeof *c->saved, hex) == 0)
-			is_full = hashtable_add(&c->saved_keys, get_u64(c->saved[c->count++].key))
-				  < 0;
+		if (hex_read((uint8_t *)&c->saved[c->count], sizeof *c->saved, hex) == 0) {
+			const uint64_t key = get_u64(c->saved[c->count++].key);
+			is_full = hashtable_add(&c->saved_keys, key) < 0;
+		}
 	}
 	for (unsigned k = 0; !is_full && k < r->row_count; k++) {
 		const struct saved_row s = describe(&r->row[k]);
@@ -74,10 +75,9 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 					      || fields_value(&r->row[k].cells, "imei"));
 		if (known != HASHTABLE_END)
 			memcpy(r->row[k].arrival, c->saved[known].arrival, EVENT_ID_SIZE);
+		const uint64_t content = get_u64(known == HASHTABLE_END ? s.content : s.key);
 		is_full = hashtable_add(&c->keys, get_u64(s.key)) < 0
-			  || hashtable_add(&c->new_contents,
-					   get_u64(known == HASHTABLE_END ? s.content : s.key))
-				     < 0;
+			  || hashtable_add(&c->new_contents, content) < 0;
 	}
 	buffer_clear(&text);
 	return is_full ? fault_set(f, FAULT_IO, "no memory") : rc;

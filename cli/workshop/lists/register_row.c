@@ -8,7 +8,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/register.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/wire/unpack.h"
 
 /* The cells that each step copies. */
@@ -161,11 +161,13 @@ static int make_wipe(const struct register_import *r, struct row_plan *p, unsign
 			"the row has a wipe, but its status says that the device is yet to be wiped");
 	if (begin_step(p, ROW_WIPE + disk, "data_erased", wipe.date, f) < 0
 	    || copy_cells(p, of_wipe, event, f) < 0
-	    || row_add_disk(&p->row->cells, disk, event, f) < 0
-	    || fields_say(event, f, "result", result, "technique",
-			  meaning_or(r, p, "technique", is_phone ? "factory_reset" : "overwrite"),
-			  NULL)
-		       < 0)
+	    || row_add_disk(&p->row->cells, disk, event, f) < 0)
+		return -1;
+	const int rc =
+		fields_say(event, f, "result", result, "technique",
+			   meaning_or(r, p, "technique", is_phone ? "factory_reset" : "overwrite"),
+			   NULL);
+	if (rc < 0)
 		return -1;
 	if (fields_are_reset(event))
 		return 0;
@@ -231,10 +233,11 @@ static int make_exit(const struct register_import *r, struct row_plan *p, unsign
 					: NULL;
 	if (begin_step(p, kind, e->kind, date, f) < 0)
 		return -1;
-	if (e->fate == COUNT_RECYCLED
-	    && fields_say(event, f, "waste_code", cell_of(p, "waste_code"), "recipient",
-			  recipient ? recipient : "unknown", NULL)
-		       < 0)
+	const int rc = e->fate == COUNT_RECYCLED
+			       ? fields_say(event, f, "waste_code", cell_of(p, "waste_code"),
+					    "recipient", recipient ? recipient : "unknown", NULL)
+			       : 0;
+	if (rc < 0)
 		return -1;
 	if (add_default(event, e->field, e->word, f) < 0)
 		return -1;

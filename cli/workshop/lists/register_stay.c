@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "cli/workshop/lists/register.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
 

@@ -10,7 +10,7 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/register.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 
 #define KEY_SIZE_MAX (FIELD_NAME_SIZE + NAME_FOLDED_SIZE)
 /* The most questions about the values of one field. Further open ones follow after the answers. */

@@ -9,8 +9,8 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
 #include "proto/base/array.h"
-#include "proto/event/leaves.h"
-#include "proto/event/value.h"
+#include "proto/input/value.h"
+#include "proto/redaction/leaves.h"
 
 /* --- remarks: "Observations" may say anything, so no event has it --- */
 

@@ -14,8 +14,8 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/publish/publish.h"
-#include "proto/event/commune.h"
-#include "proto/event/value.h"
+#include "proto/calendar/commune.h"
+#include "proto/input/value.h"
 #include "proto/wire/unpack.h"
 
 /* The index from which a département without a workshop is marked: 6.0. */

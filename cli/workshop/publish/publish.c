@@ -12,9 +12,10 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/publish/internal.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
-#include "proto/event/value.h"
+#include "proto/input/input.h"
+#include "proto/input/value.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
 

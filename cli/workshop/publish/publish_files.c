@@ -9,6 +9,7 @@
 #include "cli/workshop/documents/book.h"
 #include "cli/workshop/publish/internal.h"
 #include "proto/event/event.h"
+#include "proto/input/input.h"
 
 /* --- lines --- */
 

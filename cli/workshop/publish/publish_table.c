@@ -9,9 +9,10 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/progress.h"
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/indicators/indicators.h"
+#include "proto/input/input.h"
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30

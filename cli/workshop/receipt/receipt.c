@@ -13,7 +13,7 @@
 #include "cli/workshop/receipt/internal.h"
 #include "daemon/pages/gift.h"
 #include "proto/base/array.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/note/receipt.h"
@@ -74,9 +74,9 @@ static int load(struct receipt *r, const char *home, const char *reference, stru
 	home_member(home, member);
 	if (query_ask(&r->query, home, reference, TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, f) < 0)
 		return -1;
-	if (donor_collect(&v->lives, &v->parts, &(struct donor_choice){ .receipt = r->reference },
-			  &r->gift)
-	    < 0)
+	const int rc = donor_collect(&v->lives, &v->parts,
+				     &(struct donor_choice){ .receipt = r->reference }, &r->gift);
+	if (rc < 0)
 		return fault_set(f, FAULT_IO, "not enough memory");
 	if (!r->gift.receipt || strcmp(r->gift.receipt->input->author, member) != 0)
 		return fault_set(f, FAULT_ABSENT,

@@ -8,8 +8,8 @@
 
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/text.h"
-#include "proto/event/value.h"
 #include "proto/indicators/indicators.h"
+#include "proto/input/value.h"
 
 #define AGREEMENTS_MAX 200
 #define TERMS_SIZE 64

@@ -48,10 +48,11 @@ static int find_author(const char *home, struct author *s, struct fault *f)
 	char name[MEMBER_NAME_MAX + 1];
 	struct verifier authority;
 	if (home_authority(home, &authority, s->network, f) < 0
-	    || publish_members(home, &s->bundle, f) < 0
-	    || bundle_open(&s->members, (struct span){ s->bundle.data, s->bundle.used },
-			   authority.key, f)
-		       < 0)
+	    || publish_members(home, &s->bundle, f) < 0)
+		return -1;
+	const int rc = bundle_open(&s->members, (struct span){ s->bundle.data, s->bundle.used },
+				   authority.key, f);
+	if (rc < 0)
 		return -1;
 	verifier_format(&authority, s->key);
 	home_member(home, name);

@@ -9,9 +9,9 @@
 #include "cli/workshop/report/report.h"
 #include "daemon/pages/communes.h"
 #include "daemon/pages/html.h"
-#include "proto/event/commune.h"
+#include "proto/calendar/commune.h"
 #include "proto/event/event.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 
 #define SENTENCES_BYTES_MAX 8192
 #define YEARS_SIZE 24

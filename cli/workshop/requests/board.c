@@ -9,7 +9,7 @@
 #include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 
 #define DAY_MS INT64_C(86400000)

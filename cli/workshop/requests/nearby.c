@@ -7,8 +7,8 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/indicators/indicators.h"
-#include "proto/event/commune.h"
-#include "proto/event/neighbours.h"
+#include "proto/calendar/commune.h"
+#include "proto/calendar/neighbours.h"
 #include "proto/wire/unpack.h"
 
 static bool is_offline(const char *home)

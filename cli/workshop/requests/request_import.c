@@ -18,10 +18,10 @@
 #include "cli/workshop/import/import.h"
 #include "cli/workshop/requests/request_list.h"
 #include "proto/base/array.h"
+#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
-#include "proto/event/commune.h"
-#include "proto/event/name.h"
+#include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 
 #define KEY_SIZE_MAX (2 * NAME_FOLDED_SIZE + TEXT_MAX + 100)
@@ -352,10 +352,11 @@ static int open_list(struct request_import *im, const char *path, struct fault *
 		if (choose_column(im, rival, f) < 0)
 			return -1;
 	}
-	if (request_list_check_dates(im->list, &im->defaults, f) < 0
-	    || import_order_dates(im->by.home, im->dates, im->is_dry_run, path, &im->list->list,
-				  &im->has_ambiguous_dates, f)
-		       < 0)
+	if (request_list_check_dates(im->list, &im->defaults, f) < 0)
+		return -1;
+	const int rc = import_order_dates(im->by.home, im->dates, im->is_dry_run, path,
+					  &im->list->list, &im->has_ambiguous_dates, f);
+	if (rc < 0)
 		return -1;
 	return list_again(&im->list->list, f);
 }

@@ -8,9 +8,10 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/cell_date.h"
 #include "proto/event/check.h"
-#include "proto/event/name.h"
 #include "proto/event/words.h"
 #include "proto/ident/data.h"
+#include "proto/input/input.h"
+#include "proto/redaction/name.h"
 
 /* A title is compared without these words. */
 #define FILLERS " d de des du l la le les a au of the usage votre souhaite souhaitee "

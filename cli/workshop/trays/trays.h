@@ -7,7 +7,7 @@
 #ifndef TRAC_CLI_TRAYS_H
 #define TRAC_CLI_TRAYS_H
 
-#include "cli/core/output/fields.h"
+#include "cli/core/fields/fields.h"
 #include "store/private/db.h"
 
 /* Who was away for longer may have forgotten what lies there: it sleeps. */

@@ -15,7 +15,7 @@ import subprocess
 import sys
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../../lib'))
 from damage import pack  # noqa: E402
 
 CONFIG, DIAL, SEND, UP, DOWN, INVITED, JOIN = 1, 3, 19, 8, 9, 25, 26

@@ -149,7 +149,7 @@ PY
 
 say "by the interface of GLPI each of the 120 rows gets its true end"
 cp "$WORK/glpi.json" "$WORK/rest.json"
-/usr/bin/python3 tests/net/glpi.py "$WORK/rest.json" >"$WORK/port" &
+/usr/bin/python3 tests/lib/glpi.py "$WORK/rest.json" >"$WORK/port" &
 PIDS+=($!)
 wait_for 10 "the inventory answers" test -s "$WORK/port"
 printf 's3cret\n' >"$WORK/token"
@@ -162,7 +162,7 @@ told 'never arrived (only their comment in GLPI was updated): 5CG9300030, 5CG930
 say "so it does by the files for GLPI's plugin, imported by the plugin's own classes"
 # GLPI_PLUGIN=DIR: github.com/pluginsGLPI/datainjection, which is no part of this project
 if [ -e "${GLPI_PLUGIN:-}/inc/commoninjectionlib.class.php" ] && installed php; then
-	php tests/net/glpi_plugin.php "$GLPI_PLUGIN" "$WORK/glpi.json" "$WORK"/proof/*-glpi*.csv ||
+	php tests/lib/glpi_plugin.php "$GLPI_PLUGIN" "$WORK/glpi.json" "$WORK"/proof/*-glpi*.csv ||
 		fail "the plugin refuses a file"
 	/usr/bin/python3 "$WORK/ends.py" "$WORK/glpi.json"
 else

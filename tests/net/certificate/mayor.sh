@@ -154,7 +154,7 @@ left_by_scan alpha MA0TEST007 MA0TEST008
 certified
 [[ $(head -n 1 "$WORK/out") = '2 events entered in trac scan are not recorded yet'* ]] ||
 	fail "not told first: $(cat "$WORK/out")"
-timeout 60 tests/net/typist.py yes quit -- "$BIN/trac" --home "$WORK/alpha" scan >"$WORK/scan"
+timeout 60 tests/lib/typist.py yes quit -- "$BIN/trac" --home "$WORK/alpha" scan >"$WORK/scan"
 certified
 untold 'trac scan'
 

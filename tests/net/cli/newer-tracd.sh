@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 make_authority
 mkdir "$WORK/later"
 cp "$WORK/authority/tracd.conf" "$WORK/authority/authority.vkey" "$WORK/later"
-/usr/bin/python3 tests/net/between.py "$WORK/later/tracd.sock" "$WORK/authority/tracd.sock" &
+/usr/bin/python3 tests/lib/between.py "$WORK/later/tracd.sock" "$WORK/authority/tracd.sock" &
 PIDS+=($!)
 wait_for 20 "the later tracd answers" test -S "$WORK/later/tracd.sock"
 

@@ -286,7 +286,7 @@ says 'The disks contain the files of the user, who got the device back'
 say "an answer about another device is refused, however well it is proved"
 mkdir "$WORK/liar"
 cp "$WORK"/alpha/{tracd.conf,authority.vkey} "$WORK/liar"
-/usr/bin/python3 tests/net/between.py "$WORK/liar/tracd.sock" "$WORK/alpha/tracd.sock" \
+/usr/bin/python3 tests/lib/between.py "$WORK/liar/tracd.sock" "$WORK/alpha/tracd.sock" \
 	5CG8123ABC 5CG8123XYZ &
 PIDS+=($!)
 wait_for 20 "the liar answers" test -S "$WORK/liar/tracd.sock"

@@ -49,7 +49,7 @@ say "it goes back by a command, at a terminal and on a page, whatever was done t
 record os_installed 5CG0000001 08-02 system='Linux Mint' version=22 licence=free_software
 record made_available 5CG0000001 08-05 to_owner=yes
 # type_in LINE...: a person answers trac scan, and agrees to record
-type_in() { AGREES=1 tests/net/typist.py "$@" q -- "$BIN/trac" --home "$WORK/shop" scan; }
+type_in() { AGREES=1 tests/lib/typist.py "$@" q -- "$BIN/trac" --home "$WORK/shop" scan; }
 says "contains its user's files" type_in 5CG0000002 made_available no made_available yes
 grep -q 'data: files of its user' "$WORK/out" || fail "trac scan asks to erase it"
 says 'act=handed_back' page /device/5CG0000003

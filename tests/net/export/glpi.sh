@@ -104,7 +104,7 @@ states += [{"id": 100 + n, "name": name, "completename": "Parc > " + name}
 assert [pcs[65]["id"], pcs[66]["id"]] == [7, 8]
 json.dump({"Computer": pcs, "Phone": phones, "State": states}, open(sys.argv[1], "w"))
 PY
-/usr/bin/python3 tests/net/glpi.py "$WORK/glpi.json" app >"$WORK/port" &
+/usr/bin/python3 tests/lib/glpi.py "$WORK/glpi.json" app >"$WORK/port" &
 PIDS+=($!)
 wait_for 10 "the inventory answers" test -s "$WORK/port"
 printf 's3cret\n' >"$WORK/token"
@@ -178,7 +178,7 @@ json.dump(all, open(sys.argv[1], "w"))
 PY
 # another NAME: begins with the inventory as it is now
 another() {
-	/usr/bin/python3 tests/net/glpi.py "$WORK/glpi.json" >"$WORK/$1" &
+	/usr/bin/python3 tests/lib/glpi.py "$WORK/glpi.json" >"$WORK/$1" &
 	PIDS+=($!)
 	wait_for 10 "the $1 inventory answers" test -s "$WORK/$1"
 	url=http://127.0.0.1:$(cat "$WORK/$1")

@@ -80,7 +80,7 @@ shown AN0TEST903 'RAM: 8 Go'
 untold Processeur
 
 say "it is the same device when it comes, by sticker or serial, though nobody names its donor"
-AGREES=1 tests/net/typist.py MIN-0417 received '' '' '' '' '' quit -- "$BIN/trac" --home "$WORK/alpha" scan \
+AGREES=1 tests/lib/typist.py MIN-0417 received '' '' '' '' '' quit -- "$BIN/trac" --home "$WORK/alpha" scan \
 	>"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"
 told 'LAPTOP HP EliteBook 840 G5, serial AN0TEST001'
 untold 'New here'
@@ -117,7 +117,7 @@ say "a list that was announced with a wrong SIRET is corrected by importing it a
 sed 's/TEST/WRNG/g; s/MIN-04/WRO-04/' "$WORK/ministry.csv" >"$WORK/wrong.csv"
 # again SIRET ANSWER...: the same list at a terminal, with another SIRET and on another day
 again() {
-	tests/net/typist.py no 2 05/03/2026 "$1" '' "${@:2}" -- "$BIN/trac" --home "$WORK/alpha" import \
+	tests/lib/typist.py no 2 05/03/2026 "$1" '' "${@:2}" -- "$BIN/trac" --home "$WORK/alpha" import \
 		"$WORK/wrong.csv" >"$WORK/out" 2>&1
 }
 again $WRONG no yes || fail "$(cat "$WORK/out")"
@@ -211,7 +211,7 @@ done
 say "at a terminal such pairs are asked about before the certificate is made; what is said stays"
 # certify ANSWER...: the certificate, at a terminal
 certify() {
-	timeout 100 tests/net/typist.py "$@" -- "$BIN/trac" --home "$WORK/alpha" proof --donor $LISTED \
+	timeout 100 tests/lib/typist.py "$@" -- "$BIN/trac" --home "$WORK/alpha" proof --donor $LISTED \
 		--year 2026 --pending --out "$WORK/proof" >"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"
 	tr -s ' \r\n' ' ' <"$WORK/out" >"$WORK/asked"
 }

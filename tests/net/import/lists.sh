@@ -109,7 +109,7 @@ cat >"$WORK/given" <<-'END'
 	donor_type=company
 END
 for book in dons.xlsx dons.ods; do
-	/usr/bin/python3 tests/net/workbook.py "$WORK/$book"
+	/usr/bin/python3 tests/lib/workbook.py "$WORK/$book"
 	imported 65 'row 6: a spreadsheet turned the serial into' --map "$WORK/given" "$WORK/$book"
 	for words in 'hidden by a filter' 'row 8: a spreadsheet turned the serial into 4E+12' \
 		'row 9: the row is struck through'; do

@@ -17,7 +17,7 @@ make_node workshop alpha --commune 31254
 start alpha
 SEED=${SEED:-$RANDOM} DRAWS=${DRAWS:-50}
 say "$DRAWS workshops, drawn by the seed $SEED"
-/usr/bin/python3 tests/net/reports.py "$BIN/trac" "$WORK/alpha" "$WORK/drawn" "$SEED" "$DRAWS" ||
+/usr/bin/python3 tests/lib/reports.py "$BIN/trac" "$WORK/alpha" "$WORK/drawn" "$SEED" "$DRAWS" ||
 	fail "seed $SEED"
 
 say "a file more in a folder moves no disk to another machine without a question"

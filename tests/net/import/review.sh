@@ -20,7 +20,7 @@ person() {
 		shift
 	done
 	shift
-	tests/net/typist.py "${typed[@]}" -- "$BIN/trac" --home "$WORK/alpha" "$@" \
+	tests/lib/typist.py "${typed[@]}" -- "$BIN/trac" --home "$WORK/alpha" "$@" \
 		>"$WORK/out" || fail "trac $*: $(cat "$WORK/out")"
 }
 said() { grep -q -- "$1" "$WORK/out" || fail "not said: $1; but: $(cat "$WORK/out")"; }
@@ -88,7 +88,7 @@ sed 's/S21HNXAG512345X/S21HLOOSE2/g' "$bench/erasure/nwipe033-sda-dodshort.log" 
 import "$WORK/loose1.log" "$WORK/loose2.log"
 one=$(item S21HLOOSE1) two=$(item S21HLOOSE2) size=$(field alpha own_size)
 unsure() {
-	! timeout 60 tests/net/typist.py "$1" "$2" -- "$BIN/trac" --home "$WORK/alpha" review \
+	! timeout 60 tests/lib/typist.py "$1" "$2" -- "$BIN/trac" --home "$WORK/alpha" review \
 		--accept "${@:3}" >"$WORK/out" || fail "decided: $(cat "$WORK/out")"
 }
 unsure '' '' "$one"
@@ -126,7 +126,7 @@ unsure 0 quitter "$one-$((one + 2))"
 said "item $((one + 1)) was not recorded, and still needs a decision"
 person 0 0 -- review --accept "$one-$((one + 2))"
 said "item $one has already been accepted or dismissed"
-! timeout 60 tests/net/typist.py '?' 7 q -- "$BIN/trac" --home "$WORK/alpha" review --dismiss 1 \
+! timeout 60 tests/lib/typist.py '?' 7 q -- "$BIN/trac" --home "$WORK/alpha" review --dismiss 1 \
 	>"$WORK/out" || fail "left out: $(cat "$WORK/out")"
 
 say "each question names its item, and the day of the one before holds for its folder"
@@ -198,7 +198,7 @@ trac alpha attach --quiet --get "$cited" "$WORK/kept.txt" || fail "what is cited
 
 say "a terminal asks for the disk and the device, and takes no answer for one"
 item=$(item 'QEMU HARDDISK')
-tests/net/typist.py '' '' -- "$BIN/trac" --home "$WORK/alpha" review --accept "$item" \
+tests/lib/typist.py '' '' -- "$BIN/trac" --home "$WORK/alpha" review --accept "$item" \
 	>"$WORK/out" && fail "recorded without a device: $(cat "$WORK/out")"
 said 'has no serial number for the disk sdd'
 said "item $item still needs a decision"
@@ -298,12 +298,12 @@ sed 's/202[0-9]\/\([0-9][0-9]\)\//2019\/\1\//g; s/S21HNXAG512345X/S21HOLD2019/g'
 	"$bench/erasure/nwipe033-sda-dodshort.log" >"$WORK/old.log"
 import "$WORK/old.log"
 said 'nothing before 2020 can be recorded'
-! tests/net/typist.py 2026-01-01 2026-01-01 -- "$BIN/trac" --home "$WORK/alpha" review \
+! tests/lib/typist.py 2026-01-01 2026-01-01 -- "$BIN/trac" --home "$WORK/alpha" review \
 	--accept "$(item S21HOLD2019)" >"$WORK/out" || fail "a false date is recorded: $(cat "$WORK/out")"
 said 'nothing before 2020 can be recorded'
 printf 'kind;date;serial;maker;place\nstocked;2019-03-12;5CGOLD2019;HP;shop\n' >"$WORK/old.csv"
 import "$WORK/old.csv"
-! tests/net/typist.py 2026-01-01 -- "$BIN/trac" --home "$WORK/alpha" review \
+! tests/lib/typist.py 2026-01-01 -- "$BIN/trac" --home "$WORK/alpha" review \
 	--accept "$(item 5CGOLD2019)" >"$WORK/out" || fail "a false date is recorded: $(cat "$WORK/out")"
 said 'events before 2020 cannot be'
 ! trac alpha show 5CGOLD2019 >/dev/null 2>&1 || fail "it is recorded"

@@ -16,11 +16,11 @@ figures() { trac "$1" indicators --member alpha --json --to "$to" "${@:2}" >"$WO
 # same [--by GROUPS]: medians and prescribers by household are not stated
 same() {
 	figures alpha "$@" && figures lille "$@" &&
-		tests/net/hand_overs.py compare "$WORK/alpha.json" "$WORK/lille.json" "$@" \
+		tests/lib/hand_overs.py compare "$WORK/alpha.json" "$WORK/lille.json" "$@" \
 			>"$WORK/differ"
 }
 households() { # NODE: I03 of alpha
-	figures "$1" && tests/net/hand_overs.py households "$WORK/$1.json"
+	figures "$1" && tests/lib/hand_overs.py households "$WORK/$1.json"
 }
 all_at() { knows_all "$1" alpha; }
 # later DAYS: all run again, so many days ahead
@@ -46,7 +46,7 @@ for i in "${!released[@]}"; do
 done
 
 say "until all hubs are known to read sums, events say all"
-tests/net/hand_overs.py clear >"$WORK/clear"
+tests/lib/hand_overs.py clear >"$WORK/clear"
 trac alpha record - <"$WORK/clear" >/dev/null
 grep -q '"public"' <(trac alpha show 5CGCLEAR --json) || fail "nobody could count it"
 
@@ -56,7 +56,7 @@ hubs_read_sums authority lille paris
 wait_for 60 "alpha has heard it" trac alpha show lille/1
 
 say "then no other node has it, nor the own store, also after a kill"
-tests/net/hand_overs.py lives 120 >"$WORK/events"
+tests/lib/hand_overs.py lives 120 >"$WORK/events"
 trac alpha record - <"$WORK/events" >/dev/null &
 recording=$!
 wait_for 30 "some are recorded" prints 1 private_sql alpha "SELECT 1 FROM recipients LIMIT 1"
@@ -79,7 +79,7 @@ if grep -rqs 'ccas-muret\|n-7f3a9c21' "$WORK"/*/{store,private} "$WORK/site"; th
 fi
 
 say "who knows a serial reads nothing of the household at another node"
-given=$(tests/net/hand_overs.py given "$WORK/events" serial 0)
+given=$(tests/lib/hand_overs.py given "$WORK/events" serial 0)
 label=$(trac alpha label new --json | sed -n 's/.*"value": "\([^"]*\)".*/\1/p')
 trac alpha record --quiet identity_linked a.kind=serial a.value="$given" a.maker=HP \
 	b.kind=label b.value="$label" b.scope=alpha direction=link
@@ -126,7 +126,7 @@ to=2026-11
 cat "$WORK/clear" >>"$WORK/events"
 for by in public:public destination:department month:date; do
 	figures lille --by "${by%:*}"
-	tests/net/hand_overs.py check "$WORK/events" "$WORK/lille.json" "${by#*:}" \
+	tests/lib/hand_overs.py check "$WORK/events" "$WORK/lille.json" "${by#*:}" \
 		>"$WORK/differ" ||
 		fail "the hub counts others than were typed: $(<"$WORK/differ")"
 done
@@ -138,7 +138,7 @@ make_node workshop beta --commune 46042
 start beta env "LD_PRELOAD=$LATE"
 told() {
 	trac beta indicators I03 --to "$to" --json "$@" >"$WORK/told" &&
-		tests/net/hand_overs.py households "$WORK/told"
+		tests/lib/hand_overs.py households "$WORK/told"
 }
 is_told() { [ "$(told)" = "$stated" ]; }
 wait_for 60 "a hub answers" is_told
@@ -148,7 +148,7 @@ grep -q 'recipient category' <(trac beta indicators I03 --by structure) || fail 
 stop beta
 
 say "an auditor checks 12 of the devices at the hub, and finds one that was made to count"
-mapfile -t sample < <(tests/net/hand_overs.py counted "$WORK/events" | head -n 12)
+mapfile -t sample < <(tests/lib/hand_overs.py counted "$WORK/events" | head -n 12)
 trac alpha household --audit "$WORK/audit" "${sample[@]}" >/dev/null
 trac lille household --check "$WORK/audit" >"$WORK/checked" || fail "$(<"$WORK/checked")"
 [ "$(grep -c ': confirmed' "$WORK/checked")" -ge 12 ] || fail "$(<"$WORK/checked")"
@@ -160,8 +160,8 @@ if trac lille household --check "$WORK/audit" >"$WORK/checked" 2>&1; then fail "
 trac alpha household "$swapped" public=everyone >/dev/null
 
 say "a gift that was none, and one to others, leave the sums with the next month"
-target=$(tests/net/hand_overs.py given "$WORK/events" id 1)
-late=$(tests/net/hand_overs.py given "$WORK/events" serial 2)
+target=$(tests/lib/hand_overs.py given "$WORK/events" id 1)
+late=$(tests/lib/hand_overs.py given "$WORK/events" serial 2)
 trac alpha record --quiet --kind corrected target="$target" reason=did_not_occur
 trac alpha household "$late" public=everyone prescriber= >/dev/null
 if grep -q ccas-muret <(trac alpha household "$late"); then fail "a correction has changed nothing"; fi

@@ -28,9 +28,9 @@ add_hub() { start_hubs "$1" && nodes+=("$1"); }
 lac() { BIN=${programs[lac]:-$TODAY} trac lac "$@"; }
 # record_year YEAR [SED-COMMAND]: 60 devices of every kind and fate, from September to November
 record_year() {
-	tests/net/hand_overs.py lives 60 | sed "s/\"2026-/\"$1-/; ${2:-}" >"$WORK/events"
+	tests/lib/hand_overs.py lives 60 | sed "s/\"2026-/\"$1-/; ${2:-}" >"$WORK/events"
 	lac record -q - <"$WORK/events" >/dev/null
-	households=$(tests/net/hand_overs.py counted "$WORK/events" | wc -l) year=$1
+	households=$(tests/lib/hand_overs.py counted "$WORK/events" | wc -l) year=$1
 }
 has_rows() { test "$(private_sql lac 'SELECT count(*) FROM recipients')" "$1" "$2"; }
 # counts NODE NUMBER STATUS: I03 of that year
@@ -72,7 +72,7 @@ new_hub_agrees() {
 forget_one() {
 	local rows
 	rows=$(private_sql lac 'SELECT count(*) FROM recipients')
-	lac household --forget "$(tests/net/hand_overs.py given "$WORK/events" serial 0)" >/dev/null
+	lac household --forget "$(tests/lib/hand_overs.py given "$WORK/events" serial 0)" >/dev/null
 	go_to "$1"
 	wait_for 60 "the forgotten row is deleted" has_rows -lt "$rows"
 }

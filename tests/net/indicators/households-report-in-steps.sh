@@ -16,13 +16,13 @@ has_reported() {
 		trac $node indicators --member alpha --json --to 2026-11 --by month \
 			>"$WORK/$node.json"
 	done
-	tests/net/hand_overs.py compare "$WORK"/{alpha,authority}.json --by month
+	tests/lib/hand_overs.py compare "$WORK"/{alpha,authority}.json --by month
 }
 
 make_authority
 make_node workshop alpha --commune 31555
 start alpha
-tests/net/hand_overs.py lives 120 | trac alpha record -q - >/dev/null
+tests/lib/hand_overs.py lives 120 | trac alpha record -q - >/dev/null
 wait_for 60 "the authority holds all" knows_all authority alpha
 if has_reported >/dev/null; then fail "the authority knows the households before the report"; fi
 

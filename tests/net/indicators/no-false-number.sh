@@ -107,5 +107,5 @@ need_released
 for programs in "${released[@]:1}"; do
 	exits 0 late "$programs/trac" verify "$WORK/east/publication" --authority "$VKEY"
 done
-tests/net/schema.py "$WORK/east/publication"/{schema.json,indicateurs.csv} || fail "not as in the schema"
+tests/lib/schema.py "$WORK/east/publication"/{schema.json,indicateurs.csv} || fail "not as in the schema"
 check_all

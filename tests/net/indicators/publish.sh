@@ -46,7 +46,7 @@ out=$WORK/out
 mkdir "$out"
 trac hub-a indicators --publish "$out/year" --from "$last-01" --to "$last-12" >"$WORK/said"
 grep -q 'anyone can verify it' "$WORK/said" || fail "$(cat "$WORK/said")"
-tests/net/schema.py "$out/year/schema.json" "$out/year/indicateurs.csv" ||
+tests/lib/schema.py "$out/year/schema.json" "$out/year/indicateurs.csv" ||
 	fail "the schema or the file is wrong"
 # line PERIOD CODE: from the number of workshops to that of refurbished devices
 line() { grep "^$1," "$out/year/indicateurs.csv" | grep ",$2," | cut -d, -f8-10; }
@@ -63,7 +63,7 @@ unzip -tq "$out/year/tableur.xlsx" xl/workbook.xml >/dev/null || fail "no workbo
 grep -q "^mars $last;01/03/$last;31/03/$last;31;Haute-Garonne (31);.*;tracd, réseau fne.example, .*;Licence" \
 	"$out/year/tableur.csv" || fail "the French table does not say where it is from"
 grep -q "^$last-03,.*,76,[a-z]" "$out/year/indicateurs.csv" || fail "no code of the region"
-tests/net/book.py "$out/year/tableur.xlsx" >"$WORK/said"
+tests/lib/book.py "$out/year/tableur.xlsx" >"$WORK/said"
 for text in 'sheets: Chiffres, Colonnes, Source' 'filtered: Chiffres, Colonnes' \
 	"row: mars $last | $last-03-01 | $last-03-31 | '31' | Haute-Garonne" \
 	"Période | janvier $last à décembre $last" 'Territoire | France, par région et département'; do

@@ -83,7 +83,7 @@ says "Publication signée Hub Occitanie, le "
 fetch data/indicateurs.csv published
 truth published "$WORK/seed" "$WORK/out/published"
 fetch data/schema.json schema
-tests/net/schema.py "$WORK/out/schema" "$WORK/out/published" || fail "the schema or the file is wrong"
+tests/lib/schema.py "$WORK/out/schema" "$WORK/out/published" || fail "the schema or the file is wrong"
 curl -sf -D "$WORK/out/head" "$world/data/indicateurs.csv" -o "$WORK/out/again"
 grep -qi '^access-control-allow-origin: \*' "$WORK/out/head" || fail "other sites may not read the data"
 ! curl -sf "$world/data/..%2ftracd.conf" >/dev/null || fail "the settings are open data"
@@ -91,7 +91,7 @@ grep -qi '^access-control-allow-origin: \*' "$WORK/out/head" || fail "other site
 if [ "$pictures" ]; then
 	NPM=$PWD/$BUILD/npm KEEP=$pictures ADDRESS=$world \
 		PATHS="/ /?department=R76 /?department=R76&period=$told /?department=82 /?period=$quarter /data/" \
-		node tests/net/public_body.mjs
+		node tests/lib/public_body.mjs
 fi
 
 say "the 10th has passed: a return lowers a published count by one, whoever had the device"

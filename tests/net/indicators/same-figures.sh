@@ -111,7 +111,7 @@ say "the publication: its CSV and its workbook"
 trac occitanie indicators --publish "$WORK/year" --from "$year-01" --to "$year-12" >/dev/null
 cut -d, -f1,5,9,10,13,18 "$WORK/year/indicateurs.csv" >"$WORK/said"
 same "indicateurs.csv" "$year,FR,20,14,12,12"
-tests/net/book.py "$WORK/year/tableur.xlsx" >"$WORK/said"
+tests/lib/book.py "$WORK/year/tableur.xlsx" >"$WORK/said"
 same "tableur.xlsx" "row: '$year' | $year-01-01 | $year-12-31 | FR | France | | 1 | 20 | 14 | 14 | 12 | 12 | 12 |"
 
 say "the certificate of the town, and its workbook"
@@ -124,13 +124,13 @@ same "the certificate" '18 sur 21 annoncés, et 2 autres'
 same "the certificate" 'Remis pour un nouvel usage 12 Prêts, à l'
 same "the certificate" '(effacement par blocs), vérifié selon l'
 same "the certificate" 'Réemploi et réutilisation'
-tests/net/book.py "$WORK/town/"*.xlsx >"$WORK/said"
+tests/lib/book.py "$WORK/town/"*.xlsx >"$WORK/said"
 same "the workbook of the town" '| 20'
 
 if [ "$pictures" ]; then
 	pdftoppm -r 80 -png "$WORK/town/"*.pdf "$pictures/certificate"
 	NPM=$PWD/$BUILD/npm KEEP=$pictures ADDRESS=$url \
 		PATHS="/?period=$year /?period=$year&department=R76 /?period=$year-04&department=82" \
-		node tests/net/public_body.mjs
+		node tests/lib/public_body.mjs
 fi
 check_all

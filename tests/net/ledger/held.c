@@ -1,5 +1,5 @@
 /*
- * Part of the test build of tracd (tests/net/liar.c). Almost any background work may commit the
+ * Part of the test build of tracd (tests/lib/liar.c). Almost any background work may commit the
  * journal. While the file HOLD exists and the journal has records, jobs and the messages of peers
  * therefore wait, and only requests on the control socket are served.
  */

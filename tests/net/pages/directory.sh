@@ -80,7 +80,7 @@ done
 if can_browse; then
 	ADDRESS=$site KEEP=$pictures NPM=$NPM CHROMIUM=$CHROMIUM \
 		PATHS='/workshops /workshops?q=31 /workshops?q=09&lang=en /workshops?q=x' \
-		node tests/net/public_body.mjs
+		node tests/lib/public_body.mjs
 fi
 
 say "each workshop learns the address of its region's hub"

@@ -115,6 +115,6 @@ if ! can_browse; then
 	exit 0
 fi
 say "pages in a browser"
-NPM=$NPM KEEP=$pictures ADDRESS=$world node tests/net/public_body.mjs ||
+NPM=$NPM KEEP=$pictures ADDRESS=$world node tests/lib/public_body.mjs ||
 	fail "in the browser"
 check_all

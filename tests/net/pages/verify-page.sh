@@ -50,7 +50,7 @@ say "a donor's proof: who signed it, and not that its figures are right"
 trac alpha proof --donor $DONOR --year 2025 --out "$WORK/out" --quiet
 pdf=$WORK/out/proof-$DONOR-2025.pdf
 mkdir "$WORK/pdf"
-/usr/bin/python3 tests/net/damage.py "$pdf" "$WORK/pdf"
+/usr/bin/python3 tests/lib/damage.py "$pdf" "$WORK/pdf"
 copies=()
 for copy in "$WORK"/pdf/*; do
 	copies+=("$copy+${pdf%pdf}bundle")
@@ -124,8 +124,8 @@ bundle 5CG7XK3 revoked
 [ "$(by_trac "$WORK/all")" = yes ] || fail "trac verify: $(cat "$WORK/said")"
 
 say "damaged copies"
-/usr/bin/python3 tests/net/damage.py "$WORK/first" "$DAMAGED"
-/usr/bin/python3 tests/net/damage.py "$WORK/all" "$DAMAGED"
+/usr/bin/python3 tests/lib/damage.py "$WORK/first" "$DAMAGED"
+/usr/bin/python3 tests/lib/damage.py "$WORK/all" "$DAMAGED"
 browse "$WORK/all" "$WORK/revoked" "$DAMAGED"/*
 answered "$WORK/all" yes 'genuine.*(3) were signed by Atelier Été'
 answered "$WORK/revoked" partly 'void because their author was revoked: 1'

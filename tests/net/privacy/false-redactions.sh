@@ -7,8 +7,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/member.bash
-. tests/net/member.bash
+# shellcheck source=tests/lib/member.bash
+. tests/lib/member.bash
 
 make_authority
 admit_hub lille

@@ -16,7 +16,7 @@ figures() { trac "$1" indicators --member alpha --json --to 2026-11 "${@:3}" >"$
 # as_before NODE [--by GROUP]
 as_before() {
 	figures "$1" now "${@:2}" &&
-		tests/net/hand_overs.py compare "$WORK/before${3:-}.json" "$WORK/now.json" "${@:2}"
+		tests/lib/hand_overs.py compare "$WORK/before${3:-}.json" "$WORK/now.json" "${@:2}"
 }
 same() { figures alpha before && as_before lille; }
 says() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
@@ -30,9 +30,9 @@ older beta
 say "a released tracd has recorded lives, a need and an opinion"
 older alpha
 BIN=$old start alpha
-tests/net/hand_overs.py lives 120 >"$WORK/events"
+tests/lib/hand_overs.py lives 120 >"$WORK/events"
 BIN=$old trac alpha record --no-names - <"$WORK/events" >/dev/null
-given=$(tests/net/hand_overs.py given "$WORK/events" serial 0)
+given=$(tests/lib/hand_overs.py given "$WORK/events" serial 0)
 BIN=$old trac alpha record --quiet need_requested need=n-7f3a9c21 device_type=laptop \
 	public=low_income date=2026-10-01
 BIN=$old trac alpha record --quiet satisfaction_recorded serial="$given" maker=HP score=4 \

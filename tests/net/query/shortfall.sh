@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)
 
-# restart_hubs LIE: see tests/net/liar.c.
+# restart_hubs LIE: see tests/lib/liar.c.
 restart_hubs() {
 	local hub
 	for hub in lille metz; do stop $hub; done

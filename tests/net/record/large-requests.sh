@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 make_authority
 make_node workshop alpha
 start alpha
-append() { /usr/bin/python3 tests/net/append.py "$WORK/alpha/tracd.sock" "$@" >"$WORK/answers"; }
+append() { /usr/bin/python3 tests/lib/append.py "$WORK/alpha/tracd.sock" "$@" >"$WORK/answers"; }
 answers() { diff "$WORK/answers" - >&2 || fail "$1"; }
 holds() { field_is alpha own_size "$1" || fail "$(field alpha own_size) events, not $1: $2"; }
 

@@ -43,7 +43,7 @@ stock_has() {
 		trac "$1" stock --json
 }
 # typed ANSWER WORD...: a person runs trac at a terminal
-typed() { tests/net/typist.py "$1" -- "$BIN/trac" --home "$WORK/lac" "${@:2}"; }
+typed() { tests/lib/typist.py "$1" -- "$BIN/trac" --home "$WORK/lac" "${@:2}"; }
 has_effect() {
 	json_matches "any(.effects[]; .code == \"$1\")" cat "$WORK/out" ||
 		fail "no effect $1: $(<"$WORK/out")"
@@ -119,7 +119,7 @@ erased_in_lot 3
 exits 0 typed yes undo
 erased_in_lot 0
 wiped 5CG2001AAA
-exits 0 tests/net/typist.py -- sh -c '"$@"; exit' - "$BIN/trac" --home "$WORK/lac" undo 5CG2001AAA
+exits 0 tests/lib/typist.py -- sh -c '"$@"; exit' - "$BIN/trac" --home "$WORK/lac" undo 5CG2001AAA
 erased_in_lot 0
 
 say "a correction names the certificate or the receipt that it makes false"

@@ -3,7 +3,7 @@
 #
 #   lyon    the hub under test; it holds the first entry of beta, and knows that beta is revoked
 #   alpha   an honest workshop; lyon lacks its only entry
-#   metz    a hub that holds that entry, and forges it (tests/net/liar.c)
+#   metz    a hub that holds that entry, and forges it (tests/lib/liar.c)
 #   beta    a revoked workshop that has signed a second entry
 #   lille   a hub that holds that second entry, and has never seen the log of alpha
 #

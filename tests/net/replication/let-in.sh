@@ -14,7 +14,7 @@ has_greeted() { trac hub peers --detail | grep -q '^authority .* connected '; }
 make_authority
 next_port
 door=$PORT
-/usr/bin/python3 tests/net/line.py "$door" "${JOIN##*:}" &
+/usr/bin/python3 tests/lib/line.py "$door" "${JOIN##*:}" &
 PIDS+=($!)
 door_pid=$!
 next_port

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../../.."
 need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)
 
-# start_liar LIE: metz runs as a hub that lies so (tests/net/liar.c)
+# start_liar LIE: metz runs as a hub that lies so (tests/lib/liar.c)
 start_liar() {
 	LIE=$1 DEVICE=5CG8LIE00 BIN=$LIAR start metz
 	wait_for 20 "alpha is linked with both hubs" linked

@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 # join NAME PORT DELAY [PACKET_MAX]: starts a workshop that reaches the authority over
 # such a connection
 join() {
-	/usr/bin/python3 tests/net/line.py "$2" "${DIRECT##*:}" "${@:3}" &
+	/usr/bin/python3 tests/lib/line.py "$2" "${DIRECT##*:}" "${@:3}" &
 	PIDS+=($!)
 	JOIN=${DIRECT%:*}:$2
 	make_node workshop "$1"

@@ -54,7 +54,7 @@ says '<option value="m:alpha">Atelier &#60;Alpha&#62;' page '?'
 says '<option value="d:31" selected>Haute-Garonne' page '?of=d:31&'
 says 'To low-income households <strong>9</strong>' page '?'
 page '/workbook?' -o "$WORK/page.xlsx"
-exits 0 tests/net/book.py "$WORK/page.xlsx"
+exits 0 tests/lib/book.py "$WORK/page.xlsx"
 grep -q 'January 2025.*secret' "$WORK/out" || fail "January is not secret: $(cat "$WORK/out")"
 if [ "$kept" ]; then
 	page '?' >"$kept/hub.html"

@@ -122,7 +122,7 @@ pdf=$WORK/report.pdf
 exits 0 report --agreement "$sieg" --pdf "$pdf" --workbook "$WORK/report.xlsx"
 for row in 'Weight reused | kg | 22 | at least | 2 |' 'Estimated balance | € | 20 |' \
 	'Requests met |  |  |'; do
-	says "$row" tests/net/book.py "$WORK/report.xlsx"
+	says "$row" tests/lib/book.py "$WORK/report.xlsx"
 done
 if installed pdftotext; then
 	exits 0 pdftotext -layout "$pdf" -

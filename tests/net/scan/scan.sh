@@ -111,7 +111,7 @@ unsaid '^  [^0-9:(]*, [0-9]'         # words without their number
 say "at a terminal only a yes records, and at once"
 # asked LINE...: a person at a terminal, who waits for each prompt; ^C is Ctrl-C
 asked() {
-	timeout 60 tests/net/typist.py "$@" -- "$BIN/trac" --home "$WORK/alpha" scan >"$WORK/out"
+	timeout 60 tests/lib/typist.py "$@" -- "$BIN/trac" --home "$WORK/alpha" scan >"$WORK/out"
 }
 # typed LINE...: the same, who says yes to whatever is to be recorded
 typed() { AGREES=1 asked "$@"; }

@@ -19,7 +19,7 @@ import struct
 import sys
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../../lib'))
 from damage import pack, parse  # noqa: E402
 
 LOG, KNOWN, ENTRY, SIGN_PROOF = 4, 5, 3, 17

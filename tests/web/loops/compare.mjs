@@ -19,7 +19,7 @@ async function readRequestsMet() {
 	const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Tableur" }).click()])
 	const path = `${TMPDIR}/${file.suggestedFilename()}`
 	await file.saveAs(path)
-	return execFileSync("tests/net/book.py", [path]).toString().match(/Demandes satisfaites \|[^|]*\|([^|]*)/)[1]
+	return execFileSync("tests/lib/book.py", [path]).toString().match(/Demandes satisfaites \|[^|]*\|([^|]*)/)[1]
 }
 
 async function read({ table, id, column }) {
