@@ -63,6 +63,20 @@ static void write_row(struct comparing *w, struct position device, struct positi
 	copy_end(to);
 }
 
+/* A monthly report also corrects counts that a hub derives from the events, such as the hand-overs
+ * without a target group. Its rows can be negative. It never changes the number of hand-overs. */
+static void write_correction(struct comparing *w, struct position device, struct position at,
+			     const struct contribution *c)
+{
+	char text[NUMBER_TEXT];
+	const enum measure measure = stated_measure[c->detail];
+	snprintf(text, sizeof text, "%lld", (long long)c->number);
+	for (const struct figure *g = figures; g->id && measure != MEASURE_DISTRIBUTED; g++) {
+		if (g->numerator == measure && !g->denominator && g->unit == UNIT_COUNT && is_sum(g))
+			write_row(w, device, at, c, g->id, text);
+	}
+}
+
 static void write_contribution(void *ctx, struct position device, struct position at,
 			       const struct contribution *c)
 {
@@ -74,6 +88,8 @@ static void write_contribution(void *ctx, struct position device, struct positio
 		snprintf(text, sizeof text, "%u", (unsigned)c->detail);
 		write_row(w, device, at, c, "I13", text);
 	}
+	if (c->counter == COUNT_STATED && c->detail < STATED_SEEN)
+		write_correction(w, device, at, c);
 	for (const struct figure *g = figures; g->id; g++) {
 		if (g->denominator || !figure_counts(g, c, w->batch->today, &value) || !is_sum(g))
 			continue;

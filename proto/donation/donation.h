@@ -271,8 +271,9 @@ void receipt_cite(const struct life *l, const Trac__Event *e, uint8_t out[RECEIP
 const Trac__Identifier *receipt_find_listed(const ProtobufCBinaryData *line, const Trac__Event *e);
 /* Returns the event that names the donor of a receipt's devices, or else their type, or NULL. */
 const struct life_line *receipt_find_donor(const struct donation *p);
-/* Writes the civil times of the first and the last arrival, or 0 if nothing has arrived. */
-void donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms);
+/* Writes the civil times of the first and the last arrival, or 0 if nothing has arrived. Returns
+ * true if the day of any arrival is estimated. */
+bool donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms);
 
 /* --- Disks (erasure.c) --- */
 

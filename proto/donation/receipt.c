@@ -164,8 +164,9 @@ const struct life_line *receipt_find_donor(const struct donation *p)
 	return found;
 }
 
-void donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms)
+bool donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *last_ms)
 {
+	bool is_estimated = false;
 	*first_ms = *last_ms = 0;
 	for (unsigned i = 0; i < p->count + p->loose_count; i++) {
 		const struct life_line *line =
@@ -179,5 +180,7 @@ void donor_arrival_period(const struct donation *p, int64_t *first_ms, int64_t *
 		const int64_t ms = e->time_ms + event_zone(e) * INT64_C(60000);
 		*first_ms = !*first_ms || ms < *first_ms ? ms : *first_ms;
 		*last_ms = ms > *last_ms ? ms : *last_ms;
+		is_estimated |= e->estimated;
 	}
+	return is_estimated;
 }

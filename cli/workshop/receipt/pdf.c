@@ -234,9 +234,10 @@ static void put_facts(const struct sheet *s)
 		put(s, &secondary, SECOND_X, third,
 		    dngettext("trac", "%u announced", "%u announced", t->announced), t->announced);
 	bottom = end_column(s, top, bottom);
-	donor_arrival_period(&s->receipt->gift, &first_ms, &last_ms);
+	const bool is_estimated = donor_arrival_period(&s->receipt->gift, &first_ms, &last_ms);
 	html_day(&s->words, first_ms, first);
-	put(s, &secondary, third, RIGHT_X, "%s", _("Received on"));
+	put(s, &secondary, third, RIGHT_X, "%s%s", _("Received on"),
+	    is_estimated ? _(" (estimated)") : "");
 	put(s, &value, third, RIGHT_X + 10, "%s", first_ms ? first : "–");
 	if (strcmp(first, html_day(&s->words, last_ms, last)) != 0)
 		put(s, &secondary, third, RIGHT_X + 10, _("and until %s"), last);
