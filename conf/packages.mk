@@ -9,7 +9,8 @@ CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc bi
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
 	iproute2 nftables firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \
-	$(PROMTOOL_PACKAGE) $(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
+	$(PROMTOOL_PACKAGE) $(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) \
+	$(RELEASED_PACKAGES)
 # tests/net/import/inbox-tools.sh unpacks Debian's inventory agents, which need these Perl modules
 BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
 	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \

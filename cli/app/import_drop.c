@@ -305,7 +305,8 @@ int drop_read_answers(const struct drop *d, struct map *out, struct fault *f)
 	int rc = 0, at;
 	for (size_t k = 0; rc == 0 && (one = json_array_get(all, k)); k++) {
 		if (json_unpack(one, "[iss]", &at, &name, &value) == 0)
-			rc = fields_add(part[(size_t)at % (sizeof part / sizeof *part)], name, value, f);
+			rc = fields_add(part[(size_t)at % (sizeof part / sizeof *part)], name,
+					value, f);
 	}
 	json_decref(all);
 	return rc;

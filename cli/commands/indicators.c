@@ -186,11 +186,11 @@ static int indicators_csv(struct context *c, const struct indicator_table *a)
 		under[0] = '\0';
 		if (s->divided)
 			snprintf(under, sizeof under, "%llu", (unsigned long long)s->denominator);
-		fprintf(c->out, "%s,\"%s\",%s,%llu,%s,%s,%llu,%llu,%llu,%u,%u,%s,", s->id,
-			s->label, shown_plain(s, value), (unsigned long long)(s->numerator - s->withdrawn), under,
-			when, (unsigned long long)a->logs, (unsigned long long)a->entries,
-			(unsigned long long)a->missing, (unsigned)r->reporting,
-			(unsigned)r->known, unit_name(s->unit));
+		fprintf(c->out, "%s,\"%s\",%s,%llu,%s,%s,%llu,%llu,%llu,%u,%u,%s,", s->id, s->label,
+			shown_plain(s, value), (unsigned long long)(s->numerator - s->withdrawn),
+			under, when, (unsigned long long)a->logs, (unsigned long long)a->entries,
+			(unsigned long long)a->missing, (unsigned)r->reporting, (unsigned)r->known,
+			unit_name(s->unit));
 		if (a->asked.dimension_count > 0)
 			csv_groups(c, &a->asked, s->group);
 		fprintf(c->out, ",%s,%llu\r\n", figure_status_name(s->status),

@@ -72,7 +72,8 @@ static void write_correction(struct comparing *w, struct position device, struct
 	const enum measure measure = stated_measure[c->detail];
 	snprintf(text, sizeof text, "%lld", (long long)c->number);
 	for (const struct figure *g = figures; g->id && measure != MEASURE_DISTRIBUTED; g++) {
-		if (g->numerator == measure && !g->denominator && g->unit == UNIT_COUNT && is_sum(g))
+		if (g->numerator == measure && !g->denominator && g->unit == UNIT_COUNT
+		    && is_sum(g))
 			write_row(w, device, at, c, g->id, text);
 	}
 }

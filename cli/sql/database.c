@@ -131,7 +131,8 @@ int database_copy(PGconn *to, const char *table, struct copy *r, struct fault *f
 	int rc;
 	snprintf(sql, sizeof sql, "copy %s from stdin", table);
 	result = PQexec(to, sql);
-	rc = PQresultStatus(result) == PGRES_COPY_IN ? copy_bytes(to, r, f) : refuse_result(to, result, f);
+	rc = PQresultStatus(result) == PGRES_COPY_IN ? copy_bytes(to, r, f)
+						     : refuse_result(to, result, f);
 	PQclear(result);
 	while ((result = PQgetResult(to)) != NULL) {
 		if (PQresultStatus(result) != PGRES_COMMAND_OK && rc == 0)

@@ -1,7 +1,7 @@
 /*
- * Who received a device. This part of an event (proto/redaction/recipient.h) enters no log. The private
- * database has each such event as it was typed, encrypted with a key of this home, and durable
- * no later than the event. Nothing of it enters the store, whose copies travel.
+ * Who received a device. This part of an event (proto/redaction/recipient.h) enters no log. The
+ * private database has each such event as it was typed, encrypted with a key of this home, and
+ * durable no later than the event. Nothing of it enters the store, whose copies travel.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -83,8 +83,8 @@ static bool follows_purge(const struct life *l, const struct life_line *last)
 	return false;
 }
 
-/* A purge must be verified, by itself or by the next wipe, except on a phone, whose storage cannot be read back. An event that
- * states the level "clear" is taken at its word. */
+/* A purge must be verified, by itself or by the next wipe, except on a phone, whose storage cannot
+ * be read back. An event that states the level "clear" is taken at its word. */
 enum wipe disk_wipe_level(const struct life *l, const struct passage_disk *disk)
 {
 	if (!disk->by || disk->data == DATA_FAILED)

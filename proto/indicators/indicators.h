@@ -205,8 +205,8 @@ struct public_number {
 	bool is_secret;     /* it omits a month or quarter that is secret */
 };
 
-/* Returns true if files have "secret" in place of a sum. A sum with a published part is a lower bound
- * instead, which anybody could add up. */
+/* Returns true if files have "secret" in place of a sum. A sum with a published part is a lower
+ * bound instead, which anybody could add up. */
 bool public_number_is_withheld(const struct public_number *n);
 /* published: the last month for which households are published. */
 struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,

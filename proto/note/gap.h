@@ -1,7 +1,7 @@
 /*
- * Gaps: entries that were emptied because they held a name (proto/redaction/erases.h). What stands for
- * such an entry is an event with one Gap and nothing else. It has the hash of the entry, and the
- * signature of a hub by the key of its log, over
+ * Gaps: entries that were emptied because they held a name (proto/redaction/erases.h). What stands
+ * for such an entry is an event with one Gap and nothing else. It has the hash of the entry, and
+ * the signature of a hub by the key of its log, over
  *
  *	"tracd gap v1\n", origin, index, hash, copy, hash of the copy, hub
  *

@@ -97,11 +97,11 @@ int device_fold(const struct lookup_result *c, struct txn *t, const struct figur
 		const struct folded *out);
 
 /* The contributions alone. */
-int device_contribute(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
-		      struct tally *out, struct fault *f);
+int device_contribute(const struct lookup_result *c, struct txn *t,
+		      const struct figures_rules *rules, struct tally *out, struct fault *f);
 /* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
-int device_watch_large(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
-		       struct watches *out);
+int device_watch_large(const struct lookup_result *c, struct txn *t,
+		       const struct figures_rules *rules, struct watches *out);
 
 /*
  * --- paths.c ---
@@ -124,8 +124,8 @@ int paths_of(struct paths *p, const struct lookup_result *c);
  * parts. Of a device that was cut, they are looked for at all events with its identifiers. -1: no
  * memory.
  */
-int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c, struct index *x,
-		 struct txn *t);
+int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c,
+		 struct index *x, struct txn *t);
 /* The same for the ways at all events that have an identifier with this value. */
 int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
 		   const char *value);

@@ -244,7 +244,8 @@ static int note_large(const struct lookup_result *c, struct txn *t, struct txn *
 		      const struct figures_rules *rules, struct fault *f)
 {
 	struct watches large = { 0 };
-	const int rc = (c->limit == LOOKUP_KNOWN_LARGE) ? 0 : device_watch_large(c, t, rules, &large);
+	const int rc = (c->limit == LOOKUP_KNOWN_LARGE) ? 0
+							: device_watch_large(c, t, rules, &large);
 	device_mark_large(c, to);
 	watches_replace(to, &(struct watches){ 0 }, &large);
 	watches_clear(&large);

@@ -129,8 +129,8 @@ static int fold(struct work *w, struct past *at_one, const struct figures_rules 
 	for (unsigned i = first; i < w->tally.count; i++)
 		w->tally.change[i].sign = sign;
 	for (unsigned i = 0; i < at_one->closure.count; i++) {
-		if (!at_one->closure.event[i].is_context && event_add(w, at_one->closure.event[i].at,
-								f) < 0)
+		if (!at_one->closure.event[i].is_context
+		    && event_add(w, at_one->closure.event[i].at, f) < 0)
 			return -1;
 	}
 	return 0;

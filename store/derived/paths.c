@@ -162,8 +162,8 @@ static void drop_foreign(struct paths *parts, const struct paths *ways)
 	parts->count = kept;
 }
 
-int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c, struct index *x,
-		 struct txn *t)
+int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c,
+		 struct index *x, struct txn *t)
 {
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
 	for (unsigned i = 0, own = c->own_count; i < own; i++) {

@@ -1,6 +1,6 @@
 /*
- * Entries that were emptied because they held a name (proto/redaction/erases.h). A gap stands for them
- * in the table of entries; their hash stays in the tree, so that all proofs hold.
+ * Entries that were emptied because they held a name (proto/redaction/erases.h). A gap stands for
+ * them in the table of entries; their hash stays in the tree, so that all proofs hold.
  *
  * LMDB leaves the old bytes in the file until it is copied. TABLE_META therefore has a row for each
  * entry that was emptied since: 'x' log, index -> 1, or 0 if this store never had its bytes.

@@ -266,7 +266,8 @@ static void follow_one(struct closure *c, struct txn *t, struct position at, Tra
 
 static bool is_left_out(const struct closure *c, struct txn *t, struct position at)
 {
-	if (c->rules.contest && !contest_counts(c->rules.contest, t, at) && !contest_spares(c->rules.contest, t, at))
+	if (c->rules.contest && !contest_counts(c->rules.contest, t, at)
+	    && !contest_spares(c->rules.contest, t, at))
 		return true;
 	return c->rules.without_repeats && branch_repeats(t, at.log, at.index);
 }

@@ -79,7 +79,8 @@ static void lot_add(struct wide *w, struct lots *l, const Trac__Event *e)
 	ident_scope(e->lot, name);
 	if (hashtable_find(&l->hashes, hash_text(name)) != HASHTABLE_END)
 		return;
-	if (ARRAY_MORE(l->name, l->count, l->room) && hashtable_add(&l->hashes, hash_text(name)) == 0)
+	if (ARRAY_MORE(l->name, l->count, l->room)
+	    && hashtable_add(&l->hashes, hash_text(name)) == 0)
 		memcpy(l->name[l->count++], name, sizeof name);
 	else
 		w->failed = true;

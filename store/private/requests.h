@@ -71,8 +71,9 @@ int requests_get(struct private_db *db, const char *code, struct request *out, s
 /* The same for the request to which an event has added a step. */
 int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		      struct request *out, struct fault *f);
-/* Returns 1 if a request that this workshop lacks cannot exist, else 0, or -1. A member of a network
- * that has never recorded one serves the requests of another member, which it cannot see. */
+/* Returns 1 if a request that this workshop lacks cannot exist, else 0, or -1. A member of a
+ * network that has never recorded one serves the requests of another member, which it cannot
+ * see. */
 int requests_are_checked(struct private_db *db, bool is_standalone, struct fault *f);
 /* Notes that a hand-over cites a request that does not exist. */
 int requests_mark_unknown(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],

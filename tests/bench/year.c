@@ -58,7 +58,7 @@ static void sign(const struct seeding *s, struct txn *t, unsigned workshop, cons
 }
 
 static void seed(const char *network, const char *home, const char *members, uint64_t events,
- const char *hub)
+		 const char *hub)
 {
 	uint8_t hub_key[LINK_KEY_SIZE];
 	struct fault f = { 0 };

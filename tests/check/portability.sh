@@ -39,7 +39,8 @@ CPPFLAGS=-I$work/nettle compiles proto/tree/digest.c ||
 
 printf '%s\n' '#include_next <cmocka.h>' '#undef stop' '#define stop() ((void)0)' \
 	>"$work/cmocka/cmocka.h"
-CPPFLAGS=-I$work/cmocka compiles tests/unit/cli/workshop/test_donor.c tests/sim/test_stories_own.c ||
+CPPFLAGS=-I$work/cmocka compiles tests/unit/cli/workshop/test_donor.c \
+	tests/sim/test_stories_own.c ||
 	report tests/include/cmocka.h "does not undefine the macro stop() of cmocka 2"
 
 sed -E 's/(define MDB_VERSION_MAJOR).*/\1 1/' /usr/include/lmdb.h >"$work/lmdb/lmdb.h"

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/lib.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir "$work/server"
+mkdir "$work/replication"
 
 # expect SUMMARY CI NAME SCRIPT: runs a test that passes, and one with that name and script
 expect() {
@@ -21,7 +21,8 @@ expect '1 passed, 0 failed, 1 skipped' '' a 'echo "missing: a browser"'
 expect '1 passed, 0 failed, 1 skipped' '' a 'echo "[  SKIPPED ] a_unit_test"'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "not possible: no namespaces"'
 expect '1 passed, 0 failed, 1 skipped' true replication/host-names.sh 'echo "missing: libnss-mdns"'
-expect '1 passed, 1 failed, 0 skipped' true replication/host-names.sh 'printf "missing: %s\n" libnss-mdns curl'
+expect '1 passed, 1 failed, 0 skipped' true replication/host-names.sh \
+	'printf "missing: %s\n" libnss-mdns curl'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: libnss-mdns"'
 
 # A test's folder must outlast a detached process that still writes to it.

@@ -105,7 +105,8 @@ int asked_month(const char *option, const char *text, char out[MONTH_SIZE], stru
 	struct fault ignored;
 	const char *sign = strpbrk(text, "-/.");
 
-	/* its first day is read like any other; a year begins with January, and ends with December */
+	/* its first day is read like any other; a year begins with January, and ends with
+	 * December */
 	if (strlen(text) == 4 && !sign && (!strcmp(option, "from") || !strcmp(option, "to")))
 		snprintf(day, sizeof day, "%s-%s-01", text, strcmp(option, "to") ? "01" : "12");
 	else if (sign == text + strlen("2026"))

@@ -82,7 +82,8 @@ static int add_all(struct private_db *db, const struct remark *more, unsigned co
 	for (const struct remark *one = more; one < more + count; one++) {
 		struct note_row row = { 0, one->day, one->ident, one->text };
 		if (check_text(one->text, f) < 0
-		    || (one->is_imported && notes_select(db, one->ident, find_erased_form, &row.text, f) < 0)
+		    || (one->is_imported
+			&& notes_select(db, one->ident, find_erased_form, &row.text, f) < 0)
 		    || (row.text && notes_add(db, &row, f) < 0))
 			return -1;
 	}

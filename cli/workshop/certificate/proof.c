@@ -439,7 +439,9 @@ static int fetch_devices(struct proof_work *w, struct fault *f)
 {
 	donor_clear(&w->proof);
 	query_clear(&w->query);
-	const struct query_request q = { .home = w->home, .choose_texts = take_typed, .context = w };
+	const struct query_request q = { .home = w->home,
+					 .choose_texts = take_typed,
+					 .context = w };
 	const int rc = choice_fetch(&w->choice, q, &w->query, f);
 	w->lacks_other_years = rc > 0;
 	return rc < 0 ? -1 : select_devices(w, f);
@@ -456,7 +458,9 @@ static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
 	proof_summary_write(&w->proof, w->proof.total.announced, &before);
 	donor_clear(&w->proof);
 	query_clear(&w->query);
-	const struct query_request q = { .home = w->home, .choose_texts = take_typed, .context = w };
+	const struct query_request q = { .home = w->home,
+					 .choose_texts = take_typed,
+					 .context = w };
 	const int rc = query_read(&w->query, (struct span){ bundle->data, bundle->used },
 				  w->authority.key, &q, &ignored);
 	buffer_clear(bundle);

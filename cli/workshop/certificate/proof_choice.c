@@ -447,12 +447,16 @@ int choice_check_complete(const struct proof_choice *p, const struct donation *a
 	return rc;
 }
 
-/* A hub can attest only all devices of a donor, so a year is asked for only if those are too many. */
+/* A hub can attest only all devices of a donor, so a year is asked for only if those are too
+ * many. */
 int choice_fetch(const struct proof_choice *p, struct query_request request, struct query *q,
 		 struct fault *f)
 {
 	const struct donor_choice *c = &p->choice;
-	request.text = c->receipt ? c->receipt : c->device_count ? NULL : c->lot ? c->lot : c->donor;
+	request.text = c->receipt        ? c->receipt
+		       : c->device_count ? NULL
+		       : c->lot          ? c->lot
+					 : c->donor;
 	request.scope = c->receipt ? TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT
 		: c->device_count ? 0
 		: c->lot ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
@@ -460,7 +464,8 @@ int choice_fetch(const struct proof_choice *p, struct query_request request, str
 	request.count = request.text ? 0 : c->device_count;
 	if (query_run(q, &request, f) < 0)
 		return -1;
-	if (!q->view.bundle.message->cut || request.scope != TRAC__LOOKUP_SCOPE__LOOKUP_DONOR || !c->year)
+	if (!q->view.bundle.message->cut || request.scope != TRAC__LOOKUP_SCOPE__LOOKUP_DONOR
+	    || !c->year)
 		return 0;
 	query_clear(q);
 	request.year = c->year;

@@ -455,7 +455,8 @@ int list_skip(struct list *l, struct fault *f)
 	const int rc = find_row(l, f);
 	for (unsigned i = 0; rc > 0 && i < l->columns; i++) {
 		if (l->place[i] < l->csv.cells)
-			l->csv.cell[l->place[i]] = cell_text(&l->column[i], l->csv.cell[l->place[i]]);
+			l->csv.cell[l->place[i]] = cell_text(&l->column[i],
+							     l->csv.cell[l->place[i]]);
 	}
 	return rc;
 }

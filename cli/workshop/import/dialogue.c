@@ -1,3 +1,4 @@
+/* Asks the questions of an import at a terminal. */
 #include "cli/workshop/import/dialogue.h"
 
 #include <stdlib.h>

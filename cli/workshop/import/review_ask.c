@@ -450,7 +450,8 @@ int review_ask(struct acceptance *a, struct fault *f)
 		int rc = 0;
 		for (unsigned k = 0; rc == 0 && form_step_of("certificate", k, &s); k++) {
 			const bool is_device = !strcmp(s.field, "device");
-			if (!(is_device ? fields_device(&a->said) : fields_value(&a->said, s.field)))
+			if (!(is_device ? fields_device(&a->said)
+					: fields_value(&a->said, s.field)))
 				rc = ask_certified(a, &s, f);
 		}
 		return rc > 0 ? leave(a, f) : rc;

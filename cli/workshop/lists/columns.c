@@ -280,7 +280,8 @@ static void read_contents(struct survey *s, struct contents *c)
 		c->field = field_of_fate(column->title);
 }
 
-/* « Date du don » may be an arrival or an exit. Beside another arrival, it is compared with that. */
+/* « Date du don » may be an arrival or an exit. Beside another arrival, it is compared with
+ * that. */
 static struct contents *find_gift_date(struct survey *s)
 {
 	struct contents *gift = NULL, *arrival = NULL;

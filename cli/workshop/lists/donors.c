@@ -105,9 +105,9 @@ static int plan_name_of_donor(struct list_plan *plan, enum donors who, struct fa
 	    || (who != DONORS_ONE
 		&& (who != DONORS_NONE || list_has(&plan->list, "donor")
 		    || !list_has(&plan->list, "donor_type"))))
-		return fault_set(
-			f, FAULT_INPUT,
-			"a donor's name can only be given for a list of devices from a single donor. Import the list without the donor's name");
+		return fault_set(f, FAULT_INPUT,
+				 "a donor's name can only be given for a list of devices from a "
+				 "single donor. Import the list without the donor's name");
 	if (donor_find(home, plan->option.donor_name, &known, f) < 0)
 		return -1;
 	return fields_add(&plan->list.fixed, "donor",
@@ -210,15 +210,17 @@ bool row_lacks_donor(const struct fields *row)
 bool donors_find_advice(const struct list_plan *plan, struct fault *out)
 {
 	if (donors_of(&plan->list) == DONORS_ONE)
-		fault_set(
-			out, FAULT_INPUT,
-			"devices that cannot appear on a donor's certificate, because the SIRET of their donor is missing: %u",
-			plan->count.nameless);
+		fault_set(out, FAULT_INPUT,
+			  "devices that cannot appear on a donor's certificate, because "
+			  "the SIRET of their donor is missing: %u",
+			  plan->count.nameless);
 	else
-		fault_set(
-			out, FAULT_INPUT,
-			"devices that cannot appear on a donor's certificate, because the SIRET of their donor is missing: %u. Add a column titled SIRET to the list, fill it in for each row, and import the list again",
-			plan->count.nameless);
+		fault_set(out, FAULT_INPUT,
+			  "devices that cannot appear on a donor's certificate, because "
+			  "the SIRET of their donor is missing: %u. Add a column titled "
+			  "SIRET to the list, fill it in for each row, and import the "
+			  "list again",
+			  plan->count.nameless);
 	/* Before the recording, a question asks for the only donor. */
 	return plan->count.nameless
 	       && (!plan->request->is_dry_run || donors_of(&plan->list) != DONORS_ONE);

@@ -170,7 +170,8 @@ static const Trac__Event *find_register_arrival(const struct list_plan *i, const
 	for (unsigned k = 0, n = 0; (line = lives_next(&v->lives, &k, &n)) && k < v->lives.count;) {
 		const struct life *life = &v->lives.life[k];
 		if (line_stands(line) && !strcmp(line->input->author, i->batch->member)
-		    && line_find_marked(&v->lives, line, ROW_ARRIVAL) && !life_is_other_phone(life, l)
+		    && line_find_marked(&v->lives, line, ROW_ARRIVAL)
+		    && !life_is_other_phone(life, l)
 		    && (life_imei(life) || !life_shared_serial(life))
 		    && row_is_of_day(l, line->input->event))
 			return line->input->event;
@@ -215,7 +216,8 @@ static int ask_rows(struct list_plan *i, struct asked_rows *a, struct fault *f)
 	unsigned kept = 0;
 	made_ids_recorded(c, a->id, a->count, is_recorded);
 	for (unsigned k = 0; k < a->count; k++)
-		is_full |= is_recorded[k] && hashtable_add(&i->known.recorded_names, a->name[k]) < 0;
+		is_full |= is_recorded[k]
+			   && hashtable_add(&i->known.recorded_names, a->name[k]) < 0;
 	for (unsigned k = 0; k < a->values; k++) {
 		a->value[kept] = a->value[k];
 		a->row_of[kept] = a->row_of[k];
@@ -378,8 +380,8 @@ static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 	return here ? 0 : batch_add_made(b, l, d, id, i->list.line, f);
 }
 
-int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d, const struct made_id *id,
-		struct fault *f)
+int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d,
+		  const struct made_id *id, struct fault *f)
 {
 	struct view v = { 0 };
 	look(i, l, i->reading.corrects || row_lacks_donor(l), &v);
@@ -477,7 +479,8 @@ int known_check_rows(struct list_plan *i, struct fault *f)
 		const int got = list_next(&i->list, &l, f);
 		row_make_plain(&l);
 		if (got > 0)
-			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1 : check_row(i, &l, since, f);
+			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1
+								   : check_row(i, &l, since, f);
 		fields_clear(&l);
 		if (got == 0)
 			break;
@@ -490,10 +493,12 @@ int known_check_rows(struct list_plan *i, struct fault *f)
 
 /* --- one serial, two devices --- */
 
-static const char known_twice[] = FAULT_WORDS("%s is known with another inventory number: look at the label, and say whether "
-				       "this is the same device");
-static const char listed_twice[] = FAULT_WORDS("line %u has the serial %.60s, too, with another inventory number: look at "
-					"both labels, and say whether they are one device");
+static const char known_twice[] = FAULT_WORDS(
+	"%s is known with another inventory number: look at the label, and say whether "
+	"this is the same device");
+static const char listed_twice[] = FAULT_WORDS(
+	"line %u has the serial %.60s, too, with another inventory number: look at "
+	"both labels, and say whether they are one device");
 
 bool lists_is_known_twice(const struct fault *why)
 {
@@ -709,10 +714,9 @@ static bool is_recorded(const struct list_plan *i, struct recorded_before *befor
 	char *name[] = { before->event };
 	struct fault ignored;
 	struct query k = { 0 };
-	const int rc =
-		query_run(&k,
-			  &(struct query_request){ .home = i->request->home, .list = name, .count = 1 },
-			  &ignored);
+	const int rc = query_run(
+		&k, &(struct query_request){ .home = i->request->home, .list = name, .count = 1 },
+		&ignored);
 	const struct life_line *line = rc == 0 ? known_entry(&k.view, before->event) : NULL;
 	const bool counts = line && line_stands(line);
 	if (counts) {
@@ -808,8 +812,9 @@ void known_store_list(const struct list_plan *i)
 	    || i->reading.announces || run == own->result.runs
 	    || run == BATCH_RUNS_MAX)
 		return;
-	const uint64_t first = own->result.run[run].first > i->known.next ? own->result.run[run].first
-								    : i->known.next;
+	const uint64_t first = own->result.run[run].first > i->known.next
+				       ? own->result.run[run].first
+				       : i->known.next;
 	member_reference(own->member, own->epoch, first, event);
 	text_hash(i, hash);
 	buffer_init(&b, (i->list.fixed.count + 1) * sizeof said);
@@ -897,7 +902,9 @@ void old_rows_read(struct list_plan *i)
 {
 	struct fault ignored;
 	struct waiting seen, *r = i->request->review;
-	int rc = i->request->name_in_folder ? 0 : waiting_open(r = &seen, i->request->home, false, &ignored);
+	int rc = i->request->name_in_folder
+			 ? 0
+			 : waiting_open(r = &seen, i->request->home, false, &ignored);
 	i->known.of_others = i->batch->result.known_before;
 	i->known.old = rc == 0 ? calloc(r->count + 1, sizeof *i->known.old) : NULL;
 	for (unsigned k = 0; i->known.old && k < r->count; k++) {

@@ -104,7 +104,8 @@ void memory_store(const struct list_plan *plan)
 	struct buffer reading = { .max = MAP_BYTES_MAX }, fields = reading;
 	if (q->is_attended || plan->reading.is_register)
 		write_reading(plan, &reading);
-	/* The next list with these titles may be of devices that have arrived from a known donor. */
+	/* The next list with these titles may be of devices that have arrived from a known
+	 * donor. */
 	if (q->answers && q->answers->fixed.count && !plan->reading.is_register
 	    && !plan->reading.announces && k != kind_by_name("identified"))
 		write_fields(&plan->list.fixed, &fields);

@@ -77,7 +77,8 @@ struct row_step {
 	json_t *differences;         /* owned; the old and the new values, or NULL */
 };
 
-/* The fields whose changes are detected. The cells of a whole row count as fields of its arrival. */
+/* The fields whose changes are detected. The cells of a whole row count as fields of its
+ * arrival. */
 #define TRACKED_MAX 64
 /* The last position has no field, but the id_family() of the event that the row has recorded. */
 #define OWN_FAMILY (TRACKED_MAX - 1)

@@ -260,7 +260,7 @@ static void hash_row(const struct register_import *r, struct row_plan *p)
 /* All versions of an arrival share these bytes. */
 static const char *fact_name(const uint8_t *arrival, char out[NAME_SIZE])
 {
-	char *end = stpcpy(out, FACT_LIST_ROW);
+	char *end = out + snprintf(out, NAME_SIZE, "%s", FACT_LIST_ROW);
 	hex_write(end, arrival, COPY_ID_HEAD);
 	hex_write(end + 2 * (size_t)COPY_ID_HEAD, arrival + EVENT_ID_SIZE - COPY_ID_TAIL,
 		  COPY_ID_TAIL);
@@ -363,7 +363,8 @@ static int compare_with(struct register_import *r, const struct row_plan *p, uns
 			continue;
 		json_t *differences = json_array();
 		rc = select_fields(p, step, i, &one, f);
-		/* A field may be valid only together with another one, which has then changed too. */
+		/* A field may be valid only together with another one, which has then changed
+		 * too. */
 		Trac__Event *e = rc < 0 ? NULL
 					: copies_preview(r->batch, first, &one, false, differences,
 							 &(struct fault){ 0 });

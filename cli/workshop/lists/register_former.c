@@ -113,10 +113,10 @@ static bool ask_pair(struct register_import *r, const struct register_row *row, 
 {
 	char key[2 * TEXT_MAX], ask[6 * TEXT_MAX];
 	snprintf(key, sizeof key, "corrects:%s", row->key);
-	snprintf(
-		ask, sizeof ask,
-		_("The row of %s is gone, and the new row of %s has the same dates and model. Is this a corrected number?"),
-		former, row->key);
+	snprintf(ask, sizeof ask,
+		 _("The row of %s is gone, and the new row of %s has the same "
+		   "dates and model. Is this a corrected number?"),
+		 former, row->key);
 	const char *answer = fields_value(&r->plan->map.values, key);
 	answer = question_add(
 		r->plan,

@@ -280,7 +280,8 @@ static int make_exits(const struct register_import *r, struct row_plan *p, struc
 		return !date ? 0
 			     : fault_set(
 				       f, FAULT_INPUT,
-				       "the device is in stock, but has an exit date. If it came back, give its return a row of its own");
+				       "the device is in stock, but has an exit date. If it came back, "
+				       "give its return a row of its own");
 	}
 	if (make_exit(r, p, ROW_EXIT, e->fate == COUNT_LENT ? e : find_exit("lent"), lent, f) < 0
 	    || begin_step(p, ROW_RETURN, "returned", back, f) < 0
@@ -329,8 +330,11 @@ static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned unda
 			plan,
 			(struct list_question){
 				MAP_WIPE_DATE, NEED_PERSON,
-				_("The list has dates of wipes, but no results. Does a date mean that the wipe succeeded?"),
-				_("If so, the workshop signs that these devices are erased, and their donors read it on their certificates. If another column has the results, answer no, and then assign that column."),
+				_("The list has dates of wipes, but no results. Does a date mean "
+				  "that the wipe succeeded?"),
+				_("If so, the workshop signs that these devices are erased, and "
+				  "their donors read it on their certificates. If another column "
+				  "has the results, answer no, and then assign that column."),
 				_("A wipe that has only a date"), .count = dated_wipes,
 				.choices = choices_of("success", _("yes, it succeeded"), "unknown",
 						      _("no, do not record it"), NULL) });
@@ -339,8 +343,11 @@ static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned unda
 			plan,
 			(struct list_question){
 				MAP_UNDATED, NEED_ANSWER,
-				_("Some rows lack the day of an arrival, a wipe or an exit. May the nearest date of the row be used?"),
-				_("Such a date is shown as estimated. You can write the true one in the list later, and import it again. Otherwise the wipe, or the whole row, is not recorded."),
+				_("Some rows lack the day of an arrival, a wipe or an exit. May "
+				  "the nearest date of the row be used?"),
+				_("Such a date is shown as estimated. You can write the true one "
+				  "in the list later, and import it again. Otherwise the wipe, or "
+				  "the whole row, is not recorded."),
 				_("A missing date"), .count = undated,
 				.choices = choices_of("estimate", _("yes, as an estimate"), "skip",
 						      _("no, leave it out"), NULL) });
@@ -354,7 +361,8 @@ static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned unda
 			(struct list_question){
 				"price", NEED_OFFER,
 				_("Some sales have no price. Which price in euros do they get?"),
-				_("A sale cannot be recorded without a price. If you give none, those rows are left out."),
+				_("A sale cannot be recorded without a price. If you give none, "
+				  "those rows are left out."),
 				_("A missing price"), "text", .count = unpriced });
 }
 

@@ -433,7 +433,8 @@ void register_ask_values(struct register_import *r)
 			(struct list_question){
 				"donor_type", NEED_OFFER,
 				_("Of which type are most of the donors?"),
-				_("The answer applies to the donors whose type is not known. You then see them with the largest first, and can change each."),
+				_("The answer applies to the donors whose type is not known. You "
+				  "then see them with the largest first, and can change each."),
 				_("Type of all other donors"),
 				.choices = subject_choices(&subjects[DONOR],
 							   r->plan->request->french) });

@@ -78,9 +78,14 @@ static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *ro
 {
 	char path[PATH_MAX];
 	struct waiting_item like = {
-		.line = list_row_number(&i->list, row->line), .file = realpath(i->request->path, path) ? path : (char *)i->request->path,
-		.format = (char *)"list", .what = (char *)row->what, .why = row->why,
-		.why_parts = row->why_parts, .row = row->row, .at_ms = clock_now_ms(),
+		.line = list_row_number(&i->list, row->line),
+		.file = realpath(i->request->path, path) ? path : (char *)i->request->path,
+		.format = (char *)"list",
+		.what = (char *)row->what,
+		.why = row->why,
+		.why_parts = row->why_parts,
+		.row = row->row,
+		.at_ms = clock_now_ms(),
 	};
 	/* a row is known by its cells and its line, so that it is listed once, however the file is
 	 * called and however long it has grown. What an older version listed for the same reason
@@ -98,7 +103,9 @@ int bad_rows_keep(struct list_plan *i, struct fault *f)
 {
 	struct waiting *r = i->request->review;
 	/* the import of a folder has opened it */
-	int rc = !i->request->name_in_folder && r->lock < 0 ? waiting_open(r, i->request->home, true, f) : 0;
+	int rc = !i->request->name_in_folder && r->lock < 0
+			 ? waiting_open(r, i->request->home, true, f)
+			 : 0;
 	for (unsigned k = 0; rc == 0 && k < noted(i); k++)
 		rc = keep(i, r, &i->reject.wait[k], f);
 	if (rc == 0 && i->count.bad > ROWS_WAIT_MAX) {

@@ -172,9 +172,11 @@ void report_reading(const struct list_plan *i)
 	if (l->above[0])
 		write_format(&text, _("text above the header row: %s\n"), safe(l->above));
 	if (i->found.empty || i->found.totals || i->found.titles)
-		write_format(&text, _("rows skipped: empty: %s, totals: %s, repeated headers: %s\n"),
-			    number_text(i->found.empty, french, a), number_text(i->found.totals, french, b),
-			    number_text(i->found.titles, french, d));
+		write_format(&text,
+			     _("rows skipped: empty: %s, totals: %s, repeated headers: %s\n"),
+			     number_text(i->found.empty, french, a),
+			     number_text(i->found.totals, french, b),
+			     number_text(i->found.titles, french, d));
 	if (l->source.letters)
 		write_format(&text, _("character encoding: %s\n"), l->source.letters);
 	if (i->count.wipes)
@@ -338,7 +340,8 @@ static json_t *preview_json(const struct list_plan *i)
 				  json_text(c->title), "field",
 				  json_text(c->passed ? NULL : c->is.field), "why",
 				  json_text(why.text), "why_parts", json_text(why.parts), "like",
-				  json_text(i->reading.doubt[k].proposal ? i->reading.doubt[k].proposal
+				  json_text(i->reading.doubt[k].proposal
+						    ? i->reading.doubt[k].proposal
 					    : c->passed == PASSED_UNKNOWN && !i->reading.is_register
 						    ? title_like(c->title)
 						    : NULL),

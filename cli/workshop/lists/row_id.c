@@ -19,7 +19,8 @@ static int add_titled(const char *member, const struct list *list, const struct 
 	if (!titled.at)
 		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned n = 0; n < l->count; n++)
-		titled.at[n] = (struct field){ (char *)list_name(list, l->at[n].name), l->at[n].value };
+		titled.at[n] = (struct field){ (char *)list_name(list, l->at[n].name),
+					       l->at[n].value };
 	const int rc = made_id_add_fields(member, &titled, id, f);
 	free(titled.at);
 	return rc;

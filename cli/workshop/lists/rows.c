@@ -144,13 +144,14 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 	if (recording_ignores_serial(l))
 		fields_drop(l, "serial");
 	i->count.named += !i->option.no_names && row_may_name(l);
-	int rc = (i->request->is_dry_run ? given_id_validate(l, &why) : given_id_resolve(b, l, &d, &why))
+	int rc = (i->request->is_dry_run ? given_id_validate(l, &why)
+					 : given_id_resolve(b, l, &d, &why))
 					 < 0
 				 || known_compare_row(i, l, &why) < 0 || keep_disk(l, &why) < 0
 				 || known_check_device(i, l, &why) < 0
 				 || announce_check(i, l, &why) < 0
 				 || recording_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0
-			 || (row_states_wipe(l) && event_take_noon(l, &why) < 0)
+				 || (row_states_wipe(l) && event_take_noon(l, &why) < 0)
 			 ? -1
 			 : 0;
 	/* A date that is not in the file may be another one at the next import. */
@@ -226,7 +227,8 @@ static void note_refused(void *ctx, unsigned line, const struct fault *why)
 /* Reads the list again for what the refused rows say: they were sent long after they were read. */
 static int take_refused(struct list_plan *i, struct fault *f)
 {
-	const unsigned noted = i->reject.refused < ROWS_WAIT_MAX ? i->reject.refused : ROWS_WAIT_MAX;
+	const unsigned noted = i->reject.refused < ROWS_WAIT_MAX ? i->reject.refused
+								 : ROWS_WAIT_MAX;
 	int rc = i->reject.refused ? list_again(&i->list, f) : 0;
 	for (unsigned n = 0; rc == 0 && n < noted;) {
 		struct fields l = { 0 };

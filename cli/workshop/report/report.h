@@ -62,8 +62,7 @@ struct report_table {
 	const char *note;                 /* NULL: none */
 	bool has_names;                   /* Programs need the labels too, which people typed. */
 	unsigned columns, rows;           /* a table without rows is not shown */
-	unsigned
-		hidden_columns; /* They follow, have no number, and are only in JSON and the workbook. */
+	unsigned hidden_columns; /* further columns without numbers, for JSON and the workbook */
 	struct report_column {
 		const char *id;
 		char title[REPORT_LABEL_SIZE];

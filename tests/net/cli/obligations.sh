@@ -61,7 +61,8 @@ say "many numbers get one verdict each, in their order"
 trac alpha record -q received PF3AAA00 maker=Dell device_type=laptop donor_type=company
 verdicts() { jq -r '[.numbers[].verdict] | join(" ")'; }
 status=0
-printf '\xef\xbb\xbfpf3aaa01\r\n\r\n PF3AAA02 \r\nZZ9999999\nDPF3AAA01\nPF3AAA03\nPF3AAA00\nPF3AAA01' |
+printf '%b' '\xef\xbb\xbfpf3aaa01\r\n\r\n PF3AAA02 \r\nZZ9999999\n' \
+	'DPF3AAA01\nPF3AAA03\nPF3AAA00\nPF3AAA01' |
 	trac alpha show - --json >"$WORK/out" 2>/dev/null || status=$?
 [ "$status $(head -1 <(verdicts <"$WORK/out"))" = \
 	'1 erased rule_broken not_found erased rule_broken ambiguous erased' ] ||
@@ -70,11 +71,11 @@ exits 0 trac alpha show PF3AAA01 PF3AAA02
 prints 'PF3AAA02 .*NOT MET' trac alpha show PF3AAA01 PF3AAA02 || fail "the table hides the breach"
 refused 64 'one number' trac alpha show PF3AAA01 PF3AAA02 --proof "$WORK/proof"
 refused 64 'no number' trac alpha show - </dev/null
-for i in {1000..1599}; do echo "{\"kind\": \"received\", \"serial\": \"5CG${i}XY\", \"maker\": \"HP\",
-	\"donor_type\": \"company\"}" | tr -d '\n' && echo; done | trac alpha record -q -
+printf '{"kind": "received", "serial": "5CG%sXY", "maker": "HP", "donor_type": "company"}\n' \
+	{1000..1599} | trac alpha record -q -
 printf '5CG%sXY\n' {1000..1599} >"$WORK/list"
 trac alpha show - --json <"$WORK/list" | jq -r '.numbers[] | select(.matches == 1).number' |
-	cmp - "$WORK/list" || fail "a long list is not answered in full"
+	cmp - <(printf '5CG%sXY\n' {1000..1599}) || fail "a long list is not answered in full"
 
 say "a first use"
 refused 64 'trac show PF3AAA01' trac alpha PF3AAA01

@@ -8,7 +8,10 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/bench/postgres.sh
 . tests/bench/postgres.sh
-[ -x "$BIN/tracd-sql" ] && [ -x "$PG_BIN/postgres" ] || { say "missing: PostgreSQL"; exit 0; }
+if [ ! -x "$BIN/tracd-sql" ] || [ ! -x "$PG_BIN/postgres" ]; then
+	say "missing: postgresql or libpq-dev"
+	exit 0
+fi
 
 make_authority
 start_hubs hub
@@ -27,7 +30,8 @@ wait_for 90 "PostgreSQL has the event" counts 1
 say "an event of the hub rewrites neither the members nor the position in another log"
 versions() {
 	pg_sql db "select xmin::text, member from tracd_data.workshop union all
-		select xmin::text, log from tracd_data.position where log = 'authority' order by 2, 1"
+		select xmin::text, log from tracd_data.position where log = 'authority'
+		order by 2, 1"
 }
 before=$(versions)
 receive hub 5CG8301001

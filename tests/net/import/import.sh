@@ -271,7 +271,8 @@ say "on a terminal lines are broken between words, and a command has its own"
 head='N° de série;Marque;Donateur;Bureau;Observations;Responsable'
 printf '%s\n' "$head" '5CGNARROW1;HP;Mairie de Muret;x;x;x' >"$WORK/narrow.csv"
 # shellcheck disable=SC2016 # for the shell on the terminal
-timeout 60 tests/lib/typist.py yes 3 20/11/2026 nothing '' yes -- sh -c 'stty cols 60; exec "$@"' sh \
+timeout 60 tests/lib/typist.py yes 3 20/11/2026 nothing '' yes -- \
+	sh -c 'stty cols 60; exec "$@"' sh \
 	"$BIN/trac" --home "$WORK/alpha" import "$WORK/narrow.csv" | tr -d '\r' >"$WORK/out"
 told 'SIRET of the donor (Mairie de Muret)'
 grep -q '^  trac import --donor SIRET \\$' "$WORK/out" || fail "no command by itself: $(cat "$WORK/out")"

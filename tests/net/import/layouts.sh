@@ -20,7 +20,9 @@ say "its template is a register"
 for LANGUAGE in en fr; do
 	LANG=C.UTF-8 LANGUAGE=$LANGUAGE exits 65 trac shop import "$WORK/moves.csv" </dev/null
 	sed 's/.*:.//' "$WORK/err" >"$WORK/own.csv"
-	echo "5CG1001AAA;laptop;HP;Particulier;13/01/2025;14/01/2025;OK;Vendu;14/02/2025;Foyer;50" >>"$WORK/own.csv"
-	assert_json 'all(.columns[]; .field) and (.history.counts | .sold == 1 and .erased_by_result == 1)' \
+	echo "5CG1001AAA;laptop;HP;Particulier;13/01/2025;14/01/2025;OK;Vendu;14/02/2025;Foyer;50" \
+		>>"$WORK/own.csv"
+	assert_json 'all(.columns[]; .field)
+		and (.history.counts | .sold == 1 and .erased_by_result == 1)' \
 		trac shop import --dry-run --json "$WORK/own.csv"
 done

@@ -10,11 +10,14 @@ need_released
 
 import() { trac shop import --map "$WORK/map" "$WORK/$1.csv" "${@:2}" </dev/null; }
 data_is() { assert_json ".devices[0].data == \"erased\" | . == $2" trac shop show "$1" --json; }
-cat >"$WORK/right.csv" <<-'END'
-	Date d'entrée;Donateur;Type;Marque;Modèle;N° de série;N° inventaire;RAM;Date d'effacement;Statut;Date de sortie;Client;Prix;Remarques
-	15/01/2024;Acme;Portable;HP;840;5CG8301AAA;AT-101;8 Go;19/01/2024;Vendu;20/02/2024;Awa Diallo;80;voir Awa Diallo
+cat >"$WORK/right.csv" <<-END
+	Date d'entrée;Donateur;Type;Marque;Modèle;N° de série;N° inventaire;RAM;\
+Date d'effacement;Statut;Date de sortie;Client;Prix;Remarques
+	15/01/2024;Acme;Portable;HP;840;5CG8301AAA;AT-101;8 Go;19/01/2024;Vendu;20/02/2024;\
+Awa Diallo;80;voir Awa Diallo
 	15/01/2024;Mme Lucie Garnier;Fixe;Dell;;5CG8302BBB;AT-102;;;Recyclé;20/02/2024;;;
-	16/01/2024;Acme;Portable;HP;840;5CG8303CCC;AT-103;;19/01/2024;Prêté;21/02/2024;Paul Rivière;;
+	16/01/2024;Acme;Portable;HP;840;5CG8303CCC;AT-103;;19/01/2024;Prêté;21/02/2024;\
+Paul Rivière;;
 	16/01/2024;Acme;Portable;HP;840;5CG8304DDD;AT-104;;19/01/2024;En stock;;;;
 END
 cat >"$WORK/guessed.csv" <<-'END'
@@ -37,7 +40,8 @@ BIN=$TODAY
 start shop
 for _ in 1 2; do assert_json '.recorded == 0' import right --json; done
 sed -i 's/;80;/;85;/; s/Paul Rivière/Paule Rivière/' "$WORK/right.csv"
-assert_json '[.history.corrections[].changes[].field] == ["price_cents", "person"]' import right --json
+assert_json '[.history.corrections[].changes[].field] == ["price_cents", "person"]' \
+	import right --json
 says 'low income' trac shop household 5CG8303CCC
 ! grep -rqa Diallo "$WORK/shop" || fail "the erased name is back"
 

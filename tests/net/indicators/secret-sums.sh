@@ -10,13 +10,14 @@ cd "$(dirname "$0")/../../.."
 year=$(published_year)
 
 gifts() { # MONTH LOW_INCOME OTHERS
-	local i device public to='"mode": "donation", "recipient_type": "final_user", "department": "31"'
+	local i device public from='"donor_type": "company", "device_type": "laptop"'
+	local to='"mode": "donation", "recipient_type": "final_user", "department": "31"'
 	for ((i = 0; i < $2 + $3; i++)); do
 		public=everyone
 		((i >= $2)) || public=low_income
 		device="\"serial\": \"5CG1$1$((100 + i))X\", \"maker\": \"HP\", \"date\": \"$year-$1"
 		printf '{"kind": "%s", %s}\n' \
-			received "$device-02\", \"donor_type\": \"company\", \"device_type\": \"laptop\"" \
+			received "$device-02\", $from" \
 			refurbished_declared "$device-03\"" \
 			made_available "$device-04\", \"public\": \"$public\", $to"
 	done

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# tracd releases the snapshot of a reader that was killed, which would otherwise pin every freed page.
+# tracd releases the snapshot of a reader that was killed, which would pin every freed page.
 # area: ledger
 # cost: light
 set -euo pipefail
@@ -11,15 +11,16 @@ cd "$(dirname "$0")/../../.."
 reader() {
 	python3 -B - "$WORK/authority/store" "$1" <<-'END'
 		import ctypes as c, os, sys
-		lmdb, env, txn, READ_ONLY = c.CDLL('liblmdb.so.0'), c.c_void_p(), c.c_void_p(), 0x20000
+		lmdb, READ_ONLY = c.CDLL('liblmdb.so.0'), 0x20000
+		env, txn = c.c_void_p(), c.c_void_p()
 		assert lmdb.mdb_env_create(c.byref(env)) == 0
 		assert lmdb.mdb_env_open(env, sys.argv[1].encode(), READ_ONLY, 0) == 0
 		if sys.argv[2] == 'die':
 		    assert lmdb.mdb_txn_begin(env, None, READ_ONLY, c.byref(txn)) == 0
 		    print(os.getpid(), flush=True)
 		    os._exit(0)
-		show = c.CFUNCTYPE(c.c_int, c.c_char_p, c.c_void_p)(lambda t, _: print(t.decode()) or 0)
-		lmdb.mdb_reader_list(env, show, None)
+		callback = c.CFUNCTYPE(c.c_int, c.c_char_p, c.c_void_p)
+		lmdb.mdb_reader_list(env, callback(lambda t, _: print(t.decode()) or 0), None)
 	END
 }
 make_authority

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The shipped alert rules fire for a dead hub, an unconnected one and an old copy, and for no healthy
-# node. Each metric that they read is one that a hub serves.
+# The shipped alert rules fire for a dead hub, an unconnected one and an old copy, and for no
+# healthy node. Each metric that they read is one that a hub serves.
 # area: server
 # cost: light
 set -euo pipefail
@@ -15,15 +15,15 @@ rules=$PWD/conf/prometheus/tracd.rules.yml
 
 # scenario NAME FIRING METRIC=VALUES...: prints a test in which only those alerts fire after 2 hours
 scenario() {
-	local one
+	local one sample=
+	[ -z "$2" ] || sample="{labels: '{alertname=\"$2\"}', value: 1}"
 	printf '  - name: %s\n    interval: 1m\n    input_series:\n' "$1"
 	for one in "${@:3}"; do
 		printf '      - {series: '\''%s{job="tracd"}'\'', values: "%s"}\n' "${one%=*}" "${one#*=}"
 	done
 	printf '    promql_expr_test:\n'
 	printf '      - expr: count by (alertname) (ALERTS{alertstate="firing"})\n'
-	printf '        eval_time: 2h\n        exp_samples: [%s]\n' \
-		"${2:+{labels: '{alertname=\"$2\"\}', value: 1\}}"
+	printf '        eval_time: 2h\n        exp_samples: [%s]\n' "$sample"
 }
 up=up=1x130 hub=tracd_server=1x130 network=tracd_members=9x130 alone=tracd_links=0x130
 {
@@ -41,7 +41,7 @@ up=up=1x130 hub=tracd_server=1x130 network=tracd_members=9x130 alone=tracd_links
 	scenario rejected TracdRejectsPeers $up tracd_rejected_total=0+1x130
 	scenario behind TracdBehind $up tracd_missing_entries=5x130
 	scenario unsigned TracdUnsigned $up tracd_own_entries=5x130 tracd_published_entries=4x130
-} | sed 's/=\?\([0-9]\)x\([0-9]\)/\1+0x\2/g; s/+\([0-9]*\)+0x/+\1x/g' >"$WORK/test.yml"
+} >"$WORK/test.yml"
 promtool test rules "$WORK/test.yml" || fail "the rules do not fire as expected"
 
 say "a hub serves these metrics, and the age of its copy raises an alert"
@@ -53,9 +53,9 @@ touch -d '1 hour ago' "$WORK/occitanie/sql.current"
 start occitanie
 wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 metrics() { curl -sf "http://127.0.0.1:$(field occitanie http_port)/metrics"; }
-for metric in $(grep -o 'tracd_[a-z_]*' "$rules" | sort -u); do
+while read -r metric; do
 	prints "^${metric}[ {]" metrics || fail "no metric $metric"
-done
+done < <(grep -o 'tracd_[a-z_]*' "$rules" | sort -u)
 prints '^tracd_sql_age_seconds 3[67]' metrics || fail "the age of the copy is wrong"
 prints 'cause="sql_copy"} 1' metrics || fail "an old copy raises no alert"
 touch "$WORK/occitanie/sql.current"
