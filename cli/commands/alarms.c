@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "cli/core/client/client.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/home/home.h"
-#include "cli/core/output/body.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"

@@ -1,7 +1,7 @@
 /* trac beneficiary and trac privacy forget. */
 #include <string.h>
 
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"

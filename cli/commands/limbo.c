@@ -1,7 +1,7 @@
 /* trac limbo: lists devices that were sent and never received. */
 #include <stdlib.h>
 
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/home/home.h"
-#include "cli/core/output/body.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"

@@ -7,8 +7,8 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/home/home.h"
-#include "cli/core/output/body.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"

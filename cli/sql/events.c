@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/sql/batch.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"

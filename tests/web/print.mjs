@@ -2,7 +2,6 @@
 import { execFileSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { day } from "./helpers/actions.mjs"
 import { check, person } from "./lib.mjs"
 
 const { HOME_DIR, KEEP, TRAC } = process.env
@@ -73,7 +72,7 @@ check((await p.text()).includes("n'est pas prouvé"), "data on a disk are not to
 await p.go("/print")
 const proof = part("Justificatif")
 await proof.getByLabel("SIRET").fill(donor)
-await proof.locator("[name=year]").fill(day(0).slice(0, 4))
+await proof.locator("[name=year]").fill(day.slice(0, 4))
 await proof.getByLabel("Nom du donateur, à imprimer").fill("Mairie de Labège")
 await proof.getByText("Plus d'options").click()
 await proof.getByLabel("Logo").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer: Buffer.from("text") })

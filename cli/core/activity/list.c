@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cli/core/activity/internal.h"
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
 #include "proto/event/id.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "cli/core/corrections/internal.h"
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/clock.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/keys.h"

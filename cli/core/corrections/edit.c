@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "cli/core/corrections/internal.h"
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/observer.h"

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/fields/body.h"
 #include "cli/core/fields/fields.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/forms/text.h"
-#include "cli/core/output/body.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/erasure_text.h"
 #include "proto/base/near.h"

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/fields/body.h"
 #include "cli/core/forms/forms.h"
-#include "cli/core/output/body.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/event_sentence.h"

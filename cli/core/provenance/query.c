@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/fields/body.h"
 #include "cli/core/home/home.h"
-#include "cli/core/output/body.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/observer.h"

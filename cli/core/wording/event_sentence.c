@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "proto/event/keys.h"

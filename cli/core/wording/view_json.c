@@ -2,7 +2,7 @@
 #include "cli/core/wording/view_json.h"
 
 #include "cli/core/client/client.h"
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/provenance/provenance.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/export/export.h"
 #include "cli/workshop/export/internal.h"

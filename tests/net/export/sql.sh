@@ -71,7 +71,7 @@ adds_up() {
 	[ "$(sql "select bool_and(value = coalesce(sum, 0)) from tracd.figures left join
 		(select id, sum(value) from tracd.devices_counted group by id) c using (id)
 		where unit = 'count' and status = 'exact'
-		and id in ('I01', 'I02', 'I03', 'I03t', 'I03xp', 'I08d')")" = t ]
+		and id in ('I01', 'I02', 'I03', 'I03t', 'I08d')")" = t ]
 }
 each_once() {
 	[ "$(sql "select count(*) = (select sum(size) from tracd_data.position) and

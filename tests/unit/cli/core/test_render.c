@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/zone.h"

@@ -1,5 +1,5 @@
 /* Rendering of event bodies from their protobuf descriptors, so that no field is listed here. */
-#include "cli/core/output/body.h"
+#include "cli/core/fields/body.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Renders the body of an event as text for people and as JSON. */
-#ifndef TRAC_OUTPUT_BODY_H
-#define TRAC_OUTPUT_BODY_H
+#ifndef TRAC_FIELDS_BODY_H
+#define TRAC_FIELDS_BODY_H
 
 #include <jansson.h>
 
