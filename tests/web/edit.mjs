@@ -93,10 +93,11 @@ const proof = trac("proof", "--donor", DONOR, "--year", day(-9).slice(0, 4), "--
 const paper = execFileSync("pdftotext", [proof.document, "-"]).toString()
 check(paper.includes(RIGHT) && !/put in service|mise en service/.test(paper), `the certificate has: ${paper}`)
 
-// The history of the device undoes all of it with one press, and without a question.
+// The history of the device undoes all of it. It asks, because a certificate has the new number.
 await p.go(`/device/${RIGHT}`)
 check(await page.locator(".timeline li", { hasText: "Prêté" }).getByRole("button").count(), "a moved event cannot be undone")
 await page.locator(".timeline li", { hasText: "Modifié" }).getByRole("button", { name: "Annuler" }).click()
+await page.getByRole("button", { name: "Annuler quand même" }).click()
 await page.locator(".timeline .undone").first().waitFor()
 await edit(WRONG)
 check([await value("serial"), await value("year"), await value("due")].join() === `${WRONG},,${day(6)}`, "the edit is not undone")
