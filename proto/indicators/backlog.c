@@ -38,6 +38,8 @@ static uint64_t hash_item(const struct backlog_item *key)
 /* Indexes the items that were added since the last call, and returns the one with that key. */
 static struct backlog_counts *find(struct backlog *b, const struct backlog_item *key)
 {
+	if (!b->item)
+		return NULL;
 	while (!b->failed && b->index.count < b->count)
 		b->failed = hashtable_add(&b->index, hash_item(&b->item[b->index.count])) < 0;
 	for (uint32_t i = hashtable_find(&b->index, hash_item(key)); i != HASHTABLE_END;
