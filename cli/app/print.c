@@ -339,7 +339,7 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));
 	html(v, "</div>\n<p>%s</p>\n<div class=\"actions\">",
-		_("The PDF contains its proof. Older verifiers also need the proof file."));
+		_("The PDF contains its proof, which is also available as a separate file."));
 	write_link(v, t, j, "bundle", _("Proofs"));
 	write_link(v, t, j, "workbook", _("Workbook"));
 	html(v, "</div>\n");

@@ -180,6 +180,16 @@ static void set_refusal(struct list_plan *plan, const char *field)
 			f, FAULT_INPUT,
 			"%s is missing. Put a line %s=VALUE in a file, and pass it with --map FILE",
 			field, field);
+	const struct list *l = &plan->list;
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (c->passed == PASSED_UNKNOWN) {
+			fault_prefix(
+				f,
+				"no known column has a required field, and \"%.100s\" is not known",
+				c->title);
+			return;
+		}
+	}
 }
 
 /* Returns the question that the table of forms has about a field of a list. */

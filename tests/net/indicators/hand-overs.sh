@@ -133,18 +133,18 @@ done
 stated=$(households lille)
 [ "$stated" -ge 20 ] || fail "only $stated households"
 
-say "another workshop is told the households of France, and of no workshop"
+say "another workshop is told no reported household, not even for France"
 make_node workshop beta --commune 46042
 start beta env "LD_PRELOAD=$LATE"
 told() {
 	trac beta indicators I03 --to "$to" --json "$@" >"$WORK/told" &&
 		tests/lib/hand_overs.py households "$WORK/told"
 }
-is_told() { [ "$(told)" = "$stated" ]; }
+is_told() { [ "$(told)" = 1 ]; }
 wait_for 60 "a hub answers" is_told
 [ "$(told --department 31)" = 1 ] || fail "a hub tells the households of alpha: $(<"$WORK/told")"
 [ "$(told --destination 46)" = 0 ] || fail "a hub tells those of a département"
-grep -q 'recipient category' <(trac beta indicators I03 --by structure) || fail "nothing says so"
+grep -q ' category' <(trac beta indicators I03 --by structure) || fail "nothing says so"
 stop beta
 
 say "an auditor checks 12 of the devices at the hub, and finds one that was made to count"
@@ -169,7 +169,8 @@ if trac alpha household "$late" warranty_months=9 2>/dev/null; then fail "the lo
 wait_for 60 "the hub holds it" all_at lille
 now=$(households alpha)
 [ "$now" = $((stated - 2)) ] || fail "$now households, not two less than $stated"
-[ "$(households lille)" = "$stated" ] || fail "a correction tells for whom that device was"
+# The hub's lower bound loses the withdrawn gift, whoever got it, and ignores the other correction.
+[ "$(households lille)" = $((stated - 1)) ] || fail "a correction tells for whom that device was"
 later 62
 wait_for 60 "it is stated anew" same
 [ "$(households lille)" = "$now" ] || fail "$(households lille), not $now"

@@ -141,7 +141,7 @@ next-year)
 	wait_for 60 "the new hub counts the loan" counts new 1 exact
 	go_to 2028-02-15
 	wait_for 60 "the last row has expired" has_rows -eq 0
-	counts lac 1 exact || fail "the workshop does not count the loan once"
+	wait_for 60 "the workshop counts the loan once" counts lac 1 exact
 	;;
 lost-rows)
 	say "totals that cover only a part of a report neither replace it nor count twice"

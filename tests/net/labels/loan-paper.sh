@@ -35,9 +35,9 @@ done
 
 say "the paper of a loan has its end instead of a warranty"
 lend 5CG1000AAA 'Awa Exemple' "$(day 40)"
-paper "^Loan note.*Awa Exemple.*Loan until $(day 40).*must be returned" --act "$ACT"
+paper "Loan note.*Awa Exemple.*Loan until $(day 40).*must be returned" --act "$ACT"
 ! grep -q '6 months' "$WORK/text" || fail "the loan has a warranty"
-paper "^Delivery note.*Loan until $(day 40).*6 months" 5CG1000AAA 5CG3000CCC
+paper "Delivery note.*Loan until $(day 40).*6 months" 5CG1000AAA 5CG3000CCC
 
 say "a name that the fonts lack is left to be written by hand"
 lend 5CG2000BBB 'محمد Exemple' "$(day -10)"

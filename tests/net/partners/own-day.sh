@@ -74,7 +74,7 @@ for asked in 5CG0000003 "$wiped"; do
 done
 works trac beta record --quiet corrected target="$wiped" reason=did_not_occur
 works trac beta show 5CG0000003
-says 'undone'
+says '1 correction was made'
 # only hubs know in which device that disk is
 wipe=(medium.serial=S4EUNX0004 medium.type=ssd level=clear technique=overwrite tool=nwipe
 	verification=full commune=59350)

@@ -41,13 +41,15 @@ wait_for 30 "the alert ends" has_no_alert
 
 say "trac is killed between the commit and the purge"
 build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
-kill -STOP "$(pid_of shop)"
+# A running tracd would purge at once, and a clean stop would end the write-ahead log.
+kill -KILL "$(pid_of shop)"
+wait "$(pid_of shop)" || true
 # The first flush is that of the commit.
 ASAN_OPTIONS=verify_asan_link_order=0 KILL_AT=2 LD_PRELOAD=$WORK/kill_at.so \
 	"$BIN/trac" --home "$WORK/shop" people --remove 'Anne Quemener' &>/dev/null || true
 rows=$(private_sql shop "SELECT count(*) FROM person WHERE name = 'Anne Quemener'" || true)
 files=$(grep -rla 'Anne Quemener' "$WORK/shop/bench" || true)
-kill -CONT "$(pid_of shop)"
+start shop
 [[ $rows = 0 && $files ]] || fail "trac was not killed at that step: $rows rows, files: $files"
 wait_for 30 "tracd removes the name" is_gone Quemener
 check_places shop

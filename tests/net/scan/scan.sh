@@ -220,9 +220,7 @@ said 'Undone: .*WDLOOSE991'
 for name in WDLOOSE991 "$loose"; do
 	trac alpha show "$name" >"$WORK/out"
 	unsaid 'SSD: erased'
-	said 'undone: "data erased'
-	said 'data erased, verified according'
-	said '(undone later)'
+	said '1 correction was made'
 done
 
 say "a number is the name of no maker"

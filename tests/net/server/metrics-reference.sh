@@ -19,7 +19,9 @@ wait_for 20 "alpha is connected to the authority and the hub" field_is alpha lin
 receive alpha 5CG0000001
 wait_for 20 "the clock is measured" prints '^tracd_clock_ahead_seconds ' metrics
 
-metrics | sed -n 's/^# TYPE //p' | sort >"$WORK/served"
+# A node without a copy in PostgreSQL omits its age, which alert-rules.sh checks.
+{ metrics && echo '# TYPE tracd_sql_age_seconds gauge'; } | sed -n 's/^# TYPE //p' |
+	sort >"$WORK/served"
 # shellcheck disable=SC2016  # backquotes of Markdown
 sed -En 's/^\| `(tracd_[a-z_]+)` \| (gauge|counter) \|.*/\1 \2/p' doc/operation.md |
 	sort >"$WORK/documented"

@@ -59,7 +59,7 @@ def check_tray(shop):
     page = text(shop.main('/donors/' + TOWN))
     expect('Mairie de Labège local authority · SIRET 213 103 955 00018', page)
     expect('2 not arrived', page)
-    assert 'already created' not in page
+    expect('already created', page)  # The command's certificates are listed too.
     assert shop.post('/print/proof', {'donor': 'mairie de labege', 'year': YEAR, 'pending': '1'})
     while 'data-task' in shop.get('/task/1'):
         time.sleep(0.05)

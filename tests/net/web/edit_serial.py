@@ -27,6 +27,8 @@ def edit(shop, device, ticked=None, query='act=edited', **answers):
     page = press(shop, shop.get(f'/device/{device}?{query}'), answers)
     if ticked:
         answers['except'] = re.search(rf'name="a.except" value="(\w+)">[^<]*{ticked}', page)[1]
+        page = press(shop, page, answers)  # The effects have changed, so the page asks again.
+        assert 'now erased' not in page, text(page)
     assert not press(shop, page, answers), text(page)
 
 

@@ -30,7 +30,7 @@ def arrive(shop, name, serial, date):
 def make_receipt(shop, *serials):
     """Ticks these devices among those that the last arrival proposes."""
     page = shop.main('/receipt?act=' + shop.last_id)
-    boxes = re.findall(r'name="device" value="([^"]*)" checked> <code>([^<]*)', page)
+    boxes = re.findall(r'name="device" value="([^"]*)" checked> <span><code>([^<]*)', page)
     shop.post('/receipt', {'act': shop.last_id, 'listed': '1',
                            'device': [value for value, serial in boxes if serial in serials]})
     newest = re.findall(r'alpha/\d+', shop.main('/receipt?act=' + shop.last_id))[-1]
