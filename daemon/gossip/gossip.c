@@ -128,6 +128,14 @@ static void on_resume(struct gossip_node *n, const struct input *in)
 	}
 }
 
+static void resync_all(struct gossip_node *n)
+{
+	for (struct connection *c = connection_first(&n->ctx); c; c = c->next) {
+		if (connection_is_ready(c))
+			handshake_resync(n->handshake, c);
+	}
+}
+
 static void handle_own_change(struct gossip_node *n)
 {
 	claims_accept_proofs(n->claims);
@@ -139,10 +147,7 @@ static void handle_own_change(struct gossip_node *n)
 		dialer_request_update(n->dialer);
 	fetch_restart(n->fetcher, ROW_OWN);
 	fetch_note_offer(n->fetcher, ROW_OWN);
-	for (struct connection *c = connection_first(&n->ctx); c; c = c->next) {
-		if (connection_is_ready(c))
-			handshake_resync(n->handshake, c);
-	}
+	resync_all(n);
 }
 
 static void on_log(struct gossip_node *n, const struct input *in)
@@ -170,7 +175,7 @@ static void on_members(struct gossip_node *n, const struct input *in)
 {
 	(void)in;
 	context_count_hubs(&n->ctx);
-	log_table_add_members(n->ctx.logs);
+	const bool is_fork_closed = log_table_add_members(n->ctx.logs);
 	handshake_update_members(n->handshake);
 	if (log_scope_update_members(n->scope, n->claims))
 		publish_scope(n);
@@ -179,6 +184,9 @@ static void on_members(struct gossip_node *n, const struct input *in)
 		session_check_key(n, c);
 		summary_retry_unknown(&n->ctx, n->scope, c);
 	}
+	/* A node ignores the final version until it knows that the log is closed. */
+	if (is_fork_closed)
+		resync_all(n);
 	dialer_invalidate(n->dialer);
 	dialer_request_update(n->dialer);
 }

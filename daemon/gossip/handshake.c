@@ -233,8 +233,9 @@ void handshake_send_hello(struct handshake *h, struct connection *c)
 void handshake_resync(struct handshake *h, struct connection *c)
 {
 	handshake_send_hello(h, c);
-	/* Peers wait for the summary of a limited scope, which lists the logs that it follows. */
-	if (log_scope_is_limited(h->scope))
+	/* Peers wait for the summary of a limited scope, which lists the logs that it follows. They
+	 * announce the final version of a forked log only after a summary. */
+	if (log_scope_is_limited(h->scope) || log_table_lacks_any_final(h->ctx->logs))
 		summary_send(h->ctx, h->scope, c);
 }
 

@@ -128,21 +128,24 @@ void log_table_destroy(struct log_table *t)
 	}
 }
 
-void log_table_add_members(struct log_table *t)
+bool log_table_add_members(struct log_table *t)
 {
 	const struct registry *r = t->registry;
+	bool is_fork_closed = false;
 	t->cosigners = cosign_marks_all(r);
 	t->is_summary_valid = false;
 	for (; t->member_count < registry_count(r); t->member_count++) {
 		if (!add_log(t, &registry_member(r, t->member_count)->log, t->member_count))
-			return;
+			return false;
 	}
 	for (; t->closed_count < registry_closed_count(r); t->closed_count++) {
 		const struct closed_log *closed = registry_closed(r, t->closed_count);
 		if (!add_log(t, &closed->log, closed->member)
 		    || !add_log(t, &registry_member(r, closed->member)->log, closed->member))
-			return;
+			break;
+		is_fork_closed |= t->row[log_table_find(t, &closed->log)].other_branch != NO_ROW;
 	}
+	return is_fork_closed;
 }
 
 static void add_second_branch(struct log_table *t, uint32_t row)
@@ -230,6 +233,22 @@ bool log_table_holds_final(const struct log_table *t, uint32_t row)
 	const struct gossip_log_state *s = &t->row[row].state;
 	return final && s->proved == final->size && s->seen == final->size
 	       && s->seen_mark == root_mark(final->root.b);
+}
+
+bool log_table_lacks_final(const struct log_table *t, uint32_t row)
+{
+	const uint32_t other = t->row[row].other_branch;
+	return log_table_final(t, row) && row != ROW_OWN && other != ROW_OWN
+	       && !log_table_holds_final(t, row) && !log_table_holds_final(t, other);
+}
+
+bool log_table_lacks_any_final(const struct log_table *t)
+{
+	for (uint32_t row = 0; t->fork_count > 0 && row < t->count; row++) {
+		if (log_table_lacks_final(t, row))
+			return true;
+	}
+	return false;
 }
 
 struct log_size log_table_advertise(const struct log_table *t, uint32_t row)

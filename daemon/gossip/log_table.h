@@ -32,8 +32,9 @@ void log_table_destroy(struct log_table *t);
 #define LOG_TABLE_ADD_COLUMN(t, array) log_table_add_column(t, &(array), sizeof *(array))
 bool log_table_add_column(struct log_table *t, void *array, size_t item_size);
 
-/* Adds rows for the new members and epochs of the registry, as far as memory allows. */
-void log_table_add_members(struct log_table *t);
+/* Adds rows for the new members and epochs of the registry, as far as memory allows. Returns true
+ * if a new epoch has closed a forked log. */
+bool log_table_add_members(struct log_table *t);
 /* Records the stored state of a log. A fork adds a row for the second branch. Its level never
  * decreases, except to 0, which ends the fork and empties that row. */
 void log_table_update(struct log_table *t, uint32_t row, const struct gossip_log_state *state);
@@ -57,6 +58,10 @@ uint32_t log_table_sorted(const struct log_table *t, unsigned position);
 const struct closed_log *log_table_final(const struct log_table *t, uint32_t row);
 /* Returns true if the row has all entries of that end, and no more. */
 bool log_table_holds_final(const struct log_table *t, uint32_t row);
+/* Returns true if the log has such an end, and neither of its rows holds it. The own log, which is
+ * never fetched after a fork, lacks nothing. */
+bool log_table_lacks_final(const struct log_table *t, uint32_t row);
+bool log_table_lacks_any_final(const struct log_table *t);
 
 /* Returns what peers may know of a log. Unsigned entries are not advertised. */
 struct log_size log_table_advertise(const struct log_table *t, uint32_t row);

@@ -33,7 +33,8 @@ static void compare_digest(struct gossip_node *n, struct connection *c, const ui
 	/* A peer with a limited scope first lists the logs that it follows. */
 	if (connection_has_limited_scope(c) && !log_scope_is_limited(n->scope))
 		return;
-	if (summary_is_partial(n->scope, c)
+	/* The digest does not show who holds the final version of a forked log. */
+	if (summary_is_partial(n->scope, c) || log_table_lacks_any_final(ctx->logs)
 	    || memcmp(digest, log_table_summarise(ctx->logs)->digest.b, HASH_SIZE) != 0) {
 		summary_send(ctx, n->scope, c);
 		return;
@@ -129,10 +130,8 @@ static int parse_checkpoint(const struct context *ctx, uint32_t row, struct span
 static bool is_missing_final(const struct log_table *logs, uint32_t row, const struct checkpoint *c)
 {
 	const struct closed_log *final = log_table_final(logs, row);
-	const bool is_own = row == ROW_OWN || log_table_row(logs, row)->other_branch == ROW_OWN;
-	return final && !is_own && final->size == c->size && hash_equal(&final->root, &c->root)
-	       && !log_table_holds_final(logs, row)
-	       && !log_table_holds_final(logs, log_table_row(logs, row)->other_branch);
+	return log_table_lacks_final(logs, row) && final->size == c->size
+	       && hash_equal(&final->root, &c->root);
 }
 
 /* Returns true if the checkpoint would add to what is stored, provided that it is valid. */

@@ -359,6 +359,42 @@ static void a_fork_that_is_settled_is_forgotten(void **state)
 	lone_end(b);
 }
 
+/* The digest does not show which branch a node holds, so equal digests must not end the search for
+ * the final version. */
+static void the_final_version_is_requested_until_it_is_held(void **state)
+{
+	struct lone *b = lone_begin(4, 1);
+	const struct log_id log = log_of(3);
+	const struct epoch_request closing = { NET, "m3", 2, 5, .root = { { 7 } } };
+	struct gossip_log_state stored = { .held = 4, .proved = 4, .target = 4, .seen = 4,
+					   .seen_mark = 1, .fork_level = 1 };
+	struct buffer statement;
+	struct fault f;
+
+	(void)state;
+	greet(b, 1, 2);
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_LOG, .log = log, .state = stored });
+	buffer_init(&statement, ENTRY_SIZE_MAX);
+	assert_int_equal(0, epoch_write(&statement, &closing, 1, &f));
+	apply(b, &statement);
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+	assert_non_null(sent(b, GOSSIP_GREETING));
+	assert_non_null(sent(b, GOSSIP_SUMMARY));
+
+	for (int is_held = 0; is_held < 2; is_held++) {
+		struct gossip hello = greeting_of(2);
+
+		b->now += 5000;
+		memcpy(hello.greeting.digest, told_by(b).b, HASH_SIZE);
+		hear(b, 1, &hello);
+		assert_int_equal(is_held, sent(b, GOSSIP_SUMMARY) == NULL);
+		stored.held = stored.proved = stored.target = stored.seen = closing.size;
+		stored.seen_mark = root_mark(closing.root.b);
+		step(b, (struct gossip_event){ GOSSIP_ON_LOG, .log = log, .state = stored });
+	}
+	lone_end(b);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -376,6 +412,7 @@ int main(void)
 		cmocka_unit_test(a_full_hub_takes_a_few_megabytes),
 		cmocka_unit_test(unknown_pairs_are_ignored),
 		cmocka_unit_test(a_fork_that_is_settled_is_forgotten),
+		cmocka_unit_test(the_final_version_is_requested_until_it_is_held),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
