@@ -1,9 +1,9 @@
-/* tracd-admin: runs one operation of trac web as root, through pkexec (cli/commands/admin.h). */
+/* tracd-admin: runs one operation of trac web as root, through pkexec (cli/admin/admin.h). */
 #include <signal.h>
 #include <sodium.h>
 #include <sys/stat.h>
 
-#include "cli/commands/admin.h"
+#include "cli/admin/admin.h"
 #include "cli/core/output/clock.h"
 #include "proto/base/keyed_hash.h"
 

@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "cli/api/route.h"
-#include "cli/commands/alarms.h"
-#include "cli/commands/stock.h"
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/json.h"
+#include "cli/render/alarm_rows.h"
+#include "cli/render/stock_rows.h"
 #include "proto/event/event.h"
 #include "proto/history/history.h"
 #include "proto/tree/tree.h"

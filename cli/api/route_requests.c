@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "cli/api/route.h"
-#include "cli/commands/requests.h"
 #include "cli/core/output/json.h"
+#include "cli/render/request_rows.h"
 #include "cli/workshop/requests/requests.h"
 
 #define BODY_MAX 8192

@@ -4,8 +4,8 @@
 
 #include <jansson.h>
 
-#include "cli/commands/lot.h"
 #include "cli/core/contacts/contacts.h"
+#include "cli/render/lot_text.h"
 
 /* Announced lots and donors that are examined. Each costs a query to tracd. */
 #define DELIVERIES_MAX 12

@@ -4,7 +4,6 @@
 
 #include "cli/app/device_page.h"
 #include "cli/app/look.h"
-#include "cli/commands/stock.h"
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
@@ -12,6 +11,7 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/device_type.h"
 #include "cli/core/wording/name.h"
+#include "cli/render/stock_rows.h"
 #include "cli/web/listing.h"
 #include "cli/workshop/trays/trays.h"
 #include "proto/device/device.h"

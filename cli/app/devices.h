@@ -2,10 +2,10 @@
 #ifndef TRAC_APP_DEVICES_H
 #define TRAC_APP_DEVICES_H
 
-#include "cli/commands/stock.h"
 #include "cli/core/actions/actions.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/render/brief.h"
+#include "cli/render/stock_rows.h"
 #include "cli/web/web.h"
 #include "cli/workshop/trays/trays.h"
 

@@ -2,15 +2,16 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include "cli/admin/admin.h"
 #include "cli/app/page_settings.h"
 #include "cli/app/page_welcome.h"
-#include "cli/commands/admin.h"
 #include "cli/core/home/drive_files.h"
 #include "cli/core/home/drives.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
-#include "cli/node/sealed_keys.h"
 #include "cli/web/ui.h"
+#include "store/files/sealed.h"
+#include "store/home/saved.h"
 
 #define DAY_MS INT64_C(86400000)
 /* The note about the last backup is green for this long. */

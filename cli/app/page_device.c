@@ -8,7 +8,6 @@
 #include "cli/app/form.h"
 #include "cli/app/form_edit.h"
 #include "cli/app/page_photos.h"
-#include "cli/commands/note.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"

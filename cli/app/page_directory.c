@@ -1,12 +1,12 @@
 /* Settings, tab Public entry: what the hubs' directory shows about this workshop. */
 #include <string.h>
 
+#include "cli/admin/admin.h"
 #include "cli/app/page_settings.h"
-#include "cli/commands/admin.h"
 #include "cli/core/client/client.h"
+#include "cli/core/node/status.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
-#include "cli/node/status.h"
 #include "cli/web/ui.h"
 #include "daemon/pages/directory.h"
 #include "proto/calendar/commune.h"

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "cli/app/devices.h"
-#include "cli/commands/lot.h"
 #include "cli/core/output/text.h"
+#include "cli/render/lot_text.h"
 #include "cli/web/listing.h"
 #include "proto/device/device.h"
 

@@ -2,15 +2,15 @@
  * of sending. */
 #include <string.h>
 
+#include "cli/admin/admin.h"
 #include "cli/app/page_settings.h"
-#include "cli/commands/admin.h"
 #include "cli/core/client/client.h"
+#include "cli/core/node/join_client.h"
+#include "cli/core/node/standalone_state.h"
+#include "cli/core/node/status.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
-#include "cli/node/join_invited.h"
-#include "cli/node/standalone.h"
-#include "cli/node/status.h"
 #include "cli/web/ui.h"
 #include "proto/event/kind.h"
 #include "proto/wire/unpack.h"

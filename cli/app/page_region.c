@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/commands/workshops.h"
 #include "cli/core/indicators/indicators.h"
+#include "cli/core/node/invite.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
-#include "cli/node/invite.h"
+#include "cli/render/workshops.h"
 #include "cli/web/ui.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"

@@ -7,7 +7,6 @@
 #include "cli/app/devices.h"
 #include "cli/app/donor_page.h"
 #include "cli/app/page_requests.h"
-#include "cli/commands/search.h"
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "proto/ident/code.h"

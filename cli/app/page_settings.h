@@ -1,4 +1,4 @@
-/* What the tabs of Settings share. Their forms run the operations of cli/commands/admin.h. */
+/* What the tabs of Settings share. Their forms run the operations of cli/admin/admin.h. */
 #ifndef TRAC_APP_PAGE_SETTINGS_H
 #define TRAC_APP_PAGE_SETTINGS_H
 

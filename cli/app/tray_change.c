@@ -5,11 +5,11 @@
 #include "cli/app/deliveries.h"
 #include "cli/app/devices.h"
 #include "cli/app/form.h"
-#include "cli/commands/lot.h"
-#include "cli/commands/stock.h"
 #include "cli/core/actions/actions.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
+#include "cli/render/lot_text.h"
+#include "cli/render/stock_rows.h"
 
 /* The tray that keeps an action that was pressed while tracd was away; NULL: there is none. */
 static struct tray *find_pressed(const struct trays *t, const char *act)

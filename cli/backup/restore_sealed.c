@@ -8,11 +8,11 @@
 #include "cli/backup/restore_backup.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/core/home/home.h"
+#include "cli/core/node/status.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/node/init.h"
-#include "cli/node/status.h"
 #include "cli/terminal/wrap.h"
 #include "store/home/settings.h"
 

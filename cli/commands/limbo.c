@@ -1,116 +1,13 @@
-/* trac limbo: lists devices that were sent and never received. */
-#include <stdlib.h>
+/* trac overdue: lists devices that were sent and never received. */
 
-#include "cli/core/fields/body.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/output/text.h"
-#include "cli/core/wording/name.h"
 #include "cli/render/brief.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
-#include "cli/terminal/wrap.h"
-#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 
-static const char *recipient_of(const struct life_line *line)
-{
-	return line->input->event->transfer_sent->recipient;
-}
-
-/* A device that was sent and has not arrived. */
-struct late {
-	const struct life *life;
-	const struct life_line *line;    /* its shipment */
-	bool refused;
-};
-
-static int newest_first(const void *left, const void *right)
-{
-	int64_t a = ((const struct late *)left)->line->input->event->time_ms;
-	int64_t b = ((const struct late *)right)->line->input->event->time_ms;
-	return (a < b) - (a > b);
-}
-
-/* Lists them in late, which has room for all devices. Returns their number. */
-static unsigned find_late(const struct view *v, struct late *late, bool sorted)
-{
-	unsigned count = 0;
-	for (unsigned i = 0; i < v->lives.count; i++) {
-		struct late *l = &late[count];
-		l->life = &v->lives.life[i];
-		l->line = life_limbo(l->life, &l->refused);
-		count += l->line != NULL;
-	}
-	if (count && sorted)
-		qsort(late, count, sizeof *late, newest_first);
-	return count;
-}
-
-/* Returns how many there are; -1: no memory. */
-static int late_say(struct rows *r, const struct view *v)
-{
-	struct late *late = calloc((size_t)v->lives.count + 1, sizeof *late);
-	const unsigned count = late ? find_late(v, late, r->as != ROWS_JSON) : 0;
-	char name[NAME_TEXT], reference[REFERENCE_MAX];
-	for (unsigned i = 0; i < count; i++) {
-		const struct life_line *line = late[i].line;
-		const Trac__Event *e = line->input->event;
-		row_next(r);
-		row_json(r, "device", life_json_name(late[i].life));
-		row_name(r, NULL, _("DEVICE"), life_text(late[i].life, r->french, name));
-		row_time(r, "time", _("SENT"), e->time_ms, event_zone(e));
-		row_text(r, "from", _("BY"), r->list ? line->input->author
-			 : member_title(v, line->input->author));
-		row_text(r, "to", _("TO"), r->list ? recipient_of(line)
-			 : member_title(v, recipient_of(line)));
-		row_json(r, "refused", json_boolean(late[i].refused));
-		row_name(r, NULL, _("STATE"), late[i].refused ? _("refused, not back yet") : _("not arrived"));
-		row_name(r, "reference", _("ENTRY"),
-			 bundle_reference(view_entry(v, line), reference));
-	}
-	free(late);
-	return late ? (int)count : -1;
-}
-
-int limbo_say(const struct brief *b, struct fault *f)
-{
-	struct late *late = calloc((size_t)b->view->lives.count + 1, sizeof *late);
-	struct buffer text;
-	if (!late)
-		return fault_set(f, FAULT_IO, "no memory");
-	const unsigned count = find_late(b->view, late, true);
-	brief_tell_reach(b);
-	buffer_init(&text, BRIEF_TEXT_MAX);
-	if (count) {
-		write_format(&text, dngettext("trac", "%u device was sent and has not arrived:",
-					      "%u devices were sent and have not arrived:", count),
-			     count);
-		brief_say(b, INK_STRONG, &text);
-		brief_heading(b, "");
-	} else {
-		brief_tell(b, INK_PLAIN, _("Every device that was sent has arrived, as far as this "
-					   "node knows."));
-	}
-	for (unsigned i = 0; i < count; i++) {
-		const struct late *one = &late[i];
-		char day[TIME_TEXT];
-		buffer_reset(&text);
-		brief_title(b, one->life, &text);
-		write_format(&text, "%s%s -> %s", b->french ? "\u00a0: " : ": ",
-			     member_title(b->view, one->line->input->author),
-			     member_title(b->view, recipient_of(one->line)));
-		if (one->refused)
-			write_format(&text, " (%s)", _("refused, not back yet"));
-		brief_row(b, brief_day(b, one->line->input, day), "", 0, text_end(&text));
-		brief_lead(b, one->life);
-	}
-	buffer_clear(&text);
-	free(late);
-	return (int)count;
-}
-
-/* Returns how many there are. */
+/* Returns the number of overdue devices. */
 static int print_brief(struct context *c, const struct view *v, struct fault *f)
 {
 	const struct brief b = { .view = v, .french = c->french, .out = c->out };
@@ -120,7 +17,8 @@ static int print_brief(struct context *c, const struct view *v, struct fault *f)
 			"If a device did arrive, the receiving workshop records that with trac "
 			"scan.\n"
 			"If it cannot be found, the sending workshop records the loss:\n"
-			"  trac record lost nature=loss serial=SERIAL maker=MAKER\n"), c->out);
+			"  trac record lost nature=loss serial=SERIAL maker=MAKER\n"),
+		      c->out);
 	return count;
 }
 
@@ -132,16 +30,20 @@ static int print(struct context *c, const struct arguments *a, const struct view
 	rows_start(&r, c, a);
 	const int count = r.list || r.detail ? late_say(&r, v) : print_brief(c, v, f);
 	if (c->json)
-		return json_print(c->out, view_complete_json(v, json_pack(
-			"{s:o, s:b}", "limbo", rows_json(&r), "cut", cut)), f);
+		return json_print(c->out,
+				  view_complete_json(v, json_pack("{s:o, s:b}", "limbo",
+								  rows_json(&r), "cut", cut)),
+				  f);
 	if (r.list || r.detail)
-		brief_tell_reach(&(struct brief){ .view = v, .french = c->french,
+		brief_tell_reach(&(struct brief){ .view = v,
+						  .french = c->french,
 						  .out = r.as == ROWS_CSV ? c->err : c->out });
 	if (count < 0 || rows_print(&r, c->out, f) < 0)
 		return f->code ? -1 : fault_set(f, FAULT_IO, "no memory");
 	if (!count && r.as == ROWS_TEXT && r.detail)
-		fprintf(c->out, "%s\n", _("Every device that was sent has arrived, as far as this "
-					  "node knows."));
+		fprintf(c->out, "%s\n",
+			_("Every device that was sent has arrived, as far as this "
+			  "node knows."));
 	if (count && cut)
 		fprintf(r.as == ROWS_CSV ? c->err : c->out, "%s\n",
 			_("The list is incomplete: only the newest shipments are shown."));
@@ -151,8 +53,8 @@ static int print(struct context *c, const struct arguments *a, const struct view
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct query k;
-	int rc = query_ask(&k, c->home, watch_name(WATCH_LIMBO),
-			    TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, f);
+	int rc = query_ask(&k, c->home, watch_name(WATCH_LIMBO), TRAC__LOOKUP_SCOPE__LOOKUP_WATCH,
+			   f);
 	if (rc == 0)
 		rc = print(c, a, &k.view, f);
 	query_clear(&k);
@@ -166,7 +68,9 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_overdue = {
-	.name = "overdue", .alias = "limbo", .operands = "",
+	.name = "overdue",
+	.alias = "limbo",
+	.operands = "",
 	.summary = N_("list devices that were sent but have not arrived"),
 	.manual = N_("Lists each device that one member has sent and that the recipient has "
 		     "neither received\n"
@@ -176,6 +80,9 @@ const struct verb verb_overdue = {
 		     "Example:\n"
 		     "  trac overdue --detail"),
 	.json = "{\"limbo\": [{\"device\": {\"kind\", \"value\", \"scope\"}, \"reference\",\n"
-		" \"time\", \"from\", \"to\", \"refused\": bool}], \"cut\": bool,\n " COMPLETE_JSON "}",
-	.option = option, .paged = true, .run = run,
+		" \"time\", \"from\", \"to\", \"refused\": bool}], \"cut\": bool,\n " COMPLETE_JSON
+		"}",
+	.option = option,
+	.paged = true,
+	.run = run,
 };

@@ -1,144 +1,23 @@
 /* trac stock: lists the devices that are here, lent or gone. */
-#include "cli/commands/stock.h"
+#include "cli/render/stock_rows.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
-#include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/render/brief.h"
 #include "cli/terminal/complete.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
-#include "proto/base/array.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
 #include "proto/wire/control.pb-c.h"
-#include "proto/wire/unpack.h"
 
 /* Devices that are listed unless more are asked for. */
 #define SHOWN_ROWS 50
-
-#define KIND_TEXT 400
-
-/* --- sentences, also of the page --- */
-
-static void write_count(const char *format, uint64_t count, bool french, struct buffer *out)
-{
-	char number[NUMBER_TEXT];
-	write_format(out, "%s", out->used ? _("; ") : "");
-	write_format(out, format, number_text(count, french, number));
-}
-
-void stock_words(const struct stock *s, bool french, struct buffer *out)
-{
-	write_count(dngettext("trac", "%s device is here", "%s devices are here", s->held),
-		    s->held, french, out);
-	if (s->with_data)
-		write_count(dngettext("trac", "%s device has DATA ON IT and must be wiped",
-				      "%s devices have DATA ON THEM and must be wiped",
-				      s->with_data), s->with_data, french, out);
-	if (s->in_repair)
-		write_count(dngettext("trac", "%s device in after-sales repair must not be wiped",
-				      "%s devices in after-sales repair must not be wiped",
-				      s->in_repair), s->in_repair, french, out);
-	if (s->doubted)
-		write_count(dngettext("trac", "the WIPE IS IN DOUBT for %s device",
-				      "the WIPE IS IN DOUBT for %s devices", s->doubted),
-			    s->doubted, french, out);
-	if (s->unknown)
-		write_count(dngettext("trac", "no disk is recorded for %s device",
-				      "no disk is recorded for %s devices", s->unknown),
-			    s->unknown, french, out);
-}
-
-void stock_write_totals(const struct stock *s, bool french, struct buffer *out)
-{
-	char price[NUMBER_TEXT];
-	write_count(dngettext("trac", "%s departure", "%s departures", s->found), s->found, french,
-		    out);
-	if (s->sold)
-		write_count(dngettext("trac", "%s sale", "%s sales", s->sold), s->sold, french,
-			    out);
-	if (s->price_cents)
-		write_format(out, " (%s)", euros_text(s->price_cents, french, price));
-	if (s->unpriced)
-		write_count(dngettext("trac", "the price of %s hand-over is unknown",
-				      "the prices of %s hand-overs are unknown", s->unpriced),
-			    s->unpriced, french, out);
-}
-
-json_t *stock_totals_json(const struct stock *s)
-{
-	return json_pack("{s:I, s:I, s:I}", "sold", (json_int_t)s->sold, "price_cents",
-			 (json_int_t)s->price_cents, "unpriced", (json_int_t)s->unpriced);
-}
-
-/* --- lists --- */
-
-static void add_departure(struct rows *r, const struct stock_row *d)
-{
-	const struct stock_choice *way = stock_way(d->way);
-	const bool has_price = d->price_cents >= 0;
-	char price[NUMBER_TEXT];
-	row_word(r, "way", _("Departure"), way ? way->word : NULL,
-		 way && d->way != TRAC__WAY__WAY_OTHER ? _(way->label)
-						       : life_state_label(d->stage, r->french));
-	row_json(r, "price_cents", has_price ? json_integer(d->price_cents) : json_null());
-	row_name(r, NULL, _("Price"),
-		 has_price ? euros_text((uint64_t)d->price_cents, r->french, price) : "-");
-	row_name(r, "donor", NULL, d->donor);
-}
-
-void stock_say(struct rows *r, const struct stock *s)
-{
-	struct buffer kind;
-	buffer_init(&kind, KIND_TEXT);
-	for (unsigned i = 0; i < s->count; i++) {
-		const struct stock_row *d = &s->row[i];
-		const bool left = data_is_left(d->data);
-		buffer_reset(&kind);
-		const char *type = word_label(&trac__device_type__descriptor, d->type, r->french);
-		write_format(&kind, "%s", type ? type : _("device"));
-		if (*d->brand && strncasecmp(d->model, d->brand, strlen(d->brand)))
-			write_format(&kind, " %s", safe(d->brand));
-		if (*d->model)
-			write_format(&kind, " %s", safe(d->model));
-		row_next(r);
-		char day[TIME_TEXT];
-		date_text(d->since_ms, d->zone_minutes, r->french, day);
-		row_day(r, "since", NULL, d->since_ms, d->zone_minutes);
-		row_text(r, NULL, _("Since"), d->since_ms ? date_mark(day, d->is_estimated) : "-");
-		row_count(r, "days", s->is_away ? NULL : _("Days"), stock_age(s, d->since_ms));
-		row_word(r, "stage", s->is_away ? NULL : _("Stage"), life_state_name(d->stage),
-			 d->is_locked ? _("locked") : life_state_label(d->stage, r->french));
-		row_word(r, "data", s->is_away ? NULL : _("Data"), data_state_name(d->data),
-			 d->in_repair ? _("user's files")
-			 : left ? _("TO BE ERASED")
-			 : d->is_below_level ? _("WIPE TOO WEAK")
-			 : data_state_label(d->data, r->french));
-		row_json(r, "in_repair", json_boolean(d->in_repair));
-		row_json(r, "locked", json_boolean(d->is_locked));
-		row_name(r, "device", NULL, d->device);
-		row_name(r, NULL, _("Device"), *d->device ? d->device : d->reference);
-		row_text(r, NULL, _("What"), text_end(&kind));
-		row_name(r, "type", NULL, word_of(&trac__device_type__descriptor, d->type, false));
-		row_name(r, "brand", NULL, d->brand);
-		row_name(r, "model", NULL, d->model);
-		row_text(r, "lot", _("Lot"), d->lot);
-		row_name(r, "reference", NULL, d->reference);
-		if (s->is_away)
-			add_departure(r, d);
-		row_json(r, "below_level", json_boolean(d->is_below_level));
-		if (d->is_estimated && r->as == ROWS_JSON)
-			row_json(r, "estimated", json_true());
-	}
-	buffer_clear(&kind);
-}
 
 static int print_json(struct context *c, const struct stock *s, struct rows *stages,
 		      struct rows *devices, struct rows *disks, struct fault *f)
@@ -158,7 +37,7 @@ static int print_text(struct context *c, const struct stock *s, struct rows *sta
 {
 	char number[2][NUMBER_TEXT];
 	struct buffer words;
-	buffer_init(&words, KIND_TEXT);
+	buffer_init(&words, BRIEF_TEXT_MAX);
 	(s->is_away ? stock_write_totals : stock_words)(s, c->french, &words);
 	wrap_format(c->out, "%s\n", text_end(&words));
 	buffer_clear(&words);

@@ -4,10 +4,10 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
+#include "cli/core/node/communes.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/node/communes.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/reload.h"
 #include "cli/terminal/complete.h"

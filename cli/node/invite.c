@@ -1,15 +1,12 @@
 /* trac invite: creates, lists and revokes invitations. */
-#include "cli/node/invite.h"
+#include "cli/core/node/invite.h"
 
 #include <unistd.h>
 
-#include "cli/core/client/client.h"
-#include "cli/core/output/clock.h"
+#include "cli/core/node/communes.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/node/communes.h"
-#include "cli/node/standalone.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
@@ -25,41 +22,6 @@ static const char *const states[][2] = {
 	[TRAC__INVITATION__STATE__REVOKED] = { "revoked", N_("invitation revoked") },
 	[TRAC__INVITATION__STATE__OBSOLETE] = { "obsolete", N_("the name is taken") },
 };
-
-static Trac__Reply *ask(const char *home, Trac__InviteRequest *q, struct fault *f)
-{
-	Trac__Request request = TRAC__REQUEST__INIT;
-	if (standalone_state(home) == STANDALONE_ALONE) {
-		fault_set(f, FAULT_REFUSED,
-			  "a standalone workshop cannot invite others. To found a network, "
-			  "run on its server: sudo trac init authority");
-		return NULL;
-	}
-	if (q->create && q->create->commune && commune_check(q->create->commune, f) < 0)
-		return NULL;
-	request.body_case = TRAC__REQUEST__BODY_INVITE;
-	request.invite = q;
-	return client_ask_once(home, &request, TRAC__REPLY__BODY_INVITE, f);
-}
-
-Trac__Reply *invite_create(const struct invite_request *q, struct fault *f)
-{
-	Trac__Invitation terms = TRAC__INVITATION__INIT;
-	Trac__InviteRequest message = TRAC__INVITE_REQUEST__INIT;
-	terms.name = (char *)q->name;
-	terms.has_role = true;
-	terms.role = q->is_hub ? TRAC__ROLE__HUB : TRAC__ROLE__WORKSHOP;
-	terms.title = (char *)q->title;
-	terms.commune = (char *)q->commune;
-	message.create = &terms;
-	message.has_rejoin = message.rejoin = q->rejoins;
-	Trac__Reply *r = ask(q->home, &message, f);
-	if (!r || (r->invite->n_invitation == 1 && r->invite->line))
-		return r;
-	unpack_free(r);
-	fault_set(f, FAULT_PROTOCOL, "tracd returned no invitation");
-	return NULL;
-}
 
 static void add_row(struct rows *r, const Trac__Invitation *in)
 {
@@ -178,7 +140,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (check_usage(a, f) < 0)
 		return -1;
 	q.revoke = (char *)given(a, "revoke");
-	Trac__Reply *r = terms.name ? invite_create(&terms, f) : ask(c->home, &q, f);
+	Trac__Reply *r = terms.name ? invite_create(&terms, f) : invite_ask(c->home, &q, f);
 	if (!r)
 		return -1;
 	const int rc = terms.name ? print_created(c, r->invite, f)

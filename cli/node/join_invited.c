@@ -12,14 +12,13 @@
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
+#include "cli/core/node/join_client.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
 #include "cli/node/init.h"
 #include "cli/node/join.h"
-#include "cli/node/join_client.h"
 #include "cli/node/standalone.h"
 #include "cli/terminal/wrap.h"
 #include "proto/members/request.h"
@@ -54,31 +53,6 @@ static int ask(struct join *j, struct span request, struct fault *f)
 	unpack_free(j->reply);
 	j->reply = reply;
 	return 0;
-}
-
-static int check_reply(const Trac__JoinReply *r, struct fault *f)
-{
-	if (r->outcome != TRAC__JOIN_REPLY__OUTCOME__REFUSED)
-		return 0;
-	/* the other node's code describes its own state, such as a full disk */
-	const bool is_temporary = r->code == FAULT_BUSY || r->code == FAULT_FULL
-				  || r->code == FAULT_IO;
-	said_fault(f, is_temporary ? FAULT_BUSY : FAULT_REFUSED, r->text, &r->parts);
-	if (!is_temporary)
-		return -1;
-	return fault_prefix(f, "%s cannot admit members at present; repeat this command later",
-			    r->inviter);
-}
-
-Trac__JoinReply *join_ask_terms(const struct invitation *in, char network[NETWORK_MAX + 1],
-				struct fault *f)
-{
-	struct join j = { .invitation = in };
-	if (ask(&j, (struct span){ NULL, 0 }, f) == 0 && check_reply(j.reply, f) == 0
-	    && authority_parse(j.reply->authority, &j.authority, network, f) == 0)
-		return j.reply;
-	unpack_free(j.reply);
-	return NULL;
 }
 
 /* --- a new home --- */
@@ -216,7 +190,7 @@ static int prepare_home(struct context *c, const struct arguments *a, struct joi
 		return 0;
 	if (exists && standalone_state(c->home) == STANDALONE_NO)
 		return refuse_other_node(c, j, &h, f);
-	if (!is_used_by(in, &h) && check_reply(j->reply, f) < 0)
+	if (!is_used_by(in, &h) && join_check_reply(j->reply, f) < 0)
 		return -1;
 	return set_up(c, a, j, &h.self, f);
 }
@@ -260,7 +234,7 @@ static int request_admission(const char *home, struct join *j, struct fault *f)
 	if (rc < 0 && j->was_sent)
 		return fault_prefix(f, "it is not known whether this node has been admitted to the "
 				       "network");
-	if (rc == 0 && check_reply(j->reply, f) == 0)
+	if (rc == 0 && join_check_reply(j->reply, f) == 0)
 		return 0;
 	j->was_sent = false;
 	return -1;

@@ -1,5 +1,4 @@
 /* trac member request and member admit: how a node asks to be admitted, and who admits it. */
-#include "cli/node/member_admit.h"
 
 #include <dirent.h>
 #include <netdb.h>
@@ -138,13 +137,6 @@ static int request_find(const char *home, const char *name, struct buffer *note,
 	return found ? 0 : fault_set(f, FAULT_ABSENT,
 		"%s is not a file, and no request with that name has arrived by USB drive. Run "
 		"trac members to list the requests", name);
-}
-
-void request_say(const char *name, const char *title, const char *vkey, FILE *out)
-{
-	fprintf(out, _("%s (%s) requests admission with the key %s\n"
-		       "Confirm the name and the key with the sender, then run: trac member admit "
-		       "%s\n"), safe(name), safe(title), vkey, safe(name));
 }
 
 /* The columns of conf/ateliers.csv. */

@@ -3,11 +3,11 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
+#include "cli/core/node/sync.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
-#include "cli/node/member_admit.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
 #include "proto/event/kind.h"

@@ -40,9 +40,8 @@ typedef int sealed_each(void *ctx, const char *name, struct span secret, struct 
 int sealed_keys_read(const char *path, const char *passphrase, sealed_each *each, void *ctx,
 		     struct sealed_count *out, struct fault *f);
 
-/* A terminal passes no longer line. Passphrases shorter than PASSPHRASE_MIN can be guessed. */
+/* A terminal passes no longer line. */
 #define PASSPHRASE_MAX 1023
-#define PASSPHRASE_MIN 12
 /* Reads the passphrase from the first line of file ("-": standard input), else asks in the
  * terminal, twice for a new one. The caller must wipe it after use. */
 int passphrase_get(const char *file, bool is_new, char out[PASSPHRASE_MAX + 1], struct fault *f);

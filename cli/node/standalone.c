@@ -6,12 +6,9 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/drive_files.h"
-#include "cli/core/logs/logs.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/output/said.h"
-#include "cli/core/output/text.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/init.h"
 #include "cli/terminal/person.h"
@@ -21,90 +18,8 @@
 #include "proto/wire/unpack.h"
 #include "store/files/owner.h"
 #include "store/home/saved.h"
-#include "store/log/entries.h"
 
 #define AGAIN_US 50000
-
-static bool has_store(const char *home)
-{
-	char path[PATH_MAX];
-	return home_path(home, "store/data.mdb", path) && access(path, F_OK) == 0;
-}
-
-/* True also if the store cannot be read. */
-static bool may_have_member_log(const char *home)
-{
-	struct fault ignored;
-	struct held h;
-	if (!has_store(home))
-		return false;
-	const bool may = held_open(&h, home, &ignored) < 0 || registry_size(h.registry) > 0;
-	held_close(&h);
-	return may;
-}
-
-enum standalone_state standalone_state(const char *home)
-{
-	struct fault ignored;
-	struct home h;
-	if (home_read_keyless(home, &h, &ignored) < 0 || !*h.standalone)
-		return STANDALONE_NO;
-	if (is_standalone(h.network))
-		return STANDALONE_ALONE;
-	return may_have_member_log(home) ? STANDALONE_NO : STANDALONE_JOINING;
-}
-
-/* --- what will leave the workshop --- */
-
-const struct standalone_data standalone_shared[] = {
-	[SHARED_DEVICES] = { N_("The history of each device"),
-			     N_("Serial numbers, models, wipes, tests, repairs, dates and costs") },
-	{ N_("Donors that are organisations"), N_("Their type and their SIRET") },
-	[SHARED_HAND_OVERS] = { N_("Hand-overs"),
-				N_("The day, the warranty, gift or sale, and the price") },
-	{ N_("Your workshop"), N_("Its name, its SIRET and its commune") },
-	{ 0 },
-};
-
-const struct standalone_data standalone_kept[] = {
-	{ N_("Names of people"), N_("Beneficiaries, volunteers and private donors") },
-	{ N_("The details of households"), N_("Hubs receive only monthly totals") },
-	{ N_("Notes and photos"), N_("And your signing keys") },
-	{ 0 },
-};
-
-static void count_event(struct standalone_history *all, const Trac__Event *e)
-{
-	if (!e || e->body_case == TRAC__EVENT__BODY__NOT_SET || e->body_case >= STANDALONE_TAGS)
-		return;
-	if (!all->events || e->time_ms < all->first_ms)
-		all->first_ms = e->time_ms;
-	if (!all->events || e->time_ms > all->last_ms)
-		all->last_ms = e->time_ms;
-	all->events++;
-	all->of_tag[e->body_case]++;
-}
-
-int standalone_read_history(const char *home, struct standalone_history *all, struct fault *f)
-{
-	struct held h;
-	if (!has_store(home))
-		return 0;
-	struct txn *t = held_open(&h, home, f) < 0 ? NULL : txn_begin(h.store, false, f);
-	char origin[ORIGIN_MAX + 1];
-	for (uint32_t log = 1; t && log <= log_last(t) && log_origin(t, log, origin); log++) {
-		const uint64_t size = strcmp(strrchr(origin, '/'), "/members") ? log_size(t, log)
-									       : 0;
-		for (uint64_t i = 0; i < size; i++) {
-			Trac__Event *e = event_stored(t, (struct position){ log, i });
-			count_event(all, e);
-			unpack_free(e);
-		}
-	}
-	const int rc = t ? txn_commit(t, f) : -1;
-	held_close(&h);
-	return rc;
-}
 
 static void print_history(const struct context *c, const struct standalone_history *all)
 {

@@ -2,7 +2,7 @@
  * trac status: does this node work, is all sent, does it need me? With --detail for who looks after
  * it, with --tell for the program that hears of alerts.
  */
-#include "cli/node/status.h"
+#include "cli/core/node/status.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -15,6 +15,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/inventory/inventory.h"
+#include "cli/core/node/doctor.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
@@ -24,14 +25,12 @@
 #include "cli/core/output/zone.h"
 #include "cli/core/review/review.h"
 #include "cli/core/unsent/unsent.h"
-#include "cli/node/doctor.h"
 #include "cli/node/peers.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
 #include "proto/event/kind.h"
-#include "proto/members/standalone.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/topic.h"
 #include "proto/wire/unpack.h"
@@ -45,30 +44,6 @@
 static uint64_t status_unpublished(const Trac__StatusReply *s)
 {
 	return s->own_size > s->published_size ? s->own_size - s->published_size : 0;
-}
-
-bool status_is_standalone(const Trac__StatusReply *s)
-{
-	return s->network && is_standalone(s->network);
-}
-
-bool status_is_restored(const Trac__StatusReply *s)
-{
-	return !s->admitted && !s->members_size && s->recovery && s->recovery->quarantine;
-}
-
-const char *status_regain_members(const char *home, char out[SAID_ROOM])
-{
-	char trac[COMMAND_MAX];
-	home_trac_command(home, trac);
-	snprintf(
-		out, SAID_ROOM,
-		_("wait for a member to connect, which brings the list back. If this machine's "
-		  "address has changed, run trac join on a hub to print its key and address on one "
-		  "line. Copy that line, and run on this machine: %sjoin LINE. If the network has "
-		  "no hub, run trac join here, and trac join LINE at a workshop"),
-		trac);
-	return out;
 }
 
 /* --- what needs a person --- */
@@ -221,21 +196,6 @@ static unsigned need_dialogue(struct context *c)
 					  "%u events typed into trac scan are not recorded yet: "
 					     "run trac scan to continue", count), count);
 	return count > 0;
-}
-
-/* To be offline for some minutes is nothing to tell. */
-#define HUBLESS_MS (10 * INT64_C(60000))
-
-bool status_is_hubless(const Trac__StatusReply *s)
-{
-	return s->has_no_hub_ms && clock_now_ms() - s->no_hub_ms > HUBLESS_MS;
-}
-
-uint64_t status_unsent(const Trac__StatusReply *s)
-{
-	const uint64_t there = s->has_delivered ? s->delivered : s->published_size;
-	return (s->own_size > there ? s->own_size - there : 0)
-		+ (s->recovery && s->recovery->quarantine ? s->recovery->waiting : 0);
 }
 
 /* Returns a sentence, with a leading space, about why events wait. It may be empty. */

@@ -2,7 +2,7 @@
 #ifndef TRAC_WEB_LISTING_H
 #define TRAC_WEB_LISTING_H
 
-#include "cli/commands/stock.h"
+#include "cli/render/stock_rows.h"
 #include "cli/web/ui.h"
 
 #define LIST_PAGE 25

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/core/client/client.h"
-#include "cli/node/status.h"
+#include "cli/core/node/status.h"
 #include "cli/web/ui.h"
 #include "cli/workshop/trays/trays.h"
 #include "proto/wire/unpack.h"

@@ -15,6 +15,8 @@ struct sealed;
 /* The largest secret, the data of one beneficiary, has 12,288 bytes. */
 #define SEALED_BYTES_MAX 16384
 #define SEALED_SALT_SIZE 16
+/* A shorter passphrase can be guessed. */
+#define PASSPHRASE_MIN 12
 
 /* Starts a sealed file. The file is borrowed until sealed_free(). Deriving the key takes about a
  * second and 256 MiB of memory, to make guessing expensive. FAULT_LIMIT when the memory is not

@@ -4,7 +4,7 @@
 - A directory refers only to directories below it in that list.
 - Of a module, others include only NAME/NAME.h, and use only the symbols that it declares. Libraries
   and the front ends of cli/ may have several headers.
-- Nothing in cli/ uses a subsystem of tracd, and no page or route runs a command.
+- Nothing in cli/ uses a subsystem of tracd, and no page or route uses a part of a command.
 - Nothing in cli/core and cli/workshop uses the terminal or the command line.
 - Only batch.c of the module `recording` can build the request that appends events.
 - Only the module `parties` reads donors and recipients, except for the history and for corrections.
@@ -103,13 +103,14 @@ def find_owner(source, directories):
 def check_symbols(owners, uses):
     commands = {name for path in FILES
                 for name in re.findall(r'^const struct verb (\w+) =', read(path), re.M)}
+    commands |= {name for name, places in owners.items() if places <= {'cli/commands', 'cli/node'}}
     for source, symbol in uses:
         if symbol in owners and dirname(source) not in owners[symbol]:
             yield from check_use(source, symbol, find_owner(source, owners[symbol]))
         if symbol in TERMINAL and source.startswith(('cli/core/', 'cli/workshop/')):
             yield f'{source}: a module must not use {symbol}; tell the observer instead'
         if symbol in commands and source.startswith(PAGES):
-            yield f'{source}: call a module instead of the command {symbol}'
+            yield f'{source}: call a module instead of {symbol}, which belongs to a command'
         if source.startswith('cli/') and any(
                 re.fullmatch(pattern, symbol) and not source.startswith(HISTORY + readers)
                 for pattern, readers in READERS):

@@ -1,5 +1,5 @@
 /*
- * Sticks in the simulator: what trac sync and tracd do (cli/node/sync.c, daemon/usb/usb.c), on
+ * Sticks in the simulator: what trac sync and tracd do (cli/core/node/sync.c, daemon/usb/usb.c), on
  * logs in memory. Whether a node signs is decided by the rule of the daemon, proto/note/apart.h.
  */
 #ifndef TRAC_SIM_STICKS_H

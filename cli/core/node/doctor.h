@@ -7,7 +7,6 @@
 #include "cli/core/home/home.h"
 #include "cli/core/inventory/inventory.h"
 #include "cli/core/output/said.h"
-#include "cli/terminal/verb.h"
 #include "proto/base/limits.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/home/saved.h"

@@ -14,4 +14,12 @@
 Trac__JoinReply *join_client_ask(const struct invitation *in, struct span request, bool *was_sent,
 				 struct fault *f);
 
+/* Fails with the reason of the inviting node, if its reply is a refusal. */
+int join_check_reply(const Trac__JoinReply *r, struct fault *f);
+
+/* Asks the inviting node what the invitation offers, and sends nothing about this node. Returns
+ * NULL if the invitation cannot be used. Free the reply with unpack_free(). */
+Trac__JoinReply *join_ask_terms(const struct invitation *in, char network[NETWORK_MAX + 1],
+				struct fault *f);
+
 #endif

@@ -9,9 +9,7 @@
 #include <unistd.h>
 
 #include "cli/core/home/drive_files.h"
-#include "cli/core/output/lang.h"
-#include "cli/node/sync.h"
-#include "cli/terminal/verb.h"
+#include "cli/core/node/sync.h"
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 #include "store/files/folder.h"

@@ -1,5 +1,5 @@
 /* Tests of the judgements of trac doctor, from facts alone. */
-#include "cli/node/doctor.h"
+#include "cli/core/node/doctor.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

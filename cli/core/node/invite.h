@@ -14,6 +14,8 @@ struct invite_request {
 	bool rejoins; /* The member was restored from a backup older than its admission. */
 };
 
+/* Creates, lists or revokes invitations. Returns NULL, or a reply for unpack_free(). */
+Trac__Reply *invite_ask(const char *home, Trac__InviteRequest *q, struct fault *f);
 /* Returns NULL, or a reply for unpack_free() whose `invite` has one invitation and its line. */
 Trac__Reply *invite_create(const struct invite_request *q, struct fault *f);
 

@@ -1,6 +1,6 @@
 /* The list of trac workshops, which the coordinator's page shares. */
-#ifndef TRAC_COMMANDS_WORKSHOPS_H
-#define TRAC_COMMANDS_WORKSHOPS_H
+#ifndef TRAC_RENDER_WORKSHOPS_H
+#define TRAC_RENDER_WORKSHOPS_H
 
 #include "cli/terminal/rows.h"
 

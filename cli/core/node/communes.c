@@ -1,5 +1,5 @@
 /* Finds the names that a code of five characters has: as an INSEE code, and as a postal code. */
-#include "cli/node/communes.h"
+#include "cli/core/node/communes.h"
 
 #include <limits.h>
 #include <stdio.h>

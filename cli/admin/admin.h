@@ -13,8 +13,8 @@
  * program takes the operation as its only argument, and one value on each line of standard input.
  * Its caller cannot choose a home, a file name, an option or the name of a setting.
  */
-#ifndef TRAC_COMMANDS_ADMIN_H
-#define TRAC_COMMANDS_ADMIN_H
+#ifndef TRAC_ADMIN_ADMIN_H
+#define TRAC_ADMIN_ADMIN_H
 
 #include <stdio.h>
 

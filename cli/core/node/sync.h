@@ -82,6 +82,8 @@ struct sync_told {
 	   "the node also signs events, this node's log splits into two conflicting versions " \
 	   "and cannot be continued.")
 
+/* Prints who requests admission, and the command that admits that node. */
+void request_say(const char *name, const char *title, const char *vkey, FILE *out);
 /* One sentence or more on each line. */
 void sync_say(const struct sync_told *t, bool french, FILE *out);
 /* Whether it would help a workshop without a network to confirm that. */

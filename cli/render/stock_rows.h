@@ -1,6 +1,6 @@
 /* The sentences and rows of trac stock, which pages and routes also use. */
-#ifndef TRAC_COMMANDS_STOCK_H
-#define TRAC_COMMANDS_STOCK_H
+#ifndef TRAC_RENDER_STOCK_ROWS_H
+#define TRAC_RENDER_STOCK_ROWS_H
 
 #include "cli/core/inventory/inventory.h"
 #include "cli/terminal/rows.h"

@@ -1,6 +1,6 @@
 /* What was announced in a lot beside what arrived, as the terminal and the pages say it. */
-#ifndef TRAC_COMMANDS_LOT_H
-#define TRAC_COMMANDS_LOT_H
+#ifndef TRAC_RENDER_LOT_TEXT_H
+#define TRAC_RENDER_LOT_TEXT_H
 
 #include "cli/core/inventory/inventory.h"
 #include "cli/core/provenance/provenance.h"

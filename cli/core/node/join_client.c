@@ -3,7 +3,7 @@
  * runs in that program's sandbox, and resolves names exactly as the new node will. If a name has
  * several addresses, all are tried at once, because a firewall may silently drop some of them.
  */
-#include "cli/node/join_client.h"
+#include "cli/core/node/join_client.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,7 +17,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/said.h"
 #include "daemon/common/ipc.h"
 #include "daemon/common/why.h"
 #include "proto/wire/unpack.h"
@@ -273,4 +275,31 @@ Trac__JoinReply *join_client_ask(const struct invitation *in, struct span reques
 	waitpid(pid, NULL, 0);
 	*was_sent |= x.was_sent;
 	return x.reply;
+}
+
+int join_check_reply(const Trac__JoinReply *r, struct fault *f)
+{
+	if (r->outcome != TRAC__JOIN_REPLY__OUTCOME__REFUSED)
+		return 0;
+	/* the other node's code describes its own state, such as a full disk */
+	const bool is_temporary = r->code == FAULT_BUSY || r->code == FAULT_FULL
+				  || r->code == FAULT_IO;
+	said_fault(f, is_temporary ? FAULT_BUSY : FAULT_REFUSED, r->text, &r->parts);
+	if (!is_temporary)
+		return -1;
+	return fault_prefix(f, "%s cannot admit members at present; repeat this command later",
+			    r->inviter);
+}
+
+Trac__JoinReply *join_ask_terms(const struct invitation *in, char network[NETWORK_MAX + 1],
+				struct fault *f)
+{
+	struct verifier authority;
+	bool was_sent = false;
+	Trac__JoinReply *reply = join_client_ask(in, (struct span){ NULL, 0 }, &was_sent, f);
+	if (reply && join_check_reply(reply, f) == 0
+	    && authority_parse(reply->authority, &authority, network, f) == 0)
+		return reply;
+	unpack_free(reply);
+	return NULL;
 }

@@ -1,6 +1,6 @@
 /* The columns of a request that trac requests and the API share. */
-#ifndef TRAC_COMMANDS_REQUESTS_H
-#define TRAC_COMMANDS_REQUESTS_H
+#ifndef TRAC_RENDER_REQUEST_ROWS_H
+#define TRAC_RENDER_REQUEST_ROWS_H
 
 #include "cli/terminal/rows.h"
 #include "store/private/requests.h"

@@ -1,5 +1,5 @@
 /* Runs the operations of admin.h, on either side of pkexec. */
-#include "cli/commands/admin.h"
+#include "cli/admin/admin.h"
 
 #include <errno.h>
 #include <inttypes.h>

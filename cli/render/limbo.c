@@ -1,0 +1,107 @@
+/* The devices that were sent and never received, as rows and as sentences. */
+#include <stdlib.h>
+
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/name.h"
+#include "cli/render/brief.h"
+#include "cli/terminal/rows.h"
+#include "cli/terminal/verb.h"
+#include "proto/calendar/commune.h"
+#include "proto/device/device.h"
+
+static const char *recipient_of(const struct life_line *line)
+{
+	return line->input->event->transfer_sent->recipient;
+}
+
+/* A device that was sent and has not arrived. */
+struct late {
+	const struct life *life;
+	const struct life_line *line;    /* its shipment */
+	bool refused;
+};
+
+static int newest_first(const void *left, const void *right)
+{
+	int64_t a = ((const struct late *)left)->line->input->event->time_ms;
+	int64_t b = ((const struct late *)right)->line->input->event->time_ms;
+	return (a < b) - (a > b);
+}
+
+/* Lists them in late, which has room for all devices. Returns their number. */
+static unsigned find_late(const struct view *v, struct late *late, bool sorted)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < v->lives.count; i++) {
+		struct late *l = &late[count];
+		l->life = &v->lives.life[i];
+		l->line = life_limbo(l->life, &l->refused);
+		count += l->line != NULL;
+	}
+	if (count && sorted)
+		qsort(late, count, sizeof *late, newest_first);
+	return count;
+}
+
+int late_say(struct rows *r, const struct view *v)
+{
+	struct late *late = calloc((size_t)v->lives.count + 1, sizeof *late);
+	const unsigned count = late ? find_late(v, late, r->as != ROWS_JSON) : 0;
+	char name[NAME_TEXT], reference[REFERENCE_MAX];
+	for (unsigned i = 0; i < count; i++) {
+		const struct life_line *line = late[i].line;
+		const Trac__Event *e = line->input->event;
+		row_next(r);
+		row_json(r, "device", life_json_name(late[i].life));
+		row_name(r, NULL, _("DEVICE"), life_text(late[i].life, r->french, name));
+		row_time(r, "time", _("SENT"), e->time_ms, event_zone(e));
+		row_text(r, "from", _("BY"), r->list ? line->input->author
+			 : member_title(v, line->input->author));
+		row_text(r, "to", _("TO"), r->list ? recipient_of(line)
+			 : member_title(v, recipient_of(line)));
+		row_json(r, "refused", json_boolean(late[i].refused));
+		row_name(r, NULL, _("STATE"), late[i].refused ? _("refused, not back yet") : _("not arrived"));
+		row_name(r, "reference", _("ENTRY"),
+			 bundle_reference(view_entry(v, line), reference));
+	}
+	free(late);
+	return late ? (int)count : -1;
+}
+
+int limbo_say(const struct brief *b, struct fault *f)
+{
+	struct late *late = calloc((size_t)b->view->lives.count + 1, sizeof *late);
+	struct buffer text;
+	if (!late)
+		return fault_set(f, FAULT_IO, "no memory");
+	const unsigned count = find_late(b->view, late, true);
+	brief_tell_reach(b);
+	buffer_init(&text, BRIEF_TEXT_MAX);
+	if (count) {
+		write_format(&text, dngettext("trac", "%u device was sent and has not arrived:",
+					      "%u devices were sent and have not arrived:", count),
+			     count);
+		brief_say(b, INK_STRONG, &text);
+		brief_heading(b, "");
+	} else {
+		brief_tell(b, INK_PLAIN, _("Every device that was sent has arrived, as far as this "
+					   "node knows."));
+	}
+	for (unsigned i = 0; i < count; i++) {
+		const struct late *one = &late[i];
+		char day[TIME_TEXT];
+		buffer_reset(&text);
+		brief_title(b, one->life, &text);
+		write_format(&text, "%s%s -> %s", b->french ? "\u00a0: " : ": ",
+			     member_title(b->view, one->line->input->author),
+			     member_title(b->view, recipient_of(one->line)));
+		if (one->refused)
+			write_format(&text, " (%s)", _("refused, not back yet"));
+		brief_row(b, brief_day(b, one->line->input, day), "", 0, text_end(&text));
+		brief_lead(b, one->life);
+	}
+	buffer_clear(&text);
+	free(late);
+	return (int)count;
+}
