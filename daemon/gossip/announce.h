@@ -2,7 +2,8 @@
  * Sends checkpoints and evidence of forks to the peers that lack them.
  *
  * A new checkpoint goes to a few random peers at once, so that it crosses the network in few hops.
- * It is *owed* to the others, which get it a moment later, when one message may replace several.
+ * The checkpoint is *owed* to the other peers, which receive it a moment later, when one message
+ * may replace several.
  */
 #ifndef TRAC_GOSSIP_ANNOUNCE_H
 #define TRAC_GOSSIP_ANNOUNCE_H
@@ -13,7 +14,7 @@ struct announcer *announce_create(struct context *ctx, struct peer_views *views)
 bool announce_attach(struct connection *c);
 void announce_detach(struct connection *c);
 
-/* Renews the number of checkpoints that one step may send. */
+/* Resets the budget of checkpoints that one step may send. */
 void announce_begin_step(struct announcer *a);
 
 /* Announces a log whose proved checkpoint has grown, or has gained cosignatures. */
@@ -21,13 +22,14 @@ void announce_log(struct announcer *a, uint32_t row, const struct gossip_log_sta
 /* Sends new evidence of a fork to all peers. */
 void announce_evidence(struct announcer *a);
 
-/* Sends what the peer lacks according to its summary, which the view has recorded. */
+/* Sends the checkpoints and the evidence that the peer lacks according to its summary, which the
+ * view has recorded. */
 void announce_after_summary(struct announcer *a, struct connection *c);
-/* Cancels what is owed of a log if the view shows that the peer no longer needs it. */
+/* Cancels the owed announcement of a log if the view shows that the peer no longer needs it. */
 void announce_cancel_if_known(const struct announcer *a, struct connection *c, uint32_t row);
 void announce_cancel_all(struct connection *c);
 
-/* Sends what is due. */
+/* Sends the owed announcements that are due. */
 void announce_tick(struct announcer *a);
 int64_t announce_due_ms(const struct announcer *a);
 

@@ -12,14 +12,14 @@
 
 struct claim {
 	uint64_t size;   /* the last size that the peer reported */
-	uint64_t proved; /* the largest checkpoint that it has sent in this quarantine */
+	uint64_t proved; /* the largest checkpoint that the peer has sent in this quarantine */
 };
 
 struct configured_peer {
 	uint8_t key[LINK_KEY_SIZE];
-	bool has_reported; /* Its hello message has arrived since the start. */
+	bool has_reported; /* The peer's hello message has arrived since the start. */
 	struct claim claim;
-	int64_t claimed_ms;    /* when it made its unproved claim */
+	int64_t claimed_ms;    /* when the peer made its unproved claim */
 	uint64_t members_size; /* of its copy of the member log */
 };
 
@@ -46,7 +46,8 @@ bool claims_is_configured(const struct claims *cl, const uint8_t key[LINK_KEY_SI
  * reliably report that this node has lost entries. */
 bool claims_tracks_own_log(const struct context *ctx, const struct connection *c);
 
-/* Returns true if the peer is connected to an earlier instance of this node, and is believed. */
+/* Returns true if the peer is connected to an earlier instance of this node, and is a configured
+ * peer or a server. */
 bool claims_reports_earlier_instance(const struct claims *cl, const struct connection *c);
 
 /* Replaces the configured peers. This node, revoked members and repeated keys are skipped. */
@@ -59,7 +60,8 @@ void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size
 void claims_count_report(struct claims *cl, const struct connection *c);
 void claims_receive(struct claims *cl, struct connection *c, uint64_t size, bool is_quarantined);
 
-/* Records that the peer's checkpoint of this size is being verified. 0 cancels that. */
+/* Records that the peer's checkpoint of this size is being verified. The size 0 cancels the
+ * record. */
 void claims_expect_proof(struct connection *c, uint64_t size);
 /* Accepts all checkpoints that were being verified, because the own log has been stored. */
 void claims_accept_proofs(struct claims *cl);
@@ -72,7 +74,7 @@ void claims_dismiss(struct claims *cl, uint64_t above);
 /* Records whether enough peers have reported to end the quarantine, and since when. */
 void claims_mark_enough(struct claims *cl, bool is_enough);
 
-/* Raises and clears the alerts about reports. Returns when to call it again. */
+/* Raises and clears the alerts about reports. Returns the time of the next call. */
 int64_t claims_update_alerts(struct claims *cl, bool is_quarantined);
 
 #endif

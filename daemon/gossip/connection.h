@@ -106,7 +106,7 @@ void connection_count_error(struct context *ctx, struct connection *c, const str
 /* Distrusts a member that has sent an invalid proof, for a time that doubles with each call. The
  * node ignores the member's checkpoints, and requests nothing from it, on all connections. */
 void connection_distrust(struct context *ctx, const struct connection *c);
-/* Returns the end of that time, which is in the past for a trusted peer. */
+/* Returns the time at which the distrust ends, which is in the past for a trusted peer. */
 int64_t connection_distrusted_until(const struct context *ctx, const struct connection *c);
 
 static inline bool connection_has_key(const struct connection *c, const uint8_t key[LINK_KEY_SIZE])

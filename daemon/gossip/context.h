@@ -1,4 +1,4 @@
-/* What all parts of the state machine share: this node's identity, the members and the time. */
+/* The state that all parts share: this node's identity, the members and the time. */
 #ifndef TRAC_GOSSIP_CONTEXT_H
 #define TRAC_GOSSIP_CONTEXT_H
 
@@ -22,7 +22,7 @@ struct context {
 	struct gossip_counters counters;
 	struct arena *memory; /* the states of all parts */
 
-	/* The three lowest parts, on which all others work. */
+	/* The three lowest parts, which all other parts use. */
 	struct output *output;
 	struct log_table *logs;
 	struct connection_table *connections;

@@ -14,7 +14,7 @@ struct cosign_timer *cosign_timer_create(struct context *ctx, const struct own_l
 void cosign_timer_update(struct cosign_timer *t, uint32_t row);
 void cosign_timer_update_all(struct cosign_timer *t);
 
-/* Cosigns the logs that are due. Returns when to call it again. */
+/* Cosigns the logs that are due. Returns the time of the next call. */
 int64_t cosign_timer_run(struct cosign_timer *t);
 /* Implements gossip_may_cosign(). */
 bool cosign_timer_is_ready(const struct cosign_timer *t, int64_t now_ms);

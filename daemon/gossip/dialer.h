@@ -15,10 +15,11 @@ struct dialer *dialer_create(struct context *ctx, unsigned hubs_to_dial);
 
 /* Call it when a handshake is complete, a connection has ended, or the registry has grown. */
 void dialer_invalidate(struct dialer *d);
-/* Causes GOSSIP_DO_UPDATE_DIALS even if the choice stays, because the accepted keys have
+/* Causes GOSSIP_DO_UPDATE_DIALS even if the same servers are chosen, because the accepted keys have
  * changed. */
 void dialer_request_update(struct dialer *d);
-/* Chooses again if necessary, and reports changes to the host. Returns when to call it again. */
+/* Chooses the servers again if necessary, and reports changes to the host. Returns the time of the
+ * next call. */
 int64_t dialer_run(struct dialer *d);
 
 /* Implements gossip_list_dials(). */

@@ -25,10 +25,11 @@ enum gossip_effect_type {
 	GOSSIP_DO_STORE_ENTRIES,    /* connection, log, message: verify against the target, store */
 
 	GOSSIP_DO_SIGN, /* log: sign a checkpoint for all entries of the own log */
-	/* Move the unsigned entries of the own log to the holding log, and record there from
-	 * now. */
+	/* Move the unsigned entries of the own log to the holding log, and record new entries
+	 * there. */
 	GOSSIP_DO_HOLD,
-	/* Append the holding log to the own log, except duplicates, and record there again. */
+	/* Append the holding log to the own log, except duplicates, and record in the own log
+	 * again. */
 	GOSSIP_DO_RESUME,
 	GOSSIP_DO_COSIGN, /* log: cosign the proved checkpoint */
 
@@ -66,7 +67,7 @@ struct gossip_effect {
 	bool is_final, is_limited;
 };
 
-/* The effects of one step, which are valid until the next. Initialise the list with zeros. */
+/* The effects of one step, which are valid until the next step. Initialise the list with zeros. */
 struct gossip_effects {
 	unsigned count, capacity;
 	struct gossip_effect *item;

@@ -40,7 +40,7 @@ enum gossip_event_type {
 	GOSSIP_SET_STATED,    /* The authority has added a statement to the member log. */
 };
 
-/* The stored copy of a log. A node keeps up to three signed checkpoints of it, whose sizes are
+/* The stored copy of a log. A node keeps up to three signed checkpoints of the log, whose sizes are
  * proved <= target <= seen. A size of 0 means that there is no such checkpoint. */
 struct gossip_log_state {
 	uint64_t held;   /* number of stored entries; in the own log, some may be unsigned */

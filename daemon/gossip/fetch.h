@@ -20,7 +20,7 @@ struct fetcher *fetch_create(struct context *ctx, struct wants *wants,
 void fetch_invalidate_plan(struct fetcher *f);
 /* Call it after log_table_update(). */
 void fetch_handle_change(struct fetcher *f, uint32_t row, const struct gossip_log_state *before);
-/* Gives up the wants of a log, and begins again at its first missing entry. */
+/* Cancels the wants of a log, and restarts at its first missing entry. */
 void fetch_restart(struct fetcher *f, uint32_t row);
 /* The same after a frame that did not fit: later, and preferably from another connection. */
 void fetch_restart_elsewhere(struct fetcher *f, uint32_t row, uint32_t connection);
@@ -34,9 +34,9 @@ void fetch_note_branch(struct fetcher *f, const struct connection *c, uint32_t r
 /* Returns -1 if the frame was not requested, and the connection must be closed. */
 int fetch_receive_frame(struct fetcher *f, struct connection *c, const struct gossip *frame,
 			struct fault *error);
-/* Handles a Proof that a peer has sent instead of a frame, because it has another tree. */
+/* Handles a Proof that a peer has sent instead of a frame, because the peer has another tree. */
 void fetch_receive_refusal(struct fetcher *f, struct connection *c, const struct gossip *proof);
-/* Gives up withheld frames, and detects a stall. */
+/* Abandons the wants whose frames were withheld, and detects a stall. */
 void fetch_check_connection(struct fetcher *f, struct connection *c);
 /* Call it when a connection ends. */
 void fetch_release(struct fetcher *f, struct connection *c);

@@ -14,7 +14,8 @@ struct fork_search *fork_search_create(struct context *ctx);
 /* Call it after log_table_update(). */
 void fork_search_handle_change(struct fork_search *s, uint32_t row,
 			       const struct gossip_log_state *before);
-/* Returns true if evidence of this level would add to the stored one, and may be accepted. */
+/* Returns true if evidence of this level improves on the stored evidence, and the log's limit on
+ * evidence is not reached. */
 bool fork_search_accepts_evidence(const struct fork_search *s, uint32_t row, uint64_t level);
 
 /* These handle GOSSIP_ON_FORK and GOSSIP_ON_COMPARED. */
@@ -25,7 +26,7 @@ void fork_search_receive_proof(struct fork_search *s, const struct connection *c
 			       const struct gossip *proof);
 /* Asks this peer about every fork whose common prefix is still unknown. */
 void fork_search_retry(struct fork_search *s, const struct connection *c);
-/* Has the host compare the branches of each log of which both are now stored. */
+/* Asks the host to compare the branches of each forked log whose two branches are now stored. */
 void fork_search_run(struct fork_search *s);
 
 #endif

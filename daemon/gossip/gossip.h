@@ -4,7 +4,7 @@
  * gossip_step() takes an event and returns a list of effects. The state machine uses no socket,
  * file, clock, key or random source: each event carries the time, and the configuration has a seed.
  * The *host*, which is tracd or the simulator, executes the effects in the given order and reports
- * their results as further events. daemon/replica does that for the effects on storage.
+ * their results as further events. daemon/replica executes the effects on storage.
  *
  * An entry reaches a peer in these steps:
  *
@@ -53,7 +53,8 @@ struct gossip_node *gossip_create(const struct gossip_config *config,
 void gossip_destroy(struct gossip_node *n);
 
 /* Handles one event, and replaces the contents of `out` with the effects. The effects may point
- * into the event. If memory is short, an effect is omitted, and a timeout repeats its purpose. */
+ * into the event. If memory is short, an effect is omitted, and the work is retried after a
+ * timeout. */
 void gossip_step(struct gossip_node *n, const struct gossip_event *event,
 		 struct gossip_effects *out);
 

@@ -1,9 +1,9 @@
 /*
  * Hello messages, and the rules for which peers may be connected.
  *
- * The dialling side sends its hello message first, and the other replies. Either side may repeat it
- * at any time to compare the logs again. The message also carries a random *instance number*, by
- * which a peer notices that two processes run with the same key.
+ * The dialling side sends its hello message first, and the other side replies. Either side may
+ * repeat the message at any time to compare the logs again. The message also carries a random
+ * *instance number*, by which a peer notices that two processes run with the same key.
  *
  * The functions that return int return -1, with the reason, if the caller must close the
  * connection.
@@ -44,10 +44,12 @@ bool handshake_is_revoked(const struct handshake *h);
 /* Validates a hello message, and stores it in the connection. */
 int handshake_accept_hello(struct handshake *h, struct connection *c, const struct gossip *hello,
 			   struct fault *f);
-/* Sends what an accepted hello message calls for, on all connections with the peer's key. */
+/* Sends the hello messages that an accepted one requires, on all connections with the peer's key.
+ * After the first, it also challenges the connections of the peer's other instances. */
 void handshake_reply(struct handshake *h, struct connection *c, bool is_first);
 void handshake_send_hello(struct handshake *h, struct connection *c);
-/* Informs the connections with this key whose report about a second instance has changed. */
+/* Sends a hello message on each connection with this key whose report about a second instance has
+ * changed. */
 void handshake_update_instances(struct handshake *h, const uint8_t key[LINK_KEY_SIZE]);
 /* Chooses a new instance number, because one of its bits states the scope. */
 void handshake_renew_instance(struct handshake *h);
@@ -56,13 +58,13 @@ void handshake_renew_instance(struct handshake *h);
 
 void handshake_resync(struct handshake *h, struct connection *c);
 /* If this node's scope is limited, the first function makes a resync due on all connections. The
- * third performs it. */
+ * third function performs a resync that is due. */
 void handshake_schedule_resync(struct handshake *h);
 bool handshake_is_resync_due(const struct connection *c);
 void handshake_run_resync(struct handshake *h, struct connection *c);
 
 /* Anti-entropy repairs lost messages, by a periodic resync with a random peer. The second function
- * returns that peer if it is time, and otherwise NULL. */
+ * returns that peer if a resync is due, and otherwise NULL. */
 void handshake_start_anti_entropy(struct handshake *h);
 struct connection *handshake_pick_anti_entropy(struct handshake *h);
 int64_t handshake_anti_entropy_ms(const struct handshake *h);

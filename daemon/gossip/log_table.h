@@ -1,5 +1,5 @@
 /*
- * The logs that this node knows, with their stored state, and what the node advertises of them.
+ * The logs that this node knows, with their stored state, and the sizes that the node advertises.
  *
  * Other parts identify a log by its *row*, and keep their own data in *columns*. Row 0 is the
  * member log, and row 1 the own log. There is a further row for each epoch of each member, and for
@@ -35,7 +35,7 @@ bool log_table_add_column(struct log_table *t, void *array, size_t item_size);
 /* Adds rows for the new members and epochs of the registry, as far as memory allows. Returns true
  * if a new epoch has closed a forked log. */
 bool log_table_add_members(struct log_table *t);
-/* Records the stored state of a log. A fork adds a row for the second branch. Its level never
+/* Records the stored state of a log. A fork adds a row for the second branch. The fork level never
  * decreases, except to 0, which ends the fork and empties that row. */
 void log_table_update(struct log_table *t, uint32_t row, const struct gossip_log_state *state);
 
@@ -63,7 +63,7 @@ bool log_table_holds_final(const struct log_table *t, uint32_t row);
 bool log_table_lacks_final(const struct log_table *t, uint32_t row);
 bool log_table_lacks_any_final(const struct log_table *t);
 
-/* Returns what peers may know of a log. Unsigned entries are not advertised. */
+/* Returns the state of a log as it is advertised to peers. Unsigned entries are not advertised. */
 struct log_size log_table_advertise(const struct log_table *t, uint32_t row);
 /* Returns the set of hubs whose cosignatures count, as in cosign_marks(). */
 uint64_t log_table_cosigners(const struct log_table *t);

@@ -1,7 +1,7 @@
 /*
- * A node is a set of parts. Each part owns its state, and calls only those listed before it here.
- * When a part has learnt something that concerns a later one, it returns that fact, and one of the
- * files at the top passes it on:
+ * A node is a set of parts. Each part owns its state, and calls only the parts listed before it
+ * here. A part returns any fact that concerns a later part, and one of these top-level files passes
+ * the fact on:
  *
  *	gossip.c    the step function: dispatches events, and runs what any event may make due
  *	receive.c   the handler of each type of message

@@ -15,7 +15,7 @@ void output_begin(struct context *ctx, struct gossip_effects *effects);
 /* Returns memory that stays valid as long as the effects of this step, or NULL. */
 void *output_allocate(struct context *ctx, size_t size);
 
-/* Appends a copy of the effect. What it points to must outlive the step. */
+/* Appends a copy of the effect. The data to which the effect points must outlive the step. */
 bool output_add(struct context *ctx, struct gossip_effect effect);
 /* These two copy the message or the error. */
 bool output_send(struct context *ctx, uint32_t connection, const struct gossip *message);

@@ -5,7 +5,7 @@
  * signing, the node enters *quarantine*, which is every state except ACTIVE. It moves its unsigned
  * entries to the holding log, fetches its own log from peers, and appends those entries again.
  *
- * This part acts; signing.h decides when to sign and when a quarantine may end.
+ * This part emits the effects; signing.h decides when to sign and when a quarantine may end.
  */
 #ifndef TRAC_GOSSIP_OWN_LOG_H
 #define TRAC_GOSSIP_OWN_LOG_H
@@ -28,7 +28,7 @@ struct own_log_facts {
 	/* The authority's member log may be incomplete, from a quarantine until its next
 	 * statement. */
 	bool doubts_member_log;
-	bool has_statement_consent;  /* The administrator has consented to that statement. */
+	bool has_statement_consent;  /* The administrator has consented to the next statement. */
 	unsigned verifying;          /* checkpoints of the own log whose result is outstanding */
 	uint64_t known_size;         /* the largest size that is known to have been signed */
 	uint64_t known_members_size; /* the same for the member log, at the authority */
@@ -65,7 +65,7 @@ void own_log_handle_failure(struct own_log_machine *o, enum gossip_effect_type e
 /* Each of these returns when the caller must decide again, or NEVER. */
 int64_t own_log_sign(struct own_log_machine *o);
 int64_t own_log_resume(struct own_log_machine *o);
-/* Repeats a failed move to the holding log if that is due. */
+/* Repeats a failed move to the holding log if the retry is due. */
 int64_t own_log_retry_move(struct own_log_machine *o);
 
 #endif

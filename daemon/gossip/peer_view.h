@@ -1,6 +1,6 @@
 /*
- * What each peer knows of each log, according to the messages that were exchanged with it. This
- * takes 25 bytes for each connection and log. If memory is short, a fact is not recorded, which
+ * What each peer knows of each log, according to the messages that were exchanged with it. The view
+ * needs 25 bytes for each connection and log. If memory is short, a fact is not recorded, which
  * only causes a repeated message.
  */
 #ifndef TRAC_GOSSIP_PEER_VIEW_H
@@ -12,7 +12,8 @@ struct peer_log {
 	uint64_t seen, held, cosigners; /* as in struct gossip_log_state */
 };
 
-/* The part of the own log that each member has reported to hold. It outlives the connections. */
+/* Creates the state that outlives the connections: the part of the own log that each member has
+ * reported to hold. */
 struct peer_views *peer_view_create(struct context *ctx);
 bool peer_view_attach(struct connection *c);
 void peer_view_detach(struct connection *c);
@@ -21,7 +22,7 @@ void peer_view_detach(struct connection *c);
 void peer_view_begin_summary(struct connection *c);
 void peer_view_record_summary(struct peer_views *v, struct connection *c, uint32_t row,
 			      const struct log_size *theirs);
-/* Records that the peer's digest equals this node's, so that both know the same. */
+/* Records that the peer's digest equals this node's, so that both nodes have the same summary. */
 void peer_view_record_equal(struct peer_views *v, struct connection *c);
 /* Records a checkpoint that the peer has sent, with the number of entries that it holds. */
 void peer_view_record_received(struct peer_views *v, struct connection *c, uint32_t row,

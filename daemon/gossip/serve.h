@@ -4,8 +4,8 @@
 
 #include "daemon/gossip/connection.h"
 
-/* Handles a Want. Returns true if it is served. A connection in the state DRAINING is served only
- * the member log. */
+/* Handles a Want. Returns true if the request is served. A connection in the state DRAINING is
+ * served only the member log. */
 bool serve_entries(struct context *ctx, struct connection *c, const struct gossip *want);
 /* Handles a Prove. */
 void serve_proof(struct context *ctx, struct connection *c, const struct gossip *prove);

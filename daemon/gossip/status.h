@@ -20,7 +20,7 @@ struct gossip_counters {
 /* The part of the own log that other nodes have reported to hold. */
 struct gossip_copies {
 	uint64_t held;
-	int64_t reported_ms; /* the end of the connection that reported it; 0 while it is open */
+	int64_t reported_ms; /* when the reporting connection ended; 0 while it is open */
 };
 
 struct gossip_status {
@@ -55,7 +55,7 @@ enum gossip_verdict {
 	GOSSIP_SIGN_AFTER_RESUME, /* The quarantine can end now. */
 	GOSSIP_SIGN_LATER,        /* The wait ends at until_ms, unless an event intervenes. */
 	/* The node has unsigned entries, and only lacks a connection. A hub's confirmation on a USB
-	 * drive can replace it (proto/note/apart.h). */
+	 * drive can replace the connection (proto/note/apart.h). */
 	GOSSIP_SIGN_OFFLINE_ONLY,
 	GOSSIP_SIGN_NO, /* Only an event can change the verdict. */
 };

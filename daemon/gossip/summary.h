@@ -22,8 +22,8 @@ int64_t summary_due_ms(const struct connection *c);
 
 /* Records that the peer has mentioned a log or a key that the local member log lacks. */
 void summary_note_unknown(struct connection *c);
-/* Call it when the member log has grown. It sends such a peer a summary, so that the peer repeats
- * what was ignored. */
+/* Call it when the member log has grown. Sends a summary if summary_note_unknown() has marked the
+ * peer, so that the peer repeats the ignored messages. */
 void summary_retry_unknown(struct context *ctx, const struct log_scope *scope,
 			   struct connection *c);
 

@@ -1,8 +1,9 @@
 /*
  * An *upload* is the transfer of a workshop's own log from that workshop to a server.
  *
- * All servers of a workshop learn of new entries at the same time. If each fetched a backlog, it
- * would cross the workshop's line several times. On a slow line, the servers therefore cooperate:
+ * All servers of a workshop learn of new entries at the same time. If each fetched a backlog, the
+ * entries would cross the workshop's line several times. On a slow line, the servers therefore
+ * cooperate:
  *
  *  - A server begins with a small request, and asks for more as long as the line keeps up.
  *  - If the entries arrive slowly, it reports its progress to the other servers.

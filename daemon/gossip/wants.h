@@ -36,7 +36,8 @@ bool wants_remove_refused(struct wants *w, struct connection *c, uint32_t row, u
 bool wants_remove_withheld(struct wants *w, struct connection *c, struct want *out);
 bool wants_remove_any(struct wants *w, struct connection *c, struct want *out);
 
-/* Returns true if a frame without a want may be one that was given up as withheld. */
+/* Returns true if a frame without a want may answer a want that was abandoned as withheld. Each
+ * abandoned want excuses one frame. */
 bool wants_excuse_frame(struct connection *c);
 /* Counts that the peer has withheld needed frames. */
 void wants_count_failure(struct wants *w, struct connection *c);

@@ -1,4 +1,4 @@
-/* What a replica needs from its host. Include replica.h instead of this file. */
+/* The functions that a host provides to a replica. Include replica.h instead of this file. */
 #ifndef TRAC_REPLICA_HOST_H
 #define TRAC_REPLICA_HOST_H
 
@@ -26,7 +26,7 @@ struct replica_change {
 		REPLICA_ENTRIES,
 		REPLICA_EVIDENCE,
 		REPLICA_COSIGNATURE, /* by this hub */
-		REPLICA_TARGET,      /* only the choice of what to fetch */
+		REPLICA_TARGET,      /* only the target checkpoint has changed */
 	} kind;
 	size_t bytes;
 	uint64_t start; /* the new entries */
@@ -60,9 +60,10 @@ struct replica_host {
 				 const struct checkpoint *c, struct fault *f);
 
 	/* These three are durable when they return, and can be repeated after a failure. The first
-	 * moves the unsigned entries to the holding log, where new entries then go too. The second
-	 * appends the holding log to the own log, without duplicates. The third does the same, but
-	 * first renews the high-water mark, and finally makes new entries go to the own log. */
+	 * moves the unsigned entries to the holding log, which then also receives new entries. The
+	 * second appends the holding log to the own log, without duplicates. The third does the
+	 * same, but first renews the high-water mark, and finally directs new entries to the own
+	 * log. */
 	int (*hold_unsigned)(void *context, struct fault *f);
 	int (*return_held)(void *context, struct fault *f);
 	int (*end_holding)(void *context, struct fault *f);

@@ -5,12 +5,12 @@
 #include "daemon/replica/replica.h"
 #include "proto/fork/fork.h"
 
-/* What has become of a peer's data. */
+/* The result of handling a peer's data. */
 enum outcome {
-	OUTCOME_ACCEPTED,    /* It has passed this step; at the end, it is stored or compared. */
-	OUTCOME_STALE,       /* It is late or does not fit, which is nobody's fault. */
-	OUTCOME_UNKNOWN_KEY, /* The local member log does not assign its key to the log. */
-	OUTCOME_CONFLICT,    /* It is validly signed, but contradicts the stored entries. */
+	OUTCOME_ACCEPTED,    /* The data has passed this step, and is finally stored or compared. */
+	OUTCOME_STALE,       /* The data is late or does not fit. The sender is not at fault. */
+	OUTCOME_UNKNOWN_KEY, /* The local member log does not assign the signing key to the log. */
+	OUTCOME_CONFLICT,    /* The data is validly signed, but contradicts the stored entries. */
 	OUTCOME_INVALID,     /* The sender is at fault. */
 	OUTCOME_FAILED,      /* The local storage has failed. */
 };
@@ -33,7 +33,7 @@ bool access_is_member_log(const struct replica *r, const struct log_id *id);
 /* Returns the result of the host's open(). */
 int access_open(const struct replica *r, const struct log_id *id, enum replica_access access,
 		struct replica_log *out, struct fault *f);
-/* Opens the log of the effect for writing. Returns OUTCOME_ACCEPTED if that has succeeded. */
+/* Opens the log of the effect for writing. Returns OUTCOME_ACCEPTED on success. */
 enum outcome access_begin_intake(struct intake *in, enum replica_access access);
 /* Opens a log for reading. Returns false if it is unknown or cannot be read. */
 bool access_read(const struct replica *r, const struct log_id *id, struct replica_log *out);
@@ -59,12 +59,12 @@ bool succession_blames_author(const struct replica *r, const struct replica_log 
  * contradicts. */
 bool succession_holds_replaced(const struct replica *r, const struct replica_log *log,
 			       const struct head *checkpoint);
-/* Returns true if a verified checkpoint ends the fork. It then becomes the target. */
+/* Returns true if a verified checkpoint ends the fork. The checkpoint then becomes the target. */
 bool succession_ends_fork(const struct replica *r, const struct replica_log *log,
 			  const struct head *checkpoint, const struct verifier *key,
 			  struct span note);
-/* Returns false if a checkpoint that awaits its entries has a later key than the given one. If the
- * given one has the later key, it becomes the target. */
+/* Returns false if a checkpoint that awaits its entries has a later key than `checkpoint`. If
+ * `checkpoint` has the later key, it becomes the target. */
 bool succession_prefer_later(const struct replica *r, const struct replica_log *log,
 			     const struct head *checkpoint, struct span note);
 

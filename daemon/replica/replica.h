@@ -1,6 +1,6 @@
 /*
  * Executes those effects of the gossip state machine that read or write logs. The replica verifies
- * what peers send, stores it, signs, cosigns, and builds the messages that carry stored data.
+ * and stores the data of peers, signs, cosigns, and builds the messages that carry stored data.
  *
  * The replica is pure, and has no state of its own. Its *host* supplies the storage and the
  * network: tracd (daemon/replication/host.c) and the simulator (tests/sim/host.c) thus run the same
@@ -31,8 +31,9 @@ bool replica_execute(const struct replica *r, const struct gossip_effect *effect
 /* Reports GOSSIP_ON_LOG for a log and for its second branch. Call it after each committed
  * change. */
 void replica_report_log(const struct replica *r, const struct log_id *id);
-/* Discards what a replaced key of the member log has signed. Call it at the start, and whenever the
- * registry has grown. */
+/* Discards the target, the largest checkpoint and the fork evidence of the member log if the
+ * replacement of its key has made them invalid. Call it at the start, and whenever the registry has
+ * grown. */
 void replica_discard_replaced(const struct replica *r);
 
 /* These two do the work of GOSSIP_DO_SIGN and GOSSIP_DO_HOLD, but return their errors. */
@@ -53,8 +54,8 @@ struct replica_frame {
 	struct proof proof;
 };
 
-/* Builds the frame for a GOSSIP_DO_SEND_ENTRIES. It ends before the first tombstone unless the
- * receiver accepts tombstones. Returns false if there is nothing to send. */
+/* Builds the frame for a GOSSIP_DO_SEND_ENTRIES. The frame ends before the first tombstone unless
+ * the receiver accepts tombstones. Returns false if there is nothing to send. */
 bool replica_make_frame(const struct replica *r, const struct log_copy *log,
 			const struct gossip_effect *request, bool accepts_tombstones,
 			struct replica_frame *out);

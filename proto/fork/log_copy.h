@@ -104,7 +104,7 @@ void log_copy_replace(const struct log_copy *log, enum head_kind kind, enum head
 
 /*
  * The second branch of a forked log is stored as a log named "<origin>/branch". It is fetched and
- * verified like any other, and does not change once it has entries.
+ * verified like any other log, and does not change once it has entries.
  */
 void branch_origin(const char *origin, char out[ORIGIN_MAX + 1]);
 /* Writes the origin without that suffix. Returns true if it had the suffix. */
@@ -118,11 +118,11 @@ bool log_copy_read_evidence(const struct log_copy *log, struct fork_evidence *ou
 void log_copy_store_evidence(const struct log_copy *log, const struct fork_row *row);
 /* Stops fetching. The target stays only if some of its entries are stored. */
 void log_copy_freeze(const struct log_copy *log);
-/* Makes the other checkpoint of the evidence the target, because the present one does not continue
- * the stored entries or, with `may_return`, because no peer had it. */
+/* Makes the other checkpoint of the evidence the target, because the current target does not
+ * continue the stored entries or, with `may_return`, because no peer had it. */
 void log_copy_switch_branch(const struct log_copy *log, bool may_return);
-/* Call it when the evidence or the entries have changed. Once it is known which branch the log
- * holds, it sets the target of the second branch. Returns that branch's number if the target is
+/* Call it when the evidence or the entries have changed. Sets the target of the second branch as
+ * soon as the branch that the log holds is known. Returns that branch's number if the target is
  * new, or 0. */
 uint32_t log_copy_follow_branch(const struct log_copy *log);
 

@@ -2,10 +2,10 @@
  * The state and the steps of a search.
  *
  * An identifier of medium strength (a UUID, or an asset tag without scope) joins events if a link
- * names it, or if they share a second one. It is therefore looked up for links and for events with
- * such a pair. A UUID or a board serial also joins events that name nothing better. Serials with
- * the same value are looked up together, because one without a maker belongs to the only maker.
- * Contested identifiers are followed too, except a serial number that many phones share
+ * names it, or if they share a second one. The identifier is thus looked up for links and for
+ * events with such a pair. A UUID or a board serial also joins events that name nothing better.
+ * Serials with the same value are looked up together, because one without a maker belongs to the
+ * only maker. Contested identifiers are followed too, except a serial number that many phones share
  * (closure_phones.c).
  */
 #ifndef TRAC_LOOKUP_INTERNAL_H
@@ -16,8 +16,8 @@
 
 struct wanted {
 	struct ident ident;
-	bool joins;           /* all events with it belong here; false: only its links */
-	bool bare, bare_done; /* events with it that name nothing better belong here, too */
+	bool joins;           /* all its events belong to the closure; false: only its links */
+	bool bare, bare_done; /* its events with no stronger identifier belong there too */
 	bool is_shared;       /* a serial number of more than SHARED_PHONES_MAX phones */
 	bool done, joined;    /* looked up; looked up with all its events */
 	/* Bits of the wanted identifiers that occur in one event with it, and those that were
@@ -37,14 +37,14 @@ struct closure_event {
 	uint8_t id[EVENT_ID_SIZE], target[EVENT_ID_SIZE]; /* zero: none */
 };
 
-/* Largest number of entries read for one closure: four times the largest life. It limits the work
- * if somebody repeats one id in thousands of entries. */
+/* Largest number of entries read for one closure: four times the largest history. It limits the
+ * work if a log repeats one id in thousands of entries. */
 #define CLOSURE_LOOKS_MAX (4 * LOOKUP_EVENTS_MAX)
 
 /* The most phones with one serial number that form one closure. */
 #define SHARED_PHONES_MAX 8
 
-/* The last serial number that more phones were found to share. It outlives closure_reset(). */
+/* The last serial number shared by more than SHARED_PHONES_MAX phones. It outlives a reset. */
 struct shared_serial {
 	char value[TEXT_MAX + 1];  /* "": none */
 	struct position sample[2]; /* arrivals or inventories of two of the phones; log 0: none */
@@ -55,7 +55,7 @@ struct shared_serial {
 
 struct closure_rules {
 	bool without_announced;  /* skips mere announcements */
-	bool with_own_announced; /* but those that are about the device alone */
+	bool with_own_announced; /* except those of a single device */
 	bool without_repeats;    /* skips entries that the other branch of a forked log repeats */
 	const struct contest *contest; /* skips entries that do not count; or NULL */
 	/* Called before an identifier, or an event if id is NULL, is followed. Returning true ends
@@ -73,7 +73,7 @@ struct closure {
 	struct wanted *wanted; /* owned; LOOKUP_IDENTIFIERS_MAX */
 	unsigned looks;        /* number of entries that may still be read */
 	bool cut;              /* a limit was reached: events may be missing */
-	bool is_stopped;       /* It was cut by `stop`, not by a limit. */
+	bool is_stopped;       /* `stop` has cut the closure, not a limit. */
 	bool failed;           /* no memory */
 	struct closure_rules rules;
 	/* Numbers of events and identifiers of the device itself, 0: all; and of events with those
@@ -89,21 +89,21 @@ struct closure {
 int closure_init(struct closure *c);   /* -1: no memory */
 void closure_clear(struct closure *c); /* frees */
 void closure_reset(struct closure *c); /* empties, keeps the memory */
-/* Adds an event and its identifiers. The closure frees e, also if it does not keep it. */
+/* Adds an event and its identifiers. The closure frees e, even if it does not keep the event. */
 void closure_add(struct closure *c, struct txn *t, struct position at, Trac__Event *e);
 /* Follows identifiers and ids until nothing is new or a limit is reached. */
 void closure_run(struct closure *c, struct index *x, struct txn *t);
 /*
- * Shows what was recorded of its media by themselves or in other devices, which decides whether the
- * device was erased. All nodes show the same: of a medium that is named more often than devices can
- * be counted again, such as a dock with a serial, they show nothing.
+ * Shows the events of the device's media, alone or in other devices, which decide whether the
+ * device was erased. So that all nodes show the same events, a medium with more than
+ * DISK_EVENTS_MAX events, such as a dock with a serial number, is skipped.
  */
 void closure_add_disks(struct closure *c, struct index *x, struct txn *t);
 /*
- * Adds the devices that have had the same media as those of the closure, because what happened to a
- * disk affects the judgement of the device that it left. It makes one step only, so that a workshop
- * that moves disks between its devices does not join all of them. If it reaches a limit it stops
- * and sets large, not cut.
+ * Adds the devices that have had the same media as those of the closure, because a disk's history
+ * affects the verdict on the device that it left. The search makes one step only, so that a
+ * workshop that moves disks between its devices does not join all of them. At a limit, the search
+ * stops and sets `large`, not `cut`.
  */
 void closure_add_media(struct closure *c, struct index *x, struct txn *t);
 /* Number of events of the device itself. They come first. */
@@ -111,8 +111,8 @@ unsigned closure_own(const struct closure *c);
 /* Returns the event at a position, or NULL if the closure skips it. Free it with unpack_free(). */
 Trac__Event *closure_read(const struct closure *c, struct txn *t, struct position at);
 
-/* Completes a closure that skips mere announcements, after closure_run(). It shows those that set
- * terms for the device, and clears all else that they state. */
+/* Completes a closure that skips mere announcements, after closure_run(). Shows the announcements
+ * that set terms for the device, and clears their other fields. */
 void closure_add_terms(struct closure *c, struct index *x, struct txn *t, bool with_lists);
 /* Returns a serial number of the device itself that many phones share, or NULL. */
 const char *closure_shared_serial(const struct closure *c);
@@ -146,7 +146,7 @@ struct lookup {
 	unsigned room;
 };
 
-/* Takes the passes of a purpose, from the events that the closure has. */
+/* Runs the passes of a purpose, starting from the events that the closure has. */
 void closure_search(struct closure *c, enum lookup_purpose purpose, struct index *x, struct txn *t);
 
 #endif

@@ -2,9 +2,9 @@
  * Lookups find all events of a device, of a lot or of a donor.
  *
  * The closure of a device is the set of events that can affect its history. It contains at least
- * what proto/grouping would join, with repetitions, corrections and events that do not count. Each
- * of its events leads to the same set, so lookups and counters see the same history at every node.
- * Its size is limited, and a result that reaches a limit says so.
+ * the events that proto/grouping joins, with repetitions, corrections and events that do not count.
+ * Each of its events leads to the same set, so lookups and counters see the same history at every
+ * node. The size of a closure is limited, and a result reports that it has reached a limit.
  */
 #ifndef TRAC_STORE_LOOKUP_H
 #define TRAC_STORE_LOOKUP_H
@@ -16,13 +16,13 @@
 enum lookup_purpose {
 	LOOKUP_TO_SHOW,     /* with announcements, other devices of its disks, and reused reports */
 	LOOKUP_TO_COUNT,    /* with the terms of its lists, and other devices of its disks */
-	LOOKUP_AT_SNAPSHOT, /* with those terms, and only what is recorded of its disks */
+	LOOKUP_AT_SNAPSHOT, /* with those terms, and only the events of its disks */
 };
 
 /* A lookup reuses its memory, and remembers the last serial number that many phones share. */
 struct lookup;
 
-/* Entries that `forks` excludes are skipped. It is borrowed, and may be NULL. */
+/* Entries that `forks` excludes are skipped. `forks` is borrowed, and may be NULL. */
 struct lookup *lookup_open(enum lookup_purpose purpose, const struct contest *forks);
 void lookup_close(struct lookup *l);
 /* Must be called whenever the logs may have changed. */
@@ -32,7 +32,7 @@ struct lookup_query {
 	struct position at;
 	Trac__Event *event; /* the event of that entry, which the lookup frees */
 	/* Returns true for an identifier, or an event if `id` is NULL, of a device that is known to
-	 * be too large. The search then ends. It may be NULL. */
+	 * be too large. The search then ends. The function may be NULL. */
 	bool (*is_too_large)(void *context, const struct ident *id, struct position at);
 	void *context;
 };
@@ -40,7 +40,7 @@ struct lookup_query {
 struct lookup_event {
 	struct position at;
 	const Trac__Event *event;
-	bool is_context;      /* It is about another device, or only announces this one. */
+	bool is_context;      /* The event is about another device, or only announces this one. */
 	bool is_unjoined;     /* None of its identifiers joins events by itself. */
 	uint64_t identifiers; /* a bit for each identifier of the device that it has */
 };
@@ -127,8 +127,8 @@ struct wide_query {
 int lookup_wide(struct index *x, struct txn *t, const struct wide_query *q, struct found *out,
 		struct fault *f);
 
-/* Finds the events with a serial number that is_counted() accepts, in no order. Returns 1 without
- * events if they name more phones than one closure can have, 0, or -1. */
+/* Finds the events with a serial number that is_counted() accepts, in no order. Returns 0, or -1,
+ * or 1 and no events if they name more than SHARED_PHONES_MAX phones. */
 int lookup_phones(const struct lookup *l, struct index *x, struct txn *t, const char *serial,
 		  bool (*is_counted)(void *context, struct txn *t, struct position at),
 		  void *context, struct found *out);
@@ -142,8 +142,8 @@ bool lookup_terms_register(const struct index *x, struct txn *t, const Trac__Eve
 			   struct position at);
 /* Returns true once a list is registered. Until then, closures need not search for one. */
 bool lookup_terms_exist(struct txn *t);
-/* Returns such a list if the entry is one or corrects one, and sets `at` to its position; or NULL.
- * Free it with unpack_free(). */
+/* Returns the list with terms that the entry is or corrects, and sets `at` to its position; or
+ * returns NULL. Free the list with unpack_free(). */
 Trac__Event *lookup_terms_find(struct index *x, struct txn *t, struct position *at);
 /* Visits events of each device of a list in that log. Returns the first result that is not 0. */
 typedef int listed_visit(void *ctx, struct position at);

@@ -59,8 +59,8 @@ int standing_ranges(struct standing *s, struct txn *t, struct counting_range *ou
 /*
  * --- forked logs ---
  *
- * The entries that both branches share count. The others count nowhere until the member log closes
- * the log; then those of the chosen branch do. It does not matter which branch arrived first.
+ * The entries that both branches share count. The others count only if the member log closes the
+ * log on their branch. It does not matter which branch arrived first.
  */
 
 /* In a log or in the other branch of one, the entries [from, to) count. */
@@ -74,7 +74,7 @@ struct contest {
 	bool waits;            /* The result may change when a log grows. */
 	bool only;             /* logs without a row do not count, as in a snapshot */
 	struct contested *row; /* owned; ordered by log */
-	uint64_t mark;         /* hash of all rows; 0: no log is forked. Figures computed
+	uint64_t mark;         /* hash of all rows; 0: no log is forked. Indicators computed
 	                                * under another mark are out of date */
 };
 

@@ -1,6 +1,6 @@
 /*
- * An action is what a person says has happened to devices, such as "Sell". It has a kind of event,
- * and may imply some answers of that kind's form.
+ * An action is an operation on devices that a person records, such as "Sell". It has a kind of
+ * event, and may imply some answers of that kind's form.
  *
  * A caller selects the devices, asks which actions suit them, and records one action for all of
  * them at once. The ids of the events are derived from that of the request, so a request that is
@@ -27,7 +27,7 @@ enum action_group {
 	GROUP_NONE
 };
 
-/* The texts are not translated yet. */
+/* The texts are untranslated; the caller translates them. */
 struct action {
 	enum action_id id;
 	unsigned tag; /* the kind of its event */
@@ -55,12 +55,12 @@ bool action_takes_away(const struct action *action);
 
 enum advice_severity {
 	ADVICE_NONE,
-	ADVICE_NOTICE,  /* The user should know the reason, and may go on. */
-	ADVICE_WARNING, /* An action on several devices also leaves this one out. */
+	ADVICE_NOTICE,  /* The user should know the reason, and may continue. */
+	ADVICE_WARNING, /* An action on several devices also skips this device. */
 };
 
 struct action_advice {
-	bool is_offered; /* It is false for a senseless action, such as a second arrival. */
+	bool is_offered; /* false for a senseless action, such as a second arrival */
 	enum advice_severity severity;
 	char reason[FORM_LINE_MAX + 1]; /* a few translated words, such as "not received yet" */
 	struct warnings warnings;       /* those that the user must confirm */
@@ -69,7 +69,7 @@ struct action_advice action_check(const struct form *device, enum action_id id);
 
 struct action_offer {
 	enum action_id id;
-	const char *field, *value; /* With this answer, no question is left. They may be NULL. */
+	const char *field, *value; /* With this answer, no question is left. Both may be NULL. */
 };
 #define ACTION_OFFERS_MAX 4
 /* Writes the actions that usually come next, the likeliest first, and returns their number. */
@@ -84,17 +84,17 @@ bool action_needs_wipe(const struct form_known *device);
 
 /* --- looking up one device --- */
 
-/* Asks tracd what a form needs to know about a typed identifier. Pass the result to
+/* Asks tracd for the facts that a form needs about a typed identifier. Pass the result to
  * form_take_known(). */
 int action_look_up(const char *home, const char *typed, bool french, struct form_known *out,
 		   struct fault *f);
-/* Adds the known identifiers that contain a new and short one. */
+/* Adds the known identifiers that contain the typed one, if it is new and short. */
 void action_find_containing(const char *home, const char *typed, struct form_known *known);
 /* Returns true if the value names one device, and not a part of one. */
 bool action_names_device(const char *home, const char *value);
 /* Returns true, and appends the reason, if the typed number of a disk or a sticker belongs to
- * another item. It would merge two devices, or count a wipe for a disk that nobody has seen. Either
- * number may be NULL. */
+ * another item. Such a number would merge two devices, or count a wipe for a disk that nobody has
+ * seen. Either number may be NULL. */
 bool action_has_foreign_number(const char *home, struct form *device, const struct fields *answers,
 			       const char *disk, const char *tag, struct buffer *out);
 
@@ -107,8 +107,8 @@ struct action_context {
 	/* The type of new items: "disk", "device", or "guess" to judge by the serial number. If it
 	 * is empty, the user is asked about a single item that may be a disk. */
 	const char *thing;
-	/* Among several devices with one serial number, only that of this normalised maker is
-	 * selected. It may be NULL. */
+	/* Among several devices with one serial number, only the device of this normalised maker is
+	 * selected. The maker may be NULL. */
 	const char *maker;
 };
 
@@ -119,7 +119,7 @@ struct selection {
 	unsigned count;
 	struct form *device;         /* owned; one form for each device, in their order */
 	struct fields errors;        /* owned; a sentence for each refused answer, by field */
-	struct warnings unconfirmed; /* those for which action_record() has refused the action */
+	struct warnings unconfirmed; /* the warnings for which action_record() has failed */
 	struct buffer notes;         /* lines for the user, including the errors */
 };
 
@@ -128,17 +128,20 @@ int action_select(struct selection *a, const struct action_context *context, cha
 		  unsigned count, struct fault *f);
 void action_deselect(struct selection *a, unsigned device);
 void action_clear(struct selection *a);
-/* Opens the questions of an action for one device. Returns false if it cannot be recorded yet. */
+/* Opens the questions of an action for one device. Returns false if the action cannot be recorded
+ * yet. */
 bool action_choose(struct selection *a, struct form *device, const struct action *action);
 /* Returns true if each of several devices has this field from its announcement. */
 bool action_is_announced(const struct selection *a, const char *field);
-/* Prepares the form of one device to be asked for all, without the answers that only it has. */
+/* Prepares the form of one device to ask the questions for all devices. Clears its announced donor
+ * and donor type, unless every device has one. */
 void action_ask_for_all(const struct selection *a, struct form *device);
 
 /* --- proposing answers --- */
 
-/* Finds the donor of an arrival. Without an answer, it is the one that announced most of the
- * devices, or empty. Fails if the name and the number in the answers belong to different donors. */
+/* Finds the donor of an arrival. Without an answer, the result is the donor that announced most of
+ * the devices, or is empty. Fails if the name and the number in the answers belong to different
+ * donors. */
 int action_find_donor(const struct selection *a, const struct fields *answers, struct donor *out,
 		      struct fault *f);
 /* Returns true, and appends the reason, if another donor announced the device. */
@@ -157,23 +160,24 @@ int action_complete_donor(const struct selection *a, struct fields *answers, str
 /* Sets the answers that a request for equipment gives, unless they are present and not empty. */
 int action_answer_request(const struct request *r, const struct action *action,
 			  struct fields *answers, struct fault *f);
-/* The same for the request that waits for the only device, unless the answers pick another. */
+/* The same for the request that awaits the only device, unless the answers name a request. */
 int action_propose_request(const struct selection *a, const struct action *action,
 			   struct fields *answers, struct fault *f);
-/* Proposes how a partner passes a device on: it lends what it has borrowed, and gives the rest. */
+/* Proposes the mode in which a partner passes devices on: a loan for a single device that the
+ * partner has borrowed, and otherwise a donation. */
 int action_propose_mode(const struct selection *a, const struct form *device,
 			const struct action *action, struct fields *answers, struct fault *f);
 
 /* Writes the date at the workshop, such as "2026-03-02", and returns `out`. */
 const char *action_today(const struct form *device, char out[TIME_TEXT]);
-/* Refuses a loan that ends before it begins. Both days have that form. */
+/* Refuses a loan that ends before it begins. Both days have the format of action_today(). */
 int action_check_due(const char *due, const char *lent_on, struct fault *f);
 
 /* --- recording --- */
 
 struct action_request {
 	const struct action *action;
-	uint8_t id[EVENT_ID_SIZE];    /* It is drawn when the questions are shown. */
+	uint8_t id[EVENT_ID_SIZE];    /* generated when the questions are shown */
 	const struct fields *answers; /* by field, as they were typed */
 	const char *worker;
 };
@@ -181,8 +185,8 @@ struct action_request {
 /* Records the action for all selected devices. FAULT_INPUT means that an answer was refused, or
  * that a warning was not confirmed: see a->errors. Afterwards, only action_clear() may follow. */
 int action_record(struct selection *a, const struct action_request *q, struct fault *f);
-/* The same, where `answers` is q->answers. For an arrival, it first calls action_complete_donor(),
- * and afterwards stores what was not known of the donor. */
+/* The same, where `answers` is q->answers. For an arrival, it first calls
+ * action_complete_donor(). */
 int action_record_with_donor(struct selection *a, const struct action_request *q,
 			     struct fields *answers, struct fault *f);
 /* Like action_record(), but only appends the sentence of the history, with a tab after its head. */
@@ -212,7 +216,8 @@ void action_event_id(const struct form *device, const uint8_t request[EVENT_ID_S
 struct activity_commit action_prepare_commit(const struct selection *a,
 					     const struct action_request *q,
 					     char id[2 * EVENT_ID_SIZE + 1]);
-/* Stores the placement of each device, and sends the batch. A refusal removes them again. */
+/* Stores the placement of each device, and sends the batch. Removes the placements again if the
+ * batch is refused. */
 int action_send(const struct selection *a, const struct placement *placed, struct batch *b,
 		struct fault *f);
 
@@ -229,21 +234,22 @@ int action_find_placement(const char *home, const struct life *l, const char *ty
 /* Appends the whole sentence of an entry. A name is included if the address book still has it. */
 void action_describe(const struct activity *list, const struct activity_entry *e, bool french,
 		     struct buffer *out);
-/* The same without the devices, for the next one: "Received from Mme Vasseur, company, laptop". */
+/* The same without the devices, to repeat the action on the next device: "Received from Mme
+ * Vasseur, company, laptop". */
 void action_describe_again(const struct activity_entry *e, const char *home, bool french,
 			   struct buffer *out);
 /* Appends the start of the sentence: "5 laptops, sold". */
 void action_describe_subject(const struct selection *a, const struct action *action,
 			     struct buffer *out);
-/* Appends what will be recorded, given the event of the first device. */
+/* Appends the sentence of the pending action, given the event of the first device. */
 void action_describe_pending(struct selection *a, const struct fields *event, struct buffer *out);
 /* Appends one answer with its separator, or nothing if sentences omit it. */
 void action_describe_answer(const struct action *action, const char *field, const char *value,
 			    bool french, struct buffer *out);
-/* Returns false for the answers that sentences omit, because most devices have the same ones. */
+/* Returns false for the answers that sentences omit, because they are the same for most devices. */
 bool action_describes_field(const char *field);
 
-/* What the action that recorded an event knows, and the event does not. Unknown texts are "". */
+/* The details of an event that only the action that recorded it has. Unknown texts are "". */
 struct event_source {
 	char worker[TEXT_MAX + 1];
 	/* These members are set only if the action is an edit. */

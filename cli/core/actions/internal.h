@@ -6,7 +6,7 @@
 
 /* --- lookup.c --- */
 
-/* Reads what a form needs to know about a typed identifier from a lookup that includes it. */
+/* Reads the facts that a form needs about a typed identifier from a lookup that includes it. */
 int lookup_read_known(const struct query *k, const char *typed, bool french,
 		      struct form_known *known, struct fault *f);
 int lookup_device(const struct action_context *context, const char *typed, struct form_known *known,
@@ -27,8 +27,8 @@ void describe_request(const struct selection *a, const struct action_request *q,
 
 /* --- day.c --- */
 
-/* Dates the event of this device. An earlier day gets no time of day, so the fold orders the event
- * within that day (proto/history/day_order.c). Refuses a day in the future, and one that
+/* Dates the event of this device. An earlier day gets no time of day, so the history orders the
+ * event within that day (proto/history/day_order.c). Refuses a day in the future, and one that
  * contradicts the history of the device. */
 int day_apply(struct form *s, const struct action *k, const char *typed, struct fault *f);
 
@@ -61,12 +61,12 @@ int share_add(const struct selection *a, unsigned device, const uint8_t request[
 struct entered_donor {
 	struct donor donor;
 	const char *key; /* its number or its code, or "" */
-	bool is_new;     /* The address book has got its entry for this action. */
+	bool is_new;     /* This action has created the donor's entry in the address book. */
 };
 /* Puts the donor into each event that names none, and if necessary into the address book. */
 int donor_enter(struct entered_donor *d, struct selection *a, const struct action_request *q,
 		struct batch *b, struct fault *f);
-/* Stores what the arrival has taught about the donor, or removes a new entry after a refusal. */
+/* Stores the donor's details in the address book, or removes a new entry after a refusal. */
 void donor_settle(const struct entered_donor *d, const struct selection *a, struct batch *b,
 		  bool is_recorded);
 

@@ -1,11 +1,11 @@
 /*
  * The activity of a workshop: the actions that people have recorded here, with their workers and
- * answers. It serves the history and undo. The rows are in the private database
+ * answers. The history and undo use this module. The rows are in the private database
  * (store/private/actions.h), and only this module reads or writes their texts.
  *
- * An entry describes what was typed, even if it was corrected since. For the current donor or
- * recipient of a device, ask cli/core/parties. An entry has the code or the number of its donor.
- * tracd keeps the recipient of a hand-over and the answers about that person.
+ * An entry has the answers as they were typed, even if they were corrected since. For the current
+ * donor or recipient of a device, ask cli/core/parties. An entry has the code or the number of its
+ * donor. tracd keeps the recipient of a hand-over and the answers about that person.
  */
 #ifndef TRAC_CLI_ACTIVITY_H
 #define TRAC_CLI_ACTIVITY_H
@@ -137,7 +137,7 @@ struct activity {
 };
 void activity_clear(struct activity *list);
 
-/* Adds the newest `most` entries that match, without those that have recorded nothing. */
+/* Adds the newest `most` entries that match, except actions that have recorded no event. */
 int activity_find(struct activity *list, enum action_filter filter, const char *value,
 		  unsigned most, struct fault *f);
 /* Adds the next older entries. The value of the last activity_find() must still be valid. */
@@ -149,12 +149,13 @@ int activity_find_by_name(struct activity *list, const char *text, unsigned most
 
 /* Adds the action with that id, or else an ACTION_UNKNOWN that has the text as its references. */
 int activity_open(struct activity *list, const char *id_or_references, struct fault *f);
-/* Finds the action that has recorded an event of this workshop. For a copy, that is the edit. */
+/* Finds the action that has recorded an event of this workshop. For a copy, it finds the edit. */
 int activity_find_recorder(struct activity *list, const struct life_input *event, struct fault *f);
 /* The same, but for a copy it finds the action that has recorded the original. */
 int activity_find_source(struct activity *list, const struct life_input *event, struct fault *f);
 /* Follows an undo, or the undo of an undo, to the action that it concerns. For an undo of
- * references, that is the first undo. Returns true if the action counts again after `undo`. */
+ * references, the result is the first undo. Returns true if the action counts again after
+ * `undo`. */
 bool activity_find_origin(struct activity *list, const struct activity_entry *undo);
 /* Finds the id of a recent import by its references. Returns false if there is none. */
 bool activity_find_import(const char *home, const char *references, char id[2 * EVENT_ID_SIZE + 1]);
@@ -172,11 +173,11 @@ const char *activity_device_name(const struct life *device, const struct life_li
 
 typedef int activity_device_visit(void *ctx, const char *device, const struct life_line *line,
 				  struct fault *f);
-/* Visits the events of the action that stand, each with the name of its device or disk. */
+/* Visits the action's events that are in force, each with the name of its device or disk. */
 int activity_each_device(const char *home, const struct activity_entry *e,
 			 activity_device_visit *visit, void *ctx, struct fault *f);
-/* The same for the action with that id, without the device that a replacement has taken back.
- * Returns 1, 0 if there is no such action, or -1. */
+/* The same for the action with that id, without the device that was returned in exchange for a
+ * replacement. Returns 1, 0 if there is no such action, or -1. */
 int activity_select_devices(const char *home, const char *id, activity_device_visit *visit,
 			    void *ctx, struct fault *f);
 /* Returns the number of devices for which an action on several devices was undone separately. */
@@ -220,8 +221,8 @@ struct activity_commit {
 
 /* Attaches to an open batch: all events that it sends from now on belong to the action. */
 void activity_commit_begin(struct activity_commit *c, struct batch *b);
-/* Call it after the last send, whatever the result. It frees the answers of the entry. It cannot
- * fail, because the next reader completes the row. */
+/* Call it after the last send, whatever the result. Frees the answers of the entry. The function
+ * cannot fail, because the next reader completes the row. */
 void activity_commit_end(struct activity_commit *c);
 
 /* Sets the worker for the batches of this process. The name is borrowed. */

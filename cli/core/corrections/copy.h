@@ -9,10 +9,10 @@
 
 /* These are the differences between a copy and its original. NULL or 0 changes nothing. */
 struct amendment {
-	const struct move *move; /* With it, the copy is about `number`. */
+	const struct move *move; /* If it is set, the copy is about `number`. */
 	const struct ident *number;
 	const char *typed;            /* that number as the user has typed it */
-	const char *old_imei;         /* the IMEI that it replaces */
+	const char *old_imei;         /* the IMEI that `number` replaces */
 	const struct fields *changes; /* the argument of amend_event() */
 	const char *in_service_on, *agreement;
 	Trac__Sensitivity sensitivity;
@@ -25,10 +25,10 @@ struct copies {
 	struct batch *batch;
 	uint8_t edit[EVENT_ID_SIZE]; /* This is the id of the device's first event in the edit. */
 	unsigned count;
-	struct buffer corrected; /* It is the argument for copies_correct_placements(). */
+	struct buffer corrected; /* the argument for copies_correct_placements() */
 };
 
-/* Sets *out to the event with its recipient, or to NULL if the log has all of it. */
+/* Sets *out to the event with its recipient, or to NULL if the log has the whole event. */
 int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f);
 /* Returns the event as an edit would leave it, which unpack_free() frees, or NULL. Appends its old
  * and new values to `differences`, as in struct correction_result. It stores no name. */
@@ -42,10 +42,11 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
  * its correction. */
 int copies_correct_placements(const char *home, const struct buffer *pairs, struct fault *f);
 
-/* Gives the notes and photos of one serial number to another. */
+/* Moves the notes and photos of one serial number to another. */
 int device_move_notes(const char *home, const char *from, const char *to, struct fault *f);
 
-/* Moves the notes and photos of an edit back, or forth again. `e` may be any action. */
+/* Moves the notes and photos of an edit back if it is undone, or again if it is restored. `e` may
+ * be any action. */
 int notes_follow_undo(const char *home, const struct activity_entry *e, bool is_undone,
 		      struct fault *f);
 

@@ -1,12 +1,12 @@
 /*
- * Corrections undo and edit what this workshop has recorded, for commands, pages and routes alike.
+ * Corrections undo and edit the events of this workshop, for commands, pages and routes alike.
  *
- * Nothing leaves the log. An undo withdraws events, and an edit replaces them with corrected
- * copies. Either is one action in the history, so it can itself be undone. The module `recording`
- * decides whether the log permits a correction.
+ * No event is deleted from the log. An undo withdraws events, and an edit replaces them with
+ * corrected copies. Either is one action in the history, so it can itself be undone. The module
+ * `recording` decides whether the log permits a correction.
  *
- * A result states what has changed, and what follows from that. A dry run gives the same result, so
- * that the user can see the effects first.
+ * A result states the changes and their effects. A dry run gives the same result, so that the user
+ * can see the effects first.
  */
 #ifndef TRAC_CLI_CORRECTIONS_H
 #define TRAC_CLI_CORRECTIONS_H
@@ -21,16 +21,16 @@ struct correction_request {
 	struct action_context by;
 	const char *worker; /* the name for the history, or "" */
 	/* A device, the reference of an event, or the id that its author gave it. An undo also
-	 * takes a range such as lac/12-40, or NULL for the last action. */
+	 * accepts a range such as lac/12-40, or NULL for the last action. */
 	const char *target;
 	const struct fields
 		*changes;   /* the fields of an edit, with the names that the user typed */
 	bool only_events;   /* The target is never a device. */
-	bool is_current;    /* The reference comes from a lookup of this moment. */
+	bool is_current;    /* The reference comes from a fresh lookup, so it is not stale. */
 	bool shows_effects; /* The user sees the effects first, and confirms them. */
 	bool merges;        /* A new serial number may be that of another device. */
 	bool is_dry_run, is_strict;
-	bool no_names; /* No text is a name. Copies ignore this, as they have older texts. */
+	bool no_names; /* No text is a personal name. Ignored for copies, which have older texts. */
 };
 
 #define CORRECTION_TEXT_MAX 2000
@@ -41,9 +41,9 @@ struct correction_result {
 	char subject
 		[CORRECTION_TEXT_MAX]; /* a translated description of the action, event or device */
 	char current[TEXT_MAX + 1];    /* after an edit, the name of the device or of the event */
-	char action[CORRECTION_REFERENCES_MAX]; /* the id or the references of what is undone */
-	char worker[TEXT_MAX + 1]; /* who recorded that; "" for a command or a program */
-	int64_t recorded_ms;       /* when it was recorded, or 0 for a range */
+	char action[CORRECTION_REFERENCES_MAX]; /* the id or references of the undone action */
+	char worker[TEXT_MAX + 1]; /* who recorded the action; "" for a command or a program */
+	int64_t recorded_ms;       /* when the action was recorded, or 0 for a range */
 	bool has_only_day;         /* The log hides the time of day. */
 	bool restores;             /* That action is itself an undo. */
 	json_t *changes;           /* [{"field", "label", "from", "to"}], with private values */
@@ -58,19 +58,20 @@ void correction_clear(struct correction_result *r);
 	"{\"recorded\": N, \"events\": [{\"reference\", \"id\", \"new\": true}], \"changed\": [field],\n" \
 	" \"current\": device, reference or null, \"effects\": [{\"device\", \"code\", \"detail\"}],\n " WARNINGS_JSON \
 	"}"
-/* Returns that document, which has no private value. */
+/* Returns the document of CORRECTION_JSON, which has no private value. */
 json_t *correction_json(const struct correction_result *r);
 /* Returns true if the user must see one of these effects before the correction is recorded. */
 bool correction_needs_consent(const json_t *effects);
 
-/* Finds what an undo would withdraw, so that the user can confirm it. */
+/* Finds the action or the events that an undo would withdraw, so that the user can confirm. */
 int correction_find_undo(const struct correction_request *q, struct correction_result *out,
 			 struct fault *f);
-/* Withdraws what correction_find_undo() has found. */
+/* Withdraws the action or the events that correction_find_undo() has found. */
 int correction_undo(const struct correction_request *q, struct correction_result *r,
 		    struct fault *f);
-/* Withdraws what stands of an action, given its id or its references, and appends the effects.
- * Returns the number of corrections, or -1. A dry run covers only the start of a large action. */
+/* Withdraws the events of an action that are still in force, given its id or its references, and
+ * appends the effects. Returns the number of corrections, or -1. A dry run covers only the start of
+ * a large action. */
 int correction_withdraw(const char *home, const char *worker, const char *what, bool is_dry_run,
 			json_t *effects, struct fault *f);
 
@@ -92,8 +93,8 @@ int correction_edit_donor(const struct correction_request *q, struct donor *afte
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
 			   struct fault *f);
 
-/* Records the shipment that this workshop forgot, after another one has recorded the arrival. If
- * `recipient` is empty, the first such workshop is chosen, and `recipient` receives its name. */
+/* Records the shipment that this workshop forgot, after another workshop has recorded the arrival.
+ * If `recipient` is empty, the first such workshop is chosen, and `recipient` receives its name. */
 int shipment_confirm(const char *home, const char *device, char recipient[MEMBER_NAME_MAX + 1],
 		     struct fault *f);
 

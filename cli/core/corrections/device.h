@@ -1,8 +1,8 @@
 /*
- * Corrects what is recorded about devices, with events that every released version understands.
+ * Corrects the recorded facts of devices, with events that every released version understands.
  *
  * - Each changed device gets an "identified" event with the new values, which is marked as an edit.
- *   Released versions take it for a sighting, so it is dated just after the event that it corrects.
+ *   Released versions treat it as a sighting, so it is dated just after the corrected event.
  * - A new number or maker moves events or links both identifiers (identity.c).
  * - A year of service from a donor's list outweighs an identification, and so does an earlier
  *   agreement. The events that state them are replaced by corrected copies.
@@ -18,7 +18,7 @@
 #include "cli/core/corrections/move.h"
 #include "cli/core/wording/edit_field.h"
 
-/* This answer says that the serial number has changed with the mainboard. */
+/* This answer states that the serial number has changed with the mainboard. */
 #define EDIT_MAINBOARD "mainboard"
 
 /* A recorded edit has these answers if events have moved to another number or maker, and if notes
@@ -26,7 +26,7 @@
 #define EDIT_EVENTS_MOVED "events_moved"
 #define EDIT_NOTES_MOVED "notes_moved"
 
-/* Each value is written as an event's field takes it. An unknown value is "". */
+/* Each value is written in the format of the event's field. An unknown value is "". */
 struct edit_values {
 	char of[EDIT_FIELDS][TEXT_MAX + 1];
 };
@@ -37,7 +37,7 @@ struct edit {
 	struct edit_values wanted;     /* an empty value changes nothing */
 	struct edit_values present;    /* of a single device; empty for several */
 	unsigned changed[EDIT_FIELDS]; /* the number of devices for which each field changes */
-	enum edit_field number;        /* EDIT_IMEI if that changes, and otherwise EDIT_SERIAL */
+	enum edit_field number;        /* EDIT_IMEI if the IMEI changes, else EDIT_SERIAL */
 	struct selection other;        /* owned; the lookup of the new number or maker */
 	bool joins;      /* Another device has that number, so the user must confirm. */
 	json_t *effects; /* owned; as in a batch, after edit_try() or edit_record() */
@@ -52,7 +52,7 @@ unsigned edit_service_year(const struct view *v, const struct life *l);
 const struct life_input *edit_loan(const struct form *s);
 
 /* Compares the answers with the devices. FAULT_INPUT means that an answer is invalid; `present` is
- * set all the same. edit_close() is due also after a failure. */
+ * set all the same. Call edit_close() also after a failure. */
 int edit_open(struct edit *e, struct selection *a, const struct fields *answers, struct fault *f);
 void edit_close(struct edit *e);
 /* Refuses an edit without a change, and a merge of two devices unless the answer ANSWER_CONFIRMED
@@ -61,7 +61,8 @@ int edit_check(const struct edit *e, const struct fields *answers, struct fault 
 
 /* Returns the number that the single device has after the edit. */
 const char *edit_new_number(const struct edit *e);
-/* Returns true if a recorded number is replaced, and if events move to the new one. */
+/* The first function returns true if a recorded number is replaced, and the second if events also
+ * move to the new number. */
 bool edit_replaces_number(const struct edit *e);
 bool edit_moves_events(const struct edit *e);
 struct move edit_move(const struct edit *e, const struct form *s);

@@ -25,7 +25,8 @@ struct origin edit_find_origin(const struct view *v, const struct life *l);
 void edit_read_names(const struct life *l, struct edit_values *out);
 int edit_read_present(const struct selection *a, const struct form *s, struct edit_values *out,
 		      struct placement *placed, struct fault *f);
-/* Returns the last arrival or description, or else the first event that the workshop held. */
+/* Returns the last arrival, description or upgrade at the workshop, or else the first event while
+ * the workshop held the device, or else the device's first event. */
 const struct life_input *edit_find_corrected(const struct life *l, const char *member);
 bool edit_is_changed(const struct edit *e, const struct form *s, const struct edit_values *present,
 		     enum edit_field field);
@@ -37,7 +38,8 @@ bool edit_needs_sensitivity(const struct form *s, const struct life_line *line,
 int edit_find_event_changes(const struct edit *e, const struct form *s,
 			    const struct edit_values *present, const struct life_line *line,
 			    struct fields *out, struct fault *f);
-/* An "identified" event needs the type. Without one, only what copies can correct is edited. */
+/* An "identified" event needs the type. Without a type, only the fields that copies can correct are
+ * edited. */
 bool edit_is_untyped(const struct edit *e, const struct edit_values *present);
 
 /* --- identity.c --- */
@@ -75,11 +77,12 @@ struct target {
 /* Call target_close() also after a failure. */
 int target_open(struct target *t, const char *home, struct fault *f);
 void target_close(struct target *t);
-/* Looks up what the user has named. Returns 1 for an event, 0 for a device or a disk, or -1. */
+/* Looks up q->target. Returns 1 for an event, 0 for a device or a disk, or -1. */
 int target_find(struct target *t, const struct correction_request *q, struct fault *f);
 /* Reads the event that t->reference names. */
 int target_read(struct target *t, struct fault *f);
-/* Fails for an event that does not stand, and says how to restore it. */
+/* Sets the error for an event that is already undone, which explains how to restore it. Returns
+ * -1. */
 int target_refuse_undone(const struct target *t, struct fault *f);
 /* Sets the subject of the result to that event. */
 void target_describe(const struct target *t, bool french, struct correction_result *r);

@@ -1,6 +1,6 @@
 /*
- * A corrected serial number says that some events were about another device. This module decides
- * which of them move to the new number. It is pure.
+ * A corrected serial number means that some events were about another device. This module decides
+ * which events move to the new number. It performs no I/O.
  */
 #ifndef TRAC_CORRECTIONS_MOVE_H
 #define TRAC_CORRECTIONS_MOVE_H
@@ -42,7 +42,7 @@ struct move_counts {
 		foreign; /* the events of other workshops in the cycle, among those that are left */
 };
 struct move_counts move_count(const struct move *m);
-/* Returns true if something shows that a real device has the old number: a donor's list, a tool's
+/* Returns true if there is evidence that a real device has the old number: a donor's list, a tool's
  * report, or another arrival from a donor. */
 bool move_number_is_real(const struct move *m);
 /* Returns true if an event that stays with the old number names this identifier. */

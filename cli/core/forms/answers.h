@@ -21,8 +21,8 @@
 #define ANSWER_DUE "due"
 #define ANSWER_RESERVED_FOR "reserved_for"
 
-/* The code of a request, or "" for none. Without this answer, each device takes the request for
- * which it is reserved, or for which a partner has it. */
+/* The code of a request, or "" for none. Without this answer, each device uses the request for
+ * which it is reserved, or for which a partner holds it. */
 #define ANSWER_REQUEST "request"
 /* The details of a household, which a request can provide. */
 #define ANSWER_PRESCRIBER "prescriber"

@@ -1,6 +1,6 @@
 /*
- * A form turns answers about one device into one event. It decides which questions apply, what is
- * proposed, and whether an answer is valid. It performs no I/O.
+ * A form turns answers about one device into one event. It decides which questions apply, which
+ * answers are proposed, and whether an answer is valid. It performs no I/O.
  *
  * A caller identifies the device, passes the result of its lookup, and chooses a kind. A page then
  * passes all answers to form_fill(). The dialogue of trac scan asks one question at a time, with
@@ -35,7 +35,7 @@ struct form {
 	char doubted[TEXT_MAX + 1]; /* a disk that action_has_foreign_number() refused once */
 	struct form_known known;
 	bool is_open;      /* the identifier names one device or one loose disk */
-	bool may_be_disk;  /* the user must say whether the new item is a disk */
+	bool may_be_disk;  /* the user must specify whether the new item is a disk */
 	const char *owner; /* "maker" or "scope" if the new identifier needs one, or NULL */
 
 	const struct kind *kind;
@@ -98,7 +98,7 @@ bool form_lacks_type(const struct form *form, const struct kind *k);
 /* Sets form->kind to `k`, or to the kind that must be recorded in its place, with a note. Returns
  * false if that other kind is only a proposal. */
 bool form_choose(struct form *form, const struct kind *k, struct buffer *notes);
-/* Adds the fields that a hand-back takes from the history of the device. */
+/* Adds the fields that a hand-back copies from the history of the device. */
 void form_fill_hand_back(const struct form *form, struct fields *event);
 
 /* --- all answers at once --- */

@@ -33,15 +33,15 @@ struct form_storage {
 struct form_place {
 	unsigned last_tag;                     /* the kind of its last event */
 	char last_holder[MEMBER_NAME_MAX + 1]; /* also after the device has left */
-	char disk_holder[MEMBER_NAME_MAX + 1]; /* This member has the loose disk. */
+	char disk_holder[MEMBER_NAME_MAX + 1]; /* the member that holds the loose disk */
 	char addressee[MEMBER_NAME_MAX + 1];   /* of a device in transfer */
 	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */
 	bool is_reserved;
-	char donor[TEXT_MAX + 1]; /* who announced it, until it arrives */
+	char donor[TEXT_MAX + 1]; /* the donor that announced the device, until it arrives */
 	Trac__DonorType donor_type;
-	char lot[TEXT_MAX + 1];             /* in which it was announced */
-	bool is_given_up;                   /* it was announced, and then reported as missing */
-	char early_by[MEMBER_NAME_MAX + 1]; /* who worked on it without recording its arrival */
+	char lot[TEXT_MAX + 1];             /* the lot of that announcement */
+	bool is_given_up;                   /* announced, and then reported as missing */
+	char early_by[MEMBER_NAME_MAX + 1]; /* a member that recorded work, but no arrival */
 	char early_day[TIME_TEXT];          /* the day of that work */
 	unsigned early_tag;                 /* the kind of that work */
 };
@@ -53,7 +53,7 @@ struct form_known {
 	bool is_part;        /* the identifier is that of a part, such as a disk */
 	bool is_loose;       /* the part is a disk outside any device */
 	bool is_new;         /* no event mentions the identifier */
-	bool is_device;      /* the user has said that the new item is not a disk */
+	bool is_device;      /* the user has stated that the new item is not a disk */
 	struct fields ident; /* owned; the fields that identify it in an event */
 	uint32_t mark;       /* changes with each event of the device */
 	char summary[1000];  /* a description for the user */
@@ -67,7 +67,7 @@ struct form_known {
 	struct form_place place;
 	struct form_storage storage;
 
-	/* These members describe its condition. */
+	/* These members describe the condition of the device. */
 	bool is_phone;                /* see life_is_phone() */
 	bool is_tagged;               /* it has an inventory number */
 	Trac__AuditDecision decision; /* of its last audit */

@@ -24,7 +24,7 @@ void form_append_results(const char *results, bool french, struct buffer *out);
 /* Appends an event and its answers: "5CG8123ABC, received (external, company, laptop)". */
 void form_append_event(const struct fields *l, bool french, struct buffer *out);
 
-/* Each appends a line if the device has a defect, or a wipe that is in doubt. */
+/* Each function appends a line if the device has a defect, or a wipe that is in doubt. */
 void form_append_broken(const struct form *form, struct buffer *out);
 void form_append_doubt(const struct form *form, struct buffer *out);
 

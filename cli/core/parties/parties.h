@@ -1,12 +1,12 @@
 /*
  * The parties to a device are the donor who gave it, and the recipient who has it.
  *
- * Every page, command, document and route gets them from this module. It takes the events that
- * stand from the log, and the names from the private database, so edits, undos, renamings and
- * erasures are applied in one place. tests/check/modules.py enforces that.
+ * Every page, command, document and route gets the parties from this module. The module reads the
+ * events that are in force from the log, and the names from the private database, so edits, undos,
+ * renamings and erasures are applied in one place. tests/check/modules.py enforces this rule.
  *
  * An arrival names its donor by a number or a code, which cli/core/contacts resolves. A hand-over
- * names nobody in the log: tracd keeps each of its versions as it was typed.
+ * names nobody in the log: tracd keeps each version of the event as it was typed.
  */
 #ifndef TRAC_CLI_PARTIES_H
 #define TRAC_CLI_PARTIES_H
@@ -51,10 +51,10 @@ struct donor_row {
 	unsigned trouble; /* enum donor_trouble */
 	unsigned locks;
 	bool has_arrived;
-	bool is_given_up;       /* it was announced, and will not come */
-	bool is_expected_again; /* It is missing, but the network has had it before. */
-	bool is_in_year;        /* it belongs on the certificate of the year */
-	bool is_current;        /* nobody has given it again since */
+	bool is_given_up;       /* The device was announced, and will not come. */
+	bool is_expected_again; /* The device is missing, but the network has had it before. */
+	bool is_in_year;        /* The device belongs on the certificate of the year. */
+	bool is_current;        /* The device has not been donated again since. */
 	unsigned source;        /* 0 for the first text by which events name the donor */
 };
 
@@ -83,8 +83,8 @@ void donations_clear(struct donations *d);
 /* --- recipients --- */
 
 struct recipient_records {
-	unsigned count; /* the records that stand, in the order of recording */
-	unsigned total; /* They are followed by those that were undone or replaced. */
+	unsigned count; /* the records that are in force, in the order of recording */
+	unsigned total; /* including the undone or replaced records, which come last */
 	struct recipient_record {
 		Trac__Event *typed;
 		Trac__Event *logged; /* set only if the request names a device; may be NULL */
@@ -95,14 +95,15 @@ int parties_ask_recipients(struct recipient_records *out, const char *home,
 			   Trac__RecipientsRequest *q, struct fault *f);
 void parties_clear_recipients(struct recipient_records *r);
 /* Reads the hand-over of a history as it was typed, with its recipient and price. Free *out with
- * unpack_free(). It is NULL for another event, and if tracd keeps no more than the log. */
+ * unpack_free(). *out is NULL for another kind of event, and if tracd keeps no more than the
+ * log. */
 int parties_read_hand_over(const char *home, const Trac__Event *logged, Trac__Event **out,
 			   struct fault *f);
 /* The same for any event of this workshop, by its id. */
 int parties_read_record(const char *home, ProtobufCBinaryData id, Trac__Event **out,
 			struct fault *f);
-/* These return the name in such an event, which may be NULL, or else NULL. For an erased name, only
- * the second returns a text: a translated "name removed". */
+/* These return the recipient's name, or NULL if `typed` is NULL or has no name. For an erased name,
+ * only the second function returns a text: a translated "name removed". */
 const char *parties_recipient_name(const Trac__Event *typed);
 const char *parties_recipient_label(const Trac__Event *typed);
 
@@ -122,9 +123,9 @@ struct party_matches {
  * newest come first. */
 int parties_search(struct party_matches *out, const char *home, const char *text, struct fault *f);
 
-/* Appends the devices of an action, one on each line, and writes the name of who gave or received
- * all of them, or "". An organisation's gift also has its other gifts, and on request its missing
- * devices. */
+/* Appends the devices of an action, one on each line, and writes the name of their common donor or
+ * recipient, or "". If the donor is an organisation, also appends the devices of its other gifts
+ * and, with `with_missing`, its missing devices. */
 int parties_write_devices(const char *home, const char *action, bool with_missing,
 			  struct buffer *out, char name[TEXT_MAX + 1], struct fault *f);
 

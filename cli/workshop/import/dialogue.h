@@ -1,4 +1,4 @@
-/* Puts the questions of the module `lists` to the observer. It holds no rule about lists. */
+/* Asks the questions of the module `lists` through the observer. Has no rule about lists. */
 #ifndef TRAC_IMPORT_DIALOGUE_H
 #define TRAC_IMPORT_DIALOGUE_H
 

@@ -1,6 +1,6 @@
 /*
- * The state of a plan, and the functions that the files of this module share. A file calls only
- * those that precede it here.
+ * The state of a plan, and the functions that the files of this module share. A file calls only the
+ * files that precede it here.
  */
 #ifndef TRAC_LISTS_INTERNAL_H
 #define TRAC_LISTS_INTERNAL_H
@@ -10,7 +10,7 @@
 #include "cli/workshop/lists/lists.h"
 #include "proto/base/hashtable.h"
 
-/* A person decides about a few rows one by one. Further ones are counted in one item. */
+/* A person decides about a few rows one by one. Further rows are counted in one item. */
 #define ROWS_WAIT_MAX 200
 /* More rejected rows than this are only counted. */
 #define ROWS_SHOWN_MAX 20
@@ -28,15 +28,15 @@ struct refused_row {
 	struct fault why;
 };
 
-/* What the columns and the answers have established about the list. */
+/* The facts about the list that follow from its columns and from the answers. */
 struct list_reading {
 	bool is_register;
-	bool may_be_register;      /* It has statuses, or dates of wipes or exits. */
+	bool may_be_register;      /* The list has statuses, or dates of wipes or exits. */
 	bool has_register_columns; /* A register may have recorded its rows. */
 	bool is_surveyed;          /* Its columns were surveyed, which resets their counts. */
 	bool is_remembered;        /* A reading of these titles was confirmed before. */
 	bool announces;            /* The devices have not arrived. */
-	bool corrects;             /* The list is recorded with another donor, who is wrong. */
+	bool corrects;             /* The list was recorded with the wrong donor. */
 	bool is_recorded;          /* The whole list is recorded, so its rows are skipped. */
 	unsigned rows;
 	const char *missing; /* the first field that the rows need and lack, or NULL */
@@ -45,18 +45,18 @@ struct list_reading {
 		const char *ask; /* NULL unless the column needs an answer */
 		const char *proposal;
 		const char *
-			candidate; /* the field that it may have if no other column does, or NULL */
+			candidate; /* the column's possible field if no other one has it, or NULL */
 	} doubt[CSV_COLUMNS_MAX];
 };
 
-/* What the last whole reading of the list has skipped or found doubtful. */
+/* The skipped rows and the doubts of the last complete reading of the list. */
 struct list_findings {
 	bool is_taken;
 	unsigned empty, totals, titles; /* rows */
 	struct doubts doubts;
 };
 
-/* These count rows. */
+/* Each member is a number of rows. */
 struct list_counts {
 	uint64_t good;
 	unsigned bad, waiting;       /* The waiting rows are the bad ones that have no decision. */
@@ -110,7 +110,7 @@ struct list_plan {
 	struct list_rejects reject;
 	struct list_known known;
 	struct remarks notes;            /* those that are not stored yet */
-	bool lacks_notes;                /* They cannot be stored, so no further event is sent. */
+	bool lacks_notes;                /* Storing the notes has failed, which stops the events. */
 	struct fields donors;            /* the numbers of the donors whose names are stored */
 	struct register_import *history; /* NULL unless the rows of a register were read */
 	bool has_shown_columns;
@@ -119,7 +119,7 @@ struct list_plan {
 /* --- questions.c --- */
 
 enum question_need {
-	NEED_NOTHING, /* It is settled or optional, depending on whether it has an answer. */
+	NEED_NOTHING, /* The question is settled if it has an answer, and otherwise optional. */
 	NEED_OFFER,   /* A person is asked once. */
 	NEED_PERSON,  /* A person must answer, but a script need not. */
 	NEED_ANSWER,
@@ -132,7 +132,7 @@ struct list_question {
 	const char *ask, *help;
 	const char *subject; /* a short name for a table; by default, the question */
 	const char *type;    /* "date", "donor", "agreement" or "text"; NULL for a choice */
-	json_t *choices;     /* The question takes this reference. */
+	json_t *choices;     /* question_add() takes ownership of it. */
 	const char *proposal;
 	const char *answer;  /* by default, the line of the mapping */
 	const char *meaning; /* by default, the label of the answer */
@@ -164,14 +164,14 @@ bool list_has(const struct list *l, const char *field);
 int memory_recall_reading(struct list_plan *plan, struct fault *f);
 /* Reads the fields that a person has given to all rows of such a list. */
 int memory_recall_fields(const struct list_plan *plan, struct map *out, struct fault *f);
-/* Stores both. After a failure, the questions are asked again. */
+/* Stores the reading and those fields. After a failure, the questions are asked again. */
 void memory_store(const struct list_plan *plan);
 
 /* --- row_id.c --- */
 
-/* Makes the id of a row, and then removes what makes no difference to its event. */
+/* Makes the id of a row, and normalises the row's values for its event. */
 int row_make_id(const struct list_plan *i, struct fields *l, struct made_id *id, struct fault *f);
-/* Adds the id that versions up to 1.3.0 made of a time of day, and then the present one. */
+/* Adds the id that versions up to 1.3.0 made of a time of day, and then the current id. */
 int list_row_id_add(const char *member, const struct list *list, const struct fields *l,
 		    struct made_id *id, struct fault *f);
 /* Removes blanks around values, errors of formulas, and "n.c.". */
@@ -184,7 +184,7 @@ void row_make_plain(struct fields *l);
 int row_take_disks(const struct list *l, struct fields *row, struct fault *f);
 /* Adds one of those disks to an event, if the row has it. They are numbered from 0. */
 int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f);
-/* Gives a row without a type that of its model's family, if there is one. */
+/* Sets a row's missing device type from the family of its model, if the family is known. */
 int row_take_type(struct fields *row, struct fault *f);
 bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
 			const char *maker);
@@ -194,7 +194,7 @@ int list_imply_reset(struct list *l, struct fault *f);
 bool row_states_wipe(const struct fields *row);
 /* Returns true if a list of resets states that this phone is still to be reset. */
 bool row_is_not_reset(const struct list *l, const struct fields *row);
-/* Dates an event of today at noon, which stands for an unknown time. Otherwise it would get the
+/* Dates an event of today at noon, which means an unknown time. Otherwise the event would get the
  * present time, and a successful wipe would end the failures of this morning. */
 int event_take_noon(struct fields *event, struct fault *f);
 /* Records the disks and the locks that the list states, after its rows. */
@@ -204,9 +204,9 @@ int record_details(struct list_plan *i, struct fault *f);
 
 /* Returns the name of the list for messages. */
 const char *plan_name(const struct list_plan *i);
-/* Puts the place of a row before the reason. */
+/* Prefixes the reason with the row's line, or its sheet and row number. */
 void reject_place(const struct list_plan *i, unsigned line, struct fault *why);
-/* Tells the observer why a row is rejected. `number` counts these rows from 1. */
+/* Reports to the observer why a row is rejected. `number` counts these rows from 1. */
 void reject_show(const struct list_plan *i, unsigned number, unsigned line,
 		 const struct fault *why);
 /* Counts the current row as one that cannot be recorded. `l` has its readable cells. */
@@ -229,9 +229,10 @@ int donors_store_row(struct list_plan *plan, const struct fields *row, struct fa
 int row_take_sensitivity(struct list_plan *plan, struct fields *row, struct fault *f);
 /* Returns true if no certificate would find the device, for lack of its donor's number. */
 bool row_lacks_donor(const struct fields *row);
-/* Returns true if a result has advice about such rows. */
+/* Writes the advice about rows without a donor's number. Returns true if it applies. */
 bool donors_find_advice(const struct list_plan *plan, struct fault *out);
-/* Tells the observer how many such rows were recorded, and how to add the number. */
+/* Reports to the observer how many rows were recorded without a donor's number, and how to add the
+ * number. */
 void donors_advise(const struct list_plan *plan);
 
 /* --- known.c --- */
@@ -246,10 +247,11 @@ int known_check_rows(struct list_plan *i, struct fault *f);
 /* Adds the row to the batch, unless the log contradicts it. */
 int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 		  const struct made_id *id, struct fault *f);
-/* Tells the observer how many rows were skipped for that reason, and how to record them. */
+/* Reports to the observer how many rows were skipped and why, and how many devices were recorded as
+ * locked. */
 void known_explain_rows(const struct list_plan *i);
-/* These refuse a row that is probably no device, a serial number that resembles a known one, and a
- * serial number that an earlier row has with another model. */
+/* These refuse a row that is probably not a device, a serial number that resembles a known one, and
+ * a serial number that an earlier row has with another model. */
 int known_check_device(const struct list_plan *i, const struct fields *l, struct fault *f);
 int known_check_alike(void *plan, struct fault *f);
 int known_compare_row(struct list_plan *i, const struct fields *l, struct fault *f);
@@ -264,7 +266,7 @@ void known_clear(struct list_plan *i);
 
 /* Proposes the columns about wipes and exits, notes the doubtful ones, and sets is_register. */
 int columns_propose(struct list_plan *plan, struct fault *f);
-/* Returns true if a text may deny a wipe. A status needs no word about wipes for that. */
+/* Returns true if a text may deny a wipe. A status may deny a wipe without mentioning one. */
 bool text_denies_wipe(const char *text, bool is_status);
 
 /* --- missing.c --- */
@@ -281,7 +283,7 @@ int missing_take_date(struct list_plan *plan, struct fault *f);
 /* Collects the notes of the current row. */
 void notes_collect(struct list_plan *i, const struct fields *l);
 int notes_store(struct list_plan *i, struct fault *f);
-/* Records all rows of a list that is no register, or only checks them in a dry run. */
+/* Records all rows of a list that is not a register, or only checks them in a dry run. */
 int rows_record(struct list_plan *i, struct fault *f);
 
 /* --- register.c --- */
@@ -300,7 +302,8 @@ void column_passed(const struct list *l, const struct column *c, struct fault *o
 /* Returns a value as people read it, which may be written to `date`. */
 const char *value_label(const char *field, bool is_date, const char *value, bool french,
 			char date[TIME_TEXT]);
-/* These tell the observer the doubts, all that is skipped or in doubt, and a register's outcome. */
+/* These report to the observer, in this order: the doubts; the skipped rows and columns, with the
+ * doubts; a register's outcome. */
 void report_doubts(const struct list_plan *i);
 void report_reading(const struct list_plan *i);
 int report_outcome(const struct list_plan *i, struct fault *f);
@@ -309,7 +312,7 @@ int report_outcome(const struct list_plan *i, struct fault *f);
 
 /* Inserts a question for each filled column. */
 void preview_add_columns(struct list_plan *plan);
-/* Tells the observer the columns, the doubts, and how a mapping answers the open questions. */
+/* Reports to the observer the columns, the doubts, and how a mapping answers the open questions. */
 int preview_open_questions(struct list_plan *plan, struct fault *f);
 
 #endif

@@ -2,9 +2,9 @@
  * Imports one list of devices in three stages: plan, ask, apply.
  *
  * lists_plan() reads the list and records nothing. The titles of the columns only propose a
- * reading. The plan presents that reading, and all that the list leaves open, as questions. Each
- * answer is a line of a mapping, so the caller adds the answers to its request and plans again.
- * lists_apply() records a plan that has no open question.
+ * reading. The plan presents that reading, and every point that the list leaves open, as questions.
+ * Each answer is a line of a mapping, so the caller adds the answers to its request and plans
+ * again. lists_apply() records a plan that has no open question.
  *
  * A register is a workshop's own list, in which a row has the whole stay of a device. In any other
  * list, a row is one event. doc/spec/import.md has the rules.
@@ -34,12 +34,12 @@ struct lists_request {
 	const char *home, *path;
 	const char *name_in_folder; /* NULL for a list that is imported by itself */
 	struct lists_options options;
-	const struct map *answers; /* They override the mapping. It may be NULL. */
+	const struct map *answers; /* The answers override the mapping. May be NULL. */
 	bool french, is_dry_run;
 	bool is_attended;  /* A person sees the questions and the proposal before the recording. */
 	bool wants_result; /* The caller presents lists_result(), so the observer gets no errors. */
 	struct batch *batch;
-	struct waiting *review; /* It is opened when a row must wait, unless it is open. */
+	struct waiting *review; /* the review queue; opened when a row first needs it */
 	/* Opens the batch, unless it is open. */
 	int (*connect)(void *context, struct fault *f);
 	/* Decides whether the day or the month comes first. `answer` may be NULL. */
@@ -49,7 +49,7 @@ struct lists_request {
 
 struct list_plan;
 
-/* Open questions are no failure. Sets *out also after a failure, unless memory is lacking. */
+/* Open questions are not a failure. Sets *out also after a failure, unless memory is lacking. */
 int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f);
 void lists_free(struct list_plan *plan);
 
@@ -64,18 +64,18 @@ void lists_free(struct list_plan *plan);
 #define LISTS_QUESTIONS_JSON \
 	"\"questions\": [{\"key\", \"state\", \"ask\", \"help\", \"subject\", \"type\",\n" \
 	"  \"choices\": [[word, label]], \"proposal\", \"answer\", \"meaning\", \"count\": N, \"examples\"}]"
-/* Returns that array, which the plan owns. */
+/* Returns the array of LISTS_QUESTIONS_JSON, which the plan owns. */
 json_t *lists_questions(const struct list_plan *plan);
 /* Returns the question about a date such as 03/04/2026, which reports raise too. */
 json_t *lists_date_question(const char *example);
-/* Validates a typed answer, and adds it. An empty text takes the proposal. Returns 1 if the other
+/* Validates a typed answer, and adds it. An empty text accepts the proposal. Returns 1 if the other
  * questions may have changed, 0 if not, or -1. */
 int lists_answer(const char *home, const json_t *question, const char *text, struct map *answers,
 		 struct fault *f);
-/* Shows the observer the columns, and all other settled questions. A number is the position of its
- * question, from 1. */
+/* Shows the columns to the observer and, for a register or with numbers, the other settled
+ * questions. A number is the position of its question, from 1. */
 int lists_show_reading(struct list_plan *plan, bool with_numbers, struct fault *f);
-/* Tells the observer what is skipped or in doubt, and what the import leads to. */
+/* Reports to the observer the skipped rows and columns, the doubts, and a register's outcome. */
 int lists_explain(struct list_plan *plan, struct fault *f);
 
 enum lists_consent {
@@ -86,9 +86,9 @@ enum lists_consent {
 enum lists_consent lists_needs_consent(const struct list_plan *plan);
 
 /* Records the plan, or only checks its rows in a dry run. Fails if a question is open, and then
- * tells the observer how a mapping answers it. Rejected rows are no failure here. */
+ * reports to the observer how a mapping answers it. Rejected rows are not a failure here. */
 int lists_apply(struct list_plan *plan, struct fault *f);
-/* Tells the observer what became of the rows. Fails if some were rejected. */
+/* Reports the results of the rows to the observer. Fails if some rows were rejected. */
 int lists_report(struct list_plan *plan, struct fault *f);
 
 /* The answer "kind=history" declares that a list is a register. */
@@ -101,9 +101,10 @@ int lists_report(struct list_plan *plan, struct fault *f);
 	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\",\n" \
 	"   \"changes\": [{\"field\", \"label\", \"from\", \"to\"}]}],\n" \
 	"  \"unsupported\": [{\"indicators\", \"why\"}]}"
-/* Returns the object that trac help import describes, or NULL if the file is no table. */
+/* Returns the object that trac help import describes, or NULL if the file is not a table. */
 json_t *lists_result(const struct list_plan *plan);
-/* Converts its member "history" to tables: the counts, the corrections and the indicators. */
+/* Converts the member "history" of that object to tables: the counts, the corrections and the
+ * indicators. */
 #define LISTS_OUTCOME_TABLES 3
 void lists_tabulate_outcome(const json_t *history, bool french,
 			    struct text_table t[LISTS_OUTCOME_TABLES]);
@@ -116,7 +117,7 @@ struct recorded_before {
 	int zone_minutes;
 };
 
-/* What the import of a folder reports about a list. */
+/* The summary of a list that the import of a folder reports. */
 struct lists_summary {
 	bool is_report; /* The file is a workbook with the wipes of a tool, and was refused. */
 	uint64_t rows;
@@ -143,7 +144,7 @@ struct doubts {
 	unsigned count;
 	struct fault at[DOUBTS_MAX];
 };
-/* Finds what a person should check before a list is recorded. */
+/* Finds the doubts that a person should check before a list is recorded. */
 void lists_find_doubts(const struct list *l, struct doubts *out);
 
 #endif

@@ -1,6 +1,6 @@
 /*
  * A row of a register gives several events, called its steps. A later import changes only the
- * fields whose cells have changed. A file calls only those that precede it here.
+ * fields whose cells have changed. A file calls only the files that precede it here.
  */
 #ifndef TRAC_LISTS_REGISTER_H
 #define TRAC_LISTS_REGISTER_H
@@ -141,7 +141,7 @@ const char *register_known_status(const char *cell);
 int register_learn(struct register_import *r, const struct fields *cells, struct fault *f);
 /* Adds a question for each value. */
 void register_ask_values(struct register_import *r);
-/* Returns the meaning of a cell, or "". NULL stands for an empty cell. */
+/* Returns the meaning of a cell, or "". Pass NULL for an empty cell. */
 const char *register_meaning(const struct register_import *r, const char *field, const char *cell);
 /* Returns the SIRET that the mapping gives a donor, or NULL. */
 const char *register_mapped_number(const struct register_import *r, const char *donor);
@@ -151,7 +151,7 @@ int register_save_answers(const struct register_import *r, struct fault *f);
 const char *row_donor(const struct fields *cells);
 /* Returns the inventory number of a row, or NULL. */
 const char *row_tag(const struct fields *cells);
-/* Returns true if a cell of dates has one, and not a tick or a word. */
+/* Returns true if a cell of a date column has a date, and not a tick or a word. */
 bool cell_has_date(const char *text);
 
 struct row_wipe {
@@ -160,15 +160,16 @@ struct row_wipe {
 };
 struct row_wipe row_wipe(const struct register_import *r, const struct fields *cells,
 			 unsigned disk);
-/* Returns the cell with the status, or what the row's dates imply, or "" for an unexplained
- * exit. */
+/* Returns the cell with the status, or the status that the row's dates imply ("stock" without an
+ * exit), or "" for an unexplained exit. */
 const char *row_status(const struct fields *cells);
 
 /* --- register_dates.c: the days of the steps --- */
 
 /* Parses the cell of a step. A tick or NULL leaves the period empty. */
 int period_read(const char *cell, struct period *out, struct fault *f);
-/* Returns true if a day within that period needs consent: it is no day and no month. */
+/* Returns true if a day within that period needs consent, because the period is longer than a month
+ * or has no valid start. */
 bool period_is_vague(struct period p);
 /* Gives each step its day. A step with a vague period gets an estimate, or else is removed or
  * refuses the row. */
@@ -251,13 +252,13 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 /* Edits the number or the maker of a row's device. */
 int row_renumber(struct register_import *r, const struct register_row *row, struct fault *f);
 int row_plan_record(struct register_import *r, const struct row_plan *p, struct fault *f);
-/* Sends the waiting events, and stores what waits for them. */
+/* Sends the queued events, and then stores their placements and the hashes of their rows. */
 int register_flush(struct register_import *r, struct fault *f);
 
 /* --- register_former.c: rows that have vanished --- */
 
-/* Compares the rows with those of the last import, and asks whether a new one replaces a vanished
- * one. */
+/* Compares the rows with those of the last import, and asks whether a new row replaces a vanished
+ * row. */
 int register_find_former(struct register_import *r, struct fault *f);
 int register_save_rows(const struct register_import *r, struct fault *f);
 
