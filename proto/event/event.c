@@ -7,6 +7,7 @@
 #include "proto/event/keys.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
+#include "proto/wire/value.h"
 
 const char event_too_old[] = FAULT_WORDS("%1s is %s, but events before 2020 cannot be recorded. If "
 					 "the date is right, skip this event. Otherwise, correct "
@@ -25,6 +26,20 @@ Trac__Event *event_open(struct span bytes, struct fault *f)
 		return NULL;
 	}
 	return unpack(&trac__event__descriptor, bytes, UNPACK_KEEP_UNKNOWN, f);
+}
+
+bool event_has_body(struct span bytes)
+{
+	struct reader r;
+	struct value v;
+	reader_init(&r, bytes.data, bytes.size);
+	while (r.left > 0 && value_read(&r, &v)) {
+		const ProtobufCFieldDescriptor *field =
+			protobuf_c_message_descriptor_get_field(&trac__event__descriptor, v.number);
+		if (field && field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF)
+			return true;
+	}
+	return false;
 }
 
 /* Checks that a time is not before 2020 and not in the future. zone: in which people read it. */

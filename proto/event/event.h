@@ -26,6 +26,9 @@ Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f);
  * newer version. Returns NULL when the entry is no event. Free the event with unpack_free().
  */
 Trac__Event *event_open(struct span bytes, struct fault *f);
+/* Returns false for an entry that has no known kind, such as a monthly report, without decoding
+ * it. */
+bool event_has_body(struct span bytes);
 
 static inline bool mode_is_sale(Trac__Mode mode)
 {

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "proto/calendar/commune.h"
+#include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/internal.h"
@@ -90,7 +91,10 @@ static int64_t last_in_log(struct txn *t, uint32_t log, uint64_t size)
 	bool is_found = false;
 	for (uint64_t back = 1; back <= size && back <= SEARCH_MAX && !is_found; back++) {
 		const struct position at = { log, size - back };
-		Trac__Event *e = event_stored(t, at);
+		struct span entry;
+		if (!log_entry(t, log, at.index, &entry) || !event_has_body(entry))
+			continue;
+		Trac__Event *e = event_open(entry, &(struct fault){ 0 });
 		if (e && is_by_person(t, at, e)) {
 			const int64_t ms = e->has_recorded_ms ? e->recorded_ms : e->time_ms;
 			last_ms = ms > last_ms ? ms : last_ms;
