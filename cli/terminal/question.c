@@ -48,12 +48,6 @@ int question_ask(const struct context *c, struct question *q, char answer[ANSWER
 	}
 }
 
-void question_refuse(const struct context *c, const struct fault *why)
-{
-	char words[FAULT_TEXT_MAX];
-	said_print(c->out, "  ", safe_sentence(lang_fault(why, words)));
-}
-
 static void print_notice(void *context, const char *text)
 {
 	wrap_format(((struct context *)context)->err, "%s", text);

@@ -13,8 +13,6 @@
  * says what is not recorded. */
 int question_ask(const struct context *c, struct question *q, char answer[ANSWER_MAX],
 		 struct fault *f);
-/* Says why an answer is not taken, before the question is asked again, or what goes on waiting. */
-void question_refuse(const struct context *c, const struct fault *why);
 
 /* Returns the observer of a command. That of a server neither explains nor asks. */
 struct observer terminal_observer(struct context *c, bool is_server);

@@ -450,11 +450,6 @@ void draft_time(struct draft *d, int64_t time_ms, int zone_minutes)
 	d->default_zone = zone_minutes;
 }
 
-bool draft_has_time(const struct draft *d)
-{
-	return d->event.has_time_ms;
-}
-
 /* The identifier by which a donor's list names its device: its serial before all others. */
 static Trac__Identifier *first_name(const Trac__Event *e)
 {

@@ -37,7 +37,6 @@ void draft_commune(struct draft *d, const char *commune);
 void draft_origin_coarse(struct draft *d);
 /* Sets the event time in ms and the zone in minutes. draft_set("date") does the same from text. */
 void draft_time(struct draft *d, int64_t time_ms, int zone_minutes);
-bool draft_has_time(const struct draft *d);
 /* Packs the event and appends it to out. It may be invalid: call event_check() on the result. */
 void draft_write(const struct draft *d, struct buffer *out);
 

@@ -223,12 +223,6 @@ void fill_begin(struct fill *l, struct txn *t, enum table table)
 	l->cursor = c;
 }
 
-void fill_put(struct fill *l, struct span key, struct span value)
-{
-	MDB_val v = val_of(value);
-	txn_write(l->txn, l->table, l->cursor, key, &v, 0);
-}
-
 void fill_append(struct fill *l, struct span key, struct span value)
 {
 	MDB_val v = val_of(value);

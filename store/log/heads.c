@@ -100,17 +100,6 @@ void head_set_copied(struct txn *t, uint32_t log, uint64_t size)
 	progress_put(t, COPIED_ROW, log, size);
 }
 
-void head_cut(struct txn *t, uint32_t log)
-{
-	static const enum head_kind held[] = { HEAD_PROVED, HEAD_VOUCHED };
-	struct checkpoint c;
-	struct span note;
-	for (unsigned i = 0; i < sizeof held / sizeof held[0]; i++) {
-		if (head_find(t, log, held[i], &c, &note) && c.size > log_size(t, log))
-			head_delete(t, log, held[i]);
-	}
-}
-
 void head_drop_all(struct txn *t, uint32_t log)
 {
 	for (unsigned kind = 0; kind < HEAD_KINDS; kind++)

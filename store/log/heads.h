@@ -36,9 +36,6 @@ void head_vouch(struct txn *t, uint32_t log);
 uint64_t head_copied(struct txn *t, uint32_t log);
 void head_set_copied(struct txn *t, uint32_t log, uint64_t size);
 
-/* Call this after log_cut(). Removes the proved and vouched heads whose entries are not all held.
- * The larger ones say what to fetch again. */
-void head_cut(struct txn *t, uint32_t log);
 void head_drop_all(struct txn *t, uint32_t log);
 
 void log_state(struct txn *t, uint32_t log, struct log_state *out);

@@ -39,18 +39,3 @@ json_t *locks_json(unsigned locks)
 	}
 	return words;
 }
-
-unsigned locks_each(const struct lives *all, lock_visit *visit, void *ctx)
-{
-	unsigned count = 0;
-	for (const struct life *l = all->life; l < all->life + all->count; l++) {
-		const unsigned locks = life_locks(l, l->cycle_count);
-		const int name = life_ident(l);
-		if (!locks || name < 0 || state_is_final(l->state))
-			continue;
-		count++;
-		if (visit)
-			visit(ctx, l, l->ident[name].value, locks);
-	}
-	return count;
-}

@@ -15,10 +15,4 @@ int locks_add_fields(unsigned locks, struct fields *event, struct fault *f);
 /* ["autopilot", "firmware_password"] */
 json_t *locks_json(unsigned locks);
 
-/* `identifier` is the serial number, if the device has one. */
-typedef void lock_visit(void *ctx, const struct life *l, const char *identifier, unsigned locks);
-/* Visits the locked devices that can still be reused, and returns their number; `visit` may be
- * NULL. With the result of a lookup by donor, these are the devices that the donor must unlock. */
-unsigned locks_each(const struct lives *all, lock_visit *visit, void *ctx);
-
 #endif

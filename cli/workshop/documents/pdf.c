@@ -854,12 +854,6 @@ void pdf_destroy(struct pdf *p)
 	free(p);
 }
 
-void pdf_title(struct pdf *p, const char *text)
-{
-	paragraph(p, "H1", true, SIZE_TITLE, text);
-	pdf_space(p);
-}
-
 void pdf_section(struct pdf *p, float below)
 {
 	if (p->y > TOP)

@@ -32,7 +32,6 @@ bool pdf_has_unicode_font(void);
 bool pdf_can_print(const char *text, bool unicode);
 void pdf_destroy(struct pdf *p);   /* p may be NULL */
 
-void pdf_title(struct pdf *p, const char *text);
 /* Keeps the heading on the same page as the next few lines. */
 void pdf_heading(struct pdf *p, const char *text);
 void pdf_strong(struct pdf *p, const char *text);

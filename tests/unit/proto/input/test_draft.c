@@ -84,9 +84,6 @@ static void dates_take_the_zone_that_was_given(void **state)
 	assert_int_equal(e->time_ms, 1772438400000);   /* 08:00 UTC, which is noon in that zone */
 	unpack_free(e);
 	struct draft *d = draft_create(kind_by_name("lost"));
-	assert_false(draft_has_time(d));
-	draft_time(d, 5, 60);
-	assert_true(draft_has_time(d));
 	draft_destroy(d);
 	draft_destroy(NULL);
 	refuse("lost", "date", "yesterday", "write it as 2026-03-02");

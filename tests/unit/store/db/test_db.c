@@ -206,10 +206,7 @@ static void fills_and_neighbours(void **state)
 	fill_begin(&l, t, TABLE_RUNS);
 	for (uint64_t i = 10; i < 20000; i += 10) {
 		put_u64(key, i);
-		if (i % 3)
-			fill_put(&l, k, k);
-		else
-			fill_append(&l, k, k);
+		fill_append(&l, k, k);
 	}
 	fill_end(&l);
 	must_commit(t);

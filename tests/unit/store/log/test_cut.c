@@ -156,52 +156,11 @@ static void cut_entries_are_not_found(void **state)
 	scratch_remove(dir);
 }
 
-/* Truncating a log removes its verified head, which becomes the size to fetch again. */
-static void a_cut_head_is_a_target(void **state)
-{
-	const char *dir = scratch_create();
-	struct store *s = must_open(dir, STORE_WRITE);
-	struct txn *t = must_begin(s, true);
-	uint32_t log = log_open(t, "fne.example/a");
-	struct checkpoint c = { .origin = "fne.example/a", .size = 5 };
-	struct frontier at;
-	struct log_state state_now;
-	struct fault f;
-	(void)state;
-
-	for (unsigned i = 0; i < 5; i++) {
-		struct span e = { (const uint8_t *)"abcde" + i, 1 };
-
-		assert_int_equal(log_append(t, log, &e, 1, NULL), 0);
-	}
-	assert_true(log_frontier(t, log, &at));
-	frontier_root(&at, &c.root);
-	assert_int_equal(head_take(t, log, &c, text_span("a note"), &f), 0);
-	assert_int_equal(log_cut(t, log, 3), 0);
-	head_cut(t, log);
-	log_state(t, log, &state_now);
-	assert_int_equal(state_now.held, 3);
-	assert_int_equal(state_now.head[HEAD_PROVED], 0);
-	assert_int_equal(state_now.head[HEAD_TARGET], 5);
-	for (unsigned i = 3; i < 5; i++) {
-		struct span e = { (const uint8_t *)"abcde" + i, 1 };
-
-		assert_int_equal(log_append(t, log, &e, 1, NULL), 0);
-	}
-	head_advance(t, log);
-	log_state(t, log, &state_now);
-	assert_int_equal(state_now.head[HEAD_PROVED], 5);
-	must_commit(t);
-	store_close(s);
-	scratch_remove(dir);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(any_cut_leaves_a_sound_log),
 		cmocka_unit_test(cut_entries_are_not_found),
-		cmocka_unit_test(a_cut_head_is_a_target),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

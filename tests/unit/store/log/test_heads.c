@@ -157,12 +157,6 @@ static void what_is_vouched_for_stays(void **state)
 	assert_int_equal(c.size, 20);
 	assert_true(head_get(t, log, HEAD_VOUCHED, &c, NULL));
 	assert_int_equal(c.size, 10);
-	log_cut(t, log, 10);
-	head_cut(t, log);
-	assert_true(head_get(t, log, HEAD_VOUCHED, &c, NULL));
-	log_cut(t, log, 9);
-	head_cut(t, log);
-	assert_false(head_get(t, log, HEAD_VOUCHED, &c, NULL));
 	assert_false(txn_failed(t));
 	txn_abort(t);
 }
