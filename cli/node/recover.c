@@ -119,6 +119,10 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 			"holds them connects.\n"
 			"If no peer holds them any more, request a new log with: trac recover "
 			"--new-epoch\n"), c->out);
+	else if (r->keys_wait)
+		fputs(_("The quarantine cannot end until the network accepts this node's keys.\n"
+			"If they were being replaced, complete that with trac member rotate,\n"
+			"or with trac member succeed for the authority's key.\n"), c->out);
 	else
 		fputs(when_answered(consented), c->out);
 }

@@ -362,7 +362,9 @@ int replication_check_authority(const struct replication *self, struct fault *f)
 				 "only the authority can change the members of "
 				 "%s. Run this command on the authority's node",
 				 self->settings->network);
-	if (self->own->is_suspect)
+	/* A quarantine cannot end while the next key is pending, so the succession must precede
+	 * that end. The members' confirmations still show that the member log is complete. */
+	if (self->own->is_suspect && !keys_are_rotating(self->keys))
 		return fault_set(f, FAULT_REFUSED,
 				 "cannot change the members while this node is "
 				 "in quarantine. This node's copy of the member "
