@@ -237,6 +237,8 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 		say_say(c, dngettext("trac", "%s event is waiting to be sent.%s",
 				     "%s events are waiting to be sent.%s", left),
 		    number_text(left, c->french, number), explain_unsent(s));
+	else if (!s->own_size && s->recovery && s->recovery->epoch > 1)
+		say_say(c, "%s", _("Nothing has been recorded since this node began a new log."));
 	else if (!s->own_size)
 		say_say(c, "%s", _("Nothing has been recorded here yet."));
 	else if (is_noted)

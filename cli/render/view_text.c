@@ -520,6 +520,22 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 
 /* --- all of it --- */
 
+/* An edit of the maker leaves the original events in a device of their own, which is void. */
+static void print_others(const struct view *v, bool french, FILE *out)
+{
+	unsigned others = v->lives.count - v->asked_count;
+	for (unsigned i = 0; i < v->lives.count; i++) {
+		const struct life *l = &v->lives.life[i];
+		if (v->asked[i] || view_is_other_version(v, i) || !life_is_void(l))
+			continue;
+		fprintf(out, "\n%s\n", _("corrected events with another number or maker:"));
+		print_events(v, l->line, l->line_count, french, out);
+		others--;
+	}
+	if (others)
+		fprintf(out, _("\nother devices named in these events: %u\n"), others);
+}
+
 static int print_detail(const struct view *v, bool french, FILE *out, struct fault *f)
 {
 	struct buffer text;
@@ -542,9 +558,7 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 			_("events about a lot, or about no particular device:"));
 		print_events(v, v->lives.other, v->lives.other_count, french, out);
 	}
-	if (v->lives.count > v->asked_count)
-		fprintf(out, _("\nother devices named in these events: %u\n"),
-			v->lives.count - v->asked_count);
+	print_others(v, french, out);
 	if (v->unreadable)
 		fprintf(out, _("\nunreadable entries, written by a newer version of tracd: %u\n"),
 			v->unreadable);

@@ -340,7 +340,7 @@ void brief_place(const struct brief *b, const struct life *l, struct buffer *out
 	bool refused;
 	const struct life_line *sent = life_limbo(l, &refused);
 	if (life_is_void(l)) {
-		write_format(out, "%s", _("Every event recorded for this item was undone"));
+		write_format(out, "%s", _("Every event recorded for this item was undone or corrected"));
 		return;
 	}
 	if (!*who || l->state == STATE_UNKNOWN) {

@@ -45,6 +45,7 @@ expect(done.returncode and not done.pdf and 'forked log' in done.text,
 expect(any('has forked' in line for line in hub.problems()), 'an open fork is a problem')
 
 lac.start_epoch(server)
+expect('recorded here yet' not in lac.run('status').text, 'lac does not deny its earlier events')
 for node in server, hub, pont, lac:
     expect(wait(lambda n=node: n.figure('I01').get('numerator') == 3),
            f'{node.name} counts the chosen history', node.figure('I01'))

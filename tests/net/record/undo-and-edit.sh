@@ -33,6 +33,7 @@ wipe 5CG8301XYZ 2 id=wipe
 say "the maker, the serial number, the donor, the lot and the sensitivity of a device"
 trac shop record edited 5CG8301XYZ maker=Dell device_type=laptop
 stock_is .device '["5CG8301XYZ"]'
+says "shop/0 " trac shop show --detail 5CG8301XYZ
 effects '["number_free", "in_stock", "erased"]' edit 5CG8301XYZ serial=8CC4404DDD
 trac shop record edited 8CC4404DDD serial=8CC4404DDE
 erased 8CC4404DDE true
