@@ -10,13 +10,14 @@ need_built bench/{client,many,year} callgrind/tracd
 # shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh
 client=$BUILD/bench/client counted_bin=$(realpath "$BUILD/callgrind")
+counted=(on_readable on_turn)
 
 under_callgrind() {
 	exec valgrind --quiet --tool=callgrind --vgdb=no \
-		--toggle-collect=on_readable --toggle-collect=on_turn \
-		--callgrind-out-file="$WORK/callgrind.%p" "$counted_bin/tracd" "${@:2}"
+		"${counted[@]/#/--toggle-collect=}" --callgrind-out-file="$WORK/callgrind.%p" \
+		"$counted_bin/tracd" "${@:2}"
 }
-# measure COMMAND...: sets COST to the instructions that the event loop needs for its requests
+# measure COMMAND...: sets COST to the instructions that its requests need in the counted functions
 measure() {
 	start authority under_callgrind
 	"$@" >/dev/null
@@ -59,3 +60,10 @@ say "100 lookups take $COST instructions, and $with_one_log with one log"
 ((COST * 2 < with_one_log * 3)) || fail "the lookups cost much more"
 measure trac authority indicators --by type
 ((COST * 3 < with_one_log)) || fail "one question costs the loop $COST instructions"
+
+say "a question costs a bounded amount for each workshop and month"
+counted=(counters_evaluate)
+measure trac authority indicators I03 --from 2025-01 --to 2025-12
+say "the year 2025 takes $COST instructions"
+# A search through the other workshops of a month would more than double this.
+((COST > 100000 && COST < 397 * 12 * 12000)) || fail "the question costs too much, or was not counted"
