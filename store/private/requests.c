@@ -3,6 +3,7 @@
  *
  *	request/CODE/EVENT    a step (STEP_FORMAT), or the cancellation of one (CANCELS)
  *	request-event/EVENT   the name of the step that this event has added, undone or restored
+ *	request-restore/EVENT an empty text, if this correction has cancelled another of its step
  *	request-unknown/EVENT an empty text, if this hand-over cites a request that did not exist
  *	request-open/CODE     the state of an open request, so that its list needs no closed one
  */
@@ -21,7 +22,7 @@
 #include "store/private/saved_answers.h"
 #include "store/private/sql.h"
 
-/* Whether it is undone, the state, the time, the zone, the type, the public and the urgency. */
+/* Its standing corrections, the state, the time, the zone, the type, the public and the urgency. */
 #define STEP_FORMAT "0 %d %" PRId64 " %d %d %d %d"
 #define STEP_NUMBERS 7
 /* The id of the cancelled step follows. Released versions skip a step with this unknown state. */
@@ -431,6 +432,8 @@ int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE
 	return rc <= 0 ? rc : update_open(db, code, "", f);
 }
 
+#define RESTORE_NAME(id) "'request-restore/' || lower(hex(" id "))"
+
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
 {
@@ -440,12 +443,23 @@ int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		rc = note_event(db, correction, name, f);
 	if (rc <= 0)
 		return rc;
-	const int result = sql_run(
+	/* The first digit counts the corrections that stand. An edited step can also be undone. */
+	rc = sql_run(
 		db,
-		"UPDATE facts SET value = (substr(name, -32) = lower(hex(?2)) OR value GLOB '0*') "
-		"|| substr(value, 2) WHERE name = ?1",
-		SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE)), f);
-	if (result < 0)
+		"INSERT OR IGNORE INTO facts SELECT " RESTORE_NAME(
+			"?3") ", '' FROM facts "
+			      "WHERE name = ?1 AND substr(name, -32) <> lower(hex(?2)) AND value NOT GLOB '0*' "
+			      "AND NOT EXISTS (SELECT 1 FROM facts WHERE name = " RESTORE_NAME(
+				      "?2") ")",
+		SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE),
+			 sql_blob(correction, EVENT_ID_SIZE)),
+		f);
+	if (rc >= 0)
+		rc = sql_run(db,
+			     "UPDATE facts SET value = min(9, substr(value, 1, 1) + ?2) "
+			     "|| substr(value, 2) WHERE name = ?1",
+			     SQL_ARGS(sql_text(name), sql_int(rc > 0 ? -1 : 1)), f);
+	if (rc < 0)
 		return -1;
 	return update_open(db, cut_code(name), "", f);
 }
