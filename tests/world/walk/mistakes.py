@@ -196,6 +196,8 @@ def renumber(story, step):
                for one in said.get('effects', [])):
             for one in arrivals[1:]:
                 said = edit(*one, serial) if 'detail' not in said else said
+        elif any('earlier visits' in one['detail'] for one in said.get('effects', [])):
+            said = edit(*arrivals[0], serial) if thing.has_travelled else said
     if thing.maker != MAKER and 'detail' not in said:
         said = edit(*own[0], 'maker=' + MAKER)
     story.network.settle()

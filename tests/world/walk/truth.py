@@ -75,6 +75,7 @@ class Disk:
         # It holds the files of a Cycle's donor, of 'user' or 'anyone', or its wipe has 'failed'.
         self.data = set()
         self.wipes = []  # The strength of each successful wipe.
+        self.purged_at = None  # This workshop has purged it during the device's present stay.
         self.is_known = False  # An event has named it.
         self.is_with_donor = False
         self.shop = None  # This workshop has it on a shelf.
@@ -87,6 +88,15 @@ class Disk:
             self.wipes.append(strength)
         else:
             self.data.add('failed')
+
+    def erase_in_device(self, step, result, strength):
+        """A verified wipe also verifies an earlier purge of the same stay."""
+        follows_purge = self.purged_at == step.shop and not self.data
+        self.erase(result, PURGE if follows_purge and strength == VERIFIED else strength)
+        if step.answers.get('technique') in PURGES:
+            self.purged_at = step.shop
+        elif not follows_purge:
+            self.purged_at = None
 
     def required(self, sensitivity):
         if sensitivity == 'personal_data':
@@ -514,7 +524,8 @@ class World:
     # disks
 
     def on_wiped(self, step, thing):
-        self.disks[step.answers['medium.serial']].erase(step.answers['result'], strength_of(step))
+        self.disks[step.answers['medium.serial']].erase_in_device(
+            step, step.answers['result'], strength_of(step))
 
     def on_reset(self, step, thing):
         self.disks[min(thing.inside)].erase(
@@ -524,8 +535,8 @@ class World:
         for name, outcome in step.answers['log'].items():
             self.disks[name].is_known = True
             if outcome != 'skipped':
-                self.disks[name].erase('success' if outcome == 'good' else outcome,
-                                       CLEAR if thing.name in PHONES else VERIFIED)
+                self.disks[name].erase_in_device(step, 'success' if outcome == 'good' else outcome,
+                                                 CLEAR if thing.name in PHONES else VERIFIED)
 
     @staticmethod
     def destroy(step, disk):
@@ -609,6 +620,8 @@ class World:
     # departures
 
     def leave(self, step, thing, place, terms=None):
+        for disk in self.disks_in(thing):
+            disk.purged_at = None
         _, earlier_terms = thing.cycle.departures.get(step.shop, (None, {}))
         if thing.place not in AWAY or is_loan(earlier_terms):
             thing.cycle.departures[step.shop] = (step, terms or {})
