@@ -40,6 +40,8 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 		write_format(out, _("ALARM: %s"), alarm_label(n->alarm->kind, french));
 	else if (is_weak)
 		write_format(out, "%s", _("WIPE TOO WEAK"));
+	else if (n->data == DATA_UNKNOWN)
+		write_format(out, "%s", _("may contain data"));
 	else if (n->device && n->data == n->device->data)
 		write_format(out, "%s", life_data_label(n->device, french));
 	else
