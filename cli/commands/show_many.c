@@ -28,6 +28,7 @@ struct listing {
 static const char *write_verdict(const struct number_verdict *n, bool french, struct buffer *out)
 {
 	const bool is_weak = n->is_below_level && !data_is_left(n->data);
+	const bool is_screen = n->device && n->device->type == TRAC__DEVICE_TYPE__SCREEN;
 	if (!n->matches) {
 		write_format(out, "%s", _("NOT FOUND"));
 		return "not_found";
@@ -41,7 +42,7 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 	else if (is_weak)
 		write_format(out, "%s", _("WIPE TOO WEAK"));
 	else if (n->data == DATA_UNKNOWN)
-		write_format(out, "%s", _("may contain data"));
+		write_format(out, "%s", is_screen ? _("no storage") : _("may contain data"));
 	else if (n->device && n->data == n->device->data)
 		write_format(out, "%s", life_data_label(n->device, french));
 	else
