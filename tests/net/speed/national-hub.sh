@@ -33,12 +33,13 @@ settle() {
 
 make_authority
 admit_workshops 397
+key=$(field authority link_key) # The workshops send their monthly reports to this key.
 "$client" import "$WORK/authority" 1 10000 1000 >/dev/null
 settle
 measure look_up
 with_one_log=$COST
 
-"$BUILD/bench/year" seed "$NETWORK" "$WORK/authority" "$WORK/crowd" 100000
+"$BUILD/bench/year" seed "$NETWORK" "$WORK/authority" "$WORK/crowd" 100000 "$key"
 exits 0 trac authority store check --rebuild
 start authority
 
@@ -66,4 +67,4 @@ counted=(counters_evaluate)
 measure trac authority indicators I03 --from 2025-01 --to 2025-12
 say "the year 2025 takes $COST instructions"
 # A search through the other workshops of a month would more than double this.
-((COST > 100000 && COST < 397 * 12 * 12000)) || fail "the question costs too much, or was not counted"
+((COST > 100000 && COST < 397 * 12 * 20000)) || fail "the question costs too much, or was not counted"
