@@ -432,7 +432,21 @@ int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE
 	return rc <= 0 ? rc : update_open(db, code, "", f);
 }
 
-#define RESTORE_NAME(id) "'request-restore/' || lower(hex(" id "))"
+/* Marks a correction of a correction that restores the step. Returns 1 if it does, 0, or -1. */
+static int mark_restore(struct private_db *db, const char *step,
+			const uint8_t target[EVENT_ID_SIZE],
+			const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
+{
+	return sql_run(
+		db,
+		"INSERT OR IGNORE INTO facts "
+		"SELECT 'request-restore/' || lower(hex(?3)), '' FROM facts WHERE name = ?1 "
+		"AND substr(name, -32) <> lower(hex(?2)) AND value NOT GLOB '0*' AND NOT EXISTS "
+		"(SELECT 1 FROM facts WHERE name = 'request-restore/' || lower(hex(?2)))",
+		SQL_ARGS(sql_text(step), sql_blob(target, EVENT_ID_SIZE),
+			 sql_blob(correction, EVENT_ID_SIZE)),
+		f);
+}
 
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
@@ -444,16 +458,7 @@ int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 	if (rc <= 0)
 		return rc;
 	/* The first digit counts the corrections that stand. An edited step can also be undone. */
-	rc = sql_run(
-		db,
-		"INSERT OR IGNORE INTO facts SELECT " RESTORE_NAME(
-			"?3") ", '' FROM facts "
-			      "WHERE name = ?1 AND substr(name, -32) <> lower(hex(?2)) AND value NOT GLOB '0*' "
-			      "AND NOT EXISTS (SELECT 1 FROM facts WHERE name = " RESTORE_NAME(
-				      "?2") ")",
-		SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE),
-			 sql_blob(correction, EVENT_ID_SIZE)),
-		f);
+	rc = mark_restore(db, name, target, correction, f);
 	if (rc >= 0)
 		rc = sql_run(db,
 			     "UPDATE facts SET value = min(9, substr(value, 1, 1) + ?2) "

@@ -5,7 +5,6 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
-#include "cli/core/review/review.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/control.pb-c.h"
 
