@@ -66,5 +66,5 @@ say "a question costs a bounded amount for each workshop and month"
 counted=(counters_evaluate)
 measure trac authority indicators I03 --from 2025-01 --to 2025-12
 say "the year 2025 takes $COST instructions"
-# A search through the other workshops of a month would more than double this.
-((COST > 100000 && COST < 397 * 12 * 20000)) || fail "the question costs too much, or was not counted"
+# A search through the other workshops of a month would exceed this limit.
+((COST > 100000 && COST < 397 * 12 * 16000)) || fail "the question costs too much, or was not counted"
