@@ -419,7 +419,8 @@ static int show_node(struct visit *v, struct fault *f)
 	form_begin(v, "/end", " class=\"card\"");
 	html(v, "<h2>%s</h2>\n", _("End of work"));
 	write_others(v);
-	html(v, "<button>%s</button>\n</form>\n</div>\n</div>\n", _("Close these pages"));
+	html(v, "<button data-records>%s</button>\n</form>\n</div>\n</div>\n",
+	     _("Close these pages"));
 	frame_end(v);
 	unpack_free(c.reply);
 	return 0;

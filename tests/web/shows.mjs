@@ -70,6 +70,13 @@ async function scanAll(p, count) {
 let [web, address] = await serve(0)
 try {
 	const p = await person({ address })
+	// A space at the start of a code must not press the button that closes the application.
+	await p.go("/node")
+	await p.page.locator("form[action='/end'] button").focus()
+	await p.page.keyboard.press("Space")
+	await p.text()
+	await p.go("/node")
+	check(await p.page.locator("form[action='/end']").count() === 1, "a space closed the application")
 	for (const [late, signal] of [[600, "SIGTERM"], [7200, "SIGKILL"], [3 * 86400, "SIGTERM"], [0, "SIGTERM"]]) {
 		await scanAll(p, Math.ceil(SCANS / 4))
 		await new Promise(ended => web.once("exit", ended).kill(signal))
