@@ -330,13 +330,24 @@ int replication_check_awaited(const struct replication *self, struct fault *f)
 		names);
 }
 
+static int refuse_in_quarantine(struct fault *f)
+{
+	return fault_set(f, FAULT_REFUSED,
+			 "cannot change the members while this node is "
+			 "in quarantine. This node's copy of the member "
+			 "log may be incomplete, so a change could "
+			 "conflict with one that was already published. "
+			 "Run trac recover");
+}
+
 /* Checks, appends and signs it. */
 static int append(struct replication *self, struct span statement, struct fault *f)
 {
 	Trac__Statement *s = unpack(&trac__statement__descriptor, statement, UNPACK_STRICT, f);
 	int rc = s ? registry_check(self->registry, statement, f) : -1;
 	if (rc == 0 && s->body_case != TRAC__STATEMENT__BODY_SUCCEED)
-		rc = replication_check_member_log(self, f);
+		rc = self->own->is_suspect ? refuse_in_quarantine(f)
+					   : replication_check_member_log(self, f);
 	if (rc == 0 && s->body_case == TRAC__STATEMENT__BODY_ROTATE)
 		rc = check_rotation(self, s->rotate, f);
 	if (rc == 0)
@@ -362,15 +373,10 @@ int replication_check_authority(const struct replication *self, struct fault *f)
 				 "only the authority can change the members of "
 				 "%s. Run this command on the authority's node",
 				 self->settings->network);
-	/* A quarantine cannot end while the next key is pending, so the succession must precede
-	 * that end. The members' confirmations still show that the member log is complete. */
+	/* A quarantine cannot end while the next key is pending, so append() then accepts the
+	 * succession. The members must still confirm that the member log is complete. */
 	if (self->own->is_suspect && !keys_are_rotating(self->keys))
-		return fault_set(f, FAULT_REFUSED,
-				 "cannot change the members while this node is "
-				 "in quarantine. This node's copy of the member "
-				 "log may be incomplete, so a change could "
-				 "conflict with one that was already published. "
-				 "Run trac recover");
+		return refuse_in_quarantine(f);
 	return replication_check_awaited(self, f);
 }
 

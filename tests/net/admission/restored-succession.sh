@@ -28,6 +28,7 @@ refused 77 'It awaits: alpha' trac authority member succeed "$WORK/succession"
 says 'trac member succeed' trac authority recover
 start alpha
 wait_for 60 "alpha confirms the list" json_matches '.unconfirmed == []' trac authority recover --json
+refused 77 'in quarantine' trac authority member revoke alpha --reason misbehaved
 exits 0 trac authority member succeed "$WORK/succession"
 wait_for 60 "the quarantine ends" field_is authority quarantine false
 wait_for 20 "alpha follows" field_is alpha members_size "$(field authority members_size)"
