@@ -35,8 +35,8 @@ int log_append_hashed(struct txn *t, uint32_t log, const struct span *entry,
 		      const struct hash *leaf, unsigned count, uint64_t *first);
 /*
  * Removes the entries from size on with their hashes and runs, as if they had never arrived. Does
- * nothing if the log is not longer. Heads are not changed, so size must not be below a proved
- * one. Derived tables are not changed either: call derived_forget() first, while the entries can
+ * nothing if the log is not longer. Heads are not changed: the caller drops a proved one that is
+ * larger. Derived tables are not changed either: call derived_forget() first, while the entries can
  * still be read. Cut a long tail in steps of CUT_STEP from the end, each in its own transaction.
  */
 #define CUT_STEP 1000

@@ -3,7 +3,7 @@
  *
  *	request/CODE/EVENT    a step (STEP_FORMAT), or the cancellation of one (CANCELS)
  *	request-event/EVENT   the name of the step that this event has added, undone or restored
- *	request-restore/EVENT an empty text, if this correction has cancelled another of its step
+ *	request-restore/EVENT an empty text, if this event undoes a correction of a step
  *	request-unknown/EVENT an empty text, if this hand-over cites a request that did not exist
  *	request-open/CODE     the state of an open request, so that its list needs no closed one
  */
@@ -22,7 +22,8 @@
 #include "store/private/saved_answers.h"
 #include "store/private/sql.h"
 
-/* Its standing corrections, the state, the time, the zone, the type, the public and the urgency. */
+/* The number of corrections that apply to the step, then its state, time, zone, type, public and
+ * urgency. */
 #define STEP_FORMAT "0 %d %" PRId64 " %d %d %d %d"
 #define STEP_NUMBERS 7
 /* The id of the cancelled step follows. Released versions skip a step with this unknown state. */
@@ -432,7 +433,7 @@ int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE
 	return rc <= 0 ? rc : update_open(db, code, "", f);
 }
 
-/* Marks a correction of a correction that restores the step. Returns 1 if it does, 0, or -1. */
+/* Marks the correction if it undoes a correction of the step. Returns 1 if so, 0 if not, or -1. */
 static int mark_restore(struct private_db *db, const char *step,
 			const uint8_t target[EVENT_ID_SIZE],
 			const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
@@ -457,7 +458,7 @@ int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		rc = note_event(db, correction, name, f);
 	if (rc <= 0)
 		return rc;
-	/* The first digit counts the corrections that stand. An edited step can also be undone. */
+	/* A step can have two corrections, an edit and an undo, so the first digit is a count. */
 	rc = mark_restore(db, name, target, correction, f);
 	if (rc >= 0)
 		rc = sql_run(db,
