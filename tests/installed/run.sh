@@ -40,11 +40,15 @@ build_on() {
 }
 
 # prepare SUITE: creates a machine that has what it takes from Debian, which it will not reach.
-# Like a server, it does not install pkexec.
+# Like a server, it does not install pkexec. The timers of tracd never elapse, because the stories
+# start those units themselves.
 prepare() {
 	image "$1"
 	machine debian "$1"
 	cp -r "$WORK/deb" "$WORK/debian/srv"
+	local timers=$WORK/debian/etc/systemd/system/tracd-.timer.d
+	mkdir "$timers"
+	printf '[Timer]\nOnCalendar=\nOnCalendar=2199-01-01\n' >"$timers/never.conf"
 	run_in debian "${CLEAN[@]}" sh -ec 'systemctl mask apt-daily.timer apt-daily-upgrade.timer
 		apt-get update
 		apt-get install --yes --download-only /srv/deb/*.deb postgresql sudo

@@ -168,11 +168,18 @@ misses_disk() {
 		systemctl start tracd'
 	link
 }
+# Runs the nightly backup, and waits for the copy units that its success starts.
+nightly_backup() {
+	at atelier systemctl start tracd-backup
+	wait_for "the copy units have finished" has_no_copy_job
+	no_unit_failed atelier
+}
+has_no_copy_job() { [ -z "$(at atelier systemctl list-jobs --no-legend 'tracd-copy*')" ]; }
 backs_up() {
 	at atelier sh -ec 'install -o tracd -g tracd -m 640 /etc/os-release /var/lib/tracd/added.txt
-		su - alice -c "trac note 5CG8123ABC needs a charger"
-		systemctl start tracd-backup
-		trac restore --check /var/backups/tracd --json | grep "\"notes\": 1"
+		su - alice -c "trac note 5CG8123ABC needs a charger"'
+	nightly_backup
+	at atelier sh -ec 'trac restore --check /var/backups/tracd --json | grep "\"notes\": 1"
 		su - alice -c "trac backup by-alice"'
 }
 copies() {
@@ -180,10 +187,9 @@ copies() {
 	# A desktop mounts a drive for its user alone.
 	at atelier sh -ec 'rm -r /media/usb/copies/*
 		chown alice: /media/usb /media/usb/copies
-		chmod 700 /media/usb /media/usb/copies
-		systemctl start tracd-backup
-		systemctl start tracd-copy tracd-copy-drive'
-	wait_for "the copy" at atelier sh -c 'find /media/usb/copies -name data.mdb | grep .'
+		chmod 700 /media/usb /media/usb/copies'
+	nightly_backup
+	at atelier sh -c 'find /media/usb/copies -name data.mdb | grep .'
 	at atelier sh -c 'trac doctor | grep "ok  copy.*/media/usb/copies"'
 	at atelier sh -ec 'systemctl stop tracd-backup.timer
 		trac doctor | grep "nightly backups are off"
@@ -202,11 +208,9 @@ copies_by_ssh() {
 		trac reload'
 	breaks 'apt-get install --yes --no-install-recommends openssh-client' "sudo trac backup --copy"
 	helps "sudo trac backup --copy"        # the machine is known, and now the key
-	at atelier sh -ec 'systemctl start tracd-backup
-		systemctl start tracd-copy'
-	wait_for "the copy" at authority sh -c 'ls /home/keeper/saved/atelier/*/data.mdb'
-	wait_for "doctor knows" at atelier sh -c 'trac doctor | grep "ok  copy.*keeper@"'
-	no_unit_failed atelier
+	nightly_backup
+	at authority sh -c 'ls /home/keeper/saved/atelier/*/data.mdb'
+	at atelier sh -c 'trac doctor | grep "ok  copy.*keeper@"'
 }
 # as tracd.conf(5) says it
 comes_from_there() {
