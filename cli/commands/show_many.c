@@ -42,7 +42,8 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 	else if (is_weak)
 		write_format(out, "%s", _("WIPE TOO WEAK"));
 	else if (n->data == DATA_UNKNOWN)
-		write_format(out, "%s", is_screen ? _("no storage") : _("may contain data"));
+		write_format(out, "%s",
+			     is_screen ? _("no storage expected") : _("may contain data"));
 	else if (n->device && n->data == n->device->data)
 		write_format(out, "%s", life_data_label(n->device, french));
 	else
