@@ -14,6 +14,7 @@
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
 #include "proto/wire/deriving.h"
+#include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
 #include "store/derived/derived.h"
 #include "store/log/entries.h"
@@ -339,30 +340,6 @@ static Trac__Event *complete_other_event(void *ctx, const Trac__Event *e)
 	return is_deleted ? NULL : recipients_complete_event(r->reader, e);
 }
 
-/* Adds what the other hand-overs of a device lose with the row of this event. For example, a gift
- * after a loan counts in I03 only while the loan is known not to count. */
-static int add_lost_by_siblings(struct counting *c, const struct figures_rules *rules,
-				struct position at, const uint8_t id[EVENT_ID_SIZE],
-				struct fault *f)
-{
-	struct figures *g = ledger_figures(c->indicators->ledger);
-	struct reader_without reader = { rules->whole_ctx, id };
-	struct figures_rules without = *rules;
-	struct position sibling[SIBLINGS_MAX];
-	const unsigned count = kept_siblings(g, c->txn, at, sibling, SIBLINGS_MAX);
-	without.whole = complete_other_event;
-	without.whole_ctx = &reader;
-	for (unsigned i = 0; i < count; i++) {
-		if (kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1, f) < 0)
-			return -1;
-		const int rc = kept_sums_add_stated(&c->difference, g, c->txn, &without, sibling[i],
-						    -1, f);
-		if (rc < 0 || counter_block_expire(c->db, kept_block_of(sibling[i]), f) < 0)
-			return -1;
-	}
-	return 0;
-}
-
 static bool has_sums(const struct tally *difference, int month)
 {
 	struct buffer sums = { .max = ROW_MAX }, none = { .max = ROW_MAX };
@@ -372,6 +349,56 @@ static bool has_sums(const struct tally *difference, int month)
 	buffer_clear(&sums);
 	buffer_clear(&none);
 	return has;
+}
+
+/* Returns 1 if these events count differently once the row with that id is deleted, 0, or -1. */
+static int depend_on_row(struct counting *c, const struct figures_rules *rules,
+			 const struct position *event, unsigned count,
+			 const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct figures *g = ledger_figures(c->indicators->ledger);
+	struct reader_without reader = { rules->whole_ctx, id };
+	struct figures_rules without = *rules;
+	struct tally lost = { 0 };
+	int rc = 0;
+	without.whole = complete_other_event;
+	without.whole_ctx = &reader;
+	for (unsigned i = 0; rc == 0 && i < count; i++) {
+		rc = kept_sums_add_stated(&lost, g, c->txn, rules, event[i], 1, f);
+		if (rc == 0)
+			rc = kept_sums_add_stated(&lost, g, c->txn, &without, event[i], -1, f);
+	}
+	if (rc == 0)
+		rc = has_sums(&lost, -1);
+	tally_clear(&lost);
+	return rc;
+}
+
+/*
+ * Adds the other hand-overs of a device to the retained totals, if they depend on the row that is
+ * deleted. For example, a gift after a loan counts in I03 only while the loan is known not to
+ * count. They are added whole, so that a later withdrawal is subtracted as for any deleted row.
+ */
+static int retain_siblings(struct counting *c, const struct figures_rules *rules,
+			   struct position at, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct figures *g = ledger_figures(c->indicators->ledger);
+	struct position sibling[SIBLINGS_MAX];
+	const unsigned count = kept_siblings(g, c->txn, at, sibling, SIBLINGS_MAX);
+	int rc = depend_on_row(c, rules, sibling, count, id, f);
+	if (rc <= 0)
+		return rc;
+	for (unsigned i = 0; i < count; i++) {
+		if (kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1, f) < 0)
+			return -1;
+	}
+	for (unsigned i = 0; rc >= 0 && i < count; i++) {
+		Trac__Event *e = event_stored(c->txn, sibling[i]);
+		if (e && e->id.len == EVENT_ID_SIZE)
+			rc = recipients_mark_retained(c->indicators->privatedb, e->id.data, f);
+		unpack_free(e);
+	}
+	return rc < 0 ? -1 : 0;
 }
 
 int own_counters_retain(struct indicators *self, struct txn *t, struct position at,
@@ -387,7 +414,7 @@ int own_counters_retain(struct indicators *self, struct txn *t, struct position 
 	int rc = kept_sums_add_stated(&c.difference, ledger_figures(self->ledger), t, &rules, at, 1,
 				      f);
 	if (rc == 0)
-		rc = add_lost_by_siblings(&c, &rules, at, row->id, f);
+		rc = retain_siblings(&c, &rules, at, row->id, f);
 	if (reader.fault.code) {
 		*f = reader.fault;
 		rc = -1;

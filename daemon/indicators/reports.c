@@ -249,6 +249,15 @@ static bool is_before(const struct indicators *self, struct position a, struct p
 	return a.log == b.log ? a.index < b.index : b.log == self->own->number;
 }
 
+static bool is_retained(struct indicators *self, const struct recipient *one)
+{
+	struct fault ignored; /* Counting the row reports the error. */
+	Trac__Recipient *row = recipients_open(self->privatedb, one->id, &ignored);
+	const bool is = row && row->retained;
+	unpack_free(row);
+	return is;
+}
+
 /* Whether the household of a line is not in the log. The line is compared with the bounds by the
  * first entry that lacked the household: the event itself, or the copy that moved it. */
 static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
@@ -258,7 +267,7 @@ static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
 				 ? event_stored(t, *at)
 				 : NULL;
 	bool is = false;
-	if (e && e->has_kept) {
+	if (e && e->has_kept && !is_retained(self, one)) {
 		const struct position since = {
 			at->log, e->has_moved ? e->moved : emptied_place(t, at->log, at->index)
 		};

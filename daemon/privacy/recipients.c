@@ -210,8 +210,11 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 	if (was) {
 		e->has_salt = true;
 		e->salt = was->salt;
+		/* A changed row counts again. If retained totals have its former values, they then
+		 * cover one hand-over too many, which is subtracted like a withdrawn one. */
 		rc = is_same_to_others(was, e, logged ? recipient_stays(logged) : STAYS_NAME)
-			     ? recipients_replace(a->privacy->privatedb, e, false, f)
+			     ? recipients_replace(a->privacy->privatedb, e,
+						  (struct recipient_flags){ 0 }, f)
 			     : fault_set(f, FAULT_REFUSED,
 					 "this value is in the signed log and cannot be "
 					 "edited. Correct the event with trac edit");

@@ -120,9 +120,15 @@ Trac__Recipient *recipients_open(struct privatedb *self, const uint8_t id[EVENT_
 				 struct fault *f);
 /* Returns the event of a row as it was typed, for unpack_free(). */
 Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f);
-/* Combines those two. Returns 1, 0 if there is no row, or -1. is_leaving may be NULL. */
+
+struct recipient_flags {
+	bool is_leaving;  /* The row is deleted once its month has been reported. */
+	bool is_retained; /* The retained totals count the row, so counting skips it. */
+};
+/* Reads the event and the flags of a row. Returns 1, 0 if there is no row, or -1. `flags` may be
+ * NULL. */
 int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
-		    bool *is_leaving, struct fault *f);
+		    struct recipient_flags *flags, struct fault *f);
 
 /* This completes events while they are counted. If `fault` is set afterwards, the count is
  * wrong. */
@@ -137,8 +143,11 @@ Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e);
 int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f);
 /* Stores the row of an event in the log that still contains its household, and removes that. */
 int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f);
-int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
-		       struct fault *f);
+int recipients_replace(struct privatedb *self, const Trac__Event *typed,
+		       struct recipient_flags flags, struct fault *f);
+/* Sets the flag is_retained of a row, if the row exists. */
+int recipients_mark_retained(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
+			     struct fault *f);
 /* Removes the name from a row. The rest is deleted once its month has been reported. */
 int recipients_hide(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 /* The same, with a record by which a restore repeats it. */

@@ -151,13 +151,13 @@ Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f)
 }
 
 int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
-		    bool *is_leaving, struct fault *f)
+		    struct recipient_flags *flags, struct fault *f)
 {
 	struct fault why;
 	Trac__Recipient *row = recipients_open(self, id, &why);
 	*typed = row ? recipients_event(row, &why) : NULL;
-	if (is_leaving)
-		*is_leaving = row && row->goes;
+	if (flags)
+		*flags = (struct recipient_flags){ row && row->goes, row && row->retained };
 	unpack_free(row);
 	if (*typed || why.code == FAULT_ABSENT)
 		return *typed != NULL;
@@ -168,19 +168,24 @@ int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Tra
 Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e)
 {
 	struct recipients_reader *r = reader;
-	Trac__Event *whole = NULL;
-	if (e->id.len == EVENT_ID_SIZE && e->has_kept && !r->fault.code
-	    && recipients_read(r->privatedb, e->id.data, &whole, NULL, &r->fault) > 0)
-		recipient_complete(whole, e);
-	if (whole)
-		requests_drop_unmet(r->privatedb, whole, &r->fault);
+	struct recipient_flags flags;
+	Trac__Event *whole;
+	if (e->id.len != EVENT_ID_SIZE || !e->has_kept || r->fault.code
+	    || recipients_read(r->privatedb, e->id.data, &whole, &flags, &r->fault) <= 0)
+		return NULL;
+	if (flags.is_retained) {
+		unpack_free(whole);
+		return NULL;
+	}
+	recipient_complete(whole, e);
+	requests_drop_unmet(r->privatedb, whole, &r->fault);
 	return whole;
 }
 
 /* --- writing --- */
 
 /* Appends the encrypted row of an event. */
-static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
+static int seal_row(struct privatedb *self, const Trac__Event *typed, struct recipient_flags flags,
 		    struct buffer *out, struct fault *f)
 {
 	Trac__Recipient row = TRAC__RECIPIENT__INIT;
@@ -188,7 +193,8 @@ static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_le
 	pack(typed, &event);
 	row.has_event = true;
 	row.event = (ProtobufCBinaryData){ event.used, event.data };
-	row.has_goes = row.goes = is_leaving;
+	row.has_goes = row.goes = flags.is_leaving;
+	row.has_retained = row.retained = flags.is_retained;
 	pack(&row, &body);
 	const int rc = event.failed || body.failed
 			       ? fault_set(f, FAULT_FULL, "not enough memory for recipients")
@@ -202,7 +208,7 @@ static int seal_row(struct privatedb *self, const Trac__Event *typed, bool is_le
 static int stage_row(struct privatedb *self, const Trac__Event *typed, struct fault *f)
 {
 	struct buffer sealed = { .max = SEALED_MAX };
-	const int rc = seal_row(self, typed, false, &sealed, f);
+	const int rc = seal_row(self, typed, (struct recipient_flags){ 0 }, &sealed, f);
 	if (rc == 0)
 		unsaved_stage(self, (uint16_t)recipients_month(typed),
 			      (struct span){ sealed.data, sealed.used });
@@ -216,17 +222,30 @@ static struct private_db *begin_change(struct privatedb *self, struct fault *f)
 	return ledger_check_rows_saved(self->ledger, f) < 0 ? NULL : privatedb_write(self, f);
 }
 
-int recipients_replace(struct privatedb *self, const Trac__Event *typed, bool is_leaving,
-		       struct fault *f)
+int recipients_replace(struct privatedb *self, const Trac__Event *typed,
+		       struct recipient_flags flags, struct fault *f)
 {
 	struct private_db *db = begin_change(self, f);
 	struct buffer sealed = { .max = SEALED_MAX };
-	int rc = db ? seal_row(self, typed, is_leaving, &sealed, f) : -1;
+	int rc = db ? seal_row(self, typed, flags, &sealed, f) : -1;
 	if (rc == 0)
-		rc = put_row(self, db, *typed, is_leaving,
+		rc = put_row(self, db, *typed, flags.is_leaving,
 			     (struct span){ sealed.data, sealed.used }, f);
 	buffer_clear(&sealed);
 	return rc;
+}
+
+int recipients_mark_retained(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE],
+			     struct fault *f)
+{
+	Trac__Event *typed;
+	struct recipient_flags flags;
+	int rc = recipients_read(self, id, &typed, &flags, f);
+	flags.is_retained = true;
+	if (rc > 0)
+		rc = recipients_replace(self, typed, flags, f);
+	unpack_free(typed);
+	return rc < 0 ? -1 : 0;
 }
 
 int recipients_import(void *privatedb, struct private_db *db, struct span sealed, struct fault *f)
@@ -283,12 +302,10 @@ int recipients_note_private(struct privatedb *self, struct fault *f)
 	return fact_set_number(db, FACT_HOUSEHOLDS_SINCE, clock_wall_ms(), f);
 }
 
-enum row_state { ROW_NEW, ROW_STORED, ROW_LEAVING };
-
 /* Stores the row of an event, with a salt by which nobody can guess it from its hash, and takes out
- * of e what stays. */
-static int keep(struct privatedb *self, Trac__Event typed, enum row_state state, Trac__Event *e,
-		enum stays what, struct fault *f)
+ * of e what stays. `stored` has the flags of the replaced row, or is NULL for a new event. */
+static int keep(struct privatedb *self, Trac__Event typed, const struct recipient_flags *stored,
+		Trac__Event *e, enum stays what, struct fault *f)
 {
 	uint8_t salt[SALT_SIZE];
 	struct buffer audited;
@@ -296,9 +313,8 @@ static int keep(struct privatedb *self, Trac__Event typed, enum row_state state,
 	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
 	if (random_salt(salt, SALT_SIZE, f) < 0)
 		return -1;
-	const int rc = (state == ROW_NEW
-				? stage_row(self, &typed, f)
-				: recipients_replace(self, &typed, state == ROW_LEAVING, f));
+	const int rc = stored ? recipients_replace(self, &typed, *stored, f)
+			      : stage_row(self, &typed, f);
 	if (rc < 0
 	    || (what > STAYS_NAME && recipient_is_told(e) && recipients_note_private(self, f) < 0))
 		return -1;
@@ -354,17 +370,16 @@ int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, st
 	/* No indicator counts the details of other recipients, so no hub needs them. */
 	if (!recipient_is_told(e) && recipient_has_details(e))
 		what = STAYS_HOUSEHOLD;
-	return keep(self, *e, ROW_NEW, e, what, f) < 0 ? -1 : is_named || what > STAYS_NAME;
+	return keep(self, *e, NULL, e, what, f) < 0 ? -1 : is_named || what > STAYS_NAME;
 }
 
 int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f)
 {
 	Trac__Event *typed;
-	bool is_leaving;
-	if (recipients_read(self, e->id.data, &typed, &is_leaving, f) < 0)
+	struct recipient_flags flags;
+	if (recipients_read(self, e->id.data, &typed, &flags, f) < 0)
 		return -1;
-	const int rc = keep(self, typed ? *typed : *e, is_leaving ? ROW_LEAVING : ROW_STORED, e,
-			    STAYS_HOUSEHOLD, f);
+	const int rc = keep(self, typed ? *typed : *e, &flags, e, STAYS_HOUSEHOLD, f);
 	unpack_free(typed);
 	return rc;
 }
@@ -372,16 +387,17 @@ int recipients_move(struct privatedb *self, Trac__Event *e, struct fault *f)
 int recipients_hide(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	Trac__Event *typed;
-	bool is_leaving;
-	int rc = recipients_read(self, id, &typed, &is_leaving, f);
-	if (rc > 0 && !is_leaving) {
+	struct recipient_flags flags;
+	int rc = recipients_read(self, id, &typed, &flags, f);
+	if (rc > 0 && !flags.is_leaving) {
 		struct private_db *db = privatedb_write(self, f);
 		rc = db ? reservations_forget(db, typed, f) : -1;
 		if (rc == 0)
 			rc = requests_forget_household(db, typed, f);
 		recipient_hide(typed, STAYS_NAME);
+		flags.is_leaving = true;
 		if (rc == 0)
-			rc = recipients_replace(self, typed, true, f);
+			rc = recipients_replace(self, typed, flags, f);
 	}
 	unpack_free(typed);
 	return rc < 0 ? -1 : 0;
@@ -428,15 +444,15 @@ static const char *alias_of(void *aliases, const char *text)
 }
 
 /* Frees the event, which is that of a row. */
-static int erase_in_row(struct privatedb *self, Trac__Event *e, bool is_leaving, const char *name,
-			struct fault *f)
+static int erase_in_row(struct privatedb *self, Trac__Event *e, struct recipient_flags flags,
+			const char *name, struct fault *f)
 {
 	struct aliases a = { .privatedb = self };
 	int rc = 0;
 	if (erases_name(e, 0, name, alias_of, &a) > 0) {
 		e->has_erases = false;
 		e->has_salt = true;
-		rc = recipients_replace(self, e, is_leaving, f);
+		rc = recipients_replace(self, e, flags, f);
 	}
 	unpack_free(e);
 	return rc;
@@ -475,8 +491,8 @@ static int erase_former_name(const struct spellings *s, const uint8_t id[EVENT_I
 {
 	char name[TEXT_MAX + 1];
 	Trac__Event *e;
-	bool is_leaving;
-	int rc = recipients_read(s->privatedb, id, &e, &is_leaving, s->fault);
+	struct recipient_flags flags;
+	int rc = recipients_read(s->privatedb, id, &e, &flags, s->fault);
 	if (rc > 0 && is_former_name(s, e)) {
 		struct private_db *db = privatedb_write(s->privatedb, s->fault);
 		snprintf(name, sizeof name, "%s", recipient_name(e));
@@ -485,7 +501,7 @@ static int erase_former_name(const struct spellings *s, const uint8_t id[EVENT_I
 			     : requests_forget_spelling(db, e, recipient_name(s->hand_over),
 							s->fault);
 		if (rc == 0)
-			return erase_in_row(s->privatedb, e, is_leaving, name, s->fault);
+			return erase_in_row(s->privatedb, e, flags, name, s->fault);
 	}
 	unpack_free(e);
 	return rc < 0 ? -1 : 0;
@@ -513,13 +529,13 @@ int recipients_erase_name(struct privatedb *self, struct txn *t, const char *nam
 	int rc = begin_change(self, f) ? recipients_of_name(self, name, &list, f) : -1;
 	for (unsigned i = 0; rc >= 0 && i < list.count; i++) {
 		Trac__Event *e;
-		bool is_leaving;
-		rc = recipients_read(self, list.one[i].id, &e, &is_leaving, f);
+		struct recipient_flags flags;
+		rc = recipients_read(self, list.one[i].id, &e, &flags, f);
 		if (rc > 0 && recipient_name(e) && name_occurs(recipient_name(e), name)
 		    && erase_former_names(self, t, e, f) < 0)
 			rc = -1;
 		if (rc > 0)
-			rc = erase_in_row(self, e, is_leaving, name, f);
+			rc = erase_in_row(self, e, flags, name, f);
 		else
 			unpack_free(e);
 	}

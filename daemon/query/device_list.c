@@ -122,7 +122,7 @@ static struct placement read_placement(struct list *w, const struct held *h)
 static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 {
 	Trac__Event *typed = NULL;
-	bool is_leaving = false;
+	struct recipient_flags flags = { 0 };
 	if (h->class.state != STATE_DISTRIBUTED || w->asked->codes || w->fault.code)
 		return NULL;
 	if (++w->decrypted > DECRYPTED_MAX) {
@@ -133,9 +133,9 @@ static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 	}
 	Trac__Event *e = event_stored(w->txn, h->since);
 	if (e && e->id.len == EVENT_ID_SIZE)
-		recipients_read(w->queries->privatedb, e->id.data, &typed, &is_leaving, &w->fault);
+		recipients_read(w->queries->privatedb, e->id.data, &typed, &flags, &w->fault);
 	unpack_free(e);
-	if (!is_leaving)
+	if (!flags.is_leaving)
 		return typed;
 	unpack_free(typed);
 	return NULL;

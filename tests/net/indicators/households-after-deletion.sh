@@ -6,7 +6,8 @@
 # cost: waiting split
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-parts=(four-years deleted-by-1.3.0 joins-later next-year lost-rows)
+parts=(four-years deleted-by-1.3.0 joins-later next-year next-year-undone next-year-edited
+	lost-rows)
 [ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit; }
 [ $# -gt 0 ] || { for part in "${parts[@]}"; do "$0" "$part"; done; exit; }
 # shellcheck source=tests/net/lib.sh
@@ -76,6 +77,25 @@ forget_one() {
 	go_to "$1"
 	wait_for 60 "the forgotten row is deleted" has_rows -lt "$rows"
 }
+# Leaves only the second loan of LENT_TWICE in 2024, and lets the row of its first loan expire.
+expire_first_loan() {
+	join_network
+	record_year 2023 "/$LENT_TWICE/s/2023-09-27/2024-01-27/"
+	year=2024
+	go_to 2027-03-15
+	wait_for 60 "the rows of 2023 have expired" has_rows -eq 1
+	counts lac 1 exact || fail "the workshop has lost the loan"
+}
+# The withdrawn loan counts nowhere, also after the next report.
+counts_no_loan() {
+	local node
+	go_to 2027-04-15
+	wait_for 60 "the hub has the log" knows_all old lac
+	for node in lac old; do
+		assert_json '.figures[0] | .numerator == 0 or .status == "unknown"' \
+			trac $node indicators I03 --from 2024-01 --to 2024-12 --json
+	done
+}
 
 case $1 in
 four-years)
@@ -129,12 +149,7 @@ joins-later)
 	;;
 next-year)
 	say "a loan of 2024 keeps its count when the row of the device's earlier loan expires"
-	join_network
-	record_year 2023 "/$LENT_TWICE/s/2023-09-27/2024-01-27/"
-	year=2024
-	go_to 2027-03-15
-	wait_for 60 "the rows of 2023 have expired" has_rows -eq 1
-	counts lac 1 exact || fail "the workshop has lost the loan"
+	expire_first_loan
 	add_hub new
 	joined lac
 	go_to 2027-04-15
@@ -142,6 +157,16 @@ next-year)
 	go_to 2028-02-15
 	wait_for 60 "the last row has expired" has_rows -eq 0
 	wait_for 60 "the workshop counts the loan once" counts lac 1 exact
+	;;
+next-year-undone)
+	expire_first_loan
+	exits 0 lac undo $LENT_TWICE
+	counts_no_loan
+	;;
+next-year-edited)
+	expire_first_loan
+	exits 0 lac edit $LENT_TWICE public=everyone
+	counts_no_loan
 	;;
 lost-rows)
 	say "totals that cover only a part of a report neither replace it nor count twice"
