@@ -231,6 +231,8 @@ answers_or_has_ended() { trac "$1" status || { ! kill -0 "$2" && has_ended=1; };
 joined() {
 	wait_for 20 "$1 knows the members" field_is "$1" members_size "$(field authority members_size)"
 }
+# retire NAME: revokes a workshop, which the authority refuses until it can reach that workshop
+retire() { wait_for 20 "$1 is retired" trac authority member revoke "$1" --reason retired; }
 # commit NAME: has that node move its journal into the databases, as every command that reads does
 commit() { trac "$1" status >/dev/null; }
 pid_of() { printf '%s' "$(<"$WORK/$1/pid")"; }

@@ -109,7 +109,7 @@ trac authority member revoke metz --reason retired >/dev/null
 stop metz
 receive solo SERIAL0009
 wait_for 40 "solo finds another hub" field_is lille entries 8
-trac authority member revoke alpha --reason retired >/dev/null
+retire alpha
 wait_for 20 "alpha has no link" field_is alpha links 0
 told() { grep -q "has been revoked" <(trac alpha status --json); }
 wait_for 5 "alpha's operator learns why" told

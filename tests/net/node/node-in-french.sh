@@ -103,7 +103,7 @@ tells "eve attend l'autorité : ce nœud n'est connecté en ce moment ni à l'au
 tells "admission de eve attend l'autorité : ce nœud n'est connecté" trac metz status
 start authority
 wait_for 60 "alpha is linked again" field_is alpha links 1
-trac authority member revoke alpha --reason retired >/dev/null
+retire alpha
 is_told() { trac alpha status --json | grep 'connection: .*been revoked' >/dev/null; }
 wait_for 60 "alpha is told that it is revoked" is_told
 tells "a fermé la connexion : « alpha » a été révoqué par l'autorité de $NETWORK" trac alpha status

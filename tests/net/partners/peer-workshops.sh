@@ -87,7 +87,7 @@ wait_for 60 "they are disconnected" json_matches 'all(.peers[], .dials[]; .membe
 	trac pont peers --json
 
 say "a revoked peer is forgotten"
-trac authority member revoke lac --reason retired >/dev/null
+retire lac
 wait_for 60 "lac learns it from pont" field_is lac revoked true
 wait_for 60 "pont has dropped lac" json_matches 'all(.peers[], .dials[]; .member != "lac")' \
 	trac pont peers --json

@@ -157,7 +157,7 @@ start gamma
 record gamma received serial=5CG8SHARE4 maker=HP origin=external donor_type=company \
 	device_type=laptop lot="$NAME"
 wait_for 20 "lille has it" knows 5CG8SHARE4 "$NAME"
-trac authority member revoke gamma --reason retired >/dev/null
+retire gamma
 record alpha received serial=5CG8SHARE5 maker=HP origin=external donor_type=company \
 	device_type=laptop lot="$NAME"
 revoked() { grep -q '"revoked": true' <(trac lille members --json); }

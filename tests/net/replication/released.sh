@@ -107,7 +107,7 @@ network() {
 	done
 	if [ "$centre" = "$TODAY" ]; then made_anew; fi
 	say "a revocation reaches all"
-	trac authority member revoke same --reason retired >/dev/null
+	retire same
 	for node in lille "${rims[@]}"; do by "$node" wait_for 20 "$node knows it" revoked "$node"; done
 	for node in authority lille same "${rims[@]}"; do stop "$node"; done
 	BIN=$TODAY
