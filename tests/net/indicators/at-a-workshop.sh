@@ -44,11 +44,15 @@ exits 0 trac lille indicators
 [ "$(rows)" -ge "$all" ] || fail "a pipe has only $(rows) rows"
 
 say "an event and its cosignature are in the same zone, which is named"
-is_cosigned() { trac "$1" show 5CG8301XYZ --detail | grep 'alpha: cosigned by'; }
+# The answer is saved, because a second lookup may ask a hub that has no cosignature yet.
+is_cosigned() {
+	trac "$1" show 5CG8301XYZ --detail >"$WORK/out" &&
+		grep 'alpha: cosigned by .* since ' "$WORK/out"
+}
 # has_times NODE ZONE NAME: the event was at 10:00 UTC, and the cosignature within the last hour
 has_times() {
 	wait_for 30 "$1 has a cosignature" is_cosigned "$1"
-	says "All times are in $3." trac "$1" show 5CG8301XYZ --detail
+	grep -qF "All times are in $3." "$WORK/out" || fail "$1 names another zone: $(cat "$WORK/out")"
 	grep -q "^$(TZ=$2 date -d 2025-03-05T10:00Z '+%F %R') " "$WORK/out" ||
 		fail "$1: the event is not in $2: $(cat "$WORK/out")"
 	local since age
