@@ -40,6 +40,15 @@ static void name_reporter(const struct intake *in, const struct fork_evidence *e
 			row->from[0] ? row->from : "a peer");
 }
 
+/* Returns true if no branch may be fetched into the log. The own log has ended. A stored entry of
+ * the member log cannot be undone, so that log is fetched only while it lacks common entries. */
+static bool takes_no_branch(const struct intake *in, const struct fork_evidence *e)
+{
+	const uint64_t size = log_copy_size(&in->log.copy);
+	return access_is_own(in->r, &in->log.id)
+	       || (access_is_member_log(in->r, &in->log.id) && size > 0 && size >= e->common);
+}
+
 /* Returns false if the evidence is not against the author, or cannot be encoded. */
 static bool store_evidence(struct intake *in, const struct fork_evidence *e)
 {
@@ -57,8 +66,7 @@ static bool store_evidence(struct intake *in, const struct fork_evidence *e)
 		struct view view;
 		name_reporter(in, e, &row);
 		log_copy_store_evidence(&in->log.copy, &row);
-		/* The own log has ended, so no branch of it is fetched into it. */
-		if (access_is_own(r, &in->log.id))
+		if (takes_no_branch(in, e))
 			log_copy_freeze(&in->log.copy);
 		log_copy_follow_branch(&in->log.copy);
 		read_view(in, &view);

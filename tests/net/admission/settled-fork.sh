@@ -32,6 +32,7 @@ trac authority guardian name 2 "$(cat "$WORK/guardian1.vkey")" "$(cat "$WORK/gua
 wait_for 20 "lille knows the guardians" level lille
 wait_for 20 "alpha knows the guardians" level alpha
 wait_for 20 "delta knows the guardians" level delta
+common=$(field authority members_size)
 for node in lille alpha delta authority; do stop $node; done
 
 say "a thief has a copy of the authority's home, and states something else"
@@ -73,8 +74,13 @@ start authority
 dials alpha "$THIEF" "$HONEST"
 trac alpha reload >/dev/null
 wait_for 40 "the authority has it" forked authority
+
+say "a node that learns of the fork first applies neither version"
 start lille
 wait_for 40 "lille has it" forked lille
+receive alpha SERIAL0002
+wait_for 40 "lille has a later event" shows lille SERIAL0002
+field_is lille members_size "$common" || fail "lille has applied a disputed entry"
 stop lille
 
 say "the guardians replace the key"
