@@ -36,6 +36,8 @@ struct privatedb {
 	struct hash kept;               /* The last extracted event borrows it. */
 	struct buffer staged; /* These are the rows of the events that wait for the journal. */
 	int64_t since_ms;     /* This caches FACT_HOUSEHOLDS_SINCE, or is 0. */
+	/* The cached answer of privatedb_may_have_cancelled_step(). */
+	enum { CANCELLED_UNKNOWN, CANCELLED_NONE, CANCELLED_SOME } cancelled_steps;
 	struct fault unsaved; /* This is why privatedb_save_rows() has last failed. */
 	bool must_redo; /* The database may lack other changes of the journal than recipients. */
 	struct staging event;

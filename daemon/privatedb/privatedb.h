@@ -160,6 +160,8 @@ int recipients_delete(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], s
  * a reopening back. `cause` is the event that is being recorded. */
 int privatedb_follow_delivery(struct privatedb *self, const Trac__Event *hand_over, bool is_error,
 			      const Trac__Event *cause, struct fault *f);
+/* Returns false if no delivery error has cancelled a step of a request. */
+bool privatedb_may_have_cancelled_step(struct privatedb *self);
 
 /* --- digests of removals (store/private/removals.h) --- */
 

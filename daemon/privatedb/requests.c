@@ -221,6 +221,8 @@ int requests_apply_link(struct privatedb *self, uint16_t tag, const uint8_t targ
 					: requests_correct(db, target, event, f));
 		if (rc < 0)
 			return -1;
+		if (tag == TAG_RETURN)
+			self->cancelled_steps = CANCELLED_SOME;
 	}
 	return tag == TAG_UNDO ? reservations_undo(self, target, f) : 0;
 }
@@ -250,4 +252,16 @@ int privatedb_follow_delivery(struct privatedb *self, const Trac__Event *hand_ov
 			      const Trac__Event *cause, struct fault *f)
 {
 	return follow_link(self, is_error ? TAG_RETURN : TAG_DELIVERY, hand_over->id, cause, f);
+}
+
+bool privatedb_may_have_cancelled_step(struct privatedb *self)
+{
+	if (self->cancelled_steps == CANCELLED_UNKNOWN) {
+		struct fault ignored; /* The next call tries again. */
+		struct private_db *db = privatedb_read(self, &ignored);
+		const int rc = db ? requests_have_cancelled_step(db, &ignored) : -1;
+		if (rc >= 0)
+			self->cancelled_steps = rc ? CANCELLED_SOME : CANCELLED_NONE;
+	}
+	return self->cancelled_steps != CANCELLED_NONE;
 }

@@ -63,7 +63,6 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 unsigned recorder_count(const struct record *self);
 struct span recorder_event(const struct record *self, unsigned i);
 bool recorder_has_announcement(const struct record *self);
-bool recorder_has_delivery_error(const struct record *self);
 
 /* --- retry.c --- */
 
@@ -82,7 +81,6 @@ int add_found_events(struct record *self, struct txn *t, const struct found *fou
 		     struct history *h);
 /* Returns true if the event can change which hand-overs were delivery errors. */
 bool may_change_delivery(const Trac__Event *e);
-bool is_delivery_error(const Trac__Event *e);
 /* Returns true if the event could pass an agreement on, or could inherit one. */
 bool agreement_is_announced(const Trac__Event *e);
 bool agreement_is_awaited(const Trac__Event *e);

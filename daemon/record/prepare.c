@@ -182,31 +182,6 @@ static int recorded_history_fold(struct record *self, struct txn *t, const Trac_
 	return 0;
 }
 
-/* Returns false if no stored event of that device matches. It spares most events a fold. */
-static bool may_have_event(struct record *self, struct txn *t, const Trac__Event *named,
-			   bool (*matches)(const Trac__Event *))
-{
-	static const enum event_key type[] = { KEY_ANNOUNCED, KEY_VALUE };
-	struct position at[SEARCHED_MAX];
-	const bool is_shared = find_telling_imei(self, t, named);
-	bool is_found = false;
-	for (size_t i = 0; !is_found && i < 2 * named->n_device; i++) {
-		struct ident id;
-		ident_normalise(named->device[i / 2], &id);
-		if (is_shared && id.kind == TRAC__IDENTIFIER_KIND__SERIAL)
-			continue;
-		const unsigned count = index_find(ledger_index(self->ledger), t, type[i % 2],
-						  id.value, strlen(id.value), at, SEARCHED_MAX);
-		is_found = count > SEARCHED_MAX;
-		for (unsigned k = 0; !is_found && k < count; k++) {
-			Trac__Event *e = event_stored(t, at[k]);
-			is_found = e && matches(e);
-			unpack_free(e);
-		}
-	}
-	return is_found;
-}
-
 /* An arrival inherits the agreement of its announcement. tracd writes that agreement into the
  * event, so it counts at every entrance, and for nodes of every version. */
 
@@ -228,6 +203,30 @@ bool agreement_is_announced(const Trac__Event *e)
 bool agreement_is_awaited(const Trac__Event *e)
 {
 	return is_from_donor(e) && !e->agreement;
+}
+
+/* Most arrivals have no announcement, and this test spares them a fold. */
+static bool may_be_announced(struct record *self, struct txn *t, const Trac__Event *arrival)
+{
+	static const enum event_key type[] = { KEY_ANNOUNCED, KEY_VALUE };
+	struct position at[SEARCHED_MAX];
+	const bool is_shared = find_telling_imei(self, t, arrival);
+	bool is_found = recorder_has_announcement(self);
+	for (size_t i = 0; !is_found && i < 2 * arrival->n_device; i++) {
+		struct ident id;
+		ident_normalise(arrival->device[i / 2], &id);
+		if (is_shared && id.kind == TRAC__IDENTIFIER_KIND__SERIAL)
+			continue;
+		const unsigned count = index_find(ledger_index(self->ledger), t, type[i % 2],
+						  id.value, strlen(id.value), at, SEARCHED_MAX);
+		is_found = count > SEARCHED_MAX;
+		for (unsigned k = 0; !is_found && k < count; k++) {
+			Trac__Event *e = event_stored(t, at[k]);
+			is_found = e && agreement_is_announced(e);
+			unpack_free(e);
+		}
+	}
+	return is_found;
 }
 
 static bool is_same_gift(const struct life_input *announcement, const struct life_input *arrival)
@@ -265,9 +264,7 @@ static int agreement_inherit(struct record *self, struct txn *t, Trac__Event *e,
 {
 	static char text[TEXT_MAX + 1];
 	struct recorded_history h;
-	if (!agreement_is_awaited(e)
-	    || !(recorder_has_announcement(self)
-		 || may_have_event(self, t, e, agreement_is_announced)))
+	if (!agreement_is_awaited(e) || !may_be_announced(self, t, e))
 		return 0;
 	const int rc = recorded_history_fold(self, t, e, e, &h, f);
 	const char *agreement = rc == 0 ? find_agreement(&h) : NULL;
@@ -336,25 +333,13 @@ static int follow_deliveries(struct record *self, struct txn *t, const Trac__Eve
 	return rc;
 }
 
-bool is_delivery_error(const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_RETURNED
-	       && e->returned->reason == TRAC__RETURN_REASON__DELIVERY_ERROR;
-}
-
-/* A hand-over that is recorded late can take a delivery error away from an earlier one. */
-static bool may_take_error(struct record *self, struct txn *t, const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       && (recorder_has_delivery_error(self)
-		   || may_have_event(self, t, e, is_delivery_error));
-}
-
 static int requests_follow_history(struct record *self, struct txn *t, const Trac__Event *e,
 				   bool meets_request, struct fault *f)
 {
-	if (meets_request || e->body_case == TRAC__EVENT__BODY_RETURNED
-	    || may_take_error(self, t, e))
+	/* A hand-over that is recorded late can take a delivery error away from an earlier one. */
+	const bool may_take_error = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+				    && privatedb_may_have_cancelled_step(self->privatedb);
+	if (meets_request || may_take_error || e->body_case == TRAC__EVENT__BODY_RETURNED)
 		return follow_deliveries(self, t, e, e, f);
 	if (e->body_case != TRAC__EVENT__BODY_CORRECTED)
 		return 0;

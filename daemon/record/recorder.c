@@ -36,12 +36,11 @@ struct recorder {
 	struct buffer bytes; /* the bytes of all waiting events */
 	unsigned count;
 	struct item item[COMMIT_EVENTS_MAX];
-	struct hashtable by_id;  /* items by the id of their event */
-	unsigned fresh;          /* number of items that will be appended */
-	unsigned recipients;     /* of those, how many have a private row for their recipient */
-	bool has_announcement;   /* One of them announces devices under an agreement. */
-	bool has_delivery_error; /* One of them is a return after a delivery error. */
-	int64_t recorded_ms;     /* This is the time of the last new one. */
+	struct hashtable by_id; /* items by the id of their event */
+	unsigned fresh;         /* number of items that will be appended */
+	unsigned recipients;    /* of those, how many have a private row for their recipient */
+	bool has_announcement;  /* One of them announces devices under an agreement. */
+	int64_t recorded_ms;    /* This is the time of the last new one. */
 	struct job flush;
 	struct buffer keys; /* of all events, for the index */
 	unsigned request_count;
@@ -72,7 +71,7 @@ static void recorder_reset(struct record *self)
 	if (r->request_count == 0)
 		return;
 	r->count = r->request_count = r->fresh = r->recipients = 0;
-	r->has_announcement = r->has_delivery_error = false;
+	r->has_announcement = false;
 	job_cancel(&r->flush);
 	hashtable_cut(&r->by_id, 0);
 	buffer_reset(&r->bytes);
@@ -222,7 +221,6 @@ static int take_event(struct record *self, struct txn *reader, struct span bytes
 		event_keys_write(e, &r->keys);
 		r->recorded_ms = e->recorded_ms;
 		r->has_announcement |= agreement_is_announced(e);
-		r->has_delivery_error |= is_delivery_error(e);
 	} else if (given && check_retry(self, reader, it, e, given, f) < 0) {
 		return -1;
 	}
@@ -331,11 +329,6 @@ struct span recorder_event(const struct record *self, unsigned i)
 bool recorder_has_announcement(const struct record *self)
 {
 	return self->recorder->has_announcement;
-}
-
-bool recorder_has_delivery_error(const struct record *self)
-{
-	return self->recorder->has_delivery_error;
 }
 
 void record_cancel(struct record *self, void *ctx)

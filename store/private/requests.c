@@ -433,6 +433,13 @@ int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE
 	return rc <= 0 ? rc : update_open(db, code, "", f);
 }
 
+int requests_have_cancelled_step(struct private_db *db, struct fault *f)
+{
+	int64_t ignored;
+	return sql_number(db, "SELECT 1 FROM facts WHERE name GLOB 'request/*' AND value GLOB ?",
+			  SQL_ARGS(sql_text(CANCELS "*")), &ignored, f);
+}
+
 /* Marks the correction if it undoes a correction of the step. Returns 1 if so, 0 if not, or -1. */
 static int mark_restore(struct private_db *db, const char *step,
 			const uint8_t target[EVENT_ID_SIZE],

@@ -120,6 +120,8 @@ int requests_add_step(struct private_db *db, const char *code, const struct requ
 /* Sets whether a delivery error has cancelled the step of a hand-over. */
 int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
 			 bool is_cancelled, struct fault *f);
+/* Returns 1 if any request has a cancelled step, 0 if none has, or -1. It reads all steps. */
+int requests_have_cancelled_step(struct private_db *db, struct fault *f);
 /* Undoes the step of an event, or restores it if the target is its correction. */
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f);
