@@ -244,6 +244,7 @@ int connection_end_event(struct privatedb *self, int rc, struct fault *f)
 		privatedb_commit(self, rc, f);
 	if (rc < 0)
 		self->since_ms = 0;
+	self->cancelled_steps = CANCELLED_UNKNOWN;
 	return rc;
 }
 
@@ -256,6 +257,7 @@ int privatedb_commit(struct privatedb *self, int rc, struct fault *f)
 	rc = private_end(p->texts.db, rc, f);
 	if (rc < 0)
 		self->since_ms = 0;
+	self->cancelled_steps = CANCELLED_UNKNOWN;
 	return rc;
 }
 
@@ -378,6 +380,7 @@ static void connection_maintain(struct privatedb *self)
 	texts_release(&p->texts);
 	p->knows_keys = false;
 	self->since_ms = 0;
+	self->cancelled_steps = CANCELLED_UNKNOWN;
 	self->uncoded_lot[0] = '\0'; /* the file may have been replaced */
 	if (runtime_check_clock(self->runtime, &ignored) == 0)
 		copies_expire_before(self->settings->home, clock_wall_ms(), &ignored);
