@@ -244,7 +244,6 @@ int connection_end_event(struct privatedb *self, int rc, struct fault *f)
 		privatedb_commit(self, rc, f);
 	if (rc < 0)
 		self->since_ms = 0;
-	self->cancelled_steps = CANCELLED_UNKNOWN;
 	return rc;
 }
 
@@ -257,7 +256,6 @@ int privatedb_commit(struct privatedb *self, int rc, struct fault *f)
 	rc = private_end(p->texts.db, rc, f);
 	if (rc < 0)
 		self->since_ms = 0;
-	self->cancelled_steps = CANCELLED_UNKNOWN;
 	return rc;
 }
 
