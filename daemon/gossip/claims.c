@@ -93,6 +93,21 @@ bool claims_is_configured(const struct claims *cl, const uint8_t key[LINK_KEY_SI
 	return find_key(&cl->facts, key) >= 0;
 }
 
+/* A peer that becomes configured while it is connected sends no second hello message. */
+static void adopt_reports(const struct context *ctx, struct configured_peer *p)
+{
+	for (const struct connection *c = connection_first(ctx); c; c = c->next) {
+		if (!connection_is_ready(c) || !connection_has_key(c, p->key))
+			continue;
+		if (!p->has_reported || p->claim.size < claims_of(c)->size)
+			p->claim = *claims_of(c);
+		if (p->members_size < c->hello.members_size)
+			p->members_size = c->hello.members_size;
+		p->has_reported = true;
+		p->claimed_ms = ctx->now_ms;
+	}
+}
+
 void claims_configure(struct claims *cl, struct gossip_keys peers)
 {
 	const struct claims_facts old = cl->facts;
@@ -107,6 +122,8 @@ void claims_configure(struct claims *cl, struct gossip_keys peers)
 		struct configured_peer *p = &cl->facts.peer[cl->facts.peer_count++];
 		*p = known < 0 ? (struct configured_peer){ 0 } : old.peer[known];
 		memcpy(p->key, key, LINK_KEY_SIZE);
+		if (known < 0)
+			adopt_reports(cl->ctx, p);
 	}
 }
 

@@ -357,6 +357,40 @@ static void doubt_ends_when_all_have_answered(void **state)
 	lone_end(b);
 }
 
+static void a_report_counts_if_its_peer_is_configured_later(void **state)
+{
+	struct lone *b = lone_begin(6, 3);
+
+	(void)state;
+	in_doubt(b, 2);
+	claim(b, 1, 2, 2);
+	hear_head(b, 1, 1, 2);
+	log_is(b, 1, 2, 2, 2, 2);
+	assert_int_equal(0, count(b, GOSSIP_DO_RESUME));
+	dials(b, 2, 1);
+	step(b, tick);
+	b->now += 10 * ANSWER_MS;
+	step(b, tick);
+	assert_int_equal(1, count(b, GOSSIP_DO_RESUME));
+	lone_end(b);
+}
+
+static void a_claim_counts_if_its_peer_is_configured_later(void **state)
+{
+	struct lone *b = lone_begin(5, 2);
+
+	(void)state;
+	log_is(b, 1, 3, 2, 2, 2);
+	claim(b, 1, 3, 9);
+	dials(b, 3, 1);
+	b->now += 2 * PROVE_MS;
+	step(b, tick);
+	assert_int_equal(0, count(b, GOSSIP_DO_SIGN));
+	claim_again(b, 1, 2);
+	assert_int_equal(1, count(b, GOSSIP_DO_SIGN));
+	lone_end(b);
+}
+
 static void consent_stands_for_those_who_are_silent(void **state)
 {
 	const struct gossip_event consent = { .type = GOSSIP_ON_CONSENT };
@@ -491,6 +525,8 @@ int main(void)
 		cmocka_unit_test(two_signed_histories_end_the_log),
 		cmocka_unit_test(a_configured_address_is_waited_for),
 		cmocka_unit_test(a_peer_answers_once_and_we_never),
+		cmocka_unit_test(a_report_counts_if_its_peer_is_configured_later),
+		cmocka_unit_test(a_claim_counts_if_its_peer_is_configured_later),
 		cmocka_unit_test(doubt_ends_when_all_have_answered),
 		cmocka_unit_test(consent_stands_for_those_who_are_silent),
 		cmocka_unit_test(a_second_instance_is_told),

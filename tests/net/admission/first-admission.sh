@@ -42,21 +42,25 @@ make_node workshop alpha --peer "$(field lille link_key)@$LILLE"
 start alpha
 wait_for 20 "lille knows alpha" level authority
 size=$(field lille members_size)
-stop authority
+for node in authority lille alpha; do stop "$node"; done
 
 say "a copy of before, without its fence: a hub gives the member log back"
 rm -r "$WORK/authority/store" "$WORK/authority.fence"
 cp -a "$WORK/founded" "$WORK/authority/store"
 start authority
 waits "a copy"
+start lille
+wait_for 30 "the member log is back" level authority
+say "the report of a hub that is connected counts when the settings begin to list it"
 sed -i '/^peers/d' "$WORK/authority/tracd.conf"
 printf 'peers = {"%s@%s"}\n' "$(field lille link_key)" "$LILLE" >>"$WORK/authority/tracd.conf"
 trac authority reload >/dev/null
-wait_for 30 "the member log is back" level authority
 wait_for 30 "it goes on" field_is authority quarantine false
 field_is authority members_size "$size" || fail "the member log is another"
 if warned authority 'Nothing is published' || warned authority 'is alone in'; then fail "it is told for ever"; fi
-trac authority member admit "$WORK/request" >/dev/null
+refused 77 'It awaits: alpha' trac authority member admit "$WORK/request"
+start alpha
+wait_for 20 "alpha confirms the member log" trac authority member admit "$WORK/request"
 wait_for 20 "lille knows beta" field_is lille members_size $((size + 1))
 start beta
 wait_for 20 "alpha knows beta" level alpha
