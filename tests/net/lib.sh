@@ -4,8 +4,9 @@
 # a fixed time. Source this file after setting BUILD. On exit every started
 # process is ended by its pid.
 #
-# To find a place where a test fails to wait, suspend its daemons for a second or two at random
-# moments (kill -STOP, then kill -CONT). A correct test still passes.
+# To find a place where a test fails to wait, suspend its tracd-net processes for most of each second
+# (kill -STOP, then kill -CONT). Then do the same to tracd, and to the test's shell. A correct test
+# still passes. In trac status, "links" includes connections in their handshake; "nodes" does not.
 
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
@@ -233,6 +234,10 @@ joined() {
 }
 # retire NAME: revokes a workshop, which the authority refuses until it can reach that workshop
 retire() { wait_for 20 "$1 is retired" trac authority member revoke "$1" --reason retired; }
+# wait_signed NAME: waits until that node has signed all its events, which needs a connection
+wait_signed() {
+	wait_for 20 "$1 has signed" json_matches '.unpublished == 0' trac "$1" status --json
+}
 # commit NAME: has that node move its journal into the databases, as every command that reads does
 commit() { trac "$1" status >/dev/null; }
 pid_of() { printf '%s' "$(<"$WORK/$1/pid")"; }

@@ -105,11 +105,12 @@ stop metz
 start authority
 trac authority member delegate metz none >/dev/null
 start metz
-wait_for 40 "it is refused" alerts metz "admission of delta was refused: .*may admit members"
-refused "may admit members" trac metz member admit "$WORK/delta.request"
+wait_for 40 "it is refused" alerts metz "admission of delta was refused: .*Send the request to the auth"
+refused "Send the request to the authority" trac metz member admit "$WORK/delta.request"
 if listed authority delta; then fail "delta was admitted"; fi
 
 # --- during a succession the authority admits nobody: the hub must wait ---
+wait_for 60 "lille reaches the authority again" prints '^authority .* connected ' trac lille peers --detail
 for i in 1 2; do
 	"$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK/guardian$i.vkey"
 done

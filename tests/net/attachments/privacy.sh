@@ -84,6 +84,7 @@ stop alpha
 start alpha
 refused "token .* is unknown here" trac alpha beneficiary "$token"
 refused "token .* is unknown here" trac alpha forget "$token"
+wait_for 20 "beta holds the removal" field_is beta entries "$(field alpha own_size)"
 trac beta show 5CG8301XYZ --json --proof "$WORK/after" >"$WORK/show-after"
 # A hub may add cosignatures at any time, and attests each bundle anew. trac verify fails if the
 # attestation lists a missing event. The log has grown by the record of the removal.

@@ -31,6 +31,7 @@ make_node workshop alpha --commune 31254
 start alpha
 make_node workshop beta --commune 59350
 start beta
+joined alpha
 
 say "a disk is taken out at alpha and goes into a device of beta, not erased"
 rec alpha received 2025-03-03 "${a[@]}" origin=external donor_type=state
@@ -88,5 +89,5 @@ rec beta identified 2025-04-03 "${two[@]}" device_type=laptop medium.serial=BBBB
 rec beta data_erased 2025-04-04 "${two[@]}" medium.serial=BBBB2222 medium.type=ssd "${wipe[@]}" \
 	"$report"
 wait_for 20 "alpha is told of the other erasure" shown alpha PF0S0777 "erasure doubtful"
-expect beta 5CG7XK99 "erasure doubtful"
+wait_for 20 "so is beta" shown beta 5CG7XK99 "erasure doubtful"
 check_all

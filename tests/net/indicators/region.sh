@@ -50,7 +50,8 @@ counted() {
 }
 
 say "the coordinator: each month of the region, and what is in stock"
-wait_for 60 "all is counted" counted
+# A page keeps figures a hundred times as long as it waited for them, and ten minutes at most.
+wait_for 600 "all is counted" counted
 truth months "$WORK/seed" "$WORK/out/months" "$told"
 fetch "?department=R76&period=$told" page
 households=$(sed -n "s/^$told,\([0-9]*\),.*/\1/p" "$WORK/out/months")
@@ -113,7 +114,7 @@ for serial in $given; do
 done
 same() { cmp -s <(cut -d, -f"$1" "$WORK/out/kept") <(cut -d, -f"$1" "$WORK/out/now"); }
 moved() { fetch 'months.csv?department=R76' now && ! same 11; }
-wait_for 60 "the devices given are fewer" moved
+wait_for 600 "the devices given are fewer" moved
 others() { awk -F, '$2 + 0 > 0 { print $1, $11 - $2 }' "$WORK/out/$1"; }
 cmp <(others kept) <(others now) || fail "a return reveals the situation of its household"
 fetch '?department=R76' page

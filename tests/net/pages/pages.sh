@@ -151,7 +151,7 @@ start alpha
 say "the figures follow"
 counted() { is 200 "$url/figures.json?department=31" && grep -q '"refurbished": 1' "$WORK/page"; }
 # a page keeps figures a hundred times as long as it waited for them
-wait_for 240 "the laptop is counted" counted
+wait_for 600 "the laptop is counted" counted
 says '"source": "Hub <RhinOcc> & Cie"'
 says '"since_2023": {"given": 1, "given_confirmed": 1, "refurbished": 1'
 is 200 "$url/?department=82&period=$year"

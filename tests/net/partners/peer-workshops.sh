@@ -62,6 +62,7 @@ assert_json '[.peers[].member] == ["pont"]' trac lac peers --json
 
 say "a workshop that pont has not named is told why its events wait"
 each stop "${servers[@]}"
+wait_for 60 "rive has lost the servers" field_is rive links 0
 exits 0 trac rive join "$(trac pont join)"
 receive rive 5CG0000006
 wait_for 60 "rive explains" prints_words "no connected workshop is a peer" trac rive status

@@ -14,6 +14,11 @@ record() { trac "$1" record --quiet --no-names "${@:2}" "${day[@]}"; }
 says() { grep -rqsia "$NAME" "$WORK/$1"; }
 silent() { ! says "$1"; }
 erase() { trac "$1" erase --name "$NAME" --yes "${@:2}" >"$WORK/out" 2>&1; }
+# refuses NODE WORDS: a hub gives its reason only when it has received the corrected entries
+refuses() {
+	if erase "$1"; then fail "a failed wipe was lost"; fi
+	grep -q -- "$2" "$WORK/out"
+}
 told() { grep -q -- "$1" "$WORK/out" || fail "not told: $1: $(cat "$WORK/out")"; }
 status() { trac "$1" erase --status >"$WORK/out"; }
 names_backup() {
@@ -114,8 +119,7 @@ tag=(asset_tag="Poste-$NAME" scope=21590350100017)
 record alpha received "${tag[@]}" origin=external donor_type=company device_type=laptop
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
 wait_for 20 "lille has both" knows_all lille alpha beta
-if erase alpha; then fail "a failed wipe was lost"; fi
-told "link the name to the serial number"
+wait_for 20 "a link is advised" refuses alpha "link the name to the serial number"
 for node in alpha beta; do
 	record "$node" identified "${tag[@]}" serial=5CG8SHARE3 maker=HP device_type=laptop
 done
@@ -123,8 +127,7 @@ wait_for 20 "the serial leads to the wipe" knows 5CG8SHARE3 failure
 wait_for 20 "the hubs have both" knows_all lille alpha beta
 wait_for 20 "the hubs have both" knows_all authority alpha beta
 # beta does not keep the device, so its identification joins nothing.
-if erase alpha; then fail "a failed wipe was lost"; fi
-told identity_linked
+wait_for 20 "a link is advised" refuses alpha identity_linked
 link beta "Poste-$NAME" 5CG8SHARE3
 wait_for 20 "it can go now" erase alpha
 wait_for 20 "lille has the erasure" knows_all lille alpha
@@ -139,8 +142,7 @@ for node in alpha beta; do
 	record "$node" data_erased serial=5CG8SHARE7 maker=HP medium.serial="$NAME" "${failed[@]}"
 done
 wait_for 20 "lille has both" knows_all lille alpha beta
-if erase alpha; then fail "a failed wipe was lost"; fi
-told "serial number of a disk or part.*must stay in the logs"
+wait_for 20 "the name stays" refuses alpha "serial number of a disk or part.*must stay in the logs"
 
 say "a hub finds who has a name in any text, and can erase none of it"
 record beta received serial=5CG8SHARE6 maker=HP origin=external donor_type=company \

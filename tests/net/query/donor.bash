@@ -37,7 +37,7 @@ make_network() {
 		wait_for 30 "$name reaches both hubs" asks_both "$name"
 	done
 }
-asks_both() { [ "$(trac "$1" peers --json | grep -c '"linked": true')" = 2 ]; }
+asks_both() { field_is "$1" nodes 2; }
 
 # record_devices WORKSHOP PREFIX COUNT: records three events for each device of the donor, with an
 # event about another device between any two devices.

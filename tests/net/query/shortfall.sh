@@ -15,6 +15,7 @@ LIAR=$(cd "$BUILD/liar" && pwd)
 restart_hubs() {
 	local hub
 	for hub in lille metz; do stop $hub; done
+	wait_for 30 "alpha has lost both hubs" field_is alpha links 0
 	for hub in lille metz; do LIE=$1 BIN=$LIAR start $hub; done
 	wait_for 30 "alpha reaches both hubs" asks_both alpha
 }

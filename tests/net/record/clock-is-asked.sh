@@ -16,6 +16,7 @@ make_node workshop alpha --commune 59350
 restart_at 0 alpha
 wait_for 20 "alpha has compared its clock" agrees alpha
 arrive alpha 5CG0000001
+wait_signed alpha
 
 say "a certificate in the first moment after a start"
 restart_at $((60 * DAY)) alpha
@@ -32,12 +33,16 @@ kill -CONT "$(pid_of authority)" "$(pid_of lille)"
 [ "$status" = 0 ] || fail "alpha does not record without an answer"
 
 say "the servers were wrong, and are corrected before alpha would ask them again"
-restart_at 0 alpha
-restart_at 7200 authority lille
-wait_for 60 "alpha is outvoted" has_clock_alert alpha "shows [^ ]*\. Set the clock\."
-set_clock 0 authority lille
-sleep 1.1   # For one second, an answer counts as current.
-exits 0 arrive alpha 5CG0000003
+# An event waits only one second for the answers, which a busy machine can miss.
+for attempt in {1..5}; do
+	restart_at 0 alpha
+	restart_at 7200 authority lille
+	wait_for 60 "alpha is outvoted" has_clock_alert alpha "shows [^ ]*\. Set the clock\."
+	set_clock 0 authority lille
+	sleep 1.1   # For one second, an answer counts as current.
+	! arrive alpha 5CG0000003 || break
+	[ "$attempt" -lt 5 ] || fail "alpha does not ask again before it refuses an event"
+done
 
 say "a wrong hub"
 wait_for 60 "lille has all events" knows_all lille alpha

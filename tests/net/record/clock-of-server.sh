@@ -13,6 +13,7 @@ cd "$(dirname "$0")/../../.."
 # works: alpha must record an event and sign a certificate
 works() {
 	arrive alpha "5CG00000$((++serial))"
+	wait_signed alpha
 	exits 0 certify alpha
 }
 # goes_wrong SERVER: its clock is wrong in several ways, and is then corrected
@@ -61,6 +62,7 @@ stop lille
 restart_at 3600 lyon
 wait_for 60 "alpha names lyon" has_clock_alert alpha "the node lyon shows"
 arrive alpha 5CG0000002
+wait_signed alpha
 exits 0 certify alpha --here
 
 say "alpha is paused for the night, and NTP then corrects its date"

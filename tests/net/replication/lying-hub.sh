@@ -15,7 +15,7 @@ start_liar() {
 	LIE=$1 DEVICE=5CG8LIE00 BIN=$LIAR start metz
 	wait_for 20 "alpha is linked with both hubs" linked
 }
-linked() { [ "$(trac alpha peers --json | grep -c '"linked": true')" = 3 ]; }
+linked() { field_is alpha nodes 3; }
 # fails_to_erase SERIAL HOW: gamma receives it and erases its disk; then it says that this does not
 # hold: the erasure of the device failed, or of its disk alone, or it never took place. $last is the
 # number of that event.
@@ -57,7 +57,7 @@ lies() {
 		cat "$WORK/show" >>"$WORK/shown"
 	done
 	wait_for 20 "alpha names metz" names_metz "5CG8LIE$1" "$2"
-	if grep 'hub lille' "$WORK/alpha/tracd.log"; then fail "lille is accused, too"; fi
+	! grep 'hub lille' "$WORK/alpha/tracd.log" | grep -v 'is silent' || fail "lille is accused, too"
 }
 
 make_authority

@@ -34,8 +34,7 @@ replicated() {
 }
 # linked NODE COUNT
 linked() {
-	wait_for 30 "$1 has $2 connections" \
-		json_matches "[.. | objects | select(.linked == true)] | length >= $2" trac "$1" peers --json
+	wait_for 30 "$1 has $2 connections" json_matches ".nodes >= $2" trac "$1" status --json
 }
 
 # browse FILE...: gives the files to /verify; false without a browser

@@ -80,6 +80,7 @@ said 'no log in this file is older'
 is 2 --known "$WORK/second" "$WORK/first"
 said 'MISSING ENTRIES: .*: 1; the first is beta/0'
 said 'it lacks 1 entries'
+wait_for 60 "alpha has the second" shows alpha '"proved":2'
 record alpha OTHER0001
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha 5CG7XK2
