@@ -233,15 +233,30 @@ static int count_failure(struct exchange *x, uint32_t id, enum why why, struct f
 	return x->is_connected ? 0 : refuse_connection(x, x->why, f);
 }
 
+/* Like recv() with MSG_WAITALL. On a socket with a timeout, that call fails if the process is
+ * suspended and resumed. */
+static ssize_t receive_exactly(int fd, uint8_t *out, size_t size)
+{
+	size_t used = 0;
+	while (used < size) {
+		const ssize_t got = recv(fd, out + used, size - used, 0);
+		if (got > 0)
+			used += (size_t)got;
+		else if (got == 0 || errno != EINTR)
+			return got;
+	}
+	return (ssize_t)used;
+}
+
 /* Waits for one message of tracd-net, and handles it. */
 static int receive(struct exchange *x, struct fault *f)
 {
 	uint8_t bytes[MESSAGE_BYTES_MAX];
 	struct reader r;
-	ssize_t got = recv(x->fd, bytes, 4, MSG_WAITALL);
+	ssize_t got = receive_exactly(x->fd, bytes, 4);
 	const size_t size = got == 4 ? get_u32(bytes) : 0;
 	if (size > 0 && size <= sizeof bytes)
-		got = recv(x->fd, bytes, size, MSG_WAITALL);
+		got = receive_exactly(x->fd, bytes, size);
 	if (got < 0 && errno == EAGAIN)
 		return refuse_connection(x, WHY_SILENT, f);
 	if (size == 0 || got != (ssize_t)size)
