@@ -4,9 +4,10 @@
 # a fixed time. Source this file after setting BUILD. On exit every started
 # process is ended by its pid.
 #
-# To find a place where a test fails to wait, suspend its tracd-net processes for most of each second
-# (kill -STOP, then kill -CONT). Then do the same to tracd, and to the test's shell. A correct test
-# still passes. In trac status, "links" includes connections in their handshake; "nodes" does not.
+# To find a place where a test fails to wait, suspend its tracd-net processes for most of each
+# second (kill -STOP, then kill -CONT). Then do the same to tracd, trac and the test's shell. A
+# correct test still passes. In trac status, "links" includes connections whose hello message has
+# not arrived; "nodes" does not.
 
 # shellcheck source=tests/environment.bash
 . tests/environment.bash

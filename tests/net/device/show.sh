@@ -93,6 +93,7 @@ says 'Did you mean 5CG8123ABC?'
 say "one serial of two makers: each can be asked for alone"
 rec beta stocked 21 serial=SAME1234 maker=Lenovo place=shop
 rec beta stocked 22 serial=SAME1234 maker=Dell place=shop
+wait_for 20 "alpha has the events of beta" knows_all alpha beta
 show beta show SAME1234
 begins '2 appareils correspondent'
 mapfile -t ways < <(sed -n 's/^  trac show \([^ ]*\)$/\1/p' "$WORK/show")

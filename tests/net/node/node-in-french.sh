@@ -102,7 +102,7 @@ tells "eve attend l'autorité : ce nœud n'est connecté en ce moment ni à l'au
 	trac metz member admit "$WORK/eve.request"
 tells "admission de eve attend l'autorité : ce nœud n'est connecté" trac metz status
 start authority
-wait_for 60 "alpha is linked again" field_is alpha links 1
+wait_for 60 "alpha is linked again" field_is alpha nodes 1
 retire alpha
 is_told() { trac alpha status --json | grep 'connection: .*been revoked' >/dev/null; }
 wait_for 60 "alpha is told that it is revoked" is_told

@@ -93,6 +93,7 @@ as_before
 if grep -rqsia "$NAME" "$WORK/alpha"/{attachments,bench}; then fail "kept files have the name"; fi
 
 say "the second one does, too, and then nobody has it"
+wait_for 20 "beta has the erasure" knows_all beta alpha
 erase beta || fail "refused: $(cat "$WORK/out")"
 if grep -q "have recorded the same name" "$WORK/out"; then fail "told of others: $(cat "$WORK/out")"; fi
 for node in authority lille alpha beta; do wait_for 60 "$node has the name in no file" silent "$node"; done

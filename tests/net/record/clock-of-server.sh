@@ -13,8 +13,7 @@ cd "$(dirname "$0")/../../.."
 # works: alpha must record an event and sign a certificate
 works() {
 	arrive alpha "5CG00000$((++serial))"
-	wait_signed alpha
-	exits 0 certify alpha
+	wait_for 20 "alpha signs a certificate" certify alpha
 }
 # goes_wrong SERVER: its clock is wrong in several ways, and is then corrected
 goes_wrong() {
