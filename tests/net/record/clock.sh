@@ -16,6 +16,7 @@ make_node workshop alpha --commune 59350
 restart_at 0 alpha
 wait_for 20 "alpha compares its clock before it has recorded anything" agrees alpha
 arrive alpha 5CG0000001
+wait_signed alpha
 
 say "a wrong year"
 restart_at $((2 * YEAR)) alpha
@@ -29,6 +30,7 @@ say "corrected while tracd runs; the last event was recorded in the future"
 set_clock 0 alpha
 arrive alpha 5CG0000003
 wait_for 20 "the alert ends" agrees alpha
+wait_signed alpha
 exits 0 certify alpha
 
 for error in $((-2 * DAY)) 3600; do
