@@ -16,6 +16,8 @@ make_authority
 make_node workshop alpha --commune 31555
 start alpha
 joined alpha
+# A connection would make alpha sign, and so commit its journal.
+stop authority
 stop alpha
 start_holding alpha
 give alpha 5CG1000001 "Nadia Benali"
