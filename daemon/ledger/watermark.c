@@ -528,7 +528,7 @@ static void report_alone(struct ledger *self)
 	    && registry_count(self->registry) == 1 && self->settings->peer_count == 0)
 		alert_raise_text(
 			self->runtime, TOPIC_OWN_LOG,
-			"this node is alone in its member list, which "
+			"this node was alone in its member list at its start, so the list "
 			"may be incomplete. If other members exist, the first that connects brings "
 			"the full list. If this node has always been the "
 			"only member, confirm it with trac recover "

@@ -33,7 +33,7 @@ start authority
 waits "moved"
 trac authority recover --consent --yes >/dev/null
 field_is authority quarantine false || fail "the operator is not believed"
-if warned authority 'Nothing is published' || warned authority 'is alone in'; then fail "it is told for ever"; fi
+if warned authority 'Nothing is published' || warned authority 'alone in its'; then fail "it is told for ever"; fi
 next_port
 make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 LILLE=127.0.0.1:$PORT
@@ -51,13 +51,14 @@ start authority
 waits "a copy"
 start lille
 wait_for 30 "the member log is back" level authority
+! warned authority 'is alone in' || fail "it calls itself alone, although it knows its members"
 say "the report of a hub that is connected counts when the settings begin to list it"
 sed -i '/^peers/d' "$WORK/authority/tracd.conf"
 printf 'peers = {"%s@%s"}\n' "$(field lille link_key)" "$LILLE" >>"$WORK/authority/tracd.conf"
 trac authority reload >/dev/null
 wait_for 30 "it goes on" field_is authority quarantine false
 field_is authority members_size "$size" || fail "the member log is another"
-if warned authority 'Nothing is published' || warned authority 'is alone in'; then fail "it is told for ever"; fi
+if warned authority 'Nothing is published' || warned authority 'alone in its'; then fail "it is told for ever"; fi
 refused 77 'It awaits: alpha' trac authority member admit "$WORK/request"
 start alpha
 wait_for 20 "alpha confirms the member log" trac authority member admit "$WORK/request"
