@@ -40,8 +40,7 @@ extract() {
 {
 	extract -k -k_ -kN_ -kngettext:1,2 -kdngettext:2,3 -kfault_set:3 -kfault_prefix:2 \
 		-kFAULT_WORDS -kfolder_fault:3 -kstick_fault:3 -knot_ours:2 \
-		-knode_alert_text:3 -knode_tell_text:2 \
-		-kgossip_refuse:2 "${sources[@]}"
+		-kalert_raise_text:3 -kalert_incident_text:2 "${sources[@]}"
 	extract -k -kN_ -kFAULT_WORDS "${headers[@]}" | sed '1,/^$/d'
 	# tables of sentences without marks
 	[ ! -f daemon/common/why.c ] || extract -a daemon/common/why.c | sed '1,/^$/d'

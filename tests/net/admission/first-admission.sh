@@ -31,6 +31,7 @@ say "nobody was admitted, and the folder was moved: the operator says so"
 rm -r "$WORK/authority.fence"
 start authority
 waits "moved"
+LANGUAGE=fr warned authority 'seul dans son annuaire' || fail "the alert has no French"
 trac authority recover --consent --yes >/dev/null
 field_is authority quarantine false || fail "the operator is not believed"
 if warned authority 'Nothing is published' || warned authority 'alone in its'; then fail "it is told for ever"; fi

@@ -15,10 +15,7 @@ says() { grep -rqsia "$NAME" "$WORK/$1"; }
 silent() { ! says "$1"; }
 erase() { trac "$1" erase --name "$NAME" --yes "${@:2}" >"$WORK/out" 2>&1; }
 # refuses NODE WORDS: a hub gives its reason only when it has received the corrected entries
-refuses() {
-	if erase "$1"; then fail "a failed wipe was lost"; fi
-	grep -q -- "$2" "$WORK/out"
-}
+refuses() { ! erase "$1" && grep -q -- "$2" "$WORK/out"; }
 told() { grep -q -- "$1" "$WORK/out" || fail "not told: $1: $(cat "$WORK/out")"; }
 status() { trac "$1" erase --status >"$WORK/out"; }
 names_backup() {
