@@ -54,6 +54,7 @@ start lille
 wait_for 30 "the member log is back" level authority
 ! warned authority 'is alone in' || fail "it calls itself alone, although it knows its members"
 say "the report of a hub that is connected counts when the settings begin to list it"
+wait_for 20 "no hello message is left to come" prints "$LILLE  *connected" trac authority peers --detail
 sed -i '/^peers/d' "$WORK/authority/tracd.conf"
 printf 'peers = {"%s@%s"}\n' "$(field lille link_key)" "$LILLE" >>"$WORK/authority/tracd.conf"
 trac authority reload >/dev/null
