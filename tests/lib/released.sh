@@ -10,7 +10,7 @@ mkdir -p "$kept"
 
 # Two builds were released as 0.3.0.
 versions=(0.1.0=b72fb37 0.2.0=1593c2cd 0.3.0-early=e0236f94 0.3.0=94e7e1c0 1.0.0=64abe51c
-	1.1.0=e388a7b1 1.2.0=a0947a26 1.3.0=a5bf2ef4)
+	1.1.0=e388a7b1 1.2.0=a0947a26 1.3.0=a5bf2ef4 1.4.0=46dfabfe)
 for version in "${versions[@]}"; do
 	commit=${version#*=}
 	git cat-file -e "$commit^{commit}" 2>/dev/null || exit 1
