@@ -25,14 +25,29 @@ int visit_go(struct visit *v, const char *fmt, ...)
 
 /* --- texts of others --- */
 
+/* The texts of the current request, the newest first. A process writes one page at a time. */
+static struct request_text {
+	struct buffer buffer;
+	struct request_text *next;
+} *request_texts;
+
 struct buffer *text_new(void)
 {
-	static struct buffer ring[64];
-	static unsigned turn;
-	struct buffer *out = &ring[turn++ % 64];
-	buffer_clear(out);
-	buffer_init(out, WEB_PAGE_MAX);
-	return out;
+	struct request_text *text = malloc(sizeof *text);
+	buffer_init(&text->buffer, WEB_PAGE_MAX);
+	text->next = request_texts;
+	request_texts = text;
+	return &text->buffer;
+}
+
+void text_free_all(void)
+{
+	while (request_texts) {
+		struct request_text *text = request_texts;
+		request_texts = text->next;
+		buffer_clear(&text->buffer);
+		free(text);
+	}
 }
 
 const char *foreign(const char *text)

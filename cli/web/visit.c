@@ -217,6 +217,7 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 	evhttp_send_reply(r, (int)v->status, NULL, body);
 	if (body)
 		evbuffer_free(body);
+	text_free_all();
 }
 
 /* --- pages that another process writes --- */
