@@ -67,7 +67,8 @@ FORTIFY := $(if $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -O2 -dM -E - </dev/null 2>/d
 OPTIMIZE = -O2 $(FORTIFY)
 ifdef SANITIZE
 OPTIMIZE = -O1 -g1 -fno-omit-frame-pointer -fsanitize=$(SANITIZE) -fno-sanitize-recover=all
-LDFLAGS += -fsanitize=$(SANITIZE)
+LDFLAGS += -fsanitize=$(SANITIZE) $(SANITIZER_RUNTIMES)
+$(BUILD)/obj/daemon/common/memory.o: CPPFLAGS += -DWITH_SANITIZER
 endif
 ifdef COVERAGE
 OPTIMIZE = -O0 --coverage -fprofile-update=atomic -DSANDBOX_SANITIZED

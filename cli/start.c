@@ -13,6 +13,7 @@
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "daemon/common/memory.h"
 #include "proto/base/keyed_hash.h"
 #include "store/home/settings.h"
 
@@ -72,6 +73,7 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 	if (!c.home || !*c.home)
 		c.home = SERVICE_HOME;
 	c.french = lang_start();
+	memory_set_message(_("trac: out of memory. Close other programs, or raise the memory limit"));
 	if (sodium_init() < 0) {
 		fault_set(&f, FAULT_IO, "cannot initialise libsodium, so random numbers are not "
 					"available");

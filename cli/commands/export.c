@@ -13,6 +13,7 @@
 #include "cli/terminal/complete.h"
 #include "cli/terminal/verb.h"
 #include "cli/workshop/export/export.h"
+#include "daemon/common/memory.h"
 #include "proto/event/check.h"
 #include "store/files/huge_pages.h"
 
@@ -57,11 +58,13 @@ static int open_out(struct exporting *e, struct fault *f)
 	umask(hidden);
 	if (file_begin(&e->file, e->path, 0666 & ~hidden, FILE_REPLACE, f) < 0)
 		return -1;
+	memory_set_temporary_file(e->file.temporary);
 	const int fd = fcntl(e->file.fd, F_DUPFD_CLOEXEC, 0);
 	e->out = fd < 0 ? NULL : fdopen(fd, "w");
 	if (e->out)
 		return 0;
 	fault_set(f, FAULT_IO, "%s: cannot be written: %s", e->path, strerror(errno));
+	memory_set_temporary_file(NULL);
 	file_drop(&e->file);
 	return -1;
 }
@@ -75,6 +78,7 @@ static int close_out(struct exporting *e, int rc, struct fault *f)
 	if (!e->path)
 		return rc;
 	fclose(e->out);
+	memory_set_temporary_file(NULL);
 	if (rc == 0)
 		return file_end(&e->file, f);
 	file_drop(&e->file);

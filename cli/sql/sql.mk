@@ -8,7 +8,7 @@ $(SQL_TEXTS): $(sort $(wildcard cli/sql/*.sql))
 		sed 's/[\\"]/\\&/g; s/.*/"&\\n"/' $$file; echo ';'; \
 	done > $@
 $(BUILD)/bin/tracd-sql: $(call obj,$(sql_SRC)) $(SQL_TEXTS:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o) \
-		$(BUILD)/libcli.a $(STORE_A)
+		$(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,libpq jansson libconfuse) $(STORE_L)

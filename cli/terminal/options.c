@@ -10,6 +10,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "daemon/common/memory.h"
 #include "proto/base/bytes.h"
 #include "proto/base/near.h"
 #include "proto/ident/fold.h"
@@ -133,6 +134,8 @@ static int row_of_letter(const struct option_row *row, int letter)
 
 static void global_set(struct context *c, int i, const char *value, bool *help)
 {
+	if (i == 1)
+		memory_set_message("{\"fault\":\"FULL\",\"exit\":73,\"text\":\"out of memory\"}");
 	if (i == 0)
 		c->home = value;
 	else if (i == 1)

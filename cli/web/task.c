@@ -84,6 +84,18 @@ static void worker_free(struct worker *w)
 	free(w);
 }
 
+static void explain_early_end(const struct worker *w, struct fault *f)
+{
+	siginfo_t end = { 0 };
+	waitid(P_PID, (id_t)w->pid, &end, WEXITED | WNOWAIT);
+	if (end.si_code == CLD_EXITED && end.si_status == fault_exit(FAULT_FULL))
+		fault_set(f, FAULT_FULL, "trac ran out of memory. Close other programs, and check "
+					 "the history to see what was recorded");
+	else
+		fault_set(f, FAULT_BUG, "trac stopped unexpectedly. Check the history to see what "
+					"was recorded, and please report what you were doing");
+}
+
 static void on_word(evutil_socket_t pipe, short what, void *arg)
 {
 	struct worker *w = arg;
@@ -95,9 +107,7 @@ static void on_word(evutil_socket_t pipe, short what, void *arg)
 		return;
 	if (size != sizeof word) {
 		word.is_end = true;
-		fault_set(&word.fault, FAULT_BUG, "trac stopped unexpectedly. Check the history to "
-						  "see what was recorded, and please report what "
-						  "you were doing");
+		explain_early_end(w, &word.fault);
 	}
 	if (!word.is_end) {
 		if (watch.told)

@@ -26,7 +26,8 @@ void huge_pages_for_heap(void)
 {
 	mallopt(M_TRIM_THRESHOLD, INT_MAX);
 	mallopt(M_MMAP_MAX, 0);
-	void *reserve = malloc(HEAP_RESERVE);
+	/* The reserve is optional, and a failure of malloc() would end the process. */
+	void *reserve = aligned_alloc(HUGE_PAGE_SIZE, HEAP_RESERVE);
 	mallopt(M_MMAP_MAX, GLIBC_MMAP_MAX);
 	if (reserve)
 		huge_pages_advise(reserve, HEAP_RESERVE);

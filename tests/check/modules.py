@@ -19,6 +19,7 @@ import sys
 from os.path import basename, dirname, exists
 
 TERMINAL = {'stdout', 'stderr', 'isatty', 'getopt_long', 'printf', '__printf_chk', 'puts'}
+LIBC_WRAPPERS = {'pthread_sigmask', 'malloc', 'calloc', 'realloc'}
 SENDER = 'cli/core/recording/batch.c'
 PAGES = ('cli/app/', 'cli/web/', 'cli/api/')
 # These files show the history, repeat the last action, or undo and edit one.
@@ -63,7 +64,7 @@ def read_symbols(build):
         source, (letter, symbol) = sources[line.split(':')[0]], line.split()[-2:]
         if letter == 'U':
             uses.append((source, symbol))
-        elif letter in 'TDRB' and symbol != 'pthread_sigmask':  # The sandbox wraps that of libc.
+        elif letter in 'TDRB' and symbol not in LIBC_WRAPPERS:
             owners.setdefault(symbol, set()).add(dirname(source))
     return owners, uses
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include <xlsxwriter.h>
@@ -12,7 +13,8 @@
 #define SHORT_DATE 14
 
 struct book {
-	char path[64];               /* of the temporary file; "": none */
+	int fd;                      /* a file in memory, so that a killed process leaves none */
+	char path[64];               /* of fd */
 	lxw_workbook *file;          /* NULL: closed */
 	lxw_worksheet *tab;          /* NULL: none yet */
 	lxw_format *title, *text, *date;
@@ -26,13 +28,9 @@ struct book *book_create(const char *title, int64_t made_ms)
 	struct book *b = calloc(1, sizeof *b);
 	if (!b)
 		return NULL;
-	snprintf(b->path, sizeof b->path, "/tmp/trac-book-XXXXXX");
-	int fd = mkstemp(b->path);
-	if (fd >= 0)
-		close(fd);
-	else
-		b->path[0] = '\0';
-	b->file = fd >= 0 ? workbook_new(b->path) : NULL;
+	b->fd = memfd_create("trac-book", MFD_CLOEXEC);
+	snprintf(b->path, sizeof b->path, "/proc/self/fd/%d", b->fd);
+	b->file = b->fd >= 0 ? workbook_new(b->path) : NULL;
 	if (!b->file) {
 		book_destroy(b);
 		return NULL;
@@ -57,8 +55,8 @@ void book_destroy(struct book *b)
 		return;
 	if (b->file)
 		workbook_close(b->file);
-	if (b->path[0])
-		unlink(b->path);
+	if (b->fd >= 0)
+		close(b->fd);
 	free(b);
 }
 

@@ -357,7 +357,7 @@ static void threads_start_below_a_filter_of_a_unit(void **state)
 static void memory_is_limited(void **state)
 {
 	(void)state;
-	assert_int_equal(run_in(SANDBOX_NET, 32 * 1024 * 1024, do_much_memory), 0);
+	assert_int_equal(run_in(SANDBOX_NET, 32 * 1024 * 1024, do_much_memory), 73);
 	assert_int_equal(run_in(SANDBOX_NET, 0, do_much_memory), 1);
 }
 
