@@ -32,7 +32,11 @@ restart_with_fixed_clock() {
 	offset=$(($(date -d $FIXED_TIME +%s) - EPOCHSECONDS))
 	export FIXED_CLOCK="-DREAL_START_S=$EPOCHSECONDS -DOFFSET_S=$offset"
 	(umask 022 && build_preload "$directory/fixed.so") || exit
-	export ASAN_OPTIONS=${ASAN_OPTIONS:-}:verify_asan_link_order=0
 	LD_PRELOAD=$directory/fixed.so exec "$BASH" "$script" "$@"
 }
+
+# A sanitizer's report also fails a test that was started without run.sh.
+if [[ ${BUILD:-} = */san && -z ${SANITIZER_REPORTS:-} && -f /proc/$$/fd/255 ]]; then
+	exec tests/sanitized.sh "$BASH" "$(readlink /proc/$$/fd/255)" "$@"
+fi
 [ "${FIXED_CLOCK:-}" ] || restart_with_fixed_clock "$@"

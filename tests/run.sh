@@ -49,7 +49,9 @@ run() {
 	done
 	count=$((count + 1))
 	(
-		BUILD=$1 timeout -k 10 "$LIMIT" "${@:2}"
+		wrapper=()
+		[[ $1 != */san ]] || wrapper=(tests/sanitized.sh)
+		BUILD=$1 timeout -k 10 "$LIMIT" "${wrapper[@]}" "${@:2}"
 		status=$?
 		times >"$logs/$count.cpu"
 		exit "$status"
@@ -129,9 +131,6 @@ summarize() {
 		echo "Skipped tests need root, namespaces or files that are missing here; V=1 says which."
 }
 
-# freed memory is kept back for a while, to find its later use: 256 MB would take twice as long
-export ASAN_OPTIONS=detect_leaks=1:abort_on_error=0:quarantine_size_mb=2
-export UBSAN_OPTIONS=print_stacktrace=1
 mapfile -t tests
 for test in "${tests[@]}"; do
 	# shellcheck disable=SC2086  # a line is a command without blanks in its words

@@ -99,11 +99,14 @@ loops: all $(BUILD)/loops/loop
 .PHONY: loops
 
 # --- running -----------------------------------------------------------------
-# tracd and the unit tests, with sanitizers; trac is that of BUILD
+# All programs and tests, with sanitizers. The runtimes are linked statically, because gcc's shared
+# UBSan ignores log_path, and its shared ASan must precede every preloaded library. The programs look
+# for conf/ two directories above their own, hence the link.
 SANITIZED = $(BUILD)/san
-sanitized: all
-	@$(MAKE) BUILD=$(SANITIZED) SANITIZE=address,undefined tests $(SANITIZED)/bin/tracd
-	@ln -sfr $(addprefix $(BUILD)/bin/,trac trac-all) $(SANITIZED)/bin
+sanitized:
+	@$(MAKE) BUILD=$(SANITIZED) SANITIZE=address,undefined \
+		SANITIZER_RUNTIMES='-static-libasan -static-libubsan' all tests
+	@ln -sfnr conf $(BUILD)/conf
 
 ifdef SANITIZE
 WITH_STORE = $(BUILD)/bin/tracd $(BUILD)/liar/tracd $(BUILD)/unit/all

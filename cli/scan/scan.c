@@ -689,6 +689,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	talk_clear(&b->talk);
 	talk_clear(&b->group);
 	action_clear(&b->all);
+	fields_clear(&b->heap);
 	fields_clear(&b->always);
 	batch_close(&b->batch);
 	buffer_clear(&b->out);

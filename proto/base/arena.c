@@ -21,6 +21,7 @@ struct arena *arena_create(size_t block, size_t budget)
 		.budget = budget - block,
 		.block = block,
 	};
+	ASAN_POISON_MEMORY_REGION(a->at, block);
 	return a;
 }
 
@@ -42,6 +43,7 @@ bool arena_extend(struct arena *a, size_t size)
 	a->left = block;
 	a->block = block;
 	a->budget -= block;
+	ASAN_POISON_MEMORY_REGION(a->at, block);
 	return true;
 }
 

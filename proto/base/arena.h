@@ -10,6 +10,17 @@
 #include <stdint.h>
 #include <string.h>
 
+/* AddressSanitizer reports any access to the part of a block that is not handed out. A gap after
+ * each allocation also reveals an overflow into the next one. */
+#ifdef __SANITIZE_ADDRESS__
+#include <sanitizer/asan_interface.h>
+#define ARENA_GAP 8
+#else
+#define ASAN_POISON_MEMORY_REGION(at, size) ((void)0)
+#define ASAN_UNPOISON_MEMORY_REGION(at, size) ((void)0)
+#define ARENA_GAP 0
+#endif
+
 struct chunk;
 
 /* Stands at the start of the first block. */
@@ -39,14 +50,15 @@ static inline size_t arena_round(size_t size)
 /* Returns memory aligned for every type of a message. NULL: over budget or no memory. */
 static inline void *arena_alloc(struct arena *a, size_t size)
 {
-	if (size > SIZE_MAX - ARENA_ALIGNMENT)
+	if (size > SIZE_MAX - ARENA_ALIGNMENT - ARENA_GAP)
 		return NULL;
-	size = arena_round(size);
-	if (size > a->left && !arena_extend(a, size))
+	const size_t padded = arena_round(size) + ARENA_GAP;
+	if (padded > a->left && !arena_extend(a, padded))
 		return NULL;
 	void *at = a->at;
-	a->at += size;
-	a->left -= size;
+	a->at += padded;
+	a->left -= padded;
+	ASAN_UNPOISON_MEMORY_REGION(at, size);
 	return at;
 }
 

@@ -25,6 +25,23 @@ expect '1 passed, 1 failed, 0 skipped' true replication/host-names.sh \
 	'printf "missing: %s\n" libnss-mdns curl'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: libnss-mdns"'
 
+# A sanitizer's report fails a test, although the test ignores the status of that process.
+cc -I. -fsanitize=address,undefined -static-libasan -static-libubsan -o "$work/faulty" \
+	proto/base/arena.c -x c - <<'END'
+#include "proto/base/arena.h"
+int main(int argc, char **argv)
+{
+	struct arena *a = arena_create(64, 64);
+	char *first = arena_alloc(a, 8);
+	arena_alloc(a, 8);
+	first[*argv[1] == 'o' ? 8 : 7] = 1 << (*argv[1] == 's' ? 40 : 0);
+	arena_destroy(a);
+}
+END
+printf '#!/bin/sh\n%s "$@" || true\n' "$work/faulty" >"$work/a"
+[[ $(printf "build/san $work/a %s\n" none overflow shift | tests/run.sh) = *'1 passed, 2 failed'* ]] ||
+	tell tests/run.sh "misses a sanitizer's report"
+
 # A test's folder must outlast a detached process that still writes to it.
 mkdir -p "$work/build/bin"
 late=$(BUILD=$work/build TMPDIR=$work bash 2>&1 <<'END'

@@ -88,7 +88,7 @@ need_built() {
 	with_real_clock env -u MAKEFLAGS make -rq BUILD="$BUILD" "${options[@]}" "${@/#/$BUILD/}" ||
 		fail "missing or outdated in $BUILD: $*. Run: $remedy"
 }
-case $BUILD in */san | */coverage) need_built bin/{tracd,tracd-net,tracd-http} ;; esac
+case $BUILD in */san | */coverage) need_built bin/{tracd,tracd-net,tracd-http,trac,trac-all} ;; esac
 
 # wait_for SECONDS WHAT COMMAND...: repeats the command until it succeeds, at
 # longer and longer intervals. The limit is at least 90 s: it only catches tests
@@ -349,15 +349,13 @@ late_clock() {
 		say "not possible: no compiler to build the clock with"
 		return 1
 	fi
-	# the sanitizer's library must be loaded first
 	# shellcheck disable=SC2034
-	LATE=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/late.so
+	LATE=$WORK/late.so
 }
 # set_date DATE: shifts clock_gettime() to that date in the programs that the test starts later
 set_date() {
 	late_clock || exit 0
-	export LATE_S=$(($(date -d "$1" +%s) - EPOCHSECONDS)) LD_PRELOAD=${LATE##*:}
-	ASAN_OPTIONS+=:verify_asan_link_order=0
+	export LATE_S=$(($(date -d "$1" +%s) - EPOCHSECONDS)) LD_PRELOAD=$LATE
 }
 
 # A workshop reports households on the first 3rd of a month after it has recorded them. A test that
@@ -373,7 +371,7 @@ start_before_report() {
 	local offset
 	offset=$(($(date -u -d "$(date -u -d '2 days ago' +%Y-%m-02) 18:00" +%s) - EPOCHSECONDS))
 	[ "${LATE:-}" ] || late_clock || exit 0
-	CLOCK[$1]="env LATE_S=$offset LD_PRELOAD=${LATE##*:}"
+	CLOCK[$1]="env LATE_S=$offset LD_PRELOAD=$LATE"
 	start "$1" env "LATE_S=$offset" "LD_PRELOAD=$LATE"
 }
 # report_households HUB WORKSHOP...: restarts the workshops with the true time, and waits until the

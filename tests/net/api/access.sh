@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tokens, scopes and TLS, with curl. The test runs in a network namespace of its own.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${IS_APART:-}" ] && unshare -n true 2>/dev/null; then

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An ERP attaches a report, finds its events, gets documents, and reads and erases names.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # trac export events --after prints the same feed as the API.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The feed delivers every event once it is stored, also a late one and after a restore.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Limits on size, rate and connections, and malformed requests. A slow client delays nobody.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The commands and the Python program of doc/api.md work as they are printed.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # No response of the API contains a private name, a note, a buyer or a household.
 # area: api
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

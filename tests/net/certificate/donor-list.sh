@@ -2,7 +2,7 @@
 # A certificate accounts for every row of the donor's list, names who took the waste, and prints the
 # reuse target only for donors that the décret names.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,7 +4,7 @@
 # trac lot tell one end of each; GLPI gets it back, by its interface and by the files for its import
 # plugin; and page 1 of the certificate says all that went wrong.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

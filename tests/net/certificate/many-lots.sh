@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A donor with a lot for every day of a year, and six earlier years, gets its yearly certificate.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

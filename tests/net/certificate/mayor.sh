@@ -2,7 +2,7 @@
 # The certificate of a town, read by its mayor, who knows neither workshops nor this program: each
 # sentence is true by itself, and what the program advises never hides a device.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A wipe has a report only if its workshop has the file that it cites.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

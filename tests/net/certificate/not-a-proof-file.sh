@@ -3,7 +3,7 @@
 # file of a newer version leads to the advice to update.
 # replication/fork.sh covers evidence with --bundle.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A certificate lists every selected device and counts it once. The PDF alone can be verified.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # verified in an empty home with only the authority's key. Any changed byte is
 # refused.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # These second steps change what /verify reads. tests/net/walk/laws.sh covers the others.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

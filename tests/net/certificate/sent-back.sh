@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A refusal does not hide from the donor that a device has left with its data before.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # qpdf finds no fault in any kind of PDF, in either language. The report's test checks the report.
 # area: certificate
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

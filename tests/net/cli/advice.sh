@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The advice that a new node gives is short and true, and following it helps.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Completion offers commands, options, kinds, fields and values from the program's tables.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # trac config validates a setting, keeps the rest of tracd.conf, and makes tracd reload it.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

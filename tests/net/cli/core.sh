@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Without trac-all, a network records, transfers, looks up, counts and verifies.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # trac works with a later version of tracd whose replies have unknown fields:
 # after an upgrade, an older trac may still come first in PATH.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

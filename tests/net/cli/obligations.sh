@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An obligation that an event breaks is a warning and a line of trac show, for one number or many.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Before something that cannot be undone, each verb takes the same answers for a yes, in both
 # languages; Enter and a no change nothing, and what is neither is asked again.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # On a terminal, long output goes through the pager that the reader chose; elsewhere it
 # stays as it is, and so does what programs read.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # How the command line answers words that it does not take, in both languages: it names the word
 # that is wrong or missing, and what its French help names can be typed.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # While the application runs, trac web reports the options that it cannot apply.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

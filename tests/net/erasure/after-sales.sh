@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A device that comes for repair keeps its user's files, and goes back without an alarm.
 # area: erasure
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A delivery note has the day and the price of the hand-over, whenever it is printed.
 # area: erasure
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

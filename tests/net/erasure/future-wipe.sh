@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A wipe that a wrong clock has dated in the future does not hide a later failure.
 # area: erasure
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An erasure counts from the day on which a loose disk came, as it does for a computer.
 # area: erasure
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

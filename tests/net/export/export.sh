@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # trac export: many devices or events, as JSON lines, CSV, a workbook and the table of a partner.
 # area: export
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

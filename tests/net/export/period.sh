@@ -2,7 +2,7 @@
 # An export of some months has each device with an event in them once, across pages and batches. A
 # certificate or delivery note for a list never omits an entry silently.
 # area: export
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # A device is received in the wrong lot. That arrival is retracted, and recorded again in the lot of
 # another donor. The export of the first lot agrees with its stock.
 # area: export
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

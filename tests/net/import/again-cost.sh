@@ -16,7 +16,7 @@ printf '%s\n' 'N° de série;Marque' 5CG9X{10000..19999}';HP' >"$WORK/list.csv"
 
 # measure TEXT: imports the list, and sets $sent to the number of messages
 measure() {
-	ASAN_OPTIONS=detect_leaks=0 says "$1" strace -fy -s0 -o "$WORK/trace" \
+	ASAN_OPTIONS+=:detect_leaks=0 says "$1" strace -fy -s0 -o "$WORK/trace" \
 		-e trace=write,writev,sendto,sendmsg "$BIN/trac" --home "$WORK/alpha" import \
 		--map "$WORK/map" --date 2025-03-03 --donor 21310395500018 "$WORK/list.csv" </dev/null
 	sent=$(grep -c '<socket:' "$WORK/trace")

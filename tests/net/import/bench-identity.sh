@@ -3,7 +3,7 @@
 # one dock, a wipe told by two files, serials that tools cut, machines without a
 # serial. What contradicts is never one disk, and never "erased".
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # inventories, tools that wrote warnings or appended to a file, what spreadsheets saved. Each is
 # read right or waits with a reason.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -90,12 +90,12 @@ event='{"kind":"stocked","maker":"HP","place":"shop"'
 list late/lines.jsonl "$event,\"date\":\"2026-03-12\",\"serial\":\"LT0TEST004\"}" \
 	"$event,\"date\":\"$later\",\"serial\":\"LT0TEST005\"}" \
 	"$event,\"date\":\"2026-03-12\",\"serial\":\"LT0TEST006\"}"
-ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0 LD_PRELOAD=$WORK/clock.so \
+LD_PRELOAD=$WORK/clock.so \
 	imported 65 'events: 4 newly recorded' "$WORK/late"
 for name in list.csv lines.jsonl; do
 	grep -q "$name.*line [23]: date is" "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 done
-ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0 LD_PRELOAD=$WORK/clock.so \
+LD_PRELOAD=$WORK/clock.so \
 	imported 65 'alone.csv: line 3: date is' "$WORK/alone.csv"
 grep -q 'rows read: 3, recorded: 2' "$WORK/out" || fail "not two: $(cat "$WORK/out")"
 for n in 1 3 4 6; do has "LT0TEST00$n" shop; done

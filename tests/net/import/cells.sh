@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An optional cell never blocks an arrival, and a text without identifiers is not a list.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

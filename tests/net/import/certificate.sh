@@ -2,7 +2,7 @@
 # Certificates of wipes that no program can read: a person is asked what they say, and the file is
 # kept beside the event. A word for a result that nobody knows waits for a person, too.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

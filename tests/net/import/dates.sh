@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The order of day and month is decided once for each column, and is asked for when it is ambiguous.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A dry run reads a list whose rows have the ids of another program.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

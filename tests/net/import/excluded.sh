@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A disk that nwipe was told to exclude still holds data, unless it is the boot drive of ShredOS.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

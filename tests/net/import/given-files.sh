@@ -2,7 +2,7 @@
 # Folders of files as workshops have them, each with the result that is right (its README): they lie
 # beside the repository, or where TRAC_CASES says. Each is read right, or waits for its true reason.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 cases=$(cd "${TRAC_CASES:-../shared/data/cases}" 2>/dev/null && pwd) || {

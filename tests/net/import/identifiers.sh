@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Text that is no serial number is not recorded as one, and an NVMe disk's EUI finds its serial.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # POST and PUT /reports answer 200 only for a report that is stored, and limit what they accept.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A row that waits in review accepts a reference, as the import does.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

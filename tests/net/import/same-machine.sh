@@ -2,7 +2,7 @@
 # Two machines are never one, and one is never two: what leaves a doubt waits for a person, who can
 # join two records, and part them.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

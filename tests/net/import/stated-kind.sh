@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A kind that the mapping states wins over what the dates and statuses of a list suggest.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # A workshop imports the USB drive that it uses for everything. The files that trac wrote there are
 # skipped, and two inventories of one machine do not contradict each other.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Erased is only what was: what logs complain of, adapters that give their own serial, disks that
 # come back from users.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An .xlsx is read as its standard allows: booleans as words, and parts found by their relationship.
 # area: import
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -205,7 +205,7 @@ is_named() { prints 'reported number of recipient households' trac lille worksho
 if is_named; then fail "it has not"; fi
 taken_back='{"kind": "corrected", "target": "\1", "reason": "did_not_occur"}'
 sed -n "/made_available/s/.*\"id\": \"\(.*\)\"}/$taken_back/p" "$WORK/events" |
-	LD_PRELOAD=${LATE##*:} trac alpha record - >/dev/null
+	LD_PRELOAD=$LATE trac alpha record - >/dev/null
 wait_for 60 "alpha is named" is_named
 
 say "with the code of a beneficiary goes for whom the device was"

@@ -109,7 +109,7 @@ given=$({
 	awk '/"made_available"/ && !/"low_income"/ && n++ < 2' "$WORK/seed/0"
 } | sed 's/.*"serial": "\([^"]*\)".*/\1/')
 for serial in $given; do
-	LD_PRELOAD=${LATE##*:} trac shop0 record --quiet returned serial="$serial" maker=HP \
+	LD_PRELOAD=$LATE trac shop0 record --quiet returned serial="$serial" maker=HP \
 		reason=delivery_error
 done
 same() { cmp -s <(cut -d, -f"$1" "$WORK/out/kept") <(cut -d, -f"$1" "$WORK/out/now"); }
@@ -121,7 +121,7 @@ fetch '?department=R76' page
 says "Ateliers sans nouvelles depuis plus de 31 jours"
 
 say "a hub that is restored tells no other numbers than before"
-LD_PRELOAD=${LATE##*:} trac occitanie backup "$WORK/saved" --quiet
+LD_PRELOAD=$LATE trac occitanie backup "$WORK/saved" --quiet
 "$BIN/trac" --home "$WORK/restored" restore --from "$WORK/saved" --keys "$WORK/occitanie/keys" >/dev/null
 cmp <(published occitanie) <(published restored) || fail "what was told is lost"
 check_all

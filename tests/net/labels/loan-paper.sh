@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The paper that a borrower signs states the loan and its end, and To do lists a late loan.
 # area: labels
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

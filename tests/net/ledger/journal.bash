@@ -40,14 +40,14 @@ unlock() {
 	wait "$pid"
 }
 
-# build_obstacles: builds obstacles.c, and sets $PRELOAD. A sanitizer's library must come first.
+# build_obstacles: builds obstacles.c, and sets $PRELOAD.
 build_obstacles() {
 	if ! build_preload "$WORK/obstacles.so" tests/net/ledger/obstacles.c; then
 		say "not possible: no compiler to build obstacles.c with"
 		exit 0
 	fi
 	# shellcheck disable=SC2034
-	PRELOAD=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/obstacles.so
+	PRELOAD=$WORK/obstacles.so
 	export OBSTACLES=$WORK/obstacles
 	mkdir "$OBSTACLES"
 }

@@ -81,7 +81,7 @@ say "when two hubs show it again, room can be made, and nothing stays aside in t
 wait_for 30 "two hubs answer" own
 grep -q '^5 unneeded events can now be removed' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
-LATE_S=$((8 * 86400)) LD_PRELOAD=${LATE##*:} "$BIN/trac" --home "$WORK/alpha" scope own >"$WORK/out"
+LATE_S=$((8 * 86400)) LD_PRELOAD=$LATE "$BIN/trac" --home "$WORK/alpha" scope own >"$WORK/out"
 grep -q '^Removed 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 LATE_S=$((17 * 86400)) LD_PRELOAD=$LATE start alpha
 trac alpha recover --clock --yes >/dev/null

@@ -20,9 +20,9 @@ prepare_crashes() {
 	stop authority
 }
 
-# Prints the value of LD_PRELOAD, in which a sanitizer's library must come first.
+# Prints the value of LD_PRELOAD.
 crash_preload() {
-	echo "$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/crash_points.so"
+	echo "$WORK/crash_points.so"
 }
 
 # crashes NAME COUNT [OPTION...]

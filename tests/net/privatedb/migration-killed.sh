@@ -12,7 +12,7 @@ cd "$(dirname "$0")/../../.."
 step=${1:-5}
 need_released
 build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
-preload=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/kill_at.so
+preload=$WORK/kill_at.so
 home=$WORK/alpha
 
 make_authority

@@ -45,7 +45,7 @@ build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 kill -KILL "$(pid_of shop)"
 wait "$(pid_of shop)" || true
 # The first flush is that of the commit.
-ASAN_OPTIONS=verify_asan_link_order=0 KILL_AT=2 LD_PRELOAD=$WORK/kill_at.so \
+KILL_AT=2 LD_PRELOAD=$WORK/kill_at.so \
 	"$BIN/trac" --home "$WORK/shop" people --remove 'Anne Quemener' &>/dev/null || true
 rows=$(private_sql shop "SELECT count(*) FROM person WHERE name = 'Anne Quemener'" || true)
 files=$(grep -rla 'Anne Quemener' "$WORK/shop/bench" || true)

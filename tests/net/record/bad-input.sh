@@ -2,7 +2,7 @@
 # Invalid input from users: each error says what, where, why and what to do, gives
 # a non-zero exit code, and leaves nothing half done.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

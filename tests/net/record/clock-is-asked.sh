@@ -2,7 +2,7 @@
 # Right after a jump of the clock, tracd asks the servers before it dates anything, but does not
 # wait for silent ones. A hub with a wrong clock neither attests nor cosigns.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # A standalone workshop evaluates its clock by the jump since its last run. A summer closure needs
 # no attention. After a longer jump, nothing is deleted or signed until the clock is confirmed.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

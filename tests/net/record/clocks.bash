@@ -3,7 +3,6 @@
 
 build_preload "$WORK/clock.so" tests/lab/clock.c ||
 	{ say "not possible: no compiler to build the clock with"; exit 0; }
-export ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0
 # shellcheck disable=SC2034
 DAY=86400 YEAR=$((365 * 86400))
 DONOR=21310555400017

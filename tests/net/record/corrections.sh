@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A correction applies to the current version of its target, and cannot make a result false.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

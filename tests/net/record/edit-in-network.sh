@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Corrections in a network: of a shipment, before admission, and around a redaction.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

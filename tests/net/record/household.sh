@@ -2,7 +2,7 @@
 # What a hand-over says of the household: the day, the seat of the workshop, and nothing finer. Its
 # order among the events of the device stays, also on the same day and in one stream.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # A mistake is corrected after the next step: the device stays one, no wipe moves unasked, and each
 # document that becomes false is named. tests/world/walk checks the same on random stories.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The state of a request and the agreement of an arrival do not depend on the order of recording.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../../.."
 export TZ=UTC
 late_clock || exit 0
 
-record() { LD_PRELOAD=${LATE##*:} trac alpha record "$@"; }
+record() { LD_PRELOAD=$LATE trac alpha record "$@"; }
 is_new() { assert_json '.recorded == 1' record --json "$@"; }
 is_repeat() { assert_json '.recorded == 0 and .repeated == 1' record --json "$@"; }
 differs_in() { refused 65 "which differs in $1." record "${@:2}"; }

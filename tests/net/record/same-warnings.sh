@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Programs and pipes get the warnings that the application shows.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Values as people type them, at each door: record, lists and scan agree on what they
 # mean, and what can be read in two ways is refused before anything is recorded.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

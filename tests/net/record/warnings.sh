@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Programs get the same warnings as people, may refuse them, and can rehearse a request.
 # area: record
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -8,7 +8,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-ASAN_OPTIONS=${ASAN_OPTIONS/leaks=0/leaks=1}   # check trac for leaks, too
 
 make_authority
 next_port

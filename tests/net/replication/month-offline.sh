@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 
 record() {
-	LATE_S=$3 LD_PRELOAD=${LATE##*:} trac "$1" record --quiet --kind stocked serial="$2" \
+	LATE_S=$3 LD_PRELOAD=$LATE trac "$1" record --quiet --kind stocked serial="$2" \
 		maker=HP place=shop commune=31555
 }
 shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"stocked"' >/dev/null; }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The report shows what the forms ask for, and a hub marks a sum that few workshops have recorded.
 # area: report
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

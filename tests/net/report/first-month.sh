@@ -2,7 +2,7 @@
 # The report of a new workshop opens on its activity, offers the agreements of imported lists,
 # and has a PDF without gaps.
 # area: report
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

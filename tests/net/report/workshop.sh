@@ -2,7 +2,7 @@
 # A workshop's report keeps agreements and tax bases apart, and its PDF is signed.
 # KEEP=DIR keeps the files there.
 # area: report
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kept=${KEEP:-}

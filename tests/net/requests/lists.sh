@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A prescriber's list gives requests, and a partner's list brings its devices into the indicators.
 # area: requests
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

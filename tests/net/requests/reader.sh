@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Lists of requests follow the rules of trac import, and a recorded request can be changed.
 # area: requests
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

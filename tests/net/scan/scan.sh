@@ -2,7 +2,7 @@
 # What the scan dialogue proposes follows from the life of the device, as other workshops know it,
 # too; and nothing that was noted is lost.
 # area: scan
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -16,7 +16,7 @@ copy=$WORK/alpha/bench/members.cache
 
 # measure NODE: looks the device up, and sets $bytes to what trac has received from tracd
 measure() {
-	ASAN_OPTIONS=detect_leaks=0 says "$serial" strace -fy -s0 -o "$WORK/trace" \
+	ASAN_OPTIONS+=:detect_leaks=0 says "$serial" strace -fy -s0 -o "$WORK/trace" \
 		-e trace=read,recvfrom,openat "$BIN/trac" --home "$WORK/$1" show "$serial"
 	bytes=$(awk '/<socket:/ && $NF > 0 { sum += $NF } END { print sum }' "$WORK/trace")
 }

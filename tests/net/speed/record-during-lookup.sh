@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 DONOR=21310395500018 DEVICES=1000
 export GATE=$WORK/alpha/gate
 build_preload "$WORK/gate.so" tests/lib/gate.c
-preload=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/gate.so
+preload=$WORK/gate.so
 
 has_ended() { ! kill -0 "$1"; }
 waits_or_has_ended() { [ -e "$GATE/waiting" ] || has_ended "$1"; }

@@ -14,7 +14,7 @@ STICK=$WORK/stick
 mkdir "$STICK"
 LINKED=(authority lille metz beta)
 # now NAME WORD...: trac at the hour of this week
-now() { LATE_S=$LATE_S LD_PRELOAD=${LATE##*:} trac "$@"; }
+now() { LATE_S=$LATE_S LD_PRELOAD=$LATE trac "$@"; }
 # a week passes: all clocks are set, as far as running programs have them
 week() {
 	local name

@@ -2,7 +2,7 @@
 # trac verify rejects bundles, certificates, reports and fork evidence that are well-formed, but
 # have a false signature or contradict what was signed.
 # area: verify
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

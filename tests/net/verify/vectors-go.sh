@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The vectors in tests/vectors/tlog that every clone tests are exactly what Go's library produces.
 # area: verify
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

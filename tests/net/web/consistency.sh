@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What a page says agrees with the rest of that page, and with the pages that it links to.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A donor is one record however it was entered, and its certificate has only its own devices.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Imports appear in the history, and Undo first names the events that depend on an action.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

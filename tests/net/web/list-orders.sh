@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The indexes of the stock give every list in the order of a plain sort.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

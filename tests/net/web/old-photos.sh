@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Photos are found by every identifier of their device, and are deleted by age.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,7 +4,7 @@
 # nothing; a tablet is let in by a code that only its own guesses use up; files of one name are
 # both kept.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

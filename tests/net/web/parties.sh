@@ -2,7 +2,7 @@
 # Pages and documents follow a corrected donor or buyer, and an erasure leaves nothing of a person.
 # The walker checks the same on random stories (tests/world/walk/people.py).
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The QR code on the settings page lets no phone in after 10 minutes, and guesses are limited.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

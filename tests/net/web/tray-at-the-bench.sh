@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The tray states a total price, follows a colleague's arrivals, and knows phones by their IMEI.
 # area: web
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
