@@ -100,8 +100,8 @@ loops: all $(BUILD)/loops/loop
 
 # --- running -----------------------------------------------------------------
 # All programs and tests, with sanitizers. The runtimes are linked statically, because gcc's shared
-# UBSan ignores log_path, and its shared ASan must precede every preloaded library. The programs look
-# for conf/ two directories above their own, hence the link.
+# UBSan ignores log_path, and its shared ASan must precede every preloaded library. The programs
+# look for conf/ two directories above their own, hence the link.
 SANITIZED = $(BUILD)/san
 sanitized:
 	@$(MAKE) BUILD=$(SANITIZED) SANITIZE=address,undefined \

@@ -10,6 +10,8 @@ cd "$(dirname "$0")/../../.."
 . tests/net/node/alone.bash
 
 installed strace || { say "missing: strace"; exit 0; }
+# LeakSanitizer cannot run in a process that strace is tracing.
+ASAN_OPTIONS+=:detect_leaks=0
 make_authority
 make_standalone lac mon-atelier
 refurbish lac 5CG8123ABC

@@ -125,33 +125,42 @@ def is_replicated():
     return any(row.startswith('lac,') and f',{size},20' in row for row in logs)
 
 
+def restart():
+    """Restarts both nodes, because a survivor would wait ever longer before it reconnects."""
+    lac.kill_tracd()
+    hub.kill_tracd()
+    hub.start_tracd()
+    lac.start_tracd()
+    wait_until(is_replicated)
+
+
 def fail_in_node(node):
     """Records failed wipes while allocations fail in a node. The hub must learn of each wipe."""
-    acknowledged = []
-    node.kill_tracd()
+    commands = {}  # A command that has lost its node waits for the restart.
     node.environment.update(FAILING)
     for number in chance.choices(range(1, 500), k=int(RUNS) // 4):
         print(f'{node.home}: allocation {number}', flush=True)
-        node.start_tracd()
-        wait_until(is_replicated)
+        restart()
         countdown.value = number
         while countdown.value > 0:
             serial = next(serials)
-            if lac.output('record', 'wiped', serial, *WIPE, 'result=failure').returncode == 0:
-                acknowledged.append(serial)
-            wait_until(lambda: countdown.value <= 0 or is_replicated())
+            commands[serial] = subprocess.Popen(
+                lac.argv('record', 'wiped', serial, *WIPE, 'result=failure', '--quiet'))
+            wait_until(lambda: countdown.value <= 0
+                       or (commands[serial].poll() is not None and is_replicated()))
         assert node.tracd.wait(TIMEOUT_S) == 73
     node.environment = dict(node.plain)
-    node.start_tracd()
+    restart()
+    acknowledged = [serial for serial, command in commands.items() if command.wait() == 0]
     wait_until(is_replicated)
+    assert acknowledged
     for serial in acknowledged:
         assert hub.query('show', serial)['devices'][0]['data'] == 'failed', serial
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
 try:
-    lac.start_tracd()
-    hub.start_tracd()
+    restart()
     wait_until(lambda: lac.run(*CERTIFICATE, '--out', f'{WORK}/genuine'))
     for command in show_one, show_two, verify, certificate, export, record, import_list:
         fail_allocations(command)

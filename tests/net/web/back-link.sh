@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The page that corrects a wipe makes its link "Go back" early, and writes it after many other texts.
+# The page that corrects a wipe makes its link "Go back" early, and writes it after many texts.
 # area: web
 # cost: light sanitized
 set -euo pipefail
