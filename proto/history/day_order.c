@@ -234,6 +234,29 @@ static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 	return has_only_day && end - at < WINDOW ? day_start(s->input->event) + DAY_MS - 1 : ms;
 }
 
+/* A shipment without a time follows the work that its author recorded before it. The addressee's
+ * events without a time move with it, or that work would seem to be a stranger's. */
+static void delay_shipment(struct slot *slot, size_t count, size_t at)
+{
+	const size_t end = window_end(slot, count, at);
+	size_t last_work = at;
+	bool is_received = false;
+	for (size_t i = at + 1; i < end; i++) {
+		if (is_movable(slot[i].input->event))
+			is_received |= !has_same_author(&slot[i], &slot[at]);
+		else if (slot[i].movement != MOVEMENT_WORK
+			 || !is_logged_before(&slot[i], &slot[at]))
+			break;
+		else if (is_received)
+			last_work = i;
+	}
+	for (size_t i = at; i < last_work; i++) {
+		if (is_movable(slot[i].input->event) && !is_logged_before(&slot[i], &slot[at]))
+			slot[i].ms = slot[last_work].ms + 2 * (int64_t)(i - at + 1);
+	}
+	qsort(slot + at, end - at, sizeof *slot, compare_slots);
+}
+
 static void place_all(struct slot *slot, size_t count)
 {
 	qsort(slot, count, sizeof *slot, compare_slots);
@@ -249,6 +272,11 @@ static void place_all(struct slot *slot, size_t count)
 			slot[i].ms = precede_failures(slot, i);
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
+	for (size_t i = 0; i < count; i++) {
+		if (is_kind(&slot[i], TRAC__EVENT__BODY_TRANSFER_SENT)
+		    && event_has_only_day(slot[i].input->event))
+			delay_shipment(slot, count, i);
+	}
 	for (size_t i = 0; i < count; i++) {
 		if (!is_movable(slot[i].input->event))
 			continue;
