@@ -14,6 +14,7 @@
 #include "cli/core/wording/name.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
+#include "proto/event/fact.h"
 #include "proto/history/history.h"
 
 /* --- specifications --- */
@@ -94,11 +95,13 @@ static bool is_below_level(const struct device_page *p, const struct disk *d)
 static const char *disk_badge(const struct device_page *p, const struct disk *d)
 {
 	const bool is_users = p->life && (p->life->in_repair || p->life->handed_back_at >= 0);
+	if (d->removed && event_returns_disk(d->removed->event))
+		return ui_badge(UI_PLAIN, "", disk_place_label(DISK_RETURNED));
 	if (d->data == DATA_FAILED)
 		return ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed"));
 	if (is_users && !d->removed && data_is_left(d->data) && !p->life->has_foreign_data)
 		return ui_badge(UI_OWNED, "", _("Do not wipe"));
-	if (d->data == DATA_DOUBTED || (d->by && d->by->doubts))
+	if (disk_data(d->data, d->by) == DATA_DOUBTED)
 		return ui_badge(UI_RISK, "", _("Wipe in doubt"));
 	if (d->data == DATA_DESTROYED)
 		return ui_badge(UI_OK, ICON("shield-fill-check"), _("Destroyed"));
@@ -177,9 +180,15 @@ void device_write_disks(struct visit *v, const struct device_page *p)
 		if (!here || part->component != TRAC__COMPONENT__DISK)
 			continue;
 		const struct stay *now = &part->stay[part->stay_count - 1];
+		const struct life_input *removal = here->to;
+		for (unsigned i = 0; p->life && i < p->life->disk_count; i++) {
+			if (p->life->disk[i].serial == part->said
+			    && p->life->disk[i].place == DISK_RETURNED)
+				removal = p->life->disk[i].moved_by;
+		}
 		write_disk(v, p,
 			   &(struct disk){ part->said, part->medium_type, part->capacity_bytes,
-					   now->data, now->by, now->outdated, here->to },
+					   now->data, now->by, now->outdated, removal },
 			   &count);
 	}
 	for (const struct unnamed *u = all->unnamed; u < all->unnamed + all->unnamed_count; u++) {
@@ -187,6 +196,14 @@ void device_write_disks(struct visit *v, const struct device_page *p)
 			write_disk(v, p,
 				   &(struct disk){ NULL, u->type, u->capacity_bytes, u->data, u->by,
 						   u->outdated, NULL },
+				   &count);
+	}
+	for (unsigned i = 0; p->life && i < p->life->disk_count; i++) {
+		const struct disk_entry *d = &p->life->disk[i];
+		if (!d->serial && d->place >= DISK_REMOVED)
+			write_disk(v, p,
+				   &(struct disk){ NULL, d->type, d->capacity_bytes, d->data, d->by,
+						   NULL, d->moved_by },
 				   &count);
 	}
 	if (count)

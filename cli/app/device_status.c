@@ -122,6 +122,18 @@ static const char *stage_badge(const struct form *s)
 	return ui_badge(UI_PLAIN, "", k->status.is_tested ? _("To declare") : _("To test"));
 }
 
+/* Returns the last wipe that counts for a disk in the device, or NULL if none needed one. */
+static const struct life_input *find_valid_wipe(const struct life *l)
+{
+	const struct life_input *last = NULL;
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (d->data == DATA_ERASED && d->by && d->place <= DISK_DISPLACED
+		    && (!last || order_compare(d->by->input, last) > 0))
+			last = d->by->input;
+	}
+	return last;
+}
+
 const char *device_badges(const struct form *s, unsigned most)
 {
 	const struct form_known *k = &s->known;
@@ -140,9 +152,13 @@ const char *device_badges(const struct form *s, unsigned most)
 		k->place.is_reserved && is_here
 			? ui_badge(UI_OWNED, "", lang_plural("Reserved", "Reserved", 1))
 			: "",
+		k->storage.has_open_spare ? ui_badge(UI_RISK, "", _("Old disk to wipe")) : "",
 		stage_badge(s),
 		is_clean && k->status.data == DATA_ERASED
-			? ui_badge(UI_OK, ICON("shield-fill-check"), _("Disk erased"))
+			? ui_badge(UI_OK, ICON("shield-fill-check"),
+				   form_life(s) && !find_valid_wipe(form_life(s))
+					   ? _("No data in the device")
+					   : _("Disk erased"))
 			: "",
 		is_clean && k->status.data == DATA_DESTROYED
 			? ui_badge(UI_OK, ICON("shield-fill-check"),
@@ -210,9 +226,8 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const struct life *l = p->life;
 	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
-	const struct life_input *wiped = last_of(l, NULL, EVENT_KIND(DATA_ERASED));
-	const bool is_clean = !action_needs_wipe(k) && k->status.data != DATA_DOUBTED
-			      && !k->status.doubts;
+	const struct life_input *wiped = find_valid_wipe(l);
+	const bool is_clean = !device_may_hold_data(l->data, l->type) && !action_needs_wipe(k);
 	const bool has_left = device_has_left(p->form),
 		   works = k->status.is_tested && !k->status.broken;
 	unsigned n = 0;
@@ -294,12 +309,36 @@ static void write_required_method(struct visit *v, const struct form *s)
 			ui_text("%s.", _(erasure_method_advice(e->method))));
 }
 
+static const char *link_disk_action(const struct device_page *p, enum action_id id,
+				    const char *label)
+{
+	return ui_text("<a href=\"/device/%s?act=%s\">%s</a>", coded(p->form->typed),
+		       activity_name(id), label);
+}
+
+static void write_disk_tasks(struct visit *v, const struct device_page *p)
+{
+	const struct life *l = p->life;
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (!disk_is_task(l, d))
+			continue;
+		struct buffer *text = text_new();
+		disk_write_name(l, d, v->page.french, text);
+		write_format(text, ", %s. %s · %s · %s", disk_place_label(d->place),
+			     link_disk_action(p, ACTION_WIPED, _("Wipe")),
+			     link_disk_action(p, ACTION_DISK_DESTROYED, _("Destroy a disk")),
+			     link_disk_action(p, ACTION_DISK_REMOVED, _("State where it went")));
+		ui_note(v, UI_RISK, _("An earlier disk may still hold data:"), text_end(text));
+	}
+}
+
 static void write_warnings(struct visit *v, const struct device_page *p)
 {
 	const struct form_known *k = &p->form->known;
 	struct buffer *text = text_new(), *locks = text_new();
 	if (p->life) {
 		write_alarm(v, p);
+		write_disk_tasks(v, p);
 		disputes_write_notes(v, p->view, p->life);
 	}
 	if (k->status.data == DATA_FAILED)

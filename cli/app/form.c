@@ -201,6 +201,43 @@ void form_take_disk(const struct form *s, struct fields *answers)
 		fields_drop(answers, "medium.type");
 }
 
+/* The questions of "Change the disk" about the disk that is taken out. */
+static void write_old_disk(struct visit *v, const struct act_form *f)
+{
+	const struct form_known *known = &f->s->known;
+	const struct form_disk *d = action_find_old_disk(known, 0);
+	const char *chosen = fields_value(f->answers, ANSWER_OLD_DISK);
+	const char *where = fields_value(f->answers, ANSWER_OLD_DESTINATION);
+	struct form_question q = { .step = { .field = ANSWER_OLD_DESTINATION,
+					     .ask = N_("Where did the old disk go?") } };
+	if (f->act->count == 1 && action_find_old_disk(known, 1)) {
+		html(v,
+		     "<fieldset class=\"question\" data-needed><legend>%s</legend>\n"
+		     "<div class=\"chips\">\n",
+		     _("Which disk did you take out?"));
+		for (unsigned i = 0; (d = action_find_old_disk(known, i)); i++) {
+			struct buffer *text = text_new();
+			form_append_disk(d, f->s->french, text);
+			write_chip(v, ANSWER_OLD_DISK, foreign(d->serial), foreign(text_end(text)),
+				   false, chosen && !strcmp(chosen, d->serial));
+		}
+		html(v, "</div></fieldset>\n");
+	} else if (f->act->count == 1) {
+		if (!chosen)
+			chosen = d && !d->is_unnamed ? d->serial : "";
+		html(v,
+		     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER
+		     ANSWER_OLD_DISK "\" autocomplete=\"off\" data-scan value=\"%s\">"
+		     "</label></div>\n",
+		     _("Serial number of the old disk, if you have it"), foreign(chosen));
+	}
+	snprintf(q.value, sizeof q.value, "%s", where ? where : "");
+	html(v, "<fieldset class=\"question\" data-needed>");
+	write_choices(v, f->s, &q,
+		      form_field(kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED), q.step.field));
+	html(v, "</fieldset>\n");
+}
+
 /* --- questions --- */
 
 /* After which answers it is asked: "mode=solidarity_sale mode=market_sale". same: so many rows ask
@@ -227,7 +264,7 @@ static void write_when(struct visit *v, const struct form *s, const struct form_
 /* Whether a person has to answer it: nothing is proposed. */
 static bool is_needed(const struct form *s, const struct form_question *q)
 {
-	return !*q->value && (!q->step.optional || form_needs_disk(s, q->step.field));
+	return !*q->value && !form_is_optional(s, &q->step);
 }
 
 static void write_question(struct visit *v, const struct act_form *f, const struct form_question *q,
@@ -274,9 +311,9 @@ static bool is_aside(const struct act_form *f, const struct form_question *opene
 {
 	const char *field = opened->step.field;
 	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.place.donor_type;
-	return !is_needed(f->s, opened) && !is_of_disk(f->s, field)
-	       && (!action_describes_field(field) || !strcmp(field, "lot") || !strcmp(field, "sensitivity")
-		   || is_announced);
+	return !f->s->changes_disk && !is_needed(f->s, opened) && !is_of_disk(f->s, field)
+	       && (!action_describes_field(field) || !strcmp(field, "lot")
+		   || !strcmp(field, "sensitivity") || is_announced);
 }
 
 /* opened: the questions before anybody answered. */
@@ -510,6 +547,8 @@ static void write_form(struct visit *v, const struct act_form *f)
 		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
 	form_write_request(v, f);
 	write_person(v, f);
+	if (f->kind->id == ACTION_DISK_CHANGED)
+		write_old_disk(v, f);
 	write_some(v, f, opened, false);
 	if (!*f->s->commune)
 		html(v, "<div class=\"question\" data-needed><label><span>%s</span><input name=\""

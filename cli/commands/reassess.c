@@ -4,8 +4,11 @@
 
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
 #include "cli/core/wording/name.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
@@ -16,12 +19,14 @@
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 #include "store/home/saved.h"
+#include "store/private/certificates.h"
 
 static const struct {
 	const char *name, *label;
 } causes[] = {
 	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
 	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
+	[LOST_AMBIGUOUS] = { "ambiguous_disk", N_("a record may be about another disk") },
 	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may hold old data was "
 						       "installed") },
 	[LOST_NOT_KEEPER] = { "not_keeper", N_("erased by a workshop that did not have it") },
@@ -34,11 +39,35 @@ static const struct {
 struct listing {
 	const char *home;
 	struct rows rows, edits, phones;
+	struct private_db *db; /* NULL if it cannot be read */
+	struct buffer wrong;   /* a line for each certificate that has counted a listed device */
 	unsigned certificates; /* rows that affect the certificate of a donor */
 };
 
+struct certificate_search {
+	struct listing *list;
+	const struct life *life;
+	unsigned cycle;
+	json_t *found;
+};
+
+static void match_certificate(void *search, const struct issued_certificate *row)
+{
+	struct certificate_search *s = search;
+	const int zone = clock_zone(row->time_ms), name = life_ident(s->life);
+	char day[TIME_TEXT];
+	if (name < 0 || !claims_state_erased(row, s->life, s->cycle))
+		return;
+	json_array_append_new(s->found,
+			      json_pack("{s:o, s:s, s:i}", "created", json_time(row->time_ms, zone),
+					"donor", row->donor, "year", row->year));
+	write_format(&s->list->wrong, _("The certificate of %s counts %s as erased.\n"),
+		     date_text(row->time_ms, zone, s->list->rows.french, day),
+		     safe(s->life->ident[name].value));
+}
+
 static void add_row(struct listing *list, const struct life *l, unsigned cycle,
-		    enum lost_erasure cause)
+		    enum lost_erasure cause, json_t *certificates)
 {
 	struct rows *r = &list->rows;
 	const struct device_origin d = life_origin(l, cycle);
@@ -62,6 +91,7 @@ static void add_row(struct listing *list, const struct life *l, unsigned cycle,
 	row_word(r, "state", _("NOW"), life_state_name(fate), life_state_label(fate, r->french));
 	row_text(r, "cause", _("WHY"), r->list ? causes[cause].name : _(causes[cause].label));
 	row_json(r, "affects_certificate", json_boolean(cause != LOST_SEEN_AGAIN));
+	row_json(r, "certificates", certificates);
 	list->certificates += cause != LOST_SEEN_AGAIN;
 }
 
@@ -117,14 +147,23 @@ static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 {
 	const struct lives *all = &row->view->lives;
 	struct listing *list = ctx;
-	(void)f;
 	add_edit(&list->edits, row->life);
 	add_phone(&list->phones, row->life);
 	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
-		const enum lost_erasure cause = cycle_lost_erasure(
-			all, &row->view->parts, (unsigned)(row->life - all->life), cycle);
+		struct certificate_search s = { list, row->life, cycle, json_array() };
+		enum lost_erasure cause = cycle_lost_erasure(all, &row->view->parts,
+							     (unsigned)(row->life - all->life),
+							     cycle);
+		int rc = 0;
+		if (list->db && !data_is_gone(donor_data(&row->view->parts, row->life, cycle)))
+			rc = certificates_each(list->db, match_certificate, &s, f);
+		if (cause == LOST_NOTHING && json_array_size(s.found))
+			cause = LOST_DISK_MOVED;
 		if (cause != LOST_NOTHING)
-			add_row(list, row->life, cycle, cause);
+			add_row(list, row->life, cycle, cause, json_incref(s.found));
+		json_decref(s.found);
+		if (rc < 0)
+			return -1;
 	}
 	return 0;
 }
@@ -141,6 +180,8 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
 	if (rows_print(&list->rows, c->out, f) < 0)
 		return -1;
+	if (list->wrong.used)
+		fprintf(c->out, "\n%s", text_end(&list->wrong));
 	if (print_edits(c, &list->edits, f) < 0 || print_phones(c, &list->phones, f) < 0)
 		return -1;
 	if (c->quiet)
@@ -181,15 +222,18 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const struct export_choice choice = { .home = c->home,
 					      .is_quiet = c->quiet,
 					      .member = member };
-	struct listing list = { .home = c->home };
+	struct listing list = { .home = c->home, .wrong.max = SIZE_MAX };
+	list.db = private_open(c->home, PRIVATE_READ, f);
 	home_member(c->home, member);
 	rows_start(&list.rows, c, a);
 	rows_start(&list.edits, c, a);
 	rows_start(&list.phones, c, a);
 	list.rows.keys = "device,donor,donor_name,donor_type,lot,arrived,state,cause";
 	int rc = export_each(&choice, take_device, &list, f);
+	private_close(list.db);
 	/* FAULT_ABSENT only means that the workshop has no devices. */
 	if (rc < 0 && f->code != FAULT_ABSENT) {
+		buffer_clear(&list.wrong);
 		discard_rows(&list.rows);
 		discard_rows(&list.edits);
 		discard_rows(&list.phones);
@@ -208,6 +252,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	} else {
 		rc = print_text(c, &list, f);
 	}
+	buffer_clear(&list.wrong);
 	if (rc == 0)
 		dismiss_reminder(c->home);
 	return rc;
@@ -237,8 +282,9 @@ const struct verb verb_reassess = {
 		"  trac reassess --csv >to-correct.csv"),
 	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"
 		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
+		" \"certificates\": [{\"created\": time, \"donor\", \"year\"}],\n"
 		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
-		"   \"not_keeper\", \"disk_moved\" or \"seen_again\"}],\n"
+		"   \"not_keeper\", \"ambiguous_disk\", \"disk_moved\" or \"seen_again\"}],\n"
 		" \"edits\": [{\"device\", \"old_serial\", \"state\"}],\n"
 		" \"phones\": [{\"device\", \"serial\", \"state\", \"data\"}]}",
 	.option = option,

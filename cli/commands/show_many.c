@@ -28,6 +28,7 @@ struct listing {
 static const char *write_verdict(const struct number_verdict *n, bool french, struct buffer *out)
 {
 	const bool is_weak = n->is_below_level && !data_is_left(n->data);
+	const bool is_elsewhere = data_is_gone(n->data) && !data_is_gone(n->donor_data);
 	const bool is_screen = n->device && n->device->type == TRAC__DEVICE_TYPE__SCREEN;
 	if (!n->matches) {
 		write_format(out, "%s", _("NOT FOUND"));
@@ -39,6 +40,8 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 	}
 	if (n->alarm)
 		write_format(out, _("ALARM: %s"), alarm_label(n->alarm->kind, french));
+	else if (is_elsewhere)
+		write_format(out, "%s", _("DATA MAY REMAIN on a removed disk"));
 	else if (is_weak)
 		write_format(out, "%s", _("WIPE TOO WEAK"));
 	else if (n->data == DATA_UNKNOWN)
@@ -56,6 +59,8 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 		write_format(out, "%s", _(" (not verified)"));
 	if (n->alarm || n->broken)
 		return n->alarm ? "alarm" : "rule_broken";
+	if (is_elsewhere)
+		return data_state_name(n->donor_data);
 	return is_weak ? "below_level" : data_state_name(n->data);
 }
 
@@ -89,6 +94,7 @@ static void add_row(void *context, const struct view *v, const struct number_ver
 	buffer_clear(&text);
 	row_count(r, "matches", NULL, n->matches);
 	row_name(r, "data", NULL, n->matches == 1 ? data_state_name(n->data) : NULL);
+	row_name(r, "donor_data", NULL, n->matches == 1 ? data_state_name(n->donor_data) : NULL);
 	row_name(r, "state", NULL, n->device ? life_state_name(n->device->state) : NULL);
 	row_name(r, "holder", NULL, n->device ? n->device->holder : stay ? stay->holder : NULL);
 	row_json(r, "broken", broken_json(n->broken));

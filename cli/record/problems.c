@@ -17,8 +17,6 @@ static const char *find_example(const struct typed_event *t, const char *field,
 	const struct field *member = form_member_at(form, 0);
 	const ProtobufCFieldDescriptor *d = form_field(t->kind, field);
 	struct form_step step;
-	if (form_needs_disk(form, field))
-		return form->known.storage.disk[0].serial;
 	if (member && form_asks_member(form, field))
 		return member->name;
 	for (unsigned i = 0; form_step_of(t->kind->name, i, &step); i++) {
@@ -184,7 +182,20 @@ static void find_missing(const struct typed_event *t, struct fields *event, stru
 	supply_test(t, event, out);
 	if (t->lacks_disk && out->count < PROBLEMS_MAX) {
 		form_refuse_disk(&t->form, &why);
-		supply(t, add_missing(out, "medium.serial", &why), event);
+		set_example(add_missing(out, TYPED_DISK, &why), TYPED_DISK,
+			    t->form.known.storage.disk->serial);
+	}
+	if (t->lacks_old_disk && out->count < PROBLEMS_MAX) {
+		form_refuse_disk(&t->form, &why);
+		set_example(add_missing(out, ANSWER_OLD_DISK, &why), ANSWER_OLD_DISK,
+			    t->form.known.storage.disk->serial);
+	}
+	if (t->lacks_destination && out->count < PROBLEMS_MAX) {
+		fault_set(&why, FAULT_INPUT,
+			  "state where the old disk went: add destination= with to_stock, "
+			  "to_destruction, back_to_donor or to_device");
+		set_example(add_missing(out, ANSWER_OLD_DESTINATION, &why), ANSWER_OLD_DESTINATION,
+			    "to_stock");
 	}
 	while (out->count < PROBLEMS_MAX) {
 		out->is_example_valid = validate(t, event, &why) == 0;
@@ -211,7 +222,8 @@ void problems_find(const struct typed_event *t, struct problems *out)
 	fields_drop(&event, "beneficiary");
 	if (rc < 0 || given_id_validate(&event, &why) < 0) {
 		add_problem(out, "", &why);
-	} else if (t->lacks_disk || validate(t, &event, &why) < 0) {
+	} else if (t->lacks_disk || t->lacks_old_disk || t->lacks_destination
+		   || validate(t, &event, &why) < 0) {
 		find_invalid(t, &event, out);
 		find_missing(t, &event, out);
 	}

@@ -32,6 +32,7 @@
 struct command {
 	struct context *c;
 	struct recording recording;
+	bool is_abandoned; /* The batch holds half of an action, and must not be sent. */
 	/* for streams: */
 	uint8_t id[EVENT_ID_SIZE];   /* id of line 0; see line_id() */
 	unsigned from, line;         /* the first line to record, and the current line */
@@ -89,6 +90,9 @@ static int settle_problems(struct context *c, const struct arguments *a, struct 
 	struct problems *problems = malloc(sizeof *problems);
 	if (!problems)
 		return fault_set(f, FAULT_IO, "no memory");
+	/* A script gets a warning instead of this question, as its command used to work. */
+	t->lacks_disk |= t->is_ambiguous && !form_names_disk(&t->event) && !c->json && !c->quiet
+			 && person_is_there(c->out);
 	problems_find(t, problems);
 	int rc = 0;
 	/* An arrival needs other fields if the device is on its way to this workshop. */
@@ -130,6 +134,38 @@ static void describe(struct command *r, const struct typed_event *t)
 	unpack_free(e);
 }
 
+/* Prepares the removal with which a change of disks begins. Both events are recorded,
+ * or neither. */
+static int prepare_removal(struct command *r, struct typed_event *t, struct typed_event *removal,
+			   struct fault *f)
+{
+	struct context *c = r->c;
+	r->recording.batch.options.is_atomic = true;
+	if (typed_event_split_removal(t, removal, f) < 0 || typed_event_complete(removal, f) < 0)
+		return -1;
+	const bool lacks_destination = !fields_value(&removal->event, ANSWER_OLD_DESTINATION);
+	if ((lacks_destination || removal->is_ambiguous) && removal->form.is_open && !c->json
+	    && !c->quiet && person_is_there(c->out))
+		return record_ask(c, removal, f);
+	t->lacks_old_disk = removal->is_ambiguous;
+	t->lacks_destination = lacks_destination;
+	return 0;
+}
+
+/* The id of the fitting follows from that of the removal, so one id= repeats both. */
+static int add_disk_change(struct command *r, const struct fields *removal,
+			   const struct fields *fitting, struct fault *f)
+{
+	struct batch *b = &r->recording.batch;
+	uint8_t id[EVENT_ID_SIZE];
+	if (add_fields(r, removal, 0, f) < 0)
+		return -1;
+	memcpy(id, batch_id(b, 0), sizeof id);
+	id[EVENT_ID_SIZE - 1] ^= 1;
+	r->is_abandoned = recording_add(&r->recording, fitting, id, 0, f) < 0;
+	return r->is_abandoned ? -1 : 0;
+}
+
 /* Records one event from the operands that follow its kind. */
 static int record_words(struct command *r, const char *kind, const struct arguments *a,
 			struct fault *f)
@@ -138,8 +174,11 @@ static int record_words(struct command *r, const char *kind, const struct argume
 	struct client *client = &r->recording.batch.client;
 	const struct action_context by = { c->home, r->recording.batch.member, c->french,
 					   .thing = "" };
-	struct typed_event t;
+	struct typed_event t, removal = { 0 };
 	int rc = typed_event_read(&t, &by, kind, a->operand, a->count, f);
+	const bool changes_disk = rc == 0 && t.action && t.action->id == ACTION_DISK_CHANGED;
+	if (changes_disk)
+		rc = prepare_removal(r, &t, &removal, f);
 	if (rc == 0)
 		rc = typed_event_complete(&t, f);
 	if (rc == 0)
@@ -151,10 +190,12 @@ static int record_words(struct command *r, const char *kind, const struct argume
 		device_alike(client, serial, r->alike);
 		snprintf(r->serial, sizeof r->serial, "%s", serial);
 	}
-	if (rc == 0 && screen_columns(c->out) > 0)
+	if (rc == 0 && screen_columns(c->out) > 0 && !changes_disk)
 		describe(r, &t);
 	if (rc == 0)
-		rc = add_fields(r, &t.event, 0, f);
+		rc = changes_disk ? add_disk_change(r, &removal.event, &t.event, f)
+				  : add_fields(r, &t.event, 0, f);
+	typed_event_clear(&removal);
 	typed_event_clear(&t);
 	return rc;
 }
@@ -279,7 +320,7 @@ static int finish(struct command *r, bool stream, int rc, struct fault *f)
 	struct fault later = { 0 };
 	struct batch *b = &r->recording.batch;
 	char words[WORDS_MAX] = "";
-	if (batch_send(b, &later) < 0 && rc == 0)
+	if (!r->is_abandoned && batch_send(b, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	progress_end(&r->progress);
 	const unsigned line = b->result.stopped_at ? b->result.stopped_at : r->line;

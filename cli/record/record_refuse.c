@@ -38,13 +38,16 @@ static void write_reason(const struct context *c, const struct typed_event *t,
 			 const struct problem *p, struct buffer *out)
 {
 	char text[ACCEPTED_SIZE];
-	const bool is_disk = t->lacks_disk && !strcmp(p->field, "medium.serial");
+	const bool is_disk = t->lacks_disk && !strcmp(p->field, TYPED_DISK);
+	const struct kind *kind = t->kind;
+	if (t->lacks_destination && !strcmp(p->field, ANSWER_OLD_DESTINATION))
+		kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
 	if (p->is_missing && !strcmp(p->field, "price_cents"))
 		write_format(out, "%s", _("an amount in euros"));
 	else if (p->is_missing && t->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
 		 && !strcmp(p->field, "recipient") && form_member_at(&t->form, 0))
 		write_workshops(&t->form, out);
-	else if (p->is_missing && !is_disk && field_accepted(t->kind, p->field, c->french, text))
+	else if (p->is_missing && !is_disk && field_accepted(kind, p->field, c->french, text))
 		write_format(out, "%s", text);
 	else
 		write_format(out, "%s", safe_sentence(lang_fault(&p->why, text)));

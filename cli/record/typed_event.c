@@ -8,6 +8,7 @@
 #include "cli/core/output/text.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
+#include "proto/event/reflect.h"
 
 const struct kind *typed_event_kind(const char *word, const struct action **action, struct fault *f)
 {
@@ -139,6 +140,18 @@ int typed_event_read(struct typed_event *t, const struct action_context *by, con
 	return add_implied(t, f);
 }
 
+int typed_event_split_removal(struct typed_event *t, struct typed_event *out, struct fault *f)
+{
+	char *device = (char *)t->device;
+	if (typed_event_read(out, &t->act.context, "disk_removed", &device, device != NULL, f) < 0)
+		return -1;
+	out->form.changes_disk = true;
+	if (action_split_disk_change(&t->event, &out->typed, f) < 0
+	    || fields_copy(&out->event, &out->typed, f) < 0)
+		return -1;
+	return 0;
+}
+
 void typed_event_clear(struct typed_event *t)
 {
 	form_clear(&t->form);
@@ -225,7 +238,8 @@ static int add_facts(struct typed_event *t, struct fault *f)
 		const bool is_donor = !strncmp(step.field, "donor", strlen("donor"))
 				      || !strcmp(step.field, "origin");
 		if (!strcmp(step.field, "date") || !strcmp(step.field, "operation")
-		    || (is_donor && has_donor))
+		    || (is_donor && has_donor)
+		    || !strncmp(step.field, "medium.", strlen("medium.")))
 			continue;
 		if (add_absent(&form->event, step.field, form_known_answer(form, &step), f) < 0)
 			return -1;
@@ -233,6 +247,55 @@ static int add_facts(struct typed_event *t, struct fault *f)
 	if (form->kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
 		return add_absent(&form->event, "shipment", form->known.place.shipment, f);
 	return add_absent(&form->event, "lot", form->known.place.lot, f);
+}
+
+/* Finds the disk that was typed, or that is certainly meant. *out is NULL if there is none. */
+static int find_disk(struct form *form, const struct form_disk **out, struct fault *f)
+{
+	const char *word = fields_value(&form->event, TYPED_DISK);
+	const char *serial = fields_value(&form->event, "medium.serial");
+	const struct form_disk *old = action_find_old_disk(&form->known, 0);
+	*out = NULL;
+	if (word || serial)
+		*out = form_disk_called(&form->known, word ? word : serial);
+	if (word && !*out)
+		return fault_set(
+			f, FAULT_INPUT,
+			"%s has no disk \"%s\". Run trac show %s, or give the number of another "
+			"disk as medium.serial",
+			form->typed, quote_text(word).text, form->typed);
+	if (*out && (word || (*out)->is_unnamed || word_is(serial, (*out)->word)))
+		fields_drop(&form->event, word ? TYPED_DISK : "medium.serial");
+	if (*out || form_names_disk(&form->event) || fields_value(&form->event, "medium"))
+		return 0;
+	if (form_is_disk_certain(form))
+		*out = form_disk_meant(form);
+	else if (form->changes_disk && old && old->is_unnamed
+		 && !action_find_old_disk(&form->known, 1))
+		*out = old;
+	return 0;
+}
+
+/* Completes the disk of an event. A type that nobody has stated is "other". */
+static int add_disk(struct form *form, struct fault *f)
+{
+	const bool is_removal = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED;
+	const bool has_choice = is_removal || form_is_wipe(form->kind);
+	const struct form_disk *disk = NULL;
+	if (is_removal && form->changes_disk && action_check_old_disk(form, f) < 0)
+		return -1;
+	if (has_choice
+	    && (find_disk(form, &disk, f) < 0 || (disk && form_cite_disk(form, disk, f) < 0)))
+		return -1;
+	if (!disk && form_names_disk(&form->event))
+		disk = form_disk_meant(form);
+	const char *type = disk ? word_of(&trac__medium_type__descriptor, disk->type, false) : NULL;
+	if (!type && has_choice && form->known.storage.disks && !form_names_disk(&form->event)
+	    && !fields_value(&form->event, "medium"))
+		type = "other";
+	if (add_absent(&form->event, "medium.type", type, f) < 0)
+		return -1;
+	return form->changes_disk ? form_describe_changed_disk(form, f) : 0;
 }
 
 /* A device that is reserved for a request serves that request, unless another one is typed. An
@@ -313,12 +376,13 @@ int typed_event_complete(struct typed_event *t, struct fault *f)
 	if (is_open <= 0)
 		return is_open;
 	if ((action && choose(t, action, f) < 0) || fields_copy(&form->event, &t->event, f) < 0
-	    || add_identifiers(t, f) < 0 || add_facts(t, f) < 0 || add_test(t, f) < 0
-	    || (action && add_request(t, action, f) < 0)
+	    || add_identifiers(t, f) < 0 || add_facts(t, f) < 0 || add_disk(form, f) < 0
+	    || add_test(t, f) < 0 || (action && add_request(t, action, f) < 0)
 	    || add_all_absent(&form->event, &form->given, f) < 0 || form_scope_tag(form, f) < 0)
 		return -1;
-	t->lacks_disk = !fields_value(&form->event, "medium.serial")
-			&& form_needs_disk(form, "medium.serial");
+	t->is_ambiguous = form_is_ambiguous(form, action_now().ms);
+	t->lacks_disk = !form_names_disk(&form->event)
+			&& form_script_needs_disk(form, "medium.serial");
 	fields_clear(&t->event);
 	t->event = form->event;
 	form->event = (struct fields){ 0 };

@@ -14,6 +14,8 @@
 
 /* This word is not a field of a test. It lists the functions that do not work, as the form asks. */
 #define TYPED_FAILED "failed"
+/* This word is no field either. It answers the question "which disk?". */
+#define TYPED_DISK "disk"
 
 struct typed_event {
 	const char *word; /* The user typed this kind or action. */
@@ -22,8 +24,10 @@ struct typed_event {
 	const char *device;          /* NULL unless the device is a plain word */
 	struct fields typed;         /* The FIELD=VALUE words are kept in their order. */
 	struct fields event;
-	bool lacks_disk;      /* A wipe must specify which of several disks it concerns. */
-	struct selection act; /* Its only device is `form`. */
+	bool lacks_disk;   /* The event must specify which of several disks it concerns. */
+	bool is_ambiguous; /* The event would count for none of several disks. */
+	bool lacks_old_disk, lacks_destination; /* of a change of disks */
+	struct selection act;                   /* Its only device is `form`. */
 	struct form form;
 };
 
@@ -45,6 +49,8 @@ int typed_event_complete(struct typed_event *t, struct fault *f);
 /* Looks up the device for t->form, unless it is already looked up. Returns 1 if the form is open, 0
  * if the event names no single device, or -1. */
 int typed_event_open_form(struct typed_event *t, struct fault *f);
+/* Moves the words about the old disk of a change to a new event, which the caller must clear. */
+int typed_event_split_removal(struct typed_event *t, struct typed_event *out, struct fault *f);
 void typed_event_clear(struct typed_event *t);
 
 /* --- problems --- */

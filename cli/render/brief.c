@@ -380,7 +380,7 @@ static unsigned print_unnamed_disks(const struct brief *b, unsigned life, bool o
 	for (unsigned i = 0; i < p->unnamed_count; i++) {
 		const struct unnamed *u = &p->unnamed[i];
 		const char *type = word_label(&trac__medium_type__descriptor, u->type, b->french);
-		const bool is_open = data_is_left(u->data) || (u->by && u->by->doubts);
+		const bool is_open = !data_is_gone(disk_data(u->data, u->by));
 		if (u->device != life || is_open != open || count++ >= DISKS_SHOWN)
 			continue;
 		buffer_reset(&looks);          /* "SSD, 256 GB, no serial" */
@@ -419,7 +419,7 @@ static unsigned print_disks(const struct brief *b, unsigned life, bool open, uns
 		if (p->component != TRAC__COMPONENT__DISK || s->device != (int)life)
 			continue;
 		const struct life_line *by = s->by;
-		if ((data_is_left(s->data) || (by && by->doubts)) != open)
+		if (data_is_gone(disk_data(s->data, by)) == open)
 			continue;
 		*left += data_is_left(s->data);
 		if (++count > room)
@@ -434,10 +434,22 @@ static unsigned print_disks(const struct brief *b, unsigned life, bool open, uns
 	return count;
 }
 
-void brief_disks(const struct brief *b, unsigned life)
+/* Prints the advice about built-in storage, which has no line of its own. */
+static void print_storage_advice(const struct brief *b, unsigned life)
 {
 	const struct life *l = &b->view->lives.life[life];
 	const struct parts *p = &b->view->parts;
+	for (unsigned i = 0; i < p->unnamed_count && !has_disks(l); i++) {
+		if (p->unnamed[i].device != life)
+			continue;
+		print_retry(b, &p->unnamed[i].failure, l->holder);
+		print_late_entry(b, l, p->unnamed[i].outdated);
+	}
+}
+
+static void print_present_disks(const struct brief *b, unsigned life)
+{
+	const struct life *l = &b->view->lives.life[life];
 	char day[TIME_TEXT];
 	if (l->handed_back_at >= 0 && data_is_left(l->data)) {
 		brief_tell(b, INK_PLAIN,
@@ -464,8 +476,8 @@ void brief_disks(const struct brief *b, unsigned life)
 	print_more(b, all, open);
 	open = has_disks(l) ? print_unnamed_disks(b, life, true, all) : 0;
 	all += open;
-	if (has_disks(l) && all)
-		print_unnamed_disks(b, life, false, all);
+	if (has_disks(l) && (all || l->disk_count > 1))
+		all += print_unnamed_disks(b, life, false, all);
 	if (!left && !open) {
 		/* what is known of all disks together, where no list of them says it */
 		if (l->data == DATA_UNKNOWN && l->disk_missing)
@@ -476,26 +488,31 @@ void brief_disks(const struct brief *b, unsigned life)
 		    && l->type != TRAC__DEVICE_TYPE__SCREEN)
 			brief_tell(b, INK_STRONG, _("Data: no wipe is recorded, so the device may "
 						    "still contain data"));
-		else if (l->data == DATA_UNKNOWN && l->type != TRAC__DEVICE_TYPE__SCREEN)
-			brief_tell(b, INK_STRONG,
-			    _("Disks: none is recorded, so the device may still contain data"));
+		else if (l->data == DATA_UNKNOWN && l->type != TRAC__DEVICE_TYPE__SCREEN
+			 && !(l->disk_count && l->disk->place == DISK_DISPLACED))
+			brief_tell(
+				b, INK_STRONG,
+				_("Disks: none is recorded, so the device may still contain data"));
 		else if (l->data == DATA_TO_ERASE || l->data == DATA_FAILED)
 			say(b, INK_STRONG, has_disks(l) ? _("Disks: %s") : _("Storage: %s"),
 			    all ? _("DATA REMAINS on an unlisted disk with no serial number")
 			    : l->data == DATA_FAILED ? _("DATA ON IT: the wipe failed")
-			    : _("DATA ON IT, to be erased"));
-		else if (!all && l->data == DATA_NO_MEDIUM)
+						     : _("DATA ON IT, to be erased"));
+		else if (!all
+			 && (l->data == DATA_NO_MEDIUM
+			     || (data_is_gone(l->data) && l->disk_count
+				 && l->disk[l->disk_count - 1].place >= DISK_REMOVED)))
 			say(b, INK_PLAIN, _("Disks: %s"), _("none installed"));
 		else if (!all && l->data != DATA_UNKNOWN)
 			print_nameless(b, life);
 	}
-	/* where no line names the storage, what to do about it stands below that of the device */
-	for (unsigned i = 0; i < p->unnamed_count && !has_disks(l); i++) {
-		if (p->unnamed[i].device != life)
-			continue;
-		print_retry(b, &p->unnamed[i].failure, l->holder);
-		print_late_entry(b, l, p->unnamed[i].outdated);
-	}
+	print_storage_advice(b, life);
+}
+
+void brief_disks(const struct brief *b, unsigned life)
+{
+	print_present_disks(b, life);
+	brief_former_disks(b, life);
 }
 
 static void print_required_method(const struct brief *b, const struct life *l)

@@ -45,6 +45,8 @@ void brief_verdict(const struct brief *b, unsigned life);
 /* Prints a line for each of its first disks, those with data on them first, and one for what is
  * known of the others. */
 void brief_disks(const struct brief *b, unsigned life);
+/* Prints the disks that have left a device, what is to do, and whether the donor's data is gone. */
+void brief_former_disks(const struct brief *b, unsigned life);
 
 /* Prints what happened, the newest first; events of one author and day share a line. */
 void brief_events(const struct brief *b, const struct life_line *line, unsigned count);

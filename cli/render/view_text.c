@@ -93,6 +93,7 @@ static void write_notes(unsigned notes, struct buffer *out)
 		{ NOTE_SHIPMENT, N_("no matching shipment to this workshop is recorded") },
 		{ NOTE_NOT_KEEPER, N_("not counted") },
 		{ NOTE_DISPUTED, N_("disputed") },
+		{ NOTE_AMBIGUOUS, N_("not counted: it can mean several disks") },
 	};
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		if (notes & row[i].bit)

@@ -86,8 +86,9 @@ static bool is_due(const struct talk *s, const struct form_step *step)
 
 bool talk_needs_disk(const struct talk *s, const char *field)
 {
-	return s->is_typed ? form_asks_disk(&s->form, field) && form_is_wipe(s->form.kind)
-	       : form_needs_disk(&s->form, field);
+	return s->is_typed ? (form_asks_disk(&s->form, field) && form_is_wipe(s->form.kind))
+			     || form_needs_disk(&s->form, field)
+	       : form_script_needs_disk(&s->form, field);
 }
 
 static void last_name(const struct talk *s, const char *field, char out[128])
@@ -180,7 +181,9 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	if (!strcmp(step->field, "failed"))
 		return take_test(s, name, line, skip, f);
 	if (skip || (!*line && !by)) {
-		if (!step->optional || talk_needs_disk(s, step->field))
+		const bool may_skip = s->is_typed ? form_is_optional(&s->form, step)
+						  : step->optional;
+		if (!may_skip || talk_needs_disk(s, step->field))
 			return refuse_empty(s, step, f);
 		talk_remember(s, name, "");
 		return 0;
@@ -197,7 +200,8 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	const struct form_disk *d = s->is_typed && form_asks_disk(&s->form, step->field)
 		? form_disk_meant(&s->form) : NULL;
 	const char *type = d ? word_of(&trac__medium_type__descriptor, d->type, false) : NULL;
-	if (type && fields_add(&s->form.event, "medium.type", type, f) < 0)
+	if (type && !fields_value(&s->form.event, "medium.type")
+	    && fields_add(&s->form.event, "medium.type", type, f) < 0)
 		return -1;
 	if (!strcmp(step->field, "donor_type") && last && strcmp(last, value) != 0)
 		talk_remember(s, "received.donor", "");         /* it is another one */

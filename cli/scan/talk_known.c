@@ -124,8 +124,7 @@ static const struct kind *find_lacking(const struct talk *s, char why[VERDICT_RE
 const struct kind *talk_kind_next(const struct talk *s)
 {
 	const struct form_known *k = &s->form.known;
-	const bool is_wiped = k->status.data == DATA_ERASED || k->status.data == DATA_DESTROYED
-			      || k->status.data == DATA_NO_MEDIUM;
+	const bool is_wiped = data_is_gone(k->status.data);
 	char name[128], ignored[VERDICT_REASON_MAX];
 	if (form_is_elsewhere(&s->form))
 		return kind_by_tag(TRAC__EVENT__BODY_TRANSFER_RECEIVED);

@@ -166,7 +166,9 @@ static void write_disk(const struct page *p, const struct facts_disk *k)
 	html_write(p, "%s", WORD(p, disks, k->type));
 	write_bytes_of(p, " ", k->capacity_bytes, 1000);
 	html_write(p, "%s", say(p, "\u00a0: ", ": "));
-	if (k->data == DISK_ERASED)
+	if (k->data == DISK_ERASED && !k->day_ms)
+		html_write(p, "%s", say(p, "neuf, sans données.", "new, without data."));
+	else if (k->data == DISK_ERASED)
 		html_write(p, "%s %s%s%s.%s", say(p, "effacé le", "erased on"),
 			   html_day(p, k->day_ms, day), WORD(p, techniques, k->technique),
 			   k->verified ? say(p, ", puis relu pour contrôle",

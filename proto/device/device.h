@@ -149,6 +149,19 @@ bool life_holds_user_files(const struct life *l);
 /* Like data_state_label(), but never asks to erase the files of the device's user. */
 const char *life_data_label(const struct life *l, bool french);
 
+/* --- Disks (disks.c) --- */
+
+/* Decides whether a device holds no data, from life.data. That is the fact for its next user, and
+ * concerns only the disks inside. donor_data() decides whether the donor's data is gone. */
+bool device_may_hold_data(enum data_state data, Trac__DeviceType type);
+/* Returns true if the disk must still be wiped, destroyed or returned to its donor. */
+bool disk_is_open(const struct disk_entry *d);
+/* Returns true if such a disk has left its device, or may have. A disk that may still hold the
+ * files of the device's owner, in that device, must not be wiped. */
+bool disk_is_task(const struct life *l, const struct disk_entry *d);
+/* Returns true if an event cites the entry with medium.original, and not by d->opened. */
+bool disk_is_cited_as_original(const struct life *l, const struct disk_entry *d);
+
 /* --- The required erasure (erasure.c) --- */
 
 /* The history decides whether a disk is erased. These functions decide whether that erasure is as

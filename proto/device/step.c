@@ -7,8 +7,7 @@ enum device_step step_awaited(struct readiness r)
 {
 	if (r.in_repair)
 		return STEP_REPAIR;
-	if (data_is_left(r.data) || r.data == DATA_DOUBTED || r.is_below_level
-	    || (r.data == DATA_UNKNOWN && device_has_medium(r.type)))
+	if (device_may_hold_data(r.data, r.type) || r.is_below_level)
 		return STEP_WIPE;
 	if (r.is_broken)
 		return STEP_REPAIR;

@@ -71,7 +71,7 @@ static void add_disks(struct watchlist *list, const struct parts *all)
 		const struct part_life *p = &all->part[i];
 		const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
 		if (p->component == TRAC__COMPONENT__DISK && last && last->device < 0 && !last->to
-		    && data_is_left(last->data))
+		    && data_is_left(last->data) && *last->holder)
 			add(list, (struct watch){ WATCH_DISK, -1, last->from, NULL });
 	}
 }

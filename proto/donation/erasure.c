@@ -1,5 +1,6 @@
 /* Decides what became of a donor's data: the state of each disk, and the troubles of a device. */
 #include "proto/donation/internal.h"
+#include "proto/event/fact.h"
 #include "proto/verdict/verdict.h"
 
 /* --- Wipes --- */
@@ -7,11 +8,10 @@
 const Trac__Medium *erasure_medium(const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;
-	if (!line_counts(line))
+	if (!line_counts(line) || line->notes & NOTE_AMBIGUOUS
+	    || e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED)
 		return NULL;
-	if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
-		return e->medium_destroyed->medium;
-	return e->body_case == TRAC__EVENT__BODY_DATA_ERASED ? e->data_erased->medium : NULL;
+	return event_medium(e);
 }
 
 const struct life_line *donor_next_erasure(const struct life *l, unsigned cycle,
@@ -35,22 +35,13 @@ static struct judged judged_for_reader(const struct donation *p, const struct do
 				.as_now = p->choice.for_next };
 }
 
-static enum data_state find_data(const struct medium_fact *m)
-{
-	if (m->failed_at)
-		return DATA_FAILED;
-	if (m->wipe != WIPE_NONE)
-		return m->wipe == WIPE_DESTROYED ? DATA_DESTROYED : DATA_ERASED;
-	return medium_is_clean(m) ? DATA_NO_MEDIUM : DATA_TO_ERASE;
-}
-
 static struct donor_disk describe_disk(const struct medium_fact *m)
 {
 	const bool is_with_donor = m->gone
 				   && m->destination == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
 	return (struct donor_disk){ .serial = m->said,
 				    .type = m->type,
-				    .data = find_data(m),
+				    .data = m->doubts ? m->disk->data : medium_data(m),
 				    .verified = m->verified,
 				    .reported = m->wiped_at && input_report(m->wiped_at),
 				    .is_back = is_with_donor && m->wipe == WIPE_NONE && !m->fresh,
@@ -115,7 +106,8 @@ static void judge_disks(const struct donation *p, const struct media_facts *medi
 	const Trac__DeviceType type = p->lives->life[d->life].type;
 	bool has_erased = false, has_unerased = false;
 	d->sensitivity = find_sensitivity(p, d);
-	d->has_disk = !media->count && !media->none_at && device_has_medium(type);
+	d->has_disk = media->count ? media->is_incomplete
+				   : !media->none_at && device_has_medium(type);
 	for (const struct medium_fact *m = media->item; m < media->item + media->count; m++) {
 		const struct donor_disk disk = describe_disk(m);
 		d->trouble |= find_disk_troubles(m, &disk);
@@ -130,7 +122,8 @@ static void judge_disks(const struct donation *p, const struct media_facts *medi
 		d->caveats |= 1u << CAVEAT_PARTLY;
 	if (media->overflow || (d->has_disk && media->is_incomplete))
 		d->trouble |= TROUBLE_WAITING;
-	d->clean = !(d->trouble & (TROUBLE_WAITING | TROUBLE_DOUBT | TROUBLE_LEVEL));
+	d->clean = (!d->has_disk || data_is_gone(media_data(media)))
+		   && !(d->trouble & TROUBLE_LEVEL);
 }
 
 /* --- Departures with data --- */

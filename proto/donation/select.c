@@ -379,11 +379,10 @@ static int add_disk(struct donation *p, const struct part_life *part, const stru
 		const struct passage_disk *d = &p->parts->disk[i];
 		if (d->seen != line->input)
 			continue;
-		const bool is_doubted = !data_is_left(d->data) && d->by && d->by->doubts;
 		disk.by = d->by;
-		disk.data = is_doubted ? DATA_DOUBTED : d->data;
+		disk.data = disk_data(d->data, d->by);
 	}
-	disk.clean = disk.data == DATA_ERASED || disk.data == DATA_DESTROYED;
+	disk.clean = data_is_gone(disk.data);
 	if (disk.data == DATA_FAILED || disk.data == DATA_DOUBTED)
 		disk.trouble = disk.data == DATA_FAILED ? TROUBLE_FAILED : TROUBLE_DOUBT;
 	else if (!disk.clean)

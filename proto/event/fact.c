@@ -1,6 +1,8 @@
 /* What an event says about disks and parts. */
 #include "proto/event/fact.h"
 
+#include <string.h>
+
 #include "proto/event/wipe.h"
 
 struct facts {
@@ -55,15 +57,15 @@ static void tell_dismantled(struct facts *t, const Trac__Dismantled *b)
 		tell_part(t, FACT_TAKEN, b->recovered[i]);
 }
 
-/* A disk that is installed without a description may still hold data, unless it is new. */
+/* A disk that is installed without a description is a disk all the same. */
 static void tell_installed(struct facts *t, Trac__PartOrigin origin, const Trac__Part *p,
 			   bool is_disk)
 {
 	tell_part(t, came_in(origin), p);
 	if (p && p->component == TRAC__COMPONENT__DISK)
 		return;
-	if (is_disk && came_in(origin) == FACT_USED)
-		tell_medium(t, FACT_USED, NULL);
+	if (is_disk)
+		tell_medium(t, came_in(origin), NULL);
 }
 
 static void tell_upgraded(struct facts *t, const Trac__Upgraded *b)
@@ -100,7 +102,81 @@ unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX])
 	} else if (e->body_case == TRAC__EVENT__BODY_DISMANTLED) {
 		tell_dismantled(&t, e->dismantled);
 	}
+	for (unsigned i = 0; i < t.count; i++)
+		out[i].position = i;
 	return t.count;
+}
+
+bool fact_is_about_disk(const struct fact *f)
+{
+	return !f->part || f->part->component == TRAC__COMPONENT__DISK;
+}
+
+bool fact_is_fitting(const struct fact *f)
+{
+	return f->kind == FACT_USED || f->kind == FACT_NEW;
+}
+
+bool fact_is_good_news(const struct fact *f)
+{
+	return f->kind == FACT_ERASED || f->kind == FACT_DESTROYED || f->kind == FACT_TAKEN
+	       || f->kind == FACT_EMPTY;
+}
+
+const Trac__Medium *event_medium(const Trac__Event *e)
+{
+	static const Trac__Medium undescribed = TRAC__MEDIUM__INIT;
+	const Trac__Medium *m;
+	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+		m = e->data_erased->medium;
+	else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
+		m = e->medium_destroyed->medium;
+	else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED)
+		m = e->medium_removed->medium;
+	else
+		return NULL;
+	return m ? m : &undescribed;
+}
+
+bool event_returns_disk(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED
+	       && e->medium_removed->destination == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
+}
+
+bool event_fills_empty_device(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_UPGRADED && e->upgraded->has_before_bytes
+	       && e->upgraded->before_bytes == 0;
+}
+
+Trac__DeviceType event_device_type(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
+		return e->received->device_type;
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED)
+		return e->identified->device_type;
+	if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+		return e->donation_announced->device_type;
+	return TRAC__DEVICE_TYPE__DEVICE_UNSPECIFIED;
+}
+
+bool medium_cites_entry(const Trac__Medium *m)
+{
+	return m && (m->original || m->has_entry);
+}
+
+const char *event_placeholder(const Trac__Event *e)
+{
+	const Trac__Medium *m = event_medium(e);
+	return m && !medium_wwn(m) ? m->wwn : NULL;
+}
+
+const char *medium_wwn(const Trac__Medium *m)
+{
+	if (!m || !m->wwn || !strncmp(m->wwn, WWN_PLACEHOLDER, strlen(WWN_PLACEHOLDER)))
+		return NULL;
+	return m->wwn;
 }
 
 bool medium_is_flash(Trac__MediumType t)

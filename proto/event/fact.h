@@ -23,6 +23,7 @@ struct fact {
 	const Trac__Medium *medium;
 	const Trac__Part *part;
 	const Trac__Event *event;
+	unsigned position; /* among the facts of the event */
 };
 
 #define FACTS_MAX (2 * EVENT_LIST_MAX)
@@ -31,6 +32,30 @@ struct fact {
 unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX]);
 /* Returns whether an upgrade or a repair installs a new or a used part, or 0 if not stated. */
 Trac__PartOrigin event_part_origin(const Trac__Event *e);
+
+bool fact_is_about_disk(const struct fact *f);
+bool fact_is_fitting(const struct fact *f);
+/* Returns true if the fact takes data from a disk, or a disk from its device. */
+bool fact_is_good_news(const struct fact *f);
+
+/* Returns the disk of a wipe, a destruction or a removal, and NULL for other events. */
+const Trac__Medium *event_medium(const Trac__Event *e);
+/* Returns true if the event gives a disk back to its donor. */
+bool event_returns_disk(const Trac__Event *e);
+/* Returns true if an upgrade states that the device had no such part before. */
+bool event_fills_empty_device(const Trac__Event *e);
+/* Returns the type of device that an event states, or 0. */
+Trac__DeviceType event_device_type(const Trac__Event *e);
+
+/* Versions before 1.5.0 ignore citations. A removed disk without a number therefore gets a WWN with
+ * this prefix, so that they do not mistake it for the disk that is in the device. */
+#define WWN_PLACEHOLDER "NO-SN-"
+/* Returns the placeholder in a wipe, a destruction or a removal, or NULL. */
+const char *event_placeholder(const Trac__Event *e);
+
+/* Both functions accept NULL. medium_wwn() returns NULL for a placeholder. */
+bool medium_cites_entry(const Trac__Medium *m);
+const char *medium_wwn(const Trac__Medium *m);
 
 bool medium_is_flash(Trac__MediumType t);
 /* Returns true if two sizes may be those of one disk. People round, and confuse GB with GiB. */

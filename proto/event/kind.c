@@ -177,7 +177,8 @@ static const struct field_rule attachment_fields[] = {
 };
 static const struct field_rule medium_fields[] = {
 	MAY(serial), NEED(type), MAY_IN(capacity_bytes, 1, STORAGE_MAX), MAY(model), MAY(wwn),
-	MAY(interface), END
+	MAY(interface), MAY(original), MAY_IN(entry, EVENT_ID_SIZE, EVENT_ID_SIZE),
+	MAY_ZERO(entry_position, 2 * EVENT_LIST_MAX), END
 };
 static const struct field_rule part_fields[] = {
 	NEED(component), MAY(serial), MAY(maker), MAY(model),

@@ -217,3 +217,17 @@ bool data_is_left(enum data_state d)
 {
 	return d == DATA_TO_ERASE || d == DATA_FAILED;
 }
+
+bool data_is_gone(enum data_state d)
+{
+	return d == DATA_ERASED || d == DATA_DESTROYED || d == DATA_NO_MEDIUM;
+}
+
+enum data_state data_worse(enum data_state a, enum data_state b)
+{
+	static const int rank[] = {
+		[DATA_NO_MEDIUM] = 0, [DATA_DESTROYED] = 1, [DATA_ERASED] = 2, [DATA_DOUBTED] = 3,
+		[DATA_UNKNOWN] = 4,   [DATA_TO_ERASE] = 5,  [DATA_FAILED] = 6,
+	};
+	return rank[b] > rank[a] ? b : a;
+}

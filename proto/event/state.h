@@ -50,6 +50,10 @@ const char *data_state_name(enum data_state s);
 const char *data_state_label(enum data_state s, bool fr);
 /* Returns true if a disk has data, so that nobody else should get the device. */
 bool data_is_left(enum data_state d);
+/* Returns true only if the events prove that no data is left. */
+bool data_is_gone(enum data_state d);
+/* Returns the state of two disks together. */
+enum data_state data_worse(enum data_state a, enum data_state b);
 
 enum custody {
 	CUSTODY_NONE, /* Any member may record the event. */

@@ -12,7 +12,7 @@ bool erasure_succeeded(const Trac__DataErased *b)
 
 Trac__ErasureLevel technique_level(Trac__ErasureTechnique technique)
 {
-	const bool is_clear = technique == TRAC__ERASURE_TECHNIQUE__OVERWRITE
+	const bool is_clear = !technique || technique == TRAC__ERASURE_TECHNIQUE__OVERWRITE
 			      || technique == TRAC__ERASURE_TECHNIQUE__FACTORY_RESET;
 	return is_clear ? TRAC__ERASURE_LEVEL__CLEAR : TRAC__ERASURE_LEVEL__PURGE;
 }

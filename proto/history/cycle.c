@@ -97,15 +97,6 @@ static bool resume_cycle(struct fold *f, const struct entry *e)
 
 /* --- effects of single kinds --- */
 
-/* The type that the list of the donor says; UNSPECIFIED: none. */
-static Trac__DeviceType type_listed(const Trac__Event *e)
-{
-	if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
-		return e->received->device_type;
-	return e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
-		? e->donation_announced->device_type : TRAC__DEVICE_TYPE__DEVICE_UNSPECIFIED;
-}
-
 static void apply_type(struct fold *f, const Trac__Event *e)
 {
 	struct life *l = f->life;
@@ -115,9 +106,9 @@ static void apply_type(struct fold *f, const Trac__Event *e)
 		if (is_told || !l->type)
 			l->type = e->identified->device_type;
 		f->identified |= is_told;
+	} else if (!f->identified && event_device_type(e)) {
+		l->type = event_device_type(e);
 	}
-	if (!f->identified && type_listed(e))
-		l->type = type_listed(e);
 }
 
 /* True if a known medium still has data. Unknown media are ignored, because many workshops do not
@@ -256,8 +247,7 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 	if (tag == TRAC__EVENT__BODY_RETURNED)
 		take_back(f, at, e);
 	movement_arrive(f, (unsigned)at, e);
-	parts_apply(f->parts, movement_spares_device(f, e) ? IN_STOCK : f->number,
-		    &f->life->line[at]);
+	parts_apply(f->parts, &f->life->line[at]);
 	apply_type(f, event);
 	if (entry_is_from_outside(e))
 		collect(f, at);
@@ -415,6 +405,7 @@ static void fold_end(struct fold *f)
 	if (f->now && !f->closed)
 		f->now->fate = l->state;
 	l->data = shelf_worst(&f->parts->shelf, f->number);
+	parts_list_entries(f->parts, f->number);
 	l->disk_missing = f->parts->shelf.rack[f->number].missing;
 	l->has_foreign_data = shelf_has_foreign_data(&f->parts->shelf, f->number);
 	l->passage = f->parts->device[f->number].passage;
@@ -432,7 +423,7 @@ static void fold_next(struct fold *f, const struct entry *e)
 		fold_line(f, at, e);
 	if (e->notes & NOTE_NOT_KEEPER) {
 		l->line[at].keeper = l->keeper;
-		parts_apply_bad_news(f->parts, f->number, &l->line[at]);
+		parts_apply_from_stranger(f->parts, f->number, &l->line[at]);
 	}
 	l->line[at].state = l->state;
 	l->line[at].holder = f->parts->device[f->number].holder = f->holder;
@@ -482,8 +473,30 @@ static int folds_begin(struct work *w, struct lives *l, const struct entry *entr
 	return 0;
 }
 
-static void fold_entries(struct work *w, struct lives *l, const struct entry *entry,
-			 unsigned count)
+/* Visits the lines in the same order as fold_entries(). */
+static void fill_ledger(struct work *w, struct lives *l, const struct entry *entry, unsigned count)
+{
+	struct part_work *p = &w->parts;
+	struct life_line *other = l->other;
+	for (unsigned e = 0; e < count; e++) {
+		for (uint32_t i = w->first[e]; i < w->first[e + 1]; i++) {
+			struct fold *f = &w->fold[w->about[i]];
+			struct life_line *line = &f->life->line[f->next++];
+			if (entry[e].counted)
+				ledger_add(&p->ledger, &p->shelf, f->number, line);
+		}
+		if (w->first[e] < w->first[e + 1])
+			continue;
+		if (entry[e].counted)
+			ledger_add(&p->ledger, &p->shelf, IN_STOCK, other);
+		other++;
+	}
+	for (uint32_t i = 0; i < l->count; i++)
+		w->fold[i].next = 0;
+	ledger_link(&p->ledger, &p->shelf);
+}
+
+static void fold_entries(struct work *w, struct lives *l, const struct entry *entry, unsigned count)
 {
 	struct life_line *other = l->other;
 	for (unsigned e = 0; e < count; e++) {
@@ -493,7 +506,7 @@ static void fold_entries(struct work *w, struct lives *l, const struct entry *en
 			continue;
 		/* an event about a disk that is not in a device */
 		if (entry[e].counted)
-			parts_apply(&w->parts, IN_STOCK, other);
+			parts_apply(&w->parts, other);
 		other++;
 	}
 }
@@ -505,10 +518,7 @@ int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count
 	int rc = -1;
 	if (find_lives(&w, entry_count, g) < 0 || folds_begin(&w, l, entry, g) < 0)
 		goto out;
-	for (unsigned e = 0; e < entry_count; e++) {
-		if (entry[e].counted)
-			shelf_name(&w.parts.shelf, entry[e].input->event);
-	}
+	fill_ledger(&w, l, entry, entry_count);
 	fold_entries(&w, l, entry, entry_count);
 	for (uint32_t i = 0; i < l->count; i++)
 		fold_end(&w.fold[i]);

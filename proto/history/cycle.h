@@ -41,8 +41,6 @@ void custody_release(struct fold *f, const struct entry *e);
 
 /* Called before the facts of a line are applied: handles an arrival or a return. */
 void movement_arrive(struct fold *f, unsigned at, const struct entry *e);
-/* True if the event names a device that has left, but is only about a disk removed from it. */
-bool movement_spares_device(const struct fold *f, const struct entry *e);
 /* Called after the facts: handles a departure. */
 void movement_leave(struct fold *f, unsigned at, const struct entry *e);
 

@@ -58,6 +58,7 @@ enum life_note {
 	NOTE_SAME_REPORT = 256,  /* an erasure whose report is also cited for another disk */
 	NOTE_NOT_KEEPER = 512,   /* not counted, because another member had the device or disk */
 	NOTE_DISPUTED = 1024,    /* The author claims what another member has. */
+	NOTE_AMBIGUOUS = 2048,   /* good news that can mean several disks, and counts for none */
 };
 
 struct life_line {
@@ -114,7 +115,36 @@ struct join_reason {
 	const struct life_input *at; /* the first event that shows it, or NULL */
 };
 
+enum disk_place {
+	DISK_INSIDE,
+	DISK_DISPLACED, /* A fitting or an ambiguous removal may have taken it out. */
+	DISK_REMOVED,
+	DISK_RETURNED, /* to its donor */
+};
+
+/* An entry in the ledger of a device: a disk that it contains, or that was removed from it. */
+struct disk_entry {
+	const char *serial, *model; /* NULL if not stated */
+	Trac__MediumType type;
+	uint64_t capacity_bytes;
+	enum data_state data; /* of disk_data(); DATA_UNKNOWN if no event describes the disk */
+	const struct life_line
+		*by; /* the cause of that state; NULL if the disk is new or unwiped */
+	enum disk_place place;
+	const struct life_input *moved_by; /* the cause of that place; NULL for DISK_INSIDE */
+	const struct life_input *opened;   /* the event by which others cite the entry, or NULL */
+	unsigned position;                 /* of the disk among the facts of that event */
+	bool is_wwn;                       /* `serial` is a WWN. */
+	bool is_original;                  /* The device had the disk at its first arrival. */
+	bool is_fitted;
+	bool is_listed;  /* An inventory has found the disk. */
+	bool is_retired; /* It was out of use and had no data before the device last came back. */
+};
+
 struct life {
+	unsigned disk_count;
+	unsigned original_disks; /* including those that are in other devices now */
+	struct disk_entry *disk;
 	unsigned ident_count, evidence_count, line_count, cycle_count, hand_over_count;
 	struct ident *ident;          /* sorted, without placeholders */
 	struct join_reason *evidence; /* a spanning tree of the identifiers */
@@ -160,7 +190,7 @@ struct stay {
 
 struct wipe_failure {
 	const struct life_line *at;    /* a failed erasure or destruction that stands, or NULL */
-	const struct life_line *retry; /* a later erasure that may be of the same disk, or NULL */
+	const struct life_line *retry; /* an erasure that is not known to be later, or NULL */
 };
 
 struct part_life {
@@ -218,6 +248,7 @@ struct passage_disk {
 	enum data_state data;                 /* TO_ERASE, FAILED, ERASED or DESTROYED */
 	const struct life_line *by;           /* the cause of that state; NULL if new or TO_ERASE */
 	const struct life_line *outdated;     /* an erasure that an arrival has made void */
+	bool is_fitted;                       /* The workshop has fitted it in this passage. */
 	bool used;                            /* The device came back with this disk. */
 	const struct life_input *seen, *gone; /* its first event, and its removal or NULL */
 	const struct life_input *left_at;     /* a change of owner with data on it, or NULL */
@@ -308,6 +339,15 @@ int order_compare_dates(const struct life_input *a, const struct life_input *b);
 /* Returns true if the event was recorded with a date but no time of day. */
 bool event_has_only_day(const Trac__Event *e);
 
+/* Decides whether one disk is clean, from its state and the event that caused it. Returns that
+ * state, or DATA_DOUBTED if the event is in doubt. data_is_gone() interprets the result. */
+enum data_state disk_data(enum data_state state, const struct life_line *by);
+/* What versions up to 1.4.0 concluded about a cycle from the same events (former_rule.c). */
+struct former_claims {
+	bool holds_no_data, is_donor_data_gone;
+};
+struct former_claims history_former_claims(const struct parts *p, const struct life *l,
+					   unsigned cycle);
 /* Returns true if devices of this type normally have a disk, or if the type is unknown. */
 bool device_has_medium(Trac__DeviceType type);
 /* Returns the part with that identifier, as typed or scanned, or NULL. */

@@ -109,6 +109,7 @@ void lives_clear(struct lives *l)
 		free(l->life[i].line);
 		free(l->life[i].cycle);
 		free(l->life[i].hand_over);
+		free(l->life[i].disk);
 	}
 	free(l->life);
 	free(l->other);

@@ -50,27 +50,22 @@ static bool good_key(struct key *k, char letter, Trac__IdentifierKind kind, cons
 	return true;
 }
 
-/* Makes the key of a medium; that of one without identifiers has no number yet. false: it has none,
- * and the event names no device. */
-static bool medium_key(struct key *k, uint32_t life, const char *serial, const char *wwn)
+/* Makes the key of a medium. Returns false if it has no identifier. */
+static bool medium_key(struct key *k, const char *serial, const char *wwn)
 {
 	k->medium = true;
 	if (serial && good_key(k, KEY_SERIAL, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, serial))
 		return true;
-	if (wwn && good_key(k, KEY_WWN, TRAC__IDENTIFIER_KIND__WWN, wwn))
-		return true;
-	*k = (struct key){ .text = { KEY_NAMELESS }, .medium = true };
-	return life != IN_STOCK;
+	return wwn && good_key(k, KEY_WWN, TRAC__IDENTIFIER_KIND__WWN, wwn);
 }
 
-static bool fact_key(struct key *k, uint32_t life, const struct fact *f)
+static bool fact_key(struct key *k, const struct fact *f)
 {
 	const Trac__Part *p = f->part;
 	if (!p)
-		return medium_key(k, life, f->medium ? f->medium->serial : NULL,
-				  f->medium ? f->medium->wwn : NULL);
+		return f->medium && medium_key(k, f->medium->serial, medium_wwn(f->medium));
 	if (p->component == TRAC__COMPONENT__DISK)
-		return medium_key(k, life, p->serial, NULL);
+		return medium_key(k, p->serial, NULL);
 	k->medium = false;
 	return p->serial && good_key(k, KEY_PART, TRAC__IDENTIFIER_KIND__PART_SERIAL, p->serial);
 }
@@ -106,9 +101,19 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 	}
 	memcpy(copy, k->text, strlen(k->text) + 1);
 	s->item[s->count] = (struct item){
-		.key = copy, .ident = k->ident, .said = k->said, .medium = k->medium,
-		.alias = NO_ITEM, .twin = NO_ITEM, .home = IN_STOCK, .taken_from = IN_STOCK,
-		.copy = NO_ITEM, .next = NO_ITEM, .state = DATA_TO_ERASE,
+		.key = copy,
+		.ident = k->ident,
+		.said = k->said,
+		.medium = k->medium,
+		.alias = NO_ITEM,
+		.twin = NO_ITEM,
+		.home = IN_STOCK,
+		.taken_from = IN_STOCK,
+		.copy = NO_ITEM,
+		.next = NO_ITEM,
+		.state = DATA_TO_ERASE,
+		.number = k->text[0] == KEY_NAMELESS ? NO_ITEM : s->count,
+		.last_record = NO_ITEM,
 	};
 	return s->count++;
 }
@@ -145,11 +150,11 @@ static uint32_t twin_of(const struct shelf *s, uint32_t first, uint64_t size)
 	return at;
 }
 
-/* Returns the medium with this key and size, and creates it if necessary. */
-static uint32_t make_sized(struct shelf *s, struct key *k, uint64_t size)
+/* Returns the medium with the key of `first` and this size, and creates it if necessary. */
+static uint32_t make_sized(struct shelf *s, uint32_t first, struct key *k, uint64_t size)
 {
-	uint32_t first = item_make(s, k), at;
-	if (first == NO_ITEM || !size)
+	uint32_t at;
+	if (!size)
 		return first;
 	if (!s->item[first].size)
 		s->item[first].size = size;
@@ -204,29 +209,45 @@ static void learn_type(struct item *i, const Trac__Medium *m)
 		i->type = m->type;
 }
 
-void shelf_name(struct shelf *s, const Trac__Event *e)
+bool shelf_name(struct shelf *s, const struct fact *f, uint32_t *item)
 {
-	struct fact fact[FACTS_MAX];
 	struct key k;
-	unsigned count = event_facts(e, fact);
-	for (unsigned i = 0; i < count && !s->failed; i++) {
-		const Trac__Medium *m = fact[i].medium;
-		if (!fact_key(&k, IN_STOCK, &fact[i]) || k.text[0] != KEY_SERIAL)
-			continue;
-		uint32_t at = make_sized(s, &k, fact_size(&fact[i]));
-		if (at != NO_ITEM)
-			learn_type(&s->item[at], m);
-		if (at != NO_ITEM && m && m->wwn)
-			tie_wwn(s, at, m->wwn);
-	}
+	*item = NO_ITEM;
+	if (!fact_key(&k, f))
+		return true;
+	*item = item_make(s, &k);
+	if (*item == NO_ITEM || k.text[0] != KEY_SERIAL)
+		return *item != NO_ITEM;
+	const uint32_t at = make_sized(s, *item, &k, fact_size(f));
+	if (at != NO_ITEM)
+		learn_type(&s->item[at], f->medium);
+	if (at != NO_ITEM && medium_wwn(f->medium))
+		tie_wwn(s, at, f->medium->wwn);
+	return true;
+}
+
+uint32_t shelf_identify(const struct shelf *s, uint32_t item, const struct fact *f)
+{
+	if (item != NO_ITEM && s->item[item].alias != NO_ITEM)
+		return s->item[item].alias;
+	return choose_twin(s, item, f);
+}
+
+uint32_t shelf_find(struct shelf *s, const struct fact *f)
+{
+	struct key k;
+	return fact_key(&k, f) ? shelf_identify(s, item_make(s, &k), f) : NO_ITEM;
+}
+
+uint32_t shelf_find_copy(const struct shelf *s, uint32_t life, uint32_t number)
+{
+	uint32_t at = number;
+	while (at != NO_ITEM && s->item[at].home != life && s->item[at].taken_from != life)
+		at = s->item[at].copy;
+	return at;
 }
 
 /* --- places --- */
-
-static bool is_named(const struct item *i)
-{
-	return i->key[0] != KEY_NAMELESS;
-}
 
 static void list_remove(struct shelf *s, uint32_t *link, unsigned *count, uint32_t at)
 {
@@ -275,91 +296,17 @@ static void come_home(struct shelf *s, uint32_t at, uint32_t life)
 	if (!i->medium)
 		return;
 	r->none = false;
+	i->was_installed = true;
 	list_append(s, &r->first, &r->count, at);
 }
 
 /* --- media without identifiers --- */
 
-/* The medium of a list that a fact is about although one of both lacks a name; or NO_ITEM. */
-static uint32_t fit_in_list(const struct shelf *s, uint32_t first, bool alone,
-			    const struct fact *f, bool named)
+uint32_t shelf_add_unnamed(struct shelf *s)
 {
-	uint32_t best = NO_ITEM;
-	unsigned most = 0;
-	for (uint32_t at = first; at != NO_ITEM; at = s->item[at].next) {
-		const struct item *i = &s->item[at];
-		const bool is_gone = i->obsolete
-				     || (i->state == DATA_DESTROYED && f->kind == FACT_SEEN);
-		const unsigned fit = is_gone ? 0 : looks_fit(&i->looks, i->state, f, named, alone);
-		if (fit > most) {
-			most = fit;
-			best = at;
-		}
-	}
-	if (most && !looks_settle(&s->item[best].looks, s->item[best].state, f, named))
-		return NO_ITEM;
-	return best;
-}
-
-/* Searches the device, then the media that were taken out of it: these may be erased or destroyed
- * later, and a removal may be recorded twice. */
-static uint32_t best_fit(const struct shelf *s, uint32_t life, const struct fact *f, bool named)
-{
-	const struct rack *r = &s->rack[life];
-	unsigned present = 0;
-	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
-		present += !s->item[at].obsolete;
-	const uint32_t inside = fit_in_list(s, r->first, present == 1, f, named);
-	if (inside != NO_ITEM || f->kind == FACT_SEEN || (f->kind == FACT_TAKEN && named))
-		return inside;
-	return fit_in_list(s, r->taken, r->taken_count == 1, f, named);
-}
-
-/* A phone has one built-in storage, however events describe it. Returns NO_ITEM if none is known
- * yet, or if the fact is about a further medium. */
-static uint32_t find_built_in(const struct shelf *s, uint32_t life, const struct fact *f)
-{
-	const struct rack *r = &s->rack[life];
-	const bool has_one = r->count == 1
-			     && s->lives->life[life].type == TRAC__DEVICE_TYPE__SMARTPHONE;
-	if (f->kind == FACT_USED || f->kind == FACT_NEW)
-		return NO_ITEM;
-	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next) {
-		const struct item *i = &s->item[at];
-		if ((has_one || !is_named(i)) && i->looks.last != f->event
-		    && i->state != DATA_DESTROYED)
-			return at;
-	}
-	return NO_ITEM;
-}
-
-uint32_t shelf_find(struct shelf *s, uint32_t life, const struct fact *f)
-{
-	struct key k;
-	if (f->kind == FACT_EMPTY || !fact_key(&k, life, f))
-		return NO_ITEM;
-	const bool is_phone = life != IN_STOCK && life_is_phone(&s->lives->life[life]);
-	if (is_phone && k.text[0] == KEY_SERIAL
-	    && phone_names_storage(&s->lives->life[life], k.said))
-		medium_key(&k, life, NULL, NULL);
-	if (k.text[0] == KEY_NAMELESS) {
-		uint32_t known = best_fit(s, life, f, false);
-		if (known == NO_ITEM && is_phone)
-			known = find_built_in(s, life, f);
-		add_number(k.text + 1, s->count, 32);
-		return known == NO_ITEM ? item_make(s, &k) : known;
-	}
-	uint32_t at = item_make(s, &k);
-	bool alias = at != NO_ITEM && s->item[at].alias != NO_ITEM;
-	return alias ? s->item[at].alias : choose_twin(s, at, f);
-}
-
-uint32_t shelf_nameless(const struct shelf *s, uint32_t life, uint32_t at, const struct fact *f)
-{
-	const struct item *i = &s->item[at];
-	if (i->known || !i->medium || !is_named(i) || life == IN_STOCK)
-		return NO_ITEM;
-	return best_fit(s, life, f, true);
+	struct key k = { .text = { KEY_NAMELESS }, .medium = true };
+	add_number(k.text + 1, s->count, 32);
+	return item_make(s, &k);
 }
 
 static void take_state(struct item *i, const struct item *from)
@@ -372,16 +319,39 @@ static void take_state(struct item *i, const struct item *from)
 	i->outdated = from->outdated;
 	i->retry = from->retry;
 	i->since = from->since;
+	i->changed = from->changed;
 	i->uses = from->uses;
 	i->foreign = from->foreign;
 	i->unstated = from->unstated;
 }
 
-void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
+/* Returns true if the unnamed item has later news than the named one. An entry that is only
+ * described has none, and a disk that was known before is not new. */
+static bool has_later_news(const struct item *unnamed, const struct item *named)
 {
-	take_state(&s->item[at], &s->item[nameless]);
-	leave_home(s, nameless);
-	come_home(s, at, life);
+	if (!named->known)
+		return true;
+	if (!unnamed->changed || (unnamed->state == DATA_ERASED && !unnamed->by))
+		return false;
+	return !named->changed || order_compare(unnamed->changed, named->changed) > 0;
+}
+
+void shelf_adopt(struct shelf *s, uint32_t at, uint32_t unnamed)
+{
+	struct item *i = &s->item[at];
+	const uint32_t home = s->item[unnamed].home, taken_from = s->item[unnamed].taken_from;
+	if (has_later_news(&s->item[unnamed], i))
+		take_state(i, &s->item[unnamed]);
+	leave_home(s, unnamed);
+	if (home != IN_STOCK)
+		s->rack[home].none = s->rack[home].count == 0;
+	if (i->home != IN_STOCK || i->taken_from != IN_STOCK)
+		return;
+	i->entry = s->item[unnamed].entry;
+	come_home(s, at, home);
+	i->taken_from = taken_from;
+	if (taken_from != IN_STOCK)
+		list_append(s, &s->rack[taken_from].taken, &s->rack[taken_from].taken_count, at);
 }
 
 uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life)
@@ -395,6 +365,7 @@ uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life)
 	if (copy == NO_ITEM)
 		return copy;
 	struct item *i = &s->item[copy], *from = &s->item[at];
+	i->number = from->number;
 	i->size = from->size;
 	i->type = from->type;
 	i->copy = from->copy;
@@ -402,6 +373,7 @@ uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life)
 	if (life != IN_STOCK || from->state == DATA_FAILED) {
 		take_state(i, from);
 		i->obsolete = from->obsolete;
+		i->entry = from->entry;
 	}
 	if (life != IN_STOCK)
 		come_home(s, copy, life);
@@ -415,6 +387,8 @@ static void set_state(struct item *i, enum data_state state, const struct life_l
 	i->state = state;
 	i->by = by;
 	i->since = by ? by->input : NULL;
+	if (by)
+		i->changed = by->input;
 	i->outdated = i->retry = NULL;
 	i->obsolete = i->unstated = false;
 }
@@ -447,30 +421,42 @@ static bool is_older_than_arrival(const struct item *i, const struct rack *r)
 	return event_day(i->since->event) < event_day(r->arrival->event);
 }
 
+/* Opens an entry for a user's own disk, if ambiguous events may have left the device empty. */
+static void add_users_disk(struct shelf *s, uint32_t life)
+{
+	struct rack *r = &s->rack[life];
+	unsigned intact = r->unseen.displaced_by != NULL;
+	for (uint32_t k = r->first; k != NO_ITEM; k = s->item[k].next)
+		intact += s->item[k].state != DATA_DESTROYED;
+	const uint32_t at = intact && r->unsure_exits >= intact ? shelf_add_unnamed(s) : NO_ITEM;
+	if (at == NO_ITEM)
+		return;
+	s->item[at].known = true;
+	s->item[at].entry.opened = r->arrival;
+	come_home(s, at, life);
+}
+
 void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used)
 {
 	struct rack *r = &s->rack[life];
 	r->arrival = at;
 	r->used = used;
-	r->none &= !used;          /* its user may have added a disk */
-	if (used) {                /* An unnamed disk is then not one that was removed earlier. */
-		r->taken = NO_ITEM;
-		r->taken_count = 0;
-	}
+	r->none &= !used; /* its user may have added a disk */
+	r->has_returned |= used;
+	r->former = DATA_UNKNOWN;
+	if (used)
+		add_users_disk(s, life);
+	for (uint32_t k = r->taken; used && k != NO_ITEM; k = s->item[k].next)
+		s->item[k].entry.is_retired = item_is_clean(&s->item[k]);
 	for (uint32_t k = r->first; k != NO_ITEM; k = s->item[k].next) {
 		struct item *i = &s->item[k];
-		if (used || is_older_than_arrival(i, r))
+		if (used || is_older_than_arrival(i, r)) {
 			void_erasure(i);
+			i->changed = at;
+		}
 		i->obsolete |= used && i->state == DATA_DESTROYED;
 		i->foreign &= !used;
 	}
-}
-
-/* True if an installation states that the device had no disk before. */
-static bool had_no_disk(const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_UPGRADED && e->upgraded->has_before_bytes
-	       && e->upgraded->before_bytes == 0;
 }
 
 /* Applies what the place of a medium implies, when a fact shows it in a device. */
@@ -484,12 +470,10 @@ static void find_in_device(struct shelf *s, uint32_t at, uint32_t life, const st
 		set_state(i, DATA_TO_ERASE, NULL);
 	if (i->home == life)
 		return;
-	/* A replacement proves nothing about a disk that nobody recorded. A disk that is erased in
-	 * a device without disks shows that the device was not empty. */
-	if (is_installed ? r->count == 0 && !r->none && !had_no_disk(f->event)
-			 : r->emptied && f->kind == FACT_ERASED)
+	/* A disk that is erased in a device without disks shows that the device was not empty. */
+	if (r->emptied && f->kind == FACT_ERASED && !medium_cites_entry(f->medium))
 		r->missing = true;
-	if (from && !from->away && data_is_left(i->state))
+	if (from && !from->away && data_is_left(i->state) && !i->entry.displaced_by)
 		from->missing = true;
 	else if (from && !from->away && from->count == 1)
 		from->none = is_installed || from->dismantled;
@@ -512,22 +496,6 @@ static bool ties_with_failure(const struct item *i, const Trac__Event *success)
 	       && event_day(failure) == event_day(success);
 }
 
-static void erase(struct shelf *s, struct item *i, const struct life_line *line)
-{
-	if (ties_with_failure(i, line->input->event)) {
-		i->retry = line;
-		return;
-	}
-	set_state(i, DATA_ERASED, line);
-	if (i->home == IN_STOCK)
-		return;
-	for (uint32_t k = s->rack[i->home].first; k != NO_ITEM; k = s->item[k].next) {
-		struct item *other = &s->item[k];
-		if (other->state == DATA_FAILED && looks_confusable(&other->looks, &i->looks))
-			other->retry = line;
-	}
-}
-
 /* A disk that was destroyed before the device's last use stays in its list. */
 static bool has_current_medium(const struct shelf *s, const struct rack *r)
 {
@@ -545,8 +513,10 @@ static void take_out(struct shelf *s, uint32_t life, uint32_t at)
 	if (life == IN_STOCK || !i->medium)
 		return;
 	struct rack *r = &s->rack[life];
-	r->missing &= here;        /* otherwise this removal explains where the disk went */
-	r->none |= !has_current_medium(s, r) && (here || !i->known);
+	r->missing &= here; /* otherwise this removal explains where the disk went */
+	r->none |= !has_current_medium(s, r) && (here || !i->was_installed);
+	r->free_bays += !i->entry.displaced_by;
+	i->was_installed = true;
 	if (r->taken_count == MEDIA_MAX)
 		return;
 	i->taken_from = life;
@@ -561,11 +531,12 @@ static bool is_erased_on_arrival(const struct item *i, const Trac__Event *arriva
 	       && event_day(i->since->event) == event_day(arrival);
 }
 
-static void apply_to_medium(struct shelf *s, struct item *i, const struct fact *f,
-			    const struct life_line *line)
+static void apply_to_medium(struct item *i, const struct fact *f, const struct life_line *line)
 {
-	if (f->kind == FACT_ERASED) {
-		erase(s, i, line);
+	if (f->kind == FACT_ERASED && ties_with_failure(i, f->event)) {
+		i->retry = line;
+	} else if (f->kind == FACT_ERASED) {
+		set_state(i, DATA_ERASED, line);
 	} else if (f->kind == FACT_FAILED || (line->doubts & DOUBT_DEGAUSSED_FLASH)) {
 		set_state(i, DATA_FAILED, line);
 	} else if (f->kind == FACT_DESTROYED) {
@@ -574,6 +545,7 @@ static void apply_to_medium(struct shelf *s, struct item *i, const struct fact *
 		if (!is_erased_on_arrival(i, f->event))
 			set_state(i, DATA_TO_ERASE, NULL);
 		i->uses++;
+		i->changed = line->input;
 	} else if (f->kind == FACT_NEW && !i->known) {
 		set_state(i, DATA_ERASED, NULL);
 		i->since = line->input;
@@ -600,42 +572,55 @@ void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t 
 		return;
 	if (r && i->medium && f->kind != FACT_CAME)
 		find_in_device(s, at, life, f);
-	if (f->kind == FACT_TAKEN || f->kind == FACT_CAME)
+	/* The data of an entry is at least as recent as its device's arrival. */
+	if (r && !i->known)
+		i->changed = fact_is_fitting(f) ? line->input : r->arrival;
+	if (!r && f->kind == FACT_TAKEN && i->taken_from != IN_STOCK)
+		i->entry.removal = line->input;
+	else if ((r && f->kind == FACT_TAKEN) || f->kind == FACT_CAME)
 		take_out(s, f->kind == FACT_TAKEN ? life : IN_STOCK, at);
 	else
 		come_home(s, at, life);
 	if (i->medium) {
-		looks_learn(&i->looks, f, is_named(i));
+		const struct looks described = looks_of(f, i->number != NO_ITEM);
+		looks_merge(&i->looks, &described);
 		learn_type(i, f->medium);
 		if (r && f->kind == FACT_SEEN)
 			r->missing = r->emptied = false;
-		apply_to_medium(s, i, f, line);
+		apply_to_medium(i, f, line);
 	}
 	i->known = true;
 }
 
 /* --- the state of a device's data --- */
 
-bool shelf_was_removed(const struct shelf *s, uint32_t life, const Trac__Medium *m)
+bool shelf_has_unseen_disk(const struct shelf *s, uint32_t life)
 {
-	struct key k;
-	if (!m || !medium_key(&k, IN_STOCK, m->serial, m->wwn))
-		return false;
-	uint32_t at = item_of(s, k.text);
-	while (at != NO_ITEM && s->item[at].taken_from != life)
-		at = s->item[at].copy;
-	return at != NO_ITEM;
+	const struct rack *r = &s->rack[life];
+	return r->unseen.displaced_by || (!r->none && !has_current_medium(s, r));
+}
+
+struct ledger_entry shelf_arrival_entry(const struct shelf *s, uint32_t life)
+{
+	const struct rack *r = &s->rack[life];
+	if (r->unseen.displaced_by)
+		return r->unseen;
+	return (struct ledger_entry){ .opened = r->arrival, .is_original = !r->has_returned };
+}
+
+enum data_state disk_data(enum data_state state, const struct life_line *by)
+{
+	return data_is_gone(state) && by && by->doubts ? DATA_DOUBTED : state;
 }
 
 bool item_is_clean(const struct item *i)
 {
-	return !data_is_left(i->state) && !(i->by && i->by->doubts);
+	return data_is_gone(disk_data(i->state, i->by));
 }
 
 bool shelf_knows_media(const struct shelf *s, uint32_t life)
 {
-	const struct rack *r = &s->rack[life];
-	return (r->none || has_current_medium(s, r)) && !r->missing;
+	return !shelf_has_unseen_disk(s, life) && !s->rack[life].missing;
 }
 
 bool shelf_has_foreign_data(const struct shelf *s, uint32_t life)
@@ -656,20 +641,15 @@ bool shelf_has_data(const struct shelf *s, uint32_t life)
 
 enum data_state shelf_worst(const struct shelf *s, uint32_t life)
 {
-	/* from best to worst */
-	static const int rank[] = {
-		[DATA_NO_MEDIUM] = 0, [DATA_DESTROYED] = 1, [DATA_ERASED] = 2, [DATA_DOUBTED] = 3,
-		[DATA_UNKNOWN] = 4, [DATA_TO_ERASE] = 5, [DATA_FAILED] = 6,
-	};
 	const struct rack *r = &s->rack[life];
-	enum data_state worst = r->overflow ? DATA_TO_ERASE
-		: shelf_knows_media(s, life) ? DATA_NO_MEDIUM : DATA_UNKNOWN;
+	enum data_state worst = r->overflow                  ? DATA_TO_ERASE
+				: shelf_knows_media(s, life) ? DATA_NO_MEDIUM
+							     : DATA_UNKNOWN;
+	if (worst == DATA_NO_MEDIUM && r->count == 0 && r->former)
+		return r->former;
 	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next) {
 		const struct item *i = &s->item[at];
-		const enum data_state state = data_is_left(i->state) || item_is_clean(i)
-			? i->state : DATA_DOUBTED;
-		if (rank[state] > rank[worst])
-			worst = state;
+		worst = data_worse(worst, disk_data(i->state, i->by));
 	}
 	return worst;
 }

@@ -7,9 +7,9 @@
  * neither, or only a junk serial, exists only within its device: it is on no list of parts, but its
  * data counts. Used only inside the fold.
  *
- * The shelf is the only place that decides whether data are left. A device is erased only if a disk
- * is known in it, and every disk in it has a successful erasure that is later than the arrival of
- * the device and than every failure. doc/erasure.md explains the rule.
+ * The ledger decides which item an event is about (ledger.h). A device is erased only if a disk is
+ * known in it, and every disk in it has a successful erasure that is later than the arrival of the
+ * device and than every failure. doc/erasure.md explains the rule.
  *
  * Behind a USB dock or a RAID controller, all disks may have the serial of the box. Readings of one
  * serial whose sizes contradict each other are therefore of different disks, and a successful
@@ -33,22 +33,34 @@
 #define NO_ITEM UINT32_MAX
 #define IN_STOCK UINT32_MAX        /* value of item.home: in no device */
 
+/* The role of a disk in its last device. struct disk_entry describes the members. */
+struct ledger_entry {
+	const struct life_input *opened, *removal, *displaced_by;
+	unsigned position;
+	bool is_original, is_fitted, is_retired;
+};
+
 struct item {
-	char *key;                 /* owned; letter of the kind, and value */
-	struct ident ident;        /* value "": no usable identifier */
-	const char *said;          /* its identifier as first read; borrowed from the event */
-	bool medium;               /* false: memory or battery */
-	bool known;                /* an event that was applied names it */
-	uint32_t alias;            /* for a WWN: the medium with that serial */
-	uint64_t size;             /* in bytes, as any event gives it; 0: none does */
-	Trac__MediumType type;     /* as last recorded, or else as a later event records it */
-	struct looks looks;        /* media only, as the events so far give them */
-	uint32_t twin;             /* next medium with the same serial and another size */
-	uint32_t copy;             /* The next copy belongs to another keeper (part_keeper.c). */
-	uint32_t home;             /* number of a life, or IN_STOCK */
-	uint32_t taken_from;       /* life whose list of removed media has it, or IN_STOCK */
-	uint32_t next;             /* next medium in the same list */
+	uint32_t number;       /* the first copy of a named item; NO_ITEM for an unnamed one */
+	uint32_t last_record;  /* private to ledger.c */
+	char *key;             /* owned; letter of the kind, and value */
+	struct ident ident;    /* value "": no usable identifier */
+	const char *said;      /* its identifier as first read; borrowed from the event */
+	bool medium;           /* false: memory or battery */
+	bool known;            /* an event that was applied names it */
+	uint32_t alias;        /* for a WWN: the medium with that serial */
+	uint64_t size;         /* in bytes, as any event gives it; 0: none does */
+	Trac__MediumType type; /* as last recorded, or else as a later event records it */
+	struct looks looks;    /* media only, as the events so far give them */
+	uint32_t twin;         /* next medium with the same serial and another size */
+	uint32_t copy;         /* The next copy belongs to another keeper (part_keeper.c). */
+	uint32_t home;         /* number of a life, or IN_STOCK */
+	uint32_t taken_from;   /* life whose list of removed media has it, or IN_STOCK */
+	uint32_t next;         /* next medium in the same list */
 	/* The remaining fields are for media only. */
+	struct ledger_entry entry;
+	const struct life_input *changed; /* the last event that has opened or closed it */
+	bool was_installed;               /* in any device */
 	enum data_state state;
 	const struct life_line *by;       /* the erasure, destruction or failure behind state */
 	const struct life_line *outdated; /* an erasure that an arrival has made void */
@@ -66,11 +78,17 @@ struct rack {
 	unsigned count;
 	uint32_t taken;            /* first of the media that were taken out of it */
 	unsigned taken_count;
-	const struct life_input *arrival;   /* the last one; NULL: none is recorded */
-	bool used;                 /* that arrival was a return from use */
-	bool none;                 /* recorded as having none */
-	bool missing;              /* it may contain a medium that is not listed */
-	bool emptied;              /* it was recorded as having none while one had data */
+	const struct life_input *arrival; /* the last one; NULL: none is recorded */
+	/* The arrival's entry, if another disk has displaced it before any event described it. */
+	struct ledger_entry unseen;
+	enum data_state former; /* of a removed disk that was closed under this device's name */
+	unsigned unsure_exits;  /* ambiguous removals and destructions */
+	unsigned free_bays;     /* removals that no fitting has followed */
+	bool has_returned;      /* Any arrival was a return from use. */
+	bool used;              /* that arrival was a return from use */
+	bool none;              /* recorded as having none */
+	bool missing;           /* it may contain a medium that is not listed */
+	bool emptied;           /* it was recorded as having none while one had data */
 	bool dismantled;
 	bool away;                 /* a user has the device, or nobody knows who */
 	bool overflow;
@@ -92,17 +110,20 @@ int shelf_init(struct shelf *s, const struct lives *l);
 void shelf_clear(struct shelf *s);
 /* Records which sizes occur with a serial, and which WWN belongs to it. Call it for all events, in
  * canonical order, before any is applied, so that a WWN alone identifies its medium regardless of
- * the order of events. */
-void shelf_name(struct shelf *s, const Trac__Event *e);
-/* The item that a fact is about in the current state; NO_ITEM: it cannot be determined. life is
- * IN_STOCK when the event is about no device. */
-uint32_t shelf_find(struct shelf *s, uint32_t life, const struct fact *f);
-/* The medium without identifiers that an item turns out to be with this fact, which is the first to
- * name it. NO_ITEM: none. */
-uint32_t shelf_nameless(const struct shelf *s, uint32_t life, uint32_t at, const struct fact *f);
-/* Gives an item the place and the state of the medium that shelf_nameless() returned. */
-void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless);
-/* Applies a fact of the line to the item returned by shelf_find(), and adds the doubts about an
+ * the order of events. Sets *item to NO_ITEM for a fact without an identifier. Returns false if the
+ * shelf is full. */
+bool shelf_name(struct shelf *s, const struct fact *f, uint32_t *item);
+/* Resolves a WWN or a shared serial, after all calls of shelf_name(). May return NO_ITEM. */
+uint32_t shelf_identify(const struct shelf *s, uint32_t item, const struct fact *f);
+/* Returns the item that a fact names, or NO_ITEM. It learns nothing from the fact. */
+uint32_t shelf_find(struct shelf *s, const struct fact *f);
+/* Returns the copy of a named disk that is in the device or was removed from it, or NO_ITEM. */
+uint32_t shelf_find_copy(const struct shelf *s, uint32_t life, uint32_t number);
+/* Returns a new item for a disk without identifiers, or NO_ITEM if the shelf is full. */
+uint32_t shelf_add_unnamed(struct shelf *s);
+/* Merges a disk without identifiers into the item that it has turned out to be. */
+void shelf_adopt(struct shelf *s, uint32_t at, uint32_t unnamed);
+/* Applies a fact of the line to an item, which may be NO_ITEM, and adds the doubts about an
  * erasure to the line. */
 void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t at,
 		 struct life_line *line);
@@ -114,8 +135,10 @@ void shelf_fail(struct shelf *s, uint32_t at, const struct life_line *line);
 /* Records an arrival, which makes earlier erasures void. used: it is a return from use. */
 void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used);
 
-/* True if the medium has an identifier, and its removal from this device is recorded. */
-bool shelf_was_removed(const struct shelf *s, uint32_t life, const Trac__Medium *m);
+/* Returns true if the device came with a disk that no event has described. */
+bool shelf_has_unseen_disk(const struct shelf *s, uint32_t life);
+/* Returns the entry of that disk. */
+struct ledger_entry shelf_arrival_entry(const struct shelf *s, uint32_t life);
 /* True if the medium has no data, and nothing casts doubt on that. */
 bool item_is_clean(const struct item *i);
 /* True if the events establish which media the device contains, or that it has none. */

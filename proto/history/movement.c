@@ -127,17 +127,6 @@ static bool is_recorded_arrival(const struct entry *e)
 	return entry_is_from_outside(e) || entry_tag(e) == TRAC__EVENT__BODY_RETURNED;
 }
 
-bool movement_spares_device(const struct fold *f, const struct entry *e)
-{
-	const Trac__Event *event = e->input->event;
-	const Trac__Medium *m = NULL;
-	if (entry_tag(e) == TRAC__EVENT__BODY_DATA_ERASED)
-		m = event->data_erased->medium;
-	else if (entry_tag(e) == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
-		m = event->medium_destroyed->medium;
-	return f->left && shelf_was_removed(&f->parts->shelf, f->number, m);
-}
-
 /* True if the event requires a device that has left to be in a workshop. */
 static bool shows_device(const struct fold *f, const struct entry *e)
 {
@@ -146,9 +135,9 @@ static bool shows_device(const struct fold *f, const struct entry *e)
 		return f->left->event->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE
 		       || !hand_over_continues(f->left->event->made_available,
 					       e->input->event->made_available);
-	if (tag == TRAC__EVENT__BODY_DATA_ERASED)
-		return !movement_spares_device(f, e);
-	return tag == TRAC__EVENT__BODY_MEDIUM_REMOVED || entry_is_from_network(e)
+	if (tag == TRAC__EVENT__BODY_DATA_ERASED || tag == TRAC__EVENT__BODY_MEDIUM_REMOVED)
+		return !parts_is_about_removed_disk(f->parts, &f->life->line[f->next - 1]);
+	return entry_is_from_network(e)
 	       || (state_step(e->kind)->custody == CUSTODY_HOLD && tag != TRAC__EVENT__BODY_LOST);
 }
 

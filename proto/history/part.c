@@ -87,38 +87,29 @@ static void describe_part(struct track *t, const struct item *i, const struct fa
 static void keep_part(struct track *t, const struct life_input *at)
 {
 	const Trac__Event *e = at->event;
-	bool back = e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED
-		    && e->medium_removed->destination
-			       == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
-	t->keeper = back ? "" : at->author;
+	t->keeper = event_returns_disk(e) ? "" : at->author;
 	t->recipient = event_disk_recipient(e);
-}
-
-/* The place of a part after an event about this device, or about none. */
-static int new_place(const struct track *t, uint32_t life, const struct fact *f)
-{
-	const struct stay *last = t->part.stay_count ? last_stay(t) : NULL;
-	if (f->kind == FACT_TAKEN || f->kind == FACT_CAME)
-		return -1;
-	if (life != IN_STOCK)
-		return (int)life;
-	return last ? last->device : -1;
 }
 
 static void follow_part(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f,
 			const struct life_input *at)
 {
 	struct track *t = &w->track[item];
-	if (w->shelf.item[item].ident.value[0] == '\0')
+	if (w->shelf.item[item].number == NO_ITEM) {
+		if (f->kind == FACT_TAKEN)
+			keep_part(t, at);
 		return;
+	}
 	if (!t->first) {
 		t->first = at;
 		t->keeper = at->author;
 	}
 	describe_part(t, &w->shelf.item[item], f);
 	if (f->kind == FACT_TAKEN && life != IN_STOCK)
-		place_part(w, t, (int)life, at);   /* even if never recorded */
-	place_part(w, t, new_place(t, life, f), at);
+		place_part(w, t, (int)life, at); /* even if never recorded */
+	const uint32_t place = life == IN_STOCK ? w->shelf.item[item].home : life;
+	const bool is_out = f->kind == FACT_CAME || (f->kind == FACT_TAKEN && life != IN_STOCK);
+	place_part(w, t, is_out || place == IN_STOCK ? -1 : (int)place, at);
 	keep_part(t, at);
 	struct stay *s = last_stay(t);
 	if (s && (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED))
@@ -165,11 +156,6 @@ static void follow_item(struct part_work *w, uint32_t item, uint32_t life, const
 {
 	const struct life_input *at = line->input;
 	const struct item *i = &w->shelf.item[item];
-	const uint32_t nameless = shelf_nameless(&w->shelf, life, item, f);
-	if (nameless != NO_ITEM) {
-		shelf_adopt(&w->shelf, life, item, nameless);
-		passage_adopt(w, item, nameless);
-	}
 	const uint32_t from = i->home;
 	if (f->kind <= FACT_NEW)
 		alarm_reuse(w, item, item, life, at);
@@ -196,64 +182,32 @@ static void fail_copies(struct part_work *w, uint32_t first, struct life_line *l
 	}
 }
 
-static void follow_fact(struct part_work *w, uint32_t life, const struct fact *f,
-			struct life_line *line)
+uint32_t parts_follow(struct part_work *w, uint32_t life, const struct fact *f,
+		      struct life_line *line, uint32_t number, uint32_t entry_item)
 {
-	const uint32_t first = shelf_find(&w->shelf, life, f);
-	if (w->shelf.failed || !grow_tracks(w))
-		return;
+	const bool is_unnamed = entry_item != NO_ITEM
+				&& w->shelf.item[entry_item].number == NO_ITEM;
+	uint32_t first = number;
+	if (first == NO_ITEM && entry_item != NO_ITEM)
+		first = is_unnamed ? entry_item : w->shelf.item[entry_item].number;
+	grow_tracks(w);
 	const uint32_t item = parts_choose_copy(w, first, life, f, line);
-	if (w->shelf.failed || !grow_tracks(w))
-		return;
+	grow_tracks(w);
 	/* Bad news counts from anyone, also while the shipment of a loose disk is not confirmed. */
 	if (item != NO_ITEM && item != first && !w->track[item].first && f->kind <= FACT_NEW
 	    && !parts_is_in_workshop(w, first))
 		alarm_reuse(w, item, first, life, line->input);
+	if (item != NO_ITEM && number != NO_ITEM && is_unnamed) {
+		shelf_adopt(&w->shelf, item, entry_item);
+		passage_adopt(w, item, entry_item);
+	}
 	if (item != NO_ITEM)
 		follow_item(w, item, life, f, line);
 	else
 		shelf_apply(&w->shelf, life, f, item, line);
 	if (f->kind == FACT_FAILED)
 		fail_copies(w, first, line);
-	alarm_heal(w, item, life, f);
-}
-
-/* Moves all disks of a device to stock after an event that says it has none. Nobody records where
- * they went. */
-static void follow_empty(struct part_work *w, uint32_t life, struct life_line *line)
-{
-	const struct fact gone = { .kind = FACT_TAKEN, .event = line->input->event };
-	w->shelf.rack[life].emptied |= shelf_has_data(&w->shelf, life);
-	while (w->shelf.rack[life].first != NO_ITEM)
-		follow_item(w, w->shelf.rack[life].first, life, &gone, line);
-	passage_note_none(w, life, line->input);
-}
-
-void parts_apply(struct part_work *w, uint32_t life, struct life_line *line)
-{
-	struct fact fact[FACTS_MAX];
-	const unsigned count = event_facts(line->input->event, fact);
-	for (unsigned i = 0; i < count && !w->failed; i++) {
-		if (fact[i].kind == FACT_EMPTY && life != IN_STOCK)
-			follow_empty(w, life, line);
-		follow_fact(w, life, &fact[i], line);
-	}
-}
-
-void parts_apply_bad_news(struct part_work *w, uint32_t life, struct life_line *line)
-{
-	struct fact fact[FACTS_MAX];
-	struct rack *r = &w->shelf.rack[life];
-	const unsigned count = event_facts(line->input->event, fact);
-	for (const struct fact *f = fact; f < fact + count && !w->failed; f++) {
-		const bool missing = !shelf_knows_media(&w->shelf, life);
-		if (f->kind != FACT_SEEN || !f->medium || missing || r->away)
-			continue;
-		const uint32_t item = shelf_find(&w->shelf, life, f);
-		if (item != NO_ITEM && grow_tracks(w) && !w->shelf.item[item].known
-		    && shelf_nameless(&w->shelf, life, item, f) == NO_ITEM)
-			follow_item(w, item, life, f, line);
-	}
+	return item;
 }
 
 void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at)
@@ -263,6 +217,7 @@ void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const stru
 	r->overflow = other->overflow;
 	r->missing = other->missing;
 	r->none = other->none;
+	r->unseen = other->unseen;
 	for (uint32_t i = other->first; i != NO_ITEM; i = w->shelf.item[i].next) {
 		const uint32_t copy = shelf_copy(&w->shelf, i, life);
 		r->overflow |= copy == NO_ITEM;
@@ -285,6 +240,9 @@ void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const stru
 void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used)
 {
 	shelf_arrive(&w->shelf, life, at, used);
+	grow_tracks(w);
+	if (used)
+		w->ledger.account[life].end = 0;
 	for (uint32_t i = w->shelf.rack[life].first; i != NO_ITEM; i = w->shelf.item[i].next)
 		copy_state(w, i);
 }
@@ -380,6 +338,7 @@ void parts_work_clear(struct part_work *w)
 	free(w->alarm);
 	free(w->passage);
 	free(w->disk);
+	ledger_clear(&w->ledger, w->shelf.rack_count);
 	shelf_clear(&w->shelf);
 }
 

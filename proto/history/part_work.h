@@ -3,7 +3,7 @@
 #ifndef TRAC_HISTORY_PART_WORK_H
 #define TRAC_HISTORY_PART_WORK_H
 
-#include "proto/history/media.h"
+#include "proto/history/ledger.h"
 
 #define NO_ALARM UINT32_MAX
 
@@ -41,6 +41,7 @@ struct raised {
 struct part_work {
 	struct lives *lives;
 	struct shelf shelf;
+	struct ledger ledger;
 	uint32_t track_room;
 	struct track *track;             /* owned; one for each item */
 	struct device_track *device;     /* owned; one for each life */
@@ -56,10 +57,10 @@ struct part_work {
 
 /* Returns -1 if memory runs out. The caller must call parts_work_clear() in any case. */
 int parts_begin(struct part_work *w, struct lives *l);
-/* Applies the facts of a line that counts. life is IN_STOCK if the line is about no device. */
-void parts_apply(struct part_work *w, uint32_t life, struct life_line *line);
-/* Adds the unknown disks that an inventory by a stranger has found in the device. */
-void parts_apply_bad_news(struct part_work *w, uint32_t life, struct life_line *line);
+/* Applies a fact to the item that it names, or else to that of its entry. Either may be NO_ITEM.
+ * With IN_STOCK for `life`, the part stays where it is. Returns the item, or NO_ITEM. */
+uint32_t parts_follow(struct part_work *w, uint32_t life, const struct fact *f,
+		      struct life_line *line, uint32_t number, uint32_t entry_item);
 /* Puts copies of the disks of the device `from` into the version that the claim `at` begins. */
 void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at);
 /* Applies an arrival: see shelf_arrive(). */
@@ -67,6 +68,18 @@ void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *a
 /* Moves the result to out. Returns -1 if memory ran out at any time. */
 int parts_finish(struct part_work *w, struct parts *out);
 void parts_work_clear(struct part_work *w);
+
+/* --- ledger_apply.c --- */
+
+/* Applies the facts of the next line that counts. */
+void parts_apply(struct part_work *w, const struct life_line *line);
+/* Returns true if that line is about a disk that has left the device. */
+bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *line);
+/* Applies what counts from a member that does not have the device: an unknown disk in its
+ * inventory, and its work on a disk that it has removed earlier. */
+void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line);
+/* Sets life.disk, after the last line. */
+void parts_list_entries(struct part_work *w, uint32_t life);
 
 /* --- part_keeper.c --- */
 
@@ -90,6 +103,12 @@ void passage_leave(struct part_work *w, uint32_t life, const struct life_input *
 /* Records a fact that the shelf has applied to a medium. from is its device before that. */
 void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t life,
 		  const struct fact *f, const struct life_input *at);
+/* Records that the fitting `at` has brought a disk that the device did not come with. NULL
+ * withdraws that. */
+void passage_note_fitted(struct part_work *w, uint32_t item, uint32_t life,
+			 const struct life_input *at);
+/* Records that the device may contain a disk that is not listed. */
+void passage_note_missing(struct part_work *w, uint32_t life);
 /* Records that the device has no medium. */
 void passage_note_none(struct part_work *w, uint32_t life, const struct life_input *at);
 /* Adds a medium to the passage that ended with the last departure of its device. */

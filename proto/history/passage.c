@@ -90,10 +90,12 @@ void passage_follow(struct part_work *w, uint32_t item)
 
 void passage_adopt(struct part_work *w, uint32_t item, uint32_t nameless)
 {
+	uint32_t *link = &w->track[nameless].followers;
+	for (; *link != NO_DISK; link = &w->disk[*link].next_follower)
+		w->disk[*link].item = item;
+	*link = w->track[item].followers;
 	w->track[item].followers = w->track[nameless].followers;
 	w->track[nameless].followers = NO_DISK;
-	for (uint32_t at = w->track[item].followers; at != NO_DISK; at = w->disk[at].next_follower)
-		w->disk[at].item = item;
 }
 
 /* Returns the current passage of a device; NULL if memory ran out before it had one. */
@@ -112,6 +114,12 @@ static void update_known(struct part_work *w, uint32_t life)
 		return;
 	p->is_known = shelf_knows_media(&w->shelf, life) || (p->is_known && r->away);
 	p->overflow |= r->overflow;
+}
+
+void passage_note_missing(struct part_work *w, uint32_t life)
+{
+	w->shelf.rack[life].missing = true;
+	update_known(w, life);
 }
 
 static void release_disks(struct part_work *w, const struct passage *p)
@@ -195,6 +203,21 @@ static void note_gone(struct part_work *w, uint32_t item, uint32_t life,
 	update_known(w, life);
 }
 
+/* A second removal of a disk states where it has gone since, such as back to its donor. */
+static void update_destination(struct part_work *w, uint32_t item, const struct life_input *at)
+{
+	const uint32_t life = w->shelf.item[item].taken_from;
+	uint32_t passage = life == IN_STOCK ? NO_PASSAGE : w->device[life].passage;
+	for (unsigned n = 0; passage != NO_PASSAGE && n < FOLLOWERS_MAX; n++) {
+		struct passage_disk *d = find_disk(w, passage, item);
+		if (d) {
+			d->gone = at;
+			return;
+		}
+		passage = w->passage[passage].previous;
+	}
+}
+
 void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t life,
 		  const struct fact *f, const struct life_input *at)
 {
@@ -202,6 +225,8 @@ void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t li
 	struct passage *p = life == IN_STOCK ? NULL : current(w, life);
 	if (from != IN_STOCK && from != home)
 		note_gone(w, item, from, at);
+	if (life == IN_STOCK && f->kind == FACT_TAKEN)
+		update_destination(w, item, at);
 	if (!p && f->kind != FACT_CAME)
 		return;
 	struct passage_disk *d = follow_disk(w, p ? w->device[life].passage : NO_PASSAGE, item, at);
@@ -213,6 +238,14 @@ void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t li
 		p->none_at = NULL;
 		update_known(w, life);
 	}
+}
+
+void passage_note_fitted(struct part_work *w, uint32_t item, uint32_t life,
+			 const struct life_input *at)
+{
+	struct passage_disk *d = find_disk(w, w->device[life].passage, item);
+	if (d && (d->seen == at || !at))
+		d->is_fitted = at != NULL;
 }
 
 /* Returns the passage that ended with a departure for which no return is recorded, or NULL. */

@@ -46,11 +46,11 @@ void media_say_unknown(struct verdict *v, Trac__DeviceType type)
 	v->lacks = VERDICT_LACKS(TRAC__EVENT__BODY_DATA_ERASED);
 }
 
-bool medium_is_clean(const struct medium_fact *m)
+enum data_state medium_data(const struct medium_fact *m)
 {
-	if (m->wipe != WIPE_NONE || m->fresh)
-		return true;
-	return m->gone && m->destination == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
+	const enum data_state data = disk_data(m->disk->data, m->disk->by);
+	const bool is_with_donor = m->gone && event_returns_disk(m->gone->event);
+	return m->fresh || (is_with_donor && data_is_left(data)) ? DATA_NO_MEDIUM : data;
 }
 
 static struct medium_fact describe(const struct life *l, const struct passage_disk *d,
@@ -72,15 +72,28 @@ static struct medium_fact describe(const struct life *l, const struct passage_di
 	m.outdated = d->outdated ? d->outdated->input : NULL;
 	if (gone && gone->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED)
 		m.destination = gone->medium_removed->destination;
-	if (by && d->data == DATA_FAILED) {
+	if (by && medium_data(&m) == DATA_FAILED) {
 		m.failed_at = d->by->input;
-	} else if (by) {
+	} else if (by && d->data != DATA_FAILED) {
 		m.wiped_at = d->by->input;
 		m.doubts = d->by->doubts;
 		m.wipe = disk_wipe_level(l, d);
 		m.verified = !event_is_unverified(by);
 	}
 	return m;
+}
+
+/* The next user is not concerned with a removed disk. The donor is not concerned with the data on a
+ * disk that the workshop has fitted. */
+static bool concerns_reader(const struct judged *j, const struct passage *p,
+			    const struct passage_disk *d)
+{
+	if (j->has_all_disks)
+		return true;
+	if (!j->for_donor)
+		return !d->gone || (j->as_handed_over ? d->handed_at : d->left_at);
+	return !d->is_fitted || data_is_gone(disk_data(d->data, d->by)) || d->left_at
+	       || d->handed_at || (p->is_known && !j->life->original_disks);
 }
 
 /* Adds the disks of a passage. Of an earlier passage, only the disks that were removed or left with
@@ -94,7 +107,7 @@ static void add_disks(const struct judged *j, const struct passage *p, bool is_e
 		const struct passage_disk *d = &parts->disk[at];
 		const struct life_input *left_at = j->as_handed_over ? d->handed_at : d->left_at;
 		unsigned i = 0;
-		if (j->as_handed_over && (is_earlier || (d->gone && !left_at)))
+		if ((j->as_handed_over && is_earlier) || !concerns_reader(j, p, d))
 			continue;
 		while (i < out->count && out->item[i].disk->item != d->item)
 			i++;
@@ -129,13 +142,12 @@ static void read_passages(const struct judged *j, const struct passage *last,
 	out->is_incomplete = !last || !last->is_known || out->overflow;
 }
 
-static bool all_are_clean(const struct media_facts *f)
+enum data_state media_data(const struct media_facts *f)
 {
-	for (unsigned i = 0; i < f->count; i++) {
-		if (!medium_is_clean(&f->item[i]) || f->item[i].doubts)
-			return false;
-	}
-	return !f->is_incomplete;
+	enum data_state worst = f->is_incomplete ? DATA_UNKNOWN : DATA_NO_MEDIUM;
+	for (unsigned i = 0; i < f->count; i++)
+		worst = data_worse(worst, medium_data(&f->item[i]));
+	return worst;
 }
 
 void media_find(const struct judged *j, struct media_facts *out)
@@ -152,10 +164,20 @@ void media_find(const struct judged *j, struct media_facts *out)
 	if (j->for_donor && first && first->until) {
 		read_passages(j, first, out);
 		out->until = first->until;
-		if (all_are_clean(out))
+		if (data_is_gone(media_data(out)))
 			return;
 	}
 	read_passages(j, last, out);
+}
+
+enum data_state donor_data(const struct parts *p, const struct life *l, unsigned cycle)
+{
+	const struct judged j = { .parts = p, .life = l, .cycle = cycle, .for_donor = true };
+	struct media_facts f;
+	if (cycle >= l->cycle_count)
+		return DATA_UNKNOWN;
+	media_find(&j, &f);
+	return media_data(&f);
 }
 
 /* --- the level that the donor requires --- */
@@ -210,7 +232,7 @@ static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struc
 		say_medium(v, FALSE_, m, "the last erasure of disk %s failed or was partial",
 			   "le dernier effacement du disque %s a échoué ou est partiel");
 		verdict_cite(v, m->failed_at);
-	} else if (!medium_is_clean(m)) {
+	} else if (data_is_left(medium_data(m))) {
 		medium_say_unwiped(v, m);
 	} else if (mild.is_below_level) {
 		say_short(v, m, &mild);
@@ -379,7 +401,7 @@ static bool has_unknown_origin(const struct medium_fact *m)
 	const Trac__Event *e = m->seen->event;
 	const bool is_installed = e->body_case == TRAC__EVENT__BODY_UPGRADED
 				  || e->body_case == TRAC__EVENT__BODY_REPAIRED;
-	return is_installed && (!event_part_origin(e) || !m->said);
+	return is_installed && !m->fresh && (!event_part_origin(e) || !m->said);
 }
 
 static int64_t later(int64_t ms, const struct life_input *at)
@@ -392,7 +414,8 @@ static int64_t last_good_news(const struct judged *j, const struct media_facts *
 {
 	int64_t ms = 0;
 	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
-		if (is_success(j->life->line[i].input->event))
+		if (is_success(j->life->line[i].input->event)
+		    && !(j->life->line[i].notes & NOTE_AMBIGUOUS))
 			ms = later(ms, j->life->line[i].input);
 	}
 	for (const struct medium_fact *m = f->item; m < f->item + f->count; m++) {
@@ -455,31 +478,37 @@ static bool has_ignored_wipe(const struct parts *p, const struct media_facts *f)
 {
 	for (const struct medium_fact *m = f->item; m < f->item + f->count; m++) {
 		const struct part_life *part = m->said ? parts_find(p, m->said) : NULL;
-		if (part && part->has_strangers_wipe && !medium_is_clean(m))
+		if (part && part->has_strangers_wipe && data_is_left(medium_data(m)))
 			return true;
 	}
 	return false;
 }
 
-static bool has_data_left(const struct media_facts *f)
+/* Returns true if version 1.4.0 has credited good news to a disk that it may not be about. */
+static bool was_misread(const struct judged *j)
 {
-	for (const struct medium_fact *m = f->item; m < f->item + f->count; m++) {
-		if (!medium_is_clean(m))
-			return true;
-	}
-	return f->is_incomplete;
+	const struct life *l = j->life;
+	const struct former_claims former = history_former_claims(j->parts, l, j->cycle);
+	if (former.is_donor_data_gone && !data_is_gone(donor_data(j->parts, l, j->cycle)))
+		return true;
+	return former.holds_no_data && j->cycle + 1 == l->cycle_count && !data_is_gone(l->data);
 }
 
 enum lost_erasure cycle_lost_erasure(const struct lives *l, const struct parts *p, unsigned life,
 				     unsigned cycle)
 {
-	const struct judged j = {
-		.lives = l, .parts = p, .life = &l->life[life], .cycle = cycle, .for_donor = true
-	};
+	const struct judged j = { .lives = l,
+				  .parts = p,
+				  .life = &l->life[life],
+				  .cycle = cycle,
+				  .for_donor = true,
+				  .has_all_disks = true };
 	struct media_facts f;
 	media_find(&j, &f);
-	if (has_data_left(&f) && (has_strangers_news(&j) || has_ignored_wipe(p, &f)))
+	if (!data_is_gone(media_data(&f)) && (has_strangers_news(&j) || has_ignored_wipe(p, &f)))
 		return LOST_NOT_KEEPER;
+	if (j.life->disk_count > 1 && was_misread(&j))
+		return LOST_AMBIGUOUS;
 	const int64_t good_ms = last_good_news(&j, &f);
 	if (!good_ms)
 		return LOST_NOTHING;
@@ -487,7 +516,7 @@ enum lost_erasure cycle_lost_erasure(const struct lives *l, const struct parts *
 				  : is_seen_again(&j) ? LOST_SEEN_AGAIN
 						      : LOST_NOTHING;
 	for (const struct medium_fact *m = f.item; m < f.item + f.count; m++) {
-		if (medium_is_clean(m) && !m->doubts)
+		if (data_is_gone(medium_data(m)))
 			continue;
 		const enum lost_erasure cause = m->doubts ? LOST_NOTHING : cause_of(&j, m, good_ms);
 		/* One disk that was known to hold data is enough: the device never counted. */

@@ -420,7 +420,7 @@ static void judge_medium(const struct medium_fact *m, struct verdict *v)
 		verdict_cite(v, m->failed_at);
 		return;
 	}
-	if (!medium_is_clean(m)) {
+	if (data_is_left(medium_data(m))) {
 		medium_say_unwiped(v, m);
 		return;
 	}

@@ -329,6 +329,25 @@ static void write_departures(const struct source *s, unsigned number)
 	}
 }
 
+/* Lists each disk that must be dealt with, unless it is a loose part with a number. The row names
+ * the device that the disk was in. */
+static void write_disk_tasks(const struct source *s, const struct life *life)
+{
+	for (const struct disk_entry *d = life->disk; d < life->disk + life->disk_count; d++) {
+		if (!disk_is_task(life, d) || (d->serial && d->place == DISK_REMOVED)
+		    || strcmp(d->moved_by->author, s->member))
+			continue;
+		struct held h = { .class.state = STATE_RECEIVED, .class.type = HELD_DISK };
+		h.since = h.lot = h.donor = s->where(s->ctx, d->moved_by);
+		h.class.data = d->data == DATA_FAILED ? DATA_FAILED : DATA_TO_ERASE;
+		h.since_ms = d->moved_by->event->time_ms;
+		set_lot(&h, d->moved_by);
+		set_donor(&h, d->moved_by);
+		if (h.since.log)
+			held_write(&h, s->out);
+	}
+}
+
 void held_take(const struct lives *l, const struct parts *p, const char *member,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out)
@@ -337,6 +356,7 @@ void held_take(const struct lives *l, const struct parts *p, const char *member,
 	for (unsigned i = 0; i < l->count; i++) {
 		write_if_here(&source, i);
 		write_departures(&source, i);
+		write_disk_tasks(&source, &l->life[i]);
 	}
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct part_life *part = &p->part[i];

@@ -221,6 +221,15 @@ struct activity_commit action_prepare_commit(const struct selection *a,
 int action_send(const struct selection *a, const struct placement *placed, struct batch *b,
 		struct fault *f);
 
+/* --- changing a disk --- */
+
+/* Moves the answers about the old disk to `removal`, and copies those that both events share. */
+int action_split_disk_change(struct fields *answers, struct fields *removal, struct fault *f);
+/* Returns each disk that a change can take out, and NULL after the last. */
+const struct form_disk *action_find_old_disk(const struct form_known *device, unsigned index);
+/* Fails if the device is known to have no such disk. */
+int action_check_old_disk(const struct form *device, struct fault *f);
+
 /* --- placements --- */
 
 int action_read_placement(const char *home, const struct form *device, struct placement *out,

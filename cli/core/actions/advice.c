@@ -193,6 +193,8 @@ static bool is_offered(const struct form *s, const struct action *k)
 		return is_expected(known);
 	if (k->id == ACTION_UNLOCKED)
 		return known->status.locks;
+	if (k->id == ACTION_DISK_CHANGED && (known->is_phone || !action_find_old_disk(known, 0)))
+		return false;
 	if (!is_possible_where_it_is(s, k) || (k->id == ACTION_RESET && !known->is_phone))
 		return false;
 	if (k->group == GROUP_ARRIVAL && is_here(s) && !state_has_left(known->status.state))
@@ -292,6 +294,14 @@ static enum advice_severity against_reservation(const struct form_known *known,
 		       : ADVICE_NONE;
 }
 
+/* A disk that has left a device can be dealt with wherever that device is. */
+static bool is_for_spare_disk(const struct form *s, const struct action *k)
+{
+	return s->known.storage.has_open_spare
+	       && (k->id == ACTION_WIPED || k->id == ACTION_DISK_DESTROYED
+		   || k->id == ACTION_DISK_REMOVED);
+}
+
 static enum advice_severity find_objection(const struct form *s, const struct action *k,
 					   struct buffer *why)
 {
@@ -308,6 +318,10 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 	if (k->id == ACTION_NOT_COMING)
 		return is_expected(&s->known) ? ADVICE_NONE
 					      : object(why, ADVICE_WARNING, _("is not expected"));
+	if (is_for_spare_disk(s, k))
+		return ADVICE_NONE;
+	if (k->id == ACTION_DISK_CHANGED && !s->known.is_new && !action_find_old_disk(&s->known, 0))
+		return object(why, ADVICE_WARNING, _("has no disk"));
 	if (k->id == ACTION_RESET && !s->known.is_phone)
 		return object(why, ADVICE_WARNING, _("is not a phone or a tablet"));
 	if (k->id == ACTION_PASSED_ON && !action_is_with_partner(&s->known))
@@ -338,7 +352,8 @@ struct action_advice action_check(const struct form *device, enum action_id id)
 {
 	const struct action *k = action_get(id);
 	struct buffer reason = { .max = FORM_LINE_MAX };
-	struct action_advice advice = { .is_offered = is_offered(device, k),
+	struct action_advice advice = { .is_offered = is_offered(device, k)
+						      || is_for_spare_disk(device, k),
 					.severity = find_objection(device, k, &reason),
 					.warnings = find_warnings(device, k) };
 	snprintf(advice.reason, sizeof advice.reason, "%s", text_end(&reason));

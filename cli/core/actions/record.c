@@ -159,6 +159,7 @@ bool action_set_recipient(struct fields *event, const char *person)
 struct prepared {
 	struct placement *placement; /* owned; by device */
 	struct fields *answers;      /* owned; by device, completed from its request */
+	struct fields *removal;      /* owned; by device, the first event of a change of disks */
 	unsigned count;
 	struct selection replaced; /* the device of ANSWER_REPLACES, if there is one */
 };
@@ -194,6 +195,27 @@ static int prepare_replaced(struct selection *a, const struct action_request *q,
 	return rc;
 }
 
+static int prepare_removal(struct selection *a, struct form *s, const struct action_request *q,
+			   struct fields *answers, struct fields *out, struct fault *f)
+{
+	const struct form_disk *old = action_find_old_disk(&s->known, 0);
+	struct action_request removal = *q;
+	struct fields own = { 0 };
+	if (action_check_old_disk(s, f) < 0)
+		return -1;
+	removal.action = action_get(ACTION_DISK_REMOVED);
+	removal.answers = &own;
+	removal.id[8] ^= 1; /* See action_event_id(). */
+	s->changes_disk = true;
+	int rc = action_split_disk_change(answers, &own, f);
+	if (rc == 0 && old && !action_find_old_disk(&s->known, 1) && !form_names_disk(&own))
+		rc = fields_add(&own, "medium.serial", old->serial, f);
+	if (rc == 0)
+		rc = make_event(a, s, &removal, f);
+	fields_clear(&own);
+	return rc < 0 ? -1 : fields_copy(out, &s->event, f);
+}
+
 /* Makes all events. prepared_clear() is due also after a failure. */
 static int prepare(struct selection *a, const struct action_request *q, struct prepared *p,
 		   struct fault *f)
@@ -201,6 +223,7 @@ static int prepare(struct selection *a, const struct action_request *q, struct p
 	struct fault ignored; /* The queries that follow report the error. */
 	struct action_request own = *q;
 	*p = (struct prepared){ .placement = calloc(a->count + 1, sizeof *p->placement),
+				.removal = calloc(a->count + 1, sizeof *p->removal),
 				.answers = calloc(a->count + 1, sizeof *p->answers) };
 	if (!p->placement || !p->answers)
 		return fault_set(f, FAULT_IO, "no memory");
@@ -219,15 +242,22 @@ static int prepare(struct selection *a, const struct action_request *q, struct p
 	private_close(db);
 	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
 		own.answers = &p->answers[i];
-		rc = make_event(a, &a->device[i], &own, f);
+		if (q->action->id == ACTION_DISK_CHANGED)
+			rc = prepare_removal(a, &a->device[i], q, &p->answers[i], &p->removal[i],
+					     f);
+		if (rc == 0)
+			rc = make_event(a, &a->device[i], &own, f);
 	}
 	return rc;
 }
 
 static void prepared_clear(struct prepared *p)
 {
-	for (unsigned i = 0; i < p->count; i++)
+	for (unsigned i = 0; i < p->count; i++) {
 		fields_clear(&p->answers[i]);
+		fields_clear(&p->removal[i]);
+	}
+	free(p->removal);
 	free(p->answers);
 	free(p->placement);
 	action_clear(&p->replaced);
@@ -238,8 +268,12 @@ static int send_events(const struct selection *a, const struct action_request *q
 {
 	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
 	int rc = household_store_communes(a, p->answers, f);
-	for (unsigned i = 0; rc == 0 && i < a->count; i++)
-		rc = share_add(a, i, q->id, b, &d, f);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
+		if (p->removal[i].count)
+			rc = batch_add(b, &p->removal[i], &d, 0, f);
+		if (rc == 0)
+			rc = share_add(a, i, q->id, b, &d, f);
+	}
 	if (rc == 0 && p->replaced.count)
 		rc = batch_add(b, &p->replaced.device->event, &d, 0, f);
 	return rc < 0 ? -1 : action_send(a, p->placement, b, f);

@@ -170,6 +170,7 @@ bool action_choose(struct selection *a, struct form *s, const struct action *k)
 	s->may_be_disk = form_may_be_disk(s, kind);
 	if (k->id == ACTION_HANDED_BACK && fields_set(&s->given, k->field, k->word, &ignored) == 0)
 		form_fill_hand_back(s, &s->given);
+	s->changes_disk |= k->id == ACTION_DISK_CHANGED;
 	if (k->id == ACTION_RESET)
 		fields_set(&s->given, k->field, k->word, &ignored);
 	if (k->id == ACTION_NOT_COMING)

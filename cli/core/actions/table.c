@@ -84,6 +84,8 @@ static const struct action table[ACTIONS_WITH_FORM] = {
 	    ngettext("Passed on by the partner", "Passed on by the partner"),
 	    .field = "recipient_type", .word = "final_user", .hands_over = true,
 	    .takes_request = true),
+	ROW(DISK_CHANGED, UPGRADED, DISKS, N_("Change the disk"),
+	    ngettext("Disk changed", "Disks changed"), .field = "component", .word = "disk"),
 	/* One action records both halves of a replacement: see ANSWER_REPLACES. */
 	ROW(REPLACEMENT, MADE_AVAILABLE, NONE, N_("Replace"),
 	    ngettext("Handed over as a replacement", "Handed over as replacements"),

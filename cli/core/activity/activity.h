@@ -54,6 +54,7 @@ enum action_id {
 	ACTION_UNLOCKED,
 	ACTION_UNRESERVED,
 	ACTION_PASSED_ON,
+	ACTION_DISK_CHANGED,
 	ACTION_REPLACEMENT,
 	ACTION_REPLACED,
 	/* The following actions have no form. */

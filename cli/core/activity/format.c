@@ -52,6 +52,7 @@ static const char *const names[ACTION_UNKNOWN + 1] = {
 	[ACTION_UNRESERVED] = "unreserved",
 	[ACTION_PASSED_ON] = "passed_on",
 	[ACTION_REPLACEMENT] = "replacement",
+	[ACTION_DISK_CHANGED] = "disk_changed",
 	[ACTION_REPLACED] = "replaced",
 	[ACTION_IMPORTED] = "imported",
 	[ACTION_ANSWERED] = "answered",

@@ -29,5 +29,8 @@
 #define ANSWER_DISTRICT "priority_district"
 #define ANSWER_CHARTER "charter_signed"
 #define ANSWER_HOUSEHOLD_COMMUNE "household_commune"
+/* The disk that a change takes out, by its word or its serial number, and where it goes. */
+#define ANSWER_OLD_DISK "old_disk"
+#define ANSWER_OLD_DESTINATION "destination"
 
 #endif

@@ -33,6 +33,8 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
 		return !is_about(step, "price_cents") && !is_about(step, "agreement")
 		       && !fields_value(&form->given, step->field);
+	if (form->changes_disk && is_about(step, "before_bytes"))
+		return false;
 	if (is_about(step, "level"))
 		return false; /* it follows from the technique */
 	if (is_about(step, FIELD_ENCRYPTED))
@@ -59,8 +61,18 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 
 bool form_is_due(const struct form *form, const struct form_step *step)
 {
+	if (is_about(step, "medium.serial") && form_names_disk(&form->event)
+	    && !form->known.is_loose)
+		return false;
 	return form_step_applies(step, &form->event) && is_relevant(form, step)
 	       && !fields_value(&form->event, is_about(step, "failed") ? "results" : step->field);
+}
+
+bool form_is_optional(const struct form *form, const struct form_step *step)
+{
+	if (form->changes_disk && (is_about(step, "after_bytes") || is_about(step, "destination")))
+		return is_about(step, "after_bytes");
+	return step->optional && !form_needs_disk(form, step->field);
 }
 
 bool form_is_single(const char *field)
@@ -70,15 +82,6 @@ bool form_is_single(const char *field)
 }
 
 /* --- which answers are proposed --- */
-
-const struct form_disk *form_disk_meant(const struct form *form)
-{
-	const char *serial = fields_value(&form->event, "medium.serial");
-	if (serial)
-		return form_disk_named((struct form_known *)&form->known, serial);
-	const bool is_new_disk = form->kind->tag == TRAC__EVENT__BODY_UPGRADED;
-	return form->known.storage.disks == 1 && !is_new_disk ? form->known.storage.disk : NULL;
-}
 
 const char *form_known_answer(const struct form *form, const struct form_step *step)
 {
@@ -91,7 +94,9 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 		return NULL;
 	/* The disk of an upgrade is a new one. */
 	if (is_about(step, "medium.serial") && form->kind->tag != TRAC__EVENT__BODY_UPGRADED)
-		return known->storage.disks == 1 ? known->storage.disk[0].serial : NULL;
+		return disk && (form->device_count <= 1 || form_is_disk_certain(form))
+			       ? disk->serial
+			       : NULL;
 	if (is_about(step, "date") && strcmp(step->of, "data_erased") != 0)
 		return known->place.early_day;
 	if (is_about(step, "donor") && *known->place.donor)
@@ -114,6 +119,8 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 
 const char *form_usual_answer(const struct form *form, const struct form_step *step)
 {
+	if (is_about(step, "destination") && form->changes_disk)
+		return NULL;
 	if (is_about(step, "department") && *form->department)
 		return form->department;
 	if (is_about(step, "origin") && form_is_awaited(form))
@@ -163,6 +170,12 @@ int form_start_event(struct form *form, struct fault *f)
 
 int form_set(struct form *form, const char *field, const char *value, struct fault *f)
 {
+	const bool is_choice = form_asks_disk(form, field)
+			       || (form->changes_disk && !strcmp(field, "medium.serial")
+				   && form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED);
+	const struct form_disk *disk = is_choice ? form_disk_called(&form->known, value) : NULL;
+	if (disk)
+		return form_cite_disk(form, disk, f);
 	if (form_check_value(&form->event, field, value, f) < 0
 	    || form_check_serial(&form->known, field, value, f) < 0)
 		return -1;
@@ -279,6 +292,8 @@ int form_complete(struct form *form, const struct form_now *now, struct fault *f
 	char id_text[2 * EVENT_ID_SIZE + 1];
 	uint8_t id[EVENT_ID_SIZE];
 	struct buffer bytes;
+	if (form->changes_disk && form_describe_changed_disk(form, f) < 0)
+		return -1;
 	memcpy(d.id, now->id, sizeof d.id);
 	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);
 	const int rc = fields_event(event, &d, &bytes, d.id, f);
@@ -338,6 +353,10 @@ unsigned form_questions(const struct form *form, const struct fields *answers,
 		     && !fields_value(&form->known.ident, out[n].step.field);
 	for (struct form_question *q = out; q < out + n; q++) {
 		const char *proposed = propose(form, &q->step);
+		if (form->changes_disk && is_about(&q->step, "after_bytes"))
+			q->step.ask = N_("Size of the fitted disk, such as 256 GB");
+		if (form->changes_disk && is_about(&q->step, "medium.serial"))
+			q->step.ask = N_("Serial number of the fitted disk, if you have it");
 		if (!find_answer(answers, q->step.field, q->value))
 			snprintf(q->value, sizeof q->value, "%s", proposed ? proposed : "");
 		q->is_asked = form_step_applies(&q->step, &earlier);
@@ -369,9 +388,7 @@ static int take_answer(struct form *form, const struct form_step *step,
 	if (proposed && (!is_given || (*typed && !strcmp(typed, proposed))))
 		return form_set(form, step->field, proposed, f);
 	if (!*typed)
-		return step->optional && !form_needs_disk(form, step->field)
-			       ? 0
-			       : form_refuse_empty(form, step, f);
+		return form_is_optional(form, step) ? 0 : form_refuse_empty(form, step, f);
 	return form_read(form, step->field, typed, value, f) < 0
 		       ? -1
 		       : form_set(form, step->field, value, f);

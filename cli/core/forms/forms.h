@@ -41,6 +41,7 @@ struct form {
 	const struct kind *kind;
 	struct fields given;   /* owned; fields for which no question is asked */
 	bool has_no_questions; /* the given fields are all that the event needs */
+	bool changes_disk;     /* the event is one half of the action "Change the disk" */
 	bool is_today;         /* the event is happening now, so its date is not asked for */
 	struct fields event;   /* owned */
 	const char *asked;     /* the field whose choices the user sees, or NULL */
@@ -124,10 +125,23 @@ int form_fill(struct form *form, const struct fields *answers, const struct form
 int form_start_event(struct form *form, struct fault *f);
 /* Returns true if the question applies to the event so far, and has no answer yet. */
 bool form_is_due(const struct form *form, const struct form_step *step);
+/* Returns true if the question may be left without an answer. */
+bool form_is_optional(const struct form *form, const struct form_step *step);
 /* Returns true if each device has its own answer, such as its disk or its sticker. */
 bool form_is_single(const char *field);
 /* Returns the disk that the event names, or else the only disk of the device, or NULL. */
 const struct form_disk *form_disk_meant(const struct form *form);
+/* Returns true if that disk's number may be signed although nobody has confirmed it: an inventory
+ * has found the disk alone, and nothing in the event points to another one. */
+bool form_is_disk_certain(const struct form *form);
+/* Returns true if the event has the number of its disk, or cites its entry. */
+bool form_names_disk(const struct fields *event);
+/* Like form_needs_disk(), but true only where released versions refused a script too. */
+bool form_script_needs_disk(const struct form *form, const char *field);
+/* Adds the fields that identify the disk to form->event. */
+int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f);
+/* Describes the disk of a change, without which earlier versions ignore a new one. */
+int form_describe_changed_disk(struct form *form, struct fault *f);
 /* Returns the answer that follows from the history of the device, or NULL. */
 const char *form_known_answer(const struct form *form, const struct form_step *step);
 /* Returns the usual answer to a question, or NULL. */

@@ -49,7 +49,6 @@ void form_disk_add(struct form_known *k, const struct form_disk *d)
 {
 	if (k->storage.disks < FORM_DISKS_MAX)
 		k->storage.disk[k->storage.disks] = *d;
-	k->status.doubts |= d->doubts;
 	k->storage.disks++;
 }
 
@@ -88,31 +87,6 @@ static void learn_work(struct form_known *k, const Trac__Event *e)
 	}
 }
 
-static void find_disks(const struct parts *p, int device, struct form_known *known)
-{
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct part_life *part = &p->part[i];
-		const struct stay *last = disk_stay_in(part, device);
-		if (!last)
-			continue;
-		const struct life_line *by = last->by;
-		struct form_disk d = { .type = part->medium_type,
-				       .data = last->data,
-				       .capacity_bytes = part->capacity_bytes,
-				       .doubts = by ? by->doubts : 0 };
-		snprintf(d.serial, sizeof d.serial, "%s", part->said);
-		snprintf(d.model, sizeof d.model, "%s", part->model ? part->model : "");
-		form_disk_add(known, &d);
-	}
-	for (unsigned i = 0; i < p->unnamed_count; i++) {
-		const struct unnamed *u = &p->unnamed[i];
-		if ((int)u->device != device || !data_is_left(u->data))
-			continue;
-		known->storage.unnamed_left = true;
-		known->storage.unnamed = u->type;
-	}
-}
-
 static void learn_announcement(struct form_known *k, const Trac__Event *e)
 {
 	const Trac__DonationAnnounced *by = e->donation_announced;
@@ -144,7 +118,7 @@ void form_known_read(struct form_known *k, const struct lives *all, const struct
 	}
 	for (unsigned i = 0; i < l->ident_count; i++)
 		k->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
-	find_disks(parts, (int)(l - all->life), k);
+	form_read_disks(k, l);
 	const struct life_line *shipment = life_limbo(l, &refused);
 	const char *addressee = shipment ? shipment->input->event->transfer_sent->recipient : NULL;
 	snprintf(k->place.addressee, sizeof k->place.addressee, "%s", addressee ? addressee : "");
@@ -217,12 +191,26 @@ void form_known_update(struct form *form, const struct unsent_events *unsent)
 	if (l) {
 		k->storage.disks = 0;
 		k->decision = TRAC__AUDIT_DECISION__DECISION_UNSPECIFIED;
-		k->storage.unnamed_left = k->place.is_reserved = k->is_repaired = false;
+		k->place.is_reserved = k->is_repaired = false;
 		k->place.shipment[0] = '\0';
 		k->storage.is_wipe_void_by_unsent = is_wipe_void_by_unsent(l);
 		form_known_read(k, &h.lives, &h.parts, l);
 	}
 	history_clear(&h);
+}
+
+bool form_is_ambiguous(const struct form *form, int64_t now_ms)
+{
+	struct history h = { 0 };
+	const struct life_line *line;
+	bool is_ambiguous = false;
+	if (!form_asks_disk(form, "medium.serial") || form->known.storage.disks < 2)
+		return false;
+	compute_history(form, &(struct unsent_events){ &form->event, 1, now_ms }, &h);
+	for (unsigned life = 0, n = 0; (line = lives_next(&h.lives, &life, &n));)
+		is_ambiguous |= line->input->index >= INDEX_PENDING && line->notes & NOTE_AMBIGUOUS;
+	history_clear(&h);
+	return is_ambiguous;
 }
 
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,

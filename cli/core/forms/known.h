@@ -5,6 +5,7 @@
 #include "cli/core/fields/fields.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/recording/recording.h"
+#include "cli/core/wording/disk_text.h"
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
@@ -13,20 +14,28 @@
 #define FORM_DISKS_MAX 9
 
 struct form_disk {
-	char serial[TEXT_MAX + 1]; /* as it was first read */
+	char serial[TEXT_MAX + 1]; /* as it was first read; equals `word` if is_unnamed */
 	char model[TEXT_MAX + 1];  /* empty if unknown */
 	Trac__MediumType type;
 	uint64_t capacity_bytes; /* 0 if unknown */
 	enum data_state data;
-	unsigned doubts; /* about its last wipe, as bits of enum doubt */
+	enum disk_place place;
+	bool is_unnamed, is_wwn, is_listed, is_new;
+	char word[DISK_WORD_SIZE], name[TEXT_MAX + 1]; /* see disk_text.h */
+	int opened_day;                                /* of the first event about it */
+	/* These members are the values by which an event cites the disk. */
+	bool is_original;
+	char entry[2 * EVENT_ID_SIZE + 1];
+	unsigned position;
+	char placeholder[32];
 };
 
 struct form_storage {
 	unsigned disks; /* may exceed FORM_DISKS_MAX */
 	struct form_disk disk[FORM_DISKS_MAX];
 	bool is_wipe_void_by_unsent; /* Only a pending event keeps its wipe from counting. */
-	bool unnamed_left;           /* data remain on a disk whose serial number is unknown */
-	Trac__MediumType unnamed;    /* the type of that disk */
+	struct form_disk sole; /* the only disk, if it has no number and is therefore no choice */
+	bool has_open_spare;   /* A disk that has left the device, or may have, still holds data. */
 };
 
 /* Where a device is, and where it comes from. */
@@ -83,6 +92,10 @@ void form_known_clear(struct form_known *k);
 bool form_disk_same(const char *a, const char *b);
 /* Returns the disk of the device with that serial number, or NULL. `serial` may be NULL. */
 struct form_disk *form_disk_named(struct form_known *k, const char *serial);
+/* Lists the disks that a wipe, a removal or a destruction can be about. */
+void form_read_disks(struct form_known *k, const struct life *l);
+/* Returns the disk with that word or serial number, or NULL. */
+const struct form_disk *form_disk_called(const struct form_known *k, const char *answer);
 void form_disk_add(struct form_known *k, const struct form_disk *d);
 /* Applies fields_check_new_serial(), unless the serial number is that of the device or its disk. */
 int form_check_serial(struct form_known *k, const char *name, const char *value, struct fault *f);
@@ -101,6 +114,8 @@ struct unsent_events {
 struct form;
 /* Reads the facts about the device again, as they will be once these events are recorded. */
 void form_known_update(struct form *form, const struct unsent_events *unsent);
+/* Returns true if form->event is good news that could mean several disks, and would not count. */
+bool form_is_ambiguous(const struct form *form, int64_t now_ms);
 /* Returns the kind of event that the device needs before it may be called refurbished, or NULL.
  * `why` receives the reason that trac show gives. `unsent` may be NULL. */
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,

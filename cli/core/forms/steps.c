@@ -719,7 +719,7 @@ bool form_asks_disk(const struct form *s, const char *field)
 
 bool form_needs_disk(const struct form *s, const char *field)
 {
-	return form_asks_disk(s, field) && form_is_wipe(s->kind) && s->known.storage.disks > 1;
+	return form_asks_disk(s, field) && s->known.storage.disks > 1;
 }
 
 int form_refuse_disk(const struct form *s, struct fault *f)
@@ -732,9 +732,10 @@ int form_refuse_disk(const struct form *s, struct fault *f)
 	buffer_init(&list, FORM_LINE_MAX);
 	for (unsigned i = 0; i < s->known.storage.disks && i < FORM_DISKS_MAX; i++)
 		write_format(&list, "%s%s", i ? ", " : "", safe(s->known.storage.disk[i].serial));
-	fault_set(f, FAULT_INPUT, "this device has several disks, and a disk counts as wiped only "
-				  "if you give its serial number. Enter one of: %s",
-				  text_end(&list));
+	fault_set(f, FAULT_INPUT,
+		  "this device has had several disks, so you must state which disk "
+		  "it was. Enter one of: %s",
+		  text_end(&list));
 	buffer_clear(&list);
 	return -1;
 }

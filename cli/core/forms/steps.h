@@ -81,7 +81,7 @@ const struct field *form_member_at(const struct form *s, unsigned i);
 
 /* Whether the question about that field is answered by one of the known disks. */
 bool form_asks_disk(const struct form *s, const char *field);
-/* Whether a wipe must say which of several disks it was. */
+/* Whether an event must say which of several disks it was. */
 bool form_needs_disk(const struct form *s, const char *field);
 int form_refuse_disk(const struct form *s, struct fault *f);
 

@@ -82,11 +82,14 @@ void form_append_value(const ProtobufCFieldDescriptor *d, const char *value, boo
 void form_append_disk(const struct form_disk *d, bool french, struct buffer *out)
 {
 	char size[NUMBER_TEXT];
-	write_format(out, "%s%s%s", safe(d->model), *d->model ? ", " : "", safe(d->serial));
+	write_format(out, "%s%s%s", safe(d->model), *d->model ? ", " : "",
+		     d->is_unnamed ? d->name : safe(d->serial));
 	if (d->capacity_bytes)
 		write_format(out, ", %s", size_text(d->capacity_bytes, french, size));
-	if (d->data == DATA_ERASED || d->data == DATA_DESTROYED)
-		write_format(out, ", %s", data_state_label(d->data, french));
+	if (d->place != DISK_INSIDE)
+		write_format(out, ", %s", disk_place_label(d->place));
+	if (data_is_gone(d->data))
+		write_format(out, ", %s", d->is_new ? _("new") : data_state_label(d->data, french));
 }
 
 void form_append_functions(uint32_t functions, bool french, struct buffer *out)

@@ -148,6 +148,11 @@ bool lang_start(void)
 	return french_asked() ? lang_use(true) : !lang_use(false);
 }
 
+bool lang_is_french(void)
+{
+	return catalogue.data != NULL;
+}
+
 bool lang_use(bool french)
 {
 	static const char *const place[] = {

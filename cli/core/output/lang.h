@@ -30,6 +30,8 @@ bool lang_start(void);
 /* Switches messages to this language, for a document that has one of its own. false: its catalogue
  * is not installed, and messages are English. */
 bool lang_use(bool french);
+/* Returns true if messages are being translated. */
+bool lang_is_french(void);
 /* Switches messages to English, for output that programs read. */
 void lang_english(void);
 

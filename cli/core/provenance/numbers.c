@@ -30,8 +30,7 @@ static void judge_device(const struct view *v, unsigned life, struct number_verd
 	verdicts_judge(&v->lives, &v->parts, life, l->cycle_count - 1, all);
 	out->broken = obligations_broken(l, l->cycle_count - 1, all);
 	out->is_below_level = device_erasure(&v->lives, &v->parts, l).is_below_level;
-	if (!data_is_left(l->data) && all[RULE_ERASURE_PLAUSIBLE].truth == FALSE_)
-		out->data = DATA_DOUBTED;
+	out->donor_data = donor_data(&v->parts, l, l->cycle_count - 1);
 }
 
 static void judge_part(const struct view *v, const struct part_life *p, struct number_verdict *out)
@@ -40,7 +39,7 @@ static void judge_part(const struct view *v, const struct part_life *p, struct n
 	if (now->device >= 0)
 		judge_device(v, (unsigned)now->device, out);
 	out->part = p;
-	out->data = now->by && now->by->doubts ? DATA_DOUBTED : now->data;
+	out->data = out->donor_data = disk_data(now->data, now->by);
 	out->is_proved &= !now->by || is_proved(v, now->by);
 	for (unsigned i = 0; i < v->parts.alarm_count; i++) {
 		const struct alarm *a = &v->parts.alarm[i];

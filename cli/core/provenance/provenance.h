@@ -132,6 +132,7 @@ struct number_verdict {
 	unsigned matches;             /* the devices with that number; the rest is set only for 1 */
 	const struct life *device;    /* NULL for a loose part */
 	const struct part_life *part; /* NULL unless the number is that of a part */
+	enum data_state donor_data;
 	enum data_state data;
 	bool is_below_level;       /* Its wipe is weaker than its donor requires. */
 	const struct alarm *alarm; /* one that is not settled, or NULL */

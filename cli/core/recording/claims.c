@@ -41,12 +41,17 @@ struct claims {
 
 /* --- the claims of a selection of devices --- */
 
+static uint64_t hash_claim(const char *device, unsigned cycle, enum claim_type type, unsigned value)
+{
+	char text[TEXT_MAX + 40];
+	snprintf(text, sizeof text, "%u %u %u %s", cycle, type, value, device);
+	return hash_text(text);
+}
+
 static void add_claim(struct claims *all, struct device_claim c, unsigned cycle,
 		      enum claim_type type, unsigned value)
 {
-	char text[TEXT_MAX + 40];
-	snprintf(text, sizeof text, "%u %u %u %s", cycle, type, value, c.device);
-	c.hash = hash_text(text);
+	c.hash = hash_claim(c.device, cycle, type, value);
 	c.type = type;
 	if (ARRAY_MORE(all->at, all->count, all->room))
 		all->at[all->count++] = c;
@@ -338,4 +343,16 @@ int claims_find_documents(struct batch *b, const struct lost_claims *lost, struc
 		return -1;
 	}
 	return lost->arrivals.used ? find_receipts(b, lost, f) : 0;
+}
+
+bool claims_state_erased(const struct issued_certificate *row, const struct life *l, unsigned cycle)
+{
+	char key[17];
+	for (unsigned i = 0; i < l->ident_count; i++) {
+		snprintf(key, sizeof key, "%016" PRIx64,
+			 hash_claim(l->ident[i].value, cycle, CLAIM_DATA, OUTCOME_ERASED));
+		if (states_claim(row, key))
+			return true;
+	}
+	return false;
 }

@@ -39,7 +39,7 @@ static const struct {
 
 static bool is_erased(enum data_state data)
 {
-	return data == DATA_ERASED || data == DATA_DESTROYED;
+	return data_is_gone(data) && data != DATA_NO_MEDIUM;
 }
 
 static unsigned read_device(const struct history *h, const struct life *l, const char *member)

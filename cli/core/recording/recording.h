@@ -74,6 +74,7 @@ enum warning {
 	WARNING_REVOKED_RECIPIENT,
 	WARNING_UNKNOWN_RECIPIENT,
 	WARNING_OTHER_MAKER, /* The number is in stock under another maker. */
+	WARNING_AMBIGUOUS_DISK,
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
 	WARNING_COUNT,
 };
@@ -239,6 +240,9 @@ struct issued_certificate;
 /* Notes what a new certificate states, so that a correction can tell when it becomes false. */
 int claims_store(const char *home, const struct donation *p, const struct issued_certificate *row,
 		 struct fault *f);
+/* Returns true if the certificate has counted that cycle of the device as erased. */
+bool claims_state_erased(const struct issued_certificate *row, const struct life *l,
+			 unsigned cycle);
 
 /* --- ids that are derived from the content, so that a repeated import records nothing --- */
 

@@ -20,16 +20,14 @@ const struct stay *disk_stay_in(const struct part_life *part, int device)
 	return is_disk && last && last->device == device && !last->to ? last : NULL;
 }
 
-static unsigned find_doubts(const struct parts *parts, const struct life *l, int device)
+static unsigned find_doubts(const struct life *l)
 {
-	unsigned doubts = 0, disks = 0;
-	for (unsigned i = 0; i < parts->count; i++) {
-		const struct stay *stay = disk_stay_in(&parts->part[i], device);
-		disks += stay != NULL;
-		doubts |= stay && stay->by ? stay->by->doubts : 0;
+	unsigned doubts = 0;
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (d->data == DATA_DOUBTED && d->place <= DISK_DISPLACED)
+			doubts |= d->by->doubts;
 	}
-	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
-	return !disks && wipe && l->data == DATA_DOUBTED ? wipe->doubts : doubts;
+	return doubts;
 }
 
 struct device_status device_status(const struct lives *all, const struct parts *parts,
@@ -40,7 +38,7 @@ struct device_status device_status(const struct lives *all, const struct parts *
 		.state = l->state,
 		.data = l->data,
 		.erasure = device_erasure(all, parts, l),
-		.doubts = find_doubts(parts, l, (int)(l - all->life)),
+		.doubts = find_doubts(l),
 		.in_repair = l->in_repair,
 		.locks = life_locks(l, l->cycle_count),
 	};
@@ -59,7 +57,7 @@ struct device_status device_status(const struct lives *all, const struct parts *
 
 bool status_holds_data(const struct device_status *s)
 {
-	return data_is_left(s->data) || (s->data == DATA_UNKNOWN && device_has_medium(s->type));
+	return device_may_hold_data(s->data, s->type) && s->data != DATA_DOUBTED;
 }
 
 bool status_holds_user_files(const struct device_status *s)

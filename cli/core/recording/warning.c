@@ -33,6 +33,7 @@ const char *warning_code(enum warning w)
 		[WARNING_REVOKED_RECIPIENT] = "revoked_recipient",
 		[WARNING_UNKNOWN_RECIPIENT] = "unknown_recipient",
 		[WARNING_OTHER_MAKER] = "other_maker",
+		[WARNING_AMBIGUOUS_DISK] = "ambiguous_disk",
 		[WARNING_NOT_CHECKED] = "not_checked",
 	};
 	return code[w];
@@ -66,7 +67,7 @@ static const char *find_data_risk(const struct device_status *device)
 		return N_("the device contains its user's files: wipe it first");
 	if (device->data == DATA_FAILED)
 		return N_("wipe failed: data remain on the device");
-	if (device->data == DATA_DOUBTED || (!status_holds_data(device) && device->doubts))
+	if (device->data == DATA_DOUBTED)
 		return N_("the device's wipe is in doubt, so data may remain");
 	return status_holds_data(device) ? N_("never wiped") : NULL;
 }
@@ -152,6 +153,10 @@ void warnings_add_disputes(struct warnings *w, unsigned notes)
 		w->text[WARNING_NOT_COUNTED] = N_(
 			"the event does not count, because another workshop had the device or the "
 			"disk: check the serial number, then run trac disputes");
+	if (notes & NOTE_AMBIGUOUS)
+		w->text[WARNING_AMBIGUOUS_DISK] = N_(
+			"the event can mean several disks, so it counts for none: "
+			"trac show explains how to state which disk it was");
 	if (notes & NOTE_DISPUTED)
 		w->text[WARNING_DISPUTED] = N_(
 			"another workshop has recorded this device or its disk, and no shipment: "

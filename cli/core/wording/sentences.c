@@ -183,6 +183,8 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 		return _("repeated, counted once");
 	if (line->notes & NOTE_NOT_KEEPER)
 		return _("not counted: another workshop had the device or the disk");
+	if (line->notes & NOTE_AMBIGUOUS)
+		return _("not counted: it can mean several disks");
 	if (line->notes & NOTE_DISPUTED)
 		return _("disputed");
 	if (line->notes & NOTE_OUT_OF_ORDER

@@ -6,6 +6,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/disk_text.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/lock.h"
 #include "cli/core/wording/name.h"
@@ -35,9 +36,9 @@ static json_t *notes_json(unsigned notes)
 		{ NOTE_CORRECTED, "corrected" }, { NOTE_OUT_OF_ORDER, "out_of_order" },
 		{ NOTE_REPEATED, "repeated" }, { NOTE_INVALID, "invalid" },
 		{ NOTE_CLOCK_SUSPECT, "clock_suspect" }, { NOTE_CUSTODY, "custody" },
-		{ NOTE_IMPLAUSIBLE, "implausible" },
-		{ NOTE_SHIPMENT, "shipment" }, { NOTE_NOT_KEEPER, "not_counted" },
-		{ NOTE_DISPUTED, "disputed" },
+		{ NOTE_IMPLAUSIBLE, "implausible" },     { NOTE_SHIPMENT, "shipment" },
+		{ NOTE_NOT_KEEPER, "not_counted" },      { NOTE_DISPUTED, "disputed" },
+		{ NOTE_AMBIGUOUS, "ambiguous_disk" },
 	};
 	json_t *list = json_array();
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
@@ -141,6 +142,24 @@ static json_t *view_unnamed_json(const struct view *v, unsigned life)
 			"capacity_bytes", u->capacity_bytes
 				? json_integer((json_int_t)u->capacity_bytes) : json_null(),
 			"data", data_state_name(u->data), "wipe", wipe_json(v, u->by)));
+	}
+	return list;
+}
+
+static json_t *view_disks_json(const struct life *l)
+{
+	json_t *list = json_array();
+	char word[DISK_WORD_SIZE];
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		const ProtobufCBinaryData *id = d->opened ? &d->opened->event->id : NULL;
+		json_array_append_new(
+			list,
+			json_pack("{s:s, s:o, s:s, s:s, s:o, s:i}", "disk", disk_word(l, d, word),
+				  "serial", json_text(d->serial), "place",
+				  disk_place_name(d->place), "data", data_state_name(d->data),
+				  "entry",
+				  id ? json_hex((struct span){ id->data, id->len }) : json_null(),
+				  "entry_position", (int)d->position));
 	}
 	return list;
 }
@@ -280,7 +299,8 @@ json_t *view_life_json(const struct view *v, unsigned life)
 	const struct life *l = &v->lives.life[life];
 	const struct device_erasure erasure = device_erasure(&v->lives, &v->parts, l);
 	return json_pack(
-		"{s:o, s:o, s:o, s:s, s:s, s:b, s:s, s:b, s:o, s:o, s:i, s:o, s:o, s:o, s:o, s:o}",
+		"{s:o, s:o, s:o, s:s, s:s, s:b, s:s, s:b, s:o, s:o, s:i, s:o, s:o, s:o, s:o, s:o"
+		", s:s, s:o}",
 		"identifiers", view_idents_json(l), "why_one", view_why_json(v, l), "type",
 		json_text(word_of(&trac__device_type__descriptor, l->type, false)), "state",
 		life_state_name(l->state), "data", data_state_name(l->data), "below_level",
@@ -289,7 +309,9 @@ json_t *view_life_json(const struct view *v, unsigned life)
 		locks_json(life_locks(l, l->cycle_count)), "holder", json_text(l->holder), "cycles",
 		(int)l->cycle_count, "parts", view_parts_json(v, life), "unnamed_disks",
 		view_unnamed_json(v, life), "alarms", view_alarms_json(v, (int)life), "verdicts",
-		view_verdicts_json(v, life), "events", events_json(v, l->line, l->line_count));
+		view_verdicts_json(v, life), "events", events_json(v, l->line, l->line_count),
+		"donor_data", data_state_name(donor_data(&v->parts, l, l->cycle_count - 1)),
+		"disks", view_disks_json(l));
 }
 
 /* --- what the answer rests on --- */

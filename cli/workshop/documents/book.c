@@ -13,10 +13,10 @@
 #define SHORT_DATE 14
 
 struct book {
-	int fd;                      /* a file in memory, so that a killed process leaves none */
-	char path[64];               /* of fd */
-	lxw_workbook *file;          /* NULL: closed */
-	lxw_worksheet *tab;          /* NULL: none yet */
+	int fd;             /* a file in memory, so that a killed process leaves none */
+	char path[64];      /* of fd */
+	lxw_workbook *file; /* NULL: closed */
+	lxw_worksheet *tab; /* NULL: none yet */
 	lxw_format *title, *text, *date;
 	const struct book_column *column;   /* borrowed */
 	lxw_row_t row;

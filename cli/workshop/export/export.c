@@ -132,7 +132,7 @@ static int take_events(struct asking *a, const struct view *v, const struct life
 
 static int take_life(struct asking *a, const struct view *v, const struct life *l, struct fault *f)
 {
-	const struct export_row row = { .view = v, .life = l };
+	const struct export_row row = { .view = v, .life = l, .is_for_donor = a->choice->donor };
 	unsigned i = 0;
 	if (a->choice->events)
 		return take_events(a, v, l, l->line, l->line_count, f);

@@ -41,6 +41,7 @@ struct export_row {
 	const struct life_line *line;  /* NULL: the row is a device */
 	const struct reuse_row *reuse; /* the sums of a quarter, in place of the other members */
 	json_t **json;                 /* a cache for the body of `line`; may be NULL */
+	bool is_for_donor;             /* "data" then also covers the disks that were removed. */
 };
 typedef int export_take(void *ctx, const struct export_row *row, struct fault *f);
 /* Like export_write(), but passes each row to take(), with its personal fields. */

@@ -441,8 +441,20 @@ static void write_ident(const struct life *l, int kind, bool maker, struct buffe
 	}
 }
 
-static void write_device(const struct life *l, const struct path *p, struct buffer *out)
+static const char *data_word(const struct export_row *row, bool fr)
 {
+	const struct life *l = row->life;
+	if (row->is_for_donor && data_is_gone(l->data)) {
+		const enum data_state data = donor_data(&row->view->parts, l, l->cycle_count - 1);
+		if (!data_is_gone(data))
+			return fr ? data_state_label(data, true) : data_state_name(data);
+	}
+	return fr ? life_data_label(l, true) : data_state_name(l->data);
+}
+
+static void write_device(const struct export_row *row, const struct path *p, struct buffer *out)
+{
+	const struct life *l = row->life;
 	const bool fr = p->form == FORM_FRENCH;
 	const char *type = fr ? word_label(&trac__device_type__descriptor, l->type, true)
 		: word_of(&trac__device_type__descriptor, l->type, false);
@@ -455,8 +467,7 @@ static void write_device(const struct life *l, const struct path *p, struct buff
 			     : life_state_name(l->state));
 		break;
 	case DEVICE_DATA:
-		write_format(out, "%s", fr ? life_data_label(l, true)
-			     : data_state_name(l->data));
+		write_format(out, "%s", data_word(row, fr));
 		break;
 	case DEVICE_HOLDER:
 		write_format(out, "%s", l->holder);
@@ -502,5 +513,5 @@ void path_write(const struct export_row *row, const struct path *p, struct buffe
 	else if (p->from == PATH_VERDICT)
 		write_verdict(row, p, out);
 	else
-		write_device(row->life, p, out);
+		write_device(row, p, out);
 }

@@ -106,23 +106,18 @@ announce PF0NODONOR announced.maker=Lenovo donor_type=company
 show alpha PF0NODONOR
 says 'Announced as a donation from a company, not here yet'
 
-say "a failed erasure and its retry that are named differently: the screen has the way out"
-retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both does not name
+say "a failed erasure and its retry that are named differently are about the only disk"
+retry() { # SERIAL FAILED WIPED [DAY]: of a device with one disk, which one of both does not name
 	rec alpha received 10 serial="$1" maker=Lenovo origin=external donor_type=company \
 		device_type=laptop
 	rec alpha data_erased 11 serial="$1" maker=Lenovo "medium=$2" "${wipe[@]}" result=failure
 	failed=$said
 	show alpha "$1"
 	silent 'To do'
-	rec alpha data_erased 12 serial="$1" maker=Lenovo "medium=$3" "${wipe[@]}" result=success
+	rec alpha data_erased "${4:-12}" serial="$1" maker=Lenovo "medium=$3" "${wipe[@]}" \
+		result=success
 }
-settle() { # SERIAL: does what the screen says, to the letter
-	local line
-	show alpha "$1"
-	says 'on 2026-03-12. If you are sure that it was a retry on this disk, correct the record'
-	line=$(sed -n 's/^  trac undo //p' "$WORK/show")
-	[[ $line == "$failed" ]] || fail "not of $failed: $line"
-	exits 0 trac alpha undo "$line"
+is_settled() {
 	show alpha "$1"
 	silent 'To do'
 	silent 'the wipe failed'
@@ -131,9 +126,9 @@ settle() { # SERIAL: does what the screen says, to the letter
 	says '"data": "erased"'
 }
 retry PF0AGAIN1 :ssd S3Z9NB0K:ssd
-settle PF0AGAIN1
+is_settled PF0AGAIN1
 retry PF0AGAIN2 S3Z9NB1K:ssd :ssd
-settle PF0AGAIN2
+is_settled PF0AGAIN2
 
 say "an erasure before the day on which the reception was entered: the screen has the way out"
 pc=(serial=PF0ENTERED maker=Lenovo)
@@ -158,7 +153,7 @@ says 'Disk WDENTERED1: erased on 2026-03-11'
 silent DOUBT
 
 say "another workshop, which has the device now, reads who can correct it"
-retry PF0AGAIN3 :ssd S3Z9NB2K:ssd
+retry PF0AGAIN3 :ssd S3Z9NB2K:ssd 11
 rec alpha transfer_sent 13 serial=PF0AGAIN3 maker=Lenovo recipient=beta nature=possession
 sent=$said
 arrived() { trac beta show "$sent"; }
@@ -174,7 +169,7 @@ id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
 rec beta corrected 15 "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
 says 'undone: "ERASURE FAILED" of 2026-03-11 (this correction has no effect:'
-says 'no serial): ERASURE FAILED'
+says 'DATA ON IT: the wipe failed'
 
 say "nothing is offered where both are named, or look different: these are two disks"
 retry PF0TWO1 S3Z9NB3K:ssd S3Z9NB4K:ssd

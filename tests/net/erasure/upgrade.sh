@@ -71,7 +71,8 @@ for programs in "${released[@]:0:4}"; do # up to 0.3.0, which had the weaker rul
 		== [[\"5CG0000003\", \"failed\", true, true],
 		    [\"5CG0000004\", \"origin_unknown\", true, true],
 		    [\"5CG0000005\", \"seen_again\", false, true],
-		    [\"5CG0000006\", \"disk_moved\", true, true]]" trac "$node" reassess --json
+		    [\"5CG0000006\", \"disk_moved\", true, true],
+		    [\"5CG0000007\", \"ambiguous_disk\", true, true]]" trac "$node" reassess --json
 	! is_reminded || fail "the reminder stays after trac reassess"
 
 	wipe 5CG0000003 03-05 S3T0000003:ssd success

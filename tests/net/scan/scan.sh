@@ -235,7 +235,7 @@ wiped=(overwrite nwipe full success)
 typed 5CG8300AAF data_erased '' - 3 2 "${wiped[@]}" 5CG8300AAF 4 1 "${wiped[@]}" quit
 said '1. Samsung MZ7LN256, S4EUNX0M715, 256 GB'
 said '2. WD-WCC6Y4, 1 TB'
-said 'this device has several disks'
+said 'this device has had several disks'
 said '"3" is not in the list'
 said 'data erased (WD-WCC6Y4, hard disk'
 said '2. WD-WCC6Y4, 1 TB, erased'

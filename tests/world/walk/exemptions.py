@@ -11,7 +11,7 @@ product that is stated as such.
 ABSENT = 'the device or disk is somewhere else, so the record would be false'
 UNTRUE = 'the answers would describe another device, disk or earlier event than the true one'
 NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
-HIDDEN_DISK = 'nobody knows of a second or replaced disk before a report has shown it'
+HIDDEN_DISK = 'nobody knows of a second disk before a report has shown it'
 ONE_STORAGE = 'the storage of a phone is built in'
 NO_REPORT = 'a wipe log cannot name a disk that has no serial number'
 NOT_A_DISK = 'a device is not received as a loose disk, nor a disk as a device'
@@ -69,7 +69,8 @@ def needs_application(step, recorded):
 def can_scan(step, event):
     """Scripts answer trac scan by position, so a pipe gets only the questions of released versions.
     It asks for a maker only if the number is new, and takes a new number for that of a device."""
-    unasked = {'person', 'to_owner', 'discrepancy', 'cancelled', 'sensitivity'}
+    unasked = {'person', 'to_owner', 'discrepancy', 'cancelled', 'sensitivity', 'medium.entry',
+               'medium.original'}
     unasked |= {'made_available': {'need', 'warranty_months', 'priority_district',
                                    'charter_signed'},
                 'upgraded': {'part'}, 'repaired': {'part'}}.get(event['kind'], set())
@@ -80,7 +81,7 @@ def can_scan(step, event):
 # The nodes exchange their events before work moves to another workshop.
 
 ORDERED = {'imported', 'wiped', 'reset', 'disk_destroyed', 'disk_removed', 'upgraded', 'returned',
-           'arrived', 'typed_as_gift', 'received', 'ready'}
+           'disk_changed', 'arrived', 'typed_as_gift', 'received', 'ready'}
 
 
 def needs_another_day(step, earlier):

@@ -386,12 +386,15 @@ class World:
         if act == 'imported':
             return unless(set(said['log']) == thing.inside, why.UNTRUE) or unless(
                 is_phone or not any('?' in name for name in thing.inside), why.NO_REPORT)
-        if len(thing.inside) > 1 and not are_known:
-            return unless(act not in ON_DISKS | {'upgraded', 'described'}, why.HIDDEN_DISK)
+        if sum(name[0] != 'N' for name in thing.inside) > 1 and not are_known:
+            return unless(act not in ON_DISKS | {'upgraded', 'described', 'disk_changed'},
+                          why.HIDDEN_DISK)
         if act in ON_DISKS:
             return unless(disk in thing.inside, why.UNTRUE)
         if act == 'upgraded' and said['component'] == 'disk':
-            return unless(disk not in self.disks, why.UNTRUE) or unless(are_known, why.HIDDEN_DISK)
+            return unless(disk not in self.disks, why.UNTRUE)
+        if act == 'disk_changed':
+            return unless(said['old_disk'] in thing.inside and disk not in self.disks, why.UNTRUE)
         return unless(act != 'handed_back' or thing.owner, why.UNTRUE)
 
     # --- what it changes ---
@@ -559,6 +562,11 @@ class World:
             self.disks[name].wipes.append(DESTROY)
         elif '?' not in name:
             self.disks[name].shop = step.shop
+
+    def on_disk_changed(self, step, thing):
+        old = step.answers | {'medium.serial': step.answers['old_disk']}
+        self.on_disk_removed(step._replace(answers=old), thing)
+        self.on_upgraded(step, thing)
 
     # work
 

@@ -36,7 +36,7 @@ AMENDMENTS = {'price_cents': ({'sold', 'sold_dear'}, ['50', '80', '120']),
 # The user does not choose these answers at random.
 FACTS = {'origin', 'donor_type', 'device_type', 'medium.type', 'confirmed', 'mode'}
 # These answers have the short names of truth.py.
-NAMED = {'serial', 'medium.serial', 'donor'}
+NAMED = {'serial', 'medium.serial', 'old_disk', 'donor'}
 # The truth depends on these answers, also if they are preselected.
 DECISIVE = {'mode', 'recipient_type', 'public', 'result', 'reason', 'component', 'part',
             'destination', 'sent_back', 'origin', 'technique', 'verification', 'nature'}
@@ -235,6 +235,11 @@ class Story:
         if 'a.request' in typed:
             typed['a.request'] = [code for code in [self.requests[int(step.answers['request'])]]
                                   if code in form.choices['a.request']] or ['']
+        for name in {'a.medium.serial', 'a.old_disk'} & set(typed):
+            # A disk without a number is the last of the choices that have none.
+            words = [one for one in form.choices[name] if one.startswith(('original', 'other'))]
+            if typed[name] == [''] and words:
+                typed[name] = words[-1:]
         if 'a.medium.type' in form.choices:
             typed['a.medium.type'] = [disk_type(disk_of(step))]
         if 'a.day' in form.sent:
@@ -619,6 +624,8 @@ def fill(story, dice, step, form):
         donor = THINGS[thing.name][0] if thing.place == 'awaited' else dice.choice([*DONOR_TYPES])
         said |= {'donor': donor, 'donor_type': DONOR_TYPES[donor],
                  'device_type': type_of(thing.name)}
+    if step.act == 'disk_changed':
+        said |= {'component': 'disk', 'old_disk': dice.choice(sorted(thing.inside) or ['?'])}
     if said.get('component') == 'disk':
         said['medium.serial'] = f'N{len(story.taken)}'
     return said

@@ -63,13 +63,13 @@ static const struct row every_disk[] = {
 	/* a later inventory that omits a disk does not prove that the disk left */
 	{ ARRIVES(ON("02")) LISTS(BOTH, ON("03")) WIPES(SSD, ON("04")) LISTS(SSD, ON("05")),
 	  DATA_TO_ERASE, 0, false, false },
-	/* only a disk that is stated to be new needs no erasure */
+	/* Only a disk that is stated to be new needs no erasure, but none has the donor's data. */
 	{ CLEAN INSTALLS(HDD " part=new", ON("05")), DATA_ERASED, 0, true, true },
-	{ CLEAN INSTALLS(HDD, ON("05")), DATA_TO_ERASE, 0, false, false },
-	{ CLEAN INSTALLS("", ON("05")), DATA_TO_ERASE, 0, false, false },
+	{ CLEAN INSTALLS(HDD, ON("05")), DATA_TO_ERASE, 0, false, true },
+	{ CLEAN INSTALLS("", ON("05")), DATA_TO_ERASE, 0, false, true },
 	{ CLEAN INSTALLS(" part=new", ON("05")), DATA_ERASED, 0, true, true },
 	{ CLEAN "repaired operation=storage result=success part=used" ON("05") "\n",
-	  DATA_TO_ERASE, 0, false, false },
+	  DATA_TO_ERASE, 0, false, true },
 	{ CLEAN "repaired operation=storage result=success" ON("05") "\n",
 	  DATA_ERASED, 0, true, true },
 	/* a replacement proves nothing about the disk that the device came with */
@@ -149,7 +149,7 @@ static const struct row comes_back[] = {
 
 static const struct row disks_that_leave[] = {
 	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) REMOVES(SSD, ON("04")) LEAVES(ON("10")),
-	  DATA_NO_MEDIUM, 0, false, false },
+	  DATA_NO_MEDIUM, 0, true, false },
 	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) REMOVES(SSD, ON("04")) LEAVES(ON("10"))
 	  "-" SHREDS(SSD, ON("20")), DATA_NO_MEDIUM, 0, true, true },
 	{ ARRIVES(ON("02")) REMOVES(" medium=:hdd", ON("04")) SHREDS(" medium=:hdd", ON("05")),
@@ -285,6 +285,24 @@ static void test_failure_without_a_time(void **state)
 	tale_end(s);
 }
 
+static void test_wipe_without_details(void **state)
+{
+	struct story *s = story_begin();
+	(void)state;
+	tale_tell(s, ARRIVES(ON("02")) FAILS(" medium=:other", ON("03")) WIPES(SSD, ON("04")));
+	Trac__DataErased *wipe = s->input[2].event->data_erased;
+	trac__data_erased__init(wipe);
+	wipe->result = TRAC__OUTCOME__SUCCESS;
+	wipe->level = TRAC__ERASURE_LEVEL__PURGE;
+	assert_true(observe(s).certified);
+	assert_true(event_is_unverified(s->input[2].event));
+	wipe->verification = TRAC__VERIFICATION_TYPE__FULL;
+	const struct life *l = story_life(s);
+	assert_non_null(erasure_medium(&l->line[2]));
+	assert_int_equal(disk_wipe_level(l, s->parts.disk), WIPE_CLEAR);
+	tale_end(s);
+}
+
 /* Every passage with data follows its disk, so their number must be limited. */
 static void test_endless_returns(void **state)
 {
@@ -344,6 +362,7 @@ int main(void)
 		cmocka_unit_test(test_hand_back_restores_the_cycle),
 		cmocka_unit_test(test_unstated_origin_keeps_a_declaration),
 		cmocka_unit_test(test_failure_without_a_time),
+		cmocka_unit_test(test_wipe_without_details),
 		cmocka_unit_test(test_endless_returns),
 		cmocka_unit_test(test_repair_of_an_unknown_device),
 	};

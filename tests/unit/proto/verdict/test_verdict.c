@@ -94,8 +94,9 @@ static void test_refurbished_without_data(void **state)
 		{ CAME SEEN OK "medium_removed medium=S3Z9NB0K:ssd destination=back_to_donor\n"
 		  TESTED, TRUE_, NULL, 0 },
 		{ CAME SEEN OK "medium_removed medium=S3Z9NB0K:ssd destination=to_stock\n" TESTED,
-		  UNDETERMINED, "S3Z9NB0K", 0 },
-		{ CAME SEEN OK "medium_removed medium=S3Z9NB0K:ssd destination=to_destruction\n"
+		  TRUE_, NULL, 0 },
+		{ CAME SEEN OK
+		  "medium_removed medium=S3Z9NB0K:ssd destination=to_destruction\n"
 		  "medium_destroyed medium=S3Z9NB0K:ssd method=shredding result=success\n" TESTED
 		  GIVEN, TRUE_, NULL, 0 },
 		/* a disk that came with a repair, of which nobody erased the data */

@@ -1,0 +1,405 @@
+/* Applies each fact about a disk to its entry in the ledger, and lists the resulting entries. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/history/part_work.h"
+
+/* --- one entry --- */
+
+/* Returns the entry of the disk that the device came with, or NO_MENTION. */
+static uint32_t find_arrival_entry(const struct account *a)
+{
+	const struct mention *first = a->stay.at;
+	return a->stay.count > 0 && first->source == MENTION_ARRIVAL ? first->entry : NO_MENTION;
+}
+
+static struct ledger_entry open_entry(struct part_work *w, uint32_t life, uint32_t entry)
+{
+	const struct account *a = &w->ledger.account[life];
+	const struct mention *m = &a->stay.at[entry];
+	struct ledger_entry e = { 0 };
+	if (entry == find_arrival_entry(a)) {
+		e = shelf_arrival_entry(&w->shelf, life);
+		w->shelf.rack[life].unseen = (struct ledger_entry){ 0 };
+	} else {
+		e.is_fitted = fact_is_fitting(m->fact);
+		e.is_original = a->stay.is_first_stay && !e.is_fitted && !m->traits.is_spare;
+	}
+	w->lives->life[life].original_disks += e.is_original;
+	e.is_original &= !m->may_be_fitted;
+	while (m < a->stay.at + a->stay.count && (!m->fact || m->entry != entry))
+		m++;
+	/* Several disks may be original, so each is identified by its first event. */
+	if (m < a->stay.at + a->stay.count) {
+		e.opened = m->input;
+		e.position = m->fact->position;
+	}
+	return e;
+}
+
+static bool is_in_other_device(const struct shelf *s, uint32_t item, uint32_t life)
+{
+	return item != NO_ITEM && s->item[item].home != IN_STOCK && s->item[item].home != life;
+}
+
+/* Returns true if the fact shows that a disk was removed when another one was fitted. */
+static bool implies_removal(const struct shelf *s, const struct record *r,
+			    const struct ledger_entry *e)
+{
+	if (!e->displaced_by || e->removal)
+		return false;
+	if (r->fact.kind == FACT_DESTROYED)
+		return true;
+	return medium_cites_entry(r->fact.medium)
+	       && (s->rack[r->life].away || is_in_other_device(s, r->number, r->life));
+}
+
+/* Returns true if the fact leaves a removed disk outside its device. */
+static bool stays_outside(const struct record *r, const struct item *i)
+{
+	const enum fact_kind kind = r->fact.kind;
+	if (!i->known || i->home == r->life || kind == FACT_SEEN || fact_is_fitting(&r->fact))
+		return false;
+	if (medium_cites_entry(r->fact.medium))
+		return i->taken_from != IN_STOCK || i->home != IN_STOCK;
+	return i->taken_from == r->life;
+}
+
+static uint32_t find_item(struct part_work *w, const struct record *r, uint32_t entry)
+{
+	struct shelf *s = &w->shelf;
+	uint32_t *item = &w->ledger.account[r->life].item[entry];
+	if (*item == NO_ITEM && r->number != NO_ITEM)
+		*item = shelf_find_copy(s, r->life, r->number);
+	return *item;
+}
+
+static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t entry)
+{
+	struct shelf *s = &w->shelf;
+	uint32_t item = find_item(w, r, entry);
+	struct ledger_entry e = item == NO_ITEM ? open_entry(w, r->life, entry)
+						: s->item[item].entry;
+	if (item != NO_ITEM && s->item[item].obsolete && fact_is_good_news(&r->fact)
+	    && r->fact.kind != FACT_ERASED)
+		return;
+	/* An earlier entry that may be one of several disks is now known by this event. */
+	if (item != NO_ITEM && s->item[item].number == NO_ITEM && entry > 0 && r->mention == entry
+	    && e.opened != r->line->input)
+		e = open_entry(w, r->life, entry);
+	const bool was_removed = implies_removal(s, r, &e);
+	if (item == NO_ITEM && (r->number == NO_ITEM || was_removed))
+		item = shelf_add_unnamed(s);
+	if (item != NO_ITEM && was_removed && !is_in_other_device(s, item, r->life)) {
+		const struct fact removal = { .kind = FACT_TAKEN, .event = r->fact.event };
+		parts_follow(w, r->life, &removal, r->line, NO_ITEM, item);
+		e.removal = r->line->input;
+	}
+	uint32_t life = r->life;
+	if (item != NO_ITEM && (was_removed || stays_outside(r, &s->item[item])))
+		life = IN_STOCK;
+	/* A wipe in a device that was found empty shows that it may not have been. */
+	if (life == IN_STOCK && r->fact.kind == FACT_ERASED && !medium_cites_entry(r->fact.medium)
+	    && s->rack[r->life].emptied && !s->rack[r->life].away)
+		passage_note_missing(w, r->life);
+	item = parts_follow(w, life, &r->fact, r->line, r->number, item);
+	if (item == NO_ITEM)
+		return;
+	alarm_heal(w, item, r->life, &r->fact);
+	w->ledger.account[r->life].item[entry] = item;
+	struct item *i = &s->item[item];
+	if (i->home != r->life && i->taken_from != r->life)
+		return;
+	/* An empty device shows what was last done to its disk. */
+	const bool is_closed_here = life == IN_STOCK && i->by == r->line && item_is_clean(i)
+				    && !s->rack[r->life].away;
+	s->rack[r->life].former = is_closed_here ? i->state : DATA_UNKNOWN;
+	if (i->home == r->life)
+		e.removal = NULL;
+	if (r->fact.kind == FACT_TAKEN)
+		e.removal = r->line->input;
+	if (r->fact.kind == FACT_SEEN || fact_is_fitting(&r->fact)) {
+		e.displaced_by = NULL;
+		e.is_retired = false;
+	}
+	if (e.is_fitted && fact_is_fitting(&r->fact))
+		passage_note_fitted(w, item, r->life, r->line->input);
+	else if (r->fact.medium && r->fact.medium->original)
+		passage_note_fitted(w, item, r->life, NULL);
+	i->entry = e;
+}
+
+/* --- one fact --- */
+
+/* Applies the bad news in a fact to an entry that it may be about: the disk exists, has failed, or
+ * is perhaps no longer in the device. The entry keeps its own description. */
+static void apply_to_candidate(struct part_work *w, const struct record *r, uint32_t entry)
+{
+	const struct account *a = &w->ledger.account[r->life];
+	const struct mention *m = &a->stay.at[entry];
+	const uint32_t item = a->item[entry];
+	struct record own = { .line = r->line, .life = r->life, .number = m->traits.number };
+	own.fact = (struct fact){ .kind = r->fact.kind, .event = r->fact.event };
+	if (item != NO_ITEM && r->fact.kind == FACT_FAILED)
+		parts_follow(w, IN_STOCK, &own.fact, r->line, NO_ITEM, item);
+	else if (item != NO_ITEM && r->fact.kind == FACT_TAKEN)
+		w->shelf.item[item].entry.displaced_by = r->line->input;
+	else if (r->fact.kind == FACT_FAILED
+		 || (r->fact.kind == FACT_SEEN && item == NO_ITEM && m->fact
+		     && !fact_is_fitting(m->fact)))
+		apply_to_entry(w, &own, entry);
+}
+
+static void apply_to_candidates(struct part_work *w, const struct record *r, uint64_t candidates)
+{
+	for (; candidates; candidates &= candidates - 1)
+		apply_to_candidate(w, r, (uint32_t)__builtin_ctzll(candidates));
+}
+
+static void apply_ambiguous(struct part_work *w, const struct record *r, const struct mention *m)
+{
+	const enum fact_kind kind = r->fact.kind;
+	if (fact_is_good_news(&r->fact))
+		r->line->notes |= NOTE_AMBIGUOUS;
+	w->shelf.rack[r->life].unsure_exits += m && (kind == FACT_TAKEN || kind == FACT_DESTROYED);
+	if (m)
+		apply_to_candidates(w, r, m->candidates);
+	/* A number that other events know still identifies its own disk. */
+	if (r->number != NO_ITEM && w->shelf.item[r->number].known && kind != FACT_SEEN
+	    && kind != FACT_TAKEN)
+		parts_follow(w, IN_STOCK, &r->fact, r->line, r->number, NO_ITEM);
+}
+
+/* A failure that names only a disk also counts for the entries that this disk may be. */
+static void spread_failure(struct part_work *w, const struct record *r)
+{
+	if (r->fact.kind != FACT_FAILED || r->previous_of_number == NO_RECORD)
+		return;
+	struct record last = w->ledger.record[r->previous_of_number];
+	if (last.life == IN_STOCK)
+		return;
+	const struct stay_mentions *stay = &w->ledger.account[last.life].stay;
+	if (last.mention >= stay->count || stay->at[last.mention].input != last.line->input)
+		return;
+	last.fact = r->fact;
+	last.line = r->line;
+	apply_to_candidates(w, &last, stay->at[last.mention].candidates);
+}
+
+/* Keeps the arrival's entry open, although another disk is now recorded in the device. */
+static void keep_arrival_open(struct part_work *w, const struct record *r, const struct mention *m)
+{
+	const struct account *a = &w->ledger.account[r->life];
+	struct ledger_entry *unseen = &w->shelf.rack[r->life].unseen;
+	const uint32_t arrival = find_arrival_entry(a);
+	if (arrival == NO_MENTION || arrival == m->entry || a->item[arrival] != NO_ITEM
+	    || unseen->displaced_by
+	    || (a->item[m->entry] != NO_ITEM && fact_is_good_news(&r->fact)))
+		return;
+	*unseen = shelf_arrival_entry(&w->shelf, r->life);
+	unseen->displaced_by = r->line->input;
+}
+
+/* A fitted disk may have replaced any other, unless a removal has made space for it. */
+static void displace_disks(struct shelf *s, const struct record *r)
+{
+	struct rack *rack = &s->rack[r->life];
+	if (rack->free_bays > 0) {
+		rack->free_bays--;
+		return;
+	}
+	for (uint32_t at = rack->first; at != NO_ITEM; at = s->item[at].next) {
+		if (!s->item[at].entry.displaced_by && !event_fills_empty_device(r->fact.event))
+			s->item[at].entry.displaced_by = r->line->input;
+	}
+}
+
+/* Moves all disks of a device to stock after an event that states that it has none. */
+static void remove_all_disks(struct part_work *w, const struct record *r)
+{
+	struct rack *rack = &w->shelf.rack[r->life];
+	const uint32_t arrival = find_arrival_entry(&w->ledger.account[r->life]);
+	struct record removal = *r;
+	removal.fact.kind = FACT_TAKEN;
+	rack->emptied |= shelf_has_data(&w->shelf, r->life);
+	if (arrival != NO_MENTION && w->ledger.account[r->life].item[arrival] == NO_ITEM)
+		apply_to_entry(w, &removal, arrival);
+	for (unsigned left = rack->count; left > 0 && rack->first != NO_ITEM; left--) {
+		w->shelf.item[rack->first].entry.removal = r->line->input;
+		parts_follow(w, r->life, &removal.fact, r->line, NO_ITEM, rack->first);
+	}
+	passage_note_none(w, r->life, r->line->input);
+	parts_follow(w, r->life, &r->fact, r->line, NO_ITEM, NO_ITEM);
+	alarm_heal(w, NO_ITEM, r->life, &r->fact);
+}
+
+static bool concerns_entry(const struct record *r)
+{
+	return r->life != IN_STOCK && !r->is_unusable && fact_is_about_disk(&r->fact);
+}
+
+static void apply_record(struct part_work *w, const struct record *r)
+{
+	if (!concerns_entry(r) || r->fact.kind == FACT_CAME) {
+		const uint32_t item = parts_follow(w, r->life, &r->fact, r->line, r->number,
+						   NO_ITEM);
+		alarm_heal(w, item, r->life, &r->fact);
+		spread_failure(w, r);
+		return;
+	}
+	const struct mention *m = ledger_read(&w->ledger, &w->shelf, r);
+	if (r->fact.kind == FACT_EMPTY) {
+		remove_all_disks(w, r);
+	} else if (!m || m->entry == NO_MENTION) {
+		apply_ambiguous(w, r, m);
+	} else {
+		keep_arrival_open(w, r, m);
+		if (fact_is_fitting(&r->fact))
+			displace_disks(&w->shelf, r);
+		apply_to_entry(w, r, m->entry);
+	}
+}
+
+/* Returns the next record if it belongs to the line, or else NULL. */
+static const struct record *peek_record(const struct ledger *l, const struct life_line *line)
+{
+	return l->next < l->count && l->record[l->next].line == line ? &l->record[l->next] : NULL;
+}
+
+void parts_apply(struct part_work *w, const struct life_line *line)
+{
+	for (const struct record *r; (r = peek_record(&w->ledger, line)); w->ledger.next++)
+		apply_record(w, r);
+}
+
+bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *line)
+{
+	const struct record *r = peek_record(&w->ledger, line);
+	if (!r || !concerns_entry(r))
+		return false;
+	uint32_t item = shelf_find_copy(&w->shelf, r->life, r->number);
+	if (!medium_cites_entry(r->fact.medium))
+		return item != NO_ITEM && w->shelf.item[item].taken_from == r->life;
+	const struct mention *m = ledger_read(&w->ledger, &w->shelf, r);
+	if (!m || m->entry == NO_MENTION)
+		return false;
+	item = find_item(w, r, m->entry);
+	if (item == NO_ITEM)
+		return w->shelf.rack[r->life].unseen.displaced_by;
+	const struct ledger_entry *e = &w->shelf.item[item].entry;
+	return e->removal || e->displaced_by;
+}
+
+/* --- events of a member that does not have the device --- */
+
+/* Returns the only disk that the author has removed from the device and now cites, or NO_ITEM. */
+static uint32_t find_own_removed_disk(const struct shelf *s, uint32_t life, const Trac__Medium *m,
+				      const char *author)
+{
+	uint32_t found = NO_ITEM;
+	unsigned count = 0;
+	for (uint32_t at = s->rack[life].taken; m && at != NO_ITEM; at = s->item[at].next) {
+		const struct ledger_entry *e = &s->item[at].entry;
+		if (e->removal && !strcmp(e->removal->author, author)
+		    && ((m->original && e->is_original)
+			|| ledger_is_cited(m, e->opened, e->position))) {
+			found = at;
+			count++;
+		}
+	}
+	return count == 1 ? found : NO_ITEM;
+}
+
+static bool is_recorded_disk(const struct shelf *s, uint32_t life, const struct fact *f,
+			     uint32_t number)
+{
+	const struct looks seen = looks_of(f, number != NO_ITEM);
+	if (number != NO_ITEM && s->item[number].known)
+		return true;
+	for (uint32_t at = s->rack[life].first; at != NO_ITEM; at = s->item[at].next) {
+		const struct item *i = &s->item[at];
+		if ((number == NO_ITEM || i->number == NO_ITEM) && i->state != DATA_DESTROYED
+		    && looks_agree(&i->looks, &seen))
+			return f->event->identified->n_medium <= s->rack[life].count;
+	}
+	return false;
+}
+
+static void add_disk_seen_by_stranger(struct part_work *w, uint32_t life, const struct fact *f,
+				      struct life_line *line)
+{
+	struct shelf *s = &w->shelf;
+	const uint32_t number = shelf_find(s, f);
+	if (is_recorded_disk(s, life, f, number))
+		return;
+	const uint32_t unnamed = number == NO_ITEM ? shelf_add_unnamed(s) : NO_ITEM;
+	const uint32_t item = parts_follow(w, life, f, line, number, unnamed);
+	if (item == NO_ITEM || s->item[item].home != life)
+		return;
+	s->item[item].entry = (struct ledger_entry){ line->input, .position = f->position };
+	w->ledger.account[life].end = 0;
+}
+
+void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line)
+{
+	struct fact fact[FACTS_MAX];
+	struct shelf *s = &w->shelf;
+	const unsigned count = event_facts(line->input->event, fact);
+	for (const struct fact *f = fact; f < fact + count; f++) {
+		const uint32_t own = find_own_removed_disk(s, life, f->medium, line->input->author);
+		if (own != NO_ITEM && f->medium == event_medium(f->event)) {
+			line->notes &= ~(unsigned)(NOTE_NOT_KEEPER | NOTE_CUSTODY);
+			alarm_heal(w, parts_follow(w, IN_STOCK, f, line, NO_ITEM, own), IN_STOCK,
+				   f);
+		} else if (f->kind == FACT_SEEN && f->medium && shelf_knows_media(s, life)
+			   && !s->rack[life].away) {
+			add_disk_seen_by_stranger(w, life, f, line);
+		}
+	}
+}
+
+/* --- the result --- */
+
+static struct disk_entry describe_entry(const struct item *i)
+{
+	const struct ledger_entry *e = &i->entry;
+	struct disk_entry d = {
+		.serial = i->said,
+		.is_wwn = i->ident.kind == TRAC__IDENTIFIER_KIND__WWN,
+		.model = i->looks.model,
+		.type = i->type,
+		.capacity_bytes = i->looks.size,
+		.data = disk_data(i->state, i->by),
+		.by = i->by,
+		.opened = e->opened,
+		.position = e->position,
+		.is_original = e->is_original,
+		.is_fitted = e->is_fitted,
+		.is_listed = i->looks.listed,
+		.is_retired = e->is_retired || i->obsolete,
+	};
+	if (e->removal) {
+		d.moved_by = e->removal;
+		d.place = event_returns_disk(e->removal->event) ? DISK_RETURNED : DISK_REMOVED;
+	} else if (e->displaced_by) {
+		d.moved_by = e->displaced_by;
+		d.place = DISK_DISPLACED;
+	}
+	return d;
+}
+
+void parts_list_entries(struct part_work *w, uint32_t life)
+{
+	const struct shelf *s = &w->shelf;
+	const struct rack *rack = &s->rack[life];
+	struct life *l = &w->lives->life[life];
+	l->disk = malloc((rack->count + rack->taken_count + 1) * sizeof *l->disk);
+	if (shelf_has_unseen_disk(s, life) && (rack->count > 0 || device_has_medium(l->type))) {
+		const struct item unseen = { .entry = shelf_arrival_entry(s, life) };
+		l->disk[l->disk_count++] = describe_entry(&unseen);
+	}
+	for (uint32_t at = rack->taken; at != NO_ITEM; at = s->item[at].next)
+		l->disk[l->disk_count++] = describe_entry(&s->item[at]);
+	for (uint32_t at = rack->first; at != NO_ITEM; at = s->item[at].next)
+		l->disk[l->disk_count++] = describe_entry(&s->item[at]);
+}

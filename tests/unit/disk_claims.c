@@ -1,0 +1,160 @@
+/* Builds the events of a modelled history, and evaluates them with the product's functions. */
+#include "tests/unit/disk_claims.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "proto/base/hashtable.h"
+#include "proto/donation/internal.h"
+#include "proto/verdict/verdict.h"
+#include "tests/unit/events.h"
+
+#define CACHE_SIZE 4096
+#define WIPE "level=clear technique=overwrite tool=unknown verification=no_verification result="
+#define FITTING "component=disk before_bytes=500GB after_bytes=256GB part="
+
+/* A step has one event or two. The last row is the arrival. */
+static const struct {
+	const char *kind, *fields;
+} events[OPERATIONS + 1][2] = {
+	[OP_WIPE] = { { "data_erased", WIPE "success" } },
+	[OP_FAIL] = { { "data_erased", WIPE "failure" } },
+	[OP_DESTROY] = { { "medium_destroyed", "method=shredding result=success" } },
+	[OP_REMOVE] = { { "medium_removed", "destination=to_stock" } },
+	[OP_GIVE_BACK] = { { "medium_removed", "destination=back_to_donor" } },
+	[OP_SEE] = { { "identified", "device_type=laptop" } },
+	[OP_FIT_NEW] = { { "upgraded", FITTING "new" } },
+	[OP_FIT_USED] = { { "upgraded", FITTING "used" } },
+	[OP_REPORT] = { { "identified", "device_type=laptop" }, { "data_erased", WIPE "success" } },
+	[OP_SEE_TWO] = { { "identified", "device_type=laptop" } },
+	[OP_SEE_NONE] = { { "identified", "device_type=laptop no_medium=yes" } },
+	[OP_LEND] = { { "made_available",
+			"mode=loan recipient_type=final_user public=everyone department=31" },
+		      { "returned", "reason=loan_ended" } },
+	[OP_SHIP] = { { "transfer_sent", "nature=possession" }, { "received", "origin=network" } },
+	[OPERATIONS] = { { "received", "origin=external donor_type=company device_type=laptop" } },
+};
+static const char *const workshops[] = { "lac", "pont" };
+
+static void write_disk(struct world_step s, struct buffer *out)
+{
+	static const char *const types[] = { "other", "hdd", "ssd" };
+	const bool is_fitting = s.operation == OP_FIT_NEW || s.operation == OP_FIT_USED;
+	uint8_t id[EVENT_ID_SIZE];
+	char hex[2 * EVENT_ID_SIZE + 1];
+	if (s.operation == OP_SEE_TWO && s.number)
+		write_format(out, " medium=WD%uX4471:other,WD%uX4471:other", s.number,
+			     s.number + 1);
+	else if (s.operation == OP_SEE_TWO)
+		write_format(out, " medium=:%s,:%s", types[s.type], types[s.type]);
+	if (s.operation >= OP_SEE_TWO || (is_fitting && !s.number && !s.type))
+		return;
+	write_format(out, " medium.type=%s", types[s.type]);
+	if (s.number)
+		write_format(out, " medium.serial=WD%uX4471", s.number);
+	if (s.cites == CITES_ORIGINAL) {
+		write_format(out, " medium.original=yes");
+	} else if (s.cites) {
+		event_sample_id((s.cites - 1) / 2, id);
+		hex_write(hex, id, sizeof id);
+		write_format(out, " medium.entry=%s medium.entry_position=%u", hex,
+			     (s.cites - 1) % 2);
+	}
+}
+
+/* The id of the event that others may cite is derived from the index of its step. */
+static Trac__Event *build(struct world_step s, unsigned index, unsigned half)
+{
+	struct buffer fields = { .max = 1024 }, bytes = { .max = 1024 };
+	const bool is_cited = half == (s.operation == OP_LEND);
+	write_format(&fields, "%s", events[s.operation][half].fields);
+	if (!s.is_loose)
+		write_format(&fields, " serial=PF0S000%u maker=LENOVO", s.device + 1);
+	if (s.operation == OP_SHIP && !half)
+		write_format(&fields, " recipient=%s", workshops[!s.workshop]);
+	if (s.operation == OPERATIONS)
+		write_format(&fields, " date=2024-01-10");
+	else if (!s.hour)
+		write_format(&fields, " date=2024-%02u-%02u", 2 + index / 8,
+			     1 + index % 8 * 2 + half);
+	else if (s.operation == OP_REPORT)
+		write_format(&fields, " date=2024-01-20T%02u:%02u:00+01:00", s.hour, index);
+	else
+		write_format(&fields, " date=2024-01-20");
+	write_disk(s, &fields);
+	write_bytes(&fields, "", 1);
+	event_build(&bytes, events[s.operation][half].kind, (char *)fields.data,
+		    is_cited ? index : 100 + index);
+	Trac__Event *e = event_open((struct span){ bytes.data, bytes.used }, &(struct fault){ 0 });
+	buffer_clear(&fields);
+	buffer_clear(&bytes);
+	return e;
+}
+
+static void add_step(struct history *h, struct world_step s, unsigned index)
+{
+	static struct cached {
+		uint64_t key;
+		Trac__Event *event[2];
+	} cache[WORLD_STEPS_MAX + WORLD_DEVICES][CACHE_SIZE];
+	uint64_t key;
+	memcpy(&key, &s, sizeof key);
+	uint64_t slot = hash_number(key) % CACHE_SIZE;
+	while (cache[index][slot].event[0] && cache[index][slot].key != key)
+		slot = (slot + 1) % CACHE_SIZE;
+	struct cached *c = &cache[index][slot];
+	c->key = key;
+	for (unsigned half = 0; half < 2 && events[s.operation][half].kind; half++) {
+		if (!c->event[half])
+			c->event[half] = build(s, index, half);
+		const char *author = workshops[s.workshop ^ (s.operation == OP_SHIP && half)];
+		history_add(h, &(struct life_input){ c->event[half], author, 1, h->count,
+						     .valid = true });
+	}
+}
+
+static void add_choices(const struct life *l, unsigned device, struct disk_claims *out)
+{
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		struct world_step s = { .device = device, .cites = CITES_ORIGINAL };
+		if (!disk_is_cited_as_original(l, d))
+			s.cites = 1 + 2 * get_u32(d->opened->event->id.data + 4) + d->position;
+		s.number = d->serial ? d->serial[2] - '0' : 0;
+		if (s.number && d->place == DISK_INSIDE)
+			s.cites = 0;
+		s.workshop = !strcmp(d->place == DISK_REMOVED ? d->moved_by->author : l->holder,
+				     workshops[1]);
+		assert(out->count < CHOICES_MAX);
+		out->is_open[out->count] = disk_is_open(d);
+		out->choice[out->count++] = s;
+	}
+}
+
+struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, unsigned devices)
+{
+	static struct history h;
+	struct disk_claims claims = { 0 };
+	h.count = 0;
+	for (unsigned i = 0; i < devices; i++)
+		add_step(&h, (struct world_step){ OPERATIONS, .device = i }, WORLD_STEPS_MAX + i);
+	for (unsigned i = 0; i < count; i++)
+		add_step(&h, log[i], i);
+	history_compute(&h);
+	assert(h.lives.count == devices);
+	for (unsigned i = 0; i < devices; i++) {
+		const struct life *l = &h.lives.life[i];
+		const unsigned device = l->ident->value[7] - '1';
+		struct donor_device d = { .life = i };
+		erasure_evaluate(&(struct donation){ .lives = &h.lives, .parts = &h.parts }, &d);
+		claims.is_certified[device] = d.outcome == OUTCOME_ERASED
+					      || d.outcome == OUTCOME_NO_DISK;
+		claims.holds_no_data[device] = !device_may_hold_data(l->data, l->type);
+		claims.is_donor_data_gone[device] = data_is_gone(donor_data(&h.parts, l, 0));
+		claims.needs_inventory |= l->disk_missing;
+		if (l->disk_missing)
+			claims.unsure_device = device;
+		add_choices(l, device, &claims);
+	}
+	return claims;
+}

@@ -1,0 +1,23 @@
+/* Turns the records of disk_world.h into events, and returns what the product concludes. */
+#ifndef TRAC_TESTS_UNIT_DISK_CLAIMS_H
+#define TRAC_TESTS_UNIT_DISK_CLAIMS_H
+
+#include "tests/unit/disk_world.h"
+
+#define CHOICES_MAX 24
+
+struct disk_claims {
+	bool holds_no_data[WORLD_DEVICES];
+	bool is_donor_data_gone[WORLD_DEVICES]; /* in a lookup */
+	bool is_certified[WORLD_DEVICES];
+	bool needs_inventory;
+	uint8_t unsure_device;
+	/* The answers to "which disk?", as steps without an operation. Open entries are tasks. */
+	unsigned count;
+	struct world_step choice[CHOICES_MAX];
+	bool is_open[CHOICES_MAX];
+};
+
+struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, unsigned devices);
+
+#endif

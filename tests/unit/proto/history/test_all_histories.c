@@ -1,0 +1,341 @@
+/*
+ * Checks "erased" on all short histories: three steps with --short, and otherwise four.
+ *
+ * Each record is true, but has any amount of detail. A log therefore stands for a set of physical
+ * worlds. A device came with one disk unless the records prove otherwise, so only the worlds with
+ * the fewest surprises count. The laws are:
+ *
+ * 1. A claim is true in all those worlds, and none survives a failed wipe of a disk inside.
+ * 2. If all work is finished, and every record has its number, the device is certified.
+ * 3. In each world, closing the entries that the product lists as open leads to both claims.
+ */
+/* cost: heavy short unsanitized */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+#include "tests/short.h"
+#include "tests/unit/disk_claims.h"
+
+#define DEPTH_MAX 4
+#define PRINTED_MAX 12
+#define OP(name) (1u << OP_##name)
+#define SWAPS (OP(WIPE) | OP(REMOVE) | OP(FIT_NEW) | OP(FIT_USED))
+
+struct scenario {
+	unsigned devices, operations, numbers, types;
+	bool has_citations, has_loose_work;
+	uint8_t hour;
+};
+
+struct search {
+	const struct scenario *scenario;
+	struct world_step log[WORLD_STEPS_MAX];
+	unsigned depth, logs, certified, violations;
+};
+
+static void report(struct search *s, unsigned count, const char *law)
+{
+	static const char *const names[] = { "wipe",      "fail",    "destroy",  "remove",
+					     "give back", "see",     "fit new",  "fit used",
+					     "report",    "see two", "see none", "lend",
+					     "ship" };
+	if (s->violations++ >= PRINTED_MAX)
+		return;
+	printf("%s:", law);
+	for (const struct world_step *at = s->log; at < s->log + count; at++) {
+		printf(" %s %c", names[at->operation], at->is_loose ? '-' : 'A' + at->device);
+		printf(" (number %u, type %u, cites %u);", at->number, at->type, at->cites);
+	}
+	printf("\n");
+}
+
+static bool has_false_claim(const struct world *w, const struct disk_claims *c)
+{
+	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
+		if (d->is_inside && d->has_data && c->holds_no_data[d->device])
+			return true;
+		if (d->has_donor_data && !d->is_returned
+		    && (c->is_certified[d->origin - 1] || c->is_donor_data_gone[d->origin - 1]))
+			return true;
+	}
+	return false;
+}
+
+static bool hides_failure(const struct search *s, unsigned count, const struct world *w,
+			  const struct disk_claims *c)
+{
+	if (count == 0 || s->log[count - 1].operation != OP_FAIL || s->log[count - 1].is_loose)
+		return false;
+	/* A number means the removed disk, even if that disk was fitted again without it. */
+	for (unsigned i = 0; i < count && s->log[count - 1].number; i++) {
+		if (s->log[i].operation == OP_REMOVE)
+			return false;
+	}
+	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
+		if (d->mentions >> 2 * (count - 1) & 1 && d->is_inside
+		    && c->holds_no_data[d->device] && !s->log[count - 1].cites)
+			return true;
+	}
+	return false;
+}
+
+/* A disk that no record of its device names, or whose removal is not recorded, is unfinished. */
+static bool is_finished(const struct world *w)
+{
+	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
+		if ((d->has_data || d->has_failed) && !d->is_returned)
+			return false;
+		if (d->origin && !(d->named_in >> (d->origin - 1) & 1))
+			return false;
+	}
+	return !w->has_leaked;
+}
+
+static bool has_all_claims(const struct search *s, const struct disk_claims *c, bool was_lent)
+{
+	for (unsigned i = 0; i < s->scenario->devices; i++) {
+		if (!c->holds_no_data[i] || !c->is_donor_data_gone[i]
+		    || (!c->is_certified[i] && !was_lent))
+			return false;
+	}
+	return true;
+}
+
+/* The user wipes the disk of an open entry, or else records what has become of it. */
+static bool close_entry(struct search *s, unsigned count, struct world *w, struct world_step step)
+{
+	static const enum operation remedies[] = { OP_WIPE, OP_DESTROY, OP_GIVE_BACK };
+	static struct worlds next;
+	next.count = 0;
+	for (unsigned i = 0; i < 6 && next.count == 0; i++) {
+		step.operation = remedies[i % 3];
+		s->log[count] = step;
+		/* The holder of the device can also report work at the other workshop. */
+		struct world_step done = step;
+		done.workshop ^= i / 3;
+		world_advance(w, done, count, &next);
+	}
+	if (next.count > 0)
+		*w = next.at[0];
+	return next.count > 0;
+}
+
+/* The product asks for an inventory if a record has contradicted an empty device. */
+static bool take_inventory(struct search *s, unsigned count, struct world *w,
+			   const struct disk_claims *c)
+{
+	static struct worlds next;
+	next.count = 0;
+	for (unsigned i = 0; c->needs_inventory && i < 2 && next.count == 0; i++) {
+		s->log[count] = (struct world_step){ .operation = i ? OP_SEE : OP_SEE_NONE,
+						     .device = c->unsure_device };
+		world_advance(w, s->log[count], count, &next);
+	}
+	if (next.count > 0)
+		*w = next.at[0];
+	return next.count > 0;
+}
+
+static void follow_advice(struct search *s, unsigned count, struct world w, struct disk_claims c)
+{
+	bool was_lent = false;
+	for (unsigned i = 0; i < count; i++)
+		was_lent |= s->log[i].operation == OP_LEND;
+	while (count < WORLD_STEPS_MAX) {
+		unsigned open = 0;
+		while (open < c.count && !c.is_open[open])
+			open++;
+		if (open == c.count ? !take_inventory(s, count, &w, &c)
+				    : !close_entry(s, count, &w, c.choice[open]))
+			break;
+		c = disk_claims_of(s->log, ++count, s->scenario->devices);
+	}
+	if (has_false_claim(&w, &c))
+		report(s, count, "false claim after the advice");
+	else if (!has_all_claims(s, &c, was_lent))
+		report(s, count, "the advice does not help");
+}
+
+static void check_laws(struct search *s, unsigned count, const struct worlds *all,
+		       const struct disk_claims *c)
+{
+	static unsigned turn;
+	unsigned fewest = UINT8_MAX, likely[WORLDS_MAX], likely_count = 0;
+	bool is_false = false, is_complete = !s->scenario->hour && !c->needs_inventory;
+	for (unsigned i = 0; i < count; i++)
+		is_complete &= s->log[i].number || s->log[i].operation > OP_SEE_TWO;
+	for (unsigned i = 0; i < all->count; i++)
+		fewest = all->at[i].surprises < fewest ? all->at[i].surprises : fewest;
+	for (const struct world *w = all->at; w < all->at + all->count; w++) {
+		if (w->surprises > fewest)
+			continue;
+		is_false |= has_false_claim(w, c) || hides_failure(s, count, w, c);
+		is_complete &= is_finished(w);
+		likely[likely_count++] = w - all->at;
+	}
+	if (is_false) {
+		report(s, count, "false claim");
+	} else if (is_complete && !has_all_claims(s, c, false)) {
+		report(s, count, "not certified");
+	} else if (count == s->depth && likely_count > 0) {
+		/* The longest logs are so many that each tries only one of its worlds. */
+		follow_advice(s, count, all->at[likely[turn++ % likely_count]], *c);
+	} else {
+		for (unsigned i = 0; i < likely_count; i++)
+			follow_advice(s, count, all->at[likely[i]], *c);
+	}
+}
+
+static void explore(struct search *s, unsigned count, const struct worlds *all);
+
+/* A disk that is first seen after a return is the user's, so a loan settles the number of disks.
+ * A device is lent without a disk only if the records show that it has none. */
+static unsigned rank_for_loan(const struct world *w)
+{
+	bool is_empty = true;
+	for (unsigned i = 0; i < w->count; i++)
+		is_empty &= !w->disk[i].is_inside || w->disk[i].is_destroyed;
+	return 2 * w->surprises + is_empty;
+}
+
+static void try_step(struct search *s, unsigned count, const struct worlds *all,
+		     struct world_step step)
+{
+	static struct worlds next[DEPTH_MAX];
+	unsigned best = UINT8_MAX;
+	for (unsigned i = 0; step.operation == OP_LEND && i < all->count; i++)
+		best = rank_for_loan(&all->at[i]) < best ? rank_for_loan(&all->at[i]) : best;
+	next[count].count = 0;
+	for (const struct world *w = all->at; w < all->at + all->count; w++) {
+		if (w->surprises <= 1 && rank_for_loan(w) <= best)
+			world_advance(w, step, count, &next[count]);
+	}
+	s->log[count] = step;
+	if (next[count].count > 0)
+		explore(s, count + 1, &next[count]);
+}
+
+/* Tries a step with each amount of detail. Numbers are used in the order of their first mention. */
+static void try_details(struct search *s, unsigned count, const struct worlds *all,
+			const struct disk_claims *c, struct world_step bare)
+{
+	const struct scenario *k = s->scenario;
+	unsigned used = 0;
+	for (unsigned i = 0; i < all->at->count; i++)
+		used += all->at->disk[i].number != 0;
+	if (bare.operation != OP_REPORT)
+		try_step(s, count, all, bare);
+	if (bare.operation > OP_SEE_TWO)
+		return;
+	for (struct world_step step = bare; step.type++ < k->types;)
+		try_step(s, count, all, step);
+	for (struct world_step step = bare; step.number++ <= used && step.number <= k->numbers;) {
+		step.is_loose = false;
+		try_step(s, count, all, step);
+		step.is_loose = true;
+		if (k->has_loose_work && step.operation <= OP_DESTROY && step.device == 0)
+			try_step(s, count, all, step);
+	}
+	for (unsigned i = 0; k->has_citations && c->count > 1 && i < c->count; i++) {
+		struct world_step step = c->choice[i];
+		step.operation = bare.operation;
+		if (step.device != bare.device || step.operation > OP_GIVE_BACK || step.number
+		    || (step.operation == OP_REMOVE && step.workshop != bare.workshop))
+			continue;
+		try_step(s, count, all, step);
+		for (step.number = 1; step.number <= k->numbers && step.number <= used + 1;
+		     step.number++)
+			try_step(s, count, all, step);
+	}
+}
+
+static void explore(struct search *s, unsigned count, const struct worlds *all)
+{
+	const struct scenario *k = s->scenario;
+	const struct disk_claims claims = disk_claims_of(s->log, count, k->devices);
+	const unsigned violations = s->violations;
+	struct world_step step = { .hour = k->hour };
+	s->logs++;
+	s->certified += claims.is_certified[0];
+	check_laws(s, count, all, &claims);
+	if (count == s->depth || s->violations > violations)
+		return;
+	for (unsigned i = 0; i < count; i++)
+		step.workshop ^= s->log[i].operation == OP_SHIP;
+	for (; step.operation < (uint8_t)OPERATIONS; step.operation++) {
+		for (step.device = 0;
+		     k->operations >> step.operation & 1 && step.device < k->devices; step.device++)
+			try_details(s, count, all, &claims, step);
+	}
+}
+
+static void check(const struct scenario *scenario)
+{
+	static struct worlds first;
+	struct search s = { scenario, .depth = is_short_run ? DEPTH_MAX - 1 : DEPTH_MAX };
+	first.count = 0;
+	worlds_begin(&first, scenario->devices, 1);
+	/* Records whose order is unknown seldom prove a second disk. */
+	if (!scenario->hour) {
+		worlds_begin(&first, scenario->devices, 0);
+		worlds_begin(&first, scenario->devices, 2);
+	}
+	explore(&s, 0, &first);
+	printf("%u logs, %u certified, %u violations\n", s.logs, s.certified, s.violations);
+	assert_int_equal(s.violations, 0);
+	assert_true(s.certified > 0);
+}
+
+static void test_numbers_and_types(void **state)
+{
+	(void)state;
+	check(&(struct scenario){ 1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE) | OP(SEE_TWO),
+				  .numbers = 3, .types = 2 });
+}
+
+static void test_citations_and_loose_disks(void **state)
+{
+	(void)state;
+	check(&(struct scenario){
+		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(GIVE_BACK) | OP(SEE_TWO) | OP(SEE_NONE),
+		.numbers = 2, .has_citations = true, .has_loose_work = true });
+}
+
+static void test_moves_between_devices(void **state)
+{
+	(void)state;
+	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2 });
+}
+
+static void test_returns_and_shipments(void **state)
+{
+	(void)state;
+	check(&(struct scenario){
+		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE_TWO) | OP(LEND) | OP(SHIP), .numbers = 2,
+		.has_citations = true });
+}
+
+static void test_steps_on_one_day(void **state)
+{
+	(void)state;
+	for (uint8_t hour = 9; hour <= 15; hour += 6)
+		check(&(struct scenario){ 1, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 3,
+					  .hour = hour });
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_numbers_and_types),
+		cmocka_unit_test(test_citations_and_loose_disks),
+		cmocka_unit_test(test_moves_between_devices),
+		cmocka_unit_test(test_returns_and_shipments),
+		cmocka_unit_test(test_steps_on_one_day),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
