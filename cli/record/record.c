@@ -441,6 +441,9 @@ static int explain_record(struct context *c, const char *topic, struct fault *f)
 {
 	const bool is_action = topic && !kind_by_name(topic);
 	const struct action *action = is_action ? action_typed(topic) : NULL;
+	if (action && action->id == ACTION_DISK_CHANGED && !c->json)
+		fputs(_("The removal of the old disk is recorded first. State where it went with destination=,\n"
+			"and add old_disk=NUMBER if you have its serial number.\n"), c->out);
 	if (action && action->field && !c->json)
 		fprintf(c->out, _("\"%s\" records the event below, with %s=%s.\n\n"), activity_name(action->id),
 			action->field, action->word);

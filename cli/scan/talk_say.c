@@ -126,7 +126,8 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 		form_append_value(d, by, s->form.french, &text);
 	else if (by)
 		write_format(&text, "%s", by);
-	const bool is_free = step.optional && !(tests && s->form.known.status.broken);
+	const bool is_free = (s->is_typed ? form_is_optional(&s->form, &step) : step.optional)
+		&& !(tests && s->form.known.status.broken);
 	if (form_asks_disk(&s->form, step.field)
 	    && (s->is_typed || s->form.known.storage.disks > 1)) {
 		talk_ask_disk(s, out);
