@@ -57,6 +57,7 @@ is_ours() {
 	read -r _ parent _ <<<"${stat##*) }"
 	[ "$parent" = "$BASHPID" ] || grep -qsF "$WORK" "/proc/$1/cmdline"
 }
+has_exited() { ! is_ours "$1"; }
 
 cleanup() {
 	local status=$?
@@ -66,6 +67,8 @@ cleanup() {
 	for pid in "${PIDS[@]}"; do ! is_ours "$pid" || kill "$pid" 2>/dev/null || true; done
 	for pid in "${PIDS[@]}"; do wait "$pid" 2>/dev/null || true; done
 	[[ $status = 0 || $status = 130 ]] || return 0   # after a failure the folder is kept
+	# A daemon that Node.js has started is no child of this shell, and does not hold the lock.
+	for pid in "${PIDS[@]}"; do wait_for 30 "process $pid ends" has_exited "$pid"; done
 	exec {IN_USE}>&-
 	flock -w 30 "$WORK/.in-use" true || say "note: a process of this test is still running"
 	rm -rf "$WORK"

@@ -22,7 +22,10 @@ for name in alpha beta; do
 	make_node workshop $name --commune 31555
 	start $name
 done
-for ((i = 100000; i < 200000; i++)); do receive alpha "CZC$i" &>/dev/null || break; done &
+# The subject is tracd. A sanitized trac starts too slowly to keep it busy.
+for ((i = 100000; i < 200000; i++)); do
+	BIN=${BUILD%/san}/bin receive alpha "CZC$i" &>/dev/null || break
+done &
 PIDS+=($!)
 fields='"kind": "received", "origin": "external", "donor_type": "company"'
 seq -f "{$fields, \"serial\": \"5CG8%05gX\"}" 40000 | trac alpha record -q - >/dev/null
