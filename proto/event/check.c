@@ -34,6 +34,7 @@ struct place {
 	const char *where;
 	const struct field_rule *rule;
 	const ProtobufCFieldDescriptor *field;
+	bool needs_details;
 };
 
 struct path {
@@ -111,7 +112,7 @@ static int check_value(const struct place *p, const void *value, struct fault *f
 		return check_number(p, *(const uint64_t *)value, f);
 	case PROTOBUF_C_TYPE_MESSAGE: {
 		const ProtobufCMessage *m = *(const ProtobufCMessage *const *)value;
-		struct place inner = { .outer = p };
+		struct place inner = { .outer = p, .needs_details = p->needs_details };
 		return check_fields(m, message_rules(m->descriptor), &inner, f);
 	}
 	case PROTOBUF_C_TYPE_BOOL:
@@ -146,7 +147,7 @@ static int check_field(const ProtobufCMessage *m, const struct place *p, struct 
 {
 	size_t count = field_count(m, p->field);
 	bool list = p->field->label == PROTOBUF_C_LABEL_REPEATED;
-	if (count == 0 && p->rule->required) {
+	if (count == 0 && p->rule->required && (p->needs_details || !p->rule->is_detail)) {
 		if (p->field->type != PROTOBUF_C_TYPE_ENUM)
 			return fault_set(f, FAULT_INPUT, missing_value, path_of(p).text);
 		return fault_set(f, FAULT_INPUT, missing_word, path_of(p).text,
@@ -182,8 +183,8 @@ static int check_fields(const ProtobufCMessage *m, const struct field_rule *rule
 }
 
 int message_check(const ProtobufCMessage *m, const struct field_rule *rules,
-		  const char *where, struct fault *f)
+		  const char *where, bool needs_details, struct fault *f)
 {
-	struct place p = { .where = where };
+	struct place p = { .where = where, .needs_details = needs_details };
 	return check_fields(m, rules, &p, f);
 }

@@ -20,7 +20,10 @@ bool rna_is_valid(const char *text);
 
 /* Checks a message and all nested ones by their rules. where is its path, such as "collected". */
 int message_check(const ProtobufCMessage *m, const struct field_rule *rules,
-		  const char *where, struct fault *f);
+		  const char *where, bool needs_details, struct fault *f);
+
+/* Checks the details that a complete event has because of another field's value. */
+int kind_check_details(const Trac__Event *e, struct fault *f);
 
 /* Checks the rules of a kind that involve more than one field. */
 int kind_check(const Trac__Event *e, const struct kind *k, struct fault *f);

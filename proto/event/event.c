@@ -110,7 +110,7 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 				 e->n_attachment, EVENT_ATTACHMENTS_MAX);
 	for (size_t i = 0; i < e->n_attachment; i++) {
 		const ProtobufCMessage *m = &e->attachment[i]->base;
-		if (message_check(m, message_rules(m->descriptor), "attachment", f) < 0)
+		if (message_check(m, message_rules(m->descriptor), "attachment", true, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -120,7 +120,7 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
  * one. */
 static int check_identifier(const Trac__Identifier *i, const char *where, struct fault *f)
 {
-	if (message_check(&i->base, message_rules(i->base.descriptor), where, f) < 0)
+	if (message_check(&i->base, message_rules(i->base.descriptor), where, true, f) < 0)
 		return -1;
 	struct ident id;
 	ident_normalise(i, &id);
@@ -160,7 +160,7 @@ static int check_device(const Trac__Event *e, const struct kind *k, struct fault
 	return check_identifier(e->identity_linked->b, "identity_linked.b", f);
 }
 
-static int check_opened(const Trac__Event *e, int64_t now_ms, struct fault *f)
+static int check_opened(const Trac__Event *e, int64_t now_ms, bool needs_details, struct fault *f)
 {
 	if (!e->has_id || e->id.len != EVENT_ID_SIZE)
 		return fault_set(f, FAULT_INPUT, "the event id has %zu bytes: it must have %d",
@@ -172,12 +172,14 @@ static int check_opened(const Trac__Event *e, int64_t now_ms, struct fault *f)
 				 "what happened (collected, received, audited, ...)");
 	if (check_times(e, now_ms, f) < 0 || check_envelope(e, f) < 0)
 		return -1;
-	if (message_check(body, k->field, k->name, f) < 0 || kind_check(e, k, f) < 0)
+	if (message_check(body, k->field, k->name, needs_details, f) < 0
+	    || (needs_details && kind_check_details(e, f) < 0) || kind_check(e, k, f) < 0)
 		return -1;
 	return check_device(e, k, f);
 }
 
-Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f)
+static Trac__Event *open_checked(struct span bytes, int64_t now_ms, bool needs_details,
+				 struct fault *f)
 {
 	if (bytes.size > ENTRY_SIZE_MAX) {
 		fault_set(f, FAULT_INPUT, "the event has %zu bytes: at most %d fit into an entry "
@@ -190,11 +192,23 @@ Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f)
 		fault_prefix(f, "event");
 		return NULL;
 	}
-	if (check_opened(e, now_ms, f) < 0) {
+	if (check_opened(e, now_ms, needs_details, f) < 0) {
 		unpack_free(e);
 		return NULL;
 	}
 	return e;
+}
+
+Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f)
+{
+	return open_checked(bytes, now_ms, false, f);
+}
+
+int event_check_complete(struct span bytes, int64_t now_ms, struct fault *f)
+{
+	Trac__Event *e = open_checked(bytes, now_ms, true, f);
+	unpack_free(e);
+	return e ? 0 : -1;
 }
 
 int event_check(struct span bytes, int64_t now_ms, struct fault *f)

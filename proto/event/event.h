@@ -11,7 +11,7 @@
 /*
  * Checks an event before it is recorded by this node:
  * - its size, an id of EVENT_ID_SIZE bytes, a known kind and no unknown field;
- * - all required fields, all bounds and words, and a well-formed commune and zone;
+ * - all required fields except details, all bounds and words, and a well-formed commune and zone;
  * - at least one good identifier if the kind needs a device; junk serials are refused;
  * - clean texts without e-mail addresses, telephone numbers or other personal data;
  * - a time between EVENT_TIME_MIN_MS and now_ms + EVENT_FUTURE_MAX_MS.
@@ -20,6 +20,8 @@
 int event_check(struct span bytes, int64_t now_ms, struct fault *f);
 /* The same, and returns the event, to be freed with unpack_free(); NULL: refused. */
 Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f);
+/* Like event_check(), but also requires the details. */
+int event_check_complete(struct span bytes, int64_t now_ms, struct fault *f);
 
 /*
  * Decodes an entry of any log. Unknown fields and kinds are allowed, since the author may have a

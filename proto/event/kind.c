@@ -11,8 +11,10 @@
 #include "proto/base/limits.h"
 #include "proto/event/reflect.h"
 
-/* NEED: required. MAY: optional. _IN: with bounds. _ZERO: 0 is allowed. LIST: may be empty. */
+/* NEED: required. DETAIL: required in strict mode. MAY: optional. _IN: with bounds. _ZERO: 0 is
+ * allowed. LIST: may be empty. */
 #define NEED(n) { .name = #n, .required = true }
+#define DETAIL(n) { .name = #n, .required = true, .is_detail = true }
 #define MAY(n) { .name = #n }
 #define NEED_IN(n, lo, hi) { .name = #n, .required = true, .least = (lo), .most = (hi) }
 #define MAY_IN(n, lo, hi) { .name = #n, .least = (lo), .most = (hi) }
@@ -38,13 +40,13 @@
 #define MONTHS_MAX 240
 
 static const struct field_rule donation_announced_fields[] = {
-	NEED(donor_type), MAY(donor), NEED_IN(count, 1, COUNT_MAX), LIST(types),
+	DETAIL(donor_type), MAY(donor), NEED_IN(count, 1, COUNT_MAX), LIST(types),
 	LIST(announced), MAY(retired_on), MAY(in_service_on), MAY(sensitivity),
 	MAY_ZERO(unit_value_cents, CENTS_MAX), MAY(device_type), MAY(model), END
 };
 static const struct field_rule collected_fields[] = {
-	NEED(donor_type), NEED(origin_commune), NEED_IN(count, 1, COUNT_MAX),
-	NEED(waste_status), MAY(donor), MAY_IN(weight_grams, 1, GRAMS_MAX),
+	DETAIL(donor_type), DETAIL(origin_commune), NEED_IN(count, 1, COUNT_MAX),
+	DETAIL(waste_status), MAY(donor), MAY_IN(weight_grams, 1, GRAMS_MAX),
 	MAY_ZERO(distance_metres, METRES_MAX), MAY(acquired), END
 };
 static const struct field_rule received_fields[] = {
@@ -53,44 +55,44 @@ static const struct field_rule received_fields[] = {
 	MAY(acquired), MAY(model), END
 };
 static const struct field_rule identified_fields[] = {
-	NEED(device_type), LIST(seen), MAY(brand), MAY(model), MAY_IN(year, YEAR_MIN, YEAR_MAX),
+	DETAIL(device_type), LIST(seen), MAY(brand), MAY(model), MAY_IN(year, YEAR_MIN, YEAR_MAX),
 	MAY(cpu), MAY_IN(memory_bytes, 1, STORAGE_MAX), LIST(medium), MAY(no_medium),
 	LIST(part), MAY_IN(weight_grams, 1, GRAMS_MAX), MAY(edit), END
 };
 static const struct field_rule intake_refused_fields[] = {
-	NEED(reason), MAY(sent_back), END
+	DETAIL(reason), MAY(sent_back), END
 };
 static const struct field_rule audited_fields[] = {
 	NEED(decision), LIST(defect), MAY_ZERO(battery_percent, 100),
 	MAY_ZERO(disk_hours, COUNT_MAX), MAY(smart_passed), END
 };
 static const struct field_rule data_erased_fields[] = {
-	NEED(medium), NEED(level), NEED(technique), NEED(tool), MAY(tool_version),
-	NEED(verification), MAY_ZERO(verified_percent, 100), MAY(verification_result),
+	DETAIL(medium), DETAIL(level), DETAIL(technique), DETAIL(tool), MAY(tool_version),
+	DETAIL(verification), MAY_ZERO(verified_percent, 100), MAY(verification_result),
 	NEED(result), MAY(hidden_areas), MAY_ZERO(passes, 100),
 	MAY_ZERO(duration_seconds, 100000000), MAY_ZERO(erased_bytes, STORAGE_MAX),
 	MAY_IN(certificate_sha256, SHA256_SIZE, SHA256_SIZE), END
 };
 static const struct field_rule medium_removed_fields[] = {
-	NEED(medium), MAY(destination), MAY(recipient), END
+	DETAIL(medium), MAY(destination), MAY(recipient), END
 };
 static const struct field_rule medium_destroyed_fields[] = {
-	NEED(medium), NEED(method), NEED(result),
+	DETAIL(medium), DETAIL(method), NEED(result),
 	MAY_IN(particle_micrometres, 1, COUNT_MAX), MAY(witness_role), END
 };
 static const struct field_rule medium_received_fields[] = {
-	NEED(medium), NEED(donor_type), MAY(donor), END
+	NEED(medium), DETAIL(donor_type), MAY(donor), END
 };
 static const struct field_rule repaired_fields[] = {
-	NEED(operation), NEED(result), MAY(part), MAY_ZERO(minutes, MINUTES_MAX),
+	DETAIL(operation), NEED(result), MAY(part), MAY_ZERO(minutes, MINUTES_MAX),
 	MAY_ZERO(cost_cents, CENTS_MAX), MAY(installed), MAY(removed), END
 };
 static const struct field_rule upgraded_fields[] = {
-	NEED(component), MAY_ZERO(before_bytes, STORAGE_MAX), MAY_IN(after_bytes, 1, STORAGE_MAX),
+	DETAIL(component), MAY_ZERO(before_bytes, STORAGE_MAX), MAY_IN(after_bytes, 1, STORAGE_MAX),
 	MAY(medium), MAY_ZERO(cost_cents, CENTS_MAX), MAY(part), MAY(installed), MAY(removed), END
 };
 static const struct field_rule os_installed_fields[] = {
-	NEED(system), NEED(version), NEED(licence), MAY(language), END
+	DETAIL(system), DETAIL(version), DETAIL(licence), MAY(language), END
 };
 static const struct field_rule tested_fields[] = {
 	NEED(grid), NEED(grid_version), NEED_IN(functions_expected, 1, EVENT_LIST_MAX),
@@ -104,10 +106,10 @@ static const struct field_rule refurbished_declared_fields[] = {
 	MAY_ZERO(warranty_months, MONTHS_MAX), END
 };
 static const struct field_rule stocked_fields[] = {
-	NEED(place), END
+	DETAIL(place), END
 };
 static const struct field_rule transfer_sent_fields[] = {
-	NEED(recipient), NEED(nature), MAY(carrier), END
+	NEED(recipient), DETAIL(nature), MAY(carrier), END
 };
 static const struct field_rule transfer_received_fields[] = {
 	NEED_IN(shipment, EVENT_ID_SIZE, EVENT_ID_SIZE), MAY(discrepancy), MAY(refused), END
@@ -119,30 +121,30 @@ static const struct field_rule reserved_fields[] = {
 	NEED(need), MAY(cancelled), MAY(expires_on), END
 };
 static const struct field_rule made_available_fields[] = {
-	NEED(mode), NEED(recipient_type), NEED(public), MAY_ZERO(price_cents, CENTS_MAX),
-	NEED(department), MAY_IN(commitment, SHA256_SIZE, SHA256_SIZE), MAY(prescriber_type),
+	NEED(mode), NEED(recipient_type), DETAIL(public), MAY_ZERO(price_cents, CENTS_MAX),
+	DETAIL(department), MAY_IN(commitment, SHA256_SIZE, SHA256_SIZE), MAY(prescriber_type),
 	MAY(priority_district), MAY(need), MAY_ZERO(warranty_months, MONTHS_MAX),
 	MAY(charter_signed), MAY(prescriber), MAY(person), MAY(to_owner), MAY(exchange), END
 };
 static const struct field_rule returned_fields[] = {
-	NEED(reason), MAY(exchange), END
+	DETAIL(reason), MAY(exchange), END
 };
 static const struct field_rule training_given_fields[] = {
-	NEED_IN(people, 1, COUNT_MAX), NEED_IN(minutes, 1, MINUTES_MAX), NEED(type), NEED(frame),
+	NEED_IN(people, 1, COUNT_MAX), NEED_IN(minutes, 1, MINUTES_MAX), NEED(type), DETAIL(frame),
 	MAY_IN(commitment, SHA256_SIZE, SHA256_SIZE), END
 };
 static const struct field_rule satisfaction_recorded_fields[] = {
 	NEED_IN(score, 1, 5), NEED_IN(answers, 1, COUNT_MAX), NEED(grid), MAY(theme), END
 };
 static const struct field_rule dismantled_fields[] = {
-	NEED(part), MAY_IN(weight_grams, 1, GRAMS_MAX), LIST(recovered), LIST(medium), END
+	DETAIL(part), MAY_IN(weight_grams, 1, GRAMS_MAX), LIST(recovered), LIST(medium), END
 };
 static const struct field_rule weee_handed_over_fields[] = {
-	NEED(recipient), NEED(waste_code), MAY_IN(weight_grams, 1, GRAMS_MAX),
+	DETAIL(recipient), DETAIL(waste_code), MAY_IN(weight_grams, 1, GRAMS_MAX),
 	MAY(consignment_note), MAY(flow), END
 };
 static const struct field_rule lost_fields[] = {
-	NEED(nature), END
+	DETAIL(nature), END
 };
 static const struct field_rule identity_linked_fields[] = {
 	NEED(a), NEED(b), LIST_IN(evidence, EVENT_ID_SIZE, EVENT_ID_SIZE), NEED(direction),
@@ -157,7 +159,7 @@ static const struct field_rule cost_recorded_fields[] = {
 	MAY_ZERO(minutes, MINUTES_MAX), END
 };
 static const struct field_rule locked_fields[] = {
-	NEED(lock), END
+	DETAIL(lock), END
 };
 static const struct field_rule unlocked_fields[] = {
 	LIST(lock), END
@@ -176,7 +178,7 @@ static const struct field_rule attachment_fields[] = {
 	MAY(media_type), END
 };
 static const struct field_rule medium_fields[] = {
-	MAY(serial), NEED(type), MAY_IN(capacity_bytes, 1, STORAGE_MAX), MAY(model), MAY(wwn),
+	MAY(serial), DETAIL(type), MAY_IN(capacity_bytes, 1, STORAGE_MAX), MAY(model), MAY(wwn),
 	MAY(interface), MAY(original), MAY_IN(entry, EVENT_ID_SIZE, EVENT_ID_SIZE),
 	MAY_ZERO(entry_position, 2 * EVENT_LIST_MAX), END
 };

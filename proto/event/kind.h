@@ -18,7 +18,8 @@
 
 struct field_rule {
 	const char *name;       /* protobuf name of the field */
-	bool required;
+	bool required;          /* A complete event has this field. */
+	bool is_detail;         /* Only strict mode insists on this required field. */
 	bool may_be_zero;       /* numbers: 0 is a value; lists: may be empty */
 	uint64_t least, most;   /* bounds of numbers, 0 and 0: none; size of bytes */
 };

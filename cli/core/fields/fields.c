@@ -11,12 +11,14 @@
 #include "proto/calendar/commune.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
+#include "proto/event/unstated.h"
 #include "proto/event/wipe.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/ident.h"
 #include "proto/input/input.h"
 #include "proto/input/value.h"
 #include "proto/redaction/leaves.h"
+#include "proto/wire/unpack.h"
 
 void fields_clear(struct fields *l)
 {
@@ -377,8 +379,7 @@ static int find_technique(const struct fields *l, const char **out, struct fault
 	return 0;
 }
 
-/* A level that is not given follows from the technique. It is also set if the technique is missing,
- * so that the error names the technique. */
+/* A level that is not given follows from the technique. Without one, it is the lowest. */
 static int complete_wipe(struct draft *d, const struct fields *l, const char *technique,
 			 struct fault *f)
 {
@@ -445,6 +446,25 @@ static int check_list(const struct fields *l, const struct kind *k, struct fault
 					 serials);
 }
 
+/* Checks the event that begins at `start`, and marks its unstated details. */
+static int finish_event(struct buffer *out, size_t start, const struct defaults *by,
+			struct fault *f)
+{
+	const struct span bytes = { out->data + start, out->used - start };
+	struct unstated storage;
+	if (by->needs_details)
+		return event_check_complete(bytes, by->now_ms, f);
+	Trac__Event *e = event_checked(bytes, by->now_ms, f);
+	if (!e)
+		return -1;
+	if (event_mark_unstated(e, &storage)) {
+		out->used = start;
+		pack(e, out);
+	}
+	unpack_free(e);
+	return out->failed ? fault_set(f, FAULT_IO, "out of memory") : 0;
+}
+
 int fields_event(const struct fields *l, const struct defaults *by, struct buffer *out,
 		 uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
@@ -476,8 +496,7 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 		if (out->failed)
 			rc = fault_set(f, FAULT_IO, "out of memory");
 		else
-			rc = event_check((struct span){ out->data + start, out->used - start },
-					 by->now_ms, f);
+			rc = finish_event(out, start, by, f);
 	}
 	draft_destroy(d);
 	return rc;

@@ -89,6 +89,7 @@ struct defaults {
 	const char *commune;       /* NULL or "": none */
 	int64_t now_ms;            /* time of recording */
 	bool date_needed;          /* refuse an event without date; else its date is now_ms */
+	bool needs_details;        /* An event that lacks a detail is refused. */
 	uint8_t id[EVENT_ID_SIZE]; /* id of the event */
 	unsigned given;            /* Given bits (control.proto), set by given_id_resolve() */
 	const struct coder *coder; /* NULL: the event is only tried, and names nobody */
@@ -102,7 +103,7 @@ struct defaults {
  * Builds the event, checks it with event_check() and appends it to out. The field
  * "kind" selects its type. "id", "date" and "commune" override the defaults; a date
  * without zone is in the local zone of that day. Names of people become codes. Sets id to the id
- * of the event.
+ * of the event. A detail that is not given stays unstated (proto/event/unstated.h).
  */
 int fields_event(const struct fields *l, const struct defaults *d, struct buffer *out,
 		 uint8_t id[EVENT_ID_SIZE], struct fault *f);

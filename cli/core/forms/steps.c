@@ -426,7 +426,7 @@ int form_check_value(const struct fields *l, const char *name, const char *value
 		rule[n++].required = false;
 	}
 	rule[n].name = NULL;
-	const int rc = m ? message_check(m, rule, inner ? outer->name : k->name, f)
+	const int rc = m ? message_check(m, rule, inner ? outer->name : k->name, true, f)
 		: e && !outer ? 0 : -1;
 	unpack_free(e);
 	return rc;

@@ -451,6 +451,7 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	const size_t start = batch_offset(b, b->count);
 	struct defaults own = *d;
 	own.coder = NULL;
+	own.needs_details |= b->options.is_strict;
 	if (fields_event(l, &own, &b->queue->bytes, b->queue->id[b->count], f) < 0)
 		return -1;
 	const struct span tried = { b->queue->bytes.data + start, b->queue->bytes.used - start };
