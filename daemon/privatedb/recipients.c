@@ -11,7 +11,6 @@
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
 #include "daemon/privatedb/internal.h"
-#include "proto/event/unstated.h"
 #include "proto/base/array.h"
 #include "proto/base/keyed_hash.h"
 #include "proto/calendar/commune.h"
@@ -356,14 +355,6 @@ static int prepare_row(struct privatedb *self, const Trac__Event *e, struct faul
 	return is_named && reservations_forget(db, e, f) < 0 ? -1 : requests_follow(self, db, e, f);
 }
 
-/* Hubs up to version 1.4.0 would count a price of 0 in their mean. They take the right sums from the
- * monthly report if the log does not show the sale. */
-static bool must_hide_sale(const Trac__Event *e)
-{
-	return event_lacks_price(e) && recipient_is_told(e)
-	       && e->made_available->mode == TRAC__MODE__SOLIDARITY_SALE;
-}
-
 int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, struct fault *f)
 {
 	const bool is_named = recipient_name(e) != NULL;
@@ -375,9 +366,7 @@ int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, st
 	if (prepare_row(self, e, f) < 0)
 		return -1;
 	if (recipient_is_told(e) && (self->since_ms || recipients_stay_private(self, t)))
-		what = self->settings->keep_prices || must_hide_sale(e) ? STAYS_PRICE : STAYS_HOUSEHOLD;
-	else if (must_hide_sale(e))
-		return fault_set(f, FAULT_INPUT, "this sale needs its price, because a hub of the network may count a missing price as 0");
+		what = self->settings->keep_prices ? STAYS_PRICE : STAYS_HOUSEHOLD;
 	/* No indicator counts the details of other recipients, so no hub needs them. */
 	if (!recipient_is_told(e) && recipient_has_details(e))
 		what = STAYS_HOUSEHOLD;

@@ -143,7 +143,7 @@ static unsigned mode_bits(const Trac__MadeAvailable *b)
 	if (b->mode == TRAC__MODE__DONATION)
 		return DIST_SOLIDARITY;
 	if (b->mode == TRAC__MODE__SOLIDARITY_SALE)
-		return DIST_SOLIDARITY | (b->has_price_cents ? DIST_SALE : 0);
+		return DIST_SOLIDARITY | DIST_SALE;
 	return 0;
 }
 
