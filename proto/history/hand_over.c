@@ -98,6 +98,18 @@ bool hand_over_is_fne(const struct life *l, const struct hand_over *h, bool if_u
 	return b->has_mode && is_fne_public(b->public_);
 }
 
+unsigned hand_over_fne_gaps(const Trac__MadeAvailable *b, Trac__DeviceType type)
+{
+	const bool has_public = b->public_ && b->public_ != TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
+	if (b->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER || b->to_owner || b->exchange)
+		return 0;
+	if ((has_public && !is_fne_public(b->public_)) || (type && !is_fne_type(type))
+	    || (b->mode && !is_fne_mode(b->mode)))
+		return 0;
+	return (has_public ? 0 : FNE_GAP_PUBLIC) | (type ? 0 : FNE_GAP_TYPE)
+	       | (b->mode ? 0 : FNE_GAP_MODE);
+}
+
 int cycle_reused_at(const struct life *l, unsigned cycle)
 {
 	const struct cycle *c = &l->cycle[cycle];

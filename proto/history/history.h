@@ -380,6 +380,11 @@ int cycle_reused_at(const struct life *l, unsigned cycle);
 bool hand_over_is_fne(const struct life *l, const struct hand_over *h, bool if_unknown);
 bool is_fne_public(Trac__Public p);
 bool is_fne_type(Trac__DeviceType t);
+/* The details that I03 needs, and that a record may leave unstated. These bits are in Held. */
+enum fne_gap { FNE_GAP_PUBLIC = 1, FNE_GAP_TYPE = 2, FNE_GAP_MODE = 4 };
+/* Returns the gaps that keep a hand-over out of I03, or 0 if a stated detail excludes it anyway.
+ * `b` must include its private details. The device must also be declared refurbished. */
+unsigned hand_over_fne_gaps(const Trac__MadeAvailable *b, Trac__DeviceType type);
 
 /* Return the name in JSON, and the label for people. */
 const char *alarm_name(enum alarm_kind k);
