@@ -53,7 +53,7 @@ fail() {
 # of a process that has ended may belong to another test by now.
 is_ours() {
 	local stat parent
-	read -r stat 2>/dev/null <"/proc/$1/stat" || return
+	read -r stat 2>/dev/null <"/proc/$1/stat" || return 1
 	read -r _ parent _ <<<"${stat##*) }"
 	[ "$parent" = "$BASHPID" ] || grep -qsF "$WORK" "/proc/$1/cmdline"
 }
