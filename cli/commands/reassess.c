@@ -16,6 +16,7 @@
 #include "cli/workshop/export/export.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
+#include "proto/donation/donation.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 #include "store/home/saved.h"
@@ -146,19 +147,18 @@ static int print_phones(struct context *c, struct rows *phones, struct fault *f)
 static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 {
 	const struct lives *all = &row->view->lives;
+	const unsigned life = (unsigned)(row->life - all->life);
 	struct listing *list = ctx;
 	add_edit(&list->edits, row->life);
 	add_phone(&list->phones, row->life);
 	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
 		struct certificate_search s = { list, row->life, cycle, json_array() };
-		enum lost_erasure cause = cycle_lost_erasure(all, &row->view->parts,
-							     (unsigned)(row->life - all->life),
-							     cycle);
+		enum lost_erasure cause = reassess_cycle(&row->view->history, life, cycle);
 		int rc = 0;
-		if (list->db && !data_is_gone(donor_data(&row->view->parts, row->life, cycle)))
+		if (list->db && !reassess_claims(&row->view->history, life, cycle).is_certified)
 			rc = certificates_each(list->db, match_certificate, &s, f);
 		if (cause == LOST_NOTHING && json_array_size(s.found))
-			cause = LOST_DISK_MOVED;
+			cause = reassess_wrong_certificate(&row->view->history, life, cycle);
 		if (cause != LOST_NOTHING)
 			add_row(list, row->life, cycle, cause, json_incref(s.found));
 		json_decref(s.found);

@@ -347,4 +347,25 @@ int lot_reconcile(const struct lives *lives, const struct parts *parts,
 		  const struct lot_choice *choice, struct lot *out);
 void lot_clear(struct lot *l);
 
+/* --- Devices that no longer count as erased (reassess.c) --- */
+
+struct erasure_claims {
+	bool holds_no_data; /* false for any cycle but the last */
+	bool is_certified;  /* The donor's certificate shows it as erased, or as having no disk. */
+};
+
+/* These functions evaluate one cycle of the device h->lives.life[life]. */
+
+struct erasure_claims reassess_claims(const struct history *h, unsigned life, unsigned cycle);
+/* Returns what version 1.4.0 claims from the same events. */
+struct erasure_claims reassess_former_claims(const struct history *h, unsigned life,
+					     unsigned cycle);
+/* Returns a cause if one of those claims no longer holds. Also returns one if 1.4.0 itself lists
+ * the device, as after a late failure, and it is still not erased. */
+enum lost_erasure reassess_cycle(const struct history *h, unsigned life, unsigned cycle);
+/* Returns the cause for any other device that an issued certificate counts as erased, or
+ * LOST_NOTHING if the donor's data is gone. */
+enum lost_erasure reassess_wrong_certificate(const struct history *h, unsigned life,
+					     unsigned cycle);
+
 #endif

@@ -512,12 +512,13 @@ static void fold_entries(struct work *w, struct lives *l, const struct entry *en
 }
 
 int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g, struct parts *parts)
+		const struct groups *g, bool uses_former_rule, struct parts *parts)
 {
 	struct work w = { .fold = NULL };
 	int rc = -1;
 	if (find_lives(&w, entry_count, g) < 0 || folds_begin(&w, l, entry, g) < 0)
 		goto out;
+	w.parts.uses_former_rule = uses_former_rule;
 	fill_ledger(&w, l, entry, entry_count);
 	fold_entries(&w, l, entry, entry_count);
 	for (uint32_t i = 0; i < l->count; i++)

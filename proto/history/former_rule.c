@@ -1,29 +1,16 @@
 /*
- * Replays a device's events as versions up to 1.4.0 read them: each event went to the disk that
- * fitted best. The result tells trac reassess which devices have lost "erased". Nothing else may
- * rely on it, because that rule makes false claims.
+ * Matches events to disks as version 1.4.0 did: each event goes to the disk that fits best. In
+ * history_former(), this file takes the place of the ledger, and all other rules stay the same.
+ * Only trac reassess may use the result, because this rule makes false claims. Do not correct it.
  */
-#include <string.h>
+#include "proto/history/part_work.h"
 
-#include "proto/history/looks.h"
+/* An inventory of more disks settles nothing about a disk without a number. */
+#define COMPARED_MAX 64
 
-#define FORMER_DISKS_MAX 16
+/* --- the disk that fits best --- */
 
-struct former_disk {
-	char number[TEXT_MAX + 1]; /* empty if unknown */
-	struct looks looks;
-	enum data_state data;
-	bool is_inside, is_returned;
-	bool is_obsolete; /* It was removed or destroyed before the device came back. */
-};
-
-struct former_device {
-	unsigned count;
-	struct former_disk disk[FORMER_DISKS_MAX];
-	bool is_empty, lacks_disk, has_left;
-};
-
-/* Of several disks, the one was preferred that leaves the most data. */
+/* Of several disks, the one is preferred that leaves the most data. */
 static unsigned rank_by_data(enum data_state data, enum fact_kind kind)
 {
 	if (data == DATA_TO_ERASE)
@@ -34,179 +21,197 @@ static unsigned rank_by_data(enum data_state data, enum fact_kind kind)
 }
 
 /* Returns how well the fact fits a disk, or 0 if it is about another one. */
-static unsigned rank(const struct former_disk *d, const struct fact *f, bool has_number,
-		     bool is_alone)
+static unsigned rank(const struct item *i, const struct fact *f, bool has_number, bool is_alone)
 {
 	const struct looks stated = looks_of(f, has_number);
-	const bool is_numbered = *d->number, has_same_type = d->looks.type == stated.type;
+	const bool is_numbered = i->number != NO_ITEM, has_same_type = i->looks.type == stated.type;
 	const bool is_wipe = f->kind != FACT_SEEN && f->kind != FACT_TAKEN;
-	const bool has_failure = d->data == DATA_FAILED || (f->kind == FACT_FAILED && is_numbered);
-	if (d->looks.last == f->event || (is_numbered && (has_number || !is_alone))
-	    || (d->data == DATA_DESTROYED && f->kind == FACT_SEEN)
-	    || !looks_agree(&d->looks, &stated))
+	const bool has_failure = i->state == DATA_FAILED || (f->kind == FACT_FAILED && is_numbered);
+	if (i->obsolete || (i->state == DATA_DESTROYED && f->kind == FACT_SEEN))
+		return 0;
+	if (i->looks.last == f->event || (is_numbered && (has_number || !is_alone))
+	    || !looks_agree(&i->looks, &stated))
 		return 0;
 	if (is_wipe && has_failure && !(is_numbered == has_number && has_same_type)
-	    && !(d->looks.listed && is_alone))
+	    && !(i->looks.listed && is_alone))
 		return 0;
-	if (f->kind == FACT_TAKEN && has_number && !is_alone && !data_is_left(d->data))
+	if (f->kind == FACT_TAKEN && has_number && !is_alone && !data_is_left(i->state))
 		return 0;
-	if (f->kind == FACT_SEEN && f->event->identified->n_medium > 1 && !data_is_left(d->data)
-	    && (has_number || !d->looks.listed))
-		return 0;
-	return rank_by_data(d->data, f->kind) + (has_same_type ? 4 : 0);
+	return rank_by_data(i->state, f->kind) + (has_same_type ? 4 : 0);
 }
 
-static unsigned count_disks(const struct former_device *v, bool is_inside)
+/* Returns true if the event lists another disk that may also be this one. */
+static bool has_rival(const struct item *i, const struct fact *f)
 {
-	unsigned count = 0;
-	for (unsigned i = 0; i < v->count; i++)
-		count += v->disk[i].is_inside == is_inside && !v->disk[i].is_obsolete;
-	return count;
+	Trac__Medium *const *medium = NULL;
+	size_t count = 0;
+	if (f->event->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+		medium = f->event->identified->medium;
+		count = f->event->identified->n_medium;
+	} else if (f->event->body_case == TRAC__EVENT__BODY_DISMANTLED) {
+		medium = f->event->dismantled->medium;
+		count = f->event->dismantled->n_medium;
+	}
+	for (size_t k = 0; k < count && count <= COMPARED_MAX; k++) {
+		const struct fact other = { .kind = FACT_SEEN, .medium = medium[k] };
+		const struct looks stated = looks_of(&other, true);
+		if (medium[k] != f->medium && looks_agree(&i->looks, &stated))
+			return true;
+	}
+	return count > COMPARED_MAX;
 }
 
-static struct former_disk *find_best(struct former_device *v, const struct fact *f, bool has_number,
-				     bool is_inside)
+static uint32_t find_in_list(const struct shelf *s, uint32_t first, bool is_alone,
+			     const struct fact *f, bool has_number)
 {
-	const bool is_alone = count_disks(v, is_inside) == 1;
-	struct former_disk *best = NULL;
+	uint32_t best = NO_ITEM;
 	unsigned most = 0;
-	for (struct former_disk *d = v->disk; d < v->disk + v->count; d++) {
-		if (d->is_inside == is_inside && !d->is_obsolete
-		    && rank(d, f, has_number, is_alone) > most) {
-			most = rank(d, f, has_number, is_alone);
-			best = d;
+	for (uint32_t at = first; at != NO_ITEM; at = s->item[at].next) {
+		const unsigned fit = rank(&s->item[at], f, has_number, is_alone);
+		if (fit > most) {
+			most = fit;
+			best = at;
 		}
 	}
-	return best;
+	if (best == NO_ITEM || data_is_left(s->item[best].state)
+	    || (!has_number && s->item[best].looks.listed))
+		return best;
+	return has_rival(&s->item[best], f) ? NO_ITEM : best;
 }
 
-static struct former_disk *find_disk(struct former_device *v, const struct fact *f,
-				     const char *number)
+/* Searches the device, and then the disks that were removed from it. May return NO_ITEM. */
+static uint32_t find_best(const struct shelf *s, uint32_t life, const struct fact *f,
+			  bool has_number)
 {
-	for (unsigned i = 0; *number && i < v->count; i++) {
-		if (!strcmp(v->disk[i].number, number))
-			return &v->disk[i];
-	}
+	const struct rack *r = &s->rack[life];
+	unsigned present = 0;
 	if (fact_is_fitting(f))
-		return NULL;
-	struct former_disk *inside = find_best(v, f, *number, true);
-	if (inside || f->kind == FACT_SEEN || (f->kind == FACT_TAKEN && *number))
+		return NO_ITEM;
+	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
+		present += !s->item[at].obsolete;
+	const uint32_t inside = find_in_list(s, r->first, present == 1, f, has_number);
+	if (inside != NO_ITEM || f->kind == FACT_SEEN || (f->kind == FACT_TAKEN && has_number))
 		return inside;
-	return find_best(v, f, *number, false);
+	return find_in_list(s, r->taken, r->taken_count == 1, f, has_number);
 }
 
-static void apply_fact(struct former_device *v, const struct fact *f, const struct life_line *line)
+/* A phone has one built-in storage, however events describe it. May return NO_ITEM. */
+static uint32_t find_built_in(const struct shelf *s, uint32_t life, const struct fact *f)
 {
-	char serial[TEXT_MAX + 1], wwn[TEXT_MAX + 1];
-	const Trac__Medium part = { .serial = f->part ? f->part->serial : NULL };
-	medium_name(line->input->same, f->medium ? f->medium : &part, serial, wwn);
-	const char *number = *serial ? serial : wwn;
-	struct former_disk *d = find_disk(v, f, number);
-	if (!d && v->count == FORMER_DISKS_MAX)
+	const struct rack *r = &s->rack[life];
+	const bool has_one = r->count == 1
+			     && s->lives->life[life].type == TRAC__DEVICE_TYPE__SMARTPHONE;
+	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next) {
+		const struct item *i = &s->item[at];
+		if ((has_one || i->number == NO_ITEM) && i->looks.last != f->event
+		    && i->state != DATA_DESTROYED)
+			return at;
+	}
+	return NO_ITEM;
+}
+
+static uint32_t find_item(struct shelf *s, uint32_t life, const struct fact *f)
+{
+	uint32_t item = shelf_find(s, f);
+	if (life == IN_STOCK || f->kind == FACT_EMPTY || !fact_is_about_disk(f))
+		return item;
+	const struct life *device = &s->lives->life[life];
+	const bool is_phone = life_is_phone(device);
+	if (item != NO_ITEM && !(is_phone && phone_names_storage(device, s->item[item].said)))
+		return item;
+	item = find_best(s, life, f, false);
+	if (item == NO_ITEM && is_phone && !fact_is_fitting(f))
+		item = find_built_in(s, life, f);
+	return item == NO_ITEM ? shelf_add_unnamed(s) : item;
+}
+
+/* Returns the disk without a number that a new number is taken to denote, or NO_ITEM. */
+static uint32_t find_unnamed(const struct shelf *s, uint32_t life, uint32_t item,
+			     const struct fact *f)
+{
+	const struct item *i = &s->item[item];
+	return i->known || i->number == NO_ITEM ? NO_ITEM : find_best(s, life, f, true);
+}
+
+/* --- applying facts --- */
+
+static void prepare_device(struct part_work *w, uint32_t life, uint32_t item, const struct fact *f)
+{
+	struct shelf *s = &w->shelf;
+	struct rack *r = &s->rack[life];
+	const uint32_t unnamed = find_unnamed(s, life, item, f);
+	if (unnamed != NO_ITEM) {
+		shelf_adopt(s, item, unnamed);
+		shelf_put(s, item, life);
+		passage_adopt(w, item, unnamed);
+	}
+	if (fact_is_fitting(f) && r->count == 0 && !r->none && !event_fills_empty_device(f->event))
+		r->missing = true;
+	s->item[item].was_installed = s->item[item].known;
+}
+
+/* Returns the copy of the item `first` to which the fact was applied, or NO_ITEM. */
+static uint32_t apply_fact(struct part_work *w, uint32_t life, const struct fact *f,
+			   struct life_line *line, uint32_t first)
+{
+	const uint32_t item = parts_choose_item(w, life, f, line, first);
+	struct item *disk = item != NO_ITEM && fact_is_about_disk(f) ? &w->shelf.item[item] : NULL;
+	if (disk && life != IN_STOCK)
+		prepare_device(w, life, item, f);
+	const Trac__MediumType first_type = disk ? disk->looks.type : 0;
+	parts_apply_to_item(w, life, f, line, first, item);
+	/* A disk kept its first type, even "other", and had a keeper only if it had a number. */
+	if (first_type)
+		disk->looks.type = first_type;
+	if (disk && disk->number == NO_ITEM)
+		w->track[item].keeper = NULL;
+	return item;
+}
+
+static void remove_all_disks(struct part_work *w, const struct record *r)
+{
+	const struct fact removal = { .kind = FACT_TAKEN, .event = r->fact.event };
+	struct rack *rack = &w->shelf.rack[r->life];
+	rack->emptied |= shelf_has_data(&w->shelf, r->life);
+	for (unsigned left = rack->count; left > 0; left--)
+		apply_fact(w, r->life, &removal, r->line, rack->first);
+	passage_note_none(w, r->life, r->line->input);
+}
+
+bool former_is_about_removed_disk(const struct shelf *s, const struct record *r)
+{
+	if (r->life == IN_STOCK || r->fact.kind == FACT_TAKEN || !event_medium(r->fact.event))
+		return false;
+	uint32_t at = r->number;
+	while (at != NO_ITEM && s->item[at].taken_from != r->life)
+		at = s->item[at].copy;
+	return at != NO_ITEM && s->rack[r->life].away;
+}
+
+void former_apply(struct part_work *w, const struct record *r)
+{
+	const struct fact *f = &r->fact;
+	const uint32_t life = former_is_about_removed_disk(&w->shelf, r) ? IN_STOCK : r->life;
+	/* A new disk without a description was ignored. */
+	if (f->kind == FACT_NEW && !f->medium && !f->part)
 		return;
-	if (!d) {
-		d = &v->disk[v->count++];
-		d->data = f->kind == FACT_NEW ? DATA_ERASED : DATA_TO_ERASE;
-	}
-	if (fact_is_fitting(f) && !count_disks(v, true) && !v->is_empty
-	    && !event_fills_empty_device(f->event))
-		v->lacks_disk = true;
-	if (f->kind == FACT_SEEN || (f->kind == FACT_TAKEN && !d->is_inside))
-		v->lacks_disk = false;
-	if (*number)
-		memcpy(d->number, number, sizeof d->number);
-	const struct looks stated = looks_of(f, *d->number);
-	looks_merge(&d->looks, &stated);
-	d->is_inside = f->kind != FACT_TAKEN;
-	d->is_returned = event_returns_disk(f->event);
-	d->is_obsolete = false;
-	v->is_empty = !count_disks(v, true);
-	if (f->kind == FACT_FAILED)
-		d->data = DATA_FAILED;
-	else if (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED)
-		d->data = disk_data(f->kind == FACT_ERASED ? DATA_ERASED : DATA_DESTROYED, line);
+	if (f->kind == FACT_EMPTY && life != IN_STOCK)
+		remove_all_disks(w, r);
+	const uint32_t first = r->is_unusable ? NO_ITEM : find_item(&w->shelf, life, f);
+	alarm_heal(w, apply_fact(w, life, f, r->line, first), life, f);
 }
 
-static void apply_line(struct former_device *v, const struct life_line *line)
+void former_add_seen_disk(struct part_work *w, uint32_t life, const struct fact *f,
+			  struct life_line *line)
 {
-	struct fact fact[FACTS_MAX];
-	const unsigned count = event_facts(line->input->event, fact);
-	for (const struct fact *f = fact; f < fact + count; f++) {
-		if (f->kind == FACT_EMPTY) {
-			for (unsigned i = 0; i < v->count; i++)
-				v->disk[i].is_inside = false;
-			v->is_empty = true;
-			v->lacks_disk = false;
-		} else if (fact_is_about_disk(f) && (f->kind != FACT_NEW || f->medium || f->part)) {
-			apply_fact(v, f, line);
-		}
-	}
+	const uint32_t item = find_item(&w->shelf, life, f);
+	if (item != NO_ITEM && !w->shelf.item[item].known
+	    && find_unnamed(&w->shelf, life, item, f) == NO_ITEM)
+		apply_fact(w, life, f, line, item);
 }
 
-static void apply_return(struct former_device *v)
+void former_forget_removed_disks(struct rack *r)
 {
-	v->is_empty = false;
-	for (struct former_disk *d = v->disk; d < v->disk + v->count; d++) {
-		d->is_obsolete = !d->is_inside || d->data == DATA_DESTROYED;
-		if (!d->is_obsolete && d->data == DATA_ERASED)
-			d->data = DATA_TO_ERASE;
-	}
-}
-
-/* Both rules agree on what later happens to a numbered disk outside the device's own events. */
-static enum data_state find_last_state(const struct parts *p, const struct former_disk *d)
-{
-	const struct part_life *part = *d->number ? parts_find(p, d->number) : NULL;
-	if (!part || !part->stay_count)
-		return d->data;
-	const struct stay *last = &part->stay[part->stay_count - 1];
-	const struct life_line *by = last->by ? last->by : part->failure.at;
-	if (!by || by->input->event == d->looks.last)
-		return d->data;
-	const bool is_later = by->input->event->time_ms >= d->looks.last->time_ms;
-	return is_later || d->data == DATA_TO_ERASE ? disk_data(last->data, by) : d->data;
-}
-
-static struct former_claims judge(const struct former_device *v, const struct parts *p)
-{
-	const bool is_known = (v->is_empty || count_disks(v, true)) && !v->lacks_disk;
-	struct former_claims claims = { is_known, is_known };
-	for (const struct former_disk *d = v->disk; d < v->disk + v->count; d++) {
-		const enum data_state data = find_last_state(p, d);
-		claims.holds_no_data &= data_is_gone(data) || !d->is_inside;
-		claims.is_donor_data_gone &= data_is_gone(data)
-					     || (d->is_returned && data != DATA_FAILED);
-	}
-	return claims;
-}
-
-struct former_claims history_former_claims(const struct parts *p, const struct life *l,
-					   unsigned cycle)
-{
-	struct former_device v = { 0 };
-	bool was_gone = false;
-	for (const struct life_line *line = l->line;
-	     line < l->line + l->line_count && line->cycle <= cycle; line++) {
-		const Trac__Event *e = line->input->event;
-		const enum movement movement = kind_movement(kind_by_tag(e->body_case));
-		if (!line_counts(line))
-			continue;
-		/* Only a later version can have recorded a citation. */
-		if (medium_cites_entry(event_medium(e)))
-			return (struct former_claims){ 0 };
-		const bool is_unused = e->body_case == TRAC__EVENT__BODY_RETURNED
-				       && e->returned->reason
-						  == TRAC__RETURN_REASON__DELIVERY_ERROR;
-		if (v.has_left && movement == MOVEMENT_ARRIVAL && !is_unused) {
-			was_gone |= line[-1].cycle == cycle && judge(&v, p).is_donor_data_gone;
-			apply_return(&v);
-		}
-		if (movement == MOVEMENT_ARRIVAL || movement == MOVEMENT_DEPARTURE)
-			v.has_left = movement == MOVEMENT_DEPARTURE
-				     && e->body_case != TRAC__EVENT__BODY_TRANSFER_SENT;
-		apply_line(&v, line);
-	}
-	struct former_claims claims = judge(&v, p);
-	claims.is_donor_data_gone |= was_gone;
-	return claims;
+	r->taken = NO_ITEM;
+	r->taken_count = 0;
 }

@@ -12,6 +12,13 @@
 #include "proto/history/passes.h"
 #include "proto/wire/unpack.h"
 
+struct history_memory {
+	struct arena *arena; /* holds this struct and the names of authors */
+	unsigned input_capacity, owned_count, owned_capacity;
+	Trac__Event **owned;
+	struct history *former; /* the result of history_former(), or NULL */
+};
+
 /* --- the passes --- */
 
 /* The state of one computation. Each pass returns -1 if memory runs out. */
@@ -21,7 +28,7 @@ struct work {
 	unsigned count;
 	struct groups groups;
 	struct claims claims;
-	bool has_several_authors;
+	bool has_several_authors, uses_former_rule;
 };
 
 static int sort_events(struct work *w)
@@ -105,7 +112,8 @@ static int doubt_shared_reports(struct work *w)
 
 static int apply_events(struct work *w)
 {
-	return cycles_fold(&w->history->lives, w->entry, w->count, &w->groups, &w->history->parts);
+	return cycles_fold(&w->history->lives, w->entry, w->count, &w->groups, w->uses_former_rule,
+			   &w->history->parts);
 }
 
 static int prefer_first_versions(struct work *w)
@@ -136,13 +144,18 @@ static const struct pass {
 
 static void clear_results(struct history *h)
 {
+	if (h->memory && h->memory->former) {
+		history_clear(h->memory->former);
+		free(h->memory->former);
+		h->memory->former = NULL;
+	}
 	parts_clear(&h->parts);
 	lives_clear(&h->lives);
 }
 
-int history_compute(struct history *h)
+static int run_passes(struct history *h, bool uses_former_rule)
 {
-	struct work w = { .history = h };
+	struct work w = { .history = h, .uses_former_rule = uses_former_rule };
 	int rc = 0;
 	clear_results(h);
 	for (size_t i = 0; h->count > 0 && rc >= 0 && i < sizeof passes / sizeof *passes; i++) {
@@ -155,6 +168,24 @@ int history_compute(struct history *h)
 	free(w.claims.rival);
 	groups_clear(&w.groups);
 	return rc < 0 ? -1 : 0;
+}
+
+int history_compute(struct history *h)
+{
+	return run_passes(h, false);
+}
+
+const struct history *history_former(const struct history *h)
+{
+	struct history_memory *m = h->memory;
+	if (m->former)
+		return m->former;
+	m->former = calloc(1, sizeof *m->former);
+	m->former->count = h->count;
+	m->former->input = calloc(h->count, sizeof *h->input);
+	memcpy(m->former->input, h->input, h->count * sizeof *h->input);
+	run_passes(m->former, true);
+	return m->former;
 }
 
 int history_rewind(struct history *h, const struct life_input *first)
@@ -176,12 +207,6 @@ int history_rewind(struct history *h, const struct life_input *first)
 
 /* The first block of the arena holds struct history_memory, and the authors of a usual device. */
 #define ARENA_BYTES 256
-
-struct history_memory {
-	struct arena *arena; /* holds this struct and the names of authors */
-	unsigned input_capacity, owned_count, owned_capacity;
-	Trac__Event **owned;
-};
 
 static struct history_memory *get_memory(struct history *h)
 {

@@ -128,8 +128,7 @@ struct disk_entry {
 	Trac__MediumType type;
 	uint64_t capacity_bytes;
 	enum data_state data; /* of disk_data(); DATA_UNKNOWN if no event describes the disk */
-	const struct life_line
-		*by; /* the cause of that state; NULL if the disk is new or unwiped */
+	const struct life_line *by; /* the cause of that state; NULL if new or unwiped */
 	enum disk_place place;
 	const struct life_input *moved_by; /* the cause of that place; NULL for DISK_INSIDE */
 	const struct life_input *opened;   /* the event by which others cite the entry, or NULL */
@@ -315,6 +314,9 @@ int history_own(struct history *h, Trac__Event *e);
 int history_compute(struct history *h);
 /* Computes the history again, as it was just before that input. Corrections and links remain. */
 int history_rewind(struct history *h, const struct life_input *first);
+/* Returns the same lives and cycles, with the disks as version 1.4.0 matched them (former_rule.c).
+ * `h` must be computed and not empty. The first call computes the result, which `h` then owns. */
+const struct history *history_former(const struct history *h);
 void history_clear(struct history *h);
 /* Chooses the version of each device that this member has held last, or else the first version,
  * which is the default. Returns true if a device has several versions. */
@@ -342,12 +344,6 @@ bool event_has_only_day(const Trac__Event *e);
 /* Decides whether one disk is clean, from its state and the event that caused it. Returns that
  * state, or DATA_DOUBTED if the event is in doubt. data_is_gone() interprets the result. */
 enum data_state disk_data(enum data_state state, const struct life_line *by);
-/* What versions up to 1.4.0 concluded about a cycle from the same events (former_rule.c). */
-struct former_claims {
-	bool holds_no_data, is_donor_data_gone;
-};
-struct former_claims history_former_claims(const struct parts *p, const struct life *l,
-					   unsigned cycle);
 /* Returns true if devices of this type normally have a disk, or if the type is unknown. */
 bool device_has_medium(Trac__DeviceType type);
 /* Returns the part with that identifier, as typed or scanned, or NULL. */

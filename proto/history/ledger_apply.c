@@ -268,8 +268,12 @@ static const struct record *peek_record(const struct ledger *l, const struct lif
 
 void parts_apply(struct part_work *w, const struct life_line *line)
 {
-	for (const struct record *r; (r = peek_record(&w->ledger, line)); w->ledger.next++)
-		apply_record(w, r);
+	for (const struct record *r; (r = peek_record(&w->ledger, line)); w->ledger.next++) {
+		if (w->uses_former_rule)
+			former_apply(w, r);
+		else
+			apply_record(w, r);
+	}
 }
 
 bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *line)
@@ -277,6 +281,8 @@ bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *li
 	const struct record *r = peek_record(&w->ledger, line);
 	if (!r || !concerns_entry(r))
 		return false;
+	if (w->uses_former_rule)
+		return former_is_about_removed_disk(&w->shelf, r);
 	uint32_t item = shelf_find_copy(&w->shelf, r->life, r->number);
 	if (!medium_cites_entry(r->fact.medium))
 		return item != NO_ITEM && w->shelf.item[item].taken_from == r->life;
@@ -353,7 +359,10 @@ void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_l
 				   f);
 		} else if (f->kind == FACT_SEEN && f->medium && shelf_knows_media(s, life)
 			   && !s->rack[life].away) {
-			add_disk_seen_by_stranger(w, life, f, line);
+			if (w->uses_former_rule)
+				former_add_seen_disk(w, life, f, line);
+			else
+				add_disk_seen_by_stranger(w, life, f, line);
 		}
 	}
 }

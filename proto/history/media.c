@@ -281,7 +281,7 @@ static void leave_home(struct shelf *s, uint32_t at)
 	i->next = NO_ITEM;
 }
 
-static void come_home(struct shelf *s, uint32_t at, uint32_t life)
+void shelf_put(struct shelf *s, uint32_t at, uint32_t life)
 {
 	struct item *i = &s->item[at];
 	if (life == IN_STOCK || i->home == life)
@@ -348,7 +348,7 @@ void shelf_adopt(struct shelf *s, uint32_t at, uint32_t unnamed)
 	if (i->home != IN_STOCK || i->taken_from != IN_STOCK)
 		return;
 	i->entry = s->item[unnamed].entry;
-	come_home(s, at, home);
+	shelf_put(s, at, home);
 	i->taken_from = taken_from;
 	if (taken_from != IN_STOCK)
 		list_append(s, &s->rack[taken_from].taken, &s->rack[taken_from].taken_count, at);
@@ -376,7 +376,7 @@ uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life)
 		i->entry = from->entry;
 	}
 	if (life != IN_STOCK)
-		come_home(s, copy, life);
+		shelf_put(s, copy, life);
 	return copy;
 }
 
@@ -433,7 +433,7 @@ static void add_users_disk(struct shelf *s, uint32_t life)
 		return;
 	s->item[at].known = true;
 	s->item[at].entry.opened = r->arrival;
-	come_home(s, at, life);
+	shelf_put(s, at, life);
 }
 
 void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used)
@@ -580,7 +580,7 @@ void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t 
 	else if ((r && f->kind == FACT_TAKEN) || f->kind == FACT_CAME)
 		take_out(s, f->kind == FACT_TAKEN ? life : IN_STOCK, at);
 	else
-		come_home(s, at, life);
+		shelf_put(s, at, life);
 	if (i->medium) {
 		const struct looks described = looks_of(f, i->number != NO_ITEM);
 		looks_merge(&i->looks, &described);

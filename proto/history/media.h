@@ -121,6 +121,8 @@ uint32_t shelf_find(struct shelf *s, const struct fact *f);
 uint32_t shelf_find_copy(const struct shelf *s, uint32_t life, uint32_t number);
 /* Returns a new item for a disk without identifiers, or NO_ITEM if the shelf is full. */
 uint32_t shelf_add_unnamed(struct shelf *s);
+/* Moves an item into a device. With IN_STOCK, the item stays where it is. */
+void shelf_put(struct shelf *s, uint32_t at, uint32_t life);
 /* Merges a disk without identifiers into the item that it has turned out to be. */
 void shelf_adopt(struct shelf *s, uint32_t at, uint32_t unnamed);
 /* Applies a fact of the line to an item, which may be NO_ITEM, and adds the doubts about an

@@ -182,6 +182,30 @@ static void fail_copies(struct part_work *w, uint32_t first, struct life_line *l
 	}
 }
 
+uint32_t parts_choose_item(struct part_work *w, uint32_t life, const struct fact *f,
+			   struct life_line *line, uint32_t first)
+{
+	grow_tracks(w);
+	const uint32_t item = parts_choose_copy(w, first, life, f, line);
+	grow_tracks(w);
+	/* Bad news counts from anyone, also while the shipment of a loose disk is not confirmed. */
+	if (item != NO_ITEM && item != first && !w->track[item].first && f->kind <= FACT_NEW
+	    && !parts_is_in_workshop(w, first))
+		alarm_reuse(w, item, first, life, line->input);
+	return item;
+}
+
+void parts_apply_to_item(struct part_work *w, uint32_t life, const struct fact *f,
+			 struct life_line *line, uint32_t first, uint32_t item)
+{
+	if (item != NO_ITEM)
+		follow_item(w, item, life, f, line);
+	else
+		shelf_apply(&w->shelf, life, f, item, line);
+	if (f->kind == FACT_FAILED)
+		fail_copies(w, first, line);
+}
+
 uint32_t parts_follow(struct part_work *w, uint32_t life, const struct fact *f,
 		      struct life_line *line, uint32_t number, uint32_t entry_item)
 {
@@ -190,23 +214,12 @@ uint32_t parts_follow(struct part_work *w, uint32_t life, const struct fact *f,
 	uint32_t first = number;
 	if (first == NO_ITEM && entry_item != NO_ITEM)
 		first = is_unnamed ? entry_item : w->shelf.item[entry_item].number;
-	grow_tracks(w);
-	const uint32_t item = parts_choose_copy(w, first, life, f, line);
-	grow_tracks(w);
-	/* Bad news counts from anyone, also while the shipment of a loose disk is not confirmed. */
-	if (item != NO_ITEM && item != first && !w->track[item].first && f->kind <= FACT_NEW
-	    && !parts_is_in_workshop(w, first))
-		alarm_reuse(w, item, first, life, line->input);
+	const uint32_t item = parts_choose_item(w, life, f, line, first);
 	if (item != NO_ITEM && number != NO_ITEM && is_unnamed) {
 		shelf_adopt(&w->shelf, item, entry_item);
 		passage_adopt(w, item, entry_item);
 	}
-	if (item != NO_ITEM)
-		follow_item(w, item, life, f, line);
-	else
-		shelf_apply(&w->shelf, life, f, item, line);
-	if (f->kind == FACT_FAILED)
-		fail_copies(w, first, line);
+	parts_apply_to_item(w, life, f, line, first, item);
 	return item;
 }
 
@@ -243,6 +256,8 @@ void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *a
 	grow_tracks(w);
 	if (used)
 		w->ledger.account[life].end = 0;
+	if (used && w->uses_former_rule)
+		former_forget_removed_disks(&w->shelf.rack[life]);
 	for (uint32_t i = w->shelf.rack[life].first; i != NO_ITEM; i = w->shelf.item[i].next)
 		copy_state(w, i);
 }

@@ -50,6 +50,7 @@ struct part_work {
 	uint32_t passage_count, passage_room, disk_count, disk_room;
 	struct passage *passage;         /* owned */
 	struct passage_disk *disk;       /* owned */
+	bool uses_former_rule;           /* former_rule.c replaces the ledger. */
 	bool failed;                     /* no memory */
 };
 
@@ -61,6 +62,12 @@ int parts_begin(struct part_work *w, struct lives *l);
  * With IN_STOCK for `life`, the part stays where it is. Returns the item, or NO_ITEM. */
 uint32_t parts_follow(struct part_work *w, uint32_t life, const struct fact *f,
 		      struct life_line *line, uint32_t number, uint32_t entry_item);
+/* The two steps of parts_follow(). The first returns the copy of the item `first` that the fact
+ * concerns, or NO_ITEM, and the second applies the fact to that copy. */
+uint32_t parts_choose_item(struct part_work *w, uint32_t life, const struct fact *f,
+			   struct life_line *line, uint32_t first);
+void parts_apply_to_item(struct part_work *w, uint32_t life, const struct fact *f,
+			 struct life_line *line, uint32_t first, uint32_t item);
 /* Puts copies of the disks of the device `from` into the version that the claim `at` begins. */
 void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at);
 /* Applies an arrival: see shelf_arrive(). */
@@ -80,6 +87,17 @@ bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *li
 void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line);
 /* Sets life.disk, after the last line. */
 void parts_list_entries(struct part_work *w, uint32_t life);
+
+/* --- former_rule.c --- */
+
+void former_apply(struct part_work *w, const struct record *r);
+/* Returns true for work on a numbered disk that was removed before its device left. */
+bool former_is_about_removed_disk(const struct shelf *s, const struct record *r);
+/* Applies a disk in the inventory of a member that does not have the device. */
+void former_add_seen_disk(struct part_work *w, uint32_t life, const struct fact *f,
+			  struct life_line *line);
+/* Applies a return from use. */
+void former_forget_removed_disks(struct rack *r);
 
 /* --- part_keeper.c --- */
 

@@ -107,7 +107,7 @@ int lives_doubt(struct lives *l);
 /* Applies the entries in order, to all lives together, because a disk may move between devices.
  * This sets the states, cycles and hand-overs of the lives, and the parts with their alarms. */
 int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g, struct parts *parts);
+		const struct groups *g, bool uses_former_rule, struct parts *parts);
 
 /* --- part.c and phone.c --- */
 

@@ -484,16 +484,6 @@ static bool has_ignored_wipe(const struct parts *p, const struct media_facts *f)
 	return false;
 }
 
-/* Returns true if version 1.4.0 has credited good news to a disk that it may not be about. */
-static bool was_misread(const struct judged *j)
-{
-	const struct life *l = j->life;
-	const struct former_claims former = history_former_claims(j->parts, l, j->cycle);
-	if (former.is_donor_data_gone && !data_is_gone(donor_data(j->parts, l, j->cycle)))
-		return true;
-	return former.holds_no_data && j->cycle + 1 == l->cycle_count && !data_is_gone(l->data);
-}
-
 enum lost_erasure cycle_lost_erasure(const struct lives *l, const struct parts *p, unsigned life,
 				     unsigned cycle)
 {
@@ -507,8 +497,6 @@ enum lost_erasure cycle_lost_erasure(const struct lives *l, const struct parts *
 	media_find(&j, &f);
 	if (!data_is_gone(media_data(&f)) && (has_strangers_news(&j) || has_ignored_wipe(p, &f)))
 		return LOST_NOT_KEEPER;
-	if (j.life->disk_count > 1 && was_misread(&j))
-		return LOST_AMBIGUOUS;
 	const int64_t good_ms = last_good_news(&j, &f);
 	if (!good_ms)
 		return LOST_NOTHING;
