@@ -267,7 +267,7 @@ static void place_all(struct slot *slot, size_t count)
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {
 		/* A tool that has measured a duration may have finished at noon. */
-		if (event_has_only_day(slot[i].input->event) && is_wipe(&slot[i], true)
+		if (is_wipe(&slot[i], true) && event_has_only_day(slot[i].input->event)
 		    && !slot[i].input->event->data_erased->duration_seconds)
 			slot[i].ms = precede_failures(slot, i);
 	}
@@ -278,7 +278,7 @@ static void place_all(struct slot *slot, size_t count)
 			delay_shipment(slot, count, i);
 	}
 	for (size_t i = 0; i < count; i++) {
-		if (!is_movable(slot[i].input->event))
+		if (slot[i].movement == MOVEMENT_WORK || !is_movable(slot[i].input->event))
 			continue;
 		if (slot[i].movement == MOVEMENT_ARRIVAL)
 			slot[i].ms = place_arrival(slot, i);

@@ -206,7 +206,7 @@ static void add_news_of_disk(struct ledger *l, const struct record *r, uint32_t 
 	}
 }
 
-/* Does that for each numbered disk of the stay so far. */
+/* Calls add_news_of_disk() once for each numbered disk of the stay so far. */
 static void add_news_from_elsewhere(struct ledger *l, const struct shelf *s, const struct record *r,
 				    uint32_t before)
 {

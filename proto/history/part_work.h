@@ -80,7 +80,7 @@ void parts_work_clear(struct part_work *w);
 
 /* Applies the facts of the next line that counts. */
 void parts_apply(struct part_work *w, const struct life_line *line);
-/* Returns true if that line is about a disk that has left the device. */
+/* Returns true if the next line that counts is about a disk that has left the device. */
 bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *line);
 /* Applies what counts from a member that does not have the device: an unknown disk in its
  * inventory, and its work on a disk that it has removed earlier. */

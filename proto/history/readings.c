@@ -370,7 +370,7 @@ enum rank {
 	BY_ARRIVAL,
 	BY_INVENTORY,
 	BY_NUMBER,
-	BY_FITTING
+	BY_FITTING /* Such an entry is kept even if it is redundant. */
 };
 
 static enum rank rank_of(const struct search *s, uint64_t certain, uint64_t possible)
@@ -418,6 +418,8 @@ static bool is_redundant(const struct search *s, uint32_t mention, uint64_t entr
 	return true;
 }
 
+/* Mentions that share a disk in all readings form a provisional entry. Redundant entries are then
+ * dropped, the least recognisable first, and their mentions become ambiguous. */
 static void choose_entries(const struct search *s)
 {
 	uint64_t certain[MENTIONS_SEARCHED_MAX], possible[MENTIONS_SEARCHED_MAX], entries = 0;
@@ -456,7 +458,7 @@ static void choose_entries(const struct search *s)
 }
 
 /* Matches disks by numbers and citations alone. Other good news is ambiguous, and any other mention
- * opens an entry. The result is exact if every disk has a number, and cautious otherwise. */
+ * opens an entry. The result is exact where needs_search() is false, and cautious otherwise. */
 static void match_without_search(struct stay_mentions *stay)
 {
 	struct mention *arrival = stay->at->source == MENTION_ARRIVAL ? stay->at : NULL;
@@ -494,12 +496,40 @@ static bool needs_search(const struct stay_mentions *stay)
 	return false;
 }
 
+/* Recognises the usual stay, which has a single best reading: its inventories and wipes all fit the
+ * disk of the arrival. */
+static bool has_one_disk(const struct stay_mentions *stay)
+{
+	struct disk_traits disk = stay->at->traits;
+	if (stay->at->source != MENTION_ARRIVAL || stay->has_unsure_past)
+		return false;
+	for (const struct mention *m = stay->at + 1; m < stay->at + stay->count; m++) {
+		if (!states(m, FACT_SEEN) && !states(m, FACT_ERASED) && !states(m, FACT_FAILED))
+			return false;
+		if (m->known_at || m->traits.is_spare || medium_cites_entry(m->fact->medium)
+		    || disk.looks.last == m->input->event
+		    || !looks_agree(&disk.looks, &m->traits.looks))
+			return false;
+		if (disk.number == NO_NUMBER)
+			disk.number = m->traits.number;
+		else if (m->traits.number != NO_NUMBER && m->traits.number != disk.number)
+			return false;
+		looks_merge(&disk.looks, &m->traits.looks);
+	}
+	return true;
+}
+
 void readings_find_entries(struct stay_mentions *stay)
 {
 	for (struct mention *m = stay->at; m < stay->at + stay->count; m++)
 		m->entry = NO_MENTION;
 	if (stay->count > MENTIONS_SEARCHED_MAX || !needs_search(stay)) {
 		match_without_search(stay);
+		return;
+	}
+	if (has_one_disk(stay)) {
+		for (uint32_t i = 0; i < stay->count; i++)
+			stay->at[i].entry = 0;
 		return;
 	}
 	uint64_t group[GROUPS_MAX];

@@ -37,7 +37,7 @@ struct disk_traits {
 	bool is_destroyed;
 	bool has_old_data; /* It was not erased in its earlier stay. */
 	bool is_retired;   /* It was removed and had no data before the device last came back. */
-	bool is_spare;     /* Other events prove that the device did not come with it. */
+	bool is_spare;     /* It was fitted, or other events show that it came later. */
 };
 
 struct mention {
