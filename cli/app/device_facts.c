@@ -105,7 +105,7 @@ static const char *disk_badge(const struct device_page *p, const struct disk *d)
 		return ui_badge(UI_RISK, "", _("Wipe in doubt"));
 	if (d->data == DATA_DESTROYED)
 		return ui_badge(UI_OK, ICON("shield-fill-check"), _("Destroyed"));
-	if (d->data != DATA_ERASED)
+	if (!data_is_gone(d->data))
 		return ui_badge(UI_RISK, "", _("To wipe"));
 	if (is_below_level(p, d))
 		return ui_badge(UI_RISK, "", _("Wipe too weak"));

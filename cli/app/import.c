@@ -356,7 +356,7 @@ static void show_wiped(struct visit *v, const struct lives *l, const json_t *don
 		if (!has_wipe_of_import(v, done, life))
 			continue;
 		erased += life->data == DATA_ERASED;
-		left += data_is_left(life->data);
+		left += device_may_hold_data(life->data, life->type);
 	}
 	import_total(v, erased,
 		     dngettext("tracd", "%s device erased", "%s devices erased", erased));

@@ -236,7 +236,7 @@ static void take_disk(Trac__MediumType type, uint64_t capacity, enum data_state 
 	if (!e)
 		return;
 	k->day_ms = civil_ms(e);
-	k->doubted = by->doubts != 0;
+	k->doubted = disk_data(data, by) == DATA_DOUBTED;
 	if (e->body_case != TRAC__EVENT__BODY_DATA_ERASED)
 		return;
 	k->technique = (uint8_t)e->data_erased->technique;

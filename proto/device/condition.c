@@ -100,8 +100,8 @@ unsigned life_locks(const struct life *l, unsigned cycle)
 
 bool life_holds_user_files(const struct life *l)
 {
-	const bool may_have_data = l->data == DATA_UNKNOWN && device_has_medium(l->type);
-	return l->in_repair && (l->data == DATA_TO_ERASE || may_have_data);
+	const bool is_wipe_begun = l->data == DATA_FAILED || l->data == DATA_DOUBTED;
+	return l->in_repair && device_may_hold_data(l->data, l->type) && !is_wipe_begun;
 }
 
 const char *life_data_label(const struct life *l, bool french)

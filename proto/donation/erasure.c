@@ -60,12 +60,12 @@ void donor_disks(const struct donation *p, const struct donor_device *d, struct 
 
 static bool has_data(const struct donor_disk *disk)
 {
-	return disk->data == DATA_FAILED || disk->data == DATA_TO_ERASE;
+	return data_is_left(disk->data);
 }
 
 static unsigned find_disk_troubles(const struct medium_fact *m, const struct donor_disk *disk)
 {
-	unsigned troubles = m->doubts ? TROUBLE_DOUBT : 0;
+	unsigned troubles = medium_data(m) == DATA_DOUBTED ? TROUBLE_DOUBT : 0;
 	if (!has_data(disk))
 		return troubles | (disk->is_back ? TROUBLE_BACK : 0);
 	troubles |= m->left_at ? TROUBLE_LEFT : 0;

@@ -170,7 +170,7 @@ void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct 
 	if (taken && taken->medium && *taken->ident.value && !item_is_clean(taken)
 	    && worst == DATA_NO_MEDIUM)
 		move_unknown_alarms(w, life, item);
-	if (worst == DATA_ERASED || worst == DATA_DESTROYED)
+	if (data_is_gone(worst) && worst != DATA_NO_MEDIUM)
 		heal(w, &w->device[life].alarm, false);
 	else if (f->kind == FACT_EMPTY)
 		heal(w, &w->device[life].alarm, true);

@@ -424,7 +424,7 @@ static void judge_medium(const struct medium_fact *m, struct verdict *v)
 		medium_say_unwiped(v, m);
 		return;
 	}
-	if (m->doubts) {
+	if (medium_data(m) == DATA_DOUBTED) {
 		v->truth = UNDETERMINED;
 		verdict_reason(v, false, "the erasure of disk %s is in doubt",
 			       medium_title(m, false));
