@@ -44,32 +44,80 @@ static void print_task(const struct brief *b, const struct life *l, const struct
 	}
 }
 
+static bool has_unique_type(const struct life *l, const struct disk_entry *d)
+{
+	for (const struct disk_entry *other = l->disk; other < l->disk + l->disk_count; other++) {
+		if (!other->type || other->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER
+		    || (other != d && other->type == d->type))
+			return false;
+	}
+	return true;
+}
+
+/* Writes the fields by which the line can state its disk, or returns false if there are none. An
+ * event can cite only an earlier one. */
+static bool write_answer(const struct life *l, const struct life_line *line,
+			 const struct disk_entry *d, struct buffer *text)
+{
+	char id[2 * EVENT_ID_SIZE + 1];
+	if (d->serial) {
+		write_format(text, "medium.%s=%s", d->is_wwn ? "wwn" : "serial", safe(d->serial));
+	} else if (disk_is_cited_as_original(l, d)) {
+		write_format(text, "medium.original=yes");
+	} else if (d->opened && d->opened->event->id.len == EVENT_ID_SIZE
+		   && order_compare(d->opened, line->input) < 0) {
+		hex_write(id, d->opened->event->id.data, EVENT_ID_SIZE);
+		write_format(text, "medium.entry=%s", id);
+		if (d->position)
+			write_format(text, " medium.entry_position=%u", d->position);
+	} else if (!d->is_fitted && has_unique_type(l, d)) {
+		write_format(text, "medium.type=%s",
+			     word_of(&trac__medium_type__descriptor, d->type, false));
+	} else {
+		return false;
+	}
+	return true;
+}
+
 static void print_ambiguous(const struct brief *b, const struct life *l,
 			    const struct life_line *line, struct buffer *text)
 {
-	char reference[REFERENCE_MAX], id[2 * EVENT_ID_SIZE + 1];
+	char reference[REFERENCE_MAX], word[DISK_WORD_SIZE];
+	const int name = life_ident(l);
 	bundle_reference(view_entry(b->view, line), reference);
 	write_format(text, _("Event %s does not count until its author states which disk it was:"),
 		     safe(reference));
 	print_line(b, INK_STRONG, text);
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		const bool is_original = disk_is_cited_as_original(l, d);
-		if (!is_original && (!d->opened || d->opened->event->id.len != EVENT_ID_SIZE))
-			continue;
 		write_format(text, "  trac edit %s ", safe(reference));
-		if (d->serial) {
-			write_format(text, "medium.%s=%s", d->is_wwn ? "wwn" : "serial",
-				     safe(d->serial));
-		} else if (is_original) {
-			write_format(text, "medium.original=yes");
-		} else {
-			hex_write(id, d->opened->event->id.data, EVENT_ID_SIZE);
-			write_format(text, "medium.entry=%s", id);
-			if (d->position)
-				write_format(text, " medium.entry_position=%u", d->position);
+		if (!write_answer(l, line, d, text)) {
+			buffer_reset(text);
+			if (d->is_fitted || name < 0)
+				continue;
+			write_format(text, "  trac record %s %s disk=%s",
+				     kind_by_tag(line->input->event->body_case)->name,
+				     safe(l->ident[name].value), disk_word(l, d, word));
 		}
 		write_format(text, "  # ");
 		disk_write_name(l, d, b->french, text);
+		print_line(b, INK_PLAIN, text);
+	}
+}
+
+/* A wipe on the day of a fitting counts for its own number, which may be that of either disk. */
+static void print_possible_originals(const struct brief *b, const struct life *l,
+				     struct buffer *text)
+{
+	char reference[REFERENCE_MAX];
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (!d->may_be_original || !data_is_gone(d->data) || !d->by
+		    || !life_line_of(l, d->by->input))
+			continue;
+		bundle_reference(view_entry(b->view, d->by), reference);
+		write_format(text, _("If event %s was about that disk, state it instead:"),
+			     safe(reference));
+		print_line(b, INK_PLAIN, text);
+		write_format(text, "  trac edit %s medium.original=yes", safe(reference));
 		print_line(b, INK_PLAIN, text);
 	}
 }
@@ -95,6 +143,8 @@ void brief_former_disks(const struct brief *b, unsigned life)
 		print_line(b, disk_is_open(d) ? INK_STRONG : INK_PLAIN, &text);
 		if (disk_is_open(d))
 			print_task(b, l, d, &text);
+		if (disk_is_open(d) && d->is_original && !d->serial)
+			print_possible_originals(b, l, &text);
 	}
 	for (const struct life_line *line = l->line + l->line_count;
 	     has_open && line-- > l->line;) {

@@ -135,6 +135,7 @@ struct disk_entry {
 	unsigned position;                 /* of the disk among the facts of that event */
 	bool is_wwn;                       /* `serial` is a WWN. */
 	bool is_original;                  /* The device had the disk at its first arrival. */
+	bool may_be_original;              /* It is either such a disk, or one that was fitted. */
 	bool is_fitted;
 	bool is_listed;  /* An inventory has found the disk. */
 	bool is_retired; /* It was out of use and had no data before the device last came back. */

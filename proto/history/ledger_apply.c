@@ -26,6 +26,7 @@ static struct ledger_entry open_entry(struct part_work *w, uint32_t life, uint32
 		e.is_original = a->stay.is_first_stay && !e.is_fitted && !m->traits.is_spare;
 	}
 	w->lives->life[life].original_disks += e.is_original;
+	e.may_be_original = e.is_original && m->may_be_fitted;
 	e.is_original &= !m->may_be_fitted;
 	while (m < a->stay.at + a->stay.count && (!m->fact || m->entry != entry))
 		m++;
@@ -383,6 +384,7 @@ static struct disk_entry describe_entry(const struct item *i)
 		.opened = e->opened,
 		.position = e->position,
 		.is_original = e->is_original,
+		.may_be_original = e->may_be_original,
 		.is_fitted = e->is_fitted,
 		.is_listed = i->looks.listed,
 		.is_retired = e->is_retired || i->obsolete,

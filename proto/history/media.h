@@ -33,11 +33,12 @@
 #define NO_ITEM UINT32_MAX
 #define IN_STOCK UINT32_MAX        /* value of item.home: in no device */
 
-/* The role of a disk in its last device. struct disk_entry describes the members. */
+/* The role of a disk in its last device. The members are those of struct disk_entry, whose
+ * moved_by is the removal, or else the event that has displaced the disk. */
 struct ledger_entry {
 	const struct life_input *opened, *removal, *displaced_by;
 	unsigned position;
-	bool is_original, is_fitted, is_retired;
+	bool is_original, may_be_original, is_fitted, is_retired;
 };
 
 struct item {
