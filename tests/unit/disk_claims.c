@@ -36,6 +36,7 @@ static const struct {
 	[OPERATIONS] = { { "received", "origin=external donor_type=company device_type=laptop" } },
 };
 static const char *const workshops[] = { "lac", "pont" };
+static struct history history;
 
 static void write_disk(struct world_step s, struct buffer *out)
 {
@@ -133,28 +134,44 @@ static void add_choices(const struct life *l, unsigned device, struct disk_claim
 
 struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, unsigned devices)
 {
-	static struct history h;
 	struct disk_claims claims = { 0 };
-	h.count = 0;
+	history.count = 0;
 	for (unsigned i = 0; i < devices; i++)
-		add_step(&h, (struct world_step){ OPERATIONS, .device = i }, WORLD_STEPS_MAX + i);
+		add_step(&history, (struct world_step){ OPERATIONS, .device = i },
+			 WORLD_STEPS_MAX + i);
 	for (unsigned i = 0; i < count; i++)
-		add_step(&h, log[i], i);
-	history_compute(&h);
-	assert(h.lives.count == devices);
+		add_step(&history, log[i], i);
+	history_compute(&history);
+	assert(history.lives.count == devices);
 	for (unsigned i = 0; i < devices; i++) {
-		const struct life *l = &h.lives.life[i];
+		const struct life *l = &history.lives.life[i];
 		const unsigned device = l->ident->value[7] - '1';
 		struct donor_device d = { .life = i };
-		erasure_evaluate(&(struct donation){ .lives = &h.lives, .parts = &h.parts }, &d);
+		erasure_evaluate(
+			&(struct donation){ .lives = &history.lives, .parts = &history.parts }, &d);
 		claims.is_certified[device] = d.outcome == OUTCOME_ERASED
 					      || d.outcome == OUTCOME_NO_DISK;
 		claims.holds_no_data[device] = !device_may_hold_data(l->data, l->type);
-		claims.is_donor_data_gone[device] = data_is_gone(donor_data(&h.parts, l, 0));
+		claims.is_donor_data_gone[device] = data_is_gone(donor_data(&history.parts, l, 0));
 		claims.needs_inventory |= l->disk_missing;
 		if (l->disk_missing)
 			claims.unsure_device = device;
 		add_choices(l, device, &claims);
 	}
 	return claims;
+}
+
+struct disk_reassessment disk_reassess(unsigned device)
+{
+	const struct history *former = history_former(&history);
+	unsigned life = 0;
+	while (history.lives.life[life].ident->value[7] != (char)('1' + device))
+		life++;
+	const struct erasure_claims before = reassess_former_claims(&history, life, 0);
+	return (struct disk_reassessment){
+		.held_no_data = before.holds_no_data,
+		.was_certified = before.is_certified,
+		.was_listed = cycle_lost_erasure(&former->lives, &former->parts, life, 0),
+		.is_listed = reassess_cycle(&history, life, 0),
+	};
 }

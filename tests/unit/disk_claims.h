@@ -20,4 +20,12 @@ struct disk_claims {
 
 struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, unsigned devices);
 
+struct disk_reassessment {
+	bool held_no_data, was_certified; /* by the replay of version 1.4.0 */
+	bool was_listed, is_listed;       /* by trac reassess, in that replay and today */
+};
+
+/* Evaluates a device of the log that disk_claims_of() has received last. */
+struct disk_reassessment disk_reassess(unsigned device);
+
 #endif

@@ -8,6 +8,11 @@
  * 1. A claim is true in all those worlds, and none survives a failed wipe of a disk inside.
  * 2. If all work is finished, and every record has its number, the device is certified.
  * 3. In each world, closing the entries that the product lists as open leads to both claims.
+ * 4. trac reassess lists every device that loses a claim of version 1.4.0, and adds no other.
+ *
+ * Law 4 relies on a replay of 1.4.0. Each scenario has a digest of what the libraries of that
+ * release claim for its logs of up to three steps. A change of the product must keep the digests.
+ * If you change only the logs, take the new digest from the failure of this test.
  */
 /* cost: heavy short unsanitized */
 #include <setjmp.h>
@@ -30,12 +35,14 @@ struct scenario {
 	unsigned devices, operations, numbers, types;
 	bool has_citations, has_loose_work;
 	uint8_t hour;
+	uint32_t former_digest;
 };
 
 struct search {
 	const struct scenario *scenario;
 	struct world_step log[WORLD_STEPS_MAX];
 	unsigned depth, logs, certified, violations;
+	uint32_t former_digest;
 };
 
 static void report(struct search *s, unsigned count, const char *law)
@@ -191,6 +198,25 @@ static void check_laws(struct search *s, unsigned count, const struct worlds *al
 	}
 }
 
+static void check_reassessment(struct search *s, unsigned count, const struct disk_claims *c)
+{
+	for (unsigned i = 0; i < count; i++) {
+		if (s->log[i].cites)
+			return;
+	}
+	for (unsigned i = 0; i < s->scenario->devices; i++) {
+		const struct disk_reassessment r = disk_reassess(i);
+		const bool is_erased = c->holds_no_data[i] && c->is_certified[i];
+		const bool has_lost = (r.held_no_data && !c->holds_no_data[i])
+				      || (r.was_certified && !c->is_certified[i]);
+		s->former_digest = 31 * s->former_digest + 2 * r.held_no_data + r.was_certified;
+		if (has_lost && !r.is_listed)
+			report(s, count, "a loss is not listed");
+		if (!has_lost && r.is_listed && (is_erased || !r.was_listed))
+			report(s, count, "listed without a loss");
+	}
+}
+
 static void explore(struct search *s, unsigned count, const struct worlds *all);
 
 /* A disk that is first seen after a return is the user's, so a loan settles the number of disks.
@@ -262,6 +288,8 @@ static void explore(struct search *s, unsigned count, const struct worlds *all)
 	struct world_step step = { .hour = k->hour };
 	s->logs++;
 	s->certified += claims.is_certified[0];
+	if (count < DEPTH_MAX)
+		check_reassessment(s, count, &claims);
 	check_laws(s, count, all, &claims);
 	if (count == s->depth || s->violations > violations)
 		return;
@@ -288,6 +316,7 @@ static void check(const struct scenario *scenario)
 	explore(&s, 0, &first);
 	printf("%u logs, %u certified, %u violations\n", s.logs, s.certified, s.violations);
 	assert_int_equal(s.violations, 0);
+	assert_int_equal(s.former_digest, scenario->former_digest);
 	assert_true(s.certified > 0);
 }
 
@@ -295,7 +324,7 @@ static void test_numbers_and_types(void **state)
 {
 	(void)state;
 	check(&(struct scenario){ 1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE) | OP(SEE_TWO),
-				  .numbers = 3, .types = 2 });
+				  .numbers = 3, .types = 2, .former_digest = 0xf39815ff });
 }
 
 static void test_citations_and_loose_disks(void **state)
@@ -303,13 +332,15 @@ static void test_citations_and_loose_disks(void **state)
 	(void)state;
 	check(&(struct scenario){
 		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(GIVE_BACK) | OP(SEE_TWO) | OP(SEE_NONE),
-		.numbers = 2, .has_citations = true, .has_loose_work = true });
+		.numbers = 2, .has_citations = true, .has_loose_work = true,
+		.former_digest = 0xcc8f052e });
 }
 
 static void test_moves_between_devices(void **state)
 {
 	(void)state;
-	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2 });
+	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2,
+				  .former_digest = 0x34ee16c6 });
 }
 
 static void test_returns_and_shipments(void **state)
@@ -317,7 +348,7 @@ static void test_returns_and_shipments(void **state)
 	(void)state;
 	check(&(struct scenario){
 		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE_TWO) | OP(LEND) | OP(SHIP), .numbers = 2,
-		.has_citations = true });
+		.has_citations = true, .former_digest = 0xa745ea86 });
 }
 
 static void test_steps_on_one_day(void **state)
@@ -325,7 +356,8 @@ static void test_steps_on_one_day(void **state)
 	(void)state;
 	for (uint8_t hour = 9; hour <= 15; hour += 6)
 		check(&(struct scenario){ 1, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 3,
-					  .hour = hour });
+					  .hour = hour,
+					  .former_digest = hour == 9 ? 0x23738ca1 : 0x23000170 });
 }
 
 int main(void)
