@@ -79,7 +79,7 @@ static json_t *message_schema(const ProtobufCMessageDescriptor *type, enum direc
 		if (field->label == PROTOBUF_C_LABEL_REPEATED && d == NEW)
 			json_object_set_new(schema, "maxItems", json_integer(EVENT_LIST_MAX));
 		json_object_set_new(properties, rule->name, schema);
-		if (rule->required && d == NEW)
+		if (rule->required && !rule->is_detail && d == NEW)
 			json_array_append_new(required, json_string(rule->name));
 	}
 	return json_pack("{s:s, s:o, s:o}", "type", "object", "properties", properties, "required",

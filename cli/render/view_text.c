@@ -381,7 +381,8 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	}
 	wrap_print(out, text_end(&text), 0, 2);
 	buffer_reset(&text);
-	write_format(&text, _("type: %s; state: %s; data: %s; held by: %s"), type ? type : "?",
+	write_format(&text, _("type: %s; state: %s; data: %s; held by: %s"),
+		     type ? type : _("not stated"),
 		     life_state_label(l->state, french), life_data_label(l, french),
 		     l->state == STATE_DISTRIBUTED && !*l->holder ? _("no workshop")
 								  : member_title(v, l->holder));

@@ -33,7 +33,8 @@ static const struct word disks[] = {
 	{ "Mémoire flash", "Flash memory" },
 };
 static const struct word techniques[] = {
-	{ "", "" }, { ", par réécriture complète", ", by overwriting all of it" },
+	{ ", méthode non indiquée", ", method not stated" },
+	{ ", par réécriture complète", ", by overwriting all of it" },
 	{ ", par effacement de tous les blocs", ", by erasing all blocks" },
 	{ ", en détruisant la clé de chiffrement", ", by destroying its encryption key" },
 	{ ", par la commande d'effacement du disque", ", by the disk's own erase command" },
@@ -173,7 +174,8 @@ static void write_disk(const struct page *p, const struct facts_disk *k)
 			   html_day(p, k->day_ms, day), WORD(p, techniques, k->technique),
 			   k->verified ? say(p, ", puis relu pour contrôle",
 					     ", then read back to check")
-				       : say(p, ", sans relecture de contrôle", ", not read back"),
+				       : say(p, ", sans relecture de contrôle déclarée",
+					     ", with no read-back on record"),
 			   !k->doubted ? ""
 				       : say(p, " <strong>Cet effacement est douteux.</strong>",
 					     " <strong>This erasure is in doubt.</strong>"));

@@ -24,14 +24,6 @@ static bool mark_disk(Trac__Medium **medium, struct unstated *storage)
 	return mark_types(medium, 1);
 }
 
-static bool mark_wipe(Trac__DataErased *b, struct unstated *storage)
-{
-	const bool lacks_tool = !b->tool;
-	if (lacks_tool)
-		b->tool = (char *)TOOL_UNKNOWN;
-	return mark_disk(&b->medium, storage) || lacks_tool;
-}
-
 /* An absent target group means that the workshop keeps it private. */
 static bool mark_public(Trac__MadeAvailable *b)
 {
@@ -69,7 +61,7 @@ bool event_mark_unstated(Trac__Event *e, struct unstated *storage)
 	case TRAC__EVENT__BODY_MEDIUM_DESTROYED:
 		return mark_disk(&e->medium_destroyed->medium, storage);
 	case TRAC__EVENT__BODY_DATA_ERASED:
-		return mark_wipe(e->data_erased, storage);
+		return mark_disk(&e->data_erased->medium, storage);
 	case TRAC__EVENT__BODY_MADE_AVAILABLE:
 		return mark_public(e->made_available);
 	case TRAC__EVENT__BODY_LOCKED:

@@ -5,8 +5,6 @@
 
 #include "proto/event/event.h"
 
-#define TOOL_UNKNOWN "unknown"
-
 struct unstated {
 	Trac__Medium medium;
 	Trac__LockType lock;

@@ -114,7 +114,7 @@ static void origin_take(struct origin *o, const struct life_input *i, bool is_re
 	}
 }
 
-static const struct life_input *find_arrival(const struct judged *j)
+const struct life_input *origin_find_arrival(const struct judged *j)
 {
 	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
 		if (told_by(j->life->line[i].input->event).arrived
@@ -175,7 +175,7 @@ void origin_find(const struct judged *j, struct origin *out)
 		take_year(j, out);
 	if (!out->service_at && listed.life)
 		take_year(&listed, out);
-	if (!out->retired_at && (at = find_arrival(j))) {
+	if (!out->retired_at && (at = origin_find_arrival(j))) {
 		out->retired = event_day(at->event);
 		out->retired_at = at;
 	}

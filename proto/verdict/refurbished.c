@@ -237,14 +237,15 @@ static void judge_owner(const struct judged *j, struct verdict *v)
 {
 	struct origin o;
 	origin_find(j, &o);
-	if (!o.type_at) {
+	const struct life_input *evidence = o.type_at ? o.type_at : origin_find_arrival(j);
+	if (!evidence) {
 		verdict_say(v, UNDETERMINED, "its donor is not recorded",
 			    "son donateur n'est pas enregistré");
 		v->lacks = is_from_workshop(j) ? 0 : VERDICT_LACKS(TRAC__EVENT__BODY_RECEIVED);
 		return;
 	}
 	verdict_say(v, TRUE_, "it had an owner before", "il a eu un propriétaire");
-	verdict_cite(v, o.type_at);
+	verdict_cite(v, evidence);
 }
 
 /* --- (2) tests --- */

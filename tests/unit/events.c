@@ -96,7 +96,7 @@ static int set_pairs(struct draft *d, const char *pairs, struct fault *f)
 }
 
 static int build(struct buffer *out, const char *kind, const char *pairs, unsigned number,
-		 struct fault *f)
+		 int (*check)(struct span, int64_t, struct fault *), struct fault *f)
 {
 	uint8_t id[EVENT_ID_SIZE];
 	const struct kind *k = kind_by_name(kind);
@@ -116,14 +116,13 @@ static int build(struct buffer *out, const char *kind, const char *pairs, unsign
 	assert_false(out->failed);
 	if (rc < 0)
 		return -1;
-	return event_check((struct span){ out->data + start, out->used - start },
-			   SAMPLE_NOW_MS, f);
+	return check((struct span){ out->data + start, out->used - start }, SAMPLE_NOW_MS, f);
 }
 
 void event_build(struct buffer *out, const char *kind, const char *pairs, unsigned number)
 {
 	struct fault f;
-	if (build(out, kind, pairs, number, &f) < 0)
+	if (build(out, kind, pairs, number, event_check, &f) < 0)
 		fail_msg("%s %s: %s", kind, pairs, f.text);
 }
 
@@ -131,7 +130,7 @@ void event_refused(const char *kind, const char *pairs, struct fault *f)
 {
 	struct buffer b;
 	buffer_init(&b, ENTRY_SIZE_MAX);
-	if (build(&b, kind, pairs, 1, f) == 0)
+	if (build(&b, kind, pairs, 1, event_check_complete, f) == 0)
 		fail_msg("%s %s: was not refused", kind, pairs);
 	assert_int_equal(f->code, FAULT_INPUT);
 	buffer_clear(&b);

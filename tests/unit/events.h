@@ -15,7 +15,7 @@
  */
 void event_build(struct buffer *out, const char *kind, const char *pairs, unsigned number);
 
-/* Expects that the event is refused, and returns the fault. Fails the test if it is accepted. */
+/* Expects that the event is refused in strict mode, and returns the fault. */
 void event_refused(const char *kind, const char *pairs, struct fault *f);
 
 /* The id that event_build() derives from number. */

@@ -69,6 +69,27 @@ int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f)
 	return rc < 0 ? -1 : body_fields(e, out, f);
 }
 
+static int clear_unless_changed(struct fields *changes, const char *name, struct fault *f)
+{
+	return fields_value(changes, name) ? 0 : fields_add(changes, name, "", f);
+}
+
+/* Clears the fields that the draft derives from a new technique. */
+static int complete_technique(const Trac__DataErased *b, struct fields *changes, struct fault *f)
+{
+	if (clear_unless_changed(changes, "level", f) < 0)
+		return -1;
+	if (b->has_technique || !fields_are_reset(changes))
+		return 0;
+	if (!b->has_verification && clear_unless_changed(changes, "verification", f) < 0)
+		return -1;
+	if (!b->tool && clear_unless_changed(changes, "tool", f) < 0)
+		return -1;
+	if (b->medium && b->medium->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
+		return clear_unless_changed(changes, "medium.type", f);
+	return 0;
+}
+
 /* Adds the changes that others imply. */
 static int complete_changes(const Trac__Event *e, const char *home, struct fields *changes,
 			    struct fault *f)
@@ -82,8 +103,8 @@ static int complete_changes(const Trac__Event *e, const char *home, struct field
 	if (date && e->estimated && !fields_value(changes, FIELD_ESTIMATED)
 	    && fields_add(changes, FIELD_ESTIMATED, "", f) < 0)
 		return -1;
-	if (fields_value(changes, "technique") && !fields_value(changes, "level")
-	    && fields_add(changes, "level", "", f) < 0)
+	if (fields_value(changes, "technique") && e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+	    && complete_technique(e->data_erased, changes, f) < 0)
 		return -1;
 	if (mode && word_value(&trac__mode__descriptor, mode) == TRAC__MODE__DONATION
 	    && fields_add(changes, "price_cents", "", f) < 0)

@@ -111,6 +111,7 @@ static void change_announcement(struct copy *c, const Trac__Event *wrong, const 
 		return;
 	c->body.received = *e->received;
 	c->body.received.donor = right->donation_announced->donor;
+	c->body.received.has_donor_type = right->donation_announced->has_donor_type;
 	c->body.received.donor_type = right->donation_announced->donor_type;
 	e->received = &c->body.received;
 }

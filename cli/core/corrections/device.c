@@ -356,7 +356,7 @@ int edit_find_event_changes(const struct edit *e, const struct form *s,
 	if (edit_is_changed(e, s, present, EDIT_TYPE) && !strcmp(e->wanted.of[EDIT_TYPE], "other")
 	    && states_type(event) && fields_add(out, edit_name(EDIT_TYPE), "other", f) < 0)
 		return -1;
-	const bool is_gift = event_donor_type(event) && !line->is_reception
+	const bool is_gift = event_is_donation(event) && !line->is_reception
 			     && !event_reports_missing(event);
 	const bool has_lot = event->lot ? !strcmp(event->lot, present->of[EDIT_LOT])
 					: is_gift || line->input == life_arrival(l, s->member);

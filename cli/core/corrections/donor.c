@@ -83,7 +83,8 @@ static int retype_event(struct retyping *r, const struct life_line *line, struct
 	const Trac__Event *e = line->input->event;
 	char id[2 * EVENT_ID_SIZE + 1];
 	struct donor named;
-	if (!line_stands(line) || !event_donor_type(e) || (int)event_donor_type(e) == r->donor->type
+	if (!line_stands(line) || !event_is_donation(e)
+	    || (int)event_donor_type(e) == r->donor->type
 	    || strcmp(line->input->author, r->batch.member) != 0 || !correction_can_edit(e))
 		return 0;
 	hex_write(id, e->id.data, EVENT_ID_SIZE);

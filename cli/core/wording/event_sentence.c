@@ -7,6 +7,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "proto/event/keys.h"
+#include "proto/event/unstated.h"
 #include "proto/history/history.h"
 
 /* A test names this many functions that failed; a further one ends the list with "...". */
@@ -24,6 +25,12 @@ static const char *label_of(const struct telling *t, const ProtobufCEnumDescript
 {
 	const char *label = word_label(e, value, t->french);
 	return label ? label : "?";
+}
+
+/* Says what happened, and which detail nobody stated. */
+static void say_gap(const struct telling *t, const char *what, const char *gap)
+{
+	write_format(t->out, "%s%s%s", what, _("; "), gap);
 }
 
 /* --- arrival --- */
@@ -63,6 +70,9 @@ static void say_received(const struct telling *t)
 		write_format(t->out, "%s", _("announced, but did not arrive"));
 	else if (b->has_donor_type)
 		write_format(t->out, _("received %s"), donor_text(b->donor_type));
+	else if (b->origin == TRAC__ORIGIN__EXTERNAL)
+		say_gap(t, _("received"),
+			b->donor ? _("type of donor not stated") : _("donor not stated"));
 	else
 		write_format(t->out, "%s", _("received"));
 }
@@ -71,7 +81,8 @@ static void say_refused(const struct telling *t)
 {
 	const Trac__IntakeRefused *b = t->event->intake_refused;
 	write_format(t->out, _("refused: %s"),
-		     label_of(t, &trac__refusal_reason__descriptor, b->reason));
+		     b->has_reason ? label_of(t, &trac__refusal_reason__descriptor, b->reason)
+				   : _("reason not stated"));
 	if (b->sent_back)
 		write_format(t->out, "%s", _(", sent back"));
 }
@@ -96,6 +107,12 @@ static void say_erased(const struct telling *t)
 	const Trac__DataErased *b = t->event->data_erased;
 	if (!erasure_succeeded(b))
 		write_format(t->out, "%s", _("ERASURE FAILED: data remain on the disk"));
+	else if (!b->has_technique && !erasure_is_verified(b))
+		write_format(t->out, "%s",
+			     t->has_report ? _("data erased; method not stated")
+					   : _("data erased; method not stated, no report"));
+	else if (!b->has_verification)
+		write_format(t->out, "%s", _("data erased; verification not stated"));
 	else if (!erasure_is_verified(b))
 		write_format(t->out, "%s", _("data erased, NOT verified"));
 	else if (t->has_report)
@@ -138,7 +155,8 @@ static void say_destroyed(const struct telling *t)
 static void say_repaired(const struct telling *t)
 {
 	const Trac__Repaired *b = t->event->repaired;
-	const char *what = label_of(t, &trac__function__descriptor, b->operation);
+	const char *what = b->has_operation ? label_of(t, &trac__function__descriptor, b->operation)
+					    : _("part not stated");
 	if (b->result == TRAC__OUTCOME__SUCCESS)
 		write_format(t->out, _("repaired: %s"), what);
 	else if (b->result == TRAC__OUTCOME__PARTIAL)
@@ -152,7 +170,8 @@ static void say_upgraded(const struct telling *t)
 	const Trac__Upgraded *b = t->event->upgraded;
 	char size[NUMBER_TEXT];
 	write_format(t->out, _("upgraded: %s"),
-		     label_of(t, &trac__component__descriptor, b->component));
+		     b->has_component ? label_of(t, &trac__component__descriptor, b->component)
+				      : _("part not stated"));
 	if (b->after_bytes)
 		write_format(t->out, ", %s", size_text(b->after_bytes, t->french, size));
 }
@@ -160,7 +179,12 @@ static void say_upgraded(const struct telling *t)
 static void say_installed(const struct telling *t)
 {
 	const Trac__OsInstalled *b = t->event->os_installed;
-	write_format(t->out, _("%s %s installed"), safe(b->system), safe(b->version));
+	if (!b->system)
+		write_format(t->out, "%s", _("operating system installed; name not stated"));
+	else if (!b->version)
+		write_format(t->out, _("%s installed"), safe(b->system));
+	else
+		write_format(t->out, _("%s %s installed"), safe(b->system), safe(b->version));
 }
 
 static void say_tested(const struct telling *t)
@@ -228,12 +252,12 @@ static void say_available(const struct telling *t)
 	static const char *const how[] = {
 		[TRAC__MODE__DONATION] = N_("given"),
 		[TRAC__MODE__SOLIDARITY_SALE] = N_("sold at a solidarity price"),
-		[TRAC__MODE__MARKET_SALE] = N_("sold"),
+		[TRAC__MODE__MARKET_SALE] = N_("sold at a market price"),
 		[TRAC__MODE__LOAN] = N_("lent"),
 		[TRAC__MODE__RENTAL] = N_("rented out"),
 	};
 	static const char *const whom[] = {
-		[TRAC__RECIPIENT_TYPE__FINAL_USER] = N_("to a beneficiary"),
+		[TRAC__RECIPIENT_TYPE__FINAL_USER] = N_("to its user"),
 		[TRAC__RECIPIENT_TYPE__INTERMEDIARY] = N_("to an intermediary"),
 		[TRAC__RECIPIENT_TYPE__PUBLIC_BODY] = N_("to a public body"),
 	};
@@ -248,12 +272,16 @@ static void say_available(const struct telling *t)
 	write_format(t->out, "%s", mode ? _(how[b->mode]) : _("made available"));
 	if (type)
 		write_format(t->out, " %s", _(whom[b->recipient_type]));
+	if (event_lacks_price(t->event))
+		say_gap(t, "", _("price not stated"));
 }
 
 static void say_returned(const struct telling *t)
 {
+	const Trac__Returned *b = t->event->returned;
 	write_format(t->out, _("came back: %s"),
-		     label_of(t, &trac__return_reason__descriptor, t->event->returned->reason));
+		     b->has_reason ? label_of(t, &trac__return_reason__descriptor, b->reason)
+				   : _("reason not stated"));
 }
 
 static void say_lost(const struct telling *t)

@@ -130,6 +130,11 @@ static void put_model(const struct life *l, const struct life *listed, bool fren
 
 #define HOW_ROOM 160
 
+static const char *method(const ProtobufCEnumDescriptor *e, int value, bool french)
+{
+	return value ? word(e, value, french) : _("method not stated");
+}
+
 /* What became of the data on these disks: "erased on 2026-03-12 (crypto erase), verified". Only the
  * report of a program shows that it was. */
 static void say_how(const struct donor_disk *d, unsigned count, bool fr, char out[HOW_ROOM])
@@ -140,9 +145,10 @@ static void say_how(const struct donor_disk *d, unsigned count, bool fr, char ou
 	if (e)
 		event_day_text(e, fr, day);
 	if (e && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
-		how = word(&trac__erasure_technique__descriptor, e->data_erased->technique, fr);
+		how = method(&trac__erasure_technique__descriptor, e->data_erased->technique, fr);
 	else if (e && e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
-		how = word(&trac__destruction_method__descriptor, e->medium_destroyed->method, fr);
+		how = method(&trac__destruction_method__descriptor,
+			     e->medium_destroyed->method, fr);
 	if (d->data == DATA_ERASED && !d->reported && d->verified)
 		snprintf(out, HOW_ROOM, dngettext("trac",
 			"erased on %s (%s), verified according to the workshop, no report attached",

@@ -179,7 +179,7 @@ static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
 static const char *word(const ProtobufCEnumDescriptor *e, int value, bool french)
 {
 	const char *w = word_label(e, value, french);
-	return w ? w : "-";
+	return w ? w : value ? "-" : _("not stated");
 }
 
 /* Sixteen digits of the hash of the report, by which its file is named; "": none is on record. */
@@ -239,7 +239,8 @@ static void put_erasure(struct pdf *pdf, const struct life_line *line, bool fr)
 	const Trac__DataErased *d = e->data_erased;
 	snprintf(how, sizeof how, "%s, %s", word(&trac__erasure_level__descriptor, d->level, fr),
 		 word(&trac__erasure_technique__descriptor, d->technique, fr));
-	snprintf(tool, sizeof tool, "%s %s%s%s", d->tool ? erasure_tool_text(d->tool) : "-",
+	snprintf(tool, sizeof tool, "%s %s%s%s",
+		 d->tool ? erasure_tool_text(d->tool) : _("not stated"),
 		 d->tool_version ? d->tool_version : "", e->operator_ ? _("\nby ") : "",
 		 e->operator_ ? e->operator_ : "");
 	snprintf(check, sizeof check, "%s%s%s",

@@ -281,7 +281,7 @@ static int find_earlier(struct selection *s, const struct view *v, struct fault 
 		const struct life_input *at = &v->input[i];
 		const Trac__Event *e = at->event;
 		if (strcmp(at->author, s->member) != 0
-		    || (!event_donor_type(e) && e->body_case != TRAC__EVENT__BODY_RECEIVED
+		    || (!event_is_donation(e) && e->body_case != TRAC__EVENT__BODY_RECEIVED
 			&& e->body_case != TRAC__EVENT__BODY_RETURNED))
 			continue;
 		write_bytes(&ids, e->id.data, EVENT_ID_SIZE);

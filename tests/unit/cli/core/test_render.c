@@ -224,8 +224,8 @@ static void test_short_alarm(void **state)
 	       "medium=WD-777:hdd date=2026-02-05T09:00:00+01:00", 6);
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
-	const char *first = "ALARM: disk WD-777 left without a valid wipe: given to a beneficiary "
-		"(Atelier emmaus-lyon,\n  2026-02-06)\nTo do: ";
+	const char *first = "ALARM: disk WD-777 left without a valid wipe: given to its user "
+		"(Atelier emmaus-lyon, 2026-02-06)\nTo do: ";
 	if (strncmp(text, first, strlen(first)))
 		fail_msg("not first: %s", text);
 	has(text, "Disk WD-777: DATA ON IT, to be erased");
