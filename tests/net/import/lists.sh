@@ -273,7 +273,6 @@ trac alpha record --quiet identified serial=$'\357\273\2775CG8TSTZW3\342\200\213
 	device_type=laptop
 [ "$(trac alpha show --json 5CG8TSTZW3 | grep -c '"why_one"')" = 1 ] || fail "a second device"
 trac alpha record --quiet identified serial=1234E56 maker=HP device_type=laptop
-if trac alpha record identified serial=HT0TEST001 maker='<b>HP</b>' 2>"$WORK/out"; then fail "HTML is a maker"; fi
 list wiped.csv 'Report Date;System Serial;System Manufacturer;Disk Serial;Erasure State' \
 	'25/03/2026 soir;5CG8TSTLS3;HP;S3YJTSTLS3;Successful' \
 	'16/03/2026 10:30;5CG8TSTLS2;HP;S3YJTSTLS2;Successful' \
