@@ -67,6 +67,9 @@ struct period {
 
 struct row_step {
 	struct fields event; /* empty if the row does not state this step */
+	/* A field of `event` that no cell states, or NULL. It is not recorded, but remains part of
+	 * the id, so that a row that a released version imported is recognised. */
+	const char *unstated;
 	struct period stated;
 	int64_t day; /* noon in UTC of its date, or of the estimate */
 	uint8_t id[EVENT_ID_SIZE];
@@ -184,6 +187,8 @@ int register_ask_gaps(struct register_import *r, struct fault *f);
 /* Fills and validates the steps. Call row_plan_clear() also after a failure. */
 int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f);
 void row_plan_clear(struct row_plan *p);
+/* Appends the fields that are recorded. */
+int row_step_copy_stated(const struct row_step *s, struct fields *out, struct fault *f);
 /* Returns the event of a step, which unpack_free() frees, or NULL. It stores no name. */
 Trac__Event *row_step_try(const struct register_import *r, const struct row_step *s,
 			  struct fault *f);

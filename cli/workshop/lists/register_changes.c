@@ -150,6 +150,11 @@ int changes_open(struct register_import *r, struct fault *f)
 
 /* --- the hashes of a row --- */
 
+static bool is_placeholder(const struct row_step *s, unsigned field)
+{
+	return s->unstated && !strcmp(s->unstated, tracked[field].field);
+}
+
 /* Appends the fields of a step's event that make up a tracked one. A default is included. */
 static int select_fields(const struct row_plan *p, unsigned step, unsigned field,
 			 struct fields *out, struct fault *f)
@@ -174,7 +179,8 @@ static int select_fields(const struct row_plan *p, unsigned step, unsigned field
 	if (field == DATE
 	    && fields_say(out, f, FIELD_ESTIMATED, fields_value(event, FIELD_ESTIMATED), NULL) < 0)
 		return -1;
-	return fields_add(out, name, value ? value : "", f);
+	return fields_add(out, name, value && !is_placeholder(&p->step[step], field) ? value : "",
+			  f);
 }
 
 static void write_value(struct buffer *text, const char *value)
@@ -359,7 +365,7 @@ static int compare_with(struct register_import *r, const struct row_plan *p, uns
 	for (unsigned i = 0; rc == 0 && i < TRACKED; i++) {
 		struct fields one = { 0 };
 		if (!is_stated(r, p, step, i) || !is_editable(p, step, i)
-		    || is_erased(r, first, tracked[i].field))
+		    || is_placeholder(&p->step[step], i) || is_erased(r, first, tracked[i].field))
 			continue;
 		json_t *differences = json_array();
 		rc = select_fields(p, step, i, &one, f);

@@ -43,7 +43,7 @@ static int add_new(struct batch *b, const struct row_step *s, unsigned line, str
 	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
 	struct fields event = { 0 };
 	memcpy(d.id, s->id, EVENT_ID_SIZE);
-	const int rc = fields_copy(&event, &s->event, f) < 0 || event_take_noon(&event, f) < 0
+	const int rc = row_step_copy_stated(s, &event, f) < 0 || event_take_noon(&event, f) < 0
 			       ? -1
 			       : batch_add(b, &event, &d, line, f);
 	fields_clear(&event);

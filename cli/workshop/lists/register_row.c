@@ -141,6 +141,22 @@ static int make_description(const struct register_import *r, struct row_plan *p,
 	return begin_step(p, ROW_DESCRIPTION, "identified", cell_of(p, "arrived_on"), f);
 }
 
+static bool names_reset(const char *text)
+{
+	return text && (strcasestr(text, "reset") || strcasestr(text, "initialis"));
+}
+
+/* A reset is stated by the title of a column, by the result, or by the encryption before it. */
+static bool states_reset(const struct register_import *r, const struct row_plan *p)
+{
+	const struct list *l = &r->plan->list;
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (!c->passed && names_reset(c->title))
+			return true;
+	}
+	return names_reset(cell_of(p, "wipe_result")) || cell_of(p, FIELD_ENCRYPTED);
+}
+
 static int make_wipe(const struct register_import *r, struct row_plan *p, unsigned disk,
 		     struct fault *f)
 {
@@ -169,6 +185,8 @@ static int make_wipe(const struct register_import *r, struct row_plan *p, unsign
 			   NULL);
 	if (rc < 0)
 		return -1;
+	if (!cell_of(p, "technique") && !(is_phone && states_reset(r, p)))
+		p->step[ROW_WIPE + disk].unstated = "technique";
 	if (fields_are_reset(event))
 		return 0;
 	return add_default(event, "medium.type", "other", f) < 0
@@ -239,6 +257,8 @@ static int make_exit(const struct register_import *r, struct row_plan *p, unsign
 			       : 0;
 	if (rc < 0)
 		return -1;
+	if (e->fate == COUNT_RECYCLED && !cell_of(p, "waste_code"))
+		p->step[kind].unstated = "waste_code";
 	if (add_default(event, e->field, e->word, f) < 0)
 		return -1;
 	if (e->fate > COUNT_LENT)
@@ -389,6 +409,14 @@ int register_ask_gaps(struct register_import *r, struct fault *f)
 	return 0;
 }
 
+int row_step_copy_stated(const struct row_step *s, struct fields *out, struct fault *f)
+{
+	const int rc = fields_copy(out, &s->event, f);
+	if (s->unstated)
+		fields_drop(out, s->unstated);
+	return rc;
+}
+
 /* --- validation --- */
 
 Trac__Event *row_step_try(const struct register_import *r, const struct row_step *s,
@@ -396,11 +424,14 @@ Trac__Event *row_step_try(const struct register_import *r, const struct row_step
 {
 	struct defaults d = { .commune = r->batch->commune, .now_ms = clock_now_ms() };
 	struct buffer bytes = { .max = SIZE_MAX };
+	struct fields stated = { 0 };
 	uint8_t id[EVENT_ID_SIZE];
 	memcpy(d.id, s->id, EVENT_ID_SIZE);
-	Trac__Event *e = fields_event(&s->event, &d, &bytes, id, f) < 0
+	Trac__Event *e = row_step_copy_stated(s, &stated, f) < 0
+					 || fields_event(&stated, &d, &bytes, id, f) < 0
 				 ? NULL
 				 : event_open((struct span){ bytes.data, bytes.used }, f);
+	fields_clear(&stated);
 	buffer_clear(&bytes);
 	return e;
 }
