@@ -385,6 +385,9 @@ static int take_answer(struct form *form, const struct form_step *step,
 	form->asked = step->field;
 	if (is_about(step, "failed"))
 		return form_set_test(form, is_given ? typed : NULL, value, f);
+	const bool is_emptied = proposed && is_given && !*typed;
+	if (step->may_be_unstated && (is_emptied || !strcmp(typed, FORM_NOT_STATED)))
+		return 0;
 	if (proposed && (!is_given || (*typed && !strcmp(typed, proposed))))
 		return form_set(form, step->field, proposed, f);
 	if (!*typed)

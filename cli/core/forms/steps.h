@@ -24,10 +24,14 @@ struct form_step {
 	/* What only a person knows of each device: who presses Enter by habit would say something
 	 * false, so that value is for programs. */
 	bool is_spoken;
-	/* The event has no value for "unknown". A person must choose, and a terminal then proposes
-	 * that answer for the next device. `value` is for programs. */
+	/* A person must choose, and a terminal then proposes that answer for the next device.
+	 * `value` is for programs. */
 	bool is_chosen;
+	/* The answer FORM_NOT_STATED, or an emptied text, leaves the field out of the event. */
+	bool may_be_unstated;
 };
+#define FORM_NOT_STATED "-"
+
 /* Returns question i of such a thing, or of a kind by its name; false past the last. */
 bool form_step_of(const char *of, unsigned i, struct form_step *out);
 /* The question about that field, by what is known already; false: there is none. */

@@ -51,6 +51,10 @@ void form_append_value(const ProtobufCFieldDescriptor *d, const char *value, boo
 	struct fault ignored;
 	uint64_t n;
 	bool yes;
+	if (!strcmp(value, FORM_NOT_STATED)) {
+		write_format(out, "%s", _("not stated"));
+		return;
+	}
 	if (d && d->type == PROTOBUF_C_TYPE_ENUM) {
 		snprintf(list, sizeof list, "%s", value);
 		for (; (word = strsep(&at, ",")) != NULL; separator = ", ") {
