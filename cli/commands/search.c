@@ -20,7 +20,6 @@
 #include "cli/terminal/wrap.h"
 #include "proto/base/bytes.h"
 #include "proto/base/limits.h"
-#include "proto/base/near.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "store/private/remark_search.h"
@@ -29,12 +28,7 @@
 #define EXPLAINED_MAX 20
 /* One screenful; trac search lists all. */
 #define SUGGESTED_MAX 10
-/* Shorter texts are near to too many others. */
-#define TYPED_LEAST 5
-#define MISTAKES_MAX 3
-
-/* Identifiers that begin like the text are compared: so many pages of 100. */
-#define PAGES_MAX 5
+#define MISTAKES_SHOWN 3
 
 /* --- suggestions: identifiers one mistake away come first --- */
 
@@ -58,50 +52,16 @@ static Trac__Reply *suggest_ask(struct context *c, const char *query, bool look_
 	return r;
 }
 
-struct mistakes {
-	char typed[TEXT_MAX + 1];
-	unsigned count;
-	char value[MISTAKES_MAX][TEXT_MAX + 1];
-};
-
-/* Compares what begins with the first characters. */
-static void compare_page(struct context *c, struct mistakes *m, size_t first)
-{
-	char begin[TEXT_MAX + 1], after[TEXT_MAX + 1] = "";
-	struct fault ignored;                  /* without an answer, there is no hint */
-	snprintf(begin, sizeof begin, "%.*s", (int)first, m->typed);
-	for (unsigned page = 0; page < PAGES_MAX; page++) {
-		Trac__Reply *r = search_ask(c->home, begin, false, page ? after : NULL, &ignored);
-		const size_t count = r ? r->search->n_value : 0;
-		const bool more = count && r->search->more;
-		for (size_t i = 0; i < count; i++) {
-			const char *value = r->search->value[i];
-			struct near n = near_to(m->typed);
-			near_try(&n, value);
-			if (m->count < MISTAKES_MAX && strlen(value) <= TEXT_MAX && n.best
-			    && n.slips == 1)
-				snprintf(m->value[m->count++], TEXT_MAX + 1, "%s", value);
-		}
-		if (more)
-			snprintf(after, sizeof after, "%s", r->search->value[count - 1]);
-		unpack_free(r);
-		if (!more)
-			return;
-	}
-}
-
-/* Looks for known identifiers that are one mistake away: first behind the half that is right, then,
- * if the mistake is in that half, behind its first characters. */
 static void find_mistakes(struct context *c, const char *query, struct mistakes *m)
 {
+	struct client client;
+	struct fault ignored;
 	*m = (struct mistakes){ 0 };
-	ident_query(query, m->typed);
-	const size_t size = strlen(m->typed);
-	if (size < TYPED_LEAST)
+	if (client_open(&client, c->home, &ignored) < 0)
 		return;
-	compare_page(c, m, size / 2);
-	if (!m->count && size / 2 > 2)
-		compare_page(c, m, 2);
+	identifier_find_mistakes(&client, query, false, m);
+	m->count = m->count < MISTAKES_SHOWN ? m->count : MISTAKES_SHOWN;
+	client_close(&client);
 }
 
 static void print_list(struct context *c, const char *text, const Trac__SearchReply *s)

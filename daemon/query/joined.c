@@ -1014,7 +1014,7 @@ static bool ask_hubs(struct joining *j, const Trac__Request *q)
 	const struct hub_question search = {
 		.request = q, .hubs = 1, .turn = j->queries->turn++, .is_urgent = true
 	};
-	return !q->search->inside && query_may_send_text(text)
+	return !q->search->inside && !q->search->here && query_may_send_text(text)
 	       && replication_ask_as(j->queries->replication, &search, on_answers, j);
 }
 

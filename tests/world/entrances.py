@@ -52,6 +52,7 @@ def by_device(action, warnings):
 
 class Entrance:
     """A workshop of its own, in which all actions enter in one way."""
+    checks_numbers = False  # whether work on a device that never arrived gets a warning
 
     def __init__(self, programs, folder):
         folder.mkdir()
@@ -87,6 +88,7 @@ class Entrance:
 
 class Program(Entrance):
     """An entrance for programs. A retry stores nothing, and gets the same warnings."""
+    checks_numbers = True
 
     def record(self, action):
         events = [{'kind': KINDS[action.kind], 'serial': one.serial, 'maker': 'HP',
@@ -160,6 +162,7 @@ class Api(Program):
 
 class Import(Program):
     """A spreadsheet with a column for each field."""
+    checks_numbers = False
 
     def check_before(self, events, is_warned):
         for event in events:

@@ -27,7 +27,10 @@ def play(entrance, story):
             assert entrance.trac('import', entrance.write('.log', step.text))['recorded']
         else:
             shown = entrance.record(step)
-            assert shown == step.warnings, f'{step}: the warnings are {shown}'
+            expected = {serial: set(codes) for serial, codes in step.warnings.items()}
+            for serial in step.unarrived if entrance.checks_numbers else ():
+                expected[serial].add('not_arrived')
+            assert shown == expected, f'{step}: the warnings are {shown}'
 
 
 def observe(entrance, story):

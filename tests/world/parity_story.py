@@ -42,6 +42,7 @@ class Action:
     answers: dict = field(default_factory=dict)
     is_retried: bool = False
     warnings: dict = field(default_factory=dict)  # the expected codes, by serial number
+    unarrived: set = field(default_factory=set)  # the serial numbers of work without an arrival
 
 
 @dataclass
@@ -92,7 +93,9 @@ class Story:
             return
         day = '' if self.is_live else f'{self.time:%Y-%m-%d}'
         self.steps.append(Action(kind, laptops, day, answers, self.errs('retry', .15),
-                                 {one.serial: one.warnings(kind) for one in laptops}))
+                                 {one.serial: one.warnings(kind) for one in laptops},
+                                 {one.serial for one in laptops if not one.was_received
+                                  and kind not in ('received', 'sold', 'recycled')}))
         for laptop in laptops:
             laptop.was_received |= kind == 'received'
             laptop.is_locked |= kind == 'locked'

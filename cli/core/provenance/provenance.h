@@ -216,6 +216,17 @@ int known_check_serials(struct client *c, const struct fields *l, struct fault *
 /* For an unknown identifier, writes that of a device which looks the same, as O and 0 do, or "". */
 void device_alike(struct client *c, const char *typed, char out[TEXT_MAX + 1]);
 
+#define MISTAKES_MAX 8
+struct mistakes {
+	char typed[TEXT_MAX + 1];
+	unsigned count;
+	char value[MISTAKES_MAX][TEXT_MAX + 1];
+};
+/* Finds known identifiers that are one typing error away. With `is_local`, no hub is asked, and
+ * look-alikes and transpositions come first. The answer is not verified, and is empty after a failure. */
+void identifier_find_mistakes(struct client *c, const char *typed, bool is_local,
+			      struct mistakes *out);
+
 #define ALIKE_ASKED_MAX 200
 struct alike_asked {
 	char value[TEXT_MAX + 1]; /* a result of ident_query() */

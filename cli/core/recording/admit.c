@@ -2,10 +2,6 @@
 #include "cli/core/recording/internal.h"
 #include "proto/wire/unpack.h"
 
-/* A larger batch reads no history for arrivals and work, which keeps bulk recording fast. Its
- * disputes appear in trac status. A strict batch always checks its arrivals. */
-#define ALL_CHECKED_MAX 100
-
 static bool needs_history(const struct batch *b, const struct kind *k)
 {
 	if (warnings_concern(k) || k->tag == TRAC__EVENT__BODY_RETURNED
@@ -46,7 +42,9 @@ static int refuse_unconfirmed(const struct batch *b, const struct warnings *w, c
 
 static int refuse_warned(const struct batch *b, const struct queued_event *one, struct fault *f)
 {
-	const enum warning first = warnings_first(&one->warnings);
+	enum warning first = 0;
+	while (first < WARNING_COUNT && (!one->warnings.text[first] || one->is_tolerated[first]))
+		first++;
 	if (first == WARNING_COUNT || one->is_retry)
 		return 0;
 	const char *key = event_lookup_key(one->opened), *device = key ? key : one->kind->name;

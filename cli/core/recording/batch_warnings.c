@@ -10,6 +10,7 @@
 #include "cli/core/wording/sentences.h"
 #include "proto/base/near.h"
 #include "proto/device/device.h"
+#include "proto/event/check.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/redaction/erases.h"
@@ -26,6 +27,7 @@ struct subject {
 	Trac__Event *event;
 	char *device;    /* points into the event */
 	bool is_unknown; /* Another workshop may know the device or its disk better. */
+	bool lacks_arrival;
 };
 
 char *event_lookup_key(const Trac__Event *e)
@@ -117,14 +119,20 @@ static void find_nearest(const struct batch *b, const char *name, struct queued_
 static void check_addressee(const struct batch *b, struct queued_event *one, const char *name)
 {
 	const struct event_set *s = &b->queue->events;
+	const bool is_lower_case = *name >= 'a' && *name <= 'z';
+	const bool is_number = !name[strspn(name, "0123456789 ")] || rna_is_valid(name);
+	const bool is_name = is_lower_case || (b->options.checks_numbers && !is_number);
 	if (fields_value(&s->revoked, name)) {
 		one->warnings.text[WARNING_REVOKED_RECIPIENT] =
 			N_("the addressee has left the network, and cannot record the arrival");
-	} else if (s->members.count > 1 && !fields_value(&s->members, name) && *name >= 'a'
-		   && *name <= 'z' && !alias_is(name)) {
+	} else if (s->members.count > 1 && !fields_value(&s->members, name) && is_name
+		   && !alias_is(name)) {
 		one->warnings.text[WARNING_UNKNOWN_RECIPIENT] =
 			N_("no member has the addressee's name, so nobody can record the arrival");
-		find_nearest(b, name, one);
+		one->is_tolerated[WARNING_UNKNOWN_RECIPIENT] = !is_lower_case;
+		char folded[TEXT_MAX + 1];
+		ident_scope(name, folded);
+		find_nearest(b, folded, one);
 	}
 }
 
@@ -146,7 +154,8 @@ static bool has_other_maker(const struct lives *all, const struct life *own, con
 	return false;
 }
 
-/* Returns true if the input is a hand-over that only a missing declaration keeps out of I03. */
+/* Returns true if the input is a hand-over that a missing declaration keeps out of I03, and
+ * that no stated detail excludes. */
 static bool misses_indicator(const struct life *l, const struct life_input *input)
 {
 	for (unsigned i = 0; l && i < l->hand_over_count; i++) {
@@ -154,7 +163,8 @@ static bool misses_indicator(const struct life *l, const struct life_input *inpu
 		if (l->line[declared.line].input != input || declared.declared_at >= 0)
 			continue;
 		declared.declared_at = 0;
-		return hand_over_is_fne(l, &declared, false);
+		return hand_over_is_fne(l, &declared, false)
+		       || hand_over_fne_gaps(hand_over_body(l, &declared), l->type);
 	}
 	return false;
 }
@@ -174,13 +184,20 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	const unsigned broken =
 		l ? obligations_broken_by(&h.lives, &h.parts, l, life_line_of(l, input)) : 0;
 	b->queue->event[s->position].misses_indicator = misses_indicator(l, input);
+	struct warnings *w = &b->queue->event[s->position].warnings;
+	*w = (struct warnings){ 0 };
+	if (input)
+		numbers_check_owners(b, &b->queue->event[s->position], &h, input);
 	if (first && history_rewind(&h, input) < 0)
 		rc = fault_set(f, FAULT_IO, "no memory");
 	l = rc == 0 ? find_life(&h.lives, first) : NULL;
 	if (l)
 		device = device_status(&h.lives, &h.parts, l);
-	struct warnings *w = &b->queue->event[s->position].warnings;
-	*w = warnings_find(&device, b->member, kind_by_tag(e->body_case), e->made_available);
+	const struct warnings of_status =
+		warnings_find(&device, b->member, kind_by_tag(e->body_case), e->made_available);
+	for (enum warning i = 0; i < WARNING_COUNT; i++)
+		w->text[i] = w->text[i] ? w->text[i] : of_status.text[i];
+	s->lacks_arrival = !device.has_arrived || strcmp(device.holder, b->member) != 0;
 	/* Only an arrival from a donor begins a new cycle. */
 	if (event_reports_missing(e) || event_is_from_workshop(e))
 		w->text[WARNING_ALREADY_HERE] = NULL;
@@ -245,7 +262,13 @@ static int judge_subjects(struct batch *b, struct subject *s, unsigned count, ui
 		s[i] = s[unknown];
 		s[unknown++] = one;
 	}
-	return unknown ? judge_all(b, s, unknown, first, true, f) : 0;
+	if (unknown && judge_all(b, s, unknown, first, true, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < count; i++) {
+		if (s[i].lacks_arrival)
+			numbers_check_arrival(b, &b->queue->event[s[i].position]);
+	}
+	return 0;
 }
 
 int batch_find_warnings(struct batch *b, struct fault *f)
@@ -258,7 +281,8 @@ int batch_find_warnings(struct batch *b, struct fault *f)
 			warnings_add_obligations(&b->queue->event[i].warnings,
 						 obligations_broken_alone(e));
 		else if (e && e->body_case != TRAC__EVENT__BODY_CORRECTED && event_lookup_key(e))
-			subject[count++] = (struct subject){ i, e, event_lookup_key(e), false };
+			subject[count++] = (struct subject){ i, e, event_lookup_key(e), false,
+							     false };
 	}
 	return count ? judge_subjects(b, subject, count, b->queue->first_unsent, f) : 0;
 }
@@ -279,21 +303,50 @@ static void name_device(const struct batch *b, unsigned position, char out[TEXT_
 
 static json_t *split_names(const char *list)
 {
-	json_t *names = list ? json_array() : NULL;
-	for (size_t size; list && *list; list += size + strspn(list + size, ", ")) {
+	json_t *names = json_array();
+	for (size_t size; *list; list += size + strspn(list + size, ", ")) {
 		size = strcspn(list, ",");
 		json_array_append_new(names, json_stringn(list, size));
 	}
 	return names;
 }
 
+static json_t *list_nearest(const struct queued_event *one, enum warning w)
+{
+	if (w == WARNING_UNKNOWN_RECIPIENT)
+		return split_names(one->nearest);
+	if ((w == WARNING_NOT_ARRIVED || w == WARNING_NEVER_RECEIVED) && *one->similar)
+		return json_pack("[o]", json_path(one->similar));
+	return NULL;
+}
+
+static void tell_warning(const struct queued_event *one, enum warning w, const char *device)
+{
+	const char *unnamed = w == WARNING_OVER_VALUE_LIMIT ? one->kind->name : _("correction");
+	if (w == WARNING_NOT_ARRIVED && *one->similar)
+		observer_notice(_("warning: %s has not arrived here. Did you mean %s?\n"),
+				safe(device), safe(one->similar));
+	else if (w == WARNING_NOT_ARRIVED)
+		observer_notice(
+			_("warning: %s has not arrived here. Check the number, or record its arrival.\n"),
+			safe(device));
+	else
+		observer_notice(_("warning: %s: %s\n"), *device ? safe(device) : unnamed,
+				_(one->warnings.text[w]));
+	if (w == WARNING_NEVER_RECEIVED && *one->similar)
+		observer_notice(_("Did you mean %s?\n"), safe(one->similar));
+	if (w == WARNING_FOREIGN_DISK && *one->owner)
+		observer_notice(_("That device is %s.\n"), safe(one->owner));
+	if (w == WARNING_UNKNOWN_RECIPIENT)
+		observer_notice(_("The nearest names of members: %s\n"), one->nearest);
+}
+
 void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 {
-	const struct warnings *w = &b->queue->event[position].warnings;
-	const unsigned line = b->queue->event[position].line;
+	const struct queued_event *one = &b->queue->event[position];
+	const struct warnings *w = &one->warnings;
 	char device[TEXT_MAX + 1];
-	if (b->options.reports_warnings && b->count == 1
-	    && b->queue->event[position].misses_indicator)
+	if (b->options.reports_warnings && b->count == 1 && one->misses_indicator)
 		observer_notice(_(
 			"This hand-over does not count in the FNE indicator (I03), because the device is not declared\n"
 			"refurbished. If it was ready, record \"tested\" and \"ready\" with their dates.\n"));
@@ -304,24 +357,16 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 		if (!w->text[i])
 			continue;
 		if (b->options.reports_warnings && !batch_is_confirmed(b, i))
-			observer_notice(_("warning: %s: %s\n"),
-					*device ? safe(device)
-					: i == WARNING_OVER_VALUE_LIMIT
-						? b->queue->event[position].kind->name
-						: _("correction"),
-					_(w->text[i]));
-		const char *nearest = i == WARNING_UNKNOWN_RECIPIENT
-					      ? b->queue->event[position].nearest
-					      : NULL;
-		if (b->options.reports_warnings && nearest)
-			observer_notice(_("The nearest names of members: %s\n"), nearest);
-		if (json_array_size(b->result.warnings) < BATCH_WARNINGS_MAX)
-			json_array_append_new(b->result.warnings,
-					      json_pack("{s:I, s:o, s:o, s:s, s:s, s:o*}", "index",
-							(json_int_t)index, "line",
-							line ? json_integer(line) : json_null(),
-							"device", json_path(device), "code",
-							warning_code(i), "detail", w->text[i],
-							"nearest", split_names(nearest)));
+			tell_warning(one, i, device);
+		const bool has_owner = i == WARNING_FOREIGN_DISK && *one->owner;
+		if (json_array_size(b->result.warnings) >= BATCH_WARNINGS_MAX)
+			continue;
+		json_t *entry = json_pack("{s:I, s:o, s:o, s:s, s:s, s:o*, s:o*}", "index",
+					  (json_int_t)index, "line",
+					  one->line ? json_integer(one->line) : json_null(),
+					  "device", json_path(device), "code", warning_code(i),
+					  "detail", w->text[i], "nearest", list_nearest(one, i),
+					  "other_device", has_owner ? json_path(one->owner) : NULL);
+		json_array_append_new(b->result.warnings, entry);
 	}
 }

@@ -6,6 +6,10 @@
 #include "cli/core/recording/event_set.h"
 #include "cli/core/recording/recording.h"
 
+/* A larger batch reads no history for arrivals and work, which keeps bulk recording fast. Its
+ * disputes appear in trac status. A strict batch always checks its arrivals. */
+#define ALL_CHECKED_MAX 100
+
 struct queued_event {
 	size_t end;    /* its end in the bytes of the queue */
 	unsigned line; /* its position in the input, or 0 */
@@ -17,6 +21,10 @@ struct queued_event {
 	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
 	struct warnings warnings;
 	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
+	bool is_tolerated
+		[WARNING_COUNT];    /* A strict batch accepts the event despite that warning. */
+	char similar[TEXT_MAX + 1]; /* the device that a number without an arrival may mean */
+	char owner[TEXT_MAX + 1];   /* the other device in which its disk is recorded */
 };
 
 struct batch_queue {
@@ -36,7 +44,7 @@ struct batch_queue {
 	uint8_t id_secret[EVENT_ID_SIZE];
 	char agreement[TEXT_MAX + 1]; /* the last one that was added to the menus */
 	struct amounts amounts;
-	unsigned sends;
+	unsigned sends, suggestions;
 };
 
 /* --- queue.c --- */
@@ -152,6 +160,16 @@ bool warnings_may_dispute(const struct kind *k);
 void warnings_add_disputes(struct warnings *w, unsigned notes);
 /* `broken` is the result of obligations_broken_by(). */
 void warnings_add_obligations(struct warnings *w, unsigned broken);
+
+/* --- typed_numbers.c --- */
+
+/* Returns true if the batch has the option checks_numbers, and is still small. */
+bool numbers_are_checked(const struct batch *b);
+/* Warns if a number of an opened event belongs to another device. `input` is that event in `h`. */
+void numbers_check_owners(const struct batch *b, struct queued_event *one, const struct history *h,
+			  const struct life_input *input);
+/* Warns of work on a device that never arrived, and looks for a similar number. Call it last. */
+void numbers_check_arrival(struct batch *b, struct queued_event *one);
 
 /* --- made_id.c and given_id.c --- */
 

@@ -76,6 +76,11 @@ enum warning {
 	WARNING_OTHER_MAKER, /* The number is in stock under another maker. */
 	WARNING_AMBIGUOUS_DISK,
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
+	/* The following warnings need the option checks_numbers. */
+	WARNING_FOREIGN_DISK,   /* The disk is recorded in another device. */
+	WARNING_DEVICE_AS_DISK, /* The disk's number is that of a device. */
+	WARNING_FOREIGN_ASSET_TAG,
+	WARNING_NOT_ARRIVED, /* work on a number that never arrived here */
 	WARNING_COUNT,
 };
 
@@ -116,6 +121,9 @@ struct batch_options {
 	/* The codes that a person has confirmed, or NULL. Those warnings are not reported. In an
 	 * atomic batch, an event with another one that needs confirmation is refused. */
 	const char *confirmed;
+	/* The events were typed, and no form has checked their numbers. Of the warnings that this
+	 * option adds, a strict batch refuses only a number that belongs to another device. */
+	bool checks_numbers;
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
 	bool finds_effects;    /* The events are an edit or an undo: see result.effects. */

@@ -35,6 +35,10 @@ const char *warning_code(enum warning w)
 		[WARNING_OTHER_MAKER] = "other_maker",
 		[WARNING_AMBIGUOUS_DISK] = "ambiguous_disk",
 		[WARNING_NOT_CHECKED] = "not_checked",
+		[WARNING_FOREIGN_DISK] = "foreign_disk",
+		[WARNING_DEVICE_AS_DISK] = "device_as_disk",
+		[WARNING_FOREIGN_ASSET_TAG] = "foreign_asset_tag",
+		[WARNING_NOT_ARRIVED] = "not_arrived",
 	};
 	return code[w];
 }

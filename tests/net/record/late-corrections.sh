@@ -168,6 +168,8 @@ assert_json '.devices[0].type == "other"' trac lac show 5CG4002AAA --json
 assert_json '.warnings[0] | .code == "unknown_recipient" and .nearest[0] == "pont"' \
 	trac lac record sent 5CG4002AAA recipient=pnot nature=ownership --dry-run --json
 exits 65 trac lac record sent 5CG4002AAA recipient=pnot nature=ownership --strict
+assert_json '.warnings[0].nearest[0] == "pont"' \
+	trac lac record sent 5CG4002AAA recipient=Pont nature=ownership --dry-run --strict --json
 
 say "the application does the same"
 tests/net/web/late_corrections.py "$BIN" "$WORK/lac" || fail "see above"

@@ -16,7 +16,7 @@ from network import HERE, TIMEOUT_S, Form, text
 
 ENTRANCES = ['app', 'record', 'scan', 'import', 'api']
 # A form does not ask to confirm these warnings.
-UNCONFIRMED = {'not_refurbished',
+UNCONFIRMED = {'not_refurbished', 'not_arrived',
                'request_met', 'not_counted', 'disputed', 'other_maker'}
 
 # What a step has recorded: the id of its action, if it has one, and the indexes of its entries.
