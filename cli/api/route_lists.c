@@ -160,7 +160,11 @@ static int handle_devices(struct api_call *call, struct fault *f)
 	if (filters.request.order >= TRAC__DEVICE_ORDER__ORDER_SHELF)
 		return api_reject(
 			call, 400, "sort",
-			"Shelves and due dates stay at the workshop. Choose another order.");
+			"The API cannot sort by shelf or due date. Choose another order.");
+	if (filters.request.view == TRAC__DEVICE_VIEW__VIEW_INCOMPLETE)
+		return api_reject(
+			call, 400, "step",
+			"This list depends on private details of households. Use trac stock.");
 	if (after
 	    && (!q.after.size || q.after.size > sizeof q.after.bytes
 		|| hex_read(q.after.bytes, q.after.size, after) < 0))

@@ -10,6 +10,7 @@
 #include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/device_type.h"
+#include "cli/core/wording/fne_gap.h"
 #include "cli/core/wording/name.h"
 #include "cli/render/stock_rows.h"
 #include "cli/web/listing.h"
@@ -329,6 +330,23 @@ static const char *cell(const char *text)
 	return *text ? foreign(text) : "–";
 }
 
+static void write_fne_gaps(struct visit *v, const struct stock_row *d, const char *device)
+{
+	for (const struct fne_gap_text *t = fne_gap_texts; t->gap; t++) {
+		if (!(d->fne_gaps & t->gap))
+			continue;
+		const char *path = t->gap == FNE_GAP_TYPE
+					   ? ui_text("/device/%s?act=edited", coded(device))
+					   : ui_text("/event?entry=%s&amp;device=%s",
+						     coded(d->reference), coded(device));
+		html(v, "<div>%s</div>",
+		     ui_link("quiet", "", path, ui_text(_("Enter %s"), _(t->label))));
+	}
+	if (!d->is_declared)
+		html(v, "<small>%s</small>",
+		     _("The device also had to be declared refurbished before it left."));
+}
+
 static void write_html_row(struct visit *v, const struct device_table *t, unsigned i,
 			   const struct row *r)
 {
@@ -342,6 +360,8 @@ static void write_html_row(struct visit *v, const struct device_table *t, unsign
 	html(v, "<small class=\"folded\"><code>%s</code></small>", name);
 	if (t->remark && *t->remark[i])
 		html(v, "<small>%s</small>", foreign(t->remark[i]));
+	if (t->listed && t->listed[i].fne_gaps)
+		write_fne_gaps(v, &t->listed[i], name_at(t, i));
 	html(v,
 	     "</th><td class=\"wide\"><code>%s</code></td><td class=\"num wide\">%s</td>"
 	     "<td class=\"wide capital\">%s</td><td>%s</td>",

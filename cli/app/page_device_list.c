@@ -29,6 +29,7 @@ static const struct tab {
 	{ "lent", N_("On loan"), TABLE_LENT, VIEW(LENT) },
 	{ "expected", N_("Awaited"), TABLE_EXPECTED, VIEW(HERE) },
 	{ "left", N_("Gone"), TABLE_LEFT, VIEW(LEFT) },
+	{ "incomplete", N_("To complete"), TABLE_LEFT, VIEW(INCOMPLETE) },
 };
 
 static const struct tab *read_tab(const struct visit *v)
@@ -200,9 +201,11 @@ static void write_tabs(struct visit *v, const struct stock *r)
 	char number[NUMBER_ROOM];
 	html(v, "<nav class=\"tabs many\" aria-label=\"%s\">", _("Stage"));
 	for (const struct tab *t = tabs; t < tabs + COUNT(tabs); t++) {
+		if (t->view == VIEW(INCOMPLETE) && read_tab(v)->kind != TABLE_LEFT)
+			continue;
 		html(v, "<a href=\"%s\"%s>%s", list_address(v, "step", t->name),
 		     t == read_tab(v) ? " aria-current=\"true\"" : "", _(t->title));
-		if (t->kind != TABLE_EXPECTED)
+		if (t->kind != TABLE_EXPECTED && t->view != VIEW(INCOMPLETE))
 			html(v, " <span class=\"badge\">%s</span>",
 			     html_number(&v->page, r->in_view[t->view], number));
 		html(v, "</a>\n");
@@ -219,7 +222,10 @@ static int write_list(struct visit *v, const Trac__StockRequest *q, const struct
 	table.sort = q->has_order ? stock_orders[q->order].word : "date";
 	table.is_descending = q->descending;
 	struct buffer *totals = text_new();
-	if (table.kind == TABLE_LEFT)
+	if (r->has_fne_gaps)
+		stock_write_incomplete((struct incomplete_count){ r->found, true }, v->page.french,
+				       totals);
+	else if (table.kind == TABLE_LEFT)
 		stock_write_totals(r, v->page.french, totals);
 	struct buffer *export = text_new();
 	if (r->found)
@@ -243,7 +249,8 @@ static int write_list(struct visit *v, const Trac__StockRequest *q, const struct
 		return -1;
 	if (!table.count)
 		ui_empty(v, ICON("laptop"), _("No device in this list"),
-			 r->in_view[q->view] ? _("Remove a filter to see more.") : "");
+			 r->in_view[q->view] && !r->has_fne_gaps ? _("Remove a filter to see more.")
+								 : "");
 	if (r->found)
 		list_pager(v, r->found);
 	html(v, "</form>\n");

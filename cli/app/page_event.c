@@ -117,7 +117,8 @@ static void write_message(struct visit *v, struct event_form *e,
 		if (field->type == PROTOBUF_C_TYPE_MESSAGE && !outer)
 			write_message(v, e, field->descriptor, field->name);
 		else if (fields_value(&e->present, name) || !strcmp(name, ANSWER_PERSON)
-			 || !strcmp(name, "price_cents"))
+			 || !strcmp(name, "price_cents") || !strcmp(name, "public")
+			 || !strcmp(name, "mode"))
 			write_field(v, e, name, label, field);
 	}
 }

@@ -18,6 +18,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/unsent/unsent.h"
 #include "cli/render/alarm_rows.h"
+#include "cli/render/stock_rows.h"
 #include "proto/device/device.h"
 #include "proto/wire/unpack.h"
 
@@ -386,6 +387,19 @@ static void write_late_loans(struct visit *v, const struct stock *s)
 	ui_row_end(v);
 }
 
+/* The task expires, because a household's situation may never become known. */
+static void write_incomplete(struct visit *v, const struct stock *s)
+{
+	const struct incomplete_count incomplete = stock_count_incomplete(v->web->c->home, s, true);
+	if (!incomplete.count)
+		return;
+	struct buffer *title = text_new();
+	stock_write_incomplete(incomplete, v->page.french, title);
+	ui_row_begin(v, ui_tile(UI_WARN, ""), "/devices?step=incomplete", text_end(title),
+		     _("Enter the household's situation or the device's type."));
+	ui_row_end(v);
+}
+
 static void write_unreceived(struct visit *v, uint64_t count)
 {
 	if (!count)
@@ -437,6 +451,7 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 	write_after_sales(v, o->devices.in_repair);
 	write_late_loans(v, &o->devices);
 	write_unreceived(v, o->devices.unreceived);
+	write_incomplete(v, &o->devices);
 	if (trays_open(&trays, v->web->c->home, false, &ignored) == 0)
 		trays_write(v, &trays);
 	trays_close(&trays);

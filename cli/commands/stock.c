@@ -8,6 +8,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/fne_gap.h"
 #include "cli/render/brief.h"
 #include "cli/terminal/complete.h"
 #include "cli/terminal/rows.h"
@@ -60,6 +61,37 @@ static int print_text(struct context *c, const struct stock *s, struct rows *sta
 	return 0;
 }
 
+static void print_fne_advice(struct context *c, const struct stock *s)
+{
+	struct buffer text = { .max = BRIEF_TEXT_MAX };
+	fputc('\n', c->out);
+	wrap_format(
+		c->out, "%s\n",
+		_("State the missing details. The FNE indicator counts the situations low_income "
+		  "and precarious. For any other household, state everyone."));
+	for (const struct stock_row *d = s->row; d < s->row + s->count; d++) {
+		buffer_reset(&text);
+		fne_gap_write_commands(d->fne_gaps, d->device, d->reference, &text);
+		fputs(text_end(&text), c->out);
+		if (!d->is_declared)
+			wrap_format(
+				c->out, "    %s\n",
+				_("The device also had to be declared refurbished before it left."));
+	}
+	buffer_clear(&text);
+}
+
+static void print_fne_reminder(struct context *c, const struct stock *s)
+{
+	const struct incomplete_count incomplete = stock_count_incomplete(c->home, s, false);
+	struct buffer text = { .max = BRIEF_TEXT_MAX };
+	if (!incomplete.count)
+		return;
+	stock_write_incomplete(incomplete, c->french, &text);
+	fprintf(c->out, "\n%s.\n  trac stock --step incomplete\n", text_end(&text));
+	buffer_clear(&text);
+}
+
 /* Disks in no device, of which each has data on it. */
 static void disks_say(struct rows *r, const struct stock *s)
 {
@@ -106,6 +138,10 @@ static int print(struct context *c, const struct arguments *a, const struct stoc
 		return print_json(c, s, &stages, &devices, &loose, f);
 	if (print_text(c, s, &stages, &devices, f) < 0)
 		return -1;
+	if (s->has_fne_gaps && s->count && !c->quiet)
+		print_fne_advice(c, s);
+	else if (!s->has_fne_gaps && !c->quiet)
+		print_fne_reminder(c, s);
 	if (disks->count)
 		fprintf(c->out, dngettext("trac", "\n"
 						  "%u loose disk with DATA ON IT, to be erased\n\n",
@@ -177,24 +213,27 @@ static const struct option_row option[] = {
 const struct verb verb_stock = {
 	.name = "stock", .operands = "",
 	.summary = N_("list the devices in this workshop, its loans and its departures"),
-	.manual = N_("Prints the number of devices at each stage, then the devices, longest "
-		     "waiting first.\n"
-		     "Loose disks are listed until they are wiped or destroyed, except with "
-		     "--stage or --csv.\n"
-		     "For devices that were sent but have not arrived, run trac overdue.\n\n"
-		     "With --step left, prints all departures, newest first, and the total of the sales.\n"
-		     "The types are desktop, laptop, tablet, smartphone, screen, printer, server,\n"
-		     "network_device, console and other.\n\n"
-		     "Examples:\n"
-		     "  trac stock --stage received --older 30\n"
-		     "  trac stock --way sold --from 2026-03-01 --to 2026-03-31 --csv"),
+	.manual = N_(
+		"Prints the number of devices at each stage, then the devices, longest "
+		"waiting first.\n"
+		"Loose disks are listed until they are wiped or destroyed, except with "
+		"--stage or --csv.\n"
+		"For devices that were sent but have not arrived, run trac overdue.\n\n"
+		"With --step left, prints all departures, newest first, and the total of the sales.\n"
+		"With --step incomplete, prints the hand-overs that lack a detail for the FNE indicator.\n"
+		"The types are desktop, laptop, tablet, smartphone, screen, printer, server,\n"
+		"network_device, console and other.\n\n"
+		"Examples:\n"
+		"  trac stock --stage received --older 30\n"
+		"  trac stock --way sold --from 2026-03-01 --to 2026-03-31 --csv"),
 	.json = "{\"held\": N, \"with_data\": N, \"doubtful\": N, \"in_repair\": N,\n"
 		" \"stages\": [{\"stage\", \"count\": N, \"with_data\": N, \"unknown\": N, \"days\": N}],\n"
 		" \"found\": N, \"totals\": {\"sold\": N, \"price_cents\": N, \"unpriced\": N},\n"
 		" \"devices\": [{\"device\", \"type\", \"brand\", \"model\", \"stage\", \"data\",\n"
 		"   \"since\": time, \"days\": N, \"lot\", \"reference\", \"in_repair\": bool,\n"
 		"   \"locked\": bool, \"below_level\": bool;\n"
-		"   for departures also \"way\", \"price_cents\": N, \"donor\"}],\n"
+		"   for departures also \"way\", \"price_cents\": N, \"donor\"; for loans also \"due\";\n"
+		"   with --step incomplete also \"not_stated\", \"declared\": bool}],\n"
 		" \"disks\": [{\"disk\", \"data\", \"since\": time, \"reference\"}]}",
 	.option = option, .paged = true, .run = run, .complete = complete,
 };

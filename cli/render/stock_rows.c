@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "cli/core/output/day.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/fne_gap.h"
 #include "cli/terminal/rows.h"
 #include "proto/event/kind.h"
 
@@ -77,6 +79,35 @@ static void add_departure(struct rows *r, const struct stock_row *d)
 	row_name(r, "donor", NULL, d->donor);
 }
 
+static void add_due(struct rows *r, const struct stock_row *d)
+{
+	char day[TIME_TEXT];
+	row_word(r, "due", _("Due on"), *d->due ? d->due : NULL,
+		 *d->due ? day_format(d->due, day) : "-");
+}
+
+static void add_fne_gaps(struct rows *r, const struct stock_row *d)
+{
+	struct buffer fields = { .max = KIND_TEXT };
+	for (const struct fne_gap_text *t = fne_gap_texts; t->gap; t++) {
+		if (d->fne_gaps & t->gap)
+			write_format(&fields, "%s%s", fields.used ? " " : "", t->field);
+	}
+	row_name(r, "not_stated", NULL, text_end(&fields));
+	row_json(r, "declared", json_boolean(d->is_declared));
+	buffer_clear(&fields);
+}
+
+void stock_write_incomplete(struct incomplete_count n, bool french, struct buffer *out)
+{
+	char number[NUMBER_TEXT];
+	write_format(out, "%s", n.is_exact ? "" : "≥\u00a0");
+	write_format(out,
+		     dngettext("trac", "%s hand-over lacks a detail for the FNE indicator",
+			       "%s hand-overs lack a detail for the FNE indicator", n.count),
+		     number_text(n.count, french, number));
+}
+
 void stock_say(struct rows *r, const struct stock *s)
 {
 	struct buffer kind;
@@ -113,10 +144,14 @@ void stock_say(struct rows *r, const struct stock *s)
 		row_name(r, "brand", NULL, d->brand);
 		row_name(r, "model", NULL, d->model);
 		row_text(r, "lot", _("Lot"), d->lot);
-		row_name(r, "reference", NULL, d->reference);
+		row_name(r, "reference", s->has_fne_gaps ? _("Reference") : NULL, d->reference);
 		if (s->is_away)
 			add_departure(r, d);
 		row_json(r, "below_level", json_boolean(d->is_below_level));
+		if (s->has_due)
+			add_due(r, d);
+		if (s->has_fne_gaps)
+			add_fne_gaps(r, d);
 		if (d->is_estimated && r->as == ROWS_JSON)
 			row_json(r, "estimated", json_true());
 	}

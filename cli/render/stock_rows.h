@@ -16,5 +16,6 @@ void stock_write_totals(const struct stock *s, bool french, struct buffer *out);
 json_t *stock_totals_json(const struct stock *s);
 /* The devices that are listed. */
 void stock_say(struct rows *r, const struct stock *s);
+void stock_write_incomplete(struct incomplete_count n, bool french, struct buffer *out);
 
 #endif

@@ -23,7 +23,7 @@
 #define VIEW(name) TRAC__DEVICE_VIEW__VIEW_##name
 #define ORDER(name) TRAC__DEVICE_ORDER__ORDER_##name
 #define WAY(name) TRAC__WAY__WAY_##name
-#define VIEWS (VIEW(PARTNER) + 1)
+#define VIEWS (VIEW(INCOMPLETE) + 1)
 #define STAGES ((STATE_LOST + 1) * (DATA_FAILED + 1))
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 
@@ -69,7 +69,7 @@ struct list {
 	Trac__Stage stage[STAGES];
 	uint64_t in_view[VIEWS], at_step[STEPS];
 	uint64_t total, wanted; /* all devices, and those whose class passes the filters */
-	unsigned decrypted;
+	unsigned decrypted, examined;
 	held_visit *visit_placed;
 	const char *shelf_read; /* the shelf whose devices are being read */
 	struct fault fault;
@@ -152,7 +152,29 @@ static struct held complete_way(struct list *w, const struct held *h)
 	return whole;
 }
 
+/* A hand-over whose private details were deleted has no gap that an edit could fill. */
+static unsigned read_fne_gaps(struct list *w, const struct held *h)
+{
+	Trac__Event *e = event_stored(w->txn, h->since);
+	if (e && e->has_kept) {
+		unpack_free(e);
+		e = read_hand_over(w, h);
+	}
+	unsigned gaps = 0;
+	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		gaps = hand_over_fne_gaps(e->made_available, (Trac__DeviceType)h->class.type);
+	unpack_free(e);
+	w->examined++;
+	return gaps;
+}
+
 /* --- filters --- */
+
+static bool may_be_incomplete(const struct held *h)
+{
+	return h->class.state == STATE_DISTRIBUTED && !h->class.with_partner
+	       && (!h->class.type || is_fne_type((Trac__DeviceType)h->class.type));
+}
 
 static unsigned step_of(const struct held *h)
 {
@@ -180,7 +202,8 @@ static unsigned views_of(const struct held *h)
 	};
 	if (h->class.way)
 		return 1U << VIEW(LEFT) | (h->class.way == WAY(LENT) ? 1U << VIEW(LENT) : 0)
-		       | (h->class.with_partner ? 1U << VIEW(PARTNER) : 0);
+		       | (h->class.with_partner ? 1U << VIEW(PARTNER) : 0)
+		       | (may_be_incomplete(h) ? 1U << VIEW(INCOMPLETE) : 0);
 	return 1U << VIEW(HERE) | 1U << of_step[step_of(h)]
 	       | (h->class.state == STATE_RESERVED ? 1U << VIEW(RESERVED) : 0);
 }
@@ -237,6 +260,8 @@ static bool device_matches(struct list *w, const struct held *h)
 	if (!class_matches(w, h) || !is_in_period(w->asked, h) || !has_name(&w->lots, h->lot_hash)
 	    || !(has_name(&w->donors, h->donor_hash) || has_name(&w->donors, h->company_hash)))
 		return false;
+	if (w->asked->view == VIEW(INCOMPLETE))
+		return read_fne_gaps(w, h) != 0;
 	if (!w->asked->shelf)
 		return true;
 	const struct placement p = read_placement(w, h);
@@ -403,6 +428,8 @@ static void count_class(void *ctx, const struct held *class, uint64_t count, uin
 static bool take_device(void *ctx, const struct held *h)
 {
 	struct list *w = ctx;
+	if (w->asked->has_examined_max && w->examined >= w->asked->examined_max)
+		return false;
 	if (!device_matches(w, h))
 		return !w->fault.code;
 	const bool needs_way = w->asked->way || (!w->listed && w->decrypted < DECRYPTED_MAX / 2);
@@ -466,7 +493,7 @@ static bool needs_identifier(const Trac__StockRequest *q)
 static bool needs_scan(const struct list *w, const struct held *class)
 {
 	const Trac__StockRequest *q = w->asked;
-	if (class->class.way == WAY(UNKNOWN) && !q->codes)
+	if (q->view == VIEW(INCOMPLETE) || (class->class.way == WAY(UNKNOWN) && !q->codes))
 		return true;
 	if (has_period(q))
 		return q->order != ORDER(SINCE) || q->descending || q->has_from_ms
@@ -610,6 +637,7 @@ struct reply_row {
 	Trac__Held row;
 	Trac__Event *since, *named, *lot, *donor;
 	char reference[REFERENCE_MAX], disk[TEXT_MAX + 1];
+	struct placement placement;
 };
 
 static void fill_row(struct list *w, const struct held *stored, struct reply_row *o)
@@ -636,6 +664,12 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	SET(r, declared, h->class.is_declared);
 	SET(r, below_level, h->class.is_below_level);
 	SET(r, way, h->class.way);
+	if (w->asked->view == VIEW(INCOMPLETE))
+		SET(r, fne_gaps, read_fne_gaps(w, h));
+	if (w->asked->view == VIEW(LENT) || w->asked->way == WAY(LENT)) {
+		o->placement = read_placement(w, h);
+		r->due = o->placement.due;
+	}
 	if (h->class.has_price)
 		SET(r, price_cents, h->price_cents);
 	if (o->since)

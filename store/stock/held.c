@@ -312,6 +312,15 @@ static bool is_with_partner(const struct life *life, const struct life_line *lin
 	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
+static bool was_declared(const struct life *life, const struct life_line *line)
+{
+	for (unsigned i = 0; i < life->hand_over_count; i++) {
+		if (&life->line[life->hand_over[i].line] == line)
+			return life->hand_over[i].declared_at >= 0;
+	}
+	return false;
+}
+
 static void write_departures(const struct source *s, unsigned number)
 {
 	const struct life *life = &s->lives->life[number];
@@ -320,6 +329,7 @@ static void write_departures(const struct source *s, unsigned number)
 		if (!line)
 			continue;
 		struct held h = { .class.state = line->state,
+				  .class.is_declared = was_declared(life, line),
 				  .class.with_partner = is_with_partner(life, line) };
 		struct life until = *life;
 		until.line_count = (unsigned)(line - life->line) + 1;

@@ -29,7 +29,7 @@ struct held_class {
 	bool is_locked;      /* life_locks() */
 	bool is_broken;      /* life_is_broken() */
 	bool is_below_level; /* device_erasure() */
-	bool is_declared;    /* life_is_declared() */
+	bool is_declared;    /* life_is_declared(), now or at its hand-over */
 	bool unreceived;     /* the holder has recorded no arrival of it */
 	Trac__Way way;       /* WAY_NONE: the device is here */
 	bool with_partner;   /* an intermediary has it, and is to pass it on */

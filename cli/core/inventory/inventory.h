@@ -29,7 +29,7 @@
 /* The most devices in one list. Each takes about 300 bytes. */
 #define LISTED_ROWS_MAX 100000
 #define STOCK_STAGES (STATE_LOST + 1)
-#define STOCK_VIEWS (TRAC__DEVICE_VIEW__VIEW_PARTNER + 1)
+#define STOCK_VIEWS (TRAC__DEVICE_VIEW__VIEW_INCOMPLETE + 1)
 
 /* A cursor in the list of devices. Only tracd can read it. */
 struct stock_place {
@@ -59,7 +59,9 @@ struct stock_row {
 	int type, zone_minutes;
 	int64_t since_ms;
 	Trac__Way way;
-	int64_t price_cents;                                    /* of a sale; -1: not known */
+	unsigned fne_gaps;             /* only in the list of incomplete hand-overs */
+	char due[sizeof "2027-01-15"]; /* only in a list of loans; "": not stated */
+	int64_t price_cents;           /* of a sale; -1: not known */
 	char *reference, *device, *brand, *model, *lot, *donor; /* owned; "": not known */
 };
 
@@ -79,6 +81,7 @@ struct stock {
 	uint64_t in_view[STOCK_VIEWS];        /* without filters */
 	bool is_current;                      /* tracd knows all filters */
 	bool is_away;                         /* the list is of loans or departures */
+	bool has_due, has_fne_gaps;           /* its rows have these fields */
 	struct stock_place rest;              /* set if more devices follow those that are listed */
 	unsigned count, room;                 /* the length and the capacity of `row` */
 	struct stock_row *row;
@@ -89,6 +92,15 @@ void stock_clear(struct stock *s);
 #define LATE_LOANS_MAX 100
 /* Returns the number of loans that were due before today, up to LATE_LOANS_MAX, or -1. */
 int stock_count_late_loans(const char *home, struct fault *f);
+/* Counts the hand-overs that an unstated detail keeps out of I03, for a reminder. `all` is any
+ * list. If there are many hand-overs, it examines only some recent ones. The result is the lower
+ * bound 0 after a failure, and with `only_recent` if all incomplete hand-overs are old. */
+struct incomplete_count {
+	uint64_t count;
+	bool is_exact;
+};
+struct incomplete_count stock_count_incomplete(const char *home, const struct stock *all,
+					       bool only_recent);
 enum device_step device_step(const struct stock_row *r);
 /* Returns the number of calendar days since that time. */
 unsigned stock_age(const struct stock *s, int64_t since_ms);
@@ -112,7 +124,8 @@ int stock_stage(const char *typed, struct fault *f);
 // clang-format off
 #define STOCK_FILTERS(X) \
 	X("step", "step", 0, "LIST", TEXT, 0, \
-	  N_("the list to show: here (default), wipe, work, repair, ready, reserved, lent, partner or left"), \
+	  N_("the list to show: here (default), wipe, work, repair, ready, reserved, lent, partner, " \
+	     "left or incomplete"), \
 	  .field = "view", .choice = stock_steps) \
 	X("stage", "stage", 's', "STAGE", TEXT, 0, \
 	  N_("only devices at this stage, such as received, audited or stocked"), \

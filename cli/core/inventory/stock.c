@@ -9,6 +9,9 @@
 #include "store/private/placements.h"
 
 #define DAY_MS INT64_C(86400000)
+/* A reminder must be quick, and each hand-over has to be decrypted. */
+#define REMINDER_EXAMINED_MAX 500
+#define REMINDER_DAYS 90
 
 static void row_clear(struct stock_row *r)
 {
@@ -83,8 +86,10 @@ static int add_row(struct stock *s, const Trac__Held *h, struct fault *f)
 		.lot = copy(h->lot),
 		.donor = copy(h->donor),
 		.way = h->way,
+		.fne_gaps = h->fne_gaps,
 		.price_cents = h->has_price_cents ? (int64_t)h->price_cents : -1,
 	};
+	snprintf(r->due, sizeof r->due, "%s", h->due ? h->due : "");
 	bool whole = r->reference && r->device && r->brand && r->model && r->lot && r->donor;
 	return whole ? 0 : fault_set(f, FAULT_IO, "no memory");
 }
@@ -152,6 +157,8 @@ static int ask_parts(struct stock *s, const char *home, const struct stock_query
 	struct stock_place place = q->after;
 	int rc;
 	*s = (struct stock){ .now_ms = clock_now_ms(), .is_away = stock_is_away(&asked) };
+	s->has_due = asked.view == TRAC__DEVICE_VIEW__VIEW_LENT || asked.way == TRAC__WAY__WAY_LENT;
+	s->has_fne_gaps = asked.view == TRAC__DEVICE_VIEW__VIEW_INCOMPLETE;
 	asked.has_skip = q->skip > 0;
 	asked.skip = q->skip;
 	asked.has_disks = asked.disks = q->disks;
@@ -244,6 +251,32 @@ int stock_stage(const char *typed, struct fault *f)
 			 "identified, audited, in_work, refurbished, stocked, "
 			 "reserved, returned or refused",
 			 typed);
+}
+
+static uint64_t count_incomplete(const char *home, const struct stock *all, bool only_recent)
+{
+	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
+	struct stock s;
+	struct fault ignored; /* The list itself reports errors. */
+	filters.has_view = filters.has_examined_max = true;
+	filters.view = TRAC__DEVICE_VIEW__VIEW_INCOMPLETE;
+	filters.examined_max = REMINDER_EXAMINED_MAX;
+	filters.has_from_ms = only_recent;
+	filters.from_ms = all->now_ms - REMINDER_DAYS * DAY_MS;
+	const int rc = stock_ask(&s, home, &(struct stock_query){ .filters = &filters }, &ignored);
+	stock_clear(&s);
+	return rc == 0 ? s.found : 0;
+}
+
+struct incomplete_count stock_count_incomplete(const char *home, const struct stock *all,
+					       bool only_recent)
+{
+	const uint64_t candidates = all->in_view[TRAC__DEVICE_VIEW__VIEW_INCOMPLETE];
+	const bool is_small = candidates <= REMINDER_EXAMINED_MAX;
+	uint64_t count = candidates ? count_incomplete(home, all, only_recent || !is_small) : 0;
+	if (count && only_recent && is_small)
+		count = count_incomplete(home, all, false);
+	return (struct incomplete_count){ count, count && is_small };
 }
 
 int stock_count_late_loans(const char *home, struct fault *f)

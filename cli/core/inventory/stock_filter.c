@@ -18,7 +18,8 @@
 // clang-format off
 const struct stock_choice stock_steps[] = {
 	{ "here", NULL }, { "wipe", NULL }, { "work", NULL }, { "ready", NULL }, { "reserved", NULL },
-	{ "lent", NULL }, { "left", NULL }, { "repair", NULL }, { "partner", NULL }, { 0 },
+	{ "lent", NULL }, { "left", NULL }, { "repair", NULL }, { "partner", NULL },
+	{ "incomplete", NULL }, { 0 },
 };
 const struct stock_choice stock_orders[] = {
 	{ "since", NULL }, { "date", NULL }, { "model", NULL }, { "serial", NULL }, { "memory", NULL },
@@ -42,7 +43,8 @@ const struct stock_choice *stock_way(Trac__Way way)
 bool stock_is_away(const Trac__StockRequest *q)
 {
 	return q->view == TRAC__DEVICE_VIEW__VIEW_LENT || q->view == TRAC__DEVICE_VIEW__VIEW_LEFT
-	       || q->view == TRAC__DEVICE_VIEW__VIEW_PARTNER;
+	       || q->view == TRAC__DEVICE_VIEW__VIEW_PARTNER
+	       || q->view == TRAC__DEVICE_VIEW__VIEW_INCOMPLETE;
 }
 
 static int read_stage(struct stock_filters *s, const char *text, struct fault *f)
@@ -183,7 +185,9 @@ const struct stock_filter *stock_filters_read(struct stock_filters *s, const cha
 	}
 	if (q->way && !q->has_view)
 		set_field(q, "view", NULL, TRAC__DEVICE_VIEW__VIEW_LEFT);
-	if (q->view == TRAC__DEVICE_VIEW__VIEW_LEFT && !q->has_order)
+	if ((q->view == TRAC__DEVICE_VIEW__VIEW_LEFT
+	     || q->view == TRAC__DEVICE_VIEW__VIEW_INCOMPLETE)
+	    && !q->has_order)
 		set_field(q, "descending", NULL, true);
 	return NULL;
 }

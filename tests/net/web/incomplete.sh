@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# The lists show what keeps a hand-over out of the FNE indicator, and when a loan is due.
+# area: web
+# cost: light quick
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/incomplete.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
