@@ -187,7 +187,12 @@ static void print_lacks(const struct brief *b, const struct life *l, const struc
 			     is_reset ? _("reset it to its factory settings") : _(works[i].work));
 		write_format(&kinds, b->french ? "%s«\u00a0%s\u00a0»" : "%s\"%s\"", between,
 			     b->french ? k->label_fr : k->label);
-		if (number && works[i].action)
+		if (number && k->tag == TRAC__EVENT__BODY_TESTED)
+			write_format(
+				&commands,
+				_("  trac record tested %s OUTCOME  # passed, or failed=keyboard,battery\n"),
+				safe(number));
+		else if (number && works[i].action)
 			write_format(&commands, "  trac record %s %s\n",
 				     is_reset ? "reset" : works[i].action, safe(number));
 		else if (number)
@@ -545,7 +550,7 @@ static void print_breaches(const struct brief *b, unsigned life)
 /* Explains an alarm that may come from an event that was not recorded, or was recorded wrongly. */
 static void print_other_cause(const struct brief *b, const struct alarm *a)
 {
-	char day[TIME_TEXT], reference[REFERENCE_MAX];
+	char day[TIME_TEXT], reference[REFERENCE_MAX], quoted[SHELL_WORD_MAX];
 	const struct life *l = a->device < 0 ? NULL : &b->view->lives.life[a->device];
 	const Trac__Event *e = a->at->event;
 	const int name = l ? life_ident(l) : -1;
@@ -562,7 +567,8 @@ static void print_other_cause(const struct brief *b, const struct alarm *a)
 	    safe(bundle_reference(view_entry_at(b->view, a->at), reference)));
 	say(b, INK_PLAIN, "  trac record made_available %s=%s to_owner=yes date=%s",
 	    word_of(&trac__identifier_kind__descriptor, l->ident[name].kind, false),
-	    safe(l->ident[name].value), date_text(e->time_ms, event_zone(e), false, day));
+	    safe(shell_word(l->ident[name].value, quoted)),
+	    date_text(e->time_ms, event_zone(e), false, day));
 }
 
 void brief_alarm(const struct brief *b, const struct alarm *a, bool device)

@@ -1,4 +1,5 @@
 /* The lines of a lookup about disks that have left their device, and about the donor's data. */
+#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/disk_text.h"
 #include "cli/core/wording/name.h"
@@ -34,12 +35,13 @@ static void print_task(const struct brief *b, const struct life *l, const struct
 		"  trac record wiped %s disk=%s",
 		"  trac record disk_destroyed %s disk=%s",
 	};
-	char word[DISK_WORD_SIZE];
+	char word[DISK_WORD_SIZE], device[SHELL_WORD_MAX], disk[SHELL_WORD_MAX];
 	const int name = life_ident(l);
 	brief_tell(b, INK_PLAIN,
 		   _("To do: wipe that disk, destroy it, or give it back to the donor."));
 	for (size_t i = 0; name >= 0 && i < sizeof commands / sizeof *commands; i++) {
-		write_format(text, commands[i], safe(l->ident[name].value), disk_word(l, d, word));
+		write_format(text, commands[i], safe(shell_word(l->ident[name].value, device)),
+			     safe(shell_word(disk_word(l, d, word), disk)));
 		print_line(b, INK_PLAIN, text);
 	}
 }
