@@ -41,7 +41,7 @@ struct proof_frame {
 	struct completeness attested;      /* owned; page 1 prints its attested_sentence() */
 	struct texts *typed;               /* owned; what the donor gave, where events have codes */
 };
-#define PROOF_NAME_MAX 120
+#define PROOF_NAME_MAX TEXT_MAX
 /* Devices that the first page names for each kind of trouble. */
 #define PROOF_NAMES_MAX 6
 /* The second column of the first page, and the size of its text, in points. */
