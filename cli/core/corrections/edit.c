@@ -9,6 +9,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/example.h"
 #include "proto/event/check.h"
+#include "proto/event/fact.h"
 #include "proto/event/keys.h"
 #include "proto/ident/fold.h"
 #include "proto/input/value.h"
@@ -264,6 +265,19 @@ bool correction_can_edit(const Trac__Event *e)
 	       && !(form_is_wipe(k) && event_cited_report(e));
 }
 
+/* A report does not tell which entry of the ledger its disk is, so a person may add that. */
+static bool only_cites_entry(const Trac__Event *e, const struct fields *changes)
+{
+	if (!changes || !changes->count || !event_medium(e) || e->id.len != EVENT_ID_SIZE)
+		return false;
+	for (const struct field *c = changes->at; c < changes->at + changes->count; c++) {
+		if (strcmp(c->name, "medium.original") != 0 && strcmp(c->name, "medium.entry") != 0
+		    && strcmp(c->name, "medium.entry_position") != 0)
+			return false;
+	}
+	return true;
+}
+
 /* Sets *whole as copies_read_whole() does. */
 static int open_event(const struct target *t, const struct correction_request *q,
 		      Trac__Event **whole, struct correction_result *r, struct fault *f)
@@ -277,7 +291,7 @@ static int open_event(const struct target *t, const struct correction_request *q
 		return fault_set(f, FAULT_INPUT,
 				 "%s is a request. Correct it with trac requests edit",
 				 t->reference);
-	if (!correction_can_edit(e))
+	if (!correction_can_edit(e) && !only_cites_entry(e, q->changes))
 		return fault_set(
 			f, FAULT_INPUT,
 			"%s cannot be edited, because it is a correction, a merge, a receipt, or a wipe "
