@@ -37,9 +37,9 @@ void device_write_specifications(struct visit *v, const struct device_page *p)
 		  s.battery_percent ? ui_text(_("%u%% of original capacity"), s.battery_percent)
 				    : "" },
 		{ ICON("window"), _("System"),
-		  s.system ? foreign(ui_text("%s %s", safe(s.system->system),
-					     safe(s.system->version)))
-			   : "" },
+		  s.system && s.system->system ? foreign(ui_text("%s %s", safe(s.system->system),
+								 safe(s.system->version)))
+					       : "" },
 		{ ICON("stars"), _("Appearance"), grade ? ui_text(_("Grade %s"), grade) : "" },
 	};
 	bool is_begun = false;

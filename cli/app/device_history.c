@@ -105,7 +105,7 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	html(v, "<li%s><p><strong>%s</strong> <small>%s", counts ? "" : " class=\"undone\"",
 	     sentence, is_edit ? ui_local_day(at->event->recorded_ms) : device_event_day(at));
 	struct donor donor = { 0 };
-	if (is_ours && event_donor_type(at->event))
+	if (is_ours && event_is_donation(at->event))
 		parties_find_donor(v->web->c->home, line, &donor, &(struct fault){ 0 });
 	if (*donor.name || *donor.code)
 		html(v, " · %s", foreign(parties_donor_label(&donor)));

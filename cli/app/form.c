@@ -129,6 +129,9 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 		if (!is_release || s->known.status.locks >> i & 1 || s->device_count > 1)
 			write_choice(v, q, d->descriptor, i, is_list);
 	}
+	if (q->step.may_be_unstated)
+		write_chip(v, q->step.field, FORM_NOT_STATED, _("not stated"), false,
+			   !strcmp(q->value, FORM_NOT_STATED));
 	if (is_bool) {
 		write_chip(v, q->step.field, "yes", _("yes"), false, !strcmp(q->value, "yes"));
 		write_chip(v, q->step.field, "no", _("no"), false, !strcmp(q->value, "no"));

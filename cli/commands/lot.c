@@ -122,7 +122,7 @@ static int print_types(struct context *c, const struct lot_report *r, struct fau
 		if (!r->announced[i] && !r->received[i])
 			continue;
 		table_line(&t);
-		table_cell(&t, "%s", type ? type : "?");
+		table_cell(&t, "%s", type ? type : _("not stated"));
 		table_cell(&t, "%s", number_text(r->announced[i], c->french, number));
 		table_cell(&t, "%s", number_text(r->received[i], c->french, number));
 	}

@@ -181,8 +181,9 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	if (!strcmp(step->field, "failed"))
 		return take_test(s, name, line, skip, f);
 	if (skip || (!*line && !by)) {
-		const bool may_skip = s->is_typed ? form_is_optional(&s->form, step)
-						  : step->optional;
+		const bool may_skip = s->is_typed
+			? form_is_optional(&s->form, step) || (skip && step->may_be_unstated)
+			: step->optional;
 		if (!may_skip || talk_needs_disk(s, step->field))
 			return refuse_empty(s, step, f);
 		talk_remember(s, name, "");
@@ -373,7 +374,10 @@ void talk_repeat(struct talk *s, const struct form_now *now, struct buffer *out)
 			return;
 		/* what the device before had for an answer */
 		const char *last = talk_last(s, &step), *line = talk_default(s, &step);
-		const bool was_left_out = last && !*last && line == step.value;
+		if (step.may_be_unstated && !last && !line)
+			return;
+		const bool was_left_out = last && !*last
+					  && (line == step.value || step.may_be_unstated);
 		if (!line || was_left_out || tests)
 			line = last ? last : "";
 		if (talk_take(s, &step, line, !*line && !(tests && s->form.known.status.broken), &f)

@@ -179,7 +179,7 @@ static void apply_event(struct specs *s, const struct life_input *at)
 			s->battery_percent = e->audited->battery_percent;
 		break;
 	case TRAC__EVENT__BODY_UPGRADED:
-		if (e->upgraded->component == TRAC__COMPONENT__RAM && e->upgraded->after_bytes)
+		if (e->upgraded->component == TRAC__COMPONENT__RAM)
 			s->memory_bytes = e->upgraded->after_bytes;
 		if (e->upgraded->component == TRAC__COMPONENT__BATTERY_PACK)
 			replace_battery(s, e->upgraded->installed);

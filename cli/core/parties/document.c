@@ -20,7 +20,7 @@ static int add_device(void *selection, const char *device, const struct life_lin
 	struct selection *s = selection;
 	struct donor donor = { 0 };
 	Trac__Event *typed = NULL;
-	if (event_donor_type(line->input->event)
+	if (event_is_donation(line->input->event)
 		    ? parties_find_donor(s->home, line, &donor, f) < 0
 		    : parties_read_hand_over(s->home, line->input->event, &typed, f) < 0)
 		return -1;

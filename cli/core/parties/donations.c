@@ -94,7 +94,7 @@ static const struct life_line *read_origin(const struct life *l, const struct do
 	if (!*type && o.donor)
 		*type = (int)o.donor_type;
 	/* An action records the reception, even of a device that was collected before. */
-	if (received && !is_next && event_donor_type(received->input->event))
+	if (received && !is_next && event_is_donation(received->input->event))
 		return received;
 	return o.arrival ? o.arrival : o.announcement;
 }

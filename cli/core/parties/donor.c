@@ -35,7 +35,7 @@ int parties_find_donor(const char *home, const struct life_line *line, struct do
 	home_member(home, member);
 	const bool is_own = !strcmp(line->input->author, member);
 	int rc = resolve(home, event_donor(e) ? event_donor(e) : "", is_own, out, f);
-	if (rc == 0 && is_own && !*out->number && !*out->code && event_donor_type(e))
+	if (rc == 0 && is_own && !*out->number && !*out->code && event_is_donation(e))
 		rc = unnamed_find_donor(home, line->input, typed, f);
 	if (rc == 0 && *typed)
 		rc = resolve(home, typed, true, out, f);
@@ -66,7 +66,7 @@ static int add_former(const char *home, const struct donor *d, const struct live
 	const struct life_line *line;
 	for (unsigned of = 0, n = 0; (line = lives_next(all, &of, &n));) {
 		struct donor former;
-		if (line_stands(line) || !event_donor_type(line->input->event))
+		if (line_stands(line) || !event_is_donation(line->input->event))
 			continue;
 		if (parties_find_donor(home, line, &former, f) < 0)
 			return -1;

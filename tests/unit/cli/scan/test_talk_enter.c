@@ -269,6 +269,20 @@ static void a_field_is_no_device(void **state)
 	stop(&t);
 }
 
+static void details_can_be_skipped(void **state)
+{
+	struct session t;
+	(void)state;
+	start(&t);
+	t.talk.is_typed = true;
+	enter(&t, "5CG8300AAA|HP|data_erased|2|-|hdd|-|-|-|success", "");
+	expect_field(&t, 0, "result", "success");
+	expect_good(&t, 0);
+	assert_null(fields_value(&t.talk.pending[0], "technique"));
+	assert_null(fields_value(&t.talk.pending[0], "verification"));
+	stop(&t);
+}
+
 /* An inventory that comes later credits the wipe of a disk without a name to one of that type. */
 static void the_wiped_disk_is_said(void **state)
 {
@@ -458,6 +472,7 @@ int main(void)
 		cmocka_unit_test(fields_come_before_the_kind),
 		cmocka_unit_test(what_looks_the_same_is_asked_for),
 		cmocka_unit_test(what_is_recorded_is_taken_back),
+		cmocka_unit_test(details_can_be_skipped),
 		cmocka_unit_test(a_person_goes_further_back),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
