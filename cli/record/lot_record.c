@@ -330,6 +330,7 @@ static int work(struct lot_job *j, struct fault *f)
 	j->batch.listener.acknowledged = record_tell;
 	j->batch.listener.ctx = j;
 	j->batch.options.no_names = given(j->a, "no-names") ? 2 : 0;
+	j->batch.options.checks_numbers = true;
 	j->batch.options.reports_names = j->batch.options.reports_warnings = !j->c->quiet
 									     && !j->c->json;
 	j->batch.options.is_strict = given(j->a, "strict");

@@ -37,6 +37,7 @@ int recording_open(struct recording *r, const char *home, const struct recording
 	b->listener.ctx = r;
 	b->options.no_names = options->no_names ? 2 : 0;
 	b->options.is_dry_run = options->is_dry_run;
+	b->options.checks_numbers = true;
 	b->options.is_strict = options->is_strict;
 	return rc;
 }
