@@ -168,6 +168,22 @@ static bool is_at_this_workshop(const struct brief *b, const struct life *l)
 	return !strcmp(l->holder, member);
 }
 
+/* A repair clears only the defect that it names. */
+static void write_repairs(const struct life *l, const char *number, struct buffer *out)
+{
+	uint32_t defects = 0;
+	for (unsigned i = 0; i < l->line_count; i++) {
+		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
+			defects = defects_after(defects, l->line[i].input->event);
+	}
+	for (int function = 1; function < 32; function++) {
+		const char *word = word_of(&trac__function__descriptor, function, false);
+		if (word && defects >> function & 1)
+			write_format(out, "  trac record repaired %s operation=%s\n", safe(number),
+				     word);
+	}
+}
+
 /* Says what to do before a device may be called refurbished, and how trac scan calls it. */
 static void print_lacks(const struct brief *b, const struct life *l, const struct verdict *d)
 {
@@ -192,6 +208,8 @@ static void print_lacks(const struct brief *b, const struct life *l, const struc
 				&commands,
 				_("  trac record tested %s OUTCOME  # passed, or failed=keyboard,battery\n"),
 				safe(number));
+		else if (number && k->tag == TRAC__EVENT__BODY_REPAIRED && life_is_broken(l))
+			write_repairs(l, number, &commands);
 		else if (number && works[i].action)
 			write_format(&commands, "  trac record %s %s\n",
 				     is_reset ? "reset" : works[i].action, safe(number));

@@ -223,7 +223,8 @@ struct mistakes {
 	char value[MISTAKES_MAX][TEXT_MAX + 1];
 };
 /* Finds known identifiers that are one typing error away. With `is_local`, no hub is asked, and
- * look-alikes and transpositions come first. The answer is not verified, and is empty after a failure. */
+ * look-alikes and transpositions come first. The answer is not verified, and is empty after a
+ * failure. */
 void identifier_find_mistakes(struct client *c, const char *typed, bool is_local,
 			      struct mistakes *out);
 

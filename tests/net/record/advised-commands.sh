@@ -30,7 +30,7 @@ check_advice() {
 	trac shop record tested "$laptop" failed=keyboard
 	follow "$laptop" 'record repaired'
 	follow "$laptop" 'record tested' "$3" passed
-	assert_json '.warnings == []' trac shop record ready "$laptop" --json
+	! prints 'trac record' trac shop show "$laptop" || fail "the advice was followed, but remains"
 
 	rec received "$2" 1 device_type=smartphone donor_type=company
 	rec locked "$2" 2 lock=autopilot

@@ -43,7 +43,8 @@ tolerates '[]' wipe_disk CND7421KQX 7 WX12345678
 tolerates '[]' wipe_disk PF1ABC23 5 WX12345678
 
 say "a stream and the API get the same warnings, also in a retry"
-event='{"kind": "data_erased", "id": "wipe-1", "serial": "5CG3000CCD", "medium.serial": "WX12345678",
+event='{"kind": "data_erased", "id": "wipe-1", "serial": "5CG3000CCD",
+	"medium.serial": "WX12345678",
 	"medium.type": "hdd", "technique": "overwrite", "tool": "nwipe", "verification": "full",
 	"result": "success"}'
 WARNED='[.warnings[] | .code, .other_device // .nearest[0]]

@@ -40,7 +40,7 @@ def check_no_gap(shop):
 
 
 def check_advised_edits(shop):
-    hand_over(shop, '5CG2000BB1', mode='solidarity_sale')
+    hand_over(shop, '5CG2000BB1', mode='solidarity_sale', price_cents=5000)
     hand_over(shop, '5CG2000BB2', None, public='precarious')
     hand_over(shop, '5CG2000BB3', None)
     assert gaps(shop) == {'5CG2000BB1': 'public', '5CG2000BB2': 'device_type',
