@@ -9,6 +9,7 @@
 
 #include "cli/api/objects.h"
 #include "cli/api/route.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
@@ -23,20 +24,23 @@
 /* Invalid events that one response lists. */
 #define ERRORS_MAX 100
 
-struct request {
+struct submission {
 	struct api_call *call;
 	struct recording recording;
 	unsigned count;
 	struct fields event[EVENTS_MAX];
 	json_t *errors;
+	bool has_actions; /* Some events depend on the history, which earlier ones change. */
 };
 
 /* Returns the field of the request that an error is about, or NULL. */
 static const char *find_field(const struct fields *event, const struct fault *why,
 			      char room[FIELD_NAME_SIZE])
 {
-	const char *name = fields_value(event, "kind");
-	const struct kind *k = name ? kind_by_name(name) : NULL;
+	const char *name = fields_value(event, statement_action_key(event));
+	const struct action *action;
+	const struct kind *k = name ? statement_find_kind(name, &action, &(struct fault){ 0 })
+				    : NULL;
 	if (fault_is(why, draft_unknown_field) || fault_is(why, draft_mistyped_field))
 		return fault_argument(why, 2, room, FIELD_NAME_SIZE) ? room : NULL;
 	if (!fault_field(why, room, FIELD_NAME_SIZE))
@@ -46,7 +50,7 @@ static const char *find_field(const struct fields *event, const struct fault *wh
 	return k && !strncmp(room, k->name, size) && room[size] == '.' ? room + size + 1 : room;
 }
 
-static void add_error(struct request *r, unsigned index, const struct fault *why)
+static void add_error(struct submission *r, unsigned index, const struct fault *why)
 {
 	char room[FIELD_NAME_SIZE];
 	const char *field = index < r->count ? find_field(&r->event[index], why, room) : NULL;
@@ -58,7 +62,7 @@ static void add_error(struct request *r, unsigned index, const struct fault *why
 }
 
 /* The first error is also at the top of the problem. */
-static int reject_events(struct request *r, int status)
+static int reject_events(struct submission *r, int status)
 {
 	api_reject(r->call, status, NULL, "An event is invalid.");
 	json_object_update(r->call->problem, json_array_get(r->errors, 0));
@@ -67,7 +71,7 @@ static int reject_events(struct request *r, int status)
 }
 
 /* Whether the event is at fault, rather than the node. */
-static bool is_invalid(const struct request *r, struct fault *f)
+static bool is_invalid(const struct submission *r, struct fault *f)
 {
 	home_blame_settings(r->call->context->home, f);
 	return f->code == FAULT_INPUT || f->code == FAULT_USAGE || f->code == FAULT_ABSENT
@@ -76,7 +80,31 @@ static bool is_invalid(const struct request *r, struct fault *f)
 
 /* --- validating --- */
 
-static int read_events(struct request *r, struct fault *f)
+static const char *find_device(const struct fields *event)
+{
+	const char *device = fields_device(event);
+	return device ? device : fields_value(event, STATED_DEVICE);
+}
+
+/* An action that follows another event of its device is checked by the dry run. */
+static int validate(struct submission *r, const struct fields *event, struct fault *f)
+{
+	struct batch *b = &r->recording.batch;
+	const char *device = find_device(event);
+	if (recording_is_complete(b->commune, event))
+		return fields_value(event, "attachment") ? recording_validate(b, event, f) : 0;
+	r->has_actions = true;
+	if (action_record_fields(event, action_now().id, &(struct action_sink){ .batch = b }, f)
+	    == 0)
+		return 0;
+	for (const struct fields *earlier = r->event; device && earlier < event; earlier++) {
+		if (find_device(earlier) && !strcmp(find_device(earlier), device))
+			return json_array_size(r->errors) ? -1 : 0;
+	}
+	return -1;
+}
+
+static int read_events(struct submission *r, struct fault *f)
 {
 	struct objects objects;
 	struct span text;
@@ -90,7 +118,7 @@ static int read_events(struct request *r, struct fault *f)
 					  EVENTS_MAX, LINE_MAX_BYTES);
 		struct fields *event = &r->event[r->count++];
 		if (fields_from_json(event, (const char *)text.data, text.size, f) == 0
-		    && recording_validate(r->recording.batch.commune, event, f) == 0)
+		    && validate(r, event, f) == 0)
 			continue;
 		if (!is_invalid(r, f))
 			return -1;
@@ -107,7 +135,7 @@ static int read_events(struct request *r, struct fault *f)
 
 /* --- recording --- */
 
-static int open_recording(struct request *r, bool is_dry_run, struct fault *f)
+static int open_recording(struct submission *r, bool is_dry_run, struct fault *f)
 {
 	const struct recording_options options = { .no_names = api_boolean(r->call, "no_names"),
 						   .is_dry_run = is_dry_run,
@@ -116,14 +144,17 @@ static int open_recording(struct request *r, bool is_dry_run, struct fault *f)
 	return recording_open(&r->recording, r->call->context->home, &options, f);
 }
 
-static int record_events(struct request *r, struct fault *f)
+static int record_events(struct submission *r, struct fault *f)
 {
 	struct batch *b = &r->recording.batch;
 	uint8_t id[EVENT_ID_SIZE];
 	int rc = 0;
+	uint64_t further = 0; /* the descriptions, grades and removals that actions have added */
 	for (unsigned i = 0; rc == 0 && i < r->count; i++) {
 		random_event_id(clock_now_ms(), id);
-		rc = recording_add(&r->recording, &r->event[i], id, 0, f);
+		rc = action_add_object(&r->recording, &r->event[i], id, 0, f);
+		if (rc == 0)
+			further = b->result.acknowledged + b->count - (i + 1);
 	}
 	/* If this fails too, its event comes before the one that failed above. */
 	if (batch_send(b, f) < 0)
@@ -133,25 +164,30 @@ static int record_events(struct request *r, struct fault *f)
 	fault_unprefix(f, "event %u of %u");
 	if (!is_invalid(r, f))
 		return api_reject_fault(r->call, f);
-	add_error(r, (unsigned)b->result.acknowledged, f);
+	add_error(r, (unsigned)(b->result.acknowledged - further), f);
 	return reject_events(r, fault_is(f, event_id_reused) ? 409 : 422);
 }
 
-/* A strict request is tried first, so that a warning leaves all of its events unrecorded. */
-static int process(struct request *r, struct fault *f)
+static int reopen(struct submission *r, bool is_dry_run, struct fault *f)
 {
-	const bool is_dry_run = api_boolean(r->call, "dry_run");
-	const bool is_tried_first = !is_dry_run && api_boolean(r->call, "strict");
-	if (open_recording(r, is_dry_run || is_tried_first, f) < 0 || read_events(r, f) < 0
-	    || record_events(r, f) < 0)
-		return -1;
-	if (!is_tried_first)
-		return 0;
 	recording_close(&r->recording);
-	return open_recording(r, false, f) < 0 ? -1 : record_events(r, f);
+	return open_recording(r, is_dry_run, f);
 }
 
-static int respond(struct request *r, int rc, struct fault *f)
+/* A strict request, and one with actions, is tried first, so that a refusal records nothing. */
+static int process(struct submission *r, struct fault *f)
+{
+	const bool is_dry_run = api_boolean(r->call, "dry_run");
+	if (open_recording(r, is_dry_run, f) < 0 || read_events(r, f) < 0)
+		return -1;
+	const bool is_tried_first = api_boolean(r->call, "strict") || r->has_actions;
+	if (is_tried_first && !is_dry_run
+	    && (reopen(r, true, f) < 0 || record_events(r, f) < 0 || reopen(r, false, f) < 0))
+		return -1;
+	return record_events(r, f);
+}
+
+static int respond(struct submission *r, int rc, struct fault *f)
 {
 	json_t *result = recording_result(&r->recording);
 	if (rc == 0)
@@ -166,7 +202,7 @@ static int respond(struct request *r, int rc, struct fault *f)
 
 static int handle(struct api_call *call, struct fault *f)
 {
-	struct request *r = calloc(1, sizeof *r);
+	struct submission *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "out of memory");
 	r->call = call;

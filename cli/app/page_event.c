@@ -100,7 +100,8 @@ static void write_field(struct visit *v, struct event_form *e, const char *name,
 	html(v, "</label>%s\n", e->written % 2 ? "" : "</div>");
 }
 
-/* The form has the fields that were recorded, and those that people often add to a hand-over. */
+/* The form has the fields that were recorded, the details that were not stated, and the
+ * fields that people often add to a hand-over. */
 static void write_message(struct visit *v, struct event_form *e,
 			  const ProtobufCMessageDescriptor *type, const char *outer)
 {
@@ -117,7 +118,8 @@ static void write_message(struct visit *v, struct event_form *e,
 		if (field->type == PROTOBUF_C_TYPE_MESSAGE && !outer)
 			write_message(v, e, field->descriptor, field->name);
 		else if (fields_value(&e->present, name) || !strcmp(name, ANSWER_PERSON)
-			 || !strcmp(name, "price_cents") || !strcmp(name, "public")
+			 || !strcmp(name, "price_cents")
+			 || (!outer && message_rules(type)[field - type->fields].is_detail)
 			 || !strcmp(name, "mode"))
 			write_field(v, e, name, label, field);
 	}

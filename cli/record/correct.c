@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
@@ -11,7 +12,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/sentences.h"
 #include "cli/record/record_complete.h"
-#include "cli/record/typed_event.h"
+#include "cli/record/typed_action.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
@@ -350,29 +351,37 @@ static bool corrects_fields(const struct fields *all)
 	return has_other && fields_value(all, "target") && !fields_value(all, "replacement");
 }
 
+/* Returns true if trac record will accept the words as a description. */
+static bool is_valid_description(const char *home, const struct arguments *a)
+{
+	struct batch *b = malloc(sizeof *b);
+	struct typed_action t = { 0 };
+	struct statement *s = &t.statement;
+	const struct action_request request = { .statement = s, .batch = b };
+	struct fault f; /* trac record reports it. */
+	const bool is_valid = batch_open(b, home, &f) == 0
+			      && statement_read_words(s, "edited", a->operand, a->count, &f) == 0
+			      && action_select_stated(&t.selection, s, b, &f) == 0
+			      && action_plan(&t.selection, &request, &t.plan, &f) == 0
+			      && action_validate(&t.plan, 0, b, &f) == 0;
+	typed_action_clear(&t);
+	batch_close(b);
+	free(b);
+	return is_valid;
+}
+
 /* Corrects the maker, unless trac record will refuse another field of the event. */
 static int edit_maker_first(struct command *k, const struct arguments *a, struct fault *f)
 {
 	struct field maker = { "maker", (char *)fields_value(&k->changes, "maker") };
 	struct correction_request q = k->request;
-	struct problems *problems = calloc(1, sizeof *problems);
-	struct typed_event t;
-	if (!problems)
-		return fault_set(f, FAULT_IO, "no memory");
-	const char *action = activity_name(ACTION_EDITED);
-	int rc = typed_event_read(&t, &q.by, action, a->operand, a->count, f) < 0
-			 ? -1
-			 : typed_event_complete(&t, f);
-	if (rc == 0)
-		problems_find(&t, problems);
+	if (!is_valid_description(k->c->home, a))
+		return 0;
 	q.changes = &(struct fields){ .count = 1, .at = &maker };
 	q.no_names = false;
-	if (rc == 0 && problems->count == problems->missing)
-		rc = correction_edit(&q, &k->result, f);
+	const int rc = correction_edit(&q, &k->result, f);
 	if (k->result.recorded && !k->c->quiet)
 		wrap_format(k->c->err, _("The maker of %s was corrected.\n"), safe(q.target));
-	typed_event_clear(&t);
-	free(problems);
 	return rc;
 }
 

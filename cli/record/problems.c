@@ -1,25 +1,24 @@
 /* Lists the missing and invalid fields of a typed event. */
+#include "cli/record/problems.h"
+
 #include <string.h>
 
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/example.h"
-#include "cli/record/typed_event.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/input/input.h"
 
 /* --- examples --- */
 
-static const char *find_example(const struct typed_event *t, const char *field,
-				char room[EXAMPLE_ROOM])
+static const char *find_example(const struct form *form, const char *field, char room[EXAMPLE_ROOM])
 {
-	const struct form *form = &t->form;
 	const struct field *member = form_member_at(form, 0);
-	const ProtobufCFieldDescriptor *d = form_field(t->kind, field);
+	const ProtobufCFieldDescriptor *d = form_field(form->kind, field);
 	struct form_step step;
 	if (member && form_asks_member(form, field))
 		return member->name;
-	for (unsigned i = 0; form_step_of(t->kind->name, i, &step); i++) {
+	for (unsigned i = 0; form_step_of(form->kind->name, i, &step); i++) {
 		if (!strcmp(step.field, field) && form_usual_answer(form, &step))
 			return form_usual_answer(form, &step);
 	}
@@ -27,7 +26,7 @@ static const char *find_example(const struct typed_event *t, const char *field,
 		return word_of(d->descriptor, 1, false);
 	if (!strcmp(field, "price"))
 		return "40";
-	if (example_value(t->kind, field, room))
+	if (example_value(form->kind, field, room))
 		return room;
 	return strcmp(field, "commune") ? NULL : "31555";
 }
@@ -71,36 +70,36 @@ static int check_alone(const struct kind *k, const char *name, const char *value
 }
 
 /* Proposes the field and the value that were probably meant. */
-static void repair(const struct typed_event *t, struct problem *p, const char *value)
+static void repair(const struct form *form, struct problem *p, const char *value)
 {
 	char field[FIELD_NAME_SIZE], meant[FIELD_NAME_SIZE], room[EXAMPLE_ROOM];
 	struct fault why;
 	snprintf(field, sizeof field, "%s", p->field);
-	if (fault_is(&p->why, draft_mistyped_field) && field_near(t->kind, p->field, meant))
-		field_typed(t->kind, meant, field, &why);
-	if (check_alone(t->kind, field, value, &why) == 0) {
+	if (fault_is(&p->why, draft_mistyped_field) && field_near(form->kind, p->field, meant))
+		field_typed(form->kind, meant, field, &why);
+	if (check_alone(form->kind, field, value, &why) == 0) {
 		set_example(p, field, value);
 		p->has_typed_value = true;
 		return;
 	}
 	p->is_unknown = fault_is(&why, draft_unknown_field) || fault_is(&why, draft_mistyped_field);
-	suggest_value(t->kind, p, field, value);
-	set_example(p, field, *p->suggestion ? p->suggestion : find_example(t, field, room));
+	suggest_value(form->kind, p, field, value);
+	set_example(p, field, *p->suggestion ? p->suggestion : find_example(form, field, room));
 }
 
 /* Replaces each field that is invalid by itself with its example, or removes it. */
-static void find_invalid(const struct typed_event *t, struct fields *event, struct problems *out)
+static void find_invalid(const struct form *form, struct fields *event, struct problems *out)
 {
 	struct fault why;
 	for (unsigned i = 0, left = event->count; left-- > 0 && out->count < PROBLEMS_MAX - 1;) {
 		const struct field *field = &event->at[i];
 		if (!strcmp(field->name, "kind")
-		    || check_alone(t->kind, field->name, field->value, &why) == 0) {
+		    || check_alone(form->kind, field->name, field->value, &why) == 0) {
 			i++;
 			continue;
 		}
 		struct problem *p = add_problem(out, field->name, &why);
-		repair(t, p, field->value);
+		repair(form, p, field->value);
 		fields_drop_at(event, i);
 		if (*p->example)
 			fields_add(event, p->example_field, p->example, &why);
@@ -110,19 +109,19 @@ static void find_invalid(const struct typed_event *t, struct fields *event, stru
 /* --- missing fields --- */
 
 /* Writes the name by which the user gives the field that the fault asks for. */
-static bool find_missing_name(const struct typed_event *t, const struct fault *why,
+static bool find_missing_name(const struct form *form, const struct fault *why,
 			      char out[FIELD_NAME_SIZE])
 {
 	char path[2 * FIELD_NAME_SIZE], room[EXAMPLE_ROOM];
-	const size_t size = strlen(t->kind->name);
+	const size_t size = strlen(form->kind->name);
 	if (!event_missing_field(why, path, sizeof path))
 		return false;
-	const char *name = strncmp(path, t->kind->name, size) || path[size] != '.'
+	const char *name = strncmp(path, form->kind->name, size) || path[size] != '.'
 				   ? path
 				   : path + size + 1;
-	const ProtobufCFieldDescriptor *d = form_field(t->kind, name);
+	const ProtobufCFieldDescriptor *d = form_field(form->kind, name);
 	const struct field_rule *part = NULL;
-	if (d && d->type == PROTOBUF_C_TYPE_MESSAGE && !example_value(t->kind, name, room))
+	if (d && d->type == PROTOBUF_C_TYPE_MESSAGE && !example_value(form->kind, name, room))
 		part = message_rules(d->descriptor);
 	while (part && part->name && !part->required)
 		part++;
@@ -140,92 +139,81 @@ static struct problem *add_missing(struct problems *all, const char *field, cons
 }
 
 /* Adds the example of a missing field to the event. Returns false if there is none. */
-static bool supply(const struct typed_event *t, struct problem *p, struct fields *event)
+static bool supply(const struct form *form, struct problem *p, struct fields *event)
 {
 	char room[EXAMPLE_ROOM];
 	struct fault ignored;
 	const char *field = strcmp(p->field, PROBLEM_DEVICE) ? p->field : "serial";
 	field = strcmp(field, "price_cents") ? field : "price";
-	set_example(p, field, find_example(t, field, room));
+	set_example(p, field, find_example(form, field, room));
 	return *p->example && fields_add(event, p->example_field, p->example, &ignored) == 0;
 }
 
-/* A form makes the four fields of a test from one answer. */
-static void supply_test(const struct typed_event *t, struct fields *event, struct problems *out)
+/* One answer makes the four fields of a test. */
+static void supply_test(const struct form *device, struct fields *event, struct problems *out)
 {
 	char functions[FORM_LINE_MAX + 1];
-	struct form form = t->form; /* The copy borrows everything but its event. */
+	struct form form = *device; /* The copy borrows everything but its event. */
 	struct fault why;
-	if (t->kind->tag != TRAC__EVENT__BODY_TESTED || !form.is_open
-	    || fields_value(event, "results"))
+	if (form.kind->tag != TRAC__EVENT__BODY_TESTED || fields_value(event, "results")
+	    || fields_value(event, "grid"))
 		return;
 	form.event = *event;
-	form_set_test(&form, "0", functions, &why);
+	form_set_test(&form, "power", functions, &why);
 	*event = form.event;
 	fault_set(&why, FAULT_INPUT,
 		  "list the functions that do not work, such as "
 		  "keyboard,battery, or write 0 if everything works");
-	set_example(add_missing(out, TYPED_FAILED, &why), TYPED_FAILED, "0");
+	set_example(add_missing(out, STATED_FAILED, &why), STATED_FAILED, "0");
 }
 
-static int validate(const struct typed_event *t, const struct fields *event, struct fault *f)
+static int validate(const struct batch *b, const struct fields *event, struct fault *f)
 {
-	return fields_check_typed(event, NULL, f) < 0
-		       ? -1
-		       : recording_validate(t->form.commune, event, f);
+	return fields_check_typed(event, NULL, f) < 0 ? -1 : recording_validate(b, event, f);
 }
 
-static void find_missing(const struct typed_event *t, struct fields *event, struct problems *out)
+static void find_missing(const struct form *form, const struct batch *b, struct fields *event,
+			 struct problems *out)
 {
 	char field[FIELD_NAME_SIZE];
 	struct fault why;
-	supply_test(t, event, out);
-	if (t->lacks_disk && out->count < PROBLEMS_MAX) {
-		form_refuse_disk(&t->form, &why);
-		set_example(add_missing(out, TYPED_DISK, &why), TYPED_DISK,
-			    t->form.known.storage.disk->serial);
-	}
-	if (t->lacks_old_disk && out->count < PROBLEMS_MAX) {
-		form_refuse_disk(&t->form, &why);
-		set_example(add_missing(out, ANSWER_OLD_DISK, &why), ANSWER_OLD_DISK,
-			    t->form.known.storage.disk->serial);
-	}
-	if (t->lacks_destination && out->count < PROBLEMS_MAX) {
-		fault_set(&why, FAULT_INPUT,
-			  "state where the old disk went: add destination= with to_stock, "
-			  "to_destruction, back_to_donor or to_device");
-		set_example(add_missing(out, ANSWER_OLD_DESTINATION, &why), ANSWER_OLD_DESTINATION,
-			    "to_stock");
-	}
+	supply_test(form, event, out);
 	while (out->count < PROBLEMS_MAX) {
-		out->is_example_valid = validate(t, event, &why) == 0;
+		out->is_example_valid = validate(b, event, &why) == 0;
 		if (out->is_example_valid)
 			return;
-		if (!find_missing_name(t, &why, field)) {
+		if (!find_missing_name(form, &why, field)) {
 			add_problem(out, "", &why);
 			return;
 		}
-		if (!supply(t, add_missing(out, field, &why), event))
+		if (!supply(form, add_missing(out, field, &why), event))
 			return;
 	}
 }
 
-void problems_find(const struct typed_event *t, struct problems *out)
+void problems_find(const struct action_plan *plan, unsigned device, const struct batch *b,
+		   struct problems *out)
 {
+	const struct form *form = &plan->selection->device[device];
 	struct fields event = { 0 };
 	struct fault why;
 	out->count = out->missing = 0;
 	out->is_example_valid = false;
-	int rc = fields_copy(&event, &t->event, &why);
+	int rc = fields_copy(&event, &form->event, &why);
 	/* These two fields are checked when their file or their token is read. */
 	fields_drop(&event, "attachment");
 	fields_drop(&event, "beneficiary");
 	if (rc < 0 || given_id_validate(&event, &why) < 0) {
 		add_problem(out, "", &why);
-	} else if (t->lacks_disk || t->lacks_old_disk || t->lacks_destination
-		   || validate(t, &event, &why) < 0) {
-		find_invalid(t, &event, out);
-		find_missing(t, &event, out);
+	} else {
+		const char *question = action_find_disk_question(plan, device, &why);
+		if (question)
+			set_example(add_missing(out, question, &why), question, question);
+		out->is_example_valid = validate(b, &event, &why) == 0;
+		if (!out->is_example_valid) {
+			find_invalid(form, &event, out);
+			find_missing(form, b, &event, out);
+		}
 	}
 	fields_clear(&event);
 }

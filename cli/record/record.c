@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include "cli/core/attachments/attachments.h"
-#include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
@@ -13,18 +12,15 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
-#include "cli/core/wording/event_sentence.h"
 #include "cli/record/correct.h"
+#include "cli/record/help.h"
 #include "cli/record/lot_record.h"
-#include "cli/record/record_ask.h"
 #include "cli/record/record_complete.h"
-#include "cli/record/record_refuse.h"
+#include "cli/record/typed_action.h"
 #include "cli/render/brief.h"
-#include "cli/terminal/person.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
-#include "proto/wire/unpack.h"
 
 /* "--from ", a line number and an id */
 #define WORDS_MAX 64
@@ -32,29 +28,54 @@
 struct command {
 	struct context *c;
 	struct recording recording;
-	bool is_abandoned; /* The batch holds half of an action, and must not be sent. */
+	struct typed_action typed;   /* Its plan is empty for a stream. */
 	/* for streams: */
 	uint8_t id[EVENT_ID_SIZE];   /* id of line 0; see line_id() */
 	unsigned from, line;         /* the first line to record, and the current line */
 	bool was_sent;               /* an earlier command sent that line and got no reply */
 	char serial[TEXT_MAX + 1], alike[TEXT_MAX + 1];   /* a new one, and a known one like it */
 	/* for terminals: */
-	char sentence[2 * FORM_LINE_MAX];   /* It describes the only event, or is empty. */
 	bool is_counted;             /* The events of a stream are counted instead of listed. */
 	struct progress progress;
 	uint64_t count;
 };
 
+/* Prints "5CG8123ABC: received from a company". `reference` is NULL in a dry run. */
+static void print_sentence(const struct command *r, unsigned device, enum planned_event which,
+			   const char *reference)
+{
+	const struct fields *event = action_planned_event(&r->typed.plan, device, which);
+	const struct form *form = &r->typed.selection.device[device];
+	const char *name = form->is_open ? form->typed : fields_device(event);
+	const bool is_terminal = screen_columns(r->c->out) > 0;
+	struct buffer text = { .max = FORM_TEXT_MAX };
+	if (name)
+		write_format(&text, "%s%s", safe(name), _(": "));
+	typed_action_describe(&r->typed, device, event, &text);
+	if (reference && is_terminal)
+		write_format(&text, " (%s)", reference);
+	fflush(r->c->out);
+	wrap_format(is_terminal ? r->c->out : r->c->err, "%s\n", text_end(&text));
+	buffer_clear(&text);
+	if (which == PLANNED_MAIN)
+		typed_action_advise(&r->typed, device, reference);
+}
+
 static void print_event(void *command, const char *reference, bool is_new)
 {
 	struct command *r = command;
+	const struct action_plan *plan = &r->typed.plan;
+	const uint64_t position = r->count++;
+	enum planned_event which;
+	unsigned device;
+	const bool has_sentence = is_new && action_event_at(plan, position, &device, &which);
 	if (r->is_counted)
-		progress_update(&r->progress, 0, 0, ++r->count);
-	else if (*r->sentence && is_new)
-		wrap_format(r->c->out, "%s (%s)\n", r->sentence, reference);
-	else
+		progress_update(&r->progress, 0, 0, r->count);
+	else if (!has_sentence || !screen_columns(r->c->out))
 		fprintf(r->c->out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"),
 			reference);
+	if (has_sentence)
+		print_sentence(r, device, which, reference);
 }
 
 /* Prints a new token. Only a retry of this event shows it again. */
@@ -76,134 +97,79 @@ static void line_id(const struct command *r, unsigned line, uint8_t id[EVENT_ID_
 	put_u32(id + 12, get_u32(id + 12) + line);
 }
 
-static int add_fields(struct command *r, const struct fields *l, unsigned line, struct fault *f)
+static int add_event(void *recording, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
+		     struct fault *f)
 {
-	uint8_t id[EVENT_ID_SIZE];
-	line_id(r, line, id);
-	return recording_add(&r->recording, l, id, line, f);
+	return recording_add(recording, event, id, 0, f);
 }
 
-/* Refuses an event with problems, unless they are questions that a person can answer now. */
-static int settle_problems(struct context *c, const struct arguments *a, struct typed_event *t,
-			   struct fault *f)
+static int apply(const struct action_plan *plan, struct recording *recording, struct fault *f)
 {
-	struct problems *problems = malloc(sizeof *problems);
-	if (!problems)
-		return fault_set(f, FAULT_IO, "no memory");
-	/* A script gets a warning instead of this question, as its command used to work. */
-	t->lacks_disk |= t->is_ambiguous && !form_names_disk(&t->event) && !c->json && !c->quiet
-			 && person_is_there(c->out);
-	problems_find(t, problems);
-	int rc = 0;
-	/* An arrival needs other fields if the device is on its way to this workshop. */
-	if (problems->missing && t->kind->tag == TRAC__EVENT__BODY_RECEIVED && !t->form.is_open) {
-		struct fault ignored; /* the usual fields are then listed */
-		if (typed_event_open_form(t, &ignored) > 0)
-			problems_find(t, problems);
-	}
-	for (unsigned i = 0; rc == 0 && i < problems->count; i++) {
-		*f = problems->at[i].why;
-		rc = home_blame_settings(c->home, f) ? -1 : 0;
-	}
-	if (rc == 0 && problems->count) {
-		const bool may_ask = problems->missing == problems->count && !c->json && !c->quiet
-				     && action_named(t->kind->name) && person_is_there(c->out);
-		rc = may_ask ? typed_event_open_form(t, f) : 0;
-		if (rc >= 0)
-			rc = rc ? record_ask(c, t, f) : record_refuse(c, a, t, problems, f);
-	}
-	free(problems);
+	return action_apply(plan, &(struct action_sink){ &recording->batch, add_event,
+							 .context = recording }, f);
+}
+
+/* Several events may need several requests, so they are first tried in a dry run. */
+static int try_all(struct command *r, struct fault *f)
+{
+	struct recording_options options = r->recording.options;
+	if (options.is_dry_run || !action_is_compound(&r->typed.plan))
+		return 0;
+	struct recording *trial = calloc(1, sizeof *trial);
+	options.is_dry_run = true;
+	int rc = recording_open(trial, r->c->home, &options, f);
+	if (rc == 0)
+		rc = apply(&r->typed.plan, trial, f);
+	if (rc < 0)
+		json_array_extend(r->recording.batch.result.warnings, trial->batch.result.warnings);
+	recording_close(trial);
+	free(trial);
 	return rc;
 }
 
-/* Writes "5CG8123ABC: received from a company". An event with special fields gets no sentence. */
-static void describe(struct command *r, const struct typed_event *t)
+/* Finds the first new serial number that looks like a known one. */
+static void find_alike(struct command *r)
 {
-	struct fault ignored;
-	struct buffer text;
-	const char *serial = fields_value(&t->event, "serial");
-	const char *device = t->device ? t->device : serial;
-	const char *to = fields_value(&t->event, "recipient");
-	Trac__Event *e = device ? form_event_open(&t->event, NULL, NULL, &ignored) : NULL;
-	if (!e)
-		return;
-	buffer_init(&text, FORM_LINE_MAX);
-	event_sentence(e, to ? to : t->form.known.status.sender, r->c->french, &text);
-	snprintf(r->sentence, sizeof r->sentence, "%s%s%s", safe(device), _(": "), text_end(&text));
-	buffer_clear(&text);
-	unpack_free(e);
-}
-
-/* Prepares the removal with which a change of disks begins. Both events are recorded,
- * or neither. */
-static int prepare_removal(struct command *r, struct typed_event *t, struct typed_event *removal,
-			   struct fault *f)
-{
-	struct context *c = r->c;
-	r->recording.batch.options.is_atomic = true;
-	if (typed_event_split_removal(t, removal, f) < 0 || typed_event_complete(removal, f) < 0)
-		return -1;
-	const bool lacks_destination = !fields_value(&removal->event, ANSWER_OLD_DESTINATION);
-	if ((lacks_destination || removal->is_ambiguous) && removal->form.is_open && !c->json
-	    && !c->quiet && person_is_there(c->out))
-		return record_ask(c, removal, f);
-	t->lacks_old_disk = removal->is_ambiguous;
-	t->lacks_destination = lacks_destination;
-	return 0;
-}
-
-/* The id of the fitting follows from that of the removal, so one id= repeats both. */
-static int add_disk_change(struct command *r, const struct fields *removal,
-			   const struct fields *fitting, struct fault *f)
-{
-	struct batch *b = &r->recording.batch;
-	uint8_t id[EVENT_ID_SIZE];
-	if (add_fields(r, removal, 0, f) < 0)
-		return -1;
-	memcpy(id, batch_id(b, 0), sizeof id);
-	id[EVENT_ID_SIZE - 1] ^= 1;
-	r->is_abandoned = recording_add(&r->recording, fitting, id, 0, f) < 0;
-	return r->is_abandoned ? -1 : 0;
-}
-
-/* Records one event from the operands that follow its kind. */
-static int record_words(struct command *r, const char *kind, const struct arguments *a,
-			struct fault *f)
-{
-	struct context *c = r->c;
-	struct client *client = &r->recording.batch.client;
-	const struct action_context by = { c->home, r->recording.batch.member, c->french,
-					   .thing = "" };
-	struct typed_event t, removal = { 0 };
-	int rc = typed_event_read(&t, &by, kind, a->operand, a->count, f);
-	const bool changes_disk = rc == 0 && t.action && t.action->id == ACTION_DISK_CHANGED;
-	if (changes_disk)
-		rc = prepare_removal(r, &t, &removal, f);
-	if (rc == 0)
-		rc = typed_event_complete(&t, f);
-	if (rc == 0)
-		rc = settle_problems(c, a, &t, f);
-	if (rc == 0)
-		rc = known_check_serials(client, &t.event, f);
-	const char *serial = rc == 0 && !c->quiet ? fields_value(&t.event, "serial") : NULL;
-	if (serial) {
-		device_alike(client, serial, r->alike);
+	const struct selection *all = &r->typed.selection;
+	for (unsigned i = 0; i < all->count && !*r->alike && !r->c->quiet; i++) {
+		const char *serial = fields_value(&all->device[i].event, "serial");
+		if (!serial)
+			continue;
+		device_alike(&r->recording.batch.client, serial, r->alike);
 		snprintf(r->serial, sizeof r->serial, "%s", serial);
 	}
-	if (rc == 0 && screen_columns(c->out) > 0 && !changes_disk)
-		describe(r, &t);
-	if (rc == 0)
-		rc = changes_disk ? add_disk_change(r, &removal.event, &t.event, f)
-				  : add_fields(r, &t.event, 0, f);
-	typed_event_clear(&removal);
-	typed_event_clear(&t);
-	return rc;
+}
+
+/* Records an action from the operands that follow its word. */
+static int record_words(struct command *r, const char *word, const struct arguments *a,
+			struct fault *f)
+{
+	struct typed_action *t = &r->typed;
+	enum planned_event which;
+	unsigned device;
+	*t = (struct typed_action){ r->c, a, .batch = &r->recording.batch };
+	memcpy(t->id, r->id, sizeof t->id);
+	if (statement_read_words(&t->statement, word, a->operand, a->count, f) < 0
+	    || action_select_stated(&t->selection, &t->statement, t->batch, f) < 0
+	    || typed_action_plan(t, f) < 0 || try_all(r, f) < 0)
+		return -1;
+	memcpy(r->id, t->plan.device->id, sizeof r->id);
+	find_alike(r);
+	if (apply(&t->plan, &r->recording, f) < 0)
+		return -1;
+	if (!t->batch->options.is_dry_run || !r->recording.on_event)
+		return 0;
+	for (unsigned i = 0; action_event_at(&t->plan, i, &device, &which); i++)
+		print_sentence(r, device, which, NULL);
+	return 0;
 }
 
 static int record_line(struct command *r, const char *text, size_t size, unsigned line,
 		       struct fault *f)
 {
 	struct fields l = { 0 };
+	uint8_t id[EVENT_ID_SIZE];
+	line_id(r, line, id);
 	while (size && strchr("\r \t", text[size - 1]) && text[size - 1])
 		size--;
 	if (!size)
@@ -212,7 +178,7 @@ static int record_line(struct command *r, const char *text, size_t size, unsigne
 	if (rc < 0)
 		fault_prefix(f, "line %u", line);
 	else
-		rc = add_fields(r, &l, line, f);
+		rc = action_add_object(&r->recording, &l, id, line, f);
 	fields_clear(&l);
 	return rc;
 }
@@ -252,7 +218,7 @@ static void repeat_words(const struct command *r, bool stream, unsigned line, ch
 {
 	const bool unsure = r->recording.batch.result.unsure || r->was_sent;
 	char id[2 * EVENT_ID_SIZE + 1];
-	hex_write(id, stream ? r->id : batch_id(&r->recording.batch, 0), EVENT_ID_SIZE);
+	hex_write(id, r->id, EVENT_ID_SIZE);
 	out[0] = '\0';
 	if (stream && unsure)
 		snprintf(out, WORDS_MAX, "--from %u:%s", line, id);
@@ -320,7 +286,7 @@ static int finish(struct command *r, bool stream, int rc, struct fault *f)
 	struct fault later = { 0 };
 	struct batch *b = &r->recording.batch;
 	char words[WORDS_MAX] = "";
-	if (!r->is_abandoned && batch_send(b, &later) < 0 && rc == 0)
+	if (batch_send(b, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	progress_end(&r->progress);
 	const unsigned line = b->result.stopped_at ? b->result.stopped_at : r->line;
@@ -366,12 +332,23 @@ static int take_from(struct command *r, const char *text, struct fault *f)
 					 "when it stopped", text);
 }
 
-/* Also accepts `record KIND FIELD=VALUE`, without --kind. */
+static bool is_action(const char *word)
+{
+	return kind_by_name(word) || action_typed(word);
+}
+
+/* Also accepts `record KIND FIELD=VALUE`, without --kind, and the device before the action. */
 static const char *kind_given(struct arguments *a)
 {
 	const char *kind = given(a, "kind");
 	if (kind || !a->count || strchr(a->operand[0], '=') || !strcmp(a->operand[0], "-"))
 		return kind;
+	if (a->count > 1 && !is_action(a->operand[0]) && is_action(a->operand[1])
+	    && strpbrk(a->operand[0], "0123456789")) {
+		char *device = a->operand[0];
+		a->operand[0] = a->operand[1];
+		a->operand[1] = device;
+	}
 	a->count--;
 	return *a->operand++;
 }
@@ -431,36 +408,15 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 				    : record_words(r, kind, &a, f);
 		rc = finish(r, stream, rc, f);
 		activity_add_command(&r->recording.batch, "trac record");
+		typed_action_clear(&r->typed);
 		recording_close(&r->recording);
 	}
 	free(r);
 	return rc;
 }
 
-static int explain_record(struct context *c, const char *topic, struct fault *f)
-{
-	const bool is_action = topic && !kind_by_name(topic);
-	const struct action *action = is_action ? action_typed(topic) : NULL;
-	if (action && action->id == ACTION_DISK_CHANGED && !c->json)
-		fputs(_("The removal of the old disk is recorded first. State where it went with destination=,\n"
-			"and add old_disk=NUMBER if you have its serial number.\n"), c->out);
-	if (action && action->field && !c->json)
-		fprintf(c->out, _("\"%s\" records the event below, with %s=%s.\n\n"), activity_name(action->id),
-			action->field, action->word);
-	const int rc = explain_kind(c, action ? action_kind(action)->name : topic, f);
-	if (topic || rc < 0)
-		return rc;
-	fprintf(c->out, "\n%-22s%s\n", _("ACTION"), _("WHAT HAPPENED"));
-	for (unsigned i = 0; (action = action_get(i)); i++) {
-		if (action->group != GROUP_NONE && action->id != ACTION_EDITED)
-			fprintf(c->out, "%-22s%s\n", activity_name(i),
-				lang_plural(action->one, action->many, 1));
-	}
-	return 0;
-}
-
 static const struct option_row option[] = {
-	{ "kind", 'k', "KIND", false, N_("the kind of event; trac record --help lists the kinds") },
+	{ "kind", 'k', "KIND", false, N_("the action or the kind of event") },
 	{ "lot", 'l', "LOT", false, N_("record the event for each device of this lot; devices that "
 				       "have not arrived or, for most kinds, have left are "
 				       "skipped") },
@@ -470,37 +426,33 @@ static const struct option_row option[] = {
 	{ "no-names", 0, NULL, false,
 	  N_("confirm that no value is a person's name; values that look like names are then "
 	     "published as typed, except for an operator, carrier, witness or private donor") },
-	{ "strict", 0, NULL, false, N_("refuse an event that has a warning, such as the sale of a "
-				       "device that is not erased") },
+	{ "strict", 0, NULL, false, N_("refuse an event that lacks a detail or has a warning, such "
+				       "as the sale of a device that is not erased") },
 	{ "dry-run", 'n', NULL, false, N_("report the errors and warnings, but record nothing") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_record = {
-	.name = "record", .operands = "KIND [DEVICE] [FIELD=VALUE...] | -",
+	.name = "record", .operands = "ACTION [DEVICE...] [FIELD=VALUE...] | -",
 	.summary = N_("record what happened to a device"),
-	.manual = N_("KIND is an action of the application, such as wiped, given or sold, or a kind\n"
-		     "of event. DEVICE is a serial number, an IMEI or a label. At a terminal, the\n"
-		     "command asks for missing fields. Otherwise one error lists them all.\n\n"
-		     "By default, an event gets the current time and this node's commune. An "
-		     "event\n"
-		     "is safely on disk once the command reports it as recorded.\n"
-		     "With the argument -, each line of standard input is one event in JSON:\n"
-		     "  {\"kind\": \"audited\", \"serial\": \"5CD1234XYZ\", \"decision\": "
-		     "\"reuse\"}\n\n"
+	.manual = N_("Devices come before the first field, and are recorded all or none. A field may\n"
+		     "also be written --FIELD VALUE. By default, an event gets the current time and\n"
+		     "this node's commune. It is on disk once the command reports it as recorded.\n\n"
+		     "With the argument -, each line of standard input is one action in JSON:\n"
+		     "  {\"action\": \"wiped\", \"serial\": \"5CD1234XYZ\"}\n"
+		     "A kind of event with all its details is recorded exactly as it is written,\n"
+		     "which is much faster. Any other line is completed from the device's history.\n\n"
 		     "Special fields:\n"
+		     "  note=TEXT          a note that stays at this workshop\n"
+		     "  shelf=TEXT         where the device is kept\n"
+		     "  due=DATE           the end of a loan\n"
+		     "  unit_price=EUROS   the price of each of several devices\n"
 		     "  id=TEXT            names the event, so that a retry does not record it\n"
 		     "                     twice. A different event with the same id is refused.\n"
 		     "  target=TEXT        in a correction, the id of the event to correct\n"
 		     "  attachment=FILE    stores the file and puts its hash in the event\n"
 		     "  beneficiary=new    creates a token that represents a person\n"
-		     "  beneficiary=TOKEN  links another event to that person\n\n"
-		     "To list the fields, run trac record --help KIND, or trac record --help all.\n"
-		     "Fields also have French names: fabricant=HP modèle=T480.\n\n"
-		     "Examples:\n"
-		     "  trac record received 5CD1234XYZ maker=HP donor_type=company\n"
-		     "  trac record given 5CD1234XYZ recipient_type=final_user public=low_income department=31\n"
-		     "  trac record - < events.jsonl"),
+		     "  beneficiary=TOKEN  links another event to that person"),
 	.json = "{\"recorded\": N, \"repeated\": N,\n"
 		" \"events\": [{\"reference\": \"member/index\", \"id\": hex, \"new\": bool}],\n"
 		" \"beneficiaries\": [newly generated token],\n " WARNINGS_JSON "}\n"
@@ -509,7 +461,8 @@ const struct verb verb_record = {
 		"gives the argument to add to the command to record the rest without duplicates.\n"
 		"\"looks_like\" is a known device with a serial that looks the same.\n"
 		"With --dry-run, \"recorded\" is 0, and \"would_record\" counts the new events.",
-	.option = option, .most = OPERANDS_ANY, .run = run, .explain = explain_record,
+	.option = option, .most = OPERANDS_ANY, .run = run, .explain = record_help,
+	.takes_field = statement_is_field,
 	.complete = record_complete,
 	.records = true,
 };

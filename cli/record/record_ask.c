@@ -1,96 +1,103 @@
-/* Runs the dialogue of trac scan for one event whose device and kind are known. */
+/* Asks one question of the forms at a terminal. */
 #include "cli/record/record_ask.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/output/text.h"
-#include "cli/core/recording/recording.h"
 #include "cli/scan/scan.h"
-#include "cli/scan/talk_event.h"
+#include "cli/scan/talk.h"
 #include "cli/scan/talk_say.h"
 #include "cli/terminal/person.h"
-#include "proto/input/value.h"
 
-/* A form cannot check these fields, which are resolved when the event is recorded. */
-static bool is_resolved_later(const char *name)
+static bool is_disk(const char *field)
 {
-	return !strcmp(name, "id") || !strcmp(name, "attachment") || !strcmp(name, "beneficiary")
-	       || given_id_is_citing(name);
+	return !strcmp(field, STATED_DISK) || !strcmp(field, ANSWER_OLD_DISK);
 }
 
-/* Gives the fields to the form, by the names of its questions: price becomes price_cents. */
-static int give_fields(struct form *form, const struct fields *event, struct fault *f)
+/* Finds the question, and sets the kind of the form to the one that has it. */
+static bool find_question(struct form *form, const char *field, struct form_step *out)
 {
-	char value[FORM_LINE_MAX + 1];
-	fields_clear(&form->known.ident);
-	fields_clear(&form->given);
-	for (const struct field *at = event->at; at < event->at + event->count; at++) {
-		const char *own = value_own_field(at->name);
-		const bool is_converted = own && form_field(form->kind, own);
-		if (!strcmp(at->name, "kind") || is_resolved_later(at->name))
-			continue;
-		if ((is_converted && form_read(form, own, at->value, value, f) < 0))
-			return -1;
-		const int rc = fields_add(&form->given, is_converted ? own : at->name,
-					  is_converted ? value : at->value, f);
-		if (rc < 0)
-			return -1;
+	if (!strcmp(field, ANSWER_OLD_DISK) || !strcmp(field, ANSWER_OLD_DESTINATION))
+		form->kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
+	if (!strcmp(field, "device_type"))
+		form->kind = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
+	form->asked = is_disk(field) ? "medium.serial" : field;
+	for (unsigned i = 0; form_step_of(form->kind->name, i, out); i++) {
+		if (!strcmp(out->field, form->asked))
+			return true;
 	}
-	return 0;
+	return false;
 }
 
-static int converse(struct context *c, struct talk *talk, const struct kind *kind, struct fault *f)
+static void write_disks(const struct form *form, struct buffer *out)
 {
-	char answer[ANSWER_MAX];
-	struct form_now now = action_now();
-	struct buffer out;
-	int rc = 0;
-	buffer_init(&out, FORM_TEXT_MAX);
-	talk->warned = kind->tag; /* Warnings are printed when the event is recorded. */
-	talk_kind_begin(talk, kind, &now, &out);
-	while (rc == 0 && (talk->want == WANT_FIELD || talk->want == WANT_MORE)) {
-		talk_prompt(talk, &out);
+	for (unsigned i = 0; i < form->known.storage.disks && i < FORM_DISKS_MAX; i++) {
+		write_format(out, "  %u. ", i + 1);
+		form_append_disk(&form->known.storage.disk[i], form->french, out);
+		write_format(out, "\n");
+	}
+	write_format(out, "%s",
+		     _("Which disk? Type its number in this list, or its serial number: "));
+}
+
+static void write_question(const struct form *form, const struct form_step *step, bool is_optional,
+			   struct buffer *out)
+{
+	talk_write_choices(form, step, out);
+	if (!strcmp(step->field, STATED_FAILED))
+		write_format(out, _("%s (0: everything works): "), _(step->ask));
+	else if (is_optional)
+		write_format(out, _("%s (Enter: not stated): "), _(step->ask));
+	else
+		write_format(out, "%s%s", _(step->ask),
+			     step->ask[strlen(step->ask) - 1] == '?' ? " " : _(": "));
+}
+
+static int read_answer(const struct form *form, const char *answer, char out[FORM_LINE_MAX + 1],
+		       struct fault *f)
+{
+	if (!*answer || !text_is_clean(answer, strlen(answer)))
+		return fault_set(f, FAULT_INPUT, "an answer is needed here");
+	if (strcmp(form->asked, STATED_FAILED) != 0)
+		return form_read(form, form->asked, answer, out, f);
+	snprintf(out, FORM_LINE_MAX + 1, "0");
+	if (!strcmp(answer, "0"))
+		return 0;
+	return form_read_words(form, "results", &trac__function__descriptor, answer, out,
+			       FORM_LINE_MAX + 1, f);
+}
+
+int record_ask(struct context *c, const struct form *device, const char *field, bool is_optional,
+	       struct statement *s, struct fault *f)
+{
+	char answer[ANSWER_MAX], value[FORM_LINE_MAX + 1];
+	struct form form = *device; /* The copy borrows everything. */
+	struct buffer out = { .max = FORM_TEXT_MAX };
+	struct form_step step;
+	int rc = find_question(&form, field, &step);
+	while (rc > 0) {
+		if (is_disk(field))
+			write_disks(&form, &out);
+		else
+			write_question(&form, &step, is_optional, &out);
 		scan_print(c->out, &out);
-		rc = person_answer(answer, f);
-		now = action_now();
-		if (rc == 0 && text_is_clean(answer, strlen(answer)))
-			talk_line(talk, answer, &now, &out);
+		if (person_answer(answer, f) < 0)
+			rc = -1;
+		else if (talk_command(answer) == COMMAND_QUIT)
+			rc = fault_set(f, FAULT_USAGE,
+				       "no answer was given, so nothing was recorded");
+		else if (!*answer && is_optional)
+			rc = 0;
+		else if (!strcmp(answer, "?") && step.help)
+			form_append_line(&out, _(step.help));
+		else if (read_answer(&form, answer, value, f) < 0)
+			form_append_fault(f, &out);
+		else
+			break;
 	}
 	buffer_clear(&out);
-	if (rc == 0 && !talk->pending_count)
-		return fault_set(f, FAULT_USAGE, "no answer was given, so nothing was recorded");
-	return rc;
-}
-
-/* Replaces the event with the form's, and keeps the fields that the form has not seen. */
-static int take_answers(struct fields *event, struct fields *answered, struct fault *f)
-{
-	fields_drop(answered, "id");
-	for (const struct field *at = event->at; at < event->at + event->count; at++) {
-		if (is_resolved_later(at->name) && fields_add(answered, at->name, at->value, f) < 0)
-			return -1;
-	}
-	fields_clear(event);
-	return fields_copy(event, answered, f);
-}
-
-int record_ask(struct context *c, struct typed_event *t, struct fault *f)
-{
-	struct talk *talk = calloc(1, sizeof *talk);
-	if (!talk)
-		return fault_set(f, FAULT_IO, "out of memory");
-	talk->form = t->form;
-	talk->is_typed = true;
-	t->form.known = (struct form_known){ 0 };
-	t->form.given = t->form.event = (struct fields){ 0 };
-	talk_start(talk);
-	int rc = give_fields(&talk->form, &t->event, f);
-	if (rc == 0)
-		rc = converse(c, talk, t->kind, f);
-	if (rc == 0)
-		rc = take_answers(&t->event, talk->pending, f);
-	talk_clear(talk);
-	free(talk);
-	return rc;
+	if (rc <= 0)
+		return rc;
+	const bool is_number = !strcmp(field, STATED_DISK) && !form_disk_called(&form.known, value);
+	return statement_add(s, is_number ? form.asked : field, value, f) < 0 ? -1 : 1;
 }

@@ -1,12 +1,13 @@
-/* Asks at a terminal for the fields that trac record lacks, with the questions of trac scan. */
+/* The questions of trac record at a terminal. No question has a default answer. */
 #ifndef TRAC_RECORD_RECORD_ASK_H
 #define TRAC_RECORD_RECORD_ASK_H
 
-#include "cli/record/typed_event.h"
+#include "cli/core/actions/actions.h"
 #include "cli/terminal/verb.h"
 
-/* Adds the answers to t->event. t->form must be open, and is cleared. FAULT_USAGE: the user has
- * given up. */
-int record_ask(struct context *c, struct typed_event *t, struct fault *f);
+/* Asks for a field, and adds the answer to the statement. Returns 1, 0 if there is no such question
+ * or an optional one was skipped, or -1. */
+int record_ask(struct context *c, const struct form *device, const char *field, bool is_optional,
+	       struct statement *s, struct fault *f);
 
 #endif

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/client/client.h"
 #include "cli/core/wording/edit_field.h"
-#include "cli/record/typed_event.h"
 #include "proto/wire/unpack.h"
 
 static void offer_kinds(const struct completion *request)
@@ -14,7 +14,7 @@ static void offer_kinds(const struct completion *request)
 	struct fault ignored;
 	for (unsigned i = 0; action_get(i); i++) {
 		const char *name = activity_name(i);
-		if (typed_event_kind(name, &action, &ignored)
+		if (statement_find_kind(name, &action, &ignored)
 		    && strcmp(name, action_kind(action_get(i))->name) != 0)
 			complete_offer(request, name);
 	}
@@ -32,8 +32,8 @@ static void offer_field(const struct completion *request, const char *outer, con
 static void offer_fields(const struct completion *request, const struct kind *k)
 {
 	static const char *const common[] = {
-		"serial", "maker",    "imei",      "label", "asset_tag",  "date",
-		"lot",    "operator", "agreement", "id",    "attachment", "commune",
+		"serial",   "maker",     "imei", "label",      "asset_tag", "date", "lot",
+		"operator", "agreement", "id",   "attachment", "commune",   "note",
 	};
 	for (size_t i = 0; i < sizeof common / sizeof *common; i++)
 		offer_field(request, "", common[i]);
@@ -90,7 +90,7 @@ void record_complete(const struct completion *request)
 	const char *equals = strchr(request->word, '=');
 	const struct action *action;
 	struct fault ignored;
-	const struct kind *k = word ? typed_event_kind(word, &action, &ignored) : NULL;
+	const struct kind *k = word ? statement_find_kind(word, &action, &ignored) : NULL;
 	if (complete_is_option(request, "kind") || (!request->option && !word))
 		offer_kinds(request);
 	else if (k && !request->option && equals)

@@ -34,26 +34,28 @@ static void write_workshops(const struct form *form, struct buffer *out)
 		write_format(out, "%s", _(", or another that trac members lists"));
 }
 
-static void write_reason(const struct context *c, const struct typed_event *t,
-			 const struct problem *p, struct buffer *out)
+static void write_reason(const struct context *c, const struct form *form, const struct problem *p,
+			 struct buffer *out)
 {
 	char text[ACCEPTED_SIZE];
-	const bool is_disk = t->lacks_disk && !strcmp(p->field, TYPED_DISK);
-	const struct kind *kind = t->kind;
-	if (t->lacks_destination && !strcmp(p->field, ANSWER_OLD_DESTINATION))
+	const struct kind *kind = form->kind;
+	if (!strcmp(p->field, ANSWER_OLD_DESTINATION))
 		kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
 	if (p->is_missing && !strcmp(p->field, "price_cents"))
 		write_format(out, "%s", _("an amount in euros"));
-	else if (p->is_missing && t->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
-		 && !strcmp(p->field, "recipient") && form_member_at(&t->form, 0))
-		write_workshops(&t->form, out);
-	else if (p->is_missing && !is_disk && field_accepted(kind, p->field, c->french, text))
+	else if (p->is_missing && form->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
+		 && !strcmp(p->field, "recipient") && form_member_at(form, 0))
+		write_workshops(form, out);
+	else if (p->is_missing && !strcmp(p->field, "mode")
+		 && field_accepted(kind, p->field, c->french, text))
+		write_format(out, _("%s; or use the action given, sold or lent"), text);
+	else if (p->is_missing && field_accepted(kind, p->field, c->french, text))
 		write_format(out, "%s", text);
 	else
 		write_format(out, "%s", safe_sentence(lang_fault(&p->why, text)));
 }
 
-static void write_problems(const struct context *c, const struct typed_event *t,
+static void write_problems(const struct context *c, const struct form *form,
 			   const struct problems *all, struct buffer *out)
 {
 	char room[FIELD_NAME_SIZE];
@@ -67,7 +69,7 @@ static void write_problems(const struct context *c, const struct typed_event *t,
 		const char *name = safe(name_of(c, p, room));
 		const int gap = (int)(columns - text_width(name, strlen(name)));
 		write_format(out, "  %s%*s  ", name, gap, "");
-		write_reason(c, t, p, out);
+		write_reason(c, form, p, out);
 		if (*p->suggestion)
 			write_format(out, _(". Did you mean \"%s\"?"), p->suggestion);
 		write_u8(out, '\n');
@@ -86,7 +88,8 @@ static void write_field(const struct context *c, const struct problem *p, struct
 {
 	char room[FIELD_NAME_SIZE], placeholder[FIELD_NAME_SIZE], quoted[SHELL_WORD_MAX];
 	const char *name = c->french ? field_name_french(p->example_field, room) : p->example_field;
-	const char *value = p->has_typed_value ? p->example : typed_placeholder(name, placeholder);
+	const char *value = p->has_typed_value ? p->example
+					       : statement_placeholder(name, placeholder);
 	write_format(out, " %s=%s", safe(name), safe(shell_word(value, quoted)));
 }
 
@@ -109,13 +112,16 @@ static bool has_placeholder(const struct problems *all)
 	return false;
 }
 
-static bool is_invalid(const struct problems *all, const char *field)
+/* Returns true if the operand gives a field that is invalid. */
+static bool is_invalid(const struct statement *s, const struct problems *all, char *operand)
 {
-	for (unsigned i = 0; i < all->count; i++) {
-		if (!all->at[i].is_missing && !strcmp(all->at[i].field, field))
-			return true;
-	}
-	return false;
+	struct statement one;
+	bool is_found = false;
+	statement_read_words(&one, s->kind->name, &operand, 1, &(struct fault){ 0 });
+	for (unsigned i = 0; i < all->count; i++)
+		is_found |= !all->at[i].is_missing && fields_value(&one.event, all->at[i].field);
+	statement_clear(&one);
+	return is_found;
 }
 
 static void write_options(const struct arguments *a, struct buffer *out)
@@ -130,8 +136,7 @@ static void write_options(const struct arguments *a, struct buffer *out)
 }
 
 static void write_command(const struct context *c, const struct arguments *a,
-			  const struct typed_event *t, const struct problems *all,
-			  struct buffer *out)
+			  const struct statement *s, const struct problems *all, struct buffer *out)
 {
 	const char *home = getenv("TRAC_HOME");
 	write_format(out, "%s\n  trac",
@@ -142,12 +147,10 @@ static void write_command(const struct context *c, const struct arguments *a,
 		write_word(out, c->home);
 	}
 	write_format(out, " record");
-	write_word(out, t->word);
-	if (t->device)
-		write_word(out, t->device);
-	for (unsigned i = 0; i < t->typed.count; i++) {
-		if (!is_invalid(all, t->typed.at[i].name))
-			write_word(out, a->operand[i + (t->device != NULL)]);
+	write_word(out, s->word);
+	for (int i = 0; i < a->count; i++) {
+		if (!is_invalid(s, all, a->operand[i]))
+			write_word(out, a->operand[i]);
 	}
 	for (const struct problem *p = all->at; p < all->at + all->count; p++)
 		write_field(c, p, out);
@@ -157,7 +160,7 @@ static void write_command(const struct context *c, const struct arguments *a,
 
 /* --- the error --- */
 
-static void set_summary(const struct context *c, const struct typed_event *t,
+static void set_summary(const struct context *c, const struct statement *s,
 			const struct problems *all, struct fault *f)
 {
 	char room[FIELD_NAME_SIZE];
@@ -171,30 +174,30 @@ static void set_summary(const struct context *c, const struct typed_event *t,
 	if (c->json)
 		fault_prefix(f, "missing or invalid fields (%s)", text_end(&names));
 	else if (all->missing < all->count)
-		fault_set(f, FAULT_INPUT, "\"%s\" has missing or invalid fields (%s)", t->word,
+		fault_set(f, FAULT_INPUT, "\"%s\" has missing or invalid fields (%s)", s->word,
 			  text_end(&names));
 	else if (all->count > 1)
-		fault_set(f, FAULT_INPUT, "\"%s\" needs %u more fields", t->word, all->count);
+		fault_set(f, FAULT_INPUT, "\"%s\" needs %u more fields", s->word, all->count);
 	else
-		fault_set(f, FAULT_INPUT, "\"%s\" needs one more field", t->word);
+		fault_set(f, FAULT_INPUT, "\"%s\" needs one more field", s->word);
 	buffer_clear(&names);
 }
 
-int record_refuse(struct context *c, const struct arguments *a, const struct typed_event *t,
-		  const struct problems *problems, struct fault *f)
+int record_refuse(struct context *c, const struct arguments *a, const struct statement *s,
+		  const struct form *form, const struct problems *problems, struct fault *f)
 {
 	const struct problem *first = problems->at;
 	struct buffer details;
 	buffer_init(&details, DETAILS_MAX);
 	*f = first->why;
 	if (problems->count > 1 || (problems->missing && !c->json)) {
-		set_summary(c, t, problems, f);
-		write_problems(c, t, problems, &details);
+		set_summary(c, s, problems, f);
+		write_problems(c, form, problems, &details);
 	} else if (*first->suggestion) {
 		write_format(&details, _("Did you mean \"%s\"?\n"), first->suggestion);
 	}
 	if (has_command(problems))
-		write_command(c, a, t, problems, &details);
+		write_command(c, a, s, problems, &details);
 	c->details = strdup(text_end(&details));
 	buffer_clear(&details);
 	return -1;

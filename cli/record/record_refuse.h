@@ -2,12 +2,12 @@
 #ifndef TRAC_RECORD_RECORD_REFUSE_H
 #define TRAC_RECORD_RECORD_REFUSE_H
 
-#include "cli/record/typed_event.h"
+#include "cli/record/problems.h"
 #include "cli/terminal/verb.h"
 
 /* Sets the fault, and c->details to a line for each problem and a corrected command. `a` holds the
  * options, and the operands that follow the kind. Returns -1. */
-int record_refuse(struct context *c, const struct arguments *a, const struct typed_event *t,
-		  const struct problems *problems, struct fault *f);
+int record_refuse(struct context *c, const struct arguments *a, const struct statement *s,
+		  const struct form *form, const struct problems *problems, struct fault *f);
 
 #endif

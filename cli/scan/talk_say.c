@@ -91,35 +91,43 @@ static void prompt_kind(const struct talk *s, struct buffer *out)
 			     out);
 }
 
-static void prompt_field(const struct talk *s, struct buffer *out)
+void talk_write_choices(const struct form *form, const struct form_step *step, struct buffer *out)
 {
 	const ProtobufCEnumDescriptor *functions = &trac__function__descriptor;
+	const ProtobufCFieldDescriptor *d = form_field(form->kind, step->field);
+	const bool tests = !strcmp(step->field, "failed");
+	const bool is_word = d && d->type == PROTOBUF_C_TYPE_ENUM;
+	const bool asks_member = form_asks_member(form, step->field)
+				 && form_member_at(form, 0)
+				 && !form_member_at(form, FORM_MEMBERS_SHOWN);
+	const char *name;
+	if (tests || is_word || asks_member)
+		write_format(out, "  ");
+	/* the functions that a test of that kind of device includes; all if it is not known */
+	for (unsigned i = 0; tests && (name = form_grid_at(form->known.status.type, i)); i++) {
+		const int v = word_value(functions, name);
+		form_append_choice((unsigned)v, word_label(functions, v, form->french), out);
+	}
+	if (is_word || (tests && !form_grid_at(form->known.status.type, 0)))
+		form_append_words(tests ? functions : d->descriptor, form->french, out);
+	for (unsigned i = 0; asks_member && form_member_at(form, i); i++)
+		form_append_choice(i + 1, safe(form_member_at(form, i)->value), out);
+	if (tests || is_word || asks_member)
+		write_format(out, "\n");
+}
+
+static void prompt_field(const struct talk *s, struct buffer *out)
+{
 	struct form_step step;
 	struct buffer text;
-	const char *name;
 	if (!form_step_of(s->form.kind->name, s->step, &step))
 		return;
 	const ProtobufCFieldDescriptor *d = form_field(s->form.kind, step.field);
 	const bool tests = !strcmp(step.field, "failed");
 	const bool is_word = d && d->type == PROTOBUF_C_TYPE_ENUM;
-	const bool asks_member = form_asks_member(&s->form, step.field)
-				 && form_member_at(&s->form, 0)
-				 && !form_member_at(&s->form, FORM_MEMBERS_SHOWN);
 	const char *by = tests ? NULL : talk_default(s, &step), *last = talk_last(s, &step);
 	const char *ask = _(step.ask);
-	if (tests || is_word || asks_member)
-		write_format(out, "  ");
-	/* the functions that a test of that kind of device includes; all if it is not known */
-	for (unsigned i = 0; tests && (name = form_grid_at(s->form.known.status.type, i)); i++) {
-		const int v = word_value(functions, name);
-		form_append_choice((unsigned)v, word_label(functions, v, s->form.french), out);
-	}
-	if (is_word || (tests && !form_grid_at(s->form.known.status.type, 0)))
-		form_append_words(tests ? functions : d->descriptor, s->form.french, out);
-	for (unsigned i = 0; asks_member && form_member_at(&s->form, i); i++)
-		form_append_choice(i + 1, safe(form_member_at(&s->form, i)->value), out);
-	if (tests || is_word || asks_member)
-		write_format(out, "\n");
+	talk_write_choices(&s->form, &step, out);
 	buffer_init(&text, TEXT_MAX + 1);
 	/* "solidarity_sale" is "solidarity sale", "no" is "non" */
 	if (by && (is_word || (d && d->type == PROTOBUF_C_TYPE_BOOL)))

@@ -17,5 +17,7 @@ void talk_ask_disk(const struct talk *s, struct buffer *out);
 void talk_say_pending(const struct talk *s, struct buffer *out);
 
 void talk_say_next(const struct talk *s, const struct kind *next, struct buffer *out);
+/* Appends a line with the numbered choices of a question, if it has any. */
+void talk_write_choices(const struct form *form, const struct form_step *step, struct buffer *out);
 
 #endif

@@ -224,6 +224,37 @@ static int given_add(struct arguments *a, const struct option_row *row, const ch
 	return 0;
 }
 
+static bool abbreviates_option(const struct option_table *t, const char *name)
+{
+	for (unsigned i = 0; i < t->count; i++) {
+		if (!strncmp(t->option[i].name, name, strlen(name)))
+			return true;
+	}
+	return false;
+}
+
+/* Rewrites --NAME VALUE and --NAME=VALUE as the operand NAME=VALUE, and returns the new argc. Like
+ * argv, the operands last as long as the process. */
+static int rewrite_fields(const struct option_table *t, const struct verb *v, int argc, char **argv)
+{
+	char name[FIELD_NAME_SIZE];
+	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
+		if (strncmp(argv[i], "--", 2) != 0)
+			continue;
+		snprintf(name, sizeof name, "%.*s", (int)strcspn(argv[i] + 2, "="), argv[i] + 2);
+		if (abbreviates_option(t, name) || !v->takes_field(name))
+			continue;
+		if (strchr(argv[i], '=')) {
+			argv[i] += 2;
+		} else if (i + 1 < argc && *argv[i + 1] != '-'
+			   && asprintf(&argv[i], "%s=%s", name, argv[i + 1]) > 0) {
+			argc--;
+			memmove(argv + i + 1, argv + i + 2, (size_t)(argc - i - 1) * sizeof *argv);
+		}
+	}
+	return argc;
+}
+
 int arguments_read(struct context *c, const struct verb *v, int argc, char **argv,
 		   struct arguments *out, bool *help, struct fault *f)
 {
@@ -231,6 +262,8 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 	table_add(&t, v->option, ROW_BASE);
 	table_add(&t, global, GLOBAL_BASE);
 	add_spellings(&t, v);
+	if (v->takes_field)
+		argc = rewrite_fields(&t, v, argc, argv);
 	*out = (struct arguments){ 0 };
 	opterr = 0;
 	optind = 0;

@@ -67,6 +67,8 @@ struct verb {
 	bool (*prefers_all)(const struct arguments *a);
 	/* Replaces help_verb() for `trac VERB --help [TOPIC]`; topic may be NULL. */
 	int (*explain)(struct context *c, const char *topic, struct fault *f);
+	/* Returns true if --NAME VALUE stands for the operand NAME=VALUE. May be NULL. */
+	bool (*takes_field)(const char *name);
 	/* Offers operands and the values of options to a shell (complete.h). It may be NULL. */
 	void (*complete)(const struct completion *request);
 };
@@ -214,9 +216,6 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 int trac_refuse_workshop(struct fault *f);
 /* Runs one command line: finds the verb, reads its options, calls it. */
 int trac_run(struct context *c, int argc, char **argv, struct fault *f);
-
-/* The explain callback of record; topic is a kind of event. */
-int explain_kind(struct context *c, const char *topic, struct fault *f);
 
 /* Prints the first page of help. */
 void help_first(struct context *c);

@@ -52,8 +52,10 @@ static inline struct data_row data_row(const struct data_table *t, unsigned i)
 /* waste: code of the list of waste, hazardous (yes, no), English, French */
 /* grids: grid, version, device type, function, needed (yes, if_present) */
 /* cells: field, what is written, word of the field */
+/* synonyms: class, scope, words, meaning, implied field */
 /* regions: département, code and name of its region, its own name */
 extern const struct data_table data_words, data_cells, data_fields, data_junk, data_law,
-	data_grids, data_waste, data_examples, data_regions, data_postal, data_products, data_roles;
+	data_grids, data_waste, data_examples, data_regions, data_postal, data_products, data_roles,
+	data_synonyms;
 
 #endif

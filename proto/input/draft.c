@@ -139,9 +139,8 @@ static int refuse_field(const struct draft *d, const char *name, struct fault *f
 		size_t size = strlen(r->name);
 		if (used + size + 3 > sizeof known)
 			break;
-		memcpy(known + used, " ", 1);
-		memcpy(known + used + 1, r->name, size + 1);
-		used += size + 1;
+		used += (size_t)snprintf(known + used, sizeof known - used, "%s %s",
+					 used ? "," : "", r->name);
 	}
 	return fault_set(f, FAULT_INPUT, draft_unknown_field, d->kind->name, quote_text(name).text,
 			 known);

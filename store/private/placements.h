@@ -22,7 +22,7 @@ struct placement {
 };
 
 /* Reads the current placement of a device, by an identifier as typed or as in a list. Returns 1, 0
- * if there is none (*out is empty), or -1. Events from the command line have no placement, so show
+ * if there is none (*out is empty), or -1. Imported events have no placement, so show
  * `due` only for a device that has left, and the other texts only for one that is here. */
 int placements_get(struct private_db *db, const char *device, struct placement *out,
 		   struct fault *f);

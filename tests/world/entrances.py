@@ -121,6 +121,39 @@ class Record(Program):
         return sum(a['recorded'] for a in answers), [w for a in answers for w in a['warnings']]
 
 
+class Words(Record):
+    """The word of the action, and the device before the fields."""
+
+    def words(self, event):
+        action = next(word for word, kind in KINDS.items() if kind == event['kind'])
+        return [action, event['serial'],
+                *(f'--{k}={v}' for k, v in event.items() if k not in ('kind', 'serial'))]
+
+
+class Lot(Words):
+    """Each device arrives as a lot of its own. --lot skips a device that is not here."""
+
+    def record(self, action):
+        self.is_here = {one.serial: self.has_arrived(one.serial) for one in action.laptops}
+        self.may_use_lot = action.kind != 'received' and not action.is_retried
+        return super().record(action)
+
+    def has_arrived(self, serial):
+        devices = self.trac('show', serial, statuses=range(128)).get('devices', [])
+        kinds = {event['kind'] for device in devices for event in device['events']}
+        return 'received' in kinds and not kinds & {'made_available', 'weee_handed_over'}
+
+    def words(self, event):
+        action, serial, *options = super().words(event)
+        if action == 'received':
+            return [action, serial, *options, f'lot=L-{serial}']
+        if not self.may_use_lot or not self.is_here[serial]:
+            return [action, serial, *options]
+        # The note distinguishes equal actions of one day, which a lot takes for a retry.
+        return [action, '--lot', f'L-{serial}',
+                *(option.replace('--id=', '--note=') for option in options)]
+
+
 class Stream(Program):
     def send(self, events):
         answer = self.trac('record', '-', text=''.join(json.dumps(e) + '\n' for e in events))
@@ -318,4 +351,4 @@ class Tray(Form):
         return shown
 
 
-ENTRANCES = [Record, Stream, Api, Import, Scan, Form, Tray]
+ENTRANCES = [Record, Words, Lot, Stream, Api, Import, Scan, Form, Tray]

@@ -9,6 +9,8 @@
 #ifndef TRAC_CLI_ACTIONS_H
 #define TRAC_CLI_ACTIONS_H
 
+#include "cli/core/actions/plan.h"
+#include "cli/core/actions/statement.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/requests/requests.h"
@@ -44,7 +46,7 @@ struct action {
 const struct action *action_get(enum action_id id);
 /* Finds an action by its name, or else the first one whose kind of event has that name. */
 const struct action *action_named(const char *name);
-/* Finds an action by its name, label or verb, in English or in the user's language. */
+/* Finds an action by its name, label or verb, or by a synonym, in any language. */
 const struct action *action_typed(const char *word);
 const struct action *action_of_event(const struct fields *event);
 const struct kind *action_kind(const struct action *action);
@@ -116,6 +118,7 @@ struct selection {
 	struct action_context context;
 	struct fields always; /* owned; the fields of every event, such as lot=MAIRIE-7 */
 	struct query all;     /* the shared lookup, if there are several devices */
+	const char *lot;      /* the name that action_select_lot() was given, or NULL */
 	unsigned count;
 	struct form *device;         /* owned; one form for each device, in their order */
 	struct fields errors;        /* owned; a sentence for each refused answer, by field */
@@ -180,6 +183,10 @@ struct action_request {
 	uint8_t id[EVENT_ID_SIZE];    /* generated when the questions are shown */
 	const struct fields *answers; /* by field, as they were typed */
 	const char *worker;
+	/* A statement replaces the action and the answers. This batch will record it. */
+	const struct statement *statement;
+	struct batch *batch;
+	bool is_id_final; /* See struct action_sink. */
 };
 
 /* Records the action for all selected devices. FAULT_INPUT means that an answer was refused, or
@@ -200,12 +207,6 @@ const struct life_line *action_find_recorded(const struct selection *a, unsigned
 
 /* Returns the current time, and a new id. */
 struct form_now action_now(void);
-/* Copies the answers for one device, and completes them from its request for equipment. Refuses a
- * request that is closed or has another device. */
-int action_complete_request(const struct selection *a, unsigned device,
-			    const struct action_request *q, struct fields *out, struct fault *f);
-/* Adds to device->given the fields of the event that no question asks for. */
-int action_give_fields(struct form *device, const struct action_request *q, struct fault *f);
 /* Names the recipient in a hand-over, for tracd to keep. Returns false without memory. */
 bool action_set_recipient(struct fields *event, const char *person);
 /* Derives the id of a device's event from that of the request. `number` is below 64, and is 0 for
@@ -223,8 +224,6 @@ int action_send(const struct selection *a, const struct placement *placed, struc
 
 /* --- changing a disk --- */
 
-/* Moves the answers about the old disk to `removal`, and copies those that both events share. */
-int action_split_disk_change(struct fields *answers, struct fields *removal, struct fault *f);
 /* Returns each disk that a change can take out, and NULL after the last. */
 const struct form_disk *action_find_old_disk(const struct form_known *device, unsigned index);
 /* Fails if the device is known to have no such disk. */

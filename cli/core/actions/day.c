@@ -91,3 +91,21 @@ int day_apply(struct form *s, const struct action *k, const char *typed, struct 
 		return -1;
 	return fields_set(&s->given, "date", day, f);
 }
+
+bool day_precedes_move(const struct form *s, const char *typed)
+{
+	const struct life *l = form_life(s);
+	char day[TIME_TEXT], moved_on[TIME_TEXT];
+	if (!typed || !l || day_read(typed, day, &(struct fault){ 0 }) < 0)
+		return false;
+	for (unsigned i = 0; i < l->line_count; i++) {
+		const Trac__Event *e = l->line[i].input->event;
+		const struct kind *k = kind_by_tag(e->body_case);
+		if (!k || !line_counts(&l->line[i]))
+			continue;
+		if ((is_arrival(k) || is_departure(k) || k->tag == TRAC__EVENT__BODY_STOCKED)
+		    && strcmp(day, date_text(e->time_ms, event_zone(e), false, moved_on)) < 0)
+			return true;
+	}
+	return false;
+}

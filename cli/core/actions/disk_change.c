@@ -3,21 +3,29 @@
 
 #include "cli/core/actions/internal.h"
 
+int action_copy_envelope(const struct fields *from, struct fields *to, struct fault *f)
+{
+	static const char *const shared[] = { ANSWER_DAY, "date",  "zone",  FIELD_ESTIMATED,
+					      "commune",  "maker", "scope", "operator" };
+	for (unsigned i = 0; i < from->count; i++) {
+		const struct field *one = &from->at[i];
+		bool is_shared = word_value(&trac__identifier_kind__descriptor, one->name) > 0;
+		for (size_t n = 0; n < sizeof shared / sizeof *shared; n++)
+			is_shared |= !strcmp(one->name, shared[n]);
+		if (is_shared && fields_add(to, one->name, one->value, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
 int action_split_disk_change(struct fields *answers, struct fields *removal, struct fault *f)
 {
-	static const char *const shared[] = { ANSWER_DAY, "date",  "commune", "operator",
-					      "serial",   "maker", "label",   "asset_tag",
-					      "scope",    "imei" };
 	static const char *const moved[][2] = {
 		{ ANSWER_OLD_DISK, "medium.serial" },
 		{ ANSWER_OLD_DESTINATION, "destination" },
-		{ "id", "id" },
 	};
-	for (size_t i = 0; i < sizeof shared / sizeof *shared; i++) {
-		const char *value = fields_value(answers, shared[i]);
-		if (value && fields_add(removal, shared[i], value, f) < 0)
-			return -1;
-	}
+	if (action_copy_envelope(answers, removal, f) < 0)
+		return -1;
 	for (size_t i = 0; i < sizeof moved / sizeof *moved; i++) {
 		const char *value = fields_value(answers, moved[i][0]);
 		if (value && *value && fields_add(removal, moved[i][1], value, f) < 0)

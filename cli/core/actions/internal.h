@@ -14,10 +14,52 @@ int lookup_device(const struct action_context *context, const char *typed, struc
 
 /* --- selection.c --- */
 
+void selection_begin_stated(struct selection *a, const struct batch *b);
+void selection_make_forms(struct selection *a, unsigned count);
+/* Writes the normalised identifier under which private data are stored, and returns `out`. */
+const char *selection_device_key(const struct form *device, char out[TEXT_MAX + 1]);
+/* Returns the event with this id that the workshop has recorded of the device, or NULL. */
+const Trac__Event *selection_find_event(const struct form *device, const uint8_t id[EVENT_ID_SIZE]);
 bool selection_is_announced(const struct form *device, const char *field);
 /* Returns the type that is known, or else the one in the answers, or 0. */
 Trac__DeviceType selection_device_type(const struct form *device, const struct fields *answers);
 struct activity_devices selection_count(const struct selection *a);
+
+/* --- synonyms.c --- */
+
+/* Both texts are empty for an unknown word. */
+struct synonym {
+	const char *meaning, *implied;
+};
+/* A NULL scope matches all rows of the class. */
+struct synonym synonym_find(const char *class, const char *scope, const char *word);
+/* Returns a word that word_value() knows, or NULL. */
+const char *synonym_value(const ProtobufCEnumDescriptor *e, const char *word);
+/* Takes the next word of a list with commas. Returns false at its end. */
+bool synonym_next(const char **list, char out[FIELD_NAME_SIZE]);
+
+/* --- stated_devices.c, lot.c and stated_event.c --- */
+
+bool statement_is_literal(const struct statement *s, const struct form *device);
+void lot_make_id(const struct selection *a, const struct form *device, const struct statement *s,
+		 const char *id_name, struct made_id *out);
+/* Makes form->event from the stated fields. q->id is the id of that event. */
+int stated_fill(struct selection *a, struct form *form, const struct action_request *q,
+		const struct fields *stated, struct fault *f);
+
+/* --- plan.c --- */
+
+void plan_event_id(const struct device_plan *device, enum planned_event which,
+		   uint8_t out[EVENT_ID_SIZE]);
+/* Adds the errors to the notes, for the entrances that show one text. Returns -1. */
+int plan_refuse_answers(struct selection *a, struct fault *f);
+
+/* --- disk_change.c --- */
+
+/* Copies the fields that all events of one action share: the device, the date and the place. */
+int action_copy_envelope(const struct fields *from, struct fields *to, struct fault *f);
+/* Moves the answers about the old disk to `removal`, and copies those that both events share. */
+int action_split_disk_change(struct fields *answers, struct fields *removal, struct fault *f);
 
 /* --- describe.c --- */
 
@@ -31,6 +73,8 @@ void describe_request(const struct selection *a, const struct action_request *q,
  * event within that day (proto/history/day_order.c). Refuses a day in the future, and one that
  * contradicts the history of the device. */
 int day_apply(struct form *s, const struct action *k, const char *typed, struct fault *f);
+/* Returns true if the device has moved on a later day. `typed` may be NULL. */
+bool day_precedes_move(const struct form *s, const char *typed);
 
 /* --- placement.c --- */
 
@@ -38,10 +82,22 @@ int day_apply(struct form *s, const struct action *k, const char *typed, struct 
 int placement_after(const char *home, const struct form *s, const struct action *k,
 		    const struct fields *answers, struct placement *out, struct fault *f);
 
+/* The same for one device of a statement. Refuses private data that cannot be stored. */
+int placement_after_statement(struct action_plan *p, unsigned device, struct fault *f);
+/* Stores the placements, and the communes of households, before the events are sent. */
+int placement_store_planned(const struct action_plan *p, struct fault *f);
+void placement_remove_unrecorded(const struct action_plan *p, struct client *c);
+
 /* --- request.c --- */
 
+/* Copies the answers for one device, and completes them from its request for equipment. Refuses a
+ * request that is closed or has another device. */
+int action_complete_request(const struct selection *a, unsigned device,
+			    const struct action_request *q, struct fields *out, struct fault *f);
 /* Adds the request, the prescriber, the district and the charter to the fields of a hand-over. */
 int household_give_fields(struct form *s, const struct fields *answers, struct fault *f);
+/* Returns "" unless the event is a hand-over to a household. */
+const char *household_commune(const struct form *s, const struct fields *answers);
 /* Stores the household's commune for each pending hand-over. `answers` is indexed by device. */
 int household_store_communes(const struct selection *a, const struct fields *answers,
 			     struct fault *f);

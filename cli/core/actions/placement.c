@@ -137,3 +137,101 @@ int action_send(const struct selection *a, const struct placement *placed, struc
 		store_all(a->context.home, a->device, placed, a->count, true, &ignored);
 	return rc;
 }
+
+/* --- statements --- */
+
+static int check_private(const struct statement *s, const struct form *form, const struct action *k,
+			 struct fault *f)
+{
+	for (unsigned i = 0; i < s->private.count; i++) {
+		const char *name = s->private.at[i].name;
+		if (!form->is_open || form->known.is_loose
+		    || s->kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED)
+			return fault_set(f, FAULT_INPUT,
+					 "%1s belongs to one device. Name that device, or remove "
+					 "the field",
+					 name);
+		if ((!strcmp(name, ANSWER_SHELF) && !k->takes_shelf)
+		    || (!strcmp(name, ANSWER_DUE) && !k->takes_due))
+			return fault_set(f, FAULT_INPUT,
+					 "%1s does not apply to \"%s\". Remove the field", name,
+					 s->word);
+	}
+	return 0;
+}
+
+static bool states_placement(const struct statement *s)
+{
+	return fields_value(&s->private, ANSWER_SHELF) || fields_value(&s->private, ANSWER_DUE);
+}
+
+int placement_after_statement(struct action_plan *p, unsigned device, struct fault *f)
+{
+	const struct statement *s = p->statement;
+	const struct form *form = &p->selection->device[device];
+	const struct action *action = s->action ? s->action : action_of_event(&s->event);
+	const char *date = fields_value(&s->event, "date");
+	struct action k = action ? *action : (struct action){ 0 };
+	struct placement *out = &p->placement[device];
+	struct fields answers = { 0 };
+	k.takes_shelf = action && !action_takes_away(action);
+	if (check_private(s, form, &k, f) < 0)
+		return -1;
+	/* An event with a date may be older than the present placement. */
+	if (!action || !form->is_open || selection_find_event(form, p->device[device].id)
+	    || (!states_placement(s) && (form->known.is_new || day_precedes_move(form, date))))
+		return 0;
+	int rc = fields_copy(&answers, &s->private, f);
+	if (rc == 0)
+		rc = fields_say(&answers, f, ANSWER_DAY, date, ANSWER_RESERVED_FOR,
+				fields_value(&p->answers[device], ANSWER_RESERVED_FOR), NULL);
+	if (rc == 0)
+		rc = placement_after(p->selection->context.home, form, &k, &answers, out, f);
+	fields_clear(&answers);
+	if (rc < 0)
+		out->device[0] = '\0';
+	/* A statement without private data is recorded even if that database is damaged. */
+	return s->private.count ? rc : 0;
+}
+
+static int store_planned(struct private_db *db, const struct action_plan *p, unsigned device,
+			 struct fault *f)
+{
+	const uint8_t *id = p->device[device].id;
+	const char *commune = household_commune(&p->selection->device[device], &p->answers[device]);
+	if (*commune && requests_set_commune(db, id, commune, f) < 0)
+		return -1;
+	return *p->placement[device].device ? placements_add(db, id, &p->placement[device], f) : 0;
+}
+
+int placement_store_planned(const struct action_plan *p, struct fault *f)
+{
+	unsigned i = 0;
+	while (i < p->count && !*p->placement[i].device
+	       && !*household_commune(&p->selection->device[i], &p->answers[i]))
+		i++;
+	if (i == p->count)
+		return 0;
+	struct private_db *db = private_open(p->selection->context.home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0) {
+		for (; rc == 0 && i < p->count; i++)
+			rc = store_planned(db, p, i, f);
+		rc = private_end(db, rc, f);
+	}
+	private_close(db);
+	return rc;
+}
+
+void placement_remove_unrecorded(const struct action_plan *p, struct client *c)
+{
+	struct fault ignored; /* The caller reports why the events were refused. */
+	struct private_db *db = NULL;
+	for (unsigned i = 0; i < p->count; i++) {
+		if (!*p->placement[i].device || made_id_is_recorded(c, p->device[i].id))
+			continue;
+		if (db || (db = private_open(c->home, PRIVATE_WRITE, &ignored)))
+			placements_remove(db, p->device[i].id, &ignored);
+	}
+	private_close(db);
+}

@@ -140,8 +140,7 @@ int household_give_fields(struct form *s, const struct fields *answers, struct f
 	return 0;
 }
 
-/* Returns "" unless the event is a hand-over to a household. */
-static const char *commune_of(const struct form *s, const struct fields *answers)
+const char *household_commune(const struct form *s, const struct fields *answers)
 {
 	return strcmp(answer_of(&s->event, "recipient_type"), "final_user") != 0
 		       ? ""
@@ -153,7 +152,7 @@ int household_store_communes(const struct selection *a, const struct fields *ans
 {
 	uint8_t event[EVENT_ID_SIZE];
 	unsigned i = 0;
-	while (i < a->count && !*commune_of(&a->device[i], &answers[i]))
+	while (i < a->count && !*household_commune(&a->device[i], &answers[i]))
 		i++;
 	if (i == a->count)
 		return 0;
@@ -163,7 +162,8 @@ int household_store_communes(const struct selection *a, const struct fields *ans
 		for (; rc == 0 && i < a->count; i++) {
 			const struct form *s = &a->device[i];
 			if (hex_read(event, sizeof event, answer_of(&s->event, "id")) == 0)
-				rc = requests_set_commune(db, event, commune_of(s, &answers[i]), f);
+				rc = requests_set_commune(db, event,
+							  household_commune(s, &answers[i]), f);
 		}
 		rc = private_end(db, rc, f);
 	}

@@ -62,6 +62,25 @@ static int find_alike(struct selection *a, struct fault *f)
 	return rc;
 }
 
+void selection_begin_stated(struct selection *a, const struct batch *b)
+{
+	*a = (struct selection){ .context = { b->client.home, b->member, lang_is_french(), "" } };
+	buffer_init(&a->notes, FORM_TEXT_MAX);
+}
+
+void selection_make_forms(struct selection *a, unsigned count)
+{
+	struct form blank = { .french = a->context.french,
+			      .member = a->context.member,
+			      .always = &a->always,
+			      .device_count = count };
+	home_commune(a->context.home, blank.commune);
+	form_start(&blank);
+	a->device = calloc(count + 1, sizeof *a->device);
+	for (a->count = 0; a->count < count; a->count++)
+		a->device[a->count] = blank;
+}
+
 int action_select(struct selection *a, const struct action_context *context, char *const *typed,
 		  unsigned count, struct fault *f)
 {
@@ -76,20 +95,9 @@ int action_select(struct selection *a, const struct action_context *context, cha
 				 "them into smaller groups",
 				 LOOKUP_LIST_MAX);
 	char **list = calloc(count + 1, sizeof *list);
-	a->device = calloc(count + 1, sizeof *a->device);
-	if (!list || !a->device) {
-		free(list);
-		return fault_set(f, FAULT_IO, "no memory");
-	}
-	a->count = count;
+	selection_make_forms(a, count);
 	for (unsigned i = 0; i < count; i++) {
 		struct form *s = &a->device[i];
-		*s = (struct form){ .french = context->french,
-				    .member = context->member,
-				    .always = &a->always,
-				    .device_count = count };
-		home_commune(context->home, s->commune);
-		form_start(s);
 		if (form_identify(s, typed[i], &a->notes))
 			list[n++] = s->typed;
 		else
@@ -135,6 +143,27 @@ void action_clear(struct selection *a)
 	query_clear(&a->all);
 	buffer_clear(&a->notes);
 	*a = (struct selection){ 0 };
+}
+
+const char *selection_device_key(const struct form *s, char out[TEXT_MAX + 1])
+{
+	const struct life *l = form_life(s);
+	const int best = l ? life_ident(l) : -1;
+	snprintf(out, TEXT_MAX + 1, "%s", best < 0 ? s->query : l->ident[best].value);
+	return out;
+}
+
+const Trac__Event *selection_find_event(const struct form *s, const uint8_t id[EVENT_ID_SIZE])
+{
+	const struct life *l = form_life(s);
+	for (unsigned i = 0; l && i < l->line_count; i++) {
+		const struct life_input *input = l->line[i].input;
+		const ProtobufCBinaryData *own = &input->event->id;
+		if (own->len == EVENT_ID_SIZE && !memcmp(own->data, id, EVENT_ID_SIZE)
+		    && !strcmp(input->author, s->member))
+			return input->event;
+	}
+	return NULL;
 }
 
 /* --- the questions --- */

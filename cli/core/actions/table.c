@@ -3,7 +3,6 @@
 
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/text.h"
-#include "proto/event/reflect.h"
 
 /* xgettext extracts both forms from the calls of this macro. */
 #define ngettext(single, several) .one = (single), .many = (several)
@@ -111,18 +110,6 @@ const struct action *action_named(const char *name)
 	for (enum action_id id = 0; !found && kind && id < ACTIONS_WITH_FORM; id++)
 		found = table[id].tag == kind->tag ? &table[id] : NULL;
 	return found;
-}
-
-const struct action *action_typed(const char *word)
-{
-	if (word_is(word, "erased") || word_is(word, "shipped"))
-		return &table[word_is(word, "erased") ? ACTION_WIPED : ACTION_SENT];
-	for (const struct action *a = table; a < table + ACTIONS_WITH_FORM; a++) {
-		if (word_is(word, activity_name(a->id)) || word_is(word, a->verb)
-		    || word_is(word, _(a->verb)) || word_is(word, lang_plural(a->one, a->many, 1)))
-			return a;
-	}
-	return NULL;
 }
 
 const struct action *action_of_event(const struct fields *event)

@@ -66,6 +66,8 @@ static inline bool form_is_ready(const struct form *form)
 /* Returns the history of the device, or NULL. */
 static inline const struct life *form_life(const struct form *form)
 {
+	if (form->known.chosen)
+		return form->known.chosen;
 	return form->known.life ? life_meant(&form->known.life->view.lives, form->typed) : NULL;
 }
 

@@ -296,6 +296,7 @@ struct remarks {
 	unsigned count, room;
 	struct remark *at;
 };
+int remark_check(const char *text, struct fault *f);
 /* Stores all of these notes or none. A note that its device already has is skipped. */
 int remarks_add(const char *home, const struct remark *more, unsigned count, struct fault *f);
 void remarks_clear(struct remarks *n);

@@ -55,7 +55,7 @@ static int remarks_read(struct remarks *n, const char *home, const struct life *
 	return rc;
 }
 
-static int check_text(const char *text, struct fault *f)
+int remark_check(const char *text, struct fault *f)
 {
 	if (strlen(text) > REMARK_MAX)
 		return fault_set(f, FAULT_INPUT, "a note has at most %d characters: shorten it, or write two",
@@ -81,7 +81,7 @@ static int add_all(struct private_db *db, const struct remark *more, unsigned co
 {
 	for (const struct remark *one = more; one < more + count; one++) {
 		struct note_row row = { 0, one->day, one->ident, one->text };
-		if (check_text(one->text, f) < 0
+		if (remark_check(one->text, f) < 0
 		    || (one->is_imported
 			&& notes_select(db, one->ident, find_erased_form, &row.text, f) < 0)
 		    || (row.text && notes_add(db, &row, f) < 0))

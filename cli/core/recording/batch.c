@@ -468,8 +468,7 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	return fields_event(l, &own, &b->queue->bytes, b->queue->id[b->count], f);
 }
 
-/* Computes the history to which an identifier leads. */
-static int look_up(struct batch *b, const char *device, struct history *h, struct fault *f)
+int batch_look_up(struct batch *b, const char *device, struct history *h, struct fault *f)
 {
 	history_clear(h);
 	if (event_set_look_up(&b->queue->events, &b->client, (char *const *)&device, 1, true, f) < 0
@@ -490,11 +489,11 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 	int rc = batch_send(b, f) < 0 ? -1 : fields_copy(&whole, l, f);
 	/* Phones may share a serial number, so an IMEI that is known decides. */
 	if (rc == 0 && imei)
-		rc = look_up(b, imei, &h, f);
+		rc = batch_look_up(b, imei, &h, f);
 	if (imei && life_meant(&h.lives, imei))
 		device = imei;
 	else if (rc == 0 && device)
-		rc = look_up(b, device, &h, f);
+		rc = batch_look_up(b, device, &h, f);
 	if (rc == 0 && device)
 		rc = hand_back_complete(life_meant(&h.lives, device), device, &whole, f);
 	history_clear(&h);

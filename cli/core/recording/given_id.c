@@ -179,16 +179,21 @@ int given_id_validate(struct fields *l, struct fault *f)
 	return 0;
 }
 
+int given_id_read(struct batch *b, const char *text, uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	if (check_id(text, f) < 0)
+		return -1;
+	return hex_read(id, EVENT_ID_SIZE, text) == 0 ? 0 : hash_text_id(b, text, id, f);
+}
+
 int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, struct fault *f)
 {
 	const char *text = fields_value(l, "id");
 	char hex[2 * EVENT_ID_SIZE + 1];
 	uint8_t id[EVENT_ID_SIZE];
-	if (text && check_id(text, f) < 0)
-		return -1;
 	d->given = text ? find_given_parts(l) : 0;
 	if (text && hex_read(id, sizeof id, text) < 0) {
-		if (hash_text_id(b, text, id, f) < 0)
+		if (given_id_read(b, text, id, f) < 0)
 			return -1;
 		hex_write(hex, id, sizeof id);
 		if (fields_set(l, "id", hex, f) < 0)

@@ -21,8 +21,8 @@ struct queued_event {
 	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
 	struct warnings warnings;
 	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
-	bool is_tolerated
-		[WARNING_COUNT];    /* A strict batch accepts the event despite that warning. */
+	/* A strict batch accepts the event despite these warnings. */
+	bool is_tolerated[WARNING_COUNT];
 	char similar[TEXT_MAX + 1]; /* the device that a number without an arrival may mean */
 	char owner[TEXT_MAX + 1];   /* the other device in which its disk is recorded */
 };

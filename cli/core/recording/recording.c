@@ -50,15 +50,15 @@ void recording_close(struct recording *r)
 	r->events = r->beneficiaries = NULL;
 }
 
-int recording_validate(const char *commune, const struct fields *event, struct fault *f)
+static int validate(struct defaults d, const struct fields *event, struct fault *f)
 {
-	struct defaults d = { .commune = commune, .now_ms = clock_now_ms() };
 	struct fields copy = { 0 };
 	struct buffer bytes;
 	/* It is completed from the device's history, which earlier events change. */
 	if (hand_back_is_incomplete(event))
 		return 0;
 	int rc = fields_copy(&copy, event, f);
+	d.now_ms = clock_now_ms();
 	fields_drop(&copy, "beneficiary");
 	if (recording_ignores_serial(&copy))
 		fields_drop(&copy, "serial");
@@ -69,6 +69,25 @@ int recording_validate(const char *commune, const struct fields *event, struct f
 	buffer_clear(&bytes);
 	fields_clear(&copy);
 	return rc;
+}
+
+int recording_validate(const struct batch *b, const struct fields *event, struct fault *f)
+{
+	return validate((struct defaults){ b->commune, .needs_details = b->options.is_strict },
+			event, f);
+}
+
+bool recording_is_complete(const char *commune, const struct fields *event)
+{
+	const struct defaults d = { commune, .needs_details = true };
+	const char *kind = fields_value(event, "kind");
+	struct fields copy = { 0 };
+	struct fault ignored;
+	bool is_complete = kind && kind_by_name(kind) && fields_copy(&copy, event, &ignored) == 0;
+	fields_drop(&copy, "attachment"); /* It may still be the path of a file. */
+	is_complete = is_complete && validate(d, &copy, &ignored) == 0;
+	fields_clear(&copy);
+	return is_complete;
 }
 
 /* A new token is returned if its event is recorded or may be, and is deleted otherwise. */
@@ -89,12 +108,32 @@ static int settle_beneficiary(struct recording *r, const struct beneficiary *b, 
 	return rc;
 }
 
+/* Released versions dropped the maker of a phone without a serial number, and a retry must equal
+ * their event. */
+static int keep_phone_maker(struct batch *b, struct fields *event, struct defaults *d,
+			    struct fault *f)
+{
+	if (!fields_value(event, "imei") || fields_value(event, "serial")
+	    || !fields_value(event, "maker") || !fields_value(event, "kind"))
+		return 0;
+	const struct kind *k = kind_by_name(fields_value(event, "kind"));
+	const bool is_description = k && k->tag == TRAC__EVENT__BODY_IDENTIFIED;
+	if (is_description ? fields_value(event, "brand") != NULL
+			   : !k || k->tag != TRAC__EVENT__BODY_RECEIVED)
+		return 0;
+	if (given_id_is_recorded(&b->client, event))
+		d->given &= ~(unsigned)TRAC__GIVEN__GIVEN_BODY;
+	if (is_description)
+		return fields_add(event, "brand", fields_value(event, "maker"), f);
+	return recording_keep_maker(event, f);
+}
+
 static int resolve(struct recording *r, struct fields *event, struct defaults *d,
 		   struct beneficiary *beneficiary, struct fault *f)
 {
 	struct batch *b = &r->batch;
 	household_id(event, d->id);
-	if (given_id_resolve(b, event, d, f) < 0)
+	if (given_id_resolve(b, event, d, f) < 0 || keep_phone_maker(b, event, d, f) < 0)
 		return -1;
 	if (r->options.reads_files) {
 		const int files = attach_fields(b->options.is_dry_run ? NULL : &b->client, event,
@@ -106,10 +145,10 @@ static int resolve(struct recording *r, struct fields *event, struct defaults *d
 	return beneficiary_fields(&b->client, event, d->id, b->options.is_dry_run, beneficiary, f);
 }
 
-int recording_add(struct recording *r, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
-		  unsigned line, struct fault *f)
+static int add(struct recording *r, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
+	       unsigned line, bool needs_details, struct fault *f)
 {
-	struct defaults d = { .commune = r->batch.commune, .now_ms = clock_now_ms() };
+	struct defaults d = { r->batch.commune, clock_now_ms(), .needs_details = needs_details };
 	struct beneficiary beneficiary;
 	struct fields resolved = { 0 };
 	memcpy(d.id, id, EVENT_ID_SIZE);
@@ -124,6 +163,24 @@ int recording_add(struct recording *r, const struct fields *event, const uint8_t
 	}
 	fields_clear(&resolved);
 	return rc;
+}
+
+int recording_add(struct recording *r, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
+		  unsigned line, struct fault *f)
+{
+	return add(r, event, id, line, false, f);
+}
+
+/* Most events are complete, so the check follows a failure, unless the attempt has side effects. */
+int recording_add_complete(struct recording *r, const struct fields *event,
+			   const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f)
+{
+	const char *commune = r->batch.commune;
+	if (fields_value(event, "beneficiary") && !recording_is_complete(commune, event))
+		return 0;
+	if (add(r, event, id, line, true, f) == 0)
+		return 1;
+	return f->code == FAULT_INPUT && !recording_is_complete(commune, event) ? 0 : -1;
 }
 
 json_t *recording_result(const struct recording *r)

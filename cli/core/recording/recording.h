@@ -213,6 +213,8 @@ int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f);
 /* Sends the waiting events. An error names a line; the events before it are recorded. */
 int batch_send(struct batch *b, struct fault *f);
 
+/* Computes the history to which an identifier leads, with the events that a dry run has sent. */
+int batch_look_up(struct batch *b, const char *device, struct history *h, struct fault *f);
 /* These return the bytes and the id of a waiting event. The ids of a batch are adjacent. */
 struct span batch_event(const struct batch *b, unsigned position);
 const uint8_t *batch_id(const struct batch *b, unsigned position);
@@ -292,6 +294,8 @@ void made_ids_recorded(struct client *c, const struct made_id *of, unsigned coun
  * (proto/event/id.h).
  */
 int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, struct fault *f);
+/* Converts the value of the field "id". */
+int given_id_read(struct batch *b, const char *text, uint8_t id[EVENT_ID_SIZE], struct fault *f);
 /* Returns true if the field cites another event. */
 bool given_id_is_citing(const char *field);
 /* Prepares fields that are only validated: checks and removes the id, and replaces each citation
@@ -349,12 +353,17 @@ struct recording {
 int recording_open(struct recording *r, const char *home, const struct recording_options *options,
 		   struct fault *f);
 void recording_close(struct recording *r);
-/* Checks what does not depend on other events. `commune` is that of this node. */
-int recording_validate(const char *commune, const struct fields *event, struct fault *f);
+/* Checks what does not depend on other events. */
+int recording_validate(const struct batch *b, const struct fields *event, struct fault *f);
+/* Returns true if the fields are a valid event with all its details. */
+bool recording_is_complete(const char *commune, const struct fields *event);
 /* Adds an event, which gets `id` unless it has its own. batch_send() records it at the latest.
  * `line` is its position in the input, or 0. */
 int recording_add(struct recording *r, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
 		  unsigned line, struct fault *f);
+/* The same if recording_is_complete(). Returns 1, 0 if it is not, or -1. */
+int recording_add_complete(struct recording *r, const struct fields *event,
+			   const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f);
 /* Returns the result so far, as doc/api.md describes it. */
 json_t *recording_result(const struct recording *r);
 

@@ -116,7 +116,9 @@ void numbers_check_owners(const struct batch *b, struct queued_event *one, const
 			  const struct life_input *input)
 {
 	const Trac__Medium *medium = brief_medium(one->opened);
-	const char *disk = !medium ? NULL : medium->serial ? medium->serial : medium->wwn;
+	const char *disk = NULL;
+	if (medium)
+		disk = medium->serial ? medium->serial : medium->wwn;
 	const Trac__Identifier *tag = find_asset_tag(one->opened);
 	struct history before = { 0 };
 	if ((!disk && !tag) || !numbers_are_checked(b) || is_replacement(b, one->opened))

@@ -136,7 +136,7 @@ int request_read(struct recording *r, const struct fields *fields, struct reques
 				 "device_type");
 	const int rc = make_event(out, fields, &event, f) < 0
 			       ? -1
-			       : recording_validate(r->batch.commune, &event, f);
+			       : recording_validate(&r->batch, &event, f);
 	fields_clear(&event);
 	return rc;
 }

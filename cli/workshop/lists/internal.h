@@ -315,4 +315,12 @@ void preview_add_columns(struct list_plan *plan);
 /* Reports to the observer the columns, the doubts, and how a mapping answers the open questions. */
 int preview_open_questions(struct list_plan *plan, struct fault *f);
 
+/* --- actions.c --- */
+
+/* Reads a column "action" as the kind, and the columns of the fields that only actions have. */
+int actions_find_columns(struct list *l, struct fault *f);
+/* Records a row as trac record would, or only validates it in a dry run. This needs tracd. */
+int actions_add_row(struct list_plan *plan, const struct fields *fields, const struct defaults *d,
+		    const struct made_id *made, struct fault *f);
+
 #endif

@@ -215,7 +215,7 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 	const struct lists_request *q = plan->request;
 	struct list *l = &plan->list;
 	if (missing_take_date(plan, f) < 0 || read_cells(plan, f) < 0
-	    || columns_propose(plan, f) < 0
+	    || actions_find_columns(l, f) < 0 || columns_propose(plan, f) < 0
 	    || q->order_dates(q->context, l, plan_setting(plan, MAP_DATE_ORDER), f) < 0)
 		return -1;
 	list_find_model(l);

@@ -130,11 +130,13 @@ static int announce_check(const struct list_plan *i, const struct fields *l, str
 /* Records a row, or notes that it is bad. -1: nothing more can be recorded. */
 static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 {
-	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms(),
-			      .date_needed = true };
+	struct defaults d = { .commune = i->commune,
+			      .now_ms = clock_now_ms(),
+			      .date_needed = true,
+			      .needs_details = !list_fixed(&i->list, "kind") };
 	struct fault why = { .code = FAULT_NONE };
 	struct batch *b = i->batch;
-	const unsigned waiting = b->count;
+	unsigned waiting = b->count;
 	struct made_id id;
 	struct buffer tried;
 	if (row_make_id(i, l, &id, f) < 0 || row_take_sensitivity(i, l, f) < 0)
@@ -157,12 +159,22 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 	/* A date that is not in the file may be another one at the next import. */
 	if (d.given && !list_column(&i->list, "date"))
 		d.given &= ~(unsigned)(TRAC__GIVEN__GIVEN_DAY | TRAC__GIVEN__GIVEN_TIME);
+	const bool may_be_action = rc == 0 && d.needs_details && fields_value(l, "date");
 	if (rc == 0 && i->request->is_dry_run) {
 		buffer_init(&tried, 2 * ENTRY_SIZE_MAX);
 		rc = fields_event(l, &d, &tried, d.id, &why);
 		buffer_clear(&tried);
 	} else if (rc == 0) {
 		rc = known_add_row(i, l, &d, &id, &why);
+	}
+	if (rc < 0 && may_be_action && why.code == FAULT_INPUT
+	    && !recording_is_complete(i->commune, l)
+	    && (i->request->is_dry_run ? i->request->connect(i->request->context, f) == 0
+				       : b->client.fd >= 0)) {
+		if (batch_send(b, f) < 0)
+			return -1;
+		waiting = 0;
+		rc = actions_add_row(i, l, &d, &id, &why);
 	}
 	if (rc == 0) {
 		i->count.good++;

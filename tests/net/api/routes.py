@@ -56,7 +56,7 @@ api.get("/devices/5CG7000006", 404)
 print("if an event is invalid, none is recorded, and each error names its field")
 before = size()
 wrong = [("donor_type", "martian"), ("date", "soon"), ("colour", "red"), ("modle", "T480"),
-         ("kind", "teleported"), ("kind", None), ("donor_type", None), ("commune", "1"),
+         ("kind", "teleported"), ("kind", None), ("origin", "Mars"), ("commune", "1"),
          ("attachment", work + "/alpha/tracd.conf"), ("id", "x" * 500), ("model", 1.5)]
 problem = api.post([received("5CG7000007")] + [
     received("5CG7000008", **{name: value}) for name, value in wrong], 422)
@@ -133,7 +133,7 @@ for event in (e for e in events if e["kind"] not in hidden):
     again.update({i["kind"]: i["value"] for i in event["identifiers"]})
     api.description.validate({"$ref": "#/components/schemas/NewEvent"}, again)
     api.post(again, query="?dry_run=true")
-for event in received("5CG7000009", donor_type="martian"), {"kind": "stocked", "serial": "5CG7"}:
+for event in received("5CG7000009", donor_type="martian"), {"kind": "graded", "serial": "5CG7"}:
     try:
         api.description.validate({"$ref": "#/components/schemas/NewEvent"}, event)
     except jsonschema.ValidationError:

@@ -61,7 +61,7 @@ proved $MURET 3
 trac alpha record --quiet received serial=RE0TEST002 maker=HP origin=network donor="$MURET"
 trac alpha show --json RE0TEST002 >"$WORK/out"
 told '"origin": "network"'
-if trac alpha record received serial=RE0TEST003 maker=HP 2>"$WORK/out"; then fail "no origin at all"; fi
+if trac alpha record --strict received serial=RE0TEST003 maker=HP 2>"$WORK/out"; then fail "no origin at all"; fi
 told '  origin '
 
 say "the name is enough for the certificate, as people write it"

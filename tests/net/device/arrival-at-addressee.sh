@@ -22,8 +22,8 @@ done
 settle
 
 say "a script is not asked for a donor"
-refused 65 "needs one more field" trac beta record received serial=$proposed
-grep -q " origin=ORIGIN$" "$WORK/err" || fail "not the origin: $(cat "$WORK/err")"
+refused 0 "received from" trac beta record --dry-run received serial=$proposed
+! grep donor "$WORK/err" || fail "the device is taken for a donation"
 trac beta record --quiet --strict received $proposed date=2026-03-07
 
 say "the addressee records donations"

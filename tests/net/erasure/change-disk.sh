@@ -28,7 +28,7 @@ exits 65 on 03 disk_changed destination=to_stock part=shiny
 exits 65 on 03 disk_changed destination=attic part=new
 field_is lac own_size 1 || fail "half of a change was recorded"
 on 03 disk_changed destination=to_destruction part=new id=change-1
-refused 65 'already belongs' on 03 disk_changed destination=to_destruction part=new id=change-1
+says 'already recorded' on 03 disk_changed destination=to_destruction part=new id=change-1
 field_is lac own_size 3 || fail "a repeated change was recorded twice"
 
 say "the buyer reads about the new disk, and the donor about the old one"

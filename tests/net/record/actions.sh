@@ -59,7 +59,7 @@ for language in en fr; do
 		disk_received | medium_received) set -- "WX12AB$((++n))" ;;
 		handed_back)
 			succeeds_after_one_error given "$serial"
-			succeeds_after_one_error returned "$serial"
+			succeeds_after_one_error returned "$serial" reason=after_sales
 			set -- "$serial"
 			;;
 		not_coming)
@@ -76,7 +76,7 @@ export LANGUAGE=en
 
 say "one error names every missing and invalid field, and nothing is assumed"
 arrives
-refused 65 'needs 3 more fields' "${record[@]}" given "$serial"
+refused 65 'needs 3 more fields' "${record[@]}" given "$serial" --strict
 for name in recipient_type public department; do
 	grep -q "^  $name  " "$WORK/err" || fail "$name is not listed: $(cat "$WORK/err")"
 done
@@ -86,8 +86,8 @@ grep -q '^  price  ' "$WORK/err" || fail "the price is not listed: $(cat "$WORK/
 refused 65 'Did you mean "received"?' "${record[@]}" recieved "$serial"
 refused 65 'already means mode=donation' "${record[@]}" given "$serial" mode=loan
 refused 65 '(mode, recipient_type, public, department)' "${record[@]}" made_available \
-	"serial=$serial" --json
-refused 64 'not FIELD=VALUE' "${record[@]}" received laptop "serial=$serial"
+	"serial=$serial" --json --strict
+refused 64 'not FIELD=VALUE' "${record[@]}" received 5CG9OTHER1 "serial=$serial"
 refused 64 'not FIELD=VALUE' "${record[@]}" described "$serial" model=EliteBook 840
 succeeds_after_one_error sold "$serial" recipient_type=finaluser publik=everyone "person=Marie d'Arc"
 assert_json '.body.mode == "solidarity_sale"' last_event "$serial"
@@ -106,7 +106,8 @@ refused 65 'is a placeholder' "${record[@]}" stored DEVICE place=shop
 refused 65 'has no field' "${record[@]}" stored "$serial" place=shop colour=red
 ! grep '^  trac ' "$WORK/err" || fail "the command omits a field that was typed"
 # The one exception follows "If it came from another workshop".
-! msgcat --no-wrap cli/fr.po | grep -E 'trac (record|edit) [^\\]*%s[^\\]*=[a-z0-9]' |
+! msgcat --no-wrap cli/fr.po | sed 's/  # .*//' |
+	grep -E 'trac (record|edit) [^\\]*%s[^\\]*=[a-z0-9]' |
 	grep -v ' origin=network"$' || fail "these messages propose a value for the user's device"
 
 say "a plain device is the known one, unless another maker is typed"
@@ -147,11 +148,16 @@ assert_json '.body.mode == "loan"' last_event "$serial"
 say "a terminal is asked for what is missing, and nothing else is recorded"
 arrives
 size=$(field alpha own_size)
-exits 64 terminal 'recipient?=quit' -- "${record[@]}" given "$serial"
+exits 64 terminal 'target group?=quit' -- "${record[@]}" given "$serial"
 field_is alpha own_size "$size" || fail "an abandoned event was recorded"
-says "$serial: sold" terminal 'recipient?=' 'target group?=nobody' 'not in the list=everyone' \
-	'département?=' -- "${record[@]}" sold "$serial" price=12,50 id=sale-1
+says "$serial: sold" terminal 'target group?=nobody' 'not in the list=everyone' \
+	-- "${record[@]}" sold "$serial" price=12,50 id=sale-1
 assert_json '.body.price_cents == 1250' last_event "$serial"
+arrives
+says 'public=SITUATION' terminal 'target group?=' -- "${record[@]}" given "$serial"
+arrives
+says "$serial: tested" terminal 'everything works=' 'answer is needed=3' -- "${record[@]}" tested "$serial"
+assert_json '[.body.results[] | select(.result == "failure").function] == ["keyboard"]' last_event "$serial"
 
 say "a terminal gets the total of a stream, and a pipe its lines"
 for i in 1 2 3; do

@@ -36,7 +36,7 @@ refused 65 'colour' record --dry-run "${good[@]}" colour=blue
 say "events"
 refused 65 'frobbed kind' record --kind frobbed serial=X1234567 maker=Dell
 refused 65 'colour' record "${good[@]}" colour=blue
-refused 65 'origin' record --kind received serial=5CG7XK2 maker=Dell commune=59350
+refused 65 'origin' record --strict --kind received serial=5CG7XK2 maker=Dell commune=59350
 refused 65 'origin mars external' record "${good[@]/origin=external/origin=mars}"
 refused 65 'serial' record "${good[@]/serial=5CG7XK2/serial=To be filled by O.E.M.}"
 refused 65 '2099' record "${good[@]/date=2025-03-03T10:00:00Z/date=2099-01-01T00:00:00Z}"

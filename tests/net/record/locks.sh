@@ -39,7 +39,7 @@ assert_json '.devices[0].locked' trac shop stock --json
 says 'locked' trac shop stock
 record unlocked 05 lock=mdm
 is '["autopilot", "firmware_password"]' false shop
-refused 65 autopilot trac shop record locked serial=5CG0LOCK01 maker=HP
+refused 65 autopilot trac shop record locked serial=5CG0LOCK01 maker=HP --strict
 
 say "a released hub stores the events, and computes the same stage and indicators"
 next_port

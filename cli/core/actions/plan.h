@@ -1,0 +1,107 @@
+/*
+ * A plan holds the events and placements of one action. Every entrance makes it with action_plan().
+ * The answers come from a form, which may propose usual ones, or from a statement, which may not.
+ *
+ * A kind of event with all its fields, and without a plain device, is literal: it is recorded with
+ * exactly those fields, as in all released versions.
+ */
+#ifndef TRAC_ACTIONS_PLAN_H
+#define TRAC_ACTIONS_PLAN_H
+
+#include "cli/core/actions/statement.h"
+#include "cli/core/recording/recording.h"
+#include "store/private/placements.h"
+
+struct selection;
+struct action_request;
+
+/* The events that an action may have for one device. */
+enum planned_event {
+	PLANNED_MAIN, /* It is the event of the device's form. */
+	PLANNED_REMOVAL,
+	PLANNED_DESCRIPTION,
+	PLANNED_GRADE,
+	PLANNED_COUNT
+};
+
+/* The grid of a passed test, if the type of the device has none. */
+#define GRID_GENERAL "general"
+
+struct device_plan {
+	struct fields removal, description, grade; /* Each is empty if there is no such event. */
+	uint8_t id[EVENT_ID_SIZE];                 /* of the main event of a statement */
+	bool is_old_disk_ambiguous;
+};
+
+/* The arrays have one element for each selected device. */
+struct action_plan {
+	struct selection *selection;
+	const struct statement *statement; /* NULL for a form */
+	unsigned count;
+	struct device_plan *device;
+	struct fields *answers; /* completed from the device's request for equipment */
+	struct placement *placement;
+	struct selection *replaced; /* the device of ANSWER_REPLACES, or NULL */
+};
+
+/* The events of a statement may still lack fields: see action_validate(). Call action_plan_clear()
+ * also after a failure. */
+int action_plan(struct selection *a, const struct action_request *q, struct action_plan *out,
+		struct fault *f);
+void action_plan_clear(struct action_plan *p);
+/* Returns the fields of a planned event, which are empty if the action does not have it. */
+const struct fields *action_planned_event(const struct action_plan *p, unsigned device,
+					  enum planned_event which);
+
+/* --- statements --- */
+
+/* Returns true if a statement need not give this field. `action` is NULL for the name of a kind. */
+bool action_implies(const struct kind *k, const struct action *action, const char *field);
+/* Looks up the devices of a statement. Call action_clear() also after a failure. */
+int action_select_stated(struct selection *a, const struct statement *s, struct batch *b,
+			 struct fault *f);
+
+struct lot_selection {
+	const char *name;
+	const char *const *except; /* typed identifiers, followed by NULL */
+	/* For each life of the selection's lookup, the untranslated reason why it is left out, or
+	 * NULL. The caller frees the array. */
+	const char **reason;
+	unsigned left_out;
+};
+/* The same for the devices of a lot that suit the statement. Their ids depend on the statement and
+ * on the day, so repeating it on that day records nothing. */
+int action_select_lot(struct selection *a, const struct statement *s, struct batch *b,
+		      struct lot_selection *lot, struct fault *f);
+
+/* Returns the name of the next question about disks that the statement must answer, or NULL. `why`
+ * receives the reason. */
+const char *action_find_disk_question(const struct action_plan *p, unsigned device,
+				      struct fault *why);
+/* Checks the events of one device. */
+int action_validate(const struct action_plan *p, unsigned device, struct batch *b, struct fault *f);
+
+/* The way in which an entrance adds one event to its batch. */
+struct action_sink {
+	struct batch *batch;
+	int (*add)(void *context, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
+		   struct fault *f);
+	void *context;
+	bool is_id_final; /* The id is derived from a row, so household_id() must not change it. */
+};
+/* Finds an event by its position in the order of recording. Returns false after the last. */
+bool action_event_at(const struct action_plan *p, uint64_t position, unsigned *device,
+		     enum planned_event *which);
+/* Returns true if the plan has several events, of which all or none must be recorded. */
+bool action_is_compound(const struct action_plan *p);
+/* Records the valid plan of a statement, with its placements and its note. */
+int action_apply(const struct action_plan *p, const struct action_sink *sink, struct fault *f);
+/* Reads, plans, validates and records the fields of a JSON object or of a row, after sending the
+ * events that wait. Without sink->add, it only validates them. */
+int action_record_fields(const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
+			 const struct action_sink *sink, struct fault *f);
+/* The same for programs. A literal event is only added to the batch, which keeps streams fast. */
+int action_add_object(struct recording *r, const struct fields *fields,
+		      const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f);
+
+#endif

@@ -1,0 +1,335 @@
+/*
+ * Fills an event from a statement. The event gets what the word of the action means, and the facts
+ * of the device's history. Unlike a form, it never gets the usual answer to a question, because the
+ * user has not seen that answer.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/actions/internal.h"
+#include "cli/core/fields/body.h"
+#include "cli/core/output/text.h"
+#include "proto/event/check.h"
+#include "proto/event/reflect.h"
+
+static int add_absent(struct fields *event, const char *name, const char *value, struct fault *f)
+{
+	if (!value || !*value || fields_value(event, name))
+		return 0;
+	return fields_add(event, name, value, f);
+}
+
+static int add_all_absent(struct fields *event, const struct fields *from, struct fault *f)
+{
+	for (unsigned i = 0; i < from->count; i++) {
+		if (add_absent(event, from->at[i].name, from->at[i].value, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static bool starts_with(const char *text, const char *prefix)
+{
+	return !strncmp(text, prefix, strlen(prefix));
+}
+
+/* --- facts of the history --- */
+
+/* form_known_answer() also proposes a date and a repair, which are only guesses. */
+static int add_facts(struct form *form, struct fault *f)
+{
+	const bool has_donor = fields_value(&form->event, "donor")
+			       || fields_value(&form->event, "donor_type");
+	struct form_step step;
+	for (unsigned i = 0; form_step_of(form->kind->name, i, &step); i++) {
+		const bool is_donor = starts_with(step.field, "donor")
+				      || !strcmp(step.field, "origin");
+		if (!strcmp(step.field, "date") || !strcmp(step.field, "operation")
+		    || (is_donor && has_donor) || starts_with(step.field, "medium."))
+			continue;
+		if (add_absent(&form->event, step.field, form_known_answer(form, &step), f) < 0)
+			return -1;
+	}
+	if (form->kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		return add_absent(&form->event, "shipment", form->known.place.shipment, f);
+	return add_absent(&form->event, "lot", form->known.place.lot, f);
+}
+
+/* Finds the disk that was typed, or that is certainly meant. *out is NULL if there is none. */
+static int find_disk(struct form *form, const struct form_disk **out, struct fault *f)
+{
+	const char *word = fields_value(&form->event, STATED_DISK);
+	const char *serial = fields_value(&form->event, "medium.serial");
+	const struct form_disk *old = action_find_old_disk(&form->known, 0);
+	*out = NULL;
+	if (word || serial)
+		*out = form_disk_called(&form->known, word ? word : serial);
+	if (word && !*out)
+		return fault_set(
+			f, FAULT_INPUT,
+			"%s has no disk \"%s\". Run trac show %s, or give the number of another "
+			"disk as medium.serial",
+			form->typed, quote_text(word).text, form->typed);
+	if (*out && (word || (*out)->is_unnamed || word_is(serial, (*out)->word)))
+		fields_drop(&form->event, word ? STATED_DISK : "medium.serial");
+	if (*out || form_names_disk(&form->event) || fields_value(&form->event, "medium"))
+		return 0;
+	if (form_is_disk_certain(form))
+		*out = form_disk_meant(form);
+	else if (form->changes_disk && old && old->is_unnamed
+		 && !action_find_old_disk(&form->known, 1))
+		*out = old;
+	return 0;
+}
+
+/* Completes the disk of an event. A type that nobody has stated is "other". */
+static int add_disk(struct form *form, struct fault *f)
+{
+	const bool is_removal = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED;
+	const bool has_choice = is_removal || form_is_wipe(form->kind);
+	const struct form_disk *disk = NULL;
+	if (is_removal && form->changes_disk && action_check_old_disk(form, f) < 0)
+		return -1;
+	if (has_choice
+	    && (find_disk(form, &disk, f) < 0 || (disk && form_cite_disk(form, disk, f) < 0)))
+		return -1;
+	if (!disk && form_names_disk(&form->event))
+		disk = form_disk_meant(form);
+	const char *type = disk ? word_of(&trac__medium_type__descriptor, disk->type, false) : NULL;
+	if (!type && has_choice && form->known.storage.disks && !form_names_disk(&form->event)
+	    && !fields_value(&form->event, "medium"))
+		type = "other";
+	if (add_absent(&form->event, "medium.type", type, f) < 0)
+		return -1;
+	return form->changes_disk ? form_describe_changed_disk(form, f) : 0;
+}
+
+/* The stated fields have priority over those of the request for equipment. */
+static int add_request(struct form *form, const struct fields *answers, struct fault *f)
+{
+	static const char *const names[] = { "mode", "public", ANSWER_PERSON };
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		if (add_absent(&form->event, names[i], fields_value(answers, names[i]), f) < 0)
+			return -1;
+	}
+	return add_all_absent(&form->event, &form->given, f);
+}
+
+/* The first attempt has changed the history, so a retry takes these facts from its event. */
+static int add_recorded_facts(struct form *form, const Trac__Event *recorded, struct fault *f)
+{
+	static const char *const facts[] = { "medium.",  "origin",     "donor",    "device_type",
+					     "shipment", "need",       "public",   "person",
+					     "mode",     "prescriber", "priority", "charter" };
+	struct fields body = { 0 };
+	const char *serial = fields_value(&form->event, "medium.serial");
+	const struct form_disk *cited = serial ? form_disk_called(&form->known, serial) : NULL;
+	int rc = body_fields(recorded, &body, f);
+	fields_drop(&form->event, STATED_DISK);
+	if (serial && (cited ? word_is(serial, cited->word) : form->changes_disk))
+		fields_drop(&form->event, "medium.serial");
+	for (unsigned i = body.count; i-- > 0;) {
+		bool is_fact = false;
+		for (size_t n = 0; n < sizeof facts / sizeof *facts; n++)
+			is_fact |= starts_with(body.at[i].name, facts[n]);
+		if (!is_fact || (!form->changes_disk && strstr(body.at[i].name, "capacity")))
+			fields_drop_at(&body, i);
+	}
+	if (rc == 0)
+		rc = add_all_absent(&form->event, &body, f);
+	fields_clear(&body);
+	return rc < 0 ? -1 : add_absent(&form->event, "lot", recorded->lot, f);
+}
+
+/* --- tests --- */
+
+static int append_functions(const char *list, struct buffer *out, struct fault *f)
+{
+	char word[FIELD_NAME_SIZE];
+	if (!strcmp(list, "0") || word_is(list, "none") || word_is(list, "aucun"))
+		return 0;
+	if (!list[strspn(list, ", \t")])
+		return fault_set(f, FAULT_INPUT,
+				 "%1s is empty. Name the functions that do not work, or write "
+				 "failed=0 if everything works",
+				 STATED_FAILED);
+	if (!list[strspn(list, "0123456789+ ")])
+		return fault_set(f, FAULT_INPUT,
+				 "%1s is not a count. Name the functions that do not work, such as "
+				 "failed=keyboard,battery",
+				 STATED_FAILED);
+	while (synonym_next(&list, word)) {
+		const char *function = synonym_value(&trac__function__descriptor, word);
+		write_format(out, "%s%s", out->used ? "," : "", function ? function : word);
+	}
+	return 0;
+}
+
+/* Without a grid for the type, a passed test states only what is true of any device that works. */
+static int set_results(struct form *form, const char *failed, bool is_strict, struct fault *f)
+{
+	char functions[FORM_LINE_MAX + 1];
+	if (is_strict && form_lacks_type(form, form->kind))
+		return fault_set(f, FAULT_INPUT,
+				 "a test depends on the type of device, which is unknown. First "
+				 "record it with: trac record described %s device_type=TYPE",
+				 form->typed);
+	if (*failed || is_strict || form_grid_at(form->known.status.type, 0))
+		return form_set_test(form, failed, functions, f);
+	return fields_say(&form->event, f, "grid", GRID_GENERAL, "grid_version", "1",
+			  "functions_expected", "1", "results", "power:success", NULL);
+}
+
+/* Makes the results from the outcome and the failed functions. Released nodes would ignore a
+ * failure that names no function, so the results are then left missing. */
+static int add_test(struct form *form, bool is_strict, struct fault *f)
+{
+	struct fields *event = &form->event;
+	struct buffer failed = { .max = FORM_LINE_MAX };
+	const char *result = fields_value(event, "result");
+	const int outcome = result ? word_value(&trac__outcome__descriptor, result) : 0;
+	const bool is_listed = fields_value(event, STATED_FAILED);
+	const bool has_passed = outcome == TRAC__OUTCOME__SUCCESS;
+	bool is_unclear = outcome < 0;
+	int rc = 0;
+	if (form->kind->tag != TRAC__EVENT__BODY_TESTED || fields_value(event, "results"))
+		return 0;
+	for (const struct field *one = event->at; rc == 0 && one < event->at + event->count;
+	     one++) {
+		if (!strcmp(one->name, STATED_FAILED))
+			rc = append_functions(one->value, &failed, f);
+		is_unclear |= !strcmp(one->name, "result") && one->value != result;
+	}
+	is_unclear |= failed.failed || (outcome && is_listed && has_passed == (failed.used > 0));
+	if (rc == 0 && is_unclear)
+		rc = fault_set(f, FAULT_INPUT,
+			       "the outcome of the test is not clear. Write either passed, or "
+			       "failed= with the functions that do not work");
+	fields_drop(event, "result");
+	fields_drop(event, STATED_FAILED);
+	if (rc == 0 && (is_listed || has_passed))
+		rc = set_results(form, text_end(&failed), is_strict, f);
+	buffer_clear(&failed);
+	return rc;
+}
+
+/* --- the meaning of the action's word --- */
+
+static bool names_organisation(const struct fields *event)
+{
+	const char *public = fields_value(event, "public");
+	const char *name = fields_value(event, ANSWER_PERSON);
+	char first[FIELD_NAME_SIZE];
+	if (public && word_value(&trac__public__descriptor, public) == TRAC__PUBLIC__ASSOCIATION)
+		return true;
+	if (!name || !*name)
+		return false;
+	snprintf(first, sizeof first, "%.*s", (int)strcspn(name, " -"), name);
+	const char *type = synonym_value(&trac__donor_type__descriptor, first);
+	return (type
+		&& word_value(&trac__donor_type__descriptor, type) != TRAC__DONOR_TYPE__INDIVIDUAL)
+	       || word_value(&trac__prescriber_type__descriptor, first) > 0
+	       || !name[strspn(name, "0123456789 ")];
+}
+
+/* Returns the field that the word of an action states, if any. The kind data_erased implies no
+ * success: a program that omits the result may have lost it. */
+static struct field find_meaning(const struct kind *k, const struct action *action)
+{
+	if (k->tag == TRAC__EVENT__BODY_RECEIVED)
+		return (struct field){ "origin", "external" };
+	if (k->tag == TRAC__EVENT__BODY_REPAIRED || (action && form_is_wipe(k)))
+		return (struct field){ "result", "success" };
+	if (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return (struct field){ "recipient_type", "final_user" };
+	return (struct field){ "", "" };
+}
+
+bool action_implies(const struct kind *k, const struct action *action, const char *field)
+{
+	return !strcmp(field, find_meaning(k, action).name) || k->tag == TRAC__EVENT__BODY_TESTED
+	       || (action && action->field && !strcmp(field, action->field));
+}
+
+static int add_meaning(struct form *form, const struct statement *s, struct fault *f)
+{
+	const struct field meaning = find_meaning(form->kind, s->action);
+	if (is_hand_back(&form->event) || names_organisation(&form->event))
+		return 0;
+	return add_absent(&form->event, meaning.name, meaning.value, f);
+}
+
+/* --- the event --- */
+
+static int choose_kind(struct selection *a, struct form *form, const struct action_request *q,
+		       const struct fields *stated, struct fault *f)
+{
+	const struct kind *kind = action_kind(q->action);
+	buffer_reset(&a->notes);
+	if (!action_choose(a, form, q->action))
+		return fault_set(f, FAULT_INPUT,
+				 form->known.is_loose
+					 ? _("\"%s\" does not apply to %s, which is a loose disk")
+					 : _("\"%s\" does not apply to %s, which is a device"),
+				 q->statement->word, form->typed);
+	/* A device from a workshop that recorded no shipment is recorded as received. */
+	if (kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED || fields_value(stated, "shipment"))
+		form->kind = kind;
+	if (form->kind == kind || form_is_elsewhere(form))
+		return 0;
+	const Trac__Event *recorded = selection_find_event(form, q->id);
+	if (recorded && recorded->body_case == kind->tag)
+		form->kind = kind;
+	if (recorded)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "no shipment of %s is known here. If it came from another workshop, run: "
+			 "trac record received %s origin=network",
+			 form->typed, form->typed);
+}
+
+static int add_identifiers(const struct selection *a, const struct form *form,
+			   const struct statement *s, struct fields *event, struct fault *f)
+{
+	if (!a->lot)
+		return s->devices.count ? add_all_absent(event, &form->known.ident, f) : 0;
+	if (fields_copy(event, &form->known.ident, f) < 0)
+		return -1;
+	return add_absent(event, "lot", a->lot, f);
+}
+
+static int add_history(struct form *form, const struct action_request *q, struct fault *f)
+{
+	const Trac__Event *recorded = selection_find_event(form, q->id);
+	const char *need = fields_value(&form->event, "need");
+	if (need && !*need) /* The device serves no request. */
+		fields_drop(&form->event, "need");
+	if (recorded && recorded->body_case == form->kind->tag) {
+		if (add_recorded_facts(form, recorded, f) < 0)
+			return -1;
+	} else if (add_facts(form, f) < 0 || add_disk(form, f) < 0) {
+		return -1;
+	}
+	return add_request(form, q->answers, f) < 0 ? -1 : form_scope_tag(form, f);
+}
+
+int stated_fill(struct selection *a, struct form *form, const struct action_request *q,
+		const struct fields *stated, struct fault *f)
+{
+	const bool is_literal = statement_is_literal(q->statement, form);
+	const bool uses_history = form->is_open && !is_literal;
+	const bool is_strict = q->batch->options.is_strict;
+	form->kind = q->action ? action_kind(q->action) : q->statement->kind;
+	fields_clear(&form->event);
+	if (uses_history && q->action && choose_kind(a, form, q, stated, f) < 0)
+		return -1;
+	if (fields_copy(&form->event, stated, f) < 0
+	    || fields_set(&form->event, "kind", form->kind->name, f) < 0
+	    || add_identifiers(a, form, q->statement, &form->event, f) < 0)
+		return -1;
+	if (is_literal)
+		return 0;
+	if ((uses_history && add_history(form, q, f) < 0) || add_test(form, is_strict, f) < 0)
+		return -1;
+	return is_strict ? 0 : add_meaning(form, q->statement, f);
+}

@@ -1,0 +1,354 @@
+/* Reads the words of a statement. */
+#include "cli/core/actions/statement.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/actions/internal.h"
+#include "cli/core/output/text.h"
+#include "proto/event/check.h"
+#include "proto/event/reflect.h"
+#include "proto/input/value.h"
+
+/* --- fields --- */
+
+static bool is_among(const char *name, const char *list)
+{
+	char one[FIELD_NAME_SIZE];
+	while (synonym_next(&list, one)) {
+		if (!strcmp(name, one))
+			return true;
+	}
+	return false;
+}
+
+static const ProtobufCFieldDescriptor *find_field(const struct kind *k, const char *name)
+{
+	const char *own = value_own_field(name);
+	return form_field(k, own ? own : name);
+}
+
+/* Returns the list of values of a field, or NULL. */
+static const ProtobufCEnumDescriptor *find_values(const struct kind *k, const char *name)
+{
+	const ProtobufCFieldDescriptor *d = form_field(k, name);
+	if (k->tag == TRAC__EVENT__BODY_TESTED && !strcmp(name, "result"))
+		return &trac__outcome__descriptor;
+	return d && d->type == PROTOBUF_C_TYPE_ENUM ? d->descriptor : NULL;
+}
+
+bool statement_is_field(const char *name)
+{
+	char field[FIELD_NAME_SIZE], ignored[FIELD_NAME_SIZE];
+	if (strlen(name) >= sizeof field)
+		return false;
+	if (*synonym_find("field", NULL, name).meaning || word_is(name, STATED_DISK)
+	    || word_is(name, ANSWER_OLD_DISK))
+		return true;
+	if (field_typed(NULL, name, field, &(struct fault){ 0 }) < 0)
+		return true; /* The name fits two fields. */
+	field[strcspn(field, ".")] = '\0';
+	return vocabulary_name(field, ignored);
+}
+
+/* Replaces the name with that of the field that it stands for with this value. Returns the field
+ * that the name implies, as FIELD=VALUE, or "". */
+static const char *resolve_synonym(const struct statement *s, char name[FIELD_NAME_SIZE],
+				   const char *value)
+{
+	struct synonym synonym = synonym_find("field", s->kind->name, name);
+	const bool is_own = find_field(s->kind, name) || !strcmp(name, "beneficiary");
+	char field[FIELD_NAME_SIZE];
+	while (synonym_next(&synonym.meaning, field)) {
+		const ProtobufCEnumDescriptor *values = find_values(s->kind, field);
+		/* Only a listed value moves from one field of the event to another. */
+		if (is_own && (!values || fields_value(&s->event, field)))
+			continue;
+		/* The last field takes an unknown value, so that the error lists its values. */
+		if (values && (is_own || *synonym.meaning) && !synonym_value(values, value))
+			continue;
+		memcpy(name, field, sizeof field);
+		return synonym.implied;
+	}
+	return "";
+}
+
+/* Returns the list to which a field belongs, and writes its name there. */
+static struct fields *find_destination(struct statement *s, char name[FIELD_NAME_SIZE])
+{
+	const struct kind *description = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
+	char described[FIELD_NAME_SIZE];
+	if (find_field(s->kind, name))
+		return &s->event;
+	if (!strcmp(name, STATED_DEVICE))
+		return &s->devices;
+	if (is_among(name, STATED_NOTE "," ANSWER_SHELF "," ANSWER_DUE))
+		return &s->private;
+	if (word_is(name, "grade")) {
+		snprintf(name, FIELD_NAME_SIZE, "grade");
+		return &s->grade;
+	}
+	if (field_typed(description, name, described, &(struct fault){ 0 }) < 0
+	    || !is_among(described, "device_type,model,year,cpu,memory,memory_bytes"))
+		return &s->event;
+	memcpy(name, described, sizeof described);
+	return &s->description;
+}
+
+static int add_implied_word(struct statement *s, const char *word, struct fault *f)
+{
+	return *word ? fields_add_typed(&s->event, s->kind, word, f) : 0;
+}
+
+int statement_add(struct statement *s, const char *typed, const char *value, struct fault *f)
+{
+	char name[FIELD_NAME_SIZE], size[VALUE_OWN_SIZE];
+	if (strlen(typed) >= sizeof name)
+		return fault_set(f, FAULT_USAGE, "unknown field \"%s\": the name is too long",
+				 quote_text(typed).text);
+	if (field_typed(s->kind, typed, name, f) < 0)
+		return -1;
+	const char *implied = resolve_synonym(s, name, value);
+	const ProtobufCEnumDescriptor *values = find_values(s->kind, name);
+	if (values && synonym_value(values, value))
+		value = synonym_value(values, value);
+	if (*implied && !strcmp(name, "after_bytes")) {
+		if (value_own(typed, "memory_bytes", value, size, f) < 0)
+			return -1;
+		value = size;
+	}
+	if (!strcmp(name, STATED_UNIT_PRICE)) {
+		s->has_unit_price = true;
+		snprintf(name, sizeof name, "price");
+	}
+	struct fields *to = find_destination(s, name);
+	if (to == &s->private && fields_value(to, name))
+		return fault_set(f, FAULT_INPUT,
+				 "%1s is given twice, as \"%s\" and \"%s\". Remove one of them",
+				 name, quote_text(fields_value(to, name)).text,
+				 quote_text(value).text);
+	if (fields_add(to, name, value, f) < 0)
+		return -1;
+	return add_implied_word(s, implied, f);
+}
+
+/* --- the whole statement --- */
+
+static int begin(struct statement *s, const char *word, struct fault *f)
+{
+	*s = (struct statement){ .word = word };
+	s->kind = statement_find_kind(word, &s->action, f);
+	if (!s->kind)
+		return -1;
+	return fields_add(&s->event, "kind", kind_by_name(word) ? word : s->kind->name, f);
+}
+
+static bool is_variant(const struct action *action, int value)
+{
+	return (action->id == ACTION_PASSED_ON && value == TRAC__RECIPIENT_TYPE__PUBLIC_BODY)
+	       || (action->id == ACTION_SOLD && value == TRAC__MODE__MARKET_SALE);
+}
+
+/* Adds the field that distinguishes the action from the others of its kind. */
+static int add_action_field(struct statement *s, struct fault *f)
+{
+	const struct action *action = s->action;
+	if (!action || !action->field)
+		return 0;
+	const ProtobufCEnumDescriptor *values = find_values(s->kind, action->field);
+	const char *typed = fields_value(&s->event, action->field);
+	if (!typed)
+		return fields_add(&s->event, action->field, action->word, f);
+	const int value = values ? word_value(values, typed) : 0;
+	if (values && (value == word_value(values, action->word) || is_variant(action, value)))
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "\"%s\" already means %1s=%1s. Remove that field, or write %1s in "
+			 "place of the action",
+			 s->word, action->field, action->word, s->kind->name);
+}
+
+/* Refuses a field that identifies one item, or that could be meant for each device or for all. */
+static int check_shared_field(const struct statement *s, const char *name, struct fault *f)
+{
+	const char *field = value_own_field(name) ? value_own_field(name) : name;
+	if (!strcmp(field, "price_cents") && !s->has_unit_price)
+		return fault_set(f, FAULT_INPUT,
+				 "the price could be that of each device or of all. Write "
+				 "unit_price= for the price of each");
+	if (word_value(&trac__identifier_kind__descriptor, name) > 0 || strstr(name, ".serial")
+	    || is_among(field, "medium,medium.wwn,old_disk,installed,removed,recovered,seen,"
+			       "beneficiary,need,weight_grams,cost_cents,amount_cents,minutes"))
+		return fault_set(f, FAULT_INPUT,
+				 "%1s cannot apply to several devices. Record each one separately",
+				 name);
+	return 0;
+}
+
+static int finish(struct statement *s, struct fault *f)
+{
+	/* Two serial numbers would merge two devices. */
+	if (s->devices.count && fields_value(&s->event, "serial"))
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
+				 quote_text(s->devices.at->value).text);
+	if (s->devices.count > STATED_DEVICES_MAX)
+		return fault_set(
+			f, FAULT_LIMIT,
+			"at most %d devices can be handled at once. Split them into smaller "
+			"groups",
+			STATED_DEVICES_MAX);
+	for (unsigned i = 0; s->devices.count > 1 && i < s->event.count; i++) {
+		if (check_shared_field(s, s->event.at[i].name, f) < 0)
+			return -1;
+	}
+	if (add_implied_word(s, synonym_find("action", NULL, s->word).implied, f) < 0)
+		return -1;
+	return add_action_field(s, f);
+}
+
+static bool is_named(const struct statement *s, const char *typed, const char *field)
+{
+	char name[FIELD_NAME_SIZE];
+	return strlen(typed) < sizeof name
+	       && field_typed(s->kind, typed, name, &(struct fault){ 0 }) == 0
+	       && !strcmp(name, field);
+}
+
+/* Beside a type of donor, the donor is a name even if it is a listed word, such as "mairie". */
+static int add_all(struct statement *s, const struct fields *all, const char *except,
+		   struct fault *f)
+{
+	bool has_donor_type = false;
+	int rc = 0;
+	for (unsigned i = 0; i < all->count; i++)
+		has_donor_type |= is_named(s, all->at[i].name, "donor_type");
+	for (unsigned i = 0; rc == 0 && i < all->count; i++) {
+		const struct field *one = &all->at[i];
+		if (has_donor_type && is_named(s, one->name, "donor"))
+			rc = fields_add(&s->event, "donor", one->value, f);
+		else if (strcmp(one->name, except) != 0)
+			rc = statement_add(s, one->name, one->value, f);
+	}
+	return rc < 0 ? -1 : finish(s, f);
+}
+
+const char *statement_action_key(const struct fields *fields)
+{
+	return fields_value(fields, "kind") ? "kind" : "action";
+}
+
+int statement_read_fields(struct statement *s, const struct fields *fields, struct fault *f)
+{
+	const char *key = statement_action_key(fields);
+	*s = (struct statement){ 0 };
+	if (!fields_value(fields, key))
+		return fault_set(f, FAULT_INPUT,
+				 "the event's kind is missing: add the field \"kind\". Run trac "
+				 "record --help for the kinds of events");
+	if (begin(s, fields_value(fields, key), f) < 0 || add_all(s, fields, key, f) < 0)
+		return -1;
+	if (s->devices.count > 1)
+		return fault_set(f, FAULT_INPUT,
+				 "%1s cannot apply to several devices. Record each one separately",
+				 key);
+	return 0;
+}
+
+void statement_clear(struct statement *s)
+{
+	fields_clear(&s->devices);
+	fields_clear(&s->event);
+	fields_clear(&s->description);
+	fields_clear(&s->grade);
+	fields_clear(&s->private);
+}
+
+/* --- the words of a command --- */
+
+const char *statement_placeholder(const char *field, char out[FIELD_NAME_SIZE])
+{
+	const char *dot = strrchr(field, '.');
+	snprintf(out, FIELD_NAME_SIZE, "%s", dot ? dot + 1 : field);
+	for (char *c = out; *c; c++) {
+		/* In UTF-8, the letters from à to ü are C3 A0 to C3 BC. */
+		const bool is_accented = c > out && (uint8_t)c[-1] == 0xc3 && (uint8_t)*c >= 0xa0;
+		if ((*c >= 'a' && *c <= 'z') || is_accented)
+			*c = (char)(*c - ('a' - 'A'));
+	}
+	return out;
+}
+
+/* Refuses a command that was pasted from an error or from the help, and not completed. */
+static int check_placeholder(const char *field, const char *value, struct fault *f)
+{
+	char placeholder[FIELD_NAME_SIZE];
+	const bool is_workshop = is_among(field, "to,vers") && is_among(value, "WORKSHOP,ATELIER");
+	if (is_workshop || (!*field && is_among(value, "DEVICE,APPAREIL,OUTCOME,RÉSULTAT"))
+	    || (*value && !strcmp(value, statement_placeholder(field, placeholder))))
+		return fault_set(f, FAULT_INPUT,
+				 "\"%s\" is a placeholder. Replace it with the true value",
+				 quote_text(value).text);
+	return 0;
+}
+
+/* Returns the number of fields that list the value, and stores one of them. An outcome is that of
+ * the action itself. */
+static unsigned find_listing(const struct kind *k, const char *value, const char **field)
+{
+	unsigned count = 0;
+	*field = "result";
+	if (find_values(k, *field) && synonym_value(&trac__outcome__descriptor, value))
+		return 1;
+	for (const struct field_rule *r = k->field; r->name; r++) {
+		const char *name = strcmp(r->name, "medium") ? r->name : "medium.type";
+		const ProtobufCEnumDescriptor *values = find_values(k, name);
+		if (values && synonym_value(values, value)) {
+			*field = name;
+			count++;
+		}
+	}
+	return count;
+}
+
+/* A word that follows a free text may be the rest of that text, so it is never interpreted. */
+static int name_bare_word(const struct statement *s, const char *word, const char *last_field,
+			  struct fields *out, struct fault *f)
+{
+	const char *field;
+	const unsigned listings = find_listing(s->kind, word, &field);
+	if (listings == 1 && (!*last_field || find_values(s->kind, last_field)))
+		return fields_add(out, field, word, f);
+	if (!listings && !*last_field)
+		return fields_add(out, STATED_DEVICE, word, f);
+	if (listings > 1)
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
+				 quote_text(word).text);
+	return fault_set(f, FAULT_USAGE,
+			 "\"%s\" is not FIELD=VALUE. Put quotes around a value with spaces, and "
+			 "write devices and outcomes before the first field",
+			 quote_text(word).text);
+}
+
+int statement_read_words(struct statement *s, const char *action, char *const *words, int count,
+			 struct fault *f)
+{
+	char name[FIELD_NAME_SIZE + 1];
+	const char *last_field = "";
+	struct fields named = { 0 };
+	int rc = begin(s, action, f);
+	for (int i = 0; rc == 0 && i < count; i++) {
+		const char *equals = strchr(words[i], '=');
+		snprintf(name, sizeof name, "%.*s", equals ? (int)(equals - words[i]) : 0,
+			 words[i]);
+		if (check_placeholder(name, equals ? equals + 1 : words[i], f) < 0)
+			rc = -1;
+		else if (!equals)
+			rc = name_bare_word(s, words[i], last_field, &named, f);
+		else if ((rc = fields_add_typed(&named, s->kind, words[i], f)) == 0)
+			last_field = named.at[named.count - 1].name;
+	}
+	if (rc == 0)
+		rc = add_all(s, &named, "", f);
+	fields_clear(&named);
+	return rc;
+}

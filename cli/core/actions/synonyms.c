@@ -1,0 +1,104 @@
+/* Looks up the words for actions, fields and values in conf/data/synonyms.tsv. */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/core/actions/internal.h"
+#include "proto/base/near.h"
+#include "proto/event/check.h"
+#include "proto/event/reflect.h"
+#include "proto/ident/data.h"
+
+enum { CELL_CLASS, CELL_SCOPE, CELL_WORDS, CELL_MEANING, CELL_IMPLIED };
+
+bool synonym_next(const char **list, char out[FIELD_NAME_SIZE])
+{
+	const size_t size = strcspn(*list, ",");
+	if (!**list)
+		return false;
+	snprintf(out, FIELD_NAME_SIZE, "%.*s", (int)size, *list);
+	*list += size + ((*list)[size] == ',');
+	return true;
+}
+
+struct synonym synonym_find(const char *class, const char *scope, const char *word)
+{
+	char one[FIELD_NAME_SIZE];
+	for (unsigned i = 0; i < data_synonyms.count; i++) {
+		const struct data_row row = data_row(&data_synonyms, i);
+		const char *words = row.cell[CELL_WORDS];
+		if (strcmp(row.cell[CELL_CLASS], class) != 0
+		    || (scope && *row.cell[CELL_SCOPE] && strcmp(row.cell[CELL_SCOPE], scope) != 0))
+			continue;
+		while (synonym_next(&words, one)) {
+			if (word_is(word, one))
+				return (struct synonym){ row.cell[CELL_MEANING],
+							 row.cell[CELL_IMPLIED] };
+		}
+	}
+	return (struct synonym){ "", "" };
+}
+
+const char *synonym_value(const ProtobufCEnumDescriptor *e, const char *word)
+{
+	if (word_value(e, word) > 0)
+		return word;
+	const char *meaning = synonym_find("value", e->short_name, word).meaning;
+	return *meaning ? meaning : NULL;
+}
+
+bool statement_is_failure(const char *word)
+{
+	const char *outcome = synonym_value(&trac__outcome__descriptor, word);
+	return outcome && word_value(&trac__outcome__descriptor, outcome) != TRAC__OUTCOME__SUCCESS;
+}
+
+const struct action *action_typed(const char *word)
+{
+	const struct action *a;
+	for (enum action_id id = 0; (a = action_get(id)); id++) {
+		if (word_is(word, activity_name(id)) || word_is(word, a->verb)
+		    || word_is(word, a->one))
+			return a;
+	}
+	return action_get(activity_parse_name(synonym_find("action", NULL, word).meaning));
+}
+
+static void refuse_action(const char *word, struct fault *f)
+{
+	struct near meant = near_to(word);
+	for (enum action_id id = 0; action_get(id); id++)
+		near_try(&meant, activity_name(id));
+	for (unsigned i = 0; i < KIND_COUNT; i++) {
+		near_try(&meant, kind_at(i)->name);
+		near_try(&meant, kind_at(i)->name_fr);
+	}
+	near_try(&meant, "refurbished");
+	if (meant.best)
+		fault_set(f, FAULT_INPUT, "\"%s\" is not a kind of event. Did you mean \"%s\"?",
+			  quote_text(word).text, meant.best);
+	else
+		fault_set(
+			f, FAULT_INPUT,
+			"\"%s\" is not a kind of event. To list the kinds, run trac record --help",
+			quote_text(word).text);
+}
+
+const struct kind *statement_find_kind(const char *word, const struct action **action,
+				       struct fault *f)
+{
+	const struct kind *kind = kind_by_name(word);
+	*action = kind ? NULL : action_typed(word);
+	if (*action && (*action)->id == ACTION_REPLACEMENT) {
+		fault_set(f, FAULT_USAGE,
+			  "a replacement concerns two devices. Run trac web, and choose Replace on "
+			  "the page of the device that came back");
+		return NULL;
+	}
+	if (*action)
+		return action_kind(*action);
+	if (!kind)
+		kind = kind_by_name(synonym_find("action", NULL, word).meaning);
+	if (!kind)
+		refuse_action(word, f);
+	return kind;
+}

@@ -1,0 +1,71 @@
+/* The help of trac record begins with the usual case. explain.c lists the fields. */
+#include "cli/record/help.h"
+
+#include <string.h>
+
+#include "cli/core/actions/actions.h"
+#include "cli/record/explain.h"
+
+static const char usual_case[] = N_(
+	"usage: trac record ACTION DEVICE... [FIELD=VALUE...]\n\n"
+	"Record what happened to a device, given its serial number, IMEI or label.\n\n"
+	"  trac record received    5CD1234XYZ type=laptop maker=HP donor_type=company\n"
+	"  trac record wiped       5CD1234XYZ            # or: trac import LOG-FILE\n"
+	"  trac record repaired    5CD1234XYZ part=battery\n"
+	"  trac record tested      5CD1234XYZ passed     # or: failed=keyboard,battery\n"
+	"  trac record refurbished 5CD1234XYZ\n"
+	"  trac record given       5CD1234XYZ public=low_income      # or: lent\n"
+	"  trac record sold        5CD1234XYZ price=80               # or: market_sale\n"
+	"  trac record sent        5CD1234XYZ to=WORKSHOP\n"
+	"  trac record recycled    5CD1234XYZ\n\n"
+	"A wipe or a repair succeeded, unless you write failed after the device. \"sold\"\n"
+	"is a solidarity sale. A device goes to its user, unless you add recipient_type=.\n"
+	"Details are optional: trac edit adds them later. Any action takes date=, note=.\n\n"
+	"The fields of one action:          trac record --help ACTION\n"
+	"All actions, options and streams:  trac record --help all\n");
+
+/* These sections end doc/vocabulary.md. */
+static void print_actions_and_options(struct context *c)
+{
+	const struct action *action;
+	fputs(_("\n# The actions\n\n| action | what happened | kind of event |\n"), c->out);
+	fputs("| --- | --- | --- |\n", c->out);
+	for (enum action_id id = 0; (action = action_get(id)); id++) {
+		if (action->group != GROUP_NONE && id != ACTION_EDITED)
+			fprintf(c->out, "| %s | %s | %s |\n", activity_name(id),
+				lang_plural(action->one, action->many, 1),
+				action_kind(action)->name);
+	}
+	fprintf(c->out, "\n# %s\n\n```text\n", _("Options and streams"));
+	help_verb(c, &verb_record);
+	fputs("```\n", c->out);
+}
+
+static void introduce_action(struct context *c, const char *word, const struct action *action)
+{
+	fprintf(c->out, _("usage: trac record %s DEVICE... [FIELD=VALUE...]\n\n"), word);
+	if (action->id == ACTION_DISK_CHANGED)
+		fputs(_("The removal of the old disk is recorded first. State where it went with "
+			"destination=,\nand add old_disk=NUMBER if you have its serial number.\n"),
+		      c->out);
+	if (action->field)
+		fprintf(c->out, _("\"%s\" records the event %s, with %s=%s.\n\n"),
+			activity_name(action->id), action_kind(action)->name, action->field,
+			action->word);
+}
+
+int record_help(struct context *c, const char *topic, struct fault *f)
+{
+	if (!topic) {
+		fputs(_(usual_case), c->out);
+		return 0;
+	}
+	const struct action *action = kind_by_name(topic) ? NULL : action_typed(topic);
+	if (action && !c->json)
+		introduce_action(c, topic, action);
+	if (explain_kind(c, topic, f) < 0)
+		return -1;
+	if (!strcmp(topic, "all"))
+		print_actions_and_options(c);
+	return 0;
+}

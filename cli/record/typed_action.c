@@ -1,0 +1,242 @@
+/* Plans a typed action with the user's help, and says what it means. */
+#include "cli/record/typed_action.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/fields/body.h"
+#include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
+#include "cli/core/wording/event_sentence.h"
+#include "cli/core/wording/fne_gap.h"
+#include "cli/record/record_ask.h"
+#include "cli/record/record_refuse.h"
+#include "cli/terminal/person.h"
+#include "cli/terminal/wrap.h"
+#include "proto/input/input.h"
+#include "proto/wire/unpack.h"
+
+/* This hash replaces a file that is not stored yet. */
+#define ATTACHMENT_STAND_IN "0000000000000000000000000000000000000000000000000000000000000000"
+
+/* --- planning --- */
+
+static bool may_ask(const struct typed_action *t)
+{
+	const struct context *c = t->context;
+	return !c->json && !c->quiet && t->selection.count == 1 && !t->selection.lot
+	       && t->selection.device->is_open && person_is_there(c->out);
+}
+
+/* Returns 1 if an answer was added to the statement, or else -1. `f` has the first problem. */
+static int ask_or_refuse(struct typed_action *t, unsigned device, struct fault *f)
+{
+	const struct form *form = &t->selection.device[device];
+	struct problems *problems = malloc(sizeof *problems);
+	problems_find(&t->plan, device, t->batch, problems);
+	int rc = problems->count ? 0 : -1;
+	for (unsigned i = 0; rc == 0 && i < problems->count; i++) {
+		*f = problems->at[i].why;
+		rc = home_blame_settings(t->context->home, f) ? -1 : 0;
+	}
+	if (rc == 0 && problems->missing == problems->count && may_ask(t))
+		rc = record_ask(t->context, form, problems->at->field, false, &t->statement, f);
+	if (rc == 0)
+		rc = record_refuse(t->context, t->arguments, &t->statement, form, problems, f);
+	if (rc < 0 && (t->selection.lot || t->selection.count > 1))
+		fault_prefix(f, "%s: nothing was recorded", form->typed);
+	free(problems);
+	return rc;
+}
+
+/* Returns the event as it will be signed, without the fields that are resolved only then. */
+static Trac__Event *open_event(const struct typed_action *t, const struct fields *event)
+{
+	struct buffer bytes = { .max = (size_t)2 * ENTRY_SIZE_MAX };
+	struct defaults d = { t->batch->commune, .now_ms = clock_now_ms() };
+	struct fields copy = { 0 };
+	struct fault ignored; /* The event has been validated. */
+	Trac__Event *e = NULL;
+	fields_copy(&copy, event, &ignored);
+	fields_drop(&copy, "beneficiary");
+	fields_drop(&copy, "attachment");
+	if (fields_value(event, "attachment"))
+		fields_add(&copy, "attachment", ATTACHMENT_STAND_IN, &ignored);
+	if (recording_ignores_serial(&copy))
+		fields_drop(&copy, "serial");
+	if (given_id_validate(&copy, &ignored) == 0
+	    && fields_event(&copy, &d, &bytes, d.id, &ignored) == 0)
+		e = event_open((struct span){ bytes.data, bytes.used }, &ignored);
+	fields_clear(&copy);
+	buffer_clear(&bytes);
+	return e;
+}
+
+unsigned typed_action_fne_gaps(const struct typed_action *t, unsigned device)
+{
+	const struct form *form = &t->selection.device[device];
+	Trac__Event *e = open_event(t, &form->event);
+	unsigned gaps = 0;
+	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		gaps = hand_over_fne_gaps(e->made_available, form->known.status.type);
+	unpack_free(e);
+	return gaps;
+}
+
+/* Asks the questions without which the event is valid, but counts for less. `asked` has the gaps
+ * that need no further question. Returns 1 if an answer was added, 0, or -1. */
+static int ask_details(struct typed_action *t, unsigned *asked, struct fault *f)
+{
+	const struct form *form = t->selection.device;
+	const unsigned gaps = typed_action_fne_gaps(t, 0);
+	int rc = 0;
+	if (!form_names_disk(&form->event) && form_is_ambiguous(form, clock_now_ms()))
+		return record_ask(t->context, form, STATED_DISK, false, &t->statement, f);
+	/* Released versions asked nothing of a complete event, and a script may have a terminal. */
+	if (!*asked && fields_value(&form->event, "public"))
+		return 0;
+	if (gaps & ~*asked & FNE_GAP_PUBLIC) {
+		*asked |= FNE_GAP_PUBLIC;
+		rc = record_ask(t->context, form, "public", true, &t->statement, f);
+	}
+	if (rc == 0 && gaps & ~*asked & FNE_GAP_TYPE) {
+		*asked |= FNE_GAP_TYPE;
+		rc = record_ask(t->context, form, "device_type", true, &t->statement, f);
+	}
+	return rc;
+}
+
+int typed_action_plan(struct typed_action *t, struct fault *f)
+{
+	struct action_request request = { .statement = &t->statement, .batch = t->batch };
+	unsigned asked = 0;
+	int rc;
+	memcpy(request.id, t->id, sizeof request.id);
+	do {
+		action_plan_clear(&t->plan);
+		rc = action_plan(&t->selection, &request, &t->plan, f);
+		for (unsigned i = 0; rc == 0 && i < t->plan.count; i++) {
+			if (action_validate(&t->plan, i, t->batch, f) < 0)
+				rc = ask_or_refuse(t, i, f);
+		}
+		if (rc == 0 && may_ask(t))
+			rc = ask_details(t, &asked, f);
+	} while (rc > 0);
+	return rc;
+}
+
+void typed_action_clear(struct typed_action *t)
+{
+	action_plan_clear(&t->plan);
+	action_clear(&t->selection);
+	statement_clear(&t->statement);
+}
+
+/* --- sentences --- */
+
+/* Appends "laptop HP EliteBook, ". */
+static void write_arriving(const Trac__Received *b, const char *maker, bool french,
+			   struct buffer *out)
+{
+	const char *word[] = { word_label(&trac__device_type__descriptor, b->device_type, french),
+			       maker, b->model };
+	const size_t start = out->used;
+	for (size_t i = 0; i < sizeof word / sizeof *word; i++) {
+		if (word[i] && *word[i])
+			write_format(out, "%s%s", out->used > start ? " " : "", safe(word[i]));
+	}
+	if (out->used > start)
+		write_format(out, ", ");
+}
+
+static void write_passed(const Trac__Tested *b, struct buffer *out)
+{
+	for (size_t i = 0; i < b->n_results; i++) {
+		if (b->results[i]->result != TRAC__OUTCOME__SUCCESS)
+			return;
+	}
+	if (b->n_results > 1 && b->n_results == b->functions_expected)
+		write_format(out, _(", all %zu functions work"), b->n_results);
+	else
+		write_format(out, "%s", _(", no failure"));
+}
+
+/* The sentence of a history omits some details that the user has just stated or implied. */
+static void write_event(const Trac__Event *e, const char *maker, const char *other, bool french,
+			struct buffer *out)
+{
+	const bool is_arrival = e->body_case == TRAC__EVENT__BODY_RECEIVED;
+	if (is_arrival)
+		write_arriving(e->received, maker, french, out);
+	if (is_arrival && e->received->origin == TRAC__ORIGIN__NETWORK && !e->received->discrepancy)
+		write_format(out, "%s", _("received from another workshop"));
+	else if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->edit)
+		body_words(e, french, out);
+	else
+		event_sentence(e, other, french, out);
+	if (e->body_case == TRAC__EVENT__BODY_TESTED)
+		write_passed(e->tested, out);
+}
+
+static void write_day(const char *label, const char *typed, struct buffer *out)
+{
+	char text[TIME_TEXT];
+	struct civil day;
+	if (typed && civil_read("date", typed, &day, &(struct fault){ 0 }) >= 0)
+		write_format(out, "%s %s", label,
+			     date_text(civil_to_ms(&day), day.zone_minutes, lang_is_french(),
+				       text));
+}
+
+void typed_action_describe(const struct typed_action *t, unsigned device,
+			   const struct fields *event, struct buffer *out)
+{
+	const struct form *form = &t->selection.device[device];
+	const struct fields *private = &t->statement.private;
+	const bool french = t->context->french;
+	const char *other = fields_value(event, "recipient");
+	const char *shelf = fields_value(private, ANSWER_SHELF);
+	const char *note = fields_value(private, STATED_NOTE);
+	Trac__Event *e = open_event(t, event);
+	if (!other)
+		other = fields_value(event, "target");
+	if (e)
+		write_event(e, fields_value(event, "maker"),
+			    other ? other : form->known.status.sender, french, out);
+	else
+		write_format(out, "%s", french ? form->kind->label_fr : form->kind->label);
+	unpack_free(e);
+	if (event != &form->event)
+		return;
+	write_day(_(", on"), fields_value(event, "date"), out);
+	write_day(_(", due on"), fields_value(private, ANSWER_DUE), out);
+	if (shelf && *shelf)
+		write_format(out, _(", shelf %s"), safe(shelf));
+	if (note && *note)
+		write_format(out, "%s", _(", with a private note"));
+}
+
+void typed_action_advise(const struct typed_action *t, unsigned device, const char *reference)
+{
+	const struct form *form = &t->selection.device[device];
+	const char *grid = fields_value(&form->event, "grid");
+	struct buffer text = { .max = FORM_TEXT_MAX };
+	if (!form->is_open) /* The type of the device was not looked up. */
+		return;
+	fne_gap_advise(&form->event, form->known.status.type, form->typed, reference, &text);
+	if (grid && !strcmp(grid, GRID_GENERAL) && !form->known.status.type)
+		write_format(&text,
+			     _("A full test needs the type of the device. To record one:\n"
+			       "  trac record tested %s passed type=TYPE\n"),
+			     safe(form->typed));
+	if (reference && form->kind->tag == TRAC__EVENT__BODY_REPAIRED && form->known.status.broken
+	    && !fields_value(&form->event, "operation"))
+		write_format(&text,
+			     _("A recorded defect remains until you state what was repaired:\n"
+			       "  trac edit %s operation=OPERATION\n"),
+			     reference);
+	fflush(t->context->out);
+	wrap_format(t->context->err, "%s", text_end(&text));
+	buffer_clear(&text);
+}

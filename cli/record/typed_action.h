@@ -1,0 +1,30 @@
+/* An action on the command line, from its words to the sentences that repeat what it means. */
+#ifndef TRAC_RECORD_TYPED_ACTION_H
+#define TRAC_RECORD_TYPED_ACTION_H
+
+#include "cli/core/actions/actions.h"
+#include "cli/terminal/verb.h"
+
+struct typed_action {
+	struct context *context;
+	const struct arguments *arguments;
+	struct batch *batch;
+	uint8_t id[EVENT_ID_SIZE];
+	struct statement statement;
+	struct selection selection;
+	struct action_plan plan;
+};
+
+/* Makes a valid plan for the selected devices. At a terminal, it asks for what is missing.
+ * Otherwise one error lists all problems. */
+int typed_action_plan(struct typed_action *t, struct fault *f);
+/* Appends what an event of a device means, such as "laptop HP, received from a company". */
+void typed_action_describe(const struct typed_action *t, unsigned device,
+			   const struct fields *event, struct buffer *out);
+/* Returns the result of hand_over_fne_gaps(), or 0 for another kind of event. */
+unsigned typed_action_fne_gaps(const struct typed_action *t, unsigned device);
+/* Prints what the gaps of a device's main event cost. `reference` is NULL in a dry run. */
+void typed_action_advise(const struct typed_action *t, unsigned device, const char *reference);
+void typed_action_clear(struct typed_action *t);
+
+#endif

@@ -1,0 +1,114 @@
+/* Reads the rows of a list of events that use the words of trac record, or that omit details. */
+#include <string.h>
+
+#include "cli/core/actions/actions.h"
+#include "cli/core/output/clock.h"
+#include "cli/workshop/lists/internal.h"
+
+/* --- the columns --- */
+
+static bool is_action_field(const struct column *c)
+{
+	return c->passed == PASSED_UNKNOWN && c->filled && statement_is_field(c->title);
+}
+
+static struct column *find_action_column(struct list *l)
+{
+	for (struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (!c->passed && !strcmp(c->is.field, "kind"))
+			return c;
+		if (c->passed == PASSED_UNKNOWN && !strcmp(c->title, "action")
+		    && !list_has(l, "kind") && list_has(l, "date"))
+			return c;
+	}
+	return NULL;
+}
+
+/* A list of kinds with a column "kind" keeps the reading of released versions. */
+int actions_find_columns(struct list *l, struct fault *f)
+{
+	struct column *words = find_action_column(l), *end = l->column + l->columns;
+	bool has_unread = words && words->passed, has_action = false, has_other = false;
+	for (const struct column *c = l->column; words && c < end; c++)
+		has_unread |= is_action_field(c);
+	if (!has_unread)
+		return 0;
+	int got = list_again(l, f);
+	if (got < 0)
+		return -1;
+	while ((got >= 0 || f->code == FAULT_INPUT) && (got = list_next(l, NULL, f)) != 0) {
+		const char *word = list_text(l, (unsigned)(words - l->column));
+		if (got < 0 || kind_by_name(word))
+			continue;
+		has_action |= action_typed(word) != NULL;
+		has_other |= !action_typed(word);
+	}
+	if (got < 0 || (words->passed && has_other))
+		return got;
+	has_action |= words->passed;
+	if (words->passed)
+		list_assign(l, words, "kind");
+	for (struct column *c = l->column; c < end; c++) {
+		if (!is_action_field(c) || (!has_action && strcmp(c->title, STATED_FAILED) != 0))
+			continue;
+		list_assign(l, c, c->title);
+		c->is.how = HOW_ADDED;
+	}
+	return 0;
+}
+
+/* --- the rows --- */
+
+/* The word of an action implies its success, unless an ignored cell contradicts it. */
+static int check_ignored_cells(const struct list *l, const struct fields *row, struct fault *f)
+{
+	for (unsigned i = 0; !fields_value(row, "result") && i < l->columns; i++) {
+		if (l->column[i].passed && statement_is_failure(list_text(l, i)))
+			return fault_set(f, FAULT_INPUT,
+					 "the column \"%s\" is not read, but reports a failure. "
+					 "State the outcome in a column named result",
+					 quote_text(l->column[i].title).text);
+	}
+	return 0;
+}
+
+struct row {
+	struct list_plan *plan;
+	const struct made_id *made;
+	struct defaults defaults;
+};
+
+static int add_event(void *context, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
+		     struct fault *f)
+{
+	const struct row *row = context;
+	struct list_plan *plan = row->plan;
+	struct defaults d = row->defaults;
+	struct fields own = { 0 };
+	const bool is_main = !memcmp(id, d.id, sizeof d.id);
+	int rc = fields_copy(&own, event, f);
+	memcpy(d.id, id, sizeof d.id);
+	d.now_ms = clock_now_ms();
+	if (rc == 0 && row_states_wipe(&own))
+		rc = event_take_noon(&own, f);
+	if (rc == 0 && is_main)
+		rc = known_add_row(plan, &own, &d, row->made, f);
+	else if (rc == 0)
+		rc = batch_add(plan->batch, &own, &d, plan->list.line, f);
+	fields_clear(&own);
+	return rc;
+}
+
+int actions_add_row(struct list_plan *plan, const struct fields *fields, const struct defaults *d,
+		    const struct made_id *made, struct fault *f)
+{
+	const struct lists_request *q = plan->request;
+	struct row row = { plan, made, *d };
+	const struct action_sink sink = { plan->batch, q->is_dry_run ? NULL : add_event, &row,
+					  true };
+	row.defaults.needs_details = false;
+	if (check_ignored_cells(&plan->list, fields, f) < 0
+	    || made_id_ask(&plan->batch->client, made, row.defaults.id, f) < 0)
+		return -1;
+	return action_record_fields(fields, row.defaults.id, &sink, f);
+}
