@@ -181,9 +181,8 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	if (!strcmp(step->field, "failed"))
 		return take_test(s, name, line, skip, f);
 	if (skip || (!*line && !by)) {
-		const bool may_skip = s->is_typed
-			? form_is_optional(&s->form, step) || (skip && step->may_be_unstated)
-			: step->optional;
+		const bool may_skip = (skip && step->may_be_unstated)
+			|| (s->is_typed ? form_is_optional(&s->form, step) : step->optional);
 		if (!may_skip || talk_needs_disk(s, step->field))
 			return refuse_empty(s, step, f);
 		talk_remember(s, name, "");
