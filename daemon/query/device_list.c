@@ -152,6 +152,12 @@ static struct held complete_way(struct list *w, const struct held *h)
 	return whole;
 }
 
+static Trac__DeviceType type_of(const struct held *h)
+{
+	return h->class.type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
+					  : (Trac__DeviceType)h->class.type;
+}
+
 /* A hand-over whose private details were deleted has no gap that an edit could fill. */
 static unsigned read_fne_gaps(struct list *w, const struct held *h)
 {
@@ -162,7 +168,7 @@ static unsigned read_fne_gaps(struct list *w, const struct held *h)
 	}
 	unsigned gaps = 0;
 	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-		gaps = hand_over_fne_gaps(e->made_available, (Trac__DeviceType)h->class.type);
+		gaps = hand_over_fne_gaps(e->made_available, type_of(h));
 	unpack_free(e);
 	w->examined++;
 	return gaps;
@@ -173,13 +179,12 @@ static unsigned read_fne_gaps(struct list *w, const struct held *h)
 static bool may_be_incomplete(const struct held *h)
 {
 	return h->class.state == STATE_DISTRIBUTED && !h->class.with_partner
-	       && (!h->class.type || is_fne_type((Trac__DeviceType)h->class.type));
+	       && (!h->class.type || is_fne_type(type_of(h)));
 }
 
 static unsigned step_of(const struct held *h)
 {
-	const Trac__DeviceType type = h->class.type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
-								 : (Trac__DeviceType)h->class.type;
+	const Trac__DeviceType type = type_of(h);
 	return step_awaited((struct readiness){
 		.type = type,
 		.data = h->class.data,
