@@ -64,7 +64,8 @@ static int find_alike(struct selection *a, struct fault *f)
 
 void selection_begin_stated(struct selection *a, const struct batch *b)
 {
-	*a = (struct selection){ .context = { b->client.home, b->member, lang_is_french(), "" } };
+	*a = (struct selection){ .context = { b->client.home, b->member, lang_is_french(),
+					      .thing = "" } };
 	buffer_init(&a->notes, FORM_TEXT_MAX);
 }
 

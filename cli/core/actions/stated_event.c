@@ -293,8 +293,12 @@ static int add_identifiers(const struct selection *a, const struct form *form,
 {
 	if (!a->lot)
 		return s->devices.count ? add_all_absent(event, &form->known.ident, f) : 0;
-	if (fields_copy(event, &form->known.ident, f) < 0)
-		return -1;
+	for (unsigned i = 0; i < form->known.ident.count; i++) {
+		const struct field *one = &form->known.ident.at[i];
+		if (!fields_value(&s->event, one->name)
+		    && fields_add(event, one->name, one->value, f) < 0)
+			return -1;
+	}
 	return add_absent(event, "lot", a->lot, f);
 }
 
