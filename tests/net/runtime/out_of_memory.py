@@ -55,7 +55,9 @@ def run(*words):
                           stdin=subprocess.DEVNULL, capture_output=True, timeout=TIMEOUT_S)
     if done.returncode == 0:
         return done.stdout
-    assert done.returncode == 73 and done.stderr.count('\n') == 1, done
+    # trac record may already have said what it recorded.
+    errors = [line for line in done.stderr.splitlines() if 'received from a company' not in line]
+    assert done.returncode == 73 and len(errors) == 1, done
     assert 'out of memory' in done.stderr, done
     return None
 
