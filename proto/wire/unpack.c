@@ -49,6 +49,7 @@ static void *member_at(const struct frame *w, unsigned offset)
 
 static inline void *task_alloc(const struct task *t, const struct frame *w, size_t size)
 {
+	t->arena->budget += ARENA_GAP; /* A sanitized build must accept the same messages. */
 	void *at = arena_alloc(t->arena, size);
 	if (!at)
 		fault_set(t->f, FAULT_INPUT, "%s: cannot allocate more than %zu bytes of memory to "
