@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "cli/api/route.h"
-#include "store/home/settings_table.h"
+#include "store/home/address.h"
 
 static void add_host(struct api_address *a, const char *host)
 {
@@ -53,18 +53,19 @@ static void add_machine_names(struct api_address *a)
 
 int api_address_parse(struct api_address *a, const char *text, struct fault *f)
 {
+	char address[ADDRESS_MAX + 1];
 	struct in_addr v4;
-	if (strlen(text) > ADDRESS_MAX || !setting_is_host_port(text))
+	if (!address_read(text, ADDRESS_HTTP, address))
 		return fault_set(
 			f, FAULT_USAGE,
 			"invalid address \"%.60s\". Use HOST:PORT, such as 127.0.0.1:8440, "
 			"or *:8440 for all interfaces",
 			text);
-	const char *colon = strrchr(text, ':');
-	const int brackets = *text == '[';
+	const char *colon = strrchr(address, ':');
+	const int brackets = *address == '[';
 	*a = (struct api_address){ .port = (unsigned)strtoul(colon + 1, NULL, 10) };
-	snprintf(a->bind, sizeof a->bind, "%.*s", (int)(colon - text) - 2 * brackets,
-		 text + brackets);
+	snprintf(a->bind, sizeof a->bind, "%.*s", (int)(colon - address) - 2 * brackets,
+		 address + brackets);
 	a->is_loopback = inet_pton(AF_INET, a->bind, &v4) == 1
 				 ? ntohl(v4.s_addr) >> 24 == IN_LOOPBACKNET
 				 : !strcmp(a->bind, "localhost") || !strcmp(a->bind, "::1");

@@ -14,6 +14,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/base/near.h"
 #include "proto/wire/unpack.h"
+#include "store/home/address.h"
 #include "store/home/settings_table.h"
 
 static const struct setting *find_setting(const char *name, struct fault *f)
@@ -176,6 +177,22 @@ static int reload(struct context *c, const struct setting *t, struct fault *f)
 	return rc;
 }
 
+/* A node that was created with a loopback address listens only there. */
+static void warn_unreachable(const struct context *c)
+{
+	char trac[COMMAND_MAX], listen[ADDRESS_MAX + 1];
+	struct settings s;
+	struct fault ignored; /* The settings have just been checked. */
+	if (settings_read(&s, c->home, &ignored) < 0 || !*s.address
+	    || address_is_loopback(s.address) || !address_is_loopback(s.listen))
+		return;
+	address_derive_listen(s.address, listen);
+	wrap_format(c->err,
+		    _("warning: this node accepts connections only from this machine. To accept "
+		      "others, run: %sconfig set listen '%s'\n"),
+		    home_trac_command(c->home, trac), listen + strlen(ADDRESS_SCHEME));
+}
+
 static int run_set(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct settings changed = { 0 };
@@ -188,7 +205,11 @@ static int run_set(struct context *c, const struct arguments *a, struct fault *f
 			f, FAULT_REFUSED,
 			"you may not change the settings in %.200s. Run this command with sudo",
 			c->home);
-	return write_setting(c->home, t, &changed, f) < 0 ? -1 : reload(c, t, f);
+	if (write_setting(c->home, t, &changed, f) < 0)
+		return -1;
+	if (!strcmp(t->name, "address"))
+		warn_unreachable(c);
+	return reload(c, t, f);
 }
 
 static void complete_name(const struct completion *request)

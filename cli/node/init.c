@@ -38,6 +38,7 @@
 #include "proto/wire/member.pb-c.h"
 #include "store/files/keyfile.h"
 #include "store/files/owner.h"
+#include "store/home/address.h"
 
 /* --- the plan: all parts are collected and checked before anything is created --- */
 
@@ -163,23 +164,16 @@ static int take_commune(struct plan *p, const char *text, struct fault *f)
 	return take_text(p->home.self.commune, COMMUNE_SIZE, text, "commune", f);
 }
 
-/* Checks only the form HOST:PORT; tracd checks the rest and also accepts *:PORT and port 0. */
 static int take_listen(struct plan *p, const char *text, struct fault *f)
 {
-	bool scheme = !strncmp(text, "tcp://", 6);
-	int size = snprintf(p->listen, sizeof p->listen, "%s%s", scheme ? "" : "tcp://", text);
-	const char *port = strrchr(text, ':');
-	size_t digits = port ? strspn(port + 1, "0123456789") : 0;
-	if (size <= ADDRESS_MAX && digits && digits <= 5 && !port[1 + digits]
-	    && !strpbrk(text, " \"\\"))
-		return 0;
-	return fault_set(f, FAULT_USAGE, "--listen \"%s\" is not HOST:PORT", safe(text));
+	return address_read(text, ADDRESS_LISTEN, p->listen) ? 0
+		: fault_set(f, FAULT_USAGE, "--listen \"%s\" is not HOST:PORT", safe(text));
 }
 
 static int take_address(struct plan *p, const char *text, struct fault *f)
 {
 	struct member *m = &p->home.self;
-	if (address_complete(text, m->address[0]) < 0)
+	if (!address_read(text, ADDRESS_NODE, m->address[0]))
 		return fault_set(f, FAULT_USAGE, "--address \"%s\" is not HOST:PORT with a port of 1 "
 				 "to 65535", safe(text));
 	m->address_count = 1;
@@ -188,7 +182,10 @@ static int take_address(struct plan *p, const char *text, struct fault *f)
 
 static int take_http(struct plan *p, const char *text, struct fault *f)
 {
-	return take_text(p->http, ADDRESS_MAX, text, "http", f);
+	if (!*text || (address_read(text, ADDRESS_HTTP, p->http) && address_is_loopback(p->http)))
+		return 0;
+	return fault_set(f, FAULT_USAGE, "--http \"%s\" is not a loopback address with a port, "
+					 "such as 127.0.0.1:7480", safe(text));
 }
 
 int plan_peer(struct plan *p, const char *text, struct fault *f)
@@ -230,16 +227,6 @@ static const struct part plan_part[] = {
 	{ NULL, NULL },
 };
 
-static bool is_wildcard(const char *listen)
-{
-	static const char *const any[] = { "tcp://*:", "tcp://0.0.0.0:", "tcp://[::]:" };
-	for (unsigned i = 0; i < sizeof any / sizeof *any; i++) {
-		if (!strncmp(listen, any[i], strlen(any[i])))
-			return true;
-	}
-	return false;
-}
-
 static int refuse_network_options(const struct arguments *a, struct fault *f)
 {
 	static const char *const option[] = { "network", "authority", "peer", "listen", "address",
@@ -252,13 +239,10 @@ static int refuse_network_options(const struct arguments *a, struct fault *f)
 	return 0;
 }
 
-/* Takes the parts from the operand and the options. */
-static int plan_given(struct plan *p, const struct arguments *a, struct fault *f)
+static int refuse_options_of_other_roles(const struct plan *p, const struct arguments *a,
+					 struct fault *f)
 {
-	struct member *m = &p->home.self;
-	const char *text;
-	if (a->count && plan_role(p, a->operand[0], f) < 0)
-		return -1;
+	const struct member *m = &p->home.self;
 	if (p->standalone && refuse_network_options(a, f) < 0)
 		return -1;
 	const bool founds = m->role == TRAC__ROLE__AUTHORITY;
@@ -272,6 +256,17 @@ static int plan_given(struct plan *p, const struct arguments *a, struct fault *f
 						    "network from the authority's key. Omit "
 						    "--network, and give the key with --authority");
 	}
+	return 0;
+}
+
+/* Takes the parts from the operand and the options. */
+static int plan_given(struct plan *p, const struct arguments *a, struct fault *f)
+{
+	struct member *m = &p->home.self;
+	const char *text;
+	if ((a->count && plan_role(p, a->operand[0], f) < 0) ||
+	    refuse_options_of_other_roles(p, a, f) < 0)
+		return -1;
 	for (const struct part *part = plan_part; part->option; part++) {
 		for (unsigned i = 0; (text = given_at(a, part->option, i)); i++) {
 			if (part->take(p, text, f) < 0)
@@ -279,8 +274,8 @@ static int plan_given(struct plan *p, const struct arguments *a, struct fault *f
 		}
 	}
 	/* the listening address is also the public one, unless it is a wildcard */
-	if (!m->address_count && *p->listen && !is_wildcard(p->listen))
-		m->address_count = address_complete(p->listen, m->address[0]) == 0;
+	if (!m->address_count && *p->listen && !address_is_wildcard(p->listen))
+		m->address_count = address_read(p->listen, ADDRESS_NODE, m->address[0]);
 	return 0;
 }
 
@@ -295,15 +290,16 @@ static int plan_is_whole(const struct plan *p, struct fault *f)
 	if (p->standalone && (!m->name[0] || !m->commune[0]))
 		return fault_set(f, FAULT_USAGE, "a standalone workshop needs its name and its commune: "
 				 "trac init standalone --name NAME --commune INSEE");
-	if (!p->home.network[0]) {
-		return (m->role == TRAC__ROLE__AUTHORITY)
-			? fault_set(f, FAULT_USAGE, "an authority needs a name for its network. "
-						    "Give it with --network, for example "
-						    "fne.example")
-			: fault_set(f, FAULT_USAGE, "a hub or workshop needs the public key of its "
-						    "network's authority. Give it with "
-						    "--authority");
-	}
+	if (m->role == TRAC__ROLE__AUTHORITY && (!p->home.network[0] || !m->name[0]))
+		return fault_set(f, FAULT_USAGE, "an authority needs a name for its network, a name "
+				 "of its own and, to accept connections, an address: trac init "
+				 "authority --network NETWORK --name NAME --address HOST:PORT");
+	if (!p->home.network[0])
+		return fault_set(f, FAULT_USAGE, "a hub or workshop belongs to a network. To join "
+				 "one, run trac join INVITATION, or give the network's key with "
+				 "--authority and a name with --name. To found one, run trac init "
+				 "authority. For a workshop without a network, run trac init "
+				 "standalone");
 	if (!m->name[0])
 		return fault_set(f, FAULT_USAGE, "--name is missing. A member name has 1 to %d "
 						 "characters: a-z, 0-9, and single hyphens between "
@@ -477,7 +473,8 @@ static int plan_ask(struct plan *p, struct context *c, const struct arguments *a
 		if (ask_ask(p, c, q, f) < 0)
 			return -1;
 		/* the options were read before the role was known */
-		if (!q->option && p->standalone && plan_given(p, a, f) < 0)
+		if (!q->option && (refuse_options_of_other_roles(p, a, f) < 0 ||
+				   (p->standalone && plan_given(p, a, f) < 0)))
 			return -1;
 	}
 	return 0;
@@ -1073,6 +1070,7 @@ static int convert_home(struct plan *p, struct context *c, const struct argument
 		*p->home.self.name = '\0';
 		if (standalone_return(c->home, f) < 0 || plan_from_home(p, c->home, f) < 0)
 			return -1;
+		service_warn_unused(c, a);
 	} else if (join_network(p, c, given(a, "yes") != NULL, f) < 0) {
 		return -1;
 	}

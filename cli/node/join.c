@@ -218,6 +218,21 @@ static int check_home(const char *home, struct fault *f)
 	return state == HOME_GOOD ? 0 : home_refuse(home, state, f);
 }
 
+static void warn_without_invitation(const struct context *c, const struct arguments *a)
+{
+	static const char *const names[] = { "title", "commune" };
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		if (given(a, names[i]))
+			wrap_format(c->err,
+				    _("warning: --%s has no effect without an invitation\n"),
+				    names[i]);
+	}
+	if (given(a, "address") && !given(a, "peer"))
+		wrap_format(c->err, _("warning: --address has no effect without an invitation, or "
+				      "--peer with the name of the workshop that will connect to "
+				      "this one\n"));
+}
+
 static int join_by_text(struct context *c, const struct arguments *a, struct buffer *b,
 			struct fault *f)
 {
@@ -236,6 +251,7 @@ static int join_by_text(struct context *c, const struct arguments *a, struct buf
 				 "line, which has the form KEYHEX@HOST:PORT. Copy the whole line "
 				 "again",
 				 INVITATION_PREFIX);
+	warn_without_invitation(c, a);
 	return check_home(c->home, f) < 0 ? -1 : add_join_line(c, trim(text), f);
 }
 
@@ -245,6 +261,7 @@ static int change_peers(struct context *c, const struct arguments *a, struct fau
 	if (a->count > 0 || given(a, "authority") || (removed && (added || given(a, "address"))))
 		return fault_set(f, FAULT_USAGE,
 				 "use --peer only with --address, and use --remove alone");
+	warn_without_invitation(c, a);
 	if (check_home(c->home, f) < 0 || home_refuse_standalone(c->home, f) < 0)
 		return -1;
 	return added ? join_peer_accept(c, added, given(a, "address"), f)
@@ -259,12 +276,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "authority") && a->count > 0)
 		return fault_set(f, FAULT_USAGE,
 				 "--authority only prints the authority's key: use it alone");
+	if (a->count == 0)
+		warn_without_invitation(c, a);
 	if (given(a, "authority"))
 		return print_authority(c, f);
-	if (a->count == 0 && given(a, "address"))
-		wrap_format(c->err, _("warning: --address has no effect without an invitation, or "
-				      "--peer with the name of the workshop that will connect to "
-				      "this one\n"));
 	if (a->count == 0)
 		return check_home(c->home, f) < 0 ? -1 : print_join_line(c, f);
 	buffer_init(&text, TEXT_BYTES_MAX);

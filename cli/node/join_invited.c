@@ -186,8 +186,10 @@ static int prepare_home(struct context *c, const struct arguments *a, struct joi
 	if (exists && home_read(c->home, &h, f) < 0)
 		return -1;
 	if (exists && memcmp(h.authority.key, j->authority.key, KEY_SIZE) == 0
-	    && strcmp(h.self.name, in->name) == 0)
+	    && strcmp(h.self.name, in->name) == 0) {
+		service_warn_unused(c, a);
 		return 0;
+	}
 	if (exists && standalone_state(c->home) == STANDALONE_NO)
 		return refuse_other_node(c, j, &h, f);
 	if (!is_used_by(in, &h) && join_check_reply(j->reply, f) < 0)
@@ -268,9 +270,11 @@ static void print_advice(const struct context *c, const struct home *h, bool is_
 	home_trac_command(c->home, command);
 	if (h->self.role == TRAC__ROLE__HUB && h->self.address_count == 0)
 		wrap_format(c->out,
-			    _("Workshops cannot connect to this hub yet. Set listen and address in "
-			      "%s/tracd.conf, restart tracd, and run: %sstatus\n"),
-			    c->home, command);
+			    _("Workshops cannot connect to this hub until it has an address. Run:\n"
+			      "  %sconfig set listen '*:PORT'\n"
+			      "  %sconfig set address HOST:PORT\n"
+			      "Then the authority runs: trac member move %s HOST:PORT\n"),
+			    command, command, h->self.name);
 	if (h->self.role == TRAC__ROLE__HUB)
 		wrap_format(c->out,
 			    _("To let this hub invite workshops, the authority runs: "

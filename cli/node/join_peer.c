@@ -12,12 +12,14 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/node/await.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/join.h"
 #include "cli/node/reload.h"
 #include "cli/terminal/wrap.h"
 #include "proto/wire/topic.h"
 #include "proto/wire/unpack.h"
+#include "store/home/address.h"
 
 /* tracd-net needs a moment to restart with a new port. */
 #define POLL_MS 100
@@ -93,23 +95,12 @@ static int add_key(struct settings *s, const uint8_t key[LINK_KEY_SIZE], struct 
 	return 0;
 }
 
-/* Writes the value of listen that suits an address: the same port, on all interfaces unless the
- * address is one of loopback. */
-static void derive_listen(const char *address, char out[ADDRESS_MAX + 1])
-{
-	const char *port = strrchr(address, ':');
-	if (!port || strncmp(address, "tcp://127.0.0.1:", strlen("tcp://127.0.0.1:")) == 0)
-		snprintf(out, ADDRESS_MAX + 1, "%s", address);
-	else
-		snprintf(out, ADDRESS_MAX + 1, "tcp://*%s", port);
-}
-
 /* Keeps a value of listen that the administrator has chosen, such as a forwarded port. */
 static int set_address(struct settings *s, const char *address, struct fault *f)
 {
 	char derived[ADDRESS_MAX + 1];
-	derive_listen(s->address, derived);
-	if (address && address_complete(address, s->address) < 0)
+	address_derive_listen(s->address, derived);
+	if (address && !address_read(address, ADDRESS_NODE, s->address))
 		return fault_set(f, FAULT_USAGE,
 				 "--address \"%s\" is not HOST:PORT with a port of 1 to 65535",
 				 safe(address));
@@ -118,7 +109,7 @@ static int set_address(struct settings *s, const char *address, struct fault *f)
 				 "this workshop has no address yet. Add --address HOST:PORT, with "
 				 "the address at which the other workshop can reach this machine");
 	if (!*s->listen || strcmp(s->listen, derived) == 0)
-		derive_listen(s->address, s->listen);
+		address_derive_listen(s->address, s->listen);
 	return 0;
 }
 
@@ -144,6 +135,7 @@ static int check_listening(const char *home, struct fault *f)
 
 static int reload_and_listen(struct context *c, struct fault *f)
 {
+	const unsigned nodes = await_count_nodes(c->home);
 	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_RELOAD,
 					  TRAC__REPLY__BODY_DONE, f);
 	if (!r)
@@ -153,12 +145,15 @@ static int reload_and_listen(struct context *c, struct fault *f)
 	if (is_late && !c->json && !c->quiet)
 		reload_print_late(c, r->late);
 	unpack_free(r);
-	for (unsigned i = 0; !is_late && i < POLLS_MAX; i++) {
-		const int rc = check_listening(c->home, f);
-		if (rc != 0)
-			return rc < 0 ? -1 : 0;
-		poll(NULL, 0, POLL_MS);
+	int listens = is_late;
+	for (unsigned i = 0; i < POLLS_MAX && listens == 0; i++) {
+		listens = check_listening(c->home, f);
+		if (listens == 0)
+			poll(NULL, 0, POLL_MS);
 	}
+	if (listens < 0)
+		return -1;
+	await_reconnection(c->home, nodes);
 	return 0;
 }
 
@@ -167,7 +162,12 @@ int join_peer_accept(struct context *c, const char *name, const char *address, s
 	static struct settings s;
 	uint8_t key[LINK_KEY_SIZE];
 	char line[JOIN_MAX + 1];
-	const int revoked = find_workshop(c->home, name, &s, key, f);
+	struct await wait = { 0 };
+	int revoked;
+	/* The authority may have admitted that workshop a moment ago. */
+	do
+		revoked = find_workshop(c->home, name, &s, key, f);
+	while (revoked < 0 && f->code == FAULT_ABSENT && await_other_nodes(&wait, c->home));
 	if (revoked > 0)
 		return fault_set(f, FAULT_REFUSED,
 				 "%s cannot be a peer, because the authority has revoked it", name);
@@ -185,7 +185,7 @@ int join_peer_accept(struct context *c, const char *name, const char *address, s
 			c->out,
 			_("%s was added to this workshop's peers. Allow incoming connections to "
 			  "%s in the firewall and on the router. Then, at %s, run:\n"),
-			name, s.address + strlen("tcp://"), name);
+			name, s.address + strlen(ADDRESS_SCHEME), name);
 	fprintf(c->out, "%s%s\n", c->quiet ? "" : "  sudo trac join ", line);
 	return 0;
 }

@@ -31,6 +31,7 @@
 #include "proto/members/request.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
+#include "store/home/address.h"
 
 /* --- addresses: an address at which nobody answers is asked about --- */
 
@@ -105,8 +106,12 @@ static int run_move(struct context *c, const struct arguments *a, struct fault *
 						 "at most %d", count,
 				 MEMBER_ADDRESSES_MAX);
 	for (size_t i = 0; i < count; i++) {
-		if (address_complete(a->operand[i + 1], address[i]) < 0)
-			return fault_set(f, FAULT_USAGE, "\"%s\" is not HOST:PORT", a->operand[i + 1]);
+		const char *text = a->operand[i + 1];
+		/* The member log also takes ipc://PATH. */
+		if (address_is_valid(text))
+			snprintf(address[i], sizeof address[i], "%s", text);
+		else if (!address_read(text, ADDRESS_NODE, address[i]))
+			return fault_set(f, FAULT_USAGE, "\"%s\" is not HOST:PORT", text);
 		list[i] = address[i];
 	}
 	for (size_t i = 0; i < count; i++) {

@@ -14,6 +14,7 @@
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
 #include "store/files/beside.h"
+#include "store/home/address.h"
 #include "store/home/settings.h"
 
 #define OUTPUT_MAX 4096
@@ -59,14 +60,15 @@ static int start_without_systemd(const struct context *c)
 	return 1;
 }
 
-static int derive_listen(const char *home, struct fault *f)
+static int add_listen(const char *home, struct fault *f)
 {
 	static struct settings set;
 	char line[ADDRESS_MAX + 32];
 	struct fault ignored; /* tracd reports invalid settings when it starts */
-	if (settings_read(&set, home, &ignored) < 0 || *set.listen || !strrchr(set.address, ':'))
+	if (settings_read(&set, home, &ignored) < 0 || *set.listen || !*set.address)
 		return 0;
-	snprintf(line, sizeof line, "listen = \"tcp://*%s\"", strrchr(set.address, ':'));
+	address_derive_listen(set.address, set.listen);
+	snprintf(line, sizeof line, "listen = \"%s\"", set.listen);
 	return conf_add(home, line, "listen", f);
 }
 
@@ -76,10 +78,24 @@ void service_print_start(const struct context *c)
 	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 }
 
+void service_warn_unused(const struct context *c, const struct arguments *a)
+{
+	static const char *const names[] = { "name",    "title",   "structure",
+					     "commune", "address", "http" };
+	char trac[COMMAND_MAX];
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		if (given(a, names[i]))
+			wrap_format(c->err,
+				    _("warning: --%s has no effect, because the node already "
+				      "exists. To see its settings, run: %sconfig list\n"),
+				    names[i], home_trac_command(c->home, trac));
+	}
+}
+
 int service_set_up(const struct context *c, enum service_start start, struct fault *f)
 {
 	const bool is_attended = !c->json && !c->quiet && person_is_there(c->out);
-	if (derive_listen(c->home, f) < 0)
+	if (add_listen(c->home, f) < 0)
 		return -1;
 	if (getuid() != 0 || !home_is_service(c->home))
 		return 0;

@@ -20,5 +20,7 @@ enum service_start {
  */
 int service_set_up(const struct context *c, enum service_start start, struct fault *f);
 void service_print_start(const struct context *c);
+/* For a node that already existed, warns of each given option that describes a new one. */
+void service_warn_unused(const struct context *c, const struct arguments *a);
 
 #endif

@@ -21,6 +21,7 @@
 #include "cli/web/ui.h"
 #include "cli/workshop/documents/qr.h"
 #include "store/files/folder.h"
+#include "store/home/address.h"
 
 #define ROOM_PORT 8443
 #define WRONG_MAX 5
@@ -117,16 +118,19 @@ static int keep_folder(char out[PATH_MAX], struct fault *f)
 }
 
 /* Takes "192.168.1.10" and "192.168.1.10:9000". */
-static int address_read(const char *typed, char address[INET_ADDRSTRLEN], uint16_t *port,
-			struct fault *f)
+static int read_listen(const char *typed, char address[INET_ADDRSTRLEN], uint16_t *port,
+		       struct fault *f)
 {
 	struct in_addr ignored;
-	char *end = NULL;
-	const size_t size = strcspn(typed, ":");
-	const unsigned long n = typed[size] ? strtoul(typed + size + 1, &end, 10) : ROOM_PORT;
-	snprintf(address, INET_ADDRSTRLEN, "%.*s", (int)size, typed);
-	if (size >= INET_ADDRSTRLEN || inet_pton(AF_INET, address, &ignored) != 1 ||
-	    (end && *end) || !n || n > 65535 || !strcmp(address, "0.0.0.0"))
+	char with_port[2 * ADDRESS_MAX], whole[ADDRESS_MAX + 1] = ":0";
+	snprintf(with_port, sizeof with_port, "%s:%d", typed, ROOM_PORT);
+	if (!address_read(typed, ADDRESS_HTTP, whole))
+		address_read(with_port, ADDRESS_HTTP, whole);
+	const size_t size = strcspn(whole, ":");
+	const unsigned long n = strtoul(whole + size + 1, NULL, 10);
+	snprintf(address, INET_ADDRSTRLEN, "%.*s", (int)size, whole);
+	if (size >= INET_ADDRSTRLEN || inet_pton(AF_INET, address, &ignored) != 1 || !n ||
+	    !strcmp(address, "0.0.0.0"))
 		return fault_set(f, FAULT_USAGE, "--listen needs this computer's address on the "
 						 "local network, such as 192.168.1.10 (see ip "
 						 "address), not %s", typed);
@@ -177,7 +181,7 @@ int tablets_open(struct web *w, const char *listen, const char *proxy, struct fa
 	code_make(room);
 	if (proxy && proxy_at(room, proxy, f) == 0)
 		return 0;
-	if (listen && address_read(listen, address, &port, f) == 0 && keep_folder(folder, f) == 0)
+	if (listen && read_listen(listen, address, &port, f) == 0 && keep_folder(folder, f) == 0)
 		room->door.cert = open_certificate(folder, address, f);
 	if (room->door.cert && door_open(&room->door, w, address, &port, f) == 0) {
 		snprintf(room->host, sizeof room->host, "%s:%u", address, port);

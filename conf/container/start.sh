@@ -8,6 +8,7 @@ conf=$TRAC_HOME/tracd.conf
 check_health() {
 	local address status
 	address=$(sed -n 's/^ *http *= *"\(.*\)".*/\1/p' "$conf" | tail -n 1 | tr -d '[]')
+	address=${address#tcp://}
 	exec 3<>"/dev/tcp/${address%:*}/${address##*:}"
 	printf 'GET /health HTTP/1.0\r\nHost: localhost\r\n\r\n' >&3
 	read -r _ status _ <&3
@@ -22,6 +23,8 @@ join_network() {
 		exit 78
 	fi
 	trac join --yes --quiet ${TRAC_ADDRESS:+--address "$TRAC_ADDRESS"} - <<<"$TRAC_INVITATION"
+	# A published port does not lead to the container's loopback interface.
+	[ -z "${TRAC_ADDRESS:-}" ] || trac config set --quiet listen "*:${TRAC_ADDRESS##*:}"
 }
 
 # add_setting NAME VALUE: leaves a setting that the administrator has written unchanged
@@ -31,6 +34,7 @@ if [ "${1:-}" = --health ]; then
 	check_health
 	exit
 fi
+[ $# -eq 0 ] || echo "tracd-container: warning: these arguments have no effect: $*" >&2
 [[ -e $conf && ! -e $TRAC_HOME/join-unfinished ]] || join_network
 unset TRAC_INVITATION
 add_setting http 127.0.0.1:7480

@@ -153,12 +153,13 @@ static void on_closed(void *ctx, const char *why)
 	http_end(ctx, 0);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
 	static struct http h;
 	const struct channel_calls calls = { on_message, on_closed, NULL, &h };
+	(void)argv;
 	log_init("tracd-http", LOG_NOTE);
-	if (fcntl(IPC_FD, F_GETFD) < 0) {
+	if (fcntl(IPC_FD, F_GETFD) < 0 || argc > 1) {
 		fputs("tracd-http is started by tracd, not by hand\n", stderr);
 		return 64;
 	}

@@ -332,7 +332,8 @@ void settings_differ(const struct settings *a, const struct settings *b,
 	for (unsigned i = 0; i < settings_count && used < SETTINGS_NAMES_MAX; i++) {
 		const struct setting *t = &settings_table[i];
 		const char *one = (const char *)a + t->offset, *other = (const char *)b + t->offset;
-		if (t->type == SETTING_TEXT ? strcmp(one, other) : memcmp(one, other, t->room))
+		const bool is_text = t->type == SETTING_TEXT || t->type == SETTING_ADDRESS;
+		if (is_text ? strcmp(one, other) : memcmp(one, other, t->room))
 			used += (size_t)snprintf(out + used, SETTINGS_NAMES_MAX - used, "%s%s",
 						 used ? ", " : "", t->name);
 	}

@@ -9,61 +9,12 @@
 #include "proto/event/kind.h"
 #include "proto/members/policy.h"
 #include "proto/wire/member.pb-c.h"
+#include "store/home/address.h"
 #include "store/home/remote.h"
 
 #define FIELD(name) offsetof(struct settings, name), sizeof ((struct settings *)0)->name
 
 /* --- syntax of texts --- */
-
-static bool is_port(const char *text, long least)
-{
-	size_t digits = strspn(text, "0123456789");
-	if (digits == 0 || digits > 5 || text[digits] != '\0')
-		return false;
-	long port = strtol(text, NULL, 10);
-	return port >= least && port <= 65535;
-}
-
-/* Accepts host:port, [v6]:port or, if any is true, *:port. */
-static bool is_host_port(const char *text, long least_port, bool any)
-{
-	static const char name[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-		"0123456789.-_";
-	size_t host;
-	if (*text == '[') {
-		host = strspn(text + 1, "0123456789abcdefABCDEF:.");
-		if (host == 0 || text[1 + host] != ']')
-			return false;
-		host += 2;
-	} else if (any && *text == '*') {
-		host = 1;
-	} else {
-		host = strspn(text, name);
-	}
-	return host > 0 && text[host] == ':' && is_port(text + host + 1, least_port);
-}
-
-bool setting_is_host_port(const char *text)
-{
-	return is_host_port(text, 0, true);
-}
-
-static bool is_listener(const char *text)
-{
-	return *text == '\0' || setting_is_host_port(text);
-}
-
-static bool is_listen(const char *text)
-{
-	return *text == '\0' ||
-	       (strncmp(text, "tcp://", 6) == 0 && is_host_port(text + 6, 0, true));
-}
-
-static bool is_address(const char *text)
-{
-	return *text == '\0' ||
-	       (strncmp(text, "tcp://", 6) == 0 && is_host_port(text + 6, 1, false));
-}
 
 static bool is_whole_path(const char *text)
 {
@@ -78,11 +29,7 @@ static bool is_copy(const char *text)
 
 static bool is_http(const char *text)
 {
-	if (*text == '\0')
-		return true;
-	return is_host_port(text, 0, false) &&
-	       (strncmp(text, "127.", 4) == 0 || strncmp(text, "[::1]:", 6) == 0 ||
-		strncmp(text, "localhost:", 10) == 0);
+	return *text == '\0' || address_is_loopback(text);
 }
 
 /* Reads the names of groups, separated by spaces. -1: one is unknown. */
@@ -166,16 +113,11 @@ static bool read_peer(struct peer_address *to, const char *text)
 	to->address[0] = '\0';
 	if (!at)
 		return hex_read(to->key, LINK_KEY_SIZE, text) == 0;
-	if (at - text != 2 * LINK_KEY_SIZE || !is_host_port(at + 1, 1, false) ||
-	    strlen(at + 1) + strlen("tcp://") > ADDRESS_MAX)
+	if (at - text != 2 * LINK_KEY_SIZE || !address_read(at + 1, ADDRESS_NODE, to->address))
 		return false;
 	memcpy(key, text, sizeof key - 1);
 	key[sizeof key - 1] = '\0';
-	if (hex_read(to->key, LINK_KEY_SIZE, key) < 0)
-		return false;
-	memcpy(to->address, "tcp://", 6);
-	memcpy(to->address + 6, at + 1, strlen(at + 1) + 1);
-	return true;
+	return hex_read(to->key, LINK_KEY_SIZE, key) == 0;
 }
 
 /* --- the table --- */
@@ -207,17 +149,16 @@ const struct setting settings_table[] = {
 	  "The INSEE code of the commune where the organisation is based",
 	  FAULT_WORDS("an INSEE code of 5 characters, such as 31555 or 2A004, or nothing"),
 	  NULL, 0, is_commune, FIELD(commune) },
-	{ "listen", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	{ "listen", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address on which this node accepts connections from other nodes. If empty, it only "
 	  "makes outgoing connections, which works behind NAT",
-	  FAULT_WORDS("tcp://host:port, tcp://*:port for all interfaces (port 0 picks a free "
-		      "port), or nothing"),
-	  NULL, 0, is_listen, FIELD(listen) },
-	{ "address", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
+	  NULL, ADDRESS_LISTEN, NULL, FIELD(listen) },
+	{ "address", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address at which other nodes reach this node. It is published to the network at "
 	  "admission",
-	  FAULT_WORDS("tcp://host:port, or nothing"),
-	  NULL, 0, is_address, FIELD(address) },
+	  FAULT_WORDS("host:port, or nothing"),
+	  NULL, ADDRESS_NODE, NULL, FIELD(address) },
 	{ "alert_program", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
 	  "A program to run when an alert is raised and when it is cleared. See tracd.conf(5)",
 	  FAULT_WORDS("the absolute path of a program, or nothing"),
@@ -228,22 +169,22 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("the absolute path of a directory, a remote directory as USER@HOST:DIR or "
 		      "ssh://USER@HOST:PORT/DIR, or nothing"),
 	  NULL, 0, is_copy, FIELD(backup_copy) },
-	{ "http", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	{ "http", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The loopback address that serves the pages, health checks, metrics and logs over HTTP. "
 	  "If empty, HTTP is disabled",
 	  FAULT_WORDS("a local address (127.0.0.1:port, [::1]:port or localhost:port; port 0 picks "
 		      "a free port), or an empty value to disable this listener"),
-	  NULL, 0, is_http, FIELD(http) },
-	{ "http_public", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	  NULL, ADDRESS_HTTP, is_http, FIELD(http) },
+	{ "http_public", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address that serves only the public pages, usually for a reverse proxy that "
 	  "publishes them at public_url. Requires the setting http",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
-	  NULL, 0, is_listener, FIELD(http_public) },
-	{ "http_metrics", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	  NULL, ADDRESS_HTTP, NULL, FIELD(http_public) },
+	{ "http_metrics", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address that serves only /metrics, /health and /ready, for monitoring from another "
 	  "machine. It has no authentication",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
-	  NULL, 0, is_listener, FIELD(http_metrics) },
+	  NULL, ADDRESS_HTTP, NULL, FIELD(http_metrics) },
 	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify workshops", NULL,
 	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
 	  "at /verify, workshops (a hub's directory) at /workshops",
@@ -293,10 +234,10 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("a PostgreSQL connection string, such as host=/run/postgresql dbname=tracd, "
 		      "or nothing"),
 	  NULL, 0, NULL, FIELD(sql) },
-	{ "api", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	{ "api", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address at which trac api serves other programs and wiping benches",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
-	  NULL, 0, is_listener, FIELD(api.listen) },
+	  NULL, ADDRESS_HTTP, NULL, FIELD(api.listen) },
 	{ "api_certificate", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
 	  "The TLS certificate chain of trac api. If empty, a self-signed certificate is used",
 	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
@@ -385,6 +326,12 @@ static bool take_text(const struct setting *t, char *to, const char *value)
 	return true;
 }
 
+static bool take_address(const struct setting *t, char *to, const char *value)
+{
+	char address[ADDRESS_MAX + 1] = "";
+	return (!*value || address_read(value, t->first, address)) && take_text(t, to, address);
+}
+
 static bool take_number(const struct setting *t, unsigned *to, const char *value)
 {
 	size_t digits = strspn(value, "0123456789");
@@ -443,6 +390,8 @@ bool setting_take(const struct setting *t, struct settings *s, const char *value
 	switch (t->type) {
 	case SETTING_TEXT:
 		return take_text(t, field, value);
+	case SETTING_ADDRESS:
+		return take_address(t, field, value);
 	case SETTING_NUMBER:
 		return take_number(t, field, value);
 	case SETTING_CHOICE:
@@ -476,6 +425,7 @@ bool setting_format(const struct setting *t, const struct settings *s, unsigned 
 		return false;
 	switch (t->type) {
 	case SETTING_TEXT:
+	case SETTING_ADDRESS:
 		snprintf(out, SETTING_VALUE_SIZE, "%s", (const char *)field);
 		break;
 	case SETTING_NUMBER:

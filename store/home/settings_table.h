@@ -12,6 +12,7 @@
 
 enum setting_type {
 	SETTING_TEXT,      /* a string; least and most limit its bytes */
+	SETTING_ADDRESS,   /* a text that address_read() takes; first is its enum address_use */
 	SETTING_NUMBER,
 	SETTING_CHOICE,    /* one of the names; the value is first + its index */
 	SETTING_PEERS,     /* a list of strings; least and most limit their number */
@@ -39,8 +40,6 @@ extern const unsigned settings_count;
 /* Returns NULL if no setting has that name. */
 const struct setting *setting_find(const char *name);
 
-/* Accepts HOST:PORT, [IPv6]:PORT and *:PORT. */
-bool setting_is_host_port(const char *text);
 bool setting_is_list(const struct setting *t);
 /* Checks a value and writes it to its field. false: not accepted, nothing changed. */
 bool setting_take(const struct setting *t, struct settings *s, const char *value);

@@ -27,6 +27,7 @@
 #include "store/files/beside.h"
 #include "store/files/keyfile.h"
 #include "store/files/owner.h"
+#include "store/home/address.h"
 #include "store/home/settings.h"
 
 /* --- who may use it --- */
@@ -280,13 +281,6 @@ const char *home_vkey(const char *home, char out[VKEY_TEXT_MAX])
 
 /* --- the settings --- */
 
-int address_complete(const char *text, char out[ADDRESS_MAX + 1])
-{
-	bool scheme = strstr(text, "://") != NULL;
-	int size = snprintf(out, ADDRESS_MAX + 1, "%s%s", scheme ? "" : "tcp://", text);
-	return size <= ADDRESS_MAX && address_is_valid(out) ? 0 : -1;
-}
-
 /* Whether text is a link key in 64 hexadecimal digits, '@' and HOST:PORT. */
 static bool is_peer(const char *text)
 {
@@ -296,7 +290,7 @@ static bool is_peer(const char *text)
 	if (!at || at - text != 2 * LINK_KEY_SIZE)
 		return false;
 	snprintf(hex, sizeof hex, "%s", text);
-	return hex_read(key, sizeof key, hex) == 0 && address_complete(at + 1, address) == 0;
+	return hex_read(key, sizeof key, hex) == 0 && address_read(at + 1, ADDRESS_NODE, address);
 }
 
 int join_line_check(const char *text, struct fault *f)
@@ -347,6 +341,10 @@ bool home_blame_settings(const char *home, struct fault *f)
 	struct fault why;
 	if (f->code != FAULT_INPUT || !fault_field(f, field, sizeof field) ||
 	    strcmp(field, "commune") != 0 || home_member_read(home, &m, &why) == 0)
+		return false;
+	/* The node is still to be created, so the commune was an option. */
+	const enum home_state state = home_state(home);
+	if (state == HOME_ABSENT || state == HOME_EMPTY)
 		return false;
 	*f = why;
 	return true;

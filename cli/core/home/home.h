@@ -124,9 +124,6 @@ struct signer *home_signer(const char *home, const struct home *h, struct fault 
  * there. */
 void home_note_saved(const char *home, const char *name, const char *place);
 
-/* Completes HOST:PORT to a tcp:// address; takes a whole tcp:// or ipc:// address as it is. -1:
- * not an address. */
-int address_complete(const char *text, char out[ADDRESS_MAX + 1]);
 /* Fails unless text has the form of a join line, KEYHEX@HOST:PORT. */
 int join_line_check(const char *text, struct fault *f);
 /* The public link key, from its file, which only the owner and root may read. */

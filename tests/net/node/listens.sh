@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# However a server is created or restored, it listens on the port of its address.
+# However a server is created or restored, it listens on the port of its address, and only on
+# loopback if that is a loopback address.
 # area: node
 # cost: light
 set -euo pipefail
@@ -10,10 +11,8 @@ cd "$(dirname "$0")/../../.."
 . tests/net/backup/workshop.bash
 
 is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$1"); }
-# The test must not listen beyond loopback.
 start_on_loopback() {
-	says "listen = \"tcp://*:$2\"" cat "$WORK/$1/tracd.conf"
-	sed -i 's|tcp://[*]|tcp://127.0.0.1|' "$WORK/$1/tracd.conf"
+	says "listen = \"tcp://127.0.0.1:$2\"" cat "$WORK/$1/tracd.conf"
 	start "$1"
 	wait_for 10 "$1 listens" is_listening "$2"
 }
@@ -27,6 +26,19 @@ next_port
 trac lille join --yes --address "127.0.0.1:$PORT" "$(trac authority invite lille --hub)" >/dev/null
 start_on_loopback lille "$PORT"
 stop lille
+
+say "a hub without an address is told how to get one"
+trac metz join --yes "$(trac authority invite metz --hub)" >"$WORK/advice"
+next_port
+start metz
+while read -r command; do
+	command=${command/\*/127.0.0.1} command=${command/HOST/127.0.0.1}
+	TRAC_HOME=$WORK/authority PATH=$BIN:$PATH exits 0 bash -c "${command/PORT/$PORT}" </dev/null
+done < <(grep -o 'trac .*PORT.*' "$WORK/advice")
+wait_for 10 "metz listens" is_listening "$PORT"
+assert_json ".members[] | select(.name == \"metz\") | .address == [\"tcp://127.0.0.1:$PORT\"]" \
+	trac authority members --json
+stop metz
 
 say "a server that version 1.0.0 left without the setting is reported, and a restore adds it"
 stop authority

@@ -67,7 +67,8 @@ while read -r list; do
 done < <(sed -n 's/^#\([a-z_]*\) = {}$/\1/p' conf/tracd.conf.sample)
 alike good "title = \"a # b // c\" /* d */"
 alike good 'address = tcp://alpha.example:7700'
-alike bad 'address = "alpha.example:7700"'
+alike good 'address = "alpha.example:7700"'
+alike bad 'address = "alpha.example"'
 alike bad "title = \"$(printf 'a\tb')\""
 alike bad 'title = "no end'
 
