@@ -1,10 +1,31 @@
 #!/bin/bash
 # Runs a node where systemd does not: tracd itself, and the jobs of the timers in this directory.
-# usage: tracd-run [--background]    $TRAC_HOME is the data directory (/var/lib/tracd)
+# usage: tracd-run [--background] [--home DIR]    (default: $TRAC_HOME, else /var/lib/tracd)
 set -eu
 self=$(realpath "$0")
 PATH=${self%/*}:${self%/*/*}/bin:$PATH
-home=$(realpath -m "${TRAC_HOME:-/var/lib/tracd}")
+
+usage() { sed -n 's/^# usage:/usage:/p' "$self"; }
+refuse() { echo "tracd-run: $1" >&2; usage >&2; exit 64; }
+
+home=${TRAC_HOME:-/var/lib/tracd} mode=
+while [ $# -gt 0 ]; do
+	case $1 in
+	'') ;;
+	--background | --append-to-log) mode=$1 ;;
+	--home) home=${2:-}; [ $# -eq 1 ] || shift ;;
+	--home=*) home=${1#*=} ;;
+	--help) usage; exit ;;
+	*)
+		# Released versions accepted any argument after --background.
+		[ "$mode" ] || refuse "invalid argument '$1'"
+		echo "tracd-run: warning: the argument '$1' is unknown, and has no effect" >&2
+		;;
+	esac
+	shift
+done
+[ "$home" ] || refuse "--home needs a directory"
+home=$(realpath -m -- "$home")
 export TRAC_HOME=$home
 if [ "$home" = "$(realpath -m /var/lib/tracd)" ]; then
 	backups=/var/backups/tracd log=/var/log/tracd.log
@@ -20,6 +41,19 @@ if [ "$UID" -eq 0 ] && [ -d "$home" ] && [ ! -O "$home" ]; then
 fi
 
 is_running() { "${as_owner[@]}" trac status &>/dev/null; }
+
+# is_exchanging SECONDS: true if the node, which has run for so long, is making its first
+# connections or receiving what it lacks. A node that already has the member log waits less long for
+# a silent server.
+is_exchanging() {
+	local status untried='address:tcp[^}]*tried:null'
+	status=$("${as_owner[@]}" trac status --json 2>/dev/null | tr -d ' \n"')
+	if [[ $status =~ $untried ]]; then
+		[[ $status = *,admitted:false,* || $1 -lt 3 ]]
+	else
+		[[ $status =~ ,links:[1-9] && $status =~ ,(admitted:false|nodes:0|missing:[1-9]) ]]
+	fi
+}
 
 # The file is opened for each line, so it can be rotated without a signal.
 append_to_log() {
@@ -39,6 +73,8 @@ start_in_background() {
 		kill -0 $! 2>/dev/null || { wait "$writer" || true; tail -n 5 "$log" >&2; return 1; }
 		sleep 0.2
 	done
+	SECONDS=0
+	while [ "$SECONDS" -lt 10 ] && is_exchanging "$SECONDS"; do sleep 0.1; done
 }
 
 # A backup is named after the day in the node's commune, which may not be that of this machine.
@@ -88,12 +124,9 @@ run_jobs() {
 	done
 }
 
-case ${1:-} in
-'') ;;
+case $mode in
 --background) start_in_background; exit ;;
 --append-to-log) cd / && append_to_log; exit ;;
---help) sed -n 's/^# usage:/usage:/p' "$self"; exit ;;
-*) sed -n 's/^# usage:/usage:/p' "$self" >&2; exit 64 ;;
 esac
 cd /
 umask 0077

@@ -12,6 +12,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
+#include "cli/node/await.h"
 #include "cli/record/correct.h"
 #include "cli/record/help.h"
 #include "cli/record/lot_record.h"
@@ -140,6 +141,33 @@ static void find_alike(struct command *r)
 	}
 }
 
+/* Returns true if a device is said to arrive, and another workshop may still be sending the event
+ * of its shipment. */
+static bool lacks_shipment(const struct typed_action *t)
+{
+	const struct statement *s = &t->statement;
+	if (s->kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED
+	    || fields_value(&s->event, "shipment"))
+		return false;
+	for (unsigned i = 0; i < t->selection.count; i++) {
+		const struct form *form = &t->selection.device[i];
+		if (!*form->known.place.shipment && (form->known.is_new || form_is_elsewhere(form)))
+			return true;
+	}
+	return false;
+}
+
+static int select_devices(struct typed_action *t, struct fault *f)
+{
+	struct await wait = { 0 };
+	for (;;) {
+		const int rc = action_select_stated(&t->selection, &t->statement, t->batch, f);
+		if (!lacks_shipment(t) || !await_other_nodes(&wait, t->context->home))
+			return rc;
+		action_clear(&t->selection);
+	}
+}
+
 /* Records an action from the operands that follow its word. */
 static int record_words(struct command *r, const char *word, const struct arguments *a,
 			struct fault *f)
@@ -150,8 +178,7 @@ static int record_words(struct command *r, const char *word, const struct argume
 	*t = (struct typed_action){ r->c, a, .batch = &r->recording.batch };
 	memcpy(t->id, r->id, sizeof t->id);
 	if (statement_read_words(&t->statement, word, a->operand, a->count, f) < 0
-	    || action_select_stated(&t->selection, &t->statement, t->batch, f) < 0
-	    || typed_action_plan(t, f) < 0 || try_all(r, f) < 0)
+	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0 || try_all(r, f) < 0)
 		return -1;
 	memcpy(r->id, t->plan.device->id, sizeof r->id);
 	find_alike(r);
