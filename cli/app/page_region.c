@@ -52,6 +52,7 @@ struct region {
 	unsigned count, silent;
 	unsigned first, year;          /* the first month; the year of the last complete one */
 	int64_t now_ms;
+	int64_t due_ms;                /* of the monthly reports that are missing; 0: none is */
 };
 
 /* --- the data --- */
@@ -99,6 +100,7 @@ static void add_figure(struct region *r, const struct shown *one)
 	const unsigned at = year * 12 + month - 1 - r->first;
 	if (k == NUMBERS || i == r->count || at >= MONTHS)
 		return;
+	r->due_ms = one->due_ms ? one->due_ms : r->due_ms;
 	/* Unlike the numerator, the value omits hand-overs that may have been withdrawn. */
 	r->workshop[i].month[at][k] = (struct sum){
 		strtoull(shown_plain(one, value), NULL, 10), one->status != FIGURE_EXACT,
@@ -447,8 +449,14 @@ static void write_months(struct visit *v, const struct region *r)
 		_("Collected"), _("Refurbished"), _("Of which erased"), _("Given to recipients"),
 		_("Given to low-income households"),
 	};
-	char month[NUMBER_ROOM];
+	char month[NUMBER_ROOM], day[TIME_TEXT];
 	ui_card_begin(v, _("Month by month"), "");
+	if (r->due_ms) {
+		html(v, "<p>");
+		html(v, _("The missing totals of households are due by %s."),
+		     date_text(r->due_ms, 0, v->page.french, day));
+		html(v, "</p>\n");
+	}
 	table_begin(v, _("Month by month"));
 	html(v, "<thead><tr><th scope=\"col\">%s</th>", _("Month"));
 	for (unsigned k = 0; k <= HOUSEHOLDS; k++)

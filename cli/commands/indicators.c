@@ -25,33 +25,6 @@
 
 /* --- output --- */
 
-/* A party without a name goes by what it is, "company" or "local_mission". NULL: it has a name. */
-static const char *party_label(const char *name, bool french)
-{
-	const ProtobufCEnumDescriptor *const type[] = {
-		&trac__donor_type__descriptor, &trac__prescriber_type__descriptor,
-	};
-	for (unsigned i = 0; i < 2; i++) {
-		const int value = word_value(type[i], name);
-		if (value > 0 && !strcmp(word_of(type[i], value, false), name))
-			return word_label(type[i], value, french);
-	}
-	return NULL;
-}
-
-/* The same for people: words in their language, and "-" for what is not known. */
-static const char *group_text(const struct dimension *d, const char *name, bool french)
-{
-	const ProtobufCEnumDescriptor *e =
-		d->by == TRAC__GROUP_BY__BY_TYPE ? &trac__device_type__descriptor :
-		d->by == TRAC__GROUP_BY__BY_PUBLIC ? &trac__public__descriptor :
-		d->by == TRAC__GROUP_BY__BY_DONOR_TYPE ? &trac__donor_type__descriptor : NULL;
-	const char *label = e && *name ? word_label(e, word_value(e, name), french) : NULL;
-	if (d->by == TRAC__GROUP_BY__BY_PARTY)
-		label = party_label(name, french);
-	return label ? label : *name ? safe(name) : "-";
-}
-
 static void print_horizon(struct context *c, const struct indicator_table *a)
 {
 	const Trac__IndicatorReply *r = a->reply;
@@ -82,6 +55,7 @@ static void print_horizon(struct context *c, const struct indicator_table *a)
 			    number_text(r->large, c->french, n[2]));
 	fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
 		(unsigned)r->reporting, (unsigned)r->known);
+	summary_print_awaited(c, &a->message, r);
 }
 
 /* A single figure is named once, above its table. */
@@ -150,13 +124,15 @@ static int indicators_table(struct context *c, const struct indicator_table *a, 
 	return 0;
 }
 
-static int indicators_summary(struct context *c, const Trac__IndicatorRequest *q,
-			      const struct indicator_table *a, struct fault *f)
+static int indicators_summary(struct context *c, const struct indicator_table *a, struct fault *f)
 {
-	if (summary_print(c, q, a->shown, a->count, f) < 0)
+	if (summary_print(c, a, f) < 0)
 		return -1;
 	print_horizon(c, a);
-	fprintf(c->out, _("\nFor all %u indicators, add --all.\n"), a->count);
+	if (a->asked.dimension_count > 0)
+		fprintf(c->out, "\n%s\n", _("For all indicators, add --all."));
+	else
+		fprintf(c->out, _("\nFor all %u indicators, add --all.\n"), a->count);
 	return 0;
 }
 
@@ -204,7 +180,7 @@ static int indicators_print(struct context *c, const struct arguments *a,
 {
 	const int rc = c->json ? json_print(c->out, indicators_json(t), f)
 		: given(a, "csv") ? indicators_csv(c, t)
-		: summary_is_wanted(c, a) ? indicators_summary(c, &t->message, t, f)
+		: summary_is_wanted(c, a, t) ? indicators_summary(c, t, f)
 		: indicators_table(c, t, f);
 	if (rc == 0 && !c->json)
 		reach_print(&t->reach, given(a, "csv") ? c->err : c->out);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/commands/explained.h"
+#include "cli/commands/summary.h"
 #include "cli/core/client/client.h"
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/json.h"
@@ -183,6 +184,8 @@ static void print_figure(struct context *c, const struct explained *e)
 		snprintf(text, sizeof text, *parts ? "%s = %s (%s)" : "%s = %s", label, value, parts);
 	fprintf(c->out, "%s  ", s->id);
 	said_print(c->out, "", text);
+	if (s->due_ms)
+		summary_print_due(c, s->due_ms);
 }
 
 static void print_end(struct context *c, const struct explained *e)

@@ -125,6 +125,7 @@ bool spelling_is_abbreviation(const struct spelling *s);
 	X(report, WORKSHOP, DOCUMENTS) \
 	X(indicators, CORE, DOCUMENTS) \
 	X(indicators_explain, CORE, DOCUMENTS) \
+	X(indicators_send, CORE, DOCUMENTS) \
 	X(indicators_diff, CORE, DOCUMENTS) \
 	X(workshops, CORE, DOCUMENTS) \
 	X(log_export, CORE, DOCUMENTS) \

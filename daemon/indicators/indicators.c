@@ -21,6 +21,13 @@ static void on_paused(void *ctx)
 	hand_overs_restart(ctx);
 }
 
+static void on_committed(void *ctx, uint32_t log)
+{
+	struct indicators *self = ctx;
+	if (self->early.is_valid && log == self->own->number)
+		job_schedule(&self->early.search, 0);
+}
+
 static void check_sums(void *ctx)
 {
 	struct indicators *self = ctx;
@@ -37,11 +44,16 @@ static void report(void *ctx)
 {
 	struct indicators *self = ctx;
 	indicators_report_due_months(self);
+	early_report_verify(self);
 	revoked_reports_update(self);
 	page_households_update(self);
 }
 
-static const struct ledger_observer observer = { .summarise = on_summarise, .paused = on_paused };
+static const struct ledger_observer observer = {
+	.committed = on_committed,
+	.summarise = on_summarise,
+	.paused = on_paused,
+};
 
 struct indicators *indicators_create(const struct indicators_dependencies *d, struct fault *f)
 {
@@ -68,6 +80,7 @@ struct indicators *indicators_create(const struct indicators_dependencies *d, st
 		return NULL;
 	}
 	revoked_reports_init(self);
+	early_report_init(self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_HOUSEHOLD_SUMS, check_sums, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_SNAPSHOTS, expire_snapshot, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_REPORTS, report, self);
@@ -83,6 +96,7 @@ void indicators_destroy(struct indicators *self)
 	difference_destroy(self);
 	hand_overs_cancel(self);
 	retirement_destroy(self);
+	early_report_destroy(self);
 	job_cancel(&self->revoked.step);
 	free(self);
 }
@@ -96,6 +110,7 @@ bool indicators_answer(struct indicators *self, const Trac__Request *q, struct b
 		[TRAC__REQUEST__BODY_DIFFERENCE] = answer_difference,
 		[TRAC__REQUEST__BODY_EXPOSURE] = answer_exposure,
 		[TRAC__REQUEST__BODY_RETIRE] = answer_retire,
+		[TRAC__REQUEST__BODY_EARLY_REPORT] = answer_early_report,
 	};
 	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
 		return false;

@@ -7,7 +7,7 @@
  * Invariants:
  * - Households leave a workshop only as monthly sums, which only hubs can decrypt.
  * - A month is reported on the 3rd of the next one, so that no sum changes on the day on which a
- *   single device does.
+ *   single device does. On request, one report in each month is sent early.
  * - A number that may be incomplete is marked as a lower bound, and is never shown as exact.
  *
  * Threads: only the event loop may call these functions.
@@ -69,6 +69,8 @@ void indicators_end(struct indicator_task *task);
 unsigned indicators_last_due_month(void);
 /* Households have left the log, so the hubs need the sums of their months without delay. */
 void indicators_note_moved_households(struct indicators *self);
+/* A private detail of a hand-over was corrected, so an early report may have become false. */
+void indicators_note_corrected_household(struct indicators *self);
 /* Begins to report what is due. The work continues while the loop is idle. */
 void indicators_report_due_months(struct indicators *self);
 

@@ -13,6 +13,27 @@ struct revoked_reports {
 	unsigned next_member; /* the index in the registry */
 };
 
+/* The news that an early report contains, or would contain. */
+struct report_changes {
+	uint64_t households; /* hand-overs that no earlier report covers */
+	unsigned corrected;  /* months whose earlier report is replaced */
+	bool is_few;         /* Some month gains fewer hand-overs than publish_threshold. */
+	struct fault failure;
+};
+
+struct early_report {
+	struct report_changes changes;
+	/* The search for corrections. It runs after each commit while a report is valid. */
+	struct job search;
+	bool is_valid;
+	struct position searched; /* the end of the entries that were searched */
+	/* The hubs that held the first `size` entries of this node's log when they last answered. */
+	uint64_t size;
+	bool is_asking, is_delivered; /* is_delivered: to all that answered */
+	unsigned hub_count;
+	char hub[HUBS_ASKED][MEMBER_NAME_MAX + 1];
+};
+
 struct indicators {
 	struct runtime *runtime;
 	struct keys *keys;
@@ -30,8 +51,12 @@ struct indicators {
 	struct difference *difference;
 	struct fault counting;       /* why entries were not counted before the current task */
 	struct reporting *reporting; /* This is NULL unless reports are being written. */
-	unsigned next_month;         /* This month is reported next. It is 0 if none is due. */
-	bool has_moved_households;   /* Entries may have been emptied since the last reports. */
+	struct {
+		unsigned next_month;       /* This month is reported next, or 0 if none is due. */
+		bool has_moved_households; /* Entries may have been emptied since the last reports. */
+		bool has_corrections;      /* An early report may have become false. */
+	} pending;
+	struct early_report early;
 	struct {
 		unsigned until; /* The public pages have the households up to this month. */
 		unsigned asked; /* Other hubs are being asked for this month. */
@@ -145,9 +170,33 @@ void hand_overs_cancel(struct indicators *self);
 
 /* Hashes the keys of the members that read new reports. */
 void reports_hash_readers(const struct indicators *self, struct hash *out);
-/* Reports all months up to the current one, for a retirement. Returns 0 if that is done, 1 if the
- * caller must ask again, and -1 if the node cannot report. */
-int reports_write_last(struct indicators *self);
+/* Returns true if this node's households reach the hubs only through its reports. */
+bool reports_are_needed(const struct indicators *self);
+/* Finds the newest report of a month, and returns how many reports that month has. */
+unsigned reports_find(struct indicators *self, struct txn *t, unsigned month,
+		      struct position *last);
+
+/* A round examines a range of months, while the loop is idle. */
+enum round_kind {
+	ROUND_DUE,     /* reports the months that are due, and deletes old recipients */
+	ROUND_MOVED,   /* reports only the months whose households have left the log */
+	ROUND_EARLY,   /* reports all months up to the current one, and sets early.changes */
+	ROUND_PREVIEW, /* only sets early.changes */
+	ROUND_VERIFY,  /* withdraws the early reports whose hand-overs have changed */
+};
+/* No other round may be running. */
+void reports_begin_round(struct indicators *self, enum round_kind kind);
+
+/* --- early_report.c --- */
+
+void early_report_init(struct indicators *self);
+void early_report_destroy(struct indicators *self);
+/* Verifies the early reports if this node has recorded a correction since the last call. */
+void early_report_verify(struct indicators *self);
+/* Begins this month's early report, unless it exists. Returns 0 if it exists or none is needed, 1
+ * if the caller must ask again, and -1 if the node cannot report. */
+int early_report_write(struct indicators *self, struct fault *f);
+request_handler answer_early_report;
 
 /* --- retirement.c --- */
 

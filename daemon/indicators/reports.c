@@ -4,7 +4,8 @@
  *
  * A month is stated on the 3rd of the next one, or when the node runs again, and then stands. When
  * a device has come back since, or other hubs have to read it, it is stated anew on a 3rd, and the
- * earlier one is corrected. So no sum moves on the day on which one device does.
+ * earlier one is corrected. So no sum moves on the day on which one device does. The exception is
+ * an early report (early_report.c).
  *
  * A period is counted again only if its state has changed since it was last counted: its rows, the
  * saved sums of its months (own_counters.c), its readers or the version of tracd.
@@ -31,8 +32,6 @@
 #include "store/log/entries.h"
 #include "store/private/facts.h"
 
-/* Devices recorded late on the last of a month are in its first statement. */
-#define STATED_DAY 3
 #define DAY_MS INT64_C(86400000)
 /* Of a segment, so that its size tells nothing. */
 #define PAD 1024
@@ -78,7 +77,7 @@ static void report_level(struct indicators *self)
 
 /* --- counting here --- */
 
-static bool is_reporting(const struct indicators *self)
+bool reports_are_needed(const struct indicators *self)
 {
 	return recipients_private_since_ms(self->privatedb) && !own_counters_is_only_member(self)
 	       && registry_size(self->registry) > 0;
@@ -136,6 +135,11 @@ static unsigned statements(struct indicators *self, struct txn *t, struct period
 	}
 }
 
+unsigned reports_find(struct indicators *self, struct txn *t, unsigned month, struct position *last)
+{
+	return statements(self, t, (struct period){ month, false }, last);
+}
+
 void reports_hash_readers(const struct indicators *self, struct hash *out)
 {
 	struct buffer b;
@@ -149,20 +153,14 @@ void reports_hash_readers(const struct indicators *self, struct hash *out)
 	buffer_clear(&b);
 }
 
-static unsigned month_at(int64_t time_ms)
-{
-	struct civil day;
-	civil_from_ms(time_ms, 0, &day);
-	return (unsigned)(day.year * 12 + day.month - 1);
-}
-
-/* Returns true for a report from a wrong clock, with a tolerance for small corrections. A last
- * report is premature too once its month is due, because the workshop has not retired after all. */
+/* Returns true for a report from a wrong clock, with a tolerance for small corrections. An early
+ * report is premature too once its month is due, so that the regular report replaces it. */
 static bool is_premature(const Trac__Event *report)
 {
 	const unsigned month = report->hand_overs->month;
 	return report->recorded_ms > clock_wall_ms() + DAY_MS / 24
-	       || (month_at(report->recorded_ms) <= month && month <= indicators_last_due_month());
+	       || (report->recorded_ms < report_due_ms(month)
+		   && month <= indicators_last_due_month());
 }
 
 static bool is_stated(struct indicators *self, struct txn *t, struct period p)
@@ -185,9 +183,10 @@ struct statement {
 	unsigned number;                  /* of those before it */
 	struct position last;             /* of them */
 	uint64_t last_events, last_moved; /* what that one says */
-	bool replaces;                    /* it does not stand beside that one */
-	uint8_t mark[EVENT_ID_SIZE];      /* of that one */
-	bool has_first;                   /* lines before first are in statements that stand */
+	struct hash last_readers;
+	bool replaces;               /* it does not stand beside that one */
+	uint8_t mark[EVENT_ID_SIZE]; /* of that one */
+	bool has_first;              /* lines before first are in statements that stand */
 	struct position first;
 	uint64_t last_found;   /* the rows of the last statement that still exist */
 	uint64_t deleted_rows; /* a lower bound of the deleted rows whose totals are in `sums` */
@@ -212,7 +211,7 @@ struct lines {
 struct reporting {
 	struct job next_step;
 	int64_t step_end_ms;
-	bool only_moved;         /* states only periods whose households have left the log */
+	enum round_kind kind;
 	bool are_sums_saved;     /* the saved sums show which months have changed */
 	unsigned last;           /* month */
 	unsigned first_retained; /* the first month with totals of deleted rows, or UINT_MAX */
@@ -229,6 +228,11 @@ struct reporting {
 	struct statement statement;
 	struct lines lines;
 };
+
+static bool is_early(const struct reporting *r)
+{
+	return r->kind == ROUND_EARLY || r->kind == ROUND_PREVIEW;
+}
 
 static bool has_time(const struct reporting *r)
 {
@@ -389,6 +393,8 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 		s->last_events = was->events;
 		s->last_moved = was->moved;
 		s->said.standing = was->standing;
+		if (was->readers.len == HASH_SIZE)
+			memcpy(s->last_readers.b, was->readers.data, HASH_SIZE);
 		if (was->mark.len == sizeof s->mark && !is_premature(e))
 			memcpy(s->mark, was->mark.data, sizeof s->mark);
 		statement_id(self, p, was->standing - 1, id);
@@ -397,9 +403,11 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 	}
 	unpack_free(e);
 	s->has_source = hash_source(self, r, &s->source);
-	if (r->only_moved)
+	if (r->kind == ROUND_MOVED)
 		begin_phase(r, PHASE_MOVED, NULL, NULL);
-	else if (is_unchanged(self, s))
+	else if (r->kind == ROUND_VERIFY && s->last_events > 0)
+		begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, &s->last);
+	else if (r->kind == ROUND_VERIFY || is_unchanged(self, s))
 		begin_phase(r, PHASE_NEXT, NULL, NULL);
 	else
 		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
@@ -532,46 +540,62 @@ static int record(struct indicators *self, struct statement *s, struct fault *f)
 	return rc;
 }
 
-/* Seals the sums and records them, unless the same was said to the same readers. */
-static int state(struct indicators *self, struct statement *s, struct fault *f)
+/* Writes the sums for these readers. Returns 1 if they differ from those of the last report, and
+ * then replaces s->mark. Returns 0 if they are the same, or -1. */
+static int write_body(struct indicators *self, struct statement *s, struct hash *readers,
+		      struct buffer *body, struct fault *f)
 {
-	struct buffer body, segment;
-	struct hash readers, h;
+	struct hash h;
 	uint8_t mark[HMAC_SIZE];
-	int rc = 0;
-	buffer_init(&body, SEGMENT_BODY_MAX);
-	buffer_init(&segment, SEGMENT_BYTES_MAX);
-	reports_hash_readers(self, &readers);
 	s->said.has_readers = true;
-	s->said.readers = (ProtobufCBinaryData){ HASH_SIZE, readers.b };
-	write_u32(&body, 0);
-	stated_write(&s->sums, &s->said, &body);
-	if (s->sums.failed || body.failed) {
-		rc = fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
-		goto out;
-	}
-	put_u32(body.data, (uint32_t)(body.used - 4));
-	hash_bytes(body.data, body.used, &h);
+	s->said.readers = (ProtobufCBinaryData){ HASH_SIZE, readers->b };
+	write_u32(body, 0);
+	stated_write(&s->sums, &s->said, body);
+	if (s->sums.failed || body->failed)
+		return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
+	put_u32(body->data, (uint32_t)(body->used - 4));
+	hash_bytes(body->data, body->used, &h);
 	keys_hash(self->keys, 'm', h.b, mark);
 	if (!memcmp(mark, s->mark, sizeof s->mark))
+		return 0;
+	memcpy(s->mark, mark, sizeof s->mark);
+	return 1;
+}
+
+/* Returns like write_body(), and records nothing. */
+static int compare_sums(struct indicators *self, struct statement *s, struct hash *readers,
+			struct fault *f)
+{
+	struct buffer body = { .max = SEGMENT_BODY_MAX };
+	const int rc = write_body(self, s, readers, &body, f);
+	buffer_clear(&body);
+	return rc;
+}
+
+/* Seals the sums and records them, unless the same was said to the same readers. Returns like
+ * write_body(). */
+static int state(struct indicators *self, struct statement *s, struct hash *readers,
+		 struct fault *f)
+{
+	struct buffer body = { .max = SEGMENT_BODY_MAX }, segment = { .max = SEGMENT_BYTES_MAX };
+	int rc = write_body(self, s, readers, &body, f);
+	if (rc <= 0)
 		goto out;
 	while (body.used % PAD && !body.failed)
 		write_u8(&body, 0);
 	rc = segment_seal(self->replication, SEGMENT_HUBS, (struct span){ body.data, body.used },
 			  &segment, f);
 	s->said.has_mark = s->said.has_sheet = true;
-	memcpy(s->mark, mark, sizeof s->mark);
 	s->said.mark = (ProtobufCBinaryData){ sizeof s->mark, s->mark };
 	s->said.sheet = (ProtobufCBinaryData){ segment.used, segment.data };
-	if (rc == 0)
-		rc = record(self, s, f);
+	rc = rc < 0 || record(self, s, f) < 0 ? -1 : 1;
 out:
 	buffer_clear(&body);
 	buffer_clear(&segment);
 	return rc;
 }
 
-static int state_period(struct indicators *self, struct reporting *r, struct fault *f)
+static void describe_period(struct reporting *r)
 {
 	struct statement *s = &r->statement;
 	s->said.has_month = s->said.has_events = true;
@@ -585,10 +609,53 @@ static int state_period(struct indicators *self, struct reporting *r, struct fau
 	}
 	s->said.has_standing = s->said.standing > 0;
 	s->said.has_moved = s->said.moved > 0;
-	if (state(self, s, f) < 0)
+}
+
+/* Adds a month whose sums differ from its last report. */
+static void add_change(struct indicators *self, const struct statement *s)
+{
+	struct report_changes *to = &self->early.changes;
+	const uint64_t reported = s->replaces ? s->last_events : 0;
+	const uint64_t new_rows = s->said.events > reported ? s->said.events - reported : 0;
+	const uint64_t all = stated_hand_overs(&s->sums), added = new_rows < all ? new_rows : all;
+	to->households += added;
+	to->corrected += reported > 0;
+	to->is_few |= (added > 0 || reported > 0) && added < self->settings->publish_threshold;
+}
+
+/* If the rows of an early report now have other sums, replaces it with an empty report. A report
+ * whose rows are lost stays valid. */
+static int withdraw_if_changed(struct indicators *self, struct statement *s, struct hash *readers,
+			       struct fault *f)
+{
+	const int rc = s->said.events < s->last_events ? 0
+						       : compare_sums(self, s, &s->last_readers, f);
+	if (rc <= 0)
+		return rc;
+	stated_clear(&s->sums);
+	s->said.events = 0;
+	if (state(self, s, readers, f) < 0)
 		return -1;
-	note_reported(self, s);
+	log_line(LOG_NOTE, "the early report of households is withdrawn, because one of its "
+			   "hand-overs has changed. The regular report will replace it");
 	return 0;
+}
+
+static int state_period(struct indicators *self, struct reporting *r, struct fault *f)
+{
+	struct statement *s = &r->statement;
+	struct hash readers;
+	reports_hash_readers(self, &readers);
+	describe_period(r);
+	if (r->kind == ROUND_VERIFY)
+		return withdraw_if_changed(self, s, &readers, f);
+	const int rc = r->kind == ROUND_PREVIEW ? compare_sums(self, s, &readers, f)
+						: state(self, s, &readers, f);
+	if (rc > 0 && is_early(r) && !s->period.whole_year)
+		add_change(self, s);
+	if (rc >= 0 && r->kind != ROUND_PREVIEW)
+		note_reported(self, s);
+	return rc < 0 ? -1 : 0;
 }
 
 static unsigned first_month(const struct reporting *r)
@@ -608,7 +675,7 @@ static int delete_row(struct indicators *self, struct txn *t, const struct recip
 	const bool is_logged = recipients_find_event(self->privatedb, t, one->id, &at);
 	if (is_logged && event_is_copied(ledger_index(self->ledger), t, at))
 		return 0;
-	if (is_logged && (own_counters_are_used(self) || is_reporting(self))
+	if (is_logged && (own_counters_are_used(self) || reports_are_needed(self))
 	    && own_counters_retain(self, t, at, one, f) < 0)
 		return -1;
 	return recipients_delete(self->privatedb, one->id, f);
@@ -640,25 +707,26 @@ static int sweep(struct indicators *self, struct txn *t, struct reporting *r, st
  * others were. A year comes before its December. Then old lines go. */
 static void begin_month(struct indicators *self, struct txn *t, struct reporting *r, unsigned month)
 {
-	if (!r->only_moved)
-		self->next_month = month;
+	const bool may_sweep = r->kind == ROUND_DUE && r->last <= indicators_last_due_month();
+	if (r->kind == ROUND_DUE)
+		self->pending.next_month = month;
 	if (month <= r->last)
 		begin_period(self, t, r, (struct period){ month, month % 12 == 11 });
 	else
-		begin_phase(r,
-			    r->only_moved || r->last > indicators_last_due_month() ? PHASE_END
-										   : PHASE_SWEEP,
-			    NULL, NULL);
+		begin_phase(r, may_sweep ? PHASE_SWEEP : PHASE_END, NULL, NULL);
 }
 
 static unsigned first_to_state(const struct indicators *self, const struct reporting *r)
 {
+	const unsigned next = self->pending.next_month;
+	if (r->kind == ROUND_VERIFY)
+		return indicators_last_due_month() + 1;
+	if (r->kind != ROUND_DUE)
+		return first_month(r);
 	/* While events say all, there is nothing to state. */
-	const unsigned first = r->only_moved || is_reporting(self) ? first_month(r) : r->last + 1;
+	const unsigned first = reports_are_needed(self) ? first_month(r) : r->last + 1;
 	/* The months that an only member skipped are reported once it has admitted others. */
-	return r->only_moved || self->next_month < first || self->next_month > r->last
-		       ? first
-		       : self->next_month;
+	return next < first || next > r->last ? first : next;
 }
 
 /* Returns 1 if the list is complete, 0 if the time is up, or -1. */
@@ -705,6 +773,8 @@ static int advance(struct indicators *self, struct reporting *r, struct fault *f
 	int rc = 0;
 	if (!t)
 		return -1;
+	if (r->phase == PHASE_LIST && r->kind == ROUND_PREVIEW)
+		self->early.changes = (struct report_changes){ 0 };
 	if (r->phase == PHASE_LIST)
 		begin_month(self, t, r, first_to_state(self, r));
 	else if (r->phase == PHASE_NEXT && p.whole_year)
@@ -726,7 +796,8 @@ static int advance(struct indicators *self, struct reporting *r, struct fault *f
 static bool save_sums(struct indicators *self, struct reporting *r)
 {
 	struct fault ignored;
-	const bool is_needed = !r->only_moved && is_reporting(self) && own_counters_are_used(self);
+	const bool is_needed = (r->kind == ROUND_DUE || is_early(r)) && reports_are_needed(self)
+			       && own_counters_are_used(self);
 	const int rc = is_needed ? own_counters_save_all(self, &ignored) : -1;
 	r->are_sums_saved = rc == 0;
 	return rc <= 0;
@@ -735,7 +806,7 @@ static bool save_sums(struct indicators *self, struct reporting *r)
 static int step(struct indicators *self, struct reporting *r, struct fault *f)
 {
 	privatedb_settle(self->privatedb);
-	if ((r->only_moved || is_reporting(self) || own_counters_are_used(self))
+	if ((r->kind == ROUND_MOVED || reports_are_needed(self) || own_counters_are_used(self))
 	    && ledger_count_now(self->ledger, f) < 0)
 		return -1;
 	r->step_end_ms = clock_mono_ms() + STEP_MS;
@@ -769,7 +840,8 @@ void hand_overs_cancel(struct indicators *self)
 	struct reporting *r = self->reporting;
 	if (!r)
 		return;
-	self->has_moved_households |= r->only_moved && r->phase != PHASE_END;
+	self->pending.has_moved_households |= r->kind == ROUND_MOVED && r->phase != PHASE_END;
+	self->pending.has_corrections |= r->kind == ROUND_VERIFY && r->phase != PHASE_END;
 	job_cancel(&r->next_step);
 	recipient_list_clear(&r->list);
 	hashtable_clear(&r->lines.seen);
@@ -784,8 +856,6 @@ static void log_failure(const struct fault *f)
 		log_line(LOG_NOTE, "cannot publish the totals of hand-overs yet: %s", f->text);
 }
 
-static void begin_round(struct indicators *self, unsigned last, bool only_moved);
-
 static void on_step(void *ctx)
 {
 	struct indicators *self = ctx;
@@ -796,23 +866,30 @@ static void on_step(void *ctx)
 		job_schedule(&r->next_step, may_go_on ? 0 : 1000);
 		return;
 	}
+	if (is_early(r))
+		self->early.changes.failure = f;
 	hand_overs_cancel(self);
-	if (!may_go_on)
+	if (!may_go_on) {
 		log_failure(&f);
-	else if (self->has_moved_households && runtime_check_clock(self->runtime, &f) == 0)
-		begin_round(self, indicators_last_due_month(), true);
+		return;
+	}
+	job_schedule(&self->early.search, 0);
+	if (self->pending.has_moved_households && runtime_check_clock(self->runtime, &f) == 0)
+		reports_begin_round(self, ROUND_MOVED);
 }
 
-/* A hub no longer counts households once it has emptied their entries. With only_moved, their
+/* A hub no longer counts households once it has emptied their entries. In ROUND_MOVED, their
  * months are therefore stated now, without waiting for a 3rd. */
-static void begin_round(struct indicators *self, unsigned last, bool only_moved)
+void reports_begin_round(struct indicators *self, enum round_kind kind)
 {
 	struct reporting *r = self->reporting = calloc(1, sizeof *r);
 	if (!r)
 		return;
-	r->only_moved = only_moved;
-	self->has_moved_households &= !only_moved;
-	r->last = last;
+	r->kind = kind;
+	self->pending.has_moved_households &= kind != ROUND_MOVED;
+	self->pending.has_corrections &= kind != ROUND_VERIFY;
+	r->last = kind == ROUND_DUE || kind == ROUND_MOVED ? indicators_last_due_month()
+							   : report_month_at(clock_wall_ms());
 	job_init(&r->next_step, self->runtime, "write monthly reports", on_step, self);
 	job_set_idle(&r->next_step);
 	on_step(self);
@@ -820,33 +897,23 @@ static void begin_round(struct indicators *self, unsigned last, bool only_moved)
 
 /* --- when --- */
 
-/* The last 3rd. */
-static struct civil stated_day(void)
-{
-	struct civil day;
-	civil_from_ms(clock_wall_ms() - (STATED_DAY - 1) * DAY_MS, 0, &day);
-	return (struct civil){ .year = day.year, .month = day.month, .day = STATED_DAY };
-}
-
 unsigned indicators_last_due_month(void)
 {
-	const struct civil day = stated_day();
-	return (unsigned)(day.year * 12 + day.month - 2);
+	return report_last_due_month(clock_wall_ms());
 }
 
 static bool is_due(struct indicators *self, unsigned last, struct fault *f)
 {
-	const struct civil day = stated_day();
-	if (!is_reporting(self))
-		return self->next_month <= last;
+	if (!reports_are_needed(self))
+		return self->pending.next_month <= last;
 	const int64_t since_ms = recipients_private_since_ms(self->privatedb);
 	/* A time in the future came from a wrong clock, and must not delay the reports. */
-	const bool begun = since_ms < civil_to_ms(&day) || since_ms > clock_wall_ms() + DAY_MS;
+	const bool begun = since_ms < report_due_ms(last) || since_ms > clock_wall_ms() + DAY_MS;
 	struct txn *t = begun ? txn_begin(self->store, false, f) : NULL;
 	const bool due = t && !is_stated(self, t, (struct period){ last, false });
 	txn_abort(t);
 	if (!due)
-		self->next_month = 0;
+		self->pending.next_month = 0;
 	return due;
 }
 
@@ -861,38 +928,13 @@ void indicators_report_due_months(struct indicators *self)
 	if (self->reporting || runtime_check_clock(self->runtime, &f) < 0)
 		return;
 	if (is_due(self, last, &f))
-		begin_round(self, last, false);
-	else if (self->has_moved_households)
-		begin_round(self, last, true);
+		reports_begin_round(self, ROUND_DUE);
+	else if (self->pending.has_moved_households)
+		reports_begin_round(self, ROUND_MOVED);
 	log_failure(&f);
-}
-
-/* A month is reported early only once. The difference of two such reports could describe a single
- * household. */
-int reports_write_last(struct indicators *self)
-{
-	const unsigned month = month_at(clock_wall_ms());
-	struct position last;
-	struct fault f;
-	if (!ledger_may_append(self->ledger) || runtime_check_clock(self->runtime, &f) < 0)
-		return -1;
-	if (!is_reporting(self) || self->reporting)
-		return self->reporting != NULL;
-	struct txn *t = txn_begin(self->store, false, &f);
-	if (!t)
-		return -1;
-	const bool is_done = statements(self, t, (struct period){ month, false }, &last) > 0;
-	txn_abort(t);
-	if (is_done)
-		return 0;
-	log_line(LOG_NOTE,
-		 "the authority is retiring this workshop, so this month is reported now");
-	self->next_month = 0;
-	begin_round(self, month, false);
-	return 1;
 }
 
 void indicators_note_moved_households(struct indicators *self)
 {
-	self->has_moved_households = true;
+	self->pending.has_moved_households = true;
 }

@@ -42,7 +42,7 @@ static void on_reply(void *ctx)
 	struct gossip g = { GOSSIP_LETTER,
 			    .letter = { .kind = LETTER_ANSWER,
 					.nonce = self->retirement->received_nonce } };
-	const int rc = reports_write_last(self);
+	const int rc = early_report_write(self, &(struct fault){ 0 });
 	ledger_settle(self->ledger);
 	g.letter.offset = gossip_signed_size(replication_gossip(self->replication));
 	if (rc < 0)

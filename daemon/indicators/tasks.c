@@ -86,6 +86,15 @@ static int add_logs(struct indicator_task *task, struct ledger *ledger, struct a
 	return 0;
 }
 
+/* Released nodes refuse a reply with these fields, so only trac gets them. */
+static void add_awaited(const struct evaluation *e, Trac__IndicatorReply *r)
+{
+	r->has_reports_due_ms = r->has_awaited_workshops = e->awaited.workshops > 0;
+	r->reports_due_ms = e->awaited.due_ms;
+	r->awaited_workshops = e->awaited.workshops;
+	r->has_has_early_report = r->has_early_report = e->open.is_unfinished;
+}
+
 static int write_reply(struct indicator_task *task, struct ledger *ledger)
 {
 	const struct indicator_query *q = &task->query;
@@ -104,6 +113,8 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 		suppliers_list(task->indicators, task->source.logs, &r);
 	if (rc == 0 && (backlog.failed || add_logs(task, ledger, memory, &r) < 0))
 		rc = fault_set(f, FAULT_FULL, "not enough memory for the snapshot of the logs");
+	if (!task->snapshot && !q->omits_awaited)
+		add_awaited(&e, &r);
 	r.has_all_unattributed = r.has_any_silent = r.has_rules = r.has_computed_ms = true;
 	r.has_reporting = r.has_known = r.has_is_workshop = r.has_threshold = true;
 	r.all_unattributed = e.open.unattributed;

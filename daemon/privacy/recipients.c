@@ -219,6 +219,8 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 					 "this value is in the signed log and cannot be "
 					 "edited. Correct the event with trac edit");
 	}
+	if (rc == 0)
+		indicators_note_corrected_household(a->privacy->indicators);
 	unpack_free(logged);
 	unpack_free(was);
 	unpack_free(row);

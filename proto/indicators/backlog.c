@@ -13,6 +13,7 @@
 /* A summary shares one message with the rows of the public pages. A longer one omits the
  * destinations, which only makes lower bounds lower. */
 #define SUMMARY_ITEMS_MAX 1000
+#define DAY_MS INT64_C(86400000)
 
 void backlog_clear(struct backlog *b)
 {
@@ -24,6 +25,27 @@ void backlog_clear(struct backlog *b)
 static uint64_t least(uint64_t a, uint64_t b)
 {
 	return a < b ? a : b;
+}
+
+/* --- the calendar of reports --- */
+
+unsigned report_month_at(int64_t time_ms)
+{
+	struct civil day;
+	civil_from_ms(time_ms, 0, &day);
+	return (unsigned)(day.year * 12 + day.month - 1);
+}
+
+unsigned report_last_due_month(int64_t now_ms)
+{
+	return report_month_at(now_ms - (REPORT_DAY - 1) * DAY_MS) - 1;
+}
+
+int64_t report_due_ms(unsigned month)
+{
+	const int next = (int)month + 1;
+	const struct civil day = { .year = next / 12, .month = next % 12 + 1, .day = REPORT_DAY };
+	return civil_to_ms(&day);
 }
 
 /* --- building --- */
@@ -79,11 +101,25 @@ static void add_destination(struct backlog *b, struct backlog_item key,
 		to->withdrawn += withdrawn;
 }
 
-void backlog_add_cell(struct backlog *b, const struct contribution *cell)
+static struct backlog_item key_of_cell(const struct contribution *cell)
 {
 	struct backlog_item key = { .month = cell->month };
 	memcpy(key.department, cell->department, sizeof key.department);
 	memcpy(key.structure, cell->structure, sizeof key.structure);
+	return key;
+}
+
+void backlog_mark_unfinished(struct backlog *b, const struct contribution *cell)
+{
+	const struct backlog_item key = key_of_cell(cell);
+	struct backlog_counts *month = find_or_add(b, &key);
+	if (month)
+		month->is_unfinished = true;
+}
+
+void backlog_add_cell(struct backlog *b, const struct contribution *cell)
+{
+	const struct backlog_item key = key_of_cell(cell);
 	if (cell->detail == COVERAGE_DESTINATION) {
 		add_destination(b, key, cell);
 		return;
@@ -127,7 +163,7 @@ void backlog_drop_reported(struct backlog *b)
 {
 	unsigned count = 0;
 	for (unsigned i = 0; i < b->count; i++) {
-		if (is_open(&b->item[i].counts))
+		if (is_open(&b->item[i].counts) || b->item[i].counts.is_unfinished)
 			b->item[count++] = b->item[i];
 	}
 	b->count = count;
@@ -158,6 +194,7 @@ static void counts_add(struct backlog_counts *to, const struct backlog_counts *c
 	to->withdrawn += c->withdrawn;
 	to->hides_prices |= c->hides_prices;
 	to->is_silent |= c->is_silent;
+	to->is_unfinished |= c->is_unfinished;
 }
 
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope)
@@ -172,6 +209,23 @@ struct backlog_counts backlog_select(const struct backlog *b, const struct backl
 	if (place && *place && strcmp(place, AREA_COUNTRY) != 0 && !b->lacks_destinations)
 		all.withdrawn = least(all.withdrawn, at_destination.withdrawn);
 	return all;
+}
+
+struct awaited_reports backlog_find_awaited(const struct backlog *b,
+					    const struct backlog_scope *scope, int64_t now_ms)
+{
+	struct hashtable workshops = { 0 };
+	unsigned last = report_last_due_month(now_ms) + 1;
+	for (const struct backlog_item *at = b->item; at && at < b->item + b->count; at++) {
+		if ((!at->counts.unattributed && !at->counts.withdrawn) || !is_selected(at, scope))
+			continue;
+		last = at->month > last ? at->month : last;
+		if (hashtable_find(&workshops, hash_text(at->structure)) == HASHTABLE_END)
+			hashtable_add(&workshops, hash_text(at->structure));
+	}
+	const struct awaited_reports out = { workshops.count, report_due_ms(last) };
+	hashtable_clear(&workshops);
+	return out;
 }
 
 /* --- the summary --- */

@@ -164,6 +164,7 @@ struct qualified figure_qualify(const struct figure *g, const uint64_t measure[M
 		|| (g->numerator == MEASURE_PRESCRIBERS && group->by_recipient);
 	d.unattributed = is_never_reported ? open->kept : open->unattributed;
 	d.withdrawn = open->withdrawn;
+	d.is_partial |= open->is_unfinished && !is_ratio && g->unit != UNIT_DAYS;
 	/* A withdrawn hand-over takes at most 1 from a count, but any amount from a weight. */
 	d.is_unbounded |= group->is_unresolved || (d.withdrawn && g->unit == UNIT_KG);
 	return figure_status_of(numerator, &d);

@@ -4,6 +4,8 @@
 
 #include "proto/indicators/internal.h"
 
+#define DAY_MS INT64_C(86400000)
+
 static bool is_asked(const struct evaluation *e, const struct figure *g)
 {
 	const struct indicator_query *q = e->query;
@@ -90,6 +92,7 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 	e->along = indicator_query_along(e->query);
 	breakdown_prepare(&how, &e->backlog);
 	e->open = backlog_select(&e->backlog, &how.scope);
+	e->awaited = backlog_find_awaited(&e->backlog, &how.scope, e->frame.today * DAY_MS);
 	for (unsigned i = 0; i < e->group_count; i++) {
 		const struct figure_group *g = find_total(e->query, &e->group[i], total, totals);
 		struct group_backlog *to = &e->of_group[i];
@@ -110,7 +113,9 @@ bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned
 	out->numerator = measure[g->numerator];
 	out->denominator = g->target ? g->target : measure[g->denominator];
 	out->value = figure_qualify(g, measure, &e->of_group[group]);
-	const bool is_awaited = !e->query->omits_awaited && out->value.unattributed
+	const bool may_grow = out->value.unattributed
+			      || (e->of_group[group].counts.is_unfinished && stated_only(g));
+	const bool is_awaited = !e->query->omits_awaited && may_grow
 				&& measure[MEASURE_DISTRIBUTED];
 	return e->query->by_count == 0
 	       || (!g->target && (out->numerator || out->denominator || is_awaited));

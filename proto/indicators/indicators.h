@@ -117,6 +117,13 @@ int indicator_query_check(const struct indicator_query *q, const struct figure *
 /* A workshop is silent when no person has recorded an event there for this long. */
 #define BACKLOG_SILENT_MS (INT64_C(31) * 24 * 3600 * 1000)
 
+/* A month is reported on this day of the next one, in UTC, so that the report includes the devices
+ * that were recorded late. Months are year * 12 + month - 1. */
+#define REPORT_DAY 3
+unsigned report_month_at(int64_t time_ms);
+unsigned report_last_due_month(int64_t now_ms);
+int64_t report_due_ms(unsigned month);
+
 struct backlog_counts {
 	uint64_t kept;         /* hand-overs whose details are not in a log */
 	uint64_t yearly;       /* those of them that a yearly report covers */
@@ -124,6 +131,7 @@ struct backlog_counts {
 	uint64_t withdrawn;    /* in a report, but returned or corrected since */
 	bool hides_prices;     /* the mode and the price are not in the log either */
 	bool is_silent;
+	bool is_unfinished; /* The month is reported, but is not over. */
 };
 
 /* One month of a workshop. A silent item applies to all later months too. An item with a
@@ -146,6 +154,8 @@ struct backlog {
 void backlog_clear(struct backlog *b);
 /* Adds a cell of COUNT_COVERAGE. Cells must come in the order of month, département and detail. */
 void backlog_add_cell(struct backlog *b, const struct contribution *cell);
+/* Marks the month of such a cell as unfinished. */
+void backlog_mark_unfinished(struct backlog *b, const struct contribution *cell);
 /* Adds a workshop if it is silent at now_ms. last_ms: its last event by a person; 0: none. */
 void backlog_add_workshop(struct backlog *b, const char *structure, const char *department,
 			  int64_t last_ms, int64_t now_ms);
@@ -158,6 +168,13 @@ struct backlog_scope {
 	const char *destination;
 };
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope);
+
+struct awaited_reports {
+	unsigned workshops;
+	int64_t due_ms; /* the first reporting day after now_ms by which all of them are due */
+};
+struct awaited_reports backlog_find_awaited(const struct backlog *b,
+					    const struct backlog_scope *scope, int64_t now_ms);
 
 /* Writes a summary of the months from 2000 to `last`, without the names of workshops. */
 void backlog_write(const struct backlog *b, unsigned last, struct buffer *out);
@@ -286,7 +303,8 @@ struct evaluation {
 	const struct figure_group *group;
 	struct group_backlog *of_group;
 	struct backlog_counts open; /* of the whole selection */
-	unsigned along;             /* the ALONG_ bits of the question */
+	struct awaited_reports awaited;
+	unsigned along; /* the ALONG_ bits of the question */
 };
 
 struct indicator_row {

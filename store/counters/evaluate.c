@@ -160,6 +160,18 @@ uint64_t coverage_unreported(struct txn *t, const char *member)
 	return total + (balance > 0 ? (uint64_t)balance : 0);
 }
 
+/* Returns true for the cell of an early report that a later one will extend. A workshop's own rows
+ * are always complete, and a snapshot or an answer to a workshop must be the same in all versions. */
+static bool is_unfinished(const struct counters_source *s, const struct figures_query *q,
+			  const struct contribution *c)
+{
+	if (c->detail != COVERAGE_MONTHLY || s->changes || s->snapshot || q->stated_by
+	    || c->month < report_month_at(s->now_ms))
+		return false;
+	const struct member *m = registry_by_name(s->registry, c->structure);
+	return m && member_may_link(m);
+}
+
 /* The backlog of a snapshot covers all months, because a publication asks for one year at a
  * time. */
 static void read_hand_overs(const struct counters_source *s, const struct figures_query *q,
@@ -173,6 +185,8 @@ static void read_hand_overs(const struct counters_source *s, const struct figure
 		if (c.detail < COVERAGE_MONTHLY || !q->stated_by
 		    || !strcmp(q->stated_by, c.structure))
 			backlog_add_cell(out, &c);
+		if (is_unfinished(s, q, &c))
+			backlog_mark_unfinished(out, &c);
 	}
 	cell_walk_end(&w);
 }

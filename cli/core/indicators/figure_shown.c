@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "cli/core/indicators/indicators.h"
+#include "cli/core/output/text.h"
 #include "proto/counting/counting.h"
+#include "proto/event/event.h"
 
 struct shown shown_figure(const Trac__Figure *figure)
 {
@@ -36,6 +38,7 @@ struct shown shown_row(const Trac__IndicatorReply *r, size_t i)
 		s.status = r->status[i] <= FIGURE_SECRET ? r->status[i] : FIGURE_UNKNOWN;
 		s.unattributed = r->unattributed[i];
 		s.withdrawn = r->withdrawn[i] < s.numerator ? r->withdrawn[i] : s.numerator;
+		s.due_ms = (s.unattributed || s.withdrawn) && !r->is_workshop ? r->reports_due_ms : 0;
 	} else if (g && stated_only(g)) {
 		/* An earlier version does not state whether all reports have arrived. */
 		const struct figure_doubts d = { .is_partial = true,
@@ -154,4 +157,30 @@ const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_
 	snprintf(out, 2 * NUMBER_TEXT, "%s / %s", unit_text(&sum, french, n[0]),
 		 number_text(s->denominator, french, n[1]));
 	return out;
+}
+
+/* A party without a name goes by what it is, "company" or "local_mission". NULL: it has a name. */
+static const char *party_label(const char *name, bool french)
+{
+	const ProtobufCEnumDescriptor *const type[] = {
+		&trac__donor_type__descriptor, &trac__prescriber_type__descriptor,
+	};
+	for (unsigned i = 0; i < 2; i++) {
+		const int value = word_value(type[i], name);
+		if (value > 0 && !strcmp(word_of(type[i], value, false), name))
+			return word_label(type[i], value, french);
+	}
+	return NULL;
+}
+
+const char *group_text(const struct dimension *d, const char *name, bool french)
+{
+	const ProtobufCEnumDescriptor *e =
+		d->by == TRAC__GROUP_BY__BY_TYPE ? &trac__device_type__descriptor :
+		d->by == TRAC__GROUP_BY__BY_PUBLIC ? &trac__public__descriptor :
+		d->by == TRAC__GROUP_BY__BY_DONOR_TYPE ? &trac__donor_type__descriptor : NULL;
+	const char *label = e && *name ? word_label(e, word_value(e, name), french) : NULL;
+	if (d->by == TRAC__GROUP_BY__BY_PARTY)
+		label = party_label(name, french);
+	return label ? label : *name ? safe(name) : "-";
 }

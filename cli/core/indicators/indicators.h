@@ -33,6 +33,7 @@ struct shown {
 	enum figure_status status;
 	uint64_t unattributed; /* the hand-overs that it may lack */
 	uint64_t withdrawn;    /* part of the numerator that the value omits */
+	int64_t due_ms;        /* when the monthly reports that it lacks are due, or 0 */
 };
 
 /* Converts an indicator of a reply. Its name is "?" if this version does not know it. */
@@ -151,11 +152,21 @@ json_t *indicators_json(const struct indicator_table *a);
 /* These write the name of a row's group in dimension i, and in all, as "2026-03 / 31". */
 const char *group_part(const char *group, unsigned i, char out[MEMBER_NAME_MAX + 1]);
 const char *group_joined(const char *group, char out[2 * GROUP_NAME_SIZE]);
+/* Returns such a part for people: in their language, and "-" if it is not known. */
+const char *group_text(const struct dimension *d, const char *name, bool french);
 
 /* These return a reply that unpack_free() frees, or NULL. The second has tracd count all events
  * again before it answers the table's question. */
 Trac__Reply *indicators_ask(const char *home, Trac__IndicatorRequest *message, struct fault *f);
 Trac__Reply *indicators_recompute(const struct indicator_table *t, struct fault *f);
+
+/* --- the early report: a workshop sends its totals of households before they are due --- */
+
+/* Both return a reply that unpack_free() frees, or NULL. The first only counts what a report would
+ * contain. The second writes the report, unless this month has one, and waits some seconds for the
+ * connected hubs to hold it. */
+Trac__Reply *early_report_preview(const char *home, struct fault *f);
+Trac__Reply *early_report_send(const char *home, struct fault *f);
 
 /* --- snapshots: the size of each log at one time, which the code calls a horizon --- */
 

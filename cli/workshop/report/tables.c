@@ -702,7 +702,7 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 {
 	const Trac__IndicatorReply *reply = n->total[NOW]->indicators;
 	const uint64_t unsaid = sum_of(n->total[NOW], "I03xp");
-	char number[NUMBER_TEXT];
+	char number[NUMBER_TEXT], day[TIME_TEXT];
 	if (reply->any_silent)
 		add_sentence(&r->gaps, "%s",
 			     _("A workshop has recorded nothing for over 31 days, so the sums are "
@@ -717,6 +717,9 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 	else if (unsaid && !n->published)
 		add_sentence(&r->gaps, _("Hand-overs without a recorded target group: %s."),
 			     number_text(unsaid, r->french, number));
+	if (reply->has_reports_due_ms && !reply->is_workshop)
+		add_sentence(&r->gaps, _("The missing totals of households are due by %s."),
+			     date_text(reply->reports_due_ms, 0, r->french, day));
 }
 
 static void add_method(struct report *r, const struct report_counts *n)
