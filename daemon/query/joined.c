@@ -448,6 +448,12 @@ static void report_omissions(struct queries *self, const char *hub, const char *
 
 static bool lacks_own_events(const struct queries *self, const struct hub_part *p)
 {
+	const Trac__Bundle *b = p->told.reply->reply->bundle;
+	/* A hub receives a checkpoint before the entries that it covers. */
+	for (size_t i = 0; i < b->n_known; i++) {
+		if (b->known[i]->origin && strcmp(b->known[i]->origin, self->own->origin) == 0)
+			return true;
+	}
 	return p->told.reply->your_size < self->own->size + self->own->holding_size;
 }
 
@@ -642,6 +648,8 @@ static void join_parts(void *ctx, struct ledger *ledger, struct txn *t)
 		.count = parts,
 		.value = j->asked.value + j->first,
 		.value_count = j->last - j->first,
+		.own_origin = self->own->origin,
+		.own_size = self->own->size,
 	};
 	struct joined_bundle joined = { .log = NULL };
 	struct fault f = { 0 };

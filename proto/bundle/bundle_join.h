@@ -22,6 +22,8 @@ struct join_question {
 	unsigned count;                 /* at most JOIN_PARTS_MAX */
 	char *const *value;             /* normalised identifiers that were asked for */
 	size_t value_count;
+	const char *own_origin;         /* the log of this node; may be NULL */
+	uint64_t own_size;              /* the number of its entries that this node holds */
 };
 
 struct joined_bundle {

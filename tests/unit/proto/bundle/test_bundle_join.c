@@ -102,7 +102,7 @@ static void join(struct net *t, struct joined_bundle *j, struct opened_bundle *o
 		{ &t->opened[1], "hub-a", t->stated, 3 },
 		{ .bundle = &t->opened[2], .hub = "hub-b" },
 	};
-	const struct join_question q = { part, t->count, value, 1 };
+	const struct join_question q = { part, t->count, value, 1, t->us.member.origin, 2 };
 	struct buffer b;
 	struct fault f;
 
@@ -253,7 +253,7 @@ static void a_hub_with_the_other_history_is_not_accused(void **state)
 	const struct join_part part[] = {
 		{ .bundle = &t->opened[0] }, { .bundle = &t->opened[1], .hub = "hub-a" },
 	};
-	const struct join_question q = { part, 2, (char *const[]){ SERIAL }, 1 };
+	const struct join_question q = { part, 2, (char *const[]){ SERIAL }, 1, NULL, 0 };
 	assert_int_equal(0, bundle_join(&j, &q, &(struct fault){ 0 }));
 	assert_null(j.left_out[1]);
 	joined_clear(&j);
@@ -283,6 +283,29 @@ static void what_one_hub_lacks_may_be_missing(void **state)
 		joined_clear(&j);
 		while (t->count > 0)
 			bundle_clear(&t->opened[--t->count]);
+	}
+}
+
+/* This node holds two entries of its own log. It lacks a third only after a restore. */
+static void own_entries_are_not_missing(void **state)
+{
+	struct net *t = *state;
+	struct joined_bundle j;
+	struct opened_bundle b;
+	Trac__KnownHead known = TRAC__KNOWN_HEAD__INIT, *list[] = { &known };
+
+	known.origin = t->us.member.origin;
+	known.has_size = known.has_held = true;
+	known.held = 1;
+	answer(t, 2, 4, UINT64_MAX);
+	answer(t, 2, 4, UINT64_MAX);
+	t->opened[1].message->known = list;
+	t->opened[1].message->n_known = 1;
+	for (known.size = 2; known.size <= 3; known.size++) {
+		join(t, &j, &b);
+		assert_int_equal(known.size == 3, b.known_count);
+		bundle_clear(&b);
+		joined_clear(&j);
 	}
 }
 
@@ -375,6 +398,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_hub_with_the_other_history_is_not_accused, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(what_one_hub_lacks_may_be_missing, setup, teardown),
+		cmocka_unit_test_setup_teardown(own_entries_are_not_missing, setup, teardown),
 		cmocka_unit_test_setup_teardown(what_was_erased_is_not_left_out, setup, teardown),
 		cmocka_unit_test_setup_teardown(what_was_erased_twice_is_not_left_out, setup,
 						teardown),

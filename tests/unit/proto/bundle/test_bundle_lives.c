@@ -299,7 +299,8 @@ static void ask(struct draw *d, uint64_t number)
 	struct manner all = { .unsigned_too = true };
 	struct opened_bundle opened[4];
 	struct join_part part[4];
-	const struct join_question q = { part, 3 + (unsigned)below(&d->rng, 2), value, 1 };
+	const struct join_question q = { part, 3 + (unsigned)below(&d->rng, 2), value, 1,
+					 NULL, 0 };
 	const unsigned honest = 1 + (unsigned)below(&d->rng, q.count - 1);
 	const bool behind = below(&d->rng, 4) == 0;   /* it has not heard of all yet */
 	struct joined_bundle j;
