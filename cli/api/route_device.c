@@ -1,9 +1,18 @@
 /* GET /devices/{identifier} and its bundle. */
+#include <string.h>
+
 #include "cli/api/route.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/view_json.h"
 #include "cli/workshop/export/export.h"
 #include "proto/redaction/recipient.h"
+
+/* An identifier may contain slashes, so the route also matches a path such as /devices/X/events. */
+static bool ends_with_resource(const char *identifier)
+{
+	const char *slash = strrchr(identifier, '/');
+	return slash && !slash[1 + strspn(slash + 1, "abcdefghijklmnopqrstuvwxyz-_.")];
+}
 
 /* query_clear() is due also after a failure. */
 static int look_up(struct api_call *call, struct query *q, struct fault *f)
@@ -16,6 +25,9 @@ static int look_up(struct api_call *call, struct query *q, struct fault *f)
 					      : -1;
 	if (v->lives.count || v->lives.other_count)
 		return 0;
+	if (ends_with_resource(call->identifier))
+		return api_reject(call, 404, NULL,
+				  "There is no such path. %s/openapi.json lists them.", API_ROOT);
 	api_reject(call, 404, "identifier", "No event known here has this identifier.%s",
 		   view_is_complete(v) ? "" : " Other nodes may know it.");
 	view_complete_json(v, call->problem);

@@ -607,6 +607,16 @@ static void write_large_reply(const Trac__Reply *reply, struct buffer *out)
 	protobuf_c_message_pack(&reply->base, to);
 }
 
+/* Hubs are never asked about the name of a lot or a donor, only about its devices found here. */
+static bool is_unknown_name(const struct lookup_task *l)
+{
+	const Trac__LookupRequest *q = &l->request;
+	if (l->bundling.bundle.n_log > 0 || !q->has_scope || !q->query)
+		return false;
+	return q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT
+	       || (q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR && !query_may_send_donor(q->query));
+}
+
 /* Writes the packed reply, which may be a refusal. n may be a snapshot. */
 static void lookup_write(struct lookup_task *l, struct queries *self, struct buffer *out)
 {
@@ -626,7 +636,7 @@ static void lookup_write(struct lookup_task *l, struct queries *self, struct buf
 	reply.has_until_ms = found.until_ms != 0;
 	reply.until_ms = found.until_ms;
 	asked.has_kept = true; /* else this reply is not sent alone */
-	asked.kept = l->has_hub && !l->contact.is_short;
+	asked.kept = (l->has_hub || is_unknown_name(l)) && !l->contact.is_short;
 	asked.has_has_all_logs = asked.has_all_logs = l->contact.is_short;
 	asked.hub = &server;
 	asked.n_hub = *server != '\0';

@@ -243,6 +243,20 @@ static bool needs_commit(const Trac__Request *q)
 	return true;
 }
 
+/* True if this node has refused a question about indicators as invalid. A hub would do the same. */
+static bool is_invalid_question(const Trac__Request *q, const struct buffer *reply)
+{
+	struct fault ignored;
+	if (q->body_case != TRAC__REQUEST__BODY_INDICATORS
+	    && q->body_case != TRAC__REQUEST__BODY_EXPLAIN)
+		return false;
+	Trac__Reply *r = unpack(&trac__reply__descriptor, (struct span){ reply->data, reply->used },
+				UNPACK_STRICT, &ignored);
+	const bool is_invalid = r && r->refusal && r->refusal->code == FAULT_INPUT;
+	unpack_free(r);
+	return is_invalid;
+}
+
 /* Answers a request in b, which stays empty if the answer follows later. */
 static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 {
@@ -284,7 +298,7 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 	if (c->joining) {
 		channel_pause(c->channel, true);
 		buffer_reset(b);
-	} else if (query_needs_hubs(self->queries, q)) {
+	} else if (query_needs_hubs(self->queries, q) && !is_invalid_question(q, b)) {
 		query_refuse_without_hubs(self->queries, TRAC__SHORTFALL__SHORTFALL_UNREACHABLE, b);
 	} else {
 		query_append_contact(self->queries, q, b);

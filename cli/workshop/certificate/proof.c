@@ -132,6 +132,9 @@ static int check_reach(struct proof_work *w, struct fault *f)
 		return fault_set(f, FAULT_UNAVAILABLE, "the hubs are busy, so events that other "
 						       "workshops recorded about these devices may "
 						       "be missing. Try again in a minute");
+	/* The name matches nothing here, so there was no question for the hubs. */
+	if (reach->kept && !w->query.view.count)
+		return 0;
 	return fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB);
 }
 
