@@ -22,9 +22,11 @@
 #include "store/home/saved.h"
 #include "store/private/certificates.h"
 
-static const struct {
+struct cause {
 	const char *name, *label;
-} causes[] = {
+};
+
+static const struct cause causes[] = {
 	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
 	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
 	[LOST_AMBIGUOUS] = { "ambiguous_disk", N_("a record may be about another disk") },
@@ -36,6 +38,9 @@ static const struct {
 	[LOST_OTHER_DISK] = { "other_disk", N_("an unerased disk was later found in the device") },
 	[LOST_FAILED] = { "failed", N_("an erasure failed") },
 };
+
+static const struct cause weak_wipe = { "below_level",
+					N_("its wipe is too weak for the donor's data") };
 
 struct listing {
 	const char *home;
@@ -68,7 +73,7 @@ static void match_certificate(void *search, const struct issued_certificate *row
 }
 
 static void add_row(struct listing *list, const struct life *l, unsigned cycle,
-		    enum lost_erasure cause, json_t *certificates)
+		    const struct cause *cause, json_t *certificates)
 {
 	struct rows *r = &list->rows;
 	const struct device_origin d = life_origin(l, cycle);
@@ -90,10 +95,10 @@ static void add_row(struct listing *list, const struct life *l, unsigned cycle,
 	row_day(r, "arrived", _("ARRIVED"), arrival ? arrival->time_ms : 0,
 		arrival ? event_zone(arrival) : 0);
 	row_word(r, "state", _("NOW"), life_state_name(fate), life_state_label(fate, r->french));
-	row_text(r, "cause", _("WHY"), r->list ? causes[cause].name : _(causes[cause].label));
-	row_json(r, "affects_certificate", json_boolean(cause != LOST_SEEN_AGAIN));
+	row_text(r, "cause", _("WHY"), r->list ? cause->name : _(cause->label));
+	row_json(r, "affects_certificate", json_boolean(cause != &causes[LOST_SEEN_AGAIN]));
 	row_json(r, "certificates", certificates);
-	list->certificates += cause != LOST_SEEN_AGAIN;
+	list->certificates += cause != &causes[LOST_SEEN_AGAIN];
 }
 
 static void add_edit(struct rows *r, const struct life *l)
@@ -144,6 +149,22 @@ static int print_phones(struct context *c, struct rows *phones, struct fault *f)
 	return rows_print(phones, c->out, f);
 }
 
+/* Returns why a device is listed, or NULL. */
+static const struct cause *find_cause(const struct view *v, unsigned life, unsigned cycle,
+				      bool has_wrong_certificate)
+{
+	struct verdict verdict[RULE_COUNT];
+	enum lost_erasure lost = reassess_cycle(&v->history, life, cycle);
+	if (lost == LOST_NOTHING && has_wrong_certificate)
+		lost = reassess_wrong_certificate(&v->history, life, cycle);
+	if (lost != LOST_NOTHING)
+		return &causes[lost];
+	if (!has_wrong_certificate)
+		return NULL;
+	verdicts_judge(&v->lives, &v->parts, life, cycle, verdict);
+	return verdict[RULE_DONOR_ERASURE].truth == FALSE_ ? &weak_wipe : NULL;
+}
+
 static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 {
 	const struct lives *all = &row->view->lives;
@@ -153,13 +174,12 @@ static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 	add_phone(&list->phones, row->life);
 	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
 		struct certificate_search s = { list, row->life, cycle, json_array() };
-		enum lost_erasure cause = reassess_cycle(&row->view->history, life, cycle);
 		int rc = 0;
 		if (list->db && !reassess_claims(&row->view->history, life, cycle).is_certified)
 			rc = certificates_each(list->db, match_certificate, &s, f);
-		if (cause == LOST_NOTHING && json_array_size(s.found))
-			cause = reassess_wrong_certificate(&row->view->history, life, cycle);
-		if (cause != LOST_NOTHING)
+		const struct cause *cause = find_cause(row->view, life, cycle,
+						       json_array_size(s.found) > 0);
+		if (cause)
 			add_row(list, row->life, cycle, cause, json_incref(s.found));
 		json_decref(s.found);
 		if (rc < 0)
@@ -284,7 +304,8 @@ const struct verb verb_reassess = {
 		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
 		" \"certificates\": [{\"created\": time, \"donor\", \"year\"}],\n"
 		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
-		"   \"not_keeper\", \"ambiguous_disk\", \"disk_moved\" or \"seen_again\"}],\n"
+		"   \"not_keeper\", \"ambiguous_disk\", \"disk_moved\", \"seen_again\" or\n"
+		"   \"below_level\"}],\n"
 		" \"edits\": [{\"device\", \"old_serial\", \"state\"}],\n"
 		" \"phones\": [{\"device\", \"serial\", \"state\", \"data\"}]}",
 	.option = option,

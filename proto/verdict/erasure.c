@@ -445,8 +445,11 @@ static enum lost_erasure cause_of(const struct judged *j, const struct medium_fa
 		return e->recorded_ms > good_ms || has_success_at(j, e->time_ms) ? LOST_FAILED
 										 : LOST_NOTHING;
 	}
-	if (m->outdated)
-		return LOST_BEFORE_ARRIVAL;
+	if (m->outdated) {
+		/* The wipe for an earlier donor never counted for a device that was given back. */
+		const struct life_line *wipe = life_line_of(j->life, m->outdated);
+		return wipe && wipe->cycle < j->cycle ? LOST_NOTHING : LOST_BEFORE_ARRIVAL;
+	}
 	if (has_unknown_origin(m))
 		return LOST_ORIGIN_UNKNOWN;
 	return m->seen->event->recorded_ms > good_ms ? LOST_OTHER_DISK : LOST_NOTHING;
