@@ -5,6 +5,7 @@
 #include "cli/commands/search.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -13,6 +14,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/render/brief.h"
 #include "cli/render/completeness.h"
@@ -268,6 +270,37 @@ static bool print_remarks(struct context *c, const char *text, json_t *json)
 	return count > 0;
 }
 
+/* Prints the devices that this workshop handed over to somebody of that name, or adds them to the
+ * object `json`. Returns false if there are none. */
+static bool print_recipients(struct context *c, const char *text, json_t *json)
+{
+	struct party_matches found;
+	struct fault why;
+	char day[TIME_TEXT], words[FAULT_TEXT_MAX];
+	if (strpbrk(text, "0123456789"))
+		return false;
+	if (parties_search_recipients(&found, c->home, text, &why) < 0)
+		wrap_format(c->err, _("warning: %s: %s\n"), _("the recipient cannot be read"),
+			    safe_sentence(lang_fault(&why, words)));
+	if (found.count && json)
+		json_object_set_new(json, "recipients", json_array());
+	else if (found.count && !c->quiet)
+		fprintf(c->out, "%s%s\n", _("Handed over"), _(":"));
+	for (unsigned i = 0; i < found.count; i++) {
+		const struct party_match *m = &found.at[i];
+		if (json)
+			json_array_append_new(json_object_get(json, "recipients"),
+					      json_text(m->device));
+		else
+			fprintf(c->out, "%s  %s  %s\n", safe(m->device),
+				date_text(m->day_ms, 0, c->french, day), safe(m->name));
+	}
+	if (found.has_more && !json && !c->quiet)
+		fputs(_("There are more matches than are shown. Type a longer text.\n"), c->out);
+	free(found.at);
+	return found.count > 0;
+}
+
 /* Prints what has the text inside; false if nothing does. */
 static bool print_inside(struct context *c, const char *text)
 {
@@ -364,15 +397,17 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			found = true;
 		}
 		json_decref(noted);
+		found |= asks_words && print_recipients(c, text, all);
 		if (asks_words && !s->n_value && !found)
 			add_inside(c, text, all);
 		rc = json_print(c->out, all, f);
 	} else
 		print_text(c, r->search, text, like);
-	if (!c->json && asks_words)
+	if (!c->json && asks_words) {
 		found = print_words(c, text, r->search->n_value > 0);
-	if (!c->json && asks_words)
+		found |= print_recipients(c, text, NULL);
 		found |= print_remarks(c, text, NULL);
+	}
 	const bool none = rc == 0 && !r->search->n_value && !found;
 	if (none && (c->json || like || after || !print_inside(c, text)))
 		rc = fault_set(f, FAULT_ABSENT, like ? "no identifier on this node looks like "
@@ -396,7 +431,7 @@ static const struct option_row option[] = {
 
 const struct verb verb_search = {
 	.name = "search", .operands = "TEXT",
-	.summary = N_("find devices by a part of an identifier, maker, model, donor or lot"),
+	.summary = N_("find devices by a part of an identifier, maker, model, donor, recipient or lot"),
 	.manual = N_("Prints up to 100 identifiers that begin with TEXT or, if nothing matches, "
 		     "that contain it.\n"
 		     "Characters that are easily confused sort together: O and 0; I, L and 1; S "
@@ -415,6 +450,7 @@ const struct verb verb_search = {
 	.json = "{\"values\": [string], \"more\": bool, \"devices\": [string] by maker, model, donor or\n"
 		" lot; absent where only identifiers are looked for,\n"
 		" \"notes\": [string] devices by their notes and reservations; absent if none,\n"
+		" \"recipients\": [string] devices by their recipient's name; absent if none,\n"
 		" \"inside\": {\"values\": [string], \"more\": bool} identifiers that contain "
 		"TEXT;\n"
 		" present only if nothing else matches, and the exit status is then still 1,\n"

@@ -122,6 +122,9 @@ struct party_matches {
 /* Finds the devices of the recipients, and of the donors without a number, that a text names. The
  * newest come first. */
 int parties_search(struct party_matches *out, const char *home, const char *text, struct fault *f);
+/* The same for the recipients alone. */
+int parties_search_recipients(struct party_matches *out, const char *home, const char *text,
+			      struct fault *f);
 
 /* Appends the devices of an action, one on each line, and writes the name of their common donor or
  * recipient, or "". If the donor is an organisation, also appends the devices of its other gifts

@@ -89,14 +89,28 @@ static int compare_newest_first(const void *left, const void *right)
 	return strcmp(a->device, b->device);
 }
 
+static void keep_newest(struct party_matches *all)
+{
+	if (all->count)
+		qsort(all->at, all->count, sizeof *all->at, compare_newest_first);
+	all->has_more |= all->count > FOUND_MAX;
+	all->count = all->count < FOUND_MAX ? all->count : FOUND_MAX;
+}
+
 int parties_search(struct party_matches *out, const char *home, const char *text, struct fault *f)
 {
 	*out = (struct party_matches){ 0 };
 	if (find_donors(out, home, text, f) < 0 || find_recipients(out, home, text, f) < 0)
 		return -1;
-	if (out->count)
-		qsort(out->at, out->count, sizeof *out->at, compare_newest_first);
-	out->has_more |= out->count > FOUND_MAX;
-	out->count = out->count < FOUND_MAX ? out->count : FOUND_MAX;
+	keep_newest(out);
 	return 0;
+}
+
+int parties_search_recipients(struct party_matches *out, const char *home, const char *text,
+			      struct fault *f)
+{
+	*out = (struct party_matches){ 0 };
+	const int rc = find_recipients(out, home, text, f);
+	keep_newest(out);
+	return rc;
 }

@@ -46,6 +46,14 @@ record received serial=5CGWORDS05 maker=DELL donor='Aline Durand' origin=externa
 	donor_type=individual device_type=laptop 2>/dev/null
 finds 5CGWORDS05 'durand aline'
 
+say "a recipient, until the hand-over is undone"
+record made_available serial=5CGWORDS05 maker=DELL mode=donation recipient_type=final_user \
+	public=low_income department=31 person='Samira Benali' 2>/dev/null
+says '5CGWORDS05' trac alpha search benali
+assert_json '.recipients == ["5CGWORDS05"]' trac alpha search 'Benali Samira' --json
+exits 0 trac alpha undo 5CGWORDS05
+exits 1 trac alpha search benali
+
 say "trac show proposes it"
 if trac alpha show thinkpad >"$WORK/out" 2>&1; then fail "words are no identifier"; fi
 grep -q 'trac show PF2WORDS01' "$WORK/out" || fail "$(cat "$WORK/out")"
