@@ -10,10 +10,12 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/output/zone.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/view_json.h"
 #include "cli/render/brief.h"
 #include "cli/render/completeness.h"
+#include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/redaction/recipient.h"
@@ -91,8 +93,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	char vkey[VKEY_TEXT_MAX];
 	struct query k;
 	struct completeness attested = { .missing = NULL };
-	if (a->count > 1 || !strcmp(query, "-"))
+	if (a->count > 1 || !strcmp(query, "-") || given(a, "csv"))
 		return show_many(c, a, f);
+	if (file && detail)
+		zone_select(""); /* Attestations state their times in UTC. */
 	client_await_hubs();
 	int rc = look_up(c, query, detail, &k, f);
 	if (rc == 0 && file)
@@ -125,6 +129,7 @@ static const struct option_row option[] = {
 					 "hubs' cosignatures") },
 	{ "proof", 'p', "FILE", false, N_("write a proof file (bundle) with which anyone can "
 					  "verify the history") },
+	ROWS_CSV_OPTION,
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -64,14 +64,21 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 	return is_weak ? "below_level" : data_state_name(n->data);
 }
 
-static json_t *broken_json(unsigned broken)
+/* A cell of a CSV file has the names with spaces between them. */
+static void add_broken(struct rows *r, unsigned broken)
 {
-	json_t *names = json_array();
-	for (enum rule r = 0; r < RULE_COUNT; r++) {
-		if (broken >> r & 1)
-			json_array_append_new(names, json_string(rule_name(r)));
+	struct buffer names = { .max = BRIEF_TEXT_MAX };
+	json_t *list = json_array();
+	for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+		if (!(broken >> rule & 1))
+			continue;
+		json_array_append_new(list, json_string(rule_name(rule)));
+		write_format(&names, "%s%s", names.used ? " " : "", rule_name(rule));
 	}
-	return names;
+	row_json(r, "broken",
+		 r->as == ROWS_CSV ? json_string(text_end(&names)) : json_incref(list));
+	json_decref(list);
+	buffer_clear(&names);
 }
 
 static void add_row(void *context, const struct view *v, const struct number_verdict *n)
@@ -97,7 +104,7 @@ static void add_row(void *context, const struct view *v, const struct number_ver
 	row_name(r, "donor_data", NULL, n->matches == 1 ? data_state_name(n->donor_data) : NULL);
 	row_name(r, "state", NULL, n->device ? life_state_name(n->device->state) : NULL);
 	row_name(r, "holder", NULL, n->device ? n->device->holder : stay ? stay->holder : NULL);
-	row_json(r, "broken", broken_json(n->broken));
+	add_broken(r, n->broken);
 	row_json(r, "proved", json_boolean(n->is_proved));
 	l->unknown += !n->matches;
 	if (!l->is_incomplete && !view_is_complete(v)) {
@@ -129,7 +136,8 @@ static int split_lines(char *text, char **out, unsigned *count, struct fault *f)
 	return 0;
 }
 
-static int print_list(struct context *c, char *const *number, unsigned count, struct fault *f)
+static int print_list(struct context *c, const struct arguments *a, char *const *number,
+		      unsigned count, struct fault *f)
 {
 	struct listing l = { .gaps.max = BRIEF_TEXT_MAX };
 	for (unsigned i = 0; i < count; i++) {
@@ -140,22 +148,24 @@ static int print_list(struct context *c, char *const *number, unsigned count, st
 					 "each line, as plain text of at most %d bytes",
 					 i + 1, TEXT_MAX);
 	}
-	rows_start(&l.rows, c, NULL);
+	rows_start(&l.rows, c, a);
 	client_await_hubs();
 	struct fault failure;
 	const int checked = numbers_check(c->home, number, count, add_row, &l, &failure);
 	int rc = 0;
-	if (!c->json)
-		rc = rows_print(&l.rows, c->out, f);
-	else if (checked < 0)
+	if (checked < 0 && l.rows.as != ROWS_TEXT)
 		json_decref(rows_json(&l.rows));
+	else if (!c->json)
+		rc = rows_print(&l.rows, c->out, f);
 	else
 		rc = json_print(c->out,
 				json_pack("{s:b, s:o}", "complete", !l.is_incomplete, "numbers",
 					  rows_json(&l.rows)),
 				f);
-	if (!c->json && l.gaps.used)
+	if (l.gaps.used && l.rows.as == ROWS_TEXT)
 		wrap_format(c->out, "\n%s\n", text_end(&l.gaps));
+	else if (l.gaps.used && l.rows.as == ROWS_CSV)
+		wrap_format(c->err, "%s\n", text_end(&l.gaps));
 	buffer_clear(&l.gaps);
 	if (checked < 0)
 		*f = failure;
@@ -168,7 +178,8 @@ static int print_list(struct context *c, char *const *number, unsigned count, st
 			 : 0;
 }
 
-static int print_input(struct context *c, struct buffer *input, struct fault *f)
+static int print_input(struct context *c, const struct arguments *a, struct buffer *input,
+		       struct fault *f)
 {
 	unsigned count = 0;
 	if (file_read("-", input, f) < 0)
@@ -184,7 +195,7 @@ static int print_input(struct context *c, struct buffer *input, struct fault *f)
 		return fault_set(f, FAULT_FULL, "not enough memory");
 	int rc = split_lines((char *)input->data, number, &count, f);
 	if (rc == 0)
-		rc = print_list(c, number, count, f);
+		rc = print_list(c, a, number, count, f);
 	free((void *)number);
 	return rc;
 }
@@ -193,12 +204,13 @@ int show_many(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct buffer input = { .max = INPUT_MAX };
 	if (given(a, "detail") || given(a, "proof"))
-		return fault_set(f, FAULT_USAGE,
-				 "--detail and --proof take one number. For a proof of many "
-				 "devices, run trac certificate");
-	if (a->count > 1)
-		return print_list(c, a->operand, (unsigned)a->count, f);
-	const int rc = print_input(c, &input, f);
+		return fault_set(
+			f, FAULT_USAGE,
+			"--detail and --proof take one number, and have no CSV form. For a "
+			"proof of many devices, run trac certificate");
+	if (a->count > 1 || strcmp(a->operand[0], "-") != 0)
+		return print_list(c, a, a->operand, (unsigned)a->count, f);
+	const int rc = print_input(c, a, &input, f);
 	buffer_clear(&input);
 	return rc;
 }

@@ -14,6 +14,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/core/wording/dispute.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/event_sentence.h"
@@ -272,19 +273,11 @@ void brief_verdict(const struct brief *b, unsigned life)
 
 /* --- whether data are on its disks --- */
 
-/* Says which command takes the event back. */
-static void say_correction(const struct brief *b, const struct life_line *wrong)
-{
-	char reference[REFERENCE_MAX];
-	say(b, INK_PLAIN, "  trac undo %s",
-	    safe(bundle_reference(view_entry(b->view, wrong), reference)));
-}
-
 /* Says how a person settles a failed erasure that may have been done again since; nothing if none
  * was. holder: who has the disk. */
 static void print_retry(const struct brief *b, const struct wipe_failure *w, const char *holder)
 {
-	char day[TIME_TEXT];
+	char day[TIME_TEXT], reference[REFERENCE_MAX];
 	if (!w->retry)
 		return;
 	const char *author = w->at->input->author;
@@ -300,7 +293,8 @@ static void print_retry(const struct brief *b, const struct wipe_failure *w, con
 				    "successful wipe is also recorded, on %s. If you are sure that "
 				    "it was a retry on this disk, correct the record of the "
 				    "failure instead:"), day);
-	say_correction(b, w->at);
+	say(b, INK_PLAIN, "  trac undo %s",
+	    safe(bundle_reference(view_entry(b->view, w->at), reference)));
 }
 
 /* The reception with which the device came first, if that was after the erasure; NULL: it came
@@ -320,7 +314,7 @@ static const struct life_line *late_reception(const struct life *l, const struct
 static void print_late_entry(const struct brief *b, const struct life *l,
 			     const struct life_line *by)
 {
-	char day[TIME_TEXT];
+	char day[TIME_TEXT], reference[REFERENCE_MAX];
 	if (!by || !life_is_here(l))
 		return;
 	const struct life_line *came = late_reception(l, by);
@@ -337,11 +331,10 @@ static void print_late_entry(const struct brief *b, const struct life *l,
 		return;
 	}
 	say(b, INK_PLAIN, _("To do: wipe the disk again. Or, if the device really arrived on or "
-			    "before %s, correct its arrival date so that the earlier wipe counts. "
-			    "To do that, first undo the recorded arrival:"), day);
-	say_correction(b, came);
-	say(b, INK_PLAIN, _("Then scan the device, type its true arrival date as date=YYYY-MM-DD, "
-			    "and choose \"received\"."));
+			    "before %s, correct its arrival date so that the earlier wipe counts:"),
+	    day);
+	say(b, INK_PLAIN, _("  trac edit %s date=YYYY-MM-DD"),
+	    safe(bundle_reference(view_entry(b->view, came), reference)));
 }
 
 /* Whether people call what holds its data a disk. */
@@ -811,6 +804,22 @@ static void print_other_versions(const struct brief *b)
 	}
 }
 
+/* Names the donor if this node knows the name. Others may see the screen, so a private person is
+ * not named. The place of an announced device already names its donor. */
+static void print_donor(const struct brief *b, const struct life *l)
+{
+	struct donor donor;
+	struct fault ignored; /* The history is complete without the name. */
+	if (!b->view->home || !l->cycle_count || l->state == STATE_ANNOUNCED)
+		return;
+	const struct device_origin origin = life_origin(l, l->cycle_count - 1);
+	if (!origin.donor_line || origin.donor_type == TRAC__DONOR_TYPE__INDIVIDUAL)
+		return;
+	if (parties_find_donor(b->view->home, origin.donor_line, &donor, &ignored) == 0
+	    && *donor.name)
+		say(b, INK_PLAIN, "%s%s%s", _("Donor"), colon(b), safe(donor.name));
+}
+
 static void print_device(const struct brief *b, unsigned life)
 {
 	const struct lives *all = &b->view->lives;
@@ -824,6 +833,7 @@ static void print_device(const struct brief *b, unsigned life)
 	brief_say(b, INK_STRONG, &text);
 	brief_place(b, l, &text);
 	brief_say(b, INK_PLAIN, &text);
+	print_donor(b, l);
 	locks_write(life_locks(l, l->cycle_count), b->french, &text);
 	if (text.used)
 		say(b, INK_STRONG, _("Locked: %s"), text_end(&text));

@@ -11,9 +11,6 @@
 #include "proto/verdict/internal.h"
 
 #define WORDS_MAX 120
-/* The events that a broken device needs. */
-#define LACKS_REPAIR \
-	(VERDICT_LACKS(TRAC__EVENT__BODY_REPAIRED) | VERDICT_LACKS(TRAC__EVENT__BODY_TESTED))
 
 /* The values of enum Function, with space for new ones. */
 #define FUNCTION_SLOTS 32
@@ -355,11 +352,22 @@ static void judge_results(const struct judged *j, const struct test_facts *t, st
 		    "toutes les fonctions ont été testées et marchent");
 }
 
+/* Returns the events that a broken device needs: a test, after the repair of each defect. */
+static uint64_t find_lacking_work(const struct test_facts *t)
+{
+	uint64_t lacks = VERDICT_LACKS(TRAC__EVENT__BODY_TESTED);
+	for (int i = 0; i < FUNCTION_SLOTS; i++) {
+		if (t->function[i].defect >= 0 && t->function[i].repaired < 0)
+			lacks |= VERDICT_LACKS(TRAC__EVENT__BODY_REPAIRED);
+	}
+	return lacks;
+}
+
 static void judge_tests(const struct judged *j, const struct test_facts *t, struct verdict *v)
 {
 	judge_results(j, t, v);
 	if (v->truth == FALSE_)
-		v->lacks = LACKS_REPAIR;
+		v->lacks = find_lacking_work(t);
 	if (v->truth == UNDETERMINED && !v->lacks && (t->last < 0 || grid_has(j->life->type)))
 		v->lacks = VERDICT_LACKS(TRAC__EVENT__BODY_TESTED);
 }
@@ -391,7 +399,7 @@ static void judge_defects(const struct judged *j, const struct test_facts *t, st
 			  "test is not recorded",
 			  "en panne, puis réparation ou nouveau test non enregistré");
 	if (v->truth != TRUE_)
-		v->lacks = LACKS_REPAIR;
+		v->lacks = find_lacking_work(t);
 	for (int i = 0; i < FUNCTION_SLOTS; i++) {
 		const struct function_fact *f = &t->function[i];
 		if (f->defect < 0 || (v->truth != TRUE_ && !is_open(f)))

@@ -300,7 +300,7 @@ void brief_title(const struct brief *b, const struct life *l, struct buffer *out
 /* With the member who has it, or who did that. */
 static const char *const place[] = {
 	[STATE_COLLECTED] = N_("Collected by %s, not in a workshop yet"),
-	[STATE_RECEIVED] = N_("Received at %s, not examined yet"),
+	[STATE_RECEIVED] = N_("Received at %s"),
 	[STATE_IDENTIFIED] = N_("Model identified by %s, condition not assessed yet"),
 	[STATE_AUDITED] = N_("Audited at %s"),
 	[STATE_IN_WORK] = N_("Being refurbished at %s"),
@@ -308,7 +308,7 @@ static const char *const place[] = {
 	[STATE_STOCKED] = N_("In stock at %s"),
 	[STATE_RESERVED] = N_("Reserved, in stock at %s"),
 	[STATE_IN_TRANSFER] = N_("On its way, sent by %s"),
-	[STATE_DISTRIBUTED] = N_("No longer here: %s handed it over to a recipient"),
+	[STATE_DISTRIBUTED] = N_("Handed over to a recipient by %s"),
 	[STATE_RETURNED] = N_("Came back to %s"),
 	[STATE_REFUSED] = N_("Refused by %s"),
 	[STATE_DISMANTLED] = N_("Dismantled for parts by %s"),
@@ -323,14 +323,14 @@ static void write_announced(const struct brief *b, const struct life *l, struct 
 	const char *number = origin.donor ? origin.donor : "";
 	char name[DONOR_NAME_SIZE];
 	if (!*number)
-		write_format(out, _("Announced as a donation %s, not here yet"),
+		write_format(out, _("Announced as a donation %s, not received yet"),
 				  donor_text(origin.donor_type));
 	else if (b->view->home && donors_name(b->view->home, number, name))
-		write_format(out, _("Announced by %s, not here yet"), safe(name));
+		write_format(out, _("Announced by %s, not received yet"), safe(name));
 	else
 		write_format(out, strspn(number, "0123456789") == SIRET_SIZE
 			     ? _("Donation announced by SIRET %s, not received yet")
-			     : _("Announced by %s, not here yet"), safe(number));
+			     : _("Announced by %s, not received yet"), safe(number));
 }
 
 void brief_place(const struct brief *b, const struct life *l, struct buffer *out)

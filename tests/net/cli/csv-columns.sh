@@ -15,6 +15,7 @@ commands=(
 	'export devices --as appareils' 'export events --as evenements' 'export reuse'
 )
 while read -r command; do
+	[ "$command" != show ] || continue # No released version has its CSV form.
 	[[ " ${commands[*]}" = *" $command "*--csv* ]] || fail "trac $command --csv is not in this test"
 done < <(awk '/^\.It Cm/ { sub(/ Ar .*/, ""); sub(/.It Cm /, ""); name = $0 }
 	/^\.It Fl -csv/ { print name }' doc/man/trac.1)

@@ -101,10 +101,10 @@ printf 'kind=received\ndonor_type=local_authority\n' >"$WORK/town"
 trac alpha import --donor $town --map "$WORK/town" "$WORK/list.csv" >"$WORK/out" ||
 	fail "the list of the town: $(cat "$WORK/out")"
 show alpha PF0NOTYET
-says 'Announced by Mairie de Labège, not here yet'
+says 'Announced by Mairie de Labège, not received yet'
 announce PF0NODONOR announced.maker=Lenovo donor_type=company
 show alpha PF0NODONOR
-says 'Announced as a donation from a company, not here yet'
+says 'Announced as a donation from a company, not received yet'
 
 say "a failed erasure and its retry that are named differently are about the only disk"
 retry() { # SERIAL FAILED WIPED [DAY]: of a device with one disk, which one of both does not name
@@ -138,14 +138,11 @@ rec alpha received 20 "${came[@]}"
 show alpha WDENTERED1
 says 'The wipe on 2026-03-11 does not count'
 says 'really arrived on or before 2026-03-11, correct its arrival date'
-says 'first undo the recorded arrival'
+says "trac edit $said date=YYYY-MM-DD"
 show alpha PF0ENTERED
 says 'The wipe on 2026-03-11 does not count'
-says 'type its true arrival date as date=YYYY-MM-DD, and choose "received".'
-line=$(sed -n 's/^  trac undo //p' "$WORK/show")
-exits 0 trac alpha undo "$line"
-printf '%s\n' PF0ENTERED date=2026-03-11 received external company '' laptop '' |
-	trac alpha scan >"$WORK/out" 2>&1 || fail "trac scan: $(cat "$WORK/out")"
+says "trac edit $said date=YYYY-MM-DD"
+exits 0 trac alpha edit "$said" date=2026-03-11
 signed() { show alpha PF0ENTERED; ! grep -q 'not signed yet' "$WORK/flat"; }
 wait_for 20 "all lines are signed" signed
 says '2026-03-11 Atelier Garonne received from a company; data erased, verified'
