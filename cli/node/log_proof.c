@@ -86,7 +86,7 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 			   uint64_t index, const char *proof, const char *entry, struct fault *f)
 {
 	char vkey[VKEY_TEXT_MAX] = "", n[NUMBER_TEXT];
-	bool is_void = held_is_void(h, l, index);
+	bool is_void = held_is_void(h, l->head.origin, index);
 	if (l->has_key)
 		verifier_format(&l->key, vkey);
 	if (c->json)

@@ -128,6 +128,7 @@ bool spelling_is_abbreviation(const struct spelling *s);
 	X(indicators_send, CORE, DOCUMENTS) \
 	X(indicators_diff, CORE, DOCUMENTS) \
 	X(workshops, CORE, DOCUMENTS) \
+	X(log, CORE, DOCUMENTS) \
 	X(log_export, CORE, DOCUMENTS) \
 	X(log_proof, CORE, DOCUMENTS) \
 	X(people, CORE, PRIVACY) \

@@ -122,12 +122,12 @@ int held_find(struct held *h, const char *name, struct held_log *out, struct fau
 	return rc < 0 ? -1 : 0;
 }
 
-bool held_is_void(const struct held *h, const struct held_log *l, uint64_t index)
+bool held_is_void(const struct held *h, const char *origin, uint64_t index)
 {
 	const struct closed_log *closed = NULL;
 	const struct member *author;
 	struct log_id id;
-	log_id_of(l->head.origin, &id);
+	log_id_of(origin, &id);
 	author = registry_author(h->registry, &id, &closed);
 	if (closed)
 		return index >= closed->size;
