@@ -50,21 +50,49 @@ static void choose_year(const struct facts_figures *g, unsigned year, struct cho
 			 c->to % 12 + 1);
 }
 
-static void count(struct dashboard *d)
+/* Counts the last published year, or else all months. Returns false if neither has the devices. */
+static bool count_default_period(struct dashboard *d, bool (*has_devices)(const struct sums *))
 {
 	struct choice *c = &d->choice;
-	if (c->is_default) {
-		default_territory(d->facts, c->department);
-		if (d->facts->told >= FIRST_MONTH)
-			choose_year(d->facts, d->facts->told / 12, c);
-	}
-	counts_make(d->facts, c, &d->counts);
-	if (c->is_default && !sums_have_devices(&d->counts.chosen)) {
-		c->from = c->to = 0;
-		*c->period = '\0';
+	if (d->facts->told >= FIRST_MONTH) {
+		choose_year(d->facts, d->facts->told / 12, c);
 		counts_make(d->facts, c, &d->counts);
+		if (has_devices(&d->counts.chosen))
+			return true;
 	}
-	period_phrase(d->page, d->counts.first, c->to, d->period);
+	c->from = c->to = 0;
+	*c->period = '\0';
+	counts_make(d->facts, c, &d->counts);
+	return has_devices(&d->counts.chosen);
+}
+
+static bool has_hand_overs(const struct sums *s)
+{
+	return s->of[FACTS_OUT].is > 0;
+}
+
+/* A region counts a hand-over only once the recipient's département is reported. The page shows
+ * France while only that view has hand-overs, unless the hub's own region has not begun at all. */
+static void count_default(struct dashboard *d)
+{
+	char *territory = d->choice.department;
+	default_territory(d->facts, territory);
+	if (count_default_period(d, has_hand_overs))
+		return;
+	const bool is_idle = *d->facts->region && !sums_have_devices(&d->counts.chosen);
+	const bool shows_france = !is_idle && has_hand_overs(&d->counts.programme);
+	if (shows_france)
+		*territory = '\0';
+	count_default_period(d, shows_france ? has_hand_overs : sums_have_devices);
+}
+
+static void count(struct dashboard *d)
+{
+	if (d->choice.is_default)
+		count_default(d);
+	else
+		counts_make(d->facts, &d->choice, &d->counts);
+	period_phrase(d->page, d->counts.first, d->choice.to, d->period);
 }
 
 /* --- the title and the goal --- */
@@ -219,6 +247,8 @@ static bool write_figures(const struct dashboard *d)
 	struct sums past;
 	char text[NUMBER_ROOM];
 	const bool has_past = count_past(d, &past);
+	const bool is_unpublished = !d->counts.by_quarter
+				    && d->counts.first + d->counts.months - 1 > d->facts->told;
 	html_write(p, "<ul class=\"figures\">\n");
 	for (unsigned i = 0; i < sizeof key / sizeof *key; i++) {
 		const struct told *t = &d->counts.chosen.of[key[i].number];
@@ -227,6 +257,10 @@ static bool write_figures(const struct dashboard *d)
 			   : t->is >= (told_is_exact(t) ? 1000000 : 100000) ? " class=\"long\""
 									    : "",
 			   told_short(p, t, text), say(p, key[i].french, key[i].english));
+		if (key[i].number == FACTS_GIVEN && t->status == FIGURE_UNKNOWN && is_unpublished)
+			html_write(p, " <small>%s</small>",
+				   say(p, "publié le 10 du mois suivant",
+				       "published on the 10th of the next month"));
 		if (has_past)
 			write_change(d, t, &past.of[key[i].number]);
 		html_write(p, "</li>\n");
@@ -320,10 +354,23 @@ static void write_gaps(const struct dashboard *d)
 			p,
 			say(p,
 			    "<b>Remises pas encore attribuées\u00a0: %s</b> dans tout le réseau. Les ateliers "
-			    "indiquent le département et le public des bénéficiaires une fois le mois terminé.",
+			    "indiquent le département et le public des bénéficiaires le 3 du mois suivant, "
+			    "et le nombre de ménages modestes est publié le 10.",
 			    "<b>Hand-overs not yet attributed: %s</b> in the whole network. Workshops report "
-			    "the recipients' département and type of household once the month is over."),
+			    "the recipients' département and type of household on the 3rd of the next "
+			    "month, and the number of low-income households is published on the 10th."),
 			unattributed);
+	/* These include the hand-overs of the period that are not yet attributed. */
+	const uint64_t unplaced = d->counts.elsewhere.of[FACTS_OUT].is;
+	if (*d->choice.department && unplaced > d->counts.chosen.unattributed)
+		write_note(
+			p,
+			say(p,
+			    "<b>Remises sans département connu\u00a0: %s</b> dans tout le réseau. Elles "
+			    "ne comptent que dans les chiffres de la France.",
+			    "<b>Hand-overs with no known département: %s</b> in the whole network. They "
+			    "count only in the figures for France."),
+			unplaced - d->counts.chosen.unattributed);
 }
 
 static void write_silent(const struct dashboard *d)
@@ -478,6 +525,16 @@ static void write_invitation(const struct page *p)
 		   say(p, "Faire un don", "Donate a device"));
 }
 
+/* Returns false if the map of the départements would be empty. */
+static bool has_places(const struct counts *n)
+{
+	for (unsigned i = 0; i < places_number(); i++) {
+		if (has_hand_overs(&n->place[i]))
+			return true;
+	}
+	return false;
+}
+
 static void write_content(const struct dashboard *d)
 {
 	const struct page *p = d->page;
@@ -501,10 +558,10 @@ static void write_content(const struct dashboard *d)
 			    "Figures appear as soon as a workshop reports devices for this period."));
 	write_period(d, has_past);
 	write_gaps(d);
-	if (has_data) {
+	if (has_data)
 		dashboard_chart(d);
+	if (has_data && (!d->choice.is_default || has_places(&d->counts)))
 		dashboard_places(d);
-	}
 	if (p->groups & GROUP_WORKSHOPS)
 		write_invitation(p);
 	write_silent(d);

@@ -454,6 +454,29 @@ static void the_dashboard_opens_on_its_region_and_year(void **state)
 	facts_figures_clear(&g);
 }
 
+/* The months up to November 2026 are published, and have only an arrival. */
+static void the_dashboard_opens_where_the_first_hand_overs_are(void **state)
+{
+	struct facts_figures g = region();
+	(void)state;
+	g.row[0] = (struct facts_row){ MONTH(2026, 10), .place = "31", .number[FACTS_COLLECTED] = 5 };
+	g.row[1] = (struct facts_row){ MONTH(2026, 12), .number[FACTS_OUT] = 3 };
+	g.row[2] = (struct facts_row){ MONTH(2026, 12), .place = "31", .number[FACTS_OUT] = 1 };
+	g.count = 1;
+	assert_non_null(strstr(dashboard(&g, "lang=en"), "<title>Occitanie, from January"));
+	g.count = 2;
+	const char *page = dashboard(&g, "lang=en");
+	assert_non_null(strstr(page, "<title>France, since 2023"));
+	assert_non_null(strstr(page, "<strong>3</strong> given to recipients"));
+	assert_null(strstr(page, "Devices given, by département"));
+	g.count = 3;
+	page = dashboard(&g, "lang=en");
+	assert_non_null(strstr(page, "<title>Occitanie, since 2023"));
+	assert_non_null(strstr(page, "Hand-overs with no known département: 3"));
+	assert_non_null(strstr(page, "Devices given, by département"));
+	facts_figures_clear(&g);
+}
+
 static void the_dashboard_never_shows_unknown_as_zero(void **state)
 {
 	struct facts_figures g = region();
@@ -838,6 +861,7 @@ int main(void)
 		cmocka_unit_test(no_data_make_a_page),
 		cmocka_unit_test(facts_survive_the_way),
 		cmocka_unit_test(the_dashboard_opens_on_its_region_and_year),
+		cmocka_unit_test(the_dashboard_opens_where_the_first_hand_overs_are),
 		cmocka_unit_test(the_dashboard_never_shows_unknown_as_zero),
 		cmocka_unit_test(the_table_of_departments_adds_up),
 		cmocka_unit_test(growth_is_shown_only_over_a_fully_recorded_period),
