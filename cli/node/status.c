@@ -239,9 +239,9 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 		    number_text(left, c->french, number), explain_unsent(s));
 	else if (!s->own_size && s->recovery && s->recovery->epoch > 1)
 		say_say(c, "%s", _("Nothing has been recorded since this node began a new log."));
-	else if (!s->own_size)
+	else if (!s->own_size && s->role == TRAC__ROLE__WORKSHOP)
 		say_say(c, "%s", _("Nothing has been recorded here yet."));
-	else if (is_noted)
+	else if (is_noted || !s->own_size)
 		return;
 	else if (!s->has_delivered)
 		say_say(c, "%s", _("This node does not know yet whether other nodes have all its "
@@ -261,6 +261,30 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 				     "recorded on %s.",
 				     s->own_size),
 		    number_text(s->own_size, c->french, number), time);
+}
+
+/* Says what a hub or the authority holds, and where its dashboard is. */
+static void say_server(struct context *c, const Trac__StatusReply *s)
+{
+	char entries[SAID_ROOM], number[NUMBER_TEXT], trac[COMMAND_MAX];
+	snprintf(entries, sizeof entries, dngettext("trac", "%s entry", "%s entries", s->entries),
+		 number_text(s->entries, c->french, number));
+	if (s->entries)
+		say_say(c, dngettext("trac", "It holds %s in %s log. Run trac log to see the latest.",
+				     "It holds %s in %s logs. Run trac log to see the latest.",
+				     s->logs ? s->logs : 1),
+			entries, number_text(s->logs ? s->logs : 1, c->french, number));
+	else
+		say_say(c, "%s", _("It holds no events yet."));
+	if (s->missing)
+		say_say(c, _("Entries that other nodes have signed, and that have not arrived yet: %s."),
+			number_text(s->missing, c->french, number));
+	if (s->dashboard && *s->dashboard) {
+		say_say(c, _("Its dashboard is at %s"), safe(s->dashboard));
+	} else if (!s->dashboard && !s->http_port && s->role == TRAC__ROLE__HUB) {
+		say_say(c, "%s", _("Its dashboard is off. To turn it on, run:"));
+		fprintf(c->out, "  %sconfig set http 127.0.0.1:7480\n", home_trac_command(c->home, trac));
+	}
 }
 
 static uint64_t sql_behind(const Trac__StatusReply *s, const struct sql_state *sql)
@@ -295,6 +319,8 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 		say_say(c, _("%s is running, but is not connected to any other node. Run trac "
 			     "peers to see why."),
 			safe(s->member));
+	if (s->role != TRAC__ROLE__WORKSHOP)
+		say_server(c, s);
 	say_sent(c, s, noted);
 	if (sql_state_read(c->home, &sql) && sql.since_ms) {
 		const uint64_t behind = sql_behind(s, &sql);
@@ -706,6 +732,8 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 	json_object_set_new(trouble, "large_devices", large);
 	json_object_set_new(trouble, "catching_up", !s->has_catching_up ? json_null()
 			    : json_boolean(s->catching_up));
+	json_object_set_new(trouble, "dashboard",
+			    s->dashboard && *s->dashboard ? json_text(s->dashboard) : json_null());
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
 	if (json_object_update(status, trouble) < 0) {
 		json_decref(status);
@@ -799,6 +827,7 @@ const struct verb verb_status = {
 		" \"delivered_known\", \"at_two_hubs_known\": time, or null if current,\n"
 		" \"standalone\": bool, \"nodes\": N, \"no_hub_since\": time or null,\n"
 		" \"delivered\": N or null, \"last_event\": time or null, \"clock_ahead_ms\": N or null,\n"
+		" \"dashboard\": address or null,\n"
 		" \"sql\": {\"behind\": N, \"since\": time or null, \"why\"} or null,\n"
 		DIALS_JSON "}",
 	.option = option, .run = run,

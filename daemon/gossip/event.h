@@ -26,6 +26,7 @@ enum gossip_event_type {
 	GOSSIP_ON_FAILED,   /* failed: signing, or a move of entries, must be repeated */
 	GOSSIP_ON_CONSENT, /* The administrator accepts the reports that peers have given so far. */
 	GOSSIP_ON_UNUSED,  /* connection, log, unused: not stored, but the peer is not at fault */
+	GOSSIP_ON_INQUIRY, /* connection: the administrator wants to know what the peer holds */
 
 	/* The remaining events only record a fact for later steps. They have no effects, so the
 	 * host may pass them, with a separate list, while it executes the effects of another

@@ -281,6 +281,16 @@ static void on_consent(struct gossip_node *n, const struct input *in)
 	claims_dismiss(n->claims, own_log_is_quarantined(n->own) ? UINT64_MAX : 0);
 }
 
+/* A peer does not acknowledge entries, and does not answer a hello message with an equal digest. It
+ * always answers a summary that follows a hello message. */
+static void on_inquiry(struct gossip_node *n, const struct input *in)
+{
+	if (!peer_view_begin_inquiry(in->connection))
+		return;
+	handshake_resync(n->handshake, in->connection);
+	summary_reply(&n->ctx, n->scope, in->connection);
+}
+
 static void set_peers(struct gossip_node *n, const struct input *in)
 {
 	configure_peers(n, in->event->peers);
@@ -354,6 +364,7 @@ static const struct handler {
 	[GOSSIP_ON_FAILED] = { on_failed, STARTED },
 	[GOSSIP_ON_CONSENT] = { on_consent, STARTED },
 	[GOSSIP_ON_UNUSED] = { on_unused, STARTED },
+	[GOSSIP_ON_INQUIRY] = { on_inquiry, READY_CONNECTION },
 	[GOSSIP_SET_PEERS] = { set_peers, 0 },
 	[GOSSIP_SET_SUSPENDED] = { set_suspended, 0 },
 	[GOSSIP_SET_SCOPE] = { set_scope, 0 },

@@ -12,7 +12,9 @@ struct peer_view {
 	bool *is_listed; /* in the peer's last summary */
 	uint64_t *fork_level;
 	unsigned log_count, listed_count, fork_count;
-	bool has_compared; /* A summary or an equal digest has arrived. */
+	bool has_compared;   /* A summary or an equal digest has arrived. */
+	int64_t compared_ms; /* when the last one arrived */
+	bool is_awaited;     /* The peer has not answered an inquiry yet. */
 };
 
 struct peer_views {
@@ -60,12 +62,26 @@ static void store_report(struct peer_views *v, struct connection *c, uint32_t ro
 	store(v, c, row, log);
 }
 
-void peer_view_begin_summary(struct connection *c)
+static void note_comparison(const struct peer_views *v, struct peer_view *view)
+{
+	view->has_compared = true;
+	view->compared_ms = v->ctx->now_ms;
+	view->is_awaited = false;
+}
+
+bool peer_view_begin_inquiry(struct connection *c)
+{
+	const bool is_first = !c->view->is_awaited;
+	c->view->is_awaited = true;
+	return is_first;
+}
+
+void peer_view_begin_summary(struct peer_views *v, struct connection *c)
 {
 	struct peer_view *view = c->view;
 	/* The arrays are filled with zeros when they are extended again. */
 	view->log_count = view->listed_count = view->fork_count = 0;
-	view->has_compared = true;
+	note_comparison(v, view);
 }
 
 void peer_view_record_summary(struct peer_views *v, struct connection *c, uint32_t row,
@@ -91,7 +107,7 @@ void peer_view_record_summary(struct peer_views *v, struct connection *c, uint32
 void peer_view_record_equal(struct peer_views *v, struct connection *c)
 {
 	const struct log_table *logs = v->ctx->logs;
-	c->view->has_compared = true;
+	note_comparison(v, c->view);
 	for (uint32_t row = 0; row < log_table_count(logs); row++) {
 		const struct log_size ours = log_table_advertise(logs, row);
 		store_report(v, c, row, (struct peer_log){ ours.seen, ours.held, ours.vouched });
@@ -151,6 +167,11 @@ void peer_view_record_end(struct peer_views *v, const struct connection *c, int6
 struct peer_log peer_view_get(const struct connection *c, uint32_t row)
 {
 	return row < c->view->log_count ? c->view->log[row] : (struct peer_log){ 0 };
+}
+
+int64_t peer_view_compared_ms(const struct connection *c)
+{
+	return c->view->has_compared ? c->view->compared_ms : NEVER;
 }
 
 bool peer_view_follows(const struct connection *c, uint32_t row)

@@ -18,8 +18,10 @@ struct peer_views *peer_view_create(struct context *ctx);
 bool peer_view_attach(struct connection *c);
 void peer_view_detach(struct connection *c);
 
+/* Records that the peer is asked for its summary. Returns false if it still owes an answer. */
+bool peer_view_begin_inquiry(struct connection *c);
 /* Forgets everything about a peer, before its summary is recorded item by item. */
-void peer_view_begin_summary(struct connection *c);
+void peer_view_begin_summary(struct peer_views *v, struct connection *c);
 void peer_view_record_summary(struct peer_views *v, struct connection *c, uint32_t row,
 			      const struct log_size *theirs);
 /* Records that the peer's digest equals this node's, so that both nodes have the same summary. */
@@ -38,6 +40,8 @@ void peer_view_forget_fork(struct peer_views *v, uint32_t row);
 void peer_view_record_end(struct peer_views *v, const struct connection *c, int64_t at_ms);
 
 struct peer_log peer_view_get(const struct connection *c, uint32_t row);
+/* Returns when the peer last reported on all its logs, or NEVER. */
+int64_t peer_view_compared_ms(const struct connection *c);
 /* Returns true if the peer wants the checkpoints of a log: all logs, or those of its summary. */
 bool peer_view_follows(const struct connection *c, uint32_t row);
 /* Returns true if the peer has the advertised checkpoint, but not all of its cosignatures. */

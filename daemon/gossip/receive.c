@@ -68,7 +68,7 @@ static void receive_hello(struct gossip_node *n, struct connection *c, const str
 
 static void receive_summary(struct gossip_node *n, struct connection *c, const struct gossip *m)
 {
-	peer_view_begin_summary(c);
+	peer_view_begin_summary(n->views, c);
 	for (uint32_t i = 0; i < m->summary.count; i++) {
 		const struct log_size *item = &m->summary.item[i];
 		const uint32_t row = log_table_find(n->ctx.logs, &item->log);

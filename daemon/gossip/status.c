@@ -12,6 +12,9 @@
 #include "daemon/gossip/router.h"
 #include "daemon/gossip/signing.h"
 
+/* For this time, a peer counts as lacking what its summary lacked. */
+#define SUMMARY_VALID_MS 2000
+
 /* --- the node --- */
 
 static void count_connections(const struct context *ctx, struct gossip_status *out)
@@ -178,6 +181,42 @@ bool gossip_read_connection(const struct gossip_node *n, unsigned index,
 bool gossip_find_connection(const struct gossip_node *n, uint32_t id, struct gossip_connection *out)
 {
 	return describe(&n->ctx, connection_find(&n->ctx, id), out);
+}
+
+/* The summary of a limited scope also lists the logs of servers, of which it may want only the
+ * checkpoints, and the logs that this node has listed for its own limited scope. */
+static bool peer_wants_entries(const struct gossip_node *n, const struct connection *c,
+			       uint32_t row)
+{
+	const uint32_t author = log_table_row(n->ctx.logs, row)->author;
+	if (!peer_view_follows(c, row))
+		return false;
+	if (!connection_has_limited_scope(c) || author == NO_MEMBER || peer_view_get(c, row).held)
+		return true;
+	return has_role(registry_member(n->ctx.registry, author), TRAC__ROLE__WORKSHOP)
+	       && (row == ROW_OWN || !log_scope_is_limited(n->scope));
+}
+
+bool gossip_count_behind(const struct gossip_node *n, uint32_t connection, int64_t now_ms,
+			 uint64_t *out)
+{
+	const struct connection *c = connection_find(&n->ctx, connection);
+	*out = 0;
+	if (!c || c->state != CONNECTION_ESTABLISHED || peer_view_compared_ms(c) == NEVER)
+		return false;
+	for (uint32_t row = 0; row < log_table_count(n->ctx.logs); row++) {
+		const struct log_row *log = log_table_row(n->ctx.logs, row);
+		const uint64_t held = peer_view_get(c, row).held;
+		/* The sizes of a forked log may be those of different branches. */
+		if (held >= log->state.held || log->is_second_branch || log->state.fork_level
+		    || !log_scope_wants_entries(n->scope, row) || !peer_wants_entries(n, c, row))
+			continue;
+		/* A peer in quarantine reports nothing about its own log. */
+		if (held == 0 && row == connection_member_row(&n->ctx, c))
+			return false;
+		*out += log->state.held - held;
+	}
+	return *out == 0 || now_ms - peer_view_compared_ms(c) < SUMMARY_VALID_MS;
 }
 
 bool gossip_may_connect(const struct gossip_node *n, const struct member *m)

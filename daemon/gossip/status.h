@@ -121,6 +121,11 @@ bool gossip_read_connection(const struct gossip_node *n, unsigned index,
 bool gossip_find_connection(const struct gossip_node *n, uint32_t id,
 			    struct gossip_connection *out);
 
+/* Counts the stored entries that a peer wants, but has not reported to hold. Returns false if the
+ * peer may hold them by now; GOSSIP_ON_INQUIRY then gets a new report. */
+bool gossip_count_behind(const struct gossip_node *n, uint32_t connection, int64_t now_ms,
+			 uint64_t *out);
+
 /* Returns true if the transport must accept the member's key. A member that is revoked while it is
  * connected stays accepted for a moment, so that it can fetch its revocation. */
 bool gossip_may_connect(const struct gossip_node *n, const struct member *m);

@@ -169,6 +169,11 @@ void replication_consent(struct replication *self)
 	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_CONSENT });
 }
 
+void replication_inquire(struct replication *self, uint32_t link)
+{
+	engine_report(self, &(struct gossip_event){ GOSSIP_ON_INQUIRY, .connection = link });
+}
+
 /* The member log may have a newer link key for a peer than the settings. */
 static void read_dial_keys(const struct replication *self, uint8_t key[DIALS_MAX][LINK_KEY_SIZE])
 {

@@ -59,6 +59,8 @@ static void note_change(void *context, const struct replica_log *log,
 			const struct replica_change *change)
 {
 	struct ledger *ledger = ((struct replication *)context)->ledger;
+	if (change->kind == REPLICA_ENTRIES)
+		arrivals_add(context, log->origin, change->count);
 	if (change->kind == REPLICA_COSIGNATURE)
 		ledger_count_cosignature(ledger);
 	if (change->kind != REPLICA_EVIDENCE && change->kind != REPLICA_TARGET)

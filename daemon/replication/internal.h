@@ -26,6 +26,7 @@ struct replication {
 	struct engine *engine;
 	struct transport *transport;
 	struct asker *asker;
+	struct arrivals *arrivals;
 	struct report_keys *report_keys; /* only at a hub */
 	bool founded;        /* This run has founded the network, so there is no mark yet. */
 	uint32_t former_log; /* This log has entries that were recorded under a former name. */
@@ -115,6 +116,13 @@ void engine_wake_at(struct replication *self, int64_t at_ms);
 void engine_set(struct replication *self, struct gossip_event event);
 /* Lets the state machine do what has become due. */
 void engine_tick(struct replication *self);
+
+/* --- arrivals.c --- */
+
+void arrivals_create(struct replication *self);
+void arrivals_destroy(struct replication *self);
+/* Counts entries that have come from another node, for the next line of the daemon's log. */
+void arrivals_add(struct replication *self, const char *origin, unsigned count);
 
 /* --- scope.c --- */
 

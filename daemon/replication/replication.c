@@ -55,6 +55,7 @@ struct replication *replication_create(const struct replication_dependencies *d,
 		.registry = ledger_registry(d->ledger),
 		.own = ledger_own_log(d->ledger),
 	};
+	arrivals_create(self);
 	if (open_parts(self, f) < 0) {
 		replication_destroy(self);
 		return NULL;
@@ -71,6 +72,7 @@ void replication_destroy(struct replication *self)
 	job_cancel(&self->rekey_due);
 	job_cancel(&self->former_due);
 	report_keys_destroy(self);
+	arrivals_destroy(self);
 	asker_destroy(self);
 	transport_destroy(self);
 	engine_destroy(self);

@@ -107,6 +107,8 @@ struct dials {
 struct dials *replication_dials(const struct replication *self);
 /* Tests all connections if the wall clock has jumped ahead, as it does after a machine's sleep. */
 void replication_check_sleep(struct replication *self);
+/* Asks the peer of a connection what it holds, for gossip_count_behind(). */
+void replication_inquire(struct replication *self, uint32_t link);
 /* Returns why an address is not connected. */
 enum why replication_explain_dial(const struct replication *self, const struct dial *d);
 /* Writes why the node has no connection. Returns false if it only waits for others to connect. */

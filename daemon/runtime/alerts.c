@@ -34,14 +34,13 @@ static void make_room(struct alerts *a)
 		take_out(a, past ? (unsigned)(past - a->item) : 0);
 }
 
-static void alerts_say(struct runtime *self, uint64_t topic, const struct fault *f, bool mild)
+/* Returns false if an alert already has the same text. */
+static bool add(struct alerts *a, uint64_t topic, const struct fault *f, bool mild)
 {
-	struct alerts *a = &self->alerts;
 	for (unsigned i = 0; i < a->count; i++) {
 		if (!strcmp(a->item[i].fault.text, f->text))
-			return;
+			return false;
 	}
-	log_line(LOG_ALERT, "%s", f->text);
 	make_room(a);
 	a->item[a->count++] = (struct alert){
 		.topic = topic,
@@ -49,11 +48,13 @@ static void alerts_say(struct runtime *self, uint64_t topic, const struct fault 
 		.since_ms = clock_wall_ms(),
 		.mild = mild,
 	};
+	return true;
 }
 
 void alert_raise(struct runtime *self, uint64_t topic, const struct fault *f)
 {
-	alerts_say(self, topic, f, false);
+	if (add(&self->alerts, topic, f, false))
+		log_line(LOG_ALERT, "%s", f->text);
 }
 
 void alert_raise_text(struct runtime *self, uint64_t topic, const char *words)
@@ -63,13 +64,24 @@ void alert_raise_text(struct runtime *self, uint64_t topic, const char *words)
 	alert_raise(self, topic, &f);
 }
 
-void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f)
+/* Returns true if the alert is new. */
+static bool set_mild(struct alerts *a, uint64_t topic, const struct fault *f)
 {
-	struct alert *old = alerts_find(&self->alerts, topic);
+	struct alert *old = alerts_find(a, topic);
 	if (old)
 		old->fault = *f;
-	else
-		alerts_say(self, topic, f, true);
+	return !old && add(a, topic, f, true);
+}
+
+void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f)
+{
+	if (set_mild(&self->alerts, topic, f))
+		log_line(LOG_ALERT, "%s", f->text);
+}
+
+void alert_warn_quietly(struct runtime *self, uint64_t topic, const struct fault *f)
+{
+	set_mild(&self->alerts, topic, f);
 }
 
 void alert_incident(struct runtime *self, const struct fault *f)

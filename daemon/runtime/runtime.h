@@ -156,6 +156,8 @@ void alert_raise(struct runtime *self, uint64_t topic, const struct fault *f);
 void alert_raise_text(struct runtime *self, uint64_t topic, const char *words);
 /* Raises a mild alert, or replaces the text of that topic's alert and keeps its time. */
 void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f);
+/* The same without a line in the log, for an alert that repeats the cause of another. */
+void alert_warn_quietly(struct runtime *self, uint64_t topic, const struct fault *f);
 /* Reports something that happened once. The alert lasts until the next reload. */
 void alert_incident(struct runtime *self, const struct fault *f);
 void alert_incident_text(struct runtime *self, const char *words);

@@ -398,11 +398,20 @@ void server_check_health(struct server *self)
 		{ TOPIC_REASSESS, check_reassessed }, { TOPIC_SQL, check_sql },
 	};
 	struct fault f;
+	bool lacks_backup = false; /* Before the first backup, three alerts have this one cause. */
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
-		if (checks[i].check(self, &f) < 0)
-			alert_warn(self->runtime, checks[i].topic, &f);
+		const enum topic topic = checks[i].topic;
+		if (checks[i].check(self, &f) == 0) {
+			alert_clear(self->runtime, topic);
+			continue;
+		}
+		const bool is_about_backup = topic == TOPIC_BACKUP || topic == TOPIC_SEALED
+					     || topic == TOPIC_COPY;
+		if (is_about_backup && lacks_backup)
+			alert_warn_quietly(self->runtime, topic, &f);
 		else
-			alert_clear(self->runtime, checks[i].topic);
+			alert_warn(self->runtime, topic, &f);
+		lacks_backup |= is_about_backup && !written_ms(self, "last-backup");
 	}
 	health_check_damage(self);
 	privacy_report_restore_losses(self->privacy);

@@ -85,6 +85,9 @@ int web_create(struct server *self, struct fault *f);
 void web_destroy(struct server *self);
 /* The port on which it listens; 0: none. */
 unsigned web_port(const struct server *self);
+/* Returns the address of the dashboard, "" if tracd-http has not started yet, or NULL if the
+ * settings disable that page. */
+const char *web_dashboard(const struct server *self);
 
 /* --- page_data.c --- */
 

@@ -195,6 +195,16 @@ unsigned fill_dials(const struct server *self, Trac__Dial row[DIALS_ROOM],
 	return count;
 }
 
+/* The peer also lacks the events that wait for the end of this node's quarantine. */
+static void fill_behind(struct server *self, uint32_t link, bool may_inquire, Trac__Peer *out)
+{
+	out->has_behind = gossip_count_behind(replication_gossip(self->replication), link,
+					      clock_mono_ms(), &out->behind);
+	if (may_inquire && (!out->has_behind || out->behind > 0))
+		replication_inquire(self->replication, link);
+	out->behind += ledger_count_held(self->ledger);
+}
+
 void answer_peers(struct server *self, const Trac__Request *request, struct buffer *b)
 {
 	static Trac__Peer row[LINKS_MAX];
@@ -204,7 +214,6 @@ void answer_peers(struct server *self, const Trac__Request *request, struct buff
 	int64_t wall = clock_wall_ms(), mono = clock_mono_ms();
 	Trac__Dial dial[DIALS_ROOM], *dials[DIALS_ROOM];
 	struct gossip_connection l;
-	(void)request;
 	for (unsigned i = 0;
 	     i < LINKS_MAX && gossip_read_connection(replication_gossip(self->replication), i, &l);
 	     i++) {
@@ -222,6 +231,7 @@ void answer_peers(struct server *self, const Trac__Request *request, struct buff
 		fault[i] = l.traffic.last_error;
 		q->last_fault = fault[i].text;
 		SET(q, last_fault_parts, reply_parts(&fault[i]));
+		fill_behind(self, l.id, request->body_case == TRAC__REQUEST__BODY_COMPARE_PEERS, q);
 	}
 	p.peer = pointer;
 	p.n_dial = fill_dials(self, dial, dials);

@@ -135,6 +135,7 @@ static bool server_answer(struct server *self, const Trac__Request *q, struct bu
 	static request_handler *const handler[] = {
 		[TRAC__REQUEST__BODY_STATUS] = answer_current_status,
 		[TRAC__REQUEST__BODY_PEERS] = answer_peers,
+		[TRAC__REQUEST__BODY_COMPARE_PEERS] = answer_peers,
 		[TRAC__REQUEST__BODY_MEMBERS] = answer_members,
 		[TRAC__REQUEST__BODY_EVIDENCE] = answer_evidence,
 		[TRAC__REQUEST__BODY_STATE] = answer_state,

@@ -391,6 +391,7 @@ void answer_status(struct server *self, const Trac__Request *request, struct buf
 	SET(&s, index_tail, index_tail(ledger_index(self->ledger)));
 	SET(&s, catching_up, ledger_is_deriving(self->ledger));
 	SET(&s, http_port, web_port(self));
+	s.dashboard = (char *)web_dashboard(self);
 	s.listen = (char *)replication_listen_address(self->replication);
 	if (replication_link_key(self->replication, key, &f) == 0)
 		hex_write(key_hex, key, sizeof key);

@@ -22,6 +22,7 @@ struct web {
 	struct buffer out;
 	struct web_answer answer; /* its buffer is reused */
 	unsigned port, public_port;
+	char dashboard[PUBLIC_URL_MAX + ADDRESS_MAX + 16];
 	struct indicator_task *figures;
 	struct buffer waiting; /* the numbers of the requests for its result */
 };
@@ -231,6 +232,23 @@ static void ask_figures(struct server *self, uint32_t request)
 		on_figures(w, &refused);
 }
 
+static void announce_port(struct server *self)
+{
+	const struct settings *s = self->settings;
+	struct web *w = self->web;
+	char host[ADDRESS_MAX + 1];
+	split_port(s->http, host, sizeof host);
+	if (*s->http_public && *s->public_url)
+		snprintf(w->dashboard, sizeof w->dashboard, "%s", s->public_url);
+	else
+		snprintf(w->dashboard, sizeof w->dashboard, "http://%s:%u/", host, w->port);
+	if (web_dashboard(self))
+		log_line(LOG_NOTE, "HTTP on port %u; the dashboard is at %s", w->port,
+			 w->dashboard);
+	else
+		log_line(LOG_NOTE, "HTTP on port %u", w->port);
+}
+
 static void on_message(void *ctx, struct span bytes)
 {
 	struct server *self = ctx;
@@ -243,7 +261,7 @@ static void on_message(void *ctx, struct span bytes)
 	switch (read_u8(&r)) {
 	case IPC_HTTP_READY:
 		w->port = read_u16(&r);
-		log_line(LOG_NOTE, "HTTP on port %u", w->port);
+		announce_port(self);
 		break;
 	case IPC_HTTP_PAGES_READY:
 		w->public_port = read_u16(&r);
@@ -315,4 +333,11 @@ void web_destroy(struct server *self)
 unsigned web_port(const struct server *self)
 {
 	return self->web->port;
+}
+
+const char *web_dashboard(const struct server *self)
+{
+	const bool is_enabled = *self->settings->http
+				&& (settings_pages(self->settings) & PAGES_FIGURES);
+	return is_enabled ? self->web->dashboard : NULL;
 }
