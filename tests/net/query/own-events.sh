@@ -15,6 +15,7 @@ start alpha
 wait_for 60 "alpha asks the hubs" field_is alpha scope own
 for i in {100..139}; do
 	receive alpha "5CG8${i}ABC" >/dev/null
-	assert_json '.missing == [] and (.devices | length) == 1' trac alpha show "5CG8${i}ABC" --json
+	assert_json '.missing == [] and (.devices | length) == 1' \
+		trac alpha show "5CG8${i}ABC" --json
 done
 check_all
