@@ -40,12 +40,14 @@ static int confirm(struct context *c, const struct arguments *a, const Trac__Ear
 	if (!can_ask)
 		return fault_set(
 			f, FAULT_USAGE,
-			"nothing was sent: a month of this report has fewer than %u new households, so the operators of hubs could learn the situation of one of them. To send it anyway, add --yes",
+			"nothing was sent: a month of this report has fewer than %u new "
+			"households, so the operators of hubs could learn the situation of one "
+			"of them. To send it anyway, add --yes",
 			(unsigned)r->threshold);
-	wrap_format(
-		c->out,
-		_("With fewer than %u new households in a month, the operators of hubs could learn the situation of one of them. Public pages will not show it.\n"),
-		(unsigned)r->threshold);
+	wrap_format(c->out,
+		    _("With fewer than %u new households in a month, the operators of hubs could "
+		      "learn the situation of one of them. Public pages will not show it.\n"),
+		    (unsigned)r->threshold);
 	return person_confirm(c->out, _("Send this month's only early report now? [y/N] "), f);
 }
 
@@ -56,11 +58,14 @@ static int refuse_second(const struct context *c, const Trac__EarlyReportReply *
 	if (r->is_withdrawn)
 		return fault_set(
 			f, FAULT_LIMIT,
-			"nothing was sent: this month's early report was withdrawn after a correction, and a second one could reveal a household. Hubs will get the totals on %s",
+			"nothing was sent: this month's early report was withdrawn after a "
+			"correction, and a second one could reveal a household. Hubs will get "
+			"the totals on %s",
 			day);
 	return fault_set(
 		f, FAULT_LIMIT,
-		"nothing was sent: this month already has an early report, and a second one could reveal a household. Hubs will get the rest on %s",
+		"nothing was sent: this month already has an early report, and a second one "
+		"could reveal a household. Hubs will get the rest on %s",
 		day);
 }
 
@@ -86,13 +91,13 @@ static void print_delivery(struct context *c, const Trac__EarlyReportReply *r)
 	if (r->n_hub > 0)
 		wrap_format(c->out, _("The report has arrived at: %s.\n"), text_end(&hubs));
 	else if (r->is_connected)
-		wrap_format(
-			c->out, "%s\n",
-			_("The report is recorded, but no hub has confirmed it yet. To check again, repeat the command."));
+		wrap_format(c->out, "%s\n",
+			    _("The report is recorded, but no hub has confirmed it yet. To check "
+			      "again, repeat the command."));
 	else
-		wrap_format(
-			c->out, "%s\n",
-			_("The report is recorded, but no hub is connected. It leaves with the next connection, or with trac sync."));
+		wrap_format(c->out, "%s\n",
+			    _("The report is recorded, but no hub is connected. It leaves with the "
+			      "next connection, or with trac sync."));
 	buffer_clear(&hubs);
 }
 
@@ -111,10 +116,10 @@ static int print_result(struct context *c, const Trac__EarlyReportReply *r, stru
 	if (!r->has_written_ms)
 		return 0;
 	print_delivery(c, r);
-	wrap_format(
-		c->out,
-		_("The full month follows on %s. If you undo or edit a reported hand-over, hubs count no household of this workshop for this month until then.\n"),
-		date_text(r->next_ms, 0, c->french, day));
+	wrap_format(c->out,
+		    _("The full month follows on %s. If you undo or edit a reported hand-over, "
+		      "hubs count no household of this workshop for this month until then.\n"),
+		    date_text(r->next_ms, 0, c->french, day));
 	return 0;
 }
 

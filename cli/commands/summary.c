@@ -219,9 +219,9 @@ void summary_print_awaited(struct context *c, const Trac__IndicatorRequest *q,
 	if (is_exact || r->is_workshop || q->has_at)
 		return;
 	if (awaits_yearly_report(q, r)) {
-		wrap_format(
-			c->out, "\n%s\n",
-			_("Workshops report households by type of device, type of donor and origin only for whole years, on 3 January."));
+		wrap_format(c->out, "\n%s\n",
+			    _("Workshops report households by type of device, type of donor and "
+			      "origin only for whole years, on 3 January."));
 	} else if (r->awaited_workshops) {
 		wrap_format(
 			c->out,
@@ -232,10 +232,10 @@ void summary_print_awaited(struct context *c, const Trac__IndicatorRequest *q,
 			(unsigned)r->awaited_workshops);
 		summary_print_due(c, r->reports_due_ms);
 	} else if (r->has_early_report) {
-		wrap_format(
-			c->out,
-			_("\nThis month is not over, so its households are a lower bound. The full reports are due on %s.\n"),
-			date_text(report_due_ms(report_month_at(r->computed_ms)), 0, c->french,
-				  day));
+		wrap_format(c->out,
+			    _("\nThis month is not over, so its households are a lower bound. The "
+			      "full reports are due on %s.\n"),
+			    date_text(report_due_ms(report_month_at(r->computed_ms)), 0, c->french,
+				      day));
 	}
 }

@@ -197,12 +197,14 @@ static int check_role(const struct indicators *self, struct fault *f)
 	if (self->settings->role != TRAC__ROLE__WORKSHOP && !reports_are_needed(self))
 		return fault_set(
 			f, FAULT_REFUSED,
-			"this node receives the reports of households, and has none to send. Run trac indicators send at a workshop");
+			"this node receives the reports of households, and has none to send. "
+			"Run trac indicators send at a workshop");
 	const struct member *m = registry_by_name(self->registry, self->settings->member);
 	if (!m || !member_may_link(m))
 		return fault_set(
 			f, FAULT_REFUSED,
-			"cannot send a report, because this node is not a member of the network at present. Run trac status for the reason");
+			"cannot send a report, because this node is not a member of the network at present. "
+			"Run trac status for the reason");
 	return 0;
 }
 

@@ -27,7 +27,7 @@ struct early_report {
 	struct job search;
 	bool is_valid;
 	struct position searched; /* the end of the entries that were searched */
-	/* The hubs that held the first `size` entries of this node's log when they last answered. */
+	/* The hubs that, when last asked, held the first `size` entries of this node's log. */
 	uint64_t size;
 	bool is_asking, is_delivered; /* is_delivered: to all that answered */
 	unsigned hub_count;
@@ -53,7 +53,7 @@ struct indicators {
 	struct reporting *reporting; /* This is NULL unless reports are being written. */
 	struct {
 		unsigned next_month;       /* This month is reported next, or 0 if none is due. */
-		bool has_moved_households; /* Entries may have been emptied since the last reports. */
+		bool has_moved_households; /* Entries may have been emptied since a report. */
 		bool has_corrections;      /* An early report may have become false. */
 	} pending;
 	struct early_report early;

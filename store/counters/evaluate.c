@@ -161,7 +161,7 @@ uint64_t coverage_unreported(struct txn *t, const char *member)
 }
 
 /* Returns true for the cell of an early report that a later one will extend. A workshop's own rows
- * are always complete, and a snapshot or an answer to a workshop must be the same in all versions. */
+ * are always complete, and a snapshot or an answer to a workshop is the same in all versions. */
 static bool is_unfinished(const struct counters_source *s, const struct figures_query *q,
 			  const struct contribution *c)
 {

@@ -38,7 +38,8 @@ struct shown shown_row(const Trac__IndicatorReply *r, size_t i)
 		s.status = r->status[i] <= FIGURE_SECRET ? r->status[i] : FIGURE_UNKNOWN;
 		s.unattributed = r->unattributed[i];
 		s.withdrawn = r->withdrawn[i] < s.numerator ? r->withdrawn[i] : s.numerator;
-		s.due_ms = (s.unattributed || s.withdrawn) && !r->is_workshop ? r->reports_due_ms : 0;
+		if ((s.unattributed || s.withdrawn) && !r->is_workshop)
+			s.due_ms = r->reports_due_ms;
 	} else if (g && stated_only(g)) {
 		/* An earlier version does not state whether all reports have arrived. */
 		const struct figure_doubts d = { .is_partial = true,

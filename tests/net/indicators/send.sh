@@ -20,6 +20,7 @@ next_port
 site=http://127.0.0.1:$PORT
 make_node hub lille --listen "$link" --address "$link" --http "127.0.0.1:$PORT" --title Hub
 make_node workshop alpha --commune 31555
+trac lille config set publish_threshold 0 >/dev/null
 start lille
 start alpha
 stop authority
@@ -27,13 +28,14 @@ declare -A programs=([authority]=${released[-1]} [lille]=$BIN [alpha]=$BIN)
 on() { BIN=${programs[$1]} trac "$@"; }
 BIN=${programs[authority]} start authority
 
-# go_to DAY: restarts all nodes on that day
+# go_to DAY [TIME]: restarts all nodes on that day
 go_to() {
 	for name in alpha lille authority; do stop $name; done
-	LATE_S=$(($(date -d "$1 12:00" +%s) - EPOCHSECONDS))
+	LATE_S=$(($(date -d "$1 ${2:-12:00}" +%s) - EPOCHSECONDS))
 	for name in authority lille alpha; do BIN=${programs[$name]} start $name; done
 	wait_for 60 "alpha is connected" field_is alpha nodes 2
 }
+at_terminal() { script -qec "stty cols 100 rows 50; $BIN/trac --home $WORK/$*" /dev/null; }
 devices=0
 # give PUBLIC [FIELD...]: hands over a new device, and sets $ref to that event
 give() {
@@ -46,16 +48,20 @@ give() {
 i03() { on "$1" indicators I03 --member alpha --json; }
 # hubs_count FILTER: both hubs hold the workshop's log, and their I03 passes the filter
 hubs_count() {
-	local truth hub
+	local truth held hub
 	truth=$(i03 alpha | jq '.figures[0].numerator')
+	held=$(field alpha own_size)
 	for hub in lille authority; do
 		json_matches "$truth as \$truth
-			| (.horizon[] | select(.log | endswith(\"alpha\")) | .held) == $(field alpha own_size)
+			| (.horizon[] | select(.log | endswith(\"alpha\")) | .held) == $held
 			and (.figures[0] | $1)" i03 $hub || return 1
 	done
 }
 # shellcheck disable=SC2016  # $truth belongs to jq
-law() { wait_for 60 "$1" hubs_count '.numerator <= $truth and (.status != "exact" or .numerator == $truth)'; }
+law() {
+	wait_for 60 "$1" hubs_count \
+		'.numerator <= $truth and (.status != "exact" or .numerator == $truth)'
+}
 # shellcheck disable=SC2016
 all_counted() { wait_for 60 "$1" hubs_count '.numerator == $truth and .status == "exact"'; }
 hub_shows() { assert_json ".figures[0] | .numerator == $1 and .status == \"$2\"" i03 lille; }
@@ -81,6 +87,8 @@ says "trac indicators send" trac lille indicators explain I03
 size=$(field alpha own_size)
 refused 64 "add --yes" trac alpha indicators send
 grep -q "covers 3 new hand-overs" "$WORK/out" || fail "the households are not counted first"
+at_terminal alpha indicators send <<<n >"$WORK/out" && fail "the answer was ignored"
+grep -q "early report now" "$WORK/out" || fail "no question: $(cat "$WORK/out")"
 field_is alpha own_size "$size" || fail "an unconfirmed report was recorded"
 assert_json '.households == 3 and (.hubs | sort) == ["authority", "lille"]' \
 	trac alpha indicators send --yes --json
@@ -89,8 +97,9 @@ says "This month is not over" trac lille indicators I03
 assert_json '.figures[0] | .numerator == 2 and .status == "exact"' i03 alpha
 law "after the report"
 
-say "the public sees no count of the unfinished month"
-assert_json '.given == null' visit "$site/figures.json?period=2027-03/2027-03"
+say "the public sees no count of the unfinished month, even without a threshold"
+assert_json '[.. | objects | select(has("status")) | .given] | length > 0 and all(. == null)' \
+	visit "$site/figures.json?period=2027-03/2027-03"
 trac lille indicators --quiet --publish "$WORK/published" --from 2027-03 --to 2027-03 >/dev/null
 python3 - "$WORK/published/indicateurs.csv" <<'END' || fail "the publication has the count"
 import csv, sys
@@ -142,7 +151,7 @@ wait_for 60 "April is reported again" hubs_count '.numerator == 7'
 say "a retirement sends no second early report"
 give low_income
 refused 77 "cannot report the households of 1" on authority member revoke alpha --reason retired
-go_to 2027-06-03
+go_to 2027-06-03 06:00   # After 31 full days, the workshop would count as silent.
 all_counted "May is reported"
 hub_shows 8 exact
 
@@ -154,8 +163,8 @@ trac alpha household "5CG8$((100 + devices))SND" public=everyone >/dev/null
 law "after a private correction"
 
 say "at a terminal, --by is one line for each group"
-says "2027-04" script -qec "stty cols 100 rows 50; $BIN/trac --home $WORK/lille indicators --by month" /dev/null
+says "2027-04" at_terminal lille indicators --by month </dev/null
 [ "$(grep -c '^2027-0' "$WORK/out")" = 4 ] || fail "not compact: $(cat "$WORK/out")"
 grep -Eq '^2027-04 +6 +6 +6 +5\b' "$WORK/out" || fail "wrong numbers: $(cat "$WORK/out")"
-says I02e trac lille indicators --by month
+says I06 trac lille indicators --by month
 check_all
