@@ -4,6 +4,7 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/day.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/history/history.h"
@@ -191,6 +192,10 @@ int placement_after_statement(struct action_plan *p, unsigned device, struct fau
 	if (rc < 0)
 		out->device[0] = '\0';
 	/* A statement without private data is recorded even if that database is damaged. */
+	if (rc < 0 && !s->private.count && action_takes_away(action))
+		observer_notice(_("warning: %s: %s\n"), safe(form->typed),
+				_("if it has a shelf or a reservation, that stays, because the "
+				  "private database cannot be read: run trac doctor"));
 	return s->private.count ? rc : 0;
 }
 

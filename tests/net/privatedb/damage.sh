@@ -73,6 +73,7 @@ zero_page_of alpha text_keys_by_key 0
 zero_bytes "$db" 0 4096
 is_reported
 receive alpha 5CG8000001
+prints 'that stays' eval 'trac alpha record lost 5CG8000001 2>&1' || fail "no warning about its shelf"
 refused 74 "$advice" trac alpha record - < <(workshop events 400 401)
 repair 'with all of its'
 is_whole_at_the_end
