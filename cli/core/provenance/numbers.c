@@ -63,6 +63,27 @@ static struct number_verdict judge_number(struct view *v, const char *number)
 	return out;
 }
 
+/* The answer to a reference has only that event, from which a device can seem erased. */
+static int visit_number(struct view *v, const char *number, number_visit *visit, void *context,
+			struct fault *f)
+{
+	struct number_verdict one = judge_number(v, number);
+	struct query whole;
+	if (!one.device || !strchr(number, '/') || one.part || life_is_meant(one.device, number)) {
+		visit(context, v, &one);
+		return 0;
+	}
+	int rc = query_ask(&whole, v->home, number, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	if (rc == 0)
+		rc = query_whole(&whole, v->home, f);
+	if (rc == 0) {
+		one = judge_number(&whole.view, number);
+		visit(context, &whole.view, &one);
+	}
+	query_clear(&whole);
+	return rc;
+}
+
 int numbers_check(const char *home, char *const *number, unsigned count, number_visit *visit,
 		  void *context, struct fault *f)
 {
@@ -78,10 +99,8 @@ int numbers_check(const char *home, char *const *number, unsigned count, number_
 		rc = query_run(&k, &q, f);
 		const bool is_retried = rc == 0 && k.view.bundle.message->cut && q.count > 1;
 		most = is_retried ? q.count / 2 : most;
-		for (unsigned i = 0; rc == 0 && !is_retried && i < q.count; i++) {
-			const struct number_verdict one = judge_number(&k.view, number[done++]);
-			visit(context, &k.view, &one);
-		}
+		for (unsigned i = 0; rc == 0 && !is_retried && i < q.count; i++)
+			rc = visit_number(&k.view, number[done++], visit, context, f);
 		query_clear(&k);
 	}
 	client_close(&client);
