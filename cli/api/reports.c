@@ -31,7 +31,7 @@ static int store(struct api_call *call, const struct agent_request *request, str
 	int added = -1;
 	if (upload_parse(request->content, &upload, f) == 0)
 		added = inbox_add(&(struct import_caller){ call->context->home,
-							   call->context->french, true },
+							   call->context->french, true, NULL },
 				  call->token.name, name ? name : "", &upload, &report, f);
 	buffer_clear(&upload.body);
 	if (added < 0)

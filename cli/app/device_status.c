@@ -5,13 +5,16 @@
 #include <string.h>
 
 #include "cli/app/disputes.h"
+#include "cli/app/form_edit.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/device_type.h"
+#include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/core/wording/lock.h"
+#include "cli/core/wording/sentences.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
@@ -332,12 +335,30 @@ static void write_disk_tasks(struct visit *v, const struct device_page *p)
 	}
 }
 
+/* Only the author of an event can state its disk. */
+static void write_disk_questions(struct visit *v, const struct device_page *p)
+{
+	const struct brief b = { .view = p->view, .french = v->page.french };
+	const struct life *l = p->life;
+	char reference[REFERENCE_MAX];
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (strcmp(line->input->author, v->web->member) != 0
+		    || !disk_question_is_open(l, line))
+			continue;
+		struct buffer *text = text_new();
+		brief_entry(&b, line, NULL, text);
+		event_ask_disk(v, bundle_reference(view_entry(p->view, line), reference),
+			       p->form->typed, foreign(text_end(text)));
+	}
+}
+
 static void write_warnings(struct visit *v, const struct device_page *p)
 {
 	const struct form_known *k = &p->form->known;
 	struct buffer *text = text_new(), *locks = text_new();
 	if (p->life) {
 		write_alarm(v, p);
+		write_disk_questions(v, p);
 		write_disk_tasks(v, p);
 		disputes_write_notes(v, p->view, p->life);
 	}

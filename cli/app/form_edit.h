@@ -29,6 +29,8 @@ void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, con
 
 /* Returns a link to the form that corrects one event of that device. */
 const char *event_edit_link(const struct form *s, const struct life_line *line, const char *label);
+/* Writes a note that leads to the question "which disk?". `event` is a description, as HTML. */
+void event_ask_disk(struct visit *v, const char *reference, const char *device, const char *event);
 int event_edit_show(struct visit *v, struct fault *f);
 
 #endif

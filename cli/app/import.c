@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cli/app/devices.h"
+#include "cli/app/form_edit.h"
 #include "cli/app/page_report.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/attachments/attachments.h"
@@ -53,7 +54,7 @@ const char *said_in(const struct visit *v, const json_t *o, const char *key)
 struct import_caller import_caller_of(const struct visit *v)
 {
 	activity_set_worker(visit_who(v));
-	return (struct import_caller){ v->web->c->home, v->who->french, true };
+	return (struct import_caller){ v->web->c->home, v->who->french, true, NULL };
 }
 
 void import_total(struct visit *v, uint64_t count, const char *text)
@@ -349,15 +350,20 @@ static bool has_wipe_of_import(const struct visit *v, const json_t *done, const 
 }
 
 /* Shows how many of the devices that have a wipe in this import are erased now. */
-static void show_wiped(struct visit *v, const struct lives *l, const json_t *done)
+static void show_wiped(struct visit *v, const struct query *events, const json_t *done)
 {
 	unsigned erased = 0, left = 0;
-	for (const struct life *life = l->life; life < l->life + l->count; life++) {
+	struct query whole;
+	const struct lives *l = &whole.view.lives;
+	const bool is_read = import_read_devices(events, &whole, &(struct fault){ 0 }) == 0
+			     && l->count && !whole.view.bundle.message->cut;
+	for (const struct life *life = l->life; is_read && life < l->life + l->count; life++) {
 		if (!has_wipe_of_import(v, done, life))
 			continue;
 		erased += life->data == DATA_ERASED;
 		left += device_may_hold_data(life->data, life->type);
 	}
+	query_clear(&whole);
 	import_total(v, erased,
 		     dngettext("tracd", "%s device erased", "%s devices erased", erased));
 	import_total(v, left,
@@ -525,6 +531,48 @@ static void show_unwiped(struct visit *v, const json_t *j)
 	}
 }
 
+static size_t write_disk_questions(struct visit *v, struct import_range recorded)
+{
+	const struct import_caller c = import_caller_of(v);
+	struct fault f;
+	json_t *all = import_find_disk_questions(&c, recorded, &f);
+	const size_t count = json_array_size(all);
+	if (!all)
+		frame_fault(v, &f);
+	for (size_t k = 0; k < count && k < SHOWN_MAX; k++) {
+		const json_t *one = json_array_get(all, k);
+		event_ask_disk(v, text_in(one, "reference"), text_in(one, "device"),
+			       foreign(text_in(one, "event")));
+	}
+	json_decref(all);
+	return count;
+}
+
+const char *import_range_args(struct import_range recorded)
+{
+	return ui_text("first=%llu&end=%llu", (unsigned long long)recorded.first,
+		       (unsigned long long)recorded.end);
+}
+
+size_t import_write_disk_questions(struct visit *v)
+{
+	return write_disk_questions(v, (struct import_range){
+					       strtoull(visit_arg(v, "first"), NULL, 10),
+					       strtoull(visit_arg(v, "end"), NULL, 10) });
+}
+
+static struct import_range range_of(const json_t *done)
+{
+	struct import_range all = { 0 };
+	char run[2 * REFERENCE_MAX], *end;
+	for (size_t k = 0; run_at(done, k, run); k++) {
+		const uint64_t first = strtoull(strrchr(run, '/') + 1, &end, 10);
+		all = (struct import_range){ k ? all.first : first,
+					     strtoull(end + 1, NULL, 10) + 1 };
+	}
+	return all;
+}
+
 static void show_left_out(struct visit *v, const json_t *j)
 {
 	char name[DISK_WORDS_SIZE];
@@ -559,11 +607,12 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 		task_refusal(v, t);
 	if (t->state == TASK_DONE)
 		list_write_outcome(v, json_object_get(j, "history"));
+	write_disk_questions(v, range_of(j));
 	show_unwiped(v, j);
 	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
 	ui_card_begin(v, _("Result"), "");
 	if (asked > 0 && (uint64_t)asked >= number_in(j, "recorded"))
-		show_wiped(v, &q.view.lives, j);
+		show_wiped(v, &q, j);
 	show_totals(v, t, j);
 	show_left_out(v, j);
 	const int pdf = kept_pdf(v, j, NULL, &ignored);

@@ -69,6 +69,11 @@ const char *name_in(const json_t *o);
 /* As frame_count(), but nothing of 0. */
 void import_total(struct visit *v, uint64_t count, const char *text);
 
+/* Returns the arguments by which the next page finds the events that were just recorded. */
+const char *import_range_args(struct import_range recorded);
+/* Asks "which disk?" about the events in these arguments. Returns the number of questions. */
+size_t import_write_disk_questions(struct visit *v);
+
 /* What waits for a decision, as questions. */
 int import_decide(struct visit *v, struct fault *f);
 /* The same as items of what waits, those of one folder as one: who brought a stick of reports

@@ -198,7 +198,7 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 	const uint64_t waiting = json_array_size(j);
 	frame_begin(v, _("To decide"));
 	ui_head(v, _("To decide"), "", ui_link("", ICON("upload"), "/import", _("Import more")));
-	if (!waiting) {
+	if (!import_write_disk_questions(v) && !waiting) {
 		html(v, "<div class=\"card\">");
 		ui_empty(v, ICON("check2-all"), _("No decision is needed"),
 			 _("Questions appear here when an import cannot record something."));
@@ -220,15 +220,17 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 
 /* --- the decision --- */
 
-static int accept_item(const struct visit *v, const char *number, char *const *field, int count,
-		       struct fault *f)
+static int accept_item(const struct import_caller *c, const char *number, char *const *field,
+		       int count, struct fault *f)
 {
-	const struct review_request q = { .caller = import_caller_of(v), .items = number,
-					  .field = field, .count = count };
+	const struct review_request q = {
+		.caller = *c, .items = number, .field = field, .count = count
+	};
 	return review_decide(&q, f);
 }
 
-static int record(const struct visit *v, const char *number, struct fault *f)
+static int record(const struct visit *v, const struct import_caller *c, const char *number,
+		  struct fault *f)
 {
 	char *field[SAID_MAX];
 	struct buffer words;
@@ -248,7 +250,7 @@ static int record(const struct visit *v, const char *number, struct fault *f)
 		field[n] = (char *)words.data + at;
 		at += strlen(field[n]) + 1;
 	}
-	const int rc = accept_item(v, number, field, n, f);
+	const int rc = accept_item(c, number, field, n, f);
 	buffer_clear(&words);
 	return rc;
 }
@@ -315,8 +317,8 @@ void import_questions_write(struct visit *v, bool with_failures)
 
 /* Gives that answer to all questions beside the one with the number. What is refused goes on
  * waiting, and hinders no other. */
-static int record_likely(const struct visit *v, const char *number, const char *answer,
-			 struct fault *f)
+static int record_likely(const struct visit *v, const struct import_caller *c, const char *number,
+			 const char *answer, struct fault *f)
 {
 	struct waiting r;
 	int rc = waiting_open(&r, v->web->c->home, false, f);
@@ -330,24 +332,39 @@ static int record_likely(const struct visit *v, const char *number, const char *
 			continue;
 		snprintf(which, sizeof which, "%u", one->number);
 		snprintf(device, sizeof device, "device=%s", one->likely ? one->likely : "");
-		rc |= accept_item(v, which, (char *[]){ device }, one->likely != NULL, f);
+		rc |= accept_item(c, which, (char *[]){ device }, one->likely != NULL, f);
 	}
 	waiting_close(&r);
 	return rc;
 }
 
+/* Goes to `next`, unless the recorded events need the question "which disk?". */
+static int go_on(struct visit *v, const struct import_caller *c, const char *next)
+{
+	json_t *questions = import_find_disk_questions(c, *c->recorded, &(struct fault){ 0 });
+	const bool has_questions = json_array_size(questions) > 0;
+	json_decref(questions);
+	return has_questions ? visit_go(v, "/import/decide?%s", import_range_args(*c->recorded))
+			     : visit_go(v, "%s", next);
+}
+
 int import_decide(struct visit *v, struct fault *f)
 {
 	const char *number = visit_arg(v, "which"), *leave = visit_arg(v, "leave");
-	const struct review_request left_out = { .caller = import_caller_of(v), .items = number,
-						 .dismisses = true, .reason = leave };
+	struct import_caller c = import_caller_of(v);
+	const struct review_request left_out = {
+		.caller = c, .items = number, .dismisses = true, .reason = leave
+	};
+	struct import_range recorded = { 0 };
 	struct fault why;
+	c.recorded = &recorded;
 	if (!v->is_post)
 		return show_all(v, 0, NULL, f);
 	if (*visit_arg(v, "likely"))
-		return record_likely(v, number, visit_arg(v, "likely"), f) < 0 ? -1
-			: visit_go(v, "%s", *visit_arg(v, "everywhere") ? "/import/decide" : "/");
-	if ((*leave ? review_decide(&left_out, &why) : record(v, number, &why)) == 0)
-		return visit_go(v, "/import/decide");
+		return record_likely(v, &c, number, visit_arg(v, "likely"), f) < 0
+			       ? -1
+			       : go_on(v, &c, *visit_arg(v, "everywhere") ? "/import/decide" : "/");
+	if ((*leave ? review_decide(&left_out, &why) : record(v, &c, number, &why)) == 0)
+		return go_on(v, &c, "/import/decide");
 	return show_all(v, (unsigned)strtoul(number, NULL, 10), &why, f);
 }

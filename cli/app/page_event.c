@@ -22,13 +22,24 @@ struct event_form {
 	unsigned written; /* the number of fields on the page */
 };
 
+static const char *address(const char *reference, const char *device)
+{
+	return ui_text("/event?entry=%s&amp;device=%s", coded(reference), coded(device));
+}
+
 const char *event_edit_link(const struct form *s, const struct life_line *line, const char *label)
 {
 	char entry[REFERENCE_MAX];
 	member_reference(line->input->author, line->input->epoch, line->input->index, entry);
-	return ui_link("quiet", "",
-		       ui_text("/event?entry=%s&amp;device=%s", coded(entry), coded(s->typed)),
-		       label);
+	return ui_link("quiet", "", address(entry, s->typed), label);
+}
+
+void event_ask_disk(struct visit *v, const char *reference, const char *device, const char *event)
+{
+	ui_note(v, UI_WARN, _("Which disk?"),
+		ui_text("%s. %s <a href=\"%s\">%s</a>", event,
+			_("This record can mean several disks."), address(reference, device),
+			_("State which disk it was")));
 }
 
 /* A field that the user has left alone must not revert what a colleague has changed meanwhile. */
@@ -125,6 +136,31 @@ static void write_message(struct visit *v, struct event_form *e,
 	}
 }
 
+/* No disk is chosen in advance, because a wrong answer would call a disk erased. */
+static void write_disks(struct visit *v, const struct event_form *e)
+{
+	const char *chosen = fields_value(&e->changes, STATED_DISK);
+	const char *serial = fields_value(&e->present, "medium.serial");
+	const json_t *choice;
+	if (!json_array_size(e->event.disks))
+		return;
+	if (serial)
+		html(v, "<p>%s%s<code>%s</code></p>\n", _("Serial number of its disk"), _(": "),
+		     foreign(serial));
+	html(v, "<fieldset class=\"question\"><legend>%s</legend>\n<div class=\"chips\">\n",
+	     _("Which disk?"));
+	for (size_t i = 0; (choice = json_array_get(e->event.disks, i)); i++) {
+		const char *word = json_string_value(json_array_get(choice, 0));
+		html(v,
+		     "<label><input type=\"radio\" name=\"" ANSWER STATED_DISK
+		     "\" value=\"%s\"%s> %s</label>\n",
+		     word, chosen && !strcmp(chosen, word) ? " checked" : "",
+		     foreign(json_string_value(json_array_get(choice, 1))));
+	}
+	html(v, "</div>\n<small>%s</small></fieldset>\n",
+	     _("If you are not sure, do not guess: wipe the disks again."));
+}
+
 static void write_page(struct visit *v, struct event_form *e, const char *back,
 		       const struct fault *refusal)
 {
@@ -138,8 +174,12 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 	if (e->effects)
 		form_hidden(v, SHOWN, digest(&e->changes));
 	html(v, "<div class=\"stack\">\n");
-	write_field(v, e, "date", field_label("date", v->page.french), NULL);
-	write_message(v, e, kind_body_type(kind_by_name(fields_value(&e->present, "kind"))), NULL);
+	write_disks(v, e);
+	if (!e->event.is_fixed) {
+		const struct kind *k = kind_by_name(fields_value(&e->present, "kind"));
+		write_field(v, e, "date", field_label("date", v->page.french), NULL);
+		write_message(v, e, kind_body_type(k), NULL);
+	}
 	html(v, "%s</div>\n", e->written % 2 ? "<div></div></div>" : "");
 	ui_record_begin(v, _("The old values stay in the history."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>%s",

@@ -153,12 +153,14 @@ static int record(struct visit *v, struct fault *f)
 {
 	const struct inbox_selection which = { .bench = visit_arg(v, "bench"),
 					       .last = strtoll(visit_arg(v, "last"), NULL, 10) };
-	const struct import_caller c = import_caller_of(v);
+	struct import_caller c = import_caller_of(v);
+	struct import_range recorded = { 0 };
 	struct inbox_result r;
+	c.recorded = &recorded;
 	if (inbox_record(&c, &which, false, &r, f) < 0)
 		return -1;
-	return visit_go(v, "/inbox?recorded=%llu&questions=%u", (unsigned long long)r.recorded,
-			r.questions);
+	return visit_go(v, "/inbox?recorded=%llu&questions=%u&%s", (unsigned long long)r.recorded,
+			r.questions, import_range_args(recorded));
 }
 
 static void write_result(struct visit *v)
@@ -174,6 +176,7 @@ static void write_result(struct visit *v)
 		html(v, "</a>");
 	}
 	html(v, "</p></div>\n");
+	import_write_disk_questions(v);
 }
 
 static int web_inbox(struct visit *v, struct fault *f)

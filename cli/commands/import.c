@@ -2,13 +2,15 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/recording/recording.h"
+#include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/workshop/import/import.h"
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
+	struct import_range recorded = { 0 };
 	const struct import_request q = {
-		.caller = { c->home, c->french, c->json },
+		.caller = { c->home, c->french, c->json, &recorded },
 		.path = a->operand,
 		.count = a->count,
 		.date = given(a, "date"),
@@ -35,6 +37,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 				 "specify files to import. Specify the files, or use --again "
 				 "without these options");
 	const int rc = import_run(&q, &result, f);
+	if (person_typed_command(c->out))
+		import_ask_disks(&q.caller);
 	return result && json_print(c->out, result, rc < 0 ? &later : f) < 0 ? -1 : rc;
 }
 

@@ -8,6 +8,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/terminal/person.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
 
@@ -163,11 +164,11 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 {
 	struct inbox_selection which;
 	struct inbox_result r;
+	struct import_range recorded = { 0 };
+	const struct import_caller caller = { c->home, c->french, c->json, &recorded };
 	if (check_home(c, f) < 0 || parse_selection(a, &which, f) < 0)
 		return -1;
-	const int rc = inbox_record(&(struct import_caller){ c->home, c->french, c->json }, &which,
-				    given(a, "own-disks"), &r, f);
-	if (rc < 0)
+	if (inbox_record(&caller, &which, given(a, "own-disks"), &r, f) < 0)
 		return -1;
 	if (!r.reports && (which.bench || which.first))
 		return refuse_selection(f);
@@ -186,6 +187,8 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 		fprintf(c->out, _("Wipes that FAILED: %u.\n"), r.failures);
 	if (r.questions)
 		fprintf(c->out, _("Questions to answer: %u. Run trac review.\n"), r.questions);
+	if (person_typed_command(c->out))
+		import_ask_disks(&caller);
 	return 0;
 }
 
@@ -225,8 +228,8 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 			f, FAULT_USAGE,
 			"specify the reports to discard: a number, a range such as 2-6, or "
 			"--bench NAME");
-	const int rc = inbox_discard(&(struct import_caller){ c->home, c->french, c->json }, &which,
-				     &r, f);
+	const int rc = inbox_discard(&(struct import_caller){ c->home, c->french, c->json, NULL },
+				     &which, &r, f);
 	if (rc < 0)
 		return -1;
 	if (!r.reports)
@@ -271,7 +274,7 @@ static int run_watch(struct context *c, const struct arguments *a, struct fault 
 {
 	return check_home(c, f) < 0
 		       ? -1
-		       : inbox_watch(&(struct import_caller){ c->home, c->french, c->json },
+		       : inbox_watch(&(struct import_caller){ c->home, c->french, c->json, NULL },
 				     a->operand[0], given(a, "once"), !c->quiet, f);
 }
 

@@ -5,6 +5,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
 
 static int print_items(const struct context *c, const struct waiting *r, bool all, struct fault *f)
@@ -64,7 +65,8 @@ static int decide(const struct context *c, struct review_request *q, struct faul
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *accepted = given(a, "accept"), *dismissed = given(a, "dismiss");
-	struct review_request q = { .caller = { c->home, c->french, c->json },
+	struct import_range recorded = { 0 };
+	struct review_request q = { .caller = { c->home, c->french, c->json, &recorded },
 				    .dismisses = dismissed,
 				    .field = a->operand,
 				    .count = a->count,
@@ -88,6 +90,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			     items.used && items.data[items.used - 1] == ',' ? "" : ",", *word);
 	q.items = text_end(&items);
 	const int rc = decide(c, &q, f);
+	if (person_typed_command(c->out))
+		import_ask_disks(&q.caller);
 	buffer_clear(&items);
 	return rc;
 }

@@ -1,6 +1,7 @@
 /* The lines of a lookup about disks that have left their device, and about the donor's data. */
 #include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/disk_text.h"
 #include "cli/core/wording/name.h"
 #include "cli/render/brief.h"
@@ -46,81 +47,59 @@ static void print_task(const struct brief *b, const struct life *l, const struct
 	}
 }
 
-static bool has_unique_type(const struct life *l, const struct disk_entry *d)
-{
-	for (const struct disk_entry *other = l->disk; other < l->disk + l->disk_count; other++) {
-		if (!other->type || other->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER
-		    || (other != d && other->type == d->type))
-			return false;
-	}
-	return true;
-}
-
-/* Writes the fields by which the line can state its disk, or returns false if there are none. An
- * event can cite only an earlier one. */
-static bool write_answer(const struct life *l, const struct life_line *line,
+/* Writes the command that states the disk of an event, or returns false if there is none. */
+static bool write_answer(const struct brief *b, const struct life *l, const struct life_line *line,
 			 const struct disk_entry *d, struct buffer *text)
 {
-	char id[2 * EVENT_ID_SIZE + 1];
-	if (d->serial) {
-		write_format(text, "medium.%s=%s", d->is_wwn ? "wwn" : "serial", safe(d->serial));
-	} else if (disk_is_cited_as_original(l, d)) {
-		write_format(text, "medium.original=yes");
-	} else if (d->opened && d->opened->event->id.len == EVENT_ID_SIZE
-		   && order_compare(d->opened, line->input) < 0) {
-		hex_write(id, d->opened->event->id.data, EVENT_ID_SIZE);
-		write_format(text, "medium.entry=%s", id);
-		if (d->position)
-			write_format(text, " medium.entry_position=%u", d->position);
-	} else if (!d->is_fitted && has_unique_type(l, d)) {
-		write_format(text, "medium.type=%s",
-			     word_of(&trac__medium_type__descriptor, d->type, false));
-	} else {
-		return false;
+	char word[DISK_WORD_SIZE], value[SHELL_WORD_MAX], reference[REFERENCE_MAX];
+	struct fields changes = { 0 };
+	const int name = life_ident(l);
+	const struct life_line *edited = disk_question_answer(l, line, d, &changes);
+	if (edited) {
+		bundle_reference(view_entry(b->view, edited), reference);
+		write_format(text, "  trac edit %s", safe(reference));
+		for (const struct field *c = changes.at; c < changes.at + changes.count; c++)
+			write_format(text, " %s=%s", c->name,
+				     *c->value ? safe(shell_word(c->value, value)) : "");
+		fields_clear(&changes);
+		return true;
 	}
+	if (!(line->notes & NOTE_AMBIGUOUS) || d->is_fitted || d->serial || !disk_is_open(d)
+	    || name < 0)
+		return false;
+	write_format(text, "  trac record %s %s disk=%s",
+		     kind_by_tag(line->input->event->body_case)->name,
+		     safe(shell_word(l->ident[name].value, value)), disk_word(l, d, word));
 	return true;
 }
 
-static void print_ambiguous(const struct brief *b, const struct life *l,
-			    const struct life_line *line, struct buffer *text)
+static void print_question(const struct brief *b, const struct life *l,
+			   const struct life_line *line, struct buffer *text)
 {
-	char reference[REFERENCE_MAX], word[DISK_WORD_SIZE];
-	const int name = life_ident(l);
+	char reference[REFERENCE_MAX];
 	bundle_reference(view_entry(b->view, line), reference);
-	write_format(text, _("Event %s does not count until its author states which disk it was:"),
-		     safe(reference));
+	write_format(
+		text,
+		line->notes & NOTE_AMBIGUOUS
+			? _("Event %s does not count until its author states which disk it was:")
+			: _("Event %s can mean several disks. Its author can state which it was:"),
+		safe(reference));
 	print_line(b, INK_STRONG, text);
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		write_format(text, "  trac edit %s ", safe(reference));
-		if (!write_answer(l, line, d, text)) {
-			buffer_reset(text);
-			if (d->is_fitted || name < 0)
-				continue;
-			write_format(text, "  trac record %s %s disk=%s",
-				     kind_by_tag(line->input->event->body_case)->name,
-				     safe(l->ident[name].value), disk_word(l, d, word));
-		}
+		if (!write_answer(b, l, line, d, text))
+			continue;
 		write_format(text, "  # ");
 		disk_write_name(l, d, b->french, text);
 		print_line(b, INK_PLAIN, text);
 	}
 }
 
-/* A wipe on the day of a fitting counts for its own number, which may be that of either disk. */
-static void print_possible_originals(const struct brief *b, const struct life *l,
-				     struct buffer *text)
+static void print_questions(const struct brief *b, const struct life *l, unsigned *shown,
+			    struct buffer *text)
 {
-	char reference[REFERENCE_MAX];
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		if (!d->may_be_original || !data_is_gone(d->data) || !d->by
-		    || !life_line_of(l, d->by->input))
-			continue;
-		bundle_reference(view_entry(b->view, d->by), reference);
-		write_format(text, _("If event %s was about that disk, state it instead:"),
-			     safe(reference));
-		print_line(b, INK_PLAIN, text);
-		write_format(text, "  trac edit %s medium.original=yes", safe(reference));
-		print_line(b, INK_PLAIN, text);
+	for (const struct life_line *line = l->line + l->line_count; line-- > l->line;) {
+		if (disk_question_is_open(l, line) && (*shown)++ < LINES_MAX)
+			print_question(b, l, line, text);
 	}
 }
 
@@ -128,10 +107,8 @@ void brief_former_disks(const struct brief *b, unsigned life)
 {
 	const struct life *l = &b->view->lives.life[life];
 	struct buffer text = { .max = BRIEF_TEXT_MAX };
-	bool has_open = false;
 	unsigned shown = 0;
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		has_open |= disk_is_open(d);
 		if (d->place == DISK_INSIDE || (d->place == DISK_DISPLACED && !disk_is_task(l, d))
 		    || shown++ >= LINES_MAX)
 			continue;
@@ -145,14 +122,10 @@ void brief_former_disks(const struct brief *b, unsigned life)
 		print_line(b, disk_is_open(d) ? INK_STRONG : INK_PLAIN, &text);
 		if (disk_is_open(d))
 			print_task(b, l, d, &text);
-		if (disk_is_open(d) && d->is_original && !d->serial)
-			print_possible_originals(b, l, &text);
 	}
-	for (const struct life_line *line = l->line + l->line_count;
-	     has_open && line-- > l->line;) {
-		if (line->notes & NOTE_AMBIGUOUS && event_medium(line->input->event)
-		    && shown++ < LINES_MAX)
-			print_ambiguous(b, l, line, &text);
+	for (unsigned other = 0; other < b->view->lives.count; other++) {
+		if (disk_question_concerns(&b->view->parts, other, life))
+			print_questions(b, &b->view->lives.life[other], &shown, &text);
 	}
 	const bool is_gone = data_is_gone(donor_data(&b->view->parts, l, l->cycle_count - 1));
 	if (shown && is_gone)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/wording/disk_question.h"
 #include "proto/base/hashtable.h"
 #include "proto/donation/internal.h"
 #include "proto/verdict/verdict.h"
@@ -83,6 +84,9 @@ static Trac__Event *build(struct world_step s, unsigned index, unsigned half)
 		write_format(&fields, " date=2024-01-20T%02u:%02u:00+01:00", s.hour, index);
 	else
 		write_format(&fields, " date=2024-01-20");
+	/* An edit changes only the wipe of a report. */
+	if (s.operation == OP_REPORT && !half)
+		s.cites = 0;
 	write_disk(s, &fields);
 	write_bytes(&fields, "", 1);
 	event_build(&bytes, events[s.operation][half].kind, (char *)fields.data,
@@ -161,12 +165,18 @@ struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, 
 	return claims;
 }
 
-struct disk_reassessment disk_reassess(unsigned device)
+static unsigned find_life(unsigned device)
 {
-	const struct history *former = history_former(&history);
 	unsigned life = 0;
 	while (history.lives.life[life].ident->value[7] != (char)('1' + device))
 		life++;
+	return life;
+}
+
+struct disk_reassessment disk_reassess(unsigned device)
+{
+	const struct history *former = history_former(&history);
+	const unsigned life = find_life(device);
 	const struct erasure_claims before = reassess_former_claims(&history, life, 0);
 	return (struct disk_reassessment){
 		.held_no_data = before.holds_no_data,
@@ -174,4 +184,56 @@ struct disk_reassessment disk_reassess(unsigned device)
 		.was_listed = cycle_lost_erasure(&former->lives, &former->parts, life, 0),
 		.is_listed = reassess_cycle(&history, life, 0),
 	};
+}
+
+static unsigned step_of(const uint8_t id[EVENT_ID_SIZE])
+{
+	return get_u32(id + 4) % 100;
+}
+
+static struct world_step apply_changes(struct world_step s, const struct fields *changes)
+{
+	const char *serial = fields_value(changes, "medium.serial");
+	const char *type = fields_value(changes, "medium.type");
+	const char *entry = fields_value(changes, "medium.entry");
+	uint8_t id[EVENT_ID_SIZE];
+	if (serial)
+		s.number = serial[2] - '0';
+	if (type)
+		s.type = strcmp(type, "hdd") ? 2 : 1;
+	if (fields_value(changes, "medium.original"))
+		s.cites = CITES_ORIGINAL;
+	if (entry && hex_read(id, sizeof id, entry) == 0)
+		s.cites = 1 + 2 * step_of(id) + !!fields_value(changes, "medium.entry_position");
+	return s;
+}
+
+static unsigned add_edits(const struct world_step *log, const struct life *l, struct disk_edit *out,
+			  unsigned count)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		for (unsigned i = 0; i < l->disk_count && disk_question_is_open(l, line); i++) {
+			struct fields changes = { 0 };
+			const struct life_line *edited = disk_question_answer(l, line, &l->disk[i],
+									      &changes);
+			if (!edited)
+				continue;
+			const unsigned index = step_of(edited->input->event->id.data);
+			assert(count < EDITS_MAX);
+			out[count++] = (struct disk_edit){ index,
+							   apply_changes(log[index], &changes) };
+			fields_clear(&changes);
+		}
+	}
+	return count;
+}
+
+unsigned disk_edits_of(const struct world_step *log, unsigned device, struct disk_edit *out)
+{
+	unsigned count = 0;
+	for (unsigned other = 0; other < history.lives.count; other++) {
+		if (disk_question_concerns(&history.parts, other, find_life(device)))
+			count = add_edits(log, &history.lives.life[other], out, count);
+	}
+	return count;
 }

@@ -28,4 +28,14 @@ struct disk_reassessment {
 /* Evaluates a device of the log that disk_claims_of() has received last. */
 struct disk_reassessment disk_reassess(unsigned device);
 
+/* An edit that states which disk a record was about. */
+struct disk_edit {
+	unsigned index;
+	struct world_step step; /* the record after the edit */
+};
+#define EDITS_MAX 64
+
+/* Lists the edits that the product offers for a device of that same log. Returns their number. */
+unsigned disk_edits_of(const struct world_step *log, unsigned device, struct disk_edit *out);
+
 #endif

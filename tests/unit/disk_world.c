@@ -33,7 +33,7 @@ static bool is_in(const struct world_disk *d, unsigned device)
 	return d->is_inside && d->device == device;
 }
 
-static bool fits(const struct world *w, const struct world_disk *d, struct world_step s)
+bool world_fits(const struct world *w, const struct world_disk *d, struct world_step s)
 {
 	for (const struct world_disk *other = w->disk; other < w->disk + w->count; other++) {
 		if (s.number && other != d && other->number == s.number)
@@ -104,7 +104,7 @@ static void fit(struct world w, unsigned disk, struct world_step s, unsigned ind
 		struct worlds *out)
 {
 	struct world_disk *d = &w.disk[disk];
-	if (!fits(&w, d, s))
+	if (!world_fits(&w, d, s))
 		return;
 	describe(d, s, 2 * index);
 	d->device = s.device;
@@ -143,8 +143,8 @@ static void see_two(const struct world *w, struct world_step s, unsigned index, 
 		struct world next = *w;
 		struct world_disk *a = &next.disk[pair / w->count],
 				  *b = &next.disk[pair % w->count];
-		if (a == b || !can_happen(a, s) || !can_happen(b, s) || !fits(&next, a, s)
-		    || !fits(&next, b, second))
+		if (a == b || !can_happen(a, s) || !can_happen(b, s) || !world_fits(&next, a, s)
+		    || !world_fits(&next, b, second))
 			continue;
 		describe(a, s, 2 * index);
 		describe(b, second, 2 * index + 1);
@@ -193,13 +193,13 @@ void world_advance(const struct world *w, struct world_step s, unsigned index, s
 		struct world more = *w;
 		struct world_disk *stranger = add_disk(&more, WORLD_DEVICES);
 		stranger->is_inside = false;
-		if (s.is_loose && fits(&more, stranger, s)) {
+		if (s.is_loose && world_fits(&more, stranger, s)) {
 			describe(stranger, s, 2 * index);
 			work_on(stranger, s);
 			add_world(out, &more);
 		}
 		for (unsigned i = 0; i < w->count; i++) {
-			if (!can_happen(&w->disk[i], s) || !fits(w, &w->disk[i], s))
+			if (!can_happen(&w->disk[i], s) || !world_fits(w, &w->disk[i], s))
 				continue;
 			struct world_disk *d = &add_world(out, w)->disk[i];
 			describe(d, s, 2 * index);

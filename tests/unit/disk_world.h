@@ -65,6 +65,8 @@ struct worlds {
 
 /* Adds a world in which the first device has come with that many disks, and any other with one. */
 void worlds_begin(struct worlds *out, unsigned devices, unsigned disks);
+/* Returns true if the number, the type and the citation of a record can be those of the disk. */
+bool world_fits(const struct world *w, const struct world_disk *d, struct world_step s);
 /* Adds every world that can follow from this one, if the record with that index is true. */
 void world_advance(const struct world *w, struct world_step step, unsigned index,
 		   struct worlds *out);

@@ -51,6 +51,10 @@ struct correction_result {
 	json_t *events;   /* [{"reference", "id", "new"}]: the first events that were recorded */
 	json_t *warnings; /* those of an edited event, as in a batch */
 	unsigned recorded;
+	/* correction_read_event() sets these two. If the event needs the question "which disk?",
+	 * `disks` has its choices as [word, label]. The change STATED_DISK takes such a word. */
+	json_t *disks;
+	bool is_fixed; /* No other field of the event can be edited. */
 };
 void correction_clear(struct correction_result *r);
 

@@ -3,14 +3,18 @@
 
 #include "cli/core/corrections/internal.h"
 #include "cli/core/fields/body.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/example.h"
 #include "proto/event/check.h"
 #include "proto/event/fact.h"
 #include "proto/event/keys.h"
+#include "proto/event/reflect.h"
 #include "proto/ident/fold.h"
 #include "proto/input/value.h"
 #include "proto/wire/unpack.h"
@@ -265,14 +269,62 @@ bool correction_can_edit(const Trac__Event *e)
 	       && !(form_is_wipe(k) && event_cited_report(e));
 }
 
-/* A report does not tell which entry of the ledger its disk is, so a person may add that. */
-static bool only_cites_entry(const Trac__Event *e, const struct fields *changes)
+/* Calls disk_question_answer() for that entry of the device, if the question is open. */
+static const struct life_line *find_answer(const struct target *t, unsigned disk,
+					   struct fields *out)
 {
-	if (!changes || !changes->count || !event_medium(e) || e->id.len != EVENT_ID_SIZE)
+	if (!disk_question_is_open(t->life, t->line))
+		return NULL;
+	return disk_question_answer(t->life, t->line, &t->life->disk[disk], out);
+}
+
+static void list_disks(const struct target *t, bool french, json_t *out)
+{
+	char word[DISK_WORD_SIZE];
+	for (unsigned i = 0; t->life && i < t->life->disk_count; i++) {
+		const struct disk_entry *d = &t->life->disk[i];
+		struct buffer label = { .max = FORM_LINE_MAX };
+		struct fields answer = { 0 };
+		if (!find_answer(t, i, &answer))
+			continue;
+		disk_write_name(t->life, d, french, &label);
+		if (d->serial)
+			write_format(&label, ", %s", safe(d->serial));
+		if (d->type && d->type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
+			write_format(&label, ", %s",
+				     word_label(&trac__medium_type__descriptor, d->type, french));
+		json_array_append_new(out, json_pack("[s, o]", disk_word(t->life, d, word),
+						     json_text(text_end(&label))));
+		buffer_clear(&label);
+		fields_clear(&answer);
+	}
+}
+
+static bool states_disk(const struct target *t, const struct field *change)
+{
+	bool is_answer = !strcmp(change->name, "medium.original")
+			 || !strcmp(change->name, "medium.entry")
+			 || !strcmp(change->name, "medium.entry_position");
+	for (unsigned i = 0; !is_answer && t->life && i < t->life->disk_count; i++) {
+		struct fields answer = { 0 };
+		const bool is_own = find_answer(t, i, &answer) == t->line;
+		const char *value = is_own ? fields_value(&answer, change->name) : NULL;
+		is_answer = value && !strcmp(value, change->value);
+		fields_clear(&answer);
+	}
+	return is_answer;
+}
+
+/* A report does not tell which entry of the ledger its disk is, so a person may add that. */
+static bool only_states_disk(const struct target *t, const struct fields *changes)
+{
+	const Trac__Event *e = t->line->input->event;
+	if (!event_medium(e) || e->id.len != EVENT_ID_SIZE)
 		return false;
-	for (const struct field *c = changes->at; c < changes->at + changes->count; c++) {
-		if (strcmp(c->name, "medium.original") != 0 && strcmp(c->name, "medium.entry") != 0
-		    && strcmp(c->name, "medium.entry_position") != 0)
+	if (!changes || !changes->count)
+		return t->life && disk_question_is_open(t->life, t->line);
+	for (unsigned i = 0; i < changes->count; i++) {
+		if (!states_disk(t, &changes->at[i]))
 			return false;
 	}
 	return true;
@@ -291,7 +343,7 @@ static int open_event(const struct target *t, const struct correction_request *q
 		return fault_set(f, FAULT_INPUT,
 				 "%s is a request. Correct it with trac requests edit",
 				 t->reference);
-	if (!correction_can_edit(e) && !only_cites_entry(e, q->changes))
+	if (!correction_can_edit(e) && !only_states_disk(t, q->changes))
 		return fault_set(
 			f, FAULT_INPUT,
 			"%s cannot be edited, because it is a correction, a merge, a receipt, or a wipe "
@@ -439,6 +491,48 @@ static int edit_event(struct target *t, const struct correction_request *q,
 	return rc;
 }
 
+/* Replaces the word of a disk with the changes that state it, and selects the event to edit. */
+static int resolve_disk(struct target *t, struct fields *changes, struct fault *f)
+{
+	char word[DISK_WORD_SIZE];
+	const char *typed = fields_value(changes, STATED_DISK);
+	const bool is_alone = changes->count == 1;
+	for (unsigned i = 0; t->life && i < t->life->disk_count; i++) {
+		const struct disk_entry *d = &t->life->disk[i];
+		if (!word_is(typed, disk_word(t->life, d, word))
+		    && !(d->serial && form_disk_same(typed, d->serial)))
+			continue;
+		const struct life_line *edited = find_answer(t, i, changes);
+		if (!edited)
+			break;
+		if (edited != t->line && !is_alone)
+			return fault_set(
+				f, FAULT_INPUT,
+				"this disk is stated by an edit of another event. State the "
+				"disk alone, and then make the other changes");
+		t->line = edited;
+		bundle_reference(view_entry(&t->query.view, edited), t->reference);
+		fields_drop(changes, STATED_DISK);
+		return 0;
+	}
+	return fault_set(f, FAULT_INPUT,
+			 "\"%s\" answers no open question about the disk of event %s. To see the "
+			 "possible answers, run trac show for its device",
+			 quote_text(typed).text, t->reference);
+}
+
+static int edit_disk(struct target *t, struct correction_request q, struct correction_result *r,
+		     struct fault *f)
+{
+	struct fields changes = { 0 };
+	int rc = fields_copy(&changes, q.changes, f) < 0 ? -1 : resolve_disk(t, &changes, f);
+	q.changes = &changes;
+	if (rc == 0)
+		rc = edit_event(t, &q, r, f);
+	fields_clear(&changes);
+	return rc;
+}
+
 int correction_read_event(const struct correction_request *q, struct correction_result *out,
 			  struct fields *fields, struct fault *f)
 {
@@ -451,6 +545,10 @@ int correction_read_event(const struct correction_request *q, struct correction_
 	const bool is_read =
 		is_open && fields_add(fields, "kind", kind_by_tag(logged->body_case)->name, f) == 0
 		&& amend_read_fields(whole ? whole : logged, fields, f) == 0;
+	if (is_read) {
+		list_disks(&t, q->by.french, out->disks);
+		out->is_fixed = !correction_can_edit(logged);
+	}
 	unpack_free(whole);
 	target_close(&t);
 	return is_read ? 0 : -1;
@@ -524,6 +622,8 @@ static int edit_named(struct target *t, const struct correction_request *q,
 {
 	const bool has_number = find_change(q->changes, EDIT_SERIAL)
 				|| find_change(q->changes, EDIT_IMEI);
+	if (fields_value(q->changes, STATED_DISK) && event_medium(t->line->input->event))
+		return edit_disk(t, *q, r, f);
 	if (!t->life || !device_key(t->life) || !line_stands(t->line)
 	    || !(has_number || find_change(q->changes, EDIT_BRAND)))
 		return edit_event(t, q, r, f);

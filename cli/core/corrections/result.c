@@ -9,7 +9,8 @@ void result_begin(struct correction_result *r)
 	*r = (struct correction_result){ .changes = json_array(),
 					 .effects = json_array(),
 					 .events = json_array(),
-					 .warnings = json_array() };
+					 .warnings = json_array(),
+					 .disks = json_array() };
 }
 
 void correction_clear(struct correction_result *r)
@@ -18,7 +19,8 @@ void correction_clear(struct correction_result *r)
 	json_decref(r->effects);
 	json_decref(r->events);
 	json_decref(r->warnings);
-	r->warnings = r->changes = r->effects = r->events = NULL;
+	json_decref(r->disks);
+	r->disks = r->warnings = r->changes = r->effects = r->events = NULL;
 }
 
 json_t *correction_json(const struct correction_result *r)

@@ -78,12 +78,13 @@ void edit_write_typed(enum edit_field field, const char *value, bool french, str
 void edit_write_answer(const char *name, const char *value, bool french, struct buffer *out)
 {
 	const char *arrow = strstr(value, EDIT_BECOMES);
+	const bool is_of_disk = !strncmp(value, "medium.", strlen("medium."));
 	char before[TEXT_MAX + 1];
 	enum edit_field field = 0;
 	while (field < EDIT_FIELDS && strcmp(edit_name(field), name) != 0)
 		field++;
 	if (!strcmp(name, EDIT_EVENT_FIELD))
-		write_format(out, " · %s", field_label(value, french));
+		write_format(out, " · %s", field_label(is_of_disk ? "medium" : value, french));
 	if (field == EDIT_FIELDS)
 		return;
 	write_format(out, " · %s%s", edit_label(field), _(": "));

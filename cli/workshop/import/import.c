@@ -827,6 +827,7 @@ struct import *import_create(const struct import_caller *c, struct fault *f)
 void import_destroy(struct import *i)
 {
 	activity_add_batch(&i->batch, ACTION_IMPORTED, import_path(i), i->files.count > 1);
+	import_note_range(i);
 	batch_close(&i->batch);
 	waiting_close(&i->review);
 	machines_clear(&i->machines);

@@ -31,10 +31,16 @@
 #define IMPORT_FILES_MAX 4096
 #define IMPORT_DEPTH_MAX 16
 
+/* A range of indexes in this node's log. It is empty if `end` is 0. */
+struct import_range {
+	uint64_t first, end;
+};
+
 struct import_caller {
 	const char *home;
 	bool french;
 	bool wants_result; /* The caller presents the result, and its errors, by itself. */
+	struct import_range *recorded; /* It grows to include the new events. It may be NULL. */
 };
 
 /* --- importing --- */
@@ -61,7 +67,22 @@ struct import_request {
  * after a failure. It is JSON because the app imports in a child process. */
 int import_run(const struct import_request *q, json_t **result, struct fault *f);
 
+/* --- the question "which disk?", which follows the recording --- */
+
+/* Returns the references of the events in the range that need the question, as
+ * [{"reference", "device", "event"}], or NULL. Only the last LOOKUP_LIST_MAX events are read. */
+json_t *import_find_disk_questions(const struct import_caller *c, struct import_range range,
+				   struct fault *f);
+/* Asks about the events in c->recorded if the observer can ask, and records the answers. The
+ * import stands without them, so errors go to the observer. */
+void import_ask_disks(const struct import_caller *c);
+
 /* --- presenting a result --- */
+
+/* Looks up the whole histories of the devices in a lookup of references. Those events alone can
+ * make a device seem erased. query_clear() must follow, also after a failure. */
+struct query;
+int import_read_devices(const struct query *events, struct query *out, struct fault *f);
 
 /* Names an element of "left_out" or "not_wiped", as in "WL1A2B3C (ST1000LM035)". */
 #define DISK_WORDS_SIZE (2 * FOUND_TEXT + 4)

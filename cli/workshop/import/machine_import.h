@@ -173,6 +173,8 @@ int files_add_bytes(struct files *l, const char *path, unsigned folder, struct s
 /* An import without files or options. The caller opens its batch and its review list. */
 struct import *import_create(const struct import_caller *c, struct fault *f);
 void import_destroy(struct import *i);
+/* Adds the events of the batch to the range that the caller has asked for. */
+void import_note_range(const struct import *i);
 /* Finds duplicates and machines among the files that were added. Call it before import_record(). */
 int files_group(struct import *i, struct fault *f);
 /* Records the files, and saves the questions that they raise in the review list. */

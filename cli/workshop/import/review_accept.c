@@ -605,7 +605,7 @@ int review_accept(const struct review_request *args, const char *number,
 	snprintf(path, sizeof path, "%s", item ? item->file : "");
 	a.item = item;
 	rc = item ? batch_open(&i->batch, c->home, f) : -1;
-	i->batch.options.reports_names = observer_explains();
+	i->batch.options.reports_names = i->batch.options.reports_warnings = observer_explains();
 	if (rc == 0)
 		rc = accept_one(&a, item, args, f);
 	if (rc == 0) {
@@ -614,6 +614,7 @@ int review_accept(const struct review_request *args, const char *number,
 		json_array_append_new(args->decided, review_json(a.item));
 	}
 	activity_add_batch(&i->batch, ACTION_ANSWERED, path, false);
+	import_note_range(i);
 	import_file_clear(&a.file);
 	fields_clear(&a.said);
 	fields_clear(&a.asked.identity);

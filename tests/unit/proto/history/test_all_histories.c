@@ -9,10 +9,13 @@
  * 2. If all work is finished, and every record has its number, the device is certified.
  * 3. In each world, closing the entries that the product lists as open leads to both claims.
  * 4. trac reassess lists every device that loses a claim of version 1.4.0, and adds no other.
+ * 5. If the lost claims are true, the advice restores them with at most one edit per record, and
+ *    then one new record per open disk. One command suffices if any single edit would, or if one
+ *    answer leaves no world with data.
  *
- * Law 4 relies on a replay of 1.4.0. Each scenario has a digest of what the libraries of that
- * release claim for its logs of up to three steps. A change of the product must keep the digests.
- * If you change only the logs, take the new digest from the failure of this test.
+ * Laws 4 and 5 cover up to three steps. They rely on a replay of 1.4.0. Each scenario has a digest
+ * of what the libraries of that release claim for those logs. A change of the product must keep the
+ * digests. If you change only the logs, take the new digest from the failure of this test.
  */
 /* cost: heavy short unsanitized */
 #include <setjmp.h>
@@ -38,10 +41,13 @@ struct scenario {
 	uint32_t former_digest;
 };
 
+enum remedy { ONE_EDIT, ONE_RECORD, SEVERAL_EDITS, SEVERAL_COMMANDS, NO_REMEDY, REMEDIES };
+
 struct search {
 	const struct scenario *scenario;
 	struct world_step log[WORLD_STEPS_MAX];
 	unsigned depth, logs, certified, violations;
+	unsigned repairs[REMEDIES];
 	uint32_t former_digest;
 };
 
@@ -168,16 +174,23 @@ static void follow_advice(struct search *s, unsigned count, struct world w, stru
 		report(s, count, "the advice does not help");
 }
 
+static unsigned fewest_surprises(const struct worlds *all)
+{
+	unsigned fewest = UINT8_MAX;
+	for (unsigned i = 0; i < all->count; i++)
+		fewest = all->at[i].surprises < fewest ? all->at[i].surprises : fewest;
+	return fewest;
+}
+
 static void check_laws(struct search *s, unsigned count, const struct worlds *all,
 		       const struct disk_claims *c)
 {
 	static unsigned turn;
-	unsigned fewest = UINT8_MAX, likely[WORLDS_MAX], likely_count = 0;
+	const unsigned fewest = fewest_surprises(all);
+	unsigned likely[WORLDS_MAX], likely_count = 0;
 	bool is_false = false, is_complete = !s->scenario->hour && !c->needs_inventory;
 	for (unsigned i = 0; i < count; i++)
 		is_complete &= s->log[i].number || s->log[i].operation > OP_SEE_TWO;
-	for (unsigned i = 0; i < all->count; i++)
-		fewest = all->at[i].surprises < fewest ? all->at[i].surprises : fewest;
 	for (const struct world *w = all->at; w < all->at + all->count; w++) {
 		if (w->surprises > fewest)
 			continue;
@@ -198,14 +211,183 @@ static void check_laws(struct search *s, unsigned count, const struct worlds *al
 	}
 }
 
-static void check_reassessment(struct search *s, unsigned count, const struct disk_claims *c)
+/* --- repairing a device that has lost a claim of version 1.4.0 --- */
+
+struct repair {
+	const struct worlds *all;
+	const struct world *world; /* the true one */
+	unsigned count, device;
+	struct disk_reassessment former;
+};
+
+static bool is_truly_erased(const struct repair *r, const struct world *w)
+{
+	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
+		const bool is_claimed = (r->former.held_no_data && d->is_inside
+					 && d->device == r->device)
+					|| (r->former.was_certified && d->origin == 1 + r->device);
+		if (is_claimed && (d->has_data || d->has_failed) && !d->is_returned)
+			return false;
+	}
+	return !w->has_leaked;
+}
+
+static bool has_claims_back(const struct repair *r, const struct disk_claims *c)
+{
+	return (!r->former.held_no_data || c->holds_no_data[r->device])
+	       && (!r->former.was_certified || c->is_certified[r->device]);
+}
+
+static bool is_true_edit(const struct world *w, struct disk_edit e)
+{
+	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
+		if (d->mentions >> 2 * e.index & 1 && world_fits(w, d, e.step))
+			return true;
+	}
+	return false;
+}
+
+/* Returns true if the device is erased in all likely worlds in which the edit is true. */
+static bool proves_erasure(const struct repair *r, struct disk_edit e)
+{
+	for (const struct world *w = r->all->at; w < r->all->at + r->all->count; w++) {
+		if (w->surprises == r->world->surprises && is_true_edit(w, e)
+		    && !is_truly_erased(r, w))
+			return false;
+	}
+	return true;
+}
+
+static bool is_repaired_by(struct search s, const struct repair *r, struct disk_edit e)
+{
+	if (!is_true_edit(r->world, e))
+		return false;
+	s.log[e.index] = e.step;
+	const struct disk_claims c = disk_claims_of(s.log, r->count, s.scenario->devices);
+	return has_claims_back(r, &c);
+}
+
+/* Tries every citation and number that an edit could add, whether or not the product offers it. */
+static bool has_single_edit(const struct search *s, const struct repair *r)
+{
+	bool found = false;
+	for (unsigned i = 0; i < r->count; i++) {
+		const struct world_step old = s->log[i];
+		struct disk_edit cited = { i, old }, numbered = cited;
+		if ((old.operation > OP_GIVE_BACK && old.operation != OP_REPORT) || old.is_loose)
+			continue;
+		for (unsigned k = 0; k <= 2 * i; k++) {
+			cited.step.cites = k ? k : CITES_ORIGINAL;
+			found |= is_repaired_by(*s, r, cited);
+		}
+		for (unsigned k = 0; !old.number && k < r->world->count; k++) {
+			numbered.step.number = r->world->disk[k].number;
+			found |= is_repaired_by(*s, r, numbered);
+		}
+	}
+	return found;
+}
+
+/* Returns true if one new record about an open disk repairs the device. */
+static bool has_single_record(struct search s, const struct repair *r, const struct disk_claims *c)
+{
+	for (unsigned i = 0; i < c->count; i++) {
+		struct world w = *r->world;
+		if (!c->is_open[i] || c->choice[i].device != r->device
+		    || !close_entry(&s, r->count, &w, c->choice[i]))
+			continue;
+		const struct disk_claims after = disk_claims_of(s.log, r->count + 1,
+								s.scenario->devices);
+		if (has_claims_back(r, &after) && !has_false_claim(&w, &after))
+			return true;
+	}
+	return false;
+}
+
+/* Makes each offered edit that is true, but edits no record twice. Returns the resulting claims. */
+static struct disk_claims answer_questions(struct search *s, const struct repair *r)
+{
+	struct disk_edit offered[EDITS_MAX];
+	for (unsigned edited = 0;;) {
+		const struct disk_claims c = disk_claims_of(s->log, r->count, s->scenario->devices);
+		const struct disk_edit *e = offered,
+				       *end = e + disk_edits_of(s->log, r->device, offered);
+		while (e < end && (edited >> e->index & 1 || !is_true_edit(r->world, *e)))
+			e++;
+		if (e == end || has_claims_back(r, &c))
+			return c;
+		edited |= 1u << e->index;
+		s->log[e->index] = e->step;
+	}
+}
+
+/* Answers the questions, and then adds at most one record for each disk that is still open. */
+static enum remedy repair_in_steps(struct search s, const struct repair *r)
+{
+	struct world w = *r->world;
+	struct disk_claims c = answer_questions(&s, r);
+	unsigned count = r->count, limit = count;
+	for (unsigned i = 0; i < c.count; i++)
+		limit += c.is_open[i] && c.choice[i].device == r->device;
+	while (!has_false_claim(&w, &c)) {
+		if (has_claims_back(r, &c))
+			return count == r->count ? SEVERAL_EDITS : SEVERAL_COMMANDS;
+		unsigned open = 0;
+		while (open < c.count && !(c.is_open[open] && c.choice[open].device == r->device))
+			open++;
+		if (count == limit || open == c.count
+		    || !close_entry(&s, count, &w, c.choice[open]))
+			break;
+		c = disk_claims_of(s.log, ++count, s.scenario->devices);
+	}
+	return NO_REMEDY;
+}
+
+static void check_repair(struct search *s, const struct repair *r)
+{
+	struct disk_edit offered[EDITS_MAX];
+	const struct disk_claims c = disk_claims_of(s->log, r->count, s->scenario->devices);
+	const unsigned count = disk_edits_of(s->log, r->device, offered);
+	bool has_edit = false, is_guess = true;
+	for (unsigned i = 0; i < count; i++) {
+		const bool is_proof = is_true_edit(r->world, offered[i])
+				      && proves_erasure(r, offered[i]);
+		has_edit |= is_repaired_by(*s, r, offered[i]);
+		is_guess &= !is_proof;
+	}
+	enum remedy remedy = has_edit ? ONE_EDIT : repair_in_steps(*s, r);
+	if (remedy == SEVERAL_COMMANDS && has_single_record(*s, r, &c))
+		remedy = ONE_RECORD;
+	s->repairs[remedy]++;
+	if (remedy == NO_REMEDY)
+		report(s, r->count, "the answers do not repair it");
+	else if (remedy > ONE_RECORD && has_single_edit(s, r))
+		report(s, r->count, "the edit that repairs it is not offered");
+	else if (remedy > ONE_RECORD && !is_guess && !s->scenario->hour)
+		report(s, r->count, "one answer should repair it");
+}
+
+static void check_repairs(struct search *s, struct repair r, const struct disk_claims *c)
+{
+	if (has_claims_back(&r, c))
+		return;
+	const unsigned fewest = fewest_surprises(r.all);
+	for (r.world = r.all->at; r.world < r.all->at + r.all->count; r.world++) {
+		if (r.world->surprises == fewest && is_truly_erased(&r, r.world))
+			check_repair(s, &r);
+	}
+}
+
+static void check_reassessment(struct search *s, unsigned count, const struct worlds *all,
+			       const struct disk_claims *c)
 {
 	for (unsigned i = 0; i < count; i++) {
 		if (s->log[i].cites)
 			return;
 	}
+	struct disk_reassessment former[WORLD_DEVICES];
 	for (unsigned i = 0; i < s->scenario->devices; i++) {
-		const struct disk_reassessment r = disk_reassess(i);
+		const struct disk_reassessment r = former[i] = disk_reassess(i);
 		const bool is_erased = c->holds_no_data[i] && c->is_certified[i];
 		const bool has_lost = (r.held_no_data && !c->holds_no_data[i])
 				      || (r.was_certified && !c->is_certified[i]);
@@ -215,7 +397,11 @@ static void check_reassessment(struct search *s, unsigned count, const struct di
 		if (!has_lost && r.is_listed && (is_erased || !r.was_listed))
 			report(s, count, "listed without a loss");
 	}
+	for (unsigned i = 0; i < s->scenario->devices; i++)
+		check_repairs(s, (struct repair){ all, NULL, count, i, former[i] }, c);
 }
+
+/* --- the enumeration --- */
 
 static void explore(struct search *s, unsigned count, const struct worlds *all);
 
@@ -289,7 +475,7 @@ static void explore(struct search *s, unsigned count, const struct worlds *all)
 	s->logs++;
 	s->certified += claims.is_certified[0];
 	if (count < DEPTH_MAX)
-		check_reassessment(s, count, &claims);
+		check_reassessment(s, count, all, &claims);
 	check_laws(s, count, all, &claims);
 	if (count == s->depth || s->violations > violations)
 		return;
@@ -315,7 +501,11 @@ static void check(const struct scenario *scenario)
 	}
 	explore(&s, 0, &first);
 	printf("%u logs, %u certified, %u violations\n", s.logs, s.certified, s.violations);
+	printf("repairs: %u by one edit, %u by one record, %u by several edits, %u by several commands\n",
+	       s.repairs[ONE_EDIT], s.repairs[ONE_RECORD], s.repairs[SEVERAL_EDITS],
+	       s.repairs[SEVERAL_COMMANDS]);
 	assert_int_equal(s.violations, 0);
+	assert_true(s.repairs[ONE_EDIT] > 0);
 	assert_int_equal(s.former_digest, scenario->former_digest);
 	assert_true(s.certified > 0);
 }

@@ -1,0 +1,158 @@
+/* Decides which recorded events need the question "which disk?", and how an edit answers it. */
+#include "cli/core/wording/disk_question.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "proto/event/fact.h"
+#include "proto/event/reflect.h"
+
+static bool is_type_known(Trac__MediumType type)
+{
+	return type && type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER;
+}
+
+static bool has_serial(const Trac__Medium *m)
+{
+	return m->serial && !ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, m->serial, "").junk;
+}
+
+/* --- the question --- */
+
+/* A wipe on the day of a fitting counts for its own number, which may be that of either disk. */
+static bool may_close_original(const struct life *l, const struct life_line *line,
+			       const struct disk_entry *open)
+{
+	if (!disk_is_open(open) || !open->is_original || open->serial)
+		return false;
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (d->may_be_original && data_is_gone(d->data) && d->by
+		    && d->by->input == line->input)
+			return true;
+	}
+	return false;
+}
+
+/* A failure counts for every disk that it can mean, and has no note that says so. It has done that
+ * if another disk bears it too, or may have borne it until a later event. */
+static bool may_fail_other_disk(const struct life *l, const struct life_line *line,
+				const struct disk_entry *open)
+{
+	const Trac__Medium *m = event_medium(line->input->event);
+	if (open->data != DATA_FAILED || !open->by || open->by->input != line->input
+	    || medium_cites_entry(m))
+		return false;
+	if (has_serial(m) || medium_wwn(m))
+		return !open->serial;
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		const bool came_later = d->is_fitted && d->opened
+					&& order_compare(d->opened, line->input) > 0;
+		const bool differs = is_type_known(m->type) && is_type_known(d->type)
+				     && m->type != d->type;
+		if (d != open && !came_later && !differs && d->by
+		    && order_compare(d->by->input, line->input) >= 0)
+			return true;
+	}
+	return false;
+}
+
+bool disk_question_is_open(const struct life *l, const struct life_line *line)
+{
+	if (!event_medium(line->input->event))
+		return false;
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (disk_is_open(d)
+		    && (line->notes & NOTE_AMBIGUOUS || may_close_original(l, line, d)
+			|| may_fail_other_disk(l, line, d)))
+			return true;
+	}
+	return false;
+}
+
+bool disk_question_concerns(const struct parts *all, unsigned other, unsigned life)
+{
+	for (const struct part_life *p = all->part; p < all->part + all->count; p++) {
+		bool was_here = false, went_there = false;
+		for (const struct stay *s = p->stay; s < p->stay + p->stay_count; s++) {
+			went_there |= was_here && s->device == (int)other;
+			was_here |= s->device == (int)life;
+		}
+		if (went_there && data_is_left(p->stay[p->stay_count - 1].data))
+			return true;
+	}
+	return other == life;
+}
+
+/* --- the answers --- */
+
+static bool has_unique_type(const struct life *l, const struct disk_entry *d)
+{
+	for (const struct disk_entry *other = l->disk; other < l->disk + l->disk_count; other++) {
+		if (!is_type_known(other->type) || (other != d && other->type == d->type))
+			return false;
+	}
+	return true;
+}
+
+/* An event can cite only an earlier one. */
+static bool can_cite(const struct life_input *from, const struct life_input *cited)
+{
+	return cited && cited->event->id.len == EVENT_ID_SIZE && order_compare(cited, from) < 0;
+}
+
+static void add_change(struct fields *out, const char *name, const char *value)
+{
+	fields_add(out, name, value, &(struct fault){ 0 });
+}
+
+static void add_citation(struct fields *out, const struct life_input *cited, unsigned position)
+{
+	char text[2 * EVENT_ID_SIZE + 1];
+	hex_write(text, cited->event->id.data, EVENT_ID_SIZE);
+	add_change(out, "medium.entry", text);
+	snprintf(text, sizeof text, "%u", position);
+	if (position)
+		add_change(out, "medium.entry_position", text);
+}
+
+/* If the disk is known only from a later wipe, removal or destruction, that one cites the line. */
+static const struct life_line *cite_from_later(const struct life *l, const struct life_line *line,
+					       const struct disk_entry *d, struct fields *out)
+{
+	const Trac__Medium *m = d->opened ? event_medium(d->opened->event) : NULL;
+	const struct life_line *later = m ? life_line_of(l, d->opened) : NULL;
+	if (!later || medium_cites_entry(m) || !can_cite(d->opened, line->input)
+	    || strcmp(d->opened->author, line->input->author) != 0)
+		return NULL;
+	add_citation(out, line->input, 0);
+	return later;
+}
+
+const struct life_line *disk_question_answer(const struct life *l, const struct life_line *line,
+					     const struct disk_entry *d, struct fields *out)
+{
+	const Trac__Medium *m = event_medium(line->input->event);
+	if (d->serial && (d->is_wwn ? medium_wwn(m) != NULL : has_serial(m)))
+		return NULL;
+	if (d->serial)
+		add_change(out, d->is_wwn ? "medium.wwn" : "medium.serial", d->serial);
+	else if (disk_is_cited_as_original(l, d) || may_close_original(l, line, d))
+		add_change(out, "medium.original", "yes");
+	else if (can_cite(line->input, d->opened))
+		add_citation(out, d->opened, d->position);
+	else if (!d->is_fitted && !is_type_known(m->type) && has_unique_type(l, d))
+		add_change(out, "medium.type",
+			   word_of(&trac__medium_type__descriptor, d->type, false));
+	else
+		return cite_from_later(l, line, d, out);
+	/* A number that is first seen later does not show that the disk is the original. */
+	if (d->serial && disk_is_cited_as_original(l, d) && !can_cite(line->input, d->opened)
+	    && !(line->notes & NOTE_AMBIGUOUS))
+		add_change(out, "medium.original", "yes");
+	/* The answer replaces a citation that has become void, for example of an undone event. */
+	if (m->has_entry && !fields_value(out, "medium.entry"))
+		add_change(out, "medium.entry", "");
+	if (m->entry_position && !fields_value(out, "medium.entry_position"))
+		add_change(out, "medium.entry_position", "");
+	return line;
+}
