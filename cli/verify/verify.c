@@ -653,7 +653,7 @@ static bool prefers_all(const struct arguments *a)
 	return is_pdf((struct span){ start, size });
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+static int verify_file(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct verifier authority;
 	char network[NETWORK_MAX + 1];
@@ -713,6 +713,19 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	return rc;
 }
 
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	if (verify_is_about_node(c, a))
+		return verify_node(c, a, f);
+	if (!a->count)
+		return fault_set(f, FAULT_USAGE, "no file was given, so nothing was verified. Run: "
+						 "trac verify FILE");
+	if (a->count > 1)
+		return fault_set(f, FAULT_USAGE, "too many arguments, starting at \"%s\". Verify "
+						 "one file at a time", a->operand[1]);
+	return verify_file(c, a, f);
+}
+
 static const struct option_row option[] = {
 	{ "detail", 'd', NULL, false, N_("also print every event, rule and signature (no effect on "
 					 "a PDF)") },
@@ -731,14 +744,17 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_verify = {
-	.name = "verify", .operands = "FILE",
-	.summary = N_("verify a proof file (bundle) or a donor's certificate offline"),
+	.name = "verify", .operands = "[FILE | SERIAL...]",
+	.summary = N_("verify a certificate, a proof file, a device's history or this node's logs"),
 	.manual = N_("Verifies a proof file (bundle) made by trac show --proof. It also verifies "
 		     "a\n"
 		     "donor's certificate (PDF) made by trac certificate, together with its proof file.\n"
 		     "You need only the authority's public key. You need no daemon and no "
 		     "network,\n"
 		     "and you do not have to trust the sender.\n\n"
+		     "At a node, serial numbers verify the histories of these devices. Without an\n"
+		     "argument, the command verifies all logs, like trac store check. It fails if a\n"
+		     "key or --quiet is given without a file.\n\n"
 		     "The exit code is 0 if everything is proved, and 65 if FILE is not a proof\n"
 		     "file. It is 2 if an event is unproved, in doubt, or void (its author was\n"
 		     "revoked). Orphan events (signed, but from a closed log) do not cause a\n"
@@ -757,7 +773,8 @@ const struct verb verb_verify = {
 		     "Example:\n"
 		     "  trac verify device.bundle --authority authority.vkey"),
 	.json = VIEW_JSON "\n\"erased\": N events that this node knows to be redacted since\n"
-		ATTESTED_JSON "\n",
-	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
+		ATTESTED_JSON "\n"
+		"With SERIAL: {\"histories\": [{\"device\", \"proved\": bool}], \"complete\": bool}\n",
+	.option = option, .most = OPERANDS_ANY, .paged = true, .run = run,
 	.prefers_all = prefers_all,
 };

@@ -23,6 +23,11 @@ typedef int verify_check(struct span note, const struct verifier *key, struct fa
 const struct member *verify_author(const struct registry *r, const char *origin, struct span note,
 				   verify_check *check, struct fault *f);
 
+/* Returns true if the command names no file and no key, and there is a node to ask. */
+bool verify_is_about_node(const struct context *c, const struct arguments *a);
+/* Verifies the histories of the devices in `a`, or all logs of the node if it names none. */
+int verify_node(struct context *c, const struct arguments *a, struct fault *f);
+
 /* One log and its witnesses; a note cannot have more signatures. */
 #define VKEYS_MAX NOTE_SIGNATURES_MAX
 
