@@ -378,7 +378,7 @@ static int print_result(const struct context *c, const struct choice_request *as
 	if (!c->quiet) {
 		print_findings(c, made,
 			       !asked->year && !asked->lot && !asked->list && !asked->act
-				       && !asked->receipt);
+				       && !asked->receipt && !asked->device_count);
 		print_files(c, made);
 	}
 	return 0;
@@ -393,7 +393,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			     .lot = given(a, "lot"),
 			     .list = given(a, "devices"),
 			     .receipt = given(a, "receipt"),
+			     .device = (const char *const *)a->operand,
+			     .device_count = (unsigned)a->count,
 			     .with_missing = true,
+			     .is_typed = true,
 			     .act = given(a, "act") },
 		.name = given(a, "name"),
 		.stock = given(a, "stock"),
@@ -447,7 +450,8 @@ static const struct option_row option[] = {
 	{ "stock", 0, "B", false,
 	  N_("the number of retired devices that the donor had in stock on "
 	     "1 January, to compute the reuse rate") },
-	{ "output", 'o', "DIR", false, N_("the output directory (default: the current one)") },
+	{ "output", 'o', "DIR", false,
+	  N_("the output directory (default: the current one), or the name of the PDF") },
 	{ "here", 0, NULL, false,
 	  N_("continue if no hub answers; the certificate then warns that "
 	     "events may be missing") },
@@ -459,21 +463,26 @@ static const struct option_row option[] = {
 const struct verb verb_certificate = {
 	.name = "certificate",
 	.alias = "proof",
-	.operands = "",
+	.operands = "[SERIAL...]",
+	.most = OPERANDS_ANY,
 	.summary = N_("write a donor's signed certificate of erasure and reuse"),
-	.manual = N_("Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
-		     "member. It also\n"
-		     "writes proof-DONOR-YEAR.bundle, a file with the signed events that prove "
-		     "every line.\n"
-		     "The first page states how many devices were announced, arrived, erased and "
-		     "reused. It\n"
-		     "lists problems by serial and inventory number. For a public donor's year, it "
-		     "gives the\n"
-		     "reuse rate of décret n° 2023-266 if you add --stock.\n"
-		     "A line for each device follows. For a device given to a household, the line\n"
-		     "shows the month and the type of hand-over, such as a donation.\n\n"
-		     "Example:\n"
-		     "  trac certificate --donor \"Mairie de Muret\" --year 2026"),
+	.manual = N_(
+		"Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
+		"member. It also\n"
+		"writes proof-DONOR-YEAR.bundle, a file with the signed events that prove "
+		"every line.\n"
+		"The first page states how many devices were announced, arrived, erased and "
+		"reused. It\n"
+		"lists problems by serial and inventory number. For a public donor's year, it "
+		"gives the\n"
+		"reuse rate of décret n° 2023-266 if you add --stock.\n"
+		"A line for each device follows. For a device given to a household, the line\n"
+		"shows the month and the type of hand-over, such as a donation.\n\n"
+		"Select a donor, a lot or serial numbers. If the workshop has only one donor,\n"
+		"that donor is the default.\n\n"
+		"Examples:\n"
+		"  trac certificate --donor \"Mairie de Muret\" --year 2026\n"
+		"  trac certificate 5CD1234XYZ -o certificate.pdf"),
 	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
 		" \"reused\": N (A), \"stock\": N (B; 0 if --stock was not given), \"public_donor\": bool,\n"
 		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"

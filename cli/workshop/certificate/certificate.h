@@ -38,19 +38,21 @@ struct choice_request {
 	const char *const *device; /* identifiers */
 	unsigned device_count;
 	bool with_missing; /* An arrival also selects its donor's missing devices. */
+	bool is_typed;     /* by trac certificate, which has a default donor and names the file */
 };
 
 /* A validated request. It points into itself, so it cannot be copied. */
 struct proof_choice {
 	struct donor_choice choice;
-	char donor[TEXT_MAX + 1];      /* in the form that events have */
-	char lot[TEXT_MAX + 1];        /* its current name, also if its code was typed */
-	const char *name;              /* of the donor, or of the action's other party, or NULL */
-	char known[DONOR_NAME_SIZE];   /* that name, if it was not typed */
-	char label[TEXT_MAX + 1];      /* the substitute for a donor, such as "lot L-9" */
-	char file[TEXT_MAX + 1];       /* the variable part of file names */
-	char *device[LOOKUP_LIST_MAX]; /* owned */
-	bool is_listed_by_name;        /* The donor's name was resolved to these devices. */
+	char donor[TEXT_MAX + 1];    /* in the form that events have */
+	char lot[TEXT_MAX + 1];      /* its current name, also if its code was typed */
+	const char *name;            /* of the donor, or of the action's other party, or NULL */
+	char known[DONOR_NAME_SIZE]; /* that name, if it was not typed */
+	char only_donor[DONOR_NAME_SIZE]; /* the default donor, if none was typed */
+	char label[TEXT_MAX + 1];         /* the substitute for a donor, such as "lot L-9" */
+	char file[TEXT_MAX + 1];          /* the variable part of file names */
+	char *device[LOOKUP_LIST_MAX];    /* owned */
+	bool is_listed_by_name;           /* The donor's name was resolved to these devices. */
 };
 
 /* Call choice_clear() also after a failure. */

@@ -73,23 +73,34 @@ static void reduce_name(char *name)
 	*to = '\0';
 }
 
-/* Builds DIR/proof-DONOR-YEAR.pdf. */
+static bool names_pdf_file(const char *output)
+{
+	const char *extension = strrchr(output, '.');
+	struct stat s;
+	return extension && !strcmp(extension, ".pdf")
+	       && (stat(output, &s) < 0 || !S_ISDIR(s.st_mode));
+}
+
+/* Builds DIR/proof-DONOR-YEAR.pdf and the paths beside it, unless `dir` is the name of the PDF. */
 static int make_paths(struct proof_work *w, const char *dir, struct fault *f)
 {
-	char *name = w->choice.file;
-	reduce_name(name);
+	const bool is_file = names_pdf_file(dir);
 	const size_t room = sizeof w->pdf_path;
-	int size = snprintf(w->pdf_path, room, "%s/proof-%s-%u.pdf", dir, name,
-			    w->proof.choice.year);
-	snprintf(w->bundle_path, room, "%s/proof-%s-%u.bundle", dir, name, w->proof.choice.year);
-	snprintf(w->book_path, room, "%s/proof-%s-%u.xlsx", dir, name, w->proof.choice.year);
-	snprintf(w->reports_path, room, "%s/proof-%s-%u-reports", dir, name, w->proof.choice.year);
-	for (unsigned i = 0; i < GLPI_FILES; i++)
-		snprintf(w->glpi_path[i], room, "%s/proof-%s-%u-glpi%s.csv", dir, name,
-			 w->proof.choice.year, glpi_end[i]);
-	if (size < 0 || (size_t)size >= room - 20)
+	char stem[sizeof w->pdf_path - sizeof "-glpi-by-number-comment.csv"];
+	reduce_name(w->choice.file);
+	const int size = is_file
+		? snprintf(stem, sizeof stem, "%.*s", (int)(strlen(dir) - strlen(".pdf")), dir)
+		: snprintf(stem, sizeof stem, "%s/proof-%s-%u", dir, w->choice.file,
+			   w->proof.choice.year);
+	if (size < 0 || (size_t)size >= sizeof stem)
 		return fault_set(f, FAULT_USAGE, "--out: the path is too long");
-	if (mkdir(dir, 0755) < 0 && errno != EEXIST)
+	snprintf(w->pdf_path, room, "%s.pdf", stem);
+	snprintf(w->bundle_path, room, "%s.bundle", stem);
+	snprintf(w->book_path, room, "%s.xlsx", stem);
+	snprintf(w->reports_path, room, "%s-reports", stem);
+	for (unsigned i = 0; i < GLPI_FILES; i++)
+		snprintf(w->glpi_path[i], room, "%s-glpi%s.csv", stem, glpi_end[i]);
+	if (!is_file && mkdir(dir, 0755) < 0 && errno != EEXIST)
 		return fault_set(f, FAULT_IO, "cannot create %s: %s", dir, strerror(errno));
 	return 0;
 }

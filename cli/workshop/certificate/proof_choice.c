@@ -215,13 +215,35 @@ static int check_request(const struct choice_request *r, struct fault *f)
 {
 	if (!!r->lot + !!r->list + !!r->act > 1)
 		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
+	if (r->device_count && (r->lot || r->list || r->act || r->receipt) && r->is_typed)
+		return fault_set(f, FAULT_USAGE, "serial numbers select the devices. Remove the other selection");
 	if (r->receipt && (r->lot || r->list || r->act))
 		return fault_set(f, FAULT_USAGE, "--receipt selects the devices. Remove the other selection");
-	if (!r->receipt && !r->lot && !r->list && !r->act && !r->donor && !r->device_count)
-		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
-						 "SIRET (add --year YYYY for an earlier year), or "
-						 "select the devices with --lot or --devices");
 	return 0;
+}
+
+/* Without a selection, a command is about the workshop's only donor. It never picks one of
+ * several, because the document could then be sent to the wrong one. */
+static int select_only_donor(struct proof_choice *p, const struct choice_request *r,
+			     const char *home, struct fault *f)
+{
+	struct donor_roster all = { 0 };
+	struct fault ignored; /* The refusal below also holds if the donors cannot be listed. */
+	if (r->receipt || r->lot || r->list || r->act || r->donor || r->device_count)
+		return 0;
+	if (r->is_typed && parties_list_donors(&all, home, 2, false, &ignored) == 0
+	    && all.count == 1) {
+		const struct donor *only = &all.at->donor;
+		snprintf(p->only_donor, sizeof p->only_donor, "%s",
+			 *only->number ? only->number : only->name);
+	}
+	free(all.at);
+	p->choice.donor = p->only_donor;
+	if (*p->only_donor)
+		return 0;
+	return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
+					 "SIRET (add --year YYYY for an earlier year), or "
+					 "select the devices by their serial numbers, with --lot or with --devices");
 }
 
 static int list_donations(struct proof_choice *p, const struct donations *all, struct fault *f)
@@ -339,7 +361,7 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 	p->choice.lot = typed_lot(home, r->lot, p->lot);
 	civil_from_ms(now_ms, clock_zone(now_ms), &now);
 	year = (uint64_t)now.year;
-	if (check_request(r, f) < 0
+	if (check_request(r, f) < 0 || select_only_donor(p, r, home, f) < 0
 	    || (r->year && choice_number("year", r->year, 2000, 2999, &year, f) < 0)
 	    || (r->list && choice_list(p, r->list, home, f) < 0)
 	    || (r->act && choice_act(p, home, r, p->known, f) < 0))
@@ -359,6 +381,11 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 		c->donor = p->label;
 	if (r->list)
 		take_name(r->list, p->file);
+	else if (r->is_typed && r->device_count == 1)
+		snprintf(p->file, sizeof p->file, "%s", r->device[0]);
+	else if (r->is_typed && r->device_count)
+		snprintf(p->file, sizeof p->file, "%.64s-%.48s", r->device[0],
+			 r->device[r->device_count - 1]);
 	else if (c->device_count && c->donor == p->label)     /* The label is always English. */
 		snprintf(p->file, sizeof p->file,
 			 dngettext("trac", "%u device", "%u devices", c->device_count),
