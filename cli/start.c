@@ -36,6 +36,17 @@ static int start_refuse(const struct context *c, const struct fault *f)
 	return fault_exit(f->code);
 }
 
+/* The options may have been refused before --json was read. */
+static bool asks_for_json(int argc, char **argv)
+{
+	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
+		if (!strcmp(argv[i], "--json") || !strcmp(argv[i], "--format=json")
+		    || (!strcmp(argv[i - 1], "--format") && !strcmp(argv[i], "json")))
+			return true;
+	}
+	return false;
+}
+
 static pid_t command_pid;
 
 static void forward_signal(int number)
@@ -82,7 +93,9 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 	uint8_t seed[KEYED_HASH_SEED_SIZE];
 	random_bytes(seed, sizeof seed);
 	keyed_hash_seed(seed);
+	const bool is_json = asks_for_json(argc, argv);
 	int rc = trac_run(&c, argc, argv, &f);
+	c.json |= is_json;
 	/* A failed flush is an error: a script would take truncated output for complete. */
 	if ((fflush(stdout) || ferror(stdout)) && rc == 0)
 		rc = fault_set(&f, FAULT_IO, "cannot write to standard output: the output is "

@@ -2,6 +2,7 @@
 #include "cli/terminal/verb.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,9 +12,11 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/zone.h"
 #include "cli/terminal/complete.h"
+#include "cli/terminal/grammar.h"
 #include "cli/terminal/question.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/wrap.h"
@@ -61,41 +64,105 @@ static int become_all(const struct context *c, char **argv, struct fault *f)
 	return fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));
 }
 
-static int run_verb(struct context *c, const struct verb *v, int argc, char **argv,
-		    char **whole, struct fault *f)
+/* The output of a command, while it is collected in memory. */
+struct capture {
+	FILE *original; /* NULL if nothing is captured */
+	char *text;
+	size_t size;
+};
+
+static int capture_begin(struct context *c, struct capture *k, struct fault *f)
 {
-	struct arguments a;
-	bool help = false;
-	if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
+	FILE *memory = open_memstream(&k->text, &k->size);
+	if (!memory)
+		return fault_set(f, FAULT_FULL, "out of memory");
+	k->original = c->out;
+	c->out = memory;
+	return 0;
+}
+
+/* Writes the output to `path`, or prints it as a JSON string if that is NULL. `rc` is the result of
+ * the command. An answer such as "one number is unknown" is complete although the command fails. */
+static int capture_end(struct context *c, struct capture *k, const char *path, int rc,
+		       struct fault *f)
+{
+	if (!k->original)
+		return rc;
+	const bool is_lost = ferror(c->out) | (fclose(c->out) != 0);
+	const bool is_verdict = rc < 0 && (f->code == FAULT_ABSENT || f->code == FAULT_UNPROVED);
+	const bool is_answer = rc == 0 || (is_verdict && k->size);
+	int written = 0;
+	c->out = k->original;
+	if (is_lost)
+		written = fault_set(f, FAULT_FULL, "out of memory");
+	else if (is_answer && path)
+		written = file_write(path, (struct span){ (uint8_t *)k->text, k->size }, 0644,
+				     FILE_REPLACE, f);
+	else if (is_answer && k->size)
+		written = json_print(c->out, json_pack("{s:o}", "text", json_path(k->text)), f);
+	free(k->text);
+	return written < 0 ? -1 : rc;
+}
+
+/* Prints the help of a command, or the first page if `v` is NULL. */
+static int print_help(struct context *c, const struct verb *v, const char *topic, struct fault *f)
+{
+	struct capture capture = { 0 };
+	int rc = 0;
+	if (c->json && capture_begin(c, &capture, f) < 0)
 		return -1;
-	if (v->prefers_all && v->prefers_all(&a) && become_all(c, whole, f) < 0)
-		return -1;
-	if (help && v->explain)
-		return v->explain(c, a.count ? a.operand[0] : NULL, f);
-	if (help) {
+	if (!v)
+		help_first(c);
+	else if (v->explain)
+		rc = v->explain(c, topic, f);
+	else
 		help_verb(c, v);
-		return 0;
-	}
-	if (a.count < v->least)
-		return refuse_few(c, v, a.count, f);
-	if (v->most != OPERANDS_ANY && a.count > v->most)
+	return capture_end(c, &capture, NULL, rc, f);
+}
+
+static int check_operands(const struct context *c, const struct verb *v, const struct arguments *a,
+			  struct fault *f)
+{
+	if (a->count < v->least)
+		return refuse_few(c, v, a->count, f);
+	if (v->most != OPERANDS_ANY && a->count > v->most)
 		return fault_set(f, FAULT_USAGE, "too many arguments, starting at \"%s\". Put "
 						 "quotes around a value that contains spaces, or "
 						 "see trac %s --help",
-				 a.operand[v->most], v->name);
+				 a->operand[v->most], v->name);
+	return 0;
+}
+
+static int select_output(struct context *c, const struct verb *v, const struct arguments *a,
+			 const char *redirect, struct capture *capture, struct fault *f)
+{
+	const bool lacks_json = c->json && !v->json;
+	/* Standard output has only the file, or only JSON. A dialogue cannot be captured. */
+	if (fills_output(a) || (lacks_json && v->serves))
+		c->out = c->err;
+	else if (redirect || lacks_json)
+		return capture_begin(c, capture, f);
+	else if (v->paged && !c->json)
+		pager_start();
+	return 0;
+}
+
+/* `redirect` is the file for the printed output, or NULL. */
+static int execute(struct context *c, const struct verb *v, const struct arguments *a,
+		   const char *redirect, struct fault *f)
+{
+	struct capture capture = { 0 };
 	/* trac verify opens no database, and must work on a donor's machine. */
 	if (v != &verb_verify && store_check_library(f) < 0)
 		return -1;
-	if (fills_output(&a))
-		c->out = c->err;               /* the file stands alone there */
-	else if (v->paged && !c->json)
-		pager_start();
+	if (select_output(c, v, a, redirect, &capture, f) < 0)
+		return -1;
 	client_await_derived(v->serves ? CLIENT_DERIVE_SERVING_MS : CLIENT_DERIVE_COMMAND_MS,
 			     !v->serves && !c->quiet && !c->json);
 	char commune[COMMUNE_SIZE + 1];
 	home_commune(c->home, commune);
 	clock_set_commune(commune);
-	if (given(&a, "detail"))
+	if (given(a, "detail"))
 		zone_select(commune);
 	/* A script then finds what it has just recorded signed, if tracd can sign it. */
 	if (!v->serves && !v->records)
@@ -103,14 +170,36 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 	if (!v->serves)
 		client_begin_operation();
 	const struct observer outer = observer_set(terminal_observer(c, v->serves));
-	const int rc = client_end_operation(v->run(c, &a, f), f);
+	const int rc = client_end_operation(v->run(c, a, f), f);
 	observer_set(outer);
 	if (rc < 0)
 		home_blame_settings(c->home, f);
-	if (!c->json && !given(&a, "csv"))
+	if (!c->json && !given(a, "csv"))
 		zone_print_name(c->out);
 	pager_end();
-	return rc;
+	return capture_end(c, &capture, redirect, rc, f);
+}
+
+static int run_verb(struct context *c, const struct verb *v, int argc, char **argv,
+		    char **whole, struct fault *f)
+{
+	struct arguments a;
+	const char *redirect;
+	bool help = false;
+	if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
+		return -1;
+	if (v->for_devices && a.count > v->most) {
+		v = verb_find(c, 1, (char *[]){ (char *)v->for_devices }, &(int){ 0 });
+		if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
+			return -1;
+	}
+	if (grammar_apply(c, v, &a, &redirect, f) < 0)
+		return -1;
+	if (v->prefers_all && v->prefers_all(&a) && become_all(c, whole, f) < 0)
+		return -1;
+	if (help)
+		return print_help(c, v, a.count ? a.operand[0] : NULL, f);
+	return check_operands(c, v, &a, f) < 0 ? -1 : execute(c, v, &a, redirect, f);
 }
 
 int trac_run(struct context *c, int argc, char **argv, struct fault *f)
@@ -131,13 +220,16 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 	const struct verb *v = help ? NULL : verb_find(c, argc, argv, &words);
 	if (v)
 		return run_verb(c, v, argc - words + 1, argv + words - 1, whole, f);
+	if (!help && argc > 1 && verb_is_action(argv[0]))
+		return run_verb(c, &verb_record, argc + 1, argv - 1, whole, f);
 	if (become_all(c, whole, f) < 0)
 		return -1;
-	if (argc > 0 && !help)
-		return verb_refuse(c, argv[0], f);
-	help_first(c);
 	if (help)
-		return 0;
+		return print_help(c, NULL, NULL, f);
+	if (argc > 0)
+		return verb_refuse(c, argv[0], f);
+	if (!c->json)
+		help_first(c);
 	/* At a terminal, the page itself is the explanation. */
 	*f = (struct fault){ .code = FAULT_USAGE };
 	if (screen_columns(c->out) > 0 && !c->json)

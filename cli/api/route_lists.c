@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "cli/api/route.h"
+#include "cli/core/fields/period.h"
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/json.h"
 #include "cli/render/alarm_rows.h"
@@ -23,6 +24,8 @@
 /* If so many alarms do not fill a page, the request reads all of them. */
 #define ALARMS_PART_MAX 4096
 
+#define YEAR_PARAMETER "year", API_TEXT, .description = "Only this year, as YYYY."
+#define MONTH_PARAMETER "month", API_TEXT, .description = "Only this month, as YYYY-MM."
 #define LIMIT_PARAMETER "limit", API_NUMBER, 1, 1000, 100, "The most rows to return."
 #define AFTER_PARAMETER "after", API_TEXT, .description = "The value of next in the last response."
 
@@ -133,10 +136,35 @@ static int respond_stock(struct api_call *call, const struct stock *s, struct fa
 				f);
 }
 
-static const char *parameter_value(const void *call, const struct stock_filter *filter)
+struct device_parameters {
+	const struct api_call *call;
+	struct period_options period;
+};
+
+static const char *parameter_value(const void *parameters, const struct stock_filter *filter)
 {
-	const bool is_off = filter->kind == FILTER_BOOLEAN && !api_boolean(call, filter->name);
-	return is_off ? NULL : api_text(call, filter->name);
+	const struct device_parameters *p = parameters;
+	if (filter->is_day)
+		return strcmp(filter->name, "to") == 0 ? p->period.to : p->period.from;
+	const bool is_off = filter->kind == FILTER_BOOLEAN && !api_boolean(p->call, filter->name);
+	return is_off ? NULL : api_text(p->call, filter->name);
+}
+
+static int read_filters(struct api_call *call, struct stock_filters *out, struct fault *f)
+{
+	struct device_parameters p = {
+		.call = call,
+		.period = { api_text(call, "year"), api_text(call, "month"), api_text(call, "from"),
+			    api_text(call, "to") },
+	};
+	const char *refused = period_resolve(&p.period, f);
+	if (refused)
+		return api_reject(call, 400, refused, "%s", f->text);
+	const struct stock_filter *bad = stock_filters_read(out, call->context->home,
+							    parameter_value, &p, f);
+	if (!bad)
+		return 0;
+	return f->code == FAULT_USAGE ? api_reject(call, 400, bad->name, "%s", f->text) : -1;
 }
 
 /* tracd cuts the pages of this list, and makes its cursors. */
@@ -151,11 +179,8 @@ static int handle_devices(struct api_call *call, struct fault *f)
 		.after.size = after ? strlen(after) / 2 : 0,
 	};
 	struct stock s;
-	const struct stock_filter *bad = stock_filters_read(&filters, call->context->home,
-							    parameter_value, call, f);
-	if (bad)
-		return f->code == FAULT_USAGE ? api_reject(call, 400, bad->name, "%s", f->text)
-					      : -1;
+	if (read_filters(call, &filters, f) < 0)
+		return -1;
 	/* The cursor of these orders would contain a name or another private text. */
 	if (filters.request.order >= TRAC__DEVICE_ORDER__ORDER_SHELF)
 		return api_reject(
@@ -182,7 +207,9 @@ static int handle_devices(struct api_call *call, struct fault *f)
 	{ name, API_##kind, 1, maximum, 0, help },
 
 static const struct api_parameter device_parameter[] = {
-	STOCK_FILTERS(PARAMETER){ LIMIT_PARAMETER },
+	STOCK_FILTERS(PARAMETER){ YEAR_PARAMETER },
+	{ MONTH_PARAMETER },
+	{ LIMIT_PARAMETER },
 	{ AFTER_PARAMETER },
 	{ 0 },
 };
@@ -291,6 +318,7 @@ static json_t *query_indicators(struct api_call *call, char *ids, struct fault *
 	struct indicator_request q = {
 		.home = call->context->home,
 		.names = names,
+		.year = api_text(call, "year"),
 		.month = api_text(call, "month"),
 		.from = api_text(call, "from"),
 		.to = api_text(call, "to"),
@@ -339,9 +367,10 @@ static int handle_indicators(struct api_call *call, struct fault *f)
 
 static const struct api_parameter indicator_parameter[] = {
 	{ "id", API_TEXT, .description = "Only these indicators, such as I01,I03." },
-	{ "month", API_TEXT, .description = "Only this month, as YYYY-MM." },
-	{ "from", API_TEXT, .description = "The first month, as YYYY-MM." },
-	{ "to", API_TEXT, .description = "The last month, as YYYY-MM." },
+	{ YEAR_PARAMETER },
+	{ MONTH_PARAMETER },
+	{ "from", API_TEXT, .description = "The first month, as YYYY-MM, or a year." },
+	{ "to", API_TEXT, .description = "The last month, as YYYY-MM, or a year." },
 	{ "region", API_TEXT, .description = "Only workshops in this region, by name or code." },
 	{ "department", API_TEXT,
 	  .description = "Only workshops in these départements, such as 2A,2B." },

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/render/indicator_options.h"
@@ -34,7 +35,7 @@ static bool ends_in(const char *text, const char *end)
 
 static int check_feed_options(const struct arguments *a, struct fault *f)
 {
-	bool is_valid = !strcmp(a->operand[0], "events") && given(a, "after");
+	bool is_valid = a->count && !strcmp(a->operand[0], "events") && given(a, "after");
 	for (unsigned i = 0; i < a->given_count; i++)
 		is_valid &= !strcmp(a->given[i].name, "after") || !strcmp(a->given[i].name, "wait");
 	return is_valid ? 0
@@ -87,7 +88,8 @@ static int close_out(struct exporting *e, int rc, struct fault *f)
 
 static int read_choice(struct exporting *e, const struct arguments *a, struct fault *f)
 {
-	const char *of = a->operand[0], *from = given(a, "from"), *to = given(a, "to");
+	const char *of = a->count ? a->operand[0] : "devices";
+	const char *from = given(a, "from"), *to = given(a, "to");
 	struct export_choice *c = &e->choice;
 	const bool devices = !strcmp(of, "devices") || !strcmp(of, "appareils");
 	c->events = !strcmp(of, "events") || !strcmp(of, "événements") || !strcmp(of, "evenements");
@@ -124,7 +126,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 							   : "json";
 	if (read_choice(&e, a, f) < 0)
 		return -1;
-	if (e.choice.reuse && !given(a, "as") && !strcmp(e.as, "json"))
+	if (e.choice.reuse && !given(a, "as") && !strcmp(e.as, "json") && (e.path || !c->json))
 		e.as = "csv";
 	if (e.choice.reuse && (!strcmp(e.as, "json") || !strcmp(e.as, "epcis")))
 		return fault_set(f, FAULT_USAGE,
@@ -143,6 +145,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		.french = c->french,
 	};
 	const int rc = close_out(&e, export_write(&e.choice, &format, f), f);
+	if (rc == 0 && e.path && c->json)
+		return json_print(c->out, json_pack("{s:o}", "file", json_path(e.path)), f);
 	if (rc == 0 && e.path && !c->quiet)
 		fprintf(c->out, _("%s: written\n"), safe(e.path));
 	return rc;
@@ -178,8 +182,7 @@ static const struct option_row option[] = {
 
 const struct verb verb_export = {
 	.name = "export",
-	.operands = "devices|events|reuse",
-	.least = 1,
+	.operands = "[devices|events|reuse]",
 	.most = 1,
 	.summary = N_("export devices or events for other software"),
 	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS (events only).\n"
@@ -207,7 +210,8 @@ const struct verb verb_export = {
 	.json = "One object per line: a device as in trac show --json, or an EVENT\n"
 		"with the \"identifiers\" of its device.\n"
 		"With --after: one EVENT per line, as in GET /events, then {\"cursor\"},\n"
-		"with \"restarted\" after a restore",
+		"with \"restarted\" after a restore\n"
+		"With --output: {\"file\"}",
 	.option = option,
 	.run = run,
 	.complete = complete,

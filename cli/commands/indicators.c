@@ -276,10 +276,6 @@ static void warn_ignored(const struct context *c, const struct arguments *a)
 					    of_publication[i]);
 		}
 	} else if (given(a, "publish")) {
-		if (given(a, "month"))
-			wrap_format(c->err, _("--month has no effect, because --publish takes its "
-					      "period from --from and --to. To publish one month, "
-					      "give it to both options.\n"));
 		for (int i = 0; i < a->count; i++)
 			wrap_format(c->err, _("%s has no effect, because --publish always writes "
 					      "the same indicators.\n"), safe(a->operand[i]));

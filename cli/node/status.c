@@ -806,11 +806,12 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_status = {
-	.name = "status", .operands = "", .summary =
+	.name = "status", .operands = "[SERIAL...]", .summary =
 		N_("show the state of this node, and anything that needs attention"),
 	.manual = N_("Problems come first, marked with !. The following lines show whether this "
 		     "node is running\n"
-		     "and connected, and whether its events have reached another node.\n\n"
+		     "and connected, and whether its events have reached another node.\n"
+		     "With serial numbers, the command is the same as trac show.\n\n"
 		     "Example:\n"
 		     "  trac status --detail"),
 	.json = "{\"network\", \"member\", \"role\", \"version\", \"admitted\": bool, \"started\": time,\n"
@@ -830,5 +831,5 @@ const struct verb verb_status = {
 		" \"dashboard\": address or null,\n"
 		" \"sql\": {\"behind\": N, \"since\": time or null, \"why\"} or null,\n"
 		DIALS_JSON "}",
-	.option = option, .run = run,
+	.option = option, .run = run, .for_devices = "show",
 };

@@ -14,8 +14,6 @@ struct indicator_request indicator_options(const struct context *c, const struct
 		.home = c->home,
 		.names = a->operand,
 		.name_count = (unsigned)a->count,
-		.year = given(a, "year"),
-		.month = given(a, "month"),
 		.from = given(a, "from"),
 		.to = given(a, "to"),
 		.region = given(a, "region"),

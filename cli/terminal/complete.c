@@ -4,6 +4,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "cli/terminal/grammar.h"
+
 #define WORD_MAX 128
 
 void complete_offer(const struct completion *request, const char *candidate)
@@ -66,7 +68,8 @@ static void offer_options(const struct completion *request, const struct option_
 	char word[WORD_MAX];
 	for (; row && row->name; row++) {
 		snprintf(word, sizeof word, "--%s", row->name);
-		complete_offer(request, word);
+		if (row->help)
+			complete_offer(request, word);
 	}
 }
 
@@ -106,7 +109,11 @@ int complete_line(struct context *c, int argc, char **argv)
 	const int before = argc - 1 - used;
 	const struct verb *v = verb_find(c, before, argv + used, &words);
 	if (*last == '-' && !strchr(last, '=')) {
+		struct option_row shared[GRAMMAR_OPTIONS_MAX + 1] = { 0 };
+		if (v)
+			grammar_list_options(v, shared);
 		offer_options(&request, v ? v->option : NULL);
+		offer_options(&request, shared);
 		offer_options(&request, global_options);
 		return 0;
 	}

@@ -5,6 +5,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/complete.h"
+#include "cli/terminal/grammar.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 
@@ -115,6 +116,20 @@ static void print_rows(struct context *c, const struct option_row *row)
 			 row->letter ? row->letter : ' ', row->letter ? "," : " ", row->name,
 			 row->value ? " " : "", row->value ? usage_text(row->value, value) : "");
 		print_named(c, left, 26, _(row->help));
+	}
+}
+
+static void print_shared_options(struct context *c, const struct verb *v)
+{
+	struct option_row shared[GRAMMAR_OPTIONS_MAX + 1];
+	char formats[GRAMMAR_FORMATS_SIZE];
+	grammar_list_options(v, shared);
+	for (struct option_row *row = shared; row->name; row++) {
+		if (!row->help)
+			continue;
+		if (!strcmp(row->name, "format"))
+			row->help = grammar_list_formats(v, formats);
+		print_rows(c, (struct option_row[]){ *row, { 0 } });
 	}
 }
 
@@ -280,6 +295,7 @@ void help_verb(struct context *c, const struct verb *v)
 	if (v->option)
 		fprintf(c->out, "\n%s\n", _("Options:"));
 	print_rows(c, v->option);
+	print_shared_options(c, v);
 	print_other_names(c, v);
 	fprintf(c->out, "\n%s\n", _("Options of every command:"));
 	print_rows(c, global_options);

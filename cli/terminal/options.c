@@ -10,17 +10,18 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/terminal/grammar.h"
 #include "daemon/common/memory.h"
 #include "proto/base/bytes.h"
 #include "proto/base/near.h"
 #include "proto/ident/fold.h"
 
-#define OPTIONS_MAX 48
+#define OPTIONS_MAX 56
 #define OPTION_NAME_MAX 23
 #define LETTERS_MAX (2 * OPTIONS_MAX + 2)
 
 /* Return values of getopt_long for rows: base + index, above all characters. */
-enum { ROW_BASE = 256, GLOBAL_BASE = 512 };
+enum { ROW_BASE = 256, SHARED_BASE = 384, GLOBAL_BASE = 512 };
 
 static const struct option_row global[] = {
 	{ "home", 0, "DIR", false, N_("the node's data directory (default: TRAC_HOME or "
@@ -77,6 +78,14 @@ struct option_table {
 	char letters[LETTERS_MAX + 4];
 };
 
+static void add_letter(struct option_table *t, const struct option_row *row)
+{
+	const size_t used = strlen(t->letters);
+	if (row->letter)
+		snprintf(t->letters + used, sizeof t->letters - used, "%c%s", row->letter,
+			 row->value ? ":" : "");
+}
+
 static void table_add(struct option_table *t, const struct option_row *row, int base)
 {
 	for (int i = 0; row && row[i].name; i++) {
@@ -85,11 +94,7 @@ static void table_add(struct option_table *t, const struct option_row *row, int 
 			row[i].name, row[i].value ? required_argument : no_argument,
 			NULL, base + i,
 		};
-		if (!row[i].letter)
-			continue;
-		size_t used = strlen(t->letters);
-		snprintf(t->letters + used, sizeof t->letters - used, "%c%s", row[i].letter,
-			 row[i].value ? ":" : "");
+		add_letter(t, &row[i]);
 	}
 }
 
@@ -212,8 +217,8 @@ int globals_read(struct context *c, int argc, char **argv, int *used, bool *help
 	return 0;
 }
 
-static int given_add(struct arguments *a, const struct option_row *row, const char *value,
-		     struct fault *f)
+int given_add(struct arguments *a, const struct option_row *row, const char *value,
+	      struct fault *f)
 {
 	if (!row->many && given(a, row->name))
 		return fault_set(f, FAULT_USAGE, "--%s was given twice", row->name);
@@ -255,15 +260,62 @@ static int rewrite_fields(const struct option_table *t, const struct verb *v, in
 	return argc;
 }
 
+/* Returns true if a word of the command line abbreviates `name`, and no option of the table. */
+static bool is_typed(const struct option_table *t, const char *name, int argc, char **argv)
+{
+	char typed[OPTION_NAME_MAX + 1];
+	for (int i = 1; i < argc; i++) {
+		if (strncmp(argv[i], "--", 2) != 0)
+			continue;
+		snprintf(typed, sizeof typed, "%.*s", (int)strcspn(argv[i] + 2, "="), argv[i] + 2);
+		if (!strncmp(name, typed, strlen(typed)) && !abbreviates_option(t, typed))
+			return true;
+	}
+	return false;
+}
+
+/* A shared option is added only if it was typed, so it makes no released abbreviation ambiguous. */
+static void add_shared(struct option_table *t, const struct option_row *shared, int argc,
+		       char **argv)
+{
+	for (int i = 0; shared[i].name; i++) {
+		if (is_typed(t, shared[i].name, argc, argv))
+			table_add(t, (struct option_row[]){ shared[i], { 0 } }, SHARED_BASE + i);
+		else
+			add_letter(t, &shared[i]);
+	}
+}
+
+/* Returns the option that getopt_long() has found, or NULL for a global one. */
+static const struct option_row *find_row(const struct verb *v, const struct option_row *shared,
+					 int got)
+{
+	static const struct option_row output = { .name = "output" };
+	if (got >= GLOBAL_BASE)
+		return NULL;
+	if (got >= ROW_BASE)
+		return got >= SHARED_BASE ? &shared[got - SHARED_BASE] : &v->option[got - ROW_BASE];
+	const int own = row_of_letter(v->option, got);
+	if (own < 0)
+		return row_of_letter(shared, got) < 0 ? NULL : &output;
+	/* In trac stock, -o with a number is --older, as in released versions. */
+	const bool is_file = got == 'o' && !strcmp(v->option[own].name, "older")
+			     && strpbrk(optarg, "./") && optarg[strspn(optarg, "0123456789.")];
+	return is_file ? &output : &v->option[own];
+}
+
 int arguments_read(struct context *c, const struct verb *v, int argc, char **argv,
 		   struct arguments *out, bool *help, struct fault *f)
 {
 	struct option_table t = { .letters = ":" };
+	struct option_row shared[GRAMMAR_OPTIONS_MAX + 1];
 	table_add(&t, v->option, ROW_BASE);
 	table_add(&t, global, GLOBAL_BASE);
 	add_spellings(&t, v);
 	if (v->takes_field)
 		argc = rewrite_fields(&t, v, argc, argv);
+	grammar_list_options(v, shared);
+	add_shared(&t, shared, argc, argv);
 	*out = (struct arguments){ 0 };
 	opterr = 0;
 	optind = 0;
@@ -273,10 +325,9 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 			break;
 		if (got == '?' || got == ':')
 			return refuse_option(&t, got, argv, v->name, f);
-		int row = got >= GLOBAL_BASE ? -1 : got >= ROW_BASE ? got - ROW_BASE
-			: row_of_letter(v->option, got);
-		if (row >= 0) {
-			if (given_add(out, &v->option[row], optarg, f) < 0)
+		const struct option_row *row = find_row(v, shared, got);
+		if (row) {
+			if (given_add(out, row, optarg, f) < 0)
 				return -1;
 			continue;
 		}
@@ -321,34 +372,61 @@ int given_number(const struct arguments *a, const char *name, unsigned least, un
 	return 0;
 }
 
-/* What people who speak French try first. */
-static const char *const french[][2] = {
-	{ "aide", "help" }, { "voir", "show" }, { "montrer", "show" }, { "chercher", "search" },
-	{ "scanner", "scan" }, { "enregistrer", "record" }, { "importer", "import" },
-	{ "revoir", "review" }, { "étiquette", "label" }, { "livraison", "delivery" },
-	{ "justificatif", "certificate" }, { "vérifier", "verify" }, { "alertes", "alarms" },
-	{ "état", "status" }, { "membres", "members" }, { "indicateurs", "indicators" },
-	{ "sauvegarder", "backup" }, { "rejoindre", "join" }, { "annuler", "undo" },
-	{ "modifier", "edit" }, { "corriger", "edit" },
+/* Each word has exactly the meaning of its command, and runs it. */
+static const char *const synonyms[][2] = {
+	{ "history", "show" }, { "lookup", "show" }, { "provenance", "show" }, { "query", "show" },
+	{ "trace", "show" }, { "list", "stock" }, { "inventory", "stock" }, { "devices", "stock" },
+	{ "find", "search" }, { "correct", "edit" }, { "events", "log" }, { "logs", "log" },
+	{ "whoami", "status" }, { "stats", "indicators" }, { "statistics", "indicators" },
+	{ "settings", "config list" },
+	{ "aide", "help" }, { "voir", "show" }, { "montrer", "show" }, { "historique", "show" },
+	{ "chercher", "search" }, { "rechercher", "search" }, { "inventaire", "stock" },
+	{ "liste", "stock" }, { "scanner", "scan" }, { "enregistrer", "record" },
+	{ "importer", "import" }, { "exporter", "export" }, { "revoir", "review" },
+	{ "étiquette", "label" }, { "livraison", "delivery" }, { "justificatif", "certificate" },
+	{ "certificat", "certificate" }, { "vérifier", "verify" }, { "alertes", "alarms" },
+	{ "état", "status" }, { "statut", "status" }, { "journal", "log" }, { "membres", "members" },
+	{ "indicateurs", "indicators" }, { "sauvegarder", "backup" }, { "rejoindre", "join" },
+	{ "annuler", "undo" }, { "modifier", "edit" }, { "corriger", "edit" },
 };
 
-static const char *in_english(const char *verb)
+static const char *resolve_synonym(const char *word)
 {
-	for (unsigned i = 0; i < sizeof french / sizeof *french; i++) {
-		if (fold_is_same(verb, french[i][0]))
-			return french[i][1];
+	for (unsigned i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {
+		if (fold_is_same(word, synonyms[i][0]))
+			return synonyms[i][1];
 	}
-	return verb;
+	return word;
+}
+
+/* The other actions are not listed, because "trac wipe X" may be an order to wipe the device, and
+ * "trac ready X" a question. Neither must sign an event. */
+bool verb_is_action(const char *word)
+{
+	static const char *const actions[] = {
+		"receive", "received", "wiped", "erased", "tested", "repaired", "refurbished",
+		"send", "ship", "sent", "arrived", "give", "given", "donate", "donated", "sell",
+		"sold", "lend", "lent", "recycle", "recycled", "reçu", "effacé", "testé", "réparé",
+		"reconditionné", "envoyé", "donné", "vendu", "prêté", "recyclé",
+	};
+	for (unsigned i = 0; i < sizeof actions / sizeof *actions; i++) {
+		if (fold_is_same(word, actions[i]))
+			return true;
+	}
+	return false;
 }
 
 /* Returns how many words of argv spell the name, 0 if they do not. */
 static int words_of(const char *name, int argc, char **argv)
 {
 	const char *space = strchr(name, ' ');
-	if (!space)
-		return argc > 0 && !strcmp(name, in_english(argv[0])) ? 1 : 0;
+	const char *word = argc > 0 ? resolve_synonym(argv[0]) : "";
+	if (!strcmp(name, word))
+		return strchr(argv[0], ' ') ? 0 : 1;
+	if (!space || argc < 2)
+		return 0;
 	size_t first = (size_t)(space - name);
-	if (argc < 2 || strlen(argv[0]) != first || strncmp(argv[0], name, first))
+	if (strlen(word) != first || strncmp(word, name, first))
 		return 0;
 	return strcmp(argv[1], space + 1) ? 0 : 2;
 }
@@ -369,12 +447,9 @@ const struct verb *verb_find(const struct context *c, int argc, char **argv, int
 	return found;
 }
 
-/* People often type these words, which are no commands. */
-static const char *const synonyms[][2] = {
-	{ "history", "show" }, { "lookup", "show" }, { "list", "stock" }, { "find", "search" },
-	{ "settings", "config list" }, { "correct", "edit" }, { "fix", "edit" },
-	{ "cancel", "undo" }, { "delete", "undo" }, { "provenance", "show" }, { "query", "show" },
-	{ "trace", "show" }, { "send", "record sent" }, { "ship", "record sent" },
+/* These words can mean more than their command does, so it is only suggested. */
+static const char *const suggestions[][2] = {
+	{ "fix", "edit" }, { "cancel", "undo" }, { "delete", "undo" },
 };
 
 int trac_refuse_workshop(struct fault *f)
@@ -402,7 +477,7 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 	const struct action *action = action_typed(word);
 	struct near meant = near_to(word);
 	char restart[COMMAND_MAX];
-	if (!c->all && is_command(in_english(word)))
+	if (!c->all && is_command(resolve_synonym(word)))
 		return trac_refuse_workshop(f);
 	if (!strcmp(word, "restart") || !strcmp(word, "start"))
 		return fault_set(f, FAULT_USAGE, "there is no command \"%s\". To start or restart tracd, run: %.400s",
@@ -415,9 +490,9 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 				 word, activity_name(action->id));
 	for (unsigned i = 0; c->verbs[i]; i++)
 		near_try(&meant, c->verbs[i]->name);
-	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {
-		if (!strcmp(word, synonyms[i][0]))
-			meant.best = synonyms[i][1];
+	for (size_t i = 0; i < sizeof suggestions / sizeof *suggestions; i++) {
+		if (!strcmp(word, suggestions[i][0]))
+			meant.best = suggestions[i][1];
 	}
 	if (meant.best)
 		return fault_set(f, FAULT_USAGE, "unknown command \"%s\": did you mean trac %s? "

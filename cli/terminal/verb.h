@@ -58,6 +58,8 @@ struct verb {
 	const char *json;       /* the shape of the --json output; NULL: no output */
 	const struct option_row *option;
 	int least, most;        /* number of operands; OPERANDS_ANY: no maximum */
+	/* Operands beyond `most` are devices, and run the command of this name. May be NULL. */
+	const char *for_devices;
 	bool paged;             /* long output goes through a pager; the verb asks nothing */
 	bool serves;  /* it runs many operations (cli/core/client/client.h), not just one */
 	bool records; /* It adds events, so it does not wait for tracd to commit earlier ones. */
@@ -191,6 +193,8 @@ extern const struct verb *const verbs_all[];
 /* Finds the longest verb that argv[0..argc) begins with; *words is the number of its words.
  * NULL: none. */
 const struct verb *verb_find(const struct context *c, int argc, char **argv, int *words);
+/* Returns true if the word is an action that may be typed without "record" before it. */
+bool verb_is_action(const char *word);
 /* Sets the fault for a word that begins no command, with the commands that the user may have meant.
  * Returns -1. */
 int verb_refuse(const struct context *c, const char *word, struct fault *f);
@@ -199,6 +203,9 @@ int verb_refuse(const struct context *c, const char *word, struct fault *f);
 const char *given(const struct arguments *a, const char *name);
 /* The i-th value of an option that may be repeated; NULL past the last. */
 const char *given_at(const struct arguments *a, const char *name, unsigned i);
+/* Adds an option. Fails if it was already given and may not be repeated. */
+int given_add(struct arguments *a, const struct option_row *row, const char *value,
+	      struct fault *f);
 /* Reads an option that is a number; *out stays as it is when it was not given. FAULT_USAGE. */
 int given_number(const struct arguments *a, const char *name, unsigned least, unsigned most,
 		 unsigned *out, struct fault *f);

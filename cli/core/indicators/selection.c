@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/fields/period.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/text.h"
 #include "proto/event/check.h"
@@ -100,24 +101,17 @@ unsigned month_read(const char *text)
 
 int asked_month(const char *option, const char *text, char out[MONTH_SIZE], struct fault *f)
 {
-	char day[WORD_SIZE];
-	struct civil c;
-	struct fault ignored;
-	const char *sign = strpbrk(text, "-/.");
-
-	/* its first day is read like any other; a year begins with January, and ends with
-	 * December */
-	if (strlen(text) == 4 && !sign && (!strcmp(option, "from") || !strcmp(option, "to")))
-		snprintf(day, sizeof day, "%s-%s-01", text, strcmp(option, "to") ? "01" : "12");
-	else if (sign == text + strlen("2026"))
-		snprintf(day, sizeof day, "%.30s%c01", text, *sign);
-	else
-		snprintf(day, sizeof day, "01%c%.30s", sign ? *sign : ' ', text);
-	if (strlen(text) > 30 || civil_read(option, day, &c, &ignored) < 0 || c.day != 1 ||
-	    c.year < 2000 || c.year > 2999)
+	const bool is_end = !strcmp(option, "to");
+	struct civil day;
+	if (period_parse_limit(option, text, &day, f) < 0 || day.year < 2000 || day.year > 2999)
 		return fault_set(f, FAULT_USAGE, "--%s \"%s\" is not a month: write it as 2026-03",
 				 option, text);
-	snprintf(out, MONTH_SIZE, "%04u-%02u", (unsigned)c.year % 10000, (unsigned)c.month % 100);
+	snprintf(out, MONTH_SIZE, "%04u-%02u", (unsigned)day.year % 10000,
+		 (unsigned)day.month % 100);
+	if (is_end ? !period_is_last_day_of_month(&day) : day.day != 1)
+		return fault_set(f, FAULT_USAGE, "--%s %s divides a month, but these results are "
+						 "kept by whole months. Use --%s %s",
+				 option, text, option, out);
 	return 0;
 }
 
@@ -130,29 +124,20 @@ static int refuse(struct asked_room *room, const char *member)
 static int months_read(const struct indicator_request *a, Trac__IndicatorRequest *q,
 		       struct asked_room *room, struct fault *f)
 {
-	const char *month = a->month, *from = a->year ? a->year : a->from;
-	const char *to = a->year ? a->year : a->to;
-	if (a->year && (month || a->from || a->to || strlen(a->year) != 4))
-		return fault_set(f, FAULT_USAGE, "--year takes a year such as 2026, and cannot be "
-						 "combined with --month, --from or --to");
-	if (month && (from || to)) {
-		fault_set(f, FAULT_USAGE, "--month cannot be combined with --from or --to");
-		return refuse(room, from ? "from" : "to");
-	}
-	if (month && asked_month("month", month, room->from, f) < 0)
-		return refuse(room, "month");
+	struct period_options period = { a->year, a->month, a->from, a->to };
+	const char *refused = period_resolve(&period, f), *from = period.from, *to = period.to;
+	if (refused)
+		return refuse(room, refused);
 	if (from && asked_month("from", from, room->from, f) < 0)
 		return refuse(room, "from");
 	if (to && asked_month("to", to, room->to, f) < 0)
 		return refuse(room, "to");
-	if (month)
-		memcpy(room->to, room->from, MONTH_SIZE);
 	if (from && to && strcmp(room->from, room->to) > 0) {
 		fault_set(f, FAULT_USAGE, "--from %s is after --to %s", from, to);
 		return refuse(room, "to");
 	}
-	q->from = month || from ? room->from : NULL;
-	q->to = month || to ? room->to : NULL;
+	q->from = from ? room->from : NULL;
+	q->to = to ? room->to : NULL;
 	return 0;
 }
 

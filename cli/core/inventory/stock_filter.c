@@ -5,13 +5,13 @@
 #include <string.h>
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/fields/period.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
-#include "proto/input/input.h"
 
 #define DAY_MS INT64_C(86400000)
 
@@ -69,17 +69,15 @@ static int read_older(struct stock_filters *s, const char *text, struct fault *f
 	return 0;
 }
 
-/* Finds the midnight at the workshop that comes `days` after the start of that day. */
-static int read_midnight(const char *home, const char *text, int days, int64_t *out,
+/* Finds the midnight at the workshop at which the period of "from" begins, or that of "to" ends. */
+static int read_midnight(const char *home, const char *option, const char *text, int64_t *out,
 			 struct fault *f)
 {
 	char commune[COMMUNE_SIZE + 1];
-	struct civil c;
-	if (civil_read("date", text, &c, f) < 0)
-		return fault_set(f, FAULT_USAGE, "\"%.40s\" is not a day. Write it as 2026-03-31",
-				 text);
-	const struct civil day = { .year = c.year, .month = c.month, .day = c.day };
-	const int64_t ms = civil_to_ms(&day) + days * DAY_MS;
+	struct civil day;
+	if (period_parse_limit(option, text, &day, f) < 0)
+		return -1;
+	const int64_t ms = civil_to_ms(&day) + (strcmp(option, "to") == 0 ? DAY_MS : 0);
 	home_commune(home, commune);
 	*out = ms - commune_zone(commune, ms, clock_zone(ms)) * INT64_C(60000);
 	return 0;
@@ -88,13 +86,13 @@ static int read_midnight(const char *home, const char *text, int days, int64_t *
 static int read_from(struct stock_filters *s, const char *text, struct fault *f)
 {
 	s->request.has_from_ms = true;
-	return read_midnight(s->home, text, 0, &s->request.from_ms, f);
+	return read_midnight(s->home, "from", text, &s->request.from_ms, f);
 }
 
 static int read_to(struct stock_filters *s, const char *text, struct fault *f)
 {
 	int64_t end_ms = 0;
-	if (read_midnight(s->home, text, 1, &end_ms, f) < 0)
+	if (read_midnight(s->home, "to", text, &end_ms, f) < 0)
 		return -1;
 	if (s->request.has_from_ms && end_ms <= s->request.from_ms)
 		return fault_set(f, FAULT_USAGE,

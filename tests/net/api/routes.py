@@ -114,7 +114,14 @@ for path, name, value in [
         ("/indicators", "publish", work), ("/events", "after", "c1"), ("/events", "wait", "-1")]:
     other = {"member": "alpha"} if path == "/indicators" else {}
     assert api.get(path, 400, **other, **{name: value})["field"] == name, api.raw
-for name in "month", "to", "region", "department", "origin", "destination", "member":
+for path, other in ("/devices", {}), ("/indicators", {"id": "I01", "member": "alpha"}):
+    for short, first, last in [({"year": "2001"}, "2001-01-01", "2001-12-31"),
+                               ({"month": "2001-02"}, "2001-02", "28/02/2001")]:
+        assert api.get(path, **other, **short) != api.get(path, **other)
+        assert api.get(path, **other, **short) \
+            == api.get(path, **other, **{"from": first, "to": last})
+    assert api.get(path, 400, **other, year="2001", month="2001-02")["field"] == "year", api.raw
+for name in "year", "month", "to", "region", "department", "origin", "destination", "member":
     assert api.get("/indicators", 400, id="I01", **{name: "99"})["field"] == name, api.raw
 
 print("an event of each kind fits its schemas, both as it is stored and as it is sent")

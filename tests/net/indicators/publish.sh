@@ -151,8 +151,8 @@ trac hub-a indicators --publish "$out/grows" --from "$last-01" --to "$last-07" >
 	fail "a later month does not take the place of the earlier ones"
 trac hub-a indicators I01 --publish "$out/month" --month "$last-03" >/dev/null 2>"$WORK/err" ||
 	fail "$(cat "$WORK/err")"
+assert_json ".from == \"$last-03\" and .to == .from" trac hub-a verify "$out/month" --json
 rm -r "$out/month"
-grep -q -- '^--month has no effect' "$WORK/err" || fail "--month is silently ignored"
 grep -q '^I01 has no effect' "$WORK/err" || fail "an indicator is silently ignored"
 rm -r "$out/grows"
 refused 77 'contains the indicators from' --publish "$out/year" --from "$last-02" --to "$last-12"
