@@ -10,30 +10,29 @@ cd "$(dirname "$0")/../../.."
 # Prints the commands, without the first block, which builds the programs.
 commands() { awk '/^```sh$/ { inside = ++block; next } /^```$/ { inside = 0 } inside > 1' "$1"; }
 results() { awk '/^```/ { shown = !open && $0 == "```"; open = !open; next } shown' "$1"; }
-without_dates() { sed -E 's/\x1b(\[[0-9;?]*[a-zA-Z]|[=>])|\r|[0-9]{2,4}[-/][0-9]{2}[-/][0-9]+//g'; }
+without_dates() { sed -E 's/\x1b(\[[0-9;?]*[a-zA-Z]|[=>])|\r//g
+	s|[0-9]{2,4}[-/][0-9]{2}[-/][0-9]+( [0-9]{2}:[0-9]{2})?||g'; }
 
-# The shell stops at the first failure. Its sleep waits until all nodes have the same entries.
+# Sets $ports to a sed script that replaces the tutorial's ports by free ones.
+choose_ports() {
+	ports=
+	for port in 7501 7502 7503 7504; do
+		next_port
+		ports+="s/:$port/:$PORT/;"
+	done
+}
+
+# The shell stops at the first failure.
 cat >"$WORK/bashrc" <<'END'
 set -e
 PS1='$ '
 trap 'for home in nodes/*/keys; do trac --home "${home%/*}" stop || true; done &>/dev/null' EXIT
-sleep() {
-	local home
-	until for home in nodes/*/keys; do trac --home "${home%/*}" status --json; done |
-		jq -se 'all(.admitted and .unpublished == 0 and .missing == 0)
-			and (map([.entries, .members_size]) | unique | length == 1)' >/dev/null; do
-		command sleep 0.1
-	done
-}
 END
 
 for language in en fr; do
-	page=doc/${language#en}/tour.md out=$WORK/$language.out ports=
+	page=doc/${language#en}/tour.md out=$WORK/$language.out
 	mkdir "$WORK/$language"
-	for port in 7501 7502 7503; do
-		next_port
-		ports+="s/:$port/:$PORT/;"
-	done
+	choose_ports
 	# All lines are typed ahead, so that a question or a pager would swallow some of them.
 	{ commands "$page" | sed "$ports" && echo exit; } |
 		env -C "$WORK/$language" -u LC_ALL -u TRAC_HOME PATH="$BIN:$PATH" TERM=xterm \
@@ -48,3 +47,11 @@ for language in en fr; do
 	done < <(results "$page" | without_dates | grep -vxF ...)
 	compgen -G "$WORK/$language/nodes/*.pdf" >/dev/null || fail "no certificate was written"
 done
+
+say "the same commands work as a script, without a terminal"
+mkdir "$WORK/script"
+choose_ports
+{ cat "$WORK/bashrc" && commands doc/tour.md | sed "$ports"; } >"$WORK/tour.sh"
+env -C "$WORK/script" PATH="$BIN:$PATH" timeout 150 bash "$WORK/tour.sh" </dev/null &>"$out" ||
+	fail "$(<"$out")"
+grep -q '^I03 .* at least 1' "$out" || fail "the hub has no I03: $(<"$out")"
