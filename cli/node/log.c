@@ -91,7 +91,7 @@ static int print_tables(struct context *c, const struct latest *l, struct rows *
 	if (l->event_count == 0)
 		fputs(_("No event is dated in this period.\n"), c->out);
 	if (l->has_more && !c->quiet)
-		said_more(c->out, _("For earlier events, add --limit N or --to DAY."));
+		said_more(c->out, _("For earlier events, add --limit N or --to DATE."));
 	return 0;
 }
 
@@ -165,8 +165,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "from", 0, "DAY", false, N_("only events on or after this day") },
-	{ "to", 0, "DAY", false, N_("only events on or before this day") },
+	{ "from", 0, "DATE", false, N_("only events on or after this day") },
+	{ "to", 0, "DATE", false, N_("only events on or before this day") },
 	{ "limit", 'n', "N", false, N_("list at most N events (default: 20)") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -78,6 +78,10 @@ wait_for 20 "beta holds the log of gamma before the device comes" holds beta gam
 rec beta transfer_received 5CG0000001 shipment="$sent"
 wait_for 20 "beta holds the log of gamma" holds beta gamma 3
 wait_for 20 "gamma holds the log of beta" holds gamma beta 1
+for name in lille alpha beta; do
+	wait_for 20 "the peers of $name are up to date, in the logs that they keep" \
+		json_matches '.peers[].behind == 0' trac $name peers --json
+done
 
 say "with the cable pulled it shows the life of what is here, and says what it does not know"
 for hub in lille metz authority; do stop $hub; done

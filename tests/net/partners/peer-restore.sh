@@ -64,6 +64,7 @@ each stop lac pont
 each start "${servers[@]}"
 restore pont PF00000003
 stays_in_quarantine pont 3
+wait_for 20 "the hubs lack the event that waits" prints '^lille .* behind by 1 entry' trac pont peers
 prints_words "lac that workshop has not connected" trac pont peers || fail "$(trac pont peers)"
 start lac
 for name in lac lille metz; do wait_for 60 "$name has one history" holds $name pont 3; done

@@ -44,6 +44,9 @@ ship lac pont 5CG0000003
 ship pont lac PF00000004
 wait_for 60 "pont shows the shipment" shows_shipment pont 5CG0000003
 wait_for 60 "lac shows the shipment" shows_shipment lac PF00000004
+for name in lac pont; do
+	wait_for 20 "the peer of $name is up to date" json_matches '.peers[].behind == 0' trac $name peers --json
+done
 
 say "pont gives the hubs the events of lac, which is off"
 each stop lac pont

@@ -89,6 +89,9 @@ for _ in $(seq 30); do
 done
 wait_for 20 "the hub has the stream" is_behind lac region 0
 assert_json '(.events | length) == 20 and .more' trac region log --json
+exits 0 trac authority member revoke pont --reason misbehaved --from 3 --yes
+wait_for 20 "the revoked entry is marked" json_matches '[.events[] | select(.void).reference] == ["pont/3"]' \
+	trac region log pont --json
 stop lac
 stop pont
 stop authority
