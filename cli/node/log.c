@@ -64,6 +64,8 @@ static void add_event(struct rows *r, const struct latest_event *item)
 	event_sentence(e, "", r->french, &text);
 	if (item->is_void)
 		write_format(&text, " %s", _("(does not count)"));
+	else if (item->is_corrected)
+		write_format(&text, " %s", _("(later corrected or undone)"));
 	write_u8(&text, 0);
 	row_next(r);
 	row_name(r, "reference", _("REFERENCE"), item->reference);
@@ -72,6 +74,7 @@ static void add_event(struct rows *r, const struct latest_event *item)
 	row_name(r, NULL, _("DEVICE"), device ? device : "-");
 	row_word(r, "kind", NULL, kind ? kind->name : NULL, NULL);
 	row_json(r, "void", json_boolean(item->is_void));
+	row_json(r, "corrected", json_boolean(item->is_corrected));
 	row_text(r, NULL, _("EVENT"), text.failed ? "?" : (const char *)text.data);
 	buffer_clear(&text);
 }
@@ -188,7 +191,7 @@ const struct verb verb_log = {
 		"  trac log --from 2027-01-04"),
 	.json = "{\"logs\": [{\"log\", \"entries\": N, \"last_recorded\": time, \"signed\": N,\n"
 		"   \"forked\": bool, \"cosigned_by\": [name]}],\n"
-		" \"events\": [{\"reference\", \"time\", \"device\", \"kind\", \"void\": bool}],\n"
+		" \"events\": [{\"reference\", \"time\", \"device\", \"kind\", \"void\", \"corrected\": bool}],\n"
 		" \"more\": bool, if earlier events match too}",
 	.option = option,
 	.most = 1,

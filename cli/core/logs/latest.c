@@ -15,6 +15,7 @@
 struct candidate {
 	struct position at;
 	int64_t order_ms;
+	bool is_corrected;
 };
 
 struct candidates {
@@ -78,12 +79,24 @@ static int compare_logs(const void *left, const void *right)
 
 /* --- the events --- */
 
+/* `targets` has the ids of the events that the later entries of the log correct. */
+static bool is_corrected(const Trac__Event *e, const struct buffer *targets)
+{
+	for (size_t at = 0; e->id.len == EVENT_ID_SIZE && at < targets->used; at += EVENT_ID_SIZE) {
+		if (memcmp(targets->data + at, e->id.data, EVENT_ID_SIZE) == 0)
+			return true;
+	}
+	return false;
+}
+
 /* Adds the newest matching events of a log, one more than the limit, and sets the log's time. */
 static void add_candidates(struct txn *t, const struct latest_query *q, struct latest_log *log,
 			   struct candidates *c)
 {
 	const unsigned first = c->count;
 	bool is_past_period = false;
+	struct buffer targets;
+	buffer_init(&targets, log->size * EVENT_ID_SIZE);
 	for (uint64_t i = log->size; i-- > 0 && c->count - first <= q->limit && !is_past_period;) {
 		const struct position at = { log->number, i };
 		Trac__Event *e = event_at(t, at);
@@ -92,13 +105,18 @@ static void add_candidates(struct txn *t, const struct latest_query *q, struct l
 		const int64_t local_ms = e->time_ms + event_zone(e) * INT64_C(60000);
 		if (local_ms >= q->from_ms && local_ms < q->to_ms
 		    && ARRAY_MORE(c->item, c->count, c->room))
-			c->item[c->count++] = (struct candidate){ at, e->recorded_ms };
+			c->item[c->count++] = (struct candidate){ at, e->recorded_ms,
+								  is_corrected(e, &targets) };
+		if (e->body_case == TRAC__EVENT__BODY_CORRECTED
+		    && e->corrected->target.len == EVENT_ID_SIZE)
+			write_bytes(&targets, e->corrected->target.data, EVENT_ID_SIZE);
 		if (e->recorded_ms > log->recorded_ms)
 			log->recorded_ms = e->recorded_ms;
 		/* The copy of a redacted event has the recording time of the original. */
 		is_past_period = !e->has_erases && e->recorded_ms < q->from_ms - AHEAD_MAX_MS;
 		unpack_free(e);
 	}
+	buffer_clear(&targets);
 	/* Recording times may be rounded or copied, but a log must keep its order. */
 	for (unsigned i = c->count; i-- > first + 1;) {
 		if (c->item[i - 1].order_ms < c->item[i].order_ms)
@@ -130,6 +148,7 @@ static void select_events(const struct held *h, struct txn *t, const struct late
 		char origin[ORIGIN_MAX + 1];
 		e->event = event_at(t, at);
 		e->is_void = log_origin(t, at.log, origin) && held_is_void(h, origin, at.index);
+		e->is_corrected = c.item[i].is_corrected;
 		reference_write(t, at, e->reference);
 		out->event_count += e->event != NULL;
 	}

@@ -69,6 +69,7 @@ struct latest_event {
 	char reference[REFERENCE_MAX];
 	Trac__Event *event; /* as the log has it, without private texts */
 	bool is_void;
+	bool is_corrected; /* A later event of its log corrects or undoes it. */
 };
 
 /* Both lists begin with the newest item. */

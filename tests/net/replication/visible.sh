@@ -63,7 +63,8 @@ shows_line '^lac  *3 .* all  *region' trac region log
 shows_line '^lac/0  *2025-03-05  *5CG0000001  *received from a company' trac region log
 assert_json '(.events | map(.device)) == ["5CG0000005"] and .more' trac region log pont -n 1 --json
 assert_json '(.events | map(.reference)) == ["lac/0"]' trac region log --to 2025-03-05 --json
-assert_json '(.events | map(.reference)) == ["lac/2", "lac/1"]' trac region log lac --from 2025-03-06 --json
+assert_json '(.events | map(.reference)) == ["lac/2", "lac/1"]' \
+	trac region log lac --from 2025-03-06 --json
 says 'No event is dated in this period' trac region log --to 2025-03-04
 refused 64 'before the first day' trac region log --from 2025-03-05 --to 2025-03-04
 refused 1 'no events in a log named "la"' trac region log la
@@ -74,6 +75,10 @@ say "the first page shows the hand-overs, but not the households"
 wait_for 20 "the hand-overs are on the page" prints '<strong>2</strong> given to recipients' first_page
 says '<strong>5</strong> devices collected' first_page
 says 'not yet known</strong> to low-income households <small>published on the 10th' first_page
+
+exits 0 trac lac edit lac/0 donor_type=school
+shows_line '^lac/0 .*(later corrected or undone)' trac lac log --to 2025-03-05
+assert_json '[.events[] | select(.corrected).reference] == ["lac/0"]' trac lac log --json
 
 say "a silent peer is never up to date"
 kill -STOP "$(pid_of region)"

@@ -459,7 +459,8 @@ static void the_dashboard_opens_where_the_first_hand_overs_are(void **state)
 {
 	struct facts_figures g = region();
 	(void)state;
-	g.row[0] = (struct facts_row){ MONTH(2026, 10), .place = "31", .number[FACTS_COLLECTED] = 5 };
+	g.row[0] = (struct facts_row){ MONTH(2026, 10), .place = "31",
+				       .number[FACTS_COLLECTED] = 5 };
 	g.row[1] = (struct facts_row){ MONTH(2026, 12), .number[FACTS_OUT] = 3 };
 	g.row[2] = (struct facts_row){ MONTH(2026, 12), .place = "31", .number[FACTS_OUT] = 1 };
 	g.count = 1;
