@@ -117,12 +117,10 @@ void engine_set(struct replication *self, struct gossip_event event);
 /* Lets the state machine do what has become due. */
 void engine_tick(struct replication *self);
 
-/* --- arrivals.c --- */
+/* --- host.c --- */
 
 void arrivals_create(struct replication *self);
 void arrivals_destroy(struct replication *self);
-/* Counts entries that have come from another node, for the next line of the daemon's log. */
-void arrivals_add(struct replication *self, const char *origin, unsigned count);
 
 /* --- scope.c --- */
 
