@@ -171,7 +171,7 @@ static int read_filters(struct api_call *call, struct stock_filters *out, struct
 static int handle_devices(struct api_call *call, struct fault *f)
 {
 	const char *after = api_text(call, "after");
-	struct stock_filters filters;
+	struct stock_filters filters = { 0 };
 	struct stock_query q = {
 		.filters = &filters.request,
 		.most = api_number(call, "limit"),

@@ -7,6 +7,7 @@
 
 #include "cli/core/fields/period.h"
 #include "cli/core/output/lang.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
 
 /* The formats of documents. The option, if there is one, selects the format. If it has a value,
@@ -263,6 +264,8 @@ int grammar_apply(struct context *c, const struct verb *v, struct arguments *a,
 		return -1;
 	if (has_templates(v) && remove_option(a, "csv") && add_option(a, "format", "csv", f) < 0)
 		return -1;
+	if (c->json && remove_option(a, "csv"))
+		wrap_format(c->err, "%s\n", _("--csv has no effect, because --json was given."));
 	if (!find_own_output(v))
 		*redirect = remove_option(a, "output");
 	const char *format = remove_option(a, "format");

@@ -113,5 +113,9 @@ static int verify_devices(struct context *c, const struct arguments *a, struct f
 
 int verify_node(struct context *c, const struct arguments *a, struct fault *f)
 {
+	if (given(a, "detail"))
+		wrap_format(c->err, "%s\n",
+			    _("--detail applies only to a file. For a device, run: trac show "
+			      "--detail DEVICE"));
 	return a->count ? verify_devices(c, a, f) : verify_logs(c, a, f);
 }

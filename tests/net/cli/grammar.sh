@@ -79,6 +79,7 @@ grep -q '<svg' label.svg || fail "no SVG was written"
 refused 64 "needs a file" t report --format pdf
 refused 64 "Choose one of: text, json, csv" t stock -o stock.xlsx
 refused 64 "two formats" t stock --json -o stock.csv
+prints "has no effect" eval "t stock --csv --json 2>&1" || fail "--csv is ignored in silence"
 echo earlier >list.csv
 exits 64 t stock --stage nope -o list.csv
 [[ $(<list.csv) = earlier && ! -e stock.xlsx ]] || fail "a refused command wrote its file"

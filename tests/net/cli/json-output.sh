@@ -38,6 +38,7 @@ show 5CG8123ABC UNKNOWN1
 status 5CG8123ABC
 search 5CG8
 stock --csv
+indicators --csv
 export devices -o devices.xlsx
 export events
 export reuse -o reuse.csv
