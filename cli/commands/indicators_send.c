@@ -162,7 +162,9 @@ const struct verb verb_indicators_send = {
 		"bound until it is over.\n\n"
 		"To protect households, a workshop can do this only once in each month, and the\n"
 		"command asks first if the report covers few of them. It then waits up to 15\n"
-		"seconds for the connected hubs to confirm the report."),
+		"seconds for the connected hubs to confirm the report.\n\n"
+		"Example:\n"
+		"  trac indicators send"),
 	.json = "{\"households\": N hand-overs that this command reported, \"corrected_months\": N,\n"
 		" \"reported\": time of this month's early report, or null,\n"
 		" \"hubs\": [name] that confirmed it, \"next_report\": time}",

@@ -41,6 +41,7 @@ menu=$(page '/region?lang=en' |
 	sed -n '/<nav id="menu"/,/<.nav>/s/^<li><a href="\([^"]*\).*/\1/p' | xargs)
 [[ $menu = "/region / /report "*/more && $menu != */tray* ]] || fail "the menu of a hub: $menu"
 says 'href="/tray"' page /more
+says 'totals of households are due by 20' page /region
 # rows QUERY: the text of the table of workshops, one line for each row
 rows() { page "/region?$1" | grep '<a href="/region/' | sed 's/<[^>]*>/ /g' | tr -s ' '; }
 ordered() { # QUERY NAMES
