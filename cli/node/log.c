@@ -191,7 +191,8 @@ const struct verb verb_log = {
 		"  trac log --from 2027-01-04"),
 	.json = "{\"logs\": [{\"log\", \"entries\": N, \"last_recorded\": time, \"signed\": N,\n"
 		"   \"forked\": bool, \"cosigned_by\": [name]}],\n"
-		" \"events\": [{\"reference\", \"time\", \"device\", \"kind\", \"void\", \"corrected\": bool}],\n"
+		" \"events\": [{\"reference\", \"time\", \"device\", \"kind\",\n"
+		"   \"void\", \"corrected\": bool}],\n"
 		" \"more\": bool, if earlier events match too}",
 	.option = option,
 	.most = 1,
