@@ -23,6 +23,7 @@ wait_for 60 "lac has only its peer" field_is lac nodes 1
 receive lac 5CG0000002
 ship pont lac PF00000003
 wait_for 60 "lac shows the shipment" shows_shipment lac PF00000003
+wait_for 20 "lac reports what it holds" json_matches '.peers[].behind == 0' trac pont peers --json
 each start "${servers[@]}"
 for name in pont lille metz; do wait_for 60 "$name has the log of lac" holds $name lac 3; done
 for name in lac pont; do
