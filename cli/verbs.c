@@ -186,13 +186,13 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 	struct arguments a;
 	const char *redirect;
 	bool help = false;
-	if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
+	char *name = (char *)v->for_devices;
+	const struct verb *other = name ? verb_find(c, 1, &name, &(int){ 0 }) : NULL;
+	if (other && arguments_read(c, other, argc, argv, &a, &help, &(struct fault){ 0 }) == 0
+	    && a.count > v->most)
+		v = other;
+	else if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
 		return -1;
-	if (v->for_devices && a.count > v->most) {
-		v = verb_find(c, 1, (char *[]){ (char *)v->for_devices }, &(int){ 0 });
-		if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
-			return -1;
-	}
 	if (grammar_apply(c, v, &a, &redirect, f) < 0)
 		return -1;
 	if (v->prefers_all && v->prefers_all(&a) && become_all(c, whole, f) < 0)

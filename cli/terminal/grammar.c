@@ -154,6 +154,14 @@ static const char *find_named_option(const struct option_row *row, const char *o
 	return NULL;
 }
 
+static int refuse_name(const struct verb *v, const char *operand, struct fault *f)
+{
+	char help[USAGE_ROOM];
+	snprintf(help, sizeof help, "trac help %s", v->name);
+	return fault_set(f, FAULT_USAGE, "unknown option \"%s\". Run %s for the list of options",
+			 operand, help);
+}
+
 /* Returns 1 if the operand is NAME=VALUE or a period, and was added as options. */
 static int convert_operand(const struct verb *v, struct arguments *a, const char *operand,
 			   struct fault *f)
@@ -166,6 +174,8 @@ static int convert_operand(const struct verb *v, struct arguments *a, const char
 		name = find_named_option(shared, operand);
 	if (name)
 		return add_option(a, name, strchr(operand, '=') + 1, f) < 0 ? -1 : 1;
+	if (v->most == 0 && strchr(operand, '='))
+		return refuse_name(v, operand, f);
 	if (!has_period(v) || !isdigit((unsigned char)*operand) || !period_parse(operand, &p))
 		return 0;
 	return add_option(a, "from", operand, f) < 0 || add_option(a, "to", operand, f) < 0 ? -1

@@ -76,6 +76,7 @@ t report 2026 --format xlsx -o report --quiet
 [ "$(head -c 2 report)" = PK ] || fail "no workbook was written"
 exits 0 t label 5CG2602AAA --format svg -o label.svg
 grep -q '<svg' label.svg || fail "no SVG was written"
+refused 64 "unknown option" t stock colour=red
 refused 64 "needs a file" t report --format pdf
 refused 64 "Choose one of: text, json, csv" t stock -o stock.xlsx
 refused 64 "two formats" t stock --json -o stock.csv
@@ -88,6 +89,7 @@ grep -q UNKNOWN1 list.csv || fail "the answer about an unknown number is lost"
 
 say "synonyms run, and typing errors do not"
 same {show,history,historique,status}' 5CG2602AAA'
+same {show,status}' 5CG2602AAA --csv'
 same stock inventaire list
 same 'config list' settings
 refused 64 "did you mean trac stock" t stok
