@@ -55,7 +55,10 @@ done | sed 's/.*: //' | sort | diff "$WORK/defined" - || fail "the topics do not
 exits 64 "$BIN/trac"
 
 say "a word that people often type gets the right command"
-for pair in history:show lookup:show list:stock 'receive:record received' 'sell:record sold'; do
+for pair in history:show lookup:show list:stock; do
+	says "usage: trac ${pair#*:}" "$BIN/trac" "${pair%%:*}" --help
+done
+for pair in delete:undo 'receive:record received' 'sell:record sold'; do
 	refused 64 "trac ${pair#*:}" "$BIN/trac" "${pair%%:*}"
 done
 refused 64 "tracd-run --background" trac alpha restart
