@@ -151,7 +151,8 @@ trac hub-a indicators --publish "$out/grows" --from "$last-01" --to "$last-07" >
 	fail "a later month does not take the place of the earlier ones"
 trac hub-a indicators I01 --publish "$out/month" --month "$last-03" >/dev/null 2>"$WORK/err" ||
 	fail "$(cat "$WORK/err")"
-assert_json ".from == \"$last-03\" and .to == .from" trac hub-a verify "$out/month" --json
+json_matches ".from == \"$last-03\" and .to == .from" trac hub-a verify "$out/month" --json ||
+	fail "--month is ignored"
 rm -r "$out/month"
 grep -q '^I01 has no effect' "$WORK/err" || fail "an indicator is silently ignored"
 rm -r "$out/grows"
