@@ -27,20 +27,20 @@ COMMANDS = {
     'export': 'events', 'indicators': '', 'indicators_explain': 'I01', 'report': '',
     'certificate': '--donor ' + DONOR + ' -o {out}', 'label': '{serial} -o {out}.pdf',
     'delivery': '{serial} -o {out}.pdf', 'log_export': '{out}',
-    'log_proof': 'alpha/{index} -o {out}',
+    'log_proof': 'alpha/{index} -o {out}', 'log': '',
     'household': '{serial}', 'privacy_person': '{name}', 'people': '', 'workshops': '',
     'members': '', 'peers': '', 'status': '', 'doctor': '', 'evidence': '', 'inbox': '',
     'backup': '{out}', 'store_check': '',
 }
 # These record, change settings or members, or read only the files that they are given.
 OTHER_COMMANDS = '''web api scan import review record undo edit attach merge inbox_record
-    inbox_discard receipt
+    inbox_discard receipt indicators_send
     inbox_watch requests_add requests_edit requests_close requests_import verify glpi
     indicators_diff beneficiary privacy privacy_forget privacy_erase init join sync scope restore
     recover store_repair reload stop version help invite'''.split()
 OTHER_FAMILIES = ('member_', 'guardian_', 'token_', 'config_')
 MUST_SHOW = {'show', 'search', 'export', 'household', 'privacy_person', '/device', '/events',
-             '/devices/{identifier}'}
+             '/devices/{identifier}', 'log'}
 
 
 def read(pattern):
