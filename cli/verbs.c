@@ -81,7 +81,18 @@ static int capture_begin(struct context *c, struct capture *k, struct fault *f)
 	return 0;
 }
 
-/* Writes the output to `path`, or prints it as a JSON string if that is NULL. `rc` is the result of
+/* The help of trac record has JSON of its own, which is printed unchanged. */
+static int print_as_json(FILE *out, const char *text, struct fault *f)
+{
+	json_t *own = json_loads(text, JSON_DISABLE_EOF_CHECK, NULL);
+	if (!own)
+		return json_print(out, json_pack("{s:o}", "text", json_path(text)), f);
+	json_decref(own);
+	fputs(text, out);
+	return 0;
+}
+
+/* Writes the output to `path`, or prints it as JSON if that is NULL. `rc` is the result of
  * the command. An answer such as "one number is unknown" is complete although the command fails. */
 static int capture_end(struct context *c, struct capture *k, const char *path, int rc,
 		       struct fault *f)
@@ -99,7 +110,7 @@ static int capture_end(struct context *c, struct capture *k, const char *path, i
 		written = file_write(path, (struct span){ (uint8_t *)k->text, k->size }, 0644,
 				     FILE_REPLACE, f);
 	else if (is_answer && k->size)
-		written = json_print(c->out, json_pack("{s:o}", "text", json_path(k->text)), f);
+		written = print_as_json(c->out, k->text, f);
 	free(k->text);
 	return written < 0 ? -1 : rc;
 }
