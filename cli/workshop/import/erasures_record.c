@@ -195,6 +195,7 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 			|| erasure_fields(e, &whose.disk, file, &l, f) < 0
 			|| date_field(i, &e->ended, file, &l, f) < 0
 			|| (!whose.is_recorded && wipe_check_date(i, &l, f) < 0)
+			|| (!whose.is_recorded && wipe_order_check(i, file, e, &l, f) < 0)
 			|| attach_proofs(i, file, e, &l, f) < 0))
 		rc = -1;
 	if (rc == 0 && !whose.is_told)

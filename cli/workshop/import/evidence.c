@@ -436,8 +436,15 @@ static int failure_send(struct import *i, struct import_file *file, const struct
 	is_dated &= !for_host || time_is_possible(h->life, ms);
 	if (failure_is_recorded(e, asked, is_dated, item_is(i, file, e->line, ITEM_ACCEPTED)))
 		return 0;
+	const struct fields *device = for_host ? &h->identity : holder;
+	struct wipe_order order;
+	if (wipe_order_find(i, file, e, device, disk->serial, &order, f) < 0)
+		return -1;
 	if (!is_dated)
 		ms = asked->imported_ms ? asked->imported_ms : imported_ms(i, file, e->line);
+	else if (order.last_ms)
+		ms = order.last_ms;
+	is_dated &= !order.last_ms;
 	/* The known holder comes last, so that the disk stays in it. */
 	const int rc =
 		for_host ? failure_add(i, file, e, &h->identity, ms,

@@ -4,11 +4,12 @@
  *
  * A function that returns -1 while the client is still open was refused by tracd.
  *
- *	host.c      the machine that a report names, and whether the report's dates fit its history
- *	evidence.c  records the disks that a report shows and the wipes that did not succeed
- *	unwiped.c   lists the disks that an import has seen and that still hold data
- *	left_out.c  lists the storage that an import has seen and does not record
- *	reread.c    trac import --again: finds this evidence in the reports that were kept
+ *	host.c        the machine that a report names, and whether its dates fit the history
+ *	wipe_order.c  whether a failure may have come after a success that seems to be later
+ *	evidence.c    records the disks that a report shows and the wipes that did not succeed
+ *	unwiped.c     lists the disks that an import has seen and that still hold data
+ *	left_out.c    lists the storage that an import has seen and does not record
+ *	reread.c      trac import --again: finds this evidence in the reports that were kept
  */
 #ifndef TRAC_IMPORT_EVIDENCE_H
 #define TRAC_IMPORT_EVIDENCE_H
@@ -53,6 +54,25 @@ int device_time_is_possible(const struct import *i, const struct fields *device,
  * is older than its device's arrival, or a success on a day on which the device left and came
  * back. */
 int wipe_check_date(const struct import *i, const struct fields *event, struct fault *f);
+
+/* --- wipe_order.c --- */
+
+struct wipe_order {
+	/* A success and a failure that may have come after it. Both are 0 if there are none. */
+	int64_t success_ms, failure_ms;
+	int64_t last_ms; /* the latest possible time of that failure, after the success */
+	/* a recorded failure that is dated after the run but may have preceded it, or "" */
+	char later_failure[REFERENCE_MAX];
+};
+/* Compares a run with the recorded wipes of its disk. `device` and `serial` may be empty. */
+int wipe_order_find(const struct import *i, const struct import_file *file,
+		    const struct report_wipe *run, const struct fields *device, const char *serial,
+		    struct wipe_order *out, struct fault *f);
+/* Rejects the event of a run if a success would then hide a failure that may have come last. */
+int wipe_order_check(const struct import *i, const struct import_file *file,
+		     const struct report_wipe *run, const struct fields *event, struct fault *f);
+/* That rejection. Its fourth argument is the date that confirms the order. */
+extern const char wipe_order_unknown[];
 
 /* --- evidence.c --- */
 

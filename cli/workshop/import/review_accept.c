@@ -367,7 +367,11 @@ static bool holder_is_in_doubt(const struct acceptance *a, const struct disk_hol
 static int send_wipe(struct acceptance *a, const struct fields *l, struct fault *f)
 {
 	struct disk_holder reported;
-	if (!fields_value(&a->said, "date") && wipe_check_date(a->i, l, f) < 0)
+	const char *date = fields_value(&a->said, "date");
+	/* A day without a time does not state which of two wipes came last. */
+	const bool has_time = date && strchr(date, ':');
+	if ((!date && wipe_check_date(a->i, l, f) < 0)
+	    || (!has_time && wipe_order_check(a->i, &a->file, a->wipe, l, f) < 0))
 		return -1;
 	const int rc = disk_holder_ask(a->i, a->disk, a->wipe, &reported, f);
 	struct wipe_ids *ids = &reported.ids;
@@ -450,6 +454,17 @@ static int record_row(struct acceptance *a, struct fault *f)
 	return rc;
 }
 
+/* If only the order of two wipes was open, a built-in disk is in the laptop that wiped it. */
+static int take_host(struct acceptance *a, struct fault *f)
+{
+	struct fault why;
+	fault_take(&why, FAULT_INPUT, a->item->why, a->item->why_parts);
+	if (!a->wipe || fields_device(&a->said) || !fault_is(&why, wipe_order_unknown)
+	    || !disk_is_own(&a->file.found, a->disk))
+		return 0;
+	return device_fields(&a->file.found.device, &a->said, f);
+}
+
 /* Reads the file of the item, and asks for what it cannot say. */
 static int open_file(struct acceptance *a, const char *date, struct fault *f)
 {
@@ -467,7 +482,7 @@ static int open_file(struct acceptance *a, const char *date, struct fault *f)
 	if (!is_dated && found_check_age(a->wipe ? &a->wipe->ended : &a->file.found.time, f) < 0)
 		return -1;
 	if (check_wipe(a, f) < 0 || (!has_own_date(a) && say_date(a, date, f) < 0)
-	    || review_ask(a, f) < 0)
+	    || take_host(a, f) < 0 || review_ask(a, f) < 0)
 		return -1;
 	return take_type(a, f);
 }

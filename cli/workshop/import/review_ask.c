@@ -7,6 +7,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
+#include "cli/workshop/import/evidence.h"
 #include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/event/kind.h"
@@ -89,6 +90,20 @@ static void form_add(json_t *all, const char *field, const struct form_step *s, 
 					     "choices", choices));
 }
 
+/* A form takes only a day, so the time that confirms the order of two wipes is a choice. */
+static void offer_time(json_t *all, const struct fault *why)
+{
+	char time[30];
+	json_t *one;
+	if (!fault_is(why, wipe_order_unknown) || !fault_argument(why, 4, time, sizeof time))
+		return;
+	for (size_t k = 0; (one = json_array_get(all, k)); k++) {
+		if (!strcmp(text_in(one, "field"), "date"))
+			json_object_set_new(one, "choices",
+					    json_pack("[[s, s, s]]", time, time, time));
+	}
+}
+
 json_t *review_questions(const struct waiting_item *i, const json_t *row)
 {
 	const char *form = i->state == ITEM_WAITS ? review_form(i) : NULL;
@@ -104,6 +119,7 @@ json_t *review_questions(const struct waiting_item *i, const json_t *row)
 		form_add(all, refused, NULL, row);
 	for (unsigned k = 0; strcmp(form, "list") && form_step_of(form, k, &s); k++)
 		form_add(all, s.field, &s, row);
+	offer_time(all, &why);
 	return all;
 }
 

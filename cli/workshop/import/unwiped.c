@@ -30,9 +30,11 @@ static void add_once(json_t *list, json_t *disk)
 /* Adds the disk if it holds data. A disk that is in no known device is added only if its wipe
  * failed or nothing was wiped, because it is probably the system disk of a bench. `run` is the last
  * run on the disk, or NULL. */
-static int check_disk(struct import *i, const struct report *report, const struct report_disk *disk,
-		      const struct report_wipe *run, struct fault *f)
+static int check_disk(struct import *i, const struct import_file *file,
+		      const struct report_disk *disk, const struct report_wipe *run,
+		      struct fault *f)
 {
+	const struct report *report = &file->found;
 	const bool has_failed = run && run->result != TRAC__OUTCOME__SUCCESS;
 	struct fault why = { .code = FAULT_NONE };
 	if (has_failed)
@@ -51,8 +53,18 @@ static int check_disk(struct import *i, const struct report *report, const struc
 	const bool is_known = h.life || asked.is_known;
 	const bool has_data = h.life ? data_is_left(h.life->data) : asked.has_data;
 	const bool is_success = run && !has_failed;
-	if (rc == 0 && is_success)
-		rc = wipe_explain_void(i, h.life ? &h.identity : &asked.identity, disk, &why, f);
+	const struct fields *holder = h.life ? &h.identity : &asked.identity;
+	struct wipe_order order = { 0 };
+	if (rc == 0 && is_success && has_data)
+		rc = wipe_order_find(i, file, run, holder, disk->serial, &order, f);
+	if (*order.later_failure)
+		fault_set(
+			&why, FAULT_INPUT,
+			"a failed wipe is dated after this one, but a bench's clock may be in UTC. If "
+			"you know that the failure came first, run trac undo %s",
+			order.later_failure);
+	else if (rc == 0 && is_success)
+		rc = wipe_explain_void(i, holder, disk, &why, f);
 	const bool is_left = is_known ? has_data : has_failed || !report->wipe_count;
 	if (rc == 0 && (is_success ? why.code != FAULT_NONE : is_left))
 		add_once(i->unwiped,
@@ -85,7 +97,7 @@ int unwiped_find(struct import *i, struct fault *f)
 		for (unsigned k = 0; k < report->disk_count; k++) {
 			const struct report_wipe *e = last_run(report, k);
 			if ((e ? is_decided(i, file, e) : storage_is_part(&report->disk[k]))
-			    && check_disk(i, report, &report->disk[k], e, f) < 0)
+			    && check_disk(i, file, &report->disk[k], e, f) < 0)
 				return -1;
 		}
 	}
