@@ -272,6 +272,9 @@ enum cell_answer cell_answer(const char *question, const char *text)
 const char *cell_result(const char *text)
 {
 	const enum cell_answer answer = cell_answer("is_reset", text);
+	/* Known words are compared without their signs, but « OK ? » is a doubt. */
+	if (answer == ANSWER_YES && strchr(text, '?'))
+		return text;
 	if (answer != ANSWER_UNCLEAR)
 		return answer == ANSWER_YES ? "success" : "";
 	return cell_word("wipe_result", text);
@@ -387,7 +390,9 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 /* Whether all rows are devices that one donor gave. */
 static void see_donor(struct column *c, const char *text)
 {
-	static const char *const tells[] = { "donor", "donor_type", "kind", "origin" };
+	static const char *const tells[] = {
+		"donor", "donor_name", "donor_type", "kind", "origin",
+	};
 	char room[CELL_VALUE_SIZE];
 	bool is_told = false;
 	for (unsigned k = 0; k < sizeof tells / sizeof *tells; k++)

@@ -10,7 +10,7 @@
 void grid_open(struct grid *g, struct sheet *sheet, FILE *out)
 {
 	*g = (struct grid){ .out = out, .sheet = sheet };
-	sheet->struck = sheet->partly_struck = 0;
+	sheet->hidden_rows.count = sheet->struck_rows.count = sheet->partly_struck = 0;
 	buffer_init(&g->row, 2 * CELL_BYTES_MAX);
 }
 
@@ -97,6 +97,12 @@ static int write_row(struct grid *g, struct span row, struct fault *f)
 	return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
 }
 
+static void add_row(struct row_set *s, unsigned row)
+{
+	if (ARRAY_MORE(s->row, s->count, s->room))
+		s->row[s->count++] = row;
+}
+
 int grid_row(struct grid *g, unsigned times, struct fault *f)
 {
 	/* empty rows are written only before others: a sheet ends with a million of them */
@@ -109,8 +115,10 @@ int grid_row(struct grid *g, unsigned times, struct fault *f)
 	for (unsigned i = 0; rc == 0 && i < times; i++) {
 		struct sheet *s = g->sheet;
 		rc = write_row(g, row, f);
-		if (g->struck >= g->filled && ARRAY_MORE(s->struck_row, s->struck, s->struck_room))
-			s->struck_row[s->struck++] = g->rows;
+		if (g->is_hidden)
+			add_row(&s->hidden_rows, g->rows);
+		if (g->struck >= g->filled)
+			add_row(&s->struck_rows, g->rows);
 		else if (g->struck && !s->partly_struck++)
 			s->partly_struck_row = g->rows;
 	}

@@ -25,7 +25,8 @@ struct merged {
 
 struct grid {
 	FILE *out;             /* borrowed */
-	struct sheet *sheet;   /* borrowed; told which rows are struck out */
+	struct sheet *sheet;   /* borrowed; told which rows are hidden or struck out */
+	bool is_hidden;        /* The current row is hidden; set by the reader. */
 	/* filled cells of the current row, and those that its reader found struck out */
 	unsigned filled, struck;
 	unsigned rows;         /* written so far */

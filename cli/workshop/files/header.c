@@ -27,13 +27,30 @@ static bool is_product_name(const struct header *h, const char *title)
 	return false;
 }
 
+/* Returns the field that the mapping gives to a column, or NULL. "Date #2" names the second column
+ * with the title "Date", and overrides a line about all of them. */
+static const char *find_mapped(const struct header *h, const struct map *map, unsigned i)
+{
+	const char *field = NULL;
+	char numbered[TEXT_MAX + 16];
+	unsigned number = 1;
+	for (unsigned k = 0; map->column.count && k < i; k++)
+		number += title_equal(h->title[k], h->title[i]);
+	snprintf(numbered, sizeof numbered, "%.*s #%u", TEXT_MAX, h->title[i], number);
+	for (unsigned k = 0; k < map->column.count; k++) {
+		const struct field *line = &map->column.at[k];
+		if (strstr(line->name, " #") && title_equal(line->name, numbered))
+			return line->value;
+		if (!field && title_equal(line->name, h->title[i]))
+			field = line->value;
+	}
+	return field;
+}
+
 bool header_title(const struct header *h, const struct map *map, unsigned i, struct meaning *out)
 {
-	const char *title = h->title[i];
-	for (unsigned k = 0; k < map->column.count; k++) {
-		const char *field = map->column.at[k].value;
-		if (!title_equal(map->column.at[k].name, title))
-			continue;
+	const char *title = h->title[i], *field = find_mapped(h, map, i);
+	if (field) {
 		*out = (struct meaning){ .how = HOW_PLAIN, .is_mapped = true };
 		if (!map->subject && !strcmp(field, MAP_NOTE))
 			out->how = HOW_NOTE;

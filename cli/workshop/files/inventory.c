@@ -314,6 +314,20 @@ static uint64_t megabytes(const json_t *j, const char *path, uint64_t unit)
 	return n <= 1000000000 ? n * unit : 0;
 }
 
+/* Without the serial number of a disk, the agent for Linux reports the identifier of its partition
+ * table (a GUID, or 8 hexadecimal digits in lower case) or of its LVM volume. */
+static bool is_partition_id(const struct report_disk *m)
+{
+	char shape[FOUND_TEXT] = "";
+	const char *digits = m->serial + (strncmp(m->serial, "0x", 2) ? 0 : 2);
+	if (strlen(digits) == 8 && strspn(digits, "0123456789abcdef") == 8)
+		return strpbrk(m->serial, "abcdefx") && *m->name && strncmp(m->name, "mmcblk", 6);
+	for (size_t i = 0; m->serial[i]; i++)
+		shape[i] = m->serial[i] == '-' ? '-' : 'x';
+	return !strcmp(shape, "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx")
+	       || !strcmp(shape, "xxxxxx-xxxx-xxxx-xxxx-xxxx-xxxx-xxxxxx");
+}
+
 static int glpi_storage(struct report *out, const json_t *j, struct fault *f)
 {
 	const char *type = tree_text(j, "type"), *name = tree_text(j, "name");
@@ -324,6 +338,8 @@ static int glpi_storage(struct report *out, const json_t *j, struct fault *f)
 	m->is_removable = strcasestr(type, "removable") != NULL;
 	if (storage_is_kernel_name(name))
 		found_name(m, name);
+	if (is_partition_id(m))
+		m->serial[0] = '\0';
 	/* OCS on Windows writes the device path as the model, and the model as the name. */
 	if (strcasestr(m->model, "PHYSICALDRIVE"))
 		tree_words(m->model, j, "name");

@@ -9,6 +9,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/header.h"
+#include "cli/workshop/files/map.h"
 #include "cli/workshop/files/report.h"
 
 const char *list_fixed(const struct list *l, const char *field)
@@ -306,7 +307,7 @@ static int choose_sheet(struct list *l, const char *name, struct fault *f)
 	if (number < 0 || source_sheet(&l->source, (unsigned)number, f) < 0)
 		return -1;
 	l->tab[l->tabs++] = (struct tab){ .sheet = &l->source.sheet[number] };
-	l->hidden = l->tab->sheet->hidden_rows;
+	l->hidden = l->tab->sheet->hidden_rows.count;
 	l->is_report = tabs_is_report(&l->source);
 	return l->is_report ? fault_set(f, FAULT_INPUT, "this workbook is a list of wipes, not of "
 							"devices. Save it as CSV, and import it") : 0;
@@ -325,7 +326,8 @@ int list_open(struct list *l, const char *path, const char *sheet, const struct 
 	      struct fault *f)
 {
 	struct header h = { .known = 0 };
-	*l = (struct list){ .map = map };
+	const char *hidden = fields_value(&map->settings, MAP_HIDDEN);
+	*l = (struct list){ .map = map, .skips_hidden = hidden && !strcmp(hidden, "skip") };
 	if (source_open(&l->source, path, f) < 0 || choose_sheet(l, sheet, f) < 0)
 		return -1;
 	int rc = list_find_header(l, &h, f);

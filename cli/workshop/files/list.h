@@ -124,7 +124,8 @@ struct list {
 	char separator;
 	unsigned first, header_line;   /* the first and the last row with titles */
 	char above[128];           /* what stands above the titles, shortened; "": nothing */
-	unsigned hidden;           /* rows that a filter of the workbook hides; they are read */
+	unsigned hidden;           /* rows that a filter of the workbook hides */
+	bool skips_hidden;         /* The mapping leaves these rows out. */
 	unsigned tabs;             /* the sheets that are read, or among which one must choose */
 	struct tab tab[SHEETS_MAX];
 	bool needs_sheet;          /* The list is refused, because several sheets hold one. */
@@ -172,6 +173,7 @@ const struct tab *list_tab(const struct list *l, unsigned line);
 unsigned list_row_number(const struct list *l, unsigned line);
 /* Returns true if the current row is struck through. */
 bool list_is_struck(const struct list *l);
+bool list_is_hidden(const struct list *l);
 /* Counts a cell of the current row that cannot be read, and without which the row is recorded. */
 void list_leave_out(const struct list *l, struct column *c, const char *text);
 /* Refuses a list in which two columns have serials that differ, after a first reading: that of a

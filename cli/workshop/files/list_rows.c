@@ -27,6 +27,50 @@ static bool row_is_empty(const struct list *l)
 	return true;
 }
 
+/* True if the list has columns for the serial number and the date, and the row fills none. */
+static bool lacks_serial_and_date(const struct list *l)
+{
+	bool has_serials = false, has_dates = false;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		const bool is_serial = c->holds == HOLDS_SERIAL;
+		const bool is_date = !strcmp(c->is.field, "date")
+				     || !strcmp(c->is.field, "arrived_on");
+		if ((is_serial || is_date) && !is_blank(list_text(l, i)))
+			return false;
+		has_serials |= is_serial;
+		has_dates |= is_date;
+	}
+	return has_serials && has_dates;
+}
+
+/* A row that was prepared for a later device has only its number, unticked boxes, and the zeros of
+ * formulas. */
+static bool row_is_prepared(const struct list *l)
+{
+	unsigned numbers = 0, boxes = 0, tags = 0;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		const char *text = list_text(l, i);
+		const bool is_number = strlen(text) <= 5 && !text[strspn(text, "0123456789")];
+		if (is_blank(text))
+			continue;
+		if (c->holds == HOLDS_SERIAL)
+			return false;
+		if (c->holds == HOLDS_IDENTIFIER)
+			tags++;
+		else if (!text[strspn(text, "0,. ")]
+			 || (!is_number && cell_answer("is_reset", text) == ANSWER_NO))
+			boxes++;
+		else if (is_number && c->passed)
+			numbers++;
+		else
+			return false;
+	}
+	return l->csv.cells <= l->width && numbers <= 1
+	       && (!tags || (tags == 1 && boxes && lacks_serial_and_date(l)));
+}
+
 /* "Total", "TOTAL : 12" */
 static bool is_total(const char *text)
 {
@@ -409,6 +453,16 @@ static int skip_sheet_head(struct list *l, struct fault *f)
 		? -1 : 1;
 }
 
+/* A ditto mark in the next row stands for the cell of the row that is left out. */
+static bool skip_hidden(struct list *l)
+{
+	if (!l->skips_hidden || !list_is_hidden(l))
+		return false;
+	for (unsigned i = 0; i < l->columns; i++)
+		resolve_ditto(&l->column[i], list_text(l, i));
+	return true;
+}
+
 /* Returns 1 at the next row of a device, 0 at the end, or -1. */
 static int find_row(struct list *l, struct fault *f)
 {
@@ -424,7 +478,7 @@ static int find_row(struct list *l, struct fault *f)
 			return -1;
 		if (is_skipped)
 			continue;
-		if (rc > 0 && row_is_empty(l)) {
+		if (rc > 0 && (row_is_empty(l) || row_is_prepared(l))) {
 			l->empty++;
 			continue;
 		}
@@ -436,11 +490,11 @@ static int find_row(struct list *l, struct fault *f)
 		titles = rc > 0 && !titles ? skip_headline(l, f) : titles;
 		if (titles < 0)
 			return -1;
-		if (!titles) {
+		l->titles += titles > 0;
+		if (!titles && !skip_hidden(l)) {
 			l->rows++;
 			return rc;
 		}
-		l->titles++;
 	}
 }
 

@@ -17,6 +17,8 @@
 #define MAP_UNDATED "undated"
 #define MAP_WIPE_DATE "wipe_date"
 #define MAP_STRUCK "struck"
+#define MAP_HIDDEN "hidden"
+#define MAP_STOCK_EXIT "exit_in_stock"
 #define MAP_SIRET "donor_siret"
 #define MAP_DONOR_NAME "donor_name"
 #define MAP_DATA "donor_data"

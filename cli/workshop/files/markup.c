@@ -218,7 +218,7 @@ static int take_tag(struct reading *r, const struct tag *t, struct fault *f)
 		const unsigned index = number_of(t, "Index", GRID_ROWS_MAX);
 		if (t->opens && !is(t, "table"))
 			r->grid.number = index > r->grid.number ? index : r->grid.number + 1;
-		r->grid.sheet->hidden_rows += is(t, "row") && *attribute(t, "Hidden") == '1';
+		r->grid.is_hidden = is(t, "row") && *attribute(t, "Hidden") == '1';
 		return rc;
 	}
 	if (is(t, "td") || is(t, "th") || is(t, "cell")) {
@@ -268,7 +268,6 @@ int markup_text(FILE *in, unsigned number, struct sheet *sheet, FILE *out, struc
 	struct tag t = { .name_size = 0 };
 	unsigned begun = 0; /* worksheets so far; HTML has none */
 	int rc = restart(in, f);
-	sheet->hidden_rows = 0;
 	grid_open(&r.grid, sheet, out);
 	buffer_init(&r.cell, CELL_BYTES_MAX + 1);
 	while (rc == 0 && next_tag(in, r.in_cell && !r.in_note ? &r.cell : NULL, &t)) {

@@ -11,8 +11,7 @@
 struct reading {
 	struct grid grid;
 	const char *wanted;        /* the name of the sheet */
-	bool in_sheet, in_text, is_hidden;
-	unsigned hidden;
+	bool in_sheet, in_text;
 	unsigned in_note;          /* depth within a comment, or within how a text is pronounced */
 	struct buffer cell;        /* the text that is shown */
 	char value[64];            /* the number or date behind it; "": none */
@@ -86,6 +85,12 @@ static void start_cell(struct reading *r, const char **attribute)
 	r->is_struck = strikes(r, attribute);
 }
 
+static bool is_hidden(const char **attribute)
+{
+	const char *visibility = part_attribute(attribute, "visibility");
+	return visibility && strcmp(visibility, "visible") != 0;
+}
+
 static int on_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
 	struct reading *r = ctx;
@@ -107,7 +112,7 @@ static int on_start(void *ctx, const char *name, const char **attribute, struct 
 		r->column = 0;
 		r->grid.number = r->row + 1;
 		/* "collapse" or "filter" */
-		r->is_hidden = part_attribute(attribute, "visibility") != NULL;
+		r->grid.is_hidden = is_hidden(attribute);
 	} else if (is_cell(name)) {
 		start_cell(r, attribute);
 	} else if (!strcmp(name, "p")) {
@@ -185,7 +190,6 @@ static int on_end(void *ctx, const char *name, struct fault *f)
 	else if (is_cell(name))
 		return end_cell(r, f);
 	else if (!strcmp(name, "table-row")) {
-		r->hidden += r->is_hidden && r->grid.row.used ? r->times_row : 0;
 		rc = grid_row(&r->grid, r->times_row, f);
 		r->row += r->times_row;
 	}
@@ -199,7 +203,6 @@ int ods_text(struct package *p, struct sheet *sheet, FILE *out, struct fault *f)
 	grid_open(&r.grid, sheet, out);
 	buffer_init(&r.cell, CELL_BYTES_MAX);
 	const int rc = package_read(p, sheet->part, &reader, f);
-	sheet->hidden_rows = r.hidden;
 	buffer_clear(&r.cell);
 	grid_close(&r.grid);
 	return rc;

@@ -60,7 +60,6 @@ int source_sheet(struct source *s, unsigned number, struct fault *f)
 	if (s->in)
 		fclose(s->in);
 	s->in = text;
-	s->sheet[number].struck = 0;
 	if ((s->is_markup ? markup_text(s->workbook, number, &s->sheet[number], text, f)
 			  : workbook_text(s->workbook, &s->sheet[number], text, f)) < 0)
 		return -1;
@@ -138,15 +137,17 @@ static int by_row(const void *a, const void *b)
 	return x < y ? -1 : x > y;
 }
 
-bool sheet_is_struck(const struct sheet *s, unsigned row)
+bool row_set_has(const struct row_set *s, unsigned row)
 {
-	return s->struck && bsearch(&row, s->struck_row, s->struck, sizeof row, by_row);
+	return s->count && bsearch(&row, s->row, s->count, sizeof row, by_row);
 }
 
 void source_close(struct source *s)
 {
-	for (unsigned i = 0; i < s->sheets; i++)
-		free(s->sheet[i].struck_row);
+	for (unsigned i = 0; i < s->sheets; i++) {
+		free(s->sheet[i].hidden_rows.row);
+		free(s->sheet[i].struck_rows.row);
+	}
 	if (s->in)
 		fclose(s->in);
 	if (s->workbook)

@@ -18,15 +18,21 @@
 #define SHEETS_MAX 32
 #define SHEET_NAME_MAX 128      /* 31 characters in Excel */
 
+/* Numbers of rows, in their order. */
+struct row_set {
+	unsigned count, room;
+	unsigned *row; /* owned */
+};
+
 struct sheet {
 	char name[SHEET_NAME_MAX];
 	char part[256];          /* the file within the workbook; "": the one for all sheets */
 	bool hidden;
 	/* known once it was read */
-	unsigned hidden_rows;    /* rows with text that a filter hides */
-	unsigned struck, struck_room;
+	bool lacks_identifier;   /* It is left out, because no column identifies devices. */
+	struct row_set hidden_rows;   /* rows with text that a filter hides */
+	struct row_set struck_rows;   /* rows of which all text is struck out */
 	unsigned partly_struck, partly_struck_row;   /* rows with some such text, and the first */
-	unsigned *struck_row;    /* owned; rows of which all text is struck out, in their order */
 };
 
 struct source {
@@ -44,8 +50,7 @@ struct source {
 int source_open(struct source *s, const char *path, struct fault *f);
 /* Reads that sheet, from 0. Line N of the text is row N of the sheet. */
 int source_sheet(struct source *s, unsigned number, struct fault *f);
-/* Whether all text of that row of the sheet is struck out. */
-bool sheet_is_struck(const struct sheet *s, unsigned row);
+bool row_set_has(const struct row_set *s, unsigned row);
 void source_close(struct source *s);
 
 #endif

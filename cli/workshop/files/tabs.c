@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/header.h"
 #include "cli/workshop/files/report.h"
 
@@ -13,9 +14,39 @@ bool tabs_is_report(const struct source *s)
 	return blancco_is_csv((struct span){ head, size });
 }
 
+static bool has_identifier(const struct header *h, const struct map *map)
+{
+	struct meaning is;
+	for (unsigned i = 0; i < h->cells; i++) {
+		if (!*h->title[i] || !header_title(h, map, i, &is))
+			continue;
+		if (cell_holds(is.field) == HOLDS_SERIAL
+		    || cell_holds(is.field) == HOLDS_IDENTIFIER)
+			return true;
+	}
+	return false;
+}
+
+/* Beside a list of devices, a sheet without identifiers is a summary, or fills a menu. */
+static void drop_summaries(struct list *l, const bool is_list[SHEETS_MAX])
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < l->tabs; i++) {
+		if (is_list[i]) {
+			l->tab[kept++] = l->tab[i];
+			continue;
+		}
+		l->source.sheet[l->tab[i].sheet - l->source.sheet].lacks_identifier = true;
+		header_clear(l->tab[i].titles);
+		free(l->tab[i].titles);
+	}
+	l->tabs = kept;
+}
+
 int tabs_find(struct list *l, struct fault *f)
 {
 	struct source *s = &l->source;
+	bool is_list[SHEETS_MAX] = { false }, has_devices = false;
 	for (unsigned i = 0; i < s->sheets; i++) {
 		struct tab *t = &l->tab[l->tabs];
 		if (s->sheet[i].hidden)
@@ -26,11 +57,16 @@ int tabs_find(struct list *l, struct fault *f)
 		l->tabs++;
 		if (source_sheet(s, i, f) < 0 || list_find_header(l, t->titles, f) < 0)
 			return -1;
-		if (!t->titles->known && !tabs_is_report(s)) {
+		const bool is_report = tabs_is_report(s);
+		is_list[l->tabs - 1] = is_report || has_identifier(t->titles, l->map);
+		has_devices |= is_list[l->tabs - 1];
+		if (!t->titles->known && !is_report) {
 			header_clear(t->titles);
 			free(l->tab[--l->tabs].titles);
 		}
 	}
+	if (has_devices && !l->map->subject)
+		drop_summaries(l, is_list);
 	return 0;
 }
 
@@ -70,7 +106,7 @@ int tabs_join(struct list *l, struct fault *f)
 		rc = source_sheet(s, (unsigned)(t->sheet - s->sheet), f) < 0
 			     ? -1
 			     : append_text(s->in, all, &lines, f);
-		l->hidden += t->sheet->hidden_rows;
+		l->hidden += t->sheet->hidden_rows.count;
 	}
 	fclose(s->in);
 	s->in = all;
@@ -104,5 +140,11 @@ unsigned list_row_number(const struct list *l, unsigned line)
 bool list_is_struck(const struct list *l)
 {
 	const struct tab *t = list_tab(l, l->line);
-	return t && sheet_is_struck(t->sheet, l->line - t->lines_before);
+	return t && row_set_has(&t->sheet->struck_rows, l->line - t->lines_before);
+}
+
+bool list_is_hidden(const struct list *l)
+{
+	const struct tab *t = list_tab(l, l->line);
+	return t && row_set_has(&t->sheet->hidden_rows, l->line - t->lines_before);
 }

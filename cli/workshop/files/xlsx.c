@@ -342,8 +342,7 @@ struct reading {
 	unsigned row, column;
 	enum cell_type { TYPE_TEXT, TYPE_NUMBER, TYPE_SHARED, TYPE_BOOLEAN } type;
 	unsigned style;
-	bool in_value, in_phonetic, is_hidden, is_struck;
-	unsigned hidden;
+	bool in_value, in_phonetic, is_struck;
 };
 
 /* --- texts --- */
@@ -495,7 +494,7 @@ static int cell_start(void *ctx, const char *name, const char **attribute, struc
 	if (is(name, "row")) {
 		r->row = r->grid.number = part_number(attribute, "r", r->row + 1);
 		r->column = 0;
-		r->is_hidden = part_boolean(attribute, "hidden", false);
+		r->grid.is_hidden = part_boolean(attribute, "hidden", false);
 	} else if (is(name, "c")) {
 		const char *at = part_attribute(attribute, "r"),
 			   *type = part_attribute(attribute, "t");
@@ -569,7 +568,6 @@ static int cell_end(void *ctx, const char *name, struct fault *f)
 		return take_cell(r, f);
 	if (!is(name, "row"))
 		return 0;
-	r->hidden += r->is_hidden && r->grid.row.used;
 	return grid_row(&r->grid, 1, f);
 }
 
@@ -583,7 +581,7 @@ static int read_cells(struct package *p, struct sheet *sheet, struct reading *r,
 		return rc;
 	qsort(r->merge, r->merges, sizeof *r->merge, by_place);
 	r->is_second = true;
-	r->row = r->hidden = 0;
+	r->row = 0;
 	grid_close(&r->grid);
 	grid_open(&r->grid, sheet, out);
 	if (fflush(out) != 0 || ftruncate(fileno(out), 0) < 0)
@@ -603,7 +601,6 @@ int xlsx_text(struct package *p, struct sheet *sheet, FILE *out, struct fault *f
 		rc = styles_read(p, &r->styles, f);
 	if (rc == 0)
 		rc = read_cells(p, sheet, r, out, f);
-	sheet->hidden_rows = r->hidden;
 	free(r->merge);
 	free(r->shared.start);
 	buffer_clear(&r->shared.text);

@@ -9,6 +9,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "proto/base/array.h"
+#include "proto/input/value.h"
 
 /* The most rows of one device. They are compared with the log together. */
 #define STAYS_MAX 31
@@ -25,13 +26,21 @@ static int refuse_row(struct register_import *r, struct register_row *row, const
 
 /* --- reading --- */
 
+static bool is_donor_cell(const char *name)
+{
+	return !strcmp(name, "donor_name") || !strcmp(name, "donor_number");
+}
+
 /* A value for all rows fills the empty cells. register_learn() applies the type of donor. */
 static int add_fixed(const struct list *l, struct fields *cells, struct fault *f)
 {
+	const char *name_of_all = list_fixed(l, "donor_name"), *donor = row_donor(cells);
+	const bool has_other_donor = *donor && !(name_of_all && title_equal(name_of_all, donor));
 	for (unsigned k = 0; k < l->fixed.count; k++) {
 		const struct field *one = &l->fixed.at[k];
 		const char *name = strcmp(one->name, "date") ? one->name : "arrived_on";
 		const bool is_skipped = !strcmp(name, "donor_type")
+					|| (has_other_donor && is_donor_cell(name))
 					|| (!strncmp(name, "price", 5)
 					    && (fields_value(cells, "price")
 						|| fields_value(cells, "price_cents")));
@@ -67,28 +76,6 @@ static int imply_status(const struct list *l, struct fields *cells, struct fault
 		       : 0;
 }
 
-/* If a wipe has only a date, a text that may deny it becomes its result, which needs an answer. */
-static int find_denial(const struct register_import *r, struct fields *cells, struct fault *f)
-{
-	const struct list *l = &r->plan->list;
-	const struct row_wipe wipe = row_wipe(r, cells, 0);
-	char text[TEXT_MAX + 1];
-	for (unsigned i = 0; wipe.is_implied && wipe.date && i < l->columns; i++) {
-		const struct column *c = &l->column[i];
-		const bool is_status = !c->passed && !strcmp(c->is.field, "status");
-		const char *cell = list_text(l, i);
-		if ((!is_status
-		     && (!c->passed || c->passed == PASSED_MAP || r->plan->reading.doubt[i].ask))
-		    || !*cell || (is_status && register_known_status(cell))
-		    || !text_denies_wipe(cell, is_status))
-			continue;
-		snprintf(text, sizeof text, "%s: %s", quote_text(c->title).text,
-			 quote_text(cell).text);
-		return fields_add(cells, "wipe_result", text, f);
-	}
-	return 0;
-}
-
 static int clean_row(struct register_import *r, struct fields *cells, char key[TEXT_MAX + 1],
 		     struct fault *f)
 {
@@ -107,7 +94,7 @@ static int clean_row(struct register_import *r, struct fields *cells, char key[T
 	}
 	if (add_fixed(l, cells, f) < 0 || lists_take_imeis(l, cells, f) < 0
 	    || row_take_type(cells, f) < 0 || row_take_disks(l, cells, f) < 0
-	    || imply_status(l, cells, f) < 0 || find_denial(r, cells, f) < 0)
+	    || imply_status(l, cells, f) < 0)
 		return -1;
 	/* The inventory numbers of a register are the workshop's own. */
 	if ((fields_value(cells, "asset_tag") || fields_value(cells, "label"))
@@ -186,9 +173,37 @@ static void find_repeated_stays(struct register_import *r)
 	}
 }
 
+/* Returns the donor that all rows name, or NULL. The first reading has found it. */
+static const char *find_only_donor(const struct list *l)
+{
+	const struct column *c = list_column(l, "donor_name");
+	return c && !c->differs && c->filled == c->rows ? c->first : NULL;
+}
+
+/* Takes the donor and the sensitivity from the options, or else from the lines of the mapping. */
+static int fix_donor(struct list_plan *plan, struct fault *f)
+{
+	const char *home = plan->request->home, *siret = plan_setting(plan, MAP_SIRET),
+		   *data = plan_setting(plan, MAP_DATA);
+	const ProtobufCEnumDescriptor *e = &trac__sensitivity__descriptor;
+	struct lists_options *o = &plan->option;
+	struct donor known;
+	if (!*o->donor && siret && *siret && donor_typed(home, siret, o->donor, f) < 0)
+		return fault_prefix(f, "%s", MAP_SIRET);
+	if (!o->sensitivity && data && *data
+	    && value_word(MAP_DATA, e, data, &o->sensitivity, f) < 0)
+		return -1;
+	const char *name = o->donor_name ? o->donor_name : plan_setting(plan, MAP_DONOR_NAME);
+	name = name && *name ? name : *o->donor ? find_only_donor(&plan->list) : NULL;
+	if (name && *o->donor && donor_find_both(home, name, o->donor, &known, f) < 0)
+		return -1;
+	return fields_say(&plan->list.fixed, f, name ? "donor_number" : "donor", o->donor,
+			  "donor_name", name, "sensitivity", word_of(e, o->sensitivity, false),
+			  NULL);
+}
+
 static int read_rows(struct register_import *r, struct fault *f)
 {
-	const struct lists_options *o = &r->plan->option;
 	struct list *l = &r->plan->list;
 	for (struct column *c = l->column; c < l->column + l->columns; c++) {
 		if (!c->passed || c->passed == PASSED_SCOPE)
@@ -196,19 +211,13 @@ static int read_rows(struct register_import *r, struct fault *f)
 	}
 	l->omits_fixed = l->reads_struck = true;
 	l->donor_owns = false;
-	const int result =
-		fields_say(&l->fixed, f, "donor", o->donor, "donor_name",
-			   *o->donor ? NULL : o->donor_name, "sensitivity",
-			   word_of(&trac__sensitivity__descriptor, o->sensitivity, false), NULL);
-	if (result < 0)
-		return -1;
-	int rc = list_check_serials(l, f) < 0 || list_again(l, f) < 0 ? -1 : 1;
+	int rc = fix_donor(r->plan, f) < 0 || list_check_serials(l, f) < 0 || list_again(l, f) < 0
+			 ? -1
+			 : 1;
 	while (rc > 0)
 		rc = read_row(r, f);
 	if (rc == 0 && r->row_count)
 		qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
-	if (rc == 0)
-		find_repeated_stays(r);
 	return rc;
 }
 
@@ -343,6 +352,7 @@ int register_plan(struct list_plan *plan, struct fault *f)
 	if (!r->db || read_rows(r, f) < 0)
 		return -1;
 	register_ask_values(r);
+	find_repeated_stays(r);
 	ask_struck(r);
 	if (register_ask_gaps(r, f) < 0 || register_find_former(r, f) < 0)
 		return -1;

@@ -86,6 +86,43 @@ static struct fault *next(struct doubts *d)
 	return &d->at[d->count < DOUBTS_MAX ? d->count++ : DOUBTS_MAX - 1];
 }
 
+static void find_left_out(const struct list *l, struct doubts *out)
+{
+	struct buffer names = { .max = FAULT_TEXT_MAX / 2 };
+	for (const struct sheet *s = l->source.sheet; s < l->source.sheet + l->source.sheets; s++) {
+		if (s->lacks_identifier)
+			write_format(&names, "%s%.31s", names.used ? ", " : "", s->name);
+	}
+	if (names.used)
+		fault_set(next(out), FAULT_INPUT,
+			  "sheets that are left out, because no column identifies devices: %s",
+			  text_end(&names));
+	buffer_clear(&names);
+	if (l->hidden && l->skips_hidden)
+		fault_set(next(out), FAULT_INPUT,
+			  "rows hidden by a filter in the spreadsheet, which are left out: %u",
+			  l->hidden);
+	else if (l->hidden && !l->map->subject && !fields_value(&l->map->settings, MAP_HIDDEN))
+		fault_set(next(out), FAULT_INPUT,
+			  "rows hidden by a filter in the spreadsheet, which are also imported: %u. To "
+			  "leave them out, write hidden=skip in a file for --map", l->hidden);
+	else if (l->hidden)
+		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter in the spreadsheet, "
+						  "which are also imported: %u",
+			  l->hidden);
+}
+
+/* True if the rows of a register name another donor than the one that was given for all rows. */
+static bool has_other_donors(const struct list *l)
+{
+	const struct column *c = list_column(l, "donor_name");
+	const char *name = list_fixed(l, "donor_name");
+	if (!c || !c->filled)
+		return false;
+	return name ? c->differs || !c->first || !title_equal(c->first, name)
+		    : list_fixed(l, "donor") != NULL;
+}
+
 void lists_find_doubts(const struct list *l, struct doubts *out)
 {
 	/* what several rows often share, which people then merge into one cell. The others look
@@ -109,10 +146,11 @@ void lists_find_doubts(const struct list *l, struct doubts *out)
 			  "empty cells in these columns: %s (if cells are merged, only the first "
 			  "row has the value; copy it into each row)", text_end(&titles));
 	buffer_clear(&titles);
-	if (l->hidden)
-		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter in the spreadsheet, "
-						  "which are also imported: %u",
-			  l->hidden);
+	find_left_out(l, out);
+	if (has_other_donors(l))
+		fault_set(next(out), FAULT_INPUT,
+			  "the donor that you gave does not apply to rows that name another one. To give "
+			  "the SIRET of each donor, write siret:NAME=NUMBER in a file for --map");
 	for (const struct tab *t = l->tab; !l->needs_sheet && t < l->tab + l->tabs; t++) {
 		if (t->sheet->partly_struck)
 			fault_set(next(out), FAULT_INPUT, "rows with some text that is struck through, "
@@ -324,8 +362,7 @@ static json_t *preview_json(const struct list_plan *i)
 		? word_of(&trac__donor_type__descriptor, i->reading.donor_type, false) : NULL;
 	const uint64_t rows = i->count.good + i->count.bad;
 	json_t *columns = json_array(), *missing = json_array(), *refused = json_array();
-	json_t *doubts = json_array(), *sheets = json_array();
-	struct doubts d;
+	json_t *sheets = json_array();
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
 		struct fault why = { .code = FAULT_NONE };
@@ -359,23 +396,24 @@ static json_t *preview_json(const struct list_plan *i)
 			"line", (json_int_t)list_row_number(&i->list, row->line), "what", json_text(row->what),
 			"why", json_text(row->why), "why_parts", json_text(row->why_parts)));
 	}
-	lists_find_doubts(&i->list, &d);
-	for (unsigned k = 0; k < d.count; k++)
-		json_array_append_new(doubts,
-				      json_pack("{s:o, s:o}", "text", json_text(d.at[k].text),
-						"text_parts", json_text(d.at[k].parts)));
 	/* those of a workbook, for --sheet */
 	for (unsigned k = 0; k < i->list.source.sheets; k++)
 		json_array_append_new(sheets, json_text(i->list.source.sheet[k].name));
 	return json_pack(
-		"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o}",
+		"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o}",
 		"file", json_path(i->request->path), "recorded_before", known_list_json(i),
 		"rows", (json_int_t)(rows ? rows : i->reading.rows), "recorded", (json_int_t)0,
 		"known_before", (json_int_t)0, "repeated", (json_int_t)0, "waiting",
 		(json_int_t)i->count.bad, "without_donor", (json_int_t)i->count.nameless,
 		"without_sensitivity", (json_int_t)i->count.no_sensitivity, "columns", columns,
-		"missing", missing, "donor_type", json_text(donor), "refused", refused, "doubts",
-		doubts, "sheets", sheets);
+		"missing", missing, "donor_type", json_text(donor), "refused", refused, "sheets",
+		sheets);
+}
+
+static json_t *text_json(const struct fault *text)
+{
+	return json_pack("{s:o, s:o}", "text", json_text(text->text), "text_parts",
+			 json_text(text->parts));
 }
 
 json_t *lists_result(const struct list_plan *i)
@@ -383,12 +421,14 @@ json_t *lists_result(const struct list_plan *i)
 	if (!i->list.columns && i->list.source.sheets <= 1)
 		return NULL;
 	json_t *j = i->request->is_dry_run ? preview_json(i) : recorded_json(i);
-	json_t *advice = json_array();
+	json_t *advice = json_array(), *doubts = json_array();
 	struct fault text;
 	if (donors_find_advice(i, &text))
-		json_array_append_new(advice, json_pack("{s:o, s:o}", "text", json_text(text.text),
-							"text_parts", json_text(text.parts)));
+		json_array_append_new(advice, text_json(&text));
+	for (unsigned k = 0; k < i->found.doubts.count; k++)
+		json_array_append_new(doubts, text_json(&i->found.doubts.at[k]));
 	json_object_set_new(j, "advice", advice);
+	json_object_set_new(j, "doubts", doubts);
 	json_object_set(j, "questions", i->questions);
 	json_object_set_new(j, "successful_wipes", json_integer(i->count.wipes));
 	if (i->history)
