@@ -217,6 +217,10 @@ static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 	if (asks) {
 		form_begin(v, d->page, " class=\"card next stack\"");
 		list_write_questions(v, list, false);
+		if (json_array_size(json_object_get(list, "columns")))
+			html(v, "<p><small>%s</small></p>\n",
+			     _("If a column is read wrongly, first change it in the column mapping "
+			       "below."));
 		form_end(v, "primary", _("Continue"));
 	} else if (why->code != FAULT_NONE && !bad) {
 		frame_note(v, "warn", visit_fault(v, why));

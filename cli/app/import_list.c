@@ -23,11 +23,6 @@ const json_t *question_find(const json_t *list, const char *member, const char *
 	return NULL;
 }
 
-static bool is_of_column(const json_t *question)
-{
-	return !strncmp(text_in(question, "key"), MAP_COLUMN, strlen(MAP_COLUMN));
-}
-
 /* The names of a form are not decoded, so a key with a title or a cell is hashed. */
 static const char *control_name(const json_t *question)
 {
@@ -108,7 +103,7 @@ static void write_rows(struct visit *v, const json_t *list, bool of_columns, boo
 	const json_t *q;
 	unsigned count = 0;
 	for (size_t k = 0; (q = json_array_get(json_object_get(list, "questions"), k)); k++) {
-		if (is_of_column(q) != of_columns
+		if (lists_is_of_column(q) != of_columns
 		    || !(question_has_state(q, "settled")
 			 || (with_optional && question_has_state(q, "optional"))))
 			continue;

@@ -59,21 +59,64 @@ static void write_question(const json_t *question, struct buffer *above, struct 
 			     has_state(question, "open") ? ": " : _("(Enter: no answer): "));
 }
 
-int dialogue_ask(const char *home, const json_t *question, struct map *answers, struct fault *f)
+/* The answer by which the user asks to change a column first. */
+#define COLUMNS_KEY "c"
+#define ASKED_FOR_COLUMNS 2
+
+/* Returns what lists_answer() does, or ASKED_FOR_COLUMNS if the list `has_columns`. */
+static int ask(const char *home, const json_t *question, bool has_columns, struct map *answers,
+	       struct fault *f)
 {
-	struct buffer above = { .max = 16000 }, ask = above;
+	struct buffer above = { .max = 16000 }, text = above;
 	char answer[ANSWER_MAX];
 	int rc;
-	write_question(question, &above, &ask);
-	struct question prompt = { text_end(&above), text_end(&ask),
+	write_question(question, &above, &text);
+	if (has_columns)
+		write_format(&above, "  %s\n", _("Type c to change a column first."));
+	struct question prompt = { text_end(&above), text_end(&text),
 				   .help = text_in(question,
 						   *text_in(question, "help") ? "help" : "ask") };
-	while ((rc = read_answer(&prompt, has_state(question, "open"), answer, f)) == 0
-	       && (rc = lists_answer(home, question, answer, answers, f)) < 0)
+	while ((rc = read_answer(&prompt, has_state(question, "open"), answer, f)) == 0) {
+		rc = has_columns && !strcmp(answer, COLUMNS_KEY)
+			     ? ASKED_FOR_COLUMNS
+			     : lists_answer(home, question, answer, answers, f);
+		if (rc >= 0)
+			break;
 		observer_refuse_answer(f);
+	}
 	buffer_clear(&above);
-	buffer_clear(&ask);
+	buffer_clear(&text);
 	return rc;
+}
+
+int dialogue_ask(const char *home, const json_t *question, struct map *answers, struct fault *f)
+{
+	return ask(home, question, false, answers, f);
+}
+
+/* Returns 1, also if the user changes nothing, or -1. */
+static int change_column(const char *home, const struct list_plan *plan, struct map *answers,
+			 struct fault *f)
+{
+	struct question prompt = {
+		.ask = _("Type the number of the column to change, or press Enter to go back: "),
+		.help = _("The numbers are in the first column of the table above."),
+	};
+	char answer[ANSWER_MAX], *end;
+	observer_explain("\n");
+	if (lists_show_columns(plan, f) < 0)
+		return -1;
+	while (read_answer(&prompt, true, answer, f) == 0) {
+		const json_t *line = json_array_get(lists_questions(plan),
+						    strtoul(answer, &end, 10) - 1);
+		if (!*answer)
+			return 1;
+		if (lists_is_of_column(line) && !*end)
+			return dialogue_ask(home, line, answers, f) < 0 ? -1 : 1;
+		fault_set(f, FAULT_INPUT, "answer with a number or a word from the list");
+		observer_refuse_answer(f);
+	}
+	return -1;
 }
 
 /* Returns 1 if there are new answers, 0 if no question needs one, or -1. */
@@ -89,9 +132,11 @@ static int ask_questions(const char *home, struct list_plan *plan, struct map *a
 		if (!*has_shown_columns && k > 0 && lists_show_reading(plan, false, f) < 0)
 			return -1;
 		*has_shown_columns |= k > 0;
-		const int rc = dialogue_ask(home, q, answers, f);
+		const int rc = ask(home, q,
+				   lists_is_of_column(json_array_get(lists_questions(plan), 0)),
+				   answers, f);
 		if (rc != 0)
-			return rc;
+			return rc == ASKED_FOR_COLUMNS ? change_column(home, plan, answers, f) : rc;
 		has_answers = 1;
 	}
 	return has_answers;

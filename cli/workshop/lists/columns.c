@@ -15,17 +15,9 @@
 
 #define EXIT_DATES " left_on sold_on given_on lent_on recycled_on "
 #define STEP_DATES " wiped_on refurbished_on" EXIT_DATES
-#define WIPE_WORDS \
-	" effacement efface effacee effacees effacer wipe wiped wiping erase erased erasure nwipe " \
-	"shredos dban blanchiment formatage "
-#define FAILURE_WORDS " echec chec echoue echouee rate erreur failed fail failure error "
-/* The titles with these words are about something else than a stay. */
-#define TEST_WORDS " test tests teste diagnostic controle audit "
-#define OTHER_WORDS \
-	TEST_WORDS TITLE_PLANS \
-		"achat garantie facture reparation maj modification inventaire fabrication clavier souris " \
-		"chargeur batterie ecran webcam wifi housse licence windows linux warranty purchase invoice " \
-		"repair update updated keyboard mouse charger battery screen "
+#define ASK_RESULTS N_("This column may state the results of the wipes. What does it contain?")
+#define ASK_STEP N_("This column may state a wipe or an exit. What does it contain?")
+#define ASK_RIVAL N_("Another column seems to have the same meaning. What does this one contain?")
 /* A list that exceeds the limit of a register is judged by this many rows. */
 #define SAMPLE_ROWS 2000
 /* A column is searched for dates until it has had this many other cells, and no date. */
@@ -41,7 +33,13 @@ struct contents {
 	bool has_statuses;                 /* It has different ones. */
 	unsigned later, same_day, earlier; /* the dates after, on and before their row's arrival */
 	unsigned contradictions;           /* the denials in rows that have the date of a wipe */
-	bool is_mapped;                    /* by the user, not by this file */
+	unsigned confirmations, strays;    /* the cells that say yes, in those rows and in others */
+	unsigned before_exit, without_exit; /* the dates before their row's exit, and without one */
+	unsigned of_stock;                  /* the dates in rows whose status is the stock */
+	const struct contents *rival;       /* the column that suits its field better, or NULL */
+	bool differs;                       /* A cell states something else than that column's. */
+	bool is_mapped;                     /* by the user, not by this file */
+	bool is_of_disk;                    /* The title names the disk or its wipe. */
 	struct column *as_date;
 };
 
@@ -49,6 +47,7 @@ struct survey {
 	struct list_plan *plan;
 	struct list *list;
 	struct contents *of, *end;
+	const struct contents *status; /* the best column of statuses, or NULL */
 	struct hashtable serials; /* the hashes of the serial numbers, if the list has one date */
 	unsigned repeats;
 	struct cached_day {
@@ -59,8 +58,11 @@ struct survey {
 
 static bool is_among(const char *word, const char *words)
 {
-	const char *at = word && *word ? strstr(words, word) : NULL;
-	return at && at > words && at[-1] == ' ' && at[strlen(word)] == ' ';
+	for (const char *at = words; word && *word && (at = strstr(at + 1, word));) {
+		if (at[-1] == ' ' && at[strlen(word)] == ' ')
+			return true;
+	}
+	return false;
 }
 
 static struct column *column_of(const struct survey *s, const struct contents *c)
@@ -76,21 +78,6 @@ static struct contents *find_field(const struct survey *s, const char *fields)
 			return c;
 	}
 	return NULL;
-}
-
-bool text_denies_wipe(const char *text, bool is_status)
-{
-	char copy[2 * TEXT_MAX], *rest = copy, *clause;
-	snprintf(copy, sizeof copy, "%s", text);
-	while ((clause = strsep(&rest, ",;."))) {
-		if (title_has_word(clause, WIPE_WORDS)
-			    ? title_has_word(clause,
-					     FAILURE_WORDS "effacer ko nok non pas not refaire "
-							   "impossible interrompu incomplet ")
-			    : is_status && title_has_word(clause, FAILURE_WORDS))
-			return true;
-	}
-	return false;
 }
 
 /* --- reading the cells --- */
@@ -145,8 +132,10 @@ static void count_cell(struct survey *s, struct contents *c, const char *text)
 	const ProtobufCEnumDescriptor *types = &trac__device_type__descriptor;
 	if (!strcmp(column->is.field, "device_type"))
 		c->types += word_value(types, cell_word("device_type", text)) > 0;
-	if (!c->field && column->passed != PASSED_UNKNOWN)
+	if (!c->field && column->passed != PASSED_UNKNOWN && column->passed != PASSED_TWICE) {
+		c->answers += c->is_of_disk && cell_result(text) != text;
 		return;
+	}
 	if ((c->field || c->dates || c->cells <= UNDATED_CELLS_MAX)
 	    && strpbrk(text, "0123456789")) {
 		cell_see(c->as_date, text, s->list->line);
@@ -194,20 +183,57 @@ static int count_serial(struct survey *s, struct fault *f)
 	return 0;
 }
 
+static const char *cell_of(const struct survey *s, const struct contents *c)
+{
+	return c ? list_text(s->list, (unsigned)(c - s->of)) : "";
+}
+
+/* Returns true if a cell states something that its rival does not. */
+static bool contradicts_rival(struct survey *s, const struct contents *c, const char *text)
+{
+	const char *other = cell_of(s, c->rival);
+	if (is_among(c->field, " status ")) {
+		const char *own = register_known_status(text), *its = register_known_status(other);
+		/* A device that has left may still be « Testé ». */
+		if (!own
+		    || (!strcmp(own, "stock")
+			&& (!its || !strcasestr(column_of(s, c)->title, "stat"))))
+			return false;
+		return its ? own != its : !*other;
+	}
+	if (is_among(c->field, " wipe_result "))
+		return cell_result(text) != text
+		       && strcmp(cell_result(text), cell_result(other)) != 0;
+	if (is_among(c->field, " recipient price "))
+		return !title_equal(text, other);
+	return c->dates && read_day(s, c) && read_day(s, c) != read_day(s, c->rival);
+}
+
 static int compare_row(struct survey *s, struct fault *f)
 {
 	const int64_t arrival = read_field(s, "arrived_on");
 	const int64_t from = arrival ? arrival : read_field(s, "created_on");
+	const int64_t lent = read_field(s, "lent_on"),
+		      left = lent ? lent : read_field(s, "left_on");
+	const char *status = register_known_status(cell_of(s, s->status));
 	const bool is_wiped = read_field(s, "wiped_on") != 0;
 	unsigned dated = 0;
 	for (struct contents *c = s->of; c < s->end; c++) {
 		const int64_t day = from && c->dates ? read_day(s, c) : 0;
-		const char *text = list_text(s->list, (unsigned)(c - s->of));
+		const char *text = cell_of(s, c);
 		c->later += day > from;
 		c->same_day += day && day == from;
 		c->earlier += day && day < from;
-		c->contradictions += is_wiped && c->denials && !c->field && *text
-				     && is_denial(text);
+		c->before_exit += day && day < left;
+		c->without_exit += day && !left;
+		c->of_stock += day && status && !strcmp(status, "stock");
+		c->differs = c->differs || (c->rival && *text && contradicts_rival(s, c, text));
+		if (c->denials && !c->field && *text) {
+			const bool is_yes = !strcmp(cell_result(text), "success");
+			c->contradictions += is_wiped && is_denial(text);
+			c->confirmations += is_wiped && is_yes;
+			c->strays += !is_wiped && is_yes;
+		}
 		dated += c->dates > 0;
 	}
 	return dated == 1 ? count_serial(s, f) : 0;
@@ -231,6 +257,7 @@ static void read_title(struct contents *c, const struct column *column)
 {
 	const bool is_date = !strcmp(column->is.field, "date");
 	c->is_mapped = column->is.is_mapped;
+	c->is_of_disk = title_has_word(column->title, WIPE_WORDS DISK_WORDS);
 	if (c->is_mapped)
 		c->field = title_in_register(column->is.field, true);
 	else
@@ -307,10 +334,45 @@ static struct contents *find_gift_date(struct survey *s)
 		       : gift;
 }
 
-static void doubt(struct survey *s, struct contents *c, const char *proposal, const char *ask)
+static void doubt(struct survey *s, struct contents *c, enum question_need need, const char *field,
+		  const char *ask)
 {
-	doubt_column(s->plan, (unsigned)(c - s->of), proposal, ask);
+	doubt_column(s->plan, (unsigned)(c - s->of), need, field, ask);
 	c->field = NULL;
+}
+
+static bool is_doubted(const struct survey *s, const struct contents *c)
+{
+	const struct column_doubt *d = &s->plan->reading.doubt[c - s->of];
+	return d->ask || d->waived;
+}
+
+static uint64_t score(const struct survey *s, const struct contents *c)
+{
+	/* « État » is often the condition of a device. */
+	const bool is_vague = !strcmp(c->field, "status")
+			      && !strcasestr(column_of(s, c)->title, "stat");
+	const unsigned rank = c->dates || c->rank ? c->rank : 0;
+	return ((uint64_t)rank << 56) + ((uint64_t)c->exits << 28) + c->in_stock + c->dates
+	       + (is_vague ? 0 : 1 + !!c->cells);
+}
+
+/* Returns the column of its tables that suits its field best, which may be itself. */
+static const struct contents *find_best(const struct survey *s, const struct contents *c)
+{
+	const struct contents *best = c;
+	for (const struct contents *other = s->of; other < s->end; other++) {
+		if (other->field && !strcmp(other->field, c->field)
+		    && column_of(s, other)->tables & column_of(s, c)->tables
+		    && score(s, other) + (other < best) > score(s, best))
+			best = other;
+	}
+	return best;
+}
+
+static bool is_best(const struct survey *s, const struct contents *c)
+{
+	return find_best(s, c) == c && score(s, c) > 0;
 }
 
 static int survey_columns(struct survey *s, struct contents **gift, struct fault *f)
@@ -329,32 +391,15 @@ static int survey_columns(struct survey *s, struct contents **gift, struct fault
 		read_contents(s, c);
 	}
 	*gift = find_gift_date(s);
+	for (struct contents *c = s->of; c < s->end; c++) {
+		const struct contents *best = c->field && c != *gift ? find_best(s, c) : c;
+		c->rival = best != c && best != *gift ? best : NULL;
+		s->status = is_among(c->field, " status ") ? best : s->status;
+	}
 	return visit_rows(s, most, compare_row, f);
 }
 
 /* --- assigning --- */
-
-static uint64_t score(const struct survey *s, const struct contents *c)
-{
-	/* « État » is often the condition of a device. */
-	const bool is_vague = !strcmp(c->field, "status")
-			      && !strcasestr(column_of(s, c)->title, "stat");
-	const unsigned rank = c->dates || c->rank ? c->rank : 0;
-	return ((uint64_t)rank << 56) + ((uint64_t)c->exits << 28) + c->in_stock + c->dates
-	       + (is_vague ? 0 : 1 + !!c->cells);
-}
-
-/* Returns true if no other column of its tables suits its field better. */
-static bool is_best(const struct survey *s, const struct contents *c)
-{
-	for (const struct contents *other = s->of; other < s->end; other++) {
-		if (other != c && other->field && !strcmp(other->field, c->field)
-		    && column_of(s, other)->tables & column_of(s, c)->tables
-		    && score(s, other) + (other < c) > score(s, c))
-			return false;
-	}
-	return score(s, c) > 0;
-}
 
 static void assign(struct survey *s, struct contents *c, const char *field)
 {
@@ -386,21 +431,30 @@ static bool is_unread(const struct column *c)
 /* Asks about each unread column that may contradict the success of the wipes. */
 static void doubt_results(struct survey *s, const struct contents *results)
 {
+	const bool has_dates = find_field(s, " wiped_on ") != NULL;
 	for (struct contents *c = s->of; c < s->end; c++) {
 		const char *title = column_of(s, c)->title;
 		const bool names_wipe = title_has_word(title, WIPE_WORDS);
 		const bool is_other = !names_wipe && title_has_word(title, OTHER_WORDS);
 		const bool names_result = title_has_word(title,
-							 " resultat result reussi succes success ");
-		if (c == results || is_other || !is_unread(column_of(s, c))
-		    || s->plan->reading.doubt[c - s->of].ask)
+							 " resultat result reussi succes success ")
+					  || !strcmp(cell_result(title), "success");
+		if (c == results || is_other || !is_unread(column_of(s, c)) || is_doubted(s, c))
 			continue;
 		if (results ? c->denials && (names_wipe || (names_result && !results->is_mapped))
-			    : c->failures || c->contradictions
-				      || (names_wipe && c->answers + c->denials)
-				      || (names_result && c->cells))
-			doubt(s, c, "wipe_result",
-			      N_("Does this column state the results of the wipes?"));
+			    : (names_wipe && c->answers + c->denials)
+				      || (names_result && c->cells)) {
+			doubt(s, c, NEED_ANSWER, "wipe_result", ASK_RESULTS);
+			continue;
+		}
+		/* A column that says yes where there is no wipe has no results. */
+		if (results || (c->strays && has_dates) || !(c->failures || c->contradictions))
+			continue;
+		const bool is_like_results = c->confirmations && 2 * c->answers > c->cells;
+		if (is_like_results || !s->plan->reading.is_register)
+			doubt(s, c, NEED_ANSWER, "wipe_result", ASK_RESULTS);
+		else if (2 * c->answers > c->cells)
+			doubt(s, c, NEED_PERSON, "wipe_result", ASK_RESULTS);
 	}
 }
 
@@ -496,58 +550,137 @@ static void doubt_titles(struct survey *s, struct contents *gift)
 		const char *title = column_of(s, c)->title;
 		has_tests |= title_has_word(title, TEST_WORDS);
 		if (!c->is_mapped && c->cells && is_among(c->field, " lent_on ")
-		    && (strstr(title, "rête") || strstr(title, "RÊTE")))
-			doubt(s, c, NULL,
+		    && spelling_may_mean_ready(title))
+			doubt(s, c, NEED_ANSWER, NULL,
 			      N_("Is this the day of a loan, or the day on which the device was ready?"));
 	}
-	if (results && !results->is_mapped && !strcmp(results->field, "result") && has_tests)
-		doubt(s, results, "wipe_result",
-		      N_("Does this column state the results of the wipes?"));
+	/* « Résultat » is that of the wipe only beside its date, and in a list without tests. */
+	const bool has_wipes = find_field(s, " wiped_on ") != NULL;
+	if (results && !results->is_mapped && !strcmp(results->field, "result") && results->cells
+	    && (has_tests || !has_wipes))
+		doubt(s, results, has_wipes ? NEED_ANSWER : NEED_PERSON, "wipe_result",
+		      ASK_RESULTS);
 	if (gift && gift->later > gift->earlier && !find_field(s, " left_on ") && !has_status(s))
-		doubt(s, gift, "given_on",
-		      N_("Is this the day on which the workshop gave the device away?"));
+		doubt(s, gift, NEED_ANSWER, "given_on", ASK_STEP);
+}
+
+/* Asks about each column that would lose its field to another one, unless an answer has decided. */
+static void doubt_rivals(struct survey *s)
+{
+	const struct column *price = list_column(s->list, "price_cents");
+	for (struct contents *c = s->of; c < s->end; c++) {
+		const struct column *column = column_of(s, c);
+		const bool is_shared = column_shares_title(s->list, column);
+		if (c->is_mapped || !c->cells || is_doubted(s, c))
+			continue;
+		if ((c->differs && (is_shared || !c->rival->is_mapped))
+		    || (is_shared && column->passed == PASSED_TWICE && c->exits))
+			doubt(s, c, NEED_ANSWER,
+			      is_among(c->field, " wipe_result ") ? c->field : NULL, ASK_RIVAL);
+		else if (price && price != column && !price->is.is_mapped && price->filled
+			 && (is_among(c->field, " price ")
+			     || !strcmp(column->is.field, "price_cents")))
+			doubt(s, c, NEED_ANSWER, "price", ASK_RIVAL);
+	}
+}
+
+/* Asks about a column whose title announces statuses, but whose values are all unknown. */
+static void doubt_statuses(struct survey *s)
+{
+	const bool has_exits = find_field(s, EXIT_DATES) != NULL;
+	for (struct contents *c = s->of; !list_column(s->list, "status") && c < s->end; c++) {
+		const struct column *column = column_of(s, c);
+		/* The general titles know « État », because it is often the condition of a device. */
+		const bool may_be_condition = column->passed == PASSED_REMARK;
+		const bool is_named = is_among(c->field, " status ")
+				      || (!c->field && column->passed == PASSED_UNKNOWN
+					  && !c->is_of_disk
+					  && title_has_word(column->title, " statut status ")
+					  && !title_has_word(column->title, OTHER_WORDS));
+		if (is_named && c->words && !c->is_mapped && !is_doubted(s, c)
+		    && !(may_be_condition && has_exits))
+			doubt(s, c, NEED_ANSWER, "status",
+			      N_("This column may state what became of the devices. What does it contain?"));
+	}
+}
+
+/* The steps for which a register has no column. */
+struct missing_steps {
+	bool arrival, wipe, wipe_date, status, exit_date, other_exit_dates, return_date;
+};
+
+static struct missing_steps find_missing_steps(const struct survey *s)
+{
+	const struct contents *status = find_field(s, " status "), *left = NULL;
+	for (const struct contents *c = s->of; c < s->end; c++)
+		left = is_among(c->field, EXIT_DATES) && c->dates ? c : left;
+	const bool has_loans = find_field(s, " lent_on ") || (status && status->loans);
+	return (struct missing_steps){
+		.arrival = !list_has(s->list, "arrived_on") && !list_fixed(s->list, "date"),
+		.wipe = !find_field(s, " wiped_on wipe_result result "),
+		.wipe_date = !find_field(s, " wiped_on "),
+		.status = !has_status(s),
+		.exit_date = !left,
+		.other_exit_dates = left && !has_status(s) && strcmp(left->field, "left_on") != 0,
+		.return_date = has_loans && !find_field(s, " returned_on "),
+	};
+}
+
+/* A script need not answer about a column that can only hold wipes, as no device becomes erased
+ * without it. */
+static enum question_need judge_unknown(const struct survey *s, const struct contents *c,
+					const struct missing_steps *lacks)
+{
+	const bool names_wipe = title_has_word(column_of(s, c)->title, WIPE_WORDS);
+	if (c->exits && strcmp(c->status, "given") != 0 && lacks->status)
+		return NEED_ANSWER;
+	if (2 * c->answers > c->cells) {
+		const bool may_be_exit = lacks->status && lacks->exit_date;
+		if ((may_be_exit && find_field(s, EXIT_DATES)) || (lacks->wipe && names_wipe))
+			return NEED_ANSWER;
+		return may_be_exit || lacks->wipe ? NEED_PERSON : NEED_NOTHING;
+	}
+	if (2 * c->dates <= c->cells)
+		return NEED_NOTHING;
+	if (lacks->arrival)
+		return NEED_ANSWER;
+	if (!c->later && !c->same_day)
+		return NEED_NOTHING;
+	const bool lacks_exit = lacks->exit_date || lacks->other_exit_dates;
+	if ((lacks_exit && !c->of_stock && !c->before_exit) || (lacks->wipe_date && names_wipe)
+	    || (lacks->return_date && !c->before_exit && !c->without_exit))
+		return NEED_ANSWER;
+	return lacks_exit || lacks->wipe_date || lacks->return_date ? NEED_PERSON : NEED_NOTHING;
 }
 
 /* Asks about the unknown columns that may hold a step which the list otherwise lacks. */
 static void doubt_unknown(struct survey *s)
 {
-	const struct contents *status = find_field(s, " status "), *left = NULL;
-	const bool has_arrival = list_has(s->list, "arrived_on") || list_fixed(s->list, "date");
-	const bool has_wipes = find_field(s, " wiped_on wipe_result result ") != NULL;
-	for (const struct contents *c = s->of; c < s->end; c++)
-		left = is_among(c->field, EXIT_DATES) && c->dates ? c : left;
-	/* A script may have imported a list without any exits before. */
-	const bool may_tick_exits = !has_status(s) && !left
-				    && (s->plan->request->is_attended || find_field(s, EXIT_DATES));
-	const bool has_loans = find_field(s, " lent_on ") || (status && status->loans);
-	const bool lacks_date = !left || !find_field(s, " wiped_on ")
-				|| (has_loans && !find_field(s, " returned_on "))
-				|| (!has_status(s) && strcmp(left->field, "left_on") != 0);
+	const struct missing_steps lacks = find_missing_steps(s);
 	for (struct contents *c = s->of; c < s->end; c++) {
 		const struct column *column = column_of(s, c);
-		if (column->passed != PASSED_UNKNOWN || c->field
-		    || s->plan->reading.doubt[c - s->of].ask
-		    || (title_has_word(column->title, OTHER_WORDS)
-			&& !title_has_word(column->title, WIPE_WORDS))
+		const bool names_wipe = title_has_word(column->title, WIPE_WORDS);
+		if (!is_unread(column) || c->field || !c->cells || is_doubted(s, c)
+		    || (title_has_word(column->title, OTHER_WORDS) && !names_wipe)
 		    || title_has_word(column->title, TITLE_PLANS))
 			continue;
-		const bool has_dates = 2 * c->dates > c->cells,
-			   has_ticks = 2 * c->answers > c->cells;
-		const bool has_fates = c->exits && strcmp(c->status, "given") != 0;
-		if ((has_dates && (!has_arrival || (lacks_date && c->later + c->same_day)))
-		    || (has_ticks && (!has_wipes || may_tick_exits))
-		    || (has_fates && !has_status(s)))
-			doubt(s, c, NULL,
-			      N_("This column may state a wipe or an exit. What does it contain?"));
+		const enum question_need need = column->passed == PASSED_UNKNOWN
+							? judge_unknown(s, c, &lacks)
+							: NEED_NOTHING;
+		if (need != NEED_NOTHING)
+			doubt(s, c, need, NULL, ASK_STEP);
+		else if (lacks.wipe && (names_wipe || (c->is_of_disk && c->answers)))
+			doubt(s, c, NEED_PERSON, "wipe_result", ASK_RESULTS);
 	}
 }
 
-/* Notes the unread columns that may have what the rows turn out to lack. */
+/* Notes the unread columns that may deny a wipe, or have what the rows turn out to lack. */
 static void note_candidates(struct survey *s)
 {
 	for (const struct contents *c = s->of; c < s->end; c++) {
 		const struct column *column = column_of(s, c);
 		const bool is_unknown = column->passed == PASSED_UNKNOWN;
+		s->plan->reading.topic[c - s->of] = column_find_topic(column);
 		if (2 * c->amounts > c->cells && (is_unknown || column->passed == PASSED_REMARK))
 			s->plan->reading.doubt[c - s->of].candidate = "price";
 		else if (is_unknown && 2 * c->words > c->cells
@@ -563,6 +696,7 @@ static void assign_register(struct survey *s, struct contents *gift)
 	fields_drop(&l->fixed, "kind");
 	assign_donors(s);
 	doubt_titles(s, gift);
+	doubt_rivals(s);
 	if (gift && gift->field)
 		gift->field = "arrived_on";
 	struct contents *results = find_results(s);
@@ -592,6 +726,7 @@ static void assign_register(struct survey *s, struct contents *gift)
 	}
 	if (list_column(l, "wiped_on"))
 		doubt_results(s, results);
+	doubt_statuses(s);
 	doubt_unknown(s);
 	note_candidates(s);
 }

@@ -28,6 +28,16 @@ struct refused_row {
 	struct fault why;
 };
 
+/* The subject of a column whose cells may deny a wipe. */
+enum column_topic {
+	TOPIC_NONE, /* The column is read as another field. */
+	TOPIC_STATUS,
+	TOPIC_REMARKS,
+	TOPIC_DISK,
+	TOPIC_IGNORED, /* by an answer */
+	TOPIC_OTHER,
+};
+
 /* The facts about the list that follow from its columns and from the answers. */
 struct list_reading {
 	bool is_register;
@@ -42,11 +52,20 @@ struct list_reading {
 	const char *missing; /* the first field that the rows need and lack, or NULL */
 	int donor_type;      /* the type that is then proposed, or 0 */
 	struct column_doubt {
-		const char *ask; /* NULL unless the column needs an answer */
+		const char *ask;    /* NULL unless the column needs an answer */
+		const char *waived; /* the question that a script need not answer, or NULL */
 		const char *proposal;
 		const char *
 			candidate; /* the column's possible field if no other one has it, or NULL */
 	} doubt[CSV_COLUMNS_MAX];
+	enum column_topic topic[CSV_COLUMNS_MAX];
+};
+
+/* The register under which answers are remembered. */
+struct list_identity {
+	char id[17];      /* the hash of the titles that it had at first */
+	bool is_known;    /* Its answers are stored under that id. */
+	bool is_released; /* Version 1.3.0 or 1.4.0 imported it, and stored answers for all lists. */
 };
 
 /* The skipped rows and the doubts of the last complete reading of the list. */
@@ -102,6 +121,8 @@ struct list_plan {
 	struct map map; /* the answers, the mapping and the remembered reading */
 	struct list list;
 	struct list_reading reading;
+	struct list_identity identity;
+	bool is_trial; /* All doubts are waived, to see whether the list adds anything. */
 	struct list_findings found;
 	json_t *questions;
 	unsigned open;        /* the number of open questions */
@@ -143,8 +164,12 @@ struct list_question {
 const char *question_add(struct list_plan *plan, struct list_question q);
 /* Returns the fault that refuses the list for the question that is added next. */
 struct fault *question_refusal(struct list_plan *plan);
-/* Makes an open question of a column. `ask` is untranslated, and the proposal may be NULL. */
-void doubt_column(struct list_plan *plan, unsigned at, const char *proposal, const char *ask);
+/* Returns the fault for a further warning about the list. */
+struct fault *plan_warning(struct list_plan *plan);
+/* Makes a question of a column, with NEED_PERSON or NEED_ANSWER. `ask` is untranslated, and
+ * `field`, which the column may have, can be NULL. */
+void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, const char *field,
+		  const char *ask);
 /* Doubts the columns that may have a field which rows lack. Returns true if any is in doubt. */
 bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *ask);
 /* The arguments are words and their translated labels, and end with NULL. */
@@ -158,9 +183,26 @@ const struct kind *list_kind(const struct list *l);
 /* Returns true if the rows have the field, or a part of it such as medium.serial. */
 bool list_has(const struct list *l, const char *field);
 
+/* Returns true if another column has the same title. */
+bool column_shares_title(const struct list *l, const struct column *c);
+/* Appends the name of a column in a mapping: its title, or "Date #2" if that is shared. */
+void column_write_name(const struct list *l, const struct column *c, struct buffer *out);
+
+/* --- spelling.c --- */
+
+/* Copies a value in lower case and without spaces. */
+void spelling_normalise(const char *text, char *out, size_t capacity);
+bool spelling_has_accents(const char *text);
+/* Returns true for « Prête » (ready), which the tables of words cannot tell from « Prêté ». */
+bool spelling_may_mean_ready(const char *text);
+/* Returns true if a value may not mean what its letters do, such as « oui ? ». */
+bool spelling_has_reservation(const char *text, bool is_result);
+/* Returns true for a number such as "CE-0042", and writes its pattern, "CE-#". */
+bool spelling_find_pattern(const char *text, char out[TEXT_MAX + 1]);
+
 /* --- memory.c --- */
 
-/* Adds the reading that was confirmed for these titles. Returns 1 if it maps columns, 0, or -1. */
+/* Identifies the list, and adds its confirmed reading. Returns 1 if that maps columns, 0, or -1. */
 int memory_recall_reading(struct list_plan *plan, struct fault *f);
 /* Reads the fields that a person has given to all rows of such a list. */
 int memory_recall_fields(const struct list_plan *plan, struct map *out, struct fault *f);
@@ -262,12 +304,35 @@ void old_rows_see(struct list_plan *i, const struct fields *l);
 int old_rows_done(struct list_plan *i, struct fault *f);
 void known_clear(struct list_plan *i);
 
+/* --- register_remarks.c --- */
+
+#define WIPE_WORDS \
+	" effacement efface effacee effacees effacer wipe wiped wiping erase erased erasure nwipe " \
+	"shredos dban blanchiment formatage "
+#define DISK_WORDS " disque disques disk hdd ssd "
+#define FAILURE_WORDS " echec chec echoue echouee rate erreur failed fail failure error "
+/* The titles with these words are about something else than a stay. */
+#define TEST_WORDS " test tests teste diagnostic controle audit "
+#define OTHER_WORDS \
+	TEST_WORDS TITLE_PLANS \
+		"achat garantie facture reparation maj modification inventaire fabrication clavier souris " \
+		"chargeur batterie ecran webcam wifi housse licence windows linux installation warranty " \
+		"purchase invoice repair update updated keyboard mouse charger battery screen "
+
+enum remark_kind {
+	REMARK_NONE,
+	REMARK_PLAIN,   /* any remark on a wipe that has only a date */
+	REMARK_FAILURE, /* a failure that is probably of something else */
+	REMARK_DENIAL,  /* The wipe is not signed without an answer. */
+};
+enum column_topic column_find_topic(const struct column *c);
+/* `is_implied` is true if the wipe of the cell's row has only a date. */
+enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is_implied);
+
 /* --- columns.c --- */
 
 /* Proposes the columns about wipes and exits, notes the doubtful ones, and sets is_register. */
 int columns_propose(struct list_plan *plan, struct fault *f);
-/* Returns true if a text may deny a wipe. A status may deny a wipe without mentioning one. */
-bool text_denies_wipe(const char *text, bool is_status);
 
 /* --- missing.c --- */
 
@@ -285,6 +350,11 @@ void notes_collect(struct list_plan *i, const struct fields *l);
 int notes_store(struct list_plan *i, struct fault *f);
 /* Records all rows of a list that is not a register, or only checks them in a dry run. */
 int rows_record(struct list_plan *i, struct fault *f);
+
+/* --- register_values.c; register.h has its other functions --- */
+
+/* Completes the meanings when all rows are read, and applies remarks and ticks to their cells. */
+int register_settle_values(struct register_import *r, struct fault *f);
 
 /* --- register.c --- */
 

@@ -75,6 +75,9 @@ int lists_answer(const char *home, const json_t *question, const char *text, str
 /* Shows the columns to the observer and, for a register or with numbers, the other settled
  * questions. A number is the position of its question, from 1. */
 int lists_show_reading(struct list_plan *plan, bool with_numbers, struct fault *f);
+/* Shows only the columns, with their numbers. */
+int lists_show_columns(const struct list_plan *plan, struct fault *f);
+bool lists_is_of_column(const json_t *question);
 /* Reports to the observer the skipped rows and columns, the doubts, and a register's outcome. */
 int lists_explain(struct list_plan *plan, struct fault *f);
 

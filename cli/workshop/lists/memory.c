@@ -1,25 +1,195 @@
-/* Remembers what was answered about a list, under the hash of its titles. */
+/*
+ * Remembers what was answered about a list, under the hash of its titles. A register whose titles
+ * have changed is recognised by its other titles and by a sample of its devices.
+ */
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/lists/internal.h"
+#include "cli/workshop/lists/register.h"
 
-static int recall(const struct list_plan *plan, const char *topic, struct map *out, struct fault *f)
+/* Under this key, SAVED_READING has the latest registers as [{"key", "titles", "devices"}]. The
+ * titles and the devices are hashes. */
+#define REGISTERS "registers"
+#define REGISTERS_MAX 100
+#define DEVICES_MAX 32
+/* The reading of a register begins with this comment, its id, and perhaps RELEASED. */
+#define ID_MARK "# list "
+#define RELEASED " released"
+/* A released version stored no sample. Its list may have gained this many adjacent columns. */
+#define ADDED_MAX 3
+
+/* A dry run also works without a node, and a failure only repeats the questions. */
+static bool recall(struct private_db *db, const char *topic, const char *key, struct buffer *out)
 {
-	char key[17];
-	struct buffer text = { .max = MAP_BYTES_MAX + 1 };
-	int rc = answer_recall(plan->request->home, topic, list_hash_titles(&plan->list, key),
-			       &text, f);
-	if (rc == 0 && text.used)
-		rc = map_parse(out, &text, PRIVATE_PATH, f) < 0 ? -1 : 1;
-	buffer_clear(&text);
-	return rc;
+	out->used = 0;
+	return db && saved_answers_get(db, topic, key, out, &(struct fault){ 0 }) == 0 && out->used;
 }
 
 int memory_recall_fields(const struct list_plan *plan, struct map *out, struct fault *f)
 {
-	return recall(plan, SAVED_MAP, out, f) < 0 ? -1 : 0;
+	char key[17];
+	struct buffer text = { .max = MAP_BYTES_MAX + 1 };
+	int rc = answer_recall(plan->request->home, SAVED_MAP, list_hash_titles(&plan->list, key),
+			       &text, f);
+	if (rc == 0 && text.used)
+		rc = map_parse(out, &text, PRIVATE_PATH, f);
+	buffer_clear(&text);
+	return rc;
 }
+
+/* --- recognising a register --- */
+
+/* Hashes a title or an identifier, apart from case, accents and punctuation. */
+static uint32_t hash_letters(const char *text)
+{
+	uint32_t hash = UINT32_C(2166136261);
+	for (char c; (c = title_next_letter(&text));)
+		hash = (hash ^ (uint8_t)c) * UINT32_C(16777619);
+	return hash;
+}
+
+static json_t *read_registers(const char *home)
+{
+	struct buffer text = { .max = SIZE_MAX };
+	answer_recall(home, SAVED_READING, REGISTERS, &text, &(struct fault){ 0 });
+	json_t *all = json_loads(text_end(&text), 0, NULL);
+	buffer_clear(&text);
+	return all ? all : json_array();
+}
+
+static json_t *hash_each_title(const struct list *l)
+{
+	json_t *all = json_array();
+	for (const struct column *c = l->column; c < l->column + l->columns; c++)
+		json_array_append_new(all, json_integer(hash_letters(c->title)));
+	return all;
+}
+
+static unsigned count_hash(const json_t *hashes, json_int_t wanted)
+{
+	unsigned count = 0;
+	for (size_t k = 0; k < json_array_size(hashes); k++)
+		count += json_integer_value(json_array_get(hashes, k)) == wanted;
+	return count;
+}
+
+static bool has_half(const json_t *hashes, const json_t *wanted)
+{
+	size_t found = 0;
+	for (size_t k = 0; k < json_array_size(wanted); k++)
+		found += count_hash(hashes, json_integer_value(json_array_get(wanted, k))) > 0;
+	return found && 2 * found >= json_array_size(wanted);
+}
+
+/* Returns those devices of the registers that some cell of the list names. */
+static json_t *find_devices(struct list *l, const json_t *registers)
+{
+	json_t *found = json_array();
+	struct hashtable wanted = { 0 }, seen = { 0 };
+	struct fault f = { 0 };
+	for (size_t k = 0; k < json_array_size(registers); k++) {
+		const json_t *devices = json_object_get(json_array_get(registers, k), "devices");
+		for (size_t i = 0; i < json_array_size(devices); i++)
+			hashtable_add(&wanted,
+				      (uint64_t)json_integer_value(json_array_get(devices, i)));
+	}
+	int got = list_again(l, &f) < 0 ? 0 : 1;
+	while (l->rows < REGISTER_ROWS_MAX && (got > 0 || (got < 0 && f.code == FAULT_INPUT))) {
+		got = list_skip(l, &f);
+		for (unsigned i = 0; got > 0 && i < l->columns; i++) {
+			const uint32_t hash = hash_letters(list_text(l, i));
+			if (hashtable_find(&wanted, hash) != HASHTABLE_END
+			    && hashtable_find(&seen, hash) == HASHTABLE_END
+			    && hashtable_add(&seen, hash) == 0)
+				json_array_append_new(found, json_integer(hash));
+		}
+	}
+	hashtable_clear(&wanted);
+	hashtable_clear(&seen);
+	return found;
+}
+
+/* Returns the latest register that has these titles, or half of them and half of the devices. Sets
+ * *has_read if the rows of the list were read. */
+static const json_t *find_register(struct list *l, const json_t *registers, const char *key,
+				   const json_t *titles, bool *has_read)
+{
+	json_t *devices = NULL;
+	const json_t *one;
+	for (size_t k = 0; (one = json_array_get(registers, k)); k++) {
+		if (!strcmp(text_in(one, "key"), key))
+			break;
+		if (!has_half(titles, json_object_get(one, "titles")))
+			continue;
+		devices = devices ? devices : find_devices(l, registers);
+		if (has_half(devices, json_object_get(one, "devices")))
+			break;
+	}
+	*has_read = devices != NULL;
+	json_decref(devices);
+	return one;
+}
+
+/* Writes what list_hash_titles() gave before the list gained `count` columns at `first`. */
+static void hash_former_titles(const struct list *l, unsigned first, unsigned count, char key[17])
+{
+	struct buffer titles = { .max = (size_t)CSV_ROW_MAX * 2 };
+	struct hash h;
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (i < first || i >= first + count)
+			write_bytes(&titles, l->column[i].title, strlen(l->column[i].title) + 1);
+	}
+	hash_bytes(titles.data, titles.used, &h);
+	buffer_clear(&titles);
+	hex_write(key, h.b, 8);
+}
+
+/* Returns true if a released version imported the list as a register. Reads its reading, if any. */
+static bool find_released(struct private_db *db, const struct list *l, struct buffer *text)
+{
+	char key[17];
+	bool is_found = false;
+	for (unsigned count = 0; count <= ADDED_MAX; count++) {
+		for (unsigned first = 0; first + count <= (count ? l->columns : 0); first++) {
+			struct buffer rows = { .max = SIZE_MAX };
+			hash_former_titles(l, first, count, key);
+			const bool is_register = recall(db, SAVED_REGISTER, key, &rows);
+			buffer_clear(&rows);
+			/* Version 1.3.0 stored no reading, and 1.4.0 one without a comment. */
+			if (is_register && !recall(db, SAVED_READING, key, text))
+				is_found = true;
+			else if (is_register && *text->data != '#')
+				return true;
+		}
+	}
+	text->used = 0;
+	return is_found;
+}
+
+/* Sets the identity of the list, and reads its stored reading. */
+static void identify(struct list_plan *plan, const char *key, struct buffer *text)
+{
+	struct list_identity *self = &plan->identity;
+	struct private_db *db = private_open(plan->request->home, PRIVATE_READ,
+					     &(struct fault){ 0 });
+	char line[64] = "";
+	if (recall(db, SAVED_READING, key, text))
+		snprintf(line, sizeof line, "%.*s", (int)text->used, (const char *)text->data);
+	self->is_known = sscanf(line, ID_MARK "%16[0-9a-f]", self->id) == 1;
+	if (self->is_known) {
+		self->is_released = strstr(line, RELEASED "\n") != NULL;
+	} else {
+		list_hash_titles(&plan->list, self->id);
+		self->is_released = find_released(db, &plan->list, text);
+		if (!self->is_released)
+			recall(db, SAVED_READING, key, text);
+	}
+	private_close(db);
+}
+
+/* --- recalling --- */
 
 static bool has_target(const struct fields *columns, const char *field)
 {
@@ -30,27 +200,62 @@ static bool has_target(const struct fields *columns, const char *field)
 	return false;
 }
 
+/* The line for "Date #2" may be about another column if the list has gained or lost a "Date". */
+static bool has_moved(const char *name, const json_t *titles, const json_t *former)
+{
+	char title[TEXT_MAX + 1];
+	const char *number = strstr(name, " #");
+	snprintf(title, sizeof title, "%.*s", number ? (int)(number - name) : TEXT_MAX, name);
+	const unsigned now = count_hash(titles, hash_letters(title)),
+		       before = count_hash(former, hash_letters(title));
+	return now && before && now != before;
+}
+
 /* A script imports a list of events as it did before, unless it repeats its mapping. */
-int memory_recall_reading(struct list_plan *plan, struct fault *f)
+static int add_reading(struct list_plan *plan, struct map *before, struct fault *f)
 {
 	const char *kind = fields_value(&plan->map.fixed, "kind");
+	const bool was_register = fields_value(&before->fixed, "kind") != NULL;
+	/* The standard input cannot be opened again with other columns. */
+	const bool is_input = !strcmp(plan->request->path, "-");
+	if (was_register ? kind && strcmp(kind, KIND_REGISTER) != 0 : !plan->request->is_attended)
+		return 0;
+	if (is_input)
+		return map_complete(&plan->map, &(struct map){ .settings = before->settings }, f);
+	plan->reading.is_remembered = true;
+	return map_complete(&plan->map, before, f) < 0 ? -1 : before->column.count || was_register;
+}
+
+int memory_recall_reading(struct list_plan *plan, struct fault *f)
+{
+	struct list *l = &plan->list;
+	struct buffer text = { .max = MAP_BYTES_MAX + 1 };
 	struct map before = { 0 };
-	/* A dry run also works without a node, and a failure only repeats the questions. */
-	const int is_known = recall(plan, SAVED_READING, &before, &(struct fault){ 0 }) > 0;
-	const bool was_register = fields_value(&before.fixed, "kind") != NULL;
-	plan->reading.is_remembered = is_known
-				      && (was_register ? !kind || !strcmp(kind, KIND_REGISTER)
-						       : plan->request->is_attended);
+	char key[17];
+	bool has_read = false;
+	json_t *registers = read_registers(plan->request->home), *titles = hash_each_title(l);
+	list_hash_titles(l, key);
+	const json_t *former = strcmp(plan->request->path, "-")
+				       ? find_register(l, registers, key, titles, &has_read)
+				       : NULL;
+	identify(plan, former ? text_in(former, "key") : key, &text);
+	const bool is_stored =
+		text.used && map_parse(&before, &text, PRIVATE_PATH, &(struct fault){ 0 }) == 0;
 	for (unsigned i = before.column.count; i-- > 0;) {
-		if (has_target(&plan->map.column, before.column.at[i].value))
+		const struct field *line = &before.column.at[i];
+		if (has_target(&plan->map.column, line->value)
+		    || has_moved(line->name, titles, json_object_get(former, "titles")))
 			fields_drop_at(&before.column, i);
 	}
-	int rc = plan->reading.is_remembered ? map_complete(&plan->map, &before, f) : 0;
-	if (rc == 0)
-		rc = plan->reading.is_remembered && (before.column.count || was_register);
+	const int rc = is_stored ? add_reading(plan, &before, f) : 0;
+	json_decref(registers);
+	json_decref(titles);
+	buffer_clear(&text);
 	map_clear(&before);
-	return rc;
+	return rc ? rc : has_read;
 }
+
+/* --- storing --- */
 
 /* A person has confirmed each column, whereas a script has confirmed only those that it maps. */
 static void write_columns(const struct list_plan *plan, struct buffer *out)
@@ -59,18 +264,30 @@ static void write_columns(const struct list_plan *plan, struct buffer *out)
 	const struct map mapped = { .column = plan->map.column };
 	map_write(&mapped, out);
 	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
-		const bool is_proposed = c->passed ? c->passed == PASSED_UNKNOWN : c->is.is_mapped;
+		/* A column about the disk may later state a failure, unless an answer ignores it. */
+		const bool is_proposed = c->passed ? c->passed == PASSED_UNKNOWN
+							     && column_find_topic(c) != TOPIC_DISK
+						   : c->is.is_mapped;
+		struct buffer name = { .max = CSV_ROW_MAX };
+		column_write_name(l, c, &name);
+		const char *own = text_end(&name);
 		if (plan->request->is_attended && plan->reading.is_register && c->filled
 		    && is_proposed && !fields_value(&mapped.column, c->title)
-		    && !strpbrk(c->title, "=>#\""))
-			write_format(out, "%s -> %s\n", c->title, c->passed ? "-" : c->is.field);
+		    && !fields_value(&mapped.column, own) && !strpbrk(c->title, "=>#\""))
+			write_format(out, "%s -> %s\n", own, c->passed ? "-" : c->is.field);
+		buffer_clear(&name);
 	}
 }
 
 static void write_reading(const struct list_plan *plan, struct buffer *out)
 {
-	static const char *const kept[] = { MAP_UNDATED, MAP_WIPE_DATE, MAP_STRUCK };
-	write_format(out, "%s\n", plan->reading.is_register ? "kind=" KIND_REGISTER : "#");
+	static const char *const kept[] = { MAP_UNDATED, MAP_WIPE_DATE, MAP_STRUCK,
+					    MAP_STOCK_EXIT };
+	if (plan->reading.is_register)
+		write_format(out, ID_MARK "%s%s\nkind=" KIND_REGISTER "\n", plan->identity.id,
+			     plan->identity.is_released ? RELEASED : "");
+	else
+		write_format(out, "#\n");
 	write_columns(plan, out);
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
 		if (plan_setting(plan, kept[i]) && *plan_setting(plan, kept[i]))
@@ -97,6 +314,47 @@ static void store(const struct list_plan *plan, const char *topic, struct buffer
 	buffer_clear(text);
 }
 
+/* Returns the smallest hashes of the devices, which change little while the list grows. */
+static json_t *sample_devices(const struct register_import *r)
+{
+	json_t *sample = json_array();
+	for (const struct register_row *row = r->row; row < r->row + r->row_count; row++) {
+		const char *device = fields_value(&row->cells, "serial");
+		device = device ? device : row->key;
+		const json_int_t hash = hash_letters(device);
+		size_t at = json_array_size(sample);
+		while (at && json_integer_value(json_array_get(sample, at - 1)) > hash)
+			at--;
+		if (*device && at < DEVICES_MAX && !count_hash(sample, hash))
+			json_array_insert_new(sample, at, json_integer(hash));
+		json_array_remove(sample, DEVICES_MAX);
+	}
+	return sample;
+}
+
+static void store_register(const struct list_plan *plan)
+{
+	char key[17];
+	json_t *all = read_registers(plan->request->home), *devices = sample_devices(plan->history);
+	list_hash_titles(&plan->list, key);
+	for (size_t k = json_array_size(all); k-- > 0;) {
+		const json_t *one = json_array_get(all, k);
+		if (k + 1 >= REGISTERS_MAX
+		    || (!strcmp(text_in(one, "key"), key)
+			&& has_half(devices, json_object_get(one, "devices"))))
+			json_array_remove(all, k);
+	}
+	json_array_insert_new(all, 0,
+			      json_pack("{s:s, s:o, s:o}", "key", key, "titles",
+					hash_each_title(&plan->list), "devices", devices));
+	char *text = json_dumps(all, JSON_COMPACT);
+	if (text)
+		answer_save(plan->request->home, SAVED_READING, REGISTERS, text,
+			    &(struct fault){ 0 });
+	free(text);
+	json_decref(all);
+}
+
 void memory_store(const struct list_plan *plan)
 {
 	const struct lists_request *q = plan->request;
@@ -111,4 +369,6 @@ void memory_store(const struct list_plan *plan)
 		write_fields(&plan->list.fixed, &fields);
 	store(plan, SAVED_READING, &reading);
 	store(plan, SAVED_MAP, &fields);
+	if (plan->history)
+		store_register(plan);
 }

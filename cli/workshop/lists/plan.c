@@ -51,7 +51,7 @@ static int open_list(struct list_plan *plan, struct fault *f)
 	if (plan_setting(plan, MAP_SHEET))
 		plan->option.sheet = plan_setting(plan, MAP_SHEET);
 	rc = list_open(&plan->list, q->path, plan->option.sheet, &plan->map, f);
-	if (rc == 0 && strcmp(q->path, "-") != 0 && (rc = memory_recall_reading(plan, f)) > 0) {
+	if (rc == 0 && (rc = memory_recall_reading(plan, f)) > 0) {
 		plan->option.sheet = plan_setting(plan, MAP_SHEET) ? plan_setting(plan, MAP_SHEET)
 								   : q->options.sheet;
 		list_close(&plan->list);
@@ -101,8 +101,11 @@ static void take_findings(struct list_plan *plan)
 	const struct list *l = &plan->list;
 	if (plan->found.is_taken)
 		return;
+	const struct doubts warnings = plan->found.doubts;
 	plan->found = (struct list_findings){ true, l->empty, l->totals, .titles = l->titles };
 	lists_find_doubts(l, &plan->found.doubts);
+	for (unsigned k = 0; k < warnings.count; k++)
+		*plan_warning(plan) = warnings.at[k];
 }
 
 /* Until a register has read its rows, its first rows give the examples of its dates. */
@@ -210,10 +213,26 @@ static int plan_events(struct list_plan *plan, struct fault *f)
 	return 0;
 }
 
+/* A script reads hidden rows with a warning, as released versions did. */
+static void ask_hidden(struct list_plan *plan)
+{
+	const char *answer = plan_setting(plan, MAP_HIDDEN);
+	if (plan->list.hidden)
+		question_add(plan, (struct list_question){
+					   MAP_HIDDEN, NEED_PERSON,
+					   _("Rows that are hidden in the spreadsheet"),
+					   .choices = choices_of("skip", _("left out"), "read",
+								 _("read like the others"), NULL),
+					   .answer = answer || plan->request->is_attended ? answer
+											  : "read",
+					   .count = plan->list.hidden });
+}
+
 static int plan_list(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
 	struct list *l = &plan->list;
+	ask_hidden(plan);
 	if (missing_take_date(plan, f) < 0 || read_cells(plan, f) < 0
 	    || actions_find_columns(l, f) < 0 || columns_propose(plan, f) < 0
 	    || q->order_dates(q->context, l, plan_setting(plan, MAP_DATE_ORDER), f) < 0)
@@ -238,12 +257,14 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 	return plan->open ? 0 : plan_events(plan, f);
 }
 
-int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f)
+static int make_plan(const struct lists_request *q, bool is_trial, struct list_plan **out,
+		     struct fault *f)
 {
 	struct list_plan *plan = *out = calloc(1, sizeof *plan);
 	if (!plan)
 		return fault_set(f, FAULT_IO, "no memory");
 	plan->request = q;
+	plan->is_trial = is_trial;
 	plan->option = q->options;
 	plan->batch = q->batch;
 	plan->questions = json_array();
@@ -254,6 +275,27 @@ int lists_plan(const struct lists_request *q, struct list_plan **out, struct fau
 	take_findings(plan);
 	preview_add_columns(plan);
 	return rc < 0 && f->code != FAULT_UNAVAILABLE ? name_list(q, f) : rc;
+}
+
+/* A script may repeat a list that a released version recorded without these questions. Once its
+ * answers are stored, a new question means that the list has changed. */
+int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f)
+{
+	const int rc = make_plan(q, false, out, f);
+	struct list_plan *plan = *out, *trial = NULL;
+	if (rc < 0 || !plan->open || !plan->history || q->is_attended || plan->identity.is_known
+	    || !strcmp(q->path, "-"))
+		return rc;
+	const bool adds_nothing = make_plan(q, true, &trial, &(struct fault){ 0 }) == 0
+				  && trial->history && !trial->open && !trial->count.bad
+				  && !register_has_changes(trial->history);
+	if (adds_nothing)
+		fault_set(plan_warning(trial), FAULT_INPUT,
+			  "the list is recorded already, but has open questions. Import it in a "
+			  "terminal to answer them");
+	*out = adds_nothing ? trial : plan;
+	lists_free(adds_nothing ? plan : trial);
+	return 0;
 }
 
 void lists_free(struct list_plan *plan)
@@ -319,7 +361,7 @@ int lists_apply(struct list_plan *plan, struct fault *f)
 	}
 	if (plan->reading.is_recorded)
 		return 0;
-	if (!q->is_dry_run && !q->name_in_folder)
+	if (!q->is_dry_run && !q->name_in_folder && !plan->is_trial)
 		memory_store(plan);
 	if (plan->history)
 		return q->is_dry_run ? 0 : register_apply(plan->history, f);

@@ -35,7 +35,7 @@ static json_t *column_choices(const struct list_plan *plan, const char *present)
 		}
 	}
 	if (present)
-		json_array_insert_new(all, 0,
+		json_array_append_new(all,
 				      json_pack("[s, s]", present, lists_label(present, french)));
 	return all;
 }
@@ -66,41 +66,45 @@ static void write_meaning(const struct list_plan *plan, const struct column *c, 
 		field);
 }
 
-/* With `asks`, a doubt about the column is an open question. */
+/* Returns the field that a doubtful column may have, or NULL. */
+static const char *find_suspected(const struct column_doubt *d)
+{
+	static struct meaning like;
+	/* The proposal for a misspelt title is another title. */
+	if (!d->proposal || title_in_register(d->proposal, true) || !title_find(d->proposal, &like))
+		return d->proposal;
+	return *like.field ? like.field : "-";
+}
+
+/* With `asks`, a doubt about the column is a question, which has no default. */
 static void add_column(struct list_plan *plan, const struct column *c, bool asks)
 {
 	const struct column_doubt *d = &plan->reading.doubt[c - plan->list.column];
 	const char *field = !c->passed ? c->is.field : c->passed == PASSED_NOTE ? MAP_NOTE : "-";
+	const char *doubt = !asks ? NULL : d->ask ? d->ask : d->waived;
 	struct buffer key = { .max = CSV_ROW_MAX }, ask = key, meaning = key, values = key;
-	struct meaning like = { 0 };
 	char date[TIME_TEXT];
-	asks &= d->ask != NULL;
-	write_format(&key, MAP_COLUMN "%s", c->title);
-	write_format(&ask, "%s %s", asks ? _(d->ask) : _("What does this column contain?"),
-		     quote_text(c->title).text);
+	write_format(&key, MAP_COLUMN);
+	column_write_name(&plan->list, c, &key);
+	const char *name = text_end(&key) + strlen(MAP_COLUMN);
+	write_format(&ask, "%s %s", doubt ? _(doubt) : _("What does this column contain?"),
+		     quote_text(name).text);
 	write_meaning(plan, c, &meaning);
 	for (unsigned n = 0; n < c->samples; n++)
 		write_format(&values, "%s%s", n ? ", " : "",
 			     value_label(c->is.field, c->holds == HOLDS_DATE, c->sample[n].text,
 					 plan->request->french, date));
-	/* The proposal for a misspelt title is another title. */
-	const char *proposal = !asks || !d->proposal ? NULL
-			       : title_in_register(d->proposal, true)
-					       || !title_find(d->proposal, &like)
-				       ? d->proposal
-			       : *like.field ? like.field
-					     : "-";
 	question_add(
 		plan,
 		(struct list_question){
-			text_end(&key), asks ? NEED_ANSWER : NEED_NOTHING, text_end(&ask),
+			name - strlen(MAP_COLUMN), doubt && d->ask ? NEED_ANSWER : NEED_NOTHING,
+			text_end(&ask),
 			_("Choose what the cells of this column state. Your answer also applies to later "
 			  "lists with the same titles."),
-			*c->title ? c->title : _("an untitled column"),
-			.choices = column_choices(plan, asks ? proposal : field),
-			.proposal = proposal, .answer = asks ? NULL : field,
-			.meaning = text_end(&meaning), .count = c->filled,
-			.examples = text_end(&values) });
+			*name ? name : _("an untitled column"),
+			.choices = column_choices(plan, doubt ? find_suspected(d) : field),
+			.answer = doubt ? NULL : field, .meaning = text_end(&meaning),
+			.count = c->filled, .examples = text_end(&values) });
 	buffer_clear(&key);
 	buffer_clear(&ask);
 	buffer_clear(&meaning);
@@ -128,7 +132,7 @@ void preview_add_columns(struct list_plan *plan)
 	json_decref(others);
 }
 
-static bool is_of_column(const json_t *question)
+bool lists_is_of_column(const json_t *question)
 {
 	return !strncmp(text_in(question, "key"), MAP_COLUMN, strlen(MAP_COLUMN));
 }
@@ -146,7 +150,7 @@ static int show_table(const json_t *questions, bool of_columns, bool with_number
 		     of_columns ? COLUMN_WRAP : COLUMN_RIGHT);
 	for (size_t k = 0; (q = json_array_get(questions, k)); k++) {
 		const char *meaning = text_in(q, "meaning");
-		if (is_of_column(q) != of_columns || (!with_numbers && !*meaning))
+		if (lists_is_of_column(q) != of_columns || (!with_numbers && !*meaning))
 			continue;
 		table_line(&t);
 		if (with_numbers)
@@ -171,6 +175,11 @@ int lists_show_reading(struct list_plan *plan, bool with_numbers, struct fault *
 					     : 0;
 }
 
+int lists_show_columns(const struct list_plan *plan, struct fault *f)
+{
+	return show_table(plan->questions, true, true, f);
+}
+
 /* Only the first questions with the same choices list them. */
 int preview_open_questions(struct list_plan *plan, struct fault *f)
 {
@@ -192,7 +201,7 @@ int preview_open_questions(struct list_plan *plan, struct fault *f)
 		observer_explain("# %s\n", safe(text_in(q, "ask")));
 		if (words.used)
 			observer_explain("#%s\n", text_end(&words));
-		if (is_of_column(q))
+		if (lists_is_of_column(q))
 			observer_explain("%s -> %s\n", safe(text_in(q, "key") + strlen(MAP_COLUMN)),
 					 _("FIELD"));
 		else

@@ -38,6 +38,27 @@ bool list_has(const struct list *l, const char *field)
 	return false;
 }
 
+/* Counts the columns before `end` that have a title. */
+static unsigned count_title(const struct list *l, const struct column *end, const char *title)
+{
+	unsigned count = 0;
+	for (const struct column *c = l->column; c < end; c++)
+		count += title_equal(c->title, title);
+	return count;
+}
+
+bool column_shares_title(const struct list *l, const struct column *c)
+{
+	return *c->title && count_title(l, l->column + l->columns, c->title) > 1;
+}
+
+void column_write_name(const struct list *l, const struct column *c, struct buffer *out)
+{
+	write_format(out, "%s", c->title);
+	if (column_shares_title(l, c))
+		write_format(out, " #%u", count_title(l, c, c->title) + 1);
+}
+
 const char *plan_setting(const struct list_plan *plan, const char *name)
 {
 	return fields_value(&plan->map.settings, name);
@@ -148,6 +169,9 @@ const char *question_add(struct list_plan *plan, struct list_question q)
 	const char *line = plan_setting(plan, q.key);
 	line = line ? line : fields_value(&plan->map.fixed, q.key);
 	q.answer = q.answer ? q.answer : line;
+	/* Version 1.3.0 left out the steps that have no date. */
+	if (plan->is_trial && !strcmp(q.key, MAP_UNDATED))
+		q.need = NEED_PERSON;
 	/* A mistyped answer leaves its question open. */
 	if (line && *line && q.choices && !find_label(q.choices, line)
 	    && plan_setting(plan, q.key)) {
@@ -173,20 +197,33 @@ struct fault *question_refusal(struct list_plan *plan)
 	return plan->refusal.code ? &later : &plan->refusal;
 }
 
-void doubt_column(struct list_plan *plan, unsigned at, const char *proposal, const char *ask)
+struct fault *plan_warning(struct list_plan *plan)
 {
-	const struct column *column = &plan->list.column[at];
-	fault_set(
-		question_refusal(plan), FAULT_INPUT,
-		"the column \"%.60s\" may state %s. In a file for --map, write %.60s -> %s to read "
-		"it, or %.60s -> - to ignore it",
-		column->title,
-		proposal && !strcmp(proposal, "price") ? FAULT_WORDS("the prices of the sales")
-		: proposal && !strcmp(proposal, "wipe_result")
-			? FAULT_WORDS("the results of the wipes")
-			: FAULT_WORDS("what became of the devices"),
-		column->title, proposal ? proposal : _("FIELD"), column->title);
-	plan->reading.doubt[at] = (struct column_doubt){ ask, .proposal = proposal };
+	struct doubts *d = &plan->found.doubts;
+	return &d->at[d->count < DOUBTS_MAX ? d->count++ : DOUBTS_MAX - 1];
+}
+
+void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, const char *field,
+		  const char *ask)
+{
+	struct column_doubt *d = &plan->reading.doubt[at];
+	struct buffer name = { .max = CSV_ROW_MAX };
+	const bool is_waived = plan->is_trial
+			       || (need == NEED_PERSON && !plan->request->is_attended);
+	column_write_name(&plan->list, &plan->list.column[at], &name);
+	const char *title = text_end(&name);
+	fault_set(is_waived ? plan_warning(plan) : question_refusal(plan), FAULT_INPUT,
+		  "the column \"%.60s\" may state %s. If it does, write %.60s -> %s in a file for "
+		  "--map. Otherwise write %.60s -> - there, which ignores the column",
+		  title,
+		  field && !strcmp(field, "price") ? FAULT_WORDS("the prices of the sales")
+		  : field && !strcmp(field, "wipe_result")
+			  ? FAULT_WORDS("the results of the wipes")
+			  : FAULT_WORDS("what became of the devices"),
+		  title, field ? field : _("FIELD"), title);
+	buffer_clear(&name);
+	*d = is_waived ? (struct column_doubt){ .waived = ask, .candidate = d->candidate }
+		       : (struct column_doubt){ ask, .proposal = field };
 }
 
 bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *ask)
@@ -195,7 +232,7 @@ bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *
 	for (unsigned i = 0; i < plan->list.columns; i++) {
 		struct column_doubt *d = &plan->reading.doubt[i];
 		if (!d->ask && d->candidate && !strcmp(d->candidate, field))
-			doubt_column(plan, i, field, ask);
+			doubt_column(plan, i, NEED_ANSWER, field, ask);
 		has_doubts |= d->ask != NULL;
 	}
 	return has_doubts;
@@ -294,6 +331,33 @@ static int answer_unknown_donor(struct map *answers, struct fault *f)
 	return map_set(answers, "kind", "identified", f);
 }
 
+/* Drops the answers about the values of a field, which were given for another column. */
+static void drop_values(struct fields *values, const char *field)
+{
+	const size_t size = strlen(field);
+	for (unsigned i = values->count; i-- > 0;) {
+		if (!strncmp(values->at[i].name, field, size) && values->at[i].name[size] == ':')
+			fields_drop_at(values, i);
+	}
+}
+
+/* Of two lines about one field the first column wins, so a change drops the earlier answer. */
+static int answer_column(const json_t *question, const char *field, struct map *answers,
+			 struct fault *f)
+{
+	const bool is_single = (title_in_register(field, true) || !strcmp(field, "date"))
+			       && strcmp(text_in(question, "state"), "open") != 0;
+	if (strcmp(field, text_in(question, "answer")) != 0) {
+		drop_values(&answers->values, text_in(question, "answer"));
+		drop_values(&answers->values, field);
+	}
+	for (unsigned i = answers->column.count; is_single && i-- > 0;) {
+		if (!strcmp(answers->column.at[i].value, field))
+			fields_drop_at(&answers->column, i);
+	}
+	return map_set(answers, text_in(question, "key"), field, f);
+}
+
 static int answer_choice(const json_t *question, const char *text, struct map *answers,
 			 struct fault *f)
 {
@@ -307,12 +371,12 @@ static int answer_choice(const json_t *question, const char *text, struct map *a
 	if (!word && is_type)
 		word = word_of(&trac__donor_type__descriptor,
 			       word_value(&trac__donor_type__descriptor, text), false);
+	if (!strncmp(key, MAP_COLUMN, strlen(MAP_COLUMN)))
+		return answer_column(question, word ? word : text, answers, f);
 	if (word)
 		return map_set(answers, key, word, f);
 	if (!strcmp(key, "kind"))
 		return answer_kind(text, answers, f);
-	if (!strncmp(key, MAP_COLUMN, strlen(MAP_COLUMN)))
-		return map_set(answers, key, text, f);
 	return fault_set(f, FAULT_INPUT, "answer with a number or a word from the list");
 }
 

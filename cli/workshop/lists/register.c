@@ -349,7 +349,7 @@ int register_plan(struct list_plan *plan, struct fault *f)
 	if (q->connect(q->context, f) < 0)
 		return -1;
 	r->db = private_open(q->home, q->is_dry_run ? PRIVATE_READ : PRIVATE_WRITE, f);
-	if (!r->db || read_rows(r, f) < 0)
+	if (!r->db || read_rows(r, f) < 0 || register_settle_values(r, f) < 0)
 		return -1;
 	register_ask_values(r);
 	find_repeated_stays(r);

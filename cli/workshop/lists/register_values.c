@@ -1,6 +1,16 @@
 /*
  * Finds the meaning of each status, result and donor of a register. It comes from the mapping, from
- * an earlier answer, from the known words, or from the user, in that order.
+ * an earlier answer about that column, from the known words, or from the user, in that order.
+ *
+ * Each distinct value has an entry in r->meanings, with these members:
+ *
+ *   subject, cell, count   its position in subjects[], its text, and the number of its rows
+ *   column                 the title under which its answer is stored
+ *   word, is_answer        its meaning, and whether the user has stated that
+ *   remark, lines          for a remark on a wipe, its enum remark_kind and the lines that have it
+ *   shortened              that remark as version 1.4.0 asked about it
+ *   is_optional            The remark needs no answer.
+ *   example                for a pattern such as "CE-#", one of its values
  */
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +27,10 @@
 #define VALUES_SHOWN_MAX 50
 /* With this many unknown donors, one answer may stand for most of them. */
 #define MANY_DONORS 4
+/* A person is asked about each remark on a wipe that has only a date, if there are so few. */
+#define REMARKS_ASKED_MAX 10
+/* A warning names this many rows. */
+#define ROWS_NAMED_MAX 12
 
 struct choice {
 	const char *word, *label;
@@ -44,7 +58,14 @@ static const struct choice results[] = {
 	{ 0 },
 };
 
-enum { STATUS, RESULT, DONOR, DONOR_TYPE, TECHNIQUE, PUBLIC, RECIPIENT_TYPE, SUBJECTS };
+static const struct choice ticks[] = {
+	{ "yes", N_("yes") },
+	{ "no", N_("no") },
+	{ 0 },
+};
+#define ASK_TICK N_("Does this sign mean that the step has happened?")
+
+enum { STATUS, RESULT, DONOR, DONOR_TYPE, TECHNIQUE, PUBLIC, RECIPIENT_TYPE, SUBJECTS = 14 };
 static const struct subject {
 	const char *field, *question;
 	const struct choice *choices;
@@ -58,6 +79,13 @@ static const struct subject {
 	{ "public", N_("Which target group is this?"), NULL, &trac__public__descriptor },
 	{ "recipient_type", N_("What type of recipient is this?"), NULL,
 	  &trac__recipient_type__descriptor },
+	{ "refurbished_on", ASK_TICK, ticks, NULL },
+	{ "left_on", ASK_TICK, ticks, NULL },
+	{ "sold_on", ASK_TICK, ticks, NULL },
+	{ "given_on", ASK_TICK, ticks, NULL },
+	{ "lent_on", ASK_TICK, ticks, NULL },
+	{ "recycled_on", ASK_TICK, ticks, NULL },
+	{ "returned_on", ASK_TICK, ticks, NULL },
 };
 
 static json_t *subject_choices(const struct subject *s, bool french)
@@ -145,12 +173,42 @@ const char *row_status(const struct fields *cells)
 
 /* --- meanings --- */
 
-static const char *make_key(const char *field, const char *cell, char key[KEY_SIZE_MAX])
+/* A name has many spellings. Released versions compared all values in this way. */
+static const char *make_folded_key(const char *field, const char *cell, char key[KEY_SIZE_MAX])
 {
 	char folded[NAME_FOLDED_SIZE];
 	name_fold(cell, folded);
 	snprintf(key, KEY_SIZE_MAX, "%s:%s", field, *folded ? folded : cell);
 	return key;
+}
+
+static const char *make_key(const char *field, const char *cell, char key[KEY_SIZE_MAX])
+{
+	if (!strcmp(field, "donor") || !strcmp(field, "siret"))
+		return make_folded_key(field, cell, key);
+	const size_t size = (size_t)snprintf(key, KEY_SIZE_MAX, "%s:", field);
+	spelling_normalise(cell, key + size, KEY_SIZE_MAX - size);
+	return key;
+}
+
+static const struct subject *subject_of(const json_t *entry)
+{
+	return &subjects[number_in(entry, "subject")];
+}
+
+static bool has_flag(const json_t *entry, const char *name)
+{
+	return json_is_true(json_object_get(entry, name));
+}
+
+static bool means(const json_t *entry, const char *word)
+{
+	return !strcmp(text_in(entry, "word"), word);
+}
+
+static bool has_reservation(const struct subject *s, const char *cell)
+{
+	return spelling_has_reservation(cell, s == &subjects[RESULT] || s->choices == ticks);
 }
 
 static json_t *find_entry(const struct register_import *r, const char *field, const char *cell)
@@ -195,12 +253,24 @@ static const char *hash_key(const char *key, char hex[2 * HASH_SIZE + 1])
 	return hex;
 }
 
-static const char *recall(const struct register_import *r, const struct subject *s, const char *key)
+/* The type of a donor holds in all lists, and any other answer in one column of one list. */
+static const char *make_stored_key(const struct register_import *r, const json_t *entry,
+				   char hex[2 * HASH_SIZE + 1])
 {
-	char hex[2 * HASH_SIZE + 1];
+	char key[KEY_SIZE_MAX], title[TEXT_MAX + 1], whole[KEY_SIZE_MAX + 2 * TEXT_MAX];
+	make_key(subject_of(entry)->field, text_in(entry, "cell"), key);
+	if (subject_of(entry) == &subjects[DONOR] && *text_in(entry, "cell"))
+		return hash_key(key, hex);
+	spelling_normalise(text_in(entry, "column"), title, sizeof title);
+	snprintf(whole, sizeof whole, "%s %s %s", r->plan->identity.id, title, key);
+	return hash_key(whole, hex);
+}
+
+static const char *recall(const struct register_import *r, const struct subject *s, const char *hex)
+{
 	struct buffer saved = { .max = ANSWER_MAX };
 	struct fault ignored; /* The question is then asked again. */
-	answer_recall(r->home, SAVED_MEANING, hash_key(key, hex), &saved, &ignored);
+	saved_answers_get(r->db, SAVED_MEANING, hex, &saved, &ignored);
 	const char *word = find_known(s, text_end(&saved));
 	buffer_clear(&saved);
 	return word;
@@ -264,62 +334,394 @@ static void complete_donor(const struct register_import *r, json_t *entry)
 		set_answer(entry, word);
 }
 
-/* Returns the entry for a cell, or NULL. */
-static json_t *add_entry(struct register_import *r, const struct subject *s, const char *key,
-			 const char *cell, const struct fields *cells, struct fault *f)
+/* Returns the meaning that a value has without an answer, or NULL. */
+static const char *propose_word(const struct register_import *r, const struct subject *s,
+				const char *cell)
 {
-	const char *mapped = find_mapped(r, s->field, cell);
-	const char *word = mapped ? find_known(s, mapped) : recall(r, s, key);
-	if (mapped && !word) {
-		fault_set(f, FAULT_INPUT,
-			  "\"%.60s\" is not a valid answer for %s:%.60s. Remove that "
-			  "line from the mapping to see the choices",
-			  mapped, s->field, cell);
-		return NULL;
-	}
-	json_t *entry = json_pack("{s:i, s:o, s:s?, s:b, s:i}", "subject", (int)(s - subjects),
-				  "cell", json_text(cell), "word",
-				  word ? word : find_known(s, cell), "is_answer", mapped != NULL,
-				  "count", 0);
+	const struct list *l = &r->plan->list;
+	const char *word = s->choices == ticks ? "yes" : find_known(s, cell);
+	/* Where other rows state their exits, a recipient alone may have reserved the device. */
+	if (s == &subjects[STATUS] && !strcmp(cell, STATUS_OF_RECIPIENT)
+	    && !r->plan->request->is_attended
+	    && (list_has(l, "status") || list_has(l, "left_on") || list_has(l, "sold_on")
+		|| list_has(l, "given_on")))
+		return "stock";
+	if (!word || r->plan->is_trial || s == &subjects[DONOR]
+	    || (s == &subjects[RESULT] && strcmp(word, "success") != 0))
+		return word;
+	return has_reservation(s, cell) ? NULL : word;
+}
+
+static int take_mapped(json_t *entry, const char *mapped, struct fault *f)
+{
+	const struct subject *s = subject_of(entry);
+	const char *word = find_known(s, mapped);
+	if (!word)
+		return fault_set(f, FAULT_INPUT,
+				 "\"%.60s\" is not a valid answer for %s:%.60s. Remove that "
+				 "line from the mapping to see the choices",
+				 mapped, s->field, text_in(entry, "cell"));
+	set_answer(entry, word);
+	return 0;
+}
+
+/* Returns the entry for a value, which is added if it is new, or NULL. */
+static json_t *learn(struct register_import *r, const struct subject *s,
+		     const struct column *column, const char *cell, const struct fields *cells,
+		     struct fault *f)
+{
+	char key[KEY_SIZE_MAX], hex[2 * HASH_SIZE + 1];
+	json_t *entry = json_object_get(r->meanings, make_key(s->field, cell, key));
+	if (entry)
+		return entry;
+	column = column ? column : list_column(&r->plan->list, s->field);
+	column = column || s != &subjects[RESULT] ? column
+						  : list_column(&r->plan->list, "wiped_on");
+	entry = json_pack("{s:i, s:o, s:o, s:s?, s:i}", "subject", (int)(s - subjects), "cell",
+			  json_text(cell), "column", json_text(column ? column->title : NULL),
+			  "word", propose_word(r, s, cell), "count", 0);
 	if (json_object_set_new_nocheck(r->meanings, key, entry) < 0) {
 		fault_set(f, FAULT_IO, "no memory");
 		return NULL;
 	}
-	if (s == &subjects[DONOR] && learn_donor(r, entry, cells, f) < 0)
+	const char *mapped = find_mapped(r, s->field, cell);
+	const char *saved = mapped ? NULL : recall(r, s, make_stored_key(r, entry, hex));
+	if (saved)
+		set_answer(entry, saved);
+	if ((mapped && take_mapped(entry, mapped, f) < 0)
+	    || (s == &subjects[DONOR] && learn_donor(r, entry, cells, f) < 0))
 		return NULL;
 	if (s == &subjects[DONOR])
 		complete_donor(r, entry);
-	r->has_loans |= s == &subjects[STATUS] && !strcmp(text_in(entry, "word"), "lent");
 	return entry;
 }
 
-/* A value that other cells imply is not counted, and so is not shown. */
-static int learn(struct register_import *r, const struct subject *s, const char *cell,
-		 bool is_implied, const struct fields *cells, struct fault *f)
+static void add_count(json_t *entry, json_int_t rows)
 {
-	char key[KEY_SIZE_MAX];
-	json_t *entry = json_object_get(r->meanings, make_key(s->field, cell, key));
-	entry = entry ? entry : add_entry(r, s, key, cell, cells, f);
 	json_t *count = json_object_get(entry, "count");
-	json_integer_set(count, json_integer_value(count) + !is_implied);
+	json_integer_set(count, json_integer_value(count) + rows);
+}
+
+/* A value that other cells imply is not counted, and so is not shown. */
+static int count_value(struct register_import *r, const struct subject *s, const char *cell,
+		       bool is_implied, const struct fields *cells, struct fault *f)
+{
+	json_t *entry = learn(r, s, NULL, cell, cells, f);
+	add_count(entry, !is_implied);
 	return entry ? 0 : -1;
+}
+
+/* Writes a remark with its title, on one line. */
+static void write_remark(const struct column *c, const char *cell, char text[TEXT_MAX + 1])
+{
+	struct buffer whole = { .max = TEXT_MAX };
+	write_format(&whole, "%s: ", quote_text(c->title).text);
+	for (; *cell; cell++)
+		write_u8(&whole, (uint8_t)*cell < ' ' ? ' ' : (uint8_t)*cell);
+	snprintf(text, TEXT_MAX + 1, "%s", text_end(&whole));
+	buffer_clear(&whole);
+}
+
+/* Learns the cells of the current row that may deny its wipe, as further results. */
+static int learn_remarks(struct register_import *r, const struct row_wipe *wipe, struct fault *f)
+{
+	const struct list *l = &r->plan->list;
+	const char *result = register_meaning(r, "wipe_result", wipe->result);
+	for (unsigned i = 0; (!*result || !strcmp(result, "success")) && i < l->columns; i++) {
+		const char *cell = list_text(l, i);
+		char text[TEXT_MAX + 1];
+		const enum remark_kind kind =
+			*cell && !r->plan->reading.doubt[i].ask
+				? remark_judge(cell, r->plan->reading.topic[i], wipe->is_implied)
+				: REMARK_NONE;
+		if (kind == REMARK_NONE)
+			continue;
+		write_remark(&l->column[i], cell, text);
+		json_t *entry = learn(r, &subjects[RESULT], &l->column[i], text, NULL, f);
+		if (!entry)
+			return -1;
+		snprintf(text, sizeof text, "%s: %s", quote_text(l->column[i].title).text,
+			 quote_text(cell).text);
+		if (!number_in(entry, "remark"))
+			json_object_update_new(entry,
+					       json_pack("{s:i, s:[], s:o}", "remark", (int)kind,
+							 "lines", "shortened", json_text(text)));
+		json_array_append_new(json_object_get(entry, "lines"), json_integer(l->line));
+	}
+	return 0;
 }
 
 int register_learn(struct register_import *r, const struct fields *cells, struct fault *f)
 {
 	const char *status = row_status(cells);
-	int rc = learn(r, &subjects[STATUS], status, *status && !fields_value(cells, "status"),
-		       cells, f);
+	int rc = count_value(r, &subjects[STATUS], status,
+			     *status && !fields_value(cells, "status"), cells, f);
 	for (unsigned disk = 0; rc == 0 && disk < LIST_DISKS_MAX; disk++) {
 		const struct row_wipe wipe = row_wipe(r, cells, disk);
 		if (!disk || wipe.date || !wipe.is_implied)
-			rc = learn(r, &subjects[RESULT], wipe.result, wipe.is_implied, cells, f);
+			rc = count_value(r, &subjects[RESULT], wipe.result, wipe.is_implied, cells,
+					 f);
+		if (rc == 0 && !disk)
+			rc = learn_remarks(r, &wipe, f);
 	}
-	for (unsigned k = DONOR; rc == 0 && k < SUBJECTS; k++) {
-		const char *cell = k == DONOR ? row_donor(cells)
-					      : fields_value(cells, subjects[k].field);
-		rc = cell ? learn(r, &subjects[k], cell, false, cells, f) : 0;
+	for (const struct subject *s = &subjects[DONOR]; rc == 0 && s < subjects + SUBJECTS; s++) {
+		const char *cell = s == &subjects[DONOR] ? row_donor(cells)
+							 : fields_value(cells, s->field);
+		if (cell && !(s->choices == ticks && cell_has_date(cell)))
+			rc = count_value(r, s, cell, false, cells, f);
 	}
+	return rc;
+}
+
+/* --- meanings that depend on the other values of a column --- */
+
+static const char *released_cell(const json_t *entry)
+{
+	return text_in(entry, number_in(entry, "remark") ? "shortened" : "cell");
+}
+
+/* Returns true if a line of the mapping, which spells a value otherwise, still applies to it. */
+static bool is_other_spelling(const struct register_import *r, const json_t *entry,
+			      const struct field *line)
+{
+	const struct subject *s = subject_of(entry);
+	const struct map *answers = r->plan->request->answers;
+	const char *cell = released_cell(entry), *typed = strchr(line->name, ':');
+	const size_t size = strlen(s->field);
+	char own[KEY_SIZE_MAX], other[KEY_SIZE_MAX];
+	if (typed++ != line->name + size || strncmp(line->name, s->field, size) != 0
+	    || (answers && fields_value(&answers->values, line->name))
+	    || strcmp(make_folded_key(s->field, cell, own), make_folded_key(s->field, typed, other))
+		       != 0)
+		return false;
+	if (has_reservation(s, cell) != has_reservation(s, typed))
+		return false;
+	return !find_entry(r, s->field, typed) || !spelling_has_accents(cell);
+}
+
+/* Applies the answers that were given while signs and accents were ignored. `reserved` has the
+ * folded keys that a value with a reservation shares with another one. */
+static int take_released_answer(const struct register_import *r, json_t *entry,
+				const json_t *reserved, struct fault *f)
+{
+	const struct subject *s = subject_of(entry);
+	const struct fields *lines = &r->plan->map.values;
+	const char *cell = text_in(entry, "cell");
+	char key[KEY_SIZE_MAX], hex[2 * HASH_SIZE + 1];
+	if ((s == &subjects[DONOR] && *cell) || find_mapped(r, s->field, cell))
+		return 0;
+	for (unsigned k = lines->count; k-- > 0;) {
+		if (is_other_spelling(r, entry, &lines->at[k]))
+			return take_mapped(entry, lines->at[k].value, f);
+	}
+	make_folded_key(s->field, released_cell(entry), key);
+	if (!r->plan->identity.is_released || has_flag(entry, "is_answer")
+	    || json_object_get(reserved, key))
+		return 0;
+	const char *word = recall(r, s, hash_key(key, hex));
+	/* An answer that makes « Effacé: Non » a success was probably about another list. */
+	if (word && !strcmp(word, "success") && !means(entry, "") && !means(entry, word)
+	    && title_in_register(text_in(entry, "column"), false))
+		json_object_del(entry, "word");
+	else if (word)
+		set_answer(entry, word);
+	return 0;
+}
+
+static int take_released_answers(const struct register_import *r, struct fault *f)
+{
+	json_t *reserved = json_object(), *entry;
+	const char *name;
+	char key[KEY_SIZE_MAX];
+	int rc = 0;
+	json_t *seen = json_object();
+	json_object_foreach(r->meanings, name, entry)
+	{
+		const struct subject *s = subject_of(entry);
+		const json_t *other = json_object_get(
+			seen, make_folded_key(s->field, text_in(entry, "cell"), key));
+		if (other
+		    && has_reservation(s, text_in(other, "cell"))
+			       != has_reservation(s, text_in(entry, "cell")))
+			json_object_set_new_nocheck(reserved, key, json_true());
+		json_object_set_nocheck(seen, key, entry);
+	}
+	json_object_foreach(r->meanings, name, entry)
+		rc = rc < 0 ? rc : take_released_answer(r, entry, reserved, f);
+	json_decref(reserved);
+	json_decref(seen);
+	return rc;
+}
+
+/* A cross means yes by itself, but may mean no beside a tick, or where no other value means no. */
+static void doubt_cross(const struct register_import *r, const struct subject *s)
+{
+	json_t *cross = find_entry(r, s->field, "x"), *entry;
+	const char *name;
+	bool has_yes = false, has_sign = false, has_no = false;
+	if (!cross || has_flag(cross, "is_answer") || r->plan->is_trial)
+		return;
+	json_object_foreach(r->meanings, name, entry)
+	{
+		const char *cell = text_in(entry, "cell");
+		if (entry == cross || subject_of(entry) != s || !number_in(entry, "count")
+		    || !*cell)
+			continue;
+		const bool is_yes = means(entry, "success") || means(entry, "yes")
+				    || means(entry, "");
+		has_yes |= is_yes;
+		has_sign |= is_yes && title_equal(cell, "");
+		has_no |= !is_yes;
+	}
+	if (has_sign || (has_yes && !has_no))
+		json_object_del(cross, "word");
+}
+
+/* One question stands for all results that differ only in a number, as those of certificates do. */
+static int group_numbers(struct register_import *r, struct fault *f)
+{
+	json_t *all = json_copy(r->meanings), *entry;
+	const char *name;
+	char pattern[TEXT_MAX + 1];
+	int rc = 0;
+	json_object_foreach(all, name, entry)
+	{
+		if (rc < 0 || subject_of(entry) != &subjects[RESULT] || !means(entry, "")
+		    || number_in(entry, "remark")
+		    || !spelling_find_pattern(text_in(entry, "cell"), pattern))
+			continue;
+		json_t *group = learn(r, &subjects[RESULT], NULL, pattern, NULL, f);
+		rc = group ? 0 : -1;
+		add_count(group, (json_int_t)number_in(entry, "count"));
+		json_object_set_new(group, "example", json_text(text_in(entry, "cell")));
+		json_object_update_new(entry, json_pack("{s:s, s:i}", "word",
+							text_in(group, "word"), "count", 0));
+	}
+	json_decref(all);
+	return rc;
+}
+
+/* Counts a remark in its rows whose wipe is otherwise signed, and makes it their result. */
+static int apply_remark(struct register_import *r, json_t *entry, struct register_row **by_line,
+			struct fault *f)
+{
+	json_t *lines = json_object_get(entry, "lines");
+	const bool skips_dates = means(entry, "")
+				 && plan_setting_is(r->plan, MAP_WIPE_DATE, "unknown");
+	const bool is_result = number_in(entry, "remark") == REMARK_DENIAL
+				       ? !r->plan->is_trial || !means(entry, "")
+				       : !means(entry, "") && !means(entry, "success");
+	for (size_t k = json_array_size(lines); k-- > 0;) {
+		struct fields *cells =
+			&by_line[json_integer_value(json_array_get(lines, k))]->cells;
+		const struct row_wipe wipe = row_wipe(r, cells, 0);
+		const char *word = register_meaning(r, "wipe_result", wipe.result);
+		if (strcmp(word, "success") != 0 || (skips_dates && wipe.is_implied))
+			json_array_remove(lines, k);
+		else if (is_result
+			 && fields_set(cells, "wipe_result", text_in(entry, "cell"), f) < 0)
+			return -1;
+	}
+	add_count(entry, (json_int_t)json_array_size(lines));
+	return 0;
+}
+
+static int apply_remarks(struct register_import *r, struct register_row **by_line, struct fault *f)
+{
+	json_t *entry;
+	const char *name;
+	json_object_foreach(r->meanings, name, entry)
+	{
+		if (number_in(entry, "remark") && apply_remark(r, entry, by_line, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Removes the signs that mean no. The row may then imply another status. */
+static int apply_ticks(struct register_import *r, struct fields *cells, struct fault *f)
+{
+	for (const struct subject *s = subjects; s < subjects + SUBJECTS; s++) {
+		const char *cell = s->choices == ticks ? fields_value(cells, s->field) : NULL;
+		if (!cell || cell_has_date(cell) || !means(find_entry(r, s->field, cell), "no"))
+			continue;
+		fields_drop(cells, s->field);
+		if (!learn(r, &subjects[STATUS], NULL, row_status(cells), cells, f))
+			return -1;
+	}
+	return 0;
+}
+
+/* Names the rows whose wipe is signed beside a remark of that kind, which has no answer. */
+static void warn_of_remarks(struct register_import *r, enum remark_kind kind,
+			    struct register_row **by_line)
+{
+	struct buffer rows = { .max = FAULT_TEXT_MAX / 2 };
+	unsigned count = 0;
+	json_t *entry;
+	const char *name;
+	json_object_foreach(r->meanings, name, entry)
+	{
+		const json_t *lines = json_object_get(entry, "lines");
+		const bool is_meant = means(entry, "") && number_in(entry, "remark") == kind;
+		for (size_t k = 0; is_meant && k < json_array_size(lines); k++) {
+			const struct register_row *row =
+				by_line[json_integer_value(json_array_get(lines, k))];
+			if (count++ < ROWS_NAMED_MAX)
+				write_format(&rows, "%s%u (%s)", rows.used ? ", " : "",
+					     list_row_number(&r->plan->list, row->line), row->key);
+		}
+	}
+	if (count && kind == REMARK_PLAIN)
+		fault_set(plan_warning(r->plan), FAULT_INPUT,
+			  "wipes that have only a date, and a remark that may deny them: %u. They "
+			  "count as successful, so check these lines: %s",
+			  count, text_end(&rows));
+	else if (count)
+		fault_set(plan_warning(r->plan), FAULT_INPUT,
+			  "wipes whose row mentions a failure in another column: %u. They count as "
+			  "successful, so check these lines: %s",
+			  count, text_end(&rows));
+	buffer_clear(&rows);
+}
+
+static void warn_of_recipients(struct register_import *r)
+{
+	const json_t *entry = find_entry(r, "status", STATUS_OF_RECIPIENT);
+	if (means(entry, "stock") && !has_flag(entry, "is_answer"))
+		fault_set(plan_warning(r->plan), FAULT_INPUT,
+			  "rows that have a recipient but no exit, and stay in stock: %u. If these "
+			  "devices have left, add their status or the date of their exit",
+			  (unsigned)number_in(entry, "count"));
+}
+
+int register_settle_values(struct register_import *r, struct fault *f)
+{
+	unsigned last = 0;
+	for (const struct register_row *row = r->row; row < r->row + r->row_count; row++)
+		last = row->line > last ? row->line : last;
+	struct register_row **by_line = calloc(last + 1, sizeof(struct register_row *));
+	if (!by_line)
+		return fault_set(f, FAULT_IO, "no memory");
+	int rc = take_released_answers(r, f) < 0 ? -1 : group_numbers(r, f);
+	for (const struct subject *s = subjects; s < subjects + SUBJECTS; s++) {
+		if (s == &subjects[RESULT] || s->choices == ticks)
+			doubt_cross(r, s);
+	}
+	for (struct register_row *row = r->row; rc == 0 && row < r->row + r->row_count; row++) {
+		by_line[row->line] = row;
+		rc = apply_ticks(r, &row->cells, f);
+	}
+	if (rc == 0)
+		rc = apply_remarks(r, by_line, f);
+	if (rc == 0) {
+		warn_of_remarks(r, REMARK_PLAIN, by_line);
+		warn_of_remarks(r, REMARK_FAILURE, by_line);
+	}
+	if (rc == 0 && r->plan->is_trial)
+		warn_of_remarks(r, REMARK_DENIAL, by_line);
+	warn_of_recipients(r);
+	free(by_line);
 	return rc;
 }
 
@@ -327,7 +729,8 @@ int register_learn(struct register_import *r, const struct fields *cells, struct
 
 static bool is_open(const json_t *entry)
 {
-	return !*text_in(entry, "word") && !*text_in(entry, "listed_type");
+	return means(entry, "") && !*text_in(entry, "listed_type") && number_in(entry, "count")
+	       && !has_flag(entry, "is_optional");
 }
 
 /* Within a subject, the open values come first, and then the most frequent ones. */
@@ -370,19 +773,24 @@ static void ask_number(struct register_import *r, const json_t *entry)
 
 static void ask_value(struct register_import *r, const json_t *entry)
 {
-	const struct subject *s = &subjects[number_in(entry, "subject")];
+	const struct subject *s = subject_of(entry);
 	const char *cell = text_in(entry, "cell"), *word = text_in(entry, "word");
 	const bool french = r->plan->request->french, is_donor = s == &subjects[DONOR];
-	char key[KEY_SIZE_MAX], ask[4 * TEXT_MAX], subject[4 * TEXT_MAX];
+	char key[KEY_SIZE_MAX], ask[6 * TEXT_MAX], subject[4 * TEXT_MAX];
 	if (s == &subjects[STATUS] && !*cell && is_open(entry)
 	    && !list_column(&r->plan->list, "status")
-	    && doubt_lacking_field(r->plan, "status",
-				   N_("Does this column state what became of the devices?")))
+	    && doubt_lacking_field(
+		    r->plan, "status",
+		    N_("This column may state what became of the devices. What does it contain?")))
 		return;
 	snprintf(key, sizeof key, "%s:%s", s->field, cell);
-	snprintf(ask, sizeof ask, "%s %s", _(s->question), cell_label(s, cell));
 	snprintf(subject, sizeof subject, "%s%s%s", lists_label(s->field, french), _(": "),
 		 cell_label(s, cell));
+	snprintf(ask, sizeof ask, "%s %s",
+		 number_in(entry, "remark")
+			 ? _("What is the result of the wipe in the rows with this remark?")
+			 : _(s->question),
+		 s->choices == ticks ? subject : cell_label(s, cell));
 	if (is_open(entry))
 		fault_set(
 			question_refusal(r->plan), FAULT_INPUT,
@@ -393,11 +801,13 @@ static void ask_value(struct register_import *r, const json_t *entry)
 		question_add(
 			r->plan,
 			(struct list_question){
-				key, NEED_ANSWER, ask,
+				key, has_flag(entry, "is_optional") ? NEED_NOTHING : NEED_ANSWER,
+				ask,
 				_("Your answer applies to all rows with this value, also in later imports."),
 				subject, .choices = subject_choices(s, french),
 				.answer = *word ? word : NULL,
-				.count = (unsigned)number_in(entry, "count") });
+				.count = (unsigned)number_in(entry, "count"),
+				.examples = text_in(entry, "example") });
 	if (is_donor)
 		ask_number(r, entry);
 }
@@ -405,7 +815,7 @@ static void ask_value(struct register_import *r, const json_t *entry)
 /* Version 1.3.0 gave the open values in this form. */
 static json_t *released_question(const struct register_import *r, const json_t *entry)
 {
-	const struct subject *s = &subjects[number_in(entry, "subject")];
+	const struct subject *s = subject_of(entry);
 	const char *cell = text_in(entry, "cell");
 	const bool is_donor = s == &subjects[DONOR];
 	return json_pack("{s:s, s:s, s:s, s:o, s:s?, s:b}", "field", s->field, "cell", cell, "ask",
@@ -414,8 +824,28 @@ static json_t *released_question(const struct register_import *r, const json_t *
 			 is_donor && *cell && !*text_in(entry, "number"));
 }
 
+/* Marks the remarks that need no answer. A person who accepts dates as successes judges a few. */
+static void mark_optional_remarks(const struct register_import *r)
+{
+	unsigned plain = 0;
+	json_t *entry;
+	const char *name;
+	json_object_foreach(r->meanings, name, entry)
+		plain += number_in(entry, "remark") == REMARK_PLAIN && is_open(entry);
+	const bool asks_plain = r->plan->request->is_attended && plain <= REMARKS_ASKED_MAX
+				&& plan_setting_is(r->plan, MAP_WIPE_DATE, "success");
+	json_object_foreach(r->meanings, name, entry)
+	{
+		const uint64_t kind = number_in(entry, "remark");
+		if (kind == REMARK_FAILURE || (kind == REMARK_PLAIN && !asks_plain)
+		    || (kind == REMARK_DENIAL && r->plan->is_trial))
+			json_object_set_new(entry, "is_optional", json_true());
+	}
+}
+
 void register_ask_values(struct register_import *r)
 {
+	mark_optional_remarks(r);
 	json_t **all = calloc(json_object_size(r->meanings) + 1, sizeof(json_t *));
 	unsigned count = 0, unknown_donors = 0, shown[SUBJECTS] = { 0 };
 	for (void *at = json_object_iter(r->meanings); all && at;
@@ -448,12 +878,11 @@ void register_ask_values(struct register_import *r)
 }
 
 /* The address book alone remembers a private donor, so that forgetting them leaves nothing. */
-static int save_entry(const struct register_import *r, const char *key, const json_t *entry,
-		      struct fault *f)
+static int save_entry(const struct register_import *r, const json_t *entry, struct fault *f)
 {
 	char hex[2 * HASH_SIZE + 1], number[SIRET_SIZE + 2];
 	const char *word = text_in(entry, "word"), *cell = text_in(entry, "cell");
-	if (!strncmp(key, "donor:", strlen("donor:")) && *cell) {
+	if (subject_of(entry) == &subjects[DONOR] && *cell) {
 		const char *type = *word ? word
 					 : register_meaning(r, "donor_type",
 							    text_in(entry, "listed_type"));
@@ -465,8 +894,9 @@ static int save_entry(const struct register_import *r, const char *key, const js
 		if (donor_save(r->home, &d, false, f) < 0 && f->code != FAULT_INPUT)
 			return -1;
 	}
-	return json_is_true(json_object_get(entry, "is_answer"))
-		       ? answer_save(r->home, SAVED_MEANING, hash_key(key, hex), word, f)
+	return has_flag(entry, "is_answer")
+		       ? saved_answers_set(r->db, SAVED_MEANING, make_stored_key(r, entry, hex),
+					   word, f)
 		       : 0;
 }
 
@@ -474,7 +904,7 @@ int register_save_answers(const struct register_import *r, struct fault *f)
 {
 	for (void *at = json_object_iter(r->meanings); at;
 	     at = json_object_iter_next(r->meanings, at)) {
-		if (save_entry(r, json_object_iter_key(at), json_object_iter_value(at), f) < 0)
+		if (save_entry(r, json_object_iter_value(at), f) < 0)
 			return -1;
 	}
 	return 0;

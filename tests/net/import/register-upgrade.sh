@@ -48,7 +48,8 @@ says 'low income' trac shop household 5CG8303CCC
 say "the steps of the changelog"
 assert_json '[.[] | .identifiers[0].value] | index("5CG8306FFF")' eval \
 	"trac shop export events -q | jq -s 'map(select(.kind == \"data_erased\" and .body.tool == \"unknown\"))'"
-refused 65 '"ShredOS" may state the results' import guessed
+import guessed >"$WORK/said" 2>&1
+grep -q '"ShredOS" may state the results' "$WORK/said" || fail "no warning: $(cat "$WORK/said")"
 echo 'ShredOS -> wipe_result' >>"$WORK/map"
 assert_json '.history.counts | [.withdrawn, .new] == [1, 0]' import guessed --json
 data_is 5CG8305EEE true
