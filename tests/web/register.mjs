@@ -1,4 +1,5 @@
 // A new workshop brings its spreadsheet: it answers once, sees the outcome, and corrects a price.
+// In another sheet, it takes a tick back and uses a row again.
 import { execFileSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import { check, person } from "./lib.mjs"
@@ -8,16 +9,23 @@ const trac = (...words) => JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, ..
 const p = await person()
 const { page } = p
 
-async function choose(price) {
+async function upload(text) {
 	const path = HOME_DIR + "-suivi.csv"
-	writeFileSync(path, `Date d'entrée;Donateur;Type;Marque;N° de série;Effacé le;Statut;Date de sortie;Client;Prix
+	writeFileSync(path, text)
+	await p.choose([path])
+	await page.waitForURL(/import\/[0-9a-f]{16}/)
+}
+const choose = price => upload(`Date d'entrée;Donateur;Type;Marque;N° de série;Effacé le;Statut;Date de sortie;Client;Prix
 15/01/2024;Mairie de Labège;Portable;HP;5CG8301AAA;19/01/2024;Vendu;20/02/2024;Awa Diallo;${price}
 15/01/2024;Mairie de Labège;Portable;HP;5CG8302BBB;;Parti;20/02/2024;;
 16/01/2024;Particulier;Portable;HP;5CG8303CCC;19/01/2024;En stock;;;
 `)
-	await p.choose([path])
-	await page.waitForURL(/import\/[0-9a-f]{16}/)
-}
+const chooseLoans = (tick, loan) => upload(`Date d'entrée;Donateur;Marque;N° de série;Effacé;Statut;Date de sortie;Client
+15/01/2024;Particulier;HP;5CG8304DDD;${tick};En stock;;
+15/01/2024;Particulier;HP;5CG8305EEE;Oui;Prêté;${loan}
+15/01/2024;Particulier;HP;5CG8306FFF;Oui;En stock;;
+`)
+const data = serial => trac("show", serial).devices[0].data
 const row = name => page.getByRole("row", { name }).waitFor()
 async function record() {
 	await page.getByRole("button", { name: "Enregistrer 3" }).click()
@@ -48,4 +56,25 @@ await choose(70)
 await row(/80,00.*-> 70,00/)
 await record()
 check(trac("indicators", "I25").figures[0].numerator === 7000, "the sale is not corrected")
+
+await p.go("/import")
+await chooseLoans("Oui", "20/02/2024;Famille A")
+await page.getByRole("button", { name: "Continuer" }).click()
+await page.getByLabel("Des lignes n").selectOption("estimate")
+await page.getByRole("button", { name: "Continuer" }).click()
+await record()
+check(data("5CG8304DDD") === "erased" && data("5CG8305EEE") === "erased", "a tick is no wipe")
+
+await p.go("/import")
+await chooseLoans("Non", "20/10/2024;Famille B")
+const reuse = page.getByLabel(/5CG8305EEE .* 20\/02\/2024/)
+check(await reuse.inputValue() === "", "the question has a default")
+await p.look("register-reused")
+await reuse.selectOption("returned")
+await page.getByRole("button", { name: "Continuer" }).click()
+await row(/Retours.* 1/)
+await row(/effacement 5CG8304DDD/)
+await p.look("register-returned")
+await record()
+check(data("5CG8304DDD") !== "erased" && data("5CG8305EEE") !== "erased", "a wipe still counts")
 await p.close()

@@ -33,6 +33,7 @@ enum register_count {
 	COUNT_ERASED_BY_RESULT,
 	COUNT_ERASED_BY_DATE,
 	COUNT_ALARMS,
+	COUNT_RETURNS,
 	COUNT_ESTIMATED,
 	COUNT_UNDATED_WIPES,
 	COUNT_REFUSED,
@@ -54,9 +55,11 @@ struct register_row {
 	char *key;                      /* owned; the normalised identifier of its device */
 	char *former;                   /* owned; its key before a confirmed correction, or NULL */
 	uint8_t arrival[EVENT_ID_SIZE]; /* the id of its arrival, or zeros */
+	uint32_t last_arrival;          /* the id_family() of that id at the last import, or 0 */
 	bool is_refused;
 	bool is_repeated;   /* A later sheet continues this stay. */
 	bool is_renumbered; /* The row corrects the number or the maker of its device. */
+	bool is_asked;      /* The plan has the question whether its device came back. */
 	bool may_be_tagged; /* Its device may be recorded with only its inventory number. */
 };
 
@@ -74,6 +77,7 @@ struct row_step {
 	int64_t day; /* noon in UTC of its date, or of the estimate */
 	uint8_t id[EVENT_ID_SIZE];
 	bool is_new;                 /* The event is to be recorded. */
+	bool follows_return;         /* An equal event before the return is another one. */
 	const struct life_line *old; /* the event that is edited, replaced or withdrawn, or NULL */
 	struct fields changes;       /* the edit of that event; empty for any other change */
 	Trac__Event *edited;         /* owned; the result of that edit */
@@ -93,12 +97,15 @@ struct row_hashes {
 struct row_plan {
 	struct register_row *row;
 	struct row_step step[ROW_STEPS];
+	struct row_step comeback;     /* the return that a row which is used again implies */
+	struct row_step naming;       /* the change of a recorded edit of the device */
 	enum register_count fate;     /* of its last exit */
 	const struct lives *lives;    /* all devices that were looked up with it */
 	const struct life *life;      /* its device as it is recorded, or NULL */
 	unsigned begin, end;          /* the lines of the row's stay in that history */
 	const struct row_plan *later; /* the next row with the same key, or NULL */
 	bool is_undone;
+	bool is_mistake;  /* An answer calls the recorded exit a mistake. */
 	bool has_earlier; /* An earlier import has stored `earlier`. */
 	struct row_hashes hashes, earlier;
 	struct fields links[2]; /* the events that give the device the identifiers that it lacks */
@@ -120,14 +127,15 @@ struct register_import {
 	struct private_db *db;
 	unsigned row_count, row_capacity;
 	struct register_row *row; /* sorted by key and by date of arrival */
-	json_t *meanings;         /* by field and folded cell */
+	json_t *meanings;         /* by field and value */
 	json_t *questions;        /* the open ones about values, as REGISTER_JSON describes them */
 	json_t *corrections;      /* NULL until the outcome is known */
 	unsigned count[REGISTER_COUNTS];
 	unsigned outcome[REGISTER_COUNTS]; /* those counts at the end of the plan */
-	bool is_repeated;   /* Half of the rows of the last import are still there. */
-	bool has_loans;     /* A status means that a device is lent. */
-	unsigned supported; /* a bit for each group of indicators that a row supports */
+	bool is_repeated;     /* Half of the rows of the last import are still there. */
+	bool has_loans;       /* A status means that a device is lent. */
+	unsigned reused_rows; /* that have an answer */
+	unsigned supported;   /* a bit for each group of indicators that a row supports */
 	struct cell_hashes cells;
 	struct buffer shelves; /* the id of an arrival and its placement, for each shelf to store */
 	struct copies copies;
@@ -169,11 +177,16 @@ const char *row_status(const struct fields *cells);
 
 /* --- register_dates.c: the days of the steps --- */
 
+/* Returns noon in UTC of the event's day. */
+int64_t line_day(const struct life_line *line);
+bool line_is_estimated(const struct life_line *line);
 /* Parses the cell of a step. A tick or NULL leaves the period empty. */
 int period_read(const char *cell, struct period *out, struct fault *f);
 /* Returns true if a day within that period needs consent, because the period is longer than a month
  * or has no valid start. */
 bool period_is_vague(struct period p);
+/* Sets the date of a step, which is marked as estimated unless its cell states that day. */
+int row_step_set_day(struct row_step *s, int64_t day, struct fault *f);
 /* Gives each step its day. A step with a vague period gets an estimate, or else is removed or
  * refuses the row. */
 int row_plan_date(struct register_import *r, struct row_plan *p, struct fault *f);
@@ -187,6 +200,11 @@ int register_ask_gaps(struct register_import *r, struct fault *f);
 /* Fills and validates the steps. Call row_plan_clear() also after a failure. */
 int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f);
 void row_plan_clear(struct row_plan *p);
+/* Adds the kind of event and the identifiers of the row. */
+int row_step_begin(const struct row_plan *p, struct row_step *s, const char *kind, struct fault *f);
+bool row_step_is_loan(const struct row_step *s);
+/* Accepts NULL. */
+bool line_is_loan(const struct life_line *line);
 /* Appends the fields that are recorded. */
 int row_step_copy_stated(const struct row_step *s, struct fields *out, struct fault *f);
 /* Returns the event of a step, which unpack_free() frees, or NULL. It stores no name. */
@@ -201,13 +219,23 @@ int changes_read(struct register_import *r, struct row_plan *p, const uint8_t *a
 		 struct fault *f);
 /* Returns true if the cell for a field differs from that of the last import. */
 bool changes_has(const struct row_plan *p, unsigned step, const char *field);
-/* Returns true if the list has a column for that step. */
-bool changes_may_withdraw(const struct register_import *r, unsigned step);
+/* Returns true if the last import had a value for that field. */
+bool changes_had(const struct row_plan *p, unsigned step, const char *field);
+/* Returns true if any field of a step has changed, apart from its date. */
+bool changes_has_detail(const struct row_plan *p, unsigned step);
+/* Returns true if the list has a column that could state a step which the row lacks. `recorded` is
+ * the event of that step, or NULL for any. */
+bool changes_may_withdraw(const struct register_import *r, const struct row_plan *p, unsigned step,
+			  const struct life_line *recorded);
 /* Finds the edit of a step's event. Without earlier hashes, the cells are compared with `first`,
  * the version that an import has recorded. */
 int changes_find_edit(struct register_import *r, struct row_plan *p, unsigned step,
 		      const struct life_line *current, const struct life_line *first,
 		      struct fault *f);
+/* An edit of a device repeats its type and its model, and so would hide a later change of these
+ * cells. Sets p->naming to change that edit too. `edit` may be NULL. */
+int changes_follow_edit(struct register_import *r, struct row_plan *p, const struct life_line *edit,
+			struct fault *f);
 /* Queues the hashes of a row. changes_store() must wait until its events are recorded. */
 void changes_queue(struct register_import *r, const struct row_plan *p);
 int changes_store(struct register_import *r, struct fault *f);
@@ -222,8 +250,6 @@ bool line_has_mark(const struct life_line *line, unsigned kind);
 const uint8_t *line_id(const struct life_line *line);
 /* Returns a number, never 0, that all versions of an event share. */
 uint32_t id_family(const uint8_t *id);
-/* Returns noon in UTC of the event's day. */
-int64_t line_day(const struct life_line *line);
 /* Returns the marked event of which a line is a version, or NULL. */
 const struct life_line *line_find_marked(const struct lives *all, const struct life_line *line,
 					 unsigned kind);
@@ -233,13 +259,27 @@ struct logged_stay {
 	const struct life_line *own[ROW_STEPS];   /* those of a register */
 	const struct life_line *other[ROW_STEPS]; /* all others */
 	int64_t from, until;                      /* its first day, and that of its exit or 0 */
+	const struct life_line *left, *back;      /* its last exit, and the return after that */
+	const struct life_line *edit;             /* the last edit of the device */
 	bool has_other;
 };
 /* Finds the stay from p->end on whose period overlaps that of the row, and sets p->begin and
  * p->end. */
 struct logged_stay stay_find(const char *member, struct row_plan *p);
+/* Finds the stay with the arrival that the last import has stored for the row, likewise. */
+struct logged_stay stay_find_saved(const char *member, struct row_plan *p);
+/* Moves the estimated days of a row after the events of its stay that must precede them. */
+int stay_delay_estimates(const char *member, struct row_plan *p, const struct logged_stay *stay,
+			 struct fault *f);
 /* Returns the day of the exit after which the device has not come back, or 0. */
 int64_t row_plan_until(const struct row_plan *p);
+
+/* --- register_reuse.c: rows that are used again --- */
+
+/* Asks whether a changed exit was a mistake. If the device came back, plans its return, and removes
+ * the earlier steps from `stay`. */
+int row_plan_check_reuse(struct register_import *r, struct row_plan *p, struct logged_stay *stay,
+			 struct fault *f);
 
 /* --- register_match.c: what to record --- */
 

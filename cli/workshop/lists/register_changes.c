@@ -119,16 +119,52 @@ static bool has_column(const struct list *l, unsigned step, unsigned field)
 	       || (!strcmp(t->field, "note") && has_passed(l, PASSED_NOTE));
 }
 
-bool changes_may_withdraw(const struct register_import *r, unsigned step)
+static bool may_withdraw_exit(const struct list *l, const struct row_plan *p,
+			      const struct life_line *recorded)
+{
+	const Trac__Event *e = recorded ? recorded->input->event : NULL;
+	const bool is_hand_over = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	/* The name of a sheet is a status too. */
+	if (list_has(l, "status") || fields_value(&p->row->cells, "status")
+	    || list_has(l, "left_on") || list_has(l, "sold_on"))
+		return true;
+	if (list_has(l, "recycled_on")
+	    && (!e || e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER))
+		return true;
+	if (e && !is_hand_over)
+		return false;
+	return list_has(l, "recipient") || list_has(l, "person")
+	       || (list_has(l, "lent_on") && (!e || line_is_loan(recorded)))
+	       || (list_has(l, "given_on")
+		   && (!e || e->made_available->mode == TRAC__MODE__DONATION));
+}
+
+/* A success that lacks only the column of its date is not taken back. */
+static bool may_withdraw_wipe(const struct register_import *r, const struct row_plan *p,
+			      unsigned disk)
+{
+	char name[FIELD_NAME_SIZE];
+	snprintf(name, sizeof name, "wipe%.0u_result", disk ? disk + 1 : 0);
+	const char *result = row_wipe(r, &p->row->cells, disk).result;
+	return has_date_column(&r->plan->list, ROW_WIPE + disk)
+	       || (list_has(&r->plan->list, name)
+		   && strcmp(register_meaning(r, "wipe_result", result), "success") != 0);
+}
+
+bool changes_may_withdraw(const struct register_import *r, const struct row_plan *p, unsigned step,
+			  const struct life_line *recorded)
 {
 	const struct list *l = &r->plan->list;
 	if (step == ROW_DESCRIPTION)
 		return (r->cells.stated[step] & ~(UINT64_C(1) << DEVICE_TYPE)) >> DISKS;
+	if (1u << step & WIPES)
+		return may_withdraw_wipe(r, p, step - ROW_WIPE);
+	/* Without a column of returns, the status states that a loan has ended. */
+	if (step == ROW_RETURN && recorded && line_is_estimated(recorded) && list_has(l, "status"))
+		return true;
 	if (step == ROW_SECOND_EXIT && !has_date_column(l, ROW_RETURN))
 		return false;
-	if (1u << step & EXITS)
-		return list_has(l, "status") || list_has(l, "left_on") || list_has(l, "sold_on");
-	return has_date_column(l, step);
+	return 1u << step & EXITS ? may_withdraw_exit(l, p, recorded) : has_date_column(l, step);
 }
 
 int changes_open(struct register_import *r, struct fault *f)
@@ -230,7 +266,7 @@ static bool is_stated(const struct register_import *r, const struct row_plan *p,
 	if (!(r->cells.stated[step] >> field & 1))
 		return false;
 	if (!p->step[step].event.count)
-		return changes_may_withdraw(r, step);
+		return changes_may_withdraw(r, p, step, NULL);
 	return field != RESULT || !row_wipe(r, &p->row->cells, step - ROW_WIPE).is_implied;
 }
 
@@ -330,12 +366,40 @@ int changes_store(struct register_import *r, struct fault *f)
 
 /* --- edits --- */
 
-bool changes_has(const struct row_plan *p, unsigned step, const char *field)
+static unsigned find_tracked(const char *field)
 {
 	unsigned i = 0;
 	while (strcmp(tracked[i].field, field) != 0)
 		i++;
+	return i;
+}
+
+bool changes_has(const struct row_plan *p, unsigned step, const char *field)
+{
+	const unsigned i = find_tracked(field);
 	return p->hashes.of[step][i] != p->earlier.of[step][i];
+}
+
+bool changes_had(const struct row_plan *p, unsigned step, const char *field)
+{
+	return p->earlier.of[step][find_tracked(field)];
+}
+
+bool changes_has_detail(const struct row_plan *p, unsigned step)
+{
+	return memcmp(&p->hashes.of[step][KIND], &p->earlier.of[step][KIND],
+		      (TRACKED - KIND) * sizeof(uint32_t))
+	       != 0;
+}
+
+/* An estimate follows the dates from which it was made, although it has no column. */
+static bool has_new_estimate(const struct row_plan *p, unsigned step,
+			     const struct life_line *current)
+{
+	bool has_new_date = false;
+	for (unsigned k = 0; k < ROW_STEPS; k++)
+		has_new_date |= changes_has(p, k, "date");
+	return has_new_date && !p->step[step].stated.from && line_is_estimated(current);
 }
 
 /* Returns true if the event's kind has the field. */
@@ -384,7 +448,8 @@ static int compare_with(struct register_import *r, const struct row_plan *p, uns
 }
 
 static int collect_changes(struct register_import *r, struct row_plan *p, unsigned step,
-			   const struct life_line *first, struct fault *f)
+			   const struct life_line *current, const struct life_line *first,
+			   struct fault *f)
 {
 	struct fields *out = &p->step[step].changes;
 	Trac__Event *whole = NULL;
@@ -401,6 +466,7 @@ static int collect_changes(struct register_import *r, struct row_plan *p, unsign
 	for (unsigned i = 0; rc == 0 && i < TRACKED; i++) {
 		/* A sale needs its price, and a donor needs its type. */
 		const bool is_needed = (has_new_mode && !strcmp(tracked[i].field, "price_cents"))
+				       || (i == DATE && has_new_estimate(p, step, current))
 				       || (i == DONOR_TYPE && step == ROW_ARRIVAL
 					   && changes_has(p, step, "donor"));
 		if ((is_needed || p->hashes.of[step][i] != p->earlier.of[step][i])
@@ -410,14 +476,11 @@ static int collect_changes(struct register_import *r, struct row_plan *p, unsign
 	return rc;
 }
 
-int changes_find_edit(struct register_import *r, struct row_plan *p, unsigned step,
-		      const struct life_line *current, const struct life_line *first,
-		      struct fault *f)
+/* Applies the changes of a step to its event, and drops them if nothing differs. */
+static int try_changes(struct register_import *r, struct row_step *s,
+		       const struct life_line *current, struct fault *f)
 {
-	struct row_step *s = &p->step[step];
 	Trac__Event *whole = NULL;
-	if (collect_changes(r, p, step, first, f) < 0)
-		return -1;
 	if (!s->changes.count)
 		return 0;
 	s->differences = json_array();
@@ -431,4 +494,31 @@ int changes_find_edit(struct register_import *r, struct row_plan *p, unsigned st
 	else
 		fields_clear(&s->changes);
 	return s->edited ? 0 : -1;
+}
+
+int changes_find_edit(struct register_import *r, struct row_plan *p, unsigned step,
+		      const struct life_line *current, const struct life_line *first,
+		      struct fault *f)
+{
+	return collect_changes(r, p, step, current, first, f) < 0
+		       ? -1
+		       : try_changes(r, &p->step[step], current, f);
+}
+
+int changes_follow_edit(struct register_import *r, struct row_plan *p, const struct life_line *edit,
+			struct fault *f)
+{
+	if (!edit || !p->has_earlier)
+		return 0;
+	const Trac__Identified *named = edit->input->event->identified;
+	const char *type = fields_value(&p->row->cells, "device_type"),
+		   *model = fields_value(&p->row->cells, "model");
+	const bool has_new_model = (named->brand || named->model)
+				   && changes_has(p, ROW_ARRIVAL, "model");
+	if (changes_has(p, ROW_ARRIVAL, "device_type")
+	    && fields_add(&p->naming.changes, "device_type", type ? type : "", f) < 0)
+		return -1;
+	if (has_new_model && fields_add(&p->naming.changes, "model", model ? model : "", f) < 0)
+		return -1;
+	return try_changes(r, &p->naming, edit, f);
 }

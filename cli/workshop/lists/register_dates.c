@@ -5,6 +5,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell_date.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/calendar/commune.h"
 #include "proto/input/input.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -17,6 +18,18 @@ static int64_t noon_of(int year, int month, int day)
 					    .month = (month - 1) % 12 + 1,
 					    .day = day,
 					    .hour = 12 });
+}
+
+int64_t line_day(const struct life_line *line)
+{
+	struct civil c;
+	civil_from_ms(line->input->event->time_ms, event_zone(line->input->event), &c);
+	return noon_of(c.year, c.month, c.day);
+}
+
+bool line_is_estimated(const struct life_line *line)
+{
+	return line->input->event->estimated;
 }
 
 int period_read(const char *cell, struct period *out, struct fault *f)
@@ -92,15 +105,18 @@ static int refuse_undated(const struct row_plan *p, unsigned kind, struct fault 
 			 quote_text(row_status(&p->row->cells)).text);
 }
 
-static int set_day(struct row_step *s, int64_t day, struct fault *f)
+int row_step_set_day(struct row_step *s, int64_t day, struct fault *f)
 {
 	char text[40];
 	struct civil c;
 	civil_from_ms(day, 0, &c);
 	snprintf(text, sizeof text, "%04d-%02d-%02d", c.year, c.month, c.day);
 	s->day = day;
-	return fields_say(&s->event, f, "date", text, FIELD_ESTIMATED,
-			  s->stated.from == day && s->stated.until == day ? NULL : "yes", NULL);
+	if (fields_set(&s->event, "date", text, f) < 0)
+		return -1;
+	return s->stated.from == day && s->stated.until == day
+		       ? 0
+		       : fields_set(&s->event, FIELD_ESTIMATED, "yes", f);
 }
 
 int row_plan_date(struct register_import *r, struct row_plan *p, struct fault *f)
@@ -113,7 +129,7 @@ int row_plan_date(struct register_import *r, struct row_plan *p, struct fault *f
 		const bool is_work = k >= ROW_WIPE && k <= ROW_DECLARATION;
 		const int64_t day = may_estimate || !period_is_vague(s->stated) ? estimate(p, k)
 										: 0;
-		if (day ? set_day(s, day, f) < 0
+		if (day ? row_step_set_day(s, day, f) < 0
 			: (!is_work || s->stated.from) && refuse_undated(p, k, f) < 0)
 			return -1;
 		if (day)

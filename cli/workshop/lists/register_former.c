@@ -12,30 +12,45 @@
 #include "proto/event/keys.h"
 #include "proto/tree/digest.h"
 
+/* A row's content is hashed with and without the steps after its arrival. Version 1.4.0 stored the
+ * first hash in all eight bytes. */
+enum { WHOLE_ROW, ARRIVAL_ONLY, CONTENTS };
 struct saved_row {
-	uint8_t key[8], content[8], arrival[EVENT_ID_SIZE];
+	uint8_t key[8], content[CONTENTS][4], arrival[EVENT_ID_SIZE];
 };
+/* The most new rows with which a vanished one is compared. */
+#define CANDIDATES_MAX 200
 #define LAST_REGISTER "last"
 #define SAVED_ROW_TEXT (2 * sizeof(struct saved_row))
 
-static struct saved_row describe(const struct register_row *row)
+static void hash_content(const struct register_row *row, unsigned part, uint8_t out[4])
 {
+	enum { ARRIVAL_CELLS = 4 };
 	static const char *const compared[] = {
 		"arrived_on", "device_type", "model",   "asset_tag",
 		"wiped_on",   "left_on",     "sold_on", "given_on"
 	};
-	struct saved_row s;
 	struct digest d;
 	struct hash h;
-	hash_bytes(row->key, strlen(row->key), &h);
-	memcpy(s.key, h.b, sizeof s.key);
 	digest_init(&d);
 	for (size_t k = 0; k < sizeof compared / sizeof *compared; k++) {
-		const char *value = fields_value(&row->cells, compared[k]);
+		const char *value = part == WHOLE_ROW || k < ARRIVAL_CELLS
+					    ? fields_value(&row->cells, compared[k])
+					    : NULL;
 		digest_add(&d, value ? value : "", value ? strlen(value) + 1 : 1);
 	}
 	digest_end(&d, &h);
-	memcpy(s.content, h.b, sizeof s.content);
+	memcpy(out, h.b, 4);
+}
+
+static struct saved_row describe(const struct register_row *row)
+{
+	struct saved_row s;
+	struct hash h;
+	hash_bytes(row->key, strlen(row->key), &h);
+	memcpy(s.key, h.b, sizeof s.key);
+	for (unsigned part = 0; part < CONTENTS; part++)
+		hash_content(row, part, s.content[part]);
 	memcpy(s.arrival, row->arrival, EVENT_ID_SIZE);
 	return s;
 }
@@ -44,9 +59,16 @@ static struct saved_row describe(const struct register_row *row)
 struct comparison {
 	unsigned count;
 	struct saved_row *saved;
+	char **former; /* for each saved row that has vanished and is not paired, its number or "" */
 	bool *is_paired; /* for each present row */
-	struct hashtable saved_keys, keys, new_contents;
+	struct hashtable saved_keys, keys, new_contents[CONTENTS];
 };
+
+static void take_arrival(struct register_row *row, const struct saved_row *s)
+{
+	memcpy(row->arrival, s->arrival, EVENT_ID_SIZE);
+	row->last_arrival = id_family(s->arrival);
+}
 
 static int read_saved(const struct register_import *r, struct comparison *c, struct fault *f)
 {
@@ -58,8 +80,9 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 	if (rc == 0 && !text.used)
 		rc = answer_recall(r->home, SAVED_REGISTER, LAST_REGISTER, &text, f);
 	c->saved = calloc(text.used / SAVED_ROW_TEXT + 1, sizeof *c->saved);
+	c->former = calloc(text.used / SAVED_ROW_TEXT + 1, sizeof(char *));
 	c->is_paired = calloc(r->row_count + 1, sizeof *c->is_paired);
-	bool is_full = !c->saved || !c->is_paired;
+	bool is_full = !c->saved || !c->former || !c->is_paired;
 	for (size_t at = 0; !is_full && at + SAVED_ROW_TEXT <= text.used; at += SAVED_ROW_TEXT) {
 		memcpy(hex, text.data + at, SAVED_ROW_TEXT);
 		if (hex_read((uint8_t *)&c->saved[c->count], sizeof *c->saved, hex) == 0) {
@@ -74,10 +97,14 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 					  && (fields_value(&r->row[k].cells, "serial")
 					      || fields_value(&r->row[k].cells, "imei"));
 		if (known != HASHTABLE_END)
-			memcpy(r->row[k].arrival, c->saved[known].arrival, EVENT_ID_SIZE);
-		const uint64_t content = get_u64(known == HASHTABLE_END ? s.content : s.key);
-		is_full = hashtable_add(&c->keys, get_u64(s.key)) < 0
-			  || hashtable_add(&c->new_contents, content) < 0;
+			take_arrival(&r->row[k], &c->saved[known]);
+		is_full = hashtable_add(&c->keys, get_u64(s.key)) < 0;
+		for (unsigned part = 0; part < CONTENTS; part++)
+			is_full |= hashtable_add(&c->new_contents[part],
+						 known == HASHTABLE_END
+							 ? hash_number(get_u32(s.content[part]))
+							 : get_u64(s.key))
+				   < 0;
 	}
 	buffer_clear(&text);
 	return is_full ? fault_set(f, FAULT_IO, "no memory") : rc;
@@ -115,7 +142,7 @@ static bool ask_pair(struct register_import *r, const struct register_row *row, 
 	snprintf(key, sizeof key, "corrects:%s", row->key);
 	snprintf(ask, sizeof ask,
 		 _("The row of %s is gone, and the new row of %s has the same "
-		   "dates and model. Is this a corrected number?"),
+		   "arrival and model. Is this a corrected number?"),
 		 former, row->key);
 	const char *answer = fields_value(&r->plan->map.values, key);
 	answer = question_add(
@@ -131,31 +158,88 @@ static bool ask_pair(struct register_import *r, const struct register_row *row, 
 	return answer && !strcmp(answer, "yes");
 }
 
-/* Pairs a row that has disappeared with a new one that has the same content. */
-static int pair(struct register_import *r, struct comparison *c, const struct saved_row *s,
-		struct fault *f)
+/* Returns the length of the part in which two numbers differ. */
+static size_t distance(const char *a, const char *b)
+{
+	for (; *a && *a == *b; a++)
+		b++;
+	size_t size_a = strlen(a), size_b = strlen(b);
+	for (; size_a && size_b && a[size_a - 1] == b[size_b - 1]; size_a--)
+		size_b--;
+	return size_a > size_b ? size_a : size_b;
+}
+
+/* Returns the new row with that content whose number is most like `former`, or HASHTABLE_END. */
+static uint32_t find_new_row(const struct register_import *r, const struct comparison *c,
+			     unsigned part, const uint8_t content[4], const char *former)
+{
+	const struct hashtable *rows = &c->new_contents[part];
+	uint32_t best = HASHTABLE_END, k = hashtable_find(rows, hash_number(get_u32(content)));
+	for (unsigned n = 0; k != HASHTABLE_END && n < CANDIDATES_MAX;
+	     k = hashtable_next(rows, k)) {
+		n += !c->is_paired[k];
+		if (!c->is_paired[k]
+		    && (best == HASHTABLE_END
+			|| distance(former, r->row[k].key) < distance(former, r->row[best].key)))
+			best = k;
+	}
+	return best;
+}
+
+/* The ways to pair a vanished row with a new one, from the most certain. */
+static const struct pairing {
+	unsigned saved, present; /* the contents that are equal */
+	size_t distance_max;     /* of the numbers */
+} pairings[] = {
+	{ WHOLE_ROW, WHOLE_ROW, 1 },
+	{ ARRIVAL_ONLY, ARRIVAL_ONLY, 1 },
+	{ ARRIVAL_ONLY, ARRIVAL_ONLY, 2 },
+	{ WHOLE_ROW, WHOLE_ROW, TEXT_MAX },
+	{ ARRIVAL_ONLY, ARRIVAL_ONLY, TEXT_MAX },
+	/* A row that had only its arrival, as version 1.4.0 has stored it. */
+	{ WHOLE_ROW, ARRIVAL_ONLY, TEXT_MAX },
+};
+
+/* Reads the number of a vanished row from the log, or leaves it empty. */
+static int read_former(struct register_import *r, const struct saved_row *s, char **out,
+		       struct fault *f)
 {
 	char id[2 * EVENT_ID_SIZE + 1], reference[REFERENCE_MAX], former[TEXT_MAX + 1] = "";
-	uint32_t k = hashtable_find(&c->new_contents, get_u64(s->content));
-	while (k != HASHTABLE_END && c->is_paired[k])
-		k = hashtable_next(&c->new_contents, k);
 	hex_write(id, s->arrival, EVENT_ID_SIZE);
-	const int is_found = k == HASHTABLE_END ? 0 : given_id_find(r->batch, id, reference, f);
+	const int is_found = given_id_find(r->batch, id, reference, f);
 	if (is_found < 0 || (is_found && read_device(r->home, reference, former, f) < 0))
 		return -1;
-	struct register_row *row = *former ? &r->row[k] : NULL;
-	if (row)
-		c->is_paired[k] = true;
-	/* An edit has given the device this number already, or it had only its inventory number. */
-	if (row && (!strcmp(former, row->key) || is_tag_of(row, former)))
+	free(*out);
+	*out = strdup(former);
+	return 0;
+}
+
+/* Pairs a row that has disappeared with a new one. */
+static int pair(struct register_import *r, struct comparison *c, unsigned at,
+		const struct pairing *way, struct fault *f)
+{
+	const struct saved_row *s = &c->saved[at];
+	if (find_new_row(r, c, way->present, s->content[way->saved], "") == HASHTABLE_END)
 		return 0;
-	if (!row || !ask_pair(r, row, former)) {
-		r->count[COUNT_MISSING]++;
+	if (!*c->former[at] && read_former(r, s, &c->former[at], f) < 0)
+		return -1;
+	char *former = c->former[at];
+	const uint32_t k = find_new_row(r, c, way->present, s->content[way->saved], former);
+	struct register_row *row = &r->row[k];
+	if (!*former || distance(former, row->key) > way->distance_max)
+		return 0;
+	c->is_paired[k] = true;
+	c->former[at] = NULL;
+	/* An edit has given the device this number already, or it had only its inventory number. */
+	const bool is_known = !strcmp(former, row->key) || is_tag_of(row, former);
+	if (is_known || !ask_pair(r, row, former)) {
+		r->count[COUNT_MISSING] += !is_known;
+		free(former);
 		return 0;
 	}
-	memcpy(row->arrival, s->arrival, EVENT_ID_SIZE);
-	row->former = strdup(former);
-	return row->former ? 0 : fault_set(f, FAULT_IO, "no memory");
+	take_arrival(row, s);
+	row->former = former;
+	return 0;
 }
 
 int register_find_former(struct register_import *r, struct fault *f)
@@ -167,15 +251,25 @@ int register_find_former(struct register_import *r, struct fault *f)
 		present += hashtable_find(&c.keys, get_u64(c.saved[k].key)) != HASHTABLE_END;
 	/* A list with mostly other devices is another register with the same titles. */
 	r->is_repeated = 2 * present >= c.count;
-	for (unsigned k = 0; rc == 0 && r->is_repeated && k < c.count; k++) {
+	for (unsigned k = 0; r->is_repeated && k < c.count; k++) {
 		if (hashtable_find(&c.keys, get_u64(c.saved[k].key)) == HASHTABLE_END)
-			rc = pair(r, &c, &c.saved[k], f);
+			c.former[k] = strdup("");
 	}
+	for (size_t way = 0; way < sizeof pairings / sizeof *pairings; way++) {
+		for (unsigned k = 0; rc == 0 && k < c.count; k++)
+			rc = c.former[k] ? pair(r, &c, k, &pairings[way], f) : 0;
+	}
+	for (unsigned k = 0; k < c.count; k++) {
+		r->count[COUNT_MISSING] += c.former[k] != NULL;
+		free(c.former[k]);
+	}
+	free(c.former);
 	free(c.saved);
 	free(c.is_paired);
 	hashtable_clear(&c.saved_keys);
 	hashtable_clear(&c.keys);
-	hashtable_clear(&c.new_contents);
+	for (unsigned part = 0; part < CONTENTS; part++)
+		hashtable_clear(&c.new_contents[part]);
 	return rc;
 }
 

@@ -89,14 +89,6 @@ static enum step_state find_state(const struct view *v, struct row_step *s, unsi
 	return state;
 }
 
-static bool is_loan(const struct life_line *line)
-{
-	const Trac__Event *e = line ? line->input->event : NULL;
-	return e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       && (e->made_available->mode == TRAC__MODE__LOAN
-		   || e->made_available->mode == TRAC__MODE__RENTAL);
-}
-
 /* The log decides the order within a day, so a declaration is recorded again after a new wipe. */
 static bool follows_new_step(const struct row_plan *p, unsigned kind)
 {
@@ -201,22 +193,25 @@ static int match_step(struct register_import *r, struct row_plan *p, unsigned ki
 	if (!s->event.count) {
 		const bool is_kept = kind == ROW_RETURN
 				     && fields_value(&p->row->cells, "returned_on");
-		s->old = !is_kept && changes_may_withdraw(r, kind) ? own : NULL;
+		s->old = !is_kept && changes_may_withdraw(r, p, kind, own) ? own : NULL;
 		return 0;
 	}
-	const char *result = fields_value(&s->event, "result"),
-		   *mode = fields_value(&s->event, "mode");
-	const bool lends = mode && (!strcmp(mode, "loan") || !strcmp(mode, "rental"));
+	const char *result = fields_value(&s->event, "result");
+	const bool lends = row_step_is_loan(s);
 	/* A later failure always counts, and a borrower may buy or lose the device. */
 	if (other && line_day(other) < s->day
-	    && (result ? strcmp(result, "success") != 0 : is_loan(other) && !lends))
+	    && (result ? strcmp(result, "success") != 0 : line_is_loan(other) && !lends))
 		other = NULL;
-	if (is_loan(own) && (other || line_day(own) < s->day) && !lends)
+	if (line_is_loan(own) && !lends && !p->is_mistake
+	    && (other || line_day(own) < s->stated.from))
 		own = NULL;
 	if (own)
 		return match_recorded(r, p, kind, own, v, f);
-	const enum step_state state = find_state(v, s, kind, NULL);
-	const bool is_fresh = r->plan->option.again || p->step->is_new;
+	const enum step_state found = find_state(v, s, kind, NULL);
+	/* Steps without a date may be equal before and after a return. */
+	const bool is_next = s->follows_return && (p->comeback.is_new || !s->stated.from);
+	const enum step_state state = is_next ? STEP_UNKNOWN : found;
+	const bool is_fresh = r->plan->option.again || p->step->is_new || is_next;
 	if (state == STEP_RECORDED) {
 		r->count[COUNT_UNCHANGED]++;
 	} else if (other || state == STEP_EDITED) {
@@ -379,11 +374,12 @@ static const struct row_plan *find_conflict(const struct row_plan *p,
 	return result && strcmp(result, "success") != 0 && overlaps(p, p->later) ? p->later : NULL;
 }
 
-static int check_stay(const struct register_import *r, const struct row_plan *p, bool is_only,
-		      const struct logged_stay *stay, const struct view *v, struct fault *f)
+static int check_stay(const struct row_plan *p, const struct logged_stay *stay,
+		      const struct view *v, struct fault *f)
 {
-	const struct life_line *saved = known_event(&v->lives, p->row->arrival);
-	if (r->is_repeated && !stay->from && is_only && saved && line_stands(saved))
+	const int64_t until =
+		p->step[p->step[ROW_RETURN].day ? ROW_SECOND_EXIT : ROW_EXIT].stated.until;
+	if (until && until < stay->from)
 		return fault_set(
 			f, FAULT_INPUT,
 			"the last import recorded this device with other dates. If it came back, "
@@ -395,12 +391,6 @@ static int check_stay(const struct register_import *r, const struct row_plan *p,
 			"the number %s was corrected after an earlier import. Write the new number "
 			"in the row. If the row is another device, record its arrival first",
 			p->row->key);
-	/* To withdraw a loan that has ended would hide the borrower's data. */
-	if (is_loan(stay->own[ROW_EXIT]) && !p->step[ROW_EXIT].day
-	    && changes_may_withdraw(r, ROW_EXIT))
-		return fault_set(
-			f, FAULT_INPUT,
-			"the device is recorded as lent. Record its return first, or undo the loan");
 	return 0;
 }
 
@@ -409,18 +399,26 @@ static const struct life_line *arrival_of(const struct logged_stay *stay)
 	return stay->own[ROW_ARRIVAL] ? stay->own[ROW_ARRIVAL] : stay->other[ROW_ARRIVAL];
 }
 
+/* The only row of a device keeps its stay, even if all its dates have changed. */
+static struct logged_stay find_period(const struct register_import *r, struct row_plan *p,
+				      const struct row_plan *earlier)
+{
+	p->end = earlier && earlier->life == p->life ? earlier->end : 0;
+	const struct logged_stay stay = stay_find(r->batch->member, p);
+	return stay.from || earlier || p->later || !r->is_repeated || !p->row->last_arrival
+		       ? stay
+		       : stay_find_saved(r->batch->member, p);
+}
+
 /* After an edit of the device's number, only the stored hashes show which events are the row's. */
-static int find_stay(struct register_import *r, struct row_plan *p, unsigned from,
+static int find_stay(struct register_import *r, struct row_plan *p, const struct row_plan *earlier,
 		     struct logged_stay *stay, struct fault *f)
 {
-	p->end = from;
-	*stay = stay_find(r->batch->member, p);
+	*stay = find_period(r, p, earlier);
 	if (changes_read(r, p, arrival_of(stay) ? line_id(arrival_of(stay)) : NULL, f) < 0)
 		return -1;
-	if (p->has_earlier && stay->has_other) {
-		p->end = from;
-		*stay = stay_find(r->batch->member, p);
-	}
+	if (p->has_earlier && stay->has_other)
+		*stay = find_period(r, p, earlier);
 	return 0;
 }
 
@@ -436,13 +434,15 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 	p->lives = &v->lives;
 	p->life = find_life(p->row, v);
 	struct logged_stay stay;
-	if (find_stay(r, p, earlier && earlier->life == p->life ? earlier->end : 0, &stay, f) < 0)
+	if (find_stay(r, p, earlier, &stay, f) < 0 || check_stay(p, &stay, v, f) < 0
+	    || match_number(p, arrival_of(&stay), &stay, f) < 0
+	    || row_plan_check_reuse(r, p, &stay, f) < 0
+	    || stay_delay_estimates(r->batch->member, p, &stay, f) < 0)
 		return -1;
 	const struct life_line *arrival = arrival_of(&stay);
-	if (check_stay(r, p, !earlier && !p->later, &stay, v, f) < 0
-	    || match_number(p, arrival, &stay, f) < 0)
-		return -1;
-	for (unsigned k = 0; k < ROW_STEPS && !p->is_undone; k++) {
+	/* A return on the row's date of arrival takes the place of that arrival. */
+	const bool begins_with_return = p->comeback.stated.from;
+	for (unsigned k = begins_with_return; k < ROW_STEPS && !p->is_undone; k++) {
 		if (match_step(r, p, k, &stay, v, f) < 0)
 			return -1;
 		if (p->step[k].is_new || stay.own[k])
@@ -451,8 +451,12 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 	}
 	r->cells.has_new_hashes |= arrival
 				   && memcmp(&p->hashes, &p->earlier, sizeof p->hashes) != 0;
-	if (p->step->is_new || arrival)
-		memcpy(p->row->arrival, p->step->is_new ? p->step->id : line_id(arrival),
+	if (p->step->is_new || begins_with_return)
+		memcpy(p->row->arrival, begins_with_return ? p->comeback.id : p->step->id,
 		       EVENT_ID_SIZE);
+	else if (arrival)
+		memcpy(p->row->arrival, line_id(arrival), EVENT_ID_SIZE);
+	if (!p->is_undone && changes_follow_edit(r, p, stay.edit, f) < 0)
+		return -1;
 	return match_links(p, &stay, f);
 }

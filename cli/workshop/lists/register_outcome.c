@@ -22,6 +22,7 @@ static const struct {
 				     N_("Devices that become erased, because a cell states a successful wipe") },
 	[COUNT_ERASED_BY_DATE] = { "erased_by_date",
 				   N_("Devices that become erased, because a cell has the date of a wipe") },
+	[COUNT_RETURNS] = { "returns", N_("Returns, after which a device needs a new wipe") },
 	[COUNT_ESTIMATED] = { "estimated", N_("Dates that are estimated") },
 	[COUNT_STRUCK] = { "struck", N_("Rows that are struck through, and left out") },
 	[COUNT_ALARMS] = { "alarms", N_("Alarms: devices that left without a successful wipe") },
@@ -70,6 +71,18 @@ static bool is_corrected(const struct row_plan *p, const struct life_line *line)
 	return false;
 }
 
+static int add_pending(const struct register_import *r, const struct row_step *s, unsigned order,
+		       struct history *h, struct fault *f)
+{
+	Trac__Event *e = s->is_new ? row_step_try(r, s, f) : s->changes.count ? s->edited : NULL;
+	if (!e)
+		return s->is_new ? -1 : 0;
+	return (s->is_new && history_own(h, e) < 0)
+			       || history_add_pending(h, e, r->batch->member, order) < 0
+		       ? fault_set(f, FAULT_IO, "no memory")
+		       : 0;
+}
+
 /* Computes the history of the row's stay, as it will be. */
 static int compute_history(const struct register_import *r, const struct row_plan *p,
 			   struct history *h, struct fault *f)
@@ -80,15 +93,9 @@ static int compute_history(const struct register_import *r, const struct row_pla
 		if (line_stands(line) && !is_corrected(p, line))
 			rc = history_add(h, line->input);
 	}
-	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++) {
-		if (p->step[k].changes.count)
-			rc = history_add_pending(h, p->step[k].edited, r->batch->member, k);
-		if (!p->step[k].is_new)
-			continue;
-		Trac__Event *e = row_step_try(r, &p->step[k], f);
-		if (!e)
+	for (unsigned k = 0; rc == 0 && k <= ROW_STEPS; k++) {
+		if (add_pending(r, k ? &p->step[k - 1] : &p->comeback, k, h, f) < 0)
 			return -1;
-		rc = history_own(h, e) < 0 ? -1 : history_add_pending(h, e, r->batch->member, k);
 	}
 	return rc < 0 || history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
@@ -157,7 +164,7 @@ static void count_erasure(struct register_import *r, const struct row_plan *p,
 		has_only_date |= s->is_new && row_wipe(r, &p->row->cells, disk).is_implied;
 	}
 	if (has_wipe && after->data == DATA_ERASED
-	    && (p->step->is_new || !p->life || p->life->data != DATA_ERASED))
+	    && (p->step->is_new || p->comeback.is_new || !p->life || p->life->data != DATA_ERASED))
 		r->count[has_only_date ? COUNT_ERASED_BY_DATE : COUNT_ERASED_BY_RESULT]++;
 }
 
@@ -184,6 +191,9 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	history_clear(&h);
 	for (unsigned k = 0; k < ROW_STEPS; k++)
 		count_step(r, p, &p->step[k]);
+	count_step(r, p, &p->comeback);
+	count_step(r, p, &p->naming);
+	r->count[COUNT_RETURNS] += p->comeback.is_new + p->step[ROW_RETURN].is_new;
 	r->count[COUNT_NEW] += (p->links[0].count > 0) + (p->links[1].count > 0);
 	r->count[COUNT_CORRECTED] += p->renumbering != NULL;
 	if (p->renumbering)
@@ -199,7 +209,7 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 
 json_t *register_result(const struct register_import *r)
 {
-	if (!r->corrections)
+	if (!r->corrections || r->plan->open)
 		return json_pack("{s:O}", "questions", r->questions);
 	json_t *counts = json_object(), *unsupported = json_array();
 	for (unsigned k = 0; k < REGISTER_COUNTS; k++)

@@ -128,10 +128,14 @@ int row_plan_record(struct register_import *r, const struct row_plan *p, struct 
 {
 	/* One request holds a whole row, so that no replacement counts without its correction. */
 	int rc = r->cells.unsaved.used > UNSAVED_MAX                   ? register_flush(r, f)
-		 : r->batch->count + 2 * ROW_STEPS + 2 >= BATCH_EVENTS ? batch_send(r->batch, f)
+		 : r->batch->count + 2 * ROW_STEPS + 5 >= BATCH_EVENTS ? batch_send(r->batch, f)
 								       : 0;
 	for (unsigned k = 0; rc == 0 && k < sizeof p->links / sizeof *p->links; k++)
 		rc = p->links[k].count ? record_link(r->batch, &p->links[k], p->row->line, f) : 0;
+	if (rc == 0)
+		rc = record_step(r, &p->comeback, p->row->line, f);
+	if (rc == 0)
+		rc = record_step(r, &p->naming, p->row->line, f);
 	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++)
 		rc = record_step(r, &p->step[k], p->row->line, f);
 	queue_shelf(r, p);

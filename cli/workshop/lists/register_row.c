@@ -91,14 +91,32 @@ static const char *meaning_or(const struct register_import *r, const struct row_
 	return cell_of(p, field) ? register_meaning(r, field, cell_of(p, field)) : otherwise;
 }
 
+int row_step_begin(const struct row_plan *p, struct row_step *s, const char *kind, struct fault *f)
+{
+	return fields_add(&s->event, "kind", kind, f) < 0 ? -1
+							  : copy_cells(p, identity, &s->event, f);
+}
+
+bool row_step_is_loan(const struct row_step *s)
+{
+	const char *mode = fields_value(&s->event, "mode");
+	return mode && (!strcmp(mode, "loan") || !strcmp(mode, "rental"));
+}
+
+bool line_is_loan(const struct life_line *line)
+{
+	const Trac__Event *e = line ? line->input->event : NULL;
+	return e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	       && (e->made_available->mode == TRAC__MODE__LOAN
+		   || e->made_available->mode == TRAC__MODE__RENTAL);
+}
+
 /* row_plan_date() adds the date. */
 static int begin_step(struct row_plan *p, unsigned kind, const char *name, const char *date,
 		      struct fault *f)
 {
 	struct row_step *s = &p->step[kind];
-	return period_read(date, &s->stated, f) < 0 || fields_add(&s->event, "kind", name, f) < 0
-		       ? -1
-		       : copy_cells(p, identity, &s->event, f);
+	return period_read(date, &s->stated, f) < 0 ? -1 : row_step_begin(p, s, name, f);
 }
 
 static int make_arrival(const struct register_import *r, struct row_plan *p, struct fault *f)
@@ -281,10 +299,25 @@ static const char *find_return(const struct row_plan *p)
 		       : back;
 }
 
+static const char *status_of(const struct register_import *r, const struct row_plan *p)
+{
+	return register_meaning(r, "status", row_status(&p->row->cells));
+}
+
+/* Returns true if no cell explains why a device in stock has a date of exit. */
+static bool has_exit_in_stock(const struct register_import *r, const struct row_plan *p)
+{
+	return !strcmp(status_of(r, p), "stock") && cell_has_date(cell_of(p, "left_on"))
+	       && !cell_of(p, "lent_on") && !list_column(&r->plan->list, "returned_on");
+}
+
 static int make_exits(const struct register_import *r, struct row_plan *p, struct fault *f)
 {
-	const struct exit *e = find_exit(register_meaning(r, "status", row_status(&p->row->cells)));
+	const struct exit *e = find_exit(status_of(r, p));
 	const struct list *l = &r->plan->list;
+	/* The question about this status is open. */
+	if (!*status_of(r, p))
+		return 0;
 	p->fate = e->fate;
 	const char *back = find_return(p), *date = find_exit_date(p, e->fate),
 		   *lent = cell_of(p, "lent_on");
@@ -292,16 +325,19 @@ static int make_exits(const struct register_import *r, struct row_plan *p, struc
 		p->fate = COUNT_STOCK;
 	/* In a list of loans, the exit of a device that is in stock was a loan. */
 	if (!lent && p->fate == COUNT_STOCK
-	    && (back || r->has_loans || list_column(l, "returned_on")))
+	    && (back || list_column(l, "returned_on")
+		|| plan_setting_is(r->plan, MAP_STOCK_EXIT, "loan")))
 		lent = cell_of(p, "left_on");
+	if (has_exit_in_stock(r, p) && plan_setting_is(r->plan, MAP_STOCK_EXIT, "ignore"))
+		return 0;
 	if (!lent || (!back && p->fate != COUNT_STOCK)) {
 		if (e->status)
 			return make_exit(r, p, ROW_EXIT, e, date, f);
 		return !date ? 0
 			     : fault_set(
 				       f, FAULT_INPUT,
-				       "the device is in stock, but has an exit date. If it came back, "
-				       "give its return a row of its own");
+				       "the device is in stock, but has an exit date. Empty that cell, or "
+				       "answer with exit_in_stock=ignore or exit_in_stock=loan");
 	}
 	if (make_exit(r, p, ROW_EXIT, e->fate == COUNT_LENT ? e : find_exit("lent"), lent, f) < 0
 	    || begin_step(p, ROW_RETURN, "returned", back, f) < 0
@@ -373,8 +409,9 @@ static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned unda
 						      _("no, leave it out"), NULL) });
 	const bool may_have_prices =
 		unpriced && !list_has(&plan->list, "price") && !list_has(&plan->list, "price_cents")
-		&& doubt_lacking_field(plan, "price",
-				       N_("Does this column have the prices of the sales?"));
+		&& doubt_lacking_field(
+			plan, "price",
+			N_("This column may have the prices of the sales. What does it contain?"));
 	if ((unpriced && !may_have_prices) || list_fixed(&plan->list, "price"))
 		question_add(
 			plan,
@@ -386,9 +423,25 @@ static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned unda
 				_("A missing price"), "text", .count = unpriced });
 }
 
+/* Without an answer, a script has only these rows refused. */
+static void ask_exits_in_stock(struct list_plan *plan, unsigned rows)
+{
+	question_add(
+		plan,
+		(struct list_question){
+			MAP_STOCK_EXIT, NEED_PERSON,
+			_("Some devices are in stock, but have a date of exit. What does it mean?"),
+			_("A device that was lent needs a new wipe. If the column only dates each "
+			  "status, ignore it for these devices."),
+			_("A date of exit of a device in stock"), .count = rows,
+			.choices = choices_of("ignore", _("nothing, ignore it"), "loan",
+					      _("a loan that has ended"), "refuse",
+					      _("an error, leave the row out"), NULL) });
+}
+
 int register_ask_gaps(struct register_import *r, struct fault *f)
 {
-	unsigned dated_wipes = 0, undated = 0, unpriced = 0;
+	unsigned dated_wipes = 0, undated = 0, unpriced = 0, exits_in_stock = 0;
 	struct row_plan *p = calloc(1, sizeof *p);
 	if (!p)
 		return fault_set(f, FAULT_IO, "no memory");
@@ -402,9 +455,12 @@ int register_ask_gaps(struct register_import *r, struct fault *f)
 			undated += lacks_date(p);
 			unpriced += lacks_price(p);
 		}
+		exits_in_stock += has_exit_in_stock(r, p);
 		row_plan_clear(p);
 	}
 	free(p);
+	if (exits_in_stock)
+		ask_exits_in_stock(r->plan, exits_in_stock);
 	ask_gaps(r->plan, dated_wipes, undated, unpriced);
 	return 0;
 }
@@ -468,14 +524,20 @@ int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f
 	return rc;
 }
 
+static void clear_step(struct row_step *s)
+{
+	fields_clear(&s->event);
+	fields_clear(&s->changes);
+	unpack_free(s->edited);
+	json_decref(s->differences);
+}
+
 void row_plan_clear(struct row_plan *p)
 {
-	for (struct row_step *s = p->step; s < p->step + ROW_STEPS; s++) {
-		fields_clear(&s->event);
-		fields_clear(&s->changes);
-		unpack_free(s->edited);
-		json_decref(s->differences);
-	}
+	for (unsigned k = 0; k < ROW_STEPS; k++)
+		clear_step(&p->step[k]);
+	clear_step(&p->comeback);
+	clear_step(&p->naming);
 	fields_clear(&p->links[0]);
 	fields_clear(&p->links[1]);
 	json_decref(p->renumbering);

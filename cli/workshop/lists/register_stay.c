@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "cli/workshop/lists/register.h"
-#include "proto/calendar/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
 
@@ -60,14 +59,6 @@ const struct life_line *line_find_marked(const struct lives *all, const struct l
 	return NULL;
 }
 
-int64_t line_day(const struct life_line *line)
-{
-	struct civil c;
-	civil_from_ms(line->input->event->time_ms, event_zone(line->input->event), &c);
-	return civil_to_ms(
-		&(struct civil){ .year = c.year, .month = c.month, .day = c.day, .hour = 12 });
-}
-
 /* Returns ROW_STEPS for an event that no row gives. */
 static unsigned step_of(const Trac__Event *e)
 {
@@ -76,7 +67,7 @@ static unsigned step_of(const Trac__Event *e)
 	case TRAC__EVENT__BODY_TRANSFER_RECEIVED:
 		return event_reports_missing(e) ? ROW_STEPS : ROW_ARRIVAL;
 	case TRAC__EVENT__BODY_IDENTIFIED:
-		return ROW_DESCRIPTION;
+		return event_is_edit(e) ? ROW_STEPS : ROW_DESCRIPTION;
 	case TRAC__EVENT__BODY_DATA_ERASED:
 		return ROW_WIPE;
 	case TRAC__EVENT__BODY_RETURNED:
@@ -98,8 +89,11 @@ int64_t row_plan_until(const struct row_plan *p)
 static void forget_before_return(const struct row_plan *p, const struct life_line *line,
 				 struct logged_stay *s)
 {
-	for (unsigned k = ROW_WIPE; k <= ROW_EXIT; k++) {
-		if (!p->step[k].day || p->step[k].day >= line_day(line))
+	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
+		const int64_t day = p->step[k].day;
+		/* The work of that very day may have preceded the exit. */
+		const bool is_same = k < ROW_EXIT && s->own[k] && line_day(s->own[k]) == day;
+		if (!day || (day >= line_day(line) && !is_same))
 			s->own[k] = s->other[k] = NULL;
 	}
 }
@@ -127,10 +121,17 @@ static void note_line(const struct row_plan *p, const struct life_line *line, st
 	const bool is_first = !s->from;
 	s->from = s->from ? s->from : line_day(line);
 	s->until = kind == ROW_EXIT ? line_day(line) : kind == ROW_RETURN ? 0 : s->until;
+	s->back = kind == ROW_EXIT ? NULL : kind == ROW_RETURN && s->left ? line : s->back;
+	s->edit = event_is_edit(line->input->event) ? line : s->edit;
+	s->left = kind == ROW_EXIT ? line : s->left;
 	const bool is_own = kind < ROW_STEPS && note_own(p, line, kind, s);
-	if (kind == ROW_RETURN && !p->step[ROW_RETURN].day
-	    && (!is_own || p->step[ROW_EXIT].day >= line_day(line)))
+	const bool is_next = p->step[ROW_EXIT].day >= line_day(line) && s->left
+			     && p->step[ROW_EXIT].day > line_day(s->left);
+	if (kind == ROW_RETURN && !p->step[ROW_RETURN].day && (!is_own || is_next))
 		forget_before_return(p, line, s);
+	/* The row was used again for this exit. */
+	for (unsigned k = ROW_RETURN; line == s->own[ROW_EXIT] && k < ROW_STEPS; k++)
+		s->own[k] = s->other[k] = NULL;
 	if (is_own)
 		return;
 	s->has_other = true;
@@ -150,8 +151,16 @@ static bool begins_stay(const struct row_plan *p, const struct life_line *line,
 {
 	if (line->input->event->body_case != TRAC__EVENT__BODY_RETURNED)
 		return step_of(line->input->event) == ROW_ARRIVAL;
-	return (p->step->day >= s->until && p->step->day > s->from)
+	return (p->step->day >= s->until && p->step->day > s->from
+		&& !line_find_marked(p->lives, line, ROW_RETURN))
 	       || (p->later && !p->step[ROW_RETURN].day && p->step[ROW_EXIT].day <= line_day(line));
+}
+
+static bool is_of_member(const struct life_line *line, const char *member)
+{
+	const Trac__Event *e = line->input->event;
+	return line_stands(line) && !strcmp(line->input->author, member)
+	       && kind_by_tag(e->body_case) && e->body_case != TRAC__EVENT__BODY_CORRECTED;
 }
 
 /* Reads the stay that begins at line p->end, and advances p->end past it. */
@@ -160,13 +169,16 @@ static struct logged_stay read_stay(const char *member, struct row_plan *p)
 	struct logged_stay s = { 0 };
 	for (; p->end < p->life->line_count; p->end++) {
 		const struct life_line *line = &p->life->line[p->end];
-		const Trac__Event *e = line->input->event;
-		if (!line_stands(line) || strcmp(line->input->author, member) != 0
-		    || !kind_by_tag(e->body_case) || e->body_case == TRAC__EVENT__BODY_CORRECTED)
+		if (!is_of_member(line, member))
 			continue;
 		if (s.until && begins_stay(p, line, &s))
 			break;
 		note_line(p, line, &s);
+	}
+	/* The row has dropped a loan, and kept the exit after it. */
+	if (!s.own[ROW_EXIT] && s.own[ROW_SECOND_EXIT] && !p->step[ROW_RETURN].day) {
+		s.own[ROW_EXIT] = s.own[ROW_SECOND_EXIT];
+		s.own[ROW_SECOND_EXIT] = NULL;
 	}
 	return s;
 }
@@ -184,4 +196,77 @@ struct logged_stay stay_find(const char *member, struct row_plan *p)
 	}
 	p->begin = p->end = start;
 	return (struct logged_stay){ 0 };
+}
+
+struct logged_stay stay_find_saved(const char *member, struct row_plan *p)
+{
+	for (p->end = 0; p->life && p->end < p->life->line_count;) {
+		p->begin = p->end;
+		const struct logged_stay s = read_stay(member, p);
+		const struct life_line *arrival = s.own[ROW_ARRIVAL] ? s.own[ROW_ARRIVAL]
+								     : s.other[ROW_ARRIVAL];
+		if (arrival && id_family(line_id(arrival)) == p->row->last_arrival)
+			return s;
+	}
+	p->begin = p->end = 0;
+	return (struct logged_stay){ 0 };
+}
+
+/* --- estimates --- */
+
+static bool is_own(const struct logged_stay *s, const struct life_line *line)
+{
+	for (unsigned k = 0; k < ROW_STEPS; k++) {
+		if (s->own[k] == line)
+			return true;
+	}
+	return false;
+}
+
+/* Work follows the last return. An exit also follows the work that the row does not date. */
+static int64_t find_earliest(const char *member, const struct row_plan *p, unsigned kind,
+			     const struct logged_stay *s)
+{
+	const unsigned exit = kind < ROW_EXIT ? ROW_EXIT : kind;
+	const struct life_line *left = s->own[exit] ? s->own[exit] : s->other[exit];
+	int64_t day = s->own[kind] ? 0 : p->comeback.day;
+	for (unsigned i = p->begin; i < p->end; i++) {
+		const struct life_line *line = &p->life->line[i];
+		const Trac__Event *e = line->input->event;
+		const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+		if (line == s->own[kind] || line == left)
+			break;
+		const bool precedes = step_of(e) == ROW_RETURN
+				      || (kind >= ROW_EXIT && movement != MOVEMENT_NONE
+					  && movement != MOVEMENT_OUTSIDE && !event_is_edit(e));
+		if (precedes && is_of_member(line, member) && !is_own(s, line)
+		    && line_day(line) > day)
+			day = line_day(line);
+	}
+	return day;
+}
+
+int stay_delay_estimates(const char *member, struct row_plan *p, const struct logged_stay *stay,
+			 struct fault *f)
+{
+	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
+		struct row_step *s = &p->step[k];
+		if (!s->event.count || k == ROW_RETURN)
+			continue;
+		int64_t day = find_earliest(member, p, k, stay);
+		if (s->stated.from && day > s->stated.until)
+			day = s->stated.until;
+		/* A step stays before the later ones that the row dates. */
+		for (const struct row_step *next = &p->step[k < ROW_EXIT ? ROW_EXIT : k + 1];
+		     next < p->step + ROW_STEPS; next++) {
+			if (next->event.count && next->stated.from && day > next->stated.until)
+				day = next->stated.until;
+		}
+		if (day > s->day && row_step_set_day(s, day, f) < 0)
+			return -1;
+		if (k == ROW_EXIT && s[1].event.count && s[1].day < s->day
+		    && row_step_set_day(s + 1, s->day, f) < 0)
+			return -1;
+	}
+	return 0;
 }

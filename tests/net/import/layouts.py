@@ -1,7 +1,9 @@
-"""Writes generated histories in many layouts, and checks three laws of their import.
+"""Writes generated histories in many layouts, and checks four laws of their import.
 
 truth    With truthful answers to the open questions, the stock, the exits and the erased devices
          equal the history. A further import records nothing.
+stated   Each recorded day is in a cell of its row, or is marked as estimated. The preview has
+         counted all events, returns and estimates.
 titles   After any title is renamed, the outcome is the same, or a question is open.
 cells    After one cell is changed, one field of one event is changed.
 
@@ -36,7 +38,7 @@ MEANINGS = {'status': {text: fate for words in (FRENCH, OWN_WORDS, GLPI, SNIPE)
                        for fate, text in words.items()} | {'(recipient)': 'given'},
             'wipe_result': RESULTS}
 ANSWERS = {'kind': 'history', 'undated': 'estimate', 'wipe_date': 'success', 'sheet': '*',
-           'donor_type': 'company', 'price': '50'}
+           'donor_type': 'company', 'price': '50', 'exit_in_stock': 'ignore'}
 MONTHS = ('janvier février mars avril mai juin juillet août septembre octobre novembre '
           'décembre').split()
 
@@ -45,14 +47,14 @@ Column = namedtuple('Column', 'title field cell')
 Layout = namedtuple('Layout', 'columns tab fates', defaults=(None, tuple(FRENCH)))
 
 
-def run(*words):
-    done = subprocess.run([PROGRAM, '--home', HOME, *words, '--json'], text=True,
+def run(*words, home=HOME):
+    done = subprocess.run([PROGRAM, '--home', home, *words, '--json'], text=True,
                           capture_output=True, stdin=subprocess.DEVNULL)
     return done.returncode, json.loads(done.stdout or 'null'), done.stderr
 
 
-def trac(*words):
-    status, result, error = run(*words)
+def trac(*words, home=HOME):
+    status, result, error = run(*words, home=home)
     assert status == 0, (words, error)
     return result
 
@@ -112,6 +114,10 @@ def returned_on(device):
     return f'{back:%d/%m/%Y}' if device['is_back'] else ''
 
 
+def day_of_status(device):
+    return day('exit')(device) or day('wipe')(device)
+
+
 SERIAL = Column('N° de série', 'serial', value('serial'))
 MAKER = Column('Marque', 'maker', lambda device: 'HP')
 MODEL = Column('Modèle', 'model', value('model'))
@@ -148,6 +154,8 @@ LAYOUTS = {
     'tab-for-each-year': Layout([*USUAL[:-1], PRICE._replace(title='Participation')],
                                 day('arrival', form='%Y')),
     'status-without-dates': Layout([*START, WIPE, RESULT, STATUS, PRICE]),
+    'date-of-each-status': Layout([*START, WIPE, RESULT, STATUS, PERSON, PRICE,
+                                   Column('Mis à jour le', 'left_on', day_of_status)]),
     'recipient-alone': Layout([*START, WIPE, RESULT, PERSON._replace(title='Donné à')],
                               fates=('stock', 'given')),
     'returned-loans': Layout([*START, WIPE, RESULT, Column('Date de prêt', 'lent_on', lent_on),
@@ -218,9 +226,10 @@ def options(lines):
 
 
 def needs_answer(question):
-    """A script need not answer two questions that a person is asked."""
+    """A script need not answer some questions that a person is asked."""
     return question['state'] == 'open' or (
-        question['state'] == 'optional' and question['key'] in ('price', 'wipe_date'))
+        question['state'] == 'optional'
+        and question['key'].partition(':')[0] in ('price', 'wipe_date', 'exit_in_stock', 'column'))
 
 
 def settle(layout, path):
@@ -257,11 +266,21 @@ def check_titles(layout, history, lines, counts):
             assert (status, now) == (0, counts), f'{column.title} as {title}: {now}, not {counts}'
 
 
+def check_stated(layout, device, events):
+    cells = {str(column.cell(device)) for column in layout.columns}
+    for event in events:
+        date = datetime.date.fromisoformat(event['time'][:10])
+        assert event.get('estimated') or cells & {f'{date:%d/%m/%Y}', f'{date}'}, (device, event)
+
+
 def check_truth(layout, history, counts):
     key = 'serial' if any(one.field == 'serial' for one in layout.columns) else 'tag'
     has_loans = any(one.field == 'returned_on' for one in layout.columns)
+    events = []
     for device in history:
         found, = trac('show', device[key])['devices']
+        check_stated(layout, device, found['events'])
+        events += found['events']
         kinds = [one['body'].get('mode', one['kind']) for one in found['events']
                  if one['kind'] in ('made_available', 'weee_handed_over', 'returned')]
         is_back = has_loans and device['is_back']
@@ -275,6 +294,9 @@ def check_truth(layout, history, counts):
         assert (device[key].replace('-', '') in stock) == (device['fate'] == 'stock'), device
     erased = sum(is_erased(one) and not (has_loans and one['is_back']) for one in history)
     assert counts['erased_by_result'] + counts['erased_by_date'] == erased, counts
+    assert (counts['new'], counts['returns'], counts['estimated']) == (
+        len(events), sum(one['kind'] == 'returned' for one in events),
+        sum('estimated' in one for one in events)), counts
 
 
 def check_cells(layout, history, lines):
@@ -289,7 +311,8 @@ def check_cells(layout, history, lines):
     for key, field, suits, change in changes:
         if needs[key] not in fields:
             continue
-        device = DICE.choice([one for one in history if suits(one)])
+        # Another borrower without another date is a question.
+        device = DICE.choice([one for one in history if suits(one) and one['fate'] != 'lent'])
         device[key] = change(device)
         result = trac('import', write(layout, history), *options(lines))
         changed = [[one['field'] for one in correction['changes']]
@@ -314,4 +337,5 @@ def main():
         check_cells(layout, history, lines)
 
 
-main()
+if __name__ == '__main__':
+    main()

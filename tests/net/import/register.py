@@ -51,7 +51,7 @@ def set_wipe(row):
 
 
 def set_exit(row):
-    """The end of a loan is no correction, so a loan only gets another date."""
+    """A borrower who keeps the device is no correction, so a loan only gets another date."""
     row['status'] = 'Prêté' if row.get('status') == 'Prêté' else DICE.choice([*FATES])
     row['exit'] = '' if row['status'] == 'En stock' else after(row['wipe'] or row['arrival'])
     row['person'] = DICE.choice(['Awa Diallo', 'Paul Rivière']) * (row['status'] in HAND_OVERS)
@@ -142,8 +142,8 @@ def main():
         for row in changed:
             DICE.choice([set_serial, set_arrival, set_wipe, set_exit, len])(row)
         with open(out.name, 'w') as answers:
-            print(*(f'corrects:{row["serial"]}=yes' for row in changed
-                    if row['serial'] not in serials), sep='\n', file=answers)
+            print('reused:*=mistake', *(f'corrects:{row["serial"]}=yes' for row in changed
+                                        if row['serial'] not in serials), sep='\n', file=answers)
         rows.append(new_row())
         DICE.shuffle(rows)
         check(rows, '--map', out.name)

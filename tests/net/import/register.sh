@@ -61,7 +61,7 @@ outcome '[.sold, .new, .kept] == [2, 0, 1]'
 
 say "the end of a loan does not withdraw it"
 change 's|Prêté;21/02/2024;Paul Rivière|En stock;;|'
-refused 65 'Record its return first' import
+refused 65 'reused:5CG8303CCC:2024-02-21=returned' import
 rec returned 5CG8303CCC 1 reason=loan_ended -q
 outcome '[.in_stock, .withdrawn] == [1, 0]'
 erased 5CG8303CCC false
@@ -123,11 +123,11 @@ outcome '[.new, .corrected] == [0, 1]'
 change '1s/$/;Remarques/; 2,9s/$/;/; s/15PPP/15QQQ/'
 map corrects:5CG8315QQQ=yes
 outcome '[.new, .corrected] == [0, 1]'
-change '/15QQQ/s/2024/2025/g'
+change '/15QQQ/s/2024/2023/g'
 refused 65 'with other dates' import
-change '/15QQQ/s/2025/2024/'
-import -q
-change '/15QQQ/s/2024/2025/'
+change '/15QQQ/s/2023/2025/g'
+refused 65 'reused:5CG8315QQQ:2024-02-20=mistake' import
+map reused:5CG8315QQQ:2024-02-20=mistake
 import -q
 counts I25 8700
 change '/15QQQ/s/Vendu.*/Stock;;;;/; s/15QQQ/16RRR/'

@@ -1,0 +1,117 @@
+#!/usr/bin/env bash
+# A later import takes a tick back, asks about a row that is used again, and invents no step.
+# area: import
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export COLUMNS=100
+
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+TITLES="N° de série;Marque;Date d'entrée;Effacé;Statut;Date de sortie;Bénéficiaire"
+list() { printf '%s\n' "$TITLES" "$@" >"$WORK/list.csv"; }
+map() { printf '%s\n' kind=history donor_type=company undated=estimate "$@" >"$WORK/map"; }
+import() { trac shop import --map "$WORK/map" "$WORK/list.csv" "$@" </dev/null; }
+outcome() { assert_json ".history.counts | $1" import --json; }
+# has SERIAL DATA STEPS: the state of its data, and the days of its wipes, exits and returns
+has() {
+	assert_json ".devices[0] | [.data, ([.events[] | select(.notes | index(\"corrected\") | not)
+		| select(.kind | test(\"erased|available|returned\")) | .time[5:10] + \" \" + .kind[0:4]]
+		| join(\", \"))] == [\"$2\", \"$3\"]" trac shop show "$1" --json
+}
+map
+
+say "a tick that is taken back withdraws the wipe, but a missing column does not"
+list '9TXB001;Dell;15/01/2026;Oui;En stock;;'
+import -q
+TITLES=${TITLES/Effacé;/} list '9TXB001;Dell;15/01/2026;En stock;;'
+outcome '.withdrawn == 0'
+list '9TXB001;Dell;15/01/2026;Non;Donné;20/03/2026;'
+outcome '[.withdrawn, .alarms] == [1, 1]'
+has 9TXB001 unknown '03-20 made'
+
+say "a script must say whether the next borrower is a mistake"
+list '9TXH001;Dell;15/01/2026;Oui;Prêté;20/02/2026;Famille A'
+import -q
+list '9TXH001;Dell;15/01/2026;Oui;Prêté;20/06/2026;Famille B'
+refused 65 reused:9TXH001:2026-02-20=returned import
+map reused:9TXH001:2026-02-20=returned
+outcome '[.new, .returns, .estimated, .corrected, .alarms] == [2, 1, 1, 0, 1]'
+has 9TXH001 to_erase '01-15 data, 02-20 made, 02-21 retu, 06-20 made'
+
+say "an undone import asks again"
+size=$(field shop own_size)
+trac shop undo "shop/$((size - 2))-$((size - 1))" >/dev/null
+map
+refused 65 reused:9TXH001:2026-02-20=returned import
+map reused:9TXH001:2026-02-20=returned
+outcome '[.new, .returns] == [2, 1]'
+
+say "that answer does not apply to the next exit, and a person is asked"
+list '9TXH001;Dell;15/01/2026;Non;En stock;;'
+refused 65 reused:9TXH001:2026-06-20=mistake import
+printf '%s\n' '' 2 yes |
+	script -qec "$BIN/trac --home $WORK/shop import $WORK/list.csv" /dev/null >"$WORK/out"
+grep -q 'needs an answer' "$WORK/out" || fail "the question has a default: $(cat "$WORK/out")"
+
+say "a new tick is a new wipe"
+list '9TXH001;Dell;15/01/2026;Oui;En stock;;'
+outcome '[.new, .erased_by_result] == [1, 1]'
+has 9TXH001 erased '01-15 data, 02-20 made, 02-21 retu, 06-20 made, 06-21 retu, 06-21 data'
+
+say "a mistake is withdrawn"
+list '9TXH002;Dell;15/01/2026;Oui;Donné;20/02/2026;Famille A'
+import -q
+list '9TXH002;Dell;15/01/2026;Oui;En stock;;'
+map 'reused:*=mistake'
+outcome '[.withdrawn, .new] == [1, 0]'
+has 9TXH002 erased '01-15 data'
+
+say "a later arrival dates the return, and the old tick is no new wipe"
+list '9TXH003;Dell;15/01/2026;Oui;Donné;20/02/2026;Famille A'
+import -q
+list '9TXH003;Dell;15/05/2026;Oui;En stock;;'
+map 'reused:*=returned'
+refused 65 'still has the earlier wipe' import
+list '9TXH003;Dell;15/05/2026;Non;En stock;;'
+outcome '[.new, .returns, .estimated, .in_stock] == [1, 1, 0, 1]'
+map
+list '9TXH003;Dell;15/05/2026;Oui;Donné;20/06/2026;Famille B'
+outcome '[.new, .corrected, .alarms] == [2, 0, 0]'
+has 9TXH003 erased '01-15 data, 02-20 made, 05-15 retu, 05-15 data, 06-20 made'
+
+say "the date of a status is no loan, unless an answer says so"
+list '9TXJ900;Dell;15/01/2026;Oui;Prêté;20/02/2026;' '9TXJ001;Dell;15/01/2026;Oui;En stock;19/01/2026;'
+refused 65 exit_in_stock=ignore import
+map exit_in_stock=ignore
+outcome '[.in_stock, .returns] == [1, 0]'
+has 9TXJ001 erased '01-15 data'
+map exit_in_stock=loan
+outcome '[.in_stock, .returns, .estimated] == [1, 1, 1]'
+has 9TXJ001 to_erase '01-15 data, 01-19 made, 01-19 retu'
+
+say "an estimated exit follows the work that is recorded"
+map
+list '9TXK001;Dell;15/01/2026;;En stock;;'
+import -q
+trac shop record -q wiped 9TXK001 date=2026-07-07T16:00 medium.serial=WL9TXK01 medium.type=hdd \
+	technique=overwrite tool=nwipe verification=no_verification result=success </dev/null
+for arrival in 15 12; do
+	list "9TXK001;Dell;$arrival/01/2026;Oui;Donné;;"
+	outcome '[.given, .alarms] == [1, 0]'
+	has 9TXK001 erased '07-07 data, 07-07 made'
+done
+
+say "a number is corrected while its row gains a wipe, and another row is deleted"
+TITLES=${TITLES/Effacé/Effacé le}
+list 9TXL{001,102,203,304,405}';Dell;15/01/2026;;En stock;;'
+import -q
+list 9TXL{203,304,405}';Dell;15/01/2026;;En stock;;' '9TXL182;Dell;15/01/2026;19/01/2026;En stock;;'
+assert_json '[.questions[] | select(.state == "open").ask | test("9TXL102 .* 9TXL182")] == [true]' \
+	eval 'import --json || true'
+map corrects:9TXL182=yes
+outcome '[.new, .missing] == [1, 1]'
+has 9TXL182 erased '01-19 data'
+assert_json '[.devices[].device | select(startswith("9TXL"))] | length == 5' trac shop stock --json
