@@ -27,48 +27,47 @@ static bool row_is_empty(const struct list *l)
 	return true;
 }
 
-/* True if the list has columns for the serial number and the date, and the row fills none. */
-static bool lacks_serial_and_date(const struct list *l)
+/* True if the list has serial numbers and dates of arrival, and this row has no such date. */
+static bool lacks_arrival(const struct list *l)
 {
-	bool has_serials = false, has_dates = false;
-	for (unsigned i = 0; i < l->columns; i++) {
-		const struct column *c = &l->column[i];
-		const bool is_serial = c->holds == HOLDS_SERIAL;
-		const bool is_date = !strcmp(c->is.field, "date")
-				     || !strcmp(c->is.field, "arrived_on");
-		if ((is_serial || is_date) && !is_blank(list_text(l, i)))
-			return false;
-		has_serials |= is_serial;
-		has_dates |= is_date;
-	}
-	return has_serials && has_dates;
+	const struct column *date = list_column(l, "arrived_on");
+	date = date ? date : list_column(l, "date");
+	return date && !list_fixed(l, "date") && list_column(l, "serial")
+	       && is_blank(list_text(l, (unsigned)(date - l->column)));
 }
 
-/* A row that was prepared for a later device has only its number, unticked boxes, and the zeros of
- * formulas. */
+/* True for an unticked box, and for what formulas make of empty cells. */
+static bool is_preset(const char *text)
+{
+	return !text[strspn(text, "0,. ")] || cell_is_error(text)
+	       || cell_answer("is_reset", text) == ANSWER_NO
+	       || !strcmp(cell_word("status", text), "stock");
+}
+
+/* A row that was prepared for a later device has only its number, and cells that are preset. */
 static bool row_is_prepared(const struct list *l)
 {
-	unsigned numbers = 0, boxes = 0, tags = 0;
+	unsigned numbers = 0, tags = 0;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if ((c->holds == HOLDS_SERIAL || !strcmp(c->is.field, "imei"))
+		    && !is_blank(list_text(l, i)))
+			return false;
+	}
 	for (unsigned i = 0; i < l->columns; i++) {
 		const struct column *c = &l->column[i];
 		const char *text = list_text(l, i);
-		const bool is_number = strlen(text) <= 5 && !text[strspn(text, "0123456789")];
-		if (is_blank(text))
-			continue;
-		if (c->holds == HOLDS_SERIAL)
-			return false;
 		if (c->holds == HOLDS_IDENTIFIER)
-			tags++;
-		else if (!text[strspn(text, "0,. ")]
-			 || (!is_number && cell_answer("is_reset", text) == ANSWER_NO))
-			boxes++;
-		else if (is_number && c->passed)
+			tags += !is_blank(text);
+		else if (is_preset(text))
+			continue;
+		else if (c->passed && strlen(text) <= 5 && !text[strspn(text, "0123456789")])
 			numbers++;
 		else
 			return false;
 	}
 	return l->csv.cells <= l->width && numbers <= 1
-	       && (!tags || (tags == 1 && boxes && lacks_serial_and_date(l)));
+	       && (!tags || (tags == 1 && lacks_arrival(l)));
 }
 
 /* "Total", "TOTAL : 12" */

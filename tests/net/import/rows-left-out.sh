@@ -43,13 +43,13 @@ printed '.history.counts.in_stock == 2'
 say "a prepared row is empty, but a row with a value of a device is not"
 write boxes.csv "N°;$titles;Disque effacé;Testé;Prix" \
 	'1;5CG8RW111;HP;15/01/2026;En stock;VRAI;VRAI;' '2;;;;;FAUX;FAUX;0,00' \
-	'3;;;;;;;' ';;;;;FALSE;;' '5;;Dell;;;FAUX;FAUX;' '6;;;;;VRAI;FAUX;'
+	'3;;;;En stock;;;#N/A' ';;;;;FALSE;;' '5;;Dell;;;FAUX;FAUX;' '6;;;;;VRAI;FAUX;'
 with 65 boxes.csv "${own[@]}"
 is_erased 5CG8RW111
 exits 65 trac shop import --json --dry-run --map "$WORK/map" "$WORK/boxes.csv"
 printed '[.refused[].line] == [6, 7]'
 write tags.csv "N° inventaire;$titles;Disque effacé" 'PC-0001;;HP;15/01/2026;En stock;FAUX' \
-	'PC-0002;;;;;FAUX'
+	'PC-0002;;;;;FAUX' 'PC-0003;;;;;'
 with 0 tags.csv "${own[@]}"
 printed '.rows == 1'
 
