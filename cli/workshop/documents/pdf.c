@@ -22,6 +22,7 @@
 #define SIZE_TEXT 9
 #define SIZE_FOOT 8.5f
 #define SIZE_TABLE 7.5f
+#define SIZE_LARGE_TABLE 9.5f
 #define LEADING 1.33f
 /* The lines of a cell belong together. */
 #define TABLE_LEADING 1.15f
@@ -78,6 +79,7 @@ struct pdf {
 	unsigned pages;
 	float y;                          /* from the top of the page to the next line */
 	float size;                       /* of paragraphs */
+	float row_size, row_padding;      /* of the current table */
 	float keep;                       /* height that must remain below the next row */
 	const struct pdf_column *column;  /* borrowed; NULL: no table */
 	char first_foot[TEXT_ROOM];       /* "": the same as on other pages */
@@ -1002,7 +1004,7 @@ void pdf_frames(struct pdf *p, const char *const *title, unsigned height_mm)
 /* Draws a row, on the next page below the titles if it does not fit here. cell NULL: the titles. */
 static void row(struct pdf *p, bool is_bold, const char *const *cell)
 {
-	const struct pdf_style s = { .size = SIZE_TABLE, .is_bold = is_bold };
+	const struct pdf_style s = { .size = p->row_size, .is_bold = is_bold };
 	const bool titles = !cell;
 	struct wrapped w[PDF_COLUMNS_MAX];
 	unsigned tallest = 1, n = 0;
@@ -1012,7 +1014,7 @@ static void row(struct pdf *p, bool is_bold, const char *const *cell)
 		if (w[n].count > tallest)
 			tallest = w[n].count;
 	}
-	const float height = (float)tallest * SIZE_TABLE * TABLE_LEADING + 4;
+	const float height = (float)tallest * s.size * TABLE_LEADING + 4 + 2 * p->row_padding;
 	const float needed = height + p->keep;
 	p->keep = 0;
 	if (p->y + needed > BOTTOM) {
@@ -1031,7 +1033,7 @@ static void row(struct pdf *p, bool is_bold, const char *const *cell)
 			pdf_tag_titles(p);
 		for (unsigned i = 0; i < w[c].count; i++)
 			pdf_line(p, &w[c], i, &s, x,
-				 p->y + (float)i * SIZE_TABLE * TABLE_LEADING, 0);
+				 p->y + p->row_padding + (float)i * s.size * TABLE_LEADING, 0);
 		x += (float)p->column[c].width_mm * COLUMN_MM;
 		pdf_tag_end(p);
 	}
@@ -1041,14 +1043,26 @@ static void row(struct pdf *p, bool is_bold, const char *const *cell)
 		 titles ? 0 : 0.6f);
 }
 
-void pdf_table(struct pdf *p, const struct pdf_column *column)
+static void begin_table(struct pdf *p, const struct pdf_column *column, float size, float padding)
 {
 	p->column = column;
+	p->row_size = size;
+	p->row_padding = padding;
 	if (p->failed)
 		return;
-	pdf_need(p, 4 * SIZE_TABLE * LEADING);
+	pdf_need(p, 4 * size * LEADING);
 	pdf_tag(p, "Table");
 	row(p, true, NULL);
+}
+
+void pdf_table(struct pdf *p, const struct pdf_column *column)
+{
+	begin_table(p, column, SIZE_TABLE, 0);
+}
+
+void pdf_table_large(struct pdf *p, const struct pdf_column *column)
+{
+	begin_table(p, column, SIZE_LARGE_TABLE, SIZE_LARGE_TABLE / 2);
 }
 
 void pdf_row(struct pdf *p, const char *const *cell)

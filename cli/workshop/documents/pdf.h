@@ -85,6 +85,8 @@ struct pdf_column {
 };
 /* Starts a table. column must stay valid until pdf_table_end(). */
 void pdf_table(struct pdf *p, const struct pdf_column *column);
+/* The same in larger print, for a table with few rows. */
+void pdf_table_large(struct pdf *p, const struct pdf_column *column);
 /* Adds a row with one wrapped cell per column. A line feed in a cell begins another line. */
 void pdf_row(struct pdf *p, const char *const *cell);
 /* The same in bold print. */

@@ -22,7 +22,8 @@
 #include "store/private/placements.h"
 
 #define TEXT_SIZE 10
-#define TABLE_SIZE 9
+/* A note with more devices has a table in small print. */
+#define LARGE_ROWS_MAX 10
 #define FRAME_HEIGHT_MM 32
 /* Longer ones are lifetimes. */
 #define WARRANTY_MAX 120
@@ -146,16 +147,16 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 {
 	const bool is_sale = d->has_sale;
 	const struct pdf_column column[] = {
-		{ _("Device"), is_sale ? 36 : 46 }, { _("Serial"), 28 }, { _("Label"), 24 },
-		{ _("Disks"), is_sale ? 42 : 52 }, { d->loans ? _("Terms") : _("Warranty"), 20 },
-		{ is_sale ? _("Price") : NULL, 20 }, { NULL, 0 },
+		{ _("Device"), is_sale ? 30 : 41 }, { _("Serial"), 32 }, { _("Label"), 27 },
+		{ _("Disks"), is_sale ? 38 : 46 }, { d->loans ? _("Terms") : _("Warranty"), is_sale ? 20 : 24 },
+		{ is_sale ? _("Price") : NULL, 23 }, { NULL, 0 },
 	};
 	char price[NUMBER_TEXT];
 	struct proof_line *line = malloc(sizeof *line);
 	if (!line)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	int rc = 0;
-	pdf_table(pdf, column);
+	(d->all.count <= LARGE_ROWS_MAX ? pdf_table_large : pdf_table)(pdf, column);
 	for (unsigned k = 0; rc == 0 && k < d->all.count; k++) {
 		const struct donor_device *at = &d->all.device[k];
 		struct buffer warranty;
@@ -243,7 +244,6 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->request->french, count));
 	certificate_put_reach(pdf, from, &d->query.view.reach);
 	pdf_space(pdf);
-	pdf_size(pdf, TABLE_SIZE);
 	int rc = put_devices(d, pdf, f);
 	pdf_sink(pdf, FRAME_HEIGHT_MM + 8);
 	pdf_frames(pdf, (const char *const []){ _("Handed over by: name, date, signature"),
