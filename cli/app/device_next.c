@@ -73,6 +73,8 @@ static const char *next_title(const struct device_page *p, const struct action *
 								    : "";
 	if (k->id == ACTION_HANDED_BACK && p->owner)
 		return ui_text(_("Next step: hand it back to %s"), foreign(p->owner));
+	if (p->form->known.status.state == STATE_LOST && k->id == ACTION_RETURNED)
+		return _("Has it been found?");
 	if (k->id == ACTION_TESTED && p->form->known.status.is_ready)
 		return _("Declared ready, but its test is not recorded");
 	if (k->hands_over && *reserved_for)

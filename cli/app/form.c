@@ -122,10 +122,6 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 	if (is_sensitivity)
 		write_chip(v, q->step.field, "", _("not stated by the donor"), false, !*q->value);
 	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
-		/* The action "Replace" records both halves of a replacement. */
-		if (d->descriptor == &trac__return_reason__descriptor
-		    && i == TRAC__RETURN_REASON__REPLACED)
-			continue;
 		if (!is_release || s->known.status.locks >> i & 1 || s->device_count > 1)
 			write_choice(v, q, d->descriptor, i, is_list);
 	}
@@ -147,6 +143,22 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 	if (!d || is_release || is_sensitivity || !strcmp(q->step.field, FIELD_ENCRYPTED))
 		html(v, "<small>%s</small>\n",
 			d ? _(q->step.help) : _("Tick no box if the device has no defect."));
+}
+
+/* Offers the reasons for a return that fit at least one of the devices. */
+static void write_reasons(struct visit *v, const struct selection *a, const struct form_question *q)
+{
+	const ProtobufCEnumDescriptor *e = &trac__return_reason__descriptor;
+	html(v, "<legend>%s</legend>\n<div class=\"chips\">\n", _(q->step.ask));
+	for (int reason = 1; word_of(e, reason, false); reason++) {
+		bool fits = false;
+		for (unsigned i = 0; i < a->count; i++)
+			fits |= status_fits_return(&a->device[i].known.status,
+						   (Trac__ReturnReason)reason);
+		if (fits)
+			write_choice(v, q, e, reason, false);
+	}
+	html(v, "</div>\n");
 }
 
 /* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
@@ -285,6 +297,8 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 	html(v, ">");
 	if (is_disk) {
 		write_disks(v, f->s, q->value);
+	} else if (d && d->descriptor == &trac__return_reason__descriptor) {
+		write_reasons(v, f->act, q);
 	} else if (has_choices) {
 		write_choices(v, f->s, q, is_test ? NULL : d);
 	} else { /* people scan the bar code of a disk, the sticker of a donor */

@@ -162,6 +162,8 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		    && i != WARNING_NOT_WORKING) /* form_append_broken() names the defects. */
 			write_format(out, _("CAREFUL: %s.\n"), _(w.text[i]));
 	}
+	if (w.text[WARNING_ALREADY_GONE] == warning_still_lost)
+		return kind_by_tag(TRAC__EVENT__BODY_RETURNED);
 	switch ((unsigned)warnings_first(&w)) {
 	case WARNING_ALREADY_HERE:
 	case WARNING_NEVER_LEFT:

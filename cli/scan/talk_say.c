@@ -108,7 +108,12 @@ void talk_write_choices(const struct form *form, const struct form_step *step, s
 		const int v = word_value(functions, name);
 		form_append_choice((unsigned)v, word_label(functions, v, form->french), out);
 	}
-	if (is_word || (tests && !form_grid_at(form->known.status.type, 0)))
+	const bool is_return = is_word && d->descriptor == &trac__return_reason__descriptor;
+	for (int v = 1; is_return && (name = word_label(d->descriptor, v, form->french)); v++) {
+		if (status_fits_return(&form->known.status, (Trac__ReturnReason)v))
+			form_append_choice((unsigned)v, name, out);
+	}
+	if ((is_word && !is_return) || (tests && !form_grid_at(form->known.status.type, 0)))
 		form_append_words(tests ? functions : d->descriptor, form->french, out);
 	for (unsigned i = 0; asks_member && form_member_at(form, i); i++)
 		form_append_choice(i + 1, safe(form_member_at(form, i)->value), out);

@@ -118,6 +118,8 @@ static struct offers find_offers(const struct form *s)
 	if (is_refused_but_kept(s))
 		return action_needs_wipe(k) ? OFFERS(ACTION_REFUSED, ACTION_WIPED, ACTION_RECYCLED)
 					    : OFFERS(ACTION_REFUSED, ACTION_RECYCLED);
+	if (k->status.state == STATE_LOST)
+		return OFFERS(ACTION_RETURNED);
 	if (state_has_left(k->status.state))
 		return can_come_back(k) ? OFFERS(ACTION_RETURNED, ACTION_RECEIVED)
 					: OFFERS(ACTION_RECEIVED);
@@ -144,12 +146,20 @@ unsigned action_find_offers(const struct form *device, struct action_offer out[A
 
 /* --- the actions that make sense --- */
 
+/* A disk that has left a device can be dealt with wherever that device is. */
+static bool is_for_spare_disk(const struct form *s, const struct action *k)
+{
+	return s->known.storage.has_open_spare
+	       && (k->id == ACTION_WIPED || k->id == ACTION_DISK_DESTROYED
+		   || k->id == ACTION_DISK_REMOVED);
+}
+
 static struct warnings find_warnings(const struct form *s, const struct action *k)
 {
 	const int mode = k->field ? word_value(&trac__mode__descriptor, k->word) : 0;
 	const Trac__MadeAvailable hand_over = { .mode = (Trac__Mode)(mode > 0 ? mode : 0),
 						.to_owner = k->id == ACTION_HANDED_BACK };
-	if (k->id == ACTION_NOT_COMING)
+	if (k->id == ACTION_NOT_COMING || is_for_spare_disk(s, k))
 		return (struct warnings){ 0 };
 	return warnings_find(&s->known.status, s->member, action_kind(k), &hand_over);
 }
@@ -292,14 +302,6 @@ static enum advice_severity against_reservation(const struct form_known *known,
 	return known->status.locks
 		       ? object(why, ADVICE_WARNING, _("locked: the donor must unlock the device"))
 		       : ADVICE_NONE;
-}
-
-/* A disk that has left a device can be dealt with wherever that device is. */
-static bool is_for_spare_disk(const struct form *s, const struct action *k)
-{
-	return s->known.storage.has_open_spare
-	       && (k->id == ACTION_WIPED || k->id == ACTION_DISK_DESTROYED
-		   || k->id == ACTION_DISK_REMOVED);
 }
 
 static enum advice_severity find_objection(const struct form *s, const struct action *k,

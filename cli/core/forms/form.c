@@ -103,6 +103,9 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 		return known->place.donor;
 	if (is_about(step, "donor_type") && known->place.donor_type)
 		return word_of(&trac__donor_type__descriptor, (int)known->place.donor_type, false);
+	if (is_about(step, "reason") && form->kind->tag == TRAC__EVENT__BODY_RETURNED
+	    && known->status.state == STATE_LOST && form->device_count <= 1)
+		return "found";
 	if (is_about(step, "shipment") && *known->place.shipment)
 		return known->place.shipment;
 	if (is_about(step, "origin") && (form_is_elsewhere(form) || form_is_awaited(form)))

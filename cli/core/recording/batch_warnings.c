@@ -204,6 +204,8 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	if (leaves_again)
 		w->text[WARNING_LEAVES_AGAIN] =
 			N_("a later departure is already recorded: check the date");
+	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
+		warnings_add_reason(w, &device, e->returned->reason);
 	warnings_add_disputes(w, notes);
 	warnings_add_obligations(w, broken);
 	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
@@ -216,7 +218,11 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	const struct part_life *part = l && disk && disk->serial
 					       ? parts_find(&h.parts, disk->serial)
 					       : NULL;
-	s->is_unknown = is_unknown(e, &device, part && disk_stay_in(part, (int)(l - h.lives.life)));
+	const bool is_inside = part && disk_stay_in(part, (int)(l - h.lives.life));
+	/* A disk that was taken out is not lost with its device. */
+	if (part && !is_inside && w->text[WARNING_ALREADY_GONE] == warning_still_lost)
+		w->text[WARNING_ALREADY_GONE] = NULL;
+	s->is_unknown = is_unknown(e, &device, is_inside);
 	history_clear(&h);
 	return rc;
 }
@@ -333,6 +339,13 @@ static void tell_warning(const struct queued_event *one, enum warning w, const c
 	else
 		observer_notice(_("warning: %s: %s\n"), *device ? safe(device) : unnamed,
 				_(one->warnings.text[w]));
+	if (one->warnings.text[w] == warning_still_lost)
+		observer_notice(
+			_("If it was found, undo this event, run this command, and record the work again:\n"
+			  "  trac record returned %s reason=found\n"),
+			safe(device));
+	if (w == WARNING_WRONG_REASON)
+		observer_notice(_("To correct it, run: trac edit REFERENCE reason=REASON\n"));
 	if (w == WARNING_NEVER_RECEIVED && *one->similar)
 		observer_notice(_("Did you mean %s?\n"), safe(one->similar));
 	if (w == WARNING_FOREIGN_DISK && *one->owner)

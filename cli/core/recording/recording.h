@@ -44,6 +44,8 @@ struct device_status device_status(const struct lives *all, const struct parts *
 const struct stay *disk_stay_in(const struct part_life *part, int device);
 /* Returns true if data may be on the device, even if no disk was ever recorded. */
 bool status_holds_data(const struct device_status *s);
+/* Returns true if a user can choose this reason for the return of a device from where it is. */
+bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason);
 /* Returns true if these data belong to a user who brought the device for repair. */
 bool status_holds_user_files(const struct device_status *s);
 
@@ -61,6 +63,7 @@ enum warning {
 	WARNING_NOT_WORKING,
 	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
 	WARNING_OVER_PRICE_CAP,
+	WARNING_WRONG_REASON, /* The reason of a return does not fit where the device was. */
 	/* The following warnings need no confirmation in a form. */
 	WARNING_REQUEST_MET,
 	WARNING_UNKNOWN_REQUEST,
@@ -87,6 +90,9 @@ enum warning {
 struct warnings {
 	const char *text[WARNING_COUNT]; /* an untranslated reason, or NULL if it does not apply */
 };
+
+/* The text of WARNING_ALREADY_GONE for a device that is lost. */
+extern const char warning_still_lost[];
 
 const char *warning_code(enum warning w);
 /* Returns true for a departure, and for a declaration as refurbished. */

@@ -64,3 +64,32 @@ bool status_holds_user_files(const struct device_status *s)
 {
 	return s->in_repair && status_holds_data(s) && s->data != DATA_FAILED;
 }
+
+bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason)
+{
+	const bool is_away = s->state == STATE_DISTRIBUTED;
+	const bool has_partner = is_away && s->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+	const bool is_lent = is_away
+			     && (s->mode == TRAC__MODE__LOAN || s->mode == TRAC__MODE__RENTAL);
+	/* The action "Replace" records both halves of a replacement. */
+	if (reason == TRAC__RETURN_REASON__REPLACED)
+		return false;
+	if (s->state == STATE_LOST)
+		return reason == TRAC__RETURN_REASON__FOUND;
+	/* The mode is unknown with keep_prices, and for a device that left before the records. */
+	const bool may_be_any = !is_away || !s->mode;
+	switch ((unsigned)reason) {
+	case TRAC__RETURN_REASON__FOUND:
+		return !is_away;
+	case TRAC__RETURN_REASON__FROM_PARTNER:
+		return !is_away || has_partner;
+	case TRAC__RETURN_REASON__DONATED_BACK:
+		return !has_partner && !is_lent;
+	case TRAC__RETURN_REASON__LOAN_ENDED:
+		return may_be_any || is_lent;
+	case TRAC__RETURN_REASON__REFUNDED:
+		return may_be_any || mode_is_sale(s->mode);
+	default:
+		return true;
+	}
+}

@@ -21,6 +21,7 @@ const char *warning_code(enum warning w)
 		[WARNING_NOT_WORKING] = "not_working",
 		[WARNING_LEAVES_AGAIN] = "leaves_again",
 		[WARNING_OVER_PRICE_CAP] = "over_price_cap",
+		[WARNING_WRONG_REASON] = "wrong_reason",
 		[WARNING_NOT_REFURBISHED] = "not_refurbished",
 		[WARNING_OVER_VALUE_LIMIT] = "over_value_limit",
 		[WARNING_REQUEST_MET] = "request_met",
@@ -42,6 +43,9 @@ const char *warning_code(enum warning w)
 	};
 	return code[w];
 }
+
+const char warning_still_lost[] =
+	N_("recorded as lost or stolen: first take it back, with the reason \"found\"");
 
 bool warnings_concern(const struct kind *k)
 {
@@ -76,6 +80,16 @@ static const char *find_data_risk(const struct device_status *device)
 	return status_holds_data(device) ? N_("never wiped") : NULL;
 }
 
+/* Returns true if the event shows that a workshop has the device, and does not end its loss. An
+ * identification may be an edit. */
+static bool needs_device(const struct kind *k)
+{
+	const enum movement movement = kind_movement(k);
+	return movement >= MOVEMENT_ARRIVAL && movement <= MOVEMENT_DEPARTURE
+	       && k->tag != TRAC__EVENT__BODY_RETURNED && k->tag != TRAC__EVENT__BODY_LOST
+	       && k->tag != TRAC__EVENT__BODY_IDENTIFIED;
+}
+
 struct warnings warnings_find(const struct device_status *device, const char *member,
 			      const struct kind *k, const Trac__MadeAvailable *hand_over)
 {
@@ -87,6 +101,10 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 	/* The user of a device in repair may still give it up. */
 	if (k->tag == TRAC__EVENT__BODY_RETURNED && is_here && !device->in_repair)
 		w.text[WARNING_NEVER_LEFT] = N_("has not left");
+	if (device->state == STATE_LOST && needs_device(k)) {
+		w.text[WARNING_ALREADY_GONE] = warning_still_lost;
+		return w;
+	}
 	if (!warnings_concern(k))
 		return w;
 	const bool is_incoming = *device->sender && strcmp(device->sender, member) != 0;
@@ -148,6 +166,24 @@ bool warnings_may_dispute(const struct kind *k)
 	       || (k
 		   && (k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED
 		       || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED));
+}
+
+void warnings_add_reason(struct warnings *w, const struct device_status *device,
+			 Trac__ReturnReason reason)
+{
+	/* Released versions lacked fitting reasons, so programs give the other ones for any return. */
+	if ((reason != TRAC__RETURN_REASON__DONATED_BACK && reason < TRAC__RETURN_REASON__FOUND)
+	    || status_fits_return(device, reason))
+		return;
+	if (device->state == STATE_LOST)
+		w->text[WARNING_WRONG_REASON] =
+			N_("the device was lost or stolen, so the reason is \"found\"");
+	else if (device->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
+		w->text[WARNING_WRONG_REASON] = N_(
+			"the device was with a partner, so the reason is \"given back by the partner\"");
+	else
+		w->text[WARNING_WRONG_REASON] =
+			N_("this reason does not fit the way in which the device left");
 }
 
 void warnings_add_disputes(struct warnings *w, unsigned notes)
