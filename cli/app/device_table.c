@@ -76,10 +76,16 @@ static void read_step_here(const struct view *v, const struct life *l, struct ro
 		read_work(l, r);
 }
 
-static bool has_alarm(const struct view *v, const struct life *l)
+/* `departure` is NULL for any alarm. The last hand-over of an absent device shows all alarms. */
+static bool has_alarm(const struct view *v, const struct life *l,
+		      const struct life_input *departure)
 {
-	for (unsigned i = 0; i < v->parts.alarm_count; i++) {
-		if (v->parts.alarm[i].device == l - v->lives.life && !v->parts.alarm[i].healed)
+	const struct life_line *last = life_hand_over(l, ANY_CYCLE);
+	const bool is_last = last && last->input == departure;
+	for (const struct alarm *a = v->parts.alarm; a < v->parts.alarm + v->parts.alarm_count;
+	     a++) {
+		if (a->device == l - v->lives.life && !a->healed
+		    && (!departure || a->at == departure || (is_last && state_has_left(l->state))))
 			return true;
 	}
 	return false;
@@ -90,7 +96,7 @@ static void read_step_away(const struct lookup *k, const struct life *l, const T
 {
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
-	else if (has_alarm(&k->query.view, l))
+	else if (has_alarm(&k->query.view, l, NULL))
 		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
 	else if (l->state == STATE_ANNOUNCED)
 		set_step(r, UI_PLAIN, ICON("truck"),
@@ -209,22 +215,26 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 
 /* The device may have come back since, so these cells come from the departure itself. */
 static void read_departure(const struct lookup *k, const struct life *l,
-			   const struct life_line *line, struct row *r)
+			   const struct life_line *line, const struct stock_row *listed,
+			   struct row *r)
 {
 	const Trac__Event *e = line->input->event;
 	const bool is_hand_over = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
-	snprintf(r->date, sizeof r->date, "%s", device_event_day(line->input));
-	if (life_loan(l) == line->input)
-		return;
 	const bool is_transfer = e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT;
 	const char *to = is_transfer ? e->transfer_sent->recipient : parties_recipient_label(e);
+	snprintf(r->date, sizeof r->date, "%s", device_event_day(line->input));
+	if (!listed->back_ms && life_loan(l)
+	    && (life_loan(l) == line->input || life_hand_over(l, ANY_CYCLE) == line))
+		return;
 	snprintf(r->place, sizeof r->place, "%s",
 		 !to           ? ""
 		 : is_transfer ? member_title(&k->query.view, to)
 			       : to);
-	if (l->data == DATA_FAILED || has_alarm(&k->query.view, l))
-		return;
-	if (is_transfer && life_since(l) != line->input)
+	if (listed->data == DATA_FAILED)
+		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
+	else if (has_alarm(&k->query.view, l, line->input))
+		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
+	else if (is_transfer && life_since(l) != line->input)
 		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
 			 dngettext("trac", "Sent to a workshop", "Sent to a workshop", 1));
 	else if (!is_hand_over)
@@ -232,6 +242,7 @@ static void read_departure(const struct lookup *k, const struct life *l,
 	else
 		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
 			 e->made_available->to_owner ? _("Handed back")
+			 : listed->is_replacement    ? _("Replacement")
 						     : device_hand_over_name(e->made_available));
 }
 
@@ -256,9 +267,9 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
 			continue;
 		const int rc = read_row(k, l, t->device[i], r, f);
-		if (rc < 0 || !line || t->kind != TABLE_LEFT)
+		if (rc < 0 || !line || !t->listed)
 			return rc;
-		read_departure(k, l, line, r);
+		read_departure(k, l, line, &t->listed[i], r);
 		return k->is_export ? read_donor(k, l, line->cycle, r, f) : 0;
 	}
 	const struct part_life *part = parts_find(&v->parts, t->device[i]);
@@ -347,10 +358,22 @@ static void write_fne_gaps(struct visit *v, const struct stock_row *d, const cha
 		     _("The device also had to be declared refurbished before it left."));
 }
 
+static void write_price(struct visit *v, const struct stock_row *d)
+{
+	char price[NUMBER_TEXT];
+	html(v, "<td class=\"num\">%s",
+	     d->price_cents < 0 ? "–"
+				: euros_text((uint64_t)d->price_cents, v->page.french, price));
+	if (d->sale == TRAC__SALE__SALE_UNCOUNTED)
+		html(v, "<small>%s</small>", _("not counted"));
+	html(v, "</td>");
+}
+
 static void write_html_row(struct visit *v, const struct device_table *t, unsigned i,
 			   const struct row *r)
 {
 	const char *name = foreign(name_at(t, i));
+	const struct stock_row *left = t->listed ? &t->listed[i] : NULL;
 	html(v,
 	     "<tr><td><label><input type=\"checkbox\" name=\"device\" value=\"%s\" aria-label=\"",
 	     name);
@@ -360,22 +383,23 @@ static void write_html_row(struct visit *v, const struct device_table *t, unsign
 	html(v, "<small class=\"folded\"><code>%s</code></small>", name);
 	if (t->remark && *t->remark[i])
 		html(v, "<small>%s</small>", foreign(t->remark[i]));
-	if (t->listed && t->listed[i].fne_gaps)
-		write_fne_gaps(v, &t->listed[i], name_at(t, i));
-	html(v,
-	     "</th><td class=\"wide\"><code>%s</code></td><td class=\"num wide\">%s</td>"
-	     "<td class=\"wide capital\">%s</td><td>%s</td>",
-	     name, cell(r->memory), cell(r->disk), ui_badge(r->status, r->icon, r->step));
-	html(v, "<td class=\"num wide\">%s</td><td>%s</td>", cell(r->date),
+	if (left && left->fne_gaps)
+		write_fne_gaps(v, left, name_at(t, i));
+	html(v, "</th><td class=\"wide\"><code>%s</code></td>", name);
+	if (!left)
+		html(v, "<td class=\"num wide\">%s</td><td class=\"wide capital\">%s</td>",
+		     cell(r->memory), cell(r->disk));
+	html(v, "<td>%s", ui_badge(r->status, r->icon, r->step));
+	if (left && left->back_ms)
+		html(v, "<small>%s</small>",
+		     ui_text(_("Back on %s"), ui_day(left->back_ms, left->back_zone_minutes)));
+	html(v, "</td><td class=\"num wide\">%s</td><td%s>%s</td>", cell(r->date),
+	     left || t->kind == TABLE_LENT ? " class=\"recipient\"" : "",
 	     cell(t->source ? t->source[i] : r->place));
 	if (titles[t->kind].due)
 		html(v, "<td>%s</td>", r->is_late ? ui_badge(UI_WARN, "", r->due) : cell(r->due));
-	char price[NUMBER_TEXT];
-	if (t->listed)
-		html(v, "<td class=\"num\">%s</td>",
-		     t->listed[i].price_cents < 0 ? "–"
-						  : euros_text((uint64_t)t->listed[i].price_cents,
-							       v->page.french, price));
+	if (left)
+		write_price(v, left);
 	html(v, "</tr>\n");
 }
 
@@ -405,8 +429,10 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 	     _("Select all"), _("Selection"));
 	write_heading(v, t, "", "model", _("Model"));
 	write_heading(v, t, "wide", "serial", _("Serial no."));
-	write_heading(v, t, "num wide", "memory", _("Memory"));
-	write_heading(v, t, "wide", "disk", _("Main disk"));
+	if (!t->listed) {
+		write_heading(v, t, "num wide", "memory", _("Memory"));
+		write_heading(v, t, "wide", "disk", _("Main disk"));
+	}
 	write_heading(v, t, "", "step", _("Stage"));
 	write_heading(v, t, "num wide", "date", _(titles[t->kind].date));
 	write_heading(v, t, "", t->kind == TABLE_HERE || t->kind == TABLE_LEFT ? "shelf" : NULL,
@@ -426,17 +452,22 @@ static void write_csv_row(struct visit *v, const struct device_table *t, unsigne
 			  const struct row *r)
 {
 	const struct stock_row *left = t->listed ? &t->listed[i] : NULL;
-	char price[NUMBER_TEXT] = "", day[TIME_TEXT];
+	char price[NUMBER_TEXT] = "", day[TIME_TEXT], back[TIME_TEXT] = "";
 	if (left && left->price_cents >= 0)
 		snprintf(price, sizeof price, "%u%s%02u", (unsigned)(left->price_cents / 100),
 			 v->page.french ? "," : ".", (unsigned)(left->price_cents % 100));
 	if (left)
 		date_text(left->since_ms, left->zone_minutes, v->page.french, day);
+	if (left && left->back_ms)
+		date_text(left->back_ms, left->back_zone_minutes, v->page.french, back);
+	const char *sale = !left || !left->sale                      ? ""
+			   : left->sale == TRAC__SALE__SALE_REPORTED ? _("yes")
+								     : _("no");
 	const char *date = left ? date_mark(day, left->is_estimated) : r->date;
 	const char *more = left ? price : titles[t->kind].due ? r->due : NULL;
 	list_csv_row(v, (const char *const[]){ r->model, name_at(t, i), r->memory, r->disk, r->step,
 					       date, r->place, more, left ? left->donor : NULL,
-					       left ? r->donor : NULL, NULL });
+					       r->donor, back, sale, NULL });
 }
 
 static struct device_table part_of(const struct device_table *t, unsigned first, unsigned most)
@@ -465,8 +496,8 @@ int device_table_export(struct visit *v, const struct device_table *t, struct fa
 				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
 				       _("Stage"), _(titles[t->kind].date),
 				       _(titles[t->kind].place), more ? _(more) : NULL,
-				       t->listed ? _("Donor") : NULL,
-				       t->listed ? _("Donor's name") : NULL, NULL });
+				       t->listed ? _("Donor") : NULL, _("Donor's name"),
+				       _("Back on"), _("Sale counted in the report"), NULL });
 	/* All parts share this connection, so that the schema is read only once. */
 	struct texts *typed = typed_open(v->web->c->home);
 	int rc = 0;

@@ -4,6 +4,7 @@
 
 #include "cli/app/deliveries.h"
 #include "cli/app/devices.h"
+#include "cli/core/fields/period.h"
 #include "cli/core/output/text.h"
 #include "cli/web/listing.h"
 #include "store/private/placements.h"
@@ -89,6 +90,10 @@ static const char *label_of(const struct visit *v, const struct stock_filter *fi
 		return word_label(filter->words, word_value(filter->words, value), v->page.french);
 	if (filter->kind == FILTER_BOOLEAN)
 		return _(filter->title);
+	struct civil c;
+	if (filter->is_day
+	    && period_parse_limit(filter->name, value, &c, &(struct fault){ 0 }) == 0)
+		value = ui_day(civil_to_ms(&c), 0);
 	if (!filter->format)
 		return ui_text("%s %s", _(filter->title), foreign(value));
 	struct buffer *out = text_new();

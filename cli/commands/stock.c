@@ -228,11 +228,13 @@ const struct verb verb_stock = {
 		"  trac stock --way sold --from 2026-03-01 --to 2026-03-31 --csv"),
 	.json = "{\"held\": N, \"with_data\": N, \"doubtful\": N, \"in_repair\": N,\n"
 		" \"stages\": [{\"stage\", \"count\": N, \"with_data\": N, \"unknown\": N, \"days\": N}],\n"
-		" \"found\": N, \"totals\": {\"sold\": N, \"price_cents\": N, \"unpriced\": N},\n"
+		" \"found\": N, \"totals\": {\"sold\": N, \"price_cents\": N, \"unpriced\": N,\n"
+		"   \"reported\": N, \"reported_cents\": N, \"not_counted\": N},\n"
 		" \"devices\": [{\"device\", \"type\", \"brand\", \"model\", \"stage\", \"data\",\n"
 		"   \"since\": time, \"days\": N, \"lot\", \"reference\", \"in_repair\": bool,\n"
 		"   \"locked\": bool, \"below_level\": bool;\n"
-		"   for departures also \"way\", \"price_cents\": N, \"donor\"; for loans also \"due\";\n"
+		"   for departures also \"way\", \"price_cents\": N, \"donor\", \"came_back\": time,\n"
+		"   \"sale\", \"replacement\": bool; for loans also \"due\";\n"
 		"   with --step incomplete also \"not_stated\", \"declared\": bool}],\n"
 		" \"disks\": [{\"disk\", \"data\", \"since\": time, \"reference\"}]}",
 	.option = option, .paged = true, .run = run, .complete = complete,

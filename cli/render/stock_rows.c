@@ -53,6 +53,19 @@ void stock_write_totals(const struct stock *s, bool french, struct buffer *out)
 			    out);
 	if (s->price_cents)
 		write_format(out, " (%s)", euros_text(s->price_cents, french, price));
+	if (s->has_reported && s->reported != s->sold)
+		write_count(dngettext("trac", "the activity report counts %s solidarity sale",
+				      "the activity report counts %s solidarity sales",
+				      s->reported),
+			    s->reported, french, out);
+	if (s->reported_cents && s->reported != s->sold)
+		write_format(out, " (%s)", euros_text(s->reported_cents, french, price));
+	if (s->uncounted)
+		write_count(dngettext("trac",
+				      "%s more sale is not counted, because a device counts once",
+				      "%s more sales are not counted, because a device counts once",
+				      s->uncounted),
+			    s->uncounted, french, out);
 	if (s->unpriced)
 		write_count(dngettext("trac", "the price of %s hand-over is unknown",
 				      "the prices of %s hand-overs are unknown", s->unpriced),
@@ -61,22 +74,42 @@ void stock_write_totals(const struct stock *s, bool french, struct buffer *out)
 
 json_t *stock_totals_json(const struct stock *s)
 {
-	return json_pack("{s:I, s:I, s:I}", "sold", (json_int_t)s->sold, "price_cents",
-			 (json_int_t)s->price_cents, "unpriced", (json_int_t)s->unpriced);
+	return json_pack("{s:I, s:I, s:I, s:o*, s:o*, s:I}", "sold", (json_int_t)s->sold,
+			 "price_cents", (json_int_t)s->price_cents, "unpriced",
+			 (json_int_t)s->unpriced, "reported",
+			 s->has_reported ? json_integer((json_int_t)s->reported) : NULL,
+			 "reported_cents",
+			 s->has_reported ? json_integer((json_int_t)s->reported_cents) : NULL,
+			 "not_counted", (json_int_t)s->uncounted);
 }
 
 static void add_departure(struct rows *r, const struct stock_row *d)
 {
 	const struct stock_choice *way = stock_way(d->way);
 	const bool has_price = d->price_cents >= 0;
-	char price[NUMBER_TEXT];
+	const bool is_counted = d->sale != TRAC__SALE__SALE_UNCOUNTED;
+	char price[NUMBER_TEXT], text[KIND_TEXT];
 	row_word(r, "way", _("Departure"), way ? way->word : NULL,
 		 way && d->way != TRAC__WAY__WAY_OTHER ? _(way->label)
+		 : d->is_replacement                   ? _("Replacement")
 						       : life_state_label(d->stage, r->french));
 	row_json(r, "price_cents", has_price ? json_integer(d->price_cents) : json_null());
-	row_name(r, NULL, _("Price"),
-		 has_price ? euros_text((uint64_t)d->price_cents, r->french, price) : "-");
+	snprintf(text, sizeof text, "%s%s%s",
+		 has_price ? euros_text((uint64_t)d->price_cents, r->french, price) : "-",
+		 is_counted ? "" : ", ", is_counted ? "" : _("not counted"));
+	row_text(r, NULL, _("Price"), text);
 	row_name(r, "donor", NULL, d->donor);
+}
+
+/* CSV has these columns last, because released versions lack them. */
+static void add_outcome(struct rows *r, const struct stock_row *d, bool has_returns)
+{
+	static const char *const sale[] = { NULL, "reported", "other", "not_counted" };
+	row_day(r, "came_back", has_returns ? _("Back on") : NULL, d->back_ms,
+		d->back_zone_minutes);
+	row_name(r, "sale", NULL,
+		 (unsigned)d->sale < sizeof sale / sizeof *sale ? sale[d->sale] : NULL);
+	row_json(r, "replacement", json_boolean(d->is_replacement));
 }
 
 static void add_due(struct rows *r, const struct stock_row *d)
@@ -111,7 +144,10 @@ void stock_write_incomplete(struct incomplete_count n, bool french, struct buffe
 void stock_say(struct rows *r, const struct stock *s)
 {
 	struct buffer kind;
+	bool has_returns = false;
 	buffer_init(&kind, KIND_TEXT);
+	for (unsigned i = 0; i < s->count; i++)
+		has_returns |= s->row[i].back_ms != 0;
 	for (unsigned i = 0; i < s->count; i++) {
 		const struct stock_row *d = &s->row[i];
 		const bool left = data_is_left(d->data);
@@ -152,6 +188,8 @@ void stock_say(struct rows *r, const struct stock *s)
 			add_due(r, d);
 		if (s->has_fne_gaps)
 			add_fne_gaps(r, d);
+		if (s->is_away)
+			add_outcome(r, d, has_returns);
 		if (d->is_estimated && r->as == ROWS_JSON)
 			row_json(r, "estimated", json_true());
 	}

@@ -141,13 +141,33 @@ static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 	return NULL;
 }
 
+/* Returns true if keep_prices hides an earlier sale of the device that I25 has counted. */
+static bool follows_hidden_sale(struct list *w, const struct held *h)
+{
+	struct position at = h->hidden;
+	struct held earlier;
+	bool is_sale = false;
+	for (unsigned n = h->number; at.log && !is_sale && n-- > 0;) {
+		if (!held_get(w->txn, h->row, n, &earlier) || earlier.since.log != at.log
+		    || earlier.since.index != at.index)
+			continue;
+		Trac__Event *typed = read_hand_over(w, &earlier);
+		is_sale = typed && typed->made_available->mode == TRAC__MODE__SOLIDARITY_SALE;
+		unpack_free(typed);
+		at = earlier.hidden;
+	}
+	return is_sale;
+}
+
 /* Adds the mode and the price that the setting keep_prices has kept out of the log. */
 static struct held complete_way(struct list *w, const struct held *h)
 {
 	struct held whole = *h;
 	Trac__Event *typed = h->class.way == WAY(UNKNOWN) ? read_hand_over(w, h) : NULL;
-	if (typed)
+	if (typed) {
+		whole.follows_sale |= follows_hidden_sale(w, h);
 		held_set_way(&whole, typed);
+	}
 	unpack_free(typed);
 	return whole;
 }
@@ -206,7 +226,7 @@ static unsigned views_of(const struct held *h)
 		[STEP_READY] = VIEW(READY),
 	};
 	if (h->class.way)
-		return 1U << VIEW(LEFT) | (h->class.way == WAY(LENT) ? 1U << VIEW(LENT) : 0)
+		return 1U << VIEW(LEFT) | (h->class.is_open_loan ? 1U << VIEW(LENT) : 0)
 		       | (h->class.with_partner ? 1U << VIEW(PARTNER) : 0)
 		       | (may_be_incomplete(h) ? 1U << VIEW(INCOMPLETE) : 0);
 	return 1U << VIEW(HERE) | 1U << of_step[step_of(h)]
@@ -391,6 +411,14 @@ static void add_totals(struct list *w, const struct held *class, uint64_t count,
 	w->at_step[step_of(class)] += count;
 	r->failed += class->class.data == DATA_FAILED ? count : 0;
 	r->unreceived += class->class.unreceived ? count : 0;
+	if (class->class.sale == TRAC__SALE__SALE_UNCOUNTED) {
+		r->uncounted += count;
+		return;
+	}
+	if (class->class.sale == TRAC__SALE__SALE_REPORTED) {
+		r->reported += count;
+		r->reported_cents += cents;
+	}
 	r->sold += class->class.way == WAY(SOLD) ? count : 0;
 	r->price_cents += cents;
 	if (class->class.way == WAY(UNKNOWN)
@@ -645,6 +673,28 @@ struct reply_row {
 	struct placement placement;
 };
 
+static void fill_departure(struct list *w, const struct held *h, struct reply_row *o)
+{
+	Trac__Held *r = &o->row;
+	SET(r, sale, h->class.sale);
+	if (h->class.has_price)
+		SET(r, price_cents, h->price_cents);
+	if (o->since && o->since->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		SET(r, replacement, o->since->made_available->exchange);
+	if (w->asked->view == VIEW(INCOMPLETE))
+		SET(r, fne_gaps, read_fne_gaps(w, h));
+	if (h->class.is_open_loan && (w->asked->view == VIEW(LENT) || w->asked->way == WAY(LENT))) {
+		o->placement = read_placement(w, h);
+		r->due = o->placement.due;
+	}
+	Trac__Event *back = h->back.log ? event_stored(w->txn, h->back) : NULL;
+	if (back) {
+		SET(r, back_ms, back->time_ms);
+		SET(r, back_zone_minutes, event_zone(back));
+	}
+	unpack_free(back);
+}
+
 static void fill_row(struct list *w, const struct held *stored, struct reply_row *o)
 {
 	const struct held whole = complete_way(w, stored), *h = &whole;
@@ -669,14 +719,8 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	SET(r, declared, h->class.is_declared);
 	SET(r, below_level, h->class.is_below_level);
 	SET(r, way, h->class.way);
-	if (w->asked->view == VIEW(INCOMPLETE))
-		SET(r, fne_gaps, read_fne_gaps(w, h));
-	if (w->asked->view == VIEW(LENT) || w->asked->way == WAY(LENT)) {
-		o->placement = read_placement(w, h);
-		r->due = o->placement.due;
-	}
-	if (h->class.has_price)
-		SET(r, price_cents, h->price_cents);
+	if (h->class.way)
+		fill_departure(w, h, o);
 	if (o->since)
 		SET(r, zone_minutes, event_zone(o->since));
 	if (o->since && o->since->estimated)
@@ -763,6 +807,7 @@ static void write_reply(struct list *w, struct buffer *b)
 	r->n_in_view = VIEWS;
 	r->has_found = r->has_failed = r->has_unreceived = true;
 	r->has_sold = r->has_price_cents = r->has_unpriced = true;
+	r->has_reported = r->has_reported_cents = r->has_uncounted = true;
 	if (held_check_read(w->txn, &w->fault) == 0 && !w->fault.code)
 		reply_body(TRAC__REPLY__BODY_STOCK, r, b);
 	for (size_t i = 0; i < r->n_held; i++) {

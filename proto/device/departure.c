@@ -79,6 +79,98 @@ const struct life_input *life_loan(const struct life *l)
 	return last && is_temporary(last->input->event->made_available) ? last->input : NULL;
 }
 
+static bool is_at(const struct life_line *line, const char *member)
+{
+	return strcmp(line->holder, member) == 0 && line->state != STATE_IN_TRANSFER;
+}
+
+static const struct hand_over *find_hand_over(const struct life *l, const struct life_line *line)
+{
+	for (unsigned i = 0; i < l->hand_over_count; i++) {
+		if (&l->line[l->hand_over[i].line] == line)
+			return &l->hand_over[i];
+	}
+	return NULL;
+}
+
+/* Returns true if the member's last hand-over before this hand-back is still a departure. */
+static bool continues_hand_over(const struct life *l, const struct life_line *hand_back)
+{
+	for (const struct life_line *line = hand_back; line-- > l->line;) {
+		const struct hand_over *h = is_hand_over(line) ? find_hand_over(l, line) : NULL;
+		if (h && h->status != HAND_OVER_ERROR)
+			return strcmp(line->input->author, hand_back->input->author) == 0;
+	}
+	return false;
+}
+
+/* `last` is the member's previous departure. An event that only repeats it is no new one. */
+static bool is_new_departure(const struct life *l, const struct life_line *line,
+			     const struct departure *last)
+{
+	const char *member = line->input->author;
+	if (is_hand_over(line)) {
+		const struct hand_over *h = find_hand_over(l, line);
+		return h && h->status != HAND_OVER_ERROR;
+	}
+	if (!is_departure(line) || is_at(line, member))
+		return false;
+	if (line->handed_back)
+		return !continues_hand_over(l, line);
+	return !last->line || line[-1].state != line->state || (last->back && last->back < line)
+	       || last->line->state != line->state;
+}
+
+/* Follows the device from its departure. A hand-back takes back the return for that repair. */
+static void follow_departure(const struct life *l, struct departure *d)
+{
+	const struct life_line *arrival = NULL;
+	for (const struct life_line *line = d->line + 1; line < l->line + l->line_count; line++) {
+		if (!line_counts(line))
+			continue;
+		if (d->back && (!d->hand_over || is_hand_over(line)))
+			break;
+		const struct kind *k = kind_by_tag(line->input->event->body_case);
+		if (!arrival && kind_movement(k) == MOVEMENT_ARRIVAL)
+			arrival = line;
+		if (!d->back && is_at(line, d->line->input->author))
+			d->back = line;
+		if (line->handed_back)
+			d->back = NULL;
+	}
+	d->data = arrival ? arrival->data_before : l->data;
+	d->is_open_loan = life_loan(l) && !d->back
+			  && (life_loan(l) == d->line->input
+			      || life_hand_over(l, ANY_CYCLE) == d->line);
+}
+
+bool life_next_departure(const struct life *l, const char *member, struct departure *d)
+{
+	const struct life_line *line = d->line ? d->line + 1 : l->line;
+	for (; line < l->line + l->line_count; line++) {
+		if (!line_counts(line) || strcmp(line->input->author, member) != 0
+		    || !is_new_departure(l, line, d))
+			continue;
+		*d = (struct departure){ .line = line, .hand_over = find_hand_over(l, line) };
+		follow_departure(l, d);
+		return true;
+	}
+	return false;
+}
+
+const struct hand_over *hand_over_counted_before(const struct life *l, const struct hand_over *h)
+{
+	const unsigned cycle = l->line[h->line].cycle;
+	while (h > l->hand_over && l->line[(--h)->line].cycle == cycle) {
+		const Trac__RecipientType to = hand_over_body(l, h)->recipient_type;
+		if (h->status == HAND_OVER_EXCHANGED && to != TRAC__RECIPIENT_TYPE__INTERMEDIARY)
+			break;
+		if (h->status == HAND_OVER_VALID && to == TRAC__RECIPIENT_TYPE__FINAL_USER)
+			return h;
+	}
+	return NULL;
+}
+
 const struct life_line *life_limbo(const struct life *l, bool *is_refused)
 {
 	*is_refused = false;

@@ -249,6 +249,20 @@ bool life_is_broken(const struct life *l);
 
 /* --- Departure (departure.c) --- */
 
+/* One time that a device left a member. A delivery error cancels a hand-over, and a hand-back after
+ * a repair continues it, so neither is a departure. */
+struct departure {
+	const struct life_line *line;
+	const struct hand_over *hand_over; /* NULL for any other event */
+	const struct life_line *back;      /* its next arrival at the member, or NULL */
+	enum data_state data;              /* before its next arrival at any member */
+	bool is_open_loan;
+};
+/* Advances `d` to the member's next departure, or returns false. Begin with a zeroed `d`. */
+bool life_next_departure(const struct life *l, const char *member, struct departure *d);
+/* Returns the previous hand-over to a final user that shares its count with `h`, or NULL. Of such
+ * hand-overs, an indicator counts only the first that meets its conditions. */
+const struct hand_over *hand_over_counted_before(const struct life *l, const struct hand_over *h);
 /* Returns the event by which the device left the member in that cycle, or NULL if it did not leave
  * or has come back. A return for repair does not cancel a gift or a sale. */
 const struct life_line *life_departure(const struct life *l, unsigned cycle, const char *member);

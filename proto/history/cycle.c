@@ -350,6 +350,8 @@ static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 	struct life *l = f->life;
 	struct life_line *line = &l->line[at];
 	line->is_reception = e->is_reception;
+	if (f->now && state_step(e->kind)->custody == CUSTODY_TAKE)
+		line->data_before = (uint8_t)shelf_worst(&f->parts->shelf, f->number);
 	begin_cycle(f, e);
 	if (line->rival)
 		begin_claim(f, line);

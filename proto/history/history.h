@@ -69,6 +69,7 @@ struct life_line {
 	unsigned cycle;           /* index in life.cycle */
 	bool handed_back;         /* a hand-over to the user who already had the device */
 	bool is_reception;        /* an arrival that answers a shipment; its donor does not count */
+	uint8_t data_before;      /* for an arrival: the enum data_state of the device until then */
 	const char *keeper;       /* in a dispute: the other member; may be NULL for a link */
 	const struct life *rival; /* with NOTE_DISPUTED: that member's device, or NULL */
 	const char *loose_disk;   /* or else the serial number of that member's loose disk */

@@ -59,16 +59,28 @@ static Trac__Way way_of(const Trac__Event *e)
 	const Trac__Mode mode = e->made_available->mode;
 	if (mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL)
 		return TRAC__WAY__WAY_LENT;
-	if (e->made_available->to_owner)
+	if (e->made_available->to_owner || e->made_available->exchange)
 		return TRAC__WAY__WAY_OTHER;
 	if (mode_is_sale(mode))
 		return TRAC__WAY__WAY_SOLD;
 	return mode == TRAC__MODE__DONATION ? TRAC__WAY__WAY_GIVEN : TRAC__WAY__WAY_UNKNOWN;
 }
 
+static Trac__Sale sale_of(const struct held *h, const Trac__MadeAvailable *b)
+{
+	if (h->is_superseded)
+		return TRAC__SALE__SALE_UNCOUNTED;
+	if (b->mode != TRAC__MODE__SOLIDARITY_SALE
+	    || b->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER)
+		return TRAC__SALE__SALE_OTHER;
+	return h->follows_sale ? TRAC__SALE__SALE_UNCOUNTED : TRAC__SALE__SALE_REPORTED;
+}
+
 void held_set_way(struct held *h, const Trac__Event *e)
 {
 	h->class.way = way_of(e);
+	h->class.sale = h->class.way == TRAC__WAY__WAY_SOLD ? sale_of(h, e->made_available)
+							    : TRAC__SALE__SALE_NONE;
 	h->class.has_price = h->class.way == TRAC__WAY__WAY_SOLD
 			     && e->made_available->has_price_cents;
 	h->price_cents = h->class.has_price ? e->made_available->price_cents : 0;
@@ -90,7 +102,7 @@ void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 			   | h->class.is_declared << 7);
 	out[4] = (uint8_t)h->class.disk_type;
 	put_u32(out + 5, h->class.memory_mb);
-	out[9] = (uint8_t)h->class.way;
+	out[9] = (uint8_t)(h->class.way | h->class.sale << 4 | h->class.is_open_loan << 6);
 }
 
 bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
@@ -111,7 +123,9 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 		.class.is_declared = flags & 128,
 		.class.disk_type = bytes[4],
 		.class.memory_mb = get_u32(bytes + 5),
-		.class.way = bytes[9],
+		.class.way = bytes[9] & 15,
+		.class.sale = bytes[9] >> 4 & 3,
+		.class.is_open_loan = bytes[9] & 64,
 	};
 	return out->class.state <= STATE_LOST && out->class.data <= DATA_FAILED
 	       && out->class.way <= TRAC__WAY__WAY_UNKNOWN;
@@ -149,6 +163,11 @@ static void held_write(const struct held *h, struct buffer *out)
 	write_u64(out, h->donor_hash);
 	write_u64(out, h->company_hash);
 	write_u32(out, h->price_cents);
+	if (h->class.way) {
+		position_write(h->back, out);
+		position_write(h->hidden, out);
+		write_u8(out, (uint8_t)(h->follows_sale | h->is_superseded << 1));
+	}
 	text_write(h->model, out);
 	text_write(h->serial, out);
 	text_write(h->disk, out);
@@ -173,6 +192,13 @@ bool held_read(struct span *row, unsigned number, struct held *out)
 	out->donor_hash = read_u64(&r);
 	out->company_hash = read_u64(&r);
 	out->price_cents = read_u32(&r);
+	if (out->class.way) {
+		out->back = position_read(&r);
+		out->hidden = position_read(&r);
+		const unsigned flags = read_u8(&r);
+		out->follows_sale = flags & 1;
+		out->is_superseded = flags & 2;
+	}
 	text_read(&r, out->model, sizeof out->model);
 	text_read(&r, out->serial, sizeof out->serial);
 	text_read(&r, out->disk, sizeof out->disk);
@@ -312,30 +338,36 @@ static bool is_with_partner(const struct life *life, const struct life_line *lin
 	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
-static bool was_declared(const struct life *life, const struct life_line *line)
+/* Sets the facts that decide whether the indicators count a hand-over. */
+static void set_counting(const struct source *s, const struct life *life, const struct hand_over *at,
+			 struct held *h)
 {
-	for (unsigned i = 0; i < life->hand_over_count; i++) {
-		if (&life->line[life->hand_over[i].line] == line)
-			return life->hand_over[i].declared_at >= 0;
+	h->class.is_declared = at->declared_at >= 0;
+	h->is_superseded = at->status == HAND_OVER_SUPERSEDED;
+	while (!h->follows_sale && (at = hand_over_counted_before(life, at))) {
+		const struct life_input *input = life->line[at->line].input;
+		const Trac__MadeAvailable *b = input->event->made_available;
+		h->follows_sale = b->mode == TRAC__MODE__SOLIDARITY_SALE;
+		if (!b->has_mode && !h->hidden.log && strcmp(input->author, s->member) == 0)
+			h->hidden = s->where(s->ctx, input);
 	}
-	return false;
 }
 
 static void write_departures(const struct source *s, unsigned number)
 {
 	const struct life *life = &s->lives->life[number];
-	for (unsigned cycle = 0; cycle < life->cycle_count; cycle++) {
-		const struct life_line *line = life_departure(life, cycle, s->member);
-		if (!line)
-			continue;
-		struct held h = { .class.state = line->state,
-				  .class.is_declared = was_declared(life, line),
-				  .class.with_partner = is_with_partner(life, line) };
+	for (struct departure d = { 0 }; life_next_departure(life, s->member, &d);) {
+		struct held h = { .class.state = d.hand_over ? STATE_DISTRIBUTED : d.line->state,
+				  .class.is_open_loan = d.is_open_loan,
+				  .class.with_partner = is_with_partner(life, d.line),
+				  .back = s->where(s->ctx, d.back ? d.back->input : NULL) };
 		struct life until = *life;
-		until.line_count = (unsigned)(line - life->line) + 1;
-		held_set_way(&h, line->input->event);
-		if (h.class.way != TRAC__WAY__WAY_LENT || life_loan(life) == line->input)
-			write_life(s, number, &until, line->input, &h);
+		until.line_count = (unsigned)(d.line - life->line) + 1;
+		until.data = d.data;
+		if (d.hand_over)
+			set_counting(s, life, d.hand_over, &h);
+		held_set_way(&h, d.line->input->event);
+		write_life(s, number, &until, d.line->input, &h);
 	}
 }
 

@@ -32,11 +32,13 @@ struct held_class {
 	bool is_declared;    /* life_is_declared(), now or at its hand-over */
 	bool unreceived;     /* the holder has recorded no arrival of it */
 	Trac__Way way;       /* WAY_NONE: the device is here */
-	bool with_partner;   /* an intermediary has it, and is to pass it on */
-	bool has_price;      /* the log has the price of its sale */
-	bool has_code;       /* `serial` is a code; its text stays at the workshop */
-	unsigned disk_type;  /* enum MediumType, or HELD_NO_DISK */
-	uint32_t memory_mb;  /* in millions of bytes; 0: unknown */
+	Trac__Sale sale;
+	bool is_open_loan;
+	bool with_partner;  /* an intermediary has it, and is to pass it on */
+	bool has_price;     /* the log has the price of its sale */
+	bool has_code;      /* `serial` is a code; its text stays at the workshop */
+	unsigned disk_type; /* enum MediumType, or HELD_NO_DISK */
+	uint32_t memory_mb; /* in millions of bytes; 0: unknown */
 };
 
 struct held {
@@ -49,6 +51,11 @@ struct held {
 	struct position since;      /* that event */
 	struct position named, lot; /* events that name its model, and its lot; log 0: none */
 	struct position donor;      /* the event that names its donor */
+	struct position back;       /* the event by which the device came back from a departure */
+	/* With keep_prices, an earlier hand-over may have been the sale that I25 counts. */
+	struct position hidden;
+	bool follows_sale;          /* I25 has counted an earlier sale. */
+	bool is_superseded;         /* The hand-over of its replacement counts instead. */
 	uint64_t lot_hash;          /* held_hash() */
 	uint64_t donor_hash;        /* held_hash() */
 	uint64_t company_hash;      /* held_hash() */
@@ -60,7 +67,7 @@ struct held {
 /* Hashes a lot or a donor. As a company, all establishments (SIRET) have the hash of their
  * SIREN. */
 void held_hash(const char *text, uint64_t *name, uint64_t *company);
-/* Sets the way and the price from the event of a departure. */
+/* Sets the way, the price and the type of sale from the event of a departure. */
 void held_set_way(struct held *h, const Trac__Event *e);
 /* Whether the size of its disk is known, or that it has none. */
 bool held_knows_disk(const struct held *h);

@@ -59,6 +59,10 @@ struct stock_row {
 	int type, zone_minutes;
 	int64_t since_ms;
 	Trac__Way way;
+	Trac__Sale sale;
+	bool is_replacement;
+	int64_t back_ms; /* when the device came back from this departure, or 0 */
+	int back_zone_minutes;
 	unsigned fne_gaps;             /* only in the list of incomplete hand-overs */
 	char due[sizeof "2027-01-15"]; /* only in a list of loans; "": not stated */
 	int64_t price_cents;           /* of a sale; -1: not known */
@@ -78,12 +82,14 @@ struct stock {
 	/* With by_step, the matching devices that await each step, a new wipe, or their arrival. */
 	uint64_t at_step[STEPS], failed, unreceived;
 	uint64_t sold, price_cents, unpriced; /* the totals of StockReply */
-	uint64_t in_view[STOCK_VIEWS];        /* without filters */
-	bool is_current;                      /* tracd knows all filters */
-	bool is_away;                         /* the list is of loans or departures */
-	bool has_due, has_fne_gaps;           /* its rows have these fields */
-	struct stock_place rest;              /* set if more devices follow those that are listed */
-	unsigned count, room;                 /* the length and the capacity of `row` */
+	uint64_t reported, reported_cents, uncounted;
+	bool has_reported;             /* An older tracd lacks these three totals. */
+	uint64_t in_view[STOCK_VIEWS]; /* without filters */
+	bool is_current;               /* tracd knows all filters */
+	bool is_away;                  /* the list is of loans or departures */
+	bool has_due, has_fne_gaps;    /* its rows have these fields */
+	struct stock_place rest;       /* set if more devices follow those that are listed */
+	unsigned count, room;          /* the length and the capacity of `row` */
 	struct stock_row *row;
 };
 

@@ -86,6 +86,10 @@ static int add_row(struct stock *s, const Trac__Held *h, struct fault *f)
 		.lot = copy(h->lot),
 		.donor = copy(h->donor),
 		.way = h->way,
+		.sale = h->sale,
+		.is_replacement = h->replacement,
+		.back_ms = h->back_ms,
+		.back_zone_minutes = h->back_zone_minutes,
 		.fne_gaps = h->fne_gaps,
 		.price_cents = h->has_price_cents ? (int64_t)h->price_cents : -1,
 	};
@@ -112,6 +116,10 @@ static int add_part(struct stock *s, const Trac__StockReply *r, unsigned most, s
 	s->sold += r->sold;
 	s->price_cents += r->price_cents;
 	s->unpriced += r->unpriced;
+	s->reported += r->reported;
+	s->reported_cents += r->reported_cents;
+	s->uncounted += r->uncounted;
+	s->has_reported = r->has_reported;
 	for (size_t i = 0; i < r->n_in_view && i < STOCK_VIEWS; i++)
 		s->in_view[i] += r->in_view[i];
 	s->failed += r->failed;

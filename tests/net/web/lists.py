@@ -66,7 +66,8 @@ def check_placements(shop):
     assert shop.query('stock')['held'] == 27
     assert shop.post('/undo', {'act': shop.last_id})
     shop.record({'kind': 'returned', 'serial': SERIAL[2], 'maker': 'HP', 'reason': 'loan_ended'})
-    assert listed(shop.main('/devices?step=left')) == [SERIAL[1]]
+    page = shop.main('/devices?step=left')
+    assert listed(page) == [SERIAL[2], SERIAL[1]] and text(page).count('Back on') == 1
     assert listed(shop.main('/devices?step=lent')) == [SERIAL[1]]
 
 
@@ -79,11 +80,12 @@ def check_departures(shop):
 
     def gone(query):
         return listed(shop.main('/devices?step=left&' + query))
-    assert gone('') == [SERIAL[2], SERIAL[3], SERIAL[1]]
-    assert gone('sort=serial') == SERIAL[1:4]
-    assert gone('sort=shelf&down=1') == [SERIAL[3], SERIAL[1], SERIAL[2]]
-    assert [gone('way=' + way) for way in ('lent', 'sold', 'given')] == [[s] for s in SERIAL[1:4]]
-    assert gone('type=desktop') == [] and len(gone('type=laptop')) == 3
+    assert gone('') == [SERIAL[2], SERIAL[3], SERIAL[2], SERIAL[1]]
+    assert gone('sort=serial') == [SERIAL[1], SERIAL[2], SERIAL[2], SERIAL[3]]
+    assert gone('sort=shelf&down=1') == [SERIAL[3], SERIAL[2], SERIAL[1], SERIAL[2]]
+    assert [gone('way=' + way) for way in ('lent', 'sold', 'given')] == [
+        [SERIAL[2], SERIAL[1]], [SERIAL[2]], [SERIAL[3]]]
+    assert gone('type=desktop') == [] and len(gone('type=laptop')) == 4
 
 
 def check_many_deliveries(shop, stages):
@@ -106,7 +108,7 @@ def check_stages(shop):
                 dict(device, kind='identified', model='ThinkPad T480', no_medium='yes'),
                 {'kind': 'donation_announced', 'donor_type': 'company', 'lot': 'L-7', 'count': 1,
                  'date': time.strftime('%F'), 'announced': 'serial:PF1LATER8:Lenovo'})
-    assert stages() == ['1', '26', '2', '0', '0', '3'], stages()
+    assert stages() == ['1', '26', '2', '0', '0', '4'], stages()
     assert listed(shop.main('/devices?step=expected')) == ['PF1LATER8']
     assert not shop.act(device['serial'], 'tested', failed='keyboard')
     assert stages()[2:4] == ['1', '1'], stages()

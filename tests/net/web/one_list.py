@@ -82,7 +82,8 @@ def check_lists(shop):
         truth = true_list(query)
         serials = [d['serial'] for d in truth]
         prices = [d['price'] for d in truth if d['way'] == 'sold']
-        totals = {'sold': len(prices), 'price_cents': sum(prices), 'unpriced': 0}
+        totals = {'sold': len(prices), 'price_cents': sum(prices), 'unpriced': 0,
+                  'reported': len(prices), 'reported_cents': sum(prices), 'not_counted': 0}
         options = ['--' + k.replace('_', '-') + ('' if v == 'true' else '=' + v)
                    for k, v in query.items()]
         stock = shop.query('stock', *options)

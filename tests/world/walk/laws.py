@@ -16,6 +16,7 @@ FLOWS = 'I01 I02 I03t I03 I03d I19 I03n I16 I21 I25 I30'.split()  # They say wha
 FATES = 'I08d I08s I08p I08w I08r I08l I08u'.split()
 WAYS = {'donation': 'given', 'solidarity_sale': 'sold', 'market_sale': 'sold', 'loan': 'lent',
         'rental': 'lent', 'recycled': 'recycled'}  # or 'other'
+PERIODS = [('01', '12'), ('01', '01'), ('02', '02'), ('01', '02'), ('02', '03'), ('03', '03')]
 REPORTED = {'collected': 'I01', 'refurbished': 'I02', 'given': 'I03t', 'low_income': 'I03',
             'requests_met': 'I03n', 'trained': 'I16'}
 DONOR_PAGE = {'arrived': r'Arrivals for \d+ (\d+)', 'announced': r'for \d+ \d+ (\d+) announced',
@@ -261,20 +262,37 @@ def laws_of_document(observer, proof):
            proof['arrived'])
 
 
-def laws_of_departures(observer, world, shop):
-    """The totals cover all stories, and the list has them too."""
-    listed = observer.listed(shop, 'left')
-    said = [(name, one['since'][:10], one['way'], one.get('price_cents') or 0)
-            for one in listed['devices'] for name in observer.short([one['device']])]
+def law_of_sales(observer, shop):
+    """Each check takes another period. The report omits market sales, and those to partners."""
+    first, last = PERIODS[(len(observer.story.taken) + SHOPS.index(shop)) % len(PERIODS)]
+    node, period = observer.nodes[shop], ['--from', f'{YEAR}-{first}', '--to', f'{YEAR}-{last}']
+    report = {row['id']: row['period']['value'] or 0
+              for row in node.trac('report', *period)['figures']}
+    right = int(report.get('sold', 0)), round(100 * float(report.get('sales', 0)))
+    listed = node.trac('stock', '--way', 'sold', *period)
+    totals, prices = listed['totals'], {'reported': [], 'other': []}
+    for one in listed['devices']:
+        prices.setdefault(one.get('sale'), []).append(one['price_cents'] or 0)
+    yield ('agreement: the sales of the list and of the report',
+           (totals['sold'] - len(prices['other']), totals['price_cents'] - sum(prices['other'])),
+           right)
+    yield ('agreement: the rows and the totals that the list marks as reported',
+           [(len(prices['reported']), sum(prices['reported'])),
+            (totals['reported'], totals['reported_cents'])], [right] * 2)
+
+
+def law_of_departures(observer, world, shop):
+    said = [(name, one['since'][:10], one['way'], one['price_cents'] or 0,
+             (one['came_back'] or '')[:10])
+            for one in observer.listed(shop, 'left')['devices']
+            for name in observer.short([one['device']])]
     right = []
-    for name, step, terms in world.departures(shop):
-        way = WAYS.get(terms.get('mode', step.act), 'other')
-        price = cents(terms.get('price_cents')) * (way == 'sold')
-        right.append((name, step.day, way, price))
-    yield 'conservation: the list of departures', sorted(said), sorted(right)
-    sales = [one.get('price_cents') or 0 for one in listed['devices'] if one['way'] == 'sold']
-    yield ('conservation: the total of the sales',
-           (listed['totals']['sold'], listed['totals']['price_cents']), (len(sales), sum(sales)))
+    for name, one in world.departures(shop):
+        way = WAYS.get(one.terms.get('mode', one.step.act), 'other')
+        way = 'other' if one.step.act == 'replacement' and way != 'lent' else way
+        price = cents(one.terms.get('price_cents')) * (way == 'sold')
+        right.append((name, one.step.day, way, price, one.back or ''))
+    yield 'past: the list has each departure, and its return', sorted(said), sorted(right)
 
 
 def laws_of_ready(observer):
@@ -315,7 +333,8 @@ def laws_of_network(observer, world):
         seen = observer.workshop(shop)
         own[shop] = observer.before[shop] + seen['figures']
         yield from laws_of_workshop(world, shop, seen)
-        yield from laws_of_departures(observer, world, shop)
+        yield from law_of_sales(observer, shop)
+        yield from law_of_departures(observer, world, shop)
     yield from laws_of_ready(observer)
     yield from laws_of_outputs(observer, world, own)
     for donor in DONOR_TYPES:

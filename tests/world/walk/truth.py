@@ -124,6 +124,13 @@ class HandOver:
         return self.terms.get('mode') == 'solidarity_sale'
 
 
+class Departure:
+    def __init__(self, step, terms, hand_over):
+        self.step, self.terms, self.hand_over = step, terms, hand_over
+        self.back = None  # The day on which the device came back to that workshop.
+        self.is_over = False  # The device was handed over again since then.
+
+
 class Cycle:
     """One passage of a device through the network, from one donation."""
 
@@ -137,7 +144,6 @@ class Cycle:
         self.needs_declaration = True
         self.defects, self.locks = set(), set()
         self.end = None  # The device's place when its next cycle began.
-        self.departures = {}  # By workshop, the step by which the device is gone, and its terms.
         self.was_lost = self.was_lost_below_level = False
         self.waste = None  # The step that recycled the device.
 
@@ -173,7 +179,7 @@ class Thing:
         self.place = 'awaited'
         self.shop = 'alpha'  # This workshop has it, had it last, or awaits its shipment.
         self.inside = set(THINGS[name][1])
-        self.cycles = []
+        self.cycles, self.departures = [], []
         self.owner = None  # It is in AWAY while the device is a recipient's, also in a repair.
         self.sent_on = self.lost_at = None
         self.is_expected = name in ANNOUNCED
@@ -190,6 +196,11 @@ class Thing:
 
     def is_in_repair(self):
         return self.place == 'here' and self.owner
+
+    def come_to(self, step):
+        self.place, self.shop = 'here', step.shop
+        for one in self.departures:
+            one.back = one.back or (step.day if one.step.shop == step.shop else None)
 
     def number_at(self, shop):
         return self.name if shop in self.read_at else self.number
@@ -370,9 +381,10 @@ class World:
                           why.UNTRUE)
         if step.shop != thing.shop or thing.place not in AWAY | {'lost'}:
             return why.UNTRUE
-        if reason == 'delivery_error' or thing.place == 'lost':  # No reason says "found".
+        if reason == 'delivery_error' or thing.place == 'lost':  # Scripts give any reason.
             return None
-        return unless({'loan_ended': thing.is_lent, 'donated_back': True}.get(
+        return unless({'loan_ended': thing.is_lent, 'donated_back': True, 'found': False,
+                       'from_partner': thing.place == 'intermediary', 'refunded': True}.get(
             reason, thing.place in USERS), why.UNTRUE)
 
     def objection_to_work(self, step, thing):
@@ -477,8 +489,7 @@ class World:
             self.leave(step._replace(shop=thing.shop), thing, 'sent')
         else:
             self.add_gift(step, thing, step.answers.get('donor'))
-        thing.place, thing.shop = 'here', step.shop
-        thing.cycle.departures.pop(step.shop, None)
+        thing.come_to(step)
 
     on_arrived = on_received
 
@@ -510,12 +521,12 @@ class World:
         elif reason != 'delivery_error' or thing.cycle.hand_overs[-1].follows_loan:
             for disk in self.disks_after_use(thing):
                 disk.data.add('anyone' if reason == 'found' else 'user')
-        thing.place, thing.cycle.needs_declaration = 'here', True
+        thing.come_to(step)
+        thing.cycle.needs_declaration = True
         if reason != 'found':
             thing.cycle.returned_with = thing.cycle.declaration
         if reason != 'after_sales':
             thing.owner, thing.is_lent = None, False
-            thing.cycle.departures.pop(step.shop, None)
 
     @staticmethod
     def cancel(hand_overs):
@@ -627,12 +638,10 @@ class World:
 
     # departures
 
-    def leave(self, step, thing, place, terms=None):
+    def leave(self, step, thing, place, hand_over=None):
         for disk in self.disks_in(thing):
             disk.purged_at = None
-        _, earlier_terms = thing.cycle.departures.get(step.shop, (None, {}))
-        if thing.place not in AWAY or is_loan(earlier_terms):
-            thing.cycle.departures[step.shop] = (step, terms or {})
+        thing.departures.append(Departure(step, hand_over.terms if hand_over else {}, hand_over))
         is_for_repair = thing.owner and step.answers.get('nature') == 'possession'
         self.leak(thing, OWN_FILES if is_for_repair else frozenset())
         thing.place = place
@@ -655,7 +664,9 @@ class World:
         one.is_passed_on = thing.place == 'intermediary'
         one.follows_loan = thing.place in USERS
         cycle.hand_overs.append(one)
-        self.leave(step, thing, one.recipient, terms)
+        for earlier in thing.departures:
+            earlier.is_over = bool(earlier.back)
+        self.leave(step, thing, one.recipient, one)
         thing.owner, thing.is_lent = one.recipient, is_loan(terms)
 
     def exchange(self, step, old, new):
@@ -665,13 +676,14 @@ class World:
         replaced.is_exchanged = True
         old.cycle.needs_declaration = True  # The exchange records a return.
         old.owner, old.is_lent = None, False
-        old.cycle.departures.pop(step.shop, None)
+        old.come_to(step)
 
     def on_handed_back(self, step, thing):
         self.leak(thing, OWN_FILES)
-        _, terms = thing.cycle.departures.get(step.shop, (None, {}))
-        if not terms or is_loan(terms):  # A loan is listed from its last departure.
-            thing.cycle.departures[step.shop] = (step, {'mode': 'loan' if thing.is_lent else ''})
+        for one in thing.departures:
+            one.back = None if one.hand_over and not one.is_over else one.back
+        if thing.cycle.hand_overs[-1].step.shop != step.shop:
+            thing.departures.append(Departure(step, {'mode': 'loan' * thing.is_lent}, None))
         thing.place, thing.cycle.declaration = thing.owner, thing.cycle.returned_with
 
     def on_sent(self, step, thing):
@@ -684,7 +696,7 @@ class World:
             self.add_gift(step, thing, THINGS[thing.name][0] if thing.name in ANNOUNCED else None)
         thing.place = 'given_back' if step.answers.get('sent_back') == 'yes' else 'refused'
         if thing.place == 'given_back':
-            thing.cycle.departures[step.shop] = (step, {})
+            thing.departures.append(Departure(step, {}, None))
 
     def on_recycled(self, step, thing):
         self.leave(step, thing, 'recycled')
@@ -701,7 +713,7 @@ class World:
     @staticmethod
     def on_dismantled(step, thing):
         thing.place = 'dismantled'
-        thing.cycle.departures[step.shop] = (step, {})
+        thing.departures.append(Departure(step, {}, None))
 
     # --- what the product must say ---
 
@@ -722,13 +734,11 @@ class World:
                    if why.is_traceable(name, thing))
 
     def departures(self, shop):
-        """Yields the name, the step and the terms of each departure from which the device has not
-        come back. A repair does not cancel a sale, and a loan is listed while it runs."""
-        for thing, cycle in self.cycles():
-            step, terms = cycle.departures.get(shop, (None, {}))
-            is_running = not cycle.end and thing.place in AWAY
-            if step and (is_running or not is_loan(terms)):
-                yield thing.name, step, terms
+        """Yields the name of the device and each departure that no delivery error has cancelled."""
+        for thing in self.devices():
+            for one in thing.departures:
+                if one.step.shop == shop and not (one.hand_over and one.hand_over.is_cancelled):
+                    yield thing.name, one
 
     def arrived_in_lot(self, donor):
         """Returns the least and the greatest number."""
