@@ -73,7 +73,7 @@ town=(donor_siret=21310395500018 'donor_name=Mairie de Labège' donor_data=perso
 write town.csv "$titles" '5CG8RW131;HP;15/01/2026;En stock'
 with 0 town.csv "${own[@]}" "${town[@]}"
 device_is 5CG8RW131 'tojson | test("21310395500018") and test("\"personal_data\"")'
-exits 0 trac shop certificate --donor 'Mairie de Labège' --year 2026 --json
+(cd "$WORK" && exits 0 trac shop certificate --donor 'Mairie de Labège' --year 2026)
 write named.csv "$titles;Donateur" '5CG8RW132;HP;15/01/2026;En stock;Mairie de Toulouse'
 with 0 named.csv "${own[@]}" donor_siret=21310555400017
 device_is 5CG8RW132 'tojson | test("21310555400017")'
