@@ -8,6 +8,9 @@
 
 /* Whether a scanned code is one of our labels, or may be the number of a device. */
 bool look_is_device(const char *code);
+/* Writes the identifier in a scanned code, or returns false if its check character is wrong. The
+ * label in one of our codes gets its hyphens, without which it could be a serial number. */
+bool look_read_code(const char *code, char plain[TEXT_MAX + 1]);
 /* Puts the device on the user's tray, and keeps the answers that the tray has. */
 int look_put_on_tray(const struct visit *v, const char *code, struct fault *f);
 

@@ -12,7 +12,6 @@
 #include "cli/app/look.h"
 #include "cli/web/barcode.h"
 #include "proto/ident/code.h"
-#include "proto/ident/label.h"
 
 #define SEEN_MAX 5
 /* No frame may occupy the computer for longer. */
@@ -170,7 +169,7 @@ static int show_camera(struct visit *v, struct fault *f)
 	const char *code = v->is_post ? code_start(visit_arg(v, "code")) : "";
 	char plain[TEXT_MAX + 1];
 	struct seen seen = { 0 };
-	const bool is_device = look_is_device(code) && label_typed(code, plain) != TYPED_WRONG;
+	const bool is_device = look_is_device(code) && look_read_code(code, plain);
 	if (is_device && !strcmp(visit_arg(v, "mode"), "tray") && look_put_on_tray(v, code, f) < 0)
 		return -1;
 	if (v->is_post && *visit_arg(v, "drop") && drop_from_tray(v, visit_arg(v, "drop"), f) < 0)

@@ -117,6 +117,11 @@ static int take_owner(struct talk *s, const char *line, bool skip, struct fault 
 	else if (*line && !skip && !(line = form_read_owner(&s->form, line, f)))
 		return -1;
 	if (*line && !skip) {
+		/* A number that may be a label is a serial number if it has a maker. */
+		if (fields_value(&s->form.known.ident, "label")) {
+			fields_clear(&s->form.known.ident);
+			fields_add(&s->form.known.ident, "serial", s->form.typed, f);
+		}
 		if (fields_add(&s->form.known.ident, s->form.owner, line, f) < 0)
 			return -1;
 		talk_remember(s, s->form.owner, line);
@@ -335,6 +340,9 @@ static void begin_new(struct talk *s, struct buffer *out)
 	form_append_line(out, _("New here. This workshop does not know this device. (Type < if you "
 			     "scanned the wrong code.)"));
 	say_alike(s, out);
+	/* A script expects no question about a label, and writes serial= before such a number. */
+	if (!s->is_typed && fields_value(&s->form.known.ident, "label"))
+		s->form.owner = NULL;
 	if (!s->form.owner) {
 		talk_kind_propose(s);
 		return;

@@ -7,6 +7,18 @@
 #include "cli/core/output/text.h"
 #include "proto/input/value.h"
 
+/* A number that may be a label is a serial number if it has a maker (form_name_new()). */
+static void settle_label(struct form *form, const struct fields *answers)
+{
+	const char *maker = fields_value(answers, "maker");
+	struct fault ignored; /* an event without an identifier is refused later */
+	if (!form->owner || !maker || !maker[strspn(maker, " -")]
+	    || !fields_value(&form->known.ident, "label"))
+		return;
+	fields_clear(&form->known.ident);
+	fields_add(&form->known.ident, "serial", form->typed, &ignored);
+}
+
 int share_fill(struct form *form, struct fields *answers, const struct form_now *now,
 	       struct fields *errors)
 {
@@ -14,6 +26,7 @@ int share_fill(struct form *form, struct fields *answers, const struct form_now 
 	uint32_t repaired = 0;
 	struct buffer list;
 	struct fault ignored; /* without memory, the question has no answer */
+	settle_label(form, answers);
 	if (form->kind->tag != TRAC__EVENT__BODY_REPAIRED)
 		return form_fill(form, answers, now, errors);
 	buffer_init(&list, FORM_LINE_MAX);

@@ -77,7 +77,7 @@ static bool is_several(const struct form *form, const char *text)
 /* Returns the reason for a refusal, or NULL. */
 static const char *read_identifier(struct form *form, const char *text)
 {
-	char field[FIELD_NAME_SIZE], label[LABEL_SIZE + 1];
+	char field[FIELD_NAME_SIZE], label[LABEL_SIZE + 1], label_text[TEXT_MAX + 1];
 	const char *typed = form->typed, *value = take_kind(form, text);
 	if (fields_read_name(text, field) && identifier_kind(field) <= 0)
 		return _("First scan a device.");
@@ -94,6 +94,8 @@ static const char *read_identifier(struct form *form, const char *text)
 			"The code was misread: its check character is wrong. Scan or type the code "
 			"again.");
 	ident_query(typed, form->query);
+	if (!*form->typed_kind && code_read(value, label_text) && label_read(form->query, label))
+		snprintf(form->typed_kind, sizeof form->typed_kind, "label");
 	return *form->query ? NULL : _("That is not an identifier.");
 }
 
@@ -155,6 +157,22 @@ static bool is_usable_serial(const char *typed, struct buffer *notes)
 	return false;
 }
 
+/* One in 37 serial numbers of nine characters has the check character of a label by chance. The
+ * maker is then asked, and an answer makes the number a serial number. A label that is certain gets
+ * its hyphens, so that it stays certain when a page sends it again. */
+static void complete_label(struct form *form)
+{
+	char label[LABEL_SIZE + 1];
+	struct fault ignored; /* an event without an identifier is refused later */
+	fields_add(&form->known.ident, "scope", form->member, &ignored);
+	if (strlen(form->typed) != LABEL_SIZE || !label_read(form->typed, label))
+		return;
+	if (*form->typed_kind)
+		label_show(label, form->typed);
+	else
+		form->owner = "maker";
+}
+
 bool form_name_new(struct form *form, struct buffer *notes)
 {
 	const char *kind = guess_kind(form);
@@ -166,9 +184,9 @@ bool form_name_new(struct form *form, struct buffer *notes)
 	}
 	form->known.is_new = true;
 	fields_add(&form->known.ident, kind, form->typed, &ignored);
-	if (!strcmp(kind, "label"))
-		fields_add(&form->known.ident, "scope", form->member, &ignored);
 	form->owner = is_serial ? "maker" : !strcmp(kind, "asset_tag") ? "scope" : NULL;
+	if (!strcmp(kind, "label"))
+		complete_label(form);
 	return true;
 }
 
@@ -187,6 +205,8 @@ bool form_is_awaited(const struct form *form)
 
 const char *form_owner_ask(const struct form *form)
 {
+	if (fields_value(&form->known.ident, "label"))
+		return N_("Its maker, unless this number is one of your labels");
 	return !strcmp(form->owner, "maker") ? N_("Its maker")
 					     : N_("Which donor assigned this inventory number?");
 }
