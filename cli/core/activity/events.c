@@ -216,6 +216,8 @@ unsigned activity_count_undone(const struct activity *list, const struct activit
 struct later {
 	const char *home;
 	const struct activity_entry *own;
+	json_t *devices; /* Its keys are the distinct devices of the action. */
+	json_t *copies;  /* Its keys are the references of the copies that edits have made. */
 	const struct view *view;
 	activity_later_visit *visit;
 	void *ctx;
@@ -224,7 +226,8 @@ struct later {
 static bool is_own(const struct later *w, const struct life_line *line)
 {
 	char entry[REFERENCE_MAX];
-	return activity_has_reference(w->own, bundle_reference(view_entry(w->view, line), entry));
+	bundle_reference(view_entry(w->view, line), entry);
+	return activity_has_reference(w->own, entry) || json_object_get(w->copies, entry);
 }
 
 static bool is_statement(const struct life_line *line)
@@ -276,11 +279,16 @@ static int visit_devices(struct later w, char *const *device, unsigned count, st
 	return rc;
 }
 
-/* The keys of the object are the distinct devices. */
-static int add_device(void *devices, const char *device, const struct life_line *line,
+/* An undo also withdraws the copies of the action's events, so those are no later events. */
+static int add_device(void *later, const char *device, const struct life_line *line,
 		      struct fault *f)
 {
-	if (is_statement(line) && json_object_set_nocheck(devices, device, json_true()) < 0)
+	const struct later *w = later;
+	char entry[REFERENCE_MAX];
+	member_reference(line->input->author, line->input->epoch, line->input->index, entry);
+	if (!activity_has_reference(w->own, entry))
+		json_object_set_new_nocheck(w->copies, entry, json_true());
+	if (is_statement(line) && json_object_set_nocheck(w->devices, device, json_true()) < 0)
 		return fault_set(f, FAULT_IO, "no memory");
 	return 0;
 }
@@ -293,9 +301,9 @@ int activity_each_later(const char *home, const char *id_or_references, activity
 	json_t *devices = json_object();
 	unsigned count = 0;
 	int rc = activity_open(&found, id_or_references, f);
-	const struct later w = { .home = home, .own = found.at, .visit = visit, .ctx = ctx };
+	struct later w = { home, found.at, devices, json_object(), .visit = visit, .ctx = ctx };
 	if (rc == 0)
-		rc = activity_each_device(home, found.at, add_device, devices, f);
+		rc = activity_each_device(home, found.at, add_device, &w, f);
 	for (void *at = json_object_iter(devices); rc == 0 && at;) {
 		device[count++] = (char *)json_object_iter_key(at);
 		at = json_object_iter_next(devices, at);
@@ -305,6 +313,7 @@ int activity_each_later(const char *home, const char *id_or_references, activity
 		count = 0;
 	}
 	json_decref(devices);
+	json_decref(w.copies);
 	activity_clear(&found);
 	return rc;
 }
