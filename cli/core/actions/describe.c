@@ -84,6 +84,14 @@ struct activity_commit action_prepare_commit(const struct selection *a,
 
 /* --- the subject of a sentence --- */
 
+/* An edit of an event that is about no device has a reference such as "lac/233" as its subject. */
+static bool is_reference(const char *number)
+{
+	const char *slash = strrchr(number, '/');
+	return islower((unsigned char)*number) && slash && slash[1]
+	       && !slash[1 + strspn(slash + 1, "0123456789")];
+}
+
 static void write_type(const struct activity_devices *d, unsigned type, struct buffer *out)
 {
 	const unsigned count = d->of_type[type];
@@ -91,7 +99,9 @@ static void write_type(const struct activity_devices *d, unsigned type, struct b
 				   ? "disk"
 				   : word_of(&trac__device_type__descriptor, (int)type, false);
 	const char *name = word ? device_type_plural(word, count) : NULL;
-	if (d->number)
+	if (d->number && !name && is_reference(d->number))
+		write_format(out, _("event %s"), d->number);
+	else if (d->number)
 		write_format(out, "%s%s%s", name ? name : "", name ? " " : "", d->number);
 	else
 		write_format(out, "%u %s", count,

@@ -1,6 +1,8 @@
 /* Finds the effects of waiting corrections, by folding each device without them and with them. */
+#include <stdio.h>
 #include <string.h>
 
+#include "cli/core/output/day.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
@@ -237,7 +239,9 @@ static void write_document(const json_t *document, struct buffer *out)
 		write_format(out, "%s", text_of(document, "reference"));
 		return;
 	}
-	write_format(out, _("created on %.10s"), text_of(document, "created"));
+	char day[TIME_TEXT], shown[TIME_TEXT];
+	snprintf(day, sizeof day, "%.10s", text_of(document, "created"));
+	write_format(out, _("created on %s"), day_format(day, shown));
 	if (*text_of(document, "donor"))
 		write_format(out, _(", donor %s"), text_of(document, "donor"));
 	if (*text_of(document, "lot"))

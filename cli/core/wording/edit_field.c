@@ -75,16 +75,27 @@ void edit_write_typed(enum edit_field field, const char *value, bool french, str
 		edit_write_value(field, value, french, out);
 }
 
+/* Writes "medium.serial" as "disk: serial number". */
+static void write_event_field(const char *name, bool french, struct buffer *out)
+{
+	char outer[TEXT_MAX + 1];
+	const char *dot = strchr(name, '.');
+	snprintf(outer, sizeof outer, "%.*s", (int)strcspn(name, "."), name);
+	write_format(out, " · %s", field_label(outer, french));
+	/* The members of the disk that state which entry it is have no label. */
+	if (dot && field_label(dot + 1, true) != dot + 1)
+		write_format(out, "%s%s", _(": "), field_label(dot + 1, french));
+}
+
 void edit_write_answer(const char *name, const char *value, bool french, struct buffer *out)
 {
 	const char *arrow = strstr(value, EDIT_BECOMES);
-	const bool is_of_disk = !strncmp(value, "medium.", strlen("medium."));
 	char before[TEXT_MAX + 1];
 	enum edit_field field = 0;
 	while (field < EDIT_FIELDS && strcmp(edit_name(field), name) != 0)
 		field++;
 	if (!strcmp(name, EDIT_EVENT_FIELD))
-		write_format(out, " · %s", field_label(is_of_disk ? "medium" : value, french));
+		write_event_field(value, french, out);
 	if (field == EDIT_FIELDS)
 		return;
 	write_format(out, " · %s%s", edit_label(field), _(": "));
