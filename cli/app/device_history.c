@@ -118,7 +118,10 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	     counts        ? ""
 	     : is_replaced ? _("corrected")
 			   : _("undone"));
-	if (is_ours && counts && !is_edit && correction_can_edit(at->event))
+	/* A wipe that cites a report can only move to another device. */
+	const bool is_wipe = at->event->body_case == TRAC__EVENT__BODY_DATA_ERASED;
+	if (is_ours && counts && !is_edit
+	    && (correction_can_edit(at->event) || (is_wipe && p->life && at->event->n_device)))
 		html(v, "%s",
 		     event_edit_link(p->form, line,
 				     ui_text("%s<span class=\"unseen\">%s%s</span>", _("Correct"),

@@ -99,6 +99,27 @@ int donors_show(struct visit *v, struct fault *f)
 
 /* --- correcting a donor --- */
 
+/* Lists the entries of the address book that were merged into this donor. */
+static void write_spellings(struct visit *v, const struct donor *d)
+{
+	struct donor_names names;
+	struct people book;
+	struct fault f;
+	if (*d->code && donor_list_names(v->web->c->home, d, &names, &f) < 0)
+		frame_fault(v, &f);
+	people_open(&book, v->web->c->home);
+	for (unsigned i = 0; *d->code && i < names.count; i++) {
+		const struct people_row *one = people_find(&book, names.name[i]);
+		if (!one || !strcmp(one->code, d->code))
+			continue;
+		form_about(v, "/donor", " class=\"actions\"", "separate", names.name[i]);
+		html(v, "<p>%s</p><button class=\"quiet\" data-records>%s</button></form>\n",
+		     ui_text(_("Merged with the spelling \"%s\"."), foreign(names.name[i])),
+		     _("Separate them again"));
+	}
+	people_close(&book);
+}
+
 void donor_form_write(struct visit *v, const struct donor *d)
 {
 	const char *word;
@@ -123,6 +144,56 @@ void donor_form_write(struct visit *v, const struct donor *d)
 	     _("The name is printed on documents, but is not shared with the network. The correction "
 	       "applies to all devices of this donor, and their receipts stay valid."),
 	     _("Save the donor"));
+	write_spellings(v, d);
+}
+
+static int separate(struct visit *v, const char *name, struct fault *f)
+{
+	const struct people_row *one;
+	struct people book;
+	people_open(&book, v->web->c->home);
+	int rc = people_get(&book, name, &one, f);
+	if (rc > 0)
+		rc = people_set_name(&book, one->code, name, f);
+	people_close(&book);
+	return rc < 0 ? -1 : visit_go(v, "/donors");
+}
+
+static int ask_merge(struct visit *v, const struct correction_request *q, const char *name,
+		     struct fault *f)
+{
+	struct donor own;
+	if (donor_find(q->by.home, q->target, &own, f) < 0)
+		return -1;
+	const char *first = ui_text("<a href=\"%s\">%s</a>", donor_path(&own), foreign(own.name));
+	const char *second = ui_text("<a href=\"/donors/%s\">%s</a>", coded(name), foreign(name));
+	frame_titled(v, _("Merge the two donors?"));
+	form_about(v, "/donor", " class=\"card stack\"", "known", q->target);
+	form_hidden(v, "name", name);
+	form_hidden(v, "merge", "1");
+	html(v, "<p>%s</p>\n<p>%s</p>\n",
+	     ui_text(_("Another donor already has the name %s. If %s is the same donor, merge them: "
+		       "all their gifts then have that name and type, and their receipts stay valid."),
+		     second, first),
+	     _("If they are different donors, go back and add a word that tells them apart."));
+	html(v,
+	     "<div class=\"actions\"><button class=\"primary\" data-records>"
+	     "%s</button>%s</div></form>\n",
+	     _("Merge the donors"),
+	     ui_link("quiet", "", ui_text("%s?correct=1#donor", donor_path(&own)), _("Go back")));
+	frame_end(v);
+	return 0;
+}
+
+static int merge(struct visit *v, const struct correction_request *q, const char *name,
+		 struct fault *f)
+{
+	struct donor merged;
+	if (!*visit_arg(v, "merge"))
+		return ask_merge(v, q, name, f);
+	if (correction_merge_donor(q, name, f) < 0 || donor_find(q->by.home, name, &merged, f) < 0)
+		return -1;
+	return visit_go(v, "%s", donor_path(&merged));
 }
 
 int donors_save_form(struct visit *v, struct fault *f)
@@ -133,7 +204,15 @@ int donors_save_form(struct visit *v, struct fault *f)
 	struct donor after;
 	if (!v->is_post)
 		return visit_go(v, "/donors");
+	if (*visit_arg(v, "separate"))
+		return separate(v, visit_arg(v, "separate"), f);
+	name += strspn(name, " ");
 	number += strspn(number, " ");
+	const int can_merge = *number ? 0 : correction_can_merge_donor(&q, name, f);
+	if (can_merge)
+		return can_merge < 0 ? -1 : merge(v, &q, name, f);
+	if (*visit_arg(v, "merge")) /* The form was sent twice. */
+		return visit_go(v, "/donors/%s", coded(name));
 	if (donor_find(q.by.home, number, &after, f) < 0)
 		return -1;
 	if (*number && !*after.number)
@@ -141,7 +220,7 @@ int donors_save_form(struct visit *v, struct fault *f)
 				 "\"%s\" is neither a SIRET of 14 digits nor an RNA (association "
 				 "number). Go back and correct it, or leave it empty",
 				 quote_text(number).text);
-	snprintf(after.name, sizeof after.name, "%s", name + strspn(name, " "));
+	snprintf(after.name, sizeof after.name, "%s", name);
 	after.type = word_value(&trac__donor_type__descriptor, visit_arg(v, "type"));
 	return correction_edit_donor(&q, &after, f) < 0 ? -1
 							: visit_go(v, "%s", donor_path(&after));

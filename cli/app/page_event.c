@@ -14,6 +14,8 @@
 #define FORMER "former."
 /* The hidden field that identifies the changes whose effects the user has seen. */
 #define SHOWN "shown"
+/* The change that moves the event to another device. */
+#define OTHER_DEVICE "serial"
 
 struct event_form {
 	struct fields present, changes;
@@ -161,6 +163,26 @@ static void write_disks(struct visit *v, const struct event_form *e)
 	     _("If you are not sure, do not guess: wipe the disks again."));
 }
 
+static void write_move(struct visit *v, const struct event_form *e)
+{
+	const char *typed = fields_value(&e->changes, OTHER_DEVICE);
+	html(v,
+	     "<details class=\"settled\"%s><summary><span>%s</span></summary>\n"
+	     "<label>%s <input name=\"" ANSWER OTHER_DEVICE "\" value=\"%s\" data-scan "
+	     "data-present=\"\" autocomplete=\"off\"></label></details>\n",
+	     typed || (e->event.is_fixed && !json_array_size(e->event.disks)) ? " open" : "",
+	     _("Was this recorded for the wrong device?"),
+	     _("Serial number, IMEI or label of the right device"), foreign(typed ? typed : ""));
+}
+
+static const char *explain(const struct visit *v, const struct fault *refusal)
+{
+	if (!fault_is(refusal, correction_move_refusal))
+		return foreign(visit_fault(v, refusal));
+	return _("No single device with this number is recorded. Check the number, or receive "
+		 "that device first.");
+}
+
 static void write_page(struct visit *v, struct event_form *e, const char *back,
 		       const struct fault *refusal)
 {
@@ -168,7 +190,7 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 	ui_head(v, _("Correct an event"), foreign(e->event.subject), "");
 	edit_write_effects(v, e->effects);
 	if (refusal)
-		ui_note(v, UI_WARN, "", foreign(visit_fault(v, refusal)));
+		ui_note(v, UI_WARN, "", explain(v, refusal));
 	form_about(v, "/event", " class=\"card\"", "entry", e->event.current);
 	form_hidden(v, "device", visit_arg(v, "device"));
 	if (e->effects)
@@ -180,7 +202,10 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 		write_field(v, e, "date", field_label("date", v->page.french), NULL);
 		write_message(v, e, kind_body_type(k), NULL);
 	}
-	html(v, "%s</div>\n", e->written % 2 ? "<div></div></div>" : "");
+	html(v, "%s", e->written % 2 ? "<div></div></div>" : "");
+	if (e->event.can_move)
+		write_move(v, e);
+	html(v, "</div>\n");
 	ui_record_begin(v, _("The old values stay in the history."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>%s",
 	     _("Record the correction"), ui_link("quiet", "", back, _("Go back")));
@@ -211,21 +236,24 @@ static int submit(const struct visit *v, struct event_form *e, struct correction
 static int show(struct visit *v, struct event_form *e, struct fault *f)
 {
 	const char *back = ui_text("/device/%s", coded(visit_arg(v, "device")));
-	const struct correction_request q = { .by = act_by(v),
-					      .worker = visit_who(v),
-					      .target = visit_arg(v, "entry"),
-					      .changes = &e->changes,
-					      .only_events = true,
-					      .is_current = true };
+	struct correction_request q = { .by = act_by(v),
+					.worker = visit_who(v),
+					.target = visit_arg(v, "entry"),
+					.changes = &e->changes,
+					.only_events = true,
+					.is_current = true };
 	struct fault refusal;
 	if (!*q.target)
 		return visit_go(v, "/");
 	if (v->is_post) {
 		if (read_changes(v, &e->changes, f) < 0)
 			return -1;
+		const char *other = fields_value(&e->changes, OTHER_DEVICE);
 		if (submit(v, e, q, &refusal) == 0)
-			return visit_go(v, "%s", back);
+			return visit_go(v, "%s",
+					other ? ui_text("/device/%s", coded(other)) : back);
 	}
+	q.changes = NULL;
 	if (correction_read_event(&q, &e->event, &e->present, f) < 0)
 		return -1;
 	write_page(v, e, back, v->is_post && !e->effects ? &refusal : NULL);

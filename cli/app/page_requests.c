@@ -10,6 +10,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/device_type.h"
+#include "store/private/households.h"
 
 #define FOUND_MAX 50
 
@@ -23,10 +24,18 @@ static const char *type_name(int type)
 	return ui_text("%c%s", toupper((unsigned char)*name), name + 1);
 }
 
+const char *request_household(const struct request *r)
+{
+	const char *person = r->text[REQUEST_PERSON];
+	return household_is_erased(person) ? _("name removed")
+	       : *person                   ? foreign(person)
+					   : r->code;
+}
+
 const char *request_title(const struct request *r)
 {
 	const char *person = r->text[REQUEST_PERSON], *reference = r->text[REQUEST_REFERENCE];
-	if (*person)
+	if (*person && !household_is_erased(person))
 		return ui_text(_("%s for %s"), type_name(r->first.device_type), foreign(person));
 	return ui_text("%s, %s", type_name(r->first.device_type),
 		       *reference ? foreign(reference) : r->code);
@@ -382,7 +391,12 @@ static int add_request(struct visit *v, struct fault *f)
 	char code[REQUEST_CODE_SIZE] = "", problem[FAULT_TEXT_MAX];
 	struct fields answers = { 0 };
 	int rc = form_answers(v, &answers, f) < 0 ? -1 : take_request(v, &answers, NULL, code, f);
-	if (rc == 0)
+	struct request edited;
+	if (rc == 0 && *visit_arg(v, "edit")
+	    && request_load(v->web->c->home, visit_arg(v, "edit"), &edited, f) == 0
+	    && edited.last.state >= REQUEST_MET)
+		rc = visit_go(v, "/requests?show=closed&q=%s", edited.code);
+	else if (rc == 0)
 		rc = visit_go(v, "/requests?added=%s", code);
 	else if (f->code == FAULT_INPUT)
 		rc = show_waiting(v, &answers, lang_fault(f, problem), f);

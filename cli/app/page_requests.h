@@ -18,6 +18,8 @@ int requests_begin_card(struct visit *v, struct fault *f);
 /* These return HTML: "Laptop for Mme Benali", and "6 days". */
 const char *request_title(const struct request *r);
 const char *request_days(unsigned days);
+/* Returns the household's name as HTML, or else the code. */
+const char *request_household(const struct request *r);
 /* A link that opens an e-mail to the address in `contact`, or to nobody. Only `text` is HTML. */
 const char *request_mail_link(const char *contact, const char *subject, const char *body,
 			      const char *text);

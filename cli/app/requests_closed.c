@@ -83,10 +83,11 @@ static const char *type_of(const struct request *r)
 static void write_row(struct visit *v, const struct request *r)
 {
 	const bool is_met = r->last.state == REQUEST_MET;
-	const char *person = r->text[REQUEST_PERSON], *prescriber = r->text[REQUEST_PRESCRIBER];
-	html(v, "<tr><th scope=\"row\">%s</th><td>%s</td><td>%s</td><td>%s</td>",
-	     *person ? foreign(person) : r->code,
-	     is_met ? request_days(board_wait_days(r)) : UNKNOWN,
+	const char *prescriber = r->text[REQUEST_PRESCRIBER];
+	html(v,
+	     "<tr><th scope=\"row\"><a href=\"/requests?edit=%s#act\">%s</a></th>"
+	     "<td>%s</td><td>%s</td><td>%s</td>",
+	     r->code, request_household(r), is_met ? request_days(board_wait_days(r)) : UNKNOWN,
 	     ui_badge(is_met ? UI_OK : UI_PLAIN, is_met ? "" : ICON("x-lg"),
 		      _(request_states[r->last.state].label)),
 	     ui_day(r->last.time_ms, r->last.zone_minutes));

@@ -38,14 +38,13 @@ static void write_row(struct visit *v, const struct partners *p, unsigned i)
 	const struct stock_row *row = &p->stock.row[i];
 	const struct request *r = &p->at[i].request;
 	const char *type = word_of(&trac__device_type__descriptor, row->type, false);
-	const char *person = *r->text[REQUEST_PERSON] ? r->text[REQUEST_PERSON] : r->code;
+	const char *person = request_household(r);
 	char model[TEXT_MAX + 1];
 	model_name(row->brand, row->model, model);
 	html(v, "<li>%s<p><strong>%s</strong> <code>%s</code> <small>%s · %s</small></p>",
 	     ui_tile(UI_PLAIN, device_type_icon(row->type)),
 	     *row->model ? foreign(model) : device_type_name(type ? type : ""),
-	     foreign(row->device),
-	     *person ? ui_text(_("For %s"), foreign(person)) : _("No request"),
+	     foreign(row->device), *person ? ui_text(_("For %s"), person) : _("No request"),
 	     ui_text(_("there for %s"), request_days(stock_age(&p->stock, row->since_ms))));
 	if (!strcmp(row->device, visit_arg(v, "device")))
 		html(v, "%s", ui_badge(UI_PLAIN, ICON("pencil"), _("In the form")));

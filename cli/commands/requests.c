@@ -375,7 +375,7 @@ const struct verb verb_requests_add = {
 const struct verb verb_requests_edit = {
 	.name = "requests edit",
 	.operands = "REQUEST FIELD=VALUE...",
-	.summary = N_("change an open request"),
+	.summary = N_("change a request"),
 	.manual = N_(
 		"The fields are those of trac requests add. An empty value removes the old one.\n\n"
 		"Example:\n"

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/privacy/internal.h"
 #include "proto/base/array.h"
@@ -17,6 +18,7 @@
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 #include "store/private/copies.h"
+#include "store/private/households.h"
 #include "store/private/mentions.h"
 #include "store/private/removals.h"
 
@@ -206,8 +208,9 @@ static int repeat_in_database(struct privacy *self, struct replay *r, struct fau
 	rc = t ? 0 : -1;
 	for (size_t at = 0; rc == 0 && at < r->names.used;) {
 		const char *name = (const char *)r->names.data + at;
-		if (mentions_erase(db, name, f) < 0
-		    || recipients_erase_name(self->privatedb, t, name, f) < 0)
+		if (recipients_erase_name(self->privatedb, t, name, f) < 0
+		    || household_erase(db, name, clock_wall_ms(), f) < 0
+		    || mentions_erase(db, name, f) < 0)
 			rc = -1;
 		at += strlen(name) + 1;
 	}

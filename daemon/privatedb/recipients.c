@@ -24,6 +24,7 @@
 #include "store/log/entries.h"
 #include "store/lookup/lookup.h"
 #include "store/private/facts.h"
+#include "store/private/households.h"
 #include "store/private/texts.h"
 
 #define KEY_OF_RECIPIENTS 'r'
@@ -526,13 +527,15 @@ int recipients_erase_name(struct privatedb *self, struct txn *t, const char *nam
 {
 	struct recipient_list list = { .count = 0 };
 	/* The journal may also have the name in a text. */
-	int rc = begin_change(self, f) ? recipients_of_name(self, name, &list, f) : -1;
+	struct private_db *db = begin_change(self, f);
+	int rc = db ? recipients_of_name(self, name, &list, f) : -1;
 	for (unsigned i = 0; rc >= 0 && i < list.count; i++) {
 		Trac__Event *e;
 		struct recipient_flags flags;
 		rc = recipients_read(self, list.one[i].id, &e, &flags, f);
 		if (rc > 0 && recipient_name(e) && name_occurs(recipient_name(e), name)
-		    && erase_former_names(self, t, e, f) < 0)
+		    && (erase_former_names(self, t, e, f) < 0
+			|| household_erase_met(db, list.one[i].id, name, f) < 0))
 			rc = -1;
 		if (rc > 0)
 			rc = erase_in_row(self, e, flags, name, f);

@@ -1,4 +1,5 @@
-/* Reads and writes the tables person and erased. */
+/* Reads and writes the tables person and erased. The fact "merged/CODE" has the code of the main
+ * entry, so released versions still open the database. */
 #include "store/private/people.h"
 
 #include "proto/redaction/name.h"
@@ -9,6 +10,17 @@
 	"(SELECT id FROM person WHERE (code = ?1 OR name_key = ?2) AND name <> '' " \
 	"ORDER BY code IS NOT ?1, name <> ?1, id LIMIT 1)"
 #define REMOVED "(code = ?1 AND name <> '') OR id = " SELECTED
+
+/* This range uses the index of the names: '0' follows '/'. */
+#define IS_MERGE "facts.name > 'merged/' AND facts.name < 'merged0'"
+#define MAIN_CODE(code) \
+	"ifnull((SELECT value FROM facts WHERE name = 'merged/' || " code "), " code ")"
+/* The main code of an entry, and all codes that are merged into it. */
+#define ALL_CODES(code) \
+	"(WITH main (own) AS (SELECT " code "), root (code) AS (SELECT " MAIN_CODE( \
+		"own") " FROM main) " \
+		       "SELECT code FROM root UNION SELECT substr(facts.name, 8) FROM facts, root " \
+		       "WHERE " IS_MERGE " AND value = root.code)"
 
 int person_insert(struct private_db *db, const char *code, const char *name, struct fault *f)
 {
@@ -35,7 +47,10 @@ int person_find(struct private_db *db, const char *text, person_visit *visit, vo
 	char key[NAME_FOLDED_SIZE];
 	struct sql_rows r;
 	name_sort_key(text, key);
-	sql_select(&r, db, "SELECT code, name FROM person WHERE id = " SELECTED,
+	sql_select(&r, db,
+		   "SELECT code, ifnull((SELECT main.name FROM facts CROSS JOIN person main "
+		   "WHERE facts.name = 'merged/' || person.code AND main.code = +value "
+		   "AND main.name <> ''), name) FROM person WHERE id = " SELECTED,
 		   SQL_ARGS(sql_text(text), sql_text(key)));
 	return visit_people(&r, visit, ctx, f);
 }
@@ -45,6 +60,33 @@ int person_each(struct private_db *db, person_visit *visit, void *ctx, struct fa
 	struct sql_rows r;
 	sql_select(&r, db, "SELECT code, name FROM person WHERE name <> '' ORDER BY id", NULL);
 	return visit_people(&r, visit, ctx, f) < 0 ? -1 : 0;
+}
+
+int person_each_spelling(struct private_db *db, const char *code, person_visit *visit, void *ctx,
+			 struct fault *f)
+{
+	static const char select[] = "SELECT code, name FROM person WHERE code IN " ALL_CODES(
+		"?1") " AND name <> '' ORDER BY id";
+	struct sql_rows r;
+	sql_select(&r, db, select, SQL_ARGS(sql_text(code)));
+	return visit_people(&r, visit, ctx, f) < 0 ? -1 : 0;
+}
+
+int person_merge(struct private_db *db, const char *code, const char *main, struct fault *f)
+{
+	static const char merge[] =
+		"INSERT OR REPLACE INTO facts SELECT DISTINCT 'merged/' || code, ?2 FROM person "
+		"WHERE code IN " ALL_CODES("?1") " OR code IN " ALL_CODES("?2");
+	if (sql_run(db, merge, SQL_ARGS(sql_text(code), sql_text(main)), f) < 0)
+		return -1;
+	return person_separate(db, main, f);
+}
+
+int person_separate(struct private_db *db, const char *code, struct fault *f)
+{
+	const int rc = sql_run(db, "DELETE FROM facts WHERE name = 'merged/' || ?",
+			       SQL_ARGS(sql_text(code)), f);
+	return rc < 0 ? -1 : 0;
 }
 
 int person_code_is_used(struct private_db *db, const char *code, struct fault *f)
@@ -90,8 +132,11 @@ int person_forget(struct private_db *db, const char *text, struct fault *f)
 {
 	char key[NAME_FOLDED_SIZE];
 	name_sort_key(text, key);
-	return removals_remove(db, REMOVAL_PERSON, REMOVED, SQL_ARGS(sql_text(text), sql_text(key)),
-			       f);
+	/* Rows that a renaming has emptied are recorded too, because a backup has their names. */
+	static const char condition[] = "id = " SELECTED " OR code IN " ALL_CODES(
+		"(SELECT code FROM person WHERE id = " SELECTED ")");
+	return removals_remove(db, REMOVAL_PERSON, condition,
+			       SQL_ARGS(sql_text(text), sql_text(key)), f);
 }
 
 int erased_add(struct private_db *db, const char *reference, struct fault *f)

@@ -1,4 +1,5 @@
-// A private gift, its corrected name, its receipt, a sale, and the erasure of both people.
+// A private gift, its corrected and merged names, its receipt, a moved wipe, a sale,
+// and the erasure of both people.
 import { actions, plain } from "./helpers/actions.mjs"
 import { check, person, record } from "./lib.mjs"
 
@@ -33,9 +34,30 @@ await p.sees("Camille Exemple")
 const arrived = plain(await main.locator("[data-count=arrived]").innerText())
 check(arrived.includes("2"), `the receipt has lost a line: ${arrived}`)
 
-record({ kind: "data_erased", serial: ONE, "medium.serial": `WD${ONE}`, "medium.type": "hdd", level: "clear",
-	technique: "overwrite", tool: "nwipe", verification: "full", verification_result: "success", result: "success" },
-{ kind: "refurbished_declared", serial: ONE })
+record({ kind: "received", serial: "PF2000XY7", origin: "external", donor_type: "individual",
+	donor: "Camille Example" })
+await p.go("/donors/Camille Example?correct=1")
+await main.locator("[name=name]").fill("Camille Exemple")
+await main.getByRole("button", { name: "Enregistrer le donateur" }).click()
+await p.look("people-merge")
+await main.getByRole("button", { name: "Fusionner les donateurs" }).click()
+await main.locator("#donor summary").click()
+await p.sees("Fusionné avec")
+await p.look("people-merged")
+
+record({ kind: "data_erased", serial: TWO, "medium.serial": `WD${ONE}`, "medium.type": "hdd", level: "clear",
+	technique: "overwrite", tool: "nwipe", verification: "full", verification_result: "success", result: "success" })
+await p.go(`/device/${TWO}`)
+await main.getByRole("link", { name: /^Corriger.*ffac/ }).click()
+await main.getByText("mauvais appareil").click()
+await main.getByLabel("du bon appareil").fill(ONE)
+await p.look("people-move")
+await main.getByRole("button", { name: "Enregistrer la correction" }).click()
+await p.sees("Cette correction aurait")
+await p.look("people-move-effects")
+await main.getByRole("button", { name: "Enregistrer la correction" }).click()
+await page.waitForURL(`**/device/${ONE}`)
+record({ kind: "refurbished_declared", serial: ONE })
 await p.go(`/device/${ONE}?act=sold`)
 await a.fill("person", "Dominique Acheteur")
 await a.fill("price_cents", "60")
@@ -44,6 +66,8 @@ await a.record("vendu")
 await p.go("/devices?q=acheteur")
 check((await p.text()).includes(ONE), "the search misses the buyer")
 await p.look("people-search")
+await p.go("/devices?step=left")
+await p.sees("Dominique Acheteur")
 
 for (const name of ["Dominique Acheteur", "Camille Exemple"]) {
 	await p.go("/privacy/erase")
@@ -54,7 +78,7 @@ for (const name of ["Dominique Acheteur", "Camille Exemple"]) {
 	await page.waitForLoadState()
 	await p.look(`people-erased-${name[0]}`)
 }
-for (const path of ["/acts", "/donors", "/devices?show=left", `/device/${ONE}`]) {
+for (const path of ["/acts", "/donors", "/devices?step=left", `/device/${ONE}`]) {
 	await p.go(path)
 	check(!/Camille|Dominique/.test(await page.content()), `${path} still has a name`)
 }

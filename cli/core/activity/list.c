@@ -14,6 +14,7 @@
 #include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/action_of_event.h"
+#include "store/private/people.h"
 
 #define RECENT_IMPORTS 100
 /* A chain of undos could be a cycle in a damaged database. */
@@ -237,16 +238,29 @@ int activity_open(struct activity *list, const char *id_or_references, struct fa
 
 /* --- finding by name --- */
 
+static void add_code(void *codes, const char *code, const char *name)
+{
+	(void)name;
+	json_object_set_new_nocheck(codes, code, json_true());
+}
+
 static int find_donors(struct activity *list, struct people *book, const char *text, unsigned most,
 		       struct fault *f)
 {
-	int rc = people_search(book, text, f);
+	json_t *codes = json_object();
+	struct private_db *db = private_open(book->home, PRIVATE_READ, f);
+	int rc = db ? people_search(book, text, f) : -1;
 	for (unsigned i = 0; rc == 0 && i < book->count; i++) {
 		const struct people_row *one = &book->at[i];
-		rc = activity_find(list, ACTIONS_OF_PERSON,
-				   strcmp(one->code, PEOPLE_NOBODY) ? one->code : one->name, most,
-				   f);
+		add_code(codes, strcmp(one->code, PEOPLE_NOBODY) ? one->code : one->name, NULL);
+		rc = person_each_spelling(db, one->code, add_code, codes, f);
 	}
+	private_close(db);
+	for (void *at = json_object_iter(codes); rc == 0 && at;
+	     at = json_object_iter_next(codes, at))
+		rc = activity_find(list, ACTIONS_OF_PERSON, json_object_iter_key(at), most, f);
+	json_decref(codes);
+	list->query.value = NULL;
 	struct donor d;
 	if (rc == 0 && donor_find(book->home, text, &d, &(struct fault){ 0 }) == 0 && *d.number)
 		rc = activity_find(list, ACTIONS_OF_PERSON, d.number, most, f);

@@ -9,6 +9,7 @@
 #include "proto/input/value.h"
 #include "proto/redaction/name.h"
 #include "store/private/donors.h"
+#include "store/private/people.h"
 
 const char *donor_read_number(const char *text, char out[SIRET_SIZE + 2])
 {
@@ -80,6 +81,9 @@ static int read_entry(const char *home, const char *text, struct donor *out, str
 		rc = donors_select_aliases(db, match_alias, &alias, f);
 	if (rc == 0 && *alias.code)
 		rc = people_get(&book, alias.code, &one, f);
+	/* A merged entry has the name of its main entry, whose code stands for the donor. */
+	if (rc > 0)
+		rc = people_get(&book, one->name, &one, f);
 	snprintf(out->name, sizeof out->name, "%s", one ? one->name : text);
 	if (one && strcmp(one->code, PEOPLE_NOBODY) != 0) {
 		snprintf(out->code, sizeof out->code, "%s", one->code);
@@ -261,6 +265,20 @@ static void add_name(void *ctx, const char *number, const char *name)
 	if (all->count < DONORS_SAME_MAX)
 		snprintf(all->name[all->count++], DONOR_NAME_SIZE, "%s", name);
 }
+
+static void add_spelling(void *names, const char *code, const char *name)
+{
+	const struct donor_names *all = names;
+	char key[NAME_FOLDED_SIZE], listed[NAME_FOLDED_SIZE];
+	name_sort_key(name, key);
+	for (unsigned i = 0; i < all->count; i++) {
+		name_sort_key(all->name[i], listed);
+		if (!strcmp(key, listed))
+			return;
+	}
+	add_name(names, code, name);
+}
+
 struct alias_list {
 	const char *code;
 	struct donor_names *out;
@@ -285,6 +303,11 @@ int donor_list_names(const char *home, const struct donor *d, struct donor_names
 	else if (*d->name)
 		add_name(out, "", d->name);
 	people_open(&book, home);
+	for (unsigned i = out->count; rc == 0 && i-- > 0;) {
+		const struct people_row *one = people_find(&book, out->name[i]);
+		if (one)
+			rc = person_each_spelling(db, one->code, add_spelling, out, f);
+	}
 	for (unsigned i = out->count; rc == 0 && i-- > 0;) {
 		const struct people_row *one = people_find(&book, out->name[i]);
 		if (one)

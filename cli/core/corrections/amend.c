@@ -157,8 +157,12 @@ static int code_names(const Trac__Event *e, struct fields *all, const struct fie
 			continue;
 		const struct people_row *known = people_find(book, c->value);
 		const char *code = fields_value(&present, c->name);
-		if (!known || !code || strcmp(known->code, code) != 0)
+		const struct people_row *former = code ? people_find(book, code) : NULL;
+		/* Merged entries have different codes, but the same name. */
+		if (!known || !former || strcmp(known->name, former->name) != 0)
 			code = stores_names ? people_code(book, c->value, f) : c->value;
+		else if (!strcmp(known->code, PEOPLE_NOBODY))
+			code = c->value;
 		rc = code ? fields_set(all, c->name, code, f) : -1;
 	}
 	fields_clear(&present);

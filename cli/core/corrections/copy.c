@@ -36,6 +36,9 @@ static bool is_replaced(const Trac__Identifier *recorded, const struct amendment
 {
 	struct ident id;
 	ident_normalise(recorded, &id);
+	/* The wrong device's own number would join it to the right one. */
+	if (a->move->only && ident_is(&a->move->life->ident[life_ident(a->move->life)], id.value))
+		return true;
 	return id.kind == a->number->kind
 	       && (!a->old_imei || !strcmp(id.value, a->old_imei)
 		   || !strcmp(id.value, a->number->value));
@@ -49,7 +52,10 @@ static void set_device(struct copy *c, const struct amendment *a)
 	c->serial.has_kind = true;
 	c->serial.kind = a->number->kind;
 	c->serial.value = (char *)a->typed;
-	c->serial.maker = *a->number->scope ? (char *)a->number->scope : NULL;
+	const bool is_tag = c->serial.kind == TRAC__IDENTIFIER_KIND__LABEL
+			    || c->serial.kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
+	if (*a->number->scope)
+		*(is_tag ? &c->serial.scope : &c->serial.maker) = (char *)a->number->scope;
 	c->device[0] = &c->serial;
 	for (size_t i = 0; i < e->n_device && count < EVENT_IDENTIFIERS_MAX; i++) {
 		if (!is_replaced(e->device[i], a) && !move_leaves_identifier(a->move, e->device[i]))
@@ -256,7 +262,7 @@ int copies_correct_placements(const char *home, const struct buffer *pairs, stru
 		rc = private_end(db, rc, f);
 	}
 	private_close(db);
-	return rc;
+	return rc < 0 ? -1 : requests_follow_names(home, pairs, f);
 }
 
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,

@@ -38,8 +38,8 @@ Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct 
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f);
 
-/* Applies recorded corrections to the placements. `pairs` has the id of each target, then that of
- * its correction. */
+/* Applies recorded corrections to the placements, and to the names in requests. `pairs` has the id
+ * of each target, then that of its correction. */
 int copies_correct_placements(const char *home, const struct buffer *pairs, struct fault *f);
 
 /* Moves the notes and photos of one serial number to another. */

@@ -51,10 +51,11 @@ struct correction_result {
 	json_t *events;   /* [{"reference", "id", "new"}]: the first events that were recorded */
 	json_t *warnings; /* those of an edited event, as in a batch */
 	unsigned recorded;
-	/* correction_read_event() sets these two. If the event needs the question "which disk?",
+	/* correction_read_event() sets these three. If the event needs the question "which disk?",
 	 * `disks` has its choices as [word, label]. The change STATED_DISK takes such a word. */
 	json_t *disks;
 	bool is_fixed; /* No other field of the event can be edited. */
+	bool can_move; /* The change "serial" moves the event alone to another device. */
 };
 void correction_clear(struct correction_result *r);
 
@@ -83,6 +84,8 @@ int correction_withdraw(const char *home, const char *worker, const char *what, 
  * value differs, so a retry is harmless. */
 int correction_edit(const struct correction_request *q, struct correction_result *out,
 		    struct fault *f);
+/* An edit fails with this message if it would move an event to an unknown device. */
+extern const char correction_move_refusal[];
 /* Returns true if a typed name is that of a field of a device. */
 bool correction_is_device_field(const char *name);
 /* Returns true if an event of this workshop can be edited alone. */
@@ -93,6 +96,20 @@ int correction_read_event(const struct correction_request *q, struct correction_
 /* Corrects the donor that q->target names. A new name or number changes only the private database,
  * so receipts keep their lines. A new type is also corrected in this workshop's events. */
 int correction_edit_donor(const struct correction_request *q, struct donor *after, struct fault *f);
+/* Returns 1 if the donor that q->target names can be merged into another that has this name, 0 if
+ * not, or -1. */
+int correction_can_merge_donor(const struct correction_request *q, const char *name,
+			       struct fault *f);
+/* Merges them. The gifts keep their codes, so all receipts keep their lines. They take the type of
+ * the other donor. people_set_name() separates an entry of the address book again. */
+int correction_merge_donor(const struct correction_request *q, const char *name, struct fault *f);
+/* Gives the requests of a recipient the name that this hand-over has now. `is_same_person` means
+ * that the user has corrected the name, and not who received the device. */
+int correction_rename_requests(const char *home, const Trac__Event *hand_over, const char *former,
+			       bool is_same_person, struct fault *f);
+/* Cancels the reservation of a device for a request. */
+int correction_release_device(const struct action_context *by, const char *worker, char *device,
+			      struct fault *f);
 /* Replaces a hand-over by a copy that names this request for equipment. */
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
 			   struct fault *f);

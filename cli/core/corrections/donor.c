@@ -1,4 +1,4 @@
-/* Corrects the name, the number and the type of a donor, for all of its devices. */
+/* Corrects the name, the number and the type of a donor for all of its devices, or merges two. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +8,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "proto/event/keys.h"
+#include "store/private/people.h"
 
 /* --- the name and the number, which are only in the private database --- */
 
@@ -176,5 +177,82 @@ int correction_edit_donor(const struct correction_request *q, struct donor *afte
 	if (rc == 0 && gifts.count && gifts.donor.type != after->type)
 		rc = retype(q, &gifts, after, f);
 	donations_clear(&gifts);
+	return rc;
+}
+
+/* --- two spellings of one donor --- */
+
+int correction_can_merge_donor(const struct correction_request *q, const char *name,
+			       struct fault *f)
+{
+	const struct people_row *entry = NULL;
+	struct donor own, other;
+	struct people book;
+	if (donor_find(q->by.home, q->target, &own, f) < 0)
+		return -1;
+	if (donor_find(q->by.home, name, &other, f) < 0)
+		return f->code == FAULT_USAGE ? 0 : -1;
+	/* Two numbers are two donors, and a donor with a number finds its other names itself. */
+	if (*own.number || *other.number)
+		return !*own.number;
+	people_open(&book, q->by.home);
+	int rc = people_get(&book, name, &entry, f);
+	if (rc > 0)
+		rc = strcmp(entry->code, *own.code ? own.code : PEOPLE_NOBODY) != 0
+		     || !donor_matches(q->by.home, &own, name);
+	people_close(&book);
+	return rc;
+}
+
+/* A lookup follows a limited number of names, and must not lose the gifts of one. */
+static int check_name_count(const char *home, const struct donor *own, const struct donor *other,
+			    struct fault *f)
+{
+	struct donor_names first, second;
+	if (donor_list_names(home, own, &first, f) < 0
+	    || donor_list_names(home, other, &second, f) < 0)
+		return -1;
+	if (first.count + second.count <= DONORS_SAME_MAX || !strcmp(own->name, other->name))
+		return 0;
+	return fault_set(f, FAULT_LIMIT,
+			 "a donor can have at most %d spellings. Edit the donor of each device "
+			 "instead",
+			 DONORS_SAME_MAX);
+}
+
+static int merge_entries(const char *home, const char *former, const char *name, struct fault *f)
+{
+	struct people book;
+	people_open(&book, home);
+	const char *code = people_code_any(&book, former, f);
+	const char *main_code = code ? people_code_any(&book, name, f) : NULL;
+	struct private_db *db = main_code ? private_open(home, PRIVATE_WRITE, f) : NULL;
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0)
+		rc = private_end(db, person_merge(db, code, main_code, f), f);
+	private_close(db);
+	people_close(&book);
+	return rc;
+}
+
+int correction_merge_donor(const struct correction_request *q, const char *name, struct fault *f)
+{
+	const char *home = q->by.home;
+	struct donations gifts = { 0 }, others = { 0 };
+	struct donor own, other;
+	if (donor_find(home, q->target, &own, f) < 0 || donor_find(home, name, &other, f) < 0
+	    || check_name_count(home, &own, &other, f) < 0)
+		return -1;
+	int rc = donations_ask(&gifts, home, &own, 0, f);
+	if (rc == 0)
+		rc = donations_ask(&others, home, &other, 0, f);
+	other.type = others.donor.type ? others.donor.type : gifts.donor.type;
+	if (rc == 0)
+		rc = *other.number ? save_numbered(home, &own, &other, f)
+				   : merge_entries(home, own.name, name, f);
+	if (rc == 0 && gifts.count && gifts.donor.type != other.type)
+		rc = retype(q, &gifts, &other, f);
+	donations_clear(&gifts);
+	donations_clear(&others);
 	return rc;
 }

@@ -330,7 +330,16 @@ static bool only_states_disk(const struct target *t, const struct fields *change
 	return true;
 }
 
-/* Sets *whole as copies_read_whole() does. */
+/* A new number in an arrival is that of the whole device (edit_named()). */
+static bool can_move(const struct target *t)
+{
+	const Trac__Event *e = t->line->input->event;
+	return t->life && device_key(t->life) && e->n_device
+	       && !move_is_arrival(t->line, t->batch.member)
+	       && (correction_can_edit(e) || event_cited_report(e));
+}
+
+/* Sets *whole as copies_read_whole() does. Without changes, the event is only read. */
 static int open_event(const struct target *t, const struct correction_request *q,
 		      Trac__Event **whole, struct correction_result *r, struct fault *f)
 {
@@ -343,7 +352,8 @@ static int open_event(const struct target *t, const struct correction_request *q
 		return fault_set(f, FAULT_INPUT,
 				 "%s is a request. Correct it with trac requests edit",
 				 t->reference);
-	if (!correction_can_edit(e) && !only_states_disk(t, q->changes))
+	if (!correction_can_edit(e) && !only_states_disk(t, q->changes)
+	    && (q->changes || !can_move(t)))
 		return fault_set(
 			f, FAULT_INPUT,
 			"%s cannot be edited, because it is a correction, a merge, a receipt, or a wipe "
@@ -432,14 +442,27 @@ static int send_copy(struct target *t, const struct amendment *a, struct activit
 	return rc;
 }
 
+/* The history names an event by its device, or else by its disk, or else by its reference. */
+static struct activity_devices name_subject(const struct target *t, const struct amendment *a)
+{
+	const char *device = t->life ? device_key(t->life) : NULL;
+	const Trac__Medium *disk = event_medium(t->line->input->event);
+	struct activity_devices subject = { 1, .number = device ? device : t->reference };
+	const bool is_disk = !device && disk && disk->serial;
+	subject.of_type[is_disk ? ACTIVITY_LOOSE_DISK : 0] = 1;
+	const char *corrected = a->changes ? fields_value(a->changes, "medium.serial") : NULL;
+	if (is_disk)
+		subject.number = corrected && *corrected ? corrected : disk->serial;
+	return subject;
+}
+
 static int record_event_edit(struct target *t, const struct correction_request *q,
 			     const struct amendment *a, struct correction_result *r,
 			     struct fault *f)
 {
-	const char *device = t->life ? device_key(t->life) : NULL;
 	char id[2 * EVENT_ID_SIZE + 1];
 	struct activity_entry entry = { ACTION_EDITED, .worker = q->worker,
-					.devices = { 1, { 1 }, device ? device : t->reference } };
+					.devices = name_subject(t, a) };
 	for (size_t i = 0; i < json_array_size(r->changes); i++)
 		fields_add(&entry.answers, EDIT_EVENT_FIELD,
 			   json_string_value(
@@ -548,6 +571,7 @@ int correction_read_event(const struct correction_request *q, struct correction_
 	if (is_read) {
 		list_disks(&t, q->by.french, out->disks);
 		out->is_fixed = !correction_can_edit(logged);
+		out->can_move = can_move(&t);
 	}
 	unpack_free(whole);
 	target_close(&t);
@@ -556,6 +580,10 @@ int correction_read_event(const struct correction_request *q, struct correction_
 
 /* --- an event that was recorded for the wrong device --- */
 
+const char correction_move_refusal[] = FAULT_WORDS(
+	"one event can move only to a device that is already recorded. To "
+	"correct the number of the whole device, run: trac edit %s %1s=%s");
+
 static int move_to(struct target *t, const struct correction_request *q, const struct form *other,
 		   struct correction_result *r, struct fault *f)
 {
@@ -563,14 +591,13 @@ static int move_to(struct target *t, const struct correction_request *q, const s
 	const char *name = q->changes->at->name, *old = device_key(t->life);
 	if (life_is_meant(t->life, other->typed))
 		return 0;
-	if (other->known.candidates != 1 || !l
-	    || !(life_imei(l) || life_serial(l, other->query, NULL)))
-		return fault_set(f, FAULT_INPUT,
-				 "one event can move only to a device that is already recorded. To "
-				 "correct the number of the whole device, run: trac edit %s %1s=%s",
-				 old, name, quote_text(other->typed).text);
+	if (other->known.candidates != 1 || !l || life_ident(l) < 0)
+		return fault_set(f, FAULT_INPUT, correction_move_refusal, old, name,
+				 quote_text(other->typed).text);
 	const struct ident *number = life_imei(l) ? life_imei(l)
 						  : life_serial(l, other->query, NULL);
+	if (!number)
+		number = &l->ident[life_ident(l)];
 	const struct move m = { t->life, t->batch.member, &(const struct fields){ 0 },
 				.only = t->line };
 	result_add_change(r, answer_name(name), field_label("device", q->by.french), old,

@@ -77,17 +77,34 @@ static int add_former(const char *home, const struct donor *d, const struct live
 	}
 	return 0;
 }
-int parties_find_spellings(const char *home, const struct donor *d, json_t *out, struct fault *f)
+
+static int add_former_of_code(const char *home, const struct donor *d, const char *code,
+			      json_t *out, struct fault *f)
 {
 	struct query k;
-	if (!*d->code)
-		return 0;
 	/* The answer also has the devices whose arrival from this donor was corrected again. */
-	int rc = query_ask(&k, home, d->code, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f);
+	int rc = query_ask(&k, home, code, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f);
 	if (rc == 0)
 		rc = add_former(home, d, &k.view.lives, out, f);
 	else if (query_awaits_admission(&k, f))
 		rc = 0;
 	query_clear(&k);
+	return rc;
+}
+
+int parties_find_spellings(const char *home, const struct donor *d, json_t *out, struct fault *f)
+{
+	struct donor_names names;
+	struct people book;
+	if (!*d->code)
+		return 0;
+	int rc = donor_list_names(home, d, &names, f);
+	people_open(&book, home);
+	for (unsigned i = 0; rc == 0 && i < names.count; i++) {
+		const struct people_row *one = people_find(&book, names.name[i]);
+		if (one)
+			rc = add_former_of_code(home, d, one->code, out, f);
+	}
+	people_close(&book);
 	return rc;
 }

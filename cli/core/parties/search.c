@@ -51,8 +51,15 @@ static int find_donors(struct party_matches *out, const char *home, const char *
 	people_open(&book, home);
 	int rc = people_search(&book, text, f);
 	out->has_more |= book.count > FOUND_MAX;
-	for (unsigned i = 0; rc == 0 && i < book.count && i < FOUND_MAX; i++)
-		rc = add_gifts(out, home, book.at[i].name, f);
+	json_t *seen = json_object(); /* Merged entries are one donor. */
+	for (unsigned i = 0; rc == 0 && i < book.count && i < FOUND_MAX; i++) {
+		const struct people_row *one = people_find(&book, book.at[i].name);
+		if (!one || json_object_get(seen, one->name))
+			continue;
+		json_object_set_new_nocheck(seen, one->name, json_true());
+		rc = add_gifts(out, home, one->name, f);
+	}
+	json_decref(seen);
 	people_close(&book);
 	return rc;
 }

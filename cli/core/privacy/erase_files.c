@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "cli/core/attachments/attachments.h"
+#include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/program.h"
 #include "cli/core/output/progress.h"
@@ -15,9 +17,10 @@
 #include "proto/redaction/erases.h"
 #include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
+#include "store/private/households.h"
 #include "store/private/inbox_reports.h"
 #include "store/private/mentions.h"
-#include "store/private/requests.h"
+#include "store/private/people.h"
 
 /* The names of all members. */
 #define READERS_BYTES_MAX (MEMBERS_MAX * (MEMBER_NAME_MAX + 1))
@@ -53,7 +56,8 @@ static int search_bytes(const char *name, const struct buffer *file, char out[NA
 		return 0;
 	buffer_init(&text, ATTACHMENT_BYTES_MAX);
 	const int rc = program_run(&p, &text) == 0 && text.used > 1
-		? name_excerpt(name, text.data, text.used - 1, out) : -1;
+			       ? name_excerpt(name, text.data, text.used - 1, out)
+			       : -1;
 	buffer_clear(&text);
 	return rc;
 }
@@ -71,8 +75,8 @@ static void note_reader(void *ctx, const char *member)
 	for (const uint8_t *at = all->data, *end = at + all->used; all->used && at < end; at++) {
 		const size_t left = (size_t)(end - at - 1);
 
-		if (*at == ' ' && left >= size && !memcmp(at + 1, member, size) &&
-		    (left == size || at[1 + size] == ' '))
+		if (*at == ' ' && left >= size && !memcmp(at + 1, member, size)
+		    && (left == size || at[1 + size] == ' '))
 			return;
 	}
 	write_u8(all, ' ');
@@ -114,7 +118,7 @@ static void search_one(void *ctx, const Trac__HeldFile *file)
 	if (s->rc == 0)
 		s->rc = search_file(s, &h, &b);
 	else if (s->f->code == FAULT_UNPROVED) {
-		note_closed(s->e, &h);         /* damaged */
+		note_closed(s->e, &h); /* damaged */
 		s->rc = 0;
 	}
 	buffer_clear(&b);
@@ -127,7 +131,8 @@ static int cut_one(struct client *c, const char *name, struct kept_file *k, stru
 	int rc = attach_read(c, k->hash.b, &b, f);
 	if (rc == 0) {
 		name_cut(name, b.data, b.used, true);
-		rc = attach_bytes(c, "an attached file", (struct span){ b.data, b.used }, k->now.b, f);
+		rc = attach_bytes(c, "an attached file", (struct span){ b.data, b.used }, k->now.b,
+				  f);
 	}
 	buffer_clear(&b);
 	return rc < 0 ? -1 : attach_delete(c, k->hash.b, f);
@@ -135,29 +140,11 @@ static int cut_one(struct client *c, const char *name, struct kept_file *k, stru
 
 /* --- the private database --- */
 
-/* A telephone number or a note would still identify the household of a request. */
-static int erase_contacts(const struct erase_files *e, struct private_db *db, struct fault *f)
-{
-	static const char topic[] = REQUEST_TOPIC "person ";
-	struct mentions found;
-	int rc = mentions_find(db, MENTION_SAVED_ANSWER, e->name, name_occurs, &found, f) < 0 ? -1
-											      : 0;
-	for (unsigned i = 0; rc == 0 && i < found.count; i++) {
-		const char *about = found.at[i].about;
-		if (!strncmp(about, topic, strlen(topic))
-		    && (requests_set_text(db, about + strlen(topic), REQUEST_CONTACT, "", f) < 0
-			|| requests_set_text(db, about + strlen(topic), REQUEST_NOTE, "", f) < 0))
-			rc = -1;
-	}
-	mentions_clear(&found);
-	return rc;
-}
-
 static int erase_rows(const struct erase_files *e, struct private_db *db, struct fault *f)
 {
 	if (private_begin(db, f) < 0)
 		return -1;
-	int rc = erase_contacts(e, db, f);
+	int rc = household_erase(db, e->name, clock_now_ms(), f);
 	for (unsigned i = 0; rc == 0 && i < e->count; i++)
 		rc = mentions_replace_file(db, &e->kept[i].hash, &e->kept[i].now, f);
 	return private_end(db, rc < 0 ? -1 : mentions_erase(db, e->name, f), f);
@@ -189,8 +176,8 @@ static int look_inbox_pdf(struct erase_files *e, struct private_db *db, bool cut
 		struct buffer body;
 		buffer_init(&body, ATTACHMENT_BYTES_MAX);
 		rc = inbox_reports_read(db, all.at[i].number, &body, f);
-		if (rc > 0 && !name_may_cut(body.data, body.used) &&
-		    search_bytes(e->name, &body, excerpt) > 0) {
+		if (rc > 0 && !name_may_cut(body.data, body.used)
+		    && search_bytes(e->name, &body, excerpt) > 0) {
 			e->places++;
 			add_text(e, PLACE_INBOX_PDF, excerpt);
 			rc = cut ? inbox_reports_remove(db, all.at[i].number, f) : 0;
@@ -231,10 +218,48 @@ static int look_database(struct erase_files *e, bool cut, struct fault *f)
 {
 	struct private_db *db = private_open(e->home, cut ? PRIVATE_WRITE : PRIVATE_READ, f);
 	const int rows = !db || look_inbox_pdf(e, db, cut, f) < 0 ? -1
-		: cut ? erase_database(e, db, f) : mentions_each(db, e->name, add_mention, e, f);
+			 : cut                                    ? erase_database(e, db, f)
+			       : mentions_each(db, e->name, add_mention, e, f);
 	private_close(db);
 	e->places += rows > 0 ? (unsigned)rows : 0;
 	return rows < 0 ? -1 : 0;
+}
+
+/* The device that is reserved for a request becomes free before the request is withdrawn. */
+static int look_requests(struct erase_files *e, bool cut, struct fault *f)
+{
+	char member[MEMBER_NAME_MAX + 1];
+	const struct action_context by = { e->home, member, lang_is_french(), .thing = "device" };
+	struct requests all = { 0 };
+	struct private_db *db = private_open(e->home, PRIVATE_READ, f);
+	int rc = db ? household_list(db, e->name, &all, f) : -1;
+	private_close(db);
+	home_member(e->home, member);
+	if (rc == 0 && cut)
+		rc = request_verify_devices(e->home, all.at, all.count, f);
+	for (unsigned i = 0; rc == 0 && i < all.count; i++) {
+		struct request *r = &all.at[i];
+		if (r->last.state >= REQUEST_WITH_PARTNER || !household_loses_name(r, e->name))
+			continue;
+		if (!cut)
+			add_text(e, N_("open request (withdrawn)"), r->text[REQUEST_PERSON]);
+		else if (r->last.state == REQUEST_RESERVED)
+			rc = correction_release_device(&by, "", r->device, f);
+	}
+	free(all.at);
+	return rc;
+}
+
+/* The request that a hand-over has met is erased with it, also if it has another name. */
+static int add_met_request(struct erase_files *e, const Trac__Event *event, struct fault *f)
+{
+	struct request r;
+	struct private_db *db = private_open(e->home, PRIVATE_READ, f);
+	const int found = db ? household_find_met(db, event->id.data, &r, f) : -1;
+	private_close(db);
+	if (found > 0 && *r.text[REQUEST_PERSON] && !name_occurs(r.text[REQUEST_PERSON], e->name))
+		add_text(e, N_("request for equipment"), r.text[REQUEST_PERSON]);
+	return found < 0 ? -1 : 0;
 }
 
 static const char *add_recipient_text(void *files, const char *text)
@@ -243,14 +268,15 @@ static const char *add_recipient_text(void *files, const char *text)
 	return NULL;
 }
 
-static void add_recipient(struct erase_files *e, const Trac__Event *event)
+static int add_recipient(struct erase_files *e, const Trac__Event *event, struct fault *f)
 {
 	char id[2 * EVENT_ID_SIZE + 1];
 	const char *name = parties_recipient_name(event);
 	if (event->id.len != EVENT_ID_SIZE || !name || !name_occurs(name, e->name))
-		return;
+		return 0;
 	hex_write(id, event->id.data, EVENT_ID_SIZE);
 	json_array_append_new(e->recipients, json_pack("{s:s, s:s}", "event", id, "name", name));
+	return add_met_request(e, event, f);
 }
 
 /* Who got a device: only tracd can decrypt that. */
@@ -260,21 +286,30 @@ static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 	struct recipient_records found;
 	body.name = (char *)e->name;
 	body.has_forget = body.forget = cut;
-	const int rc = parties_ask_recipients(&found, e->home, &body, f);
+	int rc = parties_ask_recipients(&found, e->home, &body, f);
 	for (unsigned i = 0; i < found.total; i++, e->places++) {
-		if (!cut)
-			add_recipient(e, found.at[i].typed);
+		if (!cut && rc == 0)
+			rc = add_recipient(e, found.at[i].typed, f);
 		erases_name(found.at[i].typed, 0, e->name, add_recipient_text, e);
 	}
 	parties_clear_recipients(&found);
 	return rc;
 }
 
+static void add_entry(void *files, const char *code, const char *name)
+{
+	(void)code;
+	add_text(files, PLACE_ADDRESS_BOOK, name);
+}
+
 static int look_entry(struct erase_files *e, const struct people_row *entry, struct fault *f)
 {
 	json_t *spellings = json_object();
-	const int rc = erase_find_spellings(e->home, entry->code, spellings, f);
-	add_text(e, PLACE_ADDRESS_BOOK, entry->name);
+	struct private_db *db = private_open(e->home, PRIVATE_READ, f);
+	int rc = db ? person_each_spelling(db, entry->code, add_entry, e, f) : -1;
+	private_close(db);
+	if (rc == 0)
+		rc = erase_find_spellings(e->home, entry->code, spellings, f);
 	for (void *at = json_object_iter(spellings); at; at = json_object_iter_next(spellings, at))
 		add_text(e, PLACE_ADDRESS_BOOK, json_string_value(json_object_iter_value(at)));
 	json_decref(spellings);
@@ -338,6 +373,7 @@ static const struct {
 	{ "attachments/*", look_attachments },
 	{ "bench/before-database/* bench/damaged/*", look_copies },
 	{ "bench/private.db", look_address_book },
+	{ "bench/private.db", look_requests },
 	{ "bench/private.db", look_recipients },
 	{ "bench/private.db bench/private.db-journal bench/private.db-wal", look_database },
 	/* tracd searches and redacts the events, and erase_say_left() reports the settings. */

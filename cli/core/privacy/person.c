@@ -19,6 +19,7 @@
 #include "proto/event/keys.h"
 #include "proto/redaction/erases.h"
 #include "proto/wire/unpack.h"
+#include "store/private/households.h"
 #include "store/private/mentions.h"
 #include "store/private/requests.h"
 
@@ -153,30 +154,50 @@ static void add_other(struct search *s, const struct mention *m, const char *nam
 	}
 }
 
-/* Adds all that a request says about its household. Returns false for any other saved text. */
-static bool add_request(struct search *s, const struct mention *m, bool is_own)
+/* Adds all that a request says about its household. */
+static void add_request(struct search *s, const struct request *r, bool is_own)
+{
+	char day[TIME_TEXT], shown[TIME_TEXT];
+	struct buffer line;
+	date_text(r->first.time_ms, r->first.zone_minutes, false, day);
+	buffer_init(&line, FORM_LINE_MAX);
+	request_describe(r, s->q->french, &line);
+	add(s, SECTION_OTHER, is_own,
+	    json_pack("{s:s, s:o, s:s}", "date", day, "text", json_text(text_end(&line)), "request",
+		      r->code),
+	    "%s  %s", day_text(s, day, shown), safe_sentence(text_end(&line)));
+	buffer_clear(&line);
+}
+
+/* Returns false if the saved text is not the name in a request. */
+static bool add_named_request(struct search *s, const struct mention *m, bool is_own)
 {
 	static const char topic[] = REQUEST_TOPIC "person ";
 	struct fault ignored; /* the text alone is listed then */
 	struct request r;
-	struct buffer line;
 	if (strncmp(m->about, topic, strlen(topic)) != 0)
 		return false;
 	struct private_db *db = private_open(s->q->home, PRIVATE_READ, &ignored);
 	const bool is_found = db && requests_get(db, m->about + strlen(topic), &r, &ignored) > 0;
 	private_close(db);
-	if (!is_found)
-		return false;
-	char day[TIME_TEXT], shown[TIME_TEXT];
-	date_text(r.first.time_ms, r.first.zone_minutes, false, day);
-	buffer_init(&line, FORM_LINE_MAX);
-	request_describe(&r, s->q->french, &line);
-	add(s, SECTION_OTHER, is_own,
-	    json_pack("{s:s, s:o, s:s}", "date", day, "text", json_text(text_end(&line)), "request",
-		      r.code),
-	    "%s  %s", day_text(s, day, shown), safe_sentence(text_end(&line)));
-	buffer_clear(&line);
-	return true;
+	if (is_found)
+		add_request(s, &r, is_own);
+	return is_found;
+}
+
+/* Adds the request that a hand-over to the person has met, if it has another name. */
+static int add_met_request(struct search *s, const Trac__Event *e, struct fault *f)
+{
+	const char *name = parties_recipient_name(e);
+	struct request r;
+	if (!name || !subject_is_named(&s->who, name) || e->id.len != EVENT_ID_SIZE)
+		return 0;
+	struct private_db *db = private_open(s->q->home, PRIVATE_READ, f);
+	const int found = db ? household_find_met(db, e->id.data, &r, f) : -1;
+	private_close(db);
+	if (found > 0 && !matches(r.text[REQUEST_PERSON], s->who.query))
+		add_request(s, &r, true);
+	return found < 0 ? -1 : 0;
 }
 
 static void add_mention(struct search *s, enum mention_source source, const struct mention *m,
@@ -198,7 +219,7 @@ static void add_mention(struct search *s, enum mention_source source, const stru
 		    "%s  %s  %s", day_text(s, m->day, day), safe(m->about), safe_sentence(m->text));
 	else if (source == MENTION_REVIEW_ITEM)
 		add_row(s, m, is_own);
-	else if (!is_listed && !(source == MENTION_SAVED_ANSWER && add_request(s, m, is_own)))
+	else if (!is_listed && !(source == MENTION_SAVED_ANSWER && add_named_request(s, m, is_own)))
 		add_other(s, m, name);
 }
 
@@ -232,7 +253,8 @@ static int find_gifts(struct search *s, const char *code, struct fault *f)
 	struct donations all = { 0 };
 	struct donor donor;
 	int rc = donor_find(s->q->home, code, &donor, f);
-	if (rc == 0)
+	/* The main entry of a merged one has all gifts. */
+	if (rc == 0 && (!*donor.code || !strcmp(donor.code, code)))
 		rc = donations_ask(&all, s->q->home, &donor, 0, f);
 	for (const struct donor_row *row = all.at; row && row < all.at + all.count; row++) {
 		const int zone = clock_zone(row->day_ms);
@@ -336,6 +358,8 @@ static int find_hand_overs(struct search *s, struct fault *f)
 		for (unsigned k = 0; k < found.total; k++)
 			add_matching(s, SECTION_RECEIVED, found.at[k].typed, k >= found.count,
 				     seen);
+		for (unsigned k = 0; rc == 0 && k < found.count; k++)
+			rc = add_met_request(s, found.at[k].typed, f);
 		parties_clear_recipients(&found);
 	}
 	json_decref(seen);

@@ -8,6 +8,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/parties/parties.h"
 #include "cli/core/privacy/person.h"
+#include "store/private/people.h"
 
 static const char titles[] = NAME_TITLES;
 
@@ -137,6 +138,28 @@ static void collect_codes(struct subject *s)
 	}
 }
 
+static void add_spelling(void *subject, const char *code, const char *name)
+{
+	struct subject *s = subject;
+	if (subject_has_code(s, code))
+		return;
+	json_array_append_new(s->codes, json_string(code));
+	json_array_append_new(s->people, json_pack("{s:o, s:o}", "name", json_path(name), "code",
+						   json_text(code)));
+}
+
+/* Adds the entries that are merged with those of the person. */
+static int collect_spellings(struct subject *s, const char *home, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int rc = db ? 0 : -1;
+	for (size_t i = json_array_size(s->codes); rc == 0 && i-- > 0;)
+		rc = person_each_spelling(db, json_string_value(json_array_get(s->codes, i)),
+					  add_spelling, s, f);
+	private_close(db);
+	return rc;
+}
+
 int subject_find(struct subject *s, const char *home, const char *typed, struct fault *f)
 {
 	const struct people_row *one = NULL;
@@ -162,7 +185,7 @@ int subject_find(struct subject *s, const char *home, const char *typed, struct 
 	choose(s);
 	if (!is_code)
 		collect_codes(s);
-	return rc;
+	return rc < 0 ? -1 : collect_spellings(s, home, f);
 }
 
 void subject_clear(struct subject *s)

@@ -342,9 +342,12 @@ int request_edit(struct recording *r, const struct request *known, const struct 
 		 struct fault *f)
 {
 	struct edited e = { 0 };
-	if (known->last.state >= REQUEST_MET)
-		return fault_set(f, FAULT_INPUT, "this request is already closed");
 	int rc = apply_changes(r, known, changes, &e, f);
+	if (rc == 0 && e.changes_event && known->last.state >= REQUEST_MET)
+		rc = fault_set(
+			f, FAULT_INPUT,
+			"this request is already closed, so its date, type of device, target "
+			"group and urgency cannot change. Correct only its other details");
 	if (rc == 0 && e.changes_event)
 		rc = replace_event(r, known, &e, f);
 	fields_clear(&e.fields);

@@ -3,24 +3,8 @@
 #include <string.h>
 
 #include "cli/core/corrections/corrections.h"
-#include "cli/core/output/clock.h"
 #include "cli/workshop/requests/requests.h"
 #include "proto/event/check.h"
-
-static int cancel_reservation(const struct action_context *by, const char *who, struct request *r,
-			      struct fault *f)
-{
-	struct action_request said = { .action = action_get(ACTION_UNRESERVED),
-				       .answers = &(const struct fields){ 0 },
-				       .worker = who };
-	struct selection a;
-	random_event_id(clock_now_ms(), said.id);
-	int rc = action_select(&a, by, (char *const[]){ r->device }, 1, f);
-	if (rc == 0)
-		rc = action_record(&a, &said, f);
-	action_clear(&a);
-	return rc;
-}
 
 /* Returns the hand-over of this workshop that can be given a request, or NULL. */
 static const Trac__Event *find_hand_over(const struct selection *a, struct fault *f)
@@ -67,7 +51,7 @@ int request_serve(const struct action_context *by, const char *who, const char *
 					       : find_hand_over(&a, f);
 	int rc = hand_over ? 0 : -1;
 	if (rc == 0 && r.last.state == REQUEST_RESERVED)
-		rc = cancel_reservation(by, who, &r, f);
+		rc = correction_release_device(by, who, r.device, f);
 	if (rc == 0)
 		rc = correction_set_request(by->home, hand_over, r.code, f);
 	action_clear(&a);
@@ -97,7 +81,7 @@ int request_close(const struct action_context *by, const char *who, const char *
 				 "a partner has the device %s for this request. Record that the "
 				 "household received it, or that it came back",
 				 r.device);
-	if (r.last.state == REQUEST_RESERVED && cancel_reservation(by, who, &r, f) < 0)
+	if (r.last.state == REQUEST_RESERVED && correction_release_device(by, who, r.device, f) < 0)
 		return -1;
 	return state == REQUEST_STATES ? request_retract(by->home, &r, f)
 				       : request_store_closure(by->home, r.code, state, f);

@@ -259,7 +259,7 @@ class People:
                           for role in ('donor', 'buyer'))
         yield 'the list of donors', self.page('/donors'), donors
         yield 'the names that a form offers', self.page('/device/8CC0000NEW?act=received'), donors
-        for path in '/acts', '/devices?show=left':
+        for path in '/acts', '/devices?step=left':
             page = without_marked(self.page(path))
             yield path, page, self.named_in(page) & (donors | buyers)
 

@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Two spellings of a donor become one donor, and both receipts keep their lines.
+# area: web
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=Europe/Paris
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/two_spellings.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
