@@ -65,7 +65,10 @@ STRICT = -Wconversion -Wno-sign-conversion
 FORTIFY := $(if $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -O2 -dM -E - </dev/null 2>/dev/null | \
 	grep -w _FORTIFY_SOURCE),,-D_FORTIFY_SOURCE=2)
 OPTIMIZE = -O2 $(FORTIFY)
+PIE = -pie
 ifdef SANITIZE
+# Relocating the tables of the sanitizers would almost double the time that a command takes to start.
+PIE = -no-pie
 OPTIMIZE = -O1 -g1 -fno-omit-frame-pointer -fsanitize=$(SANITIZE) -fno-sanitize-recover=all
 LDFLAGS += -fsanitize=$(SANITIZE) $(SANITIZER_RUNTIMES)
 $(BUILD)/obj/daemon/common/memory.o: CPPFLAGS += -DWITH_SANITIZER
@@ -78,7 +81,7 @@ endif
 CPPFLAGS += -ffile-prefix-map="$$PWD"=. -D_GNU_SOURCE -I. -I$(BUILD)/gen $(LIBRARY_FLAGS) \
 	-DTRAC_VERSION='"$(VERSION)"'
 CFLAGS += -std=c11 -g $(OPTIMIZE) -fstack-protector-strong -fPIE -pthread
-LDFLAGS += -pie -Wl,-z,relro,-z,now -pthread
+LDFLAGS += $(PIE) -Wl,-z,relro,-z,now -pthread
 
 # --- sources -----------------------------------------------------------------
 PROTOS = $(wildcard proto/wire/*.proto)
