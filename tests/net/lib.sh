@@ -105,7 +105,7 @@ wait_for() {
 		[ "$SECONDS" -lt "$end" ] || fail "not within $limit s: $what"
 		printf -v nap '0.%03d' "$ms"
 		read -rt "$nap" -u "$SILENT" || true
-		ms=$((ms < 300 ? ms * 5 / 4 : ms))
+		ms=$((ms < 750 ? ms * 5 / 4 : ms))
 	done
 }
 
