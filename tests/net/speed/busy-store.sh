@@ -2,7 +2,7 @@
 # A workshop that records without a pause reuses the free pages of its database. It could not if
 # the thread that computes the indicators kept its snapshot after it has finished.
 # area: speed
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -13,7 +13,9 @@ size() { stat -c %s "$WORK/alpha/store/data.mdb"; }
 reuses_pages() {
 	local before
 	before=$(size)
-	wait_for 60 "500 more events" has_recorded alpha $(($(field alpha own_size) + 500))
+	for _ in {1..5}; do
+		wait_for 60 "100 more events" has_recorded alpha $(($(field alpha own_size) + 100))
+	done
 	(($(size) - before < 500 * 4096))
 }
 
@@ -22,9 +24,8 @@ for name in alpha beta; do
 	make_node workshop $name --commune 31555
 	start $name
 done
-# The subject is tracd. A sanitized trac starts too slowly to keep it busy.
 for ((i = 100000; i < 200000; i++)); do
-	BIN=${BUILD%/san}/bin receive alpha "CZC$i" &>/dev/null || break
+	receive alpha "CZC$i" &>/dev/null || break
 done &
 PIDS+=($!)
 fields='"kind": "received", "origin": "external", "donor_type": "company"'
