@@ -361,7 +361,7 @@ static uint64_t score(const struct survey *s, const struct contents *c)
 static const struct contents *find_best(const struct survey *s, const struct contents *c)
 {
 	const struct contents *best = c;
-	for (const struct contents *other = s->of; other < s->end; other++) {
+	for (const struct contents *other = s->of; c->field && other < s->end; other++) {
 		if (other->field && !strcmp(other->field, c->field)
 		    && column_of(s, other)->tables & column_of(s, c)->tables
 		    && score(s, other) + (other < best) > score(s, best))
@@ -392,7 +392,7 @@ static int survey_columns(struct survey *s, struct contents **gift, struct fault
 	}
 	*gift = find_gift_date(s);
 	for (struct contents *c = s->of; c < s->end; c++) {
-		const struct contents *best = c->field && c != *gift ? find_best(s, c) : c;
+		const struct contents *best = c != *gift ? find_best(s, c) : c;
 		c->rival = best != c && best != *gift ? best : NULL;
 		s->status = is_among(c->field, " status ") ? best : s->status;
 	}

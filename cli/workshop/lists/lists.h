@@ -142,7 +142,7 @@ const char *lists_label(const char *field, bool french);
 /* Gives each IMEI of a row its own field, and removes a placeholder serial number beside them. */
 int lists_take_imeis(const struct list *list, struct fields *row, struct fault *f);
 
-#define DOUBTS_MAX 8
+#define DOUBTS_MAX 24
 struct doubts {
 	unsigned count;
 	struct fault at[DOUBTS_MAX];

@@ -59,7 +59,8 @@ enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is
 		const size_t size = strnlen(text, sizeof clause - 1), end = strcspn(text, ",;.");
 		snprintf(clause, sizeof clause, "%.*s", (int)(end < size ? end : size), text);
 		const enum remark_kind found = judge_clause(clause, topic, is_implied);
-		kind = found > kind ? found : kind;
+		if (found > kind)
+			kind = found;
 		text += end < size ? end + 1 : size;
 	}
 	return kind;

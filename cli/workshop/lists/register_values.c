@@ -520,8 +520,8 @@ static int take_released_answer(const struct register_import *r, json_t *entry,
 		return 0;
 	const char *word = recall(r, s, hash_key(key, hex));
 	/* An answer that makes « Effacé: Non » a success was probably about another list. */
-	if (word && !strcmp(word, "success") && !means(entry, "") && !means(entry, word)
-	    && title_in_register(text_in(entry, "column"), false))
+	if (word && !r->plan->is_trial && !strcmp(word, "success") && !means(entry, "")
+	    && !means(entry, word) && title_in_register(text_in(entry, "column"), false))
 		json_object_del(entry, "word");
 	else if (word)
 		set_answer(entry, word);
