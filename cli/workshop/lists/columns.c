@@ -215,7 +215,6 @@ static int compare_row(struct survey *s, struct fault *f)
 	const int64_t from = arrival ? arrival : read_field(s, "created_on");
 	const int64_t lent = read_field(s, "lent_on"),
 		      left = lent ? lent : read_field(s, "left_on");
-	const char *status = register_known_status(cell_of(s, s->status));
 	const bool is_wiped = read_field(s, "wiped_on") != 0;
 	unsigned dated = 0;
 	for (struct contents *c = s->of; c < s->end; c++) {
@@ -226,7 +225,9 @@ static int compare_row(struct survey *s, struct fault *f)
 		c->earlier += day && day < from;
 		c->before_exit += day && day < left;
 		c->without_exit += day && !left;
-		c->of_stock += day && status && !strcmp(status, "stock");
+		const char *status = day && !c->field ? register_known_status(cell_of(s, s->status))
+						      : NULL;
+		c->of_stock += status && !strcmp(status, "stock");
 		c->differs = c->differs || (c->rival && *text && contradicts_rival(s, c, text));
 		if (c->denials && !c->field && *text) {
 			const bool is_yes = !strcmp(cell_result(text), "success");

@@ -6,7 +6,8 @@
 
 /* These words deny a wipe in any remark that is not about another part of the device. */
 #define DEFECT_WORDS " ko nok refaire impossible interrompu incomplet "
-#define NEGATIONS " non pas not "
+/* These deny it beside a word for the wipe or the disk. */
+#define NEGATIONS " non pas not effacer "
 
 /* Writes the words of a clause, without a negated failure such as « sans erreur ». */
 static void fold_clause(const char *clause, char out[NAME_FOLDED_SIZE])
@@ -30,9 +31,12 @@ static void fold_clause(const char *clause, char out[NAME_FOLDED_SIZE])
 static enum remark_kind judge_clause(const char *clause, enum column_topic topic, bool is_implied)
 {
 	char words[NAME_FOLDED_SIZE];
+	/* Most cells have none of these words. */
+	if (!title_has_word(clause, FAILURE_WORDS DEFECT_WORDS NEGATIONS))
+		return REMARK_NONE;
 	fold_clause(clause, words);
 	const bool has_failure = title_has_word(words, FAILURE_WORDS);
-	if (!has_failure && !title_has_word(words, DEFECT_WORDS NEGATIONS "effacer "))
+	if (!has_failure && !title_has_word(words, DEFECT_WORDS NEGATIONS))
 		return REMARK_NONE;
 	if (topic != TOPIC_IGNORED && title_has_word(words, WIPE_WORDS))
 		return REMARK_DENIAL;
@@ -52,9 +56,8 @@ static enum remark_kind judge_clause(const char *clause, enum column_topic topic
 enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is_implied)
 {
 	enum remark_kind kind = topic == TOPIC_REMARKS && is_implied ? REMARK_PLAIN : REMARK_NONE;
-	if (topic == TOPIC_NONE || (topic == TOPIC_STATUS && register_known_status(text)))
-		return REMARK_NONE;
-	while (*text) {
+	const char *whole = text;
+	while (topic != TOPIC_NONE && *text) {
 		char clause[2 * TEXT_MAX];
 		const size_t size = strnlen(text, sizeof clause - 1), end = strcspn(text, ",;.");
 		snprintf(clause, sizeof clause, "%.*s", (int)(end < size ? end : size), text);
@@ -63,7 +66,7 @@ enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is
 			kind = found;
 		text += end < size ? end + 1 : size;
 	}
-	return kind;
+	return kind && topic == TOPIC_STATUS && register_known_status(whole) ? REMARK_NONE : kind;
 }
 
 /* « Remarques atelier » has remarks as « Remarques » does. */

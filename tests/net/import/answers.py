@@ -34,7 +34,8 @@ def sheet(columns):
 
 def write(columns):
     with open(WORK + '/list.csv', 'w') as out:
-        csv.writer(out, delimiter=';').writerows(zip(*([title, *cells] for title, cells in columns)))
+        rows = zip(*([title, *cells] for title, cells in columns))
+        csv.writer(out, delimiter=';').writerows(rows)
     return out.name
 
 
@@ -196,7 +197,7 @@ def check_remarks():
             key, = asked(run(columns))
             same(erased(run(columns, key + '=failure')), 1, key)
             same(erased(run(columns, key + '=success')), 2, key)
-        for title, text in ('Batterie', 'échec'), ('Son', 'erreur au démarrage'), ('Note', 'écran KO'):
+        for title, text in ('Batterie', 'échec'), ('Son', 'une erreur'), ('Note', 'écran KO'):
             columns = with_remark(title, text)
             first, second = columns[0][1]
             said = warnings(run(columns))
