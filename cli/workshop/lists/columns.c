@@ -298,7 +298,7 @@ static void read_contents(struct survey *s, struct contents *c)
 	if (c->is_mapped)
 		return;
 	if (is_dated && is_among(c->field, " wipe_result status "))
-		c->field = *c->field == 'w' ? "wiped_on" : "left_on";
+		c->field = is_among(c->field, " wipe_result ") ? "wiped_on" : "left_on";
 	if (c->field || column->passed != PASSED_UNKNOWN || has_status(s))
 		return;
 	/* A lone « Don » may be the origin of a device. */
@@ -591,7 +591,7 @@ static void doubt_statuses(struct survey *s)
 	const bool has_exits = find_field(s, EXIT_DATES) != NULL;
 	for (struct contents *c = s->of; !list_column(s->list, "status") && c < s->end; c++) {
 		const struct column *column = column_of(s, c);
-		/* The general titles know « État », because it is often the condition of a device. */
+		/* « État » is a known title, because it is often the condition. */
 		const bool may_be_condition = column->passed == PASSED_REMARK;
 		const bool is_named = is_among(c->field, " status ")
 				      || (!c->field && column->passed == PASSED_UNKNOWN

@@ -65,7 +65,7 @@ struct list_reading {
 struct list_identity {
 	char id[17];      /* the hash of the titles that it had at first */
 	bool is_known;    /* Its answers are stored under that id. */
-	bool is_released; /* Version 1.3.0 or 1.4.0 imported it, and stored answers for all lists. */
+	bool is_released; /* 1.3.0 or 1.4.0 imported it, and stored answers for all lists. */
 };
 
 /* The skipped rows and the doubts of the last complete reading of the list. */

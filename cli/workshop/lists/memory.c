@@ -264,7 +264,7 @@ static void write_columns(const struct list_plan *plan, struct buffer *out)
 	const struct map mapped = { .column = plan->map.column };
 	map_write(&mapped, out);
 	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
-		/* A column about the disk may later state a failure, unless an answer ignores it. */
+		/* Only an answer ignores the later failures in a column about the disk. */
 		const bool is_proposed = c->passed ? c->passed == PASSED_UNKNOWN
 							     && column_find_topic(c) != TOPIC_DISK
 						   : c->is.is_mapped;
