@@ -90,6 +90,15 @@ static const char *label_of(const struct life *l)
 	return "-";
 }
 
+static bool has_label(const struct delivery *d)
+{
+	for (unsigned k = 0; k < d->all.count; k++) {
+		if (strcmp(label_of(&d->all.lives->life[d->all.device[k].life]), "-") != 0)
+			return true;
+	}
+	return false;
+}
+
 static bool is_unclean(const struct donor_device *at)
 {
 	return at->has_disk && !at->clean;
@@ -146,11 +155,17 @@ static int read_prices(struct delivery *d, struct fault *f)
 static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 {
 	const bool is_sale = d->has_sale;
-	const struct pdf_column column[] = {
-		{ _("Device"), is_sale ? 30 : 41 }, { _("Serial"), 32 }, { _("Label"), 27 },
-		{ _("Disks"), is_sale ? 38 : 46 }, { d->loans ? _("Terms") : _("Warranty"), is_sale ? 20 : 24 },
-		{ is_sale ? _("Price") : NULL, 23 }, { NULL, 0 },
-	};
+	const bool has_labels = has_label(d);
+	const unsigned spare_mm = (has_labels ? 0 : 27) + (is_sale ? 0 : 23);
+	const char *terms = d->loans ? _("Terms") : _("Warranty");
+	struct pdf_column column[7] = { { _("Device"), 30 + spare_mm / 3 }, { _("Serial"), 32 } };
+	unsigned columns = 2;
+	if (has_labels)
+		column[columns++] = (struct pdf_column){ _("Label"), 27 };
+	column[columns++] = (struct pdf_column){ _("Disks"), 38 + spare_mm / 2 };
+	column[columns++] = (struct pdf_column){ terms, 20 + spare_mm - spare_mm / 3 - spare_mm / 2 };
+	if (is_sale)
+		column[columns] = (struct pdf_column){ _("Price"), 23 };
 	char price[NUMBER_TEXT];
 	struct proof_line *line = malloc(sizeof *line);
 	if (!line)
@@ -166,11 +181,13 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 			rc = put_loan(d, &d->all.lives->life[at->life], &warranty, f);
 		else
 			put_warranty(d, at, &warranty);
-		const char *const cell[] = {
-			line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
-			label_of(&d->all.lives->life[at->life]), line->cell[CELL_DISKS],
-			proof_text(&warranty), d->price[k],
-		};
+		const char *cell[6] = { line->cell[CELL_MODEL], line->cell[CELL_SERIAL] };
+		unsigned n = 2;
+		if (has_labels)
+			cell[n++] = label_of(&d->all.lives->life[at->life]);
+		cell[n++] = line->cell[CELL_DISKS];
+		cell[n++] = proof_text(&warranty);
+		cell[n] = d->price[k];
 		d->unclean += is_unclean(at);
 		(is_unclean(at) ? pdf_row_strong : pdf_row)(pdf, cell);
 		buffer_clear(&warranty);
