@@ -157,10 +157,10 @@ bool warnings_leaves_again(const struct life *l, const struct life_line *line);
 /* Returns true if an event of this kind can contradict another member's record. */
 bool warnings_may_dispute(const struct kind *k);
 /* Adds the warnings that follow from the notes of the new event in the history. */
+void warnings_add_disputes(struct warnings *w, unsigned notes);
 /* Adds a warning if the reason of a return is untrue for the status before it. */
 void warnings_add_reason(struct warnings *w, const struct device_status *device,
 			 Trac__ReturnReason reason);
-void warnings_add_disputes(struct warnings *w, unsigned notes);
 /* `broken` is the result of obligations_broken_by(). */
 void warnings_add_obligations(struct warnings *w, unsigned broken);
 

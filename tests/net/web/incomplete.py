@@ -78,7 +78,7 @@ def check_due_dates(shop):
     for option in '--step', '--way':
         loans = shop.query('stock', option, 'lent', '--sort', 'serial')['devices']
         assert [loan['due'] for loan in loans] == [due, None], loans
-    assert shop.trac('stock', '--step', 'lent', '--csv').split()[0].endswith(',below_level,due')
+    assert ',below_level,due,' in shop.trac('stock', '--step', 'lent', '--csv').split()[0]
 
 
 run(check_no_gap, check_advised_edits, check_application, check_undeclared, check_due_dates)
