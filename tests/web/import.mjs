@@ -314,6 +314,8 @@ check(twelve.every(serial => wipesOf(serial) === `Z2A${serial} success`), "a wip
 // a workbook of 200, with what a spreadsheet does to serials
 execFileSync("/usr/bin/python3", ["tests/lib/workbook.py", place("dons.xlsx"), "200"])
 await choose("dons.xlsx")
+await page.getByLabel("Lignes cachées").selectOption("read")
+await press("Continuer")
 await gave("school")
 await press("Continuer")
 await says("filtre")
