@@ -104,6 +104,7 @@ struct row_plan {
 	const struct life *life;      /* its device as it is recorded, or NULL */
 	unsigned begin, end;          /* the lines of the row's stay in that history */
 	const struct row_plan *later; /* the next row with the same key, or NULL */
+	bool is_only; /* It is the only row of its device, and the last import had it too. */
 	bool is_undone;
 	bool is_mistake;  /* An answer calls the recorded exit a mistake. */
 	bool has_earlier; /* An earlier import has stored `earlier`. */
@@ -133,7 +134,6 @@ struct register_import {
 	unsigned count[REGISTER_COUNTS];
 	unsigned outcome[REGISTER_COUNTS]; /* those counts at the end of the plan */
 	bool is_repeated;     /* Half of the rows of the last import are still there. */
-	bool has_loans;       /* A status means that a device is lent. */
 	unsigned reused_rows; /* that have an answer */
 	unsigned supported;   /* a bit for each group of indicators that a row supports */
 	struct cell_hashes cells;
@@ -179,6 +179,8 @@ const char *row_status(const struct fields *cells);
 
 /* Returns noon in UTC of the event's day. */
 int64_t line_day(const struct life_line *line);
+/* The same for a time, in the node's zone. */
+int64_t day_of(int64_t ms);
 bool line_is_estimated(const struct life_line *line);
 /* Parses the cell of a step. A tick or NULL leaves the period empty. */
 int period_read(const char *cell, struct period *out, struct fault *f);

@@ -314,6 +314,7 @@ int changes_read(struct register_import *r, struct row_plan *p, const uint8_t *a
 {
 	char name[NAME_SIZE], digits[9] = "";
 	struct buffer text = { .max = (size_t)ROW_STEPS * TRACKED_MAX * ENTRY_SIZE };
+	p->earlier = (struct row_hashes){ 0 };
 	const int rc = arrival ? fact_get_text(r->db, fact_name(arrival, name), &text, f) : 0;
 	for (size_t at = 0; rc > 0 && at + ENTRY_SIZE <= text.used; at += ENTRY_SIZE) {
 		const unsigned step = text.data[at] - (unsigned)'a',

@@ -27,6 +27,13 @@ int64_t line_day(const struct life_line *line)
 	return noon_of(c.year, c.month, c.day);
 }
 
+int64_t day_of(int64_t ms)
+{
+	struct civil c;
+	civil_from_ms(ms, clock_zone(ms), &c);
+	return noon_of(c.year, c.month, c.day);
+}
+
 bool line_is_estimated(const struct life_line *line)
 {
 	return line->input->event->estimated;

@@ -405,9 +405,7 @@ static struct logged_stay find_period(const struct register_import *r, struct ro
 {
 	p->end = earlier && earlier->life == p->life ? earlier->end : 0;
 	const struct logged_stay stay = stay_find(r->batch->member, p);
-	return stay.from || earlier || p->later || !r->is_repeated || !p->row->last_arrival
-		       ? stay
-		       : stay_find_saved(r->batch->member, p);
+	return stay.from || !p->is_only ? stay : stay_find_saved(r->batch->member, p);
 }
 
 /* After an edit of the device's number, only the stored hashes show which events are the row's. */
@@ -431,6 +429,7 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 				 "line %u has the same device at the same time. Check both serial "
 				 "numbers, or delete one row",
 				 conflict->row->line);
+	p->is_only = !earlier && !p->later && r->is_repeated && p->row->last_arrival;
 	p->lives = &v->lives;
 	p->life = find_life(p->row, v);
 	struct logged_stay stay;

@@ -8,7 +8,6 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/register.h"
-#include "proto/calendar/commune.h"
 
 #define DAY_MS INT64_C(86400000)
 /* The most such questions of one plan. Further open ones follow after the answers. */
@@ -66,25 +65,22 @@ static bool may_be_next_exit(const struct row_plan *p, unsigned kind, const stru
 	       || (lends_again && !fields_value(&s->event, "person"));
 }
 
-/* Returns the step whose recorded exit the row may no longer be about, or 0. */
-static unsigned find_doubt(const struct register_import *r, const struct row_plan *p,
-			   const struct logged_stay *stay)
+/* Returns true if the row may no longer be about the last exit, which is its step `kind`. */
+static bool is_in_doubt(const struct register_import *r, const struct row_plan *p,
+			const struct logged_stay *stay, unsigned kind)
 {
 	const struct life_line *left = stay->left;
-	const unsigned kind = stay->own[ROW_EXIT] == left ? ROW_EXIT : ROW_SECOND_EXIT;
 	const struct row_step *s = &p->step[kind];
-	if (!left || stay->own[kind] != left)
-		return 0;
+	const Trac__Event__BodyCase tag = left->input->event->body_case;
 	/* Waste does not come back. */
-	if (left->input->event->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE
-	    && left->input->event->body_case != TRAC__EVENT__BODY_LOST)
-		return 0;
+	if (stay->own[kind] != left
+	    || (tag != TRAC__EVENT__BODY_MADE_AVAILABLE && tag != TRAC__EVENT__BODY_LOST))
+		return false;
 	if (!s->event.count)
-		return changes_may_withdraw(r, p, kind, left) ? kind : 0;
+		return changes_may_withdraw(r, p, kind, left);
 	if (stay->back && s->stated.from)
-		return s->stated.from > line_day(stay->back) && changes_has(p, kind, "date") ? kind
-											     : 0;
-	return may_be_next_exit(p, kind, left) ? kind : 0;
+		return s->stated.from > line_day(stay->back) && changes_has(p, kind, "date");
+	return may_be_next_exit(p, kind, left);
 }
 
 /* --- the question --- */
@@ -134,12 +130,20 @@ static const char *ask(struct register_import *r, const struct row_plan *p,
 
 /* --- the return --- */
 
-/* The earliest day lets all work that is recorded since follow the return. */
-static int64_t estimate_return(const struct life_line *left)
+/* The earliest possible day lets the work that is recorded since follow the return. An estimated
+ * exit may have been as late as its import, and so after such work. */
+static int64_t estimate_return(const struct row_plan *p, const struct life_line *left)
 {
-	const int64_t now_ms = clock_now_ms(), next = line_day(left) + DAY_MS;
-	return next - DAY_MS / 2 <= now_ms + clock_zone(now_ms) * INT64_C(60000) ? next
-										 : line_day(left);
+	const int64_t today = day_of(clock_now_ms()),
+		      imported = day_of(left->input->event->recorded_ms);
+	int64_t day = line_day(left) + DAY_MS;
+	if (line_is_estimated(left) && imported > day)
+		day = imported;
+	for (const struct row_step *s = p->step; s < p->step + ROW_STEPS; s++) {
+		if (s->stated.from > line_day(left) && s->day < day)
+			day = s->day;
+	}
+	return day > today ? line_day(left) : day;
 }
 
 static int make_return(struct row_plan *p, const struct life_line *left, struct fault *f)
@@ -151,21 +155,29 @@ static int make_return(struct row_plan *p, const struct life_line *left, struct 
 	    || fields_say(&s->event, f, "reason", line_is_loan(left) ? "loan_ended" : NULL, NULL)
 		       < 0)
 		return -1;
-	return row_step_set_day(s, s->stated.from ? p->step->day : estimate_return(left), f);
+	return row_step_set_day(s, s->stated.from ? p->step->day : estimate_return(p, left), f);
 }
 
-/* The row has a later arrival, so it counts as if the stay had a row of its own. */
-static int begin_stay(struct register_import *r, struct row_plan *p, struct logged_stay *stay,
-		      struct fault *f)
+/* A tick that has stayed since the last stay would be dated after the new arrival. */
+static int check_ticks(const struct row_plan *p, struct fault *f)
 {
 	for (unsigned k = ROW_WIPE; k < ROW_DECLARATION; k++) {
-		if (p->step[k].event.count && !p->step[k].stated.from && stay->own[k]
+		if (p->step[k].event.count && !p->step[k].stated.from && changes_had(p, k, "result")
 		    && !changes_has(p, k, "result"))
 			return fault_set(
 				f, FAULT_INPUT,
 				"the device came back, but its row still has the earlier wipe. "
 				"Empty that cell, or write the date of the new wipe");
 	}
+	return 0;
+}
+
+/* The row has a later arrival, so it counts as if the stay had a row of its own. */
+static int begin_stay(struct register_import *r, struct row_plan *p, struct logged_stay *stay,
+		      struct fault *f)
+{
+	if (check_ticks(p, f) < 0)
+		return -1;
 	/* From another donor, the device is a new gift. */
 	if (!stay->back && !changes_has(p, ROW_ARRIVAL, "donor")) {
 		p->comeback.stated = p->step->stated;
@@ -173,7 +185,6 @@ static int begin_stay(struct register_import *r, struct row_plan *p, struct logg
 			return -1;
 	}
 	*stay = (struct logged_stay){ .from = p->step->day };
-	p->earlier = (struct row_hashes){ 0 };
 	return changes_read(r, p, NULL, f);
 }
 
@@ -183,9 +194,10 @@ static void forget_steps(struct row_plan *p, unsigned exit, struct logged_stay *
 	const int64_t day = line_day(stay->left);
 	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
 		struct row_step *s = &p->step[k];
-		const bool is_next = k >= exit || s->stated.from > day
-				     || (is_work(k) && !s->stated.from && p->has_earlier
-					 && !changes_had(p, k, "kind"));
+		const bool is_next =
+			k >= exit || s->stated.from > day
+			|| (is_work(k) && !s->stated.from && p->has_earlier
+			    && !changes_had(p, k, k == ROW_DECLARATION ? "date" : "kind"));
 		if (s->event.count && !is_next)
 			continue;
 		/* An event after the exit is already one of the next. */
@@ -204,29 +216,43 @@ static bool has_moved_on(const struct row_plan *p, const struct logged_stay *sta
 		return false;
 	if (!s->event.count)
 		return stay->back != stay->own[ROW_RETURN] || !changes_had(p, kind, "kind");
-	return !s->stated.from
-	       && (changes_has(p, kind, "kind") || changes_has(p, kind, "mode")
-		   || (changes_has(p, kind, "person") && stay->back != stay->own[ROW_RETURN]));
+	if (s->stated.from)
+		return !changes_had(p, kind, "kind") && s->stated.until > line_day(stay->left);
+	return (changes_has(p, kind, "kind") || changes_has(p, kind, "mode")
+		|| (changes_has(p, kind, "person") && stay->back != stay->own[ROW_RETURN]));
 }
 
 int row_plan_check_reuse(struct register_import *r, struct row_plan *p, struct logged_stay *stay,
 			 struct fault *f)
 {
-	const unsigned last = stay->left && stay->own[ROW_SECOND_EXIT] == stay->left
-				      ? ROW_SECOND_EXIT
-				      : ROW_EXIT;
+	if (p->is_only && !p->has_earlier && stay->other[ROW_ARRIVAL]) {
+		/* The row has moved to a stay that began with a recorded return. */
+		if (changes_read(r, p, p->row->arrival, f) < 0 || check_ticks(p, f) < 0
+		    || changes_read(r, p, NULL, f) < 0)
+			return -1;
+	}
+	if (!stay->left)
+		return 0;
+	const unsigned last = stay->own[ROW_SECOND_EXIT] == stay->left ? ROW_SECOND_EXIT : ROW_EXIT;
 	if (has_moved_on(p, stay, last)) {
+		char day[TIME_TEXT];
+		const int64_t until = p->step[last].stated.until;
+		if (until && until < line_day(stay->back))
+			return fault_set(
+				f, FAULT_INPUT,
+				"the exit is before the recorded return on %s. Correct the row, "
+				"or edit the date of that return",
+				date_text(line_day(stay->back), 0, false, day));
 		forget_steps(p, last, stay);
 		return 0;
 	}
-	const unsigned kind = find_doubt(r, p, stay);
-	const char *answer = kind ? ask(r, p, stay->left) : NULL;
+	const char *answer = is_in_doubt(r, p, stay, last) ? ask(r, p, stay->left) : NULL;
 	if (!answer || !strcmp(answer, "mistake")) {
 		p->is_mistake = answer != NULL;
 		return 0;
 	}
 	if (p->step->stated.from > line_day(stay->left) && changes_has(p, ROW_ARRIVAL, "date"))
 		return begin_stay(r, p, stay, f);
-	forget_steps(p, kind, stay);
+	forget_steps(p, last, stay);
 	return stay->back ? 0 : make_return(p, stay->left, f);
 }

@@ -92,7 +92,8 @@ static void forget_before_return(const struct row_plan *p, const struct life_lin
 	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
 		const int64_t day = p->step[k].day;
 		/* The work of that very day may have preceded the exit. */
-		const bool is_same = k < ROW_EXIT && s->own[k] && line_day(s->own[k]) == day;
+		const struct life_line *work = s->own[k] ? s->own[k] : s->other[k];
+		const bool is_same = k < ROW_EXIT && work && line_day(work) == day;
 		if (!day || (day >= line_day(line) && !is_same))
 			s->own[k] = s->other[k] = NULL;
 	}

@@ -17,8 +17,8 @@ import subprocess
 import sys
 from collections import Counter
 
-from layouts import (DICE, HAND_OVERS, HOME, LAYOUTS, PROGRAM, SEED, WORK, Column, answer, day,
-                     is_erased, make_history, needs_answer, options, run, tick, trac, value, write)
+from layouts import (DICE, HAND_OVERS, HOME, LAYOUTS, SEED, WORK, Column, answer, day, is_erased,
+                     make_history, needs_answer, options, run, tick, trac, value, write)
 
 FRESH = WORK + '/fresh'
 DIFFERENCES = []
@@ -194,18 +194,21 @@ def check_reused(layout, history, lines):
     """A sheet shows a direct second hand-over only by its recipient or by a loan's date."""
     fields = {one.field for one in layout.columns}
     is_dated = 'left_on' in fields
+    has_months = any(one.title.startswith('Mois') for one in layout.columns)
     chosen = [one for one in history if one['fate'] in HAND_OVERS][:6]
     right = {id(one): movements(show(layout, one)) for one in chosen}
     for number in range(3):
         for device in chosen:
             fates = set(layout.fates)
-            if device['fate'] == 'recycled':
+            if device['fate'] == 'recycled' or device['exit'] == datetime.date.today():
                 continue
             if device['fate'] == 'stock':
                 fates.remove('stock')
             elif not (is_dated and 'recipient' in fields):
                 fates &= {'stock', 'recycled'}
-            device['last'] = (device['exit'] or device['last']) + days(45)
+            # The return after an estimated exit is not before the day of its import.
+            device['last'] = (datetime.date.today() if has_months and device['fate'] == 'stock'
+                              else (device['exit'] or device['last']) + days(45))
             right[id(device)] += ['returned'] * (device['fate'] != 'stock')
             device['person'] = f'Foyer {number}'
             set_fate(device, DICE.choice(sorted(fates)), device['last'])

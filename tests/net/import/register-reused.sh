@@ -21,6 +21,10 @@ has() {
 		| select(.kind | test(\"erased|available|returned\")) | .time[5:10] + \" \" + .kind[0:4]]
 		| join(\", \"))] == [\"$2\", \"$3\"]" trac shop show "$1" --json
 }
+wipe() {
+	trac shop record -q wiped "$1" date=2026-07-07T16:00 "medium.serial=WL$1" medium.type=hdd \
+		technique=overwrite tool=nwipe verification=no_verification result=success </dev/null
+}
 map
 
 say "a tick that is taken back withdraws the wipe, but a missing column does not"
@@ -82,6 +86,27 @@ list '9TXH003;Dell;15/05/2026;Oui;Donné;20/06/2026;Famille B'
 outcome '[.new, .corrected, .alarms] == [2, 0, 0]'
 has 9TXH003 erased '01-15 data, 02-20 made, 05-15 retu, 05-15 data, 06-20 made'
 
+say "nor is it after a return that was recorded first"
+list '9TXH004;Dell;15/01/2026;Oui;Prêté;20/02/2026;Famille A'
+import -q
+trac shop record -q returned 9TXH004 date=2026-05-15 reason=loan_ended
+list '9TXH004;Dell;15/05/2026;Oui;En stock;;'
+refused 65 'still has the earlier wipe' import
+
+say "a wipe before the import of an undated loan does not follow its return"
+list '9TXH005;Dell;15/01/2026;;Prêté;;Famille A'
+import -q
+wipe 9TXH005
+list '9TXH005;Dell;15/01/2026;;En stock;;'
+map 'reused:*=returned'
+import -q
+has 9TXH005 to_erase "01-15 made, 07-07 data, $(date +%m-%d) retu"
+list '9TXH005;Dell;15/01/2026;;Donné;20/10/2026;'
+refused 65 'edit the date of that return' import
+trac shop edit "shop/$(($(field shop own_size) - 1))" date=2026-10-01 >/dev/null
+outcome '[.given, .new, .corrected] == [1, 1, 0]'
+map
+
 say "the date of a status is no loan, unless an answer says so"
 list '9TXJ900;Dell;15/01/2026;Oui;Prêté;20/02/2026;' '9TXJ001;Dell;15/01/2026;Oui;En stock;19/01/2026;'
 refused 65 exit_in_stock=ignore import
@@ -96,8 +121,7 @@ say "an estimated exit follows the work that is recorded"
 map
 list '9TXK001;Dell;15/01/2026;;En stock;;'
 import -q
-trac shop record -q wiped 9TXK001 date=2026-07-07T16:00 medium.serial=WL9TXK01 medium.type=hdd \
-	technique=overwrite tool=nwipe verification=no_verification result=success </dev/null
+wipe 9TXK001
 for arrival in 15 12; do
 	list "9TXK001;Dell;$arrival/01/2026;Oui;Donné;;"
 	outcome '[.given, .alarms] == [1, 0]'
