@@ -49,14 +49,15 @@ const char *look_due_as(const struct tray *t, const struct life *l)
 static int look_put(struct visit *v, const char *code, bool on_tray, struct fault *f)
 {
 	const int64_t now_ms = clock_now_ms();
-	char plain[TEXT_MAX + 1]; /* without what our labels put around it */
+	char plain[TEXT_MAX + 1];              /* without what our labels put around it */
 	struct fault ignored;
 	struct query k = { 0 };
 	struct trays t;
 	if (!look_read_code(code, plain))
 		snprintf(plain, sizeof plain, "%s", code);
-	if (on_tray) /* nobody else waits for it */
-		query_ask(&k, v->web->c->home, plain, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &ignored);
+	if (on_tray)                           /* nobody else waits for it */
+		query_ask(&k, v->web->c->home, plain, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
+			  &ignored);
 	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
 	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
 	const char *due = mine && k.view.lives.count == 1 ? look_due_as(mine, k.view.lives.life)
@@ -67,10 +68,9 @@ static int look_put(struct visit *v, const char *code, bool on_tray, struct faul
 	if (mine && on_tray && v->args.count)
 		rc = form_answers(v, &mine->answers, f);
 	if (mine && rc == 0)
-		rc = !on_tray
-			     ? tray_see(mine, plain, now_ms, f)
-			     : tray_put(mine, plain,
-					tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON, now_ms, f);
+		rc = !on_tray ? tray_see(mine, plain, now_ms, f)
+			: tray_put(mine, plain, tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON,
+				   now_ms, f);
 	if (mine && rc == 0)
 		rc = trays_save(&t, f);
 	trays_close(&t);
@@ -99,8 +99,7 @@ static int web_look(struct visit *v, struct fault *f)
 		act = action_get(ACTION_EDITED);
 	/* printed cards choose an act for what is in front */
 	if (act && (on_tray || !strncmp(at, "/device/", 8)))
-		return visit_go(v, "%.*s?act=%s", (int)strcspn(at, "?"), at,
-				activity_name(act->id));
+		return visit_go(v, "%.*s?act=%s", (int)strcspn(at, "?"), at, activity_name(act->id));
 	/* a card that recorded in earlier versions does not do it any more */
 	if (!*code || card || talk_command(code) != COMMAND_NONE)
 		return visit_go(v, "%s", is_here ? at : "/");
@@ -117,6 +116,6 @@ static int web_look(struct visit *v, struct fault *f)
 
 const struct web_page pages_look[] = {
 	{ "/look", WEB_APART, web_look },
-	{ "/scan", WEB_APART, web_look }, /* of released pages */
+	{ "/scan", WEB_APART, web_look },        /* of released pages */
 	{ 0 },
 };

@@ -48,22 +48,19 @@ static int list(struct context *c, struct people *p, const char *text, struct fa
 		else if (strcmp(one->code, PEOPLE_NOBODY))
 			fprintf(c->out, "%s  %s\n", safe(one->code), safe(one->name));
 		else
-			fprintf(c->out,
-				_("%8s  %s (marked as not being a person's name, so "
-				  "events show it as typed)\n"),
-				PEOPLE_NOBODY, safe(one->name));
+			fprintf(c->out, _("%8s  %s (marked as not being a person's name, so "
+					  "events show it as typed)\n"), PEOPLE_NOBODY,
+				safe(one->name));
 	}
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", "people", all), f);
 	json_decref(all);
 	if (p->count)
 		return 0;
-	return text ? fault_set(f, FAULT_ABSENT, "nobody in the address book is called \"%s\"",
-				text)
-		    : fault_set(f, FAULT_ABSENT,
-				"the address book is empty. People named in events "
-				"are added automatically, and trac people --add NAME "
-				"adds others");
+	return text ? fault_set(f, FAULT_ABSENT, "nobody in the address book is called \"%s\"", text)
+		: fault_set(f, FAULT_ABSENT, "the address book is empty. People named in events "
+					     "are added automatically, and trac people --add NAME "
+					     "adds others");
 }
 
 static int set_name(struct people *p, const char *code, const char *name, bool merges,
@@ -71,11 +68,10 @@ static int set_name(struct people *p, const char *code, const char *name, bool m
 {
 	const struct correction_request q = { .by.home = p->home, .worker = "", .target = code };
 	const int can_merge = merges && people_find(p, code)
-				      ? correction_can_merge_donor(&q, name, f)
-				      : 0;
+		? correction_can_merge_donor(&q, name, f) : 0;
 	return can_merge < 0 ? -1
-	       : can_merge   ? correction_merge_donor(&q, name, f)
-			     : people_set_name(p, code, name, f);
+		: can_merge ? correction_merge_donor(&q, name, f)
+		: people_set_name(p, code, name, f);
 }
 
 static int add(struct context *c, struct people *p, const struct arguments *a, struct fault *f)
@@ -98,15 +94,12 @@ static int take_out(struct context *c, const char *text, struct fault *f)
 	if (erase_from_address_book(c->home, text, f) < 0)
 		return -1;
 	if (!c->quiet && copies_has_damaged(c->home))
-		fprintf(c->err,
-			_("The damaged files in %s/%s may still contain the name. Delete them "
-			  "when you no longer need them.\n"),
-			safe(c->home), COPIES_DAMAGED);
+		fprintf(c->err, _("The damaged files in %s/%s may still contain the name. Delete them "
+				  "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	if (!c->quiet && !c->json)
-		fprintf(c->out, "%s\n",
-			_("The person was removed, and their code can no longer be "
-			  "traced to them. Older backups still contain the name: "
-			  "see trac backup --keep-days"));
+		fprintf(c->out, "%s\n", _("The person was removed, and their code can no longer be "
+					  "traced to them. Older backups still contain the name: "
+					  "see trac backup --keep-days"));
 	return c->json ? json_print(c->out, json_pack("{s:s}", "removed", text), f) : 0;
 }
 
@@ -122,19 +115,18 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *name = given(a, "add"), *gone = given(a, "remove"), *role = given(a, "role");
 	struct people p;
 	if ((name != NULL) + (gone != NULL) + (role != NULL) + (a->count > 0) > 1)
-		return fault_set(f, FAULT_USAGE,
-				 "use only one of --add, --remove, --role, or a "
-				 "name to search for. Put quotes around a name of "
-				 "several words");
+		return fault_set(f, FAULT_USAGE, "use only one of --add, --remove, --role, or a "
+						 "name to search for. Put quotes around a name of "
+						 "several words");
 	if (given(a, "code") && !name)
 		return fault_set(f, FAULT_USAGE, "--code needs --add NAME");
 	if (given(a, "merge") && !given(a, "code"))
 		return fault_set(f, FAULT_USAGE, "--merge needs --add NAME and --code CODE");
 	people_open(&p, c->home);
-	const int rc = name   ? add(c, &p, a, f)
-		       : gone ? take_out(c, gone, f)
-		       : role ? add_role(c, &p, role, f)
-			      : list(c, &p, a->count ? a->operand[0] : NULL, f);
+	const int rc = name ? add(c, &p, a, f)
+		: gone ? take_out(c, gone, f)
+		: role ? add_role(c, &p, role, f)
+		: list(c, &p, a->count ? a->operand[0] : NULL, f);
 	people_close(&p);
 	return rc;
 }
@@ -153,8 +145,7 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_people = {
-	.name = "people",
-	.operands = "[NAME]",
+	.name = "people", .operands = "[NAME]",
 	.summary = N_("list or edit the address book, which maps people's codes to their names"),
 	.manual = N_("Events contain no personal names. Instead, they use a code for each worker, "
 		     "carrier, private\n"
@@ -171,7 +162,5 @@ const struct verb verb_people = {
 	.json = "{\"people\": [{\"code\": string, or null if not a person, \"name\",\n"
 		" \"merged_into\": code, only if merged}]};\n"
 		"--add: {\"code\", \"name\"}; --remove: {\"removed\"}; --role: {\"role\"}",
-	.option = option,
-	.most = 1,
-	.run = run,
+	.option = option, .most = 1, .run = run,
 };

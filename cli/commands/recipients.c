@@ -85,9 +85,8 @@ static int report_mentions(struct context *c, const struct recipient_records *r,
 	}
 	private_close(db);
 	if (rows > 0)
-		wrap_format(c->out,
-			    _("The name is still in notes or other texts of this workshop. To "
-			      "see and erase them, run: %serase\n"),
+		wrap_format(c->out, _("The name is still in notes or other texts of this workshop. To "
+				      "see and erase them, run: %serase\n"),
 			    home_trac_command(c->home, trac));
 	return rows < 0 ? -1 : 0;
 }
@@ -118,8 +117,7 @@ static int print(struct context *c, const struct recipient_records *r, bool forg
 				  f);
 	json_decref(all);
 	if (r->total > r->count && !forget)
-		wrap_format(c->out,
-			    _("Records that were undone or replaced, and are not shown: %u\n"),
+		wrap_format(c->out, _("Records that were undone or replaced, and are not shown: %u\n"),
 			    r->total - r->count);
 	if (!c->quiet || (forget && is_logged))
 		wrap_format(c->out, "\n%s\n", closing_text(forget, is_logged));
@@ -137,11 +135,9 @@ static int ask_device(struct context *c, char *device, bool forget, struct recip
 		return -1;
 	if (out->total > 0)
 		return 0;
-	return fault_set(f, FAULT_ABSENT,
-			 "this workshop has no private record of who received \"%s\". If "
-			 "an older version of tracd recorded the hand-over, the details "
-			 "are in the shared log: see trac show",
-			 device);
+	return fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". If "
+					  "an older version of tracd recorded the hand-over, the details "
+					  "are in the shared log: see trac show", device);
 }
 
 /* --- for an auditor --- */
@@ -158,7 +154,8 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	for (unsigned i = 0; i < r.count; i++) {
 		const Trac__Event *e = r.at[i].typed, *logged = r.at[i].logged;
 		buffer_reset(&line);
-		if (logged && logged->has_kept && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		if (logged && logged->has_kept &&
+		    e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
 			recipient_audited(e, &line);
 		for (size_t k = 0; k < line.used; k++)
 			write_format(out, "%02x%s", line.data[k], k + 1 < line.used ? "" : "\n");
@@ -166,18 +163,14 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	buffer_clear(&line);
 	parties_clear_recipients(&r);
 	if (is_withdrawn)
-		fault_set(f, FAULT_ABSENT,
-			  "the hand-over of \"%s\" was undone, so there is nothing "
-			  "to audit. Leave out this device",
-			  device);
+		fault_set(f, FAULT_ABSENT, "the hand-over of \"%s\" was undone, so there is nothing "
+					   "to audit. Leave out this device", device);
 	else if (rc == 0 && out->used == before)
-		fault_set(f, FAULT_ABSENT,
-			  "the auditor needs no file for the device \"%s\". An "
-			  "audit file holds household details that only this "
-			  "workshop has. For this device, the details are in the "
-			  "shared log, where the auditor can read them with trac "
-			  "show",
-			  device);
+		fault_set(f, FAULT_ABSENT, "the auditor needs no file for the device \"%s\". An "
+					   "audit file holds household details that only this "
+					   "workshop has. For this device, the details are in the "
+					   "shared log, where the auditor can read them with trac "
+					   "show", device);
 	return out->used > before ? 0 : -1;
 }
 
@@ -191,20 +184,17 @@ static int audit_write(struct context *c, const struct arguments *a, struct faul
 	for (int i = 0; rc == 0 && i < a->count; i++)
 		rc = audit_add(c, a->operand[i], &b, f);
 	if (rc == 0 && b.failed)
-		rc = fault_set(f, FAULT_LIMIT,
-			       "too many devices for one audit file: specify "
-			       "fewer");
+		rc = fault_set(f, FAULT_LIMIT, "too many devices for one audit file: specify "
+					       "fewer");
 	if (rc == 0)
 		rc = file_write(path, (struct span){ b.data, b.used }, 0600, FILE_REPLACE, f);
 	buffer_clear(&b);
 	if (rc == 0 && c->json)
 		return json_print(c->out, json_pack("{s:o}", "file", json_path(path)), f);
 	if (rc == 0 && !c->quiet)
-		wrap_format(c->out,
-			    _("Wrote %s with the household details of these devices, "
-			      "without names. The auditor can verify it on any node: trac "
-			      "household --check %s\n"),
-			    safe(path), safe(path));
+		wrap_format(c->out, _("Wrote %s with the household details of these devices, "
+				      "without names. The auditor can verify it on any node: trac "
+				      "household --check %s\n"), safe(path), safe(path));
 	return rc;
 }
 
@@ -218,9 +208,9 @@ static int audit_holds(struct context *c, struct span line, const Trac__Event *e
 	hash_bytes(line.data, line.size, &h);
 	for (unsigned of = 0, n = 0; rc == 0 && (at = lives_next(&k.view.lives, &of, &n));) {
 		const Trac__Event *in = at->input->event;
-		rc = line_stands(at) && in->kept.len == HASH_SIZE && in->id.len == e->id.len
-		     && !memcmp(in->kept.data, h.b, HASH_SIZE)
-		     && !memcmp(in->id.data, e->id.data, e->id.len);
+		rc = line_stands(at) && in->kept.len == HASH_SIZE && in->id.len == e->id.len &&
+		     !memcmp(in->kept.data, h.b, HASH_SIZE) &&
+		     !memcmp(in->id.data, e->id.data, e->id.len);
 	}
 	query_clear(&k);
 	return rc;
@@ -231,26 +221,22 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 {
 	const size_t size = strlen(hex) / 2;
 	uint8_t *bytes = malloc(size + 1);
-	Trac__Event *e = bytes && hex_read(bytes, size, hex) == 0
-				 ? event_of(&(ProtobufCBinaryData){ size, bytes })
-				 : NULL;
-	const int rc = e && event_device(e)
-			       ? audit_holds(c, (struct span){ bytes, size }, e, f)
-			       : fault_set(f, FAULT_INPUT,
-					   "this line was not written by trac household --audit. "
-					   "Ask the workshop for the file again");
+	Trac__Event *e = bytes && hex_read(bytes, size, hex) == 0 ?
+		event_of(&(ProtobufCBinaryData){ size, bytes }) : NULL;
+	const int rc = e && event_device(e) ? audit_holds(c, (struct span){ bytes, size }, e, f) :
+		fault_set(f, FAULT_INPUT, "this line was not written by trac household --audit. "
+					  "Ask the workshop for the file again");
 	if (rc >= 0 && c->json) {
 		json_t *one = event_json(e);
 		json_object_set_new(one, "device", json_text(event_device(e)));
 		json_object_set_new(one, "holds", json_boolean(rc));
 		json_array_append_new(all, one);
 	} else if (rc >= 0) {
-		fprintf(c->out,
-			rc ? _("%s: confirmed, the audit file matches what the workshop "
-			       "recorded\n")
-			   : _("%s: NOT confirmed: the hand-over in the audit file does not match "
-			       "this node's records. It was changed or undone later, or this node "
-			       "does not have it\n"),
+		fprintf(c->out, rc ? _("%s: confirmed, the audit file matches what the workshop "
+				       "recorded\n")
+			: _("%s: NOT confirmed: the hand-over in the audit file does not match "
+			    "this node's records. It was changed or undone later, or this node "
+			    "does not have it\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
 	}
@@ -271,7 +257,7 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 	line = rc < 0 ? NULL : strtok_r((char *)text_end(&b), "\r\n", &rest);
 	if (rc == 0 && (!line || strncmp(line, AUDIT_HEAD, strlen(AUDIT_HEAD) - 1)))
 		rc = fault_set(f, FAULT_INPUT, "%s was not written by trac household --audit",
-			       path);
+					       path);
 	while (rc >= 0 && (line = strtok_r(NULL, "\r\n", &rest))) {
 		rc = audit_line(c, line, all, f);
 		wrong += rc == 0;
@@ -284,10 +270,9 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 		rc = json_print(c->out, json_pack("{s:O}", "events", all), f);
 	json_decref(all);
 	if (rc >= 0 && (wrong || !count))
-		return fault_set(f, FAULT_UNPROVED,
-				 "%u of %u lines of the audit file match what "
-				 "the workshop recorded. Ask the workshop about "
-				 "the other lines",
+		return fault_set(f, FAULT_UNPROVED, "%u of %u lines of the audit file match what "
+						    "the workshop recorded. Ask the workshop about "
+						    "the other lines",
 				 count - wrong, count);
 	return rc < 0 ? -1 : 0;
 }
@@ -305,9 +290,8 @@ static Trac__Event *last_given(const struct recipient_records *r, struct fault *
 			last = e;
 	}
 	if (!last)
-		fault_set(f, FAULT_ABSENT,
-			  "this workshop has no private record of who received "
-			  "that device");
+		fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received "
+					   "that device");
 	return last;
 }
 
@@ -330,10 +314,8 @@ static int change_fields(const Trac__Event *e, const struct arguments *a, struct
 	}
 	fields_clear(&typed);
 	/* only the body is taken from the event that they make */
-	return rc < 0 || fields_set(l, "kind", k->name, f) < 0
-			       || fields_set(l, "serial", "SAME0DEVICE", f) < 0
-		       ? -1
-		       : 0;
+	return rc < 0 || fields_set(l, "kind", k->name, f) < 0 ||
+		fields_set(l, "serial", "SAME0DEVICE", f) < 0 ? -1 : 0;
 }
 
 /* Writes the event with other words about the household; others see what they saw. */
@@ -381,8 +363,8 @@ static int correct(struct context *c, const struct arguments *a, struct fault *f
 		rc = parties_ask_recipients(&done, c->home, &q, f);
 	Trac__Event *changed = rc == 0 ? event_of(&q.changed) : NULL;
 	if (changed)
-		rc = correction_rename_requests(c->home, changed, parties_recipient_name(e), true,
-						f);
+		rc = correction_rename_requests(c->home, changed, parties_recipient_name(e),
+						true, f);
 	unpack_free(changed);
 	buffer_clear(&b);
 	parties_clear_recipients(&done);
@@ -395,11 +377,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const bool forget = given(a, "forget"), audit = given(a, "audit"),
 		   check = given(a, "check");
 	if (forget + audit + check > 1 || check == (a->count > 0))
-		return fault_set(f, FAULT_USAGE,
-				 "use one of: trac household DEVICE, trac "
-				 "household DEVICE --forget, trac household "
-				 "DEVICE... --audit FILE, trac household --check "
-				 "FILE");
+		return fault_set(f, FAULT_USAGE, "use one of: trac household DEVICE, trac "
+						 "household DEVICE --forget, trac household "
+						 "DEVICE... --audit FILE, trac household --check "
+						 "FILE");
 	if (audit || check)
 		return audit ? audit_write(c, a, f) : audit_check(c, given(a, "check"), f);
 	if (forget && a->count > 1)
@@ -414,21 +395,17 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "forget", 0, NULL, false,
-	  N_("delete the recipient's name now, and the other details "
-	     "once the hubs have that month's totals") },
-	{ "audit", 0, "FILE", false,
-	  N_("write each device's household details to FILE for an "
-	     "auditor, without names") },
-	{ "check", 0, "FILE", false,
-	  N_("verify an audit file against the log; works on any "
-	     "node") },
+	{ "forget", 0, NULL, false, N_("delete the recipient's name now, and the other details "
+				       "once the hubs have that month's totals") },
+	{ "audit", 0, "FILE", false, N_("write each device's household details to FILE for an "
+					"auditor, without names") },
+	{ "check", 0, "FILE", false, N_("verify an audit file against the log; works on any "
+					"node") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_household = {
-	.name = "household",
-	.operands = "[IDENT [FIELD=VALUE...]]",
+	.name = "household", .operands = "[IDENT [FIELD=VALUE...]]",
 	.summary = N_("show, correct or delete the private record of who received a device"),
 	.manual = N_("Prints what this workshop knows about the person who received a device: "
 		     "name,\n"
@@ -452,7 +429,5 @@ const struct verb verb_household = {
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"
 		" \"forgotten\", \"details_in_log\": bool, \"withdrawn\": N};\n"
 		"--audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",
-	.option = option,
-	.most = OPERANDS_ANY,
-	.run = run,
+	.option = option, .most = OPERANDS_ANY, .run = run,
 };

@@ -11,16 +11,17 @@
 	"ORDER BY code IS NOT ?1, name <> ?1, id LIMIT 1)"
 #define REMOVED "(code = ?1 AND name <> '') OR id = " SELECTED
 
-/* This range uses the index of the names: '0' follows '/'. */
-#define IS_MERGE "facts.name > 'merged/' AND facts.name < 'merged0'"
-#define MAIN_CODE(code) \
-	"ifnull((SELECT value FROM facts WHERE name = 'merged/' || " code "), " code ")"
-/* The main code of an entry, and all codes that are merged into it. */
+/* The main code of an entry, and all codes that are merged into it. The range uses the index of the
+ * names: '0' follows '/'. */
 #define ALL_CODES(code) \
-	"(WITH main (own) AS (SELECT " code "), root (code) AS (SELECT " MAIN_CODE( \
-		"own") " FROM main) " \
-		       "SELECT code FROM root UNION SELECT substr(facts.name, 8) FROM facts, root " \
-		       "WHERE " IS_MERGE " AND value = root.code)"
+	"(WITH own (code) AS (SELECT " code "), " \
+	"root (code) AS (SELECT ifnull(value, own.code) " \
+	"FROM own LEFT JOIN facts ON facts.name = 'merged/' || own.code) " \
+	"SELECT code FROM root UNION SELECT substr(facts.name, 8) FROM facts, root " \
+	"WHERE facts.name > 'merged/' AND facts.name < 'merged0' AND value = root.code)"
+#define FIRST_CODES ALL_CODES("?1")
+#define SECOND_CODES ALL_CODES("?2")
+#define SELECTED_CODES ALL_CODES("(SELECT code FROM person WHERE id = " SELECTED ")")
 
 int person_insert(struct private_db *db, const char *code, const char *name, struct fault *f)
 {
@@ -65,8 +66,8 @@ int person_each(struct private_db *db, person_visit *visit, void *ctx, struct fa
 int person_each_spelling(struct private_db *db, const char *code, person_visit *visit, void *ctx,
 			 struct fault *f)
 {
-	static const char select[] = "SELECT code, name FROM person WHERE code IN " ALL_CODES(
-		"?1") " AND name <> '' ORDER BY id";
+	static const char select[] = "SELECT code, name FROM person WHERE code IN " FIRST_CODES
+				     " AND name <> '' ORDER BY id";
 	struct sql_rows r;
 	sql_select(&r, db, select, SQL_ARGS(sql_text(code)));
 	return visit_people(&r, visit, ctx, f) < 0 ? -1 : 0;
@@ -76,7 +77,7 @@ int person_merge(struct private_db *db, const char *code, const char *main, stru
 {
 	static const char merge[] =
 		"INSERT OR REPLACE INTO facts SELECT DISTINCT 'merged/' || code, ?2 FROM person "
-		"WHERE code IN " ALL_CODES("?1") " OR code IN " ALL_CODES("?2");
+		"WHERE code IN " FIRST_CODES " OR code IN " SECOND_CODES;
 	if (sql_run(db, merge, SQL_ARGS(sql_text(code), sql_text(main)), f) < 0)
 		return -1;
 	return person_separate(db, main, f);
@@ -133,8 +134,7 @@ int person_forget(struct private_db *db, const char *text, struct fault *f)
 	char key[NAME_FOLDED_SIZE];
 	name_sort_key(text, key);
 	/* Rows that a renaming has emptied are recorded too, because a backup has their names. */
-	static const char condition[] = "id = " SELECTED " OR code IN " ALL_CODES(
-		"(SELECT code FROM person WHERE id = " SELECTED ")");
+	static const char condition[] = "id = " SELECTED " OR code IN " SELECTED_CODES;
 	return removals_remove(db, REMOVAL_PERSON, condition,
 			       SQL_ARGS(sql_text(text), sql_text(key)), f);
 }

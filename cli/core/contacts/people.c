@@ -130,10 +130,9 @@ static int list_matching(struct people *p, const char *text, mention_test *test,
 	struct listing l = { p, false };
 	struct mentions found = { 0 };
 	p->count = 0;
-	const int rc = !db     ? -1
-		       : !text ? person_each(db, list_row, &l, f)
-		       : test  ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
-			       : mentions_find_people(db, text, &found, f);
+	const int rc = !db ? -1 : !text ? person_each(db, list_row, &l, f)
+		: test ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
+		: mentions_find_people(db, text, &found, f);
 	for (unsigned i = 0; rc == 0 && i < found.count; i++)
 		list_row(&l, found.at[i].about, found.at[i].text);
 	mentions_clear(&found);
@@ -166,9 +165,8 @@ int people_list(struct people *p, const char *text, struct fault *f)
 /* Writes the folded words of a question that can be part of a name. */
 static void name_in_question(const char *question, char out[NAME_FOLDED_SIZE])
 {
-	static const char idle[] =
-		" ou est sont l d la le les de du des un une a ordinateur ordinateurs "
-		"appareil pc mme m mr where is the computer of ";
+	static const char idle[] = " ou est sont l d la le les de du des un une a ordinateur ordinateurs "
+				   "appareil pc mme m mr where is the computer of ";
 	name_fold_without(question, idle, out);
 }
 
@@ -200,19 +198,18 @@ static int check_name(const char *name, struct fault *f)
 {
 	if (*name && *name != ' ' && strlen(name) <= TEXT_MAX && text_is_clean(name, strlen(name)))
 		return 0;
-	return fault_set(f, FAULT_INPUT,
-			 "\"%.40s\" is not a valid name. Give one line of 1 to %d "
-			 "bytes",
-			 name, TEXT_MAX);
+	return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a valid name. Give one line of 1 to %d "
+					 "bytes", name,
+			 TEXT_MAX);
 }
 
 static void people_say_new(const struct people_row *one)
 {
 	observer_notice(_("For privacy, other members do not see the name \"%s\": events show the "
-			  "code %s instead. If this is not a person but a role or an organisation, "
-			  "future events can show the name. For that, run: trac people --role "
-			  "\"%s\"\n"),
-			safe(one->name), safe(one->code), safe(one->name));
+		       "code %s instead. If this is not a person but a role or an organisation, "
+		       "future events can show the name. For that, run: trac people --role "
+		       "\"%s\"\n"), safe(one->name), safe(one->code),
+		safe(one->name));
 }
 
 /* Draws a code that nobody has: digits, which make no word and are easily told on the telephone. */
@@ -227,10 +224,9 @@ static int draw_code(struct private_db *db, char out[CODE_TEXT], struct fault *f
 		if (is_used <= 0)
 			return is_used;
 	}
-	return fault_set(f, FAULT_LIMIT,
-			 "the address book has used all of its one million codes, "
-			 "so no person can be added. Enter a role, such as "
-			 "\"technician\", instead of the person's name");
+	return fault_set(f, FAULT_LIMIT, "the address book has used all of its one million codes, "
+					 "so no person can be added. Enter a role, such as "
+					 "\"technician\", instead of the person's name");
 }
 
 /* Adds a person, unless another process did meanwhile. */
@@ -245,8 +241,7 @@ static int add_person(struct people *p, const char *name, const struct people_ro
 	const bool is_new = rc == 0;
 	if (is_new)
 		rc = draw_code(db, code, f) < 0 || person_insert(db, code, name, f) < 0
-			     ? -1
-			     : people_get(p, code, out, f);
+			? -1 : people_get(p, code, out, f);
 	rc = private_end(db, rc, f);
 	if (rc > 0 && is_new && p->reports_new)
 		people_say_new(*out);
@@ -301,20 +296,16 @@ int people_set_name(struct people *p, const char *code, const char *name, struct
 {
 	const struct people_row *one;
 	if (!*code || people_code_size(code) != strlen(code))
-		return fault_set(f, FAULT_INPUT,
-				 "\"%.40s\" is not a code of a person, such as "
-				 "p-482193",
-				 code);
+		return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a code of a person, such as "
+						 "p-482193", code);
 	struct private_db *db = check_name(name, f) < 0 ? NULL : open_database(p, true, f);
 	if (!db || private_begin(db, f) < 0)
 		return -1;
 	int rc = people_get(p, name, &one, f);
 	if (rc > 0 && strcmp(one->code, code) != 0)
-		rc = fault_set(f, FAULT_INPUT,
-			       "the address book already has \"%s\". If both are the "
+		rc = fault_set(f, FAULT_INPUT, "the address book already has \"%s\". If both are the "
 			       "same person, add --merge. If not, add a word that tells the two "
-			       "apart",
-			       name);
+			       "apart", name);
 	if (rc >= 0)
 		rc = person_separate(db, code, f);
 	if (rc >= 0)
@@ -327,11 +318,9 @@ int people_remove(struct people *p, const char *text, struct fault *f)
 	struct private_db *db = open_database(p, true, f);
 	const int count = db ? person_forget(db, text, f) : -1;
 	if (count == 0)
-		return fault_set(f, FAULT_ABSENT,
-				 "\"%s\" is not in the address book. Give the "
-				 "code or the whole name, as trac people lists "
-				 "them",
-				 text);
+		return fault_set(f, FAULT_ABSENT, "\"%s\" is not in the address book. Give the "
+						  "code or the whole name, as trac people lists "
+						  "them", text);
 	return count < 0 ? -1 : 0;
 }
 

@@ -56,8 +56,7 @@ static int search_bytes(const char *name, const struct buffer *file, char out[NA
 		return 0;
 	buffer_init(&text, ATTACHMENT_BYTES_MAX);
 	const int rc = program_run(&p, &text) == 0 && text.used > 1
-			       ? name_excerpt(name, text.data, text.used - 1, out)
-			       : -1;
+		? name_excerpt(name, text.data, text.used - 1, out) : -1;
 	buffer_clear(&text);
 	return rc;
 }
@@ -75,8 +74,8 @@ static void note_reader(void *ctx, const char *member)
 	for (const uint8_t *at = all->data, *end = at + all->used; all->used && at < end; at++) {
 		const size_t left = (size_t)(end - at - 1);
 
-		if (*at == ' ' && left >= size && !memcmp(at + 1, member, size)
-		    && (left == size || at[1 + size] == ' '))
+		if (*at == ' ' && left >= size && !memcmp(at + 1, member, size) &&
+		    (left == size || at[1 + size] == ' '))
 			return;
 	}
 	write_u8(all, ' ');
@@ -118,7 +117,7 @@ static void search_one(void *ctx, const Trac__HeldFile *file)
 	if (s->rc == 0)
 		s->rc = search_file(s, &h, &b);
 	else if (s->f->code == FAULT_UNPROVED) {
-		note_closed(s->e, &h); /* damaged */
+		note_closed(s->e, &h);         /* damaged */
 		s->rc = 0;
 	}
 	buffer_clear(&b);
@@ -131,8 +130,7 @@ static int cut_one(struct client *c, const char *name, struct kept_file *k, stru
 	int rc = attach_read(c, k->hash.b, &b, f);
 	if (rc == 0) {
 		name_cut(name, b.data, b.used, true);
-		rc = attach_bytes(c, "an attached file", (struct span){ b.data, b.used }, k->now.b,
-				  f);
+		rc = attach_bytes(c, "an attached file", (struct span){ b.data, b.used }, k->now.b, f);
 	}
 	buffer_clear(&b);
 	return rc < 0 ? -1 : attach_delete(c, k->hash.b, f);
@@ -176,8 +174,8 @@ static int look_inbox_pdf(struct erase_files *e, struct private_db *db, bool cut
 		struct buffer body;
 		buffer_init(&body, ATTACHMENT_BYTES_MAX);
 		rc = inbox_reports_read(db, all.at[i].number, &body, f);
-		if (rc > 0 && !name_may_cut(body.data, body.used)
-		    && search_bytes(e->name, &body, excerpt) > 0) {
+		if (rc > 0 && !name_may_cut(body.data, body.used) &&
+		    search_bytes(e->name, &body, excerpt) > 0) {
 			e->places++;
 			add_text(e, PLACE_INBOX_PDF, excerpt);
 			rc = cut ? inbox_reports_remove(db, all.at[i].number, f) : 0;
@@ -218,8 +216,7 @@ static int look_database(struct erase_files *e, bool cut, struct fault *f)
 {
 	struct private_db *db = private_open(e->home, cut ? PRIVATE_WRITE : PRIVATE_READ, f);
 	const int rows = !db || look_inbox_pdf(e, db, cut, f) < 0 ? -1
-			 : cut                                    ? erase_database(e, db, f)
-			       : mentions_each(db, e->name, add_mention, e, f);
+		: cut ? erase_database(e, db, f) : mentions_each(db, e->name, add_mention, e, f);
 	private_close(db);
 	e->places += rows > 0 ? (unsigned)rows : 0;
 	return rows < 0 ? -1 : 0;

@@ -20,15 +20,15 @@
 #include "proto/event/keys.h"
 #include "proto/input/value.h"
 
-int choice_number(const char *name, const char *text, uint64_t least, uint64_t most, uint64_t *out,
-		  struct fault *f)
+int choice_number(const char *name, const char *text, uint64_t least, uint64_t most,
+		  uint64_t *out, struct fault *f)
 {
 	char *end;
 	errno = 0;
 	unsigned long long n = strtoull(text, &end, 10);
 	if (*text < '0' || *text > '9' || *end || errno || n < least || n > most)
-		return fault_set(f, FAULT_USAGE, MESSAGE_NUMBER_OUT_OF_RANGE, name, text,
-				 (unsigned long long)least, (unsigned long long)most);
+		return fault_set(f, FAULT_USAGE, MESSAGE_NUMBER_OUT_OF_RANGE, name,
+				 text, (unsigned long long)least, (unsigned long long)most);
 	*out = n;
 	return 0;
 }
@@ -47,15 +47,11 @@ void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1])
 static int choice_add(struct proof_choice *p, const char *text, struct fault *f)
 {
 	if (strlen(text) > TEXT_MAX || !text_is_clean(text, strlen(text)))
-		return fault_set(f, FAULT_INPUT,
-				 "a serial number must have at most %d bytes, and "
-				 "no control characters",
-				 TEXT_MAX);
+		return fault_set(f, FAULT_INPUT, "a serial number must have at most %d bytes, and "
+						 "no control characters", TEXT_MAX);
 	if (p->choice.device_count == LOOKUP_LIST_MAX)
-		return fault_set(f, FAULT_LIMIT,
-				 "the list has more than %d devices. Split it, and "
-				 "make a document for each part",
-				 LOOKUP_LIST_MAX);
+		return fault_set(f, FAULT_LIMIT, "the list has more than %d devices. Split it, and "
+						 "make a document for each part", LOOKUP_LIST_MAX);
 	char *copy = strdup(text);
 	if (!copy)
 		return fault_set(f, FAULT_IO, "not enough memory for a list");
@@ -76,9 +72,8 @@ static int take_row(struct proof_choice *p, const struct fields *row, struct fau
 		if (typed && *typed)
 			return choice_add(p, typed, f);
 	}
-	return fault_set(f, FAULT_INPUT,
-			 "this line identifies no device. Add the serial number, "
-			 "or remove the line");
+	return fault_set(f, FAULT_INPUT, "this line identifies no device. Add the serial number, "
+					 "or remove the line");
 }
 
 static int take_rows(struct proof_choice *p, struct list *l, struct fault *f)
@@ -180,9 +175,8 @@ static int choice_list(struct proof_choice *p, const char *path, const char *hom
 	if (rc == 1)
 		rc = read_untitled(p, path, home, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_INPUT,
-			       "the list contains no device. Write one serial "
-			       "number per line, in the first column");
+		rc = fault_set(f, FAULT_INPUT, "the list contains no device. Write one serial "
+					       "number per line, in the first column");
 	return rc < 0 ? fault_prefix(f, "%s", path) : 0;
 }
 
@@ -198,10 +192,9 @@ static int choice_act(struct proof_choice *p, const char *home, const struct cho
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
 		rc = choice_add(p, line, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_ABSENT,
-			       "there are no devices to put in the document, "
-			       "because the action that you selected has been "
-			       "completely undone");
+		rc = fault_set(f, FAULT_ABSENT, "there are no devices to put in the document, "
+						"because the action that you selected has been "
+						"completely undone");
 	buffer_clear(&list);
 	return rc;
 }
@@ -223,11 +216,9 @@ static int check_request(const struct choice_request *r, struct fault *f)
 	if (!!r->lot + !!r->list + !!r->act > 1)
 		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
 	if (r->device_count && (r->lot || r->list || r->act || r->receipt) && r->is_typed)
-		return fault_set(f, FAULT_USAGE,
-				 "serial numbers select the devices. Remove the other selection");
+		return fault_set(f, FAULT_USAGE, "serial numbers select the devices. Remove the other selection");
 	if (r->receipt && (r->lot || r->list || r->act))
-		return fault_set(f, FAULT_USAGE,
-				 "--receipt selects the devices. Remove the other selection");
+		return fault_set(f, FAULT_USAGE, "--receipt selects the devices. Remove the other selection");
 	return 0;
 }
 
@@ -250,11 +241,9 @@ static int select_only_donor(struct proof_choice *p, const struct choice_request
 	p->choice.donor = p->only_donor;
 	if (*p->only_donor)
 		return 0;
-	return fault_set(
-		f, FAULT_USAGE,
-		"no donor was specified. Run trac certificate --donor "
-		"SIRET (add --year YYYY for an earlier year), or "
-		"select the devices by their serial numbers, with --lot or with --devices");
+	return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
+					 "SIRET (add --year YYYY for an earlier year), or "
+					 "select the devices by their serial numbers, with --lot or with --devices");
 }
 
 static int list_donations(struct proof_choice *p, const struct donations *all, struct fault *f)
@@ -318,9 +307,8 @@ static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 	if (found < 0)
 		return -1;
 	p->choice.donor = p->donor;
-	p->name = found > 0 || typed == p->known          ? typed
-		  : donors_name(home, p->donor, p->known) ? p->known
-							  : NULL;
+	p->name = found > 0 || typed == p->known ? typed
+		: donors_name(home, p->donor, p->known) ? p->known : NULL;
 	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
 }
 
@@ -373,10 +361,8 @@ static int take_receipt_donor(struct proof_choice *p, const char *home, bool has
 		return -1;
 	if (donor_matches(home, &donor, named ? p->donor : p->known))
 		return 0;
-	return fault_set(f, FAULT_USAGE,
-			 "receipt %s is not for the donor \"%s\". Check the "
-			 "reference, or omit --donor",
-			 p->choice.receipt, typed);
+	return fault_set(f, FAULT_USAGE, "receipt %s is not for the donor \"%s\". Check the "
+			 "reference, or omit --donor", p->choice.receipt, typed);
 }
 
 int choice_read(struct proof_choice *p, const struct choice_request *r, const char *home,
@@ -415,7 +401,7 @@ int choice_read(struct proof_choice *p, const struct choice_request *r, const ch
 	else if (r->is_typed && r->device_count)
 		snprintf(p->file, sizeof p->file, "%.64s-%.48s", r->device[0],
 			 r->device[r->device_count - 1]);
-	else if (c->device_count && c->donor == p->label) /* The label is always English. */
+	else if (c->device_count && c->donor == p->label)     /* The label is always English. */
 		snprintf(p->file, sizeof p->file,
 			 dngettext("trac", "%u device", "%u devices", c->device_count),
 			 c->device_count);
@@ -444,9 +430,8 @@ int choice_check_found(const struct proof_choice *p, const struct view *v, struc
 		first = first ? first : p->device[i];
 		unknown++;
 	}
-	return !unknown ? 0
-			: fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_DEVICES, unknown,
-				    p->choice.device_count, first);
+	return !unknown ? 0 : fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_DEVICES,
+		unknown, p->choice.device_count, first);
 }
 
 /* Whether the document has this disk, by itself or in one of its devices. */
@@ -493,7 +478,8 @@ static int check_included(const char *typed, const struct donation *all, bool *l
 	return fault_set(f, FAULT_ABSENT, MESSAGE_PART_IN_LIST, typed);
 }
 
-int choice_check_complete(const struct proof_choice *p, const struct donation *all, struct fault *f)
+int choice_check_complete(const struct proof_choice *p, const struct donation *all,
+			  struct fault *f)
 {
 	bool *listed = calloc(all->lives->count + 1, sizeof *listed);
 	int rc = listed ? 0 : fault_set(f, FAULT_IO, "not enough memory for a list");
@@ -513,10 +499,9 @@ int choice_fetch(const struct proof_choice *p, struct query_request request, str
 		       : c->device_count ? NULL
 		       : c->lot          ? c->lot
 					 : c->donor;
-	request.scope = c->receipt        ? TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT
-			: c->device_count ? 0
-			: c->lot          ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT
-					  : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
+	request.scope = c->receipt ? TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT
+		: c->device_count ? 0
+		: c->lot ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
 	request.list = request.text ? NULL : p->device;
 	request.count = request.text ? 0 : c->device_count;
 	if (query_run(q, &request, f) < 0)
