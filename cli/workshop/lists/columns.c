@@ -142,8 +142,12 @@ static void count_cell(struct survey *s, struct contents *c, const char *text)
 		c->dates += read_day(s, c) != 0;
 	}
 	c->amounts += strlen(text) < 12 && !text[strspn(text, "0123456789.,€EUR ")];
+	/* Stages may be numbered, as in « 4 - Donné ». */
+	const char *name = text + strspn(text, "0123456789 -.)");
 	if (strlen(text) == 1 || !strpbrk(text, "0123456789"))
 		count_words(c, text);
+	else if (*name && register_known_status(name))
+		count_words(c, name);
 }
 
 static int count_row(struct survey *s, struct fault *f)

@@ -178,6 +178,8 @@ def check_doubts():
         same(asked(run(sheet({title: ['x', '']}))), [])
         for tick in '✓', 'OK':
             assert f'{field}:x' in asked(run(sheet({title: ['x', tick]}))), (title, tick)
+    same(asked(run(sheet({'Étape': ['4 - Donné', '5 - Perdu']}))),
+         ['status:4 - Donné', 'status:5 - Perdu'])
     crossed = sheet({'Donné le': ['✅', '❌']})
     same(asked(run(crossed)), ['given_on:❌'])
     same(count(run(crossed, 'given_on:❌=no'), 'in_stock'), 1)
