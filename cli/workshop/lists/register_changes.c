@@ -267,7 +267,10 @@ static bool is_stated(const struct register_import *r, const struct row_plan *p,
 		return false;
 	if (!p->step[step].event.count)
 		return changes_may_withdraw(r, p, step, NULL);
-	return field != RESULT || !row_wipe(r, &p->row->cells, step - ROW_WIPE).is_implied;
+	if (field != RESULT || !row_wipe(r, &p->row->cells, step - ROW_WIPE).is_implied)
+		return true;
+	/* A date alone replaces a stated result only if that date is new. */
+	return p->earlier.of[step][RESULT] && p->hashes.of[step][DATE] != p->earlier.of[step][DATE];
 }
 
 static void hash_row(const struct register_import *r, struct row_plan *p)

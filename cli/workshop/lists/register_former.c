@@ -59,7 +59,7 @@ static struct saved_row describe(const struct register_row *row)
 struct comparison {
 	unsigned count;
 	struct saved_row *saved;
-	char **former; /* for each saved row that has vanished and is not paired, its number or "" */
+	char **former;   /* for each vanished row that is not paired, its number or "" */
 	bool *is_paired; /* for each present row */
 	struct hashtable saved_keys, keys, new_contents[CONTENTS];
 };

@@ -160,8 +160,9 @@ static void count_erasure(struct register_import *r, const struct row_plan *p,
 	bool has_wipe = false, has_only_date = false;
 	for (unsigned disk = 0; disk < LIST_DISKS_MAX; disk++) {
 		const struct row_step *s = &p->step[ROW_WIPE + disk];
-		has_wipe |= s->is_new || fields_value(&s->changes, "result");
-		has_only_date |= s->is_new && row_wipe(r, &p->row->cells, disk).is_implied;
+		const bool has_result = s->is_new || fields_value(&s->changes, "result");
+		has_wipe |= has_result;
+		has_only_date |= has_result && row_wipe(r, &p->row->cells, disk).is_implied;
 	}
 	if (has_wipe && after->data == DATA_ERASED
 	    && (p->step->is_new || p->comeback.is_new || !p->life || p->life->data != DATA_ERASED))

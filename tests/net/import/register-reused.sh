@@ -23,7 +23,7 @@ has() {
 }
 wipe() {
 	trac shop record -q wiped "$1" date=2026-07-07T16:00 "medium.serial=WL$1" medium.type=hdd \
-		technique=overwrite tool=nwipe verification=no_verification result=success </dev/null
+		technique=overwrite tool=nwipe verification=no_verification result=success
 }
 map
 
@@ -108,7 +108,8 @@ outcome '[.given, .new, .corrected] == [1, 1, 0]'
 map
 
 say "the date of a status is no loan, unless an answer says so"
-list '9TXJ900;Dell;15/01/2026;Oui;Prêté;20/02/2026;' '9TXJ001;Dell;15/01/2026;Oui;En stock;19/01/2026;'
+list '9TXJ900;Dell;15/01/2026;Oui;Prêté;20/02/2026;' \
+	'9TXJ001;Dell;15/01/2026;Oui;En stock;19/01/2026;'
 refused 65 exit_in_stock=ignore import
 map exit_in_stock=ignore
 outcome '[.in_stock, .returns] == [1, 0]'
@@ -139,3 +140,10 @@ map corrects:9TXL182=yes
 outcome '[.new, .missing] == [1, 1]'
 has 9TXL182 erased '01-19 data'
 assert_json '[.devices[].device | select(startswith("9TXL"))] | length == 5' trac shop stock --json
+
+say "a date that replaces the word for a failure is a success"
+list '9TXM001;Dell;15/01/2026;Échec;En stock;;'
+import -q
+list '9TXM001;Dell;15/01/2026;19/05/2026;En stock;;'
+outcome '[.corrected, .erased_by_date] == [1, 1]'
+has 9TXM001 erased '05-19 data'
