@@ -67,7 +67,7 @@ FORTIFY := $(if $(shell $(CC) $(CPPFLAGS) $(CFLAGS) -O2 -dM -E - </dev/null 2>/d
 OPTIMIZE = -O2 $(FORTIFY)
 PIE = -pie
 ifdef SANITIZE
-# Relocating the tables of the sanitizers would almost double the time that a command takes to start.
+# Relocating the tables of the sanitizers would almost double the start time of a command.
 PIE = -no-pie
 OPTIMIZE = -O1 -g1 -fno-omit-frame-pointer -fsanitize=$(SANITIZE) -fno-sanitize-recover=all
 LDFLAGS += -fsanitize=$(SANITIZE) $(SANITIZER_RUNTIMES)

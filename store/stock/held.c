@@ -339,8 +339,8 @@ static bool is_with_partner(const struct life *life, const struct life_line *lin
 }
 
 /* Sets the facts that decide whether the indicators count a hand-over. */
-static void set_counting(const struct source *s, const struct life *life, const struct hand_over *at,
-			 struct held *h)
+static void set_counting(const struct source *s, const struct life *life,
+			 const struct hand_over *at, struct held *h)
 {
 	h->class.is_declared = at->declared_at >= 0;
 	h->is_superseded = at->status == HAND_OVER_SUPERSEDED;

@@ -171,7 +171,7 @@ bool warnings_may_dispute(const struct kind *k)
 void warnings_add_reason(struct warnings *w, const struct device_status *device,
 			 Trac__ReturnReason reason)
 {
-	/* Released versions lacked fitting reasons, so programs give the other ones for any return. */
+	/* Programs for released versions give the older reasons for any return. */
 	if ((reason != TRAC__RETURN_REASON__DONATED_BACK && reason < TRAC__RETURN_REASON__FOUND)
 	    || status_fits_return(device, reason))
 		return;

@@ -163,7 +163,8 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	if (has_labels)
 		column[columns++] = (struct pdf_column){ _("Label"), 27 };
 	column[columns++] = (struct pdf_column){ _("Disks"), 38 + spare_mm / 2 };
-	column[columns++] = (struct pdf_column){ terms, 20 + spare_mm - spare_mm / 3 - spare_mm / 2 };
+	column[columns++] = (struct pdf_column){ terms,
+						 20 + spare_mm - spare_mm / 3 - spare_mm / 2 };
 	if (is_sale)
 		column[columns] = (struct pdf_column){ _("Price"), 23 };
 	char price[NUMBER_TEXT];
