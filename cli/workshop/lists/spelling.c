@@ -51,7 +51,7 @@ bool spelling_has_reservation(const char *text, bool is_result)
 		char sign[5] = "";
 		memcpy(sign, text, size);
 		if (!is_blank(c) && (c < 0x80 ? !isalnum((int)c) : c >= 0x2000)
-		    && !strstr("-_.,:!'’✓✔✅☑", sign))
+		    && !strstr("-_.,:!'\u2019✓✔✅☑", sign))
 			return true;
 	}
 	return false;
