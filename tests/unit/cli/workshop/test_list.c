@@ -143,7 +143,7 @@ static void test_rows(void **state)
 {
 	(void)state;
 	struct opened *o = OPEN("Dons de mars, liste;;\n;;\nserial;date;remarques\n;;\nAB1234;2026-03-01;a\n"
-				"Serial;Date;Remarques\nAB1235;2026-03-01\nTotal : 2;;\n;;2\n");
+				"Serial;Date;Remarques\nAB1235;2026-03-01\nTotal : 2;;\n;;b\n");
 	assert_string_equal(o->list.above, "Dons de mars, liste");
 	row(o, 5, "serial", "AB1234");
 	row(o, 7, "serial", "AB1235");
