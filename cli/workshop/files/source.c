@@ -12,23 +12,33 @@
 
 #define BLOCK 65536
 
-/* Standard input cannot be read twice, so it is copied first. Copying stops just above the limit,
- * for which source_open() then refuses it. */
-static FILE *copy_input(struct fault *f)
+/* Copying stops just above the limit, for which source_open() then refuses the copy. */
+static FILE *copy_stream(FILE *from, struct fault *f)
 {
 	char block[BLOCK];
 	size_t got, size = 0;
 	FILE *to = tmpfile();
-	while (to && size <= SOURCE_BYTES_MAX && (got = fread(block, 1, sizeof block, stdin)) > 0) {
+	while (to && size <= SOURCE_BYTES_MAX && (got = fread(block, 1, sizeof block, from)) > 0) {
 		fwrite(block, 1, got, to);
 		size += got;
 	}
-	if (to && !ferror(stdin) && !ferror(to) && fflush(to) == 0)
+	if (to && !ferror(from) && !ferror(to) && fflush(to) == 0)
 		return to;
 	fault_set(f, FAULT_IO, "cannot be copied to a temporary file: %s", strerror(errno));
 	if (to)
 		fclose(to);
 	return NULL;
+}
+
+/* Standard input can be read only once, but a list may be opened several times. */
+static FILE *copy_input(struct fault *f)
+{
+	static FILE *input;
+	input = input ? input : copy_stream(stdin, f);
+	if (!input)
+		return NULL;
+	rewind(input);
+	return copy_stream(input, f);
 }
 
 static FILE *open_file(const char *path, struct fault *f)

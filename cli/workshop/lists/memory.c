@@ -216,12 +216,8 @@ static int add_reading(struct list_plan *plan, struct map *before, struct fault 
 {
 	const char *kind = fields_value(&plan->map.fixed, "kind");
 	const bool was_register = fields_value(&before->fixed, "kind") != NULL;
-	/* The standard input cannot be opened again with other columns. */
-	const bool is_input = !strcmp(plan->request->path, "-");
 	if (was_register ? kind && strcmp(kind, KIND_REGISTER) != 0 : !plan->request->is_attended)
 		return 0;
-	if (is_input)
-		return map_complete(&plan->map, &(struct map){ .settings = before->settings }, f);
 	plan->reading.is_remembered = true;
 	return map_complete(&plan->map, before, f) < 0 ? -1 : before->column.count || was_register;
 }
@@ -235,9 +231,7 @@ int memory_recall_reading(struct list_plan *plan, struct fault *f)
 	bool has_read = false;
 	json_t *registers = read_registers(plan->request->home), *titles = hash_each_title(l);
 	list_hash_titles(l, key);
-	const json_t *former = strcmp(plan->request->path, "-")
-				       ? find_register(l, registers, key, titles, &has_read)
-				       : NULL;
+	const json_t *former = find_register(l, registers, key, titles, &has_read);
 	identify(plan, former ? text_in(former, "key") : key, &text);
 	const bool is_stored =
 		text.used && map_parse(&before, &text, PRIVATE_PATH, &(struct fault){ 0 }) == 0;

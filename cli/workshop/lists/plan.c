@@ -284,7 +284,7 @@ int lists_plan(const struct lists_request *q, struct list_plan **out, struct fau
 	const int rc = make_plan(q, false, out, f);
 	struct list_plan *plan = *out, *trial = NULL;
 	if (rc < 0 || !plan || !plan->open || !plan->history || q->is_attended
-	    || plan->identity.is_known || !strcmp(q->path, "-"))
+	    || plan->identity.is_known)
 		return rc;
 	const bool adds_nothing = make_plan(q, true, &trial, &(struct fault){ 0 }) == 0
 				  && trial->history && !trial->open && !trial->count.bad

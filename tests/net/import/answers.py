@@ -39,13 +39,14 @@ def write(columns):
     return out.name
 
 
-def run(columns, *lines, usual=USUAL, records=False):
+def run(columns, *lines, usual=USUAL, records=False, piped=False):
     """Returns the result of an import by a script, with its exit status."""
     with open(WORK + '/list.map', 'w') as out:
         print(*usual, *lines, sep='\n', file=out)
-    done = subprocess.run([PROGRAM, '--home', HOME, 'import', '--json', '--map', out.name,
-                           *['--dry-run'] * (not records), write(columns)],
-                          text=True, capture_output=True, stdin=subprocess.DEVNULL)
+    with open(write(columns)) as file:
+        done = subprocess.run([PROGRAM, '--home', HOME, 'import', '--json', '--map', out.name,
+                               *['--dry-run'] * (not records), '-' if piped else file.name],
+                              text=True, capture_output=True, stdin=file)
     return {**json.loads(done.stdout or '{}'), 'status': done.returncode, 'error': done.stderr}
 
 
@@ -246,16 +247,17 @@ def upgrade(is_before, version):
     for columns in lists if version == '1.3.0' else []:
         result = record(columns, usual=['donor_type=company'])
         same(result['recorded'] > 0, is_before, columns)
+        same(record(columns, usual=['donor_type=company'], piped=True)['recorded'], 0, columns)
     own = sheet({WIPE: [WIPED] * 2, 'Statut': ['Parti', 'En stock'], EXIT: [OUT, ''],
                  'Modèle': ['840'] * 2})
     if is_before:
         record(own, 'status:Parti=given', *['wipe_date=unknown'] * (version == '1.4.0'),
                usual=USUAL[:2])
         return
-    for columns in own, [*own, ('Couleur', ['noir'] * 2)]:
+    for columns, piped in itertools.product([own, [*own, ('Couleur', ['noir'] * 2)]], (0, 1)):
         grown = [(title, [*cells, '5CG8999ZZ' if title == SERIAL else cells[0]])
                  for title, cells in columns]
-        result = run(grown, usual=['donor_type=company'])
+        result = run(grown, usual=['donor_type=company'], piped=piped)
         same([count(result, 'given'), erased(result)], [2, version == '1.3.0'], columns)
     same(asked(run(sheet({'Devenir': ['Parti', 'Donné']}))), ['status:Parti'])
 
