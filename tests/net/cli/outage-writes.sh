@@ -1,10 +1,15 @@
 #!/usr/bin/env bash
 # Whichever request to tracd is lost, success means stored, and a retry stores each event once.
-# usage: writes.sh [OPERATION...]
+# usage: outage-writes.sh [OPERATION...]    those operations, or all
+#        outage-writes.sh --list            prints their names
 # area: cli
-# cost: waiting
+# cost: heavy split
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+if [ "${1:-}" = --list ]; then
+	export PYTHONPATH=tests/net/api:tests/net/privatedb
+	exec /usr/bin/python3 -B tests/net/cli/writes.py "$1"
+fi
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/api_lib.sh

@@ -149,6 +149,9 @@ def check(proxy, operation, plan):
 
 
 def main():
+    if sys.argv[1] == '--list':
+        print(*(kind.__name__ for kind in KINDS), sep='\n')
+        return
     shop = Workshop(*sys.argv[1:3])
     shop.api = new_client('erp', 'write,upload')
     proxy, numbers = Proxy(shop.home), itertools.count()
