@@ -105,10 +105,11 @@ refused 65 'is a placeholder' "${record[@]}" lost nature=loss serial=SERIAL make
 refused 65 'is a placeholder' "${record[@]}" stored DEVICE place=shop
 refused 65 'has no field' "${record[@]}" stored "$serial" place=shop colour=red
 ! grep '^  trac ' "$WORK/err" || fail "the command omits a field that was typed"
-# The one exception follows "If it came from another workshop".
+# The two exceptions follow "If it came from another workshop" and "If it was found".
 ! msgcat --no-wrap cli/fr.po | sed 's/  # .*//' |
 	grep -E 'trac (record|edit) [^\\]*%s[^\\]*=[a-z0-9]' |
-	grep -v ' origin=network"$' || fail "these messages propose a value for the user's device"
+	grep -v -e ' origin=network"$' -e ' reason=found\\n"$' ||
+	fail "these messages propose a value for the user's device"
 
 say "a plain device is the known one, unless another maker is typed"
 arrives
