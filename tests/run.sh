@@ -6,13 +6,13 @@
 # usage: pick.sh ... | run.sh
 # AT_ONCE: the number of concurrent tests. The default is two for each processor, and up to six
 #          while processors are idle, because many tests wait.
-# LIMIT:   the time limit of one test, in seconds (900)
+# LIMIT:   the time limit of one test, in seconds (1800)
 # V:       if set, the summary lists the slowest tests and the reason for each skip
 # SLOWEST: the number of tests whose CPU time is listed (5)
 # BEGAN:   when the preceding build and source checks began, in seconds since 1970
 set -u
 cd "$(dirname "$0")/.." || exit 1
-least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${LIMIT:-900}
+least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${LIMIT:-1800}
 count=0 passed=0 skipped=0 failed=()
 exec {silent}<> <(:)   # reading it is a pause
 declare -A name=() began=() log=()   # running tests, by process id

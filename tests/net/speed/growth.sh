@@ -133,6 +133,7 @@ report 07 5
 
 say "more alarms are raised"
 sales ALARM 41 $((40 + ADDED)) "$YEAR-02" laptop
+restart 07 # The work of the first start after so many events would take minutes under Callgrind.
 count_page 07
 
 say "pages have each alarm once, also if more alarms than a page have the same time"
