@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # With --json, every command of the table prints JSON or nothing, and reports a failure as JSON.
 # area: cli
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A kill of trac or tracd at any write of the conversion loses nothing.
 # area: node
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # stays aside, for longer than a week, and the new hubs get it from there. A hub that only says that
 # it holds a log is not believed.
 # area: partners
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

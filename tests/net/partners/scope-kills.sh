@@ -2,7 +2,7 @@
 # Kills at random moments while a store shrinks, and while it grows again: nothing that was recorded
 # here is lost, and the store is sound each time. KILLS of either (3), EVENTS (5000).
 # area: partners
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

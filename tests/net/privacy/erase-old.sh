@@ -3,7 +3,7 @@
 # knows no gaps keeps what it has, gets the other logs and the log with the gap up to there, and all
 # once it is updated.
 # area: privacy
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

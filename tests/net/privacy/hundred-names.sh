@@ -2,7 +2,7 @@
 # 100 things with people in them, written at every door of a workshop: none of the names leaves it,
 # and of 100 things that name nobody none is refused.
 # area: privacy
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Rows that are only in the WAL survive a backup, a crash, a repair and a downgrade, and an old WAL
 # is never applied to another database.
 # area: privatedb
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # The shortcuts of a large workshop save work and give complete answers: the catalog of the log, the
 # saved sums of households, and the short lists of the pages. No check depends on timing.
 # area: query
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

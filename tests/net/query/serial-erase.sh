@@ -2,7 +2,7 @@
 # The shared code of a name that was typed as a serial number is redacted, and the device keeps its
 # failed wipe, also if two workshops recorded the name.
 # area: query
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # every event is stored exactly once, at this node and at its peer.
 # ROUNDS: number of kills (20, which take about 15 s)
 # area: record
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

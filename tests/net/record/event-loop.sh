@@ -2,7 +2,7 @@
 # Regression tests: two kinds of writes in one turn of the event loop, replies of
 # many megabytes, a full disk, and the loss of the process that starts others.
 # area: record
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # stored once, and repeating the import completes the file. So it is when tracd is
 # killed at any moment while it puts its index in order: KILLS times (5).
 # area: record
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Large requests to record events: one with an event that is refused, one whose client goes away,
 # and many when tracd is stopped or killed leave what was answered, and each event once.
 # area: record
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

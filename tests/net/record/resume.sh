@@ -2,7 +2,7 @@
 # When trac record gives up, its advice is enough to continue without missing or
 # repeated events; also with a node in quarantine and with a full disk.
 # area: record
-# cost: light sanitized
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
