@@ -2,7 +2,7 @@
  * The indicators of a workshop for its own people, which include its households.
  *
  * The store counts devices without households, because copies of it leave the workshop. What the
- * households add (store/derived/derived.h) is kept in the private database, encrypted like the
+ * households add (store/households) is kept in the private database, encrypted like the
  * recipients: once for each block of entries, and summed by month. A question reads the months. It
  * computes only the blocks whose stamp has changed since they were saved, so its answer is exact
  * after any crash, restore or repair of either database.
@@ -16,7 +16,7 @@
 #include "proto/wire/deriving.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
-#include "store/derived/derived.h"
+#include "store/households/households.h"
 #include "store/log/entries.h"
 #include "store/private/own_counters.h"
 

@@ -16,9 +16,9 @@
 #include "proto/publication/publication.h"
 #include "proto/wire/deriving.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/derived.h"
 #include "store/log/entries.h"
 #include "store/lookup/lookup.h"
+#include "store/snapshot/snapshot.h"
 
 /* Entries folded in one transaction, and how long one request may take. */
 #define SLICE 1024

@@ -93,95 +93,20 @@ typedef void figures_differ(void *ctx, const struct contribution *c, int sign);
 int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
 		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,
 		    struct fault *f);
+#define KEPT_BLOCK_SHIFT 8 /* A block has 256 entries. */
 /* Visits the blocks of a log that have a stamp, which is never 0. Numbers of blocks ascend, also
  * from one log to the next. */
 typedef void kept_visit(void *ctx, uint64_t block, uint64_t stamp);
 void kept_blocks(struct txn *t, uint32_t log, kept_visit *visit, void *ctx);
 uint64_t kept_block_of(struct position at);
 
-/* Adds what the events of a block count for by the rules `whole`, and subtracts what the store
- * counts for them. The second thread must not be counting. */
-int kept_sums_add_block(struct tally *d, struct figures *g, struct txn *t,
-			const struct figures_rules *whole, uint64_t block, struct fault *f);
-/* Adds (sign 1) or subtracts (-1) the same for one event, as sums that stay valid after its details
- * are deleted. */
-int kept_sums_add_stated(struct tally *d, struct figures *g, struct txn *t,
-			 const struct figures_rules *whole, struct position at, int sign,
-			 struct fault *f);
+/* Adds to `out` what the event at this position counts for by the rules `whole`, and subtracts what
+ * the store counts for it. The second thread must not be counting. */
+int figures_private_difference(struct figures *g, struct txn *t, const struct figures_rules *whole,
+			       struct position at, struct tally *out, struct fault *f);
 /* Lists at most `max` other events of that event's device whose details are private.
  * Returns their number. */
 unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, struct position *out,
 		       unsigned max);
-/* Adds or subtracts what kept_sums_write() has written. Bytes after that are ignored. */
-int kept_sums_read(struct tally *d, struct span bytes, int sign, struct fault *f);
-/* Appends the sums of one month, or of all months if it is negative. */
-void kept_sums_write(const struct tally *d, int month, struct buffer *out);
-/* The first month after this one that has changes; -1: none. */
-int kept_sums_next_month(const struct tally *d, int after);
-/* Copies the changes of these months, sorted. They must never be written to the store, not even in
- * a transaction that is aborted: LMDB reuses its pages in memory without clearing them. */
-int kept_sums_select(const struct tally *d, int from_month, int to_month, struct tally *out,
-		     struct fault *f);
-
-/*
- * --- snapshots ---
- *
- * The counters of a snapshot cover only the first entries of each log, and are the same at every
- * node. They are in a temporary store, which disappears with the process.
- */
-
-/* Visits the entries that count now in each log. A forked log gives its valid branch. */
-typedef int past_visit(void *ctx, uint32_t log, const char *origin, const struct log_end *end,
-		       struct fault *f);
-int past_now(struct txn *t, const struct figures_rules *rules, past_visit *visit, void *ctx,
-	     struct fault *f);
-/* Creates empty counters in a directory, which may be NULL for past_diff(). With `lists`, each
- * device also gets the row that figures_counted() needs. */
-struct past *past_create(struct store *s, struct index *x, const char *dir, bool lists,
-			 struct fault *f);
-void past_destroy(struct past *p);
-/* Includes the first entries of a log. FAULT_ABSENT: this node lacks some. FAULT_UNPROVED: it has
- * other ones. Call it for each log, and then past_fold() or past_copy(). */
-int past_bound(struct past *p, struct txn *t, const char *origin, const struct log_end *end,
-	       struct fault *f);
-uint64_t past_entries(const struct past *p);
-/* Counts at most `max` entries. Returns the number that remain, or -1. */
-int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned max, struct fault *f);
-/* Copies the current counters, which must be up to date and match the bounds. */
-int past_copy(struct past *p, struct txn *t, struct fault *f);
-/* Begins a read transaction on the counters. */
-struct txn *past_begin(struct past *p, struct fault *f);
-
-/* A device whose contributions differ between two snapshots. */
-struct past_change {
-	unsigned cells;
-	struct past_cell {
-		struct contribution cell;
-		bool gone; /* only in the first snapshot */
-	} *cell;
-	unsigned events;
-	struct past_event {
-		struct position at;
-		bool before, after; /* the snapshots in which it counts */
-	} *event;
-};
-
-struct past_pair {
-	struct past *a, *b; /* borrowed */
-	struct figures_rules rules_a, rules_b;
-	unsigned count, room;
-	struct past_range {
-		uint32_t log;
-		uint64_t from, to;
-	} *range;      /* owned; entries that count for one of them only */
-	uint64_t left; /* entries to look at; valid after the first call */
-	bool begun;
-};
-
-/* Compares the devices of at most `max` entries that only one snapshot includes. Returns the number
- * of entries that remain, or -1. Free p->range at the end. */
-int64_t past_diff(struct past_pair *p, unsigned max,
-		  int (*visit)(void *ctx, struct txn *t, const struct past_change *change),
-		  void *ctx, struct fault *f);
 
 #endif

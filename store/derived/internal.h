@@ -4,6 +4,7 @@
 
 #include "store/db/beside.h"
 #include "store/derived/derived.h"
+#include "store/fold/fold.h"
 #include "store/stock/stock.h"
 
 /* A thread that counts ahead, and what it leaves. */
@@ -84,25 +85,6 @@ int device_subtract_stored(const struct lookup_result *c, struct index *x, struc
 int device_forget_value(struct index *x, struct txn *t, const char *value,
 			struct summaries *summaries, struct fault *f);
 
-/* --- device_fold.c, which writes nothing to the store --- */
-
-/* Where to add it; borrowed. */
-struct folded {
-	struct tally *tally;           /* contributions to the figures */
-	struct watches *watches;
-	struct buffer *held;           /* the row of what is held (stock.h) */
-};
-/* -1: no memory. */
-int device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
-		const struct folded *out);
-
-/* The contributions alone. */
-int device_contribute(const struct lookup_result *c, struct txn *t,
-		      const struct figures_rules *rules, struct tally *out, struct fault *f);
-/* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
-int device_watch_large(const struct lookup_result *c, struct txn *t,
-		       const struct figures_rules *rules, struct watches *out);
-
 /*
  * --- paths.c ---
  *
@@ -134,14 +116,6 @@ int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct 
 bool paths_equal(const struct paths *a, const struct paths *b);
 void paths_clear(struct paths *p);
 
-/* True if this identifier, or the event at this position when id is NULL, leads to a device that is
- * too large. */
-bool device_is_large(struct txn *t, const struct ident *id, struct position at);
-/* Remembers a device that was cut, so that it is not read again for each of its events. */
-void device_mark_large(const struct lookup_result *c, struct txn *t);
-/* The same for a medium that leads to too many devices. */
-void medium_mark_large(const struct ident *id, struct txn *t);
-
 /* --- emptying.c: entries whose redaction a hub has approved --- */
 
 struct emptying {
@@ -155,31 +129,5 @@ struct emptying {
 
 /* Follows gap by gap what an event of that log confirms. What may not be emptied stays. */
 void emptying_follow(struct emptying *w, const Trac__Event *confirmation);
-
-/* --- past.c --- */
-
-struct past {
-	struct store *store;           /* borrowed, like the index */
-	struct index *index;
-	struct store *counters;        /* owned; NULL: only compared */
-	bool lists;                    /* they have a row for each device */
-	struct lookup *lookup;
-	struct lookup_result closure;  /* of the last device */
-	struct contest bound;          /* a row for each log of which entries count */
-	uint64_t *first;               /* owned; of each row, its first bit in done */
-	uint8_t *done;                 /* owned; a bit for each entry */
-	uint64_t entries, folded;
-	unsigned row;                  /* the next entry to fold */
-	uint64_t at;
-};
-
-/* Call it after the last bound: orders the logs, and gives each entry a bit. */
-int past_prepare(struct past *p, struct fault *f);
-/* True if the entry counts, and its device was not folded yet. */
-bool past_is_due(const struct past *p, struct txn *t, struct position at);
-/* Folds the device of an event into p->closure and adds what it contributes to tally. Takes the
- * event. to remembers devices that are too large; it may be NULL. */
-int past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
-		struct position at, Trac__Event *e, struct tally *tally, struct fault *f);
 
 #endif

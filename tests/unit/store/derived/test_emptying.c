@@ -15,6 +15,7 @@
 #include "store/index/names.h"
 #include "store/log/emptied.h"
 #include "store/log/tree_row.h"
+#include "store/snapshot/snapshot.h"
 #include "store/upkeep/check.h"
 #include "tests/unit/events.h"
 #include "tests/unit/logs.h"

@@ -11,10 +11,10 @@
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/db/row.h"
-#include "store/derived/internal.h"
 #include "store/log/branch.h"
 #include "store/log/checked.h"
 #include "store/log/emptied.h"
+#include "store/snapshot/internal.h"
 
 /* What one device counts for, as in device.c. */
 #define LIST_BYTES_MAX (4 * 1024 * 1024)

@@ -1,5 +1,5 @@
 /* Tests of figures at a horizon: they are what they were, whatever has come since. */
-#include "store/derived/derived.h"
+#include "store/snapshot/snapshot.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "store/counters/internal.h"
+#include "store/derived/derived.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
 

@@ -1,5 +1,5 @@
 /* Folds the events of a closure. */
-#include "store/derived/internal.h"
+#include "store/fold/fold.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,8 +5,8 @@
 #include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/internal.h"
 #include "store/log/emptied.h"
+#include "store/snapshot/internal.h"
 
 /* --- the entries that count for one horizon only --- */
 

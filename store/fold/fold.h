@@ -1,0 +1,44 @@
+/*
+ * Computes what one device contributes to the counters, the stock and the watchlists, from the
+ * events that a lookup has found. The current rows and those of a snapshot are both computed here.
+ */
+#ifndef TRAC_STORE_FOLD_H
+#define TRAC_STORE_FOLD_H
+
+#include "store/counters/counters.h"
+#include "store/lookup/lookup.h"
+#include "store/stock/stock.h"
+
+/* --- folding, which writes nothing to the store --- */
+
+/* Where to add it; borrowed. */
+struct folded {
+	struct tally *tally; /* contributions to the figures */
+	struct watches *watches;
+	struct buffer *held; /* the row of what is held (stock.h) */
+};
+/* -1: no memory. */
+int device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
+		const struct folded *out);
+
+/* The contributions alone. */
+int device_contribute(const struct lookup_result *c, struct txn *t,
+		      const struct figures_rules *rules, struct tally *out, struct fault *f);
+/* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
+int device_watch_large(const struct lookup_result *c, struct txn *t,
+		       const struct figures_rules *rules, struct watches *out);
+
+/* --- devices that are too large to fold --- */
+
+/* True if this identifier, or the event at this position when id is NULL, leads to a device that is
+ * too large. */
+bool device_is_large(struct txn *t, const struct ident *id, struct position at);
+/* Remembers a device that was cut, so that it is not read again for each of its events. */
+void device_mark_large(const struct lookup_result *c, struct txn *t);
+/* The same for a medium that leads to too many devices. */
+void medium_mark_large(const struct ident *id, struct txn *t);
+
+/* Writes the key of the row that leads from an event to its device, or marks that device. */
+struct span way_key(uint8_t to[DEVICE_KEY], struct position at);
+
+#endif
