@@ -81,6 +81,8 @@ struct gossip_decision {
 	enum gossip_verdict verdict;
 	enum gossip_obstacle reason;
 	int64_t until_ms;
+	/* In quarantine: enough peers have reported, and every entry that they know is stored. */
+	bool is_log_complete;
 	unsigned awaited_count;
 	const struct member *awaited[GOSSIP_AWAITED_MAX]; /* omits keys that the registry lacks */
 };

@@ -220,20 +220,20 @@ bool membership_follow(struct replication *self)
 /* Appends the statement with the authority's next key, which is the first one signed with that key.
  * The checkpoint contains the proof of the change, which the registry only has after applying the
  * statement. */
-static int append_succession(struct replication *self, struct span statement, struct fault *f)
+static int append_succession(struct replication *self, struct span statement,
+			     const uint8_t key[KEY_SIZE], struct fault *f)
 {
-	struct signer *next = rekey_next(self, registry_verifier(self->registry)->name, f);
 	struct registry *r = self->registry;
-	int rc;
-	if (!next)
-		return -1;
+	struct signer *next = rekey_next(self, registry_verifier(r)->name, f);
+	if (!next || memcmp(key, signer_verifier(next)->key, KEY_SIZE) != 0) {
+		signer_destroy(next);
+		return fault_set(f, FAULT_REFUSED,
+				 "keys/sign.key.next is missing, or is not the key that the "
+				 "guardians have signed. Run trac member succession again, and "
+				 "have the new request signed");
+	}
 	ledger_pause(self->ledger);
-	rc = registry_apply(r, registry_size(r), statement, f);
-	if (rc == 0 && memcmp(registry_verifier(r)->key, signer_verifier(next)->key, KEY_SIZE))
-		rc = fault_set(f, FAULT_IO,
-			       "keys/sign.key.next is not the new key named in the "
-			       "succession (the document that replaces the "
-			       "authority's key)");
+	int rc = registry_apply(r, registry_size(r), statement, f);
 	if (rc == 0 && append_statement(self, statement, next, f) < 0)
 		rc = fault_copy(f, FAULT_IO, f->text);
 	signer_destroy(next);
@@ -276,8 +276,8 @@ static int check_rotation(struct replication *self, const Trac__Rotate *rotate, 
 	return fault_set(f, FAULT_REFUSED,
 			 "the key change request of \"%s\" is outdated: it says "
 			 "that the old key signed %llu entries, but that key has "
-			 "now signed %llu. Ask for a new request. If someone "
-			 "else used the key to sign the extra entries, the "
+			 "now signed %llu. Ask for a new request, or add --stolen "
+			 "if a thief keeps signing. If the log has forked, the "
 			 "member must first start a new log with trac recover",
 			 m->name, (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);
@@ -354,7 +354,7 @@ static int append(struct replication *self, struct span statement, struct fault 
 		rc = watermark_check_writable(self->ledger, f);
 	if (rc == 0)
 		rc = s->body_case == TRAC__STATEMENT__BODY_SUCCEED
-			     ? append_succession(self, statement, f)
+			     ? append_succession(self, statement, s->succeed->sign_key.data, f)
 			     : append_statement(self, statement, keys_member_signer(self->keys), f);
 	unpack_free(s);
 	return rc;

@@ -218,6 +218,8 @@ void answer_recover(struct server *self, const Trac__Request *request, struct bu
 		record_confirm_clock(self->record);
 	recovery_fill(self, &out, &head);
 	gossip_decide_signing(replication_gossip(self->replication), &decision);
+	SET(&out, log_complete, decision.is_log_complete);
+	SET(&out, second_node, decision.reason == GOSSIP_SECOND_INSTANCE);
 	out.awaited = awaited;
 	out.n_awaited = out.quarantine ? list_names(&decision, awaited) : 0;
 	gossip_decide_statement(replication_gossip(self->replication), &decision);

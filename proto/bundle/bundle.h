@@ -18,7 +18,7 @@ enum line_proof {
 	                    * proved unless tree_size is 0 */
 	LINE_ORPHAN,       /* proved, in a closed log, but not shown to lead to the end at which it
 	                    * was closed. It still counts, once for each event id, unless it is
-	                    * forked. */
+	                    * forked. In a revoked member's log, only forked entries are orphans. */
 };
 
 struct proved_entry {
@@ -31,10 +31,10 @@ struct proved_entry {
 	                                 * stores beside the first one */
 	bool is_forked;                 /* The other branch is not proved to have this entry. */
 	bool contested;                 /* The same, and the authority has chosen no branch yet. */
-	bool counts;                    /* in states and figures. Void ones do not. Forked ones
-	                                 * do if the member log closed the log after them and
-	                                 * they lead to that end, or if they report a failed
-	                                 * wipe (proto/event/wipe.h). */
+	bool counts;                    /* in states and figures. Forked ones do if they are in
+	                                 * the final version of their log. Other forked ones, and
+	                                 * void ones, do only if they report a failed wipe
+	                                 * (proto/event/wipe.h). */
 	struct span bytes;              /* borrowed from the bundle */
 };
 
@@ -59,6 +59,7 @@ struct proved_log {
 	struct span text;               /* borrowed from the bundle: of the checkpoint, or empty */
 	uint64_t size;                  /* of the checkpoint; 0: there is none */
 	struct hash root;
+	bool has_end;                   /* The checkpoint begins with the log's final version. */
 	unsigned first, count;          /* its range in entry[]; empty for the member log */
 	uint64_t vouched_size;          /* size that the hubs vouch for: that of the checkpoint, or
 	                                 * a smaller one that covers all proved entries */
@@ -104,6 +105,9 @@ void bundle_clear(struct opened_bundle *b);
 
 /* True if the member log is forked, so that members and revocations are in doubt. */
 bool bundle_members_forked(const struct opened_bundle *b);
+
+/* Counts the entries that no checkpoint covers, including void ones. Anyone can invent them. */
+unsigned bundle_count_unsigned(const struct opened_bundle *b);
 
 /* Converts hashes to a proof. -1: they are too many or have the wrong size. */
 int bundle_proof(struct proof *p, const ProtobufCBinaryData *hash, size_t count);

@@ -135,6 +135,8 @@ bool life_is_void(const struct life *l);
 bool life_is_given_up(const struct life *l);
 /* Returns true if `l->holder` has the device: it is not merely announced, in transit or gone. */
 bool life_is_here(const struct life *l);
+/* Returns true if the device is here, and its holder has left the network. */
+bool life_is_abandoned(const struct life *l);
 /* Returns the member that has worked on the device since the last event of its holder, or NULL. */
 const char *life_other_worker(const struct life *l);
 /* Returns the event that put the device in its present state, or NULL if no event counts. */

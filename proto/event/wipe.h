@@ -19,9 +19,9 @@ const ProtobufCBinaryData *event_cited_report(const Trac__Event *e);
 Trac__ErasureLevel technique_level(Trac__ErasureTechnique technique);
 
 /*
- * True if the event counts in the state of a device even when it is disputed in a forked log. That
- * holds for a failed wipe or destruction: its author signed it, whichever branch is kept, and
- * ignoring it would let an earlier success show the device as erased.
+ * True if the event counts in the state of a device even when it is disputed in a forked log, or
+ * void. That holds for a failed wipe or destruction: its author signed it, and ignoring it would
+ * let an earlier success show the device as erased.
  */
 bool event_counts_despite_fork(const Trac__Event *e);
 

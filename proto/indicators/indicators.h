@@ -58,9 +58,9 @@ const struct figure *figure_find(const char *id);
 /* Returns true if the indicator needs the households, which only monthly reports bring to a hub. */
 bool stated_only(const struct figure *g);
 
-enum { SOURCE_STRUCTURES = 1 << 20, SOURCE_PARTIES = 1 << 21 };
-/* Returns the counters that an indicator reads, as bits, and whether it distinguishes workshops or
- * parties. */
+enum { SOURCE_STRUCTURES = 1 << 20, SOURCE_PARTIES = 1 << 21, SOURCE_DAYS = 1 << 22 };
+/* Returns the counters that an indicator reads, as bits, and whether it distinguishes workshops,
+ * parties or numbers of days. */
 unsigned figure_source(const struct figure *g);
 /* Returns true if the indicator counts the contribution. `value` receives what it adds to the
  * numerator, or its days for a median. `today` is in days since 1970. */
@@ -130,7 +130,8 @@ struct backlog_counts {
 	uint64_t unattributed; /* those of them that no monthly report covers */
 	uint64_t withdrawn;    /* in a report, but returned or corrected since */
 	bool hides_prices;     /* the mode and the price are not in the log either */
-	bool is_silent;
+	bool is_silent;     /* Events may be missing, because of silence or of a fork. */
+	bool is_forked;     /* Events are omitted, because they are in doubt after a fork. */
 	bool is_unfinished; /* The month is reported, but is not over. */
 };
 
@@ -159,6 +160,8 @@ void backlog_mark_unfinished(struct backlog *b, const struct contribution *cell)
 /* Adds a workshop if it is silent at now_ms. last_ms: its last event by a person; 0: none. */
 void backlog_add_workshop(struct backlog *b, const char *structure, const char *department,
 			  int64_t last_ms, int64_t now_ms);
+/* Adds a member that has events in doubt. They can concern any month and any destination. */
+void backlog_add_fork(struct backlog *b, const char *structure, const char *department);
 
 /* Selects a part of the backlog. Months are year * 12 + month - 1 and included. 0 and NULL
  * select all. */
@@ -233,10 +236,12 @@ struct qualified public_number_qualify(const struct public_number *n, const stru
 
 /* A term is what a cell adds to one measure, to one day of a histogram, or to the cells that name
  * one party. Terms with the same key add up modulo 2^64, so a list of terms can replace any cells
- * of one month, département and workshop. */
+ * of one month, département and workshop. The key of a measure is its enum measure, and all other
+ * keys are at least TERM_FIRST_POINT. MEASURE_NONE counts the cells with activity. */
 struct term {
 	uint64_t key, count;
 };
+#define TERM_FIRST_POINT 128
 #define CELL_TERMS_MAX (MEASURE_COUNT + 2)
 /* Writes the terms of a change of a cell, and returns their number. `presence` is 1 if the change
  * creates the cell, -1 if it removes it, and 0 otherwise. */
@@ -270,6 +275,11 @@ void figure_sum_frame(struct figure_sum *s, const struct figure_frame *frame);
 unsigned figure_sum_source(const struct figure_sum *s);
 /* Returns true if the month, the département and the workshop decide the group of a cell. */
 bool figure_sum_is_coarse(const struct figure_sum *s);
+/* Returns false if the sum needs only the terms of measures, and not for each workshop. The caller
+ * may then add them directly to the group that figure_group_of() returns. */
+bool figure_sum_needs_points(const struct figure_sum *s);
+/* Finds or adds the group of a cell, or the unnamed group for NULL. Returns NULL on failure. */
+struct figure_group *figure_group_of(struct figure_sum *s, const struct contribution *c);
 /* These add a cell, or terms with the dimensions of `like`. A failure is reported at the end. */
 void figure_sum_add(struct figure_sum *s, const struct contribution *cell);
 void figure_sum_add_terms(struct figure_sum *s, const struct contribution *like,

@@ -58,8 +58,6 @@ struct figure_sum {
 	enum { SUM_WELL, SUM_NO_MEMORY, SUM_GROUPS, SUM_POINTS } failed;
 };
 
-/* Finds or adds the group of a cell, or the unnamed group for NULL. Returns NULL on failure. */
-struct figure_group *figure_group_of(struct figure_sum *s, const struct contribution *c);
 /* Computes the measures that are not sums. */
 void figure_finish(struct figure_sum *s);
 /* Returns the age of a cell of COUNT_STOCK, in days. */

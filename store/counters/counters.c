@@ -193,6 +193,10 @@ const char *counters_check(struct txn *t)
 	while (walk_next(&w, &key, &value))
 		balance -= weigh(key.data, key.size, value.size == 8 ? get_u64(value.data) : 1, 0);
 	walk_end(&w);
+	walk_begin(&w, t, TABLE_DEVICES, ROW_PREFIX(ROW_LAST_EVENT));
+	while (is_whole && walk_next(&w, &key, &value))
+		is_whole = guard_is_good(key, value);
+	walk_end(&w);
 	walk_begin(&w, t, TABLE_COUNTERS, (struct span){ NULL, 0 });
 	while (is_whole && walk_next(&w, &key, &value)) {
 		is_whole = cell_read(key, value, &cell);

@@ -93,6 +93,9 @@ void tally_apply(const struct tally *a, struct txn *t, struct summaries *summari
 void summaries_write(struct summaries *s, struct txn *t);
 /* Stores the result of tally_write() for a device, or removes its row if the list is empty. */
 void counters_put_device(struct txn *t, struct span key, struct span list);
+/* Stores the time that coverage_last_recorded() finds in the first `size` entries of a log. Call it
+ * when a log is counted to its end. The row only saves time: it is ignored for any other size. */
+void coverage_note_log(struct txn *t, uint32_t log, uint64_t size);
 /* Notes that all entries were counted, which ends a recount. */
 void counters_mark_complete(struct txn *t);
 /* Copies the cells and the summaries to an empty store. */

@@ -7,6 +7,7 @@
 #include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/internal.h"
+#include "store/db/guard.h"
 #include "store/watchlist/watchlist.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -84,8 +85,9 @@ static bool is_by_person(struct txn *t, struct position at, const Trac__Event *e
 	return !is_of_report;
 }
 
-/* The copy of a redacted event has the time of its original, so the search continues after it. */
-static int64_t last_in_log(struct txn *t, uint32_t log, uint64_t size)
+/* The copy of a redacted event has the time of its original, so the search continues after it.
+ * It then sets *may_change, because removing the original adds no entry to the log. */
+static int64_t search_last(struct txn *t, uint32_t log, uint64_t size, bool *may_change)
 {
 	int64_t last_ms = 0;
 	bool is_found = false;
@@ -99,10 +101,37 @@ static int64_t last_in_log(struct txn *t, uint32_t log, uint64_t size)
 			const int64_t ms = e->has_recorded_ms ? e->recorded_ms : e->time_ms;
 			last_ms = ms > last_ms ? ms : last_ms;
 			is_found = !e->has_erases;
+			*may_change |= !is_found;
 		}
 		unpack_free(e);
 	}
 	return last_ms;
+}
+
+/* A ROW_LAST_EVENT has the size of its log, the time, and a guard. */
+#define LAST_EVENT_SIZE 16
+
+void coverage_note_log(struct txn *t, uint32_t log, uint64_t size)
+{
+	uint8_t room[4], value[LAST_EVENT_SIZE + GUARD_SIZE];
+	const struct span key = log_key(room, ROW_LAST_EVENT, log);
+	bool may_change = false;
+	put_u64(value, size);
+	put_u64(value + 8, (uint64_t)search_last(t, log, size, &may_change));
+	if (may_change || !get_u64(value + 8))
+		txn_delete(t, TABLE_DEVICES, key);
+	else
+		txn_put(t, TABLE_DEVICES, key, guard_put(key, value, LAST_EVENT_SIZE));
+}
+
+static int64_t last_in_log(struct txn *t, uint32_t log, uint64_t size)
+{
+	uint8_t key[4];
+	struct span row;
+	if (txn_get(t, TABLE_DEVICES, log_key(key, ROW_LAST_EVENT, log), &row)
+	    && row.size == LAST_EVENT_SIZE + GUARD_SIZE && get_u64(row.data) == size)
+		return (int64_t)get_u64(row.data + 8);
+	return search_last(t, log, size, &(bool){ false });
 }
 
 int64_t coverage_last_recorded(struct txn *t, const struct member *m, const struct horizon_text *at)

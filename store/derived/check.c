@@ -43,6 +43,9 @@ static const char *check_row(struct txn *t, struct span key, struct span value)
 	case ROW_STOCK_CLASS:
 	case ROW_STOCK_ORDER:
 	case ROW_SUMMARY:
+	case ROW_LAST_EVENT:
+	case ROW_BASIS:
+	case ROW_STALE:
 		return NULL;
 	}
 	return invalid;

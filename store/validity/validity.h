@@ -10,7 +10,7 @@
 
 /* --- membership and corrections --- */
 
-/* The size and root at which the member log closed a log. */
+/* The size and root of a log's final version (proto/members/final.h). */
 struct log_end {
 	uint64_t size;
 	struct hash root;
@@ -95,6 +95,22 @@ bool contest_counts(const struct contest *c, struct txn *t, struct position at);
 /* True if an excluded entry still counts in the stock and the alarms (proto/event/wipe.h). It stays
  * out of the indicators, which must be reproducible from a snapshot of log sizes. */
 bool contest_spares(const struct contest *c, struct txn *t, struct position at);
+
+/* A forked log whose entries from `common` on are omitted, although some of them may be valid. */
+struct open_fork {
+	const struct member *author;
+	const char *origin;
+	uint64_t common;
+	bool is_settled; /* The authority has chosen a version, but this node does not hold it. */
+};
+void contest_visit_open(struct txn *t, const struct registry *r,
+			void (*visit)(void *ctx, const struct open_fork *fork), void *ctx);
+
+/* Finds the checkpoint that a revocation from that entry on should keep: that of the final version
+ * if there is one, or else of the branch that fits the revocation best. `other` selects the
+ * opposite branch. Returns false if the branch has no signed entry. */
+bool contest_choose_final(struct txn *t, const struct registry *r, const struct member *m,
+			  uint64_t revoked_from, bool other, struct checkpoint *out);
 
 /* Returns the event at a position, or NULL if it neither counts nor is spared. Free it with
  * unpack_free(). */
