@@ -237,7 +237,7 @@ joined() {
 	wait_for 20 "$1 knows the members" field_is "$1" members_size "$(field authority members_size)"
 }
 # retire NAME: revokes a workshop, which the authority refuses until it can reach that workshop
-retire() { wait_for 20 "$1 is retired" trac authority member revoke "$1" --reason retired; }
+retire() { wait_for 20 "$1 is retired" trac authority member revoke "$1" --reason retired --yes; }
 # wait_signed NAME: waits until that node has signed all its events, which needs a connection
 wait_signed() {
 	wait_for 20 "$1 has signed" json_matches '.unpublished == 0' trac "$1" status --json
