@@ -45,6 +45,7 @@ static const char *when_answered(bool consented)
 		 "hold.\n"
 		 "The quarantine ends when two hubs, or all configured peers, have answered.\n"
 		 "A workshop always waits for its peer workshops, and for at least one server.\n"
+		 "A server that was restored too counts only once the other nodes have reached it.\n"
 		 "Run trac peers to see which nodes are not connected.\n"
 		 "If they will never answer, run: trac recover --consent\n");
 }
@@ -77,8 +78,9 @@ static void print_unconfirmed(struct context *c, const Trac__Recovery *r)
 	wrap_format(
 		c->out, "%s\n",
 		_("One of them may hold a newer list, so no member can be admitted, changed or "
-		  "revoked yet. If the list was not changed after the backup, or if a node that "
-		  "has seen the last change has answered, run: trac recover --consent"));
+		  "revoked yet, and this node attests no certificate as complete. If the list was "
+		  "not changed after the backup, or if a node that has seen the last change has "
+		  "answered, run: trac recover --consent"));
 }
 
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)

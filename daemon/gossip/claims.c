@@ -104,6 +104,7 @@ static void adopt_reports(const struct context *ctx, struct configured_peer *p)
 		if (p->members_size < c->hello.members_size)
 			p->members_size = c->hello.members_size;
 		p->has_reported = true;
+		p->is_uncertain = c->hello.is_uncertain;
 		p->claimed_ms = ctx->now_ms;
 	}
 }
@@ -215,6 +216,7 @@ void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size
 		raise_instance_alert(cl, c);
 	if (p) {
 		p->has_reported = true;
+		p->is_uncertain = c->hello.is_uncertain;
 		p->members_size = c->hello.members_size;
 	}
 	claims_count_report(cl, c);

@@ -18,6 +18,7 @@ struct claim {
 struct configured_peer {
 	uint8_t key[LINK_KEY_SIZE];
 	bool has_reported; /* The peer's hello message has arrived since the start. */
+	bool is_uncertain; /* as stated in its last hello message */
 	struct claim claim;
 	int64_t claimed_ms;    /* when the peer made its unproved claim */
 	uint64_t members_size; /* of its copy of the member log */

@@ -150,10 +150,12 @@ void connection_step(struct context *ctx, struct connection *c, enum connection_
 
 void connection_store_hello(struct context *ctx, struct connection *c, const struct gossip *hello)
 {
+	static const uint8_t no_digest[HASH_SIZE];
 	memcpy(c->hello.name, hello->greeting.member, sizeof c->hello.name);
 	c->hello.instance = hello->greeting.instance;
 	c->hello.members_size = hello->greeting.members_size;
 	c->hello.second_instance = hello->greeting.twin;
+	c->hello.is_uncertain = memcmp(hello->greeting.digest, no_digest, HASH_SIZE) == 0;
 	ctx->connections->first_hello_ms = earlier(ctx->connections->first_hello_ms, ctx->now_ms);
 	connection_step(ctx, c, CONNECTION_HELLO);
 }
@@ -275,7 +277,7 @@ const char *connection_name(const struct context *ctx, const struct connection *
 void connection_count_error(struct context *ctx, struct connection *c, const struct fault *f)
 {
 	c->traffic.last_error = *f;
-	if (c->traffic.errors++ == 0)
+	if (c->traffic.errors++ == 0 && !connection_is_bootstrap(c))
 		output_raise_alert(ctx, c->id, TOPIC_PAST, f);
 }
 

@@ -33,6 +33,7 @@ struct hello {
 	char name[MEMBER_NAME_MAX + 1];
 	uint64_t instance, members_size;
 	enum greeting_twin second_instance; /* what the peer reports about this node */
+	bool is_uncertain;                  /* The digest is zero: see own_log_is_uncertain(). */
 };
 
 /* Other parts change only the rate limits, the traffic counters and their own state. */
@@ -101,7 +102,8 @@ const struct member *connection_member(const struct context *ctx, const struct c
 uint32_t connection_member_row(const struct context *ctx, const struct connection *c);
 const char *connection_name(const struct context *ctx, const struct connection *c);
 
-/* Counts an error of the peer. Only the first error of a connection raises an alert. */
+/* Counts an error of the peer. Only the first error of a connection raises an alert, and none of a
+ * bootstrap connection, which anybody can open. */
 void connection_count_error(struct context *ctx, struct connection *c, const struct fault *f);
 /* Distrusts a member that has sent an invalid proof, for a time that doubles with each call. The
  * node ignores the member's checkpoints, and requests nothing from it, on all connections. */

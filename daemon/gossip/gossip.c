@@ -332,7 +332,7 @@ static void set_relayed(struct gossip_node *n, const struct input *in)
 static void set_stated(struct gossip_node *n, const struct input *in)
 {
 	(void)in;
-	own_log_note_statement(n->own);
+	own_log_trust_member_log(n->own);
 }
 
 /* The conditions of an event. If one does not hold, the event is counted and ignored. */
@@ -421,6 +421,7 @@ static int64_t run_own_log(struct gossip_node *n)
 static void run_due_work(struct gossip_node *n)
 {
 	int64_t next_ms = run_own_log(n);
+	next_ms = earlier(next_ms, doubt_run(n));
 	next_ms = earlier(next_ms, claims_update_alerts(n->claims, own_log_is_quarantined(n->own)));
 	next_ms = earlier(next_ms, cosign_timer_run(n->cosigning));
 	next_ms = earlier(next_ms, fetch_plan(n->fetcher));

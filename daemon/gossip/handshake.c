@@ -215,7 +215,9 @@ void handshake_send_hello(struct handshake *h, struct connection *c)
 	memcpy(hello.greeting.network, ctx->network, sizeof hello.greeting.network);
 	memcpy(hello.greeting.member, ctx->member, sizeof hello.greeting.member);
 	hello.greeting.scope = HELLO_SCOPE;
-	if (!connection_is_bootstrap(c))
+	const bool is_uncertain = own_log_is_uncertain(h->own)
+				  && !is_server(connection_member(ctx, c));
+	if (!connection_is_bootstrap(c) && !is_uncertain)
 		memcpy(hello.greeting.digest, log_table_summarise(ctx->logs)->digest.b, HASH_SIZE);
 	hello.greeting.your_size = peer_row == NO_ROW ? 0
 						      : log_table_state(ctx->logs, peer_row)->seen;

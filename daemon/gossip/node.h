@@ -6,6 +6,7 @@
  *	gossip.c    the step function: dispatches events, and runs what any event may make due
  *	receive.c   the handler of each type of message
  *	session.c   opens and closes connections, and runs their timers
+ *	doubt.c     ends the doubts of a restored server
  *	status.c    the queries of status.h
  *
  * PART_create() allocates a part's state from the node's arena, and PART_attach() its state for a
@@ -32,7 +33,8 @@ struct gossip_node {
 	struct cosign_timer *cosigning;  /* when a hub cosigns */
 	struct dialer *dialer;           /* which hubs to dial */
 	/* serve.h and router.h handle requests and relayed messages, with no state for the node. */
-	int64_t wake_ms; /* the last GOSSIP_DO_WAKE, or NEVER */
+	int64_t wake_ms;    /* the last GOSSIP_DO_WAKE, or NEVER */
+	bool was_uncertain; /* own_log_is_uncertain(), as last sent to the workshops */
 };
 
 /* --- session.c --- */
@@ -55,6 +57,11 @@ void session_switch_scope(struct gossip_node *n);
 /* Runs the timers of one connection. */
 void session_tick(struct gossip_node *n, struct connection *c);
 int64_t session_due_ms(const struct connection *c);
+
+/* --- doubt.c --- */
+
+/* Returns the time of the next call. */
+int64_t doubt_run(struct gossip_node *n);
 
 /* --- receive.c --- */
 

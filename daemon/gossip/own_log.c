@@ -12,6 +12,10 @@
 /* The pause after a failure, such as a full disk. Each attempt hashes all unsigned entries. */
 #define RETRY_MS 10000
 #define OUT_OF_MEMORY_MS 50
+/* The checkpoints of a peer arrive within this time of its hello message. */
+#define CHECKPOINTS_WAIT_MS 10000
+/* After its quarantine, a server waits this long for absent members, which may never connect. */
+#define ABSENT_WAIT_MS (INT64_C(24) * 3600 * 1000)
 
 enum own_log_input {
 	OWN_LOG_BEHIND,      /* A peer has proved a checkpoint that this node does not remember. */
@@ -43,7 +47,16 @@ struct own_log_machine {
 	struct own_log_facts facts;
 	uint64_t verifying_size; /* of the last checkpoint that was passed on for verification */
 	int64_t move_ms;         /* when to repeat a failed move, or NEVER */
+	bool is_uncertain;
+	/* When the uncertainty ends because of the reports, and without them. Both may be NEVER. */
+	int64_t reported_end_ms, absent_end_ms;
 };
+
+static void begin_uncertainty(struct own_log_machine *o)
+{
+	o->is_uncertain = !o->ctx->is_standalone;
+	o->reported_end_ms = o->absent_end_ms = NEVER;
+}
 
 struct own_log_machine *own_log_create(struct context *ctx, const struct gossip_config *config)
 {
@@ -60,6 +73,8 @@ struct own_log_machine *own_log_create(struct context *ctx, const struct gossip_
 					     && (config->doubts_member_log
 						 || config->starts_in_quarantine);
 	}
+	if (config->starts_in_quarantine || o->facts.doubts_member_log)
+		begin_uncertainty(o);
 	log_table_hide_own(ctx->logs, config->starts_in_quarantine);
 	return o;
 }
@@ -106,6 +121,7 @@ static void begin_quarantine(struct own_log_machine *o)
 {
 	o->facts.has_consent = o->facts.has_statement_consent = false;
 	o->facts.doubts_member_log = o->ctx->is_authority && !o->ctx->is_standalone;
+	begin_uncertainty(o);
 	request_move(o);
 }
 
@@ -124,12 +140,32 @@ void own_log_consent(struct own_log_machine *o)
 {
 	o->facts.has_consent = own_log_is_quarantined(o);
 	o->facts.has_statement_consent = true;
+	o->is_uncertain = false;
 	o->facts.retry_ms = 0;
 }
 
-void own_log_note_statement(struct own_log_machine *o)
+void own_log_trust_member_log(struct own_log_machine *o)
 {
 	o->facts.doubts_member_log = false;
+}
+
+/* A fork may never be repaired, so no workshop waits for that. */
+bool own_log_is_uncertain(const struct own_log_machine *o)
+{
+	return o->is_uncertain && !own_log_is_forked(o)
+	       && (o->ctx->is_authority || is_server(context_self(o->ctx)));
+}
+
+int64_t own_log_update_certainty(struct own_log_machine *o, bool has_reports)
+{
+	const int64_t now_ms = o->ctx->now_ms;
+	o->reported_end_ms = has_reports ? earlier(o->reported_end_ms, now_ms + CHECKPOINTS_WAIT_MS)
+					 : NEVER;
+	if (!own_log_is_quarantined(o))
+		o->absent_end_ms = earlier(o->absent_end_ms, now_ms + ABSENT_WAIT_MS);
+	const int64_t end_ms = earlier(o->reported_end_ms, o->absent_end_ms);
+	o->is_uncertain = now_ms < end_ms;
+	return o->is_uncertain ? end_ms : NEVER;
 }
 
 /* --- checkpoints of the own log that come from peers --- */

@@ -25,8 +25,8 @@ struct own_log_facts {
 	enum own_log_state state;
 	bool is_suspended; /* see GOSSIP_SET_SUSPENDED */
 	bool has_consent;  /* The administrator has consented during this quarantine. */
-	/* The authority's member log may be incomplete, from a quarantine until its next
-	 * statement. */
+	/* The authority's member log may be incomplete, from a quarantine until all members have
+	 * confirmed it, or until its next statement. */
 	bool doubts_member_log;
 	bool has_statement_consent;  /* The administrator has consented to the next statement. */
 	unsigned verifying;          /* checkpoints of the own log whose result is outstanding */
@@ -45,7 +45,14 @@ bool own_log_is_forked(const struct own_log_machine *o);
 void own_log_start(struct own_log_machine *o);
 void own_log_suspend(struct own_log_machine *o, bool is_suspended);
 void own_log_consent(struct own_log_machine *o);
-void own_log_note_statement(struct own_log_machine *o);
+void own_log_trust_member_log(struct own_log_machine *o);
+
+/* A restored server is *uncertain* while another node may hold more of a workshop's log than it
+ * does. Its report then ends no workshop's quarantine. */
+bool own_log_is_uncertain(const struct own_log_machine *o);
+/* Ends the uncertainty when that is due. `has_reports` is true if all those nodes have connected.
+ * Returns the time of the next call. */
+int64_t own_log_update_certainty(struct own_log_machine *o, bool has_reports);
 
 /* Returns true if a checkpoint of the own log with this size must be verified. */
 bool own_log_needs_checkpoint(const struct own_log_machine *o, uint64_t size);

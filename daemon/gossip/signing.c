@@ -150,10 +150,17 @@ static bool is_settled(const struct signing_inputs *in, const struct claim *clai
 	return claim->size <= stored(in, ROW_OWN)->proved && claim->proved >= claim->size;
 }
 
+/* A server that was restored too may lack the same entries. Servers do not wait for each other in
+ * this way, because both would wait for ever. */
+static bool is_discounted(const struct signing_inputs *in, bool is_uncertain)
+{
+	return is_uncertain && !in->ctx->is_authority && !is_server(context_self(in->ctx));
+}
+
 static bool has_connection_reported(const struct signing_inputs *in, const struct connection *c)
 {
 	return c->state == CONNECTION_ESTABLISHED && claims_tracks_own_log(in->ctx, c)
-	       && is_settled(in, claims_of(c));
+	       && is_settled(in, claims_of(c)) && !is_discounted(in, c->hello.is_uncertain);
 }
 
 static bool has_configured_reported(const struct signing_inputs *in,
@@ -228,9 +235,10 @@ static bool are_reports_complete(const struct signing_inputs *in, bool has_two_h
 	const struct claims_facts *facts = claims_facts(in->claims);
 	bool has_reliable = false;
 	for (unsigned i = 0; i < facts->peer_count; i++) {
-		if (is_outstanding(in, &facts->peer[i], has_two_hubs))
+		const struct configured_peer *p = &facts->peer[i];
+		if (is_outstanding(in, p, has_two_hubs))
 			return false;
-		has_reliable = has_reliable || is_reliable(in, facts->peer[i].key);
+		has_reliable |= is_reliable(in, p->key) && !is_discounted(in, p->is_uncertain);
 	}
 	for (const struct connection *c = connection_first(in->ctx); c && !has_reliable;
 	     c = c->next)

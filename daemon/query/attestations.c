@@ -155,13 +155,22 @@ static bool is_catching_up(const struct queries *self)
 	return counts.missing > 0;
 }
 
+/* A restored authority may lack members, revocations and entries that an absent member holds. */
+static bool awaits_members(const struct queries *self)
+{
+	struct gossip_decision d;
+	gossip_decide_statement(replication_gossip(self->replication), &d);
+	return d.verdict != GOSSIP_SIGN_NOW;
+}
+
 void query_prepare_attestation(const struct queries *self, struct attesting *a)
 {
 	struct fault f;
 	const bool has_time = runtime_check_clock(self->runtime, &f) == 0;
+	const bool is_in_doubt = awaits_members(self);
 	*a = (struct attesting){
-		.can_attest = has_time && ledger_is_admitted(self->ledger),
-		.has_wrong_clock = !has_time && f.code != FAULT_BUSY,
+		.can_attest = has_time && !is_in_doubt && ledger_is_admitted(self->ledger),
+		.is_unable = is_in_doubt || (!has_time && f.code != FAULT_BUSY),
 		.is_catching_up = is_catching_up(self),
 	};
 	a->attestation.time_s = clock_wall_ms() / 1000;
@@ -198,8 +207,7 @@ void query_sign_attestation(const struct queries *self, struct attesting *a, str
 		fault_set(&a->fault, FAULT_LIMIT,
 			  "cannot attest that the history of these devices is complete: they "
 			  "have too many events for a single request. Select fewer devices");
-	reply.has_later = reply.later = !a->has_wrong_clock
-					&& (!a->can_attest || a->is_catching_up);
+	reply.has_later = reply.later = !a->is_unable && (!a->can_attest || a->is_catching_up);
 	reply.n_attestation = a->can_attest;
 	reply.attestation = &(ProtobufCBinaryData){ text.used, text.data };
 	if (a->fault.code)

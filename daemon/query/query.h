@@ -43,7 +43,7 @@ struct attesting {
 	struct attestation attestation;
 	bool can_attest, is_catching_up;
 	struct fault fault;
-	bool has_wrong_clock; /* Asking again would not help. */
+	bool is_unable; /* Asking again would not help. */
 };
 /* These are the three steps of a read task. The last writes the reply. The caller then calls
  * attestation_clear(), also if the task was cancelled. */

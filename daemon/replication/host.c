@@ -221,13 +221,26 @@ static void send_message(void *context, uint32_t connection, const struct gossip
 	replication_send(context, connection, message);
 }
 
+/* The store remembers the authority's doubt about the member log for the next start. */
+static void update_transport(struct replication *self)
+{
+	if (keys_member_signer(self->keys) && !gossip_accepts_any_key(self->gossip)
+	    && membership_may_be_outdated(self)) {
+		struct txn *t = ledger_write(self->ledger, &(struct fault){ 0 });
+		if (t)
+			aside_set_doubt(t, ledger_member_log(self->ledger), false);
+		ledger_commit_soon(self->ledger);
+	}
+	transport_update(self);
+}
+
 static void execute(void *context, const struct gossip_effect *e)
 {
 	struct replication *self = context;
 	if (e->type == GOSSIP_DO_STORE_SCOPE)
 		scope_changed(self, e->is_limited);
 	else if (e->type == GOSSIP_DO_UPDATE_DIALS)
-		transport_update(self);
+		update_transport(self);
 	else if (e->type == GOSSIP_DO_CLOSE)
 		transport_drop(self, e->connection, e->error);
 	else if (e->type == GOSSIP_DO_DELIVER_RELAYED)

@@ -500,11 +500,14 @@ void transport_drop(struct replication *self, uint32_t link, const struct fault 
 {
 	struct gossip g = { .type = GOSSIP_BYE };
 	struct transport *t = self->transport;
-	log_line(LOG_NOTE, "connection %u (%s) dropped: %s", link,
+	const struct net_link *l = net_links_find(&t->links, link);
+	/* Anybody can connect while this node accepts any key, and must not fill the log. */
+	const bool is_stranger = l && !l->dial && !registry_by_link_key(self->registry, l->key);
+	log_line(is_stranger ? LOG_TRACE : LOG_NOTE, "connection %u (%s) dropped: %s", link,
 		 replication_link_address(self, link), why->text);
 	g.bye.code = why->code;
 	reason_encode(why, g.bye.text);
-	if (net_links_find(&t->links, link))
+	if (l)
 		replication_send(self, link, &g);
 	cut(self, link);
 }

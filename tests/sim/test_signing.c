@@ -179,6 +179,69 @@ static void a_restored_authority_awaits_every_member_or_consent(void **state)
 	lone_end(b);
 }
 
+static void confirm(struct lone *b, const char *members)
+{
+	for (const char *m = members; *m; m++)
+		connect_with_members(b, (unsigned)(*m - '0'), 6);
+}
+
+static void tick_after(struct lone *b, int64_t ms)
+{
+	b->now += ms;
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+}
+
+static void the_last_confirmation_ends_the_doubt(void **state)
+{
+	struct lone *b = begin_restored_authority();
+	(void)state;
+	confirm(b, "1234");
+	tick_after(b, 10000);
+	assert_true(gossip_accepts_any_key(b->core));
+	confirm(b, "5");
+	assert_int_equal(count(b, GOSSIP_DO_UPDATE_DIALS), 1);
+	assert_false(gossip_accepts_any_key(b->core));
+	expect_statement(b, GOSSIP_SIGN_NOW, "");
+	lone_end(b);
+}
+
+static void a_stranger_raises_no_alert(void **state)
+{
+	struct lone *b = begin_restored_authority();
+	struct gossip hello = greeting_of(7);
+	(void)state;
+	strcpy(hello.greeting.network, "other.example");
+	link_up(b, 7, 7, true);
+	hear(b, 7, &hello);
+	assert_int_equal(count(b, GOSSIP_DO_CLOSE), 1);
+	assert_int_equal(count(b, GOSSIP_DO_RAISE_ALERT), 0);
+	lone_end(b);
+}
+
+static bool greets_as_uncertain(struct lone *b, unsigned member)
+{
+	const uint8_t no_digest[HASH_SIZE] = { 0 };
+	connect_with_members(b, member, 6);
+	return memcmp(sent(b, GOSSIP_GREETING)->greeting.digest, no_digest, HASH_SIZE) == 0;
+}
+
+static void a_server_is_uncertain_until_consent_or_for_a_day(void **state)
+{
+	(void)state;
+	for (unsigned has_consent = 0; has_consent < 2; has_consent++) {
+		struct lone *b = begin_restored_authority();
+		assert_false(greets_as_uncertain(b, 2)); /* a hub; the other hub stays absent */
+		tick_after(b, 23 * 3600000);
+		assert_true(greets_as_uncertain(b, 4));
+		if (has_consent)
+			step(b, (struct gossip_event){ .type = GOSSIP_ON_CONSENT });
+		else
+			tick_after(b, 3600000);
+		assert_false(greets_as_uncertain(b, 5));
+		lone_end(b);
+	}
+}
+
 static void an_unknown_peer_may_only_deliver_a_longer_member_log(void **state)
 {
 	struct lone *b = begin_restored_authority();
@@ -218,6 +281,9 @@ int main(void)
 		cmocka_unit_test(a_quarantine_names_the_missing_reports),
 		cmocka_unit_test(every_server_is_believed_about_a_second_instance),
 		cmocka_unit_test(a_restored_authority_awaits_every_member_or_consent),
+		cmocka_unit_test(the_last_confirmation_ends_the_doubt),
+		cmocka_unit_test(a_stranger_raises_no_alert),
+		cmocka_unit_test(a_server_is_uncertain_until_consent_or_for_a_day),
 		cmocka_unit_test(an_unknown_peer_may_only_deliver_a_longer_member_log),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

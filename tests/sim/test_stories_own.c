@@ -458,6 +458,54 @@ static void an_address_that_was_off_is_not(void **state)
 	story_end(s);
 }
 
+/* A fire destroys the first workshop and its server, which are restored while the survivor is off.
+ * If the survivor is the server, the network has no third node. */
+static void run_fire(unsigned count, unsigned hubs, unsigned server, unsigned survivor)
+{
+	struct story *s = story_begin(count, hubs, names);
+	struct disk_copy backup[2] = { 0 };
+	const unsigned lost[2] = { server, 1 + hubs };
+	struct node *a = &s->w->node[lost[1]];
+
+	for (unsigned i = 0; i < count; i++) {
+		if (i != AUTHORITY)
+			node_dials(s->w, i, i == a->id ? server : AUTHORITY);
+		node_start(s->w, i);
+	}
+	node_record(s->w, server, 1);
+	node_record(s->w, a->id, 4);
+	story_run(s, 8000);
+	for (unsigned i = 0; i < 2; i++)
+		disk_save(&backup[i], &s->w->node[lost[i]]);
+	node_record(s->w, a->id, survivor == server ? 0 : 6);
+	story_run(s, 1000);
+	for (unsigned i = 0; i < count; i++)
+		node_stop(s->w, i);
+	for (unsigned i = 0; i < 2; i++) {
+		disk_restore(&s->w->node[lost[i]], &backup[i], FENCE_LOST);
+		disk_clear(&backup[i]);
+		node_start(s->w, lost[i]);
+	}
+	node_record(s->w, a->id, 1);
+	story_run(s, 120000);
+	assert_int_equal(a->in_aside, survivor != server);
+	node_start(s->w, survivor);
+	story_run(s, 60000);
+	assert_false(a->in_aside);
+	assert_int_equal(a->log[a->id + 1].count, survivor == server ? 5 : 11);
+	story_expect_equal(s);
+	story_end(s);
+}
+
+static void a_restored_server_ends_no_quarantine_while_another_node_is_off(void **state)
+{
+	(void)state;
+	run_fire(3, 1, 1, AUTHORITY);
+	run_fire(3, 1, AUTHORITY, 1);
+	run_fire(3, 0, AUTHORITY, 2);
+	run_fire(2, 0, AUTHORITY, AUTHORITY);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -471,6 +519,7 @@ int main(void)
 		cmocka_unit_test(a_fence_without_its_signature_is_not_waited_for),
 		cmocka_unit_test(two_hubs_are_enough),
 		cmocka_unit_test(an_address_that_was_off_is_not),
+		cmocka_unit_test(a_restored_server_ends_no_quarantine_while_another_node_is_off),
 		cmocka_unit_test(a_claim_alone_only_delays),
 		cmocka_unit_test(a_forged_own_head_is_its_senders_fault),
 	};

@@ -15,6 +15,12 @@ def is_healthy():
     return not server.status('quarantine')
 
 
+def attestation():
+    """Returns what a new certificate of lac states about its completeness."""
+    need(lambda: lac.certify('--pending').pdf, 'a certificate is written')
+    return lac.json('verify', lac.certify('--pending').pdf)['attestation']['state']
+
+
 server.back_up()
 lac = Node('lac').join(server)
 lac.receive('5CG0000001')
@@ -22,7 +28,11 @@ need(lambda: server.events('5CG0000001'), 'the event arrives')
 server.restore()
 expect(wait(lambda: server.events('5CG0000001') and is_healthy()),
        'the backup of the founding gets its members back', server.run('recover').text)
-expect(move().returncode == 0, 'no consent is needed once all members have answered')
+expect(attestation() == 'complete', 'the authority attests once all members have answered')
+lac.stop()
+expect(not server.restart().json('recover')['unconfirmed'], 'its doubt has ended for good')
+expect(move().returncode == 0, 'no consent is needed')
+lac.start()
 
 # Only val and mont know that val was admitted.
 mont = Node('mont').join(server)
@@ -42,6 +52,7 @@ done = move()
 expect(done.returncode == 77 and 'awaits: mont.' in done.text, 'the awaited member is named',
        done.text)
 expect(server.json('recover')['unconfirmed'] == ['mont'], 'trac recover names it too')
+expect(attestation() == 'none', 'it attests nothing meanwhile')
 invitation = server.trac('invite', 'neuf', '--commune', '31555', '--quiet')
 neuf = Node('neuf')
 done = neuf.run('join', '--yes', invitation)

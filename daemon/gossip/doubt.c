@@ -1,0 +1,75 @@
+/* Ends the two doubts of a restored server: about the member log, and about the members' logs. */
+#include "daemon/gossip/dialer.h"
+#include "daemon/gossip/handshake.h"
+#include "daemon/gossip/log_table.h"
+#include "daemon/gossip/node.h"
+
+/* A member that was admitted after the backup is not awaited. If it runs, it connects within this
+ * time of the first member. */
+#define UNKNOWN_MEMBERS_WAIT_MS 10000
+
+#define ANY_ROLE 0
+
+/* Returns true if the member log is complete, and all other members of a role have reported a copy
+ * that is no longer. */
+static bool is_confirmed(const struct gossip_node *n, unsigned role)
+{
+	const struct registry *registry = n->ctx.registry;
+	const struct gossip_log_state *members = log_table_state(n->ctx.logs, ROW_MEMBERS);
+	const struct member *self = context_self(&n->ctx);
+	const uint64_t *reported = claims_facts(n->claims)->members_size;
+	for (unsigned i = 0; i < registry_count(registry); i++) {
+		const struct member *m = registry_member(registry, i);
+		if (m != self && member_may_link(m) && (role == ANY_ROLE || m->role == role)
+		    && (reported[i] == 0 || reported[i] > members->proved))
+			return false;
+	}
+	return self && members->seen <= members->proved;
+}
+
+static int64_t end_member_doubt(struct gossip_node *n)
+{
+	const int64_t first_ms = claims_facts(n->claims)->first_report_ms;
+	if (!own_log_facts(n->own)->doubts_member_log || own_log_is_quarantined(n->own)
+	    || first_ms == NEVER || !is_confirmed(n, ANY_ROLE))
+		return NEVER;
+	if (n->ctx.now_ms < first_ms + UNKNOWN_MEMBERS_WAIT_MS)
+		return first_ms + UNKNOWN_MEMBERS_WAIT_MS;
+	own_log_trust_member_log(n->own);
+	dialer_request_update(n->dialer);
+	return NEVER;
+}
+
+/* Returns the role of the members that may hold the entries which this server has lost. */
+static unsigned find_awaited_role(const struct gossip_node *n)
+{
+	const bool is_hub = has_role(context_self(&n->ctx), TRAC__ROLE__HUB);
+	if (own_log_is_quarantined(n->own) || n->ctx.hub_count == 0)
+		return ANY_ROLE;
+	return is_hub && n->ctx.hub_count == 1 ? TRAC__ROLE__AUTHORITY : TRAC__ROLE__HUB;
+}
+
+static int64_t end_uncertainty(struct gossip_node *n)
+{
+	if (!own_log_is_uncertain(n->own))
+		return NEVER;
+	return own_log_update_certainty(n->own, is_confirmed(n, find_awaited_role(n)));
+}
+
+static void announce_certainty(struct gossip_node *n)
+{
+	if (n->was_uncertain == own_log_is_uncertain(n->own))
+		return;
+	n->was_uncertain = !n->was_uncertain;
+	for (struct connection *c = connection_first(&n->ctx); c; c = c->next) {
+		if (connection_is_ready(c) && !is_server(connection_member(&n->ctx, c)))
+			handshake_resync(n->handshake, c);
+	}
+}
+
+int64_t doubt_run(struct gossip_node *n)
+{
+	const int64_t next_ms = earlier(end_member_doubt(n), end_uncertainty(n));
+	announce_certainty(n);
+	return next_ms;
+}
