@@ -51,14 +51,35 @@ static int64_t written_ms(const struct server *self, const char *name)
 
 /* --- the network --- */
 
+/* Returns true if no server is connected, and one refuses this node's key. */
+static bool is_refused(const struct server *self)
+{
+	const struct dials *all = replication_dials(self->replication);
+	struct gossip_status status;
+	gossip_read_status(replication_gossip(self->replication), &status);
+	for (unsigned i = 0; i < all->count && status.serverless_since_ms; i++) {
+		const struct member *m = registry_by_link_key(self->registry, all->dial[i].key);
+		if (all->dial[i].why == WHY_KEY_REFUSED && (!m || m->role != TRAC__ROLE__WORKSHOP))
+			return true;
+	}
+	return false;
+}
+
 static int check_standing(struct server *self, struct fault *f)
 {
+	const bool is_member = ledger_own_log(self->ledger)->awaits_restore
+			       || registry_by_name(self->registry, self->settings->member);
 	if (replication_is_revoked(self->replication))
 		return fault_set(f, FAULT_REFUSED,
 				 "the authority has revoked this node, so events "
 				 "recorded here no longer reach other nodes");
-	if (ledger_own_log(self->ledger)->awaits_restore
-	    || registry_by_name(self->registry, self->settings->member))
+	if (is_member && self->settings->role != TRAC__ROLE__AUTHORITY && is_refused(self))
+		return fault_set(
+			f, FAULT_REFUSED,
+			"every server that answers refuses this node's key, so events recorded here "
+			"reach no server. The authority may have revoked this node, or have other "
+			"keys for it. Contact the authority");
+	if (is_member)
 		return 0;
 	if (*self->settings->standalone)
 		return fault_set(f, FAULT_REFUSED,
@@ -70,17 +91,6 @@ static int check_standing(struct server *self, struct fault *f)
 static int64_t later(int64_t a_ms, int64_t b_ms)
 {
 	return a_ms > b_ms ? a_ms : b_ms;
-}
-
-/* A node that refuses the key is reachable: check_standing() reports the missing admission. */
-static bool is_refused(const struct server *self)
-{
-	const struct dials *all = replication_dials(self->replication);
-	for (unsigned i = 0; i < all->count; i++) {
-		if (all->dial[i].why == WHY_KEY_REFUSED)
-			return true;
-	}
-	return false;
 }
 
 /* Returns the authority if this node is a hub that dials it, or NULL. */
@@ -186,7 +196,8 @@ static int check_hubs(struct server *self, struct fault *f)
 	    && !replication_listen_address(self->replication)[0]) {
 		if (self->settings->peer_count == 0)
 			return fault_set(f, FAULT_UNAVAILABLE, "tracd.conf lists no other node");
-		if (!ledger_own_log(self->ledger)->awaits_restore && is_refused(self))
+		/* A node that refuses the key is reachable, and check_standing() reports it. */
+		if (is_refused(self))
 			return 0;
 		return now_ms - runtime_started_ms(self->runtime) < GREETED_MS
 			       ? 0
