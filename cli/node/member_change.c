@@ -24,6 +24,7 @@
 #include "cli/node/statement.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/event/kind.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/data.h"
@@ -212,8 +213,9 @@ static int find_first_void(struct context *c, const struct arguments *a, unsigne
 		return -1;
 	if (!is_workshop || reason != TRAC__REVOKE_REASON__RETIRED)
 		return 0;
-	return retire_review(c, name, given(a, "yes"), f) < 0 ? -1
-							      : retire_find_end(c, name, from, f);
+	if (retire_review(c, name, given(a, "yes"), f) < 0)
+		return -1;
+	return retire_find_end(c, name, given(a, "yes"), from, f);
 }
 
 static int run_revoke(struct context *c, const struct arguments *a, struct fault *f)
@@ -258,7 +260,9 @@ const struct verb verb_member_revoke = {
 		     "with it.\n"
 		     "The member's entries before the number given by --from remain valid.\n\n"
 		     "For a workshop that has retired, the command first lists its stock, and asks its\n"
-		     "node for a last monthly report. Without --from, it refuses to void any event.\n\n"
+		     "node for a last monthly report. If that node does not answer, its last events may\n"
+		     "be unknown here, and would become void. The command then needs a confirmation,\n"
+		     "or --from.\n\n"
 		     "Example:\n"
 		     "  trac member revoke envie-strasbourg --reason retired"),
 	.json = "{\"revoked\": NAME, \"from\": N}",
@@ -429,6 +433,10 @@ static int state(struct context *c, const struct epoch_request *q, struct fault 
 		fprintf(c->out, _("%s has started epoch %u (a new log). Its previous log ends at "
 				  "%llu entries (reason: %s).\n"),
 			q->name, q->epoch, (unsigned long long)q->size, q->reason);
+	if (!c->quiet && strcmp(q->reason, "fork") == 0)
+		wrap_format(c->out, "%s\n",
+			    _("Events that are not in the kept history no longer count. trac evidence "
+			      "lists them: record again those that are true."));
 	return 0;
 }
 

@@ -9,18 +9,24 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/logs/logs.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
+#include "proto/calendar/civil.h"
 #include "proto/device/device.h"
+#include "proto/indicators/indicators.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/entries.h"
 #include "store/lookup/lookup.h"
+#include "store/watchlist/watchlist.h"
 
 #define NAMED_MAX 10
+#define SHIPMENTS_MAX 100000
+#define DAY_TEXT 30
 #define POLL_MS 250
 /* The wait is long enough for a slow line, and for the reports of several years. */
 #define POLLS_MAX (60000 / POLL_MS)
@@ -34,6 +40,11 @@ static Trac__Reply *ask(const char *home, const char *name, bool sends_request, 
 	request.body_case = TRAC__REQUEST__BODY_RETIRE;
 	request.retire = &q;
 	return client_ask_once(home, &request, TRAC__REPLY__BODY_RETIRE, f);
+}
+
+static bool can_confirm(const struct context *c)
+{
+	return !c->json && !c->quiet && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
 }
 
 /* --- the stock --- */
@@ -99,6 +110,34 @@ static void print_stock(struct context *c, const char *name, const struct lives 
 	buffer_clear(&names);
 }
 
+static int print_shipments(struct context *c, struct held *store, const char *name, struct fault *f)
+{
+	struct watch_seed *seed = NULL;
+	bool is_cut = false, has_failed = false;
+	unsigned count = 0;
+	struct txn *t = txn_begin(store->store, false, f);
+	if (!t)
+		return -1;
+	const unsigned all = watch_seeds(t, WATCH_LIMBO, SHIPMENTS_MAX, &seed, &is_cut,
+					 &has_failed);
+	for (unsigned i = 0; i < all; i++) {
+		Trac__Event *e = event_stored(t, seed[i].at);
+		count += e && e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT
+			 && e->transfer_sent->recipient
+			 && strcmp(e->transfer_sent->recipient, name) == 0;
+		unpack_free(e);
+	}
+	free(seed);
+	txn_abort(t);
+	if (count > 0)
+		wrap_format(
+			c->out,
+			_("Shipments to %s that have not arrived: %u; trac limbo lists them. After "
+			  "the revocation, it cannot record their arrival.\n"),
+			name, count);
+	return 0;
+}
+
 static int print_review(struct context *c, const char *name, uint64_t unreported, struct fault *f)
 {
 	struct history history = { 0 };
@@ -108,6 +147,7 @@ static int print_review(struct context *c, const char *name, uint64_t unreported
 		rc = read_history(&store, name, &history, f);
 	if (rc == 0) {
 		print_stock(c, name, &history.lives);
+		rc = print_shipments(c, &store, name, f);
 		fprintf(c->out,
 			_("Hand-overs whose households are not reported yet: %" PRIu64 "\n"),
 			unreported);
@@ -125,7 +165,7 @@ int retire_review(struct context *c, const char *name, bool is_confirmed, struct
 	Trac__Reply *r = ask(c->home, name, false, f);
 	int rc = r ? print_review(c, name, r->retire->unreported, f) : -1;
 	unpack_free(r);
-	if (rc == 0 && !is_confirmed && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO))
+	if (rc == 0 && !is_confirmed && can_confirm(c))
 		rc = person_confirm(
 			c->out, _("A revocation cannot be undone. Revoke this workshop? [y/N] "),
 			f);
@@ -134,39 +174,117 @@ int retire_review(struct context *c, const char *name, bool is_confirmed, struct
 
 /* --- the end of the log --- */
 
-static int check_end(const char *name, const Trac__RetireReply *r, struct fault *f)
+/* Writes the day of the workshop's last connection, or of its last event if that is later. */
+static const char *find_last_contact(const char *home, const char *name, char day[DAY_TEXT])
 {
-	if (r->answered && r->is_pending)
-		return fault_set(
-			f, FAULT_BUSY,
-			"%s is not revoked, because its last events are still arriving. Repeat the command",
-			name);
-	if (r->unreported > 0 && r->answered)
-		return fault_set(
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_MEMBERS,
+					  TRAC__REPLY__BODY_MEMBERS, &(struct fault){ 0 });
+	*day = '\0';
+	for (size_t i = 0; r && i < r->members->n_member; i++) {
+		const Trac__MemberRow *row = r->members->member[i];
+		if (row->has_heard_ms && row->member && row->member->name
+		    && strcmp(row->member->name, name) == 0)
+			civil_format(row->heard_ms, 0, day);
+	}
+	unpack_free(r);
+	day[strcspn(day, "T")] = '\0';
+	return *day ? day : FAULT_WORDS("never");
+}
+
+/* Returns true if the log has this month's early report, and then an event that it cannot cover. */
+static bool has_event_after_report(struct txn *t, uint32_t log)
+{
+	const unsigned month = report_month_at(clock_now_ms());
+	bool has_event = false, is_found = false;
+	for (uint64_t index = log ? log_size(t, log) : 0; index-- > 0 && !is_found;) {
+		Trac__Event *e = event_stored(t, (struct position){ log, index });
+		is_found = e && e->hand_overs && e->hand_overs->month == month;
+		has_event |= e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+		unpack_free(e);
+	}
+	return is_found && has_event;
+}
+
+/* A workshop that has answered has reported all that it can, but sends one early report a month. */
+static int refuse_unreported(const char *home, const char *name, const Trac__RetireReply *r,
+			     struct fault *f)
+{
+	struct held store;
+	struct txn *t = held_open(&store, home, f) == 0 ? txn_begin(store.store, false, f) : NULL;
+	const struct member *m = t ? registry_by_name(store.registry, name) : NULL;
+	if (m && has_event_after_report(t, log_find(t, m->origin)))
+		fault_set(
 			f, FAULT_REFUSED,
 			"%s is not revoked: it cannot report the households of %" PRIu64
 			" hand-overs now. Repeat the command after the 3rd of next month. To lose "
 			"those households instead, add --from %" PRIu64,
 			name, r->unreported, r->size);
+	else if (t)
+		fault_set(f, FAULT_REFUSED,
+			  "%s is not revoked: it cannot report the households of %" PRIu64
+			  " hand-overs, probably because a restore has lost their details. To "
+			  "revoke it without those households, add --from %" PRIu64,
+			  name, r->unreported, r->size);
+	txn_abort(t);
+	held_close(&store);
+	return -1;
+}
+
+static int check_answer(const char *home, const char *name, const Trac__RetireReply *r,
+			struct fault *f)
+{
+	if (r->is_pending)
+		return fault_set(
+			f, FAULT_BUSY,
+			"%s is not revoked, because its last events are still arriving. Repeat the command",
+			name);
+	return r->unreported > 0 ? refuse_unreported(home, name, r, f) : 0;
+}
+
+static int check_silence(struct context *c, const char *name, const Trac__RetireReply *r,
+			 bool is_confirmed, struct fault *f)
+{
+	char room[DAY_TEXT];
+	const char *day = find_last_contact(c->home, name, room);
 	if (r->unreported > 0)
 		return fault_set(
 			f, FAULT_REFUSED,
 			"%s is not revoked: it has not reported the households of %" PRIu64
-			" hand-overs, and did not answer. Start its node with tracd 1.4 or later, "
-			"and repeat the command. If that node is lost, add --from %" PRIu64,
-			name, r->unreported, r->size);
+			" hand-overs, and did not answer (last known contact: %s). Start its node with "
+			"tracd 1.4 or later, and repeat the command. If it works by USB, first run "
+			"trac indicators send there, then trac sync there and here. If that node is "
+			"lost, add --from %" PRIu64,
+			name, r->unreported, day, r->size);
 	if (r->absent > 0 || r->is_pending)
 		return fault_set(
 			f, FAULT_REFUSED,
-			"%s is not revoked: it did not answer, and other members may hold events "
-			"of it that are unknown here. Start its node with tracd 1.4 or later, and "
-			"repeat the command. If that node is lost, let its peer workshops connect, "
-			"then add --from %" PRIu64,
-			name, r->size);
-	return 0;
+			"%s is not revoked: it did not answer (last known contact: %s), and other "
+			"members may hold events of it that are unknown here. Start its node with "
+			"tracd 1.4 or later, or else let its peer workshops connect and read its USB "
+			"drive. Then repeat the command. To void all but the events that are known "
+			"here, add --from %" PRIu64,
+			name, day, r->size);
+	if (is_confirmed)
+		return 0;
+	if (!can_confirm(c))
+		return fault_set(
+			f, FAULT_REFUSED,
+			"%s is not revoked: it did not answer (last known contact: %s), and may have "
+			"events that are unknown here. Start its node with tracd 1.4 or later, or "
+			"read its USB drive with trac sync. Then repeat the command. To void all but "
+			"the events that are known here, add --from %" PRIu64,
+			name, day, r->size);
+	wrap_format(
+		c->out,
+		_("%s did not answer (last known contact: %s). Entries of its log that are known "
+		  "here: %" PRIu64 ". Any later ones, on its computer or on a USB drive, will "
+		  "be void for ever.\n"),
+		name, _(day), r->size);
+	return person_confirm(c->out, _("Revoke it without an answer? [y/N] "), f);
 }
 
-int retire_find_end(struct context *c, const char *name, uint64_t *end, struct fault *f)
+int retire_find_end(struct context *c, const char *name, bool is_confirmed, uint64_t *end,
+		    struct fault *f)
 {
 	Trac__Reply *r = ask(c->home, name, true, f);
 	for (unsigned i = 0; i < POLLS_MAX && (r ? r->retire->is_pending : f->code == FAULT_BUSY);
@@ -175,7 +293,10 @@ int retire_find_end(struct context *c, const char *name, uint64_t *end, struct f
 		poll(NULL, 0, POLL_MS);
 		r = ask(c->home, name, false, f);
 	}
-	const int rc = r ? check_end(name, r->retire, f) : -1;
+	if (!r)
+		return -1;
+	const int rc = r->retire->answered ? check_answer(c->home, name, r->retire, f)
+					   : check_silence(c, name, r->retire, is_confirmed, f);
 	if (rc == 0)
 		*end = r->retire->size;
 	unpack_free(r);

@@ -69,7 +69,7 @@ expect(not pont.status('own_disputes'), 'no dispute waits for the closed worksho
 expect(not server.events('5CG0000003'), 'the revoked key adds nothing')
 
 # A released workshop cannot answer, but all members are connected.
-done = server.run('member', 'revoke', 'old', '--reason', 'retired')
+done = server.run('member', 'revoke', 'old', '--reason', 'retired', '--yes')
 expect(done.returncode == 0, 'a released workshop without households retires', done.text)
 old.stop()
 
