@@ -330,7 +330,8 @@ static void write_place(struct visit *v, const struct device_page *p)
 					   p->view, sent->input->event->transfer_sent->recipient))),
 			   "");
 	else if (life_is_here(l) && strcmp(l->holder, v->web->member) != 0)
-		write_fact(v, _("Location"), foreign(member_title(p->view, l->holder)), "");
+		write_fact(v, _("Location"), foreign(member_title(p->view, l->holder)),
+			   life_is_abandoned(l) ? _("has closed or left the network") : "");
 	else if (life_is_here(l))
 		write_fact(v, _("Location"),
 			   *shelf ? ui_text(_("At the workshop, shelf %s"), foreign(shelf))

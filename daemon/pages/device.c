@@ -93,6 +93,9 @@ static const char *headline(const struct page *p, const struct facts_device *d)
 			   "This device is in stock at a workshop");
 	case STAGE_WORKSHOP:
 		return say(p, "Cet appareil est dans un atelier", "This device is at a workshop");
+	case STAGE_ABANDONED:
+		return say(p, "Cet appareil était dans un atelier qui a fermé ou quitté le réseau",
+			   "This device was at a workshop that has closed or left the network");
 	case STAGE_GIVEN:
 		break;
 	}

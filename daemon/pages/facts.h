@@ -128,7 +128,8 @@ enum facts_truth { FACTS_UNKNOWN, FACTS_YES, FACTS_NO };
 enum facts_stage {
 	STAGE_WORKSHOP, STAGE_READY, STAGE_GIVEN, STAGE_ENDED, STAGE_LOST, STAGE_STOLEN,
 	STAGE_MOVING,                  /* between two workshops, since moved_ms */
-	STAGE_LAST = STAGE_MOVING,
+	STAGE_ABANDONED,               /* last at a workshop that has left the network */
+	STAGE_LAST = STAGE_ABANDONED,
 };
 
 #define FACTS_DISKS_MAX 8

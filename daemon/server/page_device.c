@@ -301,7 +301,9 @@ static void take_life(const struct server *self, const struct folded *d, unsigne
 	out->type = (uint8_t)l->type;
 	const struct life_line *lost = life_find_last(l, ANY_CYCLE, EVENT_KIND(LOST));
 	const bool is_ready = life_is_ready(&d->history.lives, &d->history.parts, l);
-	out->stage = is_ready ? STAGE_READY : stage_of(l, lost ? lost->input->event : NULL);
+	out->stage = life_is_abandoned(l) ? STAGE_ABANDONED
+		     : is_ready           ? STAGE_READY
+					  : stage_of(l, lost ? lost->input->event : NULL);
 	take_stages(&d->bundle, l, out);
 	if (l->cycle_count > 0)
 		cycle_judge(&d->history.lives, &d->history.parts, life, l->cycle_count - 1, NULL,

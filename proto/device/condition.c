@@ -31,6 +31,12 @@ bool life_is_here(const struct life *l)
 	       && l->state != STATE_IN_TRANSFER;
 }
 
+bool life_is_abandoned(const struct life *l)
+{
+	const struct life_line *last = life_find_last_by(l, ANY_CYCLE, ANY_KIND, l->holder);
+	return life_is_here(l) && last && last->input->is_revoked;
+}
+
 const char *life_other_worker(const struct life *l)
 {
 	for (unsigned i = l->line_count; *l->holder && i-- > 0;) {

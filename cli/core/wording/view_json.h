@@ -22,7 +22,7 @@ json_t *view_event_json(const struct view *v, const struct life_line *line);
 	"   \"state\", \"data\", \"holder\", \"cycles\": N, \"parts\": [PART with \"data\", \"wipe\"],\n" \
 	"   \"in_repair\": bool (in after-sales: do not erase), \"locks\": [string],\n" \
 	"   \"below_level\": bool, \"required_method\",\n" \
-	"   \"donor_data\",\n" \
+	"   \"donor_data\", \"holder_closed\": bool (the holder has left the network),\n" \
 	"   \"disks\": [{\"disk\", \"serial\", \"place\", \"data\", \"entry\", \"entry_position\"}],\n" \
 	"   \"unnamed_disks\": [{\"type\", \"capacity_bytes\", \"data\", \"wipe\"}],\n" \
 	"   \"alarms\": [ALARM], \"verdicts\": [{\"cycle\": N, \"rule\", \"verdict\",\n" \

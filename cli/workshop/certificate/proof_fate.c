@@ -25,15 +25,26 @@ static const char *const fate[DONOR_FATES] = {
 
 #define BAR_STEP 16.0f
 
+bool proof_is_abandoned(const struct donation *p, const struct donor_device *d)
+{
+	const struct life *l = &p->lives->life[d->life];
+	return (d->fate == DONOR_READY || d->fate == DONOR_IN_WORK || d->fate == DONOR_RETURNED)
+	       && d->cycle + 1 == l->cycle_count && life_is_abandoned(l);
+}
+
 void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 {
-	enum { ROWS = DONOR_FATES - 1 };
-	static const struct { enum donor_fate fate; const char *label; } row[ROWS] = {
+	enum { ROWS = DONOR_FATES, ABANDONED = DONOR_FATES };
+	static const struct {
+		unsigned fate;
+		const char *label;
+	} row[ROWS] = {
 		{ DONOR_WITH_USER, N_("Handed over for a new use") },
 		{ DONOR_WITH_ORGANISATION, N_("Handed over to an organisation") },
 		{ DONOR_READY, N_("Ready, at the workshop") },
 		{ DONOR_IN_WORK, N_("In progress at the workshop") },
 		{ DONOR_RETURNED, N_("Returned to the workshop") },
+		{ ABANDONED, N_("At a workshop that has closed or left") },
 		{ DONOR_IN_TRANSIT, N_("On the way to another workshop") },
 		{ DONOR_DISMANTLED, N_("Dismantled for parts") },
 		{ DONOR_WASTE, N_("Handed over as waste (WEEE)") },
@@ -44,16 +55,24 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 	const struct pdf_style number = { .size = 10, .is_bold = true, .align = PDF_RIGHT };
 	const float width = PROOF_COLUMN_X - PDF_MARGIN - 10;
 	char n[NUMBER_TEXT], heading[160];
-	unsigned count[ROWS], most = 0, rows = 0;
+	unsigned total[ABANDONED + 1] = { 0 }, count[ROWS], most = 0, rows = 0;
+	memcpy(total, p->total.fate, sizeof p->total.fate);
+	for (const struct donor_device *d = p->device; d < p->device + p->count; d++) {
+		const bool is_abandoned = d->is_in_year && proof_is_abandoned(p, d);
+		total[d->fate] -= is_abandoned;
+		total[ABANDONED] += is_abandoned;
+	}
 	for (unsigned i = 0; i < ROWS; i++) {
-		count[i] = p->total.fate[row[i].fate];
+		count[i] = total[row[i].fate];
 		most = count[i] > most ? count[i] : most;
 		rows += count[i] > 0;
 	}
 	if (!rows)
 		return;
-	snprintf(heading, sizeof heading, p->total.arrived == 1 ? _("What became of the device")
-		 : _("What became of the %s devices"), number_text(p->total.arrived, fr, n));
+	snprintf(heading, sizeof heading,
+		 p->total.arrived == 1 ? _("What became of the device")
+				       : _("What became of the %s devices"),
+		 number_text(p->total.arrived, fr, n));
 	pdf_section(pdf, (float)rows * BAR_STEP);
 	pdf_column_heading(pdf, PDF_MARGIN, PDF_WIDTH, heading);
 	for (unsigned i = 0; i < ROWS; i++) {
@@ -73,9 +92,9 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 const char *proof_month(unsigned month)
 {
 	static const char *const name[] = {
-		N_("January"), N_("February"), N_("March"), N_("April"), N_("May"), N_("June"),
-		N_("July"), N_("August"), N_("September"), N_("October"), N_("November"),
-		N_("December"),
+		N_("January"),   N_("February"), N_("March"),    N_("April"),
+		N_("May"),       N_("June"),     N_("July"),     N_("August"),
+		N_("September"), N_("October"),  N_("November"), N_("December"),
 	};
 	return month >= 1 && month <= 12 ? _(name[month - 1]) : "?";
 }
@@ -88,11 +107,15 @@ static void put_waste(const Trac__WeeeHandedOver *b, bool fr, struct buffer *out
 	const size_t digits = to[strspn(to, "0123456789")] ? 0 : strlen(to);
 	/* only the workshop that recorded a code knows the name */
 	if (alias_is(to))
-		write_format(out, "%s", _(", to a recipient whose name only the sending workshop "
-					  "knows"));
+		write_format(out, "%s",
+			     _(", to a recipient whose name only the sending workshop "
+			       "knows"));
 	else if (*to)
-		write_format(out, digits == 9 ? _(", to SIREN %s") : digits == 14 ? _(", to SIRET %s")
-			     : _(", recipient: %s"), to);
+		write_format(out,
+			     digits == 9    ? _(", to SIREN %s")
+			     : digits == 14 ? _(", to SIRET %s")
+					    : _(", recipient: %s"),
+			     to);
 	if (b->consignment_note)
 		write_format(out, _(", note %s"), b->consignment_note);
 	if (b->waste_code)
@@ -101,11 +124,14 @@ static void put_waste(const Trac__WeeeHandedOver *b, bool fr, struct buffer *out
 		write_format(out, ", %s kg", ratio_text(b->weight_grams, 1000, 1, fr, kilograms));
 }
 
-void proof_fate(const struct donation *p, const struct donor_device *d, bool fr,
-		struct buffer *out)
+void proof_fate(const struct donation *p, const struct donor_device *d, bool fr, struct buffer *out)
 {
 	const struct life *l = &p->lives->life[d->life];
 	unsigned year, month;
+	if (proof_is_abandoned(p, d)) {
+		write_format(out, "%s", _("at a workshop that has closed or left the network"));
+		return;
+	}
 	if (!d->decided) {
 		write_format(out, "%s", _(fate[d->fate]));
 		return;
