@@ -205,6 +205,10 @@ static const char *explain_unsent(const Trac__StatusReply *s)
 		return _(" Run trac recover to see why this node is not sending its events.");
 	if (!s->admitted)
 		return "";
+	for (size_t i = 0; i < s->n_alert_topic; i++) {
+		if (s->alert_topic[i] == TOPIC_STANDING)
+			return "";
+	}
 	if (!s->links)
 		return _(" Sending resumes at the next connection to another node.");
 	if (!s->has_no_hub_ms || s->role != TRAC__ROLE__WORKSHOP || !status_unpublished(s))
