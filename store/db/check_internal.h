@@ -1,4 +1,4 @@
-/* The form of pages, for check_meta.c (the file), check_page.c (its trees) and clean.c alone. */
+/* The form of pages, only for check_meta.c, check_page.c, clean.c and compaction.c. */
 #ifndef TRAC_DB_CHECK_INTERNAL_H
 #define TRAC_DB_CHECK_INTERNAL_H
 
@@ -10,9 +10,18 @@
 #define IS_LARGE 0x04          /* pages of a row that does not fit into one page */
 #define NODE_HEADER 8
 #define NODE_LARGE 0x01
+#define NODE_TREE 0x02
+#define TREE_DEPTH 6
+#define TREE_ROOT 40
 #define TREE_SIZE 48
 #define TREE_INTEGER_KEYS 0x08
 #define TREE_NONE UINT64_MAX
+
+#define META_FREE 24
+#define META_MAIN (META_FREE + TREE_SIZE)
+#define META_LAST (META_MAIN + TREE_SIZE)
+#define META_TXNID (META_LAST + 8)
+#define META_END (PAGE_HEADER + META_TXNID + 8)
 
 /* The record of a tree: that of a table, of the list of tables, or of the free pages. */
 struct page_tree {
@@ -34,6 +43,9 @@ struct pages {
 };
 
 void page_tree_read(struct page_tree *t, const uint8_t *from);
+/* Sets the `seen` bits of the free pages, and of the pages that list them. Returns false if that
+ * list is damaged, or memory is short. */
+bool pages_mark_free(struct pages *p);
 
 static inline uint16_t le16(const uint8_t *from)
 {

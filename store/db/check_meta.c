@@ -26,12 +26,6 @@
  * db_doubt.c. */
 #define UNWRITTEN_MAX (1 << 20)
 
-#define META_FREE 24
-#define META_MAIN (META_FREE + TREE_SIZE)
-#define META_LAST (META_MAIN + TREE_SIZE)
-#define META_TXNID (META_LAST + 8)
-#define META_END (PAGE_HEADER + META_TXNID + 8)
-
 struct meta {
 	bool sound;
 	uint64_t txnid, last;

@@ -7,7 +7,6 @@
 
 #include "store/db/check_internal.h"
 
-#define NODE_TREE 0x02
 #define KEY_MAX 511
 #define DEPTH_MAX 32
 #define TABLE_NAME_MAX 31
@@ -342,6 +341,17 @@ int pages_check(struct pages *p, struct pages_sum *out, struct fault *f)
 	out->used = seen_count(p) - out->free;
 	out->lost = p->last - 1 - out->used - out->free;
 	return see_none(p, f);
+}
+
+bool pages_mark_free(struct pages *p)
+{
+	struct pages_sum sum = { .bad = 0 };
+	struct visit v = { .pages = p, .name = "free pages", .sum = &sum, .row = check_free,
+			   .ctx = &v, .said = &p->free };
+	if (see_none(p, &sum.first))
+		return false;
+	visit_tree(&v);
+	return sum.bad == 0;
 }
 
 /* --- reading --- */

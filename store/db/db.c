@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "store/db/clean.h"
+#include "store/db/compaction.h"
 #include "store/db/db_internal.h"
 #include "store/db/identity.h"
 #include "store/db/locks.h"
@@ -258,6 +259,14 @@ uint64_t store_lost(const struct store *s)
 	return s->lost;
 }
 
+static int copy_fault(struct store *s, int rc, struct fault *f)
+{
+	if (rc == ENOSPC || rc == EDQUOT || rc == EFBIG)
+		return fault_set(f, FAULT_FULL, "not enough disk space for a copy of database %s",
+				 s->place.path);
+	return db_fault(s, rc, "copy", f);
+}
+
 int store_copy(struct store *s, int fd, bool *compact, struct fault *f)
 {
 	MDB_stat stat;
@@ -273,10 +282,7 @@ int store_copy(struct store *s, int fd, bool *compact, struct fault *f)
 		rc = mdb_env_copyfd2(s->env, fd, 0);
 	if (rc == 0 && *compact && (mdb_env_stat(s->env, &stat) || pages_clean(fd, stat.ms_psize)))
 		rc = errno;
-	if (rc == ENOSPC || rc == EDQUOT || rc == EFBIG)
-		return fault_set(f, FAULT_FULL, "not enough disk space for a copy of database %s",
-				 s->place.path);
-	return rc ? db_fault(s, rc, "copy", f) : 0;
+	return rc ? copy_fault(s, rc, f) : 0;
 }
 
 int store_finish_copy(const struct store *s, const char *path, store_addition *add, void *ctx,
@@ -298,17 +304,29 @@ int store_finish_copy(const struct store *s, const char *path, store_addition *a
 	return rc;
 }
 
+/* LMDB's slower copy does not depend on the list of free pages, so it may succeed where the
+ * sequential one declines. */
+static int copy_compactly(struct store *s, const char *data, int fd, struct fault *f)
+{
+	const int copied = compact_copy(data, fd);
+	bool compact = false;
+	if (copied)
+		return copied < 0 ? copy_fault(s, errno, f) : 0;
+	if (store_copy(s, fd, &compact, f))
+		return -1;
+	if (!compact)
+		return fault_set(f, FAULT_LIMIT, "cannot copy database %s: some of its pages are "
+						 "lost (neither used nor free). Stop tracd, then run "
+						 "'trac store repair'",
+				 s->place.path);
+	return 0;
+}
+
 /* Writes a compact copy beside the file. */
-static int renewed_write(struct store *s, const char *path, struct fault *f)
+static int renewed_write(struct store *s, const char *data, const char *path, struct fault *f)
 {
 	const int fd = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-	bool compact = false;
-	int rc = fd < 0 ? db_fault(s, errno, "copy", f) : store_copy(s, fd, &compact, f);
-	if (rc == 0 && !compact)
-		rc = fault_set(f, FAULT_LIMIT, "cannot copy database %s: some of its pages are "
-					       "lost (neither used nor free). Stop tracd, then run "
-					       "'trac store repair'",
-			       s->place.path);
+	int rc = fd < 0 ? db_fault(s, errno, "copy", f) : copy_compactly(s, data, fd, f);
 	if (rc == 0 && fsync(fd))
 		rc = db_fault(s, errno, "copy", f);
 	if (fd >= 0)
@@ -341,7 +359,7 @@ int store_renew(struct store *s, struct fault *f)
 	if (!realpath(named, data))
 		return db_fault(s, errno, "renew", f);
 	snprintf(fresh, sizeof fresh, "%s.new", data);
-	if (renewed_write(s, fresh, f)) {
+	if (renewed_write(s, data, fresh, f)) {
 		unlink(fresh);
 		return -1;
 	}
