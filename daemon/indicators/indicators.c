@@ -19,6 +19,7 @@ static bool on_summarise(void *ctx)
 static void on_paused(void *ctx)
 {
 	hand_overs_restart(ctx);
+	snapshot_cancel_copy(ctx);
 }
 
 static void on_committed(void *ctx, uint32_t log)
@@ -106,7 +107,6 @@ bool indicators_answer(struct indicators *self, const Trac__Request *q, struct b
 	static request_handler *const handler[] = {
 		[TRAC__REQUEST__BODY_INDICATORS] = answer_indicators,
 		[TRAC__REQUEST__BODY_EXPLAIN] = answer_explain,
-		[TRAC__REQUEST__BODY_HORIZON] = answer_horizon,
 		[TRAC__REQUEST__BODY_DIFFERENCE] = answer_difference,
 		[TRAC__REQUEST__BODY_EXPOSURE] = answer_exposure,
 		[TRAC__REQUEST__BODY_RETIRE] = answer_retire,

@@ -60,6 +60,11 @@ struct indicator_task *indicators_begin(struct indicators *self, const Trac__Ind
 /* Does the same for the facts of the dashboard (daemon/pages/facts.h). */
 struct indicator_task *indicators_begin_public(struct indicators *self, indicators_done *done,
 					       void *ctx, struct fault *f);
+/* Does the same for a snapshot. One of the present has the counters as they are during this
+ * call. */
+struct indicator_task *indicators_begin_snapshot(struct indicators *self,
+						 const Trac__HorizonRequest *q,
+						 indicators_done *done, void *ctx, struct fault *f);
 /* Frees a task, and cancels it if done() was not called yet. NULL is ignored. */
 void indicators_end(struct indicator_task *task);
 

@@ -99,6 +99,10 @@ struct indicator_task {
 	bool is_workshop;
 	char asker[MEMBER_NAME_MAX + 1];
 	struct households published; /* only for the public pages */
+	/* These three are only for a HorizonRequest. */
+	struct job copy;
+	uint64_t entries_left;
+	struct buffer households_text;
 	struct indicator_result result;
 };
 
@@ -114,17 +118,27 @@ struct snapshot *snapshot_find(struct indicators *self, struct span text, bool l
 struct txn *snapshot_begin(struct snapshot *h, struct fault *f);
 /* Sets all of a source except its transactions. */
 void snapshot_describe(const struct snapshot *h, struct counters_source *out);
-/* Adds 1 or -1 to the number of tasks for which the snapshot must stay. */
-void snapshot_pin(struct snapshot *h, int change);
+/* Keeps the node's snapshot for a task. Unpinning it discards a copy that is unfinished. */
+void snapshot_pin(struct snapshot *h);
+void snapshot_unpin(struct indicators *self);
 int64_t snapshot_ms(const struct snapshot *h);
 unsigned snapshot_read(const struct snapshot *h, struct horizon *row, unsigned room);
 /* Gives back the room of figures that nobody asked for during the last ten minutes. */
 void snapshot_expire(struct indicators *self);
 void snapshot_destroy(struct indicators *self);
 void difference_destroy(struct indicators *self);
-/* Computes a part of the figures of a horizon, or makes one of now, and says how much is left; and
- * what changed between two horizons, in parts. */
-request_handler answer_horizon;
+/* Computes a part of the requested snapshot, or begins one of the present. Pin the result. */
+struct snapshot *snapshot_request(struct indicators *self, const Trac__HorizonRequest *q,
+				  struct fault *f);
+/* Copies a slice of the present counters. Returns 1 if more remain, 0 if none do, or -1. */
+int snapshot_copy(struct snapshot *h, struct fault *f);
+/* Ends the read transaction of a running copy, whose request then fails with FAULT_BUSY. */
+void snapshot_cancel_copy(struct indicators *self);
+/* The first runs in the event loop, and the second in the worker thread. */
+int snapshot_prepare_reply(struct indicator_task *task, const Trac__HorizonRequest *q,
+			   struct fault *f);
+int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger);
+/* Lists what changed between two horizons, in parts. */
 request_handler answer_difference;
 
 /* --- own_counters.c --- */

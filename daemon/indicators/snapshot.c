@@ -1,7 +1,8 @@
 /*
  * The figures of an earlier horizon (proto/publication/publication.h), for trac indicators --at and
  * for publications. A node has those of one horizon at a time. Each request computes a slice of
- * them, so that the node goes on with its other work.
+ * them, so that the node goes on with its other work. A snapshot of the present is a copy of the
+ * counters, which is made in slices while its request waits.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,9 +21,11 @@
 #include "store/lookup/lookup.h"
 #include "store/snapshot/snapshot.h"
 
-/* Entries folded in one transaction, and how long one request may take. */
+/* The most entries that are folded, and bytes that are copied, in one transaction. */
 #define SLICE 1024
-#define SLICE_MS 250
+#define COPY_BYTES (1 << 20)
+/* The event loop does other work after this time. */
+#define SLICE_MS 100
 /* Who asks for another horizon waits until the present one was not asked for during this time. */
 #define KEEP_MS 2000
 /* Counters that nobody asks for take memory and disk no longer than this. */
@@ -43,6 +46,7 @@ struct snapshot {
 	struct past *past; /* owned */
 	bool lists;        /* also what each device counts for */
 	int64_t left;      /* entries to fold; -1: it failed */
+	enum { COPY_NONE, COPY_RUNNING, COPY_CANCELLED } copy;
 	int64_t counted_ms, asked_ms;
 	int pins;
 };
@@ -171,9 +175,13 @@ static struct snapshot *snapshot_open(struct indicators *self, struct span text,
 		goto out;
 	h->counted_ms = civil_to_ms(&when);
 	if (check_rules(self, h, f) < 0 || members_read(self, h, t, f) < 0
-	    || bounds_set(self, h, how, t, f) < 0
-	    || (how == SNAPSHOT_NOW && past_copy(h->past, t, f) < 0))
+	    || bounds_set(self, h, how, t, f) < 0)
 		goto out;
+	if (how == SNAPSHOT_NOW) {
+		past_begin_copy(h->past, t);
+		h->copy = COPY_RUNNING;
+		t = NULL;
+	}
 	h->lists = how == SNAPSHOT_LIST;
 	h->left = h->lists || how == SNAPSHOT_FOLD ? (int64_t)past_entries(h->past) : 0;
 	good = true;
@@ -203,8 +211,8 @@ void snapshot_expire(struct indicators *self)
 /* Refuses while somebody else uses the present one. */
 static int make_way(const struct indicators *self, struct fault *f)
 {
-	if (!self->snapshot
-	    || (!self->snapshot->pins && clock_mono_ms() - self->snapshot->asked_ms > KEEP_MS))
+	const struct snapshot *h = self->snapshot;
+	if (!h || (!h->pins && clock_mono_ms() - h->asked_ms > KEEP_MS))
 		return 0;
 	return fault_set(f, FAULT_BUSY,
 			 "tracd is busy computing indicators for another snapshot "
@@ -217,7 +225,7 @@ static bool is_present(const struct indicators *self, struct span text, bool lis
 	struct hash id;
 	hash_bytes(text.data, text.size, &id);
 	return self->snapshot && hash_equal(&id, &self->snapshot->id) && self->snapshot->left >= 0
-	       && (self->snapshot->lists || !listed);
+	       && self->snapshot->copy == COPY_NONE && (self->snapshot->lists || !listed);
 }
 
 /* Opens the horizon if it is not the present one, and computes a part. */
@@ -234,6 +242,7 @@ static int advance(struct indicators *self, struct span text, bool listed, struc
 	}
 	const struct figures_rules rules = snapshot_rules(self, h);
 	const int64_t end = clock_mono_ms() + SLICE_MS;
+	past_limit_time(h->past, clock_mono_ms, end);
 	while (h->left > 0 && clock_mono_ms() < end)
 		h->left = past_fold(h->past, &rules, SLICE, f);
 	h->asked_ms = clock_mono_ms();
@@ -296,8 +305,38 @@ static int make_now(struct indicators *self, struct fault *f)
 		return -1;
 	snapshot_destroy(self);
 	self->snapshot = h;
-	h->asked_ms = clock_mono_ms();
 	return 0;
+}
+
+struct snapshot *snapshot_request(struct indicators *self, const Trac__HorizonRequest *q,
+				  struct fault *f)
+{
+	const struct span text = { q->text.data, q->text.len };
+	const int rc = q->has_text ? advance(self, text, q->listed, f) : make_now(self, f);
+	return rc < 0 ? NULL : self->snapshot;
+}
+
+int snapshot_copy(struct snapshot *h, struct fault *f)
+{
+	if (h->copy == COPY_NONE)
+		return 0;
+	if (h->copy == COPY_CANCELLED) /* The client repeats its request. */
+		return fault_set(f, FAULT_BUSY, deriving_snapshot,
+				 (long long)past_entries(h->past));
+	past_limit_time(h->past, clock_mono_ms, clock_mono_ms() + SLICE_MS);
+	const int rc = past_copy(h->past, COPY_BYTES, f);
+	if (rc == 0)
+		h->copy = COPY_NONE;
+	return rc;
+}
+
+void snapshot_cancel_copy(struct indicators *self)
+{
+	struct snapshot *h = self->snapshot;
+	if (!h || h->copy != COPY_RUNNING)
+		return;
+	past_cancel_copy(h->past);
+	h->copy = COPY_CANCELLED;
 }
 
 /* --- what answers about figures take from it --- */
@@ -318,9 +357,18 @@ struct txn *snapshot_begin(struct snapshot *h, struct fault *f)
 	return past_begin(h->past, f);
 }
 
-void snapshot_pin(struct snapshot *h, int change)
+void snapshot_pin(struct snapshot *h)
 {
-	h->pins += change;
+	h->pins++;
+}
+
+void snapshot_unpin(struct indicators *self)
+{
+	struct snapshot *h = self->snapshot;
+	h->pins--;
+	h->asked_ms = clock_mono_ms();
+	if (h->copy != COPY_NONE)
+		snapshot_destroy(self);
 }
 
 int64_t snapshot_ms(const struct snapshot *h)
@@ -414,67 +462,67 @@ static bool month_read(const char *text, uint16_t *out)
 	return true;
 }
 
-/* from and to: YYYY-MM, included. Free what r owns also after a failure. */
-static int reporting_read(struct reporting *r, const struct indicators *self, const char *from,
-			  const char *to, struct fault *f)
+/* Makes the task count the workshops of these months, which are written as YYYY-MM. */
+static int ask_reporting(struct indicator_task *task, const char *from, const char *to,
+			 struct fault *f)
 {
-	struct indicator_query q = {
-		.by_count = 2, .by = { TRAC__GROUP_BY__BY_DEPARTMENT, TRAC__GROUP_BY__BY_STRUCTURE }
-	};
-	struct evaluation e = { 0 };
-	if (!month_read(from, &q.cells.from_month) || !month_read(to, &q.cells.to_month))
+	struct indicator_query *q = &task->query;
+	if (!month_read(from, &q->cells.from_month) || !month_read(to, &q->cells.to_month))
 		return fault_set(f, FAULT_INPUT,
 				 "the first and last month of the requested period "
 				 "must be written as YYYY-MM, for example 2026-03");
-	struct counters_source s = { .counters = snapshot_begin(self->snapshot, f),
-				     .logs = txn_begin(self->store, false, f) };
-	snapshot_describe(self->snapshot, &s);
-	const int rc = s.counters && s.logs && counters_evaluate(&s, &q, &e, f) == 0
-			       ? count_workshops(r, &e, s.registry, f)
-			       : -1;
+	q->by[q->by_count++] = TRAC__GROUP_BY__BY_DEPARTMENT;
+	q->by[q->by_count++] = TRAC__GROUP_BY__BY_STRUCTURE;
+	return 0;
+}
+
+/* Free what r owns also after a failure. */
+static int reporting_read(struct reporting *r, const struct indicator_task *task, struct fault *f)
+{
+	struct evaluation e;
+	int rc = counters_evaluate(&task->source, &task->query, &e, f);
+	if (rc == 0)
+		rc = count_workshops(r, &e, task->source.registry, f);
 	evaluation_clear(&e);
-	txn_abort(s.counters);
-	txn_abort(s.logs);
 	return rc;
 }
 
-void answer_horizon(struct indicators *self, const Trac__Request *request, struct buffer *b)
+/* --- the reply about a snapshot --- */
+
+int snapshot_prepare_reply(struct indicator_task *task, const Trac__HorizonRequest *q,
+			   struct fault *f)
 {
-	const Trac__HorizonRequest *q = request->horizon;
+	task->entries_left = (uint64_t)task->snapshot->left;
+	if (task->entries_left == 0 && q->from && q->to
+	    && ask_reporting(task, q->from, q->to, f) < 0)
+		return -1;
+	task->households_text.max = HOUSEHOLDS_BYTES_MAX;
+	return page_households_read(task->indicators, &task->households_text, f);
+}
+
+int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger)
+{
 	Trac__HorizonReply r = TRAC__HORIZON_REPLY__INIT;
+	const struct buffer *households = &task->households_text;
 	struct reporting who = { .row_count = 0 };
-	struct fault f = { 0 };
-	struct buffer text, households;
-	int rc = q->has_text
-			 ? advance(self, (struct span){ q->text.data, q->text.len }, q->listed, &f)
-			 : make_now(self, &f);
-	struct snapshot *h = self->snapshot;
-	buffer_init(&text, HORIZON_BYTES_MAX);
-	buffer_init(&households, HOUSEHOLDS_BYTES_MAX);
+	struct buffer text = { .max = HORIZON_BYTES_MAX };
+	const int rc = task->query.by_count ? reporting_read(&who, task, &task->result.fault) : 0;
+	horizon_write(&task->snapshot->text, &text);
+	r.has_households = households->used > 0;
+	r.households = (ProtobufCBinaryData){ households->used, households->data };
+	r.has_text = r.has_entries = r.has_left = r.has_threshold = true;
+	r.threshold = ledger_settings(ledger)->publish_threshold;
+	r.text = (ProtobufCBinaryData){ text.used, text.data };
+	r.entries = past_entries(task->snapshot->past);
+	r.left = task->entries_left;
+	r.n_reporting = who.row_count;
+	r.reporting = who.pointer;
 	if (rc == 0)
-		horizon_write(&h->text, &text);
-	if (rc == 0 && h->left == 0 && q->from && q->to)
-		rc = reporting_read(&who, self, q->from, q->to, &f);
-	if (rc == 0)
-		rc = page_households_read(self, &households, &f);
-	if (rc == 0) {
-		r.has_households = households.used > 0;
-		r.households = (ProtobufCBinaryData){ households.used, households.data };
-		r.has_text = r.has_entries = r.has_left = r.has_threshold = true;
-		r.threshold = self->settings->publish_threshold;
-		r.text = (ProtobufCBinaryData){ text.used, text.data };
-		r.entries = past_entries(h->past);
-		r.left = (uint64_t)h->left;
-		r.n_reporting = who.row_count;
-		r.reporting = who.pointer;
-		reply_body(TRAC__REPLY__BODY_HORIZON, &r, b);
-	} else {
-		reply_refusal(&f, b);
-	}
+		reply_body(TRAC__REPLY__BODY_HORIZON, &r, &task->result.bytes);
 	free(who.row);
 	free(who.pointer);
-	buffer_clear(&households);
 	buffer_clear(&text);
+	return rc;
 }
 
 /* --- what changed between two horizons --- */

@@ -209,13 +209,23 @@ void indicators_end(struct indicator_task *task)
 	if (!task)
 		return;
 	ledger_cancel_read(task->indicators->ledger, &task->read);
+	job_cancel(&task->copy);
 	if (task->snapshot) {
 		txn_abort(task->source.counters);
-		snapshot_pin(task->snapshot, -1);
+		snapshot_unpin(task->indicators);
 	}
+	buffer_clear(&task->households_text);
 	households_clear(&task->published);
 	buffer_clear(&task->result.bytes);
 	free(task);
+}
+
+static void use_snapshot(struct indicator_task *task, struct snapshot *h)
+{
+	task->snapshot = h;
+	task->read.begin = NULL;
+	snapshot_pin(h);
+	snapshot_describe(h, &task->source);
 }
 
 static int read_request(struct indicator_task *task, const Trac__IndicatorRequest *q,
@@ -228,13 +238,11 @@ static int read_request(struct indicator_task *task, const Trac__IndicatorReques
 		ledger_drop_counters(self->ledger);
 	if (!q->has_at)
 		return 0;
-	task->snapshot = snapshot_find(self, (struct span){ q->at.data, q->at.len }, false, f);
-	if (!task->snapshot)
+	struct snapshot *h = snapshot_find(self, (struct span){ q->at.data, q->at.len }, false, f);
+	if (!h)
 		return -1;
-	snapshot_pin(task->snapshot, 1);
-	task->read.begin = NULL;
-	snapshot_describe(task->snapshot, &task->source);
-	task->source.counters = snapshot_begin(task->snapshot, f);
+	use_snapshot(task, h);
+	task->source.counters = snapshot_begin(h, f);
 	return task->source.counters ? 0 : -1;
 }
 
@@ -270,6 +278,40 @@ struct indicator_task *indicators_begin_public(struct indicators *self, indicato
 		task->work = public_facts_write;
 		ledger_queue_read(self->ledger, &task->read);
 	}
+	return task;
+}
+
+/* Copies a slice, and passes the task to the worker when the copy is complete. */
+static void on_copy(void *ctx)
+{
+	struct indicator_task *task = ctx;
+	struct fault *f = &task->result.fault;
+	const int rc = snapshot_copy(task->snapshot, f);
+	if (rc == 0 && task->query.by_count)
+		task->source.counters = snapshot_begin(task->snapshot, f);
+	if (rc > 0)
+		job_schedule(&task->copy, 0);
+	else if (f->code)
+		finish(task, NULL);
+	else
+		ledger_queue_read(task->indicators->ledger, &task->read);
+}
+
+struct indicator_task *indicators_begin_snapshot(struct indicators *self,
+						 const Trac__HorizonRequest *q,
+						 indicators_done *done, void *ctx, struct fault *f)
+{
+	struct indicator_task *task = task_create(self, done, ctx, f);
+	struct snapshot *h = task ? snapshot_request(self, q, f) : NULL;
+	if (h)
+		use_snapshot(task, h);
+	if (!h || snapshot_prepare_reply(task, q, f) < 0) {
+		indicators_end(task);
+		return NULL;
+	}
+	task->work = snapshot_write_reply;
+	job_init(&task->copy, self->runtime, "copy the counters", on_copy, task);
+	job_schedule(&task->copy, 0);
 	return task;
 }
 

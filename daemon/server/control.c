@@ -204,6 +204,28 @@ static void do_indicators(struct client *c, const Trac__IndicatorRequest *q, str
 		reply_refusal(&f, b);
 }
 
+static void on_snapshot(void *ctx, struct indicator_result *r)
+{
+	if (r->fault.code)
+		reply_refusal(&r->fault, &r->bytes);
+	on_answered(ctx, &r->bytes);
+}
+
+static void do_snapshot(struct client *c, const Trac__Request *q, struct buffer *b)
+{
+	struct server *self = c->server;
+	struct fault f = { 0 };
+	if (query_needs_hubs(self->queries, q)) {
+		query_refuse_without_hubs(self->queries, TRAC__SHORTFALL__SHORTFALL_UNREACHABLE, b);
+		return;
+	}
+	c->evaluation = indicators_begin_snapshot(self->indicators, q->horizon, on_snapshot, c, &f);
+	if (c->evaluation)
+		channel_pause(c->channel, true);
+	else
+		reply_refusal(&f, b);
+}
+
 /* Reports on the request that the same process is waiting for on another connection. */
 static void do_progress(const struct client *asker, struct buffer *b)
 {
@@ -290,6 +312,10 @@ static void handle(struct client *c, Trac__Request **request, struct buffer *b)
 	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS
 	    && indicators_use_worker(self->indicators)) {
 		do_indicators(c, q->indicators, b);
+		return;
+	}
+	if (q->body_case == TRAC__REQUEST__BODY_HORIZON) {
+		do_snapshot(c, q, b);
 		return;
 	}
 	requests_answer(self, q, b);

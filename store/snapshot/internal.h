@@ -18,7 +18,17 @@ struct past {
 	uint64_t entries, folded;
 	unsigned row; /* the next entry to fold */
 	uint64_t at;
+	int64_t (*clock_ms)(void); /* NULL if there is no time limit */
+	int64_t end_ms;
+	struct {
+		struct txn *source; /* NULL unless the current counters are being copied */
+		unsigned range;     /* an index in the list of copy.c */
+		struct walk walk;
+	} copy;
 };
+
+/* True if the time that past_limit_time() allows is over. */
+bool past_is_late(const struct past *p);
 
 /* Call it after the last bound: orders the logs, and gives each entry a bit. */
 int past_prepare(struct past *p, struct fault *f);

@@ -25,6 +25,12 @@ static int root_at(struct txn *t, uint32_t log, struct log_end *end, struct faul
 {
 	struct tree_reader tree;
 	struct log_tree lt;
+	struct frontier whole;
+	/* The frontier saves several reads from the disk for each log. */
+	if (log_frontier(t, log, &whole) && whole.size == end->size) {
+		frontier_root(&whole, &end->root);
+		return 0;
+	}
 	log_tree(&lt, &tree, t, log);
 	if (tree_root(&tree, end->size, &end->root) == 0)
 		return 0;
@@ -105,6 +111,7 @@ void past_destroy(struct past *p)
 {
 	if (!p)
 		return;
+	past_cancel_copy(p);
 	lookup_close(p->lookup);
 	contest_clear(&p->bound);
 	free(p->first);
@@ -191,15 +198,15 @@ uint64_t past_entries(const struct past *p)
 	return p->entries;
 }
 
-int past_copy(struct past *p, struct txn *t, struct fault *f)
+void past_limit_time(struct past *p, int64_t (*clock_ms)(void), int64_t end_ms)
 {
-	struct txn *to = txn_begin(p->counters, true, f);
-	if (!to)
-		return -1;
-	counters_copy(t, to);
-	p->folded = p->entries;
-	p->row = p->bound.count;
-	return txn_commit(to, f);
+	p->clock_ms = clock_ms;
+	p->end_ms = end_ms;
+}
+
+bool past_is_late(const struct past *p)
+{
+	return p->clock_ms && p->clock_ms() >= p->end_ms;
 }
 
 int past_prepare(struct past *p, struct fault *f)
@@ -331,8 +338,11 @@ int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned ma
 		txn_abort(t);
 		return -1;
 	}
-	for (; !rc && max > 0 && p->row < p->bound.count; max--)
+	for (; !rc && max > 0 && p->row < p->bound.count; max--) {
 		rc = fold_next(p, t, to, rules, &tally, f);
+		if (past_is_late(p))
+			break;
+	}
 	tally_sort(&tally);
 	struct summaries summaries = { 0 };
 	tally_apply(&tally, to, &summaries);

@@ -19,14 +19,23 @@ struct past *past_create(struct store *s, struct index *x, const char *dir, bool
 			 struct fault *f);
 void past_destroy(struct past *p);
 /* Includes the first entries of a log. FAULT_ABSENT: this node lacks some. FAULT_UNPROVED: it has
- * other ones. Call it for each log, and then past_fold() or past_copy(). */
+ * other ones. Call it for each log, and then past_fold() or past_begin_copy(). */
 int past_bound(struct past *p, struct txn *t, const char *origin, const struct log_end *end,
 	       struct fault *f);
 uint64_t past_entries(const struct past *p);
+/* Makes past_fold() and past_copy() return early once that clock has reached end_ms. Each call
+ * still makes some progress. */
+void past_limit_time(struct past *p, int64_t (*clock_ms)(void), int64_t end_ms);
 /* Counts at most `max` entries. Returns the number that remain, or -1. */
 int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned max, struct fault *f);
-/* Copies the current counters, which must be up to date and match the bounds. */
-int past_copy(struct past *p, struct txn *t, struct fault *f);
+/* Begins to copy the counters of a read transaction, which must be up to date and match the bounds.
+ * It takes the transaction, and keeps it open until the copy ends, so the store may go on changing
+ * but its map cannot grow. */
+void past_begin_copy(struct past *p, struct txn *t);
+/* Copies about `max` bytes. Returns 1 if more remain, 0 at the end, or -1. */
+int past_copy(struct past *p, size_t max, struct fault *f);
+/* Ends the transaction of an unfinished copy, if there is one. Its counters are then useless. */
+void past_cancel_copy(struct past *p);
 /* Begins a read transaction on the counters. */
 struct txn *past_begin(struct past *p, struct fault *f);
 

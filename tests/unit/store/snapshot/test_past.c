@@ -114,8 +114,9 @@ static struct past *open_mark(struct store *s, struct index *x, const struct mar
 	for (unsigned i = 0; i < m->count; i++)
 		assert_int_equal(past_bound(p, t, m->log[i].origin, &m->log[i].end, &f), 0);
 	if (copy)
-		assert_int_equal(past_copy(p, t, &f), 0);
-	txn_abort(t);
+		past_begin_copy(p, t);
+	else
+		txn_abort(t);
 	return p;
 }
 
@@ -216,6 +217,15 @@ static void the_past_stays(void **state)
 			catch_up(g);
 			mark[i] = mark_now(s);
 			struct past *p = open_mark(s, x, &mark[i], true);
+			/* The store changes between the slices of the copy. */
+			int more;
+			for (unsigned n = 0; (more = past_copy(p, 1 + dice(2000), &f)) > 0; n++) {
+				if (n < 2) {
+					world_grow(&w, x, 3);
+					catch_up(g);
+				}
+			}
+			assert_int_equal(more, 0);
 			char *copy = told(past_begin(p, &f));
 			assert_string_equal(copy, mark[i].text);
 			free(copy);
