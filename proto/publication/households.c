@@ -101,9 +101,10 @@ static void cells_fill(struct cells *c, const struct households *h, unsigned fir
 	c->count = 0;
 	for (unsigned i = 0; i < h->count; i++) {
 		const struct household_row *r = &h->row[i];
+		if (r->month < first || r->month > last)
+			continue;
 		region_write(r->place, in);
-		if (r->month < first || r->month > last || (region && strcmp(region, in) != 0) ||
-		    (!late && is_late(h, r)))
+		if ((region && strcmp(region, in) != 0) || (!late && is_late(h, r)))
 			continue;
 		struct cell *to = cell_of(c, region ? r->place : in);
 		to->given += r->given;
@@ -194,6 +195,19 @@ static void cell_bound(struct cell *c, const struct cell *first, unsigned thresh
 }
 
 /* --- telling --- */
+
+/* Copies the rows of a month's quarter to `room`, so that the many sums of that quarter do not read
+ * those of all years. Returns the copy, or the whole table if memory is short. */
+static const struct households *select_quarter(const struct households *h, unsigned month,
+					       struct households *room)
+{
+	room->count = 0;
+	for (unsigned i = 0; i < h->count; i++) {
+		if (h->row[i].month / 3u == month / 3)
+			households_add(room, &h->row[i]);
+	}
+	return room->failed ? h : room;
+}
 
 struct telling {
 	const struct households *h;
@@ -337,11 +351,15 @@ void households_tell(const struct households *h, unsigned last, unsigned thresho
 		     void tell(void *ctx, const struct household_told *t), void *ctx)
 {
 	struct telling w = { .h = h, .threshold = threshold, .tell = tell, .ctx = ctx };
+	struct households room = { .count = 0 };
 	for (unsigned month = first_month(h, last) / 3 * 3; month <= last; month++) {
+		if (month % 3 == 0)
+			w.h = select_quarter(h, month, &room);
 		tell_month(&w, month);
 		if (month % 3 == 2)
 			tell_quarter(&w, month - 2);
 	}
+	households_clear(&room);
 }
 
 /* Visits the regions of a month, or the départements of a region in a quarter, whose number of
@@ -372,24 +390,29 @@ void households_tell_late(const struct households *kept, const struct households
 			  unsigned last, void tell(void *ctx, const struct household_told *t),
 			  void *ctx)
 {
-	const struct telling w = { .h = kept, .tell = tell, .ctx = ctx };
+	struct telling w = { .tell = tell, .ctx = ctx };
+	struct households kept_room = { .count = 0 }, now_room = { .count = 0 };
 	struct cells regions, frozen;
 	for (unsigned month = first_month(now, first_month(kept, last) - 1); month <= last;
 	     month++) {
-		const struct household_told country = tell_changed(&w, now, month, NULL);
+		const struct households *counted = select_quarter(now, month, &now_room);
+		w.h = select_quarter(kept, month, &kept_room);
+		const struct household_told country = tell_changed(&w, counted, month, NULL);
 		if (country.late || country.withdrawn)
 			tell(ctx, &country);
 		if (month % 3 != 2)
 			continue;
-		cells_fill(&regions, now, month - 2, month, NULL, false);
-		cells_fill(&frozen, kept, month - 2, month, NULL, false);
+		cells_fill(&regions, counted, month - 2, month, NULL, false);
+		cells_fill(&frozen, w.h, month - 2, month, NULL, false);
 		for (unsigned i = 0; i < frozen.count; i++)
 			cell_of(&regions, frozen.cell[i].place);
 		for (unsigned i = 0; i < regions.count; i++) {
 			if (*regions.cell[i].place)
-				tell_changed(&w, now, month - 2, regions.cell[i].place);
+				tell_changed(&w, counted, month - 2, regions.cell[i].place);
 		}
 	}
+	households_clear(&kept_room);
+	households_clear(&now_room);
 }
 
 /* --- keeping --- */
