@@ -9,7 +9,7 @@
 #include "proto/event/event.h"
 #include "tests/bench/measure.h"
 
-#define MONTHS_MAX 24
+#define MONTHS_MAX 120
 #define REPORT_BYTES_MAX (1 << 20)
 #define DAY_MS INT64_C(86400000)
 

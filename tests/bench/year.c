@@ -6,6 +6,9 @@
  *	     [LINK_KEY]                          households are only in reports to this hub
  *	year truth EVENTS                        prints what the figures of the year must be:
  *	                                         figure, month, département, number
+ *
+ * The year is 2025. With --years N before the command, the events are spread over N years instead,
+ * of which the last is 2026.
  */
 #include <sodium.h>
 #include <stdio.h>
@@ -21,9 +24,23 @@
 
 #define SEED 2025
 #define PATH_ROOM 4096
-#define MONTHS 16
+#define YEARS_MAX 10
+#define MONTHS (12 * YEARS_MAX)
+/* 30 September 2026. Lives that begin by then end in the same year. */
+#define LAST_DAY 20726
 /* Lives that begin in 2025 end until March 2026. */
 static struct country year = { .first_day = 20089, .days = 365 };
+static unsigned first_year = 2025;
+
+static void set_years(uint64_t years)
+{
+	if (years < 1 || years > YEARS_MAX)
+		die("--years must be between 1 and %d", YEARS_MAX);
+	first_year = 2027 - (unsigned)years;
+	struct tm first = { .tm_year = (int)first_year - 1900, .tm_mday = 1 };
+	year.first_day = (unsigned)(timegm(&first) / 86400);
+	year.days = LAST_DAY + 1 - year.first_day;
+}
 
 /* --- seed --- */
 
@@ -95,7 +112,7 @@ static unsigned month_of(unsigned day)
 	struct tm date;
 
 	gmtime_r(&at, &date);
-	return (unsigned)(date.tm_year - 125) * 12 + (unsigned)date.tm_mon;
+	return ((unsigned)date.tm_year + 1900 - first_year) * 12 + (unsigned)date.tm_mon;
 }
 
 static void truth(uint64_t events)
@@ -119,9 +136,9 @@ static void truth(uint64_t events)
 		for (unsigned month = 0; month < MONTHS; month++) {
 			for (unsigned w = 0; w < WORKSHOPS; w++) {
 				if (count[g][month][w])
-					printf("%s,%u-%02u,%s,%llu\n", name[g], 2025 + month / 12,
-					       month % 12 + 1, workshop_department(w),
-					       count[g][month][w]);
+					printf("%s,%u-%02u,%s,%llu\n", name[g],
+					       first_year + month / 12, month % 12 + 1,
+					       workshop_department(w), count[g][month][w]);
 			}
 		}
 	}
@@ -129,11 +146,17 @@ static void truth(uint64_t events)
 
 int main(int argc, char **argv)
 {
+	if (argc > 3 && !strcmp(argv[1], "--years")) {
+		set_years(number_of(argv[2]));
+		argc -= 2;
+		argv += 2;
+	}
 	if ((argc == 6 || argc == 7) && !strcmp(argv[1], "seed"))
 		seed(argv[2], argv[3], argv[4], number_of(argv[5]), argv[6]);
 	else if (argc == 3 && !strcmp(argv[1], "truth"))
 		truth(number_of(argv[2]));
 	else
-		die("usage: year seed NETWORK HOME MEMBERS EVENTS [LINK_KEY] | year truth EVENTS");
+		die("usage: year [--years N] seed NETWORK HOME MEMBERS EVENTS [LINK_KEY]\n"
+		    "       year [--years N] truth EVENTS");
 	return 0;
 }
