@@ -47,8 +47,9 @@ static void print_horizon(struct context *c, const struct indicator_table *a)
 				      "each month, for past months)\n"),
 			    number_text(r->all_unattributed, c->french, n[2]));
 	if (r->any_silent)
-		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "
-				      "incomplete: see trac workshops\n"));
+		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, or its log has "
+				      "forked, so sums may be incomplete: see trac workshops and "
+				      "trac evidence\n"));
 	if (r->large)
 		wrap_format(c->out, _("devices that are left out, because they have too many events: "
 				      "%s (see trac status)\n"),

@@ -25,6 +25,7 @@
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/history/history.h"
+#include "proto/members/final.h"
 #include "proto/members/policy.h"
 #include "proto/verdict/verdict.h"
 
@@ -485,6 +486,12 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 	}
 }
 
+static uint64_t count_valid(const struct closed_log *final, const struct member *author)
+{
+	const bool has_void = final->epoch == author->epoch && final->size > author->revoked_from;
+	return has_void ? author->revoked_from : final->size;
+}
+
 /* The forked logs that the view depends on. */
 static void print_forks(const struct view *v, bool french, FILE *out)
 {
@@ -498,9 +505,8 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		const struct proved_fork *fork = &b->fork[i];
 		const struct fork_evidence *e = &fork->evidence;
-		const struct closed_log *closed = NULL;
+		const struct closed_log *closed = registry_final_of(b->registry, fork->origin);
 		char small[NUMBER_TEXT], large[NUMBER_TEXT];
-		struct log_id id;
 		fprintf(out, _("  the log %s has two signed branches, with %s and %s entries"),
 			safe_log(fork->origin), number_text(e->small.head.size, french, small),
 			number_text(e->large.head.size, french, large));
@@ -521,15 +527,13 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		if (!fork->author)
 			continue;
 		/* which of its entries count */
-		log_id_of(fork->origin, &id);
-		registry_author(b->registry, &id, &closed);
 		if (closed)
 			fprintf(out,
 				_("    The log exists in two conflicting versions, and the "
 				  "network's authority chose one.\n"
 				  "    The first %s entries of that version are valid, as are "
 				  "entries common to both versions.\n"),
-				number_text(closed->size, french, small));
+				number_text(count_valid(closed, fork->author), french, small));
 		else
 			fputs(_("    The log exists in two conflicting versions. Until the "
 				"network's authority chooses one,\n"

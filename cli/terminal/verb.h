@@ -175,6 +175,7 @@ bool spelling_is_abbreviation(const struct spelling *s);
 	X(member_move, CORE, AUTHORITY) \
 	X(member_delegate, CORE, AUTHORITY) \
 	X(member_epoch, CORE, AUTHORITY) \
+	X(member_settle, CORE, AUTHORITY) \
 	X(guardian_init, CORE, AUTHORITY) \
 	X(guardian_name, CORE, AUTHORITY) \
 	X(guardian_sign, CORE, AUTHORITY) \

@@ -181,6 +181,7 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 int verify_doubts(const struct view *v, const char *path, struct fault *f)
 {
 	const unsigned all = v->proved + v->pending + v->revoked + v->orphans;
+	const unsigned unsigned_count = bundle_count_unsigned(&v->bundle);
 	if (bundle_members_forked(&v->bundle))
 		return fault_set(f, FAULT_UNPROVED, "%s: the member log of %s has forked into two "
 						    "conflicting histories, so revocations may be "
@@ -190,19 +191,15 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 	if (v->contested)
 		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are in only one of the "
 						    "two conflicting histories of a forked log. "
-						    "Ask the member that wrote them which history "
-						    "is valid", path, v->contested, all);
-	if (v->pending)
+						    "Ask for a new file once the authority has "
+						    "chosen one", path, v->contested, all);
+	if (unsigned_count)
 		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, because "
 						    "their author has not signed them yet. Ask for "
 						    "a new file once they are signed. Other "
 						    "entries that are void (author revoked): %u",
-						    path, v->pending,
-				 all, v->revoked);
-	if (v->revoked)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are void, because the "
-						    "authority has revoked their author",
-						    path, v->revoked, all);
+						    path, unsigned_count,
+				 all, v->pending + v->revoked - unsigned_count);
 	return 0;
 }
 
@@ -370,11 +367,12 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 						      "every check."),
 		ink(c->out, INK_PLAIN));
 	bool said = false;
-	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
+	say_doubt(c, &said, _("events that their author has not signed yet"),
+		  bundle_count_unsigned(&v->bundle));
 	say_doubt(c, &said, _("events that are void because their author was revoked"), v->revoked);
 	say_doubt(c, &said, _("events from a log with two conflicting histories"), v->contested);
-	say_doubt(c, &said, _("signed events from a log that was later closed and replaced, with "
-			      "no proof that the log kept them"),
+	say_doubt(c, &said, _("signed events that are not proved to be in the final version of "
+			      "their author's log"),
 			    v->orphans);
 	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
 			      "cannot read"), v->unreadable);

@@ -118,6 +118,11 @@ static void say_proved(const struct context *c, const struct verified_certificat
 		"authors' signed logs: %s",
 		v->proved), number_text(v->proved, c->french, n));
 	said_print(c->out, _("Proved:      "), text);
+	snprintf(text, sizeof text, _("%s: %s"),
+		 _("events that are void because their author was revoked"),
+		 number_text(v->revoked, c->french, n));
+	if (v->revoked)
+		said_print(c->out, _("Beware:      "), text);
 	if (is_standalone(registry_network(v->bundle.registry)))
 		said_print(c->out, _("Cosigned:    "),
 			_("no third party has cosigned, because the workshop belongs to no "

@@ -8,6 +8,7 @@
 #include "proto/base/array.h"
 #include "proto/fork/evidence.h"
 #include "proto/members/cosign.h"
+#include "proto/members/final.h"
 
 #define COLUMNS_MAX 12
 #define FIRST_CAPACITY 8
@@ -145,7 +146,7 @@ bool log_table_add_members(struct log_table *t)
 			break;
 		is_fork_closed |= t->row[log_table_find(t, &closed->log)].other_branch != NO_ROW;
 	}
-	return is_fork_closed;
+	return is_fork_closed || log_table_lacks_any_final(t);
 }
 
 static void add_second_branch(struct log_table *t, uint32_t row)
@@ -219,12 +220,10 @@ uint32_t log_table_sorted(const struct log_table *t, unsigned position)
 const struct closed_log *log_table_final(const struct log_table *t, uint32_t row)
 {
 	const struct log_row *log = &t->row[row];
-	const struct closed_log *closed = NULL;
-	if (log->other_branch != NO_ROW)
-		registry_author(t->registry,
-				&t->row[log->is_second_branch ? log->other_branch : row].id,
-				&closed);
-	return closed;
+	if (log->other_branch == NO_ROW)
+		return NULL;
+	return registry_final(t->registry,
+			      &t->row[log->is_second_branch ? log->other_branch : row].id);
 }
 
 bool log_table_holds_final(const struct log_table *t, uint32_t row)

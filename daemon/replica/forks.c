@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "daemon/replica/internal.h"
+#include "proto/members/final.h"
 
 /* A view of the intake's log, with the evidence to which it points. */
 struct view {
@@ -136,12 +137,9 @@ void forks_compare_branches(const struct replica *r, const struct gossip_effect 
 static bool is_final(const struct intake *in, const struct checkpoint *c)
 {
 	char origin[ORIGIN_MAX + 1];
-	const struct closed_log *closed = NULL;
-	struct log_id id;
 	branch_main(in->log.origin, origin);
-	log_id_of(origin, &id);
-	registry_author(in->r->registry, &id, &closed);
-	return closed && closed->size == c->size && hash_equal(&closed->root, &c->root);
+	const struct closed_log *final = registry_final_of(in->r->registry, origin);
+	return final && final->size == c->size && hash_equal(&final->root, &c->root);
 }
 
 /* The author may have signed more of the chosen branch than the evidence shows. It is not known

@@ -3,8 +3,11 @@
 
 #include <stdlib.h>
 
+#include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
+#include "proto/members/final.h"
 #include "proto/wire/unpack.h"
+#include "store/validity/validity.h"
 
 static void on_question(void *ctx, uint32_t link, const struct gossip *g)
 {
@@ -73,16 +76,43 @@ void server_set_reloader(struct server *self, server_reloader *reload, void *ctx
 	self->reloader.ctx = ctx;
 }
 
+/* States which history a valid revocation keeps, so that no later fork can take from it. */
+static int state_final(struct server *self, const Trac__Revoke *revoke, struct fault *f)
+{
+	const struct member *m = registry_by_name(self->registry, revoke->name);
+	struct buffer statement = { .max = ENTRY_SIZE_MAX };
+	struct checkpoint version;
+	if (!member_may_link(m) || revoke->from_index == 0)
+		return 0;
+	ledger_settle(self->ledger);
+	struct txn *t = txn_begin(ledger_store(self->ledger), false, f);
+	if (!t)
+		return -1;
+	const bool has_entries = contest_choose_final(t, self->registry, m, revoke->from_index,
+						      false, &version);
+	txn_abort(t);
+	if (!has_entries)
+		return 0;
+	int rc = final_write(&statement, m, m, &version, clock_wall_ms(), f);
+	if (rc == 0)
+		rc = replication_add_statement(self->replication,
+					       (struct span){ statement.data, statement.used }, f);
+	buffer_clear(&statement);
+	return rc;
+}
+
 static void answer_state(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	struct buffer statement;
 	struct fault f = { 0 };
 	buffer_init(&statement, ENTRY_SIZE_MAX);
 	pack(q->state, &statement);
-	const int rc = replication_add_statement(self->replication,
-						 (struct span){ statement.data, statement.used },
-						 &f);
-	if (rc < 0)
+	const struct span bytes = { statement.data, statement.used };
+	const bool revokes = q->state->body_case == TRAC__STATEMENT__BODY_REVOKE
+			     && replication_check_authority(self->replication, &f) == 0
+			     && registry_check(self->registry, bytes, &f) == 0;
+	if ((revokes && state_final(self, q->state->revoke, &f) < 0)
+	    || replication_add_statement(self->replication, bytes, &f) < 0)
 		reply_refusal(&f, b);
 	else
 		reply_done(b);

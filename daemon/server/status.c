@@ -8,6 +8,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/server/internal.h"
+#include "proto/members/final.h"
 #include "proto/wire/unpack.h"
 #include "store/home/sql_state.h"
 #include "store/log/branch.h"
@@ -44,24 +45,14 @@ struct told_forks {
 	size_t event_count, event_bytes;
 };
 
-static const struct closed_log *find_end(const struct registry *r, struct txn *t, uint32_t log)
-{
-	const struct closed_log *closed = NULL;
-	char origin[ORIGIN_MAX + 1];
-	struct log_id id;
-	if (log_origin(t, log, origin)) {
-		log_id_of(origin, &id);
-		registry_author(r, &id, &closed);
-	}
-	return closed;
-}
-
 /* Adds the events of one branch that do not count. Reports and other entries of tracd have no
  * body. */
-static void list_discarded(struct told_forks *t, uint32_t log, Trac__Fork *fork)
+static void list_discarded(struct told_forks *t, uint32_t log, uint64_t void_from, Trac__Fork *fork)
 {
 	const uint64_t counted_end = t->counted[log].to > t->counted[log].from ? t->counted[log].to
 									       : 0;
+	if (counted_end >= void_from)
+		return; /* The rest of this branch is void, not discarded. */
 	for (uint64_t i = counted_end > fork->common ? counted_end : fork->common;
 	     i < log_size(t->txn, log); i++) {
 		Trac__Event *e = event_stored(t->txn, (struct position){ log, i });
@@ -82,15 +73,21 @@ static void list_discarded(struct told_forks *t, uint32_t log, Trac__Fork *fork)
 
 static void fill_outcome(struct told_forks *t, uint32_t log, uint32_t branch, Trac__Fork *fork)
 {
-	const struct closed_log *end = find_end(t->standing.registry, t->txn, log);
-	SET(fork, settled, end != NULL);
-	if (!end || !t->counted || !branch || fork->branch_held < fork->branch_size
-	    || (t->counted[log].to < end->size && t->counted[branch].to < end->size))
+	const struct registry *r = t->standing.registry;
+	const struct closed_log *end = registry_final_of(r, fork->origin);
+	const struct member *m = log_author(r, t->txn, log);
+	SET(fork, settled, registry_settles_fork(r, fork->origin, fork->common));
+	if (!fork->settled || !t->counted || !branch || fork->branch_held < fork->branch_size)
+		return;
+	const uint64_t void_from = strcmp(m->origin, fork->origin) == 0 ? m->revoked_from
+									: REVOKED_NEVER;
+	const uint64_t size = end && end->size < void_from ? end->size : void_from;
+	if (t->counted[log].to < size && t->counted[branch].to < size)
 		return;
 	fork->has_discarded = true;
 	fork->discarded_event = t->event + t->event_count;
-	list_discarded(t, log, fork);
-	list_discarded(t, branch, fork);
+	list_discarded(t, log, void_from, fork);
+	list_discarded(t, branch, void_from, fork);
 }
 
 static void answers_fill(struct told_forks *t, uint32_t log, bool proof)

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/members/final.h"
 #include "proto/tree/nearby.h"
 #include "proto/wire/unpack.h"
 
@@ -188,7 +189,7 @@ struct proving {
 	const struct closed_log *closed;   /* NULL: the author's current log */
 	bool is_signed;
 	struct head head;               /* when is_signed */
-	bool has_end;                   /* of closed: the signed tree begins with what was closed */
+	bool has_end;                   /* The signed tree begins with the log's final version. */
 	struct path_cache path;
 };
 
@@ -197,10 +198,10 @@ struct proving {
  * log. The author may have signed another history, or a shorter one. Then no entry of it leads to
  * that end.
  */
-static int prove_end(struct proving *p, struct fault *f)
+static int prove_end(const struct registry *r, struct proving *p, struct fault *f)
 {
 	const Trac__ProvedLog *log = p->log;
-	const struct closed_log *c = p->closed;
+	const struct closed_log *c = registry_final_of(r, log->origin);
 	struct proof proof;
 	p->has_end = c && p->is_signed &&
 		bundle_proof(&proof, log->end_proof, log->n_end_proof) == 0 &&
@@ -225,6 +226,7 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 	out->branch = p->log->branch;
 	out->index = e->index;
 	out->bytes = span_from(&e->bytes);
+	out->counts = p->closed || member_entry_valid(p->author, e->index);
 	if (e->pending) {
 		/* what is pending claims nothing, and must not look as if */
 		if (e->n_proof > 0 || p->log->branch || (p->is_signed && e->index < p->head.c.size))
@@ -234,8 +236,7 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 				"presents that entry as signed",
 					 p->log->origin, e->index);
 		/* a void entry can never be signed, so it is not pending */
-		out->proof = p->closed || member_entry_valid(p->author, e->index) ?
-			LINE_PENDING : LINE_REVOKED;
+		out->proof = out->counts ? LINE_PENDING : LINE_REVOKED;
 		return 0;
 	}
 	if (!p->is_signed)
@@ -254,7 +255,7 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 	if (p->closed)
 		out->proof = p->has_end && e->index < p->closed->size ? LINE_PROVED : LINE_ORPHAN;
 	else
-		out->proof = member_entry_valid(p->author, e->index) ? LINE_PROVED : LINE_REVOKED;
+		out->proof = out->counts ? LINE_PROVED : LINE_REVOKED;
 	return 0;
 }
 
@@ -267,6 +268,7 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 	to->branch = p->log->branch;
 	to->author = p->author;
 	to->first = b->count;
+	to->has_end = p->has_end;
 	if (!p->is_signed)
 		return 0;
 	if (cosign_read(&to->vouches, &p->head.note, b->registry, f)) {
@@ -329,12 +331,11 @@ static int prove_log(struct opened_bundle *b, const Trac__ProvedLog *log, struct
 	if (p.is_signed &&
 	    registry_open(b->registry, &id, span_from(&log->checkpoint), &p.head, f))
 		return fault_prefix(f, "log \"%s\"", log->origin);
-	if (prove_end(&p, f) || prove_vouches(b, &p, f) || prove_older(b, &p, f))
+	if (prove_end(b->registry, &p, f) || prove_vouches(b, &p, f) || prove_older(b, &p, f))
 		return -1;
 	for (size_t i = 0; i < log->n_entry; i++) {
 		if (prove_entry(&p, log->entry[i], &b->entry[b->count], f))
 			return -1;
-		b->entry[b->count].counts = b->entry[b->count].proof != LINE_REVOKED;
 		b->count++;
 		b->log[b->log_count - 1].count++;
 	}
@@ -478,6 +479,14 @@ int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct r
 		return 0;
 	bundle_clear(b);
 	return -1;
+}
+
+unsigned bundle_count_unsigned(const struct opened_bundle *b)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < b->count; i++)
+		count += b->entry[i].tree_size == 0;
+	return count;
 }
 
 unsigned bundle_epoch(const struct proved_entry *e)

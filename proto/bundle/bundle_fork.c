@@ -1,6 +1,6 @@
 /*
  * Forks in a bundle: verifies the evidence, and marks the entries that the other branch may not
- * have.
+ * have. A failed wipe counts even then, and also if it is void.
  */
 #include "proto/bundle/bundle.h"
 
@@ -10,6 +10,7 @@
 
 #include "proto/event/event.h"
 #include "proto/event/wipe.h"
+#include "proto/members/final.h"
 #include "proto/wire/unpack.h"
 
 /* The member whose log that is, NULL for the member log; false: it is no log of r. */
@@ -67,35 +68,39 @@ static bool is_of(const struct fork_evidence *e, uint64_t size, const struct has
 	return is_head(&e->small.head, size, root) || is_head(&e->large.head, size, root);
 }
 
-/* True if a forked entry counts: it leads to the end at which the member log closed its log, by
- * the same rule as in store/lookup/lookup.h, or it is pending and will be part of the log that
- * continues. */
-static bool is_settled(const struct proved_entry *e)
-{
-	return e->proof == LINE_PENDING || (e->closed && e->proof == LINE_PROVED);
-}
-
-static bool counts_despite_fork(const struct proved_entry *e)
+static bool is_failure(const struct proved_entry *e)
 {
 	struct fault ignored;
-	Trac__Event *event = e->proof == LINE_REVOKED ? NULL : event_open(e->bytes, &ignored);
+	Trac__Event *event = event_open(e->bytes, &ignored);
 	const bool counts = event && event_counts_despite_fork(event);
 	unpack_free(event);
 	return counts;
 }
 
+/* Marks an entry that the other branch is not proved to have. It counts if it is in the final
+ * version, by the same rule as in store/validity, or if it is pending and will be part of the log
+ * that continues. */
+static void contest_entry(struct proved_entry *e, const struct proved_log *l,
+			  const struct closed_log *final)
+{
+	if (final && e->proof == LINE_PROVED && !(l->has_end && e->index < final->size))
+		e->proof = LINE_ORPHAN;
+	e->is_forked = true;
+	e->contested = !final && e->proof != LINE_REVOKED;
+	e->counts = e->proof == LINE_PENDING || (final && e->proof == LINE_PROVED) || is_failure(e);
+}
+
 static void contest_log(struct opened_bundle *b, const struct proved_log *l,
 			const struct fork_evidence *fork)
 {
+	const struct closed_log *final = registry_final_of(b->registry, l->origin);
 	for (unsigned i = l->first; i < l->first + l->count; i++) {
 		struct proved_entry *e = &b->entry[i];
 
 		if (e->branch || e->index >= fork->common) {
-			e->is_forked = true;
-			e->contested = !e->closed;
+			contest_entry(e, l, final);
 			/* the log itself has the common entries, and they count there */
-			e->counts = e->index >= fork->common &&
-				(is_settled(e) || counts_despite_fork(e));
+			e->counts &= e->index >= fork->common;
 			continue;
 		}
 		/* The log was closed at one of the two heads and this is the other one: the common
@@ -136,6 +141,8 @@ static int check_branches(const struct opened_bundle *b, struct fault *f)
 int bundle_forks(struct opened_bundle *b, struct fault *f)
 {
 	const Trac__Bundle *m = b->message;
+	for (unsigned i = 0; i < b->count; i++)
+		b->entry[i].counts = b->entry[i].counts || is_failure(&b->entry[i]);
 	if (m->n_fork > LOGS_MAX)
 		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it has %zu forked "
 						 "logs, and the limit is %d", m->n_fork, LOGS_MAX);

@@ -154,6 +154,16 @@ void backlog_add_workshop(struct backlog *b, const char *structure, const char *
 	find_or_add(b, &key);
 }
 
+void backlog_add_fork(struct backlog *b, const char *structure, const char *department)
+{
+	struct backlog_item key = { PUBLIC_FIRST_MONTH, .counts.is_silent = true };
+	snprintf(key.department, sizeof key.department, "%s", department);
+	snprintf(key.structure, sizeof key.structure, "%s", structure);
+	struct backlog_counts *counts = find_or_add(b, &key);
+	if (counts)
+		counts->is_forked = true;
+}
+
 static bool is_open(const struct backlog_counts *c)
 {
 	return c->unattributed || c->withdrawn || c->is_silent;
@@ -180,7 +190,8 @@ static bool is_selected(const struct backlog_item *at, const struct backlog_scop
 		return false;
 	/* A silent workshop is assumed to serve its own département. */
 	const char *goes_to = at->counts.is_silent ? at->department : at->destination;
-	if (s->destination && *goes_to && !area_contains(s->destination, goes_to))
+	if (s->destination && *goes_to && !at->counts.is_forked
+	    && !area_contains(s->destination, goes_to))
 		return false;
 	return (!s->place || area_contains(s->place, at->department))
 	       && (!s->area || area_contains(s->area, at->department));
@@ -194,6 +205,7 @@ static void counts_add(struct backlog_counts *to, const struct backlog_counts *c
 	to->withdrawn += c->withdrawn;
 	to->hides_prices |= c->hides_prices;
 	to->is_silent |= c->is_silent;
+	to->is_forked |= c->is_forked;
 	to->is_unfinished |= c->is_unfinished;
 }
 
@@ -239,7 +251,7 @@ static void summarize(const struct backlog *b, unsigned last, struct backlog *ou
 		    || (*at->destination && out->lacks_destinations))
 			continue;
 		memcpy(key.destination, at->destination, sizeof key.destination);
-		if (at->counts.is_silent)
+		if (at->counts.is_silent && !at->counts.is_forked)
 			memcpy(key.department, at->department, sizeof key.department);
 		struct backlog_counts *to = find_or_add(out, &key);
 		if (to)

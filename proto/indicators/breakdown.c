@@ -156,6 +156,7 @@ struct qualified figure_qualify(const struct figure *g, const uint64_t measure[M
 						 && (open->is_silent
 						     || is_partly_recorded(g, measure, group)),
 				   .is_unbounded = is_ratio };
+	d.is_partial |= open->is_forked;
 	if (!needs_reports(g, group))
 		return figure_status_of(numerator, &d);
 	/* No report has delays, or numbers for each prescriber. */

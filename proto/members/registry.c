@@ -185,6 +185,8 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 		r->closed[r->closed_count++] = c.closed;
 		reorder(r, BY_LOG, c.target);
 	}
+	if (c.is_final)
+		registry_keep_final(r, &c.closed);
 	apply_keys(r, &c);
 	if (index == 0)
 		r->keeps_households = statement.data[0] == FOUND_TAG;
@@ -222,6 +224,7 @@ void registry_destroy(struct registry *r)
 	if (r) {
 		free(r->member);
 		free(r->closed);
+		free(r->final);
 		free(r->past);
 	}
 	free(r);

@@ -124,12 +124,17 @@ static int from_move(const struct registry *r, const Trac__Statement *s,
 	if (!member_may_link(c->target))
 		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its address cannot be "
 				 "changed", c->target->name);
+	const size_t count = s->move->n_address;
+	if (count > 0 && change_final(r, s->move->address[count - 1], c)) {
+		struct member unused = *c->target;
+		return member_addresses(&unused, count, s->move->address, f);
+	}
 	uint64_t *former = c->member.former_address;
 	for (unsigned i = c->target->address_count; i-- > 0;) {
 		memmove(former + 1, former, sizeof c->member.former_address - sizeof *former);
 		former[0] = hash_text(c->target->address[i]);
 	}
-	return member_addresses(&c->member, s->move->n_address, s->move->address, f);
+	return member_addresses(&c->member, count, s->move->address, f);
 }
 
 /* Closes the member's log at a trusted size and root, and starts the next one. */

@@ -35,6 +35,8 @@ struct registry {
 	struct member *member;          /* owned; room of them */
 	unsigned closed_count, closed_room;
 	struct closed_log *closed;      /* owned */
+	unsigned final_count, final_room;
+	struct closed_log *final;       /* owned; the stated versions (final.h), one for each log */
 	unsigned past_count, past_room;
 	struct past_key *past;          /* owned; those of one log by rising size */
 	struct guardians guardians;     /* needs is 0: none */
@@ -51,6 +53,7 @@ struct change {
 	struct member *target;          /* borrowed from the registry */
 	struct member member;           /* its new value */
 	bool closes;                    /* closes its log: closed is set */
+	bool is_final;                  /* states a final version instead: closed is set */
 	struct closed_log closed;
 	unsigned past_count;            /* keys that it replaces: one, or two of the authority */
 	struct past_key past[2];
@@ -75,6 +78,10 @@ int change_succeed(const struct registry *r, const Trac__Statement *s, struct ch
 		   struct fault *f);
 int change_delegate(const struct registry *r, const Trac__Statement *s, struct change *c,
 		    struct fault *f);
+/* Returns true if the address states a final version (final.h), and then fills c. */
+bool change_final(const struct registry *r, const char *address, struct change *c);
+/* Stores a final version, in place of an earlier one of the same log. */
+void registry_keep_final(struct registry *r, const struct closed_log *final);
 /* Checks that a hub may request this admission, and sets c->member.by. */
 int check_petition(const struct registry *r, const Trac__Admit *admit, struct change *c,
 		   struct fault *f);

@@ -8,6 +8,7 @@
 #include "proto/wire/unpack.h"
 #include "store/counters/internal.h"
 #include "store/db/guard.h"
+#include "store/validity/validity.h"
 #include "store/watchlist/watchlist.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -242,6 +243,25 @@ static void read_workshops(const struct counters_source *s, struct evaluation *e
 	}
 }
 
+struct fork_reading {
+	const struct horizon_text *snapshot;
+	struct backlog *backlog;
+};
+
+/* A snapshot must give the same answer later. It was made during the doubt if it has exactly the
+ * common entries. */
+static void add_fork(void *ctx, const struct open_fork *fork)
+{
+	const struct fork_reading *r = ctx;
+	const struct horizon_log *log = r->snapshot ? horizon_find(r->snapshot, fork->origin)
+						    : NULL;
+	char department[4];
+	if (r->snapshot && (log ? log->size : 0) != fork->common)
+		return;
+	commune_department(fork->author->commune, department);
+	backlog_add_fork(r->backlog, fork->author->name, department);
+}
+
 int counters_evaluate(const struct counters_source *s, const struct indicator_query *q,
 		      struct evaluation *out, struct fault *f)
 {
@@ -249,6 +269,8 @@ int counters_evaluate(const struct counters_source *s, const struct indicator_qu
 	out->large = watch_count(s->counters, WATCH_LARGE, q->cells.structure);
 	read_hand_overs(s, &q->cells, &out->backlog);
 	read_workshops(s, out);
+	contest_visit_open(s->logs, s->registry, add_fork,
+			   &(struct fork_reading){ s->snapshot, &out->backlog });
 	out->sum = read_sum(s, out, q);
 	struct indicator_query total;
 	const bool needs_total = out->sum && evaluation_needs_total(out, &total);

@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/wipe.h"
 #include "proto/members/confirmed.h"
+#include "proto/members/final.h"
 #include "proto/members/standalone.h"
 #include "store/log/branch.h"
 #include "store/validity/validity.h"
@@ -51,10 +53,8 @@ static bool is_revoked(void *ctx, const char *member)
 static bool closed(void *ctx, const char *origin, struct log_end *end)
 {
 	const struct standing *s = ctx;
-	const struct closed_log *log;
-	struct log_id id;
-	log_id_of(origin, &id);
-	if (!registry_author(s->registry, &id, &log) || !log || strcmp(log->origin, origin))
+	const struct closed_log *log = registry_final_of(s->registry, origin);
+	if (!log)
 		return false;
 	*end = (struct log_end){ log->size, log->root };
 	return true;
@@ -92,14 +92,15 @@ int standing_add_event(struct history *h, const struct figures_rules *rules, con
 	char name[MEMBER_NAME_MAX + 1] = "";
 	const bool is_valid = rules->author(rules->ctx, origin, index, name);
 	const bool is_link = e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED;
+	const bool is_revoked = rules->is_revoked && rules->is_revoked(rules->ctx, name);
 	const struct life_input input = {
 		.event = e,
 		.author = name,
 		.epoch = epoch_of(origin),
 		.index = index,
-		.valid = is_valid,
+		.valid = is_valid || (is_revoked && event_counts_despite_fork(e)),
 		.is_by_hub = is_link && rules->is_hub && rules->is_hub(rules->ctx, name),
-		.is_revoked = rules->is_revoked && rules->is_revoked(rules->ctx, name),
+		.is_revoked = is_revoked,
 	};
 	return history_add(h, &input);
 }

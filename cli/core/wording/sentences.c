@@ -174,7 +174,8 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 				   "always counts")
 			       : _("not counted: this event is from a discarded version of its author's log");
 	if (e->proof == LINE_REVOKED)
-		return _("not counted: this event's author was revoked from the network");
+		return e->counts ? _("void because its author was revoked, but a failure always counts")
+			: _("not counted: this event's author was revoked from the network");
 	if (e->proof == LINE_ORPHAN)
 		return _("in doubt: this event comes from an old log that its author has since "
 			 "replaced");

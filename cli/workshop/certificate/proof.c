@@ -233,27 +233,37 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 			 w->proof.choice.year);
 }
 
-/* Returns the name of a device with an event that is in doubt or void. */
-static const char *name_doubtful(const struct view *v, char out[TEXT_MAX + 1])
+/* Refuses a certificate with events in doubt, and says who can end the doubt. */
+static int refuse_forked(const struct view *v, struct fault *f)
 {
+	const struct proved_entry *e = v->bundle.entry;
 	const struct life_line *line;
-	*out = '\0';
-	for (unsigned life = 0, n = 0; !*out && (line = lives_next(&v->lives, &life, &n));) {
-		const struct proved_entry *e = view_entry(v, line);
-		const Trac__Event *event = line->input->event;
-		if (!e->contested && e->proof != LINE_REVOKED)
-			continue;
-		if (event->n_device > 0 && event->device[0]->value)
-			snprintf(out, TEXT_MAX + 1, "%s", safe(event->device[0]->value));
+	const char *device = NULL;
+	while (!e->contested)
+		e++;
+	for (unsigned life = 0, n = 0; !device && (line = lives_next(&v->lives, &life, &n));) {
+		const struct proved_entry *at = view_entry(v, line);
+		if (at->contested && at->author == e->author && line->input->event->n_device > 0)
+			device = line->input->event->device[0]->value;
 	}
-	return *out ? out : "?";
+	if (!member_may_link(e->author))
+		return fault_set(f, FAULT_UNPROVED,
+				 "no certificate was written: %u events, such as one about %s, are "
+				 "in a forked log, so the donor could not verify it. Ask the "
+				 "authority to run trac member settle %s",
+				 v->contested, safe(device ? device : "?"), e->author->name);
+	return fault_set(f, FAULT_UNPROVED,
+			 "no certificate was written: %u events, such "
+			 "as one about %s, are in a forked log, so the "
+			 "donor could not verify it. Run trac evidence, "
+			 "and ask that log's member to start a new epoch",
+			 v->contested, safe(device ? device : "?"));
 }
 
 /* Fails in the cases in which trac verify would reject the certificate. */
 static int check_verifiable(const struct view *v, const char *issuer, struct fault *f)
 {
 	const struct member *self = registry_by_name(v->bundle.registry, issuer);
-	char device[TEXT_MAX + 1];
 	if (self && !member_may_link(self))
 		return fault_set(f, FAULT_UNPROVED, "no certificate was written: this workshop is "
 						    "revoked, so nobody could verify it. Ask "
@@ -264,23 +274,9 @@ static int check_verifiable(const struct view *v, const char *issuer, struct fau
 						    "so nobody could verify it. Ask the authority "
 						    "to replace its key");
 	if (v->contested)
-		return fault_set(f, FAULT_UNPROVED,
-				 "no certificate was written: %u events, such "
-				 "as one about %s, are in a forked log, so the "
-				 "donor could not verify it. Run trac evidence, "
-				 "and ask that log's member to start a new epoch",
-				 v->contested, name_doubtful(v, device));
-	if (v->revoked)
-		return fault_set(f, FAULT_UNPROVED,
-				 "no certificate was written: %u events, such "
-				 "as one about %s, are void because their "
-				 "author was revoked, so the donor could not "
-				 "verify it. Select the other devices with "
-				 "--devices, or add --pending to write it anyway",
-				 v->revoked, name_doubtful(v, device));
-	return v->pending
-		       ? fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, v->pending, v->count)
-		       : 0;
+		return refuse_forked(v, f);
+	const unsigned count = bundle_count_unsigned(&v->bundle);
+	return count ? fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, count, v->count) : 0;
 }
 
 /* Refuses a proof that would contain anything the donor cannot verify. */

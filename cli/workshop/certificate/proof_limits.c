@@ -50,11 +50,13 @@ static void add_erased(const struct donation *p, struct buffer *out)
 		add_sentence(out, "%s", _("Every counted wipe has a tool's report."));
 }
 
-void proof_add_limits(const struct donation *p, const struct proof_frame *by, struct buffer *out)
+static void add_void(const struct opened_bundle *b, struct buffer *out)
 {
-	unsigned nothing = 0;
-	for (unsigned i = 0; i < by->proved->count; i++)
-		nothing += by->proved->entry[i].proof == LINE_REVOKED;
+	unsigned nothing = 0, failures = 0;
+	for (const struct proved_entry *e = b->entry; e != b->entry + b->count; e++) {
+		nothing += e->proof == LINE_REVOKED && !e->counts;
+		failures += e->proof == LINE_REVOKED && e->counts;
+	}
 	if (nothing)
 		add_sentence(out, dngettext("trac",
 			"%u event is not counted, because the authority has revoked the member "
@@ -62,6 +64,18 @@ void proof_add_limits(const struct donation *p, const struct proof_frame *by, st
 			"%u events are not counted, because the authority has revoked the member "
 			"that recorded them.",
 			nothing), nothing);
+	if (failures)
+		add_sentence(out, dngettext("trac",
+			"%u failed erasure is void, because the authority has revoked the member "
+			"that recorded it. As a precaution, it still counts.",
+			"%u failed erasures are void, because the authority has revoked the member "
+			"that recorded them. As a precaution, they still count.",
+			failures), failures);
+}
+
+void proof_add_limits(const struct donation *p, const struct proof_frame *by, struct buffer *out)
+{
+	add_void(by->proved, out);
 	add_erased(p, out);
 	const unsigned handed_over = proof_use(p).hand_overs;
 	if (handed_over > p->total.fate[DONOR_WITH_USER])

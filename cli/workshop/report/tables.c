@@ -705,8 +705,8 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 	char number[NUMBER_TEXT], day[TIME_TEXT];
 	if (reply->any_silent)
 		add_sentence(&r->gaps, "%s",
-			     _("A workshop has recorded nothing for over 31 days, so the sums are "
-			       "minimums."));
+			     _("A workshop has recorded nothing for over 31 days, or some of its "
+			       "records are in doubt, so the sums are minimums."));
 	if (reply->large)
 		add_sentence(&r->gaps, _("Devices that have too many events to be counted: %s."),
 			     number_text(reply->large, r->french, number));

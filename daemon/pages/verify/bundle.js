@@ -87,10 +87,10 @@ async function checkVouched(registry, log, head) {
 	await countHubs(registry, small);
 }
 
-/* Whether the log leads to the end at which the authority closed it. */
-async function checkEnd(log, head, closed) {
-	const leads = Boolean(closed && head) &&
-		await isContinued(closed.size, head.size, closed.root, head.root, log.endProof);
+/* Whether the log leads to its final version. */
+async function checkEnd(log, head, final) {
+	const leads = Boolean(final && head) &&
+		await isContinued(final.size, head.size, final.root, head.root, log.endProof);
 	if (log.endProof.length && !leads)
 		throw forged(log.origin);
 	return leads;
@@ -103,7 +103,7 @@ async function judgeEntry(log, entry, head, { closed, author, leads }) {
 	if (entry.pending) {
 		if (entry.proof.length || log.branch || (head && entry.index < head.size))
 			throw forged(where);
-		return isVoid ? "void" : "pending";
+		return "pending";
 	}
 	const leaf = await hashLeaf(entry.bytes);
 	if (!head || !await isIncluded(entry.index, head.size, leaf, entry.proof, head.root))
@@ -146,7 +146,8 @@ async function openBundle(bytes, authority, progress = () => {}) {
 			throw forged(log.origin);
 		seen.add(name);
 		const head = log.checkpoint && await openHead(registry, log, log.checkpoint);
-		const leads = await checkEnd(log, head, closed);
+		const final = await registry.finalOf(log.origin);
+		const leads = await checkEnd(log, head, final);
 		if (head)
 			await countHubs(registry, head);
 		await checkVouched(registry, log, head);
@@ -154,10 +155,11 @@ async function openBundle(bytes, authority, progress = () => {}) {
 		log.sizeNeeded = log.entry.length && Math.max(log.entry.at(-1).index + 1,
 			head && !closed && !forks.has(log.origin) ? head.size : 0);
 		for (const entry of log.entry) {
-			count[await judgeEntry(log, entry, head, { closed, author, leads })]++;
+			const state = await judgeEntry(log, entry, head, { closed, author, leads });
+			count[state]++;
 			if (log.branch || entry.index >= forks.get(log.origin)) {
 				count.forked++;
-				count.contested += !closed;
+				count.contested += !final && state !== "void";
 			}
 			if (++done % 256 === 0)
 				progress(done, all);

@@ -21,8 +21,8 @@ const scanned = location.hash.match(/^#sha256:([0-9a-f]{64})$/)?.[1];
 
 const isOther = (a) => Boolean(scanned && a.bundleHash && a.bundleHash !== scanned);
 
-/* Whether every event counts, as trac verify asks for its exit code 0. */
-const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending && !a.count.void &&
+/* Whether no event is unsigned or in doubt, as trac verify asks for its exit code 0. */
+const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending &&
 	!isOther(a) && !a.attestation?.isRefuted;
 
 /* Whether to trust it: "yes", "partly" or "no". A certificate's figures are not computed here. */

@@ -10,6 +10,7 @@ class Registry {
 		this.size = 0;              /* statements */
 		this.member = [];
 		this.closed = [];           /* logs that go on under another name */
+		this.final = new Map();     /* the stated final versions, by the id of their log */
 		this.past = [];             /* keys that signed logs up to a size */
 		this.guardians = null;
 		this.successions = 0;
@@ -96,6 +97,25 @@ class Registry {
 		this.find(name, "move");
 		if (!areAddresses(address))
 			this.refuse("move");
+		await this.readFinal(address.at(-1) ?? "");
+	}
+
+	/* A last address of this form states the final version of a log (proto/members/final.h). */
+	async readFinal(address) {
+		const form = /^ipc:\/\/\/dev\/null\/([0-9a-f]{32})\/([1-9][0-9]{0,12})\/([0-9a-f]{64})$/;
+		const [, id, size, root] = address.match(form) ?? [];
+		if (!(Number(size) < 2 ** 40))
+			return;
+		const bytes = Uint8Array.from(root.match(/../g), (byte) => parseInt(byte, 16));
+		this.final.set(id, { size: Number(size), root: bytes });
+	}
+
+	/* The version that decides a fork of a closed log or of a revoked member's log, if any. */
+	async finalOf(origin) {
+		const { closed, author } = this.log(origin);
+		if (closed || author.revokedFrom === Infinity)
+			return closed;
+		return this.final.get(hex(await sha256(utf8(origin))).slice(0, 32));
 	}
 
 	async delegate({ hub, region, department }) {

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "proto/members/final.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/logs.h"
 
@@ -238,6 +239,78 @@ static void what_both_begin_with_leads_to_either_end(void **state)
 	}
 }
 
+/* Checks entries 4 to 6 of our history, which the other one lacks. Entry 6 is void. */
+static void assert_disputed(struct net *t, enum line_proof proof, bool is_contested)
+{
+	struct opened_bundle b;
+	struct fault f;
+
+	buffer_reset(&t->bundle);
+	test_bundle(&t->n, t->both, 2, &t->bundle);
+	accuse(t, 4);
+	tell(t, t->a.member.origin, 1);
+	if (bundle_open(&b, SPAN(t->told), authority(t), &f))
+		fail_msg("%s", f.text);
+	for (unsigned k = 4; k < 7; k++) {
+		assert_int_equal(b.entry[k].proof, k < 6 ? proof : LINE_REVOKED);
+		assert_int_equal(b.entry[k].contested, k < 6 && is_contested);
+		assert_int_equal(b.entry[k].counts, k < 6 && proof == LINE_PROVED && !is_contested);
+	}
+	bundle_clear(&b);
+}
+
+static void state_final(struct net *t, struct ram_log *history, uint64_t size)
+{
+	struct checkpoint version;
+	struct fault f;
+
+	ram_log_checkpoint(history, t->a.member.origin, size, &version);
+	buffer_reset(&t->told);
+	assert_int_equal(final_write(&t->told, &t->n.authority.member, &t->a.member, &version,
+				     t->n.time_ms, &f), 0);
+	test_network_say(&t->n, &t->told);
+}
+
+static void the_last_final_version_of_a_revoked_log_decides(void **state)
+{
+	struct net *t = *state;
+
+	test_network_revoke(&t->n, "atelier-a", 6);
+	assert_disputed(t, LINE_PROVED, true);
+	state_final(t, &t->other, 6);
+	assert_disputed(t, LINE_ORPHAN, false);
+	state_final(t, &t->a.log, 7);
+	assert_disputed(t, LINE_PROVED, false);
+	assert_int_equal(registry_member(t->n.registry, 0)->address_count,
+			 t->n.authority.member.address_count);
+}
+
+static void a_final_version_needs_a_revocation(void **state)
+{
+	struct net *t = *state;
+
+	state_final(t, &t->a.log, 7);
+	assert_null(registry_final(t->n.registry, &t->a.member.log));
+	test_network_revoke(&t->n, "atelier-a", 6);
+	assert_disputed(t, LINE_PROVED, false);
+}
+
+/* Anyone can add an unsigned entry, so it must not pass as a void one. */
+static void a_void_entry_may_be_unsigned(void **state)
+{
+	struct net *t = *state;
+	struct opened_bundle b;
+	struct fault f;
+
+	test_network_revoke(&t->n, "atelier-a", 4);
+	t->a.signed_size = 5;
+	buffer_reset(&t->bundle);
+	test_bundle(&t->n, t->both, 2, &t->bundle);
+	assert_int_equal(bundle_open(&b, SPAN(t->bundle), authority(t), &f), 0);
+	assert_int_equal(bundle_count_unsigned(&b), 2);
+	bundle_clear(&b);
+}
+
 /* After a fork of the member log by the authority, a revocation may be hidden in one branch. */
 static void a_fork_of_the_member_log_is_told(void **state)
 {
@@ -447,6 +520,9 @@ int main(void)
 		NET_TEST(a_fork_leaves_in_doubt_what_is_not_common),
 		NET_TEST(answers_about_a_forked_log_add_up),
 		NET_TEST(what_both_begin_with_leads_to_either_end),
+		NET_TEST(the_last_final_version_of_a_revoked_log_decides),
+		NET_TEST(a_final_version_needs_a_revocation),
+		NET_TEST(a_void_entry_may_be_unsigned),
 		NET_TEST(a_fork_of_the_member_log_is_told),
 		NET_TEST(without_evidence_nothing_is_in_doubt),
 		NET_TEST(made_up_evidence_accuses_nobody),
