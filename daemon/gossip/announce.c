@@ -134,6 +134,12 @@ static void send_owed(struct announcer *a, struct connection *c)
 
 /* --- changes of logs --- */
 
+static bool is_recipient(const struct announcer *a, const struct connection *c, uint32_t row)
+{
+	return peer_view_follows(c, row)
+	       || (row == ROW_MEMBERS && connection_has_replaced_key(a->ctx, c));
+}
+
 /* Returns true if the peer lacks the advertised checkpoint, its entries or its cosignatures. */
 static bool is_behind(const struct connection *c, uint32_t row, const struct log_size *ours)
 {
@@ -149,7 +155,7 @@ static void announce_growth(struct announcer *a, uint32_t row)
 	struct connection *start = connection_random(a->ctx);
 	unsigned sent = 0;
 	for (struct connection *c = start; c; c = connection_rotate(a->ctx, c, start)) {
-		if (!connection_is_ready(c) || !peer_view_follows(c, row)
+		if (!connection_is_ready(c) || !is_recipient(a, c, row)
 		    || !is_behind(c, row, &ours))
 			continue;
 		set_owed(a, c, row, true);
@@ -204,7 +210,7 @@ static bool is_owed_after_summary(const struct announcer *a, const struct connec
 void announce_after_summary(struct announcer *a, struct connection *c)
 {
 	for (uint32_t row = 0; row < log_table_count(a->ctx->logs); row++)
-		set_owed(a, c, row, peer_view_follows(c, row) && is_owed_after_summary(a, c, row));
+		set_owed(a, c, row, is_recipient(a, c, row) && is_owed_after_summary(a, c, row));
 	send_owed(a, c);
 }
 

@@ -19,7 +19,7 @@
 #define HANDSHAKE_TYPES (TYPE(GOSSIP_GREETING) | TYPE(GOSSIP_BYE))
 #define BOOTSTRAP_TYPES \
 	(HANDSHAKE_TYPES | TYPE(GOSSIP_SUMMARY) | TYPE(GOSSIP_HEAD) | TYPE(GOSSIP_FRAME) \
-	 | TYPE(GOSSIP_PING) | TYPE(GOSSIP_PONG))
+	 | TYPE(GOSSIP_WANT) | TYPE(GOSSIP_PING) | TYPE(GOSSIP_PONG))
 
 static const struct {
 	unsigned accepted; /* the types of messages; all others are ignored */
@@ -257,7 +257,14 @@ int64_t connection_first_hello_ms(const struct context *ctx)
 
 const struct member *connection_member(const struct context *ctx, const struct connection *c)
 {
-	return registry_by_link_key(ctx->registry, c->key);
+	const struct member *m = registry_by_link_key(ctx->registry, c->key);
+	return m && connection_has_key(c, m->link_key) ? m : NULL;
+}
+
+bool connection_has_replaced_key(const struct context *ctx, const struct connection *c)
+{
+	const struct member *m = registry_by_link_key(ctx->registry, c->key);
+	return m && !connection_has_key(c, m->link_key);
 }
 
 uint32_t connection_member_row(const struct context *ctx, const struct connection *c)

@@ -13,7 +13,7 @@
 enum connection_state {
 	CONNECTION_HANDSHAKE,           /* The peer's hello message has not arrived yet. */
 	CONNECTION_BOOTSTRAP_HANDSHAKE, /* The same, for a connection that will be in BOOTSTRAP. */
-	CONNECTION_BOOTSTRAP,           /* An unknown peer may deliver the member log. */
+	CONNECTION_BOOTSTRAP,           /* Only the member log is exchanged. */
 	CONNECTION_ESTABLISHED,
 	CONNECTION_DRAINING, /* A revoked peer may fetch the member log. */
 	CONNECTION_CLOSED,   /* The connection is removed at the end of the step. */
@@ -23,7 +23,7 @@ enum connection_state {
 enum connection_input {
 	CONNECTION_HELLO,        /* A valid hello message has arrived. */
 	CONNECTION_KEY_ACCEPTED, /* The peer is a member, is configured, or was dialled. */
-	CONNECTION_KEY_UNKNOWN,  /* The peer is not in a member log that may be incomplete. */
+	CONNECTION_KEY_UNKNOWN,  /* The key is replaced, or the member log may yet list it. */
 	CONNECTION_KEY_REVOKED,
 	CONNECTION_CLOSE,
 };
@@ -101,6 +101,9 @@ int64_t connection_first_hello_ms(const struct context *ctx);
 const struct member *connection_member(const struct context *ctx, const struct connection *c);
 uint32_t connection_member_row(const struct context *ctx, const struct connection *c);
 const char *connection_name(const struct context *ctx, const struct connection *c);
+/* Returns true if the peer uses a member's previous key. Such a peer may be a thief, so it does not
+ * count as that member. It may only fetch the member log, which lists the new keys. */
+bool connection_has_replaced_key(const struct context *ctx, const struct connection *c);
 
 /* Counts an error of the peer. Only the first error of a connection raises an alert, and none of a
  * bootstrap connection, which anybody can open. */

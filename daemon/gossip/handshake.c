@@ -58,10 +58,14 @@ bool handshake_accepts_any_key(const struct handshake *h)
 int handshake_check_bootstrap(const struct handshake *h, const struct connection *c,
 			      struct fault *f)
 {
-	if (c->state != CONNECTION_BOOTSTRAP || h->lacks_member_log
-	    || c->hello.members_size > registry_size(h->ctx->registry))
+	const uint64_t size = registry_size(h->ctx->registry);
+	if (c->state != CONNECTION_BOOTSTRAP || c->hello.members_size > size)
 		return 0;
-	return reason_set(f, CLOSE_UNKNOWN_KEY, h->ctx->network);
+	if (connection_has_replaced_key(h->ctx, c))
+		return c->hello.members_size < size
+			       ? 0
+			       : reason_set(f, CLOSE_REPLACED_KEY, connection_name(h->ctx, c));
+	return h->lacks_member_log ? 0 : reason_set(f, CLOSE_UNKNOWN_KEY, h->ctx->network);
 }
 
 void handshake_update_members(struct handshake *h)
@@ -73,7 +77,7 @@ void handshake_update_members(struct handshake *h)
 /* A dialled peer may be missing from the local member log, which may be outdated. */
 static int validate_key(const struct handshake *h, const struct connection *c, struct fault *f)
 {
-	const struct member *m = connection_member(h->ctx, c);
+	const struct member *m = registry_by_link_key(h->ctx->registry, c->key);
 	if (m && !member_may_link(m))
 		return reason_set(f, CLOSE_REVOKED, m->name, h->ctx->network);
 	if (!m && c->is_inbound && !handshake_accepts_any_key(h))
@@ -89,7 +93,9 @@ int handshake_check_key(struct handshake *h, struct connection *c, struct fault 
 			connection_step(h->ctx, c, CONNECTION_KEY_REVOKED);
 		return c->state == CONNECTION_DRAINING && h->ctx->now_ms < c->deadline_ms ? 0 : -1;
 	}
-	const bool is_unknown = c->is_inbound && !m && !claims_is_configured(h->claims, c->key);
+	const bool is_unknown = connection_has_replaced_key(h->ctx, c)
+				|| (c->is_inbound && !m
+				    && !claims_is_configured(h->claims, c->key));
 	connection_step(h->ctx, c, is_unknown ? CONNECTION_KEY_UNKNOWN : CONNECTION_KEY_ACCEPTED);
 	return handshake_check_bootstrap(h, c, f);
 }
@@ -160,17 +166,23 @@ void handshake_renew_instance(struct handshake *h)
 
 /* --- hello messages --- */
 
-static int validate_name(const struct context *ctx, const struct connection *c, const char *name,
-			 struct fault *f)
+static int validate_name(const struct context *ctx, const struct connection *c,
+			 const struct gossip *hello, struct fault *f)
 {
 	const struct member *m = connection_member(ctx, c);
+	const char *name = hello->greeting.member;
 	if (!member_name_is_valid(name))
 		return reason_set(f, CLOSE_INVALID_NAME);
+	/* Nothing depends on the name of such a peer, which must not learn who is a member. */
+	if (connection_is_bootstrap(c))
+		return 0;
 	if (strcmp(name, ctx->member) == 0)
 		return reason_set(f, CLOSE_SAME_NAME, name);
 	if (m && strcmp(name, m->name) != 0)
 		return reason_set(f, CLOSE_WRONG_NAME, name, m->name);
-	if (!m && registry_by_name(ctx->registry, name))
+	/* A longer member log may list new keys for that name. */
+	if (!m && registry_by_name(ctx->registry, name)
+	    && hello->greeting.members_size <= registry_size(ctx->registry))
 		return reason_set(f, CLOSE_WRONG_KEY, name);
 	return 0;
 }
@@ -185,7 +197,7 @@ int handshake_accept_hello(struct handshake *h, struct connection *c, const stru
 		return reason_set(f, CLOSE_OTHER_NETWORK, hello->greeting.network, ctx->network);
 	if (hello->greeting.scope != HELLO_SCOPE)
 		return reason_set(f, CLOSE_OTHER_SCOPE, hello->greeting.scope, HELLO_SCOPE);
-	if (validate_name(ctx, c, hello->greeting.member, f) < 0 || validate_key(h, c, f) < 0)
+	if (validate_name(ctx, c, hello, f) < 0 || validate_key(h, c, f) < 0)
 		return -1;
 	connection_store_hello(ctx, c, hello);
 	summary_begin_exchange(c);
@@ -209,7 +221,9 @@ void handshake_reply(struct handshake *h, struct connection *c, bool is_first)
 void handshake_send_hello(struct handshake *h, struct connection *c)
 {
 	struct context *ctx = h->ctx;
-	const uint32_t peer_row = connection_member_row(ctx, c);
+	/* A replaced key gets the true size too. A size of 0 could end its quarantine. */
+	const struct member *peer = registry_by_link_key(ctx->registry, c->key);
+	const uint32_t peer_row = peer ? log_table_find(ctx->logs, &peer->log) : NO_ROW;
 	struct gossip hello = { .type = GOSSIP_GREETING };
 	hello.greeting.version = GOSSIP_VERSION;
 	memcpy(hello.greeting.network, ctx->network, sizeof hello.greeting.network);

@@ -31,7 +31,8 @@ struct connection *handshake_find_excess_bootstrap(const struct handshake *h);
 void handshake_update_members(struct handshake *h);
 /* Implements gossip_accepts_any_key(). */
 bool handshake_accepts_any_key(const struct handshake *h);
-/* Refuses an unknown peer whose copy of the member log cannot add to this node's. */
+/* Refuses an unknown peer whose copy of the member log cannot add to this node's, and a peer with
+ * a replaced key whose copy is up to date. */
 int handshake_check_bootstrap(const struct handshake *h, const struct connection *c,
 			      struct fault *f);
 

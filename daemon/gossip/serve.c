@@ -48,7 +48,9 @@ static const char *check_want(struct context *ctx, struct connection *c, uint32_
 bool serve_entries(struct context *ctx, struct connection *c, const struct gossip *want)
 {
 	const uint32_t row = find_requested(ctx, &want->want.log);
-	if (c->state == CONNECTION_DRAINING && row != ROW_MEMBERS)
+	if (c->state != CONNECTION_ESTABLISHED && row != ROW_MEMBERS)
+		return false;
+	if (connection_is_bootstrap(c) && !connection_has_replaced_key(ctx, c))
 		return false;
 	const char *problem = check_want(ctx, c, row, want);
 	if (problem) {

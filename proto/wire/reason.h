@@ -16,6 +16,7 @@ enum reason {
 
 	CLOSE_REVOKED,       /* member, network */
 	CLOSE_UNKNOWN_KEY,   /* network */
+	CLOSE_REPLACED_KEY,  /* stated name */
 	CLOSE_NO_MEMBER_LOG, /* none */
 	CLOSE_NODE_FULL,     /* number of connections, limit */
 	CLOSE_MEMBER_FULL,   /* limit */

@@ -91,6 +91,6 @@ trac alpha restore workshop --keys "$WORK/second" --authority "$VKEY" --name alp
 start alpha
 wait_for 40 "the operator is told" warned alpha 'sign.key is an old key'
 receive alpha SERIAL0007
-wait_for 40 "its log is back, and stays as it was" field_is alpha published_size 6
+field_is alpha published_size 0 || fail "the old keys read its log"
 field_is authority entries 6 || fail "it signed with the old key"
 check_all
