@@ -2,15 +2,27 @@
 #include "daemon/replica/internal.h"
 #include "proto/fork/frame.h"
 
+/* A replaced key may have signed anything, so its checkpoints prove nothing. In a member's log, that
+ * holds once a later key has signed the stored history. A node with another history then finds the
+ * fork by the checkpoint of that later key. */
+static bool is_superseded(const struct intake *in, uint64_t size)
+{
+	const struct replica *r = in->r;
+	const struct verifier *key = replica_find_key(r, &in->log.id, size);
+	struct checkpoint stored;
+	struct span note;
+	if (access_is_member_log(r, &in->log.id))
+		return key != registry_verifier(r->registry);
+	return log_copy_read(&in->log.copy, HEAD_PROVED, &stored, &note) && stored.size > size
+	       && key != replica_find_key(r, &in->log.id, stored.size);
+}
+
 /* Handles a valid checkpoint that contradicts the stored log. */
 static enum outcome handle_conflict(struct intake *in)
 {
 	const struct replica *r = in->r;
 	const struct head *checkpoint = in->effect->checkpoint;
-	/* A replaced key may have signed anything, so its checkpoints prove nothing. */
-	if (access_is_member_log(r, &in->log.id)
-	    && replica_find_key(r, &in->log.id, checkpoint->c.size)
-		       != registry_verifier(r->registry))
+	if (is_superseded(in, checkpoint->c.size))
 		return OUTCOME_UNKNOWN_KEY;
 	r->host->contradicted(r->context, &in->log);
 	return forks_handle_checkpoint(in, checkpoint);
