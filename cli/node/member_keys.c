@@ -10,94 +10,30 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/logs/logs.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/node/await.h"
+#include "cli/node/next_keys.h"
 #include "cli/node/statement.h"
 #include "cli/terminal/verb.h"
+#include "cli/terminal/wrap.h"
 #include "proto/members/registry.h"
 #include "proto/members/request.h"
 #include "proto/note/note.h"
-#include "proto/wire/unpack.h"
 #include "store/files/keyfile.h"
-#include "store/files/owner.h"
 
-/* Prepares the next keys of a node. They lie next to the current ones and replace them when the
- * member log names them. */
-
-struct next_keys {
-	struct signer *signer;          /* owned; has the name of the node's own log */
-	uint8_t link_key[LINK_KEY_SIZE];
-	uint64_t size;                  /* signed size of the node's own log */
-};
-
-static void home_next_clear(struct next_keys *k)
+/* Writes a request for the next keys. Unless somebody may have received it, they are deleted. */
+static int deliver_request(struct context *c, const char *path, const struct buffer *note,
+			   const char *command, struct next_keys *next, struct fault *f)
 {
-	signer_destroy(k->signer);
-	memset(k, 0, sizeof *k);
-}
-
-/* Reads the key or creates it. The file belongs to the user of tracd, also if root creates it. */
-static int make_or_read(const char *home, const char *name, uint8_t key[32], struct fault *f)
-{
-	char path[PATH_MAX];
-	struct owner was;
-	if (!home_path(home, name, path))
-		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
-	if (access(path, F_OK) == 0)
-		return home_key(home, name, key, f);
-	random_bytes(key, 32);
-	owner_enter(&was, path);
-	int rc = keyfile_create(path, key, f);
-	owner_leave(&was);
-	return rc;
-}
-
-static int hold(const char *home, uint64_t *size, struct fault *f)
-{
-	Trac__RecoverRequest q = TRAC__RECOVER_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
-	if (client_reload(home, f) < 0)
-		return -1;
-	request.body_case = TRAC__REQUEST__BODY_RECOVER;
-	request.recover = &q;
-	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_RECOVER, f);
-	if (!r)
-		return -1;
-	int rc = r->recover->quarantine ? fault_set(f, FAULT_REFUSED,
-		"cannot replace the keys while this node is in quarantine (it publishes nothing "
-		"until it is sure that its own log is complete). Run trac recover first") : 0;
-	*size = r->recover->signed_size;
-	unpack_free(r);
-	return rc;
-}
-
-/* Creates keys/sign.key.next, and keys/link.key.next if no other node connects to this one.
- * Existing files are used again. tracd then signs nothing more in the own log until the new keys
- * are named. The caller clears *out with home_next_clear(). */
-static int home_next_make(const char *home, const struct home *h, struct next_keys *out,
-			  struct fault *f)
-{
-	uint8_t link[32], seed[32];
-	memset(out, 0, sizeof *out);
-	/* other nodes know this one by its link key if they connect to it, so that key stays */
-	const char *name = h->self.address_count ? "keys/link.key" : "keys/link.key.next";
-	int rc = make_or_read(home, name, link, f);
-	if (rc == 0)
-		rc = make_or_read(home, "keys/sign.key.next", seed, f);
-	if (rc == 0) {
-		link_key_public(link, out->link_key);
-		out->signer = signer_create(h->self.origin, KEY_ED25519, seed, f);
-		rc = out->signer ? hold(home, &out->size, f) : -1;
-	}
-	explicit_bzero(link, sizeof link);
-	explicit_bzero(seed, sizeof seed);
-	if (rc < 0)
-		home_next_clear(out);
+	int rc = statement_deliver(c, path, note, command, f);
+	if (rc == 0 && !path && (fflush(c->out) != 0 || ferror(c->out)))
+		rc = fault_set(f, FAULT_IO, "cannot write the request to standard output");
+	next->is_requested = rc == 0 || (path && ferror(c->out));
 	return rc;
 }
 
@@ -123,6 +59,20 @@ static void advise(const struct context *c, const struct rotation *q)
 		  "revoked and admitted under another name.\n"), key);
 }
 
+/* The authority would refuse the request, and the next keys would block the node for ever. */
+static int check_standing(const char *home, const struct home *h, struct fault *f)
+{
+	struct held held;
+	int rc = held_open(&held, home, f);
+	const struct member *m = rc == 0 ? registry_by_name(held.registry, h->self.name) : NULL;
+	if (rc == 0 && (!m || !member_may_link(m) || memcmp(m->key.key, h->self.key.key, KEY_SIZE)))
+		rc = fault_set(f, FAULT_REFUSED, "cannot replace the keys: according to this node's "
+						 "list of members, they are not the current keys of "
+						 "a member. Run trac status to see why");
+	held_close(&held);
+	return rc;
+}
+
 static int rotate_ask(struct context *c, const struct arguments *a, const struct home *h,
 		      struct fault *f)
 {
@@ -137,52 +87,119 @@ static int rotate_ask(struct context *c, const struct arguments *a, const struct
 	if (home_refuse_standalone(c->home, f) < 0)
 		return -1;
 	struct signer *now = home_signer(c->home, h, f);
-	if (!now || home_next_make(c->home, h, &next, f) < 0) {
+	if (!now || check_standing(c->home, h, f) < 0 || next_keys_open(&next, c->home, h, f) < 0) {
 		signer_destroy(now);
 		return -1;
 	}
 	snprintf(q.network, sizeof q.network, "%s", h->network);
 	snprintf(q.name, sizeof q.name, "%s", h->self.name);
-	q.from = next.size;
+	q.from = next.signed_size;
 	memcpy(q.sign_key, signer_verifier(next.signer)->key, KEY_SIZE);
 	memcpy(q.link_key, next.link_key, LINK_KEY_SIZE);
 	buffer_init(&note, NOTE_BYTES_MAX);
 	int rc = rotation_write(&note, &q, now, next.signer, f);
 	if (rc == 0)
-		rc = statement_deliver(c, given(a, "output"), &note, "trac member rotate", f);
+		rc = deliver_request(c, given(a, "output"), &note, "trac member rotate", &next, f);
 	if (rc == 0)
 		advise(c, &q);
 	buffer_clear(&note);
-	home_next_clear(&next);
+	next_keys_close(&next);
 	signer_destroy(now);
 	return rc;
 }
 
-/* Checks that the request is signed with the current key of that log, according to the local
- * store. */
+/* What the authority knows of a member's current log. */
+struct known_log {
+	uint64_t signed_size;
+	unsigned epoch;
+};
+
+/* Checks that the request is signed with the member's current key, according to the local store. */
 static int rotate_check(const char *home, struct span note, const struct rotation *q,
-			struct fault *f)
+			struct known_log *out, struct fault *f)
 {
+	struct log_state log = { 0 };
 	struct held h;
-	const struct member *m = NULL;
 	int rc = held_open(&h, home, f);
-	if (rc == 0)
-		m = registry_by_name(h.registry, q->name);
+	const struct member *m = rc == 0 ? registry_by_name(h.registry, q->name) : NULL;
 	if (rc == 0 && !m)
 		rc = fault_set(f, FAULT_ABSENT, "there is no member named \"%s\". Run trac members "
 						"for the list", q->name);
-	if (rc == 0)
-		rc = rotation_check(note, q, m->key.key, f);
+	if (m && !memcmp(m->key.key, q->sign_key, KEY_SIZE))
+		rc = fault_set(f, FAULT_INPUT, "this request of \"%s\" is already approved. The "
+					       "member uses its new keys as soon as it receives the "
+					       "list of members", q->name);
+	struct txn *t = rc == 0 && rotation_check(note, q, m->key.key, f) == 0
+		? txn_begin(h.store, false, f) : NULL;
+	if (t) {
+		if (log_find(t, m->origin))
+			log_state(t, log_find(t, m->origin), &log);
+		*out = (struct known_log){ log.head[HEAD_SEEN], m->epoch };
+	}
+	rc = t ? 0 : -1;
+	txn_abort(t);
 	held_close(&h);
 	return rc;
 }
 
-static int state(struct context *c, const char *path, const struct home *h, struct fault *f)
+/* A request does not name its epoch. With the size of an earlier log, it would leave the first
+ * entries of the new log to the old key. */
+static int check_epoch(const char *home, struct span note, const struct rotation *q,
+		       struct known_log *log, struct fault *f)
 {
-	struct rotation q;
-	struct buffer note, statement;
-	buffer_init(&note, NOTE_BYTES_MAX);
+	struct await wait = { 0 };
+	do {
+		if (rotate_check(home, note, q, log, f) < 0)
+			return -1;
+		if (log->epoch == 1 || q->from <= log->signed_size)
+			return 0;
+	} while (await_other_nodes(&wait, home));
+	return fault_set(f, FAULT_REFUSED,
+			 "the request of \"%s\" states %" PRIu64 " signed entries, but this node "
+			 "knows only %" PRIu64 " in that member's new log (epoch). Wait until the "
+			 "others arrive. If the request is older than the epoch, ask for a new one",
+			 q->name, q->from, log->signed_size);
+}
+
+static int send_rotation(const char *home, const struct rotation *q, struct fault *f)
+{
+	struct buffer statement;
 	buffer_init(&statement, ENTRY_SIZE_MAX);
+	int rc = rotate_write(&statement, q, clock_now_ms(), f);
+	if (rc == 0)
+		rc = statement_state(home, &statement, f);
+	buffer_clear(&statement);
+	return rc;
+}
+
+/* For stolen keys, q->from is raised to cover what they have signed since the request. The thief
+ * may sign again before tracd has the statement, hence the loop. */
+static int approve(const char *home, struct span note, struct rotation *q, bool is_stolen,
+		   struct fault *f)
+{
+	enum { ATTEMPTS_MAX = 20 };
+	struct known_log log;
+	struct fault ignored;
+	if (check_epoch(home, note, q, &log, f) < 0)
+		return -1;
+	for (unsigned attempt = 1;; attempt++) {
+		if (is_stolen && q->from < log.signed_size)
+			q->from = log.signed_size;
+		if (send_rotation(home, q, f) == 0)
+			return 0;
+		if (!is_stolen || attempt == ATTEMPTS_MAX
+		    || rotate_check(home, note, q, &log, &ignored) < 0 || log.signed_size <= q->from)
+			return -1;
+	}
+}
+
+static int state(struct context *c, const struct arguments *a, const struct home *h,
+		 struct fault *f)
+{
+	const char *path = a->operand[0];
+	struct rotation q = { .from = 0 };
+	struct buffer note;
+	buffer_init(&note, NOTE_BYTES_MAX);
 	int rc = statement_read_note(path, &note, f);
 	const bool is_read = rc == 0;      /* else the refusal names the file */
 	const struct span bytes = { note.data, note.used };
@@ -192,14 +209,10 @@ static int state(struct context *c, const char *path, const struct home *h, stru
 		rc = fault_set(f, FAULT_REFUSED, "the request is for the network %s, but this node "
 						 "belongs to %s", q.network,
 			       h->network);
+	const uint64_t requested = q.from;
 	if (rc == 0)
-		rc = rotate_check(c->home, bytes, &q, f);
-	if (rc == 0)
-		rc = rotate_write(&statement, &q, clock_now_ms(), f);
-	if (rc == 0)
-		rc = statement_state(c->home, &statement, f);
+		rc = approve(c->home, bytes, &q, given(a, "stolen") != NULL, f);
 	buffer_clear(&note);
-	buffer_clear(&statement);
 	if (rc < 0)
 		return is_read ? fault_prefix(f, "%s", path) : -1;
 	char key[KEY_TEXT_MAX + 1];
@@ -212,6 +225,11 @@ static int state(struct context *c, const char *path, const struct home *h, stru
 				  "is signed with:\n"
 				  "%s\n"),
 			q.name, q.from, key);
+	if (!c->quiet && q.from > requested)
+		wrap_format(c->out, _("Entries that the old key has signed since the request: "
+				      "%" PRIu64 ". They remain valid. Ask %s to list its events with "
+				      "trac log, and to undo those that are false.\n"),
+			    q.from - requested, q.name);
 	return 0;
 }
 
@@ -220,11 +238,16 @@ static int run_rotate(struct context *c, const struct arguments *a, struct fault
 	struct home h;
 	if (home_read(c->home, &h, f) < 0)
 		return -1;
-	return a->count ? state(c, a->operand[0], &h, f) : rotate_ask(c, a, &h, f);
+	if (!a->count && given(a, "stolen"))
+		return fault_set(f, FAULT_USAGE, "--stolen is for the authority, with the member's "
+						 "request as FILE. Omit it to write that request");
+	return a->count ? state(c, a, &h, f) : rotate_ask(c, a, &h, f);
 }
 
 static const struct option_row rotate_option[] = {
 	{ "output", 'o', "FILE", false, N_("write to this file instead of standard output") },
+	{ "stolen", 0, NULL, false, N_("with FILE: approve even if the old key has signed more "
+				       "entries since the request. They remain valid") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -486,13 +509,13 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 	struct held held;
 	struct home h;
 	if (home_read(c->home, &h, f) < 0 || check_role(&h, f) < 0 ||
-	    check_guardians(c->home, f) < 0 || home_next_make(c->home, &h, &next, f) < 0)
+	    check_guardians(c->home, f) < 0 || next_keys_open(&next, c->home, &h, f) < 0)
 		return -1;
 	buffer_init(&note, NOTE_BYTES_MAX);
 	int rc = held_open(&held, c->home, f);
 	if (rc == 0) {
 		uint64_t members = registry_size(held.registry);
-		struct succession q = { .from = members, .own = next.size };
+		struct succession q = { .from = members, .own = next.signed_size };
 		struct buffer text;
 		memcpy(q.sign_key, signer_verifier(next.signer)->key, KEY_SIZE);
 		memcpy(q.link_key, next.link_key, LINK_KEY_SIZE);
@@ -503,13 +526,13 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 	}
 	held_close(&held);
 	if (rc == 0)
-		rc = statement_deliver(c, given(a, "output"), &note, NULL, f);
+		rc = deliver_request(c, given(a, "output"), &note, NULL, &next, f);
 	if (rc == 0 && given(a, "output") && !c->quiet && !c->json)
 		fprintf(c->out, _("Wrote %s. Send it to the guardians, who sign it with trac "
 				  "guardian sign. Then run trac member succeed with the signed "
 				  "file.\n"), given(a, "output"));
 	buffer_clear(&note);
-	home_next_clear(&next);
+	next_keys_close(&next);
 	return rc;
 }
 

@@ -11,6 +11,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/node/await.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/statement.h"
 #include "cli/terminal/person.h"
@@ -83,6 +84,24 @@ static void print_unconfirmed(struct context *c, const Trac__Recovery *r)
 		  "answered, run: trac recover --consent"));
 }
 
+/* For a quarantine that is not known to lack any entry. */
+static void print_obstacles(struct context *c, const Trac__Recovery *r, bool consented)
+{
+	if (!r->log_complete || (!r->keys_wait && !r->second_node))
+		fputs(when_answered(consented), c->out);
+	if (r->keys_wait)
+		fputs(_("The quarantine cannot end until the network accepts this node's keys.\n"
+			"If they are being replaced, write the request again with trac member "
+			"rotate,\n"
+			"and have the authority approve it. For the authority's own key, use\n"
+			"trac member succession, and then trac member succeed.\n"), c->out);
+	else if (r->second_node)
+		fputs(_("Another computer is connected with this node's keys. If it is yours, stop "
+			"it.\n"
+			"If it was stolen, replace the keys with trac member rotate, or with\n"
+			"trac member succession at the authority.\n"), c->out);
+}
+
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
 {
 	if (!r->quarantine && r->keys_wait) {
@@ -111,6 +130,9 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 	fprintf(c->out, _("%u of %u configured peers have answered since tracd started.\n"),
 		r->answers, r->answers_due);
 	print_names(c, _("This node is waiting for:"), r->awaited, r->n_awaited);
+	if (await_count_nodes(c->home) == 0)
+		fputs(_("Connect this node to the network: a USB drive cannot end a quarantine.\n"),
+		      c->out);
 	if (r->forked)
 		fputs(_("The log has forked (two different versions were signed) and cannot be "
 			"continued.\n"
@@ -121,12 +143,8 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 			"holds them connects.\n"
 			"If no peer holds them any more, request a new log with: trac recover "
 			"--new-epoch\n"), c->out);
-	else if (r->keys_wait)
-		fputs(_("The quarantine cannot end until the network accepts this node's keys.\n"
-			"If they were being replaced, complete that with trac member rotate,\n"
-			"or with trac member succeed for the authority's key.\n"), c->out);
 	else
-		fputs(when_answered(consented), c->out);
+		print_obstacles(c, r, consented);
 }
 
 static bool lacks_member_log(const char *home)
@@ -167,6 +185,16 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 	return 0;
 }
 
+/* True for an authority whose list of members may lack the latest changes. */
+static bool doubts_member_log(const char *home)
+{
+	struct fault ignored;
+	Trac__Reply *r = recover_ask(home, false, &ignored);
+	const bool doubts = r && r->recover->n_unconfirmed > 0;
+	unpack_free(r);
+	return doubts || lacks_member_log(home);
+}
+
 /* Accepts the connections of a workshop, which has no address that this node could dial. */
 static int run_from(struct context *c, const char *key, struct fault *f)
 {
@@ -177,13 +205,15 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 						 "digits). Choose a workshop of this network, run "
 						 "trac status --detail there, and copy the value "
 						 "shown as \"link key\"");
-	if (!lacks_member_log(c->home))
+	if (!doubts_member_log(c->home))
 		return fault_set(f, FAULT_REFUSED, "cannot use --from. This option works only on "
-						   "an authority that has lost its list of "
-						   "members, and only while tracd is running. Run "
-						   "trac status to check both conditions");
+						   "a restored authority whose list of members is "
+						   "lost or unconfirmed, and only while tracd is "
+						   "running. Run trac recover to check both "
+						   "conditions");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
-	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
+	if (conf_check_line(c->home, setting, NULL, f) < 0 || conf_add(c->home, setting, NULL, f) < 0
+	    || client_reload(c->home, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "peer", key), f);

@@ -180,13 +180,14 @@ static void raise_instance_alert(struct claims *cl, const struct connection *c)
 			&f, FAULT_REFUSED,
 			"publishing is paused: the peer %s sees this node connected twice. If this node has "
 			"just restarted, its old connection will end within %d s. Otherwise, a second node "
-			"is using this node's name and keys: stop one of the two",
+			"is using this node's name and keys: stop it, or run trac member rotate if it was stolen",
 			name, KEEPALIVE_CHALLENGE_MS / 1000);
 	else
 		fault_set(
 			&f, FAULT_REFUSED,
 			"this node is connected twice: %s has a second connection with this node's "
-			"name and key. Another node uses the same keys: stop one of the two nodes",
+			"name and key. Another node uses the same keys: stop it, or run trac member "
+			"rotate if it was stolen",
 			name);
 	output_raise_alert(cl->ctx, c->id, TOPIC_TWIN, &f);
 	cl->has_instance_alert = true;

@@ -392,6 +392,16 @@ static enum gossip_obstacle find_obstacle(const struct signing_inputs *in)
 	return GOSSIP_NO_OBSTACLE;
 }
 
+/* Unlike the end of a quarantine, this depends neither on the keys nor on a second instance. */
+static bool is_log_complete(const struct signing_inputs *in)
+{
+	struct gossip_decision d = { .until_ms = in->ctx->now_ms };
+	if (in->own->verifying > 0 || !is_restored(in))
+		return false;
+	decide_when_restored(in, &d);
+	return d.verdict != GOSSIP_SIGN_NO;
+}
+
 void signing_decide(const struct signing_inputs *in, struct gossip_decision *out)
 {
 	const enum gossip_obstacle obstacle = find_obstacle(in);
@@ -402,6 +412,7 @@ void signing_decide(const struct signing_inputs *in, struct gossip_decision *out
 		decide_when_active(in, out);
 	else
 		decide_when_restored(in, out);
+	out->is_log_complete = is_log_complete(in);
 	list_awaited(in, out);
 }
 

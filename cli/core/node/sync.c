@@ -73,6 +73,8 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 	if (t->quarantine) {
 		fputs(_("This node is in quarantine (it publishes nothing), so it wrote nothing "
 			"new to the USB drive. See trac recover.\n"), out);
+		fputs(_("Connect this node to the network: a USB drive cannot end a quarantine.\n"),
+		      out);
 		return;
 	}
 	if (t->alone)
@@ -103,7 +105,7 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 	if (waits)
 		fputs(_("After you admit a member, sync again, so that the USB drive carries the "
 			"answer back to it.\n"), out);
-	if (t->readers == 0 && !t->asks && t->count == 0)
+	if (t->readers == 0 && t->unread == 0 && !t->asks && t->count == 0)
 		fputs(_("No other node has used this USB drive yet. Take it to a hub, sync it "
 			"there, and bring it back.\n"), out);
 	if (t->waiting > 0 && !t->asks) {

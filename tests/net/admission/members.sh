@@ -58,7 +58,7 @@ wait_for 20 "alpha goes on" field_is lille entries 3
 for serial in SERIAL0001 SERIAL0002 SERIAL0003; do
 	wait_for 20 "$serial is proved" proved metz $serial
 done
-refused "is already used by" trac authority member rotate "$WORK/rotation"
+refused "already approved" trac authority member rotate "$WORK/rotation"
 stop alpha
 start alpha
 receive alpha SERIAL0004
