@@ -202,9 +202,9 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 				 "with an unerased disk returned to the donor", n);
 	case TROUBLE_WAITING:
 		if (waits_at_closed(p))
-			return dngettext("trac", "not erased, at a workshop that has closed",
-					 "not erased, some or all at a workshop that has closed",
-					 n);
+			return dngettext(
+				"trac", "not erased, at a workshop that has closed or left",
+				"not erased, some or all at a workshop that has closed or left", n);
 		return waits_on_way(p)
 			       ? dngettext("trac",
 					   "not yet erased, at a workshop or on the way to one",
