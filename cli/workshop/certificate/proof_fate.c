@@ -34,7 +34,7 @@ bool proof_is_abandoned(const struct donation *p, const struct donor_device *d)
 
 void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 {
-	enum { ROWS = DONOR_FATES, ABANDONED = DONOR_FATES };
+	enum { ABANDONED_READY = DONOR_FATES, ABANDONED, ROWS = ABANDONED };
 	static const struct {
 		unsigned fate;
 		const char *label;
@@ -42,6 +42,7 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 		{ DONOR_WITH_USER, N_("Handed over for a new use") },
 		{ DONOR_WITH_ORGANISATION, N_("Handed over to an organisation") },
 		{ DONOR_READY, N_("Ready, at the workshop") },
+		{ ABANDONED_READY, N_("Ready, at a workshop that has closed or left") },
 		{ DONOR_IN_WORK, N_("In progress at the workshop") },
 		{ DONOR_RETURNED, N_("Returned to the workshop") },
 		{ ABANDONED, N_("At a workshop that has closed or left") },
@@ -60,7 +61,7 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 	for (const struct donor_device *d = p->device; d < p->device + p->count; d++) {
 		const bool is_abandoned = d->is_in_year && proof_is_abandoned(p, d);
 		total[d->fate] -= is_abandoned;
-		total[ABANDONED] += is_abandoned;
+		total[d->fate == DONOR_READY ? ABANDONED_READY : ABANDONED] += is_abandoned;
 	}
 	for (unsigned i = 0; i < ROWS; i++) {
 		count[i] = total[row[i].fate];
@@ -84,7 +85,7 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 		pdf_move(pdf, top);
 		pdf_write(pdf, &number, PDF_MARGIN, width, number_text(count[i], fr, n));
 		pdf_fill(pdf, PROOF_COLUMN_X, top + 1.5f, bar < 1 ? 1 : bar, 10,
-			 donor_fate_is_reuse(row[i].fate) ? 0 : 0.6f);
+			 row[i].fate == ABANDONED_READY || donor_fate_is_reuse(row[i].fate) ? 0 : 0.6f);
 		pdf_move(pdf, top + BAR_STEP);
 	}
 }

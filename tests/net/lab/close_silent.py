@@ -79,8 +79,8 @@ os.mkdir(DRIVE)
 ile.trac('sync', '--sign', '--yes', DRIVE)
 ile.equip('ILE0000001')
 ile.trac('indicators', 'send', '--yes')
-for _ in range(3):
-    carry_drive()
+carry_drive()  # The server confirms the log, so that the second visit signs the events.
+carry_drive()
 expect(ile.status('unpublished') == 0, 'the drive has taken all events', ile.run('status').text)
 status, text = retire_in_terminal('ile', 'y\ny\n')
 expect(status == 0 and is_revoked('ile'), 'a confirmation retires it', text)
@@ -94,7 +94,7 @@ for serial, is_closed in (READY, True), (UNERASED, True), (SENT, True), (SHIPPED
     expect((CLOSED in shown) == is_closed, f'the lookup of {serial} is right', shown)
 expect(pont.json('show', READY)['devices'][0]['holder_closed'], 'JSON says so too')
 pdf, text = read_certificate(pont)
-expect(CLOSED in text and 'kept at the workshop' not in text and 'eady, at the workshop' in text,
+expect(CLOSED in text and 'kept at the workshop' not in text and 'Ready, at the workshop' in text,
        'the certificate says so', text)
 expect(pont.run('verify', pdf).returncode == 0, 'and verifies', pont.run('verify', pdf).text)
 
