@@ -17,6 +17,7 @@ static const struct {
 	{ "sign.key", true }, { "link.key", true }, { "cosign.key", false },
 	{ "hash.key", false },
 	{ "sign.key.next", false }, { "link.key.next", false },
+	{ "link.1.key", false }, { "link.2.key", false },
 };
 
 /* --- from a folder --- */

@@ -108,24 +108,45 @@ static int edit(const char *path, const char *line, const char *replaced, struct
 	return rc;
 }
 
+static int make_path(const char *home, char path[PATH_MAX], struct fault *f)
+{
+	if (!home_path(home, "tracd.conf", path))
+		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
+	return 0;
+}
+
+int conf_read(const char *home, struct buffer *text, struct fault *f)
+{
+	char path[PATH_MAX];
+	return make_path(home, path, f) < 0 ? -1 : file_read(path, text, f);
+}
+
+int conf_write(const char *home, const struct buffer *text, struct fault *f)
+{
+	char path[PATH_MAX];
+	struct owner owner;
+	if (make_path(home, path, f) < 0)
+		return -1;
+	owner_enter(&owner, path);
+	const int rc = file_write(path, (struct span){ text->data, text->used }, 0640, FILE_REPLACE,
+				  f);
+	owner_leave(&owner);
+	return rc;
+}
+
 static int change(const char *home, const char *line, const char *replaced, bool is_dry_run,
 		  struct fault *f)
 {
 	char path[PATH_MAX];
 	struct settings ignored;
 	struct buffer text;
-	struct owner owner;
-	if (!home_path(home, "tracd.conf", path))
-		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
+	if (make_path(home, path, f) < 0)
+		return -1;
 	buffer_init(&text, CONF_BYTES_MAX);
 	int rc = edit(path, line, replaced, &text, f);
-	if (rc == 0 && is_dry_run) {
-		rc = settings_try(&ignored, home, text_end(&text), f);
-	} else if (rc == 0) {
-		owner_enter(&owner, path);
-		rc = file_write(path, (struct span){ text.data, text.used }, 0640, FILE_REPLACE, f);
-		owner_leave(&owner);
-	}
+	if (rc == 0)
+		rc = is_dry_run ? settings_try(&ignored, home, text_end(&text), f)
+				: conf_write(home, &text, f);
 	buffer_clear(&text);
 	return rc;
 }

@@ -12,6 +12,10 @@ void conf_write_quoted(struct buffer *out, const char *text);
 /* Appends the line for one setting of `s`, without a newline. */
 void conf_write_setting(struct buffer *out, const struct setting *t, const struct settings *s);
 
+/* These read and replace the whole file, so that a command can undo its changes. */
+int conf_read(const char *home, struct buffer *text, struct fault *f);
+int conf_write(const char *home, const struct buffer *text, struct fault *f);
+
 /* Appends a line to the file, such as scope = "own". The assignments to the setting `replaced` are
  * removed first, unless it is NULL. */
 int conf_add(const char *home, const char *line, const char *replaced, struct fault *f);

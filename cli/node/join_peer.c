@@ -9,6 +9,7 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
+#include "cli/core/logs/logs.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
@@ -17,6 +18,7 @@
 #include "cli/node/join.h"
 #include "cli/node/reload.h"
 #include "cli/terminal/wrap.h"
+#include "proto/members/former_keys.h"
 #include "proto/wire/topic.h"
 #include "proto/wire/unpack.h"
 #include "store/home/address.h"
@@ -41,6 +43,20 @@ static int check_workshop(const Trac__MemberRow *row, const struct settings *s, 
 	return 0;
 }
 
+/* The setting peers may list a key that its member has replaced since. */
+static int update_keys(const char *home, struct settings *s, struct fault *f)
+{
+	struct held h;
+	const int rc = held_open(&h, home, f);
+	for (unsigned i = 0; rc == 0 && i < s->peer_count; i++) {
+		const struct member *m = registry_by_any_link_key(h.registry, s->peer[i].key);
+		if (m)
+			memcpy(s->peer[i].key, m->link_key, LINK_KEY_SIZE);
+	}
+	held_close(&h);
+	return rc;
+}
+
 /* Reads the settings, and the link key of the named workshop. Returns 1 if it is revoked. */
 static int find_workshop(const char *home, const char *name, struct settings *s,
 			 uint8_t key[LINK_KEY_SIZE], struct fault *f)
@@ -63,7 +79,7 @@ static int find_workshop(const char *home, const char *name, struct settings *s,
 		rc = row->revoked ? 1 : 0;
 	}
 	unpack_free(r);
-	return rc;
+	return rc < 0 || update_keys(home, s, f) < 0 ? -1 : rc;
 }
 
 static int write_setting(const char *home, const char *name, const struct settings *s,
@@ -74,6 +90,25 @@ static int write_setting(const char *home, const char *name, const struct settin
 	conf_write_setting(&line, setting_find(name), s);
 	const int rc = conf_add(home, text_end(&line), name, f);
 	buffer_clear(&line);
+	return rc;
+}
+
+typedef int settings_writer(struct context *c, const struct settings *s, struct fault *f);
+
+/* If `apply` fails, tracd.conf and tracd return to the former settings. */
+static int apply_or_undo(struct context *c, settings_writer *apply, const struct settings *s,
+			 struct fault *f)
+{
+	struct buffer former;
+	struct fault ignored;
+	buffer_init(&former, CONF_BYTES_MAX + 1);
+	int rc = conf_read(c->home, &former, f);
+	if (rc == 0 && apply(c, s, f) < 0) {
+		rc = -1;
+		if (conf_write(c->home, &former, &ignored) == 0)
+			client_reload(c->home, &ignored);
+	}
+	buffer_clear(&former);
 	return rc;
 }
 
@@ -125,17 +160,20 @@ static int check_listening(const char *home, struct fault *f)
 	for (size_t i = 0; rc == 0 && i < s->n_alert_topic; i++) {
 		if (s->alert_topic[i] == TOPIC_LISTEN)
 			rc = fault_set(f, FAULT_UNAVAILABLE,
-				       "the settings were changed, but tracd cannot listen on that "
-				       "port. Run trac status to see why, or repeat this command "
-				       "with another port");
+				       "tracd cannot listen on that port, so nothing was changed. "
+				       "Repeat this command with a free port above 1023");
 	}
 	unpack_free(r);
 	return rc;
 }
 
-static int reload_and_listen(struct context *c, struct fault *f)
+static int apply_and_listen(struct context *c, const struct settings *s, struct fault *f)
 {
 	const unsigned nodes = await_count_nodes(c->home);
+	if (write_setting(c->home, "listen", s, f) < 0
+	    || write_setting(c->home, "address", s, f) < 0
+	    || write_setting(c->home, "peers", s, f) < 0)
+		return -1;
 	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_RELOAD,
 					  TRAC__REPLY__BODY_DONE, f);
 	if (!r)
@@ -173,9 +211,7 @@ int join_peer_accept(struct context *c, const char *name, const char *address, s
 				 "%s cannot be a peer, because the authority has revoked it", name);
 	if (revoked < 0 || set_address(&s, address, f) < 0 || add_key(&s, key, f) < 0)
 		return -1;
-	if (write_setting(c->home, "listen", &s, f) < 0
-	    || write_setting(c->home, "address", &s, f) < 0
-	    || write_setting(c->home, "peers", &s, f) < 0 || reload_and_listen(c, f) < 0
+	if (apply_or_undo(c, apply_and_listen, &s, f) < 0
 	    || join_read_own_line(c->home, line, f) < 0)
 		return -1;
 	if (c->json)
@@ -192,19 +228,9 @@ int join_peer_accept(struct context *c, const char *name, const char *address, s
 
 /* --- removing a peer --- */
 
-/* True if tracd attributes this item of the settings to that member. The item may have the key that
- * the member had before it replaced its keys. */
-static bool is_item_of(const struct peer_address *item, const char *name, const Trac__PeersReply *r)
+static int apply_peers(struct context *c, const struct settings *s, struct fault *f)
 {
-	char key[2 * LINK_KEY_SIZE + 1];
-	hex_write(key, item->key, LINK_KEY_SIZE);
-	for (size_t i = 0; i < r->n_dial; i++) {
-		const Trac__Dial *d = r->dial[i];
-		if (d->member && d->address && strcmp(d->member, name) == 0
-		    && strcmp(d->address, key) == 0)
-			return true;
-	}
-	return false;
+	return write_setting(c->home, "peers", s, f) < 0 ? -1 : client_reload(c->home, f);
 }
 
 int join_peer_remove(struct context *c, const char *name, struct fault *f)
@@ -213,24 +239,18 @@ int join_peer_remove(struct context *c, const char *name, struct fault *f)
 	uint8_t key[LINK_KEY_SIZE];
 	if (find_workshop(c->home, name, &s, key, f) < 0)
 		return -1;
-	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_PEERS,
-					  TRAC__REPLY__BODY_PEERS, f);
-	if (!r)
-		return -1;
 	unsigned kept = 0;
 	for (unsigned i = 0; i < s.peer_count; i++) {
-		if (memcmp(s.peer[i].key, key, LINK_KEY_SIZE) != 0
-		    && !is_item_of(&s.peer[i], name, r->peers))
+		if (memcmp(s.peer[i].key, key, LINK_KEY_SIZE) != 0)
 			s.peer[kept++] = s.peer[i];
 	}
-	unpack_free(r);
 	if (kept == s.peer_count)
 		return fault_set(f, FAULT_ABSENT,
 				 "%s is not a peer of this workshop. To list the peers, run trac "
 				 "peers",
 				 name);
 	s.peer_count = kept;
-	if (write_setting(c->home, "peers", &s, f) < 0 || client_reload(c->home, f) < 0)
+	if (apply_or_undo(c, apply_peers, &s, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "removed", name), f);

@@ -77,10 +77,11 @@ static int read_or_create(const char *home, const char *name, uint8_t key[KEY_SI
 	return *is_new ? 0 : -1;
 }
 
-/* Other nodes know this one by its link key if they connect to it. */
+/* A new link key would not help a hub after a theft: it must be revoked, because its cosigning key
+ * cannot be replaced. */
 static bool keeps_link_key(const struct home *h)
 {
-	return h->self.address_count > 0;
+	return h->self.role == TRAC__ROLE__HUB && h->self.address_count > 0;
 }
 
 static int load_keys(struct next_keys *k, const struct home *h, struct fault *f)

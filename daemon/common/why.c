@@ -30,7 +30,8 @@ static const char *const text[] = {
 			"journalctl -u tracd",
 	[WHY_SELF] = "this address is the node's own. Remove it from the setting peers",
 	[WHY_UNHEARD] = "the peer refuses this node: either the peer has not learned of this "
-			"node's admission yet, or this node has been revoked. Ask the authority",
+			"node's admission yet, or this node has been revoked, or its keys have "
+			"been replaced. Ask the authority",
 	[WHY_REVOKED] = "the peer refuses this node, which the authority has revoked. Ask the "
 			"authority for the reason",
 	[WHY_LINKED] = "an outgoing connection is not needed: the peer has already connected to "

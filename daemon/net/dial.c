@@ -81,6 +81,7 @@ static void dial_failed(struct dialer *d, enum why why)
 		d->failed_ms = clock_mono_ms();
 	d->is_noted = true;
 	d->failures++;
+	d->refusals += is_refused;
 	dial_wait(d, is_refused ? REFUSED_LEAST_MS : WAIT_LEAST_MS,
 		  is_refused ? REFUSED_MOST_MS : WAIT_MOST_MS);
 	report_dial(d->net, d, why);
@@ -133,6 +134,7 @@ static void dial_succeeded(struct dialer *d)
 		report_note(d->net, LOG_NOTE, "%s is reachable again after %lld s", d->address,
 			    (long long)(d->up_ms - d->failed_ms) / 1000);
 	d->is_noted = false;
+	d->refusals = 0;
 	source_touch(&d->dealer);
 	link_up(l);
 }

@@ -12,6 +12,7 @@
  *	socket.c   ZeroMQ sockets in libevent: options, draining, back-pressure
  *	zap.c      which keys may connect
  *	listen.c   the ROUTER socket and its inbound connections
+ *	spare_keys.c  more listeners, for the node's next and former keys
  *	dial.c     when to connect to which address; dial_socket.c has the socket
  *	ask.c      name lookups, and the reason why a connection fails
  *	link.c     links in both directions, by number
@@ -72,6 +73,8 @@ _Static_assert(CONNECTIONS_MAX + UNREAD_EVENTS_MAX + 16 * DIAL_SLOTS < DESCRIPTO
  * never reached, except by a bug. */
 #define CHANNEL_BUSY (8 * 1024 * 1024)
 #define CHANNEL_MAX (32 * 1024 * 1024)
+/* Two former keys and the next one. The rest is for next keys that were discarded. */
+#define SPARE_KEYS_MAX 8
 
 struct dialer;
 struct net;
@@ -119,6 +122,7 @@ struct dialer {
 	struct event *timer;           /* end of the waiting time or of the try */
 	unsigned wait_ms;
 	unsigned failures;             /* selects the address of a name */
+	unsigned refusals;             /* since the last link; selects this node's key */
 	int fd;                        /* descriptor of the last connection, owned by libzmq */
 	uint32_t question;             /* ASKING: number of the expected answer */
 	enum why guess;                /* why the try failed, if ask_why() finds a node there */
@@ -151,6 +155,19 @@ struct refusals {
 	unsigned untold;               /* refusals since the last log line */
 };
 
+struct key_pair {
+	uint8_t secret[KEY_BYTES], public[KEY_BYTES];
+};
+
+struct spare_keys {
+	struct key_pair key[SPARE_KEYS_MAX];
+	unsigned count;
+	unsigned listeners;            /* the number of these keys that have a listener */
+	int listener_fd;               /* of the current key, owned by libzmq; 0: none yet */
+	unsigned selected;             /* the listener that gets new connections */
+	struct event *deselect;
+};
+
 struct net {
 	struct event_base *base;
 	struct channel *channel;
@@ -158,6 +175,7 @@ struct net {
 	bool is_configured;
 	bool is_held;                  /* tracd is busy: do not read messages */
 	uint8_t secret[KEY_BYTES], public[KEY_BYTES];
+	struct spare_keys spare;
 	char listen[ADDRESS_MAX + 1];
 
 	struct source zap, router, router_monitor;
@@ -240,6 +258,16 @@ void listen_stop(struct net *n);
 void connection_doom(struct net *n, int fd, bool at_once);
 /* -1: errno is set; EAGAIN: the message must wait. */
 int listen_send(struct net *n, const struct link *l, struct span bytes);
+
+/* --- spare_keys.c --- */
+
+/* Ignores a key that is known already. */
+void spare_keys_add(struct net *n, const uint8_t secret[KEY_BYTES], const uint8_t public[KEY_BYTES]);
+/* Call it for each event of the ROUTER socket's monitor. */
+void spare_keys_observe(struct net *n, const struct monitor_event *e);
+/* Returns the key with which to dial a peer after that many refusals. NULL: the current key. */
+const struct key_pair *spare_keys_choose(const struct net *n, unsigned refusals);
+void spare_keys_close(struct net *n);
 
 /* --- dial.c --- */
 

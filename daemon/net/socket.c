@@ -184,9 +184,9 @@ zsock_t *gossip_socket(struct net *n, const struct gossip_options *o, struct fau
 	if (!socket)
 		return NULL;
 	set_limits(socket, o->ipv6);
-	zsock_set_curve_secretkey_bin(socket, n->secret);
+	zsock_set_curve_secretkey_bin(socket, o->own_key ? o->own_key->secret : n->secret);
 	if (o->server_key) {
-		zsock_set_curve_publickey_bin(socket, n->public);
+		zsock_set_curve_publickey_bin(socket, o->own_key ? o->own_key->public : n->public);
 		zsock_set_curve_serverkey_bin(socket, o->server_key);
 		zsock_set_connect_timeout(socket, CONNECT_MS);
 		zsock_set_reconnect_ivl(socket, -1);          /* dial.c connects again */

@@ -17,6 +17,7 @@
 #include "proto/base/fault.h"
 
 struct event;
+struct key_pair;
 struct net;
 struct source;
 
@@ -60,6 +61,7 @@ struct gossip_options {
 	int type;                      /* ZMQ_ROUTER or ZMQ_DEALER */
 	bool ipv6;
 	const uint8_t *server_key;     /* NULL: this is the server */
+	const struct key_pair *own_key; /* NULL: the node's current key */
 };
 
 /* Creates a socket with all limits and CURVE keys. NULL: failed. */

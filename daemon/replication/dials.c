@@ -8,6 +8,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/replication/internal.h"
+#include "proto/members/former_keys.h"
 
 static bool is_own_key(const struct replication *self, const uint8_t *key)
 {
@@ -46,7 +47,7 @@ static void want(struct replication *self, struct dials *all, const char *addres
  * forgotten, whatever the settings say. */
 static void want_peer(struct replication *self, struct dials *all, const struct peer_address *p)
 {
-	const struct member *m = registry_by_link_key(self->registry, p->key);
+	const struct member *m = registry_by_any_link_key(self->registry, p->key);
 	const uint8_t *key = m ? m->link_key : p->key;
 	if (m && !member_may_link(m))
 		return;

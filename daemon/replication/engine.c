@@ -9,6 +9,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/replication/internal.h"
+#include "proto/members/former_keys.h"
 
 /* Queued results: at most one for each effect of a step, and a few from outside. */
 #define QUEUE_MAX 4096
@@ -179,7 +180,7 @@ static void read_dial_keys(const struct replication *self, uint8_t key[DIALS_MAX
 {
 	for (unsigned i = 0; i < self->settings->peer_count; i++) {
 		const uint8_t *named = self->settings->peer[i].key;
-		const struct member *m = registry_by_link_key(self->registry, named);
+		const struct member *m = registry_by_any_link_key(self->registry, named);
 		memcpy(key[i], m ? m->link_key : named, LINK_KEY_SIZE);
 	}
 }

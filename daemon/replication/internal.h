@@ -12,6 +12,13 @@
 #include "store/log/cosigned.h"
 #include "store/log/evidence.h"
 
+#define SPARE_KEY_FILES 3
+
+struct spare_key {
+	uint8_t *secret; /* locked memory; NULL: there is no such key */
+	uint8_t public[LINK_KEY_SIZE];
+};
+
 struct replication {
 	struct runtime *runtime;
 	struct keys *keys;
@@ -25,6 +32,7 @@ struct replication {
 	struct replica replica; /* see replication_replica() */
 	struct engine *engine;
 	struct transport *transport;
+	struct spare_key spare_key[SPARE_KEY_FILES];
 	struct asker *asker;
 	struct arrivals *arrivals;
 	struct report_keys *report_keys; /* only at a hub */
@@ -42,6 +50,7 @@ struct net_link {
 	uint32_t id;                /* 0: unused, or the link has ended */
 	uint32_t dial;              /* 0: inbound */
 	uint8_t key[LINK_KEY_SIZE]; /* authenticated key of the peer */
+	bool has_replaced_key;      /* that key was replaced before the link began */
 	int64_t ended_ms;           /* end of the link; wall clock */
 };
 
@@ -59,6 +68,7 @@ int transport_create(struct replication *self, const uint8_t secret[32], transpo
 		     struct fault *f);
 /* Changes the link key, which restarts tracd-net. */
 int transport_rekey(struct replication *self, const uint8_t secret[32], struct fault *f);
+void transport_send_spare_keys(struct replication *self);
 /* Restarts tracd-net if the setting listen has changed. */
 void transport_reload(struct replication *self);
 void transport_destroy(struct replication *self);
@@ -71,6 +81,17 @@ void transport_dial(struct replication *self, uint32_t id, const char *address,
 void transport_undial(struct replication *self, uint32_t id);
 /* True if the node with that key is linked, whichever side connected. */
 bool transport_is_linked(const struct replication *self, const uint8_t key[LINK_KEY_SIZE]);
+
+/* --- spare_keys.c --- */
+
+/* Reads the files of the spare keys again, and passes the keys to tracd-net. */
+void spare_keys_read(struct replication *self);
+void spare_keys_clear(struct replication *self);
+/* Like seal_open(), with each spare key. */
+int spare_keys_decrypt(const struct replication *self, struct span sealed, uint8_t *out);
+/* Call it before keys/link.key.next replaces the current key. A server, or a workshop that listens,
+ * then keeps a copy of the latter. */
+int spare_keys_retain_current(const struct replication *self, struct fault *f);
 
 /* --- dials.c --- */
 

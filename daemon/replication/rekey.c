@@ -169,13 +169,32 @@ static int take_file(const struct replication *self, const char *from, const cha
 	return sync_keys(self, f);
 }
 
+/* A request that a released version wrote may keep the link key, although the next one exists. */
+static int take_link_key(const struct replication *self, struct fault *f)
+{
+	const struct member *m = registry_by_name(self->registry, self->settings->member);
+	char path[sizeof self->settings->home + 32];
+	uint8_t key[LINK_KEY_SIZE];
+	if (!is_there(self, "link.key.next"))
+		return 0;
+	if (replication_link_key(self, key, f) < 0)
+		return -1;
+	if (memcmp(key, m->link_key, sizeof key) == 0) {
+		key_path(self, "link.key.next", path, sizeof path);
+		unlink(path);
+		return 0;
+	}
+	if (spare_keys_retain_current(self, f) < 0)
+		return -1;
+	return take_file(self, "link.key.next", "link.key", f);
+}
+
 static int rekey_take(struct replication *self, struct fault *f)
 {
 	char path[sizeof self->settings->home + 32];
 	uint8_t secret[32];
 	int rc;
-	if (take_file(self, "link.key.next", "link.key", f) < 0
-	    || take_file(self, "sign.key.next", "sign.key", f) < 0)
+	if (take_link_key(self, f) < 0 || take_file(self, "sign.key.next", "sign.key", f) < 0)
 		return -1;
 	const int result = keys_reload(self->keys, self->own->origin,
 				       registry_verifier(self->registry)->name, f);
@@ -189,6 +208,7 @@ static int rekey_take(struct replication *self, struct fault *f)
 	secret_wipe(secret, sizeof secret);
 	if (rc < 0)
 		return -1;
+	spare_keys_read(self);
 	keys_set_rotating(self->keys, false);
 	alert_clear(self->runtime, TOPIC_NEXT_KEYS);
 	log_line(LOG_NOTE, "the member log now lists this node's new keys, which are used from now "
@@ -211,9 +231,15 @@ bool rekey_is_named(const struct replication *self)
 void rekey_check(struct replication *self)
 {
 	ledger_settle(self->ledger);
+	spare_keys_read(self);
 	keys_set_rotating(self->keys, is_there(self, "sign.key.next"));
 	if (!keys_are_rotating(self->keys))
 		alert_clear(self->runtime, TOPIC_NEXT_KEYS);
+	else if (self->settings->role == TRAC__ROLE__AUTHORITY)
+		alert_raise_text(self->runtime, TOPIC_NEXT_KEYS,
+				 "the new keys in keys/ await the guardians' signatures. Back up "
+				 "the keys now, and run trac member succeed with the signed file. "
+				 "Until then, events are recorded but not published");
 	else
 		alert_raise_text(self->runtime, TOPIC_NEXT_KEYS,
 				 "the new keys in keys/ await the authority's "

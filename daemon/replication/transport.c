@@ -46,7 +46,7 @@ static void net_link_end(struct net_link *l)
 }
 
 /* When the last link to the node with that key ended, 0: none is remembered, or NET_LINK_UP. m: its
- * member or NULL; its previous key counts too. */
+ * member or NULL; its previous key counts too, for links from before the replacement. */
 static int64_t net_links_heard_ms(const struct net_links *l, const uint8_t key[LINK_KEY_SIZE],
 				  const struct member *m)
 {
@@ -54,8 +54,9 @@ static int64_t net_links_heard_ms(const struct net_links *l, const uint8_t key[L
 	for (unsigned i = 0; i < LINKS_MAX; i++) {
 		const struct net_link *one = &l->item[i];
 
-		if (memcmp(one->key, key, LINK_KEY_SIZE)
-		    && !(m && !memcmp(one->key, m->last_link_key, LINK_KEY_SIZE)))
+		if (one->has_replaced_key
+		    || (memcmp(one->key, key, LINK_KEY_SIZE)
+			&& !(m && !memcmp(one->key, m->last_link_key, LINK_KEY_SIZE))))
 			continue;
 		if (one->id)
 			return NET_LINK_UP;
@@ -116,8 +117,10 @@ static void send_allowed(struct replication *self)
 
 		if (!gossip_may_connect(self->gossip, m) || is_own_key(t, m->link_key))
 			continue;
-		/* A member that has not learned of its own key change yet uses the previous key. */
-		if (member_had_link_key(m) && !is_own_key(t, m->last_link_key)) {
+		/* A member that has not learned of its own key change yet uses the previous key. The
+		 * authority is the first to know, so only a stolen copy would use its previous key. */
+		if (member_had_link_key(m) && m->role != TRAC__ROLE__AUTHORITY
+		    && !is_own_key(t, m->last_link_key)) {
 			write_bytes(b, m->last_link_key, LINK_KEY_SIZE);
 			count++;
 		}
@@ -133,6 +136,20 @@ static void send_allowed(struct replication *self)
 	if (!b->failed)
 		put_u32(b->data + at, count);
 	child_send(&t->child, b);
+}
+
+void transport_send_spare_keys(struct replication *self)
+{
+	for (unsigned i = 0; i < SPARE_KEY_FILES; i++) {
+		const struct spare_key *k = &self->spare_key[i];
+		if (!k->secret)
+			continue;
+		struct buffer *b = transport_begin(self->transport, IPC_NET_SPARE_KEY);
+		write_bytes(b, k->secret, LINK_KEY_SIZE);
+		write_bytes(b, k->public, LINK_KEY_SIZE);
+		child_send(&self->transport->child, b);
+		secret_wipe(b->data, b->used);
+	}
 }
 
 void transport_dial(struct replication *self, uint32_t id, const char *address,
@@ -193,6 +210,7 @@ static void on_started(void *ctx)
 	memcpy(t->listen_setting, self->settings->listen, sizeof t->listen_setting);
 	child_send(&t->child, b);
 	secret_wipe(b->data, b->used);
+	transport_send_spare_keys(self);
 	t->dials.count = 0;
 	transport_update(self);
 }
@@ -228,6 +246,10 @@ static void link_up(struct replication *self, struct reader *r)
 		dials_linked(&t->dials, l->dial);
 
 	const struct member *peer = registry_by_link_key(self->registry, key);
+	/* A replaced key may be in the hands of a thief. */
+	l->has_replaced_key = peer && memcmp(peer->link_key, key, LINK_KEY_SIZE) != 0;
+	if (l->has_replaced_key)
+		peer = NULL;
 	struct gossip_event connect = { GOSSIP_ON_CONNECT, .connection = id,
 					.peer = { .is_inbound = inbound } };
 	memcpy(connect.peer.key, key, LINK_KEY_SIZE);
@@ -437,6 +459,7 @@ void transport_destroy(struct replication *self)
 	child_destroy(&t->child);
 	buffer_clear(&t->out);
 	buffer_clear(&t->invited);
+	spare_keys_clear(self);
 	secret_free(t->secret);
 	free(t);
 	self->transport = NULL;
@@ -456,7 +479,9 @@ int replication_link_key(const struct replication *self, uint8_t key[LINK_KEY_SI
 
 int relay_decrypt(const struct replication *self, struct span sealed, uint8_t *out)
 {
-	return seal_open(self->transport->public, self->transport->secret, sealed, out);
+	if (seal_open(self->transport->public, self->transport->secret, sealed, out) == 0)
+		return 0;
+	return spare_keys_decrypt(self, sealed, out);
 }
 
 const char *replication_listen_address(const struct replication *self)
@@ -501,8 +526,11 @@ void transport_drop(struct replication *self, uint32_t link, const struct fault 
 	struct gossip g = { .type = GOSSIP_BYE };
 	struct transport *t = self->transport;
 	const struct net_link *l = net_links_find(&t->links, link);
-	/* Anybody can connect while this node accepts any key, and must not fill the log. */
-	const bool is_stranger = l && !l->dial && !registry_by_link_key(self->registry, l->key);
+	/* Anybody can connect while this node accepts any key, and must not fill the log. Nor must
+	 * a stolen computer. */
+	const bool is_stranger = l && !l->dial
+				 && (l->has_replaced_key
+				     || !registry_by_link_key(self->registry, l->key));
 	log_line(is_stranger ? LOG_TRACE : LOG_NOTE, "connection %u (%s) dropped: %s", link,
 		 replication_link_address(self, link), why->text);
 	g.bye.code = why->code;

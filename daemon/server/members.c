@@ -4,6 +4,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
+#include "proto/members/former_keys.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
@@ -146,7 +147,7 @@ static bool fill_incoming(const struct server *self, unsigned item, Trac__Dial *
 {
 	static char key[DIALS_MAX][2 * LINK_KEY_SIZE + 1];
 	const struct peer_address *p = &self->settings->peer[item];
-	const struct member *m = registry_by_link_key(self->registry, p->key);
+	const struct member *m = registry_by_any_link_key(self->registry, p->key);
 	struct gossip_connection l;
 	if (*p->address || !m || !member_may_link(m) || m->role != TRAC__ROLE__WORKSHOP
 	    || self->settings->role != TRAC__ROLE__WORKSHOP)

@@ -22,6 +22,7 @@ struct past_key {
 	struct log_id log;
 	uint64_t up_to;
 	struct verifier key;
+	uint8_t link_key[LINK_KEY_SIZE]; /* of the member at that time */
 };
 
 struct registry {

@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/members/former_keys.h"
 #include "proto/wire/unpack.h"
 
 static bool log_equal(const struct log_id *a, const struct log_id *b)
@@ -131,6 +132,18 @@ bool member_had_link_key(const struct member *m)
 	return memcmp(m->last_link_key, none, LINK_KEY_SIZE) != 0;
 }
 
+const struct member *registry_by_any_link_key(const struct registry *r,
+					      const uint8_t key[LINK_KEY_SIZE])
+{
+	const struct member *m = registry_by_link_key(r, key);
+	const struct closed_log *closed;
+	for (unsigned i = 0; !m && i < r->past_count; i++) {
+		if (!memcmp(r->past[i].link_key, key, LINK_KEY_SIZE))
+			m = registry_author(r, &r->past[i].log, &closed);
+	}
+	return m;
+}
+
 /* --- uniqueness --- */
 
 static const struct member *owner_of_sign_key(const struct registry *r, const uint8_t *key)
@@ -185,7 +198,9 @@ static uint64_t rotated_at(const struct registry *r, const struct log_id *log)
 static void push_past(struct change *c, const struct log_id *log, uint64_t up_to,
 		      const struct verifier *key)
 {
-	c->past[c->past_count++] = (struct past_key){ *log, up_to, *key };
+	struct past_key *past = &c->past[c->past_count++];
+	*past = (struct past_key){ .log = *log, .up_to = up_to, .key = *key };
+	memcpy(past->link_key, c->target->link_key, LINK_KEY_SIZE);
 }
 
 /* Gives c->target new keys, which sign its log beyond size `from`. */

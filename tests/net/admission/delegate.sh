@@ -122,7 +122,9 @@ for i in 1 2; do
 	"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
 done
 trac authority member succeed "$WORK/succession" >/dev/null
-says admitted trac nancy member admit "$WORK/delta.request"
+joined lille
+wait_for 60 "lille connects to the new key" prints '^authority .* connected ' trac lille peers --detail
+wait_for 60 "delta is admitted" prints admitted trac nancy member admit "$WORK/delta.request"
 
 # --- a hub that exceeds its daily limit: the authority's operator is told ---
 mkdir "$WORK/many"

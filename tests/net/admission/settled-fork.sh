@@ -120,6 +120,8 @@ stop delta
 
 say "the old key signs on"
 stop authority
+# The old connection key is refused. With the new one, the thief's checkpoints still arrive.
+cp "$WORK"/{authority,thief}/keys/link.key
 start thief
 dials alpha "$HONEST" "$THIEF"
 trac alpha reload >/dev/null

@@ -21,8 +21,11 @@ refused 1 "knows no member" trac pont join --peer lake --address 127.0.0.1:7500
 refused 77 "two different workshops" trac pont join --peer pont --address 127.0.0.1:7500
 refused 77 "two different workshops" trac pont join --peer lille --address 127.0.0.1:7500
 refused 1 "is not a peer" trac pont join --remove lac
-cmp "$WORK/pont/tracd.conf" "$WORK/before"
 refused 69 "cannot listen" trac pont join --peer lac --address "${JOIN#*@}"
+cmp "$WORK/pont/tracd.conf" "$WORK/before"
+assert_json '.alerts == []' trac pont status --json
+next_port
+exits 0 trac pont join --peer lac --address "127.0.0.1:$PORT"
 wait_for 20 "pont names the missing peer" prints_words "has not connected" trac pont peers
 
 say "first contact while all servers are off"

@@ -110,6 +110,8 @@ done
 
 say "the old key signs on"
 stop authority
+# The old connection key is refused. With the new one, the thief's checkpoints still arrive.
+cp "$WORK"/{authority,large}/keys/link.key
 start large
 dials alpha "$HONEST" "$THIEF"
 trac alpha reload >/dev/null
