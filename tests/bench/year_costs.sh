@@ -84,7 +84,8 @@ measure_redaction() {
 	# A large database is rewritten only from 02:00 to 05:00. In this time zone it is past 02:00.
 	TZ=NIGHT$(($(date -u +%-H) - 2)) start_cold
 	start atelier
-	await "the workshop has joined" field_is atelier members_size "$(field hub members_size)"
+	await "the workshop has joined" \
+		field_is atelier members_size "$(field hub members_size)"
 	trac atelier record --quiet --no-names received serial=5CG8ERASE1 maker=HP origin=external \
 		donor_type=company device_type=laptop lot=Kowalczyk commune=31555
 	await "the hub has the label" field_is hub entries $((EVENTS + 1))
