@@ -46,12 +46,19 @@ bool is_department(const char *text)
 	return strcmp(department, text) == 0;
 }
 
-/* The cell of a département; "" if it is not in the table. */
+/* The cell of a département; "" if it is not in the table, which is sorted. */
 static const char *department_cell(const char *department, unsigned cell)
 {
-	for (unsigned i = 0; i < data_regions.count; i++) {
-		if (strcmp(data_row(&data_regions, i).cell[0], department) == 0)
-			return data_row(&data_regions, i).cell[cell];
+	for (unsigned low = 0, high = data_regions.count; low < high;) {
+		const unsigned middle = (low + high) / 2;
+		const struct data_row row = data_row(&data_regions, middle);
+		const int order = strcmp(row.cell[0], department);
+		if (order == 0)
+			return row.cell[cell];
+		if (order < 0)
+			low = middle + 1;
+		else
+			high = middle;
 	}
 	return "";
 }

@@ -10,6 +10,7 @@
 
 #include "proto/calendar/commune.h"
 #include "proto/history/history.h"
+#include "proto/ident/data.h"
 #include "proto/indicators/indicators.h"
 #include "proto/verdict/verdict.h"
 #include "tests/unit/stories.h"
@@ -455,6 +456,10 @@ static void figures_are_defined(void **state)
 	assert_string_equal(department_region("44"), "52 Pays de la Loire");
 	assert_string_equal(department_region("2A"), "94 Corse");
 	assert_string_equal(department_region(""), "");
+	for (unsigned i = 0; i < data_regions.count; i++) {
+		const struct data_row row = data_row(&data_regions, i);
+		assert_string_equal(department_region(row.cell[0]), row.cell[1]);
+	}
 	assert_string_equal(department_name("2A"), "Corse-du-Sud");
 	assert_ptr_equal(figure_find("i03c"), figure_find("I03c"));
 	assert_string_equal(figure_find("I03c")->id, "I03c");
