@@ -95,6 +95,7 @@ void indicators_destroy(struct indicators *self)
 		return;
 	snapshot_destroy(self);
 	difference_destroy(self);
+	page_households_destroy(self);
 	hand_overs_cancel(self);
 	retirement_destroy(self);
 	early_report_destroy(self);

@@ -34,6 +34,15 @@ struct early_report {
 	char hub[HUBS_ASKED][MEMBER_NAME_MAX + 1];
 };
 
+/* The households of all months, counted for the monthly update of the public pages. */
+struct household_count {
+	enum { HOUSEHOLDS_UNCOUNTED, HOUSEHOLDS_QUEUED, HOUSEHOLDS_COUNTED } state;
+	struct read_task read;
+	struct households table;
+	bool is_complete; /* It is false after a fault, and while entries wait to be counted. */
+	struct fault fault;
+};
+
 struct indicators {
 	struct runtime *runtime;
 	struct keys *keys;
@@ -61,6 +70,7 @@ struct indicators {
 		unsigned until; /* The public pages have the households up to this month. */
 		unsigned asked; /* Other hubs are being asked for this month. */
 		int64_t asked_ms;
+		struct household_count count;
 	} households;
 	struct retirement *retirement;
 	struct revoked_reports revoked;
@@ -228,6 +238,7 @@ void revoked_reports_update(struct indicators *self);
 
 /* Counts the households of the last month on each 10th; call it now and then. */
 void page_households_update(struct indicators *self);
+void page_households_destroy(struct indicators *self);
 /* Appends the text that is kept of them; none: there is none yet. */
 int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f);
 

@@ -157,35 +157,91 @@ static int kept_write(const struct indicators *self, const struct households *ke
 	return rc;
 }
 
-/* The households as they are counted now. -1: also while entries wait to be counted. */
-static int count_now(struct indicators *self, struct households *now, struct fault *f)
+/* --- the monthly count --- */
+
+/* The event loop can read this many cells in a moment, even from the disk. */
+#define LOOP_CELLS_MAX 20000
+
+static void update_table(struct indicators *self);
+
+static void count_households(void *ctx, struct ledger *ledger, struct txn *t)
 {
-	struct gathering g = { .now = month_of(clock_wall_ms()) };
-	struct txn *t = txn_begin(self->store, false, f);
+	struct indicators *self = ctx;
+	struct household_count *c = &self->households.count;
 	const struct counters_source s = { t, t, self->registry, .now_ms = clock_wall_ms() };
-	const int rc = !t || cells_lack(ledger_index(self->ledger), t) > 0 ? -1 : gather(&s, &g, f);
-	txn_abort(t);
-	if (rc == 0)
-		households_take(&g, now);
+	struct gathering g = { .now = month_of(s.now_ms) };
+	c->is_complete = cells_lack(ledger_index(ledger), t) == 0 && gather(&s, &g, &c->fault) == 0;
+	if (c->is_complete)
+		households_take(&g, &c->table);
 	hashtable_clear(&g.known);
 	backlog_clear(&g.backlog);
 	free(g.row);
-	return rc;
+}
+
+static void on_counted(void *ctx, const struct fault *failure)
+{
+	struct indicators *self = ctx;
+	struct household_count *c = &self->households.count;
+	const bool was_queued = c->state == HOUSEHOLDS_QUEUED;
+	c->state = HOUSEHOLDS_COUNTED;
+	if (failure)
+		c->fault = *failure;
+	if (was_queued)
+		update_table(self);
+}
+
+static void begin_count(struct indicators *self)
+{
+	struct household_count *c = &self->households.count;
+	struct txn *t = txn_begin(self->store, false, &c->fault);
+	const bool is_large = t && txn_rows(t, TABLE_COUNTERS) > LOOP_CELLS_MAX;
+	txn_abort(t);
+	c->read = (struct read_task){ .work = count_households, .done = on_counted, .ctx = self };
+	if (is_large) {
+		c->state = HOUSEHOLDS_QUEUED;
+		ledger_queue_read(self->ledger, &c->read);
+	} else {
+		ledger_read_here(self->ledger, &c->read);
+	}
+}
+
+/* Returns the households as they are counted now. It returns NULL without a fault while entries
+ * wait to be counted, or while the worker counts; the worker's result repeats the update. */
+static const struct households *count_now(struct indicators *self, struct fault *f)
+{
+	const struct household_count *c = &self->households.count;
+	if (c->state == HOUSEHOLDS_UNCOUNTED)
+		begin_count(self);
+	if (c->state != HOUSEHOLDS_COUNTED)
+		return NULL;
+	if (c->fault.code)
+		*f = c->fault;
+	return c->is_complete ? &c->table : NULL;
+}
+
+static void discard_count(struct household_count *c)
+{
+	households_clear(&c->table);
+	*c = (struct household_count){ .state = HOUSEHOLDS_UNCOUNTED };
+}
+
+void page_households_destroy(struct indicators *self)
+{
+	ledger_cancel_read(self->ledger, &self->households.count.read);
+	discard_count(&self->households.count);
 }
 
 /* Counts what was over on the last 10th, unless that was done. */
 static int keep(struct indicators *self, struct households *kept, unsigned last, struct fault *f)
 {
-	struct households now = { .count = 0 };
+	const struct households none = { .count = 0 };
 	if (kept->until >= last)
 		return 0;
-	int rc = kept->until ? count_now(self, &now, f) : 0;
-	if (rc == 0) {
-		households_keep(kept, &now, last, self->settings->publish_threshold);
-		rc = kept_write(self, kept, f);
-	}
-	households_clear(&now);
-	return rc;
+	const struct households *now = kept->until ? count_now(self, f) : &none;
+	if (!now)
+		return -1;
+	households_keep(kept, now, last, self->settings->publish_threshold);
+	return kept_write(self, kept, f);
 }
 
 /* --- one count for all hubs --- */
@@ -225,21 +281,21 @@ void indicators_answer_households(struct indicators *self, struct buffer *b)
  * support them yet, or the table cannot be read or written. */
 static int adopt(struct indicators *self, const struct households *other, struct fault *f)
 {
-	struct households kept, now = { .count = 0 };
+	struct households kept;
 	int rc = kept_read(self, UINT16_MAX, &kept, f);
 	const unsigned first = kept.count;
 	/* an empty table has published nothing, so it adopts the whole past */
 	kept.until = first ? kept.until : 0;
 	if (rc == 0 && other->count > 0 && other->until > kept.until) {
 		households_adopt(&kept, other);
-		if (count_now(self, &now, f) < 0 || !households_are_supported(&kept, first, &now))
+		const struct households *now = count_now(self, f);
+		if (!now || !households_are_supported(&kept, first, now))
 			rc = -1;
 		else
-			households_keep_rest(&kept, other, &now, self->settings->publish_threshold);
+			households_keep_rest(&kept, other, now, self->settings->publish_threshold);
 		rc = rc < 0 || kept.failed ? -1 : kept_write(self, &kept, f);
 	}
 	households_clear(&kept);
-	households_clear(&now);
 	return rc;
 }
 
@@ -312,7 +368,7 @@ static void ask_hubs(struct indicators *self)
 	replication_ask(self->replication, &request, HUBS_ASKED, on_tables, self);
 }
 
-void page_households_update(struct indicators *self)
+static void update_table(struct indicators *self)
 {
 	const unsigned last = households_last(clock_wall_ms());
 	const int64_t now_ms = clock_mono_ms();
@@ -341,6 +397,13 @@ void page_households_update(struct indicators *self)
 	if (*f.text)
 		log_line(LOG_NOTE, "%s", f.text);
 	households_clear(&kept);
+}
+
+void page_households_update(struct indicators *self)
+{
+	if (self->households.count.state == HOUSEHOLDS_COUNTED)
+		discard_count(&self->households.count);
+	update_table(self);
 }
 
 /* --- telling --- */
