@@ -16,6 +16,7 @@
 #include "store/files/huge_pages.h"
 #include "store/index/index.h"
 #include "store/log/branch.h"
+#include "store/log/list.h"
 
 /* The message under construction. Entries and notes are borrowed from the transaction. Everything
  * else is allocated from the arena. */
@@ -325,21 +326,22 @@ unsigned query_read_log_sizes(struct ledger *ledger, struct txn *t, struct horiz
 			      unsigned room)
 {
 	unsigned count = 0;
-	for (uint32_t log = 1, last = log_last(t); log <= last; log++) {
-		struct log_state s;
-		struct horizon h;
+	struct log_list l;
+	log_list_begin(&l, t);
+	while (log_list_next(&l)) {
+		struct checkpoint seen;
+		struct horizon h = { .held = l.size };
 
-		log_state(t, log, &s);
-		if (log == ledger_member_log(ledger) || log == ledger_own_log(ledger)->holding_log
-		    || branch_is(t, log) || !log_origin(t, log, h.origin)
-		    || (s.held == 0 && s.head[HEAD_SEEN] == 0))
+		head_find(t, l.log, HEAD_SEEN, &seen, NULL);
+		h.seen = seen.size;
+		if (l.log == ledger_member_log(ledger) || l.log == ledger_own_log(ledger)->holding_log
+		    || branch_main(l.origin, h.origin) || (h.held == 0 && h.seen == 0))
 			continue;
-		h.seen = s.head[HEAD_SEEN];
-		h.held = s.held;
 		if (row && count < room)
 			row[count] = h;
 		count++;
 	}
+	walk_end(&l.walk);
 	return count;
 }
 

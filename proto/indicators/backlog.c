@@ -149,8 +149,8 @@ void backlog_add_workshop(struct backlog *b, const char *structure, const char *
 		return;
 	civil_from_ms(last_ms, 0, &last);
 	key.month = (uint16_t)(last.year * 12 + last.month); /* the month after */
-	snprintf(key.department, sizeof key.department, "%s", department);
-	snprintf(key.structure, sizeof key.structure, "%s", structure);
+	memcpy(key.department, department, strnlen(department, sizeof key.department - 1));
+	memcpy(key.structure, structure, strnlen(structure, sizeof key.structure - 1));
 	find_or_add(b, &key);
 }
 

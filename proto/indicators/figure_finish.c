@@ -137,7 +137,6 @@ static void finish_run(struct figure_sum *s, const struct point *p, unsigned cou
 	case POINT_STRUCTURE:
 		finish_structures(p, count, measure);
 		return;
-	case POINT_MEASURE:
 	case POINT_DONOR:
 	case POINT_DONOR_TYPE:
 	case POINT_PRESCRIBER:

@@ -98,6 +98,8 @@ static struct figure_group *group_new(struct figure_sum *s, const char *name, ui
 /* Whether the cell goes to the same group as the last one, without a look at names. */
 static bool is_beside(struct figure_sum *s, const struct contribution *c)
 {
+	if (s->by_count == 0)
+		return s->group_count > 0;
 	if (!c || !s->by_place)
 		return false;
 	const bool same = s->group_count > 0 && c->month == s->last_month &&
@@ -110,6 +112,8 @@ static bool is_beside(struct figure_sum *s, const struct contribution *c)
 struct figure_group *figure_group_of(struct figure_sum *s, const struct contribution *c)
 {
 	char name[GROUP_NAME_SIZE];
+	if (s->failed)
+		return NULL;
 	if (is_beside(s, c))
 		return &s->group[s->group_last];
 	group_name(s, c, name);

@@ -5,9 +5,9 @@
 #include "proto/base/hashtable.h"
 #include "proto/indicators/indicators.h"
 
-/* The key of a term has one of these in its lowest bits, and a value above them. */
+/* The key of a point's term, less TERM_FIRST_POINT, has one of these in its lowest bits, and a
+ * value above them. */
 enum point_kind {
-	POINT_MEASURE,    /* value: enum measure; MEASURE_NONE counts the cells with activity */
 	POINT_DELAY,      /* value: days */
 	POINT_STOCK,      /* value: the day of the month in a term, and the age in a point */
 	POINT_DONOR,      /* value: the hash of a name, as for the next two */

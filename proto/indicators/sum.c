@@ -9,9 +9,13 @@
 
 /* --- terms --- */
 
+_Static_assert(MEASURE_COUNT <= TERM_FIRST_POINT, "measures come before points");
+
+/* A hash loses its highest bits, so that the key cannot wrap around. */
 static struct term term_of(enum point_kind kind, uint64_t value, uint64_t count)
 {
-	return (struct term){ value << POINT_KIND_BITS | kind, count };
+	const uint64_t point = (value << POINT_KIND_BITS | kind) & INT64_MAX;
+	return (struct term){ TERM_FIRST_POINT + point, count };
 }
 
 static enum point_kind donor_kind(const char *party)
@@ -34,7 +38,7 @@ static unsigned write_terms(const struct contribution *c, uint64_t presence, boo
 	measure_cell(c, is_hand_over ? carbon_factor(c->device_type, c->month, NULL) : -1, measure);
 	for (unsigned i = 0; i < MEASURE_COUNT; i++) {
 		if (measure[i])
-			out[count++] = term_of(POINT_MEASURE, i, measure[i]);
+			out[count++] = (struct term){ i, measure[i] };
 	}
 	if (c->counter == COUNT_DELAY || c->counter == COUNT_STOCK)
 		out[count++] = term_of(c->counter == COUNT_DELAY ? POINT_DELAY : POINT_STOCK,
@@ -107,6 +111,11 @@ void figure_sum_ask(struct figure_sum *s, const struct figure *g)
 unsigned figure_sum_source(const struct figure_sum *s)
 {
 	return s->asked ? s->source : ~0u;
+}
+
+bool figure_sum_needs_points(const struct figure_sum *s)
+{
+	return figure_sum_source(s) & (SOURCE_STRUCTURES | SOURCE_PARTIES | SOURCE_DAYS);
 }
 
 void figure_sum_frame(struct figure_sum *s, const struct figure_frame *frame)
@@ -211,21 +220,21 @@ int figure_optional_sum(const struct figure *g)
 void figure_sum_add_terms(struct figure_sum *s, const struct contribution *like,
 			  const struct term *term, unsigned count)
 {
-	struct figure_group *g = s->failed ? NULL : figure_group_of(s, like);
+	struct figure_group *g = figure_group_of(s, like);
 	struct structure_sum *workshop = g && figure_sum_source(s) & SOURCE_STRUCTURES
 						 ? find_structure(s, like->structure)
 						 : NULL;
 	for (const struct term *t = term; g && t < term + count; t++) {
-		const enum point_kind kind = t->key % (1 << POINT_KIND_BITS);
-		const uint64_t value = t->key >> POINT_KIND_BITS;
-		if (kind != POINT_MEASURE) {
-			add_point(s, like->month, kind, value, t->count);
-		} else if (value == MEASURE_NONE) {
+		if (t->key >= TERM_FIRST_POINT) {
+			const uint64_t point = t->key - TERM_FIRST_POINT;
+			add_point(s, like->month, point % (1 << POINT_KIND_BITS),
+				  point >> POINT_KIND_BITS, t->count);
+		} else if (t->key == MEASURE_NONE) {
 			g->has_activity = true;
-		} else if (value < MEASURE_COUNT) {
-			g->measure[value] += t->count;
+		} else if (t->key < MEASURE_COUNT) {
+			g->measure[t->key] += t->count;
 			if (workshop)
-				workshop->of[kept_of[value]] += t->count;
+				workshop->of[kept_of[t->key]] += t->count;
 		}
 	}
 }

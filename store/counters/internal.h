@@ -36,8 +36,29 @@ void cells_sum(struct txn *t, const struct figures_query *q, const struct tally 
  * transaction, summaries begin empty. */
 void summaries_add(struct summaries *s, struct txn *t, const struct contribution *change,
 		   int presence);
-void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum);
+/* Adds the selected summaries to a sum. Unless `open` is NULL, it receives the cells of
+ * COUNT_COVERAGE of each month and département in which the monthly reports of a selected workshop
+ * do not match its hand-overs. That is done only for the months before `end_month`. */
+void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum,
+		   struct backlog *open, unsigned end_month);
 /* Returns true if the store has exactly these summaries. It frees them. */
 bool summaries_match(struct summaries *s, struct txn *t);
+
+struct log_end {
+	uint64_t size;
+	int64_t last_ms; /* as coverage_note_log() has stored it for this size, or 0 */
+};
+
+/* The ends of all logs, read in one pass. Begin with zeros. */
+struct log_ends {
+	unsigned count, room;
+	struct log_end *end;
+	struct hashtable by_origin;
+};
+
+void log_ends_read(struct txn *t, struct log_ends *out);
+/* Returns zeros for an unknown log. */
+struct log_end log_ends_find(const struct log_ends *ends, const char *origin);
+void log_ends_clear(struct log_ends *ends);
 
 #endif

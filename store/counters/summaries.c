@@ -1,7 +1,7 @@
 /*
  * Maintains and reads the summaries. The key of one has its month, its département, whether it sums
  * monthly reports, and its workshop. Its value is a list of varints: the key and the count of each
- * term, ordered by key.
+ * term, ordered by key. The measures therefore come first, each with a key of one byte.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +13,8 @@
 #include "store/counters/internal.h"
 
 #define KEY_FIXED 7
+/* The month and the département, which follow the first byte of a summary's or a cell's key. */
+#define PLACE_SIZE 5
 /* A workshop chooses the number of its donors. A summary that would exceed this has an empty value
  * until the next recount, and its cells are read instead. */
 #define TERMS_MAX 4096
@@ -191,35 +193,97 @@ static void sum_overflowed(struct txn *t, const struct contribution *like, struc
 	cells_sum(t, &q, NULL, like->counter == COUNT_STATED ? stated : ~stated, sum);
 }
 
-void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum)
+/* Adds the measures with which a summary begins to a group. Returns false if they are damaged. This
+ * loop is most of the work of a national sum. */
+static bool add_measures(struct span value, struct figure_group *g)
+{
+	const uint8_t *at = value.data, *const last = at + value.size - 1;
+	while (at < last && at[0] < MEASURE_COUNT) {
+		uint64_t *to = &g->measure[at[0]], n = at[1];
+		at += 2;
+		/* Each further byte also subtracts the continuation bit of the one before it. */
+		for (unsigned shift = 7; at[-1] > 127; shift += 7) {
+			if (at > last || shift > 63)
+				return false;
+			n += ((uint64_t)*at++ - 1) << shift;
+		}
+		*to += n;
+	}
+	g->has_activity |= g->measure[MEASURE_NONE] > 0;
+	g->measure[MEASURE_NONE] = 0;
+	return at > last || (at < last && at[0] >= TERM_FIRST_POINT);
+}
+
+/* Adds one summary to a sum. Returns true unless its MEASURE_KEPT is known to be 0, which means
+ * that monthly reports cover exactly its hand-overs. */
+static bool sum_one(struct txn *t, const struct contribution *like, struct span value,
+		    struct summary *room, struct figure_sum *sum)
+{
+	struct figure_group *g = value.size ? figure_group_of(sum, like) : NULL;
+	if (!g) {
+		if (!value.size)
+			sum_overflowed(t, like, sum);
+		return true;
+	}
+	const uint64_t kept = g->measure[MEASURE_KEPT];
+	if (!(figure_sum_needs_points(sum) ? decode(value, room) : add_measures(value, g)))
+		fail(t);
+	else if (room->count)
+		figure_sum_add_terms(sum, like, room->term, room->count);
+	return g->measure[MEASURE_KEPT] != kept;
+}
+
+/* Adds the cells of COUNT_COVERAGE of one month and département, given as in the keys of cells. */
+static void read_coverage(struct txn *t, const uint8_t place[PLACE_SIZE], struct backlog *to)
+{
+	uint8_t prefix[1 + PLACE_SIZE] = { COUNT_COVERAGE };
+	struct contribution cell;
+	struct span key, value;
+	struct walk w;
+	memcpy(prefix + 1, place, PLACE_SIZE);
+	walk_begin(&w, t, TABLE_COUNTERS, (struct span){ prefix, sizeof prefix });
+	while (walk_next(&w, &key, &value)) {
+		if (cell_read(key, value, &cell))
+			backlog_add_cell(to, &cell);
+	}
+	walk_end(&w);
+}
+
+void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum,
+		   struct backlog *open, unsigned end_month)
 {
 	const uint8_t from[] = { ROW_SUMMARY, (uint8_t)(q->from_month >> 8),
 				 (uint8_t)q->from_month };
-	struct summary row = { 0 };
+	const bool is_filtered = *q->area || *q->structure || q->stated_by;
+	const uint8_t *last_open = NULL;
+	struct contribution like = { 0 };
+	struct summary room = { 0 };
 	struct span key, value;
 	struct walk w;
 	walk_from(&w, t, TABLE_DEVICES, (struct span){ from, 1 },
 		  (struct span){ from, sizeof from });
 	while (walk_next(&w, &key, &value)) {
-		if (key.size < KEY_FIXED || key.size > sizeof row.key) {
+		if (key.size < KEY_FIXED || key.size > sizeof room.key) {
 			fail(t);
 			break;
 		}
-		struct contribution like = { .counter = key.data[KEY_FIXED - 1] ? COUNT_STATED : 0,
-					     .month = (uint16_t)(key.data[1] << 8 | key.data[2]) };
-		memcpy(like.department, key.data + 3, 3);
+		const uint8_t *place = key.data + 1;
+		like.counter = key.data[KEY_FIXED - 1] ? COUNT_STATED : 0;
+		like.month = (uint16_t)(place[0] << 8 | place[1]);
+		memcpy(like.department, place + 2, 3);
 		memcpy(like.structure, key.data + KEY_FIXED, key.size - KEY_FIXED);
+		like.structure[key.size - KEY_FIXED] = '\0';
 		if (q->to_month && like.month > q->to_month)
 			break;
-		if (!figures_asked(q, &like))
+		if (is_filtered && !figures_asked(q, &like))
 			continue;
-		if (!decode(value, &row))
-			fail(t);
-		else if (row.has_overflowed)
-			sum_overflowed(t, &like, sum);
-		else
-			figure_sum_add_terms(sum, &like, row.term, row.count);
+		const bool is_open = sum_one(t, &like, value, &room, sum) && !like.counter;
+		if (!is_open || !open || like.month >= end_month
+		    || (last_open && !memcmp(last_open, place, PLACE_SIZE)))
+			continue;
+		read_coverage(t, place, open);
+		last_open = place;
 	}
 	walk_end(&w);
-	free(row.term);
+	free(room.term);
 }

@@ -27,7 +27,7 @@ unsigned txn_map(const struct txn *t)
 static int row_get(struct txn *t, enum table table, MDB_val *k, MDB_val *v)
 {
 	const bool near = table == TABLE_ENTRIES || table == TABLE_TREE ||
-			  table == TABLE_DEVICES || table == TABLE_SORTED;
+			  table == TABLE_DEVICES || table == TABLE_SORTED || table == TABLE_HEADS;
 	const MDB_dbi dbi = t->store->table[table];
 	if (t->write || !near)
 		return mdb_get(t->mdb, dbi, k, v);
