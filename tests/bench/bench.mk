@@ -1,14 +1,20 @@
 # The benchmarks. doc/speed.md describes them.
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
-BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg tables year)
+BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_log peer_pg tables year)
 
 $(BENCH)/client: $(call obj,tests/bench/client.c tests/bench/control.c) $(BENCH_COMMON) \
 		$(PROTO_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(PROTO_L)
-$(BENCH)/peer_pg: $(call obj,tests/bench/peer_pg.c) $(BENCH_COMMON) $(BUILD)/libwire.a
+$(BENCH)/peer_log: $(call obj,$(addprefix tests/bench/,peer_log.c pg.c control.c)) \
+		$(BENCH_COMMON) $(STORE_A)
+	@mkdir -p $(@D)
+	$(call tell,LINK,$@)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lpq $(STORE_L)
+$(BENCH)/peer_pg: $(call obj,tests/bench/peer_pg.c tests/bench/pg.c) $(BENCH_COMMON) \
+		$(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lpq -lprotobuf-c
@@ -56,11 +62,13 @@ budgets: all $(BUILD)/callgrind/tracd $(BENCH)/client
 	@BUILD=$(BUILD) tests/net/speed/instructions.sh --record
 
 # not analysed by clang: headers that are installed only for the benchmark
-CLANG_SRC := $(filter-out tests/bench/peer_pg.c tests/bench/crowd.c,$(CLANG_SRC))
+CLANG_SRC := $(filter-out $(addprefix tests/bench/,peer_log.c peer_pg.c pg.c crowd.c),$(CLANG_SRC))
 
-# A year of France into one hub; make check-all does a hundredth of it
+# A year of France into one hub, and its operations; make check-all only replicates a hundredth.
+# The events are spread over YEAR_SPAN years.
 YEAR_EVENTS ?= 43000000
+YEAR_SPAN ?= 7
 year: all $(BENCH)/year $(BENCH)/many
-	@tests/bench/year.sh $(BUILD) $(YEAR_EVENTS)
+	@tests/bench/year.sh $(BUILD) $(YEAR_EVENTS) $(YEAR_SPAN)
 
 .PHONY: bench budgets year

@@ -22,9 +22,10 @@ static const char usage[] =
 	"usage: client record HOME SEED LANES SECONDS     one event a request, closed loop\n"
 	"       client hand-over HOME SEED LANES SECONDS  the same, each with a recipient\n"
 	"       client import HOME SEED COUNT BATCH       two requests on their way\n"
+	"       client import-unpadded HOME SEED COUNT BATCH  the same without attachments\n"
 	"       client lookup HOME SEED COUNT SECONDS     devices among COUNT events\n"
 	"       client idle HOME SEED COUNT SECONDS       lookups with pauses of 2 ms\n"
-	"       client indicators HOME SEED SECONDS [ID...]   these or all, each time after an event\n"
+	"       client indicators HOME SEED SECONDS [ID...]   these or all, each time with an event\n"
 	"       client start HOME ENTRIES OUT COMMAND...  becomes the daemon; time to its first\n"
 	"                                                 answer, and to so many entries\n"
 	"       client process SEED COUNT ROUNDS COMMAND...   whole processes, serial last\n"
@@ -238,7 +239,7 @@ static void await_indicators(struct control *c, char **ids)
 	trac__reply__free_unpacked(r, NULL);
 }
 
-/* With the seed 0, no event precedes a question. */
+/* The time includes the event that precedes each question. With the seed 0, there is none. */
 static int do_indicators(char **arg)
 {
 	static struct loop l = { .lanes = 1 };
@@ -247,11 +248,11 @@ static int do_indicators(char **arg)
 	open_or_die(&l.lane[0], arg[0]);
 	const int64_t end = now_ns() + (int64_t)(strtod(arg[2], NULL) * 1e9);
 	do {
+		const int64_t begin = now_ns();
 		if (l.seed) {
 			ask_record(&l, 0);
 			lane_answered(&l, 0);
 		}
-		const int64_t begin = now_ns();
 		await_indicators(&l.lane[0], arg + 3);
 		samples_add(&s, now_ns() - begin);
 	} while (now_ns() < end);
@@ -262,7 +263,8 @@ static int do_indicators(char **arg)
 /* --- import --- */
 
 /* Makes the next batch while tracd works on the last ones. */
-static uint64_t send_batch(struct control *c, uint64_t seed, uint64_t first, uint64_t count)
+static uint64_t send_batch(struct control *c, const struct event_change *how, uint64_t seed,
+			   uint64_t first, uint64_t count)
 {
 	struct bench_event *e = malloc(count * sizeof *e);
 	uint8_t *frame;
@@ -270,7 +272,7 @@ static uint64_t send_batch(struct control *c, uint64_t seed, uint64_t first, uin
 	if (!e)
 		die("no memory for a batch");
 	for (uint64_t i = 0; i < count; i++)
-		event_make(seed, first + i, &e[i]);
+		event_make_changed(seed, first + i, how, &e[i]);
 	const size_t size = frame_events(e, (unsigned)count, &frame);
 	control_send(c, frame, size);
 	free(frame);
@@ -288,7 +290,7 @@ static void await_batch(struct control *c)
 	trac__reply__free_unpacked(r, NULL);
 }
 
-static int do_import(char **arg)
+static int import(char **arg, const struct event_change *how)
 {
 	const uint64_t seed = number_of(arg[1]), count = number_of(arg[2]);
 	const uint64_t batch = number_of(arg[3]);
@@ -299,13 +301,23 @@ static int do_import(char **arg)
 	const int64_t begin = now_ns();
 	while (done < count) {
 		while (sent < count && sent < done + 2 * batch)
-			sent += send_batch(&c, seed, sent, count - sent < batch ? count - sent :
-					   batch);
+			sent += send_batch(&c, how, seed, sent,
+					   count - sent < batch ? count - sent : batch);
 		await_batch(&c);
 		done += count - done < batch ? count - done : batch;
 	}
 	tell("per_s", (double)count * 1e9 / (double)(now_ns() - begin));
 	return 0;
+}
+
+static int do_import(char **arg)
+{
+	return import(arg, NULL);
+}
+
+static int do_import_unpadded(char **arg)
+{
+	return import(arg, &event_unpadded);
 }
 
 /* --- start of tracd --- */
@@ -453,7 +465,7 @@ int main(int argc, char **argv)
 		{ "lookup", 4, do_lookup }, { "idle", 4, do_idle },
 		{ "start", 4, do_start }, { "process", 4, do_process },
 		{ "once", 2, do_once }, { "events", 2, do_events },
-		{ "serials", 3, do_serials },
+		{ "serials", 3, do_serials }, { "import-unpadded", 4, do_import_unpadded },
 	};
 
 	signal(SIGPIPE, SIG_IGN);

@@ -293,6 +293,14 @@ static void make_available(struct draft *d, struct bench_event *out)
 	pack_draft(d, out);
 }
 
+static void omit_attachments(void *ctx, uint64_t device, unsigned step, Trac__Event *e)
+{
+	(void)ctx, (void)device, (void)step;
+	e->n_attachment = 0;
+}
+
+const struct event_change event_unpadded = { omit_attachments, NULL };
+
 void event_make(uint64_t seed, uint64_t number, struct bench_event *out)
 {
 	event_make_changed(seed, number, NULL, out);

@@ -40,6 +40,8 @@ struct event_change {
 	void (*change)(void *ctx, uint64_t device, unsigned step, Trac__Event *e);
 	void *ctx;
 };
+/* Omits the attachments, which bring each event to about 300 bytes. */
+extern const struct event_change event_unpadded;
 void event_make_changed(uint64_t seed, uint64_t number, const struct event_change *how,
 			struct bench_event *out);
 /* The serial of the device of that event. */

@@ -1,7 +1,6 @@
 /* Generates load for PostgreSQL over its Unix socket. It uses prepared statements and the binary
  * format, and one transaction for each single event. run.sh creates the tables. */
 #include <endian.h>
-#include <libpq-fe.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +8,7 @@
 
 #include "tests/bench/events.h"
 #include "tests/bench/measure.h"
+#include "tests/bench/pg.h"
 
 #define LANES_MAX 128
 #define COLUMNS 5
@@ -18,7 +18,11 @@ static const char usage[] =
 	"       peer_pg hand-over CONNINFO SEED LANES SECONDS  the same, each with a recipient\n"
 	"       peer_pg lookup CONNINFO SEED COUNT SECONDS     SELECT by serial\n"
 	"       peer_pg copy CONNINFO SEED COUNT TABLE         COPY into the table event or plain\n"
+	"       peer_pg copy-unpadded CONNINFO SEED COUNT TABLE   the same without attachments\n"
+	"       peer_pg sums CONNINFO SEED SECONDS QUERY INSERT   the query, each time with an event\n"
 	"       peer_pg follow CONNINFO SOURCE COUNT           copies event from another cluster\n";
+
+static const int binary[COLUMNS] = { 1, 1, 1, 1, 1 };
 
 /* The columns of the table event. The table plain has the first two. */
 struct row {
@@ -41,29 +45,6 @@ static void fill_columns(struct row *r)
 	memcpy(r->size, size, sizeof size);
 }
 
-static PGconn *connect_or_die(const char *info)
-{
-	PGconn *c = PQconnectdb(info);
-
-	if (PQstatus(c) != CONNECTION_OK)
-		die("PostgreSQL: %s", PQerrorMessage(c));
-	return c;
-}
-
-static PGresult *check(PGconn *c, PGresult *r)
-{
-	ExecStatusType s = PQresultStatus(r);
-
-	if (s != PGRES_COMMAND_OK && s != PGRES_TUPLES_OK && s != PGRES_COPY_IN)
-		die("PostgreSQL: %s", PQerrorMessage(c));
-	return r;
-}
-
-static void run(PGconn *c, const char *sql)
-{
-	PQclear(check(c, PQexec(c, sql)));
-}
-
 struct loop {
 	unsigned lanes;
 	PGconn *lane[LANES_MAX];
@@ -81,7 +62,6 @@ static int lane_fd(void *ctx, unsigned lane)
 static void ask_record(void *ctx, unsigned lane)
 {
 	struct loop *l = ctx;
-	static const int binary[COLUMNS] = { 1, 1, 1, 1, 1 };
 	struct row r;
 
 	event_make_single(l->seed, l->next++, l->only_hand_overs, &r.event);
@@ -114,7 +94,7 @@ static bool lane_answered(void *ctx, unsigned lane)
 			return false;
 	}
 	while ((r = PQgetResult(c))) {
-		check(c, r);
+		pg_check(c, r);
 		if (l->looks_up && PQntuples(r) != EVENTS_PER_DEVICE)
 			die("PostgreSQL found %d events instead of 10", PQntuples(r));
 		PQclear(r);
@@ -134,12 +114,9 @@ static void run_loop(struct loop *l, char **arg)
 	};
 
 	for (unsigned i = 0; i < l->lanes; i++) {
-		PGconn *c = l->lane[i] = connect_or_die(arg[0]);
-		PQclear(check(c,
-			      PQprepare(c, "put", "insert into event values ($1, $2, $3, $4, $5)",
-					0, NULL)));
-		PQclear(check(c, PQprepare(c, "get", "select body from event where serial = $1", 0,
-					   NULL)));
+		PGconn *c = l->lane[i] = pg_connect(arg[0]);
+		pg_prepare(c, "put", "insert into event values ($1, $2, $3, $4, $5)");
+		pg_prepare(c, "get", "select body from event where serial = $1");
 	}
 	load_run(&load);
 	for (unsigned i = 0; i < l->lanes; i++)
@@ -180,52 +157,58 @@ static int do_lookup(char **arg)
 	return 0;
 }
 
-static void put_int(char **to, uint32_t value, unsigned bytes)
+static int copy_events(char **arg, const struct event_change *how)
 {
-	while (bytes-- > 0)
-		*(*to)++ = (char)(value >> (8 * bytes));
-}
+	const uint64_t seed = number_of(arg[1]), count = number_of(arg[2]);
+	const unsigned columns = strcmp(arg[3], "plain") != 0 ? COLUMNS : 2;
+	PGconn *c = pg_connect(arg[0]);
+	struct row r;
 
-static void put_copy(PGconn *c, const char *bytes, size_t size)
-{
-	if (PQputCopyData(c, bytes, (int)size) != 1)
-		die("PostgreSQL: %s", PQerrorMessage(c));
-}
-
-static void put_row(PGconn *c, const struct row *r, unsigned columns)
-{
-	char bytes[2 + 4 * COLUMNS + sizeof r->event], *to = bytes;
-
-	put_int(&to, columns, 2);
-	for (unsigned i = 0; i < columns; i++) {
-		put_int(&to, (uint32_t)r->size[i], 4);
-		to = mempcpy(to, r->value[i], (size_t)r->size[i]);
+	const int64_t begin = now_ns();
+	pg_copy_begin(c, arg[3]);
+	for (uint64_t i = 0; i < count; i++) {
+		event_make_changed(seed, i, how, &r.event);
+		fill_columns(&r);
+		pg_copy_row(c, r.value, r.size, columns);
 	}
-	put_copy(c, bytes, (size_t)(to - bytes));
+	pg_copy_end(c);
+	tell("per_s", (double)count * 1e9 / (double)(now_ns() - begin));
+	PQfinish(c);
+	return 0;
 }
 
 static int do_copy(char **arg)
 {
-	static const char head[19] = "PGCOPY\n\377\r\n", end[] = "\377\377";
-	const uint64_t seed = number_of(arg[1]), count = number_of(arg[2]);
-	const bool is_plain = !strcmp(arg[3], "plain");
-	PGconn *c = connect_or_die(arg[0]);
+	return copy_events(arg, NULL);
+}
+
+static int do_copy_unpadded(char **arg)
+{
+	return copy_events(arg, &event_unpadded);
+}
+
+/* The time includes the event that precedes each query. With the seed 0, there is none. */
+static int do_sums(char **arg)
+{
+	const uint64_t seed = number_of(arg[1]);
+	PGconn *c = pg_connect(arg[0]);
+	struct samples s = { 0 };
 	struct row r;
 
-	const int64_t begin = now_ns();
-	run(c, is_plain ? "copy plain from stdin (format binary)"
-			: "copy event from stdin (format binary)");
-	put_copy(c, head, sizeof head);
-	for (uint64_t i = 0; i < count; i++) {
-		event_make(seed, i, &r.event);
-		fill_columns(&r);
-		put_row(c, &r, is_plain ? 2 : COLUMNS);
+	pg_prepare(c, "sums", arg[3]);
+	pg_prepare(c, "put", arg[4]);
+	const int64_t end = now_ns() + (int64_t)(strtod(arg[2], NULL) * 1e9);
+	for (int64_t begin = now_ns(); begin < end; begin = now_ns()) {
+		if (seed) {
+			event_make_single(seed, s.count, false, &r.event);
+			fill_columns(&r);
+			PQclear(pg_check(c, PQexecPrepared(c, "put", COLUMNS, r.value, r.size,
+							   binary, 1)));
+		}
+		PQclear(pg_check(c, PQexecPrepared(c, "sums", 0, NULL, NULL, NULL, 1)));
+		samples_add(&s, now_ns() - begin);
 	}
-	put_copy(c, end, 2);
-	if (PQputCopyEnd(c, NULL) != 1)
-		die("PostgreSQL: %s", PQerrorMessage(c));
-	PQclear(check(c, PQgetResult(c)));
-	tell("per_s", (double)count * 1e9 / (double)(now_ns() - begin));
+	samples_tell(&s);
 	PQfinish(c);
 	return 0;
 }
@@ -233,7 +216,7 @@ static int do_copy(char **arg)
 /* Measures logical replication of a full table to an empty one; the copy commits at once. */
 static int do_follow(char **arg)
 {
-	PGconn *c = connect_or_die(arg[0]);
+	PGconn *c = pg_connect(arg[0]);
 	static const char copied[] =
 		"select from pg_subscription_rel where srsubstate not in ('i', 'd')";
 	char sql[512];
@@ -241,19 +224,19 @@ static int do_follow(char **arg)
 
 	snprintf(sql, sizeof sql, "create subscription bench connection '%s' publication bench",
 		 arg[1]);
-	run(c, "set client_min_messages = warning");
+	pg_run(c, "set client_min_messages = warning");
 	int64_t begin = now_ns();
-	run(c, sql);
+	pg_run(c, sql);
 	while (!has) {
 		usleep(10000); /* A busy loop would take one of the cores that the copy needs. */
-		PGresult *r = check(c, PQexec(c, copied));
+		PGresult *r = pg_check(c, PQexec(c, copied));
 		has = PQntuples(r) > 0;
 		PQclear(r);
 		if (now_ns() - begin > 60000000000)
 			die("PostgreSQL does not replicate");
 	}
 	tell("per_s", (double)number_of(arg[2]) * 1e9 / (double)(now_ns() - begin));
-	run(c, "drop subscription bench");
+	pg_run(c, "drop subscription bench");
 	PQfinish(c);
 	return 0;
 }
@@ -265,9 +248,13 @@ int main(int argc, char **argv)
 		int args;
 		int (*run)(char **arg);
 	} verbs[] = {
-		{ "record", 4, do_record }, { "hand-over", 4, do_hand_over },
-		{ "copy", 4, do_copy },     { "lookup", 4, do_lookup },
+		{ "record", 4, do_record },
+		{ "hand-over", 4, do_hand_over },
+		{ "copy", 4, do_copy },
+		{ "lookup", 4, do_lookup },
 		{ "follow", 3, do_follow },
+		{ "sums", 5, do_sums },
+		{ "copy-unpadded", 4, do_copy_unpadded },
 	};
 
 	for (size_t i = 0; argc > 1 && i < sizeof verbs / sizeof *verbs; i++) {

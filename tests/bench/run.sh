@@ -8,19 +8,19 @@ cd "$(dirname "$0")/../.."
 # /tmp may be in memory, but flushes must reach a disk.
 export TMPDIR=${TMPDIR:-/var/tmp}
 . tests/net/lib.sh
-need_built bench/{client,crowd,many,peer_pg,tables,year}
+need_built bench/{client,crowd,many,peer_log,peer_pg,tables,year}
 . tests/bench/members.sh
 . tests/bench/postgres.sh
 
 EVENTS=${BENCH_EVENTS:-200000} ROUNDS=${BENCH_ROUNDS:-5} DURATION=${BENCH_SECONDS:-1}
 WORKSHOPS=${BENCH_WORKSHOPS:-397} HUB_EVENTS=${BENCH_HUB_EVENTS:-$((EVENTS * 5))}
 # Unless BENCH_ROUNDS is set, no round begins that would end after this time.
-SECONDS_MAX=420
+SECONDS_MAX=540
 BATCH=1000 WORKBOOK_ROWS=$((EVENTS / 4))
 # Hypercore, ssb-db2 and CouchDB are much slower than the others, so they get fewer events.
 NPM_EVENTS=$((EVENTS / 10))
 BENCH=$BUILD/bench RAW=$BUILD/bench/raw NPM=$BUILD/bench/npm
-PG=$(pg_address source)
+PG=$(pg_address source) PG_LOG=$(pg_address log)
 
 # Removes the clusters before the usual cleanup, which needs the exit status.
 finish() {
@@ -113,6 +113,22 @@ make_nodes() {
 	home=$WORK/$workshop
 }
 
+# Starts a cluster in which PostgreSQL does tracd's job.
+start_log() {
+	pg_start log
+	pg_sql log "$(<tests/bench/log.sql)"
+	pg_settle log
+}
+
+check_same_answers() {
+	start_log
+	trac compared init standalone --name compared --commune 31555 >/dev/null
+	start compared
+	"$BENCH/peer_log" check "$PG_LOG" "$WORK/compared" | sed 's/^/bench: /' >&2
+	end "$(pid_of compared)"
+	pg_remove log
+}
+
 # --- measurements ---
 
 import_tracd() {
@@ -124,6 +140,10 @@ import_tracd() {
 import_pg() {
 	take pg.import "$BENCH/peer_pg" copy "$PG" "$round" "$EVENTS" event
 	pg_settle source
+}
+import_log() {
+	take log.import "$BENCH/peer_log" copy "$PG_LOG" "$round" "$EVENTS"
+	pg_settle log
 }
 import_plain() {
 	take plain.import "$BENCH/peer_pg" copy "$PG" "$round" "$EVENTS" plain
@@ -181,14 +201,43 @@ compare() {
 }
 load_tracd() { take "tracd.$key" "$BENCH/client" "$command" "$home" "${arguments[@]}"; }
 load_pg() { take "pg.$key" "$BENCH/peer_pg" "$command" "$PG" "${arguments[@]}"; }
+lookup_tracd() { take tracd.lookup "$BENCH/client" lookup "$home" "$round" "$EVENTS" "$DURATION"; }
+lookup_pg() { take pg.lookup "$BENCH/peer_pg" lookup "$PG" "$round" "$EVENTS" "$DURATION"; }
+lookup_log() { take log.lookup "$BENCH/peer_log" lookup "$PG_LOG" "$round" "$EVENTS" "$DURATION"; }
+
+# measure_disk KEY: stops the workshop, and saves the bytes for an event in each system
+measure_disk() {
+	end "$(pid_of "$workshop")"
+	put "tracd.$1.bytes" $(($(du -sB1 "$home" | cut -f1) / EVENTS))
+	put "pg.$1.bytes" "$(pg_sql source "select pg_total_relation_size('event') / $EVENTS")"
+	put "log.$1.bytes" "$(pg_sql log "select (pg_total_relation_size('entry')
+		+ pg_total_relation_size('tile')) / $EVENTS")"
+}
+
+# Disk space hardly varies, so this is measured once.
+measure_unpadded() {
+	local round=0
+	make_nodes
+	pg_start source
+	start_log
+	"$BENCH/client" import-unpadded "$home" 1 "$EVENTS" $BATCH >/dev/null
+	"$BENCH/peer_pg" copy-unpadded "$PG" 1 "$EVENTS" event >/dev/null
+	"$BENCH/peer_log" copy-unpadded "$PG_LOG" 1 "$EVENTS" >/dev/null
+	pg_settle source
+	pg_settle log
+	trac "$workshop" indicators --quiet --member "$workshop" >/dev/null
+	settle "$workshop"
+	measure_disk unpadded
+	say "bench: an unpadded event has" \
+		"$(pg_sql source 'select round(avg(length(body))) from event') bytes" >&2
+	pg_remove source log
+	rm -r "$home"{,.fence}
+}
 
 # Restarts the workshop, so that its memory does not include the buffers of the import.
 measure_sizes() {
-	end "$(pid_of "$workshop")"
-	put tracd.disk.bytes $(($(du -sB1 "$home" | cut -f1) / EVENTS))
-	put pg.disk.bytes "$(pg_sql source "select pg_total_relation_size('event') / $EVENTS")"
+	measure_disk disk
 	put tracd.table.bytes $(($("$BENCH/tables" "$home/store") / EVENTS))
-	put pg.table.bytes "$(pg_sql source "select pg_total_relation_size('event') / $EVENTS")"
 	start "$workshop"
 	settle "$workshop"
 	put tracd.idle.mb "$(memory_mb Anonymous "$(pid_of "$workshop")")"
@@ -222,10 +271,12 @@ run_round() {
 	pg_start source
 	# Pss divides the pages that the processes share after fork().
 	put pg.idle.mb "$(memory_mb Pss_Anon "${PG_PID[source]}")"
-	in_turn import_tracd import_pg import_plain
+	start_log
+	in_turn import_tracd import_pg import_log import_plain
 	in_turn replicate_tracd replicate_pg replicate_npm
 	measure_sizes
-	compare lookup lookup "$round" "$EVENTS"
+	in_turn lookup_tracd lookup_pg lookup_log
+	pg_remove log
 	take tracd.show "$BENCH/client" process "$round" "$EVENTS" 50 "$BIN/trac" --home "$home" show
 	measure_many_numbers
 	take tracd.sale python3 -B tests/bench/sale.py "$BIN" "$home"
@@ -247,16 +298,20 @@ run_round() {
 
 indicators_tracd() { take tracd.indicators "$BENCH/client" indicators "$home" $((round + 500)) "$DURATION"; }
 sums_tracd() {
-	take tracd.sums "$BENCH/client" indicators "$home" $((round + 600)) "$DURATION" "${SUMS[@]}"
+	local command=("$BENCH/client" indicators "$home")
+	take tracd.sums "${command[@]}" 0 "$DURATION" "${SUMS[@]}"
+	take tracd.new_sums "${command[@]}" $((round + 600)) "$DURATION" "${SUMS[@]}"
 }
 sums_pg() {
-	put pg.sums.p50_us "$(pg_sql national "\\timing on
-		$(for _ in {1..101}; do echo "$SUMS_QUERY \\g /dev/null"; done)" |
-		awk '$1 == "Time:" { print $2 * 1000 }' | sort -n | sed -n 51p)"
+	local command=("$BENCH/peer_pg" sums "$(pg_address national)")
+	take pg.sums "${command[@]}" 0 "$DURATION" "$SUMS_QUERY" "$SUMS_INSERT"
+	take pg.new_sums "${command[@]}" $((round + 600)) "$DURATION" "$SUMS_QUERY" "$SUMS_INSERT"
+	pg_settle national
 }
 
 # Gives PostgreSQL what tracd keeps: a row for each month, département and workshop, with all sums.
 # Sets SUMS to the indicators that are plain counts, and SUMS_QUERY to the query for their totals.
+# SUMS_INSERT records an event, and updates one of these rows.
 # I23 is left out, because it is divided by the population.
 make_summaries() {
 	local id columns='' totals=''
@@ -267,7 +322,10 @@ make_summaries() {
 		totals+="${totals:+, }sum(\"$id\")"
 	done
 	pg_sql national "create table summary as select month, department, member $columns
-		from tracd.devices_counted group by 1, 2, 3"
+		from tracd.devices_counted group by 1, 2, 3;
+		create unique index on summary (month, member, department)"
+	SUMS_INSERT="with e as (insert into event values (\$1, \$2, \$3, \$4, \$5))
+		update summary set \"I01\" = \"I01\" + 1 where month = '2026-01-01' and member = 'national'"
 	SUMS_QUERY="select $totals from summary"
 	totals=$(pg_sql national "$SUMS_QUERY" | tr '|' ,)
 	assert_json "[.figures | sort_by(.id)[].numerator] == [$totals]" \
@@ -329,6 +387,7 @@ measure_hub() {
 	say "bench: CouchDB is left out, because BENCH_COUCHDB does not give its path" >&2
 python3 tests/bench/inputs.py rows $WORKBOOK_ROWS "$WORK/list.xlsx"
 pg_init
+check_same_answers
 make_authority
 admit_workshops "$WORKSHOPS"
 end "$(pid_of authority)"
@@ -339,6 +398,7 @@ for ((round = 1; round <= ROUNDS; round++)); do
 	say "bench: round $round has ended after $SECONDS s" >&2
 	[ "${BENCH_ROUNDS:-}" ] || ((2 * SECONDS - began <= SECONDS_MAX)) || break
 done
+measure_unpadded
 ((WORKSHOPS < 397)) || measure_hub "$ROUNDS"
 say "bench: $(sed -n '0,/^model name/s/^model name.*: //p' /proc/cpuinfo)," \
 	"$(grep -qwE 'sha_ni|sha2' /proc/cpuinfo && echo with || echo without) SHA instructions" >&2

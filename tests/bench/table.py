@@ -9,6 +9,8 @@ OTHERS = {'plain': 'PostgreSQL with one index', 'hypercore': 'Hypercore', 'ssb':
 # The last part of a key gives the unit in the table, and the divisor that converts to it.
 UNITS = {'p50_us': (' ms', 1000), 'p99_us': (' ms', 1000), 'first_ms': (' ms', 1),
          'per_s': ('/s', 1), 'bytes': (' B', 1), 'mb': (' MB', 1)}
+# A row compares the results with its key, unless it has a second one, for PostgreSQL. The system
+# "log" is PostgreSQL doing tracd's job.
 ROWS = {
     'sale.p50_us': 'Sale in the app',
     'record.p50_us': 'One durable record',
@@ -17,22 +19,30 @@ ROWS = {
     'clients.per_s': 'Durable records, 64 clients',
     'clients.p99_us': 'The same, 99th percentile',
     'import.per_s': 'Import',
-    'counted.per_s': 'The same until its indicators are ready',
+    'import.per_s log.import.per_s': "The same, with PostgreSQL doing tracd's job",
+    'counted.per_s pg.import.per_s': 'Import until the indicators are ready',
+    'counted.per_s log.import.per_s': "The same, with PostgreSQL doing tracd's job",
     'workbook.per_s': 'Import of a workbook',
     'replicate.per_s': 'Replication to an empty hub',
     'lookup.p50_us': 'Lookup of 10 events, with proofs',
-    'hub_lookup.p50_us': 'The same at a hub with 397 logs',
+    'lookup.p50_us log.lookup.p50_us': "The same, with PostgreSQL doing tracd's job",
+    'hub_lookup.p50_us': 'Lookup at a hub with 397 logs',
     'hub_idle.p99_us': 'Lookup at an idle hub, 99th percentile',
     'hub_asked.p99_us': 'The same during questions on indicators',
     'busy.p99_us': 'Lookup during an import, 99th percentile',
     'show.p50_us': '`trac show`, whole process',
     'show_many.p50_us': '`trac show -` with 1,000 numbers',
     'sums.p50_us': 'Indicators that count devices, from monthly summaries',
+    'new_sums.p50_us': 'The same with a new event on both sides',
     'indicators.p50_us': 'All indicators, with medians and shares',
     'recount.per_s': 'Recount after an upgrade',
     'killed.first_ms': 'Start after `kill -9`',
     'disk.bytes': 'Disk space for an event',
-    'table.bytes': 'The same for entries, tree and index',
+    'disk.bytes log.disk.bytes': "The same, with PostgreSQL doing tracd's job",
+    'table.bytes pg.disk.bytes': 'Disk space for entries, tree and index',
+    'table.bytes log.disk.bytes': "The same, with PostgreSQL doing tracd's job",
+    'unpadded.bytes': 'Disk space for an unpadded event',
+    'unpadded.bytes log.unpadded.bytes': "The same, with PostgreSQL doing tracd's job",
     'idle.mb': 'Memory of an idle workshop',
     'hub.mb': 'Memory of a hub, all workshops connected',
 }
@@ -66,10 +76,12 @@ def main():
         results[key].append(float(value))
     print('| Measurement | tracd | PostgreSQL | Cost ratio (range) | CouchDB | Others |')
     print('| --- | ---: | ---: | --- | ---: | --- |')
-    for key, title in ROWS.items():
-        ours, pg, couchdb = (results[f'{system}.{key}'] for system in ('tracd', 'pg', 'couchdb'))
-        others = '; '.join(f'{name}: {median_text(key, results[system + "." + key])}'
-                           for system, name in OTHERS.items() if results[f'{system}.{key}'])
+    for row, title in ROWS.items():
+        key, _, pg_key = row.partition(' ')
+        ours, pg = results[f'tracd.{key}'], results[pg_key or f'pg.{key}']
+        couchdb = results[f'couchdb.{row}']
+        others = '; '.join(f'{name}: {median_text(key, results[system + "." + row])}'
+                           for system, name in OTHERS.items() if results[f'{system}.{row}'])
         cells = (title, median_text(key, ours), median_text(key, pg),
                  pg and ratio_text(key, ours, pg), median_text(key, couchdb), others)
         print('|' + ''.join(' %s |' % cell if cell else ' |' for cell in cells))
