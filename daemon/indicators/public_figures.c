@@ -68,7 +68,8 @@ static int gather_by(const struct counters_source *s, Trac__GroupBy place, struc
 	struct indicator_query q = { .cells = { .from_month = PUBLIC_FIRST_MONTH,
 						.to_month = (uint16_t)g->now },
 				     .by_count = 2,
-				     .by = { TRAC__GROUP_BY__BY_MONTH, place } };
+				     .by = { TRAC__GROUP_BY__BY_MONTH, place },
+				     .omits_statuses = true };
 	unsigned column[FACTS_NUMBERS] = { 0 };
 	struct evaluation e;
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {

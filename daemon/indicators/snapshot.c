@@ -473,6 +473,7 @@ static int ask_reporting(struct indicator_task *task, const char *from, const ch
 				 "must be written as YYYY-MM, for example 2026-03");
 	q->by[q->by_count++] = TRAC__GROUP_BY__BY_DEPARTMENT;
 	q->by[q->by_count++] = TRAC__GROUP_BY__BY_STRUCTURE;
+	q->omits_statuses = true;
 	return 0;
 }
 

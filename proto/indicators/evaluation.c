@@ -93,6 +93,8 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 	breakdown_prepare(&how, &e->backlog);
 	e->open = backlog_select(&e->backlog, &how.scope);
 	e->awaited = backlog_find_awaited(&e->backlog, &how.scope, e->frame.today * DAY_MS);
+	if (e->query->omits_statuses) /* Each group would read the whole backlog. */
+		return 0;
 	for (unsigned i = 0; i < e->group_count; i++) {
 		const struct figure_group *g = find_total(e->query, &e->group[i], total, totals);
 		struct group_backlog *to = &e->of_group[i];

@@ -105,6 +105,7 @@ struct indicator_query {
 	/* A grouped answer omits a 0, unless hand-overs may still change it. Answers to other nodes
 	 * omit that row too, because they are compared with those of older hubs. */
 	bool omits_awaited;
+	bool omits_statuses; /* The caller reads only measures, and never evaluation_row(). */
 };
 /* Refuses an indicator that lacks a dimension of the question. */
 int indicator_query_check(const struct indicator_query *q, const struct figure *g, struct fault *f);
