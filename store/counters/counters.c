@@ -124,26 +124,6 @@ enum counting_state counters_state(struct txn *t, uint64_t *mark)
 	return uncounted ? COUNTING_NEW_ENTRIES : COUNTING_DONE;
 }
 
-static void copy_rows(struct txn *from, struct txn *to, enum table table, struct span prefix)
-{
-	struct span key, value;
-	struct fill fill;
-	struct walk w;
-	fill_begin(&fill, to, table);
-	walk_begin(&w, from, table, prefix);
-	while (walk_next(&w, &key, &value))
-		fill_append(&fill, key, value);
-	walk_end(&w);
-	fill_end(&fill);
-}
-
-void counters_copy(struct txn *from, struct txn *to)
-{
-	copy_rows(from, to, TABLE_COUNTERS, (struct span){ NULL, 0 });
-	copy_rows(from, to, TABLE_DEVICES, ROW_PREFIX(ROW_SUMMARY));
-	copy_rows(from, to, TABLE_WATCH, (struct span){ NULL, 0 });
-}
-
 /* --- the check --- */
 
 /* Weights two numbers by a key, so that sums over rows are equal only if they are for each key. */

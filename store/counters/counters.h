@@ -98,8 +98,6 @@ void counters_put_device(struct txn *t, struct span key, struct span list);
 void coverage_note_log(struct txn *t, uint32_t log, uint64_t size);
 /* Notes that all entries were counted, which ends a recount. */
 void counters_mark_complete(struct txn *t);
-/* Copies the cells and the summaries to an empty store. */
-void counters_copy(struct txn *from, struct txn *to);
 /* Returns the first inconsistency of the levels as FAULT_WORDS(), or NULL. Only a recount can show
  * whether the contributions themselves are right. */
 const char *counters_check(struct txn *t);

@@ -137,16 +137,16 @@ static void read_hand_overs(const struct counters_source *s, const struct figure
 /* Counts the workshops, and adds the silent ones to the backlog. */
 static void read_workshops(const struct counters_source *s, struct evaluation *e)
 {
-	struct log_ends ends = { 0 };
+	struct last_events ends = { 0 };
 	if (!s->snapshot)
-		log_ends_read(s->logs, &ends);
+		last_events_read(s->logs, &ends);
 	for (unsigned i = 0; i < registry_count(s->registry); i++) {
 		const struct member *m = registry_member(s->registry, i);
 		const bool is_workshop = m->role == TRAC__ROLE__WORKSHOP;
 		char department[4];
 		if (!is_workshop && (s->snapshot || !is_standalone(m->origin)))
 			continue;
-		struct log_end end = log_ends_find(&ends, m->origin);
+		struct last_event end = last_events_find(&ends, m->origin);
 		e->frame.workshops++;
 		e->frame.reporting += m->epoch > 1
 				      || (s->snapshot ? horizon_find(s->snapshot, m->origin) != NULL
@@ -158,7 +158,7 @@ static void read_workshops(const struct counters_source *s, struct evaluation *e
 			end.last_ms = coverage_last_recorded(s->logs, m, s->snapshot);
 		backlog_add_workshop(&e->backlog, m->name, department, end.last_ms, s->now_ms);
 	}
-	log_ends_clear(&ends);
+	last_events_clear(&ends);
 }
 
 /* A past month whose report matches its hand-overs changes no status of a question that the

@@ -44,21 +44,22 @@ void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_s
 /* Returns true if the store has exactly these summaries. It frees them. */
 bool summaries_match(struct summaries *s, struct txn *t);
 
-struct log_end {
+/* The size of a log, and the time of its last event by a person. */
+struct last_event {
 	uint64_t size;
 	int64_t last_ms; /* as coverage_note_log() has stored it for this size, or 0 */
 };
 
-/* The ends of all logs, read in one pass. Begin with zeros. */
-struct log_ends {
+/* The same for all logs, read in one pass. Begin with zeros. */
+struct last_events {
 	unsigned count, room;
-	struct log_end *end;
+	struct last_event *end;
 	struct hashtable by_origin;
 };
 
-void log_ends_read(struct txn *t, struct log_ends *out);
+void last_events_read(struct txn *t, struct last_events *out);
 /* Returns zeros for an unknown log. */
-struct log_end log_ends_find(const struct log_ends *ends, const char *origin);
-void log_ends_clear(struct log_ends *ends);
+struct last_event last_events_find(const struct last_events *ends, const char *origin);
+void last_events_clear(struct last_events *ends);
 
 #endif

@@ -98,7 +98,7 @@ static int64_t stored_time(struct span row, uint64_t size)
 	return is_current ? (int64_t)get_u64(row.data + 8) : 0;
 }
 
-void log_ends_read(struct txn *t, struct log_ends *out)
+void last_events_read(struct txn *t, struct last_events *out)
 {
 	struct span key, row;
 	struct log_list l;
@@ -111,20 +111,20 @@ void log_ends_read(struct txn *t, struct log_ends *out)
 			has_row = walk_next(&w, &key, &row);
 		const bool is_noted = has_row && get_u24(key.data + 1) == l.log;
 		out->end[out->count++] =
-			(struct log_end){ l.size, is_noted ? stored_time(row, l.size) : 0 };
+			(struct last_event){ l.size, is_noted ? stored_time(row, l.size) : 0 };
 		hashtable_add(&out->by_origin, keyed_hash_text(l.origin));
 	}
 	walk_end(&l.walk);
 	walk_end(&w);
 }
 
-struct log_end log_ends_find(const struct log_ends *ends, const char *origin)
+struct last_event last_events_find(const struct last_events *ends, const char *origin)
 {
 	const uint32_t i = hashtable_find(&ends->by_origin, keyed_hash_text(origin));
-	return i == HASHTABLE_END ? (struct log_end){ 0 } : ends->end[i];
+	return i == HASHTABLE_END ? (struct last_event){ 0 } : ends->end[i];
 }
 
-void log_ends_clear(struct log_ends *ends)
+void last_events_clear(struct last_events *ends)
 {
 	free(ends->end);
 	hashtable_clear(&ends->by_origin);
