@@ -334,7 +334,8 @@ unsigned query_read_log_sizes(struct ledger *ledger, struct txn *t, struct horiz
 
 		head_find(t, l.log, HEAD_SEEN, &seen, NULL);
 		h.seen = seen.size;
-		if (l.log == ledger_member_log(ledger) || l.log == ledger_own_log(ledger)->holding_log
+		if (l.log == ledger_member_log(ledger)
+		    || l.log == ledger_own_log(ledger)->holding_log
 		    || branch_main(l.origin, h.origin) || (h.held == 0 && h.seen == 0))
 			continue;
 		if (row && count < room)

@@ -35,7 +35,6 @@ make_authority
 make_node workshop lac --commune 31555
 start lac
 say "a workshop whose events are from January 2026 is silent"
-"$BUILD/bench/client" hand-over "$WORK/lac" 1 1 0 >/dev/null
 "$BUILD/bench/client" import "$WORK/lac" 1 20 20 >/dev/null
 wait_for 60 "the hub has the events" knows_all authority lac
 has_status at_least
