@@ -81,7 +81,7 @@ measure_redaction() {
 	(limited dd if="$STORE" of="$WORK/copy" bs=1M conv=fsync status=none)
 	copy_ms=$(($(now_ms) - began))
 	rm "$WORK/copy"
-	# A large database is rewritten only from 02:00 to 05:00. In this time zone it is past 02:00.
+	# A large database is rewritten only from 02:00 to 05:00. In this zone, the hour is 02.
 	TZ=NIGHT$(($(date -u +%-H) - 2)) start_cold
 	start atelier
 	await "the workshop has joined" \
