@@ -76,7 +76,7 @@ static void fill_outcome(struct told_forks *t, uint32_t log, uint32_t branch, Tr
 	const struct registry *r = t->standing.registry;
 	const struct closed_log *end = registry_final_of(r, fork->origin);
 	const struct member *m = log_author(r, t->txn, log);
-	SET(fork, settled, registry_settles_fork(r, fork->origin, fork->common));
+	SET(fork, settled, registry_settles_fork(r, fork->origin));
 	if (!fork->settled || !t->counted || !branch || fork->branch_held < fork->branch_size)
 		return;
 	const uint64_t void_from = strcmp(m->origin, fork->origin) == 0 ? m->revoked_from

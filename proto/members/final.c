@@ -84,12 +84,12 @@ const struct closed_log *registry_final_of(const struct registry *r, const char 
 	return final && strcmp(final->origin, origin) == 0 ? final : NULL;
 }
 
-bool registry_settles_fork(const struct registry *r, const char *origin, uint64_t common)
+bool registry_settles_fork(const struct registry *r, const char *origin)
 {
 	struct log_id log;
 	log_id_of(origin, &log);
 	const struct member *m = registry_by_log(r, &log);
-	return registry_final(r, &log) || (m && !member_entry_valid(m, common));
+	return registry_final(r, &log) || (m && m->revoked_from == 0);
 }
 
 int final_write(struct buffer *out, const struct member *carrier, const struct member *m,

@@ -17,9 +17,9 @@ const struct closed_log *registry_final(const struct registry *r, const struct l
 /* The same for the log with that origin. */
 const struct closed_log *registry_final_of(const struct registry *r, const char *origin);
 
-/* Returns true if a fork of that log after `common` entries leaves nothing for the authority to
- * decide, because the log has a final version or all disputed entries are void. */
-bool registry_settles_fork(const struct registry *r, const char *origin, uint64_t common);
+/* Returns true if a fork of that log leaves nothing for the authority to decide, because the log
+ * has a final version or is void from its first entry. */
+bool registry_settles_fork(const struct registry *r, const char *origin);
 
 /* Writes the statement that makes `version` the final one of the member's current log, once the
  * member is revoked. It is a Move of `carrier`, which must not be revoked. */

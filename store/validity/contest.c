@@ -126,6 +126,21 @@ static int fork_open(struct txn *t, uint32_t log, struct fork *k, struct fault *
 	return 0;
 }
 
+/* True if a stored branch shows that the common entries are not those of the final version. The
+ * author can sign two new histories that share a false beginning. */
+static bool is_foreign(struct txn *t, const struct fork *k, const struct log_end *common,
+		       const struct log_end *end)
+{
+	const struct log_end *shorter = common->size < end->size ? common : end;
+	const struct log_end *longer = shorter == common ? end : common;
+	const uint32_t log[] = { k->main.log, k->other.log };
+	for (unsigned i = 0; i < 2 && shorter->size > 0; i++) {
+		if (leads_to(t, log[i], longer) == LEAD_YES)
+			return leads_to(t, log[i], shorter) == LEAD_NO;
+	}
+	return false;
+}
+
 static int add_fork(struct contest *c, struct txn *t, uint32_t log,
 		    const struct figures_rules *rules, struct fault *f)
 {
@@ -134,10 +149,11 @@ static int add_fork(struct contest *c, struct txn *t, uint32_t log,
 	if (fork_open(t, log, &k, f))
 		return -1;
 	const struct log_end common = { k.evidence.common, k.evidence.common_root };
-	if (lead(c, t, &k, &common, true, f))
+	const bool has_end = rules->closed && rules->closed(rules->ctx, k.origin, &end);
+	if (!(has_end && is_foreign(t, &k, &common, &end)) && lead(c, t, &k, &common, true, f))
 		return -1;
-	if (rules->closed && rules->closed(rules->ctx, k.origin, &end) &&
-	    end.size > k.main.to && end.size > k.other.to && lead(c, t, &k, &end, false, f))
+	if (has_end && end.size > k.main.to && end.size > k.other.to &&
+	    lead(c, t, &k, &end, false, f))
 		return -1;
 	/* entries that count in the log itself do not count again in its other branch */
 	k.other.from = k.main.to;

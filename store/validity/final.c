@@ -22,10 +22,10 @@ static bool is_open(struct txn *t, const struct registry *r, uint32_t log, struc
 	const struct closed_log *final = registry_final_of(r, out->origin);
 	out->author = log_author(r, t, log);
 	out->common = level > 0 ? level - 1 : 0;
-	out->is_settled = registry_settles_fork(r, out->origin, out->common);
+	out->is_settled = registry_settles_fork(r, out->origin);
 	if (!out->author || !out->is_settled)
 		return out->author != NULL;
-	return final && final->size > out->common && !holds(t, log, final)
+	return final && final->size > 0 && !holds(t, log, final)
 	       && !holds(t, branch_find(t, log), final);
 }
 
