@@ -911,7 +911,8 @@ static void print_proof(const struct brief *b)
 	write_unproved(&text, _("from a revoked member"), v->revoked);
 	write_unproved(&text, _("events in doubt because their author's log exists in two "
 				"conflicting versions"), forked);
-	write_unproved(&text, _("events from a log that its author has replaced with a new log"),
+	write_unproved(&text, _("signed events that are not proved to be in the final version of "
+				"their author's log"),
 			      v->orphans);
 	write_unproved(&text, _("events written by a newer version of tracd and unreadable here"),
 			      v->unreadable);
