@@ -239,8 +239,8 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 						    (json_int_t)from), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("%s is revoked. Its entries from number %" PRIu64 " on are void: "
-				  "they no longer count in device histories or indicators.\n"),
+		fprintf(c->out, _("%s is revoked. Its entries from number %" PRIu64 " on are void. "
+				  "Of those, only failed wipes still count.\n"),
 			name, from);
 	return 0;
 }

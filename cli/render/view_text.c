@@ -43,10 +43,9 @@ static const char *doubt_text(const struct proved_entry *e)
 		return _("IN DOUBT: this event comes from a log that exists in two conflicting "
 			 "versions. As a precaution, the failed wipe that it reports is taken into "
 			 "account");
-	return e->branch
-		       ? _("IN DOUBT: this event is only in the second of two conflicting "
-			   "versions of its author's log")
-		       : _("IN DOUBT: this event comes from a log that exists in two conflicting versions");
+	return e->branch ? _("IN DOUBT: this event is only in the second of two conflicting "
+			     "versions of its author's log") :
+		_("IN DOUBT: this event comes from a log that exists in two conflicting versions");
 }
 
 static void write_proof(const struct proved_entry *e, bool french, struct buffer *out)
@@ -57,15 +56,14 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		return;
 	}
 	if (entry_is_discarded(e)) {
-		write_format(out, "%s",
-			     _("signed, but not in the version of the log that the "
-			       "authority chose"));
+		write_format(out, "%s", _("signed, but not in the version of the log that the "
+					  "authority chose"));
 		return;
 	}
 	switch (e->proof) {
 	case LINE_PROVED:
 		write_format(out, _("proved (log size %s)"),
-			     number_text(e->tree_size, french, size));
+				  number_text(e->tree_size, french, size));
 		break;
 	case LINE_PENDING:
 		write_format(out, "%s", _("pending"));
@@ -74,22 +72,17 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		write_format(out, "%s", _("author revoked"));
 		break;
 	case LINE_ORPHAN:
-		write_format(out,
-			     _("this event is signed, but in doubt. Its author has since "
-			       "replaced the log (epoch %u) with a new one. Nothing proves "
-			       "that the final version of the old log includes this "
-			       "event"),
-			     e->closed->epoch);
+		write_format(out, _("this event is signed, but in doubt. Its author has since "
+				    "replaced the log (epoch %u) with a new one. Nothing proves "
+				    "that the final version of the old log includes this "
+				    "event"), e->closed->epoch);
 		break;
 	}
 }
 
 static void write_notes(unsigned notes, struct buffer *out)
 {
-	static const struct {
-		unsigned bit;
-		const char *text;
-	} row[] = {
+	static const struct { unsigned bit; const char *text; } row[] = {
 		{ NOTE_CORRECTED, N_("corrected") },
 		{ NOTE_OUT_OF_ORDER, N_("event not expected at this stage of the device's "
 					"history") },
@@ -121,7 +114,7 @@ static void print_below(FILE *out, struct buffer *text)
 
 /* Who is named in the events of this node, and by which member name it writes them. */
 struct own_people {
-	char member[MEMBER_NAME_MAX + 1]; /* "": the view is of no node */
+	char member[MEMBER_NAME_MAX + 1];  /* "": the view is of no node */
 	struct people book;
 };
 
@@ -242,15 +235,14 @@ static void print_parts(const struct view *v, unsigned life, bool french, FILE *
 		write_format(&text, "%s", text.used ? french ? "\u00a0; " : "; " : _("parts: "));
 		write_part(p, french, &text);
 		if (p->component == TRAC__COMPONENT__DISK)
-			write_format(&text, _(": %s"), data_state_label(now->data, french));
+			write_format(&text, _(": %s"),
+				     data_state_label(now->data, french));
 	}
 	for (unsigned i = 0; i < v->parts.unnamed_count; i++) {
 		const struct unnamed *u = &v->parts.unnamed[i];
 		const struct part_life disk = {
-			.component = TRAC__COMPONENT__DISK,
-			.said = _("without a serial"),
-			.medium_type = u->type,
-			.capacity_bytes = u->capacity_bytes,
+			.component = TRAC__COMPONENT__DISK, .said = _("without a serial"),
+			.medium_type = u->type, .capacity_bytes = u->capacity_bytes,
 		};
 		if (u->device != life)
 			continue;
@@ -350,9 +342,8 @@ static void print_verdicts(const struct view *v, unsigned life, bool french, FIL
 	if (!l->cycle_count)
 		return;
 	verdicts_judge(&v->lives, &v->parts, life, l->cycle_count - 1, all);
-	fprintf(out, "\n%s\n",
-		_("Rule checks, each with its result, its reason and the events "
-		  "that it is based on:"));
+	fprintf(out, "\n%s\n", _("Rule checks, each with its result, its reason and the events "
+				 "that it is based on:"));
 	for (int r = 0; r < RULE_COUNT; r++) {
 		const struct verdict *d = &all[r];
 		struct buffer text;
@@ -392,8 +383,8 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	wrap_print(out, text_end(&text), 0, 2);
 	buffer_reset(&text);
 	write_format(&text, _("type: %s; state: %s; data: %s; held by: %s"),
-		     type ? type : _("not stated"), life_state_label(l->state, french),
-		     life_data_label(l, french),
+		     type ? type : _("not stated"),
+		     life_state_label(l->state, french), life_data_label(l, french),
 		     l->state == STATE_DISTRIBUTED && !*l->holder ? _("no workshop")
 								  : member_title(v, l->holder));
 	if (life_is_abandoned(l))
@@ -419,11 +410,12 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 		const struct join_reason *e = &l->evidence[i];
 		fprintf(out, "%s%s = %s%s%s", _("identifiers linked: "),
 			ident_text(&l->ident[e->a], french, name[0]),
-			ident_text(&l->ident[e->b], french, name[1]), _(": "), _(how[e->how]));
+			ident_text(&l->ident[e->b], french, name[1]), _(": "),
+			_(how[e->how]));
 		if (e->at) {
 			char reference[REFERENCE_MAX];
-			fprintf(out, " (%s)",
-				safe(bundle_reference(view_entry_at(v, e->at), reference)));
+			fprintf(out, " (%s)", safe(bundle_reference(view_entry_at(v, e->at),
+								    reference)));
 		}
 		fputc('\n', out);
 	}
@@ -442,13 +434,11 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 	if (b->log_count == 0 || (cosign_marks_all(b->registry) == 0 && v->reach.need == 0))
 		return;
 	if (v->home && home_is_standalone(v->home)) {
-		fprintf(out, "\n%s\n",
-			_("This workshop is standalone, so no hub cosigns its log."));
+		fprintf(out, "\n%s\n", _("This workshop is standalone, so no hub cosigns its log."));
 		return;
 	}
-	fprintf(out, "\n%s\n",
-		_("Cosignatures by hubs, which confirm that they saw only one "
-		  "version of each log:"));
+	fprintf(out, "\n%s\n", _("Cosignatures by hubs, which confirm that they saw only one "
+				 "version of each log:"));
 	for (unsigned i = 0; i < b->log_count; i++) {
 		const struct proved_log *l = &b->log[i];
 		struct policy_word w;
@@ -459,19 +449,17 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 		if (l->size == 0 || l->branch || (w.of == 0 && w.enough && w.count == 0))
 			continue;
 		if (w.count > 0)
-			fprintf(out,
-				dngettext("trac",
-					  "  %s: cosigned by %u hub since %s (eligible hubs: %u)",
-					  "  %s: cosigned by %u hubs since %s (eligible hubs: %u)",
-					  w.count),
-				safe_log(l->origin), w.count, zone_time(since_ms, french, when),
-				w.of);
+			fprintf(out, dngettext("trac",
+				"  %s: cosigned by %u hub since %s (eligible hubs: %u)",
+				"  %s: cosigned by %u hubs since %s (eligible hubs: %u)", w.count),
+				safe_log(l->origin), w.count,
+				zone_time(since_ms, french, when), w.of);
 		else if (w.of > 0)
 			fprintf(out, _("  %s: not yet cosigned by any hub (eligible hubs: %u)"),
-				safe_log(l->origin), w.of);
+				     safe_log(l->origin), w.of);
 		else
 			fprintf(out, _("  %s: there is no hub that can cosign this log"),
-				safe_log(l->origin));
+				     safe_log(l->origin));
 		if (w.count > 0 && l->vouched_size < l->size) {
 			fputs(_("; "), out);
 			fprintf(out, _("the cosignatures cover the first %s of %s entries"),
@@ -498,10 +486,9 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (!b->fork_count)
 		return;
-	fprintf(out, "\n%s\n",
-		_("FORKED: each of these logs exists in two conflicting signed "
-		  "versions (branches).\n"
-		  "Entries found in only one branch are in doubt."));
+	fprintf(out, "\n%s\n", _("FORKED: each of these logs exists in two conflicting signed "
+				 "versions (branches).\n"
+				 "Entries found in only one branch are in doubt."));
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		const struct proved_fork *fork = &b->fork[i];
 		const struct fork_evidence *e = &fork->evidence;
@@ -513,11 +500,10 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		fputs(_("; "), out);
 		if (e->common)
 			fprintf(out, _("the first %s entries are in both branches of the log"),
-				number_text(e->common, french, small));
+				     number_text(e->common, french, small));
 		else
 			fputs(_("it is not yet known how many entries the log's two conflicting "
-				"branches share"),
-			      out);
+				"branches share"), out);
 		if (*fork->from) {
 			fputs(_("; "), out);
 			fprintf(out, _("the conflicting version of this log was reported by %s"),
@@ -528,17 +514,15 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 			continue;
 		/* which of its entries count */
 		if (closed)
-			fprintf(out,
-				_("    The log exists in two conflicting versions, and the "
-				  "network's authority chose one.\n"
-				  "    The first %s entries of that version are valid, as are "
-				  "entries common to both versions.\n"),
-				number_text(count_valid(closed, fork->author), french, small));
+			fprintf(out, _("    The log exists in two conflicting versions, and the "
+				       "network's authority chose one.\n"
+				       "    The first %s entries of that version are valid, as are "
+				       "entries common to both versions.\n"),
+				     number_text(count_valid(closed, fork->author), french, small));
 		else
 			fputs(_("    The log exists in two conflicting versions. Until the "
 				"network's authority chooses one,\n"
-				"    only the entries common to both versions are used.\n"),
-			      out);
+				"    only the entries common to both versions are used.\n"), out);
 	}
 }
 
@@ -599,9 +583,8 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 	print_vouched(v, french, out);
 	print_forks(v, french, out);
 	if (v->bundle.message->cut)
-		fprintf(out, "\n%s\n",
-			_("The result is incomplete, because there are too many "
-			  "events. Use a more specific identifier."));
+		fprintf(out, "\n%s\n", _("The result is incomplete, because there are too many "
+					 "events. Use a more specific identifier."));
 	if (!view_missing(v))
 		return 0;
 	fprintf(out, "\n%s\n", _("Entries that this node has not received yet:"));
@@ -609,10 +592,10 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 		const Trac__KnownHead *k = v->bundle.message->known[i];
 		if (k->size <= k->held)
 			continue;
-		fprintf(out,
-			dngettext("trac", "  %s: %s entry missing\n", "  %s: %s entries missing\n",
-				  k->size - k->held),
-			safe_log(k->origin), number_text(k->size - k->held, french, number));
+		fprintf(out, dngettext("trac", "  %s: %s entry missing\n",
+				       "  %s: %s entries missing\n", k->size - k->held),
+			safe_log(k->origin),
+			number_text(k->size - k->held, french, number));
 	}
 	return 0;
 }
@@ -628,7 +611,6 @@ int view_print(const struct view *v, bool detail, bool french, FILE *out, struct
 
 void attach_say_kept(const struct context *c)
 {
-	wrap_format(c->err, "%s\n",
-		    _("The file is stored unchanged. If it contains personal data, "
-		      "you can delete it with trac attach --delete HASH"));
+	wrap_format(c->err, "%s\n", _("The file is stored unchanged. If it contains personal data, "
+				      "you can delete it with trac attach --delete HASH"));
 }

@@ -158,9 +158,8 @@ static void goal_write(const Trac__MadeAvailable *b, struct contribution *to)
 
 static unsigned acquired_bits(const struct source *s)
 {
-	return s->acquired == TRAC__ACQUISITION__GIFT       ? FATE_GIVEN
-	       : s->acquired == TRAC__ACQUISITION__PURCHASE ? FATE_BOUGHT
-							    : 0;
+	return s->acquired == TRAC__ACQUISITION__GIFT ? FATE_GIVEN :
+	       s->acquired == TRAC__ACQUISITION__PURCHASE ? FATE_BOUGHT : 0;
 }
 
 static int64_t civil_day(const Trac__Event *e)
@@ -187,8 +186,8 @@ static void count_kept(const struct counting *w, const struct life_input *input)
 	struct contribution d = counting_make(w, COUNT_COVERAGE, input);
 	d.device_type = 0;
 	agreement_key(NULL, d.agreement);
-	d.detail = recipient_stays(input->event) == STAYS_PRICE ? COVERAGE_KEPT_PRICE
-								: COVERAGE_KEPT;
+	d.detail = recipient_stays(input->event) == STAYS_PRICE ? COVERAGE_KEPT_PRICE :
+		COVERAGE_KEPT;
 	counting_tell(w, &d);
 }
 
@@ -271,9 +270,8 @@ static struct contribution describe(const struct counting *w, const struct hand_
 		d.amount = b->price_cents;
 	const bool numbered = b->prescriber && strlen(b->prescriber) <= TEXT_MAX
 			      && leaves_structure(b->prescriber, number);
-	counting_party(d.party,
-		       word_of(&trac__prescriber_type__descriptor, b->prescriber_type, false),
-		       numbered ? number : b->prescriber);
+	counting_party(d.party, word_of(&trac__prescriber_type__descriptor, b->prescriber_type,
+				     false), numbered ? number : b->prescriber);
 	return d;
 }
 
@@ -283,7 +281,7 @@ static struct contribution describe(const struct counting *w, const struct hand_
 /* What the hand-overs of a cycle have counted so far. */
 struct counted {
 	bool has_first, has_carbon;
-	unsigned kinds; /* These are bits of ONCE, and DIST_DATA_LEFT. */
+	unsigned kinds;          /* These are bits of ONCE, and DIST_DATA_LEFT. */
 };
 
 static bool uses_device(const struct life *l, const struct hand_over *h)
@@ -400,8 +398,8 @@ static void count_stock(const struct counting *w, const struct cycle *c)
 }
 
 /* What the event at this line contributes, with the donor and origin of its cycle. */
-static void count_source(const struct counting *w, enum counter counter, int line, unsigned detail,
-			 const struct source *s)
+static void count_source(const struct counting *w, enum counter counter, int line,
+			 unsigned detail, const struct source *s)
 {
 	struct contribution d = counting_make(w, counter, counting_at(w, line));
 	d.detail = (uint16_t)detail;
@@ -416,7 +414,7 @@ void count_cycle(struct counting *w, unsigned number)
 	const struct source s = source_of(w, number);
 	struct counted so_far = { 0 };
 	struct cycle_truth truth;
-	int made = -1; /* A declaration is judged as at the next hand-over. */
+	int made = -1;                 /* A declaration is judged as at the next hand-over. */
 	for (const struct hand_over *h = NULL; (h = hand_over_next(w->life, number, h));) {
 		judge(w, number, h, &truth);
 		if (made < 0 && (int)h->line > c->counted_at)
@@ -446,8 +444,8 @@ void count_cycle(struct counting *w, unsigned number)
 /* Whether the device left for good to whoever uses it. */
 static bool is_permanent(const Trac__MadeAvailable *b)
 {
-	return b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER && b->mode != TRAC__MODE__LOAN
-	       && b->mode != TRAC__MODE__RENTAL;
+	return b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER &&
+	       b->mode != TRAC__MODE__LOAN && b->mode != TRAC__MODE__RENTAL;
 }
 
 void count_handovers(const struct counting *w)
@@ -459,8 +457,8 @@ void count_handovers(const struct counting *w)
 			continue;
 		struct contribution c = counting_make(w, COUNT_HANDOVER,
 						      counting_at(w, (int)h->line));
-		c.detail = back && back->returned->reason == TRAC__RETURN_REASON__AFTER_SALES
-			   && back->time_ms - c.at->event->time_ms <= AFTER_SALES_MS;
+		c.detail = back && back->returned->reason == TRAC__RETURN_REASON__AFTER_SALES &&
+			   back->time_ms - c.at->event->time_ms <= AFTER_SALES_MS;
 		counting_tell(w, &c);
 	}
 }

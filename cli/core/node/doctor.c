@@ -224,23 +224,19 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 	char number[NUMBER_TEXT];
 	number_text(d->status->own_size - d->status->delivered, d->french, number);
 	if (*until && *said)
-		judge_say(l, FAULT_NONE,
-			  _("events that no other node has confirmed: %s. Two hubs "
-			    "last confirmed their copies on %s. These copies "
-			    "include all events recorded up to %s"),
-			  number, said, until);
+		judge_say(l, FAULT_NONE, _("events that no other node has confirmed: %s. Two hubs "
+					   "last confirmed their copies on %s. These copies "
+					   "include all events recorded up to %s"),
+					 number, said, until);
 	else if (*until)
-		judge_say(l, FAULT_NONE,
-			  _("events that no other node has confirmed: %s. All events "
-			    "recorded until %s are also stored on two "
-			    "hubs"),
-			  number, until);
+		judge_say(l, FAULT_NONE, _("events that no other node has confirmed: %s. All events "
+					   "recorded until %s are also stored on two "
+					   "hubs"), number, until);
 	else
 		judge_say(l, FAULT_NONE, _("events that no other node has confirmed: %s"), number);
-	judge_advise(l,
-		     _("a connected node confirms them within a minute (see %speers). To "
-		       "send them by USB drive, run: %ssync DIR"),
-		     d->trac, d->trac);
+	judge_advise(l, _("a connected node confirms them within a minute (see %speers). To "
+			  "send them by USB drive, run: %ssync DIR"),
+	       d->trac, d->trac);
 }
 
 /* Another node holds all, but not two hubs. */
@@ -252,16 +248,13 @@ static void judge_one(const struct doctor_facts *d, const char *until, struct do
 		judge_say(l, FAULT_NONE, _("as of %s, another node held all events recorded here"),
 			  time_text(s->delivered_said_ms, d->zone_minutes, d->french, said));
 	else if (*until)
-		judge_say(l, FAULT_NONE,
-			  _("all events recorded here are copied to at least one "
-			    "other node. The events recorded up to %s are on two "
-			    "hubs"),
-			  until);
+		judge_say(l, FAULT_NONE, _("all events recorded here are copied to at least one "
+					   "other node. The events recorded up to %s are on two "
+					   "hubs"), until);
 	else
-		judge_say(l, FAULT_NONE,
-			  _("all events recorded here are copied to another node, "
-			    "but some are not yet copied to two hubs for extra "
-			    "safety"));
+		judge_say(l, FAULT_NONE, _("all events recorded here are copied to another node, "
+					   "but some are not yet copied to two hubs for extra "
+					   "safety"));
 }
 
 /* What only this machine has is lost with its disk. */
@@ -270,14 +263,13 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 	const Trac__StatusReply *s = d->status;
 	char until[TIME_TEXT] = "", said[TIME_TEXT] = "";
 	if (!s->own_size || !s->has_delivered) {
-		judge_say(l, FAULT_NONE, "%s",
-			  s->own_size ? _("this node must connect to another "
-					  "node to find out whether its "
-					  "events have been copied")
-				      : _("nothing has been recorded here yet"));
+		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("this node must connect to another "
+							       "node to find out whether its "
+							       "events have been copied")
+			  : _("nothing has been recorded here yet"));
 		return;
 	}
-	if (s->two_hubs_ms) /* older versions of tracd do not say it */
+	if (s->two_hubs_ms)                /* older versions of tracd do not say it */
 		time_text(s->two_hubs_ms, d->zone_minutes, d->french, until);
 	if (s->has_two_hubs_said_ms)
 		time_text(s->two_hubs_said_ms, d->zone_minutes, d->french, said);
@@ -287,13 +279,11 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 		judge_one(d, *said ? "" : until, l);
 	else if (*said)
 		judge_say(l, FAULT_NONE, _("as of %s, two hubs held all events recorded here"),
-			  said);
+					 said);
 	else
-		judge_say(l, FAULT_NONE,
-			  *until ? _("two hubs hold all events recorded here; the "
-				     "latest event was recorded on %s")
-				 : _("two hubs hold all events recorded here"),
-			  until);
+		judge_say(l, FAULT_NONE, *until ? _("two hubs hold all events recorded here; the "
+						    "latest event was recorded on %s")
+			  : _("two hubs hold all events recorded here"), until);
 }
 
 static void judge_age(const struct doctor_facts *d, const struct saved *s, bool is_scheduled,
@@ -321,12 +311,11 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 		return;
 	number_text(old->before, d->french, n);
 	if (d->has_timer && old->dated) {
-		judge_say(l, FAULT_NONE,
-			  _("erased personal data may remain in older backups (%s "
-			    "found in %s). These backups are removed within 30 "
-			    "days, unless they hold data that this node has lost. "
-			    "To remove them now, run: %sbackup %s --keep %u"),
-			  n, safe(old->folder), d->trac, safe(old->folder), old->since + 1);
+		judge_say(l, FAULT_NONE, _("erased personal data may remain in older backups (%s "
+					   "found in %s). These backups are removed within 30 "
+					   "days, unless they hold data that this node has lost. "
+					   "To remove them now, run: %sbackup %s --keep %u"), n,
+			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
 	judge_say(l, FAULT_ABSENT,
@@ -334,17 +323,15 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 			    "personal data were erased, but may remain in %s older backup in the "
 			    "directory %s",
 			    "personal data were erased, but may remain in %s older backups in the "
-			    "directory %s",
-			    old->before),
+			    "directory %s", old->before),
 		  n, safe(old->folder));
 	if (old->dated)
-		judge_advise(l,
-			     _("to make a new backup and remove the older ones, run: %sbackup "
-			       "%s --keep %u"),
-			     d->trac, safe(old->folder), old->since + 1);
+		judge_advise(l, _("to make a new backup and remove the older ones, run: %sbackup "
+				  "%s --keep %u"), d->trac,
+		       safe(old->folder), old->since + 1);
 	else
 		judge_advise(l, _("to replace the old backup with a new one, run: %sbackup %s"),
-			     d->trac, safe(old->folder));
+				d->trac, safe(old->folder));
 }
 
 static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
@@ -352,10 +339,8 @@ static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
 	judge_age(d, &d->backup, d->has_timer, l);
 	judge_old(d, &d->old, l);
 	if (d->has_unit && !d->has_timer && !*l->todo) {
-		judge_advise(l,
-			     _("nightly backups are off. To turn them on, run: %ssystemctl enable "
-			       "--now tracd-backup.timer"),
-			     d->sudo);
+		judge_advise(l, _("nightly backups are off. To turn them on, run: %ssystemctl enable "
+				  "--now tracd-backup.timer"), d->sudo);
 		l->is_notice = true;
 	}
 }
@@ -363,15 +348,12 @@ static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_backup(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->backup.predates_join || (!d->backup.at_ms && !d->has_unit))
-		judge_advise(l,
-			     _("run %sbackup --keys DIR, with DIR on another disk. Keep the "
-			       "passphrase elsewhere"),
-			     d->trac);
+		judge_advise(l, _("run %sbackup --keys DIR, with DIR on another disk. Keep the "
+				  "passphrase elsewhere"), d->trac);
 	else if (d->has_unit)
-		judge_advise(l,
-			     _("run %sbackup DIR, with DIR on another disk. To see why the "
-			       "nightly backup fails, run: %sjournalctl -u tracd-backup -n 20"),
-			     d->trac, d->sudo);
+		judge_advise(l, _("run %sbackup DIR, with DIR on another disk. To see why the "
+				  "nightly backup fails, run: %sjournalctl -u tracd-backup -n 20"),
+				d->trac, d->sudo);
 	else
 		judge_advise(l, _("run %sbackup DIR, with DIR on another disk"), d->trac);
 }
@@ -382,25 +364,23 @@ static void judge_keys(const struct doctor_facts *d, struct doctor_line *l)
 	const char *slash = strrchr(d->keys.folder, '/');
 	const int64_t age = d->now_ms > d->keys.at_ms ? d->now_ms - d->keys.at_ms : 0;
 	char folder[PATH_MAX], n[NUMBER_TEXT];
-	snprintf(folder, sizeof folder, "%.*s",
-		 slash && is_of_day(slash + 1) ? (int)(slash - d->keys.folder) : PATH_MAX - 1,
-		 d->keys.folder);
+	snprintf(folder, sizeof folder, "%.*s", slash && is_of_day(slash + 1)
+		 ? (int)(slash - d->keys.folder)
+		 : PATH_MAX - 1, d->keys.folder);
 	if (d->keys_seen)
 		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys is in %s"), safe(folder));
 	else
-		judge_say(l, FAULT_NONE,
-			  _("an encrypted copy of the keys was written to %s, but "
-			    "that location cannot be checked now. Days since the "
-			    "copy was made: %s"),
-			  safe(folder), number_text((uint64_t)(age / DAY_MS), d->french, n));
+		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys was written to %s, but "
+					   "that location cannot be checked now. Days since the "
+					   "copy was made: %s"),
+					 safe(folder),
+			  number_text((uint64_t)(age / DAY_MS), d->french, n));
 }
 
 static void advise_keys(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_advise(l,
-		     _("run %sbackup --keys DIR, with DIR on another disk. Keep the passphrase "
-		       "elsewhere"),
-		     d->trac);
+	judge_advise(l, _("run %sbackup --keys DIR, with DIR on another disk. Keep the passphrase "
+			  "elsewhere"), d->trac);
 }
 
 static void judge_copy(const struct doctor_facts *d, struct doctor_line *l)
@@ -414,15 +394,13 @@ static void judge_copy(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_copy(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (*d->copy_to)
-		judge_advise(l,
-			     _("run %sbackup --copy to make a backup copy in %s now, or to see "
-			       "why the copy fails"),
-			     d->trac, safe(d->copy_to));
+		judge_advise(l, _("run %sbackup --copy to make a backup copy in %s now, or to see "
+				  "why the copy fails"), d->trac,
+			     safe(d->copy_to));
 	else
-		judge_advise(l,
-			     _("run %sbackup DIR, with DIR on a disk that you keep elsewhere. "
-			       "For a nightly copy, set backup_copy to another disk or machine"),
-			     d->trac);
+		judge_advise(l, _("run %sbackup DIR, with DIR on a disk that you keep elsewhere. "
+				  "For a nightly copy, set backup_copy to another disk or machine"),
+				d->trac);
 }
 
 /* --- the node --- */
@@ -440,10 +418,9 @@ static void judge_home(const struct doctor_facts *d, struct doctor_line *l)
 		judge_advise(l, "%s", lang_fault(&d->gone, text));
 	} else {
 		judge_say(l, FAULT_CONFIG, _("there is no node in %s"), d->home);
-		judge_advise(l,
-			     _("create a node with %sinit, or check an existing one with trac "
-			       "--home DIR doctor"),
-			     d->trac);
+		judge_advise(l, _("create a node with %sinit, or check an existing one with trac "
+				  "--home DIR doctor"),
+		       d->trac);
 	}
 }
 
@@ -467,19 +444,18 @@ static void judge_settings(const struct doctor_facts *d, struct doctor_line *l)
 static void judge_owner(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->owner == SEEN_GOOD) {
-		judge_say(l, FAULT_NONE,
-			  _("file ownership is correct: the user that runs tracd "
-			    "owns the data directory, the keys, the database and "
-			    "the record of this node's last signature"));
+		judge_say(l, FAULT_NONE, _("file ownership is correct: the user that runs tracd "
+					   "owns the data directory, the keys, the database and "
+					   "the record of this node's last signature"));
 	} else if (d->owner == SEEN_BAD) {
 		judge_say(l, FAULT_CONFIG, _("%s does not belong to the user that runs tracd"),
-			  d->foreign);
+					   d->foreign);
 		if (home_is_service(d->home))
-			judge_advise(l, "%schown -R %s:%s %s %s", d->sudo, SERVICE_USER,
-				     SERVICE_USER, d->home, d->fence);
+			judge_advise(l, "%schown -R %s:%s %s %s", d->sudo, SERVICE_USER, SERVICE_USER,
+			       d->home, d->fence);
 		else
-			judge_advise(l, "%schown -R --reference=%s %s %s", d->sudo, d->home,
-				     d->home, d->fence);
+			judge_advise(l, "%schown -R --reference=%s %s %s", d->sudo, d->home, d->home,
+			       d->fence);
 	}
 }
 
@@ -488,21 +464,18 @@ static void judge_service(const struct doctor_facts *d, struct doctor_line *l)
 	char since[TIME_TEXT];
 	if (!d->status) {
 		judge_say(l, d->silence.code ? d->silence.code : FAULT_UNAVAILABLE,
-			  _("tracd is not running"));
+			_("tracd is not running"));
 		if (d->has_unit)
-			judge_advise(l,
-				     _("start tracd with %s. To see why it stopped, run: "
-				       "%sjournalctl -u tracd -n 20"),
-				     d->start, d->sudo);
+			judge_advise(l, _("start tracd with %s. To see why it stopped, run: "
+					  "%sjournalctl -u tracd -n 20"), d->start, d->sudo);
 		else
 			judge_advise(l, "%s", d->start);
 		return;
 	}
 	time_text(d->status->started_ms, d->zone_minutes, d->french, since);
 	if (d->has_unit && !d->enabled) {
-		judge_say(l, FAULT_CONFIG,
-			  _("tracd is running, but will not start when this "
-			    "machine boots"));
+		judge_say(l, FAULT_CONFIG, _("tracd is running, but will not start when this "
+					     "machine boots"));
 		judge_advise(l, "%ssystemctl enable tracd", d->sudo);
 	} else {
 		judge_say(l, FAULT_NONE, _("tracd has been running since %s"), since);
@@ -517,7 +490,8 @@ static void judge_version(const struct doctor_facts *d, struct doctor_line *l)
 		return;
 	}
 	judge_say(l, FAULT_PROTOCOL, _("trac is version %s, but the running tracd is version %s"),
-		  TRAC_VERSION, safe(running));
+				     TRAC_VERSION,
+		  safe(running));
 	if (d->has_unit)
 		judge_advise(l, "%ssystemctl restart tracd", d->sudo);
 	else
@@ -528,13 +502,11 @@ static void judge_member(const struct doctor_facts *d, struct doctor_line *l)
 {
 	const Trac__StatusReply *s = d->status;
 	if (status_is_restored(s))
-		judge_say(l, FAULT_NONE,
-			  _("%s was restored and does not know the members of the "
-			    "network %s yet"),
+		judge_say(l, FAULT_NONE, _("%s was restored and does not know the members of the "
+					   "network %s yet"),
 			  safe(s->member), safe(s->network));
 	else if (s->admitted)
-		judge_say(l, FAULT_NONE, _("%s is a member of %s"), safe(s->member),
-			  safe(s->network));
+		judge_say(l, FAULT_NONE, _("%s is a member of %s"), safe(s->member), safe(s->network));
 }
 
 static void advise_member(const struct doctor_facts *d, struct doctor_line *l)
@@ -542,9 +514,8 @@ static void advise_member(const struct doctor_facts *d, struct doctor_line *l)
 	if (d->status->revoked || d->status->admitted || status_is_restored(d->status))
 		judge_advise(l, _("contact the authority of %s"), safe(d->status->network));
 	else
-		judge_advise(l,
-			     _("run %smember request -o request.txt, and send request.txt to "
-			       "the authority"),
+		judge_advise(l, _("run %smember request -o request.txt, and send request.txt to "
+				  "the authority"),
 			     d->trac);
 }
 
@@ -554,13 +525,10 @@ static void judge_links(const struct doctor_facts *d, struct doctor_line *l)
 	char n[NUMBER_TEXT], why[SAID_ROOM];
 	const Trac__StatusReply *s = d->status;
 	if (d->is_deaf) {
-		judge_say(l, FAULT_CONFIG,
-			  _("this node has an address, but does not listen, so other "
-			    "nodes cannot connect to it"));
-		judge_advise(l,
-			     _("add the line listen = \"tcp://*:PORT\" to %s/tracd.conf, with the "
-			       "port of that address, then restart tracd"),
-			     d->home);
+		judge_say(l, FAULT_CONFIG, _("this node has an address, but does not listen, so other "
+					     "nodes cannot connect to it"));
+		judge_advise(l, _("add the line listen = \"tcp://*:PORT\" to %s/tracd.conf, with the "
+				  "port of that address, then restart tracd"), d->home);
 		return;
 	}
 	if (s->links) {
@@ -573,17 +541,15 @@ static void judge_links(const struct doctor_facts *d, struct doctor_line *l)
 		}
 		return;
 	}
-	judge_say(l, FAULT_NONE,
-		  s->role == TRAC__ROLE__AUTHORITY && !s->n_dial
-			  ? _("no other node has connected yet")
-			  : _("not connected to any other node at "
-			      "present. You can still record "
-			      "events"));
+	judge_say(l, FAULT_NONE, s->role == TRAC__ROLE__AUTHORITY && !s->n_dial
+		  ? _("no other node has connected yet") : _("not connected to any other node at "
+							     "present. You can still record "
+							     "events"));
 	for (size_t i = 0; i < s->n_dial && !*l->todo; i++) {
 		const Trac__Dial *bad = s->dial[i];
 		if (!bad->linked && bad->why && *bad->why)
-			judge_advise(l, "%s%s%s", safe(bad->member ? bad->member : bad->address),
-				     _(": "), said(bad->why, why));
+			judge_advise(l, "%s%s%s", safe(bad->member ? bad->member : bad->address), _(": "),
+				     said(bad->why, why));
 	}
 }
 
@@ -593,38 +559,30 @@ static void advise_links(const struct doctor_facts *d, struct doctor_line *l)
 	if (!d->status->members_size && d->status->role == TRAC__ROLE__AUTHORITY)
 		status_regain_members(d->home, l->todo);
 	else if (!d->status->members_size)
-		judge_advise(l,
-			     _("ask the authority or a hub for its join line (its key and "
-			       "address), then run: %sjoin LINE"),
-			     d->trac);
+		judge_advise(l, _("ask the authority or a hub for its join line (its key and "
+				  "address), then run: %sjoin LINE"), d->trac);
 	else
-		judge_advise(l,
-			     _("run %speers to see why a connection fails, and contact the "
-			       "administrator of the unreachable node. If a hub is gone "
-			       "permanently, the authority can remove it with trac member "
-			       "revoke"),
-			     d->trac);
+		judge_advise(l, _("run %speers to see why a connection fails, and contact the "
+				  "administrator of the unreachable node. If a hub is gone "
+				  "permanently, the authority can remove it with trac member "
+				  "revoke"), d->trac);
 }
 
 /* Scripts of released versions may read this line. */
 static void judge_names(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
-	judge_say(l, FAULT_NONE,
-		  _("tracd resolves the host names of other nodes; trac peers "
-		    "reports any that cannot be resolved"));
+	judge_say(l, FAULT_NONE, _("tracd resolves the host names of other nodes; trac peers "
+				   "reports any that cannot be resolved"));
 }
 
 static void judge_clock(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_say(
-		l, FAULT_NONE, "%s",
-		d->status->has_clock_ahead_ms
-			? _("this machine's clock "
-			    "agrees with the clocks "
-			    "of the hubs")
-			: _("this machine's clock will be compared with the clocks of the hubs when a "
-			    "server is connected"));
+	judge_say(l, FAULT_NONE, "%s", d->status->has_clock_ahead_ms ? _("this machine's clock "
+									 "agrees with the clocks "
+									 "of the hubs")
+		  : _("this machine's clock will be compared with the clocks of the hubs when a "
+		      "server is connected"));
 }
 
 static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)
@@ -634,16 +592,15 @@ static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)
 
 static void judge_fence(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_say(l, FAULT_NONE,
-		  _("the high-water mark, which records how far this node has "
-		    "signed its log, is in %s"),
-		  d->fence);
+	judge_say(l, FAULT_NONE, _("the high-water mark, which records how far this node has "
+				   "signed its log, is in %s"),
+				 d->fence);
 }
 
 static void advise_fence(const struct doctor_facts *d, struct doctor_line *l)
 {
 	judge_advise(l, _("run %srecover to see how this node can resume publishing its events"),
-		     d->trac);
+			d->trac);
 }
 
 static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
@@ -651,15 +608,13 @@ static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
 	char n[NUMBER_TEXT];
 	const Trac__StatusReply *s = d->status;
 	if (s->few_hubs)
-		judge_say(l, FAULT_NONE,
-			  _("the setting witness_policy requires a minimum number "
-			    "of cosigning hubs (%u). Logs cosigned by fewer hubs: "
-			    "%s"),
+		judge_say(l, FAULT_NONE, _("the setting witness_policy requires a minimum number "
+					   "of cosigning hubs (%u). Logs cosigned by fewer hubs: "
+					   "%s"),
 			  (unsigned)s->witness_policy, number_text(s->few_hubs, d->french, n));
 	else
-		judge_say(l, FAULT_NONE,
-			  _("the logs are cosigned by as many hubs as the setting "
-			    "witness_policy requires (%u)"),
+		judge_say(l, FAULT_NONE, _("the logs are cosigned by as many hubs as the setting "
+					   "witness_policy requires (%u)"),
 			  (unsigned)s->witness_policy);
 	l->is_notice = s->few_hubs > 0;
 }
@@ -676,8 +631,7 @@ static void judge_disk(const struct doctor_facts *d, struct doctor_line *l)
 {
 	char free[NUMBER_TEXT], n[NUMBER_TEXT];
 	const struct room_facts r = {
-		.left_bytes = d->disk_free,
-		.disk_bytes = d->disk_size,
+		.left_bytes = d->disk_free, .disk_bytes = d->disk_size,
 		.store_bytes = d->status->store_bytes,
 		.store_days = d->made_ms ? (d->now_ms - d->made_ms) / DAY_MS : 0,
 	};
@@ -692,15 +646,15 @@ static void judge_disk(const struct doctor_facts *d, struct doctor_line *l)
 			  number_text((uint64_t)days, d->french, n));
 	else
 		judge_say(l, FAULT_NONE, _("%s free, enough for %s years at the current rate"),
-			  free, number_text((uint64_t)days / 365, d->french, n));
+					 free,
+			  number_text((uint64_t)days / 365, d->french, n));
 }
 
 static void advise_program(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
-	judge_advise(l,
-		     _("check that the alert program exists, that the user %s may run it, and "
-		       "that it exits with 0. The alert is retried every minute"),
+	judge_advise(l, _("check that the alert program exists, that the user %s may run it, and "
+			  "that it exits with 0. The alert is retried every minute"),
 		     SERVICE_USER);
 }
 
@@ -712,11 +666,10 @@ static void judge_private(const struct doctor_facts *d, struct doctor_line *l)
 	if (d->private_data == SEEN_BAD)
 		judge_say(l, d->private_why.code, "%s", lang_fault(&d->private_why, text));
 	else if (d->private_data == SEEN_GOOD && d->has_damaged_copies)
-		judge_say(l, FAULT_NONE,
-			  _("the private database is intact. %s/%s contains damaged "
-			    "files that were set aside earlier. These files hold "
-			    "personal data, so delete them when you no longer need "
-			    "them"),
+		judge_say(l, FAULT_NONE, _("the private database is intact. %s/%s contains damaged "
+					   "files that were set aside earlier. These files hold "
+					   "personal data, so delete them when you no longer need "
+					   "them"),
 			  d->home, COPIES_DAMAGED);
 	else if (d->private_data == SEEN_GOOD)
 		judge_say(l, FAULT_NONE, _("the private database is intact"));
@@ -740,10 +693,8 @@ static void judge_legal(const struct doctor_facts *d, struct doctor_line *l)
 	} else if (!*d->unset_notice) {
 		judge_say(l, FAULT_NONE, _("the legal notice of the public pages is complete"));
 	} else {
-		judge_say(l, FAULT_NONE,
-			  _("the legal notice of the public pages is incomplete. These "
-			    "settings are empty: %s"),
-			  d->unset_notice + 2);
+		judge_say(l, FAULT_NONE, _("the legal notice of the public pages is incomplete. These "
+					   "settings are empty: %s"), d->unset_notice + 2);
 		judge_advise(l, _("for each of them, run %sconfig set NAME VALUE"), d->trac);
 		l->is_notice = true;
 	}
@@ -751,8 +702,8 @@ static void judge_legal(const struct doctor_facts *d, struct doctor_line *l)
 
 static const struct check {
 	const char *name;
-	enum topic topic;     /* TOPIC_PAST: none */
-	enum fault_code code; /* of the alert */
+	enum topic topic;                  /* TOPIC_PAST: none */
+	enum fault_code code;              /* of the alert */
 	void (*judge)(const struct doctor_facts *d, struct doctor_line *l);
 	void (*advise)(const struct doctor_facts *d, struct doctor_line *l);
 } checks[] = {
@@ -816,10 +767,9 @@ static unsigned judge_alerts(const struct doctor_facts *d, size_t k, struct doct
 			.name = k < CHECKS ? checks[k].name : N_("alerts"),
 			.topic = topic_at(s, i) ? topic_at(s, i) : hash_text(s->alert[i]),
 		};
-		judge_say(l, k < CHECKS ? checks[k].code : FAULT_IO,
-			  since_ms ? _("%s (since %s)") : "%s",
-			  said_whole(s->alert[i], i < s->n_alert_parts ? &s->alert_parts[i] : NULL,
-				     text),
+		judge_say(l, k < CHECKS ? checks[k].code : FAULT_IO, since_ms ? _("%s (since %s)") : "%s",
+			  said_whole(s->alert[i],
+				     i < s->n_alert_parts ? &s->alert_parts[i] : NULL, text),
 			  time_text(since_ms, d->zone_minutes, d->french, time));
 		if (k < CHECKS && checks[k].advise)
 			checks[k].advise(d, l);
@@ -841,11 +791,9 @@ static unsigned judge_forks(const Trac__StatusReply *s, struct doctor_line *line
 		if (s->fork[i]->settled)
 			continue;
 		line[count] = (struct doctor_line){ N_("alerts"), .topic = hash_text(origin) };
-		judge_say(&line[count++], FAULT_IO,
-			  _("the log %s has forked (two different versions "
-			    "were signed), so its new entries are refused. "
-			    "Run trac evidence for details"),
-			  safe(origin));
+		judge_say(&line[count++], FAULT_IO, _("the log %s has forked (two different versions "
+						    "were signed), so its new entries are refused. "
+						    "Run trac evidence for details"), safe(origin));
 	}
 	return count;
 }
@@ -890,7 +838,7 @@ unsigned doctor_judge(const struct doctor_facts *d, struct doctor_line line[DOCT
 	/* if the home cannot be read, only the first check applies */
 	const size_t all = d->state == HOME_GOOD ? CHECKS : 1;
 	const size_t judged = d->status ? all : WITHOUT_TRACD;
-	const unsigned most = DOCTOR_LINES_MAX - CHECKS; /* alerts leave room for each check */
+	const unsigned most = DOCTOR_LINES_MAX - CHECKS;      /* alerts leave room for each check */
 	unsigned count = 0;
 	for (size_t k = 0; k < all; k++) {
 		struct doctor_line *l = &line[count];
@@ -948,8 +896,8 @@ unsigned doctor_ask(const char *home, bool french, struct doctor_line line[DOCTO
 	struct fault silence = { 0 };
 	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
 					  TRAC__REPLY__BODY_STATUS, &silence);
-	const unsigned count = look_and_judge(home, french, r ? r->status : NULL, &silence, true,
-					      line);
+	const unsigned count =
+		look_and_judge(home, french, r ? r->status : NULL, &silence, true, line);
 	unpack_free(r);
 	return count;
 }

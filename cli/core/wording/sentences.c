@@ -25,7 +25,8 @@ static const struct life_input *cited(const struct view *v, const ProtobufCBinar
 {
 	const struct life_input *found = NULL;
 	for (unsigned i = 0; i < v->count; i++) {
-		if (is_id(&v->event[i]->id, id) && (!found || !strcmp(v->input[i].author, author)))
+		if (is_id(&v->event[i]->id, id)
+		    && (!found || !strcmp(v->input[i].author, author)))
 			found = &v->input[i];
 	}
 	return found;
@@ -163,16 +164,14 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 {
 	const struct proved_entry *e = view_entry(v, line);
 	if (e->contested && e->proof != LINE_PENDING)
-		return e->counts
-			       ? _("in doubt, because the author's log exists in two conflicting "
-				   "versions; this event still counts in the device's history")
-			       : _("IN DOUBT, not counted: this event comes from a log that exists in two "
-				   "conflicting versions");
+		return e->counts ? _("in doubt, because the author's log exists in two conflicting "
+				     "versions; this event still counts in the device's history")
+			: _("IN DOUBT, not counted: this event comes from a log that exists in two "
+			    "conflicting versions");
 	if (entry_is_discarded(e))
-		return e->counts
-			       ? _("from a discarded version of its author's log, but a failure "
-				   "always counts")
-			       : _("not counted: this event is from a discarded version of its author's log");
+		return e->counts ? _("from a discarded version of its author's log, but a failure "
+				     "always counts")
+			: _("not counted: this event is from a discarded version of its author's log");
 	if (e->proof == LINE_REVOKED)
 		return e->counts ? _("void because its author was revoked, but a failure always counts")
 			: _("not counted: this event's author was revoked from the network");
@@ -280,8 +279,8 @@ void brief_title(const struct brief *b, const struct life *l, struct buffer *out
 	const int at = life_ident(l);
 	const struct ident *id = at < 0 ? NULL : &l->ident[at];
 	const bool serial = id && id->kind == TRAC__IDENTIFIER_KIND__SERIAL;
-	text_capitals(out,
-		      l->type == TRAC__DEVICE_TYPE__DEVICE_OTHER || !type ? _("device") : type);
+	text_capitals(out, l->type == TRAC__DEVICE_TYPE__DEVICE_OTHER || !type ? _("device")
+		      : type);
 	if (said)
 		event_model(said->event, &brand, &model);
 	/* the maker of a serial stands for a brand that nobody recorded */
@@ -295,9 +294,8 @@ void brief_title(const struct brief *b, const struct life *l, struct buffer *out
 	else if (serial)
 		write_format(out, _(", serial %s"), safe(id->value));
 	else
-		write_format(out, ", %s %s",
-			     word_label(&trac__identifier_kind__descriptor, id->kind, b->french),
-			     safe(id->value));
+		write_format(out, ", %s %s", word_label(&trac__identifier_kind__descriptor,
+							id->kind, b->french), safe(id->value));
 }
 
 /* With the member who has it, or who did that. */
@@ -327,15 +325,13 @@ static void write_announced(const struct brief *b, const struct life *l, struct 
 	char name[DONOR_NAME_SIZE];
 	if (!*number)
 		write_format(out, _("Announced as a donation %s, not received yet"),
-			     donor_text(origin.donor_type));
+				  donor_text(origin.donor_type));
 	else if (b->view->home && donors_name(b->view->home, number, name))
 		write_format(out, _("Announced by %s, not received yet"), safe(name));
 	else
-		write_format(out,
-			     strspn(number, "0123456789") == SIRET_SIZE
-				     ? _("Donation announced by SIRET %s, not received yet")
-				     : _("Announced by %s, not received yet"),
-			     safe(number));
+		write_format(out, strspn(number, "0123456789") == SIRET_SIZE
+			     ? _("Donation announced by SIRET %s, not received yet")
+			     : _("Announced by %s, not received yet"), safe(number));
 }
 
 void brief_place(const struct brief *b, const struct life *l, struct buffer *out)
@@ -347,8 +343,7 @@ void brief_place(const struct brief *b, const struct life *l, struct buffer *out
 	bool refused;
 	const struct life_line *sent = life_limbo(l, &refused);
 	if (life_is_void(l)) {
-		write_format(out, "%s",
-			     _("Every event recorded for this item was undone or corrected"));
+		write_format(out, "%s", _("Every event recorded for this item was undone or corrected"));
 		return;
 	}
 	if (!*who || l->state == STATE_UNKNOWN) {
@@ -378,16 +373,14 @@ void brief_place(const struct brief *b, const struct life *l, struct buffer *out
 
 /* Appends what is known of data in this state. by: the erasure that left none; NULL: none did. */
 void brief_data_state(const struct brief *b, enum data_state data, const struct life_line *by,
-		      struct buffer *out)
+		       struct buffer *out)
 {
 	char day[TIME_TEXT] = "";
 	if (by)
 		brief_day(b, by->input, day);
 	if (data == DATA_ERASED && by)
-		write_format(out,
-			     event_is_unverified(by->input->event) ? _("erased on %s, not verified")
-								   : _("erased on %s"),
-			     day);
+		write_format(out, event_is_unverified(by->input->event)
+			     ? _("erased on %s, not verified") : _("erased on %s"), day);
 	else if (data == DATA_ERASED)
 		write_format(out, "%s", _("came new, without data"));
 	else if (data == DATA_DESTROYED && by)

@@ -32,12 +32,9 @@ static json_t *time_json(const struct life_input *at)
 
 static json_t *notes_json(unsigned notes)
 {
-	static const struct {
-		unsigned bit;
-		const char *name;
-	} row[] = {
-		{ NOTE_CORRECTED, "corrected" },         { NOTE_OUT_OF_ORDER, "out_of_order" },
-		{ NOTE_REPEATED, "repeated" },           { NOTE_INVALID, "invalid" },
+	static const struct { unsigned bit; const char *name; } row[] = {
+		{ NOTE_CORRECTED, "corrected" }, { NOTE_OUT_OF_ORDER, "out_of_order" },
+		{ NOTE_REPEATED, "repeated" }, { NOTE_INVALID, "invalid" },
 		{ NOTE_CLOCK_SUSPECT, "clock_suspect" }, { NOTE_CUSTODY, "custody" },
 		{ NOTE_IMPLAUSIBLE, "implausible" },     { NOTE_SHIPMENT, "shipment" },
 		{ NOTE_NOT_KEEPER, "not_counted" },      { NOTE_DISPUTED, "disputed" },
@@ -53,10 +50,8 @@ static json_t *notes_json(unsigned notes)
 
 static const char *proof_word(enum line_proof proof)
 {
-	return proof == LINE_PROVED    ? "proved"
-	       : proof == LINE_PENDING ? "pending"
-	       : proof == LINE_ORPHAN  ? "orphan"
-				       : "revoked";
+	return proof == LINE_PROVED ? "proved" : proof == LINE_PENDING ? "pending" :
+		proof == LINE_ORPHAN ? "orphan" : "revoked";
 }
 
 json_t *view_event_json(const struct view *v, const struct life_line *line)
@@ -69,19 +64,22 @@ json_t *view_event_json(const struct view *v, const struct life_line *line)
 	json_t *body = body_json(e);
 	return json_pack("{s:s, s:o, s:o, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s, "
 			 "s:I, s:b, s:b, s:b, s:o, s:s, s:i, s:o*}",
-			 "reference", bundle_reference(p, reference), "id",
-			 json_hex((struct span){ e->id.data, e->id.len }), "time",
-			 json_time(e->time_ms, event_zone(e)), "recorded",
-			 json_time(e->recorded_ms, event_zone(e)), "author", p->author->name,
-			 "title", json_text(p->author->title), "commune", json_text(e->commune),
-			 "kind", json_text(k ? k->name : NULL), "lot", json_text(e->lot),
-			 "operator", json_text(e->operator_), "agreement", json_text(e->agreement),
-			 "body", body ? body : json_null(), "attachments", attachments_json(e),
+			 "reference", bundle_reference(p, reference),
+			 "id", json_hex((struct span){ e->id.data, e->id.len }),
+			 "time", json_time(e->time_ms, event_zone(e)),
+			 "recorded", json_time(e->recorded_ms, event_zone(e)),
+			 "author", p->author->name, "title", json_text(p->author->title),
+			 "commune", json_text(e->commune), "kind", json_text(k ? k->name : NULL),
+			 "lot", json_text(e->lot), "operator", json_text(e->operator_),
+			 "agreement", json_text(e->agreement), "body", body ? body : json_null(),
+			 "attachments", attachments_json(e),
 			 "proof", proof_word(p->proof), "tree_size", (json_int_t)p->tree_size,
-			 "contested", (int)(p->contested || entry_is_discarded(p)), "branch",
-			 (int)p->branch, "counted", p->counts && !(line->notes & NOTE_NOT_KEEPER),
-			 "notes", notes_json(line->notes), "state", life_state_name(line->state),
-			 "cycle", (int)line->cycle, "estimated", e->estimated ? json_true() : NULL);
+			 "contested", (int)(p->contested || entry_is_discarded(p)),
+			 "branch", (int)p->branch,
+			 "counted", p->counts && !(line->notes & NOTE_NOT_KEEPER),
+			 "notes", notes_json(line->notes),
+			 "state", life_state_name(line->state), "cycle", (int)line->cycle,
+			 "estimated", e->estimated ? json_true() : NULL);
 }
 
 static json_t *events_json(const struct view *v, const struct life_line *line, unsigned count)
@@ -96,15 +94,16 @@ static json_t *events_json(const struct view *v, const struct life_line *line, u
 
 static json_t *part_json(const struct part_life *p)
 {
-	return json_pack(
-		"{s:o, s:s, s:o, s:o, s:o, s:o}", "kind",
-		json_text(word_of(&trac__identifier_kind__descriptor, p->ident.kind, false)),
-		"value", p->said, "component",
-		json_text(word_of(&trac__component__descriptor, p->component, false)), "type",
-		json_text(word_of(&trac__medium_type__descriptor, p->medium_type, false)),
-		"capacity_bytes",
-		p->capacity_bytes ? json_integer((json_int_t)p->capacity_bytes) : json_null(),
-		"model", json_text(p->model));
+	return json_pack("{s:o, s:s, s:o, s:o, s:o, s:o}", "kind",
+			 json_text(word_of(&trac__identifier_kind__descriptor, p->ident.kind,
+					   false)),
+			 "value", p->said, "component",
+			 json_text(word_of(&trac__component__descriptor, p->component, false)),
+			 "type", json_text(word_of(&trac__medium_type__descriptor,
+						   p->medium_type, false)),
+			 "capacity_bytes", p->capacity_bytes
+				 ? json_integer((json_int_t)p->capacity_bytes) : json_null(),
+			 "model", json_text(p->model));
 }
 
 static json_t *data_json(const struct part_life *p, const struct stay *s)
@@ -121,11 +120,10 @@ static json_t *wipe_json(const struct view *v, const struct life_line *by)
 		if (by->doubts & one)
 			json_array_append_new(doubts, json_string(doubt_name(one)));
 	}
-	json_t *wipe = !by ? json_null()
-			   : json_pack("{s:o, s:o, s:b, s:O}", "reference",
-				       reference_json(v, by->input), "time", time_json(by->input),
-				       "verified", !event_is_unverified(by->input->event), "doubts",
-				       doubts);
+	json_t *wipe = !by ? json_null() : json_pack(
+		"{s:o, s:o, s:b, s:O}", "reference", reference_json(v, by->input), "time",
+		time_json(by->input), "verified", !event_is_unverified(by->input->event), "doubts",
+		doubts);
 	json_decref(doubts);
 	return wipe;
 }
@@ -138,15 +136,12 @@ static json_t *view_unnamed_json(const struct view *v, unsigned life)
 		const struct unnamed *u = &v->parts.unnamed[i];
 		if (u->device != life)
 			continue;
-		json_array_append_new(
-			list,
-			json_pack("{s:o, s:o, s:s, s:o}", "type",
-				  json_text(
-					  word_of(&trac__medium_type__descriptor, u->type, false)),
-				  "capacity_bytes",
-				  u->capacity_bytes ? json_integer((json_int_t)u->capacity_bytes)
-						    : json_null(),
-				  "data", data_state_name(u->data), "wipe", wipe_json(v, u->by)));
+		json_array_append_new(list, json_pack(
+			"{s:o, s:o, s:s, s:o}", "type",
+			json_text(word_of(&trac__medium_type__descriptor, u->type, false)),
+			"capacity_bytes", u->capacity_bytes
+				? json_integer((json_int_t)u->capacity_bytes) : json_null(),
+			"data", data_state_name(u->data), "wipe", wipe_json(v, u->by)));
 	}
 	return list;
 }
@@ -192,11 +187,10 @@ static json_t *view_alarms_json(const struct view *v, int life)
 		const struct alarm *a = &v->parts.alarm[i];
 		if (a->device != life)
 			continue;
-		json_array_append_new(list,
-				      json_pack("{s:s, s:o, s:o, s:o, s:b}", "kind",
-						alarm_name(a->kind), "medium", json_text(a->said),
-						"time", time_json(a->at), "reference",
-						reference_json(v, a->at), "healed", a->healed));
+		json_array_append_new(list, json_pack(
+			"{s:s, s:o, s:o, s:o, s:b}", "kind", alarm_name(a->kind), "medium",
+			json_text(a->said), "time", time_json(a->at), "reference",
+			reference_json(v, a->at), "healed", a->healed));
 	}
 	return list;
 }
@@ -238,11 +232,8 @@ static json_t *view_stays_json(const struct view *v)
 static const char *how_name(enum evidence_how how)
 {
 	static const char *const name[] = {
-		[BY_ENTRY] = "entry",
-		[BY_LINK] = "link",
-		[BY_BARE_SERIAL] = "bare_serial",
-		[BY_MEDIUM_PAIR] = "medium_pair",
-		[BY_ANNOUNCEMENT] = "announcement",
+		[BY_ENTRY] = "entry", [BY_LINK] = "link", [BY_BARE_SERIAL] = "bare_serial",
+		[BY_MEDIUM_PAIR] = "medium_pair", [BY_ANNOUNCEMENT] = "announcement",
 	};
 	return name[how];
 }
@@ -252,11 +243,10 @@ static json_t *view_why_json(const struct view *v, const struct life *l)
 	json_t *list = json_array();
 	for (unsigned i = 0; i < l->evidence_count; i++) {
 		const struct join_reason *e = &l->evidence[i];
-		json_array_append_new(
-			list,
-			json_pack("{s:o, s:o, s:s, s:o}", "a", ident_json(&l->ident[e->a]), "b",
-				  ident_json(&l->ident[e->b]), "how", how_name(e->how), "reference",
-				  e->at ? entry_json(view_entry_at(v, e->at)) : json_null()));
+		json_array_append_new(list, json_pack(
+			"{s:o, s:o, s:s, s:o}", "a", ident_json(&l->ident[e->a]), "b",
+			ident_json(&l->ident[e->b]), "how", how_name(e->how), "reference",
+			e->at ? entry_json(view_entry_at(v, e->at)) : json_null()));
 	}
 	return list;
 }
@@ -266,11 +256,10 @@ json_t *view_idents_json(const struct life *l)
 	json_t *list = json_array();
 	for (unsigned i = 0; i < l->ident_count; i++) {
 		const struct ident *id = &l->ident[i];
-		json_array_append_new(
-			list, json_pack("{s:o, s:s, s:o}", "kind",
-					json_text(word_of(&trac__identifier_kind__descriptor,
-							  id->kind, false)),
-					"value", id->value, "scope", json_text(id->scope)));
+		json_array_append_new(list, json_pack(
+			"{s:o, s:s, s:o}", "kind",
+			json_text(word_of(&trac__identifier_kind__descriptor, id->kind, false)),
+			"value", id->value, "scope", json_text(id->scope)));
 	}
 	return list;
 }
@@ -284,12 +273,12 @@ static json_t *verdict_json(const struct view *v, unsigned cycle, const struct v
 	json_t *events = json_array();
 	char reference[REFERENCE_MAX];
 	for (unsigned i = 0; i < d->count && i < VERDICT_EVENTS_MAX; i++)
-		json_array_append_new(events,
-				      json_string(bundle_reference(view_entry_at(v, d->event[i]),
-								   reference)));
+		json_array_append_new(events, json_string(bundle_reference(
+			view_entry_at(v, d->event[i]), reference)));
 	return json_pack("{s:i, s:s, s:s, s:s, s:s, s:i, s:o}", "cycle", (int)cycle, "rule",
-			 rule_name(d->rule), "verdict", truth_name(d->truth), "reason", d->reason,
-			 "source", d->source, "decided_by", (int)d->count, "events", events);
+			 rule_name(d->rule), "verdict", truth_name(d->truth), "reason",
+			 d->reason, "source", d->source, "decided_by", (int)d->count, "events",
+			 events);
 }
 
 static json_t *view_verdicts_json(const struct view *v, unsigned life)
@@ -331,9 +320,9 @@ static json_t *by_json(const struct vouches *v)
 {
 	json_t *list = json_array();
 	for (unsigned i = 0; i < v->count; i++)
-		json_array_append_new(list,
-				      json_pack("{s:s, s:o}", "hub", v->vouch[i].hub->name, "time",
-						json_time(v->vouch[i].time_s * 1000, 0)));
+		json_array_append_new(list, json_pack(
+			"{s:s, s:o}", "hub", v->vouch[i].hub->name,
+			"time", json_time(v->vouch[i].time_s * 1000, 0)));
 	return list;
 }
 
@@ -351,17 +340,15 @@ static json_t *view_vouched_json(const struct view *v)
 		const struct proved_log *l = &v->bundle.log[i];
 		struct policy_word w;
 		policy_judge(&w, &l->vouches, v->bundle.registry, l->origin, v->reach.need);
-		json_array_append_new(
-			list,
-			json_pack("{s:o, s:o, s:o, s:I, s:I, s:i, s:i, s:i, s:b, s:o, s:o}", "log",
-				  json_text(l->origin), "key",
-				  l->key ? json_hex((struct span){ l->key->id, sizeof l->key->id })
-					 : json_null(),
-				  "statement", said_json(v, l), "size", (json_int_t)l->size,
-				  "vouched_size", (json_int_t)l->vouched_size, "hubs", (int)w.count,
-				  "of", (int)w.of, "wanted", (int)w.need, "enough", w.enough,
-				  "since", w.count ? json_time(w.since_s * 1000, 0) : json_null(),
-				  "by", by_json(&l->vouches)));
+		json_array_append_new(list, json_pack(
+			"{s:o, s:o, s:o, s:I, s:I, s:i, s:i, s:i, s:b, s:o, s:o}", "log",
+			json_text(l->origin), "key", l->key
+			? json_hex((struct span){ l->key->id, sizeof l->key->id }) : json_null(),
+			"statement", said_json(v, l), "size", (json_int_t)l->size,
+			"vouched_size", (json_int_t)l->vouched_size, "hubs", (int)w.count,
+			"of", (int)w.of, "wanted", (int)w.need, "enough", w.enough,
+			"since", w.count ? json_time(w.since_s * 1000, 0) : json_null(),
+			"by", by_json(&l->vouches)));
 	}
 	return list;
 }
@@ -372,13 +359,11 @@ static json_t *view_forks_json(const struct view *v)
 	json_t *list = json_array();
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		const struct fork_evidence *e = &b->fork[i].evidence;
-		json_array_append_new(list, json_pack("{s:o, s:I, s:I, s:I, s:o}", "log",
-						      json_text(b->fork[i].origin), "small",
-						      (json_int_t)e->small.head.size, "large",
-						      (json_int_t)e->large.head.size, "common",
-						      (json_int_t)e->common, "shown_by",
-						      json_text(*b->fork[i].from ? b->fork[i].from
-										 : NULL)));
+		json_array_append_new(list, json_pack(
+			"{s:o, s:I, s:I, s:I, s:o}", "log", json_text(b->fork[i].origin),
+			"small", (json_int_t)e->small.head.size, "large",
+			(json_int_t)e->large.head.size, "common", (json_int_t)e->common,
+			"shown_by", json_text(*b->fork[i].from ? b->fork[i].from : NULL)));
 	}
 	return list;
 }
@@ -389,10 +374,9 @@ static json_t *missing_json(const struct view *v)
 	for (size_t i = 0; i < v->bundle.message->n_known; i++) {
 		const Trac__KnownHead *k = v->bundle.message->known[i];
 		if (k->size > k->held)
-			json_array_append_new(list, json_pack("{s:o, s:I, s:I}", "log",
-							      json_text(k->origin), "known",
-							      (json_int_t)k->size, "held",
-							      (json_int_t)k->held));
+			json_array_append_new(list, json_pack(
+				"{s:o, s:I, s:I}", "log", json_text(k->origin), "known",
+				(json_int_t)k->size, "held", (json_int_t)k->held));
 	}
 	return list;
 }

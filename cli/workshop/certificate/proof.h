@@ -16,30 +16,30 @@ int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES
 
 /* Data of the document that is not in the events. */
 struct proof_frame {
-	const char *network, *member, *title; /* borrowed; the signing member */
-	const uint8_t *authority;             /* borrowed; its public key, which opens proved */
-	const struct opened_bundle *proved;   /* borrowed; has the supporting logs */
-	const struct view *view;              /* It is borrowed, and knows the missing reports. */
+	const char *network, *member, *title;   /* borrowed; the signing member */
+	const uint8_t *authority;               /* borrowed; its public key, which opens proved */
+	const struct opened_bundle *proved;     /* borrowed; has the supporting logs */
+	const struct view *view;                /* It is borrowed, and knows the missing reports. */
 	struct donor_choice choice;
-	const char *name;    /* borrowed; of the donor, as given; NULL: none */
-	struct picture logo; /* owned */
-	uint64_t stock;      /* B in the formula of the décret; 0: not given */
-	int64_t made_ms;     /* by the clock on the wall */
+	const char *name;                  /* borrowed; of the donor, as given; NULL: none */
+	struct picture logo;               /* owned */
+	uint64_t stock;                    /* B in the formula of the décret; 0: not given */
+	int64_t made_ms;                   /* by the clock on the wall */
 	struct hash bundle;
-	struct span embedded; /* borrowed; the bundle to embed, or empty */
+	struct span embedded;              /* borrowed; the bundle to embed, or empty */
 	/* What devices usually weigh, by type; grams 0: not known. */
 	struct weight usual[WEIGHED_TYPES];
-	const char *pages; /* borrowed; address of a hub's pages; NULL: none */
+	const char *pages;                 /* borrowed; address of a hub's pages; NULL: none */
 	bool french, annex;
-	bool unicode;              /* the maker had the font for letters beyond WinAnsi */
-	unsigned waiting;          /* rows of the donor's lists that wait in trac review */
-	const char *waiting_names; /* borrowed; the first of them */
+	bool unicode;                      /* the maker had the font for letters beyond WinAnsi */
+	unsigned waiting;                  /* rows of the donor's lists that wait in trac review */
+	const char *waiting_names;         /* borrowed; the first of them */
 	/* On whose word it rests, beside this member's: here: no hub's; hub: this one's alone,
 	 * borrowed, or NULL; known: which other devices there are was not asked. */
 	bool here, known;
 	const char *hub;
-	struct completeness attested; /* owned; page 1 prints its attested_sentence() */
-	struct texts *typed;          /* owned; what the donor gave, where events have codes */
+	struct completeness attested;      /* owned; page 1 prints its attested_sentence() */
+	struct texts *typed;               /* owned; what the donor gave, where events have codes */
 };
 #define PROOF_NAME_MAX TEXT_MAX
 /* Devices that the first page names for each kind of trouble. */
@@ -134,12 +134,12 @@ void proof_shape_add(struct buffer *pdf, const struct proof_frame *by);
 size_t proof_shape_offset(struct span document);
 /* What these lines say. Texts point into bytes. */
 struct proof_shape {
-	struct proof_frame frame; /* name, logo, stock, made_ms, french, annex, choice */
-	const char *version;      /* of trac that made the document */
+	struct proof_frame frame;          /* name, logo, stock, made_ms, french, annex, choice */
+	const char *version;               /* of trac that made the document */
 	char *device[LOOKUP_LIST_MAX];
 	struct buffer bytes;
-	struct buffer unreported; /* It has numbers of inputs, as unsigned. */
-	size_t document;          /* bytes of the PDF in front of the lines */
+	struct buffer unreported;          /* It has numbers of inputs, as unsigned. */
+	size_t document;                   /* bytes of the PDF in front of the lines */
 };
 /* Returns 1; 0: the document has no such lines, as trac wrote it until version 0.1; -1: refused.
  * proof_shape_clear() is due in any case. */

@@ -35,10 +35,7 @@ bool proof_is_abandoned(const struct donation *p, const struct donor_device *d)
 void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 {
 	enum { ABANDONED_READY = DONOR_FATES, ABANDONED, ROWS = ABANDONED };
-	static const struct {
-		unsigned fate;
-		const char *label;
-	} row[ROWS] = {
+	static const struct { unsigned fate; const char *label; } row[ROWS] = {
 		{ DONOR_WITH_USER, N_("Handed over for a new use") },
 		{ DONOR_WITH_ORGANISATION, N_("Handed over to an organisation") },
 		{ DONOR_READY, N_("Ready, at the workshop") },
@@ -70,10 +67,8 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 	}
 	if (!rows)
 		return;
-	snprintf(heading, sizeof heading,
-		 p->total.arrived == 1 ? _("What became of the device")
-				       : _("What became of the %s devices"),
-		 number_text(p->total.arrived, fr, n));
+	snprintf(heading, sizeof heading, p->total.arrived == 1 ? _("What became of the device")
+		 : _("What became of the %s devices"), number_text(p->total.arrived, fr, n));
 	pdf_section(pdf, (float)rows * BAR_STEP);
 	pdf_column_heading(pdf, PDF_MARGIN, PDF_WIDTH, heading);
 	for (unsigned i = 0; i < ROWS; i++) {
@@ -84,8 +79,10 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 		pdf_write(pdf, &label, PDF_MARGIN, width, _(row[i].label));
 		pdf_move(pdf, top);
 		pdf_write(pdf, &number, PDF_MARGIN, width, number_text(count[i], fr, n));
+		const bool is_reuse = row[i].fate == ABANDONED_READY
+				      || donor_fate_is_reuse(row[i].fate);
 		pdf_fill(pdf, PROOF_COLUMN_X, top + 1.5f, bar < 1 ? 1 : bar, 10,
-			 row[i].fate == ABANDONED_READY || donor_fate_is_reuse(row[i].fate) ? 0 : 0.6f);
+			 is_reuse ? 0 : 0.6f);
 		pdf_move(pdf, top + BAR_STEP);
 	}
 }
@@ -93,9 +90,9 @@ void proof_put_fates(struct pdf *pdf, const struct donation *p, bool fr)
 const char *proof_month(unsigned month)
 {
 	static const char *const name[] = {
-		N_("January"),   N_("February"), N_("March"),    N_("April"),
-		N_("May"),       N_("June"),     N_("July"),     N_("August"),
-		N_("September"), N_("October"),  N_("November"), N_("December"),
+		N_("January"), N_("February"), N_("March"), N_("April"), N_("May"), N_("June"),
+		N_("July"), N_("August"), N_("September"), N_("October"), N_("November"),
+		N_("December"),
 	};
 	return month >= 1 && month <= 12 ? _(name[month - 1]) : "?";
 }
@@ -108,15 +105,11 @@ static void put_waste(const Trac__WeeeHandedOver *b, bool fr, struct buffer *out
 	const size_t digits = to[strspn(to, "0123456789")] ? 0 : strlen(to);
 	/* only the workshop that recorded a code knows the name */
 	if (alias_is(to))
-		write_format(out, "%s",
-			     _(", to a recipient whose name only the sending workshop "
-			       "knows"));
+		write_format(out, "%s", _(", to a recipient whose name only the sending workshop "
+					  "knows"));
 	else if (*to)
-		write_format(out,
-			     digits == 9    ? _(", to SIREN %s")
-			     : digits == 14 ? _(", to SIRET %s")
-					    : _(", recipient: %s"),
-			     to);
+		write_format(out, digits == 9 ? _(", to SIREN %s") : digits == 14 ? _(", to SIRET %s")
+			     : _(", recipient: %s"), to);
 	if (b->consignment_note)
 		write_format(out, _(", note %s"), b->consignment_note);
 	if (b->waste_code)
@@ -125,7 +118,8 @@ static void put_waste(const Trac__WeeeHandedOver *b, bool fr, struct buffer *out
 		write_format(out, ", %s kg", ratio_text(b->weight_grams, 1000, 1, fr, kilograms));
 }
 
-void proof_fate(const struct donation *p, const struct donor_device *d, bool fr, struct buffer *out)
+void proof_fate(const struct donation *p, const struct donor_device *d, bool fr,
+		struct buffer *out)
 {
 	const struct life *l = &p->lives->life[d->life];
 	unsigned year, month;

@@ -63,38 +63,28 @@ static bool waits_at_closed(const struct donation *p)
 	return false;
 }
 
-static void put_waiting(const struct donation *p, unsigned count, const char *n, struct buffer *out)
+static void put_waiting(const struct donation *p, unsigned count, const char *n,
+			struct buffer *out)
 {
 	if (waits_at_closed(p))
-		write_format(
-			out,
-			dngettext(
-				"trac",
-				"%s device may still have data, at a workshop that has closed or left the "
-				"network",
-				"%s devices may still have data, and some or all are at a workshop that has "
-				"closed or left the network",
-				count),
-			n);
+		write_format(out, dngettext("trac",
+			"%s device may still have data, at a workshop that has closed or left the "
+			"network",
+			"%s devices may still have data, and some or all are at a workshop that has "
+			"closed or left the network",
+			count), n);
 	else if (waits_on_way(p))
-		write_format(
-			out,
-			dngettext(
-				"trac",
-				"%s device may still have data on a disk that is kept at a workshop or is "
-				"in transit to a workshop",
-				"%s devices may still have data on disks that are kept at a workshop or "
-				"are in transit to a workshop",
-				count),
-			n);
+		write_format(out, dngettext("trac",
+			"%s device may still have data on a disk that is kept at a workshop or is "
+			"in transit to a workshop",
+			"%s devices may still have data on disks that are kept at a workshop or "
+			"are in transit to a workshop",
+			count), n);
 	else
-		write_format(
-			out,
-			dngettext("trac",
-				  "%s device may still have data on a disk that the workshop keeps",
-				  "%s devices may still have data on disks that the workshop keeps",
-				  count),
-			n);
+		write_format(out, dngettext("trac",
+			"%s device may still have data on a disk that the workshop keeps",
+			"%s devices may still have data on disks that the workshop keeps",
+			count), n);
 }
 
 /* Returns NULL for the title that depends on more than the number of devices. */
@@ -102,20 +92,22 @@ static const char *title_format(enum donor_trouble t, unsigned count)
 {
 	switch (t) {
 	case TROUBLE_LEFT:
-		return dngettext("trac", "%s device has left the workshop with data on a disk",
-				 "%s devices have left the workshop with data on a disk", count);
+		return dngettext("trac",
+			"%s device has left the workshop with data on a disk",
+			"%s devices have left the workshop with data on a disk",
+			count);
 	case TROUBLE_UNKNOWN:
-		return dngettext(
-			"trac",
+		return dngettext("trac",
 			"%s device has left the workshop with no record that its disks were erased",
 			"%s devices have left the workshop with no record that their disks were erased",
 			count);
 	case TROUBLE_FAILED:
-		return dngettext("trac", "%s device has a disk whose erasure failed",
-				 "%s devices have a disk whose erasure failed", count);
+		return dngettext("trac",
+			"%s device has a disk whose erasure failed",
+			"%s devices have a disk whose erasure failed",
+			count);
 	case TROUBLE_DOUBT:
-		return dngettext(
-			"trac",
+		return dngettext("trac",
 			"%s device has a doubtful erasure: the recorded details of the erasure are "
 			"contradictory",
 			"%s devices have a doubtful erasure: the recorded details of the erasure "
@@ -123,35 +115,36 @@ static const char *title_format(enum donor_trouble t, unsigned count)
 			count);
 	case TROUBLE_LEVEL:
 		return dngettext("trac",
-				 "%s device was erased less thoroughly than its data require",
-				 "%s devices were erased less thoroughly than their data require",
-				 count);
+			"%s device was erased less thoroughly than its data require",
+			"%s devices were erased less thoroughly than their data require",
+			count);
 	case TROUBLE_LOST:
-		return dngettext("trac", "%s device was lost or stolen",
-				 "%s devices were lost or stolen", count);
+		return dngettext("trac",
+			"%s device was lost or stolen",
+			"%s devices were lost or stolen",
+			count);
 	case TROUBLE_ABSENT:
-		return dngettext("trac", "%s device was announced and has not arrived",
-				 "%s devices were announced and have not arrived", count);
+		return dngettext("trac",
+			"%s device was announced and has not arrived",
+			"%s devices were announced and have not arrived",
+			count);
 	case TROUBLE_ON_WAY:
-		return dngettext(
-			"trac", "%s device was sent to another workshop, where it has not arrived",
+		return dngettext("trac",
+			"%s device was sent to another workshop, where it has not arrived",
 			"%s devices were sent to another workshop, where they have not arrived",
 			count);
 	case TROUBLE_BACK:
-		return dngettext(
-			"trac",
+		return dngettext("trac",
 			"%s device had a disk that was returned to the donor, with its data",
 			"%s devices had disks that were returned to the donor, with their data",
 			count);
 	case TROUBLE_SERIAL:
-		return dngettext(
-			"trac",
+		return dngettext("trac",
 			"%s device arrived under a serial number other than the announced one",
 			"%s devices arrived under serial numbers other than the announced ones",
 			count);
 	case TROUBLE_DISPUTED:
-		return dngettext(
-			"trac",
+		return dngettext("trac",
 			"%s device is disputed: two workshops claim the device or one of its disks",
 			"%s devices are disputed: two workshops claim each device or one of its disks",
 			count);
@@ -161,7 +154,8 @@ static const char *title_format(enum donor_trouble t, unsigned count)
 	return NULL;
 }
 
-void trouble_title(const struct donation *p, enum donor_trouble t, bool french, struct buffer *out)
+void trouble_title(const struct donation *p, enum donor_trouble t, bool french,
+		   struct buffer *out)
 {
 	char n[NUMBER_TEXT];
 	const unsigned count = trouble_count(p, t);
@@ -178,7 +172,7 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 	switch (t) {
 	case TROUBLE_LEFT:
 		return dngettext("trac", "left the workshop with data on a disk",
-				 "left the workshop with data on a disk", n);
+			"left the workshop with data on a disk", n);
 	case TROUBLE_UNKNOWN:
 		return dngettext("trac", "left the workshop with no wipe on record",
 				 "left the workshop with no wipe on record", n);
@@ -206,11 +200,10 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 				"trac", "not erased, at a workshop that has closed or left",
 				"not erased, some or all at a workshop that has closed or left", n);
 		return waits_on_way(p)
-			       ? dngettext("trac",
-					   "not yet erased, at a workshop or on the way to one",
-					   "not yet erased, at a workshop or on the way to one", n)
-			       : dngettext("trac", "not yet erased, kept at the workshop",
-					   "not yet erased, kept at the workshop", n);
+			? dngettext("trac", "not yet erased, at a workshop or on the way to one",
+				    "not yet erased, at a workshop or on the way to one", n)
+			: dngettext("trac", "not yet erased, kept at the workshop",
+				    "not yet erased, kept at the workshop", n);
 	case TROUBLE_SERIAL:
 		return dngettext("trac", "arrived under another serial number",
 				 "arrived under other serial numbers", n);
@@ -221,8 +214,8 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 		return dngettext("trac", "locked, which only the donor can release",
 				 "locked, which only the donor can release", n);
 	default:
-		return dngettext("trac", "with several inventory numbers",
-				 "with several inventory numbers", n);
+		return dngettext("trac", "with several inventory numbers", "with several inventory numbers",
+				 n);
 	}
 }
 
@@ -266,7 +259,7 @@ static void put_name(const struct donation *p, const struct donor_device *d, uns
 {
 	const char *name = proof_name(p, d), *number[NUMBERS_MAX];
 	const unsigned numbers = proof_numbers(d, &p->lives->life[d->life], number);
-	struct buffer details; /* each begins with ", " */
+	struct buffer details;             /* each begins with ", " */
 	buffer_init(&details, NAMES_ROOM / 3);
 	for (unsigned i = 0; i < numbers; i++) {
 		if (strcmp(number[i], name))
@@ -317,26 +310,19 @@ static unsigned put_first_names(const struct donation *p, unsigned t, bool fr, s
 const char *trouble_mark(enum donor_trouble t)
 {
 	switch (t) {
-	case TROUBLE_LEFT:
-		return _("LEFT WITH DATA");
-	case TROUBLE_UNKNOWN:
-		return _("LEFT, ERASURE UNKNOWN");
-	case TROUBLE_DOUBT:
-		return _("ERASURE IN DOUBT");
-	case TROUBLE_LEVEL:
-		return _("ERASURE BELOW REQUIRED LEVEL");
-	case TROUBLE_ABSENT:
-		return _("NOT ARRIVED");
-	case TROUBLE_DISPUTED:
-		return _("DISPUTED");
+	case TROUBLE_LEFT: return _("LEFT WITH DATA");
+	case TROUBLE_UNKNOWN: return _("LEFT, ERASURE UNKNOWN");
+	case TROUBLE_DOUBT: return _("ERASURE IN DOUBT");
+	case TROUBLE_LEVEL: return _("ERASURE BELOW REQUIRED LEVEL");
+	case TROUBLE_ABSENT: return _("NOT ARRIVED");
+	case TROUBLE_DISPUTED: return _("DISPUTED");
 	/* its disk or its fate says it */
 	case TROUBLE_FAILED:
 	case TROUBLE_LOST:
 	case TROUBLE_ON_WAY:
 	case TROUBLE_BACK:
 	case TROUBLE_WAITING:
-	case TROUBLE_SERIAL:
-		break;
+	case TROUBLE_SERIAL: break;
 	}
 	return "";
 }
@@ -347,10 +333,7 @@ const char *trouble_mark(enum donor_trouble t)
 static void put_row(struct pdf *pdf, unsigned count, const char *label, const char *names, bool fr)
 {
 	const struct pdf_style badge = {
-		.size = 10.5f,
-		.is_bold = true,
-		.grey = 1,
-		.align = PDF_CENTRE,
+		.size = 10.5f, .is_bold = true, .grey = 1, .align = PDF_CENTRE,
 	};
 	const struct pdf_style strong = { .size = 10, .is_bold = true };
 	const struct pdf_style plain = { .size = PROOF_TEXT_SIZE };
@@ -383,14 +366,12 @@ static unsigned put_trouble(struct pdf *pdf, const struct donation *p, unsigned 
 	buffer_init(&names, NAMES_ROOM);
 	const unsigned left = put_first_names(p, t, fr, &names);
 	if (left)
-		write_format(&names,
-			     dngettext("trac", " and %s other (see the full list)",
-				       " and %s others (see the full list)", left),
+		write_format(&names, dngettext("trac", " and %s other (see the full list)",
+					       " and %s others (see the full list)", left),
 			     number_text(left, fr, n));
 	if (t == TROUBLE_ABSENT && p->unlisted)
-		write_format(&names,
-			     dngettext("trac", "%s%s with no known serial number",
-				       "%s%s with no known serial number", p->unlisted),
+		write_format(&names, dngettext("trac", "%s%s with no known serial number",
+					       "%s%s with no known serial number", p->unlisted),
 			     names.used ? _("; ") : "", number_text(p->unlisted, fr, n));
 	put_row(pdf, count, trouble_label(p, t, count), proof_text(&names), fr);
 	buffer_clear(&names);
@@ -412,9 +393,8 @@ static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
 	}
 	if (told < open)
 		write_format(&names, ", ...");
-	put_row(pdf, open,
-		dngettext("trac", "separate disk that may still hold data",
-			  "separate disks that may still hold data", open),
+	put_row(pdf, open, dngettext("trac", "separate disk that may still hold data",
+				     "separate disks that may still hold data", open),
 		proof_text(&names), fr);
 	buffer_clear(&names);
 }
@@ -430,19 +410,15 @@ static void put_notes(struct pdf *pdf, const struct donation *p, const struct pr
 	struct buffer notes;
 	buffer_init(&notes, 4000);
 	if (p->total.arrived && !donor_count_troubles(p->total.trouble, exposed))
-		write_format(
-			&notes, "%s ",
-			all_came ? _("Every device arrived, and none left the workshop with data.")
-				 : _("No device left the workshop with data."));
+		write_format(&notes, "%s ", all_came
+			     ? _("Every device arrived, and none left the workshop with data.")
+			     : _("No device left the workshop with data."));
 	if (p->loose_count) {
-		write_format(
-			&notes,
-			dngettext(
-				"trac",
-				"%u disk arrived without a computer (%u erased or destroyed).",
-				"%u disks arrived without a computer (%u of them erased or destroyed).",
-				p->loose_count),
-			p->loose_count, p->total.loose_clean);
+		write_format(&notes, dngettext("trac",
+			"%u disk arrived without a computer (%u erased or destroyed).",
+			"%u disks arrived without a computer (%u of them erased or destroyed).",
+			p->loose_count),
+			     p->loose_count, p->total.loose_clean);
 		write_u8(&notes, ' ');
 	}
 	proof_add_limits(p, by, &notes);
@@ -457,20 +433,18 @@ unsigned trouble_put(struct pdf *pdf, const struct donation *p, const struct pro
 	const unsigned devices = count_devices(p, ~0u);
 	char heading[160], n[NUMBER_TEXT];
 	unsigned left = 0;
-	snprintf(heading, sizeof heading,
-		 devices ? dngettext("trac", "What went wrong with %s device",
-				     "What went wrong with %s devices", devices)
-			 : _("What went wrong"),
-		 number_text(devices, by->french, n));
+	snprintf(heading, sizeof heading, devices
+		 ? dngettext("trac", "What went wrong with %s device",
+			     "What went wrong with %s devices", devices)
+		 : _("What went wrong"), number_text(devices, by->french, n));
 	pdf_heading(pdf, heading);
 	for (unsigned t = 1; t <= STILL_LOCKED; t <<= 1)
 		left += put_trouble(pdf, p, t, by->french);
 	put_disks(pdf, p, by->french);
 	if (by->waiting)
-		put_row(pdf, by->waiting,
-			dngettext("trac", "row of the donor's list not yet recorded",
-				  "rows of the donor's lists not yet recorded", by->waiting),
-			by->waiting_names, by->french);
+		put_row(pdf, by->waiting, dngettext("trac", "row of the donor's list not yet recorded",
+			"rows of the donor's lists not yet recorded", by->waiting), by->waiting_names,
+			by->french);
 	put_notes(pdf, p, by);
 	return left;
 }
