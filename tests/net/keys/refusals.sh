@@ -130,9 +130,10 @@ unchanged alpha member rotate -o rotation
 unchanged alpha recover --new-epoch --reason lost --yes -o missing/epoch
 unchanged alpha sync --sign --yes .
 start authority
-wait_for 20 "the authority has a report" field_is alpha quarantine false
+wait_for 20 "the authority has a report" field_is authority nodes 1
 trac authority recover --consent --yes >/dev/null
 wait_for 20 "the authority's quarantine ends" field_is authority quarantine false
+wait_for 20 "that of alpha ends too" field_is alpha quarantine false
 publishes alpha SERIAL0003
 
 step "a request for new keys that is older than the member's epoch"
