@@ -531,6 +531,9 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 		fprintf(c->out, _("Wrote %s. Send it to the guardians, who sign it with trac "
 				  "guardian sign. Then run trac member succeed with the signed "
 				  "file.\n"), given(a, "output"));
+	if (rc == 0 && !c->quiet && !c->json)
+		fputs(_("Back up the keys now: keys/*.next holds the only copy of the new ones.\n"),
+		      stderr);
 	buffer_clear(&note);
 	next_keys_close(&next);
 	return rc;

@@ -63,6 +63,7 @@ unchanged alpha recover --from "${JOIN%@*}"
 unchanged alpha join "$JOIN"
 unchanged alpha join nonsense@127.0.0.1:1
 unchanged alpha join --peer beta
+unchanged alpha join --peer beta --address "${JOIN#*@}"
 unchanged alpha join --remove beta
 unchanged alpha init workshop --authority "$VKEY" --name other
 unchanged alpha init standalone --name other --commune 31555
