@@ -95,6 +95,44 @@ const struct verifier *replica_find_key(const struct replica *r, const struct lo
 	return key || !access_is_own(r, &log) ? key : signer_verifier(r->signer);
 }
 
+/* Returns true if one of the log's first `count` keys is the one for that size. */
+static bool is_among_first_keys(const struct registry *registry, const struct log_id *log,
+				unsigned count, uint64_t size)
+{
+	const struct verifier *key = registry_key(registry, log, size);
+	while (count > 0 && registry_past_key(registry, log, count - 1) != key)
+		count--;
+	return count > 0;
+}
+
+bool replica_is_void_checkpoint(const struct registry *registry, struct span note,
+				uint64_t *valid_size)
+{
+	const struct verifier *key;
+	struct head checkpoint;
+	struct fault ignored;
+	struct log_id log;
+	unsigned count = 0;
+	if (head_parse(&checkpoint, note, &ignored) < 0)
+		return false;
+	log_id_of(checkpoint.c.origin, &log);
+	do
+		key = registry_past_key(registry, &log, count++);
+	while (key && head_check(&checkpoint, key, &ignored) < 0);
+	if (!key || is_among_first_keys(registry, &log, count, checkpoint.c.size))
+		return false;
+	uint64_t low = 0, high = checkpoint.c.size;
+	while (high - low > 1) {
+		const uint64_t middle = low + (high - low) / 2;
+		if (is_among_first_keys(registry, &log, count, middle))
+			low = middle;
+		else
+			high = middle;
+	}
+	*valid_size = low;
+	return true;
+}
+
 enum outcome access_verify(const struct replica *r, const struct log_id *id,
 			   const struct head *checkpoint, struct verifier *key, struct fault *f)
 {

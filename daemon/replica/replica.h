@@ -46,6 +46,10 @@ int replica_store_member_checkpoint(const struct replica *r, const struct log_co
 /* Returns the key that signs a log at the given size, or NULL. */
 const struct verifier *replica_find_key(const struct replica *r, const struct log_id *id,
 					uint64_t size);
+/* Returns true if a replaced key has signed the checkpoint, beyond the size that the member log
+ * leaves to that key. Only then does it write that size to `valid_size`. */
+bool replica_is_void_checkpoint(const struct registry *registry, struct span note,
+				uint64_t *valid_size);
 
 /* The message points into the struct and into the transaction, so do not copy it. */
 struct replica_frame {

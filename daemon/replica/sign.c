@@ -196,7 +196,11 @@ static int cosign_proved(const struct replica *r, const struct replica_log *log,
 		return 0;
 	if (log->copy.storage->read_cosigned(&log->copy, log->origin, &last, &last_note, f) < 0)
 		return fault_prefix(f, "cosigning");
-	const enum cosign_word relation = cosign_judge(&last, &proved.head, &tree);
+	enum cosign_word relation = cosign_judge(&last, &proved.head, &tree);
+	/* The member log has discarded that history. The cosigned size still never decreases. */
+	if (relation == COSIGN_FORKED && last.known
+	    && replica_is_void_checkpoint(r->registry, last_note, &(uint64_t){ 0 }))
+		relation = proved.head.size > last.size ? COSIGN_NEW : COSIGN_SMALLER;
 	if (relation == COSIGN_SMALLER)
 		return 0;
 	if (relation == COSIGN_FORKED)

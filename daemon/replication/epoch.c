@@ -83,7 +83,7 @@ static void drop_links(struct replication *self)
 		transport_drop(self, l.id, &f);
 }
 
-static int change(struct replication *self, struct fault *f)
+int epoch_restart(struct replication *self, struct fault *f)
 {
 	ledger_settle(self->ledger);
 	/* unsigned entries belong to the next epoch */
@@ -131,7 +131,7 @@ static void on_rest(void *ctx)
 	m = registry_by_name(self->registry, self->settings->member);
 	if (runtime_is_stopping(self->runtime) || !m || !strcmp(m->origin, self->own->origin))
 		return;
-	if (change(self, &f) == 0)
+	if (epoch_restart(self, &f) == 0)
 		return;
 	/* the state machine exists as long as nothing was changed */
 	if (f.code == FAULT_FULL && self->gossip && ledger_index(self->ledger)

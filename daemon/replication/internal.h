@@ -166,6 +166,14 @@ int epoch_open(struct replication *self, struct fault *f);
 /* Call it when the registry has grown. Changes to a new epoch, if there is one, when the loop
  * becomes idle. */
 void epoch_follow(struct replication *self);
+/* Closes all connections, and creates the state machine again for the current epoch. */
+int epoch_restart(struct replication *self, struct fault *f);
+
+/* --- replaced_keys.c --- */
+
+/* The excess is what a replaced key has signed beyond the size that the member log leaves to it. */
+bool replaced_keys_have_excess(const struct replication *self);
+int replaced_keys_discard_excess(struct replication *self, struct fault *f);
 
 /* --- rekey.c --- */
 

@@ -249,10 +249,25 @@ void rekey_check(struct replication *self)
 	weigh_keys(self);
 }
 
+static void discard_excess(struct replication *self)
+{
+	enum { RETRY_MS = 10000 };
+	struct fault f = { 0 };
+	if (replaced_keys_discard_excess(self, &f) == 0)
+		return;
+	if (f.code == FAULT_FULL && self->gossip && ledger_index(self->ledger))
+		job_schedule(&self->rekey_due, RETRY_MS);
+	else
+		runtime_fail(self->runtime, &f);
+}
+
 static void on_rest(void *ctx)
 {
 	struct replication *self = ctx;
 	struct fault f = { 0 };
+	if (runtime_is_stopping(self->runtime))
+		return;
+	discard_excess(self);
 	if (runtime_is_stopping(self->runtime))
 		return;
 	replication_update_dials(self);
@@ -280,5 +295,7 @@ int rekey_open(struct replication *self, struct fault *f)
 	if (rekey_is_named(self) && rekey_take(self, f) < 0)
 		return -1;
 	rekey_check(self);
+	if (replaced_keys_have_excess(self))
+		rekey_follow(self);
 	return 0;
 }

@@ -145,7 +145,7 @@ int aside_move(struct store *s, struct index *x, uint32_t from, uint64_t first, 
 		return -1;
 	end = log_size(t, from);
 	txn_abort(t);
-	for (uint64_t i = first; i < end; i += MOVE_STEP) {
+	for (uint64_t i = first; to && i < end; i += MOVE_STEP) {
 		if (copy_step(s, x, from, i, i + MOVE_STEP < end ? i + MOVE_STEP : end, to, f))
 			return -1;
 	}

@@ -28,8 +28,9 @@ int aside_root(struct index *x, struct txn *t, uint32_t log, uint32_t aside, uin
 
 /*
  * Moves the entries of a log from first on to the end of another one, except events that are
- * already there, then cuts them off. No transaction may be open, and the index must be flushed.
- * Recreate the index afterwards (index_create()), even after a fault.
+ * already there, then cuts them off. If `to` is 0, it only cuts them off. No transaction may be
+ * open, and the index must be flushed. Recreate the index afterwards (index_create()), even after a
+ * fault.
  */
 int aside_move(struct store *s, struct index *x, uint32_t from, uint64_t first, uint32_t to,
 	       struct fault *f);
