@@ -77,17 +77,18 @@ static void fill_outcome(struct told_forks *t, uint32_t log, uint32_t branch, Tr
 	const struct closed_log *end = registry_final_of(r, fork->origin);
 	const struct member *m = log_author(r, t->txn, log);
 	SET(fork, settled, registry_settles_fork(r, fork->origin));
-	if (!fork->settled || !t->counted || !branch || fork->branch_held < fork->branch_size)
+	if (!fork->settled || !t->counted)
 		return;
 	const uint64_t void_from = strcmp(m->origin, fork->origin) == 0 ? m->revoked_from
 									: REVOKED_NEVER;
 	const uint64_t size = end && end->size < void_from ? end->size : void_from;
 	if (t->counted[log].to < size && t->counted[branch].to < size)
 		return;
-	fork->has_discarded = true;
+	fork->has_discarded = branch && fork->branch_held >= fork->branch_size;
 	fork->discarded_event = t->event + t->event_count;
 	list_discarded(t, log, void_from, fork);
-	list_discarded(t, branch, void_from, fork);
+	if (branch)
+		list_discarded(t, branch, void_from, fork);
 }
 
 static void answers_fill(struct told_forks *t, uint32_t log, bool proof)

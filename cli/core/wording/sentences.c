@@ -171,7 +171,8 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 	if (entry_is_discarded(e))
 		return e->counts ? _("from a discarded version of its author's log, but a failure "
 				     "always counts")
-			: _("not counted: this event is from a discarded version of its author's log");
+			: _("not counted: this event is not proved to be in the version of its "
+			    "author's log that the authority chose");
 	if (e->proof == LINE_REVOKED)
 		return e->counts ? _("void because its author was revoked, but a failure always counts")
 			: _("not counted: this event's author was revoked from the network");

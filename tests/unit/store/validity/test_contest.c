@@ -358,6 +358,9 @@ static void what_is_shared_counts_from_the_branch(void **state)
 	assert_int_equal(counted(h), 8);
 	close_at(s, &s->third, 9);
 	assert_int_equal(counted(h), 9);
+	/* two other histories that share more entries do not replace the final version */
+	close_at(s, &s->third, 4);
+	assert_int_equal(counted(h), 4);
 }
 
 /* --- damaged store --- */
