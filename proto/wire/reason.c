@@ -22,11 +22,12 @@ static const struct wording {
 			    "authority to admit that node"),
 		"link: this link key is not in the member log of %s: ask its authority to be admitted",
 	},
+	/* The peer raises no alert for this code. It may just be switching to its new keys. */
 	[CLOSE_REPLACED_KEY] = {
-		FAULT_REFUSED,
+		FAULT_UNAVAILABLE,
 		FAULT_WORDS("the keys of \"%s\" were replaced, and its old link key is refused. Use the "
 			    "newest copy of keys/"),
-		"the link key of \"%s\" was replaced: use the newest copy of keys/",
+		NULL,
 	},
 	[CLOSE_NO_MEMBER_LOG] = {
 		FAULT_UNAVAILABLE,

@@ -40,11 +40,12 @@ assert_json '.forks == []' trac authority evidence --json
 say "the old keys get the list of members, and nothing else"
 joined thief
 stop thief
-rm "$WORK"/thief/keys/*.next
+rm "$WORK"/thief/keys/*.next "$WORK/thief/tracd.log"
 start thief
 receive thief STOLEN0003
+wait_for 20 "the thief connects" grep -q 'connected to authority' "$WORK/thief/tracd.log"
+wait_for 20 "the thief is refused" field_is thief links 0
 publishes alpha SERIAL0003
-wait_for 20 "the thief is refused" grep -q 'were replaced' "$WORK/thief/tracd.log"
 ! shows thief SERIAL0002 2>/dev/null || fail "the old keys read new events"
 field_is authority entries 5 || fail "the old keys added an event"
 refused 77 'not the current keys' trac thief member rotate
