@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A refused command that would change keys or members leaves the keys, the settings, the logs and the
-# alerts of its node as they were.
+# A refused command that would change keys or members leaves the keys, the settings, the logs and
+# the alerts of its node as they were.
 # area: keys
 # cost: light
 set -euo pipefail
@@ -14,8 +14,8 @@ cd "$WORK"
 # state NAME: prints what a refusal must not change
 state() {
 	[ -d "$1" ] || return 0
-	find "$1" -type f \( -path '*/keys/*' -o -name '*.conf' -o -name '*.vkey' -o -path '*/invit*' \
-		-o -path '*/petitions/*' \) -exec sha256sum {} + | sort
+	find "$1" -type f \( -path '*/keys/*' -o -name '*.conf' -o -name '*.vkey' \
+		-o -path '*/invit*' -o -path '*/petitions/*' \) -exec sha256sum {} + | sort
 	trac "$1" status --json 2>/dev/null |
 		grep -E '"(members_size|own_size|published_size|epoch)"|new keys in keys/' || true
 }
