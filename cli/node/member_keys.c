@@ -188,7 +188,8 @@ static int approve(const char *home, struct span note, struct rotation *q, bool 
 		if (send_rotation(home, q, f) == 0)
 			return 0;
 		if (!is_stolen || attempt == ATTEMPTS_MAX
-		    || rotate_check(home, note, q, &log, &ignored) < 0 || log.signed_size <= q->from)
+		    || rotate_check(home, note, q, &log, &ignored) < 0
+		    || log.signed_size <= q->from)
 			return -1;
 	}
 }

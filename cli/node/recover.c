@@ -212,8 +212,8 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 						   "running. Run trac recover to check both "
 						   "conditions");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
-	if (conf_check_line(c->home, setting, NULL, f) < 0 || conf_add(c->home, setting, NULL, f) < 0
-	    || client_reload(c->home, f) < 0)
+	if (conf_check_line(c->home, setting, NULL, f) < 0
+	    || conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "peer", key), f);

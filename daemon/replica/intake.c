@@ -2,9 +2,9 @@
 #include "daemon/replica/internal.h"
 #include "proto/fork/frame.h"
 
-/* A replaced key may have signed anything, so its checkpoints prove nothing. In a member's log, that
- * holds once a later key has signed the stored history. A node with another history then finds the
- * fork by the checkpoint of that later key. */
+/* A replaced key may have signed anything, so its checkpoints prove nothing. In a member's log,
+ * that holds once a later key has signed the stored history. A node with another history then finds
+ * the fork by the checkpoint of that later key. */
 static bool is_superseded(const struct intake *in, uint64_t size)
 {
 	const struct replica *r = in->r;
