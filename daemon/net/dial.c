@@ -11,7 +11,7 @@
  *	TRYING   no connection                ASKING for the reason
  *	TRYING   closed by the other side     ASKING for the reason
  *	TRYING   anything else, timer         WAITING
- *	UP       disconnected, dropped        WAITING
+ *	UP       disconnected, dropped, timer WAITING
  *
  * A peer may have several addresses, some of them wrong. All are tried, and the first success makes
  * the others wait, because several links would displace each other at the peer.
@@ -32,6 +32,7 @@
 #define TRY_MS (CONNECT_MS + HANDSHAKE_MS + 5000)    /* the timeouts of libzmq expire first */
 #define SLOW_MS 2500             /* nodes of the first release close the connection after 3 s */
 #define STEADY_MS 10000          /* a link that lasted for this time resets the backoff */
+#define SPARE_KEY_MS 20000       /* a link with a spare key only has to carry the member log */
 
 /* --- waiting --- */
 
@@ -125,6 +126,8 @@ static void dial_succeeded(struct dialer *d)
 		return;
 	}
 	event_del(d->timer);
+	if (spare_keys_choose(d->net, d->refusals))
+		timer_set(d, SPARE_KEY_MS);
 	l->dial = d;
 	l->fd = d->fd;
 	d->link = l;
@@ -243,6 +246,8 @@ static void on_timer(evutil_socket_t fd, short what, void *arg)
 		dial_try(d);
 	else if (d->state == DIAL_TRYING)
 		dial_failed(d, WHY_SILENT);
+	else if (d->state == DIAL_UP)
+		dial_lost(d, "trying the current key again");
 }
 
 /* --- commands of tracd --- */

@@ -129,8 +129,11 @@ void spare_keys_observe(struct net *n, const struct monitor_event *e)
 
 const struct key_pair *spare_keys_choose(const struct net *n, unsigned refusals)
 {
-	const unsigned turn = refusals % (n->spare.count + 1);
-	return turn > 0 ? &n->spare.key[turn - 1] : NULL;
+	/* The peer usually learns the current key within a second, so that key comes first, twice,
+	 * and then at every other attempt. */
+	if (n->spare.count == 0 || refusals < 2 || refusals % 2 == 1)
+		return NULL;
+	return &n->spare.key[(refusals / 2 - 1) % n->spare.count];
 }
 
 void spare_keys_close(struct net *n)

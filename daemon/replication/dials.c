@@ -140,7 +140,8 @@ enum why replication_explain_dial(const struct replication *self, const struct d
 		return d->why;
 	if (replication_is_revoked(self))
 		return WHY_REVOKED;
-	return ledger_is_admitted(self->ledger) ? WHY_UNHEARD : WHY_KEY_REFUSED;
+	const bool is_member = ledger_is_admitted(self->ledger) || rekey_was_replaced(self);
+	return is_member ? WHY_UNHEARD : WHY_KEY_REFUSED;
 }
 
 void dials_linked(struct dials *all, uint32_t id)

@@ -192,6 +192,8 @@ void rekey_follow(struct replication *self);
  * has come back.
  */
 bool rekey_is_misnamed(const struct replication *self);
+/* True if the member log shows that this node's signing key was replaced. */
+bool rekey_was_replaced(const struct replication *self);
 /* True if the member log has the next key. */
 bool rekey_is_named(const struct replication *self);
 /* Returns a signer for the next key with that name, to be freed with signer_destroy(). NULL: there

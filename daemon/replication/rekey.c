@@ -47,7 +47,7 @@ struct signer *rekey_next(const struct replication *self, const char *name, stru
 	return read_signer(self, "sign.key.next", name, f);
 }
 
-static bool was_replaced(const struct replication *self)
+bool rekey_was_replaced(const struct replication *self)
 {
 	const struct verifier *v;
 	for (unsigned i = 0; (v = registry_past_key(self->registry, &self->own->id, i)) != NULL;
@@ -84,7 +84,7 @@ bool rekey_is_misnamed(const struct replication *self)
 	if (admitted_as(self))
 		return true;
 	return !self->own->awaits_restore && ledger_has_other_key(self->ledger)
-	       && is_other_link_key(self) && !was_replaced(self) && !rekey_is_named(self);
+	       && is_other_link_key(self) && !rekey_was_replaced(self) && !rekey_is_named(self);
 }
 
 /* Only the administrator knows which name is right. */
@@ -129,7 +129,7 @@ static void weigh_keys(struct replication *self)
 	report_key(
 		self, TOPIC_SIGN_KEY,
 		!ledger_has_other_key(self->ledger) ? NULL
-		: was_replaced(self)
+		: rekey_was_replaced(self)
 			? FAULT_WORDS(
 				  "keys/sign.key is an old key of this node. Events are recorded but "
 				  "not published. Replace the directory keys/ with its most recent "

@@ -11,18 +11,20 @@ has_no_alert() { json_matches '.alerts == []' trac "$1" status --json; }
 # publishes WORKSHOP SERVER SERIAL: a new event of the workshop reaches that server
 publishes() {
 	receive "$1" "$3"
-	wait_for 60 "$2 has the event of $1" knows_all "$2" "$1"
+	wait_for 60 "$2 has the event of $1" json_matches '.proved == 1' trac "$2" show "$3" --json
 }
 
 # back_up NAME: makes a backup with the keys, in $WORK/NAME.backup
 back_up() {
 	rm -rf "$WORK/$1.backup"
 	trac "$1" backup --keys "${sealed[@]}" "$WORK/$1.backup" >/dev/null
+	saved "$1"
 }
 # restore NAME: recreates a stopped node from that backup, and starts it
 restore() {
 	rm -rf "$WORK/${1:?}"{,.fence}
 	trac "$1" restore --keys "$WORK/$1.backup" "${sealed[@]}" >/dev/null
+	saved "$1"
 	start "$1"
 }
 # steal NAME: stops the node, and starts its disk as the node `thief`, on another port
@@ -52,4 +54,21 @@ prepare_succession() {
 complete_succession() {
 	exits 0 trac authority member succeed "$WORK/succession"
 	wait_for 60 "the authority uses its new keys" test ! -e "$WORK/authority/keys/sign.key.next"
+}
+
+# give WORKSHOP COUNT: records that many hand-overs to low-income households in the reported month
+give() {
+	local i device to='"mode": "donation", "recipient_type": "final_user", "department": "31"'
+	for ((i = 0; i < $2; i++)); do
+		device="\"serial\": \"5CG8$2${i}0XYZ\", \"maker\": \"HP\", \"date\": \"$(reported_month)"
+		printf '{"kind": "%s", %s}\n' \
+			received "$device-02\", \"donor_type\": \"company\", \"device_type\": \"laptop\"" \
+			refurbished_declared "$device-03\"" \
+			made_available "$device-04\", \"public\": \"low_income\", $to"
+	done | trac "$1" record -q - 2>/dev/null
+}
+# counts NODE HOUSEHOLDS STATUS
+counts() {
+	json_matches ".figures[0] | .numerator == $2 and .status == \"$3\"" \
+		trac "$1" indicators I03 --to "$(reported_month)" --json
 }
