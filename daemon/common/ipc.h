@@ -73,7 +73,7 @@ enum ipc_type {
 	IPC_NET_BUSY,        /* u32 link: bytes have moved in the last second */
 	IPC_NET_BLOCKED,     /* u32 link: nothing moves, although small packets pass */
 	/* tracd to tracd-net */
-	IPC_NET_SPARE_KEY,   /* 32 bytes CURVE secret key, 32 public: a former key, or the next */
+	IPC_NET_FALLBACK_KEY, /* 32 bytes CURVE secret key, 32 public: a former or next key */
 };
 
 /* What tracd-http asks for as the path /metrics when the client does not accept OpenMetrics. */

@@ -19,13 +19,13 @@ static bool take_config(struct net *n, struct reader *r)
 	return true;
 }
 
-static bool take_spare_key(struct net *n, struct reader *r)
+static bool take_fallback_key(struct net *n, struct reader *r)
 {
 	const uint8_t *secret = read_bytes(r, KEY_BYTES);
 	const uint8_t *public = read_bytes(r, KEY_BYTES);
 	if (!reader_done(r))
 		return false;
-	spare_keys_add(n, secret, public);
+	fallback_keys_add(n, secret, public);
 	return true;
 }
 
@@ -110,8 +110,8 @@ static bool take(struct net *n, uint8_t type, struct reader *r)
 	switch (type) {
 	case IPC_NET_CONFIG:
 		return take_config(n, r);
-	case IPC_NET_SPARE_KEY:
-		return take_spare_key(n, r);
+	case IPC_NET_FALLBACK_KEY:
+		return take_fallback_key(n, r);
 	case IPC_NET_ALLOW:
 		return take_allow(n, r);
 	case IPC_NET_INVITED:

@@ -32,7 +32,7 @@
 #define TRY_MS (CONNECT_MS + HANDSHAKE_MS + 5000)    /* the timeouts of libzmq expire first */
 #define SLOW_MS 2500             /* nodes of the first release close the connection after 3 s */
 #define STEADY_MS 10000          /* a link that lasted for this time resets the backoff */
-#define SPARE_KEY_MS 20000       /* a link with a spare key only has to carry the member log */
+#define FALLBACK_KEY_MS 20000    /* a link with such a key only has to carry the member log */
 
 /* --- waiting --- */
 
@@ -126,8 +126,8 @@ static void dial_succeeded(struct dialer *d)
 		return;
 	}
 	event_del(d->timer);
-	if (spare_keys_choose(d->net, d->refusals))
-		timer_set(d, SPARE_KEY_MS);
+	if (fallback_keys_choose(d->net, d->refusals))
+		timer_set(d, FALLBACK_KEY_MS);
 	l->dial = d;
 	l->fd = d->fd;
 	d->link = l;

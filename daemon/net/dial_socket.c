@@ -56,7 +56,7 @@ int dial_open(struct dialer *d, struct fault *f)
 	static const struct source_calls monitor = { .take = monitor_taken };
 	const struct gossip_options o = {
 		.type = ZMQ_DEALER, .server_key = d->key, .ipv6 = address_is_ipv6(d->digits),
-		.own_key = spare_keys_choose(d->net, d->refusals),
+		.own_key = fallback_keys_choose(d->net, d->refusals),
 	};
 	zsock_t *socket = gossip_socket(d->net, &o, f);
 	if (!socket)

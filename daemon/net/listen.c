@@ -112,7 +112,7 @@ static void monitor_taken(struct source *s)
 	struct monitor_event e;
 	if (!monitor_take(s, &e))
 		return;
-	spare_keys_observe(n, &e);
+	fallback_keys_observe(n, &e);
 	if (e.event == ZMQ_EVENT_ACCEPTED)
 		connection_opened(n, (int)e.value);
 	else if (e.event == ZMQ_EVENT_DISCONNECTED)

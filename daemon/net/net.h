@@ -12,7 +12,7 @@
  *	socket.c   ZeroMQ sockets in libevent: options, draining, back-pressure
  *	zap.c      which keys may connect
  *	listen.c   the ROUTER socket and its inbound connections
- *	spare_keys.c  more listeners, for the node's next and former keys
+ *	fallback_keys.c  more listeners, for the node's next and former keys
  *	dial.c     when to connect to which address; dial_socket.c has the socket
  *	ask.c      name lookups, and the reason why a connection fails
  *	link.c     links in both directions, by number
@@ -74,7 +74,7 @@ _Static_assert(CONNECTIONS_MAX + UNREAD_EVENTS_MAX + 16 * DIAL_SLOTS < DESCRIPTO
 #define CHANNEL_BUSY (8 * 1024 * 1024)
 #define CHANNEL_MAX (32 * 1024 * 1024)
 /* Two former keys and the next one. The rest is for next keys that were discarded. */
-#define SPARE_KEYS_MAX 8
+#define FALLBACK_KEYS_MAX 8
 
 struct dialer;
 struct net;
@@ -159,8 +159,8 @@ struct key_pair {
 	uint8_t secret[KEY_BYTES], public[KEY_BYTES];
 };
 
-struct spare_keys {
-	struct key_pair key[SPARE_KEYS_MAX];
+struct fallback_keys {
+	struct key_pair key[FALLBACK_KEYS_MAX];
 	unsigned count;
 	unsigned listeners;            /* the number of these keys that have a listener */
 	int listener_fd;               /* of the current key, owned by libzmq; 0: none yet */
@@ -175,7 +175,7 @@ struct net {
 	bool is_configured;
 	bool is_held;                  /* tracd is busy: do not read messages */
 	uint8_t secret[KEY_BYTES], public[KEY_BYTES];
-	struct spare_keys spare;
+	struct fallback_keys fallback;
 	char listen[ADDRESS_MAX + 1];
 
 	struct source zap, router, router_monitor;
@@ -259,15 +259,16 @@ void connection_doom(struct net *n, int fd, bool at_once);
 /* -1: errno is set; EAGAIN: the message must wait. */
 int listen_send(struct net *n, const struct link *l, struct span bytes);
 
-/* --- spare_keys.c --- */
+/* --- fallback_keys.c --- */
 
 /* Ignores a key that is known already. */
-void spare_keys_add(struct net *n, const uint8_t secret[KEY_BYTES], const uint8_t public[KEY_BYTES]);
+void fallback_keys_add(struct net *n, const uint8_t secret[KEY_BYTES],
+		       const uint8_t public[KEY_BYTES]);
 /* Call it for each event of the ROUTER socket's monitor. */
-void spare_keys_observe(struct net *n, const struct monitor_event *e);
+void fallback_keys_observe(struct net *n, const struct monitor_event *e);
 /* Returns the key with which to dial a peer after that many refusals. NULL: the current key. */
-const struct key_pair *spare_keys_choose(const struct net *n, unsigned refusals);
-void spare_keys_close(struct net *n);
+const struct key_pair *fallback_keys_choose(const struct net *n, unsigned refusals);
+void fallback_keys_close(struct net *n);
 
 /* --- dial.c --- */
 

@@ -12,9 +12,9 @@
 #include "store/log/cosigned.h"
 #include "store/log/evidence.h"
 
-#define SPARE_KEY_FILES 3
+#define FALLBACK_KEY_FILES 3
 
-struct spare_key {
+struct fallback_key {
 	uint8_t *secret; /* locked memory; NULL: there is no such key */
 	uint8_t public[LINK_KEY_SIZE];
 };
@@ -32,7 +32,7 @@ struct replication {
 	struct replica replica; /* see replication_replica() */
 	struct engine *engine;
 	struct transport *transport;
-	struct spare_key spare_key[SPARE_KEY_FILES];
+	struct fallback_key fallback_key[FALLBACK_KEY_FILES];
 	struct asker *asker;
 	struct arrivals *arrivals;
 	struct report_keys *report_keys; /* only at a hub */
@@ -68,7 +68,7 @@ int transport_create(struct replication *self, const uint8_t secret[32], transpo
 		     struct fault *f);
 /* Changes the link key, which restarts tracd-net. */
 int transport_rekey(struct replication *self, const uint8_t secret[32], struct fault *f);
-void transport_send_spare_keys(struct replication *self);
+void transport_send_fallback_keys(struct replication *self);
 /* Restarts tracd-net if the setting listen has changed. */
 void transport_reload(struct replication *self);
 void transport_destroy(struct replication *self);
@@ -82,16 +82,16 @@ void transport_undial(struct replication *self, uint32_t id);
 /* True if the node with that key is linked, whichever side connected. */
 bool transport_is_linked(const struct replication *self, const uint8_t key[LINK_KEY_SIZE]);
 
-/* --- spare_keys.c --- */
+/* --- fallback_keys.c --- */
 
-/* Reads the files of the spare keys again, and passes the keys to tracd-net. */
-void spare_keys_read(struct replication *self);
-void spare_keys_clear(struct replication *self);
-/* Like seal_open(), with each spare key. */
-int spare_keys_decrypt(const struct replication *self, struct span sealed, uint8_t *out);
+/* Reads the files of the fallback keys again, and passes the keys to tracd-net. */
+void fallback_keys_read(struct replication *self);
+void fallback_keys_clear(struct replication *self);
+/* Like seal_open(), with each fallback key. */
+int fallback_keys_decrypt(const struct replication *self, struct span sealed, uint8_t *out);
 /* Call it before keys/link.key.next replaces the current key. A server, or a workshop that listens,
  * then keeps a copy of the latter. */
-int spare_keys_retain_current(const struct replication *self, struct fault *f);
+int fallback_keys_retain_current(const struct replication *self, struct fault *f);
 
 /* --- dials.c --- */
 

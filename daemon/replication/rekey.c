@@ -184,7 +184,7 @@ static int take_link_key(const struct replication *self, struct fault *f)
 		unlink(path);
 		return 0;
 	}
-	if (spare_keys_retain_current(self, f) < 0)
+	if (fallback_keys_retain_current(self, f) < 0)
 		return -1;
 	return take_file(self, "link.key.next", "link.key", f);
 }
@@ -208,7 +208,7 @@ static int rekey_take(struct replication *self, struct fault *f)
 	secret_wipe(secret, sizeof secret);
 	if (rc < 0)
 		return -1;
-	spare_keys_read(self);
+	fallback_keys_read(self);
 	keys_set_rotating(self->keys, false);
 	alert_clear(self->runtime, TOPIC_NEXT_KEYS);
 	log_line(LOG_NOTE, "the member log now lists this node's new keys, which are used from now "
@@ -231,7 +231,7 @@ bool rekey_is_named(const struct replication *self)
 void rekey_check(struct replication *self)
 {
 	ledger_settle(self->ledger);
-	spare_keys_read(self);
+	fallback_keys_read(self);
 	keys_set_rotating(self->keys, is_there(self, "sign.key.next"));
 	if (!keys_are_rotating(self->keys))
 		alert_clear(self->runtime, TOPIC_NEXT_KEYS);

@@ -117,8 +117,8 @@ static void send_allowed(struct replication *self)
 
 		if (!gossip_may_connect(self->gossip, m) || is_own_key(t, m->link_key))
 			continue;
-		/* A member that has not learned of its own key change yet uses the previous key. The
-		 * authority is the first to know, so only a stolen copy would use its previous key. */
+		/* A member that has not learned of its own key change yet uses the previous key.
+		 * The authority is the first to know, so its previous key is refused. */
 		if (member_had_link_key(m) && m->role != TRAC__ROLE__AUTHORITY
 		    && !is_own_key(t, m->last_link_key)) {
 			write_bytes(b, m->last_link_key, LINK_KEY_SIZE);
@@ -138,13 +138,13 @@ static void send_allowed(struct replication *self)
 	child_send(&t->child, b);
 }
 
-void transport_send_spare_keys(struct replication *self)
+void transport_send_fallback_keys(struct replication *self)
 {
-	for (unsigned i = 0; i < SPARE_KEY_FILES; i++) {
-		const struct spare_key *k = &self->spare_key[i];
+	for (unsigned i = 0; i < FALLBACK_KEY_FILES; i++) {
+		const struct fallback_key *k = &self->fallback_key[i];
 		if (!k->secret)
 			continue;
-		struct buffer *b = transport_begin(self->transport, IPC_NET_SPARE_KEY);
+		struct buffer *b = transport_begin(self->transport, IPC_NET_FALLBACK_KEY);
 		write_bytes(b, k->secret, LINK_KEY_SIZE);
 		write_bytes(b, k->public, LINK_KEY_SIZE);
 		child_send(&self->transport->child, b);
@@ -210,7 +210,7 @@ static void on_started(void *ctx)
 	memcpy(t->listen_setting, self->settings->listen, sizeof t->listen_setting);
 	child_send(&t->child, b);
 	secret_wipe(b->data, b->used);
-	transport_send_spare_keys(self);
+	transport_send_fallback_keys(self);
 	t->dials.count = 0;
 	transport_update(self);
 }
@@ -459,7 +459,7 @@ void transport_destroy(struct replication *self)
 	child_destroy(&t->child);
 	buffer_clear(&t->out);
 	buffer_clear(&t->invited);
-	spare_keys_clear(self);
+	fallback_keys_clear(self);
 	secret_free(t->secret);
 	free(t);
 	self->transport = NULL;
@@ -481,7 +481,7 @@ int relay_decrypt(const struct replication *self, struct span sealed, uint8_t *o
 {
 	if (seal_open(self->transport->public, self->transport->secret, sealed, out) == 0)
 		return 0;
-	return spare_keys_decrypt(self, sealed, out);
+	return fallback_keys_decrypt(self, sealed, out);
 }
 
 const char *replication_listen_address(const struct replication *self)

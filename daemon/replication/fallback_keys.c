@@ -1,7 +1,7 @@
 /*
- * The spare link keys of this node: the next one, and the last two that were replaced. Nodes learn
- * of a replacement at different times, and stored reports remain encrypted for the key of their
- * time. The node therefore decrypts with all these keys, and tracd-net answers to them.
+ * The fallback link keys of this node: the next one, and the last two that were replaced. Nodes
+ * learn of a replacement at different times, and stored reports remain encrypted for the key of
+ * their time. The node therefore decrypts with all these keys, and tracd-net answers to them.
  */
 #include <errno.h>
 #include <limits.h>
@@ -17,7 +17,8 @@
 #define PREVIOUS_FILE "link.1.key"
 #define OLDEST_FILE "link.2.key"
 
-static const char *const files[SPARE_KEY_FILES] = { "link.key.next", PREVIOUS_FILE, OLDEST_FILE };
+static const char *const files[FALLBACK_KEY_FILES] = { "link.key.next", PREVIOUS_FILE,
+						       OLDEST_FILE };
 
 static void make_path(const struct replication *self, const char *file, char path[PATH_MAX])
 {
@@ -31,7 +32,7 @@ static bool has_file(const struct replication *self, const char *file)
 	return access(path, F_OK) == 0;
 }
 
-static void read_key(struct replication *self, const char *file, struct spare_key *out)
+static void read_key(struct replication *self, const char *file, struct fallback_key *out)
 {
 	uint8_t secret[LINK_KEY_SIZE];
 	struct fault f;
@@ -44,28 +45,28 @@ static void read_key(struct replication *self, const char *file, struct spare_ke
 	secret_wipe(secret, sizeof secret);
 }
 
-void spare_keys_clear(struct replication *self)
+void fallback_keys_clear(struct replication *self)
 {
 	/* The counting thread decrypts reports. */
 	ledger_pause(self->ledger);
-	for (unsigned i = 0; i < SPARE_KEY_FILES; i++) {
-		secret_free(self->spare_key[i].secret);
-		self->spare_key[i].secret = NULL;
+	for (unsigned i = 0; i < FALLBACK_KEY_FILES; i++) {
+		secret_free(self->fallback_key[i].secret);
+		self->fallback_key[i].secret = NULL;
 	}
 }
 
-void spare_keys_read(struct replication *self)
+void fallback_keys_read(struct replication *self)
 {
-	spare_keys_clear(self);
-	for (unsigned i = 0; i < SPARE_KEY_FILES; i++)
-		read_key(self, files[i], &self->spare_key[i]);
-	transport_send_spare_keys(self);
+	fallback_keys_clear(self);
+	for (unsigned i = 0; i < FALLBACK_KEY_FILES; i++)
+		read_key(self, files[i], &self->fallback_key[i]);
+	transport_send_fallback_keys(self);
 }
 
-int spare_keys_decrypt(const struct replication *self, struct span sealed, uint8_t *out)
+int fallback_keys_decrypt(const struct replication *self, struct span sealed, uint8_t *out)
 {
-	for (unsigned i = 0; i < SPARE_KEY_FILES; i++) {
-		const struct spare_key *k = &self->spare_key[i];
+	for (unsigned i = 0; i < FALLBACK_KEY_FILES; i++) {
+		const struct fallback_key *k = &self->fallback_key[i];
 		if (k->secret && seal_open(k->public, k->secret, sealed, out) == 0)
 			return 0;
 	}
@@ -91,7 +92,7 @@ static int retain(const struct replication *self, const uint8_t secret[LINK_KEY_
 	return keyfile_create(previous, secret, f);
 }
 
-int spare_keys_retain_current(const struct replication *self, struct fault *f)
+int fallback_keys_retain_current(const struct replication *self, struct fault *f)
 {
 	uint8_t secret[LINK_KEY_SIZE];
 	if (self->settings->role == TRAC__ROLE__WORKSHOP && !*self->settings->listen)

@@ -1,11 +1,11 @@
 /*
- * Answers to the node's spare keys, so that a peer that has missed a replacement of the key can
- * still connect and fetch the member log (doc/spec/protocol.md).
+ * Answers to the node's fallback keys, so that a peer that has missed a replacement of the key
+ * can still connect and fetch the member log (doc/spec/protocol.md).
  *
- * A listener of libzmq has one key, and a client does not state which key it expects. Each spare
- * key therefore has its own listener on the same port, and a filter tells the kernel which of them
- * gets new connections. Normally that is the listener of the current key. A handshake that fails
- * because of the key selects the next listener, for the client's next attempt.
+ * A listener of libzmq has one key, and a client does not state which key it expects. Each key
+ * therefore has its own listener on the same port, and a filter tells the kernel which of them gets
+ * new connections. Normally that is the listener of the current key. A handshake that fails because
+ * of the key selects the next listener, for the client's next attempt.
  */
 #include <errno.h>
 #include <linux/filter.h>
@@ -25,7 +25,7 @@
 static void select_listener(struct net *n, unsigned number)
 {
 	static const struct timeval later = { SELECTED_S, 0 };
-	struct spare_keys *s = &n->spare;
+	struct fallback_keys *s = &n->fallback;
 	struct sock_filter code = BPF_STMT(BPF_RET | BPF_K, number);
 	const struct sock_fprog filter = { 1, &code };
 	/* Without the filter, the kernel chooses at random, and peers need more attempts. */
@@ -69,7 +69,7 @@ static int share_port(int first)
 static int add_listener(struct net *n, const struct key_pair *key)
 {
 	void *router = zsock_resolve(n->router.socket);
-	const int fd = share_port(n->spare.listener_fd);
+	const int fd = share_port(n->fallback.listener_fd);
 	if (fd < 0)
 		return -1;
 	source_touch(&n->router);
@@ -83,7 +83,7 @@ static int add_listener(struct net *n, const struct key_pair *key)
 
 static void add_listeners(struct net *n)
 {
-	struct spare_keys *s = &n->spare;
+	struct fallback_keys *s = &n->fallback;
 	for (; s->listener_fd > 0 && s->listeners < s->count; s->listeners++) {
 		if (add_listener(n, &s->key[s->listeners]) < 0) {
 			report_note(n, LOG_NOTE, "cannot answer to this node's other keys: %s",
@@ -96,23 +96,24 @@ static void add_listeners(struct net *n)
 	}
 }
 
-void spare_keys_add(struct net *n, const uint8_t secret[KEY_BYTES], const uint8_t public[KEY_BYTES])
+void fallback_keys_add(struct net *n, const uint8_t secret[KEY_BYTES],
+		       const uint8_t public[KEY_BYTES])
 {
-	struct spare_keys *s = &n->spare;
+	struct fallback_keys *s = &n->fallback;
 	for (unsigned i = 0; i < s->count; i++) {
 		if (memcmp(s->key[i].public, public, KEY_BYTES) == 0)
 			return;
 	}
-	if (s->count == SPARE_KEYS_MAX)
+	if (s->count == FALLBACK_KEYS_MAX)
 		return;
 	memcpy(s->key[s->count].secret, secret, KEY_BYTES);
 	memcpy(s->key[s->count++].public, public, KEY_BYTES);
 	add_listeners(n);
 }
 
-void spare_keys_observe(struct net *n, const struct monitor_event *e)
+void fallback_keys_observe(struct net *n, const struct monitor_event *e)
 {
-	struct spare_keys *s = &n->spare;
+	struct fallback_keys *s = &n->fallback;
 	const bool is_other_key = e->event == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL
 				  && e->value == ZMQ_PROTOCOL_ERROR_ZMTP_CRYPTOGRAPHIC;
 	const bool is_this_key = e->event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED
@@ -127,18 +128,18 @@ void spare_keys_observe(struct net *n, const struct monitor_event *e)
 	}
 }
 
-const struct key_pair *spare_keys_choose(const struct net *n, unsigned refusals)
+const struct key_pair *fallback_keys_choose(const struct net *n, unsigned refusals)
 {
 	/* The peer usually learns the current key within a second, so that key comes first, twice,
 	 * and then at every other attempt. */
-	if (n->spare.count == 0 || refusals < 2 || refusals % 2 == 1)
+	if (n->fallback.count == 0 || refusals < 2 || refusals % 2 == 1)
 		return NULL;
-	return &n->spare.key[(refusals / 2 - 1) % n->spare.count];
+	return &n->fallback.key[(refusals / 2 - 1) % n->fallback.count];
 }
 
-void spare_keys_close(struct net *n)
+void fallback_keys_close(struct net *n)
 {
-	if (n->spare.deselect)
-		event_free(n->spare.deselect);
-	explicit_bzero(&n->spare, sizeof n->spare);
+	if (n->fallback.deselect)
+		event_free(n->fallback.deselect);
+	explicit_bzero(&n->fallback, sizeof n->fallback);
 }
