@@ -304,7 +304,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	unsigned needs = need_checks(c, line, lines);
 	char time[TIME_TEXT];
 	struct sql_state sql;
-	needs += need_wipes(c, s);
+	needs += s->has_recount_left ? 0 : need_wipes(c, s);
 	needs += need_devices(c, s);
 	needs += need_review(c) + need_inbox(c);
 	const unsigned noted = need_dialogue(c) + need_pages(c);
@@ -323,6 +323,10 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 		say_say(c, _("%s is running, but is not connected to any other node. Run trac "
 			     "peers to see why."),
 			safe(s->member));
+	if (s->has_recount_left)
+		say_say(c, _("It is recounting its devices (entries left: about %s). The alarms, the "
+			     "stock and the indicators are unknown until it has finished."),
+			number_text(s->recount_left, c->french, number));
 	if (s->role != TRAC__ROLE__WORKSHOP)
 		say_server(c, s);
 	say_sent(c, s, noted);
@@ -354,7 +358,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	else if (status_is_hubless(s))
 		say_say(c, _("No hub has been reached since %s. Run trac peers to see why."),
 			zone_time(s->no_hub_ms, c->french, time));
-	else if (!needs)
+	else if (!needs && !s->has_recount_left)
 		say_say(c, "%s", _("Nothing needs your attention."));
 }
 
@@ -611,8 +615,10 @@ static int alerts_tell(struct context *c, const struct doctor_line *line, unsign
 	}
 	told_read(path, t);
 	/* nobody knows whether what tracd has said is over */
-	for (unsigned i = 0; i < t->count && !s; i++)
-		t->at[i].is_now = !t->at[i].is_over;
+	for (unsigned i = 0; i < t->count; i++) {
+		if (!s || (s->has_recount_left && t->at[i].topic == TOPIC_ALARMS))
+			t->at[i].is_now = !t->at[i].is_over;
+	}
 	for (unsigned i = 0; i < lines; i++) {
 		if (!line[i].code || line[i].topic == TOPIC_PROGRAM)
 			continue;
@@ -704,7 +710,7 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 {
 	json_t *trouble = trouble_json(s), *status = json_pack(
 		"{s:o, s:o, s:o, s:o, s:b, s:o, s:I, s:I, s:I, s:I, s:i, s:i, s:I, s:I, s:I, s:i, "
-		"s:o, s:i, s:o, s:I, s:I, s:b, s:I, s:i, s:i, s:i, s:o}",
+		"s:o, s:i, s:o, s:o, s:o, s:b, s:I, s:i, s:i, s:i, s:o}",
 		"network", json_text(s->network), "member", json_text(s->member),
 		"role", json_text(word_of(&trac__role__descriptor, (int)s->role, false)),
 		"version", json_text(s->version),
@@ -717,8 +723,10 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 		"store_bytes", (json_int_t)s->store_bytes,
 		"index_tail", (json_int_t)s->index_tail, "net_restarts", (int)s->net_restarts,
 		"listen", json_text(s->listen), "http_port", (int)s->http_port,
-		"link_key", json_text(s->link_key), "alarms", (json_int_t)s->alarms, "limbo",
-		(json_int_t)s->limbo, "quarantine", s->recovery ? (int)s->recovery->quarantine : 0,
+		"link_key", json_text(s->link_key),
+		"alarms", s->has_recount_left ? json_null() : json_integer((json_int_t)s->alarms),
+		"limbo", s->has_recount_left ? json_null() : json_integer((json_int_t)s->limbo),
+		"quarantine", s->recovery ? (int)s->recovery->quarantine : 0,
 		"waiting", (json_int_t)(s->recovery ? s->recovery->waiting : 0),
 		"epoch", (int)(s->recovery ? s->recovery->epoch : 1),
 		"witness_policy", (int)s->witness_policy, "few_hubs", (int)s->few_hubs, "forks",
@@ -736,6 +744,7 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 	json_object_set_new(trouble, "large_devices", large);
 	json_object_set_new(trouble, "catching_up", !s->has_catching_up ? json_null()
 			    : json_boolean(s->catching_up));
+	json_object_set_new(trouble, "recounting", json_boolean(s->has_recount_left));
 	json_object_set_new(trouble, "dashboard",
 			    s->dashboard && *s->dashboard ? json_text(s->dashboard) : json_null());
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
@@ -824,6 +833,7 @@ const struct verb verb_status = {
 		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"own_alarms\", \"limbo\": N,\n"
 		" \"own_disputes\": N, \"large_devices\": [{\"device\", \"author\"}],\n"
 		" \"catching_up\": bool or null, while the index and the indicators are being updated,\n"
+		" \"recounting\": bool; while it is true, the alarms, disputes and limbo are null,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\",\n"
 		"   \"settled\": bool}],\n"

@@ -1,6 +1,5 @@
-/* Updates the figures: in slices when the loop is idle, and much of it in a second thread. */
+/* Gives redaction and counting their time: when the loop is idle, or a question waits. */
 #include <stdlib.h>
-#include <time.h>
 
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
@@ -16,20 +15,18 @@
 #define SLICE_BENCH 128
 /* Pages of the catalog in a slice, which take about 1 ms each. */
 #define SLICE_PAGES 8
-/* With more entries than this to be counted, a second thread does it, so many devices at a time:
- * some 0.4 s. The loop writes their rows in 30 ms. */
+/* More entries than this are counted in the background. */
 #define MANY 4096
-#define SLICE_AHEAD 8192
 /* A hub waits this long for each frame while so many entries are not counted: what came last is in
  * memory, and finding it again later costs three times as much. */
 #define LAG_MAX (2 * INDEX_TAIL_MAX)
 #define LAG_MS 20
-/* How often the loop looks whether that thread is ready. */
-#define AHEAD_MS 10
-/* Devices computed for one request: half a second at most. With more entries, the second thread
- * counts for so long. The client repeats the request. */
-#define CATCH_UP_MAX 16384
-#define ASKED_MS 400
+/* How often the loop looks whether the work in the background is finished. */
+#define POLL_MS 10
+/* A request keeps the loop working for this long at most. The client then repeats it. */
+#define ASKED_MS 250
+/* The same for the redactions of one slice. */
+#define REDACT_MS 20
 /* A busy workshop only computes figures at this interval, and leaves many for later: the next
  * entries change most of them again. */
 #define BUSY_MS 1000
@@ -53,44 +50,76 @@ static bool is_busy(const struct ledger *self)
 void derive_ask(struct ledger *self)
 {
 	struct derive *d = self->derive;
-	const bool ahead = self->figures && figures_are_ahead(self->figures);
+	int delay_ms = 0;
 	if (d->slice_due)
 		return;
 	d->slice_due = true;
+	if (is_busy(self))
+		delay_ms = BUSY_MS;
+	else if (self->figures && !figures_wait(self->figures, 0))
+		delay_ms = POLL_MS;
 	/* With job_activate(), the loop would poll no socket until all slices are done. */
-	job_schedule(&d->slice, is_busy(self) ? BUSY_MS : ahead ? AHEAD_MS : 0);
+	job_schedule(&d->slice, delay_ms);
 }
 
-/* What is not written yet waits until it is. */
-static int64_t count_ahead(struct ledger *self, struct fault *f)
+/* A failure of the disk stops the node. Any other failure, or its end, updates an alert. */
+static void report(struct ledger *self, uint64_t topic, int rc, const struct fault *f)
 {
-	struct derive *d = self->derive;
-	const int64_t left = d->news ? figures_ahead(self->figures, SLICE_AHEAD, f) : 0;
-	d->news = left > 0;
-	if (left >= 0)
-		d->uncounted = left > 0 ? left : index_tail(self->index);
-	return left;
+	if (rc < 0 && f->code == FAULT_IO)
+		runtime_fail(self->runtime, f);
+	else
+		alert_update(self->runtime, topic, rc < 0 ? f : NULL);
 }
 
-static int64_t count_here(struct ledger *self, unsigned devices, struct fault *f)
-{
-	const int64_t left = figures_catch_up(self->figures, devices, f);
-	self->derive->uncounted = left > 0 ? left : 0;
-	return left;
-}
-
-/* Computes so many devices, or has a second thread compute many. Returns how many entries are left;
- * -1: a fault, which was told. */
-static int64_t count(struct ledger *self, unsigned devices)
+static int write_redaction(struct ledger *self)
 {
 	struct fault f = { 0 };
-	const int64_t left = self->derive->uncounted > MANY ? count_ahead(self, &f)
-							    : count_here(self, devices, &f);
-	if (left < 0 && f.code == FAULT_IO)
-		runtime_fail(self->runtime, &f);
-	else if (left <= 0)
-		alert_update(self->runtime, TOPIC_FIGURES, left < 0 ? &f : NULL);
-	return left;
+	ledger_settle(self);
+	if (runtime_is_stopping(self->runtime))
+		return -1;
+	const unsigned tail = index_tail(self->index);
+	const int rc = redaction_write(self->redaction, &f);
+	if (index_tail(self->index) < tail)
+		derive_note_flush(self);
+	report(self, topic_of(TOPIC_CLEAR, "redaction"), rc, &f);
+	return rc;
+}
+
+/* Carries out redactions, whatever the state of counting. Returns true if it should continue soon.
+ * After a failure, the next slice tries again. */
+static bool redact(struct ledger *self, int duration_ms)
+{
+	const int64_t end_ms = clock_mono_ms() + duration_ms;
+	do {
+		const enum redaction_state state = redaction_search(self->redaction);
+		if (state == REDACTION_DONE
+		    || (state == REDACTION_MUST_WRITE && write_redaction(self) < 0))
+			return false;
+	} while (clock_mono_ms() < end_ms);
+	return true;
+}
+
+static int advance(struct ledger *self, unsigned devices, unsigned backlog, struct fault *f)
+{
+	struct figures_progress p;
+	if (figures_advance(self->figures, &(struct figures_budget){ devices, backlog }, &p, f) < 0)
+		return -1;
+	self->derive->uncounted = (int64_t)p.left;
+	self->derive->awaits_index = p.awaits_index;
+	if (p.awaits_index)
+		derive_schedule_flush(self);
+	return 0;
+}
+
+/* Counts a slice. Returns 1 if more is due now, 0 if not, or -1 after a fault, which it reports. */
+static int count(struct ledger *self, unsigned devices)
+{
+	struct fault f = { 0 };
+	const int rc = advance(self, devices, MANY, &f);
+	if (rc == 0 && self->derive->uncounted > 0 && !self->derive->awaits_index)
+		return 1;
+	report(self, TOPIC_FIGURES, rc, &f);
+	return rc;
 }
 
 /* Prepares what makes later answers fast, and returns whether more is due. Answers are right
@@ -116,62 +145,54 @@ static bool summarise(struct ledger *self)
 void derive_on_slice(void *ctx)
 {
 	struct ledger *self = ctx;
-	int64_t left;
-	self->derive->slice_due = false;
-	if ((figures_are_ahead(self->figures) && !self->derive->merge_due)
-	    || (is_busy(self) && self->derive->uncounted > MANY)) {
+	struct derive *d = self->derive;
+	d->slice_due = false;
+	const bool is_redacting = redact(self, REDACT_MS);
+	if (runtime_is_stopping(self->runtime))
+		return;
+	if ((!figures_wait(self->figures, 0) && !d->merge_due)
+	    || (is_busy(self) && d->uncounted > MANY)) {
 		derive_ask(self);
 		return;
 	}
 	ledger_settle(self);
 	if (runtime_is_stopping(self->runtime))
 		return;
-	left = count(self, derive_is_server(self) ? SLICE_HUB : SLICE_BENCH);
+	const int more = count(self, derive_is_server(self) ? SLICE_HUB : SLICE_BENCH);
 	if (runtime_is_stopping(self->runtime))
 		return;
 	derive_merge(self);
-	if (left > 0 || self->derive->merge_due) {
+	if (more > 0 || is_redacting || d->merge_due) {
 		derive_ask(self);
-	} else if (left == 0) {
+	} else if (more == 0) {
 		if (summarise(self))
 			derive_ask(self);
 		OBSERVERS_CALL(self->observers, counted);
 	}
 }
 
-/* Waits until the second thread is ready, but no longer than this. */
-static void wait_ahead(struct ledger *self, int ms)
-{
-	const struct timespec one = { .tv_nsec = 1000000 };
-	for (; ms > 0 && figures_are_ahead(self->figures); ms--)
-		nanosleep(&one, NULL);
-}
-
 void ledger_keep_counting(struct ledger *self, bool more_follows)
 {
 	struct derive *d = self->derive;
 	const bool is_workshop = self->settings->role == TRAC__ROLE__WORKSHOP;
-	if (!d->news || d->uncounted <= (is_workshop && more_follows ? LAG_MAX : MANY))
+	if (d->awaits_index || d->uncounted <= (is_workshop && more_follows ? LAG_MAX : MANY))
 		return;
-	if (d->uncounted > LAG_MAX && !is_workshop)
-		wait_ahead(self, LAG_MS);
-	if (figures_are_ahead(self->figures))
+	if (!figures_wait(self->figures, d->uncounted > LAG_MAX && !is_workshop ? LAG_MS : 0))
 		return;
 	ledger_settle(self);
+	if (!runtime_is_stopping(self->runtime))
+		redact(self, REDACT_MS);
 	if (!runtime_is_stopping(self->runtime))
 		count(self, SLICE_HUB);
 }
 
 void derive_release_snapshot(struct ledger *self)
 {
+	struct figures_progress ignored;
 	struct fault f = { 0 };
-	if (!self->figures || figures_are_ahead(self->figures)
-	    || figures_collect(self->figures, &f) == 0)
-		return;
-	if (f.code == FAULT_IO)
-		runtime_fail(self->runtime, &f);
-	else
-		alert_update(self->runtime, TOPIC_FIGURES, &f);
+	if (self->figures
+	    && figures_advance(self->figures, &(struct figures_budget){ 0 }, &ignored, &f) < 0)
+		report(self, TOPIC_FIGURES, -1, &f);
 }
 
 void ledger_pause(struct ledger *self)
@@ -186,36 +207,21 @@ void ledger_recount(struct ledger *self)
 {
 	if (!self->derive || !self->figures || runtime_is_stopping(self->runtime))
 		return;
-	figures_contest_changed(self->figures);
+	redaction_rules_changed(self->redaction);
+	figures_rules_changed(self->figures);
 	derive_ask(self);
 }
 
-/* Has the second thread count for as long as a client may wait. */
-static int64_t count_written(struct ledger *self, struct fault *f)
+void ledger_recount_entry(struct ledger *self, struct position at)
 {
-	const int64_t end = clock_mono_ms() + (derive_is_server(self) ? 0 : ASKED_MS);
-	int64_t left;
-	derive_flush(self);
-	do {
-		left = count_ahead(self, f);
-		wait_ahead(self, (int)(end - clock_mono_ms()));
-	} while (left > 0 && clock_mono_ms() < end);
-	derive_ask(self);
-	return left;
-}
-
-/* A hub does not wait for its second thread, because the lookups of its members would wait too. */
-int ledger_count_now(struct ledger *self, struct fault *f)
-{
-	int64_t left = 0;
-	ledger_settle(self);
-	if (self->derive->uncounted > CATCH_UP_MAX)
-		left = count_written(self, f);
-	if (left == 0)
-		left = figures_catch_up(self->figures, CATCH_UP_MAX, f);
-	if (left > 0)
-		fault_set(f, FAULT_BUSY, deriving_indicators, (long long)left);
-	return left == 0 ? 0 : -1;
+	struct fault f = { 0 };
+	struct txn *t = ledger_write(self, &f);
+	if (!t) {
+		ledger_report_failure(self, &f);
+		return;
+	}
+	figures_mark_changed(t, at);
+	ledger_recount(self);
 }
 
 void ledger_drop_counters(struct ledger *self)
@@ -226,13 +232,41 @@ void ledger_drop_counters(struct ledger *self)
 	ledger_settle(self);
 	if (runtime_is_stopping(self->runtime))
 		return;
-	if (figures_drop(self->figures, &f) < 0) {
+	if (figures_discard(self->store, &f) < 0) {
 		runtime_fail(self->runtime, &f);
 		return;
 	}
-	/* A first slice measures the backlog, so that a large one goes to the second thread. */
-	self->derive->news = true;
-	count(self, SLICE_BENCH);
 	log_line(LOG_NOTE, "the indicators were discarded and will be recomputed");
+	ledger_recount(self);
+}
+
+/* A hub works for one slice only, because the lookups of its members would wait too. */
+int ledger_count_now(struct ledger *self, struct fault *f)
+{
+	struct derive *d = self->derive;
+	const int64_t end_ms = clock_mono_ms() + (derive_is_server(self) ? 0 : ASKED_MS);
+	ledger_settle(self);
+	const bool is_redacting = redact(self, ASKED_MS / 2);
+	do {
+		if (d->uncounted > FIGURES_BACKLOG_MAX)
+			derive_flush(self);
+		if (advance(self, FIGURES_BACKLOG_MAX, FIGURES_BACKLOG_MAX, f) < 0)
+			return -1;
+	} while (d->uncounted > 0 && clock_mono_ms() < end_ms
+		 && figures_wait(self->figures, (int)(end_ms - clock_mono_ms())));
+	if (d->uncounted == 0 && !is_redacting)
+		return 0;
 	derive_ask(self);
+	return fault_set(f, FAULT_BUSY, deriving_indicators,
+			 (long long)d->uncounted + is_redacting);
+}
+
+uint64_t ledger_recount_left(const struct ledger *self, struct txn *t)
+{
+	return figures_recount_left(self->figures, t);
+}
+
+bool ledger_may_show_redacted(const struct ledger *self, struct txn *t)
+{
+	return figures_may_show_redacted(self->figures, t);
 }

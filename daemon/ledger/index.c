@@ -46,12 +46,26 @@ void derive_in_order(struct ledger *self)
 		index_tried(self, -1, &f);
 }
 
+void derive_note_flush(struct ledger *self)
+{
+	self->derive->merge_due = true;
+	self->derive->awaits_index = false;
+}
+
+void derive_schedule_flush(struct ledger *self)
+{
+	if (self->derive->flush_due)
+		return;
+	self->derive->flush_due = true;
+	job_schedule(&self->derive->flush, IDLE_MS);
+}
+
 void derive_flush(struct ledger *self)
 {
 	struct fault f = { 0 };
 	if (index_tail(self->index) == 0)
 		return;
-	self->derive->merge_due = self->derive->news = true;
+	derive_note_flush(self);
 	index_tried(self, index_flush(self->index, &f), &f);
 }
 
@@ -93,8 +107,9 @@ int ledger_open_derived(struct ledger *self, struct fault *f)
 	self->index = index_create(self->store, f);
 	if (!self->index)
 		return -1;
+	self->redaction = redaction_create(self->store, self->index, ledger_counting_rules(self));
 	self->figures = figures_create(self->store, self->index, ledger_counting_rules(self));
-	return self->figures ? 0 : fault_set(f, FAULT_FULL, "not enough memory for the indicators");
+	return 0;
 }
 
 int derive_create(struct ledger *self, struct fault *f)
@@ -103,7 +118,6 @@ int derive_create(struct ledger *self, struct fault *f)
 	if (!d)
 		return fault_set(f, FAULT_FULL, "not enough memory for the index");
 	self->derive = d;
-	d->news = true;
 	job_init(&d->flush, self->runtime, "write the index", on_flush, self);
 	job_init(&d->slice, self->runtime, "count", derive_on_slice, self);
 	job_set_idle(&d->slice);
@@ -175,10 +189,7 @@ static bool derived(struct ledger *self, int rc, const struct fault *f)
 	}
 	d->grown_ms = clock_mono_ms();
 	d->uncounted++;
-	if (!d->flush_due) {
-		d->flush_due = true;
-		job_schedule(&d->flush, IDLE_MS);
-	}
+	derive_schedule_flush(self);
 	if (!d->flush_soon && index_tail(self->index) > TAIL_LONG) {
 		d->flush_soon = true;
 		job_schedule(&d->flush, FLUSH_SOON_MS);

@@ -6,6 +6,7 @@
 #include "proto/base/fault.h"
 #include "proto/note/fence.h"
 #include "store/home/settings.h"
+#include "store/redaction/redaction.h"
 
 struct ledger {
 	struct runtime *runtime;
@@ -18,8 +19,8 @@ struct ledger {
 	uint32_t members;  /* This is the local number of the member log. */
 	uint64_t cosigned; /* This counts the cosignatures since the start. */
 	struct index *index;
+	struct redaction *redaction;
 	struct figures *figures;
-	struct standing standing;
 	struct journaling *journal;
 	struct writer *writer;
 	struct derive *derive;
@@ -34,9 +35,10 @@ struct ledger {
 		void *ctx;
 	} source;
 	struct {
-		report_reader *read;
+		struct standing standing;
+		report_reader *read_report;
 		void *ctx;
-	} reports;
+	} rules; /* The counting rules borrow these. */
 	OBSERVERS(struct ledger_observer) observers;
 };
 
@@ -49,7 +51,7 @@ struct derive {
 	struct job slice; /* computes figures, at idle priority */
 	bool flush_due, flush_soon, slice_due;
 	bool merge_due;      /* the index is to be put in order */
-	bool news;           /* the second thread has something to count */
+	bool awaits_index;   /* Counting waits until the tail of the index is written. */
 	int64_t grown_ms;    /* when the last entry came */
 	int64_t recorded_ms; /* when the last entry came from a local client */
 	int64_t uncounted;   /* entries that the figures lack, or a few more */
@@ -108,6 +110,10 @@ void derive_entries(struct ledger *self, uint32_t log, uint64_t first, uint64_t 
 		    const struct span *keys);
 /* Writes the tail of the index. */
 void derive_flush(struct ledger *self);
+/* Has that done within about a second. */
+void derive_schedule_flush(struct ledger *self);
+/* Call this when the tail has been written. */
+void derive_note_flush(struct ledger *self);
 /* Puts the index in order for some milliseconds, if that is due. */
 void derive_merge(struct ledger *self);
 
@@ -119,8 +125,8 @@ void derive_ask(struct ledger *self);
 bool derive_is_server(const struct ledger *self);
 /* The callback for that. */
 void derive_on_slice(void *ctx);
-/* Stores the results of the second thread if it has finished. This must not wait for an idle
- * moment: while its snapshot is open, LMDB can neither reuse freed pages nor enlarge its map. */
+/* Stores the counting that has finished in the background. This must not wait for an idle moment:
+ * while its snapshot is open, LMDB can neither reuse freed pages nor enlarge its map. */
 void derive_release_snapshot(struct ledger *self);
 
 /* --- disk.c --- */

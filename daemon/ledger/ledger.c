@@ -45,11 +45,11 @@ bool ledger_is_admitted(const struct ledger *self)
 
 struct figures_rules ledger_counting_rules(struct ledger *self)
 {
-	self->standing = (struct standing){ self->registry, self->settings->member };
-	struct figures_rules rules = standing_rules(&self->standing);
+	self->rules.standing = (struct standing){ self->registry, self->settings->member };
+	struct figures_rules rules = standing_rules(&self->rules.standing);
 	if (self->settings->role != TRAC__ROLE__WORKSHOP)
-		rules.whole = self->reports.read;
-	rules.whole_ctx = self->reports.ctx;
+		rules.whole = self->rules.read_report;
+	rules.whole_ctx = self->rules.ctx;
 	return rules;
 }
 
@@ -117,6 +117,8 @@ int ledger_move_entries(struct ledger *self, uint32_t from, uint64_t first, uint
 		ledger_save_held_numbers(self);
 	self->own.numbered_size = 0;
 	ledger_pause(self);
+	if (to == 0 && figures_prepare_loss(self->figures, (struct position){ from, first }, f) < 0)
+		return -1;
 	rc = aside_move(self->store, self->index, from, first, to, f);
 	ledger_close_derived(self);
 	if (ledger_open_derived(self, rc < 0 ? &ignored : f) < 0)
@@ -224,8 +226,10 @@ void ledger_stop(struct ledger *self)
 void ledger_close_derived(struct ledger *self)
 {
 	figures_destroy(self->figures);
+	redaction_destroy(self->redaction);
 	index_destroy(self->index);
 	self->figures = NULL;
+	self->redaction = NULL;
 	self->index = NULL;
 }
 
@@ -315,8 +319,8 @@ void ledger_set_batch_source(struct ledger *self, const struct batch_source *sou
 
 void ledger_set_report_reader(struct ledger *self, report_reader *read, void *ctx)
 {
-	self->reports.read = read;
-	self->reports.ctx = ctx;
+	self->rules.read_report = read;
+	self->rules.ctx = ctx;
 }
 
 void ledger_observe(struct ledger *self, const struct ledger_observer *observer, void *ctx)

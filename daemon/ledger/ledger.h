@@ -45,6 +45,7 @@ const struct settings *ledger_settings(const struct ledger *self);
 struct store *ledger_store(const struct ledger *self);
 struct registry *ledger_registry(const struct ledger *self);
 struct index *ledger_index(const struct ledger *self);
+/* Only the indicators need this, for the private details of hand-overs. */
 struct figures *ledger_figures(const struct ledger *self);
 /* Returns the local number of the member log. */
 uint32_t ledger_member_log(const struct ledger *self);
@@ -192,14 +193,21 @@ bool ledger_reserve_index(struct ledger *self);
 /* Writes the tail of the index while that is still quick. Returns true if it did. */
 bool ledger_flush_index_early(struct ledger *self);
 bool ledger_is_deriving(const struct ledger *self);
-/* Lets a second thread count while peers leave the loop no idle moment. It may commit. */
+/* Keeps redaction and counting going while peers leave the loop no idle moment. It may commit. */
 void ledger_keep_counting(struct ledger *self, bool more_follows);
 /* Counts all entries. Fails with FAULT_BUSY if there are too many for one request. */
 int ledger_count_now(struct ledger *self, struct fault *f);
-/* Call this when the entries that count may have changed without new ones, as after a fork. */
+/* Call this when the membership or a fork may have changed. Only the devices concerned are counted
+ * again. */
 void ledger_recount(struct ledger *self);
-/* Counts everything again from the start, as after a revocation. */
+/* Has the device of one entry counted again, as when a report has become readable. */
+void ledger_recount_entry(struct ledger *self, struct position at);
+/* Has everything counted again. */
 void ledger_drop_counters(struct ledger *self);
+/* Returns about how many entries a recount has left, or 0 if the figures are not partial. */
+uint64_t ledger_recount_left(const struct ledger *self, struct txn *t);
+/* Returns true while derived rows may contain a text of a redacted entry. */
+bool ledger_may_show_redacted(const struct ledger *self, struct txn *t);
 /* Waits for the other threads. Call it before the registry changes, entries move, or the store
  * gets another file. */
 void ledger_pause(struct ledger *self);

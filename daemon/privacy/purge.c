@@ -200,8 +200,10 @@ void purge_continue(struct privacy *self)
 	for (bool more = any; more && !bytes; more = emptied_next(t, e.log, e.index + 1, &e))
 		bytes = e.bytes;
 	bytes = bytes || emptied_is_soiled(t);
+	/* The new file must not inherit a name from a derived row. */
+	const bool must_wait = bytes && ledger_may_show_redacted(self->ledger, t);
 	txn_abort(t);
-	if (bytes && is_time(self))
+	if (bytes && !must_wait && is_time(self))
 		renew(self);
 	else if (any && !bytes && ledger_may_append(self->ledger))
 		tell(self, &first);

@@ -134,8 +134,7 @@ static void on_rest(void *ctx)
 	if (epoch_restart(self, &f) == 0)
 		return;
 	/* the state machine exists as long as nothing was changed */
-	if (f.code == FAULT_FULL && self->gossip && ledger_index(self->ledger)
-	    && ledger_figures(self->ledger))
+	if (f.code == FAULT_FULL && self->gossip && ledger_index(self->ledger))
 		wait_for_room(self, &f);
 	else
 		runtime_fail(self->runtime, &f);

@@ -101,7 +101,7 @@ static int gather(struct replication *self, uint32_t log, struct fault *f)
 			return -1;
 	}
 	/* the figures counted them under the previous name */
-	if (!home || figures_drop(ledger_figures(self->ledger), f) < 0)
+	if (!home || figures_discard(self->store, f) < 0)
 		return -1;
 	ledger_recount(self->ledger);
 	replication_notify_log(self, &self->own->id);
@@ -117,7 +117,7 @@ static void bring_home(struct replication *self, uint32_t log)
 		alert_clear(self->runtime, TOPIC_STRAYS);
 		return;
 	}
-	if (f.code != FAULT_FULL || !ledger_index(self->ledger) || !ledger_figures(self->ledger)) {
+	if (f.code != FAULT_FULL || !ledger_index(self->ledger)) {
 		runtime_fail(self->runtime, &f);
 		return;
 	}

@@ -279,8 +279,7 @@ static bool is_fatal(const struct replication *self, enum replica_task task,
 		     const struct fault *error)
 {
 	if (task == REPLICA_MOVING)
-		return error->code != FAULT_FULL || !ledger_index(self->ledger)
-		       || !ledger_figures(self->ledger);
+		return error->code != FAULT_FULL || !ledger_index(self->ledger);
 	return error->code == FAULT_IO || (error->code == FAULT_BUG && task != REPLICA_STORING);
 }
 

@@ -182,7 +182,6 @@ bool membership_follow(struct replication *self)
 	struct fault f = { 0 };
 	struct txn *t = txn_begin(self->store, false, &f);
 	const bool was_member = registry_by_name(self->registry, self->settings->member) != NULL;
-	bool revoked = false;
 	struct span bytes;
 	if (!t)
 		return false;
@@ -201,7 +200,6 @@ bool membership_follow(struct replication *self)
 			alert_raise(self->runtime, TOPIC_DAMAGE, &f);
 			break;
 		}
-		revoked |= registry_last(self->registry) == TRAC__STATEMENT__BODY_REVOKE;
 	}
 	txn_abort(t);
 	if (before == 0 && registry_size(self->registry) > 0)
@@ -209,9 +207,7 @@ bool membership_follow(struct replication *self)
 	if (self->gossip && !was_member && registry_by_name(self->registry, self->settings->member))
 		log_line(LOG_NOTE, "%s is admitted to the network %s", self->settings->member,
 			 self->settings->network);
-	if (revoked && before > 0)
-		ledger_drop_counters(self->ledger);
-	/* the entries that count may have changed if a log was closed */
+	/* the entries that count may have changed if a log was closed or a member revoked */
 	if (registry_size(self->registry) > before)
 		ledger_recount(self->ledger);
 	return registry_size(self->registry) > before;

@@ -59,7 +59,7 @@ int quarantine_begin(struct replication *self, struct fault *f)
 	uint64_t held, aside, proved;
 	struct fault ignored;
 	int rc;
-	if (!ledger_index(self->ledger) || !ledger_figures(self->ledger))
+	if (!ledger_index(self->ledger))
 		return fault_set(f, FAULT_FULL, "not enough memory");
 	ledger_settle(self->ledger);
 	if (runtime_is_stopping(self->runtime))

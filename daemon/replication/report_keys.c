@@ -13,6 +13,7 @@
 #include "proto/base/array.h"
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
+#include "store/log/branch.h"
 #include "store/log/entries.h"
 
 /* 400 workshops write about 50,000 reports in ten years. */
@@ -88,34 +89,40 @@ Trac__Event *report_keys_open(void *replication, const Trac__Event *e)
 	return whole;
 }
 
-static Trac__Event *find_report(const struct replication *self, struct txn *t,
-				const struct log_id *id, uint64_t index)
+/* Returns the number of the log with that id, or 0. */
+static uint32_t find_log(const struct replication *self, struct txn *t, const struct log_id *id)
 {
 	const struct closed_log *closed;
 	const struct member *author = registry_author(self->registry, id, &closed);
-	const uint32_t log = author ? log_find(t, closed ? closed->origin : author->origin) : 0;
-	return log && index < log_size(t, log) ? event_stored(t, (struct position){ log, index })
-					       : NULL;
+	return author ? log_find(t, closed ? closed->origin : author->origin) : 0;
 }
 
-/* Keeps the next key of a list, unless its report is readable. Returns true if that report is
- * stored, and may therefore have been counted without its totals. */
-static bool add_key(struct replication *self, struct txn *t, struct reader *r)
+/* A stored report may have been counted without its totals. The second branch of a forked log has
+ * no author here, and may be stored under either id, so all forked logs are suspected. */
+static void recount_report(struct replication *self, struct txn *t, struct position at)
+{
+	for (uint32_t log = 1, last = log_last(t); log <= last; log++) {
+		if ((log == at.log || branch_is(t, log) || fork_level(t, log) > 0)
+		    && at.index < log_size(t, log))
+			ledger_recount_entry(self->ledger, (struct position){ log, at.index });
+	}
+}
+
+/* Keeps the next key of a list, unless its report is readable. Returns true if it has kept it, and
+ * then sets the position of the report. Its log is 0 if it is unknown. */
+static bool add_key(struct replication *self, struct txn *t, struct reader *r, struct position *at)
 {
 	struct report_keys *keys = self->report_keys;
 	struct buffer body = { .max = SEGMENT_BODY_MAX };
 	const uint8_t *log = read_bytes(r, sizeof(struct log_id));
 	const uint64_t index = read_u64(r);
 	const uint8_t *key = read_bytes(r, sizeof(struct report_key));
-	const struct closed_log *closed;
 	struct log_id id;
 	if (r->failed)
 		return false;
 	memcpy(&id, log, sizeof id);
-	Trac__Event *report = find_report(self, t, &id, index);
-	/* The second branch of a forked log has no author here, and may be stored under either
-	 * id. */
-	const bool is_stored = report || !registry_author(self->registry, &id, &closed);
+	*at = (struct position){ find_log(self, t, &id), index };
+	Trac__Event *report = at->log && index < log_size(t, at->log) ? event_stored(t, *at) : NULL;
 	const bool is_needed = !report || open_sheet(self, report, &body) < 0;
 	unpack_free(report);
 	buffer_clear(&body);
@@ -123,33 +130,40 @@ static bool add_key(struct replication *self, struct txn *t, struct reader *r)
 	    || !ARRAY_MORE(keys->item, keys->count, keys->room))
 		return false;
 	memcpy(&keys->item[keys->count++], key, sizeof(struct report_key));
-	return is_stored;
+	return true;
 }
 
-static bool add_keys(struct replication *self, struct txn *t, const Trac__Event *e)
+/* Returns true if the list has a key that this node lacked. */
+static bool add_keys(struct replication *self, struct txn *t, const Trac__Event *e, bool is_counted)
 {
 	const ProtobufCBinaryData *sealed = &e->hand_overs->keys;
 	struct buffer list = { .max = ENTRY_SIZE_MAX };
-	struct reader r;
-	bool must_recount = false;
+	struct reader r = { 0 };
+	struct position at;
+	bool has_new = false;
 	if (segment_open(self, (struct span){ sealed->data, sealed->len }, &list) == 0) {
 		/* The counting thread reads the keys. */
 		ledger_pause(self->ledger);
 		reader_init(&r, list.data, list.used);
-		while (r.left > 0 && !r.failed)
-			must_recount |= add_key(self, t, &r);
+	}
+	while (r.left > 0 && !r.failed) {
+		if (!add_key(self, t, &r, &at))
+			continue;
+		has_new = true;
+		if (!is_counted)
+			recount_report(self, t, at);
 	}
 	buffer_clear(&list);
-	return must_recount;
+	return has_new;
 }
 
 /* Examines the new entries of the authority's log, or only those that are counted already. Returns
- * true if a stored report has become readable. */
+ * true if they have a key that this node lacked. */
 static bool examine(struct replication *self, bool only_counted)
 {
 	struct report_keys *keys = self->report_keys;
 	struct fault ignored;
-	bool must_recount = false;
+	bool has_new = false;
 	struct txn *t = registry_count(self->registry) > 0 ? txn_begin(self->store, false, &ignored)
 							   : NULL;
 	const uint32_t log = t ? log_find(t, registry_member(self->registry, 0)->origin) : 0;
@@ -163,20 +177,17 @@ static bool examine(struct replication *self, bool only_counted)
 	for (; keys->next < end; keys->next++) {
 		Trac__Event *e = event_stored(t, (struct position){ log, keys->next });
 		if (e && e->hand_overs && e->hand_overs->has_keys)
-			must_recount |= add_keys(self, t, e);
+			has_new |= add_keys(self, t, e, only_counted);
 		unpack_free(e);
 	}
 	txn_abort(t);
-	return must_recount;
+	return has_new;
 }
 
 static void on_update(void *ctx)
 {
-	struct replication *self = ctx;
-	if (!examine(self, false))
-		return;
-	log_line(LOG_NOTE, "received the monthly totals of a revoked workshop");
-	ledger_drop_counters(self->ledger);
+	if (examine(ctx, false))
+		log_line(LOG_NOTE, "received the monthly totals of a revoked workshop");
 }
 
 int report_keys_create(struct replication *self, struct fault *f)

@@ -13,6 +13,7 @@
 #include "daemon/common/log.h"
 #include "daemon/replication/internal.h"
 #include "proto/members/standalone.h"
+#include "store/db/progress.h"
 #include "store/files/folder.h"
 #include "store/log/checked.h"
 #include "store/log/emptied.h"
@@ -88,11 +89,8 @@ int standalone_open(struct replication *self, struct fault *f)
 	if (rc <= 0)
 		return rc;
 	/* the counters have the member's name in their keys */
-	rc = ledger_open_derived(self->ledger, f) < 0
-		     ? -1
-		     : figures_drop(ledger_figures(self->ledger), f);
-	ledger_close_derived(self->ledger);
-	if (rc < 0 || watermark_remove(self->ledger, f) < 0 || rename_logs(self, was, f) < 0)
+	if (figures_discard(self->store, f) < 0 || watermark_remove(self->ledger, f) < 0
+	    || rename_logs(self, was, f) < 0)
 		return -1;
 	log_line(LOG_NOTE, "this node's log %s continues as %s", was, self->own->origin);
 	return 0;
@@ -137,6 +135,8 @@ static int rewrite_log(struct replication *self, struct txn *t, const uint64_t *
 	if (rc == 0 && tail.failed)
 		rc = fault_set(f, FAULT_FULL, "not enough memory to erase a name");
 	if (rc == 0) {
+		/* The file is rewritten next, so the old rows cannot be deleted in slices. */
+		progress_drop_figures(t);
 		derived_forget(self->store, t, self->own->number, index[0]);
 		log_cut(t, self->own->number, index[0]);
 		head_drop_all(t, self->own->number);
@@ -157,8 +157,7 @@ int replication_rewrite_standalone(struct replication *self, const uint64_t *ind
 	struct fault lost;
 	ledger_settle(self->ledger);
 	ledger_pause(self->ledger);
-	if (index_flush(ledger_index(self->ledger), f) < 0
-	    || figures_drop(ledger_figures(self->ledger), f) < 0)
+	if (index_flush(ledger_index(self->ledger), f) < 0)
 		return -1;
 	struct txn *t = txn_begin(self->store, true, f);
 	int rc = t ? rewrite_log(self, t, index, entry, count, f) : -1;

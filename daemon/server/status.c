@@ -261,10 +261,14 @@ static void count_entries(struct server *self, Trac__StatusReply *s)
 			missing += st.head[HEAD_SEEN] - st.held;
 	}
 	SET(s, clean_ms, emptied_clean_ms(t));
-	SET(s, alarms, watch_count(t, WATCH_ALARM, ""));
-	SET(s, own_alarms, watch_count(t, WATCH_ALARM, self->settings->member));
-	SET(s, own_disputes, watch_count(t, WATCH_DISPUTE, self->settings->member));
-	SET(s, limbo, watch_count(t, WATCH_LIMBO, ""));
+	s->recount_left = ledger_recount_left(self->ledger, t);
+	s->has_recount_left = s->recount_left > 0;
+	if (!s->has_recount_left) {
+		SET(s, alarms, watch_count(t, WATCH_ALARM, ""));
+		SET(s, own_alarms, watch_count(t, WATCH_ALARM, self->settings->member));
+		SET(s, own_disputes, watch_count(t, WATCH_DISPUTE, self->settings->member));
+		SET(s, limbo, watch_count(t, WATCH_LIMBO, ""));
+	}
 	txn_abort(t);
 	SET(s, entries, entries);
 	SET(s, logs, logs);
@@ -380,7 +384,8 @@ void answer_status(struct server *self, const Trac__Request *request, struct buf
 	count_copies(self, &counts, &s);
 	SET(&s, own_scope, ledger_own_log(self->ledger)->keeps_own_scope);
 	count_entries(self, &s);
-	name_large(self, &large, &s);
+	if (!s.has_recount_left)
+		name_large(self, &large, &s);
 	SET(&s, links, counts.connections);
 	SET(&s, members_size, registry_size(self->registry));
 	SET(&s, revoked, replication_is_revoked(self->replication));
@@ -514,6 +519,19 @@ static void write_alerts_by_cause(const struct alerts *a, struct buffer *b)
 	}
 }
 
+/* A partial number of alarms would look like good news, so a recount omits it. */
+static void write_alarms(const struct server *self, struct txn *t, struct buffer *b)
+{
+	const uint64_t left = ledger_recount_left(self->ledger, t);
+	gauge(b, "tracd_recounting",
+	      "1 while the alarms and the indicators are being recounted, otherwise 0.", left > 0);
+	if (left > 0)
+		return;
+	gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
+	      watch_count(t, WATCH_ALARM, self->settings->member));
+	gauge(b, "tracd_alarms", "Alarms in all stored logs.", watch_count(t, WATCH_ALARM, ""));
+}
+
 void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 {
 	struct gossip_status c;
@@ -526,12 +544,8 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 				   : log_size(t, log);
 		forked += fork_level(t, log) > 0;
 	}
-	if (t) {
-		gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
-		      watch_count(t, WATCH_ALARM, self->settings->member));
-		gauge(b, "tracd_alarms", "Alarms in all stored logs.",
-		      watch_count(t, WATCH_ALARM, ""));
-	}
+	if (t)
+		write_alarms(self, t, b);
 	txn_abort(t);
 	gossip_read_status(replication_gossip(self->replication), &c);
 	server_check_health(self);

@@ -133,13 +133,20 @@ bool counting_is_here(const struct counting *w, const struct life_input *input)
 
 /* --- lives --- */
 
+/* A void or corrected event does not make a life belong to its device if other events stand in that
+ * life. They may be those of another phone with the same serial number. */
 static bool is_whole(const struct counting *w)
 {
+	bool has_own = false, has_standing = false;
 	for (unsigned i = 0; i < w->life->line_count; i++) {
-		if (counting_is_here(w, w->life->line[i].input))
+		const struct life_line *line = &w->life->line[i];
+		const bool is_own = counting_is_here(w, line->input);
+		if (is_own && line_stands(line))
 			return true;
+		has_own |= is_own;
+		has_standing |= line_stands(line);
 	}
-	return false;
+	return has_own && !has_standing;
 }
 
 static void count_life(struct counting *w, const struct life *l)

@@ -6,6 +6,7 @@
 #include "store/counters/internal.h"
 #include "store/db/guard.h"
 #include "store/db/progress.h"
+#include "store/db/stale.h"
 
 /* A block has the devices whose keys differ only in the last byte. */
 #define BLOCK_SHIFT 8
@@ -111,6 +112,7 @@ enum counting_state counters_state(struct txn *t, uint64_t *mark)
 	char origin[ORIGIN_MAX + 1];
 	uint64_t uncounted = 0;
 	*mark = hash_number(progress_get(t, PROGRESS_CONTEST, 0));
+	*mark = hash_number(*mark ^ progress_get(t, PROGRESS_RECOUNTS, 0));
 	for (uint32_t log = 1, last = log_last(t); log <= last; log++) {
 		const uint64_t size = log_size(t, log),
 			       counted = progress_get(t, PROGRESS_FOLDED, log);
@@ -119,7 +121,7 @@ enum counting_state counters_state(struct txn *t, uint64_t *mark)
 			uncounted += counted < size ? size - counted : 1;
 	}
 	if (progress_get(t, PROGRESS_CONTEST, 1) != FOLD_ROWS || uncounted > NEW_ENTRIES_MAX
-	    || (uncounted && !is_complete(t)))
+	    || (uncounted && !is_complete(t)) || stale_count(t) > 0)
 		return COUNTING_AGAIN;
 	return uncounted ? COUNTING_NEW_ENTRIES : COUNTING_DONE;
 }

@@ -10,6 +10,8 @@ static enum table table_of(char letter)
 {
 	const bool of_runs = letter == PROGRESS_INDEXED || letter == PROGRESS_OLD_FILTERS
 			     || letter == PROGRESS_OLD_KINDS || letter == PROGRESS_OLD_IDS;
+	if (letter == PROGRESS_REDACTED || letter == PROGRESS_RECOUNTS)
+		return TABLE_DEVICES;
 	return of_runs ? TABLE_SORTED : TABLE_META;
 }
 
@@ -46,13 +48,29 @@ static void drop_rows(struct txn *t, char letter)
 	}
 }
 
+void progress_disown_figures(struct txn *t)
+{
+	drop_rows(t, PROGRESS_FOLDED);
+	drop_rows(t, PROGRESS_CONTEST);
+}
+
+bool progress_outlives_figures(struct span key)
+{
+	return key.size == 4
+	       && (key.data[0] == PROGRESS_REDACTED || key.data[0] == PROGRESS_RECOUNTS);
+}
+
+void progress_note_recount(struct txn *t)
+{
+	progress_put(t, PROGRESS_RECOUNTS, 0, progress_get(t, PROGRESS_RECOUNTS, 0) + 1);
+}
+
 void progress_drop_figures(struct txn *t)
 {
 	txn_empty(t, TABLE_DEVICES);
 	txn_empty(t, TABLE_COUNTERS);
 	txn_empty(t, TABLE_WATCH);
-	drop_rows(t, PROGRESS_FOLDED);
-	drop_rows(t, PROGRESS_CONTEST);
+	progress_disown_figures(t);
 }
 
 void progress_drop_index(struct txn *t)

@@ -17,9 +17,14 @@
 #define PROGRESS_OLD_KINDS 'k'
 #define PROGRESS_OLD_IDS 'l'
 #define PROGRESS_FOLDED 'g'
-/* What the current figures rest on. For log 0: their mark (lookup.h), mixed with the rules by
- * which they were folded; for log 1: these rules (FOLD_RULES). */
+/* Identifies the figures. For log 0: a hash of FOLD_ROWS and of the node's name; for log 1:
+ * FOLD_ROWS. Without these rows, the figures are obsolete. */
 #define PROGRESS_CONTEST 'c'
+/* These two are in TABLE_DEVICES, which an older version empties after a downgrade. The first is
+ * the number of entries whose redactions are carried out. The second, for log 0, changes whenever
+ * rows are counted again without a new entry. */
+#define PROGRESS_REDACTED 'R'
+#define PROGRESS_RECOUNTS 'P'
 
 /* Number of entries of that log; 0: none yet. */
 uint64_t progress_get(struct txn *t, char letter, uint32_t log);
@@ -29,6 +34,11 @@ void progress_put(struct txn *t, char letter, uint32_t log, uint64_t size);
 void progress_drop(struct txn *t);
 void progress_drop_figures(struct txn *t);   /* devices, counters and watches only */
 void progress_drop_index(struct txn *t);
+/* Makes the figures obsolete. This is quick: store/derived deletes their rows later, in slices. */
+void progress_disown_figures(struct txn *t);
+/* Returns true for a key of TABLE_DEVICES that stays then. Such keys precede all others. */
+bool progress_outlives_figures(struct span key);
+void progress_note_recount(struct txn *t);
 
 /* Whether an older version has written to the index, which must then be rebuilt. */
 bool progress_index_is_outdated(struct txn *t);

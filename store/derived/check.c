@@ -1,6 +1,7 @@
 /* Checks the paths to devices, and has the other modules check their rows. */
 #include <string.h>
 
+#include "store/db/guard.h"
 #include "store/db/progress.h"
 #include "store/derived/internal.h"
 
@@ -14,6 +15,8 @@ static bool has_path(struct txn *t, struct span device)
 static const char *check_row(struct txn *t, struct span key, struct span value)
 {
 	const char *invalid = FAULT_WORDS("the table of devices has an invalid row");
+	if (progress_outlives_figures(key))
+		return guard_is_good(key, value) ? NULL : invalid;
 	switch ((enum row_prefix)key.data[0]) {
 	case ROW_AUTHORS:
 		return authors_are_whole(key, value)
@@ -37,6 +40,10 @@ static const char *check_row(struct txn *t, struct span key, struct span value)
 	case ROW_LOT_TERMS:
 	case ROW_BLOCK:
 		return key.size == DEVICE_KEY ? NULL : invalid;
+	case ROW_BASIS:
+		return basis_is_whole(key, value) ? NULL : invalid;
+	case ROW_STALE:
+		return stale_is_whole(key, value) ? NULL : invalid;
 	case ROW_COUNTED:
 		return key.size + value.size == 1 ? NULL : invalid;
 	case ROW_LARGE:
@@ -44,8 +51,6 @@ static const char *check_row(struct txn *t, struct span key, struct span value)
 	case ROW_STOCK_ORDER:
 	case ROW_SUMMARY:
 	case ROW_LAST_EVENT:
-	case ROW_BASIS:
-	case ROW_STALE:
 		return NULL;
 	}
 	return invalid;
@@ -70,7 +75,7 @@ int derived_check(struct store *s, struct check_report *report, struct fault *f)
 	struct txn *t = txn_begin(s, false, f);
 	if (!t)
 		return -1;
-	/* tracd replaces the rows of another version at its next start. */
+	/* tracd deletes obsolete rows, such as those of another version. */
 	const bool is_current = progress_get(t, PROGRESS_CONTEST, 1) == FOLD_ROWS;
 	const char *problem[] = { is_current ? check_devices(t) : NULL, watchlist_check(t) };
 	for (size_t i = 0; i < sizeof problem / sizeof *problem; i++) {

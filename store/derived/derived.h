@@ -1,11 +1,26 @@
 /*
- * Keeps the counters, the stock and the watchlists up to date with the logs.
+ * Derives the figures from the logs: the counters of the indicators, the stock and the watchlists
+ * (doc/spec/store.md, "Derived data"). It changes no log, and none of its rows is primary data.
  *
- * For each new entry, the history of its device is computed again, and the difference from the
- * device's stored rows is applied. The result does not depend on the order of arrival. The progress
- * of each log changes in the same transaction as the rows, so a crash loses nothing.
+ * The law: once figures_advance() has no work left, the figures equal those of a fresh recount,
+ * whatever the order of events, revocations, forks and redactions, and wherever a crash came.
+ * doc/spec/limits.md has the exceptions, for very large devices and much-travelled disks.
  *
- * Threads: one thread calls these functions. figures_ahead() starts a second one, which only reads.
+ * To that end, the store says what the figures include, and each statement changes in the same
+ * transaction as the rows that it describes:
+ * - the version of the rules, and the node's name;
+ * - for each log, the number of entries that were counted;
+ * - for each log, its revocation and the entries that a fork excludes;
+ * - a queue of the entries whose change is not included yet. store/redaction adds to it.
+ *
+ * figures_advance() compares these with the present, and does the first work that is due:
+ * 1. If the version or the name differs, it deletes all rows, which begins a full recount.
+ * 2. It counts the devices again that a revocation, a fork or a redaction concerns.
+ * 3. For each new entry, it computes the history of its device, and applies the difference.
+ * Each call does a bounded slice, and a restart continues where the last one ended.
+ *
+ * Threads: one thread calls these functions, while it has no write transaction open. The module
+ * may run a second one, which reads a snapshot and calls the functions of the rules.
  */
 #ifndef TRAC_STORE_DERIVED_H
 #define TRAC_STORE_DERIVED_H
@@ -15,27 +30,59 @@
 
 /* --- counting --- */
 
+/* The store and the index are borrowed. */
 struct figures *figures_create(struct store *s, struct index *x, struct figures_rules rules);
 void figures_destroy(struct figures *g);
-/* Counts at most `max` devices. Returns the number of entries that remain, or -1. FAULT_UNPROVED
- * means that an entry is damaged. */
-int64_t figures_catch_up(struct figures *g, unsigned max, struct fault *f);
-/* Does the same in the second thread, for the entries that are not in the tail of the index. Each
- * call stores the thread's results and restarts it. The result is 0 when it has no more work. */
-int64_t figures_ahead(struct figures *g, unsigned max, struct fault *f);
-bool figures_are_ahead(const struct figures *g); /* true while that thread runs */
-/* Ends that thread, releases its snapshot, and stores its results. */
-int figures_collect(struct figures *g, struct fault *f);
-/* Ends it, and discards its results. Call this before the rules change, a log is cut, or the file
- * of the store is replaced. */
+
+/* One request may count this many entries, in about half a second. */
+#define FIGURES_BACKLOG_MAX 16384
+
+struct figures_budget {
+	/* The calling thread works for about this many devices. With 0, it only stores the work
+	 * that is finished, and reports no progress. Do that soon: such work holds a snapshot,
+	 * which keeps LMDB from reusing pages. */
+	unsigned devices;
+	/* More uncounted entries than this are counted in the background. */
+	unsigned backlog;
+};
+
+struct figures_progress {
+	uint64_t left;     /* about how many entries remain; 0 only if the figures are up to date */
+	bool awaits_index; /* Nothing more can be done within this budget before index_flush(). */
+};
+
+/* Does the next slice of work. FAULT_UNPROVED means that an entry is damaged. */
+int figures_advance(struct figures *g, const struct figures_budget *b, struct figures_progress *out,
+		    struct fault *f);
+/* Waits at most that long for work in the background. Returns false if it continues, so that
+ * figures_advance() would gain little now. */
+bool figures_wait(const struct figures *g, int wait_ms);
+/* Abandons the work in the background. Call this before the answers of the rules change, a log is
+ * cut, or the file of the store is replaced. */
 void figures_pause(struct figures *g);
-/* Discards all rows, so that they are computed again. */
-int figures_drop(struct figures *g, struct fault *f);
-/* Call this when the registry or the evidence of a fork has changed. If other entries of a forked
- * log then count, figures_catch_up() begins again. */
-void figures_contest_changed(struct figures *g);
-/* Returns the number of indexed entries that are not counted yet. */
+
+/* --- changes other than new entries --- */
+
+/* Call this when the membership or the evidence of a fork may have changed. The module finds the
+ * differences itself, also after a restart. */
+void figures_rules_changed(struct figures *g);
+/* Has the device of an entry counted again, as when the rules can now decrypt it. */
+void figures_mark_changed(struct txn *t, struct position at);
+/* Call this before the entries of a log from that position on are cut for ever. It queues their
+ * devices, which can only be found while the entries exist. */
+int figures_prepare_loss(struct figures *g, struct position first, struct fault *f);
+/* Begins a full recount. */
+int figures_discard(struct store *s, struct fault *f);
+
+/* --- the state --- */
+
+/* Returns about how many indexed entries are not counted, or must be counted again. */
 uint64_t cells_lack(const struct index *x, struct txn *t);
+/* Does the same during a recount, or with more than FIGURES_BACKLOG_MAX new entries. The figures
+ * are then not even those of an earlier moment. Otherwise, it returns 0. */
+uint64_t figures_recount_left(const struct figures *g, struct txn *t);
+/* Returns true while rows may contain a text of a redacted entry. That needs no counting to end. */
+bool figures_may_show_redacted(const struct figures *g, struct txn *t);
 /* True if entries of that log were last counted by a version that called devices erased without
  * positive evidence. */
 bool figures_were_lenient(struct txn *t, uint32_t log);
@@ -43,7 +90,7 @@ bool figures_were_lenient(struct txn *t, uint32_t log);
 /* Removes the entries of a log from `size` on from all derived data. Call it before log_cut(), in
  * the same transaction. Flush an open index first, and create it again after the commit. A device
  * that began there counts again when its events return in any log; if they may not return, call
- * figures_drop(). */
+ * figures_prepare_loss() first. */
 int derived_forget(struct store *s, struct txn *t, uint32_t log, uint64_t size);
 /* Checks that the rows agree with each other. Returns -1 only if it cannot continue. */
 int derived_check(struct store *s, struct check_report *report, struct fault *f);
@@ -101,7 +148,7 @@ void kept_blocks(struct txn *t, uint32_t log, kept_visit *visit, void *ctx);
 uint64_t kept_block_of(struct position at);
 
 /* Adds to `out` what the event at this position counts for by the rules `whole`, and subtracts what
- * the store counts for it. The second thread must not be counting. */
+ * the store counts for it. */
 int figures_private_difference(struct figures *g, struct txn *t, const struct figures_rules *whole,
 			       struct position at, struct tally *out, struct fault *f);
 /* Lists at most `max` other events of that event's device whose details are private.

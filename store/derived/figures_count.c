@@ -11,53 +11,47 @@
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
 #include "store/log/checked.h"
-#include "store/log/emptied.h"
 
-/* What it costs to fold a device, beside the events that are read for it. An entry whose device was
- * folded just before costs 1. */
-#define WORK_OF_ONE 16
 /* Largest number of positions remembered as done, which takes 1 MiB. */
 #define DONE_MAX 65536
 
 /* --- positions whose devices were counted, so that each device is folded once --- */
 
 /* An entry that comes later is folded itself, with all of its device. */
-static bool is_done(const struct figures *g, struct position at)
+static bool is_done(const struct pass *p, struct position at)
 {
-	return hashtable_find(&g->done, position_hash(at)) != HASHTABLE_END;
+	return hashtable_find(&p->done, position_hash(at)) != HASHTABLE_END;
 }
 
 /* True if its device was counted with all entries that are here now. */
-static bool is_fresh(const struct figures *g, struct position at)
+static bool is_fresh(const struct pass *p, struct position at)
 {
-	const uint32_t number = hashtable_find(&g->done, position_hash(at));
-	return number != HASHTABLE_END && number >= g->fresh;
+	const uint32_t number = hashtable_find(&p->done, position_hash(at));
+	return number != HASHTABLE_END && number >= p->fresh;
 }
 
-void count_forget(struct figures *g)
+void pass_forget(struct pass *p)
 {
-	hashtable_clear(&g->done);
-	g->fresh = 0;
+	hashtable_clear(&p->done);
+	p->fresh = 0;
 }
 
-static int done_add(struct figures *g, struct position at)
+static int done_add(struct pass *p, struct position at)
 {
-	return is_fresh(g, at) ? 0 : hashtable_add(&g->done, position_hash(at));
+	return is_fresh(p, at) ? 0 : hashtable_add(&p->done, position_hash(at));
 }
 
-/* Returns whether there are new entries. */
-static bool done_check(struct figures *g, struct txn *t)
+static void done_check(struct pass *p, struct txn *t)
 {
 	uint64_t told = 0;
 	for (uint32_t log = 1, last = log_last(t); log <= last; log++)
-		told += index_told(g->from, log);
-	const bool is_new = told != g->told;
-	if (g->done.count > DONE_MAX)
-		count_forget(g);
+		told += index_told(p->index, log);
+	const bool is_new = told != p->told;
+	if (p->done.count > DONE_MAX)
+		pass_forget(p);
 	if (is_new)
-		g->fresh = g->done.count;
-	g->told = told;
-	return is_new;
+		p->fresh = p->done.count;
+	p->told = told;
 }
 
 /* --- counting --- */
@@ -77,38 +71,38 @@ static bool has_events(const struct lookup_result *c)
 }
 
 /* Finds all events of the device of that event, which it takes. */
-static int find_device(struct figures *g, struct txn *t, struct position at, Trac__Event *e,
+static int find_device(struct pass *p, struct txn *t, struct position at, Trac__Event *e,
 		       struct fault *f)
 {
 	const struct lookup_query q = { at, e, stop_at_large, t };
-	if (lookup_run(g->lookup, g->from, t, &q, &g->closure, f) < 0)
+	if (lookup_run(p->lookup, p->index, t, &q, &p->closure, f) < 0)
 		return -1;
-	g->work += 1 + g->closure.reads;
+	p->work += 1 + p->closure.reads;
 	return 0;
 }
 
 /* Returns 1, 0 if no event is there any more, or -1. */
-static int find_stored(struct figures *g, struct txn *t, struct position at, struct fault *f)
+static int find_stored(struct pass *p, struct txn *t, struct position at, struct fault *f)
 {
 	Trac__Event *e = event_at(t, at);
-	return !e ? 0 : find_device(g, t, at, e, f) < 0 ? -1 : 1;
+	return !e ? 0 : find_device(p, t, at, e, f) < 0 ? -1 : 1;
 }
 
-static void forget_phones(struct figures *g)
+static void forget_phones(struct pass *p)
 {
-	lookup_forget(g->lookup);
-	*g->divided = '\0';
+	lookup_forget(p->lookup);
+	*p->divided = '\0';
 }
 
-static int mark_done(struct figures *g, struct txn *t, struct fault *f)
+static int mark_done(struct pass *p, struct txn *t, struct fault *f)
 {
-	for (unsigned i = 0; i < g->closure.own_count; i++) {
-		const struct lookup_event *d = &g->closure.event[i];
+	for (unsigned i = 0; i < p->closure.own_count; i++) {
+		const struct lookup_event *d = &p->closure.event[i];
 		/* count_listed() must see each correction. */
 		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && lookup_terms_exist(t))
 			continue;
 		/* a device that was cut may be complete when found from another event */
-		if (!d->is_context && !g->closure.limit && done_add(g, d->at))
+		if (!d->is_context && !p->closure.limit && done_add(p, d->at))
 			return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	}
 	return 0;
@@ -123,40 +117,40 @@ static bool is_counted(void *context, struct txn *t, struct position at)
 
 /* The first few phones with a serial number are stored as one device. This function removes that
  * device, and counts each phone again by itself. It overwrites the closure. */
-static int divide_phones(struct figures *g, struct txn *t, struct fault *f)
+static int divide_phones(struct pass *p, struct txn *t, struct fault *f)
 {
 	struct found old;
-	snprintf(g->divided, sizeof g->divided, "%s", g->closure.identifiers.shared_serial);
-	int rc = lookup_phones(g->lookup, g->from, t, g->divided, is_counted, g, &old);
+	snprintf(p->divided, sizeof p->divided, "%s", p->closure.identifiers.shared_serial);
+	int rc = lookup_phones(p->lookup, p->index, t, p->divided, is_counted, p, &old);
 	if (rc < 0)
 		fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	if (rc == 0) {
-		rc = device_forget_value(g->from, t, g->divided, &g->summaries, f);
-		g->fresh = g->done.count;
+		rc = device_forget_value(p->index, t, p->divided, &p->summaries, f);
+		p->fresh = p->done.count;
 	}
 	for (unsigned i = 0; rc >= 0 && i < old.count; i++) {
-		rc = is_fresh(g, old.at[i]) ? 0 : find_stored(g, t, old.at[i], f);
+		rc = is_fresh(p, old.at[i]) ? 0 : find_stored(p, t, old.at[i], f);
 		if (rc > 0)
-			rc = device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f)
-				     ? -1 : mark_done(g, t, f);
+			rc = device_count(&p->closure, p->index, t, p->rules, &p->summaries, f)
+				     ? -1 : mark_done(p, t, f);
 	}
 	free(old.at);
 	return rc < 0 ? -1 : 0;
 }
 
 /* Takes the event, which may be NULL. */
-static int count_closure(struct figures *g, struct txn *t, struct position at, Trac__Event *e,
+static int count_closure(struct pass *p, struct txn *t, struct position at, Trac__Event *e,
 			 struct fault *f)
 {
-	if (find_device(g, t, at, e, f) < 0)
+	if (find_device(p, t, at, e, f) < 0)
 		return -1;
-	const char *shared = g->closure.identifiers.shared_serial;
-	if (shared && strcmp(shared, g->divided) != 0
-	    && (divide_phones(g, t, f) < 0 || find_device(g, t, at, event_at(t, at), f) < 0))
+	const char *shared = p->closure.identifiers.shared_serial;
+	if (shared && strcmp(shared, p->divided) != 0
+	    && (divide_phones(p, t, f) < 0 || find_device(p, t, at, event_at(t, at), f) < 0))
 		return -1;
-	if (!g->closure.limit && !has_events(&g->closure))
+	if (!p->closure.limit && !has_events(&p->closure))
 		return 0;
-	return device_count(&g->closure, g->from, t, &g->rules, &g->summaries, f);
+	return device_count(&p->closure, p->index, t, p->rules, &p->summaries, f);
 }
 
 /* --- devices that have had the same disks, whose watches may change with the new events --- */
@@ -204,7 +198,7 @@ static void neighbours_mark(struct neighbours *n, const struct lookup_result *c)
 
 /* Each event of a loose disk is a neighbour. Its wipes come in a second pass, so that they cannot
  * crowd out the arrival that puts the disk in the stock. */
-static int neighbours_count(struct figures *g, struct txn *t, struct neighbours *n,
+static int neighbours_count(struct pass *p, struct txn *t, struct neighbours *n,
 			    struct fault *f)
 {
 	unsigned left = NEIGHBOURS_MAX;
@@ -213,32 +207,33 @@ static int neighbours_count(struct figures *g, struct txn *t, struct neighbours 
 		const unsigned i = k % n->count;
 		if (n->event[i].is_deferred != (k >= n->count))
 			continue;
-		if (n->event[i].counted || is_fresh(g, n->event[i].at))
+		if (n->event[i].counted || is_fresh(p, n->event[i].at))
 			continue;
 		left--;
-		rc = count_closure(g, t, n->event[i].at, event_at(t, n->event[i].at), f);
+		rc = count_closure(p, t, n->event[i].at, event_at(t, n->event[i].at), f);
 		if (!rc)
-			neighbours_mark(n, &g->closure);
+			neighbours_mark(n, &p->closure);
 	}
 	return rc;
 }
 
 /* Takes the event. */
-static int count_device(struct figures *g, struct txn *t, struct position at, Trac__Event *e,
+static int count_device(struct pass *p, struct txn *t, struct position at, Trac__Event *e,
 			struct fault *f)
 {
 	struct neighbours n;
-	if (count_closure(g, t, at, e, f) || mark_done(g, t, f))
+	if (count_closure(p, t, at, e, f) || mark_done(p, t, f))
 		return -1;
-	if (neighbours_find(&n, &g->closure))
+	p->has_met_large |= p->closure.limit != LOOKUP_COMPLETE;
+	if (neighbours_find(&n, &p->closure))
 		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
-	int rc = neighbours_count(g, t, &n, f);
+	int rc = neighbours_count(p, t, &n, f);
 	free(n.event);
 	return rc;
 }
 
 struct listed_count {
-	struct figures *figures;
+	struct pass *pass;
 	struct txn *txn;
 	struct fault *fault;
 };
@@ -246,230 +241,131 @@ struct listed_count {
 static int count_listed_event(void *ctx, struct position at)
 {
 	const struct listed_count *w = ctx;
-	struct figures *g = w->figures;
-	Trac__Event *e = is_fresh(g, at) ? NULL : contest_read_event(&g->contest, w->txn, at);
+	struct pass *p = w->pass;
+	Trac__Event *e = is_fresh(p, at) ? NULL : contest_read_event(p->forks, w->txn, at);
 	if (e && !event_is_mere_announcement(e))
-		return count_device(g, w->txn, at, e, w->fault);
+		return count_device(p, w->txn, at, e, w->fault);
 	unpack_free(e);
 	return 0;
 }
 
 /* Counts the devices of a list again, if the entry is a list with terms or corrects one. */
-static int count_listed(struct figures *g, struct txn *t, struct position at, struct fault *f)
+static int count_listed(struct pass *p, struct txn *t, struct position at, struct fault *f)
 {
-	struct listed_count w = { g, t, f };
-	Trac__Event *list = lookup_terms_find(g->from, t, &at);
+	struct listed_count w = { p, t, f };
+	Trac__Event *list = lookup_terms_find(p->index, t, &at);
 	if (!list)
 		return 0;
-	if (lookup_terms_register(g->from, t, list, at))
-		g->fresh = g->done.count;
-	const int rc = lookup_terms_visit(g->from, t, list, at.log, count_listed_event, &w);
+	if (lookup_terms_register(p->index, t, list, at))
+		p->fresh = p->done.count;
+	const int rc = lookup_terms_visit(p->index, t, list, at.log, count_listed_event, &w);
 	unpack_free(list);
 	return rc;
 }
 
-/* Folds the devices again whose entries were emptied, from the copies. */
-static int count_copies(struct figures *g, struct txn *t, uint32_t log, const Trac__Event *said,
-			struct fault *f)
-{
-	int rc = 0;
-	for (size_t i = 0; !rc && i < said->n_gap; i++) {
-		const struct position at = { log, emptied_copy(t, log, said->gap[i]->copy) };
-		Trac__Event *copy = event_at(t, at);
-
-		if (copy)
-			rc = count_device(g, t, at, copy, f) ? -1 : count_listed(g, t, at, f);
-	}
-	return rc;
-}
-
-/* Takes the event, by which a hub confirms that entries may be emptied. */
-static int count_gaps(struct figures *g, struct txn *t, struct position at, Trac__Event *said,
-		      struct fault *f)
-{
-	struct emptying w = {
-		.store = g->store, .txn = t, .rules = &g->rules, .log = at.log,
-	};
-	index_unmerge(g->from);
-	emptying_follow(&w, said);
-	forget_phones(g);
-	const int rc = w.count > 0 ? count_copies(g, t, at.log, said, f) : 0;
-	g->renamed = g->renamed || w.renamed;
-	unpack_free(said);
-	return rc;
-}
-
-/* The keys of emptied entries are removed from the index, which is not done ahead. */
-static int refuse(struct figures *g, Trac__Event *e)
-{
-	g->ahead.refused = true;
-	unpack_free(e);
-	return 0;
-}
-
-static int count_entry(struct figures *g, struct txn *t, struct position at, struct span entry,
-		       bool is_disputed, struct fault *f)
+static int count_event(struct pass *p, struct txn *t, struct position at, struct span entry,
+		       struct fault *f)
 {
 	struct fault ignored;
 	Trac__Event *e = event_open(entry, &ignored);
 	if (!e)
 		return 0;
-	if (e->has_id && e->n_gap > 0 && !is_disputed)
-		return g->from == g->index ? count_gaps(g, t, at, e, f) : refuse(g, e);
-	if (event_is_mere_announcement(e)) {
+	/* A tombstone and the confirmation of a redaction are about no device. */
+	if (e->n_gap > 0 || event_is_mere_announcement(e)) {
 		const bool has_terms = lookup_is_list_with_terms(e);
 		unpack_free(e);
-		return has_terms ? count_listed(g, t, at, f) : 0;
+		return has_terms ? count_listed(p, t, at, f) : 0;
 	}
 	const bool is_correction = e->body_case == TRAC__EVENT__BODY_CORRECTED;
-	if (count_device(g, t, at, e, f))
+	if (count_device(p, t, at, e, f))
 		return -1;
-	return is_correction && lookup_terms_exist(t) ? count_listed(g, t, at, f) : 0;
+	return is_correction && lookup_terms_exist(t) ? count_listed(p, t, at, f) : 0;
 }
 
-/* --- what a node knows beside the logs --- */
-
-int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
-		    struct position at, struct tally *out, struct fault *f)
+int pass_count_entry(struct pass *p, struct txn *t, struct position at, struct fault *f)
 {
-	forget_phones(g);
-	const int found = find_stored(g, t, at, f);
-	g->work = 0;
-	if (found <= 0 || g->closure.limit)
-		return found < 0 ? -1 : 0;
-	return device_contribute(&g->closure, t, rules, out, f) < 0 ? -1 : 1;
-}
-
-/* Tells what the event there counts for by these rules. */
-static int tell_event(struct figures *g, struct txn *t, const struct figures_rules *rules,
-		      struct position at, figures_differ *differ, void *ctx, int sign,
-		      struct fault *f)
-{
-	struct tally tally = { 0 };
-	struct contribution c;
-	const int rc = device_contribute(&g->closure, t, rules, &tally, f);
-	for (unsigned i = 0; !rc && i < tally.count; i++) {
-		if (position_compare(&tally.change[i].at, &at) == 0 &&
-		    change_read(&tally.change[i], &c))
-			differ(ctx, &c, sign);
-	}
-	tally_clear(&tally);
-	return rc;
-}
-
-unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, struct position *out,
-		       unsigned max)
-{
-	unsigned count = 0;
-	forget_phones(g);
-	if (find_stored(g, t, at, &(struct fault){ 0 }) <= 0)
+	struct span entry;
+	if (is_done(p, at) ||
+	    (!contest_counts(p->forks, t, at) && !contest_spares(p->forks, t, at)))
 		return 0;
-	for (unsigned i = 0; i < g->closure.own_count && count < max; i++) {
-		const struct lookup_event *e = &g->closure.event[i];
-		if (!e->is_context && e->event->has_kept && position_compare(&e->at, &at) != 0)
-			out[count++] = e->at;
-	}
-	g->work = 0;
-	return count;
+	if (!checked_entry(t, at.log, at.index, &entry, f))
+		return -1;
+	return count_event(p, t, at, entry, f);
 }
 
-int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
-		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,
-		    struct fault *f)
+int pass_find_device(struct pass *p, struct txn *t, struct position at, struct fault *f)
 {
-	int rc = 0;
-	forget_phones(g);
-	for (unsigned i = 0; !rc && i < count; i++) {
-		const int found = find_stored(g, t, at[i], f);
-		rc = found < 0 ? -1 : 0;
-		if (found <= 0 || g->closure.limit)
-			continue;
-		rc = tell_event(g, t, whole, at[i], differ, ctx, 1, f) ||
-		     tell_event(g, t, &g->rules, at[i], differ, ctx, -1, f) ? -1 : 0;
-	}
-	g->work = 0;
-	return rc;
+	forget_phones(p);
+	const int found = find_stored(p, t, at, f);
+	p->work = 0;
+	return found > 0 && p->closure.limit ? 0 : found;
 }
 
 /* --- logs --- */
 
-/* Charges an entry to the budget: long lives would otherwise block the node. */
-static void spend(struct figures *g, unsigned *budget)
+void pass_open(struct pass *p, struct index *x, const struct figures_rules *rules,
+	       const struct contest *forks)
 {
-	const unsigned cost = g->work > 0 ? WORK_OF_ONE + g->work : 1;
-	*budget -= cost < *budget && !atomic_load(&g->ahead.hurry) ? cost : *budget;
-	g->work = 0;
+	*p = (struct pass){ .index = x, .rules = rules, .forks = forks };
+	p->lookup = lookup_open(LOOKUP_TO_COUNT, forks);
+}
+
+void pass_close(struct pass *p)
+{
+	lookup_close(p->lookup);
+	hashtable_clear(&p->done);
+}
+
+void pass_begin(struct pass *p, struct txn *t)
+{
+	done_check(p, t);
+	forget_phones(p);
+	p->has_met_large = false;
+}
+
+unsigned pass_take_work(struct pass *p)
+{
+	const unsigned work = p->work > 0 ? WORK_OF_DEVICE + p->work : 1;
+	p->work = 0;
+	return work;
+}
+
+/* Charges an entry to the budget: long lives would otherwise block the node. */
+static void spend(struct pass *p, unsigned *budget)
+{
+	const unsigned cost = pass_take_work(p);
+	*budget -= cost < *budget && !atomic_load(&p->must_stop) ? cost : *budget;
 }
 
 /* Folds the entries of a log that *budget allows. Returns the number of remaining entries, or -1 on
  * a fault. */
-static int64_t count_log(struct figures *g, struct txn *t, uint32_t log, unsigned *budget,
+static int64_t count_log(struct pass *p, struct txn *t, uint32_t log, unsigned *budget,
 			 struct fault *f)
 {
 	/* Only fold entries that are indexed, because a device would otherwise be incomplete. */
-	const uint64_t first = progress_get(t, PROGRESS_FOLDED, log);
-	const uint64_t end = index_told(g->from, log);
+	const uint64_t end = index_told(p->index, log);
+	const uint64_t first = end ? progress_get(t, PROGRESS_FOLDED, log) : 0;
 	uint64_t at = first;
-	struct span entry;
-	for (; at < end && *budget > 0 && !g->ahead.refused && !txn_failed(t);
-	     at++, spend(g, budget)) {
-		const struct position p = { log, at };
-		if (is_done(g, p))
-			continue;
-		const bool is_disputed = !contest_counts(&g->contest, t, p);
-		if (is_disputed && !contest_spares(&g->contest, t, p))
-			continue;
-		if (!checked_entry(t, log, at, &entry, f))
+	for (; at < end && *budget > 0 && !txn_failed(t); at++, spend(p, budget)) {
+		if (pass_count_entry(p, t, (struct position){ log, at }, f))
 			return -1;
-		if (count_entry(g, t, p, entry, is_disputed, f))
-			return -1;
-		if (g->ahead.refused)
-			break;
 	}
 	if (at > first)
 		progress_put(t, PROGRESS_FOLDED, log, at);
+	if (at > first && at == end)
+		coverage_note_log(t, log, at);
 	return at < end ? (int64_t)(end - at) : 0;
 }
 
-int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fault *f)
+int64_t pass_count_new(struct pass *p, struct txn *t, unsigned devices, struct fault *f)
 {
-	unsigned budget = max * WORK_OF_ONE;
+	unsigned budget = devices * WORK_OF_DEVICE;
 	int64_t left = 0, rest = 0;
-	forget_phones(g);
+	pass_begin(p, t);
 	for (uint32_t log = 1, last = log_last(t); rest >= 0 && log <= last; log++) {
-		rest = count_log(g, t, log, &budget, f);
+		rest = count_log(p, t, log, &budget, f);
 		left += rest;
 	}
-	summaries_write(&g->summaries, t);
-	if (rest == 0 && left == 0)
-		counters_mark_complete(t);
+	summaries_write(&p->summaries, t);
 	return rest < 0 ? -1 : left;
-}
-
-/* It uses a reading transaction, so that damage found here does not fail a write. */
-int count_look(struct figures *g, struct fault *f)
-{
-	struct txn *t = txn_begin(g->store, false, f);
-	int rc = 0;
-	if (!t)
-		return -1;
-	if (done_check(g, t) && g->contest.waits)
-		g->contest_known = false;
-	if (!g->contest_known)
-		rc = contest_read(&g->contest, t, &g->rules, f);
-	if (txn_failed(t)) {
-		txn_commit(t, f);   /* to get the fault */
-		f->code = FAULT_UNPROVED;
-		return fault_prefix(f, "the indicators cannot be updated");
-	}
-	txn_abort(t);
-	g->contest_known = rc == 0;
-	return rc;
-}
-
-uint64_t count_mark(const struct figures *g)
-{
-	/* mixed, so that an older version folds anew what this one folded */
-	return g->contest.mark ^ hash_number(FOLD_ROWS)
-	       ^ (g->rules.self ? hash_text(g->rules.self) : 0);
 }

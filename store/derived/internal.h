@@ -2,56 +2,112 @@
 #ifndef TRAC_DERIVED_INTERNAL_H
 #define TRAC_DERIVED_INTERNAL_H
 
-#include "store/db/beside.h"
+#include <stdatomic.h>
+
+#include "store/db/stale.h"
 #include "store/derived/derived.h"
 #include "store/fold/fold.h"
-#include "store/stock/stock.h"
 
-/* A thread that counts ahead, and what it leaves. */
-struct ahead {
-	struct beside beside;
-	struct txn *txn;         /* NULL: nothing is left to be taken over */
-	struct index *written;   /* owned; what the index has written */
-	unsigned max;
-	atomic_bool hurry;       /* somebody waits for it */
-	bool refused;            /* it has met an entry that only figures_catch_up() may count */
-	uint64_t mark;           /* of what was counted when it began */
-	int64_t lack;            /* entries that were not counted then, with those in the tail */
-	int64_t left;            /* of what it could count; -1: fault */
-	struct fault fault;
+/* --- figures_count.c: counts entries, in one thread --- */
+
+/* The cost of counting a device, besides 1 for each event that is read for it. */
+#define WORK_OF_DEVICE 16
+
+/* Everything that one thread changes while it counts. */
+struct pass {
+	struct index *index;
+	const struct figures_rules *rules;
+	const struct contest *forks;
+	atomic_bool must_stop;         /* Another thread may set this. */
+	struct lookup *lookup;
+	struct lookup_result closure;  /* of the last device */
+	char divided[TEXT_MAX + 1];    /* a shared serial whose phones have their own rows, or "" */
+	struct hashtable done;         /* positions whose devices were counted */
+	uint32_t fresh;                /* of these, the first one since the last new entry */
+	uint64_t told;                 /* number of entries at that time */
+	unsigned work;                 /* number of events read for the current entry */
+	bool has_met_large;            /* A device was too large, since pass_begin(). */
+	struct summaries summaries;
 };
+
+/* The arguments are borrowed. */
+void pass_open(struct pass *p, struct index *x, const struct figures_rules *rules,
+	       const struct contest *forks);
+void pass_close(struct pass *p);
+/* Forgets which devices were counted. Call it when their rows are lost or removed. */
+void pass_forget(struct pass *p);
+/* Counts new entries, for about that many devices. Returns how many entries remain, or -1. */
+int64_t pass_count_new(struct pass *p, struct txn *t, unsigned devices, struct fault *f);
+/* To count other entries, call pass_begin() first, and write p->summaries at the end. */
+void pass_begin(struct pass *p, struct txn *t);
+int pass_count_entry(struct pass *p, struct txn *t, struct position at, struct fault *f);
+/* Returns the cost of the last entry. */
+unsigned pass_take_work(struct pass *p);
+/* Finds the events of a device, in p->closure. Returns 1, 0 if it is gone or too large, or -1. */
+int pass_find_device(struct pass *p, struct txn *t, struct position at, struct fault *f);
+
+/* --- derived.c: the state of the first thread --- */
 
 struct figures {
 	struct store *store;           /* borrowed */
 	struct index *index;           /* borrowed */
-	struct index *from;            /* finds events now: index or ahead.written */
 	struct figures_rules rules;
-	struct lookup *lookup;
-	struct lookup_result closure;  /* of the last device */
-	char divided[TEXT_MAX + 1];    /* a shared serial whose phones have their own rows, or "" */
-	struct contest contest;        /* valid while contest_known */
-	bool contest_known;
-	struct hashtable done;         /* positions whose devices were counted */
-	uint32_t fresh;                /* of these, the first one since the last new entry */
-	uint64_t told;                 /* number of entries at that time */
-	unsigned work;           /* number of events read for the current entry */
-	bool renamed;            /* a device has lost an identifier: all are folded again */
-	struct summaries summaries;
-	struct ahead ahead;
+	struct contest forks;          /* These change only while the second thread does not run. */
+	struct {
+		bool is_checked;       /* The stored basis agrees with the rules and the forks. */
+		uint32_t logs;         /* the numbers of logs and of entries at that check */
+		uint64_t indexed;
+	} basis;
+	/* If has_caught_up is set, this many entries were indexed, all were counted, and nothing
+	 * has been counted since. A question then need not read the progress of every log. */
+	bool has_caught_up;
+	uint64_t caught_up;
+	struct pass pass;
+	struct background *background;
 };
 
-/* Looks for new entries and changed forks. Call it before each transaction that counts. */
-int count_look(struct figures *g, struct fault *f);
-/* Folds at most max devices. Returns how many entries remain, or -1 on a fault. */
-int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fault *f);
-/* Adds to `out` what the device of that event counts for by other rules, and leaves its events in
- * g->closure. Writes nothing. Returns 1, 0 if the device does not count, or -1. */
-int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
-		    struct position at, struct tally *out, struct fault *f);
-/* Forgets which devices were counted. */
-void count_forget(struct figures *g);
-/* The mark on which the figures rest, if they are right. */
-uint64_t count_mark(const struct figures *g);
+/* --- background.c: the second thread --- */
+
+struct background *background_create(struct store *s, const struct figures_rules *rules,
+				     const struct contest *forks);
+void background_destroy(struct background *b);
+
+enum background_start {
+	BACKGROUND_FAILED = -1,
+	BACKGROUND_STARTED,
+	BACKGROUND_AWAITS_INDEX,       /* All uncounted entries are in the tail of the index. */
+	BACKGROUND_UNAVAILABLE,        /* The first thread must count for now. */
+};
+/* Starts a run. The last one must be stored or cancelled, and the queue must be empty. */
+enum background_start background_start(struct background *b, const struct index *x,
+				       struct fault *f);
+/* Returns false if the thread still runs after that time. */
+bool background_wait(const struct background *b, int wait_ms);
+/* Returns true from the start of a run until it is stored or cancelled. */
+bool background_has_results(const struct background *b);
+/* These end the run after its current entry, and store or discard its rows. */
+int background_store(struct background *b, struct fault *f);
+void background_cancel(struct background *b);
+/* This is pass_forget(), between two runs. */
+void background_forget(struct background *b);
+
+/* --- basis.c: the revocations and forks that the rows include --- */
+
+/* Queues the entries that count differently now, and stores the present basis. */
+void basis_update(const struct figures *g, struct txn *t);
+/* Returns the number of entries that basis_update() would queue. */
+uint64_t basis_count_changed(const struct figures *g, struct txn *t);
+bool basis_is_whole(struct span key, struct span row);
+
+/* --- recount.c, discard.c --- */
+
+/* Works on the queue, up to that step, for about that many devices. It may make all rows
+ * obsolete. */
+int recount_slice(struct pass *p, struct txn *t, enum stale_step last, unsigned devices,
+		  struct fault *f);
+/* Deletes some obsolete rows. Returns true if none is left. */
+bool discard_slice(struct txn *t);
+bool discard_has_rows(struct txn *t);
 
 /* --- authors.c, kept.c --- */
 
@@ -62,6 +118,10 @@ void authors_note(struct txn *t, const struct lookup_result *c);
 void kept_note_device(struct txn *t, const struct lookup_result *c, struct span row);
 /* The same for contributions that are removed although not all events of the device are known. */
 void kept_note_removed(struct txn *t, const struct tally *removed);
+/* Adds to `out` what the device of that event counts for by other rules, and leaves its events in
+ * g->pass.closure. Writes nothing. Returns 1, 0 if the device does not count, or -1. */
+int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		    struct position at, struct tally *out, struct fault *f);
 
 /*
  * --- device.c ---
@@ -84,6 +144,9 @@ int device_subtract_stored(const struct lookup_result *c, struct index *x, struc
 /* Removes the rows of the devices that have an identifier with this value. */
 int device_forget_value(struct index *x, struct txn *t, const char *value,
 			struct summaries *summaries, struct fault *f);
+/* The same for the device with a way at this event. Returns 1, 0 if there is no way, or -1. */
+int device_forget_at(struct txn *t, struct position at, struct summaries *summaries,
+		     struct fault *f);
 
 /*
  * --- paths.c ---
@@ -111,23 +174,11 @@ int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_re
 /* The same for the ways at all events that have an identifier with this value. */
 int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
 		   const char *value);
+/* The same for the way at one event, if there is one. */
+int paths_at(struct paths *ways, struct paths *parts, struct txn *t, struct position at);
 /* The same for all ways from that entry on, in its log. */
 int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from);
 bool paths_equal(const struct paths *a, const struct paths *b);
 void paths_clear(struct paths *p);
-
-/* --- emptying.c: entries whose redaction a hub has approved --- */
-
-struct emptying {
-	struct store *store;
-	struct txn *txn;
-	const struct figures_rules *rules;
-	uint32_t log;
-	unsigned count;        /* entries that were emptied */
-	bool renamed;          /* a device may not be found by its copy: all are counted anew */
-};
-
-/* Follows gap by gap what an event of that log confirms. What may not be emptied stays. */
-void emptying_follow(struct emptying *w, const Trac__Event *confirmation);
 
 #endif

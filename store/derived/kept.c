@@ -76,6 +76,62 @@ void kept_blocks(struct txn *t, uint32_t log, kept_visit *visit, void *ctx)
 
 /* --- differences --- */
 
+int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		    struct position at, struct tally *out, struct fault *f)
+{
+	const int found = pass_find_device(&g->pass, t, at, f);
+	if (found <= 0)
+		return found;
+	return device_contribute(&g->pass.closure, t, rules, out, f) < 0 ? -1 : 1;
+}
+
+/* Visits what one event of the closure counts for by these rules. */
+static int tell_event(const struct lookup_result *closure, struct txn *t,
+		      const struct figures_rules *rules, struct position at, figures_differ *differ,
+		      void *ctx, int sign, struct fault *f)
+{
+	struct tally tally = { 0 };
+	struct contribution c;
+	const int rc = device_contribute(closure, t, rules, &tally, f);
+	for (unsigned i = 0; rc == 0 && i < tally.count; i++) {
+		if (position_compare(&tally.change[i].at, &at) == 0
+		    && change_read(&tally.change[i], &c))
+			differ(ctx, &c, sign);
+	}
+	tally_clear(&tally);
+	return rc;
+}
+
+int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
+		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,
+		    struct fault *f)
+{
+	const struct lookup_result *closure = &g->pass.closure;
+	for (unsigned i = 0; i < count; i++) {
+		const int found = pass_find_device(&g->pass, t, at[i], f);
+		if (found == 0)
+			continue;
+		if (found < 0 || tell_event(closure, t, whole, at[i], differ, ctx, 1, f) < 0
+		    || tell_event(closure, t, &g->rules, at[i], differ, ctx, -1, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, struct position *out,
+		       unsigned max)
+{
+	unsigned count = 0;
+	if (pass_find_device(&g->pass, t, at, &(struct fault){ 0 }) <= 0)
+		return 0;
+	for (unsigned i = 0; i < g->pass.closure.own_count && count < max; i++) {
+		const struct lookup_event *e = &g->pass.closure.event[i];
+		if (!e->is_context && e->event->has_kept && position_compare(&e->at, &at) != 0)
+			out[count++] = e->at;
+	}
+	return count;
+}
+
 /* Details change only what their own event counts for, as in the sums that hubs receive. */
 int figures_private_difference(struct figures *g, struct txn *t, const struct figures_rules *whole,
 			       struct position at, struct tally *out, struct fault *f)
@@ -83,7 +139,7 @@ int figures_private_difference(struct figures *g, struct txn *t, const struct fi
 	struct tally device = { 0 };
 	int rc = count_device_of(g, t, whole, at, &device, f);
 	if (rc > 0)
-		rc = device_subtract_stored(&g->closure, g->index, t, &device, f);
+		rc = device_subtract_stored(&g->pass.closure, g->index, t, &device, f);
 	for (unsigned i = 0; rc == 0 && i < device.count; i++) {
 		if (position_compare(&device.change[i].at, &at) != 0)
 			continue;

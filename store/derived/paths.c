@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "proto/base/array.h"
-#include "store/log/emptied.h"
 
 /* --- lists --- */
 
@@ -110,16 +109,6 @@ static void look_everywhere(struct stored *w, struct index *x, const char *value
 	candidates_end(&found);
 }
 
-/* The way to a copy may still begin at the entry that was emptied. */
-static void look_behind(struct stored *w, const struct lookup_event *d)
-{
-	const struct position at = d->at;
-	if (!d->event->has_erases)
-		return;
-	look(w, (struct position){ at.log, d->event->erases });
-	look(w, (struct position){ at.log, emptied_place(w->txn, at.log, at.index) });
-}
-
 /* Phones that share a serial number were one device until it was divided. A way that is left from
  * that time leads to a key that may now be another phone's. A device's key is one of its ways. */
 static void drop_foreign(struct paths *parts, const struct paths *ways)
@@ -140,10 +129,8 @@ int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_re
 {
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
 	for (unsigned i = 0, own = c->own_count; i < own; i++) {
-		if (c->event[i].is_context)
-			continue;
-		look(&w, c->event[i].at);
-		look_behind(&w, &c->event[i]);
+		if (!c->event[i].is_context)
+			look(&w, c->event[i].at);
 	}
 	/* This is done once, because the identifiers are marked then. */
 	for (unsigned i = 0; c->limit && i < c->identifiers.count; i++) {
@@ -163,6 +150,13 @@ int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, str
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
 	look_everywhere(&w, x, value);
 	paths_sort(parts);
+	return w.failed ? -1 : 0;
+}
+
+int paths_at(struct paths *ways, struct paths *parts, struct txn *t, struct position at)
+{
+	struct stored w = { .txn = t, .ways = ways, .parts = parts };
+	look(&w, at);
 	return w.failed ? -1 : 0;
 }
 

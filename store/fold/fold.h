@@ -41,4 +41,26 @@ void medium_mark_large(const struct ident *id, struct txn *t);
 /* Writes the key of the row that leads from an event to its device, or marks that device. */
 struct span way_key(uint8_t to[DEVICE_KEY], struct position at);
 
+/* --- the devices that a change to an entry concerns --- */
+
+struct concerned {
+	struct index *index;
+	struct txn *from, *to; /* Events are read in the first, and queued in the second. */
+	unsigned work;         /* the events that were read or queued */
+	/* A device was too large to find all its events, so only a full recount is right. */
+	bool is_unbounded;
+	/* The remaining members avoid repetitions. */
+	struct lookup *lookup;
+	struct hashtable queued, searched;
+	char serial[TEXT_MAX + 1];
+};
+
+/* With `reads_apart`, events are read in a transaction of their own. A damaged one then causes a
+ * full recount, instead of failing the transaction `to`. */
+void concerned_begin(struct concerned *c, struct index *x, struct txn *to, bool reads_apart);
+/* Adds all events whose devices may depend on that entry to the queue of store/db/stale.h. */
+void concerned_queue(struct concerned *c, struct position at);
+/* Begins a full recount if the queue may lack an event. */
+void concerned_end(struct concerned *c);
+
 #endif

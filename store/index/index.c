@@ -42,7 +42,6 @@ struct index {
 	unsigned events;     /* number of events in the tail */
 	unsigned room;       /* size of reach */
 	struct reach *reach; /* owned; indexed by log number */
-	bool gaps;           /* the tail has a confirmation that entries may be emptied */
 };
 
 const struct tail *index_tail_rows(const struct index *x)
@@ -138,7 +137,6 @@ static bool tell_next(struct index *x, struct position at, const struct source *
 	x->reach[at.log].told++;
 	x->events++;
 	x->added++;
-	x->gaps = x->gaps || (from->event && from->event->n_gap > 0);
 	return true;
 }
 
@@ -256,15 +254,9 @@ int index_flush(struct index *x, struct fault *f)
 		names_cut(&x->names, 0);
 	}
 	x->events = 0;
-	x->gaps = false;
 	for (uint32_t log = 1; log < x->room; log++)
 		x->reach[log].written = x->reach[log].told;
 	return count_runs(x, f);
-}
-
-int index_settle(struct index *x, struct fault *f)
-{
-	return x->gaps ? index_flush(x, f) : 0;
 }
 
 /* --- catching up --- */

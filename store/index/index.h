@@ -34,9 +34,8 @@ int index_add_keys(struct index *x, struct position at, struct span keys, struct
 /* These return the number of entries in the tail, and that of the indexed entries of a log. */
 unsigned index_tail(const struct index *x);
 uint64_t index_told(const struct index *x, uint32_t log);
-/* Writes the tail in one transaction. index_settle() does so only if it has a redaction. */
+/* Writes the tail in one transaction. */
 int index_flush(struct index *x, struct fault *f);
-int index_settle(struct index *x, struct fault *f);
 /* Merges runs for a few milliseconds. Returns 1 if more are due, 0 if not, or -1. A busy writer
  * calls index_merge_late(), which merges only when lookups would become slow. */
 int index_merge(struct index *x, struct fault *f);

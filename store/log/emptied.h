@@ -17,7 +17,7 @@
 					* 1, once pages were cleaned, too (store/db/clean.h) */
 
 /* Empties an entry. Nothing else ever changes one. The caller has checked that a copy says the
- * same: may_empty() of store/derived/emptying.c. -1: the transaction has failed. */
+ * same: store/redaction/emptying.c does. -1: the transaction has failed. */
 int entry_empty(struct txn *t, uint32_t log, const Trac__Gap *gap);
 
 /* An entry was appended that somebody else has emptied. */

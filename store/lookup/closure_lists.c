@@ -137,7 +137,7 @@ static void show_lot_row(struct closure *c, struct txn *t, const uint8_t key[DEV
 	const unsigned count = read_lot_row(t, key, row);
 	for (unsigned i = 0; i < count; i++) {
 		const struct position at = { get_u24(row[i]), get_u40(row[i] + 3) };
-		Trac__Event *e = closure_read(c, t, at);
+		Trac__Event *e = at.index < log_size(t, at.log) ? closure_read(c, t, at) : NULL;
 		if (e && event_announces_lot(e) && strcmp(e->lot, lot) == 0)
 			closure_show(c, at, e);
 		else

@@ -49,10 +49,13 @@ static struct media *media_find(struct closure *c)
 	if (c->own == 0) {
 		c->own = c->judged = c->count;
 		c->own_wanted = c->wanted_count;
+		/* A disk may lead to a sample of another phone, which must not join this one. */
+		for (unsigned i = 0; i < c->own; i++)
+			c->tied[i].is_foreign = c->tied[i].shown;
 	}
 	c->failed = c->failed || !m;
 	for (unsigned i = 0; m && i < c->own; i++) {
-		if (!c->tied[i].shown)
+		if (!c->tied[i].is_foreign)
 			event_idents(c->tied[i].event, media_take, m);
 	}
 	return m;

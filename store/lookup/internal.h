@@ -33,6 +33,7 @@ struct closure_event {
 	bool alone;         /* none of its own identifiers joins */
 	uint64_t names;     /* wanted identifiers that it has, as bits */
 	bool is_assigned;   /* closure_follow_shared() has nothing to add for it */
+	bool is_foreign;    /* It was only shown when the device itself was complete. */
 	bool followed, followed_shown; /* its ids were looked up; only while it was shown */
 	uint8_t id[EVENT_ID_SIZE], target[EVENT_ID_SIZE]; /* zero: none */
 };

@@ -76,8 +76,8 @@ static bool list_events(struct lookup *l)
 		const struct closure_event *e = &c->tied[i];
 		if (!ARRAY_MORE(l->event, i, l->room))
 			return false;
-		l->event[i] = (struct lookup_event){ e->at, e->event, e->shown, e->alone,
-						     e->names };
+		l->event[i] = (struct lookup_event){ e->at, e->event, e->shown || e->is_foreign,
+						     e->alone, e->names };
 	}
 	return true;
 }

@@ -186,7 +186,10 @@ static void count_add(struct txn *t, const uint8_t *row, bool more)
 		return;
 	}
 	put_u64(value, more ? was + 1 : was - 1);
-	txn_put(t, TABLE_WATCH, count_key(key, row), (struct span){ value, sizeof value });
+	if (!more && was == 1)
+		txn_delete(t, TABLE_WATCH, count_key(key, row));
+	else
+		txn_put(t, TABLE_WATCH, count_key(key, row), (struct span){ value, sizeof value });
 }
 
 void watches_replace(struct txn *t, const struct watches *old, const struct watches *now)
@@ -202,6 +205,15 @@ void watches_replace(struct txn *t, const struct watches *old, const struct watc
 			continue;
 		txn_put(t, TABLE_WATCH, key, (struct span){ (const uint8_t *)"", 0 });
 		count_add(t, key.data, true);
+	}
+}
+
+void watches_discard(struct txn *t, const struct watches *old)
+{
+	for (unsigned i = 0; i < old->count; i++) {
+		const struct span key = { old->key[i], WATCH_KEY_SIZE };
+		if (txn_delete(t, TABLE_WATCH, key) && count_get(t, key.data) > 0)
+			count_add(t, key.data, false);
 	}
 }
 

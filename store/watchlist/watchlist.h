@@ -58,6 +58,8 @@ bool watches_read(struct watches *w, struct span row);
 struct span watches_span(const struct watches *w);
 /* Removes the old watches and adds the new ones. */
 void watches_replace(struct txn *t, const struct watches *old, const struct watches *now);
+/* Removes obsolete watches, whose stored counts may be wrong or missing. */
+void watches_discard(struct txn *t, const struct watches *old);
 /* Reads the event from a key. false: the key is malformed. */
 bool watch_read(struct span key, enum watch_kind *kind, struct watch_seed *out);
 

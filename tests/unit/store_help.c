@@ -10,6 +10,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "store/derived/derived.h"
+
 static uint64_t dice_state = 1;
 
 const char *scratch_create(void)
@@ -77,4 +79,11 @@ void must_commit(struct txn *t)
 
 	if (txn_commit(t, &f))
 		fail_msg("%s", f.text);
+}
+
+int64_t figures_catch_up(struct figures *g, unsigned devices, struct fault *f)
+{
+	const struct figures_budget budget = { devices, UINT32_MAX };
+	struct figures_progress progress;
+	return figures_advance(g, &budget, &progress, f) < 0 ? -1 : (int64_t)progress.left;
 }

@@ -17,6 +17,10 @@ struct store *must_open(const char *dir, enum store_open mode);
 struct txn *must_begin(struct store *s, bool write);
 void must_commit(struct txn *t);
 
+/* Counts about that many devices, in this thread. Returns the entries that remain, or -1. */
+struct figures;
+int64_t figures_catch_up(struct figures *g, unsigned devices, struct fault *f);
+
 static inline struct span text_span(const char *text)
 {
 	return (struct span){ (const uint8_t *)text, __builtin_strlen(text) };

@@ -302,10 +302,9 @@ static void figures_equal_one_fold(void **state)
 			g = figures_create(s, x, rules);
 			check(s);
 		}
-		/* a revocation drops the figures; they are computed again in other slices */
+		/* After a revocation, the figures are computed again in other slices. */
 		revoked_from = 10;
-		assert_int_equal(figures_drop(g, &f), 0);
-		assert_int_equal(rows(s, TABLE_COUNTERS) + rows(s, TABLE_DEVICES), 0);
+		figures_rules_changed(g);
 		catch_up(g, 1000);
 		check(s);
 		total += counted_count;

@@ -43,13 +43,15 @@ struct copy {
 /* A second thread counts while more events come; sometimes its work is thrown away. */
 static void fold_beside(struct copy *c)
 {
+	const struct figures_budget budget = { 1 + (unsigned)dice(12), 0 };
+	struct figures_progress progress;
 	struct fault f;
 
 	if (dice(2) == 0)
 		assert_int_equal(index_flush(c->index, &f), 0);
 	if (dice(5) == 0)
 		figures_pause(c->figures);
-	if (figures_ahead(c->figures, 1 + (unsigned)dice(200), &f) < 0)
+	if (figures_advance(c->figures, &budget, &progress, &f) < 0)
 		fail_msg("%s", f.text);
 }
 
@@ -187,7 +189,7 @@ static void arrive(const char *what, enum arrival arrival)
 		}
 		fold(&second, true);
 		must_equal(first.store, second.store, what, seed);
-		assert_int_equal(figures_drop(second.figures, &f), 0);
+		assert_int_equal(figures_discard(second.store, &f), 0);
 		fold(&second, true);
 		must_equal(first.store, second.store, "folded anew", seed);
 		world_end(&w);

@@ -178,7 +178,7 @@ static void accuse(struct scene *s, struct hub *h, bool common)
 	row.bytes = (struct span){ s->evidence.data, s->evidence.used };
 	log_copy_store_evidence(STORED_LOG(t, log_open(t, ORIGIN)), &row);
 	must_commit(t);
-	figures_contest_changed(h->figures);
+	figures_rules_changed(h->figures);
 }
 
 /* Appends the entries of a branch up to size. */
@@ -248,7 +248,7 @@ static void close_at(struct scene *s, struct ram_log *history, uint64_t size)
 		ram_log_checkpoint(history, ORIGIN, size, &at);
 	end = (struct log_end){ size, at.root };
 	for (unsigned i = 0; i < 2; i++)
-		figures_contest_changed(s->hub[i].figures);
+		figures_rules_changed(s->hub[i].figures);
 }
 
 static void while_it_is_open_what_is_shared_counts(void **state)
@@ -415,7 +415,7 @@ static void damaged_evidence_stops_the_figures(void **state)
 	for (at = 0; flip(h, TABLE_EVIDENCE, 0, at); at++) {
 		/* the evidence is not read for each slice */
 		assert_int_equal(counted(h), COMMON);
-		figures_contest_changed(h->figures);
+		figures_rules_changed(h->figures);
 		must_wait(h, COMMON);
 		/* the same after another request */
 		must_wait(h, COMMON);
@@ -461,7 +461,7 @@ static void a_damaged_tree_changes_nothing(void **state)
 	assert_int_equal(counted(h), 8);
 	for (; flip(h, TABLE_TREE, nth, 0); nth++) {
 		for (size_t at = 0; at == 0 || flip(h, TABLE_TREE, nth, at); at += HASH_SIZE) {
-			figures_contest_changed(h->figures);
+			figures_rules_changed(h->figures);
 			if (catch_up(h, &f) < 0) {
 				must_wait(h, 8);
 				waited++;

@@ -319,10 +319,7 @@ static void watches_equal_one_fold_of_all(void **state)
 	assert_true(seen > 5);
 	check_store();
 	/* rebuild from an empty table */
-	assert_int_equal(figures_drop(it.g, &f), 0);
-	char *none = stored();
-	assert_string_equal(none, "");
-	free(none);
+	assert_int_equal(figures_discard(it.s, &f), 0);
 	catch_up(7);
 	expect_equal();
 	check_store();

@@ -1,6 +1,6 @@
 /* Tests of what a hub's word empties: nothing that it has not signed, nothing that says more than a
  * name, and no figure changes. */
-#include "store/derived/derived.h"
+#include "store/redaction/redaction.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,6 +12,7 @@
 
 #include "proto/redaction/erases.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/derived.h"
 #include "store/index/names.h"
 #include "store/log/emptied.h"
 #include "store/log/tree_row.h"
@@ -29,6 +30,7 @@ static struct {
 	const char *dir;
 	struct store *s;
 	struct index *x;
+	struct redaction *r;
 	struct figures *g;
 	uint32_t log;
 	bool signed_by_hub;
@@ -78,6 +80,7 @@ static int set_up(void **state)
 	it.log = log_open(t, "fne.example/atelier-a");
 	must_commit(t);
 	it.x = index_create(it.s, &f);
+	it.r = redaction_create(it.s, it.x, rules);
 	it.g = figures_create(it.s, it.x, rules);
 	it.signed_by_hub = true;
 	record_new("received", DEVICE "label=PC-Kowalczyk origin=external donor_type=company "
@@ -97,6 +100,7 @@ static int tear_down(void **state)
 	assert_int_equal(store_check(it.s, &r, &f), 0);
 	assert_int_equal(r.bad, 0);
 	figures_destroy(it.g);
+	redaction_destroy(it.r);
 	index_destroy(it.x);
 	store_close(it.s);
 	scratch_remove(it.dir);
@@ -107,6 +111,8 @@ static void fold(void)
 {
 	int64_t left = 1;
 	struct fault f;
+	for (enum redaction_state s; (s = redaction_search(it.r)) != REDACTION_DONE;)
+		assert_true(s == REDACTION_SEARCHING || redaction_write(it.r, &f) == 0);
 	while (left > 0)
 		left = figures_catch_up(it.g, 100, &f);
 	if (left < 0)
@@ -301,6 +307,11 @@ static void what_is_not_confirmed_stays(void **state)
 	record_word(1, record_copy(1, NULL));
 	fold();
 	assert_false(is_emptied(1));
+	/* The member log may name the hub only later. */
+	it.signed_by_hub = true;
+	redaction_rules_changed(it.r);
+	fold();
+	assert_true(is_emptied(1));
 }
 
 /* Whatever a hub has signed. */
