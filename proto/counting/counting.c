@@ -133,18 +133,20 @@ bool counting_is_here(const struct counting *w, const struct life_input *input)
 
 /* --- lives --- */
 
-/* A void or corrected event does not make a life belong to its device if other events stand in that
- * life. They may be those of another phone with the same serial number. */
+/* A void or corrected event, or a correction, does not make a life belong to its device if other
+ * events stand in that life. They may be those of another phone with the same serial number. */
 static bool is_whole(const struct counting *w)
 {
 	bool has_own = false, has_standing = false;
 	for (unsigned i = 0; i < w->life->line_count; i++) {
 		const struct life_line *line = &w->life->line[i];
 		const bool is_own = counting_is_here(w, line->input);
-		if (is_own && line_stands(line))
+		const bool stands = line_stands(line) &&
+			line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED;
+		if (is_own && stands)
 			return true;
 		has_own |= is_own;
-		has_standing |= line_stands(line);
+		has_standing |= stands;
 	}
 	return has_own && !has_standing;
 }

@@ -78,16 +78,25 @@ static void add_contribution(void *ctx, const struct contribution *c)
 	tally_add(g->tally, c, g->closure->event[tied_index(g, c->at)].at, 1);
 }
 
+/* The correction of another phone with the same serial number can be a line of this life. */
+static bool is_of_other_phone(const struct folding *g, const struct life_input *input)
+{
+	const struct lookup_event *e = &g->closure->event[tied_index(g, input)];
+	return g->closure->identifiers.shared_serial && e->is_context &&
+	       e->event->body_case == TRAC__EVENT__BODY_CORRECTED;
+}
+
 /* An alarm concerns its author, and each member that has recorded an event about the device. */
-static int add_concerned(struct watches *now, const struct lives *l, const struct watch *alarm,
-			 struct position at)
+static int add_concerned(struct watches *now, const struct folding *g, const struct lives *l,
+			 const struct watch *alarm, struct position at)
 {
 	const struct life *life = alarm->device >= 0 ? &l->life[alarm->device] : NULL;
 	const char *last = alarm->at->author;
 	int rc = watches_add_member(now, WATCH_ALARM, last, at);
 	for (unsigned i = 0; !rc && life && i < life->line_count; i++) {
 		const char *author = life->line[i].input->author;
-		if (line_counts(&life->line[i]) && strcmp(author, last) != 0)
+		if (line_counts(&life->line[i]) && strcmp(author, last) != 0 &&
+		    !is_of_other_phone(g, life->line[i].input))
 			rc = watches_add_member(now, WATCH_ALARM, last = author, at);
 	}
 	return rc;
@@ -107,7 +116,7 @@ static int watches_take(struct watches *now, const struct folding *g, const stru
 			continue;
 		rc = watches_add(now, list[i].kind, list[i].at->event->time_ms, c->event[k].at);
 		if (!rc && list[i].kind == WATCH_ALARM)
-			rc = add_concerned(now, l, &list[i], c->event[k].at);
+			rc = add_concerned(now, g, l, &list[i], c->event[k].at);
 		if (!rc && list[i].kind == WATCH_DISPUTE)
 			rc = watches_add_member(now, WATCH_DISPUTE, list[i].at->author,
 						c->event[k].at);
