@@ -64,7 +64,7 @@ counts thief 1 at_least || fail "the thief reads: $(trac thief indicators I03 --
 
 say "the stolen copy adds nothing"
 receive thief 5CG8000BAD
-trac thief member revoke pont --reason misbehaved &>/dev/null || true
+refused 77 'an old key' trac thief member revoke pont --reason misbehaved
 publishes authority metz 5CG8000NEW
 ! shows metz 5CG8000BAD 2>/dev/null || fail "the released hub has the thief's event"
 field_is metz members_size "$(field authority members_size)" || fail "it has the thief's statement"
