@@ -107,7 +107,8 @@ network() {
 	done
 	if [ "$centre" = "$TODAY" ]; then made_anew; fi
 	say "a revocation reaches all"
-	retire same
+	# Early releases have no --yes.
+	wait_for 20 "same is retired" trac authority member revoke same --reason retired
 	for node in lille "${rims[@]}"; do by "$node" wait_for 20 "$node knows it" revoked "$node"; done
 	for node in authority lille same "${rims[@]}"; do stop "$node"; done
 	BIN=$TODAY
