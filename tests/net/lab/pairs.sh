@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# Any two procedures of a network can meet, and the printed advice then repairs everything.
+# usage: pairs.sh [all | SEED | CASE...]    A case has a name such as rotate-during-restore-usb.
+# AT_ONCE: the number of simultaneous cases. HUBS: the number of hubs in each network.
+# area: lab
+# cost: waiting
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/environment.bash
+. tests/environment.bash
+
+SAMPLE_SIZE=6
+PROCEDURES=(restore rotate retire revoke epoch reinstall succeed)
+
+list_cases() {
+	for second in "${PROCEDURES[@]}"; do
+		for first in "${PROCEDURES[@]}"; do
+			printf '%s\n' "$second"-{after,during}-"$first"-{connected,absent,usb}
+		done
+	done
+}
+
+# Prints one line for a case that passes, and the whole story of one that fails or is skipped.
+run_case() {
+	local story
+	story=$(tests/lab/run.sh tests/net/lab/pairs.py "$1" "${HUBS:-1}" 2>&1) || {
+		printf 'FAILED: %s\n    %s\n' "$1" "${story//$'\n'/$'\n'    }"
+		return 1
+	}
+	tail -n 1 <<<"$story"
+}
+export -f run_case
+
+case ${1:-1} in
+all) list_cases ;;
+*-*) printf '%s\n' "$@" ;;
+*) list_cases | shuf -n $SAMPLE_SIZE --random-source=<(sha512sum <<<"${1:-1}") ;;
+esac | xargs -P "${AT_ONCE:-6}" -n 1 bash -c 'run_case "$@"' run_case
