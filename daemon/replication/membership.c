@@ -122,6 +122,10 @@ static int check_key(const struct replication *self, struct fault *f)
 	/* the next key is already listed: rekey_open() adopts it */
 	if (registry_size(self->registry) > 0 && rekey_is_named(self))
 		return 0;
+	/* A restored member log may be older than a succession. The quarantine lasts until the
+	 * member log lists the key. */
+	if (self->own->awaits_restore)
+		return 0;
 	return fault_set(f, FAULT_CONFIG,
 			 "%s/keys/sign.key does not match authority.vkey, so this "
 			 "node is not the authority of %s",
