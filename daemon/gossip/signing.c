@@ -157,17 +157,24 @@ static bool is_discounted(const struct signing_inputs *in, bool is_uncertain)
 	return is_uncertain && !in->ctx->is_authority && !is_server(context_self(in->ctx));
 }
 
+/* A peer with a longer member log may know a later epoch, and then reports the size of that log. */
+static bool holds_member_log(const struct signing_inputs *in, uint64_t members_size)
+{
+	return members_size <= stored(in, ROW_MEMBERS)->proved;
+}
+
 static bool has_connection_reported(const struct signing_inputs *in, const struct connection *c)
 {
 	return c->state == CONNECTION_ESTABLISHED && claims_tracks_own_log(in->ctx, c)
-	       && is_settled(in, claims_of(c)) && !is_discounted(in, c->hello.is_uncertain);
+	       && is_settled(in, claims_of(c)) && holds_member_log(in, c->hello.members_size)
+	       && !is_discounted(in, c->hello.is_uncertain);
 }
 
 static bool has_configured_reported(const struct signing_inputs *in,
 				    const struct configured_peer *p)
 {
 	return p->has_reported && is_settled(in, &p->claim)
-	       && (!in->ctx->is_authority || p->members_size <= stored(in, ROW_MEMBERS)->proved);
+	       && holds_member_log(in, p->members_size);
 }
 
 /* Counts the connected members of a role that have reported, up to two. */
