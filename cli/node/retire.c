@@ -246,6 +246,14 @@ static int check_silence(struct context *c, const char *name, const Trac__Retire
 {
 	char room[DAY_TEXT];
 	const char *day = find_last_contact(c->home, name, room);
+	if (r->is_pending)
+		return fault_set(
+			f, FAULT_REFUSED,
+			"%s is not revoked: it did not answer with the end of its log (last known "
+			"contact: %s). Run trac status there: a node cannot sign its last events while "
+			"its new keys await approval. Then repeat the command. To void all but the "
+			"events that are known here, add --from %" PRIu64,
+			name, day, r->size);
 	if (r->unreported > 0)
 		return fault_set(
 			f, FAULT_REFUSED,
@@ -255,7 +263,7 @@ static int check_silence(struct context *c, const char *name, const Trac__Retire
 			"trac indicators send there, then trac sync there and here. If that node is "
 			"lost, add --from %" PRIu64,
 			name, r->unreported, day, r->size);
-	if (r->absent > 0 || r->is_pending)
+	if (r->absent > 0)
 		return fault_set(
 			f, FAULT_REFUSED,
 			"%s is not revoked: it did not answer (last known contact: %s), and other "
