@@ -23,7 +23,7 @@ from pairs_world import (CASE, CONTACT, DRIVE, FIRST, ORDER, SECOND, at_risk, au
 PATIENCE_S = 60
 # The refusals that end a procedure: at a revoked workshop, and if it was done in the meantime.
 REVOKED = '"lac" is (already )?revoked|log is healthy|not the current keys of a member'
-DUPLICATE = 'log is healthy|has named no guardians|is already approved'
+DUPLICATE = 'log is healthy|has named no guardians'
 started = []
 reports = []  # A workshop can send only one early report in a month.
 
@@ -68,13 +68,13 @@ def follow_advice():
             run(node, 'recover')
         if says('trac reload'):
             run(node, 'reload')
-        if says('back up keys/ now|trac backup --keys'):
+        if says('back up (the )?keys/? now|trac backup --keys'):
             back_up(node)
         if says('trac sync --sign'):
             run(node, 'sync', '--sign', '--yes', DRIVE)
         if says('name them first with trac guardian name'):
             name_guardian()
-        if says('for a new (request|one)|succession again') and refused:
+        if says('for a new (request|one)|succession again|already approved') and refused:
             refused.position, refused.refusal = len(refused.steps) - 2, ''
         if says('connect this node to the network: a USB') and CONTACT == 'usb':
             plug(node)
@@ -124,7 +124,7 @@ def require(condition, what, seconds=PATIENCE_S):
 def complete_procedures():
     def have_ended():
         attend()
-        return all([procedure.advance() for procedure in reversed(started)])
+        return all([procedure.advance() for procedure in started])
 
     if CONTACT == 'absent' and not retry(have_ended, 12):
         plug(lac)
