@@ -14,7 +14,7 @@ because lac is revoked, or because the same procedure has just been completed.
 """
 import re
 
-from lab import expect, finish
+from lab import expect, failures, finish
 from pairs_procedures import PROCEDURES, STOCK, name_guardian, prepare, record_again, revoke
 from pairs_world import (CASE, CONTACT, DRIVE, FIRST, ORDER, SECOND, at_risk, authority, back_up,
                          carry_drive, given, is_published, lac, leave, plug, pont, read, retry,
@@ -41,10 +41,10 @@ class Procedure:
 
     def step(self):
         """Tries the next step, and follows the advice. Returns True if the step is done."""
-        self.refusal = self.steps[self.position]() or ''
-        self.position += not self.refusal
+        refusal = self.refusal = self.steps[self.position]() or ''
+        self.position += not refusal
         follow_advice()
-        return not self.refusal
+        return not refusal
 
     def advance(self):
         while not self.is_over() and self.step():
@@ -75,7 +75,8 @@ def follow_advice():
         if says('name them first with trac guardian name'):
             name_guardian()
         if says('for a new (request|one)|succession again|already approved') and refused:
-            refused.position, refused.refusal = len(refused.steps) - 2, ''
+            refused.position -= 1
+            refused.refusal = ''
         if says('connect this node to the network: a USB') and CONTACT == 'usb':
             plug(node)
         if says(r'awaits: lac\. .* --consent') and lac in unplugged:
@@ -207,8 +208,7 @@ def main():
     work(lac)
     if ORDER == 'after':
         complete_procedures()
-        check_publishing([node for node in remaining() if node not in unplugged
-                          or CONTACT == 'usb'])
+        check_publishing([one for one in remaining() if CONTACT == 'usb' or one not in unplugged])
         leave()
     retry(Procedure(SECOND).advance, 3)
     work(lac)
@@ -217,7 +217,8 @@ def main():
         plug(lac)
     work(lac)
     check_law()
-    print(CASE, *[f'- {one.name} is refused: {one.refusal}' for one in started if one.refusal])
+    print(f'{CASE}:', 'FAILED' if failures else 'ok',
+          *[f'- {one.name} is refused: {one.refusal}' for one in started if one.refusal])
     finish()
 
 

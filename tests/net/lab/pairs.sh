@@ -20,7 +20,7 @@ list_cases() {
 	done
 }
 
-# Prints one line for a case that passes, and the whole story of one that fails or is skipped.
+# Prints the last line of a case that passes or is skipped, and the whole story of one that fails.
 run_case() {
 	local story
 	story=$(tests/lab/run.sh tests/net/lab/pairs.py "$1" "${HUBS:-1}" 2>&1) || {

@@ -124,6 +124,7 @@ def request_epoch():
 
 
 def record_again():
+    """Records the true events that the new epoch has discarded."""
     for fork in authority.json('evidence')['forks']:
         for serial in {event['device'] for event in fork['discarded_events']} & set(given):
             lac.equip(serial)
