@@ -115,6 +115,24 @@ static void a_quarantine_names_the_missing_reports(void **state)
 	lone_end(b);
 }
 
+static void a_quarantine_awaits_the_member_log_of_its_peers(void **state)
+{
+	struct lone *b = begin((struct gossip_config){ .starts_in_quarantine = true }, "3");
+	struct gossip hello = greeting_of(3);
+	(void)state;
+	log_is(b, 1, 0, 0, 0, 0);
+	connect_with_claim(b, 2, 0);
+	hello.greeting.members_size = 6;
+	link_up(b, 3, 3, true);
+	hear(b, 3, &hello);
+	expect(b, GOSSIP_SIGN_NO, GOSSIP_MISSING_REPORTS, "m3");
+	step(b,
+	     (struct gossip_event){ GOSSIP_ON_LOG, .log = *registry_log(b->registry),
+				    .state = { .held = 6, .proved = 6, .target = 6, .seen = 6 } });
+	assert_int_equal(count(b, GOSSIP_DO_RESUME), 1);
+	lone_end(b);
+}
+
 static void every_server_is_believed_about_a_second_instance(void **state)
 {
 	struct lone *b = begin((struct gossip_config){ 0 }, "");
@@ -279,6 +297,7 @@ int main(void)
 		cmocka_unit_test(an_active_node_awaits_a_receiver_and_its_configured_peers),
 		cmocka_unit_test(a_claim_names_its_member),
 		cmocka_unit_test(a_quarantine_names_the_missing_reports),
+		cmocka_unit_test(a_quarantine_awaits_the_member_log_of_its_peers),
 		cmocka_unit_test(every_server_is_believed_about_a_second_instance),
 		cmocka_unit_test(a_restored_authority_awaits_every_member_or_consent),
 		cmocka_unit_test(the_last_confirmation_ends_the_doubt),

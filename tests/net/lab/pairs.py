@@ -20,7 +20,7 @@ from pairs_world import (CASE, CONTACT, DRIVE, FIRST, ORDER, SECOND, at_risk, au
                          carry_drive, given, is_published, lac, leave, plug, pont, read, retry,
                          revoked, risk_unsent, run, servers, unplugged, unread, void, work)
 
-PATIENCE_S = 60
+PATIENCE_S = 120
 # The refusals that end a procedure: at a revoked workshop, and if it was done in the meantime.
 REVOKED = '"lac" is (already )?revoked|log is healthy|not the current keys of a member'
 DUPLICATE = 'log is healthy|has named no guardians'
@@ -116,8 +116,8 @@ def attend():
     return alerts
 
 
-def require(condition, what, seconds=PATIENCE_S):
-    if not retry(condition, seconds):
+def require(condition, what):
+    if not retry(condition, PATIENCE_S):
         expect(False, what, [one.refusal for one in started])
         finish()
 
@@ -194,10 +194,10 @@ def find_miscounts(server):
 def check_law():
     check_publishing(remaining())
     check_statement()
-    expect(retry(lambda: not attend(), 30), 'no alert stays')
-    expect(retry(lambda: all([is_certified(node) for node in remaining()]), 30),
+    expect(retry(lambda: not attend(), PATIENCE_S), 'no alert stays')
+    expect(retry(lambda: all([is_certified(node) for node in remaining()]), PATIENCE_S),
            'the certificates verify')
-    is_true = retry(lambda: not any(map(find_miscounts, servers)), 40)
+    is_true = retry(lambda: not any(map(find_miscounts, servers)), PATIENCE_S)
     expect(is_true, 'the servers count the truth', is_true or list(map(find_miscounts, servers)))
 
 

@@ -9,7 +9,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
 
-SAMPLE_SIZE=6
+# A seed selects every 59th of the 294 cases. The default sample has all procedures and contacts.
+STRIDE=59 DEFAULT_SEED=13
 PROCEDURES=(restore rotate retire revoke epoch reinstall succeed)
 
 list_cases() {
@@ -31,8 +32,8 @@ run_case() {
 }
 export -f run_case
 
-case ${1:-1} in
+case ${1:-} in
 all) list_cases ;;
 *-*) printf '%s\n' "$@" ;;
-*) list_cases | shuf -n $SAMPLE_SIZE --random-source=<(sha512sum <<<"${1:-1}") ;;
+*) list_cases | awk "NR % $STRIDE == ${1:-$DEFAULT_SEED} % $STRIDE" ;;
 esac | xargs -P "${AT_ONCE:-6}" -n 1 bash -c 'run_case "$@"' run_case
