@@ -13,7 +13,7 @@ from pairs_world import (CONTACT, DRIVE, FIRST, SECOND, at_risk, authority, back
                          unplug, unplugged, void)
 
 SHIPPED, ABANDONED = STOCK = 'LACSTOCK01', 'LACSTOCK02'
-mislaid_drives = []
+mislaid_drives = {}  # by identity()
 unwiped = []  # the devices whose wipe a revocation has voided
 
 
@@ -94,6 +94,11 @@ def take_over(serial):
 
 # --- epoch ---
 
+def identity():
+    """A drive cannot fork a later epoch, nor a log that newer keys have signed."""
+    return lac.status('epoch'), lac.status('link_key')
+
+
 def mislay_drive():
     """lac signs an event on a drive that is then mislaid, and returns to an older disk image."""
     drive = tempfile.mkdtemp(dir=WORK)
@@ -108,15 +113,15 @@ def mislay_drive():
     lac.load_image()
     plug(lac)
     publish(lac.start())
-    mislaid_drives.append(drive)
+    mislaid_drives[identity()] = drive
 
 
 def find_drive():
     """The mislaid drive shows the network that the current log of lac has forked."""
-    if lac.status('epoch') > len(mislaid_drives):
+    if identity() not in mislaid_drives:
         mislay_drive()
         leave()
-    return run(servers[-1], 'sync', mislaid_drives[-1])
+    return run(servers[-1], 'sync', mislaid_drives[identity()])
 
 
 def request_epoch():
