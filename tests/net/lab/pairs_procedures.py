@@ -55,9 +55,10 @@ def lose_machine(node):
 def end_quarantine(node):
     if node is authority or CONTACT == 'connected':
         plug(node)
+    advice = node.trac('recover')
     if node in revoked or not node.status('quarantine'):
         return None
-    return read(node, 'trac recover', node.trac('recover'))
+    return read(node, 'trac recover', advice)
 
 
 # --- retire and revoke ---
