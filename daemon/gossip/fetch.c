@@ -77,6 +77,9 @@ void fetch_restart_elsewhere(struct fetcher *f, uint32_t row, uint32_t connectio
 	struct log_fetch *l = &f->log[row];
 	fetch_restart(f, row);
 	l->avoided = connection;
+	/* Nothing is requested during a pause. Unused checkpoints would extend it for ever. */
+	if (l->pause_until_ms > f->ctx->now_ms)
+		return;
 	/* The first misfit may be chance: a frame of an earlier source arrived first. */
 	if (++l->misfits > 1)
 		l->pause_until_ms = f->ctx->now_ms

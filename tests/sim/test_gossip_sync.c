@@ -136,6 +136,21 @@ static void what_is_late_is_asked_elsewhere(void **state)
 	lone_end(b);
 }
 
+static void unused_checkpoints_do_not_extend_a_pause(void **state)
+{
+	struct lone *b = lone_begin(4, 1);
+	(void)state;
+	greet(b, 1, 3);
+	hear_head(b, 1, 3, 10);
+	log_is(b, 3, 0, 0, 10, 10);
+	for (unsigned i = 0; i < 10; i++)
+		step(b, (struct gossip_event){ GOSSIP_ON_UNUSED, .connection = 1, .log = log_of(3) });
+	b->now += 1000;
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_non_null(sent(b, GOSSIP_WANT));
+	lone_end(b);
+}
+
 static void what_does_not_fit_is_asked_ever_later(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
@@ -239,6 +254,7 @@ int main(void)
 		cmocka_unit_test(only_larger_heads_are_taken),
 		cmocka_unit_test(wants_are_bounded),
 		cmocka_unit_test(what_is_late_is_asked_elsewhere),
+		cmocka_unit_test(unused_checkpoints_do_not_extend_a_pause),
 		cmocka_unit_test(what_does_not_fit_is_asked_ever_later),
 		cmocka_unit_test(who_lies_is_shunned),
 		cmocka_unit_test(only_what_was_told_is_served),
