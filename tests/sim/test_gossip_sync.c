@@ -139,12 +139,13 @@ static void what_is_late_is_asked_elsewhere(void **state)
 static void unused_checkpoints_do_not_extend_a_pause(void **state)
 {
 	struct lone *b = lone_begin(4, 1);
+	const struct gossip_event stale = { GOSSIP_ON_UNUSED, .connection = 1, .log = log_of(3) };
 	(void)state;
 	greet(b, 1, 3);
 	hear_head(b, 1, 3, 10);
 	log_is(b, 3, 0, 0, 10, 10);
 	for (unsigned i = 0; i < 10; i++)
-		step(b, (struct gossip_event){ GOSSIP_ON_UNUSED, .connection = 1, .log = log_of(3) });
+		step(b, stale);
 	b->now += 1000;
 	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 	assert_non_null(sent(b, GOSSIP_WANT));
