@@ -15,6 +15,8 @@
 /* A quarantine waits this long for two hubs, because the configured peers may have been off for
  * days. A handshake takes up to 25 s on the slowest lines. */
 #define TWO_HUBS_WAIT_MS 30000
+/* After consent, a quarantine waits at most this long for a peer's longer member log. */
+#define MEMBER_LOG_WAIT_MS 30000
 
 /* --- building the decision --- */
 
@@ -262,12 +264,29 @@ static bool is_consent_enough(const struct signing_inputs *in)
 	return in->own->has_consent && (facts->first_report_ms != NEVER || is_alone);
 }
 
+/* The missing statements may close this node's log, and entries signed there would never count. The
+ * wait is limited, because consent must also overcome a peer that never sends them. */
+static void delay_for_member_log(const struct signing_inputs *in, struct gossip_decision *d)
+{
+	for (const struct connection *c = connection_first(in->ctx); c; c = c->next) {
+		if (c->state == CONNECTION_ESTABLISHED
+		    && !holds_member_log(in, c->hello.members_size))
+			delay(d, GOSSIP_MISSING_REPORTS,
+			      claims_facts(in->claims)->first_report_ms + MEMBER_LOG_WAIT_MS);
+	}
+}
+
 static void decide_when_restored(const struct signing_inputs *in, struct gossip_decision *d)
 {
 	const struct claims_facts *facts = claims_facts(in->claims);
 	d->verdict = GOSSIP_SIGN_AFTER_RESUME;
-	if (in->ctx->is_standalone || is_consent_enough(in))
+	if (in->ctx->is_standalone)
 		return;
+	if (is_consent_enough(in)) {
+		if (!in->ctx->is_authority)
+			delay_for_member_log(in, d);
+		return;
+	}
 	const bool has_two_hubs = have_two_hubs_reported(in);
 	const bool is_complete = are_reports_complete(in, has_two_hubs);
 	const bool is_enough = is_complete

@@ -133,6 +133,25 @@ static void a_quarantine_awaits_the_member_log_of_its_peers(void **state)
 	lone_end(b);
 }
 
+static void consent_awaits_a_longer_member_log_for_a_while(void **state)
+{
+	struct lone *b = begin((struct gossip_config){ .starts_in_quarantine = true }, "23");
+	struct gossip hello = greeting_of(3);
+	struct gossip_decision d;
+	(void)state;
+	log_is(b, 1, 0, 0, 0, 0);
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_CONSENT });
+	hello.greeting.members_size = 6;
+	link_up(b, 3, 3, true);
+	hear(b, 3, &hello);
+	gossip_decide_signing(b->core, &d);
+	assert_int_equal(d.verdict, GOSSIP_SIGN_LATER);
+	b->now = d.until_ms;
+	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
+	assert_int_equal(count(b, GOSSIP_DO_RESUME), 1);
+	lone_end(b);
+}
+
 static void every_server_is_believed_about_a_second_instance(void **state)
 {
 	struct lone *b = begin((struct gossip_config){ 0 }, "");
@@ -298,6 +317,7 @@ int main(void)
 		cmocka_unit_test(a_claim_names_its_member),
 		cmocka_unit_test(a_quarantine_names_the_missing_reports),
 		cmocka_unit_test(a_quarantine_awaits_the_member_log_of_its_peers),
+		cmocka_unit_test(consent_awaits_a_longer_member_log_for_a_while),
 		cmocka_unit_test(every_server_is_believed_about_a_second_instance),
 		cmocka_unit_test(a_restored_authority_awaits_every_member_or_consent),
 		cmocka_unit_test(the_last_confirmation_ends_the_doubt),
