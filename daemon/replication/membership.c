@@ -374,10 +374,11 @@ int replication_check_authority(const struct replication *self, struct fault *f)
 				 "%s. Run this command on the authority's node",
 				 self->settings->network);
 	if (rekey_was_replaced(self))
-		return fault_set(f, FAULT_REFUSED,
-				 "keys/sign.key is an old key of this node. Events are recorded but "
-				 "not published. Replace the directory keys/ with its most recent "
-				 "backup, then restart tracd");
+		return fault_set(
+			f, FAULT_REFUSED,
+			"keys/sign.key is an old key of this node. Events are recorded but "
+			"not published. Replace the directory keys/ with its most recent "
+			"backup, then restart tracd");
 	/* A quarantine cannot end while the next key is pending, so append() then accepts the
 	 * succession. The members must still confirm that the member log is complete. */
 	if (self->own->is_suspect && !keys_are_rotating(self->keys))

@@ -131,9 +131,9 @@ struct backlog_counts {
 	uint64_t unattributed; /* those of them that no monthly report covers */
 	uint64_t withdrawn;    /* in a report, but returned or corrected since */
 	bool hides_prices;     /* the mode and the price are not in the log either */
-	bool is_silent;     /* Events may be missing, because of silence or of a fork. */
-	bool is_forked;     /* Events are omitted, because they are in doubt after a fork. */
-	bool is_unfinished; /* The month is reported, but is not over. */
+	bool is_silent;        /* Events may be missing, because of silence or of a fork. */
+	bool is_forked;        /* Events are omitted, because they are in doubt after a fork. */
+	bool is_unfinished;    /* The month is reported, but is not over. */
 };
 
 /* One month of a workshop. A silent item applies to all later months too. An item with a
