@@ -22,12 +22,27 @@ static void write_address(const struct log_id *log, uint64_t size, const struct 
 		 root_hex);
 }
 
+/* Copies the text before the next slash, and skips both. Returns false if it does not fit. */
+static bool take_part(const char **text, char *out, size_t room)
+{
+	const size_t length = strcspn(*text, "/");
+	if (length >= room)
+		return false;
+	memcpy(out, *text, length);
+	out[length] = '\0';
+	*text += length + ((*text)[length] == '/');
+	return true;
+}
+
 /* Accepts only the exact text of write_address(), so that all verifiers agree. */
 static bool read_address(const char *address, struct closed_log *out)
 {
 	char log[2 * LOG_ID_SIZE + 1], size[14], root[2 * HASH_SIZE + 1], again[ADDRESS_MAX + 1];
-	if (sscanf(address, PREFIX "%32[0-9a-f]/%13[0-9]/%64[0-9a-f]", log, size, root) != 3
-	    || hex_read(out->log.b, LOG_ID_SIZE, log) < 0
+	if (strncmp(address, PREFIX, strlen(PREFIX)) != 0)
+		return false;
+	const char *rest = address + strlen(PREFIX);
+	if (!take_part(&rest, log, sizeof log) || !take_part(&rest, size, sizeof size)
+	    || !take_part(&rest, root, sizeof root) || hex_read(out->log.b, LOG_ID_SIZE, log) < 0
 	    || request_number(size, ENTRIES_MAX, &out->size) < 0
 	    || hex_read(out->root.b, HASH_SIZE, root) < 0)
 		return false;

@@ -254,6 +254,10 @@ static void seed_statements(struct buffer *b)
 	move.address = address;
 	write_statement(b, TRAC__STATEMENT__BODY_MOVE, &move);
 	save_statements("move", b);
+	address[0] = TEXT("ipc:///dev/null/5be54899f0dde0fb53d3c096ac1604a2/12/"
+			  "0707070707070707070707070707070707070707070707070707070707070707");
+	write_statement(b, TRAC__STATEMENT__BODY_MOVE, &move);
+	save_statements("final-version", b);
 	Trac__Rotate rotate = TRAC__ROTATE__INIT;
 	rotate.name = TEXT("envie-strasbourg");
 	rotate.has_from_index = rotate.has_sign_key = rotate.has_link_key = true;
