@@ -91,8 +91,8 @@ def follow_advice():
 
 
 def may_end_at(size):
-    """The operator gives up the last events of an absent workshop, but not those of another."""
-    if CONTACT == 'absent':
+    """The operator gives up the last events of a workshop only while it is absent."""
+    if CONTACT == 'absent' and lac in unplugged:
         risk_unsent()
         return True
     status = lac.json('status')
