@@ -20,6 +20,8 @@
 #define WORK_OF_CONFIRMATION 256
 /* The progress is saved after this many entries, because a commit costs more than a new search. */
 #define UNSAVED_MAX 16384
+/* The first search after a start is saved sooner, or else every start would repeat it. */
+#define FIRST_UNSAVED_MAX 1024
 /* The number of the field Event.gap. */
 #define GAP_FIELD 13
 
@@ -37,6 +39,7 @@ struct redaction {
 	struct log_progress *log; /* by number */
 	unsigned logs;
 	uint64_t unsaved;
+	bool has_reached_end;
 	struct position due; /* a confirmation to carry out; its log is 0 if there is none */
 	uint64_t fork_mark;  /* the mark of the forks when a confirmation was last deferred */
 };
@@ -207,7 +210,11 @@ enum redaction_state redaction_search(struct redaction *r)
 	for (uint32_t log = 1; state == REDACTION_DONE && log < r->logs; log++)
 		state = search_log(r, t, log, &work);
 	txn_abort(t);
-	return r->unsaved >= UNSAVED_MAX ? REDACTION_MUST_WRITE : state;
+	const bool is_first_end = state == REDACTION_DONE && !r->has_reached_end;
+	r->has_reached_end |= is_first_end;
+	if (r->unsaved >= (is_first_end ? FIRST_UNSAVED_MAX : UNSAVED_MAX))
+		return REDACTION_MUST_WRITE;
+	return state;
 }
 
 /* --- writing --- */
