@@ -10,21 +10,37 @@
 
 #define ANY_ROLE 0
 
-/* Returns true if the member log is complete, and all other members of a role have reported a copy
- * that is no longer. */
+/* Returns true if the member has reported a copy of the member log that is no longer than ours. */
+static bool has_confirmed(const struct gossip_node *n, unsigned member)
+{
+	const uint64_t reported = claims_facts(n->claims)->members_size[member];
+	return reported > 0 && reported <= log_table_state(n->ctx.logs, ROW_MEMBERS)->proved;
+}
+
+/* Returns true if the member log is complete, and all other members of a role have confirmed it. */
 static bool is_confirmed(const struct gossip_node *n, unsigned role)
 {
 	const struct registry *registry = n->ctx.registry;
 	const struct gossip_log_state *members = log_table_state(n->ctx.logs, ROW_MEMBERS);
 	const struct member *self = context_self(&n->ctx);
-	const uint64_t *reported = claims_facts(n->claims)->members_size;
 	for (unsigned i = 0; i < registry_count(registry); i++) {
 		const struct member *m = registry_member(registry, i);
 		if (m != self && member_may_link(m) && (role == ANY_ROLE || m->role == role)
-		    && (reported[i] == 0 || reported[i] > members->proved))
+		    && !has_confirmed(n, i))
 			return false;
 	}
 	return self && members->seen <= members->proved;
+}
+
+/* In a large network, a server connects to few of the others. They all exchange all logs. */
+static bool have_two_servers_confirmed(const struct gossip_node *n)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < registry_count(n->ctx.registry); i++) {
+		const struct member *m = registry_member(n->ctx.registry, i);
+		count += is_server(m) && member_may_link(m) && has_confirmed(n, i);
+	}
+	return count >= 2;
 }
 
 static int64_t end_member_doubt(struct gossip_node *n)
@@ -53,7 +69,10 @@ static int64_t end_uncertainty(struct gossip_node *n)
 {
 	if (!own_log_is_uncertain(n->own))
 		return NEVER;
-	return own_log_update_certainty(n->own, is_confirmed(n, find_awaited_role(n)));
+	const unsigned role = find_awaited_role(n);
+	const bool has_reports = is_confirmed(n, role)
+				 || (role != ANY_ROLE && have_two_servers_confirmed(n));
+	return own_log_update_certainty(n->own, has_reports);
 }
 
 static void announce_certainty(struct gossip_node *n)

@@ -506,6 +506,38 @@ static void a_restored_server_ends_no_quarantine_while_another_node_is_off(void 
 	run_fire(2, 0, AUTHORITY, AUTHORITY);
 }
 
+/* The hubs form a chain, so the restored one never hears from the last. */
+static void two_servers_end_the_uncertainty_of_a_restored_hub(void **state)
+{
+	enum { HUBS = 4, RESTORED = 2, WORKSHOP = 1 + HUBS };
+	struct story *s = story_begin(WORKSHOP + 1, HUBS, NULL);
+	const unsigned lost[2] = { RESTORED, WORKSHOP };
+	(void)state;
+
+	for (unsigned i = 0; i <= WORKSHOP; i++) {
+		if (i != AUTHORITY)
+			node_dials(s->w, i, i == WORKSHOP ? RESTORED : i - 1);
+		node_start(s->w, i);
+	}
+	node_record(s->w, RESTORED, 1);
+	node_record(s->w, WORKSHOP, 4);
+	story_run(s, 20000);
+	for (unsigned i = 0; i < 2; i++) {
+		struct disk_copy backup = { 0 };
+		disk_save(&backup, &s->w->node[lost[i]]);
+		node_stop(s->w, lost[i]);
+		disk_restore(&s->w->node[lost[i]], &backup, FENCE_LOST);
+		disk_clear(&backup);
+		node_start(s->w, lost[i]);
+	}
+	node_record(s->w, WORKSHOP, 1);
+	assert_true(s->w->node[WORKSHOP].in_aside);
+	story_run(s, 120000);
+	assert_false(s->w->node[WORKSHOP].in_aside);
+	story_expect_equal(s);
+	story_end(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -520,6 +552,7 @@ int main(void)
 		cmocka_unit_test(two_hubs_are_enough),
 		cmocka_unit_test(an_address_that_was_off_is_not),
 		cmocka_unit_test(a_restored_server_ends_no_quarantine_while_another_node_is_off),
+		cmocka_unit_test(two_servers_end_the_uncertainty_of_a_restored_hub),
 		cmocka_unit_test(a_claim_alone_only_delays),
 		cmocka_unit_test(a_forged_own_head_is_its_senders_fault),
 	};
