@@ -69,9 +69,8 @@ static int64_t end_uncertainty(struct gossip_node *n)
 {
 	if (!own_log_is_uncertain(n->own))
 		return NEVER;
-	const unsigned role = find_awaited_role(n);
-	const bool has_reports = is_confirmed(n, role)
-				 || (role != ANY_ROLE && have_two_servers_confirmed(n));
+	const bool has_reports = is_confirmed(n, find_awaited_role(n))
+				 || have_two_servers_confirmed(n);
 	return own_log_update_certainty(n->own, has_reports);
 }
 

@@ -161,6 +161,8 @@ static void dial(struct world *w, unsigned id)
 			node_dials(w, id, i);
 	} else if (id > 0 && id < SHOPS) {
 		node_dials(w, id, id == 1 ? AUTHORITY : id - 1);
+		/* A restored hub that reaches only one server is uncertain for a day. */
+		w->node[id].dial_members = hubs_too && id == HUBS ? 2 : 0;
 	} else if (id >= SHOPS) {
 		node_dials(w, id, hub);
 		/* a snapshot is detected only by the greeting of the hub that has all entries */
