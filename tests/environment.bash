@@ -5,6 +5,9 @@
 export no_proxy=localhost,127.0.0.1,127.0.0.0/8,::1${no_proxy:+,$no_proxy}
 export NO_PROXY=$no_proxy
 
+# Every Python script of a test can import the modules of tests/lib, such as driver.py.
+export PYTHONPATH=$PWD/tests/lib PYTHONDONTWRITEBYTECODE=1
+
 # Network tests and loops begin at this time, so that their fixed dates never expire. The day is the
 # same from UTC-11 to UTC+12. Some tests go back five weeks, but not before CLOCK_RELEASED_MS.
 FIXED_TIME=2027-01-15T11:00:00Z

@@ -3,7 +3,7 @@
 
 # as_member SCRIPT ARGUMENT...: runs a Python script that imports member.py
 as_member() {
-	PYTHONPATH=tests/lib BIN=$BIN WORK=$WORK NETWORK=$NETWORK /usr/bin/python3 -B "$@" ||
+	BIN=$BIN WORK=$WORK NETWORK=$NETWORK /usr/bin/python3 -B "$@" ||
 		fail "$*"
 }
 # admit_hub NAME: admits a hub that never runs, so that a script can use its keys

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # For tests of trac api. Source it after tests/net/lib.sh.
 
-export PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=$PWD/tests/net/api
+PYTHONPATH+=:$PWD/tests/net/api
 
 # start_api NAME [OPTION...]: starts trac api, by default on loopback, and sets $API to its URL.
 # The array API_RUNNER may hold a command that runs it.

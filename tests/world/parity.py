@@ -12,7 +12,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).parent.parent / 'net' / 'privatedb'))
+sys.path.append(str(Path(__file__).parent.parent / 'lib'))
 
 from entrances import ENTRANCES  # noqa: E402
 from parity_story import Report, Story  # noqa: E402

@@ -18,7 +18,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).parent.parent / 'net' / 'privatedb'))
+sys.path.append(str(Path(__file__).parent.parent / 'lib'))
 
 from entrances import Api  # noqa: E402
 

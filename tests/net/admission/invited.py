@@ -14,9 +14,7 @@ import struct
 import subprocess
 import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../../lib'))
-from damage import pack  # noqa: E402
+from damage import pack
 
 CONFIG, DIAL, SEND, UP, DOWN, INVITED, JOIN = 1, 3, 19, 8, 9, 25, 26
 # a private key in PKCS #8 form, without its last 32 bytes

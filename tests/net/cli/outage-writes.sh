@@ -7,7 +7,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ "${1:-}" = --list ]; then
-	export PYTHONPATH=tests/net/api:tests/net/privatedb
+	export PYTHONPATH=tests/lib:tests/net/api:tests/net/privatedb
 	exec /usr/bin/python3 -B tests/net/cli/writes.py "$1"
 fi
 # shellcheck source=tests/net/lib.sh

@@ -16,6 +16,6 @@ for n in 1 2 3 4 5 6 7 8 9; do
 	wipe_log "laptop/$n" '2026/03/04 12:00' Notebook "5CG000000$n" "WD000000$n:good"
 	wipe_log "desktop/$n" '2026/03/04 12:00' Desktop "CZC000000$n" "WD100000$n:good"
 done
-export PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=tests/net/web
+PYTHONPATH+=:tests/net/web
 tests/net/erasure/which_disk.py "$BIN" "$WORK/shop" || fail "see above"
 check_all

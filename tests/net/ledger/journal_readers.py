@@ -16,9 +16,7 @@ import sys
 import urllib.error
 import urllib.request
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../privatedb'))
-
-from driver import Workshop  # noqa: E402
+from driver import Workshop
 
 DONOR = '21310555400017'
 COMMANDS = {

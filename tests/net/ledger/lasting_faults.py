@@ -24,9 +24,7 @@ import sys
 import tempfile
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../privatedb'))
-
-from driver import TIMEOUT_S, Workshop, kill_group  # noqa: E402
+from driver import TIMEOUT_S, Workshop, kill_group
 
 PROGRAMS, HOLDING, PRELOAD, WORK, SEEDS = sys.argv[1:]
 STEPS = 40

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/node/alone.bash
 
 bench() {
-	PYTHONPATH=tests/net/privatedb PYTHONDONTWRITEBYTECODE=1 \
+	PYTHONPATH+=:tests/net/privatedb \
 		tests/net/node/bench.py "$1" "$BIN" "$WORK/lac" || fail "the bench, $1 joining"
 }
 

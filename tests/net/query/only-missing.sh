@@ -21,7 +21,7 @@ certify alpha "$DEVICES"
 trac alpha verify "$PDF" --authority "$VKEY" >/dev/null
 
 certify beta "$DEVICES"
-entries=$(PYTHONPATH=tests/lib python3 -B - "${PDF%.pdf}.bundle" <<'END'
+entries=$(python3 -B - "${PDF%.pdf}.bundle" <<'END'
 import os, sys
 os.environ['NETWORK'] = ''
 from member import read_fields

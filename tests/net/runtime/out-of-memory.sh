@@ -21,6 +21,5 @@ wipe lac 5CG2000BB2 04 failure
 settle
 stop hub
 stop lac
-PYTHONPATH=tests/net/privatedb python3 -B tests/net/runtime/out_of_memory.py \
-	"$BIN" "$WORK" $DONOR "${1:-1}" "${2:-40}"
+python3 tests/net/runtime/out_of_memory.py "$BIN" "$WORK" $DONOR "${1:-1}" "${2:-40}"
 for node in hub lac; do exits 0 trac $node store check; done

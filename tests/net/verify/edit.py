@@ -12,15 +12,12 @@ usage: edit.py omit BUNDLE OUT REFERENCE...   leave out entries
 """
 import base64
 import hashlib
-import os
 import re
 import socket
 import struct
 import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../../lib'))
-from damage import pack, parse  # noqa: E402
+from damage import pack, parse
 
 LOG, KNOWN, ENTRY, SIGN_PROOF = 4, 5, 3, 17
 

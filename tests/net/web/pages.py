@@ -7,8 +7,7 @@ import subprocess
 import sys
 import urllib.parse
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'privatedb'))
-from driver import Workshop  # noqa: E402
+from driver import Workshop
 
 
 def text(markup):

@@ -11,7 +11,7 @@ import urllib.parse
 import urllib.request
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, '..', '..', 'net', 'privatedb'))
+sys.path.insert(0, os.path.join(HERE, '..', '..', 'lib'))
 from driver import TIMEOUT_S, Workshop  # noqa: E402
 
 WITHOUT_PROXY = urllib.request.build_opener(urllib.request.ProxyHandler({}))
