@@ -5,6 +5,7 @@ check-style:
 	@tests/check/style.sh
 	@tests/check/docs.sh
 	@tests/check/areas.sh
+	@tests/check/redefined.sh
 	@tests/check/french.sh
 check-shell:
 	@tests/check/shell.sh
