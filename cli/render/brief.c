@@ -1,6 +1,6 @@
 /*
  * The short answer about devices: what each is, where it is, whether data are on it, and what it
- * may be called; then what happened (brief_events.c), and whether it is proved.
+ * may be called; then what happened, and whether it is proved.
  */
 #include "cli/render/brief.h"
 

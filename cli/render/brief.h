@@ -24,7 +24,7 @@ struct brief_sink {
 };
 
 void brief_print(const struct brief *b);
-/* Says on whose word the answer rests (view.h). */
+/* Prints what the answer may lack, if anything; see view_write_gaps(). */
 void brief_tell_reach(const struct brief *b);
 /* Appends in one line which devices, or parts of which devices, the query names. */
 void brief_line(const struct brief *b, struct buffer *out);
