@@ -445,7 +445,11 @@ static void seed_control(struct buffer *b, const ProtobufCMessageDescriptor *typ
 		const ProtobufCFieldDescriptor *field = &type->fields[i];
 		char name[80];
 		uint64_t tag = field->id << 3 | 2;
-		REQUIRE(tag < 128 && field->type == PROTOBUF_C_TYPE_MESSAGE);
+		if (field->type != PROTOBUF_C_TYPE_MESSAGE)
+			continue;
+		/* A tag is a varint, which takes several bytes for field numbers from 16. */
+		for (; tag >= 0x80; tag >>= 7)
+			write_u8(b, (uint8_t)(tag | 0x80));
 		write_u8(b, (uint8_t)tag);
 		write_u8(b, 0);
 		snprintf(name, sizeof name, "%s-%s", type->short_name, field->name);
