@@ -34,7 +34,7 @@ cd "$WORK/shell"
 . "$WORK/steps" >"$WORK/printed"
 eval "$of_library"
 for text in '"reference":"alpha/0"' '"state": "received"' '"repeated":1' '"kind": "received"' \
-	'"reference":"alpha/1"'; do
+	'"reference":"alpha/1"' '{"code":"not_arrived","nearest":["5CG8123ABC"]}'; do
 	grep -qF "$text" "$WORK/printed" || fail "no $text in: $(cat "$WORK/printed")"
 done
 says 5CG8123ABC pdftotext label.pdf -
