@@ -68,18 +68,6 @@ void admission_destroy(struct admission *self)
 	free(self);
 }
 
-bool admission_answer(struct admission *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_PETITION] = answer_admission_request,
-		[TRAC__REQUEST__BODY_INVITE] = answer_invite,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
-}
-
 /* The side of the authority: decides about petitions, appends admissions, and answers. */
 
 /* --- received petitions --- */

@@ -34,8 +34,12 @@ struct admission_dependencies {
 
 struct admission *admission_create(const struct admission_dependencies *d, struct fault *f);
 void admission_destroy(struct admission *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool admission_answer(struct admission *self, const Trac__Request *q, struct buffer *b);
+
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
+
+typedef void admission_handler(struct admission *self, const Trac__Request *q, struct buffer *b);
+admission_handler admission_answer_request;
+admission_handler admission_answer_invite;
 
 /* --- requests that a hub forwards --- */
 

@@ -417,7 +417,7 @@ static int withdraw(struct admission *self, const char *name, struct buffer *b, 
 	return 0;
 }
 
-void answer_admission_request(struct admission *self, const Trac__Request *asked, struct buffer *b)
+void admission_answer_request(struct admission *self, const Trac__Request *asked, struct buffer *b)
 {
 	const Trac__PetitionRequest *q = asked->petition;
 	const struct span request = { q->request.data, q->has_request ? q->request.len : 0 };

@@ -20,9 +20,6 @@ struct admission {
 	struct forwarding *forwarding;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct admission *self, const Trac__Request *q, struct buffer *b);
-
 /* Petitions accepted in one turn of the loop, in all and from one hub. The second limit keeps a
  * flooding hub from blocking others. Excess petitions are dropped; hubs repeat them. */
 #define COME_MAX 32
@@ -78,8 +75,6 @@ void forwarding_destroy(struct admission *self);
 /* Handles a relayed message. Ignores relayed messages about other
  * things than petitions. */
 void forwarding_receive(struct admission *self, uint32_t link, const struct gossip *g);
-/* Answers a PetitionRequest. */
-request_handler answer_admission_request;
 /* Checks that the authority would admit the member, directly or on this hub's petition. */
 int admission_check(const struct admission *self, const struct member *m, struct fault *f);
 /* Fails if another node waits under that name, or if this hub can keep no further petition. */
@@ -113,8 +108,6 @@ int applicants_open(struct admission *self, struct fault *f);
 /* Part of forwarding_create() and forwarding_destroy(). */
 int invitations_open(struct admission *self, struct fault *f);
 void invitations_close(struct admission *self);
-/* Answers an InviteRequest. */
-request_handler answer_invite;
 /* Answers a JoinRequest. Must not be called from a step of the core. */
 void invitations_answer(struct admission *self, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
 			struct span message);

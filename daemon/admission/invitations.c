@@ -437,7 +437,7 @@ static int compare_age(const void *a, const void *b)
 	return ((*x)->created_ms > (*y)->created_ms) - ((*x)->created_ms < (*y)->created_ms);
 }
 
-void answer_invite(struct admission *self, const Trac__Request *request, struct buffer *b)
+void admission_answer_invite(struct admission *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__InviteRequest *q = request->invite;
 	const struct invitations *all = self->forwarding->invitations;

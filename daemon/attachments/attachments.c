@@ -54,20 +54,6 @@ void attachments_destroy(struct attachments *self)
 	free(self);
 }
 
-bool attachments_answer(struct attachments *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_ATTACH] = answer_attach,
-		[TRAC__REQUEST__BODY_READ] = answer_read,
-		[TRAC__REQUEST__BODY_SHARE] = answer_share,
-		[TRAC__REQUEST__BODY_FETCH] = answer_fetch,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
-}
-
 /* Answers about attachments to the local socket. */
 
 /* Files in one answer: names and sizes take 5 kB. */
@@ -103,7 +89,8 @@ static int add_piece(struct attachments *self, const Trac__AttachRequest *q, str
 	return attachments_add(self, &name, q->size_bytes, q->offset, piece, f);
 }
 
-void answer_attach(struct attachments *self, const Trac__Request *request, struct buffer *b)
+void attachments_answer_attach(struct attachments *self, const Trac__Request *request,
+			       struct buffer *b)
 {
 	const Trac__AttachRequest *q = request->attach;
 	struct fault f = { 0 };
@@ -113,7 +100,8 @@ void answer_attach(struct attachments *self, const Trac__Request *request, struc
 		reply_done(b);
 }
 
-void answer_read(struct attachments *self, const Trac__Request *request, struct buffer *b)
+void attachments_answer_read(struct attachments *self, const Trac__Request *request,
+			     struct buffer *b)
 {
 	const Trac__ReadRequest *q = request->read;
 	Trac__Reply reply = TRAC__REPLY__INIT;
@@ -180,7 +168,8 @@ static void list_files(struct attachments *self, const Trac__ShareRequest *q, st
 	write_fetch(&body, b);
 }
 
-void answer_share(struct attachments *self, const Trac__Request *request, struct buffer *b)
+void attachments_answer_share(struct attachments *self, const Trac__Request *request,
+			      struct buffer *b)
 {
 	const Trac__ShareRequest *q = request->share;
 	Trac__FetchReply body = TRAC__FETCH_REPLY__INIT;

@@ -33,8 +33,16 @@ struct attachments_dependencies {
 
 struct attachments *attachments_create(const struct attachments_dependencies *d, struct fault *f);
 void attachments_destroy(struct attachments *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool attachments_answer(struct attachments *self, const Trac__Request *q, struct buffer *b);
+
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
+
+typedef void attachments_handler(struct attachments *self, const Trac__Request *q,
+				 struct buffer *b);
+attachments_handler attachments_answer_attach;
+attachments_handler attachments_answer_read;
+attachments_handler attachments_answer_share;
+/* Starts the transfer of a file from another member, or reports its progress. */
+attachments_handler attachments_answer_fetch;
 
 /* --- transfers by USB drive --- */
 

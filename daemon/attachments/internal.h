@@ -21,9 +21,6 @@ struct attachments {
 	struct transfers *transfers;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct attachments *self, const Trac__Request *q, struct buffer *b);
-
 /* Members that may request one file. The devices of one donor pass through a few workshops only. */
 #define ATTACHMENT_READERS_MAX 64
 
@@ -68,12 +65,6 @@ struct transfers {
 	uint8_t piece[LETTER_PIECE_MAX];
 	uint8_t sealed[LETTER_BYTES_MAX];
 };
-
-/* --- attachments.c --- */
-
-request_handler answer_attach;
-request_handler answer_read;
-request_handler answer_share;
 
 /* --- files.c --- */
 
@@ -124,8 +115,6 @@ void transfer_destroy(struct attachments *self);
  * things than files. */
 void transfer_receive(struct attachments *self, uint32_t link, const struct gossip *g,
 		      const struct member *from);
-/* Answers a FetchRequest: starts the transfer, or reports its progress. */
-request_handler answer_fetch;
 /* Stores the piece of a file that a relayed message has. */
 int transfer_store(struct attachments *self, const struct gossip *g, struct fault *f);
 /* Says why the owner does not send a file. Returns -1. */

@@ -447,7 +447,8 @@ static void write_progress(struct fetch *f, int64_t whole, struct buffer *b)
 	reply_write(&reply, b);
 }
 
-void answer_fetch(struct attachments *self, const Trac__Request *request, struct buffer *b)
+void attachments_answer_fetch(struct attachments *self, const Trac__Request *request,
+			      struct buffer *b)
 {
 	const Trac__FetchRequest *q = request->fetch;
 	const char *member = q->member ? q->member : "";

@@ -297,9 +297,8 @@ static int answer_part(struct indicators *self, const Trac__ExplainRequest *q,
 	return rc;
 }
 
-void answer_explain(struct indicators *self, const Trac__Request *request, struct buffer *b)
+static void explain(struct indicators *self, const Trac__ExplainRequest *q, struct buffer *b)
 {
-	const Trac__ExplainRequest *q = request->explain;
 	struct snapshot *then = NULL;
 	struct counted_place place = { .size = q->has_after ? q->after.len : 0 };
 	struct indicator_query asked;
@@ -335,4 +334,14 @@ void answer_explain(struct indicators *self, const Trac__Request *request, struc
 		return;
 refuse:
 	reply_refusal(&f, b);
+}
+
+void indicators_answer_explain(struct indicators *self, const Trac__Request *request,
+			       struct buffer *b)
+{
+	const Trac__ExplainRequest *q = request->explain;
+	const bool is_of_one_member = q->asked && q->asked->structure && q->asked->n_figure > 0;
+	explain(self, q, b);
+	if (self->own->keeps_own_scope && !q->here && !is_of_one_member)
+		indicators_discard_partial(self, b);
 }

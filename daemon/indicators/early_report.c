@@ -223,7 +223,8 @@ static int begin_work(struct indicators *self, const Trac__EarlyReportRequest *q
 	return 0;
 }
 
-void answer_early_report(struct indicators *self, const Trac__Request *request, struct buffer *b)
+void indicators_answer_early_report(struct indicators *self, const Trac__Request *request,
+				    struct buffer *b)
 {
 	const Trac__EarlyReportRequest *q = request->early_report;
 	struct early_report *early = &self->early;

@@ -103,22 +103,6 @@ void indicators_destroy(struct indicators *self)
 	free(self);
 }
 
-bool indicators_answer(struct indicators *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_INDICATORS] = answer_indicators,
-		[TRAC__REQUEST__BODY_EXPLAIN] = answer_explain,
-		[TRAC__REQUEST__BODY_DIFFERENCE] = answer_difference,
-		[TRAC__REQUEST__BODY_EXPOSURE] = answer_exposure,
-		[TRAC__REQUEST__BODY_RETIRE] = answer_retire,
-		[TRAC__REQUEST__BODY_EARLY_REPORT] = answer_early_report,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
-}
-
 /* Adds to the stock of the network what a member needs to ask another one for a device. */
 
 struct supplier {
@@ -180,7 +164,8 @@ static void count_log(struct txn *t, struct position at, Trac__ExposureReply *r)
 	}
 }
 
-void answer_exposure(struct indicators *self, const Trac__Request *request, struct buffer *b)
+void indicators_answer_exposure(struct indicators *self, const Trac__Request *request,
+				struct buffer *b)
 {
 	Trac__ExposureReply r = TRAC__EXPOSURE_REPLY__INIT;
 	uint64_t skip = request->exposure->skip;

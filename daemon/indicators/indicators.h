@@ -37,36 +37,31 @@ struct indicators_dependencies {
 
 struct indicators *indicators_create(const struct indicators_dependencies *d, struct fault *f);
 void indicators_destroy(struct indicators *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool indicators_answer(struct indicators *self, const Trac__Request *q, struct buffer *b);
 
-/* --- answers that the worker thread computes --- */
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
 
-struct indicator_result {
-	struct buffer bytes;
-	struct fault fault;    /* if it has a code, the bytes are not valid */
-	uint64_t members_size; /* of the member log by which it was counted */
-	int64_t work_us;
-};
-typedef void indicators_done(void *ctx, struct indicator_result *result);
+typedef void indicators_handler(struct indicators *self, const Trac__Request *q, struct buffer *b);
+/* Lists the devices behind an indicator, or the events of a period. */
+indicators_handler indicators_answer_explain;
+/* Lists what has changed between two snapshots, in parts. */
+indicators_handler indicators_answer_difference;
+/* Counts the household details that other members can read in this node's logs. */
+indicators_handler indicators_answer_exposure;
+indicators_handler indicators_answer_retire;
+indicators_handler indicators_answer_early_report;
 
-/* Returns true unless the node must add its own households, or must ask a hub. */
-bool indicators_use_worker(const struct indicators *self);
-/* Begins to make a packed Reply, or returns NULL. `asker` is NULL for trac. A workshop learns only
- * what the households of others add to the whole country. */
-struct indicator_task *indicators_begin(struct indicators *self, const Trac__IndicatorRequest *q,
-					const struct member *asker, indicators_done *done,
-					void *ctx, struct fault *f);
-/* Does the same for the facts of the dashboard (daemon/pages/facts.h). */
-struct indicator_task *indicators_begin_public(struct indicators *self, indicators_done *done,
-					       void *ctx, struct fault *f);
-/* Does the same for a snapshot. One of the present has the counters as they are during this
- * call. */
-struct indicator_task *indicators_begin_snapshot(struct indicators *self,
-						 const Trac__HorizonRequest *q,
-						 indicators_done *done, void *ctx, struct fault *f);
-/* Frees a task, and cancels it if done() was not called yet. NULL is ignored. */
-void indicators_end(struct indicator_task *task);
+/* --- handlers that may make their call pending --- */
+
+/* Evaluates indicators. A node that stores only some logs asks hubs for those of other members. A
+ * workshop that asks learns only what the households of others add to the whole country. */
+void indicators_start_evaluation(struct indicators *self, struct call *c);
+/* Answers a HorizonRequest. A snapshot of the present has the counters as they are now. */
+void indicators_start_snapshot(struct indicators *self, struct call *c);
+/* Always makes the call pending. It needs no request, and its reply has the facts of the dashboard
+ * (daemon/pages/facts.h) instead of a packed Reply. */
+void indicators_start_public(struct indicators *self, struct call *c);
+/* Refuses a request about the indicators of other members, whose logs this node lacks. */
+void indicators_refuse_without_logs(const struct indicators *self, struct buffer *b);
 
 /* --- monthly reports --- */
 

@@ -76,8 +76,6 @@ struct indicators {
 	struct revoked_reports revoked;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct indicators *self, const Trac__Request *q, struct buffer *b);
 struct snapshot;
 
 /* --- indicators.c --- */
@@ -85,14 +83,11 @@ struct snapshot;
 /* Lists the workshops whose logs this node holds. Without memory, the list stays empty. */
 void suppliers_list(const struct indicators *self, struct txn *t, Trac__IndicatorReply *reply);
 void suppliers_clear(Trac__IndicatorReply *reply);
-/* What has left all the same. */
-request_handler answer_exposure;
 
 /* --- answers.c --- */
 
 int asked_read(const struct indicators *self, const Trac__IndicatorRequest *q,
 	       struct indicator_query *out, struct fault *f);
-request_handler answer_explain;
 
 /* --- tasks.c --- */
 
@@ -101,8 +96,7 @@ struct indicator_task {
 	struct indicators *indicators;
 	struct read_task read;
 	int (*work)(struct indicator_task *task, struct ledger *ledger);
-	indicators_done *done;
-	void *ctx;
+	struct call *call;
 	struct counters_source source;
 	struct indicator_query query;
 	struct snapshot *snapshot; /* NULL for the present */
@@ -113,10 +107,15 @@ struct indicator_task {
 	struct job copy;
 	uint64_t entries_left;
 	struct buffer households_text;
-	struct indicator_result result;
+	struct fault fault;
 };
 
-request_handler answer_indicators;
+/* --- hubs.c --- */
+
+/* Replaces the local reply of a node that stores only some logs by the reply of a hub. */
+void indicators_ask_hubs(struct indicators *self, struct call *c);
+/* Replaces such a local reply by a refusal, unless it already refuses an invalid request. */
+void indicators_discard_partial(const struct indicators *self, struct buffer *reply);
 
 /* --- snapshot.c --- */
 
@@ -148,8 +147,6 @@ void snapshot_cancel_copy(struct indicators *self);
 int snapshot_prepare_reply(struct indicator_task *task, const Trac__HorizonRequest *q,
 			   struct fault *f);
 int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger);
-/* Lists what changed between two horizons, in parts. */
-request_handler answer_difference;
 
 /* --- own_counters.c --- */
 
@@ -220,13 +217,11 @@ void early_report_verify(struct indicators *self);
 /* Begins this month's early report, unless it exists. Returns 0 if it exists or none is needed, 1
  * if the caller must ask again, and -1 if the node cannot report. */
 int early_report_write(struct indicators *self, struct fault *f);
-request_handler answer_early_report;
 
 /* --- retirement.c --- */
 
 int retirement_create(struct indicators *self, struct fault *f);
 void retirement_destroy(struct indicators *self);
-request_handler answer_retire;
 
 /* --- revoked_reports.c --- */
 

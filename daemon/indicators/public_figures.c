@@ -500,7 +500,7 @@ static int take_workshops(const struct indicators *self, struct txn *t, struct f
 int public_facts_prepare(struct indicator_task *task)
 {
 	return kept_read(task->indicators, households_last(task->source.now_ms), &task->published,
-			 &task->result.fault);
+			 &task->fault);
 }
 
 int public_facts_write(struct indicator_task *task, struct ledger *ledger)
@@ -508,7 +508,7 @@ int public_facts_write(struct indicator_task *task, struct ledger *ledger)
 	const struct counters_source *s = &task->source;
 	const struct member *me = registry_by_name(s->registry, ledger_settings(ledger)->member);
 	const uint64_t lack = cells_lack(ledger_index(ledger), s->logs);
-	struct fault *f = &task->result.fault;
+	struct fault *f = &task->fault;
 	struct facts_figures g = {
 		.made_ms = s->now_ms,
 		.own = ledger_own_log(ledger)->keeps_own_scope,
@@ -521,7 +521,7 @@ int public_facts_write(struct indicator_task *task, struct ledger *ledger)
 			       ? -1
 			       : take_workshops(task->indicators, s->logs, &g, f);
 	if (rc == 0)
-		facts_figures_write(&g, &task->result.bytes);
+		facts_figures_write(&g, &task->call->reply);
 	facts_figures_clear(&g);
 	return rc;
 }

@@ -158,7 +158,8 @@ static const struct member *find_workshop(const struct indicators *self, const c
 	return m;
 }
 
-void answer_retire(struct indicators *self, const Trac__Request *request, struct buffer *b)
+void indicators_answer_retire(struct indicators *self, const Trac__Request *request,
+			      struct buffer *b)
 {
 	const Trac__RetireRequest *q = request->retire;
 	const struct retirement *r = self->retirement;

@@ -507,7 +507,7 @@ int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger)
 	const struct buffer *households = &task->households_text;
 	struct reporting who = { .row_count = 0 };
 	struct buffer text = { .max = HORIZON_BYTES_MAX };
-	const int rc = task->query.by_count ? reporting_read(&who, task, &task->result.fault) : 0;
+	const int rc = task->query.by_count ? reporting_read(&who, task, &task->fault) : 0;
 	horizon_write(&task->snapshot->text, &text);
 	r.has_households = households->used > 0;
 	r.households = (ProtobufCBinaryData){ households->used, households->data };
@@ -519,7 +519,7 @@ int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger)
 	r.n_reporting = who.row_count;
 	r.reporting = who.pointer;
 	if (rc == 0)
-		reply_body(TRAC__REPLY__BODY_HORIZON, &r, &task->result.bytes);
+		reply_body(TRAC__REPLY__BODY_HORIZON, &r, &task->call->reply);
 	free(who.row);
 	free(who.pointer);
 	buffer_clear(&text);
@@ -700,7 +700,8 @@ static int write_difference(const struct difference *d, struct devices *all, str
 	return 0;
 }
 
-void answer_difference(struct indicators *self, const Trac__Request *request, struct buffer *b)
+void indicators_answer_difference(struct indicators *self, const Trac__Request *request,
+				  struct buffer *b)
 {
 	const Trac__DifferenceRequest *q = request->difference;
 	struct devices all = { .count = 0 };

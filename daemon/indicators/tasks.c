@@ -100,7 +100,7 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 	const struct indicator_query *q = &task->query;
 	Trac__IndicatorReply r = TRAC__INDICATOR_REPLY__INIT;
 	struct buffer backlog = { .max = HOUSEHOLDS_BYTES_MAX };
-	struct fault *f = &task->result.fault;
+	struct fault *f = &task->fault;
 	struct evaluation e;
 	struct arena *memory = arena_create(ARENA_FIRST, SIZE_MAX);
 	if (!memory)
@@ -130,7 +130,7 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 	r.has_backlog = task->snapshot != NULL;
 	r.backlog = (ProtobufCBinaryData){ backlog.used, backlog.data };
 	if (rc == 0)
-		reply_body(TRAC__REPLY__BODY_INDICATORS, &r, &task->result.bytes);
+		reply_body(TRAC__REPLY__BODY_INDICATORS, &r, &task->call->reply);
 	suppliers_clear(&r);
 	buffer_clear(&backlog);
 	arena_destroy(memory);
@@ -154,7 +154,7 @@ static void prepare(void *ctx, struct txn *t)
 	struct indicator_task *task = ctx;
 	const struct indicators *self = task->indicators;
 	task->source.logs = t;
-	task->result.members_size = registry_size(self->registry);
+	task->call->members_size = registry_size(self->registry);
 	if (task->snapshot)
 		return;
 	task->source.counters = t;
@@ -163,7 +163,7 @@ static void prepare(void *ctx, struct txn *t)
 	if (task->work == public_facts_write) /* The pages state how many entries they lack. */
 		public_facts_prepare(task);
 	else
-		task->result.fault = self->counting;
+		task->fault = self->counting;
 }
 
 static void work(void *ctx, struct ledger *ledger, struct txn *t)
@@ -171,43 +171,42 @@ static void work(void *ctx, struct ledger *ledger, struct txn *t)
 	struct indicator_task *task = ctx;
 	const int64_t began_us = clock_work_us();
 	(void)t;
-	if (!task->result.fault.code)
+	if (!task->fault.code)
 		task->work(task, ledger);
-	task->result.work_us = clock_work_us() - began_us;
+	task->call->work_us = clock_work_us() - began_us;
 }
 
 static void finish(void *ctx, const struct fault *failure)
 {
 	struct indicator_task *task = ctx;
+	struct call *c = task->call;
 	if (failure)
-		task->result.fault = *failure;
-	task->done(task->ctx, &task->result);
+		task->fault = *failure;
+	if (task->fault.code) {
+		call_finish(c, &task->fault);
+		return;
+	}
+	if (task->work == write_reply && !c->asker)
+		query_append_contact(task->indicators->queries, &c->reply);
+	call_finish(c, NULL);
 }
 
-static struct indicator_task *task_create(struct indicators *self, indicators_done *done, void *ctx,
-					  struct fault *f)
+static struct indicator_task *task_create(struct indicators *self, struct call *c)
 {
 	struct indicator_task *task = malloc(sizeof *task);
-	if (!task) {
-		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
-		return NULL;
-	}
 	*task = (struct indicator_task){
 		.indicators = self,
 		.read = { count_entries, prepare, work, finish, .ctx = task },
 		.work = write_reply,
-		.done = done,
-		.ctx = ctx,
+		.call = c,
 		.is_workshop = own_counters_are_used(self),
-		.result.bytes.max = BUNDLE_WIDE_BYTES_MAX,
 	};
 	return task;
 }
 
-void indicators_end(struct indicator_task *task)
+static void task_destroy(void *work)
 {
-	if (!task)
-		return;
+	struct indicator_task *task = work;
 	ledger_cancel_read(task->indicators->ledger, &task->read);
 	job_cancel(&task->copy);
 	if (task->snapshot) {
@@ -216,8 +215,16 @@ void indicators_end(struct indicator_task *task)
 	}
 	buffer_clear(&task->households_text);
 	households_clear(&task->published);
-	buffer_clear(&task->result.bytes);
 	free(task);
+}
+
+static const struct call_work task_type = { .destroy = task_destroy };
+
+/* Ends a task that was not queued, and replies with its error. */
+static void refuse(struct indicator_task *task)
+{
+	reply_refusal(&task->fault, &task->call->reply);
+	task_destroy(task);
 }
 
 static void use_snapshot(struct indicator_task *task, struct snapshot *h)
@@ -246,46 +253,75 @@ static int read_request(struct indicator_task *task, const Trac__IndicatorReques
 	return task->source.counters ? 0 : -1;
 }
 
-bool indicators_use_worker(const struct indicators *self)
+static void queue_evaluation(struct indicators *self, struct call *c)
 {
-	return !own_counters_are_used(self) && !self->own->keeps_own_scope;
-}
-
-struct indicator_task *indicators_begin(struct indicators *self, const Trac__IndicatorRequest *q,
-					const struct member *asker, indicators_done *done,
-					void *ctx, struct fault *f)
-{
-	struct indicator_task *task = task_create(self, done, ctx, f);
-	if (!task || read_request(task, q, f) < 0) {
-		indicators_end(task);
-		return NULL;
+	struct indicator_task *task = task_create(self, c);
+	if (read_request(task, c->request->indicators, &task->fault) < 0) {
+		refuse(task);
+		return;
 	}
-	task->query.omits_awaited = asker != NULL;
+	task->query.omits_awaited = c->asker != NULL;
 	/* Even a national sum can be that of one other workshop, or of one household. */
-	if (asker && asker->role == TRAC__ROLE__WORKSHOP) {
-		memcpy(task->asker, asker->name, sizeof task->asker);
+	if (c->asker && c->asker->role == TRAC__ROLE__WORKSHOP) {
+		memcpy(task->asker, c->asker->name, sizeof task->asker);
 		task->query.cells.stated_by = task->asker;
 	}
 	ledger_queue_read(self->ledger, &task->read);
-	return task;
+	call_defer(c, &task_type, task);
 }
 
-struct indicator_task *indicators_begin_public(struct indicators *self, indicators_done *done,
-					       void *ctx, struct fault *f)
+/* A workshop adds its own households, and only the event loop may read the private database. */
+static void evaluate_in_loop(struct indicators *self, struct call *c)
 {
-	struct indicator_task *task = task_create(self, done, ctx, f);
-	if (task) {
-		task->work = public_facts_write;
-		ledger_queue_read(self->ledger, &task->read);
+	struct indicator_task *task = task_create(self, c);
+	struct tally households = { 0 };
+	struct fault f = { 0 };
+	struct txn *t = NULL;
+	const bool is_valid = read_request(task, c->request->indicators, &f) == 0;
+	if (is_valid && task->snapshot)
+		t = txn_begin(self->store, false, &f);
+	else if (is_valid && ledger_count_now(self->ledger, &f) == 0)
+		t = own_counters_begin(self, &task->query.cells, &households, &f);
+	if (t) {
+		prepare(task, t);
+		task->source.changes = &households;
 	}
-	return task;
+	if (!t)
+		reply_refusal(&f, &c->reply);
+	else if (write_reply(task, self->ledger) < 0)
+		reply_refusal(&task->fault, &c->reply);
+	txn_abort(t);
+	tally_clear(&households);
+	task_destroy(task);
+}
+
+void indicators_start_evaluation(struct indicators *self, struct call *c)
+{
+	const bool has_all_logs = !self->own->keeps_own_scope;
+	if (c->asker || (has_all_logs && !own_counters_are_used(self))) {
+		queue_evaluation(self, c);
+		return;
+	}
+	evaluate_in_loop(self, c);
+	if (has_all_logs)
+		query_append_contact(self->queries, &c->reply);
+	else if (!c->request->indicators->structure)
+		indicators_ask_hubs(self, c);
+}
+
+void indicators_start_public(struct indicators *self, struct call *c)
+{
+	struct indicator_task *task = task_create(self, c);
+	task->work = public_facts_write;
+	ledger_queue_read(self->ledger, &task->read);
+	call_defer(c, &task_type, task);
 }
 
 /* Copies a slice, and passes the task to the worker when the copy is complete. */
 static void on_copy(void *ctx)
 {
 	struct indicator_task *task = ctx;
-	struct fault *f = &task->result.fault;
+	struct fault *f = &task->fault;
 	const int rc = snapshot_copy(task->snapshot, f);
 	if (rc == 0 && task->query.by_count)
 		task->source.counters = snapshot_begin(task->snapshot, f);
@@ -297,48 +333,19 @@ static void on_copy(void *ctx)
 		ledger_queue_read(task->indicators->ledger, &task->read);
 }
 
-struct indicator_task *indicators_begin_snapshot(struct indicators *self,
-						 const Trac__HorizonRequest *q,
-						 indicators_done *done, void *ctx, struct fault *f)
+void indicators_start_snapshot(struct indicators *self, struct call *c)
 {
-	struct indicator_task *task = task_create(self, done, ctx, f);
-	struct snapshot *h = task ? snapshot_request(self, q, f) : NULL;
+	const Trac__HorizonRequest *q = c->request->horizon;
+	struct indicator_task *task = task_create(self, c);
+	struct snapshot *h = snapshot_request(self, q, &task->fault);
 	if (h)
 		use_snapshot(task, h);
-	if (!h || snapshot_prepare_reply(task, q, f) < 0) {
-		indicators_end(task);
-		return NULL;
+	if (!h || snapshot_prepare_reply(task, q, &task->fault) < 0) {
+		refuse(task);
+		return;
 	}
 	task->work = snapshot_write_reply;
 	job_init(&task->copy, self->runtime, "copy the counters", on_copy, task);
 	job_schedule(&task->copy, 0);
-	return task;
-}
-
-/* A workshop answers in the event loop, which alone may read its private database. */
-void answer_indicators(struct indicators *self, const Trac__Request *q, struct buffer *b)
-{
-	struct tally households = { 0 };
-	struct fault f = { 0 };
-	struct txn *t = NULL;
-	struct indicator_task *task = task_create(self, NULL, NULL, &f);
-	const bool is_valid = task && read_request(task, q->indicators, &f) == 0;
-	if (is_valid && task->snapshot)
-		t = txn_begin(self->store, false, &f);
-	else if (is_valid && ledger_count_now(self->ledger, &f) == 0)
-		t = own_counters_begin(self, &task->query.cells, &households, &f);
-	if (t) {
-		prepare(task, t);
-		task->source.changes = &households;
-	}
-	if (t && write_reply(task, self->ledger) == 0) {
-		buffer_reset(b);
-		write_bytes(b, task->result.bytes.data, task->result.bytes.used);
-		b->failed |= task->result.bytes.failed;
-	} else {
-		reply_refusal(t ? &task->result.fault : &f, b);
-	}
-	txn_abort(t);
-	tally_clear(&households);
-	indicators_end(task);
+	call_defer(c, &task_type, task);
 }

@@ -25,9 +25,6 @@ struct partners {
 	struct pruned *pruned;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct partners *self, const Trac__Request *q, struct buffer *b);
-
 /* --- search.c --- */
 
 int search_create(struct partners *self, struct fault *f);
@@ -41,18 +38,12 @@ void partners_news(struct partners *self);
 /* The figures are up to date, and with them who recorded something about whose devices: a hub tells
  * workshops that have new partners. */
 void partners_counted(struct partners *self);
-/* At a hub: who recorded something about devices of the asker. */
-request_handler answer_partners;
 /* A USB drive has brought an answer. Ignores one that is for no question of this node. */
 void partners_import_answer(struct partners *self, const struct gossip *answer);
 
 /* --- pruning.c --- */
 
-/* Begins to ask hubs, or tells how far they are. */
-request_handler answer_pruning;
 void pruning_destroy(struct partners *self);
-/* At a hub: shows entries. */
-request_handler answer_show;
 /* Looks at what lies in store/aside/, once a day and when two hubs are linked. */
 void pruned_check(struct partners *self);
 void pruned_destroy(struct partners *self);

@@ -88,16 +88,3 @@ void partners_reload(struct partners *self)
 	partners_start(self);
 	listings_soon(self);
 }
-
-bool partners_answer(struct partners *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_SHOW] = answer_show,
-		[TRAC__REQUEST__BODY_SPARE] = answer_pruning,
-		[TRAC__REQUEST__BODY_PARTNERS] = answer_partners,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
-}

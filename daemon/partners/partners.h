@@ -37,8 +37,6 @@ struct partners_dependencies {
 
 struct partners *partners_create(const struct partners_dependencies *d, struct fault *f);
 void partners_destroy(struct partners *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool partners_answer(struct partners *self, const Trac__Request *q, struct buffer *b);
 /* Applies new settings. */
 void partners_reload(struct partners *self);
 
@@ -47,6 +45,16 @@ const Trac__Listing *partners_find_listing(const struct partners *self, const st
 /* Stores the listing of the member that asks, and replies with those that it lacks. */
 void partners_exchange_listings(struct partners *self, const Trac__ListingsRequest *q,
 				const struct member *asker, struct buffer *b);
+
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
+
+typedef void partners_handler(struct partners *self, const Trac__Request *q, struct buffer *b);
+/* Begins to ask hubs whether they store the logs to be dropped, or reports the progress. */
+partners_handler partners_answer_pruning;
+/* At a hub: names the members that have recorded events about the asker's devices. */
+partners_handler partners_answer_names;
+/* At a hub: returns the requested entries. */
+partners_handler partners_answer_show;
 
 /* --- by USB drive --- */
 

@@ -138,7 +138,7 @@ static bool is_sound(const Trac__ShowRequest *q)
 	       && entries <= SHOW_ENTRIES_MAX;
 }
 
-void answer_show(struct partners *self, const Trac__Request *request, struct buffer *b)
+void partners_answer_show(struct partners *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__ShowRequest *q = request->show;
 	struct answering *a = calloc(1, sizeof *a);
@@ -495,7 +495,7 @@ static int begin_idle(struct partners *self, struct fault *f)
 	return s->showing ? 0 : fault_set(f, FAULT_FULL, "not enough memory to ask hubs");
 }
 
-void answer_pruning(struct partners *self, const Trac__Request *q, struct buffer *b)
+void partners_answer_pruning(struct partners *self, const Trac__Request *q, struct buffer *b)
 {
 	Trac__SpareReply body = TRAC__SPARE_REPLY__INIT;
 	struct fault f = { 0 };

@@ -42,7 +42,10 @@
 
 struct partner_search {
 	struct job due;
-	struct joining *joining;       /* hubs are being asked; NULL: no */
+	struct call call;      /* This is pending while hubs are being asked. */
+	Trac__Request request; /* It belongs to the call, like the next two members. */
+	Trac__LookupRequest lookup;
+	struct values devices;
 	uint64_t reached;              /* own entries below are done, once the answer is there */
 	bool soon;                     /* the timer is set for new entries */
 	bool news;                     /* a hub says that there are new partners */
@@ -60,7 +63,8 @@ static void look_in(struct partners *self, int seconds)
 
 void partners_soon(struct partners *self)
 {
-	if (!self->own->keeps_own_scope || self->search->joining || self->search->soon)
+	if (!self->own->keeps_own_scope || call_is_pending(&self->search->call)
+	    || self->search->soon)
 		return;
 	self->search->soon = true;
 	look_in(self, SOON_S);
@@ -143,16 +147,17 @@ static void partners_done(struct partners *self, uint64_t reached)
 	ledger_commit_soon(self->ledger);
 }
 
-/* Who answered has told the scope which members are partners (daemon/query/joined.c). */
-static void on_joined(void *ctx, struct buffer *reply)
+/* The lookup has already added the authors in the hubs' answers to this node's partners. */
+static void on_looked_up(void *ctx, const struct fault *error)
 {
 	struct partners *self = ctx;
+	struct buffer *reply = &self->search->call.reply;
+	const struct span bytes = { reply->data, reply->used };
 	struct fault f;
-	Trac__Reply *r = unpack(&trac__reply__descriptor, (struct span){ reply->data, reply->used },
-				UNPACK_STRICT, &f);
+	Trac__Reply *r = error ? NULL : unpack(&trac__reply__descriptor, bytes, UNPACK_STRICT, &f);
 	const bool answered = r && r->asked && r->asked->n_hub > 0;
 	unpack_free(r);
-	self->search->joining = NULL;
+	buffer_clear(reply);
 	if (!answered)
 		self->search->vain_ms = 0;
 	if (answered)
@@ -160,25 +165,32 @@ static void on_joined(void *ctx, struct buffer *reply)
 	look_in(self, answered ? SOON_S : AGAIN_S);
 }
 
-static void ask_for(struct partners *self, const struct values *v)
+/* Takes over the identifiers, and leaves the list empty. */
+static void look_up_devices(struct partners *self, struct values *devices)
 {
-	Trac__Request request = TRAC__REQUEST__INIT;
-	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
-	struct buffer held;
-	lookup.has_scope = true;
-	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
-	lookup.n_device = v->count;
-	lookup.device = v->value;
-	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
-	request.lookup = &lookup;
-	buffer_init(&held, BUNDLE_WIDE_BYTES_MAX);
-	query_answer(self->queries, &request, &held);
-	self->search->joining = query_ask_hubs(self->queries, &request,
-					       (struct span){ held.data, held.used }, on_joined,
-					       self);
-	buffer_clear(&held);
-	if (!self->search->joining)
+	struct partner_search *s = self->search;
+	values_clear(&s->devices);
+	s->devices = *devices;
+	*devices = (struct values){ 0 };
+	trac__lookup_request__init(&s->lookup);
+	s->lookup.has_scope = true;
+	s->lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
+	s->lookup.n_device = s->devices.count;
+	s->lookup.device = s->devices.value;
+	trac__request__init(&s->request);
+	s->request.body_case = TRAC__REQUEST__BODY_LOOKUP;
+	s->request.lookup = &s->lookup;
+	s->call = (struct call){
+		.request = &s->request,
+		.reply.max = BUNDLE_WIDE_BYTES_MAX,
+		.done = on_looked_up,
+		.ctx = self,
+	};
+	query_start_lookup(self->queries, &s->call);
+	if (!call_is_pending(&s->call)) {
+		buffer_clear(&s->call.reply);
 		look_in(self, AGAIN_S);
+	}
 }
 
 /* --- who recorded something later --- */
@@ -246,8 +258,8 @@ static void on_named(void *ctx, const struct hub_answer *told, unsigned count)
 		if (r && r->body_case == TRAC__REPLY__BODY_PARTNERS)
 			take_names(self, r->partners, &v);
 	}
-	if (v.count > 0 && !self->search->joining)
-		ask_for(self, &v);
+	if (v.count > 0 && !call_is_pending(&self->search->call))
+		look_up_devices(self, &v);
 	values_clear(&v);
 }
 
@@ -327,7 +339,7 @@ static void visit_authors(const struct registry *r, struct txn *t, const struct 
 	}
 }
 
-void answer_partners(struct partners *self, const Trac__Request *request, struct buffer *b)
+void partners_answer_names(struct partners *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__PartnersRequest *q = request->partners;
 	const struct registry *r = self->registry;
@@ -422,13 +434,13 @@ static void on_due(void *ctx)
 		look_in(self, AGAIN_S);
 		return;
 	}
-	if (self->search->joining) /* its end sets the timer */
+	if (call_is_pending(&self->search->call)) /* its end sets the timer */
 		return;
 	from = partners_reached(self);
 	partners_gather(self, DEVICES_MAX, from, &to, &v);
 	self->search->reached = to;
 	if (v.count > 0) {
-		ask_for(self, &v);
+		look_up_devices(self, &v);
 	} else if (to != from) {
 		partners_done(self, to);
 		look_in(self, SOON_S);
@@ -458,7 +470,9 @@ void search_destroy(struct partners *self)
 {
 	if (!self->search)
 		return;
-	query_cancel_hubs(self->search->joining);
+	call_cancel(&self->search->call);
+	buffer_clear(&self->search->call.reply);
+	values_clear(&self->search->devices);
 	job_cancel(&self->search->due);
 	free(self->search);
 	self->search = NULL;

@@ -444,7 +444,7 @@ static int commit_new(struct privacy *self, uint8_t token[TOKEN_SIZE], struct ti
 	return receipt_write(self, t->event, token, f);
 }
 
-void answer_commit(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_commit(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__CommitRequest *q = request->commit;
 	Trac__CommitReply body = TRAC__COMMIT_REPLY__INIT;
@@ -494,7 +494,7 @@ static int let_go(struct privacy *self, const uint8_t token[TOKEN_SIZE], struct 
 	return count > 0 ? copies_remove_before(self->settings->home, f) : 0;
 }
 
-void answer_forget(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_forget(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__ForgetRequest *q = request->forget;
 	Trac__ForgetReply body = TRAC__FORGET_REPLY__INIT;

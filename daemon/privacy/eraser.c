@@ -665,7 +665,7 @@ static int eraser_follow(struct privacy *self, const Trac__EraseRequest *q, stru
 	return eraser_begin(self, q, f);
 }
 
-void answer_erase(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_erase(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__EraseRequest *q = request->erase;
 	struct fault f = { 0 };

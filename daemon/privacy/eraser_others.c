@@ -577,7 +577,7 @@ static int check_request(const struct privacy *self, const Trac__ConfirmRequest 
 	return 0;
 }
 
-void answer_confirm(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_confirm(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	struct fault f = { 0 };
 	struct confirming w = { .privacy = self, .q = request->confirm, .f = &f };
@@ -658,7 +658,7 @@ static void write_holders(struct privacy *self, struct txn *t, const Trac__Holde
 	free(pointer);
 }
 
-void answer_holders(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_holders(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__HoldersRequest *q = request->holders;
 	struct fault f = { 0 };
@@ -783,7 +783,7 @@ static void read_own(struct saying *w, uint64_t *index, Trac__SayersReply *body,
 	body->index = *index;
 }
 
-void answer_sayers(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_sayers(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__SayersRequest *q = request->sayers;
 	Trac__SayersReply body = TRAC__SAYERS_REPLY__INIT;
@@ -853,7 +853,7 @@ static int64_t erased_ms(struct txn *t, uint32_t log, uint64_t copy)
 	return ms;
 }
 
-void answer_gaps(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_gaps(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__GapsRequest *q = request->gaps;
 	Trac__GapsReply body = TRAC__GAPS_REPLY__INIT;

@@ -32,8 +32,6 @@ struct privacy {
 	} replay;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct privacy *self, const Trac__Request *q, struct buffer *b);
 struct renamed_link;
 
 struct renamed {
@@ -51,21 +49,10 @@ struct tied {
 
 /* --- eraser.c --- */
 
-/* Erases a name from this node's log. */
-request_handler answer_erase;
 void eraser_destroy(struct privacy *self);
 /* Redacts the texts of a standalone log whose alias passes the test. */
 typedef bool removed_test(void *ctx, const char *alias);
 int eraser_repeat(struct privacy *self, removed_test *is_removed, void *ctx, struct fault *f);
-
-/* --- eraser_others.c --- */
-
-/* What this node says when others erase a name: whether entries may be emptied, who may still have
- * them, what is gone from an old proof, who else says the name. */
-request_handler answer_confirm;
-request_handler answer_holders;
-request_handler answer_gaps;
-request_handler answer_sayers;
 
 /* --- copies.c --- */
 
@@ -105,12 +92,6 @@ void purge_continue(struct privacy *self);
 /* Call it regularly, and after a removal. It is cheap if nothing has changed. No transaction may be
  * open. */
 void replay_reconcile(struct privacy *self);
-request_handler answer_log_removals;
-
-/* --- recipients.c --- */
-
-/* What stays here of events about households. */
-request_handler answer_recipients;
 
 /* --- commitments.c --- */
 
@@ -127,8 +108,5 @@ int commitments_list(const struct privacy *self, const uint8_t token[TOKEN_SIZE]
 		     unsigned room, struct fault *f);
 /* Destroys the keys of a token. Returns their number, or -1. */
 int commitments_forget(struct privacy *self, const uint8_t token[TOKEN_SIZE], struct fault *f);
-/* Beneficiaries and their events. */
-request_handler answer_commit;
-request_handler answer_forget;
 
 #endif

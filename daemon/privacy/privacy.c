@@ -77,25 +77,6 @@ void privacy_destroy(struct privacy *self)
 	free(self);
 }
 
-bool privacy_answer(struct privacy *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_ERASE] = answer_erase,
-		[TRAC__REQUEST__BODY_CONFIRM] = answer_confirm,
-		[TRAC__REQUEST__BODY_HOLDERS] = answer_holders,
-		[TRAC__REQUEST__BODY_SAYERS] = answer_sayers,
-		[TRAC__REQUEST__BODY_GAPS] = answer_gaps,
-		[TRAC__REQUEST__BODY_RECIPIENTS] = answer_recipients,
-		[TRAC__REQUEST__BODY_COMMIT] = answer_commit,
-		[TRAC__REQUEST__BODY_FORGET] = answer_forget,
-		[TRAC__REQUEST__BODY_LOG_REMOVALS] = answer_log_removals,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
-}
-
 /* Compares the events that came back from peers after a restore with the private database. */
 
 /* Numbers of events. */

@@ -38,9 +38,26 @@ struct privacy_dependencies {
 
 struct privacy *privacy_create(const struct privacy_dependencies *d, struct fault *f);
 void privacy_destroy(struct privacy *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool privacy_answer(struct privacy *self, const Trac__Request *q, struct buffer *b);
 /* Raises one alert, once the log has come back, if a restore has lost private data. */
 void privacy_report_restore_losses(struct privacy *self);
+
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
+
+typedef void privacy_handler(struct privacy *self, const Trac__Request *q, struct buffer *b);
+/* Erases a name from this node's log. */
+privacy_handler privacy_answer_erase;
+/* These four serve an erasure elsewhere. They report whether entries may be redacted, which nodes
+ * may still store them, what was redacted from an old proof, and which other logs have the name. */
+privacy_handler privacy_answer_confirm;
+privacy_handler privacy_answer_holders;
+privacy_handler privacy_answer_gaps;
+privacy_handler privacy_answer_sayers;
+/* Reads or changes the private details of hand-overs. */
+privacy_handler privacy_answer_recipients;
+/* These two link a beneficiary to events, and destroy the keys of that link. */
+privacy_handler privacy_answer_commit;
+privacy_handler privacy_answer_forget;
+/* Records the removals from the private database in the log. */
+privacy_handler privacy_answer_log_removals;
 
 #endif

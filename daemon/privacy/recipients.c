@@ -228,7 +228,7 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 	return privatedb_commit(a->privacy->privatedb, rc, f);
 }
 
-void answer_recipients(struct privacy *self, const Trac__Request *request, struct buffer *b)
+void privacy_answer_recipients(struct privacy *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__RecipientsRequest *q = request->recipients;
 	struct asked a = { .privacy = self, .request = q };

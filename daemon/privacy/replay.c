@@ -318,7 +318,7 @@ void replay_reconcile(struct privacy *self)
 		job_schedule(&self->replay.retry, 1000);
 }
 
-void answer_log_removals(struct privacy *self, const Trac__Request *q, struct buffer *b)
+void privacy_answer_log_removals(struct privacy *self, const Trac__Request *q, struct buffer *b)
 {
 	(void)q;
 	replay_reconcile(self);

@@ -1,4 +1,4 @@
-/* Signs attestations for other members (proto/bundle/attestation.h). */
+/* Signs attestations (proto/bundle/attestation.h) for other members, and collects those of hubs. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -137,15 +137,13 @@ static int list_entries(struct queries *self, struct txn *t, const struct found 
 /* True if workshops may have sent entries to another hub, and none can pass them on. */
 static bool is_cut_off(const struct queries *self)
 {
-	uint32_t link;
 	bool has_other_hub = false;
 	for (unsigned i = 0; i < registry_count(self->registry); i++) {
 		const struct member *m = registry_member(self->registry, i);
 		has_other_hub |= m->role == TRAC__ROLE__HUB && member_may_link(m)
 				 && strcmp(m->name, self->settings->member) != 0;
 	}
-	return has_other_hub
-	       && gossip_list_servers(replication_gossip(self->replication), &link, 1) == 0;
+	return has_other_hub && !query_has_server(self);
 }
 
 static bool is_catching_up(const struct queries *self)
@@ -163,26 +161,39 @@ static bool awaits_members(const struct queries *self)
 	return d.verdict != GOSSIP_SIGN_NOW;
 }
 
-void query_prepare_attestation(const struct queries *self, struct attesting *a)
+/* The work of a call for which this node signs an attestation. */
+struct attesting {
+	struct queries *queries;
+	struct call *call;
+	struct read_task task;
+	struct attestation attestation;
+	bool can_attest, is_catching_up;
+	bool is_unable; /* Asking again would not help. */
+	struct fault fault;
+};
+
+static void prepare(void *ctx, struct txn *t)
 {
+	struct attesting *a = ctx;
+	const struct queries *self = a->queries;
 	struct fault f;
 	const bool has_time = runtime_check_clock(self->runtime, &f) == 0;
 	const bool is_in_doubt = awaits_members(self);
-	*a = (struct attesting){
-		.can_attest = has_time && !is_in_doubt && ledger_is_admitted(self->ledger),
-		.is_unable = is_in_doubt || (!has_time && f.code != FAULT_BUSY),
-		.is_catching_up = is_catching_up(self),
-	};
+	(void)t;
+	a->can_attest = has_time && !is_in_doubt && ledger_is_admitted(self->ledger);
+	a->is_unable = is_in_doubt || (!has_time && f.code != FAULT_BUSY);
+	a->is_catching_up = is_catching_up(self);
 	a->attestation.time_s = clock_wall_ms() / 1000;
 	a->attestation.is_lagging = is_cut_off(self) || a->is_catching_up;
 	snprintf(a->attestation.hub, sizeof a->attestation.hub, "%s/%s", self->settings->network,
 		 self->settings->member);
+	a->call->members_size = registry_size(self->registry);
 }
 
-void query_list_attestation(const struct queries *self, struct ledger *snapshot, struct txn *t,
-			    const Trac__AttestRequest *q, struct attesting *a)
+static void fill_attestation(struct attesting *a, struct ledger *snapshot, struct txn *t)
 {
-	struct queries view = query_view(self, snapshot);
+	const Trac__AttestRequest *q = a->call->request->attest;
+	struct queries view = query_view(a->queries, snapshot);
 	a->can_attest = a->can_attest && is_up_to_date(t, q);
 	if (!a->can_attest)
 		return;
@@ -196,31 +207,105 @@ void query_list_attestation(const struct queries *self, struct ledger *snapshot,
 	free(seeds.at);
 }
 
-void query_sign_attestation(const struct queries *self, struct attesting *a, struct buffer *b)
+static void work(void *ctx, struct ledger *snapshot, struct txn *t)
+{
+	struct attesting *a = ctx;
+	const int64_t began_us = clock_work_us();
+	fill_attestation(a, snapshot, t);
+	a->call->work_us = clock_work_us() - began_us;
+}
+
+static int write_signed(struct attesting *a, struct fault *f)
 {
 	Trac__AttestReply reply = TRAC__ATTEST_REPLY__INIT;
-	struct buffer text;
-	buffer_init(&text, ATTESTATIONS_BYTES_MAX);
-	if (a->can_attest && !a->fault.code)
-		attestation_sign(&a->attestation, keys_signer(self->keys), &text);
-	if (text.failed)
-		fault_set(&a->fault, FAULT_LIMIT,
-			  "cannot attest that the history of these devices is complete: they "
-			  "have too many events for a single request. Select fewer devices");
+	struct buffer text = { .max = ATTESTATIONS_BYTES_MAX };
+	int rc = 0;
+	if (a->can_attest)
+		attestation_sign(&a->attestation, keys_signer(a->queries->keys), &text);
 	reply.has_later = reply.later = !a->is_unable && (!a->can_attest || a->is_catching_up);
 	reply.n_attestation = a->can_attest;
 	reply.attestation = &(ProtobufCBinaryData){ text.used, text.data };
-	if (a->fault.code)
-		reply_refusal(&a->fault, b);
+	if (text.failed)
+		rc = fault_set(f, FAULT_LIMIT,
+			       "cannot attest that the history of these devices is complete: they "
+			       "have too many events for a single request. Select fewer devices");
 	else
-		reply_body(TRAC__REPLY__BODY_ATTEST, &reply, b);
+		reply_body(TRAC__REPLY__BODY_ATTEST, &reply, &a->call->reply);
 	buffer_clear(&text);
+	return rc;
 }
 
-void answer_attest(struct queries *self, const Trac__Request *q, struct buffer *b)
+static void on_filled(void *ctx, const struct fault *failure)
 {
-	Trac__AttestReply none = TRAC__ATTEST_REPLY__INIT;
-	(void)self;
-	(void)q;
-	reply_body(TRAC__REPLY__BODY_ATTEST, &none, b);
+	struct attesting *a = ctx;
+	if (!failure && (a->fault.code || write_signed(a, &a->fault) < 0))
+		failure = &a->fault;
+	call_finish(a->call, failure);
+}
+
+static void attesting_destroy(void *attesting)
+{
+	struct attesting *a = attesting;
+	ledger_cancel_read(a->queries->ledger, &a->task);
+	attestation_clear(&a->attestation);
+	free(a);
+}
+
+void query_start_attestation(struct queries *self, struct call *c)
+{
+	static const struct call_work type = { .destroy = attesting_destroy };
+	struct attesting *a = malloc(sizeof *a);
+	*a = (struct attesting){
+		.queries = self,
+		.call = c,
+		.task = { .prepare = prepare, .work = work, .done = on_filled, .ctx = a },
+	};
+	ledger_queue_read(self->ledger, &a->task);
+	call_defer(c, &type, a);
+}
+
+/* --- the attestations of hubs, which trac verifies against its bundle --- */
+
+/* Lists the attestations of hubs first, and that of the authority last. */
+static void merge_attestations(void *ctx, const struct hub_replies *r, struct buffer *out)
+{
+	const struct queries *self = ctx;
+	Trac__Reply reply = TRAC__REPLY__INIT;
+	Trac__AttestReply all = TRAC__ATTEST_REPLY__INIT;
+	ProtobufCBinaryData text[HUBS_TRIED_MAX];
+	const ProtobufCBinaryData *of_authority = NULL;
+	uint32_t link[ATTESTATIONS_MAX];
+	const unsigned servers = gossip_list_servers(replication_gossip(self->replication), link,
+						     ATTESTATIONS_MAX);
+	all.attestation = text;
+	all.has_later = true;
+	all.later = r->count + r->refusals < servers;
+	for (const struct hub_answer *a = r->answer; a < r->answer + r->count; a++) {
+		const Trac__AttestReply *one = a->reply->reply->attest;
+		all.later |= one->later;
+		if (one->n_attestation != 1 || one->attestation->len > ATTESTATIONS_BYTES_MAX)
+			continue;
+		if (strcmp(a->hub, registry_member(self->registry, 0)->name) == 0)
+			of_authority = one->attestation;
+		else
+			text[all.n_attestation++] = *one->attestation;
+	}
+	if (of_authority)
+		text[all.n_attestation++] = *of_authority;
+	reply.body_case = TRAC__REPLY__BODY_ATTEST;
+	reply.attest = &all;
+	query_write_merged(r, ATTESTATIONS_MAX, &reply, out);
+}
+
+void query_collect_attestations(struct queries *self, struct call *c)
+{
+	/* With one server more than needed, two hubs can be preferred to the authority. */
+	static const struct hub_merger merger = {
+		.hubs = ATTESTATIONS_MAX + 1,
+		.merge = merge_attestations,
+	};
+	const Trac__AttestReply none =
+		TRAC__ATTEST_REPLY__INIT; /* A node attests only for others. */
+	reply_body(TRAC__REPLY__BODY_ATTEST, &none, &c->reply);
+	query_ask_hubs(self, c, &merger, self);
 }

@@ -50,21 +50,11 @@ struct contact query_assess_contact(const struct queries *self)
 	return contact;
 }
 
-void query_append_contact(const struct queries *self, const Trac__Request *q, struct buffer *reply)
+void contact_append(const struct queries *self, struct contact contact, struct buffer *reply)
 {
 	Trac__Reply addition = TRAC__REPLY__INIT;
 	Trac__Asked asked = TRAC__ASKED__INIT;
-	struct contact contact = { .is_short = false };
 	char *server = contact.server;
-	uint32_t hub;
-	const bool is_search = q->body_case == TRAC__REQUEST__BODY_SEARCH;
-	if (!is_search && q->body_case != TRAC__REQUEST__BODY_INDICATORS)
-		return;
-	if (!self->own->keeps_own_scope)
-		contact = query_assess_contact(self);
-	else if (is_search)
-		contact.is_short =
-			gossip_list_servers(replication_gossip(self->replication), &hub, 1) == 0;
 	if (!contact.is_short)
 		return;
 	asked.has_has_all_logs = asked.has_all_logs = !self->own->keeps_own_scope;
@@ -72,4 +62,9 @@ void query_append_contact(const struct queries *self, const Trac__Request *q, st
 	asked.n_hub = *server != '\0';
 	addition.asked = &asked;
 	pack(&addition, reply); /* Protobuf merges messages that follow each other. */
+}
+
+void query_append_contact(const struct queries *self, struct buffer *reply)
+{
+	contact_append(self, query_assess_contact(self), reply);
 }

@@ -859,7 +859,7 @@ static int read_request(struct list *w)
 	return 0;
 }
 
-void answer_stock(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_stock(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
 	struct list w = { .queries = self,
 			  .asked = request->stock,

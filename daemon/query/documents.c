@@ -85,7 +85,7 @@ static int attest_make(const struct queries *self, const Trac__ProofRequest *q, 
 	return 0;
 }
 
-void answer_sign_proof(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_sign_proof(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
 	struct buffer text;
 	struct attest a;
@@ -118,7 +118,8 @@ static int add_file(struct publication *p, const Trac__PublishedFile *from, stru
 	return 0;
 }
 
-void answer_sign_publication(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_sign_publication(struct queries *self, const Trac__Request *request,
+				   struct buffer *b)
 {
 	const Trac__PublicationRequest *q = request->sign_publication;
 	struct publication p = { .threshold = q->has_threshold ? q->threshold : 0 };
@@ -209,7 +210,7 @@ static int sign_receipt(const struct queries *self, const Trac__ReceiptRequest *
 	return rc;
 }
 
-void answer_receipt(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_receipt(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__ReceiptRequest *q = request->receipt;
 	Trac__ReceiptReply reply = TRAC__RECEIPT_REPLY__INIT;

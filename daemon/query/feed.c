@@ -160,7 +160,7 @@ static int write_page(struct queries *self, struct page *p, struct fault *f)
 	return rc;
 }
 
-void answer_feed(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_feed(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__FeedRequest *q = request->feed;
 	struct position at[FEED_EVENTS_MAX];

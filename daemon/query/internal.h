@@ -23,12 +23,11 @@ struct queries {
 	const struct own_log *own;
 
 	struct cached_node *nodes; /* This is NULL until a lookup needs it, and in a view. */
-	unsigned turn;             /* It selects the hubs for the next question. */
+	/* These select the hubs for the next lookup, and for the next other request. With one
+	 * counter, the lookups of successive certificates would always begin with the same hub. */
+	unsigned lookup_turn, request_turn;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct queries *self, const Trac__Request *q, struct buffer *b);
-struct lookup_task;
 struct found;
 
 /* --- query.c --- */
@@ -45,14 +44,26 @@ void event_values(const Trac__Bundle *b, struct values *out);
 /* Returns a copy of the subsystem for a read task, which sees only that snapshot of the ledger. */
 struct queries query_view(const struct queries *self, struct ledger *snapshot);
 
-/* --- joined.c --- */
+/* --- hubs.c --- */
 
-/* The steps of query_ask_hubs(). joined_prepare() only keeps n, and so may run in the worker
- * thread. joined_start() takes its result, which may be NULL. */
-bool joined_is_possible(const struct queries *self, const Trac__Request *q);
-struct joining *joined_prepare(struct queries *self, const Trac__Request *q, struct span held);
-struct joining *joined_start(struct joining *j, const Trac__Request *q, joined_done *done,
-			     void *ctx);
+/* Returns true if this node is connected to a hub or to the authority. */
+bool query_has_server(const struct queries *self);
+/* Replaces the answers in `r` by the usable ones of a question. Returns false if other hubs are
+ * being asked instead of some, so that the callback of the question will run again. */
+bool hub_replies_collect(struct hub_replies *r, struct queries *self, const void *question,
+			 const struct hub_answer *answer, unsigned count);
+
+/* --- hub_lookup.c --- */
+
+bool hub_lookup_is_possible(const struct queries *self);
+/* Parses the local reply of the call, and may run in the worker thread. Returns NULL if that reply
+ * is a refusal. */
+struct hub_lookup *hub_lookup_create(struct queries *self, struct call *c);
+/* Takes over the lookup, which may be NULL. Returns true if it has become the pending work of its
+ * call, and false if the local reply is the answer. */
+bool hub_lookup_start(struct hub_lookup *l);
+/* The argument is a struct hub_lookup, or NULL. */
+void hub_lookup_destroy(void *work);
 
 /* --- contact.c --- */
 
@@ -63,6 +74,8 @@ struct contact {
 };
 
 struct contact query_assess_contact(const struct queries *self);
+/* Adds the contact to a packed reply for which no hub was asked, if it is short. */
+void contact_append(const struct queries *self, struct contact contact, struct buffer *reply);
 
 /* --- node_cache.c --- */
 
@@ -87,53 +100,11 @@ void lookup_write_entries(struct queries *self, struct txn *t, const Trac__Looku
  * from the list. */
 int bundler_make_of(struct queries *self, struct found *found, bundler_take *take, void *ctx,
 		    struct fault *f);
-/* A bundle with everything held about a device, or about all devices of a lot, a donor or a watch
-. */
-request_handler answer_lookup;
 
 /* --- finder.c --- */
 
 /* Returns the number of a member's log, or 0 if it is not stored. */
 uint32_t query_find_log(const struct queries *self, struct txn *t, const char *member,
 			unsigned epoch);
-
-/* --- feed.c --- */
-
-request_handler answer_feed;
-
-/* --- search.c --- */
-
-request_handler answer_search;
-
-/* --- words.c --- */
-
-/* Devices by their maker, model, donor or lot, and identifiers that begin with a text or look like
- * it. */
-request_handler answer_words;
-
-/* --- lots.c --- */
-
-/* The lots that this workshop has recorded events of. */
-request_handler answer_lots;
-
-/* --- device_list.c --- */
-
-/* A part of a list of this workshop's devices. */
-request_handler answer_stock;
-
-/* --- attestations.c --- */
-
-/* A node attests only for other members. To trac it returns no attestation of its own, and
- * daemon/query/joined.c adds those of hubs. */
-request_handler answer_attest;
-
-/* --- documents.c --- */
-
-/* Signs the proof for a donor, and a publication, by the key of this node's log. tracd writes both
- * texts itself, so that clients cannot have anything else signed. */
-request_handler answer_sign_proof;
-request_handler answer_sign_publication;
-/* Computes the code of a receipt, signs its PDF, or lists the receipts that cite some events. */
-request_handler answer_receipt;
 
 #endif

@@ -475,36 +475,6 @@ int query_make_bundle(struct queries *self, const Trac__LookupRequest *q, bundle
 	return rc;
 }
 
-struct bundling *query_prepare_bundle(const struct queries *self, struct txn *t)
-{
-	struct bundling *b = malloc(sizeof *b);
-	if (!b)
-		return NULL;
-	*b = (struct bundling){ .txn = t, .bundle = TRAC__BUNDLE__INIT };
-	add_known(self, b);
-	return b;
-}
-
-int query_fill_bundle(const struct queries *self, struct ledger *snapshot, struct bundling *b,
-		      const Trac__LookupRequest *q, bundler_take *take, void *ctx, struct fault *f)
-{
-	struct queries view = query_view(self, snapshot);
-	struct found found = { 0 };
-	const int rc = bundler_fill(&view, b, q, &found, f);
-	if (rc == 0)
-		take(ctx, &b->bundle);
-	b->queries = NULL;
-	free(found.at);
-	return rc;
-}
-
-void query_end_bundle(struct bundling *b)
-{
-	if (b)
-		bundling_clear(b);
-	free(b);
-}
-
 int bundler_make_of(struct queries *self, struct found *found, bundler_take *take, void *ctx,
 		    struct fault *f)
 {
@@ -523,6 +493,76 @@ void lookup_write_entries(struct queries *self, struct txn *t, const Trac__Looku
 	bundling_clear(&b);
 }
 
+/* --- a bundle that the worker thread makes --- */
+
+struct bundle_task {
+	struct queries *queries;
+	struct call *call;
+	struct read_task read;
+	struct bundling bundling;
+	bundler_take *take;
+	void *ctx;
+	struct fault fault;
+};
+
+static void prepare_bundle(void *ctx, struct txn *t)
+{
+	struct bundle_task *b = ctx;
+	b->bundling.txn = t;
+	add_known(b->queries, &b->bundling);
+	b->call->members_size = registry_size(b->queries->registry);
+}
+
+static void make_bundle(void *ctx, struct ledger *snapshot, struct txn *t)
+{
+	struct bundle_task *b = ctx;
+	struct queries view = query_view(b->queries, snapshot);
+	struct found found = { 0 };
+	const int64_t began_us = clock_work_us();
+	(void)t;
+	if (bundler_fill(&view, &b->bundling, b->call->request->lookup, &found, &b->fault) == 0)
+		b->take(b->ctx, &b->bundling.bundle);
+	b->bundling.queries = NULL;
+	free(found.at);
+	bundling_clear(&b->bundling);
+	b->call->work_us = clock_work_us() - began_us;
+}
+
+static void on_bundle_made(void *ctx, const struct fault *failure)
+{
+	struct bundle_task *b = ctx;
+	if (!failure && b->fault.code)
+		failure = &b->fault;
+	call_finish(b->call, failure);
+}
+
+static void bundle_task_destroy(void *work)
+{
+	struct bundle_task *b = work;
+	ledger_cancel_read(b->queries->ledger, &b->read);
+	bundling_clear(&b->bundling);
+	free(b);
+}
+
+void query_start_bundle(struct queries *self, struct call *c, bundler_take *take, void *ctx)
+{
+	static const struct call_work type = { .destroy = bundle_task_destroy };
+	struct bundle_task *b = malloc(sizeof *b);
+	*b = (struct bundle_task){
+		.queries = self,
+		.call = c,
+		.read = { .prepare = prepare_bundle,
+			  .work = make_bundle,
+			  .done = on_bundle_made,
+			  .ctx = b },
+		.bundling.bundle = TRAC__BUNDLE__INIT,
+		.take = take,
+		.ctx = ctx,
+	};
+	ledger_queue_read(self->ledger, &b->read);
+	call_defer(c, &type, b);
+}
+
 /* --- the reply to trac --- */
 
 struct lookup_task {
@@ -533,11 +573,11 @@ struct lookup_task {
 	struct alias code[]; /* of the query, then of each device */
 };
 
-/* The answers of hubs are verified with the whole member log, which joined.c leaves out later. */
+/* The answers of hubs are verified with the whole member log, which the reply omits later. */
 static bool may_ask_hubs(const struct queries *self, const Trac__Request *request)
 {
 	const Trac__LookupRequest *q = request->lookup;
-	return joined_is_possible(self, request)
+	return hub_lookup_is_possible(self)
 	       && (!q->here || q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH);
 }
 
@@ -592,11 +632,10 @@ static bool names_own_event(const struct queries *self, const char *query)
 /* Reads what only the event loop may read. t must stay open for lookup_write(). */
 static void lookup_prepare(struct lookup_task *l, const struct queries *self, struct txn *t)
 {
-	uint32_t hub;
 	l->bundling.txn = t;
 	add_known(self, &l->bundling);
 	l->names_own_event = names_own_event(self, l->request.query);
-	l->has_hub = gossip_list_servers(replication_gossip(self->replication), &hub, 1) > 0;
+	l->has_hub = query_has_server(self);
 	if (!self->own->keeps_own_scope)
 		l->contact = query_assess_contact(self);
 }
@@ -656,31 +695,30 @@ static void lookup_write(struct lookup_task *l, struct queries *self, struct buf
 
 static void lookup_destroy(struct lookup_task *l)
 {
-	if (!l)
-		return;
 	bundling_clear(&l->bundling);
 	free(l->request.device);
 	free(l);
 }
 
-void answer_lookup(struct queries *self, const Trac__Request *request, struct buffer *out)
+static void look_up_in_loop(struct queries *self, struct call *c, struct lookup_task *l)
 {
 	struct fault f = { 0 };
-	struct lookup_task *l = lookup_create(self, request, &f);
-	struct txn *t = l ? txn_begin(self->store, false, &f) : NULL;
+	struct txn *t = txn_begin(self->store, false, &f);
 	if (t) {
 		lookup_prepare(l, self, t);
-		lookup_write(l, self, out);
+		lookup_write(l, self, &c->reply);
 	} else {
-		reply_refusal(&f, out);
+		reply_refusal(&f, &c->reply);
 	}
 	txn_abort(t);
 	lookup_destroy(l);
+	if (hub_lookup_is_possible(self))
+		hub_lookup_start(hub_lookup_create(self, c));
 }
 
 /*
  * Answers a lookup of many devices in the worker thread, so that certificates and exports do not
- * delay recording. The reply is the same as that of answer_lookup() and query_ask_hubs().
+ * delay recording. The reply is the same as that of look_up_in_loop().
  */
 
 /* A list of this length takes about 5 ms, and is answered in the event loop. */
@@ -688,103 +726,83 @@ void answer_lookup(struct queries *self, const Trac__Request *request, struct bu
 
 struct large_lookup {
 	struct queries *queries;
-	Trac__Request *request;     /* owned */
+	struct call *call;
 	struct lookup_task *lookup; /* owned */
 	struct read_task task;
-	bool asks_hubs;
-	bool is_worked; /* Until then, the worker thread owns `joining`. */
-	struct buffer reply;
-	struct joining *joining; /* owned */
-	joined_done *done;
-	void *ctx;
+	bool may_ask_hubs;
+	struct hub_lookup *hubs; /* owned until it is started */
 };
 
-bool query_is_large(const Trac__Request *q)
+bool query_is_large(const Trac__LookupRequest *q)
 {
-	if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !q->lookup->has_scope)
+	if (!q->has_scope)
 		return false;
-	if (q->lookup->scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST)
-		return q->lookup->n_device > SHORT_LIST_MAX;
-	return q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE && !q->lookup->own_newest;
+	if (q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST)
+		return q->n_device > SHORT_LIST_MAX;
+	return q->scope != TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE && !q->own_newest;
 }
 
-static void prepare(void *ctx, struct txn *t)
+static void prepare_large(void *ctx, struct txn *t)
 {
 	struct large_lookup *l = ctx;
 	lookup_prepare(l->lookup, l->queries, t);
-	l->asks_hubs = joined_is_possible(l->queries, l->request);
+	l->may_ask_hubs = hub_lookup_is_possible(l->queries);
 }
 
-static void work(void *ctx, struct ledger *ledger, struct txn *t)
+static void look_up_in_worker(void *ctx, struct ledger *snapshot, struct txn *t)
 {
 	struct large_lookup *l = ctx;
-	struct queries view = query_view(l->queries, ledger);
-	struct queries *snapshot = &view;
+	struct queries view = query_view(l->queries, snapshot);
 	(void)t;
-	lookup_write(l->lookup, snapshot, &l->reply);
-	if (l->asks_hubs)
-		l->joining = joined_prepare(l->queries, l->request,
-					    (struct span){ l->reply.data, l->reply.used });
+	lookup_write(l->lookup, &view, &l->call->reply);
+	if (l->may_ask_hubs)
+		l->hubs = hub_lookup_create(l->queries, l->call);
 }
 
-static void on_joined(void *ctx, struct buffer *reply)
+static void on_looked_up(void *ctx, const struct fault *failure)
 {
 	struct large_lookup *l = ctx;
-	l->joining = NULL;
-	l->done(l->ctx, reply);
+	struct call *c = l->call;
+	struct hub_lookup *hubs = l->hubs;
+	l->hubs = NULL;
+	if (!hub_lookup_start(hubs))
+		call_finish(c, failure);
 }
 
-static void on_worked(void *ctx, const struct fault *failure)
+static void large_lookup_destroy(void *work)
 {
-	struct large_lookup *l = ctx;
-	if (failure)
-		reply_refusal(failure, &l->reply);
-	l->is_worked = true;
-	l->joining = joined_start(l->joining, l->request, on_joined, l);
-	if (l->joining)
-		buffer_clear(&l->reply);
-	else
-		l->done(l->ctx, &l->reply);
+	struct large_lookup *l = work;
+	ledger_cancel_read(l->queries->ledger, &l->task);
+	hub_lookup_destroy(l->hubs);
+	lookup_destroy(l->lookup);
+	free(l);
 }
 
-struct large_lookup *query_begin_large(struct queries *self, Trac__Request *q, joined_done *done,
-				       void *ctx, struct fault *f)
+static void queue_large_lookup(struct queries *self, struct call *c, struct lookup_task *lookup)
 {
+	static const struct call_work type = { .destroy = large_lookup_destroy };
 	struct large_lookup *l = malloc(sizeof *l);
-	if (!l) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*l = (struct large_lookup){
 		.queries = self,
-		.request = q,
-		.lookup = lookup_create(self, q, f),
-		.task = { .prepare = prepare, .work = work, .done = on_worked, .ctx = l },
-		.reply.max = BUNDLE_WIDE_BYTES_MAX,
-		.done = done,
-		.ctx = ctx,
+		.call = c,
+		.lookup = lookup,
+		.task = { .prepare = prepare_large,
+			  .work = look_up_in_worker,
+			  .done = on_looked_up,
+			  .ctx = l },
 	};
-	if (!l->lookup) {
-		free(l);
-		return NULL;
-	}
 	ledger_queue_read(self->ledger, &l->task);
-	return l;
+	call_defer(c, &type, l);
 }
 
-const struct joining *query_joining_of(const struct large_lookup *l)
+void query_start_lookup(struct queries *self, struct call *c)
 {
-	return l && l->is_worked ? l->joining : NULL;
-}
-
-void query_end_large(struct large_lookup *l)
-{
-	if (!l)
-		return;
-	ledger_cancel_read(l->queries->ledger, &l->task);
-	query_cancel_hubs(l->joining);
-	lookup_destroy(l->lookup);
-	unpack_free(l->request);
-	buffer_clear(&l->reply);
-	free(l);
+	struct fault f = { 0 };
+	struct lookup_task *lookup = lookup_create(self, c->request, &f);
+	if (!lookup)
+		reply_refusal(&f, &c->reply);
+	else if (query_is_large(c->request->lookup))
+		queue_large_lookup(self, c, lookup);
+	else
+		look_up_in_loop(self, c, lookup);
 }

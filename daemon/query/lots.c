@@ -169,7 +169,7 @@ static struct position list_names(struct queries *self, struct listing *w,
 	return walk.before;
 }
 
-void answer_lots(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_lots(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
 	Trac__LotsReply reply = TRAC__LOTS_REPLY__INIT;
 	const Trac__LotsRequest *q = request->lots;

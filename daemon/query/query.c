@@ -1,4 +1,4 @@
-/* Opens the subsystem, dispatches its requests, and decides what may be sent to hubs. */
+/* Opens the subsystem, and decides what may be sent to hubs. */
 #include "daemon/query/query.h"
 
 #include <stdlib.h>
@@ -53,26 +53,6 @@ struct queries query_view(const struct queries *self, struct ledger *snapshot)
 		.own = ledger_own_log(snapshot),
 	};
 	return view;
-}
-
-bool query_answer(struct queries *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_LOOKUP] = answer_lookup,
-		[TRAC__REQUEST__BODY_FEED] = answer_feed,
-		[TRAC__REQUEST__BODY_SEARCH] = answer_search,
-		[TRAC__REQUEST__BODY_STOCK] = answer_stock,
-		[TRAC__REQUEST__BODY_LOTS] = answer_lots,
-		[TRAC__REQUEST__BODY_WORDS] = answer_words,
-		[TRAC__REQUEST__BODY_SIGN_PUBLICATION] = answer_sign_publication,
-		[TRAC__REQUEST__BODY_SIGN_PROOF] = answer_sign_proof,
-		[TRAC__REQUEST__BODY_RECEIPT] = answer_receipt,
-		[TRAC__REQUEST__BODY_ATTEST] = answer_attest,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
 }
 
 /*

@@ -20,7 +20,6 @@
 #include "daemon/privatedb/privatedb.h"
 #include "daemon/replication/replication.h"
 #include "daemon/runtime/runtime.h"
-#include "proto/bundle/attestation.h"
 #include "proto/ident/ident.h"
 
 struct queries;
@@ -35,22 +34,38 @@ struct query_dependencies {
 
 struct queries *query_create(const struct query_dependencies *d, struct fault *f);
 void query_destroy(struct queries *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool query_answer(struct queries *self, const Trac__Request *q, struct buffer *b);
 
-/* An attestation to another member that this node has no further events on some devices. */
-struct attesting {
-	struct attestation attestation;
-	bool can_attest, is_catching_up;
-	struct fault fault;
-	bool is_unable; /* Asking again would not help. */
-};
-/* These are the three steps of a read task. The last writes the reply. The caller then calls
- * attestation_clear(), also if the task was cancelled. */
-void query_prepare_attestation(const struct queries *self, struct attesting *a);
-void query_list_attestation(const struct queries *self, struct ledger *snapshot, struct txn *t,
-			    const Trac__AttestRequest *q, struct attesting *a);
-void query_sign_attestation(const struct queries *self, struct attesting *a, struct buffer *b);
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
+
+typedef void query_handler(struct queries *self, const Trac__Request *q, struct buffer *b);
+query_handler query_answer_feed;
+/* Returns a part of a list of this workshop's devices. */
+query_handler query_answer_stock;
+/* Lists the lots of which this workshop has recorded events. */
+query_handler query_answer_lots;
+/* Finds devices by maker, model, donor or lot, and identifiers that resemble a text. */
+query_handler query_answer_words;
+/* These two sign a certificate and a publication with the key of this node's log. tracd writes the
+ * signed texts itself, so that a client cannot have anything else signed. */
+query_handler query_answer_sign_proof;
+query_handler query_answer_sign_publication;
+/* Computes the code of a receipt, signs its PDF, or lists the receipts that cite some events. */
+query_handler query_answer_receipt;
+
+/* --- handlers that may make their call pending --- */
+
+/* Replies with a bundle of all events of a device, a lot, a donor or a watch. */
+void query_start_lookup(struct queries *self, struct call *c);
+/* Returns true for a lookup that would delay recording, and therefore runs in the worker thread. */
+bool query_is_large(const Trac__LookupRequest *q);
+/* Finds identifiers. Hubs are asked only on behalf of this node. */
+void query_start_search(struct queries *self, struct call *c);
+/* Signs, for another member, that this node has no further events of some devices. */
+void query_start_attestation(struct queries *self, struct call *c);
+/* Collects the attestations of hubs for trac. */
+void query_collect_attestations(struct queries *self, struct call *c);
+
+/* --- queries of other subsystems --- */
 
 /* Writes one page of the events of some months, as trac export needs them. */
 int query_list_period(struct queries *self, const Trac__ExplainRequest *q,
@@ -60,13 +75,9 @@ int query_list_period(struct queries *self, const Trac__ExplainRequest *q,
 typedef void bundler_take(void *ctx, Trac__Bundle *bundle);
 int query_make_bundle(struct queries *self, const Trac__LookupRequest *q, bundler_take *take,
 		      void *ctx, struct fault *f);
-/* The same in a read task, for any lookup but a watch. query_prepare_bundle() returns NULL if
- * memory is short. query_end_bundle() frees its result. */
-struct bundling;
-struct bundling *query_prepare_bundle(const struct queries *self, struct txn *t);
-int query_fill_bundle(const struct queries *self, struct ledger *snapshot, struct bundling *b,
-		      const Trac__LookupRequest *q, bundler_take *take, void *ctx, struct fault *f);
-void query_end_bundle(struct bundling *b);
+/* Does the same for the lookup of a call, which must not be a watch, and makes the call pending.
+ * take() runs in the worker thread. The reply of the call stays empty. */
+void query_start_bundle(struct queries *self, struct call *c, bundler_take *take, void *ctx);
 /* Finds the events of a lookup. The caller owns found->at, also after a failure. */
 int query_find_events(struct queries *self, struct txn *t, const Trac__LookupRequest *q,
 		      const char *query, struct found *found, struct fault *f);
@@ -86,37 +97,31 @@ unsigned query_read_log_sizes(struct ledger *ledger, struct txn *t, struct horiz
 
 /* --- answers that hubs complete --- */
 
-struct joining;
-/* The callee may take over the memory of the packed reply. */
-typedef void joined_done(void *ctx, struct buffer *reply);
+struct hub_replies {
+	Trac__Reply *local;                       /* This node has made this reply alone. */
+	struct hub_answer answer[HUBS_TRIED_MAX]; /* Each has a reply of the same type. */
+	unsigned count;
+	unsigned refusals;         /* This counts the answers that were unusable. */
+	Trac__Shortfall shortfall; /* This is the reason if too few hubs have answered. */
+};
 
-/* Completes this node's own reply, and calls done() later. Returns NULL if that reply is already
- * the answer. */
-struct joining *query_ask_hubs(struct queries *self, const Trac__Request *q, struct span held,
-			       joined_done *done, void *ctx);
-/* The argument may be NULL. */
-void query_cancel_hubs(struct joining *j);
-/* Returns true for indicators of others, whose logs this node lacks. */
-bool query_needs_hubs(const struct queries *self, const Trac__Request *q);
-void query_refuse_without_hubs(const struct queries *self, Trac__Shortfall reason,
-			       struct buffer *b);
-/* Completes the packed reply to a search or a request for indicators, for which no hub was asked,
- * if this node is connected to too few servers. */
-void query_append_contact(const struct queries *self, const Trac__Request *q, struct buffer *reply);
-/* Adds the bytes of the hubs' answers. The argument `j` may be NULL. */
-void query_read_progress(const struct joining *j, Trac__Progress *out);
+/* Describes how hubs complete the reply to one type of request. */
+struct hub_merger {
+	unsigned hubs;  /* This many hubs are asked. */
+	bool is_urgent; /* See struct hub_question. */
+	/* Writes the packed Reply, also if no hub has answered. */
+	void (*merge)(void *ctx, const struct hub_replies *r, struct buffer *out);
+};
 
-/* --- lookups that would delay recording --- */
-
-struct large_lookup;
-bool query_is_large(const Trac__Request *q);
-/* Takes over the request, unless it fails. done() is called later, and must end the lookup. */
-struct large_lookup *query_begin_large(struct queries *self, Trac__Request *q, joined_done *done,
-				       void *ctx, struct fault *f);
-/* Returns NULL unless hubs are being asked. The argument may be NULL. */
-const struct joining *query_joining_of(const struct large_lookup *l);
-/* This also cancels it. The argument may be NULL. */
-void query_end_large(struct large_lookup *l);
+/* Sends the request of a call, which has its local reply, to hubs, and makes the call pending.
+ * Returns false, and changes nothing, if that reply is a refusal or no hub can be asked. */
+bool query_ask_hubs(struct queries *self, struct call *c, const struct hub_merger *m, void *ctx);
+/* Packs a merged reply with the names of the hubs, and the reason if there are too few. */
+void query_write_merged(const struct hub_replies *r, unsigned wanted, const Trac__Reply *reply,
+			struct buffer *out);
+/* Adds to a packed reply that this node, which stores all logs, is connected to too few servers.
+ * Does nothing if it has enough. */
+void query_append_contact(const struct queries *self, struct buffer *reply);
 
 /* --- what may be sent to hubs --- */
 

@@ -98,9 +98,8 @@ static void add_typed(struct queries *self, struct txn *t, const struct names_qu
 		     add_if_match, &s, &ignored);
 }
 
-void answer_search(struct queries *self, const Trac__Request *request, struct buffer *b)
+static void search_locally(struct queries *self, const Trac__SearchRequest *q, struct buffer *b)
 {
-	const Trac__SearchRequest *q = request->search;
 	static struct names_found found;
 	char *value[SEARCH_VALUES_MAX];
 	Trac__SearchReply s = TRAC__SEARCH_REPLY__INIT;
@@ -126,4 +125,97 @@ void answer_search(struct queries *self, const Trac__Request *request, struct bu
 		reply_body(TRAC__REPLY__BODY_SEARCH, &s, b);
 	}
 	txn_abort(t);
+}
+
+/* --- merging the list of a hub. Each list is sorted by the look-alike form, then by value. --- */
+
+#define LISTS_MAX (1 + HUBS_TRIED_MAX)
+
+static int compare_values(const char *a, const char *b)
+{
+	char x[TEXT_MAX + 1], y[TEXT_MAX + 1];
+	ident_confusable(a, x);
+	ident_confusable(b, y);
+	const int order = strcmp(x, y);
+	return order ? order : strcmp(a, b);
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+	return compare_values(*(char *const *)a, *(char *const *)b);
+}
+
+/* Returns the last value up to which all lists are complete, or NULL if none continues. */
+static const char *find_common_end(const Trac__SearchReply *const *list, unsigned count)
+{
+	const char *end = NULL;
+	for (unsigned i = 0; i < count; i++) {
+		if (!list[i]->more || list[i]->n_value == 0)
+			continue;
+		const char *last = list[i]->value[list[i]->n_value - 1];
+		if (!end || compare_values(last, end) < 0)
+			end = last;
+	}
+	return end;
+}
+
+static void merge_lists(const Trac__SearchReply *const *list, unsigned count,
+			Trac__SearchReply *out)
+{
+	const char *end = find_common_end(list, count);
+	size_t kept = 0;
+	for (unsigned i = 0; i < count; i++) {
+		for (size_t k = 0; k < list[i]->n_value; k++)
+			out->value[out->n_value++] = list[i]->value[k];
+	}
+	qsort(out->value, out->n_value, sizeof *out->value, compare_rows);
+	for (size_t i = 0; i < out->n_value && kept < SEARCH_VALUES_MAX; i++) {
+		if ((!end || compare_values(out->value[i], end) <= 0)
+		    && (kept == 0 || strcmp(out->value[i], out->value[kept - 1])))
+			out->value[kept++] = out->value[i];
+	}
+	out->has_more = true;
+	out->more = end || kept == SEARCH_VALUES_MAX;
+	out->n_value = kept;
+}
+
+static void merge_searches(void *ctx, const struct hub_replies *all, struct buffer *out)
+{
+	const Trac__SearchReply *list[LISTS_MAX] = { all->local->search };
+	char *value[LISTS_MAX * SEARCH_VALUES_MAX];
+	struct hub_replies valid = { .shortfall = all->shortfall };
+	Trac__SearchReply search = TRAC__SEARCH_REPLY__INIT;
+	Trac__Reply reply = *all->local;
+	(void)ctx;
+	for (unsigned i = 0; i < all->count; i++) {
+		const Trac__SearchReply *r = all->answer[i].reply->reply->search;
+		if (r->n_value > SEARCH_VALUES_MAX)
+			continue;
+		valid.answer[valid.count++] = all->answer[i];
+		list[valid.count] = r;
+	}
+	search.value = value;
+	search.looked = all->local->search->looked;
+	merge_lists(list, 1 + valid.count, &search);
+	reply.search = &search;
+	query_write_merged(&valid, 1, &reply, out);
+}
+
+void query_start_search(struct queries *self, struct call *c)
+{
+	static const struct hub_merger merger = {
+		.hubs = 1,
+		.is_urgent = true,
+		.merge = merge_searches,
+	};
+	const Trac__SearchRequest *q = c->request->search;
+	search_locally(self, q, &c->reply);
+	if (c->asker)
+		return;
+	if (!self->own->keeps_own_scope)
+		query_append_contact(self, &c->reply);
+	else if (!query_has_server(self))
+		contact_append(self, (struct contact){ .is_short = true }, &c->reply);
+	else if (!q->inside && !q->here && q->text && query_may_send_text(q->text))
+		query_ask_hubs(self, c, &merger, NULL);
 }

@@ -277,7 +277,7 @@ static void split_words(struct words *w, const char *text)
 	}
 }
 
-void answer_words(struct queries *self, const Trac__Request *request, struct buffer *b)
+void query_answer_words(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__WordsRequest *q = request->words;
 	Trac__WordsReply reply = TRAC__WORDS_REPLY__INIT;

@@ -288,14 +288,9 @@ int clock_watch_check(struct record *self, struct fault *f)
 	return check(self, CLOCK_WRONG, f);
 }
 
-bool record_awaits_clock(struct record *self, const Trac__Request *q, int64_t waited_ms)
+bool record_awaits_clock(struct record *self, bool signs, int64_t waited_ms)
 {
 	struct clock_watch *w = self->clock;
-	const bool signs = q->body_case == TRAC__REQUEST__BODY_SIGN_PROOF
-			   || q->body_case == TRAC__REQUEST__BODY_RECEIPT
-			   || q->body_case == TRAC__REQUEST__BODY_SIGN_PUBLICATION;
-	if (!signs && q->body_case != TRAC__REQUEST__BODY_APPEND)
-		return false;
 	const enum clock_trust trust = evaluate(self)->trust;
 	const int64_t mono_ms = clock_mono_ms();
 	if (signs && trust == CLOCK_UNCHECKED)

@@ -38,18 +38,10 @@ struct record {
 	struct deliveries deliveries;
 };
 
-/* A handler writes one packed Reply. */
-typedef void request_handler(struct record *self, const Trac__Request *q, struct buffer *b);
-
 /* The same for a part that ends early, without a refusal, once it has that many recipients. */
 struct recorder_part {
 	unsigned first, count, recipients;
 };
-
-/* --- record.c --- */
-
-/* The ids of events that are made from what they say. */
-request_handler answer_ids;
 
 /* --- recorder.c --- */
 

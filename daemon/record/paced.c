@@ -7,7 +7,6 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/record/internal.h"
-#include "proto/wire/unpack.h"
 
 #define PART_EVENTS 125
 /* An event with a recipient takes four times as long as another, and its part has more flushes. */
@@ -19,9 +18,7 @@
 
 struct paced {
 	struct record *record;
-	Trac__Request *request; /* owned */
-	recorder_done *done;
-	void *ctx;
+	struct call *call;
 	struct job next; /* The loop reads its sockets before it runs this. */
 	unsigned scale;  /* of the next part */
 	int64_t part_began_ms;
@@ -38,16 +35,18 @@ static void on_part(void *ctx, const struct recorded *part)
 	p->all.repeated += part->repeated;
 	p->all.refusal = part->refusal;
 	p->scale = clock_mono_ms() - p->part_began_ms > SLOW_PART_MS ? p->scale * SLOW_FACTOR : 1;
-	if (part->refusal || p->all.count == p->request->append->n_event)
-		p->done(p->ctx, &p->all);
-	else
+	if (!part->refusal && p->all.count < p->call->request->append->n_event) {
 		job_schedule(&p->next, 0);
+		return;
+	}
+	record_write_reply(&p->all, &p->call->reply);
+	call_finish(p->call, NULL);
 }
 
 static void on_next(void *ctx)
 {
 	struct paced *p = ctx;
-	const unsigned left = (unsigned)p->request->append->n_event - p->all.count;
+	const unsigned left = (unsigned)p->call->request->append->n_event - p->all.count;
 	if (ledger_flush_index_early(p->record->ledger)) {
 		job_schedule(&p->next, 0);
 		return;
@@ -66,32 +65,23 @@ static void on_next(void *ctx)
 		.count = left < p->scale * PART_EVENTS ? left : p->scale * PART_EVENTS,
 		.recipients = p->scale * PART_RECIPIENTS,
 	};
-	recorder_add_part(p->record, p->request->append, part, on_part, p);
+	recorder_add_part(p->record, p->call->request->append, part, on_part, p);
 }
 
-struct paced *record_begin_paced(struct record *self, Trac__Request *request, recorder_done *done,
-				 void *ctx)
+static void paced_destroy(void *work)
 {
-	struct paced *p = malloc(sizeof *p);
-	if (!p)
-		return NULL;
-	*p = (struct paced){ .record = self,
-			     .request = request,
-			     .done = done,
-			     .ctx = ctx,
-			     .scale = 1,
-			     .all.index = p->index };
-	job_init(&p->next, self->runtime, "record a part of an import", on_next, p);
-	job_schedule(&p->next, 0);
-	return p;
-}
-
-void record_end_paced(struct paced *p)
-{
-	if (!p)
-		return;
+	struct paced *p = work;
 	record_cancel(p->record, p);
 	job_cancel(&p->next);
-	unpack_free(p->request);
 	free(p);
+}
+
+void record_start_paced(struct record *self, struct call *c)
+{
+	static const struct call_work type = { .destroy = paced_destroy };
+	struct paced *p = malloc(sizeof *p);
+	*p = (struct paced){ .record = self, .call = c, .scale = 1, .all.index = p->index };
+	job_init(&p->next, self->runtime, "record a part of an import", on_next, p);
+	job_schedule(&p->next, 0);
+	call_defer(c, &type, p);
 }

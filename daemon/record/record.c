@@ -83,15 +83,22 @@ void record_destroy(struct record *self)
 	free(self);
 }
 
-bool record_answer(struct record *self, const Trac__Request *q, struct buffer *b)
+void record_write_reply(const struct recorded *r, struct buffer *b)
 {
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_IDS] = answer_ids,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
+	Trac__Reply reply = TRAC__REPLY__INIT;
+	Trac__AppendReply body = TRAC__APPEND_REPLY__INIT;
+	Trac__Refusal refusal;
+	body.n_index = r->count;
+	body.index = (uint64_t *)r->index;
+	body.has_repeated_count = true;
+	body.repeated_count = r->repeated;
+	reply.body_case = TRAC__REPLY__BODY_APPEND;
+	reply.append = &body;
+	if (r->refusal) {
+		reply_fill_refusal(r->refusal, &refusal);
+		reply.refusal = &refusal;
+	}
+	reply_write(&reply, b);
 }
 
 /* Answers which ids events get that trac makes from what they say. */
@@ -142,7 +149,7 @@ static int ids_check(const Trac__IdsRequest *q, struct fault *f)
 	return 0;
 }
 
-void answer_ids(struct record *self, const Trac__Request *request, struct buffer *b)
+void record_answer_ids(struct record *self, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__IdsRequest *q = request->ids;
 	uint8_t id[COMMIT_EVENTS_MAX][EVENT_ID_SIZE];

@@ -33,8 +33,12 @@ struct record_dependencies {
 
 struct record *record_create(const struct record_dependencies *d, struct fault *f);
 void record_destroy(struct record *self);
-/* Writes the reply to a request of trac. Returns false if the request is for another subsystem. */
-bool record_answer(struct record *self, const Trac__Request *q, struct buffer *b);
+
+/* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
+
+typedef void record_handler(struct record *self, const Trac__Request *q, struct buffer *b);
+/* Returns the ids of events that are derived from their content, and which of them are recorded. */
+record_handler record_answer_ids;
 
 /* --- events of clients --- */
 
@@ -45,6 +49,8 @@ struct recorded {
 	const struct fault *refusal; /* This is why the next event was refused, or NULL. */
 };
 typedef void recorder_done(void *ctx, const struct recorded *r);
+/* Writes the packed Reply to an AppendRequest. */
+void record_write_reply(const struct recorded *r, struct buffer *b);
 
 /* Queues at most COMMIT_EVENTS_MAX events, which are copied. done() is called once they are
  * durable, unless the request is cancelled or tracd stops. */
@@ -63,12 +69,9 @@ bool record_find_event(struct record *self, struct txn *t, const uint8_t id[EVEN
 /* A batch of this size may be recorded in parts, so that other clients are answered in between. A
  * smaller one may be a single action, and is committed as a whole. */
 #define PACED_EVENTS_MIN 1000
-struct paced;
-/* Takes over the request, unless it returns NULL. done() may destroy the result. */
-struct paced *record_begin_paced(struct record *self, Trac__Request *request, recorder_done *done,
-				 void *ctx);
-/* Parts that have not begun are not recorded. The argument may be NULL. */
-void record_end_paced(struct paced *p);
+/* Records the batch of an AppendRequest in parts, and makes the call pending. If the call is
+ * cancelled, the parts that have not begun are not recorded. */
+void record_start_paced(struct record *self, struct call *c);
 
 /* --- events of tracd itself --- */
 
@@ -87,8 +90,9 @@ int record_add_salt(size_t size, struct buffer *b, struct fault *f);
 /* Raises or clears the alert about a wrong clock, and asks the servers for their time if due. */
 void record_check_clock(struct record *self);
 /* Returns true if a request should wait briefly, because the servers are being asked for their time
- * and the answer depends on it. Call it again until it returns false. */
-bool record_awaits_clock(struct record *self, const Trac__Request *q, int64_t waited_ms);
+ * and the answer depends on it. Call it again until it returns false. The request either signs a
+ * dated document, or records events. */
+bool record_awaits_clock(struct record *self, bool signs, int64_t waited_ms);
 /* The administrator states that the clock is right. This overrides all evidence until it jumps. */
 void record_confirm_clock(struct record *self);
 /* Returns when that hub last cosigned a stored log, or 0. */

@@ -70,7 +70,8 @@ struct question {
 	struct buffer text[FORMS]; /* An empty one is not used. */
 	unsigned wanted, tried, turn;
 	bool is_urgent;
-	bool goes_on;   /* a hub was asked in the place of another one */
+	bool goes_on; /* a hub was asked in the place of another one */
+	bool is_in_done;
 	unsigned holds; /* users of its answers; while any, done() is not called */
 	Trac__Shortfall shortfall;
 	struct hub_asked hub[HUBS_TRIED_MAX];
@@ -230,8 +231,14 @@ static struct question *question_of(const struct replication *self, const void *
 void replication_cancel_question(struct replication *self, const void *ctx)
 {
 	struct question *q = question_of(self, ctx);
-	if (q)
+	if (q && q->is_in_done) {
+		/* finish() still uses the question, and frees it with the last hold. */
+		q->ctx = NULL;
+		q->goes_on = false;
+		q->holds = 1;
+	} else if (q) {
 		question_free(q);
+	}
 }
 
 Trac__Shortfall replication_shortfall(const struct replication *self, const void *ctx)
@@ -463,7 +470,9 @@ static void finish(struct question *q)
 	q->goes_on = false;
 	q->holds++;
 	job_cancel(&q->due);
+	q->is_in_done = true;
 	q->done(q->ctx, told, count);
+	q->is_in_done = false;
 	question_release(q);
 }
 

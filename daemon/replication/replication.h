@@ -215,6 +215,7 @@ Trac__Shortfall replication_shortfall(const struct replication *self, const void
 /* Sets the bytes that have arrived, and the total of the answers that have begun. */
 void replication_read_progress(const struct replication *self, const void *ctx,
 			       Trac__Progress *out);
+/* done() may also call this. */
 void replication_cancel_question(struct replication *self, const void *ctx);
 /* Rejects the answer of one hub, and calls done() again once another has answered or failed.
  * Returns false if none is left. */

@@ -146,3 +146,19 @@ void runtime_maintain(struct runtime *self)
 			self->task[i].run(self->task[i].owner);
 	}
 }
+
+void runtime_set_clock_check(struct runtime *self, int (*check)(void *owner, struct fault *f),
+			     void *owner)
+{
+	self->clock.check = check;
+	self->clock.owner = owner;
+}
+
+int runtime_check_clock(const struct runtime *self, struct fault *f)
+{
+	if (self->clock.check)
+		return self->clock.check(self->clock.owner, f);
+	return fault_set(f, FAULT_BUSY,
+			 "clock: this machine has not compared its time with other nodes yet. Try "
+			 "again in a few seconds");
+}

@@ -2,7 +2,8 @@
  * The runtime: what every subsystem needs from the process.
  *
  * It owns the event loop, the settings, the alerts, the scheduler of jobs, and the child processes.
- * It knows nothing about logs or devices.
+ * It also defines calls, by which subsystems answer requests. It knows nothing about logs or
+ * devices.
  *
  * Invariants:
  * - All delayed work is a named job. No other file creates a timer.
@@ -24,6 +25,7 @@
 #include "proto/wire/topic.h"
 #include "store/home/settings.h"
 
+struct member;
 struct runtime;
 
 /* Copies the settings. The spawner is borrowed, and may be NULL if no child will be started. */
@@ -207,7 +209,44 @@ void child_destroy(struct child *c);
 /* Returns -1 if the child is down or its queue is full. */
 int child_send(struct child *c, const struct buffer *b);
 
-/* --- replies to trac --- */
+/* --- calls --- */
+
+/* A subsystem defines these functions for each kind of work that continues after its handler. */
+struct call_work {
+	void (*destroy)(void *work); /* It first stops the work, if that is unfinished. */
+	void (*read_progress)(const void *work, Trac__Progress *out); /* This may be NULL. */
+};
+
+/*
+ * A call is a request that is being answered. Its owner sets the first five members, and passes it
+ * to a handler. The handler either writes the reply at once, or makes the call pending with
+ * call_defer(). The owner must then keep the call and its request in place, and leave the reply
+ * alone, until done() is called or the owner cancels the call.
+ */
+struct call {
+	const Trac__Request *request;
+	const struct member *asker; /* NULL: this node. It is valid until the handler returns. */
+	struct buffer reply;        /* This receives a packed Reply. The owner frees it. */
+	void (*done)(void *ctx, const struct fault *error); /* The reply is void after an error. */
+	void *ctx;
+	/* Work in the worker thread sets these two. */
+	int64_t work_us;       /* This is the processor time that it has used. */
+	uint64_t members_size; /* This is the size of the member log in its snapshot. */
+	const struct call_work *work_type;
+	void *work; /* This is NULL unless the call is pending. */
+};
+
+/* Takes over the work, and destroys any earlier work of the call. */
+void call_defer(struct call *c, const struct call_work *type, void *work);
+/* Destroys the work, and calls done(). The handler must have returned. `error` may be NULL. */
+void call_finish(struct call *c, const struct fault *error);
+bool call_is_pending(const struct call *c);
+/* The call must be pending. */
+void call_read_progress(const struct call *c, Trac__Progress *out);
+/* Destroys the work, if there is any, without calling done(). */
+void call_cancel(struct call *c);
+
+/* --- replies --- */
 
 /* Each function that takes a buffer replaces its content with one packed Reply of control.proto. */
 void reply_write(const Trac__Reply *r, struct buffer *b);

@@ -25,25 +25,26 @@
 #define READER_MS 250
 /* A request that waits for the time of the servers is examined this often. */
 #define HELD_MS 10
+/* A client keeps a buffer of this size for its next reply. */
+#define REPLY_KEPT_MAX ((size_t)256 * 1024)
 
 struct client {
 	struct server *server;
-	struct channel *channel;           /* NULL: the slot is free */
-	unsigned waiting;                  /* requests that are answered after the next flush */
-	pid_t process;                     /* 0: unknown */
-	struct paced *paced;               /* the batch that is recorded in parts; NULL: none */
-	struct joining *joining;           /* the request that hubs are asked for; NULL: none */
-	struct large_lookup *lookup;       /* the request that the worker answers; NULL: none */
-	struct indicator_task *evaluation; /* the same for indicators */
-	Trac__Request *held;               /* the request that waits for the clock; NULL: none */
-	int64_t held_ms;
+	struct channel *channel; /* NULL: the slot is free */
+	unsigned waiting;        /* requests that are answered after the next flush */
+	pid_t process;           /* 0: unknown */
+	/* The channel is paused while a request waits for the clock, or its call is pending. */
+	Trac__Request *request; /* owned; NULL: neither is the case */
+	unsigned flags;         /* of the latest request */
+	int64_t received_ms;
+	struct call call;
 	struct job resume;
 };
 
 struct control {
 	struct evconnlistener *listener;
 	char path[sizeof((struct sockaddr_un *)0)->sun_path];
-	struct buffer out;
+	struct buffer out; /* for the replies to appends */
 	struct {
 		pid_t process;
 		int64_t ms;
@@ -56,62 +57,38 @@ static void client_close(struct client *c)
 {
 	record_cancel(c->server->record, c);
 	job_cancel(&c->resume);
-	unpack_free(c->held);
-	c->held = NULL;
-	record_end_paced(c->paced);
-	c->paced = NULL;
-	query_cancel_hubs(c->joining);
-	c->joining = NULL;
-	query_end_large(c->lookup);
-	c->lookup = NULL;
-	indicators_end(c->evaluation);
-	c->evaluation = NULL;
+	call_cancel(&c->call);
+	buffer_clear(&c->call.reply);
+	unpack_free(c->request);
+	c->request = NULL;
 	channel_destroy(c->channel);
 	c->channel = NULL;
 	c->server->control->count--;
 }
 
+/* Sends the reply and empties the buffer. A client that does not read its replies is closed. */
 static void send_reply(struct client *c, struct buffer *b)
 {
-	/* disconnect a client that does not read its answers */
-	if (b->failed || channel_reply(c->channel, (struct span){ b->data, b->used }) < 0)
-		client_close(c);
-	/* free the memory of a large answer, which may be 64 MiB */
-	if (b->room > BUNDLE_BYTES_MAX)
+	int rc = -1;
+	if (!b->failed && b->room > REPLY_KEPT_MAX)
+		rc = channel_send_buffer(c->channel, b);
+	else if (!b->failed)
+		rc = channel_reply(c->channel, (struct span){ b->data, b->used });
+	if (b->room > REPLY_KEPT_MAX)
 		buffer_clear(b);
+	buffer_reset(b);
+	if (rc < 0)
+		client_close(c);
 }
+
+/* --- appends --- */
 
 static void on_recorded(void *ctx, const struct recorded *r)
 {
 	struct client *c = ctx;
-	Trac__Reply reply = TRAC__REPLY__INIT;
-	Trac__AppendReply body = TRAC__APPEND_REPLY__INIT;
-	Trac__Refusal refusal;
-	struct buffer *b = &c->server->control->out;
 	c->waiting--;
-	body.n_index = r->count;
-	body.index = (uint64_t *)r->index;
-	body.has_repeated_count = true;
-	body.repeated_count = r->repeated;
-	reply.body_case = TRAC__REPLY__BODY_APPEND;
-	reply.append = &body;
-	if (r->refusal) {
-		reply_fill_refusal(r->refusal, &refusal);
-		reply.refusal = &refusal;
-	}
-	reply_write(&reply, b);
-	send_reply(c, b);
-	buffer_reset(b); /* the request that caused the commit uses the same buffer */
-}
-
-static void on_paced(void *ctx, const struct recorded *r)
-{
-	struct client *c = ctx;
-	on_recorded(c, r);
-	record_end_paced(c->paced);
-	c->paced = NULL;
-	if (c->channel)
-		channel_pause(c->channel, false);
+	record_write_reply(r, &c->server->control->out);
+	send_reply(c, &c->server->control->out);
 }
 
 /* Whether another process has just asked a question, so that it will probably ask the next one. */
@@ -121,250 +98,140 @@ static bool has_reader(const struct client *c)
 	return k->asked.process != c->process && clock_mono_ms() - k->asked.ms < READER_MS;
 }
 
-/* Takes the request away from the caller if it is recorded in parts. */
-static void do_append(struct client *c, Trac__Request **q, struct buffer *b)
+/* Unless the batch is recorded in parts, the call ends without a reply, and on_recorded() sends
+ * one. The client can thus send further appends before the flush. */
+void control_append(struct server *self, struct call *call)
 {
-	const Trac__AppendRequest *a = (*q)->append;
+	struct client *c = call->ctx;
+	const Trac__AppendRequest *a = call->request->append;
 	struct fault f;
 	if (a->n_event == 0 || a->n_event > COMMIT_EVENTS_MAX) {
 		fault_set(&f, FAULT_LIMIT, "cannot record %zu events in one request: send 1 to %u",
 			  a->n_event, COMMIT_EVENTS_MAX);
-		reply_refusal(&f, b);
+		reply_refusal(&f, &call->reply);
 		return;
 	}
 	const bool is_paced = a->n_event >= PACED_EVENTS_MIN && has_reader(c);
 	/* A failure to answer an earlier request would close the client in the middle of a part. */
 	if (a->dry_run || (is_paced && c->waiting > 0))
-		ledger_flush_batch(c->server->ledger);
+		ledger_flush_batch(self->ledger);
 	if (!c->channel)
 		return;
+	if (is_paced && !a->dry_run) {
+		record_start_paced(self->record, call);
+		return;
+	}
 	c->waiting++;
-	if (a->dry_run) {
-		record_dry_run(c->server->record, a, on_recorded, c);
-		return;
-	}
-	if (is_paced)
-		c->paced = record_begin_paced(c->server->record, *q, on_paced, c);
-	if (c->paced) {
-		*q = NULL;
-		channel_pause(c->channel, true);
-		return;
-	}
-	record_add(c->server->record, a, 0, (unsigned)a->n_event, on_recorded, c);
+	if (a->dry_run)
+		record_dry_run(self->record, a, on_recorded, c);
+	else
+		record_add(self->record, a, 0, (unsigned)a->n_event, on_recorded, c);
 	if (!c->channel) /* the client was closed while older requests were answered */
-		record_cancel(c->server->record, c);
+		record_cancel(self->record, c);
 }
 
-/* The answer of hubs or of the worker. Further requests of this client have waited. */
-static void on_answered(void *ctx, struct buffer *reply)
-{
-	struct client *c = ctx;
-	const bool is_sent = !reply->failed && channel_send_buffer(c->channel, reply) == 0;
-	c->joining = NULL;
-	query_end_large(c->lookup);
-	c->lookup = NULL;
-	indicators_end(c->evaluation);
-	c->evaluation = NULL;
-	if (is_sent)
-		channel_pause(c->channel, false);
-	else
-		client_close(c);
-}
+/* --- all requests --- */
 
-/* Takes the request away from the caller, unless it is refused at once. */
-static void do_large_lookup(struct client *c, Trac__Request **q, struct buffer *b)
+/* Reports on the question that the same process is waiting for on another connection. */
+void control_report_progress(struct server *self, struct call *call)
 {
-	struct fault f = { 0 };
-	c->lookup = query_begin_large(c->server->queries, *q, on_answered, c, &f);
-	if (!c->lookup) {
-		reply_refusal(&f, b);
-		return;
-	}
-	*q = NULL;
-	channel_pause(c->channel, true);
-}
-
-static void on_evaluated(void *ctx, struct indicator_result *r)
-{
-	struct client *c = ctx;
-	const Trac__Request request = { .body_case = TRAC__REQUEST__BODY_INDICATORS };
-	if (r->fault.code)
-		reply_refusal(&r->fault, &r->bytes);
-	query_append_contact(c->server->queries, &request, &r->bytes);
-	on_answered(c, &r->bytes);
-}
-
-static void do_indicators(struct client *c, const Trac__IndicatorRequest *q, struct buffer *b)
-{
-	struct fault f = { 0 };
-	c->evaluation = indicators_begin(c->server->indicators, q, NULL, on_evaluated, c, &f);
-	if (c->evaluation)
-		channel_pause(c->channel, true);
-	else
-		reply_refusal(&f, b);
-}
-
-static void on_snapshot(void *ctx, struct indicator_result *r)
-{
-	if (r->fault.code)
-		reply_refusal(&r->fault, &r->bytes);
-	on_answered(ctx, &r->bytes);
-}
-
-static void do_snapshot(struct client *c, const Trac__Request *q, struct buffer *b)
-{
-	struct server *self = c->server;
-	struct fault f = { 0 };
-	if (query_needs_hubs(self->queries, q)) {
-		query_refuse_without_hubs(self->queries, TRAC__SHORTFALL__SHORTFALL_UNREACHABLE, b);
-		return;
-	}
-	c->evaluation = indicators_begin_snapshot(self->indicators, q->horizon, on_snapshot, c, &f);
-	if (c->evaluation)
-		channel_pause(c->channel, true);
-	else
-		reply_refusal(&f, b);
-}
-
-/* Reports on the request that the same process is waiting for on another connection. */
-static void do_progress(const struct client *asker, struct buffer *b)
-{
+	const struct client *asker = call->ctx;
 	Trac__Progress progress = TRAC__PROGRESS__INIT;
 	for (unsigned i = 0; i < CONTROL_CLIENTS_MAX; i++) {
-		const struct client *c = &asker->server->control->client[i];
-		if (!c->channel || c->process != asker->process
-		    || (!c->joining && !c->lookup && !c->evaluation))
-			continue;
-		progress.has_is_pending = progress.is_pending = true;
-		if (!c->evaluation)
-			query_read_progress(c->joining ? c->joining : query_joining_of(c->lookup),
-					    &progress);
+		const struct client *c = &self->control->client[i];
+		if (call_is_pending(&c->call) && c->process == asker->process
+		    && !(c->flags & RECORDS))
+			call_read_progress(&c->call, &progress);
 	}
-	reply_body(TRAC__REPLY__BODY_PROGRESS, &progress, b);
+	reply_body(TRAC__REPLY__BODY_PROGRESS, &progress, &call->reply);
 }
 
-/* Only the requests around the recording of an event may leave the journal as it is. Any other,
- * also a future one, finds the events in both databases, and signed if they can be. */
-static bool needs_commit(const Trac__Request *q)
+static void on_call_done(void *ctx, const struct fault *error)
 {
-	static const Trac__Request__BodyCase quick[] = {
-		TRAC__REQUEST__BODY_APPEND,   TRAC__REQUEST__BODY_IDS,
-		TRAC__REQUEST__BODY_STATUS,   TRAC__REQUEST__BODY_MEMBERS,
-		TRAC__REQUEST__BODY_PEERS,    TRAC__REQUEST__BODY_SEARCH,
-		TRAC__REQUEST__BODY_ATTACH,   TRAC__REQUEST__BODY_COMMIT,
-		TRAC__REQUEST__BODY_PROGRESS,
-	};
-	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP)
-		return query_is_large(q) && q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
-	if (q->body_case == TRAC__REQUEST__BODY_RECIPIENTS)
-		return q->recipients->forget || q->recipients->has_changed || q->recipients->name;
-	for (size_t i = 0; i < sizeof quick / sizeof *quick; i++) {
-		if (q->body_case == quick[i])
-			return false;
-	}
-	return true;
+	struct client *c = ctx;
+	unpack_free(c->request);
+	c->request = NULL;
+	if (error)
+		reply_refusal(error, &c->call.reply);
+	send_reply(c, &c->call.reply);
+	if (c->channel)
+		channel_pause(c->channel, false);
 }
 
-/* True if this node has refused a question about indicators as invalid. A hub would do the same. */
-static bool is_invalid_question(const Trac__Request *q, const struct buffer *reply)
+/* Lets the next request see the events that were recorded before it. This may close the client. */
+static void settle(struct client *c)
 {
-	struct fault ignored;
-	if (q->body_case != TRAC__REQUEST__BODY_INDICATORS
-	    && q->body_case != TRAC__REQUEST__BODY_EXPLAIN)
-		return false;
-	Trac__Reply *r = unpack(&trac__reply__descriptor, (struct span){ reply->data, reply->used },
-				UNPACK_STRICT, &ignored);
-	const bool is_invalid = r && r->refusal && r->refusal->code == FAULT_INPUT;
-	unpack_free(r);
-	return is_invalid;
-}
-
-/* Answers a request in b, which stays empty if the answer follows later. */
-static void handle(struct client *c, Trac__Request **request, struct buffer *b)
-{
-	const Trac__Request *q = *request;
 	struct server *self = c->server;
-
-	if (needs_commit(q))
+	if (c->flags & RECORDS)
+		return;
+	if (!(c->flags & SKIPS_COMMIT))
 		ledger_settle(self->ledger);
-	else if (q->body_case != TRAC__REQUEST__BODY_APPEND && c->waiting > 0)
+	else if (c->waiting > 0)
 		ledger_flush_batch(self->ledger); /* The answers keep their order. */
-	else if (q->body_case != TRAC__REQUEST__BODY_APPEND)
+	else
 		privatedb_settle(self->privatedb);
-	if (!c->channel)
-		return;
-	buffer_reset(b);
-	texts_release(privatedb_texts(self->privatedb));
-	if (q->body_case == TRAC__REQUEST__BODY_APPEND) {
-		do_append(c, request, b);
-		return;
-	}
-	if (q->body_case == TRAC__REQUEST__BODY_PROGRESS) {
-		do_progress(c, b);
-		return;
-	}
-	self->control->asked.process = c->process;
-	self->control->asked.ms = clock_mono_ms();
-	if (query_is_large(q)) {
-		do_large_lookup(c, request, b);
-		return;
-	}
-	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS
-	    && indicators_use_worker(self->indicators)) {
-		do_indicators(c, q->indicators, b);
-		return;
-	}
-	if (q->body_case == TRAC__REQUEST__BODY_HORIZON) {
-		do_snapshot(c, q, b);
-		return;
-	}
-	requests_answer(self, q, b);
-	c->joining = query_ask_hubs(self->queries, q, (struct span){ b->data, b->used },
-				    on_answered, c);
-	if (c->joining) {
-		channel_pause(c->channel, true);
-		buffer_reset(b);
-	} else if (query_needs_hubs(self->queries, q) && !is_invalid_question(q, b)) {
-		query_refuse_without_hubs(self->queries, TRAC__SHORTFALL__SHORTFALL_UNREACHABLE, b);
-	} else {
-		query_append_contact(self->queries, q, b);
-	}
 }
 
-/* Answers the held request, unless it must wait for the servers to report their time. */
+static void dispatch(struct client *c, const Trac__Request *q)
+{
+	struct server *self = c->server;
+	texts_release(privatedb_texts(self->privatedb));
+	if (!(c->flags & (RECORDS | POLLS))) {
+		self->control->asked.process = c->process;
+		self->control->asked.ms = clock_mono_ms();
+	}
+	c->call.request = q;
+	request_dispatch(self, &c->call, c->flags);
+}
+
+static void answer_request(struct client *c)
+{
+	/* The client may be closed meanwhile, and that must not free the request. */
+	Trac__Request *q = c->request;
+	c->request = NULL;
+	settle(c);
+	if (c->channel)
+		dispatch(c, q);
+	if (call_is_pending(&c->call)) {
+		c->request = q;
+		channel_pause(c->channel, true);
+		return;
+	}
+	unpack_free(q);
+	if (c->channel && c->call.reply.used > 0)
+		send_reply(c, &c->call.reply);
+}
+
+/* Answers the request, unless it must wait for the servers to report their time. */
 static void on_resume(void *ctx)
 {
 	struct client *c = ctx;
-	struct buffer *b = &c->server->control->out;
-	Trac__Request *q = c->held;
-	const bool waits = record_awaits_clock(c->server->record, q, clock_mono_ms() - c->held_ms);
+	const bool waits = (c->flags & (SIGNS | RECORDS))
+			   && record_awaits_clock(c->server->record, c->flags & SIGNS,
+						  clock_mono_ms() - c->received_ms);
 	channel_pause(c->channel, waits);
-	if (waits) {
+	if (waits)
 		job_schedule(&c->resume, HELD_MS);
-		return;
-	}
-	c->held = NULL;
-	buffer_reset(b);
-	handle(c, &q, b);
-	unpack_free(q);
-	if (c->channel && b->used > 0)
-		send_reply(c, b);
+	else
+		answer_request(c);
 }
 
 static void on_message(void *ctx, struct span bytes)
 {
 	struct client *c = ctx;
-	struct buffer *b = &c->server->control->out;
 	struct fault f = { 0 };
-	c->held = unpack(&trac__request__descriptor, bytes, UNPACK_STRICT, &f);
-	c->held_ms = clock_mono_ms();
-	if (c->held) {
-		on_resume(c);
+	c->request = unpack(&trac__request__descriptor, bytes, UNPACK_STRICT, &f);
+	if (!c->request) {
+		reply_refusal(&f, &c->call.reply);
+		send_reply(c, &c->call.reply);
 		return;
 	}
-	reply_refusal(&f, b);
-	send_reply(c, b);
+	c->flags = request_flags(c->request);
+	c->received_ms = clock_mono_ms();
+	on_resume(c);
 }
+
+/* --- the socket --- */
 
 static void on_closed(void *ctx, const char *why)
 {
@@ -395,7 +262,11 @@ static void on_accept(struct evconnlistener *l, evutil_socket_t fd, struct socka
 	};
 	struct ucred peer = { .pid = 0 };
 	getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){ sizeof peer });
-	*c = (struct client){ .server = self, .process = peer.pid };
+	*c = (struct client){
+		.server = self,
+		.process = peer.pid,
+		.call = { .reply.max = BUNDLE_WIDE_BYTES_MAX, .done = on_call_done, .ctx = c },
+	};
 	job_init(&c->resume, self->runtime, "wait for the time of the servers", on_resume, c);
 	c->channel = channel_create(runtime_event_base(self->runtime), fd, CONTROL_BYTES_MAX,
 				    BUNDLE_WIDE_BYTES_MAX + (size_t)CONTROL_BYTES_MAX, &calls);

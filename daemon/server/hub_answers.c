@@ -1,9 +1,10 @@
 /*
- * Questions of other nodes to this hub: devices by their identifiers, values, figures. Nothing that
- * is asked is logged or stored. A member gets at most 5 % of the event loop's time, so that a
- * script at one workshop keeps nobody else waiting. Large lookups and attestations are made in the
- * worker thread, of which a member has another 5 %. Indicators are evaluated there too, but have
- * their own share, so that they never cause a lookup to be refused.
+ * Signs and sends the answers to the requests of other members. No request is logged or stored.
+ *
+ * A member gets at most 5 % of the event loop's time, so that a script at one workshop keeps nobody
+ * else waiting. Large lookups and attestations are made in the worker thread, of which a member has
+ * another 5 %. Indicators are evaluated there too, but have their own share, so that they never
+ * cause a lookup to be refused.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -50,16 +51,12 @@ struct answer {
 	bool knows_compact;
 	struct buffer question;
 	Trac__Request *request; /* owned; NULL: it is malformed */
-	Trac__HubReply reply;   /* It owns signed_size. */
-	struct buffer bytes;
-	struct indicator_task *evaluation; /* owned */
-	int64_t until_ms;                  /* 0: the answer is still being made */
-	/* The worker thread uses the following fields. */
-	struct read_task task;
-	struct bundling *bundling; /* owned */
-	struct attesting attesting;
-	struct fault fault;
-	int64_t work_us;
+	unsigned flags;         /* of the request */
+	struct call call;
+	struct fault fault;   /* If it has a code, the answer is this refusal. */
+	Trac__HubReply reply; /* It owns signed_size. */
+	struct buffer bytes;  /* This is the packed HubReply. */
+	int64_t until_ms;     /* 0: the answer is still being made */
 };
 
 struct hub_work {
@@ -78,10 +75,8 @@ static void answer_destroy(struct answer *a)
 	while (*at != a)
 		at = &(*at)->next;
 	*at = a->next;
-	ledger_cancel_read(a->server->ledger, &a->task);
-	indicators_end(a->evaluation);
-	query_end_bundle(a->bundling);
-	attestation_clear(&a->attesting.attestation);
+	call_cancel(&a->call);
+	buffer_clear(&a->call.reply);
 	unpack_free(a->request);
 	buffer_clear(&a->question);
 	buffer_clear(&a->bytes);
@@ -114,9 +109,13 @@ static bool has_time(struct share *s, int64_t most_us)
 
 static bool is_evaluation(const struct answer *a)
 {
-	const Trac__Request *q = a->request;
-	return q && q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute
-	       && !q->indicators->has_at && !q->indicators->agreement;
+	return a->flags & EVALUATES;
+}
+
+static struct share *worker_share(const struct answer *a)
+{
+	struct hub_work *w = a->server->hub_work;
+	return is_evaluation(a) ? &w->indicators[a->member] : &w->worker[a->member];
 }
 
 /* Returns true if an answer may be kept. A member over its limits loses the answer that it has
@@ -165,6 +164,10 @@ static void expire(void *ctx)
 
 static void write_hub_reply(struct answer *a, Trac__Reply *reply)
 {
+	/* The member log may have grown while the call was waiting for the worker thread. */
+	if (a->reply.members_size != a->call.members_size)
+		a->reply.n_signed_size = 0;
+	a->reply.members_size = a->call.members_size;
 	buffer_reset(&a->bytes);
 	a->reply.reply = reply;
 	pack(&a->reply, &a->bytes);
@@ -237,19 +240,22 @@ static void add_signed_sizes(struct answer *a)
 	a->reply.n_signed_size = count;
 }
 
-/* Devices that are named, on their way to a member, or of a donor. */
-static bool is_of_devices(const Trac__LookupRequest *q)
+/* A bundle may be large, so it is packed directly as the answer. The reply stays empty. */
+void hub_answers_look_up(struct server *self, struct call *c)
 {
-	return !q->has_scope || q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE
-	       || q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_LIST
-	       || (q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH && q->recipient)
-	       || (q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR && q->query
-		   && query_may_send_donor(q->query));
+	struct answer *a = c->ctx;
+	if (a->knows_compact)
+		add_signed_sizes(a);
+	if (a->flags & USES_WORKER)
+		query_start_bundle(self->queries, c, take_bundle, a);
+	else
+		query_make_bundle(self->queries, c->request->lookup, take_bundle, a, &a->fault);
 }
 
-/* Takes a packed Reply, and frees it. */
-static void wrap_reply(struct answer *a, struct buffer *b)
+/* Moves the reply of the call into the answer. */
+static void wrap_reply(struct answer *a)
 {
+	struct buffer *b = &a->call.reply;
 	struct fault ignored;
 	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b->data, b->used },
 				    UNPACK_STRICT, &ignored);
@@ -260,22 +266,6 @@ static void wrap_reply(struct answer *a, struct buffer *b)
 	buffer_clear(b);
 }
 
-/* Answers as trac would be answered here. */
-static void answer_like_trac(struct answer *a, const struct member *asker)
-{
-	struct server *self = a->server;
-	const Trac__Request *q = a->request;
-	struct buffer b;
-	buffer_init(&b, a->bytes.max);
-	if (q->body_case == TRAC__REQUEST__BODY_HORIZON)
-		indicators_answer_households(self->indicators, &b);
-	else if (q->body_case == TRAC__REQUEST__BODY_LISTINGS)
-		partners_exchange_listings(self->partners, q->listings, asker, &b);
-	else
-		requests_answer(self, q, &b);
-	wrap_reply(a, &b);
-}
-
 static void refuse_question(struct answer *a)
 {
 	Trac__Reply reply = TRAC__REPLY__INIT;
@@ -283,27 +273,6 @@ static void refuse_question(struct answer *a)
 	reply_fill_refusal(&a->fault, &refusal);
 	reply.refusal = &refusal;
 	write_hub_reply(a, &reply);
-}
-
-static void answer_in_loop(struct answer *a, const struct member *asker)
-{
-	const Trac__Request *q = a->request;
-	if (q->body_case == TRAC__REQUEST__BODY_SEARCH
-	    || q->body_case == TRAC__REQUEST__BODY_MEMBERS
-	    || q->body_case == TRAC__REQUEST__BODY_CONFIRM
-	    || q->body_case == TRAC__REQUEST__BODY_HOLDERS
-	    || q->body_case == TRAC__REQUEST__BODY_SHOW
-	    || q->body_case == TRAC__REQUEST__BODY_PARTNERS
-	    || q->body_case == TRAC__REQUEST__BODY_LISTINGS
-	    || (q->body_case == TRAC__REQUEST__BODY_HORIZON && q->horizon->households
-		&& asker->role != TRAC__ROLE__WORKSHOP))
-		answer_like_trac(a, asker);
-	else if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !is_of_devices(q->lookup))
-		fault_set(&a->fault, FAULT_REFUSED,
-			  "a hub answers only requests about devices and "
-			  "identifiers");
-	else
-		query_make_bundle(a->server->queries, q->lookup, take_bundle, a, &a->fault);
 }
 
 /* --- sending it --- */
@@ -349,6 +318,8 @@ static void send_first(struct answer *a)
 {
 	struct server *self = a->server;
 	uint8_t signature[ANSWER_SIGNATURE_SIZE];
+	if (a->call.reply.used > 0 || a->call.reply.failed)
+		wrap_reply(a);
 	if (a->bytes.failed && !a->fault.code)
 		fault_set(&a->fault, FAULT_LIMIT,
 			  "the answer is larger than the limit of %zu bytes", a->bytes.max);
@@ -382,113 +353,25 @@ static void send_next(struct server *self, uint32_t link, const struct gossip *a
 	send_busy(self, link, ask->ask.nonce);
 }
 
-/* --- answers that the worker thread makes --- */
+/* --- questions --- */
 
-static bool is_attestation(const struct answer *a)
-{
-	return a->request->body_case == TRAC__REQUEST__BODY_ATTEST;
-}
-
-static bool needs_worker(const struct answer *a)
-{
-	const Trac__Request *q = a->request;
-	return is_attestation(a)
-	       || (query_is_large(q) && is_of_devices(q->lookup)
-		   && q->lookup->scope != TRAC__LOOKUP_SCOPE__LOOKUP_WATCH);
-}
-
-static void prepare(void *ctx, struct txn *t)
+static void on_call_done(void *ctx, const struct fault *error)
 {
 	struct answer *a = ctx;
-	if (is_attestation(a))
-		query_prepare_attestation(a->server->queries, &a->attesting);
-	else
-		a->bundling = query_prepare_bundle(a->server->queries, t);
-	/* The member log may have grown while the task was waiting. */
-	if (a->reply.members_size != registry_size(a->server->registry))
-		a->reply.n_signed_size = 0;
-	a->reply.members_size = registry_size(a->server->registry);
-}
-
-static void work(void *ctx, struct ledger *snapshot, struct txn *t)
-{
-	struct answer *a = ctx;
-	const struct queries *queries = a->server->queries;
-	const int64_t began_us = clock_work_us();
-	if (is_attestation(a))
-		query_list_attestation(queries, snapshot, t, a->request->attest, &a->attesting);
-	else if (a->bundling)
-		query_fill_bundle(queries, snapshot, a->bundling, a->request->lookup, take_bundle,
-				  a, &a->fault);
-	else
-		fault_set(&a->fault, FAULT_FULL, "not enough memory");
-	query_end_bundle(a->bundling);
-	a->bundling = NULL;
-	a->work_us = clock_work_us() - began_us;
-}
-
-static void on_worked(void *ctx, const struct fault *failure)
-{
-	struct answer *a = ctx;
-	struct buffer b;
-	a->server->hub_work->worker[a->member].left_us -= a->work_us;
-	if (failure) {
-		a->fault = *failure;
-	} else if (is_attestation(a)) {
-		buffer_init(&b, a->bytes.max);
-		query_sign_attestation(a->server->queries, &a->attesting, &b);
-		wrap_reply(a, &b);
-	}
-	send_first(a);
-}
-
-static void queue_answer(struct answer *a)
-{
-	if (!has_time(&a->server->hub_work->worker[a->member], WORKER_SHARE_US) || !make_room(a)) {
-		give_up(a);
-		return;
-	}
-	a->task =
-		(struct read_task){ .prepare = prepare, .work = work, .done = on_worked, .ctx = a };
-	ledger_queue_read(a->server->ledger, &a->task);
-}
-
-static void on_evaluated(void *ctx, struct indicator_result *r)
-{
-	struct answer *a = ctx;
-	struct share *share = &a->server->hub_work->indicators[a->member];
-	const int64_t began_us = clock_work_us() - r->work_us;
-	a->fault = r->fault;
-	a->reply.members_size = r->members_size;
-	if (!a->fault.code)
-		wrap_reply(a, &r->bytes);
+	struct share *share = worker_share(a);
+	const int64_t began_us = clock_work_us() - a->call.work_us;
+	if (error)
+		a->fault = *error;
 	send_first(a);
 	share->left_us -= clock_work_us() - began_us;
 }
 
-static void queue_evaluation(struct answer *a, const struct member *asker)
+static struct answer *answer_create(struct server *self, const struct gossip_connection *l,
+				    const struct gossip *ask)
 {
-	struct server *self = a->server;
-	if (!has_time(&self->hub_work->indicators[a->member], WORKER_SHARE_US) || !make_room(a)) {
-		give_up(a);
-		return;
-	}
-	a->evaluation = indicators_begin(self->indicators, a->request->indicators, asker,
-					 on_evaluated, a, &a->fault);
-	if (!a->evaluation)
-		send_first(a);
-}
-
-/* --- questions --- */
-
-static void begin_answer(struct server *self, const struct gossip_connection *l,
-			 const struct gossip *ask)
-{
+	const size_t bytes_max = l->level >= LEVEL_COMPACT ? ANSWER_BYTES_MAX
+							   : ANSWER_BYTES_MAX_V1_2;
 	struct answer *a = malloc(sizeof *a);
-	if (!a) {
-		send_busy(self, l->id, ask->ask.nonce);
-		return;
-	}
 	*a = (struct answer){
 		.next = self->hub_work->first,
 		.server = self,
@@ -496,30 +379,46 @@ static void begin_answer(struct server *self, const struct gossip_connection *l,
 		.nonce = ask->ask.nonce,
 		.member = (unsigned)(l->member - registry_member(self->registry, 0)),
 		.knows_compact = l->level >= LEVEL_COMPACT,
+		.question.max = ASK_BYTES_MAX,
 		.reply = TRAC__HUB_REPLY__INIT,
+		.bytes.max = bytes_max,
 	};
 	self->hub_work->first = a;
-	buffer_init(&a->bytes, a->knows_compact ? ANSWER_BYTES_MAX : ANSWER_BYTES_MAX_V1_2);
-	buffer_init(&a->question, ASK_BYTES_MAX);
 	write_bytes(&a->question, ask->ask.body.data, ask->ask.body.size);
 	a->request = unpack(&trac__request__descriptor, ask->ask.body, UNPACK_STRICT, &a->fault);
+	a->flags = a->request ? request_flags(a->request) : 0;
 	a->reply.has_members_size = a->reply.has_your_size = true;
 	a->reply.members_size = registry_size(self->registry);
 	a->reply.your_size = gossip_seen_size(replication_gossip(self->replication),
 					      &l->member->log);
-	if (a->request && a->request->body_case == TRAC__REQUEST__BODY_LOOKUP && a->knows_compact)
-		add_signed_sizes(a);
-	if (is_evaluation(a)) {
-		queue_evaluation(a, l->member);
+	a->call = (struct call){
+		.request = a->request,
+		.asker = l->member,
+		.reply.max = bytes_max,
+		.done = on_call_done,
+		.ctx = a,
+		.members_size = a->reply.members_size,
+	};
+	return a;
+}
+
+static void begin_answer(struct answer *a)
+{
+	if (a->request && !request_is_open_to(a->flags, a->call.asker))
+		fault_set(&a->fault, FAULT_REFUSED,
+			  "a hub answers only requests about devices and identifiers");
+	if (a->fault.code) {
+		send_first(a);
 		return;
 	}
-	if (a->request && needs_worker(a)) {
-		queue_answer(a);
+	if ((a->flags & USES_WORKER)
+	    && (!has_time(worker_share(a), WORKER_SHARE_US) || !make_room(a))) {
+		give_up(a);
 		return;
 	}
-	if (a->request)
-		answer_in_loop(a, l->member);
-	send_first(a);
+	request_dispatch(a->server, &a->call, a->flags);
+	if (!call_is_pending(&a->call))
+		send_first(a);
 }
 
 void hub_answers_take(struct server *self, uint32_t link, const struct gossip *ask)
@@ -540,7 +439,7 @@ void hub_answers_take(struct server *self, uint32_t link, const struct gossip *a
 	}
 	struct share *share = &self->hub_work->loop[asker - registry_member(self->registry, 0)];
 	if (has_time(share, LOOP_SHARE_US))
-		begin_answer(self, &l, ask);
+		begin_answer(answer_create(self, &l, ask));
 	else
 		send_busy(self, link, ask->ask.nonce);
 	share->left_us -= clock_work_us() - began_us;

@@ -35,6 +35,8 @@ struct server {
 
 /* A handler writes one packed Reply. */
 typedef void request_handler(struct server *self, const Trac__Request *q, struct buffer *b);
+/* Such a handler may instead make the call pending. */
+typedef void call_handler(struct server *self, struct call *c);
 
 /* A large body is sent in several answers, so that neither process holds all of it. */
 #define WEB_PIECE_MAX FRAME_BYTES_MAX
@@ -57,12 +59,43 @@ typedef bool removed_test(void *ctx, const char *alias);
 
 /* --- server.c --- */
 
-/* Answers any request by the table of daemon/server/server.c, but an append, whose answer comes
- * after the commit. */
-request_handler requests_answer;
+/* Appends a statement to the member log. */
+request_handler answer_state;
+request_handler answer_reload;
+/* Checks for damage before it answers like answer_status(). */
+request_handler answer_current_status;
+request_handler answer_commit_journal;
+request_handler answer_stop;
+
+/* --- requests.c --- */
+
+/* The default of each flag is the safe choice. */
+enum request_flag {
+	/* These say who may ask over the network. By default, only trac may ask. */
+	FOR_MEMBERS = 1 << 0,
+	FOR_SERVERS = 1 << 1, /* hubs and the authority */
+	/* These apply when another member asks, and select its share of the worker thread. */
+	USES_WORKER = 1 << 2,
+	EVALUATES = 1 << 3,
+	/* These apply when trac asks. By default, the request finds all acknowledged events in the
+	 * databases, and signed if they can be. */
+	SKIPS_COMMIT = 1 << 4,
+	RECORDS = 1 << 5,        /* The reply follows the next flush of the journal. */
+	SIGNS = 1 << 6,          /* The request waits until the clock has been checked. */
+	NEEDS_ALL_LOGS = 1 << 7, /* A node that stores only some logs refuses the request. */
+	POLLS = 1 << 8,          /* The request does not announce further questions. */
+};
+
+unsigned request_flags(const Trac__Request *q);
+bool request_is_open_to(unsigned flags, const struct member *asker);
+/* Passes a call to the handler of its request. The asker, if there is one, must be allowed. */
+void request_dispatch(struct server *self, struct call *c, unsigned flags);
 
 /* --- control.c --- */
 
+/* These two need a call of the control socket. */
+call_handler control_append;
+call_handler control_report_progress;
 /* Creates the socket again if it is missing, for example because somebody deleted it as rubbish.
  * Without it nobody could control this node. */
 void control_check_socket(struct server *self);
@@ -73,6 +106,8 @@ unsigned control_clients(const struct server *self);
 
 void hub_answers_take(struct server *self, uint32_t link, const struct gossip *ask);
 void hub_answers_destroy(struct server *self);
+/* This needs the call of another member. */
+call_handler hub_answers_look_up;
 
 /* --- sync_answers.c --- */
 
@@ -130,6 +165,8 @@ request_handler answer_recover;
 /* Members and what they recorded; links, and the addresses to dial. */
 request_handler answer_members;
 request_handler answer_peers;
+/* The same, but first asks the peers that may be behind. */
+request_handler answer_compare_peers;
 /* Fills the rows and their pointers, and returns their number. Texts are borrowed. */
 unsigned fill_dials(const struct server *self, Trac__Dial row[DIALS_ROOM],
 		    Trac__Dial *pointer[DIALS_ROOM]);

@@ -206,7 +206,7 @@ static void fill_behind(struct server *self, uint32_t link, bool may_inquire, Tr
 	out->behind += ledger_count_held(self->ledger);
 }
 
-void answer_peers(struct server *self, const Trac__Request *request, struct buffer *b)
+static void write_peers(struct server *self, bool compares, struct buffer *b)
 {
 	static Trac__Peer row[LINKS_MAX];
 	static Trac__Peer *pointer[LINKS_MAX];
@@ -232,10 +232,22 @@ void answer_peers(struct server *self, const Trac__Request *request, struct buff
 		fault[i] = l.traffic.last_error;
 		q->last_fault = fault[i].text;
 		SET(q, last_fault_parts, reply_parts(&fault[i]));
-		fill_behind(self, l.id, request->body_case == TRAC__REQUEST__BODY_COMPARE_PEERS, q);
+		fill_behind(self, l.id, compares, q);
 	}
 	p.peer = pointer;
 	p.n_dial = fill_dials(self, dial, dials);
 	p.dial = dials;
 	reply_body(TRAC__REPLY__BODY_PEERS, &p, b);
+}
+
+void answer_peers(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	(void)q;
+	write_peers(self, false, b);
+}
+
+void answer_compare_peers(struct server *self, const Trac__Request *q, struct buffer *b)
+{
+	(void)q;
+	write_peers(self, true, b);
 }

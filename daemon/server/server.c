@@ -1,4 +1,4 @@
-/* Opens the server, and passes each request to the subsystem that answers it. */
+/* Opens the server, and answers the requests that control the whole node. */
 #include "daemon/server/server.h"
 
 #include <stdlib.h>
@@ -101,7 +101,7 @@ static int state_final(struct server *self, const Trac__Revoke *revoke, struct f
 	return rc;
 }
 
-static void answer_state(struct server *self, const Trac__Request *q, struct buffer *b)
+void answer_state(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	struct buffer statement;
 	struct fault f = { 0 };
@@ -119,7 +119,7 @@ static void answer_state(struct server *self, const Trac__Request *q, struct buf
 	buffer_clear(&statement);
 }
 
-static void answer_reload(struct server *self, const Trac__Request *q, struct buffer *b)
+void answer_reload(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	Trac__Reply reply = TRAC__REPLY__INIT;
 	Trac__Empty empty = TRAC__EMPTY__INIT;
@@ -136,13 +136,13 @@ static void answer_reload(struct server *self, const Trac__Request *q, struct bu
 	reply_write(&reply, b);
 }
 
-static void answer_current_status(struct server *self, const Trac__Request *q, struct buffer *b)
+void answer_current_status(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	health_check_damage(self);
 	answer_status(self, q, b);
 }
 
-static void answer_commit_journal(struct server *self, const Trac__Request *q, struct buffer *b)
+void answer_commit_journal(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	struct fault f;
 	(void)q;
@@ -153,45 +153,9 @@ static void answer_commit_journal(struct server *self, const Trac__Request *q, s
 		reply_done(b);
 }
 
-static void answer_stop(struct server *self, const Trac__Request *q, struct buffer *b)
+void answer_stop(struct server *self, const Trac__Request *q, struct buffer *b)
 {
 	(void)q;
 	reply_done(b);
 	runtime_stop(self->runtime, 0);
-}
-
-static bool server_answer(struct server *self, const Trac__Request *q, struct buffer *b)
-{
-	static request_handler *const handler[] = {
-		[TRAC__REQUEST__BODY_STATUS] = answer_current_status,
-		[TRAC__REQUEST__BODY_PEERS] = answer_peers,
-		[TRAC__REQUEST__BODY_COMPARE_PEERS] = answer_peers,
-		[TRAC__REQUEST__BODY_MEMBERS] = answer_members,
-		[TRAC__REQUEST__BODY_EVIDENCE] = answer_evidence,
-		[TRAC__REQUEST__BODY_STATE] = answer_state,
-		[TRAC__REQUEST__BODY_RECOVER] = answer_recover,
-		[TRAC__REQUEST__BODY_SYNC] = answer_sync,
-		[TRAC__REQUEST__BODY_RELOAD] = answer_reload,
-		[TRAC__REQUEST__BODY_COMMIT_JOURNAL] = answer_commit_journal,
-		[TRAC__REQUEST__BODY_STOP] = answer_stop,
-	};
-	if (q->body_case >= sizeof handler / sizeof *handler || !handler[q->body_case])
-		return false;
-	handler[q->body_case](self, q, b);
-	return true;
-}
-
-void requests_answer(struct server *self, const Trac__Request *q, struct buffer *b)
-{
-	struct fault f;
-	if (query_answer(self->queries, q, b) || server_answer(self, q, b)
-	    || record_answer(self->record, q, b) || indicators_answer(self->indicators, q, b)
-	    || privacy_answer(self->privacy, q, b) || attachments_answer(self->attachments, q, b)
-	    || admission_answer(self->admission, q, b) || partners_answer(self->partners, q, b))
-		return;
-	fault_set(&f, FAULT_PROTOCOL,
-		  "this tracd (%s) does not know the request. If trac was "
-		  "updated, restart tracd",
-		  TRAC_VERSION);
-	reply_refusal(&f, b);
 }

@@ -6,11 +6,12 @@
  *
  * Invariants:
  * - A client gets its answers in the order of its requests.
+ * - Another member may make only the requests that the table in requests.c allows.
  * - Another member gets at most 5 % of a hub's time, and its questions are never logged.
  * - trac status, trac doctor, the application and the metrics all use the same alerts.
  *
- * To add a request, define its message in proto/wire/control.proto, and add its handler to the
- * table in the _answer() function of its subsystem.
+ * To add a request, define its message in proto/wire/control.proto, write its handler in the
+ * subsystem that has the data, and add a row to the table in requests.c.
  *
  * Threads: only the event loop may call these functions.
  */

@@ -23,7 +23,7 @@ struct web {
 	struct web_answer answer; /* its buffer is reused */
 	unsigned port, public_port;
 	char dashboard[PUBLIC_URL_MAX + ADDRESS_MAX + 16];
-	struct indicator_task *figures;
+	struct call figures;
 	struct buffer waiting; /* the numbers of the requests for its result */
 };
 
@@ -202,19 +202,19 @@ static void answer(struct server *self, const char *path, uint32_t from, struct 
 	}
 }
 
-static void on_figures(void *ctx, struct indicator_result *r)
+static void on_figures(void *ctx, const struct fault *error)
 {
 	struct web *w = ctx;
 	struct web_answer *a = &w->answer;
+	struct buffer *facts = &w->figures.reply;
 	answer_begin(a);
-	write_bytes(&a->body, r->bytes.data, r->bytes.used);
-	if (r->fault.code || r->bytes.failed || a->body.failed) {
+	write_bytes(&a->body, facts->data, facts->used);
+	if (error || facts->failed || a->body.failed) {
 		buffer_reset(&a->body);
-		write_format(&a->body, "%s\n", r->fault.text);
+		write_format(&a->body, "%s\n", error ? error->text : "");
 		a->status = 503;
 	}
-	indicators_end(w->figures);
-	w->figures = NULL;
+	buffer_clear(facts);
 	for (size_t at = 0; at < w->waiting.used; at += sizeof(uint32_t))
 		send_answer(w, get_u32(w->waiting.data + at), a);
 	buffer_reset(&w->waiting);
@@ -223,13 +223,9 @@ static void on_figures(void *ctx, struct indicator_result *r)
 static void ask_figures(struct server *self, uint32_t request)
 {
 	struct web *w = self->web;
-	struct indicator_result refused = { 0 };
 	write_u32(&w->waiting, request);
-	if (!w->figures)
-		w->figures = indicators_begin_public(self->indicators, on_figures, w,
-						     &refused.fault);
-	if (!w->figures)
-		on_figures(w, &refused);
+	if (!call_is_pending(&w->figures))
+		indicators_start_public(self->indicators, &w->figures);
 }
 
 static void announce_port(struct server *self)
@@ -302,6 +298,8 @@ int web_create(struct server *self, struct fault *f)
 	if (!w)
 		return fault_set(f, FAULT_FULL, "not enough memory for HTTP");
 	self->web = w;
+	w->figures =
+		(struct call){ .reply.max = BUNDLE_WIDE_BYTES_MAX, .done = on_figures, .ctx = w };
 	buffer_init(&w->out, IPC_BYTES_MAX);
 	buffer_init(&w->waiting, IPC_BYTES_MAX);
 	_Static_assert(WEB_PIECE_MAX + HEADER_ROOM <= IPC_BYTES_MAX, "an answer is one message");
@@ -321,7 +319,8 @@ void web_destroy(struct server *self)
 {
 	if (!self->web)
 		return;
-	indicators_end(self->web->figures);
+	call_cancel(&self->web->figures);
+	buffer_clear(&self->web->figures.reply);
 	buffer_clear(&self->web->waiting);
 	child_destroy(&self->web->child);
 	buffer_clear(&self->web->out);

@@ -1,9 +1,45 @@
-/* Replies to trac over the local socket. */
+/* Calls, which are requests in progress, and their replies. */
 #include <assert.h>
 #include <string.h>
 
 #include "daemon/runtime/internal.h"
 #include "proto/wire/unpack.h"
+
+void call_defer(struct call *c, const struct call_work *type, void *work)
+{
+	call_cancel(c);
+	c->work_type = type;
+	c->work = work;
+}
+
+void call_finish(struct call *c, const struct fault *error)
+{
+	struct fault copy; /* The error may be a member of the work. */
+	if (error)
+		copy = *error;
+	call_cancel(c);
+	c->done(c->ctx, error ? &copy : NULL);
+}
+
+bool call_is_pending(const struct call *c)
+{
+	return c->work != NULL;
+}
+
+void call_read_progress(const struct call *c, Trac__Progress *out)
+{
+	out->has_is_pending = out->is_pending = true;
+	if (c->work_type->read_progress)
+		c->work_type->read_progress(c->work, out);
+}
+
+void call_cancel(struct call *c)
+{
+	void *work = c->work;
+	c->work = NULL;
+	if (work)
+		c->work_type->destroy(work);
+}
 
 void reply_write(const Trac__Reply *r, struct buffer *b)
 {
