@@ -60,6 +60,11 @@ static int read_area(const char *text, char out[AREA_SIZE], struct fault *f)
 	return 0;
 }
 
+bool asked_is_own(const struct indicators *self, const Trac__IndicatorRequest *q)
+{
+	return q->structure && strcmp(q->structure, self->settings->member) == 0;
+}
+
 /* Only its workshop knows the code of an agreement, and which households it served. Any node
  * knows the costs that have no agreement. */
 static int read_agreement(const struct indicators *self, const Trac__IndicatorRequest *q,
@@ -68,8 +73,7 @@ static int read_agreement(const struct indicators *self, const Trac__IndicatorRe
 	struct alias code;
 	if (!q->agreement)
 		return 0;
-	const bool is_own = own_counters_are_used(self) && q->structure
-			    && !strcmp(q->structure, self->settings->member);
+	const bool is_own = own_counters_are_used(self) && asked_is_own(self, q);
 	const bool is_of_costs = q->n_figure == 1 && figure_find(q->figure[0])
 				 && figure_source(figure_find(q->figure[0])) == 1u << COUNT_COST;
 	if ((!is_own || q->has_at) && (*q->agreement || !is_of_costs))
@@ -340,8 +344,8 @@ void indicators_answer_explain(struct indicators *self, const Trac__Request *req
 			       struct buffer *b)
 {
 	const Trac__ExplainRequest *q = request->explain;
-	const bool is_of_one_member = q->asked && q->asked->structure && q->asked->n_figure > 0;
+	const bool is_own = q->asked && q->asked->n_figure > 0 && asked_is_own(self, q->asked);
 	explain(self, q, b);
-	if (self->own->keeps_own_scope && !q->here && !is_of_one_member)
+	if (self->own->keeps_own_scope && !q->here && !is_own)
 		indicators_discard_partial(self, b);
 }

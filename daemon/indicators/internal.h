@@ -86,6 +86,8 @@ void suppliers_clear(Trac__IndicatorReply *reply);
 
 /* --- answers.c --- */
 
+/* Returns true if the request is only about this member. */
+bool asked_is_own(const struct indicators *self, const Trac__IndicatorRequest *q);
 int asked_read(const struct indicators *self, const Trac__IndicatorRequest *q,
 	       struct indicator_query *out, struct fault *f);
 

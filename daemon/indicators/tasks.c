@@ -305,7 +305,7 @@ void indicators_start_evaluation(struct indicators *self, struct call *c)
 	evaluate_in_loop(self, c);
 	if (has_all_logs)
 		query_append_contact(self->queries, &c->reply);
-	else if (!c->request->indicators->structure)
+	else if (!asked_is_own(self, c->request->indicators))
 		indicators_ask_hubs(self, c);
 }
 

@@ -30,6 +30,13 @@ exits 0 trac alpha export reuse
 grep -q 'only the workshop alpha' "$WORK/err" || fail "the limit is not stated"
 trac lille export reuse --member alpha | diff - "$WORK/out" || fail "the hub disagrees"
 
+say "the numbers of another member come from a hub, and are never a false zero"
+assert_json '.figures[0].numerator == 1' trac alpha indicators I01 --member reunion --json
+for question in "indicators explain I01" "export reuse"; do
+	# shellcheck disable=SC2086  # the words of the command
+	refused 69 'does not store all logs' trac alpha $question --member reunion -o "$WORK/other"
+done
+
 say "a terminal gets a summary with the same values, and a pipe every row"
 at_terminal() { tests/net/cli/terminal.py -- "$BIN/trac" --home "$WORK/lille" indicators "$@"; }
 rows() { grep -cE '(^| )I[0-9]{2}[a-z]*( |$)' "$WORK/out"; }
@@ -63,3 +70,8 @@ has_times() {
 has_times alpha CET-1CEST,M3.5.0,M10.5.0/3 'the time zone Europe/Paris'
 has_times reunion RET-4 'the time zone UTC+4'
 has_times lille UTC0 UTC
+
+say "without a hub, a workshop counts only for itself"
+for node in lille nantes authority; do stop $node; done
+assert_json '.figures[0].numerator == 1' trac alpha indicators I01 --member alpha --json
+refused 69 'does not store all logs' trac alpha indicators I01 --member reunion
