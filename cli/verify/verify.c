@@ -178,7 +178,7 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		count[LINE_REVOKED]);
 }
 
-int verify_doubts(const struct view *v, const char *path, struct fault *f)
+int verify_certificate_doubts(const struct view *v, const char *path, struct fault *f)
 {
 	const unsigned all = v->proved + v->pending + v->revoked + v->orphans;
 	const unsigned unsigned_count = bundle_count_unsigned(&v->bundle);
@@ -200,6 +200,18 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 						    "entries that are void (author revoked): %u",
 						    path, unsigned_count,
 				 all, v->pending + v->revoked - unsigned_count);
+	return 0;
+}
+
+int verify_doubts(const struct view *v, const char *path, struct fault *f)
+{
+	if (verify_certificate_doubts(v, path, f) < 0)
+		return -1;
+	if (v->revoked)
+		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are void, because the "
+						    "authority has revoked their author. If the "
+						    "file belongs to a certificate, verify the PDF",
+				 path, v->revoked, v->proved + v->pending + v->revoked + v->orphans);
 	return 0;
 }
 
@@ -756,7 +768,7 @@ const struct verb verb_verify = {
 		     "The exit code is 0 if everything is proved, and 65 if FILE is not a proof\n"
 		     "file. It is 2 if an event is unproved, in doubt, or void (its author was\n"
 		     "revoked). Orphan events (signed, but from a closed log) do not cause a\n"
-		     "failure.\n\n"
+		     "failure, and neither do the void events that a certificate mentions.\n\n"
 		     "FILE may also be an activity report (PDF) made by trac report.\n\n"
 		     "FILE may also be the output of trac evidence, which shows that a log was\n"
 		     "signed in two conflicting versions. Specify the log's key with --vkey, or a\n"

@@ -12,6 +12,9 @@ unsigned verify_say_erased(const struct context *c, const struct opened_bundle *
 /* Fails with FAULT_UNPROVED if entries are contested, void or pending. path names the file in
  * the error. */
 int verify_doubts(const struct view *v, const char *path, struct fault *f);
+/* The same, but accepts signed void entries, because a certificate mentions them and does not rely
+ * on them. */
+int verify_certificate_doubts(const struct view *v, const char *path, struct fault *f);
 
 /* Reads the key from --authority, text or file, else from the home. */
 int verify_authority(struct context *c, const struct arguments *a, struct verifier *v,

@@ -204,7 +204,7 @@ static int answer(const struct context *c, const struct verified_certificate *k,
 {
 	struct fault doubt;
 	const bool sure = attested_refuse(k->attested, bundle, &doubt) == 0
-			  && verify_doubts(k->view, bundle, &doubt) == 0;
+			  && verify_certificate_doubts(k->view, bundle, &doubt) == 0;
 	if (verify_print(c, k, sure, f) < 0)
 		return -1;
 	if (!sure)

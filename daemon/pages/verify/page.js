@@ -21,8 +21,9 @@ const scanned = location.hash.match(/^#sha256:([0-9a-f]{64})$/)?.[1];
 
 const isOther = (a) => Boolean(scanned && a.bundleHash && a.bundleHash !== scanned);
 
-/* Whether no event is unsigned or in doubt, as trac verify asks for its exit code 0. */
+/* The condition of exit code 0 in trac verify. Only a certificate may have void events. */
 const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending &&
+	(a.kind === "certificate" || !a.count.void) &&
 	!isOther(a) && !a.attestation?.isRefuted;
 
 /* Whether to trust it: "yes", "partly" or "no". A certificate's figures are not computed here. */

@@ -100,9 +100,10 @@ said '(entries: 3) is signed by the key .*Statement 3 of the member log register
 say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
 bundle authority revoked
-is 0 "$WORK/revoked"
+is 2 "$WORK/revoked"
 said 'statement 4 .*, dated 20.*).* log beta, entry 0 and all later .* contains 1 of the void'
-short 0 "$WORK/revoked"
+said '1 of 3 entries are void'
+short 2 "$WORK/revoked"
 said '^Beware:  *events that are void because their author was revoked: 1'
 is 2 --known "$WORK/revoked" "$WORK/rotated"
 said 'members" only up to 4 entries, but a file that you already had covers 5'
@@ -116,7 +117,7 @@ trac authority member succession -o "$WORK/succession" >/dev/null
 for i in 1 2; do "$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null; done
 trac authority member succeed "$WORK/succession" >/dev/null
 bundle authority succeeded
-is 0 "$WORK/succeeded"
+is 2 "$WORK/succeeded"
 said 'proved: the authority has replaced the key [0-9a-f]* that you specified'
 
 say "a log that forked"
@@ -173,7 +174,7 @@ wait_for 60 "the authority holds both" closed authority
 bundle lille lille.bundle
 bundle authority authority.bundle
 for name in lille authority; do
-	is 0 "$WORK/$name.bundle"
+	is 2 "$WORK/$name.bundle" # for the void entry of beta
 	# entries of the history that the member log did not choose are discarded,
 	# common ones are not
 	said 'discarded entries: the log of alpha .* in it: 2'
@@ -189,7 +190,7 @@ if command -v chromium >/dev/null; then
 	/usr/bin/python3 tests/net/browse.py "$BUILD/verify.html" "$VKEY" \
 		"$WORK/common" "$WORK/forked" \
 		"$WORK/authority.bundle" >"$WORK/said"
-	[ "$(cut -d' ' -f2 "$WORK/said" | paste -sd' ')" = 'yes partly yes' ] ||
+	[ "$(cut -d' ' -f2 "$WORK/said" | paste -sd' ')" = 'yes partly partly' ] ||
 		fail "the page: $(cat "$WORK/said")"
 	said 'events of a log with two histories: 3'
 else
