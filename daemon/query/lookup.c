@@ -412,10 +412,10 @@ static int bundler_fill(struct queries *self, struct bundling *b, const Trac__Lo
 				 "init standalone");
 	if (registry_size(self->registry) == 0)
 		return fault_set(f, FAULT_UNPROVED,
-				 "cannot verify the %u events about '%.64s': "
+				 "cannot verify the events about '%.64s': "
 				 "this node has not received the member log yet. Connect it to "
 				 "another node (see trac peers)",
-				 found->count, query);
+				 query);
 	b->bundle.has_version = b->bundle.has_made_ms = true;
 	b->bundle.version = 1;
 	b->bundle.network = (char *)self->settings->network;
