@@ -77,6 +77,7 @@ static void print_question(const struct brief *b, const struct life *l,
 			   const struct life_line *line, struct buffer *text)
 {
 	char reference[REFERENCE_MAX];
+	unsigned answers = 0;
 	bundle_reference(view_entry(b->view, line), reference);
 	write_format(
 		text,
@@ -91,7 +92,11 @@ static void print_question(const struct brief *b, const struct life *l,
 		write_format(text, "  # ");
 		disk_write_name(l, d, b->french, text);
 		print_line(b, INK_PLAIN, text);
+		answers++;
 	}
+	/* A single command would look like the remedy, although it may state something false. */
+	if (answers == 1)
+		brief_tell(b, INK_PLAIN, _("If it was another disk, do not run this command."));
 }
 
 static void print_questions(const struct brief *b, const struct life *l, unsigned *shown,

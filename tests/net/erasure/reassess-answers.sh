@@ -71,6 +71,9 @@ BIN=$TODAY
 start lac
 lists $SWAPPED $SAME_DAY $LATE_DISK $TWO_DISKS $UNWIPED $REPORTED
 
+say "the only edit that is offered is not presented as the right answer"
+says 'If it was another disk, do not run this command' trac lac show $SAME_DAY
+
 say "one answer repairs a device"
 for serial in $SWAPPED $SAME_DAY $REPORTED; do answer "$serial" medium.original; done
 answer $LATE_DISK medium.type=hdd
