@@ -211,7 +211,8 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are void, because the "
 						    "authority has revoked their author. If the "
 						    "file belongs to a certificate, verify the PDF",
-				 path, v->revoked, v->proved + v->pending + v->revoked + v->orphans);
+				 path, v->revoked,
+				 v->proved + v->pending + v->revoked + v->orphans);
 	return 0;
 }
 

@@ -43,7 +43,7 @@ run_examples() {
 	for file in "$directory"/*.command; do
 		example=${file%.command}
 		say "$(<"$file")"
-		# Only the other nodes wait for gossip. A second attempt to record would add an event.
+		# Only the other nodes wait for gossip. Recording again would add an event.
 		if [[ $(<"$file") = atelier-a* ]]; then
 			matches "$example"
 		else
