@@ -3,7 +3,7 @@
 # network. A backup made during an import can be restored elsewhere, and its
 # events are found.
 # area: ledger
-# cost: light quick sanitized
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Each command that trac show advises works as printed, or once its placeholder is replaced.
 # area: record
-# cost: light quick
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A typed number gets a warning if it never arrived, or belongs to another device.
 # area: record
-# cost: light quick
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

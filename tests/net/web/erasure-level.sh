@@ -2,7 +2,7 @@
 # A device is ready only if it is erased to the level that its donor requires: in the application,
 # in trac's commands and on the certificate alike.
 # area: web
-# cost: light quick
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
