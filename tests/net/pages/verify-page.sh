@@ -128,7 +128,7 @@ say "damaged copies"
 /usr/bin/python3 tests/lib/damage.py "$WORK/all" "$DAMAGED"
 browse "$WORK/all" "$WORK/revoked" "$DAMAGED"/*
 answered "$WORK/all" yes 'genuine.*(3) were signed by Atelier Été'
-answered "$WORK/revoked" yes 'void because their author was revoked: 1'
+answered "$WORK/revoked" partly 'void because their author was revoked: 1'
 sed -i "\|^$DAMAGED/|!d" "$WORK/answers"
 grep -q ' yes ' "$WORK/answers" || fail "nothing was accepted"
 grep -q ' no ' "$WORK/answers" || fail "nothing was refused"
