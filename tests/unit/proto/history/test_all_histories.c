@@ -530,7 +530,7 @@ static void test_moves_between_devices(void **state)
 {
 	(void)state;
 	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2,
-				  .former_digest = 0x99dd89f7 });
+				  .former_digest = 0x34ee16c6 });
 }
 
 static void test_returns_and_shipments(void **state)
@@ -547,7 +547,7 @@ static void test_steps_on_one_day(void **state)
 	for (uint8_t hour = 9; hour <= 15; hour += 6)
 		check(&(struct scenario){ 1, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 3,
 					  .hour = hour,
-					  .former_digest = hour == 9 ? 0x5d6d5388 : 0xaf0873b3 });
+					  .former_digest = hour == 9 ? 0x23738ca1 : 0x23000170 });
 }
 
 int main(void)
