@@ -27,6 +27,7 @@ struct disk {
 	struct disk_traits traits;
 	bool is_assumed; /* Only the arrival mentions the disk. */
 	bool is_elsewhere;
+	bool is_removed_unnamed; /* Its latest removal has no number and no citation. */
 	const struct life_input *destroyed_at;
 	const struct life_input *new_at;   /* its fitting, if it was new then */
 	const struct life_input *last_use; /* an event that shows that it was still intact */
@@ -102,6 +103,12 @@ static bool contradicts_past(const struct disk *d, const struct mention *m)
 	return later && order_compare(m->known_at, later) < 0;
 }
 
+/* A removal without a number and a later one with a number are probably of two disks. */
+static bool may_repeat_removal(const struct disk *d, const struct mention *m)
+{
+	return !d->is_removed_unnamed || medium_cites_entry(m->fact->medium);
+}
+
 /* An event that identifies its disk may repeat an earlier one, or report work done elsewhere. */
 static bool is_possible(const struct disk *d, const struct mention *m, bool is_identified)
 {
@@ -125,7 +132,8 @@ static bool is_possible(const struct disk *d, const struct mention *m, bool is_i
 	if (states(m, FACT_SEEN))
 		return !t->is_destroyed && !t->removal;
 	if (states(m, FACT_TAKEN))
-		return is_identified || (!t->removal && !t->is_retired)
+		return (is_identified && may_repeat_removal(d, m))
+		       || (!t->removal && !t->is_retired)
 		       || (leaves_workshop(e) && !d->is_elsewhere);
 	if (is_identified)
 		return !t->is_destroyed;
@@ -212,8 +220,11 @@ static void assign(struct reading *r, struct disk *d, const struct mention *m)
 	const bool may_repeat = states(m, FACT_DESTROYED) && medium_cites_entry(m->fact->medium);
 	if (!states(m, FACT_TAKEN) && !may_repeat)
 		d->last_use = m->input;
-	if (states(m, FACT_TAKEN))
+	if (states(m, FACT_TAKEN)) {
 		d->traits.removal = m->input;
+		d->is_removed_unnamed = m->traits.number == NO_NUMBER
+					&& !medium_cites_entry(m->fact->medium);
+	}
 	if (is_fitting(m)) {
 		if (event_fills_empty_device(m->input->event))
 			drop_assumed_disk(r);
@@ -223,7 +234,7 @@ static void assign(struct reading *r, struct disk *d, const struct mention *m)
 	}
 	if (is_fitting(m) || states(m, FACT_SEEN)) {
 		d->traits.removal = NULL;
-		d->traits.is_displaced = false;
+		d->traits.is_displaced = d->is_removed_unnamed = false;
 		d->traits.is_destroyed = d->traits.is_retired = d->is_elsewhere = false;
 	}
 }

@@ -126,12 +126,11 @@ static void add_choices(const struct life *l, unsigned device, struct disk_claim
 		if (!disk_is_cited_as_original(l, d))
 			s.cites = 1 + 2 * get_u32(d->opened->event->id.data + 4) + d->position;
 		s.number = d->serial ? d->serial[2] - '0' : 0;
-		if (s.number && d->place == DISK_INSIDE)
-			s.cites = 0;
 		s.workshop = !strcmp(d->place == DISK_REMOVED ? d->moved_by->author : l->holder,
 				     workshops[1]);
 		assert(out->count < CHOICES_MAX);
 		out->is_open[out->count] = disk_is_open(d);
+		out->is_number_enough[out->count] = s.number && d->place == DISK_INSIDE;
 		out->choice[out->count++] = s;
 	}
 }

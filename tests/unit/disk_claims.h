@@ -16,6 +16,7 @@ struct disk_claims {
 	unsigned count;
 	struct world_step choice[CHOICES_MAX];
 	bool is_open[CHOICES_MAX];
+	bool is_number_enough[CHOICES_MAX]; /* The holder of the disk omits the citation. */
 };
 
 struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, unsigned devices);

@@ -56,13 +56,15 @@ static void describe(struct world_disk *d, struct world_step s, unsigned citatio
 		d->named_in |= 1 << s.device;
 }
 
-/* A record that identifies its disk may also repeat a removal or a destruction. */
+/* A record that identifies its disk may also repeat a removal or a destruction. A number alone does
+ * not repeat a removal that had none. */
 static bool can_happen(const struct world_disk *d, struct world_step s)
 {
 	const bool is_identified = s.cites || (s.number && d->named_in >> s.device & 1);
-	const bool is_at_hand = !d->is_destroyed && !d->is_returned
-				&& (d->is_inside || d->workshop == s.workshop || s.cites);
+	const bool is_in_reach = d->is_inside || d->workshop == s.workshop || s.cites;
+	const bool is_at_hand = is_in_reach && !d->is_destroyed && !d->is_returned;
 	const bool is_own = d->device == s.device;
+	const bool may_repeat = s.cites || (is_identified && !d->is_removed_unnamed);
 	/* Work on a disk may be recorded under its former device until the next one names it. */
 	const bool was_own = d->named_in == 1 << s.device && s.operation != OP_FAIL;
 	if (s.is_loose)
@@ -72,10 +74,10 @@ static bool can_happen(const struct world_disk *d, struct world_step s)
 	case OP_REPORT:
 		return is_in(d, s.device) && !d->is_destroyed;
 	case OP_REMOVE:
-		return is_own && (d->is_inside || d->is_removal_due || is_identified)
+		return is_own && (d->is_inside || d->is_removal_due || may_repeat)
 		       && !d->is_returned && (d->is_inside || d->workshop == s.workshop);
 	case OP_GIVE_BACK:
-		return is_own && (d->origin == 1 + s.device || is_identified)
+		return is_own && is_in_reach && (d->origin == 1 + s.device || is_identified)
 		       && (!d->is_returned || is_identified);
 	case OP_DESTROY:
 		return (is_own || was_own || s.cites)
@@ -92,6 +94,7 @@ static void work_on(struct world_disk *d, struct world_step s)
 		d->has_data = d->has_donor_data = d->has_failed = false;
 	if (s.operation == OP_REMOVE || s.operation == OP_GIVE_BACK) {
 		d->is_inside = d->is_removal_due = false;
+		d->is_removed_unnamed = !s.number && !s.cites;
 		d->workshop = s.workshop;
 	}
 	d->has_failed |= s.operation == OP_FAIL;
@@ -109,7 +112,7 @@ static void fit(struct world w, unsigned disk, struct world_step s, unsigned ind
 	describe(d, s, 2 * index);
 	d->device = s.device;
 	d->is_inside = true;
-	d->is_retired = d->is_removal_due = false;
+	d->is_retired = d->is_removal_due = d->is_removed_unnamed = false;
 	add_world(out, &w);
 	for (unsigned i = 0; i < w.count; i++) {
 		if (i == disk || !is_in(&w.disk[i], s.device))

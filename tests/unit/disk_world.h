@@ -47,6 +47,7 @@ struct world_disk {
 	uint8_t origin;   /* 1 + the device in which a donor gave it, or 0 */
 	uint8_t named_in; /* bit set of the devices whose records have its number */
 	bool is_inside, is_destroyed, is_returned, is_retired, is_removal_due;
+	bool is_removed_unnamed; /* Its latest removal has no number and no citation. */
 	bool has_data, has_donor_data, has_failed;
 	uint32_t mentions; /* bit set of the citations that mean it */
 };

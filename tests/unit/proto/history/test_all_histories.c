@@ -120,18 +120,23 @@ static bool has_all_claims(const struct search *s, const struct disk_claims *c, 
 }
 
 /* The user wipes the disk of an open entry, or else records what has become of it. */
-static bool close_entry(struct search *s, unsigned count, struct world *w, struct world_step step)
+static bool close_entry(struct search *s, unsigned count, struct world *w,
+			const struct disk_claims *c, unsigned entry)
 {
 	static const enum operation remedies[] = { OP_WIPE, OP_DESTROY, OP_GIVE_BACK };
 	static struct worlds next;
 	next.count = 0;
 	for (unsigned i = 0; i < 6 && next.count == 0; i++) {
+		/* The holder of the device can report work at the other workshop, but must then
+		 * cite the disk. */
+		const bool is_elsewhere = i >= 3;
+		struct world_step step = c->choice[entry];
 		step.operation = remedies[i % 3];
+		if (c->is_number_enough[entry] && !is_elsewhere)
+			step.cites = 0;
 		s->log[count] = step;
-		/* The holder of the device can also report work at the other workshop. */
-		struct world_step done = step;
-		done.workshop ^= i / 3;
-		world_advance(w, done, count, &next);
+		step.workshop ^= is_elsewhere;
+		world_advance(w, step, count, &next);
 	}
 	if (next.count > 0)
 		*w = next.at[0];
@@ -164,7 +169,7 @@ static void follow_advice(struct search *s, unsigned count, struct world w, stru
 		while (open < c.count && !c.is_open[open])
 			open++;
 		if (open == c.count ? !take_inventory(s, count, &w, &c)
-				    : !close_entry(s, count, &w, c.choice[open]))
+				    : !close_entry(s, count, &w, &c, open))
 			break;
 		c = disk_claims_of(s->log, ++count, s->scenario->devices);
 	}
@@ -294,7 +299,7 @@ static bool has_single_record(struct search s, const struct repair *r, const str
 	for (unsigned i = 0; i < c->count; i++) {
 		struct world w = *r->world;
 		if (!c->is_open[i] || c->choice[i].device != r->device
-		    || !close_entry(&s, r->count, &w, c->choice[i]))
+		    || !close_entry(&s, r->count, &w, c, i))
 			continue;
 		const struct disk_claims after = disk_claims_of(s.log, r->count + 1,
 								s.scenario->devices);
@@ -336,7 +341,7 @@ static enum remedy repair_in_steps(struct search s, const struct repair *r)
 		while (open < c.count && !(c.is_open[open] && c.choice[open].device == r->device))
 			open++;
 		if (count == limit || open == c.count
-		    || !close_entry(&s, count, &w, c.choice[open]))
+		    || !close_entry(&s, count, &w, &c, open))
 			break;
 		c = disk_claims_of(s.log, ++count, s.scenario->devices);
 	}
@@ -530,7 +535,7 @@ static void test_moves_between_devices(void **state)
 {
 	(void)state;
 	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2,
-				  .former_digest = 0x34ee16c6 });
+				  .former_digest = 0x99dd89f7 });
 }
 
 static void test_returns_and_shipments(void **state)
@@ -547,7 +552,7 @@ static void test_steps_on_one_day(void **state)
 	for (uint8_t hour = 9; hour <= 15; hour += 6)
 		check(&(struct scenario){ 1, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 3,
 					  .hour = hour,
-					  .former_digest = hour == 9 ? 0x23738ca1 : 0x23000170 });
+					  .former_digest = hour == 9 ? 0x5d6d5388 : 0xaf0873b3 });
 }
 
 int main(void)
