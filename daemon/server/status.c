@@ -219,7 +219,8 @@ void answer_recover(struct server *self, const Trac__Request *request, struct bu
 	SET(&out, log_complete, decision.is_log_complete);
 	SET(&out, second_node, decision.reason == GOSSIP_SECOND_INSTANCE);
 	out.awaited = awaited;
-	out.n_awaited = out.quarantine ? list_names(&decision, awaited) : 0;
+	/* No answer can end the quarantine of a forked log. */
+	out.n_awaited = out.quarantine && !out.forked ? list_names(&decision, awaited) : 0;
 	gossip_decide_statement(replication_gossip(self->replication), &decision);
 	out.unconfirmed = unconfirmed;
 	out.n_unconfirmed = list_names(&decision, unconfirmed);

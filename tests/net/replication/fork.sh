@@ -264,6 +264,7 @@ answered() { trac alpha recover --json | grep '"answers": [1-9]' >/dev/null; }
 stop alpha
 start_holding alpha
 wait_for 20 "a hub answers alpha" answered
+assert_json '.forked and .awaited == []' trac alpha recover --json
 trac alpha recover --new-epoch --reason fork --yes -o "$WORK/epoch" >/dev/null
 trac alpha record -q stocked serial=5CG1000012 maker=HP place=shop commune=59350
 is_pending alpha || fail "the journal is empty"
