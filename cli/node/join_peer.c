@@ -160,8 +160,8 @@ static int check_listening(const char *home, struct fault *f)
 	for (size_t i = 0; rc == 0 && i < s->n_alert_topic; i++) {
 		if (s->alert_topic[i] == TOPIC_LISTEN)
 			rc = fault_set(f, FAULT_UNAVAILABLE,
-				       "tracd cannot listen on that port, so nothing was changed. "
-				       "Repeat this command with a free port above 1023");
+				       "tracd cannot listen on that port. Repeat this command with "
+				       "a free port above 1023");
 	}
 	unpack_free(r);
 	return rc;

@@ -60,7 +60,7 @@ static int pages_doubt(struct store *s, struct pages *p, struct fault *f)
 	if (sum.bad == 0)
 		return 0;
 	*f = sum.first;
-	return fault_prefix(f, "%llu problems were found. The first problem is the following",
+	return fault_prefix(f, "problems found: %llu. The first problem is the following",
 			    (unsigned long long)sum.bad);
 }
 

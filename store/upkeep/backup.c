@@ -107,7 +107,7 @@ static int backup_check(struct backup *b, struct store *s, const char *file, enu
 						   b->own->name);
 	if (!rc && r.bad) {
 		*f = k.first;
-		return fault_prefix(f, "%s failed verification (%llu problems)", file,
+		return fault_prefix(f, "%s failed verification (problems found: %llu)", file,
 				    (unsigned long long)r.bad);
 	}
 	return rc ? rc : weigh(b, s, &known, f);
