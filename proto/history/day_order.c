@@ -234,16 +234,24 @@ static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 	return has_only_day && end - at < WINDOW ? day_start(s->input->event) + DAY_MS - 1 : ms;
 }
 
-/* A shipment without a time follows the work that its author recorded before it. The addressee's
- * events without a time move with it, or that work would seem to be a stranger's. */
-static void delay_shipment(struct slot *slot, size_t count, size_t at)
+/* Returns true if `other` is the addressee's event after a shipment, or the device's return. */
+static bool answers_departure(const struct slot *departure, const struct slot *other)
+{
+	if (!has_same_author(departure, other))
+		return is_kind(departure, TRAC__EVENT__BODY_TRANSFER_SENT);
+	return is_kind(other, TRAC__EVENT__BODY_RETURNED) && is_logged_before(departure, other);
+}
+
+/* A departure without a time follows the work that its author recorded before it. The events that
+ * answer it move with it, or that work would seem to be a stranger's, or to follow the return. */
+static void delay_departure(struct slot *slot, size_t count, size_t at)
 {
 	const size_t end = window_end(slot, count, at);
 	size_t last_work = at;
 	bool is_received = false;
 	for (size_t i = at + 1; i < end; i++) {
 		if (is_movable(slot[i].input->event))
-			is_received |= !has_same_author(&slot[i], &slot[at]);
+			is_received |= answers_departure(&slot[at], &slot[i]);
 		else if (slot[i].movement != MOVEMENT_WORK
 			 || !is_logged_before(&slot[i], &slot[at]))
 			break;
@@ -273,9 +281,9 @@ static void place_all(struct slot *slot, size_t count)
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {
-		if (is_kind(&slot[i], TRAC__EVENT__BODY_TRANSFER_SENT)
+		if (slot[i].movement == MOVEMENT_DEPARTURE
 		    && event_has_only_day(slot[i].input->event))
-			delay_shipment(slot, count, i);
+			delay_departure(slot, count, i);
 	}
 	for (size_t i = 0; i < count; i++) {
 		if (slot[i].movement == MOVEMENT_WORK || !is_movable(slot[i].input->event))

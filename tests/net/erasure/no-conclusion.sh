@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# Neither a return without a time nor the reuse of a disk makes a device appear erased.
+# area: erasure
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=Europe/Paris
+
+# record ACTION SERIAL DAY FIELD...
+record() { exits 0 trac shop record "$1" "$2" date="2026-03-$3" "${@:4}"; }
+arrive() { record received "$1" 10 maker=HP type=laptop donor_type=company; }
+shows() { assert_json "$2" trac shop show "$1" --json; }
+
+make_authority
+make_node workshop shop --commune 31555
+start shop
+
+say "a wipe precedes the hand-over and the return that are recorded after it with only its date"
+for hour in 09 15; do
+	arrive "5CG00000$hour"
+	record wiped "5CG00000$hour" "11 $hour:00" medium.serial="WD00000$hour"
+	record given "5CG00000$hour" 11
+	record returned "5CG00000$hour" 11 reason=donated_back
+	shows "5CG00000$hour" '.devices[0].data == "to_erase"'
+done
+assert_json '.alarms == []' trac shop alarms --json
+
+say "a wipe that is recorded after the return counts"
+arrive 5CG0000020
+record wiped 5CG0000020 10 medium.serial=WD0000020
+record given 5CG0000020 11
+record returned 5CG0000020 11 reason=donated_back
+record wiped 5CG0000020 '11 15:00' medium.serial=WD0000020
+shows 5CG0000020 '.devices[0].data == "erased"'
+
+say "a wiped disk that is found in another device may be the fitted one"
+arrive 5CG0000030
+arrive 5CG0000031
+record upgraded 5CG0000030 11 component=disk part=new
+record wiped 5CG0000030 12 medium.serial=WD0000030
+record upgraded 5CG0000031 13 component=disk part=used medium.serial=WD0000030
+shows 5CG0000030 '.devices[0].donor_data | IN("to_erase", "unknown")'
+check_all
