@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Neither a return without a time nor the reuse of a disk makes a device appear erased.
 # area: erasure
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
