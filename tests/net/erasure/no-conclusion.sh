@@ -11,7 +11,7 @@ export TZ=Europe/Paris
 # record ACTION SERIAL DAY FIELD...
 record() { exits 0 trac shop record "$1" "$2" date="2026-03-$3" "${@:4}"; }
 arrive() { record received "$1" 10 maker=HP type=laptop donor_type=company; }
-shows() { assert_json "$2" trac shop show "$1" --json; }
+history_is() { assert_json "$2" trac shop show "$1" --json; }
 
 make_authority
 make_node workshop shop --commune 31555
@@ -23,7 +23,7 @@ for hour in 09 15; do
 	record wiped "5CG00000$hour" "11 $hour:00" medium.serial="WD00000$hour"
 	record given "5CG00000$hour" 11
 	record returned "5CG00000$hour" 11 reason=donated_back
-	shows "5CG00000$hour" '.devices[0].data == "to_erase"'
+	history_is "5CG00000$hour" '.devices[0].data == "to_erase"'
 done
 assert_json '.alarms == []' trac shop alarms --json
 
@@ -33,7 +33,7 @@ record wiped 5CG0000020 10 medium.serial=WD0000020
 record given 5CG0000020 11
 record returned 5CG0000020 11 reason=donated_back
 record wiped 5CG0000020 '11 15:00' medium.serial=WD0000020
-shows 5CG0000020 '.devices[0].data == "erased"'
+history_is 5CG0000020 '.devices[0].data == "erased"'
 
 say "a wiped disk that is found in another device may be the fitted one"
 arrive 5CG0000030
@@ -41,5 +41,5 @@ arrive 5CG0000031
 record upgraded 5CG0000030 11 component=disk part=new
 record wiped 5CG0000030 12 medium.serial=WD0000030
 record upgraded 5CG0000031 13 component=disk part=used medium.serial=WD0000030
-shows 5CG0000030 '.devices[0].donor_data | IN("to_erase", "unknown")'
+history_is 5CG0000030 '.devices[0].donor_data | IN("to_erase", "unknown")'
 check_all
