@@ -340,8 +340,7 @@ static enum remedy repair_in_steps(struct search s, const struct repair *r)
 		unsigned open = 0;
 		while (open < c.count && !(c.is_open[open] && c.choice[open].device == r->device))
 			open++;
-		if (count == limit || open == c.count
-		    || !close_entry(&s, count, &w, &c, open))
+		if (count == limit || open == c.count || !close_entry(&s, count, &w, &c, open))
 			break;
 		c = disk_claims_of(s.log, ++count, s.scenario->devices);
 	}
