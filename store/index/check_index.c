@@ -247,7 +247,7 @@ static void name_bad(struct index_check *c, unsigned *told, const char *what, st
 
 /* Looks up the keys of the entries from *from on, in one transaction. */
 static int name_missing_slice(struct index_check *c, uint32_t log, uint64_t *from, unsigned *told,
-			      struct fault *f)
+			      struct key_sum *reread, struct fault *f)
 {
 	struct txn *t = txn_begin(c->store, false, f);
 	uint64_t end = *from + SLICE < c->indexed[log] ? *from + SLICE : c->indexed[log];
@@ -263,6 +263,7 @@ static int name_missing_slice(struct index_check *c, uint32_t log, uint64_t *fro
 		for (unsigned i = 0; i < c->set[0]->count; i++) {
 			const struct span key = { c->set[0]->key[i], INDEX_KEY_SIZE };
 
+			sum_add(reread, key.data);
 			if (!sorted_has(&runs, t, key))
 				name_bad(c, told, lacks_key, at);
 		}
@@ -271,12 +272,13 @@ static int name_missing_slice(struct index_check *c, uint32_t log, uint64_t *fro
 	return txn_commit(t, f);
 }
 
-static int name_missing(struct index_check *c, uint32_t log, unsigned *told, struct fault *f)
+static int name_missing(struct index_check *c, uint32_t log, unsigned *told, struct key_sum *reread,
+			struct fault *f)
 {
 	uint64_t from = 0;
 	int rc = 0;
 	while (!rc && from < c->indexed[log])
-		rc = name_missing_slice(c, log, &from, told, f);
+		rc = name_missing_slice(c, log, &from, told, reread, f);
 	return rc;
 }
 
@@ -303,7 +305,7 @@ int index_check_finish(struct index_check *c, struct fault *f)
 	const struct key_set *one = c->set[0], *other = c->set[1];
 	const struct key_sum *x = &one->expected, *y = &other->expected;
 	const struct key_sum expected = { x->count + y->count, x->hashes + y->hashes };
-	struct key_sum sum = { 0 };
+	struct key_sum sum = { 0 }, reread = { 0 };
 	unsigned told = 0;
 	int rc = check_filters(c, f);
 	if (!rc)
@@ -315,10 +317,11 @@ int index_check_finish(struct index_check *c, struct fault *f)
 	if (rc || sum_equal(&sum, &expected))
 		return rc;
 	for (uint32_t log = 1; !rc && log <= c->logs; log++)
-		rc = name_missing(c, log, &told, f);
+		rc = name_missing(c, log, &told, &reread, f);
 	if (!rc)
 		rc = name_extra(c, &told, f);
-	if (!rc && told == 0)
+	/* A redaction during the check changes the expected keys, and explains the difference. */
+	if (!rc && told == 0 && sum_equal(&reread, &expected))
 		check_bad(c->report, FAULT_WORDS("the database's index does not match the log entries: run "
 					 "'trac store check --rebuild'"));
 	return rc;
