@@ -239,13 +239,13 @@ static void assign(struct reading *r, struct disk *d, const struct mention *m)
 	}
 }
 
-/* A disk can move to another device without a recorded removal, so that rules out no reading. */
 static enum cost apply_news_from_elsewhere(struct disk *d, const struct mention *m)
 {
-	const bool is_true = !d->traits.is_destroyed;
+	bool is_true = !d->traits.is_destroyed;
 	if (m->fact->kind == FACT_DESTROYED) {
 		d->traits.is_destroyed = true;
 	} else if (m->input->event->n_device > 0) {
+		is_true &= d->traits.removal || d->traits.is_displaced;
 		d->is_elsewhere = true;
 		d->traits.removal = m->input;
 	}

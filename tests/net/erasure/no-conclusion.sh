@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Neither a return without a time nor the reuse of a disk makes a device appear erased.
+# A return without a time does not make a device appear erased.
 # area: erasure
 # cost: light sanitized
 set -euo pipefail
@@ -35,11 +35,4 @@ record returned 5CG0000020 11 reason=donated_back
 record wiped 5CG0000020 '11 15:00' medium.serial=WD0000020
 history_is 5CG0000020 '.devices[0].data == "erased"'
 
-say "a wiped disk that is found in another device may be the fitted one"
-arrive 5CG0000030
-arrive 5CG0000031
-record upgraded 5CG0000030 11 component=disk part=new
-record wiped 5CG0000030 12 medium.serial=WD0000030
-record upgraded 5CG0000031 13 component=disk part=used medium.serial=WD0000030
-history_is 5CG0000030 '.devices[0].donor_data | IN("to_erase", "unknown")'
 check_all
