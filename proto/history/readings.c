@@ -47,8 +47,11 @@ struct search {
 	uint64_t earlier[MENTIONS_SEARCHED_MAX]; /* the mentions that are known to precede each */
 	unsigned best_cost, steps;
 	bool is_exhausted;
+	enum cost move_cost; /* of a disk that moves to another device without a removal */
+	bool has_unrecorded_move;
 	/* A group holds the mentions of one disk, in any of the best readings. */
 	unsigned group_count;
+	unsigned kept_count; /* the groups of an earlier search, which no better reading replaces */
 	uint64_t *group;
 };
 
@@ -239,17 +242,23 @@ static void assign(struct reading *r, struct disk *d, const struct mention *m)
 	}
 }
 
-static enum cost apply_news_from_elsewhere(struct disk *d, const struct mention *m)
+static enum cost apply_news_from_elsewhere(struct search *s, struct disk *d,
+					   const struct mention *m)
 {
-	bool is_true = !d->traits.is_destroyed;
 	if (m->fact->kind == FACT_DESTROYED) {
 		d->traits.is_destroyed = true;
-	} else if (m->input->event->n_device > 0) {
-		is_true &= d->traits.removal || d->traits.is_displaced;
+		return COST_NONE;
+	}
+	enum cost cost = COST_NONE;
+	if (m->input->event->n_device > 0) {
+		if (!d->traits.removal && !d->traits.is_displaced) {
+			s->has_unrecorded_move = true;
+			cost = s->move_cost;
+		}
 		d->is_elsewhere = true;
 		d->traits.removal = m->input;
 	}
-	return is_true || m->fact->kind == FACT_DESTROYED ? COST_NONE : COST_FALSE_RECORD;
+	return d->traits.is_destroyed ? COST_FALSE_RECORD : cost;
 }
 
 /* --- the search --- */
@@ -261,7 +270,7 @@ static void keep_reading(struct search *s, const struct reading *r)
 	if (r->cost > s->best_cost)
 		return;
 	if (r->cost < s->best_cost)
-		s->group_count = 0;
+		s->group_count = s->kept_count;
 	s->best_cost = r->cost;
 	for (const struct disk *d = r->disk; d < r->disk + r->count; d++) {
 		unsigned i = 0;
@@ -319,7 +328,7 @@ static void place(struct search *s, struct reading r, uint32_t mention)
 		extend(s, &r);
 	} else if (m->source == MENTION_ELSEWHERE) {
 		if (numbered)
-			r.cost += apply_news_from_elsewhere(numbered, m);
+			r.cost += apply_news_from_elsewhere(s, numbered, m);
 		extend(s, &r);
 	} else if (numbered && m->source == MENTION_EVENT) {
 		const bool is_true = is_possible(numbered, m, true) && fits_citation(numbered, m);
@@ -369,6 +378,16 @@ static void find_order(struct search *s)
 		if (same_day & s->fittings)
 			s->earlier[i] &= ~unordered;
 	}
+}
+
+/* Adds the groups of the best readings to those that are already found. */
+static void add_best_readings(struct search *s, enum cost move_cost)
+{
+	s->move_cost = move_cost;
+	s->kept_count = s->group_count;
+	s->best_cost = UINT_MAX;
+	s->steps = 0;
+	extend(s, &(struct reading){ 0 });
 }
 
 /* --- from readings to entries --- */
@@ -468,8 +487,9 @@ static void choose_entries(const struct search *s)
 	}
 }
 
-/* Matches disks by numbers and citations alone. Other good news is ambiguous, and any other mention
- * opens an entry. The result is exact where needs_search() is false, and cautious otherwise. */
+/* Matches disks by numbers and citations alone. Any other wipe or destruction is ambiguous. The
+ * remaining mentions open an entry each, because even a removal may reveal a disk with data. The
+ * result is exact where needs_search() is false, and cautious otherwise. */
 static void match_without_search(struct stay_mentions *stay)
 {
 	struct mention *arrival = stay->at->source == MENTION_ARRIVAL ? stay->at : NULL;
@@ -483,7 +503,8 @@ static void match_without_search(struct stay_mentions *stay)
 			m->entry = stay->at[m->cited].entry;
 		else if (arrival && cites_original(m) && !has_number)
 			m->entry = arrival->entry;
-		else if (has_number || !m->fact || !fact_is_good_news(m->fact))
+		else if (has_number || !m->fact || !fact_is_good_news(m->fact)
+			 || states(m, FACT_TAKEN))
 			m->entry = i;
 		if (!is_assumed || !m->fact)
 			continue;
@@ -544,7 +565,7 @@ void readings_find_entries(struct stay_mentions *stay)
 		return;
 	}
 	uint64_t group[GROUPS_MAX];
-	struct search s = { .stay = stay, .best_cost = UINT_MAX, .group = group };
+	struct search s = { .stay = stay, .group = group };
 	for (uint32_t i = 0; i < stay->count; i++) {
 		s.all |= bit(i);
 		if (is_fitting(&stay->at[i]))
@@ -553,7 +574,11 @@ void readings_find_entries(struct stay_mentions *stay)
 			s.spares |= bit(i);
 	}
 	find_order(&s);
-	extend(&s, &(struct reading){ 0 });
+	/* A disk that turns up in another device may have left this one without a record, or may be
+	 * one that a fitting has replaced. Neither explanation rules out the other. */
+	add_best_readings(&s, COST_NONE);
+	if (s.has_unrecorded_move)
+		add_best_readings(&s, COST_FALSE_RECORD);
 	if (s.is_exhausted)
 		match_without_search(stay);
 	else
