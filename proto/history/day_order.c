@@ -265,6 +265,20 @@ static void delay_departure(struct slot *slot, size_t count, size_t at)
 	qsort(slot + at, end - at, sizeof *slot, compare_slots);
 }
 
+/* A wipe or an inventory can stay at noon while follow() delays the work that preceded it. */
+static bool stays_before_earlier_work(const struct slot *slot, size_t count, size_t at)
+{
+	if (slot[at].movement != MOVEMENT_WORK || !event_has_only_day(slot[at].input->event))
+		return false;
+	for (size_t i = at + 1, end = window_end(slot, count, at); i < end; i++) {
+		if (slot[i].movement == MOVEMENT_WORK && slot[i].ms > slot[at].ms
+		    && event_has_only_day(slot[i].input->event)
+		    && is_logged_before(&slot[i], &slot[at]))
+			return true;
+	}
+	return false;
+}
+
 static void place_all(struct slot *slot, size_t count)
 {
 	qsort(slot, count, sizeof *slot, compare_slots);
@@ -280,6 +294,8 @@ static void place_all(struct slot *slot, size_t count)
 			slot[i].ms = precede_failures(slot, i);
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
+	for (size_t i = 0; i < count; i++)
+		slot[i].input->has_unsure_order = stays_before_earlier_work(slot, count, i);
 	for (size_t i = 0; i < count; i++) {
 		if (slot[i].movement == MOVEMENT_DEPARTURE
 		    && event_has_only_day(slot[i].input->event))

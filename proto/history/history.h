@@ -27,7 +27,7 @@
 #include "proto/event/wipe.h"
 #include "proto/grouping/grouping.h"
 
-/* An event and its place in a log. history_compute() sets the last three members. */
+/* An event and its place in a log. history_compute() sets the last four members. */
 struct life_input {
 	const Trac__Event *event;
 	const char *author; /* member name */
@@ -38,8 +38,9 @@ struct life_input {
 	bool is_revoked;    /* The author has since left the network. */
 	bool lacks_report;  /* The author does not have the report that the event cites. */
 	bool has_lot_code; /* The log has a code for its lot, which the reader may have replaced. */
-	int64_t shift_ms;  /* moves an event without a time of day within its day */
-	int64_t early_ms;  /* moves an event that a wrong clock has dated too late */
+	bool has_unsure_order; /* It is placed before work of its day that was recorded earlier. */
+	int64_t shift_ms;      /* moves an event without a time of day within its day */
+	int64_t early_ms;      /* moves an event that a wrong clock has dated too late */
 	const struct same_parts *same; /* serial numbers of parts that a hub has linked */
 };
 

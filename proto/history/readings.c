@@ -360,7 +360,14 @@ static void extend(struct search *s, const struct reading *r)
 	}
 }
 
-/* On the day of a fitting, an event without a time may precede or follow one that has a time. */
+/* An event without a time may precede or follow one that has a time. */
+static bool is_order_unknown(const struct life_input *a, const struct life_input *b)
+{
+	return event_has_only_day(a->event) != event_has_only_day(b->event)
+	       || (a != b && (a->has_unsure_order || b->has_unsure_order));
+}
+
+/* On the day of a fitting, the search tries each possible order of the events. */
 static void find_order(struct search *s)
 {
 	const struct mention *m = s->stay->at;
@@ -371,7 +378,7 @@ static void find_order(struct search *s)
 			if (!m[k].input || event_day(m[k].input->event) != event_day(own))
 				continue;
 			same_day |= bit(k);
-			if (event_has_only_day(m[k].input->event) != event_has_only_day(own))
+			if (is_order_unknown(m[i].input, m[k].input))
 				unordered |= bit(k);
 		}
 		s->earlier[i] = bit(i) - 1;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The donor's data is not reported gone while a wipe may have been that of another disk.
+# No data is reported gone while a wipe may have been that of another disk.
 # area: erasure
 # cost: light sanitized
 set -euo pipefail
@@ -36,4 +36,12 @@ done
 donor_data_is 5CG0000040 to_erase
 record wiped 5CG0000040 29 disk=original-2
 donor_data_is 5CG0000040 erased
+
+say "an inventory that is recorded after a fitting may show the fitted disk"
+arrive 5CG0000050
+record wiped 5CG0000050 '11 15:00' medium.serial=WD0000050
+record disk_removed 5CG0000050 11 destination=to_stock
+record upgraded 5CG0000050 11 component=disk part=used
+record identified 5CG0000050 11 medium=WD0000051:hdd
+assert_json '.devices[0].data | IN("to_erase", "unknown")' trac shop show 5CG0000050 --json
 check_all
