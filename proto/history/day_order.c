@@ -226,7 +226,7 @@ static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 			needs_arrival = false;
 		}
 		/* Passing the work would also take the departure past its own return. */
-		if (ms > other->ms && is_kind(other, TRAC__EVENT__BODY_RETURNED)
+		if (other->ms == s->ms && is_kind(other, TRAC__EVENT__BODY_RETURNED)
 		    && is_logged_before(s, other))
 			return s->ms;
 		if (!passes || !has_same_author(other, s) || is_known_later(s, other))
