@@ -9,6 +9,7 @@
 #include "cli/core/wording/event_sentence.h"
 #include "cli/core/wording/name.h"
 #include "proto/calendar/commune.h"
+#include "proto/event/fact.h"
 #include "proto/event/keys.h"
 
 /* A long sentence about another event is cut at its colon, behind which details stand. */
@@ -74,7 +75,7 @@ static const char *disk_of(const Trac__Event *e)
 	const Trac__Medium *m = brief_medium(e);
 	if (!m)
 		return e->body_case == TRAC__EVENT__BODY_DATA_ERASED ? "?" : NULL;
-	return m->serial ? m->serial : m->wwn ? m->wwn : "?";
+	return m->serial ? m->serial : medium_wwn(m) ? m->wwn : "?";
 }
 
 /* Appends which disks these events are about, where there are several. Returns how many it named;
@@ -424,7 +425,7 @@ void brief_entry(const struct brief *b, const struct life_line *line, const stru
 		brief_event(b, line->input, out);
 		return;
 	}
-	if (m && (m->serial || m->wwn))
+	if (m && (m->serial || medium_wwn(m)))
 		write_format(out, _("disk %s, "), safe(m->serial ? m->serial : m->wwn));
 	else if (e->lot)
 		write_format(out, _("lot %s, "), safe(e->lot));

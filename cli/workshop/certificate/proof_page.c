@@ -7,6 +7,7 @@
 #include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/documents/signature.h"
 #include "proto/calendar/commune.h"
+#include "proto/event/fact.h"
 
 #define FRAME_HEIGHT_MM 28
 /* The note on weights above the frames. */
@@ -223,7 +224,7 @@ static void put_erasure(struct pdf *pdf, const struct life_line *line, bool fr)
 						     line->input->index, reference));
 	if (m->has_capacity_bytes)
 		size_text(m->capacity_bytes, fr, size);
-	write_format(&what, "%s %s %s", m->serial ? m->serial : m->wwn ? m->wwn : "-",
+	write_format(&what, "%s %s %s", m->serial ? m->serial : medium_wwn(m) ? m->wwn : "-",
 		     word(&trac__medium_type__descriptor, m->type, fr), size);
 	if (*report_text(e, report))
 		write_format(&what, _("\nreport %s"), report);
