@@ -267,6 +267,10 @@ struct passage {
 	const struct life_input *none_at; /* an event that states that the device has no disk */
 	bool is_known;                    /* The device's disks were established when it left. */
 	bool overflow;                    /* The device had more disks than are listed. */
+
+	const struct life_input *left_at;   /* its last change of owner, or NULL */
+	const struct life_input *handed_at; /* its last hand-over or loan, or NULL */
+	bool has_left_unknown;              /* One of them preceded the record of its disks. */
 };
 
 struct parts {

@@ -174,22 +174,45 @@ static bool changes_owner(const Trac__Event *e)
 	return e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER;
 }
 
+/* Records the first change of owner and the first hand-over with data on the disk. */
+static void note_exposure(struct passage_disk *d, const struct life_input *left_at,
+			  const struct life_input *handed_at)
+{
+	if (!d->left_at)
+		d->left_at = left_at;
+	if (!d->handed_at)
+		d->handed_at = handed_at;
+}
+
 void passage_leave(struct part_work *w, uint32_t life, const struct life_input *at)
 {
-	const struct passage *p = current(w, life);
+	struct passage *p = current(w, life);
 	if (!p)
 		return;
+	const struct life_input *left_at = changes_owner(at->event) ? at : NULL;
+	const bool is_hand_over = at->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	const struct life_input *handed_at = is_hand_over ? at : NULL;
+	if (left_at)
+		p->left_at = left_at;
+	if (handed_at)
+		p->handed_at = handed_at;
+	p->has_left_unknown |= (left_at || handed_at) && !p->is_known;
 	if (w->shelf.rack[life].away)
 		release_disks(w, p);
 	for (uint32_t i = p->first_disk; i != NO_DISK; i = w->disk[i].next) {
 		struct passage_disk *d = &w->disk[i];
-		if (d->gone || !data_is_left(d->data))
-			continue;
-		if (!d->left_at && changes_owner(at->event))
-			d->left_at = at;
-		if (!d->handed_at && at->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-			d->handed_at = at;
+		if (!d->gone && data_is_left(d->data))
+			note_exposure(d, left_at, handed_at);
 	}
+}
+
+/* Returns true if the disk that `at` reveals has left with its data, before it was recorded. A wipe
+ * after the departure does not show that the device left erased. */
+static bool has_left_unrecorded(const struct passage *p, const struct item *i,
+				const struct life_input *at)
+{
+	const bool had_data = data_is_left(i->state) || (i->by && i->by->input == at);
+	return p->has_left_unknown && !i->foreign && had_data;
 }
 
 static void note_gone(struct part_work *w, uint32_t item, uint32_t life,
@@ -234,6 +257,8 @@ void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t li
 		d->gone = home == life ? NULL : at;
 		d->is_released = !p || d->gone || w->shelf.rack[life].away;
 	}
+	if (d && p && d->seen == at && has_left_unrecorded(p, &w->shelf.item[item], at))
+		note_exposure(d, p->left_at, p->handed_at);
 	if (p) {
 		p->none_at = NULL;
 		update_known(w, life);
@@ -269,13 +294,16 @@ void passage_note_none(struct part_work *w, uint32_t life, const struct life_inp
 
 void passage_add_late(struct part_work *w, uint32_t item, const struct life_input *at)
 {
-	const uint32_t life = w->shelf.item[item].home;
-	struct passage *p = departed(w, life);
+	const struct item *i = &w->shelf.item[item];
+	struct passage *p = departed(w, i->home);
 	if (!p)
 		return;
 	p->is_known |= p->disk_count == 0;
 	p->none_at = NULL;
-	struct passage_disk *d = follow_disk(w, w->device[life].departed, item, at);
-	if (d)
-		d->is_released = true;
+	struct passage_disk *d = follow_disk(w, w->device[i->home].departed, item, at);
+	if (!d)
+		return;
+	d->is_released = true;
+	if ((d->seen == at && data_is_left(i->state)) || has_left_unrecorded(p, i, at))
+		note_exposure(d, p->left_at, p->handed_at);
 }

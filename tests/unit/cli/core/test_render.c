@@ -125,7 +125,7 @@ static void test_english(void **state)
 	has(text, "envie-strasbourg/1");
 	has(text, "may be called refurbished");
 	has(text, "undetermined");
-	has(text, "its test is not recorded");
+	has(text, "disk WD-12345 left without being erased");
 	has(text, "proved (log size 2)");
 	has(text, "pending");
 	assert_null(strstr(text, "missing"));
@@ -151,7 +151,7 @@ static void test_french(void **state)
 	has(text, "prouvé (sur 2)");
 	has(text, "pas encore signé");
 	has(text, "peut être dit « reconditionné »");
-	has(text, "aucun test n'est enregistré");
+	has(text, "le disque WD-12345 est parti non effacé");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);
@@ -172,7 +172,7 @@ static void test_short(void **state)
 		"In stock at Atelier emmaus-lyon (its arrival from Atelier envie-strasbourg was "
 		"not recorded)\n"
 		"Disk WD-12345: erased on 2026-02-03\n"
-		"May be called \"refurbished\": not yet (its test is not recorded)\n"
+		"May be called \"refurbished\": no (disk WD-12345 left without being erased)\n"
 		"\n"
 		"2026-02-04  Atelier emmaus-lyon       put in stock (not signed yet)\n"
 		"2026-02-03  Atelier emmaus-lyon       data erased, verified according to the "
@@ -281,9 +281,9 @@ static void test_json(void **state)
 	assert_string_equal(json_string_value(json_object_get(device, "type")), "laptop");
 	json_t *verdict = json_array_get(json_object_get(device, "verdicts"), RULE_DONOR_ERASURE);
 	assert_string_equal(json_string_value(json_object_get(verdict, "rule")), "donor_erasure");
-	assert_string_equal(json_string_value(json_object_get(verdict, "verdict")), "undetermined");
+	assert_string_equal(json_string_value(json_object_get(verdict, "verdict")), "false");
 	json_t *by = json_array_get(json_object_get(verdict, "events"), 0);
-	assert_string_equal(json_string_value(by), "emmaus-lyon/0");
+	assert_string_equal(json_string_value(by), "envie-strasbourg/1");
 	assert_false(json_is_true(json_object_get(j, "ambiguous")));
 	assert_int_equal(json_integer_value(json_object_get(j, "pending")), 1);
 	json_decref(j);
