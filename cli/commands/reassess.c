@@ -197,7 +197,8 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 				  "%u devices no longer count as erased:\n\n", count),
 			count);
 	else if (!list->phones.count)
-		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
+		fputs(_("This check found no device that was wrongly counted as erased.\n"),
+		      c->out);
 	if (rows_print(&list->rows, c->out, f) < 0)
 		return -1;
 	if (list->wrong.used)

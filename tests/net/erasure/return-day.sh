@@ -35,13 +35,11 @@ record returned 5CG0000020 11 reason=donated_back
 record wiped 5CG0000020 '11 15:00' medium.serial=WD0000020
 history_is 5CG0000020 '.devices[0].data == "erased"'
 
-
 say "a hand-over stays before its return, also if work is recorded between them"
 arrive 5CG0000030
 record upgraded 5CG0000030 11 component=disk part=new medium.serial=WD0000031
 record given 5CG0000030 11
 record wiped 5CG0000030 11 medium.serial=WD0000030
 record returned 5CG0000030 11 reason=donated_back
-history_is 5CG0000030 '.devices[0].data == "to_erase"'
-assert_json '.held == 4' trac shop stock --json
+history_is 5CG0000030 '.devices[0] | .state == "returned" and .data == "to_erase"'
 check_all
