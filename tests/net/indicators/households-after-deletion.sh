@@ -86,15 +86,15 @@ expire_first_loan() {
 	wait_for 60 "the rows of 2023 have expired" has_rows -eq 1
 	counts lac 1 exact || fail "the workshop has lost the loan"
 }
-# The withdrawn loan counts nowhere, also after the next report.
+has_no_loan() {
+	json_matches '.figures[0] | .numerator == 0 or .status == "unknown"' \
+		trac "$1" indicators I03 --from 2024-01 --to 2024-12 --json
+}
+# The withdrawn loan counts nowhere after the next reports, which the workshop writes one by one.
 counts_no_loan() {
-	local node
 	go_to 2027-04-15
-	wait_for 60 "the hub has the log" knows_all old lac
-	for node in lac old; do
-		assert_json '.figures[0] | .numerator == 0 or .status == "unknown"' \
-			trac $node indicators I03 --from 2024-01 --to 2024-12 --json
-	done
+	wait_for 60 "the hub no longer counts the loan" has_no_loan old
+	has_no_loan lac || fail "the workshop still counts the loan"
 }
 
 case $1 in
