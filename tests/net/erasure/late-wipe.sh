@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A wipe after a departure does not show that the device left erased, whenever its disk is recorded.
+# A wipe after a departure does not show that the device left erased, with or without an inventory.
 # area: erasure
 # cost: light
 set -euo pipefail
