@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A downgrade warns and names the backup to use, and the steps of the changelog work.
+# A downgrade warns and names the backup to use, and the steps of UPGRADING.md work.
 # area: backup
 # cost: light
 set -euo pipefail
@@ -42,7 +42,7 @@ say "back to 0.3.0"
 says "backup to use with the older version is $WORK/alpha/bench/before-database" \
 	prerm 0.3.0~20261226010720~deb12u1
 if grep '^#0.3.0#' "$WORK/alpha/tracd.conf"; then fail "a known setting is disabled"; fi
-sed -n '/^### Downgrade to 0.3.0/,/systemctl start/{/systemctl stop/,$p}' doc/CHANGELOG.md |
+sed -n '/^### Downgrade to 0.3.0/,/systemctl start/{/systemctl stop/,$p}' doc/UPGRADING.md |
 	BIN=$last on_alpha >/dev/null
 BIN=$last recover 4
 BIN=$last says "Anne Morvan" trac alpha people

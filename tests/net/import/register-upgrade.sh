@@ -45,7 +45,7 @@ assert_json '[.history.corrections[].changes[].field] == ["price_cents", "person
 says 'low income' trac shop household 5CG8303CCC
 ! grep -rqa Diallo "$WORK/shop" || fail "the erased name is back"
 
-say "the steps of the changelog"
+say "the steps of doc/UPGRADING.md"
 assert_json '[.[] | .identifiers[0].value] | index("5CG8306FFF")' eval \
 	"trac shop export events -q | jq -s 'map(select(.kind == \"data_erased\" and .body.tool == \"unknown\"))'"
 import guessed >"$WORK/said" 2>&1
