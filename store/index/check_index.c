@@ -313,7 +313,7 @@ int index_check_finish(struct index_check *c, struct fault *f)
 	if (one->failed || other->failed)
 		return fault_set(f, FAULT_LIMIT, "not enough memory to check the index");
 	if (!rc && sum_equal(&sum, &expected) && c->report->bad == bad_before)
-		names_judge(c);
+		rc = names_judge(c, f);
 	if (rc || sum_equal(&sum, &expected))
 		return rc;
 	for (uint32_t log = 1; !rc && log <= c->logs; log++)

@@ -1,7 +1,8 @@
 /*
  * Checks the names: each indexed value has one, and there are no others. Their hashes are read into
  * memory first, 16 to 32 bytes a name, because looking each of them up takes longer than all the
- * rest. Rows are never removed, so this also works beside a writing daemon.
+ * rest. A running daemon can remove a name meanwhile, so an unused name is read again before it is
+ * reported.
  */
 #include "store/index/internal.h"
 
@@ -97,11 +98,31 @@ int names_collect(struct index_check *c, struct fault *f)
 	return rc ? fault_set(f, FAULT_LIMIT, "not enough memory to check the database") : 0;
 }
 
-void names_judge(struct index_check *c)
+static bool has_unmarked(const struct name_set *n)
 {
-	const struct name_set *n = &c->names;
 	for (size_t i = 0; i < n->room; i++) {
 		if (n->slot[i] && !(n->slot[i] & 1))
+			return true;
+	}
+	return false;
+}
+
+int names_judge(struct index_check *c, struct fault *f)
+{
+	static const uint8_t prefix = SORTED_NAME;
+	struct span key;
+	char value[TEXT_MAX + 1];
+	struct scan_all scan;
+	if (!has_unmarked(&c->names))
+		return 0;
+	scan_all_begin(&scan, c->store, (struct span){ &prefix, 1 });
+	while (scan_all_next(&scan, &key)) {
+		if (!name_read(key, value))
+			continue;
+		const uint64_t hash = key_prefix(c->store, KEY_VALUE, value, strlen(value));
+		const uint64_t slot = *slot_of(&c->names, hash);
+		if (slot && !(slot & 1))
 			name_bad(c);
 	}
+	return scan_all_end(&scan, f);
 }

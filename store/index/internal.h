@@ -44,6 +44,6 @@ int names_collect(struct index_check *c, struct fault *f);
 bool names_have(const struct name_set *n, uint64_t hash);
 /* Marks a name for which the index has a key. names_judge() reports the unmarked ones. */
 void names_mark(struct name_set *n, uint64_t hash);
-void names_judge(struct index_check *c);
+int names_judge(struct index_check *c, struct fault *f);
 
 #endif
