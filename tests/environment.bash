@@ -8,6 +8,11 @@ export NO_PROXY=$no_proxy
 # Every Python script of a test can import the modules of tests/lib, such as driver.py.
 export PYTHONPATH=$PWD/tests/lib PYTHONDONTWRITEBYTECODE=1
 
+# The versions in the test's line "releases:". The test is given no others, so that the line is
+# complete. File descriptor 255 is the script that bash is running.
+NEEDED_RELEASES=$(sed -n 's/ for .*//; s/^# releases: //p' /proc/$$/fd/255 2>/dev/null || true)
+export NEEDED_RELEASES
+
 # Network tests and loops begin at this time, so that their fixed dates never expire. The day is the
 # same from UTC-11 to UTC+12. Some tests go back five weeks, but not before CLOCK_RELEASED_MS.
 FIXED_TIME=2027-01-15T11:00:00Z

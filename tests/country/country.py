@@ -264,7 +264,8 @@ def life(node, serial):
 def journey(c):
     """A device passes four workshops: one is revoked, one is off, one is of a released version."""
     path, reader = c.workshops[:4], c.workshops[-1]
-    released = subprocess.run(["tests/lib/released.sh"], capture_output=True, text=True, check=False)
+    released = subprocess.run(["tests/lib/released.sh", "newest"], capture_output=True, text=True,
+                              check=False)
     if released.returncode == 1:
         print("missing: the released commits are not in this clone")
     elif released.returncode:

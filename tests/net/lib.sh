@@ -123,17 +123,19 @@ claim_ports() {
 	fail "ports 20000 to 29999 are all claimed"
 }
 
-# need_released: sets ${release[VERSION]} to the programs of that released version, and
-# ${released[@]} to those of all, the oldest first. Skips the rest of the test in a clone without
-# the history, and fails it if a version does not build.
+# need_released: provides the versions in the test's line "releases:". Sets ${release[VERSION]} to
+# the programs of one, and ${released[@]} to those of all, the oldest first. An index of that array
+# is the position among all releases, so 0 is always 0.1.0, and the array can have gaps. Skips the
+# rest of the test in a clone without the history, and fails it if a version does not build.
 need_released() {
-	local list version programs status=0
-	list=$(with_real_clock tests/lib/released.sh) || status=$?
+	local list position version programs status=0
+	# shellcheck disable=SC2086  # one argument for each version
+	list=$(with_real_clock tests/lib/released.sh $NEEDED_RELEASES) || status=$?
 	[ "$status" != 1 ] || { say "missing: the released commits are not in this clone"; exit 0; }
 	[ "$status" = 0 ] || fail "a released version does not build"
 	released=()
-	while read -r version programs; do
-		released+=("$programs") release[$version]=$programs
+	while read -r position version programs; do
+		released[position]=$programs release[$version]=$programs
 	done <<<"$list"
 }
 
@@ -458,11 +460,11 @@ check_places() {
 
 # checks that no daemon has logged a bug and that every store is undamaged
 check_all() {
-	local store name
+	local store name report
 	if grep -l 'bug:' "$WORK"/*/tracd.log 2>/dev/null; then fail "a daemon says that it is wrong"; fi
 	for store in "$WORK"/*/store/data.mdb; do
 		name=$(basename "${store%/store/data.mdb}")
-		trac "$name" store check --quiet >/dev/null || fail "store check of $name"
+		report=$(trac "$name" store check) || fail "store check of $name: $report"
 	done
 }
 

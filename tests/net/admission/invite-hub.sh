@@ -3,6 +3,7 @@
 # Released nodes follow the resulting member log.
 # area: admission
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

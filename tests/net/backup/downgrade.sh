@@ -2,6 +2,7 @@
 # A downgrade warns and names the backup to use, and the steps of UPGRADING.md work.
 # area: backup
 # cost: light
+# releases: 0.2.0 0.3.0-early 0.3.0 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # events and private data of the journal, and the next backup may replace it.
 # area: backup
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${SMALL_DISK:-}" ]; then

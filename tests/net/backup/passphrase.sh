@@ -2,6 +2,7 @@
 # A passphrase opens the sealed keys however its accents are composed.
 # area: backup
 # cost: heavy
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # Backups of every released version are restored, and are replaced only if nothing is lost.
 # area: backup
 # cost: light
+# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # beneficiaries are is in none, as trac forget must be able to destroy that.
 # area: backup
 # cost: heavy
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -162,7 +163,7 @@ for trac in "${released[@]/%//trac}"; do
 	# as the first start after a downgrade does
 	"$trac" --home "$WORK/lost" store check --rebuild >/dev/null
 	"$trac" --home "$WORK/lost" backup "$WORK/old" "${sealed[@]}" >/dev/null
-	if [[ $trac != "${release[0.1.0]}/trac" && $trac != "${release[0.2.0]}/trac" ]]; then
+	if [[ $trac != "${release[0.1.0]:-}/trac" && $trac != "${release[0.2.0]:-}/trac" ]]; then
 		told "To start the node, run" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"
 		diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
 		diff "$WORK/lost/tracd.conf" "$WORK/back/tracd.conf" || fail "the settings differ"

@@ -3,6 +3,7 @@
 # certificates, exports, lists and actions, at a workshop and at a hub.
 # area: certificate
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # A receipt and its certificate have the devices of one donor, and hide no bad news.
 # area: certificate
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

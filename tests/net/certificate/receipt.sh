@@ -2,6 +2,7 @@
 # A receipt names missing devices, and has a secret link only if a hub serves its page.
 # area: certificate
 # cost: light sanitized
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

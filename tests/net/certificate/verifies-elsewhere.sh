@@ -2,6 +2,7 @@
 # A certificate prints names in other scripts, and verifies on a machine with other fonts.
 # area: certificate
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # Every CSV column of a released version keeps its position: new columns come at the end.
 # area: cli
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

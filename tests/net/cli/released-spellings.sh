@@ -2,6 +2,7 @@
 # Every command, option, letter and abbreviation in the help of a release keeps its meaning.
 # area: cli
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

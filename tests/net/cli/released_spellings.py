@@ -19,6 +19,8 @@ def commands(programs):
 def options(programs, command):
     """Returns the letter of each option, and whether it takes a value."""
     page = trac(programs, *command.split(), '--help').stdout
+    if f'trac {command} --help all\n' in page and '--home' not in page:
+        page = trac(programs, *command.split(), '--help', 'all').stdout
     rows = re.findall(r'^  (?:(-\w), |    )--([a-z-]+)( [A-Z0-9]\S*(?=  | [a-z]))?', page, re.M)
     return {name: (letter, bool(value)) for letter, name, value in rows}
 
@@ -59,7 +61,9 @@ def is_obvious(table, spelling, name, value):
 
 def main(today, *released):
     wanted = {row for programs in released for row in spellings(programs)}
-    assert {('stock', '--st', 'stage', ('1',)), ('invite', '--re', 'revoke', ('1',))} <= wanted
+    assert ('status', '--j', 'json', ()) in wanted
+    if any('1.0.0' in trac(programs, '--version').stdout.split() for programs in released):
+        assert {('stock', '--st', 'stage', ('1',)), ('invite', '--re', 'revoke', ('1',))} <= wanted
     tables = {command: options(today, command) for command in {row[0] for row in wanted}}
     lost = [row for row in sorted(wanted)
             if not is_obvious(tables[row[0]], *row[1:]) and not is_kept(today, *row)]

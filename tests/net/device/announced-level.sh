@@ -4,6 +4,7 @@
 # No other indicator changes.
 # area: device
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # shows the figures of the upgraded hub. The old hub accepts the fields that it does not know.
 # area: device
 # cost: light
+# releases: 1.1.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # Nodes of 1.0.0 take part in disputes, and trac reassess lists what they had counted as erased.
 # area: device
 # cost: light
+# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

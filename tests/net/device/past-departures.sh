@@ -2,6 +2,7 @@
 # The list keeps each departure when its device comes back, and its sales are those of the report.
 # area: device
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

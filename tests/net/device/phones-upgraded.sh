@@ -2,6 +2,7 @@
 # Phones that version 1.2.0 could not evaluate count again after an upgrade.
 # area: device
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

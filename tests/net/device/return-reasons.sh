@@ -2,6 +2,7 @@
 # A return offers the reasons that fit where the device was, and every version counts it once.
 # area: device
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

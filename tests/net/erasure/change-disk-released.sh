@@ -3,6 +3,7 @@
 # A hub of 1.4.0 does not credit the shredding of an old disk to the fitted one.
 # area: erasure
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # trac import --again adds the disks and failures that the imports of version 94e7e1c0 left out.
 # area: erasure
 # cost: light
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

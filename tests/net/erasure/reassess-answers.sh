@@ -3,6 +3,7 @@
 # prints for the right disk repairs each of them.
 # area: erasure
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # After an upgrade, a workshop is told which devices have lost the state "erased".
 # area: erasure
 # cost: light
+# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -29,7 +30,7 @@ wipe() {
 is_reminded() { prints 'trac reassess' trac "$node" status --json; }
 
 make_authority
-for programs in "${released[@]:0:4}"; do # up to 0.3.0, which had the weaker rule
+for programs in "${released[@]}"; do
 	node=shop-$(basename "${programs%/bin}")
 	say "from $node"
 	make_node workshop "$node"
@@ -82,6 +83,7 @@ for programs in "${released[@]:0:4}"; do # up to 0.3.0, which had the weaker rul
 	stop authority
 	rm -r "$WORK"/authority*
 	make_authority
+	[ "$programs" != "${release[0.3.0]}" ] || break # the last version with the weaker rule
 done
 
 say "a new workshop has no reminder, and an empty list"

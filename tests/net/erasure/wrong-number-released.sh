@@ -2,6 +2,7 @@
 # The upgrade steps find a wipe to which 1.4.0 has added the number of the wrong disk.
 # area: erasure
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # The laws of answers and doubts about a workshop's own list: see answers.py.
 # area: import
 # cost: light
+# releases: 1.3.0 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

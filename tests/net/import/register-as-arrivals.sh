@@ -3,6 +3,7 @@
 # command records the arrivals of new rows, and repeats none of the others.
 # area: import
 # cost: light
+# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # imported with such values still records nothing new.
 # area: import
 # cost: light
+# releases: 1.3.0 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

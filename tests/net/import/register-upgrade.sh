@@ -2,6 +2,7 @@
 # A register that 1.3.0 imported records nothing new, and its guessed wipes can be corrected.
 # area: import
 # cost: light
+# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -5,6 +5,7 @@
 # usage: [SEED=N] [DRAWS=N] reports.sh
 # area: import
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -52,7 +53,7 @@ for old in "${released[@]}"; do
 	sed "s/S21HNXAG512345X/$disk/g" $bench/erasure/nwipe033-sda-dodshort.log |
 		cat $bench/erasure/nwipe042-bad-disk.log - >"$WORK/past/appended.log"
 	# the first version read no file that two outputs were appended to
-	[ "$count" = 1 ] || past+=("$WORK/twice.json")
+	[ "$old" = "${release[0.1.0]:-}" ] || past+=("$WORK/twice.json")
 	BIN=$old
 	make_node workshop "$name" --commune 31254
 	start "$name"

@@ -2,6 +2,7 @@
 # A serial number that a released version stored stays usable, even if a new one like it is refused.
 # area: import
 # cost: light
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

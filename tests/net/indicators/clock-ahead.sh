@@ -3,6 +3,7 @@
 # 1.2.0 signed for future months are superseded, at old and new hubs.
 # area: indicators
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # The national goal counts the hand-overs from 2023 to 2027, also those that 1.3.0 reports.
 # area: indicators
 # cost: light
+# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # group, after corrections, a kill and a lost list. Released versions pass all of it on.
 # area: indicators
 # cost: heavy sanitized
+# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # usage: households-after-deletion.sh [--list | PART]
 # area: indicators
 # cost: waiting split
+# releases: 1.3.0 for deleted-by-1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 parts=(four-years deleted-by-1.3.0 joins-later next-year next-year-undone next-year-edited

@@ -3,6 +3,7 @@
 # report which household details other members can read.
 # area: indicators
 # cost: light
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # the workshop's indicators, saved sums and monthly report, and for a released version's rows.
 # area: indicators
 # cost: light sanitized
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # By default it visits five days of four workshops. EVERY_DAY=1 visits each of 101 days with 13.
 # area: indicators
 # cost: heavy
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

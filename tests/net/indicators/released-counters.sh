@@ -3,6 +3,7 @@
 # receiving more events there, and after upgrading again. Each version accepts the other's store.
 # area: indicators
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -5,6 +5,7 @@
 # is the last released version.
 # area: indicators
 # cost: light
+# releases: newest
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # Events without details are shown and counted by every released version, without a false statement.
 # area: indicators
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

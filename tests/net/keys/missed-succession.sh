@@ -3,6 +3,7 @@
 # version that were off meanwhile connect again, without a command.
 # area: keys
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # its keys at an upgraded authority.
 # area: keys
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

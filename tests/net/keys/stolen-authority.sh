@@ -3,6 +3,7 @@
 # workshops of any version. Only a released hub still sends it logs. The real servers count all.
 # area: keys
 # cost: waiting
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

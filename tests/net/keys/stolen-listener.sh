@@ -3,6 +3,7 @@
 # and replaces the keys. Its peers follow without a command, and the stolen copy is shut out.
 # area: keys
 # cost: light
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # A wrong hash.key is reported at a restore and at the start, and no data is deleted because of it.
 # area: keys
 # cost: waiting
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

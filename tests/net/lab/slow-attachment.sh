@@ -3,6 +3,7 @@
 # A failure names its cause.
 # area: lab
 # cost: waiting split
+# releases: 1.2.0 for released
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash

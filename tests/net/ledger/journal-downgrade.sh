@@ -3,6 +3,7 @@
 # crash, because it would ignore the journal.
 # area: ledger
 # cost: light
+# releases: 1.1.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # acknowledged after a restart in that state must survive a kill.
 # area: ledger
 # cost: waiting
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # the other member's log can be fetched.
 # area: ledger
 # cost: light sanitized
+# releases: 0.1.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

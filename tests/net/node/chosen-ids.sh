@@ -3,6 +3,7 @@
 # for one key, so an index that filed them together would record the last ones twice.
 # area: node
 # cost: light
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

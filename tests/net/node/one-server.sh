@@ -3,6 +3,7 @@
 # released versions. A hub can be added later.
 # area: node
 # cost: light
+# releases: 0.1.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

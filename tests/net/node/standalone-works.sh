@@ -2,6 +2,7 @@
 # A standalone workshop records, signs, certifies, erases names and restores its backups.
 # area: node
 # cost: light sanitized
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

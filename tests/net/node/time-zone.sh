@@ -3,6 +3,7 @@
 # Files that a released version imported in the zone of its machine still count as recorded.
 # area: node
 # cost: light
+# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

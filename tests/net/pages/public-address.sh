@@ -3,6 +3,7 @@
 # network that also has nodes of version 1.0.0.
 # area: pages
 # cost: light
+# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

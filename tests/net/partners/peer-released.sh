@@ -3,6 +3,7 @@
 # signs only for servers, but receives the log of a partner.
 # area: partners
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

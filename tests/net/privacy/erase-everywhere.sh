@@ -2,6 +2,7 @@
 # After a migration, an erased name is in no file of the home, however many rows the database has.
 # area: privacy
 # cost: light sanitized
+# releases: 0.3.0
 # usage: erase-everywhere.sh [DEVICES]
 set -euo pipefail
 cd "$(dirname "$0")/../../.."

@@ -4,6 +4,7 @@
 # once it is updated.
 # area: privacy
 # cost: heavy
+# releases: 0.1.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # A released hub, which matches names differently, checks and confirms this version's erasures.
 # area: privacy
 # cost: light
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # workshop, once that is switched on. Figures are what they were, and old proofs hold.
 # area: privacy
 # cost: waiting sanitized
+# releases: 0.3.0 0.3.0-early
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # A zeroed block in the files of a released version costs only its own lines, and is reported.
 # area: privatedb
 # cost: light sanitized
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # A migration that meets a full disk loses nothing, and completes once there is room.
 # area: privatedb
 # cost: light sanitized
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${SMALL_DISK:-}" ]; then

@@ -2,6 +2,7 @@
 # A migration that is killed before any flush, rename or removal ends with the same database.
 # area: privatedb
 # cost: light sanitized
+# releases: 0.3.0
 # usage: migration-killed.sh [STEP]    kills at every STEP-th of these calls
 set -euo pipefail
 cd "$(dirname "$0")/../../.."

@@ -2,6 +2,7 @@
 # The private data in the text files of old versions is migrated whole, after a usable backup.
 # area: privatedb
 # cost: light sanitized
+# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -28,7 +29,7 @@ same_answers() { diff "$WORK/before" <(answers "$1") || fail "$1: the answers di
 has_row() { prints 1 private_sql "$1" "SELECT 1 FROM $2 WHERE $3" || fail "$2 lacks $3"; }
 
 make_authority
-for old in "${released[@]:0:4}"; do # up to 0.3.0, which kept text files
+for old in "${released[@]}"; do
 	node=shop-$(basename "${old%/bin}") home=$WORK/$node
 	say "from $node"
 	make_node workshop "$node" --commune 31555
@@ -57,6 +58,7 @@ for old in "${released[@]:0:4}"; do # up to 0.3.0, which kept text files
 	BIN=$old
 	exits 0 trac "back-$node" restore --from "$home/bench/before-database" --keys "$home/keys"
 	BIN=$TODAY
+	[ "$old" != "${release[0.3.0]}" ] || break # the last version that kept text files
 done
 
 say "the files of the bench"

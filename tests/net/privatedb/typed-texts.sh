@@ -3,6 +3,7 @@
 # programs of released versions record so.
 # area: privatedb
 # cost: light sanitized
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

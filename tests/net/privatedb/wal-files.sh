@@ -3,6 +3,7 @@
 # is never applied to another database.
 # area: privatedb
 # cost: heavy
+# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

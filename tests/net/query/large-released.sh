@@ -2,6 +2,7 @@
 # Large answers work between version 1.2.0 and this one, in both directions and with mixed hubs.
 # area: query
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # DEVICES=5000 LINE='2000 40' runs the same at full size.
 # area: query
 # cost: heavy
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # An upgraded workshop links the private codes of 1.0.0, so that every node finds the devices.
 # area: query
 # cost: light sanitized
+# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

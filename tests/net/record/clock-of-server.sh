@@ -3,6 +3,7 @@
 # Neither does a paused virtual machine. Servers of 1.2.0 report their time too.
 # area: record
 # cost: light
+# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

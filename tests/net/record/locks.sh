@@ -2,6 +2,7 @@
 # A locked device is not called refurbished until it is unlocked. Released hubs relay such events.
 # area: record
 # cost: light
+# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # trac record signs only what was stated, and says what it has understood.
 # area: record
 # cost: light sanitized
+# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,6 +2,7 @@
 # A file that a released version imported is still a repeat, with and without ids of its own.
 # area: record
 # cost: light sanitized
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -31,6 +32,9 @@ for programs in "${released[@]}"; do
 	make_node workshop "$node" --commune 31555
 	older "$node"
 	BIN=$programs start "$node"
+	# This version refuses the lot as a possible name, unless it has seen that lot in a log.
+	[ "$programs" != "${release[0.3.0-early]:-}" ] ||
+		BIN=$programs exits 0 trac "$node" people --role "don Kowalczyk"
 	BIN=$programs exits 0 trac "$node" import "$WORK/plain.jsonl"
 	BIN=$programs exits 0 trac "$node" import "$WORK/ids.jsonl"
 	# The new trac runs before tracd is restarted.

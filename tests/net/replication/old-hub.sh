@@ -4,6 +4,7 @@
 # returned the later ones.
 # area: replication
 # cost: waiting sanitized
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -4,6 +4,7 @@
 # each other's devices and revoke.
 # area: replication
 # cost: waiting sanitized
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # has all its settings again with the next one.
 # area: runtime
 # cost: light
+# releases: 0.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

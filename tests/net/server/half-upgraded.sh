@@ -3,6 +3,7 @@
 # all the same, and what is repeated, then or afterwards, is recorded once.
 # area: server
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -69,13 +70,13 @@ for old in "${released[@]}"; do
 	BIN=$TODAY
 	repeat 5
 	repeat 5
-	[ "$old" = "${release[0.1.0]}" ] || { each_day 5CG8123ABC; pages 5CG8123ABC; }
+	[ "$old" = "${release[0.1.0]:-}" ] || { each_day 5CG8123ABC; pages 5CG8123ABC; }
 	size=$(field "$shop" own_size)
 	say "then both are of today"
 	stop "$shop"
 	start "$shop"
 	repeat "$size"
-	[ "$old" != "${release[0.1.0]}" ] || continue
+	[ "$old" != "${release[0.1.0]:-}" ] || continue
 	say "tracd of today, trac of ${old%/bin}"
 	BIN=$old
 	repeat "$size"

@@ -3,6 +3,7 @@
 # member log. A lookup opens the private database once in trac, and does not query it in tracd.
 # area: speed
 # cost: light
+# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,6 +3,7 @@
 # and a whole device, or uses other attestations, and signs the result. Both verifiers report it.
 # area: verify
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

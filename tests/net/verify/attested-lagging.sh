@@ -3,6 +3,7 @@
 # when the file's checkpoint is newer, when the hub is cut off, and when a log has two histories.
 # area: verify
 # cost: light
+# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

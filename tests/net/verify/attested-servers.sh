@@ -3,6 +3,7 @@
 # and nobody when offline. Released verifiers accept the bundles.
 # area: verify
 # cost: light
+# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

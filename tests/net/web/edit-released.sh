@@ -3,6 +3,7 @@
 # weighed. It agrees with the workshop on each device.
 # area: web
 # cost: light
+# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
