@@ -4,8 +4,8 @@
 #   make CORE=1         omit the application, the API, imports and documents; also for install
 #   make demo           run a regional network; KEEP=1 leaves it running until make demo-stop
 #   make check          run the quick tests, which need no server, browser or git history
-#   make check AREA=privacy   run the network tests of one area of tests/areas.tsv
-#   make check-all      run those, then the linters, the sanitizers and all other tests
+#   make check AREA=privacy   run the tests of one or more areas of tests/areas.tsv
+#   make check-all      run every check and test; an interrupted run resumes
 #   make install-deb    build the Debian packages and install them
 #   make install        install below PREFIX=/usr or DESTDIR; make uninstall removes the files
 #   make deb            build the packages tracd and trac-cli, in build/deb
@@ -14,8 +14,9 @@
 #   make clean          remove build/
 #
 # For developers (see doc/HACKING.md):
+#   make check-changes  run the tests that recent changes concern, and others, for MINUTES=27
 #   make lint           run clang-format, clang-tidy, flake8 and eslint
-#   make check-installed   test the packages on booted machines of Debian 12 and 13
+#   make check-installed   test the packages on booted Debian 12 and 13, and the container
 #   make coverage       measure which lines the tests execute; TESTS=REGEX selects tests
 #   make fuzz           search for crashes with libFuzzer, for TIME=600 seconds
 #   make loops          run the six loops of the study, and compare their indicators

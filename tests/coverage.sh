@@ -5,15 +5,14 @@
 # The report is BUILD/report/index.html. A process that is killed or calls _exit() writes no data,
 # so the true coverage may be higher.
 #
-# usage: coverage.sh BUILD [REGEX]    REGEX selects lines of pick.sh; the default is all
+# usage: coverage.sh BUILD [REGEX]    REGEX selects lines of pick.py; the default is all
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit
 build=${1:?usage: coverage.sh BUILD [REGEX]} selection=${2:-.}
 
 # This build has no sandbox, because the sandbox would forbid writing the counters.
-excluded='test_(sandbox|spawner|net_why)|net/runtime/(settings|child)[.]|tests/bench/'
-tests=$({ tests/pick.sh rest "$build" "$build" && tests/pick.sh quick "$build"; } |
-	awk '!seen[$0]++' | grep -vE "$excluded" | grep -E -- "$selection") ||
+excluded='test_(sandbox|spawner|net_why)|net/runtime/(settings|child)[.]|tests/bench/| make '
+tests=$(tests/pick.py "$build" | grep -vE "$excluded" | grep -E -- "$selection") ||
 	{ echo "coverage.sh: no test matches $selection" >&2; exit 64; }
 
 find "$build" -name '*.gcda' -delete

@@ -1,28 +1,34 @@
 #!/usr/bin/env bash
-# Runs the tests that pick.sh prints, several at once, and prints a summary. The
+# Runs the tests that pick.py prints, several at once, and prints a summary. The
 # output of a test is shown if it fails. A test that exceeds the time limit is
 # killed and counts as failed. A test that omits any of its checks counts as skipped. With CI=true
 # it counts as failed instead, unless tests/allowed-skips.tsv lists the omission.
-# usage: pick.sh ... | run.sh
-# AT_ONCE: the number of concurrent tests. The default is two for each processor, and up to six
-#          while processors are idle, because many tests wait.
-# LIMIT:   the time limit of one test, in seconds (1800)
-# V:       if set, the summary lists the slowest tests and the reason for each skip
-# SLOWEST: the number of tests whose CPU time is listed (5)
-# BEGAN:   when the preceding build and source checks began, in seconds since 1970
+# A make command runs alone and without a time limit, because it writes to the build directory.
+# usage: pick.py ... | run.sh
+# AT_ONCE:  the number of concurrent tests. The default is two for each processor, and up to six
+#           while processors are idle, because many tests wait.
+# LIMIT:    the time limit of one test, in seconds (1800)
+# DEADLINE: the time after which no test starts, in seconds since 1970
+# GRACE:    how many seconds after the deadline the last tests are stopped, without a result (360)
+# PASSED:   a file that lists the tests that have passed. They are not run again.
+# V:        if set, the summary lists the slowest tests and the reason for each skip
+# SLOWEST:  the number of tests whose CPU time is listed (5)
+# BEGAN:    when the preceding build and source checks began, in seconds since 1970
 set -u
 cd "$(dirname "$0")/.." || exit 1
 least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${LIMIT:-1800}
-count=0 passed=0 skipped=0 failed=()
+deadline=${DEADLINE:-} grace=${GRACE:-360} record=${PASSED:-/dev/null}
+unset DEADLINE GRACE PASSED # Some tests run this script too.
+count=0 passed=0 passed_before=0 skipped=0 late=0 omitted_tests=0 failed=() stopped=()
 exec {silent}<> <(:)   # reading it is a pause
-declare -A name=() began=() log=()   # running tests, by process id
+declare -A name=() began=() log=() limit=()   # running tests, by process id
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 touch "$logs"/{times,skipped}
-# tests run in their own process groups, which do not receive Ctrl-C
+# Tests run in their own process groups, which do not receive Ctrl-C.
 stop() {
 	trap '' INT TERM HUP
-	for pid in "${!name[@]}"; do kill -INT "$pid" 2>/dev/null; done
+	for pid in "${!name[@]}"; do kill -TERM "$pid" 2>/dev/null; done
 	wait
 	exit 130
 }
@@ -42,23 +48,49 @@ pause() {
 	[ $((after[4] - before[4])) -ge 20 ]   # hundredths of a second
 }
 
-# run BUILD COMMAND...: starts a test; waits for a free place if needed
-run() {
+is_late() { [[ $deadline && $EPOCHSECONDS -ge $deadline ]]; }
+wait_for_all() { while [ "${#name[@]}" -gt 0 ]; do pause; done; }
+wait_for_place() {
 	until [ "${#name[@]}" -lt "$least" ]; do
 		if pause && [ "${#name[@]}" -lt "$most" ]; then break; fi
 	done
+}
+
+# start NAME SECONDS BUILD COMMAND...: starts a test with that time limit; 0 means none
+start() {
 	count=$((count + 1))
 	(
 		wrapper=()
-		[[ $1 != */san ]] || wrapper=(tests/sanitized.sh)
-		BUILD=$1 timeout -k 10 "$LIMIT" "${wrapper[@]}" "${@:2}"
+		[[ $3 != */san ]] || wrapper=(tests/sanitized.sh)
+		trap 'kill -INT $! && wait; exit 130' TERM HUP
+		BUILD=$3 timeout -k 10 "$2" "${wrapper[@]}" "${@:4}" &
+		wait $!
 		status=$?
 		times >"$logs/$count.cpu"
 		exit "$status"
 	) >"$logs/$count" 2>&1 </dev/null &
-	name[$!]=${*:2} began[$!]=$SECONDS log[$!]=$logs/$count
-	# the name is also the command that runs the test alone
-	[[ $1 = build || ${*:2} = *"$1"* ]] || name[$!]="BUILD=$1 ${*:2}"
+	name[$!]=$1 began[$!]=$SECONDS log[$!]=$logs/$count limit[$!]=$2
+}
+
+# run BUILD COMMAND...: starts a test when there is a free place, unless it need not or cannot run
+run() {
+	# The name is also the command that repeats the test.
+	local test=${*:2} seconds=$LIMIT
+	[[ $1 = build || $test = *"$1"* ]] || test="BUILD=$1 $test"
+	if [[ $record != /dev/null ]] && grep -qsxF -- "$test" "$record"; then
+		passed=$((passed + 1)) passed_before=$((passed_before + 1))
+	elif [ "$2" = make ]; then
+		wait_for_all
+		start "$test" 0 "$@"
+		wait_for_all
+	elif is_late || { wait_for_place; is_late; }; then
+		late=$((late + 1))
+	else
+		if [[ $deadline ]] && ((deadline + grace - EPOCHSECONDS < LIMIT)); then
+			seconds=$((deadline + grace - EPOCHSECONDS))
+		fi
+		start "$test" "$seconds" "$@"
+	fi
 }
 
 # omissions LOG: prints what a test has not checked, according to its own words or to cmocka
@@ -77,17 +109,23 @@ are_allowed() {
 
 # finish PID: prints the result of a test that has ended
 finish() {
-	local pid=$1 status took omitted
+	local pid=$1 seconds=${limit[$1]} status took omitted timed_out=
 	wait "$pid"
 	status=$?
 	took=$((SECONDS - began[$pid])) omitted=$(omissions "${log[$pid]}")
-	if [ "$status" -ne 0 ]; then
+	[[ ! $status =~ ^(124|137)$ ]] || ((seconds == 0 || took < seconds)) || timed_out=1
+	# Only the deadline gives a test less time than LIMIT.
+	if [[ $timed_out && $seconds -lt $LIMIT ]]; then
+		stopped+=("${name[$pid]}")
+		printf 'stopped %-44s %3d s\n' "${name[$pid]}" "$took"
+	elif [ "$status" -ne 0 ]; then
 		failed+=("${name[$pid]}")
 		printf 'FAILED  %-44s %3d s\n' "${name[$pid]}" "$took"
 		grep -m 1 -B 3 -A 56 '^FAILED: ' "${log[$pid]}" || tail -n 60 "${log[$pid]}"
-		[ "$took" -lt "$LIMIT" ] || echo "The test was stopped at the time limit of $LIMIT s."
+		[ -z "$timed_out" ] || echo "The test was stopped at the time limit of $LIMIT s."
 	elif [ -z "$omitted" ]; then
 		passed=$((passed + 1))
+		echo "${name[$pid]}" >>"$record"
 		printf 'ok      %-44s %3d s\n' "${name[$pid]}" "$took"
 		grep -i '^note:' "${log[$pid]}" | sed 's/^/          /'
 	elif [ "${CI:-}" = true ] && ! are_allowed "${name[$pid]}" <<<"$omitted"; then
@@ -118,14 +156,24 @@ print_details() {
 		awk -F '\t' '$1 != reason { print "  " (reason = $1) } { print "      " $2 }'
 }
 
+print_unfinished() {
+	[ "$passed_before" = 0 ] ||
+		echo "Passed in an earlier run on this tree, and not repeated: $passed_before"
+	[ ${#stopped[@]} = 0 ] || echo "Stopped at the deadline, without a result: ${#stopped[@]}"
+	[ $((late + omitted_tests)) = 0 ] ||
+		echo "Not started: $((late + omitted_tests)) ($late after the deadline," \
+			"$omitted_tests too long or for other releases). make check-all runs all tests."
+}
+
 summarize() {
 	[ -z "${V:-}" ] || print_details
 	if [ ${#failed[@]} -gt 0 ]; then
-		printf '\nTests that failed (their output is above):\n'
+		printf '\nTests that failed (their output is above). These commands repeat them:\n'
 		printf '  %s\n' "${failed[@]}" | sort
 	fi
 	local start=${BEGAN:-$((EPOCHSECONDS - SECONDS))}
 	printf '\nThe run took %s.\n' "$(minutes $((EPOCHSECONDS - start)))"
+	print_unfinished
 	printf '%d passed, %d failed, %d skipped\n' "$passed" "${#failed[@]}" "$skipped"
 	[[ $skipped = 0 || ${V:-} ]] ||
 		echo "Skipped tests need root, namespaces or files that are missing here; V=1 says which."
@@ -134,8 +182,12 @@ summarize() {
 mapfile -t tests
 for test in "${tests[@]}"; do
 	# shellcheck disable=SC2086  # a line is a command without blanks in its words
-	run $test
+	case $test in
+	'# '*) echo "${test#'# '}" ;;
+	'- '*) omitted_tests=$((omitted_tests + 1)) ;;
+	*) run $test ;;
+	esac
 done
-while [ "${#name[@]}" -gt 0 ]; do pause; done
+wait_for_all
 summarize
 [ ${#failed[@]} -eq 0 ] && [ "$passed" -gt 0 ]

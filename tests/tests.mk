@@ -116,40 +116,45 @@ $(WITH_STORE): private LDFLAGS += $(WRAPPED:%=-Wl,--wrap=mdb_%)
 endif
 
 # Warnings are errors only in the full checks: a newer compiler must not break other builds.
-check-rest check-clang: export WERROR = -Werror
+check-changes check-all check-clang: export WERROR = -Werror
 
 # These targets build all that their tests run, so the tests need not check it (tests/net/lib.sh).
-check check-rest coverage: export ALL_BUILT = 1
+check check-changes check-all coverage: export ALL_BUILT = 1
 
-# for the elapsed time in the summary
-check check-rest: export BEGAN := $(shell date +%s)
+# The summary and the deadline count from this time. .ci/run passes its own.
+BEGAN := $(or $(BEGAN),$(shell date +%s))
+check check-changes check-all: export BEGAN := $(BEGAN)
 
-# AREA=privacy runs the network tests of one area. FAST=1 checks what the last change can break.
+# $(call build_releases,ARGUMENTS) builds the releases for the tests that pick.py selects. Otherwise
+# the first test would build them within its time limit. The tests report a failure.
+build_releases = tests/pick.py $(1) --releases | \
+	{ xargs -r tests/lib/released.sh >/dev/null 2>&1 || true; }
+
 ifdef AREA
 check:
-	@tests/pick.sh area $(BUILD) '$(AREA)' >/dev/null
+	@tests/pick.py $(BUILD) --areas '$(AREA)' >/dev/null
 	$(QUIET_MAKE) packages-check-all
 	$(QUIET_MAKE) all tests
-	@tests/pick.sh area $(BUILD) '$(AREA)' | V='$(V)' tests/run.sh
-else ifdef FAST
-check: packages-check-all
-	$(QUIET_MAKE) check-style all tests
-	@tests/pick.sh changed $(BUILD) | tests/run.sh
+	@$(call build_releases,$(BUILD) --areas '$(AREA)')
+	@tests/pick.py $(BUILD) --areas '$(AREA)' | V='$(V)' tests/run.sh
 else
 check: packages-check
 	$(QUIET_MAKE) all tests
-	@tests/pick.sh quick $(BUILD) | V='$(V)' tests/run.sh
+	@tests/pick.py $(BUILD) --quick | V='$(V)' tests/run.sh
 endif
-# Otherwise the first test that needs the released versions builds them within its time limit, while
-# others wait. The tests report a failure.
-released:
-	@tests/lib/released.sh >/dev/null 2>&1 || true
-check-rest: packages-check-all
-	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests released
-	@tests/pick.sh rest $(BUILD) $(SANITIZED) | V=1 tests/run.sh
-check-all:
-	@$(MAKE) check FAST= AREA=
-	@$(MAKE) check-rest
+
+# No test starts after MINUTES, and run.sh stops the last ones six minutes later.
+check-changes: MINUTES ?= 27
+check-changes: packages-check-all
+	$(QUIET_MAKE) all tests sanitized
+	@$(call build_releases,$(BUILD) $(SANITIZED) --sample)
+	@tests/pick.py $(BUILD) $(SANITIZED) --sample | \
+		V=1 LIMIT=600 DEADLINE=$$(($(BEGAN) + $(MINUTES) * 60)) tests/run.sh
+
+check-all: packages-check-all
+	$(QUIET_MAKE) all tests sanitized
+	@$(call build_releases,$(BUILD) $(SANITIZED))
+	@tests/check-all.sh $(BUILD) $(SANITIZED)
 
 # Searches with libFuzzer for TIME seconds in all. TARGETS='csv note' selects targets.
 TIME = 600
@@ -234,7 +239,7 @@ check-clang: $(GEN_H)
 		$(CLANG_SRC:%=-Xclang %) -x c /dev/null
 	@echo "clang: $(words $(CLANG_SRC)) files without a warning"
 
-.PHONY: check check-rest check-all check-clang sanitized released
+.PHONY: check check-changes check-all check-clang sanitized
 
 include tests/bench/bench.mk
 include tests/bench/workshop.mk

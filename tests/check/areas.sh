@@ -1,7 +1,8 @@
 #!/bin/bash
 # Every network test must state a valid area and cost, and be in the directory of that area.
-# Otherwise tests/pick.sh would omit the test, or run it with the wrong build.
+# Otherwise tests/pick.py would omit the test, or run it with the wrong build or releases.
 # usage: areas.sh [ROOT]
+here=$(cd "$(dirname "$0")" && pwd)
 . "$(dirname "$0")/lib.sh"
 
 table=tests/areas.tsv
@@ -9,7 +10,7 @@ table=tests/areas.tsv
 areas=$(grep -v '^#' $table | cut -f 1)
 # The only scripts below tests/net that are not tests
 helpers='^tests/net/(lib|api_lib)\.sh$'
-network_cost='^(light|heavy|waiting)( quick| short)?( sanitized)?( split)?$'
+network_cost='^(light|heavy|waiting|long)( quick| short)?( sanitized)?( split)?$'
 program_cost='^/\* cost: (light|heavy|waiting)( short)?( unsanitized)? \*/$'
 
 # header KEY TEST: prints the value of that line, if it is unique and in the opening comment
@@ -28,15 +29,16 @@ while read -r test; do
 	fi
 	[[ $(header cost "$test") =~ $network_cost ]] ||
 		tell "$test" "the opening comment needs one line '# cost:' that matches $network_cost"
+	if grep -qE '^[^#]*(need_released|make_older_network)' "$test"; then
+		[ "$(header releases "$test")" ] ||
+			tell "$test" "the opening comment needs one line '# releases: VERSION...'"
+	fi
 	[[ ${test##*/} =~ ^[a-z][a-z0-9-]*\.sh$ && ! ${test##*/} =~ ^t[0-9] ]] ||
 		tell "$test" "name it after its behaviour, in lower case and without a number"
 done < <(files_named '*.sh' | grep '^tests/net/' | grep -vE "$helpers")
 
-for area in $areas; do
-	compgen -G "tests/net/$area/*.sh" >/dev/null || tell $table "the area $area has no test"
-done
-
 while IFS=: read -r file line text; do
 	[[ $text =~ $program_cost ]] || tell "$file:$line" "the cost must match $program_cost"
 done < <(grep -snH '^[/* ]*cost:' tests/{unit/*/*,sim}/test_*.c)
+"$here/gaps.py" || told=1
 verdict

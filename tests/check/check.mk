@@ -8,11 +8,12 @@ check-style:
 	@tests/check/redefined.sh
 	@tests/check/french.sh
 check-shell:
-	@tests/check/shell.sh
+	@SINCE='$(SINCE)' tests/check/shell.sh
 check-self:
 	@tests/check/self-test.sh
 	@tests/check/packages.sh
 	@tests/check/runner.sh
+	@tests/check/picker.py
 check-portability:
 	@tests/check/portability.sh
 # These are minimum counts, which a move of files could lower without any other error.
@@ -28,9 +29,9 @@ check-modules: all
 check-source: check-modules check-style check-shell check-self check-selections check-portability
 
 # Linters, for the files that tests/check/lint-exempt.txt does not list. clang-tidy needs the
-# generated headers.
+# generated headers. With SINCE=COMMIT, this and check-shell read only the files that differ.
 lint: $(GEN_H)
-	@tests/check/lint.sh . $(CPPFLAGS)
+	@SINCE='$(SINCE)' tests/check/lint.sh . $(CPPFLAGS)
 
 # These checks need a build: symbols of the pure layers, the sample settings, the
 # vocabulary page, the indicators, the verbs of trac.1, and an installed tree that systemd accepts.
@@ -48,8 +49,9 @@ check-tree: all
 	@MAKE=$(MAKE) tests/check/systemd.sh $(BUILD)
 	@MAKE=$(MAKE) tests/check/install.sh $(BUILD)
 
-# Tests the packages on booted machines of each release; needs root or sudo, and no build.
+# Tests the packages on booted machines of each release, and the container; needs root or sudo.
 SUITE ?= bookworm trixie
+check-installed: SUITE += container
 check-installed:
 	@$(PACKAGES) $(INSTALLED_PACKAGES)
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)

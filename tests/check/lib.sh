@@ -18,6 +18,20 @@ files_named() {
 		-type f \( "${args[@]:1}" \) -print | sed 's|^\./||' | sort
 }
 
+# only_changed SETTINGS...: filters a list of files, and keeps those that differ from the commit
+# $SINCE. Keeps all if $SINCE is empty or not in the history, or if a file of settings differs.
+only_changed() {
+	local changed git=(git -c core.quotePath=false)
+	if [ -z "${SINCE:-}" ] ||
+		! changed=$("${git[@]}" diff --name-only --relative "$SINCE" -- 2>/dev/null &&
+			"${git[@]}" ls-files --others --exclude-standard) ||
+		grep -qxFf <(printf '%s\n' "$@") <<<"${changed:-none}"; then
+		cat
+	else
+		grep -xFf <(echo "$changed")
+	fi
+}
+
 # tell FILE:LINE SENTENCE: reports an error
 told=0
 tell() {

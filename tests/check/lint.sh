@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs clang-format and clang-tidy on C, flake8 on Python and eslint on JavaScript. The files that
 # predate these checks are exempt. They are listed in a file, so that no git history is needed.
-# usage: lint.sh [ROOT [COMPILER-OPTION...]]
+# usage: lint.sh [ROOT [COMPILER-OPTION...]]    SINCE=COMMIT selects the files that differ from it
 config=$(cd "$(dirname "$0")/../.." && pwd)
 . "$(dirname "$0")/lib.sh"
 
@@ -43,9 +43,9 @@ export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # The analyser is faster with huge 
 export tidy config passed settings
 
 new_files() { files_named "$@" | grep -vxFf <(cut -d ' ' -f 1 $exempt); }
-mapfile -t c < <(new_files '*.c' '*.h')
-mapfile -t python < <(new_files '*.py')
-mapfile -t javascript < <(new_files '*.js' '*.mjs')
+mapfile -t c < <(new_files '*.c' '*.h' | only_changed .clang-format .clang-tidy)
+mapfile -t python < <(new_files '*.py' | only_changed .flake8)
+mapfile -t javascript < <(new_files '*.js' '*.mjs' | only_changed .eslintrc.json)
 
 if [ ${#c[@]} -gt 0 ]; then
 	$format --style="file:$config/.clang-format" --dry-run --Werror "${c[@]}" ||
@@ -61,5 +61,5 @@ if [ ${#javascript[@]} -gt 0 ]; then
 		--max-warnings 0 "${javascript[@]}" >&2 || told=1
 fi
 echo "lint: checked ${#c[@]} C, ${#python[@]} Python and ${#javascript[@]} JavaScript files;" \
-	"the others are listed in $exempt"
+	"the others are ${SINCE:+unchanged since $SINCE or }listed in $exempt"
 verdict

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The test runner never counts a skipped check as a pass, and in CI accepts only the listed skips.
-# No test runs an outdated program. FAST=1 selects the tests of the changed files.
+# It keeps a deadline, and resumes after an interruption. No test runs an outdated program.
 # usage: runner.sh [ROOT]
 . "$(dirname "$0")/lib.sh"
 work=$(mktemp -d)
@@ -24,6 +24,56 @@ expect '1 passed, 0 failed, 1 skipped' true replication/host-names.sh 'echo "mis
 expect '1 passed, 1 failed, 0 skipped' true replication/host-names.sh \
 	'printf "missing: %s\n" libnss-mdns curl'
 expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: libnss-mdns"'
+
+# run_list LINE...: runs these lines one at a time, and leaves the exit status in $status
+run_list() {
+	printf '%s\n' "$@" | AT_ONCE=1 tests/run.sh >"$work/out"
+	status=$?
+}
+# printed STATUS TEXT...: the last run must have ended with that status, and printed each text
+printed() {
+	local text
+	[ "$status" = "$1" ] || tell tests/run.sh "exit status $status after: $(cat "$work/out")"
+	for text in "${@:2}"; do
+		grep -qF -- "$text" "$work/out" || tell tests/run.sh "no \"$text\": $(cat "$work/out")"
+	done
+}
+
+# A test that was not started, or was stopped at the deadline, has not passed.
+DEADLINE=$EPOCHSECONDS run_list 'build true' '- true'
+printed 1 'Not started: 2 (1 after the deadline, 1 ' '0 passed, 0 failed, 0 skipped'
+DEADLINE=$((EPOCHSECONDS + 6)) GRACE=1 run_list 'build true' 'build sleep 600' 'build false'
+printed 0 'without a result: 1' 'Not started: 1 ' '1 passed, 0 failed, 0 skipped'
+# The deadline excuses neither a test that hangs, nor one that returns the status of timeout.
+printf '#!/bin/sh\nexit 124\n' >"$work/a"
+DEADLINE=$((EPOCHSECONDS + 600)) LIMIT=1 run_list 'build sleep 600'
+printed 1 'time limit of 1 s' '0 passed, 1 failed, 0 skipped'
+DEADLINE=$((EPOCHSECONDS + 600)) run_list "other $work/a"
+printed 1 "  BUILD=other $work/a" '0 passed, 1 failed, 0 skipped'
+
+# An interruption ends the running test. The next run repeats all but the tests that have passed.
+cat >"$work/a" <<END
+#!/bin/bash
+echo "\$1" >>"$work/ran"
+case \$1 in
+fails) exit 1 ;;
+skips) echo "missing: a browser" ;;
+hangs) [ -e "$work/resumed" ] || { echo \$\$ >"$work/fifo"; exec sleep 600; } ;;
+esac
+END
+mkfifo "$work/fifo"
+list=("build $work/a "{passes,fails,skips,hangs})
+printf '%s\n' "${list[@]}" | CI='' PASSED=$work/passed AT_ONCE=1 tests/run.sh >/dev/null &
+read -r hanging <"$work/fifo"
+kill -TERM $!
+timeout 90 tail --pid="$hanging" -f /dev/null ||
+	{ tell tests/run.sh "an interruption does not end the tests" && kill "$hanging"; }
+wait
+touch "$work/resumed"
+CI='' PASSED=$work/passed run_list "${list[@]}"
+printed 1 'not repeated: 1' '2 passed, 1 failed, 1 skipped'
+[ "$(xargs <"$work/ran")" = 'passes fails skips hangs fails skips hangs' ] ||
+	tell tests/run.sh "resumes wrongly: $(xargs <"$work/ran")"
 
 # A sanitizer's report fails a test, although the test ignores the status of that process.
 cc -I. -fsanitize=address,undefined -static-libasan -static-libubsan -o "$work/faulty" \
@@ -82,23 +132,4 @@ while read -r file; do
 done < <(grep -rlE '[$]BUILD/(liar|loops|bench|soak|callgrind|unit|sim|fuzz)' \
 	tests/{net,loops,soak} | xargs grep -L need_built)
 
-# In the following checks, git reports one changed file.
-mkdir "$work"/build/{unit,sim,fuzz}
-# selects FILE AREAS: a change of that file must select the network tests of exactly these areas
-selects() {
-	local areas
-	printf '#!/bin/sh\n[ "%s" != diff ] || echo %s\n' "\$1" "$1" >"$work/bin/git"
-	areas=$(PATH=$work/bin:$PATH tests/pick.sh changed "$work/build" | cut -d ' ' -f 2 |
-		cut -d / -f 3 | sort -u | xargs)
-	[ "$areas" = "$2" ] || tell tests/pick.sh "$1 selects \"$areas\", not \"$2\""
-}
-selects daemon/usb/import.c usb
-selects proto/wire/event.proto 'record replication'
-selects conf/data/words.tsv 'import record'
-selects tests/bench/budgets.tsv speed
-selects store/private/schema.sql privatedb
-selects cli/workshop/labels/label.c labels
-selects cli/app/form.js web
-selects daemon/pages/verify/tree.js 'pages verify'
-selects README.md ''
 verdict

@@ -1,12 +1,12 @@
 #!/bin/bash
 # Every shell script must pass shellcheck and be executable. What has passed is remembered for this
 # user, beside the released versions: most scripts are as they were.
-# usage: shell.sh [ROOT]
+# usage: shell.sh [ROOT]    SINCE=COMMIT limits shellcheck to the scripts that differ from it
 . "$(dirname "$0")/lib.sh"
 need shellcheck
 
 mapfile -t scripts < <(
-	files_named '*.sh'
+	files_named '*.sh' '*.bash'
 	[ ! -f .ci/run ] || echo .ci/run
 )
 [ ${#scripts[@]} -gt 0 ] || exit 0
@@ -23,9 +23,11 @@ kept=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/shellcheck
 mkdir -p "${kept%/*}" && touch "$kept"
 # a script passes or not with those that it may source
 sourced=$({ shellcheck --version; grep -L '^#!' "${scripts[@]}" | xargs -r cat; } | sha256sum)
-mapfile -t fresh < <(sha256sum "${scripts[@]}" | sed "s/^/${sourced%% *} /" | grep -vxFf "$kept")
+mapfile -t fresh < <(printf '%s\n' "${scripts[@]}" | only_changed .shellcheckrc |
+	xargs -r sha256sum | sed "s/^/${sourced%% *} /" | grep -vxFf "$kept")
 if [ ${#fresh[@]} -eq 0 ]; then verdict; exit; fi
-if shellcheck --external-sources --source-path=SCRIPTDIR "${fresh[@]##*  }" >&2; then
+if printf '%s\n' "${fresh[@]##*  }" |
+	xargs -P "$(nproc)" -n 10 shellcheck --external-sources --source-path=SCRIPTDIR >&2; then
 	printf '%s\n' "${fresh[@]}" >>"$kept"
 else
 	told=1

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds the packages on each release of Debian, installs them on booted machines
-# of that release and runs the stories there. Then tests the container image. Needs root or sudo.
+# of that release and runs the stories there. The suite "container" tests the container image
+# instead. Needs root or sudo.
 # usage: run.sh BUILD SUITE...	(STAMP: what follows the version; STORIES: only these scripts)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -23,7 +24,7 @@ fi
 WORK=$(mktemp -d "${TMPDIR:-/var/tmp}/tracd-installed-XXXXXX")
 shift
 export KEPT WORK DIST=$BUILT/dist NPM=$BUILT/npm
-export STORIES=${STORIES:-archive alone app network story container}
+export STORIES=${STORIES:-archive alone app network story}
 . conf/machine.sh
 trap 'rm -rf --one-file-system "$WORK"' EXIT
 
@@ -65,7 +66,7 @@ play() {
 	echo "ok      the packages are built, and lintian finds no error"
 	prepare "$1"
 	echo "Debian $1: machines boot, with nothing but loopback between them"
-	for story in ${STORIES/container/}; do
+	for story in $STORIES; do
 		# The archive needs at least the C library of the machine that built it.
 		[ "$story:$1:$HERE" != archive:bookworm:trixie ] || continue
 		unshare --net "tests/installed/$story.sh" "$1"
@@ -82,7 +83,11 @@ count() {
 	set -e
 	rm -rf --one-file-system "${WORK:?}"/*
 }
-[ "$STORIES" = container ] || for suite; do count play "$suite"; done
-[[ $STORIES != *container* ]] || count tests/installed/container.sh
+for suite; do
+	case $suite in
+	container) count tests/installed/container.sh ;;
+	*) count play "$suite" ;;
+	esac
+done
 printf '\n%d passed, %d failed\n' "$passed" "$failed"
 [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]

@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
 # A simulated workshop with known truth: no device that holds data counts as erased.
+# usage: world.sh [FIRST:END]
 # area: erasure
 # cost: heavy
+# seeds: 1000:1100
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
+[ $# = 0 ] || exec tests/world/world.py "${BUILD:-build}/bin" --seeds "$1"
 tests/world/world.py "${BUILD:-build}/bin" --seeds 0:18
 # With --first 24, these seeds keep their stories when mishaps are added.
 # A loan and its return on the day when summer time begins.

@@ -1,0 +1,132 @@
+#!/usr/bin/python3 -B
+"""Tests tests/pick.py on a copy of the tests that has a history of its own."""
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / 'tests'))
+from catalogue import areas_of  # noqa: E402
+
+
+def output(*command):
+    return subprocess.check_output(command, text=True).splitlines()
+
+
+def pick(*options):
+    return output('tests/pick.py', 'build', 'build/san', *options)
+
+
+def started(lines):
+    return [line for line in lines if line[0] not in '#-']
+
+
+def commit(*files):
+    for file in map(Path, files):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        with file.open('a') as text:
+            text.write('# Changed.\n')
+        output('git', 'add', file)
+    output('git', '-c', 'user.name=a', '-c', 'user.email=a@example.org', '-c',
+           'commit.gpgSign=false', 'commit', '--allow-empty', '--no-verify', '-m', 'change')
+
+
+def name(line):
+    """Removes the build, the releases and the seeds from a line."""
+    return [word for word in line.split()[1:]
+            if word != 'env' and not word.startswith('RELEASES=') and ':' not in word]
+
+
+class Picker(unittest.TestCase):
+    def setUp(self):
+        tree = tempfile.TemporaryDirectory()
+        self.addCleanup(tree.cleanup)
+        os.chdir(tree.name)
+        shutil.copytree(ROOT / 'tests', 'tests', symlinks=True,
+                        ignore=shutil.ignore_patterns('corpus', 'vectors'))
+        output('git', 'init', '--quiet')
+        # The copied files are not changes.
+        Path('.git/info').mkdir(exist_ok=True)
+        Path('.git/info/exclude').write_text('/tests/\n')
+        commit()
+
+    def change_tests(self, *files):
+        output('git', 'add', '--force', *files)
+        commit()
+
+    def test_every_test_is_quick_or_listed_or_counted_as_not_started(self):
+        commit('daemon/usb/import.c')
+        self.change_tests('tests/net/backup/downgrade.sh', 'tests/net/node/one-hub.sh')
+        lines = pick('--quick') + [line for line in pick('--sample') if line[0] != '#']
+        self.assertEqual(sorted(map(name, lines)), sorted(map(name, pick())))
+
+    def test_one_commit_has_one_order_and_the_next_one_advances(self):
+        first = pick('--sample')
+        self.assertEqual(first, pick('--sample'))
+        commit()
+        before, after = (list(map(name, started(lines))) for lines in (first, pick('--sample')))
+        step = before.index(after[0])
+        self.assertIn(step, range(1, 6))
+        self.assertEqual(after, before[step:] + before[:step])
+
+    def test_changed_tests_come_first_and_then_the_latest_area(self):
+        self.change_tests('tests/net/node/one-hub.sh')
+        commit('cli/api/http.c')
+        commit('daemon/usb/import.c')
+        self.change_tests('tests/web/scan.mjs')
+        lines = started(pick('--sample'))
+        self.assertIn('web/chromium.sh scan', lines[0])
+        self.assertIn('node/one-hub.sh', lines[1])
+        usb, api = ([line for line in pick('--areas', area) if line in lines]
+                    for area in ('usb', 'api'))
+        related = [line for number, line in enumerate(lines[2:]) if number % 3 != 2]
+        self.assertCountEqual(related[:len(usb)], usb)
+        self.assertCountEqual(related[len(usb):][:len(api)], api)
+
+    def test_an_uncommitted_change_comes_before_the_last_commit(self):
+        commit('daemon/usb/import.c', 'cli/api/http.c')
+        commit('daemon/usb/import.c')
+        Path('cli/api/http.c').write_text('')
+        self.assertIn('net/api/', started(pick('--sample'))[0])
+
+    def test_a_sample_builds_two_releases_and_the_rotation_reaches_each(self):
+        versions = [line.split('=')[0] for line in output('tests/lib/released.sh', '--list')]
+        seen = set()
+        for _ in versions[:-1]:
+            older, newest = pick('--sample', '--releases')
+            self.assertEqual(newest, versions[-1])
+            seen.add(older)
+            for _ in range(10):
+                commit()
+        self.assertEqual(seen, set(versions[:-1]))
+
+    def test_a_changed_test_gets_its_release_and_tests_of_others_do_not_start(self):
+        self.change_tests('tests/net/device/keeper-released.sh')
+        older, newest = pick('--sample', '--releases')
+        self.assertEqual(older, '1.0.0')
+        lines = pick('--sample')
+        self.assertIn('device/keeper-released.sh', started(lines)[0])
+        self.assertIn('- tests/net/device/keeper-mixed-hubs.sh', lines)
+        self.assertIn(f'build env RELEASES=1.0.0,{newest} tests/net/cli/csv-columns.sh', lines)
+
+    def test_a_source_file_selects_its_areas(self):
+        for file, areas in {
+            'daemon/usb/import.c': 'usb',
+            'proto/wire/event.proto': 'record replication',
+            'conf/data/words.tsv': 'import record',
+            'tests/bench/budgets.tsv': 'speed',
+            'store/private/schema.sql': 'privatedb',
+            'cli/workshop/labels/label.c': 'labels',
+            'cli/app/form.js': 'web',
+            'daemon/pages/verify/tree.js': 'pages verify',
+            'daemon/gossip/node.c': 'lab replication',
+            'README.md': '',
+        }.items():
+            self.assertEqual(areas_of(file), areas.split(), file)
+
+
+unittest.main()
