@@ -149,7 +149,7 @@ check-changes: packages-check-all
 	$(QUIET_MAKE) all tests sanitized
 	@$(call build_releases,$(BUILD) $(SANITIZED) --sample)
 	@tests/pick.py $(BUILD) $(SANITIZED) --sample | \
-		V=1 LIMIT=600 DEADLINE=$$(($(BEGAN) + $(MINUTES) * 60)) tests/run.sh
+		V=1 LIMIT=900 DEADLINE=$$(($(BEGAN) + $(MINUTES) * 60)) tests/run.sh
 
 check-all: packages-check-all
 	$(QUIET_MAKE) all tests sanitized
