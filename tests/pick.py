@@ -98,13 +98,13 @@ def pick_sample(tests: list[Test]) -> tuple[list[str], list[str]]:
 
     omitted = [test for test in ring
                if test.cost == 'long' or older_releases(test, versions) - {older}]
-    changed = [test for test in changed if test not in omitted]
+    first = [test for test in changed if test not in omitted]
     others = {test: areas_of(test.files[0]) for test in ring if test not in changed + omitted}
     related = unique(test for area in areas for test in others if area in others[test])
-    ordered = changed + alternate(related, [test for test in others if test not in related])
+    ordered = first + alternate(related, [test for test in others if test not in related])
     lines = [f'# Rotation {commits}, with the releases {" and ".join(releases)}.',
-             f'# {len(changed)} changed tests come first. Changed areas: '
-             + (', '.join(areas) or 'none') + '.']
+             f'# Changed tests: {len(changed)}, of which this run can start {len(first)}.',
+             f'# Changed areas: {", ".join(areas) or "none"}.']
     lines += [format_test(test, releases, commits) for test in ordered]
     return lines + [f'- {test.command}' for test in omitted], releases
 

@@ -78,14 +78,16 @@ class Picker(unittest.TestCase):
         commit('cli/api/http.c')
         commit('daemon/usb/import.c')
         self.change_tests('tests/web/scan.mjs')
-        lines = started(pick('--sample'))
-        self.assertIn('web/chromium.sh scan', lines[0])
-        self.assertIn('node/one-hub.sh', lines[1])
-        usb, api = ([line for line in pick('--areas', area) if line in lines]
-                    for area in ('usb', 'api'))
-        related = [line for number, line in enumerate(lines[2:]) if number % 3 != 2]
-        self.assertCountEqual(related[:len(usb)], usb)
-        self.assertCountEqual(related[len(usb):][:len(api)], api)
+        names = list(map(name, started(pick('--sample'))))
+        self.assertEqual(names[:2], [['tests/net/web/chromium.sh', 'scan'],
+                                     ['tests/net/node/one-hub.sh']])
+        related = [words for number, words in enumerate(names[2:]) if number % 3 != 2]
+        for area in 'usb', 'api':
+            of_area = list(map(name, pick('--areas', area)))
+            expected = [words for words in names if words in of_area]
+            self.assertGreater(len(expected), 5)
+            self.assertEqual(related[:len(expected)], expected)
+            del related[:len(expected)]
 
     def test_an_uncommitted_change_comes_before_the_last_commit(self):
         commit('daemon/usb/import.c', 'cli/api/http.c')
