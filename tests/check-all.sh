@@ -19,7 +19,7 @@ discard_if_edited() {
 }
 
 build=$1
-tree=$(hash_tree)
+tree=$(hash_tree) || exit
 tests=$(tests/pick.py "$build" "$2") || exit
 export PASSED=$build/passed-$tree
 trap discard_if_edited EXIT

@@ -102,9 +102,12 @@ def pick_sample(tests: list[Test]) -> tuple[list[str], list[str]]:
     others = {test: areas_of(test.files[0]) for test in ring if test not in changed + omitted}
     related = unique(test for area in areas for test in others if area in others[test])
     ordered = first + alternate(related, [test for test in others if test not in related])
-    lines = [f'# Rotation {commits}, with the releases {" and ".join(releases)}.',
-             f'# Changed tests: {len(changed)}, of which this run can start {len(first)}.',
-             f'# Changed areas: {", ".join(areas) or "none"}.']
+    lines = [f'# Rotation {commits}, with the releases {" and ".join(releases)}.']
+    if commits:
+        lines += [f'# Changed tests: {len(changed)}, of which this run can start {len(first)}.',
+                  f'# Changed areas: {", ".join(areas) or "none"}.']
+    else:
+        lines += ['# git cannot read a history here, so the changes are unknown.']
     lines += [format_test(test, releases, commits) for test in ordered]
     return lines + [f'- {test.command}' for test in omitted], releases
 

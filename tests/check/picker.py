@@ -115,6 +115,13 @@ class Picker(unittest.TestCase):
         self.assertIn('- tests/net/device/keeper-mixed-hubs.sh', lines)
         self.assertIn(f'build env RELEASES=1.0.0,{newest} tests/net/cli/csv-columns.sh', lines)
 
+    def test_without_a_history_the_changes_are_unknown_and_tests_still_start(self):
+        shutil.rmtree('.git')
+        lines = pick('--sample')
+        self.assertIn('the changes are unknown', lines[1])
+        self.assertNotIn('# Changed areas: none.', lines)
+        self.assertTrue(started(lines))
+
     def test_a_source_file_selects_its_areas(self):
         for file, areas in {
             'daemon/usb/import.c': 'usb',
