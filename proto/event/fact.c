@@ -172,9 +172,19 @@ const char *event_placeholder(const Trac__Event *e)
 	return m && !medium_wwn(m) ? m->wwn : NULL;
 }
 
+static bool has_wwn_prefix(const Trac__Medium *m, const char *prefix)
+{
+	return m && m->wwn && !strncmp(m->wwn, prefix, strlen(prefix));
+}
+
+bool medium_is_other_disk(const Trac__Medium *m)
+{
+	return has_wwn_prefix(m, WWN_OTHER_DISK);
+}
+
 const char *medium_wwn(const Trac__Medium *m)
 {
-	if (!m || !m->wwn || !strncmp(m->wwn, WWN_PLACEHOLDER, strlen(WWN_PLACEHOLDER)))
+	if (!m || has_wwn_prefix(m, WWN_PLACEHOLDER) || medium_is_other_disk(m))
 		return NULL;
 	return m->wwn;
 }

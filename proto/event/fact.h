@@ -50,11 +50,15 @@ Trac__DeviceType event_device_type(const Trac__Event *e);
 /* Versions before 1.5.0 ignore citations. A removed disk without a number therefore gets a WWN with
  * this prefix, so that they do not mistake it for the disk that is in the device. */
 #define WWN_PLACEHOLDER "NO-SN-"
+/* A removal with this prefix states that its disk is none of those recorded so far. Version 1.5.0
+ * reads the placeholder as a number, and therefore also counts a further disk. */
+#define WWN_OTHER_DISK "OTHER-"
 /* Returns the placeholder in a wipe, a destruction or a removal, or NULL. */
 const char *event_placeholder(const Trac__Event *e);
 
-/* Both functions accept NULL. medium_wwn() returns NULL for a placeholder. */
+/* These functions accept NULL. medium_wwn() returns NULL for both kinds of placeholder. */
 bool medium_cites_entry(const Trac__Medium *m);
+bool medium_is_other_disk(const Trac__Medium *m);
 const char *medium_wwn(const Trac__Medium *m);
 
 bool medium_is_flash(Trac__MediumType t);
