@@ -8,6 +8,7 @@
 #include "cli/core/wording/disk_question.h"
 #include "proto/base/hashtable.h"
 #include "proto/donation/internal.h"
+#include "proto/event/fact.h"
 #include "proto/verdict/verdict.h"
 #include "tests/unit/events.h"
 
@@ -28,6 +29,7 @@ static const struct {
 	[OP_FIT_NEW] = { { "upgraded", FITTING "new" } },
 	[OP_FIT_USED] = { { "upgraded", FITTING "used" } },
 	[OP_REPORT] = { { "identified", "device_type=laptop" }, { "data_erased", WIPE "success" } },
+	[OP_BARE_REPORT] = { { "data_erased", WIPE "success" } },
 	[OP_SEE_TWO] = { { "identified", "device_type=laptop" } },
 	[OP_SEE_NONE] = { { "identified", "device_type=laptop no_medium=yes" } },
 	[OP_LEND] = { { "made_available",
@@ -73,6 +75,8 @@ static Trac__Event *build(struct world_step s, unsigned index, unsigned half)
 	write_format(&fields, "%s", events[s.operation][half].fields);
 	if (!s.is_loose)
 		write_format(&fields, " serial=PF0S000%u maker=LENOVO", s.device + 1);
+	if (s.operation == OP_BARE_REPORT)
+		write_format(&fields, " certificate_sha256=%064x", 1 + index);
 	if (s.operation == OP_SHIP && !half)
 		write_format(&fields, " recipient=%s", workshops[!s.workshop]);
 	if (s.operation == OPERATIONS)
@@ -80,7 +84,7 @@ static Trac__Event *build(struct world_step s, unsigned index, unsigned half)
 	else if (!s.hour)
 		write_format(&fields, " date=2024-%02u-%02u", 2 + index / 8,
 			     1 + index % 8 * 2 + half);
-	else if (s.operation == OP_REPORT)
+	else if (s.operation == OP_REPORT || s.operation == OP_BARE_REPORT)
 		write_format(&fields, " date=2024-01-20T%02u:%02u:00+01:00", s.hour, index);
 	else
 		write_format(&fields, " date=2024-01-20");
@@ -119,12 +123,36 @@ static void add_step(struct history *h, struct world_step s, unsigned index)
 	}
 }
 
+static unsigned step_of(const uint8_t id[EVENT_ID_SIZE])
+{
+	return get_u32(id + 4) % 100;
+}
+
+static uint32_t mention_bit(const struct life_input *at, unsigned position)
+{
+	const unsigned step = step_of(at->event->id.data);
+	return step < WORLD_STEPS_MAX ? UINT32_C(1) << (2 * step + position) : 0;
+}
+
+/* A choice shows the first record of a disk, its wipe, and a removal that only this disk has. */
+static uint32_t find_shown_records(const struct life *l, const struct disk_entry *d)
+{
+	uint32_t shown = d->opened ? mention_bit(d->opened, d->position) : 0;
+	bool has_own_removal = d->place >= DISK_REMOVED && event_medium(d->moved_by->event);
+	for (const struct disk_entry *other = l->disk; other < l->disk + l->disk_count; other++)
+		has_own_removal &= other == d || other->moved_by != d->moved_by;
+	if (has_own_removal)
+		shown |= mention_bit(d->moved_by, 0);
+	return d->by && data_is_gone(d->data) ? shown | mention_bit(d->by->input, 0) : shown;
+}
+
 static void add_choices(const struct life *l, unsigned device, struct disk_claims *out)
 {
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
 		struct world_step s = { .device = device, .cites = CITES_ORIGINAL };
 		if (!disk_is_cited_as_original(l, d))
 			s.cites = 1 + 2 * get_u32(d->opened->event->id.data + 4) + d->position;
+		s.shown = find_shown_records(l, d);
 		s.number = d->serial ? d->serial[2] - '0' : 0;
 		s.workshop = !strcmp(d->place == DISK_REMOVED ? d->moved_by->author : l->holder,
 				     workshops[1]);
@@ -170,24 +198,6 @@ static unsigned find_life(unsigned device)
 	while (history.lives.life[life].ident->value[7] != (char)('1' + device))
 		life++;
 	return life;
-}
-
-struct disk_reassessment disk_reassess(unsigned device)
-{
-	const struct history *former = history_former(&history);
-	const unsigned life = find_life(device);
-	const struct erasure_claims before = reassess_former_claims(&history, life, 0);
-	return (struct disk_reassessment){
-		.held_no_data = before.holds_no_data,
-		.was_certified = before.is_certified,
-		.was_listed = cycle_lost_erasure(&former->lives, &former->parts, life, 0),
-		.is_listed = reassess_cycle(&history, life, 0),
-	};
-}
-
-static unsigned step_of(const uint8_t id[EVENT_ID_SIZE])
-{
-	return get_u32(id + 4) % 100;
 }
 
 static struct world_step apply_changes(struct world_step s, const struct fields *changes)

@@ -21,14 +21,6 @@ struct disk_claims {
 
 struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, unsigned devices);
 
-struct disk_reassessment {
-	bool held_no_data, was_certified; /* by the replay of version 1.4.0 */
-	bool was_listed, is_listed;       /* by trac reassess, in that replay and today */
-};
-
-/* Evaluates a device of the log that disk_claims_of() has received last. */
-struct disk_reassessment disk_reassess(unsigned device);
-
 /* An edit that states which disk a record was about. */
 struct disk_edit {
 	unsigned index;
@@ -36,7 +28,8 @@ struct disk_edit {
 };
 #define EDITS_MAX 64
 
-/* Lists the edits that the product offers for a device of that same log. Returns their number. */
+/* Lists the edits that the product offers for a device of the log that disk_claims_of() has
+ * received last. Returns their number. */
 unsigned disk_edits_of(const struct world_step *log, unsigned device, struct disk_edit *out);
 
 #endif

@@ -20,7 +20,7 @@ static struct world_disk *add_disk(struct world *w, unsigned device)
 
 void worlds_begin(struct worlds *out, unsigned devices, unsigned disks)
 {
-	struct world *w = add_world(out, &(struct world){ .surprises = disks != 1 });
+	struct world *w = add_world(out, &(struct world){ .surprises = disks ? disks - 1 : 1 });
 	for (unsigned i = 0; i < disks + devices - 1; i++) {
 		struct world_disk *d = add_disk(w, i >= disks);
 		d->origin = 1 + d->device;
@@ -42,13 +42,23 @@ bool world_fits(const struct world *w, const struct world_disk *d, struct world_
 	if ((s.number && d->number && s.number != d->number)
 	    || (s.type && d->type && s.type != d->type))
 		return false;
+	/* An answer is true: the disk is the one that its earlier records describe. */
+	if (s.cites && (d->mentions & s.shown) != s.shown)
+		return false;
 	if (s.cites == CITES_ORIGINAL)
 		return d->origin == 1 + s.device;
 	return !s.cites || d->mentions >> (s.cites - 1) & 1;
 }
 
+static bool is_fitting(struct world_step s)
+{
+	return s.operation == OP_FIT_NEW || s.operation == OP_FIT_USED;
+}
+
 static void describe(struct world_disk *d, struct world_step s, unsigned citation)
 {
+	d->is_excused |= !d->mentions && (is_fitting(s) || s.device + 1 != d->origin)
+			 && !s.is_loose;
 	d->number |= s.number;
 	d->type |= s.type;
 	d->mentions |= UINT32_C(1) << citation;
@@ -69,6 +79,8 @@ static bool can_happen(const struct world_disk *d, struct world_step s)
 	const bool was_own = d->named_in == 1 << s.device && s.operation != OP_FAIL;
 	if (s.is_loose)
 		return !d->is_destroyed;
+	if (d->is_fitting_due && (s.operation == OP_REMOVE || s.operation == OP_GIVE_BACK))
+		return false;
 	switch (s.operation) {
 	case OP_SEE:
 	case OP_REPORT:
@@ -90,11 +102,13 @@ static bool can_happen(const struct world_disk *d, struct world_step s)
 
 static void work_on(struct world_disk *d, struct world_step s)
 {
-	if (s.operation == OP_WIPE || s.operation == OP_REPORT || s.operation == OP_DESTROY)
+	if (s.operation == OP_WIPE || s.operation == OP_REPORT || s.operation == OP_BARE_REPORT
+	    || s.operation == OP_DESTROY)
 		d->has_data = d->has_donor_data = d->has_failed = false;
 	if (s.operation == OP_REMOVE || s.operation == OP_GIVE_BACK) {
 		d->is_inside = d->is_removal_due = false;
 		d->is_removed_unnamed = !s.number && !s.cites;
+		d->is_told_removed = true;
 		d->workshop = s.workshop;
 	}
 	d->has_failed |= s.operation == OP_FAIL;
@@ -121,6 +135,43 @@ static void fit(struct world w, unsigned disk, struct world_step s, unsigned ind
 		old->is_inside = false;
 		old->is_removal_due = true;
 		old->workshop = s.workshop;
+	}
+}
+
+bool world_is_typed_up(const struct world *w)
+{
+	for (unsigned i = 0; i < w->count; i++) {
+		if (w->disk[i].is_fitting_due)
+			return false;
+	}
+	return true;
+}
+
+void world_swap_unrecorded(const struct world *w, struct world_step next, struct worlds *out)
+{
+	for (unsigned i = 0; i < w->count && world_is_typed_up(w); i++) {
+		if (!is_in(&w->disk[i], next.device))
+			continue;
+		struct world *swapped = add_world(out, w);
+		swapped->surprises++;
+		swapped->disk[i].is_inside = false;
+		swapped->disk[i].is_removal_due = true;
+		swapped->disk[i].workshop = next.workshop;
+		add_disk(swapped, next.device)->is_fitting_due = true;
+	}
+}
+
+/* The record is about a fitting that happened before earlier records. */
+static void fit_late(const struct world *w, struct world_step s, unsigned index, struct worlds *out)
+{
+	for (unsigned i = 0; i < w->count; i++) {
+		if (!w->disk[i].is_fitting_due || w->disk[i].device != s.device
+		    || !world_fits(w, &w->disk[i], s))
+			continue;
+		struct world_disk *d = &add_world(out, w)->disk[i];
+		describe(d, s, 2 * index);
+		d->is_fitting_due = false;
+		d->has_data &= s.operation == OP_FIT_USED;
 	}
 }
 
@@ -160,6 +211,7 @@ static void lend(struct world w, struct world_step s, unsigned index, struct wor
 {
 	bool has_disk = false;
 	for (struct world_disk *d = w.disk; d < w.disk + w.count; d++) {
+		d->is_excused |= !d->mentions;
 		if (is_in(d, s.device) && !d->is_destroyed) {
 			w.has_leaked |= d->has_data || d->has_failed;
 			d->mentions |= (uint32_t)!has_disk << 2 * index;
@@ -183,7 +235,10 @@ void world_advance(const struct world *w, struct world_step s, unsigned index, s
 	bool is_empty = true;
 	for (unsigned i = 0; i < w->count; i++)
 		is_empty &= !is_in(&w->disk[i], s.device);
-	if (s.operation == OP_FIT_NEW || s.operation == OP_FIT_USED) {
+	if (!world_is_typed_up(w) && (is_fitting(s) || s.operation >= OP_LEND)) {
+		if (is_fitting(s))
+			fit_late(w, s, index, out);
+	} else if (is_fitting(s)) {
 		fit_any(w, s, index, out);
 	} else if (s.operation == OP_SEE_TWO) {
 		see_two(w, s, index, out);

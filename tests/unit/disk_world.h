@@ -6,8 +6,8 @@
 #include <stdint.h>
 
 #define WORLD_DEVICES 2
-#define WORLD_DISKS 9
-#define WORLDS_MAX 2048
+#define WORLD_DISKS 12
+#define WORLDS_MAX 16384
 /* The steps of a history, and those of following the advice. */
 #define WORLD_STEPS_MAX 16
 
@@ -20,8 +20,9 @@ enum operation {
 	OP_SEE,
 	OP_FIT_NEW,
 	OP_FIT_USED,
-	OP_REPORT,  /* A tool lists the disk, and wipes it. */
-	OP_SEE_TWO, /* an inventory of two disks, which have consecutive numbers or none */
+	OP_REPORT,      /* A tool lists the disk, and wipes it. */
+	OP_BARE_REPORT, /* The same, but only the wipe is recorded. */
+	OP_SEE_TWO,     /* an inventory of two disks, which have consecutive numbers or none */
 	OP_SEE_NONE,
 	OP_LEND, /* A user writes to the device, and returns it. */
 	OP_SHIP, /* to the other workshop */
@@ -37,6 +38,7 @@ struct world_step {
 	uint8_t cites; /* CITES_ORIGINAL, or 1 + 2 * step + the position of the disk in it */
 	bool is_loose; /* The record names no device. */
 	uint8_t hour; /* If it is set, all steps are on one day, and only reports have this time. */
+	uint32_t shown; /* bit set of the records with which a cited disk was shown to the person */
 };
 
 /* A disk gets its number and its type when a record first states them. */
@@ -48,6 +50,9 @@ struct world_disk {
 	uint8_t named_in; /* bit set of the devices whose records have its number */
 	bool is_inside, is_destroyed, is_returned, is_retired, is_removal_due;
 	bool is_removed_unnamed; /* Its latest removal has no number and no citation. */
+	bool is_fitting_due;     /* The disk is inside, but its fitting is not typed yet. */
+	bool is_told_removed;    /* A record states its removal. */
+	bool is_excused;         /* It was first recorded after a return, or as a spare. */
 	bool has_data, has_donor_data, has_failed;
 	uint32_t mentions; /* bit set of the citations that mean it */
 };
@@ -56,6 +61,7 @@ struct world {
 	uint8_t count;
 	uint8_t surprises; /* departures from the assumption that a device comes with one disk */
 	bool has_leaked;   /* A device has left with data. */
+	bool is_outranked; /* A likelier world existed when the device was lent. */
 	struct world_disk disk[WORLD_DISKS];
 };
 
@@ -68,6 +74,10 @@ struct worlds {
 void worlds_begin(struct worlds *out, unsigned devices, unsigned disks);
 /* Returns true if the number, the type and the citation of a record can be those of the disk. */
 bool world_fits(const struct world *w, const struct world_disk *d, struct world_step s);
+/* Returns true if every change of a disk that has happened is recorded. */
+bool world_is_typed_up(const struct world *w);
+/* Adds the worlds in which a disk of the device is replaced now, and that is typed later. */
+void world_swap_unrecorded(const struct world *w, struct world_step next, struct worlds *out);
 /* Adds every world that can follow from this one, if the record with that index is true. */
 void world_advance(const struct world *w, struct world_step step, unsigned index,
 		   struct worlds *out);

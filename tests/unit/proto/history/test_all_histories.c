@@ -1,23 +1,26 @@
 /*
  * Checks "erased" on all short histories: three steps with --short, and otherwise four.
  *
- * Each record is true, but has any amount of detail. A log therefore stands for a set of physical
- * worlds. A device came with one disk unless the records prove otherwise, so only the worlds with
- * the fewest surprises count. The laws are:
+ * Each record is true, but has any amount of detail, and a change of disk may be typed late. A log
+ * therefore stands for a set of physical worlds, in which a device came with up to three disks. A
+ * disk that a person cites is the one that its earlier records describe. The first law holds in
+ * all those worlds:
  *
- * 1. A claim is true in all those worlds, and none survives a failed wipe of a disk inside.
- * 2. If all work is finished, and every record has its number, the device is certified.
- * 3. In each world, closing the entries that the product lists as open leads to both claims.
- * 4. trac reassess lists every device that loses a claim of version 1.4.0, and adds no other.
- * 5. If the lost claims are true, the advice restores them with at most one edit per record, and
- *    then one new record per open disk. One command suffices if any single edit would, or if one
- *    answer leaves no world with data.
+ * 1. No device is certified while a disk that was recorded as removed has the donor's data. The
+ *    exception is a hidden disk that is first recorded after a return, or as a spare.
  *
- * Laws 4 and 5 cover up to three steps. They rely on a replay of 1.4.0. Each scenario has a digest
- * of what the libraries of that release claim for those logs. A change of the product must keep the
- * digests. If you change only the logs, take the new digest from the failure of this test.
+ * No rule can see a disk that nobody has recorded. The other laws therefore hold in the likely
+ * worlds, which are those with the fewest surprises:
+ *
+ * 2. A claim is true, and none survives a failed wipe of a disk inside.
+ * 3. If all work is finished, and every record has its number, the device is certified.
+ * 4. Closing the entries that the product lists as open leads to both claims.
+ * 5. If a true claim is withheld, the advice restores it with at most one edit per record, and
+ *    then one new record per open disk. One command suffices if any single edit would. This law
+ *    covers up to three steps without citations, as old versions have recorded them.
  */
 /* cost: heavy short unsanitized */
+#include <limits.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -30,6 +33,7 @@
 #include "tests/unit/disk_claims.h"
 
 #define DEPTH_MAX 4
+#define SURPRISES_MAX 2
 #define PRINTED_MAX 12
 #define OP(name) (1u << OP_##name)
 #define SWAPS (OP(WIPE) | OP(REMOVE) | OP(FIT_NEW) | OP(FIT_USED))
@@ -38,7 +42,6 @@ struct scenario {
 	unsigned devices, operations, numbers, types;
 	bool has_citations, has_loose_work;
 	uint8_t hour;
-	uint32_t former_digest;
 };
 
 enum remedy { ONE_EDIT, ONE_RECORD, SEVERAL_EDITS, SEVERAL_COMMANDS, NO_REMEDY, REMEDIES };
@@ -48,15 +51,19 @@ struct search {
 	struct world_step log[WORLD_STEPS_MAX];
 	unsigned depth, logs, certified, violations;
 	unsigned repairs[REMEDIES];
-	uint32_t former_digest;
 };
+
+static bool is_report(struct world_step step)
+{
+	return step.operation == OP_REPORT || step.operation == OP_BARE_REPORT;
+}
 
 static void report(struct search *s, unsigned count, const char *law)
 {
-	static const char *const names[] = { "wipe",      "fail",    "destroy",  "remove",
-					     "give back", "see",     "fit new",  "fit used",
-					     "report",    "see two", "see none", "lend",
-					     "ship" };
+	static const char *const names[] = { "wipe",      "fail",        "destroy", "remove",
+					     "give back", "see",         "fit new", "fit used",
+					     "report",    "bare report", "see two", "see none",
+					     "lend",      "ship" };
 	if (s->violations++ >= PRINTED_MAX)
 		return;
 	printf("%s:", law);
@@ -65,6 +72,16 @@ static void report(struct search *s, unsigned count, const char *law)
 		printf(" (number %u, type %u, cites %u);", at->number, at->type, at->cites);
 	}
 	printf("\n");
+}
+
+static bool certifies_removed_data(const struct world *w, const struct disk_claims *c)
+{
+	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
+		if (d->is_told_removed && !d->is_excused && d->has_donor_data && !d->is_returned
+		    && (c->is_certified[d->origin - 1] || c->is_donor_data_gone[d->origin - 1]))
+			return true;
+	}
+	return false;
 }
 
 static bool has_false_claim(const struct world *w, const struct disk_claims *c)
@@ -179,25 +196,36 @@ static void follow_advice(struct search *s, unsigned count, struct world w, stru
 		report(s, count, "the advice does not help");
 }
 
-static unsigned fewest_surprises(const struct worlds *all)
+/* The likely worlds have the lowest rank. */
+static unsigned rank(const struct world *w)
 {
-	unsigned fewest = UINT8_MAX;
+	return w->is_outranked || !world_is_typed_up(w) ? UINT8_MAX : w->surprises;
+}
+
+static unsigned best_rank(const struct worlds *all)
+{
+	unsigned best = UINT8_MAX;
 	for (unsigned i = 0; i < all->count; i++)
-		fewest = all->at[i].surprises < fewest ? all->at[i].surprises : fewest;
-	return fewest;
+		best = rank(&all->at[i]) < best ? rank(&all->at[i]) : best;
+	return best;
 }
 
 static void check_laws(struct search *s, unsigned count, const struct worlds *all,
 		       const struct disk_claims *c)
 {
 	static unsigned turn;
-	const unsigned fewest = fewest_surprises(all);
-	unsigned likely[WORLDS_MAX], likely_count = 0;
+	static unsigned likely[WORLDS_MAX];
+	const unsigned fewest = best_rank(all);
+	unsigned likely_count = 0;
 	bool is_false = false, is_complete = !s->scenario->hour && !c->needs_inventory;
 	for (unsigned i = 0; i < count; i++)
 		is_complete &= s->log[i].number || s->log[i].operation > OP_SEE_TWO;
 	for (const struct world *w = all->at; w < all->at + all->count; w++) {
-		if (w->surprises > fewest)
+		if (certifies_removed_data(w, c)) {
+			report(s, count, "certified with data on a removed disk");
+			return;
+		}
+		if (rank(w) > fewest)
 			continue;
 		is_false |= has_false_claim(w, c) || hides_failure(s, count, w, c);
 		is_complete &= is_finished(w);
@@ -216,21 +244,20 @@ static void check_laws(struct search *s, unsigned count, const struct worlds *al
 	}
 }
 
-/* --- repairing a device that has lost a claim of version 1.4.0 --- */
+/* --- repairing a device whose true claims are withheld --- */
 
 struct repair {
 	const struct worlds *all;
 	const struct world *world; /* the true one */
 	unsigned count, device;
-	struct disk_reassessment former;
+	bool needs_no_data, needs_certificate;
 };
 
-static bool is_truly_erased(const struct repair *r, const struct world *w)
+static bool is_truly_erased(const struct world *w, unsigned device, bool is_for_donor)
 {
 	for (const struct world_disk *d = w->disk; d < w->disk + w->count; d++) {
-		const bool is_claimed = (r->former.held_no_data && d->is_inside
-					 && d->device == r->device)
-					|| (r->former.was_certified && d->origin == 1 + r->device);
+		const bool is_claimed = is_for_donor ? d->origin == 1 + device
+						     : d->is_inside && d->device == device;
 		if (is_claimed && (d->has_data || d->has_failed) && !d->is_returned)
 			return false;
 	}
@@ -239,8 +266,8 @@ static bool is_truly_erased(const struct repair *r, const struct world *w)
 
 static bool has_claims_back(const struct repair *r, const struct disk_claims *c)
 {
-	return (!r->former.held_no_data || c->holds_no_data[r->device])
-	       && (!r->former.was_certified || c->is_certified[r->device]);
+	return (!r->needs_no_data || c->holds_no_data[r->device])
+	       && (!r->needs_certificate || c->is_certified[r->device]);
 }
 
 static bool is_true_edit(const struct world *w, struct disk_edit e)
@@ -250,17 +277,6 @@ static bool is_true_edit(const struct world *w, struct disk_edit e)
 			return true;
 	}
 	return false;
-}
-
-/* Returns true if the device is erased in all likely worlds in which the edit is true. */
-static bool proves_erasure(const struct repair *r, struct disk_edit e)
-{
-	for (const struct world *w = r->all->at; w < r->all->at + r->all->count; w++) {
-		if (w->surprises == r->world->surprises && is_true_edit(w, e)
-		    && !is_truly_erased(r, w))
-			return false;
-	}
-	return true;
 }
 
 static bool is_repaired_by(struct search s, const struct repair *r, struct disk_edit e)
@@ -279,7 +295,7 @@ static bool has_single_edit(const struct search *s, const struct repair *r)
 	for (unsigned i = 0; i < r->count; i++) {
 		const struct world_step old = s->log[i];
 		struct disk_edit cited = { i, old }, numbered = cited;
-		if ((old.operation > OP_GIVE_BACK && old.operation != OP_REPORT) || old.is_loose)
+		if ((old.operation > OP_GIVE_BACK && !is_report(old)) || old.is_loose)
 			continue;
 		for (unsigned k = 0; k <= 2 * i; k++) {
 			cited.step.cites = k ? k : CITES_ORIGINAL;
@@ -352,13 +368,9 @@ static void check_repair(struct search *s, const struct repair *r)
 	struct disk_edit offered[EDITS_MAX];
 	const struct disk_claims c = disk_claims_of(s->log, r->count, s->scenario->devices);
 	const unsigned count = disk_edits_of(s->log, r->device, offered);
-	bool has_edit = false, is_guess = true;
-	for (unsigned i = 0; i < count; i++) {
-		const bool is_proof = is_true_edit(r->world, offered[i])
-				      && proves_erasure(r, offered[i]);
+	bool has_edit = false;
+	for (unsigned i = 0; i < count; i++)
 		has_edit |= is_repaired_by(*s, r, offered[i]);
-		is_guess &= !is_proof;
-	}
 	enum remedy remedy = has_edit ? ONE_EDIT : repair_in_steps(*s, r);
 	if (remedy == SEVERAL_COMMANDS && has_single_record(*s, r, &c))
 		remedy = ONE_RECORD;
@@ -367,42 +379,27 @@ static void check_repair(struct search *s, const struct repair *r)
 		report(s, r->count, "the answers do not repair it");
 	else if (remedy > ONE_RECORD && has_single_edit(s, r))
 		report(s, r->count, "the edit that repairs it is not offered");
-	else if (remedy > ONE_RECORD && !is_guess && !s->scenario->hour)
-		report(s, r->count, "one answer should repair it");
 }
 
-static void check_repairs(struct search *s, struct repair r, const struct disk_claims *c)
+/* Repairs the claims that are true in all likely worlds. */
+static void check_repairs(struct search *s, unsigned count, const struct worlds *all,
+			  const struct disk_claims *c, unsigned device)
 {
-	if (has_claims_back(&r, c))
-		return;
-	const unsigned fewest = fewest_surprises(r.all);
-	for (r.world = r.all->at; r.world < r.all->at + r.all->count; r.world++) {
-		if (r.world->surprises == fewest && is_truly_erased(&r, r.world))
+	struct repair r = {
+		all, NULL, count, device, .needs_no_data = true, .needs_certificate = true
+	};
+	const unsigned fewest = best_rank(all);
+	for (const struct world *w = all->at; w < all->at + all->count; w++) {
+		if (rank(w) > fewest)
+			continue;
+		r.needs_no_data &= is_truly_erased(w, device, false);
+		r.needs_certificate &= is_truly_erased(w, device, true);
+	}
+	for (r.world = all->at; r.world < all->at + all->count && !has_claims_back(&r, c);
+	     r.world++) {
+		if (rank(r.world) == fewest)
 			check_repair(s, &r);
 	}
-}
-
-static void check_reassessment(struct search *s, unsigned count, const struct worlds *all,
-			       const struct disk_claims *c)
-{
-	for (unsigned i = 0; i < count; i++) {
-		if (s->log[i].cites)
-			return;
-	}
-	struct disk_reassessment former[WORLD_DEVICES];
-	for (unsigned i = 0; i < s->scenario->devices; i++) {
-		const struct disk_reassessment r = former[i] = disk_reassess(i);
-		const bool is_erased = c->holds_no_data[i] && c->is_certified[i];
-		const bool has_lost = (r.held_no_data && !c->holds_no_data[i])
-				      || (r.was_certified && !c->is_certified[i]);
-		s->former_digest = 31 * s->former_digest + 2 * r.held_no_data + r.was_certified;
-		if (has_lost && !r.is_listed)
-			report(s, count, "a loss is not listed");
-		if (!has_lost && r.is_listed && (is_erased || !r.was_listed))
-			report(s, count, "listed without a loss");
-	}
-	for (unsigned i = 0; i < s->scenario->devices; i++)
-		check_repairs(s, (struct repair){ all, NULL, count, i, former[i] }, c);
 }
 
 /* --- the enumeration --- */
@@ -416,23 +413,30 @@ static unsigned rank_for_loan(const struct world *w)
 	bool is_empty = true;
 	for (unsigned i = 0; i < w->count; i++)
 		is_empty &= !w->disk[i].is_inside || w->disk[i].is_destroyed;
-	return 2 * w->surprises + is_empty;
+	return 2 * rank(w) + is_empty;
 }
 
 static void try_step(struct search *s, unsigned count, const struct worlds *all,
 		     struct world_step step)
 {
-	static struct worlds next[DEPTH_MAX];
-	unsigned best = UINT8_MAX;
+	static struct worlds next[DEPTH_MAX], swapped;
+	unsigned best = UINT_MAX;
 	for (unsigned i = 0; step.operation == OP_LEND && i < all->count; i++)
 		best = rank_for_loan(&all->at[i]) < best ? rank_for_loan(&all->at[i]) : best;
-	next[count].count = 0;
-	for (const struct world *w = all->at; w < all->at + all->count; w++) {
-		if (w->surprises <= 1 && rank_for_loan(w) <= best)
-			world_advance(w, step, count, &next[count]);
+	next[count].count = swapped.count = 0;
+	for (unsigned i = 0; i < all->count; i++) {
+		struct world w = all->at[i];
+		w.is_outranked |= rank_for_loan(&w) > best;
+		if (w.surprises <= SURPRISES_MAX)
+			world_advance(&w, step, count, &next[count]);
+		if (w.surprises < SURPRISES_MAX)
+			world_swap_unrecorded(&w, step, &swapped);
 	}
+	for (unsigned i = 0; i < swapped.count; i++)
+		world_advance(&swapped.at[i], step, count, &next[count]);
 	s->log[count] = step;
-	if (next[count].count > 0)
+	/* The limit on surprises must not itself become evidence. */
+	if (best_rank(&next[count]) < SURPRISES_MAX)
 		explore(s, count + 1, &next[count]);
 }
 
@@ -444,7 +448,7 @@ static void try_details(struct search *s, unsigned count, const struct worlds *a
 	unsigned used = 0;
 	for (unsigned i = 0; i < all->at->count; i++)
 		used += all->at->disk[i].number != 0;
-	if (bare.operation != OP_REPORT)
+	if (!is_report(bare))
 		try_step(s, count, all, bare);
 	if (bare.operation > OP_SEE_TWO)
 		return;
@@ -478,8 +482,11 @@ static void explore(struct search *s, unsigned count, const struct worlds *all)
 	struct world_step step = { .hour = k->hour };
 	s->logs++;
 	s->certified += claims.is_certified[0];
-	if (count < DEPTH_MAX)
-		check_reassessment(s, count, all, &claims);
+	bool has_citation = false;
+	for (unsigned i = 0; i < count; i++)
+		has_citation |= s->log[i].cites;
+	for (unsigned i = 0; count < DEPTH_MAX && !has_citation && i < k->devices; i++)
+		check_repairs(s, count, all, &claims, i);
 	check_laws(s, count, all, &claims);
 	if (count == s->depth || s->violations > violations)
 		return;
@@ -497,12 +504,8 @@ static void check(const struct scenario *scenario)
 	static struct worlds first;
 	struct search s = { scenario, .depth = is_short_run ? DEPTH_MAX - 1 : DEPTH_MAX };
 	first.count = 0;
-	worlds_begin(&first, scenario->devices, 1);
-	/* Records whose order is unknown seldom prove a second disk. */
-	if (!scenario->hour) {
-		worlds_begin(&first, scenario->devices, 0);
-		worlds_begin(&first, scenario->devices, 2);
-	}
+	for (unsigned disks = 0; disks <= 1 + SURPRISES_MAX; disks++)
+		worlds_begin(&first, scenario->devices, disks);
 	explore(&s, 0, &first);
 	printf("%u logs, %u certified, %u violations\n", s.logs, s.certified, s.violations);
 	printf("repairs: %u by one edit, %u by one record, %u by several edits, %u by several commands\n",
@@ -510,7 +513,6 @@ static void check(const struct scenario *scenario)
 	       s.repairs[SEVERAL_COMMANDS]);
 	assert_int_equal(s.violations, 0);
 	assert_true(s.repairs[ONE_EDIT] > 0);
-	assert_int_equal(s.former_digest, scenario->former_digest);
 	assert_true(s.certified > 0);
 }
 
@@ -518,7 +520,7 @@ static void test_numbers_and_types(void **state)
 {
 	(void)state;
 	check(&(struct scenario){ 1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE) | OP(SEE_TWO),
-				  .numbers = 3, .types = 2, .former_digest = 0xf39815ff });
+				  .numbers = 3, .types = 2 });
 }
 
 static void test_citations_and_loose_disks(void **state)
@@ -526,15 +528,13 @@ static void test_citations_and_loose_disks(void **state)
 	(void)state;
 	check(&(struct scenario){
 		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(GIVE_BACK) | OP(SEE_TWO) | OP(SEE_NONE),
-		.numbers = 2, .has_citations = true, .has_loose_work = true,
-		.former_digest = 0xcc8f052e });
+		.numbers = 2, .has_citations = true, .has_loose_work = true });
 }
 
 static void test_moves_between_devices(void **state)
 {
 	(void)state;
-	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2,
-				  .former_digest = 0x99dd89f7 });
+	check(&(struct scenario){ 2, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 2 });
 }
 
 static void test_returns_and_shipments(void **state)
@@ -542,16 +542,15 @@ static void test_returns_and_shipments(void **state)
 	(void)state;
 	check(&(struct scenario){
 		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE_TWO) | OP(LEND) | OP(SHIP), .numbers = 2,
-		.has_citations = true, .former_digest = 0xa745ea86 });
+		.has_citations = true });
 }
 
 static void test_steps_on_one_day(void **state)
 {
 	(void)state;
 	for (uint8_t hour = 9; hour <= 15; hour += 6)
-		check(&(struct scenario){ 1, SWAPS | OP(DESTROY) | OP(REPORT), .numbers = 3,
-					  .hour = hour,
-					  .former_digest = hour == 9 ? 0x5d6d5388 : 0xaf0873b3 });
+		check(&(struct scenario){ 1, SWAPS | OP(DESTROY) | OP(REPORT) | OP(BARE_REPORT),
+					  .numbers = 3, .hour = hour });
 }
 
 int main(void)
