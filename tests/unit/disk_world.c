@@ -77,10 +77,11 @@ static bool can_happen(const struct world_disk *d, struct world_step s)
 	const bool may_repeat = s.cites || (is_identified && !d->is_removed_unnamed);
 	/* Work on a disk may be recorded under its former device until the next one names it. */
 	const bool was_own = d->named_in == 1 << s.device && s.operation != OP_FAIL;
+	if (d->is_fitting_due
+	    && (s.is_loose || (s.operation >= OP_DESTROY && s.operation < OP_SEE)))
+		return false;
 	if (s.is_loose)
 		return !d->is_destroyed;
-	if (d->is_fitting_due && (s.operation == OP_REMOVE || s.operation == OP_GIVE_BACK))
-		return false;
 	switch (s.operation) {
 	case OP_SEE:
 	case OP_REPORT:
@@ -124,6 +125,7 @@ static void fit(struct world w, unsigned disk, struct world_step s, unsigned ind
 	if (!world_fits(&w, d, s))
 		return;
 	describe(d, s, 2 * index);
+	w.has_late_record |= d->is_removal_due && d->device == s.device;
 	d->device = s.device;
 	d->is_inside = true;
 	d->is_retired = d->is_removal_due = d->is_removed_unnamed = false;
@@ -149,29 +151,36 @@ bool world_is_typed_up(const struct world *w)
 
 void world_swap_unrecorded(const struct world *w, struct world_step next, struct worlds *out)
 {
-	for (unsigned i = 0; i < w->count && world_is_typed_up(w); i++) {
+	if (!world_is_typed_up(w))
+		return;
+	struct world added = *w;
+	added.surprises++;
+	add_disk(&added, next.device)->is_fitting_due = true;
+	add_world(out, &added);
+	for (unsigned i = 0; i < w->count; i++) {
 		if (!is_in(&w->disk[i], next.device))
 			continue;
-		struct world *swapped = add_world(out, w);
-		swapped->surprises++;
-		swapped->disk[i].is_inside = false;
-		swapped->disk[i].is_removal_due = true;
-		swapped->disk[i].workshop = next.workshop;
-		add_disk(swapped, next.device)->is_fitting_due = true;
+		struct world_disk *old = &add_world(out, &added)->disk[i];
+		old->is_inside = false;
+		old->is_removal_due = true;
+		old->workshop = next.workshop;
 	}
 }
 
-/* The record is about a fitting that happened before earlier records. */
+/* The record is about a fitting that happened before earlier records. That is likely only if
+ * they have its number. */
 static void fit_late(const struct world *w, struct world_step s, unsigned index, struct worlds *out)
 {
 	for (unsigned i = 0; i < w->count; i++) {
 		if (!w->disk[i].is_fitting_due || w->disk[i].device != s.device
 		    || !world_fits(w, &w->disk[i], s))
 			continue;
-		struct world_disk *d = &add_world(out, w)->disk[i];
+		struct world *typed = add_world(out, w);
+		struct world_disk *d = &typed->disk[i];
+		typed->is_outranked |= !s.number || !d->named_in;
+		typed->has_late_record = true;
 		describe(d, s, 2 * index);
 		d->is_fitting_due = false;
-		d->has_data &= s.operation == OP_FIT_USED;
 	}
 }
 
@@ -211,7 +220,7 @@ static void lend(struct world w, struct world_step s, unsigned index, struct wor
 {
 	bool has_disk = false;
 	for (struct world_disk *d = w.disk; d < w.disk + w.count; d++) {
-		d->is_excused |= !d->mentions;
+		d->is_excused |= !d->mentions || (w.is_outranked && d->is_inside);
 		if (is_in(d, s.device) && !d->is_destroyed) {
 			w.has_leaked |= d->has_data || d->has_failed;
 			d->mentions |= (uint32_t)!has_disk << 2 * index;

@@ -52,7 +52,7 @@ struct world_disk {
 	bool is_removed_unnamed; /* Its latest removal has no number and no citation. */
 	bool is_fitting_due;     /* The disk is inside, but its fitting is not typed yet. */
 	bool is_told_removed;    /* A record states its removal. */
-	bool is_excused;         /* It was first recorded after a return, or as a spare. */
+	bool is_excused;         /* It was hidden until a return, or first recorded as a spare. */
 	bool has_data, has_donor_data, has_failed;
 	uint32_t mentions; /* bit set of the citations that mean it */
 };
@@ -61,7 +61,8 @@ struct world {
 	uint8_t count;
 	uint8_t surprises; /* departures from the assumption that a device comes with one disk */
 	bool has_leaked;   /* A device has left with data. */
-	bool is_outranked; /* A likelier world existed when the device was lent. */
+	bool is_outranked; /* A likelier world existed at a loan, or at a fitting that is typed late. */
+	bool has_late_record; /* The records show a disk in the device, and then its fitting. */
 	struct world_disk disk[WORLD_DISKS];
 };
 
@@ -76,7 +77,7 @@ void worlds_begin(struct worlds *out, unsigned devices, unsigned disks);
 bool world_fits(const struct world *w, const struct world_disk *d, struct world_step s);
 /* Returns true if every change of a disk that has happened is recorded. */
 bool world_is_typed_up(const struct world *w);
-/* Adds the worlds in which a disk of the device is replaced now, and that is typed later. */
+/* Adds the worlds in which a disk is fitted now, and that is typed later. */
 void world_swap_unrecorded(const struct world *w, struct world_step next, struct worlds *out);
 /* Adds every world that can follow from this one, if the record with that index is true. */
 void world_advance(const struct world *w, struct world_step step, unsigned index,

@@ -7,7 +7,8 @@
  * all those worlds:
  *
  * 1. No device is certified while a disk that was recorded as removed has the donor's data. The
- *    exception is a hidden disk that is first recorded after a return, or as a spare.
+ *    exceptions are a second disk that no record shows before the device leaves and returns, and
+ *    one that is first recorded as a spare.
  *
  * No rule can see a disk that nobody has recorded. The other laws therefore hold in the likely
  * worlds, which are those with the fewest surprises:
@@ -17,7 +18,8 @@
  * 4. Closing the entries that the product lists as open leads to both claims.
  * 5. If a true claim is withheld, the advice restores it with at most one edit per record, and
  *    then one new record per open disk. One command suffices if any single edit would. This law
- *    covers up to three steps without citations, as old versions have recorded them.
+ *    covers up to three steps without citations, as old versions have recorded them. It omits
+ *    inventories of two disks without numbers, whose positions no answer can tell apart.
  */
 /* cost: heavy short unsanitized */
 #include <limits.h>
@@ -40,7 +42,7 @@
 
 struct scenario {
 	unsigned devices, operations, numbers, types;
-	bool has_citations, has_loose_work;
+	bool is_exempts, has_loose_work;
 	uint8_t hour;
 };
 
@@ -123,7 +125,7 @@ static bool is_finished(const struct world *w)
 		if (d->origin && !(d->named_in >> (d->origin - 1) & 1))
 			return false;
 	}
-	return !w->has_leaked;
+	return !w->has_leaked && !w->has_late_record;
 }
 
 static bool has_all_claims(const struct search *s, const struct disk_claims *c, bool was_lent)
@@ -461,7 +463,7 @@ static void try_details(struct search *s, unsigned count, const struct worlds *a
 		if (k->has_loose_work && step.operation <= OP_DESTROY && step.device == 0)
 			try_step(s, count, all, step);
 	}
-	for (unsigned i = 0; k->has_citations && c->count > 1 && i < c->count; i++) {
+	for (unsigned i = 0; k->is_exempts && c->count > 1 && i < c->count; i++) {
 		struct world_step step = c->choice[i];
 		step.operation = bare.operation;
 		if (step.device != bare.device || step.operation > OP_GIVE_BACK || step.number
@@ -482,10 +484,11 @@ static void explore(struct search *s, unsigned count, const struct worlds *all)
 	struct world_step step = { .hour = k->hour };
 	s->logs++;
 	s->certified += claims.is_certified[0];
-	bool has_citation = false;
+	bool is_exempt = false;
 	for (unsigned i = 0; i < count; i++)
-		has_citation |= s->log[i].cites;
-	for (unsigned i = 0; count < DEPTH_MAX && !has_citation && i < k->devices; i++)
+		is_exempt |= s->log[i].cites
+			     || (s->log[i].operation == OP_SEE_TWO && !s->log[i].number);
+	for (unsigned i = 0; count < DEPTH_MAX && !is_exempt && i < k->devices; i++)
 		check_repairs(s, count, all, &claims, i);
 	check_laws(s, count, all, &claims);
 	if (count == s->depth || s->violations > violations)
@@ -528,7 +531,7 @@ static void test_citations_and_loose_disks(void **state)
 	(void)state;
 	check(&(struct scenario){
 		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(GIVE_BACK) | OP(SEE_TWO) | OP(SEE_NONE),
-		.numbers = 2, .has_citations = true, .has_loose_work = true });
+		.numbers = 2, .is_exempts = true, .has_loose_work = true });
 }
 
 static void test_moves_between_devices(void **state)
@@ -542,7 +545,7 @@ static void test_returns_and_shipments(void **state)
 	(void)state;
 	check(&(struct scenario){
 		1, SWAPS | OP(FAIL) | OP(DESTROY) | OP(SEE_TWO) | OP(LEND) | OP(SHIP), .numbers = 2,
-		.has_citations = true });
+		.is_exempts = true });
 }
 
 static void test_steps_on_one_day(void **state)
