@@ -1,7 +1,7 @@
 /*
  * Orders events that have no time of day among the other events of their day. Such an event is
- * stored at noon, but an arrival precedes the work of its day, and a departure follows that work.
- * doc/spec/devices.md states the rules.
+ * stored at noon, but noon decides nothing: the event starts at the beginning of its day, and moves
+ * only by the rules below. doc/spec/devices.md states them.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +9,8 @@
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/id.h"
+#include "proto/event/keys.h"
+#include "proto/event/law.h"
 #include "proto/history/passes.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -17,6 +19,10 @@
 #define WINDOW 64
 /* An event that is dated within this time of its recording was recorded as it happened. */
 #define LIVE_MS 1000
+/* An event without a time starts this long after midnight, so that others can precede it. */
+#define UNTIMED_MS 1000
+/* trac dates some events this close to an event without a time, to precede or follow it. */
+#define NEAR_NOON_MS 2000
 
 /* An event of one device, and the time at which it is placed. */
 struct slot {
@@ -43,6 +49,24 @@ bool event_has_only_day(const Trac__Event *e)
 	       && e->time_ms == day_start(e) + DAY_MS / 2;
 }
 
+static bool is_near_noon(const Trac__Event *e)
+{
+	return has_plausible_time(e)
+	       && llabs(e->time_ms - day_start(e) - DAY_MS / 2) <= NEAR_NOON_MS;
+}
+
+/* Returns true if the stored time of an event is not the time at which it happened. A tool that has
+ * measured a duration may have finished at noon. A shipment that is confirmed afterwards takes its
+ * time from the arrival. */
+static bool is_untimed(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT || event_disk_recipient(e))
+		return event_has_only_day(e) || (is_near_noon(e) && e->recorded_ms != e->time_ms);
+	return event_has_only_day(e)
+	       && !(e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		    && e->data_erased->duration_seconds);
+}
+
 /* The log hides the time of a hand-over to a household (cli/core/recording/household.h). */
 static bool has_hidden_time(const Trac__Event *e)
 {
@@ -52,24 +76,55 @@ static bool has_hidden_time(const Trac__Event *e)
 
 static bool is_movable(const Trac__Event *e)
 {
-	return event_has_only_day(e) || has_hidden_time(e);
+	return is_untimed(e) || has_hidden_time(e);
+}
+
+/* An edit is dated just after the event that it follows. So are a hand-over and a return whose
+ * times the log hides. */
+static bool follows_untimed(const Trac__Event *e)
+{
+	return (event_is_edit(e) || has_hidden_time(e)
+		|| e->body_case == TRAC__EVENT__BODY_RETURNED)
+	       && is_near_noon(e) && !is_untimed(e);
+}
+
+/* Returns the time at which an event is placed before any rule has moved it. */
+static int64_t first_place(const Trac__Event *e)
+{
+	return is_untimed(e) || follows_untimed(e) ? day_start(e) + UNTIMED_MS : e->time_ms;
 }
 
 int64_t day_order_presume(const Trac__Event *e)
 {
-	if (!event_has_only_day(e))
-		return 0;
-	const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+	const enum movement movement = is_untimed(e) ? kind_movement(kind_by_tag(e->body_case))
+						     : MOVEMENT_NONE;
 	if (movement == MOVEMENT_ARRIVAL)
 		return day_start(e) - e->time_ms;
-	return movement == MOVEMENT_DEPARTURE ? day_start(e) + DAY_MS - 1 - e->time_ms : 0;
+	if (movement == MOVEMENT_DEPARTURE)
+		return day_start(e) + DAY_MS - 1 - e->time_ms;
+	return first_place(e) - e->time_ms;
+}
+
+bool order_is_certain(const struct life_input *a, const struct life_input *b)
+{
+	if (a == b || event_day(a->event) != event_day(b->event))
+		return true;
+	return is_untimed(a->event) == is_untimed(b->event) && !a->has_unsure_order
+	       && !b->has_unsure_order;
+}
+
+int day_order_compare_ties(const struct life_input *a, const struct life_input *b)
+{
+	const int c = (first_place(a->event) != a->event->time_ms)
+		      - (first_place(b->event) != b->event->time_ms);
+	return c ? c : order_compare_dates(a, b);
 }
 
 static int compare_slots(const void *left, const void *right)
 {
 	const struct slot *a = left, *b = right;
 	return a->ms != b->ms ? (a->ms > b->ms) - (a->ms < b->ms)
-			      : order_compare_dates(a->input, b->input);
+			      : day_order_compare_ties(a->input, b->input);
 }
 
 static bool has_same_author(const struct slot *a, const struct slot *b)
@@ -162,22 +217,16 @@ static int64_t follow(const struct slot *slot, size_t count, size_t at)
 	return ms;
 }
 
-static bool is_wipe(const struct slot *s, bool is_success)
-{
-	return is_kind(s, TRAC__EVENT__BODY_DATA_ERASED)
-	       && erasure_succeeded(s->input->event->data_erased) == is_success;
-}
-
-/* Nothing shows that a success without a time came after a timed failure of its day. */
-static int64_t precede_failures(const struct slot *slot, size_t at)
+/* A hand-over or a return that is dated after an event without a time follows all that its author
+ * had recorded. It leaves space for the work and the departure that follow those events too. */
+static int64_t follow_earlier_records(const struct slot *slot, size_t count, size_t at)
 {
 	int64_t ms = slot[at].ms;
-	for (size_t i = at; i-- > 0 && at - i < WINDOW;) {
-		if (slot[i].ms >= day_start(slot[at].input->event) && is_wipe(&slot[i], false)
-		    && !event_has_only_day(slot[i].input->event))
-			ms = slot[i].ms - 1;
+	for (size_t i = at + 1, end = window_end(slot, count, at); i < end; i++) {
+		if (is_logged_before(&slot[i], &slot[at]))
+			ms = slot[i].ms;
 	}
-	return ms;
+	return ms + 3;
 }
 
 /* An arrival moves back over its author's work. */
@@ -191,7 +240,7 @@ static int64_t place_arrival(const struct slot *slot, size_t at)
 					 && has_same_author(&slot[i], s);
 		if ((!is_own_work || (i == first && first)) && slot[i].ms > ms
 		    && slot[i].ms <= s->ms)
-			ms = slot[i].ms < s->input->event->time_ms ? slot[i].ms : s->ms;
+			ms = slot[i].ms < first_place(s->input->event) ? slot[i].ms : s->ms;
 	}
 	return ms;
 }
@@ -201,7 +250,7 @@ static int64_t place_arrival(const struct slot *slot, size_t at)
 static bool is_known_later(const struct slot *hand_over, const struct slot *other)
 {
 	const Trac__Event *e = other->input->event;
-	return !event_has_only_day(hand_over->input->event) && !event_has_only_day(e)
+	return !is_untimed(hand_over->input->event) && !is_untimed(e)
 	       && (is_logged_before(other, hand_over) || e->time_ms + LIVE_MS > e->recorded_ms);
 }
 
@@ -210,15 +259,17 @@ static bool is_known_later(const struct slot *hand_over, const struct slot *othe
 static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 {
 	const struct slot *s = &slot[at];
-	const bool has_only_day = event_has_only_day(s->input->event);
+	const bool has_only_day = is_untimed(s->input->event);
 	const size_t end = window_end(slot, count, at);
 	bool needs_arrival = !is_held(slot, at) && !continues_hand_over(slot, at);
 	int64_t ms = s->ms;
 	for (size_t i = at + 1; i < end; i++) {
 		const struct slot *other = &slot[i];
 		bool passes = other->movement == MOVEMENT_WORK;
-		if (other->movement == MOVEMENT_DEPARTURE && is_movable(other->input->event))
+		if (other->movement == MOVEMENT_DEPARTURE && is_movable(other->input->event)) {
+			needs_arrival |= is_logged_before(other, s);
 			continue;
+		}
 		if (other->movement == MOVEMENT_ARRIVAL) {
 			passes = needs_arrival
 				 && (!is_kind(other, TRAC__EVENT__BODY_RETURNED)
@@ -269,15 +320,14 @@ static void delay_departure(struct slot *slot, size_t count, size_t at)
 	qsort(slot + at, end - at, sizeof *slot, compare_slots);
 }
 
-/* A wipe or an inventory can stay at noon while follow() delays the work that preceded it. */
+/* A wipe or an inventory can stay in its place while follow() delays the work that preceded it. */
 static bool stays_before_earlier_work(const struct slot *slot, size_t count, size_t at)
 {
-	if (slot[at].movement != MOVEMENT_WORK || !event_has_only_day(slot[at].input->event))
+	if (slot[at].movement != MOVEMENT_WORK || !is_untimed(slot[at].input->event))
 		return false;
 	for (size_t i = at + 1, end = window_end(slot, count, at); i < end; i++) {
 		if (slot[i].movement == MOVEMENT_WORK && slot[i].ms > slot[at].ms
-		    && event_has_only_day(slot[i].input->event)
-		    && is_logged_before(&slot[i], &slot[at]))
+		    && is_untimed(slot[i].input->event) && is_logged_before(&slot[i], &slot[at]))
 			return true;
 	}
 	return false;
@@ -287,22 +337,19 @@ static void place_all(struct slot *slot, size_t count)
 {
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {
-		if (event_has_only_day(slot[i].input->event))
-			slot[i].ms = follow(slot, count, i);
+		if (follows_untimed(slot[i].input->event))
+			slot[i].ms = follow_earlier_records(slot, count, i);
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {
-		/* A tool that has measured a duration may have finished at noon. */
-		if (is_wipe(&slot[i], true) && event_has_only_day(slot[i].input->event)
-		    && !slot[i].input->event->data_erased->duration_seconds)
-			slot[i].ms = precede_failures(slot, i);
+		if (is_untimed(slot[i].input->event))
+			slot[i].ms = follow(slot, count, i);
 	}
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++)
 		slot[i].input->has_unsure_order = stays_before_earlier_work(slot, count, i);
 	for (size_t i = 0; i < count; i++) {
-		if (slot[i].movement == MOVEMENT_DEPARTURE
-		    && event_has_only_day(slot[i].input->event))
+		if (slot[i].movement == MOVEMENT_DEPARTURE && is_untimed(slot[i].input->event))
 			delay_departure(slot, count, i);
 	}
 	for (size_t i = 0; i < count; i++) {
@@ -333,11 +380,32 @@ static const struct life_input *find_original(const struct entry *all,
 	return first;
 }
 
+/* An edit follows the arrivals and inventories without a time, because it corrects one of them. */
+static int64_t place_edit(const struct slot *slot, size_t count, const Trac__Event *edit)
+{
+	int64_t ms = first_place(edit);
+	for (const struct slot *s = slot; s < slot + count; s++) {
+		const Trac__Event *e = s->input->event;
+		if ((s->movement == MOVEMENT_ARRIVAL || is_kind(s, TRAC__EVENT__BODY_IDENTIFIED))
+		    && is_untimed(e) && day_start(e) == day_start(edit) && s->ms > ms)
+			ms = s->ms;
+	}
+	return ms;
+}
+
+static bool move_to(struct life_input *input, int64_t ms)
+{
+	const int64_t old_shift_ms = input->shift_ms;
+	input->shift_ms = ms - input->event->time_ms;
+	return input->shift_ms != old_shift_ms;
+}
+
 int day_order_settle(const struct entry *all, const struct group_member *member, size_t count)
 {
 	size_t i = 0, used = 0;
 	bool has_moved = false;
-	while (i < count && !is_movable(all[member[i].entry].input->event))
+	while (i < count && !is_movable(all[member[i].entry].input->event)
+	       && !follows_untimed(all[member[i].entry].input->event))
 		i++;
 	if (i == count)
 		return 0;
@@ -347,20 +415,20 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 	for (i = 0; i < count; i++) {
 		const struct entry *e = &all[member[i].entry];
 		const enum movement movement = kind_movement(e->kind);
-		if (!e->counted && e->input->shift_ms) {
-			e->input->shift_ms = 0;
-			has_moved = true;
-		}
+		if (!e->counted)
+			has_moved |= move_to(e->input, first_place(e->input->event));
 		if (e->counted && movement != MOVEMENT_NONE && has_plausible_time(e->input->event))
 			slot[used++] = (struct slot){ e->input,
 						      find_original(all, member, count, i),
-						      movement, e->input->event->time_ms };
+						      movement, first_place(e->input->event) };
 	}
 	place_all(slot, used);
-	for (i = 0; i < used; i++) {
-		const int64_t shift_ms = slot[i].ms - slot[i].input->event->time_ms;
-		has_moved |= shift_ms != slot[i].input->shift_ms;
-		slot[i].input->shift_ms = shift_ms;
+	for (i = 0; i < used; i++)
+		has_moved |= move_to(slot[i].input, slot[i].ms);
+	for (i = 0; i < count; i++) {
+		struct life_input *input = all[member[i].entry].input;
+		if (event_is_edit(input->event) && is_near_noon(input->event))
+			has_moved |= move_to(input, place_edit(slot, used, input->event));
 	}
 	free(slot);
 	return has_moved;

@@ -68,7 +68,7 @@ int order_compare_dates(const struct life_input *a, const struct life_input *b)
 int order_compare(const struct life_input *a, const struct life_input *b)
 {
 	const int c = compare_numbers(order_placed_ms(a), order_placed_ms(b));
-	return c ? c : order_compare_dates(a, b);
+	return c ? c : day_order_compare_ties(a, b);
 }
 
 static int compare_entries(const void *left, const void *right)

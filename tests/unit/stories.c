@@ -40,7 +40,9 @@ unsigned story_tell(struct story *s, const char *author, const char *kind, const
 	struct fault f;
 	unsigned number = s->count++;
 	assert_in_range(number, 0, STORY_MAX - 1);
-	const int64_t now_ms = STORY_START_MS + (int64_t)number * HOUR_MS;
+	int64_t now_ms = STORY_START_MS + (int64_t)number * HOUR_MS;
+	if (now_ms / HOUR_MS % 24 == 11) /* Noon would mean an event without a time. */
+		now_ms += HOUR_MS / 60;
 	civil_format(now_ms, 60, date);
 	int size = snprintf(all, sizeof all, "date=%s %s", date, pairs);
 	assert_in_range(size, 1, sizeof all - 1);

@@ -15,9 +15,13 @@ enum { ID_IDENTIFIED, ID_LINK };
 
 /* --- the date of a correction --- */
 
+/* Released versions leave work without a time at noon, and move only an arrival before that. */
 static int64_t placed_ms(const struct life_input *at)
 {
-	return at->event->time_ms + at->shift_ms - at->early_ms;
+	const bool is_arrival = kind_movement(kind_by_tag(at->event->body_case))
+				== MOVEMENT_ARRIVAL;
+	return at->event->time_ms + (at->shift_ms > 0 || is_arrival ? at->shift_ms : 0)
+	       - at->early_ms;
 }
 
 /* Released versions order events by their stored times, so a time that suits both is preferred. */

@@ -70,8 +70,7 @@ static int describe_disk(const struct view *v, const struct dispute *d, struct f
 	    || fields_add(out, is_wwn ? "medium.wwn" : "medium.serial", d->line->loose_disk, f) < 0
 	    || fields_add(out, "medium.type", type ? type : "other", f) < 0)
 		return -1;
-	return form_add_date(out, at->event->time_ms + at->shift_ms - at->early_ms - 1,
-			     event_zone(at->event), f);
+	return form_add_date(out, at->event->time_ms - at->early_ms - 1, event_zone(at->event), f);
 }
 
 static int record(struct batch *b, const struct view *v, const struct dispute *d, struct fault *f)
