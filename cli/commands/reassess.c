@@ -154,9 +154,8 @@ static const struct cause *find_cause(const struct view *v, unsigned life, unsig
 				      bool has_wrong_certificate)
 {
 	struct verdict verdict[RULE_COUNT];
-	enum lost_erasure lost = reassess_cycle(&v->history, life, cycle);
-	if (lost == LOST_NOTHING && has_wrong_certificate)
-		lost = reassess_wrong_certificate(&v->history, life, cycle);
+	const enum lost_erasure lost = reassess_cycle(&v->history, life, cycle,
+						      has_wrong_certificate);
 	if (lost != LOST_NOTHING)
 		return &causes[lost];
 	if (!has_wrong_certificate)
@@ -175,7 +174,7 @@ static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
 		struct certificate_search s = { list, row->life, cycle, json_array() };
 		int rc = 0;
-		if (list->db && !reassess_claims(&row->view->history, life, cycle).is_certified)
+		if (list->db && !reassess_is_certified(&row->view->history, life, cycle))
 			rc = certificates_each(list->db, match_certificate, &s, f);
 		const struct cause *cause = find_cause(row->view, life, cycle,
 						       json_array_size(s.found) > 0);

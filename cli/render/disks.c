@@ -86,7 +86,8 @@ static void print_question(const struct brief *b, const struct life *l,
 			: _("Event %s can mean several disks. Its author can state which it was:"),
 		safe(reference));
 	print_line(b, INK_STRONG, text);
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count + l->moved_on_count;
+	     d++) {
 		if (!write_answer(b, l, line, d, text))
 			continue;
 		write_format(text, "  # ");

@@ -15,9 +15,9 @@
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */
-#define FOLD_RULES 24
+#define FOLD_RULES 25
 /* The first version with the current rule for "erased". After older ones, trac reassess is due. */
-#define FOLD_RULES_EVIDENCE 24
+#define FOLD_RULES_EVIDENCE 25
 
 /* --- contributions --- */
 

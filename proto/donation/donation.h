@@ -349,23 +349,13 @@ void lot_clear(struct lot *l);
 
 /* --- Devices that no longer count as erased (reassess.c) --- */
 
-struct erasure_claims {
-	bool holds_no_data; /* false for any cycle but the last */
-	bool is_certified;  /* The donor's certificate shows it as erased, or as having no disk. */
-};
-
 /* These functions evaluate one cycle of the device h->lives.life[life]. */
 
-struct erasure_claims reassess_claims(const struct history *h, unsigned life, unsigned cycle);
-/* Returns what version 1.4.0 claims from the same events. */
-struct erasure_claims reassess_former_claims(const struct history *h, unsigned life,
-					     unsigned cycle);
-/* Returns a cause if one of those claims no longer holds. Also returns one if 1.4.0 itself lists
- * the device, as after a late failure, and it is still not erased. */
-enum lost_erasure reassess_cycle(const struct history *h, unsigned life, unsigned cycle);
-/* Returns the cause for any other device that an issued certificate counts as erased, or
- * LOST_NOTHING if the donor's data is gone. */
-enum lost_erasure reassess_wrong_certificate(const struct history *h, unsigned life,
-					     unsigned cycle);
+/* Returns true if the donor's certificate shows the device as erased, or as having no disk. */
+bool reassess_is_certified(const struct history *h, unsigned life, unsigned cycle);
+/* Returns why the device does not count as erased, although it has a successful wipe or
+ * destruction, or an issued certificate has counted it. Otherwise returns LOST_NOTHING. */
+enum lost_erasure reassess_cycle(const struct history *h, unsigned life, unsigned cycle,
+				 bool was_certified);
 
 #endif

@@ -476,7 +476,7 @@ static int folds_begin(struct work *w, struct lives *l, const struct entry *entr
 }
 
 /* Visits the lines in the same order as fold_entries(). */
-static void fill_ledger(struct work *w, struct lives *l, const struct entry *entry, unsigned count)
+static void fill_census(struct work *w, struct lives *l, const struct entry *entry, unsigned count)
 {
 	struct part_work *p = &w->parts;
 	struct life_line *other = l->other;
@@ -485,17 +485,17 @@ static void fill_ledger(struct work *w, struct lives *l, const struct entry *ent
 			struct fold *f = &w->fold[w->about[i]];
 			struct life_line *line = &f->life->line[f->next++];
 			if (entry[e].counted)
-				ledger_add(&p->ledger, &p->shelf, f->number, line);
+				census_add(&p->census, &p->shelf, f->number, line);
 		}
 		if (w->first[e] < w->first[e + 1])
 			continue;
 		if (entry[e].counted)
-			ledger_add(&p->ledger, &p->shelf, IN_STOCK, other);
+			census_add(&p->census, &p->shelf, IN_STOCK, other);
 		other++;
 	}
 	for (uint32_t i = 0; i < l->count; i++)
 		w->fold[i].next = 0;
-	ledger_link(&p->ledger, &p->shelf);
+	census_link(&p->census, &p->shelf);
 }
 
 static void fold_entries(struct work *w, struct lives *l, const struct entry *entry, unsigned count)
@@ -514,14 +514,13 @@ static void fold_entries(struct work *w, struct lives *l, const struct entry *en
 }
 
 int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g, bool uses_former_rule, struct parts *parts)
+		const struct groups *g, struct parts *parts)
 {
 	struct work w = { .fold = NULL };
 	int rc = -1;
 	if (find_lives(&w, entry_count, g) < 0 || folds_begin(&w, l, entry, g) < 0)
 		goto out;
-	w.parts.uses_former_rule = uses_former_rule;
-	fill_ledger(&w, l, entry, entry_count);
+	fill_census(&w, l, entry, entry_count);
 	fold_entries(&w, l, entry, entry_count);
 	for (uint32_t i = 0; i < l->count; i++)
 		fold_end(&w.fold[i]);

@@ -16,7 +16,6 @@ struct history_memory {
 	struct arena *arena; /* holds this struct and the names of authors */
 	unsigned input_capacity, owned_count, owned_capacity;
 	Trac__Event **owned;
-	struct history *former; /* the result of history_former(), or NULL */
 };
 
 /* --- the passes --- */
@@ -28,7 +27,7 @@ struct work {
 	unsigned count;
 	struct groups groups;
 	struct claims claims;
-	bool has_several_authors, uses_former_rule;
+	bool has_several_authors;
 };
 
 static int sort_events(struct work *w)
@@ -112,8 +111,7 @@ static int doubt_shared_reports(struct work *w)
 
 static int apply_events(struct work *w)
 {
-	return cycles_fold(&w->history->lives, w->entry, w->count, &w->groups, w->uses_former_rule,
-			   &w->history->parts);
+	return cycles_fold(&w->history->lives, w->entry, w->count, &w->groups, &w->history->parts);
 }
 
 static int prefer_first_versions(struct work *w)
@@ -144,18 +142,13 @@ static const struct pass {
 
 static void clear_results(struct history *h)
 {
-	if (h->memory && h->memory->former) {
-		history_clear(h->memory->former);
-		free(h->memory->former);
-		h->memory->former = NULL;
-	}
 	parts_clear(&h->parts);
 	lives_clear(&h->lives);
 }
 
-static int run_passes(struct history *h, bool uses_former_rule)
+int history_compute(struct history *h)
 {
-	struct work w = { .history = h, .uses_former_rule = uses_former_rule };
+	struct work w = { .history = h };
 	int rc = 0;
 	clear_results(h);
 	for (size_t i = 0; h->count > 0 && rc >= 0 && i < sizeof passes / sizeof *passes; i++) {
@@ -168,24 +161,6 @@ static int run_passes(struct history *h, bool uses_former_rule)
 	free(w.claims.rival);
 	groups_clear(&w.groups);
 	return rc < 0 ? -1 : 0;
-}
-
-int history_compute(struct history *h)
-{
-	return run_passes(h, false);
-}
-
-const struct history *history_former(const struct history *h)
-{
-	struct history_memory *m = h->memory;
-	if (m->former)
-		return m->former;
-	m->former = calloc(1, sizeof *m->former);
-	m->former->count = h->count;
-	m->former->input = calloc(h->count, sizeof *h->input);
-	memcpy(m->former->input, h->input, h->count * sizeof *h->input);
-	run_passes(m->former, true);
-	return m->former;
 }
 
 int history_rewind(struct history *h, const struct life_input *first)

@@ -119,12 +119,12 @@ struct join_reason {
 
 enum disk_place {
 	DISK_INSIDE,
-	DISK_DISPLACED, /* A fitting or an ambiguous removal may have taken it out. */
+	DISK_DISPLACED, /* A fitting may have taken it out. */
 	DISK_REMOVED,
 	DISK_RETURNED, /* to its donor */
 };
 
-/* An entry in the ledger of a device: a disk that it contains, or that was removed from it. */
+/* An entry in the census of a device: a disk that it contains, or that was removed from it. */
 struct disk_entry {
 	const char *serial, *model; /* NULL if not stated */
 	Trac__MediumType type;
@@ -137,7 +137,8 @@ struct disk_entry {
 	unsigned position;                 /* of the disk among the facts of that event */
 	bool is_wwn;                       /* `serial` is a WWN. */
 	bool is_original;                  /* The device had the disk at its first arrival. */
-	bool may_be_original;              /* It is either such a disk, or one that was fitted. */
+	bool may_be_duplicate;             /* It may be the disk of an earlier entry. */
+	bool is_presumed_removed;          /* A removal that names no disk may have been of it. */
 	bool is_fitted;
 	bool is_listed;  /* An inventory has found the disk. */
 	bool is_retired; /* It was out of use and had no data before the device last came back. */
@@ -145,7 +146,10 @@ struct disk_entry {
 
 struct life {
 	unsigned disk_count;
-	unsigned original_disks; /* including those that are in other devices now */
+	unsigned original_disks; /* the disks that it may have come with, wherever they are now */
+	/* `disk` continues with this many entries that have only a number and a state. Those disks
+	 * have gone into other devices with their data. */
+	unsigned moved_on_count;
 	struct disk_entry *disk;
 	unsigned ident_count, evidence_count, line_count, cycle_count, hand_over_count;
 	struct ident *ident;          /* sorted, without placeholders */
@@ -321,9 +325,6 @@ int history_own(struct history *h, Trac__Event *e);
 int history_compute(struct history *h);
 /* Computes the history again, as it was just before that input. Corrections and links remain. */
 int history_rewind(struct history *h, const struct life_input *first);
-/* Returns the same lives and cycles, with the disks as version 1.4.0 matched them (former_rule.c).
- * `h` must be computed and not empty. The first call computes the result, which `h` then owns. */
-const struct history *history_former(const struct history *h);
 void history_clear(struct history *h);
 /* Chooses the version of each device that this member has held last, or else the first version,
  * which is the default. Returns true if a device has several versions. */
@@ -345,6 +346,8 @@ const ProtobufCBinaryData *input_report(const struct life_input *at);
 /* Compare like strcmp(): in the order of the lines, and by the stated times alone. */
 int order_compare(const struct life_input *a, const struct life_input *b);
 int order_compare_dates(const struct life_input *a, const struct life_input *b);
+/* Returns true if the records prove the order in which order_compare() has placed two events. */
+bool order_is_certain(const struct life_input *a, const struct life_input *b);
 /* Returns true if the event was recorded with a date but no time of day. */
 bool event_has_only_day(const Trac__Event *e);
 

@@ -114,6 +114,7 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 		.state = DATA_TO_ERASE,
 		.number = k->text[0] == KEY_NAMELESS ? NO_ITEM : s->count,
 		.last_record = NO_ITEM,
+		.last_life = IN_STOCK,
 	};
 	return s->count++;
 }
@@ -326,12 +327,14 @@ static void take_state(struct item *i, const struct item *from)
 }
 
 /* Returns true if the unnamed item has later news than the named one. An entry that is only
- * described has none, and a disk that was known before is not new. */
+ * described or fitted has none, and a disk that was known before is not new. */
 static bool has_later_news(const struct item *unnamed, const struct item *named)
 {
 	if (!named->known)
 		return true;
-	if (!unnamed->changed || (unnamed->state == DATA_ERASED && !unnamed->by))
+	const bool is_only_fitted = unnamed->entry.is_fitted && !unnamed->uses;
+	if (!unnamed->changed
+	    || (!unnamed->by && (unnamed->state == DATA_ERASED || is_only_fitted)))
 		return false;
 	return !named->changed || order_compare(unnamed->changed, named->changed) > 0;
 }
@@ -428,7 +431,7 @@ static void add_users_disk(struct shelf *s, uint32_t life)
 	unsigned intact = r->unseen.displaced_by != NULL;
 	for (uint32_t k = r->first; k != NO_ITEM; k = s->item[k].next)
 		intact += s->item[k].state != DATA_DESTROYED;
-	const uint32_t at = intact && r->unsure_exits >= intact ? shelf_add_unnamed(s) : NO_ITEM;
+	const uint32_t at = intact && r->unsure_disks >= intact ? shelf_add_unnamed(s) : NO_ITEM;
 	if (at == NO_ITEM)
 		return;
 	s->item[at].known = true;
@@ -485,15 +488,13 @@ static void find_in_device(struct shelf *s, uint32_t at, uint32_t life, const st
 
 /* True if the medium has failed, and this success is not known to be later. Events without a time
  * of their own are in the order in which they were recorded. */
-static bool ties_with_failure(const struct item *i, const Trac__Event *success)
+static bool ties_with_failure(const struct item *i, const struct life_input *success)
 {
 	if (i->state != DATA_FAILED)
 		return false;
-	const Trac__Event *failure = i->by->input->event;
-	if (failure->time_ms == success->time_ms)
-		return success->time_ms != success->recorded_ms;
-	return failure->recorded_ms > success->recorded_ms && event_has_only_day(failure)
-	       && event_day(failure) == event_day(success);
+	const Trac__Event *e = success->event;
+	return !order_is_certain(i->by->input, success)
+	       || (i->by->input->event->time_ms == e->time_ms && e->time_ms != e->recorded_ms);
 }
 
 /* A disk that was destroyed before the device's last use stays in its list. */
@@ -533,7 +534,7 @@ static bool is_erased_on_arrival(const struct item *i, const Trac__Event *arriva
 
 static void apply_to_medium(struct item *i, const struct fact *f, const struct life_line *line)
 {
-	if (f->kind == FACT_ERASED && ties_with_failure(i, f->event)) {
+	if (f->kind == FACT_ERASED && ties_with_failure(i, line->input)) {
 		i->retry = line;
 	} else if (f->kind == FACT_ERASED) {
 		set_state(i, DATA_ERASED, line);
@@ -541,7 +542,7 @@ static void apply_to_medium(struct item *i, const struct fact *f, const struct l
 		set_state(i, DATA_FAILED, line);
 	} else if (f->kind == FACT_DESTROYED) {
 		set_state(i, DATA_DESTROYED, line);
-	} else if (f->kind == FACT_CAME) {     /* its donor has used it, whatever was known */
+	} else if (f->kind == FACT_CAME) { /* its donor has used it, whatever was known */
 		if (!is_erased_on_arrival(i, f->event))
 			set_state(i, DATA_TO_ERASE, NULL);
 		i->uses++;
@@ -600,12 +601,12 @@ bool shelf_has_unseen_disk(const struct shelf *s, uint32_t life)
 	return r->unseen.displaced_by || (!r->none && !has_current_medium(s, r));
 }
 
-struct ledger_entry shelf_arrival_entry(const struct shelf *s, uint32_t life)
+struct census_entry shelf_arrival_entry(const struct shelf *s, uint32_t life)
 {
 	const struct rack *r = &s->rack[life];
 	if (r->unseen.displaced_by)
 		return r->unseen;
-	return (struct ledger_entry){ .opened = r->arrival, .is_original = !r->has_returned };
+	return (struct census_entry){ .opened = r->arrival, .is_original = !r->has_returned };
 }
 
 enum data_state disk_data(enum data_state state, const struct life_line *by)

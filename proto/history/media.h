@@ -7,7 +7,7 @@
  * neither, or only a junk serial, exists only within its device: it is on no list of parts, but its
  * data counts. Used only inside the fold.
  *
- * The ledger decides which item an event is about (ledger.h). A device is erased only if a disk is
+ * The census decides which item an event is about (census.h). A device is erased only if a disk is
  * known in it, and every disk in it has a successful erasure that is later than the arrival of the
  * device and than every failure. doc/erasure.md explains the rule.
  *
@@ -35,15 +35,14 @@
 
 /* The role of a disk in its last device. The members are those of struct disk_entry, whose
  * moved_by is the removal, or else the event that has displaced the disk. */
-struct ledger_entry {
+struct census_entry {
 	const struct life_input *opened, *removal, *displaced_by;
 	unsigned position;
-	bool is_original, may_be_original, is_fitted, is_retired;
+	bool is_original, is_fitted, is_retired, may_be_duplicate, is_presumed_removed;
 };
 
 struct item {
 	uint32_t number;       /* the first copy of a named item; NO_ITEM for an unnamed one */
-	uint32_t last_record;  /* private to ledger.c */
 	char *key;             /* owned; letter of the kind, and value */
 	struct ident ident;    /* value "": no usable identifier */
 	const char *said;      /* its identifier as first read; borrowed from the event */
@@ -59,7 +58,7 @@ struct item {
 	uint32_t taken_from;   /* life whose list of removed media has it, or IN_STOCK */
 	uint32_t next;         /* next medium in the same list */
 	/* The remaining fields are for media only. */
-	struct ledger_entry entry;
+	struct census_entry entry;
 	const struct life_input *changed; /* the last event that has opened or closed it */
 	bool was_installed;               /* in any device */
 	enum data_state state;
@@ -71,6 +70,10 @@ struct item {
 	bool foreign;              /* it was put into its device after the device arrived */
 	bool unstated;             /* it was installed, and nobody stated whether it is new */
 	bool obsolete;             /* it was destroyed before its device came back */
+	/* census.c keeps these members for all records with the item's number. */
+	uint32_t last_record, last_mention, last_life;
+	const struct life_input *destruction;
+	bool is_in_several_devices;
 };
 
 /* The media in one device. */
@@ -81,9 +84,9 @@ struct rack {
 	unsigned taken_count;
 	const struct life_input *arrival; /* the last one; NULL: none is recorded */
 	/* The arrival's entry, if another disk has displaced it before any event described it. */
-	struct ledger_entry unseen;
+	struct census_entry unseen;
 	enum data_state former; /* of a removed disk that was closed under this device's name */
-	unsigned unsure_exits;  /* ambiguous removals and destructions */
+	unsigned unsure_disks;  /* The device may contain that many disks fewer than are listed. */
 	unsigned free_bays;     /* removals that no fitting has followed */
 	bool has_returned;      /* Any arrival was a return from use. */
 	bool used;              /* that arrival was a return from use */
@@ -141,7 +144,7 @@ void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, b
 /* Returns true if the device came with a disk that no event has described. */
 bool shelf_has_unseen_disk(const struct shelf *s, uint32_t life);
 /* Returns the entry of that disk. */
-struct ledger_entry shelf_arrival_entry(const struct shelf *s, uint32_t life);
+struct census_entry shelf_arrival_entry(const struct shelf *s, uint32_t life);
 /* True if the medium has no data, and nothing casts doubt on that. */
 bool item_is_clean(const struct item *i);
 /* True if the events establish which media the device contains, or that it has none. */

@@ -255,9 +255,7 @@ void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *a
 	shelf_arrive(&w->shelf, life, at, used);
 	grow_tracks(w);
 	if (used)
-		w->ledger.account[life].end = 0;
-	if (used && w->uses_former_rule)
-		former_forget_removed_disks(&w->shelf.rack[life]);
+		w->census.account[life].end = 0;
 	for (uint32_t i = w->shelf.rack[life].first; i != NO_ITEM; i = w->shelf.item[i].next)
 		copy_state(w, i);
 }
@@ -353,7 +351,7 @@ void parts_work_clear(struct part_work *w)
 	free(w->alarm);
 	free(w->passage);
 	free(w->disk);
-	ledger_clear(&w->ledger, w->shelf.rack_count);
+	census_clear(&w->census, w->shelf.rack_count);
 	shelf_clear(&w->shelf);
 }
 

@@ -3,7 +3,7 @@
 #ifndef TRAC_HISTORY_PART_WORK_H
 #define TRAC_HISTORY_PART_WORK_H
 
-#include "proto/history/ledger.h"
+#include "proto/history/census.h"
 
 #define NO_ALARM UINT32_MAX
 
@@ -41,7 +41,7 @@ struct raised {
 struct part_work {
 	struct lives *lives;
 	struct shelf shelf;
-	struct ledger ledger;
+	struct census census;
 	uint32_t track_room;
 	struct track *track;             /* owned; one for each item */
 	struct device_track *device;     /* owned; one for each life */
@@ -50,7 +50,6 @@ struct part_work {
 	uint32_t passage_count, passage_room, disk_count, disk_room;
 	struct passage *passage;         /* owned */
 	struct passage_disk *disk;       /* owned */
-	bool uses_former_rule;           /* former_rule.c replaces the ledger. */
 	bool failed;                     /* no memory */
 };
 
@@ -76,7 +75,7 @@ void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *a
 int parts_finish(struct part_work *w, struct parts *out);
 void parts_work_clear(struct part_work *w);
 
-/* --- ledger_apply.c --- */
+/* --- census_apply.c --- */
 
 /* Applies the facts of the next line that counts. */
 void parts_apply(struct part_work *w, const struct life_line *line);
@@ -87,17 +86,6 @@ bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *li
 void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line);
 /* Sets life.disk, after the last line. */
 void parts_list_entries(struct part_work *w, uint32_t life);
-
-/* --- former_rule.c --- */
-
-void former_apply(struct part_work *w, const struct record *r);
-/* Returns true for work on a numbered disk that was removed before its device left. */
-bool former_is_about_removed_disk(const struct shelf *s, const struct record *r);
-/* Applies a disk in the inventory of a member that does not have the device. */
-void former_add_seen_disk(struct part_work *w, uint32_t life, const struct fact *f,
-			  struct life_line *line);
-/* Applies a return from use. */
-void former_forget_removed_disks(struct rack *r);
 
 /* --- part_keeper.c --- */
 

@@ -69,6 +69,8 @@ int order_compare_positions(const struct life_input *a, const struct life_input 
 
 /* Returns the shift_ms that the event has if no other event of its device is in the way. */
 int64_t day_order_presume(const Trac__Event *e);
+/* Compares two inputs that are placed at the same time. One without a time of day comes last. */
+int day_order_compare_ties(const struct life_input *a, const struct life_input *b);
 /* Sets shift_ms for the entries of one device. Returns 1 if any has changed, and otherwise 0. */
 int day_order_settle(const struct entry *all, const struct group_member *member, size_t count);
 /* Sets early_ms where the dates of two wipes contradict the order of their log. Returns 1 if any
@@ -107,7 +109,7 @@ int lives_doubt(struct lives *l);
 /* Applies the entries in order, to all lives together, because a disk may move between devices.
  * This sets the states, cycles and hand-overs of the lives, and the parts with their alarms. */
 int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g, bool uses_former_rule, struct parts *parts);
+		const struct groups *g, struct parts *parts);
 
 /* --- part.c and phone.c --- */
 

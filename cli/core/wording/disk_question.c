@@ -19,15 +19,31 @@ static bool has_serial(const Trac__Medium *m)
 
 /* --- the question --- */
 
-/* A wipe on the day of a fitting counts for its own number, which may be that of either disk. */
-static bool may_close_original(const struct life *l, const struct life_line *line,
-			       const struct disk_entry *open)
+/* Returns true if the event is the last wipe of the disk, or its own removal. */
+static bool is_record_of(const struct life_line *line, const struct disk_entry *d)
 {
-	if (!disk_is_open(open) || !open->is_original || open->serial)
+	return (d->by && d->by->input == line->input)
+	       || (d->moved_by == line->input && d->place >= DISK_REMOVED
+		   && !d->is_presumed_removed);
+}
+
+/* Returns true if the rule has kept two entries apart that may be one disk. */
+static bool may_be_same(const struct disk_entry *a, const struct disk_entry *b)
+{
+	if (a == b || (a->serial && b->serial) || a->opened == b->opened)
 		return false;
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		if (d->may_be_original && data_is_gone(d->data) && d->by
-		    && d->by->input == line->input)
+	const bool is_later = !b->opened || (a->opened && order_compare(a->opened, b->opened) > 0);
+	return is_later ? a->may_be_duplicate : b->may_be_duplicate;
+}
+
+/* Returns true if an entry that the event is about may be that disk, and one of both is open. */
+static bool may_settle(const struct life *l, const struct life_line *line,
+		       const struct disk_entry *d)
+{
+	for (const struct disk_entry *own = l->disk; own < l->disk + l->disk_count; own++) {
+		if (is_record_of(line, own) && may_be_same(own, d)
+		    && (own->may_be_duplicate || !own->serial)
+		    && (disk_is_open(own) || disk_is_open(d)))
 			return true;
 	}
 	return false;
@@ -60,10 +76,13 @@ bool disk_question_is_open(const struct life *l, const struct life_line *line)
 {
 	if (!event_medium(line->input->event))
 		return false;
+	if (line->notes & NOTE_AMBIGUOUS && l->moved_on_count)
+		return true;
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		if (disk_is_open(d)
-		    && (line->notes & NOTE_AMBIGUOUS || may_close_original(l, line, d)
-			|| may_fail_other_disk(l, line, d)))
+		if (may_settle(l, line, d)
+		    || (d->is_presumed_removed && d->moved_by == line->input && l->moved_on_count)
+		    || (disk_is_open(d)
+			&& (line->notes & NOTE_AMBIGUOUS || may_fail_other_disk(l, line, d))))
 			return true;
 	}
 	return false;
@@ -72,12 +91,12 @@ bool disk_question_is_open(const struct life *l, const struct life_line *line)
 bool disk_question_concerns(const struct parts *all, unsigned other, unsigned life)
 {
 	for (const struct part_life *p = all->part; p < all->part + all->count; p++) {
-		bool was_here = false, went_there = false;
+		bool was_here = false, was_there = false;
 		for (const struct stay *s = p->stay; s < p->stay + p->stay_count; s++) {
-			went_there |= was_here && s->device == (int)other;
 			was_here |= s->device == (int)life;
+			was_there |= s->device == (int)other;
 		}
-		if (went_there && data_is_left(p->stay[p->stay_count - 1].data))
+		if (was_here && was_there && data_is_left(p->stay[p->stay_count - 1].data))
 			return true;
 	}
 	return other == life;
@@ -128,27 +147,38 @@ static const struct life_line *cite_from_later(const struct life *l, const struc
 	return later;
 }
 
+/* Appends the citation of a disk, or returns false if the event cannot cite it. */
+static bool cite_disk(const struct life *l, const struct life_line *line,
+		      const struct disk_entry *d, struct fields *out)
+{
+	if (disk_is_cited_as_original(l, d))
+		add_change(out, "medium.original", "yes");
+	else if (can_cite(line->input, d->opened))
+		add_citation(out, d->opened, d->position);
+	else
+		return false;
+	return true;
+}
+
 const struct life_line *disk_question_answer(const struct life *l, const struct life_line *line,
 					     const struct disk_entry *d, struct fields *out)
 {
 	const Trac__Medium *m = event_medium(line->input->event);
+	const bool is_removal = line->input->event->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED;
 	if (d->serial && (d->is_wwn ? medium_wwn(m) != NULL : has_serial(m)))
 		return NULL;
-	if (d->serial)
+	if (d->serial) {
 		add_change(out, d->is_wwn ? "medium.wwn" : "medium.serial", d->serial);
-	else if (disk_is_cited_as_original(l, d) || may_close_original(l, line, d))
-		add_change(out, "medium.original", "yes");
-	else if (can_cite(line->input, d->opened))
-		add_citation(out, d->opened, d->position);
-	else if (!d->is_fitted && !is_type_known(m->type) && has_unique_type(l, d))
+		/* The citation confirms that the disk's records without a number are about it. */
+		if (is_removal
+		    || (!can_cite(line->input, d->opened) && !(line->notes & NOTE_AMBIGUOUS)))
+			cite_disk(l, line, d, out);
+	} else if (!cite_disk(l, line, d, out)) {
+		if (d->is_fitted || is_type_known(m->type) || !has_unique_type(l, d))
+			return cite_from_later(l, line, d, out);
 		add_change(out, "medium.type",
 			   word_of(&trac__medium_type__descriptor, d->type, false));
-	else
-		return cite_from_later(l, line, d, out);
-	/* A number that is first seen later does not show that the disk is the original. */
-	if (d->serial && disk_is_cited_as_original(l, d) && !can_cite(line->input, d->opened)
-	    && !(line->notes & NOTE_AMBIGUOUS))
-		add_change(out, "medium.original", "yes");
+	}
 	/* The answer replaces a citation that has become void, for example of an undone event. */
 	if (m->has_entry && !fields_value(out, "medium.entry"))
 		add_change(out, "medium.entry", "");

@@ -64,10 +64,10 @@ void disk_write_name(const struct life *l, const struct disk_entry *d, bool fren
 	if (d->is_original || !d->opened) {
 		write_format(out, "%s", _("the disk that it came with"));
 	} else {
+		const char *format = d->opened == d->moved_by ? _("the disk taken out on %s")
+							      : _("the disk found on %s");
 		event_day_text(d->opened->event, french, day);
-		write_format(out,
-			     d->is_fitted ? _("the disk fitted on %s") : _("the disk found on %s"),
-			     day);
+		write_format(out, d->is_fitted ? _("the disk fitted on %s") : format, day);
 	}
 	if (rank)
 		write_format(out, " (%u)", rank);

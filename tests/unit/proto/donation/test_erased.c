@@ -153,7 +153,9 @@ static const struct row disks_that_leave[] = {
 	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) REMOVES(SSD, ON("04")) LEAVES(ON("10"))
 	  "-" SHREDS(SSD, ON("20")), DATA_NO_MEDIUM, 0, true, true },
 	{ ARRIVES(ON("02")) REMOVES(" medium=:hdd", ON("04")) SHREDS(" medium=:hdd", ON("05")),
-	  DATA_DESTROYED, 0, true, true },
+	  DATA_NO_MEDIUM, 0, true, false },
+	{ ARRIVES(ON("02")) REMOVES(" medium=:hdd", ON("04"))
+	  SHREDS(" medium.type=hdd medium.original=yes", ON("05")), DATA_DESTROYED, 0, true, true },
 	/* the disk is found in another device: nobody knows what took its place */
 	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) "-" WIPES(SSD OTHER, ON("04")) LEAVES(ON("10")),
 	  DATA_UNKNOWN, 1, false, false },
@@ -281,7 +283,7 @@ static void test_failure_without_a_time(void **state)
 	((Trac__Event *)s->input[2].event)->recorded_ms = s->input[1].event->recorded_ms + 1;
 	assert_int_equal(story_life(s)->data, DATA_FAILED);
 	((Trac__Event *)s->input[2].event)->recorded_ms = s->input[1].event->recorded_ms - 1;
-	assert_int_equal(story_life(s)->data, DATA_ERASED);
+	assert_int_equal(story_life(s)->data, DATA_FAILED);
 	tale_end(s);
 }
 

@@ -1,19 +1,15 @@
 /*
- * The ledger of disks. doc/erasure.md states its rule:
+ * The census of disks has an entry for each disk of a device, with or without a number.
+ * doc/spec/devices.md states its rule.
  *
- * 1. Every arrival and every fitting opens an entry for a disk, with or without a number.
- * 2. Good news counts only if it can mean one entry. Bad news counts for all that it can mean.
- * 3. An event that fits no entry reveals a further disk, which earlier events may also have meant.
- * 4. An event may cite its entry.
- *
- * ledger.c collects the mentions of each stay, readings.c finds their entries, and ledger_apply.c
+ * census.c collects the mentions of each stay, match.c finds their entries, and census_apply.c
  * applies the events to those entries. The state of an entry is an item of the shelf (media.h).
  */
-#ifndef TRAC_HISTORY_LEDGER_H
-#define TRAC_HISTORY_LEDGER_H
+#ifndef TRAC_HISTORY_CENSUS_H
+#define TRAC_HISTORY_CENSUS_H
 
+#include "proto/history/match.h"
 #include "proto/history/media.h"
-#include "proto/history/readings.h"
 
 #define NO_RECORD UINT32_MAX
 
@@ -35,24 +31,23 @@ struct account {
 	uint32_t *item;    /* for each entry; NO_ITEM until an event has described it */
 	uint32_t end; /* The stay has no record from this index on. 0 if it must be read again. */
 	uint32_t last_record;
-	bool has_moved_disk; /* A record that is read so far has fitted or removed one. */
 };
 
-struct ledger {
+struct census {
 	struct record *record;
 	uint32_t count, capacity;
 	uint32_t next;           /* the first record that is not applied yet */
 	struct account *account; /* one for each life */
 };
 
-/* Adds the facts of a line. Call it for all lines that count, in order, and then ledger_link(). */
-void ledger_add(struct ledger *l, struct shelf *s, uint32_t life, struct life_line *line);
-void ledger_link(struct ledger *l, struct shelf *s);
-void ledger_clear(struct ledger *l, uint32_t life_count);
+/* Adds the facts of a line. Call it for all lines that count, in order, and then census_link(). */
+void census_add(struct census *l, struct shelf *s, uint32_t life, struct life_line *line);
+void census_link(struct census *l, struct shelf *s);
+void census_clear(struct census *l, uint32_t life_count);
 /* Returns the mention of a record about a device's disk, and reads the stay from there if
  * necessary. Returns NULL if the record is good news about an entry that does not exist. */
-const struct mention *ledger_read(struct ledger *l, const struct shelf *s, const struct record *r);
+const struct mention *census_read(struct census *l, struct shelf *s, const struct record *r);
 /* Returns true if the medium cites the entry that this fact of an event has opened. */
-bool ledger_is_cited(const Trac__Medium *m, const struct life_input *opened, unsigned position);
+bool census_is_cited(const Trac__Medium *m, const struct life_input *opened, unsigned position);
 
 #endif

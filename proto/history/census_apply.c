@@ -1,8 +1,11 @@
-/* Applies each fact about a disk to its entry in the ledger, and lists the resulting entries. */
+/* Applies each fact about a disk to its entry in the census, and lists the resulting entries. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/history/part_work.h"
+
+/* At most this many disks of a device are listed after they have gone into other devices. */
+#define MOVED_ON_MAX 4
 
 /* --- one entry --- */
 
@@ -13,27 +16,44 @@ static uint32_t find_arrival_entry(const struct account *a)
 	return a->stay.count > 0 && first->source == MENTION_ARRIVAL ? first->entry : NO_MENTION;
 }
 
-static struct ledger_entry open_entry(struct part_work *w, uint32_t life, uint32_t entry)
+/* Returns the record by which others cite an entry, or NULL. That is its first record, but one
+ * with a number is preferred to an inventory or a failure without, which may be of a twin. */
+static const struct mention *find_opening(const struct stay_mentions *stay, uint32_t entry)
 {
-	const struct account *a = &w->ledger.account[life];
+	const struct mention *first = NULL;
+	for (const struct mention *m = stay->at + entry; m < stay->at + stay->count; m++) {
+		if (!m->fact || m->entry != entry)
+			continue;
+		if (m->traits.number != NO_NUMBER
+		    || (!first && m->fact->kind != FACT_SEEN && m->fact->kind != FACT_FAILED))
+			return m;
+		first = first ? first : m;
+	}
+	return first;
+}
+
+static struct census_entry open_entry(struct part_work *w, uint32_t life, uint32_t entry)
+{
+	const struct account *a = &w->census.account[life];
 	const struct mention *m = &a->stay.at[entry];
-	struct ledger_entry e = { 0 };
+	struct census_entry e = { 0 };
 	if (entry == find_arrival_entry(a)) {
 		e = shelf_arrival_entry(&w->shelf, life);
-		w->shelf.rack[life].unseen = (struct ledger_entry){ 0 };
+		w->shelf.rack[life].unseen = (struct census_entry){ 0 };
 	} else {
 		e.is_fitted = fact_is_fitting(m->fact);
-		e.is_original = a->stay.is_first_stay && !e.is_fitted && !m->traits.is_spare;
+		e.is_original = m->is_original;
+		e.may_be_duplicate = m->may_be_duplicate;
+		w->shelf.rack[life].unsure_disks += e.may_be_duplicate
+						    && m->leaves_with == NO_MENTION;
 	}
-	w->lives->life[life].original_disks += e.is_original;
-	e.may_be_original = e.is_original && m->may_be_fitted;
-	e.is_original &= !m->may_be_fitted;
-	while (m < a->stay.at + a->stay.count && (!m->fact || m->entry != entry))
-		m++;
-	/* Several disks may be original, so each is identified by its first event. */
-	if (m < a->stay.at + a->stay.count) {
-		e.opened = m->input;
-		e.position = m->fact->position;
+	w->lives->life[life].original_disks += a->stay.is_first_stay && !e.is_fitted
+					       && !m->traits.is_spare;
+	/* Several disks may be original, so each is identified by one of its events. */
+	const struct mention *first = find_opening(&a->stay, entry);
+	if (first) {
+		e.opened = first->input;
+		e.position = first->fact->position;
 	}
 	return e;
 }
@@ -45,7 +65,7 @@ static bool is_in_other_device(const struct shelf *s, uint32_t item, uint32_t li
 
 /* Returns true if the fact shows that a disk was removed when another one was fitted. */
 static bool implies_removal(const struct shelf *s, const struct record *r,
-			    const struct ledger_entry *e)
+			    const struct census_entry *e)
 {
 	if (!e->displaced_by || e->removal)
 		return false;
@@ -69,7 +89,7 @@ static bool stays_outside(const struct record *r, const struct item *i)
 static uint32_t find_item(struct part_work *w, const struct record *r, uint32_t entry)
 {
 	struct shelf *s = &w->shelf;
-	uint32_t *item = &w->ledger.account[r->life].item[entry];
+	uint32_t *item = &w->census.account[r->life].item[entry];
 	if (*item == NO_ITEM && r->number != NO_ITEM)
 		*item = shelf_find_copy(s, r->life, r->number);
 	return *item;
@@ -79,15 +99,11 @@ static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t
 {
 	struct shelf *s = &w->shelf;
 	uint32_t item = find_item(w, r, entry);
-	struct ledger_entry e = item == NO_ITEM ? open_entry(w, r->life, entry)
+	struct census_entry e = item == NO_ITEM ? open_entry(w, r->life, entry)
 						: s->item[item].entry;
 	if (item != NO_ITEM && s->item[item].obsolete && fact_is_good_news(&r->fact)
 	    && r->fact.kind != FACT_ERASED)
 		return;
-	/* An earlier entry that may be one of several disks is now known by this event. */
-	if (item != NO_ITEM && s->item[item].number == NO_ITEM && entry > 0 && r->mention == entry
-	    && e.opened != r->line->input)
-		e = open_entry(w, r->life, entry);
 	const bool was_removed = implies_removal(s, r, &e);
 	if (item == NO_ITEM && (r->number == NO_ITEM || was_removed))
 		item = shelf_add_unnamed(s);
@@ -107,7 +123,7 @@ static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t
 	if (item == NO_ITEM)
 		return;
 	alarm_heal(w, item, r->life, &r->fact);
-	w->ledger.account[r->life].item[entry] = item;
+	w->census.account[r->life].item[entry] = item;
 	struct item *i = &s->item[item];
 	if (i->home != r->life && i->taken_from != r->life)
 		return;
@@ -119,6 +135,7 @@ static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t
 		e.removal = NULL;
 	if (r->fact.kind == FACT_TAKEN)
 		e.removal = r->line->input;
+	e.is_presumed_removed &= e.removal && r->fact.kind != FACT_TAKEN;
 	if (r->fact.kind == FACT_SEEN || fact_is_fitting(&r->fact)) {
 		e.displaced_by = NULL;
 		e.is_retired = false;
@@ -132,66 +149,48 @@ static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t
 
 /* --- one fact --- */
 
-/* Applies the bad news in a fact to an entry that it may be about: the disk exists, has failed, or
- * is perhaps no longer in the device. The entry keeps its own description. */
-static void apply_to_candidate(struct part_work *w, const struct record *r, uint32_t entry)
+/* A failure that names none of several disks counts for each disk that it could mean. */
+static void fail_possible_disks(struct part_work *w, const struct record *r,
+				const struct mention *m)
 {
-	const struct account *a = &w->ledger.account[r->life];
-	const struct mention *m = &a->stay.at[entry];
-	const uint32_t item = a->item[entry];
-	struct record own = { .line = r->line, .life = r->life, .number = m->traits.number };
-	own.fact = (struct fact){ .kind = r->fact.kind, .event = r->fact.event };
-	if (item != NO_ITEM && r->fact.kind == FACT_FAILED)
-		parts_follow(w, IN_STOCK, &own.fact, r->line, NO_ITEM, item);
-	else if (item != NO_ITEM && r->fact.kind == FACT_TAKEN)
-		w->shelf.item[item].entry.displaced_by = r->line->input;
-	else if (r->fact.kind == FACT_FAILED
-		 || (r->fact.kind == FACT_SEEN && item == NO_ITEM && m->fact
-		     && !fact_is_fitting(m->fact)))
-		apply_to_entry(w, &own, entry);
+	const struct account *a = &w->census.account[r->life];
+	const struct fact failure = { .kind = FACT_FAILED, .event = r->fact.event };
+	for (uint32_t entry = 0; entry < r->mention; entry++) {
+		const struct disk_traits *t = &a->stay.at[entry].traits;
+		const uint32_t item = a->item[entry];
+		if (item != NO_ITEM && w->shelf.item[item].state != DATA_DESTROYED && !t->is_retired
+		    && (a->stay.is_phone
+			|| looks_agree(&w->shelf.item[item].looks, &m->traits.looks)
+			|| looks_agree(&t->looks, &m->traits.looks)))
+			parts_follow(w, IN_STOCK, &failure, r->line, NO_ITEM, item);
+	}
 }
 
-static void apply_to_candidates(struct part_work *w, const struct record *r, uint64_t candidates)
+static void apply_unmatched(struct part_work *w, const struct record *r, const struct mention *m)
 {
-	for (; candidates; candidates &= candidates - 1)
-		apply_to_candidate(w, r, (uint32_t)__builtin_ctzll(candidates));
-}
-
-static void apply_ambiguous(struct part_work *w, const struct record *r, const struct mention *m)
-{
-	const enum fact_kind kind = r->fact.kind;
 	if (fact_is_good_news(&r->fact))
 		r->line->notes |= NOTE_AMBIGUOUS;
-	w->shelf.rack[r->life].unsure_exits += m && (kind == FACT_TAKEN || kind == FACT_DESTROYED);
-	if (m)
-		apply_to_candidates(w, r, m->candidates);
-	/* A number that other events know still identifies its own disk. */
-	if (r->number != NO_ITEM && w->shelf.item[r->number].known && kind != FACT_SEEN
-	    && kind != FACT_TAKEN)
-		parts_follow(w, IN_STOCK, &r->fact, r->line, r->number, NO_ITEM);
+	if (m && r->fact.kind == FACT_FAILED)
+		fail_possible_disks(w, r, m);
+	w->shelf.rack[r->life].unsure_disks += m && r->fact.kind == FACT_DESTROYED;
 }
 
-/* A failure that names only a disk also counts for the entries that this disk may be. */
-static void spread_failure(struct part_work *w, const struct record *r)
+/* Takes out the disk that a removal may be of (sentence 6 of the rule). */
+static void presume_removal(struct part_work *w, const struct record *r, uint32_t entry)
 {
-	if (r->fact.kind != FACT_FAILED || r->previous_of_number == NO_RECORD)
-		return;
-	struct record last = w->ledger.record[r->previous_of_number];
-	if (last.life == IN_STOCK)
-		return;
-	const struct stay_mentions *stay = &w->ledger.account[last.life].stay;
-	if (last.mention >= stay->count || stay->at[last.mention].input != last.line->input)
-		return;
-	last.fact = r->fact;
-	last.line = r->line;
-	apply_to_candidates(w, &last, stay->at[last.mention].candidates);
+	struct record removal = { .line = r->line, .life = r->life, .number = NO_ITEM };
+	removal.fact = (struct fact){ .kind = FACT_TAKEN, .event = r->fact.event };
+	apply_to_entry(w, &removal, entry);
+	const uint32_t item = w->census.account[r->life].item[entry];
+	if (item != NO_ITEM)
+		w->shelf.item[item].entry.is_presumed_removed = true;
 }
 
 /* Keeps the arrival's entry open, although another disk is now recorded in the device. */
 static void keep_arrival_open(struct part_work *w, const struct record *r, const struct mention *m)
 {
-	const struct account *a = &w->ledger.account[r->life];
-	struct ledger_entry *unseen = &w->shelf.rack[r->life].unseen;
+	const struct account *a = &w->census.account[r->life];
+	struct census_entry *unseen = &w->shelf.rack[r->life].unseen;
 	const uint32_t arrival = find_arrival_entry(a);
 	if (arrival == NO_MENTION || arrival == m->entry || a->item[arrival] != NO_ITEM
 	    || unseen->displaced_by
@@ -219,11 +218,11 @@ static void displace_disks(struct shelf *s, const struct record *r)
 static void remove_all_disks(struct part_work *w, const struct record *r)
 {
 	struct rack *rack = &w->shelf.rack[r->life];
-	const uint32_t arrival = find_arrival_entry(&w->ledger.account[r->life]);
+	const uint32_t arrival = find_arrival_entry(&w->census.account[r->life]);
 	struct record removal = *r;
 	removal.fact.kind = FACT_TAKEN;
 	rack->emptied |= shelf_has_data(&w->shelf, r->life);
-	if (arrival != NO_MENTION && w->ledger.account[r->life].item[arrival] == NO_ITEM)
+	if (arrival != NO_MENTION && w->census.account[r->life].item[arrival] == NO_ITEM)
 		apply_to_entry(w, &removal, arrival);
 	for (unsigned left = rack->count; left > 0 && rack->first != NO_ITEM; left--) {
 		w->shelf.item[rack->first].entry.removal = r->line->input;
@@ -245,15 +244,16 @@ static void apply_record(struct part_work *w, const struct record *r)
 		const uint32_t item = parts_follow(w, r->life, &r->fact, r->line, r->number,
 						   NO_ITEM);
 		alarm_heal(w, item, r->life, &r->fact);
-		spread_failure(w, r);
 		return;
 	}
-	const struct mention *m = ledger_read(&w->ledger, &w->shelf, r);
+	const struct mention *m = census_read(&w->census, &w->shelf, r);
 	if (r->fact.kind == FACT_EMPTY) {
 		remove_all_disks(w, r);
 	} else if (!m || m->entry == NO_MENTION) {
-		apply_ambiguous(w, r, m);
+		apply_unmatched(w, r, m);
 	} else {
+		if (m->leaves_with != NO_MENTION)
+			presume_removal(w, r, m->leaves_with);
 		keep_arrival_open(w, r, m);
 		if (fact_is_fitting(&r->fact))
 			displace_disks(&w->shelf, r);
@@ -262,38 +262,32 @@ static void apply_record(struct part_work *w, const struct record *r)
 }
 
 /* Returns the next record if it belongs to the line, or else NULL. */
-static const struct record *peek_record(const struct ledger *l, const struct life_line *line)
+static const struct record *peek_record(const struct census *l, const struct life_line *line)
 {
 	return l->next < l->count && l->record[l->next].line == line ? &l->record[l->next] : NULL;
 }
 
 void parts_apply(struct part_work *w, const struct life_line *line)
 {
-	for (const struct record *r; (r = peek_record(&w->ledger, line)); w->ledger.next++) {
-		if (w->uses_former_rule)
-			former_apply(w, r);
-		else
-			apply_record(w, r);
-	}
+	for (const struct record *r; (r = peek_record(&w->census, line)); w->census.next++)
+		apply_record(w, r);
 }
 
 bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *line)
 {
-	const struct record *r = peek_record(&w->ledger, line);
+	const struct record *r = peek_record(&w->census, line);
 	if (!r || !concerns_entry(r))
 		return false;
-	if (w->uses_former_rule)
-		return former_is_about_removed_disk(&w->shelf, r);
 	uint32_t item = shelf_find_copy(&w->shelf, r->life, r->number);
 	if (!medium_cites_entry(r->fact.medium))
 		return item != NO_ITEM && w->shelf.item[item].taken_from == r->life;
-	const struct mention *m = ledger_read(&w->ledger, &w->shelf, r);
+	const struct mention *m = census_read(&w->census, &w->shelf, r);
 	if (!m || m->entry == NO_MENTION)
 		return false;
 	item = find_item(w, r, m->entry);
 	if (item == NO_ITEM)
 		return w->shelf.rack[r->life].unseen.displaced_by;
-	const struct ledger_entry *e = &w->shelf.item[item].entry;
+	const struct census_entry *e = &w->shelf.item[item].entry;
 	return e->removal || e->displaced_by;
 }
 
@@ -306,10 +300,10 @@ static uint32_t find_own_removed_disk(const struct shelf *s, uint32_t life, cons
 	uint32_t found = NO_ITEM;
 	unsigned count = 0;
 	for (uint32_t at = s->rack[life].taken; m && at != NO_ITEM; at = s->item[at].next) {
-		const struct ledger_entry *e = &s->item[at].entry;
+		const struct census_entry *e = &s->item[at].entry;
 		if (e->removal && !strcmp(e->removal->author, author)
 		    && ((m->original && e->is_original)
-			|| ledger_is_cited(m, e->opened, e->position))) {
+			|| census_is_cited(m, e->opened, e->position))) {
 			found = at;
 			count++;
 		}
@@ -343,8 +337,8 @@ static void add_disk_seen_by_stranger(struct part_work *w, uint32_t life, const 
 	const uint32_t item = parts_follow(w, life, f, line, number, unnamed);
 	if (item == NO_ITEM || s->item[item].home != life)
 		return;
-	s->item[item].entry = (struct ledger_entry){ line->input, .position = f->position };
-	w->ledger.account[life].end = 0;
+	s->item[item].entry = (struct census_entry){ line->input, .position = f->position };
+	w->census.account[life].end = 0;
 }
 
 void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line)
@@ -360,10 +354,7 @@ void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_l
 				   f);
 		} else if (f->kind == FACT_SEEN && f->medium && shelf_knows_media(s, life)
 			   && !s->rack[life].away) {
-			if (w->uses_former_rule)
-				former_add_seen_disk(w, life, f, line);
-			else
-				add_disk_seen_by_stranger(w, life, f, line);
+			add_disk_seen_by_stranger(w, life, f, line);
 		}
 	}
 }
@@ -372,7 +363,7 @@ void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_l
 
 static struct disk_entry describe_entry(const struct item *i)
 {
-	const struct ledger_entry *e = &i->entry;
+	const struct census_entry *e = &i->entry;
 	struct disk_entry d = {
 		.serial = i->said,
 		.is_wwn = i->ident.kind == TRAC__IDENTIFIER_KIND__WWN,
@@ -384,7 +375,8 @@ static struct disk_entry describe_entry(const struct item *i)
 		.opened = e->opened,
 		.position = e->position,
 		.is_original = e->is_original,
-		.may_be_original = e->may_be_original,
+		.may_be_duplicate = e->may_be_duplicate,
+		.is_presumed_removed = e->is_presumed_removed,
 		.is_fitted = e->is_fitted,
 		.is_listed = i->looks.listed,
 		.is_retired = e->is_retired || i->obsolete,
@@ -399,12 +391,30 @@ static struct disk_entry describe_entry(const struct item *i)
 	return d;
 }
 
+static void list_moved_on(struct part_work *w, uint32_t life)
+{
+	const struct account *a = &w->census.account[life];
+	struct life *l = &w->lives->life[life];
+	for (uint32_t entry = 0; entry < a->stay.count && l->moved_on_count < MOVED_ON_MAX;
+	     entry++) {
+		const struct item *i = a->item[entry] == NO_ITEM ? NULL
+								 : &w->shelf.item[a->item[entry]];
+		if (!i || !i->said || item_is_clean(i) || i->home == life || i->taken_from == life)
+			continue;
+		struct disk_entry d = describe_entry(&(struct item){ 0 });
+		d.serial = i->said;
+		d.is_wwn = i->ident.kind == TRAC__IDENTIFIER_KIND__WWN;
+		d.data = disk_data(i->state, i->by);
+		l->disk[l->disk_count + l->moved_on_count++] = d;
+	}
+}
+
 void parts_list_entries(struct part_work *w, uint32_t life)
 {
 	const struct shelf *s = &w->shelf;
 	const struct rack *rack = &s->rack[life];
 	struct life *l = &w->lives->life[life];
-	l->disk = malloc((rack->count + rack->taken_count + 1) * sizeof *l->disk);
+	l->disk = malloc((rack->count + rack->taken_count + 1 + MOVED_ON_MAX) * sizeof *l->disk);
 	if (shelf_has_unseen_disk(s, life) && (rack->count > 0 || device_has_medium(l->type))) {
 		const struct item unseen = { .entry = shelf_arrival_entry(s, life) };
 		l->disk[l->disk_count++] = describe_entry(&unseen);
@@ -413,4 +423,5 @@ void parts_list_entries(struct part_work *w, uint32_t life)
 		l->disk[l->disk_count++] = describe_entry(&s->item[at]);
 	for (uint32_t at = rack->first; at != NO_ITEM; at = s->item[at].next)
 		l->disk[l->disk_count++] = describe_entry(&s->item[at]);
+	list_moved_on(w, life);
 }

@@ -1,5 +1,5 @@
 /* Collects what the events state about disks, and divides it into the stays of each device. */
-#include "proto/history/ledger.h"
+#include "proto/history/census.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -7,8 +7,10 @@
 #include "proto/base/array.h"
 #include "proto/event/id.h"
 
-/* The search for a disk's last or next place examines at most this many of its records. */
+/* The search for a disk's last place examines at most this many of its records. */
 #define NEIGHBOURS_EXAMINED 16
+/* A device's type is taken from this many of its first events. */
+#define TYPED_LINES_MAX 64
 
 /* --- records --- */
 
@@ -16,7 +18,7 @@
 static bool is_phone(const struct life *l)
 {
 	struct life typed = { .type = l->type, .ident = l->ident, .ident_count = l->ident_count };
-	for (unsigned i = 0; i < l->line_count && i < MENTIONS_SEARCHED_MAX; i++) {
+	for (unsigned i = 0; i < l->line_count && i < TYPED_LINES_MAX; i++) {
 		const Trac__DeviceType type = event_device_type(l->line[i].input->event);
 		if (type && type != TRAC__DEVICE_TYPE__DEVICE_OTHER && line_counts(&l->line[i]))
 			typed.type = type;
@@ -24,7 +26,7 @@ static bool is_phone(const struct life *l)
 	return life_is_phone(&typed);
 }
 
-void ledger_add(struct ledger *l, struct shelf *s, uint32_t life, struct life_line *line)
+void census_add(struct census *l, struct shelf *s, uint32_t life, struct life_line *line)
 {
 	struct fact fact[FACTS_MAX];
 	const unsigned count = event_facts(line->input->event, fact);
@@ -36,7 +38,7 @@ void ledger_add(struct ledger *l, struct shelf *s, uint32_t life, struct life_li
 	}
 }
 
-static void link_to_device(struct ledger *l, const struct shelf *s, uint32_t at)
+static void link_to_device(struct census *l, const struct shelf *s, uint32_t at)
 {
 	struct record *r = &l->record[at];
 	struct account *a = &l->account[r->life];
@@ -51,7 +53,7 @@ static void link_to_device(struct ledger *l, const struct shelf *s, uint32_t at)
 		r->number = NO_ITEM;
 }
 
-void ledger_link(struct ledger *l, struct shelf *s)
+void census_link(struct census *l, struct shelf *s)
 {
 	l->account = calloc((size_t)s->rack_count + 1, sizeof *l->account);
 	for (uint32_t life = 0; life < s->rack_count; life++)
@@ -68,12 +70,20 @@ void ledger_link(struct ledger *l, struct shelf *s)
 			link_to_device(l, s, at);
 		if (r->number == NO_ITEM)
 			continue;
-		r->previous_of_number = s->item[r->number].last_record;
-		s->item[r->number].last_record = at;
+		struct item *i = &s->item[r->number];
+		if (r->life != IN_STOCK) {
+			i->is_in_several_devices |= i->last_life != IN_STOCK
+						    && i->last_life != r->life;
+			i->last_life = r->life;
+		}
+		r->previous_of_number = i->last_record;
+		i->last_record = at;
+		if (r->fact.kind == FACT_DESTROYED && !i->destruction)
+			i->destruction = r->line->input;
 	}
 }
 
-void ledger_clear(struct ledger *l, uint32_t life_count)
+void census_clear(struct census *l, uint32_t life_count)
 {
 	for (uint32_t life = 0; l->account && life < life_count; life++) {
 		free(l->account[life].stay.at);
@@ -85,19 +95,26 @@ void ledger_clear(struct ledger *l, uint32_t life_count)
 
 /* --- the mentions of a stay --- */
 
-static void add_mention(struct account *a, struct mention m, uint32_t item)
+static void add_mention(struct account *a, struct shelf *s, struct mention m, uint32_t item)
 {
 	if (a->stay.count == a->capacity) {
 		a->capacity = 2 * a->capacity + 4;
 		a->stay.at = reallocarray(a->stay.at, a->capacity, sizeof *a->stay.at);
 		a->item = reallocarray(a->item, a->capacity, sizeof *a->item);
 	}
-	m.cited = NO_MENTION;
+	m.cited = m.namesake = NO_MENTION;
+	if (m.traits.number != NO_NUMBER) {
+		/* The item may still have the index of a mention in another stay. */
+		uint32_t *last = &s->item[m.traits.number].last_mention;
+		if (*last < a->stay.count && a->stay.at[*last].traits.number == m.traits.number)
+			m.namesake = *last;
+		*last = a->stay.count;
+	}
 	a->item[a->stay.count] = item;
 	a->stay.at[a->stay.count++] = m;
 }
 
-static void add_earlier_entries(struct account *a, const struct shelf *s, uint32_t first)
+static void add_earlier_entries(struct account *a, struct shelf *s, uint32_t first)
 {
 	for (uint32_t at = first; at != NO_ITEM; at = s->item[at].next) {
 		const struct item *i = &s->item[at];
@@ -105,18 +122,21 @@ static void add_earlier_entries(struct account *a, const struct shelf *s, uint32
 			.number = i->number,
 			.looks = i->looks,
 			.removal = i->entry.removal,
+			.destruction = i->state == DATA_DESTROYED ? i->since : NULL,
 			.is_original = i->entry.is_original,
-			.is_destroyed = i->state == DATA_DESTROYED,
 			.is_retired = i->entry.is_retired || i->obsolete,
 			.is_displaced = i->entry.displaced_by != NULL,
-			.has_old_data = !i->outdated,
+			.is_in_other_device = i->number != NO_ITEM
+					      && s->item[i->number].is_in_several_devices,
+			.has_old_data = !i->outdated && data_is_left(i->state)
+					&& i->entry.is_original,
 			.is_spare = i->entry.is_fitted,
 		};
-		add_mention(a, (struct mention){ MENTION_EARLIER, .traits = traits }, at);
+		add_mention(a, s, (struct mention){ MENTION_EARLIER, .traits = traits }, at);
 	}
 }
 
-bool ledger_is_cited(const Trac__Medium *m, const struct life_input *opened, unsigned position)
+bool census_is_cited(const Trac__Medium *m, const struct life_input *opened, unsigned position)
 {
 	const ProtobufCBinaryData *id = opened ? &opened->event->id : NULL;
 	if (!id || id->len != EVENT_ID_SIZE || m->entry.len != EVENT_ID_SIZE
@@ -131,14 +151,14 @@ static uint32_t find_cited(const struct account *a, const struct shelf *s, const
 {
 	for (uint32_t i = 0; i < a->stay.count && i < LOOKUP_EVENTS_MAX; i++) {
 		const struct mention *m = &a->stay.at[i];
-		struct ledger_entry e = { 0 };
+		struct census_entry e = { 0 };
 		if (m->source == MENTION_ARRIVAL)
 			e = shelf_arrival_entry(s, r->life);
 		else if (m->source == MENTION_EARLIER)
 			e = s->item[a->item[i]].entry;
-		else if (m->source == MENTION_EVENT)
-			e = (struct ledger_entry){ m->input, .position = m->fact->position };
-		if (ledger_is_cited(r->fact.medium, e.opened, e.position))
+		else
+			e = (struct census_entry){ m->input, .position = m->fact->position };
+		if (census_is_cited(r->fact.medium, e.opened, e.position))
 			return i;
 	}
 	return NO_MENTION;
@@ -153,7 +173,7 @@ static bool is_in_other_device(const struct record *own, const struct record *ot
 }
 
 /* Returns true if the disk was in another device after this one had arrived. */
-static bool came_from_other_device(const struct ledger *l, const struct rack *rack,
+static bool came_from_other_device(const struct census *l, const struct rack *rack,
 				   const struct record *r)
 {
 	uint32_t at = r->previous_of_number;
@@ -166,65 +186,7 @@ static bool came_from_other_device(const struct ledger *l, const struct rack *ra
 	return false;
 }
 
-/* Returns true if the disk's fitting is recorded later, although no disk is removed in between. */
-static bool is_fitted_later(const struct ledger *l, const struct record *r)
-{
-	const struct record *next = r;
-	for (unsigned n = 0; n < NEIGHBOURS_EXAMINED && next->next_of_device != NO_RECORD; n++) {
-		if (next->fact.kind == FACT_TAKEN || next->fact.kind == FACT_EMPTY
-		    || fact_is_fitting(&next->fact))
-			break;
-		next = &l->record[next->next_of_device];
-	}
-	return fact_is_fitting(&next->fact) && next->number == r->number
-	       && (next->previous_of_number == NO_RECORD
-		   || l->record[next->previous_of_number].life == r->life);
-}
-
-/* Adds the events about one numbered disk that follow `r`, and name another device or none. */
-static void add_news_of_disk(struct ledger *l, const struct record *r, uint32_t last,
-			     uint32_t before)
-{
-	const struct record *found[NEIGHBOURS_EXAMINED];
-	const uint32_t after = (uint32_t)(r - l->record);
-	unsigned count = 0;
-	for (uint32_t at = last, n = 0; at != NO_RECORD && at > after && n < MEDIA_MAX; n++) {
-		const struct record *other = &l->record[at];
-		const bool is_loose = other->life == IN_STOCK && other->fact.kind != FACT_CAME
-				      && !strcmp(other->line->input->author,
-						 r->line->input->author);
-		if (at < before && count < NEIGHBOURS_EXAMINED
-		    && (is_loose || is_in_other_device(r, other)))
-			found[count++] = other;
-		at = other->previous_of_number;
-	}
-	while (count-- > 0) {
-		const struct record *other = found[count];
-		const struct mention m = { MENTION_ELSEWHERE, &other->fact, other->line->input,
-					   .traits.number = other->number };
-		add_mention(&l->account[r->life], m, NO_ITEM);
-	}
-}
-
-/* Calls add_news_of_disk() once for each numbered disk of the stay so far. */
-static void add_news_from_elsewhere(struct ledger *l, const struct shelf *s, const struct record *r,
-				    uint32_t before)
-{
-	const struct stay_mentions *stay = &l->account[r->life].stay;
-	const uint32_t count = stay->count;
-	if (r + 1 >= l->record + before || count > MENTIONS_SEARCHED_MAX)
-		return;
-	for (uint32_t i = 0; i < count; i++) {
-		const uint32_t number = stay->at[i].traits.number;
-		uint32_t first = 0;
-		while (stay->at[first].traits.number != number)
-			first++;
-		if (first == i && number != NO_NUMBER)
-			add_news_of_disk(l, r, s->item[number].last_record, before);
-	}
-}
-
-static void add_record(struct ledger *l, const struct shelf *s, struct record *r)
+static void add_record(struct census *l, struct shelf *s, struct record *r)
 {
 	struct account *a = &l->account[r->life];
 	struct mention m = { MENTION_EVENT, &r->fact, r->line->input, .traits.number = r->number };
@@ -238,21 +200,13 @@ static void add_record(struct ledger *l, const struct shelf *s, struct record *r
 		const struct item *i = &s->item[r->number];
 		const struct looks later = { i->type, i->size, .last = r->fact.event };
 		looks_merge(&m.traits.looks, &later);
-		const struct record *last = r->previous_of_number == NO_RECORD
-						    ? r
-						    : &l->record[r->previous_of_number];
-		if (last->life != r->life) {
-			m.known_at = last->line->input;
-			m.traits.is_destroyed = last->fact.kind == FACT_DESTROYED;
-		}
+		m.traits.destruction = i->destruction;
+		m.traits.is_in_other_device = i->is_in_several_devices;
 		m.traits.is_spare = (cites && cited == NO_MENTION)
-				    || (!a->has_moved_disk && is_fitted_later(l, r))
 				    || came_from_other_device(l, &s->rack[r->life], r);
 	}
-	a->has_moved_disk |= fact_is_fitting(&r->fact) || r->fact.kind == FACT_TAKEN
-			     || r->fact.kind == FACT_EMPTY;
 	r->mention = a->stay.count;
-	add_mention(a, m, NO_ITEM);
+	add_mention(a, s, m, NO_ITEM);
 	a->stay.at[r->mention].cited = cited;
 }
 
@@ -278,47 +232,43 @@ static bool is_stay_over(const struct life_line *from, const struct life_line *t
 	return false;
 }
 
-static void read_stay(struct ledger *l, const struct shelf *s, uint32_t first)
+static void read_stay(struct census *l, struct shelf *s, uint32_t first)
 {
 	const uint32_t life = l->record[first].life;
 	const struct rack *rack = &s->rack[life];
 	struct account *a = &l->account[life];
 	bool has_left = rack->away;
-	for (uint32_t i = 0; i < a->stay.count; i++)
-		a->stay.has_unsure_past |= a->stay.at[i].candidates != 0;
 	a->stay.count = 0;
 	a->stay.is_first_stay = !rack->has_returned;
 	if (shelf_has_unseen_disk(s, life)) {
 		struct mention arrival = { MENTION_ARRIVAL, .traits.number = NO_NUMBER };
 		arrival.traits.is_original = shelf_arrival_entry(s, life).is_original;
 		arrival.traits.is_displaced = rack->unseen.displaced_by != NULL;
-		add_mention(a, arrival, NO_ITEM);
+		add_mention(a, s, arrival, NO_ITEM);
 	}
 	add_earlier_entries(a, s, rack->first);
 	add_earlier_entries(a, s, rack->taken);
 	const uint32_t known = a->stay.count;
 	for (uint32_t at = first, last = first; at != NO_RECORD;
 	     at = l->record[at].next_of_device) {
-		if (is_stay_over(l->record[last].line, l->record[at].line, &has_left))
+		a->stay.is_continued = is_stay_over(l->record[last].line, l->record[at].line,
+						    &has_left);
+		if (a->stay.is_continued)
 			break;
-		add_news_from_elsewhere(l, s, &l->record[last], at);
 		add_record(l, s, &l->record[at]);
 		last = at;
 		a->end = at + 1;
 	}
-	if (a->end > first && l->record[a->end - 1].next_of_device == NO_RECORD)
-		add_news_from_elsewhere(l, s, &l->record[a->end - 1], l->count);
 	if (a->stay.count > 0)
-		readings_find_entries(&a->stay);
+		match_disks(&a->stay);
+	/* If a record shows that two earlier entries are one disk, it names the unnamed one. */
 	for (uint32_t i = 0; i < known; i++) {
-		const uint32_t entry = a->stay.at[i].entry;
-		if (a->item[i] != NO_ITEM && a->item[entry] == NO_ITEM
-		    && data_is_left(s->item[a->item[i]].state))
-			a->item[entry] = a->item[i];
+		if (a->item[i] != NO_ITEM && a->stay.at[i].traits.number == NO_NUMBER)
+			a->item[a->stay.at[i].entry] = a->item[i];
 	}
 }
 
-const struct mention *ledger_read(struct ledger *l, const struct shelf *s, const struct record *r)
+const struct mention *census_read(struct census *l, struct shelf *s, const struct record *r)
 {
 	const struct account *a = &l->account[r->life];
 	const uint32_t at = (uint32_t)(r - l->record);
