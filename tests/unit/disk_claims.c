@@ -158,7 +158,9 @@ static void add_choices(const struct life *l, unsigned device, struct disk_claim
 				     workshops[1]);
 		assert(out->count < CHOICES_MAX);
 		out->is_open[out->count] = disk_is_open(d);
-		out->is_number_enough[out->count] = s.number && d->place == DISK_INSIDE;
+		out->is_number_enough[out->count] = s.number
+						    && (d->place != DISK_REMOVED
+							|| !strcmp(d->moved_by->author, l->holder));
 		out->choice[out->count++] = s;
 	}
 }
@@ -221,7 +223,8 @@ static unsigned add_edits(const struct world_step *log, const struct life *l, st
 			  unsigned count)
 {
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		for (unsigned i = 0; i < l->disk_count && disk_question_is_open(l, line); i++) {
+		for (unsigned i = 0;
+		     i < l->disk_count + l->moved_on_count && disk_question_is_open(l, line); i++) {
 			struct fields changes = { 0 };
 			const struct life_line *edited = disk_question_answer(l, line, &l->disk[i],
 									      &changes);
