@@ -217,16 +217,25 @@ static int64_t follow(const struct slot *slot, size_t count, size_t at)
 	return ms;
 }
 
-/* A hand-over or a return that is dated after an event without a time follows all that its author
- * had recorded. It leaves space for the work and the departure that follow those events too. */
-static int64_t follow_earlier_records(const struct slot *slot, size_t count, size_t at)
+/* A hand-over or a return with a hidden time is dated a millisecond after the latest event that its
+ * author knew of. It follows all those events, and leaves space for others that follow them. */
+static int64_t follow_known_events(const struct slot *slot, size_t count, size_t at)
 {
-	int64_t ms = slot[at].ms;
-	for (size_t i = at + 1, end = window_end(slot, count, at); i < end; i++) {
-		if (is_logged_before(&slot[i], &slot[at]))
-			ms = slot[i].ms;
+	const Trac__Event *e = slot[at].input->event;
+	bool is_hidden = follows_untimed(e);
+	int64_t ms = first_place(e);
+	if (is_untimed(e)
+	    || !(has_hidden_time(e) || is_kind(&slot[at], TRAC__EVENT__BODY_RETURNED)))
+		return ms;
+	for (size_t i = at < WINDOW ? 0 : at - WINDOW, end = window_end(slot, count, at); i < end;
+	     i++) {
+		const int64_t stored_ms = slot[i].input->event->time_ms;
+		if (!is_logged_before(&slot[i], &slot[at]) || stored_ms >= e->time_ms)
+			continue;
+		is_hidden |= stored_ms + 1 == e->time_ms;
+		ms = slot[i].ms > ms ? slot[i].ms : ms;
 	}
-	return ms + 3;
+	return is_hidden ? ms + 3 : first_place(e);
 }
 
 /* An arrival moves back over its author's work. */
@@ -336,10 +345,8 @@ static bool stays_before_earlier_work(const struct slot *slot, size_t count, siz
 static void place_all(struct slot *slot, size_t count)
 {
 	qsort(slot, count, sizeof *slot, compare_slots);
-	for (size_t i = 0; i < count; i++) {
-		if (follows_untimed(slot[i].input->event))
-			slot[i].ms = follow_earlier_records(slot, count, i);
-	}
+	for (size_t i = 0; i < count; i++)
+		slot[i].ms = follow_known_events(slot, count, i);
 	qsort(slot, count, sizeof *slot, compare_slots);
 	for (size_t i = 0; i < count; i++) {
 		if (is_untimed(slot[i].input->event))

@@ -188,7 +188,7 @@ static struct possible find_possible(const struct pass *p, uint32_t at, bool ign
 static bool is_only_disk(const struct pass *p, uint32_t at, const struct possible *possible)
 {
 	if (possible->count == 0 || possible->has_removed_disk || possible->has_contested_disk
-	    || p->disk[at].is_contested || p->disk[at].is_further)
+	    || p->disk[at].is_contested || p->disk[at].has_own_disk)
 		return false;
 	if (!may_follow_move(p, at))
 		return possible->count == 1
@@ -222,7 +222,7 @@ static bool may_join(const struct pass *p, uint32_t at, const struct disk_group 
 static uint32_t add_further_disk(struct pass *p, uint32_t at, bool may_be_duplicate)
 {
 	struct mention *m = &p->stay->at[at];
-	p->has_further_disk = p->group[at].is_further = true;
+	p->has_further_disk = p->group[at].has_own_disk = true;
 	m->may_be_duplicate = may_be_duplicate;
 	p->disk[at].traits.is_original = p->stay->is_first_stay && !mention_is_other_disk(m)
 					 && (p->disk[at].cites_original || !may_be_fitted(p, at))
@@ -247,7 +247,8 @@ static uint32_t match_removal(struct pass *p, uint32_t at, const struct possible
 	only->traits.removal = m->input;
 	m->leaves_with = possible->first;
 	m->may_be_duplicate = true;
-	looks_merge(&p->disk[at].traits.looks, &only->traits.looks);
+	looks_merge(&only->traits.looks, &p->disk[at].traits.looks);
+	p->disk[at].traits.looks = only->traits.looks;
 	return at;
 }
 
@@ -255,6 +256,7 @@ static uint32_t match_removal(struct pass *p, uint32_t at, const struct possible
  * has its description, and after a destruction, nobody knows which disks are left. */
 static uint32_t drop_wipe(struct pass *p, uint32_t at, const struct possible *possible)
 {
+	p->group[at].is_contested = true;
 	if (possible->count == 1)
 		looks_merge(&p->disk[possible->first].traits.looks, &p->disk[at].traits.looks);
 	if (mention_states(&p->stay->at[at], FACT_DESTROYED))
@@ -265,7 +267,7 @@ static uint32_t drop_wipe(struct pass *p, uint32_t at, const struct possible *po
 static bool is_bare_wipe(const struct pass *p, uint32_t at)
 {
 	return mention_is_wipe(&p->stay->at[at]) && !p->group[at].is_identified
-	       && !p->group[at].is_further;
+	       && !p->group[at].has_own_disk;
 }
 
 /* Returns the disk of a group's first record, or NO_MENTION. */
@@ -280,11 +282,13 @@ static uint32_t match_group(struct pass *p, uint32_t at)
 	if (mention_is_fitting(m))
 		return at;
 	const struct possible possible = find_possible(p, at, false);
-	/* Where no disk moves, a first wipe may also mean a disk that is recorded after it. */
-	const bool is_premature = is_bare_wipe(p, at) && own->is_contested && !p->has_move;
-	if (is_arrival_unseen(p) && !may_be_fitted(p, at) && !is_premature
-	    && (is_removal || !possible.has_removed_disk))
+	if (is_arrival_unseen(p) && !may_be_fitted(p, at)
+	    && !(is_bare_wipe(p, at) && own->is_contested)
+	    && (is_removal || !possible.has_removed_disk)) {
+		/* Where no disk moves, a first wipe may still turn out to mean a later disk. */
+		p->group[at].has_own_disk = p->has_move;
 		return disk_groups_join(p->disk, 0, at);
+	}
 	if (is_removal)
 		return match_removal(p, at, &possible);
 	if (is_only_disk(p, at, &possible) && may_join(p, at, &p->disk[possible.first])) {
@@ -295,7 +299,7 @@ static uint32_t match_group(struct pass *p, uint32_t at)
 		return drop_wipe(p, at, &possible);
 	/* Until a disk moves, an inventory or a failure without a number adds no needless disk. */
 	const bool is_covered = possible.count > p->unmatched;
-	if (is_covered && !own->is_identified && !own->is_further && !own->is_contested
+	if (is_covered && !own->is_identified && !own->has_own_disk && !own->is_contested
 	    && !possible.has_contested_disk && !may_follow_move(p, at)) {
 		p->unmatched++;
 		return NO_MENTION;

@@ -21,7 +21,7 @@ struct disk_group {
 
 	/* match.c sets these members. */
 	const struct life_input *last; /* the latest event about the disk so far */
-	bool is_further;               /* Its first record has added a disk in the first pass. */
+	bool has_own_disk; /* The first pass has made it a disk, and so does the second. */
 	bool is_contested;             /* It may be the same as a disk that is counted apart. */
 };
 
