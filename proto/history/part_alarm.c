@@ -142,12 +142,30 @@ static void heal(struct part_work *w, uint32_t *chain, bool unknown_only)
 		*chain = NO_ALARM;
 }
 
-/* Moves the alarms that a device raised with no recorded disk to the disk that was found in it. */
-static void move_unknown_alarms(struct part_work *w, uint32_t life, uint32_t item)
+/* Returns true if the disk has data, and was in its device when the alarm was raised. */
+static bool may_be_cause(const struct item *disk, const struct alarm *a)
+{
+	const struct census_entry *e = &disk->entry;
+	return disk->medium && !item_is_clean(disk)
+	       && !(e->is_fitted && e->opened && order_compare(e->opened, a->at) > 0);
+}
+
+static bool has_cause_inside(const struct shelf *s, uint32_t life, const struct alarm *a)
+{
+	for (uint32_t i = s->rack[life].first; i != NO_ITEM; i = s->item[i].next) {
+		if (may_be_cause(&s->item[i], a))
+			return true;
+	}
+	return false;
+}
+
+/* An alarm that names no disk follows a removed disk, if no other can have caused it. */
+static void move_alarms(struct part_work *w, uint32_t life, uint32_t item)
 {
 	for (uint32_t *link = &w->device[life].alarm; *link != NO_ALARM;) {
 		const uint32_t i = *link;
-		if (!w->alarm[i].alarm.unknown) {
+		const struct alarm *a = &w->alarm[i].alarm;
+		if (!may_be_cause(&w->shelf.item[item], a) || has_cause_inside(&w->shelf, life, a)) {
 			link = &w->alarm[i].before;
 			continue;
 		}
@@ -165,11 +183,8 @@ void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct 
 	if (life == IN_STOCK || w->device[life].alarm == NO_ALARM)
 		return;
 	enum data_state worst = shelf_worst(&w->shelf, life);
-	const struct item *taken = f->kind == FACT_TAKEN && item != NO_ITEM ? &w->shelf.item[item]
-									    : NULL;
-	if (taken && taken->medium && *taken->ident.value && !item_is_clean(taken)
-	    && worst == DATA_NO_MEDIUM)
-		move_unknown_alarms(w, life, item);
+	if (f->kind == FACT_TAKEN && item != NO_ITEM && f->event->body_case != TRAC__EVENT__BODY_IDENTIFIED)
+		move_alarms(w, life, item);
 	if (data_is_gone(worst) && worst != DATA_NO_MEDIUM)
 		heal(w, &w->device[life].alarm, false);
 	else if (f->kind == FACT_EMPTY)
