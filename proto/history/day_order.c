@@ -107,10 +107,9 @@ int64_t day_order_presume(const Trac__Event *e)
 
 bool order_is_certain(const struct life_input *a, const struct life_input *b)
 {
-	if (a == b || event_day(a->event) != event_day(b->event))
-		return true;
-	return is_untimed(a->event) == is_untimed(b->event) && !a->has_unsure_order
-	       && !b->has_unsure_order;
+	const bool are_comparable = is_untimed(a->event) == is_untimed(b->event)
+				    && !a->has_unsure_order && !b->has_unsure_order;
+	return a == b || are_comparable || event_day(a->event) != event_day(b->event);
 }
 
 int day_order_compare_ties(const struct life_input *a, const struct life_input *b)

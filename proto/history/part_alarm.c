@@ -165,7 +165,8 @@ static void move_alarms(struct part_work *w, uint32_t life, uint32_t item)
 	for (uint32_t *link = &w->device[life].alarm; *link != NO_ALARM;) {
 		const uint32_t i = *link;
 		const struct alarm *a = &w->alarm[i].alarm;
-		if (!may_be_cause(&w->shelf.item[item], a) || has_cause_inside(&w->shelf, life, a)) {
+		if (!may_be_cause(&w->shelf.item[item], a)
+		    || has_cause_inside(&w->shelf, life, a)) {
 			link = &w->alarm[i].before;
 			continue;
 		}
@@ -183,7 +184,8 @@ void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct 
 	if (life == IN_STOCK || w->device[life].alarm == NO_ALARM)
 		return;
 	enum data_state worst = shelf_worst(&w->shelf, life);
-	if (f->kind == FACT_TAKEN && item != NO_ITEM && f->event->body_case != TRAC__EVENT__BODY_IDENTIFIED)
+	if (f->kind == FACT_TAKEN && item != NO_ITEM
+	    && f->event->body_case != TRAC__EVENT__BODY_IDENTIFIED)
 		move_alarms(w, life, item);
 	if (data_is_gone(worst) && worst != DATA_NO_MEDIUM)
 		heal(w, &w->device[life].alarm, false);
