@@ -18,8 +18,9 @@ $(BUILD)/obj/tests/main_%.o: tests/main.c $(BUILD)/gen/tests/%.h
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) $(WARNINGS) -include $(BUILD)/gen/tests/$*.h -c -o $@ $<
 # tests/include adapts the headers of libraries, so it comes before all other directories.
 $(BUILD)/obj/tests/%.o: FIRST_INCLUDES = -Itests/include
-# compiling them takes longer than running them
+# Compiling them takes longer than running them, except for the check of all histories.
 $(BUILD)/obj/tests/unit/%.o: WARNINGS += -O0 -U_FORTIFY_SOURCE
+$(call obj,tests/unit/disk_world.c tests/unit/proto/history/test_all_histories.c): WARNINGS += -O2
 $(call obj,$(UNIT_SRC) $(wildcard tests/sim/test_*.c)): \
 	WARNINGS += -Dmain=$(basename $(notdir $@))_main -Wno-missing-prototypes
 

@@ -239,6 +239,19 @@ static void lend(struct world w, struct world_step s, unsigned index, struct wor
 	add_world(out, &w);
 }
 
+/* A loose disk may be unrelated to the devices. */
+static void work_on_stranger(struct world w, struct world_step s, unsigned index,
+			     struct worlds *out)
+{
+	struct world_disk *stranger = add_disk(&w, WORLD_DEVICES);
+	stranger->is_inside = false;
+	if (!world_fits(&w, stranger, s))
+		return;
+	describe(stranger, s, 2 * index);
+	work_on(stranger, s);
+	add_world(out, &w);
+}
+
 void world_advance(const struct world *w, struct world_step s, unsigned index, struct worlds *out)
 {
 	bool is_empty = true;
@@ -256,15 +269,8 @@ void world_advance(const struct world *w, struct world_step s, unsigned index, s
 	} else if (s.operation == OP_SHIP || (s.operation == OP_SEE_NONE && is_empty)) {
 		add_world(out, w);
 	} else if (s.operation != OP_SEE_NONE) {
-		/* A loose disk may be unrelated to the devices. */
-		struct world more = *w;
-		struct world_disk *stranger = add_disk(&more, WORLD_DEVICES);
-		stranger->is_inside = false;
-		if (s.is_loose && world_fits(&more, stranger, s)) {
-			describe(stranger, s, 2 * index);
-			work_on(stranger, s);
-			add_world(out, &more);
-		}
+		if (s.is_loose)
+			work_on_stranger(*w, s, index, out);
 		for (unsigned i = 0; i < w->count; i++) {
 			if (!can_happen(&w->disk[i], s) || !world_fits(w, &w->disk[i], s))
 				continue;
