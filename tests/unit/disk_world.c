@@ -215,6 +215,17 @@ static void see_two(const struct world *w, struct world_step s, unsigned index, 
 	}
 }
 
+static void see_none(struct world w, struct world_step s, struct worlds *out)
+{
+	for (struct world_disk *d = w.disk; d < w.disk + w.count; d++) {
+		if (is_in(d, s.device) && !d->is_destroyed)
+			return;
+		w.has_late_record |= d->is_removal_due;
+		d->is_inside &= d->device != s.device;
+	}
+	add_world(out, &w);
+}
+
 /* The user of an empty device is expected to add a disk. Any other user may add one too. */
 static void lend(struct world w, struct world_step s, unsigned index, struct worlds *out)
 {
@@ -223,6 +234,7 @@ static void lend(struct world w, struct world_step s, unsigned index, struct wor
 		d->is_excused |= !d->mentions || (w.is_outranked && d->is_inside);
 		if (is_in(d, s.device) && !d->is_destroyed) {
 			w.has_leaked |= d->has_data || d->has_failed;
+			d->is_told_removed = false;
 			d->mentions |= (uint32_t)!has_disk << 2 * index;
 			has_disk = d->has_data = true;
 		} else if (d->device == s.device) {
@@ -254,9 +266,6 @@ static void work_on_stranger(struct world w, struct world_step s, unsigned index
 
 void world_advance(const struct world *w, struct world_step s, unsigned index, struct worlds *out)
 {
-	bool is_empty = true;
-	for (unsigned i = 0; i < w->count; i++)
-		is_empty &= !is_in(&w->disk[i], s.device);
 	if (!world_is_typed_up(w) && (is_fitting(s) || s.operation >= OP_LEND)) {
 		if (is_fitting(s))
 			fit_late(w, s, index, out);
@@ -266,9 +275,11 @@ void world_advance(const struct world *w, struct world_step s, unsigned index, s
 		see_two(w, s, index, out);
 	} else if (s.operation == OP_LEND) {
 		lend(*w, s, index, out);
-	} else if (s.operation == OP_SHIP || (s.operation == OP_SEE_NONE && is_empty)) {
+	} else if (s.operation == OP_SHIP) {
 		add_world(out, w);
-	} else if (s.operation != OP_SEE_NONE) {
+	} else if (s.operation == OP_SEE_NONE) {
+		see_none(*w, s, out);
+	} else {
 		if (s.is_loose)
 			work_on_stranger(*w, s, index, out);
 		for (unsigned i = 0; i < w->count; i++) {

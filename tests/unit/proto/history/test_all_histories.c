@@ -171,6 +171,8 @@ static bool take_inventory(struct search *s, unsigned count, struct world *w,
 	for (unsigned i = 0; c->needs_inventory && i < 2 && next.count == 0; i++) {
 		s->log[count] = (struct world_step){ .operation = i ? OP_SEE : OP_SEE_NONE,
 						     .device = c->unsure_device };
+		for (unsigned k = 0; k < count; k++)
+			s->log[count].workshop ^= s->log[k].operation == OP_SHIP;
 		world_advance(w, s->log[count], count, &next);
 	}
 	if (next.count > 0)
