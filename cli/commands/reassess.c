@@ -192,8 +192,11 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 	const unsigned count = list->rows.count;
 	if (count)
 		fprintf(c->out,
-			dngettext("trac", "%u device no longer counts as erased:\n\n",
-				  "%u devices no longer count as erased:\n\n", count),
+			dngettext(
+				"trac",
+				"%u device does not count as erased, despite a wipe or a certificate:\n\n",
+				"%u devices do not count as erased, despite a wipe or a certificate:\n\n",
+				count),
 			count);
 	else if (!list->phones.count)
 		fputs(_("This check found no device that was wrongly counted as erased.\n"),

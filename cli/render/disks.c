@@ -76,7 +76,7 @@ static bool write_answer(const struct brief *b, const struct life *l, const stru
 static void print_question(const struct brief *b, const struct life *l,
 			   const struct life_line *line, struct buffer *text)
 {
-	char reference[REFERENCE_MAX];
+	char reference[REFERENCE_MAX], word[DISK_WORD_SIZE];
 	unsigned answers = 0;
 	bundle_reference(view_entry(b->view, line), reference);
 	write_format(
@@ -86,12 +86,11 @@ static void print_question(const struct brief *b, const struct life *l,
 			: _("Event %s can mean several disks. Its author can state which it was:"),
 		safe(reference));
 	print_line(b, INK_STRONG, text);
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count + l->moved_on_count;
-	     d++) {
+	for (const struct disk_entry *d = l->disk; d < l->disk + disk_question_choices(l); d++) {
 		if (!write_answer(b, l, line, d, text))
 			continue;
 		write_format(text, "  # ");
-		disk_write_name(l, d, b->french, text);
+		disk_question_describe(l, line, d, word, text);
 		print_line(b, INK_PLAIN, text);
 		answers++;
 	}

@@ -1,4 +1,4 @@
-/* Answers questions about the entries in a device's ledger of disks. */
+/* Answers questions about the entries in a device's census of disks. */
 #include "proto/device/device.h"
 
 bool device_may_hold_data(enum data_state data, Trac__DeviceType type)
@@ -23,5 +23,6 @@ bool disk_is_cited_as_original(const struct life *l, const struct disk_entry *d)
 	const bool is_described = d->opened
 				  && kind_movement(kind_by_tag(d->opened->event->body_case))
 					     != MOVEMENT_ARRIVAL;
-	return d->is_original && (!is_described || l->original_disks == 1);
+	return d->is_original
+	       && (!is_described || (l->original_disks == 1 && !d->is_by_elimination));
 }

@@ -1,8 +1,10 @@
 /* What an event says about disks and parts. */
 #include "proto/event/fact.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "proto/base/hashtable.h"
 #include "proto/event/wipe.h"
 
 struct facts {
@@ -117,6 +119,11 @@ bool fact_is_fitting(const struct fact *f)
 	return f->kind == FACT_USED || f->kind == FACT_NEW;
 }
 
+bool fact_shows_disk_intact(const struct fact *f)
+{
+	return f->kind != FACT_DESTROYED && f->kind != FACT_TAKEN;
+}
+
 bool fact_is_good_news(const struct fact *f)
 {
 	return f->kind == FACT_ERASED || f->kind == FACT_DESTROYED || f->kind == FACT_TAKEN
@@ -164,6 +171,14 @@ Trac__DeviceType event_device_type(const Trac__Event *e)
 bool medium_cites_entry(const Trac__Medium *m)
 {
 	return m && (m->original || m->has_entry);
+}
+
+void wwn_write_placeholder(const char *prefix, uint64_t seed, char out[TEXT_MAX + 1])
+{
+	const uint64_t hash = hash_number(seed);
+	/* The letters keep the filter for names from taking the digits for a telephone number. */
+	snprintf(out, TEXT_MAX + 1, "%s%05uX%05uX%05u", prefix, (uint16_t)hash,
+		 (uint16_t)(hash >> 16), (uint16_t)(hash >> 32));
 }
 
 const char *event_placeholder(const Trac__Event *e)

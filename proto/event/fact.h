@@ -35,6 +35,8 @@ Trac__PartOrigin event_part_origin(const Trac__Event *e);
 
 bool fact_is_about_disk(const struct fact *f);
 bool fact_is_fitting(const struct fact *f);
+/* Returns false for a destruction, and for a removal, which may be recorded after one. */
+bool fact_shows_disk_intact(const struct fact *f);
 /* Returns true if the fact takes data from a disk, or a disk from its device. */
 bool fact_is_good_news(const struct fact *f);
 
@@ -53,6 +55,8 @@ Trac__DeviceType event_device_type(const Trac__Event *e);
 /* A removal with this prefix states that its disk is none of those recorded so far. Version 1.5.0
  * reads the placeholder as a number, and therefore also counts a further disk. */
 #define WWN_OTHER_DISK "OTHER-"
+/* Writes a placeholder with one of these prefixes. Equal seeds give equal placeholders. */
+void wwn_write_placeholder(const char *prefix, uint64_t seed, char out[TEXT_MAX + 1]);
 /* Returns the placeholder in a wipe, a destruction or a removal, or NULL. */
 const char *event_placeholder(const Trac__Event *e);
 

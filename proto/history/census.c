@@ -78,6 +78,10 @@ void census_link(struct census *l, struct shelf *s)
 		}
 		r->previous_of_number = i->last_record;
 		i->last_record = at;
+		if (!i->first_record)
+			i->first_record = r->line->input;
+		if (fact_shows_disk_intact(&r->fact))
+			i->last_use = r->line->input;
 		if (r->fact.kind == FACT_DESTROYED && !i->destruction)
 			i->destruction = r->line->input;
 	}
@@ -200,6 +204,8 @@ static void add_record(struct census *l, struct shelf *s, struct record *r)
 		const struct item *i = &s->item[r->number];
 		const struct looks later = { i->type, i->size, .last = r->fact.event };
 		looks_merge(&m.traits.looks, &later);
+		m.traits.first_record = i->first_record;
+		m.traits.last_use = i->last_use;
 		m.traits.destruction = i->destruction;
 		m.traits.is_in_other_device = i->is_in_several_devices;
 		m.traits.is_spare = (cites && cited == NO_MENTION)
@@ -239,6 +245,7 @@ static void read_stay(struct census *l, struct shelf *s, uint32_t first)
 	struct account *a = &l->account[life];
 	bool has_left = rack->away;
 	a->stay.count = 0;
+	a->stay.has_unsure_past = rack->unsure_disks > 0;
 	a->stay.is_first_stay = !rack->has_returned;
 	if (shelf_has_unseen_disk(s, life)) {
 		struct mention arrival = { MENTION_ARRIVAL, .traits.number = NO_NUMBER };

@@ -42,11 +42,12 @@ static struct census_entry open_entry(struct part_work *w, uint32_t life, uint32
 		w->shelf.rack[life].unseen = (struct census_entry){ 0 };
 	} else {
 		e.is_fitted = fact_is_fitting(m->fact);
-		e.is_original = m->is_original;
 		e.may_be_duplicate = m->may_be_duplicate;
 		w->shelf.rack[life].unsure_disks += e.may_be_duplicate
 						    && m->leaves_with == NO_MENTION;
 	}
+	e.is_original = m->is_original;
+	e.is_by_elimination = m->is_by_elimination;
 	w->lives->life[life].original_disks += a->stay.is_first_stay && !e.is_fitted
 					       && !m->traits.is_spare;
 	/* Several disks may be original, so each is identified by one of its events. */
@@ -341,6 +342,22 @@ static void add_disk_seen_by_stranger(struct part_work *w, uint32_t life, const 
 	w->census.account[life].end = 0;
 }
 
+/* Returns true if the number of a removed disk shows that the disk which counts as removed with it
+ * is another, and may thus still be in the device. */
+static bool refutes_presumed_removal(struct shelf *s, uint32_t life, uint32_t removed,
+				     const struct fact *f)
+{
+	const uint32_t number = shelf_find(s, f);
+	for (uint32_t at = s->rack[life].taken; number != NO_ITEM && at != NO_ITEM;
+	     at = s->item[at].next) {
+		const struct item *i = &s->item[at];
+		if (at != removed && i->entry.is_presumed_removed && i->number != NO_ITEM
+		    && i->number != number)
+			return true;
+	}
+	return false;
+}
+
 void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line)
 {
 	struct fact fact[FACTS_MAX];
@@ -350,6 +367,8 @@ void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_l
 		const uint32_t own = find_own_removed_disk(s, life, f->medium, line->input->author);
 		if (own != NO_ITEM && f->medium == event_medium(f->event)) {
 			line->notes &= ~(unsigned)(NOTE_NOT_KEEPER | NOTE_CUSTODY);
+			if (refutes_presumed_removal(s, life, own, f))
+				passage_note_missing(w, life);
 			alarm_heal(w, parts_follow(w, IN_STOCK, f, line, NO_ITEM, own), IN_STOCK,
 				   f);
 		} else if (f->kind == FACT_SEEN && f->medium && shelf_knows_media(s, life)
@@ -375,6 +394,7 @@ static struct disk_entry describe_entry(const struct item *i)
 		.opened = e->opened,
 		.position = e->position,
 		.is_original = e->is_original,
+		.is_by_elimination = e->is_by_elimination,
 		.may_be_duplicate = e->may_be_duplicate,
 		.is_presumed_removed = e->is_presumed_removed,
 		.is_fitted = e->is_fitted,
@@ -415,7 +435,12 @@ void parts_list_entries(struct part_work *w, uint32_t life)
 	const struct rack *rack = &s->rack[life];
 	struct life *l = &w->lives->life[life];
 	l->disk = malloc((rack->count + rack->taken_count + 1 + MOVED_ON_MAX) * sizeof *l->disk);
-	if (shelf_has_unseen_disk(s, life) && (rack->count > 0 || device_has_medium(l->type))) {
+	/* If the device's recorded disks are now in others, only an inventory tells what it has. */
+	const bool is_emptied = shelf_has_unseen_disk(s, life) && !rack->unseen.displaced_by
+				&& passage_has_disks(w, life);
+	l->disk_missing = rack->missing || is_emptied;
+	if (shelf_has_unseen_disk(s, life) && !is_emptied
+	    && (rack->count > 0 || device_has_medium(l->type))) {
 		const struct item unseen = { .entry = shelf_arrival_entry(s, life) };
 		l->disk[l->disk_count++] = describe_entry(&unseen);
 	}

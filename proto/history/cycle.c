@@ -408,7 +408,6 @@ static void fold_end(struct fold *f)
 		f->now->fate = l->state;
 	l->data = shelf_worst(&f->parts->shelf, f->number);
 	parts_list_entries(f->parts, f->number);
-	l->disk_missing = f->parts->shelf.rack[f->number].missing;
 	l->has_foreign_data = shelf_has_foreign_data(&f->parts->shelf, f->number);
 	l->passage = f->parts->device[f->number].passage;
 	strncpy(l->holder, f->holder, MEMBER_NAME_MAX);

@@ -76,9 +76,9 @@ static bool may_be_fitted(const struct pass *p, uint32_t at)
 	if (!p->is_after_fitting && !may_be_early_spare && !is_unordered(p, at, mention_is_fitting))
 		return false;
 	for (uint32_t i = 0; i < p->stay->count && !p->is_too_long; i++) {
-		const struct disk_group *g = &p->group[i];
-		if (m[i].fact && g->same_as == i && g->traits.is_spare
-		    && !disk_numbers_differ(g, &p->group[at]))
+		const uint32_t other = disk_group_of(p->group, i);
+		if (m[i].fact && p->group[i].traits.is_spare && other != at
+		    && !disk_numbers_differ(&p->group[other], &p->group[at]))
 			return true;
 	}
 	return p->is_too_long;
@@ -94,7 +94,7 @@ static bool is_arrival_unseen(const struct pass *p)
 static bool is_used_later(const struct pass *p, uint32_t at, const struct disk_group *d)
 {
 	const struct mention *m = &p->stay->at[at];
-	return d->last_use > at
+	return d->traits.last_use && order_compare(d->traits.last_use, m->input) > 0
 	       && (mention_states(m, FACT_DESTROYED) || event_returns_disk(m->input->event));
 }
 
@@ -109,7 +109,8 @@ static uint32_t find_original(const struct pass *p, uint32_t at)
 	uint32_t found = NO_MENTION;
 	for (uint32_t i = 0; i < at && i < COMPARED_MAX; i++) {
 		const struct disk_group *d = &p->disk[i];
-		if (d->same_as != i || !d->traits.is_original)
+		if (d->same_as != i || !d->traits.is_original
+		    || (d->is_by_elimination && !d->cites_original))
 			continue;
 		if (!d->is_described)
 			return i;
@@ -152,7 +153,12 @@ static bool could_mean(const struct pass *p, uint32_t at, const struct disk_grou
 	const struct mention *m = &p->stay->at[at];
 	const struct disk_group *own = &p->disk[at];
 	if (d->last == m->input || disk_numbers_differ(d, own) || is_used_later(p, at, d)
-	    || (d->last && is_destroyed(own, d->last)))
+	    || (d->traits.last_use && is_destroyed(own, d->traits.last_use)))
+		return false;
+	/* A disk that was recorded before is not the one that was fitted new. */
+	const struct mention *first = &p->stay->at[d - p->disk];
+	if (mention_states(first, FACT_NEW) && own->traits.first_record
+	    && order_compare(own->traits.first_record, first->input) < 0)
 		return false;
 	if (own->traits.is_spare && (own->is_fitted || !d->traits.is_spare))
 		return false;
@@ -207,15 +213,18 @@ static bool may_join(const struct pass *p, uint32_t at, const struct disk_group 
 	const struct mention *m = &p->stay->at[at];
 	const struct disk_group *own = &p->disk[at];
 	const bool is_confirmed = d->first_removal != NO_MENTION && !d->has_uncited_removal
-				  && !p->is_repeated;
-	if (own->is_wiped && !is_confirmed && is_ever_moved(d))
+				  && !p->is_repeated && !may_follow_move(p, at);
+	if (own->is_wiped && is_ever_moved(d) && !is_confirmed)
 		return false;
-	if (d->is_wiped && !own->has_result && is_ever_moved(own))
+	if (d->is_wiped && is_ever_moved(own) && !own->has_result)
 		return false;
-	if (!d->is_fitted || !d->traits.is_spare || !disk_group_has_number(own))
-		return true;
-	return (mention_states(m, FACT_SEEN) || input_report(m->input))
-	       && !own->has_uncited_removal;
+	/* A removed disk with data is never taken for a fitted one, or for one with a number. */
+	const bool is_fitted = d->is_fitted && d->traits.is_spare;
+	if (own->first_removal != NO_MENTION && !own->is_wiped
+	    && (is_fitted || disk_group_has_number(d)))
+		return false;
+	return !is_fitted || !disk_group_has_number(own) || mention_states(m, FACT_SEEN)
+	       || input_report(m->input);
 }
 
 /* Sentence 7. `may_be_duplicate` is true if the record could mean a recorded disk. */
@@ -237,7 +246,8 @@ static uint32_t match_removal(struct pass *p, uint32_t at, const struct possible
 	struct disk_group *only = &p->disk[possible->first];
 	if (mention_is_other_disk(m))
 		return add_further_disk(p, at, false);
-	if (possible->count != 1 || p->is_repeated || may_follow_move(p, at))
+	if (possible->count != 1 || possible->has_removed_disk || p->is_repeated
+	    || may_follow_move(p, at))
 		return add_further_disk(p, at, possible->count > 0);
 	if (!disk_group_has_number(only) && !only->is_wiped)
 		return disk_groups_join(p->disk, possible->first, at);
@@ -245,6 +255,10 @@ static uint32_t match_removal(struct pass *p, uint32_t at, const struct possible
 	 * the user's. An unnamed wipe must not close the first while the second is open. */
 	p->has_further_disk |= only->traits.has_old_data && only->is_wiped;
 	only->traits.removal = m->input;
+	if (p->stay->is_first_stay) { /* "The original" keeps meaning the disk that came out. */
+		p->disk[at].traits.is_original = only->traits.is_original;
+		only->traits.is_original = false;
+	}
 	m->leaves_with = possible->first;
 	m->may_be_duplicate = true;
 	looks_merge(&only->traits.looks, &p->disk[at].traits.looks);
@@ -358,6 +372,7 @@ static void begin_event(struct pass *p, uint32_t at)
 static void match_record(struct pass *p, uint32_t at)
 {
 	const struct mention *m = &p->stay->at[at];
+	const bool was_unseen = !p->disk->is_described;
 	uint32_t found = disk_group_of(p->disk, at);
 	const struct disk_group *named = &p->disk[found];
 	if (mention_states(m, FACT_EMPTY)) {
@@ -377,6 +392,7 @@ static void match_record(struct pass *p, uint32_t at)
 		p->disk[at].same_as = NO_MENTION;
 	else
 		apply_record(&p->disk[found], m);
+	p->disk->is_by_elimination |= was_unseen && found == 0 && p->is_after_fitting;
 	p->is_after_move |= is_move(m);
 	p->is_after_fitting |= mention_is_fitting(m);
 }
@@ -385,7 +401,8 @@ static void run_pass(struct pass *p)
 {
 	struct mention *m = p->stay->at;
 	memcpy(p->disk, p->group, p->stay->count * sizeof *p->disk);
-	p->is_after_move = p->is_after_fitting = false;
+	p->is_after_move = p->stay->has_unsure_past;
+	p->is_after_fitting = false;
 	for (uint32_t i = 0; i < p->stay->count; i++) {
 		m[i].leaves_with = NO_MENTION;
 		m[i].may_be_duplicate = false;
@@ -422,7 +439,8 @@ static bool is_at_stake(const struct pass *p, uint32_t at)
 	if (g->traits.has_old_data)
 		return true;
 	return !disk_group_has_number(g) && !is_bare_wipe(p, at)
-	       && (has_good_news(g) || p->stay->is_continued);
+	       && (has_good_news(g) || p->stay->is_continued
+		   || p->disk[disk_group_of(p->disk, at)].cites_original);
 }
 
 /* Contests both rivals if one is at stake, and each unnamed wipe of a disk that has a rival. */
@@ -460,7 +478,7 @@ void match_disks(struct stay_mentions *stay)
 		p.has_early_spare |= m->fact && !mention_is_fitting(m) && p.group[i].same_as == i
 				     && p.group[i].traits.is_spare;
 	}
-	p.is_repeated = p.is_too_long;
+	p.is_repeated = p.is_too_long || stay->has_unsure_past;
 	run_pass(&p);
 	if (p.has_further_disk && !p.is_repeated) {
 		find_contested(&p);
@@ -471,6 +489,7 @@ void match_disks(struct stay_mentions *stay)
 		struct mention *m = &stay->at[i];
 		m->entry = disk_group_of(p.disk, i);
 		m->leaves_with = disk_group_of(p.disk, m->leaves_with);
+		m->is_by_elimination = p.disk[i].is_by_elimination && !p.disk[i].cites_original;
 		m->is_original = p.disk[i].traits.is_original;
 		m->traits.is_spare = p.group[i].traits.is_spare;
 	}

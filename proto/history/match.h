@@ -24,7 +24,8 @@ struct disk_traits {
 	uint32_t number; /* equal for equal serial numbers, or NO_NUMBER */
 	struct looks looks;
 	const struct life_input *removal;     /* NULL while the disk may be in the device */
-	const struct life_input *destruction; /* in any device or in none; may be in the future */
+	/* These events may be of any device or of none, and may follow the stay. Each may be NULL. */
+	const struct life_input *first_record, *last_use, *destruction;
 	bool is_original;                     /* The device had the disk at its first arrival. */
 	bool is_displaced;       /* A fitting of an earlier stay may have replaced the disk. */
 	bool is_in_other_device; /* Another device has a record with its number. */
@@ -41,11 +42,12 @@ struct mention {
 	uint32_t namesake; /* an earlier mention with the same number, or NO_MENTION */
 	uint32_t cited;    /* the earlier mention that this one cites, or NO_MENTION */
 
-	/* match_disks() sets these members. The two flags are set on the first mention of an
+	/* match_disks() sets these members. The flags are set on the first mention of an
 	 * entry. */
 	uint32_t entry;       /* NO_MENTION if the mention is about no disk in particular */
 	uint32_t leaves_with; /* an entry that counts as removed too (sentence 6), or NO_MENTION */
 	bool is_original;
+	bool is_by_elimination; /* It is the original only because it differs from the fitted disks. */
 	bool may_be_duplicate; /* The disk may be that of an earlier entry. */
 };
 
@@ -53,6 +55,7 @@ struct stay_mentions {
 	struct mention *at; /* The arrival comes first, then earlier entries, then the events. */
 	uint32_t count;
 	bool is_first_stay;
+	bool has_unsure_past; /* Some of the earlier entries may be one disk, or destroyed. */
 	bool is_continued; /* The records of a later stay may cite its entries. */
 	bool is_phone;     /* Its storage is built in, however events describe it. */
 };

@@ -40,6 +40,11 @@ uint32_t disk_group_of(const struct disk_group *all, uint32_t mention)
 	return mention;
 }
 
+static bool is_later(const struct life_input *a, const struct life_input *b)
+{
+	return a && (!b || order_compare(a, b) > 0);
+}
+
 uint32_t disk_groups_join(struct disk_group *all, uint32_t a, uint32_t b)
 {
 	const uint32_t first = a < b ? a : b;
@@ -50,8 +55,10 @@ uint32_t disk_groups_join(struct disk_group *all, uint32_t a, uint32_t b)
 		g->traits.destruction = later->traits.destruction;
 	if (later->first_removal < g->first_removal)
 		g->first_removal = later->first_removal;
-	if (later->last_use > g->last_use)
-		g->last_use = later->last_use;
+	if (is_later(later->traits.last_use, g->traits.last_use))
+		g->traits.last_use = later->traits.last_use;
+	if (!g->traits.first_record)
+		g->traits.first_record = later->traits.first_record;
 	looks_merge(&g->traits.looks, &later->traits.looks);
 	g->traits.is_in_other_device |= later->traits.is_in_other_device;
 	g->is_described = g->is_identified = true;
@@ -73,7 +80,6 @@ static struct disk_group make_group(const struct mention *m, uint32_t at)
 		.same_as = at,
 		.traits = m->traits,
 		.first_removal = is_removal ? at : NO_MENTION,
-		.last_use = is_removal || mention_states(m, FACT_DESTROYED) ? 0 : at,
 		.is_described = m->source != MENTION_ARRIVAL,
 		.is_identified = m->traits.number != NO_NUMBER,
 		.cites_original = medium && medium->original,
@@ -83,6 +89,10 @@ static struct disk_group make_group(const struct mention *m, uint32_t at)
 		.has_uncited_removal = is_removal && !medium_cites_entry(medium),
 	};
 	g.traits.is_spare |= g.is_fitted;
+	if (mention_states(m, FACT_DESTROYED) && !g.traits.destruction)
+		g.traits.destruction = m->input;
+	if (m->fact && !g.traits.last_use && fact_shows_disk_intact(m->fact))
+		g.traits.last_use = m->input;
 	return g;
 }
 

@@ -10,7 +10,6 @@ struct disk_group {
 	uint32_t same_as; /* an earlier mention of the group, or else the own index */
 	struct disk_traits traits;
 	uint32_t first_removal; /* a mention, or NO_MENTION */
-	uint32_t last_use;      /* the last mention that shows the disk intact and at hand, or 0 */
 	bool is_described;      /* false for an arrival that no record is about */
 	bool is_identified;     /* It has a number, or a citation joins its records. */
 	bool cites_original;
@@ -21,6 +20,7 @@ struct disk_group {
 
 	/* match.c sets these members. */
 	const struct life_input *last; /* the latest event about the disk so far */
+	bool is_by_elimination;        /* as in struct mention */
 	bool has_own_disk; /* The first pass has made it a disk, and so does the second. */
 	bool is_contested;             /* It may be the same as a disk that is counted apart. */
 };

@@ -393,7 +393,8 @@ static void set_state(struct item *i, enum data_state state, const struct life_l
 	if (by)
 		i->changed = by->input;
 	i->outdated = i->retry = NULL;
-	i->obsolete = i->unstated = false;
+	i->obsolete &= state == DATA_DESTROYED;
+	i->unstated = false;
 }
 
 void shelf_fail(struct shelf *s, uint32_t at, const struct life_line *line)

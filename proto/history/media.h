@@ -38,7 +38,8 @@
 struct census_entry {
 	const struct life_input *opened, *removal, *displaced_by;
 	unsigned position;
-	bool is_original, is_fitted, is_retired, may_be_duplicate, is_presumed_removed;
+	bool is_original, is_by_elimination, is_fitted, is_retired;
+	bool may_be_duplicate, is_presumed_removed;
 };
 
 struct item {
@@ -72,7 +73,7 @@ struct item {
 	bool obsolete;             /* it was destroyed before its device came back */
 	/* census.c keeps these members for all records with the item's number. */
 	uint32_t last_record, last_mention, last_life;
-	const struct life_input *destruction;
+	const struct life_input *first_record, *last_use, *destruction;
 	bool is_in_several_devices;
 };
 

@@ -84,7 +84,7 @@ bool parts_is_about_removed_disk(struct part_work *w, const struct life_line *li
 /* Applies what counts from a member that does not have the device: an unknown disk in its
  * inventory, and its work on a disk that it has removed earlier. */
 void parts_apply_from_stranger(struct part_work *w, uint32_t life, struct life_line *line);
-/* Sets life.disk, after the last line. */
+/* Sets life.disk and life.disk_missing, after the last line. */
 void parts_list_entries(struct part_work *w, uint32_t life);
 
 /* --- part_keeper.c --- */
@@ -115,6 +115,8 @@ void passage_note_fitted(struct part_work *w, uint32_t item, uint32_t life,
 			 const struct life_input *at);
 /* Records that the device may contain a disk that is not listed. */
 void passage_note_missing(struct part_work *w, uint32_t life);
+/* Returns true if any disk is recorded in the current passage of the device. */
+bool passage_has_disks(const struct part_work *w, uint32_t life);
 /* Records that the device has no medium. */
 void passage_note_none(struct part_work *w, uint32_t life, const struct life_input *at);
 /* Adds a medium to the passage that ended with the last departure of its device. */

@@ -105,6 +105,12 @@ static struct passage *current(const struct part_work *w, uint32_t life)
 	return at == NO_PASSAGE ? NULL : &w->passage[at];
 }
 
+bool passage_has_disks(const struct part_work *w, uint32_t life)
+{
+	const struct passage *p = current(w, life);
+	return p && p->disk_count > 0;
+}
+
 /* What a device loses after it has left does not change its passage. */
 static void update_known(struct part_work *w, uint32_t life)
 {

@@ -281,20 +281,19 @@ static const struct life_line *find_answer(const struct target *t, unsigned disk
 static void list_disks(const struct target *t, bool french, json_t *out)
 {
 	char word[DISK_WORD_SIZE];
-	for (unsigned i = 0; t->life && i < t->life->disk_count; i++) {
+	for (unsigned i = 0; t->life && i < disk_question_choices(t->life); i++) {
 		const struct disk_entry *d = &t->life->disk[i];
 		struct buffer label = { .max = FORM_LINE_MAX };
 		struct fields answer = { 0 };
 		if (!find_answer(t, i, &answer))
 			continue;
-		disk_write_name(t->life, d, french, &label);
+		disk_question_describe(t->life, t->line, d, word, &label);
 		if (d->serial)
 			write_format(&label, ", %s", safe(d->serial));
 		if (d->type && d->type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
 			write_format(&label, ", %s",
 				     word_label(&trac__medium_type__descriptor, d->type, french));
-		json_array_append_new(out, json_pack("[s, o]", disk_word(t->life, d, word),
-						     json_text(text_end(&label))));
+		json_array_append_new(out, json_pack("[s, o]", word, json_text(text_end(&label))));
 		buffer_clear(&label);
 		fields_clear(&answer);
 	}
@@ -305,7 +304,7 @@ static bool states_disk(const struct target *t, const struct field *change)
 	bool is_answer = !strcmp(change->name, "medium.original")
 			 || !strcmp(change->name, "medium.entry")
 			 || !strcmp(change->name, "medium.entry_position");
-	for (unsigned i = 0; !is_answer && t->life && i < t->life->disk_count; i++) {
+	for (unsigned i = 0; !is_answer && t->life && i < disk_question_choices(t->life); i++) {
 		struct fields answer = { 0 };
 		const bool is_own = find_answer(t, i, &answer) == t->line;
 		const char *value = is_own ? fields_value(&answer, change->name) : NULL;
@@ -315,7 +314,7 @@ static bool states_disk(const struct target *t, const struct field *change)
 	return is_answer;
 }
 
-/* A report does not tell which entry of the ledger its disk is, so a person may add that. */
+/* A report does not tell which entry of the census its disk is, so a person may add that. */
 static bool only_states_disk(const struct target *t, const struct fields *changes)
 {
 	const Trac__Event *e = t->line->input->event;
@@ -520,10 +519,12 @@ static int resolve_disk(struct target *t, struct fields *changes, struct fault *
 	char word[DISK_WORD_SIZE];
 	const char *typed = fields_value(changes, STATED_DISK);
 	const bool is_alone = changes->count == 1;
-	for (unsigned i = 0; t->life && i < t->life->disk_count; i++) {
+	for (unsigned i = 0; t->life && i < disk_question_choices(t->life); i++) {
 		const struct disk_entry *d = &t->life->disk[i];
-		if (!word_is(typed, disk_word(t->life, d, word))
-		    && !(d->serial && form_disk_same(typed, d->serial)))
+		struct buffer name = { .max = FORM_LINE_MAX };
+		disk_question_describe(t->life, t->line, d, word, &name);
+		buffer_clear(&name);
+		if (!word_is(typed, word) && !(d->serial && form_disk_same(typed, d->serial)))
 			continue;
 		const struct life_line *edited = find_answer(t, i, changes);
 		if (!edited)

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/output/lang.h"
 #include "proto/event/fact.h"
 #include "proto/event/reflect.h"
 
@@ -104,6 +105,11 @@ bool disk_question_concerns(const struct parts *all, unsigned other, unsigned li
 
 /* --- the answers --- */
 
+unsigned disk_question_choices(const struct life *l)
+{
+	return l->disk_count + l->moved_on_count;
+}
+
 static bool has_unique_type(const struct life *l, const struct disk_entry *d)
 {
 	for (const struct disk_entry *other = l->disk; other < l->disk + l->disk_count; other++) {
@@ -160,11 +166,57 @@ static bool cite_disk(const struct life *l, const struct life_line *line,
 	return true;
 }
 
+/* Returns true if the entry exists only because the event, a removal, names no recorded disk. */
+static bool is_other_disk(const struct life_line *line, const struct disk_entry *d)
+{
+	return d->opened == line->input && d->may_be_duplicate
+	       && line->input->event->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED;
+}
+
+static const struct life_line *state_other_disk(const struct life_line *removal, struct fields *out)
+{
+	const Trac__Event *e = removal->input->event;
+	char wwn[TEXT_MAX + 1];
+	if (medium_wwn(event_medium(e)) || e->id.len != EVENT_ID_SIZE)
+		return NULL;
+	wwn_write_placeholder(WWN_OTHER_DISK, get_u64(e->id.data + EVENT_ID_SIZE - 8), wwn);
+	add_change(out, "medium.wwn", wwn);
+	return removal;
+}
+
+void disk_question_describe(const struct life *l, const struct life_line *line,
+			    const struct disk_entry *d, char word[DISK_WORD_SIZE],
+			    struct buffer *name)
+{
+	const struct disk_entry *end = l->disk + l->disk_count;
+	if (d >= end) {
+		snprintf(word, DISK_WORD_SIZE, "moved-%td", d - end + 1);
+		write_format(name, "%s", _("a disk that is now in another device"));
+		return;
+	}
+	if (is_other_disk(line, d)) {
+		snprintf(word, DISK_WORD_SIZE, "another");
+		write_format(name, "%s", _("another disk"));
+		return;
+	}
+	/* If the removal was of this disk, the disk has the name that the removed one has now. */
+	for (const struct disk_entry *removed = l->disk; removed < end; removed++) {
+		if (is_other_disk(line, removed) && removed->is_original && d->is_presumed_removed)
+			d = removed;
+	}
+	disk_word(l, d, word);
+	disk_write_name(l, d, lang_is_french(), name);
+}
+
 const struct life_line *disk_question_answer(const struct life *l, const struct life_line *line,
 					     const struct disk_entry *d, struct fields *out)
 {
 	const Trac__Medium *m = event_medium(line->input->event);
 	const bool is_removal = line->input->event->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED;
+	if (is_other_disk(line, d))
+		return state_other_disk(line, out);
+	if (is_removal && d->is_fitted && !can_cite(line->input, d->opened))
+		return NULL;
 	if (d->serial && (d->is_wwn ? medium_wwn(m) != NULL : has_serial(m)))
 		return NULL;
 	if (d->serial) {

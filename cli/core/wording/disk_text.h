@@ -1,4 +1,4 @@
-/* Names the entries of a device's ledger of disks, for people and in commands. */
+/* Names the entries of a device's census of disks, for people and in commands. */
 #ifndef TRAC_WORDING_DISK_TEXT_H
 #define TRAC_WORDING_DISK_TEXT_H
 
