@@ -223,8 +223,8 @@ static unsigned add_edits(const struct world_step *log, const struct life *l, st
 			  unsigned count)
 {
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		for (unsigned i = 0;
-		     i < l->disk_count + l->moved_on_count && disk_question_is_open(l, line); i++) {
+		for (unsigned i = 0; i < disk_question_choices(l) && disk_question_is_open(l, line);
+		     i++) {
 			struct fields changes = { 0 };
 			const struct life_line *edited = disk_question_answer(l, line, &l->disk[i],
 									      &changes);
