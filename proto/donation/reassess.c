@@ -27,7 +27,7 @@ enum lost_erasure reassess_cycle(const struct history *h, unsigned life, unsigne
 		is_unsure |= line->cycle == cycle && line->notes & NOTE_AMBIGUOUS;
 	}
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		is_unsure |= d->may_be_duplicate;
+		is_unsure |= d->may_be_duplicate || (d->data == DATA_UNKNOWN && l->disk_count > 1);
 		has_moved_disk |= d->is_fitted || d->place != DISK_INSIDE;
 	}
 	const bool may_hold_data = cycle + 1 == l->cycle_count && !data_is_gone(l->data);

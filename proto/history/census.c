@@ -72,8 +72,8 @@ void census_link(struct census *l, struct shelf *s)
 			continue;
 		struct item *i = &s->item[r->number];
 		if (r->life != IN_STOCK) {
-			i->is_in_several_devices |= i->last_life != IN_STOCK
-						    && i->last_life != r->life;
+			if (!i->first_move && i->last_life != IN_STOCK && i->last_life != r->life)
+				i->first_move = r->line->input;
 			i->last_life = r->life;
 		}
 		r->previous_of_number = i->last_record;
@@ -130,8 +130,6 @@ static void add_earlier_entries(struct account *a, struct shelf *s, uint32_t fir
 			.is_original = i->entry.is_original,
 			.is_retired = i->entry.is_retired || i->obsolete,
 			.is_displaced = i->entry.displaced_by != NULL,
-			.is_in_other_device = i->number != NO_ITEM
-					      && s->item[i->number].is_in_several_devices,
 			.has_old_data = !i->outdated && data_is_left(i->state)
 					&& i->entry.is_original,
 			.is_spare = i->entry.is_fitted,
@@ -207,7 +205,6 @@ static void add_record(struct census *l, struct shelf *s, struct record *r)
 		m.traits.first_record = i->first_record;
 		m.traits.last_use = i->last_use;
 		m.traits.destruction = i->destruction;
-		m.traits.is_in_other_device = i->is_in_several_devices;
 		m.traits.is_spare = (cites && cited == NO_MENTION)
 				    || came_from_other_device(l, &s->rack[r->life], r);
 	}
@@ -238,6 +235,32 @@ static bool is_stay_over(const struct life_line *from, const struct life_line *t
 	return false;
 }
 
+/* Returns the first hand-over from that line on, or NULL. */
+static const struct life_input *find_hand_over(const struct life *l, const struct life_line *line)
+{
+	for (; line < l->line + l->line_count; line++) {
+		if (line->input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+		    && line_counts(line))
+			return line->input;
+	}
+	return NULL;
+}
+
+/* Marks the disks that another device has had before this one left. What becomes of a disk later
+ * must not change how the device left. */
+static void mark_shared_disks(struct stay_mentions *stay, const struct shelf *s,
+			      const struct record *first)
+{
+	const struct life_input *left = find_hand_over(&s->lives->life[first->life], first->line);
+	for (struct mention *m = stay->at; m < stay->at + stay->count; m++) {
+		const struct life_input *move = m->traits.number == NO_NUMBER
+							? NULL
+							: s->item[m->traits.number].first_move;
+		m->traits.is_in_other_device = move && (m->fact || m->traits.has_old_data)
+					       && (!left || order_compare(move, left) < 0);
+	}
+}
+
 static void read_stay(struct census *l, struct shelf *s, uint32_t first)
 {
 	const uint32_t life = l->record[first].life;
@@ -266,6 +289,7 @@ static void read_stay(struct census *l, struct shelf *s, uint32_t first)
 		last = at;
 		a->end = at + 1;
 	}
+	mark_shared_disks(&a->stay, s, &l->record[first]);
 	if (a->stay.count > 0)
 		match_disks(&a->stay);
 	/* If a record shows that two earlier entries are one disk, it names the unnamed one. */

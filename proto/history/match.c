@@ -233,9 +233,12 @@ static uint32_t add_further_disk(struct pass *p, uint32_t at, bool may_be_duplic
 	struct mention *m = &p->stay->at[at];
 	p->has_further_disk = p->group[at].has_own_disk = true;
 	m->may_be_duplicate = may_be_duplicate;
-	p->disk[at].traits.is_original = p->stay->is_first_stay && !mention_is_other_disk(m)
-					 && (p->disk[at].cites_original || !may_be_fitted(p, at))
-					 && !(may_be_duplicate && may_follow_move(p, at));
+	const bool came_with_it = p->disk[at].cites_original || !may_be_fitted(p, at);
+	/* Work that may be on a removed disk must not make "the original" ambiguous. */
+	const bool may_be_removed_disk = may_be_duplicate && may_follow_move(p, at)
+					 && !mention_states(m, FACT_TAKEN);
+	p->disk[at].traits.is_original = p->stay->is_first_stay && came_with_it
+					 && !may_be_removed_disk && !mention_is_other_disk(m);
 	return at;
 }
 

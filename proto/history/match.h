@@ -28,7 +28,7 @@ struct disk_traits {
 	const struct life_input *first_record, *last_use, *destruction;
 	bool is_original;                     /* The device had the disk at its first arrival. */
 	bool is_displaced;       /* A fitting of an earlier stay may have replaced the disk. */
-	bool is_in_other_device; /* Another device has a record with its number. */
+	bool is_in_other_device; /* Before this device leaves, another has its number. */
 	bool has_old_data;       /* It has not been wiped in its earlier stay. */
 	bool is_retired; /* It was removed and had no data before the device last came back. */
 	bool is_spare;   /* It was fitted, or other events show that it came later. */

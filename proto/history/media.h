@@ -74,7 +74,7 @@ struct item {
 	/* census.c keeps these members for all records with the item's number. */
 	uint32_t last_record, last_mention, last_life;
 	const struct life_input *first_record, *last_use, *destruction;
-	bool is_in_several_devices;
+	const struct life_input *first_move; /* its first record in a second device */
 };
 
 /* The media in one device. */

@@ -190,7 +190,7 @@ void disk_question_describe(const struct life *l, const struct life_line *line,
 {
 	const struct disk_entry *end = l->disk + l->disk_count;
 	if (d >= end) {
-		snprintf(word, DISK_WORD_SIZE, "moved-%td", d - end + 1);
+		snprintf(word, DISK_WORD_SIZE, "moved-%u", (unsigned)(d - end) + 1);
 		write_format(name, "%s", _("a disk that is now in another device"));
 		return;
 	}

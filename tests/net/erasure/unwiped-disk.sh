@@ -26,13 +26,12 @@ donor_data_is 5CG0000030 unknown
 record wiped 5CG0000030 14 disk=original
 donor_data_is 5CG0000030 erased
 
-say "a second removed disk still counts when the events are too many for the search"
+say "two removals without numbers are of two disks"
 arrive 5CG0000040
 record disk_removed 5CG0000040 11 destination=to_stock
 record disk_removed 5CG0000040 12 destination=to_stock
-for day in {13..28}; do
-	record wiped 5CG0000040 "$day" medium.original=yes
-done
+record wiped 5CG0000040 13 disk=original-1
+record wiped 5CG0000040 14 medium.original=yes
 donor_data_is 5CG0000040 to_erase
 record wiped 5CG0000040 29 disk=original-2
 donor_data_is 5CG0000040 erased

@@ -156,6 +156,11 @@ static const struct row disks_that_leave[] = {
 	  DATA_NO_MEDIUM, 0, true, false },
 	{ ARRIVES(ON("02")) REMOVES(" medium=:hdd", ON("04"))
 	  SHREDS(" medium.type=hdd medium.original=yes", ON("05")), DATA_DESTROYED, 0, true, true },
+	/* A wipe without a number goes to no disk that leaves, unless the device has left first. */
+	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) WIPES(" medium=:ssd", ON("04"))
+	  REMOVES(SSD, ON("05")) LEAVES(ON("10")), DATA_NO_MEDIUM, 0, true, false },
+	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) WIPES(" medium=:ssd", ON("04")) LEAVES(ON("10"))
+	  "-" WIPES(SSD OTHER, ON("20")), DATA_UNKNOWN, 0, true, true },
 	/* the disk is found in another device: nobody knows what took its place */
 	{ ARRIVES(ON("02")) LISTS(SSD, ON("03")) "-" WIPES(SSD OTHER, ON("04")) LEAVES(ON("10")),
 	  DATA_UNKNOWN, 1, false, false },
