@@ -31,7 +31,6 @@ static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 						 "this device, so your action was not recorded. "
 						 "Check the current state below, then try again."));
 	} else {
-		form_take_disk(a->device, answers);
 		if (is_tray && tray_sending(v, f) < 0)
 			return -1;
 		const int rc = said.action->id == ACTION_EDITED
@@ -91,7 +90,6 @@ static int do_preview(struct visit *v, struct selection *a, struct fields *answe
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	if (said.action->id == ACTION_EDITED)
 		return edit_answer_preview(v, a, answers, f);
-	form_take_disk(a->device, answers);
 	buffer_reset(&a->notes);
 	struct donor donor;
 	const int rc = said.action->is_gift && action_complete_donor(a, answers, &donor, f) < 0

@@ -289,11 +289,11 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 	if (a == all->alarm + all->alarm_count)
 		return;
 	if (a->kind == ALARM_REUSED)
-		ui_note(v, UI_RISK UI_LOUD, _("Contains a disk that was not wiped"),
+		ui_note(v, UI_RISK UI_LOUD, _("Contains a disk without a recorded wipe"),
 			_("The disk comes from another device. Wipe the disk, and record the "
 			  "wipe."));
 	else
-		ui_note(v, UI_RISK UI_LOUD, _("Left the workshop without proof of a wipe"),
+		ui_note(v, UI_RISK UI_LOUD, _("Left without a recorded wipe"),
 			a->after_sales ? _("This device was here for a repair. If it went back to "
 					   "its owner, the wrong type of event was recorded when "
 					   "it left. Undo that event, then choose \"Hand back\".")

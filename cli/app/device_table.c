@@ -97,7 +97,7 @@ static void read_step_away(const struct lookup *k, const struct life *l, const T
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
 	else if (has_alarm(&k->query.view, l, NULL))
-		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
+		set_step(r, UI_RISK UI_LOUD, "", _("Left without a recorded wipe"));
 	else if (l->state == STATE_ANNOUNCED)
 		set_step(r, UI_PLAIN, ICON("truck"),
 			 life_is_given_up(l) ? _("Will not come") : _("Expected"));
@@ -233,7 +233,7 @@ static void read_departure(const struct lookup *k, const struct life *l,
 	if (listed->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
 	else if (has_alarm(&k->query.view, l, line->input))
-		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
+		set_step(r, UI_RISK UI_LOUD, "", _("Left without a recorded wipe"));
 	else if (is_transfer && life_since(l) != line->input)
 		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
 			 dngettext("trac", "Sent to a workshop", "Sent to a workshop", 1));

@@ -20,8 +20,6 @@
 /* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
  * is compared with all later ones. */
 #define NAMES_MAX 200
-/* The answer "another one", a disk whose serial number is typed beside it. */
-#define OTHER "?"
 
 /* --- what is sent --- */
 
@@ -161,112 +159,17 @@ static void write_reasons(struct visit *v, const struct selection *a, const stru
 	html(v, "</div>\n");
 }
 
-/* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
- * disk that people believe to be empty. Nothing is chosen beforehand --- */
-
-static bool has_several(const struct form *s)
-{
-	return s->known.storage.disks > 1 && form_asks_disk(s, "medium.serial");
-}
-
-/* What only the disk that is meant can say. */
-static bool is_of_disk(const struct form *s, const char *field)
-{
-	return !strcmp(field, "medium.type") && has_several(s);
-}
-
-static void write_disk(struct visit *v, const char *serial, bool chosen)
-{
-	html(v, "<label><input type=\"radio\"%s name=\"" ANSWER "medium.serial\" value=\"%s\"> ",
-		chosen ? " checked" : "", foreign(serial));
-}
-
-static void write_disks(struct visit *v, const struct form *s, const char *value)
-{
-	const bool is_other = *value && !form_disk_named((struct form_known *)&s->known, value);
-	html(v, "<legend>%s</legend>\n<div class=\"chips disks\">\n", _("Which disk?"));
-	for (unsigned i = 0; i < s->known.storage.disks && i < FORM_DISKS_MAX; i++) {
-		struct buffer *text = text_new();
-		form_append_disk(&s->known.storage.disk[i], s->french, text);
-		write_disk(v, s->known.storage.disk[i].serial,
-			   !strcmp(value, s->known.storage.disk[i].serial));
-		html(v, "%s</label>\n", foreign(text_end(text)));
-	}
-	write_disk(v, OTHER, is_other);
-	html(v, "%s</label>\n<input name=\"" ANSWER "other\" autocomplete=\"off\" data-other "
-		"data-scan aria-label=\"%s\" value=\"%s\">\n</div>\n",
-		_("another disk, with this serial number:"), _("Serial number of its disk"),
-		foreign(is_other ? value : ""));
-}
-
-void form_take_disk(const struct form *s, struct fields *answers)
-{
-	const char *answer = fields_value(answers, "medium.serial"),
-		   *other = fields_value(answers, "other");
-	char serial[FORM_LINE_MAX + 1];
-	struct fault ignored;                  /* then it is missing, which the form says */
-	if (!answer || s->known.storage.disks < 2)
-		return;
-	snprintf(serial, sizeof serial, "%s", strcmp(answer, OTHER) ? answer : other ? other : "");
-	const struct form_disk *d = form_disk_named((struct form_known *)&s->known, serial);
-	fields_drop(answers, "medium.serial");
-	if (*serial)
-		fields_add(answers, "medium.serial", d ? d->serial : serial, &ignored);
-	if (d && d->type)                      /* which is proposed then */
-		fields_drop(answers, "medium.type");
-}
-
-/* The questions of "Change the disk" about the disk that is taken out. */
-static void write_old_disk(struct visit *v, const struct act_form *f)
-{
-	const struct form_known *known = &f->s->known;
-	const struct form_disk *d = action_find_old_disk(known, 0);
-	const char *chosen = fields_value(f->answers, ANSWER_OLD_DISK);
-	const char *where = fields_value(f->answers, ANSWER_OLD_DESTINATION);
-	struct form_question q = { .step = { .field = ANSWER_OLD_DESTINATION,
-					     .ask = N_("Where did the old disk go?") } };
-	if (f->act->count == 1 && action_find_old_disk(known, 1)) {
-		html(v,
-		     "<fieldset class=\"question\" data-needed><legend>%s</legend>\n"
-		     "<div class=\"chips\">\n",
-		     _("Which disk did you take out?"));
-		for (unsigned i = 0; (d = action_find_old_disk(known, i)); i++) {
-			struct buffer *text = text_new();
-			form_append_disk(d, f->s->french, text);
-			write_chip(v, ANSWER_OLD_DISK, foreign(d->serial), foreign(text_end(text)),
-				   false, chosen && !strcmp(chosen, d->serial));
-		}
-		html(v, "</div></fieldset>\n");
-	} else if (f->act->count == 1) {
-		if (!chosen)
-			chosen = d && !d->is_unnamed ? d->serial : "";
-		html(v,
-		     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER
-		     ANSWER_OLD_DISK "\" autocomplete=\"off\" data-scan value=\"%s\">"
-		     "</label></div>\n",
-		     _("Serial number of the old disk, if you have it"), foreign(chosen));
-	}
-	snprintf(q.value, sizeof q.value, "%s", where ? where : "");
-	html(v, "<fieldset class=\"question\" data-needed>");
-	write_choices(v, f->s, &q,
-		      form_field(kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED), q.step.field));
-	html(v, "</fieldset>\n");
-}
-
 /* --- questions --- */
 
 /* After which answers it is asked: "mode=solidarity_sale mode=market_sale". same: so many rows ask
  * for the same field, after different answers. */
-static void write_when(struct visit *v, const struct form *s, const struct form_question *q,
+static void write_when(struct visit *v, const struct act_form *f, const struct form_question *q,
 		       unsigned same)
 {
-	bool are_known = true;
-	for (unsigned i = 0; i < s->known.storage.disks && i < FORM_DISKS_MAX; i++)
-		are_known &= s->known.storage.disk[i].type != 0;
-	if (is_of_disk(s, q->step.field)) {    /* the type of a disk that is not known with it */
-		html(v, are_known ? " data-when=\"medium.serial=" OTHER "\"" : "");
-		return;
-	}
+	/* The spare part in a repair of the storage is the disk that went in. */
+	if (!strcmp(q->step.field, "part") && f->kind->id == ACTION_REPAIRED
+	    && form_asks_old_disk(f))
+		html(v, " data-unless=\"operation=storage\"");
 	if (!strcmp(q->step.field, "donor"))   /* the whole network would read the name */
 		html(v, " data-unless=\"donor_type=individual\"");
 	if (!strcmp(q->step.field, "recipient_type"))  /* that answer says it */
@@ -287,17 +190,15 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 {
 	const char *field = q->step.field;
 	const ProtobufCFieldDescriptor *d = q->step.of ? form_field(f->s->kind, field) : NULL;
-	const bool is_disk = !strcmp(field, "medium.serial") && has_several(f->s), is_test = !strcmp(field, "failed");
-	const bool has_choices = is_disk || is_test || !strcmp(field, "warranty_months")
+	const bool is_test = !strcmp(field, "failed");
+	const bool has_choices = is_test || !strcmp(field, "warranty_months")
 				 || !strcmp(field, "sent_back") || !strcmp(field, FIELD_ENCRYPTED)
 				 || (d && d->type == PROTOBUF_C_TYPE_ENUM);
 	html(v, "<%s class=\"question\"%s", has_choices ? "fieldset" : "div",
 		is_needed(f->s, q) ? " data-needed" : "");
-	write_when(v, f->s, q, same);
+	write_when(v, f, q, same);
 	html(v, ">");
-	if (is_disk) {
-		write_disks(v, f->s, q->value);
-	} else if (d && d->descriptor == &trac__return_reason__descriptor) {
+	if (d && d->descriptor == &trac__return_reason__descriptor) {
 		write_reasons(v, f->act, q);
 	} else if (has_choices) {
 		write_choices(v, f->s, q, is_test ? NULL : d);
@@ -320,7 +221,7 @@ static bool is_said(const struct act_form *f, const char *field)
 {
 	return (f->kind->field && !strcmp(field, f->kind->field)) || !strcmp(field, "date")
 	       || !strcmp(field, "need") || (f->act->count > 1 && form_is_single(field))
-	       || action_is_announced(f->act, field);
+	       || action_is_announced(f->act, field) || form_is_disk_field(f, field);
 }
 
 /* What is the same for most devices stands back, with its answer. */
@@ -328,7 +229,7 @@ static bool is_aside(const struct act_form *f, const struct form_question *opene
 {
 	const char *field = opened->step.field;
 	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.place.donor_type;
-	return !f->s->changes_disk && !is_needed(f->s, opened) && !is_of_disk(f->s, field)
+	return !f->s->changes_disk && !is_needed(f->s, opened)
 	       && (!action_describes_field(field) || !strcmp(field, "lot")
 		   || !strcmp(field, "sensitivity") || is_announced);
 }
@@ -339,11 +240,14 @@ static void write_some(struct visit *v, const struct act_form *f,
 {
 	struct form_question q[FORM_QUESTIONS_MAX];
 	const unsigned count = form_questions(f->s, f->answers, q);
+	const char *disk_field = form_may_fit_disk(f->s->kind) ? ANSWER_OLD_DISK : "medium.serial";
 	for (unsigned i = 0, same; i < count; i += same) {
 		const char *field = q[i].step.field;
 		same = 1;
 		while (i + same < count && !strcmp(field, q[i + same].step.field))
 			same++;
+		if (!aside && !strcmp(field, disk_field))
+			form_write_disks(v, f);
 		if (!is_said(f, field) && is_aside(f, &opened[i]) == aside)
 			write_question(v, f, &q[i], same);
 	}
@@ -564,8 +468,6 @@ static void write_form(struct visit *v, const struct act_form *f)
 		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
 	form_write_request(v, f);
 	write_person(v, f);
-	if (f->kind->id == ACTION_DISK_CHANGED)
-		write_old_disk(v, f);
 	write_some(v, f, opened, false);
 	if (!*f->s->commune)
 		html(v, "<div class=\"question\" data-needed><label><span>%s</span><input name=\""

@@ -26,6 +26,15 @@ struct act_form {
 void form_write(struct visit *v, const struct act_form *f);
 /* The questions that no event has a field for: date, shelf, due date (form_details.c). */
 void form_write_details(struct visit *v, const struct act_form *f);
+/* The questions about the disks of each device, and about their number (form_disks.c). */
+void form_write_disks(struct visit *v, const struct act_form *f);
+void form_write_disk_count(struct visit *v, const struct act_form *f);
+/* Writes the options of a list with the numbers of disks. */
+void form_write_disk_counts(struct visit *v, const char *chosen);
+/* Returns true if form_write_disks() asks for this field. */
+bool form_is_disk_field(const struct act_form *f, const char *field);
+/* Returns true if at least one device must state which disk came out. */
+bool form_asks_old_disk(const struct act_form *f);
 /* The choice of a request, and what a request says about a household (form_request.c). */
 void form_write_request(struct visit *v, const struct act_form *f);
 void form_write_household(struct visit *v, const struct fields *answers, const char *commune_name);
@@ -43,8 +52,6 @@ void form_answer_preview_with(struct visit *v, const char *sentence, const char 
 /* The answers that were sent, by the names of their fields, in place of those in out; what a tray
  * remembers under TRAY_SENT stays. */
 int form_answers(const struct visit *v, struct fields *out, struct fault *f);
-/* Puts the serial of the disk that was chosen into the answers. */
-void form_take_disk(const struct form *s, struct fields *answers);
 /* For whom devices are looked up. */
 struct action_context act_by(const struct visit *v);
 /* Begins what is sent to /act: the act, its id, and each device by name, with what it was when it

@@ -5,12 +5,13 @@
 	const parts = () => [...document.querySelectorAll(".act .question")]
 	const text = label => label ? label.textContent.trim() : ""
 
-	// Whether one of "field field=word" is answered so.
+	// Whether one of "field field=word" is answered so. A hidden question has no answer.
 	function isAnswered(form, list) {
-		const now = new FormData(form)
 		return list.split(" ").some(one => {
-			const [name, word] = one.split("="), all = now.getAll(`a.${name}`)
-			return word ? all.includes(word) : all.some(value => value)
+			const [name, word] = one.split("=")
+			return [...form.querySelectorAll(`[name="a.${name}"]`)].some(input =>
+				(word ? input.value === decodeURIComponent(word) : input.value) &&
+				!input.matches(":is([type=radio], [type=checkbox]):not(:checked), .question[hidden] *"))
 		})
 	}
 
@@ -103,8 +104,6 @@
 			takeName(event.target)
 		if (event.target.name === "a.request")
 			takeRequest(event.target)
-		if (event.target.matches("[data-other]"))
-			event.target.previousElementSibling.control.checked = Boolean(event.target.value)
 		refresh(form)
 		if (form.elements.tray)
 			return

@@ -95,5 +95,7 @@ void form_write_details(struct visit *v, const struct act_form *f)
 			    "type=\"date\"", answer(f, ANSWER_DUE, ""), false);
 	else if (k->hands_over)
 		write_warranty(v, f);
+	else if (k->id == ACTION_RECEIVED)
+		form_write_disk_count(v, f);
 	html(v, "</div>\n");
 }

@@ -61,7 +61,7 @@ static bool may_have_effects(const struct edit *e)
 {
 	return e->changed[EDIT_IMEI] || e->changed[EDIT_SERIAL] || e->changed[EDIT_BRAND]
 	       || e->changed[EDIT_TYPE] || e->changed[EDIT_DONOR] || e->changed[EDIT_DONOR_TYPE]
-	       || e->changed[EDIT_SENSITIVITY];
+	       || e->changed[EDIT_SENSITIVITY] || e->changed[EDIT_DISKS];
 }
 
 static void open_edit(struct shown_edit *e, struct selection *a, const struct fields *answers,
@@ -117,6 +117,14 @@ void edit_write_words(struct visit *v, const ProtobufCEnumDescriptor *words, con
 		     word_label(words, value, v->page.french));
 }
 
+static void write_disk_counts(struct visit *v, const char *present, const char *chosen)
+{
+	/* An inventory may list more disks than a person can choose. */
+	if (!*present || strtol(present, NULL, 10) > DISK_COUNT_MAX)
+		html(v, "<option value=\"%s\">%s</option>\n", present, *present ? present : "–");
+	form_write_disk_counts(v, chosen);
+}
+
 static void write_field(struct visit *v, const struct shown_edit *e, enum edit_field field)
 {
 	static const char *const attributes[EDIT_FIELDS] = {
@@ -129,7 +137,7 @@ static void write_field(struct visit *v, const struct shown_edit *e, enum edit_f
 	const char *present = present_text(v, e, field);
 	const char *answer = fields_value(&e->answers, edit_name(field));
 	const char *value = answer ? answer : present;
-	const bool is_choice = edit_words(field) != NULL;
+	const bool is_choice = edit_words(field) || field == EDIT_DISKS;
 	if (!e->is_tray)
 		form_hidden(v, ui_text(ANSWER FORMER "%s", edit_name(field)), present);
 	html(v, "<label%s>%s ", *value && strcmp(value, present) ? " class=\"changed\"" : "",
@@ -142,6 +150,8 @@ static void write_field(struct visit *v, const struct shown_edit *e, enum edit_f
 		html(v, ">\n");
 		if (field == EDIT_TYPE)
 			write_types(v, present, value);
+		else if (field == EDIT_DISKS)
+			write_disk_counts(v, present, value);
 		else
 			edit_write_words(v, edit_words(field), present, value);
 		html(v, "</select>");
@@ -152,6 +162,13 @@ static void write_field(struct visit *v, const struct shown_edit *e, enum edit_f
 	html(v, "</label>\n");
 }
 
+static void write_half(struct visit *v, const struct shown_edit *e, enum edit_field field)
+{
+	html(v, "<div class=\"even\">");
+	write_field(v, e, field);
+	html(v, "<div></div></div>\n");
+}
+
 static void write_description(struct visit *v, const struct shown_edit *e)
 {
 	for (enum edit_field field = EDIT_BRAND; field < EDIT_YEAR; field += 2) {
@@ -160,13 +177,11 @@ static void write_description(struct visit *v, const struct shown_edit *e)
 		write_field(v, e, field + 1);
 		html(v, "</div>\n");
 	}
-}
-
-static void write_half(struct visit *v, const struct shown_edit *e, enum edit_field field)
-{
-	html(v, "<div class=\"even\">");
-	write_field(v, e, field);
-	html(v, "<div></div></div>\n");
+	bool has_computer = false;
+	for (unsigned i = 0; i < e->edit.act->count; i++)
+		has_computer |= disk_count_applies(e->edit.act->device[i].known.status.type);
+	if (has_computer)
+		write_half(v, e, EDIT_DISKS);
 }
 
 static void write_terms(struct visit *v, const struct shown_edit *e)

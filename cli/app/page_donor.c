@@ -34,7 +34,8 @@ static const struct {
 	const char *status, *one, *many;
 } troubles[] = {
 	{ TROUBLE_LEFT | TROUBLE_UNKNOWN, UI_RISK UI_LOUD,
-	  ngettext("%u device departed without a wipe", "%u devices departed without a wipe") },
+	  ngettext("%u device left without a recorded wipe",
+		   "%u devices left without a recorded wipe") },
 	{ TROUBLE_FAILED, UI_RISK UI_LOUD, ngettext("%u failed wipe", "%u failed wipes") },
 	{ TROUBLE_DOUBT | TROUBLE_LEVEL, UI_RISK,
 	  ngettext("%u doubtful or insufficient wipe", "%u doubtful or insufficient wipes") },

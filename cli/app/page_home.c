@@ -146,7 +146,7 @@ static void write_inbox_failures(struct visit *v, const struct inbox *in)
 	ui_row_end(v);
 }
 
-/* Devices that left with data on them. Usually nobody had wiped them, or they never left. */
+/* Devices that left without a recorded wipe. Usually nobody had wiped them, or they never left. */
 static int write_alarms(struct visit *v, struct fault *f)
 {
 	struct query k;
@@ -164,7 +164,7 @@ static int write_alarms(struct visit *v, struct fault *f)
 			continue;
 		shown++;
 		brief_event(&b, a->at, text);
-		todo_begin(v, true, _("A device left the workshop with data on it"));
+		todo_begin(v, true, _("A device left without a recorded wipe"));
 		html(v, "%s%s%s (%s). %s", device_link(number, ""), _(": "),
 		     foreign(text_end(text)), device_event_day(a->at),
 		     _("Get the device back and wipe it, or inform its donor. If it was wiped "

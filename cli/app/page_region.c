@@ -245,7 +245,7 @@ static void write_figures(struct visit *v, const struct region *r)
 	html(v, " <strong>%s</strong> <small>", month_text(v, r, LAST, GIVEN));
 	html(v, _("%s in %s"), month_text(v, r, 0, GIVEN), html_month(&v->page, r->first, month));
 	html(v, "</small></li>\n<li><span class=\"%s\">%s</span> <strong>%s</strong> ",
-	     left ? UI_RISK : "", _("Devices that departed with data on a disk"),
+	     left ? UI_RISK : "", _("Devices that left without a recorded wipe"),
 				  exact_text(v, left));
 	write_concerned(v, leaking, leaks);
 	html(v, "<li><span class=\"%s\">%s</span> <strong>%u</strong> ", r->silent ? UI_WARN : "",
@@ -301,7 +301,10 @@ static void write_situation(struct visit *v, const struct workshop *w)
 {
 	const unsigned left = (unsigned)number_in(w->row, "left_with_data");
 	char text[120];
-	snprintf(text, sizeof text, dngettext("trac", "%u left with data", "%u left with data", left), left);
+	snprintf(text, sizeof text,
+		 dngettext("trac", "%u left without a recorded wipe",
+			   "%u left without a recorded wipe", left),
+		 left);
 	html(v, "<td>%s", left ? ui_badge(UI_RISK UI_LOUD, "", text) : "");
 	if (w->is_silent)
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Silent")));

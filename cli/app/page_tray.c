@@ -97,8 +97,7 @@ static enum advice_severity judge(struct load *l, unsigned device, struct buffer
 		: k && !form_kind_fits(s, action_kind(k)) ? _("this action does not apply "
 								     "to a loose disk (a disk "
 								     "outside any device)")
-		: k && s->known.storage.disks > 1 && k->group == GROUP_DISKS
-		? _("this device has several disks: choose one on the device's page") : NULL;
+		: NULL;
 	l->is_repeat |= is_repeat;
 	if (is_doubtful && *s->known.alike)
 		write_format(why, _("check this number: did you mean %s?"), s->known.alike);

@@ -316,7 +316,7 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 	result_begin(v, count, dngettext("trac", "device on the certificate",
 		"devices on the certificate", count));
 	html(v, "<p>");
-	html(v, _("%u of these devices had their data erased"), (unsigned)number_in(j, "erased"));
+	html(v, _("Recorded as erased: %u"), (unsigned)number_in(j, "erased"));
 	html(v, "<br>");
 	html(v, _("%u of these devices are reused, or ready for reuse"),
 	     (unsigned)number_in(j, "used"));

@@ -305,7 +305,8 @@ const struct verb verb_edit = {
 	.summary = N_("correct a device, or a field of one event"),
 	.manual = N_(
 		"The fields of a DEVICE are serial, imei, maker, model, device_type, cpu, memory, year,\n"
-		"donor, donor_type, lot, sensitivity, agreement, due, and those of its last hand-over.\n"
+		"donor, donor_type, lot, sensitivity, agreement, due, disks (how many it came with:\n"
+		"0, 1, 2 or unknown), and those of its last hand-over.\n"
 		"A new number takes the events with it, except those of lists and tools. If the old\n"
 		"one was right until the mainboard was replaced, add mainboard=yes.\n\n"
 		"A REFERENCE, which trac show --detail prints, names one event. Its fields are those\n"

@@ -41,13 +41,19 @@ static void print_actions_and_options(struct context *c)
 	fputs("```\n", c->out);
 }
 
+static const char disk_answers[] = N_(
+	"At a terminal, trac asks which disk came out. A script states it with old_disk=:\n"
+	"  old_disk=NUMBER      the disk with this serial number\n"
+	"  old_disk=original    a disk that trac show lists; also fitted, fitted-2...\n"
+	"  old_disk=another     a disk that is not recorded yet; or another:NUMBER\n"
+	"  old_disk=unknown     you do not know, so the disk counts as not wiped\n"
+	"  old_disk=none        no disk came out in this upgrade or repair\n"
+	"State where it went with destination=. For the disk that went in, give part=new\n"
+	"or part=used, and medium.serial=NUMBER, or disk= with a disk that trac show lists.\n\n");
+
 static void introduce_action(struct context *c, const char *word, const struct action *action)
 {
 	fprintf(c->out, _("usage: trac record %s DEVICE... [FIELD=VALUE...]\n\n"), word);
-	if (action->id == ACTION_DISK_CHANGED)
-		fputs(_("The removal of the old disk is recorded first. State where it went with "
-			"destination=,\nand add old_disk=NUMBER if you have its serial number.\n"),
-		      c->out);
 	if (action->field)
 		fprintf(c->out, _("\"%s\" records the event %s, with %s=%s.\n\n"),
 			activity_name(action->id), action_kind(action)->name, action->field,
@@ -63,6 +69,9 @@ int record_help(struct context *c, const char *topic, struct fault *f)
 	const struct action *action = kind_by_name(topic) ? NULL : action_typed(topic);
 	if (action && !c->json)
 		introduce_action(c, topic, action);
+	const struct kind *k = action ? action_kind(action) : kind_by_name(topic);
+	if (k && !c->json && (form_may_fit_disk(k) || k->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED))
+		fputs(_(disk_answers), c->out);
 	if (explain_kind(c, topic, f) < 0)
 		return -1;
 	if (!strcmp(topic, "all"))

@@ -9,35 +9,19 @@
 #include "cli/scan/talk_say.h"
 #include "cli/terminal/person.h"
 
-static bool is_disk(const char *field)
-{
-	return !strcmp(field, STATED_DISK) || !strcmp(field, ANSWER_OLD_DISK);
-}
-
 /* Finds the question, and sets the kind of the form to the one that has it. */
 static bool find_question(struct form *form, const char *field, struct form_step *out)
 {
-	if (!strcmp(field, ANSWER_OLD_DISK) || !strcmp(field, ANSWER_OLD_DESTINATION))
-		form->kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
 	if (!strcmp(field, "device_type"))
 		form->kind = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
-	form->asked = is_disk(field) ? "medium.serial" : field;
+	form->asked = field;
+	if (!strcmp(field, STATED_DISK))
+		form->asked = form_may_fit_disk(form->kind) ? "part" : "medium.serial";
 	for (unsigned i = 0; form_step_of(form->kind->name, i, out); i++) {
 		if (!strcmp(out->field, form->asked))
 			return true;
 	}
 	return false;
-}
-
-static void write_disks(const struct form *form, struct buffer *out)
-{
-	for (unsigned i = 0; i < form->known.storage.disks && i < FORM_DISKS_MAX; i++) {
-		write_format(out, "  %u. ", i + 1);
-		form_append_disk(&form->known.storage.disk[i], form->french, out);
-		write_format(out, "\n");
-	}
-	write_format(out, "%s",
-		     _("Which disk? Type its number in this list, or its serial number: "));
 }
 
 static void write_question(const struct form *form, const struct form_step *step, bool is_optional,
@@ -53,11 +37,26 @@ static void write_question(const struct form *form, const struct form_step *step
 			     step->ask[strlen(step->ask) - 1] == '?' ? " " : _(": "));
 }
 
+/* Tries the answer on a copy of the form, so that a wrong one is asked again. */
+static int read_disk(const struct form *form, const char *answer, char out[FORM_LINE_MAX + 1],
+		     struct fault *f)
+{
+	struct form tried = *form;
+	tried.event = (struct fields){ 0 };
+	const bool is_valid = form_read(form, form->asked, answer, out, f) == 0
+			      && fields_copy(&tried.event, &form->event, f) == 0
+			      && form_set(&tried, form->asked, out, f) == 0;
+	fields_clear(&tried.event);
+	return is_valid ? 0 : -1;
+}
+
 static int read_answer(const struct form *form, const char *answer, char out[FORM_LINE_MAX + 1],
 		       struct fault *f)
 {
 	if (!*answer || !text_is_clean(answer, strlen(answer)))
 		return fault_set(f, FAULT_INPUT, "an answer is needed here");
+	if (form_disk_ask(form, form->asked))
+		return read_disk(form, answer, out, f);
 	if (strcmp(form->asked, STATED_FAILED) != 0)
 		return form_read(form, form->asked, answer, out, f);
 	snprintf(out, FORM_LINE_MAX + 1, "0");
@@ -76,8 +75,8 @@ int record_ask(struct context *c, const struct form *device, const char *field, 
 	struct form_step step;
 	int rc = find_question(&form, field, &step);
 	while (rc > 0) {
-		if (is_disk(field))
-			write_disks(&form, &out);
+		if (form_needs_disk(&form, form.asked))
+			talk_ask_disk(&form, form_disk_ask(&form, form.asked), &out);
 		else
 			write_question(&form, &step, is_optional, &out);
 		scan_print(c->out, &out);
@@ -98,6 +97,7 @@ int record_ask(struct context *c, const struct form *device, const char *field, 
 	buffer_clear(&out);
 	if (rc <= 0)
 		return rc;
-	const bool is_number = !strcmp(field, STATED_DISK) && !form_disk_called(&form.known, value);
-	return statement_add(s, is_number ? form.asked : field, value, f) < 0 ? -1 : 1;
+	/* Of the two names, only medium.serial accepts the number of a disk that is not listed. */
+	const char *name = form_disk_ask(&form, field) == DISK_ASK_IN ? STATED_DISK : form.asked;
+	return statement_add(s, name, value, f) < 0 ? -1 : 1;
 }

@@ -40,8 +40,11 @@ static int ask_or_refuse(struct typed_action *t, unsigned device, struct fault *
 		*f = problems->at[i].why;
 		rc = home_blame_settings(t->context->home, f) ? -1 : 0;
 	}
-	if (rc == 0 && problems->missing == problems->count && may_ask(t))
-		rc = record_ask(t->context, form, problems->at->field, false, &t->statement, f);
+	if (rc == 0 && problems->missing == problems->count && may_ask(t)) {
+		const char *disk = action_find_disk_prompt(&t->plan, device);
+		rc = record_ask(t->context, form, disk ? disk : problems->at->field, false,
+				&t->statement, f);
+	}
 	if (rc == 0)
 		rc = record_refuse(t->context, t->arguments, &t->statement, form, problems, f);
 	if (rc < 0 && (t->selection.lot || t->selection.count > 1))
@@ -90,9 +93,10 @@ static int ask_details(struct typed_action *t, unsigned *asked, struct fault *f)
 {
 	const struct form *form = t->selection.device;
 	const unsigned gaps = typed_action_fne_gaps(t, 0);
+	const char *disk = action_find_disk_prompt(&t->plan, 0);
 	int rc = 0;
-	if (!form_names_disk(&form->event) && form_is_ambiguous(form, clock_now_ms()))
-		return record_ask(t->context, form, STATED_DISK, false, &t->statement, f);
+	if (disk)
+		return record_ask(t->context, form, disk, false, &t->statement, f);
 	/* Released versions asked nothing of a complete event, and a script may have a terminal. */
 	if (!*asked && fields_value(&form->event, "public"))
 		return 0;

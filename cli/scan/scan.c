@@ -239,8 +239,11 @@ static void take_back(struct scan *b)
 
 static int send_events(struct scan *b, struct activity_commit *act, unsigned *sent, struct fault *f)
 {
-	const struct unsent_events events = { .event = b->talk.pending,
-					      .count = b->talk.pending_count };
+	const struct fields both[] = { b->talk.form.removal, *b->talk.pending };
+	struct unsent_events events = { .event = b->talk.pending, .count = b->talk.pending_count };
+	if (both->count)
+		events = (struct unsent_events){ .event = both, .count = 2 };
+	b->batch.options.knows_old_disk = act != NULL;
 	/* At a terminal, the dialogue has shown the warnings that follow from the device's
 	 * status. */
 	b->batch.options.reports_warnings = true;
@@ -319,6 +322,9 @@ static void ask_about_first(struct scan *b)
 	*s = (struct talk){ .form = *b->all.device, .is_typed = true };
 	s->form.known.ident = s->form.known.workshops = (struct fields){ 0 };
 	s->form.given = s->form.event = (struct fields){ 0 };
+	/* No answer for all devices can name a disk of the first one. */
+	s->form.known.storage.disk = NULL;
+	s->form.known.storage.disks = 0;
 	fields_copy(&s->form.known.ident, &b->all.device->known.ident, &ignored);
 	fields_copy(&s->form.known.workshops, &b->all.device->known.workshops, &ignored);
 	talk_start(s);
@@ -371,12 +377,20 @@ static void begin_all(struct scan *b, const struct kind *k, const struct form_no
 	struct buffer why;
 	buffer_init(&why, FORM_LINE_MAX);
 	for (unsigned i = 0; i < b->all.count;) {
-		const struct form *s = &b->all.device[i];
+		struct form *s = &b->all.device[i];
 		buffer_reset(&why);
 		const struct action_advice advice = action_check(s, act->id);
-		if (form_kind_fits(s, k) && advice.severity != ADVICE_WARNING && ++i)
+		s->kind = k;
+		if (!form_kind_fits(s, k)) {
+			write_format(&why, "%s", _("is a disk"));
+		} else if (advice.severity == ADVICE_WARNING) {
+			write_format(&why, "%s", advice.reason);
+		} else if (form_needs_disk(s, ANSWER_DISK)) {
+			write_format(&why, "%s", _("scan it separately"));
+		} else {
+			i++;
 			continue;
-		write_format(&why, "%s", form_kind_fits(s, k) ? advice.reason : _("is a disk"));
+		}
 		write_format(&b->out, _("  skipped: %s, %s\n"), safe(s->typed), text_end(&why));
 		action_deselect(&b->all, i);
 	}
@@ -489,6 +503,9 @@ static bool is_mixed(struct scan *b, const char *line)
 		fields_add(&said, step.field, line, &ignored);
 	}
 	const char *disk = is_answer && !strcmp(step.field, "medium.serial") ? line : NULL;
+	/* The serial number may follow a position in the list. */
+	if (is_answer && form_needs_disk(&s->form, step.field))
+		disk = strrchr(line, ' ') ? strrchr(line, ' ') + 1 : line;
 	const bool mixed = action_has_foreign_number(b->c->home, &s->form, &said, disk,
 						     talk_tag_in(s, line), &b->out);
 	fields_clear(&said);

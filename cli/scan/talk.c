@@ -20,6 +20,7 @@
 void talk_start(struct talk *s)
 {
 	struct fault ignored;                  /* then it is asked for */
+	s->form.is_script = !s->is_typed;
 	form_start(&s->form);
 	if (*s->form.department)
 		fields_set(&s->last, "made_available.department", s->form.department, &ignored);
@@ -580,9 +581,10 @@ static void line_commune(struct talk *s, const char *line, struct buffer *out)
 
 void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *out)
 {
-	assert(count <= s->pending_count);
 	write_format(out, dngettext("trac", "recorded: %u event\n",
 				    "recorded: %u events\n", count), count);
+	count -= count && s->form.removal.count; /* It is sent first, and is not pending. */
+	assert(count <= s->pending_count);
 	if (s->is_typed && why)
 		s->want = WANT_RECORD;             /* a yes tries again */
 	else if (s->form.known.ident.count)
@@ -670,6 +672,8 @@ static bool is_answer(const struct talk *s, const char *line)
 	struct fault ignored;
 	if (s->want != WANT_FIELD || !form_step_of(s->form.kind->name, s->step, &step))
 		return s->want == WANT_OWNER && *s->form.owner != 'm';
+	if (form_disk_ask(&s->form, step.field))
+		return true;
 	for (size_t i = 0; i < sizeof free_text / sizeof *free_text; i++) {
 		if (!strcmp(step.field, free_text[i]))
 			return true;

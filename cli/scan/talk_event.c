@@ -62,7 +62,8 @@ static bool is_for_people(const struct form_step *step)
 {
 	return !strcmp(step->field, "lot") || !strcmp(step->field, "asset_tag")
 	       || !strcmp(step->field, "date") || !strcmp(step->field, FIELD_ENCRYPTED)
-	       || (!strcmp(step->field, "part") && !strcmp(step->of, "upgraded"));
+	       || (!strcmp(step->field, "part") && !strcmp(step->of, "upgraded"))
+	       || !strcmp(step->field, ANSWER_OLD_DISK);
 }
 
 static bool is_due(const struct talk *s, const struct form_step *step)
@@ -76,19 +77,19 @@ static bool is_due(const struct talk *s, const struct form_step *step)
 	if (!strcmp(step->field, "sensitivity")) /* sensitivity=personal_data gives it */
 		return false;
 	if (!strcmp(step->field, "part") && !strcmp(step->of, "repaired")) /* part=new gives it */
-		return false;
+		return is_open && form_takes_disk_out(&s->form);
 	if (!s->is_typed && !strcmp(step->field, "donor"))     /* also after "individual" */
 		return is_open;
-	if (!s->is_typed && !strcmp(step->field, "level"))
+	if (!s->is_typed && (!strcmp(step->field, "level") || !strcmp(step->field, "before_bytes")))
 		return is_open;
 	return (s->is_typed || !is_for_people(step)) && form_is_due(&s->form, step);
 }
 
 bool talk_needs_disk(const struct talk *s, const char *field)
 {
-	return s->is_typed ? (form_asks_disk(&s->form, field) && form_is_wipe(s->form.kind))
-			     || form_needs_disk(&s->form, field)
-	       : form_script_needs_disk(&s->form, field);
+	if (s->is_typed)
+		return form_needs_disk(&s->form, field);
+	return form_script_needs_disk(&s->form, field);
 }
 
 static void last_name(const struct talk *s, const char *field, char out[128])
@@ -117,14 +118,22 @@ const char *talk_last(const struct talk *s, const struct form_step *step)
 		? !s->form.known.is_loose && !fields_value(&s->form.event, "medium.serial")
 		: form_is_wipe(s->form.kind) && (!strcmp(step->field, "result")
 					    || !strcmp(step->field, "verification"));
-	return is_witnessed || form_is_single(step->field) ? NULL : talk_recall(s, name);
+	if (is_witnessed || form_is_single(step->field) || form_disk_ask(&s->form, step->field))
+		return NULL;
+	return talk_recall(s, name);
 }
 
 const char *talk_default(const struct talk *s, const struct form_step *step)
 {
 	const char *known = form_known_answer(&s->form, step), *last = talk_last(s, step);
+	const struct form_storage *storage = &s->form.known.storage;
 	if (known)
 		return known;
+	/* Without this default, a pipe would miss the next two questions. */
+	if (!s->is_typed && !strcmp(step->of, "identified") && !strcmp(step->field, "medium.serial")
+	    && storage->disks == 1 && !storage->disk->is_unnamed
+	    && storage->disk->place == DISK_INSIDE && storage->disk->data != DATA_DESTROYED)
+		return storage->disk->serial;
 	if ((s->is_typed && step->is_spoken) || is_wiped_type(s, step->field))
 		return NULL;
 	if (last && *last)
@@ -150,11 +159,11 @@ static int take_test(struct talk *s, const char *name, const char *line, bool sk
 /* Says how to answer, when Enter is no answer. */
 static int refuse_empty(const struct talk *s, const struct form_step *step, struct fault *f)
 {
-	const ProtobufCFieldDescriptor *d = form_field(s->form.kind, step->field);
+	const ProtobufCFieldDescriptor *d = form_answer_field(s->form.kind, step->field);
 	const char *last = talk_last(s, step);
 	struct buffer text;
 	if (talk_needs_disk(s, step->field))
-		return form_refuse_disk(&s->form, f);
+		return form_refuse_disk(&s->form, form_disk_ask(&s->form, step->field), f);
 	if (!last || !*last || !d || d->type != PROTOBUF_C_TYPE_ENUM)
 		return form_refuse_empty(&s->form, step, f);
 	buffer_init(&text, FORM_LINE_MAX);
@@ -197,11 +206,8 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	if (form_set(&s->form, step->field, value, f) < 0)
 		return -1;
 	/* the type of a known disk is asked only of programs, whose lines answer as ever */
-	const struct form_disk *d = s->is_typed && form_asks_disk(&s->form, step->field)
-		? form_disk_meant(&s->form) : NULL;
-	const char *type = d ? word_of(&trac__medium_type__descriptor, d->type, false) : NULL;
-	if (type && !fields_value(&s->form.event, "medium.type")
-	    && fields_add(&s->form.event, "medium.type", type, f) < 0)
+	if (s->is_typed && form_disk_ask(&s->form, step->field)
+	    && form_add_disk_type(&s->form, f) < 0)
 		return -1;
 	if (!strcmp(step->field, "donor_type") && last && strcmp(last, value) != 0)
 		talk_remember(s, "received.donor", "");         /* it is another one */
@@ -288,6 +294,7 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 void talk_drop_event(struct talk *s)
 {
 	fields_clear(&s->form.event);
+	fields_clear(&s->form.removal);
 	s->form.asked = NULL;
 	s->answers = s->step = 0;
 	s->repeats = false;

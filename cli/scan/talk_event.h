@@ -17,7 +17,7 @@ void talk_habit_drop(struct talk *s);
 
 /* --- answers --- */
 
-/* Whether a wipe must name its disk: one of several, or at a terminal also the only one. */
+/* Returns true if the field answers a question about disks that cannot be skipped. */
 bool talk_needs_disk(const struct talk *s, const char *field);
 /* The last answer to that question, which = repeats; "": it was left out; NULL: none. What a person
  * must have seen is not repeated: that a disk is wiped or destroyed. */

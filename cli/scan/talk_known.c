@@ -198,8 +198,8 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	char why[VERDICT_REASON_MAX] = "";
 	const struct kind *first = say_warnings(s, out);
 	if (is_shipment && may_have_data(k))
-		write_format(out, _("CAREFUL: %s.\n"), _("the device would leave with its data "
-							 "still on it"));
+		write_format(out, _("CAREFUL: %s.\n"), _("the device would leave without a "
+							 "recorded wipe"));
 	if (is_for_use)
 		form_append_broken(&s->form, out);
 	if (first && s->is_typed)

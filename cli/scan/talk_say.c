@@ -23,22 +23,13 @@ void talk_say_kinds(bool all, bool french, struct buffer *out)
 	write_format(out, "\n");
 }
 
-void talk_ask_disk(const struct talk *s, struct buffer *out)
+void talk_ask_disk(const struct form *form, enum disk_ask ask, struct buffer *out)
 {
-	const struct form_known *k = &s->form.known;
-	for (unsigned i = 0; i < k->storage.disks && i < FORM_DISKS_MAX; i++) {
-		write_format(out, k->storage.disks > 1 ? "  %u. " : "  ", i + 1);
-		form_append_disk(&k->storage.disk[i], s->form.french, out);
-		write_format(out, "\n");
-	}
-	if (k->storage.disks > 1)
-		write_format(out, "%s", _("Which disk? Type its number in this list, or its serial "
-					  "number: "));
-	else
-		write_format(out, "%s\n%s", _("Compare this serial number with the disk, or with the "
-			     "report of the wipe."),
-				_("Is it the same serial number? (Enter: yes; otherwise scan the "
-				  "correct one): "));
+	struct disk_choice choice;
+	for (unsigned i = 0; form_disk_choice(form, ask, i, &choice); i++)
+		write_format(out, "  %u. %s\n", i + 1, choice.label);
+	write_format(out, _("%s Type its number in this list, or its serial number: "),
+		     _(form_disk_question(ask)));
 }
 
 /* --- events --- */
@@ -94,7 +85,7 @@ static void prompt_kind(const struct talk *s, struct buffer *out)
 void talk_write_choices(const struct form *form, const struct form_step *step, struct buffer *out)
 {
 	const ProtobufCEnumDescriptor *functions = &trac__function__descriptor;
-	const ProtobufCFieldDescriptor *d = form_field(form->kind, step->field);
+	const ProtobufCFieldDescriptor *d = form_answer_field(form->kind, step->field);
 	const bool tests = !strcmp(step->field, "failed");
 	const bool is_word = d && d->type == PROTOBUF_C_TYPE_ENUM;
 	const bool asks_member = form_asks_member(form, step->field)
@@ -127,11 +118,15 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	struct buffer text;
 	if (!form_step_of(s->form.kind->name, s->step, &step))
 		return;
-	const ProtobufCFieldDescriptor *d = form_field(s->form.kind, step.field);
+	const ProtobufCFieldDescriptor *d = form_answer_field(s->form.kind, step.field);
 	const bool tests = !strcmp(step.field, "failed");
 	const bool is_word = d && d->type == PROTOBUF_C_TYPE_ENUM;
 	const char *by = tests ? NULL : talk_default(s, &step), *last = talk_last(s, &step);
 	const char *ask = _(step.ask);
+	if (form_needs_disk(&s->form, step.field)) {
+		talk_ask_disk(&s->form, form_disk_ask(&s->form, step.field), out);
+		return;
+	}
 	talk_write_choices(&s->form, &step, out);
 	buffer_init(&text, TEXT_MAX + 1);
 	/* "solidarity_sale" is "solidarity sale", "no" is "non" */
@@ -141,10 +136,7 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 		write_format(&text, "%s", by);
 	const bool is_free = (s->is_typed ? form_is_optional(&s->form, &step) : step.optional)
 		&& !(tests && s->form.known.status.broken);
-	if (form_asks_disk(&s->form, step.field)
-	    && (s->is_typed || s->form.known.storage.disks > 1)) {
-		talk_ask_disk(s, out);
-	} else if (!strcmp(step.field, "asset_tag")) {
+	if (!strcmp(step.field, "asset_tag")) {
 		say_question(ask, _("none"), out);
 	} else if (!strcmp(step.field, "date") && by) {
 		/* what was done here before it came, by the log, would be in doubt for ever */
@@ -219,6 +211,10 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	case WANT_RECORD:
 		if (s->pending_count == 1) {
 			write_format(out, "%s ", _("Record:"));
+			if (s->form.removal.count) {
+				form_append_event(&s->form.removal, s->form.french, out);
+				write_format(out, "%s", _("; "));
+			}
 			form_append_event(s->pending, s->form.french, out);
 		} else {
 			talk_say_pending(s, out);

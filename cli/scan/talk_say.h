@@ -11,8 +11,8 @@ void talk_prompt(const struct talk *s, struct buffer *out);
 void talk_say_help(const struct talk *s, struct buffer *out);
 
 void talk_say_kinds(bool all, bool french, struct buffer *out);
-/* Appends the known disks and the question which one is meant. */
-void talk_ask_disk(const struct talk *s, struct buffer *out);
+/* Appends a question about disks, with its choices. */
+void talk_ask_disk(const struct form *form, enum disk_ask ask, struct buffer *out);
 
 void talk_say_pending(const struct talk *s, struct buffer *out);
 

@@ -82,7 +82,7 @@ await press("Enter")
 await p.sees("Ouvrir le justificatif")
 await p.look("volunteer-certificate")
 const text = (await p.text()).replace(/\s+/g, " ")
-check(text.includes("2 appareils sur le justificatif 1 dont les données sont effacées"), `the certificate says: ${text}`)
+check(text.includes("2 appareils sur le justificatif Enregistrés comme effacés"), `the certificate says: ${text}`)
 
 await p.close()
 console.log("from the list of a donor to its certificate, without a mouse")

@@ -35,6 +35,14 @@ WORK = [
     ('stored rangé', {'shelf': 'B2'}, {'place': 'shop'}),
     ('disk_changed disque_changé', {'destination': 'back_to_donor', 'part': 'new'}, {}),
 ]
+# One of these follows the wipes. Each states which disk came out, or leaves that open.
+DISK_WORK = [
+    ('disk_changed', {'destination': 'to_stock', 'part': 'new'}, {}),
+    ('disk_changed', {'old_disk': 'another', 'destination': 'to_stock', 'part': 'used'}, {}),
+    ('upgraded', {'component': 'disk', 'old_disk': 'unknown', 'destination': 'to_stock',
+                  'part': 'new'}, {}),
+    ('repaired réparé', {'operation': 'storage', 'old_disk': 'none'}, {}),
+]
 READY = ('ready refurbished reconditionné', {'grade': 'a'}, {})
 LENT = ('lent loaned prêté', {'due': '2030-01-31'}, HOUSEHOLD)
 RETURNED = ('retourné return', {}, {'reason': 'loan_ended'})
@@ -44,14 +52,13 @@ DEPARTURES = [
     ('market_sale sold_dear', {}, {'price': '300', **HOUSEHOLD}),
     ('recycled recyclé', {}, {'recipient': 'ecologic', 'waste_code': '16 02 14'}),
 ]
-# These fields of a disk depend on the ids of a node's events.
-NODE_SPECIFIC = ('wwn', 'entry')
 
 
 def generate(seed):
     """Yields the words for each action, its stated fields, and its omitted details."""
     chance = random.Random(seed)
-    steps = [RECEIVED, *chance.sample(WORK, 4), WORK[0], WORK[3], READY]
+    steps = [RECEIVED, *chance.sample(WORK, 4), WORK[0], DISK_WORK[seed % len(DISK_WORK)], WORK[3],
+             READY]
     steps += [LENT, RETURNED] * (seed % 2) + [DEPARTURES[seed % len(DEPARTURES)]]
     for number, (words, fixed, details) in enumerate(steps):
         day = datetime.date(2026, 3, 2) + datetime.timedelta(number)
@@ -101,8 +108,10 @@ def observe_device(shop, serial):
     for event in device['events']:
         if event['kind'] == 'corrected' or 'corrected' in event['notes']:
             continue
-        for name in NODE_SPECIFIC:
-            event['body'].get('medium', {}).pop(name, None)
+        # A citation and the digits of a placeholder depend on the ids of a node's events.
+        disk = event['body'].get('medium', {})
+        disk.update({name: disk[name][:size] for name, size in (('wwn', 6), ('entry', 0))
+                     if name in disk})
         events.append(json.dumps([event['time'], event['kind'], event['body']], sort_keys=True))
     return [device['state'], device['data'], device['donor_data'], *sorted(events)]
 

@@ -224,9 +224,7 @@ int action_send(const struct selection *a, const struct placement *placed, struc
 
 /* --- changing a disk --- */
 
-/* Returns each disk that a change can take out, and NULL after the last. */
-const struct form_disk *action_find_old_disk(const struct form_known *device, unsigned index);
-/* Fails if the device is known to have no such disk. */
+/* Fails if the device is known to have no disk that a change could take out. */
 int action_check_old_disk(const struct form *device, struct fault *f);
 
 /* --- placements --- */

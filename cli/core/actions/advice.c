@@ -203,7 +203,7 @@ static bool is_offered(const struct form *s, const struct action *k)
 		return is_expected(known);
 	if (k->id == ACTION_UNLOCKED)
 		return known->status.locks;
-	if (k->id == ACTION_DISK_CHANGED && (known->is_phone || !action_find_old_disk(known, 0)))
+	if (k->id == ACTION_DISK_CHANGED && (known->is_phone || !known->storage.inside))
 		return false;
 	if (!is_possible_where_it_is(s, k) || (k->id == ACTION_RESET && !known->is_phone))
 		return false;
@@ -248,8 +248,7 @@ static enum advice_severity against_data(const struct form_known *k, unsigned ta
 {
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && status_holds_data(&k->status))
 		return object(why, ADVICE_NOTICE,
-			      _("the device would leave with its data still on "
-				"it"));
+			      _("the device would leave without a recorded wipe"));
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && k->status.erasure.is_below_level)
 		return object(why, ADVICE_NOTICE,
 			      _(erasure_method_advice(k->status.erasure.method)));
@@ -322,7 +321,7 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 					      : object(why, ADVICE_WARNING, _("is not expected"));
 	if (is_for_spare_disk(s, k))
 		return ADVICE_NONE;
-	if (k->id == ACTION_DISK_CHANGED && !s->known.is_new && !action_find_old_disk(&s->known, 0))
+	if (k->id == ACTION_DISK_CHANGED && !s->known.is_new && !s->known.storage.inside)
 		return object(why, ADVICE_WARNING, _("has no disk"));
 	if (k->id == ACTION_RESET && !s->known.is_phone)
 		return object(why, ADVICE_WARNING, _("is not a phone or a tablet"));

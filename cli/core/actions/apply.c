@@ -12,21 +12,26 @@ const char *action_find_disk_question(const struct action_plan *p, unsigned devi
 {
 	const struct form *form = &p->selection->device[device];
 	const struct device_plan *own = &p->device[device];
-	if (own->is_old_disk_ambiguous) {
-		form_refuse_disk(form, why);
-		return ANSWER_OLD_DISK;
-	}
 	if (own->removal.count && !fields_value(&own->removal, ANSWER_OLD_DESTINATION)) {
 		fault_set(why, FAULT_INPUT,
 			  "state where the old disk went: add destination= with to_stock, "
 			  "to_destruction, back_to_donor or to_device");
 		return ANSWER_OLD_DESTINATION;
 	}
+	/* Without a fitting, the device would count as having no disk. */
+	if (own->removal.count && form->kind->tag == TRAC__EVENT__BODY_REPAIRED
+	    && !fields_value(&form->event, "part")
+	    && !fields_value(&form->event, "installed.serial")) {
+		fault_set(why, FAULT_INPUT,
+			  "state which disk went in: add part=new or part=used. If none went in, "
+			  "record disk_removed instead");
+		return "part";
+	}
 	/* Released versions accepted a lot, which gets a warning instead. */
 	if (p->selection->lot || form_names_disk(&form->event)
 	    || !form_script_needs_disk(form, "medium.serial"))
 		return NULL;
-	form_refuse_disk(form, why);
+	form_refuse_disk(form, DISK_ASK_WHICH, why);
 	return STATED_DISK;
 }
 
@@ -133,9 +138,12 @@ int action_apply(const struct action_plan *p, const struct action_sink *sink, st
 	const bool was_atomic = b->options.is_atomic;
 	int rc = b->options.is_dry_run ? 0 : placement_store_planned(p, f);
 	b->options.is_atomic |= action_is_compound(p);
+	b->options.knows_old_disk = p->device->removal.count
+				    || fields_value(&p->statement->event, ANSWER_OLD_DISK);
 	if (rc == 0)
 		rc = send_events(p, sink, f);
 	b->options.is_atomic = was_atomic;
+	b->options.knows_old_disk = false;
 	if (b->options.is_dry_run)
 		return rc;
 	if (rc == 0 && b->result.acknowledged > before)

@@ -44,9 +44,15 @@ static void add_other_answers(const struct selection *a, const struct action_req
 {
 	static const char *const names[] = { ANSWER_RESERVED_FOR, ANSWER_REPLACES, ANSWER_WARRANTY,
 					     ANSWER_SHELF,        ANSWER_DAY,      ANSWER_DUE };
+	const char *disks = fields_value(q->answers, ANSWER_DISK_COUNT);
+	bool has_computer = false;
 	char today[TIME_TEXT];
 	struct fault ignored; /* The sentence is then shorter. */
 	action_today(a->device, today);
+	for (const struct form *s = a->device; s < a->device + a->count; s++)
+		has_computer |= disk_count_applies(selection_device_type(s, &s->event));
+	if (q->action->id == ACTION_RECEIVED && has_computer && disks && isdigit(*disks))
+		fields_add(out, ANSWER_DISK_COUNT, disks, &ignored);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		const char *value = fields_value(q->answers, names[i]);
 		if (value && *value && !strchr(value, '\t')
@@ -161,13 +167,15 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 	    && (!strcmp(field, "technique")
 		|| (!strcmp(field, "result") && !strcmp(value, "success"))))
 		return;
+	if (k->id == ACTION_DISK_CHANGED && !strcmp(field, "component"))
+		return;
 	if (k->id == ACTION_EDITED) {
 		edit_write_answer(field, value, french, out);
 	} else if (!strcmp(field, "weight_grams")) {
 		write_format(out, ", ");
 		form_append_value(d, value, french, out);
 		write_format(out, "%s", _(" in all"));
-	} else if (!strcmp(field, "part") && k->id == ACTION_REPAIRED) {
+	} else if (!strcmp(field, "part") && form_may_fit_disk(action_kind(k))) {
 		write_format(out, "%s",
 			     strcmp(value, "new") != 0 ? _(", with a used part")
 						       : _(", with a new part"));
@@ -180,6 +188,8 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 					     == TRAC__TRANSFER_NATURE__OWNERSHIP
 				     ? _(", as its property")
 				     : _(", in its custody"));
+	} else if (!strcmp(field, ANSWER_DISK_COUNT)) {
+		write_format(out, ", %s", edit_disks_label(value));
 	} else if (!strcmp(field, ANSWER_SHELF)) {
 		write_format(out, _(", shelf %s"), value);
 	} else if (!strcmp(field, ANSWER_RESERVED_FOR)) {

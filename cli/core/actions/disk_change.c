@@ -1,56 +1,72 @@
-/* The action "Change the disk", which records a removal and then a fitting. */
+/* The disk that comes out in a change, a fitting or a repair, whose removal is recorded first. */
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
-
-int action_copy_envelope(const struct fields *from, struct fields *to, struct fault *f)
-{
-	static const char *const shared[] = { ANSWER_DAY, "date",  "zone",  FIELD_ESTIMATED,
-					      "commune",  "maker", "scope", "operator" };
-	for (unsigned i = 0; i < from->count; i++) {
-		const struct field *one = &from->at[i];
-		bool is_shared = word_value(&trac__identifier_kind__descriptor, one->name) > 0;
-		for (size_t n = 0; n < sizeof shared / sizeof *shared; n++)
-			is_shared |= !strcmp(one->name, shared[n]);
-		if (is_shared && fields_add(to, one->name, one->value, f) < 0)
-			return -1;
-	}
-	return 0;
-}
-
-int action_split_disk_change(struct fields *answers, struct fields *removal, struct fault *f)
-{
-	static const char *const moved[][2] = {
-		{ ANSWER_OLD_DISK, "medium.serial" },
-		{ ANSWER_OLD_DESTINATION, "destination" },
-	};
-	if (action_copy_envelope(answers, removal, f) < 0)
-		return -1;
-	for (size_t i = 0; i < sizeof moved / sizeof *moved; i++) {
-		const char *value = fields_value(answers, moved[i][0]);
-		if (value && *value && fields_add(removal, moved[i][1], value, f) < 0)
-			return -1;
-		fields_drop(answers, moved[i][0]);
-	}
-	return 0;
-}
-
-const struct form_disk *action_find_old_disk(const struct form_known *device, unsigned index)
-{
-	const struct form_storage *storage = &device->storage;
-	for (unsigned i = 0; i < storage->disks && i < FORM_DISKS_MAX; i++) {
-		if (storage->disk[i].place != DISK_REMOVED && index-- == 0)
-			return &storage->disk[i];
-	}
-	const bool has_sole = *storage->sole.word && storage->sole.place != DISK_REMOVED;
-	return has_sole && index == 0 ? &storage->sole : NULL;
-}
+#include "proto/event/reflect.h"
 
 int action_check_old_disk(const struct form *device, struct fault *f)
 {
-	if (device->known.is_new || action_find_old_disk(&device->known, 0))
+	if (device->known.is_new || device->known.storage.inside)
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "%s has no disk to take out. Record the fitted disk as an upgrade",
 			 device->typed);
+}
+
+int disk_change_split(struct form *form, const struct action *action, struct fields *stated,
+		      struct fields *removal, struct fault *f)
+{
+	const char *old = fields_value(stated, ANSWER_OLD_DISK);
+	const char *destination = fields_value(stated, ANSWER_OLD_DESTINATION);
+	struct form_step step;
+	form->changes_disk = action->id == ACTION_DISK_CHANGED;
+	form->old_disk[0] = '\0';
+	if (!form_step_about(action_kind(action)->name, ANSWER_OLD_DISK, stated, &step))
+		return 0;
+	const bool is_none = old && !form->changes_disk
+			     && (word_is(old, DISK_NONE) || word_is(old, "aucun"));
+	const bool takes_out = form->changes_disk || (old && *old && !is_none);
+	if (old)
+		snprintf(form->old_disk, sizeof form->old_disk, "%s", is_none ? DISK_NONE : old);
+	if (takes_out
+	    && (form_copy_envelope(stated, removal, f) < 0
+		|| fields_say(removal, f, "medium.serial", old && *old ? old : NULL,
+			      ANSWER_OLD_DESTINATION,
+			      destination && *destination ? destination : NULL, NULL)
+			   < 0))
+		return -1;
+	fields_drop(stated, ANSWER_OLD_DISK);
+	if (takes_out)
+		fields_drop(stated, ANSWER_OLD_DESTINATION);
+	return takes_out;
+}
+
+/* Returns true if the statement has a field such as "removed" or "removed.serial". */
+static bool has_part(const struct fields *stated, const char *name)
+{
+	const size_t size = strlen(name);
+	for (const struct field *one = stated->at; one < stated->at + stated->count; one++) {
+		if (!strncmp(one->name, name, size) && strchr(".", one->name[size]))
+			return true;
+	}
+	return false;
+}
+
+const char *action_find_disk_prompt(const struct action_plan *p, unsigned device)
+{
+	const struct form *form = &p->selection->device[device];
+	const struct fields *stated = &p->statement->event;
+	const bool has_old_disk = fields_value(stated, ANSWER_OLD_DISK);
+	if (!form->is_open || statement_is_literal(p->statement, form))
+		return NULL;
+	if (form_needs_disk(form, ANSWER_OLD_DISK) && !has_old_disk && !has_part(stated, "removed"))
+		return ANSWER_OLD_DISK;
+	if (!form_needs_disk(form, ANSWER_DISK) || form_names_disk(stated)
+	    || fields_value(stated, ANSWER_DISK) || fields_value(stated, "medium"))
+		return NULL;
+	if (form_may_fit_disk(form->kind))
+		return fields_value(stated, "part") || has_part(stated, "installed") ? NULL
+										     : ANSWER_DISK;
+	return ANSWER_DISK;
 }

@@ -56,10 +56,10 @@ int plan_refuse_answers(struct selection *a, struct fault *f);
 
 /* --- disk_change.c --- */
 
-/* Copies the fields that all events of one action share: the device, the date and the place. */
-int action_copy_envelope(const struct fields *from, struct fields *to, struct fault *f);
-/* Moves the answers about the old disk to `removal`, and copies those that both events share. */
-int action_split_disk_change(struct fields *answers, struct fields *removal, struct fault *f);
+/* Moves the fields about the old disk from a statement to `removal`, and copies those that both
+ * events share. Returns 1 if a disk came out, 0 if not, or -1. */
+int disk_change_split(struct form *form, const struct action *action, struct fields *stated,
+		      struct fields *removal, struct fault *f);
 
 /* --- describe.c --- */
 

@@ -20,7 +20,10 @@ static bool answers_for(const struct selection *a, const struct form *s, const s
 	bool whole = fields_copy(out, all, &ignored) == 0;
 	if (k->field)
 		whole &= fields_set(out, k->field, k->word, &ignored) == 0;
-	const bool own[] = { s->known.status.type, s->known.storage.disks == 1,
+	const struct form_storage *storage = &s->known.storage;
+	const bool own[] = { s->known.status.type,
+			     storage->disks == 1 && !storage->disk->is_unnamed
+				     && form_is_wipe(action_kind(k)),
 			     selection_is_announced(s, "donor"),
 			     selection_is_announced(s, "donor_type") };
 	static const char *const field[] = { "device_type", "medium.type", "donor", "donor_type" };
@@ -68,6 +71,23 @@ int plan_refuse_answers(struct selection *a, struct fault *f)
 			 "invalid");
 }
 
+static bool has_foreign_number(struct selection *a, struct form *s, const struct fields *answers)
+{
+	static const char *const disk_field[] = { "medium.serial", ANSWER_OLD_DISK, "scanned" };
+	const char *home = a->context.home;
+	for (size_t i = 0; i < sizeof disk_field / sizeof *disk_field; i++) {
+		const char *disk = form_own_answer(s, answers, disk_field[i]);
+		const bool is_choice = form_disk_called(&s->known, disk)
+				       || form_is_disk_word(s, DISK_ASK_OUT, disk);
+		if (!is_choice
+		    && action_has_foreign_number(home, s, answers, disk, NULL, &a->notes))
+			return true;
+	}
+	return a->count == 1
+	       && action_has_foreign_number(home, s, answers, NULL,
+					    fields_value(answers, "asset_tag"), &a->notes);
+}
+
 static int fill_from_form(struct selection *a, struct form *s, const struct action_request *q,
 			  struct fault *f)
 {
@@ -82,16 +102,11 @@ static int fill_from_form(struct selection *a, struct form *s, const struct acti
 		return -1;
 	bool is_good = action_choose(a, s, q->action)
 		       && answers_for(a, s, q->action, q->answers, &answers);
-	const char *disk = fields_value(&answers, "medium.serial");
-	const char *tag = fields_value(&answers, "asset_tag");
 	snprintf(s->doubted, sizeof s->doubted, "%s", sure ? sure : "");
 	const char *lot = fields_value(&answers, "lot");
 	if (*s->known.place.lot && !(lot && *lot)) /* The default is the announced lot. */
 		is_good &= fields_set(&s->given, "lot", s->known.place.lot, f) == 0;
-	is_good = is_good
-		  && !(a->count == 1
-		       && action_has_foreign_number(a->context.home, s, &answers, disk, tag,
-						    &a->notes))
+	is_good = is_good && !has_foreign_number(a, s, &answers)
 		  && share_fill(s, &answers, &now, &a->errors) == 0
 		  && action_set_recipient(&s->event, fields_value(q->answers, ANSWER_PERSON));
 	fields_clear(&answers);
@@ -194,7 +209,7 @@ static int plan_further_event(const struct form *s, const char *kind, const stru
 {
 	if (!stated->count)
 		return 0;
-	if (fields_add(out, "kind", kind, f) < 0 || action_copy_envelope(&s->event, out, f) < 0)
+	if (fields_add(out, "kind", kind, f) < 0 || form_copy_envelope(&s->event, out, f) < 0)
 		return -1;
 	return fields_copy(out, stated, f);
 }
@@ -214,65 +229,65 @@ static int plan_description(const struct form *s, const struct fields *stated, s
 
 /* --- the plan --- */
 
-/* Makes s->event. `stated` has the fields of a statement, and is ignored for a form. */
-static int make_event(struct selection *a, struct form *s, const struct action_request *q,
-		      const struct fields *stated, struct fault *f)
+static int make_stated(struct selection *a, struct form *s, const struct action_request *q,
+		       const struct fields *stated, struct fault *f)
 {
-	if (!q->statement)
-		return fill_from_form(a, s, q, f);
 	if (q->action && !fields_value(stated, "need") && give_fields(s, q, f) < 0)
 		return -1;
 	return stated_fill(a, s, q, stated, f);
 }
 
-/* Plans the first event of a change of disks, and removes its fields from `answers`. */
+/* Plans the removal of the disk that came out, if any, and removes its fields from `stated`. */
 static int plan_removal(struct selection *a, struct form *s, const struct action_request *q,
-			struct fields *answers, struct device_plan *out, struct fault *f)
+			struct fields *stated, struct device_plan *out, struct fault *f)
 {
-	const struct form_disk *old = action_find_old_disk(&s->known, 0);
 	struct action_request removal = *q;
 	struct fields own = { 0 };
-	if (!q->statement && action_check_old_disk(s, f) < 0)
-		return -1;
-	removal.action = action_get(ACTION_DISK_REMOVED);
-	removal.answers = &own;
-	removal.id[8] ^= 1; /* See action_event_id(). */
-	s->changes_disk = true;
-	int rc = action_split_disk_change(answers, &own, f);
-	if (q->statement)
+	int rc = q->action ? disk_change_split(s, q->action, stated, &own, f) : 0;
+	if (rc > 0) {
+		removal.action = action_get(ACTION_DISK_REMOVED);
+		removal.answers = &own;
 		plan_event_id(out, PLANNED_REMOVAL, removal.id);
-	else if (rc == 0 && old && !action_find_old_disk(&s->known, 1) && !form_names_disk(&own))
-		rc = fields_add(&own, "medium.serial", old->serial, f);
-	if (rc == 0)
-		rc = make_event(a, s, &removal, &own, f);
-	out->is_old_disk_ambiguous = rc == 0 && q->statement && !selection_find_event(s, removal.id)
-				     && form_is_ambiguous(s, action_now().ms);
+		s->changes_disk = true;
+		rc = make_stated(a, s, &removal, &own, f);
+		s->changes_disk = q->action->id == ACTION_DISK_CHANGED;
+		if (rc == 0)
+			rc = fields_copy(&out->removal, &s->event, f);
+	}
 	fields_clear(&own);
-	return rc < 0 ? -1 : fields_copy(&out->removal, &s->event, f);
+	return rc;
 }
 
-static int plan_events(struct action_plan *p, unsigned device, struct action_request q,
-		       struct fault *f)
+static int plan_form(struct action_plan *p, unsigned device, struct action_request q,
+		     struct fault *f)
+{
+	struct form *s = &p->selection->device[device];
+	struct device_plan *own = &p->device[device];
+	q.answers = &p->answers[device];
+	if ((q.action->id == ACTION_DISK_CHANGED && action_check_old_disk(s, f) < 0)
+	    || fill_from_form(p->selection, s, &q, f) < 0
+	    || fields_copy(&own->removal, &s->removal, f) < 0)
+		return -1;
+	if (q.action->id != ACTION_RECEIVED)
+		return 0;
+	return disk_count_at_arrival(s, fields_value(q.answers, ANSWER_DISK_COUNT),
+				     &own->description, f);
+}
+
+static int plan_statement(struct action_plan *p, unsigned device, struct action_request q,
+			  struct fault *f)
 {
 	const struct statement *statement = q.statement;
 	struct form *s = &p->selection->device[device];
 	struct device_plan *own = &p->device[device];
 	struct fields stated = { 0 };
-	int rc = 0;
 	q.answers = &p->answers[device];
-	if (statement) {
-		memcpy(q.id, own->id, sizeof q.id);
-		rc = fields_copy(&stated, &statement->event, f);
-	}
-	if (rc == 0 && q.action && q.action->id == ACTION_DISK_CHANGED)
-		rc = plan_removal(p->selection, s, &q, statement ? &stated : &p->answers[device],
-				  own, f);
-	if (rc == 0)
-		rc = make_event(p->selection, s, &q, &stated, f);
+	memcpy(q.id, own->id, sizeof q.id);
+	const bool is_made = fields_copy(&stated, &statement->event, f) == 0
+			     && plan_removal(p->selection, s, &q, &stated, own, f) == 0
+			     && make_stated(p->selection, s, &q, &stated, f) == 0;
 	fields_clear(&stated);
-	if (rc < 0 || !statement)
-		return rc;
-	if (plan_description(s, &statement->description, &own->description, f) < 0
+	if (!is_made || plan_description(s, &statement->description, &own->description, f) < 0
 	    || plan_further_event(s, "graded", &statement->grade, &own->grade, f) < 0)
 		return -1;
 	return fields_value(&statement->event, "id") ? write_ids(p, device, f) : 0;
@@ -327,8 +342,12 @@ int action_plan(struct selection *a, const struct action_request *request, struc
 	for (unsigned i = 0; rc == 0 && i < a->count; i++)
 		rc = plan_private_data(p, i, &q, f);
 	private_close(db);
-	for (unsigned i = 0; rc == 0 && i < a->count; i++)
-		rc = plan_events(p, i, q, f);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
+		if (statement)
+			rc = plan_statement(p, i, q, f);
+		else
+			rc = plan_form(p, i, q, f);
+	}
 	return rc;
 }
 

@@ -30,7 +30,6 @@ enum planned_event {
 struct device_plan {
 	struct fields removal, description, grade; /* Each is empty if there is no such event. */
 	uint8_t id[EVENT_ID_SIZE];                 /* of the main event of a statement */
-	bool is_old_disk_ambiguous;
 };
 
 /* The arrays have one element for each selected device. */
@@ -78,6 +77,9 @@ int action_select_lot(struct selection *a, const struct statement *s, struct bat
  * receives the reason. */
 const char *action_find_disk_question(const struct action_plan *p, unsigned device,
 				      struct fault *why);
+/* Returns the name of the next question about disks that a person must answer, or NULL. A script
+ * is not asked, and gets a warning instead. */
+const char *action_find_disk_prompt(const struct action_plan *p, unsigned device);
 /* Checks the events of one device. */
 int action_validate(const struct action_plan *p, unsigned device, struct batch *b, struct fault *f);
 

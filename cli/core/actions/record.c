@@ -76,6 +76,8 @@ static int send_events(const struct selection *a, const struct action_request *q
 			rc = batch_add(b, &p->device[i].removal, &d, 0, f);
 		if (rc == 0)
 			rc = share_add(a, i, q->id, b, &d, f);
+		if (rc == 0 && p->device[i].description.count)
+			rc = batch_add(b, &p->device[i].description, &d, 0, f);
 	}
 	if (rc == 0 && p->replaced)
 		rc = batch_add(b, &p->replaced->device->event, &d, 0, f);
@@ -95,7 +97,7 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 		struct activity_commit commit = action_prepare_commit(a, q, id);
 		struct entered_donor donor = { .key = "" };
 		rc = batch_try(b, a->context.home, f);
-		b->options.is_atomic = true;
+		b->options.is_atomic = b->options.knows_old_disk = true;
 		b->options.confirmed = confirmed ? confirmed : "";
 		activity_commit_begin(&commit, b);
 		if (rc == 0)

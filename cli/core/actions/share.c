@@ -19,6 +19,23 @@ static void settle_label(struct form *form, const struct fields *answers)
 	fields_add(&form->known.ident, "serial", form->typed, &ignored);
 }
 
+/* A repair of the storage has further questions. */
+static void put_storage_first(struct fields *answers)
+{
+	struct field *first = NULL;
+	for (struct field *one = answers->at; one < answers->at + answers->count; one++) {
+		const int function = word_value(&trac__function__descriptor, one->value);
+		if (strcmp(one->name, "operation") != 0 || function <= 0)
+			continue;
+		first = first ? first : one;
+		if (function != TRAC__FUNCTION__STORAGE)
+			continue;
+		const struct field storage = *one;
+		*one = *first;
+		*first = storage;
+	}
+}
+
 int share_fill(struct form *form, struct fields *answers, const struct form_now *now,
 	       struct fields *errors)
 {
@@ -30,6 +47,7 @@ int share_fill(struct form *form, struct fields *answers, const struct form_now 
 	if (form->kind->tag != TRAC__EVENT__BODY_REPAIRED)
 		return form_fill(form, answers, now, errors);
 	buffer_init(&list, FORM_LINE_MAX);
+	put_storage_first(answers);
 	/* The form checks the first function, and any answer that is not a function. */
 	for (unsigned i = 0; i < answers->count;) {
 		const struct field *one = &answers->at[i];
@@ -92,6 +110,11 @@ static int add_repairs(const struct form *s, const uint8_t request[EVENT_ID_SIZE
 		    || set_share(event, &s->event, "minutes", i, count, f) < 0
 		    || add_event(event, b, d, f) < 0)
 			return -1;
+		/* The fitted disk belongs to the first repair, which is that of the storage. */
+		fields_drop(event, "installed.component");
+		fields_drop(event, "installed.serial");
+		if (s->removal.count)
+			fields_drop(event, "part");
 	}
 	return 0;
 }

@@ -52,7 +52,6 @@ static int include_tried(struct batch *b, const char *typed, struct form_known *
 	const struct life *l = rc == 0 ? life_meant(&h.lives, typed) : NULL;
 	if (l) {
 		known->candidates = 1;
-		known->storage.disks = 0;
 		known->place = (struct form_place){ 0 };
 		form_known_read(known, &h.lives, &h.parts, l);
 		fields_clear(&known->ident);

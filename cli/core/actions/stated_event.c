@@ -55,53 +55,53 @@ static int add_facts(struct form *form, struct fault *f)
 	return add_absent(&form->event, "lot", form->known.place.lot, f);
 }
 
-/* Finds the disk that was typed, or that is certainly meant. *out is NULL if there is none. */
-static int find_disk(struct form *form, const struct form_disk **out, struct fault *f)
+/* Signs the stated answer to the question about the event's own disk. */
+static int answer_disk(struct form *form, enum disk_ask ask, struct fault *f)
 {
 	const char *word = fields_value(&form->event, STATED_DISK);
-	const char *serial = fields_value(&form->event, "medium.serial");
-	const struct form_disk *old = action_find_old_disk(&form->known, 0);
-	*out = NULL;
-	if (word || serial)
-		*out = form_disk_called(&form->known, word ? word : serial);
-	if (word && !*out)
-		return fault_set(
-			f, FAULT_INPUT,
-			"%s has no disk \"%s\". Run trac show %s, or give the number of another "
-			"disk as medium.serial",
-			form->typed, quote_text(word).text, form->typed);
-	if (*out && (word || (*out)->is_unnamed || word_is(serial, (*out)->word)))
-		fields_drop(&form->event, word ? STATED_DISK : "medium.serial");
-	if (*out || form_names_disk(&form->event) || fields_value(&form->event, "medium"))
+	const char *serial = ask == DISK_ASK_IN ? NULL
+						: fields_value(&form->event, "medium.serial");
+	const char *typed = word ? word : serial;
+	char answer[FORM_LINE_MAX + 1];
+	snprintf(answer, sizeof answer, "%s", typed ? typed : "");
+	const struct form_disk *listed = form_disk_called(&form->known, answer);
+	const bool is_word = form_is_disk_word(form, ask, answer);
+	const bool is_unlisted = word ? ask != DISK_ASK_IN : form_looks_like_disk_word(answer);
+	if (is_unlisted && !is_word && !listed)
+		return form_refuse_unlisted_disk(form, answer, f);
+	/* A serial number stays as it was typed, and is checked with the whole event. */
+	if (!word && serial && !is_word)
+		return listed ? form_cite_disk(form, listed, f) : 0;
+	if (!typed
+	    && (ask != DISK_ASK_OUT || form_names_disk(&form->event)
+		|| fields_value(&form->event, "medium")))
 		return 0;
-	if (form_is_disk_certain(form))
-		*out = form_disk_meant(form);
-	else if (form->changes_disk && old && old->is_unnamed
-		 && !action_find_old_disk(&form->known, 1))
-		*out = old;
-	return 0;
+	fields_drop(&form->event, word ? STATED_DISK : "medium.serial");
+	return form_answer_disk(form, ask, answer, f);
 }
 
 /* Completes the disk of an event. A type that nobody has stated is "other". */
 static int add_disk(struct form *form, struct fault *f)
 {
-	const bool is_removal = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED;
-	const bool has_choice = is_removal || form_is_wipe(form->kind);
-	const struct form_disk *disk = NULL;
-	if (is_removal && form->changes_disk && action_check_old_disk(form, f) < 0)
+	const enum disk_ask ask = form_disk_ask(form, STATED_DISK);
+	const struct form_storage *storage = &form->known.storage;
+	if (ask == DISK_ASK_OUT && form->changes_disk && !form_names_disk(&form->event)
+	    && action_check_old_disk(form, f) < 0)
 		return -1;
-	if (has_choice
-	    && (find_disk(form, &disk, f) < 0 || (disk && form_cite_disk(form, disk, f) < 0)))
+	if (ask && answer_disk(form, ask, f) < 0)
 		return -1;
-	if (!disk && form_names_disk(&form->event))
-		disk = form_disk_meant(form);
+	const struct form_disk *disk = fields_value(&form->event, "medium") ? NULL
+									    : form_disk_meant(form);
 	const char *type = disk ? word_of(&trac__medium_type__descriptor, disk->type, false) : NULL;
-	if (!type && has_choice && form->known.storage.disks && !form_names_disk(&form->event)
+	const bool has_choice = ask && ask != DISK_ASK_IN
+				&& (storage->disks > 1
+				    || (storage->disks && !storage->disk->is_unnamed));
+	if (!type && has_choice && !fields_value(&form->event, "medium.serial")
 	    && !fields_value(&form->event, "medium"))
 		type = "other";
 	if (add_absent(&form->event, "medium.type", type, f) < 0)
 		return -1;
-	return form->changes_disk ? form_describe_changed_disk(form, f) : 0;
+	return form_needs_disk_description(form) ? form_describe_changed_disk(form, f) : 0;
 }
 
 /* The stated fields have priority over those of the request for equipment. */
@@ -123,16 +123,23 @@ static int add_recorded_facts(struct form *form, const Trac__Event *recorded, st
 					     "mode",     "prescriber", "priority", "charter" };
 	struct fields body = { 0 };
 	const char *serial = fields_value(&form->event, "medium.serial");
-	const struct form_disk *cited = serial ? form_disk_called(&form->known, serial) : NULL;
+	const bool has_word = serial
+			      && (form_is_disk_word(form, DISK_ASK_OUT, serial)
+				  || form_looks_like_disk_word(serial));
+	const bool names_fitted = form_may_fit_disk(form->kind)
+				  && fields_value(&form->event, STATED_DISK);
+	const bool has_size = form_needs_disk_description(form);
 	int rc = body_fields(recorded, &body, f);
 	fields_drop(&form->event, STATED_DISK);
-	if (serial && (cited ? word_is(serial, cited->word) : form->changes_disk))
+	if (has_word)
 		fields_drop(&form->event, "medium.serial");
 	for (unsigned i = body.count; i-- > 0;) {
-		bool is_fact = false;
+		bool is_fact = names_fitted
+			       && (!strcmp(body.at[i].name, "part")
+				   || starts_with(body.at[i].name, "installed."));
 		for (size_t n = 0; n < sizeof facts / sizeof *facts; n++)
 			is_fact |= starts_with(body.at[i].name, facts[n]);
-		if (!is_fact || (!form->changes_disk && strstr(body.at[i].name, "capacity")))
+		if (!is_fact || (!has_size && strstr(body.at[i].name, "capacity")))
 			fields_drop_at(&body, i);
 	}
 	if (rc == 0)

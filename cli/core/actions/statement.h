@@ -6,10 +6,11 @@
 #define TRAC_ACTIONS_STATEMENT_H
 
 #include "cli/core/fields/fields.h"
+#include "cli/core/forms/forms.h"
 
 /* A statement may have these fields, although no event has them. */
 #define STATED_DEVICE "device" /* an identifier of any kind */
-#define STATED_DISK "disk"     /* the answer to "which disk?" */
+#define STATED_DISK ANSWER_DISK
 #define STATED_FAILED "failed" /* the functions that do not work, or 0 */
 #define STATED_NOTE "note"
 #define STATED_UNIT_PRICE "unit_price"

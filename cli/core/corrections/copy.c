@@ -30,6 +30,7 @@ struct copy {
 		Trac__Identified identified;
 		Trac__MadeAvailable hand_over;
 	} body;
+	Trac__Medium disk, *disks[DISK_COUNT_MAX];
 };
 
 static bool is_replaced(const Trac__Identifier *recorded, const struct amendment *a)
@@ -136,6 +137,21 @@ static void set_service_date(struct copy *c, char *date)
 	}
 }
 
+static void set_disk_count(struct copy *c, int count)
+{
+	Trac__Identified *b = &c->body.identified;
+	*b = *c->event.identified;
+	trac__medium__init(&c->disk);
+	c->disk.has_type = true;
+	c->disk.type = TRAC__MEDIUM_TYPE__MEDIUM_OTHER;
+	for (int i = 0; i < count; i++)
+		c->disks[i] = &c->disk;
+	b->medium = c->disks;
+	b->n_medium = count > 0 ? (size_t)count : 0;
+	b->no_medium = b->has_no_medium = count == 0;
+	c->event.identified = b;
+}
+
 static void make_copy(struct copy *c, const Trac__Event *original, const struct amendment *a)
 {
 	Trac__Event *e = &c->event;
@@ -162,6 +178,8 @@ static void make_copy(struct copy *c, const Trac__Event *original, const struct 
 		set_service_date(c, (char *)a->in_service_on);
 	if (a->sensitivity)
 		set_sensitivity(c, a->sensitivity);
+	if (a->disks)
+		set_disk_count(c, *a->disks);
 }
 
 int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f)

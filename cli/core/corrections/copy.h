@@ -16,6 +16,7 @@ struct amendment {
 	const struct fields *changes; /* the argument of amend_event() */
 	const char *in_service_on, *agreement;
 	Trac__Sensitivity sensitivity;
+	const int *disks; /* the number of disks in an inventory, or DISK_COUNT_UNKNOWN */
 	const char *need; /* This is the request that a hand-over has met. */
 	/* An arrival was filled in from the first announcement, and belongs to the second. */
 	const Trac__Event *wrong_announcement, *right_announcement;

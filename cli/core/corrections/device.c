@@ -131,6 +131,9 @@ int edit_read_present(const struct selection *a, const struct form *s, struct ed
 	set_text(out->of[EDIT_AGREEMENT], cycle_agreement(l, l->cycle_count - 1, s->member));
 	set_text(out->of[EDIT_SENSITIVITY], word_of(&trac__sensitivity__descriptor,
 						    s->known.status.erasure.sensitivity, false));
+	set_text(out->of[EDIT_DISKS], DISK_UNKNOWN);
+	if (disk_count_find(s).count >= 0)
+		snprintf(out->of[EDIT_DISKS], TEXT_MAX + 1, "%d", disk_count_find(s).count);
 	if (action_read_placement(a->context.home, s, placed, f) < 0)
 		return -1;
 	set_text(out->of[EDIT_DUE], life_loan(l) ? placed->due : NULL);
@@ -172,6 +175,15 @@ static int read_year(const char *typed, char out[TEXT_MAX + 1], struct fault *f)
 	return 0;
 }
 
+static int read_disk_count(const char *typed, char out[TEXT_MAX + 1], struct fault *f)
+{
+	int count;
+	if (disk_count_read(typed, &count, f) < 0)
+		return -1;
+	set_text(out, disk_count_value(count));
+	return 0;
+}
+
 static int read_value(enum edit_field field, const char *typed, char out[TEXT_MAX + 1],
 		      struct fault *f)
 {
@@ -182,6 +194,8 @@ static int read_value(enum edit_field field, const char *typed, char out[TEXT_MA
 		return read_year(typed, out, f);
 	if (field == EDIT_DUE)
 		return day_read(typed, out, f);
+	if (field == EDIT_DISKS)
+		return read_disk_count(typed, out, f);
 	const int rc = form_check_value(&(struct fields){ .count = 1, .at = &kind },
 					edit_name(field), typed, f);
 	if (rc < 0)
@@ -242,6 +256,9 @@ bool edit_is_changed(const struct edit *e, const struct form *s, const struct ed
 		return false;
 	if (field == EDIT_DONOR && is_present_donor(form_life(s), wanted))
 		return false;
+	/* An edit of several devices may include screens and phones. */
+	if (field == EDIT_DISKS && e->act->count > 1)
+		return disk_count_applies(s->known.status.type);
 	return field != EDIT_DUE || edit_loan(s);
 }
 
@@ -416,7 +433,8 @@ static bool needs_identification(const struct edit *e, const struct form *s,
 		    && (field > EDIT_BRAND || identity_change(e, s) != IDENTITY_MOVED))
 			return true;
 	}
-	return edit_is_changed(e, s, present, EDIT_DUE);
+	return edit_is_changed(e, s, present, EDIT_DUE)
+	       || edit_is_changed(e, s, present, EDIT_DISKS);
 }
 
 /* The description of a later holder outweighs an edit, and "other" outweighs no other type. */
@@ -452,6 +470,13 @@ static int check_description(const struct edit *e, const struct form *s,
 	return 0;
 }
 
+int edit_disk_count(const struct edit *e)
+{
+	int count = DISK_COUNT_UNKNOWN;
+	disk_count_read(e->wanted.of[EDIT_DISKS], &count, &(struct fault){ 0 });
+	return count;
+}
+
 static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 {
 	struct edit_values present;
@@ -468,6 +493,9 @@ static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 				 quote_text(s->typed).text, "device_type");
 	if (edit_is_changed(e, s, &present, EDIT_SENSITIVITY)
 	    && check_sensitivity(s, edit_sensitivity_named(e->wanted.of[EDIT_SENSITIVITY]), f) < 0)
+		return -1;
+	if (edit_is_changed(e, s, &present, EDIT_DISKS)
+	    && disk_count_check(s, edit_disk_count(e), f) < 0)
 		return -1;
 	return check_gift(e, s, &present, f) < 0 ? -1 : check_dates(e, s, &present, f);
 }

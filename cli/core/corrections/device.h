@@ -9,6 +9,7 @@
  * - The sensitivity of the donor's data is corrected in the arrival, and in each event that states
  *   a stricter one.
  * - The donor is corrected in the arrival, and the lot in each event that names it.
+ * - The number of disks is corrected in the event that states it, or else added at the arrival.
  * - The due date of a loan is a placement, which belongs to the "identified" event.
  */
 #ifndef TRAC_CORRECTIONS_DEVICE_H
@@ -59,6 +60,8 @@ void edit_close(struct edit *e);
  * is the number. */
 int edit_check(const struct edit *e, const struct fields *answers, struct fault *f);
 
+/* Returns the wanted value of EDIT_DISKS. */
+int edit_disk_count(const struct edit *e);
 /* Returns the number that the single device has after the edit. */
 const char *edit_new_number(const struct edit *e);
 /* The first function returns true if a recorded number is replaced, and the second if events also

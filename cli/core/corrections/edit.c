@@ -38,6 +38,8 @@ static const char *answer_name(const char *typed)
 	static const char *const kinds[] = { "identified", "received" };
 	char name[FIELD_NAME_SIZE];
 	struct fault ignored;
+	if (word_is(typed, edit_name(EDIT_DISKS)) || word_is(typed, "disques"))
+		return edit_name(EDIT_DISKS);
 	for (size_t k = 0; strlen(typed) < sizeof name && k < sizeof kinds / sizeof *kinds; k++) {
 		if (field_typed(kind_by_name(kinds[k]), typed, name, &ignored) < 0)
 			continue;

@@ -243,6 +243,10 @@ static int send_copies(const struct edit *e, const struct form *s,
 					      ? find_announcement(form_life(e->other.device))
 					      : NULL,
 	};
+	const int disks = edit_disk_count(e);
+	const struct life_input *counted = edit_is_changed(e, s, present, EDIT_DISKS)
+						   ? disk_count_find(s).own
+						   : NULL;
 	const Trac__Event *listed = NULL;
 	int rc = edit_is_changed(e, s, present, EDIT_YEAR) ? find_listed_year(s, &listed, f) : 0;
 	action_event_id(s, to->act, ID_IDENTIFIED, to->copies.edit);
@@ -261,11 +265,14 @@ static int send_copies(const struct edit *e, const struct form *s,
 			a.agreement = e->wanted.of[EDIT_AGREEMENT];
 		if (has_new_sensitivity && edit_needs_sensitivity(s, line, sensitivity))
 			a.sensitivity = sensitivity;
+		if (line->input == counted)
+			a.disks = &disks;
 		struct fields changes = { 0 };
 		a.changes = &changes;
 		rc = edit_find_event_changes(e, s, present, line, &changes, f);
 		if (rc == 0
-		    && (a.move || a.in_service_on || a.agreement || a.sensitivity || changes.count))
+		    && (a.move || a.in_service_on || a.agreement || a.sensitivity || a.disks
+			|| changes.count))
 			rc = copies_add(&to->copies, line->input->event, &a, f);
 		fields_clear(&changes);
 	}
@@ -287,6 +294,28 @@ static void change_placement(const struct edit *e, const struct form *s, bool ha
 		p->device[0] = '\0';
 }
 
+/* Adds the inventory that the arrival would have had. s->event is the event of the edit. */
+static int send_disk_count(const struct edit *e, const struct form *s, struct sending *to,
+			   struct fault *f)
+{
+	const Trac__Event *arrival = disk_count_find(s).arrival->event;
+	char day[TIME_TEXT];
+	struct fields event = { 0 };
+	int rc = disk_count_make_event(&s->event, fields_value(&s->event, "device_type"),
+				       edit_disk_count(e), &event, f);
+	fields_drop(&event, "date");
+	if (rc == 0 && event_has_only_day(arrival))
+		rc = fields_add(&event, "date",
+				date_text(arrival->time_ms, event_zone(arrival), false, day), f);
+	else if (rc == 0)
+		rc = form_add_date(&event, arrival->time_ms + 1, event_zone(arrival), f);
+	if (rc == 0)
+		rc = batch_add(&to->batch, &event, &to->defaults, 0, f);
+	to->defaults.now_ms++;
+	fields_clear(&event);
+	return rc;
+}
+
 static int send_device(const struct edit *e, struct form *s, struct placement *placed,
 		       struct sending *to, struct fault *f)
 {
@@ -304,6 +333,9 @@ static int send_device(const struct edit *e, struct form *s, struct placement *p
 	if (edit_is_untyped(e, &present))
 		placed->device[0] = '\0';
 	if (identity_change(e, s) == IDENTITY_LINKED && send_link(e, s, to, f) < 0)
+		return -1;
+	if (edit_is_changed(e, s, &present, EDIT_DISKS) && !disk_count_find(s).own
+	    && send_disk_count(e, s, to, f) < 0)
 		return -1;
 	return send_copies(e, s, &present, to, f);
 }

@@ -29,8 +29,12 @@
 #define ANSWER_DISTRICT "priority_district"
 #define ANSWER_CHARTER "charter_signed"
 #define ANSWER_HOUSEHOLD_COMMUNE "household_commune"
-/* The disk that a change takes out, by its word or its serial number, and where it goes. */
+/* The disk that an event is about: see disk_ask.h. */
+#define ANSWER_DISK "disk"
+/* The disk that comes out in a fitting or a repair, and where it goes. */
 #define ANSWER_OLD_DISK "old_disk"
 #define ANSWER_OLD_DESTINATION "destination"
+/* The number of disks that a computer came with: see disk_count.h. */
+#define ANSWER_DISK_COUNT "disks"
 
 #endif

@@ -27,6 +27,7 @@ void form_clear(struct form *form)
 	form_known_clear(&form->known);
 	fields_clear(&form->given);
 	fields_clear(&form->event);
+	fields_clear(&form->removal);
 	form->is_open = form->may_be_disk = form->is_today = false;
 	form->owner = form->asked = NULL;
 }

@@ -1,4 +1,4 @@
-/* The question "which disk?": its choices, and the fields by which an event cites the answer. */
+/* Lists the disks of a device, and writes the fields by which an event cites one of them. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +9,6 @@
 #include "proto/base/hashtable.h"
 #include "proto/event/event.h"
 #include "proto/event/fact.h"
-#include "proto/event/law.h"
 #include "proto/event/reflect.h"
 
 /* --- the choices --- */
@@ -22,6 +21,14 @@ static bool is_choice(const struct disk_entry *d)
 	return d->data != DATA_DESTROYED || is_inside;
 }
 
+/* Returns the placeholder with which the disk was removed, or NULL. */
+static const char *find_placeholder(const struct disk_entry *d)
+{
+	if (d->opened && medium_is_other_disk(event_medium(d->opened->event)))
+		return event_placeholder(d->opened->event);
+	return d->place == DISK_REMOVED ? event_placeholder(d->moved_by->event) : NULL;
+}
+
 static struct form_disk make_choice(const struct life *l, const struct disk_entry *d)
 {
 	struct form_disk choice = {
@@ -32,10 +39,13 @@ static struct form_disk make_choice(const struct life *l, const struct disk_entr
 		.is_unnamed = !d->serial,
 		.is_new = data_is_gone(d->data) && !d->by,
 		.is_wwn = d->is_wwn,
-		.is_listed = d->is_listed,
+		.is_fitted = d->is_fitted,
+		.has_wipe = d->by != NULL,
 		.is_original = disk_is_cited_as_original(l, d),
 		.position = d->position,
 	};
+	const Trac__Medium *wiped = d->by ? event_medium(d->by->input->event) : NULL;
+	choice.is_wipe_unnamed = wiped && !wiped->serial && !medium_wwn(wiped);
 	struct buffer name = { .max = TEXT_MAX };
 	disk_write_name(l, d, lang_is_french(), &name);
 	snprintf(choice.name, sizeof choice.name, "%s", text_end(&name));
@@ -43,11 +53,11 @@ static struct form_disk make_choice(const struct life *l, const struct disk_entr
 	disk_word(l, d, choice.word);
 	snprintf(choice.serial, sizeof choice.serial, "%s", d->serial ? d->serial : choice.word);
 	snprintf(choice.model, sizeof choice.model, "%s", d->model ? d->model : "");
-	if (d->opened && d->opened->event->id.len == EVENT_ID_SIZE) {
+	if (d->opened && d->opened->event->id.len == EVENT_ID_SIZE)
 		hex_write(choice.entry, d->opened->event->id.data, EVENT_ID_SIZE);
-		choice.opened_day = event_day(d->opened->event);
-	}
-	const char *wwn = d->place == DISK_REMOVED ? event_placeholder(d->moved_by->event) : NULL;
+	if (d->opened && medium_is_other_disk(event_medium(d->opened->event)))
+		choice.is_original = false;
+	const char *wwn = find_placeholder(d);
 	snprintf(choice.placeholder, sizeof choice.placeholder, "%s", wwn ? wwn : "");
 	if (!d->type && !d->serial)
 		choice.type = TRAC__MEDIUM_TYPE__MEDIUM_OTHER;
@@ -56,21 +66,19 @@ static struct form_disk make_choice(const struct life *l, const struct disk_entr
 
 void form_read_disks(struct form_known *k, const struct life *l)
 {
-	unsigned choices = 0;
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++)
-		choices += is_choice(d) && (d->serial || d->data != DATA_DESTROYED);
-	k->storage.has_open_spare = false;
-	k->storage.sole = (struct form_disk){ 0 };
+	struct form_storage *storage = &k->storage;
+	free(storage->disk);
+	storage->disk = calloc(l->disk_count + 1, sizeof *storage->disk);
+	storage->disks = storage->inside = 0;
+	storage->has_moved = storage->has_open_spare = false;
 	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		storage->has_moved |= d->is_fitted || d->place != DISK_INSIDE
+				      || d->data == DATA_DESTROYED;
 		if (!is_choice(d))
 			continue;
-		const struct form_disk choice = make_choice(l, d);
-		const bool is_outside = d->place != DISK_INSIDE;
-		k->storage.has_open_spare |= disk_is_task(l, d);
-		if (choices > 1 || d->serial || (is_outside && !life_is_here(l)))
-			form_disk_add(k, &choice);
-		else if (!*k->storage.sole.word || d->data != DATA_DESTROYED)
-			k->storage.sole = choice;
+		storage->disk[storage->disks++] = make_choice(l, d);
+		storage->inside += d->place != DISK_REMOVED;
+		storage->has_open_spare |= disk_is_task(l, d);
 	}
 }
 
@@ -87,26 +95,47 @@ bool form_names_disk(const struct fields *event)
 	       || fields_value(event, "medium.original") || fields_value(event, "medium.entry");
 }
 
-/* See WWN_PLACEHOLDER. Later events about the disk repeat the placeholder of its removal. */
-static int add_placeholder(struct form *form, const struct form_disk *d, struct fault *f)
+int form_add_placeholder(struct form *form, const char *prefix, const struct form_disk *d,
+			 struct fault *f)
 {
 	char wwn[TEXT_MAX + 1];
+	const uint64_t seed = d ? hash_text(d->entry) + d->position : hash_text(form->query);
+	const uint64_t hash = hash_number(seed + form->known.mark);
+	/* The letters keep the filter for names from taking the digits for a telephone number. */
+	snprintf(wwn, sizeof wwn, "%s%05uX%05uX%05u", prefix, (uint16_t)hash,
+		 (uint16_t)(hash >> 16), (uint16_t)(hash >> 32));
+	return add_absent(&form->event, "medium.wwn", wwn, f);
+}
+
+/* See WWN_PLACEHOLDER. Later events about the disk repeat the placeholder of its removal. */
+static int cite_placeholder(struct form *form, const struct form_disk *d, struct fault *f)
+{
 	const bool is_removal = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED;
 	if (*d->placeholder)
 		return add_absent(&form->event, "medium.wwn", d->placeholder, f);
 	if (fields_value(&form->event, "medium.serial") || (!is_removal && d->place == DISK_INSIDE))
 		return 0;
-	const uint64_t hash = hash_number(hash_text(d->entry) + d->position + form->known.mark);
-	/* The letters keep the filter for names from taking the digits for a telephone number. */
-	snprintf(wwn, sizeof wwn, WWN_PLACEHOLDER "%05uX%05uX%05u", (uint16_t)hash,
-		 (uint16_t)(hash >> 16), (uint16_t)(hash >> 32));
-	return add_absent(&form->event, "medium.wwn", wwn, f);
+	return form_add_placeholder(form, WWN_PLACEHOLDER, d, f);
+}
+
+int form_cite_entry(struct form *form, const struct form_disk *d, struct fault *f)
+{
+	struct fields *event = &form->event;
+	const bool is_fitting = form->kind->tag == TRAC__EVENT__BODY_UPGRADED;
+	char position[NUMBER_TEXT] = "";
+	/* A disk that is recorded inside before its own fitting is not the original. */
+	if (d->is_original && !(is_fitting && d->place != DISK_REMOVED))
+		return add_absent(event, "medium.original", "yes", f);
+	if (d->position)
+		snprintf(position, sizeof position, "%u", d->position);
+	if (add_absent(event, "medium.entry", d->entry, f) < 0)
+		return -1;
+	return add_absent(event, "medium.entry_position", position, f);
 }
 
 int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f)
 {
 	struct fields *event = &form->event;
-	char position[NUMBER_TEXT] = "";
 	if (!d->is_unnamed) {
 		const char *typed = fields_value(event, "medium.serial");
 		if (typed && !d->is_wwn && !form_disk_same(typed, d->serial))
@@ -120,26 +149,20 @@ int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f
 		if (d->place == DISK_INSIDE
 		    || !(state_has_left(form->known.status.state) || form_is_elsewhere(form)))
 			return 0;
-	} else if (add_placeholder(form, d, f) < 0) {
+	} else if (cite_placeholder(form, d, f) < 0) {
 		return -1;
 	}
-	if (d->is_original)
-		return add_absent(event, "medium.original", "yes", f);
-	if (d->position)
-		snprintf(position, sizeof position, "%u", d->position);
-	if (add_absent(event, "medium.entry", d->entry, f) < 0)
-		return -1;
-	return add_absent(event, "medium.entry_position", position, f);
+	return form_cite_entry(form, d, f);
 }
 
 const struct form_disk *form_disk_called(const struct form_known *k, const char *answer)
 {
-	for (unsigned i = 0; i < k->storage.disks && i < FORM_DISKS_MAX; i++) {
+	for (unsigned i = 0; *answer && i < k->storage.disks; i++) {
 		const struct form_disk *d = &k->storage.disk[i];
 		if (word_is(answer, d->word) || form_disk_same(answer, d->serial))
 			return d;
 	}
-	return *answer && word_is(answer, k->storage.sole.word) ? &k->storage.sole : NULL;
+	return NULL;
 }
 
 const struct form_disk *form_disk_meant(const struct form *form)
@@ -148,7 +171,7 @@ const struct form_disk *form_disk_meant(const struct form *form)
 	const char *serial = fields_value(&form->event, "medium.serial");
 	const char *entry = fields_value(&form->event, "medium.entry");
 	const char *position = fields_value(&form->event, "medium.entry_position");
-	for (unsigned i = 0; i < storage->disks && i < FORM_DISKS_MAX; i++) {
+	for (unsigned i = 0; i < storage->disks; i++) {
 		const struct form_disk *d = &storage->disk[i];
 		if (entry ? !strcmp(entry, d->entry)
 				    && d->position == strtoul(position ? position : "0", NULL, 10)
@@ -157,35 +180,27 @@ const struct form_disk *form_disk_meant(const struct form *form)
 	}
 	if (serial)
 		return form_disk_named((struct form_known *)&form->known, serial);
-	if (storage->disks != 1 || form->kind->tag == TRAC__EVENT__BODY_UPGRADED)
-		return NULL;
-	const bool is_inventory = form->kind->tag == TRAC__EVENT__BODY_IDENTIFIED;
-	return is_inventory && storage->disk->place != DISK_INSIDE ? NULL : storage->disk;
+	const bool is_only = storage->disks == 1 && !storage->has_moved
+			     && !storage->disk->is_unnamed;
+	return is_only && form_is_wipe(form->kind) ? storage->disk : NULL;
 }
 
-bool form_is_disk_certain(const struct form *form)
+int form_add_disk_type(struct form *form, struct fault *f)
 {
-	const struct form_disk *d = form_disk_meant(form);
-	const char *type = fields_value(&form->event, "medium.type");
-	const char *date = fields_value(&form->event, "date");
-	const int typed = type ? word_value(&trac__medium_type__descriptor, type) : 0;
-	struct civil day;
-	if (!d || !form_asks_disk(form, "medium.serial") || !(d->is_listed || d->is_unnamed))
-		return false;
-	if (fields_value(&form->event, "medium.capacity_bytes")
-	    || fields_value(&form->event, "medium.model")
-	    || (typed && typed != (int)d->type && typed != TRAC__MEDIUM_TYPE__MEDIUM_OTHER))
-		return false;
-	/* The wipe of an empty device may be about a disk whose fitting is not recorded yet. */
-	if (d->place != DISK_INSIDE && form->kind->tag == TRAC__EVENT__BODY_DATA_ERASED)
-		return false;
-	if (!date)
+	const struct form_disk *d = form_names_disk(&form->event) ? form_disk_meant(form) : NULL;
+	const char *type = d ? word_of(&trac__medium_type__descriptor, d->type, false) : NULL;
+	return add_absent(&form->event, "medium.type", type ? type : "", f);
+}
+
+bool form_needs_disk_description(const struct form *form)
+{
+	if (form->changes_disk)
 		return true;
-	/* A disk that was first seen on the day of a removal may be its replacement. */
-	const bool needs_later_day = !form_is_wipe(form->kind) || !d->is_original;
-	return civil_parse(date, 0, &day) == 0
-	       && (int)(day.year * 10000 + day.month * 100 + day.day)
-			  >= d->opened_day + needs_later_day;
+	if (form->kind->tag != TRAC__EVENT__BODY_UPGRADED || !form_works_on_storage(form))
+		return false;
+	return form_takes_disk_out(form)
+	       || (form->known.status.data == DATA_NO_MEDIUM
+		   && !fields_value(&form->event, "before_bytes"));
 }
 
 int form_describe_changed_disk(struct form *form, struct fault *f)
@@ -196,11 +211,17 @@ int form_describe_changed_disk(struct form *form, struct fault *f)
 	return add_absent(&form->event, "medium.capacity_bytes", size ? size : "", f);
 }
 
-bool form_script_needs_disk(const struct form *form, const char *field)
+int form_copy_envelope(const struct fields *from, struct fields *to, struct fault *f)
 {
-	const struct form_storage *storage = &form->known.storage;
-	unsigned numbered = 0;
-	for (unsigned i = 0; i < storage->disks && i < FORM_DISKS_MAX; i++)
-		numbered += !storage->disk[i].is_unnamed && storage->disk[i].place != DISK_REMOVED;
-	return form_needs_disk(form, field) && form_is_wipe(form->kind) && numbered > 1;
+	static const char *const shared[] = { ANSWER_DAY, "date",  "zone",  FIELD_ESTIMATED,
+					      "commune",  "maker", "scope", "operator" };
+	for (unsigned i = 0; i < from->count; i++) {
+		const struct field *one = &from->at[i];
+		bool is_shared = word_value(&trac__identifier_kind__descriptor, one->name) > 0;
+		for (size_t n = 0; n < sizeof shared / sizeof *shared; n++)
+			is_shared |= !strcmp(one->name, shared[n]);
+		if (is_shared && fields_add(to, one->name, one->value, f) < 0)
+			return -1;
+	}
+	return 0;
 }

@@ -33,8 +33,10 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
 		return !is_about(step, "price_cents") && !is_about(step, "agreement")
 		       && !fields_value(&form->given, step->field);
-	if (form->changes_disk && is_about(step, "before_bytes"))
-		return false;
+	if (is_about(step, "before_bytes") && !strcmp(step->when, "component=ram"))
+		return !form->changes_disk;
+	if (is_about(step, "before_bytes"))
+		return !form->changes_disk && known->status.data != DATA_NO_MEDIUM;
 	if (is_about(step, "level"))
 		return false; /* it follows from the technique */
 	if (is_about(step, FIELD_ENCRYPTED))
@@ -64,14 +66,23 @@ bool form_is_due(const struct form *form, const struct form_step *step)
 	if (is_about(step, "medium.serial") && form_names_disk(&form->event)
 	    && !form->known.is_loose)
 		return false;
+	if (is_about(step, ANSWER_OLD_DISK))
+		return form_works_on_storage(form)
+		       && (form->changes_disk || form_needs_disk(form, step->field));
+	if (is_about(step, ANSWER_OLD_DESTINATION) && form_may_fit_disk(form->kind))
+		return form_takes_disk_out(form);
+	/* With a spare part, a repair of the storage is the fitting of a disk. */
+	if (is_about(step, "part") && form->kind->tag == TRAC__EVENT__BODY_REPAIRED
+	    && form_works_on_storage(form) && !strcmp(form->old_disk, DISK_NONE))
+		return false;
 	return form_step_applies(step, &form->event) && is_relevant(form, step)
 	       && !fields_value(&form->event, is_about(step, "failed") ? "results" : step->field);
 }
 
 bool form_is_optional(const struct form *form, const struct form_step *step)
 {
-	if (form->changes_disk && (is_about(step, "after_bytes") || is_about(step, "destination")))
-		return is_about(step, "after_bytes");
+	if (form->changes_disk && is_about(step, "after_bytes"))
+		return true;
 	return step->optional && !form_needs_disk(form, step->field);
 }
 
@@ -87,16 +98,6 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 {
 	const struct form_known *known = &form->known;
 	const struct form_disk *disk = form_disk_meant(form);
-	/* An inventory or a wipe that names a destroyed disk would void its destruction. */
-	if (is_about(step, "medium.serial") && disk && disk->data == DATA_DESTROYED
-	    && (form->kind->tag == TRAC__EVENT__BODY_IDENTIFIED
-		|| form->kind->tag == TRAC__EVENT__BODY_DATA_ERASED))
-		return NULL;
-	/* The disk of an upgrade is a new one. */
-	if (is_about(step, "medium.serial") && form->kind->tag != TRAC__EVENT__BODY_UPGRADED)
-		return disk && (form->device_count <= 1 || form_is_disk_certain(form))
-			       ? disk->serial
-			       : NULL;
 	if (is_about(step, "date") && strcmp(step->of, "data_erased") != 0)
 		return known->place.early_day;
 	if (is_about(step, "donor") && *known->place.donor)
@@ -122,8 +123,6 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 
 const char *form_usual_answer(const struct form *form, const struct form_step *step)
 {
-	if (is_about(step, "destination") && form->changes_disk)
-		return NULL;
 	if (is_about(step, "department") && *form->department)
 		return form->department;
 	if (is_about(step, "origin") && form_is_awaited(form))
@@ -156,6 +155,7 @@ int form_start_event(struct form *form, struct fault *f)
 {
 	struct fields *event = &form->event;
 	fields_clear(event);
+	form->old_disk[0] = form->destination[0] = '\0';
 	if (fields_add(event, "kind", form->kind->name, f) < 0
 	    || fields_copy(event, &form->known.ident, f) < 0
 	    || fields_copy(event, &form->given, f) < 0)
@@ -173,12 +173,14 @@ int form_start_event(struct form *form, struct fault *f)
 
 int form_set(struct form *form, const char *field, const char *value, struct fault *f)
 {
-	const bool is_choice = form_asks_disk(form, field)
-			       || (form->changes_disk && !strcmp(field, "medium.serial")
-				   && form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED);
-	const struct form_disk *disk = is_choice ? form_disk_called(&form->known, value) : NULL;
-	if (disk)
-		return form_cite_disk(form, disk, f);
+	if (form_disk_ask(form, field))
+		return form_answer_disk(form, form_disk_ask(form, field), value, f);
+	if (!strcmp(field, ANSWER_OLD_DESTINATION) && form_may_fit_disk(form->kind)) {
+		struct field kind = { "kind", "medium_removed" };
+		snprintf(form->destination, sizeof form->destination, "%s", value);
+		return form_check_value(&(struct fields){ .count = 1, .at = &kind }, field, value,
+					f);
+	}
 	if (form_check_value(&form->event, field, value, f) < 0
 	    || form_check_serial(&form->known, field, value, f) < 0)
 		return -1;
@@ -236,9 +238,9 @@ int form_set_test(struct form *form, const char *typed, char failed[FORM_LINE_MA
 
 int form_refuse_empty(const struct form *form, const struct form_step *step, struct fault *f)
 {
-	const ProtobufCFieldDescriptor *d = form_field(form->kind, step->field);
+	const ProtobufCFieldDescriptor *d = form_answer_field(form->kind, step->field);
 	if (form_needs_disk(form, step->field))
-		return form_refuse_disk(form, f);
+		return form_refuse_disk(form, form_disk_ask(form, step->field), f);
 	if (strstr(step->field, "_cents"))
 		return fault_set(f, FAULT_INPUT, "type a price, such as 80");
 	if (d && d->type != PROTOBUF_C_TYPE_ENUM)
@@ -295,7 +297,7 @@ int form_complete(struct form *form, const struct form_now *now, struct fault *f
 	char id_text[2 * EVENT_ID_SIZE + 1];
 	uint8_t id[EVENT_ID_SIZE];
 	struct buffer bytes;
-	if (form->changes_disk && form_describe_changed_disk(form, f) < 0)
+	if (form_needs_disk_description(form) && form_describe_changed_disk(form, f) < 0)
 		return -1;
 	memcpy(d.id, now->id, sizeof d.id);
 	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);
@@ -311,7 +313,7 @@ int form_complete(struct form *form, const struct form_now *now, struct fault *f
 	memcpy(id, now->id, sizeof id);
 	household_id(event, id);
 	hex_write(id_text, id, sizeof id);
-	return fields_add(event, "id", id_text, f);
+	return fields_add(event, "id", id_text, f) < 0 ? -1 : form_make_removal(form, id, f);
 }
 
 /* --- all answers at once --- */
@@ -358,8 +360,6 @@ unsigned form_questions(const struct form *form, const struct fields *answers,
 		const char *proposed = propose(form, &q->step);
 		if (form->changes_disk && is_about(&q->step, "after_bytes"))
 			q->step.ask = N_("Size of the fitted disk, such as 256 GB");
-		if (form->changes_disk && is_about(&q->step, "medium.serial"))
-			q->step.ask = N_("Serial number of the fitted disk, if you have it");
 		if (!find_answer(answers, q->step.field, q->value))
 			snprintf(q->value, sizeof q->value, "%s", proposed ? proposed : "");
 		q->is_asked = form_step_applies(&q->step, &earlier);
@@ -379,6 +379,21 @@ static int take_owner(struct form *form, const struct fields *answers, struct fa
 	return name ? fields_add(&form->known.ident, form->owner, name, f) : -1;
 }
 
+static int take_disk(struct form *form, const struct form_step *step, const struct fields *answers,
+		     struct fault *f)
+{
+	char answer[FORM_LINE_MAX + 1];
+	if (form_find_disk_answer(form, answers, step->field, answer, f) < 0)
+		return -1;
+	if (!*answer)
+		return form_is_optional(form, step) ? 0 : form_refuse_empty(form, step, f);
+	if (form_set(form, step->field, answer, f) < 0)
+		return -1;
+	/* The user may know a type that the records lack. */
+	const struct form_disk *d = form_disk_meant(form);
+	return d && d->type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER ? form_add_disk_type(form, f) : 0;
+}
+
 static int take_answer(struct form *form, const struct form_step *step,
 		       const struct fields *answers, struct fault *f)
 {
@@ -386,6 +401,8 @@ static int take_answer(struct form *form, const struct form_step *step,
 	const char *proposed = propose(form, step);
 	const bool is_given = find_answer(answers, step->field, typed);
 	form->asked = step->field;
+	if (form_disk_ask(form, step->field))
+		return take_disk(form, step, answers, f);
 	if (is_about(step, "failed"))
 		return form_set_test(form, is_given ? typed : NULL, value, f);
 	const bool is_emptied = proposed && is_given && !*typed;
@@ -401,13 +418,21 @@ static int take_answer(struct form *form, const struct form_step *step,
 }
 
 /* The sentence repeats its question, so that it can be read on its own. */
-static void add_error(struct fields *errors, const struct form_step *step, const struct fault *f)
+static void add_error(const struct form *form, struct fields *errors, const struct form_step *step,
+		      const struct fault *f)
 {
-	char reason[FAULT_TEXT_MAX], sentence[2 * FAULT_TEXT_MAX];
+	char reason[FAULT_TEXT_MAX];
+	struct buffer sentence = { .max = (size_t)2 * FAULT_TEXT_MAX };
 	struct fault ignored; /* form_fill() fails all the same */
-	snprintf(sentence, sizeof sentence, "%s%s%s", step ? _(step->ask) : "", step ? " " : "",
-		 safe_sentence(lang_fault(f, reason)));
-	fields_add(errors, step ? step->field : "event", sentence, &ignored);
+	const enum disk_ask ask = step ? form_disk_ask(form, step->field) : DISK_ASK_NOTHING;
+	if (ask && form->device_count > 1)
+		write_format(&sentence, "%s%s", safe(form->typed), _(": "));
+	if (step)
+		write_format(&sentence, "%s ",
+			     _(form_must_ask(form, ask) ? form_disk_question(ask) : step->ask));
+	write_format(&sentence, "%s", safe_sentence(lang_fault(f, reason)));
+	fields_add(errors, step ? step->field : "event", text_end(&sentence), &ignored);
+	buffer_clear(&sentence);
 }
 
 int form_fill(struct form *form, const struct fields *answers, const struct form_now *now,
@@ -419,20 +444,20 @@ int form_fill(struct form *form, const struct fields *answers, const struct form
 	bool is_valid = take_owner(form, answers, &f) == 0;
 	if (!is_valid) {
 		step = owner_step(form);
-		add_error(errors, &step, &f);
+		add_error(form, errors, &step, &f);
 	}
 	int rc = form_start_event(form, &f);
 	fields_cut(&form->known.ident, identifiers);
 	for (unsigned i = 0; rc == 0 && form_step_of(form->kind->name, i, &step); i++) {
 		if (form_is_due(form, &step) && take_answer(form, &step, answers, &f) < 0) {
-			add_error(errors, &step, &f);
+			add_error(form, errors, &step, &f);
 			is_valid = false;
 		}
 	}
 	if (rc == 0 && is_valid)
 		rc = form_scope_tag(form, &f) < 0 ? -1 : form_complete(form, now, &f);
 	if (rc < 0)
-		add_error(errors, NULL, &f);
+		add_error(form, errors, NULL, &f);
 	if (rc == 0 && is_valid)
 		return 0;
 	fields_clear(&form->event);

@@ -10,6 +10,8 @@
 #define TRAC_CLI_FORMS_H
 
 #include "cli/core/forms/answers.h"
+#include "cli/core/forms/disk_ask.h"
+#include "cli/core/forms/disk_count.h"
 #include "cli/core/forms/known.h"
 #include "cli/core/forms/steps.h"
 #include "cli/core/forms/text.h"
@@ -19,6 +21,10 @@
 #define FORM_TEXT_MAX 16384
 /* A kind has at most this many questions, including that about the owner. */
 #define FORM_QUESTIONS_MAX 12
+/* The ids of a form's further events differ from that of its event by these numbers, as in
+ * action_event_id(). */
+#define FORM_ID_REMOVAL 63
+#define FORM_ID_DISK_COUNT 62
 
 struct form {
 	/* The caller sets these members before form_start(). */
@@ -27,6 +33,7 @@ struct form {
 	char commune[COMMUNE_SIZE + 1]; /* of the workshop; may be empty */
 	const struct fields *always;    /* borrowed; every event gets these fields */
 	unsigned device_count;          /* the answers apply to this many devices */
+	bool is_script;                 /* the answers come from a pipe */
 
 	char department[4];
 	char typed[TEXT_MAX + 1];   /* the identifier as it was typed */
@@ -45,6 +52,10 @@ struct form {
 	bool is_today;         /* the event is happening now, so its date is not asked for */
 	struct fields event;   /* owned */
 	const char *asked;     /* the field whose choices the user sees, or NULL */
+
+	/* A fitting or a repair also records the removal of the disk that came out. */
+	char old_disk[FORM_LINE_MAX + 1], destination[FIELD_NAME_SIZE]; /* the answers */
+	struct fields removal; /* owned; made by form_complete() */
 };
 
 struct form_now {
@@ -131,17 +142,24 @@ bool form_is_due(const struct form *form, const struct form_step *step);
 bool form_is_optional(const struct form *form, const struct form_step *step);
 /* Returns true if each device has its own answer, such as its disk or its sticker. */
 bool form_is_single(const char *field);
-/* Returns the disk that the event names, or else the only disk of the device, or NULL. */
+/* Returns the disk that the event names, or NULL. A wipe that names none means the only disk, if
+ * that has a number and no disk has moved. */
 const struct form_disk *form_disk_meant(const struct form *form);
-/* Returns true if that disk's number may be signed although nobody has confirmed it: an inventory
- * has found the disk alone, and nothing in the event points to another one. */
-bool form_is_disk_certain(const struct form *form);
 /* Returns true if the event has the number of its disk, or cites its entry. */
 bool form_names_disk(const struct fields *event);
-/* Like form_needs_disk(), but true only where released versions refused a script too. */
-bool form_script_needs_disk(const struct form *form, const char *field);
 /* Adds the fields that identify the disk to form->event. */
 int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f);
+/* Adds only the citation, which form_cite_disk() omits if the serial number is enough. */
+int form_cite_entry(struct form *form, const struct form_disk *d, struct fault *f);
+/* Adds a placeholder WWN with this prefix. `d` is NULL for a disk that is not listed. */
+int form_add_placeholder(struct form *form, const char *prefix, const struct form_disk *d,
+			 struct fault *f);
+/* Adds the type of the listed disk that form->event names, unless the event has a type. */
+int form_add_disk_type(struct form *form, struct fault *f);
+/* Copies the fields that all events of one action share: the device, the date and the place. */
+int form_copy_envelope(const struct fields *from, struct fields *to, struct fault *f);
+/* Returns true if form->event is half of a change, or fits a disk into an empty device. */
+bool form_needs_disk_description(const struct form *form);
 /* Describes the disk of a change, without which earlier versions ignore a new one. */
 int form_describe_changed_disk(struct form *form, struct fault *f);
 /* Returns the answer that follows from the history of the device, or NULL. */

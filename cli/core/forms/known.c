@@ -15,6 +15,7 @@ void form_known_clear(struct form_known *k)
 {
 	fields_clear(&k->ident);
 	fields_clear(&k->workshops);
+	free(k->storage.disk);
 	if (k->life && !k->is_shared) {
 		query_clear(k->life);
 		free(k->life);
@@ -30,7 +31,7 @@ bool form_disk_same(const char *a, const char *b)
 
 struct form_disk *form_disk_named(struct form_known *k, const char *serial)
 {
-	for (unsigned i = 0; serial && i < k->storage.disks && i < FORM_DISKS_MAX; i++) {
+	for (unsigned i = 0; serial && i < k->storage.disks; i++) {
 		if (form_disk_same(k->storage.disk[i].serial, serial))
 			return &k->storage.disk[i];
 	}
@@ -43,13 +44,6 @@ int form_check_serial(struct form_known *k, const char *name, const char *value,
 	if ((own && !strcmp(own, value)) || form_disk_named(k, value))
 		return 0;
 	return fields_check_new_serial(name, value, f);
-}
-
-void form_disk_add(struct form_known *k, const struct form_disk *d)
-{
-	if (k->storage.disks < FORM_DISKS_MAX)
-		k->storage.disk[k->storage.disks] = *d;
-	k->storage.disks++;
 }
 
 bool form_is_wipe(const struct kind *k)
@@ -189,7 +183,6 @@ void form_known_update(struct form *form, const struct unsent_events *unsent)
 	lives_prefer(&h.lives, form->member);
 	const struct life *l = rc == 0 ? life_meant(&h.lives, form->typed) : NULL;
 	if (l) {
-		k->storage.disks = 0;
 		k->decision = TRAC__AUDIT_DECISION__DECISION_UNSPECIFIED;
 		k->place.is_reserved = k->is_repaired = false;
 		k->place.shipment[0] = '\0';
@@ -197,20 +190,6 @@ void form_known_update(struct form *form, const struct unsent_events *unsent)
 		form_known_read(k, &h.lives, &h.parts, l);
 	}
 	history_clear(&h);
-}
-
-bool form_is_ambiguous(const struct form *form, int64_t now_ms)
-{
-	struct history h = { 0 };
-	const struct life_line *line;
-	bool is_ambiguous = false;
-	if (!form_asks_disk(form, "medium.serial") || form->known.storage.disks < 2)
-		return false;
-	compute_history(form, &(struct unsent_events){ &form->event, 1, now_ms }, &h);
-	for (unsigned life = 0, n = 0; (line = lives_next(&h.lives, &life, &n));)
-		is_ambiguous |= line->input->index >= INDEX_PENDING && line->notes & NOTE_AMBIGUOUS;
-	history_clear(&h);
-	return is_ambiguous;
 }
 
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,

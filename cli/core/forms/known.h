@@ -10,9 +10,6 @@
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
-/* At most this many disks are offered as choices. A server may have more. */
-#define FORM_DISKS_MAX 9
-
 struct form_disk {
 	char serial[TEXT_MAX + 1]; /* as it was first read; equals `word` if is_unnamed */
 	char model[TEXT_MAX + 1];  /* empty if unknown */
@@ -20,9 +17,10 @@ struct form_disk {
 	uint64_t capacity_bytes; /* 0 if unknown */
 	enum data_state data;
 	enum disk_place place;
-	bool is_unnamed, is_wwn, is_listed, is_new;
+	bool is_unnamed, is_wwn, is_new, is_fitted;
+	bool has_wipe;                                 /* whether or not it succeeded */
+	bool is_wipe_unnamed;                          /* That wipe has no serial number. */
 	char word[DISK_WORD_SIZE], name[TEXT_MAX + 1]; /* see disk_text.h */
-	int opened_day;                                /* of the first event about it */
 	/* These members are the values by which an event cites the disk. */
 	bool is_original;
 	char entry[2 * EVENT_ID_SIZE + 1];
@@ -31,11 +29,12 @@ struct form_disk {
 };
 
 struct form_storage {
-	unsigned disks; /* may exceed FORM_DISKS_MAX */
-	struct form_disk disk[FORM_DISKS_MAX];
+	struct form_disk *disk; /* owned; the disks that an event can be about */
+	unsigned disks;
+	unsigned inside;             /* the number of these disks that were not removed */
+	bool has_moved;              /* A disk was removed, fitted or destroyed. */
 	bool is_wipe_void_by_unsent; /* Only a pending event keeps its wipe from counting. */
-	struct form_disk sole; /* the only disk, if it has no number and is therefore no choice */
-	bool has_open_spare;   /* A disk that has left the device, or may have, still holds data. */
+	bool has_open_spare; /* A disk that has left the device, or may have, still holds data. */
 };
 
 /* Where a device is, and where it comes from. */
@@ -97,7 +96,6 @@ struct form_disk *form_disk_named(struct form_known *k, const char *serial);
 void form_read_disks(struct form_known *k, const struct life *l);
 /* Returns the disk with that word or serial number, or NULL. */
 const struct form_disk *form_disk_called(const struct form_known *k, const char *answer);
-void form_disk_add(struct form_known *k, const struct form_disk *d);
 /* Applies fields_check_new_serial(), unless the serial number is that of the device or its disk. */
 int form_check_serial(struct form_known *k, const char *name, const char *value, struct fault *f);
 
@@ -115,8 +113,6 @@ struct unsent_events {
 struct form;
 /* Reads the facts about the device again, as they will be once these events are recorded. */
 void form_known_update(struct form *form, const struct unsent_events *unsent);
-/* Returns true if form->event is good news that could mean several disks, and would not count. */
-bool form_is_ambiguous(const struct form *form, int64_t now_ms);
 /* Returns the kind of event that the device needs before it may be called refurbished, or NULL.
  * `why` receives the reason that trac show gives. `unsent` may be NULL. */
 const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,

@@ -42,6 +42,9 @@ static const char *const kind_name[] = {
 	N_("The imported list lacks this value, and your answer applies to every row. If the " \
 	   "value differs between rows, type quit and add a column to the list.")
 #define AGREEMENT N_("Agreement with a funder")
+/* disk_ask.h replaces this question with a list of choices, unless only one disk can be meant. */
+#define OLD_DISK N_("Serial number of the old disk, if you have it")
+#define OLD_DESTINATION N_("Where did the old disk go?")
 
 /* The rows of a kind are in the order in which they are asked. "failed" is not a field of tested
  * events: the answer fills grid, version, count and results. Nobody is asked for a shipment, which
@@ -139,24 +142,29 @@ static const struct form_step step[] = {
 		     "remains the owner. A device that changes owner before it is wiped cannot be "
 		     "confirmed as refurbished.") },
 	{ "repaired", "operation", N_("What was done?"), .is_spoken = true },
+	{ "repaired", ANSWER_OLD_DISK, OLD_DISK, .optional = true, .when = "operation=storage" },
+	{ "repaired", ANSWER_OLD_DESTINATION, OLD_DESTINATION, .when = "operation=storage",
+	  .is_spoken = true },
 	{ "repaired", "result", N_("Did it succeed?"), .value = "success", .is_spoken = true },
 	{ "repaired", "part", N_("Was a spare part fitted?"), .optional = true },
 	{ "repaired", "minutes", N_("Time spent, in minutes"), .optional = true },
 	{ "upgraded", "component", N_("What was changed?"), .value = "ram" },
+	{ "upgraded", ANSWER_OLD_DISK, OLD_DISK, .optional = true, .when = "component=disk" },
+	{ "upgraded", ANSWER_OLD_DESTINATION, OLD_DESTINATION, .when = "component=disk",
+	  .is_spoken = true },
 	{ "upgraded", "before_bytes", N_("Size before, such as 4 GB"), .when = "component=ram" },
 	{ "upgraded", "before_bytes", N_("Size before, such as 4 GB"), .when = "component=disk" },
 	{ "upgraded", "after_bytes", N_("Size after the upgrade, such as 8 GB"),
 	  .when = "component=ram" },
 	{ "upgraded", "after_bytes", N_("Size after the upgrade, such as 8 GB"),
 	  .when = "component=disk" },
+	{ "upgraded", "part", N_("Which disk went in?"), .when = "component=disk",
+	  .help = N_("A used disk must be wiped, unless its wipe is already recorded."),
+	  .is_spoken = true },
 	{ "upgraded", "medium.serial", N_("Serial number of its disk"), .optional = true,
 	  .when = "component=disk" },
 	{ "upgraded", "medium.type", N_("What kind of disk?"), .value = "other",
 	  .when = "medium.serial" },
-	{ "upgraded", "part", N_("Is the disk new, or was it used before?"),
-	  .when = "component=disk",
-	  .help = N_("A used disk must be wiped, unless its wipe is already recorded."),
-	  .is_spoken = true },
 	{ "os_installed", "system", N_("Which system?"), .value = "Debian" },
 	{ "os_installed", "version", N_("Which version?"), .value = "12",
 	  .may_be_unstated = true },
@@ -362,6 +370,13 @@ const ProtobufCFieldDescriptor *form_field(const struct kind *k, const char *nam
 	if (d->type != PROTOBUF_C_TYPE_MESSAGE)
 		return NULL;
 	return protobuf_c_message_descriptor_get_field_by_name(d->descriptor, inner);
+}
+
+const ProtobufCFieldDescriptor *form_answer_field(const struct kind *k, const char *name)
+{
+	if (form_may_fit_disk(k) && !strcmp(name, ANSWER_OLD_DESTINATION))
+		k = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
+	return form_field(k, name);
 }
 
 /* --- checks --- */
@@ -720,57 +735,6 @@ static int read_member(const struct form *s, const char *line, char out[FORM_LIN
 	return 0;
 }
 
-/* --- which disk --- */
-
-bool form_asks_disk(const struct form *s, const char *field)
-{
-	return !strcmp(field, "medium.serial") && s->known.storage.disks
-	       && (form_is_wipe(s->kind) || s->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED);
-}
-
-bool form_needs_disk(const struct form *s, const char *field)
-{
-	return form_asks_disk(s, field) && s->known.storage.disks > 1;
-}
-
-int form_refuse_disk(const struct form *s, struct fault *f)
-{
-	struct buffer list;
-	if (s->known.storage.disks == 1)
-		return fault_set(f, FAULT_INPUT, "the disk must be identified. Look for its serial "
-						 "number on the disk or in the wipe report, or "
-						 "type quit to record nothing");
-	buffer_init(&list, FORM_LINE_MAX);
-	for (unsigned i = 0; i < s->known.storage.disks && i < FORM_DISKS_MAX; i++)
-		write_format(&list, "%s%s", i ? ", " : "", safe(s->known.storage.disk[i].serial));
-	fault_set(f, FAULT_INPUT,
-		  "this device has had several disks, so you must state which disk "
-		  "it was. Enter one of: %s",
-		  text_end(&list));
-	buffer_clear(&list);
-	return -1;
-}
-
-/* Turns a number of the list, yes, or a serial into the serial of the disk. */
-static int read_disk(const struct form *s, const char *line, char out[FORM_LINE_MAX + 1],
-		   struct fault *f)
-{
-	const struct form_known *k = &s->known;
-	const bool is_number = !line[strspn(line, "0123456789")] && strlen(line) <= 2;
-	const unsigned long number = is_number ? strtoul(line, NULL, 10) : 0;
-	struct fault ignored;
-	bool yes = false;
-	if (value_yes("", line, &yes, &ignored) == 0 && (!yes || k->storage.disks > 1))
-		return form_refuse_disk(s, f);
-	if (is_number
-	    && (k->storage.disks == 1 || !number || number > k->storage.disks
-		|| number > FORM_DISKS_MAX))
-		return fault_set(f, FAULT_INPUT, _("\"%s\" is not in the list"), line);
-	snprintf(out, FORM_LINE_MAX + 1, "%s", yes ? k->storage.disk[0].serial
-		 : is_number ? k->storage.disk[number - 1].serial : line);
-	return 0;
-}
-
 /* A larger number without a unit was probably meant as grams. */
 #define DEVICE_GRAMS_MAX 500000
 
@@ -804,7 +768,7 @@ const char *form_keep_grams(const char *field, const char *value, char out[FORM_
 int form_read(const struct form *s, const char *field, const char *line,
 	      char out[FORM_LINE_MAX + 1], struct fault *f)
 {
-	const ProtobufCFieldDescriptor *d = form_field(s->kind, field);
+	const ProtobufCFieldDescriptor *d = form_answer_field(s->kind, field);
 	const bool is_word = d && d->type == PROTOBUF_C_TYPE_ENUM;
 	const bool is_number = d && (d->type == PROTOBUF_C_TYPE_UINT32
 				     || d->type == PROTOBUF_C_TYPE_UINT64);
@@ -813,8 +777,8 @@ int form_read(const struct form *s, const char *field, const char *line,
 	bool yes;
 	if (form_asks_member(s, field))
 		return read_member(s, line, out, f);
-	if (form_asks_disk(s, field))
-		return read_disk(s, line, out, f);
+	if (form_disk_ask(s, field))
+		return form_read_disk(s, form_disk_ask(s, field), line, out, f);
 	if (!strcmp(field, "weight_grams"))
 		return read_weight(s, line, out, f);
 	if (is_word && read_yes(s, d->descriptor, &line, f) < 0)

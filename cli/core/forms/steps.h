@@ -43,6 +43,8 @@ bool form_step_applies(const struct form_step *step, const struct fields *answer
 const struct kind *form_kind_at(unsigned i);
 /* The descriptor of a field such as "medium.type"; NULL: the kind has no such field. */
 const ProtobufCFieldDescriptor *form_field(const struct kind *k, const char *name);
+/* Like form_field(), but also for the destination of the disk that a fitting takes out. */
+const ProtobufCFieldDescriptor *form_answer_field(const struct kind *k, const char *name);
 /* The event that these fields make with one more, which may be NULL; nothing is required yet. The
  * caller frees it with unpack_free(). */
 Trac__Event *form_event_open(const struct fields *l, const char *name, const char *value,
@@ -82,11 +84,5 @@ bool form_asks_member(const struct form *s, const char *field);
 const struct field *form_member_at(const struct form *s, unsigned i);
 /* More workshops are no list that anybody reads; their names are still understood. */
 #define FORM_MEMBERS_SHOWN 30
-
-/* Whether the question about that field is answered by one of the known disks. */
-bool form_asks_disk(const struct form *s, const char *field);
-/* Whether an event must say which of several disks it was. */
-bool form_needs_disk(const struct form *s, const char *field);
-int form_refuse_disk(const struct form *s, struct fault *f);
 
 #endif

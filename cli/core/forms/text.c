@@ -92,7 +92,7 @@ void form_append_disk(const struct form_disk *d, bool french, struct buffer *out
 		write_format(out, ", %s", size_text(d->capacity_bytes, french, size));
 	if (d->place != DISK_INSIDE)
 		write_format(out, ", %s", disk_place_label(d->place));
-	if (data_is_gone(d->data))
+	if (data_is_gone(d->data) || d->has_wipe)
 		write_format(out, ", %s", d->is_new ? _("new") : data_state_label(d->data, french));
 }
 

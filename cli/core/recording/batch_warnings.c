@@ -7,10 +7,12 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
+#include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/sentences.h"
 #include "proto/base/near.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
+#include "proto/event/fact.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/redaction/erases.h"
@@ -169,6 +171,47 @@ static bool misses_indicator(const struct life *l, const struct life_input *inpu
 	return false;
 }
 
+/* `before` is the history before the event. `is_open` means that the event leaves the question
+ * "which disk?" open. A strict batch refuses only what could give a wrong result, and what released
+ * versions refused. */
+static void check_disks(const struct batch *b, struct queued_event *one, const struct life *before,
+			bool is_open)
+{
+	const Trac__Event *e = one->opened;
+	const char **text = one->warnings.text;
+	const bool is_removal = e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED;
+	unsigned inside = 0, candidates = 0;
+	for (unsigned i = 0; before && i < before->disk_count; i++) {
+		const struct disk_entry *d = &before->disk[i];
+		inside += d->place <= DISK_DISPLACED;
+		candidates += d->place <= (is_removal ? DISK_DISPLACED : DISK_REMOVED);
+	}
+	one->is_tolerated[WARNING_AMBIGUOUS_DISK] = before && candidates < 2;
+	one->is_tolerated[WARNING_OLD_DISK_UNKNOWN] = true;
+	if (is_removal && is_open && !medium_is_other_disk(event_medium(e))) {
+		text[WARNING_OLD_DISK_UNKNOWN] = N_(
+			"the removal does not state which disk came out, so that disk counts as not "
+			"wiped: give old_disk=, or run trac show to answer now");
+		if (candidates < 2)
+			text[WARNING_AMBIGUOUS_DISK] = NULL;
+	}
+	if (!inside || b->options.knows_old_disk || b->options.finds_effects)
+		return;
+	if (e->body_case == TRAC__EVENT__BODY_UPGRADED && !e->upgraded->removed
+	    && e->upgraded->component == TRAC__COMPONENT__DISK && !event_fills_empty_device(e))
+		text[WARNING_OLD_DISK_UNKNOWN] = N_(
+			"the fitting does not state whether a disk came out: give old_disk= with "
+			"that disk, or old_disk=none");
+	if (e->body_case == TRAC__EVENT__BODY_REPAIRED && !e->repaired->removed
+	    && e->repaired->operation == TRAC__FUNCTION__STORAGE) {
+		text[WARNING_STORAGE_REPAIRED] = N_(
+			"the repair does not state whether the disk was changed: if it was, record "
+			"disk_changed; if not, give old_disk=none");
+		/* A repair with a spare part is a fitting, which keeps the old disk open. */
+		one->is_tolerated[WARNING_STORAGE_REPAIRED] = e->repaired->has_part;
+	}
+}
+
 static int judge(struct batch *b, struct subject *s, uint32_t number, struct fault *f)
 {
 	const Trac__Event *e = s->event;
@@ -181,6 +224,7 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	b->queue->event[s->position].is_retry = input && input->index != INDEX_PENDING + number;
 	const unsigned notes = input ? find_notes(&h.lives, input) : 0;
 	const bool leaves_again = l && warnings_leaves_again(l, life_line_of(l, input));
+	const bool is_disk_open = l && disk_question_is_open(l, life_line_of(l, input));
 	const unsigned broken =
 		l ? obligations_broken_by(&h.lives, &h.parts, l, life_line_of(l, input)) : 0;
 	b->queue->event[s->position].misses_indicator = misses_indicator(l, input);
@@ -208,6 +252,7 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 		warnings_add_reason(w, &device, e->returned->reason);
 	warnings_add_disputes(w, notes);
 	warnings_add_obligations(w, broken);
+	check_disks(b, &b->queue->event[s->position], l, is_disk_open);
 	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
 		check_addressee(b, &b->queue->event[s->position], e->transfer_sent->recipient);
 	if (!device.has_arrived && has_other_maker(&h.lives, l, e, b->member))

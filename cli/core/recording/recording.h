@@ -78,7 +78,9 @@ enum warning {
 	WARNING_UNKNOWN_RECIPIENT,
 	WARNING_OTHER_MAKER, /* The number is in stock under another maker. */
 	WARNING_AMBIGUOUS_DISK,
-	WARNING_NOT_CHECKED, /* the history of the device could not be read */
+	WARNING_OLD_DISK_UNKNOWN, /* A removal or a fitting does not state which disk came out. */
+	WARNING_STORAGE_REPAIRED, /* A repair does not state whether the disk was changed. */
+	WARNING_NOT_CHECKED,      /* the history of the device could not be read */
 	/* The following warnings need the option checks_numbers. */
 	WARNING_FOREIGN_DISK,   /* The disk is recorded in another device. */
 	WARNING_DEVICE_AS_DISK, /* The disk's number is that of a device. */
@@ -130,6 +132,7 @@ struct batch_options {
 	/* The events were typed, and no form has checked their numbers. Of the warnings that this
 	 * option adds, a strict batch refuses only a number that belongs to another device. */
 	bool checks_numbers;
+	bool knows_old_disk;   /* The user has stated which disk came out, or that none did. */
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
 	bool finds_effects;    /* The events are an edit or an undo: see result.effects. */

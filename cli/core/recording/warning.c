@@ -35,6 +35,8 @@ const char *warning_code(enum warning w)
 		[WARNING_UNKNOWN_RECIPIENT] = "unknown_recipient",
 		[WARNING_OTHER_MAKER] = "other_maker",
 		[WARNING_AMBIGUOUS_DISK] = "ambiguous_disk",
+		[WARNING_OLD_DISK_UNKNOWN] = "old_disk_unknown",
+		[WARNING_STORAGE_REPAIRED] = "storage_repaired",
 		[WARNING_NOT_CHECKED] = "not_checked",
 		[WARNING_FOREIGN_DISK] = "foreign_disk",
 		[WARNING_DEVICE_AS_DISK] = "device_as_disk",

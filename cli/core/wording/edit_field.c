@@ -30,6 +30,7 @@ static const struct {
 	[EDIT_DONOR_TYPE] = { "donor_type", N_("Type of donor") },
 	[EDIT_LOT] = { "lot", N_("Lot") },
 	[EDIT_DUE] = { "due", N_("Due back") },
+	[EDIT_DISKS] = { "disks", N_("Disks on arrival") },
 };
 
 const char *edit_name(enum edit_field field)
@@ -50,6 +51,15 @@ const ProtobufCEnumDescriptor *edit_words(enum edit_field field)
 					   : NULL;
 }
 
+const char *edit_disks_label(const char *value)
+{
+	static const char *const label[] = { N_("without a disk"), N_("one disk"),
+					     N_("two disks") };
+	if (*value < '0' || *value > '9')
+		return _("not known");
+	return *value <= '2' && !value[1] ? _(label[*value - '0']) : value;
+}
+
 void edit_write_value(enum edit_field field, const char *value, bool french, struct buffer *out)
 {
 	char size[NUMBER_TEXT], day[TIME_TEXT];
@@ -57,6 +67,8 @@ void edit_write_value(enum edit_field field, const char *value, bool french, str
 		value = device_type_name(value);
 	else if (field == EDIT_MEMORY)
 		value = size_text(strtoull(value, NULL, 10), french, size);
+	else if (field == EDIT_DISKS)
+		value = edit_disks_label(value);
 	else if (field == EDIT_DUE)
 		value = day_format(value, day);
 	else if (edit_words(field) && word_value(edit_words(field), value) > 0)

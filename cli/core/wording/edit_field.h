@@ -25,6 +25,7 @@ enum edit_field {
 	EDIT_DONOR_TYPE,
 	EDIT_LOT,
 	EDIT_DUE,
+	EDIT_DISKS,
 	EDIT_FIELDS
 };
 
@@ -33,6 +34,8 @@ const char *edit_name(enum edit_field field);
 const char *edit_label(enum edit_field field);
 /* Returns the words from which the value is chosen, or NULL. */
 const ProtobufCEnumDescriptor *edit_words(enum edit_field field);
+/* Returns the translated name of a value of EDIT_DISKS, which is a number or "unknown". */
+const char *edit_disks_label(const char *value);
 /* Appends a value for people to read, or as they would type it. */
 void edit_write_value(enum edit_field field, const char *value, bool french, struct buffer *out);
 void edit_write_typed(enum edit_field field, const char *value, bool french, struct buffer *out);

@@ -56,7 +56,7 @@ done
 for text in "waiting for an after-sales repair" "is reserved" "bench-1" "Exemple Assurances"; do
 	says "$text" page /
 done
-! grep "left the workshop with data" "$WORK/out" || fail "the application shows a false alarm"
+! grep "left without a recorded wipe" "$WORK/out" || fail "the application shows a false alarm"
 says "Sacha Fictif" page /requests
 says SIEG pdftotext "$(printed 'Report to the funder')" -
 sign_in "$(printed 'Hub coordinator')"

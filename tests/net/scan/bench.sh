@@ -89,7 +89,7 @@ said 'Received at .*; data: unknown'
 said 'last: .*, received'
 scan 5CG7XK2001 data_erased '' '' purge crypto_erase nwipe full success '' ||
 	fail "$(cat "$WORK/out")"
-said 'WD.\{0,1\}0001'
+said 'data erased (NVMe, purge' # The pipe has stated no number.
 said 'data: to be erased'
 trac alpha show --detail 5CG7XK2001 >"$WORK/out"
 said 'data: erased'

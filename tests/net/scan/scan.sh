@@ -227,16 +227,17 @@ say "a number is the name of no maker"
 typed 5CG8300AAE 1 quit quit
 said '"1" is not a maker. Type a name such as HP, or - if you do not know it'
 
-say "a wipe names its disk: one of several by its number, the only one when its serial is read"
+say "a wipe names its disk: one of several by its number, the only one if its serial is typed"
 record 5CG8300AAF received origin=external donor_type=company device_type=laptop
 record 5CG8300AAF identified device_type=laptop \
 	medium='S4EUNX0M715:ssd:256GB:Samsung MZ7LN256,WD-WCC6Y4:hdd:1TB'
 wiped=(overwrite nwipe full success)
-typed 5CG8300AAF data_erased '' - 3 2 "${wiped[@]}" 5CG8300AAF 4 1 "${wiped[@]}" quit
+typed 5CG8300AAF data_erased '' - 4 3 2 "${wiped[@]}" 5CG8300AAF 4 1 "${wiped[@]}" quit
 said '1. Samsung MZ7LN256, S4EUNX0M715, 256 GB'
 said '2. WD-WCC6Y4, 1 TB'
 said 'this device has had several disks'
-said '"3" is not in the list'
+said '"4" is not in the list'
+said 'type the serial number of the other disk'
 said 'data erased (WD-WCC6Y4, hard disk'
 said '2. WD-WCC6Y4, 1 TB, erased'
 said 'data erased (S4EUNX0M715, SSD'
@@ -244,10 +245,9 @@ trac alpha show 5CG8300AAF >"$WORK/out"
 said 'S4EUNX0M715: erased'
 said 'WD-WCC6Y4: erased'
 scan alpha 5CG8400AA3 data_erased no yes '<' '<' quit     # a pipe answers as it did
-typed 5CG8400AA3 data_erased no '' "${wiped[@]}" quit
-said 'Compare this serial number with the disk'
-said 'the disk must be identified'
-said 'data erased (S4EU1'
+typed 5CG8400AA3 data_erased no '' '' "${wiped[@]}" quit
+said "enter the disk's serial number"
+said 'data erased (SSD'
 
 say "Enter does not say which disk was wiped: an inventory that comes later believes it"
 typed 5CG8300AHC HP data_erased 2 - '' 'hard disk' "${wiped[@]}" quit
@@ -261,11 +261,11 @@ unsaid 'S4EUHC1: erased'
 say "what was never tested, or whose wipe is in doubt, is not called refurbished by habit"
 record 5CG8300AAG received origin=external donor_type=company device_type=laptop
 record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
-typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
+typed 5CG8300AAG data_erased S4EU7 "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
 said "no test is recorded since the device's arrival"
 said 'done but not recorded, repeat your choice'
 said 'next step: tested'
-typed 5CG8300AAG data_erased '' level=purge "${wiped[@]}" 5CG8300AAG made_available '<' \
+typed 5CG8300AAG data_erased S4EU7 level=purge "${wiped[@]}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
 [ "$(grep -c 'the wipe of the device.s disk is in doubt: ' "$WORK/out")" = 4 ] ||
@@ -276,7 +276,7 @@ said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
 
 say "a wipe that failed is not told as done"
-asked 5CG8300AAG data_erased '' "${wiped[@]:0:2}" oui non non n quit
+asked 5CG8300AAG data_erased S4EU7 "${wiped[@]:0:2}" oui non non n quit
 said 'how was the wipe checked? Type 3 for full, or 2 for sampled'
 said 'Record: 5CG8300AAG, ERASURE FAILED: data remain on the disk (S4EU7'
 say "a failed wipe of one disk stays when another one is wiped"

@@ -44,7 +44,7 @@ def check_alarm(shop):
                       public='low_income', department='31'))
     expect(f' {len(AT_SCHOOL) + 1} gifts, sales and loans', stage(shop, 'left'))
     priorities = text(shop.get('/priorities'))
-    expect(f'A device left the workshop with data on it {GONE}', priorities)
+    expect(f'A device left without a recorded wipe {GONE}', priorities)
     assert not re.search(r'To do|trac alarms|Nothing', priorities), priorities
 
 

@@ -258,7 +258,9 @@ static void a_known_device_is_shown(void **state)
 	struct form_known known = { .candidates = 1, .status.type = TRAC__DEVICE_TYPE__TABLET,
 		.status.state = STATE_IN_TRANSFER, .summary = "  serial PF0S0001: in transfer\n",
 		.place.shipment = "00112233445566778899aabbccddeeff", .storage.disks = 1,
-		.storage.disk = { { .serial = "WD1", .type = TRAC__MEDIUM_TYPE__EMMC } } };
+		.storage.disk = calloc(1, sizeof *known.storage.disk) };
+	*known.storage.disk = (struct form_disk){ .serial = "WD1",
+						  .type = TRAC__MEDIUM_TYPE__EMMC };
 	struct fault f;
 	(void)state;
 	start(&t);
@@ -411,7 +413,9 @@ static void the_table_fits_the_vocabulary(void **state)
 			fields_add(&l, "kind", k->name, &f);
 			if (strcmp(step.field, "failed") && strcmp(step.field, "date")
 			    && strcmp(step.field, "asset_tag") && strcmp(step.field, "lot")
-			    && strcmp(step.field, "agreement") && !form_field(k, step.field))
+			    && strcmp(step.field, "agreement")
+			    && strcmp(step.field, ANSWER_OLD_DISK)
+			    && !form_answer_field(k, step.field))
 				fail_msg("%s has no field %s", k->name, step.field);
 			if (step.value && form_check_value(&l, step.field, step.value, &f) < 0)
 				fail_msg("%s", f.text);

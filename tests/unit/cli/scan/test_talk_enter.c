@@ -235,15 +235,13 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	expect_prompt(&t, "Serial number of its disk");
 	enter(&t, "S4EU2", "");
 	expect_field(&t, 1, "medium.serial", "S4EU2");
-	enter(&t, "5CG8300AAA|data_erased||block_erase|nwipe|full|success|5CG8300AAB", "");
+	enter(&t, "5CG8300AAA|data_erased|S4EU1|block_erase|nwipe|full|success|5CG8300AAB", "");
 	assert_int_equal(t.talk.pending_count, 3);
 	expect_prompt(&t, "  next step: data erased\n");
 	expect_prompt(&t, "What happened? (type \"=\" to repeat \"data erased\")");
 	enter(&t, "=", "");
-	expect_prompt(&t, "  S4EU2\nCompare this serial number");
-	enter(&t, "=", "");
-	expect_said(&t, "the disk must be identified");
-	enter(&t, "", "");
+	expect_prompt(&t, "Serial number of its disk (Enter: skip)");
+	enter(&t, "S4EU2", "");
 	expect_prompt(&t, "Was the wipe checked");
 	enter(&t, "full", "");
 	expect_prompt(&t, "Did the wipe succeed");
@@ -251,7 +249,9 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	expect_field(&t, 3, "medium.serial", "S4EU2");
 	expect_field(&t, 3, "technique", "block_erase");
 	/* a new disk is not the one that was in it */
-	enter(&t, "5CG8300AAB|upgraded|disk|256|512", "");
+	enter(&t, "5CG8300AAB|upgraded|disk", "");
+	expect_prompt(&t, "4. no disk came out\nWhich disk came out? Type");
+	enter(&t, "4|256|512|1", "");
 	expect_prompt(&t, "(Enter: skip)");
 	stop(&t);
 }

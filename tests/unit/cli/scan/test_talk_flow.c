@@ -41,7 +41,7 @@ static void data_do_not_leave_by_habit(void **state)
 	expect_prompt(&t, "(Enter: audited)");
 	lines(&t, "data_erased||||||full|success|PF0S0001|made_available");
 	assert_int_equal(t.talk.want, WANT_FIELD);
-	expect_field(&t, 1, "medium.serial", "S4EUNX0M715");
+	assert_null(fields_value(&t.talk.pending[1], "medium.serial")); /* nobody has stated it */
 	stop(&t);
 }
 
