@@ -97,7 +97,9 @@ int record_ask(struct context *c, const struct form *device, const char *field, 
 	buffer_clear(&out);
 	if (rc <= 0)
 		return rc;
-	/* Of the two names, only medium.serial accepts the number of a disk that is not listed. */
-	const char *name = form_disk_ask(&form, field) == DISK_ASK_IN ? STATED_DISK : form.asked;
+	/* Only the field itself accepts the number of a disk that is not listed. */
+	const enum disk_ask ask = form_disk_ask(&form, field);
+	const bool is_choice = ask == DISK_ASK_IN || form_is_disk_word(&form, ask, value);
+	const char *name = is_choice ? field : form.asked;
 	return statement_add(s, name, value, f) < 0 ? -1 : 1;
 }

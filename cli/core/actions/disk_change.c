@@ -31,7 +31,7 @@ int disk_change_split(struct form *form, const struct action *action, struct fie
 		snprintf(form->old_disk, sizeof form->old_disk, "%s", is_none ? DISK_NONE : old);
 	if (takes_out
 	    && (form_copy_envelope(stated, removal, f) < 0
-		|| fields_say(removal, f, "medium.serial", old && *old ? old : NULL,
+		|| fields_say(removal, f, ANSWER_OLD_DISK, old && *old ? old : NULL,
 			      ANSWER_OLD_DESTINATION,
 			      destination && *destination ? destination : NULL, NULL)
 			   < 0))
@@ -68,5 +68,5 @@ const char *action_find_disk_prompt(const struct action_plan *p, unsigned device
 	if (form_may_fit_disk(form->kind))
 		return fields_value(stated, "part") || has_part(stated, "installed") ? NULL
 										     : ANSWER_DISK;
-	return ANSWER_DISK;
+	return has_old_disk ? NULL : ANSWER_DISK;
 }

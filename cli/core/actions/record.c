@@ -84,6 +84,15 @@ static int send_events(const struct selection *a, const struct action_request *q
 	return rc < 0 ? -1 : action_send(a, p->placement, b, f);
 }
 
+static bool is_recorded(const struct selection *a, const struct action_request *q)
+{
+	unsigned i = 0;
+	while (i < a->count && action_find_recorded(a, i, q->id))
+		i++;
+	return i == a->count
+	       && (q->action->group == GROUP_DISKS || form_may_fit_disk(action_kind(q->action)));
+}
+
 int action_record(struct selection *a, const struct action_request *q, struct fault *f)
 {
 	struct batch *b = malloc(sizeof *b);
@@ -110,6 +119,10 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 			ask_confirmation(a, b, f);
 		activity_commit_end(&commit);
 		batch_close(b);
+	} else if (f->code == FAULT_INPUT && is_recorded(a, q)) {
+		/* The first attempt has changed the disks, so its answers no longer fit. */
+		f->code = FAULT_NONE;
+		rc = 0;
 	}
 	action_plan_clear(&p);
 	free(b);

@@ -324,6 +324,21 @@ static int add_history(struct form *form, const struct action_request *q, struct
 	return add_request(form, q->answers, f) < 0 ? -1 : form_scope_tag(form, f);
 }
 
+/* A removal takes old_disk= for its own disk. Without a history, only a number can name that. */
+static int rename_old_disk(struct form *form, struct fault *f)
+{
+	const char *old = fields_value(&form->event, ANSWER_OLD_DISK);
+	if (!old || form->kind->tag != TRAC__EVENT__BODY_MEDIUM_REMOVED)
+		return 0;
+	if (!form->is_open
+	    && (form_looks_like_disk_word(old) || form_is_disk_word(form, DISK_ASK_OUT, old)))
+		return form_refuse_unlisted_disk(form, old, f);
+	if (fields_add(&form->event, "medium.serial", old, f) < 0)
+		return -1;
+	fields_drop(&form->event, ANSWER_OLD_DISK);
+	return 0;
+}
+
 int stated_fill(struct selection *a, struct form *form, const struct action_request *q,
 		const struct fields *stated, struct fault *f)
 {
@@ -340,6 +355,8 @@ int stated_fill(struct selection *a, struct form *form, const struct action_requ
 		return -1;
 	if (is_literal)
 		return 0;
+	if (rename_old_disk(form, f) < 0)
+		return -1;
 	if ((uses_history && add_history(form, q, f) < 0) || add_test(form, is_strict, f) < 0)
 		return -1;
 	return is_strict ? 0 : add_meaning(form, q->statement, f);

@@ -121,8 +121,6 @@ int statement_add(struct statement *s, const char *typed, const char *value, str
 		s->has_unit_price = true;
 		snprintf(name, sizeof name, "price");
 	}
-	if (s->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED && !strcmp(name, ANSWER_OLD_DISK))
-		snprintf(name, sizeof name, "medium.serial");
 	struct fields *to = find_destination(s, name);
 	if (to == &s->private && fields_value(to, name))
 		return fault_set(f, FAULT_INPUT,

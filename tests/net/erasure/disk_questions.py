@@ -128,7 +128,8 @@ def submit(shop, page, action, answers, **more):
         name, value = re.search(rf'name="([^"]*)" value="([^"]*)" type="radio"><span>[^<]*{label}',
                                 html.unescape(rest)).groups()
         body |= {name: value, re.search(r'name="([^"]*)" autocomplete', rest)[1]: scan}
-    assert shop.post('/act', body | {'a.destination': 'to_stock'}), (body, shop.last_reply)
+    for _ in range(2):  # A form that is sent again is confirmed, and records nothing.
+        assert shop.post('/act', body | {'a.destination': 'to_stock'}), (body, shop.last_reply)
     return asked
 
 
@@ -221,6 +222,12 @@ def check_scripts(shop):
     refusal = shop.output('record', *repair, 'old_disk=original', 'destination=to_stock')
     assert refusal.returncode == 65, 'a device without a recorded disk would be free of data'
     assert codes(shop, 'upgraded', pc, *pairs(DETAILS['upgraded'])) == ['old_disk_unknown']
+    removal = {'kind': 'medium_removed', 'serial': pc, 'medium.type': 'other'}
+    shop.record(removal | {'old_disk': 'another', 'destination': 'to_stock'})
+    assert signed(shop, pc, -1) == ['medium_removed OTHER-']
+    pc = arrive(shop, 'wiped')
+    converse(shop, ['record', 'medium_removed', f'serial={pc}'], [], {OUT: CAME_WITH})
+    assert signed(shop, pc, -1) == ['medium_removed NO-SN- cited']
     for word in 'other', 'fitted-7':
         assert shop.output('record', 'disk_removed', pc, f'old_disk={word}').returncode == 65
 
@@ -267,6 +274,14 @@ def check_tray(shop):
     assert signed(shop, three, 1) == ['medium_removed NO-SN-', 'upgraded NEW@ new']
     by_page(shop, two, 'disk_destroyed', {WHICH: ('taken out', '')})
     assert signed(shop, two, 4) == ['medium_destroyed OTHER- cited']
+
+
+def check_group(shop):
+    """The dialogue asks once for several devices, and therefore lists no disk."""
+    devices = [arrive(shop, LISTED), arrive(shop, 'wiped')]
+    converse(shop, ['scan'], [*devices, '+', 'upgraded'], {OUT: ("I don't know", ''), IN: NEW})
+    for pc in devices:
+        assert signed(shop, pc, 2) == ['medium_removed', 'upgraded new']
 
 
 def check_many_changes(shop):
@@ -352,5 +367,5 @@ def check_count_has_effect(shop):
         assert state(shop, pc)[:3] == ('erased', 'erased', ['erased'] * len(numbers)), disks
 
 
-run(check_entrances_agree, check_contradictions, check_tray, check_many_changes,
+run(check_entrances_agree, check_contradictions, check_tray, check_group, check_many_changes,
     check_corrected_count, check_count_has_effect, check_scripts, check_late_answer)
