@@ -40,8 +40,8 @@ void event_ask_disk(struct visit *v, const char *reference, const char *device, 
 {
 	ui_note(v, UI_WARN, _("Which disk?"),
 		ui_text("%s. %s <a href=\"%s\">%s</a>", event,
-			_("This record can mean several disks."), address(reference, device),
-			_("State which disk it was")));
+			_("This record does not show which disk it was."),
+			address(reference, device), _("State which disk it was")));
 }
 
 /* A field that the user has left alone must not revert what a colleague has changed meanwhile. */
@@ -149,7 +149,7 @@ static void write_disks(struct visit *v, const struct event_form *e)
 	if (serial)
 		html(v, "<p>%s%s<code>%s</code></p>\n", _("Serial number of its disk"), _(": "),
 		     foreign(serial));
-	html(v, "<fieldset class=\"question\"><legend>%s</legend>\n<div class=\"chips\">\n",
+	html(v, "<fieldset class=\"question act\"><legend>%s</legend>\n<div class=\"chips\">\n",
 	     _("Which disk?"));
 	for (size_t i = 0; (choice = json_array_get(e->event.disks, i)); i++) {
 		const char *word = json_string_value(json_array_get(choice, 0));
@@ -160,7 +160,7 @@ static void write_disks(struct visit *v, const struct event_form *e)
 		     foreign(json_string_value(json_array_get(choice, 1))));
 	}
 	html(v, "</div>\n<small>%s</small></fieldset>\n",
-	     _("If you are not sure, do not guess: wipe the disks again."));
+	     _("If it was another disk, or if you are not sure, choose nothing and wipe the disk."));
 }
 
 static void write_move(struct visit *v, const struct event_form *e)

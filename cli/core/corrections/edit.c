@@ -295,6 +295,8 @@ static void list_disks(const struct target *t, bool french, json_t *out)
 		if (d->type && d->type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
 			write_format(&label, ", %s",
 				     word_label(&trac__medium_type__descriptor, d->type, french));
+		if (d->by && d->by != t->line)
+			write_format(&label, ", %s", data_state_label(d->data, french));
 		json_array_append_new(out, json_pack("[s, o]", word, json_text(text_end(&label))));
 		buffer_clear(&label);
 		fields_clear(&answer);

@@ -250,7 +250,10 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 			N_("a later departure is already recorded: check the date");
 	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
 		warnings_add_reason(w, &device, e->returned->reason);
-	warnings_add_disputes(w, notes);
+	/* A wipe with a number counts for that number, which may still be either of two disks. */
+	const bool is_wipe_open = is_disk_open && e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+				  && erasure_succeeded(e->data_erased);
+	warnings_add_disputes(w, notes | (is_wipe_open ? NOTE_AMBIGUOUS : 0));
 	warnings_add_obligations(w, broken);
 	check_disks(b, &b->queue->event[s->position], l, is_disk_open);
 	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
