@@ -63,9 +63,9 @@ def waiting_item(shop, name):
 
 
 def answer_page(shop, page, word):
-    """Follows the link of a note, chooses a disk, and confirms the effects."""
+    """Follows the link of the last note, chooses a disk, and confirms the effects."""
     expect(QUESTION, text(page))
-    form = shop.main(html.unescape(re.search(r'href="([^"]*)">State which disk', page)[1]))
+    form = shop.main(html.unescape(re.findall(r'href="([^"]*)">State which disk', page)[-1]))
     assert re.findall(r'name="a.disk" value="([^"]*)">', form) == ['original', 'fitted'], form
     for _ in range(2):
         fields = re.findall(r'type="hidden" name="([^"]*)" value="([^"]*)"', form)
@@ -169,7 +169,7 @@ def check_disk_of_later_event(shop):
     wipe = shop.events('5CG1000005', 'data_erased')[0]['reference']
     assert shop.output('edit', wipe, 'disk=fitted').returncode == 65
     assert donor_data(shop, '5CG1000005') == 'to_erase'
-    shop.trac('edit', wipe, 'disk=original-2')
+    shop.trac('edit', wipe, 'disk=other')
     assert donor_data(shop, '5CG1000005') == 'erased'
 
 
