@@ -188,16 +188,22 @@ static int64_t released_shift_ms(const struct import *i, const struct report *re
  * True if an identified event with these disks would add something to the recorded events. A report
  * without a run always does, because nothing else shows that the device was in the workshop. So
  * does one after the loss of a disk, because it states which disks the device has now. A disk that
- * the tool has left alone is always recorded, because the earlier event about it may be undone.
+ * the tool has left alone is recorded once for each report, because the earlier event about it may
+ * be undone.
  */
 static bool is_news(const struct import *i, const struct import_file *file, const struct host *h,
 		    const struct report *listed, int64_t ms)
 {
 	const struct report *report = &file->found;
 	const int64_t end_ms = stated_ms(i, file, &report->time);
-	bool any_run = false;
+	bool any_run = false, is_inventoried = true;
+	for (unsigned k = 0; k < listed->disk_count; k++)
+		is_inventoried &= host_lists_disk(h, &listed->disk[k], ms);
+	if (is_inventoried || i->is_own_answer)
+		return !is_inventoried;
 	for (unsigned k = 0; k < report->disk_count; k++) {
-		if (!report_has_run(report, k) && has_name(listed, report->disk[k].name))
+		if (!report_has_run(report, k) && has_name(listed, report->disk[k].name)
+		    && !host_lists_disk(h, &report->disk[k], ms))
 			return true;
 		any_run |= report_has_run(report, k);
 	}
@@ -328,6 +334,48 @@ static int list_wiped_nameless(const struct import *i, const struct report *repo
 	return 0;
 }
 
+/* Returns 1 if the user has stated that the host wiped its own disk in that run, 0 if not, or -1.
+ * The option --own-disks does not apply to a disk that the events place elsewhere. */
+static int is_stated_own(const struct import *i, const struct report *report, const struct host *h,
+			 unsigned disk_index, struct fault *f)
+{
+	const struct report_disk *disk = &report->disk[disk_index];
+	const struct report_wipe *run = report->wipe;
+	struct disk_holder asked;
+	if ((!i->own_disks && !i->is_own_answer) || !medium_key(disk))
+		return 0;
+	while (wiped_disk(report, run) != disk)
+		run++;
+	const int rc = disk_holder_ask(i, disk, run, &asked, f);
+	const bool is_inside = asked.count == 1 && host_is(h, &asked.identity);
+	const bool is_unplaced = !asked.count && !asked.is_loose && !asked.is_recorded;
+	fields_clear(&asked.identity);
+	return rc < 0 ? -1 : !asked.clash && (is_inside || (i->own_disks && is_unplaced));
+}
+
+/* Lists the built-in disks that the report shows in the host. The event of a run places its disk.
+ * Listing that disk too decides whose it is, which is only right if the report leaves no doubt. */
+static int list_built_in(struct import *i, const struct import_file *file, const struct host *h,
+			 bool is_dated, struct report *listed, struct fault *f)
+{
+	const struct report *report = &file->found;
+	const enum item_state in_doubt = i->is_own_answer ? ITEM_WAITS : ITEM_ACCEPTED;
+	const bool is_certain = is_dated && h->is_received && !count_runs(i, file, ITEM_DISMISSED)
+				&& !count_runs(i, file, in_doubt);
+	for (unsigned k = 0; k < report->disk_count; k++) {
+		const struct report_disk *disk = &report->disk[k];
+		const bool is_volume = report->is_wipe_log && storage_is_volume(disk->model);
+		if (is_volume || disk->is_excluded || !may_be_in_host(i, file, h, disk))
+			continue;
+		int is_listed = !report->is_wipe_log || !report_has_run(report, k);
+		if (!is_listed && is_certain)
+			is_listed = disk_is_own(report, disk) ? 1 : is_stated_own(i, report, h, k, f);
+		if (is_listed < 0 || (is_listed && !report_add_disk(listed, disk, f)))
+			return -1;
+	}
+	return 0;
+}
+
 int evidence_record_disks(struct import *i, struct import_file *file, const struct host *h,
 			  struct fault *f)
 {
@@ -340,20 +388,8 @@ int evidence_record_disks(struct import *i, struct import_file *file, const stru
 	const bool is_dated = time_is_possible(h->life, ms);
 	/* The event has to sort before the wipes, also if the report has a single time. */
 	ms = is_dated ? ms - (report->wipe_count ? 1000 : 0) : undated_disks_ms(i, file, h);
-	/* A disk that the tool worked on is placed by the event of that run. Listing it here, too,
-	 * decides whose disk it is, which is only right if the report leaves no doubt. */
-	const bool is_certain = is_dated && h->is_received && !dismissed
-				&& !count_runs(i, file, ITEM_ACCEPTED);
 	struct report listed = { 0 };
-	int rc = 0;
-	for (unsigned k = 0; rc == 0 && k < report->disk_count; k++) {
-		const struct report_disk *disk = &report->disk[k];
-		const bool is_volume = report->is_wipe_log && storage_is_volume(disk->model);
-		if (!is_volume && !disk->is_excluded && may_be_in_host(i, file, h, disk)
-		    && (!report->is_wipe_log || !report_has_run(report, k)
-			|| (is_certain && disk_is_own(report, disk))))
-			rc = report_add_disk(&listed, disk, f) ? 0 : -1;
-	}
+	int rc = list_built_in(i, file, h, is_dated, &listed, f);
 	if (rc == 0)
 		rc = list_anonymous(i, file, h, &listed, f);
 	if (rc == 0)

@@ -40,6 +40,8 @@ int wipe_explain_void(const struct import *i, const struct fields *device,
 		      const struct report_disk *disk, struct fault *why, struct fault *f);
 /* True if the events place the part in the host during the whole period. */
 bool host_holds(const struct host *h, const struct part_life *p, int64_t from_ms, int64_t to_ms);
+/* True if a valid inventory of the host, of exactly that time, has the disk's serial number. */
+bool host_lists_disk(const struct host *h, const struct report_disk *disk, int64_t ms);
 /* True if a disk has left the host before that time. */
 bool host_lost_disk(const struct host *h, int64_t before_ms);
 /* True if the host is known to contain a disk that the report does not list. */

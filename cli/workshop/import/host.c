@@ -124,6 +124,22 @@ bool host_holds(const struct host *h, const struct part_life *p, int64_t from_ms
 	return false;
 }
 
+bool host_lists_disk(const struct host *h, const struct report_disk *disk, int64_t ms)
+{
+	for (unsigned k = 0; h->life && k < h->life->line_count; k++) {
+		const Trac__Event *e = h->life->line[k].input->event;
+		if (e->body_case != TRAC__EVENT__BODY_IDENTIFIED || e->time_ms != ms
+		    || !line_counts(&h->life->line[k]))
+			continue;
+		for (size_t n = 0; n < e->identified->n_medium; n++) {
+			const char *serial = e->identified->medium[n]->serial;
+			if (serial && *disk->serial && !strcmp(serial, disk->serial))
+				return true;
+		}
+	}
+	return false;
+}
+
 bool host_lost_disk(const struct host *h, int64_t before_ms)
 {
 	for (unsigned n = 0; n < h->view.parts.count; n++) {

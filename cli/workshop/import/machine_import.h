@@ -43,6 +43,7 @@ struct import {
 	const char *ambiguous_read; /* the --date-order used for that date; NULL: none yet */
 	bool dry;                   /* --dry-run: records nothing */
 	bool own_disks;             /* disks of an erasure log belong to its machine */
+	bool is_own_answer;         /* a person has just placed a wiped disk in that machine */
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
 	unsigned taken_up;          /* recorded of files that waited for an inventory */

@@ -40,6 +40,16 @@ static json_t *column_choices(const struct list_plan *plan, const char *present)
 	return all;
 }
 
+/* True for a column about wipes in a list that gives no serial numbers of disks. */
+static bool is_wipe_of_unnamed_disk(const struct list *l, const struct column *wipe)
+{
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if ((!c->passed || c->passed == PASSED_DISK) && strstr(c->is.field, ".serial"))
+			return false;
+	}
+	return !strcmp(wipe->is.field, "wiped_on") || !strcmp(wipe->is.field, "wipe_result");
+}
+
 /* A terminal also shows the name that --map takes. */
 static void write_meaning(const struct list_plan *plan, const struct column *c, struct buffer *out)
 {
@@ -58,12 +68,14 @@ static void write_meaning(const struct list_plan *plan, const struct column *c, 
 		snprintf(field, sizeof field, "%s (%s)", label, c->is.field);
 	else
 		snprintf(field, sizeof field, "%s", c->is.field);
-	write_format(
-		out,
-		c->is.how == HOW_NUMBER && !plan->reading.is_register
-			? _("%s: only SIRET numbers are imported from this column, not donors' names")
-			: "%s",
-		field);
+	if (c->is.how == HOW_NUMBER && !plan->reading.is_register)
+		write_format(out,
+			     _("%s: only SIRET numbers are imported from this column, not donors' names"),
+			     field);
+	else if (is_wipe_of_unnamed_disk(&plan->list, c))
+		write_format(out, _("%s, for the disk that the device came with"), field);
+	else
+		write_format(out, "%s", field);
 }
 
 /* Returns the field that a doubtful column may have, or NULL. */
