@@ -58,8 +58,8 @@ static int print(struct context *c, const struct arguments *a, const struct view
 	if (r.list || r.detail)
 		alarms_say(&r, v);
 	if (!count && !csv)
-		fprintf(c->out, "%s\n", _("No disk has left a workshop unwiped, as far as this "
-					  "node knows."));
+		fprintf(c->out, "%s\n", _("No recorded disk has left a workshop without a wipe, as "
+					  "far as this node knows."));
 	else if (!r.detail && !csv)
 		print_brief(c, v, count);
 	if (rows_print(&r, c->out, f) < 0)

@@ -160,10 +160,13 @@ static void print_pairs(const struct donation *p, FILE *out)
 
 /* --- The command --- */
 
-static void print_troubles(const struct donation *p, bool french, FILE *out)
+static void print_outcomes(const struct donation *p, bool french, FILE *out)
 {
 	struct buffer title;
-	buffer_init(&title, 512);
+	buffer_init(&title, CERTIFICATE_CLAIM_MAX);
+	certificate_write_claim(p, french, &title);
+	said_print(out, "  ", proof_text(&title));
+	buffer_reset(&title);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		if (!trouble_count(p, 1u << i))
 			continue;
@@ -287,7 +290,7 @@ static void print_findings(const struct context *c, const struct certificate *ma
 			  "one\n"),
 			p->choice.year);
 	reach_print(&made->view->reach, c->out);
-	print_troubles(p, c->french, c->out);
+	print_outcomes(p, c->french, c->out);
 	print_pairs(p, c->out);
 	print_waiting_rows(c, made);
 	print_lacking(p, c->french, c->out);

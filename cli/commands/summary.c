@@ -33,7 +33,7 @@ static const struct {
 } column[] = {
 	{ "I01", N_("COLLECTED") },       { "I02", N_("REFURBISHED") },
 	{ "I03t", N_("HANDED OVER") },    { "I03", N_("TO LOW INCOMES (FNE)") },
-	{ "I03d", N_("LEFT WITH DATA") },
+	{ "I03d", N_("NO RECORDED WIPE") },
 };
 #define COLUMNS (sizeof column / sizeof *column)
 

@@ -530,10 +530,10 @@ static void see_alarms(struct telling *t, const Trac__StatusReply *s)
 	if (!s || !s->own_alarms)
 		return;
 	snprintf(text, sizeof text,
-		 dngettext("trac", "%llu alarm: a device that this workshop handled has left with "
-				   "data on it. Run trac alarms",
-				   "%llu alarms: devices that this workshop handled have left with "
-				   "data on them. Run trac alarms",
+		 dngettext("trac", "%llu alarm: a device that this workshop handled left without "
+				   "a recorded wipe. Run trac alarms",
+				   "%llu alarms: devices that this workshop handled left without "
+				   "a recorded wipe. Run trac alarms",
 					      s->own_alarms), (unsigned long long)s->own_alarms);
 	told_see(t, TOPIC_ALARMS, text);
 }

@@ -374,11 +374,11 @@ static void print_nameless(const struct brief *b, unsigned life)
 static void print_more(const struct brief *b, unsigned all, unsigned open)
 {
 	if (open > DISKS_SHOWN)
-		say(b, INK_PLAIN, _("Disks not listed above: %u, including %u WITH DATA OR A "
-				    "DOUBTFUL WIPE"),
+		say(b, INK_PLAIN, _("Disks not listed above: %u, including %u WITHOUT A VALID "
+				    "WIPE"),
 		    all - DISKS_SHOWN, open - DISKS_SHOWN);
 	else if (all > DISKS_SHOWN)
-		say(b, INK_PLAIN, _("Disks not listed above: %u, none of which contains data"),
+		say(b, INK_PLAIN, _("Disks not listed above: %u, all recorded as new, wiped or destroyed"),
 		    all - DISKS_SHOWN);
 }
 
@@ -511,9 +511,9 @@ static void print_present_disks(const struct brief *b, unsigned life)
 				_("Disks: none is recorded, so the device may still contain data"));
 		else if (l->data == DATA_TO_ERASE || l->data == DATA_FAILED)
 			say(b, INK_STRONG, has_disks(l) ? _("Disks: %s") : _("Storage: %s"),
-			    all ? _("DATA REMAINS on an unlisted disk with no serial number")
+			    all ? _("NO RECORDED WIPE of an unlisted disk with no serial number")
 			    : l->data == DATA_FAILED ? _("DATA ON IT: the wipe failed")
-						     : _("DATA ON IT, to be erased"));
+						     : _("NO VALID WIPE, to be erased"));
 		else if (!all
 			 && (l->data == DATA_NO_MEDIUM
 			     || (data_is_gone(l->data) && l->disk_count

@@ -45,7 +45,7 @@ static void say_devices(const struct context *c, const struct donation *p)
 	char text[SAID_ROOM], a[NUMBER_TEXT], b[NUMBER_TEXT], n[NUMBER_TEXT];
 	struct buffer title;
 	bool any = false;
-	buffer_init(&title, 512);
+	buffer_init(&title, CERTIFICATE_CLAIM_MAX);
 	number_text(p->count, c->french, a);
 	number_text(p->total.used, c->french, b);
 	number_text(p->total.reused, c->french, n);
@@ -54,6 +54,9 @@ static void say_devices(const struct context *c, const struct donation *p)
 		   "Counted in the donor's legal reuse rate for %u: %s"),
 		 a, b, p->choice.year, n);
 	said_print(c->out, _("Devices:     "), text);
+	certificate_write_claim(p, c->french, &title);
+	said_print(c->out, _("             "), proof_text(&title));
+	buffer_reset(&title);
 	if (p->loose_count)
 		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer (%u erased "
 						  "or destroyed)\n",
@@ -186,6 +189,10 @@ static int verify_print(const struct context *c, const struct verified_certifica
 	snprintf(donor, sizeof donor, _("%s, year %u"), safe(k->attest->donor), k->attest->year);
 	said_print(c->out, _("Donor:       "), donor);
 	say_devices(c, k->donation);
+	if (k->is_of_other_version)
+		said_print(c->out, _("Note:        "),
+			   _("this summary applies today's rule for \"erased\". The version of trac "
+			     "that wrote the certificate may have counted differently"));
 	if (civil_parse(k->attest->made, 0, &made) < 0)
 		snprintf(day, sizeof day, "%.20s", safe(k->attest->made));
 	else

@@ -20,7 +20,7 @@ groups:
       - alert: TracdDeviceAlarm
         expr: tracd_own_alarms > 0
         annotations:
-          summary: "A device has changed hands with data on it. Run trac alarms there."
+          summary: "A device has changed hands without a recorded wipe. Run trac alarms there."
       - alert: TracdForkedLog
         expr: delta(tracd_forked_logs[1d]) > 0
         annotations:

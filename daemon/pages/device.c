@@ -193,7 +193,8 @@ static void write_data(const struct page *p, const struct facts_device *d)
 {
 	if (is_erased(d))
 		answer_begin(p, "ok", ICON("shield-fill-check"),
-			     say(p, "Anciennes données effacées", "Previous data erased"));
+			     say(p, "Sans anciennes données, selon l'atelier",
+				 "No previous data, according to the workshop"));
 	else
 		answer_begin(p, "risk", "", say(p, "Il reste peut-être d'anciennes données",
 						"Previous data may remain"));
@@ -201,7 +202,11 @@ static void write_data(const struct page *p, const struct facts_device *d)
 		html_write(p, "%s", i ? "<br>\n" : "");
 		write_disk(p, &d->disk[i]);
 	}
-	if (!d->disks)
+	if (d->disks)
+		html_write(p, "<br>\n<small>%s</small>",
+			   say(p, "Cette page ne couvre que les disques qu'elle énumère.",
+			       "This page covers only the disks that it lists."));
+	else
 		html_write(p, "%s", is_erased(d) ?
 			   say(p, "D'après l'atelier, aucun disque de l'ancien propriétaire ne s'y trouve.",
 			       "According to the workshop, it contains no disk from its previous owner.") :
@@ -308,7 +313,7 @@ static void write_steps(const struct page *p, const struct facts_device *d)
 	html_write(p, "<ol class=\"steps\">\n");
 	write_step(p, true, d->collected_ms, say(p, "Collecté", "Collected"), "");
 	write_step(p, is_erased(d), erased_ms, say(p, "Effacé", "Erased"),
-		   say(p, "À effacer", "Not erased"));
+		   say(p, "Aucun effacement prouvé", "No proved wipe"));
 	write_step(p, d->tested && d->works != FACTS_UNKNOWN, d->tested_ms,
 		   say(p, "Testé", "Tested"),
 		   d->tested ? say(p, "Testé en partie", "Partly tested") : say(p, "À tester", "Not tested"));
@@ -512,10 +517,10 @@ static void write_search(const struct page *p, const char *title, const char *se
 void page_label(const struct page *p)
 {
 	write_search(p, say(p, "Votre appareil", "Your device"),
-		     say(p, "L'étiquette collée par l'atelier porte un code. Tapez-le pour voir ce qui est prouvé "
-			 "sur cet appareil\u00a0: données effacées, tests, garantie.",
-			 "The workshop's label on the device has a code. Type it to see what is proved about "
-			 "the device: data erased, tests, warranty."), "");
+		     say(p, "L'étiquette collée par l'atelier porte un code. Tapez-le pour voir ce qui est enregistré "
+			 "sur cet appareil\u00a0: effacement, tests, garantie.",
+			 "The workshop's label on the device has a code. Type it to see what is recorded about "
+			 "the device: wipes, tests, warranty."), "");
 	page_end(p, "");
 }
 

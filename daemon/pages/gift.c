@@ -37,12 +37,13 @@ struct finding {
 static const struct finding troubles[TROUBLES] = {
 	{ "left_with_data",
 	  "risk",
-	  { "parti avec des données sur un disque", "partis avec des données sur un disque",
-	    "left with data on a disk", NULL } },
+	  { "parti sans effacement enregistré", "partis sans effacement enregistré",
+	    "left without a recorded wipe", NULL } },
 	{ "left_unknown",
 	  "risk",
-	  { "parti sans effacement enregistré", "partis sans effacement enregistré",
-	    "left without a recorded erasure", NULL } },
+	  { "parti sans effacement enregistré (disques inconnus)",
+	    "partis sans effacement enregistré (disques inconnus)",
+	    "left without a recorded wipe (disks unknown)", NULL } },
 	{ "erasure_failed",
 	  "risk",
 	  { "dont l'effacement a échoué", NULL, "whose erasure failed", NULL } },
@@ -63,11 +64,11 @@ static const struct finding troubles[TROUBLES] = {
 	  { "en route vers un autre atelier", NULL, "on the way to another workshop", NULL } },
 	{ "given_back",
 	  "warn",
-	  { "dont un disque vous a été rendu avec ses données", NULL,
-	    "with a disk that was returned to you with its data", NULL } },
+	  { "dont un disque vous a été rendu sans effacement enregistré", NULL,
+	    "with a disk that was returned to you without a recorded wipe", NULL } },
 	{ "not_erased_yet",
 	  "risk",
-	  { "pas encore effacé", "pas encore effacés", "not erased yet", NULL } },
+	  { "encore sans effacement enregistré", NULL, "with no recorded wipe yet", NULL } },
 	{ "other_serial",
 	  "warn",
 	  { "dont le numéro de série diffère de votre liste", NULL,
@@ -182,8 +183,10 @@ static void write_title(const struct page *p, const struct facts_gift *g)
 				   "of your devices have a second life"));
 	/* Nothing is known about the data of a device that is missing or was removed. */
 	else if (erased && erased == s->with_disk + s->loose && !g->withdrawn && !g->shortfall
-		 && !s->fate[DONOR_NOT_ARRIVED])
-		html_write(p, "%s", say(p, "Vos données sont effacées", "Your data is erased"));
+		 && !s->fate[DONOR_NOT_ARRIVED] && !s->trouble[__builtin_ctz(TROUBLE_BACK)])
+		html_write(p, "%s",
+			   say(p, "Chaque disque enregistré a été effacé ou détruit",
+			       "Every recorded disk was wiped or destroyed"));
 	else if (s->arrived + s->loose)
 		html_write(p, "%s", say(p, "Votre don est arrivé", "Your gift has arrived"));
 	else
@@ -236,7 +239,8 @@ static void write_figures(const struct page *p, const struct donor_summary *s)
 		html_write(p, say(p, "sur %u", "of %u"), s->announced);
 	html_write(p, "</small></li>\n");
 	begin_figure(p, "erased", s->clean,
-		     INFLECT(p, s->clean, "effacé", "effacés", "erased", NULL));
+		     INFLECT(p, s->clean, "enregistré comme effacé", "enregistrés comme effacés",
+			     "recorded as erased", NULL));
 	html_write(p, say(p, "sur %u à effacer", "of %u to erase"), s->with_disk);
 	html_write(p, "</small></li>\n");
 	begin_figure(p, reused.key, s->used, inflect(p, s->used, reused.text));
@@ -271,17 +275,17 @@ static void write_erasure_step(const struct page *p, const struct donor_summary 
 		how = say(p, "Selon l'atelier, sans rapport de logiciel.",
 			  "According to the workshop, without the report of a tool.");
 	if (s->clean)
-		write_step(p, "erased", "ok", ICON("shield-fill-check"), say(p, "Effacé", "Erased"),
-			   how);
+		write_step(p, "erased", "ok", ICON("shield-fill-check"),
+			   say(p, "Enregistré comme effacé", "Recorded as erased"), how);
 	else if (!s->with_disk)
 		write_step(p, "", "", ICON("hdd"), say(p, "Rien à effacer", "Nothing to erase"),
-			   say(p, "L'atelier n'a aucun disque à effacer.",
-			       "The workshop has no disk to erase."));
+			   say(p, "L'atelier n'a enregistré aucun disque à effacer.",
+			       "The workshop has recorded no disk to erase."));
 	else
 		write_step(p, s->trouble[__builtin_ctz(TROUBLE_WAITING)] ? "not_erased_yet" : "",
 			   "risk", "",
 			   s->left_unproved ? say(p, "Effacement non prouvé", "Erasure not proved")
-					    : say(p, "Pas encore effacé", "Not erased yet"),
+					    : say(p, "Effacement attendu", "No recorded wipe yet"),
 			   say(p, "Vos données sont peut-être encore lisibles.",
 			       "Your data may still be readable."));
 }
@@ -357,13 +361,16 @@ static void write_erased(const struct page *p, const struct facts_gift *g)
 	const unsigned unreported = s->caveat[CAVEAT_UNREPORTED];
 	begin_row(p, "ok", ICON("shield-fill-check"));
 	write_count(p, "erased", s->clean,
-		    INFLECT(p, s->clean, "appareil effacé", "appareils effacés", "device erased",
-			    "devices erased"));
+		    INFLECT(p, s->clean, "appareil enregistré comme effacé",
+			    "appareils enregistrés comme effacés", "device recorded as erased",
+			    "devices recorded as erased"));
 	if (g->sensitivity == TRAC__SENSITIVITY__PERSONAL_DATA)
 		html_write(p, "%s",
 			   say(p, " au niveau «\u00a0données personnelles\u00a0»",
 			       " to the level for personal data"));
 	html_write(p, "</strong> <small>");
+	html_write(p, say(p, "Disques effacés ou détruits\u00a0: %u. ", "Disks wiped or destroyed: %u. "),
+		   s->disks_erased);
 	if (unreported)
 		html_write(p,
 			   say(p, "Dont %u selon l'atelier, sans rapport de logiciel. ",
@@ -580,9 +587,11 @@ static void write_progress(const struct page *p, const struct facts_gift *g,
 	html_write(p, "</div></div>\n<div class=\"note\"%s><p>%s</p></div>\n", ICON("patch-check"),
 		   say(p,
 		       "D'après les enregistrements que les ateliers ont transmis à ce jour. "
+		       "Cette page ne couvre que les disques enregistrés. "
 		       "Toute personne qui a ce lien voit cette page. "
 		       "Elle ne nomme ni le donateur, ni les bénéficiaires.",
 		       "Based on the records that the workshops have sent so far. "
+		       "This page covers only the recorded disks. "
 		       "Anyone who has this link can see this page. "
 		       "It names neither the donor nor the recipients."));
 }

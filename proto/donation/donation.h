@@ -87,7 +87,7 @@ enum donor_outcome {
 
 /* The problems that a donor must learn of, as bits in the order in which they are printed. */
 enum donor_trouble {
-	TROUBLE_LEFT = 1,        /* left with data on a disk */
+	TROUBLE_LEFT = 1,        /* left without a recorded wipe of a known disk */
 	TROUBLE_UNKNOWN = 2,     /* left with no record of its disks */
 	TROUBLE_FAILED = 4,      /* a disk whose last wipe failed */
 	TROUBLE_DOUBT = 8,       /* a wipe whose details cannot be true */
@@ -134,6 +134,8 @@ struct donor_device {
 	unsigned trouble; /* bits of enum donor_trouble */
 	unsigned caveats; /* one bit for each enum donor_caveat */
 	bool has_disk;
+	unsigned disks_erased, disks_back; /* wiped or destroyed; returned to the donor instead */
+	unsigned disks_new;                /* fitted new, so without any data */
 	bool clean; /* The disks are erased as required, though perhaps too late. */
 	Trac__Sensitivity sensitivity; /* of the data, or 0 if the donor did not state it */
 
@@ -174,6 +176,9 @@ struct donor_summary {
 
 	unsigned with_disk;
 	unsigned clean;         /* with OUTCOME_ERASED */
+	unsigned disks_erased;  /* the disks of those devices that were wiped or destroyed */
+	unsigned disks_back;    /* and those that were returned to the donor instead */
+	unsigned disks_new;     /* and those that were fitted new */
 	unsigned wipes;         /* successful wipes, of which a device can have several */
 	unsigned left_unproved; /* gone from the workshops without a proved erasure */
 	unsigned caveat[CAVEATS];

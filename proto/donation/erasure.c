@@ -104,7 +104,7 @@ static void judge_disks(const struct donation *p, const struct media_facts *medi
 			struct donor_device *d)
 {
 	const Trac__DeviceType type = p->lives->life[d->life].type;
-	bool has_erased = false, has_unerased = false;
+	bool has_unerased = false;
 	d->sensitivity = find_sensitivity(p, d);
 	d->has_disk = media->count ? media->is_incomplete
 				   : !media->none_at && device_has_medium(type);
@@ -115,10 +115,12 @@ static void judge_disks(const struct donation *p, const struct media_facts *medi
 			d->trouble |= TROUBLE_LEVEL;
 		d->caveats |= find_disk_caveats(m, &disk, d->sensitivity);
 		d->has_disk |= !disk.is_back;
-		has_erased |= disk.data == DATA_ERASED || disk.data == DATA_DESTROYED;
+		d->disks_erased += disk.data == DATA_ERASED || disk.data == DATA_DESTROYED;
+		d->disks_back += disk.is_back;
+		d->disks_new += disk.data == DATA_NO_MEDIUM && !disk.is_back;
 		has_unerased |= has_data(&disk);
 	}
-	if (has_erased && has_unerased)
+	if (d->disks_erased && has_unerased)
 		d->caveats |= 1u << CAVEAT_PARTLY;
 	if (media->overflow || (d->has_disk && media->is_incomplete))
 		d->trouble |= TROUBLE_WAITING;

@@ -214,6 +214,9 @@ static void summarise_arrival(const struct donation *p, const struct donor_devic
 	s->earlier = d->is_earlier;
 	s->with_disk = d->outcome > OUTCOME_NO_DISK;
 	s->clean = d->outcome == OUTCOME_ERASED;
+	s->disks_erased = s->clean ? d->disks_erased : 0;
+	s->disks_back = s->clean ? d->disks_back : 0;
+	s->disks_new = s->clean ? d->disks_new : 0;
 	s->wipes = count_wipes(l, d->cycle);
 	for (unsigned i = 0; i < CAVEATS; i++)
 		s->caveat[i] = d->caveats >> i & 1;

@@ -95,8 +95,8 @@ const struct figure figures[] = {
 	  "or intermediaries.",
 	  "Appareils remis à un bénéficiaire, quels que soient ses revenus. Les remises à un "
 	  "organisme public ou à un intermédiaire ne comptent pas." },
-	{ "I03d", "Made available with data left on a disk",
-	  "Remis avec des données sur un disque", UNIT_COUNT,
+	{ "I03d", "Made available without a recorded wipe",
+	  "Remis sans effacement enregistré", UNIT_COUNT,
 	  MEASURE_DATA_LEFT, 0, 0, EVERYWHERE,
 	  "Devices of I03t that left without a recorded erasure: a wipe was missing, failed or in "
 	  "doubt, or no disk was recorded.",

@@ -53,13 +53,14 @@ const struct published_text published_text[PUBLISHED_COUNT] = {
 		  "Devices given to low-income households whose tests and erasure are recorded." } },
 	[PUBLISHED_ERASED] = { { "Ménages modestes\u00a0: effacement enregistré",
 				 "Low-income households: erasure recorded" },
-		{ "Appareils remis à des ménages modestes dont chaque disque est effacé ou détruit, "
-		  "ou qui n'en ont pas.",
-		  "Devices given to low-income households whose disks are all erased or destroyed, "
-		  "or that have none." } },
-	[PUBLISHED_DATA_LEFT] = { { "Partis avec des données", "Left with data" },
-		{ "Appareils remis avec un disque non effacé, ou dont le dernier effacement a échoué.",
-		  "Devices given with a disk that was not erased, or whose last erasure failed." } },
+		{ "Appareils remis à des ménages modestes dont chaque disque enregistré est effacé "
+		  "ou détruit, ou qui n'en ont pas.",
+		  "Devices given to low-income households whose recorded disks are all erased or "
+		  "destroyed, or that have none." } },
+	[PUBLISHED_DATA_LEFT] = { { "Partis sans effacement enregistré",
+				    "Left without a recorded wipe" },
+		{ "Appareils remis sans effacement enregistré d'un disque, ou après un effacement raté.",
+		  "Devices given without a recorded wipe of a disk, or after a failed wipe." } },
 	[PUBLISHED_PEOPLE] = { { "Personnes accompagnées", "People supported" },
 		{ "Personnes présentes aux accompagnements des ateliers, hors professionnels.",
 		  "People who attended a workshop's support sessions, excluding professionals." } },

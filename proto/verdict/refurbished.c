@@ -417,10 +417,10 @@ static void judge_medium(const struct medium_fact *m, struct verdict *v)
 	verdict_cite(v, m->wiped_at ? m->wiped_at : m->seen);
 	v->unverified = m->wiped_at && !m->verified;
 	if (m->left_at || m->failed_at) {
-		const char *en = m->left_at ? "disk %s left without being erased"
+		const char *en = m->left_at ? "disk %s left without a recorded wipe"
 					    : "the last erasure of disk %s failed or was partial";
 		const char *fr =
-			m->left_at ? "le disque %s est parti non effacé"
+			m->left_at ? "le disque %s est parti sans effacement enregistré"
 				   : "le dernier effacement du disque %s a échoué ou est partiel";
 		v->truth = FALSE_;
 		verdict_reason(v, false, en, medium_title(m, false));
@@ -462,10 +462,11 @@ void judge_data(const struct judged *j, struct verdict *v)
 	if (v->truth != TRUE_)
 		return;
 	if (v->unverified)
-		verdict_say(v, TRUE_, "its data were erased, not verified",
-			    "ses données ont été effacées, sans vérification");
+		verdict_say(v, TRUE_, "its recorded disks were erased, not verified",
+			    "ses disques enregistrés ont été effacés, sans vérification");
 	else
-		verdict_say(v, TRUE_, "no data are left on it", "il n'y reste aucune donnée");
+		verdict_say(v, TRUE_, "no recorded disk in it holds data",
+			    "aucun de ses disques enregistrés ne contient de données");
 }
 
 /* --- (5) later events --- */

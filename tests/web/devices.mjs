@@ -49,7 +49,7 @@ check(["02", "03", "04"].every(n => unwiped.includes(`5CG40D1A${n}`)) && !unwipe
 await p.scan("WDWCC4D7BB8")
 await p.page.waitForURL("**/device/WDWCC4D7BB8")
 const disk = await p.page.locator("h1").innerText()
-check(/DISQUE WDWCC4D7BB8.*DONNÉES PRÉSENTES/.test(disk), `not the disk: ${disk}`)
+check(/DISQUE WDWCC4D7BB8.*AUCUN EFFACEMENT VALABLE/.test(disk), `not the disk: ${disk}`)
 await p.page.getByRole("link", { name: "5CG40D1A03" }).click()
 check((await p.text()).includes("ProDesk <400> & G6"), "the disk does not lead to its device")
 await p.look("disk-device")

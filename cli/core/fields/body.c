@@ -8,6 +8,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "proto/event/fact.h"
 #include "proto/event/reflect.h"
 
 /* A list shows this many values and the number of the others. */
@@ -104,13 +105,19 @@ static void value_words(const ProtobufCMessage *m, const ProtobufCFieldDescripto
 	}
 }
 
+static bool is_placeholder(const ProtobufCMessage *m, const ProtobufCFieldDescriptor *d)
+{
+	return m->descriptor == &trac__medium__descriptor && !strcmp(d->name, "wwn")
+	       && !medium_wwn((const Trac__Medium *)m);
+}
+
 /* Appends the values of a nested message, separated by spaces, without field names. */
 static void message_words(const ProtobufCMessage *m, bool french, struct buffer *out)
 {
 	bool first = true;
 	for (unsigned k = 0; k < m->descriptor->n_fields; k++) {
 		const ProtobufCFieldDescriptor *d = &m->descriptor->fields[k];
-		if (!field_count(m, d))
+		if (!field_count(m, d) || is_placeholder(m, d))
 			continue;
 		if (!first)
 			write_u8(out, ' ');

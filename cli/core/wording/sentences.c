@@ -388,7 +388,7 @@ void brief_data_state(const struct brief *b, enum data_state data, const struct 
 	else if (data == DATA_DESTROYED && by)
 		write_format(out, _("destroyed on %s"), day);
 	else if (data == DATA_TO_ERASE)
-		write_format(out, "%s", _("DATA ON IT, to be erased"));
+		write_format(out, "%s", _("NO VALID WIPE, to be erased"));
 	else if (data == DATA_FAILED)
 		write_format(out, "%s", _("DATA ON IT: the wipe failed"));
 	else

@@ -156,6 +156,7 @@ struct verified_certificate {
 	const struct donation *donation;
 	const struct completeness *attested;
 	enum proof_match match;
+	bool is_of_other_version; /* That version may have had another rule for "erased". */
 	bool has_name, has_stock; /* The signer has typed these, so they are not proved. */
 };
 
@@ -195,6 +196,9 @@ const char *proof_text(struct buffer *b);
 unsigned trouble_count(const struct donation *p, enum donor_trouble t);
 /* Appends a sentence such as "3 devices were lost or stolen". */
 void trouble_title(const struct donation *p, enum donor_trouble t, bool french, struct buffer *out);
+#define CERTIFICATE_CLAIM_MAX 512
+/* Appends what the records show of the erased devices, and that only listed disks are covered. */
+void certificate_write_claim(const struct donation *p, bool french, struct buffer *out);
 
 /* --- Parts of pages, for other documents --- */
 

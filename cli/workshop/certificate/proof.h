@@ -118,7 +118,7 @@ void proof_take_reach(struct proof_frame *by, const struct reach *r);
 
 /* What is no fault of anybody: the line of such a device is printed as any other. */
 #define PROOF_PLAIN (TROUBLE_ON_WAY | TROUBLE_BACK | TROUBLE_WAITING | TROUBLE_SERIAL)
-/* What the line of a device says of it: "LEFT WITH DATA". */
+/* What the line of a device says of it: "ERASURE IN DOUBT". */
 const char *trouble_mark(enum donor_trouble t);
 /* Writes all of it with a few devices of each, and what limits the figures. Returns how many
  * devices it left out. */

@@ -39,7 +39,7 @@ static void put_figures(struct book *b, const struct donation *p, const struct p
 	if (p->total.arrived_in_year != p->total.arrived)
 		book_figure(b, _("devices that arrived in this year"), p->total.arrived_in_year);
 	book_figure(b, _("devices with a disk"), p->total.with_disk);
-	book_figure(b, _("devices whose disks were erased"), p->total.clean);
+	book_figure(b, _("devices recorded as erased"), p->total.clean);
 	book_figure(b, _("devices reused"), p->total.used);
 	if (p->total.used_unproved)
 		book_figure(b, _("devices reused without a proved erasure"), p->total.used_unproved);
@@ -140,6 +140,10 @@ int proof_book(const struct donation *p, const struct proof_frame *by, struct bu
 	put_figures(b, p, by);
 	put_rate(b, p, by);
 	put_troubles(b, p, by->french);
+	struct buffer claim = { .max = CERTIFICATE_CLAIM_MAX };
+	certificate_write_claim(p, by->french, &claim);
+	book_row(b, (const char *const []){ proof_text(&claim), "" });
+	buffer_clear(&claim);
 	book_table(b, _("Device by device"), lines);
 	int rc = put_lines(b, p, by->french) < 0
 		? fault_set(f, FAULT_IO, "not enough memory for a workbook") : book_finish(b, out, f);

@@ -146,6 +146,34 @@ static const char *find_sensitivity(const struct donation *p, bool fr)
 
 /* --- the large figures --- */
 
+void certificate_write_claim(const struct donation *p, bool french, struct buffer *out)
+{
+	const struct donor_summary *s = &p->total;
+	char devices[NUMBER_TEXT], all[NUMBER_TEXT], erased[NUMBER_TEXT], back[NUMBER_TEXT];
+	number_text(s->clean, french, devices);
+	number_text(s->disks_erased + s->disks_back, french, all);
+	if (s->disks_back)
+		write_format(out, dngettext("trac",
+			"%s device: every recorded disk (%s) was wiped or destroyed (%s), or "
+			"returned to the donor (%s).",
+			"%s devices: every recorded disk (%s) was wiped or destroyed (%s), or "
+			"returned to the donor (%s).", s->clean),
+			devices, all, number_text(s->disks_erased, french, erased),
+			number_text(s->disks_back, french, back));
+	else if (s->clean)
+		write_format(out, dngettext("trac",
+			"%s device: every recorded disk (%s) was wiped or destroyed.",
+			"%s devices: every recorded disk (%s) was wiped or destroyed.", s->clean),
+			devices, all);
+	if (s->disks_new)
+		write_format(out, dngettext("trac", " %s new disk needed no wipe, and is not counted.",
+					    " %s new disks needed no wipe, and are not counted.",
+					    s->disks_new),
+			     number_text(s->disks_new, french, all));
+	write_format(out, "%s%s", s->clean ? " " : "",
+		     _("This certificate covers only the disks that it lists."));
+}
+
 struct key_figure {
 	unsigned number;
 	const char *label;
@@ -189,7 +217,7 @@ static void describe_erased(const struct donation *p, bool fr, struct key_figure
 	const char *data = find_sensitivity(p, fr);
 	char n[NUMBER_TEXT];
 	out->number = p->total.clean;
-	out->label = dngettext("trac", "device erased", "devices erased", p->total.clean);
+	out->label = dngettext("trac", "recorded as erased", "recorded as erased", p->total.clean);
 	const int size = snprintf(out->note, WORDS_MAX, p->total.with_disk == p->total.arrived
 		? dngettext("trac", "of %s that arrived", "of %s that arrived", p->total.with_disk)
 		: _("out of %s with data storage"), number_text(p->total.with_disk, fr, n));
@@ -209,9 +237,10 @@ static void describe_used(const struct donation *p, bool fr, struct key_figure *
 			 number_text(p->total.used_unproved, fr, n));
 	else if (p->total.used)
 		snprintf(out->note, WORDS_MAX, "%s", !p->total.used_without_disk
-			 ? dngettext("trac", "and erased", "all erased", p->total.used)
-			 : dngettext("trac", "erased, or without a disk", "all erased, or without a disk",
-				     p->total.used));
+			 ? dngettext("trac", "and recorded as erased", "all recorded as erased",
+				     p->total.used)
+			 : dngettext("trac", "recorded as erased, or without a disk",
+				     "all recorded as erased, or without a disk", p->total.used));
 }
 
 static void put_band(struct pdf *pdf, const struct key_figure *figure, unsigned count, bool fr)
@@ -259,6 +288,12 @@ void proof_put_figures(struct pdf *pdf, const struct donation *p, const struct p
 	describe_used(p, by->french, &figure[3]);
 	put_band(pdf, p->total.announced ? figure : figure + 1, p->total.announced ? 4 : 3,
 		 by->french);
+	struct buffer claim = { .max = CERTIFICATE_CLAIM_MAX };
+	certificate_write_claim(p, by->french, &claim);
+	pdf_move(pdf, pdf_y(pdf) + 5);
+	pdf_write(pdf, &(struct pdf_style){ .size = PROOF_TEXT_SIZE, .is_bold = true }, PDF_MARGIN,
+		  PDF_WIDTH, proof_text(&claim));
+	buffer_clear(&claim);
 }
 
 /* --- the rate of the décret --- */

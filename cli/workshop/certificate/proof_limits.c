@@ -24,8 +24,8 @@ static void add_erased(const struct donation *p, struct buffer *out)
 	const unsigned ordinary = caveat[CAVEAT_NOT_PERSONAL];
 	if (partly)
 		add_sentence(out, dngettext("trac",
-			"%u device does not count as erased: only some of its disks were erased.",
-			"%u devices do not count as erased: only some of their disks were erased.",
+			"%u device does not count as erased: only some of its disks have a recorded wipe.",
+			"%u devices do not count as erased: only some of their disks have a recorded wipe.",
 			partly), partly);
 	if (unverified)
 		add_sentence(out, dngettext("trac",

@@ -174,9 +174,9 @@ static void say_how(const struct donor_disk *d, unsigned count, bool fr, char ou
 	else if (d->data == DATA_FAILED)
 		snprintf(out, HOW_ROOM, "%s", _("ERASURE FAILED"));
 	else if (d->data == DATA_TO_ERASE)
-		snprintf(out, HOW_ROOM, "%s", _("NO ERASURE"));
+		snprintf(out, HOW_ROOM, "%s", _("NO RECORDED WIPE"));
 	else if (d->is_back)
-		snprintf(out, HOW_ROOM, "%s", _("given back to the donor, not erased"));
+		snprintf(out, HOW_ROOM, "%s", _("given back to the donor, no wipe recorded"));
 	else
 		snprintf(out, HOW_ROOM, "%s", _("new, without data"));
 	if (d->data == DATA_ERASED && !d->verified) {
@@ -239,16 +239,21 @@ static void put_disks(const struct donation *p, const struct donor_device *d, bo
 		write_format(out, "\n%s", _("THIS DEVICE HAS TOO MANY DISKS TO CHECK THEM ALL"));
 	else if (!disks.count && disks.none)
 		write_format(out, "%s", _("no disk"));
+	else if (!disks.count && life_find_last(&p->lives->life[d->life], d->cycle,
+						EVENT_KIND(MEDIUM_REMOVED)))
+		write_format(out, "%s", _("disk removed, no other disk recorded"));
 	else if (!disks.count)
-		write_format(out, "%s", d->has_disk ? _("no disk recorded, erasure unknown") : "-");
+		write_format(out, "%s", d->has_disk ? _("no disk or wipe recorded") : "-");
 }
 
 /* --- the line --- */
 
 static void put_marks(const struct donation *p, const struct donor_device *d, struct buffer *out)
 {
+	/* Both kinds of departure have the same mark. */
+	const unsigned repeated = d->trouble & TROUBLE_LEFT ? TROUBLE_UNKNOWN : 0;
 	for (unsigned i = 0; i < TROUBLES; i++) {
-		const char *mark = d->trouble & 1u << i ? trouble_mark(1u << i) : "";
+		const char *mark = d->trouble & ~repeated & 1u << i ? trouble_mark(1u << i) : "";
 		if (*mark)
 			write_format(out, "%s%s", out->used ? "\n" : "", mark);
 	}

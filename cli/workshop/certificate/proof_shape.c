@@ -36,7 +36,7 @@
 #define MARK "% tracd shape v1\n"
 /* Which trac wrote a document. Raise the number with every change of a word, here or in cli/fr.po,
  * that a document may have: else trac verify takes an older one for a forgery. */
-#define OURS TRAC_VERSION " words 31"
+#define OURS TRAC_VERSION " words 32"
 /* Documents with a lower number chose their devices by other rules (struct donor_choice). */
 #define WORDS_OF_RULES 28
 /* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */

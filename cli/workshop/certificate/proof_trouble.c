@@ -93,13 +93,13 @@ static const char *title_format(enum donor_trouble t, unsigned count)
 	switch (t) {
 	case TROUBLE_LEFT:
 		return dngettext("trac",
-			"%s device has left the workshop with data on a disk",
-			"%s devices have left the workshop with data on a disk",
+			"%s device left without a recorded wipe",
+			"%s devices left without a recorded wipe",
 			count);
 	case TROUBLE_UNKNOWN:
 		return dngettext("trac",
-			"%s device has left the workshop with no record that its disks were erased",
-			"%s devices have left the workshop with no record that their disks were erased",
+			"%s device left without a recorded wipe (disks unknown)",
+			"%s devices left without a recorded wipe (disks unknown)",
 			count);
 	case TROUBLE_FAILED:
 		return dngettext("trac",
@@ -135,8 +135,8 @@ static const char *title_format(enum donor_trouble t, unsigned count)
 			count);
 	case TROUBLE_BACK:
 		return dngettext("trac",
-			"%s device had a disk that was returned to the donor, with its data",
-			"%s devices had disks that were returned to the donor, with their data",
+			"%s device had a disk that was returned to the donor without a recorded wipe",
+			"%s devices had disks that were returned to the donor without a recorded wipe",
 			count);
 	case TROUBLE_SERIAL:
 		return dngettext("trac",
@@ -171,11 +171,11 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 {
 	switch (t) {
 	case TROUBLE_LEFT:
-		return dngettext("trac", "left the workshop with data on a disk",
-			"left the workshop with data on a disk", n);
+		return dngettext("trac", "left without a recorded wipe",
+			"left without a recorded wipe", n);
 	case TROUBLE_UNKNOWN:
-		return dngettext("trac", "left the workshop with no wipe on record",
-				 "left the workshop with no wipe on record", n);
+		return dngettext("trac", "left without a recorded wipe (disks unknown)",
+				 "left without a recorded wipe (disks unknown)", n);
 	case TROUBLE_FAILED:
 		return dngettext("trac", "with a failed erasure", "with a failed erasure", n);
 	case TROUBLE_DOUBT:
@@ -192,18 +192,18 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 		return dngettext("trac", "sent to another workshop, not arrived",
 				 "sent to another workshop, not arrived", n);
 	case TROUBLE_BACK:
-		return dngettext("trac", "with an unerased disk returned to the donor",
-				 "with an unerased disk returned to the donor", n);
+		return dngettext("trac", "with a disk returned to the donor, no wipe recorded",
+				 "with a disk returned to the donor, no wipe recorded", n);
 	case TROUBLE_WAITING:
 		if (waits_at_closed(p))
 			return dngettext(
-				"trac", "not erased, at a workshop that has closed or left",
-				"not erased, some or all at a workshop that has closed or left", n);
+				"trac", "with no recorded wipe, at a workshop that has closed or left",
+				"with no recorded wipe, some or all at a workshop that has closed or left", n);
 		return waits_on_way(p)
-			? dngettext("trac", "not yet erased, at a workshop or on the way to one",
-				    "not yet erased, at a workshop or on the way to one", n)
-			: dngettext("trac", "not yet erased, kept at the workshop",
-				    "not yet erased, kept at the workshop", n);
+			? dngettext("trac", "no recorded wipe yet, at a workshop or on the way to one",
+				    "no recorded wipe yet, at a workshop or on the way to one", n)
+			: dngettext("trac", "no recorded wipe yet, at the workshop",
+				    "no recorded wipe yet, at the workshop", n);
 	case TROUBLE_SERIAL:
 		return dngettext("trac", "arrived under another serial number",
 				 "arrived under other serial numbers", n);
@@ -310,8 +310,8 @@ static unsigned put_first_names(const struct donation *p, unsigned t, bool fr, s
 const char *trouble_mark(enum donor_trouble t)
 {
 	switch (t) {
-	case TROUBLE_LEFT: return _("LEFT WITH DATA");
-	case TROUBLE_UNKNOWN: return _("LEFT, ERASURE UNKNOWN");
+	case TROUBLE_LEFT:
+	case TROUBLE_UNKNOWN: return _("LEFT WITHOUT A RECORDED WIPE");
 	case TROUBLE_DOUBT: return _("ERASURE IN DOUBT");
 	case TROUBLE_LEVEL: return _("ERASURE BELOW REQUIRED LEVEL");
 	case TROUBLE_ABSENT: return _("NOT ARRIVED");
@@ -411,8 +411,8 @@ static void put_notes(struct pdf *pdf, const struct donation *p, const struct pr
 	buffer_init(&notes, 4000);
 	if (p->total.arrived && !donor_count_troubles(p->total.trouble, exposed))
 		write_format(&notes, "%s ", all_came
-			     ? _("Every device arrived, and none left the workshop with data.")
-			     : _("No device left the workshop with data."));
+			     ? _("Every device arrived. According to the records, none left without a required wipe.")
+			     : _("According to the records, no device left without a required wipe."));
 	if (p->loose_count) {
 		write_format(&notes, dngettext("trac",
 			"%u disk arrived without a computer (%u erased or destroyed).",

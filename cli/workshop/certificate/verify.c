@@ -247,6 +247,7 @@ int certificate_verify(const struct certificate_files *files, struct verified_ce
 		.donation = &k->proof,
 		.attested = &by->attested,
 		.match = k->match,
+		.is_of_other_version = !proof_shape_is_ours(&k->shape),
 		.has_name = by->name,
 		.has_stock = by->stock,
 	};

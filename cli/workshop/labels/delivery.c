@@ -194,6 +194,7 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 		buffer_clear(&warranty);
 	}
 	pdf_table_end(pdf);
+	pdf_small(pdf, "%s", _("This note covers only the disks that it lists."));
 	if (is_sale && !d->unpriced) {
 		pdf_size(pdf, TEXT_SIZE);
 		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->request->french, price));

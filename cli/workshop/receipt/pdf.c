@@ -259,7 +259,7 @@ static int put_link(const struct sheet *s, struct fault *f)
 	    *link ? _("Thank you! Follow your gift.") : _("Thank you for your gift!"));
 	skip(s, 4);
 	put(s, &text, x, right, "%s",
-	    *link ? _("Scan this code to see whether your data is erased,\n"
+	    *link ? _("Scan this code to see which wipes are recorded,\n"
 		      "and what becomes of your equipment. You need no account.")
 		  : _("Ask the workshop whether your data is erased, and what becomes of your equipment."));
 	skip(s, 7);
@@ -298,7 +298,7 @@ static void put_data(const struct sheet *s)
 		    _("At the sensitivity that you stated, a disk will count as erased only once it is destroyed."));
 	else if (*s->receipt->link)
 		put(s, &plain, PDF_MARGIN, RIGHT_X, "%s",
-		    _("The page will show when the workshop has erased or destroyed each disk."));
+		    _("The page will show when the workshop has erased or destroyed each recorded disk."));
 	if (s->receipt->donor.type == TRAC__DONOR_TYPE__INDIVIDUAL && *s->receipt->donor.name)
 		put(s, &plain, PDF_MARGIN, RIGHT_X, "%s",
 		    _("Your name stays at the workshop. To have it removed, ask the workshop."));

@@ -5,12 +5,13 @@
 /* For each name in the summary: its status, then the French and the English sentence, each in the
  * singular and the plural. The most serious findings come first. */
 const FINDINGS = {
-	left: ["risk", "appareil est parti avec des données sur un disque",
-		"appareils sont partis avec des données sur un disque",
-		"device left with data on a disk", "devices left with data on a disk"],
-	unknown: ["risk", "appareil est parti sans effacement enregistré",
+	left: ["risk", "appareil est parti sans effacement enregistré",
 		"appareils sont partis sans effacement enregistré",
-		"device left without a recorded erasure", "devices left without a recorded erasure"],
+		"device left without a recorded wipe", "devices left without a recorded wipe"],
+	unknown: ["risk", "appareil est parti sans effacement enregistré (disques inconnus)",
+		"appareils sont partis sans effacement enregistré (disques inconnus)",
+		"device left without a recorded wipe (disks unknown)",
+		"devices left without a recorded wipe (disks unknown)"],
 	failed: ["risk", "appareil a un disque dont l'effacement a échoué",
 		"appareils ont un disque dont l'effacement a échoué",
 		"device has a disk whose erasure failed", "devices have a disk whose erasure failed"],
@@ -28,14 +29,14 @@ const FINDINGS = {
 		"appareils envoyés à un autre atelier n'y sont pas arrivés",
 		"device sent to another workshop has not arrived there",
 		"devices sent to another workshop have not arrived there"],
-	back: ["warn", "appareil a un disque rendu au donateur avec ses données",
-		"appareils ont un disque rendu au donateur avec ses données",
-		"device had a disk returned to the donor with its data",
-		"devices had a disk returned to the donor with its data"],
-	waiting: ["warn", "appareil a un disque qui reste à effacer",
-		"appareils ont un disque qui reste à effacer",
-		"device has a disk that is still to be erased",
-		"devices have a disk that is still to be erased"],
+	back: ["warn", "appareil a un disque rendu au donateur sans effacement enregistré",
+		"appareils ont un disque rendu au donateur sans effacement enregistré",
+		"device had a disk returned to the donor without a recorded wipe",
+		"devices had a disk returned to the donor without a recorded wipe"],
+	waiting: ["warn", "appareil a un disque encore sans effacement enregistré",
+		"appareils ont un disque encore sans effacement enregistré",
+		"device has a disk with no recorded wipe yet",
+		"devices have a disk with no recorded wipe yet"],
 	disputed: ["warn", "appareil fait l'objet d'un litige entre deux ateliers",
 		"appareils font l'objet d'un litige entre deux ateliers",
 		"device is in dispute between two workshops",
@@ -112,8 +113,10 @@ function showFindings(summary, isReliable) {
 		(count) => count.toLocaleString(isFrench() ? "fr" : "en"));
 	const notes = summary.findings.map((one) => findingNote(one.wording[0], findingSentence(one)));
 	if (!notes.length && isReliable)
-		notes.push(findingNote("ok", ["Aucun appareil n'est parti avec des données.",
-			"No device left the workshop with data."]));
+		notes.push(findingNote("ok", ["Le justificatif ne signale aucun problème.",
+			"The certificate reports no problem."]));
+	notes.push(element("p", say(["Ce certificat ne couvre que les disques qu'il énumère.",
+		"This certificate covers only the disks that it lists."])));
 	const label = summary.isLegalCount ?
 		["Comptés dans le taux légal de réemploi", "Counted in the legal reuse rate"] :
 		["Réemployés ou prêts à l'être", "Reused or ready for reuse"];

@@ -53,19 +53,19 @@ say "what left is never told as kept at the workshop, whatever its type, nor is 
 came MA0TEST003 2026-03-02
 gone MA0TEST003
 certified
-printed '3 left the workshop with no wipe on record'
+printed '3 left without a recorded wipe (disks unknown)'
 printed 'MA0TEST001, MA0TEST002, MA0TEST003'
-printed 'LEFT, ERASURE UNKNOWN'
+printed 'LEFT WITHOUT A RECORDED WIPE'
 unprinted 'kept at the workshop'
 untold 'workshop keeps'
 untold 'kept at a workshop'
 came MA0TEST004 2026-03-02
 certified
-printed '1 not yet erased, kept at the workshop MA0TEST004'
+printed '1 no recorded wipe yet, at the workshop MA0TEST004'
 trac alpha record --quiet transfer_sent serial=MA0TEST004 maker=HP recipient=authority \
 	nature=possession date=2026-03-04
 certified
-printed '1 not yet erased, at a workshop or on the way'
+printed '1 no recorded wipe yet, at a workshop or on'
 
 say "the first figure says how many came in that year, where others are in the certificate too"
 unprinted 'arrived in 2026'
@@ -88,7 +88,7 @@ trac alpha record --quiet identified serial=MA0TEST006 maker=HP device_type=lapt
 erased MA0TEST006 medium.type=ssd
 certified
 printed ' 0 '
-printed '1 device does not count as erased: only some of its disks were erased.'
+printed '1 device does not count as erased: only some of its disks have a recorded wipe.'
 unprinted 'For 1 erased device'
 erased MA0TEST006 medium.serial=MADISK0001 medium.type=hdd
 certified
@@ -144,7 +144,7 @@ tr -s ' \n' ' ' <"$WORK/text" >"$WORK/page"
 printed 'WXA1A22334455: erased on'
 unprinted 'NOT ERASED'
 unprinted 'ERASURE BELOW'
-unprinted 'not yet erased'
+unprinted 'no recorded wipe yet'
 
 say "what an earlier trac scan left unrecorded is told before a certificate lacks it"
 export XDG_STATE_HOME=$WORK/state

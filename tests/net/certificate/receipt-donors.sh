@@ -50,7 +50,7 @@ arrive_other beta 5CG5000EEE 05
 arrive alpha 5CG6O550FF 05
 wipe alpha 5CG4000DDD 06 success
 settle
-follows "1 device erased"
+follows "1 device recorded as erased"
 follows "2 devices announced, but not received"
 follows "Your gift has arrived"
 receipt '.arrived == 1 and .missing == 2' "$reference"

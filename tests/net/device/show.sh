@@ -135,7 +135,7 @@ says 'Disk WDLATER1: erased on 2026-03-13'
 ! grep -qi doubt "$WORK/show" || fail "an inventory is a doubt: $(cat "$WORK/show")"
 rec alpha received 15 "${pc[@]}" origin=external donor_type=company
 plain PF0LATER
-says 'Disk WDLATER1: DATA ON IT, to be erased'
+says 'Disk WDLATER1: NO VALID WIPE, to be erased'
 says 'The wipe on 2026-03-13 does not count'
 says 'May be called "refurbished": not yet'
 
@@ -163,11 +163,11 @@ rec alpha data_erased 14 medium=WDTHIRD3:hdd level=clear technique=overwrite too
 	verification=full result=success
 plain PF0TWICE
 says 'Disk WDFIRST1: erased on 2026-03-13'
-says 'Disk WDOTHER2: DATA ON IT, to be erased'
+says 'Disk WDOTHER2: NO VALID WIPE, to be erased'
 says_wrapped 'no report attached (disk WDFIRST1)'
 says_wrapped 'no report attached (disk WDTHIRD3)'
 plain WDOTHER2
-begins 'DISK WDOTHER2, hard disk: DATA ON IT, to be erased'
+begins 'DISK WDOTHER2, hard disk: NO VALID WIPE, to be erased'
 ! grep -q 'WDFIRST1\|WDTHIRD3\|data erased' "$WORK/show" ||
 	fail "the page of a disk tells of another one: $(cat "$WORK/show")"
 

@@ -179,7 +179,7 @@ def read_totals(home):
         proof = trac('certificate', '--donor', donor, '--year', year, '-o', home + '.proof',
                      home=home)
         text = subprocess.check_output(['pdftotext', '-l', '1', proof['document'], '-'], text=True)
-        totals[donor, 'all erased'] = 'all erased' in text.lower()
+        totals[donor, 'all erased'] = 'all recorded as erased' in text.lower()
         totals |= {(donor, key): len(one) if isinstance(one, list) else one
                    for key, one in proof.items() if isinstance(one, (int, list))}
     return {str(key): one for key, one in totals.items()}

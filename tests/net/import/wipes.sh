@@ -109,5 +109,5 @@ shows 5CG8TSTM01 "S21HNX000001: erased on"
 record made_available serial=5CG8TSTM01 maker=HP mode=donation recipient_type=final_user \
 	public=low_income department=31 date=2026-03-05
 imported 'events: 1 newly recorded' --date 2026-06-02 "$WORK/5CG8TSTM02.json"
-shows 5CG8TSTM02 "S21HNX000001: DATA ON IT"
+shows 5CG8TSTM02 "S21HNX000001: NO VALID WIPE"
 check_all

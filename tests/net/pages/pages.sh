@@ -74,7 +74,7 @@ says "Collecté <small>2"
 says 'Core i5-8350U'
 says 'Haute-Garonne (31)'
 says 'Ordinateur portable HP EliteBook 840'
-says 'Anciennes données effacées'
+says 'Sans anciennes données, selon'
 says 'tout marche'
 says '11 fonctions testées'
 says '6 mois'

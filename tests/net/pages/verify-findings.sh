@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The page /verify says that a device left with data, although the certificate is validly signed.
+# The page /verify says that a device left without a recorded wipe, although the certificate is validly signed.
 # KEEP=DIR keeps the certificate, its bundle and the page there.
 # area: pages
 # cost: light
@@ -35,9 +35,9 @@ for donor in $LEAKED $CLEAN; do
 	assert_json '.pages == "same"' trac nowhere verify "${files[-1]%+*}" --authority "$VKEY" --json
 done
 /usr/bin/python3 tests/net/browse.py "$BUILD/verify.html" "$VKEY" "${files[@]}" >"$WORK/answers"
-exits 0 grep "$LEAKED.*Devices received: 2.*1 device left with data.*heard:.*1 device left" \
+exits 0 grep "$LEAKED.*Devices received: 2.*1 device left without a recorded wipe.*heard:.*1 device left" \
 	"$WORK/answers"
-exits 0 grep "$CLEAN.*Devices received: 1.*No device left the workshop with data" "$WORK/answers"
+exits 0 grep "$CLEAN.*Devices received: 1.*reports no problem.*covers only the disks" "$WORK/answers"
 
 if [ "$kept" ]; then
 	cp "$WORK/proofs/proof-$LEAKED-2025".{pdf,bundle} "$kept"

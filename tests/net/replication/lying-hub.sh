@@ -42,7 +42,7 @@ vouched() {
 		on && /"hubs": / { gsub(/ /, "", $2); print $2; exit }')" = 2 ]
 }
 # tells_truth SERIAL: alpha shows that there are data on it
-tells_truth() { trac alpha show "$1" >"$WORK/show" 2>&1 && grep 'DATA ON IT' "$WORK/show"; }
+tells_truth() { trac alpha show "$1" >"$WORK/show" 2>&1 && grep -E 'DATA ON IT|NO VALID WIPE' "$WORK/show"; }
 # compares SERIAL: alpha shows it, and does not say that it had only the word of metz
 compares() { tells_truth "$1" || ! grep 'Results from hub metz alone' "$WORK/show"; }
 # names_metz SERIAL WORDS: alpha asks once more, and says that of metz
@@ -53,7 +53,7 @@ lies() {
 	# each of the three hubs is asked first in turns
 	for _ in 1 2 3; do
 		wait_for 20 "lille answers in time" compares "5CG8LIE$1"
-		grep -q 'DATA ON IT' "$WORK/show" || fail "alpha believes metz: $(cat "$WORK/show")"
+		grep -q -E 'DATA ON IT|NO VALID WIPE' "$WORK/show" || fail "alpha believes metz: $(cat "$WORK/show")"
 		cat "$WORK/show" >>"$WORK/shown"
 	done
 	wait_for 20 "alpha names metz" names_metz "5CG8LIE$1" "$2"

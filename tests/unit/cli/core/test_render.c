@@ -125,7 +125,7 @@ static void test_english(void **state)
 	has(text, "envie-strasbourg/1");
 	has(text, "may be called refurbished");
 	has(text, "undetermined");
-	has(text, "disk WD-12345 left without being erased");
+	has(text, "disk WD-12345 left without a recorded wipe");
 	has(text, "proved (log size 2)");
 	has(text, "pending");
 	assert_null(strstr(text, "missing"));
@@ -151,7 +151,7 @@ static void test_french(void **state)
 	has(text, "prouvé (sur 2)");
 	has(text, "pas encore signé");
 	has(text, "peut être dit « reconditionné »");
-	has(text, "le disque WD-12345 est parti non effacé");
+	has(text, "le disque WD-12345 est parti sans effacement enregistré");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);
@@ -172,7 +172,7 @@ static void test_short(void **state)
 		"In stock at Atelier emmaus-lyon (its arrival from Atelier envie-strasbourg was "
 		"not recorded)\n"
 		"Disk WD-12345: erased on 2026-02-03\n"
-		"May be called \"refurbished\": no (disk WD-12345 left without being erased)\n"
+		"May be called \"refurbished\": no (disk WD-12345 left without a recorded wipe)\n"
 		"\n"
 		"2026-02-04  Atelier emmaus-lyon       put in stock (not signed yet)\n"
 		"2026-02-03  Atelier emmaus-lyon       data erased, verified according to the "
@@ -228,7 +228,7 @@ static void test_short_alarm(void **state)
 		"(Atelier emmaus-lyon, 2026-02-06)\nTo do: ";
 	if (strncmp(text, first, strlen(first)))
 		fail_msg("not first: %s", text);
-	has(text, "Disk WD-777: DATA ON IT, to be erased");
+	has(text, "Disk WD-777: NO VALID WIPE, to be erased");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);
@@ -248,8 +248,8 @@ static void test_short_disks(void **state)
 	       "date=2026-02-05T09:00:00+01:00", 5);
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
-	has(text, "Disk WD-77003: DATA ON IT, to be erased\n"
-	    "Disks not listed above: 3, including 2 WITH DATA OR A DOUBTFUL WIPE\n");
+	has(text, "Disk WD-77003: NO VALID WIPE, to be erased\n"
+	    "Disks not listed above: 3, including 2 WITHOUT A VALID WIPE\n");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);

@@ -35,7 +35,7 @@ static void an_erasure_without_a_report_is_told_apart(void **state)
 	(void)state;
 	start(&w);
 	record(&w, "received", "serial=AAAA0001" FROM "device_type=laptop donor=" SIRET TIMES);
-	assert_disks(&w, false, "no disk recorded, erasure unknown");
+	assert_disks(&w, false, "no disk or wipe recorded");
 	record(&w, "data_erased", "serial=AAAA0001 maker=HP medium.type=ssd level=clear "
 	       "technique=overwrite tool=nwipe verification=full result=success" TIMES);
 	assert_disks(&w, true, "SSD: erased on 2025-01-04 (overwrite), verified according to "
@@ -205,10 +205,10 @@ static void pages_are_compared_with_the_events(void **state)
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), 0);
 	assert_int_equal(match, MATCH_TEXT);
 	/* a lie */
-	replace(&pdf, "left the workshop with data", "kept the workshop with data");
+	replace(&pdf, "left without a recorded wipe", "kept without a recorded wipe");
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "page 1 contains \"kept the"));
+	assert_non_null(strstr(f.text, "page 1 contains \"kept without"));
 	/* another version may say it in other words, also one between two releases */
 	replace(&pdf, " words ", " lines ");
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), 0);

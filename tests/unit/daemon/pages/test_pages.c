@@ -623,7 +623,7 @@ static void a_device_says_what_is_proved(void **state)
 	const char *page = device(&d, true);
 	assert_non_null(strstr(page, "Reconditionné en mars 2026, Haute-Garonne (31)."));
 	assert_non_null(strstr(page, "Ordinateur portable HP &#60;EliteBook&#62;"));
-	assert_non_null(strstr(page, "Anciennes données effacées"));
+	assert_non_null(strstr(page, "Sans anciennes données"));
 	assert_non_null(strstr(page, "(9) sont signés"));
 	assert_null(strstr(page, "<b>"));
 	d.erased = FACTS_UNKNOWN;
@@ -632,7 +632,7 @@ static void a_device_says_what_is_proved(void **state)
 	d.pending = 2;
 	page = device(&d, true);
 	assert_null(strstr(page, "Reconditionné en"));
-	assert_null(strstr(page, "Anciennes données effacées"));
+	assert_null(strstr(page, "Sans anciennes données"));
 	assert_null(strstr(page, "(9) sont signés"));
 	assert_non_null(strstr(page, "rien ne prouve qu'il est effacé"));
 	d.stage = STAGE_LOST;
@@ -701,7 +701,7 @@ static void a_doubtful_disk_is_not_called_erased(void **state)
 		d.erased = i == 2 ? FACTS_NO : FACTS_YES;
 		const char *page = device(&d, true);
 		assert_null(strstr(page, "Reconditionné en"));
-		assert_null(strstr(page, "Anciennes données effacées"));
+		assert_null(strstr(page, "Sans anciennes données"));
 	}
 }
 

@@ -72,14 +72,14 @@ static void test_refurbished(void **state)
 static void test_refurbished_without_data(void **state)
 {
 	static const struct expected row[] = {
-		{ CAME BARE OK TESTED, TRUE_, "no data", 3 },
+		{ CAME BARE OK TESTED, TRUE_, "no recorded disk", 3 },
 		{ CAME "identified device_type=laptop\n" OK TESTED, UNDETERMINED,
 		  "its disk is not recorded", 0 },
 		{ CAME SEEN OK TESTED, UNDETERMINED, "no erasure of disk S3Z9NB0K", 1 },
-		{ CAME SEEN OK TESTED GIVEN, FALSE_, "S3Z9NB0K left without being erased", 2 },
-		{ CAME SEEN OK TESTED GIVEN WIPED, FALSE_, "left without being erased", 0 },
+		{ CAME SEEN OK TESTED GIVEN, FALSE_, "S3Z9NB0K left without a recorded wipe", 2 },
+		{ CAME SEEN OK TESTED GIVEN WIPED, FALSE_, "left without a recorded wipe", 0 },
 		{ CAME SEEN OK TESTED "transfer_sent recipient=sicoval nature=ownership\n", FALSE_,
-		  "left without being erased", 2 },
+		  "left without a recorded wipe", 2 },
 		{ CAME SEEN OK TESTED "transfer_sent recipient=sicoval nature=possession\n" WIPED,
 		  TRUE_, NULL, 0 },
 		{ CAME SEEN OK TESTED "made_available " LENT "\n", UNDETERMINED, "no erasure", 0 },

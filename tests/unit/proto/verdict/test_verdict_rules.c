@@ -46,9 +46,9 @@ static void test_donor_erasure(void **state)
 		{ OF("classified") SEEN "intake_refused reason=classified sent_back=yes\n", TRUE_,
 		  "refused", 1 },
 		{ OF("standard") SEEN, UNDETERMINED, "no erasure", 0 },
-		{ OF("standard") SEEN OK TESTED GIVEN, FALSE_, "left without being erased", 0 },
+		{ OF("standard") SEEN OK TESTED GIVEN, FALSE_, "left without a recorded wipe", 0 },
 		{ OF("standard") SEEN OK "weee_handed_over recipient=732829320 weight_grams=2100"
-		  " waste_code=20.01.36\n", FALSE_, "left without being erased", 0 },
+		  " waste_code=20.01.36\n", FALSE_, "left without a recorded wipe", 0 },
 		{ OF("standard") BARE, TRUE_, "no storage medium", 1 },
 		{ OF("standard") "identified device_type=laptop\n", UNDETERMINED,
 		  "its disk is not recorded", 0 },
