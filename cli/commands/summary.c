@@ -31,8 +31,8 @@ static const struct {
 static const struct {
 	const char *id, *title;
 } column[] = {
-	{ "I01", N_("COLLECTED") },       { "I02", N_("REFURBISHED") },
-	{ "I03t", N_("HANDED OVER") },    { "I03", N_("TO LOW INCOMES (FNE)") },
+	{ "I01", N_("COLLECTED") },         { "I02", N_("REFURBISHED") },
+	{ "I03t", N_("HANDED OVER") },      { "I03", N_("TO LOW INCOMES (FNE)") },
 	{ "I03d", N_("NO RECORDED WIPE") },
 };
 #define COLUMNS (sizeof column / sizeof *column)

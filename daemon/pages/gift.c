@@ -369,7 +369,9 @@ static void write_erased(const struct page *p, const struct facts_gift *g)
 			   say(p, " au niveau «\u00a0données personnelles\u00a0»",
 			       " to the level for personal data"));
 	html_write(p, "</strong> <small>");
-	html_write(p, say(p, "Disques effacés ou détruits\u00a0: %u. ", "Disks wiped or destroyed: %u. "),
+	html_write(p,
+		   say(p, "Disques effacés ou détruits\u00a0: %u. ",
+		       "Disks wiped or destroyed: %u. "),
 		   s->disks_erased);
 	if (unreported)
 		html_write(p,

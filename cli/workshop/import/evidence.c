@@ -367,9 +367,10 @@ static int list_built_in(struct import *i, const struct import_file *file, const
 		const bool is_volume = report->is_wipe_log && storage_is_volume(disk->model);
 		if (is_volume || disk->is_excluded || !may_be_in_host(i, file, h, disk))
 			continue;
-		int is_listed = !report->is_wipe_log || !report_has_run(report, k);
+		int is_listed = !report->is_wipe_log || !report_has_run(report, k)
+				|| (is_certain && disk_is_own(report, disk));
 		if (!is_listed && is_certain)
-			is_listed = disk_is_own(report, disk) ? 1 : is_stated_own(i, report, h, k, f);
+			is_listed = is_stated_own(i, report, h, k, f);
 		if (is_listed < 0 || (is_listed && !report_add_disk(listed, disk, f)))
 			return -1;
 	}

@@ -69,9 +69,10 @@ static void write_meaning(const struct list_plan *plan, const struct column *c, 
 	else
 		snprintf(field, sizeof field, "%s", c->is.field);
 	if (c->is.how == HOW_NUMBER && !plan->reading.is_register)
-		write_format(out,
-			     _("%s: only SIRET numbers are imported from this column, not donors' names"),
-			     field);
+		write_format(
+			out,
+			_("%s: only SIRET numbers are imported from this column, not donors' names"),
+			field);
 	else if (is_wipe_of_unnamed_disk(&plan->list, c))
 		write_format(out, _("%s, for the disk that the device came with"), field);
 	else

@@ -52,8 +52,9 @@ say "good news counts the donor's recorded disks"
 claims "1 device: every recorded disk (1) was wiped or destroyed. $LIMIT" $ONE
 claims "3 devices: every recorded disk (4) was wiped or destroyed. 1 new disk needed no wipe" \
 	$ONE $TWO $NONE $SWAPPED
-french claims "2 appareils : chaque disque enregistré (3) a été effacé ou détruit. Ce certificat ne couvre que" $ONE $TWO
-claims "2 devices: every recorded disk (3) was wiped or destroyed (2), or returned to the donor (1)." $ONE $BACK
+french claims "2 appareils : chaque disque enregistré (3) a été effacé ou détruit." $ONE $TWO
+says "Ce certificat ne couvre que les disques" first_page
+claims "every recorded disk (3) was wiped or destroyed (2), or returned to the donor (1)." $ONE $BACK
 claims "$LIMIT" $NONE
 lacks "every recorded disk" first_page
 
@@ -76,7 +77,8 @@ count=0
 for placeholder in NO-SN-11111X22222X33333 OTHER-11111X22222X33333; do
 	serial=5CG900$((++count))JJ9
 	arrive lac $serial 02
-	tell lac $serial 03 medium_removed medium.type=hdd medium.wwn=$placeholder destination=to_stock
+	tell lac $serial 03 medium_removed medium.type=hdd medium.wwn=$placeholder \
+		destination=to_stock
 	tell lac $serial 04 data_erased medium.type=hdd medium.wwn=$placeholder result=failure
 	tell lac $serial 05 medium_destroyed medium.type=hdd medium.wwn=$placeholder result=success
 	give lac $serial 10

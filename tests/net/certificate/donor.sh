@@ -216,7 +216,8 @@ trac alpha record --quiet received serial=AG0TEST003 maker=HP donor_type=local_a
 trac alpha record --quiet data_erased serial=AG0TEST003 maker=HP medium.type=ssd level=clear \
 	technique=overwrite tool=nwipe verification=no_verification result=success date=2026-03-03
 certified
-printed 'What went wrong According to the records, no device left without a required wipe. For 1 erased'
+printed 'What went wrong According to the records, no device left without a required wipe.'
+printed 'For 1 erased device, the result of'
 printed 'no report, not verified'
 
 say "a later event that names no maker does not take the maker away"

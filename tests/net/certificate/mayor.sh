@@ -56,7 +56,7 @@ certified
 printed '3 left without a recorded wipe (disks unknown)'
 printed 'MA0TEST001, MA0TEST002, MA0TEST003'
 printed 'LEFT WITHOUT A RECORDED WIPE'
-unprinted 'kept at the workshop'
+unprinted 'no recorded wipe yet'
 untold 'workshop keeps'
 untold 'kept at a workshop'
 came MA0TEST004 2026-03-02

@@ -20,7 +20,8 @@ report() {
 		pairs = [word.split(':') for word in sys.argv[2:]]
 		outcome = {model.Disk(name, name, 'hdd'): result for name, result in pairs}
 		run = model.Run(model.Computer(sys.argv[1], False, list(outcome)), outcome)
-		print(tools.nwipe_log(run, 'nwipe 0.40', datetime.datetime(2026, 3, 11, 15)), end='')
+		end = datetime.datetime(2026, 3, 11, 15)
+		print(tools.nwipe_log(run, 'nwipe 0.40', end), end='')
 	END
 }
 import() { trac lac import "$WORK/$1.log" "${@:2}" --json || [ $? = 65 ]; }

@@ -94,7 +94,7 @@ for serial, is_closed in (READY, True), (UNERASED, True), (SENT, True), (SHIPPED
     expect((CLOSED in shown) == is_closed, f'the lookup of {serial} is right', shown)
 expect(pont.json('show', READY)['devices'][0]['holder_closed'], 'JSON says so too')
 pdf, text = read_certificate(pont)
-expect(CLOSED in text and 'kept at the workshop' not in text and 'Ready, at the workshop' in text,
+expect(CLOSED in text and 'no recorded wipe yet' not in text and 'Ready, at the workshop' in text,
        'the certificate says so', text)
 expect(pont.run('verify', pdf).returncode == 0, 'and verifies', pont.run('verify', pdf).text)
 

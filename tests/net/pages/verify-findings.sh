@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The page /verify says that a device left without a recorded wipe, although the certificate is validly signed.
+# The page /verify reports a departure without a wipe, although the certificate is validly signed.
 # KEEP=DIR keeps the certificate, its bundle and the page there.
 # area: pages
 # cost: light
