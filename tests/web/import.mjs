@@ -280,8 +280,8 @@ await asked.getByText("2 effacements ratés. 19 questions attendent").waitFor()
 await p.look("import-own")
 await asked.getByRole("button", { name: /^Rattacher chaque disque .*\(13\)/ }).click()
 await asked.getByText("6 questions attendent").waitFor()
-// the answer to a failed wipe also retracts the provisional failure
-check(events() === size + 14, `${events() - size} events, not 14`)
+// each answer records a wipe and an inventory; that to a failed wipe also retracts the provisional failure
+check(events() === size + 27, `${events() - size} events, not 27`)
 const wipesOf = device => JSON.parse(trac("show", device, "--json")).devices[0].events
 	.filter(e => e.kind === "data_erased" && !e.notes.includes("corrected"))
 	.map(e => `${e.body.medium.serial} ${e.body.result}`).join()
