@@ -181,7 +181,8 @@ def renumber(story, step):
     serial, old = 'serial=' + story.real(thing.name), story.real(thing.number)
     arrivals = [(one.shop, f'{one.shop}/{recorded.indexes[0]}')
                 for one, recorded, undo in story.taken
-                if one.thing == thing.name and one.act in ARRIVALS and recorded and not undo]
+                if one.thing == thing.name and recorded and not undo
+                and (one.act in ARRIVALS or one == thing.cycles[0].arrival)]
     reports = {f'{one.shop}/{index}' for one, recorded, _ in story.taken
                if (one.thing, one.act) == (thing.name, 'imported') and recorded
                for index in recorded.indexes}
@@ -197,7 +198,9 @@ def renumber(story, step):
             for one in arrivals[1:]:
                 said = edit(*one, serial) if 'detail' not in said else said
         elif any('earlier visits' in one['detail'] for one in said.get('effects', [])):
-            said = edit(*arrivals[0], serial) if thing.has_travelled else said
+            for one in arrivals * thing.has_travelled:
+                if one[0] == own[0][0] and one != own[0] and 'detail' not in said:
+                    said = edit(*one, serial)
     if thing.maker != MAKER and 'detail' not in said:
         said = edit(*own[0], 'maker=' + MAKER)
     story.network.settle()

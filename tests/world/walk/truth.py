@@ -205,6 +205,9 @@ class Thing:
     def number_at(self, shop):
         return self.name if shop in self.read_at else self.number
 
+    def maker_at(self, shop):
+        return MAKER if shop in self.read_at and self.number != self.name else self.maker
+
     def place_in(self, cycle):
         return cycle.end or self.place
 
@@ -333,6 +336,8 @@ class World:
             return why.UNKNOWN_OWNER
         if act == 'edited' and 'serial' in step.answers and thing.is_corrected_late:
             return why.UNTRUE
+        if act == 'described' and thing.is_corrected_late and thing.maker != MAKER:
+            return why.MISTAKE_FIRST  # The dialogue would ask which maker is meant.
         if act in ('received', 'arrived', 'returned', 'typed_as_gift'):
             return self.objection_to_arrival(step, thing)
         if step.shop != thing.shop or thing.place == 'sent':
@@ -697,10 +702,12 @@ class World:
         thing.place = 'given_back' if step.answers.get('sent_back') == 'yes' else 'refused'
         if thing.place == 'given_back':
             thing.departures.append(Departure(step, {}, None))
+            thing.owner, thing.is_lent = None, False
 
     def on_recycled(self, step, thing):
         self.leave(step, thing, 'recycled')
         thing.cycle.waste = step
+        thing.owner, thing.is_lent = None, False
 
     def on_lost(self, step, thing):
         thing.lost_at = thing.place
@@ -712,7 +719,7 @@ class World:
 
     @staticmethod
     def on_dismantled(step, thing):
-        thing.place = 'dismantled'
+        thing.place, thing.owner, thing.is_lent = 'dismantled', None, False
         thing.departures.append(Departure(step, {}, None))
 
     # --- what the product must say ---

@@ -26,6 +26,7 @@ AGREEMENT = 'SIEG'
 LOT = 'MAIRIE-7'  # All donors give their lists this name.
 TYPED = {'person': 'Awa Diallo', 'reserved_for': 'Awa Diallo', 'price_cents': '50',
          'amount_cents': '30', 'minutes': '20', 'before_bytes': '4 GB', 'after_bytes': '8 GB'}
+DISK_SIZE = '500 GB'  # Reports give this size for a fitted disk.
 EDITS = {'model': 'ProBook 450', 'year': '2021', 'memory_bytes': '16',
          'due': f'{YEAR}-09-30'}
 # These fields of these actions are corrected later, from one of the values to another.
@@ -101,13 +102,7 @@ class Story:
                           sep=',', file=out)
         self.alpha.trac('import', path, '--date', f'{YEAR}-01-02', '--donor', self.real(donor),
                         may_fail=True)
-        self.accept_waiting(self.alpha)
-
-    @staticmethod
-    def accept_waiting(node):
-        """Phones with the same serial number wait until the user has looked at them."""
-        for item in node.trac('review')['items']:
-            node.trac('review', '--accept', str(item['number']))
+        review(self.alpha, accepts_all=True)  # Two phones have the same serial number.
 
     @staticmethod
     def name_of(step):
@@ -284,7 +279,7 @@ class Story:
         number = step.answers.get('at') or step.answers.get('typo') or thing.number_at(step.shop)
         serial, imei = self.numbers(number)
         identifiers = {'serial': serial, 'imei': imei,
-                       'maker': serial and step.answers.get('maker', thing.maker)}
+                       'maker': serial and step.answers.get('maker', thing.maker_at(step.shop))}
         identifiers = {name: value for name, value in identifiers.items() if value and not is_disk}
         private = {}
         if event['kind'] == 'reserved':  # trac show does not print the request of a reservation.
@@ -431,14 +426,14 @@ class Story:
         with open(node.work + '/nwipe.log', 'w') as out:
             out.write(tools.nwipe_log(run, 'nwipe 0.40', end))
         node.trac('import', '--own-disks', out.name, may_fail=True)
-        if self.world().is_mistaken(step) or self.world().mistyped():
-            self.accept_waiting(node)  # A disk seems to be in another device.
+        # After a mistake, a disk may seem to be in another device.
+        review(node, accepts_all=self.world().is_mistaken(step) or self.world().mistyped())
         return None
 
     def scan(self, node, step):
         serial = self.real(self.number_of(step))
         said = node.command_text('scan', lines=f'{serial}\ndate={step.day}\nidentified' + '\n' * 9)
-        node.errors += [said] * ('recorded: 1 event' not in said)
+        node.errors += [said] * (f'{serial}, identified' not in said or 'recorded: 1 ' not in said)
 
     def confirm(self, node, step):
         """Presses the button that the home page must offer."""
@@ -452,6 +447,19 @@ class Story:
             node.send('/confirm-shipment', forms[0])
         else:
             node.errors.append(f'no page offers to confirm the shipment of {item}')
+
+
+def review(node, accepts_all):
+    """Empties the review queue, which all walks share. An unexpected question is an error."""
+    for item in node.trac('review')['items']:
+        # The bench's clock is right, so the user confirms the order of two reports.
+        date = re.findall(r'accept this item with (date=\S+)\.', item['why'])
+        number, refusal = str(item['number']), item['why']
+        if date or accepts_all:
+            refusal = entrances.run(node, 'review', '--accept', number, *date).get('detail')
+        if refusal:
+            node.errors.append(f'{item["what"]} waits for review: {refusal}')
+            node.trac('review', '--dismiss', number, '--reason', 'other')
 
 
 def type_of(name):
@@ -627,7 +635,7 @@ def fill(story, dice, step, form):
     if step.act == 'disk_changed':
         said |= {'component': 'disk', 'old_disk': dice.choice(sorted(thing.inside) or ['?'])}
     if said.get('component') == 'disk':
-        said['medium.serial'] = f'N{len(story.taken)}'
+        said |= {'medium.serial': f'N{len(story.taken)}', 'after_bytes': DISK_SIZE}
     return said
 
 

@@ -21,6 +21,7 @@ import os
 import random
 import re
 import sys
+import traceback
 from collections import Counter
 
 import exemptions
@@ -113,10 +114,19 @@ class Walk:
         self.seen = {}  # By workshop, this is the last output, and the one before the last step.
 
     def run(self, steps):
+        try:
+            self.take_all(steps)
+        except Exception:  # The steps that led here must be printed, and other walks must run.
+            self.violation = ('the walker works', traceback.format_exc())
+            self.story.network.errors.clear()
+        return self
+
+    def take_all(self, steps):
         errors = self.story.network.errors
         for step in steps:
+            self.steps.append(step)
             taken = step if step.act == END_OF_MONTH else self.story.take(step)
-            self.steps += [taken or step] * bool(taken or errors)
+            self.steps[-1:] = [taken or step] * bool(taken or errors)
             checks = [*self.check(taken)] if taken and not errors else []
             self.violation = first_violation(
                 [('no dead end: every page and command works', errors[:], []), *self.story.checks,
@@ -125,7 +135,6 @@ class Walk:
             errors.clear()
             if self.violation:
                 break
-        return self
 
     def check(self, step):
         world = self.story.world()
@@ -192,11 +201,14 @@ def walk_people(network, number, seed):
 
 
 def play(sources, shrinks, parts):
-    """Returns the reached actions, the declined ones, and the number of failures."""
+    """Returns the reached actions, the declined ones, and the number of failures.
+
+    A failed walk may leave wrong totals behind, so the remaining walks get a new network.
+    """
     reached, declined, failures = Counter(), Counter(), 0
-    numbers, worlds = iter(range(1, 10**6)), []
+    numbers, worlds, rest = iter(range(1, 10**6)), [], []
     with Network() as network:
-        for source in sources * ('devices' in parts):
+        for rank, source in enumerate(sources * ('devices' in parts)):
             walk = Walk(network, next(numbers))
             steps = read_steps(source) if isinstance(source, str) else wander(walk.story, source)
             walk.run(steps)
@@ -212,6 +224,8 @@ def play(sources, shrinks, parts):
                 walk = shrink(network, walk, numbers) if shrinks else walk
                 print(f'{source}: {": ".join(walk.violation)}',
                       *map(json.dumps, walk.steps), sep='\n    ', flush=True)
+                sources, rest = sources[:rank + 1], sources[rank + 1:]
+                break
         for seed in [one for one in sources if 'people' in parts and isinstance(one, int)]:
             failures += walk_people(network, next(numbers), seed)
         violation = not failures and worlds and first_violation(
@@ -219,7 +233,8 @@ def play(sources, shrinks, parts):
         if violation:
             failures += 1
             print(f'one of {sources}: {": ".join(violation)}', flush=True)
-    return reached, declined, failures
+    more = play(rest, shrinks, parts) if rest else (Counter(), Counter(), 0)
+    return reached + more[0], declined + more[1], failures + more[2]
 
 
 def print_declined(declined):
