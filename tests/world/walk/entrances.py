@@ -58,6 +58,15 @@ def read_event(node, index):
             | {name: entry[name] for name in ('lot', 'agreement') if entry.get(name)})
 
 
+def comparable(event):
+    """The placeholder for "another disk" is made from the id of its event."""
+    return event | {'medium.wwn': 'OTHER-'} if is_other_disk(event) else event
+
+
+def is_other_disk(event):
+    return event.get('medium.wwn', '').startswith('OTHER-')
+
+
 def words_of(fields):
     return [f'{name}={value}' for name, value in fields.items() if name != 'kind']
 
@@ -95,6 +104,8 @@ def answer(prompt, event):
     if name == 'failed':
         return ','.join(re.findall(r'(\w+):failure', event['results'])) or '0'
     value = event.get('medium.serial' if prompt.startswith('Which disk') else name)
+    if prompt.startswith('Which disk') and is_other_disk(event):
+        return 'another:' + (value or '')
     if not value:
         return '-' * bool(name and 'Enter: skip' not in prompt)
     if name.endswith('_cents'):

@@ -11,7 +11,11 @@ product that is stated as such.
 ABSENT = 'the device or disk is somewhere else, so the record would be false'
 UNTRUE = 'the answers would describe another device, disk or earlier event than the true one'
 NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
-HIDDEN_DISK = 'nobody knows of a second disk before a report has shown it'
+HIDDEN_DISK = "a second disk that is first recorded after a return is taken for the user's"
+OVERLOOKED = 'no rule can see a disk that nobody has recorded, so it must not leave unnoticed'
+WIPE_MISREAD = ('a report on a fitted disk takes over the records of an old disk without a number,'
+                ' so a late change cannot choose that disk')
+NOT_NEW = 'a disk that a report shows unwiped before the date of its fitting is not taken for new'
 ONE_STORAGE = 'the storage of a phone is built in'
 NO_REPORT = 'a wipe log cannot name a disk that has no serial number'
 NOT_A_DISK = 'a device is not received as a loose disk, nor a disk as a device'
@@ -67,6 +71,11 @@ def needs_application(step, recorded):
     return len(recorded.indexes) > 1 or step.act in ('imported', 'delivery_closed', 'edited')
 
 
+def can_state_none(step, entrance):
+    """A pipe is not asked which disk came out, and a list of kinds has no such column."""
+    return not (step.answers.get('none_out') and entrance in ('scan', 'import'))
+
+
 def can_scan(step, event):
     """Scripts answer trac scan by position, so a pipe gets only the questions of released versions.
     It asks for a maker only if the number is new, and takes a new number for that of a device."""
@@ -85,27 +94,30 @@ ORDERED = {'imported', 'wiped', 'reset', 'disk_destroyed', 'disk_removed', 'upgr
            'disk_changed', 'arrived', 'typed_as_gift', 'received', 'ready'}
 
 
-def needs_another_day(step, earlier):
+def needs_another_day(step, earlier, is_mistyped):
     """Returns True if nothing in the events would order two steps of one day.
 
-    A report has a time of day, and a form has only a date. The manual asks for the time of both if
-    both concern the disks of one device, or if the device comes back. A loose disk that moves has
-    no shipment to order it. A failed wipe overrides a success of the same day, unless both have a
-    time. An arrival is presumed to precede a refusal of the same day. A device that is shipped back
-    on the day of a forgotten shipment seems to have made only the second journey.
+    A loose disk that moves has no shipment to order it. A failed wipe overrides a success of the
+    same day, unless both have a time, as two reports do. An arrival is presumed to precede a
+    refusal of the same day. A device that is shipped back on the day of a forgotten shipment seems
+    to have made only the second journey. A corrected number records typed work again, which changes
+    its place beside a report of its day. A report seems to follow another workshop's arrival of its
+    day, if that was typed as a gift.
     """
     if any(one.act == 'stranger' or (one.act == 'disk_received' and 'at' in one.answers)
            for one in (step, earlier)):
         return True
     if step.act in ORDERED and earlier.answers.get('result') in ('failure', 'partial'):
         return True
+    has_report = any('log' in one.answers for one in (step, earlier))
+    if has_report and (step.act == 'typed_as_gift' or is_mistyped and step.act != earlier.act):
+        return True
     if step.act == 'sent' and earlier.answers.get('origin') == 'network':
         return True
-    if (earlier.act, step.act) == ('refused', 'received'):
+    if step.act in ('wiped', 'reset', 'disk_destroyed') and 'failed' in earlier.answers.get(
+            'log', {}).values():
         return True
-    acts = {step.act, earlier.act}
-    placed = {'imported', 'received', 'arrived', 'ready'}
-    return 'imported' in acts and bool(acts & ORDERED - placed)
+    return (earlier.act, step.act) == ('refused', 'received')
 
 
 # --- laws ---
@@ -117,10 +129,16 @@ def misrecorded(world):
             | {disk for name in world.mistakes for disk in world.disks if disk[0] in (name, 'N')})
 
 
+def may_be_withheld(world, open_question):
+    """Until a person states which disk was meant, tracd may withhold good news about the device. It
+    must still claim nothing false."""
+    return {*world.unanswered, open_question} - {None}
+
+
 def has_comparable_numbers(world):
     """During a dispute, each workshop counts its own version of the history. A wrong record counts
     until it is corrected, and a report under the right number is then about another device."""
-    return not (world.unconfirmed or world.mistakes
+    return not (world.unconfirmed or world.mistakes or world.unanswered
                 or any(thing.is_corrected_late for thing in world.devices()))
 
 
@@ -136,10 +154,9 @@ def is_back_unused(thing):
     return thing.place == 'given_back' and not thing.cycle.hand_overs
 
 
-def is_traceable(disk, thing):
-    """No later event can be about a removed disk that has no serial number, so its alarm may end
-    when the device is erased."""
-    return '?' not in disk or disk in thing.inside
+def needs_alarm(disk):
+    """An alarm may end once the donor has the disk again. It cannot follow an unrecorded disk."""
+    return not (disk.is_with_donor or disk.is_overlooked())
 
 
 # I08s counts the devices that were declared, stored or reserved last, whether or not they are
@@ -152,6 +169,10 @@ OF_HOUSEHOLDS = ('I03', 'I03n', 'I25')
 # I03n has no truth, because a form offers only the requests that the product holds to be open. It
 # is compared with the page of the requests, the report, the API and the hub.
 WITHOUT_TRUTH = ('I03n',)
+
+# A disk that a report shows before the typed date of its fitting may have come with the device.
+# A certificate may therefore wait until that disk is wiped too (Cycle.seen_early). The required
+# level also applies to the last wipe of a fitted disk that was removed again (doc/spec/devices.md).
 
 # "Erased" on a certificate has two bounds (World.certified). A wipe after a hand-over removes the
 # donor's data, but the manual does not say whether the certificate then counts the device.

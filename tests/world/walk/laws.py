@@ -119,26 +119,44 @@ class Observer:
 
 # --- after each step ---
 
-def laws_of_workshop(world, shop, seen):
+def laws_of_workshop(world, shop, seen, open_question=None):
     unsure = exemptions.misrecorded(world)
     things = [thing for thing in world.devices() if thing.name not in unsure]
     here = [one for one in things if one.shop == shop and one.place in ('here', 'refused')]
     yield ('conservation: the stock lists what is here', set(seen['stock']) - unsure,
            {t.name for t in here})
     clean = {name for name, (_, data) in seen['stock'].items() if data in CLEAN} - unsure
+    withheld = exemptions.may_be_withheld(world, open_question)
     yield ('safety: a device is called erased if and only if it is', clean,
-           {t.name for t in here if not world.holds_data(t)})
+           {t.name for t in here if not world.holds_data(t)} - (withheld - clean))
     yield ('safety: a device is called ready if and only if it is', seen['ready'] - unsure,
-           {t.name for t in here if world.is_ready(t)})
+           {t.name for t in here if world.is_ready(t)} - (withheld - seen['ready']))
     yield ('safety: a loose disk with data is listed',
            {name for name, disk in world.disks.items() if disk.shop == shop and disk.data}
            - seen['disks'] - unsure, set())
+    yield ('safety: a removed disk without a number is listed under its device',
+           {t.name for t in things if world.kept_disks(t, shop)} - seen['disks'], set())
     yield ('safety: a departure with data raises an alarm',
            {t.name for t in things if world.must_have_alarm(t, shop)} - seen['alarms'], set())
     yield ('safety: no alarm is false',
-           seen['alarms'] - unsure - {t.name for t in things if world.may_have_alarm(t)}, set())
-    if exemptions.has_comparable_numbers(world):
+           seen['alarms'] - unsure - withheld - {t.name for t in things if world.may_have_alarm(t)},
+           set())
+    if exemptions.has_comparable_numbers(world) and not open_question:
         yield from laws_of_figures(seen['figures'], world.figures(shop), FLOWS + FATES, shop)
+
+
+def law_of_removed_disk(observer, world, step):
+    """This law holds whether or not anybody has answered the questions of tracd."""
+    thing, node = world.things.get(step.thing), observer.nodes[step.shop]
+    if (not thing or thing.name in exemptions.misrecorded(world)
+            or not world.has_data_on_removed_disk(thing)):
+        return
+    with open(node.work + '/devices', 'w') as out:
+        print(observer.story.real(thing.name), file=out)
+    proof = node.trac('proof', '--devices', out.name, '-o', node.work + '/proof')
+    earlier = sum(world.certified(thing, cycle)[1] for cycle in thing.cycles[:-1])
+    yield ("safety: no device is certified while a removed disk has the donor's data",
+           max(proof.get('erased', 0), earlier), earlier)
 
 
 def laws_of_figures(said, right, ids, where):
@@ -219,7 +237,8 @@ def laws_of_certificate(observer, world, donor, proof):
                            for name in names)
     yield ('safety: the certificate names each departure with data',
            {t.name for t, cycle in gifts if len(t.cycles) == 1 and not exemptions.is_back_unused(t)
-            and any(cycle in world.disks[disk].data for disk in t.leaks)} - named, set())
+            and any(cycle in world.disks[disk].data for disk in t.leaks
+                    if not world.disks[disk].is_overlooked())} - named, set())
     yield ('safety: a loose disk with data is not certified',
            bool(proof['disks_erased'] and world.things[LOOSE].cycle in world.disks[LOOSE].data),
            False)

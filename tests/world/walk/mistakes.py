@@ -76,6 +76,8 @@ def invent(story, dice, day, thing):
         own = [one for one in own if one[0].act in ('wiped', 'imported', 'tested')] or own
     target, recorded = dice.choice(own)
     said = {'kind': kind, 'in': story.name_of(target)}
+    if kind == 'withdrawn' and 'also' in target.answers:
+        return None  # The undo of a tray would be a mistake about two devices.
     if kind == 'misplaced':
         said['with'] = dice.choice(PHONES if thing.name in PHONES else LAPTOPS)
     elif kind == 'field':

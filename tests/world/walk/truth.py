@@ -6,6 +6,7 @@ one built-in storage. P and Q have the same serial number, and R has none.
 
 The rules are those of doc/erasure.md, doc/indicators.md, and their pages in doc/spec.
 """
+import datetime
 from collections import Counter, namedtuple
 
 import exemptions as why
@@ -24,6 +25,8 @@ MAKER = 'HP'
 DONOR_TYPES = {'town': 'local_authority', 'firm': 'company'}
 HAND_OVERS = {'sold', 'given', 'lent', 'sold_dear', 'rented', 'passed_on', 'replacement'}
 ON_DISKS = {'wiped', 'disk_destroyed', 'disk_removed'}
+MOVES_DISK = {'disk_removed', 'disk_changed', 'upgraded'}
+DEPARTURES = HAND_OVERS | {'sent', 'recycled', 'dismantled', 'lost', 'refused', 'handed_back'}
 USERS = {'final_user', 'public_body'}
 AWAY = USERS | {'intermediary'}
 SENSITIVITIES = ('', 'standard', 'personal_data', 'restricted', 'classified')
@@ -38,7 +41,7 @@ FATES = {'refused': 'I08r', 'given_back': 'I08r', 'recycled': 'I08w', 'dismantle
 #   typo    the laptop whose number is typed instead    with   the laptop that replaces this one
 #   also    a second laptop in the tray                 at     the loose disk that is worked on
 #   log     the outcome of each disk in a wipe log      of     the step to undo or to restore
-# mistakes.py explains the steps that make and correct mistakes.
+# mistakes.py explains the steps that make and correct mistakes, and disks.py the work on disks.
 Step = namedtuple('Step', 'day shop thing act answers')
 
 
@@ -77,9 +80,16 @@ class Disk:
         self.wipes = []  # The strength of each successful wipe.
         self.purged_at = None  # This workshop has purged it during the device's present stay.
         self.is_known = False  # An event has named it.
-        self.is_with_donor = False
-        self.shop = None  # This workshop has it on a shelf.
+        self.is_numberless = '?' in name  # Its number cannot be read, or was not at its removal.
+        self.companions = []  # The donor has given these disks in the same device.
+        self.is_removed = self.is_with_donor = False
+        self.shop = None  # This workshop has it on a shelf, under its own number.
+        self.kept_at = None  # This workshop has it on a shelf, under the number of its device.
         self.leaked_by = set()  # It has left these workshops with the data that it still holds.
+
+    def is_overlooked(self):
+        """The records show the other disk of its device, so nothing suggests that it exists."""
+        return not self.is_known and any(one.is_known for one in self.companions)
 
     def erase(self, result, strength):
         self.is_known = True
@@ -137,6 +147,7 @@ class Cycle:
     def __init__(self, arrival, donor, sensitivity):
         self.arrival, self.donor, self.sensitivity = arrival, donor, sensitivity
         self.disks = {}  # Each disk with the donor's data, and the number of its earlier wipes.
+        self.seen_early = []  # A report has shown these disks before their fitting was typed.
         self.hand_overs = []
         self.declaration = None  # The step of the declaration that holds.
         self.returned_with = None  # The declaration that held at the last return.
@@ -179,6 +190,7 @@ class Thing:
         self.place = 'awaited'
         self.shop = 'alpha'  # This workshop has it, had it last, or awaits its shipment.
         self.inside = set(THINGS[name][1])
+        self.removed = set()  # These disks were recorded as removed from it.
         self.cycles, self.departures = [], []
         self.owner = None  # It is in AWAY while the device is a recipient's, also in a repair.
         self.sent_on = self.lost_at = None
@@ -193,6 +205,11 @@ class Thing:
 
     def is_mistyped(self):
         return (self.number, self.maker) != (self.name, MAKER)
+
+    def was_used(self):
+        """Returns True if the device has been outside the network since its first arrival."""
+        return any(one.step.act != 'sent' and not is_from_workshop(one.step)
+                   for one in self.departures) or len(self.cycles) > 1
 
     def is_in_repair(self):
         return self.place == 'here' and self.owner
@@ -216,6 +233,10 @@ class World:
     def __init__(self, steps):
         self.things = {name: Thing(name) for name in THINGS}
         self.disks = {disk: Disk(disk) for _, disks in THINGS.values() for disk in disks}
+        for _, names in THINGS.values():
+            for name in names:
+                self.disks[name].companions = [self.disks[one] for one in names if one != name]
+        self.unanswered = {}  # The removal that does not state its disk yet, by device.
         self.unconfirmed = []  # Each is a forgotten shipment: the sender and what it has sent.
         self.mistakes = {}  # The step 'mistake' that is not corrected yet, by device.
         self.sums = Counter()  # The indicators that count events, by workshop, id and month.
@@ -234,7 +255,17 @@ class World:
         return [(thing, cycle) for thing in self.devices() for cycle in thing.cycles]
 
     def disks_in(self, thing):
-        return [self.disks[name] for name in thing.inside]
+        """Omits an overlooked disk, because every claim is about the recorded disks only."""
+        return [self.disks[name] for name in thing.inside if not self.disks[name].is_overlooked()]
+
+    def inside_after(self, step):
+        fitted = {step.answers['medium.serial']} if step.act != 'disk_removed' else set()
+        return self.things[step.thing].inside - {removed_by(step)} | fitted
+
+    def kept_disks(self, thing, shop):
+        """Returns the removed disks without a number that still need a wipe."""
+        return sorted(name for name in thing.removed
+                      if self.disks[name].kept_at == shop and self.disks[name].data)
 
     def holds_data(self, thing):
         return any(disk.data for disk in self.disks_in(thing))
@@ -267,6 +298,8 @@ class World:
         """Returns the reason in exemptions.py why the step is not taken, or None."""
         if step.act in ('mistake', 'mended', 'renumbered'):
             return self.objection_to_mistake(step, self.things[step.thing])
+        if step.act == 'answered':
+            return unless(step.thing in self.unanswered, why.UNTRUE)
         if self.is_mistaken(step) and why.depends_on_record(step, self.mistakes):
             return why.COPIES_MISTAKE
         if step.act == 'delivery_closed':
@@ -286,9 +319,12 @@ class World:
                           thing.is_mistyped(), why.UNTRUE)
         both = {thing, self.things[step.answers.get('with', thing.name)]}
         return unless(not self.is_mistaken(step) and all(
-            one.cycles and not (one.is_mistyped() or self.has_twin(one) or self.is_unconfirmed(one))
-            for one in both),
-            why.ONE_MISTAKE)
+            one.cycles and self.is_plain(one) for one in both), why.ONE_MISTAKE)
+
+    def is_plain(self, thing):
+        """Returns True if no record of the device waits for a correction or an answer."""
+        return not (thing.is_mistyped() or self.has_twin(thing) or self.is_unconfirmed(thing)
+                    or thing.name in self.mistaken() or thing.name in self.unanswered)
 
     def objection_on_shelf(self, step, disk):
         if not disk or not disk.shop:
@@ -311,6 +347,8 @@ class World:
                 and not other.owner and not self.is_unconfirmed(other)))
             return unless(thing.place == 'awaited' and thing.name in LAPTOPS and is_usable,
                           why.UNTRUE)
+        if len(self.disks_in(other)) < len(other.inside):
+            return why.OVERLOOKED
         if not (other.place == 'here' and other.shop == step.shop and not other.owner
                 and thing.is_in_repair()):
             return why.ABSENT
@@ -338,6 +376,12 @@ class World:
             return why.UNTRUE
         if act == 'described' and thing.is_corrected_late and thing.maker != MAKER:
             return why.MISTAKE_FIRST  # The dialogue would ask which maker is meant.
+        if len(self.disks_in(thing)) < len(thing.inside) and (
+                act in DEPARTURES | {'ready'} or is_from_workshop(step)):
+            return why.OVERLOOKED
+        if act in ('wiped', 'disk_destroyed') and step.answers.get(
+                'medium.serial') in self.kept_disks(thing, step.shop):
+            return unless(self.is_plain(thing), why.MISTAKE_FIRST)
         if act in ('received', 'arrived', 'returned', 'typed_as_gift'):
             return self.objection_to_arrival(step, thing)
         if step.shop != thing.shop or thing.place == 'sent':
@@ -395,24 +439,48 @@ class World:
     def objection_to_work(self, step, thing):
         act, said = step.act, step.answers
         disk, is_phone = said.get('medium.serial'), thing.name in PHONES
-        are_known = all(one.is_known for one in self.disks_in(thing))
         if is_phone and (act in ('disk_removed', 'described') or said.get('component') == 'disk'):
             return why.ONE_STORAGE
         if act == 'reset':
             return unless(is_phone and thing.inside, why.UNTRUE)
+        is_on_disk = (act in ON_DISKS or said.get('component') == 'disk'
+                      or said.get('host') == 'bench')
+        if is_on_disk and thing.was_used() and any(
+                one.companions and not one.is_known for one in self.disks_in(thing)):
+            return why.HIDDEN_DISK
         if act == 'imported':
-            return unless(set(said['log']) == thing.inside, why.UNTRUE) or unless(
-                is_phone or not any('?' in name for name in thing.inside), why.NO_REPORT)
-        if sum(name[0] != 'N' for name in thing.inside) > 1 and not are_known:
-            return unless(act not in ON_DISKS | {'upgraded', 'described', 'disk_changed'},
-                          why.HIDDEN_DISK)
+            return self.objection_to_report(step, thing, thing.inside)
+        if act in MOVES_DISK and is_on_disk:
+            return self.objection_to_move(step, thing)
         if act in ON_DISKS:
             return unless(disk in thing.inside, why.UNTRUE)
-        if act == 'upgraded' and said['component'] == 'disk':
-            return unless(disk not in self.disks, why.UNTRUE)
-        if act == 'disk_changed':
-            return unless(said['old_disk'] in thing.inside and disk not in self.disks, why.UNTRUE)
         return unless(act != 'handed_back' or thing.owner, why.UNTRUE)
+
+    def objection_to_report(self, step, thing, inside):
+        seen, is_bench = set(step.answers['log']), step.answers.get('host') == 'bench'
+        if not (seen <= inside if is_bench else seen == inside):
+            return why.UNTRUE
+        if thing.name not in PHONES and any('?' in name for name in seen):
+            return why.NO_REPORT
+        return unless(not is_bench or self.is_plain(thing) or thing.name in self.unanswered,
+                      why.MISTAKE_FIRST)
+
+    def objection_to_move(self, step, thing):
+        said, old = step.answers, removed_by(step)
+        if (old and old not in thing.inside) or (
+                step.act != 'disk_removed' and said['medium.serial'] in self.disks):
+            return why.UNTRUE
+        if said.get('unread') and self.disks[old].is_known:
+            return why.UNTRUE
+        if {'unread', 'unsure', 'log'} & set(said) and not self.is_plain(thing):
+            return why.MISTAKE_FIRST
+        if step.act == 'disk_changed' and said['medium.serial'] in said.get('log', {}) and (
+                self.disks[old].is_numberless and self.disks[old].is_known):
+            return why.WIPE_MISREAD
+        outcome = said.get('log', {}).get(said['medium.serial'], 'good')
+        if said.get('part') == 'new' and outcome != 'good':
+            return why.NOT_NEW
+        return 'log' in said and self.objection_to_report(step, thing, self.inside_after(step))
 
     # --- what it changes ---
 
@@ -425,6 +493,8 @@ class World:
             self.mistakes[step.thing] = step
         elif step.act == 'mended':
             del self.mistakes[step.thing]
+        elif step.act == 'answered':
+            self.shelve(self.unanswered.pop(step.thing))
         elif step.act == 'delivery_closed':
             for thing in self.expected(said['donor']):
                 thing.is_expected = False
@@ -450,6 +520,10 @@ class World:
             self.hand_over(step, thing, said)
         elif hasattr(self, 'on_' + step.act):
             getattr(self, 'on_' + step.act)(step, thing)
+        if step.act in MOVES_DISK and 'log' in said:
+            self.on_imported(report_of(step), thing)
+            thing.cycle.seen_early += [self.disks[said['medium.serial']]] * (
+                step.act != 'disk_removed')
 
     def apply_on_shelf(self, step, name):
         disk = self.disks[name]
@@ -570,18 +644,31 @@ class World:
             thing.inside.discard(step.answers['medium.serial'])
 
     def on_disk_removed(self, step, thing):
-        name = step.answers['medium.serial']
+        name = removed_by(step)
+        disk = self.disks[name]
         thing.inside.discard(name)
-        self.disks[name].is_known = True
+        thing.removed.add(name)
+        disk.is_known = disk.is_removed = True
+        disk.is_numberless |= bool(step.answers.get('unread'))
         if step.answers.get('destination') == 'back_to_donor':
-            self.disks[name].data, self.disks[name].is_with_donor = set(), True
-            self.disks[name].wipes.append(DESTROY)
-        elif '?' not in name:
-            self.disks[name].shop = step.shop
+            disk.data, disk.is_with_donor = set(), True
+            disk.wipes.append(DESTROY)
+        if step.answers.get('unsure'):
+            self.unanswered[thing.name] = step
+        else:
+            self.shelve(step)
+
+    def shelve(self, removal):
+        disk = self.disks[removed_by(removal)]
+        if disk.is_with_donor:
+            return
+        if disk.is_numberless:
+            disk.kept_at = removal.shop
+        else:
+            disk.shop = removal.shop
 
     def on_disk_changed(self, step, thing):
-        old = step.answers | {'medium.serial': step.answers['old_disk']}
-        self.on_disk_removed(step._replace(answers=old), thing)
+        self.on_disk_removed(step, thing)
         self.on_upgraded(step, thing)
 
     # work
@@ -738,7 +825,7 @@ class World:
 
     def must_have_alarm(self, thing, shop):
         return any(shop in self.disks[name].leaked_by for name in thing.leaks
-                   if why.is_traceable(name, thing))
+                   if why.needs_alarm(self.disks[name]))
 
     def departures(self, shop):
         """Yields the name of the device and each departure that no delivery error has cancelled."""
@@ -761,20 +848,26 @@ class World:
     def certified(self, thing, cycle):
         """Returns whether a certificate must count the device as erased, and whether it may."""
         may = all(max(disk.wipes[earlier:], default=-1) >= disk.required(cycle.sensitivity)
-                  for disk, earlier in cycle.disks.items())
+                  for disk, earlier in cycle.disks.items() if not disk.is_overlooked())
         if thing.place_in(cycle) == 'given_back' or all(d.is_with_donor for d in cycle.disks):
             must = False  # Its disks are the donor's again.
         elif cycle.hand_overs:  # A later user's files do not change the donor's certificate.
             first = cycle.hand_overs[0]
             must = not first.is_cancelled and not first.has_data and all(
                 first.wipes.get(disk, -1) >= disk.required(cycle.sensitivity)
-                and not (disk.shop and 'failed' in disk.data)  # A failure on a shelf counts.
+                and not (disk.is_removed and 'failed' in disk.data)  # A failure on a shelf counts.
                 for disk in {*cycle.disks, *first.wipes})
         else:
             must = not cycle.end and all(disk.meets(cycle.sensitivity)
                                          for disk in [*cycle.disks, *self.disks_in(thing)])
         was_exposed = cycle.was_lost_below_level or (cycle.was_lost and thing.leaks)
-        return must and may and not was_exposed, may
+        wiped_spares = [self.disks[name] for name in thing.removed
+                        if name[0] == 'N' and not self.disks[name].data]
+        may_wait = not all(one.meets(cycle.sensitivity) for one in cycle.seen_early + wiped_spares)
+        return must and may and not was_exposed and not may_wait, may
+
+    def has_data_on_removed_disk(self, thing):
+        return any(thing.cycle in self.disks[name].data for name in thing.removed)
 
     def counts_of(self, thing, cycle, shop):
         """Yields each indicator that a cycle adds to, the step that dates it, and the amount."""
@@ -806,6 +899,18 @@ class World:
 
 def names_of(step):
     return sorted({step.thing, step.answers.get('also', step.thing)})
+
+
+def removed_by(step):
+    key = {'disk_removed': 'medium.serial', 'disk_changed': 'old_disk'}.get(step.act)
+    return step.answers.get(key)
+
+
+def report_of(step):
+    """Returns the report that was imported before this work was typed."""
+    day = datetime.date.fromisoformat(step.day) - datetime.timedelta(step.answers.get('delay', 0))
+    return step._replace(day=str(day), act='imported', answers={
+        name: step.answers[name] for name in ('log', 'host') if name in step.answers})
 
 
 def is_from_workshop(step):

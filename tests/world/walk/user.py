@@ -2,31 +2,26 @@
 import contextlib
 import datetime
 import hashlib
-import os
 import re
 import sqlite3
-import sys
 import time
 from collections import Counter
 
+import disks
 import entrances
 import exemptions
 import mistakes
 from entrances import ENTRANCES, Recorded, log_size, now
 from network import TIMEOUT_S, Form, text
 from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, PHONES,
-                   SENSITIVITIES, SHOPS, THINGS, UNUSED, Step, World, disk_type)
-
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'))
-import model  # noqa: E402
-import tools  # noqa: E402
+                   SENSITIVITIES, SHOPS, THINGS, UNUSED, Step, World, disk_type, report_of)
 
 YEAR = (datetime.date.today() - datetime.timedelta(days=100)).year  # Its March is over.
 AGREEMENT = 'SIEG'
 LOT = 'MAIRIE-7'  # All donors give their lists this name.
 TYPED = {'person': 'Awa Diallo', 'reserved_for': 'Awa Diallo', 'price_cents': '50',
          'amount_cents': '30', 'minutes': '20', 'before_bytes': '4 GB', 'after_bytes': '8 GB'}
-DISK_SIZE = '500 GB'  # Reports give this size for a fitted disk.
+DISK_NAMES = ('WD-', 'original', 'fitted', 'other')  # Such choices are listed disks.
 EDITS = {'model': 'ProBook 450', 'year': '2021', 'memory_bytes': '16',
          'due': f'{YEAR}-09-30'}
 # These fields of these actions are corrected later, from one of the values to another.
@@ -35,7 +30,8 @@ AMENDMENTS = {'price_cents': ({'sold', 'sold_dear'}, ['50', '80', '120']),
               'public': ({'given', 'sold', 'lent'}, ['low_income', 'everyone']),
               'technique': ({'wiped'}, ['overwrite', 'crypto_erase'])}
 # The user does not choose these answers at random.
-FACTS = {'origin', 'donor_type', 'device_type', 'medium.type', 'confirmed', 'mode'}
+FACTS = {'origin', 'donor_type', 'device_type', 'medium.type', 'confirmed', 'mode', 'disks',
+         'medium.serial', 'old_disk'}
 # These answers have the short names of truth.py.
 NAMED = {'serial', 'medium.serial', 'old_disk', 'donor'}
 # The truth depends on these answers, also if they are preselected.
@@ -62,6 +58,8 @@ class Story:
         self.checks = []  # These laws concern the last step.
         self.entrances = Counter()
         self.remedies = {}  # The function that corrects the mistake about each device.
+        self.unanswered = {}  # The reference of the removal that states no disk, by device.
+        self.disk_work = 0  # The share of the steps on laptops that are about their disks.
         self.late_corrections = Counter()  # Those that followed another step of the device.
         self.known = (None, None)  # This is the world after some steps.
         self.last_shop, self.exchanged = 'alpha', None  # All nodes have these steps.
@@ -102,7 +100,7 @@ class Story:
                           sep=',', file=out)
         self.alpha.trac('import', path, '--date', f'{YEAR}-01-02', '--donor', self.real(donor),
                         may_fail=True)
-        review(self.alpha, accepts_all=True)  # Two phones have the same serial number.
+        disks.review(self.alpha, accepts_all=True)  # Two phones have the same serial number.
 
     @staticmethod
     def name_of(step):
@@ -174,7 +172,7 @@ class Story:
             return step if is_here and step.thing != LOOSE else None
         other_way = {'imported': self.import_log, 'described': self.scan,
                      'confirmed': self.confirm, 'typed_as_gift': self.type_as_gift,
-                     'delivery_closed': self.close_delivery}.get(step.act)
+                     'delivery_closed': self.close_delivery, 'answered': self.answer}.get(step.act)
         if not other_way:
             return self.submit(step)
         if self.world().objection(step):
@@ -222,23 +220,22 @@ class Story:
             self.declined[reason, step.act, place] += 1
         return bool(reason)
 
-    def submit(self, step):
-        form, node = self.form(step), self.network.nodes[step.shop]
+    def typed_answers(self, step, form):
         typed = {'a.' + name: [self.real(value) if name in NAMED else value]
                  for name, value in step.answers.items()
                  if 'a.' + name in form.choices or name == 'origin'}
         if 'a.request' in typed:
             typed['a.request'] = [code for code in [self.requests[int(step.answers['request'])]]
                                   if code in form.choices['a.request']] or ['']
-        for name in {'a.medium.serial', 'a.old_disk'} & set(typed):
-            # A disk without a number is the last of the choices that have none.
-            words = [one for one in form.choices[name] if one.startswith(('original', 'other'))]
-            if typed[name] == [''] and words:
-                typed[name] = words[-1:]
+        typed |= disks.state_disks(self, step, form)
         if 'a.medium.type' in form.choices:
             typed['a.medium.type'] = [disk_type(disk_of(step))]
         if 'a.day' in form.sent:
             typed['a.day'] = [step.day]
+        return typed
+
+    def submit(self, step):
+        form, node = self.form(step), self.network.nodes[step.shop]
         preset = {name[2:]: value[-1] for name, value in form.sent.items()
                   if name[2:] in DECISIVE and value[-1]}
         step = step._replace(answers=preset | step.answers)
@@ -246,8 +243,18 @@ class Story:
         if not form.sent or (objection and is_unexpected_arrival(step)) or self.declines(
                 step, objection):
             return None
-        start = log_size(node)
+        if 'log' in step.answers:
+            disks.import_log(self, node, report_of(step))
+            form = self.form(step)
+        typed, start = self.typed_answers(step, form), log_size(node)
+        if typed.get('a.old_disk') == ['none']:
+            step = step._replace(answers=step.answers | {'none_out': True})
         self.count_if_late(step)
+        if step.answers.get('unsure'):
+            disks.record_unsure(self, node, step)
+            self.unanswered[step.thing] = f'{node.name}/{start}'
+            self.taken.append((step, None, None))
+            return step
         if step.act == 'edited' and via(step) != 'app':
             return self.edit(node, step, {name[2:]: value[0] for name, value in typed.items()})
         for _ in range(3):  # The page may ask for a confirmation.
@@ -255,7 +262,8 @@ class Story:
             if not page:
                 warnings = set(form.sent.get('a.confirmed', [''])[0].split(',')) - {''}
                 recorded = self.repeat(node, step, via(step), recorded_since(node, start), warnings)
-                self.taken.append((step, recorded, None))
+                # An undo would leave the report of late work behind.
+                self.taken.append((step, None if 'log' in step.answers else recorded, None))
                 return step
             form = Form(page) if Form(page).sent else form
         if self.world().is_mistaken(step):
@@ -273,7 +281,8 @@ class Story:
             self.entrances['app'] += 1
             return recorded
         event = entrances.read_event(node, recorded.indexes[0])
-        if entrance == 'scan' and not exemptions.can_scan(step, event):
+        if not exemptions.can_state_none(step, entrance) or (
+                entrance == 'scan' and not exemptions.can_scan(step, event)):
             entrance = 'record'
         self.entrances[entrance] += 1
         number = step.answers.get('at') or step.answers.get('typo') or thing.number_at(step.shop)
@@ -281,7 +290,7 @@ class Story:
         identifiers = {'serial': serial, 'imei': imei,
                        'maker': serial and step.answers.get('maker', thing.maker_at(step.shop))}
         identifiers = {name: value for name, value in identifiers.items() if value and not is_disk}
-        private = {}
+        private = {'old_disk': 'none'} if step.answers.get('none_out') else {}
         if event['kind'] == 'reserved':  # trac show does not print the request of a reservation.
             codes = [one['request'] for one in node.trac('requests')['requests']
                      if one.get('device') in {serial, imei} - {''}]
@@ -294,7 +303,8 @@ class Story:
                                 identifiers, event | private)
         if not node.errors:
             self.checks += [(f'entrances: {entrance} records the same event',
-                             entrances.read_event(node, start), event),
+                             entrances.comparable(entrances.read_event(node, start)),
+                             entrances.comparable(event)),
                             (f'entrances: {entrance} gives the same warnings', said,
                              said if warnings is None or self.world().is_mistaken(step)
                              else warnings)]
@@ -382,6 +392,9 @@ class Story:
         later = [one for one, _, _ in self.taken[rank + 1:] if things_of(one) & things_of(target)]
         return exemptions.objection_to_flip(target, bool(undo), later)
 
+    def answer(self, node, step):
+        disks.answer_removal(self, node, step)
+
     def type_as_gift(self, node, step):
         """A device comes from the other workshop, and a script records it as a donation."""
         donor, kind = step.answers['donor'], 'imei' if step.thing in PHONES else 'serial'
@@ -402,7 +415,8 @@ class Story:
 
     def time_of(self, step):
         """Each report of a day is later than the one before it."""
-        earlier = sum((one.day, one.act) == (step.day, 'imported') for one, _, _ in self.taken)
+        earlier = sum('log' in one.answers and report_of(one).day == step.day
+                      for one, _, _ in self.taken)
         return f'{step.day}T{15 + earlier}:00'
 
     def import_reset(self, node, step):
@@ -419,16 +433,7 @@ class Story:
     def import_log(self, node, step):
         if step.thing in PHONES:
             return self.import_reset(node, step)
-        disks = {model.Disk(self.real(name), self.real(name), disk_type(name)): outcome
-                 for name, outcome in step.answers['log'].items()}
-        run = model.Run(model.Computer(self.real(step.thing), True, list(disks)), disks)
-        end = datetime.datetime.fromisoformat(self.time_of(step))
-        with open(node.work + '/nwipe.log', 'w') as out:
-            out.write(tools.nwipe_log(run, 'nwipe 0.40', end))
-        node.trac('import', '--own-disks', out.name, may_fail=True)
-        # After a mistake, a disk may seem to be in another device.
-        review(node, accepts_all=self.world().is_mistaken(step) or self.world().mistyped())
-        return None
+        return disks.import_log(self, node, step)
 
     def scan(self, node, step):
         serial = self.real(self.number_of(step))
@@ -447,19 +452,6 @@ class Story:
             node.send('/confirm-shipment', forms[0])
         else:
             node.errors.append(f'no page offers to confirm the shipment of {item}')
-
-
-def review(node, accepts_all):
-    """Empties the review queue, which all walks share. An unexpected question is an error."""
-    for item in node.trac('review')['items']:
-        # The bench's clock is right, so the user confirms the order of two reports.
-        date = re.findall(r'accept this item with (date=\S+)\.', item['why'])
-        number, refusal = str(item['number']), item['why']
-        if date or accepts_all:
-            refusal = entrances.run(node, 'review', '--accept', number, *date).get('detail')
-        if refusal:
-            node.errors.append(f'{item["what"]} waits for review: {refusal}')
-            node.trac('review', '--dismiss', number, '--reason', 'other')
 
 
 def type_of(name):
@@ -511,6 +503,7 @@ def other_shop(shop):
 def corrections(world, day):
     """Returns the steps that end all mistakes."""
     steps = [Step(day, one.shop, name, 'mended', {}) for name, one in world.mistakes.items()]
+    steps += [Step(day, one.shop, name, 'answered', {}) for name, one in world.unanswered.items()]
     for thing in world.mistyped():
         shop = SHOPS[int(day[8:]) % 2] if thing.has_travelled else 'alpha'
         steps.append(Step(day, shop, thing.name, 'renumbered', {}) if thing.is_corrected_late else
@@ -524,13 +517,11 @@ def corrections(world, day):
 def invent_unusual(story, dice, day, thing):
     """Returns a step that no button of the device's page leads to."""
     world, shop = story.world(), thing.shop
-    log = {disk: dice.choice(['good', 'good', 'good', 'failed', 'skipped'])
-           for disk in sorted(thing.inside)}
+    report = disks.invent_report(dice, thing.inside)
     taken = [name_of(step) for step, _, _ in story.taken]
     undone = [name_of(step) for step, _, undo in story.taken if undo]
     typed_donor = {'donor': dice.choice([*DONOR_TYPES])}
-    steps = [Step(day, shop, thing.name, 'imported', {'log': log})] * 6 * bool(
-        set(log.values()) - {'skipped'})
+    steps = [Step(day, shop, thing.name, 'imported', report)] * 6 * bool(report)
     steps += [Step(day, shop, thing.name, 'described', {}),
               Step(day, other_shop(shop), thing.name, 'stranger', {}),
               Step(day, other_shop(shop), thing.name, 'received', {'origin': 'network'}),
@@ -597,12 +588,17 @@ def fill(story, dice, step, form):
     """Returns the answers that differ from the preselected ones."""
     thing, said = story.world().things[step.thing], dict(step.answers)
     if step.act in ON_DISKS and 'at' not in said:
-        said['medium.serial'] = dice.choice(sorted(thing.inside) or ['?'])
+        kept = story.world().kept_disks(thing, step.shop) * (step.act != 'disk_removed')
+        said['medium.serial'] = dice.choice(sorted(thing.inside) + kept or ['?'])
     for field, options in form.choices.items():
         name = field[2:]
         if name == 'technique':
             impossible = IMPOSSIBLE[disk_type(disk_of(step._replace(answers=said)))]
             options = [option for option in options if option not in impossible]
+        elif name == 'part' and step.act != 'dismantled':
+            options = [option for option in options if not option.startswith(DISK_NAMES)]
+        if name == 'destination' and step.act in ('upgraded', 'repaired'):
+            continue  # No disk comes out.
         if name == 'verification':
             said[name] = dice.choice(options)
         elif name == 'sensitivity':
@@ -635,7 +631,7 @@ def fill(story, dice, step, form):
     if step.act == 'disk_changed':
         said |= {'component': 'disk', 'old_disk': dice.choice(sorted(thing.inside) or ['?'])}
     if said.get('component') == 'disk':
-        said |= {'medium.serial': f'N{len(story.taken)}', 'after_bytes': DISK_SIZE}
+        said |= {'medium.serial': f'N{len(story.taken)}', 'after_bytes': disks.SIZE}
     return said
 
 
@@ -650,9 +646,27 @@ def prepare(day, name):
             for one in (('received', gift | {'maker': MAKER}), wipe, ('ready', {}))]
 
 
+def invent_disk_work(story, dice, day, thing):
+    act = dice.choice(['disk_changed'] * 3 + ['imported', 'imported', 'wiped', 'wiped',
+                                              'disk_removed', 'disk_destroyed', 'upgraded'])
+    if act == 'imported':
+        report = disks.invent_report(dice, thing.inside)
+        return report and Step(day, thing.shop, thing.name, act, report)
+    step = Step(day, thing.shop, thing.name, act, {})
+    form = story.form(step)
+    if not form.sent:
+        return None
+    if act == 'upgraded':
+        del form.choices['a.component']
+        step.answers['component'] = 'disk'
+    return disks.vary(story, dice, step._replace(answers=fill(story, dice, step, form)))
+
+
 def invent(story, dice, day, name):
     """Returns a step with the thing of that name, or None."""
     thing = story.world().things[name]
+    if name in LAPTOPS and thing.place == 'here' and dice.random() < story.disk_work:
+        return invent_disk_work(story, dice, day, thing)
     if story.steps() and dice.random() < 0.12:
         return invent_revision(story, dice, day)
     if thing.cycles and name != LOOSE and dice.random() < 0.15:
@@ -660,10 +674,12 @@ def invent(story, dice, day, name):
     is_unusual = dice.random() < 0.2 + 0.1 * thing.is_mistyped() and thing.place != 'awaited'
     step = (invent_unusual if is_unusual else choose_action)(story, dice, day, thing)
     if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed',
-                    'typed_as_gift', 'delivery_closed', 'mended', 'renumbered'):
+                    'typed_as_gift', 'delivery_closed', 'mended', 'renumbered', 'answered'):
         return step
     if 'serial' in step.answers or step.act == 'replaced':
         return step if 'serial' in step.answers else None
     form = story.form(step)
     is_deterred = 'a.confirmed' in form.sent and dice.random() < 0.7  # Most people heed a warning.
-    return None if is_deterred else step._replace(answers=fill(story, dice, step, form))
+    if is_deterred:
+        return None
+    return disks.vary(story, dice, step._replace(answers=fill(story, dice, step, form)))

@@ -7,6 +7,8 @@ usage: walk.py FIRST:END [--jobs N] [--shrink]    walks with these seeds
 Each step has a random entrance. The application records it first; for another entrance, that
 record is undone and repeated there, and must give the same event and the same warnings.
 
+Some seeds prefer work on disks, which may be typed late or without a number (disks.py).
+
 Each seed also makes a story about names (people.py). --only selects one of the two.
 
 It prints the offered steps that it has declined. exemptions.py lists all such limits.
@@ -24,6 +26,7 @@ import sys
 import traceback
 from collections import Counter
 
+import disks
 import exemptions
 import laws
 import people
@@ -38,19 +41,22 @@ END_OF_MONTH = 'check'
 
 
 def things_and_disks_of(step):
-    return things_of(step) | {step.answers.get(key) for key in ('at', 'medium.serial')} - {None}
+    keys = 'at', 'medium.serial', 'old_disk'
+    return things_of(step) | {step.answers.get(key) for key in keys} - {None}
 
 
 def on_a_free_day(story, step):
-    """Returns the step, on the next day if the order of that day would be unclear."""
-    if any(one.day == step.day and things_and_disks_of(one) & things_and_disks_of(step)
-           and exemptions.needs_another_day(step, one) for one, _, _ in story.taken):
-        return step._replace(day=day_after(step.day))
-    return step
+    """Returns the step, on the next day if the order of that day would be unclear. Work that is
+    typed late gets the day on which it is typed."""
+    is_mistyped = any(one.name == step.thing for one in story.world().mistyped())
+    waits = any(one.day == step.day and things_and_disks_of(one) & things_and_disks_of(step)
+                and exemptions.needs_another_day(step, one, is_mistyped)
+                for one, _, _ in story.taken)
+    return step._replace(day=day_after(step.day, waits + step.answers.get('delay', 0)))
 
 
-def day_after(day):
-    return str(datetime.date.fromisoformat(day) + datetime.timedelta(days=1))
+def day_after(day, days=1):
+    return str(datetime.date.fromisoformat(day) + datetime.timedelta(days))
 
 
 def regret(story, dice, day, names):
@@ -58,7 +64,8 @@ def regret(story, dice, day, names):
     count = len(story.taken)
     for step in (invent(story, dice, day, name) for name in names):
         if step and 'of' not in step.answers and step.act not in (
-                'stranger', 'described', 'typed_as_gift', 'mistake', 'mended', 'renumbered'):
+                'stranger', 'described', 'typed_as_gift', 'mistake', 'mended', 'renumbered',
+                'answered') and not {'unsure', 'delay'} & set(step.answers):
             yield step
         if len(story.taken) > count:
             yield Step(day, 'alpha', '', 'undo', {'of': name_of(step)})
@@ -73,8 +80,8 @@ def wander(story, seed):
 
 def wrongly_recorded(world):
     """The user prefers to work on these devices, so that corrections come late."""
-    return sorted(world.mistakes) + [thing.number if world.has_twin(thing) else thing.name
-                                     for thing in world.mistyped()]
+    return sorted([*world.mistakes, *world.unanswered]) + [
+        thing.number if world.has_twin(thing) else thing.name for thing in world.mistyped()]
 
 
 def invent_months(story, seed):
@@ -83,6 +90,8 @@ def invent_months(story, seed):
     avoided = {act for act in ENDS if dice.random() < 0.6}
     avoided |= {act for act in sorted(HAND_OVERS - {'replacement'}) if dice.random() < 0.2}
     interest = {name: dice.random() ** 2 / (4 if name == LOOSE else 1) for name in THINGS}
+    story.disk_work = dice.choice([0, 0.2, 0.5])
+    interest |= {name: interest[name] * (1 + 6 * story.disk_work) for name in LAPTOPS}
     favourites = sorted(LAPTOPS + PHONES, key=interest.get, reverse=True)
     for name in favourites[:dice.choice([0, 1, 2])]:
         yield from prepare(f'{YEAR}-01-03', name)
@@ -146,7 +155,23 @@ class Walk:
         elif not corrections(world, step.day):
             yield from laws.laws_of_stranger(self.observer, world, step)
 
+    def answer_questions(self, step, world):
+        """Nothing false is claimed before an answer, and the answers end the questions."""
+        answered = []
+        while (answer := disks.find_answer(self.story, step)) and answered.count(answer[0]) < 2:
+            yield from laws.laws_of_workshop(world, step.shop, self.observer.workshop(step.shop),
+                                             open_question=step.thing)
+            disks.give_answer(self.story, *answer)
+            answered.append(answer[0])
+            self.story.entrances['an answer about a disk'] += 1
+            self.seen = {}
+        yield 'no dead end: a true answer ends its question', answer, None
+        if answered:
+            yield from laws.law_of_removed_disk(self.observer, world, step)
+
     def check_step(self, step, world):
+        yield from laws.law_of_removed_disk(self.observer, world, step)
+        yield from self.answer_questions(step, world)
         seen = self.observer.workshop(step.shop)
         last, earlier = self.seen.get(step.shop, (None, None))
         yield from laws.laws_of_workshop(world, step.shop, seen)
@@ -215,6 +240,7 @@ def play(sources, shrinks, parts):
             if isinstance(source, str) and not walk.violation and len(walk.steps) < len(steps):
                 walk.violation = ('the saved walk is still possible', 'a step was not offered')
             reached.update(step.act for step in walk.steps)
+            reached.update(way for step in walk.steps for way in disks.ways_of(step))
             reached.update({'via ' + name: n for name, n in walk.story.entrances.items()})
             reached.update({'late: ' + name: n for name, n in walk.story.late_corrections.items()})
             declined.update(walk.story.declined)
