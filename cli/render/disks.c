@@ -134,7 +134,7 @@ void brief_former_disks(const struct brief *b, unsigned life)
 	}
 	const bool is_gone = data_is_gone(donor_data(&b->view->parts, l, l->cycle_count - 1));
 	if (shown && is_gone)
-		brief_tell(b, INK_PLAIN, _("The donor's data is gone."));
+		brief_tell(b, INK_PLAIN, _("No recorded disk holds the donor's data."));
 	else if (!is_gone && (shown || data_is_gone(l->data)))
 		brief_tell(b, INK_STRONG, _("THE DONOR'S DATA MAY REMAIN on one of its disks."));
 	buffer_clear(&text);

@@ -225,8 +225,8 @@ static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struc
 	if (strict.source)
 		v->source = strict.source;
 	if (m->left_at) {
-		say_medium(v, FALSE_, m, "disk %s left without being erased",
-			   "le disque %s est parti non effacé");
+		say_medium(v, FALSE_, m, "disk %s left without a recorded wipe",
+			   "le disque %s est parti sans effacement enregistré");
 		verdict_cite(v, m->left_at);
 	} else if (m->failed_at) {
 		say_medium(v, FALSE_, m, "the last erasure of disk %s failed or was partial",
@@ -268,23 +268,26 @@ static void judge_media(const struct media_facts *f, Trac__Sensitivity s, struct
 
 static void say_enough(struct verdict *v, const struct origin *o, const struct media_facts *f)
 {
+	unsigned erased = 0; /* A disk that went back to the donor may have no wipe. */
+	for (unsigned i = 0; i < f->count; i++)
+		erased += f->item[i].wipe != WIPE_NONE;
 	if (!o->sensitivity_at && !all_destroyed(f)) {
 		verdict_say(v, UNDETERMINED,
 			    "erased (media: %u), but the sensitivity of its data "
 			    "is not recorded",
 			    "effacé (supports : %u), mais la sensibilité de ses "
 			    "données n'est pas indiquée",
-			    f->count);
+			    erased);
 		return;
 	}
 	const ProtobufCEnumDescriptor *words = &trac__sensitivity__descriptor;
 	const char *en = word_label(words, (int)o->sensitivity, false);
 	const char *fr = word_label(words, (int)o->sensitivity, true);
 	v->truth = TRUE_;
-	verdict_reason(v, false, "all media (%u) reached the level required for \"%s\"", f->count,
-		       en ? en : "any donor");
-	verdict_reason(v, true, "tous les supports (%u) ont atteint ce que demande « %s »",
-		       f->count, fr ? fr : "tout donateur");
+	verdict_reason(v, false, "every erased disk (%u) reached the level required for \"%s\"",
+		       erased, en ? en : "any donor");
+	verdict_reason(v, true, "chaque disque effacé (%u) a atteint ce que demande « %s »", erased,
+		       fr ? fr : "tout donateur");
 	verdict_cite(v, o->sensitivity_at);
 }
 

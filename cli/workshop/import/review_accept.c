@@ -493,9 +493,12 @@ static int record_other_disks(struct acceptance *a, struct fault *f)
 	struct host h;
 	a->i->option.date = fields_value(&a->said, "date");
 	int rc = host_open(a->i, &a->file.found.device, &h, f);
+	/* An inventory has the date of the report, so it is wrong if the answer corrects that. */
+	a->i->is_own_answer = a->item->likely && host_is(&h, &a->said) && !a->i->option.date;
 	if (rc == 0)
 		rc = evidence_record_disks(a->i, &a->file, &h, f);
 	host_close(&h);
+	a->i->is_own_answer = false;
 	a->i->option.date = NULL;
 	return rc;
 }
