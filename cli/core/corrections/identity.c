@@ -140,9 +140,9 @@ static int look_up_number(struct edit *e, struct fault *f)
 	const char *brand = *e->wanted.of[EDIT_BRAND] ? e->wanted.of[EDIT_BRAND]
 						      : e->present.of[EDIT_BRAND];
 	const struct ident wanted = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, number, brand);
+	/* The maker decides between several devices that have this number. */
 	if (select_other(e, number, NULL, f) < 0
-	    || (e->other.device->known.candidates > 1
-		&& select_other(e, number, wanted.scope, f) < 0))
+	    || (!e->other.device->is_open && select_other(e, number, wanted.scope, f) < 0))
 		return -1;
 	const struct form *other = e->other.device;
 	if (!other->is_open || other->known.is_loose)

@@ -82,7 +82,8 @@ int medium_clash(const struct report_disk *a, const struct report_disk *b, struc
 	}
 	return fault_set(f, FAULT_INPUT, "two disks report the serial number %s: %.60s (%s) and "
 					 "%.60s (%s). A dock or controller may report its own "
-					 "number. Specify the serial number on the disk's label",
+					 "number. Specify the serial number on the disk's label. "
+					 "If a size or a model was mistyped, correct that event first",
 			 a->serial[0] ? a->serial : a->wwn, name[0], size[0], name[1], size[1]);
 }
 
