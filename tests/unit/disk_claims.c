@@ -186,6 +186,7 @@ struct disk_claims disk_claims_of(const struct world_step *log, unsigned count, 
 					      || d.outcome == OUTCOME_NO_DISK;
 		claims.holds_no_data[device] = !device_may_hold_data(l->data, l->type);
 		claims.is_donor_data_gone[device] = data_is_gone(donor_data(&history.parts, l, 0));
+		claims.is_listed[device] = reassess_cycle(&history, i, 0, false) != LOST_NOTHING;
 		claims.needs_inventory |= l->disk_missing;
 		if (l->disk_missing)
 			claims.unsure_device = device;

@@ -10,6 +10,7 @@ struct disk_claims {
 	bool holds_no_data[WORLD_DEVICES];
 	bool is_donor_data_gone[WORLD_DEVICES]; /* in a lookup */
 	bool is_certified[WORLD_DEVICES];
+	bool is_listed[WORLD_DEVICES]; /* by trac reassess, if no certificate is stored */
 	bool needs_inventory;
 	uint8_t unsure_device;
 	/* The answers to "which disk?", as steps without an operation. Open entries are tasks. */

@@ -16,10 +16,12 @@
  * 2. A claim is true, and none survives a failed wipe of a disk inside.
  * 3. If all work is finished, and every record has its number, the device is certified.
  * 4. Closing the entries that the product lists as open leads to both claims.
- * 5. If a true claim is withheld, the advice restores it with at most one edit per record, and
- *    then one new record per open disk. One command suffices if any single edit would. This law
- *    covers up to three steps without citations, as old versions have recorded them. It omits
- *    inventories of two disks without numbers, whose positions no answer can tell apart.
+ * 5. trac reassess lists a wiped device whose certificate is withheld although it would be true.
+ * 6. If a true claim is withheld, the advice restores it with at most one edit per record, and
+ *    then one new record per open disk. One command suffices if any single edit would.
+ *
+ * Laws 5 and 6 cover up to three steps without citations, as old versions have recorded them. They
+ * omit inventories of two disks without numbers, whose positions no answer can tell apart.
  */
 /* cost: heavy short unsanitized */
 #include <limits.h>
@@ -399,6 +401,15 @@ static void check_repairs(struct search *s, unsigned count, const struct worlds 
 		r.needs_no_data &= is_truly_erased(w, device, false);
 		r.needs_certificate &= is_truly_erased(w, device, true);
 	}
+	bool has_success = false;
+	for (const struct world_step *at = s->log; at < s->log + count; at++) {
+		has_success |= at->device == device && !at->is_loose
+			       && (at->operation == OP_WIPE || at->operation == OP_DESTROY
+				   || is_report(*at));
+	}
+	if (r.needs_certificate && has_success && !c->is_donor_data_gone[device]
+	    && !c->is_listed[device])
+		report(s, count, "trac reassess omits a withheld certificate");
 	for (r.world = all->at; r.world < all->at + all->count && !has_claims_back(&r, c);
 	     r.world++) {
 		if (rank(r.world) == fewest)

@@ -2,9 +2,10 @@
  * Noon decides nothing: moving the timed events of a day from the morning to the afternoon changes
  * no result.
  *
- * The test tries every possible day of one laptop, of up to four steps (three with --short). Arrivals and departures have
- * only the date. Work has only the date, or a time. The timed events are recorded either in their
- * true place, or last, as imported reports are.
+ * The test tries every possible day of one laptop, of up to four steps, or three with --short.
+ * Arrivals and departures have only the date, or the time that trac gives them. Work has only the
+ * date, or a time. The timed events are recorded either in their true place, or last, as imported
+ * reports are.
  */
 /* cost: heavy short unsanitized */
 #include <setjmp.h>
